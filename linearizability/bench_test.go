@@ -26,10 +26,10 @@ import (
 
 var table = flag.Bool("table", false, "have TestComparisonTable print the whole table, which takes minutes")
 
-// million returns a history of a million operations on a thousand keys by a hundred clients; 1%
-// have an unknown outcome. Writes are puts of distinct values, some of them conditional, and
-// deletes if there are revisions to distinguish them.
-func million(revisions history.Revisions) generate.Shape {
+// millionOperations returns a history of a million operations on a thousand keys by a hundred
+// clients; 1% have an unknown outcome. Writes are puts of distinct values, some of them
+// conditional, and deletes if there are revisions to distinguish them.
+func millionOperations(revisions history.Revisions) generate.Shape {
 	shape := generate.Shape{
 		Operations: 1_000_000, Keys: 1000, Clients: 100, Gets: 5, Puts: 4, Creates: 0.2, CompareValues: 1,
 		Unknown: 0.01, Lost: 0.5, Late: 0.2, Refused: 0.01, Distinct: true, Revisions: revisions,
@@ -54,19 +54,19 @@ func BenchmarkMillion(b *testing.B) {
 		b.Run("tier="+c.tier.String(), func(b *testing.B) {
 			debug.FreeOSMemory()
 			resetPeak()
-			h := generate.History(1, million(c.revisions))
+			h := generate.History(1, millionOperations(c.revisions))
 			defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 			o := linearizability.Options{Workers: 1, Tiers: []verdict.Tier{c.tier}}
-			before := processorTime()
+			before := cpuTime()
 			for b.Loop() {
 				result := linearizability.Check(context.Background(), h, o)
 				if result.Verdict != verdict.Linearizable {
 					b.Fatalf("%v: %s", result.Verdict, firstReason(result))
 				}
 			}
-			b.ReportMetric((processorTime()-before).Seconds()/float64(b.N), "cpu-s/history")
+			b.ReportMetric((cpuTime()-before).Seconds()/float64(b.N), "cpu-s/history")
 			b.ReportMetric(b.Elapsed().Seconds()/float64(b.N), "s/history")
-			b.ReportMetric(float64(peak())/(1<<20), "MiB")
+			b.ReportMetric(float64(peakMemory())/(1<<20), "MiB")
 		})
 	}
 }
@@ -80,8 +80,8 @@ func firstReason(result verdict.Result) string {
 	return result.Reason
 }
 
-// processorTime returns the CPU time that the process has used.
-func processorTime() time.Duration {
+// cpuTime returns the CPU time that the process has used.
+func cpuTime() time.Duration {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_SELF, &u) != nil {
 		return 0
@@ -92,9 +92,9 @@ func processorTime() time.Duration {
 // resetPeak resets the kernel's record of the process's peak memory.
 func resetPeak() { _ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0) }
 
-// peak returns the peak memory of the process, in bytes. If the kernel does not report it, peak
-// returns what the Go runtime currently holds.
-func peak() uint64 {
+// peakMemory returns the peak memory of the process, in bytes. If the kernel does not report it,
+// peakMemory returns what the Go runtime currently holds.
+func peakMemory() uint64 {
 	status, err := os.ReadFile("/proc/self/status")
 	if err == nil {
 		for line := range strings.Lines(string(status)) {
@@ -116,7 +116,7 @@ func BenchmarkCrowd(b *testing.B) {
 		name  string
 		shape generate.Shape
 	}{
-		{"values=distinct", crowd(0.05)},
+		{"values=distinct", contendedHistory(0.05)},
 		{"values=repeated", generate.Shape{Operations: 100, Clients: 20, Gets: 1, Puts: 1, Values: 5, Unknown: 0.05, Lost: 0.5}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
@@ -181,9 +181,9 @@ func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs stri
 			h = changeRead(h)
 		}
 		runtime.GC()
-		start := processorTime()
+		start := cpuTime()
 		result := linearizability.Check(context.Background(), h, linearizability.Options{Workers: 1, Steps: -1, Time: 10 * comparisonLimit})
-		a = append(a, processorTime()-start)
+		a = append(a, cpuTime()-start)
 		if result.Verdict == verdict.Undecided {
 			a[len(a)-1] = comparisonLimit
 		}
@@ -193,9 +193,9 @@ func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs stri
 		p, err := model.Prepare(h, indices(h))
 		require.NoError(t, err)
 		runtime.GC()
-		start = processorTime()
+		start = cpuTime()
 		alone := plainPorcupine(model.Key{}, p.Ops, comparisonLimit)
-		b = append(b, processorTime()-start)
+		b = append(b, cpuTime()-start)
 		if alone != porcupine.Unknown && result.Verdict != verdict.Undecided {
 			require.Equal(t, alone == porcupine.Ok, result.Verdict == verdict.Linearizable)
 		}

@@ -44,19 +44,19 @@ const nothingToCheck = "no operation of this history has a result that could be 
 
 // Options configures Check. The zero value has the defaults.
 type Options struct {
-	// Steps bounds the search of one key, in steps of the model. 0: stepsDefault. Negative: no
-	// bound.
+	// Steps bounds the search of one key, in steps of the model. 0 selects the default of
+	// 5,000,000, and a negative value means no bound.
 	Steps int64
-	// Time bounds the search of the entire history by the wall clock. 0: no bound, and then
-	// verdicts are reproducible.
+	// Time bounds the search of the entire history, in wall-clock time. 0 means no bound; only then
+	// are verdicts reproducible.
 	Time time.Duration
 	// Workers is the maximum number of keys that are checked concurrently. 0: one per CPU.
 	Workers int
-	// Certificates fills in KeyResult.Order, and KeyResult.Partial where a search found a
-	// violation.
+	// Certificates asks for the evidence of each verdict: Check fills in KeyResult.Order for a
+	// linearizable key, and KeyResult.Partial where a search found a violation.
 	Certificates bool
-	// Tiers lists the tiers that may decide; empty: all. The revision contract (history.Contract)
-	// is checked only if the witness tier is among them.
+	// Tiers lists the algorithms that may decide a key; empty means all. The store's guarantees on
+	// revisions (history.Contract) are checked only if verdict.Witness is among them.
 	Tiers []verdict.Tier
 	// Guess maps writes of unknown outcome, by index in History.Operations, to the revisions at
 	// which they took effect. It is for a caller that knows more than the clients did, such as the
@@ -98,7 +98,8 @@ type checker struct {
 	ctx context.Context
 	h   *history.History
 	o   Options
-	// revisions are part of the results: see history.Contract
+	// contract is true if the store guarantees history.Contract, so that the revisions in the
+	// results are checked, too.
 	contract bool
 	multiKey bool // the history has multi-key operations: see isMultiKey
 	locks    bool // the history has operations on locks

@@ -33,7 +33,7 @@ func plainPorcupine(spec model.Key, ops []model.Op, limit time.Duration) porcupi
 		model.State
 		left int
 	}
-	known, steps, end, spent := 0, 0, processorTime()+limit, false
+	known, steps, end, spent := 0, 0, cpuTime()+limit, false
 	all := make([]porcupine.Operation, len(ops))
 	for i := range ops {
 		all[i] = porcupine.Operation{Input: ops[i], Call: ops[i].Invoke, Return: ops[i].Return}
@@ -45,7 +45,7 @@ func plainPorcupine(spec model.Key, ops []model.Op, limit time.Duration) porcupi
 		Init: func() any { return state{spec.Start(), known} },
 		Step: func(s, input, _ any) (bool, any) {
 			if steps++; limit > 0 && steps%4096 == 0 {
-				spent = spent || processorTime() > end
+				spent = spent || cpuTime() > end
 			}
 			at, op := s.(state), input.(model.Op)
 			if spent || at.left == 0 {
@@ -86,9 +86,9 @@ func smallShape(r *rand.Rand) generate.Shape {
 	}
 }
 
-// histories returns how many random histories a test tries: LOCKSTEP_CHECK_HISTORIES, or a default
-// for an ordinary run.
-func histories(t *testing.T, usual int) int {
+// randomHistoryCount returns how many random histories a test tries: LOCKSTEP_CHECK_HISTORIES, or a
+// default for an ordinary run.
+func randomHistoryCount(t *testing.T, usual int) int {
 	if n, err := strconv.Atoi(os.Getenv("LOCKSTEP_CHECK_HISTORIES")); err == nil {
 		return n
 	}
@@ -121,7 +121,7 @@ func indices(h *history.History) []int32 {
 // histories.
 func TestTiersAgreeWithPorcupine(t *testing.T) {
 	const seed = 11
-	total := histories(t, 60_000)
+	total := randomHistoryCount(t, 60_000)
 	r := rand.New(rand.NewPCG(seed, 2))
 	count := map[string]int{}
 	for n := range total {
@@ -174,7 +174,7 @@ func TestTiersAgreeWithPorcupine(t *testing.T) {
 // No tier may report a violation for a store that keeps its contract.
 func TestSoundHistoriesPass(t *testing.T) {
 	const seed = 13
-	total := histories(t, 20_000)
+	total := randomHistoryCount(t, 20_000)
 	r := rand.New(rand.NewPCG(seed, 3))
 	count := map[verdict.Verdict]int{}
 	for n := range total {
@@ -199,7 +199,7 @@ func TestSoundHistoriesPass(t *testing.T) {
 func TestHundredOperationsOfTwentyClientsAreDecided(t *testing.T) {
 	for _, unknown := range []float64{0, 0.2} {
 		for seed := range uint64(50) {
-			h := generate.History(seed, crowd(unknown))
+			h := generate.History(seed, contendedHistory(unknown))
 			result := linearizability.Check(context.Background(), h, linearizability.Options{Tiers: []verdict.Tier{verdict.Zones}})
 			require.Equal(t, verdict.Linearizable, result.Verdict, "seed %d: %+v", seed, result.Keys)
 			require.Equal(t, verdict.Zones, result.Keys[0].Tier)
@@ -209,13 +209,14 @@ func TestHundredOperationsOfTwentyClientsAreDecided(t *testing.T) {
 	}
 }
 
-// crowd returns a hundred operations on one key by twenty concurrent clients, with distinct values.
-func crowd(unknown float64) generate.Shape {
+// contendedHistory returns a hundred operations on one key by twenty concurrent clients, with
+// distinct values.
+func contendedHistory(unknown float64) generate.Shape {
 	return generate.Shape{Operations: 100, Clients: 20, Gets: 1, Puts: 1, Distinct: true, Unknown: unknown, Lost: 0.5}
 }
 
-// mixed returns a history of many keys, some of which have an injected fault.
-func mixed(seed uint64, revisions history.Revisions) *history.History {
+// mixedHistory returns a history of many keys, some of which have an injected fault.
+func mixedHistory(seed uint64, revisions history.Revisions) *history.History {
 	h := generate.History(seed, generate.Shape{
 		Operations: 3000, Keys: 40, Clients: 12, Gets: 2, Puts: 1, Deletes: 0.2, CompareValues: 1, Stale: 0.05,
 		Unknown: 0.03, Lost: 0.5, Refused: 0.03, Values: 6, Revisions: revisions,
@@ -228,7 +229,7 @@ func mixed(seed uint64, revisions history.Revisions) *history.History {
 
 func TestResultDoesNotDependOnWorkers(t *testing.T) {
 	for _, revisions := range []history.Revisions{history.NoRevisions, history.Hints, history.Contract} {
-		h := mixed(uint64(revisions)+1, revisions)
+		h := mixedHistory(uint64(revisions)+1, revisions)
 		o := linearizability.Options{Workers: 1, Certificates: true, Steps: 3000}
 		first := linearizability.Check(context.Background(), h, o)
 		seen := map[verdict.Verdict]int{}
@@ -246,14 +247,14 @@ func TestResultDoesNotDependOnWorkers(t *testing.T) {
 }
 
 func TestCheckDoesNotChangeTheHistory(t *testing.T) {
-	h := mixed(5, history.Hints)
+	h := mixedHistory(5, history.Hints)
 	before := append([]history.Operation(nil), h.Operations...)
 	linearizability.Check(context.Background(), h, linearizability.Options{})
 	require.Equal(t, before, h.Operations)
 }
 
 func TestProgressCountsEveryKey(t *testing.T) {
-	h := mixed(6, history.NoRevisions)
+	h := mixedHistory(6, history.NoRevisions)
 	var calls []int
 	linearizability.Check(context.Background(), h, linearizability.Options{Workers: 3, Progress: func(done, total int) {
 		require.Equal(t, 40, total)
@@ -292,7 +293,7 @@ func TestSpentBudgetIsUndecidedWithAdvice(t *testing.T) {
 func TestCancelledCheckIsUndecided(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	result := linearizability.Check(ctx, mixed(1, history.NoRevisions), linearizability.Options{})
+	result := linearizability.Check(ctx, mixedHistory(1, history.NoRevisions), linearizability.Options{})
 	require.Equal(t, verdict.Undecided, result.Verdict)
 	for _, key := range result.Keys {
 		require.Equal(t, verdict.Undecided, key.Verdict)
@@ -302,7 +303,7 @@ func TestCancelledCheckIsUndecided(t *testing.T) {
 	ctx, cancel = context.WithCancel(context.Background())
 	defer cancel()
 	keys := 0
-	result = linearizability.Check(ctx, mixed(1, history.NoRevisions), linearizability.Options{Workers: 1, Progress: func(done, total int) {
+	result = linearizability.Check(ctx, mixedHistory(1, history.NoRevisions), linearizability.Options{Workers: 1, Progress: func(done, total int) {
 		if keys = total; done == 3 {
 			cancel()
 		}

@@ -18,7 +18,8 @@ import (
 // linearization.
 const witnessFailed = "witness: the order of the revisions explains not every result"
 
-// keyCheck holds the state of the check of one partition while the tiers are tried in turn.
+// keyCheck holds the state of the check of one partition (usually one key) while the checking
+// algorithms ("tiers") are tried in turn.
 type keyCheck struct {
 	*checker
 	spec   model.Key
@@ -100,7 +101,8 @@ func (k *keyCheck) budget() search.Budget {
 	return search.Budget{Steps: max(k.o.Steps, 0), Deadline: k.deadline, Stop: k.ctx.Done(), Memory: k.memory}
 }
 
-// tryWitness runs the witness tier and reports whether it found a linearization.
+// tryWitness verifies the order that the revisions suggest (package witness), and reports whether
+// that order is a linearization.
 func (k *keyCheck) tryWitness() bool {
 	if k.h.Origin.Revisions == history.NoRevisions {
 		k.tierFailures = append(k.tierFailures, "witness: results carry no revisions")
@@ -115,7 +117,7 @@ func (k *keyCheck) tryWitness() bool {
 	return true
 }
 
-// tryZones runs the zones tier and reports whether it decided.
+// tryZones runs the O(n log n) algorithm of package zones and reports whether it decided the key.
 func (k *keyCheck) tryZones() bool {
 	found := zones.Check(k.spec, k.p.Ops, k.o.Certificates)
 	switch {
@@ -203,8 +205,8 @@ func (k *keyCheck) advice(end search.End, zones bool) string {
 	}
 }
 
-// accept records that the key is linearizable. If the caller asked for certificates, accept replays
-// the order once more before returning it.
+// accept records that the key is linearizable. If the caller asked for the order
+// (Options.Certificates), accept first verifies it by one more replay, and panics if that fails.
 func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Verdict, k.result.Tier = verdict.Linearizable, tier
 	if !k.o.Certificates {
@@ -217,9 +219,9 @@ func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Order = historyIndices(k.p, order)
 }
 
-// reject records a violation, with an explanation. If model.Prepare had to guess which write has a
-// revision, the lack of a linearization proves nothing: reject then leaves the key undecided and
-// returns false.
+// reject records a violation, with an explanation. If model.Prepare had to guess which write
+// created some revision, the lack of a linearization proves nothing: reject then leaves the key
+// undecided and returns false.
 func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
 	if k.p.Guess != "" {
 		k.result.Reason = k.p.Guess

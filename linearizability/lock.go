@@ -44,8 +44,8 @@ func (k *keyCheck) checkLock(part history.Partition) {
 }
 
 // explainLock explains a violation on a lock. By bisection it finds the shortest prefix of the
-// history that is not linearizable, and then describes how the last result of that prefix conflicts
-// with a linearization of the earlier ones.
+// history that is not linearizable. It then describes how the last result of that prefix conflicts
+// with a linearization of the earlier results.
 func (k *keyCheck) explainLock() *verdict.Contradiction {
 	var returns []int32 // operations of known outcome, by time of return
 	for i := range k.p.Ops {
@@ -114,8 +114,8 @@ func (k *keyCheck) describeLockConflict(x int32, order []int32) *verdict.Contrad
 		if i == x || at >= first && (holder >= 0 || o.Kind == history.Release) {
 			break
 		}
-		// Find the holder at position first or, if the lock is free there, the next client to
-		// acquire it.
+		// This tracks the lock's holder. The loop ends with the holder at position `first` or, if
+		// the lock is free there, with the next client to acquire it.
 		if holder = -1; p.Kind == history.Acquire {
 			holder = i
 			if p.Revision != 0 && (highest < 0 || p.Revision > k.p.Ops[highest].Revision) {

@@ -14,7 +14,9 @@ import (
 // before the transaction was invoked. That alone is a violation, because revisions only grow, both
 // for the store and for each key.
 type missedWrite struct {
-	result, missed int32 // indices into the prepared operations
+	// result is the transaction with the older revision, and missed is the operation that returned
+	// before it. Both are indices into the prepared operations.
+	result, missed int32
 }
 
 // newestRevisions tracks the operations with the highest revisions among those that have returned:
@@ -53,6 +55,7 @@ func reportsRevision(o *model.Op) bool {
 	return o.Outcome != history.Unknown && t.Answered && t.Failure == history.NoFailure && t.Kind == history.Steps && o.Revision != 0
 }
 
+// add records that ops[i] has returned.
 func (n *newestRevisions) add(ops []model.Op, i int32) {
 	if n.overall < 0 || ops[i].Revision > ops[n.overall].Revision {
 		n.overall = i
@@ -77,7 +80,8 @@ func (n *newestRevisions) missedBy(ops []model.Op, i int32) (missedWrite, bool) 
 		return missedWrite{}, false
 	}
 	m := missedWrite{i, n.overall}
-	// The newest revision may come from a read. Prefer a write, which shows what was missed.
+	// n.overall, the operation with the newest revision, may be a read. A write explains better
+	// what was missed, so this loop looks for the oldest write that ops[i] missed.
 	for w := range ops {
 		x := &ops[w]
 		if !reportsRevision(x) || x.Return >= o.Invoke || x.Revision <= o.Revision || len(writtenKeys(x)) == 0 {

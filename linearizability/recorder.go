@@ -58,19 +58,20 @@ type Recorder struct {
 	closing     chan struct{}
 	done        chan struct{} // closed after the last write
 
-	mu           sync.Mutex
-	stateChanged sync.Cond // buf has space again, written has grown, or err is set
+	mu sync.Mutex
+	// stateChanged is signaled when buf has space again, written has grown, or err is set.
+	stateChanged sync.Cond
 	// Callers append to buf while writeLoop writes the other buffer. len(buf) < bufferBytes before
 	// an event is added.
 	buf, spare        []byte
 	appended, written uint64 // bytes; written <= appended
 	lines             int32
 	calls             openCalls
-	marks             uint64 // number of the last mark
+	marks             uint64 // id of the last fault or leader mark
 	openSpans         map[Span]struct{}
-	leader            Span // in openSpans, or 0
+	leader            Span // the current leader's span, or 0
 	named             map[int32]struct{}
-	// nil unless RecorderOptions.Keep is set
+	// builder keeps the operations in memory. It is nil unless RecorderOptions.Keep is set.
 	builder      *history.Builder
 	err          error
 	closed       bool
@@ -224,8 +225,9 @@ func (r *Recorder) End(s Span) {
 func (r *Recorder) Leader(node string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// Wait once for both events. Waiting between them would release mu, and another call could then
-	// end the same leader's span.
+	// Leader records two events, the end of the old leader's span and the start of the new one, but
+	// waits for space only once. Waiting between the events would release mu, and another call
+	// could then end the same leader's span.
 	if r.waitForSpace() != nil {
 		return
 	}

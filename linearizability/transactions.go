@@ -25,8 +25,9 @@ func partitions(h *history.History) []history.Partition {
 	return []history.Partition{whole}
 }
 
-// isMultiKey reports whether a history mixes multi-key operations with single-key ones, by the
-// rules of the native format. Package versions checks such histories.
+// isMultiKey reports whether a history in the native format (see Origin.Transactions) has
+// transactions or ranges. Package versions checks such histories. Transactions from etcd's
+// robustness tests do not count: model.Store checks those.
 func isMultiKey(h *history.History) bool {
 	return h.Origin.Transactions && slices.ContainsFunc(h.Operations, func(o history.Operation) bool { return o.Kind == history.Transact })
 }
@@ -67,14 +68,14 @@ func (c *checker) lacksRevision(o *history.Operation) bool {
 		(o.Kind != history.Transact || o.Transaction.Kind == history.Steps && o.Transaction.Failure == history.NoFailure && !isHistoricalRead(o.Transaction))
 }
 
-// isHistoricalRead reports whether a transaction is a single read at a past revision. It is checked
-// at that revision, and needs none in its result.
+// isHistoricalRead reports whether a transaction is a single read of a past revision. Such a read
+// is checked at the revision that it asked for, so its result need not report a revision.
 func isHistoricalRead(t *history.Transaction) bool {
 	return len(t.Then) == 1 && t.Then[0].Kind == history.Get && t.Then[0].Revision > 0
 }
 
-// runStoreTiers checks a partition of transactions against model.Store: by the witness, and then by
-// search. The zones tier does not support transactions.
+// runStoreTiers checks a partition of transactions against model.Store: first by the order of their
+// revisions (the witness tier), and then by search. The zones tier does not support transactions.
 func (k *keyCheck) runStoreTiers() {
 	spec := model.StoreFor(k.p.Ops)
 	k.replay = func(order []int32) error { return spec.Replay(k.p.Ops, order) }
@@ -89,7 +90,8 @@ func (k *keyCheck) runStoreTiers() {
 		k.reportNoTier()
 		return
 	}
-	// Always ask for the partial orders: explainStore needs them.
+	// The search always collects its partial orders, even without Options.Certificates, because
+	// explainStore needs them.
 	found := search.CheckStore(k.p.Ops, k.budget(), true)
 	k.result.Steps = found.Steps
 	switch found.Verdict {

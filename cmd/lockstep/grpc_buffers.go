@@ -12,7 +12,7 @@ import (
 func init() {
 	pool, err := mem.NewBinaryTieredBufferPool(8, 10, 12, 13, 14, 15, 16, 17, 18, 19, 20)
 	if err != nil {
-		panic(err) // the sizes exceed this machine's address space
+		panic(err) // only if a size exceeds this machine's address space
 	}
 	experimental.SetDefaultBufferPool(pool)
 }

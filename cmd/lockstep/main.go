@@ -48,8 +48,8 @@ func run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	if errors.Is(err, cli.ErrReaderGone) {
 		return cli.ExitBySIGPIPE(root)
 	}
-	// An error without text only carries an exit code, as `lockstep lock` passes on that of its
-	// child.
+	// An error without text only carries an exit code. `lockstep lock` returns such an error to
+	// pass on the exit code of its child process.
 	if err != nil && err.Error() != "" {
 		fmt.Fprintf(root.ErrOrStderr(), "lockstep: %s\n", exit.OneLine(cli.TrimErrorPrefix(err).Error()))
 	}

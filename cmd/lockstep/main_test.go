@@ -33,8 +33,8 @@ func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/script",
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits": exits,
-			"says":  says,
+			"exits": expectExitCode,
+			"says":  expectOutput,
 		},
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("HOME", e.WorkDir)
@@ -63,9 +63,9 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// exits runs `lockstep ARGS...` and checks the exit code that it is given first, and that an error
-// is one line.
-func exits(ts *testscript.TestScript, negated bool, given []string) {
+// expectExitCode runs `lockstep ARGS...` and checks the exit code that it is given first, and that
+// an error is one line.
+func expectExitCode(ts *testscript.TestScript, negated bool, given []string) {
 	if negated || len(given) < 2 {
 		ts.Fatalf("usage: exits CODE ARGS...")
 	}
@@ -84,15 +84,15 @@ func exits(ts *testscript.TestScript, negated bool, given []string) {
 	}
 }
 
-// says runs `lockstep ARGS...` like exits, and doubles --timeout until the output matches. On a
-// busy machine a short timeout can expire before the expected error occurs.
-func says(ts *testscript.TestScript, negated bool, given []string) {
+// expectOutput runs `lockstep ARGS...` like expectExitCode, and doubles --timeout until the output
+// matches. On a busy machine a short timeout can expire before the expected error occurs.
+func expectOutput(ts *testscript.TestScript, negated bool, given []string) {
 	if negated || len(given) < 3 {
 		ts.Fatalf("usage: says REGEXP CODE ARGS...")
 	}
 	wanted := regexp.MustCompile(given[0])
 	for timeout := time.Second; ; timeout *= 2 {
-		exits(ts, false, append(given[1:len(given):len(given)], "--timeout", timeout.String()))
+		expectExitCode(ts, false, append(given[1:len(given):len(given)], "--timeout", timeout.String()))
 		switch out := ts.ReadFile("stdout") + ts.ReadFile("stderr"); {
 		case wanted.MatchString(out):
 			return

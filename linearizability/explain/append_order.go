@@ -24,18 +24,18 @@ type decomposition struct {
 	k       *explainer
 	data    string
 	refused map[effect]*refusedWrites
-	// how many writes of each effect are still available
+	// unused counts, for each effect, the writes that are not yet part of the decomposition.
 	unused        map[effect]int
-	putLengths    []int // ascending
-	appendLengths []int // ascending
+	putLengths    []int // the distinct lengths of put values, ascending
+	appendLengths []int // the distinct lengths of appended data, ascending
 	parts         []component
 	steps         int
 }
 
-// decompose returns writes whose concatenation is data, in that order, ignoring their times. The
-// refused writes in allowed may be used, too, but not x, the operation that observed the value. The
-// answer is undecided if the search reached its bound.
-func (k *explainer) decompose(x int32, data string, allowed []*refusedWrites) ([]component, answer) {
+// decompose returns writes whose concatenation is data, in that order, ignoring their times. It may
+// also use the refused writes in `allowed`. It never uses x, the operation that observed the value.
+// The second result is undecided if the search reached decomposeStepsMax.
+func (k *explainer) decompose(x int32, data string, allowed []*refusedWrites) ([]component, feasibility) {
 	a := decomposition{k: k, data: data, refused: map[effect]*refusedWrites{}, unused: map[effect]int{}, steps: decomposeStepsMax}
 	for e, w := range k.writes.byEffect {
 		a.unused[e] = len(w.byInvoke)
@@ -121,6 +121,8 @@ func (a *decomposition) tryWrite(e effect, next int) bool {
 	return false
 }
 
+// componentOf returns the component for effect e. It is marked as refused if only refused writes
+// have that effect.
 func (a *decomposition) componentOf(e effect) component {
 	if a.k.writes.byEffect[e] == nil {
 		return component{e, a.refused[e]}
@@ -128,8 +130,9 @@ func (a *decomposition) componentOf(e effect) component {
 	return component{effect: e}
 }
 
-// explainAppendOrder explains a value that consists of data that was written, but in an order, or
-// at a time, that is impossible. result is the description of x that the sentence begins with.
+// explainAppendOrder explains the value v that operation x observed, if v consists of data that was
+// written, but in an order or at a time that is impossible. The explanation begins with the text
+// `result`, which describes x.
 func (k *explainer) explainAppendOrder(x int32, v history.Value, result string) *verdict.Contradiction {
 	parts, found := k.decompose(x, v.Data, nil)
 	if found == undecided {
@@ -155,7 +158,7 @@ func (k *explainer) explainAppendOrder(x int32, v history.Value, result string) 
 
 // describeInvocation describes the invocation of a write: "client 2 asked to append b".
 func (k *explainer) describeInvocation(i int32) string {
-	return fmt.Sprintf("%s asked to %s %s", k.clientName(i), verb(k.ops[i].Kind), k.text(k.ops[i].Value))
+	return fmt.Sprintf("%s asked to %s %s", k.clientName(i), verb(k.ops[i].Kind), k.formatValue(k.ops[i].Value))
 }
 
 // explainReversedWrites explains a value that contains two writes in the opposite of their
@@ -174,6 +177,6 @@ func (k *explainer) explainReversedWrites(x int32, result string, shownFirst, sh
 		asked = strings.Replace(asked, " asked to ", " first asked to ", 1)
 	}
 	sentence := fmt.Sprintf("%s, which shows %s before %s, although %s before %s",
-		result, k.text(history.Of(shownFirst.value)), k.text(history.Of(shownLater.value)), had, asked)
+		result, k.formatValue(history.Of(shownFirst.value)), k.formatValue(history.Of(shownLater.value)), had, asked)
 	return k.newContradiction(verdict.Unorderable, sentence, last, first, x)
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// explainAppend explains two results by an append whose data is unique. Either the data follows
-// different prefixes in the two values, or one result lacks the data although the append had
-// returned before.
+// explainAppend explains two results that disagree about one append whose data is unique. Either
+// that data follows different prefixes in the two values, or one result lacks the data although the
+// append had returned before.
 func (k *explainer) explainAppend(set []int32) *verdict.Contradiction {
 	x, y, two := k.twoResults(set)
 	if !two || !k.writes.appends {
@@ -38,14 +38,14 @@ func (k *explainer) explainAppend(set []int32) *verdict.Contradiction {
 			return k.explainMisplacedAppend(c, x, y, v.Data[:at], u.Data[:other])
 		case other < 0 && v.Data[:at] == u.Data && k.isAcknowledged(c) && k.precedes(c, y):
 			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked, and %s shows it right after",
-				k.describeResultOn(y, u), k.text(k.ops[c].Value), k.describeEarlierEffect(c), k.clientName(y), k.describeOperation(x)), c, x, y)
+				k.describeResultOn(y, u), k.formatValue(k.ops[c].Value), k.describeEarlierEffect(c), k.clientName(y), k.describeOperation(x)), c, x, y)
 		}
 	}
 	return nil
 }
 
-// twoResults returns the two operations of a set that observed a value, if all others are appends
-// that observed none.
+// twoResults returns the operations of a set that observed a value. `two` is true if there are
+// exactly two of them, and all other operations of the set are appends.
 func (k *explainer) twoResults(set []int32) (x, y int32, two bool) {
 	var results []int32
 	for _, i := range set {
@@ -61,8 +61,8 @@ func (k *explainer) twoResults(set []int32) (x, y int32, two bool) {
 	return results[0], results[1], true
 }
 
-// appendedAt returns the offset in data of what the append c added. once is true if it occurs
-// exactly once, and no other write can have put it there.
+// appendedAt returns the offset in data of the bytes that operation c appended. `once` is true if
+// those bytes occur exactly once, and no other write can have put them there.
 func (k *explainer) appendedAt(c int32, data string) (at int, once bool) {
 	o := k.ops[c]
 	if o.Kind != history.Append || o.Value.Data == "" {
@@ -90,10 +90,10 @@ func (k *explainer) explainMisplacedAppend(c, x, y int32, a, b string) *verdict.
 		const shown = 24
 		if len(s) > shown {
 			s = s[len(s)-shown:]
-			return "after …" + k.text(history.Of(s))
+			return "after …" + k.formatValue(history.Of(s))
 		}
-		return "behind " + k.text(history.Of(s))
+		return "behind " + k.formatValue(history.Of(s))
 	}
 	return k.newContradiction(verdict.SplitBrain, fmt.Sprintf("%s, which %s appended once, is %s in the result of %s, but %s in that of %s",
-		k.text(k.ops[c].Value), k.clientName(c), position(a), k.describeOperation(x), position(b), k.describeOperation(y)), c, x, y)
+		k.formatValue(k.ops[c].Value), k.clientName(c), position(a), k.describeOperation(x), position(b), k.describeOperation(y)), c, x, y)
 }

@@ -79,7 +79,7 @@ func failed(o history.Operation) history.Operation {
 	return o
 }
 
-func met(v string, o history.Operation) history.Operation {
+func failedObserving(v string, o history.Operation) history.Operation {
 	o.Outcome, o.Observed, o.HasObserved = history.ConditionFailed, value(v), true
 	return o
 }
@@ -119,9 +119,9 @@ func prepare(h *history.History) (model.Key, model.Prepared, error) {
 	return spec, p, err
 }
 
-// linearizable is the oracle of the tests: it tries all orders, and shares no logic with the code
+// isLinearizable is the oracle of the tests: it tries all orders, and shares no logic with the code
 // under test.
-func linearizable(spec model.Key, ops []model.Op) bool {
+func isLinearizable(spec model.Key, ops []model.Op) bool {
 	var try func(state model.State, used uint32) bool
 	try = func(state model.State, used uint32) bool {
 		rest := false
@@ -132,7 +132,7 @@ func linearizable(spec model.Key, ops []model.Op) bool {
 			return true
 		}
 		for i, o := range ops {
-			if used&(1<<i) != 0 || !minimal(ops, used, i) {
+			if used&(1<<i) != 0 || !canComeNext(ops, used, i) {
 				continue
 			}
 			if next, ok := spec.Step(state, o); ok && try(next, used|1<<i) {
@@ -144,8 +144,8 @@ func linearizable(spec model.Key, ops []model.Op) bool {
 	return try(spec.Start(), 0)
 }
 
-// minimal reports whether no other remaining operation must come first.
-func minimal(ops []model.Op, used uint32, i int) bool {
+// canComeNext reports whether no other remaining operation must come first.
+func canComeNext(ops []model.Op, used uint32, i int) bool {
 	for j, o := range ops {
 		if used&(1<<j) == 0 && j != i && o.Outcome != history.Unknown && o.Return < ops[i].Invoke {
 			return false

@@ -13,9 +13,9 @@ import (
 // classifiedMax is the size of the largest set that classify matches against known anomalies.
 const classifiedMax = 12
 
-// classify names the anomaly that a minimal set shows, and describes it in a sentence. It tries the
-// explain methods in turn. Each of them verifies that its sentence is true of the set, and returns
-// nil if it does not apply.
+// classify names the anomaly that a minimal contradictory set of operations shows, and describes it
+// in a sentence. It tries the explain methods in turn. Each method verifies that its sentence is
+// true of the set, and returns nil if it does not apply.
 func (k *explainer) classify(set []int32) verdict.Contradiction {
 	if len(set) > classifiedMax {
 		return *k.explainUnorderable(set)
@@ -61,7 +61,7 @@ func (k *explainer) explainSingle(set []int32) *verdict.Contradiction {
 		return c
 	}
 	if !v.Present {
-		return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, although the key was %s from the start and no client had deleted it", result, k.text(k.spec.Initial)), x)
+		return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, although the key was %s from the start and no client had deleted it", result, k.formatValue(k.spec.Initial)), x)
 	}
 	if !k.writes.appends {
 		return k.newContradiction(verdict.Phantom, result+", which no client wrote", x)
@@ -147,7 +147,8 @@ func (k *explainer) explainDoubleCAS(set []int32) *verdict.Contradiction {
 	return nil
 }
 
-// explainCASPair is explainDoubleCAS for the writes a and b.
+// explainCASPair explains that the conditional writes a and b both succeeded on the same version of
+// the key. It returns nil if that is not what the set shows.
 func (k *explainer) explainCASPair(set []int32, a, b int32) *verdict.Contradiction {
 	if !k.isConditionalWrite(a) || !k.isConditionalWrite(b) {
 		return nil
@@ -172,7 +173,7 @@ func (k *explainer) explainCASPair(set []int32, a, b int32) *verdict.Contradicti
 			return nil
 		}
 	}
-	what := "both succeeded on " + k.text(v)
+	what := "both succeeded on " + k.formatValue(v)
 	once := ", which no client wrote again between them"
 	last := from.last
 	switch {
@@ -196,13 +197,14 @@ func (k *explainer) explainCASPair(set []int32, a, b int32) *verdict.Contradicti
 // once".
 func (k *explainer) describeOnlyWrite(v history.Value, w int32) string {
 	if o := k.ops[w]; o.Kind == history.Append && o.Value != v {
-		return ", which came about only once, when " + k.clientName(w) + " appended " + k.text(o.Value)
+		return ", which came about only once, when " + k.clientName(w) + " appended " + k.formatValue(o.Value)
 	}
 	return ", which " + k.clientName(w) + " wrote only once"
 }
 
-// explainUnknownDoubleCAS is explainDoubleCAS where one or both writes have an unknown outcome.
-// Such a write must have taken effect if a result shows a value that only it can have written.
+// explainUnknownDoubleCAS explains two conditional writes that both took effect on the same version
+// of the key, where one or both have an unknown outcome. Such a write must have taken effect if a
+// result shows a value that only it can have written.
 func (k *explainer) explainUnknownDoubleCAS(set []int32) *verdict.Contradiction {
 	for n, a := range set {
 		for _, b := range set[n+1:] {
@@ -245,7 +247,7 @@ func (k *explainer) explainUnknownCASPair(set []int32, a, b int32) *verdict.Cont
 		all = append(all, x)
 	}
 	from := k.originOf(v, history.Forever)
-	what, once := k.text(v), ""
+	what, once := k.formatValue(v), ""
 	switch n := len(from.writes); {
 	case n == 1 && !from.initial && v.Present:
 		once = k.describeOnlyWrite(v, from.last)
@@ -260,8 +262,8 @@ func (k *explainer) explainUnknownCASPair(set []int32, a, b int32) *verdict.Cont
 		append(all, from.last)...)
 }
 
-// findSoleObserver returns an operation in set that observed the value left, if only w can have
-// written that value. Otherwise it returns none.
+// findSoleObserver returns an operation in set that observed the value `left`, provided that only
+// the write w can have written that value. Otherwise it returns none.
 func (k *explainer) findSoleObserver(set []int32, w int32, left history.Value) int32 {
 	from := k.originOf(left, history.Forever)
 	if from.initial || len(from.writes) != 1 || from.writes[0] != w {
@@ -315,7 +317,7 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 			return k.explainLostAppend(a, x, result, piece)
 		case count > 1 && k.countWritesContaining(piece.Data) == 1:
 			times := map[bool]string{true: "twice", false: fmt.Sprintf("%d times", count)}[count == 2]
-			return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, which shows %s %s, although it was appended only once, by %s", result, k.text(piece), times, k.clientName(a)), a, x)
+			return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, which shows %s %s, although it was appended only once, by %s", result, k.formatValue(piece), times, k.clientName(a)), a, x)
 		}
 	}
 	return nil
@@ -325,12 +327,12 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 // contains that data, and otherwise as a lost update.
 func (k *explainer) explainLostAppend(a, x int32, result string, piece history.Value) *verdict.Contradiction {
 	for i := range k.ops {
-		if k.showsPiece(int32(i), piece.Data) {
-			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked", result, k.text(piece), k.describeEarlierEffect(a), k.clientName(x)), a, x)
+		if k.observedSubstring(int32(i), piece.Data) {
+			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked", result, k.formatValue(piece), k.describeEarlierEffect(a), k.clientName(x)), a, x)
 		}
 	}
 	v, _ := k.observedValue(x)
-	sentence := fmt.Sprintf("%s was acknowledged and then lost: %s, and no client ever saw %s", k.describeOperation(a), k.describeLaterResult(x, v), k.text(piece))
+	sentence := fmt.Sprintf("%s was acknowledged and then lost: %s, and no client ever saw %s", k.describeOperation(a), k.describeLaterResult(x, v), k.formatValue(piece))
 	return k.newContradiction(verdict.LostUpdate, sentence, a, x)
 }
 
@@ -407,7 +409,7 @@ func (k *explainer) explainUnorderable(set []int32) *verdict.Contradiction {
 		b.WriteString(k.describeResult(i) + k.describeRevisions(i))
 		if w := k.writerOf(i); w >= 0 && !slices.Contains(order, w) {
 			v, _ := k.observedValue(i)
-			fmt.Fprintf(&b, " (%s%s)", k.text(v), strings.TrimSuffix(strings.Replace(k.describeOrigin(v, k.observedOrigin(i, v)), "(", "", 1), ")"))
+			fmt.Fprintf(&b, " (%s%s)", k.formatValue(v), strings.TrimSuffix(strings.Replace(k.describeOrigin(v, k.observedOrigin(i, v)), "(", "", 1), ")"))
 			set = append(set[:len(set):len(set)], w)
 		}
 	}
@@ -417,8 +419,8 @@ func (k *explainer) explainUnorderable(set []int32) *verdict.Contradiction {
 	return k.newContradiction(verdict.Unorderable, "no order explains these results: "+b.String(), set...)
 }
 
-// writerOf returns the write of the value that operation i observed (of several, the last to
-// return), or none.
+// writerOf returns the write of the value that operation i observed, or none. If several writes
+// qualify, it returns the write that returned last.
 func (k *explainer) writerOf(i int32) int32 {
 	v, ok := k.observedValue(i)
 	if !ok {
@@ -427,7 +429,8 @@ func (k *explainer) writerOf(i int32) int32 {
 	return k.observedOrigin(i, v).last
 }
 
-// describeRevisions describes the revisions in a result, if a contract makes them binding.
+// describeRevisions describes the revisions in the result of operation i. It returns "" unless the
+// store guarantees its revisions (history.Contract).
 func (k *explainer) describeRevisions(i int32) string {
 	text := ""
 	if o := k.ops[i]; k.spec.Contract && o.Revision != 0 {
@@ -444,8 +447,9 @@ func (k *explainer) allBefore(set []int32, i int32) bool {
 	return !slices.ContainsFunc(set, func(a int32) bool { return !k.precedes(a, i) })
 }
 
-// explainUnreduced returns the contradiction for a key in which no minimal set was found within the
-// bounds.
+// explainUnreduced returns the contradiction for a key in which no minimal contradictory set was
+// found within stepsMax. It lists the operations in conflict or, if that is empty, all operations
+// of the key.
 func (k *explainer) explainUnreduced(conflict []int32) verdict.Contradiction {
 	if len(conflict) > 0 {
 		return *k.explainUnorderable(conflict)

@@ -76,14 +76,14 @@ func FuzzKey(f *testing.F) {
 				}
 			}
 		}
-		if len(p.Ops) <= 6 && sensible(p.Ops) && !linearizable(spec, p.Ops) {
-			require.False(t, linearizable(spec, alone), "%s\n%s", got.Sentence, dump(h))
+		if len(p.Ops) <= 6 && hasValidTimes(p.Ops) && !isLinearizable(spec, p.Ops) {
+			require.False(t, isLinearizable(spec, alone), "%s\n%s", got.Sentence, dump(h))
 		}
 	})
 }
 
-// sensible says that no operation ends before it begins.
-func sensible(ops []model.Op) bool {
+// hasValidTimes reports whether no operation ends before it begins.
+func hasValidTimes(ops []model.Op) bool {
 	for _, o := range ops {
 		if o.Return < o.Invoke {
 			return false

@@ -86,7 +86,7 @@ var knownBadHistories = []knownBad{
 		sentence: "get by client 3 returned v1 (put by client 1), although client 4 had read v1 and then client 2 overwrote it with v2 before client 3 asked",
 		fix:      fixes{3: get(3, 6, 7, "v2")}},
 	{name: "stale read by a failed condition", kind: verdict.StaleRead,
-		bad:      ops{put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), met("v1", cas(3, 4, 5, "v2", "v3"))},
+		bad:      ops{put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), failedObserving("v1", cas(3, 4, 5, "v2", "v3"))},
 		set:      []int32{0, 1, 2},
 		sentence: "put v3 if it equals v2 by client 3 failed and met v1 (put by client 1), which client 2 overwrote with v2 before client 3 asked",
 		fix:      fixes{2: cas(3, 4, 5, "v2", "v3")}},
@@ -206,12 +206,12 @@ var knownBadHistories = []knownBad{
 		fix:      fixes{3: get(3, 4, 5, "ac")}},
 
 	{name: "read of a write whose condition failed", kind: verdict.RefusedRead,
-		bad:      ops{put(1, 0, 1, "a"), met("a", cas(2, 2, 3, "q", "b")), get(3, 4, 5, "b")},
+		bad:      ops{put(1, 0, 1, "a"), failedObserving("a", cas(2, 2, 3, "q", "b")), get(3, 4, 5, "b")},
 		set:      []int32{1, 2},
 		sentence: "get by client 3 returned b, which only a put by client 2 wrote whose condition failed",
 		fix:      fixes{2: get(3, 4, 5, "a")}},
 	{name: "read of two refused writes", kind: verdict.RefusedRead,
-		bad:      ops{put(1, 0, 1, "a"), refused(put(2, 2, 3, "b")), met("a", cas(4, 2, 3, "q", "b")), get(3, 4, 5, "b")},
+		bad:      ops{put(1, 0, 1, "a"), refused(put(2, 2, 3, "b")), failedObserving("a", cas(4, 2, 3, "q", "b")), get(3, 4, 5, "b")},
 		set:      []int32{1, 3},
 		sentence: "get by client 3 returned b, which only puts wrote that were refused or whose condition failed, the first by client 2",
 		fix:      fixes{3: get(3, 4, 5, "a")}},
@@ -231,7 +231,7 @@ var knownBadHistories = []knownBad{
 		sentence: "put b if absent by client 2 failed, although only refused writes wrote the key, the first by client 1",
 		fix:      fixes{1: add(4, 0, 1, "c")}},
 	{name: "read of an append whose condition failed", kind: verdict.RefusedRead,
-		bad:      ops{add(1, 0, 1, "a"), met("a", on(history.Condition{Kind: history.MustNotExist}, add(2, 2, 3, "b"))), get(3, 4, 5, "ab")},
+		bad:      ops{add(1, 0, 1, "a"), failedObserving("a", on(history.Condition{Kind: history.MustNotExist}, add(2, 2, 3, "b"))), get(3, 4, 5, "ab")},
 		set:      []int32{1, 2},
 		sentence: "get by client 3 returned ab and shows b, which only an append by client 2 brought whose condition failed",
 		fix:      fixes{2: get(3, 4, 5, "a")}},
@@ -322,7 +322,7 @@ var knownBadHistories = []knownBad{
 		bad:      ops{put(9, 0, 1, "v1"), cas(1, 2, 5, "v1", "v2"), cas(2, 2, 5, "v1", "v3")},
 		set:      []int32{0, 1, 2},
 		sentence: "put v2 if it equals v1 by client 1 and put v3 if it equals v1 by client 2 both succeeded on v1, which client 9 wrote only once",
-		fix:      fixes{2: met("v2", cas(2, 2, 5, "v1", "v3"))}},
+		fix:      fixes{2: failedObserving("v2", cas(2, 2, 5, "v1", "v3"))}},
 	{name: "double compare-and-set, one after the other", kind: verdict.DoubleCompareAndSet,
 		bad:      ops{put(9, 0, 1, "v1"), cas(1, 2, 3, "v1", "v2"), cas(2, 4, 5, "v1", "v3"), get(3, 6, 7, "v3")},
 		set:      []int32{0, 1, 2},
@@ -476,7 +476,7 @@ var knownBadHistories = []knownBad{
 		sentence: "put v3 if it equals v2 by client 3 failed, although its condition held: client 2 had put v2 before client 3 asked, and nothing changed it in between",
 		fix:      fixes{2: cas(3, 4, 5, "v2", "v3")}},
 	{name: "condition failed though it held of what was met", kind: verdict.Unorderable,
-		bad:      ops{put(1, 0, 1, "v1"), met("v1", cas(3, 4, 5, "v1", "v3"))},
+		bad:      ops{put(1, 0, 1, "v1"), failedObserving("v1", cas(3, 4, 5, "v1", "v3"))},
 		set:      []int32{1},
 		sentence: "put v3 if it equals v1 by client 3 failed and met v1, of which its condition holds",
 		fix:      fixes{1: cas(3, 4, 5, "v1", "v3")}},
@@ -514,7 +514,7 @@ func TestKnownBadHistories(t *testing.T) {
 			h := keyOf("", bad.bad...)
 			spec, p, err := prepare(h)
 			require.NoError(t, err)
-			require.False(t, linearizable(spec, p.Ops), "the bad history is none")
+			require.False(t, isLinearizable(spec, p.Ops), "the bad history is none")
 			got := Key(h, spec, p, nil)
 			assert.Equal(t, bad.sentence, got.Sentence)
 			assert.Equal(t, bad.set, got.Operations)
@@ -527,7 +527,7 @@ func TestKnownBadHistories(t *testing.T) {
 			h = keyOf("", mended...)
 			spec, p, err = prepare(h)
 			require.NoError(t, err)
-			assert.True(t, linearizable(spec, p.Ops), "the mended history is bad")
+			assert.True(t, isLinearizable(spec, p.Ops), "the mended history is bad")
 		})
 	}
 }

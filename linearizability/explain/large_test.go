@@ -12,9 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// long returns a linearizable history of one key by concurrent clients. values is the number of
-// distinct values; 0: all are distinct.
-func long(n, clients, values int, unknownPercent int, seed uint64) *history.History {
+// longHistory returns a linearizable history of one key by concurrent clients. values is the number
+// of distinct values; 0: all are distinct.
+func longHistory(n, clients, values int, unknownPercent int, seed uint64) *history.History {
 	r := rand.New(rand.NewPCG(seed, 1))
 	h := &history.History{}
 	held := history.Absent
@@ -73,7 +73,7 @@ var largeCases = []largeCase{
 func TestLongKeyExplainsSmall(t *testing.T) {
 	for _, c := range largeCases {
 		t.Run(c.name, func(t *testing.T) {
-			h := long(count(t, c.n)/10, c.clients, c.values, c.unknown, 3)
+			h := longHistory(count(t, c.n)/10, c.clients, c.values, c.unknown, 3)
 			staleAt(h)
 			spec, p, err := prepare(h)
 			require.NoError(t, err)
@@ -96,7 +96,7 @@ func TestBoundIsMet(t *testing.T) {
 	spec, p, err := prepare(h)
 	require.NoError(t, err)
 	k := newExplainer(h, spec, p)
-	got, _ := k.decide(everything(70), false, stepsMax)
+	got, _ := k.sweepSet(allIndices(70), false, stepsMax)
 	require.Equal(t, undecided, got)
 
 	k.steps = 0
@@ -163,7 +163,7 @@ func TestContract(t *testing.T) {
 	h.Operations[1].KeyRevision, h.Operations[1].Revision = 9, 9
 	spec, p, err = prepare(h)
 	require.NoError(t, err)
-	require.True(t, linearizable(spec, p.Ops))
+	require.True(t, isLinearizable(spec, p.Ops))
 }
 
 // No contradiction is invented for an empty key or a linearizable one.
@@ -179,7 +179,7 @@ func TestNoViolation(t *testing.T) {
 
 func BenchmarkKey(b *testing.B) {
 	for _, c := range largeCases {
-		h := long(c.n, c.clients, c.values, c.unknown, 3)
+		h := longHistory(c.n, c.clients, c.values, c.unknown, 3)
 		staleAt(h)
 		spec, p, err := prepare(h)
 		require.NoError(b, err)
@@ -198,6 +198,6 @@ func TestLensKeepsOddValuesApart(t *testing.T) {
 	h := keyOf("", put(1, 0, 1, "v1"), get(3, 4, 5, "\x00"))
 	spec, p, err := prepare(h)
 	require.NoError(t, err)
-	got, _ := newExplainer(h, spec, p).decide(everything(2), false, stepsMax)
+	got, _ := newExplainer(h, spec, p).sweepSet(allIndices(2), false, stepsMax)
 	require.Equal(t, impossible, got)
 }

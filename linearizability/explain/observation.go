@@ -74,8 +74,8 @@ func (k *explainer) writtenValue(i int32) (history.Value, bool) {
 }
 
 // heldValue returns a value that the key certainly held at some time during operation i: the value
-// that it wrote, or else the value that it observed. It returns false for an append, because
-// sentences describe an append by its effect.
+// that i wrote, or else the value that i observed. It returns false for an append, because
+// explanations describe an append by the data that it added and not by the resulting value.
 func (k *explainer) heldValue(i int32) (history.Value, bool) {
 	if k.ops[i].Kind == history.Append && k.ops[i].Writes() {
 		return history.Value{}, false
@@ -104,13 +104,13 @@ func (k *explainer) isAcknowledged(i int32) bool {
 // origin lists the possible sources of a value.
 type origin struct {
 	writes []int32 // sorted by invocation
-	// the value is the initial value
+	// initial is true if the value is also the key's initial value.
 	initial bool
 	last    int32 // the write that returned last, or -1
 }
 
-// originOf returns the possible sources of v that were invoked up to a time: the writes of v, and
-// the appends of a suffix of v.
+// originOf returns the possible sources of v that were invoked no later than `until`: the writes of
+// v, and the appends of a suffix of v.
 func (k *explainer) originOf(v history.Value, until int64) origin {
 	return k.originExcept(none, v, until)
 }
@@ -139,8 +139,8 @@ func (k *explainer) observedOrigin(x int32, v history.Value) origin {
 	return k.originExcept(x, v, returnTime(k.ops[x]))
 }
 
-// isCompleteBefore reports whether all writes of a value had returned before the operation by was
-// invoked.
+// isCompleteBefore reports whether all writes in `from` had returned before the operation `by` was
+// invoked. If there are no writes, it reports whether the value is the initial value.
 func (k *explainer) isCompleteBefore(from origin, by int32) bool {
 	if from.last < 0 {
 		return from.initial
@@ -148,8 +148,8 @@ func (k *explainer) isCompleteBefore(from origin, by int32) bool {
 	return k.precedes(from.last, by)
 }
 
-// showsPiece reports whether the value that operation i observed contains piece.
-func (k *explainer) showsPiece(i int32, piece string) bool {
+// observedSubstring reports whether the value that operation i observed contains piece.
+func (k *explainer) observedSubstring(i int32, piece string) bool {
 	v, ok := k.observedValue(i)
 	return ok && v.Present && strings.Contains(v.Data, piece)
 }

@@ -16,21 +16,23 @@ type projection struct {
 	// values maps each value that an operation returned or compared with to the latest return of
 	// such an operation.
 	values map[history.Value]int64
-	// revisions is the same for the revisions that a condition or a contract compares with.
+	// revisions maps each revision that a condition or the revision contract compares with to the
+	// latest return of such an operation.
 	revisions map[uint64]int64
 	// presence is the latest return of an operation for which observesPresence is true.
 	presence int64
-	// prefixes holds the present values, sorted, if there are appends. Any prefix of one of them is
-	// then distinguished, too.
+	// prefixes holds the data of the present entries of `values`, sorted, if the key has appends.
+	// Appends can extend a prefix of such a value to that value, so every prefix must be
+	// distinguished, too.
 	prefixes []string
 	appends  bool
 	contract bool
-	// other represents all present values that are not distinguished.
+	// other is the placeholder for all present values that the operations do not distinguish.
 	other history.Value
 }
 
-// otherRevision represents all revisions that are not distinguished. It can't be 0, which matches
-// any revision.
+// otherRevision is the placeholder for all revisions that the operations do not distinguish. It
+// can't be 0, which matches any revision.
 const otherRevision uint64 = math.MaxUint64
 
 // never is before all times.
@@ -85,7 +87,8 @@ func observesPresence(o model.Op) bool {
 	return o.Existed != history.NotSaid
 }
 
-// finish must be called after the last add.
+// finish sorts the prefixes and chooses the placeholder l.other. It must be called after the last
+// add.
 func (l *projection) finish() {
 	if l.appends {
 		for v := range l.values {
@@ -101,7 +104,7 @@ func (l *projection) finish() {
 	}
 }
 
-// valueUntil returns the time until which v is distinguished, or never.
+// valueUntil returns the latest return of an operation that mentions v, or never.
 func (l *projection) valueUntil(v history.Value) int64 {
 	if until, ok := l.values[v]; ok {
 		return until
@@ -109,7 +112,7 @@ func (l *projection) valueUntil(v history.Value) int64 {
 	return never
 }
 
-// revisionUntil returns the time until which r is distinguished, or never.
+// revisionUntil returns the latest return of an operation that compares with revision r, or never.
 func (l *projection) revisionUntil(r uint64) int64 {
 	if until, ok := l.revisions[r]; ok {
 		return until
@@ -136,6 +139,7 @@ func (l *projection) project(s model.State) model.State {
 	return s
 }
 
+// projectRevision maps a revision that no operation compares with to a placeholder.
 func (l *projection) projectRevision(r uint64) uint64 {
 	if len(l.revisions) == 0 {
 		return 0

@@ -45,7 +45,7 @@ func (s shape) generate(r *rand.Rand) *history.History {
 		o.Client = int32(1 + r.IntN(s.clients))
 		o.Key = "k"
 		o.Invoke, o.Return = middle-int64(r.IntN(25)), middle+int64(r.IntN(25))
-		effective := s.answer(r, spec, &state, &revision, &o)
+		effective := s.fillResult(r, spec, &state, &revision, &o)
 		if r.IntN(6) == 0 && (effective || r.IntN(2) == 0) {
 			o.Outcome, o.Return, o.Existed, o.Revision = history.Unknown, history.Forever, history.NotSaid, 0
 			o.Observed, o.HasObserved, o.KeyRevision = history.Absent, false, 0
@@ -95,8 +95,8 @@ func (s shape) condition(r *rand.Rand, state model.State) history.Condition {
 	return history.Condition{Kind: history.ValueEquals, Value: state.Value}
 }
 
-// answer gives an operation its result, applies it, and says whether it changed the key.
-func (s shape) answer(r *rand.Rand, spec model.Key, state *model.State, revision *uint64, o *history.Operation) bool {
+// fillResult gives an operation its result, applies it, and says whether it changed the key.
+func (s shape) fillResult(r *rand.Rand, spec model.Key, state *model.State, revision *uint64, o *history.Operation) bool {
 	if s.revisions != history.NoRevisions {
 		o.Revision = *revision
 		o.KeyRevision = state.Revision
@@ -171,8 +171,8 @@ func mutate(r *rand.Rand, h *history.History) {
 	h.Sort()
 }
 
-// each calls check with the given number of random histories, some of them mutated.
-func each(t *testing.T, count int, check func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared)) {
+// forEachRandomHistory calls check with the given number of random histories, some of them mutated.
+func forEachRandomHistory(t *testing.T, count int, check func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared)) {
 	for _, s := range shapes {
 		t.Run(s.name, func(t *testing.T) {
 			for seed := range uint64(count) {
@@ -224,13 +224,13 @@ func count(t *testing.T, full int) int {
 // A sweep over all operations agrees with the brute-force oracle, and a sweep over a subset never
 // rejects what the oracle accepts.
 func TestSweepAgreesWithAllOrders(t *testing.T) {
-	each(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
-		want := linearizable(spec, p.Ops)
+	forEachRandomHistory(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
+		want := isLinearizable(spec, p.Ops)
 		k := newExplainer(h, spec, p)
-		all := everything(len(p.Ops))
-		got, _ := k.decide(all, false, stepsMax)
+		all := allIndices(len(p.Ops))
+		got, _ := k.sweepSet(all, false, stepsMax)
 		require.Equal(t, want, got == possible, "all orders say %v, the sweep %v", want, got)
-		if got, _ := k.decide(all, true, stepsMax); want {
+		if got, _ := k.sweepSet(all, true, stepsMax); want {
 			require.Equal(t, possible, got, "loose")
 		}
 		for range 4 {
@@ -246,7 +246,7 @@ func TestSweepAgreesWithAllOrders(t *testing.T) {
 	})
 }
 
-func everything(n int) []int32 {
+func allIndices(n int) []int32 {
 	all := make([]int32, n)
 	for i := range all {
 		all[i] = int32(i)
@@ -258,8 +258,8 @@ func everything(n int) []int32 {
 // clients.
 func TestExplanations(t *testing.T) {
 	kinds := map[string]int{}
-	each(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
-		if linearizable(spec, p.Ops) {
+	forEachRandomHistory(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
+		if isLinearizable(spec, p.Ops) {
 			return
 		}
 		got := Key(h, spec, p, nil)
@@ -277,16 +277,16 @@ func TestExplanations(t *testing.T) {
 				alone = append(alone, p.Ops[at])
 			}
 		}
-		require.False(t, linearizable(spec, alone), "%v has an order: %s", got.Operations, got.Sentence)
+		require.False(t, isLinearizable(spec, alone), "%v has an order: %s", got.Operations, got.Sentence)
 		require.Contains(t, got.Sentence, "on key k, ")
 		require.Equal(t, got, Key(h, spec, p, nil), "a second time")
-		minimalSet(t, h, spec, p)
+		requireMinimalSet(t, h, spec, p)
 	})
 	t.Log(kinds)
 }
 
-// minimalSet checks that no operation can be left out of the set that the sentence is about.
-func minimalSet(t *testing.T, h *history.History, spec model.Key, p model.Prepared) {
+// requireMinimalSet checks that no operation can be left out of the set that the sentence is about.
+func requireMinimalSet(t *testing.T, h *history.History, spec model.Key, p model.Prepared) {
 	plain := spec
 	plain.Contract = false
 	k := newExplainer(h, plain, p)

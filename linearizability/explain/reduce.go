@@ -13,21 +13,21 @@ import (
 const (
 	// stepsMax bounds the explanation of one key, in steps of the model: about a second.
 	stepsMax = 4_000_000
-	// wholeStepsMax bounds one sweep over all operations of the key.
-	wholeStepsMax = 1_500_000
-	// setStepsMax bounds one sweep over a candidate set.
+	// keyStepsMax bounds one run of the checker in sweep.go over all operations of the key.
+	keyStepsMax = 1_500_000
+	// setStepsMax bounds one run of the checker in sweep.go over a candidate set of operations.
 	setStepsMax = 60_000
 	// windowStepsEach is added to setStepsMax for each operation of a window: see findWindow.
 	windowStepsEach = 40
 	// searchStepsMax bounds one search over a prefix of the key's history.
 	searchStepsMax = 200_000
-	// searchOperationsMax is the most operations for which findSetBySearch runs. Its bisection then
-	// takes about a dozen searches.
+	// searchOperationsMax is the largest number of operations for which findSetBySearch runs. Its
+	// bisection then takes about a dozen searches.
 	searchOperationsMax = 4_000
-	// exactOperationsMax is the size of the largest set whose subsets are all tried, the smallest
-	// first.
+	// exactOperationsMax is the size of the largest set for which minimize tries all subsets, the
+	// smallest first.
 	exactOperationsMax = 28
-	// exactStepsMax bounds that enumeration of subsets.
+	// exactStepsMax bounds the steps that minimize spends on trying all subsets of a set.
 	exactStepsMax = 800_000
 )
 
@@ -37,7 +37,7 @@ type explainer struct {
 	h    *history.History
 	spec model.Key
 	ops  []model.Op
-	// maps indices of ops to indices of h.Operations
+	// index maps indices of ops to indices of h.Operations.
 	index  []int32
 	writes writeIndex
 	steps  int64 // how many of stepsMax remain
@@ -45,7 +45,8 @@ type explainer struct {
 	// known. Later operations are ignored. A write that is pending at the cut may or may not have
 	// taken effect; if it has, its result counts.
 	cut int64
-	// culprit is the operation that returned at the cut, or -1.
+	// culprit is the operation whose return, at the time `cut`, makes the history non-linearizable.
+	// It is -1 if that operation is not known.
 	culprit int32
 	texts   map[history.Value]string // replaces the texts of values that would print alike
 }
@@ -57,8 +58,9 @@ func newExplainer(h *history.History, spec model.Key, p model.Prepared) *explain
 	}
 }
 
-// findMinimalSet returns a minimal contradictory set. It starts from the tier's conflict if that is
-// contradictory, and otherwise from the first set that a sweep, the zones or a search finds.
+// findMinimalSet returns a minimal contradictory set of operations. It starts from conflict, the
+// set that the caller's checker has found, if that set is contradictory. Otherwise it starts from
+// the first set that it finds by a sweep, by package zones or by package search.
 func (k *explainer) findMinimalSet(conflict []int32) ([]int32, bool) {
 	for _, set := range [][]int32{conflict, k.withWriters(conflict)} {
 		if len(set) > 0 && k.isContradictory(set) {
@@ -93,13 +95,15 @@ func (k *explainer) withWriters(set []int32) []int32 {
 // isContradictory reports whether the set is known to be contradictory. It returns false if the set
 // has a linearization, or if the budget ran out.
 func (k *explainer) isContradictory(set []int32) bool {
-	got, _ := k.decide(set, false, setStepsMax)
+	got, _ := k.sweepSet(set, false, setStepsMax)
 	return got == impossible
 }
 
-// decide sweeps over a set, and if the set is impossible also returns the operation at whose return
-// that shows. With loose, operations of unknown outcome in the set are treated as free writes.
-func (k *explainer) decide(set []int32, loose bool, budget int64) (answer, int32) {
+// sweepSet decides whether a set of operations has a linearization, within budget steps. If it has
+// none, sweepSet also returns the operation at whose return the contradiction shows. With loose,
+// the set's operations of unknown outcome are weakened to free writes (see freeWrite), like the
+// writes outside the set.
+func (k *explainer) sweepSet(set []int32, loose bool, budget int64) (feasibility, int32) {
 	if k.steps <= 0 {
 		return undecided, -1
 	}
@@ -155,14 +159,15 @@ func asUnknown(o model.Op) model.Op {
 	return o
 }
 
-// findCut sweeps over all operations to set k.cut and k.culprit, and reports whether it succeeded.
+// findCut sweeps over all operations to find the time at which the history stops being
+// linearizable. It sets k.cut and k.culprit, and reports whether it succeeded.
 func (k *explainer) findCut() bool {
 	all := make([]int32, len(k.ops))
 	for i := range all {
 		all[i] = int32(i)
 	}
 	for _, loose := range []bool{false, true} {
-		switch got, culprit := k.decide(all, loose, wholeStepsMax); got {
+		switch got, culprit := k.sweepSet(all, loose, keyStepsMax); got {
 		case impossible:
 			k.culprit, k.cut = culprit, returnTime(k.ops[culprit])
 			return true
@@ -174,8 +179,8 @@ func (k *explainer) findCut() bool {
 }
 
 // findWindow returns a contradictory set that consists of the last n operations that returned up to
-// the cut and, if necessary, the writes that were pending then. It doubles n until the set is
-// contradictory.
+// k.cut, the time at which the history stops being linearizable. If necessary it adds the writes
+// that were pending then. It doubles n until the set is contradictory.
 func (k *explainer) findWindow() ([]int32, bool) {
 	before := k.returnedBeforeCut()
 	var pending []int32
@@ -188,12 +193,12 @@ func (k *explainer) findWindow() ([]int32, bool) {
 		n = min(n, len(before))
 		set := slices.Clone(before[len(before)-n:])
 		slices.Sort(set)
-		if got, _ := k.decide(set, false, setStepsMax+int64(n)*windowStepsEach); got == impossible {
+		if got, _ := k.sweepSet(set, false, setStepsMax+int64(n)*windowStepsEach); got == impossible {
 			return set, true
 		}
 		set = append(set, pending...)
 		slices.Sort(set)
-		if got, _ := k.decide(set, false, wholeStepsMax); got == impossible {
+		if got, _ := k.sweepSet(set, false, keyStepsMax); got == impossible {
 			return set, true
 		}
 		if n == len(before) {
@@ -202,8 +207,8 @@ func (k *explainer) findWindow() ([]int32, bool) {
 	}
 }
 
-// returnedBeforeCut returns the operations that had returned at the cut, sorted by return, with the
-// culprit last.
+// returnedBeforeCut returns the operations that had returned at the time k.cut, sorted by return,
+// with k.culprit last.
 func (k *explainer) returnedBeforeCut() []int32 {
 	var before []int32
 	for i, o := range k.ops {
@@ -234,8 +239,9 @@ func (k *explainer) zoneConflict() []int32 {
 	return validIndices(r.Conflict, len(k.ops))
 }
 
-// findSetBySearch is the fallback for keys with too much concurrency for a sweep. It finds the cut
-// by bisection with package search, and then removes what it can. The set may remain large.
+// findSetBySearch is the fallback for keys with too much concurrency for a sweep. It finds k.cut,
+// the time at which the history stops being linearizable, by bisection with package search. Then it
+// removes as many operations as it can. The set may remain large.
 func (k *explainer) findSetBySearch() ([]int32, bool) {
 	if len(k.ops) > searchOperationsMax {
 		return nil, false
@@ -301,14 +307,15 @@ func (k *explainer) minimize(set []int32) []int32 {
 	return k.shrink(set)
 }
 
-// sortByPreference orders a set by rank for the enumeration of subsets: the culprit first, then
-// acknowledged writes, which make the clearest explanations.
+// sortByPreference orders a set for the enumeration of its subsets. k.culprit comes first, and then
+// the acknowledged writes, which make the clearest explanations.
 func (k *explainer) sortByPreference(set []int32) []int32 {
 	order := slices.Clone(set)
 	slices.SortStableFunc(order, func(a, b int32) int { return k.rank(a) - k.rank(b) })
 	return order
 }
 
+// rank returns the sort key of operation i for sortByPreference.
 func (k *explainer) rank(i int32) int {
 	switch o := k.ops[i]; {
 	case i == k.culprit:

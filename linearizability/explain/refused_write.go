@@ -10,9 +10,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// refusedWrites are the writes with one effect that must not have taken effect, because they were
-// refused or their condition failed. They are indices into History.Operations, because
-// explainer.ops omits refused operations.
+// refusedWrites is a group of writes that have the same effect and must not have taken effect,
+// because they were refused or their condition failed. They are indices into History.Operations,
+// because explainer.ops omits refused operations.
 type refusedWrites struct {
 	effect  effect
 	writes  []int32 // by invocation
@@ -52,8 +52,8 @@ func (k *explainer) refusalsBefore(x int32) []*refusedWrites {
 	return all
 }
 
-// describeOnlyWriters states that only refused writes had the effect: "only a refused put by client
-// 2 wrote".
+// describeOnlyWriters returns a clause that says that only the refused writes r had some effect:
+// "only a refused put by client 2 wrote". did is the verb for that effect.
 func (k *explainer) describeOnlyWriters(r *refusedWrites, did string) string {
 	name, first := r.name(), k.h.ClientName(k.h.Operations[r.writes[0]].Client)
 	switch n := len(r.writes); {
@@ -127,7 +127,7 @@ func (k *explainer) explainRefusedRead(x int32, v history.Value, result string) 
 		case v.Present && r.effect == effect{history.Put, v.Data}:
 			return k.newRefusedRead(r, result+", which "+k.describeOnlyWriters(r, "wrote"), x)
 		case !v.Present && r.effect.kind == history.Delete:
-			return k.newRefusedRead(r, fmt.Sprintf("%s, although the key held %s from the start and %s", result, k.text(k.spec.Initial), k.describeOnlyWriters(r, "deleted it")), x)
+			return k.newRefusedRead(r, fmt.Sprintf("%s, although the key held %s from the start and %s", result, k.formatValue(k.spec.Initial), k.describeOnlyWriters(r, "deleted it")), x)
 		}
 	}
 	if !v.Present {
@@ -142,7 +142,7 @@ func (k *explainer) explainRefusedRead(x int32, v history.Value, result string) 
 		if p.effect.value == v.Data {
 			return k.newRefusedRead(p.refused, result+", which "+k.describeOnlyWriters(p.refused, did), x)
 		}
-		return k.newRefusedRead(p.refused, fmt.Sprintf("%s and shows %s, which %s", result, k.text(history.Of(p.effect.value)), k.describeOnlyWriters(p.refused, did)), x)
+		return k.newRefusedRead(p.refused, fmt.Sprintf("%s and shows %s, which %s", result, k.formatValue(history.Of(p.effect.value)), k.describeOnlyWriters(p.refused, did)), x)
 	}
 	return nil
 }

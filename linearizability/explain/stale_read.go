@@ -16,8 +16,9 @@ type staleRead struct {
 	from  origin // the writes of old
 	newer int32  // precedes read in real time, and wrote or observed new
 	new   history.Value
-	// seen is an operation that observed old before newer was invoked, or -1. It is needed as proof
-	// that old came first if the write of old had not returned by then.
+	// seen is an operation that observed the old value before `newer` was invoked, or -1. If the
+	// write of the old value had not returned by then, only such an observation proves that the old
+	// value came first.
 	seen int32
 }
 
@@ -50,8 +51,9 @@ func (k *explainer) explainStaleRead(set []int32) *verdict.Contradiction {
 	return nil
 }
 
-// newStaleRead pairs x with o, if o precedes x in real time and the key held another value during o
-// than x observed.
+// newStaleRead returns the staleRead in which x missed the newer value of o. It returns false
+// unless o precedes x in real time, and the key held a different value during o than the value that
+// x observed.
 func (k *explainer) newStaleRead(x, o int32) (staleRead, bool) {
 	r := staleRead{read: x, newer: o, seen: -1}
 	var met, shown bool
@@ -126,7 +128,8 @@ func (k *explainer) classifyStaleRead(r staleRead) *verdict.Contradiction {
 	return k.describeOverwrite(r, verdict.StaleRead, "")
 }
 
-// describeOverwrite returns the default sentence for a stale read, followed by more.
+// describeOverwrite returns the default explanation of a stale read. The text `more` is appended to
+// its sentence.
 func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more string) *verdict.Contradiction {
 	result := k.describeResultOn(r.read, r.old)
 	if !k.isAcknowledged(r.newer) {
@@ -142,7 +145,7 @@ func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more strin
 		}
 		return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 	}
-	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", result, k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.text(r.new), k.clientName(r.read), more)
+	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", result, k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.formatValue(r.new), k.clientName(r.read), more)
 	return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 }
 
@@ -150,7 +153,7 @@ func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more strin
 // "no client": "wrote v1", "deleted it".
 func (k *explainer) describeReplacement(v history.Value) string {
 	if v.Present {
-		return "wrote " + k.text(v)
+		return "wrote " + k.formatValue(v)
 	}
 	return "deleted it"
 }
@@ -158,13 +161,13 @@ func (k *explainer) describeReplacement(v history.Value) string {
 // explainLostUpdate explains an acknowledged write that later operations ignore.
 func (k *explainer) explainLostUpdate(r staleRead) *verdict.Contradiction {
 	if k.isConditionalWrite(r.read) {
-		return k.describeOverwrite(r, verdict.LostUpdate, ", so that "+k.text(r.new)+" was lost")
+		return k.describeOverwrite(r, verdict.LostUpdate, ", so that "+k.formatValue(r.new)+" was lost")
 	}
 	if !k.isAcknowledged(r.newer) || !r.new.Present || !k.isIgnored(r) {
 		return nil
 	}
 	sentence := fmt.Sprintf("%s was acknowledged and then lost: %s%s, and no client ever saw %s",
-		k.describeOperation(r.newer), k.describeLaterResult(r.read, r.old), k.describeOrigin(r.old, r.from), k.text(r.new))
+		k.describeOperation(r.newer), k.describeLaterResult(r.read, r.old), k.describeOrigin(r.old, r.from), k.formatValue(r.new))
 	return k.newContradiction(verdict.LostUpdate, sentence, r.from.last, r.newer, r.read)
 }
 
@@ -173,7 +176,7 @@ func (k *explainer) explainLostUpdate(r staleRead) *verdict.Contradiction {
 func (k *explainer) isIgnored(r staleRead) bool {
 	const missesMin = 2
 	misses := 0
-	later := history.Forever // the earliest time at which another write may overwrite it
+	later := history.Forever // the earliest time at which a write may overwrite r.new
 	for i, o := range k.ops {
 		c := int32(i)
 		if v, ok := k.observedValue(c); ok && (v == r.new || k.writes.appends && v.Present && strings.HasPrefix(v.Data, r.new.Data)) {
@@ -224,9 +227,11 @@ func (k *explainer) explainAlternation(r staleRead) *verdict.Contradiction {
 	return k.describeAlternation(r.old, from, v, k.originOf(v, returnTime(k.ops[y])), x1, y, x2)
 }
 
+// describeAlternation describes that x1 observed the value a, then y observed b, and then x2
+// observed a again.
 func (k *explainer) describeAlternation(a history.Value, fromA origin, b history.Value, fromB origin, x1, y, x2 int32) *verdict.Contradiction {
 	sentence := fmt.Sprintf("results alternate between %s%s and %s%s: %s, then %s, then %s again, although no client %s again",
-		k.text(a), k.describeOrigin(a, fromA), k.text(b), k.describeOrigin(b, fromB), k.describeEffect(x1), k.describeEffect(y), k.describeEffect(x2), k.describeReplacement(a))
+		k.formatValue(a), k.describeOrigin(a, fromA), k.formatValue(b), k.describeOrigin(b, fromB), k.describeEffect(x1), k.describeEffect(y), k.describeEffect(x2), k.describeReplacement(a))
 	return k.newContradiction(verdict.SplitBrain, sentence, fromA.last, fromB.last, x1, y, x2)
 }
 
@@ -250,9 +255,9 @@ func (k *explainer) firstObserver(after int32, match func(history.Value) bool) i
 	return found
 }
 
-// mutualMax bounds how many operations explainMutuallyIgnored examines, because its work is
-// quadratic.
-const mutualMax = 1000
+// mutualOperationsMax bounds how many operations explainMutuallyIgnored examines, because its work
+// is quadratic.
+const mutualOperationsMax = 1000
 
 // explainMutuallyIgnored explains two clients that each ignore an acknowledged write of the other.
 func (k *explainer) explainMutuallyIgnored(r staleRead) *verdict.Contradiction {
@@ -261,12 +266,12 @@ func (k *explainer) explainMutuallyIgnored(r staleRead) *verdict.Contradiction {
 		return nil
 	}
 	var writes []int32 // the acknowledged writes of r.read's client
-	for i, o := range k.ops[:min(len(k.ops), mutualMax)] {
+	for i, o := range k.ops[:min(len(k.ops), mutualOperationsMax)] {
 		if _, ok := k.writtenValue(int32(i)); ok && o.Client == here && k.isAcknowledged(int32(i)) {
 			writes = append(writes, int32(i))
 		}
 	}
-	for i, o := range k.ops[:min(len(k.ops), mutualMax)] {
+	for i, o := range k.ops[:min(len(k.ops), mutualOperationsMax)] {
 		x := int32(i)
 		if v, ok := k.observedValue(x); o.Client != there || !ok || !v.Present || len(k.writes.producersOf(k.ops, v)) != 1 {
 			continue
@@ -297,7 +302,7 @@ func (k *explainer) explainReappearance(r staleRead) *verdict.Contradiction {
 	if !k.isAcknowledged(r.newer) {
 		return k.describeAlternation(r.old, r.from, r.new, newer, r.seen, r.newer, r.read)
 	}
-	what := "overwrote it with " + k.text(r.new)
+	what := "overwrote it with " + k.formatValue(r.new)
 	kind := verdict.StaleRead
 	switch {
 	case k.ops[r.newer].Kind == history.Delete:
@@ -310,7 +315,8 @@ func (k *explainer) explainReappearance(r staleRead) *verdict.Contradiction {
 	return k.newContradiction(kind, sentence, writer, r.seen, r.newer, r.read)
 }
 
-// explainOppositeOrders explains two values each of which the key held before the other.
+// explainOppositeOrders explains two values, each written once, that the results show in both
+// orders: v before u, and also u before v.
 func (k *explainer) explainOppositeOrders(set []int32) *verdict.Contradiction {
 	for _, i := range slices.Clone(set) {
 		if v, ok := k.observedValue(i); ok && len(k.writes.of(v).byInvoke) == 1 {
@@ -347,7 +353,7 @@ func (k *explainer) findOppositeOrder(set []int32, a1, b2 int32, v, u history.Va
 				continue
 			}
 			sentence := fmt.Sprintf("clients disagree which of %s%s and %s%s came first: %s before %s, but %s before %s",
-				k.text(v), k.describeOrigin(v, fromV), k.text(u), k.describeOrigin(u, fromU), k.describeEffect(a1), k.describeEffect(b2), k.describeEffect(b1), k.describeEffect(a2))
+				k.formatValue(v), k.describeOrigin(v, fromV), k.formatValue(u), k.describeOrigin(u, fromU), k.describeEffect(a1), k.describeEffect(b2), k.describeEffect(b1), k.describeEffect(a2))
 			return k.newContradiction(verdict.SplitBrain, sentence, a1, b2, b1, a2, fromV.last, fromU.last)
 		}
 	}

@@ -9,11 +9,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// answer is the result of a sweep: whether a set of operations has a linearization.
-type answer uint8
+// feasibility is the result of a bounded search, such as whether a set of operations has a
+// linearization. It is undecided if the search reached its bound.
+type feasibility uint8
 
 const (
-	undecided answer = iota
+	undecided feasibility = iota
 	possible
 	impossible
 )
@@ -33,14 +34,15 @@ type sweep struct {
 	spec       model.Key
 	projection *projection
 	slots      [pendingMax]model.Op
-	pending    uint64      // slots in use
-	reads      uint64      // slots whose operation changes nothing
-	free       []freeWrite // the free writes that may happen at the current time
-	configs    []config
-	spare      []config
-	stack      []config
-	visited    map[config]struct{}
-	steps      *int64 // the remaining budget
+	pending    uint64 // slots in use
+	reads      uint64 // slots whose operation changes nothing
+	// free holds the writes outside the set that may happen at the current time.
+	free    []freeWrite
+	configs []config
+	spare   []config
+	stack   []config
+	visited map[config]struct{}
+	steps   *int64 // the remaining budget
 }
 
 // config is one possible configuration at the sweep's current time.
@@ -49,52 +51,52 @@ type config struct {
 	applied uint64 // pending slots that have taken effect
 }
 
-// event is one step of a sweep. Events at the same time are ordered by phase, so that operations
-// whose intervals touch are concurrent, and an operation that retires at the time of a return can
-// still affect that return.
+// event is one step of a sweep. Events at the same time are ordered by phase. So operations whose
+// intervals touch are concurrent, and an optional operation that is dropped (phaseRetire) at the
+// time of a return can still affect that return.
 type event struct {
 	at    int64
 	phase phase
-	op    int32 // index of an operation or, for appears and disappears, of a free write
+	op    int32 // index of an operation, or of a free write
 }
 
 // phase is the type of an event, and orders events at the same time.
 type phase uint8
 
 const (
-	invokes    phase = iota
-	appears          // a free write becomes possible
-	disappears       // a free write stops being possible
-	returns
-	retires // an optional operation can no longer affect any result
+	phaseInvoke         phase = iota
+	phaseFreeWriteStart       // a free write becomes possible
+	phaseFreeWriteEnd         // a free write stops being possible
+	phaseReturn
+	phaseRetire // an optional operation can no longer affect any result
 )
 
 // sweepOperation is an operation of the set, with the sweep's bookkeeping.
 type sweepOperation struct {
 	op       model.Op
 	optional bool // the operation may take effect once or never
-	// when an optional operation retires
+	// until is the time after which an optional operation can no longer affect any result.
 	until int64
 	slot  int8
 }
 
 // run reports whether the set has a linearization. If not, it also returns the index of the
 // operation whose return completes the contradiction.
-func (s *sweep) run(members []sweepOperation, frees []freeWrite) (answer, int) {
+func (s *sweep) run(members []sweepOperation, frees []freeWrite) (feasibility, int) {
 	s.visited = map[config]struct{}{}
 	s.configs = append(s.configs[:0], config{state: s.projection.project(s.spec.Start())})
 	for _, e := range schedule(members, frees) {
 		switch e.phase {
-		case appears:
+		case phaseFreeWriteStart:
 			s.free = append(s.free, frees[e.op])
-		case disappears:
+		case phaseFreeWriteEnd:
 			s.expand(-1)
 			s.free = slices.DeleteFunc(s.free, func(f freeWrite) bool { return f == frees[e.op] })
-		case invokes:
+		case phaseInvoke:
 			if !s.admit(&members[e.op]) {
 				return undecided, 0
 			}
-		case retires, returns:
+		case phaseRetire, phaseReturn:
 			s.complete(&members[e.op])
 			if len(s.configs) == 0 && *s.steps > 0 {
 				return impossible, int(e.op)
@@ -115,29 +117,30 @@ func schedule(members []sweepOperation, frees []freeWrite) []event {
 		if m.optional && m.until < m.op.Invoke {
 			continue
 		}
-		events = append(events, event{at: m.op.Invoke, phase: invokes, op: int32(i)})
+		events = append(events, event{at: m.op.Invoke, phase: phaseInvoke, op: int32(i)})
 		if m.optional {
-			events = append(events, event{at: m.until, phase: retires, op: int32(i)})
+			events = append(events, event{at: m.until, phase: phaseRetire, op: int32(i)})
 			continue
 		}
-		events = append(events, event{at: returnTime(m.op), phase: returns, op: int32(i)})
+		events = append(events, event{at: returnTime(m.op), phase: phaseReturn, op: int32(i)})
 		last = max(last, returnTime(m.op))
 	}
 	for i, f := range frees {
-		events = append(events, event{at: f.from, phase: appears, op: int32(i)}, event{at: f.until, phase: disappears, op: int32(i)})
+		events = append(events, event{at: f.from, phase: phaseFreeWriteStart, op: int32(i)}, event{at: f.until, phase: phaseFreeWriteEnd, op: int32(i)})
 	}
 	slices.SortStableFunc(events, func(a, b event) int {
 		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.phase, b.phase))
 	})
 	for i := len(events); i > 0; i-- {
-		if events[i-1].phase == returns && events[i-1].at == last {
+		if events[i-1].phase == phaseReturn && events[i-1].at == last {
 			return events[:i]
 		}
 	}
 	return nil
 }
 
-// admit gives an invoked operation a slot. It returns false if none is free.
+// admit assigns a slot in s.slots to an operation that is being invoked. It returns false if no
+// slot is free.
 func (s *sweep) admit(m *sweepOperation) bool {
 	slot := bits.TrailingZeros64(^s.pending)
 	if slot >= pendingMax {
@@ -253,8 +256,9 @@ func (s *sweep) applyReads(c config) config {
 	return c
 }
 
-// apply returns the state after a free write. Under a contract, a free write with a revision can
-// happen only once, and one without does not advance State.Seen.
+// apply returns the state after the free write f. Under a revision contract (history.Contract), a
+// free write with a revision can happen only once, and a free write without a revision does not
+// advance State.Seen.
 func (f freeWrite) apply(spec model.Key, s model.State) (model.State, bool) {
 	if spec.Contract && f.wrote != 0 {
 		if f.wrote <= s.Seen {

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// text formats a value for a sentence.
-func (k *explainer) text(v history.Value) string {
+// formatValue formats a value for a sentence.
+func (k *explainer) formatValue(v history.Value) string {
 	if shown, ok := k.texts[v]; ok {
 		return shown
 	}

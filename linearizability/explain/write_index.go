@@ -121,16 +121,18 @@ func returnTime(o model.Op) int64 {
 	return max(o.Return, o.Invoke)
 }
 
-// freeWrite is the weakened form of writes outside the set: an effect that may happen any number of
-// times between from and until.
+// freeWrite is the weakened form of the writes of one effect that are outside the set being
+// checked. The effect may happen any number of times between from and until, regardless of any
+// condition. See the package comment.
 type freeWrite struct {
 	effect
 	wrote       uint64
 	from, until int64
 }
 
-// freeWrites returns the free writes for the set kept. It omits the effects whose values the
-// projection does not distinguish, unless an operation observes the key's presence.
+// freeWrites returns the weakened form of all writes outside the set `kept`. It omits the effects
+// whose values no operation of the set distinguishes (see projection), unless an operation observes
+// whether the key is present.
 func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 	var all []freeWrite
 	add := func(f freeWrite, w writers, skip func(int32) bool) {
@@ -156,9 +158,9 @@ func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 	return all
 }
 
-// freeRevision returns the revision for a free write whose revision is not distinguished. Under a
-// contract that is 0, so that the write does not advance State.Seen, which is the weaker
-// constraint.
+// freeRevision returns the revision for a free write whose real revision no operation compares
+// with. Under a revision contract it returns 0, so that the write does not advance State.Seen. That
+// is the weaker constraint.
 func (k *explainer) freeRevision(l *projection) uint64 {
 	if l.contract || len(l.revisions) == 0 {
 		return 0

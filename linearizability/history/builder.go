@@ -16,13 +16,13 @@ type Builder struct {
 	// slice would copy each operation several times.
 	chunks [][]Operation
 	count  int
-	// In most histories the ids are first, first+1, and so on, so that an id gives the index
-	// directly. dense counts those operations. From the first id that breaks the sequence on,
-	// sparse maps ids to indices.
+	// These fields map the id of an operation to its index. In most histories the ids are first,
+	// first+1, and so on, so that an id gives the index directly; dense counts those operations.
+	// From the first id that breaks the sequence on, the map sparse is used.
 	first    uint64
 	dense    int
 	sparse   map[uint64]int32
-	returned []uint64         // a bit for each operation
+	returned []uint64         // a bit for each operation: set once it has returned
 	markByID map[uint64]int32 // maps the id of a mark to its index in marks
 }
 

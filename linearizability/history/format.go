@@ -54,7 +54,7 @@ func kindWithArticle(k Kind) string {
 	return "a " + kindNames[k]
 }
 
-// timeUnit is the only unit of time.
+// timeUnit is the only value that the header's field "unit" may have: times are nanoseconds.
 const timeUnit = "ns"
 
 // field identifies a top-level JSON field of a line.
@@ -172,7 +172,7 @@ func setOf(members ...field) (s fieldSet) {
 
 func (s fieldSet) has(f field) bool { return s&(1<<f) != 0 }
 
-// String lists the names.
+// String lists the names of the fields in the set.
 func (s fieldSet) String() string {
 	var names []string
 	for f := range fieldsCount {

@@ -397,7 +397,7 @@ func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64
 	}
 	called, ok := Operation{}, false
 	if id = s.values[fieldID].number; s.present.has(fieldID) {
-		if called, ok = call(id); !ok { // look up the call first: the schema depends on it
+		if called, ok = call(id); !ok { // the line's schema depends on the call
 			return id, result, recordErrorf("operation %d returns and is not under way", id)
 		}
 	}

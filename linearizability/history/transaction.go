@@ -111,7 +111,7 @@ type StepResult struct {
 	Count   int64  // of Get: the keys in the range, ignoring Limit; or NotCounted
 	More    bool   // of Get: the range has more keys than Pairs
 	Deleted int64  // of Delete
-	// Succeeded and Results are those of a Transact.
+	// Succeeded and Results are the result of a nested transaction (a step of kind Transact).
 	Succeeded bool
 	Results   []StepResult
 }
@@ -161,8 +161,8 @@ func (t *Transaction) Ran() []Step {
 	return t.Else
 }
 
-// MayWrite reports whether the transaction could change the result of a later one. If it could not,
-// and its outcome is unknown, it constrains nothing.
+// MayWrite reports whether the transaction could change the result of a later transaction. A
+// transaction of unknown outcome that cannot do so is irrelevant for a linearization.
 func (t *Transaction) MayWrite() bool {
 	switch t.Kind {
 	case Defragment:

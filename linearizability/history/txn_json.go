@@ -472,7 +472,7 @@ func checkResults(ran []Step, results []StepResult, unavailable bool) error {
 func normalizeCounts(ran []Step, results []StepResult) {
 	for i := range results {
 		if i >= len(ran) {
-			return // checkResults reports this
+			return // checkResults rejects the surplus results
 		}
 		if ran[i].Kind != Get && results[i].Count == NotCounted {
 			results[i].Count = 0

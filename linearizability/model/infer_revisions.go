@@ -20,7 +20,8 @@ type observedRevision struct {
 }
 
 // inferRevisions attributes each observed revision that no acknowledged write reports to a write of
-// unknown outcome. Revisions whose value is known come first, because they have fewer candidates.
+// unknown outcome. It handles the revisions whose value is known first, because they have fewer
+// candidate writes.
 func (p *Prepared) inferRevisions(initial history.Value) {
 	claims, w := p.unattributedRevisions(), p.indexUnknownWrites()
 	w.unreportedSince = p.unreportedSince(initial)
@@ -39,7 +40,7 @@ func (p *Prepared) unattributedRevisions() []observedRevision {
 	written := map[uint64]bool{}
 	for _, o := range p.Ops {
 		if o.Kind != history.Delete {
-			written[o.Wrote] = true // 0 is harmless: it is never an observed revision
+			written[o.Wrote] = true // the key 0 is harmless: no result observes it
 		}
 	}
 	at := map[uint64]int{}
@@ -115,8 +116,8 @@ func (p *Prepared) attributeRevision(c observedRevision, w unknownWrites, initia
 	if c.hasValue {
 		candidates = w.byValue[c.value.Data]
 	}
-	// The likeliest candidate is the last one invoked before the deadline. Candidates are sorted by
-	// invocation.
+	// The likeliest writer is the last candidate that was invoked before c.deadline. The candidates
+	// are sorted by invocation.
 	writer := -1
 	end := sort.Search(len(candidates), func(n int) bool { return p.Ops[candidates[n]].Invoke > c.deadline })
 	for n := end - 1; n >= 0 && !(ambiguous && writer >= 0); n-- {
@@ -129,7 +130,9 @@ func (p *Prepared) attributeRevision(c observedRevision, w unknownWrites, initia
 		}
 	}
 	if ambiguous && !w.compared[c.revision] {
-		return // in the model, a value of unknown revision matches any read of it
+		// Attributing no write is safe here: in the model, a value of unknown revision matches any
+		// read of that value.
+		return
 	}
 	if writer >= 0 {
 		p.Ops[writer].Wrote = c.revision

@@ -14,8 +14,8 @@ import "github.com/lockstepdb/lockstep/linearizability/history"
 type Key struct {
 	// Initial is what the key holds before the first operation.
 	Initial history.Value
-	// Contract makes revisions part of each result: see history.Contract. Otherwise they are used
-	// only to evaluate conditions on revisions.
+	// Contract makes the revisions part of each result, so that Step checks them: see
+	// history.Contract. Otherwise revisions are used only to evaluate conditions on revisions.
 	Contract bool
 }
 
@@ -25,11 +25,11 @@ type State struct {
 	// Revision is the mod revision of a present value. It is 0 if the revision is not known or the
 	// key is absent.
 	Revision uint64
-	// Seen is the newest revision of the store that is known so far. It is maintained only under a
-	// contract.
+	// Seen is the newest revision of the store that is known so far. It is maintained only if
+	// Key.Contract is set.
 	Seen uint64
-	// Low and High bound the revision of a present value whose revision is not known. They are
-	// maintained only under a contract, and High is 0 if there is no upper bound.
+	// Low and High bound the mod revision of a present value whose revision is not known. High is 0
+	// if there is no upper bound. Both are maintained only if Key.Contract is set.
 	Low, High uint64
 }
 
@@ -61,8 +61,8 @@ func (k Key) Step(s State, o Op) (State, bool) {
 // stepUnknown applies an operation of unknown outcome.
 func (k Key) stepUnknown(s State, o Op) (State, bool) {
 	if !conditionHolds(s, o.Condition) || o.Kind == history.Delete && !s.Value.Present {
-		// If a result observed this write's revision, the write took effect, so it can't be
-		// linearized where it has none.
+		// The write has no effect in this state. That is illegal if a result has observed the
+		// write's revision (o.Wrote), which proves that the write took effect.
 		return s, !k.Contract || o.Wrote == 0
 	}
 	if k.Contract {
@@ -149,8 +149,8 @@ func (k Key) stepWrite(s State, o Op) (State, bool) {
 	return applyWrite(s, o), true
 }
 
-// applyBoundedWrite is applyWrite under a contract. If the write's revision is not known, low
-// becomes its lower bound.
+// applyBoundedWrite is applyWrite for a model with Key.Contract. If the write's revision is not
+// known, low becomes the lower bound of that revision (State.Low).
 func applyBoundedWrite(s State, o Op, low uint64) State {
 	s = applyWrite(s, o)
 	s.Low, s.High = 0, 0

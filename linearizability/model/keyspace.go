@@ -7,7 +7,7 @@ type entry struct {
 	key, value string
 	mod        int64 // revision of the last write
 	create     int64 // revision of the write that made it present
-	version    int64 // number of writes since then
+	version    int64 // number of writes since the key was created
 	lease      int64 // 0: none
 }
 

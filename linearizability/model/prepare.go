@@ -2,7 +2,8 @@ package model
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
 
-// Prepared is a partition of a history in the form that the tiers take.
+// Prepared is a partition of a history in the form that the checking algorithms (packages witness,
+// zones and search) take.
 type Prepared struct {
 	Ops []Op
 	// Index maps back to the history: Ops[i] is History.Operations[Index[i]].

@@ -275,21 +275,21 @@ func (s *StoreState) compare(compares []history.Compare) bool {
 func compareHolds(c *history.Compare, e *entry, present bool) bool {
 	switch c.Target {
 	case history.KeyValue:
-		return present && related(c.Relation, e.value, c.Value)
+		return present && relationHolds(c.Relation, e.value, c.Value)
 	case history.ModRevision:
-		return related(c.Relation, e.mod, c.Number)
+		return relationHolds(c.Relation, e.mod, c.Number)
 	case history.CreateRevision:
-		return related(c.Relation, e.create, c.Number)
+		return relationHolds(c.Relation, e.create, c.Number)
 	case history.Version:
-		return related(c.Relation, e.version, c.Number)
+		return relationHolds(c.Relation, e.version, c.Number)
 	case history.KeyLease:
-		return related(c.Relation, e.lease, c.Number)
+		return relationHolds(c.Relation, e.lease, c.Number)
 	}
 	panic(fmt.Sprintf("comparison with %s", c.Target))
 }
 
-// related reports whether a and b are in the relation r.
-func related[T int64 | string](r history.Relation, a, b T) bool {
+// relationHolds reports whether a and b are in the relation r.
+func relationHolds[T int64 | string](r history.Relation, a, b T) bool {
 	switch r {
 	case history.Equal:
 		return a == b

@@ -42,15 +42,15 @@ func (s *simulation) history(n int) []Op {
 		o := &history.Operation{Client: int32(client), Kind: history.Transact, Key: "all keys", Transaction: s.transaction()}
 		o.Invoke, o.Return = s.invoke, at+s.Int64N(100)
 		free[client] = o.Return + 1
-		s.carryOut(o)
+		s.execute(o)
 		ops[i] = Op{Operation: o}
 	}
 	slices.SortStableFunc(ops, func(a, b Op) int { return int(a.Invoke - b.Invoke) })
 	return ops
 }
 
-// carryOut executes an operation on the oracle.
-func (s *simulation) carryOut(o *history.Operation) {
+// execute executes an operation on the oracle.
+func (s *simulation) execute(o *history.Operation) {
 	t := o.Transaction
 	if t.Kind == history.GrantLease && s.fresh {
 		s.granted[t.Lease] = o.Return

@@ -23,7 +23,7 @@ import (
 // bounded in any case.
 func (m Store) Witness(ops []Op) (order []int32, ok bool) {
 	w := witness{store: m, ops: ops}
-	if !w.classify() {
+	if !w.buildIndexes() {
 		return nil, false
 	}
 	w.collectObservations()
@@ -40,18 +40,20 @@ const (
 	witnessStepsMin  = 1 << 16
 )
 
-// witness holds the operations of a Store, indexed by revision.
+// witness is the input of Store.Witness's search: the operations of a Store, indexed by revision.
 type witness struct {
 	store Store
 	ops   []Op
 	last  int64 // the newest revision in a result
 
-	writer  map[int64]int32   // the operation whose result shows that it created a revision
-	readsAt map[int64][]int32 // the other results at a revision, by invocation
-	// maybeWriters holds those of readsAt that may have created the revision: their results do not
-	// show whether they changed keys.
+	writer map[int64]int32 // the operation whose result shows that it created a revision
+	// readsAt holds the other operations whose result has a revision, sorted by invocation.
+	readsAt map[int64][]int32
+	// maybeWriters holds the operations in readsAt that may have created their revision: their
+	// results do not show whether they changed keys.
 	maybeWriters map[int64][]int32
-	// timed holds the executed operations that have no revision, sorted by deadline.
+	// timed holds the executed operations that have no revision, so that only real time orders
+	// them. They are sorted by deadline.
 	timed []timedOperation
 	// unplacedWrites holds the writes that may have created any revision or none, sorted by
 	// invocation.
@@ -59,7 +61,7 @@ type witness struct {
 
 	// writtenAt holds the pairs that results show as written at a revision without a known writer.
 	writtenAt  map[int64][]history.Pair
-	revisionOf map[shownPair]int64 // the mod revision that results show for a value
+	revisionOf map[keyValue]int64 // the mod revision that results show for a value
 	// unchanged holds the revisions at which a key is known not to have been written, as ascending,
 	// disjoint spans.
 	unchanged map[string][]span
@@ -75,15 +77,15 @@ type timedOperation struct {
 // noCompaction is less than every valid revision of a compaction.
 const noCompaction = -1
 
-// shownPair is a key with a value.
-type shownPair struct{ key, value string }
+// keyValue is a key with a value.
+type keyValue struct{ key, value string }
 
 // span is the interval of revisions (after, to].
 type span struct{ after, to int64 }
 
-// classify distributes the operations over the witness's indexes. It fails if two operations claim
-// the same revision.
-func (w *witness) classify() bool {
+// buildIndexes sorts the operations into w.writer, w.readsAt, w.maybeWriters, w.timed and
+// w.unplacedWrites. It fails if two operations claim the same revision.
+func (w *witness) buildIndexes() bool {
 	w.writer, w.readsAt, w.maybeWriters = map[int64]int32{}, map[int64][]int32{}, map[int64][]int32{}
 	for n := range w.ops {
 		i, o := int32(n), w.ops[n]
@@ -205,7 +207,7 @@ func refusingCompaction(t *history.Transaction) int64 {
 
 // collectObservations collects what reads show about the writes whose results are unknown.
 func (w *witness) collectObservations() {
-	w.writtenAt, w.revisionOf, w.unchanged = map[int64][]history.Pair{}, map[shownPair]int64{}, map[string][]span{}
+	w.writtenAt, w.revisionOf, w.unchanged = map[int64][]history.Pair{}, map[keyValue]int64{}, map[string][]span{}
 	if len(w.unplacedWrites) == 0 && len(w.maybeWriters) == 0 {
 		return
 	}
@@ -236,7 +238,7 @@ func (w *witness) addObservation(pairs []history.Pair, at int64) {
 		if p.Revision == 0 {
 			continue
 		}
-		w.revisionOf[shownPair{p.Key, p.Value}] = p.Revision
+		w.revisionOf[keyValue{p.Key, p.Value}] = p.Revision
 		if p.Revision < at {
 			w.unchanged[p.Key] = append(w.unchanged[p.Key], span{p.Revision, at})
 		}
@@ -374,7 +376,7 @@ func (t *partialOrder) evidenceAgainst(i int32, revision int64) (elsewhere, quie
 			if s.Kind != history.Put {
 				continue
 			}
-			if at, ok := t.revisionOf[shownPair{s.Key, s.Value}]; ok && at != revision {
+			if at, ok := t.revisionOf[keyValue{s.Key, s.Value}]; ok && at != revision {
 				elsewhere = true
 			}
 			if certain && t.isUnchangedAt(s.Key, revision) {
@@ -409,7 +411,8 @@ func (t *partialOrder) placeReads(revision int64) bool {
 	return true
 }
 
-// place appends operation i, after the timed operations that must precede it.
+// place appends operation i to the order. First it appends the operations without a revision
+// (witness.timed) whose deadline is before the invocation of i.
 func (t *partialOrder) place(i int32) bool {
 	for t.timedPlaced < len(t.timed) && t.timed[t.timedPlaced].deadline < t.ops[i].Invoke {
 		if !t.placeTimed() {
@@ -419,8 +422,9 @@ func (t *partialOrder) place(i int32) bool {
 	return t.push(i)
 }
 
-// placeTimed appends the next timed operation. That operation must not change keys: if it does, it
-// created a revision and has been placed as its writer.
+// placeTimed appends the next operation without a revision (see witness.timed), unless that
+// operation was already placed as the writer of a revision. It fails if the operation changes keys
+// here, which would create a revision.
 func (t *partialOrder) placeTimed() bool {
 	i := t.timed[t.timedPlaced].operation
 	t.timedPlaced++
@@ -449,7 +453,8 @@ func (t *partialOrder) push(i int32) bool {
 	return true
 }
 
-// finish places the remaining timed operations, after the last revision that a result reports.
+// finish appends the remaining operations without a revision (see witness.timed), after the last
+// revision that a result reports.
 func (t *partialOrder) finish() bool {
 	for ; t.timedPlaced < len(t.timed); t.timedPlaced++ {
 		if i := t.timed[t.timedPlaced].operation; !t.used[i] && !t.push(i) {

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// formBytesMax bounds one record. Anything longer is not an operation, but a file of another
-	// kind.
+	// formBytesMax bounds the size of one record. A longer record can't be an operation, and
+	// indicates a file of another kind.
 	formBytesMax = 4 << 20
 	// nestingMax bounds the nesting of collections, and so the depth of the stack.
 	nestingMax = 100
@@ -21,14 +21,14 @@ const (
 	internedMax = 4096
 )
 
-// kind is the type of a form.
-type kind uint8
+// formKind is the type of an EDN form.
+type formKind uint8
 
 const (
-	kindAtom     kind = iota // nil, booleans, numbers, characters and symbols
-	kindString               // a string
-	kindKeyword              // text is the name without the colon
-	kindSequence             // a vector or a list; EDN compares them alike
+	kindAtom     formKind = iota // nil, booleans, numbers, characters and symbols
+	kindString                   // a string
+	kindKeyword                  // text is the name without the colon
+	kindSequence                 // a vector or a list; EDN compares them alike
 	kindSet
 	kindMap    // items are key, value, key, value
 	kindTagged // text is the tag, and items[0] the tagged form
@@ -37,7 +37,7 @@ const (
 // form is one value of EDN (extensible data notation, the edn-format specification), as Clojure
 // prints it.
 type form struct {
-	kind  kind
+	kind  formKind
 	line  int
 	text  string // canonical for atoms, the contents of strings
 	items []form
@@ -168,7 +168,7 @@ func (s *scanner) next(depth int) (f form, ok bool, err error) {
 }
 
 // scanCollection parses the items between a pair of brackets.
-func (s *scanner) scanCollection(f form, k kind, closing rune, depth int) (form, bool, error) {
+func (s *scanner) scanCollection(f form, k formKind, closing rune, depth int) (form, bool, error) {
 	f.kind = k
 	base := len(s.pending)
 	defer func() { s.pending = s.pending[:base] }()

@@ -346,7 +346,9 @@ func (r *etcdResponse) copyOutcome(request *etcdRequest, o *history.Operation) e
 		}
 	}
 	if o.Transaction.Kind == history.Compact || o.Transaction.Kind == history.Defragment {
-		revision = 0 // local to the responding node, so not linearizable
+		// The revision in these responses is local to the responding node, so it is not
+		// linearizable.
+		revision = 0
 	}
 	if revision < 0 {
 		return fmt.Errorf("a response with revision %d", revision)

@@ -22,8 +22,9 @@ func toSingleKey(o history.Operation) (history.Operation, bool) {
 		return o, false
 	}
 	if !t.Answered {
-		// The result is not known. Even if the operation was executed, only an unconditional put
-		// has a single possible result.
+		// The transaction's result is not known. It can still be converted if its outcome is
+		// unknown, too. If it is known to have been executed, it can be converted only if it is an
+		// unconditional put, which has a single possible result.
 		return o, o.Outcome == history.Unknown || step.Kind == history.Put && len(t.Compares) == 0
 	}
 	return o, convertResult(t, &o)

@@ -33,7 +33,7 @@ func describeOperations(h *history.History) string {
 	return b.String()
 }
 
-// storeWitness says whether the operations of a run of transactions have a witness.
+// storeWitness reports whether the operations of a run of transactions have a witness.
 func storeWitness(t *testing.T, h *history.History) bool {
 	t.Helper()
 	parts := h.Partitions()

@@ -125,8 +125,9 @@ func asTransaction(o *history.Operation) *history.Transaction {
 func etcdRequestOf(t *history.Transaction) (*etcdRequest, error) {
 	then, thenErr := etcdOperationsOf(t.Then)
 	otherwise, elseErr := etcdOperationsOf(t.Else)
-	// A failure can't be written: it needs the compaction that caused it, and a store that compacts
-	// automatically records none.
+	// A transaction that failed, as with "compacted", can't be written. etcd's checker would need
+	// the compaction that caused the failure, and a store that compacts automatically records no
+	// such operation.
 	if thenErr != nil || elseErr != nil || t.Kind != history.Steps || t.Failure != history.NoFailure || t.ReadsUnavailable {
 		return nil, errNotInEtcdFormat
 	}
@@ -168,7 +169,7 @@ func etcdResponseOf(o *history.Operation, t *history.Transaction, request *etcdR
 	}
 	results := make([]etcdResult, len(t.Ran()))
 	for i, r := range t.Results[:min(len(t.Results), len(results))] {
-		// the format has no previous values
+		// Only gets have pairs in etcd's format: it has no previous values for puts and deletes.
 		if results[i].Deleted = r.Deleted; t.Ran()[i].Kind != history.Get {
 			continue
 		}

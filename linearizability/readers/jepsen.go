@@ -14,14 +14,14 @@ const registerKey = "register"
 type valueLayout uint8
 
 const (
-	undecided valueLayout = iota
-	single                // there is one register, and :value is the argument
-	keyed                 // :value is [key argument], as in jepsen.independent
+	layoutUnknown valueLayout = iota
+	layoutSingle              // there is one register, and :value is the argument
+	layoutKeyed               // :value is [key argument], as in jepsen.independent
 )
 
-// bufferedMax bounds how many events are buffered until one reveals the layout. If that many events
-// are all writes of pairs, the pairs are taken as [key value], since a register of pairs that is
-// never read is less likely.
+// bufferedMax bounds how many events are buffered until an event reveals whether values include a
+// key (see valueLayout). If that many events are all writes of pairs, the pairs are taken as [key
+// value], since a register of pairs that is never read is less likely.
 const bufferedMax = 10_000
 
 // jepsenReader builds a history from Jepsen's events on registers (reads, writes and
@@ -36,7 +36,7 @@ const bufferedMax = 10_000
 //     cause was a different value. The logs in porcupine's tests are an exception: see readLog.
 type jepsenReader struct {
 	untimed bool // see history.Origin.Untimed
-	journal
+	operationBuilder
 	nemesis nemesis
 
 	format     string
@@ -44,7 +44,7 @@ type jepsenReader struct {
 	layout     valueLayout
 	buffered   []event // events that arrived before the layout was known
 	rules      failRules
-	locks      *locks // nil: the history is about registers
+	locks      *lockLayout // nil: the history is about registers
 }
 
 // failRules selects how :fail is interpreted, which depends on the format.
@@ -57,7 +57,7 @@ const (
 )
 
 func newJepsenReader(format string, r failRules) *jepsenReader {
-	return &jepsenReader{format: format, rules: r, journal: newJournal(), nemesis: nemesis{openFaults: map[string]int{}}}
+	return &jepsenReader{format: format, rules: r, operationBuilder: newOperationBuilder(), nemesis: nemesis{openFaults: map[string]int{}}}
 }
 
 // readJepsen reads a history.edn.
@@ -71,7 +71,7 @@ func readJepsen(r *bufio.Reader, o Options) (*history.History, error) {
 // as in Maelstrom's own checker.
 func readMaelstrom(r *bufio.Reader, o Options) (*history.History, error) {
 	j := newJepsenReader("maelstrom", maelstromRules)
-	j.layout = keyed
+	j.layout = layoutKeyed
 	return j.readAll(r, o)
 }
 
@@ -89,8 +89,8 @@ func (j *jepsenReader) finish(o Options) (*history.History, error) {
 	if j.locks != nil {
 		j.assignProcessOwners()
 	}
-	if j.layout == undecided && len(j.buffered) > 0 {
-		if err := j.setLayout(keyed, j.buffered[0].line); err != nil {
+	if j.layout == layoutUnknown && len(j.buffered) > 0 {
+		if err := j.setLayout(layoutKeyed, j.buffered[0].line); err != nil {
 			return nil, err
 		}
 	}
@@ -125,17 +125,17 @@ func (j *jepsenReader) addEvent(e *event) error {
 	if err := e.checkRegisterOperation(); err != nil {
 		return err
 	}
-	if j.layout != undecided {
+	if j.layout != layoutUnknown {
 		return j.apply(e)
 	}
-	if s := e.layout(); s != undecided {
+	if s := e.layout(); s != layoutUnknown {
 		if err := j.setLayout(s, e.line); err != nil {
 			return err
 		}
 		return j.apply(e)
 	}
 	if j.buffered = append(j.buffered, *e); len(j.buffered) == bufferedMax {
-		return j.setLayout(keyed, e.line)
+		return j.setLayout(layoutKeyed, e.line)
 	}
 	return nil
 }
@@ -158,31 +158,31 @@ func (e *event) layout() valueLayout {
 	first, second, isPair := e.value.pair()
 	switch {
 	case isTuple(&e.value):
-		return keyed
+		return layoutKeyed
 	case e.phase != phaseInvoke:
-		return undecided
+		return layoutUnknown
 	case e.f == "read":
 		if isPair {
-			return keyed
+			return layoutKeyed
 		}
-		return single
+		return layoutSingle
 	case !isPair:
-		return single
+		return layoutSingle
 	case e.f == "cas":
 		return layoutOfCAS(first, second)
 	}
-	return undecided
+	return layoutUnknown
 }
 
 // layoutOfCAS distinguishes [key [old new]] from [old new].
 func layoutOfCAS(first, second *form) valueLayout {
 	if _, _, nested := second.pair(); !nested {
-		return single
+		return layoutSingle
 	}
 	if first.kind != kindSequence {
-		return keyed
+		return layoutKeyed
 	}
-	return undecided
+	return layoutUnknown
 }
 
 // isTuple reports whether a form is a pair with a tag that marks it as a key and a value.
@@ -197,7 +197,7 @@ func isTuple(f *form) bool {
 
 // split returns key and argument of an event.
 func (j *jepsenReader) split(e *event) (string, *form, error) {
-	if j.layout == single {
+	if j.layout == layoutSingle {
 		if isTuple(&e.value) {
 			return "", nil, j.layoutError(e, "a value with a key", "had none")
 		}
@@ -268,7 +268,8 @@ func (j *jepsenReader) parseInvocation(e *event) (history.Operation, error) {
 	o.Key = key
 	switch e.f {
 	case "read":
-		o.Kind = history.Get // ignore the value: Knossos fills in the read's result
+		// A read's :value is ignored in the invocation, where Knossos fills in the read's result.
+		o.Kind = history.Get
 		return o, nil
 	case "write":
 		o.Value, err = e.writtenValue(argument)
@@ -384,8 +385,8 @@ func isIndefinite(err *form) bool {
 	return false
 }
 
-// workloads maps the :f of unsupported workloads to their names, for error messages.
-var workloads = map[string]string{
+// unsupportedWorkloads maps the :f of unsupported workloads to their names, for error messages.
+var unsupportedWorkloads = map[string]string{
 	"txn": "transactions (list-append, rw-register)", "append": "list-append", "r": "rw-register", "w": "rw-register",
 	"add": "sets and counters", "inc": "counters", "dec": "counters", "transfer": "bank",
 	"enqueue": "queues", "dequeue": "queues", "drain": "queues", "send": "kafka", "poll": "kafka", "assign": "kafka",
@@ -399,7 +400,7 @@ func (e *event) checkRegisterOperation() error {
 	case "read", "write", "cas":
 		return nil
 	}
-	if workload, ok := workloads[e.f]; ok {
+	if workload, ok := unsupportedWorkloads[e.f]; ok {
 		return failAt(e.line, ":f is :%s, which belongs to %s; only :read, :write and :cas of registers can be checked", e.f, workload)
 	}
 	return failAt(e.line, ":f is :%s; only :read, :write and :cas of registers can be checked", e.f)

@@ -24,7 +24,7 @@ const (
 // action of the nemesis.
 type event struct {
 	line    int
-	at      int64 // time or position: see clock
+	at      int64 // time or position: see eventClock
 	nemesis bool
 	process int32
 	phase   phase
@@ -37,8 +37,9 @@ type event struct {
 // readEvents calls add with each event of an EDN file, and reports whether the events have times.
 // The event is valid only during the call.
 func readEvents(r *bufio.Reader, add func(*event) error) (timed bool, err error) {
-	in, c := recordReader{s: newScanner(r, 1)}, clock{}
-	var e event // passing it to add moves it to the heap, so allocate it only once
+	in, c := recordReader{s: newScanner(r, 1)}, eventClock{}
+	// e is declared outside the loop, because passing its address to add moves it to the heap.
+	var e event
 	for {
 		f, err := in.next()
 		if errors.Is(err, io.EOF) {
@@ -116,12 +117,12 @@ func (r *recordReader) checkEnd() error {
 	return cmp.Or(r.s.err, io.EOF)
 }
 
-// clock assigns times to events. The order of the lines is the true order of the history, because
-// Jepsen appends an invocation before it sends the request and a completion after it receives the
-// response. The :time of an event is measured slightly earlier, and is occasionally out of order.
-// So each event keeps its :time, but is moved to at least one nanosecond after the previous event.
-// Events without times are numbered.
-type clock struct {
+// eventClock assigns times to events. The order of the lines is the true order of the history,
+// because Jepsen appends an invocation before it sends the request and a completion after it
+// receives the response. The :time of an event is measured slightly earlier, and is occasionally
+// out of order. So each event keeps its :time, but is moved to at least one nanosecond after the
+// previous event. Events without times are numbered.
+type eventClock struct {
 	begun, timed bool
 	last         int64
 	indexed      bool
@@ -132,7 +133,7 @@ type clock struct {
 const timeMax = math.MaxInt64 / 2
 
 // tick returns the time of the next event. time and index are its :time and :index, or nil.
-func (c *clock) tick(line int, time, index *form) (int64, error) {
+func (c *eventClock) tick(line int, time, index *form) (int64, error) {
 	if index != nil {
 		i, err := parseNumber(index, ":index")
 		if err != nil {
@@ -209,7 +210,7 @@ func (r *recordFields) byName(name string) **form {
 }
 
 // parseEvent converts a record to an event, and assigns its time.
-func (c *clock) parseEvent(f *form) (event, error) {
+func (c *eventClock) parseEvent(f *form) (event, error) {
 	line := f.line
 	if f.kind == kindTagged && isRecordTag(f.text) {
 		f = &f.items[0]

@@ -9,14 +9,14 @@ import (
 // lockKey is the key of all operations in a history of a single lock.
 const lockKey = "lock"
 
-// locks holds what is known about the format of a history of locks.
+// lockLayout holds what is known about the :value of the events in a history of locks.
 //
 // Knossos' mutex model considers only :acquire and :release. Models with owners and fencing tokens,
-// such as those of the Hazelcast tests, have them in the value of a completion: {:client "a",
+// such as those of Jepsen's Hazelcast tests, have them in the value of a completion: {:client "a",
 // :fence 7}. If owners have no names, the owner is the process. After an unknown outcome Jepsen
 // continues the thread with a new process, perhaps on the same client, so another process may
 // release a lock that the crashed process holds.
-type locks struct {
+type lockLayout struct {
 	named bool // owners have names
 	keyed bool // :value is [lock argument]
 	line  int  // the line that determined keyed
@@ -36,7 +36,7 @@ func (j *jepsenReader) addLockEvent(e *event) error {
 	_, _, isPair := e.value.pair()
 	isPair = isPair || isTuple(&e.value)
 	if j.locks == nil {
-		j.locks = &locks{keyed: isPair, line: e.line}
+		j.locks = &lockLayout{keyed: isPair, line: e.line}
 	}
 	key, owner, fence, err := j.locks.split(e, isPair)
 	if err != nil {
@@ -78,7 +78,7 @@ func (j *jepsenReader) workloadName() string {
 }
 
 // split extracts the lock's name, the owner and the fencing token from the value of an event.
-func (l *locks) split(e *event, isPair bool) (key string, owner history.Value, fence uint64, err error) {
+func (l *lockLayout) split(e *event, isPair bool) (key string, owner history.Value, fence uint64, err error) {
 	v := &e.value
 	switch {
 	case !l.keyed && isPair:
@@ -121,7 +121,8 @@ func (l *locks) split(e *event, isPair bool) (key string, owner history.Value, f
 }
 
 // assignProcessOwners makes each process the owner in its operations, if the history does not name
-// owners. The acquires of a crashed process get no owner: see locks.
+// owners. The acquires of a crashed process get no owner, because the process that replaces it may
+// release the lock.
 func (j *jepsenReader) assignProcessOwners() {
 	if j.locks.named {
 		return

@@ -78,11 +78,13 @@ func (l *logLines) readAll(j *jepsenReader, o Options, operation func(line []byt
 
 // logLines reads a log line by line.
 type logLines struct {
-	r       *bufio.Reader
-	long    []byte // the current line, which may be longer than r's buffer
-	line    int
-	inError bool // the last event may have an error, whose message may continue
-	clock   clock
+	r    *bufio.Reader
+	long []byte // the current line, which may be longer than r's buffer
+	line int
+	// inError is true if the last event may have an error, whose message may continue on the next
+	// lines.
+	inError bool
+	clock   eventClock
 	values  *scanner
 	literal strings.Reader
 	buffer  *bufio.Reader

@@ -15,7 +15,7 @@ import (
 // that was never written reads as the empty string. These files use only :invoke and :ok; :fail and
 // :info are interpreted as in Jepsen.
 func readPorcupine(r *bufio.Reader, o Options) (*history.History, error) {
-	k := porcupineReader{newJournal()}
+	k := porcupineReader{newOperationBuilder()}
 	if _, err := readEvents(r, k.addEvent); err != nil {
 		return nil, err
 	}
@@ -29,7 +29,7 @@ func readPorcupine(r *bufio.Reader, o Options) (*history.History, error) {
 }
 
 // porcupineReader builds operations from events that have a :key.
-type porcupineReader struct{ journal }
+type porcupineReader struct{ operationBuilder }
 
 // porcupineKinds maps the format's :f to a kind of operation.
 var porcupineKinds = map[string]history.Kind{"get": history.Get, "put": history.Put, "append": history.Append}

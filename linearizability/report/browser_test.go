@@ -63,7 +63,7 @@ var smallRun = run{clients: 5, keys: 12, operations: 600}
 
 func pageFirstScreen(t *testing.T, b tab) {
 	b.open(t, violated(smallRun), pagetest.Laptop)
-	require.Equal(t, sentence(staleSentence), b.Text(`document.querySelector("#says-1").textContent`))
+	require.Equal(t, asSentence(staleSentence), b.Text(`document.querySelector("#says-1").textContent`))
 	for _, selector := range []string{"#verdict", "#says-1", "#violation-1 .set", "#violation-1 .window svg .pin:last-of-type"} {
 		b.IsOnFirstScreen(selector)
 	}

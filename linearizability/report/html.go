@@ -17,7 +17,7 @@ var (
 	//go:embed page/*.js
 	scripts embed.FS
 
-	pages = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS, Scripts: scripts,
+	pageTemplate = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS, Scripts: scripts,
 		Parts: []string{"operations", "time", "details", "violation", "order", "filters", "timeline", "painter", "gestures", "keys", "start"}})
 )
 
@@ -32,5 +32,5 @@ func HTML(w io.Writer, c Checked) error {
 		return err
 	}
 	v.Data = template.JS(data)
-	return pages.Write(w, v)
+	return pageTemplate.Write(w, v)
 }

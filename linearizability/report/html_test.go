@@ -350,11 +350,11 @@ func TestPartialOrderSaysWhatIsStuck(t *testing.T) {
 	o := describePartialOrder(h, []int32{0, 1, 2}, placed)
 	require.Equal(t, "v2", o.State)
 	require.Equal(t, 3, o.Total)
-	require.Equal(t, []blocked{{next, false}}, o.Blocked)
+	require.Equal(t, []blockedOperation{{next, false}}, o.Blocked)
 
 	o = describePartialOrder(h, []int32{0, 1, 2}, []int32{0})
 	require.Equal(t, "v1", o.State)
-	require.Equal(t, []blocked{{1, true}}, o.Blocked, "the get has to wait for the second put")
+	require.Equal(t, []blockedOperation{{1, true}}, o.Blocked, "the get has to wait for the second put")
 
 	o = describePartialOrder(h, []int32{0, 1, 2}, []int32{2})
 	require.Empty(t, o.State, "what is no order gets no state")
@@ -362,7 +362,7 @@ func TestPartialOrderSaysWhatIsStuck(t *testing.T) {
 
 	h.Operations[1].Outcome, h.Operations[1].Return = history.Unknown, history.Forever
 	o = describePartialOrder(h, []int32{0, 1, 2}, []int32{0})
-	require.Equal(t, []blocked{{2, true}}, o.Blocked, "an unknown put need not come")
+	require.Equal(t, []blockedOperation{{2, true}}, o.Blocked, "an unknown put need not come")
 }
 
 func TestOrdersAreBounded(t *testing.T) {
@@ -372,12 +372,12 @@ func TestOrdersAreBounded(t *testing.T) {
 		k.Partial = append(k.Partial, placed[:1])
 	}
 	k.Partial = append(k.Partial, placed)
-	places := placesMax
+	places := orderEntriesMax
 	list, left := ordersOf(h, &k, []int32{0, 1, 2}, &places)
 	require.Len(t, list, ordersMax)
 	require.Equal(t, 4, left)
 	require.Equal(t, placed, list[0].Operations, "the longest first")
-	require.Equal(t, placesMax-ordersMax-1, places)
+	require.Equal(t, orderEntriesMax-ordersMax-1, places)
 	places = 1
 	list, left = ordersOf(h, &k, []int32{0, 1, 2}, &places)
 	require.Empty(t, list)
@@ -418,7 +418,7 @@ func TestTexts(t *testing.T) {
 	require.Equal(t, "plain", displayName("plain", 0))
 	require.Equal(t, `""`, displayName("", 0))
 	require.Equal(t, "abc… (6 bytes)", displayName("abcdef", 3))
-	require.Equal(t, "Why not? Yes.", sentence("why not? Yes"))
+	require.Equal(t, "Why not? Yes.", asSentence("why not? Yes"))
 	require.Equal(t, int64(math.MaxInt64), since(math.MaxInt64, -5))
 	require.Equal(t, int64(math.MinInt64), since(math.MinInt64+3, 5))
 	require.Equal(t, int64(7), since(12, 5))

@@ -46,7 +46,7 @@ type historyReport struct {
 	Format string `json:"format,omitempty"`
 	Store  string `json:"store,omitempty"`
 	Run    string `json:"run,omitempty"`
-	// a string, because a double can't hold every seed
+	// Seed is a string, because a JSON number (a double) can't hold every 64-bit seed.
 	Seed           string                `json:"seed,omitempty"`
 	Started        string                `json:"started,omitempty"`
 	Revisions      string                `json:"revisions"`
@@ -58,7 +58,7 @@ type historyReport struct {
 	Reason         string                `json:"reason,omitempty"`
 	Operations     int                   `json:"operations"`
 	Checked        int                   `json:"checked"`
-	Unchecked      []unchecked           `json:"unchecked"`
+	Unchecked      []uncheckedCount      `json:"unchecked"`
 	KeyCount       int                   `json:"key_count"`
 	KeysByVerdict  keysByVerdict         `json:"keys_by_verdict"`
 	KeysByTier     keysByTier            `json:"keys_by_tier"`

@@ -74,7 +74,7 @@ func TestEveryFieldIsDocumented(t *testing.T) {
 	doc, err := os.ReadFile(jsonDoc)
 	require.NoError(t, err)
 	rows := strings.Join(regexp.MustCompile(`(?m)^\| .*$`).FindAllString(string(doc), -1), "\n")
-	for _, v := range []any{document{}, historyReport{}, unchecked{}, keysByVerdict{}, keysByTier{}, keyReport{}, contradictionReport{}, operationReport{}} {
+	for _, v := range []any{document{}, historyReport{}, uncheckedCount{}, keysByVerdict{}, keysByTier{}, keyReport{}, contradictionReport{}, operationReport{}} {
 		for i := range reflect.TypeOf(v).NumField() {
 			field, _, _ := strings.Cut(reflect.TypeOf(v).Field(i).Tag.Get("json"), ",")
 			require.Contains(t, rows, "`"+field+"`", "%T", v)

@@ -91,7 +91,7 @@ func junitSuiteOf(c Checked) junitSuite {
 	for i := range c.Result.Keys {
 		x := junitKey(c, groups, &c.Result.Keys[i])
 		if groups[c.Result.Keys[i].Key] && len(s.Cases) > 0 && s.Cases[0].Name == x.Name {
-			x.Name += " (transactions)" // the case for the entire history has this name
+			x.Name += " (transactions)" // keeps it distinct from the entire history's case
 		}
 		s.Cases = append(s.Cases, x)
 	}
@@ -147,7 +147,7 @@ func junitKey(c Checked, groups groupLabels, k *verdict.KeyResult) junitCase {
 
 func junitFailure(c Checked, x *verdict.Contradiction) *junitDetail {
 	if x == nil {
-		return &junitDetail{Type: string(verdict.Unorderable), Message: unexplained}
+		return &junitDetail{Type: string(verdict.Unorderable), Message: unexplainedSentence}
 	}
 	var text strings.Builder
 	text.WriteString("\n")
@@ -236,8 +236,8 @@ func (x junitCase) totals() junitTotals {
 
 func seconds(nanoseconds int64) string { return fmt.Sprintf("%.6f", float64(nanoseconds)/1e9) }
 
-// unexplained is the sentence for a violation that has no contradiction.
-const unexplained = "no order explains the results of this key, and no smaller set of operations was found that contradicts itself"
+// unexplainedSentence is the sentence for a violation that has no contradiction.
+const unexplainedSentence = "no order explains the results of this key, and no smaller set of operations was found that contradicts itself"
 
 // undecidedReason returns the reason of an undecided key, never empty.
 func undecidedReason(k *verdict.KeyResult) string {
@@ -247,19 +247,19 @@ func undecidedReason(k *verdict.KeyResult) string {
 	return k.Reason
 }
 
-// unchecked counts the operations that the check skipped for one reason.
-type unchecked struct {
+// uncheckedCount counts the operations that the check skipped for one reason.
+type uncheckedCount struct {
 	Reason     string `json:"reason"`
 	Operations int    `json:"operations"`
 }
 
 // uncheckedOf returns the counts by reason, the largest first.
-func uncheckedOf(c Checked) []unchecked {
-	list := []unchecked{}
+func uncheckedOf(c Checked) []uncheckedCount {
+	list := []uncheckedCount{}
 	for reason, n := range c.Result.Unchecked {
-		list = append(list, unchecked{reason, n})
+		list = append(list, uncheckedCount{reason, n})
 	}
-	slices.SortFunc(list, func(a, b unchecked) int {
+	slices.SortFunc(list, func(a, b uncheckedCount) int {
 		return cmp.Or(b.Operations-a.Operations, strings.Compare(a.Reason, b.Reason))
 	})
 	return list

@@ -28,7 +28,8 @@ type view struct {
 	Undecided []undecidedKeys
 	Notes     []string
 	Cards     []card
-	// CardsLeft counts the violations that are not drawn.
+	// CardsLeft is a sentence that counts the violations beyond cardsMax, which the page does not
+	// draw.
 	CardsLeft string
 	Drawable  bool // there are operations to draw
 	HasKeys   bool
@@ -48,10 +49,11 @@ type fact struct {
 // command is a command line that the user can copy.
 type command struct{ Name, Text string }
 
-// card shows a violation.
+// card is the section of the page that shows one violation, with a row for each of its operations.
 type card struct {
-	Number    int
-	Key       string // empty if the violation is about no single key
+	Number int
+	Key    string // empty if the violation is about no single key
+	// Whole is true if the violation is about the entire history and not one key.
 	Whole     bool
 	Group     bool // Key is a label for all keys of transactions
 	Kind      string
@@ -60,10 +62,11 @@ type card struct {
 	Rows      []row
 	Revisions bool // some row has a revision
 	Lines     bool // some row has a line number
-	Left      string
+	// Left is a sentence that counts the nearby operations that the drawing omits.
+	Left string
 }
 
-// row is an operation of a contradiction.
+// row is one operation in the table of a violation.
 type row struct {
 	Badge                     int
 	Index                     int32
@@ -91,7 +94,7 @@ func violationsOf(c Checked) []violation {
 		}
 		x := k.Contradiction
 		if x == nil {
-			x = &verdict.Contradiction{Kind: verdict.Unorderable, Sentence: unexplained}
+			x = &verdict.Contradiction{Kind: verdict.Unorderable, Sentence: unexplainedSentence}
 		}
 		list = append(list, violation{k, x})
 	}
@@ -138,7 +141,7 @@ func undecidedOf(c Checked) []undecidedKeys {
 		if k.Verdict != verdict.Undecided {
 			continue
 		}
-		reason := sentence(undecidedReason(k))
+		reason := asSentence(undecidedReason(k))
 		if names[reason] == nil {
 			reasons = append(reasons, reason)
 		}
@@ -166,7 +169,7 @@ func headline(c Checked) (standing page.Standing, word, lead string) {
 	case v == verdict.Violation:
 		return page.Bad, "Violation", violationLead(c, n)
 	case c.Result.Checked == 0:
-		return page.Nothing, "Nothing checked", sentence(c.reason()) + " This is not a pass."
+		return page.Nothing, "Nothing checked", asSentence(c.reason()) + " This is not a pass."
 	case v == verdict.Undecided:
 		return page.Open, "Undecided", undecidedLead(c, n)
 	}
@@ -177,7 +180,7 @@ func headline(c Checked) (standing page.Standing, word, lead string) {
 	return page.Good, "Linearizable", lead
 }
 
-func violationLead(c Checked, n counts) string {
+func violationLead(c Checked, n keyCounts) string {
 	var parts []string
 	if bad := n.verdicts[verdict.Violation]; len(c.Result.Keys) == 1 && c.Result.Keys[0].Verdict == verdict.Violation {
 		parts = append(parts, "No order of the operations explains what clients saw.")
@@ -191,19 +194,19 @@ func violationLead(c Checked, n counts) string {
 		parts = append(parts, fmt.Sprintf("%s not decided.", keysWere(open)))
 	}
 	if len(parts) == 0 {
-		return sentence(c.reason())
+		return asSentence(c.reason())
 	}
 	return strings.Join(parts, " ")
 }
 
-func undecidedLead(c Checked, n counts) string {
+func undecidedLead(c Checked, n keyCounts) string {
 	var parts []string
 	if open := n.verdicts[verdict.Undecided]; open > 0 {
 		parts = append(parts, fmt.Sprintf("%s of %s %s not decided. This is not a pass.", human.Thousands(open), plural(n.keys, "key"),
 			map[bool]string{true: "was", false: "were"}[open == 1]))
 	}
 	if c.reason() != "" {
-		parts = append(parts, sentence(c.reason()))
+		parts = append(parts, asSentence(c.reason()))
 	}
 	if len(parts) == 0 {
 		parts = append(parts, "The history was not decided, and no reason is given. This is not a pass.")
@@ -219,8 +222,8 @@ func keysWere(n int) string {
 	return plural(n, "key") + " were"
 }
 
-// sentence capitalizes a clause and ends it with a period.
-func sentence(s string) string {
+// asSentence capitalizes a clause and ends it with a period.
+func asSentence(s string) string {
 	s = human.Clean(s)
 	if s == "" {
 		return ""
@@ -330,14 +333,16 @@ func warnings(c Checked) []string {
 		list = append(list, "The file ends in the middle of a record, as it does when its recorder was killed. The verdict is on what precedes; what came after is not known.")
 	}
 	if c.verdict() != verdict.Undecided && c.Result.Reason != "" {
-		list = append(list, sentence(c.Result.Reason))
+		list = append(list, asSentence(c.Result.Reason))
 	}
 	return list
 }
 
+// cardOf returns the card for the violation v. start is the time that the page shows as 0, and left
+// counts the nearby operations that the drawing omits.
 func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	groups := groupLabelsOf(c.History)
-	x := card{Number: number, Kind: strings.ReplaceAll(string(v.x.Kind), "-", " "), Sentence: sentence(v.x.Sentence), Whole: v.key == nil}
+	x := card{Number: number, Kind: strings.ReplaceAll(string(v.x.Kind), "-", " "), Sentence: asSentence(v.x.Sentence), Whole: v.key == nil}
 	if v.key != nil {
 		x.Key, x.Tier = groups.displayName(v.key.Key, textBytesMax), v.key.Tier.String()
 		x.Group = groups[v.key.Key]

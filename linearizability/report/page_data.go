@@ -43,33 +43,37 @@ type columns struct {
 	Length   []int64 `json:"length"`
 	Call     []int32 `json:"call"`
 	Result   []int32 `json:"result"`
-	// Reads is the text of the value that the operation observed or successfully compared with, or
+	// Reads is the index in pageData.Strings of the value that the operation observed or
+	// successfully compared with, or -1.
+	Reads []int32 `json:"reads"`
+	// Writes is the index in pageData.Strings of the value that the operation wrote or appended, or
 	// -1.
-	Reads  []int32 `json:"reads"`
-	Writes []int32 `json:"writes"` // the text of the value written or appended, or -1
+	Writes []int32 `json:"writes"`
 	// Revision is text, because JavaScript's numbers are exact only up to 2^53. It is empty if the
 	// result has none.
 	Revision    []string `json:"revision"`
 	KeyRevision []string `json:"keyRevision"`
-	// Long has, by index, a label and the longer text of a value that Call or Result truncates.
+	// Long has the values that the text of Call or Result truncates. It maps an operation's index
+	// to a label and a longer text of the value.
 	Long map[int32][2]string `json:"long"`
 }
 
 // keyRecord is a key with its verdict, for the table of keys and the timeline's filter.
 type keyRecord struct {
-	Name       string  `json:"name"`
-	Group      bool    `json:"group,omitempty"` // Name is a label for all keys of transactions
-	Row        bool    `json:"row"`             // the key is listed in the table
-	Verdict    string  `json:"verdict"`
-	Tier       string  `json:"tier"`
-	Operations int     `json:"operations"` // those that were checked
-	All        int     `json:"all"`        // all operations on the key
-	Held       int     `json:"held"`       // those that the page holds
-	Steps      int64   `json:"steps"`
-	Why        string  `json:"why"`
-	Card       int     `json:"card"` // from 1; 0 if none
-	Orders     []order `json:"orders"`
-	OrdersLeft int     `json:"ordersLeft"`
+	Name string `json:"name"`
+	// Name is a label for all keys of transactions
+	Group      bool          `json:"group,omitempty"`
+	Row        bool          `json:"row"` // the key is listed in the table
+	Verdict    string        `json:"verdict"`
+	Tier       string        `json:"tier"`
+	Operations int           `json:"operations"` // the operations that were checked
+	All        int           `json:"all"`        // all operations on the key
+	Held       int           `json:"held"`       // the operations that the page embeds
+	Steps      int64         `json:"steps"`
+	Why        string        `json:"why"`
+	Card       int           `json:"card"` // from 1; 0 if none
+	Orders     []orderRecord `json:"orders"`
+	OrdersLeft int           `json:"ordersLeft"`
 }
 
 // markRecord is a history.Mark with times relative to the page's start.
@@ -83,10 +87,11 @@ type markRecord struct {
 
 // cardRecord is the window that the drawing of a violation shows.
 type cardRecord struct {
-	Key        int32   `json:"key"` // index into pageData.Keys, or -1
-	From       int64   `json:"from"`
-	To         int64   `json:"to"`
-	Operations []int32 `json:"ops"` // the first Focus of them contradict each other
+	Key  int32 `json:"key"` // index into pageData.Keys, or -1
+	From int64 `json:"from"`
+	To   int64 `json:"to"`
+	// Operations lists the operations to draw. The first Focus of them contradict each other.
+	Operations []int32 `json:"ops"`
 	Focus      int     `json:"focus"`
 	Left       int     `json:"left"`
 }
@@ -130,12 +135,12 @@ func (r *pageDataBuilder) addKeys(c Checked, drawn []violation) {
 			cards[v.key.Key] = i + 1
 		}
 	}
-	places := placesMax
+	places := orderEntriesMax
 	sorted := sortBySeverity(c.Result.Keys)
 	for _, k := range sorted[:min(len(sorted), keysMax)] {
 		row := keyRecord{
 			Name: r.groups.displayName(k.Key, textBytesMax), Group: r.groups[k.Key], Row: true, Verdict: k.Verdict.String(), Tier: k.Tier.String(), Operations: k.Operations,
-			All: len(r.byKey[k.Key]), Steps: k.Steps, Why: whyOf(k), Card: cards[k.Key],
+			All: len(r.byKey[k.Key]), Steps: k.Steps, Why: explainKeyVerdict(k), Card: cards[k.Key],
 		}
 		if hasNothingToCheck(k) {
 			row.Verdict = "nothing"
@@ -151,19 +156,19 @@ func (r *pageDataBuilder) addKeys(c Checked, drawn []violation) {
 	r.KeysLeft = max(0, len(sorted)-keysMax)
 }
 
-// whyOf returns the explanation of a key's verdict for the table of keys.
-func whyOf(k *verdict.KeyResult) string {
+// explainKeyVerdict returns the explanation of a key's verdict for the table of keys.
+func explainKeyVerdict(k *verdict.KeyResult) string {
 	switch {
 	case k.Contradiction != nil:
-		return sentence(k.Contradiction.Sentence)
+		return asSentence(k.Contradiction.Sentence)
 	case k.Verdict == verdict.Violation:
-		return sentence(unexplained)
+		return asSentence(unexplainedSentence)
 	case k.Verdict == verdict.Undecided:
-		return sentence(undecidedReason(k))
+		return asSentence(undecidedReason(k))
 	case hasNothingToCheck(k):
 		return "Nothing to check."
 	}
-	return sentence(k.Reason)
+	return asSentence(k.Reason)
 }
 
 func (r *pageDataBuilder) addCard(v violation, w window) {

@@ -20,10 +20,11 @@ const (
 	operationsMax = 20_000
 	// cardsMax is how many violations are drawn.
 	cardsMax = 50
-	// windowMax is how many other operations the drawing of a violation shows around the
-	// contradicting ones.
+	// windowMax is how many other operations the drawing of a violation shows around the operations
+	// that contradict each other.
 	windowMax = 50
-	// windowClientsMax is how many other clients that drawing shows.
+	// windowClientsMax is how many clients the drawing of a violation shows in addition to those
+	// whose operations contradict each other.
 	windowClientsMax = 8
 	// marksMax is how many faults, leaders and notes a page holds.
 	marksMax = 2_000
@@ -33,12 +34,13 @@ const (
 	textBytesMax = 1_024
 )
 
-// The margin on either side of a violation's drawing, as a fraction of the violation's duration. It
-// is at least marginMin, and grows up to marginMax until windowAim other operations are visible.
+// These constants set the margin on either side of a violation's drawing, as a fraction of the
+// violation's duration. The margin is at least marginMin, and grows up to marginMax until
+// windowTarget other operations are visible.
 const (
-	marginMin = 0.08
-	marginMax = 0.4
-	windowAim = 12
+	marginMin    = 0.08
+	marginMax    = 0.4
+	windowTarget = 12
 )
 
 // window is the part of the history that the drawing of a violation shows.
@@ -74,7 +76,7 @@ func windowAround(h *history.History, byKey map[string][]int32, x *verdict.Contr
 	near := neighbours(h, byKey, x, w)
 	margin := max(1, int64(float64(length)*marginMin))
 	if len(near) > 0 {
-		margin = max(margin, min(near[min(len(near), windowAim)-1].distance*9/8, int64(float64(length)*marginMax)))
+		margin = max(margin, min(near[min(len(near), windowTarget)-1].distance*9/8, int64(float64(length)*marginMax)))
 	}
 	w.widen(from, to, margin)
 	near = slices.DeleteFunc(near, func(n neighbour) bool { return !w.overlaps(&h.Operations[n.index]) })
@@ -128,8 +130,8 @@ func neighbours(h *history.History, byKey map[string][]int32, x *verdict.Contrad
 	return near
 }
 
-// distance is the time from an operation to the nearest of the given ones; 0 if it is concurrent
-// with one.
+// distance returns the time between o and the nearest of the operations in indices. It is 0 if o is
+// concurrent with any of them.
 func distance(h *history.History, indices []int32, o *history.Operation) int64 {
 	nearest := history.Forever
 	for _, i := range indices {
@@ -330,7 +332,7 @@ func partitions(h *history.History) map[string][]int32 {
 	for _, p := range h.Partitions() {
 		byKey[p.Key] = p.Operations
 	}
-	// transactions tie all keys together
+	// Transactions tie all keys together, so the label of their group maps to all operations.
 	if _, tied := byKey[history.SeveralKeys]; tied && h.Origin.Transactions {
 		byKey[history.SeveralKeys] = allIndices(h)
 	}

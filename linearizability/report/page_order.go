@@ -12,38 +12,39 @@ import (
 const (
 	// ordersMax is how many partial orders of one key a page holds; the longest come first.
 	ordersMax = 12
-	// placesMax bounds the total length of all orders in a page.
-	placesMax = 200_000
-	// blockedMax bounds order.Blocked.
+	// orderEntriesMax bounds the total length of all linearizations in a page.
+	orderEntriesMax = 200_000
+	// blockedMax bounds the length of orderRecord.Blocked.
 	blockedMax = 20
 )
 
-// order is a complete or partial linearization of the operations on one key.
-type order struct {
+// orderRecord is a complete or partial linearization of the operations on one key, as the page
+// embeds it.
+type orderRecord struct {
 	Operations []int32 `json:"ops"`
 	// Total is the number of operations to linearize, including those of unknown outcome.
 	Total int  `json:"total"`
 	Whole bool `json:"whole,omitempty"`
 	// State is the key's value after the last operation.
 	State string `json:"state,omitempty"`
-	// Blocked lists the operations that real-time order allows next. One of them would have to
-	// follow.
-	Blocked []blocked `json:"blocked,omitempty"`
-	// BlockedMore counts those that exceed blockedMax.
+	// Blocked lists the operations that real-time order allows after a partial linearization. One
+	// of them would have to come next.
+	Blocked []blockedOperation `json:"blocked,omitempty"`
+	// BlockedMore counts the operations that Blocked omits because of blockedMax.
 	BlockedMore int `json:"more,omitempty"`
 }
 
-// blocked is a candidate for the next operation of a partial linearization.
-type blocked struct {
+// blockedOperation is a candidate for the next operation of a partial linearization.
+type blockedOperation struct {
 	Operation int32 `json:"op"`
-	// Fits is true if the operation is legal in the state, although it leads to no longer
-	// linearization.
+	// Fits is true if the operation is legal after the partial linearization, although it does not
+	// lead to a longer one.
 	Fits bool `json:"fits"`
 }
 
-// ordersOf returns as many of a key's orders as fit into *places, the remainder of placesMax, and
-// how many do not fit.
-func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places *int) (list []order, left int) {
+// ordersOf returns as many of a key's linearizations as the page has space for, and how many it
+// omits. *places is what remains of orderEntriesMax; ordersOf subtracts what it uses.
+func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places *int) (list []orderRecord, left int) {
 	all := slices.Clone(k.Partial)
 	slices.SortStableFunc(all, func(a, b []int32) int { return len(b) - len(a) })
 	if len(k.Order) > 0 {
@@ -55,7 +56,7 @@ func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places 
 		}
 		*places -= len(x)
 		if i == 0 && len(k.Order) > 0 {
-			list = append(list, order{Operations: x, Total: len(x), Whole: true})
+			list = append(list, orderRecord{Operations: x, Total: len(x), Whole: true})
 			continue
 		}
 		list = append(list, describePartialOrder(h, indices, x))
@@ -65,9 +66,9 @@ func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places 
 
 // describePartialOrder replays a partial linearization to find its final state and the operations
 // that could not follow it.
-func describePartialOrder(h *history.History, indices, placed []int32) order {
+func describePartialOrder(h *history.History, indices, placed []int32) orderRecord {
 	spec := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
-	result := order{Operations: placed}
+	result := orderRecord{Operations: placed}
 	prepared, err := model.Prepare(h, indices)
 	result.Total = len(prepared.Ops)
 	if err != nil {
@@ -97,7 +98,7 @@ func describePartialOrder(h *history.History, indices, placed []int32) order {
 
 // findBlocked fills in r.Blocked with the remaining operations that no other remaining operation
 // precedes in real time.
-func (r *order) findBlocked(spec model.Key, state model.State, p model.Prepared, rest map[int32]int) {
+func (r *orderRecord) findBlocked(spec model.Key, state model.State, p model.Prepared, rest map[int32]int) {
 	first := history.Forever
 	for _, i := range rest {
 		first = min(first, p.Ops[i].Return)
@@ -111,6 +112,6 @@ func (r *order) findBlocked(spec model.Key, state model.State, p model.Prepared,
 			continue
 		}
 		_, fits := spec.Step(state, p.Ops[i])
-		r.Blocked = append(r.Blocked, blocked{index, fits})
+		r.Blocked = append(r.Blocked, blockedOperation{index, fits})
 	}
 }

@@ -24,7 +24,7 @@ func TestReportsOfARealVerdict(t *testing.T) {
 	x := c.Result.Keys[0].Contradiction
 	page := htmlOf(t, c)
 	has(t, page, ">Violation</h1>")
-	has(t, page, sentence(x.Sentence))
+	has(t, page, asSentence(x.Sentence))
 	require.Contains(t, jsonOf(t, c), `"kind": "`+string(x.Kind)+`"`)
 	s, _ := junitOf(t, c)
 	require.Equal(t, x.Sentence, s.Suites[0].Cases[0].Failure.Message)

@@ -127,16 +127,16 @@ func (c Checked) reason() string {
 	return ""
 }
 
-// counts has the numbers of keys by verdict and by deciding tier. Each array sums to keys.
-type counts struct {
+// keyCounts has the numbers of keys by verdict and by deciding tier. Each array sums to keys.
+type keyCounts struct {
 	keys     int
 	verdicts [verdict.Violation + 1]int
 	tiers    [verdict.Search + 1]int
 	steps    int64
 }
 
-func (c Checked) counts() counts {
-	var n counts
+func (c Checked) counts() keyCounts {
+	var n keyCounts
 	each := c.keysPerResult()
 	for i := range c.Result.Keys {
 		k := &c.Result.Keys[i]

@@ -2,8 +2,8 @@ package search
 
 // bitset is a set of calls, which are numbered in the order of their invocation. It contains all
 // calls below 64*full, and none from 64*end on. The window in between spans only operations that
-// were concurrent, so a copy of the window is short however long the history is, and almost empty
-// at a quiescent point.
+// were concurrent. So a copy of the window is short however long the history is, and almost empty
+// at a point where no operation is pending.
 type bitset struct {
 	words     []uint64
 	full, end int

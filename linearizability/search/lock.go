@@ -72,7 +72,7 @@ func (m *searcher[S]) orderEqualUnknowns() {
 		owner history.Value
 	}
 	last := map[ask]int32{}
-	for _, e := range m.timeline[rings:] {
+	for _, e := range m.timeline[ringCount:] {
 		if c := &m.calls[e.call]; c.unknown && !e.returns {
 			key := ask{c.op.Kind, c.op.Value}
 			c.predecessor = last[key]

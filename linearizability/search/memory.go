@@ -2,14 +2,14 @@ package search
 
 import "time"
 
-// bytesMax bounds the cache of one search, which has a set of operations and a state for each
+// cacheBytesMax bounds the cache of one search, which has a set of operations and a state for each
 // visited configuration.
-const bytesMax = 512 << 20
+const cacheBytesMax = 512 << 20
 
 // Memory bounds the total memory of concurrent searches. Each search may use a small share freely.
-// To grow beyond that, up to bytesMax, it must wait for a token that only one search holds at a
-// time. So all searches together use at most 1.5 times bytesMax, and the order in which they get
-// the token does not affect any verdict.
+// To grow beyond that, up to cacheBytesMax, it must wait for a token that only one search holds at
+// a time. So all searches together use at most 1.5 times cacheBytesMax, and the order in which they
+// get the token does not affect any verdict.
 type Memory struct {
 	shareBytes int64
 	token      chan struct{}
@@ -17,7 +17,7 @@ type Memory struct {
 
 // NewMemory returns a Memory for at most the given number of concurrent searches.
 func NewMemory(searches int) *Memory {
-	return &Memory{shareBytes: bytesMax / 2 / int64(max(searches, 1)), token: make(chan struct{}, 1)}
+	return &Memory{shareBytes: cacheBytesMax / 2 / int64(max(searches, 1)), token: make(chan struct{}, 1)}
 }
 
 // acquire waits for the token. It returns Finished when it has the token, and otherwise the reason
@@ -39,5 +39,5 @@ func (m *Memory) acquire(budget Budget) End {
 	}
 }
 
-// release passes the token to the next search.
+// release returns the token that acquire has taken, so that another search may grow.
 func (m *Memory) release() { <-m.token }

@@ -21,14 +21,14 @@ type observedValues struct {
 	// counts as observed, at any time.
 	sorted  []string
 	appends bool
-	// the placeholder for all other values
+	// unobserved is the placeholder for all values that no operation observes.
 	unobserved history.Value
-	// revisions is true if some condition compares a revision. Otherwise, and without a contract,
-	// states need not include the revision.
+	// revisions is true if some condition compares a revision. If it is false and the store has no
+	// revision contract, the search's states need not include the revision.
 	revisions bool
 }
 
-// newObservedValues collects the values that the kept operations observe.
+// newObservedValues collects the values that the operations ops[i], for i in kept, observe.
 func newObservedValues(ops []model.Op, kept []int32) observedValues {
 	h := observedValues{lastReturn: map[history.Value]int64{}}
 	for _, i := range kept {
@@ -60,14 +60,16 @@ func newObservedValues(ops []model.Op, kept []int32) observedValues {
 	return h
 }
 
+// add records that an operation that returned at `until` mentions v.
 func (h *observedValues) add(v history.Value, until int64) {
 	if at, ok := h.lastReturn[v]; !ok || until > at {
 		h.lastReturn[v] = until
 	}
 }
 
-// isObservable reports whether any operation can observe v if a write invoked at the given time
-// wrote it. An operation that returned earlier precedes that write, and can't.
+// isObservable reports whether any operation can observe v if it is written by a write that was
+// invoked at the given time. An operation that returned before that time precedes the write, so it
+// can't observe v.
 func (h *observedValues) isObservable(v history.Value, invoke int64) bool {
 	if !h.appends {
 		until, ok := h.lastReturn[v]

@@ -18,7 +18,8 @@ type observers struct {
 	revision map[uint64]int64        // the key has this revision, which is not 0
 	presence int64                   // the key is present, with any value
 	change   int64                   // the key changed, as a failed condition shows
-	anything bool                    // there are appends, so every value may become part of another
+	// there are appends, so every value may become part of another
+	hasAppends bool
 }
 
 // relevantOperations returns the indices of all operations except those of unknown outcome that no
@@ -72,13 +73,14 @@ func relevantOperations(ops []model.Op) []int32 {
 // add records what op could observe.
 func (d *observers) add(op *model.Op) {
 	if op.Kind == history.Append {
-		d.anything = true
+		d.hasAppends = true
 	}
 	if op.Kind == history.Get {
 		d.addValue(op.Observed, op.Return)
 		return
 	}
-	// Under a contract, a delete may report the revision of the value that it found.
+	// Under a revision contract, a delete may report the revision of the value that it found, which
+	// also shows that the key was present.
 	if op.Existed == history.Yes || op.Kind == history.Delete && op.KeyRevision != 0 {
 		d.presence = max(d.presence, op.Return)
 	}
@@ -127,9 +129,9 @@ func (d *observers) addValue(v history.Value, until int64) {
 	}
 }
 
-// canObserve reports whether a kept operation could observe that op took effect.
+// canObserve reports whether any operation that was added to d could observe that op took effect.
 func (d *observers) canObserve(op *model.Op) bool {
-	if d.anything || op.Invoke <= d.change {
+	if d.hasAppends || op.Invoke <= d.change {
 		return true
 	}
 	left := op.Value

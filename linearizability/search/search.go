@@ -31,11 +31,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// partialsMax bounds Result.Partial: a report shows no more.
+// partialsMax bounds the length of Result.Partial. A report shows no more partial linearizations
+// than that.
 const partialsMax = 16
 
 // partialWorkMax bounds the cost of collecting partial linearizations, in steps times operations.
-// Beyond it only the longest one is reported.
+// If the cost would be higher, only the longest partial linearization is reported.
 const partialWorkMax = 200_000_000
 
 // Budget bounds a search. Reaching any bound makes the verdict Undecided, never a pass or a

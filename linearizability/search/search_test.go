@@ -18,9 +18,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// exhaustive decides by trying every order: the meaning of the specification, without any of the
-// search's shortcuts.
-func exhaustive(spec model.Key, ops []model.Op) bool {
+// decideExhaustively decides by trying every order: the meaning of the specification, without any
+// of the search's shortcuts.
+func decideExhaustively(spec model.Key, ops []model.Op) bool {
 	used := make([]bool, len(ops))
 	left := 0
 	for i := range ops {
@@ -34,7 +34,7 @@ func exhaustive(spec model.Key, ops []model.Op) bool {
 			return true
 		}
 		for i := range ops {
-			if used[i] || !minimal(ops, used, i) {
+			if used[i] || !canComeNext(ops, used, i) {
 				continue
 			}
 			next, ok := spec.Step(state, ops[i])
@@ -56,8 +56,8 @@ func exhaustive(spec model.Key, ops []model.Op) bool {
 	return try(spec.Start(), left)
 }
 
-// minimal says that no unused operation had returned before i was invoked.
-func minimal(ops []model.Op, used []bool, i int) bool {
+// canComeNext reports whether no unused operation had returned before i was invoked.
+func canComeNext(ops []model.Op, used []bool, i int) bool {
 	for j := range ops {
 		if !used[j] && ops[j].Return < ops[i].Invoke {
 			return false
@@ -83,8 +83,8 @@ func smallShape(r *rand.Rand) generate.Shape {
 	}
 }
 
-// wholeKey prepares the only key of a history.
-func wholeKey(t testing.TB, h *history.History) (model.Key, model.Prepared, bool) {
+// prepareOnlyKey prepares the only key of a history.
+func prepareOnlyKey(t testing.TB, h *history.History) (model.Key, model.Prepared, bool) {
 	t.Helper()
 	all := make([]int32, len(h.Operations))
 	for i := range all {
@@ -123,12 +123,12 @@ func TestSearchAgreesWithExhaustiveSearch(t *testing.T) {
 		for range n % 3 {
 			h = generate.Mutate(r.Uint64(), h)
 		}
-		spec, p, ok := wholeKey(t, h)
+		spec, p, ok := prepareOnlyKey(t, h)
 		if !ok {
 			continue
 		}
 		want := verdict.Violation
-		if exhaustive(spec, p.Ops) {
+		if decideExhaustively(spec, p.Ops) {
 			want = verdict.Linearizable
 		}
 		got := Check(spec, p.Ops, Budget{}, true)
@@ -337,10 +337,10 @@ func TestMembers(t *testing.T) {
 	}
 }
 
-// hard returns operations that are not linearizable and that take a long search to reject:
-// concurrent successful compare-and-sets between each pair of some values, some of them twice, so
-// that no path uses all of them.
-func hard(values int) []model.Op {
+// hardOperations returns operations that are not linearizable and that take a long search to
+// reject: concurrent successful compare-and-sets between each pair of some values, some of them
+// twice, so that no path uses all of them.
+func hardOperations(values int) []model.Op {
 	var all []history.Operation
 	swap := func(from, to int) {
 		o := operation(int32(len(all)), history.Put, string(rune('a'+to)), 0, 10)
@@ -363,7 +363,7 @@ func hard(values int) []model.Op {
 var fromA = model.Key{Initial: history.Of("a")}
 
 func TestSpentBudgetIsNeverAVerdict(t *testing.T) {
-	ops := hard(3)
+	ops := hardOperations(3)
 	free := Check(fromA, ops, Budget{}, true)
 	require.Equal(t, verdict.Violation, free.Verdict)
 	require.Equal(t, Finished, free.End)
@@ -379,7 +379,7 @@ func TestSpentBudgetIsNeverAVerdict(t *testing.T) {
 func TestBudgetOfALinearizableKey(t *testing.T) {
 	const seed = 5
 	h := generate.History(seed, generate.Shape{Operations: 60, Clients: 6, Gets: 1, Puts: 1, Values: 3, Unknown: 0.1})
-	spec, p, _ := wholeKey(t, h)
+	spec, p, _ := prepareOnlyKey(t, h)
 	free := Check(spec, p.Ops, Budget{}, true)
 	require.Equal(t, verdict.Linearizable, free.Verdict)
 	require.Equal(t, free, Check(spec, p.Ops, Budget{Steps: free.Steps}, true))
@@ -387,20 +387,20 @@ func TestBudgetOfALinearizableKey(t *testing.T) {
 }
 
 func TestDeadlineAndStopAreNeverAVerdict(t *testing.T) {
-	ops := hard(4)
+	ops := hardOperations(4)
 	past := Check(fromA, ops, Budget{Deadline: time.Unix(1, 0)}, true)
-	require.Equal(t, Result{Verdict: verdict.Undecided, End: DeadlinePassed, Steps: stepsBetweenClocks}, past)
+	require.Equal(t, Result{Verdict: verdict.Undecided, End: DeadlinePassed, Steps: stepsPerClockCheck}, past)
 	stop := make(chan struct{})
 	close(stop)
 	stopped := Check(fromA, ops, Budget{Stop: stop}, true)
-	require.Equal(t, Result{Verdict: verdict.Undecided, End: Stopped, Steps: stepsBetweenClocks}, stopped)
+	require.Equal(t, Result{Verdict: verdict.Undecided, End: Stopped, Steps: stepsPerClockCheck}, stopped)
 }
 
 func TestMemoryIsBounded(t *testing.T) {
-	ops, kept := hard(2), []int32{0, 1, 2, 3}
+	ops, kept := hardOperations(2), []int32{0, 1, 2, 3}
 	m := newSearcher[model.State](newKeySpecification(fromA, ops, kept), ops, kept, Budget{})
 	require.NotNil(t, m.step(m.deepest, &m.calls[0]))
-	m.bytes = bytesMax + 1
+	m.bytes = cacheBytesMax + 1
 	require.Nil(t, m.step(m.deepest, &m.calls[0]))
 	require.Equal(t, MemorySpent, m.end)
 }
@@ -408,7 +408,7 @@ func TestMemoryIsBounded(t *testing.T) {
 // Searches that share a Memory take turns once they exceed their share, and have the same results
 // as alone.
 func TestMemoryIsShared(t *testing.T) {
-	ops := hard(4)
+	ops := hardOperations(4)
 	budget := Budget{Steps: 20_000}
 	alone := Check(fromA, ops, budget, true)
 	budget.Memory = NewMemory(4)
@@ -447,7 +447,7 @@ func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
 		for _, operations := range []int{10_000, 100_000} {
 			h := generate.History(1, generate.Shape{Operations: operations, Clients: c.clients, Overlap: 0.5, Unknown: c.unknown, Gets: 1, Puts: 1})
 			search := func() *searcher[model.State] {
-				spec, p, _ := wholeKey(t, h)
+				spec, p, _ := prepareOnlyKey(t, h)
 				kept := relevantOperations(p.Ops)
 				return newSearcher[model.State](newKeySpecification(spec, p.Ops, kept), p.Ops, kept, Budget{})
 			}

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// stepsBetweenClocks is the number of steps between two checks of the clock and of Budget.Stop.
-const stepsBetweenClocks = 512
+// stepsPerClockCheck is the number of steps between two checks of the clock and of Budget.Stop.
+const stepsPerClockCheck = 512
 
 // entryBytes is the worst-case size of one entry in the map searcher.cache.
 const entryBytes = 48
@@ -28,11 +28,12 @@ type call struct {
 	number, event int32
 	unknown       bool
 	// readsState is true if the operation's legality or effect depends on the state. If it is
-	// false, an operation of unknown outcome directly before this one can be removed without
-	// changing anything.
+	// false, the operation is a blind write, and an operation of unknown outcome directly before it
+	// can be removed without changing anything.
 	readsState bool
-	// unobserved is true if no operation can observe the value that this one writes. mustBeObserved
-	// is true if leaving such a value is illegal: see writesThatMustBeObserved.
+	// unobserved is true if no operation can observe the value that this call writes.
+	// mustBeObserved is true if it is illegal for this call to leave such a value: see
+	// writesThatMustBeObserved.
 	unobserved, mustBeObserved bool
 	// predecessor is 1 plus the number of an operation of unknown outcome that must be linearized
 	// first, or 0. See orderEqualUnknowns.
@@ -47,17 +48,18 @@ type config[S any] struct {
 	state  S
 	hash   uint64 // of state and afterUnknown
 	parent *config[S]
-	// the operation that was linearized last
+	// call is the operation that was linearized last.
 	call      *call
 	depth     int32
 	remaining int32 // operations of known outcome that are not yet linearized
-	// afterUnknown is true if the last operation has an unknown outcome. The next one must then
-	// read the state: see searcher.step.
+	// afterUnknown is true if the last linearized operation has an unknown outcome. The next
+	// operation must then read the state: see searcher.step.
 	afterUnknown bool
 
-	// The set of linearized operations. full and known are bitset.full and bitset.window of those
-	// of known outcome. unknown has the others, and is shared with the parent if it is equal.
-	// setHash is the hash of the entire set.
+	// These fields hold the set of linearized operations. For the operations of known outcome, full
+	// and known are copies of bitset.full and bitset.window. unknown is the bitset of the
+	// operations of unknown outcome, and is shared with the parent if it is equal. setHash is the
+	// hash of the entire set.
 	full           int32
 	known, unknown []uint64
 	setHash        uint64
@@ -88,7 +90,7 @@ type searcher[S any] struct {
 	bytes       int64      // memory used by the cached configurations
 	holdsMemory bool       // the search has acquired budget.Memory
 	deepest     *config[S] // the first of the longest partial linearizations so far
-	// preallocated configurations
+	// chunk holds preallocated configurations: see newConfig.
 	chunk []config[S]
 	words []uint64 // preallocated space for config.known
 }
@@ -102,7 +104,7 @@ func newSearcher[S any](spec specification[S], ops []model.Op, kept []int32, bud
 	}
 	m.timeline = newTimeline(m.calls)
 	var known, unknown int32
-	for _, e := range m.timeline[rings:] {
+	for _, e := range m.timeline[ringCount:] {
 		switch c := &m.calls[e.call]; {
 		case e.returns:
 		case c.unknown:
@@ -232,7 +234,7 @@ func (m *searcher[S]) chargeStep() bool {
 		return false
 	}
 	m.steps++
-	if m.bytes > bytesMax {
+	if m.bytes > cacheBytesMax {
 		m.end = MemorySpent
 		return false
 	}
@@ -240,7 +242,7 @@ func (m *searcher[S]) chargeStep() bool {
 		m.end = shared.acquire(m.budget)
 		m.holdsMemory = m.end == Finished
 	}
-	if m.end != Finished || m.steps%stepsBetweenClocks != 0 {
+	if m.end != Finished || m.steps%stepsPerClockCheck != 0 {
 		return m.end == Finished
 	}
 	if !m.budget.Deadline.IsZero() && !time.Now().Before(m.budget.Deadline) {
@@ -254,8 +256,8 @@ func (m *searcher[S]) chargeStep() bool {
 	return m.end == Finished
 }
 
-// newConfig returns the configuration that follows at by c. Its slot in the chunk is reused unless
-// visit caches it.
+// newConfig returns the configuration that results from linearizing c after the configuration `at`.
+// Its memory in m.chunk is reused by the next call, unless visit caches the configuration.
 func (m *searcher[S]) newConfig(at *config[S], c *call, state S) *config[S] {
 	if len(m.chunk) == 0 {
 		m.chunk = make([]config[S], configsPerChunk)

@@ -47,7 +47,8 @@ func (k *keySpecification) hash(s model.State) uint64 {
 	return (h^s.Revision*odd)*odd ^ s.Seen*odd
 }
 
-// isNoOp ignores State.Seen, because a larger value only makes fewer operations legal.
+// isNoOp implements specification. It ignores State.Seen, because a larger value only makes fewer
+// operations legal.
 func (k *keySpecification) isNoOp(before, after model.State) bool {
 	return before.Value == after.Value && before.Revision == after.Revision && before.Low == after.Low && before.High == after.High
 }
@@ -60,9 +61,10 @@ func (k *keySpecification) annotate(c *call) {
 	}
 }
 
-// readsState is false only for a blind write: one without a condition that does not report what it
-// found. Under a contract a delete is never blind, because its revision depends on whether it found
-// the key.
+// readsState reports whether an operation's legality or effect depends on the state. It is false
+// only for a blind write: a write without a condition that does not report what it found. Under a
+// revision contract a delete is never blind, because its revision depends on whether it found the
+// key.
 func (k *keySpecification) readsState(op *model.Op) bool {
 	switch {
 	case op.Kind == history.Get || op.Kind == history.Append:

@@ -16,7 +16,7 @@ const (
 	knownRing int32 = iota
 	unknownRing
 	returnRing
-	rings
+	ringCount
 )
 
 // timeline holds the events of all calls, sorted by time. The events of calls that are not yet
@@ -49,8 +49,8 @@ func newTimeline(calls []call) timeline {
 		}
 		return compareTimes(a.at, b.at, a.call, b.call)
 	})
-	line := make(timeline, rings, len(moments)+int(rings))
-	for ring := range rings {
+	line := make(timeline, ringCount, len(moments)+int(ringCount))
+	for ring := range ringCount {
 		line[ring] = event{next: ring, prev: ring, unknown: ring == unknownRing}
 	}
 	for _, m := range moments {
@@ -70,19 +70,19 @@ func newTimeline(calls []call) timeline {
 	return line
 }
 
-// nextCandidate returns the invocation to try after the given one, or 0 if there is none. Pass
-// knownRing to get the first. A call is a candidate only if it was invoked before the earliest
-// remaining return. Calls of unknown outcome come last, because a long history has many of them and
-// most are not needed.
+// nextCandidate returns the next invocation event that the search should try after the given event,
+// or 0 if there is none. Pass knownRing to get the first. A call is a candidate only if it was
+// invoked before the earliest remaining return. Calls of unknown outcome come last, because a long
+// history has many of them and most are not needed.
 func (t timeline) nextCandidate(invocation int32) int32 {
 	next, end := t[invocation].next, t[returnRing].next
-	if next < rings || next > end {
+	if next < ringCount || next > end {
 		if t[invocation].unknown {
 			return 0
 		}
 		next = t[unknownRing].next
 	}
-	if next < rings || next > end {
+	if next < ringCount || next > end {
 		return 0
 	}
 	return next

@@ -55,7 +55,8 @@ func (v *Verdict) UnmarshalText(text []byte) error {
 type Tier uint8
 
 const (
-	// NoTier: the key is undecided, or has nothing to check.
+	// NoTier: no tier decided the key. The key is undecided, has nothing to check, or has a stale
+	// read that returned an impossible value.
 	NoTier Tier = iota
 	// Witness verifies the order that the store's revisions suggest (package witness).
 	Witness
@@ -152,8 +153,8 @@ type KeyResult struct {
 	Reason string
 	// Contradiction is set for a violation.
 	Contradiction *Contradiction
-	// Order is a linearization as indices into History.Operations, if certificates were asked for
-	// and one exists.
+	// Order is a linearization as indices into History.Operations, if
+	// linearizability.Options.Certificates is set and the key is linearizable.
 	Order []int32
 	// Partial holds the longest partial linearizations that the search found for a violation, as
 	// indices into History.Operations.

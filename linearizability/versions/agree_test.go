@@ -24,7 +24,7 @@ type generator struct {
 	keys    int
 	unknown int // of 100 operations
 	values  int
-	now     naive
+	now     naiveStore
 }
 
 func (d *generator) key() string { return string(rune('a' + d.IntN(d.keys))) }
@@ -137,10 +137,10 @@ func (d *generator) operation() history.Operation {
 	return o
 }
 
-// draw returns a history of a correct store. Operations take effect in the order in which they are
-// drawn, and overlap.
-func draw(seed uint64, size, unknown int) *history.History {
-	d := &generator{Rand: rand.New(rand.NewPCG(seed, 7)), keys: 2 + int(seed%3), unknown: unknown, now: newNaive()}
+// drawHistory returns a history of a correct store. Operations take effect in the order in which
+// they are drawn, and overlap.
+func drawHistory(seed uint64, size, unknown int) *history.History {
+	d := &generator{Rand: rand.New(rand.NewPCG(seed, 7)), keys: 2 + int(seed%3), unknown: unknown, now: newNaiveStore()}
 	d.now.revision = 1 // 0 in a result means that it is not reported
 	h := &history.History{Origin: history.Origin{Revisions: history.Contract, Transactions: true}}
 	at := int64(0)
@@ -196,8 +196,8 @@ func omitOptional(d *generator, o *history.Operation) {
 	})
 }
 
-// plant changes a result, which then may be wrong.
-func plant(r *rand.Rand, h *history.History) {
+// corruptResult changes a result, which then may be wrong.
+func corruptResult(r *rand.Rand, h *history.History) {
 	for range 200 {
 		o := &h.Operations[r.IntN(len(h.Operations))]
 		if o.Outcome != history.Done {
@@ -283,14 +283,14 @@ func newestOf(h *history.History) uint64 {
 func TestAgreesWithPorcupine(t *testing.T) {
 	counts := map[string]int{}
 	for seed := range uint64(*histories) {
-		h := draw(seed, 3+int(seed%8), []int{0, 20, 50}[seed%3])
+		h := drawHistory(seed, 3+int(seed%8), []int{0, 20, 50}[seed%3])
 		right := seed%4 == 0
 		if !right {
-			plant(rand.New(rand.NewPCG(seed, 8)), h)
+			corruptResult(rand.New(rand.NewPCG(seed, 8)), h)
 		}
 		got := Check(h, search.Budget{Steps: 2_000_000})
 		want := verdict.Violation
-		if bySearch(h, newestOf(h)) {
+		if checkWithPorcupine(h, newestOf(h)) {
 			want = verdict.Linearizable
 		}
 		if right {

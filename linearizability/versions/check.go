@@ -112,13 +112,14 @@ func Misfit(h *history.History, guess map[int]uint64) *verdict.Contradiction {
 	return c.contradiction(kind, sentence, append(others, bad.op)...)
 }
 
-// guessFits reports whether all results are consistent with a guess.
+// guessFits reports whether all results are consistent with a guess of the revisions of the writes
+// of unknown outcome (see CheckGuess).
 func (c *checker) guessFits(guess map[int]uint64) bool {
 	return c.applyGuess(guess) && c.checkInvariants() == nil && c.replay() == nil && !c.exhausted
 }
 
-// applyGuess lets the unknown writes take effect at the revisions in guess, and nowhere else. It
-// returns false if two of them have the same revision.
+// applyGuess lets the writes of unknown outcome take effect at the revisions in guess, and nowhere
+// else. It returns false if two of them have the same revision.
 func (c *checker) applyGuess(guess map[int]uint64) bool {
 	for i := range c.unknown {
 		if at := guess[int(c.unknown[i].op)]; at > c.unknown[i].floor && at < math.MaxInt64 {
@@ -135,9 +136,9 @@ func (c *checker) applyGuess(guess map[int]uint64) bool {
 	return true
 }
 
-// verifyPlacement replays the history once more on a new checker, with the unknown writes where the
-// search placed them, and panics if that fails. This replay never backtracks, so it does not rely
-// on the undo logic.
+// verifyPlacement replays the history once more on a new checker, with the writes of unknown
+// outcome at the revisions that the search chose, and panics if that fails. This replay never
+// backtracks, so it does not rely on the undo logic.
 func (c *checker) verifyPlacement() {
 	again := newChecker(c.h, search.Budget{})
 	again.ignoreClaims, again.guesses = true, slices.Clone(c.placed)
@@ -163,7 +164,7 @@ func (c *checker) linearization() []int32 {
 		switch {
 		case v.op == none || v.step != nil && (done[v.op] || !isHistoricalRead(&c.h.Operations[v.op])):
 			continue
-		case v.step != nil: // a historical read is linearized at its invocation
+		case v.step != nil: // a read of a past revision, placed at its invocation
 			done[v.op] = true
 			places = append(places, place{position(c.floors[v.op].revision, true), v.op})
 		default:

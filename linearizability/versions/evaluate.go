@@ -6,26 +6,30 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// reason is the way in which a result differs from the replayed state.
-type reason uint8
+// conflictReason is the way in which a result differs from the replayed state.
+type conflictReason uint8
 
 const (
-	returnedAbsentKey    reason = iota + 1 // the result shows a key that does not exist
-	returnedOtherVersion                   // the result shows another version of the key
-	wrongMetadata                          // the create revision or the version number is wrong
-	missingKey                             // the result lacks a key that exists
-	wrongCount                             // the count or the flag More is wrong
-	wrongBranch                            // the comparisons select the other branch
-	wrongCondition                         // a single-key condition has the opposite outcome
-	wrongExisted                           // a write misreports whether its key existed
-	wrongDeleted                           // the number of deleted keys is wrong
-	sharedRevision                         // the operation wrote at another write's revision
-	noWriter                               // no operation can have written the reported revision
+	returnedAbsentKey    conflictReason = iota + 1 // the result shows a key that does not exist
+	returnedOtherVersion                           // the result shows another version of the key
+	// the create revision or the version number is wrong
+	wrongMetadata
+	missingKey  // the result lacks a key that exists
+	wrongCount  // the count or the flag More is wrong
+	wrongBranch // the comparisons select the other branch
+	// a single-key condition has the opposite outcome
+	wrongCondition
+	wrongExisted // a write misreports whether its key existed
+	wrongDeleted // the number of deleted keys is wrong
+	// the operation wrote at another write's revision
+	sharedRevision
+	// no operation can have written the reported revision
+	noWriter
 )
 
 // conflict is a result that is inconsistent with the replayed state.
 type conflict struct {
-	reason
+	conflictReason
 	op int32
 	at uint64 // the revision of the state
 	// [lo, hi) are the keys on which the result and the state disagree, usually just one.
@@ -36,8 +40,8 @@ type conflict struct {
 	result *history.StepResult
 	// compares are the comparisons whose outcome differs from the result.
 	compares []*history.Compare
-	// reported is the count in the result, or -1 for a wrong More. For noWriter it is 1 if the
-	// result shows no value.
+	// reported is the count in the result, or -1 if the flag More is wrong. If the reason is
+	// noWriter, reported is 1 if the result shows the key without its value, and otherwise 0.
 	reported int64
 	actual   int64 // the count in the state
 	// An additional write can fix the conflict only at a revision in (low, high].
@@ -49,10 +53,10 @@ type conflict struct {
 type fix uint8
 
 const (
-	anyWrite fix = iota
-	noFix        // no write can resolve it
-	aDelete
-	aPut
+	fixByAnyWrite fix = iota
+	noFix             // no write can resolve it
+	fixByDelete
+	fixByPut
 )
 
 // observation records that a result showed the version mod of a key at the revision at.
@@ -62,23 +66,25 @@ type observation struct{ mod, at uint64 }
 // the recorded result. Its methods return false after a conflict.
 type evaluation struct {
 	*checker
-	op          int32
-	at          uint64
-	writes      bool // the operation is, or may be, the write of its revision
-	maybeWrites bool // its result does not show whether it is
+	op int32
+	at uint64
+	// writes is true if the operation is, or may be, the write that created the revision `at`.
+	writes bool
+	// maybeWrites is true if the operation's result does not show whether it changed any key.
+	maybeWrites bool
 	wrote       bool
 	// unavailable is true if the result may lack what was read: see Transaction.ReadsUnavailable.
 	unavailable bool
 	// noResult is true if there is no result to compare with, so that the operation is only
 	// executed.
-	noResult bool
-	bad      *conflict
+	noResult      bool
+	firstConflict *conflict
 }
 
-// fail records the first conflict, with the revisions at which another write could fix it, and
-// returns false.
+// fail records c as the evaluation's conflict, unless there is one already, and returns false. It
+// fills in the range of revisions at which a write of unknown outcome could fix the conflict.
 func (e *evaluation) fail(c conflict) bool {
-	if e.bad == nil {
+	if e.firstConflict == nil {
 		c.op, c.at = e.op, e.at
 		if c.hi == 0 {
 			c.hi = c.lo + 1
@@ -96,16 +102,16 @@ func (e *evaluation) fail(c conflict) bool {
 		if !bounded && c.low == 0 && c.hi == c.lo+1 {
 			c.low = e.unchangedUntil(c.lo, c.high)
 		}
-		if c.fix == aDelete && c.hi == c.lo+1 && c.reason != wrongMetadata {
+		if c.fix == fixByDelete && c.hi == c.lo+1 && c.conflictReason != wrongMetadata {
 			e.lastAbsent[c.lo] = max(e.lastAbsent[c.lo], c.high)
 		}
-		e.bad = &c
+		e.firstConflict = &c
 	}
 	return false
 }
 
 // unchangedUntil returns the newest revision, up to high, at which results confirm the current
-// entry of a key. No unknown write can have changed the key until then.
+// entry of a key. No write of unknown outcome can have changed the key until then.
 func (c *checker) unchangedUntil(key int32, high uint64) uint64 {
 	found := &c.space.entries[key]
 	if seen := c.lastSeen[key]; found.present && seen.mod == found.mod {
@@ -133,9 +139,9 @@ func (c *checker) evaluate(v *event) *conflict {
 	default:
 		e.executeSingleKey(o)
 	}
-	if e.bad != nil {
-		c.space.rollBack(before) // the repair needs the state before the operation
-		return e.bad
+	if e.firstConflict != nil {
+		c.space.rollBack(before) // a repair needs the state before the operation
+		return e.firstConflict
 	}
 	if e.wrote {
 		c.written = v.at
@@ -165,25 +171,25 @@ func (e *evaluation) executeSingleKey(o *history.Operation) bool {
 	found := &e.space.entries[key]
 	if o.Kind == history.Get || o.Outcome == history.ConditionFailed {
 		if o.Outcome == history.ConditionFailed && conditionHolds(found, &o.Condition) {
-			return e.fail(conflict{reason: wrongCondition, lo: key})
+			return e.fail(conflict{conflictReason: wrongCondition, lo: key})
 		}
 		if o.Kind == history.Get || o.HasObserved {
 			return e.checkValue(key, o.Observed, o.KeyRevision)
 		}
 		if o.KeyRevision != 0 && (!found.present || found.mod != o.KeyRevision) {
-			return e.fail(conflict{reason: returnedOtherVersion, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(found, o.KeyRevision)})
+			return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(found, o.KeyRevision)})
 		}
 		return true
 	}
 	if !conditionHolds(found, &o.Condition) {
-		return e.noResult || e.fail(conflict{reason: wrongCondition, lo: key})
+		return e.noResult || e.fail(conflict{conflictReason: wrongCondition, lo: key})
 	}
 	if !e.noResult && (o.Existed == history.Yes && !found.present || (o.Existed == history.No || !e.writes) && found.present) {
-		w := aDelete
+		w := fixByDelete
 		if !found.present {
-			w = aPut
+			w = fixByPut
 		}
-		return e.fail(conflict{reason: wrongExisted, lo: key, fix: w})
+		return e.fail(conflict{conflictReason: wrongExisted, lo: key, fix: w})
 	}
 	switch o.Kind {
 	case history.Delete:
@@ -205,7 +211,7 @@ func (e *evaluation) checkValue(key int32, v history.Value, mod uint64) bool {
 	pair := history.Pair{Key: e.space.names[key], Value: v.Data, Revision: int64(mod)}
 	switch {
 	case !v.Present && found.present:
-		return e.fail(conflict{reason: missingKey, lo: key, fix: aDelete})
+		return e.fail(conflict{conflictReason: missingKey, lo: key, fix: fixByDelete})
 	case !v.Present:
 		e.lastAbsent[key] = max(e.lastAbsent[key], e.at)
 		return true
@@ -213,12 +219,12 @@ func (e *evaluation) checkValue(key int32, v history.Value, mod uint64) bool {
 	return e.checkPair(key, &pair, false)
 }
 
-// fixForVersion returns the write that could make a key match a pair with the revision mod. If the
-// pair reports a revision there is none: an older version can't return, and a newer one would
-// already have been placed as a claim.
+// fixForVersion returns the kind of write that could make a key match a returned pair with the mod
+// revision `mod`. If the pair reports a revision (mod is not 0), no write can: an older version
+// can't come back, and the write of a newer version would already have been placed (see claim).
 func fixForVersion(found *entry, mod uint64) fix {
 	if mod == 0 {
-		return aPut
+		return fixByPut
 	}
 	return noFix
 }
@@ -229,18 +235,20 @@ func (e *evaluation) checkPair(key int32, p *history.Pair, keyOnly bool) bool {
 	mod := uint64(p.Revision)
 	switch {
 	case !found.present:
-		return e.fail(conflict{reason: returnedAbsentKey, lo: key, pair: *p, fix: fixForVersion(found, mod)})
+		return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, fix: fixForVersion(found, mod)})
 	case mod != 0 && mod != found.mod || !keyOnly && p.Value != found.value:
-		return e.fail(conflict{reason: returnedOtherVersion, lo: key, pair: *p, fix: fixForVersion(found, mod)})
+		return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: *p, fix: fixForVersion(found, mod)})
 	case p.Creation != 0 && uint64(p.Creation) != found.create || p.Version != 0 && uint64(p.Version) != found.version:
-		w, low := aPut, found.create
+		w, low := fixByPut, found.create
 		switch created := uint64(p.Creation); {
 		case created > found.create:
-			w = aDelete
+			w = fixByDelete
 		case created > 0 && created < found.create:
-			low = created - 1 // the write that created the key is missing, too
+			// The key was created earlier than the state shows, so the write that created it is
+			// missing, too.
+			low = created - 1
 		}
-		return e.fail(conflict{reason: wrongMetadata, lo: key, pair: *p, fix: w, low: low, high: found.mod - 1})
+		return e.fail(conflict{conflictReason: wrongMetadata, lo: key, pair: *p, fix: w, low: low, high: found.mod - 1})
 	}
 	if mod != 0 && (e.lastSeen[key].mod != mod || e.lastSeen[key].at < e.at) {
 		e.lastSeen[key] = observation{mod, e.at}
@@ -300,13 +308,13 @@ func (e *evaluation) chooseBranches(compares []history.Compare, then, otherwise 
 		if holds = e.compare(&compares[i]); !holds {
 			if !e.noResult && succeeded {
 				lo, hi := e.space.span(compares[i].Key, compares[i].End)
-				return e.fail(conflict{reason: wrongBranch, lo: lo, hi: hi, compares: []*history.Compare{&compares[i]}})
+				return e.fail(conflict{conflictReason: wrongBranch, lo: lo, hi: hi, compares: []*history.Compare{&compares[i]}})
 			}
 			break
 		}
 	}
 	if !e.noResult && holds != succeeded {
-		c := conflict{reason: wrongBranch, lo: math.MaxInt32}
+		c := conflict{conflictReason: wrongBranch, lo: math.MaxInt32}
 		for i := range compares {
 			lo, hi := e.space.span(compares[i].Key, compares[i].End)
 			c.lo, c.hi = min(c.lo, lo), max(c.hi, hi)
@@ -358,7 +366,7 @@ func compareHolds(found *entry, c *history.Compare) bool {
 	number := uint64(0)
 	switch {
 	case c.Target == history.KeyValue:
-		return found.present && related(c.Relation, found.value, c.Value)
+		return found.present && relationHolds(c.Relation, found.value, c.Value)
 	case !found.present:
 	case c.Target == history.ModRevision:
 		number = found.mod
@@ -367,10 +375,10 @@ func compareHolds(found *entry, c *history.Compare) bool {
 	case c.Target == history.Version:
 		number = found.version
 	}
-	return related(c.Relation, number, uint64(c.Number))
+	return relationHolds(c.Relation, number, uint64(c.Number))
 }
 
-func related[T uint64 | string](r history.Relation, a, b T) bool {
+func relationHolds[T uint64 | string](r history.Relation, a, b T) bool {
 	switch r {
 	case history.Equal:
 		return a == b
@@ -394,7 +402,7 @@ func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResu
 		switch s.Kind {
 		case history.Put:
 			if !e.noResult && !e.writes {
-				return e.fail(conflict{reason: sharedRevision, hi: int32(len(e.space.names)), step: s})
+				return e.fail(conflict{conflictReason: sharedRevision, hi: int32(len(e.space.names)), step: s})
 			}
 			key := e.space.numbers[s.Key]
 			ok = e.checkPrevious(s, result, key, key+1)
@@ -433,12 +441,12 @@ func (e *evaluation) delete(s *history.Step, result *history.StepResult) bool {
 		return false
 	}
 	if n := e.space.count(lo, hi); result != nil && result.Deleted != n || !e.writes && n > 0 {
-		x := conflict{reason: wrongDeleted, lo: lo, hi: hi, step: s, result: result, actual: n, fix: aDelete}
+		x := conflict{conflictReason: wrongDeleted, lo: lo, hi: hi, step: s, result: result, actual: n, fix: fixByDelete}
 		if result != nil {
 			x.reported = result.Deleted
 		}
 		if n < x.reported {
-			x.fix = aPut
+			x.fix = fixByPut
 		}
 		return e.fail(x)
 	}
@@ -459,11 +467,11 @@ func (e *evaluation) checkRead(s *history.Step, result *history.StepResult) bool
 	}
 	n := e.space.count(lo, hi)
 	if result.Count != history.NotCounted && result.Count != n {
-		w := aDelete
+		w := fixByDelete
 		if n < result.Count {
-			w = aPut
+			w = fixByPut
 		}
-		return e.fail(conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: result.Count, actual: n, fix: w})
+		return e.fail(conflict{conflictReason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: result.Count, actual: n, fix: w})
 	}
 	return true
 }
@@ -484,7 +492,7 @@ func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo,
 			return e.failOnKey(s, result, key, p)
 		}
 		if !e.checkPair(at, p, s.KeysOnly) {
-			e.bad.step, e.bad.result = s, result
+			e.firstConflict.step, e.firstConflict.result = s, result
 			return false
 		}
 		if s.Reverse {
@@ -497,12 +505,12 @@ func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo,
 	full := s.Limit > 0 && int64(len(result.Pairs)) == s.Limit
 	switch {
 	case more && !full && (!result.More || len(result.Pairs) == 0):
-		// a page may end early, but not before its first key
+		// A page of a range may end before its limit if it sets More, but it must not be empty.
 		return e.failOnKey(s, result, at, nil)
 	case more != result.More && s.Kind == history.Get:
-		c := conflict{reason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: -1, fix: aPut}
+		c := conflict{conflictReason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: -1, fix: fixByPut}
 		if more {
-			c.lo, c.hi, c.fix = at, at+1, aDelete
+			c.lo, c.hi, c.fix = at, at+1, fixByDelete
 			if s.Reverse {
 				c.lo, c.hi = lo, at+1
 			} else {
@@ -518,7 +526,7 @@ func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo,
 // result's pair at that position.
 func (e *evaluation) failOnKey(s *history.Step, result *history.StepResult, key int32, p *history.Pair) bool {
 	if e.space.entries[key].present {
-		return e.fail(conflict{reason: missingKey, lo: key, step: s, result: result, fix: aDelete})
+		return e.fail(conflict{conflictReason: missingKey, lo: key, step: s, result: result, fix: fixByDelete})
 	}
-	return e.fail(conflict{reason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result, fix: fixForVersion(&e.space.entries[key], uint64(p.Revision))})
+	return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result, fix: fixForVersion(&e.space.entries[key], uint64(p.Revision))})
 }

@@ -29,8 +29,9 @@ func TestTheExampleOfThePage(t *testing.T) {
 	require.Equal(t, example[1], text(t, h), "it is what the writer writes")
 }
 
-// long returns, in linear time, a history of many clients on many keys with some unknown outcomes.
-func long(size, keys, unknown int) *history.History {
+// longHistory returns, in linear time, a history of many clients on many keys with some unknown
+// outcomes.
+func longHistory(size, keys, unknown int) *history.History {
 	r := rand.New(rand.NewPCG(uint64(size), 3))
 	h := &history.History{Origin: history.Origin{Revisions: history.Contract, Transactions: true}}
 	names := make([]string, keys)
@@ -124,7 +125,7 @@ func long(size, keys, unknown int) *history.History {
 // grows with it.
 func TestLongHistories(t *testing.T) {
 	for _, keys := range []int{20, 1000} {
-		h := long(50_000, keys, 10)
+		h := longHistory(50_000, keys, 10)
 		got := Check(h, search.Budget{Steps: 5_000_000})
 		if got.Contradiction != nil {
 			t.Log(got.Contradiction.Sentence)
@@ -147,7 +148,7 @@ func TestRunsWithManyUnknownOutcomes(t *testing.T) {
 }
 
 func BenchmarkMillion(b *testing.B) {
-	h := long(1_000_000, 1000, 1)
+	h := longHistory(1_000_000, 1000, 1)
 	b.ReportAllocs()
 	for b.Loop() {
 		require.Equal(b, verdict.Linearizable, Check(h, search.Budget{Steps: 5_000_000}).Verdict)

@@ -111,7 +111,7 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 		name = history.Text(c.space.names[x.lo])
 	}
 	by := []int32{found.by}
-	switch x.reason {
+	switch x.conflictReason {
 	case returnedOtherVersion, returnedAbsentKey, wrongMetadata, noWriter:
 		return c.describeWrongVersion(x)
 	case missingKey:
@@ -166,8 +166,8 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 // isHistorical reports whether a conflict is in a read of a past revision.
 func isHistorical(x *conflict) bool { return x.step != nil && x.step.Revision > 0 }
 
-// newerPair returns another pair in the same result that is at least as new as the version that the
-// result missed, or nil. Such a pair shows that the range is torn.
+// newerPair returns a pair of another key in x's result that is at least as new as the version that
+// the result missed, or nil. Such a pair shows that the range read is torn: it mixes two revisions.
 func (c *checker) newerPair(x *conflict) *history.Pair {
 	if x.result == nil {
 		return nil
@@ -195,7 +195,7 @@ func (c *checker) describeEntry(key int32, e *entry) string {
 // describeWrongVersion is describeConflict for a result with a version of a key that the state does
 // not have.
 func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int32) {
-	keyOnly := x.step != nil && x.step.KeysOnly || x.reason == noWriter && x.reported != 0
+	keyOnly := x.step != nil && x.step.KeysOnly || x.conflictReason == noWriter && x.reported != 0
 	found, mod := &x.found, uint64(x.pair.Revision)
 	text := fmt.Sprintf("%s returned %s", c.describeOperation(x.op), pairText(&x.pair, keyOnly))
 	by := []int32{found.by}
@@ -208,9 +208,9 @@ func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int
 		text = fmt.Sprintf("%s met %s", c.describeOperation(x.op), pairText(&x.pair, keyOnly))
 	}
 	switch {
-	case x.reason == noWriter:
+	case x.conflictReason == noWriter:
 		return c.describeNoWriter(x, text, keyOnly)
-	case x.reason == wrongMetadata:
+	case x.conflictReason == wrongMetadata:
 		return verdict.RevisionMismatch, fmt.Sprintf("%s as version %d, created at revision %d, but it was version %d, created at revision %d",
 			text, x.pair.Version, x.pair.Creation, found.version, found.create), by
 	case mod > x.at && isHistorical(x):

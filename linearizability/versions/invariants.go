@@ -79,12 +79,12 @@ func (c *checker) checkRangeShape(op int32, ran []history.Step, results []histor
 	return nil
 }
 
-// missedMax bounds how many later events checkRealTimeOrder examines to find a write that a stale
+// missedMax bounds how many later events checkRealTimeOrder examines to find the write that a stale
 // result missed.
 const missedMax = 1000
 
-// checkRealTimeOrder finds the first operation whose revision is older than that of an operation
-// that precedes it in real time. A write must even have a newer revision.
+// checkRealTimeOrder finds the first operation whose revision is older than the revision of an
+// operation that precedes it in real time. For a write, an equal revision is a violation, too.
 func (c *checker) checkRealTimeOrder() *verdict.Contradiction {
 	first := -1
 	for i := range c.events {
@@ -202,8 +202,8 @@ func (c *checker) checkCompactions() *verdict.Contradiction {
 	return nil
 }
 
-// oldestReadable returns the oldest revision that can be read after o, as far as o's result shows;
-// 0 if it does not.
+// oldestReadable returns the oldest revision that can be read after o, according to o's result. It
+// returns 0 if the result does not show that.
 func oldestReadable(o *history.Operation) int64 {
 	t := o.Transaction
 	if t.Kind == history.Compact && t.Failure == history.NoFailure {

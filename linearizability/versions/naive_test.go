@@ -11,23 +11,23 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// naive is a store as a map that is copied for each write. It shares nothing with the package but
-// the types of histories.
-type naive struct {
+// naiveStore is a store as a map that is copied for each write. It shares nothing with the package
+// but the types of histories.
+type naiveStore struct {
 	revision uint64 // the newest in any result
 	keys     map[string]history.Pair
 	past     map[uint64]map[string]history.Pair // the keys from a revision on
 }
 
-func newNaive() naive { return naive{past: map[uint64]map[string]history.Pair{0: nil}} }
+func newNaiveStore() naiveStore { return naiveStore{past: map[uint64]map[string]history.Pair{0: nil}} }
 
-func (n naive) equal(m naive) bool {
+func (n naiveStore) equal(m naiveStore) bool {
 	return n.revision == m.revision && maps.Equal(n.keys, m.keys) &&
 		maps.EqualFunc(n.past, m.past, func(a, b map[string]history.Pair) bool { return maps.Equal(a, b) })
 }
 
 // at returns the keys at a revision.
-func (n naive) at(revision uint64) map[string]history.Pair {
+func (n naiveStore) at(revision uint64) map[string]history.Pair {
 	newest := uint64(0)
 	for r := range n.past {
 		if r <= revision {
@@ -86,7 +86,7 @@ func naiveHolds(keys map[string]history.Pair, c history.Compare) bool {
 }
 
 // run runs steps under a revision.
-func (n naive) run(start, keys map[string]history.Pair, steps []history.Step, revision uint64) (results []history.StepResult, wrote bool) {
+func (n naiveStore) run(start, keys map[string]history.Pair, steps []history.Step, revision uint64) (results []history.StepResult, wrote bool) {
 	for _, s := range steps {
 		var r history.StepResult
 		switch s.Kind {
@@ -150,7 +150,7 @@ func (n naive) run(start, keys map[string]history.Pair, steps []history.Step, re
 
 // do executes an operation as the write of a revision and returns its result. wrote is true if it
 // changed something.
-func (n naive) do(o *history.Operation, revision uint64) (next naive, answer history.Operation, wrote bool) {
+func (n naiveStore) do(o *history.Operation, revision uint64) (next naiveStore, answer history.Operation, wrote bool) {
 	answer = *o
 	answer.Outcome = history.Done
 	keys := maps.Clone(n.keys)
@@ -251,9 +251,9 @@ func resultsMatch(told, real []history.StepResult, unavailable bool) bool {
 	return true
 }
 
-// bySearch decides a history by porcupine. newest is the last revision that an operation of unknown
-// outcome may have had.
-func bySearch(h *history.History, newest uint64) bool {
+// checkWithPorcupine decides a history by porcupine. newest is the last revision that an operation
+// of unknown outcome may have had.
+func checkWithPorcupine(h *history.History, newest uint64) bool {
 	var all []porcupine.Operation
 	for i := range h.Operations {
 		o := &h.Operations[i]
@@ -263,10 +263,10 @@ func bySearch(h *history.History, newest uint64) bool {
 		all = append(all, porcupine.Operation{Input: o, Call: o.Invoke, Return: min(o.Return, math.MaxInt64-1)})
 	}
 	m := porcupine.NondeterministicModel{
-		Init:  func() []any { return []any{newNaive()} },
-		Equal: func(a, b any) bool { return a.(naive).equal(b.(naive)) },
+		Init:  func() []any { return []any{newNaiveStore()} },
+		Equal: func(a, b any) bool { return a.(naiveStore).equal(b.(naiveStore)) },
 		Step: func(state, input, _ any) []any {
-			n, o := state.(naive), input.(*history.Operation)
+			n, o := state.(naiveStore), input.(*history.Operation)
 			if o.Outcome == history.Unknown {
 				next := []any{n}
 				for r := n.revision + 1; r <= newest; r++ {

@@ -142,7 +142,7 @@ func before(h *history.History, p *history.Pair) *history.Pair {
 	return found
 }
 
-// seenLater says that a get shows the same version after an operation.
+// seenLater reports whether a get shows the same version after an operation.
 func seenLater(h *history.History, i int, p *history.Pair) bool {
 	return slices.ContainsFunc(h.Operations, func(o history.Operation) bool {
 		return o.Kind == history.Get && o.Key == p.Key && int64(o.KeyRevision) == p.Revision && o.Revision > h.Operations[i].Revision
@@ -154,7 +154,7 @@ func seenLater(h *history.History, i int, p *history.Pair) bool {
 func TestPlantedErrors(t *testing.T) {
 	for name, p := range planted {
 		for seed := range uint64(12) {
-			h := long(4000+int(seed), 40, 10)
+			h := longHistory(4000+int(seed), 40, 10)
 			r := rand.New(rand.NewPCG(seed, 4))
 			done := false
 			for range 2000 {

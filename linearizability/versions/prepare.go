@@ -13,8 +13,8 @@ type event struct {
 	at    uint64
 	op    int32
 	reads bool // the operation is not known to have written
-	// maybeWrites is true if the operation is the write of its revision unless another operation
-	// is.
+	// maybeWrites is true if the result does not show whether the operation changed any key. It
+	// then counts as the write of its revision, unless another operation is that write.
 	maybeWrites bool
 	// step and result are set for a read of a past revision, which is a separate event at that
 	// revision. If they are nil, the event is the entire operation.
@@ -41,73 +41,76 @@ type floor struct {
 	by       int32
 }
 
-// unknownWrite is a write whose revision no result of its own reports, usually because its outcome
-// is unknown. It may have taken effect at any free revision above its floor, or never.
+// unknownWrite is a write whose own result reports no revision, usually because its outcome is
+// unknown. It may never have taken effect, or at any revision that no other write has and that is
+// above its floor, the lower bound that real-time order sets.
 type unknownWrite struct {
 	op       int32
 	floor    uint64
-	revision uint64 // where it is placed; 0: nowhere
+	revision uint64 // the revision at which it is placed; 0: not placed
 }
 
 // change is whether an operation changed any key, as far as its own result shows.
 type change uint8
 
 const (
-	never change = iota
-	perhaps
-	certainly
+	changesNothing change = iota
+	mayChange
+	changesKeys
 )
 
+// changeOf returns whether o changed any key, as far as its own result shows.
 func changeOf(o *history.Operation) change {
 	switch {
 	case o.Outcome != history.Done || o.Kind == history.Get:
-		return never
+		return changesNothing
 	case o.Kind == history.Put || o.Kind == history.Append:
-		return certainly
+		return changesKeys
 	case o.Kind == history.Transact:
 		if o.Transaction.Kind != history.Steps || o.Transaction.Failure != history.NoFailure {
-			return never
+			return changesNothing
 		}
 		return changeOfSteps(o.Transaction.Ran(), o.Transaction.Results)
 	case o.Existed == history.Yes:
-		return certainly
+		return changesKeys
 	case o.Existed == history.No:
-		return never
+		return changesNothing
 	}
 	switch c := o.Condition; c.Kind { // a delete's condition shows whether the key existed
 	case history.Always:
-		return perhaps
+		return mayChange
 	case history.MustExist:
-		return certainly
+		return changesKeys
 	case history.ValueEquals:
 		if c.Value.Present {
-			return certainly
+			return changesKeys
 		}
 	case history.RevisionEquals:
 		if c.Revision != 0 {
-			return certainly
+			return changesKeys
 		}
 	}
-	return never
+	return changesNothing
 }
 
+// changeOfSteps is changeOf for the steps that a transaction ran.
 func changeOfSteps(ran []history.Step, results []history.StepResult) change {
-	most := never
+	most := changesNothing
 	for i := range ran {
 		s := &ran[i]
 		switch {
 		case s.Kind == history.Put:
-			return certainly
+			return changesKeys
 		case s.Kind == history.Get:
 			continue
 		case i >= len(results):
 			if s.Kind == history.Delete || mayWrite(s.Nested.Then) || mayWrite(s.Nested.Else) {
-				most = perhaps
+				most = mayChange
 			}
 		case s.Kind == history.Transact:
 			most = max(most, changeOfSteps(branch(s.Nested, results[i].Succeeded), results[i].Results))
 		case results[i].Deleted > 0:
-			return certainly
+			return changesKeys
 		}
 	}
 	return most
@@ -176,7 +179,8 @@ func forEachPair(ran []history.Step, results []history.StepResult, f func(*histo
 	})
 }
 
-// prepare computes the floors, and divides the operations into events and unknown writes.
+// prepare computes each operation's lower bound on its revision (see floor), and divides the
+// operations into c.events and c.unknown.
 func (c *checker) prepare() {
 	ops := c.h.Operations
 	c.floors = computeFloors(ops)
@@ -187,7 +191,7 @@ func (c *checker) prepare() {
 			continue
 		case o.Kind == history.Transact && o.Transaction.Kind != history.Steps:
 			continue
-		case o.Outcome == history.Unknown || o.Revision == 0 && changeOf(o) != never:
+		case o.Outcome == history.Unknown || o.Revision == 0 && changeOf(o) != changesNothing:
 			if o.Kind != history.Get && (o.Kind != history.Transact || o.Transaction.MayWrite()) {
 				c.unknown = append(c.unknown, unknownWrite{op: int32(i), floor: c.floors[i].revision})
 			}
@@ -204,11 +208,11 @@ func (c *checker) prepare() {
 			}
 		}
 		if o.Revision != 0 {
-			c.events = append(c.events, event{at: o.Revision, op: int32(i), reads: changeOf(o) != certainly, maybeWrites: changeOf(o) == perhaps})
+			c.events = append(c.events, event{at: o.Revision, op: int32(i), reads: changeOf(o) != changesKeys, maybeWrites: changeOf(o) == mayChange})
 		}
 	}
 	slices.SortFunc(c.events, func(a, b event) int {
-		return cmp.Or(cmp.Compare(a.position(), b.position()), cmp.Compare(bit(!a.maybeWrites), bit(!b.maybeWrites)), cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
+		return cmp.Or(cmp.Compare(a.position(), b.position()), cmp.Compare(boolToInt(!a.maybeWrites), boolToInt(!b.maybeWrites)), cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
 	})
 	c.space = newKeyspace(c.allKeys(), len(c.unknown) > 0)
 	c.lastSeen, c.lastAbsent = make([]observation, len(c.space.names)), make([]uint64, len(c.space.names))
@@ -257,8 +261,9 @@ func provenRevision(o *history.Operation) uint64 {
 	return o.Revision
 }
 
-// computeFloors returns the floor of each operation. It merges the results, sorted by return, with
-// the operations, sorted by invocation.
+// computeFloors returns, for each operation, the newest revision among the results that returned
+// before its invocation. It merges the results, sorted by return, with the operations, sorted by
+// invocation.
 func computeFloors(ops []history.Operation) []floor {
 	calls, returns := make([]int32, 0, len(ops)), make([]int32, 0, len(ops))
 	for i := range ops {

@@ -14,22 +14,22 @@ type checker struct {
 	h      *history.History
 	budget search.Budget
 
-	// by index in h.Operations
+	// floors holds each operation's lower bound on its revision, by index in h.Operations.
 	floors []floor
-	// events ends with a sentinel whose op is none, so that every unknown write has an event after
-	// it.
+	// events are the results to check, sorted by position. They end with a sentinel whose op is
+	// none, so that every unknownWrite has an event after it.
 	events       []event
 	unknown      []unknownWrite
 	unknownByKey unknownIndex
 	claims       []claim     // sorted by revision
 	taken        revisionSet // the revisions of the known writes
-	// maybeTaken has the revisions of the operations that do not report whether they changed
-	// anything.
+	// maybeTaken has the revisions of the operations that do not report whether they changed any
+	// key. Such an operation may or may not be the write of its revision.
 	maybeTaken revisionSet
 	space      *keyspace
 	lastSeen   []observation // by key
 	// lastAbsent is, for each key, the newest revision at which a result showed the key absent. A
-	// range updates it only if the absence caused a conflict.
+	// range read updates it only if the key's absence caused a conflict.
 	lastAbsent []uint64
 
 	next        int          // index of the next event to replay
@@ -37,19 +37,21 @@ type checker struct {
 	checkpoints []checkpoint // by event
 	placed      []placement  // the unknown writes that have taken effect, in that order
 	guesses     []placement  // the placements that the search chose, sorted by revision
-	// ignoreClaims makes the replay place only guesses, and leave the claims to the search.
+	// ignoreClaims makes the replay apply the writes of unknown outcome only where `guesses` puts
+	// them. Otherwise the replay also places a write wherever a claim requires one.
 	ignoreClaims bool
 
 	steps     int64
 	exhausted bool // the budget is spent
 }
 
-// checkpoint holds the lengths of keyspace.undo and checker.placed before an event and the unknown
-// writes that directly precede it.
+// checkpoint is a point to which rewind can return. It holds the lengths of keyspace.undo and
+// checker.placed before an event, and before the writes of unknown outcome that directly precede
+// that event.
 type checkpoint struct{ undo, placed int32 }
 
-// stepsBetweenClocks is the number of steps between two checks of the budget.
-const stepsBetweenClocks = 1024
+// stepsPerBudgetCheck is the number of steps between two checks of the budget.
+const stepsPerBudgetCheck = 1024
 
 // replay replays the events from c.next on, and returns the first conflict. It returns nil if there
 // is none, or if the budget is spent.
@@ -78,15 +80,16 @@ func (c *checker) replay() *conflict {
 // countStep counts a step, and periodically checks the budget.
 func (c *checker) countStep() {
 	c.steps++
-	if c.steps%stepsBetweenClocks == 0 {
+	if c.steps%stepsPerBudgetCheck == 0 {
 		// The first replay costs no more than reading the history, so budgetEnd counts only the
 		// steps beyond it.
 		c.exhausted = c.exhausted || c.budgetEnd() != search.Finished
 	}
 }
 
-// countSteps counts work outside the replay, and checks the budget. It is needed because a repair
-// may fail at the same event as the previous one, without replaying anything.
+// countSteps counts work outside the replay, and checks the budget. countStep alone is not enough,
+// because an attempt to repair a conflict may fail at the same event as the previous attempt,
+// without replaying any event.
 func (c *checker) countSteps(steps int64) {
 	c.steps += steps
 	c.exhausted = c.exhausted || c.budgetEnd() != search.Finished
@@ -108,8 +111,8 @@ func (c *checker) budgetEnd() search.End {
 	return search.Finished
 }
 
-// placeWritesBefore applies the unknown writes that claims and guesses put between the previous
-// event and the position until.
+// placeWritesBefore applies the writes of unknown outcome that c.claims and c.guesses put between
+// the previous event and the position `until`.
 func (c *checker) placeWritesBefore(until uint64) *conflict {
 	if len(c.unknown) == 0 {
 		return nil
@@ -148,7 +151,7 @@ func (c *checker) placeWritesBefore(until uint64) *conflict {
 	}
 }
 
-// rewind undoes everything from a revision on. The revision must not be later than the last
+// rewind undoes the replay from a revision on. The revision must not be later than that of the last
 // conflict.
 func (c *checker) rewind(revision uint64) {
 	at := position(revision, false)

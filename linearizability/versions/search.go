@@ -6,8 +6,8 @@ import (
 )
 
 const (
-	// revisionsPerWrite is how many revisions are tried for each unknown write that may fix a
-	// conflict.
+	// revisionsPerWrite is how many revisions are tried for each write of unknown outcome that may
+	// fix a conflict.
 	revisionsPerWrite = 3
 	// optionsMax bounds how many placements are tried for one conflict.
 	optionsMax = 64
@@ -19,10 +19,11 @@ type repair struct {
 	tried   int
 }
 
-// replayWithRepairs is the heuristic search. It replays the history, and at each conflict places an
-// unknown write before it that may fix it. It returns nil if the replay succeeds. Otherwise it
-// returns the latest conflict that it reached, and leaves the state as it was at that conflict.
-// certain is true if no placement of unknown writes can fix the conflict.
+// replayWithRepairs is the heuristic search. It replays the history. At each conflict it places a
+// write of unknown outcome that may fix the conflict, and replays from there. It returns nil if the
+// replay succeeds. Otherwise it returns the latest conflict that it reached, and leaves the state
+// as it was at that conflict. certain is true if no placement of the writes of unknown outcome can
+// fix the conflict.
 func (c *checker) replayWithRepairs() (bad *conflict, certain bool) {
 	var repairs []repair
 	var best []placement
@@ -90,7 +91,8 @@ func (c *checker) repairOptions(bad *conflict) []placement {
 			all = append(all, placement{i, at})
 		}
 	}
-	// Most writes take effect soon after their invocation, or never.
+	// Most writes take effect soon after their invocation, or never. So the revisions closest to a
+	// write's floor are tried first.
 	slices.SortStableFunc(all, func(a, b placement) int {
 		return cmp.Or(cmp.Compare(a.revision-c.unknown[a.write].floor, b.revision-c.unknown[b.write].floor), cmp.Compare(b.revision, a.revision))
 	})
@@ -113,14 +115,14 @@ func (c *checker) nextFreeRevision(x uint64) uint64 {
 	}
 }
 
-// isUnfixable reports whether a conflict remains under every placement of the unknown writes. That
-// is so if the state of its keys comes from known writes or is confirmed by results, and no unknown
-// write can have taken effect in between.
+// isUnfixable reports whether a conflict remains wherever the writes of unknown outcome are placed.
+// That is so if the state of its keys comes from known writes or is confirmed by results, and no
+// write of unknown outcome can have taken effect since.
 func (c *checker) isUnfixable(bad *conflict) bool {
 	if len(c.unknown) == 0 {
 		return true
 	}
-	if bad.reason == noWriter {
+	if bad.conflictReason == noWriter {
 		return c.countNeededWrites(bad) > len(c.possibleWriters(bad))
 	}
 	if c.maybeTaken.has(uint64(bad.pair.Revision)) || c.maybeTaken.has(bad.at) && slices.ContainsFunc(c.guesses, func(g placement) bool { return g.revision == bad.at }) {
@@ -128,13 +130,13 @@ func (c *checker) isUnfixable(bad *conflict) bool {
 		return false
 	}
 	if m := uint64(bad.pair.Revision); m != 0 && bad.hi == bad.lo+1 && m <= c.lastAbsent[bad.lo] && c.lastAbsent[bad.lo] <= bad.at {
-		return true // a result showed the key absent in between
+		return true // a result showed the key absent since revision m
 	}
 	if slices.ContainsFunc(c.guesses, func(g placement) bool {
 		return g.revision <= bad.at && c.mayWriteRange(c.unknown[g.write].op, bad.lo, bad.hi)
 	}) {
-		// A guess affects these keys. Placed elsewhere it would leave another state, or free its
-		// revision for another write.
+		// A write that the search has placed affects the conflict's keys. Placed elsewhere it would
+		// leave another state, or free its revision for another write.
 		return false
 	}
 	for k := bad.lo; k < bad.hi; k++ {
@@ -165,10 +167,10 @@ func (c *checker) isClaimed(key int32, e *entry) bool {
 	return false
 }
 
-// possibleWriters returns the unknown writes that were invoked early enough to have written the
-// pair of a noWriter conflict.
+// possibleWriters returns the writes of unknown outcome that were invoked early enough to have
+// written the pair of a noWriter conflict.
 func (c *checker) possibleWriters(bad *conflict) []int32 {
-	return slices.DeleteFunc(c.candidateWrites(bad.lo, bad.hi, aPut), func(i int32) bool {
+	return slices.DeleteFunc(c.candidateWrites(bad.lo, bad.hi, fixByPut), func(i int32) bool {
 		return c.unknown[i].floor >= bad.at || !c.mayHaveWritten(i, bad)
 	})
 }
@@ -194,9 +196,9 @@ func (c *checker) mayHaveWritten(i int32, bad *conflict) bool {
 	return found
 }
 
-// searchExhaustively tries every unknown write at every free revision above after, and reports
-// whether some placement explains all results. It is complete: if it returns false within the
-// budget, the history is not linearizable.
+// searchExhaustively tries every write of unknown outcome at every free revision above `after`, and
+// reports whether some placement explains all results. It is complete: if it returns false within
+// the budget, the history is not linearizable.
 func (c *checker) searchExhaustively(after uint64) bool {
 	bad := c.replay()
 	if bad == nil {

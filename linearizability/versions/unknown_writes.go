@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// claim is evidence from a result that a key was written at a revision that no known write has. An
-// unknown write must account for it.
+// claim is evidence from a result that a key was written at a revision that no known write has. A
+// write of unknown outcome must account for that revision.
 type claim struct {
 	revision uint64
 	key      int32
@@ -19,9 +19,9 @@ type claim struct {
 	created  bool  // the revision is the key's create revision
 }
 
-// placement assigns a revision to an unknown write.
+// placement assigns a revision to a write of unknown outcome.
 type placement struct {
-	// index into checker.unknown
+	// write is an index into checker.unknown.
 	write    int32
 	revision uint64
 }
@@ -78,8 +78,8 @@ func (c *checker) indexUnknownWrites() {
 	}
 }
 
-// candidateWrites returns the unknown writes that may perform a write of kind w on a key in [lo,
-// hi).
+// candidateWrites returns the writes of unknown outcome, as indices into c.unknown, that may
+// perform a write of kind w on a key in [lo, hi).
 func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 	var found []int32
 	if w == noFix || len(c.unknown) == 0 {
@@ -89,7 +89,7 @@ func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 		for i := range c.unknown {
 			fits := false
 			c.forEachWrite(c.unknown[i].op, func(a possibleWrite) {
-				fits = fits || a.lo < hi && lo < a.hi && (w == anyWrite || a.put == (w == aPut))
+				fits = fits || a.lo < hi && lo < a.hi && (w == fixByAnyWrite || a.put == (w == fixByPut))
 			})
 			if fits {
 				found = append(found, int32(i))
@@ -98,14 +98,14 @@ func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 		return found
 	}
 	for k := lo; k < hi; k++ {
-		if w != aDelete {
+		if w != fixByDelete {
 			found = append(found, c.unknownByKey.puts[k]...)
 		}
-		if w != aPut {
+		if w != fixByPut {
 			found = append(found, c.unknownByKey.deletes[k]...)
 		}
 	}
-	if w != aPut {
+	if w != fixByPut {
 		for _, i := range c.unknownByKey.rangeDeletes {
 			c.forEachWrite(c.unknown[i].op, func(a possibleWrite) {
 				if !a.put && a.lo < hi && lo < a.hi {
@@ -155,24 +155,24 @@ func (c *checker) collectClaims() {
 		}
 	}
 	slices.SortFunc(c.claims, func(a, b claim) int {
-		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.key, b.key), cmp.Compare(bit(a.keyOnly), bit(b.keyOnly)),
-			cmp.Compare(bit(a.created), bit(b.created)), cmp.Compare(a.value, b.value), cmp.Compare(a.by, b.by))
+		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.key, b.key), cmp.Compare(boolToInt(a.keyOnly), boolToInt(b.keyOnly)),
+			cmp.Compare(boolToInt(a.created), boolToInt(b.created)), cmp.Compare(a.value, b.value), cmp.Compare(a.by, b.by))
 	})
 	c.claims = slices.CompactFunc(c.claims, func(a, b claim) bool { a.by = b.by; return a == b })
 }
 
-func bit(b bool) int {
+func boolToInt(b bool) int {
 	if b {
 		return 1
 	}
 	return 0
 }
 
-// placeClaimed places an unknown write that satisfies claims, which all have the same revision. It
-// returns a conflict if no write does.
+// placeClaimed places a write of unknown outcome that satisfies claims, which all have the same
+// revision. It returns a conflict if no write does.
 func (c *checker) placeClaimed(claims []claim) *conflict {
 	at := claims[0].revision
-	candidates := c.candidateWrites(claims[0].key, claims[0].key+1, aPut)
+	candidates := c.candidateWrites(claims[0].key, claims[0].key+1, fixByPut)
 	// Try the most recently invoked write first: most writes take effect soon or never.
 	slices.SortFunc(candidates, func(a, b int32) int {
 		return cmp.Or(cmp.Compare(c.unknown[b].floor, c.unknown[a].floor), cmp.Compare(a, b))
@@ -183,14 +183,15 @@ func (c *checker) placeClaimed(claims []claim) *conflict {
 		}
 	}
 	if c.maybeTaken.has(at) {
-		return nil // an operation that does not report whether it wrote has this revision
+		return nil // an operation in maybeTaken may be the writer
 	}
-	// An earlier unknown write may still fix this, by making a candidate's condition true.
+	// No write satisfies the claims in the current state. An earlier write of unknown outcome may
+	// still fix this conflict, by making a candidate's condition true.
 	x := &claims[0]
 	return &conflict{
-		reason: noWriter, op: x.by, at: at, lo: x.key, hi: x.key + 1, found: c.space.entries[x.key],
+		conflictReason: noWriter, op: x.by, at: at, lo: x.key, hi: x.key + 1, found: c.space.entries[x.key],
 		pair:     history.Pair{Key: c.space.names[x.key], Value: x.value, Revision: int64(at)},
-		reported: int64(bit(x.keyOnly)), low: c.unchangedUntil(x.key, at-1), high: at - 1,
+		reported: int64(boolToInt(x.keyOnly)), low: c.unchangedUntil(x.key, at-1), high: at - 1,
 	}
 }
 
@@ -247,7 +248,8 @@ func (r *revisionSet) nextFree(x uint64) uint64 {
 	if !there {
 		return x
 	}
-	// Within a run of consecutive revisions, value minus index is constant.
+	// Within a run of consecutive revisions, the revision minus its index in the slice is constant.
+	// So a binary search finds the end of the run.
 	n := r.sorted[i:]
 	end := sort.Search(len(n), func(j int) bool { return n[j]-uint64(j) > x })
 	return x + uint64(end)

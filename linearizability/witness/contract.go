@@ -35,12 +35,12 @@ func Contract(h *history.History) []verdict.Contradiction {
 // contractChecker holds what is known about the revisions across all keys.
 type contractChecker struct {
 	*history.History
-	// floors holds the floor of each operation.
+	// floors holds each operation's lower bound on its revision, by index in the history.
 	floors []floor
 	// writes are the writes that certainly took effect, by ascending revision. After
 	// checkUniqueRevisions there is one for each revision.
 	writes []knownWrite
-	// claims are the revisions that results observed and that none of writes has.
+	// claims are the revisions that results observed and that no entry of `writes` has.
 	claims []claim
 	violations
 }
@@ -67,7 +67,7 @@ func newContractChecker(h *history.History) *contractChecker {
 	l.violations = violations{history: h, reported: map[int32]bool{}, blamed: map[int32]bool{}}
 	l.computeFloors()
 	for i := range h.Operations {
-		if o := &h.Operations[i]; o.Revision != 0 && changeOf(o) == certainly {
+		if o := &h.Operations[i]; o.Revision != 0 && changeOf(o) == changesKey {
 			l.writes = append(l.writes, knownWrite{o.Revision, int32(i)})
 		}
 	}
@@ -77,8 +77,9 @@ func newContractChecker(h *history.History) *contractChecker {
 	return l
 }
 
-// computeFloors fills in l.floors. It merges the results, sorted by return, with the operations,
-// sorted by invocation.
+// computeFloors computes, for each operation, the newest revision among the results that returned
+// before its invocation. It merges the results, sorted by return, with the operations, sorted by
+// invocation.
 func (l *contractChecker) computeFloors() {
 	ops := l.Operations
 	calls, returns := make([]moment, len(ops)), make([]moment, 0, len(ops))
@@ -111,8 +112,8 @@ type moment struct {
 
 func compareMoments(a, b moment) int { return compareTimes(a.at, b.at, a.op, b.op) }
 
-// checkUniqueRevisions reports revisions that two writes have, and keeps only the first write of
-// each.
+// checkUniqueRevisions reports a violation for each revision that two writes have, and keeps only
+// the first of those writes in l.writes.
 func (l *contractChecker) checkUniqueRevisions() {
 	kept := l.writes[:0]
 	for _, g := range l.writes {
@@ -159,8 +160,8 @@ func (l *contractChecker) hasFreeRevision(low, high uint64) bool {
 	return uint64(to-from) < high-low
 }
 
-// checkOneKeyPerRevision reports revisions that results observed on two different keys. Each write
-// changes only one key.
+// checkOneKeyPerRevision reports a violation for each revision that results observed on two
+// different keys. In a history without transactions, each write changes only one key.
 func (l *contractChecker) checkOneKeyPerRevision() {
 	slices.SortFunc(l.claims, func(a, b claim) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.by, b.by))
@@ -177,9 +178,9 @@ func (l *contractChecker) checkOneKeyPerRevision() {
 type change uint8
 
 const (
-	never change = iota
-	perhaps
-	certainly
+	changesNothing change = iota
+	mayChange
+	changesKey
 )
 
 // changeOf returns whether o changed its key, as far as its own result shows. For an unknown
@@ -187,21 +188,21 @@ const (
 func changeOf(o *history.Operation) change {
 	switch {
 	case o.Outcome != history.Done:
-		return never
+		return changesNothing
 	case o.Kind == history.Put || o.Kind == history.Append:
-		return certainly
+		return changesKey
 	case o.Kind != history.Delete || o.Existed == history.No:
-		return never
+		return changesNothing
 	case o.Existed == history.Yes:
-		return certainly
+		return changesKey
 	}
 	switch present, implied := impliedPresence(o.Condition); {
 	case !implied:
-		return perhaps
+		return mayChange
 	case present:
-		return certainly
+		return changesKey
 	}
-	return never
+	return changesNothing
 }
 
 // impliedPresence returns whether the key is present if the condition holds. implied is false if
@@ -234,5 +235,5 @@ func isUnknownWrite(o *history.Operation) bool {
 	case o.Outcome == history.Unknown:
 		return true
 	}
-	return o.Revision == 0 && changeOf(o) != never
+	return o.Revision == 0 && changeOf(o) != changesNothing
 }

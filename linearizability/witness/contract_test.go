@@ -78,10 +78,10 @@ func TestContractAccusesOnlyTheImpossible(t *testing.T) {
 		l := smallLoad(r, uint64(n))
 		h := l.run()
 		if n%20 == 0 {
-			require.True(t, possible(h), "the oracle refuses a correct store: %+v\n%s", l, dump(h))
+			require.True(t, satisfiesContract(h), "the oracle refuses a correct store: %+v\n%s", l, dump(h))
 		}
 		mutate(r, h)
-		can, got := possible(h), Contract(h)
+		can, got := satisfiesContract(h), Contract(h)
 		if !can {
 			impossible++
 		}
@@ -91,18 +91,18 @@ func TestContractAccusesOnlyTheImpossible(t *testing.T) {
 		accused++
 		kinds[got[0].Kind]++
 		require.False(t, can, "%+v\n%s%+v", l, dump(h), got)
-		if modelled(h, got[0]) {
-			require.False(t, orderable(h), "the model finds an order: %+v\n%s%+v", l, dump(h), got)
+		if isVisibleToModel(h, got[0]) {
+			require.False(t, hasLinearization(h), "the model finds an order: %+v\n%s%+v", l, dump(h), got)
 		}
 	}
 	t.Logf("impossible %d, accused %d, first kinds %v", impossible, accused, kinds)
 	require.Greater(t, accused, impossible*6/10)
 }
 
-// modelled reports whether the model can see the violation, too: each result has a revision,
-// Prepare knows the revision of each put, and each key revision is one of those. In the model, a
-// value of unknown revision may have any.
-func modelled(h *history.History, c verdict.Contradiction) bool {
+// isVisibleToModel reports whether the model can see the violation, too: each result has a
+// revision, Prepare knows the revision of each put, and each key revision is one of those. In the
+// model, a value of unknown revision may have any.
+func isVisibleToModel(h *history.History, c verdict.Contradiction) bool {
 	if c.Kind == verdict.RevisionMismatch || h.Origin.Initial.Present {
 		return false
 	}

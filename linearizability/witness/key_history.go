@@ -12,7 +12,9 @@ import (
 // then on. Revision 0 is the initial state.
 type version struct {
 	revision uint64
-	by       int32 // the write or, if inferred, the first result that observed it
+	// by is the write or, for an inferred version, the first operation whose result observed the
+	// version.
+	by int32
 	// writer is, for an inferred version, the only write of unknown outcome that can have created
 	// it. Otherwise it is none.
 	writer   int32
@@ -23,14 +25,14 @@ type version struct {
 	present   bool
 	hasValue  bool // value is known
 	value     history.Value
-	// seen is the newest revision at which a result, that of seenBy, still observed this version.
-	// The key was not written in between.
+	// seen is the newest store revision at which a result still observed this version, and seenBy
+	// is the operation with that result. The key was not written between `revision` and seen.
 	seen   uint64
 	seenBy int32
 }
 
-// claim is evidence from the result of by that the key was written at a revision. Its fields mean
-// the same as those of version.
+// claim is evidence, from the result of the operation `by`, that the key was written at a revision.
+// Its fields mean the same as the fields of version.
 type claim struct {
 	revision uint64
 	by       int32
@@ -46,7 +48,7 @@ type keyHistory struct {
 	key      string
 	ops      []int32
 	versions []version // ascending, one for each revision
-	// those that match no acknowledged write of the key
+	// claims are the observed revisions that match no acknowledged write of the key.
 	claims  []claim
 	unknown unknownWrites
 }
@@ -75,8 +77,8 @@ func (t *keyHistory) addWrites() {
 			t.unknown.add(o, t.floors[i].revision, i)
 			continue
 		}
-		if how := changeOf(o); how != never && o.Revision != 0 {
-			p := version{revision: o.Revision, by: i, writer: none, maybeNoOp: how == perhaps, seenBy: none}
+		if how := changeOf(o); how != changesNothing && o.Revision != 0 {
+			p := version{revision: o.Revision, by: i, writer: none, maybeNoOp: how == mayChange, seenBy: none}
 			p.present = o.Kind != history.Delete
 			p.hasValue = o.Kind != history.Append
 			if o.Kind == history.Put {
@@ -138,7 +140,7 @@ func (t *keyHistory) addResults() {
 }
 
 // observedRevision returns the revision of the key that operation i observed, if its result shows
-// one. It reports a result that contradicts itself.
+// one. If the result contradicts itself, observedRevision reports a violation and returns false.
 func (t *keyHistory) observedRevision(i int32) (claim, bool) {
 	o := &t.Operations[i]
 	switch {
@@ -146,7 +148,7 @@ func (t *keyHistory) observedRevision(i int32) (claim, bool) {
 		return claim{}, false
 	case o.Kind == history.Get || o.Outcome == history.ConditionFailed:
 		return t.readRevision(i)
-	case o.Condition.Kind != history.RevisionEquals || o.Condition.Revision == 0 || o.Revision == 0 || changeOf(o) != certainly:
+	case o.Condition.Kind != history.RevisionEquals || o.Condition.Revision == 0 || o.Revision == 0 || changeOf(o) != changesKey:
 		return claim{}, false
 	case o.Condition.Revision >= o.Revision:
 		t.report(verdict.RevisionMismatch, i, t.describeFutureCondition(i))

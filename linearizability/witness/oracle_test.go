@@ -16,21 +16,21 @@ type oracle struct {
 	first   uint64 // the oldest revision of a write that is done, or that is in the order
 	past    uint64 // the newest revision that was taken for that of an initial state
 	used    []bool
-	keys    map[string]held
+	keys    map[string]oracleKey
 	seen    uint64
 	latest  int64
 	steps   int
 }
 
-type held struct {
+type oracleKey struct {
 	value   history.Value
 	mod     uint64
 	written bool
 }
 
-// possible says whether a correct store can have given these results.
-func possible(h *history.History) bool {
-	o := oracle{initial: h.Origin.Initial, keys: map[string]held{}, latest: math.MinInt64, first: math.MaxUint64}
+// satisfiesContract reports whether a correct store can have given these results.
+func satisfiesContract(h *history.History) bool {
+	o := oracle{initial: h.Origin.Initial, keys: map[string]oracleKey{}, latest: math.MinInt64, first: math.MaxUint64}
 	for _, op := range h.Operations {
 		if op.Outcome == history.Refused || op.Kind == history.Get && op.Outcome != history.Done {
 			continue
@@ -42,7 +42,7 @@ func possible(h *history.History) bool {
 			op.Revision, op.KeyRevision, op.Existed = 0, 0, history.NotSaid
 		}
 		o.ops = append(o.ops, op)
-		if op.Revision != 0 && changeOf(&op) == certainly {
+		if op.Revision != 0 && changeOf(&op) == changesKey {
 			o.first = min(o.first, op.Revision)
 		}
 		o.newest = max(o.newest, op.Revision, op.KeyRevision, op.Condition.Revision)
@@ -80,7 +80,7 @@ func (o *oracle) try(i int) bool {
 	op := o.ops[i]
 	was, ok := o.keys[op.Key]
 	if !ok {
-		was = held{value: o.initial}
+		was = oracleKey{value: o.initial}
 	}
 	seen, latest, first, past := o.seen, o.latest, o.first, o.past
 	o.used[i], o.latest = true, max(o.latest, op.Invoke)
@@ -92,7 +92,7 @@ func (o *oracle) try(i int) bool {
 	return found
 }
 
-func (o *oracle) apply(op history.Operation, was held) bool {
+func (o *oracle) apply(op history.Operation, was oracleKey) bool {
 	holds, open := was.holds(op.Condition)
 	switch {
 	case op.Outcome == history.Unknown:
@@ -126,17 +126,19 @@ func (o *oracle) apply(op history.Operation, was held) bool {
 
 // is reports whether the key may have a mod revision. The initial state may have any revision below
 // all revisions of the run.
-func (h held) is(revision uint64) bool { return h.value.Present && (!h.written || h.mod == revision) }
+func (h oracleKey) is(revision uint64) bool {
+	return h.value.Present && (!h.written || h.mod == revision)
+}
 
-// old says whether the initial state may have had a revision, and remembers that it had.
+// old reports whether the initial state may have had a revision, and remembers that it had.
 func (o *oracle) old(revision uint64) bool {
 	o.past = max(o.past, revision)
 	return revision < o.first
 }
 
-// holds says whether a condition holds. It is open if that depends on the revision of the initial
-// state.
-func (h held) holds(c history.Condition) (holds, open bool) {
+// holds reports whether a condition holds. It is open if that depends on the revision of the
+// initial state.
+func (h oracleKey) holds(c history.Condition) (holds, open bool) {
 	if c.Kind == history.RevisionEquals && c.Revision != 0 && h.value.Present && !h.written {
 		return false, true
 	}
@@ -155,7 +157,7 @@ func (o *oracle) see(revision uint64) bool {
 }
 
 // write tries the revisions that a write may have.
-func (o *oracle) write(op history.Operation, was held) bool {
+func (o *oracle) write(op history.Operation, was oracleKey) bool {
 	from, to := o.seen+1, max(o.newest, o.seen)+1
 	if op.Revision != 0 {
 		if op.Revision <= o.seen {
@@ -163,7 +165,7 @@ func (o *oracle) write(op history.Operation, was held) bool {
 		}
 		from, to = op.Revision, op.Revision
 	}
-	now := held{written: true}
+	now := oracleKey{written: true}
 	switch op.Kind {
 	case history.Put:
 		now.value = op.Value

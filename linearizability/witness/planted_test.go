@@ -11,24 +11,24 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// site is a correct history in which a violation is planted. Its revisions are all even, so that
-// odd ones are free.
-type site struct {
+// faultInjector is a correct history in which a violation is planted. Its revisions are all even,
+// so that odd ones are free.
+type faultInjector struct {
 	*history.History
 	r *rand.Rand
 }
 
-func newSite(r *rand.Rand, seed uint64) site {
+func newFaultInjector(r *rand.Rand, seed uint64) faultInjector {
 	h := load{seed: seed, clients: 5, keys: 3, operations: 120, ticks: 8, lateTicks: 40, unknown: 5, refused: 8, stale: 15, conditional: 40}.run()
 	for i := range h.Operations {
 		o := &h.Operations[i]
 		o.Revision, o.KeyRevision, o.Condition.Revision = 2*o.Revision, 2*o.KeyRevision, 2*o.Condition.Revision
 	}
-	return site{h, r}
+	return faultInjector{h, r}
 }
 
 // pick returns an operation that the test accepts, or none.
-func (s site) pick(want func(o *history.Operation) bool) int32 {
+func (s faultInjector) pick(want func(o *history.Operation) bool) int32 {
 	var all []int32
 	for i := range s.Operations {
 		if want(&s.Operations[i]) {
@@ -42,10 +42,10 @@ func (s site) pick(want func(o *history.Operation) bool) int32 {
 }
 
 // writes returns the writes of a key that are done, by revision.
-func (s site) writes(key string) []*history.Operation {
+func (s faultInjector) writes(key string) []*history.Operation {
 	var all []*history.Operation
 	for i := range s.Operations {
-		if o := &s.Operations[i]; o.Key == key && o.Revision != 0 && changeOf(o) == certainly {
+		if o := &s.Operations[i]; o.Key == key && o.Revision != 0 && changeOf(o) == changesKey {
 			all = append(all, o)
 		}
 	}
@@ -53,15 +53,15 @@ func (s site) writes(key string) []*history.Operation {
 	return all
 }
 
-// unknown says whether a key has writes of unknown outcome.
-func (s site) unknown(key string) bool {
+// hasUnknownWrites reports whether a key has writes of unknown outcome.
+func (s faultInjector) hasUnknownWrites(key string) bool {
 	return slices.ContainsFunc(s.Operations, func(o history.Operation) bool { return o.Key == key && isUnknownWrite(&o) })
 }
 
 // previous returns a put and the write that replaced it, both done and the key's only ones in
 // between, such that the test accepts them.
-func (s site) previous(key string, want func(put, after *history.Operation) bool) (put, after *history.Operation) {
-	if s.unknown(key) {
+func (s faultInjector) previous(key string, want func(put, after *history.Operation) bool) (put, after *history.Operation) {
+	if s.hasUnknownWrites(key) {
 		return nil, nil
 	}
 	all := s.writes(key)
@@ -81,8 +81,9 @@ func stale(o *history.Operation) bool {
 	return o.Stale && o.Outcome == history.Done && o.Revision != 0
 }
 
-// old makes a read return an earlier value of its key, from before a write that the test accepts.
-func (s site) old(o *history.Operation, want func(put, after *history.Operation) bool) bool {
+// makeReadStale makes a read return an earlier value of its key, from before a write that the test
+// accepts.
+func (s faultInjector) makeReadStale(o *history.Operation, want func(put, after *history.Operation) bool) bool {
 	put, _ := s.previous(o.Key, func(put, after *history.Operation) bool {
 		return after.Revision <= o.Revision && want(put, after)
 	})
@@ -97,28 +98,28 @@ func (s site) old(o *history.Operation, want func(put, after *history.Operation)
 var planted = []struct {
 	name  string
 	kind  verdict.Kind
-	plant func(s site) int32
+	plant func(s faultInjector) int32
 }{
-	{"two writes of one client have one revision", verdict.RevisionReused, func(s site) int32 {
+	{"two writes of one client have one revision", verdict.RevisionReused, func(s faultInjector) int32 {
 		return s.sameRevision(func(a, b *history.Operation) bool { return a.Client == b.Client })
 	}},
-	{"two leaders hand out one revision", verdict.SplitBrain, func(s site) int32 {
+	{"two leaders hand out one revision", verdict.SplitBrain, func(s faultInjector) int32 {
 		return s.sameRevision(func(a, b *history.Operation) bool { return a.Client != b.Client })
 	}},
-	{"one revision has two values", verdict.SplitBrain, func(s site) int32 {
+	{"one revision has two values", verdict.SplitBrain, func(s faultInjector) int32 {
 		i := s.pick(func(o *history.Operation) bool {
 			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
-		return s.again(i, func(o *history.Operation) { o.Observed = history.Of("another") })
+		return s.addChangedCopy(i, func(o *history.Operation) { o.Observed = history.Of("another") })
 	}},
-	{"one revision has two keys", verdict.SplitBrain, func(s site) int32 {
+	{"one revision has two keys", verdict.SplitBrain, func(s faultInjector) int32 {
 		i := s.pick(func(o *history.Operation) bool {
 			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
 		s.Operations = append(s.Operations, history.Operation{Kind: history.Put, Key: "other", Value: history.Of("w"), Return: history.Forever})
-		return s.again(i, func(o *history.Operation) { o.Key, o.Observed = "other", history.Of("w") })
+		return s.addChangedCopy(i, func(o *history.Operation) { o.Key, o.Observed = "other", history.Of("w") })
 	}},
-	{"an absent key's revision goes back", verdict.RevisionBackwards, func(s site) int32 {
+	{"an absent key's revision goes back", verdict.RevisionBackwards, func(s faultInjector) int32 {
 		floors := newContractChecker(s.History).floors
 		for i := range s.Operations {
 			o := &s.Operations[i]
@@ -129,7 +130,7 @@ var planted = []struct {
 		}
 		return none
 	}},
-	{"a write's revision goes back", verdict.RevisionBackwards, func(s site) int32 {
+	{"a write's revision goes back", verdict.RevisionBackwards, func(s faultInjector) int32 {
 		floors := newContractChecker(s.History).floors
 		return s.change(func(o *history.Operation) bool {
 			i := slices.IndexFunc(s.Operations, func(p history.Operation) bool { return p.Invoke == o.Invoke && p.Client == o.Client })
@@ -140,62 +141,62 @@ var planted = []struct {
 			return true
 		})
 	}},
-	{"a read is old and says so", verdict.StaleRead, func(s site) int32 {
+	{"a read is old and says so", verdict.StaleRead, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if !reads(o) || !s.old(o, func(_, after *history.Operation) bool { return after.Kind == history.Put && after.Return < o.Invoke }) {
+			if !reads(o) || !s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Put && after.Return < o.Invoke }) {
 				return false
 			}
 			o.Revision = o.KeyRevision
 			return true
 		})
 	}},
-	{"a read is old at a new revision", verdict.StaleRead, func(s site) int32 {
+	{"a read is old at a new revision", verdict.StaleRead, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			return reads(o) && s.old(o, func(_, after *history.Operation) bool { return after.Kind == history.Put })
+			return reads(o) && s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Put })
 		})
 	}},
-	{"a failed condition met what was old", verdict.StaleRead, func(s site) int32 {
+	{"a failed condition met what was old", verdict.StaleRead, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			return o.Outcome == history.ConditionFailed && o.Condition.Kind == history.MustNotExist &&
-				s.old(o, func(_, after *history.Operation) bool { return after.Kind == history.Put })
+				s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Put })
 		})
 	}},
-	{"a deleted value comes back", verdict.ResurrectedDelete, func(s site) int32 {
+	{"a deleted value comes back", verdict.ResurrectedDelete, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			return reads(o) && s.old(o, func(_, after *history.Operation) bool { return after.Kind == history.Delete })
+			return reads(o) && s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Delete })
 		})
 	}},
-	{"a write finds a deleted key", verdict.ResurrectedDelete, func(s site) int32 {
+	{"a write finds a deleted key", verdict.ResurrectedDelete, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if s.unknown(o.Key) || o.Kind != history.Put || o.Existed != history.No || o.Condition.Kind != history.Always || s.before(o) == nil {
+			if s.hasUnknownWrites(o.Key) || o.Kind != history.Put || o.Existed != history.No || o.Condition.Kind != history.Always || s.before(o) == nil {
 				return false
 			}
 			o.Existed = history.Yes
 			return true
 		})
 	}},
-	{"a write is lost to a read", verdict.LostUpdate, func(s site) int32 {
+	{"a write is lost to a read", verdict.LostUpdate, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if !reads(o) || !o.Observed.Present || s.unknown(o.Key) {
+			if !reads(o) || !o.Observed.Present || s.hasUnknownWrites(o.Key) {
 				return false
 			}
 			o.Observed, o.KeyRevision = history.Absent, 0
 			return true
 		})
 	}},
-	{"a write is lost to a write", verdict.LostUpdate, func(s site) int32 {
+	{"a write is lost to a write", verdict.LostUpdate, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if s.unknown(o.Key) || o.Kind != history.Put || o.Existed != history.Yes || o.Condition.Kind != history.Always {
+			if s.hasUnknownWrites(o.Key) || o.Kind != history.Put || o.Existed != history.Yes || o.Condition.Kind != history.Always {
 				return false
 			}
 			o.Existed = history.No
 			return true
 		})
 	}},
-	{"a condition on an old revision holds", verdict.LostUpdate, func(s site) int32 {
+	{"a condition on an old revision holds", verdict.LostUpdate, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			before := s.before(o)
-			if o.Kind != history.Put || o.Existed != history.Yes || before == nil || before.Condition.Kind == history.RevisionEquals || s.unknown(o.Key) {
+			if o.Kind != history.Put || o.Existed != history.Yes || before == nil || before.Condition.Kind == history.RevisionEquals || s.hasUnknownWrites(o.Key) {
 				return false
 			}
 			put, _ := s.previous(o.Key, func(_, after *history.Operation) bool { return after == before })
@@ -206,7 +207,7 @@ var planted = []struct {
 			return true
 		})
 	}},
-	{"two writes follow one revision", verdict.DoubleCompareAndSet, func(s site) int32 {
+	{"two writes follow one revision", verdict.DoubleCompareAndSet, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.RevisionEquals {
 				return false
@@ -214,25 +215,25 @@ var planted = []struct {
 			return s.plantDoubleCAS(o)
 		})
 	}},
-	{"two writes create one key", verdict.DoubleCompareAndSet, func(s site) int32 {
+	{"two writes create one key", verdict.DoubleCompareAndSet, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.MustNotExist || s.unknown(o.Key) {
+			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.MustNotExist || s.hasUnknownWrites(o.Key) {
 				return false
 			}
 			return s.plantDoubleCAS(o)
 		})
 	}},
-	{"a read names another write of its key", verdict.RevisionMismatch, func(s site) int32 {
+	{"a read names another write of its key", verdict.RevisionMismatch, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			all := s.writes(o.Key)
-			if !reads(o) || o.KeyRevision == 0 || s.unknown(o.Key) || all[0].Kind != history.Put || all[0].Revision == o.KeyRevision {
+			if !reads(o) || o.KeyRevision == 0 || s.hasUnknownWrites(o.Key) || all[0].Kind != history.Put || all[0].Revision == o.KeyRevision {
 				return false
 			}
 			o.Observed = all[0].Value
 			return true
 		})
 	}},
-	{"a read names a write of another key", verdict.RevisionMismatch, func(s site) int32 {
+	{"a read names a write of another key", verdict.RevisionMismatch, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			l := newContractChecker(s.History)
 			if g := l.writerOf(o.KeyRevision + 2); reads(o) && o.KeyRevision != 0 && o.Revision > o.KeyRevision && g != none && s.Operations[g].Key != o.Key {
@@ -242,7 +243,7 @@ var planted = []struct {
 			return false
 		})
 	}},
-	{"a read names what is newer than itself", verdict.RevisionMismatch, func(s site) int32 {
+	{"a read names what is newer than itself", verdict.RevisionMismatch, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			if !reads(o) || o.KeyRevision == 0 {
 				return false
@@ -251,19 +252,19 @@ var planted = []struct {
 			return true
 		})
 	}},
-	{"nobody wrote the value", verdict.Phantom, func(s site) int32 {
+	{"nobody wrote the value", verdict.Phantom, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			o.KeyRevision, o.Observed = o.Revision-1, history.Of("phantom")
 			return reads(o)
 		})
 	}},
-	{"one unknown write is read under two revisions", verdict.Phantom, func(s site) int32 {
+	{"one unknown write is read under two revisions", verdict.Phantom, func(s faultInjector) int32 {
 		i := s.pick(func(o *history.Operation) bool {
 			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
-		return s.again(i, func(o *history.Operation) { o.KeyRevision++; o.Revision++ })
+		return s.addChangedCopy(i, func(o *history.Operation) { o.KeyRevision++; o.Revision++ })
 	}},
-	{"the value was refused", verdict.RefusedRead, func(s site) int32 {
+	{"the value was refused", verdict.RefusedRead, func(s faultInjector) int32 {
 		refused := s.pick(func(o *history.Operation) bool { return o.Kind == history.Put && o.Outcome == history.Refused })
 		return s.change(func(o *history.Operation) bool {
 			if refused == none || !reads(o) || o.Key != s.Operations[refused].Key {
@@ -273,10 +274,10 @@ var planted = []struct {
 			return true
 		})
 	}},
-	{"a read returns what is not yet written", verdict.FutureRead, func(s site) int32 {
-		return s.change(func(o *history.Operation) bool { return reads(o) && s.future(o) })
+	{"a read returns what is not yet written", verdict.FutureRead, func(s faultInjector) int32 {
+		return s.change(func(o *history.Operation) bool { return reads(o) && s.makeFutureRead(o) })
 	}},
-	{"a read returns what an unknown write has not yet written", verdict.FutureRead, func(s site) int32 {
+	{"a read returns what an unknown write has not yet written", verdict.FutureRead, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			u := s.pick(func(w *history.Operation) bool {
 				return w.Kind == history.Put && w.Outcome == history.Unknown && w.Key == o.Key && w.Invoke > o.Return
@@ -288,17 +289,17 @@ var planted = []struct {
 			return true
 		})
 	}},
-	{"a stale read returns what is not yet written", verdict.StaleReadImpossible, func(s site) int32 {
-		return s.change(func(o *history.Operation) bool { return stale(o) && s.future(o) })
+	{"a stale read returns what is not yet written", verdict.StaleReadImpossible, func(s faultInjector) int32 {
+		return s.change(func(o *history.Operation) bool { return stale(o) && s.makeFutureRead(o) })
 	}},
-	{"a stale read returns what was gone at its revision", verdict.StaleReadImpossible, func(s site) int32 {
+	{"a stale read returns what was gone at its revision", verdict.StaleReadImpossible, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			return stale(o) && s.old(o, func(_, _ *history.Operation) bool { return true })
+			return stale(o) && s.makeReadStale(o, func(_, _ *history.Operation) bool { return true })
 		})
 	}},
-	{"a stale read misses a write at its revision", verdict.StaleReadImpossible, func(s site) int32 {
+	{"a stale read misses a write at its revision", verdict.StaleReadImpossible, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if !stale(o) || !o.Observed.Present || s.unknown(o.Key) {
+			if !stale(o) || !o.Observed.Present || s.hasUnknownWrites(o.Key) {
 				return false
 			}
 			o.Observed, o.KeyRevision = history.Absent, 0
@@ -308,7 +309,7 @@ var planted = []struct {
 }
 
 // change applies a change to some operation that allows it.
-func (s site) change(do func(o *history.Operation) bool) int32 {
+func (s faultInjector) change(do func(o *history.Operation) bool) int32 {
 	for _, i := range s.r.Perm(len(s.Operations)) {
 		was := s.Operations[i]
 		if do(&s.Operations[i]) {
@@ -319,8 +320,8 @@ func (s site) change(do func(o *history.Operation) bool) int32 {
 	return none
 }
 
-// again adds a changed copy of an operation.
-func (s site) again(i int32, do func(o *history.Operation)) int32 {
+// addChangedCopy adds a changed copy of an operation.
+func (s faultInjector) addChangedCopy(i int32, do func(o *history.Operation)) int32 {
 	if i == none {
 		return none
 	}
@@ -331,8 +332,8 @@ func (s site) again(i int32, do func(o *history.Operation)) int32 {
 }
 
 // sameRevision gives one write the revision of another.
-func (s site) sameRevision(want func(a, b *history.Operation) bool) int32 {
-	wrote := func(o *history.Operation) bool { return o.Revision != 0 && changeOf(o) == certainly }
+func (s faultInjector) sameRevision(want func(a, b *history.Operation) bool) int32 {
+	wrote := func(o *history.Operation) bool { return o.Revision != 0 && changeOf(o) == changesKey }
 	return s.change(func(b *history.Operation) bool {
 		if !wrote(b) {
 			return false
@@ -348,7 +349,7 @@ func (s site) sameRevision(want func(a, b *history.Operation) bool) int32 {
 }
 
 // before returns the write of the key before an operation's revision, if a done one.
-func (s site) before(o *history.Operation) *history.Operation {
+func (s faultInjector) before(o *history.Operation) *history.Operation {
 	var last *history.Operation
 	for _, w := range s.writes(o.Key) {
 		if w.Revision < o.Revision {
@@ -360,7 +361,7 @@ func (s site) before(o *history.Operation) *history.Operation {
 
 // plantDoubleCAS makes a failed condition succeed at a free revision, if the key's newest write
 // succeeded on the same condition.
-func (s site) plantDoubleCAS(o *history.Operation) bool {
+func (s faultInjector) plantDoubleCAS(o *history.Operation) bool {
 	o.Revision++
 	before := s.before(o)
 	if before == nil || before.Condition != o.Condition {
@@ -370,8 +371,8 @@ func (s site) plantDoubleCAS(o *history.Operation) bool {
 	return true
 }
 
-// future makes a read return a value that is written later.
-func (s site) future(o *history.Operation) bool {
+// makeFutureRead makes a read return a value that is written later.
+func (s faultInjector) makeFutureRead(o *history.Operation) bool {
 	for _, w := range s.writes(o.Key) {
 		if w.Kind == history.Put && w.Invoke > o.Return {
 			o.Observed, o.KeyRevision, o.Revision = w.Value, w.Revision, w.Revision
@@ -388,9 +389,9 @@ func TestContractFindsWhatIsPlanted(t *testing.T) {
 			sites := max(4, scaled(8))
 			tried := 0
 			for n := 0; n < 100*sites && tried < sites; n++ {
-				h := newSite(r, uint64(n)).History
+				h := newFaultInjector(r, uint64(n)).History
 				require.Empty(t, Contract(h), "before anything is planted")
-				s := site{h, r}
+				s := faultInjector{h, r}
 				at := p.plant(s)
 				if at == none {
 					continue

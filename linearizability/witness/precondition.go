@@ -9,13 +9,13 @@ import (
 type preconditionKind uint8
 
 const (
-	anything preconditionKind = iota
-	isAbsent
-	isPresent
-	atRevision    // the key was written at precondition.revision
-	notAtRevision // the key was written at another revision, or is absent
-	equals        // the key holds precondition.value, which is present
-	differs       // the key does not hold precondition.value, which is present
+	wantAnything preconditionKind = iota
+	wantAbsent
+	wantPresent
+	wantRevision      // the key was written at precondition.revision
+	wantOtherRevision // the key was written at another revision, or is absent
+	wantValue         // the key holds precondition.value, which is present
+	wantOtherValue    // the key does not hold precondition.value, which is present
 )
 
 // precondition is what the result of op requires of the key's newest version up to the revision at.
@@ -34,17 +34,17 @@ type precondition struct {
 // not known, so it may match or differ.
 func (d precondition) isMetBy(p version) bool {
 	switch d.kind {
-	case atRevision:
+	case wantRevision:
 		return p.revision == d.revision
-	case isAbsent:
+	case wantAbsent:
 		return !p.present
-	case isPresent:
+	case wantPresent:
 		return p.present
-	case equals:
+	case wantValue:
 		return p.present && (!p.hasValue || p.value == d.value)
-	case differs:
+	case wantOtherValue:
 		return !p.present || !p.hasValue || p.value != d.value
-	case notAtRevision:
+	case wantOtherRevision:
 		return !p.present || p.revision != d.revision
 	}
 	return true
@@ -76,17 +76,17 @@ func (t *keyHistory) checkResult(i int32) {
 // is the state at the preceding revision.
 func (t *keyHistory) checkWrite(d precondition, o *history.Operation) {
 	switch changeOf(o) {
-	case perhaps:
+	case mayChange:
 		return // such a delete is legal in any state
-	case certainly:
+	case changesKey:
 		d.at--
 	}
 	t.checkPrecondition(d.withTrueCondition(o.Condition))
 	switch o.Existed {
 	case history.Yes:
-		d.kind = isPresent
+		d.kind = wantPresent
 	case history.No:
-		d.kind = isAbsent
+		d.kind = wantAbsent
 	default:
 		return
 	}
@@ -97,11 +97,11 @@ func (t *keyHistory) checkWrite(d precondition, o *history.Operation) {
 func (t *keyHistory) withObservation(d precondition, o *history.Operation) precondition {
 	switch {
 	case o.KeyRevision != 0:
-		d.kind, d.revision = atRevision, o.KeyRevision
+		d.kind, d.revision = wantRevision, o.KeyRevision
 	case o.Observed.Present:
-		d.kind, d.value = equals, o.Observed
+		d.kind, d.value = wantValue, o.Observed
 	default:
-		d.kind = isAbsent
+		d.kind = wantAbsent
 	}
 	return d
 }
@@ -112,13 +112,13 @@ func (d precondition) withTrueCondition(c history.Condition) precondition {
 	switch {
 	case !implied:
 	case !present:
-		d.kind = isAbsent
+		d.kind = wantAbsent
 	case c.Kind == history.MustExist:
-		d.kind = isPresent
+		d.kind = wantPresent
 	case c.Kind == history.ValueEquals:
-		d.kind, d.value = equals, c.Value
+		d.kind, d.value = wantValue, c.Value
 	case c.Kind == history.RevisionEquals:
-		d.kind, d.revision = atRevision, c.Revision
+		d.kind, d.revision = wantRevision, c.Revision
 	}
 	return d
 }
@@ -129,19 +129,19 @@ func (d precondition) withFalseCondition(c history.Condition) precondition {
 	switch {
 	case !implied:
 	case !present:
-		d.kind = isPresent
+		d.kind = wantPresent
 	case c.Kind == history.MustExist:
-		d.kind = isAbsent
+		d.kind = wantAbsent
 	case c.Kind == history.ValueEquals:
-		d.kind, d.value = differs, c.Value
+		d.kind, d.value = wantOtherValue, c.Value
 	case c.Kind == history.RevisionEquals:
-		d.kind, d.revision = notAtRevision, c.Revision
+		d.kind, d.revision = wantOtherRevision, c.Revision
 	}
 	return d
 }
 
-// checkClaimedWrites checks the conditions of the writes of unknown outcome whose revision another
-// result reveals.
+// checkClaimedWrites checks the conditions of those writes of unknown outcome whose revision is
+// known because another result observed it.
 func (t *keyHistory) checkClaimedWrites() {
 	for n := range t.versions {
 		p := &t.versions[n]
@@ -150,7 +150,7 @@ func (t *keyHistory) checkClaimedWrites() {
 		}
 		o := &t.Operations[p.writer]
 		if o.Condition.Kind == history.RevisionEquals && o.Condition.Revision >= p.revision {
-			continue // left to the tiers
+			continue // left to the per-key tiers, which check conditions, too
 		}
 		t.checkPrecondition(precondition{op: p.writer, at: p.revision - 1, revealedBy: p.by}.withTrueCondition(o.Condition))
 	}
@@ -159,7 +159,7 @@ func (t *keyHistory) checkClaimedWrites() {
 // checkPrecondition reports a violation if the newest known version does not meet d, and no write
 // of unknown revision can have followed that version.
 func (t *keyHistory) checkPrecondition(d precondition) {
-	if d.kind == anything || t.isReported(d.op) {
+	if d.kind == wantAnything || t.isReported(d.op) {
 		return
 	}
 	p := t.versionAt(d.at)
@@ -167,7 +167,7 @@ func (t *keyHistory) checkPrecondition(d precondition) {
 		return
 	}
 	low := max(p.revision, p.seen)
-	if d.kind == atRevision {
+	if d.kind == wantRevision {
 		if p.revision < d.revision {
 			return // the observed revision was rejected, or has no version
 		}
@@ -185,11 +185,11 @@ func (t *keyHistory) checkPrecondition(d precondition) {
 func (t *keyHistory) unknownWriteMayMeet(d precondition, low uint64) bool {
 	may := func(above uint64, ok bool) bool { return ok && t.hasFreeRevision(max(low, above), d.at) }
 	switch d.kind {
-	case isAbsent:
+	case wantAbsent:
 		return may(t.unknown.deletes.lowestFloor())
-	case isPresent:
+	case wantPresent:
 		return may(t.unknown.puts.lowestFloor()) || may(t.unknown.appends.lowestFloor())
-	case equals:
+	case wantValue:
 		return may(t.lowestFloorOf(d.value)) || may(t.unknown.appends.lowestFloor())
 	}
 	return may(t.unknown.deletes.lowestFloor()) || may(t.unknown.puts.lowestFloor()) || may(t.unknown.appends.lowestFloor())
@@ -222,17 +222,17 @@ func (t *keyHistory) reportMismatch(d precondition, p version) {
 	switch {
 	case o.Stale:
 		kind = verdict.StaleReadImpossible
-	case !p.present && p.by == none && (d.kind == isPresent || d.kind == equals):
+	case !p.present && p.by == none && (d.kind == wantPresent || d.kind == wantValue):
 		kind = verdict.Phantom
-	case !p.present && (d.kind == isPresent || d.kind == equals):
+	case !p.present && (d.kind == wantPresent || d.kind == wantValue):
 		kind = verdict.ResurrectedDelete
 	case !reads && p.by != none && t.isDoubleCAS(d.op, p):
 		kind = verdict.DoubleCompareAndSet
-	case d.kind == isAbsent && p.by != none:
+	case d.kind == wantAbsent && p.by != none:
 		kind = verdict.LostUpdate
-	case d.kind == equals && p.by != none && !reads:
+	case d.kind == wantValue && p.by != none && !reads:
 		kind = verdict.LostUpdate
-	case d.kind == equals && p.by != none && t.heldRecently(d.value, p.revision):
+	case d.kind == wantValue && p.by != none && t.heldRecently(d.value, p.revision):
 		kind = verdict.StaleRead
 	}
 	t.report(kind, d.op, t.describeMismatch(d, p, kind), t.evidence(d, p)...)
@@ -263,20 +263,20 @@ func (t *keyHistory) heldRecently(v history.Value, before uint64) bool {
 // evidence returns the operations, other than d.op, that show that d is not met.
 func (t *keyHistory) evidence(d precondition, p version) []int32 {
 	ops := []int32{p.by, p.writer, d.revealedBy}
-	if d.kind != atRevision && p.seen > p.revision && p.seen >= d.at {
+	if d.kind != wantRevision && p.seen > p.revision && p.seen >= d.at {
 		ops = append(ops, p.seenBy)
 	}
 	return ops
 }
 
-// checkRealTimeOrder reports operation i if its revision is older than its floor, or if it is a
-// write and its revision equals its floor.
+// checkRealTimeOrder reports a violation if operation i has an older revision than a result that
+// returned before i was invoked. For a write, an equal revision is a violation, too.
 func (t *keyHistory) checkRealTimeOrder(i int32) {
 	o, above := &t.Operations[i], t.floors[i]
 	if !hasResult(o) || o.Stale || o.Revision == 0 || above.by == none || t.isReported(i) {
 		return
 	}
-	if o.Revision > above.revision || o.Revision == above.revision && changeOf(o) != certainly {
+	if o.Revision > above.revision || o.Revision == above.revision && changeOf(o) != changesKey {
 		return
 	}
 	if o.Kind == history.Get || o.Outcome == history.ConditionFailed {

@@ -7,12 +7,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// probesEach, times the number of operations, bounds how often a replayer tries to insert an
-// operation that has no slot.
+// probesEach limits the work of a replayer: it makes at most this many attempts per operation to
+// insert the operations that the plan gives no position.
 const probesEach = 16
 
-// replayer verifies a plan slot by slot against the model, and inserts the operations without a
-// slot where they are legal.
+// replayer verifies a plan, the order that the revisions suggest, against the model. It inserts the
+// operations that have no position (slot) in the plan wherever they are legal.
 type replayer struct {
 	spec model.Key
 	ops  []model.Op
@@ -20,7 +20,8 @@ type replayer struct {
 
 	order []int32
 	state model.State
-	// the latest invocation in order; no later operation may return before it
+	// latest is the latest invocation among the operations in `order`. Real-time order forbids
+	// appending an operation that returned before it.
 	latest         int64
 	earliestReturn []int64 // caches deadline for each slot; built on first use
 	probes         int     // the remaining budget of insertions to try
@@ -44,20 +45,20 @@ func (w *replayer) run() bool {
 // unobserved write of unknown outcome.
 func (w *replayer) appendSlot(at int) bool {
 	i := w.slots[at].op
-	if !w.state.Value.Present && changeOf(w.ops[i].Operation) == perhaps {
+	if !w.state.Value.Present && changeOf(w.ops[i].Operation) == mayChange {
 		w.addFloating(i) // the delete found nothing, so the revision is another write's
 		return true
 	}
 	if w.step(i) || w.appendAfterUnknown(at) {
 		return true
 	}
-	// A write of unknown outcome may have had no effect. If a later result depends on it, that
-	// result fails.
+	// The slot's operation is illegal here. A write of unknown outcome can be skipped, since it may
+	// have had no effect. If a later result depends on it, that result fails.
 	o := w.ops[i]
 	return o.Outcome == history.Unknown && o.Wrote != 0
 }
 
-// addFloating moves an operation to the floating ones.
+// addFloating adds operation i to w.floating, the operations that have no position in the plan.
 func (w *replayer) addFloating(i int32) {
 	n, _ := slices.BinarySearchFunc(w.floating, i, func(a, b int32) int { return compareTimes(w.ops[a].Invoke, w.ops[b].Invoke, a, b) })
 	w.floating = slices.Insert(w.floating, n, i)
@@ -108,8 +109,8 @@ func (w *replayer) appendAfterUnknown(at int) bool {
 	return false
 }
 
-// appendFloating appends the floating operations that are legal before the slot at, and that no
-// remaining slot precedes in real time. It fails if the probes are used up.
+// appendFloating appends the operations without a position (w.floating) that are legal before the
+// slot `at`, and that no remaining slot precedes in real time. It fails if w.probes is used up.
 func (w *replayer) appendFloating(at int) bool {
 	deadline, kept := w.deadline(at), w.floating[:0]
 	for n, i := range w.floating {

@@ -11,16 +11,17 @@ import (
 // unknownWrites holds the writes on one key whose own results report no revision.
 type unknownWrites struct {
 	puts, deletes, appends writeSet
-	// the lowest floor among the puts of each value; built on first use
+	// byValue has the lowest floor among the puts of each value. It is built on first use.
 	byValue map[string]uint64
 }
 
-// writeSet holds writes with their floors. In each element, by is the write itself, and its
-// revision must be higher than the element's revision.
+// writeSet holds writes of unknown revision, each with its floor: the revision that real-time order
+// requires the write to exceed. The elements reuse the type floor, but here `by` is the write
+// itself.
 type writeSet struct {
 	writes []floor
-	// low is the lowest floor. The write with this floor can have had any revision that another
-	// write of the set can have had.
+	// low is the lowest floor in the set. The write with this floor can have had any revision that
+	// another write of the set can have had.
 	low uint64
 }
 
@@ -68,7 +69,7 @@ func (t *keyHistory) lowestFloorOf(v history.Value) (uint64, bool) {
 type matching struct {
 	*keyHistory
 	writes map[string][]floor // by value, sorted by floor
-	// the matched claims, by value
+	// taken holds the matched claims, by value.
 	taken   map[string][]claim
 	refused map[string]int32 // the first refused put of each value
 }
@@ -181,8 +182,8 @@ func (m *matching) soleWriter(c claim) int32 {
 	return m.writes[c.value.Data][0].by
 }
 
-// removeMatched removes the puts of each value whose writes are all matched from the unknown
-// writes: they can't have had any other revision.
+// removeMatched removes puts from m.unknown if all puts of their value are matched with claims.
+// Such puts can't have had any other revision.
 func (m *matching) removeMatched() {
 	rest := writeSet{}
 	for _, f := range m.unknown.puts.writes {

@@ -32,7 +32,7 @@ import (
 // Key orders the operations on one key by their revisions and verifies that order. If ok is true,
 // order is a linearization, as indices into ops. If ok is false, nothing is proved.
 func Key(spec model.Key, ops []model.Op) (order []int32, ok bool) {
-	for _, by := range []rule{byRevision, byWrite} {
+	for _, by := range []orderingRule{byRevision, byWrite} {
 		p, ok := by.buildPlan(ops)
 		if !ok {
 			return nil, false
@@ -45,20 +45,20 @@ func Key(spec model.Key, ops []model.Op) (order []int32, ok bool) {
 	return nil, false
 }
 
-// rule is a way to derive an order from revisions.
-type rule uint8
+// orderingRule is a way to derive an order from revisions.
+type orderingRule uint8
 
 const (
 	// byRevision orders the results between two writes by the store's revision in each result.
-	byRevision rule = iota
+	byRevision orderingRule = iota
 	// byWrite uses revisions only to find the write that a result observed. It orders the results
 	// between two writes by invocation, which respects real-time order among them. Results without
 	// any revision get no slot.
 	byWrite
 )
 
-// slot is the position of an operation in a plan. Slots are sorted by rank, maybeNoOp, invocation
-// and index.
+// slot is the position of an operation in a plan, the order that the revisions suggest. Slots are
+// sorted by rank, maybeNoOp, invocation and index.
 type slot struct {
 	rank   uint64 // twice the revision, plus 1 for results that follow that revision's write
 	invoke int64
@@ -72,17 +72,17 @@ type slot struct {
 type plan struct {
 	slots    []slot
 	floating []int32 // results without a slot, sorted by invocation
-	// unobserved holds the operations of unknown outcome that no result is known to have observed,
-	// by descending specificity.
+	// unobserved holds the operations of unknown outcome that no result is known to have observed.
+	// Those with the most restrictive conditions come first: see specificity.
 	unobserved []int32
 }
 
-// revisionMax is the largest revision that a rank can hold.
+// revisionMax is the largest revision that fits into slot.rank.
 const revisionMax = 1<<63 - 1
 
 // buildPlan assigns slots to the operations. It fails on a transaction, on a revision above
 // revisionMax, and on an acknowledged write without a revision.
-func (r rule) buildPlan(ops []model.Op) (plan, bool) {
+func (r orderingRule) buildPlan(ops []model.Op) (plan, bool) {
 	p := plan{slots: make([]slot, 0, len(ops))}
 	for i, o := range ops {
 		at := int32(i)
@@ -91,10 +91,10 @@ func (r rule) buildPlan(ops []model.Op) (plan, bool) {
 		case o.Kind == history.Transact || revision > revisionMax:
 			return plan{}, false
 		case fixed:
-			p.slots = append(p.slots, slot{revision<<1 | after, o.Invoke, at, changeOf(o.Operation) == perhaps})
+			p.slots = append(p.slots, slot{revision<<1 | after, o.Invoke, at, changeOf(o.Operation) == mayChange})
 		case o.Outcome == history.Unknown:
 			p.unobserved = append(p.unobserved, at)
-		case changeOf(o.Operation) == certainly:
+		case changeOf(o.Operation) == changesKey:
 			return plan{}, false
 		default:
 			p.floating = append(p.floating, at)
@@ -112,11 +112,11 @@ func (r rule) buildPlan(ops []model.Op) (plan, bool) {
 // positionOf returns the revision by which an operation is ordered. after is 1 if the operation
 // follows the write of that revision, and 0 if it is that write. fixed is false if the operation
 // gets no slot.
-func (r rule) positionOf(o model.Op) (revision, after uint64, fixed bool) {
+func (r orderingRule) positionOf(o model.Op) (revision, after uint64, fixed bool) {
 	switch {
-	case o.Outcome == history.Unknown, changeOf(o.Operation) == certainly:
+	case o.Outcome == history.Unknown, changeOf(o.Operation) == changesKey:
 		return o.Wrote, 0, o.Wrote != 0
-	case changeOf(o.Operation) == perhaps && o.Wrote != 0:
+	case changeOf(o.Operation) == mayChange && o.Wrote != 0:
 		return o.Wrote, 0, true
 	case r == byWrite && o.KeyRevision != 0:
 		return o.KeyRevision, 1, true
@@ -125,7 +125,7 @@ func (r rule) positionOf(o model.Op) (revision, after uint64, fixed bool) {
 	case o.KeyRevision != 0:
 		return o.KeyRevision, 1, true
 	}
-	return 0, 1, r == byRevision // before all writes, if revisions count from 1
+	return 0, 1, r == byRevision // a result without a revision sorts before all writes
 }
 
 // specificity ranks an operation of unknown outcome by how few states it can take effect in.

@@ -11,11 +11,11 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// tally counts keys.
-type tally struct{ keys, accepted, unprepared int }
+// keyCounts counts keys.
+type keyCounts struct{ keys, accepted, unprepared int }
 
 // checkKeys runs Key on every key, and replays each order that it accepts.
-func (c *tally) checkKeys(t *testing.T, h *history.History) {
+func (c *keyCounts) checkKeys(t *testing.T, h *history.History) {
 	spec := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
 	for _, part := range h.Partitions() {
 		p, err := model.Prepare(h, part.Operations)
@@ -51,7 +51,7 @@ func TestKeyAcceptsACorrectStore(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := rand.New(rand.NewPCG(5, 6))
-			var count tally
+			var count keyCounts
 			for n := range scaled(800) {
 				l := randomLoad(r, uint64(n))
 				l.blindFailures = false
@@ -81,7 +81,7 @@ func omitExisted(h *history.History) {
 // TestKeyAcceptsOnlyWhatReplays checks histories that may not be linearizable.
 func TestKeyAcceptsOnlyWhatReplays(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 10))
-	var count tally
+	var count keyCounts
 	for n := range scaled(8000) {
 		h := smallLoad(r, uint64(n)).run()
 		h.Origin.Revisions = []history.Revisions{history.Hints, history.Contract}[n%2]
@@ -178,7 +178,7 @@ func TestADeleteThatSaysMoreGoesFirst(t *testing.T) {
 `))
 	require.NoError(t, err)
 	h.Sort()
-	var c tally
+	var c keyCounts
 	c.checkKeys(t, h)
-	require.Equal(t, tally{keys: 1, accepted: 1}, c)
+	require.Equal(t, keyCounts{keys: 1, accepted: 1}, c)
 }

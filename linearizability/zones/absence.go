@@ -8,23 +8,24 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// absences indexes the clusters in which the key is absent ("sources"): one for each delete, and
-// the initial cluster if the key starts absent. They all have the same value, so a result that
-// reports "absent" identifies its cluster only if a single source is early enough.
-type absences struct {
+// absenceIndex indexes the "sources" of absence: the clusters in which the key is absent. There is
+// a source for each delete, and the initial cluster is a source if the key starts absent. All
+// sources have the same value, so a result that reports "absent" identifies its cluster only if a
+// single source is early enough.
+type absenceIndex struct {
 	sources []int32 // clusters, by the invocation of their writers
 	invoked []int64 // the invocation times of sources
-	// byRevision holds the sources whose revision is known, sorted by it, and revisions holds those
-	// revisions.
+	// byRevision holds the sources whose revision is known, sorted by revision. revisions holds
+	// those revisions in the same order.
 	byRevision []int32
 	revisions  []uint64
 }
 
-func (a *absences) add(c int32) { a.sources = append(a.sources, c) }
+func (a *absenceIndex) add(c int32) { a.sources = append(a.sources, c) }
 
 // sortSources adds the initial cluster if the key starts absent, and sorts the sources by
 // invocation.
-func (a *absences) sortSources(k *key) {
+func (a *absenceIndex) sortSources(k *keyCheck) {
 	if k.clusters[initial].absent {
 		a.sources = append(a.sources, initial)
 	}
@@ -42,19 +43,22 @@ func (a *absences) sortSources(k *key) {
 	}
 }
 
-// countBefore returns how many sources an operation that returned at ret may have observed.
-func (a *absences) countBefore(ret int64) int {
+// countBefore returns how many deletes, counting an initial absence, were invoked no later than
+// ret. An operation that returned at ret may have observed any of them.
+func (a *absenceIndex) countBefore(ret int64) int {
 	return sort.Search(len(a.invoked), func(i int) bool { return a.invoked[i] > ret })
 }
 
-// lookBackMax bounds how many sources are considered for a guess, so that guessing stays linear.
+// lookBackMax bounds how many deletes guessSource considers, so that guessing takes linear time
+// overall.
 const lookBackMax = 32
 
-// guessSource picks the source that operation i most likely observed. With byRevision that is the
-// newest source up to the operation's revision; otherwise it is the source that was invoked last.
-// Only one successful conditional write can follow a source, so such a write skips sources that are
-// taken, and uses a delete of unknown outcome as a last resort.
-func (a *absences) guessSource(k *key, i int32, by preference) int32 {
+// guessSource picks the source (a delete, or the initial absence) whose absence operation i most
+// likely observed. With byRevision that is the newest source up to the operation's revision;
+// otherwise it is the source that was invoked last. Only one successful conditional write can
+// follow a source. So for such a write guessSource skips the sources that another write has taken,
+// and uses a delete of unknown outcome as a last resort.
+func (a *absenceIndex) guessSource(k *keyCheck, i int32, by preference) int32 {
 	if by == byRevision {
 		if c := a.newestSource(k, i); c != none {
 			return c
@@ -80,7 +84,7 @@ func (a *absences) guessSource(k *key, i int32, by preference) int32 {
 
 // newestSource returns the source with the highest revision that operation i may have observed, or
 // none if revisions do not identify one.
-func (a *absences) newestSource(k *key, i int32) int32 {
+func (a *absenceIndex) newestSource(k *keyCheck, i int32) int32 {
 	o := &k.ops[i]
 	seen := o.Revision
 	if k.entries[i].writes != none && o.Wrote != 0 {
@@ -98,7 +102,7 @@ func (a *absences) newestSource(k *key, i int32) int32 {
 	return none
 }
 
-func (a *absences) indexRevisions(k *key) {
+func (a *absenceIndex) indexRevisions(k *keyCheck) {
 	wrote := func(c int32) uint64 {
 		if c == initial {
 			return 0

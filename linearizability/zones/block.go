@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// block is a chain of clusters that must follow each other directly, from first to last. Its zone
-// runs from its earliest return f to its latest invocation s.
+// block is a chain of clusters that conditional writes force to follow each other directly, from
+// first to last. Its zone is the interval from f, the earliest return among its operations, to s,
+// the latest invocation. The letters are those of Gibbons and Korach, for finish and start.
 type block struct {
 	f, s        int64
 	first, last int32
@@ -14,7 +15,7 @@ type block struct {
 
 // buildBlocks chains the clusters into blocks. It returns a conflict if a chain violates real-time
 // order or is a cycle.
-func (k *key) buildBlocks() []int32 {
+func (k *keyCheck) buildBlocks() []int32 {
 	k.blocks = append(k.blocks[:0], block{})
 	counted, chained := 0, 0
 	for c := range k.clusters {
@@ -43,7 +44,7 @@ func (k *key) buildBlocks() []int32 {
 }
 
 // buildBlock builds the block that begins with the cluster first, and counts its clusters.
-func (k *key) buildBlock(first int32) (b block, length int, conflict []int32) {
+func (k *keyCheck) buildBlock(first int32) (b block, length int, conflict []int32) {
 	b = block{f: latest, s: earliest, first: first}
 	for c := first; c != none; c = k.clusters[c].next {
 		this := &k.clusters[c]
@@ -58,7 +59,7 @@ func (k *key) buildBlock(first int32) (b block, length int, conflict []int32) {
 
 // cycleConflict returns a cycle of conditional writes, each of which found the value of the
 // previous one.
-func (k *key) cycleConflict() []int32 {
+func (k *keyCheck) cycleConflict() []int32 {
 	reached := make([]bool, len(k.clusters))
 	for _, b := range k.blocks {
 		for c := b.first; c != none; c = k.clusters[c].next {
@@ -76,13 +77,13 @@ func (k *key) cycleConflict() []int32 {
 	return conflict
 }
 
-// findBlockConflict sorts the blocks by f and looks for two that must each precede the other. The
-// initial block precedes all others.
+// findBlockConflict looks for two blocks that must each precede the other. It sorts the blocks by
+// f, their earliest return. The initial block precedes all others.
 //
-// In the order of f it is enough to compare each block B with the earlier block M of largest s.
-// Suppose that some earlier block A conflicts with B. Then either M is A, or A and M conflict, and
-// that was found before.
-func (k *key) findBlockConflict() []int32 {
+// In that order it is enough to compare each block B with the earlier block M that has the largest
+// s, the latest invocation. Suppose that some earlier block A conflicts with B. Then either M is A,
+// or A and M conflict, and that conflict was found before.
+func (k *keyCheck) findBlockConflict() []int32 {
 	others := k.blocks[1:]
 	slices.SortFunc(others, func(x, y block) int { return cmp.Or(cmp.Compare(x.f, y.f), cmp.Compare(x.first, y.first)) })
 	if len(others) == 0 {

@@ -5,8 +5,8 @@ type cluster struct {
 	writer int32 // the operation; none for the initial value
 	// prev and next are the neighbouring clusters in a chain of conditional writes, or none.
 	prev, next int32
-	// observer is set if the writer's outcome is unknown: it is the operation that observed the
-	// value, and so caused the writer to be included.
+	// observer is set if the writer's outcome is unknown. It is the operation that observed the
+	// value, which proves that the write took effect and must be included in the check.
 	observer int32
 	// f is the earliest return and s the latest invocation in the cluster. first and last are the
 	// operations with these times, or none while no operation of the cluster is included.
@@ -22,7 +22,8 @@ func newCluster(writer int32, absent bool) cluster {
 	return cluster{writer: writer, prev: none, next: none, observer: none, f: latest, s: earliest, first: none, last: none, absent: absent}
 }
 
-// extendZone adds operation i to the cluster's zone.
+// extendZone extends the cluster's zone, the interval from its earliest return f to its latest
+// invocation s, by operation i.
 func (c *cluster) extendZone(i int32, e *entry) {
 	if c.first == none || e.ret < c.f {
 		c.f, c.first = e.ret, i
@@ -35,7 +36,7 @@ func (c *cluster) extendZone(i int32, e *entry) {
 // findConflict adds the included operations to their clusters, chains the clusters into blocks, and
 // looks for two blocks that must each precede the other. It returns a conflict, or nil. Ambiguous
 // observations are left out. That only removes constraints, so any conflict is real.
-func (k *key) findConflict() []int32 {
+func (k *keyCheck) findConflict() []int32 {
 	if k.contradiction != nil {
 		return k.contradiction
 	}
@@ -61,7 +62,7 @@ func (k *key) findConflict() []int32 {
 
 // include adds operation i to the check, and with it the write that i observed. It returns a
 // conflict, or nil.
-func (k *key) include(i int32, e *entry) []int32 {
+func (k *keyCheck) include(i int32, e *entry) []int32 {
 	if e.writes != none {
 		k.clusters[e.writes].extendZone(i, e)
 		k.needsSchedule = k.needsSchedule || k.clusters[e.writes].needsPresent
@@ -71,7 +72,7 @@ func (k *key) include(i int32, e *entry) []int32 {
 		return nil
 	case impossible:
 		return k.observerChain(i)
-	case guessed:
+	case ambiguous:
 		k.guessed = true
 		return nil
 	case duplicateValue, unknownRevision, unreported:
@@ -82,7 +83,7 @@ func (k *key) include(i int32, e *entry) []int32 {
 }
 
 // observe records that operation i observed the cluster e.reads. It returns a conflict, or nil.
-func (k *key) observe(i int32, e *entry) []int32 {
+func (k *keyCheck) observe(i int32, e *entry) []int32 {
 	c := &k.clusters[e.reads]
 	if c.writer != none && c.observer == none && k.entries[c.writer].unknown {
 		c.observer = i
@@ -100,7 +101,7 @@ func (k *key) observe(i int32, e *entry) []int32 {
 
 // link chains the cluster of a conditional write after the cluster whose value the write found. It
 // returns a conflict if another write follows that cluster already.
-func (k *key) link(before, after int32) []int32 {
+func (k *keyCheck) link(before, after int32) []int32 {
 	if rival := k.clusters[before].next; rival != none {
 		conflict := append(k.observerChain(k.clusters[rival].writer), k.observerChain(k.clusters[after].writer)...)
 		if writer := k.clusters[before].writer; writer != none {
@@ -112,9 +113,9 @@ func (k *key) link(before, after int32) []int32 {
 	return nil
 }
 
-// observerChain returns operation i and, if its outcome is unknown, the chain of observers that
-// caused it to be included.
-func (k *key) observerChain(i int32) []int32 {
+// observerChain returns operation i and, if its outcome is unknown, the operations that prove that
+// it took effect: its observer, the observer's observer if that outcome is unknown, too, and so on.
+func (k *keyCheck) observerChain(i int32) []int32 {
 	path := []int32{i}
 	for k.entries[i].unknown {
 		i = k.clusters[k.entries[i].writes].observer

@@ -10,9 +10,9 @@ type chainPosition struct {
 
 // chainConflict returns a small conflict within the chain that begins with first: the two closest
 // clusters that violate real-time order, with the writes that chain them.
-func (k *key) chainConflict(first int32) []int32 {
-	// descent is a monotonic stack: it holds the clusters so far whose s is larger than that of
-	// every later cluster.
+func (k *keyCheck) chainConflict(first int32) []int32 {
+	// descent is a monotonic stack: it holds the clusters so far whose latest invocation s is later
+	// than that of every following cluster.
 	var descent []chainPosition
 	from, to, nearest := none, none, len(k.clusters)
 	for c, at := first, 0; c != none; c, at = k.clusters[c].next, at+1 {
@@ -30,7 +30,7 @@ func (k *key) chainConflict(first int32) []int32 {
 }
 
 // chainWriters returns the writes from one cluster of a chain to a later one, both included.
-func (k *key) chainWriters(from, to int32) []int32 {
+func (k *keyCheck) chainWriters(from, to int32) []int32 {
 	var writers []int32
 	for c := from; ; c = k.clusters[c].next {
 		if k.clusters[c].writer != none {
@@ -45,7 +45,7 @@ func (k *key) chainWriters(from, to int32) []int32 {
 // blockConflict returns a small conflict between two blocks: an operation of a that precedes one of
 // b, an operation of b that precedes one of a, and the writes that chain the two operations within
 // each block. Only a may be the initial block.
-func (k *key) blockConflict(a, b block) []int32 {
+func (k *keyCheck) blockConflict(a, b block) []int32 {
 	mine := k.closestEvidence(a, b.f, b.s)
 	f, s := earliest, k.entries[mine.last].invoke
 	if mine.first != none {
@@ -54,15 +54,16 @@ func (k *key) blockConflict(a, b block) []int32 {
 	return append(k.evidenceOperations(mine), k.evidenceOperations(k.closestEvidence(b, f, s))...)
 }
 
-// evidence is one block's part of a conflict with another block. Operation first returned before
-// the other block's s, and operation last was invoked after the other block's f. from and to are
-// the clusters of the two operations, in the order of the chain. first is none for the initial
-// cluster, whose imaginary writer precedes everything.
+// evidence is one block's part of a conflict with another block. Operation `first` returned before
+// the other block's latest invocation, and operation `last` was invoked after the other block's
+// earliest return. from and to are the clusters of the two operations, in the order of the chain.
+// first is none for the initial cluster, whose imaginary writer precedes everything.
 type evidence struct{ first, last, from, to int32 }
 
-// closestEvidence returns an operation of b that returned before s and one that was invoked after
-// f, from clusters as close to each other as possible. The caller guarantees that they exist.
-func (k *key) closestEvidence(b block, f, s int64) evidence {
+// closestEvidence returns an operation of b that returned before the time s and an operation that
+// was invoked after the time f, from clusters as close to each other as possible. The caller
+// guarantees that both exist.
+func (k *keyCheck) closestEvidence(b block, f, s int64) evidence {
 	early, late := chainPosition{cluster: none}, chainPosition{cluster: none}
 	var bestEarly, bestLate chainPosition
 	distance := len(k.clusters)
@@ -89,7 +90,7 @@ func (k *key) closestEvidence(b block, f, s int64) evidence {
 
 // pickOperations picks the two operations of closestEvidence from their clusters. It prefers the
 // writers, which are part of the conflict anyway.
-func (k *key) pickOperations(early, late int32, f, s int64) (first, last int32) {
+func (k *keyCheck) pickOperations(early, late int32, f, s int64) (first, last int32) {
 	first, last = k.clusters[early].first, k.clusters[late].last
 	if w := k.clusters[early].writer; w != none && k.entries[w].ret < s {
 		first = w
@@ -104,7 +105,7 @@ func (k *key) pickOperations(early, late int32, f, s int64) (first, last int32) 
 }
 
 // evidenceOperations returns the two operations of g and the writes that chain them.
-func (k *key) evidenceOperations(g evidence) []int32 {
+func (k *keyCheck) evidenceOperations(g evidence) []int32 {
 	held := append(k.chainWriters(g.from, g.to), g.last)
 	if g.first != none {
 		held = append(held, g.first)
@@ -118,4 +119,6 @@ func (k *key) evidenceOperations(g evidence) []int32 {
 }
 
 // hasObserved reports whether operation i observed the cluster.
-func (k *key) hasObserved(i, cluster int32) bool { return i != none && k.entries[i].reads == cluster }
+func (k *keyCheck) hasObserved(i, cluster int32) bool {
+	return i != none && k.entries[i].reads == cluster
+}

@@ -43,7 +43,7 @@
 // successor of M, and P the successor of N. M must precede N. Also f(N) < s(P) <= s(M), so N must
 // precede M. The proof uses only the two numbers of each block, so chains and unknown outcomes do
 // not affect it. To find such a pair it is enough to visit the blocks in the order of f, and to
-// compare each with the block of largest s so far: see key.findBlockConflict.
+// compare each with the block of largest s so far: see keyCheck.findBlockConflict.
 //
 // # Absence
 //

@@ -40,7 +40,7 @@ func orders(n int) [][]interval {
 		var choose func(from int)
 		choose = func(from int) {
 			if len(chosen) == n {
-				if tight(chosen, m) {
+				if isTight(chosen, m) {
 					all = append(all, append([]interval(nil), chosen...))
 				}
 				return
@@ -58,8 +58,8 @@ func orders(n int) [][]interval {
 	return all
 }
 
-// tight says that every integer below m begins and ends an interval.
-func tight(intervals []interval, m int) bool {
+// isTight reports whether every integer below m begins and ends an interval.
+func isTight(intervals []interval, m int) bool {
 	var begins, ends uint
 	for _, i := range intervals {
 		begins |= 1 << i.l
@@ -214,7 +214,7 @@ func (e *enumeration) chooseKind(i int) {
 	}
 }
 
-// mayBeUnknown says that nothing begins after an operation.
+// mayBeUnknown reports whether nothing begins after an operation.
 func (e *enumeration) mayBeUnknown(i int) bool {
 	for _, other := range e.order {
 		if other.l > e.order[i].r {
@@ -309,7 +309,7 @@ func (e *enumeration) check() {
 	}
 	if e.histories%porcupineEvery == 0 {
 		e.porcupine++
-		if got := byPorcupine(e.spec, e.ops); got != r.Linearizable {
+		if got := checkWithPorcupine(e.spec, e.ops); got != r.Linearizable {
 			e.t.Fatalf("porcupine says %v\n%+v\n%s", got, r, text(e.spec, e.ops))
 		}
 	}

@@ -19,17 +19,17 @@ type oracle struct {
 	definite uint32
 	// what must have been placed before an operation: all that returned before it was invoked
 	before [32]uint32
-	tried  map[searched]struct{}
+	tried  map[visitedConfig]struct{}
 }
 
-// searched is a configuration that the oracle has visited.
-type searched struct {
+// visitedConfig is a configuration that the oracle has visited.
+type visitedConfig struct {
 	placed uint32
 	state  model.State
 }
 
-// linearizable says whether some order of all operations, except for any of unknown outcome, fits
-// the model.
+// linearizable reports whether some order of all operations, except for any of unknown outcome,
+// fits the model.
 func (o *oracle) linearizable(spec model.Key, ops []model.Op) bool {
 	o.spec, o.ops, o.definite = spec, ops, 0
 	for i := range ops {
@@ -44,7 +44,7 @@ func (o *oracle) linearizable(spec model.Key, ops []model.Op) bool {
 		}
 	}
 	if o.tried == nil {
-		o.tried = map[searched]struct{}{}
+		o.tried = map[visitedConfig]struct{}{}
 	}
 	clear(o.tried)
 	return o.from(0, spec.Start())
@@ -56,10 +56,10 @@ func (o *oracle) from(placed uint32, state model.State) bool {
 		return true
 	}
 	if bits.OnesCount32(left) > 3 {
-		if _, been := o.tried[searched{placed, state}]; been {
+		if _, been := o.tried[visitedConfig{placed, state}]; been {
 			return false
 		}
-		o.tried[searched{placed, state}] = struct{}{}
+		o.tried[visitedConfig{placed, state}] = struct{}{}
 	}
 	for i := range o.ops {
 		if placed&(1<<i) != 0 || o.before[i]&left != 0 {
@@ -106,11 +106,11 @@ func (o *oracle) contradictory(spec model.Key, ops []model.Op, conflict []int32)
 	if len(conflict) == 0 || !slices.IsSorted(conflict) {
 		return "no conflict, or not in order"
 	}
-	if plain(ops) && len(conflict) > 6 {
+	if hasOnlyBlindWrites(ops) && len(conflict) > 6 {
 		return fmt.Sprintf("the conflict %v is larger than it need be", conflict)
 	}
-	if o.linearizable(spec, around(ops, conflict, true)) &&
-		(!needsPresent(ops, conflict) || o.linearizable(spec, around(ops, conflict, false)) || o.linearizable(spec, alone(ops, conflict))) {
+	if o.linearizable(spec, withOtherWritesUnknown(ops, conflict, true)) &&
+		(!needsPresent(ops, conflict) || o.linearizable(spec, withOtherWritesUnknown(ops, conflict, false)) || o.linearizable(spec, withoutOtherWrites(ops, conflict))) {
 		return fmt.Sprintf("the conflict %v can be explained", conflict)
 	}
 	return ""
@@ -121,9 +121,9 @@ func needsPresent(ops []model.Op, conflict []int32) bool {
 	return slices.ContainsFunc(conflict, func(i int32) bool { return preconditionOf(&ops[i]).kind == wantPresent })
 }
 
-// around returns a conflict together with the other writes, all of which, or only the deletes, get
-// an unknown outcome.
-func around(ops []model.Op, conflict []int32, puts bool) []model.Op {
+// withOtherWritesUnknown returns a conflict together with the other writes, all of which, or only
+// the deletes, get an unknown outcome.
+func withOtherWritesUnknown(ops []model.Op, conflict []int32, puts bool) []model.Op {
 	var rest []model.Op
 	for i, op := range ops {
 		if !slices.Contains(conflict, int32(i)) {
@@ -144,9 +144,9 @@ func around(ops []model.Op, conflict []int32, puts bool) []model.Op {
 	return rest
 }
 
-// alone returns a conflict without the other writes, except for those whose values it mentions:
-// these may have taken effect.
-func alone(ops []model.Op, conflict []int32) []model.Op {
+// withoutOtherWrites returns a conflict without the other writes, except for those whose values it
+// mentions: these may have taken effect.
+func withoutOtherWrites(ops []model.Op, conflict []int32) []model.Op {
 	mentioned := map[history.Value]bool{}
 	for _, i := range conflict {
 		if o := ops[i]; o.Kind == history.Get || o.HasObserved {
@@ -157,7 +157,7 @@ func alone(ops []model.Op, conflict []int32) []model.Op {
 		}
 	}
 	var rest []model.Op
-	for _, op := range around(ops, conflict, true) {
+	for _, op := range withOtherWritesUnknown(ops, conflict, true) {
 		if op.Outcome != history.Unknown || op.Kind == history.Put && mentioned[op.Value] {
 			rest = append(rest, op)
 		}
@@ -165,9 +165,9 @@ func alone(ops []model.Op, conflict []int32) []model.Op {
 	return rest
 }
 
-// plain reports whether a history has only reads and blind writes. Otherwise a conflict may need
-// any number of writes, since each could be what another write found.
-func plain(ops []model.Op) bool {
+// hasOnlyBlindWrites reports whether a history has only reads and blind writes. Otherwise a
+// conflict may need any number of writes, since each could be what another write found.
+func hasOnlyBlindWrites(ops []model.Op) bool {
 	for _, o := range ops {
 		if o.Kind != history.Get && (o.Kind != history.Put || o.Condition.Kind != history.Always) || o.Outcome == history.ConditionFailed ||
 			o.Kind == history.Put && o.Existed != history.NotSaid {

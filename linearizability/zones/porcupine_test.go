@@ -9,9 +9,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// byPorcupine asks porcupine. An operation of unknown outcome returns after everything: where its
-// condition does not hold it has no effect, and one that never took effect fits at the end.
-func byPorcupine(spec model.Key, ops []model.Op) bool {
+// checkWithPorcupine asks porcupine. An operation of unknown outcome returns after everything:
+// where its condition does not hold it has no effect, and one that never took effect fits at the
+// end.
+func checkWithPorcupine(spec model.Key, ops []model.Op) bool {
 	m := porcupine.Model{
 		Init: func() any { return spec.Start() },
 		Step: func(state, input, _ any) (bool, any) {

@@ -23,8 +23,8 @@ const (
 	wantAbsent                    // absent
 	wantPresent                   // present, with any value
 	wantRevision                  // present, written at this revision
-	// wantHinted: the result reports the revision that it found, which is binding only under a
-	// contract.
+	// wantHinted: the result reports only the revision that it found. That revision is binding only
+	// under a revision contract (history.Contract), and is otherwise a hint.
 	wantHinted
 	wantUnreported // the result does not report what it found
 	wantNever      // no state is consistent with the result
@@ -73,7 +73,7 @@ func preconditionOfCondition(c history.Condition) precondition {
 
 // preconditionOfFailure returns the precondition of a write whose condition failed. It also checks
 // that the condition is false for the observed value, except for a condition on a revision, which
-// key.resolveValue compares with the write of that value.
+// keyCheck.resolveValue compares with the write of that value.
 func preconditionOfFailure(o *model.Op) precondition {
 	holds := preconditionOfCondition(o.Condition)
 	switch {

@@ -25,8 +25,8 @@ var mixes = []mix{
 	{name: "everything without revisions", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10, unknown: 30, spread: 8},
 }
 
-// tally counts verdicts.
-type tally struct{ histories, decided, accepted, sound, soundDecided int }
+// verdictCounts counts verdicts.
+type verdictCounts struct{ histories, decided, accepted, sound, soundDecided int }
 
 // TestRandomHistories compares random histories, most of them damaged, with the oracle.
 // LOCKSTEP_CHECK_HISTORIES sets how many.
@@ -45,7 +45,7 @@ func TestRandomHistories(t *testing.T) {
 		t.Run(m.name, func(t *testing.T) {
 			const seed = 3
 			random, o := rand.New(rand.NewPCG(seed, uint64(at))), &oracle{}
-			var counts tally
+			var counts verdictCounts
 			for range histories / len(mixes) {
 				counts.one(t, o, random, m)
 			}
@@ -55,7 +55,7 @@ func TestRandomHistories(t *testing.T) {
 	}
 }
 
-func (c *tally) one(t *testing.T, o *oracle, random *rand.Rand, m mix) {
+func (c *verdictCounts) one(t *testing.T, o *oracle, random *rand.Rand, m mix) {
 	h := generate(random, m, 1+random.IntN(12))
 	damaged, twice := random.IntN(7), false
 	for range damaged {
@@ -85,7 +85,7 @@ func (c *tally) one(t *testing.T, o *oracle, random *rand.Rand, m mix) {
 	if m.name[:5] == "exact" && !twice && !r.Applies {
 		t.Fatalf("undecided: %s\n%s", r.Why, text(spec, ops))
 	}
-	if c.histories%porcupineEvery == 0 && r.Applies && !spec.Contract && byPorcupine(spec, ops) != r.Linearizable {
+	if c.histories%porcupineEvery == 0 && r.Applies && !spec.Contract && checkWithPorcupine(spec, ops) != r.Linearizable {
 		t.Fatalf("porcupine disagrees\n%+v\n%s", r, text(spec, ops))
 	}
 	if quick := Check(spec, ops, false); quick.Applies != r.Applies || quick.Linearizable != r.Linearizable || quick.Order != nil {

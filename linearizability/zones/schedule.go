@@ -5,20 +5,22 @@ import (
 	"slices"
 )
 
-// preference is the rule that chooses among ready blocks.
+// preference is the rule that chooses which block to place next, among those that no remaining
+// block must precede.
 type preference uint8
 
 const (
-	// byZone is the greedy rule of the package comment: by kind of block, then by smallest f.
+	// byZone is the greedy rule of the package comment: by kind of block, then by earliest return.
 	byZone preference = iota
-	// byRevision takes the block with the oldest revision, as a revision contract requires.
+	// byRevision takes the block with the oldest revision, as a revision contract
+	// (history.Contract) requires.
 	byRevision
 )
 
 // linearize returns a linearization of a key in which findConflict found nothing: the initial
 // block, then the others in an order that their zones allow. With byZone it returns nil only if no
 // order lets every write that needs a present key find one.
-func (k *key) linearize(by preference) []int32 {
+func (k *keyCheck) linearize(by preference) []int32 {
 	s := &schedule{key: k, by: by, readers: k.readersByCluster(by), unobserved: k.unobservedPuts()}
 	s.order = make([]int32, 0, len(k.ops))
 	s.placed, s.queued = make([]bool, len(k.blocks)), make([]bool, len(k.blocks))
@@ -35,39 +37,40 @@ func (k *key) linearize(by preference) []int32 {
 // matters only because some writes must find the key present. The package comment proves, under
 // "Presence", that the greedy choice is safe.
 type schedule struct {
-	key     *key
+	key     *keyCheck
 	by      preference
 	readers clusterLists
 	order   []int32
 	absent  bool // the key is absent after the blocks placed so far
 
-	byS            []int32 // blocks, sorted by s
-	released       int     // how many of byS have been queued
-	first, second  int     // the remaining blocks with the two smallest f
-	placed, queued []bool  // by block
+	byS      []int32 // blocks, sorted by latest invocation s
+	released int     // how many of byS have been queued
+	// first and second are the two remaining blocks with the earliest returns f.
+	first, second  int
+	placed, queued []bool // by block
 	ranks          []uint64
 	ready          [4]heap // by blockKind
 
-	unobserved []int32 // see key.unobservedPuts
+	unobserved []int32 // see keyCheck.unobservedPuts
 }
 
 // blockKind classifies a block by the state that it needs and the state that it leaves.
 type blockKind uint8
 
 const (
-	puts    blockKind = iota // needs nothing, leaves a value
-	clears                   // needs nothing, leaves the key absent
-	updates                  // needs a value, leaves a value
-	deletes                  // needs a value, leaves the key absent
+	putBlock    blockKind = iota // needs nothing, leaves a value
+	clearBlock                   // needs nothing, leaves the key absent
+	updateBlock                  // needs a value, leaves a value
+	deleteBlock                  // needs a value, leaves the key absent
 )
 
-func (k *key) kindOf(b block) blockKind {
+func (k *keyCheck) kindOf(b block) blockKind {
 	var n blockKind
 	if k.clusters[b.last].absent {
-		n |= clears
+		n |= clearBlock
 	}
 	if k.clusters[b.first].needsPresent {
-		n |= updates
+		n |= updateBlock
 	}
 	return n
 }
@@ -78,7 +81,7 @@ func (s *schedule) rankBlocks() {
 	s.ranks = make([]uint64, len(k.blocks))
 	s.byS = make([]int32, 0, len(k.blocks))
 	for i, b := range k.blocks {
-		s.ranks[i] = uint64(i) // blocks are sorted by f
+		s.ranks[i] = uint64(i) // blocks are sorted by earliest return
 		if s.by == byRevision {
 			s.ranks[i] = s.oldestRevision(b)
 		}
@@ -115,7 +118,8 @@ func (s *schedule) run() bool {
 		s.enqueueReady()
 		if b := s.popReady(); b >= 0 {
 			if s.absent && s.key.clusters[s.key.blocks[b].first].needsPresent {
-				// only with byRevision; if there is no such put, the replay fails
+				// Only byRevision chooses a block that needs a value while the key is absent. If no
+				// unobserved put can provide the value, the caller's replay rejects the order.
 				s.placeUnobserved()
 			}
 			s.place(b)
@@ -127,7 +131,8 @@ func (s *schedule) run() bool {
 	return true
 }
 
-// enqueueReady queues the blocks that have become ready.
+// enqueueReady queues the blocks that have become ready: no other remaining block must precede
+// them.
 func (s *schedule) enqueueReady() {
 	blocks := s.key.blocks
 	for s.placed[s.first] {
@@ -151,7 +156,7 @@ func (s *schedule) enqueue(b int32) {
 		return
 	}
 	s.queued[b] = true
-	n := puts
+	n := putBlock
 	if s.by == byZone {
 		n = s.key.kindOf(s.key.blocks[b])
 	}
@@ -160,7 +165,7 @@ func (s *schedule) enqueue(b int32) {
 
 // popReady removes and returns the ready block to place next, or -1 if none can be placed.
 func (s *schedule) popReady() int32 {
-	wanted := [...]blockKind{updates, deletes, clears, puts}
+	wanted := [...]blockKind{updateBlock, deleteBlock, clearBlock, putBlock}
 	from := wanted[:]
 	if s.absent && s.by == byZone {
 		from = wanted[2:]
@@ -199,7 +204,7 @@ func (s *schedule) place(b int32) {
 
 // unobservedPuts returns the puts of unknown outcome that no operation observed and that can take
 // effect on an absent key, sorted by invocation.
-func (k *key) unobservedPuts() []int32 {
+func (k *keyCheck) unobservedPuts() []int32 {
 	var spares []int32
 	for i := range k.entries {
 		e := &k.entries[i]
@@ -223,7 +228,7 @@ func (g clusterLists) of(c int32) []int32 { return g.list[g.ends[c]:g.ends[c+1]]
 
 // readersByCluster lists the readers of each cluster by invocation or, with byRevision, by revision
 // and then invocation.
-func (k *key) readersByCluster(by preference) clusterLists {
+func (k *keyCheck) readersByCluster(by preference) clusterLists {
 	g := clusterLists{ends: make([]int32, len(k.clusters)+2)}
 	reads := func(e *entry) bool { return e.writes == none && e.reads >= 0 }
 	for i := range k.entries {

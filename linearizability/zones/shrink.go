@@ -16,7 +16,7 @@ const shrinkStepsMax = 20_000_000
 // not so that every write that needs a present key finds one. No pair of blocks shows such a
 // conflict. So shrink bisects for the shortest time window that still conflicts, and then removes
 // single operations.
-func (k *key) shrink() []int32 {
+func (k *keyCheck) shrink() []int32 {
 	s := newShrinker(k)
 	by := s.definite
 	end := sort.Search(len(by), func(n int) bool { return s.isConflict(by[:n]) })
@@ -36,7 +36,7 @@ func (k *key) shrink() []int32 {
 // withWriters adds to a conflict the writes of all values and revisions that it mentions,
 // transitively. Their times are part of the contradiction: a write that is left out could have
 // taken effect at any time, and so explain what a delete found.
-func (k *key) withWriters(conflict []int32) []int32 {
+func (k *keyCheck) withWriters(conflict []int32) []int32 {
 	writers := map[history.Value][]int32{}
 	for i := range k.ops {
 		if o := &k.ops[i]; o.Kind == history.Put && k.entries[i].writes != none {
@@ -58,7 +58,7 @@ func (k *key) withWriters(conflict []int32) []int32 {
 }
 
 // mentionedWrites returns the writes of the values that operation i observed or compared with.
-func (k *key) mentionedWrites(i int32, writers map[history.Value][]int32) []int32 {
+func (k *keyCheck) mentionedWrites(i int32, writers map[history.Value][]int32) []int32 {
 	var mentioned []int32
 	o := &k.ops[i]
 	if o.Kind == history.Get || o.HasObserved {
@@ -80,7 +80,7 @@ func (k *key) mentionedWrites(i int32, writers map[history.Value][]int32) []int3
 // Otherwise every earlier put could explain what a delete found, and no put could be left out of
 // the subset.
 type shrinker struct {
-	key      *key
+	key      *keyCheck
 	definite []int32             // the operations of known outcome, by return
 	weakened []history.Operation // the weakened form of each operation
 	kept     []bool
@@ -88,7 +88,7 @@ type shrinker struct {
 	steps    int // operations visited
 }
 
-func newShrinker(k *key) *shrinker {
+func newShrinker(k *keyCheck) *shrinker {
 	s := &shrinker{key: k, weakened: make([]history.Operation, len(k.ops)), kept: make([]bool, len(k.ops))}
 	for i := range k.ops {
 		s.weakened[i] = *k.ops[i].Operation
@@ -126,6 +126,6 @@ func (s *shrinker) isConflict(kept []int32) bool {
 		s.ops = append(s.ops, o)
 	}
 	s.steps += len(s.key.ops)
-	k, why := newKey(s.key.spec, s.ops)
+	k, why := newKeyCheck(s.key.spec, s.ops)
 	return why == "" && (k.findConflict() != nil || k.needsSchedule && k.linearize(byZone) == nil)
 }

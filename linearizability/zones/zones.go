@@ -25,17 +25,17 @@ type Result struct {
 // Check decides whether the operations on one key are linearizable, in O(n log n) for n operations.
 // With certify, it fills in Order for a linearizable key. It neither modifies nor retains ops.
 func Check(spec model.Key, ops []model.Op, certify bool) Result {
-	k, why := newKey(spec, ops)
+	k, why := newKeyCheck(spec, ops)
 	if why != "" {
 		return Result{Why: why}
 	}
 	if conflict := k.findConflict(); conflict != nil {
-		return violation(conflict)
+		return violationResult(conflict)
 	}
 	var order []int32
 	if k.needsSchedule || certify && k.isExact() {
 		if order = k.linearize(byZone); order == nil {
-			return violation(k.shrink())
+			return violationResult(k.shrink())
 		}
 	}
 	switch {
@@ -44,24 +44,24 @@ func Check(spec model.Key, ops []model.Op, certify bool) Result {
 	case !k.isExact():
 		return k.guessAndReplay(certify)
 	}
-	return accepted(order, certify)
+	return linearizableResult(order, certify)
 }
 
-// isExact reports whether findConflict considered every constraint, so that the lack of a conflict
-// between zones is conclusive.
-func (k *key) isExact() bool { return !k.guessed && k.unsupported == "" && !k.spec.Contract }
+// isExact reports whether findConflict has considered every constraint. Only then does the lack of
+// a conflict prove that the key is linearizable.
+func (k *keyCheck) isExact() bool { return !k.guessed && k.unsupported == "" && !k.spec.Contract }
 
 // guessAndReplay tries to accept a key of which findConflict ignored some constraints. It guesses
 // the ambiguous observations, builds an order, and replays it against the model. A failed replay
 // proves nothing, so the tier then does not apply.
-func (k *key) guessAndReplay(certify bool) Result {
+func (k *keyCheck) guessAndReplay(certify bool) Result {
 	for _, by := range [...]preference{byRevision, byZone} {
 		k.applyGuesses(by)
 		if k.findConflict() != nil {
 			continue
 		}
 		if order := k.linearize(by); order != nil && k.spec.Replay(k.ops, order) == nil {
-			return accepted(order, certify)
+			return linearizableResult(order, certify)
 		}
 	}
 	if k.guessed {
@@ -70,7 +70,7 @@ func (k *key) guessAndReplay(certify bool) Result {
 	return Result{Why: whyReplay}
 }
 
-func accepted(order []int32, certify bool) Result {
+func linearizableResult(order []int32, certify bool) Result {
 	r := Result{Applies: true, Linearizable: true}
 	if certify {
 		r.Order = order
@@ -78,8 +78,8 @@ func accepted(order []int32, certify bool) Result {
 	return r
 }
 
-// violation returns the Result for a conflict, whose operations it sorts.
-func violation(conflict []int32) Result {
+// violationResult returns the Result for a conflict, whose operations it sorts.
+func violationResult(conflict []int32) Result {
 	slices.Sort(conflict)
 	return Result{Applies: true, Conflict: slices.Compact(conflict)}
 }

@@ -34,25 +34,33 @@ type Shape struct {
 	// Clients*Overlap operations are concurrent. 0: 1.
 	Overlap float64
 
-	Gets, Puts, Deletes, Appends float64 // weights
-	// weights: puts if absent, if present, if equal, if at a revision
+	// These are the weights of the unconditional operations.
+	Gets, Puts, Deletes, Appends float64
+	// These are the weights of conditional puts: if the key is absent, if it is present, if it has
+	// a given value, and if it has a given revision.
 	Creates, Updates, CompareValues, CompareRevisions float64
-	CompareDeletes                                    float64 // weight: deletes if equal
-	Stale                                             float64 // share of gets
-	Unknown, Refused                                  float64 // shares of operations
-	// share of unknown operations that never take effect
+	// CompareDeletes is the weight of deletes that are conditional on the key's value.
+	CompareDeletes float64
+	// Stale is the share of gets that are stale reads.
+	Stale float64
+	// Unknown and Refused are the shares of operations with these outcomes.
+	Unknown, Refused float64
+	// Lost is the share of the operations of unknown outcome that never take effect.
 	Lost float64
-	// share of the other unknown ones that take effect long after
+	// Late is the share of the other operations of unknown outcome that take effect long after
+	// their invocation.
 	Late float64
-	// share of failed conditions that do not report the value found
+	// Blind is the share of failed conditional writes that do not report the value that they found.
 	Blind float64
-	// share of puts and deletes that report whether the key existed
+	// Existed is the share of puts and deletes that report whether the key existed.
 	Existed   float64
 	Revisions history.Revisions
-	// no value is attempted twice; otherwise one of Values
+	// Distinct makes every written value unique. Otherwise each value is drawn from a small set.
 	Distinct bool
-	Values   int // 0: 5
-	// times are multiples of it, in nanoseconds, so that many are equal; 0: 1
+	// Values is the size of the set of values if Distinct is false. 0 means 5.
+	Values int
+	// Grain is the resolution of the clock in nanoseconds. A coarse clock makes many times equal. 0
+	// means 1.
 	Grain int64
 }
 
@@ -107,7 +115,7 @@ func History(seed uint64, shape Shape) *history.History {
 		Operations: make([]history.Operation, len(plan)),
 	}
 	for _, i := range byPoint(plan) {
-		s.operate(&h.Operations[i], plan[i])
+		s.generateOperation(&h.Operations[i], plan[i])
 	}
 	return h
 }
@@ -200,8 +208,8 @@ func byPoint(plan []interval) []int32 {
 	return order
 }
 
-// operate chooses an operation, applies it and fills in its result.
-func (s *store) operate(o *history.Operation, i interval) {
+// generateOperation chooses an operation, applies it and fills in its result.
+func (s *store) generateOperation(o *history.Operation, i interval) {
 	k := &s.keys[s.random.IntN(len(s.keys))]
 	*o = history.Operation{Client: i.client, Key: k.name, Invoke: i.invoke, Return: i.ret, Outcome: history.Done}
 	s.chooseRequest(o, k)
@@ -284,7 +292,7 @@ func (s *store) execute(o *history.Operation, k *key) {
 	default:
 		// A store that has revisions always reports whether a delete deleted anything.
 		if s.random.Float64() < s.shape.Existed || revisions && o.Kind == history.Delete {
-			o.Existed = existed(o, k)
+			o.Existed = reportExisted(o, k)
 		}
 		s.apply(o, k)
 	}
@@ -300,7 +308,7 @@ func (s *store) execute(o *history.Operation, k *key) {
 	}
 }
 
-func existed(o *history.Operation, k *key) history.Existed {
+func reportExisted(o *history.Operation, k *key) history.Existed {
 	switch {
 	case o.Kind == history.Append:
 		return history.NotSaid

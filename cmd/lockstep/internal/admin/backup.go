@@ -85,7 +85,8 @@ exits with 0.`,
 
 // runBackup downloads a backup to stdout, to a pipe or device, or to a new regular file.
 func runBackup(c *cobra.Command, file string, options []client.ReadOption) (saved backupResult, err error) {
-	// written names the stream that may have received a part of the backup.
+	// written names the output stream, if any, that may have received a part of the backup. After
+	// an error the user is warned that this stream is incomplete.
 	written := ""
 	log := cli.NewOutageLog(c)
 	log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}

@@ -49,6 +49,7 @@ func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (b
 	return saved, fsys.SyncDir(filepath.Dir(name))
 }
 
+// requireAbsent returns an error if the file name exists, or if its absence cannot be verified.
 func requireAbsent(fsys vfs.FS, name string) error {
 	f, err := fsys.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {

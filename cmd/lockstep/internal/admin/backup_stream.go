@@ -58,9 +58,10 @@ func (s pipeFS) Open(name string) (vfs.File, error) {
 	}
 	head := make([]byte, len(gzipMagic))
 	if in, ok := f.(*pipeFile); ok {
-		head, _ = in.reader.Peek(len(head)) // the next read returns the error again
+		// The error of Peek is ignored, because the next read returns it again.
+		head, _ = in.reader.Peek(len(head))
 	} else if _, err := f.ReadAt(head, 0); err != nil {
-		return f, nil // the next read returns the error again
+		return f, nil // the caller's first read gets the same error
 	}
 	if string(head) == gzipMagic {
 		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -", "%s is compressed with gzip", name)

@@ -28,7 +28,8 @@ const (
 	livenessPath healthPath = "/livez"
 )
 
-// reasonBytesMax bounds how much of the response body is read.
+// reasonBytesMax bounds how much of a health check's response body is read. The body has the reason
+// why the node is unhealthy.
 const reasonBytesMax = 1 << 10
 
 // checkHealth queries the node that c configures, and returns nil if the node is healthy. It uses
@@ -55,7 +56,7 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	if err != nil {
 		return exit.Wrap(exit.Usage, "http-address is host:port", err)
 	}
-	// The transport has no proxy, because the node is on this machine.
+	// The HTTP transport ignores the proxy settings, because the node is on this machine.
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}}
 	answer, err := client.Do(r)
 	if err != nil {

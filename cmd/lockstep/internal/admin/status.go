@@ -43,8 +43,8 @@ type nodeStatus struct {
 	// highest commit index of all nodes that responded.
 	Lag     uint64 `json:"lag_entries"`
 	Version string `json:"version,omitempty"`
-	// DataVersion is the version of the replicated data. It is 0 for an older release, which
-	// reports neither this nor the History fields.
+	// DataVersion is the format version of the replicated data. It is 0 if the node runs an older
+	// release, which reports neither DataVersion nor the fields on the MVCC history below.
 	DataVersion     uint64 `json:"data_version,omitempty"`
 	HistoryBytes    uint64 `json:"history_bytes"`
 	HistoryBytesMax uint64 `json:"history_bytes_max"`
@@ -106,8 +106,8 @@ func (r *statusQuery) queryNodes(ctx context.Context, addresses []string) {
 	}
 }
 
-// dedupeAndSort drops duplicates of a node that was reached at two addresses. It sorts the nodes
-// that responded first, by id.
+// dedupeAndSort drops the duplicates of a node that was reached at several addresses. It sorts the
+// nodes by id, and puts those that did not respond last.
 func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 	var nodes []nodeStatus
 	seen := map[uint64]bool{}
@@ -146,7 +146,7 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 	n.fillFrom(s)
 	all, err := nodes.Members(ctx, &kvpb.MembersRequest{})
 	if err != nil {
-		return nil // the node's own status is still valid
+		return nil // no members are known, but n has its status
 	}
 	for _, m := range all.GetMembers() {
 		members = append(members, m.GetGrpcAddress())
@@ -165,6 +165,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
 }
 
+// computeLeaderAndLag derives s.Leader, s.Term and each node's Lag from the nodes' statuses.
 func (s *clusterStatus) computeLeaderAndLag() {
 	commit := uint64(0)
 	for _, n := range s.Nodes {
@@ -231,7 +232,7 @@ func (s clusterStatus) writeWarnings(w io.Writer) {
 		fmt.Fprintf(w, "warning: %s: %s\n", strings.Join(nodes[warning], ", "), exit.OneLine(warning))
 	}
 	for _, n := range s.Nodes {
-		// All nodes share the limits, so the advice of one node is enough.
+		// The limits of the MVCC history are replicated, so the advice of one node is enough.
 		if n.HistoryAdvice != "" {
 			fmt.Fprintf(w, "note: %s\n", exit.OneLine(n.HistoryAdvice))
 			break

@@ -56,7 +56,8 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 				return cli.PrintResult(c, map[string]uint64{"leader": leader, "term": term},
 					"node %d leads (term %d)\n", leader, term)
 			}, cli.NewOutageLog(c).Attach)
-			// Linger even after an error, because the node is about to stop in any case.
+			// Wait for --linger even after an error. The caller is a hook that runs before a node
+			// stops, and the node stops whether or not the transfer has succeeded.
 			time.Sleep(linger)
 			return err
 		},
@@ -67,9 +68,9 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 	return c
 }
 
-// transferLeadership transfers leadership to the node to; 0 lets the leader choose. If only is set
-// and the node at that address is not the leader, it changes nothing and returns the current
-// leader.
+// transferLeadership transfers leadership to the node with the id `to`; 0 lets the leader choose.
+// If the address `only` is set and the node there is not the leader, transferLeadership changes
+// nothing and returns the current leader.
 func transferLeadership(ctx context.Context, cluster *client.Client, to uint64, only string) (*kvpb.TransferLeaderResponse, error) {
 	if only != "" {
 		s, err := cluster.Status(ctx, client.Node(only))

@@ -32,7 +32,7 @@ type timing struct {
 	Rounds    []time.Duration `json:"rounds_ns"`
 	Median    time.Duration   `json:"median_ns"`
 	Worst     time.Duration   `json:"worst_ns"`
-	threshold time.Duration   // for Worst; 0 means none
+	threshold time.Duration   // the limit for Worst; 0 means none
 }
 
 // memorySample is the resident memory of each node of a store at one moment.
@@ -66,7 +66,7 @@ func runFailover(ctx context.Context, s settings) error {
 		what string
 		max  time.Duration
 	}{{bench.Stopped, "graceful stop", s.StopMax}, {bench.Killed, "kill -9", s.KillMax}}
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		var all []timing
 		for _, subject := range n.subjects {
 			for _, w := range ways {
@@ -88,7 +88,7 @@ func runFailover(ctx context.Context, s settings) error {
 // first successful read.
 func runRestart(ctx context.Context, s settings) error {
 	what := fmt.Sprintf("%s keys; from the start of all nodes to the first read", human.Thousands(s.Workload.Keys))
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		var all []timing
 		for _, subject := range n.subjects {
 			n.line.Show(subject.Name, progress.Bar(0, 1)+" "+subject.Name)
@@ -105,7 +105,7 @@ func runRestart(ctx context.Context, s settings) error {
 }
 
 // roundProgress returns a callback that shows each completed round on the progress line.
-func (n *session) roundProgress(what string) func(int, time.Duration) {
+func (n *testbed) roundProgress(what string) func(int, time.Duration) {
 	return func(round int, took time.Duration) {
 		n.line.Show(what, fmt.Sprintf("%s %s: round %d of %d took %s", progress.Bar(float64(round+1), float64(n.Repeat)), what, round+1, n.Repeat, human.Span(took)))
 	}
@@ -121,7 +121,7 @@ func newTiming(store, what string, rounds []time.Duration, bound time.Duration) 
 
 // reportTimings writes and prints the timings, and compares them with their thresholds. aborted is
 // the error that aborted the measurement, or nil; after an abort no threshold is checked.
-func (n *session) reportTimings(what string, all []timing, aborted error) error {
+func (n *testbed) reportTimings(what string, all []timing, aborted error) error {
 	if len(all) == 0 {
 		return aborted
 	}
@@ -148,7 +148,7 @@ func (n *session) reportTimings(what string, all []timing, aborted error) error 
 // runMemory measures the resident memory of each store's nodes after the keys were loaded, and then
 // while the keys are overwritten.
 func runMemory(ctx context.Context, s settings) error {
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		var all []memorySample
 		var aborted error
 		for _, subject := range n.subjects {
@@ -164,7 +164,7 @@ func runMemory(ctx context.Context, s settings) error {
 	})
 }
 
-func (n *session) printMemory(all []memorySample) {
+func (n *testbed) printMemory(all []memorySample) {
 	fmt.Fprintf(n.Out, "%s keys are written, then overwritten by %d workers; resident memory of the largest node\n\n", human.Thousands(n.Workload.Keys), n.Model.Workers)
 	t := n.newTable(tabwriter.AlignRight)
 	for i, sample := range all {
@@ -180,7 +180,7 @@ func (n *session) printMemory(all []memorySample) {
 
 // reportResults writes f to results.json, and prints it as JSON or by calling print. aborted is the
 // error that aborted the measurement, or nil.
-func (n *session) reportResults(f jsonResults, aborted error, print func()) error {
+func (n *testbed) reportResults(f jsonResults, aborted error, print func()) error {
 	if aborted != nil {
 		f.Partial = abortReason(aborted)
 	}

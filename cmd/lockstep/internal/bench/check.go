@@ -24,18 +24,18 @@ const (
 	checkPageName = "history.html"
 )
 
-// historyFile records the operations on one store for the linearizability check. All subjects that
-// use the store share the file, since each subject sees the writes of the others.
+// historyFile records the operations on one store for the linearizability check. All subjects (see
+// subjectSpec) that use the store share the file, since each subject sees the writes of the others.
 type historyFile struct {
-	name     string // the names of those subjects
+	name     string // the names of the subjects that share the file
 	dir      string
 	file     *os.File
 	recorder *linearizability.Recorder
 	result   *verdict.Result // nil until the history is checked
 }
 
-// createHistoryFile starts to record the history of a subject's store. Revisions are checked only
-// if the driver declares that the store keeps their contract.
+// createHistoryFile starts to record the history of a subject's store. The revisions in the results
+// are checked only if the driver declares that the store guarantees history.Contract.
 func (s *settings) createHistoryFile(spec *subjectSpec, dir string) (*historyFile, error) {
 	r := &historyFile{name: spec.Name, dir: dir}
 	err := os.MkdirAll(dir, 0o755) // an external store has no directory yet
@@ -104,7 +104,7 @@ func (r *historyFile) exitError() error {
 
 // checkHistories checks the histories of all stores. Call it after the last measurement, since the
 // check competes for the CPU.
-func (n *session) checkHistories(ctx context.Context) error {
+func (n *testbed) checkHistories(ctx context.Context) error {
 	defer n.line.Clear()
 	for _, r := range n.historyFiles() {
 		n.line.Show("check", progress.Bar(1, 1)+" checking the history of "+r.name)
@@ -117,7 +117,7 @@ func (n *session) checkHistories(ctx context.Context) error {
 }
 
 // historyFiles returns each store's history once, in the order of the subjects.
-func (n *session) historyFiles() (all []*historyFile) {
+func (n *testbed) historyFiles() (all []*historyFile) {
 	seen := map[*historyFile]bool{}
 	for _, s := range n.subjects {
 		if r := s.Store.(*store).history; r != nil && !seen[r] {
@@ -130,7 +130,7 @@ func (n *session) historyFiles() (all []*historyFile) {
 
 // historyError returns the error of the first history with a violation, or else that of the first
 // undecided history.
-func (n *session) historyError() error {
+func (n *testbed) historyError() error {
 	var undecided error
 	for _, r := range n.historyFiles() {
 		switch err := r.exitError(); {

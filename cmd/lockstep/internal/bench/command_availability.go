@@ -19,7 +19,7 @@ func overwriteSettings() settings {
 
 func newFailoverCommand() *cobra.Command {
 	s := overwriteSettings()
-	// This is the length of each round. Stores elect a new leader within two seconds.
+	// Each failover round lasts 5 s, which is enough because stores elect a new leader within 2 s.
 	s.Model.For = 5 * time.Second
 	c := &cobra.Command{
 		Use:   "failover [SUBJECT...]",

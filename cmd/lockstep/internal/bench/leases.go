@@ -22,8 +22,8 @@ type leaseResult struct {
 	Alone      []float64 `json:"puts_alone"`
 	WithLeases []float64 `json:"puts_with_leases"`
 	Lost       int       `json:"lost"`
-	// Rate is the puts per second at which the following latencies were measured: while all leases
-	// expired, and before that.
+	// Rate is the puts per second at which the put latencies below were measured. ExpiryP50 and
+	// ExpiryP99 cover the time in which all leases expired, and BeforeP99 the time before.
 	Rate      float64       `json:"rate"`
 	ExpiryP50 time.Duration `json:"expiry_p50_ns"`
 	ExpiryP99 time.Duration `json:"expiry_p99_ns"`
@@ -32,7 +32,7 @@ type leaseResult struct {
 
 // runLeases measures how much renewing leases, and their expiry, slow down other writes.
 func runLeases(ctx context.Context, s settings) error {
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		var all []leaseResult
 		var aborted error
 		for _, subject := range n.subjects {
@@ -48,7 +48,7 @@ func runLeases(ctx context.Context, s settings) error {
 	})
 }
 
-func (n *session) measureLeases(ctx context.Context, subject *bench.Subject) (bench.Leased, error) {
+func (n *testbed) measureLeases(ctx context.Context, subject *bench.Subject) (bench.Leased, error) {
 	granted := func(done int) {
 		n.line.Show(subject.Name+"grant", fmt.Sprintf("%s %s: %s of %s leases granted", progress.Bar(float64(done), float64(n.Leases)), subject.Name,
 			human.Thousands(done), human.Thousands(n.Leases)))
@@ -56,7 +56,7 @@ func (n *session) measureLeases(ctx context.Context, subject *bench.Subject) (be
 	return subject.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) { n.showProgress(subject.Name+", "+what, p) })
 }
 
-func (n *session) printLeaseResults(all []leaseResult) {
+func (n *testbed) printLeaseResults(all []leaseResult) {
 	fmt.Fprintf(n.Out, "%s leases of %v, each with a key and renewed every %v; puts per second by %d workers\n\n", human.Thousands(n.Leases), n.TTL,
 		(n.TTL / 3).Round(time.Millisecond), n.Model.Workers)
 	t := n.newTable(tabwriter.AlignRight)

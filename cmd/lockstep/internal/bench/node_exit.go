@@ -52,7 +52,7 @@ func abortReason(aborted error) string {
 func readLogTail(name string) []string {
 	text, err := os.ReadFile(name)
 	if err != nil {
-		return nil // the exit is then reported without the log
+		return nil // the caller reports the node's exit without the log
 	}
 	lines := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' || r == '\r' })
 	lines = lines[max(0, len(lines)-logTailLines):]

@@ -23,7 +23,8 @@ func (p *opaqueDriver) Claims() driver.Claims { return driver.Claims{Store: p.na
 func (p *opaqueDriver) Command(at driver.Place) (line, environ []string) { return p.command(at) }
 
 // State reports a node as ready if it accepts a connection. The real leader is unknown, but the
-// harness waits for a leader, so every node claims to be the leader.
+// wait for a new cluster ends only when there is a leader, so State reports every node as the
+// leader.
 func (p *opaqueDriver) State(ctx context.Context, at driver.Place) (driver.State, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", at.Listen.HTTP)
 	if err != nil {
@@ -35,7 +36,8 @@ func (p *opaqueDriver) State(ctx context.Context, at driver.Place) (driver.State
 // Ways returns no client protocols, because the benchmark has its own clients.
 func (p *opaqueDriver) Ways() []string { return nil }
 
-// Open is not supported. Only chaos runs use the clients of this interface.
+// Open always fails. It is part of driver.Driver for `lockstep chaos`, but the benchmark has its
+// own clients.
 func (p *opaqueDriver) Open(string, []driver.Addresses) (driver.Client, error) {
 	return nil, driver.ErrUnsupported
 }

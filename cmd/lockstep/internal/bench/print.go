@@ -16,12 +16,12 @@ import (
 // tableQuantiles are the latency quantiles that `bench run` prints.
 var tableQuantiles = []float64{.5, .9, .99, .999}
 
-func (n *session) newTable(flags uint) *tabwriter.Writer {
+func (n *testbed) newTable(flags uint) *tabwriter.Writer {
 	return tabwriter.NewWriter(n.Out, 0, 0, 2, ' ', flags)
 }
 
 // printRun prints the latencies of one run, and then its resource costs, errors and faults.
-func (n *session) printRun(r *bench.Result) {
+func (n *testbed) printRun(r *bench.Result) {
 	fmt.Fprintf(n.Out, "%s: %s\n%s\n\n", n.subjects[0].Name, n.report.Load(), report.Arrival(n.Model))
 	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\t\toperations\t/s\tp50\tp90\tp99\tp99.9\tmax\t")
@@ -42,7 +42,7 @@ func (n *session) printRun(r *bench.Result) {
 	}
 }
 
-func (n *session) printCosts() {
+func (n *testbed) printCosts() {
 	fmt.Fprintln(n.Out)
 	t := n.newTable(0)
 	for _, row := range report.Costs(n.report.Standings) {
@@ -55,7 +55,7 @@ func (n *session) printCosts() {
 var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
 
 // printComparison prints a comparison, a line for each subject.
-func (n *session) printComparison() {
+func (n *testbed) printComparison() {
 	fmt.Fprintf(n.Out, "%s\n%s, %d rounds\n\n", n.report.Load(), report.Arrival(n.Model), len(n.report.Standings[0].Runs))
 	n.printRows(slices.DeleteFunc(bench.Table(n.report.Standings), func(r bench.Row) bool { return !slices.Contains(comparisonColumns, r.Figure.Name) }))
 	for rows := range slices.Chunk(bench.KindTable(n.report.Standings), bench.KindFigures) {
@@ -67,7 +67,7 @@ func (n *session) printComparison() {
 }
 
 // printRows prints figures side by side, a line for each subject.
-func (n *session) printRows(rows []bench.Row) {
+func (n *testbed) printRows(rows []bench.Row) {
 	t := n.newTable(tabwriter.AlignRight)
 	for _, row := range rows {
 		fmt.Fprintf(t, "\t%s\t", row.Figure.Name)
@@ -96,14 +96,14 @@ func formatCell(f bench.Figure, c bench.Cell, compared bool) string {
 	return text
 }
 
-func (n *session) printSweepHeader() {
+func (n *testbed) printSweepHeader() {
 	if !n.JSON {
 		fmt.Fprintf(n.Out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n", n.subjects[0].Name, n.report.Load(),
 			n.Level.P99, 100*n.Level.Failures, "rate", "p50", "p99", "p99.9")
 	}
 }
 
-func (n *session) printStep(step bench.Step) {
+func (n *testbed) printStep(step bench.Step) {
 	if n.JSON {
 		return
 	}
@@ -114,7 +114,7 @@ func (n *session) printStep(step bench.Step) {
 	fmt.Fprintf(n.Out, "%10s/s %10s %10s %10s  %s\n", human.Thousands(int(step.Rate)), human.Span(all.Quantile(.5)), human.Span(all.Quantile(.99)), human.Span(all.Quantile(.999)), text)
 }
 
-func (n *session) printBest(f bench.Found) {
+func (n *testbed) printBest(f bench.Found) {
 	switch best := human.Thousands(int(f.Rate)); {
 	case f.Rate == 0 && n.report.Cut != "":
 		fmt.Fprintln(n.Out, "\nno rate that was tried holds the level")
@@ -132,7 +132,7 @@ func (n *session) printBest(f bench.Found) {
 }
 
 // printHistories prints the verdicts of the linearizability checks.
-func (n *session) printHistories() {
+func (n *testbed) printHistories() {
 	if n.Check && n.report.Cut != "" {
 		fmt.Fprintf(n.Out, "histories: not checked, because the measurement was cut short; lockstep check %s does it\n", quote.Word(n.dir))
 		return
@@ -149,7 +149,7 @@ func (n *session) printHistories() {
 
 // printFooter prints warnings about the reliability of the figures, and the path of the HTML
 // report.
-func (n *session) printFooter() {
+func (n *testbed) printFooter() {
 	for _, w := range n.report.Warnings() {
 		fmt.Fprintln(n.Out, "mind:", w)
 	}

@@ -17,28 +17,28 @@ import (
 
 // The names of the files in a run's directory, and the hint after a failed cleanup.
 const (
-	pageName     = "index.html"
-	jsonName     = "results.json"
-	gobenchName  = "results.txt"
-	closeFailure = "something that was started may still run"
+	pageName           = "index.html"
+	jsonName           = "results.json"
+	gobenchName        = "results.txt"
+	cleanupFailureHint = "something that was started may still run"
 )
 
 // generatorGCPercent is the load generator's GOGC. It is high because the generator shares the CPUs
 // with the stores, and can spare memory more easily than CPU time.
 const generatorGCPercent = 400
 
-// withSession opens a session, calls work, and closes the session. The context of work is also
+// withTestbed opens a testbed, calls work, and closes the testbed. The context of work is also
 // canceled if a node exits unexpectedly, because later measurements would be meaningless.
-func (s *settings) withSession(ctx context.Context, work func(context.Context, *session) error) (err error) {
+func (s *settings) withTestbed(ctx context.Context, work func(context.Context, *testbed) error) (err error) {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(generatorGCPercent)
 	}
 	ctx, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
-	n, err := s.openSession(ctx, abort)
+	n, err := s.openTestbed(ctx, abort)
 	defer func() {
 		if failed := n.close(); failed != nil {
-			err = errors.Join(err, exit.Wrap(exit.Failure, closeFailure, failed))
+			err = errors.Join(err, exit.Wrap(exit.Failure, cleanupFailureHint, failed))
 		}
 	}()
 	if err != nil {
@@ -49,7 +49,7 @@ func (s *settings) withSession(ctx context.Context, work func(context.Context, *
 
 // runOnce measures one subject once.
 func runOnce(ctx context.Context, s settings) error {
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		subject := n.subjects[0]
 		r, err := subject.Run(ctx, s.Model, func(p load.Progress) { n.showProgress(subject.Name, p) })
 		if err := n.abortError(ctx, err); err != nil {
@@ -62,7 +62,7 @@ func runOnce(ctx context.Context, s settings) error {
 
 // runSweep searches for the highest rate at which the store meets the service level.
 func runSweep(ctx context.Context, s settings) error {
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		subject := n.subjects[0]
 		n.printSweepHeader()
 		found, err := bench.Sweep(ctx, subject, s.Model, s.From, s.Level,
@@ -92,7 +92,7 @@ func runSweep(ctx context.Context, s settings) error {
 
 // runCompare measures several subjects in alternating rounds.
 func runCompare(ctx context.Context, s settings) error {
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds, func(round int, subject *bench.Subject, p load.Progress) {
 			n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, subject.Name), p)
 		})
@@ -105,11 +105,13 @@ func runCompare(ctx context.Context, s settings) error {
 	})
 }
 
-// finish checks the histories, and writes and prints the reports. It returns the most serious
-// problem: the abort error aborted, a failed check, or the missed threshold. The results of an
-// aborted measurement are as valid as those of a shorter one, so they are reported. They are marked
-// as partial, and neither histories nor thresholds are checked.
-func (n *session) finish(ctx context.Context, aborted error, print func(), missed string) error {
+// finish checks the histories, and writes and prints the reports. aborted is the error that cut the
+// measurement short, or nil, and missed describes a missed threshold, or is empty. finish returns
+// the most serious problem: aborted, then a failed check, then the missed threshold.
+//
+// The results of an aborted measurement are as valid as those of a shorter measurement, so they are
+// reported. They are marked as partial, and neither histories nor thresholds are checked.
+func (n *testbed) finish(ctx context.Context, aborted error, print func(), missed string) error {
 	if aborted != nil {
 		n.report.Cut = abortReason(aborted)
 	} else if err := n.checkHistories(ctx); err != nil {
@@ -133,7 +135,7 @@ func (n *session) finish(ctx context.Context, aborted error, print func(), misse
 }
 
 // thresholdError turns the description of a missed threshold into an error, and "" into nil.
-func (n *session) thresholdError(missed string) error {
+func (n *testbed) thresholdError(missed string) error {
 	if missed == "" {
 		return nil
 	}
@@ -142,7 +144,7 @@ func (n *session) thresholdError(missed string) error {
 
 // writeReports writes the HTML, JSON and Go benchmark reports. With --json it also prints the JSON
 // report.
-func (n *session) writeReports() error {
+func (n *testbed) writeReports() error {
 	err := errors.Join(rundir.WriteFile(filepath.Join(n.dir, pageName), n.report.HTML), rundir.WriteFile(filepath.Join(n.dir, jsonName), n.report.JSON),
 		rundir.WriteFile(filepath.Join(n.dir, gobenchName), n.report.GoBench))
 	if err == nil && n.JSON {

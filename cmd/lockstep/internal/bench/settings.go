@@ -1,7 +1,8 @@
 // Package bench implements `lockstep bench`. It starts the stores, measures them with the top-level
-// package bench, shows progress, and prints and writes the results.
+// package bench, shows progress, and prints and writes the results. A "subject" is one thing that
+// is measured: a store together with a client protocol (subject.go).
 //
-// Start at NewCommand. The command*.go files define the subcommands and their flags. session.go and
+// Start at NewCommand. The command*.go files define the subcommands and their flags. testbed.go and
 // store.go start the stores and connect to them. run.go, availability.go, watch.go and leases.go
 // run the measurements, and check.go checks recorded histories for linearizability.
 package bench
@@ -44,7 +45,8 @@ type settings struct {
 	// Leases is the number of leases that are held at once, each with the time to live TTL.
 	Leases int
 	TTL    time.Duration
-	// Level is the service level that a sweep must meet, and From is its first rate.
+	// Level is the service level objective for `bench sweep`, which searches for the highest rate
+	// that meets it. From is the first rate that the sweep tries.
 	Level bench.Level
 	From  float64
 	thresholds
@@ -122,8 +124,9 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 	return ""
 }
 
-// formatP99 formats a median of load.Result.Waited. A failed or dropped operation counts as
-// load.Never there, and the median of two values can be half of that. Both exceed the longest run.
+// formatP99 formats the median of several runs' p99 latencies (load.Result.Waited). A failed or
+// dropped operation has the latency load.Never, and the median of two values can be half of
+// load.Never. Both numbers exceed the longest possible run, which is how they are recognized.
 func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
 		return "above any bound, with what failed or was dropped"

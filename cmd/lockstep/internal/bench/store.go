@@ -80,7 +80,8 @@ func (s *settings) startStore(ctx context.Context, spec *subjectSpec, dir string
 		if st.server == benchdriver.LockstepEtcd {
 			own.GRPC = a.Etcd
 		} else if !isNative {
-			// The start command of another store is given only one client address.
+			// The start command of a store other than Lockstep is given only one client address,
+			// which must serve both HTTP and gRPC.
 			own.GRPC = a.HTTP
 		}
 		st.addresses = append(st.addresses, own)
@@ -101,7 +102,8 @@ func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
 		d.PeerTransport = s.PeerTransport
 		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
 		if spec.Driver.Server == benchdriver.LockstepEtcd {
-			// Clients is never used, because the benchmark has its own clients.
+			// The field Clients is only a placeholder here, because the benchmark has its own
+			// clients.
 			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil
 		}
 		return d, s.Nodes, nil
@@ -132,9 +134,9 @@ const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
 	--listen-peer-urls "http://$PEER_LISTEN" --initial-advertise-peer-urls "http://$PEER_ADDRESS" \
 	--initial-cluster "$(echo "$PEERS" | sed 's|=|=http://|g')"`
 
-// etcdDriver returns a driver for an etcd binary, by default the one that `make peers` builds next
-// to this executable. It prefers the program driver-etcd from the same directory, which can
-// identify the leader.
+// etcdDriver returns a driver for an etcd binary, by default the binary that `make peers` builds in
+// the directory "peers" next to this executable. If that directory has the program driver-etcd,
+// etcdDriver uses it, because it can identify the leader and an opaqueDriver cannot.
 func (s *settings) etcdDriver(binary string) (driver.Driver, error) {
 	peers := filepath.Join(filepath.Dir(s.Binary), "peers")
 	if binary == "" {

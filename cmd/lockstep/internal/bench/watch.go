@@ -33,7 +33,7 @@ type watchResult struct {
 
 // runWatch measures how soon watchers receive changes, and how much watchers slow down writes.
 func runWatch(ctx context.Context, s settings) error {
-	return s.withSession(ctx, func(ctx context.Context, n *session) error {
+	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		var all []watchResult
 		var aborted error
 		for _, subject := range n.subjects {
@@ -49,7 +49,7 @@ func runWatch(ctx context.Context, s settings) error {
 	})
 }
 
-func (n *session) measureWatches(ctx context.Context, subject *bench.Subject) (w watchResult, err error) {
+func (n *testbed) measureWatches(ctx context.Context, subject *bench.Subject) (w watchResult, err error) {
 	w.Store = subject.Name
 	w.Alone, w.WithWatchers, err = subject.Beside(ctx, n.Model, n.Others, n.Repeat, func(round int, p load.Progress) {
 		n.showProgress(fmt.Sprintf("%s, round %d of %d", subject.Name, round+1, n.Repeat), p)
@@ -71,7 +71,7 @@ func (n *session) measureWatches(ctx context.Context, subject *bench.Subject) (w
 // fanOutWrites is the number of writes whose fan-out to all watchers is timed.
 const fanOutWrites = 20
 
-func (n *session) printWatchResults(all []watchResult) {
+func (n *testbed) printWatchResults(all []watchResult) {
 	fmt.Fprintf(n.Out, "from a write's acknowledgement until watchers have it; puts per second by %d workers alone, and with %s watchers of other keys\n\n",
 		n.Model.Workers, human.Thousands(n.Others))
 	t := n.newTable(tabwriter.AlignRight)

@@ -24,7 +24,7 @@ const (
 	// targetFaults is the default of --faults with --target. These faults need only proxies in
 	// front of the nodes.
 	targetFaults = "connection,slow,-clog"
-	// containerFaults are added to that default with --container.
+	// containerFaults are added to targetFaults, the default of --faults, if --container is set.
 	containerFaults = "kill,-reboot,pause,stop"
 )
 

@@ -30,6 +30,7 @@ const (
 	driverEtcdAPI = "lockstep-etcd"
 )
 
+// driverEtcd is the value of --driver for etcd itself. It names the driver program in peersDir.
 const driverEtcd = "etcd"
 
 // peersDir is the directory next to this executable in which `make peers` builds other stores and

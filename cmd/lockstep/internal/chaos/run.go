@@ -26,6 +26,7 @@ const (
 	tailEntries     = 500
 	diskReserve     = 64 << 20
 
+	// hotKeys is the number of heavily contended keys, and spreadKeys the number of other keys.
 	hotKeys    = 50
 	spreadKeys = 5000
 )
@@ -89,7 +90,7 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 		return nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", s.File, textfile.ExplainYAML(text, err)))
 	}
 	if len(s.Targets) > 0 {
-		p.Nodes = len(s.Targets) // faults on other nodes are reported as not run
+		p.Nodes = len(s.Targets) // faults on nodes beyond the targets count as not run
 	}
 	return p, nil
 }

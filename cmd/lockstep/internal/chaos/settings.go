@@ -23,7 +23,8 @@ type settings struct {
 	For    time.Duration
 	Nodes  int
 	Faults []plan.Kind
-	// File is the plan's file, or "-" for In. If it is empty, the plan is generated from Seed.
+	// File is the file with the fault plan, or "-" to read the plan from In. If File is empty, the
+	// plan is generated from Seed.
 	File string
 	// Driver is a built-in driver, or the name or path of a driver program. Start is the shell
 	// command that starts a node. Claims lists the guarantees of a kv-http store. Targets are the

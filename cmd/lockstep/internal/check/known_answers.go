@@ -34,6 +34,8 @@ func (s *settings) verifyKnownAnswers(all []fileResult) error {
 	return nil
 }
 
+// verifyKnownAnswer returns an error if the verdict on one file is not the verdict that its path
+// announces: see verifyKnownAnswers.
 func verifyKnownAnswer(c fileResult) error {
 	if c.err != nil {
 		return c.err

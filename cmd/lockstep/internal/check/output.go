@@ -62,8 +62,8 @@ func (o *reportWriter) checkWritable() error {
 			return unwritableError(err)
 		}
 		if found, err := os.Stat(file); err == nil && !found.IsDir() && !found.Mode().IsRegular() {
-			// Don't open a pipe: when it is closed again, its reader would see the end of the
-			// report.
+			// A named pipe is not opened on trial: when it was closed again, its reader would get
+			// EOF before the real report is written.
 			continue
 		}
 		f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE, 0o644)

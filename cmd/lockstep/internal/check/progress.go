@@ -14,7 +14,7 @@ const (
 	// terminalDelay is the time before progress is first shown on a terminal. Most checks finish
 	// sooner.
 	terminalDelay = 2 * time.Second
-	// logDelay is that time if stderr is not a terminal.
+	// logDelay is the time before progress is first shown if stderr is not a terminal.
 	logDelay       = 10 * time.Second
 	redrawInterval = 100 * time.Millisecond
 

@@ -30,8 +30,9 @@ func (s *settings) readHistory(ctx context.Context, name string, p *progressMete
 	return h, nil
 }
 
-// readGuess reads the file of hints that may be stored next to a history with transactions: see
-// linearizability.ReadGuess. It returns nil if there is no such file.
+// readGuess reads the optional file next to a history with transactions that has the likely
+// revisions of writes of unknown outcome: see linearizability.ReadGuess. It returns nil if there is
+// no such file.
 func readGuess(name string, h *history.History) (map[int]uint64, error) {
 	if name == "-" || !h.Origin.Transactions {
 		return nil, nil

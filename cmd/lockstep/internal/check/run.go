@@ -113,7 +113,7 @@ func (s *settings) reportAll(all []fileResult, out *reportWriter) error {
 }
 
 // exitError turns the verdicts into the command's error. A violation takes precedence over an
-// unreadable file, and that over an undecided history.
+// unreadable file, and an unreadable file over an undecided history.
 func exitError(all []fileResult) error {
 	count := map[verdict.Verdict]int{}
 	var unread []error

@@ -91,9 +91,10 @@ func rejectMisparsedWords(c *cobra.Command, words []string, argumentsWrong bool)
 			}
 			i++
 		case strings.EqualFold(next, "true") || strings.EqualFold(next, "false"):
-			// pflag reads `--flag true` as a flag and a positional argument. That may be intended,
-			// so it is an error only if the arguments are invalid. An optional PREFIX would
-			// silently absorb the word, so that case gets a warning.
+			// pflag reads `--flag true` as a boolean flag followed by the positional argument
+			// "true". The user may intend that, so it is an error only if the positional arguments
+			// are invalid. An optional PREFIX would silently take the word "true", so that case
+			// gets a warning.
 			mistake := fmt.Errorf("%s %s reads %q as an argument: write %s=%s, or put arguments before flags",
 				word, next, next, word, next)
 			if argumentsWrong {
@@ -119,8 +120,9 @@ func lookupFlag(c *cobra.Command, word string) *pflag.Flag {
 	return nil
 }
 
-// warnOfNonUTF8 warns with --json if a word is not valid UTF-8, which JSON cannot represent.
-// Commands with the flag --hex need no warning, because they print keys and values in base64.
+// warnOfNonUTF8 prints a warning if --json is set and a word is not valid UTF-8, which JSON cannot
+// represent. Commands that have the flag --hex need no warning, because their JSON has keys and
+// values in base64.
 func warnOfNonUTF8(c *cobra.Command, words []string) {
 	if !WantsJSON(c) || c.Flags().Lookup("hex") != nil {
 		return

@@ -25,8 +25,9 @@ func cancelWhenReaderExits(c *cobra.Command, cancel context.CancelCauseFunc) {
 	if info, err := out.Stat(); err != nil || info.Mode()&(fs.ModeNamedPipe|fs.ModeSocket) == 0 {
 		return
 	}
-	// macOS reports a hangup only if some event is requested. POLLPRI is harmless, because a pipe
-	// never has priority data.
+	// poll(2) is only meant to report that the reader has gone (POLLHUP or POLLERR), but macOS
+	// reports that only if some event is requested. POLLPRI is harmless, because a pipe never has
+	// priority data.
 	fds := []unix.PollFd{{Fd: int32(out.Fd()), Events: unix.POLLPRI}}
 	go func() {
 		_, err := unix.Poll(fds, -1)

@@ -118,8 +118,8 @@ func Endpoints(c *cobra.Command) ([]string, *tls.Config, error) {
 	if value := os.Getenv(EndpointsVariable); !c.Flags().Changed("endpoint") && value != "" {
 		name, texts = EndpointsVariable, []string{value}
 	} else if !c.Flags().Changed("endpoint") && os.Getenv("LOCKSTEP_ENDPOINT") != "" {
-		// The flag's name suggests the singular for the variable. Silently ignoring that mistake
-		// would send writes to another cluster.
+		// The flag --endpoint suggests the name LOCKSTEP_ENDPOINT, but the variable's name is
+		// plural. Silently ignoring that mistake would send writes to the default cluster.
 		return nil, nil, Usagef(c, "LOCKSTEP_ENDPOINT is not read: set "+EndpointsVariable)
 	}
 	secured, err := clientTLS(c)

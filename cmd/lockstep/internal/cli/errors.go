@@ -66,8 +66,8 @@ func Usagef(c *cobra.Command, format string, args ...any) error {
 }
 
 // AsRetry extracts the reason, node and message from the error of a request that was refused or
-// whose outcome is unknown. The error's own text describes that single request, which is misleading
-// for a command that makes many.
+// whose outcome is unknown. A command that makes many requests prints these fields instead of the
+// error, whose text describes the outcome of that single request and would mislead.
 func AsRetry(err error) (r client.Retry, ok bool) {
 	if e, ok := errors.AsType[*client.RefusedError](err); ok {
 		return client.Retry{Operation: e.Operation, Reason: e.Reason, Node: e.Node, Message: e.Message}, true

@@ -25,7 +25,8 @@ const OutageQuietTime = time.Second
 type OutageLog struct {
 	out  io.Writer
 	json bool
-	// Advice holds text that is appended to the line for a reason.
+	// Advice maps a reason for an outage to a hint, which is appended to the line that reports that
+	// reason.
 	Advice map[client.Reason]string
 
 	mu          sync.Mutex

@@ -61,8 +61,8 @@ func isNodeDir(dir string) bool {
 }
 
 // normalizeClusterName removes quotes and blanks around the cluster's name, and refuses a name that
-// is not UTF-8, which gRPC cannot send. Earlier releases took the name literally. If the data
-// directory was created with the literal name, that name is kept in both cases.
+// is not UTF-8, which gRPC cannot send. Earlier releases took the name literally. So if the data
+// directory was created with the literal name, the name is neither changed nor refused.
 func (e *Effective) normalizeClusterName() error {
 	name := input.Unquote(e.Config.Cluster)
 	if name == e.Config.Cluster && utf8.ValidString(name) {

@@ -28,6 +28,7 @@ func resolveDerivedDefaults(c host.Config) (host.Config, map[string]string) {
 	return c, why
 }
 
+// replaceZero sets *field to value if *field is 0, and reports whether it did.
 func replaceZero[T int | float64](field *T, value T) (replaced bool) {
 	if *field != 0 {
 		return false

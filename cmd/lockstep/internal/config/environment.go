@@ -17,8 +17,9 @@ const (
 	FileVariable = "LOCKSTEP_CONFIG" // the configuration file, like --config
 	// JoinedVariable lists the ids of the nodes that joined later: see applyJoinedIDs.
 	JoinedVariable = "LOCKSTEP_JOINED"
-	// `lockstep lock` sets LockVariable to the lock's name and FenceVariable to its fencing token.
-	// They are listed here because its child command may be a node.
+	// `lockstep lock` sets LockVariable to the lock's name and FenceVariable to its fencing token,
+	// for the command that it runs. That command may be `lockstep serve`, which must not refuse
+	// them as unknown settings.
 	LockVariable  = "LOCKSTEP_LOCK"
 	FenceVariable = "LOCKSTEP_LOCK_REVISION"
 )

@@ -13,7 +13,8 @@ func AddFlags(flags *pflag.FlagSet) {
 	input.PathVarP(flags, new(string), "config", "c", "", "YAML file of settings (environment: "+FileVariable+")")
 	defaults := defaultTexts()
 	for _, s := range Settings() {
-		// pflag would take text in backquotes for the name of the flag's value.
+		// Backquotes are removed from the help text, because pflag would show the text between them
+		// as the name of the flag's value.
 		usage := strings.ReplaceAll(s.Usage, "`", "")
 		if s.Range != "" {
 			usage += " (" + s.Range + ")"

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// joinedIDs is the parsed JoinedVariable. It maps a place, the id that the configuration gives a
-// node, to the id with which the node at that place has joined.
+// joinedIDs is the parsed value of JoinedVariable. It maps the id that the configuration gives a
+// node (PLACE in the variable's syntax) to the id with which that node has joined the cluster.
 type joinedIDs map[uint64]uint64
 
 // parseJoined parses a comma-separated list of PLACE=ID.

@@ -181,8 +181,8 @@ func fieldByTag(v reflect.Value, tag string) reflect.Value {
 	panic("config: no field has the key " + tag)
 }
 
-// WithAbsoluteDataDir returns e with an absolute data directory. Messages name that path, and their
-// reader may not know the working directory.
+// WithAbsoluteDataDir returns e with an absolute path of the data directory. Log messages and
+// errors contain that path, and their reader may not know the node's working directory.
 func WithAbsoluteDataDir(e Effective) (Effective, error) {
 	var err error
 	e.Config.DataDir, err = filepath.Abs(e.Config.DataDir)
@@ -211,8 +211,8 @@ func ValidFromCommand(c *cobra.Command) (Effective, error) {
 	if warning := e.literalDataDirWarning(); warning != "" {
 		fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 	}
-	// An empty flag disables the access list. That may be intended, or the result of an unset shell
-	// variable.
+	// An empty --server-access-file disables the access list. The user may intend that, but it may
+	// also come from an unset shell variable, so it gets a warning.
 	if c.Flags().Changed("server-access-file") && e.Config.Server.AccessFile == "" {
 		fmt.Fprintln(c.ErrOrStderr(), "warning: --server-access-file is empty: every client may do everything")
 	}

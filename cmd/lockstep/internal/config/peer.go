@@ -107,7 +107,7 @@ func (s Setting) parseTexts(texts []string) (any, error) {
 		for _, text := range texts {
 			each := splitPeers(text)
 			if len(each) == 0 {
-				each = []string{text} // parsePeer then reports the error
+				each = []string{text} // so that parsePeer rejects the blank text
 			}
 			for _, peerText := range each {
 				p, err := parsePeer(peerText)

@@ -108,7 +108,7 @@ var versionPrefix = regexp.MustCompile(`(?i)^tls ?v?`)
 func (s Setting) parse(text string) (any, error) {
 	switch {
 	case s.Key == "cluster":
-		return text, nil // see normalizeClusterName
+		return text, nil // normalizeClusterName parses it after the merge
 	case s.Key == "data-dir":
 		return input.Path(text, isNodeDir)
 	case slices.Contains(fileKeys, s.Key):

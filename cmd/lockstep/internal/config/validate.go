@@ -27,8 +27,9 @@ func (e Effective) Validate() error {
 	return &Error{Place: e.Origins[key].Place, Reason: err.Error() + e.tlsOriginHint(wrong)}
 }
 
-// tlsOriginHint explains, if one TLS file is missing, which variable or file has set the other TLS
-// files. Variables that a user has exported for client commands also configure a node.
+// tlsOriginHint returns a hint for the error that one of the TLS files is missing: which
+// environment variable or configuration file has set the other TLS files. The user may have
+// exported LOCKSTEP_TLS_* for client commands, unaware that these variables also configure a node.
 func (e Effective) tlsOriginHint(missing *host.ConfigError) (text string) {
 	if !slices.Contains(tlsFileKeys, missing.Field) || missing.Value != "" {
 		return ""

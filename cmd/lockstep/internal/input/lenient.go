@@ -88,7 +88,7 @@ func setLeniently(v pflag.Value, text string) error {
 	if v.Type() == "duration" {
 		return errors.New("write a time with its unit, such as 500ms, 30s or 24h, below 292 years")
 	}
-	return err // the first error quotes the user's own text
+	return err // the first error, which quotes the user's own text
 }
 
 // WordVar defines a string flag whose value is unquoted and converted to lower case. The caller
@@ -131,7 +131,8 @@ func normalize(kind, text string) string {
 // splitList splits a comma-separated list and unquotes its elements. It drops empty elements, which
 // have no meaning.
 func splitList(text string) (all []string) {
-	// otherwise the quotes belong to the elements
+	// Quotes around the entire list are removed. If further quotes remain inside, as in "a","b",
+	// the outer quotes belong to the first and the last element, and stay.
 	if whole := Unquote(text); !strings.ContainsAny(whole, `"'`) {
 		text = whole
 	}

@@ -50,8 +50,8 @@ func Apply(flags *pflag.FlagSet) {
 			return
 		}
 		if isBuiltin(f.Value) && (f.DefValue == "0s" || f.DefValue == "[]") {
-			// pflag hides such a default in the help only if the value has one of pflag's own
-			// types.
+			// The help omits the defaults "0s" and "[]" only for pflag's own types, and the
+			// strictValue below hides the type. So the default is cleared here.
 			f.DefValue = ""
 		}
 		f.Value = &strictValue{Value: f.Value, flag: f}
@@ -78,10 +78,10 @@ type strictValue struct {
 var errEmpty = errors.New("it is empty, as from a variable that is not set: give a value, or omit the flag")
 
 func (c *strictValue) Set(text string) error {
-	// Blanks and quotes are part of a plain string, which may be a key.
+	// A plain string flag is taken verbatim, with its blanks and quotes, because it may be a key.
 	verbatim := isBuiltin(c.Value) && c.Type() == "string"
 	c.empty = text == "" || !verbatim && Unquote(text) == ""
-	// Finish checks a list as a whole, after its last value.
+	// An empty element of a list is not refused here: Finish checks the complete list.
 	if c.empty && !c.hasAnnotation(allowsEmpty) && c.Type() != "stringSlice" {
 		if c.Type() == "string" {
 			// Finish refuses the empty string, unless a later value overrides it.
@@ -147,6 +147,7 @@ func isPathOrString(v pflag.Value) bool {
 	return isPath || isBuiltin(v) && v.Type() == "string"
 }
 
+// trimList unquotes the elements of a list flag, and drops those that are empty.
 func trimList(list pflag.SliceValue) error {
 	var texts []string
 	for _, text := range list.GetSlice() {

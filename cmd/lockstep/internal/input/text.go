@@ -68,8 +68,8 @@ func expandPath(text string) (string, error) {
 	return path, nil
 }
 
-// WasTakenLiterally reports whether Path returned path only because the literal path is in use.
-// today is what the path would otherwise have meant.
+// WasTakenLiterally reports whether path, a result of Path, was left unexpanded because the literal
+// path is in use. today is what the path would otherwise have been expanded to.
 func WasTakenLiterally(path string) (today string, literal bool) {
 	today, err := expandPath(path)
 	if err != nil {

@@ -35,8 +35,9 @@ type importInput struct {
 	Leased int // the number of entries skipped for having a lease
 
 	file *os.File
-	// A cluster that accepts these four entries accepts all entries, because it limits only
-	// lengths, and a client's access is limited to one prefix.
+	// These are the entries with the lowest key, the highest key, the longest key and the longest
+	// value. A cluster that accepts these four accepts all entries, because it limits only lengths,
+	// and a client's access is limited to one prefix. See checkAccepted.
 	lowest, highest, longestKey, longestValue importEntry
 }
 
@@ -149,7 +150,8 @@ func (l *listedKeyJSON) toEntry() (e importEntry, err error) {
 	return e, nil
 }
 
-// recordEntry counts an entry and updates the four extreme entries.
+// recordEntry counts an entry, and updates in.lowest, in.highest, in.longestKey and
+// in.longestValue.
 func (in *importInput) recordEntry(e importEntry) {
 	in.Keys++
 	keyOnly := importEntry{Number: e.Number, Key: e.Key}

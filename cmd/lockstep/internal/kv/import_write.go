@@ -96,7 +96,7 @@ func (in *importInput) checkAccepted(ctx context.Context, c *client.Client) erro
 		case errors.Is(err, client.ErrCondition):
 		case errors.As(err, &refused) && refused.Reason == policy.ReasonInvalid:
 			return badEntryError(e.Number, fmt.Errorf("the key %.60q is refused: %s", e.Key, refused.Message))
-		case errors.As(err, &unknown): // the probing put has no effect in any case
+		case errors.As(err, &unknown): // the put's condition is false, so it had no effect
 			return &client.RefusedError{Operation: "import", Reason: policy.ReasonUnreachable,
 				Node: unknown.Node, Message: unknown.Message, Cause: unknown.Cause}
 		default:
@@ -110,10 +110,10 @@ func (in *importInput) checkAccepted(ctx context.Context, c *client.Client) erro
 type importOutcome int
 
 const (
-	created importOutcome = iota
-	overwritten
-	unchanged
-	kept
+	keyCreated importOutcome = iota
+	keyOverwritten
+	keyUnchanged
+	keyKept
 )
 
 // writeBatch imports the entries of a batch concurrently, adds their outcomes to r, and returns the
@@ -126,15 +126,15 @@ func (o *importOptions) writeBatch(ctx context.Context, c *client.Client, batch 
 	}
 	all.Wait()
 
-	counts := [...]*int{created: &r.Created, overwritten: &r.Overwritten, unchanged: &r.Unchanged,
-		kept: &r.Kept}
+	counts := [...]*int{keyCreated: &r.Created, keyOverwritten: &r.Overwritten, keyUnchanged: &r.Unchanged,
+		keyKept: &r.Kept}
 	var first error
 	for i, err := range errs {
 		switch {
 		case err == nil:
 			*counts[outcomes[i]]++
 			r.Remaining--
-			if outcomes[i] == overwritten {
+			if outcomes[i] == keyOverwritten {
 				o.Overwritten(batch[i].Key)
 			}
 			continue
@@ -154,9 +154,9 @@ func (o *importOptions) importKey(ctx context.Context, c *client.Client, e impor
 		_, err := c.Put(ctx, e.Key, e.Value, client.IfAbsent())
 		switch {
 		case !errors.Is(err, client.ErrCondition):
-			return created, err
+			return keyCreated, err
 		case o.IfAbsent:
-			return kept, nil
+			return keyKept, nil
 		}
 	}
 	old, err := c.Get(ctx, e.Key)
@@ -164,9 +164,9 @@ func (o *importOptions) importKey(ctx context.Context, c *client.Client, e impor
 	case err != nil:
 		return 0, err
 	case old.Found && o.IfAbsent:
-		return kept, nil
+		return keyKept, nil
 	case old.Found && old.Lease == 0 && bytes.Equal(old.Value, e.Value):
-		return unchanged, nil
+		return keyUnchanged, nil
 	}
 	existed := old.Found
 	if !o.DryRun {
@@ -175,7 +175,7 @@ func (o *importOptions) importKey(ctx context.Context, c *client.Client, e impor
 		existed = put.Existed
 	}
 	if existed {
-		return overwritten, err
+		return keyOverwritten, err
 	}
-	return created, err
+	return keyCreated, err
 }

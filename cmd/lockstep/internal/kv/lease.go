@@ -48,7 +48,8 @@ func resolveLeaseID(c *cobra.Command, text string) (uint64, error) {
 			switch _, err := cl.LeaseState(ctx, id); {
 			case isRefusal(err, policy.ReasonLeaseNotFound):
 			case err == nil, isRefusal(err, policy.ReasonPermissionDenied):
-				// A lease whose keys the caller may not read exists, too.
+				// "Permission denied" also proves that the lease exists: it has keys that the
+				// caller may not read.
 				existing = append(existing, id)
 			default:
 				return err

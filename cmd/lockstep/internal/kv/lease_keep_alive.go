@@ -73,8 +73,8 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 	}
 }
 
-// renewLease renews a lease. It keeps trying for the duration bound, or until the time expires if
-// that is later.
+// renewLease renews a lease. It keeps trying for the duration `bound`, or until the lease's expiry
+// time `expires` if that is later.
 func renewLease(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
 	if left := time.Until(expires); left > 0 {
 		// The first attempt has the lease's expiry as its deadline, so that the client abandons an

@@ -90,7 +90,8 @@ func readTxn(c *cobra.Command, args []string) (*kvpb.Transaction, error) {
 			mismatch = errors.New("its keys and values look hexadecimal, but --hex " +
 				"decodes only an argument: pass it as one, or leave out --hex")
 		}
-		// For a read-only transaction, --hex may be meant only for the output.
+		// A mismatch is only a warning for a read-only transaction, where the user may mean --hex
+		// only for the output.
 		if mismatch != nil && err == nil && isReadOnly(t) {
 			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, mismatch)
 		} else if mismatch != nil {

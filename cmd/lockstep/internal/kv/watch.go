@@ -112,8 +112,8 @@ func (w *watchFlags) run(c *cobra.Command, args []string) error {
 			log.CancelAfter(w.wait, cancel)
 		}
 		return cli.WithLongLivedClient(c, func(ctx context.Context, cl *client.Client) error {
-			// Only a watch that has not started yet can time out, so a retry loses and repeats no
-			// event.
+			// Only a watch that has not started yet can time out. So a retry after a timeout
+			// neither loses nor repeats an event.
 			for {
 				err := w.printChanges(c, cl.WatchBatches(ctx, prefix, options...))
 				if !cli.ShouldRetry(ctx, c, err) {
@@ -136,7 +136,8 @@ func (w *watchFlags) printChanges(c *cobra.Command, batches iter.Seq2[client.Wat
 		if err != nil {
 			return err
 		}
-		// A script that runs the watch in the background can wait for this line.
+		// The line "watching from revision" is printed once the watch is established. A script that
+		// runs the watch in the background can wait for it.
 		if !began {
 			began = true
 			fmt.Fprintf(c.ErrOrStderr(), "watching from revision %d on\n", max(w.revision, batch.Revision+1))

@@ -121,7 +121,8 @@ func (q *Queue) writeNext() bool {
 		dropped = 0
 		_, err = q.out.Write(line)
 	}
-	// Count the line as dropped, and keep trying: a named pipe may get a new reader.
+	// After a write error the line counts as dropped. Later lines are still tried, because a named
+	// pipe may get a new reader.
 	if err != nil {
 		q.mu.Lock()
 		q.dropped += dropped + 1

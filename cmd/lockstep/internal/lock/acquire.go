@@ -51,8 +51,8 @@ func (s *settings) waitInQueue(ctx context.Context, c *client.Client) (recipes.H
 			err = exit.New(s.ConflictCode, "wait for it with --wait", "%s", err)
 		case errors.Is(err, client.ErrUnknown), errors.Is(err, client.ErrLeaseLost),
 			errors.Is(err, context.DeadlineExceeded):
-			// It is unknown whether the key entered the queue, but the command has certainly not
-			// run.
+			// It is unknown whether this client's key has entered the lock's queue. The user's
+			// command has certainly not run, so the error is "unavailable" and not "unknown".
 			err = s.unavailableError(err)
 		}
 		return held, err

@@ -90,7 +90,7 @@ func (c *child) reap() {
 		if err != nil {
 			return
 		}
-		if pid == c.pid && exited != nil { // an orphan may later reuse the command's id
+		if pid == c.pid && exited != nil { // an orphan may later reuse the command's process id
 			exited <- status
 			exited = nil
 		}
@@ -100,7 +100,7 @@ func (c *child) reap() {
 // processInfo is an entry of the operating system's process table.
 type processInfo struct {
 	pid, parent, group, session int
-	started                     uint64 // the start time, which detects a reused id
+	started                     uint64 // the start time, which detects a reused pid
 	stopped                     bool
 	ignored                     uint64 // bit n-1 is set if signal n is ignored
 }

@@ -85,10 +85,12 @@ Exit codes, besides those of the command:
 	return c
 }
 
-// runKeeper sets up the keeper's output and its client, and calls holdAndRun.
+// runKeeper runs in the keeper, the process that holds the lock (see the package comment). It sets
+// up the output and the client, and calls holdAndRun.
 func runKeeper(c *cobra.Command, s settings) error {
-	// Neither a closed nor a blocked stderr may stop the keeper. SIGPIPE is caught instead of
-	// ignored, because the command would inherit an ignored signal.
+	// A closed or blocked stderr must not stop the process that holds the lock, so its output is
+	// queued. SIGPIPE is caught instead of ignored, because the user's command would inherit an
+	// ignored signal.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	errs := linequeue.New(c.ErrOrStderr())
 	c.Root().SetErr(errs)
@@ -130,7 +132,8 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	if err != nil {
 		host = "unknown host"
 	}
-	// the keeper's parent is the wrapper
+	// This code runs in the keeper process. Its parent is the `lockstep lock` that the user
+	// started, so that is the process id to show to other clients.
 	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid())
 	return nil
 }

@@ -14,12 +14,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// KeeperName is the process name of the keeper. The keeper's only argument is the descriptor of a
-// pipe, on which the wrapper sends its command line and then each signal that it receives.
+// KeeperName is the process name of the keeper: the child process that `lockstep lock` (the
+// wrapper) starts to hold the lock. The keeper's only argument is the descriptor of a pipe, on
+// which the wrapper sends its command line and then each signal that it receives.
 //
 // The name and the arguments differ from the wrapper's on purpose. Otherwise `pkill lockstep` would
 // signal both processes. That would look like a signal to the process group, which is not
-// forwarded, and so the command would receive nothing.
+// forwarded, and so the user's command would receive nothing.
 const KeeperName = "lock-keeper"
 
 // fromWrapper decodes the pipe from the wrapper. It is nil in every process except the keeper.
@@ -28,7 +29,9 @@ var fromWrapper *gob.Decoder
 // isKeeper reports whether this process is the keeper. Args must have been called.
 func isKeeper() bool { return fromWrapper != nil }
 
-// Args returns the arguments of this process or, in the keeper, those of its wrapper.
+// Args returns the command line that main should parse: normally os.Args[1:]. In the keeper, the
+// child process that `lockstep lock` starts to hold the lock, Args reads the parent's command line
+// from a pipe and returns that.
 func Args() []string {
 	if len(os.Args) != 2 || os.Args[0] != KeeperName {
 		return os.Args[1:]
@@ -51,10 +54,11 @@ func Args() []string {
 // forwards signals to the keeper, and returns the keeper's exit code as an error without text.
 func runWrapper() error {
 	received := make(chan os.Signal, signalsMax)
-	// PID 1 of a container cannot kill itself with a signal.
+	// The wrapper may later have to die of SIGINT. That is impossible if the signal is ignored, or
+	// if the wrapper is PID 1 of a container, which cannot kill itself with a signal.
 	interruptible := !signal.Ignored(syscall.SIGINT) && os.Getpid() != 1
-	// A child inherits an ignored signal only if the parent does not catch it. So the ignored
-	// signals are caught only after the fork.
+	// A child inherits an ignored signal only if the parent does not catch it. So the wrapper
+	// catches the signals that are ignored only after it has forked the keeper.
 	for _, s := range forwardedSignals {
 		if !signal.Ignored(s) {
 			signal.Notify(received, s)
@@ -108,8 +112,8 @@ func forkKeeper() (pid int, pipe *os.File, err error) {
 		return 0, nil, err
 	}
 	defer theirs.Close()
-	// The pipe keeps its descriptor number in the keeper. As descriptor 3, the usual choice, it
-	// could replace a descriptor that the command should inherit.
+	// The pipe keeps its descriptor number in the child. Passing it as descriptor 3, as os/exec
+	// would, could replace a descriptor that the user's command should inherit.
 	fd := theirs.Fd()
 	if _, err = unix.FcntlInt(fd, unix.F_SETFD, 0); err == nil {
 		pid, err = forkExec(program, []string{KeeperName, strconv.Itoa(int(fd))}, nil)

@@ -44,9 +44,10 @@ type settings struct {
 	ConflictCode exit.Code     // the exit code if another client has the lock
 	Holder       string        // describes this client to those that wait
 	Command      []string
-	Report       func(event)        // must not block
-	Retry        func(client.Retry) // receives each request that fails during the wait
-	// waits, for a bounded time, until the reported events are written
+	Report       func(event) // must not block
+	// Retry is called for each request to the cluster that fails while waiting for the lock.
+	Retry func(client.Retry)
+	// Flush waits, for a bounded time, until the events passed to Report are written.
 	Flush func()
 }
 
@@ -106,7 +107,8 @@ func releaseLost(held recipes.Held) {
 // runCommand runs the user's command until all its processes have exited. holding is canceled when
 // the lock is lost, and revision is the fencing token.
 func (s *settings) runCommand(holding context.Context, revision uint64, signals *signalState) (code int, lost bool, err error) {
-	// The command did not exist when these signals arrived, so they terminate the keeper instead.
+	// The user's command has not been started yet. So a signal that has arrived by now is not
+	// forwarded: it makes `lockstep lock` exit without running the command.
 	for len(signals.received) > 0 {
 		if got := <-signals.received; !signals.ignored[got.signal] {
 			return signalCode(got.signal), false, nil
@@ -145,8 +147,8 @@ func monitorLock(ctx context.Context, c *client.Client, held recipes.Held) (hold
 	return holding, stop
 }
 
-// watchKey watches the holder's key until it no longer holds the lock, and returns the reason. It
-// returns nil if a request fails.
+// watchKey watches the key by which this client holds the lock, until the key is deleted or loses
+// its lease, and returns that reason. It returns nil if a request fails.
 func watchKey(ctx context.Context, c *client.Client, key []byte) error {
 	item, err := c.Get(ctx, key)
 	if err != nil {

@@ -28,8 +28,9 @@ type receivedSignal struct {
 
 // signalState is the keeper's view of the signals that it and the wrapper receive.
 type signalState struct {
-	own      chan os.Signal
-	received chan receivedSignal // the wrapper's exit arrives as SIGKILL
+	own chan os.Signal
+	// received has the signals of both processes. The wrapper's exit arrives as a SIGKILL.
+	received chan receivedSignal
 	// ignored has the signals that the caller ignores, and that the command inherits as ignored.
 	ignored map[syscall.Signal]bool
 }
@@ -74,8 +75,9 @@ func inheritedIgnored() map[syscall.Signal]bool {
 	for _, s := range jobControlSignals {
 		ignored[s] = self.ignores(s)
 	}
-	// POSIX requires a script to start its background jobs with /dev/null as stdin, and with both
-	// SIGINT and SIGQUIT ignored. That reveals whether SIGQUIT was ignored.
+	// The Go runtime hides whether SIGQUIT was ignored at startup, so it is inferred. POSIX
+	// requires a script to start its background jobs with /dev/null as stdin, and with both SIGINT
+	// and SIGQUIT ignored.
 	stdin, _ := os.Stdin.Stat()
 	null, _ := os.Stat(os.DevNull)
 	ignored[syscall.SIGQUIT] = ignored[syscall.SIGINT] && os.SameFile(stdin, null)
@@ -100,13 +102,14 @@ func (s *signalState) waitForSignal(ctx context.Context) error {
 // jobControlSignals are the signals by which a terminal stops a process group.
 var jobControlSignals = []syscall.Signal{syscall.SIGTSTP, syscall.SIGTTIN, syscall.SIGTTOU}
 
-// aroundFork calls fork with the signal dispositions that the command should inherit. Afterwards
-// job control cannot stop the keeper. Before the fork it can, so that a suspended job does not take
-// the lock.
+// aroundFork calls fork with the signal dispositions that the user's command should inherit.
+// Afterwards the keeper ignores job control signals such as Ctrl-Z, so that it keeps renewing the
+// lock. Before the fork they still stop it, so that a suspended job does not take the lock.
 func (s *signalState) aroundFork(fork func() error) error {
 	for _, sig := range jobControlSignals {
 		if !s.ignored[sig] {
-			// exec resets a caught signal to the default
+			// The signal is caught during the fork, because exec resets a caught signal to its
+			// default action in the child.
 			signal.Notify(make(chan os.Signal, 1), sig)
 		}
 	}
@@ -145,7 +148,8 @@ type signalMatcher struct {
 	lastAt    time.Time
 }
 
-// unmatchedSignal is a signal whose copy from the other process may still arrive, until due.
+// unmatchedSignal is a signal that only one of the wrapper and the keeper has received so far. If
+// the other process receives it before the time due, it was sent to the process group.
 type unmatchedSignal struct {
 	receivedSignal
 	due time.Time
@@ -169,7 +173,8 @@ func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
 	return false
 }
 
-// expire removes and returns the signals whose second copy has not arrived in time.
+// expire removes and returns the signals that only one of the wrapper and the keeper has received
+// in time. They were sent to that single process, and must be forwarded.
 func (m *signalMatcher) expire(now time.Time) (toProcess []syscall.Signal) {
 	m.unmatched = slices.DeleteFunc(m.unmatched, func(u unmatchedSignal) bool {
 		if now.Before(u.due) {

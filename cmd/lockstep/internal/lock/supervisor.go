@@ -63,8 +63,8 @@ func (v *supervisor) run(holding context.Context) {
 			v.exited, v.code = true, exitCode(status)
 			if v.killAt.IsZero() {
 				if time.Since(v.stopSignalAt) > v.Grace+wrapperDelayMax {
-					// The signal is too old to have caused the exit. It had another purpose, such
-					// as a SIGHUP to reload.
+					// The last stop signal is too old to have caused the command's exit. It had
+					// another purpose, such as a SIGHUP to reload.
 					v.stopSignal = 0
 				}
 				v.scheduleTermination(settleTime, v.Grace)
@@ -77,7 +77,8 @@ func (v *supervisor) run(holding context.Context) {
 			gone, v.lost = nil, true
 			v.Report(event{Event: "lost", Name: v.Name, Reason: context.Cause(holding).Error()})
 			if v.killAt.IsZero() {
-				// Every process gets SIGTERM, regardless of earlier signals.
+				// After the loss of the lock every process gets SIGTERM, even if it has received an
+				// earlier stop signal.
 				v.stopSignal = 0
 				v.scheduleTermination(0, v.Grace)
 			}
@@ -95,9 +96,10 @@ func (v *supervisor) run(holding context.Context) {
 			return
 		}
 		remaining := v.remainingProcesses()
-		// The process table can miss a process that forks and exits while the table is read. So an
-		// empty list is trusted only where the absence of children cannot be: without
-		// adoptsOrphans, or if daemons may stay.
+		// A scan of the process table can miss a process that forks and exits during the scan. The
+		// reliable sign that all descendants have exited is that the keeper has no children left,
+		// which is tested above. An empty scan is trusted only where that test is not possible: if
+		// the system lacks adoptsOrphans, or if daemons are allowed to keep running.
 		if v.exited && len(remaining) == 0 && (!adoptsOrphans || v.sparesDaemons()) {
 			return
 		}
@@ -123,9 +125,9 @@ func (v *supervisor) handleSignal(a receivedSignal) {
 	}
 }
 
-// forward sends a signal to the processes that would receive it if the command were a job of its
-// own. If the signal was sent to the keeper's process group, the members of that group have it
-// already, and only a group that the command has created is left.
+// forward sends a signal to the processes that would receive it if the command were a shell job of
+// its own. If the signal was sent to the keeper's process group, the members of that group have it
+// already. It is then forwarded only to those processes of the job that are in another group.
 func (v *supervisor) forward(s syscall.Signal, sentToGroup bool) {
 	for _, p := range v.processes() {
 		if v.inJob(p) && (!sentToGroup || p.group != syscall.Getpgrp()) {
@@ -163,7 +165,8 @@ func (v *supervisor) remainingProcesses() []processInfo {
 	return slices.DeleteFunc(all, func(p processInfo) bool { return p.session != session })
 }
 
-// terminate sends the signals and reports the event that scheduleTermination has made due.
+// terminate carries out the steps of scheduleTermination that are due at now: it sends SIGTERM or
+// SIGKILL to the remaining processes, or reports that they have survived SIGKILL.
 func (v *supervisor) terminate(remaining []processInfo, now time.Time) {
 	if !v.termAt.IsZero() && !now.Before(v.termAt) {
 		v.termAt = time.Time{}

@@ -37,7 +37,7 @@ func NewLine(out io.Writer) *Line {
 }
 
 // Delay suppresses the line for an initial period, so that a quick command shows no progress. The
-// period is terminal on a terminal, and elsewhere otherwise. It returns l.
+// first argument is that period on a terminal, and the second in a file or pipe. Delay returns l.
 func (l *Line) Delay(terminal, elsewhere time.Duration) *Line {
 	l.showAfter = time.Now().Add(elsewhere)
 	if l.Terminal {

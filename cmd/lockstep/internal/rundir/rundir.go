@@ -16,12 +16,13 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 )
 
-// last is the name of the symbolic link to the newest run's directory.
-const last = "last"
+// lastLinkName is the name of the symbolic link to the newest run's directory.
+const lastLinkName = "last"
 
 // New creates the directory of a run below base, names it after the current time, and points the
-// link "last" to it. First it cleans up what earlier runs have left, and reports that to errs.
-// parents is the glob pattern of the directories that contain the directories of clusters.
+// link "last" to it. First it cleans up what the clusters of earlier runs have left, such as
+// processes, and reports that to errs. It looks for those clusters in the directories that match
+// the glob pattern parents.
 func New(base, parents string, errs io.Writer) (string, error) {
 	if err := os.MkdirAll(base, 0o755); err != nil {
 		return "", exit.Wrap(exit.Usage, "name another place with --out", err)
@@ -45,7 +46,7 @@ func New(base, parents string, errs io.Writer) (string, error) {
 		}
 		name = timestamp + "-" + strconv.Itoa(i)
 	}
-	link := filepath.Join(base, last)
+	link := filepath.Join(base, lastLinkName)
 	if err := os.Remove(link); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", err
 	}

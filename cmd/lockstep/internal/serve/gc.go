@@ -10,10 +10,10 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-// The garbage collector runs when garbage reaches garbagePercent of the live heap, but not below
-// garbageMin. Go's default of 100% makes a small store collect many times a second, and makes a
-// large store use twice the memory of its data. Collecting more often is cheap, because values
-// contain no pointers to scan.
+// TuneGC makes the garbage collector run when garbage reaches garbagePercent of the live heap, but
+// not before there is garbageMin of it. Go's default of 100% makes a small store collect many times
+// a second, and makes a large store use twice the memory of its data. Collecting a large store more
+// often is cheap, because values contain no pointers to scan.
 const (
 	garbageMin     = 32 << 20 // bytes
 	garbagePercent = 40

@@ -155,8 +155,8 @@ func ClassifyError(err error) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &expired):
-		// This is not exit.Usage: no setting is wrong, so a supervisor should keep restarting the
-		// node.
+		// An expired certificate does not get the code exit.Usage: no setting is wrong, so a
+		// supervisor such as systemd should keep restarting the node.
 		return exit.Wrap(exit.Unavailable, "replace the certificate, or set the clock", err)
 	case errors.As(err, &config):
 		return exit.Wrap(exit.Usage, "`lockstep config print` shows its source", err)

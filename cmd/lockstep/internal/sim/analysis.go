@@ -52,7 +52,7 @@ func (s *analysis) failureError(ctx context.Context, err error, passes bool) err
 }
 
 // saveRun runs a plan again and saves its files in the directory l.Keep, even after an
-// interruption. It fails if the run differs from the earlier report before.
+// interruption. It fails if the result differs from `before`, the report of the plan's earlier run.
 func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Report, l fleet.Task) error {
 	l.Seed, l.Plan, l.Version, l.Check = p.Seed, p, buildVersion(), s.checkCommand(l.Keep)
 	parted, err := s.pool.Keep(context.WithoutCancel(ctx), l, *before)

@@ -141,8 +141,8 @@ func completeSeedRange(c *cobra.Command, s *settings) error {
 	return nil
 }
 
-// randomSeedMax keeps seeds at about ten digits, which is short enough to type. Two runs still
-// hardly ever overlap.
+// randomSeedMax bounds the random first seed to ten digits, which is short enough to type. The seed
+// ranges of two invocations still hardly ever overlap.
 const randomSeedMax = 10_000_000_000
 
 // randomSeed returns a random first seed, so that each invocation explores new seeds.

@@ -9,7 +9,8 @@ import (
 
 // summaryJSON is the output of `sim --json`.
 type summaryJSON struct {
-	// Version is that of this program. A trace hash is reproducible only with the same version.
+	// Version is the version of this program. A trace hash is reproducible only with the same
+	// version.
 	Version     string         `json:"version"`
 	Profile     string         `json:"profile"`
 	From        uint64         `json:"from"`
@@ -28,7 +29,7 @@ type summaryJSON struct {
 	Probes      map[string]int `json:"probes"`
 	Unreached   []string       `json:"probes_not_reached"`
 	Slowest     slowestJSON    `json:"slowest"`
-	// seeds that ran twice, to check determinism
+	// Twice counts the seeds that were run twice, to check determinism.
 	Twice     int    `json:"twice"`
 	TraceHash string `json:"trace_hash,omitempty"` // only for a single run
 }

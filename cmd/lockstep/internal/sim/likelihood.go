@@ -45,7 +45,8 @@ func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error 
 	return nil
 }
 
-// traceLinesMax is how many lines of the trace are shown around that moment.
+// traceLinesMax is how many lines of the trace are shown around the moment at which the failure
+// became certain.
 const traceLinesMax = 20
 
 // reportCurve saves the run, prints the failure probability over time, and writes the HTML page.

@@ -206,7 +206,8 @@ func faultCounts(sum *fleet.Summary) map[string]int {
 	return all
 }
 
-// printColumns prints names with their counts in across columns, the largest count first.
+// printColumns prints names with their counts, the largest count first. `across` is the number of
+// columns.
 func printColumns(out io.Writer, counts map[string]int, across int) {
 	names := sortedByCount(counts)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)

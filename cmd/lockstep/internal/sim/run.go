@@ -33,7 +33,8 @@ func (s *settings) runSeeds(ctx context.Context) error {
 	if err := s.checkWritable(); err != nil {
 		return err
 	}
-	// Print this first, so that even a run that is killed can be repeated.
+	// The first seed is printed before any seed is run, so that the user can repeat the run even if
+	// the process is killed.
 	fmt.Fprintf(s.Out, "seeds from %d on\n", s.From)
 	p := newProgressMeter(s.Errs, s.Seeds, s.For)
 	sum, err := fleet.Run(ctx, fleet.Job{
@@ -161,8 +162,8 @@ func (s *settings) runSingle(ctx context.Context) error {
 
 // loadSavedRun returns the record of an earlier run of the same plan, or nil. It looks in the
 // directory in which this run will be saved, or next to the plan's file. If this run would
-// overwrite a saved failure of another plan or version, it changes r.Dir to avoid that; another
-// reports that the plan differs.
+// overwrite a saved failure of another plan or program version, loadSavedRun changes r.Dir to avoid
+// that. The result `another` is true if the saved failure has another plan.
 func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool, err error) {
 	dir := filepath.Join(s.Dir, s.runDirName())
 	if s.File != "" && s.File != stdio {

@@ -27,7 +27,8 @@ type settings struct {
 	Seeds, From uint64
 	For         time.Duration
 	Workers     int
-	// RequireProbes makes the command fail if a probe was reached by no run.
+	// RequireProbes makes the command fail if no run reached some probe. A probe marks a situation
+	// in the code that the simulation should cover.
 	RequireProbes bool
 	// Verbose prints every failure, figure, fault and probe. Without it the output fits on a
 	// screen.

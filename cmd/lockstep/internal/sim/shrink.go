@@ -119,7 +119,8 @@ func shrunkNote(a *analysis, r *shrink.Result) string {
 	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s", a.runLabel(), a.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
 }
 
-// faultsShownMax is the maximum of lines for which the shrunk plan's faults are still printed.
+// faultsShownMax limits the list of the shrunk plan's faults, in lines. A longer list is not
+// printed.
 const faultsShownMax = 20
 
 func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir string) {

@@ -65,7 +65,8 @@ func runUp(ctx context.Context, c *cobra.Command, o options) error {
 	if !c.Flags().Changed("tls") {
 		o.TLS = nil
 	}
-	if chosen := c.Flag("peer-transport"); chosen.Changed { // the nodes inherit the variable
+	// the nodes inherit this process's environment
+	if chosen := c.Flag("peer-transport"); chosen.Changed {
 		if err := os.Setenv("LOCKSTEP_PEER_TRANSPORT", chosen.Value.String()); err != nil {
 			return err
 		}

@@ -22,7 +22,7 @@ const (
 	lockFile     = "up.lock"
 	// formatVersion is the version of cluster.json. A file with another version is refused.
 	formatVersion = 1
-	// Only the owner may read the files, because a log may contain clients' data.
+	// Only the owner may read the files, because a node's log may contain clients' data.
 	dirMode, fileMode = 0o700, 0o600
 )
 
@@ -34,8 +34,8 @@ type manifest struct {
 	Ports   ports  `json:"ports"`
 	// TLS reports that the nodes use TLS, with the certificates in tlsDir.
 	TLS bool `json:"tls,omitempty"`
-	// Formed reports that the cluster has served once. From then on a majority of the nodes is
-	// enough to start it.
+	// Formed is true if the cluster has served requests at least once. The first start needs all
+	// nodes; once the cluster is formed, a majority is enough.
 	Formed bool `json:"formed,omitempty"`
 }
 

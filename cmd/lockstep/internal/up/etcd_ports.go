@@ -8,9 +8,10 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// defaultEtcdPort is the default port of etcd's clients. Unlike with the other ports, another range
-// is chosen if this port is in use. The machine may well run etcd. And a user who moves the other
-// four ports for a second cluster must not get an error about an API that was never requested.
+// defaultEtcdPort is the port that etcd's clients use by default. If it is in use, `up` chooses
+// another range of ports, although it fails if an HTTP, gRPC, peer or admin port is in use. There
+// are two reasons. The machine may well run etcd. And a user who moves the other four ports for a
+// second cluster must not get an error about an API that the user never asked for.
 const defaultEtcdPort = 2379
 
 const (

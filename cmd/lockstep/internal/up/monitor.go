@@ -72,7 +72,7 @@ type monitor struct {
 	nodes              map[uint64]*nodeState
 	leader, term       uint64
 	leaderSeenAt       time.Time // when a node last reported a leader
-	leaderlessReported bool      // eventNoLeader was reported since then
+	leaderlessReported bool      // eventNoLeader was reported since leaderSeenAt
 }
 
 // nodeState is what the monitor knows about one node.
@@ -152,6 +152,8 @@ func (w *monitor) describeQuorum() string {
 	return fmt.Sprintf("%d of %d nodes run, %d are needed", running, len(w.nodes), len(w.nodes)/2+1)
 }
 
+// markReady records that the node is ready. It returns an event if the node was down, or was
+// reported as unready.
 func (n *nodeState) markReady(id uint64, now time.Time) []event {
 	defer func() {
 		n.wasReady, n.downSince, n.unreadySince, n.unreadyReported = true, time.Time{}, time.Time{}, false
@@ -165,6 +167,8 @@ func (n *nodeState) markReady(id uint64, now time.Time) []event {
 	return nil
 }
 
+// markUnready records that the node is not ready. It returns an event once a node that was ready
+// before has been unready for unreadyThreshold.
 func (n *nodeState) markUnready(id uint64, now time.Time) []event {
 	if n.unreadySince.IsZero() {
 		n.unreadySince = now

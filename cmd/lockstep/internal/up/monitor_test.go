@@ -25,18 +25,18 @@ func newMonitorFixture(t *testing.T) *monitorFixture {
 	return &monitorFixture{t: t, w: newMonitor(p, now), now: now}
 }
 
-func (s *monitorFixture) note(events ...event) {
+func (s *monitorFixture) recordEvents(events ...event) {
 	for _, e := range events {
 		s.got = append(s.got, e.describe())
 	}
 }
 
-func (s *monitorFixture) says(id uint64, ready bool, leader, term uint64) {
-	s.note(s.w.recordObservation(id, observation{ready: ready, leader: leader, term: term}, s.now)...)
+func (s *monitorFixture) reportStatus(id uint64, ready bool, leader, term uint64) {
+	s.recordEvents(s.w.recordObservation(id, observation{ready: ready, leader: leader, term: term}, s.now)...)
 }
 
-func (s *monitorFixture) silent(id uint64) {
-	s.note(s.w.recordObservation(id, observation{err: errors.New("refused")}, s.now)...)
+func (s *monitorFixture) reportNoResponse(id uint64) {
+	s.recordEvents(s.w.recordObservation(id, observation{err: errors.New("refused")}, s.now)...)
 }
 
 func (s *monitorFixture) expect(sentences ...string) {
@@ -47,7 +47,7 @@ func (s *monitorFixture) expect(sentences ...string) {
 
 func (s *monitorFixture) up() {
 	for id := uint64(1); id <= 3; id++ {
-		s.says(id, true, 2, 3)
+		s.reportStatus(id, true, 2, 3)
 	}
 	s.expect("node 2 leads (term 3)")
 }
@@ -56,11 +56,11 @@ func TestServingIsTheLeadersOwnWord(t *testing.T) {
 	s := newMonitorFixture(t)
 	require.Zero(t, s.w.readyLeader())
 	require.Len(t, s.w.unreadyNodes(), 3)
-	s.says(1, true, 2, 3)
+	s.reportStatus(1, true, 2, 3)
 	require.Zero(t, s.w.readyLeader(), "only node 1 says so")
-	s.says(2, false, 2, 3)
+	s.reportStatus(2, false, 2, 3)
 	require.Zero(t, s.w.readyLeader(), "the leader is not ready")
-	s.says(2, true, 2, 3)
+	s.reportStatus(2, true, 2, 3)
 	require.EqualValues(t, 2, s.w.readyLeader())
 	require.Equal(t, []string{"node 3 (it does not answer)"}, s.w.unreadyNodes())
 }
@@ -68,62 +68,62 @@ func TestServingIsTheLeadersOwnWord(t *testing.T) {
 func TestALeaderIsKilledAndComesBack(t *testing.T) {
 	s := newMonitorFixture(t)
 	s.up()
-	s.note(s.w.recordExit(2, 11, "killed by signal 9 (killed)", s.now))
-	s.says(2, true, 2, 3) // an answer that was on its way
+	s.recordEvents(s.w.recordExit(2, 11, "killed by signal 9 (killed)", s.now))
+	s.reportStatus(2, true, 2, 3) // an answer that was on its way
 	require.Zero(t, s.w.readyLeader())
 	s.now = s.now.Add(time.Second)
-	s.says(1, true, 3, 4)
-	s.says(3, true, 3, 4)
+	s.reportStatus(1, true, 3, 4)
+	s.reportStatus(3, true, 3, 4)
 	s.expect("node 2 down (pid 11): killed by signal 9 (killed)", "node 3 leads (term 4)")
 	s.now = s.now.Add(time.Second)
-	s.note(s.w.recordStart(2, 12, s.now))
-	s.silent(2)
+	s.recordEvents(s.w.recordStart(2, 12, s.now))
+	s.reportNoResponse(2)
 	s.now = s.now.Add(time.Second)
-	s.says(2, true, 3, 4)
+	s.reportStatus(2, true, 3, 4)
 	s.expect("node 2 started again (pid 12)", "node 2 back after 3s")
 }
 
 func TestAnOldTermIsNoNews(t *testing.T) {
 	s := newMonitorFixture(t)
 	s.up()
-	s.says(1, true, 1, 2)
-	s.says(3, false, 0, 9)
+	s.reportStatus(1, true, 1, 2)
+	s.reportStatus(3, false, 0, 9)
 	s.expect()
 }
 
 func TestAShortHiccupIsNoEvent(t *testing.T) {
 	s := newMonitorFixture(t)
 	s.up()
-	s.silent(3)
+	s.reportNoResponse(3)
 	s.now = s.now.Add(unreadyThreshold / 2)
-	s.says(3, true, 2, 3)
+	s.reportStatus(3, true, 2, 3)
 	s.expect()
 }
 
 func TestANodeThatStaysUnready(t *testing.T) {
 	s := newMonitorFixture(t)
 	s.up()
-	s.silent(3)
+	s.reportNoResponse(3)
 	s.now = s.now.Add(unreadyThreshold)
-	s.says(1, true, 2, 3)
-	s.silent(3)
-	s.silent(3)
+	s.reportStatus(1, true, 2, 3)
+	s.reportNoResponse(3)
+	s.reportNoResponse(3)
 	s.now = s.now.Add(time.Second)
-	s.says(3, true, 2, 3)
+	s.reportStatus(3, true, 2, 3)
 	s.expect("node 3 not ready: it does not answer", "node 3 ready again after 4s")
 }
 
 func TestNoLeaderIsToldOnce(t *testing.T) {
 	s := newMonitorFixture(t)
 	s.up()
-	s.note(s.w.recordExit(1, 10, "x", s.now), s.w.recordExit(2, 11, "x", s.now))
+	s.recordEvents(s.w.recordExit(1, 10, "x", s.now), s.w.recordExit(2, 11, "x", s.now))
 	s.got = nil
 	for range 3 {
 		s.now = s.now.Add(leaderlessThreshold)
-		s.says(3, true, 0, 3)
+		s.reportStatus(3, true, 0, 3)
 	}
 	s.expect("no leader: 1 of 3 nodes run, 2 are needed")
-	s.says(3, true, 3, 5)
+	s.reportStatus(3, true, 3, 5)
 	s.expect("node 3 leads (term 5)")
 }
 

@@ -140,7 +140,7 @@ func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 
 // formatDroppedEvent returns the JSON line that reports dropped lines of output.
 func formatDroppedEvent(dropped uint64) []byte {
-	// cannot fail
+	// Marshaling an event cannot fail.
 	line, _ := json.Marshal(event{Time: time.Now(), Kind: eventDropped, Lines: dropped})
 	return append(line, '\n')
 }

@@ -107,7 +107,7 @@ type supervisor struct {
 	isReady      bool
 	startedAt    time.Time
 	leaderSince  time.Time // when a leader first became ready
-	lastDotAt    time.Time // when the last dot was printed
+	lastDotAt    time.Time // when printWaiting was last called
 	stopped      chan struct{}
 }
 

@@ -15,8 +15,8 @@ import (
 	"google.golang.org/grpc"
 )
 
-// certificateValidity is long, because users do not renew certificates that were generated for
-// them.
+// certificateValidity is how long the certificates of `up --tls` are valid. It is long, because
+// users do not renew certificates that were generated for them.
 const certificateValidity = 10 * 365 * 24 * time.Hour
 
 func tlsDir(dir string) string { return filepath.Join(dir, "tls") }

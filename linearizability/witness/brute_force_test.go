@@ -7,9 +7,9 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// brute tries all orders of all operations over all keys by the shared model, with one count of
-// revisions for all keys.
-type brute struct {
+// bruteForceSearch tries all orders of all operations over all keys by the shared model, with one
+// count of revisions for all keys.
+type bruteForceSearch struct {
 	spec   model.Key
 	ops    []model.Op
 	keys   []int // of each operation
@@ -17,9 +17,9 @@ type brute struct {
 	states []model.State
 }
 
-// orderable says whether the model knows an order. Stale reads take no part.
-func orderable(h *history.History) bool {
-	b := brute{spec: model.Key{Initial: h.Origin.Initial, Contract: true}}
+// hasLinearization reports whether the model knows an order. Stale reads take no part.
+func hasLinearization(h *history.History) bool {
+	b := bruteForceSearch{spec: model.Key{Initial: h.Origin.Initial, Contract: true}}
 	for k, part := range h.Partitions() {
 		p, err := model.Prepare(h, part.Operations)
 		if err != nil {
@@ -34,7 +34,7 @@ func orderable(h *history.History) bool {
 	return b.search(0, math.MinInt64)
 }
 
-func (b *brute) search(seen uint64, latest int64) bool {
+func (b *bruteForceSearch) search(seen uint64, latest int64) bool {
 	done := true
 	for i, o := range b.ops {
 		if !b.used[i] && o.Outcome != history.Unknown {

@@ -21,17 +21,18 @@ const (
 	whyReplay      = "the order found does not fit the revisions or the deletes"
 )
 
-// The values of entry.reads that are not clusters.
+// These are the special values of entry.reads, which is otherwise the index of a cluster.
 const (
 	none            int32 = -1 - iota
 	impossible            // no state of the key is consistent with the result
-	guessed               // one of several clusters: see key.guesses
+	ambiguous             // one of several clusters: see keyCheck.guesses
 	duplicateValue        // a value that several writes attempted
 	unknownRevision       // a revision that no single known write has
 	unreported            // the result does not report what it found
 )
 
-// whyUnsupported maps the values of entry.reads that prevent ordering an operation to Result.Why.
+// whyUnsupported maps those special values of entry.reads that keep an operation from being ordered
+// to the text for Result.Why.
 var whyUnsupported = map[int32]string{duplicateValue: whyDuplicate, unknownRevision: whyRevision, unreported: whyUnreported}
 
 // initial is the cluster of the initial value. Its writer is imaginary and precedes everything.
@@ -40,7 +41,8 @@ const initial int32 = 0
 // entry is what this tier needs to know about an operation.
 type entry struct {
 	invoke, ret int64
-	// reads is the cluster whose value the operation observed, or one of the constants above.
+	// reads is the cluster whose value the operation observed, or a negative constant such as none
+	// or ambiguous.
 	reads int32
 	// writes is the cluster that the operation creates, or none if it writes nothing.
 	writes int32
@@ -51,44 +53,45 @@ type entry struct {
 	dropped bool
 }
 
-// key holds the state of the check of one key.
-type key struct {
+// keyCheck holds the state of the check of one key.
+type keyCheck struct {
 	spec     model.Key
 	ops      []model.Op
 	entries  []entry
 	clusters []cluster
-	blocks   []block // the initial block, then the others by f
+	// blocks has the initial block, and then the others, sorted by their earliest return f.
+	blocks []block
 
 	byValue map[string]int32 // the cluster of each value; the first if there are several
 	// byRevision maps the revision of a put to its cluster, or to none if two puts have that
 	// revision. It is built on first use.
 	byRevision map[uint64]int32
-	absences   absences
+	absences   absenceIndex
 
 	queue []int32 // observed writes of unknown outcome that are not yet included
 
-	// contradiction is a conflict that newKey already found.
+	// contradiction is a conflict that newKeyCheck has found while it resolved the reads, or nil.
 	contradiction []int32
-	// guesses are the ambiguous observations, each with a likely cluster, or with none if it
-	// observed an absence.
+	// guesses are the observations that fit several clusters. Each has its likely cluster, or none
+	// if it observed an absence, for which guessSource chooses later.
 	guesses []observation
 	// guessed is true if findConflict left out the ambiguous observation of an included operation.
 	guessed bool
 	// needsSchedule is true if an included write must find the key present: see "Presence" in the
 	// package comment.
 	needsSchedule bool
-	// unsupported is the reason why findConflict ignored what an included operation observed. If it
-	// is set, the key can be rejected but not accepted.
+	// unsupported is set if findConflict had to ignore what some operation observed, and says why.
+	// The key can then be rejected but not accepted.
 	unsupported string
 }
 
 // observation is an operation and the cluster that it may have observed.
 type observation struct{ op, cluster int32 }
 
-// newKey determines which cluster each operation writes and which it reads. If this tier does not
-// apply, it returns the reason instead.
-func newKey(spec model.Key, ops []model.Op) (*key, string) {
-	k := &key{spec: spec, ops: ops, entries: make([]entry, len(ops)), byValue: make(map[string]int32, len(ops)/2)}
+// newKeyCheck determines which cluster each operation writes and which it reads. If this tier does
+// not apply, it returns the reason instead.
+func newKeyCheck(spec model.Key, ops []model.Op) (*keyCheck, string) {
+	k := &keyCheck{spec: spec, ops: ops, entries: make([]entry, len(ops)), byValue: make(map[string]int32, len(ops)/2)}
 	k.clusters = make([]cluster, 1, len(ops)/2+1)
 	k.clusters[initial] = newCluster(none, !spec.Initial.Present)
 	if spec.Initial.Present {
@@ -108,7 +111,7 @@ func newKey(spec model.Key, ops []model.Op) (*key, string) {
 
 // addOperation records the times of operation i and creates the cluster that it writes. It returns
 // the reason if this tier does not apply.
-func (k *key) addOperation(i int32) string {
+func (k *keyCheck) addOperation(i int32) string {
 	o, e := &k.ops[i], &k.entries[i]
 	*e = entry{invoke: o.Invoke, ret: o.Return, reads: none, writes: none, unknown: o.Outcome == history.Unknown}
 	if why := whyNotApplicable(o); why != "" {
@@ -157,13 +160,13 @@ func whyNotApplicable(o *model.Op) string {
 }
 
 // addCluster adds a cluster and returns its index.
-func (k *key) addCluster(writer int32, absent bool) int32 {
+func (k *keyCheck) addCluster(writer int32, absent bool) int32 {
 	k.clusters = append(k.clusters, newCluster(writer, absent))
 	return int32(len(k.clusters) - 1)
 }
 
 // resolveRead determines which cluster operation i observed.
-func (k *key) resolveRead(i int32) {
+func (k *keyCheck) resolveRead(i int32) {
 	e := &k.entries[i]
 	if e.dropped {
 		return
@@ -176,7 +179,7 @@ func (k *key) resolveRead(i int32) {
 	case wantAbsent:
 		k.resolveAbsent(i)
 	case wantPresent:
-		// The requirement is trivially met if the key is never absent.
+		// The requirement that the key is present is trivially met if the key is never absent.
 		if len(k.absences.sources) > 0 {
 			k.clusters[e.writes].needsPresent = true
 		}
@@ -195,7 +198,7 @@ func (k *key) resolveRead(i int32) {
 }
 
 // resolveValue is resolveRead for an operation that observed a value.
-func (k *key) resolveValue(i int32, value string) {
+func (k *keyCheck) resolveValue(i int32, value string) {
 	e, o := &k.entries[i], &k.ops[i]
 	c, ok := k.byValue[value]
 	switch {
@@ -216,13 +219,13 @@ func (k *key) resolveValue(i int32, value string) {
 }
 
 // addGuess marks the observation of operation i as ambiguous, with c as its likely cluster.
-func (k *key) addGuess(i, c int32) {
-	k.entries[i].reads = guessed
+func (k *keyCheck) addGuess(i, c int32) {
+	k.entries[i].reads = ambiguous
 	k.guesses = append(k.guesses, observation{i, c})
 }
 
 // resolveAbsent is resolveRead for an operation that found the key absent.
-func (k *key) resolveAbsent(i int32) {
+func (k *keyCheck) resolveAbsent(i int32) {
 	e := &k.entries[i]
 	switch sources := k.absences.countBefore(e.ret); {
 	case sources == 0:
@@ -235,7 +238,7 @@ func (k *key) resolveAbsent(i int32) {
 }
 
 // clusterOfRevision returns the cluster of the put with this revision, or none if it is not known.
-func (k *key) clusterOfRevision(revision uint64) int32 {
+func (k *keyCheck) clusterOfRevision(revision uint64) int32 {
 	if k.byRevision == nil {
 		k.indexRevisions()
 	}
@@ -245,7 +248,7 @@ func (k *key) clusterOfRevision(revision uint64) int32 {
 	return none
 }
 
-func (k *key) indexRevisions() {
+func (k *keyCheck) indexRevisions() {
 	k.byRevision = map[uint64]int32{}
 	for i := range k.ops {
 		o, c := &k.ops[i], k.entries[i].writes
@@ -260,9 +263,9 @@ func (k *key) indexRevisions() {
 }
 
 // applyGuesses resets the clusters and assigns each ambiguous observation to its likely cluster. It
-// visits the observations from the latest return backwards, so that later writes have already taken
-// the later absences.
-func (k *key) applyGuesses(by preference) {
+// visits the observations from the latest return backwards, so that later conditional writes have
+// already claimed the later deletes.
+func (k *keyCheck) applyGuesses(by preference) {
 	for i := range k.clusters {
 		c := &k.clusters[i]
 		fresh := newCluster(c.writer, c.absent)
@@ -283,7 +286,8 @@ func (k *key) applyGuesses(by preference) {
 		}
 	}
 	for _, g := range k.guesses {
-		// was set above only to mark the cluster as taken
+		// The loop above has set `next` only to mark a cluster as taken. findConflict creates the
+		// real links.
 		k.clusters[k.entries[g.op].reads].next = none
 	}
 }

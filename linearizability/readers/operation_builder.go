@@ -2,19 +2,20 @@ package readers
 
 import "github.com/lockstepdb/lockstep/linearizability/history"
 
-// journal pairs the invocations and completions of processes into operations.
-type journal struct {
+// operationBuilder pairs the invocation and completion events of Jepsen's processes into
+// operations.
+type operationBuilder struct {
 	operations []history.Operation
 	open       map[int32]int // maps a process to the index of its pending operation
 	keys       map[string]string
 }
 
-func newJournal() journal {
-	return journal{open: map[int32]int{}, keys: map[string]string{}}
+func newOperationBuilder() operationBuilder {
+	return operationBuilder{open: map[int32]int{}, keys: map[string]string{}}
 }
 
 // invoke adds an operation, whose outcome is unknown until it completes.
-func (j *journal) invoke(e *event, o history.Operation) error {
+func (j *operationBuilder) invoke(e *event, o history.Operation) error {
 	if i, busy := j.open[e.process]; busy {
 		return failAt(e.line, "process %d invokes :%s while what it invoked in line %d has not completed", e.process, e.f, j.operations[i].Line)
 	}
@@ -27,7 +28,7 @@ func (j *journal) invoke(e *event, o history.Operation) error {
 }
 
 // complete returns the pending operation of the event's process, for the caller to fill in.
-func (j *journal) complete(e *event) (*history.Operation, error) {
+func (j *operationBuilder) complete(e *event) (*history.Operation, error) {
 	i, busy := j.open[e.process]
 	if !busy {
 		return nil, failAt(e.line, "process %d completes :%s, but invoked nothing", e.process, e.f)
@@ -37,7 +38,7 @@ func (j *journal) complete(e *event) (*history.Operation, error) {
 }
 
 // internKey returns the shared copy of a key.
-func (j *journal) internKey(key string) string {
+func (j *operationBuilder) internKey(key string) string {
 	if known, ok := j.keys[key]; ok {
 		return known
 	}

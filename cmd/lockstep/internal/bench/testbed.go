@@ -18,9 +18,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 )
 
-// session holds the resources of a running benchmark: its output directory, the started stores, and
+// testbed holds the resources of a running benchmark: its output directory, the started stores, and
 // the connected subjects.
-type session struct {
+type testbed struct {
 	*settings
 	dir      string
 	line     *progress.Line
@@ -29,15 +29,16 @@ type session struct {
 	report   report.Report
 }
 
-// openSession creates the output directory, starts the stores, and loads their keys. The caller
-// must close the session, even after an error. abort is called if a node exits unexpectedly.
-func (s *settings) openSession(ctx context.Context, abort context.CancelCauseFunc) (*session, error) {
-	n := &session{settings: s, line: progress.NewLine(s.Errs)}
+// openTestbed creates the output directory, starts the stores, and loads their keys. The caller
+// must close the testbed, even after an error. abort is called if a node exits unexpectedly.
+func (s *settings) openTestbed(ctx context.Context, abort context.CancelCauseFunc) (*testbed, error) {
+	n := &testbed{settings: s, line: progress.NewLine(s.Errs)}
 	w, err := workload.New(s.Workload)
 	if err != nil {
 		return n, exit.Wrap(exit.Usage, "", err)
 	}
-	// Each store has its own directory below that of its run.
+	// The pattern has a wildcard because each store has its own subdirectory in its run's
+	// directory. rundir.New looks there for processes that earlier runs have left.
 	if n.dir, err = rundir.New(s.Dir, filepath.Join(s.Dir, "*"), s.Errs); err != nil {
 		return n, err
 	}
@@ -67,7 +68,7 @@ func (s *settings) nodeCount() int {
 
 // addSubject starts a subject's store, connects to it, and loads the keys. A store that an earlier
 // subject uses is neither started nor loaded again.
-func (n *session) addSubject(ctx context.Context, spec *subjectSpec) error {
+func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	n.line.Show(spec.Name, progress.Bar(0, 1)+" starting "+spec.Name)
 	st, fresh, err := n.stores.getOrStart(ctx, spec)
 	if err != nil {
@@ -94,7 +95,7 @@ func (n *session) addSubject(ctx context.Context, spec *subjectSpec) error {
 }
 
 // showProgress shows the state of a run on the progress line.
-func (n *session) showProgress(what string, p load.Progress) {
+func (n *testbed) showProgress(what string, p load.Progress) {
 	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what, p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
 	if p.Failed > 0 {
 		text += fmt.Sprintf(", %s failed", human.Thousands(p.Failed))
@@ -107,7 +108,7 @@ func (n *session) showProgress(what string, p load.Progress) {
 
 // abortError returns why a measurement did not complete, or nil if it did. err is the error that
 // the measurement returned.
-func (n *session) abortError(ctx context.Context, err error) error {
+func (n *testbed) abortError(ctx context.Context, err error) error {
 	n.line.Clear()
 	var exited *nodeExitError
 	switch cause := context.Cause(ctx); {
@@ -120,7 +121,7 @@ func (n *session) abortError(ctx context.Context, err error) error {
 }
 
 // close disconnects the subjects and stops the stores.
-func (n *session) close() error {
+func (n *testbed) close() error {
 	n.line.Clear()
 	var all []error
 	for _, s := range n.subjects {

@@ -175,7 +175,7 @@ func TestContractSentences(t *testing.T) {
 			got := Contract(&c.b.h)
 			require.Len(t, got, 1, "%+v", got)
 			require.Equal(t, verdict.Contradiction{Kind: c.kind, Operations: c.operations, Sentence: c.sentence}, got[0])
-			require.False(t, possible(&c.b.h))
+			require.False(t, satisfiesContract(&c.b.h))
 		})
 	}
 }

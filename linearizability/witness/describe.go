@@ -109,8 +109,9 @@ func (l *contractChecker) describeVersion(p version) string {
 	return fmt.Sprintf("the write that %s observed (revision %d)", l.clientName(p.by), p.revision)
 }
 
-// describeMoment says when the version p existed: before operation i was invoked if real-time order
-// shows that, and otherwise "by then", meaning by i's revision.
+// describeMoment returns a phrase for when the version p existed. That is "before client N asked"
+// if real-time order shows that p precedes operation i. Otherwise it is "by then", which means by
+// the revision of i.
 func (l *contractChecker) describeMoment(p version, i int32) string {
 	if p.by != none && l.Operations[p.by].Return < l.Operations[i].Invoke {
 		return "before " + l.clientName(i) + " asked"
@@ -227,7 +228,7 @@ func (t *keyHistory) describeMismatch(d precondition, p version, kind verdict.Ki
 		s += fmt.Sprintf(", but no client had written %s by then", history.Text(t.key))
 	case !p.present:
 		s += fmt.Sprintf(", but %s had removed the key %s", t.describeVersion(p), t.describeMoment(p, d.op))
-	case d.kind == isAbsent:
+	case d.kind == wantAbsent:
 		s += fmt.Sprintf(", but %s had taken effect %s and nothing removed it", t.describeVersion(p), t.describeMoment(p, d.op))
 	case p.hasValue:
 		s += fmt.Sprintf(", but what the key held was %s, from %s", p.value, t.describeVersion(p))
