@@ -7,16 +7,17 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// availabilityChecker verifies, during the safety phase, that a healthy quorum takes writes
-// whatever other nodes are down, and that its members keep up. Without it, a stall that the next
-// fault happens to resolve would go unnoticed.
+// availabilityChecker verifies, during the safety phase, that a healthy quorum takes writes however
+// many other nodes are down, and that the healthy members keep up with the commit index. Without
+// this checker, a stall that the next fault happens to resolve would go unnoticed.
 type availabilityChecker struct {
 	stalledSince int64  // since when a healthy quorum has taken no writes
 	healthySet   uint64 // a bit for each healthy process
-	stableSince  int64  // when healthySet last changed, or its progress was last checked
-	committed    uint64 // the commit index at stableSince
-	catchUp      catchUpTracker
-	applied      uint64 // the sum of the healthy members' applied indexes
+	// stableSince is when healthySet last changed, or when its members' progress was last checked.
+	stableSince int64
+	committed   uint64 // the commit index at stableSince
+	catchUp     catchUpTracker
+	applied     uint64 // the sum of the healthy members' applied indexes
 }
 
 // onAvailabilityCheck runs the availabilityChecker once a tick.
@@ -30,12 +31,13 @@ func onAvailabilityCheck(w *World, _ *event) {
 		set |= 1 << p.number
 	}
 	if set != s.healthySet {
-		// A node that has just returned gets time to catch up.
+		// The set has changed, so restart the wait: a node that has just returned needs time to
+		// catch up.
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
 	candidates := healthy
 	if l := w.leader(); l != nil && l.shutdown != nil {
-		// A stopping leader leads until its successor has all entries.
+		// A leader that is shutting down still serves writes until its successor has all entries.
 		candidates = append(slices.Clip(healthy), l)
 	}
 	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) || s.isApplyingBacklog(w, healthy) {
@@ -49,7 +51,8 @@ func onAvailabilityCheck(w *World, _ *event) {
 		w.probe(probeHealthyQuorum)
 		n := &w.plan.Node
 		for _, p := range healthy {
-			// With small limits on messages or applying, catching up may take longer.
+			// If the plan sets small limits on messages or on applying, a member may need longer to
+			// catch up, so the check is skipped.
 			if applied := p.node.Marks().Applied; applied < s.committed && n.MessageBytes == 0 && n.ApplyBytes == 0 {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it", p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
 			}
@@ -60,8 +63,9 @@ func onAvailabilityCheck(w *World, _ *event) {
 }
 
 // isApplyingBacklog reports whether there is no leader while a healthy member still applies
-// committed entries, and has made progress since the last call. A node with an unapplied membership
-// change may not campaign, and it may take long if it applies only a few bytes in each step.
+// committed entries, and has made progress since the last call. That is not a stall: a node with an
+// unapplied membership change may not campaign, and applying may take long if the plan allows only
+// a few bytes in each step.
 func (s *availabilityChecker) isApplyingBacklog(w *World, healthy []*process) bool {
 	behind, applied := false, uint64(0)
 	for _, p := range healthy {
@@ -82,7 +86,9 @@ func (w *World) healthyQuorum() []*process {
 		return nil
 	}
 	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil && l.corruption.part == plan.PartSnapshot {
-		return nil // a node waits before it replaces a second damaged snapshot
+		// A node waits before it replaces a second corrupted snapshot, and followers that need the
+		// snapshot cannot catch up meanwhile.
+		return nil
 	}
 	var isolated [plan.NodesMax + plan.SparesMax + 1]bool
 	for i := range w.faults.undo {
@@ -126,7 +132,7 @@ func (w *World) healthyQuorum() []*process {
 }
 
 // hasServingLeader reports whether one of the processes leads and has committed an entry of its own
-// term. It may still have many entries to apply.
+// term. Such a leader counts as serving even if it still has many entries to apply.
 func (w *World) hasServingLeader(all []*process) bool {
 	for _, p := range all {
 		if p.role.State == cluster.Leader && w.checks.committed[p.node.Marks().Commit].id.term == p.role.Term {
@@ -136,8 +142,9 @@ func (w *World) hasServingLeader(all []*process) bool {
 	return false
 }
 
-// onStallCheck verifies, once a tick while a disk hangs, that this alone does not stop the cluster.
-// If the other nodes are healthy and form a quorum, one of them must take writes within stallMax.
+// onStallCheck verifies, once a tick while the disk of process ev.a hangs, that one hanging disk
+// does not stop the cluster. If the other nodes are healthy and form a quorum, one of them must
+// take writes within stallMax. ev.b identifies the hang.
 func onStallCheck(w *World, ev *event) {
 	p := w.process(ev.a)
 	d := &p.disk
@@ -145,7 +152,8 @@ func onStallCheck(w *World, ev *event) {
 		return
 	}
 	catchesUp := d.catchUp.isCatchingUp(w, p)
-	// A leader that has not tried to write cannot know of the hang yet.
+	// A leader that has not tried to write cannot know yet that its disk hangs, so that time does
+	// not count as a stall.
 	if w.acceptsWrites() || !w.isHealthyExcept(p) || catchesUp || w.leader() == p && !p.isWriting() {
 		d.stalledSince = w.now
 	}
@@ -156,12 +164,12 @@ func onStallCheck(w *World, ev *event) {
 	w.reschedule(ev, int64(w.plan.Node.Tick))
 }
 
-// stallElections is for how many election timeouts a cluster may take no writes. With a node's
-// defaults that is 5 s.
+// stallElections is the number of election timeouts for which a healthy quorum may take no writes.
+// With a node's default timings that is 5 s.
 const stallElections = 10
 
-// stallMax returns the longest allowed stall in nanoseconds. It allows for a network and disks that
-// are slow compared with the election timeout.
+// stallMax returns the longest time for which a healthy quorum may take no writes, in nanoseconds.
+// It allows for a network and disks that are slow compared with the election timeout.
 func (w *World) stallMax() int64 {
 	n := &w.plan.Network
 	slow := 2*int64(n.LatencyMax+w.plan.Disk.SyncMax) + int64(n.ReorderMax)
@@ -169,7 +177,7 @@ func (w *World) stallMax() int64 {
 }
 
 // acceptsWrites reports whether the newest leader takes writes: its disk responds, and it has
-// committed an entry of its own term. It may still have many entries to apply.
+// committed an entry of its own term. Entries that the leader has yet to apply do not matter.
 func (w *World) acceptsWrites() bool {
 	l := w.leader()
 	return l != nil && l.disk.hangs == 0 && w.checks.committed[l.node.Marks().Commit].id.term == l.role.Term
@@ -203,8 +211,8 @@ func (w *World) isHealthyExcept(p *process) bool {
 
 // catchUpTracker detects that writes are delayed only because voters are catching up, which may
 // happen one entry at a time. The availability checks do not count that time as a stall.
-// the sum of the voters' last indexes at the previous call
-type catchUpTracker struct{ reached uint64 }
+// lastIndexSum is the sum of the voters' last log indexes at the previous call of isCatchingUp.
+type catchUpTracker struct{ lastIndexSum uint64 }
 
 // isCatchingUp reports whether a quorum needs voters that are behind, and the voters have made
 // progress since the last call. It ignores the process except, which may be nil.
@@ -226,8 +234,8 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 			current++
 		}
 	}
-	before := l.reached
-	l.reached = reached
+	before := l.lastIndexSum
+	l.lastIndexSum = reached
 	return 2*current <= voters && reached > before
 }
 
@@ -248,8 +256,8 @@ func (w *World) catchUpTarget(except *process) uint64 {
 	return index
 }
 
-// checkReadiness verifies that a restarted node that reports to be ready has applied everything
-// that was committed before it stopped.
+// checkReadiness verifies that a restarted node whose readiness probe succeeds has applied the log
+// up to committed, which was the commit index when the node stopped.
 func (p *process) checkReadiness(committed uint64) {
 	if applied := p.node.Marks().Applied; applied < committed {
 		p.w.fail("readiness", "n%d says that it is ready, but has applied %d, and %d was committed before it was stopped",

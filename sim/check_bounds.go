@@ -40,14 +40,15 @@ func (b *boundsChecker) init(w *World) {
 // each new term and vote, and no setting limits those.
 const votesWaitingMax = 64
 
-// While a follower needs a snapshot, the log's tail in memory may grow to pinnedTail times its
-// limit, or to one entry for each pinnedTailBytes of data.
+// While a follower needs a snapshot, the leader's in-memory log tail may grow to pinnedTail times
+// its limit, or to one entry for each pinnedTailBytes of data in the state machine.
 const (
 	pinnedTail      = 8
 	pinnedTailBytes = 4 * 512
 )
 
-// entryOverheadBytes is what a node counts for an entry in addition to its data.
+// entryOverheadBytes is the size that a node's limits count for each log entry in addition to the
+// entry's data.
 const entryOverheadBytes = 16
 
 // checkStep checks a node after a step, before the step's effects are carried out.
@@ -58,8 +59,9 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 	if most := max(b.config.AppendsInflightMax, b.config.InflightMax) + votesWaitingMax; q.Appends > most {
 		b.w.fail("bounds", "n%d has %d appends waiting for its disk; up to %d", p.number, q.Appends, most)
 	}
-	// Raft learns of applied entries only when its entire batch is applied, and the rest of the
-	// batch may be waiting for the disk.
+	// The in-memory tail is checked only when applying has caught up. Raft learns of applied
+	// entries only when the entire batch that it handed out is applied, and the rest of the batch
+	// may be waiting for the disk.
 	if !e.More && s.Applied == s.Commit {
 		m := p.node.Machine()
 		b.checkTail(p, q.Tail, int(s.Last)-int(s.Applied), int(m.DataBytes()+m.HistoryBytes()))
@@ -92,8 +94,8 @@ func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster
 	}
 }
 
-// checkTail checks the number of entries in memory. Unapplied entries are always allowed, however
-// many there are.
+// checkTail verifies that the held entries in a node's memory are within the limit. needed is the
+// number of unapplied entries, which are always allowed. data is the state machine's size in bytes.
 func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
 	if most := max(needed, pinnedTail*int(b.config.TailEntries), data/pinnedTailBytes); held > most {
 		b.w.fail("bounds", "n%d keeps %d entries in memory; up to %d", p.number, held, most)
@@ -127,7 +129,8 @@ func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.Entry) {
 	n, bytes := len(batch.Commands), len(e.GetData())
 	b.entryBytesMax = max(b.entryBytesMax, bytes)
-	// An upgrade does not count: the node puts it before the command that needs it.
+	// An Upgrade command does not count toward the limits: the node inserts it before the first
+	// command that needs the newer format.
 	if n > 0 && batch.Commands[0].Kind == kv.Upgrade {
 		n, bytes = n-1, bytes-batch.Commands[0].Size()
 	}
@@ -187,22 +190,23 @@ func (b *boundsChecker) checkLogSize(p *process) {
 	}
 }
 
-// snapshotFilesMax is how many snapshot files a disk may hold: the two that are kept, the received
-// ones that are held until their marks are in the log, as many again that no mark refers to yet,
-// one being saved and one being received.
+// snapshotFilesMax is how many snapshot files a disk may hold: the two newest, which are kept; the
+// received ones that the store holds until the log records them; as many received ones again that
+// the log does not refer to yet; one being saved; and one being received.
 const snapshotFilesMax = 2 + 2*storage.HeldMax + 2
 
 // checkDiskUsage verifies that a process has deleted the snapshots and segments that it does not
 // need.
 func (c *safetyChecker) checkDiskUsage(p *process) {
-	// This lists the current names, not the durable ones: a removal becomes durable only together
-	// with the name of the next snapshot.
+	// List the current file names, not the durable ones: the removal of a snapshot file becomes
+	// durable only together with the name of the next snapshot.
 	if names, err := p.disk.mem.List(snapshotDir); err != nil {
 		c.w.fail("disk", "the snapshots of n%d can't be listed: %v", p.number, err)
 	} else if len(names) > snapshotFilesMax {
 		c.w.fail("bounds", "n%d has %d snapshot files at the end; up to %d", p.number, len(names), snapshotFilesMax)
 	}
-	// On a hanging disk the mark cannot reach the log.
+	// The store holds a received snapshot until the log records it, which cannot happen on a
+	// hanging disk.
 	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
 		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
 	}

@@ -108,27 +108,27 @@ func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedCha
 }
 
 // checkQuorumDurable verifies that a newly committed entry is durable on the disks of a quorum.
-func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, mark entryID, changed *cluster.Membership) {
-	held, of := c.countDurableCopies(&p.members, index, mark)
+func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, id entryID, changed *cluster.Membership) {
+	held, of := c.countDurableCopies(&p.members, index, id)
 	if 2*held <= of && changed != nil {
-		// A membership change applied in this step may have caused the commit. The new, smaller
-		// quorum is then sufficient.
-		held, of = c.countDurableCopies(changed, index, mark)
+		// A membership change that was applied in this step may have caused the commit. A quorum of
+		// the new, smaller membership is then sufficient.
+		held, of = c.countDurableCopies(changed, index, id)
 	}
 	if 2*held <= of {
-		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters", p.number, index, mark.term, held, of)
+		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters", p.number, index, id.term, held, of)
 	}
 }
 
 // countDurableCopies returns how many voters have an entry on disk, and the number of voters. There
 // are no joint configurations: members change one at a time.
-func (c *safetyChecker) countDurableCopies(m *cluster.Membership, index uint64, mark entryID) (held, of int) {
+func (c *safetyChecker) countDurableCopies(m *cluster.Membership, index uint64, id entryID) (held, of int) {
 	for _, member := range m.Members {
 		if member.Learner {
 			continue
 		}
 		of++
-		if c.w.process(member.ID).heldDurably(member.Instance, index, mark) {
+		if c.w.process(member.ID).heldDurably(member.Instance, index, id) {
 			held++
 		}
 	}

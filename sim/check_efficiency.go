@@ -39,7 +39,7 @@ func (e *efficiencyChecker) init(w *World) {
 	}
 }
 
-// resetNode begins tracking a new incarnation.
+// resetNode forgets what was tracked for a process, because it has restarted.
 func (e *efficiencyChecker) resetNode(p *process) {
 	clear(e.peers[p.number])
 	clear(e.readIndexRequests[p.number])
@@ -97,7 +97,8 @@ func (e *efficiencyChecker) recordEvent(p *process, input *cluster.Event, term u
 				s.probing = true
 			}
 		case m.GetType() == raftpb.MsgAppResp && m.GetTerm() == term && p.role.State == cluster.Leader:
-			// A response that arrives before the node leads belongs to an earlier term.
+			// Only a leader's responses are tracked: one that arrives before the node leads answers
+			// an append of an earlier term.
 			if s := e.peerState(p, m.GetFrom(), term); s != nil {
 				e.checkAppendResponse(p, s, m)
 			}
@@ -125,8 +126,8 @@ func (e *efficiencyChecker) checkAppendResponse(p *process, s *replicationState,
 	}
 }
 
-// stepsBackMax is how often probing may go back, in addition to once for each term in the leader's
-// log and in the follower's.
+// stepsBackMax is how often a leader may move back to an earlier index while it probes a follower's
+// log, in addition to once for each term in the leader's log and in the follower's.
 const stepsBackMax = 8
 
 // countTerms counts the distinct terms in a process's log.
@@ -141,7 +142,7 @@ func (e *efficiencyChecker) countTerms(p *process) (n int) {
 }
 
 // checkAppend verifies that an append message holds consecutive entries, and that none is resent
-// without a reason.
+// without a reason. wrote is true if a log write became durable in this step.
 func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint64, wrote bool) {
 	s := e.peerState(p, m.GetTo(), term)
 	if s == nil || m.GetTerm() != term {
@@ -160,7 +161,8 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 	if !s.probing && s.sent != 0 && first <= s.sent && !waited {
 		e.w.fail("economy", "n%d sends n%d entry %d again, and nothing says that it was lost", p.number, m.GetTo(), first)
 	}
-	// In the step in which probing ended, the message may predate the response that ended it.
+	// Do not record the message in the step in which probing ended: the leader may have created it
+	// before the response that ended the probing.
 	if s.replicatingStep != e.w.nodeSteps {
 		s.sent, s.sentStep = m.GetIndex()+uint64(len(m.GetEntries())), e.w.nodeSteps
 	}

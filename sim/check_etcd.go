@@ -10,36 +10,36 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// object is a key as etcd's clients see it. The zero value is an absent key.
-type object struct {
+// etcdObject is a key as etcd's clients see it. The zero value is an absent key.
+type etcdObject struct {
 	key, value                 string
 	created, modified, version int64
 }
 
-// committedRevision returns the revision of the committed log.
+// committedRevision returns the store's revision after the committed log, in etcd's numbering.
 func (c *controller) committedRevision() int64 { return int64(c.w.checks.model.Summary().Revision) + 1 }
 
 // objectAt returns a key as of a revision, according to the reference model.
-func (c *controller) objectAt(key string, revision int64) object {
+func (c *controller) objectAt(key string, revision int64) etcdObject {
 	if h := c.w.checks.model.Keys[key]; h != nil {
 		for _, s := range slices.Backward(h.Versions) {
 			switch {
 			case int64(s.Revision) >= revision:
 			case s.Exists:
-				return object{key, string(s.Item.Value), int64(s.Item.CreateRevision) + 1, int64(s.Item.ModRevision) + 1, int64(s.Item.Version)}
+				return etcdObject{key, string(s.Item.Value), int64(s.Item.CreateRevision) + 1, int64(s.Item.ModRevision) + 1, int64(s.Item.Version)}
 			default:
-				return object{}
+				return etcdObject{}
 			}
 		}
 	}
-	return object{}
+	return etcdObject{}
 }
 
 // checkRange describes how a response differs from the reference model at a revision, or returns
 // "". It also updates the controller's known mod revisions.
 func (c *controller) checkRange(q *pb.RangeRequest, r *pb.RangeResponse, revision int64) string {
-	var want, got []object
-	for _, key := range objects {
+	var want, got []etcdObject
+	for _, key := range objectKeys {
 		if key == string(q.Key) || key > string(q.Key) && key < string(q.RangeEnd) {
 			o := c.objectAt(key, revision)
 			if c.known[key] = o.modified; o.modified != 0 {
@@ -53,7 +53,7 @@ func (c *controller) checkRange(q *pb.RangeRequest, r *pb.RangeResponse, revisio
 		want = want[:q.Limit]
 	}
 	for _, v := range r.GetKvs() {
-		got = append(got, object{string(v.Key), string(v.Value), v.CreateRevision, v.ModRevision, v.Version})
+		got = append(got, etcdObject{string(v.Key), string(v.Value), v.CreateRevision, v.ModRevision, v.Version})
 	}
 	if !slices.Equal(got, want) || r.GetCount() != count || r.GetMore() != more {
 		return fmt.Sprintf("at revision %d it reads %+v of %d (more: %t); by the log it is %+v of %d", revision, got, r.GetCount(), r.GetMore(), want, count)

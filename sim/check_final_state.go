@@ -65,8 +65,8 @@ func (c *safetyChecker) isDeletedLater(o *history.Operation) bool {
 	return slices.ContainsFunc(c.model.Changes[o.Revision:], func(did model.Change) bool { return deletes(did) || slices.ContainsFunc(did.More, deletes) })
 }
 
-// checkLogReplay applies the entire committed log to a new state machine. The result must equal the
-// leader's state, including the sessions and their cached results.
+// checkLogReplay applies the entire committed log to a new state machine. The result must equal m,
+// the state of leader l, including the sessions and their cached results.
 func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 	fresh, err := kv.New(kv.Options{Shards: 1, SessionsMax: m.Options().SessionsMax, SessionWindow: m.Options().SessionWindow})
 	if err != nil {

@@ -15,16 +15,19 @@ type heartbeatRound struct {
 	at           int64
 }
 
-// leaseState tracks the heartbeats that a leader lease may be based on.
+// leaseState tracks the heartbeats of a leader and their acknowledgements, from which the checker
+// computes how long its leader lease may last.
 type leaseState struct {
-	rounds      []heartbeatRound
-	ackedAt     []int64 // by process number: the send time of the last round that it answered
-	until       int64   // the end of the leader lease after the previous step
-	frozenNanos int64   // the clock's frozenNanos when the leader lease was last extended
+	rounds []heartbeatRound
+	// ackedAt holds, by process number, the send time of the last round that the peer acknowledged.
+	ackedAt     []int64
+	until       int64 // the end of the leader lease after the previous step
+	frozenNanos int64 // the clock's frozenNanos when the leader lease was last extended
 }
 
 // checkLeaderLease verifies that a leader lease lasts no longer than a quorum has promised not to
-// vote, whether or not another leader is elected in the excess time.
+// vote for another node. A longer leader lease is a failure even if no other leader is elected in
+// the excess time.
 func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cluster.Event, e *cluster.Effects) {
 	if !c.w.plan.Node.LeaseReads || p.role.State != cluster.Leader {
 		return
@@ -82,8 +85,8 @@ func hasLocalRead(events []cluster.Event, e *cluster.Effects) bool {
 }
 
 // checkLeaseRead verifies that the leader lease has not expired when a read uses it, whether or not
-// another node leads yet. Time in which the clock was frozen counts, except for the drift that
-// leader leases tolerate.
+// another node leads yet. Time in which the leader's clock was frozen counts as elapsed, except for
+// the drift that leader leases tolerate.
 func (c *protocolChecker) checkLeaseRead(p *process, t *leaseState, now int64) {
 	unnoticed := max(0, p.clock.frozenNanos-t.frozenNanos-c.w.checks.bounds.config.LeaseDriftNanos)
 	if late := now + unnoticed - t.until; late >= 0 {
@@ -111,9 +114,9 @@ func (t *leaseState) recordAck(m *raftpb.Message) {
 	}
 }
 
-// checkLeaderLeaseOverlap verifies that no node is elected while an earlier leader's lease lasts.
-// This finds the possibility of a stale read even if no read happens at that moment. A leader lease
-// of a later term is ignored: a node that learns of its election that late can commit nothing.
+// checkLeaderLeaseOverlap verifies that no node is elected while an earlier leader's leader lease
+// lasts. This finds the possibility of a stale read even if no read happens at that moment. A
+// leader lease of a later term than p's is ignored, because p can then commit nothing.
 func (c *safetyChecker) checkLeaderLeaseOverlap(p *process, term uint64) {
 	for _, q := range c.w.processes {
 		if !q.up || q == p || q.role.State != cluster.Leader || q.role.Term > term {

@@ -25,8 +25,8 @@ func (h *lockClient) checkAcquired(fence uint64) {
 	w.after(h.random.Between(0, 8_000_000_000), onReleaseLock, uint64(h.number), h.generation, nil)
 }
 
-// checkNoEarlyExpiry verifies, after each commit, that no lease has expired while its client still
-// relies on it.
+// checkNoEarlyExpiry verifies, after each commit, that no lease has expired while its lock client
+// still relies on it.
 func (w *World) checkNoEarlyExpiry() {
 	for _, h := range w.lockClients {
 		if h.lease != 0 && !h.revoking && w.now < h.leasePolicy.LostAt() && w.checks.model.Lease(h.lease) == nil {
@@ -55,9 +55,10 @@ func (w *World) checkLeasesExpire() bool {
 	return false
 }
 
-// checkLogTime verifies that a leader's batches add no more to the log's time than has passed since
-// its election, because earlier leaders may have counted the time before. Without this check the
-// bug would show only if a keep-alive happened to be late at that moment.
+// checkLogTime verifies that a leader's batches advance the log's time, by which leases expire, by
+// no more than has passed since its election. Earlier leaders may have counted the time before the
+// election. Without this check, time that is counted twice would show only if a keep-alive happened
+// to be late at that moment.
 func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
 	if p.role.State != cluster.Leader || p.role.Term != term {
 		return

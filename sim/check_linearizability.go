@@ -8,10 +8,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// guessRevisions derives from the committed log the revision of each write with an unknown outcome,
-// by index in the history. This spares the linearizability checker a search. If the log does not
-// show which of several deletes took effect, any candidate is chosen: a wrong guess costs a search,
-// but never changes the verdict.
+// guessRevisions returns the revision of each write with an unknown outcome, by index in the
+// history. It derives them from the committed log, which spares the linearizability checker a
+// search. If the log does not show which of several deletes took effect, any candidate is chosen: a
+// wrong guess costs a search, but never changes the verdict.
 func (w *World) guessRevisions() map[int]uint64 {
 	changes, ops := w.checks.model.Changes, w.history.h.Operations
 	values := make(map[string]uint64, len(changes)) // each value is written once
@@ -92,7 +92,7 @@ func (w *World) mayHaveDeleted(o *history.Operation, revision uint64) bool {
 
 // SearchSteps bounds the linearizability checker's search for an order of one key's operations.
 // Revisions usually determine the order. Where they do not, a hundred times as many steps do not
-// find it either, and cost more than the rest of the run.
+// find the order either, and cost more than the rest of the run.
 const SearchSteps = 50_000
 
 // checkLinearizability verifies that the clients' history is linearizable.

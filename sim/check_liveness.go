@@ -8,9 +8,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// finalChecks holds the requests that are sent, one at a time, to the quiescent cluster. A cluster
-// that answers no client would be quiescent too, so every kind of operation must succeed and every
-// member must serve a read.
+// finalChecks holds the final requests: client operations that are sent, one at a time, to the
+// quiescent cluster at the end of a run. A cluster that answers no client would be quiescent too,
+// so every kind of operation must succeed and every member must serve a read.
 type finalChecks struct {
 	operations []plan.Operation
 	sent       int
@@ -77,9 +77,11 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	case d.Outcome == policy.Done:
 	case reason == policy.ReasonDataFull && w.plan.Node.DataBytes > 0:
 	case reason == policy.ReasonSessionExpired && k.unknown:
-		// A client opens a new session only if no attempt can have taken effect.
+		// The failure is legitimate: a client replaces an expired session only if no attempt can
+		// have taken effect.
 	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.plan.Network.LossPPM+w.plan.Network.ReorderPPM > 0:
-		// The request may be lost or late, and without a session it is not retried.
+		// The failure is legitimate: the network may lose or delay the request, and a client
+		// without a session does not retry it.
 	case !w.canLose(nil): // an earlier membership change has destroyed the quorum
 		w.probe(probeNoQuorum)
 		w.finished = true
@@ -109,12 +111,13 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 	}
 }
 
-// isQuiescent reports whether every call has finished and all members have applied the same log.
+// isQuiescent reports whether the cluster has nothing left to do: every call has finished, all
+// members have applied the same log, all leases have expired, and all watchers are up to date.
 func (w *World) isQuiescent() bool { return w.pendingWork() == "" }
 
 // pendingWork describes what keeps the cluster from being quiescent, or returns "".
 func (w *World) pendingWork() string {
-	if w.arrived < len(w.plan.Operations) {
+	if w.operationsDue < len(w.plan.Operations) {
 		return "not every operation has begun"
 	}
 	for _, c := range w.clients {
@@ -147,7 +150,7 @@ func (w *World) pendingWork() string {
 		if p.node.Marks().Applied != s.Applied {
 			return "a member lags"
 		}
-		// The member may be about to depose the leader.
+		// A member with another term or leader may be about to depose the leader.
 		if p.role.Term != l.role.Term || p.role.Leader != l.number {
 			return "a member does not follow the leader"
 		}

@@ -9,8 +9,9 @@ import (
 )
 
 // protocolChecker verifies the Raft rules that each node must obey locally. One violation rarely
-// does harm: other nodes must fail at the same time, or the next election repairs it. So the
-// checker fails on the offending message instead of waiting for a visible effect.
+// does harm: data is lost only if other nodes fail at the same time, and often the next election
+// repairs the damage. So the checker fails on the offending message instead of waiting for a
+// visible effect.
 type protocolChecker struct {
 	w     *World
 	nodes []nodeState // by process number-1
@@ -23,7 +24,8 @@ type nodeState struct {
 	leaderHeardAt     int64 // the last heartbeat from the leader of its term
 	// peerHeardAt is when each peer last responded.
 	peerHeardAt []int64
-	// leaderSince is the start of its leadership, or the last membership change.
+	// leaderSince is the start of the node's leadership, or the last membership change if that is
+	// later.
 	leaderSince int64
 	// votableTerm is, by peer, the highest term in which the peer requested a vote that the node
 	// was allowed to grant.
@@ -32,12 +34,12 @@ type nodeState struct {
 	diskHeardAt int64  // when its disk last completed a write or was idle
 	// heartbeatAckedAt is when the node last answered a heartbeat that may extend a leader lease.
 	heartbeatAckedAt int64
-	// restarted is set if the node must not vote at first, because it may have answered such a
-	// heartbeat before its restart.
+	// restarted is set if the node must not vote during its first election timeout, because before
+	// its restart it may have answered a heartbeat that extended a leader lease.
 	restarted bool
 	lease     leaseState
 	applied   uint64 // the applied index
-	// appliedAt is when it last applied something, or had nothing that it could apply.
+	// appliedAt is when the node last applied an entry, or had none that it could apply.
 	appliedAt int64
 	matched   uint64 // the highest index that a leader has sent to this incarnation
 	// now is the latest reading of the node's clock. logTime is the reading at its election plus
@@ -49,7 +51,7 @@ func (c *protocolChecker) init(w *World) {
 	c.w, c.nodes = w, make([]nodeState, w.plan.Nodes+w.plan.Spares)
 }
 
-// resetNode begins tracking a new incarnation.
+// resetNode resets the state of a process that has started with the recovered state r.
 func (c *protocolChecker) resetNode(p *process, r *cluster.Recovered) {
 	n := len(c.w.processes) + 1
 	c.nodes[p.number-1] = nodeState{lastTickAt: -1, leaderHeardAt: -never, peerHeardAt: slices.Repeat([]int64{-never}, n), votableTerm: make([]uint64, n), commit: p.node.Marks().Commit,
@@ -60,7 +62,7 @@ func (c *protocolChecker) resetNode(p *process, r *cluster.Recovered) {
 // leader may resign. It matches the value in package cluster.
 const hangElections = 3
 
-// never is more ticks than any run has. Its negation is the time of something that has not
+// never is more ticks than any run has. -never stands for the time of an event that has not
 // happened.
 const never = 1 << 40
 
@@ -120,8 +122,8 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 }
 
 // checkFollowerCommit verifies that a follower commits only entries that it has matched with a
-// leader's log since its start. Earlier acknowledgements are no proof: a disk that loses its last
-// writes brings back the entries that those had overwritten.
+// leader's log since its start. Acknowledgements from before the restart are no proof: a disk that
+// loses its last writes brings back the entries that those writes had overwritten.
 func (c *protocolChecker) checkFollowerCommit(p *process, b *nodeState, events []cluster.Event, commit uint64) {
 	for i := range events {
 		switch m := events[i].Message; {
@@ -140,31 +142,31 @@ func (c *protocolChecker) checkFollowerCommit(p *process, b *nodeState, events [
 // recordVoteRequests records which vote requests the node may grant. A node that has heard from its
 // leader recently must ignore a campaign, unless the campaign is part of a leader transfer.
 func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []cluster.Event) {
-	free := p.role.Leader == 0 || b.ticks-b.leaderHeardAt >= int64(c.w.plan.Node.ElectionTicks)
+	mayVote := p.role.Leader == 0 || b.ticks-b.leaderHeardAt >= int64(c.w.plan.Node.ElectionTicks)
 	for i := range events {
 		m := events[i].Message
 		switch {
 		case events[i].Kind != cluster.EventReceive:
-			free = free || isPeerExit(events[i])
+			mayVote = mayVote || isPeerExit(events[i])
 		case m.GetType() == raftpb.MsgHeartbeat && m.GetTerm() >= p.role.Term && m.GetCommit() <= p.lastMarks.Last:
 			b.heartbeatAckedAt = b.ticks
-			free = free || m.GetTerm() > p.role.Term
+			mayVote = mayVote || m.GetTerm() > p.role.Term
 		case m.GetType() == raftpb.MsgTimeoutNow:
-			free = true // the node campaigns, and may then vote in a later term
+			mayVote = true // the node campaigns, and may then vote in a later term
 		case (m.GetType() == raftpb.MsgVote || m.GetType() == raftpb.MsgPreVote) && c.mustWithholdVote(b, m):
 		case m.GetType() != raftpb.MsgVote && m.GetType() != raftpb.MsgPreVote:
-			// A later term leaves the node without a leader.
-			free = free || m.GetTerm() > p.role.Term
-		case free || m.GetTerm() <= p.role.Term || len(m.GetContext()) > 0:
-			free = free || len(m.GetContext()) > 0
+			// A message of a later term leaves the node without a leader, so it is free to vote.
+			mayVote = mayVote || m.GetTerm() > p.role.Term
+		case mayVote || m.GetTerm() <= p.role.Term || len(m.GetContext()) > 0:
+			mayVote = mayVote || len(m.GetContext()) > 0
 			b.votableTerm[m.GetFrom()] = max(b.votableTerm[m.GetFrom()], m.GetTerm())
 		}
 	}
 }
 
-// mustWithholdVote reports whether a leader lease forbids the node to vote. An answered heartbeat
-// binds the node for an election timeout, even if it has since learned of a later term or
-// restarted.
+// mustWithholdVote reports whether a leader lease forbids the node to grant vote request m. After
+// answering a heartbeat, the node must not vote for an election timeout, even if it has since
+// learned of a later term or restarted.
 func (c *protocolChecker) mustWithholdVote(b *nodeState, m *raftpb.Message) bool {
 	elections := int64(c.w.plan.Node.ElectionTicks)
 	return c.w.plan.Node.LeaseReads && (b.restarted && b.ticks < elections || b.ticks-b.heartbeatAckedAt < elections && len(m.GetContext()) == 0)
@@ -284,9 +286,9 @@ func (c *protocolChecker) removesMember(p *process, e *raftpb.Entry, member uint
 }
 
 // checkAppendAfterRemoval verifies that a leader appends nothing after its own unapplied removal.
-// Its log would be the longest, so it would refuse its vote to all others. The same applies to the
-// removal of any one of an even number of voters, whose vote the others need until they know of the
-// removal.
+// The leader's log would be the longest, so it would refuse its vote to all other nodes. The same
+// rule applies to the removal of any voter from an even number of voters, because the others need
+// that voter's vote until they know of the removal.
 func (c *protocolChecker) checkAppendAfterRemoval(p *process, index uint64) {
 	i := c.firstUnappliedChange(p, index-1)
 	if i == 0 {
@@ -317,7 +319,8 @@ func countVoters(m *cluster.Membership) (count int) {
 // checkApplyProgress verifies that a node applies committed entries within ticksMax ticks once they
 // are on its disk.
 func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluster.Marks, ticksMax int64) {
-	// A large entry may be applied one key a step, and steps may be a tick apart.
+	// An unchanged applied index can still be progress: a large entry may be applied one key per
+	// step, and steps may be a tick apart.
 	inParts := p.machine.Applying() && p.replica.More()
 	if inParts || m.Applied != b.applied || m.Applied == m.Commit || p.node.Queues().Appends > 0 || p.machine.Released() {
 		b.applied, b.appliedAt = m.Applied, b.ticks
@@ -328,7 +331,8 @@ func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluste
 }
 
 // checkTransferTarget verifies that a leader sends TimeoutNow only to a node that has all its
-// entries. Another node cannot win the election, and the cluster has no leader meanwhile.
+// entries. A node that lacks entries cannot win the election, and the cluster has no leader
+// meanwhile.
 func (c *protocolChecker) checkTransferTarget(p *process, to uint64) {
 	q := c.w.process(to)
 	if member, _ := p.members.Find(to); member.Instance != q.instance {
@@ -342,7 +346,8 @@ func (c *protocolChecker) checkTransferTarget(p *process, to uint64) {
 }
 
 // checkCommitProgress verifies that a leader commits an entry of its own term once a quorum has
-// acknowledged it. A later entry would commit it too, but there may never be one.
+// acknowledged it. Committing a later entry would commit this one too, but a later entry may never
+// be proposed.
 func (c *protocolChecker) checkCommitProgress(p *process) {
 	s := p.node.Marks()
 	if c.w.checks.view(p).last() <= s.Commit {

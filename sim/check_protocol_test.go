@@ -27,7 +27,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 	}
 	for _, c := range []struct {
 		kind, says string
-		// the leader, a follower, and where they stand
+		// The leader, a follower, and their terms and log indexes.
 		show func(w *World, l, f *process, last cluster.Marks)
 	}{
 		{"patience", "campaigns", func(w *World, l, f *process, last cluster.Marks) {
@@ -67,7 +67,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.checks.recordAppend(l, w.checks.view(l), a)
 			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
 		}},
-		// it has forgotten whom it follows, and not what it has promised
+		// The node has forgotten its leader, but is still bound by the heartbeat that it answered.
 		{"patience", "gives", func(w *World, l, f *process, last cluster.Marks) {
 			w.plan.Node.LeaseReads = true
 			w.protocol.nodes[f.number-1].heartbeatAckedAt = w.protocol.nodes[f.number-1].ticks
@@ -76,7 +76,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		}},
 		{"lease", "promised", func(w *World, l, f *process, last cluster.Marks) {
 			w.plan.Node.LeaseReads = true
-			// as if it had begun now, without any answer
+			// As if the leadership had just begun, and no peer had responded.
 			w.protocol.nodes[l.number-1].lease.until = -1
 			w.stepWithMessage(l, nil)
 		}},
@@ -152,7 +152,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			mark := cluster.SnapshotMark{Index: last.Last, Term: last.Term}
 			_, err := f.store.CreateSnapshot(mark)
 			require.NoError(t, err)
-			f.checkSnapshotAborted(mark, errStream)
+			f.checkSnapshotAborted(mark, errTransferBroken)
 		}},
 		{"transfer", "lacks", func(w *World, l, f *process, last cluster.Marks) {
 			w.checks.recordAppend(l, w.checks.view(l), appendOf(entry(last.Last+1, last.Term)))

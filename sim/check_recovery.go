@@ -16,7 +16,7 @@ func (p *process) handleStartError(err error) {
 	switch {
 	case errors.Is(err, errUnformed):
 		p.exit(err)
-		p.after(0, retryHandshake, nil)
+		p.after(0, onHandshakeRetry, nil)
 	case isInjected(err):
 		p.w.probe(probeRecoveryError)
 		p.exit(err)
@@ -46,8 +46,8 @@ func (p *process) checkSwapRefusal(err error) {
 	p.exit(err)
 }
 
-// checkStartAfterCorruption verifies that a successful start was allowed despite the injected
-// corruption.
+// checkStartAfterCorruption is called after a successful start. It fails the run if the node should
+// have detected the injected corruption and refused to start.
 func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
 	if p.corruption == nil {
 		return
@@ -65,7 +65,7 @@ func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
 		}
 		p.w.probe(probeCorruptSnapshotSkipped)
 	}
-	p.corruption, p.lost = nil, false
+	p.corruption, p.dataLost = nil, false
 }
 
 // explains reports whether err is the error that this corruption must cause.
@@ -80,7 +80,8 @@ func (r *corruption) explains(err error) bool {
 	switch r.part {
 	case plan.PartLog:
 		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from && damage.Offset <= r.off
-	case plan.PartSnapshot, plan.PartEnd: // the last frame may hold the mark of a snapshot
+	case plan.PartSnapshot, plan.PartEnd:
+		// The last frame may hold the log's record of a snapshot.
 		return errors.As(err, &gap)
 	case plan.PartIdentity:
 		return errors.As(err, &damage) && damage.File == r.name
@@ -88,7 +89,7 @@ func (r *corruption) explains(err error) bool {
 	return false
 }
 
-// isInVersion reports whether the byte is part of the file's format version.
+// isInVersion reports whether the corrupted byte is part of the file's format version.
 func (r *corruption) isInVersion() bool {
 	if r.part == plan.PartIdentity {
 		return r.off >= int64(len("lockstep identity ")) && r.off <= int64(len("lockstep identity 1"))
@@ -109,5 +110,6 @@ func (p *process) checkStartAfterLostWrite() {
 	}
 }
 
-// forgetAcks releases a process from the acknowledgements that it has lost.
+// forgetAcks makes the checker forget which entries a process has acknowledged, because an injected
+// fault has destroyed them.
 func (c *safetyChecker) forgetAcks(p *process) { c.view(p).ackedIndex = 0 }

@@ -49,7 +49,8 @@ func sequenceError(v *response) policy.Reason {
 	return policy.ReasonNone
 }
 
-// checkReplies checks the node's own replies, regardless of how the replica passes them on.
+// checkReplies verifies that each reply of a node answers an open request, and that the results of
+// writes match the reference model. It sees the replies before the replica passes them on.
 func (p *process) checkReplies(replies []cluster.Reply) {
 	for i := range replies {
 		e := &replies[i]

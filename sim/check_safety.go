@@ -46,15 +46,17 @@ type committedEntry struct {
 	commitTerm uint64        // the term of the first node that committed the entry
 }
 
-// logView is the checker's copy of one process's log, with the promises that the process has made.
+// logView is the checker's copy of one process's log, together with the votes and acknowledgements
+// that the process has sent.
 type logView struct {
 	entries []logEntry // durable or not
 	first   uint64     // the index of entries[0]; 0 for a new directory
 	commit  uint64     // reset at each start
 	applied uint64
 	term    uint64 // reset to the recovered term at each start
-	// promisedTerm is the highest term in which the node sent a message that binds it across
-	// restarts. vote is the vote that it sent in that term, or 0.
+	// promisedTerm is the highest term in which the node sent a vote, a vote request, an append, a
+	// heartbeat or an acknowledgement. The node must not restart with a lower term. vote is the
+	// vote that it sent in that term, or 0.
 	promisedTerm, vote uint64
 	// ackedIndex is the highest index that the node acknowledged in an append response, and
 	// ackedTerm the term of its latest such response.
@@ -88,8 +90,8 @@ func entryIDOf(e *raftpb.Entry) entryID {
 }
 
 // extendChain returns the digest of a log after an entry is appended to a log with digest chain.
-func extendChain(chain uint64, mark entryID, kind raftpb.EntryType) uint64 {
-	z := chain + mark.term*0x9e3779b97f4a7c15 + mark.digest + uint64(kind)
+func extendChain(chain uint64, id entryID, kind raftpb.EntryType) uint64 {
+	z := chain + id.term*0x9e3779b97f4a7c15 + id.digest + uint64(kind)
 	z = (z ^ z>>33) * 0xff51afd7ed558ccd
 	z = (z ^ z>>33) * 0xc4ceb9fe1a85ec53
 	return z ^ z>>33
@@ -172,7 +174,8 @@ func (c *safetyChecker) checkStep(p *process, e *cluster.Effects) {
 	c.checkApply(p, v, &s)
 }
 
-// recordAppend applies to the view what a node hands out to be written.
+// recordAppend updates the view of a node's log with the snapshot and the entries that the node
+// wants written to disk.
 func (c *safetyChecker) recordAppend(p *process, v *logView, a *cluster.Append) {
 	if a.Snapshot.Index != 0 {
 		c.checkSnapshotInstall(p, v, a.Snapshot)
@@ -221,9 +224,10 @@ func (c *safetyChecker) checkLeaderCompleteness(p *process, v *logView, term uin
 	}
 }
 
-// recordPromise records what an outgoing message promises, and checks that a node votes once in a
-// term. term is the sender's current term. An acknowledgement to the leader of an earlier term
-// promises no entries, because they may have been overwritten already.
+// recordPromise records the term, the vote or the acknowledgement that an outgoing message promises
+// to keep across restarts, and checks that a node votes once in a term. term is the sender's
+// current term. An acknowledgement to the leader of an earlier term promises no entries, because
+// they may have been overwritten already.
 func (c *safetyChecker) recordPromise(v *logView, m *raftpb.Message, term uint64) {
 	switch {
 	case m.GetReject():

@@ -23,8 +23,8 @@ func (c *safetyChecker) checkSnapshotInstall(p *process, v *logView, mark cluste
 	v.ackedIndex = 0
 }
 
-// checkSnapshotRestore verifies that a snapshot of m restores to the same state. The run is over,
-// so a snapshot in progress can be abandoned.
+// checkSnapshotRestore verifies that a snapshot of m restores to the same state. It first abandons
+// any snapshot that the node is saving, which is harmless because the run is over.
 func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
 	want := m.StateHash()
 	for m.Frozen() {
@@ -78,15 +78,15 @@ func (b *backup) checkRestore(w *World) {
 func (w *World) isExpectedSnapshotError(err error) bool {
 	var corrupt *storage.CorruptionError
 	var format *storage.FormatError // the corrupted byte may be in the format version
-	return isInjected(err) || errors.Is(err, errStream) || errors.Is(err, errStateReleased) ||
-		// A snapshot with the same mark is being received.
+	return isInjected(err) || errors.Is(err, errTransferBroken) || errors.Is(err, errStateReleased) ||
+		// A snapshot of the same index and term is being received.
 		errors.Is(err, storage.ErrSnapshotBusy) ||
 		errors.Is(err, fs.ErrNotExist) || // newer snapshots have replaced the file
-		(errors.As(err, &corrupt) || errors.As(err, &format)) && w.reached[probeCorruptSnapshot] > 0
+		(errors.As(err, &corrupt) || errors.As(err, &format)) && w.probeCounts[probeCorruptSnapshot] > 0
 }
 
-// checkSnapshotAborted verifies that a failed snapshot does not block the next one with the same
-// mark.
+// checkSnapshotAborted verifies that the store has cleaned up after a failed snapshot. Otherwise no
+// snapshot of the same index and term could be written again.
 func (p *process) checkSnapshotAborted(mark cluster.SnapshotMark, err error) {
 	if p.store.Writes(mark) && !errors.Is(err, storage.ErrSnapshotBusy) {
 		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v", p.number, mark.Index, err)

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
-// checkBatch verifies that a batch holds exactly the next matching changes, in order. It describes
-// the violation, or returns "".
+// checkBatch verifies that a batch holds exactly the watcher's next matching changes, in order.
+// first is true for a stream's first batch. It describes the violation, or returns "".
 func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
 	newest := c.w.checks.model.Summary().Revision
 	if c.next == 0 {

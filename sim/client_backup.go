@@ -55,7 +55,8 @@ func (b *backup) handleResponse(p *process, r *replica.Response) {
 	case r.Kind == replica.Read:
 		p.w.checks.checkReadIndex(p, r.Owner.(*request), r.Reply.Index)
 		b.index = r.Reply.Index
-		p.w.after(0, onBackupRequest, 0, 0, b) // must not run in the middle of a step
+		// The request is a separate event, because it must not run in the middle of a step.
+		p.w.after(0, onBackupRequest, 0, 0, b)
 		return
 	default:
 		b.mark, b.frozen, b.machine = r.Snapshot, r.Backup, p.machine

@@ -18,8 +18,8 @@ import (
 // objects by transactions that compare the mod revision, lists them in pages, compacts, and holds a
 // lease. It has no session, calls a random node, and never retries a write.
 //
-// Each response is compared with the reference model. Revisions in this file are etcd's, which are
-// one above the store's.
+// Each response is compared with the reference model. A controller's revisions are etcd's, which
+// are one above the store's.
 type controller struct {
 	w      *World
 	number int
@@ -35,10 +35,10 @@ type controller struct {
 	refused  []string         // the values of refused writes, which must never take effect
 }
 
-// objects are the controllers' keys, in order. They sort after the keys that other clients list.
-var objects = []string{"object/a", "object/b", "object/c"}
+// objectKeys are the controllers' keys, in order. They sort after the keys that other clients list.
+var objectKeys = []string{"object/a", "object/b", "object/c"}
 
-const objectsEnd = "object0"
+const objectKeysEnd = "object0"
 
 func newController(w *World, number int) *controller {
 	return &controller{w: w, number: number, random: plan.NewStream(w.plan.Seed, "controller", uint64(number)), known: map[string]int64{}}
@@ -50,14 +50,14 @@ func onControllerCall(w *World, ev *event) {
 		return
 	}
 	c := ev.arg.(*controller)
-	key := objects[c.random.Below(len(objects))]
+	key := objectKeys[c.random.Below(len(objectKeys))]
 	switch n := c.random.Below(25); {
 	case c.page != nil:
 		c.list(c.page)
 	case n >= 20:
 		c.useLease()
 	case n < 3:
-		c.list(&pb.RangeRequest{Key: []byte(objects[0]), RangeEnd: []byte(objectsEnd), Limit: int64(n)})
+		c.list(&pb.RangeRequest{Key: []byte(objectKeys[0]), RangeEnd: []byte(objectKeysEnd), Limit: int64(n)})
 	case n < 5:
 		c.readIfChanged(key)
 	case n < 7:
@@ -74,8 +74,8 @@ type etcdResponse interface {
 	GetHeader() *pb.ResponseHeader
 }
 
-// send calls a random node. If the response arrives in time, it is stored in r, and check describes
-// what is wrong with it or returns "".
+// send sends request q to a random node. If the response arrives in time, it is stored in r, and
+// check is called with the call's error. check returns a description of a violation, or "".
 func (c *controller) send(method string, q proto.Message, r etcdResponse, check func(error) (wrong string)) {
 	w, number, before := c.w, c.calls, c.committedRevision()
 	p := w.processes[c.random.Below(len(w.processes))]
@@ -87,7 +87,7 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 		}, 0, 0, nil)
 	}
 	latency := p.clientLatency(c.random)
-	returns := func(err error) {
+	handleResult := func(err error) {
 		revision, text, wrong := r.GetHeader().GetRevision(), "", ""
 		if err != nil {
 			text = rpctypes.ErrorDesc(err)
@@ -118,7 +118,7 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 		}
 		c.call = p.serveEtcd(method, q, r, func(err error) {
 			if c.calls == number && w.network.cut[p.number][0] == 0 {
-				whileWaiting(latency, func() { returns(err) })
+				whileWaiting(latency, func() { handleResult(err) })
 			}
 		})
 	})
@@ -169,7 +169,7 @@ func (c *controller) write(key string, deletes bool) {
 			return c.checkRange(get, r.Responses[0].GetResponseRange(), c.revision)
 		}
 		was, is := c.objectAt(key, c.revision-1), c.objectAt(key, c.revision)
-		if was.modified != expected || deletes && is != (object{}) || !deletes && is.value != value {
+		if was.modified != expected || deletes && is != (etcdObject{}) || !deletes && is.value != value {
 			return fmt.Sprintf("it succeeds at revision %d for mod revision %d; by the log %s went from %+v to %+v there", c.revision, expected, key, was, is)
 		}
 		c.known[key] = is.modified

@@ -11,17 +11,17 @@ import (
 // useLease grants a lease if the controller has none. Otherwise it renews the lease, asks for its
 // time to live, or revokes it.
 func (c *controller) useLease() {
-	id, log := c.lease, &c.w.checks.model
+	id, reference := c.lease, &c.w.checks.model
 	if id == 0 {
 		c.grant()
 		return
 	}
-	existed, began := log.Lease(uint64(id)) != nil, log.Settings.Millis
-	reports := func(exists bool) (wrong string) {
+	existed, began := reference.Lease(uint64(id)) != nil, reference.Settings.Millis
+	checkExistence := func(exists bool) (wrong string) {
 		switch {
 		case exists && !existed:
 			return fmt.Sprintf("lease %d exists, and by the log it ended before the call", id)
-		case !exists && log.Lease(uint64(id)) != nil:
+		case !exists && reference.Lease(uint64(id)) != nil:
 			return fmt.Sprintf("lease %d has ended, and by the log it exists", id)
 		case !exists:
 			c.lease = 0
@@ -35,10 +35,10 @@ func (c *controller) useLease() {
 			if err != nil {
 				return ""
 			}
-			if l := log.Lease(uint64(id)); l != nil && r.TTL > 0 && l.Expiry < began+l.TTL {
+			if l := reference.Lease(uint64(id)); l != nil && r.TTL > 0 && l.Expiry < began+l.TTL {
 				return fmt.Sprintf("lease %d is renewed for %d ms after log time %d, and by the log it ends at %d", id, l.TTL, began, l.Expiry)
 			}
-			return reports(r.TTL > 0)
+			return checkExistence(r.TTL > 0)
 		})
 	case n < 4:
 		r := &pb.LeaseTimeToLiveResponse{}
@@ -46,14 +46,14 @@ func (c *controller) useLease() {
 			if err != nil {
 				return ""
 			}
-			return reports(r.TTL >= 0)
+			return checkExistence(r.TTL >= 0)
 		})
 	default:
 		c.send("LeaseRevoke", &pb.LeaseRevokeRequest{ID: id}, &pb.LeaseRevokeResponse{}, func(err error) string {
 			if err != nil && !errors.Is(err, rpctypes.ErrGRPCLeaseNotFound) {
 				return ""
 			}
-			return reports(false)
+			return checkExistence(false)
 		})
 	}
 }

@@ -16,7 +16,7 @@ import (
 
 // Handlers run as coroutines: they must neither change a run nor outlive it.
 func TestEtcdClientsAreDeterministic(t *testing.T) {
-	before, conflicts := coroutines(), 0
+	before, conflicts := countCoroutines(), 0
 	for seed := uint64(1); seed <= 3; seed++ {
 		p := draw(t, seed, "etcd")
 		p.Clients.Controllers = 8
@@ -26,27 +26,27 @@ func TestEtcdClientsAreDeterministic(t *testing.T) {
 		conflicts += a.Probes["etcd: conflict"]
 	}
 	require.Positive(t, conflicts)
-	require.Equal(t, before, coroutines())
+	require.Equal(t, before, countCoroutines())
 
 	_, stop := iter.Pull(func(func(int) bool) {})
 	defer stop()
-	require.Equal(t, before+1, coroutines(), "one that is left would be seen")
+	require.Equal(t, before+1, countCoroutines(), "one that is left would be seen")
 }
 
-// coroutines leaves out other goroutines: the checker's workers may still be exiting when a run has
-// returned.
-func coroutines() int {
+// countCoroutines counts only coroutines, not other goroutines: the linearizability checker's
+// workers may still be exiting when a run has returned.
+func countCoroutines() int {
 	stacks := make([]byte, 4<<20)
 	return bytes.Count(stacks[:runtime.Stack(stacks, true)], []byte("created by iter.Pull"))
 }
 
 func TestControllersCheckWhatTheyRead(t *testing.T) {
 	c := &controller{w: &World{}, known: map[string]int64{}}
-	c.w.checks.model.Keys = map[string]*model.KeyHistory{objects[0]: {Versions: []model.KeyVersion{
+	c.w.checks.model.Keys = map[string]*model.KeyHistory{objectKeys[0]: {Versions: []model.KeyVersion{
 		{Revision: 1, Exists: true, Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
 		{Revision: 2},
 	}}}
-	q := &pb.RangeRequest{Key: []byte(objects[0])}
+	q := &pb.RangeRequest{Key: []byte(objectKeys[0])}
 	r := &pb.RangeResponse{Count: 1, Kvs: []*mvccpb.KeyValue{{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1}}}
 	require.Empty(t, c.checkRange(q, r, 2))
 	require.NotEmpty(t, c.checkRange(q, r, 1), "not written yet")

@@ -42,8 +42,8 @@ func (c *watcher) checkEtcdBatch(s *watchStream, b *watch.Batch, first bool) (wr
 	case first && q.StartRevision != 0:
 		return "" // clientv3 ignores this header
 	case first:
-		// This is not header+1: if the stream breaks here, clientv3 receives this revision's
-		// events.
+		// clientv3 resumes at the header's revision, not at the next one. If the stream breaks
+		// here, the client therefore receives that revision's events.
 		q.StartRevision = header
 	case len(b.Changes) > 0:
 		q.StartRevision = int64(b.Changes[len(b.Changes)-1].ModRevision) + 2

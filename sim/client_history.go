@@ -33,8 +33,8 @@ var historyKinds = map[plan.Action]history.Kind{
 
 var outcomeNames = [...]string{history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed", history.Refused: "refused"}
 
-// recordInvoke records the start of a call. Its outcome is unknown until it returns, which it may
-// never do.
+// recordInvoke records the start of a call. The outcome is unknown until the call returns, which it
+// may never do.
 func (r *historyRecorder) recordInvoke(now int64, k *call) {
 	if k.repeats != nil {
 		r.recordRepeat(k)
@@ -104,9 +104,9 @@ func (r *historyRecorder) recordReturn(now int64, k *call, d *policy.Decision, a
 	}
 }
 
-// recordRepeat merges a call into the operation that it repeats. Calls under one request key have a
-// single effect, which any of them may cause, so a refusal of one does not make the operation
-// refused.
+// recordRepeat merges a call into the history's operation of the call that it repeats. Calls under
+// one request key have a single effect, which any of them may cause, so the refusal of one call
+// does not make the operation refused.
 func (r *historyRecorder) recordRepeat(k *call) {
 	k.historyIndex, k.repeated, k.repeats.repeated = k.repeats.historyIndex, true, true
 	if o := &r.h.Operations[k.historyIndex]; o.Outcome == history.Refused {

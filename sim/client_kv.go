@@ -85,7 +85,7 @@ func (c *client) reset() {
 func onOperationDue(w *World, ev *event) {
 	o := &w.plan.Operations[ev.a]
 	c := w.clients[o.Client-1]
-	w.arrived++
+	w.operationsDue++
 	if o.Do == plan.Backup {
 		if !w.healed {
 			w.startBackup(o)
@@ -156,8 +156,8 @@ func (c *client) begin(k *call) {
 	c.execute(k, c.policy.Start(c.w.now, c.random.Next(), &k.op), nil)
 }
 
-// execute carries out a decision of the retry policy, and then resumes the calls that the policy
-// has unblocked.
+// execute carries out a decision of the retry policy for call k, and then resumes the calls that
+// the policy has unblocked. a is the answer that led to the decision, or nil.
 func (c *client) execute(k *call, d policy.Decision, a *answer) {
 	switch d.Action {
 	case policy.Send, policy.Open:
@@ -305,8 +305,8 @@ func onAnswer(w *World, ev *event) {
 	c.execute(k, c.policy.Answered(w.now, c.random.Next(), &k.op, v.r.attempt, v.a.Answer), &v.a)
 }
 
-// onAttemptTimeout ends attempt ev.a as lost, unless the policy extends it because the node answers
-// a probe.
+// onAttemptTimeout ends attempt ev.a as lost, unless the retry policy extends the attempt because
+// the node answers a liveness probe.
 func onAttemptTimeout(w *World, ev *event) {
 	k := ev.arg.(*call)
 	if k.isObsolete() {
@@ -326,7 +326,8 @@ func onAttemptTimeout(w *World, ev *event) {
 	c.execute(k, c.policy.Answered(w.now, c.random.Next(), &k.op, uint32(ev.a), policy.LostAnswer()), nil)
 }
 
-// canAnswerProbe reports whether a client's probe would reach the node and return a leader.
+// canAnswerProbe reports whether a client's liveness probe would reach the node, and the node would
+// name a leader.
 func (w *World) canAnswerProbe(node uint64) bool {
 	p, cut := w.process(node), w.network.cut
 	return p.up && p.paused == 0 && p.role.Leader != 0 && cut[0][node] == 0 && cut[node][0] == 0

@@ -13,8 +13,8 @@ import (
 
 // lockClient uses leases for distributed locks. It is granted a lease, creates the lock's key
 // attached to that lease, and writes to a resource under a fencing token. It renews the lease with
-// the real client's policy.Lease. Finally it releases the lock, revokes the lease, or crashes.
-// Plans call it a holder.
+// the real client's policy.Lease. Finally it releases the lock, revokes the lease, or crashes. Plan
+// files and failure messages call a lockClient a "holder".
 type lockClient struct {
 	w      *World
 	number int
@@ -90,7 +90,7 @@ func onGrantLease(w *World, ev *event) {
 	if h.generation != ev.b || w.healed {
 		return
 	}
-	number := ev.a // ev is reused before the answer arrives
+	number := ev.a // copied, because ev is reused before the answer arrives
 	h.generation++
 	h.lease, h.leasePolicy, h.crashed, h.revoking, h.fence = 0, policy.Lease{}, false, false, 0
 	h.lock = fmt.Sprintf("lock%d", 1+h.random.Below(locksCount))
@@ -121,7 +121,8 @@ func onRenewLease(w *World, ev *event) {
 	if h.generation != ev.b || h.crashed || w.healed {
 		return
 	}
-	number, generation := ev.a, ev.b // ev is reused before the answer arrives
+	// Copy the fields, because ev is reused before the answer arrives.
+	number, generation := ev.a, ev.b
 	if w.now >= h.leasePolicy.LostAt() {
 		h.emit("lose", h.lease)
 		w.probe(probeLeaseLost)
@@ -142,7 +143,8 @@ func onAcquireLock(w *World, ev *event) {
 	if h.generation != ev.b || w.healed || w.now >= h.leasePolicy.LostAt() {
 		return
 	}
-	number, generation := ev.a, ev.b // ev is reused before the answer arrives
+	// Copy the fields, because ev is reused before the answer arrives.
+	number, generation := ev.a, ev.b
 	h.writes++
 	key, value := []byte(h.lock), fmt.Appendf(nil, "h%d.%d", h.number, h.writes)
 	h.submit(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
@@ -182,7 +184,8 @@ func onReleaseLock(w *World, ev *event) {
 	if h.generation != ev.b || w.healed {
 		return
 	}
-	number, generation := ev.a, ev.b // ev is reused before the answer arrives
+	// Copy the fields, because ev is reused before the answer arrives.
+	number, generation := ev.a, ev.b
 	fence := h.fence
 	h.fence = 0
 	switch h.random.Below(3) {
@@ -191,7 +194,7 @@ func onReleaseLock(w *World, ev *event) {
 	case 1:
 		h.revoking = true
 		h.submit(kv.Command{Kind: kv.RevokeLease, Lease: h.lease}, true, func(*policy.Decision, *answer, int64) { h.restart(1_000_000_000) })
-	default: // keeps the lease
+	default: // delete the lock's key, and keep the lease
 		h.submit(kv.Command{Kind: kv.Delete, Key: []byte(h.lock), Condition: kv.RevisionEquals, ConditionRevision: fence}, false, func(d *policy.Decision, a *answer, _ int64) {
 			if d.Outcome != policy.Done {
 				h.crash()
@@ -226,8 +229,8 @@ func (h *lockClient) submit(c kv.Command, repeatable bool, done func(d *policy.D
 	k.execute(h.policy.Start(h.w.now, h.random.Next(), &k.op), nil, 0)
 }
 
-// execute carries out a decision of the retry policy. sent is the send time of the attempt that a
-// answers.
+// execute carries out a decision of the retry policy. a is the answer that led to the decision, or
+// nil, and sent is the send time of the answered attempt.
 func (k *lockCall) execute(d policy.Decision, a *answer, sent int64) {
 	h := k.client
 	w := h.w

@@ -19,8 +19,8 @@ func (c *client) recordAnswer(k *call, a *answer) {
 	}
 }
 
-// pastRevision returns a revision that the client has seen, chosen by an operation's number. It
-// returns 0 if that slot is empty.
+// pastRevision returns one of the revisions that the client has seen, chosen by an operation's
+// number. It returns 0 if the chosen element of c.revisions is still unset.
 func (c *client) pastRevision(number int) uint64 { return c.revisions[number/2%len(c.revisions)] }
 
 // prepareList sets the range of a list call, unless the call continues an earlier page, and pins a

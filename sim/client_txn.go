@@ -10,8 +10,9 @@ import (
 
 // This file holds the clients' operations on several keys: lists and transactions.
 
-// The keys of a plan start with k. Each has a companion key that only transactions write, so that a
-// partly applied transaction is visible.
+// The keys of a plan start with k, so [allKeys, allKeysEnd) covers them. Each key has a companion
+// key, formed with companionSuffix, that only transactions write. A partly applied transaction
+// shows as a key that disagrees with its companion.
 const (
 	allKeys         = "k"
 	allKeysEnd      = "l"

@@ -33,7 +33,8 @@ type watcher struct {
 	etcd        *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
 	op          policy.Operation       // the operation that opens a stream
 	opening     bool
-	// openings counts those operations, so that late answers to earlier ones are ignored.
+	// openings counts the operations that have opened a stream, so that late answers to earlier
+	// ones are ignored.
 	openings uint64
 	stream   *watchStream // the open stream, or nil
 
@@ -178,7 +179,7 @@ func (c *watcher) execute(d policy.Decision, s *watchStream) {
 	}
 }
 
-// onWatchBackoffEnd resumes that operation after its backoff.
+// onWatchBackoffEnd retries a watcher's request for a stream after the retry policy's backoff.
 func onWatchBackoffEnd(w *World, ev *event) {
 	if c := w.watcher(ev.a); c.generation == ev.b {
 		c.execute(c.policy.Wake(w.now, c.random.Next(), &c.op), nil)
@@ -282,7 +283,7 @@ func onBatchArrival(w *World, ev *event) {
 		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s", c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
-	// A broken stream is a fault, so only in the safety phase.
+	// Break a stream now and then. This is a fault, so it happens only in the safety phase.
 	if c.random.Below(40) == 0 && !w.healed {
 		s.reconnect()
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// hasher builds, for an architecture, the program that prints trace hashes.
-func hasher(t *testing.T, arch string) string {
+// buildHasher builds, for an architecture, the program that prints trace hashes.
+func buildHasher(t *testing.T, arch string) string {
 	binary := filepath.Join(t.TempDir(), "hashes")
 	build := exec.Command("go", "build", "-o", binary, "./testdata/hashes")
 	build.Env = append(os.Environ(), "GOARCH="+arch, "CGO_ENABLED=0")
@@ -33,7 +33,7 @@ func hashes(t *testing.T, procs string, command ...string) string {
 
 // Two processes with different addresses, map orders and numbers of threads produce the same runs.
 func TestTwoProcessesRunTheSame(t *testing.T) {
-	binary := hasher(t, runtime.GOARCH)
+	binary := buildHasher(t, runtime.GOARCH)
 	for _, profile := range []string{"standard", "production"} {
 		count := seedCount(8)
 		one, four := hashes(t, "1", binary, profile, fmt.Sprint(count)), hashes(t, "4", binary, profile, fmt.Sprint(count))
@@ -52,6 +52,6 @@ func TestAnotherArchitectureRunsTheSame(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the simulator for arm64; run without -short")
 	}
-	own := hashes(t, "1", hasher(t, runtime.GOARCH), "standard", "2")
-	require.Equal(t, own, hashes(t, "1", emulator, hasher(t, "arm64"), "standard", "2"))
+	own := hashes(t, "1", buildHasher(t, runtime.GOARCH), "standard", "2")
+	require.Equal(t, own, hashes(t, "1", emulator, buildHasher(t, "arm64"), "standard", "2"))
 }

@@ -18,8 +18,8 @@ func (b *faultBudget) updateMembers(m cluster.Membership, applied uint64) {
 	}
 }
 
-// canLose reports whether the cluster survives the loss of one more process in addition to those
-// already lost. With nil it considers only those already lost.
+// canLose reports whether the cluster survives the permanent loss of process without, in addition
+// to the processes that are already lost. If without is nil, it considers only those already lost.
 func (w *World) canLose(without *process) bool {
 	if !w.hasSafeQuorum(&w.budget.latest, without) {
 		return false
@@ -36,11 +36,11 @@ func (w *World) canLose(without *process) bool {
 // isMember reports whether the process still acts as member m: it has the same directory,
 // undamaged, and no permanent fault.
 func (p *process) isMember(m *cluster.Member) bool {
-	return p.instance == m.Instance && !p.lost && p.permanentFault == ""
+	return p.instance == m.Instance && !p.dataLost && p.permanentFault == ""
 }
 
-// hasSafeQuorum reports whether the remaining voters of m are a quorum, and those of them that lack
-// the last committed entry are not.
+// hasSafeQuorum reports whether the voters of m that are not lost are a quorum, and those of them
+// that lack the last committed entry are not a quorum. Process without counts as lost.
 func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 	voters, left, behind := 0, 0, 0
 	last := len(w.checks.committed) - 1

@@ -21,14 +21,14 @@ type corruption struct {
 	part string
 	name string // the path of the file
 	off  int64
-	// For a log, segment is the segment's number, and from the offset of the frame or header that
-	// holds the byte.
+	// For a corrupted log, segment is the segment's number, and from is the offset of the frame or
+	// header that holds the byte.
 	segment uint64
 	from    int64
 }
 
-// corrupt powers a process off and flips bits in its directory. It does not handle PartTail, which
-// needs an unsynced write and therefore uses a diskTrap.
+// corrupt powers a process off and flips bits in its directory, and reports whether it corrupted a
+// byte. It does not handle PartTail, which needs an unsynced write and therefore uses a diskTrap.
 func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
 	if !p.isIntact() {
 		return false
@@ -83,8 +83,8 @@ func (p *process) corrupt(r *corruption, mask int) {
 	}
 	p.flipBits(r, mask)
 	p.corruption = r
-	p.lost = r.part != plan.PartTail
-	if !p.lost {
+	p.dataLost = r.part != plan.PartTail
+	if !p.dataLost {
 		p.durable.reset()
 		p.readDurable()
 	}
@@ -123,8 +123,8 @@ func (f *faultInjector) pickByte(part string, p *process) *corruption {
 	return f.pickByte([]string{plan.PartLog, plan.PartSnapshot, plan.PartIdentity}[f.random().Below(3)], p)
 }
 
-// pickLogByte picks a byte whose corruption can be distinguished from a torn write. That excludes
-// the last synced write, for which no store could detect the difference.
+// pickLogByte picks a byte of the log whose corruption can be distinguished from a torn write. That
+// excludes the last synced write, in which no store could tell corruption from tearing.
 func (f *faultInjector) pickLogByte(p *process) *corruption {
 	c := readLogLayout(p.disk.mem)
 	if len(c) == 0 {
@@ -192,7 +192,7 @@ func (p *process) stopForCorruption(err error) bool {
 		return false
 	}
 	p.w.probe(refusedStartProbes[p.corruption.part])
-	p.lost = true
+	p.dataLost = true
 	p.exit(err)
 	if p.random.Below(2) == 0 {
 		// The operator wipes the directory and starts the node again, against the advice of the

@@ -11,7 +11,7 @@ import (
 // isIntact reports whether the process's directory is free of faults: not wiped, swapped or
 // corrupted, and without a lost write.
 func (p *process) isIntact() bool {
-	return !p.lost && !p.needsDirectory && !p.swapped && p.corruption == nil && p.lostWrite == nil
+	return !p.dataLost && !p.needsDirectory && !p.swapped && p.corruption == nil && p.lostWrite == nil
 }
 
 // powerOff cuts the power, also of a process that has exited, so that everything left on its disk
@@ -24,8 +24,8 @@ func (p *process) powerOff() {
 	p.disk.crash()
 }
 
-// wipe injects the loss of a data directory. The process restarts as a new instance, which has
-// promised nothing.
+// wipe injects the loss of a data directory, and reports whether it did. The process restarts with
+// a new instance ID, and without its votes and entries.
 func (f *faultInjector) wipe(fault *plan.Fault, p *process) bool {
 	if !p.isIntact() || !fault.Beyond && !f.w.canLose(p) {
 		return false
@@ -36,32 +36,33 @@ func (f *faultInjector) wipe(fault *plan.Fault, p *process) bool {
 	return true
 }
 
-// wipedDirectory is what a directory held when it was wiped. The checker needs it because
-// acknowledgements that are still in flight were true when they were sent.
+// wipedDirectory is what a directory held when it was wiped. The durability check needs this
+// record, because acknowledgements that are still in flight were true when they were sent.
 type wipedDirectory struct {
 	instance cluster.Instance
 	durable  durableLog
 }
 
 // heldDurably reports whether an instance's directory holds an entry, or held it when it was wiped.
-func (p *process) heldDurably(instance cluster.Instance, index uint64, mark entryID) bool {
+func (p *process) heldDurably(instance cluster.Instance, index uint64, id entryID) bool {
 	if p.instance == instance {
-		return p.durable.contains(index, mark)
+		return p.durable.contains(index, id)
 	}
 	for i := range p.wiped {
 		if p.wiped[i].instance == instance {
-			return p.wiped[i].durable.contains(index, mark)
+			return p.wiped[i].durable.contains(index, id)
 		}
 	}
 	return false
 }
 
+// wipe replaces the process's disk by an empty one, and gives the process a new instance ID.
 func (p *process) wipe() {
 	p.wiped = append(p.wiped, wipedDirectory{p.instance, p.durable})
 	p.disk.mount(vfs.NewMem())
 	p.durable = durableLog{}
 	p.newInstance()
-	p.needsDirectory, p.lost, p.corruption, p.lostWrite, p.sealed, p.members = true, false, nil, nil, false, cluster.Membership{}
+	p.needsDirectory, p.dataLost, p.corruption, p.lostWrite, p.sealed, p.members = true, false, nil, nil, false, cluster.Membership{}
 	p.w.checks.resetNode(p)
 }
 
@@ -105,6 +106,8 @@ func (f *faultInjector) pickSwapPartner(fault *plan.Fault, p *process) *process 
 	return f.w.processes[at]
 }
 
+// exchange calls the function that swaps the processes' files, with fault injection turned off, and
+// records whether they now have each other's.
 func (f *faultInjector) exchange(exchange func(), swapped bool, both ...*process) {
 	for _, v := range both {
 		v.disk.mem.SetHook(nil)

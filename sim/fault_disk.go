@@ -16,8 +16,8 @@ import (
 type diskTrap struct {
 	kind vfs.OpKind // empty matches every operation except reads
 	nth  int        // the remaining count; 0 once the trap has fired
-	// recovering restricts the trap to operations during recovery. persisted makes it count appends
-	// that have become durable instead of operations.
+	// recovering restricts the trap to operations during recovery. persisted makes the trap count
+	// durable log appends instead of disk operations.
 	recovering, persisted bool
 	action                trapAction
 	fault                 plan.Kind
@@ -34,8 +34,8 @@ const (
 	trapDiskFull    // the disk is full from then on
 )
 
-// fill makes the disk fail with ENOSPC from the nth write on, until undo. With 0 it is full at
-// once.
+// fill makes the disk fail with ENOSPC from the nth write on, until the returned function is
+// called. If nth is 0, the disk is full at once.
 func (d *disk) fill(nth int) func() {
 	if nth == 0 {
 		d.full++
@@ -108,6 +108,7 @@ func (d *disk) fireReadTraps(op vfs.Op) error {
 	return nil
 }
 
+// fire injects a trap's fault into an operation, and returns the operation's error.
 func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 	if t.action == trapDiskFull { // this fault was counted when it began
 		d.full++
@@ -128,7 +129,7 @@ func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 	if moment, ok := d.powerLossProbe(op); ok {
 		d.p.w.probe(moment)
 	}
-	return errPower
+	return errPowerLost
 }
 
 func isLogOp(op vfs.Op) bool { return strings.HasPrefix(op.Name, logDir) }
@@ -200,27 +201,28 @@ func (d *disk) setFreeBytes(free int64) {
 	d.mem.SetCapacity(plenty - left + free)
 }
 
-// fluctuateFreeSpace sets the free space to random values around the reserve until undo.
+// fluctuateFreeSpace sets the disk's free space to random values around diskReserve until undo is
+// called.
 func (f *faultInjector) fluctuateFreeSpace(fault *plan.Fault, p *process) (undo func()) {
 	stop := f.repeat(fault, func(s *plan.Stream) {
 		free := s.Between(0, 3*diskReserve)
 		if s.Below(4) == 0 {
-			// too little for the next segment
+			// Leave too little space for the next log segment.
 			free = s.Between(0, int64(f.w.plan.Node.SegmentBytes))
 		}
 		p.disk.setFreeBytes(free)
 	})
-	p.disk.shared++
+	p.disk.fluctuating++
 	return func() {
 		stop()
-		if p.disk.shared--; p.disk.shared == 0 {
+		if p.disk.fluctuating--; p.disk.fluctuating == 0 {
 			p.disk.mem.SetCapacity(0)
 		}
 	}
 }
 
-// isInjected reports whether a fault caused an error. Every lack of disk space is caused by a
-// fault.
+// isInjected reports whether an injected fault caused an error. A lack of disk space always counts
+// as injected, because a simulated disk is otherwise unlimited.
 func isInjected(err error) bool {
 	return errors.Is(err, errInjected) || errors.Is(err, syscall.ENOSPC) || errors.Is(err, storage.ErrNoRoom)
 }

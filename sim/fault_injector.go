@@ -9,7 +9,7 @@ import (
 )
 
 // faultInjector injects and heals the plan's faults. Faults are identified by their index in the
-// plan.
+// plan. By convention, a function that injects a fault returns a function undo that heals it.
 type faultInjector struct {
 	w       *World
 	seed    uint64
@@ -173,13 +173,13 @@ func (f *faultInjector) makePermanent(i int, fault *plan.Fault, p *process) {
 // permanentFaultProbes holds the probe for each kind of permanent fault.
 var permanentFaultProbes = map[plan.Kind]probe{plan.Crash: probeLeftDown, plan.Isolate: probeLeftIsolated, plan.DiskHang: probeLeftHanging}
 
-// healAll heals all faults in the plan's order, except for permanent ones. It heals those too if
-// the other nodes are not a quorum, which a membership change can cause.
+// healAll heals all faults in the plan's order, except for permanent ones. It also heals the
+// permanent faults if the unaffected nodes are not a quorum, which a membership change can cause.
 func (f *faultInjector) healAll() {
 	f.awaitingCandidate, f.awaitingMoment = nil, nil
-	stays := f.w.canLose(nil)
+	keepPermanent := f.w.canLose(nil)
 	for i := range f.w.plan.Faults {
-		if p := f.permanent[i]; p != nil && stays {
+		if p := f.permanent[i]; p != nil && keepPermanent {
 			f.w.probe(permanentFaultProbes[p.permanentFault])
 			continue
 		} else if p != nil {

@@ -148,9 +148,9 @@ func TestTheBudgetCountsWhatDisksHold(t *testing.T) {
 	w := newWorld(smallPlan(4, 3, 0), Options{})
 	w.bootstrap()
 	require.True(t, w.canLose(w.process(3)))
-	w.process(2).lost = true
+	w.process(2).dataLost = true
 	require.False(t, w.canLose(w.process(3)), "one of three would be left")
-	w.process(2).lost = false
+	w.process(2).dataLost = false
 	mark := entryID{term: 1, digest: 7}
 	w.checks.committed = append(w.checks.committed, committedEntry{id: mark})
 	for _, n := range []uint64{1, 3} {

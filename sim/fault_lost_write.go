@@ -16,11 +16,11 @@ type lostWrite struct {
 	id    entryID
 }
 
-// corruptLastFrame corrupts the last frame that a stopped process synced. No later frame proves
-// that this frame was durable, so recovery cannot distinguish the damage from a torn write, and
-// drops the frame. A sealed log has that proof, and a start without the frame is then a failure.
-// For an unsealed log the fault is skipped if losing the frame could make a correct cluster decide
-// something twice.
+// corruptLastFrame corrupts the last frame that a stopped process synced, and reports whether it
+// did. No later frame proves that this frame was durable, so recovery cannot distinguish the damage
+// from a torn write, and drops the frame. In a sealed log the seal is that proof, and a start
+// without the frame fails the run. For an unsealed log the fault is skipped if losing the frame
+// could make a correct cluster vote twice in a term or commit two entries at one index.
 func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
 	r := f.pickLastFrameByte(p)
 	if r == nil {
@@ -49,8 +49,8 @@ func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
 	return true
 }
 
-// pickLastFrameByte picks a byte of the last frame, or of the frame before it if the last one may
-// be a seal.
+// pickLastFrameByte picks a byte of the log's last frame. In a sealed log, whose last frame is the
+// seal, it usually picks a byte of the frame before.
 func (f *faultInjector) pickLastFrameByte(p *process) *corruption {
 	c := readLogLayout(p.disk.mem)
 	if len(c) == 0 {
@@ -84,8 +84,9 @@ func (d *durableLog) lastLostEntry(before *durableLog) *lostWrite {
 }
 
 // toleratesLostWrite reports whether a correct cluster stays safe although p has lost acknowledged
-// writes. That requires that no term, vote or snapshot mark is lost, that all lost entries are
-// committed, and that the nodes that lack them are no quorum.
+// writes. That requires that p has lost no term, vote or record of a snapshot, that all lost
+// entries are committed, and that the nodes that lack them are not a quorum. before is p's log
+// without the loss.
 func (w *World) toleratesLostWrite(p *process, before *durableLog) bool {
 	now := &p.durable
 	if now.term != before.term || now.vote != before.vote || now.snapshotIndex != before.snapshotIndex {
@@ -94,16 +95,16 @@ func (w *World) toleratesLostWrite(p *process, before *durableLog) bool {
 	if p.lostWrite == nil {
 		return true
 	}
-	for i, mark := range before.entries {
+	for i, id := range before.entries {
 		index := before.first + uint64(i)
-		if !now.contains(index, mark) && (index >= uint64(len(w.checks.committed)) || w.checks.committed[index].id != mark) {
+		if !now.contains(index, id) && (index >= uint64(len(w.checks.committed)) || w.checks.committed[index].id != id) {
 			return false
 		}
 	}
 	return w.canLose(nil)
 }
 
-// clearLostWrite ends the fault once the lost entry is on the process's disk again.
+// clearLostWrite resets p.lostWrite once the lost entry is on the process's disk again.
 func (p *process) clearLostWrite() {
 	if p.lostWrite != nil && p.durable.contains(p.lostWrite.index, p.lostWrite.id) {
 		p.lostWrite = nil
@@ -119,7 +120,7 @@ func (p *process) stopForLostWrite(err error) bool {
 		return false
 	}
 	p.w.probe(probeStopForLostWrite)
-	p.lost = true
+	p.dataLost = true
 	p.exit(err)
 	return true
 }

@@ -105,11 +105,13 @@ func (n *network) addFault(links [][]int, matches func(from, to int) bool) (undo
 	}
 }
 
+// partition cuts the links between processes of different groups. of holds each process's group.
 func (n *network) partition(of []int) func() {
 	return n.block(func(from, to int) bool { return of[from] != of[to] })
 }
 
-// ring leaves each process connected to just enough neighbours for a majority.
+// ring arranges the founding nodes in a circle, and leaves each one connected to just enough
+// neighbours for a majority.
 func (n *network) ring() func() {
 	count := n.w.plan.Nodes
 	reach := (count/2 + 1) / 2
@@ -131,6 +133,8 @@ func (n *network) cutInbound(p, peer uint64) func() {
 	return n.block(func(from, to int) bool { return to == int(p) && (peer == 0 || from == int(peer)) })
 }
 
+// clog holds back the messages from p to peer, or to all processes if peer is 0, until the returned
+// function is called.
 func (n *network) clog(p, peer uint64) func() {
 	undo := n.addFault(n.clogged, func(from, to int) bool { return from == int(p) && (peer == 0 || to == int(peer)) })
 	return func() {

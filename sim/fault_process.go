@@ -2,13 +2,15 @@ package sim
 
 import "github.com/lockstepdb/lockstep/sim/plan"
 
-// retransmitMax is how long after a machine wakes up the messages sent to it meanwhile may take to
-// arrive, in nanoseconds. Senders retransmit at growing intervals.
+// retransmitMax is the longest delay, in nanoseconds, between a suspended machine's wake-up and the
+// arrival of the messages that were sent to it meanwhile. The delay models senders that retransmit
+// at growing intervals.
 const retransmitMax = 500_000_000
 
-// freeze pauses a virtual machine, including its monotonic clock, until undo. A node cannot detect
-// a freeze within the drift that leader leases tolerate. For such a short freeze the clock keeps
-// running, because other faults may have used up that tolerance.
+// freeze pauses a virtual machine, including its monotonic clock, until undo is called. No node can
+// detect a freeze that is within the drift that leader leases tolerate. With lease reads, such a
+// short freeze therefore leaves the clock running, because other faults may have used up that
+// tolerance.
 func (f *faultInjector) freeze(p *process) (undo func()) {
 	wake, began, incarnation := f.suspend(p), f.w.now, p.incarnation
 	return func() {
@@ -109,8 +111,8 @@ func (w *World) crash(p *process, down int64) {
 	p.after(down, onStart, nil)
 }
 
-// pause suspends a process, or only its node, until undo. faults is the counter of that kind of
-// pause. A restart in between ends the pause.
+// pause stops a process, or only the stepping of its node, until undo is called. faults points to
+// p.paused or p.busyNode, respectively. A restart in between ends the pause.
 func (p *process) pause(faults *int) (undo func()) {
 	incarnation := p.incarnation
 	*faults++

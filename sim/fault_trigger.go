@@ -8,8 +8,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// trigger starts the faults that wait for moment m of p. They run after the current step, because
-// no fault may hit in the middle of one. other is the peer that the moment involves, or 0.
+// trigger starts the faults that wait for moment m, which has just occurred at p. The faults begin
+// after the current step, because no fault may hit in the middle of a step. other is the peer that
+// the moment involves, or 0.
 func (f *faultInjector) trigger(p *process, m plan.Moment, other uint64) {
 	f.awaitingMoment = slices.DeleteFunc(f.awaitingMoment, func(i int) bool {
 		fault := &f.w.plan.Faults[i]

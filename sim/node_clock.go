@@ -19,8 +19,8 @@ const wallBase = 1_800_000_000_000_000_000
 // that was frozen.
 func (c *clock) wall(world int64) int64 { return wallBase + c.now(world) + c.frozenNanos }
 
-// rewind takes back the time that has just passed, as if the clock had been frozen in a paused
-// virtual machine.
+// rewind sets the clock back by what it advanced in the last passed nanoseconds of true time, as if
+// it had been frozen in a paused virtual machine.
 func (c *clock) rewind(world, passed int64) {
 	// If the rate has changed meanwhile, the clock goes back only to that change.
 	before := c.now(world - passed)
@@ -30,6 +30,7 @@ func (c *clock) rewind(world, passed int64) {
 	c.thawedAt = c.now(world)
 }
 
+// now returns the clock's reading at a true time.
 func (c *clock) now(world int64) int64 {
 	passed := world - c.since
 	return c.base + passed + passed/1_000_000*c.ppm + passed%1_000_000*c.ppm/1_000_000
@@ -44,7 +45,7 @@ func (c *clock) drift(world, ppm, limit int64) {
 	c.setRate(world, max(-limit, min(limit, c.requestedPPM)))
 }
 
-// jump sets the clock forward.
+// jump moves the clock forward, or backward if by is negative.
 func (c *clock) jump(world, by int64) {
 	c.setRate(world, c.ppm)
 	c.base += by

@@ -13,18 +13,18 @@ import (
 // errInjected is wrapped by every error that a fault causes.
 var errInjected = errors.New("injected")
 
-// errPower is returned by every disk operation after a power loss, until the simulator notices it
-// and crashes the process.
-var errPower = fmt.Errorf("power lost: %w", errInjected)
+// errPowerLost is returned by every disk operation after a power loss, until the simulator notices
+// it and crashes the process.
+var errPowerLost = fmt.Errorf("power lost: %w", errInjected)
 
 // disk is a process's simulated disk. It intercepts each file system operation to inject faults.
-// full, shared and hangs count active faults, which may overlap.
+// The fields full, fluctuating and hangs are counts of active faults, because faults may overlap.
 type disk struct {
 	p            *process
 	mem          *vfs.Mem
 	powerLost    bool    // the power was lost during an operation
 	full         int     // writes fail with ENOSPC
-	shared       int     // other programs use up space
+	fluctuating  int     // other programs use up space
 	hangs        int     // operations do not return
 	hangCount    uint64  // how many hangs have begun; identifies the current one
 	waiting      []event // the events that wait for the hang to end
@@ -52,7 +52,7 @@ func (d *disk) init(p *process) {
 func (d *disk) mount(m *vfs.Mem) {
 	d.mem = m
 	m.SetHook(d.intercept)
-	if d.shared == 0 {
+	if d.fluctuating == 0 {
 		m.SetCapacity(0) // m may come from another process's disk
 	}
 }
@@ -63,7 +63,7 @@ func (d *disk) restorePower() { d.powerLost, d.callsLeft = false, -1 }
 // intercept runs before each file system operation. It returns the error to inject, if any.
 func (d *disk) intercept(op vfs.Op) error {
 	if d.powerLost {
-		return errPower
+		return errPowerLost
 	}
 	switch op.Kind {
 	case vfs.OpRead:
@@ -74,7 +74,7 @@ func (d *disk) intercept(op vfs.Op) error {
 	if d.callsLeft >= 0 {
 		if d.callsLeft == 0 {
 			d.powerLost = true
-			return errPower
+			return errPowerLost
 		}
 		d.callsLeft--
 	}

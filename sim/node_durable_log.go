@@ -13,8 +13,8 @@ import (
 )
 
 // durableLog is the log that a process's disk would hold after a power loss at this moment. It is
-// an independent parser of docs/format/log.md. It uses neither the store nor the node, because
-// their beliefs are what is being checked.
+// read by an independent parser of docs/format/log.md, which uses neither the store nor the node,
+// because their view of what is durable is being checked.
 type durableLog struct {
 	segment  string // the name of the segment being read
 	off      int64  // the offset up to which that segment was read
@@ -33,6 +33,7 @@ type durableLog struct {
 	commit        uint64
 }
 
+// These constants of the log's format are copied from docs/format/log.md.
 const (
 	headerBytes      = 72
 	flagRecycled     = 1
@@ -47,7 +48,8 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// invalidateNames is called before a directory sync, which may make new file names durable.
+// invalidateNames makes the next read list the log's directory again. It is called before a
+// directory sync, which may make new file names durable.
 func (d *durableLog) invalidateNames() { d.listed = false }
 
 // reset forgets everything read so far, because the disk's contents were replaced.
@@ -179,7 +181,8 @@ func (d *durableLog) readAppend(parts byte, b []byte) {
 	}
 	index, count := le.Uint64(b), le.Uint32(b[8:])
 	b = b[16:]
-	// The overwritten entries may start in a deleted segment.
+	// An append overwrites all entries from its first index on. That index may be before d.first,
+	// because the segment that held it may have been deleted.
 	if len(d.entries) == 0 || index < d.first {
 		d.first = index
 	}
@@ -192,11 +195,11 @@ func (d *durableLog) readAppend(parts byte, b []byte) {
 }
 
 // contains reports whether the disk holds an entry, or a snapshot that covers it.
-func (d *durableLog) contains(index uint64, mark entryID) bool {
+func (d *durableLog) contains(index uint64, id entryID) bool {
 	if index <= d.snapshotIndex {
 		return true
 	}
-	return index >= d.first && index-d.first < uint64(len(d.entries)) && d.entries[index-d.first] == mark
+	return index >= d.first && index-d.first < uint64(len(d.entries)) && d.entries[index-d.first] == id
 }
 
 // logLayout lists the segments that belong to a log, oldest first. It comes from an independent

@@ -34,8 +34,9 @@ type etcdCall struct {
 	stop        func()
 	yield       func(struct{}) bool
 	reply       cluster.Reply
-	// abandoned is set when the client has stopped waiting. The handler then runs to its end
-	// against node, which belongs to the call's incarnation, and all its further requests fail.
+	// abandoned is set when the client has stopped waiting. The handler then runs to its end, and
+	// all its further requests fail. It keeps reading from node, the node at the time of the call,
+	// even if the process has restarted.
 	abandoned bool
 	node      *cluster.Node
 }
@@ -63,7 +64,8 @@ func (k *etcdCall) RegisterService(d *grpc.ServiceDesc, service any) {
 	}
 }
 
-// renewer is the lease service's keep-alive without the gRPC stream.
+// renewer is the method of the lease service that handles one keep-alive. The simulator calls it
+// directly, because it has no gRPC streams.
 type renewer interface {
 	Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error)
 }

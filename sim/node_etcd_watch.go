@@ -37,7 +37,8 @@ func (p *process) etcdStream() *etcdStream {
 	return e
 }
 
-// request runs handle after a delay, as soon as the stream can take a client's request.
+// request simulates a client's request on the stream. It calls handle after a delay, or later if
+// the process is paused or the stream is busy.
 func (e *etcdStream) request(after int64, handle func()) {
 	e.p.w.after(after, func(*World, *event) {
 		switch {

@@ -85,10 +85,10 @@ func (p *process) handshake(peer uint64) {
 // nodes.
 const handshakeRetryNanos = 500_000_000
 
-// retryHandshake makes a process without a membership shake hands with each reachable founding
+// onHandshakeRetry makes a process without a membership shake hands with each reachable founding
 // node, and exit if one rejects it. The simulator leaves out the case that all founding nodes have
 // new directories and found a new cluster: the data is gone then, and nothing is left to check.
-func retryHandshake(w *World, ev *event) {
+func onHandshakeRetry(w *World, ev *event) {
 	p := w.process(ev.a)
 	if p.incarnation != ev.b || len(p.members.Members) > 0 {
 		return

@@ -57,8 +57,8 @@ func onLogCompacted(w *World, ev *event) {
 	}
 }
 
-// maintenanceCallsMax is more disk operations than a preparation needs, or a compaction that drops
-// two segments.
+// maintenanceCallsMax is an upper bound on the disk operations for preparing a segment, or for a
+// compaction that drops two segments.
 const maintenanceCallsMax = 6
 
 // interruptMaintenance decides how far the compaction or preparation in progress got before a power

@@ -26,7 +26,8 @@ func (p *process) startWrite() {
 // isWriting reports whether a write to the log is in progress.
 func (p *process) isWriting() bool { return len(p.writing) > 0 }
 
-// onWriteDone ends the latency of a log write. The entire write is performed at this moment.
+// onWriteDone performs a log write when its simulated latency has passed. All of the write's disk
+// operations happen at this moment.
 func onWriteDone(w *World, ev *event) {
 	p := w.process(ev.a)
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {

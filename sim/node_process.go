@@ -16,8 +16,8 @@ import (
 )
 
 // process is a simulated server process: one node with its data directory. It drives a replica as
-// package host does in production. It recovers, runs the replica's turns, writes its log one batch
-// at a time, and crashes or exits.
+// package host does in production. It recovers, runs the replica's turns (a turn handles everything
+// that waits in the inbox), writes its log one batch at a time, and crashes or exits.
 type process struct {
 	w        *World
 	number   uint64
@@ -43,9 +43,9 @@ type process struct {
 	lowDisk  int // counts the faults that make free disk fall below the reserve
 	// noDescriptors counts the faults that use up the process's file descriptors.
 	noDescriptors int
-	// The state of the directory, and permanent faults.
+	// The following fields record the faults that have hit the directory, and permanent faults.
 	needsDirectory      bool        // the directory was wiped, and the next start creates it
-	lost                bool        // the cluster cannot count on the directory's data
+	dataLost            bool        // the cluster cannot count on the directory's data
 	swapped             bool        // the directory is another node's
 	corruption          *corruption // nil if there is none
 	snapshotCorruptions int         // how often a snapshot was corrupted while the process ran
@@ -62,7 +62,7 @@ type process struct {
 	machine *kv.Machine
 	role    cluster.Role
 	members cluster.Membership
-	// lastMarks is the state that the trace last reported.
+	// lastMarks holds the node's term, vote and log indexes as the trace last reported them.
 	lastMarks cluster.Marks
 
 	admission  *replica.Admission
@@ -81,7 +81,7 @@ type process struct {
 	preparing     bool             // the next segment's file is being created
 	prepareFailed bool             // there was no space for that file
 	diskPolicy    replica.DiskPolicy
-	// refusesPuts is set while the node knows that disk is low.
+	// refusesPuts is set while the node knows that free disk space is below the reserve.
 	refusesPuts bool
 
 	// requests holds the requests that the node has received and not answered. The checkers use it,
@@ -115,9 +115,9 @@ const (
 	snapshotDir = dataDir + "/snapshots"
 )
 
-// settings stands in for the settings that affect the results of commands, which a directory's
-// identity records.
-const settings = "simulated"
+// identitySettings is a placeholder in each directory's identity file. In production that field
+// records the configuration that affects the results of commands.
+const identitySettings = "simulated"
 
 func (w *World) machineOptions() kv.Options {
 	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax, SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64),
@@ -150,7 +150,7 @@ func (p *process) member() cluster.Member {
 // createDirectory creates the data directory. founding is nil if the cluster was founded without
 // this directory.
 func (p *process) createDirectory(founding *cluster.Membership) error {
-	id := storage.Identity{Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: settings}
+	id := storage.Identity{Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings}
 	if founding != nil && !p.join {
 		id.Formed, id.Founding = true, *founding
 	}
@@ -218,7 +218,8 @@ func (p *process) start() {
 	p.node, p.machine, p.members, p.role = node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
 	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
 	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * p.w.electionTimeout()}, node)
-	// The inbox is larger than the node's own limits, so that those are reached too.
+	// The inbox holds more requests than the node's own limit, so that runs also reach the node's
+	// limit.
 	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0
 	p.handshakes = make([]uint64, len(p.w.processes))
 	p.inbox.Open()
@@ -234,7 +235,7 @@ func (p *process) start() {
 	p.emitState()
 	p.after(p.clock.worldDuration(p.random.Between(0, int64(p.w.plan.Node.Tick))), onTick, nil)
 	p.wake(0)
-	p.after(handshakeRetryNanos, retryHandshake, nil)
+	p.after(handshakeRetryNanos, onHandshakeRetry, nil)
 	p.after(0, onDiskCheck, nil)
 }
 
@@ -365,8 +366,8 @@ func onTurn(w *World, ev *event) {
 		}
 	}
 	if p.replica.More() {
-		// The remaining work is sometimes delayed, because correctness must not depend on its
-		// timing.
+		// Sometimes delay the turn that continues the remaining work, because correctness must not
+		// depend on its timing.
 		p.wake(p.random.Between(0, 1)*p.random.Between(0, 100_000_000) + 1000)
 	}
 }
@@ -446,7 +447,7 @@ func (p *process) Send(messages []*raftpb.Message) {
 	}
 }
 
-// Fail is never called, because step handles fatal errors first.
+// Fail implements replica.Driver. It is never called, because step handles fatal errors first.
 func (p *process) Fail(err error) { panic(err) }
 
 // OnRole records a change of role or leader.
@@ -520,8 +521,8 @@ func (p *process) exitOnDiskError(err error) {
 // pausePollNanos is how long an event of a paused process is postponed before it tries again.
 const pausePollNanos = 5_000_000
 
-// survive handles the result of a call to the store. It crashes the process after a power loss,
-// exits it after an error, and reports whether the process is still running.
+// survive handles the error of a call to the store. It crashes the process after a power loss,
+// makes it exit after a disk error, and reports whether the process is still running.
 func (p *process) survive(err error) bool {
 	if p.disk.powerLost {
 		p.crashAndRestart("power lost in a disk operation")

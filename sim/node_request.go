@@ -90,7 +90,7 @@ func (w *World) respondForDownNode(p *process, r *request, waited bool) {
 	}
 }
 
-// cancelMax is the time within which some callers cancel a request, in nanoseconds.
+// cancelMax bounds the delay, in nanoseconds, after which a simulated caller cancels its request.
 const cancelMax = 300_000_000
 
 // drawDeadline returns a request's deadline on the process's clock: the attempt's timeout, or an
@@ -105,8 +105,8 @@ func (p *process) drawDeadline(r *request) int64 {
 	return p.clock.now(p.w.now) + after
 }
 
-// onRequestDeadline starts a turn, which expires the request. Otherwise the request would expire
-// only at the next tick.
+// onRequestDeadline schedules a turn of the replica at a request's deadline, so that the request
+// expires on time instead of at the next tick.
 func onRequestDeadline(w *World, ev *event) {
 	if p := w.process(ev.a); p.isRunning(ev.b) && !ev.arg.(*request).responded {
 		p.wake(p.random.Between(0, 20_000))
@@ -191,8 +191,8 @@ func (p *process) readLocal(r *request) answer {
 	return answer{Answer: policy.Answer{Outcome: policy.Done}, item: item, at: revision, found: found}
 }
 
-// Respond routes a response to the request's sender. A released read is performed a little later,
-// as it is on the caller's goroutine in production.
+// Respond routes a response to the request's sender. A linearizable read that the node has
+// confirmed is performed a little later, as it is on the caller's goroutine in production.
 func (p *process) Respond(q *replica.Response) {
 	r, e := q.Owner.(*request), &q.Reply
 	if r.responded {
@@ -233,7 +233,8 @@ func (p *process) Respond(q *replica.Response) {
 	p.w.respond(p, r, answerTo(r, e))
 }
 
-// onReadReleased performs a linearizable read that the node has released.
+// onReadReleased performs a linearizable read after the node has confirmed that its state is recent
+// enough.
 func onReadReleased(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
 	if !p.isRunning(ev.b) {
@@ -247,7 +248,7 @@ func onReadReleased(w *World, ev *event) {
 	w.respond(p, r, p.readLocal(r))
 }
 
-// answerTo converts a reply as the real servers do.
+// answerTo converts a node's reply to a client's answer, as the real servers do.
 func answerTo(r *request, e *cluster.Reply) answer {
 	a := answer{result: e.Result, txn: e.Txn}
 	if e.Leader != 0 {
@@ -297,8 +298,8 @@ func (p *process) breakConnections() {
 	p.requests, p.forwarded = nil, nil
 }
 
-// closeReplica shuts the replica down and returns a response for each open request. Only a graceful
-// stop sends these responses.
+// closeReplica shuts the replica down and returns a response for each open request. The caller
+// sends these responses only in a graceful stop.
 func (p *process) closeReplica() []replica.Response {
 	rest := p.inbox.Close(cluster.ReasonStopping)
 	return p.replica.Abandon(&rest)

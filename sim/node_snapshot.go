@@ -53,13 +53,13 @@ func onSaveChunk(w *World, ev *event) {
 			w.fail("snapshot", "n%d can't save a snapshot: %v", p.number, err)
 			return
 		}
-		// With ErrNoRoom the save never began, so any file that the store has open for this mark
-		// belongs to a snapshot being received.
+		// Skip the check for ErrNoRoom. The save never began, so any file that the store has open
+		// for this index and term belongs to a snapshot being received.
 		if !errors.Is(err, storage.ErrNoRoom) {
 			p.checkSnapshotAborted(job.mark, err)
 		}
-		// A snapshot with the same mark may be arriving from the leader. The node tries again
-		// later.
+		// A save may fail legitimately, for example while a snapshot of the same index and term
+		// arrives from the leader. The node tries again later.
 		w.probe(probeSnapshotNotSaved)
 		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
 		p.diskPolicy.Unsaved(err, job.size)
@@ -158,7 +158,7 @@ func onTransferChunk(w *World, ev *event) {
 	}
 	done, err := job.copyChunk(w)
 	if !w.process(job.to).surviveStoreError() && err == nil {
-		err = errPower
+		err = errPowerLost
 	}
 	switch {
 	case err != nil:
@@ -168,7 +168,7 @@ func onTransferChunk(w *World, ev *event) {
 		}
 		w.probe(probeSnapshotBroken)
 		job.abort(w)
-		// The receiver had accepted the transfer.
+		// If the receiver had accepted the transfer and is still running, it must have cleaned up.
 		if to := w.process(job.to); to.isRunning(job.toIncarnation) {
 			to.checkSnapshotAborted(job.mark, err)
 		}
@@ -183,8 +183,9 @@ func onTransferChunk(w *World, ev *event) {
 	}
 }
 
-// duplicate sometimes delivers a snapshot a second time. On its own, a leader does that only if it
-// misses the response and then gets a late heartbeat response.
+// duplicate sometimes delivers a snapshot a second time. The network injects this because it is
+// otherwise rare: a leader resends only if it misses the response and then gets a late heartbeat
+// response.
 func (j *snapshotTransfer) duplicate(w *World) {
 	if n := &w.network; !j.isDuplicate && n.duplicatePPM > 0 && n.links[j.from][j.to].Hit(n.duplicatePPM) {
 		w.after(n.latency(j.from, j.to), onTransferChunk, 0, 0, &snapshotTransfer{message: j.message, mark: j.mark, from: j.from, to: j.to, incarnation: j.incarnation, isDuplicate: true})
@@ -192,8 +193,8 @@ func (j *snapshotTransfer) duplicate(w *World) {
 }
 
 // waitForDisks reports whether either side's disk hangs, and postpones the transfer if so. After a
-// timeout both sides give up, because other transfers may be waiting. The side whose disk hangs
-// does so only when the hang ends.
+// timeout both sides abort the transfer, because other transfers may be waiting. The side whose
+// disk hangs aborts only when the hang ends.
 func (j *snapshotTransfer) waitForDisks(w *World) bool {
 	from, to := w.process(j.from), w.process(j.to)
 	switch {
@@ -240,14 +241,14 @@ func (j *snapshotTransfer) abort(w *World) {
 	to.endReceive()
 }
 
-var errStream = errors.New("the stream broke")
+var errTransferBroken = errors.New("the stream broke")
 
 // copyChunk advances the transfer by one step. done is true when the receiver has the entire
 // snapshot and its node was notified.
 func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 	from, to := w.process(j.from), w.process(j.to)
 	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 || j.writer != nil && to.incarnation != j.toIncarnation {
-		return false, errStream
+		return false, errTransferBroken
 	}
 	if j.reader == nil {
 		j.reader, err = from.store.OpenSnapshot(j.mark)
@@ -278,7 +279,7 @@ func (j *snapshotTransfer) reportUnreadable(from *process, err error) {
 // openReceiver reserves the receiver's slot for an incoming snapshot and creates the file.
 func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 	if !to.acceptsPeer(from.introduction(j.to)) {
-		return errStream
+		return errTransferBroken
 	}
 	place := to.incoming.Receive(j.message.GetTerm())
 	if place == replica.Yields {
@@ -287,7 +288,7 @@ func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 		place = to.incoming.Receive(j.message.GetTerm())
 	}
 	if place != replica.Taken {
-		return errStream
+		return errTransferBroken
 	}
 	j.toIncarnation, to.receiving = to.incarnation, j
 	if j.writer, err = to.store.CreateSnapshot(j.mark); err != nil {
@@ -322,7 +323,7 @@ func (j *snapshotTransfer) finish(to *process) error {
 	}
 	if !to.store.Hold(j.mark) {
 		to.w.probe(probeSnapshotRefused)
-		return errStream
+		return errTransferBroken
 	}
 	to.emitSnapshot("received", j.from, j.mark)
 	to.w.probe(probeSnapshotReceived)

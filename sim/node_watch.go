@@ -70,7 +70,7 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 	case r.kind == kindRead:
 		p.w.checks.checkReadIndex(p, r, q.Reply.Index)
 	}
-	// Must not run in the middle of a step.
+	// Continue in a separate event, because the setup must not run in the middle of a step.
 	p.after(0, onWatchPrepared, r)
 }
 
@@ -113,8 +113,8 @@ func (p *process) subscribe(s *watchStream) {
 		p.after(watch.ProgressNanos, onProgressTimer, nil)
 	}
 	h.count++
-	// A run has only one cluster, so neither lag nor a membership change may make the resume check
-	// take it for another.
+	// The resume check detects a client that has switched clusters. A run has only one cluster, so
+	// the check must pass despite any lag or membership change.
 	membership := p.node.Status().Membership
 	var members []watch.Source
 	for _, m := range membership.Members {
@@ -220,7 +220,7 @@ func (s *watchStream) transmit(b *watch.Batch) {
 func (s *watchStream) scheduleReady() {
 	p, w := s.node, s.node.w
 	delay := p.watchServer.random.Between(0, 100_000)
-	// A slow client is a fault, so only in the safety phase.
+	// Make the client slow now and then. This is a fault, so it happens only in the safety phase.
 	if p.watchServer.random.Below(20) == 0 && !w.healed {
 		delay = p.watchServer.random.Between(0, 3_000_000_000)
 	}

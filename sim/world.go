@@ -49,7 +49,8 @@ type World struct {
 	plan  *plan.Plan
 	now   int64
 	queue eventQueue
-	// current is the event being handled. A local variable of run would escape to the heap.
+	// current is the event being handled. It is a field because a local variable of run would
+	// escape to the heap.
 	current event
 	events  uint64
 	stop    func() bool // Options.Stop
@@ -63,7 +64,7 @@ type World struct {
 	resources   map[string]fencedResource // by lock
 	// quiescentTerm is the term of the last committed entry at quiescentSince.
 	quiescentTerm uint64
-	// quiescentSince is since when only unexpired leases have kept the run from ending.
+	// quiescentSince is the time from which only unexpired leases have kept the run from ending.
 	quiescentSince int64
 	faults         faultInjector
 	checks         safetyChecker
@@ -79,14 +80,14 @@ type World struct {
 	lastKeyedCall  *call  // the latest write with a request key
 	lastLeaderTerm uint64 // the highest term that had a leader
 	nodeSteps      int
-	arrived        int // the number of operations that have become due
+	operationsDue  int // the number of operations that have become due
 	// nudges counts the writes of onNudgeLeader.
 	nudges int
 
-	failure  *Failure
-	reached  [probeCount]int // by probe
-	healed   bool            // the safety phase is over
-	finished bool            // the run is over
+	failure     *Failure
+	probeCounts [probeCount]int // by probe
+	healed      bool            // the safety phase is over
+	finished    bool            // the run is over
 }
 
 // runMu serializes runs, because they share crypto/rand.Reader and cachedBuffers.
@@ -247,7 +248,7 @@ func (w *World) run(until int64) {
 	}
 }
 
-// at schedules an event at a simulated time.
+// at schedules an event at a simulated time. The handler finds a, b and arg in the event.
 func (w *World) at(at int64, handler func(*World, *event), a, b uint64, arg any) {
 	w.queue.push(event{eventKey: eventKey{at: at}, handler: handler, a: a, b: b, arg: arg})
 }

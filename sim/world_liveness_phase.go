@@ -14,8 +14,8 @@ func onSafetyPhaseEnd(w *World, _ *event) {
 	w.emit(trace.Event{Kind: trace.Heal, What: "everything", Text: "the safety phase is over"})
 	w.faults.healAll()
 	for _, c := range w.clients {
-		// Queued operations are dropped. They would call removed nodes and wait out one deadline
-		// after another.
+		// Drop the operations that still wait for the client's pipeline. They could call removed
+		// nodes and would then time out one after another.
 		c.waiting = nil
 	}
 	for _, p := range w.processes {
@@ -44,6 +44,6 @@ func onNudgeLeader(w *World, ev *event) {
 	w.reschedule(ev, w.electionTimeout())
 }
 
-// nudgeNumbers is the base of those writes' operation numbers. It is above the numbers of all other
-// operations.
+// nudgeNumbers is the base of the operation numbers of the writes that onNudgeLeader sends. It is
+// above the numbers of all other operations.
 const nudgeNumbers = 1_000_000

@@ -17,8 +17,8 @@ func Probes() []Probe { return append([]Probe(nil), probes[:]...) }
 // probe is an index into probes.
 type probe uint8
 
-// The node contains no probes. The simulator observes each one in a node's effects, messages or
-// answers, or on its disk.
+// The probes, by area. The production code contains none of them: the simulator observes each one
+// in a node's effects, messages or answers, or on its disk.
 const (
 	// Elections.
 	probePreVoteRefused probe = iota
@@ -290,14 +290,14 @@ var probes = [probeCount]Probe{
 
 // probe records that the run has reached a probe.
 func (w *World) probe(p probe) {
-	w.reached[p]++
+	w.probeCounts[p]++
 	w.emit(trace.Event{Kind: trace.Probe, What: probes[p].Name})
 }
 
 // reachedByName returns the count of each probe that was reached.
 func (w *World) reachedByName() map[string]int {
 	names := map[string]int{}
-	for p, n := range w.reached {
+	for p, n := range w.probeCounts {
 		if n > 0 {
 			names[probes[p].Name] = n
 		}

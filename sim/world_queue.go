@@ -41,7 +41,8 @@ type eventQueue struct {
 }
 
 const (
-	// slotBits bounds how many events are scheduled at once; 40 bits remain for sequence numbers.
+	// slotBits is the number of bits of eventKey.order that hold the slot. It bounds how many
+	// events are scheduled at once, and leaves 40 bits for sequence numbers.
 	slotBits = 24
 	// bucketBits makes a bucket 8.4 ms long.
 	bucketBits = 23

@@ -34,7 +34,8 @@ func chainReaders(a, b func(*trace.Event)) func(*trace.Event) {
 	return func(e *trace.Event) { a(e); b(e) }
 }
 
-// isTraced reports whether events have a reader. Without one, formatting their text is wasted.
+// isTraced reports whether trace events have a reader. Without a reader, callers skip formatting an
+// event's text.
 func (w *World) isTraced() bool { return w.eventLog.reader != nil }
 
 // emit records a trace event at the current time.

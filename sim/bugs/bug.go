@@ -21,7 +21,8 @@ type Bug struct {
 	// Twice is set if no single run fails, and the bug shows only as a difference between two runs
 	// of one seed.
 	Twice bool
-	// Seldom is set if the bug needs so many coincidences that a Trial may miss it without failing.
+	// Seldom is set if the bug needs so many coincidences that missing it does not count as a
+	// failure of the simulator.
 	Seldom bool
 }
 
@@ -48,7 +49,7 @@ type RaftEdit struct {
 
 // Bank returns all planted bugs for the simulator, in the order in which reports list them.
 func Bank() []Bug {
-	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), engineBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(), etcdBugs(), pastBugs())
+	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(), etcdBugs(), pastBugs())
 }
 
 // Find returns the bugs with the given names in the order of Bank, or all bugs if names is empty.

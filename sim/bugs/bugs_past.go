@@ -38,10 +38,10 @@ func pastBugs() []Bug {
 		},
 		{
 			Name: "heartbeat-for-another",
-			// The leader must apply the node's removal and send it a heartbeat in the same step,
-			// because only then does its handshake name no instance. The node must be running again
-			// by then, with an empty directory and no members, or it would reject an unknown peer.
-			// The node then panics.
+			// The bug needs a rare coincidence. The leader must apply the node's removal and send
+			// it a heartbeat in the same step, because only then does the leader's handshake name
+			// no instance. The node must be running again by then, with an empty directory and no
+			// members, or it would reject an unknown peer. The node then panics.
 			//
 			// The first edit is harmless on its own, because a heartbeat's commit index counts only
 			// up to what the process has acknowledged. The second edit removes that protection from

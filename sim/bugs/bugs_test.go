@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// promised lists the bugs that the simulator must find, each with the planted bugs that implement
-// it.
-var promised = map[string][]string{
+// requiredBugs lists the bugs that the simulator must find, each with the planted bugs that
+// implement it.
+var requiredBugs = map[string][]string{
 	"append answered before persisted":                                           {"append-answered-early"},
 	"vote answered before persisted":                                             {"vote-answered-early"},
 	"leader counts its own unpersisted entry":                                    {"own-entry-counted-early"},
@@ -73,7 +73,7 @@ func TestNames(t *testing.T) {
 		require.NotEmpty(t, b.Title, b.Name)
 		require.True(t, len(b.Edits)+len(b.Raft) > 0, "%s edits nothing", b.Name)
 	}
-	for words, names := range promised {
+	for words, names := range requiredBugs {
 		for _, name := range names {
 			require.True(t, seen[name], "%s (%s) is not in the bank", name, words)
 		}

@@ -22,8 +22,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// listed is a package as `go list` reports it.
-type listed struct {
+// listedPackage is a package as `go list` reports it.
+type listedPackage struct {
 	ImportPath, Dir, Export string
 	GoFiles                 []string
 }
@@ -32,16 +32,16 @@ type listed struct {
 // minutes.
 type checker struct {
 	fset     *token.FileSet
-	packages map[string]listed // by import path
+	packages map[string]listedPackage // by import path
 	compiled types.Importer
 }
 
 func newChecker(t testing.TB, dir string) *checker {
 	out, err := runGo(t.Context(), dir, "list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
 	require.NoError(t, err)
-	c := &checker{fset: token.NewFileSet(), packages: map[string]listed{}}
+	c := &checker{fset: token.NewFileSet(), packages: map[string]listedPackage{}}
 	for d := json.NewDecoder(strings.NewReader(out)); ; {
-		var p listed
+		var p listedPackage
 		if err := d.Decode(&p); errors.Is(err, io.EOF) {
 			break
 		}
@@ -57,7 +57,7 @@ func newChecker(t testing.TB, dir string) *checker {
 // check type-checks the packages that hold the edited files, whose texts are given by import path
 // and name.
 func (c *checker) check(edited map[string]map[string]string) error {
-	done := &edition{checker: c, edited: edited, checked: map[string]*types.Package{}}
+	done := &editedImporter{checker: c, edited: edited, checked: map[string]*types.Package{}}
 	for name := range edited {
 		if _, err := done.Import(name); err != nil {
 			return err
@@ -66,14 +66,14 @@ func (c *checker) check(edited map[string]map[string]string) error {
 	return nil
 }
 
-// edition imports edited packages from their sources, and others as they were compiled.
-type edition struct {
+// editedImporter imports edited packages from their sources, and others as they were compiled.
+type editedImporter struct {
 	*checker
 	edited  map[string]map[string]string
 	checked map[string]*types.Package
 }
 
-func (e *edition) Import(name string) (*types.Package, error) {
+func (e *editedImporter) Import(name string) (*types.Package, error) {
 	if p := e.checked[name]; p != nil {
 		return p, nil
 	}

@@ -106,7 +106,8 @@ func nameOf(f *ast.FuncDecl) string {
 	return f.Name.Name
 }
 
-// The following functions find values for RaftEdit.Place. Each yields nil if there is no match.
+// The following functions help to write a RaftEdit.Place: they find a node in a function's syntax
+// tree. Each yields nil if there is no match.
 
 // nthNode returns the nth matching node in source order, counting from 1.
 func nthNode(f *ast.FuncDecl, n int, match func(ast.Node) bool) (found ast.Node) {

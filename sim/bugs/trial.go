@@ -180,8 +180,8 @@ func (t *Trial) searchRoundRobin(hunt func(from, seeds uint64) (Catch, error)) (
 	return row.Catches, nil
 }
 
-// A bug counts as hidden without a class of faults if hiddenFactor times its median number of seeds
-// pass, but at least hiddenSeedsMin.
+// A bug counts as hidden without a class of faults if it is not found in hiddenFactor times its
+// median number of seeds, or in hiddenSeedsMin seeds if that is more.
 const (
 	hiddenFactor   = 10
 	hiddenSeedsMin = 50

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// determinismCheckEvery selects the seeds that run twice. A run must depend only on its plan. To
+// determinismCheckEvery makes every 16th seed run twice. A run must depend only on its plan. To
 // detect a dependence on map order, addresses or the scheduler, Run runs these seeds in two
 // processes with different GOMAXPROCS and compares the trace hashes.
 const determinismCheckEvery = 16

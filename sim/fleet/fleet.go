@@ -36,7 +36,7 @@ const (
 	runTimeMaxDefault = 10 * time.Minute
 	// startTimeMax is far longer than a worker needs to start on a busy machine.
 	startTimeMax = time.Minute
-	// graceMax is how long runs in progress may continue after a cancellation.
+	// graceMax is how long simulated runs in progress may continue after a job is cancelled.
 	graceMax = 2 * time.Second
 	// ProgressEvery is the time between two calls of Job.Progress.
 	ProgressEvery = 100 * time.Millisecond

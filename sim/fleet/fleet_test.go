@@ -31,8 +31,8 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// ok is a Runner that passes, with numbers that follow from the seed.
-func ok(l Task) (Report, error) {
+// passingRunner is a Runner that passes, with numbers that follow from the seed.
+func passingRunner(l Task) (Report, error) {
 	return Report{
 		Seed: l.Seed, TraceHash: l.Seed * 7, Events: l.Seed, Simulated: int64(l.Seed), Operations: int(l.Seed % 10), Steps: 1, Nanoseconds: int64(l.Seed),
 		Faults: map[string]int{"crash": int(l.Seed % 3)}, Probes: map[string]int{"even": int(1 - l.Seed%2)}, Outcomes: map[string]int{"done": 1},
@@ -47,8 +47,8 @@ func overflow(n int) int {
 	return overflow(n+1) + 1
 }
 
-// written writes a trace if the run is to be saved.
-func written(l Task, trace string) error {
+// writeFakeTrace writes a trace if the run is to be saved.
+func writeFakeTrace(l Task, trace string) error {
 	if l.Keep == "" {
 		return nil
 	}
@@ -60,16 +60,16 @@ func written(l Task, trace string) error {
 
 var runners = map[string]Runner{
 	"live": RunSeed,
-	"ok":   ok,
+	"ok":   passingRunner,
 	"slow": func(l Task) (Report, error) {
 		time.Sleep(20 * time.Millisecond)
-		return ok(l)
+		return passingRunner(l)
 	},
 	// Each way in which a run can fail, at a seed of its own.
 	"hostile": func(l Task) (Report, error) {
 		switch l.Seed {
 		case 3:
-			r, _ := ok(l)
+			r, _ := passingRunner(l)
 			r.Failure = &Failure{Kind: "state", Message: "n1 and n2 differ", At: 5}
 			return r, nil
 		case 5:
@@ -84,44 +84,44 @@ var runners = map[string]Runner{
 			go func() { panic("elsewhere") }()
 			select {}
 		}
-		return ok(l)
+		return passingRunner(l)
 	},
 	"hang": func(l Task) (Report, error) {
 		if l.Seed == 2 {
 			select {}
 		}
-		return ok(l)
+		return passingRunner(l)
 	},
 	// Depends on whether the run is saved.
 	"fickle": func(l Task) (Report, error) {
-		r, _ := ok(l)
+		r, _ := passingRunner(l)
 		if l.Keep == "" {
 			return r, nil
 		}
 		r.TraceHash++
-		return r, written(l, "    1.000000  same\n")
+		return r, writeFakeTrace(l, "    1.000000  same\n")
 	},
 	// Depends on GOMAXPROCS.
 	"moody": func(l Task) (Report, error) {
-		r, _ := ok(l)
+		r, _ := passingRunner(l)
 		n := runtime.GOMAXPROCS(0)
 		r.TraceHash += uint64(n)
-		return r, written(l, fmt.Sprintf("    1.000000  same\n   12.000345  processors %d\n", n))
+		return r, writeFakeTrace(l, fmt.Sprintf("    1.000000  same\n   12.000345  processors %d\n", n))
 	},
 	// Exits if GOMAXPROCS differs from the given value.
 	"picky": func(l Task) (Report, error) {
 		if fmt.Sprint(runtime.GOMAXPROCS(0)) == os.Getenv("ENDED_BY") {
 			os.Exit(4)
 		}
-		return ok(l)
+		return passingRunner(l)
 	},
 	"broken": func(l Task) (Report, error) {
-		r, _ := ok(l)
+		r, _ := passingRunner(l)
 		r.Failure = &Failure{Kind: "state", Message: "all is lost"}
 		return r, nil
 	},
 	"full": func(l Task) (Report, error) { return Report{}, errors.New("no space left") },
-	// Leaves its number where a test finds it, and never answers.
+	// Writes its process ID where the test finds it, and never answers.
 	"orphan": func(Task) (Report, error) {
 		if err := os.WriteFile(os.Getenv("ORPHAN"), []byte(strconv.Itoa(os.Getpid())), 0o600); err != nil {
 			return Report{}, err

@@ -58,9 +58,9 @@ func PlanHash(file []byte) string { return Hash(xxhash.Sum64(file)) }
 const AsideSuffix = "-again"
 
 // Folder returns the directory in which a run of the plan file may be saved. That is dir, unless
-// dir holds a failure of another plan or another version of the program, which its seed could not
-// reproduce. In that case it is dir+AsideSuffix, which may be overwritten. another reports that dir
-// holds a different plan.
+// dir holds a failure of another plan or of another version of the program. Such a failure must not
+// be overwritten, because its seed could not reproduce it, so the result is dir+AsideSuffix, which
+// may be overwritten. another reports that dir holds a different plan.
 func Folder(dir string, file []byte, version string) (free string, another bool, err error) {
 	k, err := ReadKept(dir)
 	switch {

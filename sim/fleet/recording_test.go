@@ -125,7 +125,7 @@ func TestWhatAFolderHoldsIsNotReplaced(t *testing.T) {
 		require.Equal(t, c.another, another, name)
 	}
 
-	// What ended its process left a stack and a plan; what can't be read is left alone.
+	// A run that killed its process left a stack and a plan. An unreadable result is kept, too.
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, PlanName), []byte("plan"), 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, StackName), []byte("stack"), 0o600))
@@ -214,5 +214,5 @@ func TestATraceIsCutOff(t *testing.T) {
 	require.NoError(t, w.close())
 	text, err := os.ReadFile(f.Name())
 	require.NoError(t, err)
-	require.Equal(t, "12345\n678\n"+cutOff, string(text))
+	require.Equal(t, "12345\n678\n"+truncationNotice, string(text))
 }

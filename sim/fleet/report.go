@@ -75,8 +75,8 @@ func (r *Report) FailureSignature() FailureSignature {
 func Hash(h uint64) string { return fmt.Sprintf("%016x", h) }
 
 // compareRuns returns a Failure if two runs of one seed differ. A crash or hang ends a worker at an
-// arbitrary point, so such a run cannot be compared. If it ends only the second run of a passing
-// seed, that is a failure too.
+// arbitrary point, so such a run cannot be compared. If the first run passed and the second crashed
+// or hung, the second run's failure is returned.
 func compareRuns(first, second Report) *Failure {
 	a, b := describeOutcome(first), describeOutcome(second)
 	switch {

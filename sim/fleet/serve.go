@@ -30,8 +30,9 @@ type answer struct {
 }
 
 const (
-	// gcPercent trades memory for speed, since a run's heap is small. At 400, runs take 6% more CPU
-	// time. Far above 1000, fresh pages cost more than the skipped collections save.
+	// gcPercent is a worker's GOGC. It trades memory for speed, since a run's heap is small. At
+	// 400, runs take 6% more CPU time. Far above 1000, fresh pages cost more than the skipped
+	// collections save.
 	gcPercent = 1000
 	// stackBytesMax ends an endless recursion sooner than Go's default limit of 1 GB.
 	stackBytesMax = 64 << 20
@@ -94,8 +95,8 @@ func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
 	return nil
 }
 
-// heapCheckEvery is short enough that the heap cannot grow much between two checks, because new
-// memory must be zeroed.
+// heapCheckEvery is how often a worker compares its heap with heapBytesMax. The heap cannot grow
+// much in that time, because new memory must be zeroed.
 const heapCheckEvery = 50 * time.Millisecond
 
 // watchHeap calls beyond once the heap is larger than bytesMax.

@@ -15,7 +15,7 @@ type traceFile struct {
 	err       error
 }
 
-const cutOff = "the rest is cut off: replay with --trace to read it\n"
+const truncationNotice = "the rest is cut off: replay with --trace to read it\n"
 
 func newTraceFile(f *os.File, bytesMax int) *traceFile {
 	return &traceFile{file: f, bytesLeft: bytesMax}
@@ -28,7 +28,7 @@ func (t *traceFile) Write(b []byte) (int, error) {
 		return n, nil
 	}
 	if n > t.bytesLeft {
-		b, t.cut = []byte(cutOff), true
+		b, t.cut = []byte(truncationNotice), true
 	}
 	t.bytesLeft -= n
 	_, t.err = t.file.Write(b)

@@ -228,8 +228,8 @@ func (w *workerProcess) exitReason() string {
 	return w.exitErr.Error()
 }
 
-// stderrBytesMax is how much of a worker's standard error is kept. The beginning has the cause of
-// its exit.
+// stderrBytesMax is how much of the beginning of a worker's standard error is kept. The cause of a
+// crash is printed first.
 const stderrBytesMax = 64 << 10
 
 // headBuffer keeps the first bytes written to it. It may be read only after the process has exited.

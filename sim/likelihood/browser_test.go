@@ -10,7 +10,7 @@ import (
 )
 
 func TestPageInABrowser(t *testing.T) {
-	c, err := Estimate(t.Context(), drawn(), since(23e9, 10), usual)
+	c, err := Estimate(t.Context(), drawPlan(), failsSince(23e9, 10), defaultOptions)
 	require.NoError(t, err)
 	lines := []string{"    23.000001  send      n1 MsgAppResp to n2 index 40 term 3 commit 39 entries 0", "    23.000002  receive   n2 MsgAppResp from n1"}
 	var page bytes.Buffer

@@ -1,10 +1,9 @@
-// Package likelihood finds the moment at which the failure of a run became inevitable.
+// Package likelihood finds the moment at which the failure of a simulated run became inevitable.
 //
 // Start with Estimate. It repeats a plan many times, identically up to a time T and with other
-// random numbers afterwards, and counts how often it still fails. If T is before the root cause,
-// the failure is as rare as chance makes it. If T is after the root cause, the failure cannot be
-// avoided. So the failure rate jumps where the bug struck, which is often long before a check
-// noticed.
+// random numbers afterwards, and counts how often the plan still fails. If T is before the root
+// cause, few runs fail. If T is after the root cause, all do. So the failure rate jumps at the time
+// of the root cause, which is often long before a check fails.
 package likelihood
 
 import (
@@ -52,7 +51,7 @@ func (p Point) Share() float64 { return float64(p.Fails) / float64(max(1, p.Trie
 type Curve struct {
 	// Report is the report of the original run.
 	Report fleet.Report
-	// End is the time of the original failure, from which on it is certain.
+	// End is the simulated time of the original failure. Runs that are reseeded later always fail.
 	End int64
 	// Points is sorted by time. The last point is at End, and needs no runs.
 	Points []Point
@@ -61,10 +60,11 @@ type Curve struct {
 }
 
 const (
-	// jumpMin is the smallest rise between neighbours that chance does not explain at about twenty
-	// tries.
+	// jumpMin is the smallest rise of the failure rate between neighbouring points that counts as a
+	// jump. With about twenty tries for each point, chance can explain a smaller one.
 	jumpMin = 0.25
-	// gapMin is the distance below which neighbours are not refined: one millisecond.
+	// gapMin is the distance, one millisecond, below which no point is added between two
+	// neighbouring points.
 	gapMin = 1_000_000
 	// timeStep is the unit that times are rounded to, so that they print exactly: 0.1 ms.
 	timeStep = 100_000
@@ -224,7 +224,7 @@ func (c *Curve) Jump() (largest Jump, ok bool) {
 	return largest, ok
 }
 
-func share(points []Point) float64 {
+func overallShare(points []Point) float64 {
 	sum := Point{}
 	for _, p := range points {
 		sum.Tries += p.Tries
@@ -236,9 +236,9 @@ func share(points []Point) float64 {
 // Sentence summarizes the curve in words.
 func (c *Curve) Sentence() string {
 	if jumps := c.Jumps(); len(jumps) > 0 {
-		return sentence(jumps, c.End)
+		return describeJumps(jumps, c.End)
 	}
-	if share(c.Points) > 0.5 {
+	if overallShare(c.Points) > 0.5 {
 		return "the plan alone makes it fail: chance changes little, whenever it begins anew"
 	}
 	return "the failure is rare until it appears: no earlier moment makes it certain"

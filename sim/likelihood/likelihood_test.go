@@ -31,8 +31,8 @@ func fake(fails func(fleet.Task) *fleet.Failure) Lives {
 
 const end = int64(40e9)
 
-// since always fails if reseeded from a moment on, and before it in one of so many runs.
-func since(moment int64, oneOf uint64) Lives {
+// failsSince always fails if reseeded from a moment on, and before it in one of so many runs.
+func failsSince(moment int64, oneOf uint64) Lives {
 	return fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 || l.Reseed.At >= moment || l.Reseed.Seed%oneOf == 0 {
 			return &fleet.Failure{Kind: "state", Message: "n1 and n2 differ", At: end}
@@ -41,7 +41,7 @@ func since(moment int64, oneOf uint64) Lives {
 	})
 }
 
-func drawn() *plan.Plan {
+func drawPlan() *plan.Plan {
 	p, err := plan.Draw(1, "quiet")
 	if err != nil {
 		panic(err)
@@ -49,13 +49,13 @@ func drawn() *plan.Plan {
 	return p
 }
 
-var usual = Options{Tries: 20, Points: 24, Refine: 24}
+var defaultOptions = Options{Tries: 20, Points: 24, Refine: 24}
 
 // Wherever the moment is, it is found, to a millisecond.
 func TestTheMomentIsFound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		moment := rapid.Int64Range(1, end).Draw(t, "moment")
-		c, err := Estimate(t.Context(), drawn(), since(moment, 10), usual)
+		c, err := Estimate(t.Context(), drawPlan(), failsSince(moment, 10), defaultOptions)
 		require.NoError(t, err)
 		j, ok := c.Jump()
 		require.True(t, ok)
@@ -74,7 +74,7 @@ func TestTheMomentIsFound(t *testing.T) {
 
 // Without a jump there is nothing to look closer at.
 func TestNoMoment(t *testing.T) {
-	c, err := Estimate(t.Context(), drawn(), since(0, 10), usual)
+	c, err := Estimate(t.Context(), drawPlan(), failsSince(0, 10), defaultOptions)
 	require.NoError(t, err)
 	_, ok := c.Jump()
 	require.False(t, ok)
@@ -84,45 +84,45 @@ func TestNoMoment(t *testing.T) {
 
 // A failure of another kind is not the failure that is looked for.
 func TestOnlyTheSameWayCounts(t *testing.T) {
-	c, err := Estimate(t.Context(), drawn(), fake(func(l fleet.Task) *fleet.Failure {
+	c, err := Estimate(t.Context(), drawPlan(), fake(func(l fleet.Task) *fleet.Failure {
 		if l.Reseed.Seed == 0 {
 			// a run can be too short for that many points
 			return &fleet.Failure{Kind: "state", At: 8}
 		}
 		return &fleet.Failure{Kind: "term", At: 8}
-	}), usual)
+	}), defaultOptions)
 	require.NoError(t, err)
 	require.Len(t, c.Points, 9)
 	require.Zero(t, c.Points[7].Fails)
 }
 
 func TestAFailureOfUnknownTime(t *testing.T) {
-	c, err := Estimate(t.Context(), drawn(), fake(func(fleet.Task) *fleet.Failure { return &fleet.Failure{Kind: fleet.Hang} }), usual)
+	c, err := Estimate(t.Context(), drawPlan(), fake(func(fleet.Task) *fleet.Failure { return &fleet.Failure{Kind: fleet.Hang} }), defaultOptions)
 	require.NoError(t, err)
 	require.Equal(t, int64(60e9), c.End)
 }
 
 func TestWhatCannotBeEstimated(t *testing.T) {
-	_, err := Estimate(t.Context(), drawn(), fake(func(fleet.Task) *fleet.Failure { return nil }), usual)
+	_, err := Estimate(t.Context(), drawPlan(), fake(func(fleet.Task) *fleet.Failure { return nil }), defaultOptions)
 	require.ErrorIs(t, err, ErrPasses)
 	broken := func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) { yield(fleet.Report{}, errors.New("no paper")) }
 	}
-	_, err = Estimate(t.Context(), drawn(), broken, usual)
+	_, err = Estimate(t.Context(), drawPlan(), broken, defaultOptions)
 	require.EqualError(t, err, "no paper")
 }
 
 // What was finished before an interruption is shown.
 func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	o := usual
+	o := defaultOptions
 	o.Progress = func(tasks, atMost int) {
 		require.Equal(t, 960, atMost)
 		if tasks == 65 {
 			cancel()
 		}
 	}
-	c, err := Estimate(ctx, drawn(), since(10e9, 10), o)
+	c, err := Estimate(ctx, drawPlan(), failsSince(10e9, 10), o)
 	require.NoError(t, err)
 	require.True(t, c.Interrupted)
 	require.Len(t, c.Points, 4)

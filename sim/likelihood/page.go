@@ -32,8 +32,8 @@ const (
 	plotWidth, plotHeight = 880, 320
 )
 
-// mark is a point or a label of the plot.
-type mark struct {
+// plotPoint is a point or a label of the plot.
+type plotPoint struct {
 	X, Y float64
 	Text string
 }
@@ -48,21 +48,21 @@ func (p *Page) Write(w io.Writer) error {
 		*Page
 		Failure, Kind, Sentence string
 		Line                    string
-		Points, Across, Up      []mark
+		Points, Across, Up      []plotPoint
 		Jumps                   []band
 		Left, Top, Right, Base  float64
 	}{Page: p, Failure: c.Report.Failure.Message, Kind: c.Report.Failure.Kind, Sentence: c.Sentence(), Left: plotLeft, Top: plotTop, Right: plotLeft + plotWidth, Base: plotTop + plotHeight}
 	var line []string
 	for _, q := range c.Points {
-		m := mark{c.x(q.At), y(q.Share()), fmt.Sprintf("random from %s: %d of %d runs fail", Time(q.At), q.Fails, q.Tries)}
+		m := plotPoint{c.x(q.At), y(q.Share()), fmt.Sprintf("random from %s: %d of %d runs fail", Time(q.At), q.Fails, q.Tries)}
 		v.Points = append(v.Points, m)
 		line = append(line, fmt.Sprintf("%.2f,%.2f", m.X, m.Y))
 	}
 	v.Line = strings.Join(line, " ")
 	for i := range 6 {
 		at := c.End / 5 * int64(i)
-		v.Across = append(v.Across, mark{c.x(at), v.Base, fmt.Sprintf("%.1f s", float64(at)/1e9)})
-		v.Up = append(v.Up, mark{plotLeft, y(float64(i) / 5), fmt.Sprintf("%d %%", i*20)})
+		v.Across = append(v.Across, plotPoint{c.x(at), v.Base, fmt.Sprintf("%.1f s", float64(at)/1e9)})
+		v.Up = append(v.Up, plotPoint{plotLeft, y(float64(i) / 5), fmt.Sprintf("%d %%", i*20)})
 	}
 	for _, j := range c.Jumps() {
 		v.Jumps = append(v.Jumps, band{c.x(j.From), max(2, c.x(j.To)-c.x(j.From))})

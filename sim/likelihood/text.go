@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// sentence describes where the failure rate jumps, and by how much.
-func sentence(jumps []Jump, end int64) string {
+// describeJumps describes where the failure rate jumps, and by how much.
+func describeJumps(jumps []Jump, end int64) string {
 	var parts []string
 	for _, j := range jumps {
 		parts = append(parts, fmt.Sprintf("with chance from %s on %s fail, from %s on %s", Time(j.From), percent(j.Before), Time(j.To), percent(j.After)))
@@ -20,7 +20,7 @@ func sentence(jumps []Jump, end int64) string {
 	j := jumps[0]
 	text := fmt.Sprintf("%s: the moment is between the two", parts[0])
 	if j.To < end {
-		text += fmt.Sprintf(", %s s before it showed", tenths(end-j.To))
+		text += fmt.Sprintf(", %s s before it showed", formatSeconds(end-j.To))
 	}
 	return text
 }
@@ -29,9 +29,9 @@ func sentence(jumps []Jump, end int64) string {
 func percent(share float64) string { return fmt.Sprintf("%.0f %%", share*100) }
 
 // Time formats nanoseconds as seconds, to a tenth of a millisecond.
-func Time(at int64) string { return tenths(at) + " s" }
+func Time(at int64) string { return formatSeconds(at) + " s" }
 
-func tenths(nanoseconds int64) string {
+func formatSeconds(nanoseconds int64) string {
 	n := (nanoseconds + timeStep/2) / timeStep
 	return fmt.Sprintf("%d.%04d", n/10_000, n%10_000)
 }

@@ -5,7 +5,8 @@ package plan
 // to get the entire log, and it may apply only a few entries at a time. The result is 0 for a
 // node's defaults.
 //
-// It is twice the mean time, because a lost message costs more than its round trip.
+// The result is twice the mean catch-up time, because a lost message costs more than its round
+// trip.
 func (p *Plan) catchUpTime() Duration {
 	n, all := &p.Node, Duration(0)
 	if n.MessageBytes > 0 && n.Inflight > 0 {

@@ -37,7 +37,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	}
 	d.drawOperations()
 	d.drawPastReadsAndRequestKeys()
-	d.edgeInputs()
+	d.drawEdgeInputs()
 	d.drawBackups()
 	d.drawWatchers()
 	d.drawLockClients()
@@ -59,7 +59,7 @@ type generator struct {
 	// transfers holds the times of leader transfers.
 	transfers     []Duration
 	memberChanges []Operation // without client and number
-	focused       bool        // see focusedPlan
+	focused       bool        // see drawFocusedPlan
 }
 
 // fork returns a generator for the same plan with its own random stream. Each optional feature is
@@ -80,7 +80,7 @@ const (
 
 // duration draws uniformly from least to most.
 func (d *generator) duration(least, most Duration) Duration {
-	// Whole microseconds are easier to read.
+	// Round to microseconds, which are easier to read in a plan file.
 	return Duration(d.Between(int64(least), int64(most))) / micro * micro
 }
 
@@ -110,7 +110,7 @@ func (d *generator) drawCluster(tick Duration) {
 		p.Network.ReorderPPM, p.Network.ReorderMax = pick(d, 0, 10_000, 200_000), pick(d, 5*milli, 50*milli, 500*milli)
 	}
 	if p.Network.Ordered = d.Below(2) == 0; p.Network.Ordered {
-		// On an ordered link one late message would delay all later ones.
+		// Disable reordering: on an ordered link one late message would delay all later ones.
 		p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0
 	}
 	p.Disk = Disk{SyncMin: 100 * micro, SyncMax: pick(d, 2*milli, 10*milli, 40*milli)}
@@ -248,7 +248,7 @@ const faultsPerPlan = 50
 // drawFaults draws the faults: a focused plan in two of five cases, otherwise a random mix.
 func (d *generator) drawFaults() {
 	if d.focused = d.Below(5) < 2; d.focused {
-		d.focusedPlan()
+		d.drawFocusedPlan()
 		sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 		return
 	}
@@ -267,11 +267,12 @@ func (d *generator) drawFaults() {
 	d.drawDiskLosses()
 	d.drawLostWrites()
 	d.drawPermanentFaults()
-	d.resourceFaults()
+	d.drawResourceFaults()
 	sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 }
 
-// addTrigger makes a fault wait for a random moment.
+// addTrigger makes a fault wait for a random Moment, such as an election, instead of starting at
+// its time.
 func (d *generator) addTrigger(f *Fault) {
 	f.When, f.After = pick(d, Moments()...), d.duration(0, pick(d, 0, 5*milli, 100*milli))
 	if f.Node != "" && f.Peer == "" {
@@ -384,7 +385,7 @@ func (d *generator) drawFaultFields(f *Fault) {
 	case ClockJump:
 		f.Latency = d.duration(milli, pick(d, 100*milli, second, 20*second))
 	case Rot:
-		// drawDiskLosses adds the corruptions that cost an entire log.
+		// Corruptions that cost a node its entire log are left to drawDiskLosses, which adds few.
 		f.Part = pick(d, PartTail, PartTail, PartTail, PartSnapshot)
 		f.For += 5 * second
 	case SwapDisks:

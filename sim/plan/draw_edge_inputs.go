@@ -9,16 +9,17 @@ const (
 	valueBytes    = 21 // the longest value without padding
 )
 
-// edgeInputs gives one plan in five unusual but legal inputs, inputs at the limits, and some just
-// beyond the limits.
-func (d *generator) edgeInputs() {
+// drawEdgeInputs gives one plan in five unusual but legal inputs, inputs at the limits, and some
+// just beyond the limits.
+func (d *generator) drawEdgeInputs() {
 	s := d.fork("oddities")
 	if s.Below(5) > 0 {
 		return
 	}
 	s.useEdgeKeys()
 	c, n := &d.p.Clients, &d.p.Node
-	if s.Below(2) == 0 { // for few operations only, or the run takes too long
+	// Pad few values to the maximum size, or the run takes too long.
+	if s.Below(2) == 0 {
 		c.Padding, c.PaddingEvery = ValueBytesMax, 50
 	}
 	if s.Below(2) == 0 {
@@ -26,7 +27,8 @@ func (d *generator) edgeInputs() {
 	}
 	c.LeaderReads = s.Below(4) == 0
 	n.SessionWindow = pick(s, 0, c.Pipeline)
-	// The limit admits the largest write only if it is alone.
+	// If set, the limit on request bytes admits the largest write only when no other write is
+	// pending.
 	n.RequestBytes = pick(s, 0, KeyBytesMax+min(ValueBytesMax, c.Padding+valueBytes))
 	n.Pending = pick(s, n.Pending, 1)
 }

@@ -1,8 +1,8 @@
 package plan
 
-// resourceFaults adds shortages of disk space and file descriptors, snapshots that are corrupted
-// while in use, and rolling restarts.
-func (d *generator) resourceFaults() {
+// drawResourceFaults adds shortages of disk space and file descriptors, snapshots that are
+// corrupted while in use, and rolling restarts.
+func (d *generator) drawResourceFaults() {
 	s := d.fork("wants")
 	if s.Below(12) == 0 {
 		s.rollingUpgrade()

@@ -22,8 +22,8 @@ const (
 	OneWay Kind = "one-way"
 	// Deaf [Node, Peer] drops what Node gets from Peer, or from all nodes if Peer is empty.
 	Deaf Kind = "deaf"
-	// Ring lets each node reach only its nearest neighbours, so that majorities overlap and no node
-	// reaches all.
+	// Ring lets each node reach only its nearest neighbours in a circle, so that each sees a
+	// different majority. With up to three nodes it cuts nothing.
 	Ring Kind = "ring"
 	// Flap [Node, Period] isolates and reconnects Node repeatedly.
 	Flap Kind = "flap"
@@ -76,7 +76,7 @@ const (
 
 	// Faults of disks.
 
-	// DiskSlow [Node, Latency] delays each write.
+	// DiskSlow [Node, Latency] delays each fsync of the log and each chunk of a snapshot.
 	DiskSlow Kind = "disk-slow"
 	// DiskHang [Node, Stays] blocks all disk operations; they complete when the fault ends.
 	DiskHang Kind = "disk-hang"
@@ -175,7 +175,7 @@ const (
 	AppliesChange Moment = "applies-change" // the node's membership has changed
 	SavesSnapshot Moment = "saves-snapshot" // the node starts to save a snapshot
 	SendsSnapshot Moment = "sends-snapshot" // the node is about to send a snapshot
-	// TakesSnapshot occurs when a node appends the mark of a received snapshot to its log.
+	// TakesSnapshot occurs when a follower records a received snapshot in its log.
 	TakesSnapshot Moment = "takes-snapshot"
 	Compacts      Moment = "compacts" // the node drops the start of its log
 )
@@ -203,8 +203,8 @@ type Fault struct {
 	PPM     int      `yaml:"ppm,omitempty"`
 	Latency Duration `yaml:"latency,omitempty"`
 	Period  Duration `yaml:"period,omitempty"`
-	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove or truncate; empty
-	// for any except read.
+	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove, truncate or
+	// preallocate; empty for any except read. CrashAt also accepts OpRecovery and OpPersisted.
 	Op  string `yaml:"op,omitempty"`
 	Nth int    `yaml:"nth,omitempty"`
 	// Part is one of the Part constants; empty for any except PartEnd and PartTail.

@@ -27,7 +27,7 @@ func TestDurations(t *testing.T) {
 	})
 }
 
-// What is drawn is valid, says the same when it is read back, and is the same each time.
+// A generated plan is valid, survives encoding and decoding, and depends only on seed and profile.
 func TestDrawnPlansRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seed, profile := rapid.Uint64().Draw(t, "seed"), rapid.SampledFrom(Profiles).Draw(t, "profile")

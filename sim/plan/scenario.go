@@ -3,8 +3,8 @@ package plan
 import "slices"
 
 // scenario adds a short sequence of faults to the plan, together with the operations that expose
-// their effect. Independent random faults would almost never hit a bug that needs several of them
-// within one election timeout. at is the start, and election the election timeout.
+// their effect. Independent random faults would almost never hit a bug that needs several faults
+// within one election timeout. at is the scenario's start, and election the election timeout.
 type scenario func(at, election Duration)
 
 // workloadWindow is a period in which a scenario wants the clients' operations.
@@ -77,9 +77,9 @@ func (d *generator) leaseUnderDrift(at, election Duration) {
 }
 
 // lateHeartbeatAcks delays the followers' responses to a leader, and then drops the leader's
-// messages. When the leader extends its leader lease on the late responses, the followers have
-// already waited for a long time. The links slow down in steps and other faults are removed,
-// because the leader would not last that long otherwise.
+// messages. When the leader extends its leader lease on the late responses, the followers' election
+// timers have already run for a long time. The links slow down in steps and other faults are
+// removed, because the leader would otherwise be deposed too early.
 func (d *generator) lateHeartbeatAcks(at, election Duration) {
 	length := d.duration(8*election, 14*election)
 	d.removeFaults(at-length-2*election, at+2*election)
@@ -114,8 +114,8 @@ func (d *generator) hungLeaderDisk(at, election Duration) {
 	d.addWindow(at, length, 0)
 }
 
-// pausedLeader pauses and cuts off a leader, so that it handles the waiting requests without any
-// news from its peers.
+// pausedLeader pauses and cuts off a leader. When it resumes, it handles the waiting requests
+// before it can learn from its peers that it was deposed.
 func (d *generator) pausedLeader(at, election Duration) {
 	length := d.duration(election/2, 3*election)
 	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Pause, Suspend, Freeze), Node: Leader})
@@ -124,7 +124,8 @@ func (d *generator) pausedLeader(at, election Duration) {
 }
 
 // campaignDuringRestarts makes one node miss the leader's messages while its peers restart. The
-// node campaigns, and a peer that forgets its promise to the leader votes for it.
+// node campaigns. A restarted peer that has forgotten the leader's recent heartbeats would vote for
+// it.
 func (d *generator) campaignDuringRestarts(at, election Duration) {
 	d.addFault(Fault{At: at, For: 6 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
 	for range 2 + d.Below(4) {
@@ -133,7 +134,8 @@ func (d *generator) campaignDuringRestarts(at, election Duration) {
 	d.addWindow(at+election, 5*election, 0)
 }
 
-// leaderFailures hits one leader after another, each before it has finished its work.
+// leaderFailures crashes or cuts off one leader after another, each before it has committed all its
+// entries.
 func (d *generator) leaderFailures(at, election Duration) {
 	when := at
 	for range 3 + d.Below(6) {

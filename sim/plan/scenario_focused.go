@@ -2,13 +2,14 @@ package plan
 
 import "slices"
 
-// focusedPlan repeats the scenarios of one theme and injects nothing else. Random crashes then
-// cannot mask the damage, and rare interleavings get many attempts. The clients are idle between
-// scenarios, so that later writes do not hide a wrong state.
+// drawFocusedPlan repeats the scenarios of one theme, such as membership churn or snapshot
+// catch-up, and injects nothing else. Random crashes then cannot mask the damage, and rare
+// interleavings get many attempts. The clients are idle between scenarios, so that later writes do
+// not hide a wrong state.
 //
-// Each theme sets the options that its scenarios need, and returns the scenarios and the least time
-// between two of them.
-func (d *generator) focusedPlan() {
+// A theme is a function that sets the options that its scenarios need, and returns the scenarios
+// and the least time between two of them.
+func (d *generator) drawFocusedPlan() {
 	themes := []func() (scenarios []scenario, apart Duration){d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
@@ -25,8 +26,8 @@ func (d *generator) electionTimeout() Duration {
 	return d.p.Node.Tick * Duration(d.p.Node.ElectionTicks)
 }
 
-// triggeredFault adds a fault that is armed at a time and waits for one of the moments.
-func (d *generator) triggeredFault(at, election Duration, moments ...Moment) {
+// addTriggeredFault adds a fault that is armed at a time and waits for one of the moments.
+func (d *generator) addTriggeredFault(at, election Duration, moments ...Moment) {
 	f := Fault{At: at, When: pick(d, moments...), For: d.duration(0, pick(d, election/4, election, 3*election))}
 	f.After = d.duration(0, pick(d, 0, milli, 20*milli, 100*milli, election))
 	f.Do = pick(d, Crash, Crash, Crash, Crash, Isolate, OneWay, Deaf, Pause, Busy, CrashAt, DiskSlow)
@@ -40,8 +41,8 @@ func (d *generator) triggeredFault(at, election Duration, moments ...Moment) {
 	d.addFault(f)
 }
 
-// addMemberChange adds a membership change or a leader transfer. It adds it several times, because
-// an attempt may come at a bad moment.
+// addMemberChange adds a membership change or a leader transfer. It adds the operation times times,
+// at random intervals up to apart, because a node may refuse any single attempt.
 func (d *generator) addMemberChange(at Duration, do Action, node, times int, apart Duration) {
 	for range times {
 		d.memberChanges = append(d.memberChanges, Operation{At: at, Do: do, Node: node})
@@ -49,8 +50,8 @@ func (d *generator) addMemberChange(at Duration, do Action, node, times int, apa
 	}
 }
 
-// membershipChurn is the theme in which members of a small cluster are added and removed while
-// leaders change, down to removing one of two.
+// membershipChurn sets up a focused plan in which members of a small cluster are added and removed
+// while leaders change, down to removing one of two.
 func (d *generator) membershipChurn() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 2, 2, 2, 3, 4), pick(d, 1, 2, 3)
 	d.useManyClients()
@@ -84,7 +85,7 @@ func (d *generator) useManyClients() {
 // disturbMemberChange adds faults, writes and leader transfers around a membership change.
 func (d *generator) disturbMemberChange(at, election Duration) {
 	for range d.Below(4) {
-		d.triggeredFault(at-d.duration(0, election), election, LogsChange, CommitsChange, AppliesChange, AppliesChange, Leads, HandsOver, Votes)
+		d.addTriggeredFault(at-d.duration(0, election), election, LogsChange, CommitsChange, AppliesChange, AppliesChange, Leads, HandsOver, Votes)
 	}
 	if d.Below(3) > 0 { // writes arrive together with the change
 		d.addWindow(at-20*milli, pick(d, 100*milli, 300*milli, 3*election), 0)
@@ -124,8 +125,8 @@ func (d *generator) wipeDuringRemoval(at Duration, node int) {
 	d.addFault(Fault{At: at, When: CommitsChange, For: d.duration(tick, 3*tick), Do: Busy, Node: Itself})
 }
 
-// snapshotCatchUp is the theme in which followers lag until they need a snapshot, and faults hit
-// the transfer.
+// snapshotCatchUp sets up a focused plan in which followers lag until they need a snapshot, and
+// faults hit the transfer.
 func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	n := &d.p.Node
 	d.p.Nodes = pick(d, 3, 3, 2, 5)
@@ -134,7 +135,8 @@ func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 		return []scenario{d.hungLeaderWithLaggingFollower}, 18 * d.electionTimeout()
 	}
 	if d.Below(2) == 0 {
-		// A short run makes the last snapshot matter. A later one would repair the damage.
+		// Shorten the run, so that the damage of a faulty snapshot remains. A later snapshot would
+		// repair it.
 		d.p.Safety = d.duration(10*second, 20*second)
 	}
 	return []scenario{d.laggingFollower}, 4 * second
@@ -160,14 +162,14 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 	}
 	switch d.Below(7) {
 	case 0:
-		d.triggeredFault(at, election, SendsSnapshot, SendsSnapshot, TakesSnapshot, SavesSnapshot, Compacts)
+		d.addTriggeredFault(at, election, SendsSnapshot, SendsSnapshot, TakesSnapshot, SavesSnapshot, Compacts)
 		return
-	case 1: // the response is lost before the snapshot's mark is in the log
+	case 1: // the response is lost before the follower's log records the snapshot
 		slow := f
 		slow.Do, slow.For, slow.Latency = DiskSlow, 3*election, d.duration(election/8, election)
 		d.addFault(slow)
 		f.Do, f.For = OneWay, d.duration(0, election/2)
-	case 4: // the leader changes before the snapshot's mark is in the log
+	case 4: // the leader changes before the follower's log records the snapshot
 		slow := f
 		slow.Do, slow.For, slow.Latency = DiskSlow, 5*election, d.duration(2*election, 5*election)
 		d.addFault(slow)
@@ -202,7 +204,7 @@ func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
 	d.addWindow(at, hangs-at, 0)
 }
 
-// leaderLeaseReads is the theme that tests reads under a leader lease.
+// leaderLeaseReads sets up a focused plan that tests reads under a leader lease.
 func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 3, 3, 3, 5, 2), 0
 	d.p.Node.LeaseReads, d.p.Node.ElectionTicks = true, pick(d, 10, 10, 5)
@@ -239,33 +241,33 @@ func (d *generator) nodeInLaterTerm(at, election Duration) {
 	d.windows = append(d.windows, workloadWindow{at: at + 2*election, length: 4 * election, staleLeader: true})
 }
 
-// crashRecovery is the theme in which nodes lose power during starts, snapshots, compactions and
-// votes.
+// crashRecovery sets up a focused plan in which nodes lose power during starts, snapshots,
+// compactions and votes.
 func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n := &d.p.Node
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
 	return []scenario{d.repeatedCrashes, func(at, election Duration) {
 		for range 2 + d.Below(4) {
-			d.triggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
+			d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
 			at += d.duration(0, election)
 		}
 	}}, 5 * second
 }
 
-// logOverwrites is the theme in which successive leaders overwrite entries that others have written
-// or are about to write.
+// logOverwrites sets up a focused plan in which successive leaders overwrite entries that other
+// nodes have written or are about to write.
 func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 3, 4, 5)
 	d.useManyClients()
 	return []scenario{d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader, d.overlappingMemberChanges}, 6*d.electionTimeout() + second
 }
 
-// rapidElections is the theme in which leaders follow each other closely.
+// rapidElections sets up a focused plan in which leaders follow each other closely.
 func (d *generator) rapidElections() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 4, 5)
 	return []scenario{d.leaderFailures, d.unnoticedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
 		for range 2 + d.Below(4) {
-			d.triggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
+			d.addTriggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
 			at += d.duration(0, election)
 		}
 		d.addFault(Fault{At: at, For: election, Do: pick(d, Crash, Isolate, Pause), Node: Leader})

@@ -17,9 +17,9 @@ func (d *generator) slowDiskFailover(at, election Duration) {
 	d.addWindow(at-election/4, length, 0)
 }
 
-// minorityWithSlowDisk partitions off a leader together with a follower whose disk is slow. The
-// follower is still writing entries that both sides share when the leader sends it more, and when
-// the other side overwrites those.
+// minorityWithSlowDisk partitions off a leader together with a follower whose disk is slow. While
+// the follower is still writing entries that both sides share, the leader sends it more entries,
+// which the majority's new leader then overwrites.
 func (d *generator) minorityWithSlowDisk(at, election Duration) {
 	if d.p.Nodes < 3 {
 		return
@@ -85,11 +85,12 @@ func (d *generator) minorityDown(at, election Duration) {
 	d.addWindow(at-2*election, length, 0)
 }
 
-// quietElections is for how many election timeouts such a scenario leaves the cluster undisturbed.
-// It is longer than the cluster may take to serve again.
+// quietElections is the number of election timeouts for which minorityDown and stableLeader keep
+// other faults away. It is longer than the availability check allows the cluster to stall.
 const quietElections = 16
 
-// stableLeader lets one leader write a lot for a long time, so that leaked quotas add up.
+// stableLeader lets one leader write a lot for a long time, so that a leak in its flow control,
+// such as in-flight bytes that are never released, adds up to a stall.
 func (d *generator) stableLeader(at, election Duration) {
 	length := quietElections * election
 	d.removeFaults(at-election, at+length)

@@ -29,7 +29,7 @@ func TestAPlantedBugShrinks(t *testing.T) {
 
 	for seed := uint64(1); ; seed++ {
 		require.Less(t, seed, uint64(50), "no seed fails")
-		p := drawn(t, seed)
+		p := drawPlan(t, seed)
 		r, err := Shrink(t.Context(), p, pool.Stream, Options{Seeds: 5, Tries: 3000})
 		if err == ErrPasses {
 			continue

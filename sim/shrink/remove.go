@@ -6,17 +6,17 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// list gives deltaDebug access to one kind of item in a plan, such as its faults.
-type list struct {
+// itemList gives deltaDebug access to one kind of item in a plan, such as its faults.
+type itemList struct {
 	count func(*plan.Plan) int
 	// without returns a copy of the plan without items [from, to), or nil if that is impossible.
 	without func(p *plan.Plan, from, to int) *plan.Plan
 }
 
 // deltaDebug removes items in ever smaller blocks, from all items down to single ones, until no
-// single item can be removed. This is ddmin without its tests of a block on its own: removing the
-// other blocks reaches the same result.
-func (s *shrinker) deltaDebug(l list) {
+// single item can be removed. This is Zeller's ddmin algorithm without the step that tests a block
+// on its own: removing the other blocks reaches the same result.
+func (s *shrinker) deltaDebug(l itemList) {
 	for size := l.count(s.best); size > 0 && !s.isExhausted(); {
 		gone := s.removeBlocks(l, size)
 		if size == 1 && !gone {
@@ -27,7 +27,7 @@ func (s *shrinker) deltaDebug(l list) {
 }
 
 // removeBlocks tries once to remove each block of that size, and reports whether any was removed.
-func (s *shrinker) removeBlocks(l list, size int) (gone bool) {
+func (s *shrinker) removeBlocks(l itemList, size int) (gone bool) {
 	for at := 0; at < l.count(s.best); {
 		from := s.best
 		index := s.acceptFirstFailing(func(yield func(*plan.Plan) bool) {
@@ -47,7 +47,7 @@ func (s *shrinker) removeBlocks(l list, size int) (gone bool) {
 }
 
 func (s *shrinker) removeFaults() {
-	s.deltaDebug(list{
+	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return len(p.Faults) },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			p = copyOf(p)
@@ -77,12 +77,12 @@ func (s *shrinker) removeBriefFaults() {
 		if p.Faults[i].For >= briefFaultMax {
 			return nil
 		}
-		return []*plan.Plan{changed(p, func(p *plan.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })}
+		return []*plan.Plan{modifiedCopy(p, func(p *plan.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })}
 	})
 }
 
 func (s *shrinker) removeOperations() {
-	s.deltaDebug(list{
+	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return len(p.Operations) },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			p = copyOf(p)
@@ -94,7 +94,7 @@ func (s *shrinker) removeOperations() {
 
 // removeClients first removes clients with their operations, and then merges clients.
 func (s *shrinker) removeClients() {
-	s.deltaDebug(list{
+	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return p.Clients.Count },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			for c := to; c > from; c-- {
@@ -103,7 +103,7 @@ func (s *shrinker) removeClients() {
 			return p
 		},
 	})
-	s.deltaDebug(list{
+	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return p.Clients.Count - 1 },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
 			for c := to + 1; c > from+1; c-- {
@@ -153,8 +153,8 @@ func (s *shrinker) removeNodes() {
 			return p
 		}
 	}
-	s.deltaDebug(list{count: func(p *plan.Plan) int { return p.Nodes + p.Spares }, without: without(0)})
-	s.deltaDebug(list{count: func(p *plan.Plan) int { return p.Nodes + p.Spares - 1 }, without: without(1)})
+	s.deltaDebug(itemList{count: func(p *plan.Plan) int { return p.Nodes + p.Spares }, without: without(0)})
+	s.deltaDebug(itemList{count: func(p *plan.Plan) int { return p.Nodes + p.Spares - 1 }, without: without(1)})
 }
 
 // withoutNode removes a node and renumbers the later ones. Its faults and operations go to node

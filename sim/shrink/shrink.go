@@ -225,8 +225,8 @@ func (s *shrinker) newCandidates(plans iter.Seq[*plan.Plan]) iter.Seq[candidate]
 func (s *shrinker) withOtherSeeds(p *plan.Plan) []*plan.Plan {
 	all := []*plan.Plan{p}
 	for seed := range s.seeds {
-		// Small seeds are easy to read.
-		all = append(all, changed(p, func(p *plan.Plan) { p.Seed = uint64(seed + 1) }))
+		// Use small seeds, which are easy to read in the shrunk plan.
+		all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Seed = uint64(seed + 1) }))
 	}
 	return all
 }
@@ -245,8 +245,9 @@ func (s *shrinker) tryPlans(plans ...*plan.Plan) {
 	s.acceptFirstFailing(slices.Values(plans))
 }
 
-// simplify visits count items of the plan. It replaces each item for as long as one of the
-// alternatives from simpler still fails.
+// simplify visits the items 0 to count-1 of the best plan. For each item, simpler returns candidate
+// plans. The first candidate that still fails becomes the best plan, and the same item is tried
+// again.
 func (s *shrinker) simplify(count func(*plan.Plan) int, simpler func(p *plan.Plan, i int) []*plan.Plan) {
 	for at := 0; at < count(s.best); {
 		from := s.best

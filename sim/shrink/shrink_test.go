@@ -60,8 +60,8 @@ func fakeReport(ctx context.Context, l fleet.Task, fails func(*plan.Plan) *fleet
 	return r, nil
 }
 
-// small draws a plan that is quick to process.
-func small(t *rapid.T) *plan.Plan {
+// drawSmallPlan draws a plan that is quick to process.
+func drawSmallPlan(t *rapid.T) *plan.Plan {
 	p, err := plan.Draw(rapid.Uint64().Draw(t, "seed"), "standard")
 	require.NoError(t, err)
 	p.Operations = p.Operations[:rapid.IntRange(0, 12).Draw(t, "operations")]
@@ -69,8 +69,8 @@ func small(t *rapid.T) *plan.Plan {
 	return p
 }
 
-// needs is what a made-up bug takes to show.
-type needs struct {
+// bugTrigger is the faults and operations that a fake bug needs in order to show.
+type bugTrigger struct {
 	faults              map[plan.Kind]int // at least so many of each
 	puts, clients       int
 	nodes               int
@@ -78,7 +78,7 @@ type needs struct {
 	pipeline, heartbeat int
 }
 
-func (n *needs) met(p *plan.Plan) bool {
+func (n *bugTrigger) met(p *plan.Plan) bool {
 	count := map[plan.Kind]int{}
 	for _, f := range p.Faults {
 		count[f.Do]++
@@ -99,9 +99,9 @@ func (n *needs) met(p *plan.Plan) bool {
 		(!n.loss || p.Network.LossPPM > 0) && (!n.duplicates || p.Network.DuplicatePPM > 0)
 }
 
-// drawNeeds draws what a plan has.
-func drawNeeds(t *rapid.T, p *plan.Plan) *needs {
-	n := &needs{faults: map[plan.Kind]int{}, nodes: rapid.IntRange(1, p.Nodes).Draw(t, "nodes")}
+// drawNeeds draws a bugTrigger that the plan satisfies.
+func drawNeeds(t *rapid.T, p *plan.Plan) *bugTrigger {
+	n := &bugTrigger{faults: map[plan.Kind]int{}, nodes: rapid.IntRange(1, p.Nodes).Draw(t, "nodes")}
 	for _, f := range p.Faults {
 		if f.Do != plan.Storm && f.Do != plan.Flap && rapid.IntRange(0, 3).Draw(t, "needed") == 0 {
 			n.faults[f.Do]++
@@ -130,10 +130,10 @@ func failing(fails func(*plan.Plan) bool) func(*plan.Plan) *fleet.Failure {
 	}
 }
 
-// What a made-up bug needs is left, and nothing else.
+// Shrinking keeps what a fake bug needs, and nothing else.
 func TestWhatIsNeededIsLeft(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p := small(t)
+		p := drawSmallPlan(t)
 		n := drawNeeds(t, p)
 		before := keyOf(p)
 		r, err := Shrink(t.Context(), p, fake(rapid.IntRange(1, 5).Draw(t, "ahead"), failing(n.met)), Options{})
@@ -166,18 +166,18 @@ func TestWhatIsNeededIsLeft(t *testing.T) {
 	})
 }
 
-// A failure that comes and goes at random, like most: what is left still fails, and without any one
-// thing it does not.
+// For a failure that depends on chance, as most do, the shrunk plan still fails, and it passes if
+// any one item is removed.
 func TestNothingMoreCanGo(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p, salt, share := small(t), rapid.Uint64().Draw(t, "salt"), rapid.Uint64Range(2, 6).Draw(t, "share")
+		p, salt, share := drawSmallPlan(t), rapid.Uint64().Draw(t, "salt"), rapid.Uint64Range(2, 6).Draw(t, "share")
 		whole := keyOf(p)
 		fails := func(p *plan.Plan) bool { return keyOf(p) == whole || (keyOf(p)^salt)%share == 0 }
 		r, err := Shrink(t.Context(), p, fake(3, failing(fails)), Options{})
 		require.NoError(t, err)
 		require.True(t, r.Minimal)
 		require.True(t, fails(r.Plan))
-		for _, smaller := range oneLess(r.Plan) {
+		for _, smaller := range plansWithOneRemoval(r.Plan) {
 			if smaller.Validate() == nil {
 				require.False(t, fails(smaller))
 			}
@@ -188,13 +188,13 @@ func TestNothingMoreCanGo(t *testing.T) {
 	})
 }
 
-// oneLess returns the plans from which one thing is gone.
-func oneLess(p *plan.Plan) (all []*plan.Plan) {
+// plansWithOneRemoval returns the plans that result from removing one item.
+func plansWithOneRemoval(p *plan.Plan) (all []*plan.Plan) {
 	for i := range p.Faults {
-		all = append(all, changed(p, func(p *plan.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) }))
+		all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) }))
 	}
 	for i := range p.Operations {
-		all = append(all, changed(p, func(p *plan.Plan) { p.Operations = slices.Delete(p.Operations, i, i+1) }))
+		all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Operations = slices.Delete(p.Operations, i, i+1) }))
 	}
 	for n := 1; n <= p.Nodes+p.Spares; n++ {
 		all = append(all, withoutNode(p, n, 0))
@@ -205,7 +205,7 @@ func oneLess(p *plan.Plan) (all []*plan.Plan) {
 	return all
 }
 
-func drawn(t *testing.T, seed uint64) *plan.Plan {
+func drawPlan(t *testing.T, seed uint64) *plan.Plan {
 	t.Helper()
 	p, err := plan.Draw(seed, "standard")
 	require.NoError(t, err)
@@ -214,7 +214,7 @@ func drawn(t *testing.T, seed uint64) *plan.Plan {
 
 // A failure of another kind does not count.
 func TestTheWayItFailsStays(t *testing.T) {
-	p := drawn(t, 3)
+	p := drawPlan(t, 3)
 	p.Operations = p.Operations[:30]
 	all := len(p.Operations)
 	tasks := fake(2, func(p *plan.Plan) *fleet.Failure {
@@ -233,9 +233,9 @@ func TestTheWayItFailsStays(t *testing.T) {
 	require.Equal(t, "stale-read", r.Report.Failure.Contradiction)
 }
 
-// What comes after the failure goes first, with the time for it.
+// Events after the failure are removed first, and the safety phase is shortened to match.
 func TestTheRestIsCutOff(t *testing.T) {
-	p := drawn(t, 3)
+	p := drawPlan(t, 3)
 	r, err := Shrink(t.Context(), p, fake(1, func(p *plan.Plan) *fleet.Failure { return &fleet.Failure{Kind: "state", At: 10_000_500_000} }), Options{Tries: 4})
 	require.NoError(t, err)
 	require.Equal(t, plan.Duration(10_001_000_000), r.Plan.Safety)
@@ -246,9 +246,9 @@ func TestTheRestIsCutOff(t *testing.T) {
 	require.False(t, r.Minimal)
 }
 
-// Where a plan without something passes under its own seed, others are tried.
+// If a reduced plan passes under its own seed, other seeds are tried.
 func TestOtherSeeds(t *testing.T) {
-	p := drawn(t, 3)
+	p := drawPlan(t, 3)
 	tasks := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 2 || c.Seed == p.Seed && len(c.Faults) == len(p.Faults) }))
 	r, err := Shrink(t.Context(), p, tasks, Options{})
 	require.NoError(t, err)
@@ -260,14 +260,14 @@ func TestOtherSeeds(t *testing.T) {
 	require.True(t, r.Minimal)
 }
 
-// A fault that is too short to do anything but shift what the rest meets goes, if any of many seeds
-// can do without it.
+// A fault so short that it only shifts random draws is removed, if the plan fails without it under
+// any of many seeds.
 func TestAFaultThatHardlyLasts(t *testing.T) {
 	tasks := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 4*briefFaultSeeds || len(c.Faults) > 0 }))
-	r, err := Shrink(t.Context(), drawn(t, 3), tasks, Options{Seeds: 4})
+	r, err := Shrink(t.Context(), drawPlan(t, 3), tasks, Options{Seeds: 4})
 	require.NoError(t, err)
 	require.Empty(t, r.Plan.Faults)
-	r, err = Shrink(t.Context(), drawn(t, 3), tasks, Options{Seeds: 3})
+	r, err = Shrink(t.Context(), drawPlan(t, 3), tasks, Options{Seeds: 3})
 	require.NoError(t, err)
 	require.Len(t, r.Plan.Faults, 1)
 	require.True(t, r.Minimal)
@@ -277,21 +277,21 @@ func TestBounds(t *testing.T) {
 	always := failing(func(*plan.Plan) bool { return true })
 	var told []Progress
 	o := Options{Tries: 3, Progress: func(p Progress) { told = append(told, p) }}
-	r, err := Shrink(t.Context(), drawn(t, 3), fake(4, always), o)
+	r, err := Shrink(t.Context(), drawPlan(t, 3), fake(4, always), o)
 	require.NoError(t, err)
 	require.Equal(t, 3, r.Tries)
 	require.False(t, r.Minimal)
 	require.Len(t, told, 3)
 	require.Equal(t, r.Plan, told[2].Plan)
 
-	// What was reached when the time is over counts.
+	// When time runs out, the smallest plan so far is returned.
 	ctx, cancel := context.WithCancel(t.Context())
 	o = Options{Progress: func(p Progress) {
 		if len(p.Plan.Faults) == 0 {
 			cancel()
 		}
 	}}
-	r, err = Shrink(ctx, drawn(t, 3), fake(4, always), o)
+	r, err = Shrink(ctx, drawPlan(t, 3), fake(4, always), o)
 	require.NoError(t, err)
 	require.Empty(t, r.Plan.Faults)
 	require.NotEmpty(t, r.Plan.Operations)
@@ -299,18 +299,18 @@ func TestBounds(t *testing.T) {
 }
 
 func TestWhatCannotBeShrunk(t *testing.T) {
-	_, err := Shrink(t.Context(), drawn(t, 3), fake(1, failing(func(*plan.Plan) bool { return false })), Options{})
+	_, err := Shrink(t.Context(), drawPlan(t, 3), fake(1, failing(func(*plan.Plan) bool { return false })), Options{})
 	require.ErrorIs(t, err, ErrPasses)
 	broken := func(context.Context, iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
 		return func(yield func(fleet.Report, error) bool) { yield(fleet.Report{}, errors.New("no paper")) }
 	}
-	_, err = Shrink(t.Context(), drawn(t, 3), broken, Options{})
+	_, err = Shrink(t.Context(), drawPlan(t, 3), broken, Options{})
 	require.EqualError(t, err, "no paper")
 }
 
-// Taking a node away names the others anew, wherever they are named.
+// Removing a node renumbers the others in all faults and operations.
 func TestANodeLess(t *testing.T) {
-	p := drawn(t, 1)
+	p := drawPlan(t, 1)
 	p.Nodes, p.Spares = 3, 1
 	p.Faults = []plan.Fault{
 		{Do: plan.Crash, Node: "2"}, {Do: plan.Crash, Node: "3"}, {Do: plan.OneWay, Node: "1", Peer: "2"}, {Do: plan.OneWay, Node: "4", Peer: "1"},
@@ -327,7 +327,7 @@ func TestANodeLess(t *testing.T) {
 	require.Equal(t, [2]int{3, 0}, [2]int{withoutNode(p, 4, 0).Nodes, withoutNode(p, 4, 0).Spares})
 	require.Equal(t, [][]int{{1, 2}, {3, 4}}, p.Faults[4].Groups)
 
-	// Another one suffers what it did.
+	// Another node takes over the removed node's faults.
 	c = withoutNode(p, 2, 1)
 	require.NoError(t, c.Validate())
 	require.Equal(t, []plan.Fault{

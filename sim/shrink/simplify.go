@@ -14,16 +14,16 @@ const (
 	second      = plan.Duration(1e9)
 )
 
-// changed returns a modified copy of a plan.
-func changed(p *plan.Plan, change func(*plan.Plan)) *plan.Plan {
+// modifiedCopy returns a modified copy of a plan.
+func modifiedCopy(p *plan.Plan, change func(*plan.Plan)) *plan.Plan {
 	p = copyOf(p)
 	change(p)
 	return p
 }
 
-// plainSettings holds a function for each option that is irrelevant to most failures. Each sets its
+// optionResets holds a function for each option that is irrelevant to most failures. Each sets its
 // option to a benign value.
-var plainSettings = append([]func(*plan.Plan){
+var optionResets = append([]func(*plan.Plan){
 	func(p *plan.Plan) { p.Network.LossPPM = 0 },
 	func(p *plan.Plan) { p.Network.DuplicatePPM = 0 },
 	func(p *plan.Plan) { p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0 },
@@ -52,7 +52,7 @@ func (s *shrinker) lowerThresholds() {
 		func(p *plan.Plan) { p.Node.SegmentBytes = 1 << 10 },
 	}
 	s.simplify(func(*plan.Plan) int { return len(busy) }, func(p *plan.Plan, i int) []*plan.Plan {
-		return []*plan.Plan{changed(p, busy[i])}
+		return []*plan.Plan{modifiedCopy(p, busy[i])}
 	})
 }
 
@@ -68,15 +68,15 @@ func optionalFieldResets[Part any](part func(*plan.Plan) any) (all []func(*plan.
 	return all
 }
 
-// resetOptions applies plainSettings, first all at once and then one by one.
+// resetOptions applies optionResets, first all at once and then one by one.
 func (s *shrinker) resetOptions() {
-	s.tryPlans(changed(s.best, func(p *plan.Plan) {
-		for _, set := range plainSettings {
+	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
+		for _, set := range optionResets {
 			set(p)
 		}
 	}))
-	s.simplify(func(*plan.Plan) int { return len(plainSettings) }, func(p *plan.Plan, i int) []*plan.Plan {
-		return []*plan.Plan{changed(p, plainSettings[i])}
+	s.simplify(func(*plan.Plan) int { return len(optionResets) }, func(p *plan.Plan, i int) []*plan.Plan {
+		return []*plan.Plan{modifiedCopy(p, optionResets[i])}
 	})
 }
 
@@ -90,7 +90,7 @@ func (s *shrinker) simplifyFaults() {
 			simpler = append(simpler, h(f))
 		}
 		for _, f := range append(simpler, simplerThan(f)...) {
-			all = append(all, changed(p, func(p *plan.Plan) { p.Faults[i] = f }))
+			all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Faults[i] = f }))
 		}
 		return all
 	})
@@ -181,25 +181,25 @@ func truncateToMillis(v int64) plan.Duration {
 // simplifyOperations tries to give all operations the same key and no conditions, and renumbers
 // them.
 func (s *shrinker) simplifyOperations() {
-	s.tryPlans(changed(s.best, func(p *plan.Plan) {
+	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 		for i := range p.Operations {
-			p.Operations[i] = withoutCondition(oneKey(p.Operations[i]))
+			p.Operations[i] = withoutCondition(withFirstKey(p.Operations[i]))
 		}
 	}))
 	s.simplify(func(p *plan.Plan) int { return len(p.Operations) }, func(p *plan.Plan, i int) (all []*plan.Plan) {
-		for _, o := range []plan.Operation{oneKey(p.Operations[i]), withoutCondition(p.Operations[i])} {
-			all = append(all, changed(p, func(p *plan.Plan) { p.Operations[i] = o }))
+		for _, o := range []plan.Operation{withFirstKey(p.Operations[i]), withoutCondition(p.Operations[i])} {
+			all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Operations[i] = o }))
 		}
 		return all
 	})
-	s.tryPlans(changed(s.best, func(p *plan.Plan) {
+	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 		for i := range p.Operations {
 			p.Operations[i].Number = i + 1
 		}
-	}), changed(s.best, renumberKeys))
+	}), modifiedCopy(s.best, renumberKeys))
 }
 
-func oneKey(o plan.Operation) plan.Operation {
+func withFirstKey(o plan.Operation) plan.Operation {
 	if o.Key != "" {
 		o.Key = "k1"
 	}

@@ -13,12 +13,12 @@ func (s *shrinker) truncateAfterFailure() {
 	if at == 0 {
 		return // the time of the failure is unknown
 	}
-	events := changed(s.best, func(p *plan.Plan) {
+	events := modifiedCopy(s.best, func(p *plan.Plan) {
 		p.Operations = slices.DeleteFunc(p.Operations, func(o plan.Operation) bool { return o.At > at })
 		p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool { return f.At > at })
 	})
 	end := (at/millisecond + 1) * millisecond
-	all := changed(events, func(p *plan.Plan) { p.Safety = min(p.Safety, end) })
+	all := modifiedCopy(events, func(p *plan.Plan) { p.Safety = min(p.Safety, end) })
 	s.tryPlans(all, events)
 }
 
@@ -38,17 +38,18 @@ func (s *shrinker) shortenTimes() {
 		switch {
 		case i == 0:
 			for _, v := range smallerValues(int64(p.Safety), 0) {
-				all = append(all, changed(p, func(p *plan.Plan) { p.Safety = truncateToMillis(v) }))
+				all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Safety = truncateToMillis(v) }))
 			}
 		case s.signature.Kind != "liveness":
-			// A liveness failure within too short a phase proves nothing.
+			// The liveness phase is not shortened for a liveness failure, because a correct cluster
+			// also fails in too short a phase.
 			for _, v := range smallerValues(int64(p.Liveness), int64(livenessMin)) {
-				all = append(all, changed(p, func(p *plan.Plan) { p.Liveness = truncateToMillis(v) }))
+				all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Liveness = truncateToMillis(v) }))
 			}
 		}
 		return all
 	})
-	s.tryPlans(changed(s.best, func(p *plan.Plan) {
+	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 		for i := range eventTimes(p) {
 			closeGap(p, i, gapMin)
 		}
@@ -61,7 +62,7 @@ func (s *shrinker) shortenTimes() {
 		}
 		for _, v := range []plan.Duration{gapMin, truncateToMillis(int64(gap / 2)), truncateToMillis(int64(gap - gap/4))} {
 			if v >= gapMin && v < gap {
-				all = append(all, changed(p, func(p *plan.Plan) { closeGap(p, i, v) }))
+				all = append(all, modifiedCopy(p, func(p *plan.Plan) { closeGap(p, i, v) }))
 			}
 		}
 		return all
@@ -116,7 +117,7 @@ func closeGap(p *plan.Plan, i int, gap plan.Duration) {
 func (s *shrinker) roundTimes() {
 	for _, unit := range []plan.Duration{second, second / 10, second / 100, millisecond} {
 		before := s.best
-		s.tryPlans(changed(s.best, func(p *plan.Plan) {
+		s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 			for i := range p.Operations {
 				round(&p.Operations[i].At, unit)
 			}
@@ -132,7 +133,7 @@ func (s *shrinker) roundTimes() {
 	count := func(p *plan.Plan) int { return min(len(p.Operations)+len(p.Faults), individualTimesMax) }
 	s.simplify(count, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		for _, unit := range []plan.Duration{second, second / 10, second / 100, millisecond} {
-			all = append(all, changed(p, func(p *plan.Plan) {
+			all = append(all, modifiedCopy(p, func(p *plan.Plan) {
 				if i < len(p.Faults) {
 					round(&p.Faults[i].At, unit)
 				} else {
@@ -142,7 +143,7 @@ func (s *shrinker) roundTimes() {
 		}
 		return all
 	})
-	s.tryPlans(changed(s.best, func(p *plan.Plan) {
+	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 		sort.SliceStable(p.Faults, func(i, j int) bool { return p.Faults[i].At < p.Faults[j].At })
 		sort.SliceStable(p.Operations, func(i, j int) bool { return p.Operations[i].At < p.Operations[j].At })
 	}))

@@ -34,7 +34,7 @@ func (b tab) attribute(name string) int {
 
 func (b tab) length() int { return b.attribute("to") - b.attribute("from") }
 
-// goTo looks at an event by its place from 0 on.
+// goTo selects an event by its index, from 0.
 func (b tab) goTo(place int) {
 	b.T.Helper()
 	b.Frame(fmt.Sprintf(`const go = document.querySelector("#go"); go.value = "#%d"; go.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true}))`, place+1))
@@ -47,9 +47,9 @@ func (b tab) panel() string {
 	return b.Text(`[...document.querySelectorAll("#state tbody tr")].map(row => [...row.querySelectorAll("td")].map(cell => cell.textContent).join(" ")).join("\n")`)
 }
 
-// expected is what the panel must say after the events.
-func expected(events []trace.Event, nodes int) string {
-	// by node; who a fault concerns: its end does not say
+// expectedPanel is what the panel must say after the events.
+func expectedPanel(events []trace.Event, nodes int) string {
+	// The faults by node, and each fault's victim, which the event that ends it may not name.
 	paused, by := map[uint64]int{}, map[uint64]uint64{}
 	for i := range events {
 		switch e := &events[i]; {
@@ -85,7 +85,7 @@ func expected(events []trace.Event, nodes int) string {
 	return strings.Join(rows, "\n")
 }
 
-// row is what the list says of the event that is looked at, as the trace says it.
+// row returns the list's line for the selected event, in the format of the trace.
 func (b tab) row() string {
 	b.T.Helper()
 	return b.Text(`[...document.querySelectorAll(".list tr.here td")].filter((_, column) => column !== 1).map(cell => cell.textContent).join(" ")`)
@@ -115,7 +115,7 @@ func TestTimelineInABrowser(t *testing.T) {
 		{"messages that are too many", func(t *testing.T, b tab) { pageCrowd(t, b, run) }},
 		{"faults and calls around an event", func(t *testing.T, b tab) { pageAround(t, b, run) }},
 		{"the check of the history", pageContradiction},
-		{"texts stay texts", pageEvil},
+		{"texts stay texts", pageHostileText},
 		{"legend and keys", func(t *testing.T, b tab) { pageLegend(t, b, run) }},
 		{"addresses", func(t *testing.T, b tab) { pageAddresses(t, b, run) }},
 		{"screens", func(t *testing.T, b tab) { pageScreens(t, b, run) }},
@@ -138,14 +138,14 @@ func pagePassed(t *testing.T, b tab, run *Input) {
 }
 
 func pageFailed(t *testing.T, b tab) {
-	in := broken(simulatedInput(t, 3, 0), 15_000)
+	in := failingAt(simulatedInput(t, 3, 0), 15_000)
 	b.open(t, in, pagetest.Laptop, "")
 	require.Equal(t, "Failed: state", b.Text(`document.querySelector("h1").textContent`))
 	require.Equal(t, 15_000, b.attribute("current"))
 	require.Less(t, int64(b.attribute("from")), in.Failure.At)
 	require.Greater(t, int64(b.attribute("to")), in.Failure.At)
 	require.Contains(t, b.row(), "FAIL n2 state n2 holds another state")
-	require.Equal(t, expected(in.Events, in.Plan.Nodes), b.panel())
+	require.Equal(t, expectedPanel(in.Events, in.Plan.Nodes), b.panel())
 	b.Press(canvas, kb.Home)
 	require.Equal(t, 0, b.attribute("current"))
 	b.Click("#to-failure")
@@ -177,12 +177,12 @@ func pageState(t *testing.T, b tab, run *Input) {
 	b.open(t, run, pagetest.Laptop, "")
 	for i := 0; i < len(run.Events); i += len(run.Events)/37 + 1 {
 		b.goTo(i)
-		require.Equal(t, expected(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
+		require.Equal(t, expectedPanel(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
 	}
 	for i := range run.Events {
 		if e := &run.Events[i]; e.Kind == trace.Crash || e.Kind == trace.Start || e.Kind == trace.Heal && e.What == "pause" {
 			b.goTo(i)
-			require.Equal(t, expected(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
+			require.Equal(t, expectedPanel(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
 		}
 	}
 }
@@ -192,7 +192,7 @@ func pageSteps(t *testing.T, b tab, run *Input) {
 	b.goTo(5000)
 	b.Press(canvas, kb.ArrowRight, kb.ArrowRight, kb.ArrowLeft)
 	require.Equal(t, 5001, b.attribute("current"))
-	require.Equal(t, expected(run.Events[:5002], run.Plan.Nodes), b.panel())
+	require.Equal(t, expectedPanel(run.Events[:5002], run.Plan.Nodes), b.panel())
 	b.Click("#next")
 	require.Equal(t, 5002, b.attribute("current"))
 	b.Click("#back")
@@ -223,8 +223,8 @@ func pageSteps(t *testing.T, b tab, run *Input) {
 	require.Equal(t, run.Events[sent].Number("packet"), run.Events[partner].Number("packet"))
 }
 
-// passing counts the events that pass.
-func passing(run *Input, pass func(e *trace.Event) bool) (n int) {
+// countEvents counts the events that pass.
+func countEvents(run *Input, pass func(e *trace.Event) bool) (n int) {
 	for i := range run.Events {
 		if pass(&run.Events[i]) {
 			n++
@@ -249,7 +249,7 @@ func pageFilters(t *testing.T, b tab, run *Input) {
 	require.Equal(t, all, b.attribute("passing"))
 	check := func(what string, pass func(e *trace.Event) bool) {
 		t.Helper()
-		require.Equal(t, passing(run, pass), b.attribute("passing"), what)
+		require.Equal(t, countEvents(run, pass), b.attribute("passing"), what)
 		b.Click("#reset")
 		require.Equal(t, all, b.attribute("passing"))
 	}
@@ -342,7 +342,7 @@ func pagePointing(t *testing.T, b tab, run *Input) {
 func pageCrowd(t *testing.T, b tab, run *Input) {
 	b.open(t, run, pagetest.Laptop, "")
 	b.Click("#zoom-fit")
-	sent := passing(run, func(e *trace.Event) bool { return e.Kind == trace.Send })
+	sent := countEvents(run, func(e *trace.Event) bool { return e.Kind == trace.Send })
 	require.GreaterOrEqual(t, b.attribute("messages"), sent)
 	require.Less(t, b.attribute("arrows"), b.attribute("messages"))
 	status := b.Text(`document.querySelector("#status").textContent`)
@@ -397,11 +397,11 @@ func pageContradiction(t *testing.T, b tab) {
 	require.Equal(t, "number 2 of violation 2 in the report", b.Text(`document.querySelector("#event .links a").textContent`))
 }
 
-func pageEvil(t *testing.T, b tab) {
-	in := &Input{Title: evil, Plan: smallPlan(), Replay: evil, Failure: &Failure{evil, evil, 3}, Events: []trace.Event{
-		{Kind: trace.Start, Node: 1}, {Kind: trace.Raft, Node: 1, Text: evil}, {Kind: trace.Role, Node: 1, What: evil}, {Kind: trace.Send, Node: 1, Peer: 2, What: evil},
-		{Kind: trace.Invoke, Client: 1, What: evil, Text: evil}, {Kind: trace.Fault, Node: 99, What: evil, Text: evil}, {Kind: trace.Disk, Node: 77, What: evil, Text: evil},
-		{Kind: trace.Request, Node: 88, Client: 55}, {Kind: trace.Receive, Node: 60, Peer: 61, What: evil},
+func pageHostileText(t *testing.T, b tab) {
+	in := &Input{Title: hostileText, Plan: smallPlan(), Replay: hostileText, Failure: &Failure{hostileText, hostileText, 3}, Events: []trace.Event{
+		{Kind: trace.Start, Node: 1}, {Kind: trace.Raft, Node: 1, Text: hostileText}, {Kind: trace.Role, Node: 1, What: hostileText}, {Kind: trace.Send, Node: 1, Peer: 2, What: hostileText},
+		{Kind: trace.Invoke, Client: 1, What: hostileText, Text: hostileText}, {Kind: trace.Fault, Node: 99, What: hostileText, Text: hostileText}, {Kind: trace.Disk, Node: 77, What: hostileText, Text: hostileText},
+		{Kind: trace.Request, Node: 88, Client: 55}, {Kind: trace.Receive, Node: 60, Peer: 61, What: hostileText},
 	}}
 	b.open(t, in, pagetest.Laptop, "")
 	for range in.Events {
@@ -462,7 +462,7 @@ func pageScreens(t *testing.T, b tab, run *Input) {
 	}
 }
 
-// fills says that the drawing takes all the height that there is for it.
+// fills asserts that the drawing takes all the available height.
 func (b tab) fills(t *testing.T) {
 	t.Helper()
 	require.InDelta(t, b.Number(`document.querySelector(".lanes").clientHeight`), b.Number(`document.querySelector("#canvas").clientHeight`), 1)
@@ -473,8 +473,8 @@ func pageEmpty(t *testing.T, b tab) {
 	require.Contains(t, b.Text(`document.querySelector("main").textContent`), "no events")
 }
 
-// many repeats a run until there are as many events as a collector keeps.
-func many(run *Input) *Input {
+// repeatToEventsMax repeats a run until there are as many events as a collector keeps.
+func repeatToEventsMax(run *Input) *Input {
 	in, c := *run, Collector{}
 	last := run.Events[len(run.Events)-1].At + 1
 	for round := int64(0); len(c.ring) < EventsMax; round++ {
@@ -491,7 +491,7 @@ func many(run *Input) *Input {
 }
 
 func pageLarge(t *testing.T, b tab) {
-	in := many(simulatedInput(t, 5, 0))
+	in := repeatToEventsMax(simulatedInput(t, 5, 0))
 	if testing.Short() {
 		in.Events = in.Events[len(in.Events)-150_000:]
 	}
@@ -509,6 +509,6 @@ func pageLarge(t *testing.T, b tab) {
 	}
 	last := len(in.Events) - 1
 	b.goTo(last)
-	require.Equal(t, expected(in.Events, in.Plan.Nodes), b.panel())
+	require.Equal(t, expectedPanel(in.Events, in.Plan.Nodes), b.panel())
 	require.Less(t, b.Number(`document.querySelectorAll("*").length`), 2_000.0)
 }

@@ -63,8 +63,8 @@ func (c *Collector) evict(e *trace.Event) {
 	place := c.seen - uint64(len(c.ring)) - 1
 	switch e.Kind {
 	case trace.Start, trace.Crash, trace.Exit:
-		// A node's role and log position end with its incarnation, but their last values are still
-		// worth showing.
+		// Only the event that started or ended the process is replaced. The node's last role and
+		// log position stay carried, because they are still worth showing after a crash.
 		c.carried[stateKey{trace.Start, e.Node}] = sequencedEvent{place, *e}
 	case trace.Role, trace.State, trace.Apply:
 		c.carried[stateKey{e.Kind, e.Node}] = sequencedEvent{place, *e}

@@ -33,8 +33,8 @@ func simulatedInput(t *testing.T, seed uint64, until int64) *Input {
 	return in
 }
 
-// broken makes a run fail at one of its events.
-func broken(in *Input, place int) *Input {
+// failingAt makes a run fail at one of its events.
+func failingAt(in *Input, place int) *Input {
 	e := in.Events[place]
 	in.Events = append(in.Events[:place:place], trace.Event{At: e.At, Kind: trace.Fail, Node: 2, What: "state", Text: "n2 holds another state at index 40 than another node held there"})
 	in.Failure = &Failure{"state", "n2 holds another state at index 40 than another node held there", e.At}

@@ -30,7 +30,8 @@ import (
 // Everything except the record is a varint of encoding/binary. Columns of similar numbers compress
 // to a fifth of the size of rows.
 
-// exactMax is the smallest number whose double JavaScript cannot represent safely.
+// exactMax bounds the numbers that are packed directly. A number n is stored as 2*n, which must be
+// an integer that JavaScript represents exactly.
 const exactMax = 1 << 52
 
 // The limits on one text and on all texts of a page. A truncated text ends in an ellipsis, and

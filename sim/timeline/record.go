@@ -56,9 +56,9 @@ type failure struct {
 type contradiction struct {
 	Sentence   string `json:"sentence"`
 	Operations []int  `json:"operations"`
-	// Card is the contradiction's number in the linearizability report.
+	// Card is the number of the contradiction's section in the linearizability report.
 	Card int `json:"card"`
-	// Left counts its operations that are not on the page.
+	// Left counts the contradiction's operations that are not on the page.
 	Left int `json:"left"`
 }
 
@@ -120,7 +120,7 @@ func callsOf(in *Input) calls {
 		case trace.Invoke:
 			o := operation{Number: e.Number("operation"), Client: e.Client, Action: clean(e.What), Key: clean(e.Text), Invoke: i, Return: -1, Outcome: "unknown"}
 			if h := recorded.take(e); h >= 0 {
-				o.join(&in.History.Operations[h])
+				o.addHistoryDetails(&in.History.Operations[h])
 				c.indexes[h] = len(c.list)
 			}
 			open[o.Number] = len(c.list)
@@ -144,7 +144,7 @@ func (o *operation) finish(i int, e *trace.Event) {
 
 var outcomeNames = [...]string{history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed", history.Refused: "refused"}
 
-func (o *operation) join(h *history.Operation) {
+func (o *operation) addHistoryDetails(h *history.Operation) {
 	o.Call, o.Result = clean(h.Call()), clean(h.Result())
 	if int(h.Outcome) < len(outcomeNames) {
 		o.Outcome = outcomeNames[h.Outcome]

@@ -98,10 +98,10 @@ func (u *unpacked) numbers(t require.TestingT, next func() uint64) {
 	}
 }
 
-var holds = regexp.MustCompile(`<script type="application/json" id="record">"([A-Za-z0-9+/=]*)"</script>`)
+var recordPattern = regexp.MustCompile(`<script type="application/json" id="record">"([A-Za-z0-9+/=]*)"</script>`)
 
 func dataOf(t require.TestingT, page []byte) string {
-	found := holds.FindSubmatch(page)
+	found := recordPattern.FindSubmatch(page)
 	require.NotNil(t, found)
 	return string(found[1])
 }
@@ -149,11 +149,11 @@ func TestHashesOfTheDiskStayOut(t *testing.T) {
 	require.Empty(t, got.Big)
 }
 
-const evil = "</script><script>boom()</script><!--\u202e\x00\xff\"'&\u2028"
+const hostileText = "</script><script>boom()</script><!--\u202e\x00\xff\"'&\u2028"
 
 func TestNoTextEscapes(t *testing.T) {
-	in := &Input{Title: evil, Plan: smallPlan(), Replay: evil, Version: evil, TraceHash: evil, Report: "javascript:boom()", Failure: &Failure{evil, evil, 3},
-		Events: []trace.Event{{Kind: trace.Raft, What: evil, Text: evil}, {Kind: trace.Invoke, Client: 1, What: evil, Text: evil}}}
+	in := &Input{Title: hostileText, Plan: smallPlan(), Replay: hostileText, Version: hostileText, TraceHash: hostileText, Report: "javascript:boom()", Failure: &Failure{hostileText, hostileText, 3},
+		Events: []trace.Event{{Kind: trace.Raft, What: hostileText, Text: hostileText}, {Kind: trace.Invoke, Client: 1, What: hostileText, Text: hostileText}}}
 	page := string(pageBytes(t, in))
 	require.Equal(t, 2, strings.Count(page, "<script"), "the data and the page's own")
 	require.Equal(t, 2, strings.Count(page, "</script>"))

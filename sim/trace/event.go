@@ -22,17 +22,18 @@ const (
 	Start   // Node has recovered and runs
 	Crash   // Node loses power [Text: why]
 	Exit    // Node exits [Text: the error]
-	// Node changes its role [What: the role, Peer: the leader, 0 if none is known]
+	// Role: Node changes its role [What: the role, Peer: the leader, 0 if none is known].
 	Role
-	State    // Node's term, vote or log indexes have changed
-	Apply    // Node has applied entries, which results in the given state hash
-	Raft     // the raft library logs a line [Text]
-	Snapshot // a snapshot is saved, sent or received [Node, Peer, What: which]
-	Disk     // an operation of Node's disk [What: which, Text: the file]
+	State // Node's term, vote or log indexes have changed
+	Apply // Node has applied entries, which results in the given state hash
+	Raft  // the raft library logs a line [Text]
+	// Snapshot: a snapshot is saved, sent, received or installed [Node, Peer, What: which].
+	Snapshot
+	Disk // an operation of Node's disk [What: which, Text: the file]
 	// Fault: a fault begins [Node: its victim, if any, What: its kind, Text: its duration].
 	Fault
 	Heal  // a fault ends [Node: its victim, if any, What: its kind]
-	Probe // a probe is reached [Node, What: its name]
+	Probe // a probe is reached [What: its name]
 	// Watch: a watcher, lock client or etcd client acts or gets a response [Node, What: which].
 	Watch
 	Fail // a check fails [What: the check, Text: the message]

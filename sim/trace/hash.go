@@ -46,8 +46,8 @@ const (
 	prime4 = 0x85ebca77c2b2ae63
 )
 
-// addWord mixes in a number, as XXH64 does with a trailing eight bytes. Each call depends on the
-// previous one, so the chain of operations is kept short.
+// addWord mixes a number into the hash, as XXH64 does with a trailing eight bytes. It uses few
+// operations, because each call needs the previous call's result and the CPU cannot overlap them.
 func (h *Hash) addWord(n uint64) {
 	n = bits.RotateLeft64(n*prime2, 31) * prime1
 	h.state = bits.RotateLeft64(h.state^n, 27)*prime1 + prime4

@@ -53,8 +53,8 @@ func runPlans(ctx context.Context, o *options, selected []bugs.Bug) (sights []bu
 	return sights, nil
 }
 
-// renewStarts is how many ranges of seeds are tried for a new plan. A shrunk plan may turn out not
-// to depend on the bug.
+// renewStarts is how many ranges of seeds are searched for a new regression plan. One is not always
+// enough, because a shrunk plan may turn out to fail without the bug, too.
 const renewStarts = 3
 
 // renewPlans finds new plans for the named bugs or, without names, for all bugs that their plan

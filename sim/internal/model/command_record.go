@@ -27,8 +27,9 @@ type CommandRecord struct {
 	results           []kv.Result
 }
 
-// Record returns the record of a command, and creates it if necessary. The key is written out in
-// the map lookup, because the compiler does not allocate its strings there.
+// Record returns the record of a command, and creates it if necessary. The commandID literal is
+// repeated on purpose: inside a map lookup the compiler converts the byte slices to strings without
+// allocating.
 func (st *Store) Record(node, epoch uint64, c *kv.Command) *CommandRecord {
 	rest := encodeNewerFields(c)
 	f := st.records[commandID{

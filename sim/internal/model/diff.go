@@ -27,7 +27,8 @@ func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 		return fmt.Sprintf("revision %d, readable from %d, %d keys, %d sessions, leases with mark %x; by the log it is %d, %d, %d, %d, %x",
 			got.Revision, got.floor, got.keys, got.sessions, got.leases, want.Revision, want.floor, want.keys, want.sessions, want.leases)
 	}
-	// After a restore from a snapshot, the changes of the floor's own revision are missing.
+	// Two values are correct, because a state machine that was restored from a snapshot lacks the
+	// changes of the compaction floor's own revision.
 	if oldest := max(want.floor, st.Settings.firstFloor+1); m.Version() > 1 && m.OldestChange() != oldest && m.OldestChange() != want.floor+1 {
 		return fmt.Sprintf("changes from revision %d on; by the log from %d", m.OldestChange(), oldest)
 	}

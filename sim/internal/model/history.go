@@ -4,8 +4,8 @@ import (
 	"slices"
 )
 
-// historySegment is a run of revisions in the MVCC history. Automatic compaction drops entire
-// segments.
+// historySegment is a range of consecutive revisions in the MVCC history. Automatic compaction
+// drops entire segments.
 type historySegment struct {
 	// revision is the segment's last revision, and bytes its size.
 	revision, bytes uint64
@@ -42,6 +42,7 @@ func (s *Settings) mergeSegments() {
 	s.history = slices.Replace(s.history, at, at+2, historySegment{newer.revision, pairs[at], older.first, newer.last})
 }
 
+// compact raises the compaction floor to a revision, and drops the segments up to it.
 func (s *Settings) compact(revision uint64) {
 	s.Floor = revision
 	s.history = slices.DeleteFunc(s.history, func(part historySegment) bool { return part.revision <= revision })

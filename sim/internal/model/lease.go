@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Lease is a lease. TTL and Expiry are in milliseconds of log time.
+// Lease is the model of a lease. TTL and Expiry are in milliseconds of log time, which advances by
+// the elapsed time in each batch.
 type Lease struct {
 	ID, TTL, Expiry uint64
 	private         bool // granted by a put with a time to live, and not named by a put since
@@ -59,7 +60,8 @@ func (st *Store) grant(id, ttl uint64) *Lease {
 	return l
 }
 
-// grantPrivate returns the lease for a put with a time to live, or 0 if there are too many.
+// grantPrivate grants the private lease of a put with a time to live, and returns its ID. It
+// returns 0 if the limit on leases is reached.
 func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 	old := st.Lease(h.last().Item.Lease)
 	if (old == nil || !old.private) && len(st.Leases) >= int(st.Settings.Limits.Leases) {
@@ -128,17 +130,17 @@ func (st *Store) expireLeases() {
 }
 
 // leaseDigest returns a digest of all leases, or 0 if there are none.
-func (st *Store) leaseDigest() (mark uint64) {
+func (st *Store) leaseDigest() (digest uint64) {
 	for _, l := range st.Leases {
-		mark += hashOf(l.ID, l.TTL, l.Expiry-min(l.Expiry, st.Settings.Millis), uint64(len(st.attachedKeys(l))))
+		digest += hashOf(l.ID, l.TTL, l.Expiry-min(l.Expiry, st.Settings.Millis), uint64(len(st.attachedKeys(l))))
 	}
-	return mark
+	return digest
 }
 
-func leaseDigestOf(m *kv.Machine) (mark uint64) {
+func leaseDigestOf(m *kv.Machine) (digest uint64) {
 	for _, id := range m.LeaseIDs(0, 0) {
 		l, _ := m.Lease(id)
-		mark += hashOf(l.ID, l.TTLMillis, l.RemainingMillis, uint64(l.Keys))
+		digest += hashOf(l.ID, l.TTLMillis, l.RemainingMillis, uint64(l.Keys))
 	}
-	return mark
+	return digest
 }

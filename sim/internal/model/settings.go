@@ -17,8 +17,8 @@ type Settings struct {
 	history    []historySegment // the revisions above Floor, oldest first
 	replaced   uint64           // the bytes that the current batch has added to the history
 
-	// These flags record which rules of version 4 have affected the floor. The simulator reports
-	// them as probes and clears them.
+	// These flags record which rules of version 4 of the command format have affected the
+	// compaction floor. The simulator reports them as probes and clears them.
 	KeptPastAge, CutForMemory, KeptNewest bool
 
 	CompactRevision uint64 // the revision of the last Compact command
@@ -61,7 +61,7 @@ func (st *Store) applySetting(c *kv.Command) kv.Result {
 		if s.Version < 3 && c.Version >= 3 {
 			s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes = c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes
 		}
-		// Both are 0 in an upgrade to a version before 4.
+		// Both limits are 0 in an upgrade to a version before 4.
 		s.Limits.HistorySpareBytes, s.Limits.MemoryBytes = c.Limits.HistorySpareBytes, c.Limits.MemoryBytes
 		s.Version = max(2, int(c.Version))
 	}

@@ -85,7 +85,7 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 		case broken != "":
 			wrong = broken
 		case len(f.results)+f.refused > f.Proposed && c.Kind != kv.Upgrade && b.ID.Node != 0:
-			// Nodes propose upgrades on their own.
+			// Upgrade commands are exempt, because nodes propose them without being asked.
 			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times", f.id.node, describeKind(c.Kind), c.Key, f.Proposed, f.refused, len(f.results))
 		}
 	}

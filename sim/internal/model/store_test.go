@@ -77,7 +77,7 @@ func TestModelMergesSegmentsLikeTheMachine(t *testing.T) {
 	require.Positive(t, m.Compacted())
 }
 
-// The draws above seldom name a private lease, since the store chooses its id. These do.
+// Random commands seldom name a private lease, since the store chooses its ID. These commands do.
 func TestModelExpiresPrivateLeasesLikeTheMachine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m, err := kv.New(kv.Options{})

@@ -1,8 +1,8 @@
 package bugs
 
-// engineBugs are further bugs in the raft library: one for each kind of mistake, across all its
-// parts.
-func engineBugs() []Bug {
+// raftFeatureBugs are the bugs in the raft library that raftBugs does not cover: one for each kind
+// of mistake in elections, leadership, replication, the unstable log, membership and reads.
+func raftFeatureBugs() []Bug {
 	engine := func(name, title, file, function, old, now string) Bug {
 		return Bug{Name: name, Title: title, Raft: []RaftEdit{{File: file, Func: function, Old: old, New: now}}}
 	}
