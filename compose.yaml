@@ -58,7 +58,7 @@ services:
     image: grafana/grafana:12.0.2
     restart: unless-stopped
     environment:
-      GF_AUTH_ANONYMOUS_ENABLED: "true" # whoever reaches loopback may look; changes need the password
+      GF_AUTH_ANONYMOUS_ENABLED: "true" # any local user may view; changes need the password
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/provisioning/dashboards/lockstep.json
     ports: ["127.0.0.1:3000:3000"]
     volumes:

@@ -7,13 +7,13 @@ shift 3
 [ $# -gt 0 ] || set -- ./kv ./cluster ./cluster/storage
 rounds=6
 
-commit=$(git rev-parse --verify --quiet "$ref^{commit}") || { echo "there is no version $ref: say REF=main, or a tag or commit" >&2; exit 64; }
+commit=$(git rev-parse --verify --quiet "$ref^{commit}") || { echo "there is no version $ref: pass REF=main, or a tag or commit" >&2; exit 64; }
 work=$(mktemp -d)
 trap 'git worktree remove --force "$work/old" 2>/dev/null || true; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 git worktree add --quiet --detach "$work/old" "$commit"
 
-# Tests are built once, so that the turns differ in nothing but the code. Each runs in its package's folder, where its files are.
+# Tests are built once, so that the runs differ only in the code. Each runs in its package's directory, where its files are.
 build() { # TREE NAME PACKAGE...
 	tree=$1 name=$2
 	shift 2

@@ -27,7 +27,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 	}
 	for _, c := range []struct {
 		kind, says string
-		// The leader, a follower, and their terms and log indexes.
+		// show commits the violation. l is the leader, f a follower, and last their log position.
 		show func(w *World, l, f *process, last cluster.Marks)
 	}{
 		{"patience", "campaigns", func(w *World, l, f *process, last cluster.Marks) {

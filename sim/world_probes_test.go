@@ -32,7 +32,7 @@ func TestEveryProbeIsReached(t *testing.T) {
 		}
 	}
 	if most < probeSeeds {
-		require.LessOrEqual(t, len(missing), len(Probes())/2, "%d lives did not reach %q", most, missing)
+		require.LessOrEqual(t, len(missing), len(Probes())/2, "%d runs did not reach %q", most, missing)
 		return
 	}
 	require.Empty(t, missing)

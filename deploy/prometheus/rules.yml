@@ -23,7 +23,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} has no leader"
-          description: Nothing can be written or read, but for stale reads. A majority of the voters must run and reach each other.
+          description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
 
       - alert: LockstepLeaderChanges

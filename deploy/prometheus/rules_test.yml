@@ -3,7 +3,7 @@ rule_files: [rules.yml]
 evaluation_interval: 15s
 
 tests:
-  - name: a healthy cluster alerts nobody
+  - name: a healthy cluster fires no alert
     interval: 15s
     input_series:
       - {series: 'up{job="lockstep", instance="a"}', values: "1x120"}
@@ -107,7 +107,7 @@ tests:
           - exp_labels: {severity: critical, job: lockstep}
             exp_annotations:
               summary: lockstep has no leader
-              description: Nothing can be written or read, but for stale reads. A majority of the voters must run and reach each other.
+              description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
       - eval_time: 30m
         alertname: LockstepLeaderChanges
@@ -256,7 +256,7 @@ tests:
           - exp_labels: {severity: critical, job: lockstep, namespace: n}
             exp_annotations:
               summary: lockstep has no leader
-              description: Nothing can be written or read, but for stale reads. A majority of the voters must run and reach each other.
+              description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
       - {eval_time: 75m, alertname: LockstepNoLeader, exp_alerts: *no_leader}
 

@@ -53,7 +53,7 @@ func pastBugs() []Bug {
 		},
 		{
 			Name:  "failed-disk-outlived",
-			Title: "a node whose disk failed while it wrote a snapshot lives on, and can never take another",
+			Title: "a node whose disk failed while it wrote a snapshot keeps running, and can never take another",
 			// In production, package host checks the store after a failed snapshot.
 			Edits: []Edit{{"sim/node_snapshot.go", `	return p.survive(p.store.Err())
 `, `	return !p.disk.powerLost || p.survive(p.store.Err())

@@ -10,7 +10,7 @@ func raftFeatureBugs() []Bug {
 		// Votes.
 		engine("prevote-without-refusal", "a candidate of an earlier term hears nothing instead of a refusal, and stays behind",
 			"raft.go", "raft.Step", "r.send(&pb.Message{To: m.From, Term: new(r.Term), Type: pb.MsgPreVoteResp.Enum(), Reject: new(true)})", ""),
-		engine("old-leader-not-told", "a leader of an earlier term is not told of the later one",
+		engine("old-leader-not-told", "a leader of an earlier term is not informed of the later term",
 			"raft.go", "raft.Step", "r.send(&pb.Message{To: m.From, Type: pb.MsgAppResp.Enum()})", ""),
 		engine("refused-prevote-teaches-no-term", "a refusal does not tell a candidate of a later term",
 			"raft.go", "raft.Step", "m.GetType() == pb.MsgPreVoteResp && !m.GetReject()", "m.GetType() == pb.MsgPreVoteResp"),

@@ -150,7 +150,7 @@ func TestFree(t *testing.T) {
 // cover each way to plant a bug.
 func TestCanary(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it builds a binary and lives seeds with it")
+		t.Skip("it builds a binary and runs seeds with it")
 	}
 	canaries, err := Find([]string{"append-answered-early", "quorum-one-too-small"})
 	require.NoError(t, err)

@@ -49,7 +49,7 @@ func (b tab) panel() string {
 
 // expectedPanel is what the panel must say after the events.
 func expectedPanel(events []trace.Event, nodes int) string {
-	// The faults by node, and each fault's victim, which the event that ends it may not name.
+	// The number of active pauses by node, and the victim of each pause by fault number.
 	paused, by := map[uint64]int{}, map[uint64]uint64{}
 	for i := range events {
 		switch e := &events[i]; {

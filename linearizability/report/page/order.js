@@ -34,7 +34,7 @@ function describeOrder(order) {
   if (order.whole) return parts;
   if (order.state !== undefined) parts.push(el("p", {}, "Then the key holds ", el("code", {}, order.state), ". ",
     (order.blocked || []).length ? "In real time one of these would have to come next:" : "No operation has to come next."));
-  if ((order.blocked || []).length) parts.push(el("ul", {}, order.blocked.map(b => el("li", {}, named(b.op), b.fits ? " fits, but nothing goes on from there" : " does not fit"))));
+  if ((order.blocked || []).length) parts.push(el("ul", {}, order.blocked.map(b => el("li", {}, named(b.op), b.fits ? " fits, but no order continues from there" : " does not fit"))));
   if (order.more) parts.push(el("p", {class: "note"}, amount(order.more) + " more that could come next are not listed."));
   return parts;
 }

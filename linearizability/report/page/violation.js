@@ -211,12 +211,12 @@ function labelBar(group, f, p, from, to, isFocus, space) {
     group.append(svg("text", {x: inner, y}, text));
   } else if (isFocus) {
     const right = (space.to - to - 8) / CHARACTER, left = (from - 14 - space.from) / CHARACTER, isRight = right >= Math.min(text.length, 34) || right >= left;
-    const inside = fitting(p, (to - inner - 2) / CHARACTER), beside = fitting(p, Math.min(34, Math.max(left, right)));
-    if (inside && inside.length >= beside.length) {
+    const inside = fitting(p, (to - inner - 2) / CHARACTER), outside = fitting(p, Math.min(34, Math.max(left, right)));
+    if (inside && inside.length >= outside.length) {
       group.append(svg("text", {x: inner, y}, inside));
-    } else if (beside) {
-      f.outside.append(svg("text", {class: "outside", x: isRight ? to + 8 : from - 14, y, "text-anchor": isRight ? "start" : "end"}, beside));
-      if (isRight) space.row.labelEnd = to + 8 + beside.length * CHARACTER;
+    } else if (outside) {
+      f.outside.append(svg("text", {class: "outside", x: isRight ? to + 8 : from - 14, y, "text-anchor": isRight ? "start" : "end"}, outside));
+      if (isRight) space.row.labelEnd = to + 8 + outside.length * CHARACTER;
     }
   } else {
     const short = fitting(p, (to - inner - 2) / CHARACTER);

@@ -46,7 +46,7 @@ func parseFlags() (options, error) {
 	var o options
 	t := &o.trial
 	flag.BoolVar(&o.renew, "renew", false, "find and shrink a new plan for each of the named bugs; without names for those whose plan shows nothing")
-	flag.StringVar(&o.part, "part", "", "only a part of the bank: 2/5 is the second fifth, and auto/5 that of the day")
+	flag.StringVar(&o.part, "part", "", "only a part of the bugs: 2/5 is the second fifth, and auto/5 that of the day")
 	flag.StringVar(&o.plansDir, "regressions", "sim/testdata/regressions", "the directory of the plans")
 	flag.IntVar(&t.Workers, "workers", 2, "processes that run seeds")
 	flag.StringVar(&t.Profile, "profile", plan.Profiles[0], "what plans are drawn from")

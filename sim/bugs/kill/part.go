@@ -31,6 +31,6 @@ func selectPart(selected []bugs.Bug, which string) ([]bugs.Bug, error) {
 	for i := number - 1; i < len(selected); i += parts {
 		taken = append(taken, selected[i])
 	}
-	fmt.Fprintf(os.Stderr, "part %d/%d of the bank\n", number, parts)
+	fmt.Fprintf(os.Stderr, "part %d/%d of the bugs\n", number, parts)
 	return taken, nil
 }

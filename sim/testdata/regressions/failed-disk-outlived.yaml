@@ -1,4 +1,4 @@
-# With the bug failed-disk-outlived of sim/bugs (a node whose disk failed while it wrote a snapshot lives on, and can never take another)
+# With the bug failed-disk-outlived of sim/bugs (a node whose disk failed while it wrote a snapshot keeps running, and can never take another)
 # this run fails the check "disk".
 version: 1
 seed: 2

@@ -1,4 +1,4 @@
-# With the bug old-leader-not-told of sim/bugs (a leader of an earlier term is not told of the later one)
+# With the bug old-leader-not-told of sim/bugs (a leader of an earlier term is not informed of the later term)
 # this run fails the check "term".
 version: 1
 seed: 114

@@ -8,13 +8,13 @@ const DISK_TOP = BAR_TOP + BAR + TERM + 3, DISK = 9;
 class Lanes {
   constructor() {
     this.clients = Array.from({length: record.clients}, (_, i) => ({client: i + 1, rows: []}));
-    for (const o of [...operations].sort((a, b) => a.from - b.from || a.place - b.place)) if (this.clients[o.client - 1]) this.seat(this.clients[o.client - 1].rows, o);
+    for (const o of [...operations].sort((a, b) => a.from - b.from || a.place - b.place)) if (this.clients[o.client - 1]) this.assignRow(this.clients[o.client - 1].rows, o);
     this.packFaults();
   }
 
-  // seat puts an operation into its client's first free row. An operation that never returned
+  // assignRow puts an operation into its client's first free row. An operation that never returned
   // yields its row to the next one.
-  seat(rows, o) {
+  assignRow(rows, o) {
     let r = rows.findIndex(row => row.busy <= o.from);
     if (r < 0) r = rows.push({ops: [], busy: 0, number: rows.length}) - 1;
     const row = rows[r], before = row.ops.at(-1);

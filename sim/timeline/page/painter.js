@@ -8,11 +8,11 @@ class Painter {
     this.v = view;
     this.hits = []; // the clickable boxes and lines, each with its event
     this.base = document.createElement("canvas"); // caches the lanes without the selection
-    this.mix();
+    this.readColours();
   }
 
-  // mix reads the colours from the style sheet.
-  mix() {
+  // readColours reads the colours from the style sheet.
+  readColours() {
     this.paint = paintOf(["ground", "surface", "sunken", "ink", "soft", "rule", "line", "accent", "focus", "bad", "good", "open", "fault", "read", "write", "write-ink", "delete", "dead",
       "leader", "follower", "candidate", "pre-candidate", "learner", "down", "exited", "leader-ink", "follower-ink", "append", "response", "vote", "beat", "snapshot", "other", "disk", "sync", "disk-other", "sans", "mono"]);
     this.terms = Object.values(paintOf([1, 2, 3, 4, 5, 6].map(i => "term-" + i)));
@@ -51,12 +51,12 @@ class Painter {
       this.drawCursor(g, 0, Math.max(v.lanes.total, room) + v.scrolled);
     });
     const below = v.lanes.total - room - v.scrolled;
-    if (below > 6) this.tellBelow(g, room + v.scrolled);
+    if (below > 6) this.drawScrollHint(g, room + v.scrolled);
     return this.kept;
   }
 
-  // tellBelow shows a hint if there are more lanes than fit in the window.
-  tellBelow(g, bottom) {
+  // drawScrollHint shows a hint if there are more lanes than fit in the window.
+  drawScrollHint(g, bottom) {
     g.fillStyle = this.paint.surface;
     g.fillRect(0, bottom - 15, this.v.gutter() - 2, 15);
     this.text(g, "▾ more", 6, bottom - 4, this.paint.accent, "600 10.5px " + this.paint.sans);
@@ -114,7 +114,7 @@ class Painter {
     const {v, paint} = this, left = v.gutter(), wide = v.width();
     if (!this.whole || this.whole.width !== Math.round(wide * (devicePixelRatio || 1))) this.whole = this.paintWhole(wide);
     g.drawImage(this.whole, left, 0, wide, OVERVIEW);
-    this.text(g, "whole life", 8, 18, paint.soft, "11.5px " + paint.sans);
+    this.text(g, "entire run", 8, 18, paint.soft, "11.5px " + paint.sans);
     this.text(g, (end / 1e9).toFixed(1) + " s", 8, 33, paint.soft, "11.5px " + paint.sans);
     const a = left + this.share(v.from) * wide, b = Math.max(a + 3, left + this.share(v.to) * wide);
     g.fillStyle = paint.ground;

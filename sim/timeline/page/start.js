@@ -19,11 +19,11 @@ const isOfHistory = () => record.contradictions.some(x => x.operations.length) &
 function start() {
   document.body.append(legend);
   const host = document.getElementById("main");
-  if (count === 0) return host.replaceChildren(el("p", {class: "note"}, "This life has no events."));
+  if (count === 0) return host.replaceChildren(el("p", {class: "note"}, "This run has no events."));
   const view = new View(host), skipped = document.getElementById("skipped");
   if (record.textsSkipped) {
     skipped.hidden = false;
-    skipped.append(el("b", {}, "Mind: "), `${plural(record.textsSkipped, "event")} had texts for which there was no room. Replay the life with --trace to read them.`);
+    skipped.append(el("b", {}, "Note: "), `${plural(record.textsSkipped, "event")} had texts that did not fit on the page. Replay the run with --trace to read them.`);
   }
   document.getElementById("legend-open").addEventListener("click", openLegend);
   const goFailure = document.getElementById("go-failure");
@@ -31,7 +31,7 @@ function start() {
   if (!follow(view)) isOfHistory() ? view.toContradiction(record.contradictions.find(x => x.operations.length)) : failed >= 0 ? view.toFailure() : view.look(0);
   addEventListener("hashchange", () => follow(view));
   new ResizeObserver(() => { view.list.draw(); view.draw(); }).observe(view.scroller);
-  onSchemeChange(() => { view.painter.mix(); view.schedule(); });
+  onSchemeChange(() => { view.painter.readColours(); view.schedule(); });
   view.canvas.focus({preventScroll: true});
 }
 start();

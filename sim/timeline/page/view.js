@@ -18,7 +18,7 @@ class View {
   }
 
   build(host) {
-    this.overview = el("canvas", {class: "overview", "aria-hidden": "true", title: "The whole life: drag to move the view"});
+    this.overview = el("canvas", {class: "overview", "aria-hidden": "true", title: "The entire run: drag to move the view"});
     this.head = el("canvas", {class: "head", "aria-hidden": "true"});
     this.canvas = el("canvas", {id: "canvas", tabindex: 0, role: "application", "aria-roledescription": "timeline", "aria-describedby": "canvas-hint",
       "aria-label": "Timeline of nodes and clients. Arrow keys step from event to event."});
@@ -37,7 +37,7 @@ class View {
   zoomButtons() {
     return el("span", {class: "group push", role: "group", "aria-label": "Zoom"},
       button("−", () => this.zoom(1.8), {class: "square", id: "zoom-out", "aria-label": "Zoom out", title: "Zoom out (−)"}), button("+", () => this.zoom(1 / 1.8), {class: "square", id: "zoom-in", "aria-label": "Zoom in", title: "Zoom in (+)"}),
-      button("Fit", () => this.fit(), {id: "zoom-fit", title: "Show the whole life (0)"}));
+      button("Fit", () => this.fit(), {id: "zoom-fit", title: "Show the entire run (0)"}));
   }
 
   refilter() {
@@ -145,11 +145,11 @@ class View {
     this.scrolled = this.scroller.scrollTop;
     const drawn = this.painter.draw(room);
     this.frames++;
-    this.tell(drawn);
+    this.describe(drawn);
   }
 
-  // tell describes the view, for readers and for tests that drive the page.
-  tell({arrows, inView, rest}) {
+  // describe describes the view, for readers and for tests that drive the page.
+  describe({arrows, inView, rest}) {
     const length = this.to - this.from, passing = this.filters.passing;
     const which = passing === count ? plural(count, "event") : `${amount(passing)} of ${plural(count, "event")} pass the filters`;
     const crowd = inView === 0 ? "no messages in view" : arrows === inView ? `${plural(inView, "message")} in view, all as arrows`

@@ -31,8 +31,8 @@ func NewCommand() *cobra.Command {
 		Long: `Make an authority and the certificates of three nodes and a client, as PEM files in a directory. With --node or --client only these are
 made, by the authority that is already there. Existing files are never overwritten.
 
-The authority's key is in the same directory: whoever can read it can act as any node. In production use your own authority, and give
-each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
+The authority's key is in the same directory: anyone who can read it can act as any node. In production use your own authority, and
+give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 		Example: `  lockstep certs
   lockstep certs --cluster prod --host db.example.org,10.0.0.1
   lockstep certs --node 4

@@ -29,8 +29,8 @@ func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error 
 	}
 	defer a.close()
 	p := newProgressMeter(s.Errs, 0, 0)
-	c, err := likelihood.Estimate(ctx, a.plan, a.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(lives, atMost int) {
-		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(lives), float64(atMost)), time.Since(p.started).Round(time.Second), human.Count(lives, "live"), human.Thousands(atMost)))
+	c, err := likelihood.Estimate(ctx, a.plan, a.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(runs, atMost int) {
+		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(runs), float64(atMost)), time.Since(p.started).Round(time.Second), human.Count(runs, "run"), human.Thousands(atMost)))
 	}})
 	p.Clear()
 	if err != nil {
