@@ -93,3 +93,19 @@ func benchmarkPipeline(b *testing.B, kind kvpb.OperationKind, each int, change f
 func operationMethodName(k kvpb.OperationKind) string {
 	return grpcapi.OperationMethod(k).String()
 }
+
+// BenchmarkUnary is one gRPC call at a time. Values above 4 KiB use the budget for responses.
+func BenchmarkUnary(b *testing.B) {
+	for _, size := range []int{100, 10_000, 1 << 20} {
+		b.Run(fmt.Sprint("bytes=", size), func(b *testing.B) {
+			kv, key, value := start(b, nil).kv(), []byte("k"), make([]byte, size)
+			b.ReportAllocs()
+			for b.Loop() {
+				_, err := kv.Put(b.Context(), &kvpb.PutRequest{Key: key, Value: value})
+				require.NoError(b, err)
+				_, err = kv.Get(b.Context(), &kvpb.GetRequest{Key: key})
+				require.NoError(b, err)
+			}
+		})
+	}
+}

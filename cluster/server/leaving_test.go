@@ -117,7 +117,7 @@ func TestAStreamThatIsNotReadEndsAlone(t *testing.T) {
 }
 
 // If a client does not read its socket, the reset can't be written. While others wait, the client
-// then loses its connection. Other connections stay, even from the same address and port.
+// then loses its connection. Its other connections stay.
 func TestAClientThatBlocksItsSocketYieldsToThoseThatWait(t *testing.T) {
 	own, etcd := startWithEtcd(t, func(o *Options) {
 		o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Second
@@ -205,20 +205,34 @@ func TestWatchersShareALargeChange(t *testing.T) {
 
 // Watchers that want different forms of a change must not get each other's.
 func TestSharedChangesKeepTheirForm(t *testing.T) {
-	g := start(t, nil)
-	first, second := strings.Repeat("a", 30_000), strings.Repeat("b", 30_000)
+	g := start(t, func(o *Options) { o.BodyTimeout = time.Hour })
 	g.node.upgrade(2)
-	g.node.write("k", first)
-	g.node.write("k", second)
+	for _, write := range []string{"ka", "kb", "lc"} {
+		g.node.write(write[:1], strings.Repeat(write[1:], 1<<20))
+	}
+	responses := map[string]*http.Response{}
 	for query, want := range map[string]string{
-		"":                 `"value":"` + second + `","create_revision":1,"mod_revision":2,"version":2}]}`,
-		"&previous=true":   `"previous":{"key":"k","value":"` + first,
-		"&encoding=base64": `"value_base64":"YmJi`,
-	} {
-		_, lines := g.get(background(t), "/watch?key=k&revision=2"+query)
-		line, err := lines.ReadString('\n')
+		"key=k":                 `bbb","create_revision":1,"mod_revision":2,"version":2}]}`,
+		"key=k&previous=true":   `"previous":{"key":"k","value":"aaa`,
+		"key=k&encoding=base64": `"value_base64":"YmJi`,
+		"key=l":                 `"value":"ccc`,
+	} { // none is read before all have their batch
+		conn := sendPartialRequest(t, g.http, "")
+		require.NoError(t, conn.(*net.TCPConn).SetReadBuffer(64*kib))
+		fmt.Fprintf(conn, "GET /watch?revision=2&%s HTTP/1.1\r\nHost: x\r\n\r\n", query)
+		r, err := http.ReadResponse(bufio.NewReader(conn), nil)
 		require.NoError(t, err)
-		require.True(t, strings.Contains(line, want), query)
+		responses[want] = r
+	}
+	for want, r := range responses {
+		for lines := bufio.NewReader(r.Body); ; {
+			line, err := lines.ReadString('\n')
+			require.NoError(t, err)
+			if len(line) > kib {
+				require.True(t, strings.Contains(line, want), want)
+				break
+			}
+		}
 	}
 }
 
