@@ -15,7 +15,7 @@ type pendingAppend struct {
 	snapshot  *raftpb.Snapshot
 	staged    *Staged // the received state that belongs to snapshot
 	responses []*raftpb.Message
-	lost      bool // see stopForLostEntries
+	lost      bool // the append records that entries were lost; see stopForLostEntries
 }
 
 // appendQueue holds the appends that the driver is writing, oldest first. Its length is bounded
@@ -28,8 +28,8 @@ type appendQueue struct {
 	withEntries int // number of pending appends that have entries
 	snapshots   int // number of pending appends that have a snapshot
 	// written is the hard state of the last Append. Its Commit may be lower than raft's: a new
-	// commit index alone causes no write, because the leader sends it again. ensureCommitDurable is
-	// the exception.
+	// commit index alone causes no write, because the leader sends it again after a restart. Only
+	// ensureCommitDurable writes the commit index by itself.
 	written HardState
 }
 
@@ -60,8 +60,8 @@ func (n *Node) onStorageAppend(m *raftpb.Message) {
 // ensureCommitDurable reports whether the durable commit index has reached index, so that the node
 // will know after a crash that the entry is committed. If not, it starts to write the commit index.
 //
-// A membership change is applied only after that. Otherwise the last of two voters could forget the
-// other's removal in a crash, and wait for its vote permanently.
+// A membership change is applied only once its commit index is durable. Otherwise the last of two
+// voters could forget the other's removal in a crash, and wait for its vote permanently.
 func (n *Node) ensureCommitDurable(index uint64) bool {
 	if n.appends.written.Commit < index {
 		hs := n.appends.written
@@ -168,6 +168,7 @@ func (n *Node) lastAppended() uint64 {
 	return last
 }
 
+// markOf returns the index and term of a snapshot's last entry.
 func markOf(s *raftpb.Snapshot) SnapshotMark {
 	return SnapshotMark{Index: s.GetMetadata().GetIndex(), Term: s.GetMetadata().GetTerm()}
 }

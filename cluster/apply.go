@@ -7,18 +7,19 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// applyQueue holds the committed entries that wait to be applied, in order. Raft limits them to
-// Config.ApplyBytesMax until they are reported as applied.
+// applyQueue holds the committed entries that wait to be applied, in order. Raft hands out at most
+// Config.ApplyBytesMax of entries that have not been reported as applied.
 type applyQueue struct {
-	messages   []*raftpb.Message // MsgStorageApply, oldest first
-	next       int               // number of applied entries in messages[0]
-	work       uint64            // done in this Step, as Config.ApplyBytesMax counts it
-	term       uint64            // of the last applied entry
-	ackedIndex uint64            // last index reported to raft as applied; <= machine.Applied
-	blocked    bool              // the next entry waits for the disk; see applyNext
-	paused     bool              // the next entry is partly applied: it needs several Steps
-	id         kv.BatchID        // of the last applied entry
-	results    []kv.Result       // of the last applied entry; the array is reused
+	messages []*raftpb.Message // MsgStorageApply, oldest first
+	next     int               // number of applied entries in messages[0]
+	// work is the work done in this Step, in the unit of Config.ApplyBytesMax.
+	work       uint64
+	term       uint64      // term of the last applied entry
+	ackedIndex uint64      // last index reported to raft as applied; <= machine.Applied
+	blocked    bool        // the next entry waits for the disk; see applyNext
+	paused     bool        // the next entry is partly applied: it needs several Steps
+	id         kv.BatchID  // batch id of the last applied entry
+	results    []kv.Result // results of the last applied entry; the array is reused
 }
 
 func (q *applyQueue) push(m *raftpb.Message) { q.messages = append(q.messages, m) }
@@ -29,12 +30,13 @@ func (q *applyQueue) endStep(c *Config) { q.work = max(q.work, c.ApplyBytesMax) 
 // hasWork reports whether entries can be applied now.
 func (q *applyQueue) hasWork() bool { return len(q.messages) > 0 && !q.blocked }
 
-// applyNext applies the rest of the oldest message, within the Step's budget. It returns true if it
-// reported something to raft, which may then have a new Ready.
+// applyNext applies the remaining entries of the oldest MsgStorageApply, within the Step's budget.
+// It returns true if it reported something to raft, which may then have a new Ready.
 func (n *Node) applyNext() bool {
 	q := &n.applies
-	// Raft adopts a snapshot's membership as soon as it accepts the snapshot. An earlier membership
-	// change that was applied now would take effect twice.
+	// Apply nothing while a received snapshot is pending. Raft adopts a snapshot's membership as
+	// soon as it accepts the snapshot, so an earlier membership change that was applied now would
+	// take effect twice.
 	q.blocked = n.appends.snapshots > 0 || n.isInstalling()
 	if !q.hasWork() {
 		return false
@@ -62,7 +64,8 @@ func (n *Node) applyNext() bool {
 	return n.failed == nil
 }
 
-// popApply informs raft that the oldest message's entries are applied.
+// popApply removes the oldest MsgStorageApply from the queue, and informs raft that its entries are
+// applied.
 func (n *Node) popApply() {
 	m := n.applies.messages[0]
 	n.applies.messages = n.applies.messages[1:]
@@ -88,9 +91,9 @@ func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	done, id, results := n.machine.Continue(int((n.config.ApplyBytesMax - q.work) / kv.KeyWork))
 	q.id, q.results = id, results
 	q.work += n.machine.Work() - before
-	// An entry that has paused ends the Step even if it completes now. A snapshot can start only
-	// between two entries, and every Step of a busy node would otherwise end in the middle of an
-	// entry.
+	// An entry that needed several Steps is the last one of this Step, even if it completes now. A
+	// snapshot can start only between two entries, and every Step of a busy node would otherwise
+	// end in the middle of an entry.
 	if q.paused || !done {
 		q.endStep(&n.config)
 	}

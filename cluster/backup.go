@@ -10,7 +10,7 @@ import (
 // compacted revision than its peers.
 type backupState struct {
 	wanted     bool        // an EventBackup arrived in this Step
-	id         uint64      // of the EventBackup
+	id         uint64      // id of the last EventBackup
 	machine    *kv.Machine // the machine that is frozen for a backup, or nil
 	frozenLast bool        // the last freeze was for a backup, not a snapshot
 }
@@ -35,6 +35,7 @@ func (n *Node) canFreeze() bool {
 		!n.machine.Frozen() && !n.applies.paused && n.failed == nil
 }
 
+// startBackup freezes the machine for a requested backup, if it can be frozen now.
 func (n *Node) startBackup() {
 	b := &n.backups
 	if !b.wanted || !n.canFreeze() {
@@ -47,8 +48,10 @@ func (n *Node) startBackup() {
 	b.machine, b.frozenLast = n.machine, true
 }
 
+// onBackupWritten thaws the machine once the driver has finished reading the backup.
 func (n *Node) onBackupWritten() {
-	// If a received snapshot has replaced the frozen machine, that machine is already released.
+	// If a received snapshot has replaced the frozen machine, the driver has released that machine,
+	// and there is nothing to thaw.
 	if n.backups.machine == n.machine && !n.isInstalling() {
 		n.machine.Thaw()
 	}

@@ -10,7 +10,7 @@ import (
 // DecodeError reports a malformed peer message, recording or membership, with the offset of the
 // problem.
 type DecodeError struct {
-	What   string // message, event, membership, ...
+	What   string // what was being decoded: message, event, membership, ...
 	Offset int    // in bytes
 	Reason string
 }

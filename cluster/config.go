@@ -109,11 +109,11 @@ type Config struct {
 	// members support it; 0: none. It is set at every start of the nodes that bootstrapped the
 	// cluster empty.
 	FoundingVersion uint64
-	// FoundersVersion is the newest version that all founding nodes supported when the cluster
-	// formed; 0: not known.
+	// FoundersVersion is the newest batch version that all founding nodes supported when the
+	// cluster formed; 0: not known.
 	FoundersVersion uint64
-	// MemoryBytes is this node's budget for data plus history; 0: not known. The leader puts the
-	// smallest one of all members into the state (kv.Limits.MemoryBytes).
+	// MemoryBytes is this node's memory budget for data plus history; 0: not known. The leader
+	// replicates the smallest budget among all members as kv.Limits.MemoryBytes.
 	MemoryBytes uint64
 	// MemoryLimit is the memory that the node's process may use; 0: not known. Near the limit,
 	// snapshots start sooner and puts pause; see memory_pressure.go.

@@ -15,13 +15,13 @@ import (
 // transfers leadership, and does not campaign until its disk responds.
 
 const (
-	// hangElections is the number of election timeouts after which a pending append counts as hung.
+	// hangElectionTimeouts is the number of election timeouts after which a pending append counts as hung.
 	// A slow disk that responds sooner has no effect on leadership.
-	hangElections = 3
-	// hangOffersMax bounds the leader transfers that a leader with a hung disk attempts. Each takes
-	// up to an election timeout, and a voter that does not take over may have a hung disk too.
-	// After the last attempt the leader steps down, and the others hold an election.
-	hangOffersMax = 2
+	hangElectionTimeouts = 3
+	// hangTransfersMax bounds the leader transfers that a leader with a hung disk attempts. Each
+	// takes up to an election timeout, and a voter that does not take over may have a hung disk
+	// too. After the last attempt the leader steps down, and the others hold an election.
+	hangTransfersMax = 2
 )
 
 // appendTicks returns for how many ticks the oldest append has been in progress, or 0 if there is
@@ -33,15 +33,15 @@ func (n *Node) appendTicks() uint64 {
 	return n.clock.ticks - n.appends.since
 }
 
-// isDiskHung reports whether an append has been in progress for hangElections election timeouts.
+// isDiskHung reports whether an append has been in progress for hangElectionTimeouts election timeouts.
 func (n *Node) isDiskHung() bool {
-	return n.appendTicks() >= hangElections*uint64(n.config.ElectionTicks)
+	return n.appendTicks() >= hangElectionTimeouts*uint64(n.config.ElectionTicks)
 }
 
-// probeDisk rewrites the unchanged hard state if this node is a leader that has been idle for an
-// election timeout and is sending a snapshot. If the disk hangs, the followers would wait for that
-// snapshot indefinitely. And if every commit needs those followers, no other write would reveal the
-// hang.
+// probeDisk tests the disk by rewriting the unchanged hard state, if this node is a leader that is
+// sending a snapshot and has written nothing for an election timeout. If the disk hangs, followers
+// would wait for the snapshot indefinitely. And if every commit needs those followers, no other
+// write would reveal the hang.
 func (n *Node) probeDisk() {
 	if !n.isLeader() || len(n.appends.pending) > 0 || n.clock.ticks-n.appends.since < uint64(n.config.ElectionTicks) {
 		return
@@ -61,7 +61,7 @@ func (n *Node) probeDisk() {
 // them as Unknown at once.
 func (n *Node) resignIfDiskHangs() {
 	if !n.isDiskHung() {
-		n.offered = n.offered[:0]
+		n.triedTransferees = n.triedTransferees[:0]
 		return
 	}
 	if n.role.State != Leader {
@@ -73,14 +73,15 @@ func (n *Node) resignIfDiskHangs() {
 	to, quorate := n.pickHealthyVoter()
 	switch {
 	case !quorate && n.mustWithholdEntries(n.term):
-		// No voter can prove that its disk works, because the entries are withheld, and reads wait
-		// for those entries too.
+		// This leader withholds its new entries until they are durable (see mustBeDurableFirst), so
+		// no voter can prove that its disk works by acknowledging them. Reads wait for those
+		// entries too, so nothing is gained by staying leader.
 		n.stepDown()
 	case !quorate:
-	case to != 0 && len(n.offered) < hangOffersMax:
-		n.offered = append(n.offered, to)
+	case to != 0 && len(n.triedTransferees) < hangTransfersMax:
+		n.triedTransferees = append(n.triedTransferees, to)
 		n.beginTransfer(leaderTransfer{cause: transferDiskHangs, to: to})
-	case len(n.offered) > 0:
+	case len(n.triedTransferees) > 0:
 		n.stepDown()
 	}
 }
@@ -105,7 +106,7 @@ func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 			return
 		}
 		healthy++
-		if to == 0 && current && !n.isPeerInstalling(id) && !slices.Contains(n.offered, id) {
+		if to == 0 && current && !n.isPeerInstalling(id) && !slices.Contains(n.triedTransferees, id) {
 			to = id
 		}
 	})
@@ -123,8 +124,8 @@ func (n *Node) lastIndex() uint64 {
 }
 
 // stepDown turns a leader into a follower without a leader, in the same term. Raft has no call for
-// that, but it steps down when no quorum has responded since its last quorum check. So this runs
-// two checks in a row: the first one clears the record of responses.
+// that, but it steps down when no quorum has responded since its last quorum check. So stepDown
+// runs two checks in a row: the first one clears raft's record of responses.
 func (n *Node) stepDown() {
 	for range 2 {
 		n.stepRaft(&raftpb.Message{Type: raftpb.MsgCheckQuorum.Enum(), From: new(uint64(raft.LocalAppendThread))})

@@ -30,10 +30,11 @@ type Effects struct {
 	BackupID uint64
 	// Compact, when above 0, allows the log to drop all entries up to and including this index.
 	Compact uint64
-	// Install, if its Index is not zero, asks the driver to build the machine of a received
-	// snapshot whose mark is durable. The old machine now belongs to the driver, which aborts any
-	// snapshot that is being saved from it, releases it, builds the new one, and reports
-	// EventSnapshotInstalled. A later Install replaces an earlier one.
+	// Install, if its Index is not zero, asks the driver to build the state machine from a received
+	// snapshot, whose mark (index and term) is already durable in the log. The old machine now
+	// belongs to the driver, which aborts any snapshot that is being saved from it, releases it,
+	// builds the new one, and reports EventSnapshotInstalled. A later Install replaces an earlier
+	// one.
 	Install SnapshotMark
 	// Machine is set when the state machine was replaced by a received snapshot's.
 	Machine *kv.Machine
@@ -95,7 +96,7 @@ type Reply struct {
 	// Index is, for a read that is Done, an index up to which the machine has applied the log. For
 	// a proposal it is the index of its entry.
 	Index  uint64
-	Result kv.Result // of a proposal that is Done
+	Result kv.Result // the result of a proposal that is Done
 	// Txn holds what a transaction read and replaced. It is nil for other commands, and if this
 	// node does not have the response.
 	Txn *kv.TxnResponse

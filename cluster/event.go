@@ -10,19 +10,25 @@ import (
 type EventKind uint8
 
 const (
-	EventTick EventKind = iota + 1 // Now, Wall: time passed
+	// EventTick (Now, Wall) reports the current time, which drives all timers.
+	EventTick EventKind = iota + 1
 	// EventReceive (Message, and Staged for a MsgSnap) delivers a peer's message.
 	EventReceive
-	EventPersisted    // ID: the append, and all before it, is durable
-	EventPropose      // ID, Command: a write
-	EventRead         // ID: a linearizable read
-	EventChangeMember // ID, Change: a membership change
+	// EventPersisted (ID) says that the append with that id, and all earlier ones, are durable.
+	EventPersisted
+	// EventPropose (ID, Command) is a client's write.
+	EventPropose
+	// EventRead (ID) is a client's linearizable read.
+	EventRead
+	// EventChangeMember (ID, Change) requests a membership change.
+	EventChangeMember
 	// EventTransfer (ID, Peer) transfers leadership to the peer, or to the best voter if Peer is 0.
 	EventTransfer
 	// EventSnapshotSaved (Index) says that the snapshot file of that index is durable. If it could
 	// not be written, Failed is set and Index is 0.
 	EventSnapshotSaved
-	EventSnapshotSent // Peer, Failed: sending a snapshot to the peer has ended
+	// EventSnapshotSent (Peer, Failed) says that sending a snapshot to the peer has ended.
+	EventSnapshotSent
 	// EventUnreachable (Peer) says that a message to the peer was dropped. Failed means that the
 	// peer's process has exited.
 	EventUnreachable
@@ -45,12 +51,13 @@ const (
 	// supports.
 	EventMemberVersion
 	// EventGet (ID) is a linearizable read that will call only kv.Machine.Get, and therefore need
-	// not wait for a large delete.
+	// not wait until a large range delete is completely applied.
 	EventGet
 	// EventBackup (ID) asks for Effects.Backup in this Step. The driver repeats it until it gets
 	// one.
 	EventBackup
-	// EventBackupWritten says that the driver no longer reads Effects.Backup, complete or not.
+	// EventBackupWritten says that the driver has stopped reading Effects.Backup, whether or not
+	// the backup is complete.
 	EventBackupWritten
 	// EventMemberMemory says that Peer has reported Index as its Config.MemoryBytes.
 	EventMemberMemory

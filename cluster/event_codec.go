@@ -114,8 +114,8 @@ func appendCommand(dst []byte, c *kv.Command) []byte {
 }
 
 // needsBatchEncoding reports whether a command is encoded as a batch without an id, because it has
-// fields beyond batch version 1. A command that no batch can hold is not: events carry what clients
-// send, valid or not.
+// fields beyond batch version 1. It is false for a command with an unknown kind or condition, which
+// no batch can hold: events carry what clients send, valid or not.
 func needsBatchEncoding(c *kv.Command) bool {
 	return c.BatchVersion() > 1 && c.Kind <= kv.SetMemory && c.Condition <= kv.RevisionEquals
 }

@@ -3,9 +3,10 @@ package cluster
 import "github.com/lockstepdb/lockstep/kv"
 
 // After a large range delete, a leader proposes nothing until it has applied that delete. Later
-// writes would have to wait for the delete anyway. But once they were committed, gets would have to
-// wait for them too; see kv.Machine.AppliedForGets. A wrong estimate here affects only latency,
-// never correctness.
+// writes would have to wait for the delete anyway. But once they were committed, single-key reads
+// would have to wait for them too, although such reads need not wait for the delete itself; see
+// kv.Machine.AppliedForGets. A wrong estimate of a delete's size affects only latency, never
+// correctness.
 
 // isLargeDelete reports whether a command is likely to delete more keys than one Step can.
 func (n *Node) isLargeDelete(c *kv.Command) bool {

@@ -22,9 +22,9 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 		return &kv.Command{Kind: kv.SetMemory, Limits: &kv.Limits{MemoryBytes: n.smallestMemory()}}
 	case n.diskLow && m.HistoryBytes() > diskLowHistoryBytes &&
 		(m.Limits().HistorySpareBytes > 0 || m.Compacted() == m.Revision()-1):
-		// Puts are refused until a smaller snapshot frees disk space. Without a compaction, deleted
-		// values would stay in every snapshot if the history does not expire by age, or if they
-		// belong to the newest revision.
+		// Compact the history, because puts are refused until a smaller snapshot frees disk space.
+		// Without a compaction, deleted values would stay in every snapshot if the history does not
+		// expire by age, or if they belong to the newest revision.
 		return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
 	}
 	return nil
@@ -64,7 +64,8 @@ func (n *Node) proposeLeaderCommand() bool {
 	}
 	p.leaderCommandTerm = n.term
 	if n.machine.Version() == 1 {
-		// Time that passed before the upgrade must not count as log time after it.
+		// Time that passed before the upgrade to state version 2 must not advance log time, the
+		// replicated clock.
 		n.logTime.loggedUntil = n.clock.now
 	}
 	return true

@@ -40,7 +40,7 @@ type leaderLease struct {
 	lastTick   clockReading // time of the last EventTick
 	roundStart clockReading // when the last ReadIndex round began
 	leaseStart clockReading // when the round began on which the leader lease rests
-	driftMax   int64        // how far the two clocks may diverge after leaseStart
+	driftMax   int64        // limit on monotonic versus wall clock drift since leaseStart
 }
 
 // clockReading is one time on both the monotonic clock and the wall clock, in nanoseconds. wall is
@@ -49,11 +49,11 @@ type clockReading struct{ now, wall int64 }
 
 // driftSince returns the absolute difference between the times that the two clocks have measured
 // since an earlier reading.
-func (m clockReading) driftSince(since clockReading) int64 {
-	if m.wall == 0 || since.wall == 0 {
+func (c clockReading) driftSince(since clockReading) int64 {
+	if c.wall == 0 || since.wall == 0 {
 		return 0
 	}
-	d := m.wall - since.wall - (m.now - since.now)
+	d := c.wall - since.wall - (c.now - since.now)
 	return max(d, -d)
 }
 

@@ -7,10 +7,12 @@ import (
 
 // leaderTransfer is a transfer of leadership that is in progress.
 type leaderTransfer struct {
-	active   bool // raft is transferring; nothing is proposed meanwhile
-	waiting  bool // no voter has responded yet; not active, and writes continue
+	active bool // raft is transferring; nothing is proposed meanwhile
+	// waiting is true while no voter has responded yet. The transfer is then not active, and writes
+	// continue.
+	waiting  bool
 	cause    transferCause
-	id       uint64 // of the request; 0 for transferDiskHangs
+	id       uint64 // request id; 0 for transferDiskHangs
 	to       uint64
 	deadline uint64 // in ticks
 }
@@ -19,8 +21,8 @@ type leaderTransfer struct {
 type transferCause uint8
 
 const (
-	transferAsked     transferCause = iota
-	transferRemoval                 // a request to remove this leader, which its successor must do
+	transferRequested transferCause = iota
+	transferRemoval                 // this leader is to be removed, which its successor must do
 	transferDiskHangs               // see resignIfDiskHangs; there is no request
 )
 
@@ -39,7 +41,7 @@ func (n *Node) onTransfer(id, to uint64) {
 		n.reply(Reply{ID: id, Outcome: Done, Leader: to})
 		return
 	}
-	n.transferLeadership(id, to, transferAsked)
+	n.transferLeadership(id, to, transferRequested)
 }
 
 // isLeader reports whether both n.role and raft say that this node leads. Raft may have learned of
@@ -53,16 +55,17 @@ func (n *Node) isLeader() bool {
 // transfer waits for the next heartbeat responses: a new leader has none yet, and raft resets its
 // record of them every election timeout.
 func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
-	to, fits := n.pickTransferee(wanted)
+	to, eligible := n.pickTransferee(wanted)
 	switch {
 	case n.transfer.waiting:
 		n.refuse(id, ReasonTransferring)
 	case n.isPeerInstalling(wanted):
-		// The peer would not take over, and writes would be refused during the attempt.
+		// A peer that is installing a snapshot would not take over, and writes would be refused
+		// during the attempt.
 		n.refuse(id, ReasonExpired)
 	case to != 0:
 		n.beginTransfer(leaderTransfer{cause: cause, id: id, to: to})
-	case fits:
+	case eligible:
 		n.transfer = leaderTransfer{waiting: true, cause: cause, id: id, deadline: n.clock.ticks + uint64(n.config.ElectionTicks)}
 	default:
 		n.refuse(id, ReasonMembership)
@@ -87,22 +90,22 @@ func (n *Node) handleTimeoutNow() {
 	}
 }
 
-// pickTransferee returns the voter to transfer to: the wanted one or, if wanted is 0, the most
-// up-to-date active one. to is 0 if there is none now, and fits reports whether there may be one
-// later.
-func (n *Node) pickTransferee(wanted uint64) (to uint64, fits bool) {
+// pickTransferee returns the voter to transfer leadership to: the wanted one or, if wanted is 0,
+// the most up-to-date active one. to is 0 if there is none now, and eligible reports whether there
+// may be one later.
+func (n *Node) pickTransferee(wanted uint64) (to uint64, eligible bool) {
 	match := uint64(0)
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
 			return
 		}
-		fits = true
+		eligible = true
 		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
 		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
 		}
 	})
-	return to, fits
+	return to, eligible
 }
 
 // settleTransfer ends a transfer, and replies to its request, once the outcome is known.
@@ -121,7 +124,8 @@ func (n *Node) settleTransfer() {
 		}
 		r.Outcome, r.Reason = Refused, ReasonExpired // the transfer never started
 	case n.role.State == Leader && n.raw.BasicStatus().LeadTransferee == 0:
-		// Raft gave up after an election timeout, but its MsgTimeoutNow may still arrive.
+		// Raft gave up after an election timeout, but its MsgTimeoutNow may still reach the
+		// transferee, so the outcome is unknown.
 		r.Outcome, r.Reason = Unknown, ReasonExpired
 	case n.clock.ticks >= t.deadline:
 		r.Outcome, r.Reason = Unknown, ReasonExpired

@@ -15,7 +15,7 @@ import (
 // offsetTerm is its term.
 type logCache struct {
 	hardState HardState
-	confState *raftpb.ConfState // at the applied index on startup; raft reads it once
+	confState *raftpb.ConfState // membership at startup; raft reads it once
 
 	offset, offsetTerm uint64
 	entries            []*raftpb.Entry
@@ -31,38 +31,40 @@ type logCache struct {
 	snapshotWanted bool
 }
 
+// newLogCache returns a cache with the recovered entries. It returns an error if they have a gap,
+// or end before the commit index.
 func newLogCache(r *Recovered) (*logCache, error) {
-	t := &logCache{hardState: r.HardState, confState: r.ConfState, snapshotConfState: r.ConfState}
-	if t.confState == nil {
-		t.confState = &raftpb.ConfState{}
+	c := &logCache{hardState: r.HardState, confState: r.ConfState, snapshotConfState: r.ConfState}
+	if c.confState == nil {
+		c.confState = &raftpb.ConfState{}
 	}
-	entries := t.initOffset(r)
+	entries := c.initOffset(r)
 	for i, e := range entries {
-		if e.GetIndex() != t.offset+1+uint64(i) {
-			return nil, fmt.Errorf("cluster: recovered entry %d where %d was due after snapshot %d", e.GetIndex(), t.offset+1+uint64(i), t.offset)
+		if e.GetIndex() != c.offset+1+uint64(i) {
+			return nil, fmt.Errorf("cluster: recovered entry %d where %d was due after snapshot %d", e.GetIndex(), c.offset+1+uint64(i), c.offset)
 		}
 	}
-	t.append(entries)
+	c.append(entries)
 	// A snapshot holds committed entries only, whatever commit index was written last.
-	t.hardState.Commit = max(t.hardState.Commit, r.Snapshot.Index)
-	if t.hardState.Commit > t.last() {
-		return nil, fmt.Errorf("cluster: recovered commit index %d is above the last entry %d", t.hardState.Commit, t.last())
+	c.hardState.Commit = max(c.hardState.Commit, r.Snapshot.Index)
+	if c.hardState.Commit > c.last() {
+		return nil, fmt.Errorf("cluster: recovered commit index %d is above the last entry %d", c.hardState.Commit, c.last())
 	}
-	return t, nil
+	return c, nil
 }
 
 // initOffset sets offset and offsetTerm, and returns the recovered entries that follow offset.
 // Entries at or below the snapshot are kept for followers that lag slightly. The first of those
 // becomes the offset, of which only the term is kept.
-func (t *logCache) initOffset(r *Recovered) []*raftpb.Entry {
-	t.offset, t.offsetTerm = r.Snapshot.Index, r.Snapshot.Term
+func (c *logCache) initOffset(r *Recovered) []*raftpb.Entry {
+	c.offset, c.offsetTerm = r.Snapshot.Index, r.Snapshot.Term
 	entries := r.Entries
 	if len(entries) == 0 || entries[0].GetIndex() > r.Snapshot.Index {
 		return entries
 	}
 	behind := r.Snapshot.Index - entries[0].GetIndex()
 	if behind < uint64(len(entries)) && entries[behind].GetIndex() == r.Snapshot.Index && entries[behind].GetTerm() == r.Snapshot.Term {
-		t.offset, t.offsetTerm = entries[0].GetIndex(), entries[0].GetTerm()
+		c.offset, c.offsetTerm = entries[0].GetIndex(), entries[0].GetTerm()
 		return entries[1:]
 	}
 	for len(entries) > 0 && entries[0].GetIndex() <= r.Snapshot.Index {
@@ -71,73 +73,73 @@ func (t *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 	return entries
 }
 
-func (t *logCache) last() uint64 { return t.offset + uint64(len(t.entries)) }
+func (c *logCache) last() uint64 { return c.offset + uint64(len(c.entries)) }
 
 // append adds durable entries. They replace any cached entries from the first one's index on.
-func (t *logCache) append(entries []*raftpb.Entry) {
+func (c *logCache) append(entries []*raftpb.Entry) {
 	if len(entries) == 0 {
 		return
 	}
 	first := entries[0].GetIndex()
-	if first <= t.offset || first > t.last()+1 {
-		panic(fmt.Sprintf("cluster: append of entry %d to a tail that holds (%d, %d]", first, t.offset, t.last()))
+	if first <= c.offset || first > c.last()+1 {
+		panic(fmt.Sprintf("cluster: append of entry %d to a tail that holds (%d, %d]", first, c.offset, c.last()))
 	}
-	kept := first - t.offset - 1
-	for _, e := range t.entries[kept:] {
-		t.bytes -= uint64(len(e.GetData()))
+	kept := first - c.offset - 1
+	for _, e := range c.entries[kept:] {
+		c.bytes -= uint64(len(e.GetData()))
 	}
-	t.entries = append(t.entries[:kept], entries...) // in place: Entries gives raft copies
+	c.entries = append(c.entries[:kept], entries...) // overwriting is safe: raft has only copies
 	for _, e := range entries {
-		t.bytes += uint64(len(e.GetData()))
+		c.bytes += uint64(len(e.GetData()))
 	}
 }
 
 // resetTo empties the cache, so that it continues after a received snapshot.
-func (t *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
-	t.offset, t.offsetTerm, t.entries, t.bytes = mark.Index, mark.Term, nil, 0
-	t.snapshot, t.snapshotConfState, t.confIndex = mark, cs, mark.Index
+func (c *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
+	c.offset, c.offsetTerm, c.entries, c.bytes = mark.Index, mark.Term, nil, 0
+	c.snapshot, c.snapshotConfState, c.confIndex = mark, cs, mark.Index
 }
 
 // exceeds reports whether the cache holds more than entriesMax entries or bytesMax bytes.
-func (t *logCache) exceeds(entriesMax, bytesMax uint64) bool {
-	return uint64(len(t.entries)) > entriesMax || t.bytes > bytesMax
+func (c *logCache) exceeds(entriesMax, bytesMax uint64) bool {
+	return uint64(len(c.entries)) > entriesMax || c.bytes > bytesMax
 }
 
 // trim drops the oldest entries while the cache exceeds entriesMax or bytesMax, but none above
 // index limit.
-func (t *logCache) trim(limit, entriesMax, bytesMax uint64) {
+func (c *logCache) trim(limit, entriesMax, bytesMax uint64) {
 	n := 0
-	for n < len(t.entries) && t.entries[n].GetIndex() <= limit &&
-		(uint64(len(t.entries)-n) > entriesMax || t.bytes > bytesMax) {
-		t.bytes -= uint64(len(t.entries[n].GetData()))
+	for n < len(c.entries) && c.entries[n].GetIndex() <= limit &&
+		(uint64(len(c.entries)-n) > entriesMax || c.bytes > bytesMax) {
+		c.bytes -= uint64(len(c.entries[n].GetData()))
 		n++
 	}
 	if n == 0 {
 		return
 	}
-	t.offset, t.offsetTerm = t.entries[n-1].GetIndex(), t.entries[n-1].GetTerm()
-	clear(t.entries[:n]) // the array may outlive these entries
-	t.entries = t.entries[n:]
+	c.offset, c.offsetTerm = c.entries[n-1].GetIndex(), c.entries[n-1].GetTerm()
+	clear(c.entries[:n]) // let the garbage collector free the entries
+	c.entries = c.entries[n:]
 }
 
 // InitialState implements raft.Storage.
-func (t *logCache) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
-	hs := t.hardState
+func (c *logCache) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
+	hs := c.hardState
 	if hs == (HardState{}) {
-		return nil, t.confState, nil
+		return nil, c.confState, nil
 	}
-	return &raftpb.HardState{Term: new(hs.Term), Vote: new(hs.Vote), Commit: new(hs.Commit)}, t.confState, nil
+	return &raftpb.HardState{Term: new(hs.Term), Vote: new(hs.Vote), Commit: new(hs.Commit)}, c.confState, nil
 }
 
 // Entries implements raft.Storage. Raft may append to the slice but not change its entries.
-func (t *logCache) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
-	if lo <= t.offset {
+func (c *logCache) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
+	if lo <= c.offset {
 		return nil, raft.ErrCompacted
 	}
-	if hi > t.last()+1 {
+	if hi > c.last()+1 {
 		return nil, raft.ErrUnavailable
 	}
-	entries := t.entries[lo-t.offset-1 : hi-t.offset-1]
+	entries := c.entries[lo-c.offset-1 : hi-c.offset-1]
 	size := uint64(0)
 	for i, e := range entries {
 		size += uint64(len(e.GetData())) + entryOverheadBytes
@@ -154,33 +156,33 @@ func (t *logCache) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
 const entryOverheadBytes = 16
 
 // Term implements raft.Storage.
-func (t *logCache) Term(i uint64) (uint64, error) {
+func (c *logCache) Term(i uint64) (uint64, error) {
 	switch {
-	case i < t.offset:
+	case i < c.offset:
 		return 0, raft.ErrCompacted
-	case i == t.offset:
-		return t.offsetTerm, nil
-	case i > t.last():
+	case i == c.offset:
+		return c.offsetTerm, nil
+	case i > c.last():
 		return 0, raft.ErrUnavailable
 	}
-	return t.entries[i-t.offset-1].GetTerm(), nil
+	return c.entries[i-c.offset-1].GetTerm(), nil
 }
 
 // LastIndex implements raft.Storage.
-func (t *logCache) LastIndex() (uint64, error) { return t.last(), nil }
+func (c *logCache) LastIndex() (uint64, error) { return c.last(), nil }
 
 // FirstIndex implements raft.Storage.
-func (t *logCache) FirstIndex() (uint64, error) { return t.offset + 1, nil }
+func (c *logCache) FirstIndex() (uint64, error) { return c.offset + 1, nil }
 
 // Snapshot implements raft.Storage. It returns only metadata; the driver streams the data from the
 // file. A follower cannot use a snapshot that is older than the cache's first entry, or that lacks
 // the last membership change. In those cases a new snapshot is requested.
-func (t *logCache) Snapshot() (*raftpb.Snapshot, error) {
-	if t.snapshot.Index == 0 || t.snapshot.Index < t.offset || t.snapshot.Index < t.confIndex {
-		t.snapshotWanted = true
+func (c *logCache) Snapshot() (*raftpb.Snapshot, error) {
+	if c.snapshot.Index == 0 || c.snapshot.Index < c.offset || c.snapshot.Index < c.confIndex {
+		c.snapshotWanted = true
 		return nil, raft.ErrSnapshotTemporarilyUnavailable
 	}
 	return &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{
-		ConfState: t.snapshotConfState, Index: new(t.snapshot.Index), Term: new(t.snapshot.Term),
+		ConfState: c.snapshotConfState, Index: new(c.snapshot.Index), Term: new(c.snapshot.Term),
 	}}, nil
 }

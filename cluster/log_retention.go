@@ -8,16 +8,17 @@ import "cmp"
 const (
 	tailEntriesDefault = 10_000
 	tailBytesDefault   = 64 << 20
-	// The tail holds 1/tailStorePart of the store's size, but at most TailBytes and at least
-	// TailBytes/smallTailPart. A small store's snapshot reaches a follower sooner than a long tail
-	// does.
+	// The tail (applied entries kept in memory) holds 1/tailStorePart of the store's size, but at
+	// most TailBytes and at least TailBytes/smallTailPart. A small store's snapshot reaches a
+	// follower sooner than a long tail does.
 	tailStorePart = 4
 	smallTailPart = 8
-	// With the default bounds, the tail of a large store grows to 1/largeTailPart of its size.
+	// With the default bounds, the applied entries in memory may grow to 1/largeTailPart of a large
+	// store's size.
 	largeTailPart = 8
-	// While a snapshot is being saved, and for laggards, the tail may hold pinnedTailFactor times
-	// its bounds, or 1/tailStorePart of the store's size. A follower that needs even more gets
-	// another snapshot.
+	// While a snapshot is being saved, or a follower is catching up from one, the applied entries
+	// in memory may reach pinnedTailFactor times their usual bounds, or 1/tailStorePart of the
+	// store's size. A follower that needs even more gets another snapshot.
 	pinnedTailFactor = 8
 	// tailEntryBytes is the assumed size of an entry when a bound on entries is derived from the
 	// store's size.
@@ -27,7 +28,9 @@ const (
 // tailBounds limit the log cache. The tighter of the two bounds applies.
 type tailBounds struct{ entries, bytes uint64 }
 
-// tail returns the usual bounds, and the wider ones for entries that a snapshot or a laggard pins.
+// tail returns the bounds on the applied entries in memory, for a store of the given size. The
+// wider pinned bounds apply to entries that are needed after a snapshot that is being saved, or by
+// a follower that is catching up from one (see laggard).
 func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	entries, bytes := cmp.Or(c.TailEntries, tailEntriesDefault), cmp.Or(c.TailBytes, tailBytesDefault)
 	part := storeBytes / tailStorePart
@@ -43,8 +46,8 @@ func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	return usual, tailBounds{max(pinned.entries, part/tailEntryBytes), max(pinned.bytes, part)}
 }
 
-// fitMemory lowers a default size of entries in memory on a small node. It estimates the node's
-// size from DataBytesMax, which by default is half of the memory.
+// fitMemory lowers a default bound on the bytes of log entries if the node has little memory. It
+// estimates the node's memory from DataBytesMax, which by default is half of it.
 func (c *Config) fitMemory(bytes uint64) uint64 {
 	const bytesMin = 32 << 20
 	if c.DataBytesMax == 0 {

@@ -40,12 +40,12 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 }
 
 // batchTime returns the time up to which an entry may advance log time, given the commands that
-// stay queued after it. It is no later than their arrival, because otherwise a lease could expire
-// while its keep-alive waits in the queue. It is still after the arrival of the entry's own
+// stay queued after it. The time is no later than their arrival, because otherwise a lease could
+// expire while its keep-alive waits in the queue. It is still after the arrival of the entry's own
 // keep-alives, so none of those is dated too early.
-func (n *Node) batchTime(behind []queuedProposal) int64 {
-	if len(behind) > 0 {
-		return behind[0].arrived
+func (n *Node) batchTime(remaining []queuedProposal) int64 {
+	if len(remaining) > 0 {
+		return remaining[0].arrived
 	}
 	return n.clock.now
 }
@@ -54,7 +54,8 @@ func (n *Node) batchTime(behind []queuedProposal) int64 {
 // advance log time. It is less than kv.ElapsedMillisMax, so that no time is dropped.
 const logTimeNanos = 1_000_000_000
 
-// logTimeNanosMin is the shortest such wait, for a newly elected leader.
+// logTimeNanosMin replaces logTimeNanos for a newly elected leader: it is the shortest wait before
+// an empty batch advances log time.
 const logTimeNanosMin = 100_000_000
 
 // isDue reports whether the elapsed time should be written to the log now. Time that a leader has

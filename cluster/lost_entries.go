@@ -63,9 +63,12 @@ func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 type ackTracker struct {
 	// index is the highest index that this process has acknowledged in term.
 	term, index uint64
-	claimed     uint64 // the highest commit index above index in any heartbeat
+	// claimed is the highest commit index of any heartbeat that exceeded index. The leader thereby
+	// claims that this node has acknowledged it.
+	claimed uint64
 }
 
+// advanceTerm forgets the acknowledgements of earlier terms.
 func (a *ackTracker) advanceTerm(term uint64) {
 	if term > a.term {
 		*a = ackTracker{term: term}
@@ -87,8 +90,9 @@ func (n *Node) clampCommit(m *raftpb.Message) *raftpb.Message {
 	return m
 }
 
-// requestLogCheck marks a heartbeat response if clampCommit has lowered the commit index. It uses
-// the Index field, which raft ignores in this message type.
+// requestLogCheck amends a heartbeat response to ask the leader for an append, which compares the
+// two logs, if clampCommit has lowered the commit index. It uses the Index field, which raft
+// ignores in this message type.
 func (a *ackTracker) requestLogCheck(m *raftpb.Message) {
 	if m.GetTerm() == a.term && a.claimed > a.index {
 		m.Index = new(a.claimed)

@@ -31,7 +31,7 @@ type Member struct {
 // Membership lists the members of the cluster by ascending id. It is part of every snapshot.
 type Membership struct {
 	Members []Member
-	// Removed ids are never used again.
+	// Removed lists the ids of former members, which are never used again.
 	Removed []uint64
 }
 
@@ -128,6 +128,8 @@ func (m *Membership) check(c *MemberChange) string {
 	return ""
 }
 
+// checkAdd returns why a learner cannot be added, or "". known says that its id belongs to a
+// member.
 func (m *Membership) checkAdd(c *MemberChange, known bool) string {
 	switch {
 	case c.Member.ID == 0:
@@ -160,6 +162,7 @@ func (m *Membership) Full() string {
 	return ""
 }
 
+// voters returns the number of members that are not learners.
 func (m *Membership) voters() int {
 	n := 0
 	for _, member := range m.Members {
@@ -298,7 +301,7 @@ func (n *Node) hasQuorumWithout(removed uint64) bool {
 // isRemovalFromEven reports whether a change removes one of an even number of voters. No entry may
 // follow such a change until it is applied.
 //
-// After a power loss at that moment, the remaining voters may not know that the removal is
+// If power is lost right after the commit, the remaining voters may not know that the removal is
 // committed, and then need the removed voter's vote. The removed voter knows, so it never
 // campaigns, and it does not vote for a shorter log than its own. It must therefore not receive
 // entries after its removal. With an odd number of voters there is no problem, because a quorum of
@@ -316,6 +319,9 @@ func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() && n.mustWithholdEntries(m.GetTerm())
 }
 
+// mustWithholdEntries reports whether a leader must make its entries durable before it sends them:
+// it has applied no entry of term yet, and the number of voters is even. See mustBeDurableFirst for
+// the reason.
 func (n *Node) mustWithholdEntries(term uint64) bool {
 	return n.applies.term != term && n.members.voters()%2 == 0
 }
@@ -338,23 +344,23 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		return
 	}
 	n.proposals.confChangeTerm = 0
-	fits := n.members.check(&change) == ""
+	valid := n.members.check(&change) == ""
 	// Rebuild raft's change from the MemberChange instead of trusting the copy in the entry,
 	// because raft panics on an impossible change.
 	cc = change.confChange(nil)
-	if !fits { // raft treats a change of node 0 as a no-op
+	if !valid { // raft treats a change of node 0 as a no-op
 		cc.Changes = []*raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeUpdateNode.Enum(), NodeId: new(uint64(0))}}
 	}
 	n.conf = n.raw.ApplyConfChange(cc)
 	n.leaderLease.invalidate()
-	if fits {
+	if valid {
 		n.members.apply(&change)
 		n.log.confIndex = e.GetIndex()
 		published := n.members.clone()
 		n.effects.Members = &published
 		n.onRole(nil)
 	}
-	n.settleChange(origin, fits)
+	n.settleChange(origin, valid)
 }
 
 // changeOrigin identifies the request that caused a membership change.
@@ -362,14 +368,14 @@ type changeOrigin struct{ node, epoch, sequence uint64 }
 
 // settleChange replies to the request for a membership change, if this node proposed it in the
 // current epoch.
-func (n *Node) settleChange(o changeOrigin, fits bool) {
+func (n *Node) settleChange(o changeOrigin, valid bool) {
 	p := &n.proposals
 	base := p.next - uint64(len(p.pending))
 	if o.node != n.config.ID || o.epoch != n.config.Epoch || o.sequence < base || o.sequence >= p.next {
 		return
 	}
 	r := Reply{Outcome: Done, Leader: n.role.Leader}
-	if !fits {
+	if !valid {
 		r.Outcome, r.Reason = Refused, ReasonMembership
 	}
 	n.settle(int(o.sequence-base), r)

@@ -17,7 +17,7 @@ import "go.etcd.io/raft/v3/raftpb"
 // the tick at which a report expires.
 type memoryReports struct {
 	okUntil   map[uint64]uint64 // followers with enough memory; never iterated
-	fullUntil uint64            // the last report of any follower near its limit
+	fullUntil uint64            // expiry of the last report that a follower is near its limit
 }
 
 // nearMemoryLimit reports whether puts should pause for this node.
@@ -27,6 +27,9 @@ func (n *Node) nearMemoryLimit() bool { return n.memoryFull(0) }
 // that the leader admitted before it learned that the node is near its limit.
 func (n *Node) overMemoryLimit() bool { return n.memoryFull(n.config.MemoryLimit / 20) }
 
+// memoryFull reports whether the node's estimated memory has reached four fifths of
+// Config.MemoryLimit plus margin. It is false unless a noticeable part of that memory is temporary,
+// because pausing puts would then free nothing.
 func (n *Node) memoryFull(margin uint64) bool {
 	limit := n.config.MemoryLimit
 	if limit == 0 {
@@ -40,7 +43,8 @@ func (n *Node) memoryFull(margin uint64) bool {
 	if transient+queued >= noticeable && held+queued+n.log.bytes+buffers >= most {
 		return true
 	}
-	// A restart would hold the store and all entries since the last snapshot that was saved.
+	// While a snapshot is being saved, also check what a restart would need: the store, and all
+	// entries since the last complete snapshot.
 	s := &n.snapshots
 	store := uint64(n.machine.DataBytes() + n.machine.HistoryBytes())
 	return s.saving != nil && s.since.bytes >= noticeable &&

@@ -77,8 +77,9 @@ func DecodeMessage(b []byte) (*raftpb.Message, error) {
 	return m, nil
 }
 
-// decodedMessage stores a message together with the numbers that its pointer fields refer to. That
-// takes one allocation instead of eleven, of 256 bytes, which is a size class of Go's allocator.
+// decodedMessage stores a message together with the numbers that its pointer fields refer to, so
+// that decoding takes one allocation instead of eleven. The struct has 256 bytes, which is a size
+// class of Go's allocator.
 type decodedMessage struct {
 	message raftpb.Message
 	numbers [7]uint64

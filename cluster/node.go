@@ -17,27 +17,27 @@ type Node struct {
 	log     *logCache
 	machine *kv.Machine
 	members Membership
-	conf    *raftpb.ConfState // as of the applied index
+	conf    *raftpb.ConfState // raft's membership as of the applied index
 
 	// These fields mirror raft's state as of the last Ready. Invariant: machine.Applied() <= commit
 	// <= the last index.
 	role               Role
 	term, vote, commit uint64
 
-	clock          clock
-	appends        appendQueue
-	applies        applyQueue
-	proposals      proposalQueue
-	reads          readQueue
-	readiness      readiness
-	leaderLease    leaderLease
-	snapshots      snapshotState
-	backups        backupState
-	transfer       leaderTransfer
-	offered        []uint64 // transfer targets tried since the disk hung
-	logTime        logTime
-	memberVersions map[uint64]uint64 // newest batch version of each peer; never iterated
-	memberMemory   map[uint64]uint64 // Config.MemoryBytes of each member; never iterated
+	clock            clock
+	appends          appendQueue
+	applies          applyQueue
+	proposals        proposalQueue
+	reads            readQueue
+	readiness        readiness
+	leaderLease      leaderLease
+	snapshots        snapshotState
+	backups          backupState
+	transfer         leaderTransfer
+	triedTransferees []uint64 // transfer targets tried since the disk hung
+	logTime          logTime
+	memberVersions   map[uint64]uint64 // newest batch version of each peer; never iterated
+	memberMemory     map[uint64]uint64 // Config.MemoryBytes of each member; never iterated
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
 	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
@@ -107,7 +107,8 @@ func (n *Node) Step(events ...Event) Effects {
 	}
 	n.processQueues()
 	if n.lostEntries != nil {
-		// A vote or an acknowledgement would rest on entries that are lost.
+		// This node has lost entries that it had acknowledged, so it must send no vote or
+		// acknowledgement.
 		n.effects.Messages = n.effects.Messages[:0]
 	}
 	n.effects.Fatal = n.failed
@@ -207,8 +208,8 @@ func (n *Node) onReady(rd raft.Ready) {
 	for _, m := range rd.Messages {
 		switch {
 		case m.GetType() == raftpb.MsgStorageAppend:
-			// Match by type, not by recipient: in an old log a member may have the id of raft's
-			// local thread.
+			// Match by type, not by recipient: in a log from an older release, a member may have
+			// the id that raft reserves for its local storage thread.
 			n.onStorageAppend(m)
 		case m.GetType() == raftpb.MsgStorageApply:
 			n.applies.push(m)
@@ -255,16 +256,15 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
 
 // canSkipCommitNotice reports whether an append message can be dropped because it carries only a
-// commit index. Entries are then in flight to the peer, and a later message will carry the index
-// too. After a heartbeat response, the same message may be raft's check for lost entries, so it is
-// sent.
+// commit index while entries are in flight to the peer. A later message will carry the index too.
+// After a heartbeat response, such a message may be raft's check for lost entries, so it is sent.
 func (n *Node) canSkipCommitNotice(m *raftpb.Message) (skip bool) {
 	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) > 0 || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {
 		return false
 	}
 	if n.proposals.confChangeTerm == n.term {
-		// If this leader died now, a follower that missed the commit of a removal would need the
-		// removed member's vote.
+		// Send every commit index while a membership change is pending. If this leader died now, a
+		// follower that missed the commit of a removal would need the removed member's vote.
 		return false
 	}
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {

@@ -16,14 +16,19 @@ type PeerAdmission uint8
 
 // Only the messages of a KnownPeer or a Guest may be accepted.
 const (
-	Stranger  PeerAdmission = iota // nothing is known about the peer
-	KnownPeer                      // a member
+	// Stranger is a peer about which nothing is known.
+	Stranger PeerAdmission = iota
+	// KnownPeer is a member.
+	KnownPeer
 	// Guest is not in this node's membership. But it knows this node's instance, which it can only
 	// have learned from a newer membership.
 	Guest
-	Mistaken // it expects an earlier instance with this node's id
-	Replaced // it has a member's id but another instance: it lost its directory
-	Expelled // it was removed from the cluster, which is final
+	// Mistaken is a peer that expects an earlier instance with this node's id.
+	Mistaken
+	// Replaced is a peer with a member's id but another instance: it has lost its data directory.
+	Replaced
+	// Expelled is a peer that was removed from the cluster, which is final.
+	Expelled
 )
 
 // PeerAdmission classifies a connecting peer by the membership. own is this node's instance.

@@ -8,9 +8,10 @@ import (
 // probeBytesMax is the largest append that is sent to a follower whose log is not known to match.
 const probeBytesMax = 64 << 10
 
-// shortenProbe removes the entries of a large probe. Raft repeats a probe after each heartbeat
-// until it is answered, so copies would fill a slow link for many times as long as one takes. An
-// empty probe finds the match as well, and raft then sends the entries once.
+// shortenProbe removes the entries of a large probe, an append to a follower whose log is not known
+// to match. Raft repeats a probe after each heartbeat until it is answered, so the copies would
+// occupy a slow link much longer than a single one. An empty probe finds the matching index as
+// well, and raft then sends the entries once.
 func (n *Node) shortenProbe(m *raftpb.Message) {
 	if m.GetType() != raftpb.MsgApp || MessageSize(m) <= probeBytesMax {
 		return

@@ -17,7 +17,7 @@ type queuedProposal struct {
 	command  *kv.Command
 	bytes    int // encoded size
 	cost     kv.Cost
-	growth   int64  // see maxGrowth
+	growth   int64  // most that it adds to the data size; see maxGrowth
 	deadline uint64 // in ticks
 	arrived  int64  // clock.now on arrival
 }
@@ -26,7 +26,7 @@ type queuedProposal struct {
 // to be applied.
 type pendingProposal struct {
 	id       uint64
-	growth   int64 // see maxGrowth
+	growth   int64 // most that it adds to the data size; see maxGrowth
 	answered bool
 	deadline uint64 // in ticks
 }
@@ -50,13 +50,15 @@ type proposalQueue struct {
 	// inflight holds the last sequence number of each unsettled raft proposal. It has at most
 	// AppendsInflightMax elements.
 	inflight          []uint64
-	open              int           // number of pending proposals without a reply
-	growth            int64         // sum of maxGrowth over all queued and pending proposals
-	confChangeTerm    uint64        // term in which a membership change is pending, or 0
-	leaderCommandTerm uint64        // term in which a leader command is pending, or 0
-	deferLarge        bool          // the next Step applies nothing, and proposes a large command
-	confChangeBlocks  bool          // nothing may follow that change; see isRemovalFromEven
-	largeDelete       proposedBatch // the pending entry that ends in a large delete, or zero
+	open              int    // number of pending proposals without a reply
+	growth            int64  // sum of maxGrowth over all queued and pending proposals
+	confChangeTerm    uint64 // term in which a membership change is pending, or 0
+	leaderCommandTerm uint64 // term in which a leader command is pending, or 0
+	deferLarge        bool   // the next Step applies nothing, and proposes a large command
+	// confChangeBlocks is true if no entry may follow the pending membership change; see
+	// isRemovalFromEven.
+	confChangeBlocks bool
+	largeDelete      proposedBatch // the pending entry that ends in a large delete, or zero
 	// canceled holds the ids of the requests that were canceled in this Step.
 	canceled []uint64
 	commands []*kv.Command // scratch space for encodeEntry
@@ -102,7 +104,8 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	case c.Validate(&bounds) != nil:
 		return ReasonInvalid
 	case c.Txn != nil && n.machine.Version() == 1 && c.Txn.Validate(&bounds, int(n.config.Limits.TxnOperations)) != nil:
-		// Otherwise the transaction would upgrade the state version and then be refused.
+		// Refuse the transaction now. Otherwise it would upgrade the state version, and only then
+		// be refused for its size.
 		return Reason(outcome.ReasonTxnTooLarge)
 	case len(n.outdatedMembers(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
@@ -167,9 +170,10 @@ func (n *Node) propose() bool {
 		return false
 	}
 	if n.applies.term != n.term {
-		// The log may hold this node's own removal, proposed by an earlier leader. The node steps
-		// down once it applies that entry, and entries that it had added would keep a member
-		// without them from being elected; see onChangeMember.
+		// Propose nothing before an entry of this term is applied. The log may hold this node's own
+		// removal, proposed by an earlier leader. The node steps down once it applies that entry,
+		// and entries that it had added would keep a member without them from being elected; see
+		// onChangeMember.
 		return false
 	}
 	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
@@ -216,11 +220,12 @@ func (n *Node) canPropose() bool {
 
 // These bound an entry, in addition to the bounds in Config. A single command always fits.
 const (
-	// entryWorkMax is the work of about 4,000 commands or operations of transactions. An entry is
-	// encoded in one Step, and decoded in one.
+	// entryWorkMax bounds an entry's work to that of about 4,000 commands or transaction
+	// operations, because an entry is encoded in a single Step, and decoded in a single Step.
 	entryWorkMax = 512 * kv.KeyWork
-	// entryRangesMax bounds the ranges that transactions list, each of up to kv.TxnReadBytesMax:
-	// their responses are held until the entry is complete.
+	// entryRangesMax bounds the range reads in an entry's transactions. Each returns up to
+	// kv.TxnReadBytesMax, and all responses are held in memory until the entry is completely
+	// applied.
 	entryRangesMax = 8
 )
 
@@ -401,7 +406,7 @@ func (n *Node) popSettled() {
 	if done == 0 {
 		return
 	}
-	p.pending = p.pending[done:] // append moves the rest once the array is used up
+	p.pending = p.pending[done:] // a later append reallocates the array
 	base := p.next - uint64(len(p.pending))
 	gone := 0
 	for gone < len(p.batches) && p.batches[gone].last < base {
@@ -415,13 +420,13 @@ func (n *Node) refuseQueued(reason Reason) {
 	n.dropQueued(reason, func(*queuedProposal) bool { return true })
 }
 
-// dropQueued refuses the queued commands for which gone returns true.
-func (n *Node) dropQueued(reason Reason, gone func(*queuedProposal) bool) {
+// dropQueued refuses the queued commands for which drop returns true.
+func (n *Node) dropQueued(reason Reason, drop func(*queuedProposal) bool) {
 	p := &n.proposals
 	kept := p.queue[:0]
 	for i := range p.queue {
 		q := p.queue[i]
-		if !gone(&q) {
+		if !drop(&q) {
 			kept = append(kept, q)
 			continue
 		}

@@ -11,8 +11,8 @@ import (
 type waitingRead struct {
 	id         uint64
 	deadline   uint64 // in ticks
-	firstRound uint64 // number of the first round that included the read, or 0
-	get        bool   // see EventGet
+	firstRound uint64 // first ReadIndex round that included the read, or 0
+	get        bool   // reads single keys only; see EventGet
 }
 
 // readRound is one ReadIndex request to raft. It serves only the reads that arrived before it
@@ -37,7 +37,7 @@ type indexedRead struct {
 type readQueue struct {
 	waiting []waitingRead
 	round   readRound
-	rounds  uint64 // number started so far; makes contexts unique within an epoch
+	rounds  uint64 // rounds started; makes contexts unique within an epoch
 	ready   []indexedRead
 }
 
@@ -215,11 +215,11 @@ func (n *Node) cancelReads(wanted map[uint64]bool) {
 	n.refuseReads(ReasonCanceled, func(id, _ uint64) bool { return wanted[id] })
 }
 
-// refuseReads refuses the reads, at any stage, for which gone returns true.
-func (n *Node) refuseReads(reason Reason, gone func(id, deadline uint64) bool) {
+// refuseReads refuses the reads, at any stage, for which drop returns true.
+func (n *Node) refuseReads(reason Reason, drop func(id, deadline uint64) bool) {
 	r := &n.reads
 	refused := func(read waitingRead) bool {
-		if !gone(read.id, read.deadline) {
+		if !drop(read.id, read.deadline) {
 			return false
 		}
 		n.refuse(read.id, reason)

@@ -16,18 +16,19 @@ package cluster
 // soon no leader is known, so no node is ready. A node that installs a snapshot is not ready until
 // it has caught up. Older releases, which run no such check, still answer those of other nodes.
 type readiness struct {
-	// asked is true while a check is in progress, and answered once it has its read index.
-	asked, answered bool
-	askedAt         uint64 // tick at which the current check began
-	round           uint64 // the first ReadIndex round of the current check
-	index           uint64 // the read index of the current check
+	// started is true while a check is in progress, and hasIndex once the check has its read index.
+	started, hasIndex bool
+	startedAt         uint64 // tick at which the current check began
+	round             uint64 // the first ReadIndex round of the current check
+	index             uint64 // the read index of the current check
 	// confirmed is true once any check has completed in time.
 	confirmed   bool
-	confirmedAt uint64 // tick at which the last such check began
+	confirmedAt uint64 // tick at which the last timely check began
 }
 
-// These are counted in election timeouts. A check costs two small messages and a round of
-// heartbeats, a fraction of what an idle cluster sends anyway.
+// These bound a readiness check's duration and set the interval between checks, in election
+// timeouts. A check costs two small messages and a round of heartbeats, a fraction of what an idle
+// cluster sends anyway.
 const (
 	readyTimeoutElections  = 2
 	readyIntervalElections = 4
@@ -38,14 +39,14 @@ const (
 const readyLagMax = 1000
 
 func (r *readiness) beginCheck(ticks, round uint64) {
-	if !r.asked {
-		*r = readiness{asked: true, askedAt: ticks, round: round, confirmed: r.confirmed, confirmedAt: r.confirmedAt}
+	if !r.started {
+		*r = readiness{started: true, startedAt: ticks, round: round, confirmed: r.confirmed, confirmedAt: r.confirmedAt}
 	}
 }
 
 func (r *readiness) setIndex(index uint64) {
-	if r.asked && !r.answered {
-		r.answered, r.index = true, index
+	if r.started && !r.hasIndex {
+		r.hasIndex, r.index = true, index
 	}
 }
 
@@ -56,8 +57,8 @@ func (n *Node) needsReadinessCheck() bool {
 	if n.role.State == Leader {
 		return false
 	}
-	if r.asked {
-		return !r.answered
+	if r.started {
+		return !r.hasIndex
 	}
 	return !r.confirmed || n.clock.ticks-r.confirmedAt >= uint64(readyIntervalElections*n.config.ElectionTicks)
 }
@@ -65,13 +66,13 @@ func (n *Node) needsReadinessCheck() bool {
 // confirmReady completes the readiness check once its read index is applied.
 func (n *Node) confirmReady() {
 	r := &n.readiness
-	if !r.answered || n.isInstalling() || r.index > n.machine.Applied() {
+	if !r.hasIndex || n.isInstalling() || r.index > n.machine.Applied() {
 		return
 	}
-	if n.clock.ticks-r.askedAt <= uint64(readyTimeoutElections*n.config.ElectionTicks) {
-		r.confirmed, r.confirmedAt = true, r.askedAt
+	if n.clock.ticks-r.startedAt <= uint64(readyTimeoutElections*n.config.ElectionTicks) {
+		r.confirmed, r.confirmedAt = true, r.startedAt
 	}
-	r.asked, r.answered = false, false
+	r.started, r.hasIndex = false, false
 }
 
 // isReady reports whether this node serves requests and keeps up; see readiness.

@@ -61,7 +61,7 @@ const (
 var nodeReasons = [nodeReasonsEnd]struct {
 	text   string
 	client outcome.Reason // reported to clients for a refusal
-	label  string         // in metrics; if empty, that of client
+	label  string         // name in metrics; if empty, the label of client
 }{
 	ReasonNone:            {"none", outcome.ReasonNone, "none"},
 	ReasonNotLeader:       {"this node does not lead", outcome.ReasonNotLeader, ""},
@@ -107,14 +107,14 @@ func (r Reason) Label() string {
 // ForClient returns the reason that is reported to clients for a refusal. A reason that the API
 // does not have becomes ReasonNoLeader, so that the client retries at another node.
 func (r Reason) ForClient() outcome.Reason {
-	told := outcome.Reason(r)
+	reason := outcome.Reason(r)
 	if r < nodeReasonsEnd {
-		told = nodeReasons[r].client
+		reason = nodeReasons[r].client
 	}
-	if !told.InAPI() {
+	if !reason.InAPI() {
 		return outcome.ReasonNoLeader
 	}
-	return told
+	return reason
 }
 
 // statusReasons maps the status of an applied command to the reason that is reported to clients.

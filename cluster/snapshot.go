@@ -14,16 +14,17 @@ import (
 type snapshotState struct {
 	saving *snapshotSave
 	// since counts the entries that were applied since the last snapshot.
-	since         snapshotTrigger
-	retryAt       uint64 // tick before which no save is attempted, or 0
-	urgentRetryAt uint64 // the same, for a snapshot that a follower or the driver waits for
+	since   snapshotTrigger
+	retryAt uint64 // tick before which no save is attempted, or 0
+	// urgentRetryAt replaces retryAt for a snapshot that a follower or the driver waits for.
+	urgentRetryAt uint64
 	failures      int    // consecutive failed saves
 	replaceAt     uint64 // tick before which no further unreadable file is replaced, or 0
 	laggards      []laggard
 	// installers are the followers whose last heartbeat response said that they are installing a
 	// snapshot.
 	installers []uint64
-	staged     *Staged // belongs to the MsgSnap that raft is processing
+	staged     *Staged // the snapshot of the MsgSnap that raft is processing
 	// install is the accepted snapshot whose machine is being built, or zero. Until that machine
 	// arrives, no entry is applied and no read is released.
 	install SnapshotMark
@@ -31,22 +32,23 @@ type snapshotState struct {
 
 // snapshotSave is a snapshot whose file is being written.
 type snapshotSave struct {
-	mark     SnapshotMark
-	conf     *raftpb.ConfState
-	machine  *kv.Machine // the frozen one; a received snapshot may have replaced it since
-	logBytes uint64      // size of the entries since the previous snapshot
+	mark SnapshotMark
+	conf *raftpb.ConfState
+	// machine is the frozen machine. A received snapshot may have replaced it in the node since.
+	machine  *kv.Machine
+	logBytes uint64 // size of the entries since the previous snapshot
 }
 
 // snapshotTrigger counts the entries that were applied since the last snapshot, to decide when the
 // next one is due.
 type snapshotTrigger struct {
 	entries, bytes uint64
-	unsaved        bool // the last save failed, so another is due
+	saveFailed     bool // the last save failed, so another is due
 }
 
-func (c *snapshotTrigger) add(e *raftpb.Entry) {
-	c.entries++
-	c.bytes += uint64(len(e.GetData())) + entryOverheadBytes
+func (t *snapshotTrigger) add(e *raftpb.Entry) {
+	t.entries++
+	t.bytes += uint64(len(e.GetData())) + entryOverheadBytes
 }
 
 const (
@@ -61,20 +63,20 @@ const (
 
 // isDue reports whether enough was applied to take another snapshot, whose size would be
 // stateBytes.
-func (c *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
-	logBytes := c.bytes + c.entries*appendOverheadBytes
+func (t *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
+	logBytes := t.bytes + t.entries*appendOverheadBytes
 	// A restart holds both the state and the log in memory, so an almost full store needs a shorter
 	// log.
 	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
 	worthwhile := logBytes*snapshotLogRatio >= stateBytes || crowded
-	byEntries, byBytes := c.entries >= config.SnapshotEntries, c.bytes >= config.SnapshotBytes
+	byEntries, byBytes := t.entries >= config.SnapshotEntries, t.bytes >= config.SnapshotBytes
 	if config.SnapshotEntries == 0 {
-		byEntries = worthwhile && c.entries >= snapshotEntriesDefault
+		byEntries = worthwhile && t.entries >= snapshotEntriesDefault
 	}
 	if config.SnapshotBytes == 0 {
 		byBytes = worthwhile && logBytes >= config.fitMemory(snapshotBytesDefault)
 	}
-	return byEntries || byBytes || c.unsaved
+	return byEntries || byBytes || t.saveFailed
 }
 
 // startSnapshot freezes the machine for a snapshot if enough was applied since the last one, or if
@@ -117,7 +119,7 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	if failed {
 		n.backOffSnapshots(n.snapshotBackoffTicks(), uint64(urgentRetryElections*n.config.ElectionTicks))
 		n.snapshots.failures++
-		n.snapshots.since.unsaved = true
+		n.snapshots.since.saveFailed = true
 		return
 	}
 	n.snapshots.failures = 0
@@ -125,8 +127,8 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 		n.log.snapshot, n.log.snapshotConfState = s.mark, s.conf
 		n.effects.Compact = s.mark.Index
 	}
-	// Raft may have asked again during the save. If this snapshot is not recent enough, it will ask
-	// once more.
+	// Raft may have asked for a snapshot again during the save. If this one is not recent enough,
+	// raft will ask once more.
 	n.log.snapshotWanted = false
 }
 

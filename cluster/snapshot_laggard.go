@@ -12,15 +12,15 @@ import (
 // they were dropped while the snapshot is written, sent and installed, the follower would need
 // another snapshot, and under steady load would never catch up.
 type laggard struct {
-	peer uint64
-	seen uint64 // tick at which the follower was last active
+	peer     uint64
+	activeAt uint64 // tick at which the follower was last active
 }
 
 // noteLaggard records that a snapshot is being sent to peer.
 func (n *Node) noteLaggard(peer uint64) {
 	s := &n.snapshots
 	if !slices.ContainsFunc(s.laggards, func(l laggard) bool { return l.peer == peer }) {
-		s.laggards = append(s.laggards, laggard{peer: peer, seen: n.clock.ticks})
+		s.laggards = append(s.laggards, laggard{peer: peer, activeAt: n.clock.ticks})
 	}
 }
 
@@ -38,7 +38,7 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 		if id == n.config.ID {
 			return
 		}
-		has := pr.Next - 1 // after a snapshot was sent, that snapshot's index
+		has := pr.Next - 1 // after a snapshot was sent, this is the snapshot's index
 		if pr.State == tracker.StateReplicate {
 			has = pr.Match
 		}
@@ -48,10 +48,10 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 			l = before[i]
 		}
 		if pr.RecentActive {
-			l.seen = n.clock.ticks
+			l.activeAt = n.clock.ticks
 		}
 		caughtUp := has >= offset && (i < 0 || pr.State == tracker.StateReplicate && has >= n.applies.ackedIndex && !n.isPeerInstalling(id))
-		if caughtUp || n.clock.ticks-l.seen > uint64(n.config.ElectionTicks) {
+		if caughtUp || n.clock.ticks-l.activeAt > uint64(n.config.ElectionTicks) {
 			return
 		}
 		laggards = append(laggards, l)

@@ -126,8 +126,8 @@ type Queues struct {
 	// Appends counts the appends that are not durable yet: up to AppendsInflightMax on a leader and
 	// InflightMax on a follower, plus one for each new term or vote.
 	Appends int
-	// Tail counts the entries in memory: up to TailEntries, plus those that are not applied or that
-	// a snapshot pins.
+	// Tail counts the entries in memory: up to TailEntries, plus those that are not applied yet, or
+	// that are kept for a snapshot that is being saved or sent.
 	Tail int
 }
 

@@ -3,7 +3,7 @@ package cluster
 // clock converts the monotonic time of EventTick into raft ticks.
 type clock struct {
 	started bool
-	now     int64 // of the last Tick event
+	now     int64 // time of the last EventTick
 	// last is the time of the last tick, a multiple of TickNanos after the first.
 	last  int64
 	ticks uint64 // ticks so far

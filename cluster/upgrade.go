@@ -84,8 +84,8 @@ func (n *Node) upgradeFor(queue []queuedProposal) *kv.Command {
 }
 
 // upgradeTo returns the command that upgrades the state to a version. Only a new cluster gets
-// HistorySpareBytes automatically, because nothing records whether an operator chose the limits of
-// an existing state.
+// kv.Limits.HistorySpareBytes automatically, because nothing records whether an operator chose the
+// limits of an existing state.
 func (n *Node) upgradeTo(version uint64) *kv.Command {
 	limits := n.config.Limits
 	limits.MemoryBytes = n.smallestMemory()
@@ -106,8 +106,8 @@ func (n *Node) isFounding() bool {
 		return false
 	}
 	// A leader that has restarted since the cluster formed may not have heard from a founding node
-	// that is down. It relies on the versions reported at that time, so that the upgrade precedes
-	// every write.
+	// that is down. It relies on the version that all founding nodes reported when the cluster
+	// formed, so that the upgrade precedes every write.
 	known := n.config.FoundersVersion >= version && n.machine.Revision() == 0
 	return !slices.ContainsFunc(n.outdatedMembers(version), func(id uint64) bool {
 		return !known || n.Applies(id) != 0

@@ -13,14 +13,14 @@ type applyState struct {
 	next        int       // index into commands
 	results     []Result
 	paused      bool   // commands[next] is partly applied
-	commandHash uint64 // of the current command, if it can be retried
+	commandHash uint64 // hash of the current command, if it can be retried
 	// expiredKeys counts the leases and keys that this entry has expired; see LeaseEndKeysMax.
 	expiredKeys int
-	leasesDue   bool // more expired leases are left for the next entry
+	leasesDue   bool // expired leases are left for the next entry to remove
 }
 
-// statusPaused is the status of a command that continues in the next step. It never leaves
-// Continue.
+// statusPaused is the status of a command that continues in the next step. Continue never returns
+// it to a caller.
 const statusPaused Status = math.MaxUint8
 
 // Apply applies the batch encoded in data as the log entry at index, and appends one Result for

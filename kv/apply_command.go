@@ -61,9 +61,10 @@ func (m *Machine) closeSession(c *Command) Result {
 	return m.result(OK)
 }
 
-// writeInSession applies a write at most once, however often the client sends it. The order of the
-// steps is part of the log format: the session is marked as used, then its floor rises, and then
-// the sequence number is checked.
+// writeInSession applies a write at most once, however often the client sends it. Every release
+// must keep the order of the steps, because it affects results: the session is marked as used, then
+// its lowest unacknowledged sequence number (floor) rises, and then the command's sequence number
+// is checked.
 func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	entry, ok := m.sessions.byID[c.Session]
 	if !ok {
@@ -72,8 +73,8 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	m.sessions.touch(entry)
 	s := &m.sessions.entries[entry]
 	window := uint64(m.options.SessionWindow)
-	// The session's floor may jump by any amount. A node refuses many writes before they reach the
-	// log, and each of those has used up a sequence number.
+	// The acknowledged sequence number may jump by any amount. A node refuses many writes before
+	// they reach the log, and each of those has used up a sequence number.
 	s.floor = max(s.floor, c.Acknowledged)
 	switch {
 	case c.Sequence < s.floor:
@@ -84,10 +85,12 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	return m.writeOnce(s, c, hash)
 }
 
+// writeOnce applies a write, unless the session has a stored outcome for its sequence number. It
+// then returns that outcome, or SequenceReused if the command differs.
 func (m *Machine) writeOnce(s *session, c *Command, hash uint64) Result {
 	command := m.commandHash(c)
 	if known := s.outcome(c.Sequence); known != nil {
-		if known.command != command {
+		if known.commandHash != command {
 			return m.result(SequenceReused)
 		}
 		return m.replay(c, known)
@@ -106,7 +109,7 @@ func (m *Machine) replay(c *Command, known *outcome) Result {
 	}
 	r := known.result()
 	if _, private := m.leases.findPrivate(r.Lease); private {
-		m.keepAlive(r.Lease) // the client counts the time to live from its last attempt
+		m.keepAlive(r.Lease) // renew: the client counts the TTL from its last attempt
 	}
 	return r
 }

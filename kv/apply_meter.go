@@ -11,7 +11,7 @@ import "math"
 // only when a step ends, and never a result.
 type meter struct {
 	used  uint64
-	limit uint64 // the current step ends when used reaches it
+	limit uint64 // the current step ends when used reaches this value
 }
 
 // The unit of work is the time in which one byte of an entry is applied, about half a nanosecond.

@@ -23,60 +23,60 @@ type prefetcher struct {
 
 // prefetch hashes the keys of up to prefetchCommands commands, and loads their hash buckets, cells
 // and versions.
-func (a *prefetcher) prefetch(s *store, commands []Command) {
-	if a.prefetchKeepAlives(&s.leases, commands) == len(commands) {
+func (p *prefetcher) prefetch(s *store, commands []Command) {
+	if p.prefetchKeepAlives(&s.leases, commands) == len(commands) {
 		return
 	}
 	for i := range commands {
-		a.hashes[i] = xxhash.Sum64(commands[i].Key)
+		p.hashes[i] = xxhash.Sum64(commands[i].Key)
 	}
-	a.prefetchBuckets(s, a.hashes[:len(commands)])
+	p.prefetchBuckets(s, p.hashes[:len(commands)])
 	for i := range commands {
-		a.cells[i] = nil
-		shard, tag := s.locate(a.hashes[i])
+		p.cells[i] = nil
+		shard, tag := s.locate(p.hashes[i])
 		if number := s.shards[shard].table.candidate(tag); number != 0 {
-			a.cells[i] = s.cells.at(number)
+			p.cells[i] = s.cells.at(number)
 		}
 	}
 	for i := range commands {
-		if a.versions[i] = nil; a.cells[i] != nil {
-			a.versions[i] = a.cells[i].Load()
+		if p.versions[i] = nil; p.cells[i] != nil {
+			p.versions[i] = p.cells[i].Load()
 		}
 	}
 	for i := range commands {
-		if v := a.versions[i]; v != nil {
-			a.sink ^= v.modRevision
+		if v := p.versions[i]; v != nil {
+			p.sink ^= v.modRevision
 		}
-		a.cells[i], a.versions[i] = nil, nil
+		p.cells[i], p.versions[i] = nil, nil
 	}
 }
 
 // prefetchVersions loads versions that were found in the B-tree, and their hash buckets.
-func (a *prefetcher) prefetchVersions(s *store, versions []*version) {
+func (p *prefetcher) prefetchVersions(s *store, versions []*version) {
 	for some := range slices.Chunk(versions, prefetchCommands) {
 		loadIntoCache(some)
 		var hashes [prefetchCommands]uint64 // a.hashes is still needed for the commands
 		for i, v := range some {
 			hashes[i] = xxhash.Sum64(v.key())
 		}
-		a.prefetchBuckets(s, hashes[:len(some)])
+		p.prefetchBuckets(s, hashes[:len(some)])
 	}
 }
 
 // prefetchBuckets loads the first bucket of each hash's probe sequence. No branch depends on the
 // values read, because a misprediction would serialize the cache misses.
-func (a *prefetcher) prefetchBuckets(s *store, hashes []uint64) {
+func (p *prefetcher) prefetchBuckets(s *store, hashes []uint64) {
 	for _, hash := range hashes {
 		shard, tag := s.locate(hash)
 		if index := s.shards[shard].table.index; len(index) > 0 {
-			a.sink ^= index[tag&uint32(len(index)-1)]
+			p.sink ^= index[tag&uint32(len(index)-1)]
 		}
 	}
 }
 
 // prefetchKeepAlives loads the leases that the keep-alive commands refer to, and returns the number
 // of those commands.
-func (a *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (count int) {
+func (p *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (count int) {
 	if len(l.records) == 0 {
 		return 0
 	}
@@ -88,7 +88,7 @@ func (a *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (coun
 		}
 	}
 	for _, slot := range slots[:count] {
-		a.sink ^= l.records[slot].ttlMillis
+		p.sink ^= l.records[slot].ttlMillis
 	}
 	return count
 }
@@ -98,23 +98,23 @@ const prefetchLeases = 32
 
 // prefetchExpiring loads the leases that expire next and the first key of each. It returns the
 // number of those leases.
-func (a *prefetcher) prefetchExpiring(s *store, millis uint64) int {
+func (p *prefetcher) prefetchExpiring(s *store, millis uint64) int {
 	l := &s.leases
 	var buffer [prefetchLeases]leaseExpiry
 	due := l.peekExpiring(buffer[:0], millis)
 	for _, e := range due {
-		a.sink ^= l.records[e.slot].expiryMillis ^ uint64(l.keys[e.slot].only^l.heapIndex[e.slot])
+		p.sink ^= l.records[e.slot].expiryMillis ^ uint64(l.keys[e.slot].singleKey^l.heapIndex[e.slot])
 	}
 	for _, e := range due {
-		a.sink ^= uint64(l.slots[e.id])
+		p.sink ^= uint64(l.slots[e.id])
 	}
-	versions := a.versions[:0]
+	versions := p.versions[:0]
 	for _, e := range due {
 		if number := l.keys[e.slot].first(); number != 0 {
 			versions = append(versions, s.cells.at(number).Load())
 		}
 	}
-	a.prefetchVersions(s, versions)
+	p.prefetchVersions(s, versions)
 	clear(versions)
 	return len(due)
 }

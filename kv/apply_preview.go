@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// preview lets gets see the result of a large range delete while it is still being applied in
-// steps. The result is known from the first step on. Other nodes may already have returned it, so a
-// linearizable get would otherwise have to wait for the last step.
+// preview lets single-key reads (Get) see the result of a large range delete while it is still
+// being applied in steps. The result is known from the first step on. Other nodes may already have
+// returned it, so a linearizable Get would otherwise have to wait for the last step.
 type preview struct {
 	revision uint64
 	deleted  []keySpan
@@ -16,8 +16,9 @@ type preview struct {
 // previewLeasesMax bounds the work that beginPreview adds to a step, in keys.
 const previewLeasesMax = 256
 
-// beginPreview publishes a preview if all that is left of the current entry is a transaction
-// without puts, and no lease expires with the entry.
+// beginPreview lets Get see the result of a paused range delete early (see preview). It does so
+// only if all that is left of the current entry is a transaction without puts, and no lease expires
+// with the entry.
 func (m *Machine) beginPreview() {
 	a, t := &m.entry, &m.txn
 	if m.preview.Load() != nil || a.next != len(a.commands)-1 || a.commands[a.next].Kind != Transaction || t.changed == 0 {
@@ -49,9 +50,11 @@ func (m *Machine) endPreview() {
 	}
 }
 
-// getPreviewed is like get, but takes the preview into account.
+// getPreviewed is like get, but sees the result of a large range delete that is still being
+// applied; see preview.
 func (m *Machine) getPreviewed(key []byte) (*version, uint64) {
-	p := m.preview.Load() // first, so that get sees at least the revision before the preview's
+	// Load the preview first, so that get sees at least the revision before the preview's.
+	p := m.preview.Load()
 	v, revision := m.get(key)
 	if p == nil || revision >= p.revision {
 		return v, revision
@@ -74,9 +77,9 @@ func (m *Machine) AppliedForGets() uint64 {
 }
 
 // KeysToDelete returns how many keys a transaction would delete through range deletes if it were
-// applied now. It returns 0 if the transaction could not be previewed for gets, or if counting
-// would be expensive: that is, if it puts a key, has nested transactions, or compares a range.
-// Writer only.
+// applied now. It returns 0 if the transaction puts a key, has nested transactions, or compares a
+// range: Get could then not see its result early (see AppliedForGets), or counting would be
+// expensive. Writer only.
 func (m *Machine) KeysToDelete(t *Txn) (keys uint64) {
 	deletesRange := func(op Op) bool { return op.Kind == OpDelete && len(op.End) > 0 }
 	if !slices.ContainsFunc(t.Then, deletesRange) && !slices.ContainsFunc(t.Else, deletesRange) ||

@@ -8,7 +8,7 @@ type wireReader struct {
 	data    []byte
 	at      int
 	err     error
-	version uint32 // of the batch
+	version uint32 // version of the batch that is being decoded
 }
 
 func (w *wireReader) fail(reason string) {
@@ -75,7 +75,8 @@ func (w *wireReader) bytes() []byte {
 	return w.data[w.at-int(length) : w.at : w.at]
 }
 
-// tag reads a field's tag. Tags must ascend, and only the tag repeated may occur again.
+// tag reads a field's tag. Tags must ascend from *last. Only the tag given as repeated may occur
+// twice in a row.
 func (w *wireReader) tag(last *uint64, repeated uint64) uint64 {
 	tag := w.varint()
 	if w.err == nil && (tag < *last || tag == *last && tag != repeated) {

@@ -105,7 +105,7 @@ const (
 	OK Status = iota
 	ConditionFailed
 	SessionExpired       // the session is not in the table
-	SequenceAcknowledged // the sequence number is below an acknowledged one
+	SequenceAcknowledged // the client has acknowledged the sequence number
 	SequenceOutOfWindow  // the number is Options.SessionWindow or more ahead
 	SequenceReused       // the sequence number was used for another command
 	Invalid              // a key or value is out of bounds, or fields conflict

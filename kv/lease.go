@@ -94,11 +94,11 @@ func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 // returns all. A lease that is granted or removed during the call may be missing. The call visits
 // all leases, whatever the limit. Safe for concurrent use.
 func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
-	const some = 4096 // slots per lock acquisition, so that the writer never waits long
+	const slotsPerLock = 4096 // slots per lock acquisition, so that the writer never waits long
 	l := &m.leases
-	for from, more := 0, true; more; from += some {
+	for from, more := 0, true; more; from += slotsPerLock {
 		l.mu.RLock()
-		end := min(from+some, len(l.records))
+		end := min(from+slotsPerLock, len(l.records))
 		for slot := from; slot < end; slot++ {
 			if id := l.records[slot].id; id > after {
 				ids = append(ids, id)

@@ -117,12 +117,12 @@ func (m *Machine) stepRevocation() (done bool) {
 	return true
 }
 
-// expireLeases removes the leases whose expiry time log time has reached, and deletes their keys.
-// It runs at the end of every entry, and stops at LeaseEndKeysMax. It returns false if it had to
-// pause for the next step.
+// expireLeases removes the leases that have expired by log time, the replicated clock, and deletes
+// their keys. It runs at the end of every entry, and stops at LeaseEndKeysMax. It returns false if
+// it had to pause for the next step.
 func (m *Machine) expireLeases() (done bool) {
 	l, a := &m.leases, &m.entry
-	for touched := 0; ; {
+	for prefetched := 0; ; {
 		if !m.revocation.active {
 			if !l.fixHeap(m.logMillis, &m.meter) {
 				return false
@@ -139,10 +139,10 @@ func (m *Machine) expireLeases() (done bool) {
 			if m.meter.exhausted() {
 				return false
 			}
-			if touched == 0 {
-				touched = m.prefetcher.prefetchExpiring(&m.store, m.logMillis)
+			if prefetched == 0 {
+				prefetched = m.prefetcher.prefetchExpiring(&m.store, m.logMillis)
 			}
-			touched--
+			prefetched--
 			a.expiredKeys += weight
 			m.beginRevocation(slot)
 		}
@@ -167,8 +167,8 @@ func (m *Machine) checkAttach(lease uint64, keeps bool, old *version) Status {
 	return OK
 }
 
-// putKey writes a key for a client's command. It applies KeepValue and KeepLease, and removes the
-// private lease that the key leaves.
+// putKey writes a key for a client's command, and applies KeepValue and KeepLease. If the key had a
+// private lease (from KeyTTLMillis) and is detached from it, that lease is removed.
 func (m *Machine) putKey(at *keyLocation, key, value []byte, lease uint64, keepValue, keepLease bool, revision uint64) *version {
 	if keepValue {
 		value = at.newest.value()

@@ -9,7 +9,8 @@ package kv
 // KeyTTLVersion is the first version of the state that has Command.KeyTTLMillis.
 const KeyTTLVersion = 4
 
-// findPrivate returns the slot of a lease, if that exists and is private. Writer only.
+// findPrivate returns the slot of a lease if it exists and is private, that is, granted by a Put
+// with KeyTTLMillis for its own key. Writer only.
 func (l *leaseTable) findPrivate(id uint64) (slot uint32, private bool) {
 	if id == 0 {
 		return 0, false
@@ -18,9 +19,9 @@ func (l *leaseTable) findPrivate(id uint64) (slot uint32, private bool) {
 	return slot, found && l.records[slot].private
 }
 
-// grantPrivateLease grants the lease for a put that replaces old, and returns its id, or 0 if
-// Limits.Leases is reached. A put that replaces a private lease succeeds even at the limit, because
-// it also removes a lease.
+// grantPrivateLease grants the lease for a Put with KeyTTLMillis that replaces old, and returns its
+// id, or 0 if Limits.Leases is reached. A put that replaces a private lease succeeds even at the
+// limit, because it also removes a lease.
 func (m *Machine) grantPrivateLease(ttlMillis uint64, old *version) uint64 {
 	refresh := false
 	if old != nil {
@@ -45,8 +46,9 @@ func (m *Machine) removePrivateLease(old *version) {
 	}
 }
 
-// shareLease turns a private lease into an ordinary one, because a put names it. A client that
-// attaches keys to a lease expects it to last until it expires or is revoked.
+// shareLease turns a private lease (from KeyTTLMillis) into an ordinary one, because a put has
+// attached a key to it by id. A client that attaches keys to a lease expects it to last until it
+// expires or is revoked, and not to vanish with the original key.
 func (m *Machine) shareLease(id uint64) {
 	l := &m.leases
 	if slot, private := l.findPrivate(id); private {

@@ -26,7 +26,7 @@ type leaseTable struct {
 	free      []uint32      // unused slots
 
 	// Only the writer uses the remaining fields.
-	seed       uint64 // for newLeaseID
+	seed       uint64 // state of the generator in newLeaseID
 	orphanKeys int    // keys whose lease is missing; nonzero only during a restore
 	expired    uint64 // number of leases that have expired
 }
@@ -40,15 +40,17 @@ const heapArity = 4
 type leaseRecord struct {
 	id, ttlMillis uint64
 	expiryMillis  uint64 // in log time
-	private       bool   // see lease_private.go
+	private       bool   // granted for a single key; see lease_private.go
 }
 
 // leaseExpiry is an entry of the heap. The lease expires at log time millis, or later if it was
 // renewed.
 type leaseExpiry struct {
 	millis uint64
-	id     uint64 // breaks ties, which are common; a lookup would miss the cache
-	slot   uint32
+	// id breaks ties, which are common. It is copied here because looking it up would miss the CPU
+	// cache.
+	id   uint64
+	slot uint32
 }
 
 // find returns a lease's slot. Writer only.
@@ -92,7 +94,7 @@ func (l *leaseTable) remove(slot uint32) {
 		l.free = append(l.free, slot)
 		return
 	}
-	l.clear() // a Go map never shrinks
+	l.clear() // free the memory: a Go map never shrinks
 }
 
 func (l *leaseTable) clear() {
@@ -106,7 +108,7 @@ func (l *leaseTable) release() {
 	l.clear()
 }
 
-// renew postpones a lease's expiry. It leaves the heap to fixHeap.
+// renew postpones a lease's expiry. It does not update the heap; fixHeap does that lazily.
 func (l *leaseTable) renew(slot uint32, endMillis uint64) {
 	l.mu.Lock()
 	l.records[slot].expiryMillis = endMillis
@@ -114,8 +116,8 @@ func (l *leaseTable) renew(slot uint32, endMillis uint64) {
 }
 
 // fixHeap moves renewed leases down the heap until the top entry is up to date or expires after
-// millis. It returns false if the meter made it pause, which is needed because all leases may have
-// been granted and renewed together.
+// millis. It returns false if it had to pause because the step's work budget is used up. Pausing is
+// needed because all leases may have been granted and renewed together.
 func (l *leaseTable) fixHeap(millis uint64, m *meter) (done bool) {
 	for len(l.heap) > 0 && l.heap[0].millis <= millis {
 		end := l.records[l.heap[0].slot].expiryMillis
@@ -230,17 +232,17 @@ func (l *leaseTable) moveKey(key []byte, number uint32, from, to uint64) {
 type leaseKeys struct {
 	parts [][]uint32 // none is empty
 	count int
-	// only replaces parts for a lease that has had just one key. That is the common case, and it
-	// leaves the garbage collector no pointers to follow.
-	only uint32
+	// singleKey holds the cell number, instead of parts, for a lease that has had just one key.
+	// That is the common case, and it leaves the garbage collector no pointers to follow.
+	singleKey uint32
 }
 
 const leasePartMax = 512
 
-// expand converts the single-key form (k.only) into the general form (k.parts).
+// expand converts the single-key form (k.singleKey) into the general form (k.parts).
 func (k *leaseKeys) expand() {
-	if k.only != 0 {
-		k.parts, k.only = [][]uint32{{k.only}}, 0
+	if k.singleKey != 0 {
+		k.parts, k.singleKey = [][]uint32{{k.singleKey}}, 0
 	}
 }
 
@@ -258,7 +260,7 @@ func (k *leaseKeys) search(p cellPages, key []byte) (part, at int) {
 
 func (k *leaseKeys) insert(p cellPages, key []byte, number uint32) {
 	if k.count++; k.count == 1 {
-		k.only = number
+		k.singleKey = number
 		return
 	}
 	k.expand()
@@ -289,7 +291,7 @@ func (k *leaseKeys) remove(p cellPages, key []byte) {
 // first returns the cell number of the first key, or 0 if there is none.
 func (k *leaseKeys) first() uint32 {
 	if len(k.parts) == 0 {
-		return k.only
+		return k.singleKey
 	}
 	return k.parts[0][0]
 }
@@ -297,7 +299,7 @@ func (k *leaseKeys) first() uint32 {
 // last returns the cell number of the last key, or 0 if there is none.
 func (k *leaseKeys) last() uint32 {
 	if len(k.parts) == 0 {
-		return k.only
+		return k.singleKey
 	}
 	part := k.parts[len(k.parts)-1]
 	return part[len(part)-1]

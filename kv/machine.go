@@ -36,7 +36,9 @@ type Machine struct {
 	responses  txnResponses
 	entry      applyState
 	revocation revocation
-	bounds     Options // validates commands: the options, as the state extends them
+	// bounds validates commands. It is the options, with the larger bounds on keys and values that
+	// the replicated state allows.
+	bounds Options
 
 	maintenance maintenanceState
 
@@ -47,12 +49,12 @@ type Machine struct {
 // publishedStats holds the counters that other goroutines read through Stats, DataBytes and similar
 // methods. The writer updates them once for each batch.
 type publishedStats struct {
-	keys, dataBytes, sessions, keptVersions atomic.Int64
-	rebuilds, sessionsEvicted, replayed     atomic.Int64
-	leases, leasesExpired, leasesDue        atomic.Int64
-	snapshotBytes                           atomic.Int64
-	historyBytes, historyMillis             atomic.Int64
-	frozen                                  atomic.Bool
+	keys, dataBytes, sessions, savedVersions atomic.Int64
+	rebuilds, sessionsEvicted, replayed      atomic.Int64
+	leases, leasesExpired, leasesDue         atomic.Int64
+	snapshotBytes                            atomic.Int64
+	historyBytes, historyMillis              atomic.Int64
+	frozen                                   atomic.Bool
 }
 
 // New returns an empty machine, or an *OptionError that names the option out of bounds.
@@ -118,7 +120,7 @@ func (m *Machine) Stats() Stats {
 		Revision:        m.revision.Load(),
 		Rebuilds:        uint64(m.published.rebuilds.Load()),
 		Frozen:          m.published.frozen.Load(),
-		OverlayKeys:     int(m.published.keptVersions.Load()),
+		OverlayKeys:     int(m.published.savedVersions.Load()),
 		SessionsEvicted: uint64(m.published.sessionsEvicted.Load()),
 		Replayed:        uint64(m.published.replayed.Load()),
 	}
@@ -138,11 +140,11 @@ func (m *Machine) publish() {
 	storeIfChanged(&p.replayed, int64(m.replayed))
 	storeIfChanged(&p.leases, int64(len(m.leases.slots)))
 	storeIfChanged(&p.leasesExpired, int64(m.leases.expired))
-	kept := int64(0)
+	saved := int64(0)
 	if m.snapshot != nil {
-		kept = m.snapshot.versions.count.Load()
+		saved = m.snapshot.versions.count.Load()
 	}
-	storeIfChanged(&p.keptVersions, kept)
+	storeIfChanged(&p.savedVersions, saved)
 }
 
 // storeIfChanged skips a redundant store, which would invalidate the cache line for readers.

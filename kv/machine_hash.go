@@ -22,7 +22,7 @@ func (h *StateHasher) Hash(m *Machine) uint64 {
 	if h.m != m {
 		*h = StateHasher{m: m}
 	}
-	var sum uint64 // of the items' hashes, which makes their order irrelevant
+	var sum uint64 // a sum of hashes, so the order of the items is irrelevant
 	var d digest
 	m.each(func(v *version) { sum += d.item(v) })
 	d.start()
@@ -66,7 +66,7 @@ func (d *digest) session(s *session) {
 }
 
 func (d *digest) outcome(o *outcome) {
-	d.numbers(o.sequence, o.command, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), uint64(o.flags()))
+	d.numbers(o.sequence, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), uint64(o.flags()))
 }
 
 // bit returns 1 for true and 0 for false.

@@ -6,7 +6,7 @@ func (m *Machine) Frozen() bool { return m.snapshot != nil }
 // maintenanceState records the situation at the end of the last Maintain call.
 type maintenanceState struct {
 	work, writes uint64 // meter.used and history.end at that time
-	backlog      bool   // the call left writes to trim
+	backlog      bool   // the call could not trim all compacted writes
 }
 
 // writeOverheadBytes is about what a write in the history takes besides the version that it
@@ -24,8 +24,8 @@ func (m *Machine) HeldBytes() (all, transient uint64) {
 	return all + m.snapshotPinnedBytes, transient + m.snapshotPinnedBytes
 }
 
-// catchUpKeysMax bounds the work, in keys, that one Maintain call adds to its steps in order to
-// catch up. It is more than a node applies in one Continue call.
+// catchUpKeysMax bounds the extra work, in keys, that one Maintain call does to keep up with the
+// writes since the last call. It is more than a node applies in one Continue call.
 const catchUpKeysMax = 1024
 
 // Maintain does about the given number of steps of background work: it trims the history, rebuilds
@@ -51,6 +51,8 @@ func (m *Machine) Maintain(steps int) (more bool) {
 	return more
 }
 
+// clearFreedCells lets the garbage collector free the versions in up to steps freed cells that no
+// reader can see. It reports whether more may be left.
 func (s *store) clearFreedCells(steps int) (more bool) {
 	s.btree.mu.Lock()
 	oldest := s.btree.oldestView()

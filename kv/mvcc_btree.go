@@ -32,7 +32,8 @@ type btree struct {
 const (
 	leafKeys       = 62 // a leaf takes 768 bytes, a size class of Go's allocator
 	branchChildren = 64
-	// heightMax is never reached: that would take more keys than there are cell numbers.
+	// heightMax bounds the B-tree's height. It is never reached, because that would take more keys
+	// than there are cell numbers.
 	heightMax = 12
 )
 
@@ -40,7 +41,8 @@ const (
 type leaf struct {
 	generation uint64
 	tombstones uint64 // a bit for each deleted key that is still in the history
-	// prefixLen is the length of a prefix that all keys of the leaf share, as its fences guarantee.
+	// prefixLen is the length of a prefix that all keys of the leaf share, because the separators
+	// on both sides of the leaf do.
 	n, prefixLen uint16
 	// abbrevs holds the abbreviation of each key; see abbreviate.
 	abbrevs [leafKeys]uint64
@@ -218,57 +220,57 @@ func (c *child) isFull() bool {
 	return c.branch.n == branchChildren
 }
 
-// copyOnWrite replaces the node with a copy if an open view shares it. The caller holds o.mu.
-func (o *btree) copyOnWrite(c *child) {
+// copyOnWrite replaces the node with a copy if an open view shares it. The caller holds t.mu.
+func (t *btree) copyOnWrite(c *child) {
 	shared := uint64(0)
-	if len(o.views) > 0 {
-		shared = o.views[len(o.views)-1].generation
+	if len(t.views) > 0 {
+		shared = t.views[len(t.views)-1].generation
 	}
 	switch {
 	case c.leaf != nil && c.leaf.generation <= shared:
 		copied := *c.leaf
-		copied.generation = o.generation
+		copied.generation = t.generation
 		c.leaf = &copied
 	case c.branch != nil && c.branch.generation <= shared:
 		copied := *c.branch
-		copied.generation = o.generation
+		copied.generation = t.generation
 		c.branch = &copied
 	}
 }
 
 // insert adds a key that is not in the tree.
-func (o *btree) insert(key []byte, number uint32) {
-	if o.root == (child{}) {
-		o.root.leaf = &leaf{generation: o.generation}
+func (t *btree) insert(key []byte, number uint32) {
+	if t.root == (child{}) {
+		t.root.leaf = &leaf{generation: t.generation}
 	}
-	if o.root.isFull() {
-		o.root = child{branch: &branch{generation: o.generation, n: 1, children: [branchChildren]child{o.root}}, keys: o.root.keys}
+	if t.root.isFull() {
+		t.root = child{branch: &branch{generation: t.generation, n: 1, children: [branchChildren]child{t.root}}, keys: t.root.keys}
 	}
 	var f fences
-	c := &o.root
-	for o.copyOnWrite(c); c.branch != nil; o.copyOnWrite(c) {
+	c := &t.root
+	for t.copyOnWrite(c); c.branch != nil; t.copyOnWrite(c) {
 		b, outer := c.branch, f
 		at := b.search(key, &f)
 		if b.children[at].isFull() { // split on the way down, so that a parent is never full
-			o.split(b, at, key, f)
+			t.split(b, at, key, f)
 			f = outer
 			at = b.search(key, &f)
 		}
 		c.keys++
 		c = &b.children[at]
 	}
-	c.leaf.insert(c.leaf.search(o.cells.load(), key), abbreviate(key, c.leaf.prefixLen), number)
+	c.leaf.insert(c.leaf.search(t.cells.load(), key), abbreviate(key, c.leaf.prefixLen), number)
 	c.keys++
 }
 
 // split splits the full child b.children[at], whose fences are f, before key is inserted.
-func (o *btree) split(b *branch, at int, key []byte, f fences) {
+func (t *btree) split(b *branch, at int, key []byte, f fences) {
 	left := &b.children[at]
-	o.copyOnWrite(left)
+	t.copyOnWrite(left)
 	right := child{}
 	var separator string
 	if l := left.leaf; l != nil {
-		pages, from := o.cells.load(), leafKeys/2
+		pages, from := t.cells.load(), leafKeys/2
 		if last := pages.key(l.cellIDs[leafKeys-1]); bytes.Compare(last, key) < 0 {
 			// The key goes at the end. Keep the left leaf full, since keys often arrive in order.
 			from, separator = leafKeys, string(key[:commonPrefix(last, key)+1])
@@ -276,7 +278,7 @@ func (o *btree) split(b *branch, at int, key []byte, f fences) {
 			first := pages.key(l.cellIDs[from])
 			separator = string(first[:commonPrefix(pages.key(l.cellIDs[from-1]), first)+1])
 		}
-		r := &leaf{generation: o.generation, prefixLen: l.prefixLen, n: uint16(leafKeys - from), tombstones: l.tombstones >> from}
+		r := &leaf{generation: t.generation, prefixLen: l.prefixLen, n: uint16(leafKeys - from), tombstones: l.tombstones >> from}
 		copy(r.abbrevs[:], l.abbrevs[from:])
 		copy(r.cellIDs[:], l.cellIDs[from:])
 		l.n = uint16(from)
@@ -292,7 +294,7 @@ func (o *btree) split(b *branch, at int, key []byte, f fences) {
 			from = branchChildren - 1
 		}
 		separator = l.separators[from]
-		r := &branch{generation: o.generation, n: branchChildren - from}
+		r := &branch{generation: t.generation, n: branchChildren - from}
 		copy(r.separators[1:], l.separators[from+1:])
 		copy(r.children[:], l.children[from:])
 		clear(l.separators[from:])
@@ -317,36 +319,36 @@ func (c *child) recount() {
 }
 
 // remove removes a key that is marked as deleted.
-func (o *btree) remove(key []byte, number uint32) {
-	l := o.descend(key, 0)
+func (t *btree) remove(key []byte, number uint32) {
+	l := t.descend(key, 0)
 	l.remove(l.find(key, number))
-	for o.root.branch != nil && o.root.branch.n == 1 {
-		o.root = o.root.branch.children[0]
+	for t.root.branch != nil && t.root.branch.n == 1 {
+		t.root = t.root.branch.children[0]
 	}
 }
 
 // markDeleted sets a key's tombstone bit.
-func (o *btree) markDeleted(key []byte, number uint32) {
-	l := o.descend(key, -1)
+func (t *btree) markDeleted(key []byte, number uint32) {
+	l := t.descend(key, -1)
 	l.tombstones |= 1 << l.find(key, number)
 }
 
 // markLive clears a key's tombstone bit.
-func (o *btree) markLive(key []byte, number uint32) {
-	l := o.descend(key, 1)
+func (t *btree) markLive(key []byte, number uint32) {
+	l := t.descend(key, 1)
 	l.tombstones &^= 1 << l.find(key, number)
 }
 
 // descend returns the key's leaf, ready to be modified. On the way down it adds change to the
 // counts of live keys, and merges small nodes with a neighbor.
-func (o *btree) descend(key []byte, change int) *leaf {
+func (t *btree) descend(key []byte, change int) *leaf {
 	var f fences
-	c := &o.root
-	for o.copyOnWrite(c); c.branch != nil; o.copyOnWrite(c) {
+	c := &t.root
+	for t.copyOnWrite(c); c.branch != nil; t.copyOnWrite(c) {
 		c.keys += change
 		b, outer := c.branch, f
 		at := b.search(key, &f)
-		if b.children[at].size() <= branchChildren/4 && o.merge(b, at, outer) {
+		if b.children[at].size() <= branchChildren/4 && t.merge(b, at, outer) {
 			f = outer
 			at = b.search(key, &f)
 		}
@@ -358,7 +360,7 @@ func (o *btree) descend(key []byte, change int) *leaf {
 
 // merge merges b.children[at] with a neighbor if the result is at most three quarters full. It
 // reports whether it did.
-func (o *btree) merge(b *branch, at int, f fences) bool {
+func (t *btree) merge(b *branch, at int, f fences) bool {
 	const most = branchChildren * 3 / 4
 	switch {
 	case at+1 < b.n && b.children[at].size()+b.children[at+1].size() <= most:
@@ -368,7 +370,7 @@ func (o *btree) merge(b *branch, at int, f fences) bool {
 		return false
 	}
 	left, right := &b.children[at], &b.children[at+1]
-	o.copyOnWrite(left)
+	t.copyOnWrite(left)
 	if l, r := left.leaf, right.leaf; l != nil {
 		if at > 0 {
 			f.lower = b.separators[at]
@@ -380,7 +382,7 @@ func (o *btree) merge(b *branch, at int, f fences) bool {
 		l.tombstones |= r.tombstones << l.n
 		l.n += r.n
 		l.prefixLen = uint16(f.commonPrefixLen())
-		pages := o.cells.load()
+		pages := t.cells.load()
 		for i := range l.n {
 			l.abbrevs[i] = abbreviate(pages.key(l.cellIDs[i]), l.prefixLen)
 		}

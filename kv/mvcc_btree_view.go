@@ -23,43 +23,43 @@ const pinNothing = math.MaxUint64
 // openView returns a view for reading at a revision, or at the newest one if revision is 0. Until
 // closeView, the history keeps the versions that the read needs, up to retainedBytesMax.
 func (s *store) openView(revision uint64) *view {
-	o := &s.btree
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	v := &view{pages: s.cells.load(), root: o.root, generation: o.generation, historyEnd: o.historyEnd, pinnedRevision: revision}
+	tree := &s.btree
+	tree.mu.Lock()
+	defer tree.mu.Unlock()
+	v := &view{pages: s.cells.load(), root: tree.root, generation: tree.generation, historyEnd: tree.historyEnd, pinnedRevision: revision}
 	if revision == 0 {
 		v.pinnedRevision = s.revision.Load()
 	}
-	// Publish the pin before loading the revision, so that the writer sees the pin when it replaces
-	// a version of that revision.
+	// Publish the pinned revision before loading the store's revision, so that the writer sees the
+	// pin when it replaces a version that this view needs.
 	if v.pinnedRevision < s.pinnedRevision.Load() {
 		s.pinnedRevision.Store(v.pinnedRevision)
 	}
 	v.revision = s.revision.Load()
-	o.generation++
-	o.views = append(o.views, v)
+	tree.generation++
+	tree.views = append(tree.views, v)
 	return v
 }
 
 func (s *store) closeView(v *view) {
-	o := &s.btree
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	at := slices.Index(o.views, v)
-	o.views = slices.Delete(o.views, at, at+1)
+	tree := &s.btree
+	tree.mu.Lock()
+	defer tree.mu.Unlock()
+	at := slices.Index(tree.views, v)
+	tree.views = slices.Delete(tree.views, at, at+1)
 	needed := uint64(pinNothing)
-	for _, other := range o.views {
+	for _, other := range tree.views {
 		needed = min(needed, other.pinnedRevision)
 	}
 	s.pinnedRevision.Store(needed)
 }
 
 // oldestView returns the generation of the oldest open view, or math.MaxUint64 if there is none.
-func (o *btree) oldestView() uint64 {
-	if len(o.views) == 0 {
+func (t *btree) oldestView() uint64 {
+	if len(t.views) == 0 {
 		return math.MaxUint64
 	}
-	return o.views[0].generation
+	return t.views[0].generation
 }
 
 // count returns the number of live keys in a span, which must not be empty.
@@ -104,122 +104,122 @@ type iterator struct {
 }
 
 // seek positions the iterator before the first key at or above key.
-func (w *iterator) seek(key []byte, m *meter) {
+func (it *iterator) seek(key []byte, m *meter) {
 	m.chargeSearch(key)
-	w.height = 0
-	c := &w.view.root
+	it.height = 0
+	c := &it.view.root
 	for c.branch != nil {
 		at := c.branch.search(key, new(fences))
-		w.push(c.branch, at)
+		it.push(c.branch, at)
 		c = &c.branch.children[at]
 	}
-	if w.leaf = c.leaf; w.leaf != nil {
-		w.at = w.leaf.search(w.view.pages, key)
+	if it.leaf = c.leaf; it.leaf != nil {
+		it.at = it.leaf.search(it.view.pages, key)
 	}
 }
 
 // seekEnd positions the iterator after the last key.
-func (w *iterator) seekEnd() {
-	w.height = 0
-	w.descend(&w.view.root, true)
+func (it *iterator) seekEnd() {
+	it.height = 0
+	it.descend(&it.view.root, true)
 }
 
-func (w *iterator) push(b *branch, at int) {
-	w.path[w.height].branch, w.path[w.height].at = b, at
-	w.height++
+func (it *iterator) push(b *branch, at int) {
+	it.path[it.height].branch, it.path[it.height].at = b, at
+	it.height++
 }
 
 // descend positions the iterator before the first key of a subtree, or after its last key.
-func (w *iterator) descend(c *child, last bool) {
+func (it *iterator) descend(c *child, last bool) {
 	for c.branch != nil {
 		at := 0
 		if last {
 			at = c.branch.n - 1
 		}
-		w.push(c.branch, at)
+		it.push(c.branch, at)
 		c = &c.branch.children[at]
 	}
-	w.leaf, w.at = c.leaf, 0
+	it.leaf, it.at = c.leaf, 0
 	if last && c.leaf != nil {
-		w.at = int(c.leaf.n)
+		it.at = int(c.leaf.n)
 	}
 }
 
 // fetch appends the newest versions of the next keys, up to the capacity of the slice, and loads
 // them into the CPU cache together.
-func (w *iterator) fetch(versions []*version, reverse bool) []*version {
+func (it *iterator) fetch(versions []*version, reverse bool) []*version {
 	for len(versions) < cap(versions) {
 		var number uint32
 		if reverse {
-			number = w.previous()
+			number = it.previous()
 		} else {
-			number = w.next()
+			number = it.next()
 		}
 		if number == 0 {
 			break
 		}
-		versions = append(versions, w.view.pages.at(number).Load())
+		versions = append(versions, it.view.pages.at(number).Load())
 	}
 	loadIntoCache(versions)
 	return versions
 }
 
 // next returns the cell number of the next key, or 0 after the last key.
-func (w *iterator) next() uint32 {
-	for w.leaf != nil {
-		if w.skipDeleted {
-			w.at += bits.TrailingZeros64(^(w.leaf.tombstones >> w.at))
+func (it *iterator) next() uint32 {
+	for it.leaf != nil {
+		if it.skipDeleted {
+			it.at += bits.TrailingZeros64(^(it.leaf.tombstones >> it.at))
 		}
-		if w.at < int(w.leaf.n) {
-			w.at++
-			return w.leaf.cellIDs[w.at-1]
+		if it.at < int(it.leaf.n) {
+			it.at++
+			return it.leaf.cellIDs[it.at-1]
 		}
-		up := w.height - 1
+		up := it.height - 1
 		for ; up >= 0; up-- {
-			p := &w.path[up]
+			p := &it.path[up]
 			p.at++
-			for w.skipDeleted && p.at < p.branch.n && p.branch.children[p.at].keys == 0 {
+			for it.skipDeleted && p.at < p.branch.n && p.branch.children[p.at].keys == 0 {
 				p.at++
 			}
 			if p.at < p.branch.n {
 				break
 			}
 		}
-		if w.height = up + 1; up < 0 {
-			w.leaf = nil
+		if it.height = up + 1; up < 0 {
+			it.leaf = nil
 			return 0
 		}
-		w.descend(&w.path[up].branch.children[w.path[up].at], false)
+		it.descend(&it.path[up].branch.children[it.path[up].at], false)
 	}
 	return 0
 }
 
 // previous returns the cell number of the previous key, or 0 before the first key.
-func (w *iterator) previous() uint32 {
-	for w.leaf != nil {
-		if w.skipDeleted {
-			w.at = bits.Len64(^w.leaf.tombstones & (1<<w.at - 1))
+func (it *iterator) previous() uint32 {
+	for it.leaf != nil {
+		if it.skipDeleted {
+			it.at = bits.Len64(^it.leaf.tombstones & (1<<it.at - 1))
 		}
-		if w.at > 0 {
-			w.at--
-			return w.leaf.cellIDs[w.at]
+		if it.at > 0 {
+			it.at--
+			return it.leaf.cellIDs[it.at]
 		}
-		up := w.height - 1
+		up := it.height - 1
 		for ; up >= 0; up-- {
-			p := &w.path[up]
+			p := &it.path[up]
 			p.at--
-			for w.skipDeleted && p.at >= 0 && p.branch.children[p.at].keys == 0 {
+			for it.skipDeleted && p.at >= 0 && p.branch.children[p.at].keys == 0 {
 				p.at--
 			}
 			if p.at >= 0 {
 				break
 			}
 		}
-		if w.height = up + 1; up < 0 {
-			w.leaf = nil
+		if it.height = up + 1; up < 0 {
+			it.leaf = nil
 			return 0
 		}
-		w.descend(&w.path[up].branch.children[w.path[up].at], true)
+		it.descend(&it.path[up].branch.children[it.path[up].at], true)
 	}
 	return 0
 }

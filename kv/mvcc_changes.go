@@ -106,7 +106,8 @@ const KeyVersionsMax = 1024
 // reader returns all later changes of the key, mixed with changes of other keys. The error is a
 // *CompactedError if a change may be missing, or ErrReleased. Safe for concurrent use.
 func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeReader, _ error) {
-	r, _ = m.NextChanges() // before the lookup, so that r has all writes that it misses
+	// Open the reader before the lookup, so that it has all writes that the lookup misses.
+	r, _ = m.NextChanges()
 	r.after = max(r.after, from)
 	number, tag := m.locate(xxhash.Sum64(key))
 	shard := &m.shards[number]
@@ -121,8 +122,8 @@ func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeRe
 	if next != 0 {
 		r, _ = m.Changes(next - 1)
 	}
-	// Restoring a backup skips revisions. A client may have seen changes at those revisions that
-	// the backup lacks.
+	// Restoring a backup skips revisions (see SkipAhead). A watch from before that gap cannot
+	// continue, because the client may have seen changes that the backup lacks.
 	restored := floor-from > RestoreGap/2
 	switch {
 	case m.Released():

@@ -26,7 +26,7 @@ type historySegment struct {
 // segmentsMin is the least number of segments in a history that has reached its size or age limit.
 const segmentsMin = 128
 
-// Compacted returns the floor: the oldest readable revision. Safe for concurrent use.
+// Compacted returns the compaction floor: the oldest readable revision. Safe for concurrent use.
 func (m *Machine) Compacted() uint64 { return m.compacted() }
 
 // HistoryBytes returns the size of the history, as Limits.HistoryBytes counts it. Safe for
@@ -127,7 +127,8 @@ func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
 		m.compact(revision)
 		return
 	}
-	// The bounds are never 0, so that the segments stay few even if log time stands still.
+	// The bounds of a segment are never 0, so that the segments stay few even if log time stands
+	// still.
 	m.extendSegments(revision, now, bytesMax/segmentsMin+1, millisMax/segmentsMin+1)
 	ageless := uint64(0) // this many of the newest bytes never expire by age
 	if m.limits.HistorySpareBytes > 0 {

@@ -17,7 +17,7 @@ type defragmenter struct {
 
 	// active is true while a pass is in progress.
 	active  bool
-	all     bool     // the pass packs all versions, not only packed ones
+	all     bool     // the pass packs all versions, not only those packed before
 	nextKey string   // the pass continues at this key's leaf
 	words   []uint64 // unused part of the current block of versions
 	leaves  []leaf   // unused part of the current block of leaves
@@ -39,18 +39,18 @@ const (
 )
 
 // beginIfDue starts a pass if one is due for a store of the given size, and reports whether it did.
-func (p *defragmenter) beginIfDue(size int64) bool {
-	shrunk := size <= p.peak/defragShrinkFactor && p.peak-size >= defragGainBytesMin
-	if !shrunk && p.garbage < max(p.packed/defragGarbageFactor, defragGainBytesMin) || size < p.lowest {
-		p.lowest, p.stableCalls = size, 0
+func (d *defragmenter) beginIfDue(size int64) bool {
+	shrunk := size <= d.peak/defragShrinkFactor && d.peak-size >= defragGainBytesMin
+	if !shrunk && d.garbage < max(d.packed/defragGarbageFactor, defragGainBytesMin) || size < d.lowest {
+		d.lowest, d.stableCalls = size, 0
 		return false
 	}
-	if p.stableCalls++; p.stableCalls < defragStableCalls {
+	if d.stableCalls++; d.stableCalls < defragStableCalls {
 		return false
 	}
-	*p = defragmenter{active: true, all: shrunk, peak: p.peak}
+	*d = defragmenter{active: true, all: shrunk, peak: d.peak}
 	if shrunk {
-		p.peak = size
+		d.peak = size
 	}
 	return true
 }
@@ -61,11 +61,11 @@ func (s *store) size() int64 { return s.dataBytes + int64(s.retainedBytes) }
 // defragment packs about the given number of keys, if a pass is due or in progress. It must not be
 // called during a snapshot, which would keep the originals alive.
 func (s *store) defragment(steps int) (more bool) {
-	p := &s.defrag
-	if !p.active && !p.beginIfDue(s.size()) {
+	d := &s.defrag
+	if !d.active && !d.beginIfDue(s.size()) {
 		return false
 	}
-	for p.active && steps > 0 {
+	for d.active && steps > 0 {
 		l := s.defragLeaf()
 		steps -= 1 + int(l.n)
 		for _, number := range l.cellIDs[:l.n] {
@@ -73,50 +73,50 @@ func (s *store) defragment(steps int) (more bool) {
 			v := cell.Load()
 			// Skip versions above the compaction floor. The history points to them, so a copy would
 			// free nothing.
-			if (p.all || v.packed()) && !v.deleted() && v.modRevision <= s.compacted() && len(v.data()) <= packVersionBytesMax {
-				cell.Store(p.copy(v))
+			if (d.all || v.packed()) && !v.deleted() && v.modRevision <= s.compacted() && len(v.data()) <= packVersionBytesMax {
+				cell.Store(d.copy(v))
 			}
 		}
 	}
-	if !p.active {
-		p.words, p.leaves = nil, nil
+	if !d.active {
+		d.words, d.leaves = nil, nil
 	}
-	return p.active
+	return d.active
 }
 
 // defragLeaf moves the pass's next leaf into a block and returns it. After the last leaf it ends
 // the pass.
 func (s *store) defragLeaf() *leaf {
-	p, o := &s.defrag, &s.btree
-	if len(p.leaves) == 0 {
-		p.leaves = make([]leaf, packBlockLeaves)
+	d, tree := &s.defrag, &s.btree
+	if len(d.leaves) == 0 {
+		d.leaves = make([]leaf, packBlockLeaves)
 	}
-	moved := &p.leaves[0]
-	p.leaves = p.leaves[1:]
-	o.mu.Lock()
-	defer o.mu.Unlock()
+	moved := &d.leaves[0]
+	d.leaves = d.leaves[1:]
+	tree.mu.Lock()
+	defer tree.mu.Unlock()
 	var f fences
-	c, key := &o.root, []byte(p.nextKey)
+	c, key := &tree.root, []byte(d.nextKey)
 	for c.branch != nil {
-		o.copyOnWrite(c)
+		tree.copyOnWrite(c)
 		c = &c.branch.children[c.branch.search(key, &f)]
 	}
 	*moved = *c.leaf
-	moved.generation, c.leaf = o.generation, moved
-	p.nextKey, p.active = f.upper, f.bounded
+	moved.generation, c.leaf = tree.generation, moved
+	d.nextKey, d.active = f.upper, f.bounded
 	return moved
 }
 
-func (p *defragmenter) copy(v *version) *version {
+func (d *defragmenter) copy(v *version) *version {
 	if v.shared() {
 		v = newVersion(v.header(), v.key(), v.value())
 	}
 	length := len(v.words())
-	if len(p.words) < length {
-		p.words = make([]uint64, packBlockBytes/8)
+	if len(d.words) < length {
+		d.words = make([]uint64, packBlockBytes/8)
 	}
-	copied := v.packInto(p.words[:length])
-	p.words = p.words[length:]
-	p.packed += v.dataBytes()
+	copied := v.packInto(d.words[:length])
+	d.words = d.words[length:]
+	d.packed += v.dataBytes()
 	return copied
 }

@@ -32,7 +32,8 @@ func (h *history) publish(revision uint64) {
 // historyEntry is one write in the history.
 type historyEntry struct {
 	current atomic.Pointer[version]
-	// replaced is neverExisted if the key had no version, and nil once the write is trimmed.
+	// replaced is the key's previous version. It is neverExisted if the key had none, and nil once
+	// the write is trimmed.
 	replaced atomic.Pointer[version]
 }
 
@@ -117,15 +118,15 @@ func (h *history) window() historyWindow {
 	return historyWindow{h.blocks.Load(), h.begin, h.end}
 }
 
-func (p *historyWindow) at(number uint64) *historyEntry {
-	at := number - p.blocks.first
-	return &p.blocks.list[at/blockWrites][at%blockWrites]
+func (w *historyWindow) at(number uint64) *historyEntry {
+	at := number - w.blocks.first
+	return &w.blocks.list[at/blockWrites][at%blockWrites]
 }
 
 // predecessor returns the version that v replaced. The write of v must be in the window.
-func (p *historyWindow) predecessor(v *version) *version {
-	at := uint64(v.number() - uint32(p.blocks.first))
-	return p.blocks.list[at/blockWrites][at%blockWrites].replaced.Load()
+func (w *historyWindow) predecessor(v *version) *version {
+	at := uint64(v.number() - uint32(w.blocks.first))
+	return w.blocks.list[at/blockWrites][at%blockWrites].replaced.Load()
 }
 
 // dropTrimmed frees the trimmed writes, including those that a snapshot had kept. It drops the

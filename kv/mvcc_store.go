@@ -25,11 +25,13 @@ type store struct {
 
 	revision       atomic.Uint64
 	pinnedRevision atomic.Uint64 // lowest revision that a range read has pinned, or pinNothing
-	lostRevision   atomic.Uint64 // range reads below this revision were too slow, and must fail
+	// range reads below this revision fail: their versions were trimmed
+	lostRevision atomic.Uint64
 
 	floor atomic.Uint64 // the oldest readable revision, or noHistory
-	// incompleteFloor is the last floor of whose own revision this node lacks some or all writes;
-	// see retainFloorWrites. It is set before the first of those writes is trimmed.
+	// incompleteFloor is the latest compaction floor for which this node has dropped, or never had,
+	// writes made at exactly that revision; see retainFloorWrites. It is set before the first of
+	// those writes is trimmed.
 	incompleteFloor atomic.Uint64
 	// requestedFloor is the revision of the last Compact command; see CompactedByRequest.
 	requestedFloor atomic.Uint64
@@ -38,7 +40,7 @@ type store struct {
 
 	// Only the writer uses the remaining fields.
 	keys, dataBytes   int64            // including uncommitted writes
-	segments          []historySegment // of the history above the floor, oldest first
+	segments          []historySegment // summary of the uncompacted history, oldest first
 	historyBytes      uint64           // sum of the segments' bytes
 	restoringRevision uint64           // revision that restoreWrite is replaying
 	unsegmentedBytes  uint64           // bytes replaced since the last extendSegments
@@ -115,11 +117,11 @@ func (s *store) each(visit func(*version)) {
 // end means no upper bound. It sees the uncommitted writes of the current transaction. visit must
 // not write. Writer only.
 func (s *store) ascend(from, end []byte, visit func(*version) bool) {
-	w := iterator{view: &view{pages: s.cells.load(), root: s.btree.root}, skipDeleted: true}
-	w.seek(from, &s.meter)
+	it := iterator{view: &view{pages: s.cells.load(), root: s.btree.root}, skipDeleted: true}
+	it.seek(from, &s.meter)
 	var buffer [prefetchKeys]*version
 	for most := 2; ; most = min(2*most, prefetchKeys) { // start small: most ranges are short
-		some := w.fetch(buffer[:0:most], false)
+		some := it.fetch(buffer[:0:most], false)
 		for _, v := range some {
 			s.meter.charge(visitWork + v.keyBytes())
 			if end != nil && bytes.Compare(v.key(), end) >= 0 || !visit(v) {
@@ -363,7 +365,7 @@ func (s *store) purgeTombstone(deleted *version) {
 	s.cells.free.push(at.cellID, s.btree.generation)
 	oldest := s.btree.oldestView()
 	s.btree.mu.Unlock()
-	s.cells.clearFreed(oldest, 2) // more than one, to catch up after a view was closed
+	s.cells.clearFreed(oldest, 2) // more than one cell, to catch up after a view was closed
 	s.queueIfSparse(at.shard)
 }
 
@@ -384,7 +386,8 @@ func (s *store) get(key []byte) (*version, uint64) {
 	v := newest
 	for v.modRevision > revision {
 		if revision = s.revision.Load(); newest.modRevision <= revision {
-			// Don't return the store's revision: newest may have been replaced by then.
+			// Return the version's own revision, not the store's: the key may have been written
+			// again at or before the store's revision.
 			v, revision = newest, newest.modRevision
 			break
 		}

@@ -24,7 +24,7 @@ type version struct {
 
 const (
 	versionHeadBytes = 32
-	versionMax       = 1<<48 - 1 // a million writes a second to one key, for nine years
+	versionMax       = 1<<48 - 1 // enough for a million writes a second to one key for nine years
 
 	valueLengthBits = 27 // enough for ValueBytesLimit
 	deletedFlag     = 1 << valueLengthBits
@@ -87,9 +87,9 @@ func (v *version) share(h versionHeader) *version {
 	return &s.version
 }
 
-// forHistory returns the version that the history stores when a write replaces v. For a tombstone
-// with shared memory that is a copy without it: historyBytes does not count that memory, and no
-// reader needs the tombstone's key.
+// forHistory returns the version that the history stores when a write replaces v. That is v itself,
+// unless v is a tombstone that shares an earlier version's memory. It is then a copy without that
+// memory, which historyBytes does not count, and no reader needs the tombstone's key.
 func (v *version) forHistory() *version {
 	if !v.deleted() || !v.shared() {
 		return v

@@ -17,7 +17,7 @@ type scan struct {
 	view    *view
 	result  RangeResult
 
-	undo     uint64 // the count must still undo the writes below this number
+	undoEnd  uint64 // the count must still undo the writes before this history position
 	deletes  bool   // a key of the range was deleted after the revision
 	counted  bool
 	itemsMax int
@@ -37,7 +37,7 @@ const prefetchKeys = 32
 func (c *scan) begin(v *view, r *Range, revision uint64, m *meter) {
 	*c = scan{request: *r, keys: r.span(), view: v, result: RangeResult{Revision: revision}}
 	if !c.keys.isEmpty() {
-		c.result.Count, c.undo = v.count(&c.keys, m), v.historyEnd
+		c.result.Count, c.undoEnd = v.count(&c.keys, m), v.historyEnd
 	}
 }
 
@@ -58,12 +58,12 @@ func (c *scan) run(s *store, m *meter) (done bool) {
 // undoChanges corrects the B-tree's key count for the keys that were created or deleted after the
 // revision that is read. It returns false if it had to pause.
 func (c *scan) undoChanges(h *history, m *meter) (done bool) {
-	for c.undo > 0 {
-		now, was := h.load(c.undo - 1)
+	for c.undoEnd > 0 {
+		now, was := h.load(c.undoEnd - 1)
 		if now == nil || now.modRevision <= c.result.Revision {
 			break
 		}
-		c.undo--
+		c.undoEnd--
 		if now.deleted() != was.deleted() && c.keys.contains(now.key()) {
 			if now.deleted() {
 				c.result.Count++
@@ -94,7 +94,8 @@ func (c *scan) seek(m *meter) {
 	m.charge(capacity * itemWork)
 
 	// If the keys are used as a queue, a million tombstones may precede the first live key. The
-	// iterator can skip them without visiting each, unless one was still live at the revision.
+	// iterator can skip them without visiting each, unless one of those keys was still live at the
+	// revision that is read.
 	c.iter = iterator{view: c.view, skipDeleted: !c.deletes}
 	switch {
 	case !r.Reverse:

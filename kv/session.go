@@ -9,8 +9,9 @@ import (
 // outcome is the stored result of a command, from which a retry is answered. The command's hash
 // distinguishes a retry from another command with the same sequence number or request key.
 type outcome struct {
-	sequence                                       uint64
-	command                                        uint64 // hash of the command, see commandHash
+	sequence uint64
+	// identifies the command; see Machine.commandHash
+	commandHash                                    uint64
 	revision, createRevision, modRevision, version uint64
 	status                                         Status // OK or ConditionFailed
 	existed                                        bool
@@ -33,10 +34,10 @@ func (o *outcome) setFlags(flags byte) bool {
 
 func outcomeOf(r *Result, sequence, command uint64, txn bool) outcome {
 	if txn {
-		return outcome{sequence: sequence, command: command, revision: r.Revision, createRevision: r.Branch, modRevision: r.Changed, status: r.Status, txn: true}
+		return outcome{sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.Branch, modRevision: r.Changed, status: r.Status, txn: true}
 	}
 	return outcome{
-		sequence: sequence, command: command, revision: r.Revision, createRevision: r.CreateRevision,
+		sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.CreateRevision,
 		modRevision: cmp.Or(r.Lease, r.ModRevision), version: r.Version,
 		status: r.Status, existed: r.Existed, leased: r.Lease != 0,
 	}
@@ -73,8 +74,8 @@ type session struct {
 	// older and newer link the entries in LRU order, with -1 at both ends. In a free entry, newer
 	// is the next free one.
 	older, newer int32
-	// reserved is the length that ring has, or may reach through admitted commands. It is not
-	// replicated state.
+	// reserved is the length that ring has, or may reach through commands that ReserveResult has
+	// admitted. It is not replicated state.
 	reserved int
 }
 

@@ -53,9 +53,9 @@ func (t *requestKeys) add(r requestKeyEntry) {
 	t.keyBytes += uint64(len(r.key))
 }
 
-// expire removes up to most entries that are at least age old at log time now.
-func (t *requestKeys) expire(now, age uint64, most int) {
-	for ; most > 0 && t.begin < t.end; most-- {
+// expire removes the entries that are at least age old at log time now, but no more than limit.
+func (t *requestKeys) expire(now, age uint64, limit int) {
+	for ; limit > 0 && t.begin < t.end; limit-- {
 		r := t.at(t.begin)
 		if now-r.millis < age {
 			return
@@ -68,7 +68,7 @@ func (t *requestKeys) expire(now, age uint64, most int) {
 		}
 	}
 	if t.begin == t.end {
-		t.byKey = nil // a Go map never shrinks
+		t.byKey = nil // free the memory: a Go map never shrinks
 	}
 }
 
@@ -87,7 +87,7 @@ func (t *requestKeys) digest(d *digest) {
 func (m *Machine) writeWithRequestKey(c *Command, hash uint64) Result {
 	command := m.commandHash(c)
 	if known := m.requests.find(c.RequestKey); known != nil {
-		if known.command != command {
+		if known.commandHash != command {
 			return m.result(RequestKeyReused)
 		}
 		return m.replay(c, &known.outcome)

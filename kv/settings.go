@@ -115,7 +115,9 @@ func (m *Machine) compactTo(revision uint64) Result {
 	case revision < m.Compacted():
 		return m.result(Compacted)
 	}
-	if m.entry.id.Node != 0 { // from a client: a leader's compaction for disk space has no id
+	// A leader's own compaction for disk space has no batch id, and does not count as a client's
+	// request.
+	if m.entry.id.Node != 0 {
 		m.requestedFloor.Store(revision)
 	}
 	m.compact(revision)

@@ -57,8 +57,8 @@ func DefaultLimits() Limits {
 }
 
 // FoundingLimits returns the limits of a new cluster, which starts at state version 4. They are
-// DefaultLimits with a history that may use 2 GiB of spare memory and lasts 15 minutes. A
-// kube-apiserver needs 10 minutes.
+// DefaultLimits with a history that may use 2 GiB of spare memory and lasts 15 minutes, since a
+// kube-apiserver needs 10 minutes of history.
 func FoundingLimits() Limits {
 	l := DefaultLimits()
 	l.HistorySpareBytes, l.HistoryMillis = 2<<30, 15*60*1000

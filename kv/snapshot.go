@@ -26,8 +26,9 @@ type Meta struct {
 // read yet, the old version is kept until then. Only the data limit bounds that memory.
 func (m *Machine) Freeze(meta Meta) *Snapshot { return m.freeze(meta, true) }
 
-// FreezeWithoutHistory is like Freeze, for a backup: the snapshot's floor is the newest revision.
-// That state differs from the machine's, so no node of the same cluster may restart from it.
+// FreezeWithoutHistory is like Freeze, for a backup: the snapshot omits the history, so that only
+// its newest revision is readable. That state differs from the machine's, so no node of the same
+// cluster may restart from it.
 func (m *Machine) FreezeWithoutHistory(meta Meta) *Snapshot { return m.freeze(meta, false) }
 
 func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
@@ -96,10 +97,10 @@ type Snapshot struct {
 	thawed   atomic.Bool
 
 	// The remaining fields track the progress of the encoding.
-	chunkKinds  []chunkKind // of the next chunk and later ones; empty after the last
+	chunkKinds  []chunkKind // kinds of the chunks that remain, in order
 	chunks      uint64
 	bytes       uint64
-	hash        xxhash.Digest // of all bytes so far
+	hash        xxhash.Digest // checksum of all bytes so far
 	nextSession int32
 	iter        iterator
 	nextCells   []uint32 // cells of the next keys; a slice of cellBuffer
@@ -248,7 +249,7 @@ func appendSession(dst []byte, s *session, count int) []byte {
 	return dst
 }
 
-// advanceKey sets s.next to the next key that existed at the snapshot's floor.
+// advanceKey sets s.next to the next key that existed at the snapshot's compaction floor.
 func (s *Snapshot) advanceKey() {
 	s.next = nil
 	for s.next == nil {

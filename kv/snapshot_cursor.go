@@ -25,7 +25,7 @@ func (c *cursor) u64() uint64 { return binary.LittleEndian.Uint64(c.take(8)) }
 
 func (c *cursor) outcome() outcome {
 	o := outcome{
-		sequence: c.u64(), command: c.u64(), revision: c.u64(),
+		sequence: c.u64(), commandHash: c.u64(), revision: c.u64(),
 		createRevision: c.u64(), modRevision: c.u64(), version: c.u64(),
 	}
 	flags := c.take(2)

@@ -52,8 +52,8 @@ func (s *store) currentHistory() historyCapture {
 		return historyCapture{floor: s.revision.Load()} // state version 1 has no history to pin
 	}
 	c.historyWindow, c.segments = s.history.window(), s.segments
-	forgotten := sort.Search(int(c.end-c.begin), func(i int) bool { return c.at(c.begin+uint64(i)).current.Load().modRevision > c.floor })
-	c.begin += uint64(forgotten)
+	compacted := sort.Search(int(c.end-c.begin), func(i int) bool { return c.at(c.begin+uint64(i)).current.Load().modRevision > c.floor })
+	c.begin += uint64(compacted)
 	return c
 }
 
@@ -132,7 +132,9 @@ func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why strin
 		s.remove(key, revision)
 	} else {
 		if before != nil && bytes.Equal(value, before.value()) {
-			value = before.value() // share it again, or the restored store would be larger
+			// Share the previous value's memory, as the original store did. Otherwise the restored
+			// store would be larger.
+			value = before.value()
 		}
 		at := s.find(key, xxhash.Sum64(key))
 		s.putAt(&at, key, value, write.lease, revision)
@@ -159,35 +161,35 @@ const writeDigestBytes = 3 * 8
 
 // sum returns a hash of the history: the compaction floor, the segments, and every write above the
 // floor with the version that it replaced.
-func (p *historyDigests) sum(s *store) uint64 {
-	past := s.currentHistory()
-	p.update(&past)
+func (d *historyDigests) sum(s *store) uint64 {
+	history := s.currentHistory()
+	d.update(&history)
 	var sum digest
 	sum.start()
-	sum.numbers(past.floor)
-	for _, part := range past.segments {
+	sum.numbers(history.floor)
+	for _, part := range history.segments {
 		sum.numbers(part.revision, part.bytes, part.firstMillis, part.lastMillis)
 	}
-	sum.hash.Write(p.bytes)
+	sum.hash.Write(d.bytes)
 	return sum.hash.Sum64()
 }
 
 // update drops the hashes of writes that have left the history, and adds those of new writes.
-func (p *historyDigests) update(past *historyCapture) {
-	known := p.begin + uint64(len(p.bytes)/writeDigestBytes)
-	if known < past.begin || p.begin > past.begin {
-		p.begin, p.bytes, known = past.begin, p.bytes[:0], past.begin
+func (d *historyDigests) update(history *historyCapture) {
+	known := d.begin + uint64(len(d.bytes)/writeDigestBytes)
+	if known < history.begin || d.begin > history.begin {
+		d.begin, d.bytes, known = history.begin, d.bytes[:0], history.begin
 	}
-	p.bytes = p.bytes[(past.begin-p.begin)*writeDigestBytes:]
-	p.begin = past.begin
+	d.bytes = d.bytes[(history.begin-d.begin)*writeDigestBytes:]
+	d.begin = history.begin
 	var item digest
-	for ; known < past.end; known++ {
-		w := past.at(known)
+	for ; known < history.end; known++ {
+		w := history.at(known)
 		now, was := w.current.Load(), w.replaced.Load()
 		replaced := uint64(0)
 		if !was.deleted() { // one node may have purged a tombstone that another still has
 			replaced = item.item(was)
 		}
-		p.bytes = appendUint64s(p.bytes, item.item(now), bit(now.deleted()), replaced)
+		d.bytes = appendUint64s(d.bytes, item.item(now), bit(now.deleted()), replaced)
 	}
 }

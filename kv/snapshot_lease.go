@@ -25,13 +25,13 @@ const (
 )
 
 // flaggedTTL returns the time to live with the private flag, as snapshots and hashes encode it.
-func (t *leaseRecord) flaggedTTL() uint64 { return t.ttlMillis | bit(t.private)*privateTTL }
+func (r *leaseRecord) flaggedTTL() uint64 { return r.ttlMillis | bit(r.private)*privateTTL }
 
 // leasesCapture is a copy of the leases at the start of a snapshot.
 type leasesCapture struct {
 	seed    uint64
 	count   int
-	records []leaseRecord // not written yet; includes free slots until sort is called
+	records []leaseRecord // leases not written yet; includes free slots until sort is called
 }
 
 // capture copies the lease records for a snapshot, at 32 bytes each.
@@ -91,7 +91,7 @@ func (m *Machine) restoreLease(c *cursor, before uint64) (id uint64, why string)
 }
 
 func (l *leaseTable) digest(d *digest) {
-	var sum uint64 // of the leases' hashes, which makes their order irrelevant
+	var sum uint64 // a sum of hashes, so the order of the leases is irrelevant
 	var one digest
 	for _, t := range l.records {
 		if t.id != 0 {

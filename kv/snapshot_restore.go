@@ -20,15 +20,15 @@ type Restorer struct {
 
 	header       snapshotHeader
 	version      uint32
-	lastKind     chunkKind // of the previous chunk
+	lastKind     chunkKind // kind of the previous chunk
 	chunks       uint64
 	bytes        uint64
-	hash         xxhash.Digest // of all bytes so far
-	sessions     uint64        // number restored so far
+	hash         xxhash.Digest // checksum of all bytes so far
+	sessions     uint64        // number of sessions restored so far
 	requestsLeft uint64        // request keys that are still expected
 	leasesLeft   uint64        // leases that are still expected
 	lastLeaseID  uint64        // leases must be in ascending order
-	lastRevision uint64        // of the last write of the history
+	lastRevision uint64        // revision of the last history write restored
 	items        uint64        // number of items so far
 	// itemData is the size of the items so far, as DataBytes counts it.
 	itemData  uint64

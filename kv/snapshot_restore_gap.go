@@ -1,13 +1,14 @@
 package kv
 
 const (
-	// RestoreGap is the distance by which SkipAhead advances the counters for each gap. It is more
+	// RestoreGap is the unit by which a restore from a backup advances the revision and the session
+	// ids (see SkipAhead), so that the new cluster does not reuse the old one's numbers. It is more
 	// than a cluster writes in months, and 9,000 gaps fit into the integers that a float64
 	// represents exactly.
 	RestoreGap = 1_000_000_000_000
-	// gapsRevisionMax is the revision above which a restore may skip only one gap. JSON clients
-	// that read numbers as float64 lose digits above 2^53. Half of that range is reserved for later
-	// restores, which must remain possible whatever was skipped before.
+	// gapsRevisionMax is the revision above which a restore may skip only one RestoreGap. JSON
+	// clients that read numbers as float64 lose digits above 2^53. Half of that range is reserved
+	// for later restores, which must remain possible whatever was skipped before.
 	gapsRevisionMax = 1 << 52
 )
 

@@ -23,7 +23,7 @@ import (
 //	limit         field number in kvpb.CommandLimits u64 | value u64
 const (
 	settingsBytes        = 7 * 8
-	requestOverheadBytes = 1 + 8 + 5*8 + 2 // of an entry, without its key
+	requestOverheadBytes = 1 + 8 + 5*8 + 2 // size of an entry without its key
 )
 
 // settingsCapture holds the settings and request keys at the start of a snapshot. It may be read
@@ -31,7 +31,7 @@ const (
 type settingsCapture struct {
 	logMillis uint64
 	limits    Limits
-	requests  requestKeys // those that are not written yet
+	requests  requestKeys // request keys that are not written yet
 }
 
 // captureSettings captures the settings for a snapshot. It copies the list of request key blocks:
@@ -95,7 +95,7 @@ func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 
 // appendOutcome appends an outcome without its sequence number.
 func appendOutcome(dst []byte, o *outcome) []byte {
-	dst = appendUint64s(dst, o.command, o.revision, o.createRevision, o.modRevision, o.version)
+	dst = appendUint64s(dst, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version)
 	return append(dst, byte(o.status), o.flags())
 }
 
@@ -132,7 +132,7 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	}
 	key := string(c.take(int(head[0])))
 	r := requestKeyEntry{key: key, millis: c.u64()}
-	r.outcome = outcome{command: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64()}
+	r.outcome = outcome{commandHash: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64()}
 	flags := c.take(2)
 	r.status = Status(flags[0])
 	t := &m.requests

@@ -23,37 +23,38 @@ func newSnapshotVersions(s *store, floor uint64) *snapshotVersions {
 }
 
 // save keeps old if the snapshot still needs it. The writer calls it before it overwrites the cell.
-func (k *snapshotVersions) save(number uint32, old *version) {
-	if old.modRevision > k.revision || old.deleted() && old.modRevision <= k.floor {
+func (sv *snapshotVersions) save(number uint32, old *version) {
+	if old.modRevision > sv.revision || old.deleted() && old.modRevision <= sv.floor {
 		return
 	}
-	if passed := k.scannedTo.Load(); passed != nil && bytes.Compare(old.key(), passed.key()) <= 0 {
+	if passed := sv.scannedTo.Load(); passed != nil && bytes.Compare(old.key(), passed.key()) <= 0 {
 		return
 	}
-	at := &k.pages[number/cellsPerPage]
+	at := &sv.pages[number/cellsPerPage]
 	page := at.Load()
 	if page == nil {
 		page = new([cellsPerPage]cell)
 		at.Store(page)
 	}
 	page[number%cellsPerPage].Store(old)
-	k.count.Add(1)
+	sv.count.Add(1)
 }
 
 // take returns the cell's version at the snapshot's revision, and drops the saved one. The result
 // may be a tombstone, and is nil if the key had no version then.
-func (k *snapshotVersions) take(p cellPages, number uint32) *version {
+func (sv *snapshotVersions) take(p cellPages, number uint32) *version {
 	v := p.at(number).Load()
-	if v.modRevision > k.revision { // overwritten since the freeze, after save was called
+	// overwritten since the freeze, so save has seen the old version
+	if v.modRevision > sv.revision {
 		v = nil
-		if page := k.pages[number/cellsPerPage].Load(); page != nil {
+		if page := sv.pages[number/cellsPerPage].Load(); page != nil {
 			if v = page[number%cellsPerPage].Swap(nil); v != nil {
-				k.count.Add(-1)
+				sv.count.Add(-1)
 			}
 		}
 	}
 	if v != nil {
-		k.scannedTo.Store(v)
+		sv.scannedTo.Store(v)
 	}
 	return v
 }

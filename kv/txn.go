@@ -93,6 +93,6 @@ type OpResponse struct {
 	Kind     OpKind
 	Deleted  uint64       // OpDelete: the number of keys
 	Previous []KeyValue   // OpPut, OpDelete: what was replaced or deleted, if asked for
-	Range    *RangeResult // has the transaction's revision, unless the range named one
+	Range    *RangeResult // read at the transaction's revision, unless the range named one
 	Txn      *TxnResponse
 }

@@ -16,7 +16,7 @@ type txnState struct {
 	ops       []txnOp
 	next      int    // index into ops
 	resumeKey []byte // where a paused range delete continues, or nil
-	revision  uint64 // of the writes
+	revision  uint64 // the revision that the writes get
 	// changed is the number of keys written or deleted so far.
 	changed uint64
 
@@ -59,7 +59,9 @@ func (m *Machine) stepTxn(t *Txn) Result {
 			r.clearOps()
 			return m.result(status)
 		}
-		for i := range r.ops { // before the first write, which might remove a private lease
+		// Make the named leases ordinary ones before the first write, which might otherwise remove
+		// a private lease that a later put names.
+		for i := range r.ops {
 			m.shareLease(r.ops[i].Lease)
 		}
 	}

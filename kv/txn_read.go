@@ -49,7 +49,7 @@ func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *Rang
 	for i := range result.Items {
 		r.readBudget -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes
 	}
-	// The first item is read whatever its size, and may be too large to send.
+	// A range returns its first item whatever the size, so the result may be too large to send.
 	if r.readBudget < -TxnReadBytesMax/2 {
 		r.response.ReadsUnavailable = true
 		return nil

@@ -20,13 +20,13 @@ func (m *Machine) AnswerTxns(node, epoch uint64) { m.responses.node, m.responses
 // responses stay valid after that. Writer only.
 func (m *Machine) TxnResponses() []*TxnResponse { return m.responses.list }
 
-func (a *txnResponses) reset() {
-	clear(a.list)
-	a.list = a.list[:0]
+func (r *txnResponses) reset() {
+	clear(r.list)
+	r.list = r.list[:0]
 }
 
-func (a *txnResponses) begin(id BatchID) {
-	a.wanted = a.epoch != 0 && id.Node == a.node && id.Epoch == a.epoch
+func (r *txnResponses) begin(id BatchID) {
+	r.wanted = r.epoch != 0 && id.Node == r.node && id.Epoch == r.epoch
 }
 
 // collectResponse records the response of the command that was just applied.

@@ -19,17 +19,18 @@ const (
 type TxnRule uint8
 
 const (
-	// TxnFields: a field is missing, unknown, out of bounds, or of another kind of operation.
+	// TxnFields means that a field is missing, unknown, out of bounds, or belongs to another kind
+	// of operation.
 	TxnFields TxnRule = iota + 1
-	// TxnOperations: more compares and operations than Limits.TxnOperations, those of both branches
-	// and of nested transactions included.
+	// TxnOperations means that there are more compares and operations than Limits.TxnOperations,
+	// counting both branches and nested transactions.
 	TxnOperations
-	// TxnDepth: nested deeper than TxnDepthMax.
+	// TxnDepth means that transactions are nested deeper than TxnDepthMax.
 	TxnDepth
-	// TxnCount: more than TxnCountMax transactions.
+	// TxnCount means that there are more than TxnCountMax transactions.
 	TxnCount
-	// TxnKeyWrittenTwice: a key is put twice, or put and deleted, in operations that can take
-	// effect together.
+	// TxnKeyWrittenTwice means that a key is put twice, or put and deleted, in operations that can
+	// take effect together.
 	TxnKeyWrittenTwice
 )
 

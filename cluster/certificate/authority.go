@@ -25,12 +25,12 @@ type Authority struct{ pair tls.Certificate }
 // Issued is a certificate and its key, both in PEM form.
 type Issued struct{ Certificate, Key []byte }
 
-// NewAuthority creates a CA that expires after lasts. It also returns the CA's certificate and key,
-// which OpenAuthority can read from files.
-func NewAuthority(name string, lasts time.Duration) (*Authority, Issued, error) {
+// NewAuthority creates a CA that is valid for the given duration. It also returns the CA's
+// certificate and key, which OpenAuthority can read from files.
+func NewAuthority(name string, validity time.Duration) (*Authority, Issued, error) {
 	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true, MaxPathLenZero: true,
 		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign}
-	issued, err := sign(template, nil, lasts)
+	issued, err := sign(template, nil, validity)
 	if err != nil {
 		return nil, Issued{}, err
 	}
@@ -46,7 +46,7 @@ func OpenAuthority(file, keyFile string) (*Authority, error) {
 
 // Node issues a certificate for a node. hosts are the DNS names and IP addresses under which
 // clients reach the node.
-func (a *Authority) Node(cluster string, node uint64, hosts []string, lasts time.Duration) (Issued, error) {
+func (a *Authority) Node(cluster string, node uint64, hosts []string, validity time.Duration) (Issued, error) {
 	name := NodeName(cluster, node)
 	template := &x509.Certificate{Subject: pkix.Name{CommonName: fmt.Sprintf("node-%d", node)}, URIs: []*url.URL{name},
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}}
@@ -57,26 +57,26 @@ func (a *Authority) Node(cluster string, node uint64, hosts []string, lasts time
 			template.DNSNames = append(template.DNSNames, host)
 		}
 	}
-	return sign(template, a, lasts)
+	return sign(template, a, validity)
 }
 
 // Client issues a client certificate with name as its common name.
-func (a *Authority) Client(name string, lasts time.Duration) (Issued, error) {
-	return sign(&x509.Certificate{Subject: pkix.Name{CommonName: name}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}, a, lasts)
+func (a *Authority) Client(name string, validity time.Duration) (Issued, error) {
+	return sign(&x509.Certificate{Subject: pkix.Name{CommonName: name}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}, a, validity)
 }
 
-// sign generates a key and issues a certificate for it. If by is nil, the certificate is
+// sign generates a key and issues a certificate for it. If issuer is nil, the certificate is
 // self-signed.
-func sign(template *x509.Certificate, by *Authority, lasts time.Duration) (Issued, error) {
+func sign(template *x509.Certificate, issuer *Authority, validity time.Duration) (Issued, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return Issued{}, err
 	}
-	template.NotBefore, template.NotAfter = time.Now().Add(-clockSkewMargin), time.Now().Add(lasts)
+	template.NotBefore, template.NotAfter = time.Now().Add(-clockSkewMargin), time.Now().Add(validity)
 	template.KeyUsage |= x509.KeyUsageDigitalSignature
 	parent, signer := template, any(key)
-	if by != nil {
-		parent, signer = by.pair.Leaf, by.pair.PrivateKey
+	if issuer != nil {
+		parent, signer = issuer.pair.Leaf, issuer.pair.PrivateKey
 	}
 	// CreateCertificate generates the serial number.
 	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), signer)

@@ -227,11 +227,11 @@ func (k *Keyring) ToNode(node uint64) *tls.Config {
 		// This flag turns off all standard verification, and VerifyConnection does the rest of it.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
-			shown := s.PeerCertificates
-			if _, err := verifyChain(shown[0], shown[1:], k.current.Load().authorities, x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
+			presented := s.PeerCertificates
+			if _, err := verifyChain(presented[0], presented[1:], k.current.Load().authorities, x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
 				return err
 			}
-			return k.Speaks(shown[0], node)
+			return k.Speaks(presented[0], node)
 		},
 	}
 }

@@ -35,8 +35,9 @@ func (b backupReader) Close() error {
 // endBackup notifies the replica that the backup is over.
 func (h *Host) endBackup() { h.queue.update((*replica.Inbox).BackupEnded) }
 
-// backupRequest is the owner of a backup's replica.Request, and receives the frozen state. From
-// then on its save is the host's lastSave.
+// backupRequest is the Owner of a backup's replica.Request. The event loop sends the response, with
+// the frozen state, to answer. It also makes save the host's lastSave, so that installing a
+// received snapshot aborts the backup.
 type backupRequest struct {
 	answer chan replica.Response
 	save   saveJob
@@ -99,14 +100,14 @@ func (h *Host) writeBackup(
 	return w.Finish()
 }
 
-// openSnapshotAsBackup is the fallback after writing a backup has failed with the error why. It
-// opens the newest snapshot if that is at index or later. A snapshot includes the history, but
-// needs no disk space, and a node with a full disk may be the one whose data must be rescued.
-func (h *Host) openSnapshotAsBackup(index uint64, why error) (*storage.SnapshotReader, error) {
+// openSnapshotAsBackup is the fallback after writing a backup has failed with cause. It opens the
+// newest snapshot if that is at index or later. A snapshot includes the history, but needs no disk
+// space, and a node with a full disk may be the one whose data must be rescued.
+func (h *Host) openSnapshotAsBackup(index uint64, cause error) (*storage.SnapshotReader, error) {
 	if h.ctx.Err() != nil {
 		return nil, &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonStopping}
 	}
-	h.log.Error("backup not written", "error", why.Error())
+	h.log.Error("backup not written", "error", cause.Error())
 	h.failIfStoreFailed()
 	newest := h.store.Stats().SnapshotIndex
 	if newest >= max(index, 1) {

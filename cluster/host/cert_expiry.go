@@ -16,11 +16,11 @@ type certExpiryWarning struct {
 }
 
 // shouldWarn reports whether a warning is due, and if so records it as given.
-func (r *certExpiryWarning) shouldWarn(begins, expires, now time.Time) bool {
+func (w *certExpiryWarning) shouldWarn(begins, expires, now time.Time) bool {
 	before := min(certWarningLead, expires.Sub(begins)/3)
-	if now.Before(expires.Add(-before)) || expires.Equal(r.expires) && now.Sub(r.at) < certWarningInterval {
+	if now.Before(expires.Add(-before)) || expires.Equal(w.expires) && now.Sub(w.at) < certWarningInterval {
 		return false
 	}
-	r.at, r.expires = now, expires
+	w.at, w.expires = now, expires
 	return true
 }

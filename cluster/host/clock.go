@@ -54,7 +54,8 @@ func (c *clock) time(nanos int64) time.Time {
 // refresh measures and returns how long the machine was suspended since the last call. Only the
 // event loop calls it.
 func (c *clock) refresh() time.Duration {
-	// In this order, a pause between the two readings makes a suspend look shorter, never longer.
+	// Read the boot time clock first, so that a pause between the two readings makes a suspend look
+	// shorter, never longer.
 	system, err := c.bootTime()
 	awake := time.Since(c.origin)
 	if err != nil {

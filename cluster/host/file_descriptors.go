@@ -25,7 +25,8 @@ const (
 	reservedDescriptors = 40
 	// peerConnectionsEach counts the connections to each peer: three links and a snapshot transfer.
 	peerConnectionsEach = 4
-	// A node does not start with fewer connections than these minimums.
+	// A node does not start unless its limit on open files allows at least this many client and
+	// admin connections.
 	clientConnectionsMin, adminConnectionsMin = 4, 4
 	adminConnectionsMax                       = 64
 	// Of the descriptors above the minimum, incoming and outgoing peer connections may each take

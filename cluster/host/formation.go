@@ -173,10 +173,10 @@ func (f *formation) abort(r *transport.Refusal) {
 // long as they wait for a third.
 func (f *formation) retryNow(h transport.Hello) {
 	f.mu.Lock()
-	news := f.metCounts[h.Node] != len(h.Met)
+	changed := f.metCounts[h.Node] != len(h.Met)
 	f.metCounts[h.Node] = len(h.Met)
 	f.mu.Unlock()
-	if c, ok := f.retries[h.Node]; ok && news {
+	if c, ok := f.retries[h.Node]; ok && changed {
 		select {
 		case c <- struct{}{}:
 		default:

@@ -38,7 +38,7 @@ type Dependencies struct {
 	// them.
 	Listeners Listeners
 	Recorder  Recorder
-	Version   string // of the binary
+	Version   string // version of the binary
 	// Settings is the configuration as the status page shows it. It must contain no secrets.
 	Settings []statuspage.Setting
 }
@@ -85,13 +85,13 @@ type Host struct {
 	installMu     sync.Mutex // held while a received snapshot is installed
 	snapshotSlot  snapshotSlot
 
-	ctx      context.Context // cancelled to stop all goroutines immediately
-	cancel   context.CancelCauseFunc
-	stopOnce sync.Once
-	stopping chan struct{} // closed when a graceful stop begins
-	done     chan struct{} // closed when Run has returned
-	started  atomic.Bool
-	work     sync.WaitGroup
+	ctx        context.Context // cancelled to stop all goroutines immediately
+	cancel     context.CancelCauseFunc
+	stopOnce   sync.Once
+	stopping   chan struct{} // closed when a graceful stop begins
+	done       chan struct{} // closed when Run has returned
+	started    atomic.Bool
+	goroutines sync.WaitGroup
 }
 
 // errStopped is the cause with which Host.ctx is cancelled in a normal stop.
@@ -111,17 +111,17 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, err := divideDescriptors(limit, len(c.Peers), c.Server.ConnectionsMax)
+	descriptors, err := divideDescriptors(limit, len(c.Peers), c.Server.ConnectionsMax)
 	if err != nil {
 		return nil, err
 	}
 	if c.EtcdAddress != "" || d.Listeners.Etcd != nil {
-		files = files.withEtcd()
+		descriptors = descriptors.withEtcd()
 	}
 	if c, _, err = c.WithinMemory(); err != nil {
 		return nil, err
 	}
-	secured, err := openSecurity(&c)
+	sec, err := openSecurity(&c)
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +129,7 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, err := open(c, d, secured, files, listeners)
+	h, err := open(c, d, sec, descriptors, listeners)
 	if err != nil {
 		listeners.close()
 		return nil, err
@@ -138,12 +138,12 @@ func Open(c Config, d Dependencies) (*Host, error) {
 }
 
 // open is the part of Open that needs the bound sockets.
-func open(c Config, d Dependencies, secured security, files descriptorBudget, listeners Listeners) (*Host, error) {
+func open(c Config, d Dependencies, sec security, descriptors descriptorBudget, listeners Listeners) (*Host, error) {
 	h := newHost(c, d, listeners)
 	if h.clockErr != nil && c.Raft.LeaseReads {
 		return nil, fmt.Errorf("raft.lease-reads needs a clock that counts suspend: %w", h.clockErr)
 	}
-	h.security, h.descriptors = secured, files
+	h.security, h.descriptors = sec, descriptors
 	store, created, err := openStore(timedFS{h.fs, h.metrics.observeSync}, &h.config)
 	if err != nil {
 		return nil, err
@@ -184,7 +184,7 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	if err != nil {
 		return err
 	}
-	machine.Release() // so that it is not mistaken for an empty store before recovery
+	machine.Release() // so that the machine is not mistaken for an empty store
 	h.machine.Store(machine)
 	id := h.store.Identity()
 	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: id.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
@@ -276,8 +276,8 @@ func (h *Host) Run(ctx context.Context) error {
 
 // serve starts the servers and the node, and blocks until the node stops or fails.
 func (h *Host) serve() error {
-	h.work.Go(func() { h.runReloader(h.ctx) })
-	h.work.Go(func() {
+	h.goroutines.Go(func() { h.runReloader(h.ctx) })
+	h.goroutines.Go(func() {
 		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers, h.metrics.peerConnections, h.metrics.peersRefused)); err != nil {
 			h.fail(fmt.Errorf("peer-address: %w", err))
 		}
@@ -321,7 +321,7 @@ func isClosed(c <-chan struct{}) bool {
 func (h *Host) startNode() error {
 	forming, cancel := context.WithCancel(h.ctx)
 	defer cancel()
-	h.work.Go(func() {
+	h.goroutines.Go(func() {
 		select {
 		case <-h.stopping:
 			cancel()
@@ -335,7 +335,7 @@ func (h *Host) startNode() error {
 	// disk.
 	var node *cluster.Node
 	recovered := make(chan error, 1)
-	h.work.Go(func() {
+	h.goroutines.Go(func() {
 		var err error
 		node, err = h.recover()
 		recovered <- err
@@ -355,11 +355,11 @@ func (h *Host) startNode() error {
 	h.watches.setMachine(h.Machine())
 	h.queue.open(l.tryTurn)
 	h.running.Store(true)
-	h.work.Go(func() { h.writer.run(h.ctx) })
-	h.work.Go(func() { l.run(h.ctx) })
-	h.work.Go(func() { h.watches.run(h.ctx, h.stopping) })
-	h.work.Go(func() { h.disk.run(h.ctx) })
-	h.work.Go(h.runTicker)
+	h.goroutines.Go(func() { h.writer.run(h.ctx) })
+	h.goroutines.Go(func() { l.run(h.ctx) })
+	h.goroutines.Go(func() { h.watches.run(h.ctx, h.stopping) })
+	h.goroutines.Go(func() { h.disk.run(h.ctx) })
+	h.goroutines.Go(h.runTicker)
 	h.updatePeers()
 	return nil
 }
@@ -440,7 +440,7 @@ func (h *Host) waitAndClose() error {
 	// Close the remaining connections. If a graceful stop timed out, drain has already logged that.
 	_ = h.server.Stop(stop)
 	h.transport.Close()
-	h.work.Wait()
+	h.goroutines.Wait()
 	h.flushTraces()
 	h.listeners.close()
 	return h.store.Close()

@@ -33,12 +33,12 @@ type identity struct {
 
 	mu             sync.Mutex
 	formed         bool
-	foundingDigest uint64 // see the function foundingDigest
+	foundingDigest uint64 // hash of the founding nodes; see the function foundingDigest
 	met            []transport.Met
 	// guests maps node ids to addresses. A guest is a node that knows this node as a member, but is
 	// not in this node's membership yet.
 	guests        map[uint64]string
-	guestsChanged bool // since the last takeGuestsChanged
+	guestsChanged bool // a guest was added or moved since takeGuestsChanged
 	// membership is the node's current one. It is the founding membership before recovery, and
 	// empty before formation or until a joining node has received one.
 	membership cluster.Membership
@@ -200,10 +200,12 @@ func (i *identity) verifyMember(h *transport.Hello) error {
 	return i.refuse(h, transport.RefusedUnknown, "it is not a member as far as node %d knows: add it first", i.own.Node)
 }
 
-// guestsMax bounds the number of guests.
+// guestsMax bounds the number of guests: nodes that know this node as a member, but are not in its
+// own membership yet.
 const guestsMax = cluster.MembersMax
 
-// addGuest stores a guest's address, so that this node can dial the guest to respond to it.
+// addGuest stores the address of a node that is not in this node's membership yet (a guest), so
+// that this node can dial it to respond.
 func (i *identity) addGuest(h *transport.Hello) {
 	if h.Address == "" || len(i.guests) >= guestsMax && i.guests[h.Node] == "" {
 		return
@@ -219,9 +221,9 @@ func (i *identity) addGuest(h *transport.Hello) {
 func (i *identity) takeGuestsChanged() bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	news := i.guestsChanged
+	changed := i.guestsChanged
 	i.guestsChanged = false
-	return news
+	return changed
 }
 
 func (i *identity) isConfigured(node uint64) bool {

@@ -25,8 +25,8 @@ type logWriter struct {
 	wake  chan struct{} // capacity 1
 
 	mu sync.Mutex
-	// appends is the next batch. cluster.Config.AppendsInflightMax bounds it, apart from small
-	// appends.
+	// appends is the next batch. cluster.Config.AppendsInflightMax bounds it on a leader, apart
+	// from appends without entries. On a follower, the leader's InflightMax does.
 	appends []cluster.Append
 }
 
@@ -52,8 +52,8 @@ func (w *logWriter) enqueue(appends []cluster.Append, compact uint64) {
 // run writes batches until ctx ends or a write fails. It seals the log on a graceful stop, and
 // after replica.SealNanos without a write.
 func (w *logWriter) run(ctx context.Context) {
-	quiet := time.NewTimer(replica.SealNanos)
-	defer quiet.Stop()
+	idle := time.NewTimer(replica.SealNanos)
+	defer idle.Stop()
 	var spare []cluster.Append
 	for {
 		select {
@@ -62,7 +62,7 @@ func (w *logWriter) run(ctx context.Context) {
 				w.seal()
 			}
 			return
-		case <-quiet.C:
+		case <-idle.C:
 			w.seal()
 			continue
 		case <-w.wake:
@@ -77,7 +77,7 @@ func (w *logWriter) run(ctx context.Context) {
 		}
 		clear(appends)
 		spare = appends
-		quiet.Reset(replica.SealNanos)
+		idle.Reset(replica.SealNanos)
 	}
 }
 
@@ -105,7 +105,9 @@ func (w *logWriter) groupCommit(appends []cluster.Append) error {
 	w.host.metrics.observeAppend(appends, w.host.Now()-began)
 	w.host.disk.onAppend()
 	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
-	if len(w.wake) > 0 { // the next write must not wait for a turn
+	// If more appends are waiting, leave the turn to the event loop, so that the next write starts
+	// at once.
+	if len(w.wake) > 0 {
 		w.host.queue.pushEvent(persisted)
 	} else {
 		w.host.queue.updateAndTurn(func(i *replica.Inbox) { i.Event(persisted) })

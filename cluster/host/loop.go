@@ -23,8 +23,8 @@ type Recorder interface {
 }
 
 // loop is the node's event loop. It steps the replica, and carries out the effects as a
-// replica.Driver. It makes no decisions about requests. turnMu is held during every turn and guards
-// the fields.
+// replica.Driver. It makes no decisions about requests. turnMu is held during every turn (one
+// iteration of the loop) and guards the fields.
 type loop struct {
 	host     *Host
 	replica  *replica.Replica
@@ -64,7 +64,8 @@ func (l *loop) run(ctx context.Context) {
 	l.abandon()
 }
 
-// tryTurn runs a turn on the caller's goroutine. It returns false if another turn is in progress.
+// tryTurn runs one iteration of the event loop on the caller's goroutine. It returns false if
+// another iteration is in progress.
 func (l *loop) tryTurn() bool {
 	if !l.turnMu.TryLock() {
 		return false

@@ -148,8 +148,8 @@ func (m *metrics) observeResponse(r *replica.Response, now int64) {
 			duration.Observe(seconds(now - r.Began))
 		}
 	}
-	// A handover is the stopping node's own request, and a backup is no read or write of keys, so
-	// neither counts as a rejection.
+	// The leader transfer of a graceful stop is the node's own request, and a backup is no read or
+	// write of keys, so neither counts as a rejection.
 	if !done && r.Kind != replica.HandOver && r.Kind != replica.Backup {
 		m.countRejection(&r.Reply)
 	}

@@ -72,8 +72,8 @@ func clusterLimits(c *Config) kv.Limits {
 func memoryBudget(c *Config, disk int64) uint64 {
 	data := c.KV.DataBytesMax
 	if c.MemoryLimit > 0 {
-		// An operator may allow more data than half of the memory, but that does not enlarge the
-		// budget.
+		// An operator may allow the data more than half of the memory, but that does not enlarge
+		// the budget.
 		data = min(data, c.MemoryLimit/2)
 	}
 	// The disk must hold the history four times: in two snapshots, in a third that is being

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	// peerEntriesMax bounds the members and the applicants, each. The entry with the oldest
-	// handshake is evicted first.
+	// peerEntriesMax bounds each list of a peerDirectory. The entry with the oldest handshake is
+	// evicted first.
 	peerEntriesMax = 4 * cluster.MembersMax
-	// applicantSilenceMax is how long after its last handshake an applicant is still reported. A
-	// running applicant connects every second.
+	// applicantSilenceMax is how long after its last handshake a node that waits to be added to the
+	// cluster (an applicant) is still reported. A running applicant connects every second.
 	applicantSilenceMax = 10 * time.Second
 )
 
@@ -34,16 +34,17 @@ type peerEntry struct {
 	lastSeen time.Time
 }
 
-// record stores the handshake of a member or, if member is false, of an applicant.
-func (a *peerDirectory) record(h *transport.Hello, member bool) {
+// record stores the addresses from a member's handshake or, if member is false, from that of a node
+// that is not a member yet.
+func (d *peerDirectory) record(h *transport.Hello, member bool) {
 	if max(len(h.Address), len(h.HTTP), len(h.GRPC), len(h.Etcd)) > cluster.AddressBytesMax {
 		return
 	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	list := &a.applicants
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	list := &d.applicants
 	if member {
-		list = &a.members
+		list = &d.members
 	}
 	others := slices.DeleteFunc(*list, func(known peerEntry) bool { return known.ID == h.Node })
 	*list = append(others[max(0, len(others)+1-peerEntriesMax):],
@@ -51,10 +52,10 @@ func (a *peerDirectory) record(h *transport.Hello, member bool) {
 }
 
 // EtcdAddress returns the address that a member advertised for etcd's clients, or "".
-func (a *peerDirectory) EtcdAddress(node uint64) string {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for _, known := range a.members {
+func (d *peerDirectory) EtcdAddress(node uint64) string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, known := range d.members {
 		if known.ID == node {
 			return known.etcd
 		}
@@ -63,10 +64,10 @@ func (a *peerDirectory) EtcdAddress(node uint64) string {
 }
 
 // Applicant returns the node that recently tried to connect from peerAddress and is not a member.
-func (a *peerDirectory) Applicant(peerAddress string) (cluster.Member, bool) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for _, known := range slices.Backward(a.applicants) {
+func (d *peerDirectory) Applicant(peerAddress string) (cluster.Member, bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, known := range slices.Backward(d.applicants) {
 		if known.Peer == peerAddress && known.HTTP != "" && known.GRPC != "" && time.Since(known.lastSeen) < applicantSilenceMax {
 			return known.Member, true
 		}

@@ -105,10 +105,10 @@ func (q *queue) update(put func(*replica.Inbox)) {
 	q.signal()
 }
 
-// updateAndTurn is like update, but runs the turn on the caller's goroutine if it can, because
-// waking the loop's thread costs more than a small turn. The caller must hold no lock, and should
-// be about to sleep. If client requests are waiting, the turn is left to the loop, which is
-// batching them in gather.
+// updateAndTurn is like update, but runs one iteration of the event loop (a turn) on the caller's
+// goroutine if it can, because waking the loop's thread costs more than a small turn. The caller
+// must hold no lock, and should have nothing else to do. If client requests are waiting, the turn
+// is left to the loop, which is batching them in gather.
 func (q *queue) updateAndTurn(put func(*replica.Inbox)) {
 	q.mu.Lock()
 	put(&q.inbox)
@@ -140,8 +140,9 @@ func (q *queue) answer(replies []cluster.Reply) {
 	})
 }
 
-// tick marks a tick as due. Unlike updateAndTurn it runs the turn even if requests are waiting,
-// because on a busy node the loop may not be scheduled for a while, and heartbeats must be sent.
+// tick marks a Raft tick as due, and runs the event loop on the caller's goroutine if it can.
+// Unlike updateAndTurn it does so even if requests are waiting, because on a busy node the loop may
+// not be scheduled for a while, and heartbeats must be sent.
 func (q *queue) tick() {
 	q.mu.Lock()
 	q.inbox.Tick()
@@ -179,10 +180,10 @@ func (q *queue) take(spare replica.Batch, answered int) replica.Batch {
 }
 
 // readInbox reads a value from the inbox under the queue's lock.
-func readInbox[T any](q *queue, number func(*replica.Inbox) T) T {
+func readInbox[T any](q *queue, read func(*replica.Inbox) T) T {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	return number(&q.inbox)
+	return read(&q.inbox)
 }
 
 // unanswered returns the number of admitted requests without a response.

@@ -69,8 +69,9 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 		TailBytes: int64(c.Raft.TailBytes),
 	}
 	if o.TailBytes == 0 {
-		// During startup the tail is in memory together with the state machine and all entries
-		// after the snapshot, so limit it to a fraction of the data limit.
+		// During startup, the entries before the snapshot that are kept for slow followers are in
+		// memory together with the state machine and all later entries. So limit them to a fraction
+		// of the data limit.
 		const dataPart = 16
 		o.TailBytes = min(storage.Options{}.WithDefaults().TailBytes, int64(c.KV.DataBytesMax)/dataPart)
 	}

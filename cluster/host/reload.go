@@ -49,9 +49,9 @@ func (w *fileWatcher) stamps() []fileStamp {
 // because a certificate and its key are not replaced at the same moment.
 func (w *fileWatcher) poll() (read bool, err error) {
 	now := w.stamps()
-	still := slices.Equal(now, w.lastSeen)
+	stable := slices.Equal(now, w.lastSeen)
 	w.lastSeen = now
-	if !still || slices.Equal(now, w.lastLoaded) {
+	if !stable || slices.Equal(now, w.lastLoaded) {
 		return false, nil
 	}
 	w.lastLoaded = now

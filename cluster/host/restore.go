@@ -43,7 +43,8 @@ func (c Content) Warning(config Config) string {
 // ErrDirectoryUsed is returned by Restore for a directory that already belongs to a node.
 var ErrDirectoryUsed = errors.New("it is a node's already: name another data directory, or move this one away")
 
-// AgainError reports that Restore's argument again would make revisions too large for JSON clients.
+// AgainError reports that Restore's argument again, the number of earlier restores, would make
+// revisions too large for JSON clients.
 type AgainError struct{ Again, Most uint64 }
 
 func (e *AgainError) Error() string {

@@ -35,7 +35,7 @@ var errSaveAborted = errors.New("the snapshot was given up for a received one")
 func (h *Host) saveSnapshot(s *kv.Snapshot) {
 	job := &saveJob{done: make(chan struct{})}
 	h.lastSave = job
-	h.work.Go(func() {
+	h.goroutines.Go(func() {
 		defer close(job.done)
 		meta, began := s.Meta(), time.Now()
 		mark := cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}
@@ -53,8 +53,8 @@ func (h *Host) saveSnapshot(s *kv.Snapshot) {
 			h.log.Error("snapshot not written", "index", mark.Index, "error", err.Error())
 			h.failIfStoreFailed()
 			h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
-			// This comes last, because the node must learn of the failure before the disk policy's
-			// reaction.
+			// Inform the disk policy last. It may ask for another snapshot at once, and the node
+			// must learn of this failure first.
 			h.disk.onSnapshotFailed(err, max(bytes, size))
 			return
 		}
@@ -130,7 +130,7 @@ func (p *transferProgress) add(n int) {
 // sendSnapshot streams the snapshot of a MsgSnap to its recipient on a new goroutine, and reports
 // the result to the replica. The event loop calls it.
 func (h *Host) sendSnapshot(m *raftpb.Message) {
-	h.work.Go(func() {
+	h.goroutines.Go(func() {
 		header := transport.SnapshotHeader{Message: m}
 		began := time.Now()
 		bytes, err := h.streamSnapshot(header)
@@ -239,7 +239,7 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 func (h *Host) installSnapshot(mark cluster.SnapshotMark) {
 	old, saving := h.machine.Load(), h.lastSave
 	h.snapshotSlot.setAccepted(mark)
-	h.work.Go(func() {
+	h.goroutines.Go(func() {
 		h.installMu.Lock()
 		defer h.installMu.Unlock()
 		if !h.snapshotSlot.shouldInstall(mark) {

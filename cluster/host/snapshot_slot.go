@@ -20,19 +20,19 @@ type snapshotSlot struct {
 // acquire takes the slot for a snapshot from the leader of term, until end is called. A transfer
 // from an earlier leader is cancelled first. cancel must end the caller's own transfer soon, in
 // case a later leader needs the slot. ok is false if another transfer keeps the slot.
-func (i *snapshotSlot) acquire(term uint64, cancel func()) (end func(), ok bool) {
+func (s *snapshotSlot) acquire(term uint64, cancel func()) (end func(), ok bool) {
 	timeout := time.After(replica.ResendNanos)
 	for {
-		i.mu.Lock()
-		place := i.policy.Receive(term)
+		s.mu.Lock()
+		place := s.policy.Receive(term)
 		if place == replica.Taken {
-			i.cancel, i.released = cancel, make(chan struct{})
+			s.cancel, s.released = cancel, make(chan struct{})
 		}
-		stop, ended := i.cancel, i.released
-		i.mu.Unlock()
+		stop, ended := s.cancel, s.released
+		s.mu.Unlock()
 		switch place {
 		case replica.Taken:
-			return i.release, true
+			return s.release, true
 		case replica.Busy:
 			return nil, false
 		}
@@ -45,23 +45,23 @@ func (i *snapshotSlot) acquire(term uint64, cancel func()) (end func(), ok bool)
 	}
 }
 
-func (i *snapshotSlot) release() {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	i.policy.Received()
-	close(i.released)
+func (s *snapshotSlot) release() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.policy.Received()
+	close(s.released)
 }
 
 // setAccepted records the snapshot that Raft has accepted.
-func (i *snapshotSlot) setAccepted(mark cluster.SnapshotMark) {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	i.policy.Install(mark)
+func (s *snapshotSlot) setAccepted(mark cluster.SnapshotMark) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.policy.Install(mark)
 }
 
 // shouldInstall reports whether mark is still the most recently accepted snapshot.
-func (i *snapshotSlot) shouldInstall(mark cluster.SnapshotMark) bool {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	return i.policy.Installs(mark)
+func (s *snapshotSlot) shouldInstall(mark cluster.SnapshotMark) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.policy.Installs(mark)
 }

@@ -27,7 +27,8 @@ func (s *stageTracker) onStep(e *cluster.Effects, commit uint64, began time.Time
 	defer s.mu.Unlock()
 	if commit > s.commit {
 		s.commit = commit
-		s.committed.add(commit, began) // the step's input already implied the commit
+		// the commit followed from input that arrived before the step
+		s.committed.add(commit, began)
 	}
 	if last := lastIndex(e.Appends); last > 0 {
 		s.appended.add(last, time.Now())

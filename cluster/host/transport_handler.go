@@ -24,8 +24,8 @@ func (p transportHandler) Hello(target uint64) transport.Hello {
 	h := p.identity.hello(target)
 	h.Etcd, h.MemoryBytes = p.etcdAddresses()[p.config.Node], p.memoryBytes
 	if m := p.Machine(); m != nil {
-		// This refuses, with a clear error, any release that can't apply what is already in the
-		// log.
+		// Require the state's version of every peer. The handshake then refuses, with a clear
+		// error, any release that can't apply what is already in the log.
 		h.Commands.Oldest = m.Version()
 	}
 	return h
@@ -47,17 +47,17 @@ func (p transportHandler) Verify(h transport.Hello) error {
 		p.queue.pushEvent(cluster.Event{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes})
 		p.queue.pushEvent(cluster.Event{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest})
 		if p.identity.takeGuestsChanged() {
-			// Not on this goroutine: updatePeers may close a link that is waiting for this call to
-			// return.
-			p.work.Go(p.updatePeers)
+			// Update the peers on another goroutine, because updatePeers may close a link that is
+			// waiting for this call to return.
+			p.goroutines.Go(p.updatePeers)
 		}
 	}
 	return err
 }
 
-// Refused stops this node if a peer has permanently refused it, in two cases. A node without a
-// membership is refused for its instance: it has lost its directory. Or the node was removed, which
-// is final since ids are never reused.
+// Refused stops this node if a peer has permanently refused it. That happens in two cases. Either
+// this node has no membership and is refused for its instance, which means that it has lost its
+// directory. Or it was removed from the cluster, which is final since ids are never reused.
 func (p transportHandler) Refused(peer uint64, r *transport.Refusal) {
 	if r.Node != p.config.Node {
 		return

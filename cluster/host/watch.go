@@ -47,10 +47,10 @@ func (w *watchDispatcher) cancelAll(stopped bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.stopped = w.stopped || stopped
-	for id, one := range w.watchers {
+	for id, watcher := range w.watchers {
 		w.hub.Cancel(id)
-		one.stopped = stopped
-		close(one.batches)
+		watcher.stopped = stopped
+		close(watcher.batches)
 	}
 	clear(w.watchers)
 	w.hasWatchers.Store(false)
@@ -155,11 +155,11 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	if err := w.hub.Subscribe(w.lastID, r); err != nil {
 		return nil, err
 	}
-	begun := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: r.From}
-	w.watchers[begun.id] = begun
+	created := &watcher{dispatcher: w, id: w.lastID, batches: make(chan *watch.Batch, 1), next: r.From}
+	w.watchers[created.id] = created
 	w.hasWatchers.Store(true)
 	w.signal()
-	return begun, nil
+	return created, nil
 }
 
 // checkResume refuses to resume a watch that began on another cluster. The caller must have done a
@@ -176,8 +176,8 @@ func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
 	if check() == nil {
 		return nil
 	}
-	// The published membership may be stale, because a turn publishes it after answering its reads.
-	// After another read it is current.
+	// The published membership may be stale, because the event loop publishes it after it has
+	// answered the reads of an iteration. After another read it is current.
 	if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
 		return err
 	}
@@ -234,10 +234,10 @@ func (w *watcher) Close() {
 	})
 }
 
-// updateHub runs what on the hub under the lock, and wakes the dispatcher if what returns true.
-func (w *watchDispatcher) updateHub(what func(*watch.Hub) (step bool)) {
+// updateHub runs update on the hub under the lock, and wakes the dispatcher if update returns true.
+func (w *watchDispatcher) updateHub(update func(*watch.Hub) (step bool)) {
 	w.mu.Lock()
-	step := what(w.hub)
+	step := update(w.hub)
 	w.mu.Unlock()
 	if step {
 		w.signal()

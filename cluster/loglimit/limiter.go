@@ -13,21 +13,20 @@ type Limiter struct {
 	Lines int
 
 	mu sync.Mutex
-	// about is the subject of the last line.
-	about      string
+	// subject identifies what the last line was about.
+	subject    string
 	since      time.Time // start of the period
 	written    int       // lines admitted in this period
 	suppressed int
 }
 
 // Admit reports whether a line may be written now and, if so, how many lines were suppressed since
-// the last admitted one. A line whose subject about differs from the previous line's starts a new
-// period.
-func (l *Limiter) Admit(now time.Time, about string) (suppressed int, ok bool) {
+// the last admitted one. A line whose subject differs from the previous line's starts a new period.
+func (l *Limiter) Admit(now time.Time, subject string) (suppressed int, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if about != l.about || l.written == 0 || now.Sub(l.since) >= l.Every {
-		l.about, l.since, l.written = about, now, 0
+	if subject != l.subject || l.written == 0 || now.Sub(l.since) >= l.Every {
+		l.subject, l.since, l.written = subject, now, 0
 	}
 	if l.written >= max(l.Lines, 1) {
 		l.suppressed++

@@ -11,14 +11,13 @@ import (
 const BackupsMax = 2
 
 // requestBackup refuses the canceled backups, and asks the node to start the oldest remaining one
-// whose index is applied. It runs last in a turn, so that the request is still open during the
-// Step.
-func (r *Replica) requestBackup(givenUp []any) {
+// whose index is applied. Turn calls it last, so that the request is still open during the Step.
+func (r *Replica) requestBackup(canceled []any) {
 	applied, asked := r.node.Marks().Applied, false
 	r.backups = slices.DeleteFunc(r.backups, func(id uint64) bool {
 		switch e := r.requests.get(id); {
 		case e == nil: // it has had a response, or its deadline has passed
-		case slices.Contains(givenUp, e.Owner):
+		case slices.Contains(canceled, e.Owner):
 			r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled})
 		case r.stopping:
 			r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping})

@@ -15,7 +15,7 @@ import (
 // (see storage.Store.Measure) and calls Observe every DiskNanos, and after each maintenance of the
 // log.
 type DiskPolicy struct {
-	// low and tight are those of the last storage.Space that was observed.
+	// low and tight are storage.Space.Low and Tight of the last measurement.
 	low, tight bool
 	// retryBelowBytes is the size below which a snapshot is retried at once, without the node's
 	// backoff, when there is space for it. It is 0 unless the last snapshot failed for lack of

@@ -12,8 +12,8 @@ type Effects struct {
 	// Node holds the node's own effects, which CarryOut also carries out. It ignores Node.Replies:
 	// each has become a Response, or its request is being retried.
 	Node cluster.Effects
-	// Unused lists the received snapshots that the node did not accept. The file of an accepted
-	// snapshot is kept until its mark is in the log.
+	// Unused lists the received snapshots that the node did not accept, whose files the driver can
+	// release. The file of an accepted snapshot is kept until the log records that snapshot.
 	Unused      []cluster.SnapshotMark
 	Forwards    []Forward
 	Withdrawals []Withdrawal

@@ -7,16 +7,16 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ReceivedBytesMax bounds the raft messages that wait for a turn. Further messages are dropped,
-// which raft tolerates like packet loss.
+// ReceivedBytesMax bounds the raft messages that wait for the next turn of the event loop. Further
+// messages are dropped, which raft tolerates like packet loss.
 const ReceivedBytesMax = 128 << 20
 
-// turnWorkMax bounds the requests of one turn, in the unit of kv.Machine.Work: 2,048 small ones, or
-// two large transactions. The node checks each command, and a turn with all the requests that
-// the limits admit would delay ticks and heartbeats.
+// turnWorkMax bounds the requests of one turn of the event loop, in the unit of kv.Machine.Work:
+// 2,048 small ones, or two large transactions. The node checks each command, and a turn with all
+// the requests that the limits admit would delay ticks and heartbeats.
 const turnWorkMax = 256 * kv.KeyWork
 
-// Batch is the input of one turn.
+// Batch is the input of one turn, that is, one iteration of the driver's event loop.
 type Batch struct {
 	Events   []cluster.Event
 	Requests []Request
@@ -37,8 +37,8 @@ func (b *Batch) reset() {
 	*b = Batch{Events: b.Events[:0], Requests: b.Requests[:0], Answers: b.Answers[:0], canceledBackups: b.canceledBackups[:0]}
 }
 
-// Inbox is the bounded queue of input for the next turn. It refuses requests until Open is called.
-// It is not safe for concurrent use.
+// Inbox is the bounded queue of input for the next turn of the event loop. It refuses requests
+// until Open is called. It is not safe for concurrent use.
 type Inbox struct {
 	batch   Batch
 	backups int // backups that were admitted and have not ended; at most BackupsMax
@@ -102,7 +102,7 @@ func (i *Inbox) GiveUp(owner any) {
 }
 
 // BackupEnded frees the slot of a backup. The driver calls it once for each admitted backup, when
-// that was refused or its file is closed.
+// the backup was refused or its file is closed.
 func (i *Inbox) BackupEnded() { i.backups-- }
 
 // Event queues an event for the node.

@@ -36,10 +36,12 @@ type Replica struct {
 	role            cluster.Role
 	waiting         []uint64 // requests that wait for a leader; see forward.go
 	leaderlessSince int64    // when the last known leader was lost; 0 if there is one, or never was
-	dispatchDue     bool     // run dispatchWaiting: the role changed, or it left requests
-	stopping        bool
-	snapshots       snapshotSender
-	backups         []uint64 // requests that wait for the machine to be frozen
+	// dispatchDue is true if dispatchWaiting must run: the role has changed, or its last call left
+	// requests for the next turn.
+	dispatchDue bool
+	stopping    bool
+	snapshots   snapshotSender
+	backups     []uint64 // requests that wait for the machine to be frozen
 
 	// checkKeepAlives is set while a keep-alive may have lost its leader; see keepalive.go.
 	checkKeepAlives bool
@@ -233,6 +235,7 @@ func (r *Replica) respond(id uint64, e *openRequest, reply cluster.Reply) {
 	r.requests.release(id)
 }
 
+// finish emits the response to a request, without touching the table.
 func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
 	r.effects.Responses = append(r.effects.Responses, Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
 }

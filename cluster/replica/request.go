@@ -9,12 +9,16 @@ import (
 type Kind uint8
 
 const (
-	Write Kind = iota + 1 // Command is proposed
+	// Write proposes Request.Command.
+	Write Kind = iota + 1
 	// Read is a linearizable read. Once it is Done, the driver reads from the machine.
 	Read
-	ChangeMember // Change is proposed
-	Transfer     // a leader transfer to Peer, or to the best voter if Peer is 0
-	HandOver     // the leader transfer of a stopping node; see Inbox.Stop
+	// ChangeMember proposes Request.Change.
+	ChangeMember
+	// Transfer transfers leadership to Request.Peer, or to the best voter if that is 0.
+	Transfer
+	// HandOver is the leader transfer of a stopping node; see Inbox.Stop.
+	HandOver
 	// Backup requests this node's state at Index or later; see Response.Backup.
 	Backup
 )
@@ -43,7 +47,7 @@ type Response struct {
 	Reply     cluster.Reply
 	Began     int64                // when the replica accepted the request; 0 if it never did
 	Forwarded bool                 // the last attempt was forwarded to another node
-	Snapshot  cluster.SnapshotMark // of a Backup
+	Snapshot  cluster.SnapshotMark // index and term of the state in Backup
 	// Backup is the frozen state for a Backup request that is Done. The driver writes it to a file,
 	// aborts that on Install as it does for a snapshot, and in every case reports
 	// cluster.EventBackupWritten.

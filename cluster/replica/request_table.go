@@ -5,6 +5,7 @@ import "github.com/lockstepdb/lockstep/cluster"
 // openRequest is a request that has no response yet.
 type openRequest struct {
 	Request
+	// generation counts the uses of this slot, and is the high half of the request's id.
 	generation   uint32
 	used         bool
 	canceled     bool         // its cancellation has been requested
@@ -20,7 +21,8 @@ type openRequest struct {
 // the slot, and the high 32 bits the slot's generation. The table grows to the peak number of open
 // requests, which the Inbox limits.
 type requestTable struct {
-	blocks []*[tableBlock]openRequest // growing a single slice would copy megabytes in one turn
+	// fixed blocks, because growing one slice would copy megabytes
+	blocks []*[tableBlock]openRequest
 	length uint32
 	free   []uint32
 	used   int

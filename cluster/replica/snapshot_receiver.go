@@ -5,7 +5,7 @@ import "github.com/lockstepdb/lockstep/cluster"
 // SnapshotReceiver arbitrates between incoming snapshots. Only one is received at a time, and only
 // the one that the node accepted last is installed. The zero value is ready to use.
 type SnapshotReceiver struct {
-	term       uint64 // of the leader whose snapshot is being received, or 0
+	term       uint64 // term of the leader whose snapshot is being received, or 0
 	installing cluster.SnapshotMark
 }
 

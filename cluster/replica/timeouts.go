@@ -6,7 +6,8 @@ const (
 	HandOverNanos = 2_000_000_000
 	// StopNanos bounds a graceful stop, unless the configuration says otherwise.
 	StopNanos = 10_000_000_000
-	// SealNanos is the time without a write after which the log is sealed.
+	// SealNanos is the idle time after which the log is sealed, so that recovery can tell damage to
+	// the last write from a torn write; see storage.Store.Seal.
 	SealNanos = 1_000_000_000
 	// DiskNanos is the interval between two measurements of free disk space.
 	DiskNanos = 1_000_000_000

@@ -84,7 +84,7 @@ func Restore(fsys vfs.FS, dir string, id Identity, mark cluster.SnapshotMark, wr
 		if err != nil {
 			return err
 		}
-		w, err := (&Store{fs: fsys, dir: dir, o: o, owner: id.owner()}).CreateSnapshot(mark)
+		w, err := (&Store{fs: fsys, dir: dir, options: o, owner: id.owner()}).CreateSnapshot(mark)
 		if err != nil {
 			return err
 		}

@@ -24,8 +24,8 @@ func (s *Store) Compact(index uint64) error {
 	if !s.log.ready {
 		panic("storage: Compact before Recover")
 	}
-	s.compacting.Lock()
-	defer s.compacting.Unlock()
+	s.compactMu.Lock()
+	defer s.compactMu.Unlock()
 	_, _ = s.CheckSpace()
 	tight := s.Tight()
 	limit := s.compactLimit(index, tight)
@@ -52,7 +52,7 @@ func (s *Store) compactLimit(index uint64, tight bool) uint64 {
 	if index > newest.mark.Index {
 		panic(fmt.Sprintf("storage: compaction to %d, but the newest durable snapshot is %d", index, newest.mark.Index))
 	}
-	if kept := s.usableSnapshots(); !tight && len(kept) > 1 && s.o.SnapshotsKept > 1 {
+	if kept := s.usableSnapshots(); !tight && len(kept) > 1 && s.options.SnapshotsKept > 1 {
 		index = min(index, kept[len(kept)-2].mark.Index)
 	}
 	return index
@@ -74,8 +74,9 @@ func (s *Store) untrackSegment(seg *segment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.segments = s.segments[1:]
-	// The last entry in the next segment's checkpoint would be the wrong index: a snapshot mark in
-	// the next segment may have invalidated that entry.
+	// Compute the dropped index from this segment. The last entry in the next segment's checkpoint
+	// would be the wrong index, because a snapshot mark in the next segment may have invalidated
+	// that entry.
 	index := min(seg.indexMax, s.durableState.last.index)
 	s.durableState.dropTo(index)
 	s.droppedIndex = max(s.droppedIndex, index)
@@ -87,7 +88,7 @@ func (s *Store) dropSegment(seg *segment, tight bool) error {
 	s.mu.Lock()
 	enough := len(s.spares) >= spareSegmentsMax
 	s.mu.Unlock()
-	if seg.bytes != s.o.SegmentBytes || tight || enough {
+	if seg.bytes != s.options.SegmentBytes || tight || enough {
 		if err := s.fs.Remove(seg.path); err != nil {
 			return &FailedError{Op: "remove", File: seg.path, Err: err}
 		}

@@ -9,8 +9,8 @@ import (
 	"syscall"
 )
 
-// spaceMonitor decides whether free disk space is low, with hysteresis. All code asks this one
-// place, so that the answers are consistent.
+// spaceMonitor decides whether free disk space is low, with hysteresis. It is the only place that
+// decides this, so that all parts of the store agree.
 type spaceMonitor struct {
 	reserve int64 // space is low below this many free bytes; 0: no reserve
 	// margin is how much more than reserve must be free for space to stop being low. It is at least
@@ -18,7 +18,7 @@ type spaceMonitor struct {
 	margin int64
 	full   bool // the last attempt to prepare a segment hit a full disk
 	low    bool
-	free   int64 // bytes at the last measurement
+	free   int64 // free bytes at the last measurement
 }
 
 func newSpaceMonitor(o Options) spaceMonitor {
@@ -102,11 +102,11 @@ func (s *Store) isTight(size int64) bool {
 func (s *Store) SnapshotFreesSpace(index uint64, size int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	room := s.freeForSnapshot() + s.reclaimableBytes()
+	available := s.freeForSnapshot() + s.reclaimableBytes()
 	if !s.space.low {
-		room -= s.space.reserve
+		available -= s.space.reserve
 	}
-	if newest, _ := s.newestSnapshot(); !s.isTight(size) || index <= newest.mark.Index || size > room {
+	if newest, _ := s.newestSnapshot(); !s.isTight(size) || index <= newest.mark.Index || size > available {
 		return false
 	}
 	var freed int64
@@ -119,7 +119,7 @@ func (s *Store) SnapshotFreesSpace(index uint64, size int64) bool {
 	for _, f := range s.usableSnapshots() {
 		freed += f.bytes
 	}
-	return freed >= size+max(s.o.SegmentBytes, size/snapshotGainDivisor)
+	return freed >= size+max(s.options.SegmentBytes, size/snapshotGainDivisor)
 }
 
 // Space is the result of Store.Measure.
@@ -144,25 +144,25 @@ var ErrNoRoom = errors.New("has no room")
 // segment. A snapshot that does not fit would fill the disk and then be removed. While space is
 // low, MakeRoom halves the prepared segment if that frees enough. It is safe for concurrent use.
 func (s *Store) MakeRoom(size int64) error {
-	s.preparing.Lock()
-	defer s.preparing.Unlock()
+	s.prepareMu.Lock()
+	defer s.prepareMu.Unlock()
 	if _, err := s.CheckSpace(); err != nil {
 		return nil // the free space is unknown, so let the write try
 	}
 	s.mu.Lock()
-	next, room, lent := s.next, s.freeForSnapshot(), s.reclaimableBytes()
+	next, free, reclaimable := s.next, s.freeForSnapshot(), s.reclaimableBytes()
 	s.mu.Unlock()
 	switch {
-	case size <= room:
+	case size <= free:
 		return nil
-	case size > room+lent:
-		return fmt.Errorf("storage: a snapshot of about %d bytes %w: next to the log, %d are free on the disk", size, ErrNoRoom, max(room, 0))
+	case size > free+reclaimable:
+		return fmt.Errorf("storage: a snapshot of about %d bytes %w: next to the log, %d are free on the disk", size, ErrNoRoom, max(free, 0))
 	}
-	if err := next.file.Truncate(next.bytes - lent); err != nil {
+	if err := next.file.Truncate(next.bytes - reclaimable); err != nil {
 		return s.fail(&FailedError{Op: "truncate", File: next.path, Err: err})
 	}
 	s.mu.Lock()
-	next.bytes -= lent
+	next.bytes -= reclaimable
 	s.mu.Unlock()
 	return nil
 }
@@ -177,13 +177,13 @@ func (s *Store) freeForSnapshot() int64 {
 	case s.space.full:
 		return free - free/4 // the next segments will be small
 	}
-	return free - s.o.SegmentBytes
+	return free - s.options.SegmentBytes
 }
 
 // reclaimableBytes returns how many bytes MakeRoom may take from the prepared segment. The caller
 // holds s.mu.
 func (s *Store) reclaimableBytes() int64 {
-	if !s.space.low || s.next == nil || s.next.bytes < s.o.SegmentBytes {
+	if !s.space.low || s.next == nil || s.next.bytes < s.options.SegmentBytes {
 		return 0
 	}
 	return s.next.bytes / 2

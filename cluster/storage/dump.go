@@ -22,13 +22,13 @@ type DumpOptions struct {
 // corruption. Corruption is printed; the returned error is from reading the directory or writing to
 // w.
 func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
-	d := &dumper{fs: fsys, dir: dir, o: o, w: w}
+	d := &dumper{fs: fsys, dir: dir, options: o, w: w}
 	id, err := readIdentity(fsys, dir)
 	if err != nil {
 		return err
 	}
 	d.printf("cluster %q node %d instance %x\n", id.Cluster, id.Node, id.Instance[:])
-	r := &recovery{fs: fsys, dir: dir, owner: id.owner(), o: Options{TailBytes: 1}}
+	r := &recovery{fs: fsys, dir: dir, owner: id.owner(), options: Options{TailBytes: 1}}
 	if err := r.listSegments(); err != nil {
 		d.printf("log: %v\n", err)
 	}
@@ -36,18 +36,18 @@ func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
 	for _, seq := range r.sequences {
 		d.printSegment(r, seq)
 	}
-	d.printRecovery(&recovery{fs: fsys, dir: dir, owner: id.owner(), o: r.o})
+	d.printRecovery(&recovery{fs: fsys, dir: dir, owner: id.owner(), options: r.options})
 	return d.err
 }
 
 // dumper holds the state of one Dump.
 type dumper struct {
-	fs   vfs.FS
-	dir  string
-	o    DumpOptions
-	w    io.Writer
-	ends map[uint64]int64 // end offset of each segment, from its successor's link
-	err  error            // first error of writing to w or reading the directory
+	fs      vfs.FS
+	dir     string
+	options DumpOptions
+	w       io.Writer
+	ends    map[uint64]int64 // end offset of each segment, from its successor's link
+	err     error            // first error of writing to w or reading the directory
 }
 
 func (d *dumper) printf(format string, args ...any) {
@@ -125,7 +125,7 @@ func (d *dumper) printFrame(seq uint64, off int64, h frameHeader, rec decodedRec
 	d.printf("\n")
 	rec.eachEntry(func(e rawEntry) bool {
 		d.printf("    %d/%d %v bytes %d", e.index, e.term, e.kind, len(e.data))
-		if n := min(d.o.DataBytes, len(e.data)); n > 0 {
+		if n := min(d.options.DataBytes, len(e.data)); n > 0 {
 			d.printf(" %s", hex.EncodeToString(e.data[:n]))
 		}
 		d.printf("\n")
@@ -135,7 +135,7 @@ func (d *dumper) printFrame(seq uint64, off int64, h frameHeader, rec decodedRec
 
 // printRecovery prints the result that Recover would have.
 func (d *dumper) printRecovery(r *recovery) {
-	err := r.analyse()
+	err := r.analyze()
 	for _, m := range r.snapshots {
 		d.printf("snapshot %s\n", path.Join(snapshotDir, snapshotName(m)))
 	}

@@ -16,7 +16,7 @@ var ErrClosed = errors.New("storage: the store is closed")
 type CorruptionError struct {
 	File    string // path
 	Segment uint64 // sequence number; 0 if the file is not a segment
-	Offset  int64  // of the damage in the file
+	Offset  int64  // position of the damage in the file
 	Reason  string
 }
 
@@ -51,8 +51,8 @@ func (e *IdentityError) Error() string {
 }
 
 // FailedError reports a failed file operation, such as a write, an fsync, or a write to a full
-// disk. If it has stopped the store, every later change returns the same error, and the writes
-// since the last successful sync are in doubt until the next Recover.
+// disk. If the failure has stopped the store, every later change returns the same error, and the
+// writes since the last successful sync are in doubt until the next Recover.
 type FailedError struct {
 	Op   string // write, sync, create, ...
 	File string

@@ -9,13 +9,14 @@ import (
 )
 
 // foundedPrefix begins the name of an empty marker file, such as FOUNDED-4. The file records that
-// the node founded an empty cluster, and with which version of the replicated state. This is not a
-// line of the identity file because earlier releases refuse unknown lines, and they must be able to
-// open the directory until the cluster has switched to that version.
+// the node bootstrapped an empty cluster, and with which version of the replicated state. The
+// version is not a line of the identity file because earlier releases refuse unknown lines, and
+// they must be able to open the directory until the cluster has switched to that version.
 const foundedPrefix = "FOUNDED-"
 
 // foundersPrefix begins the name of an empty marker file, such as FOUNDERS-4. The file records the
-// newest version of the replicated state that all founding nodes supported at the founding.
+// newest version of the replicated state that all founding nodes supported when they bootstrapped
+// the cluster.
 const foundersPrefix = "FOUNDERS-"
 
 // SetFoundingVersion durably records the version of the replicated state to which the cluster will

@@ -79,10 +79,11 @@ var le = binary.LittleEndian
 // frameHeader is the decoded header of a frame; see frameHeaderBytes for the layout.
 type frameHeader struct {
 	payloadCRC uint32
-	length     uint32 // of the payload, without padding
+	length     uint32 // bytes of payload, without padding
 	kind       frameKind
 	parts      frameParts
-	durable    int64
+	// durable is the offset below which the segment was on disk before this frame was written.
+	durable int64
 }
 
 // bytes returns the length of the frame, including header and padding.
@@ -127,7 +128,8 @@ func decodeFrameHeader(b []byte, seed uint32, offset, space int64) (h frameHeade
 		parts:      frameParts(b[13]),
 		durable:    int64(le.Uint64(b[16:])),
 	}
-	// The cheap checks come first, because the search after a torn frame tries every multiple of 8.
+	// The cheap checks come first, because recovery calls this at every multiple of 8 when it
+	// searches the bytes after a torn frame.
 	if h.kind == 0 && h.length == 0 && le.Uint32(b) == 0 {
 		return h, "no frame"
 	}
@@ -149,7 +151,7 @@ type record struct {
 	mark      cluster.SnapshotMark
 	hardState cluster.HardState
 	entries   []*raftpb.Entry
-	lost      bool // see cluster.Append.Lost
+	lost      bool // the commit index is beyond the log; see cluster.Append.Lost
 }
 
 func (r record) payloadBytes() int64 {

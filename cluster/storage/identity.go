@@ -27,7 +27,7 @@ const (
 )
 
 // Identity states which node of which cluster owns a directory. It is fixed at creation, except for
-// the fields about the cluster's formation: Met, Formed and Founding.
+// the fields about bootstrapping the cluster: Met, Formed and Founding.
 type Identity struct {
 	Cluster  string // the cluster's name, 1..128 bytes
 	Node     uint64 // not 0
@@ -51,7 +51,8 @@ type Identity struct {
 	Founding cluster.Membership
 }
 
-// Met is a founding node and the instance that it presented in its first handshake.
+// Met is a founding node and the instance (the random id of its data directory) that it presented
+// in its first handshake.
 type Met struct {
 	Node     uint64
 	Instance cluster.Instance

@@ -16,8 +16,8 @@ type entrySpan struct {
 }
 
 const (
-	// spanBytesMax bounds the size of a span. Smaller spans take more memory, and larger ones cause
-	// more needless reading.
+	// spanBytesMax bounds the bytes of frames in an entrySpan. Smaller spans take more memory, and
+	// larger ones make recovery read more entries that it does not need.
 	spanBytesMax = 1 << 20
 	// dataBlockBytes is the size of an allocation that the data of small entries shares. A single
 	// retained entry keeps that much memory alive.
@@ -73,7 +73,7 @@ func (s entrySpans) firstToLoad(index uint64, bytes int64) uint64 {
 // of those at or below it.
 func (r *recovery) loadEntries() ([]*raftpb.Entry, error) {
 	var l entryLoader
-	l.from = r.spans.firstToLoad(r.snapshot.Index, r.o.TailBytes)
+	l.from = r.spans.firstToLoad(r.snapshot.Index, r.options.TailBytes)
 	for _, sp := range r.spans {
 		if sp.last >= l.from {
 			l.bytes += sp.end - sp.from
@@ -115,7 +115,7 @@ func (r *recovery) loadSpan(l *entryLoader, sp entrySpan) error {
 type entryLoader struct {
 	// from is the first index to load.
 	from    uint64
-	bytes   int64 // of the frames that are not loaded yet
+	bytes   int64 // size of the frames that are not loaded yet
 	entries []*raftpb.Entry
 	owned   []ownedEntry // the unused rest of the current block of entries
 	block   []byte       // the unused rest of the current block of data

@@ -158,8 +158,8 @@ func (s *Store) encodeRecord(r record) {
 }
 
 // applyRecord updates the log's state with r. It panics if r breaks the log's invariants, because
-// recovery would reject such a log. The hard state of a lost record is not checked: its purpose is
-// to make recovery fail (see cluster.Append.Lost).
+// recovery would reject such a log. The hard state is not checked if r.lost is set: the purpose of
+// such a record is to make recovery fail (see cluster.Append.Lost).
 func (l *logWriter) applyRecord(r record) {
 	must := func(reason string) {
 		if reason != "" {
@@ -190,7 +190,8 @@ func (l *logWriter) applyEntries(entries []*raftpb.Entry) {
 	}
 }
 
-// invalidateEntries notes that a snapshot mark has replaced all entries of the segments.
+// invalidateEntries notes that a snapshot from the leader has replaced all entries of the segments,
+// so that compaction may drop them.
 func invalidateEntries(segments []*segment) {
 	for _, seg := range segments {
 		seg.indexMax = 0
@@ -252,7 +253,8 @@ func (s *Store) fsyncLog() error {
 // of frames.
 func (s *Store) rollSegment(size int64) error {
 	l := &s.log
-	// The old segment must be durable before the new segment's link states where it ends.
+	// The old segment must be durable before the new segment's checkpoint records where the old one
+	// ends.
 	if err := s.flush(); err != nil {
 		return err
 	}

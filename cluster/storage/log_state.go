@@ -54,8 +54,8 @@ func (s *logState) continuesFrom(m cluster.SnapshotMark) bool {
 		return false
 	}
 	term, known := s.term(m.Index)
-	// If the base's term is unknown, the index suffices: the earlier entries were compacted because
-	// of a snapshot at or above the base.
+	// If the term of the entry before the log's first one (base) is unknown, the index suffices:
+	// the earlier entries were compacted because of a snapshot at or above that index.
 	return !known && m.Index == s.base.index || known && term == m.Term
 }
 

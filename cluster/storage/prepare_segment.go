@@ -28,8 +28,8 @@ func (s *Store) Prepare() error {
 	if err := s.checkUsable(); err != nil {
 		return err
 	}
-	s.preparing.Lock()
-	defer s.preparing.Unlock()
+	s.prepareMu.Lock()
+	defer s.prepareMu.Unlock()
 	err := s.prepare()
 	if failed := (*FailedError)(nil); isResourceShortage(err) && errors.As(err, &failed) {
 		return fmt.Errorf("storage: the next segment can't be prepared yet: %s of %s: %w", failed.Op, failed.File, failed.Err)
@@ -49,7 +49,7 @@ func (s *Store) Prepared() bool {
 
 func (s *Store) prepare() error {
 	if !s.Prepared() {
-		next, err := s.makeSegmentFile(s.o.SegmentBytes, s.o.SegmentBytes)
+		next, err := s.makeSegmentFile(s.options.SegmentBytes, s.options.SegmentBytes)
 		if err == nil && !next.recycled {
 			// Sync the new file's metadata now, so that the first append's fsync does not have to.
 			if err = next.file.Sync(); err != nil {
@@ -60,7 +60,8 @@ func (s *Store) prepare() error {
 		s.mu.Lock()
 		s.next, s.space.full = next, isDiskFull(err)
 		s.mu.Unlock()
-		// This only updates the free space. The driver's own calls of CheckSpace report any error.
+		// This call only updates the measured free space. The driver's own calls of CheckSpace
+		// report any error.
 		_, _ = s.CheckSpace()
 		if err != nil {
 			return err
@@ -89,15 +90,15 @@ func (s *Store) takeSurplusSpares() (names []string) {
 // takeSegmentFile returns a file of at least size bytes for segment seq. It uses the prepared file
 // if there is one, and otherwise makes one.
 func (s *Store) takeSegmentFile(seq uint64, size int64) (*preallocatedFile, error) {
-	s.preparing.Lock()
-	defer s.preparing.Unlock()
+	s.prepareMu.Lock()
+	defer s.prepareMu.Unlock()
 	s.mu.Lock()
 	b := s.next
 	s.next = nil
 	s.mu.Unlock()
 	if b == nil {
 		var err error
-		if b, err = s.makeSegmentFile(max(s.o.SegmentBytes, size), size); err != nil {
+		if b, err = s.makeSegmentFile(max(s.options.SegmentBytes, size), size); err != nil {
 			return nil, err
 		}
 		_, _ = s.CheckSpace()
@@ -115,9 +116,9 @@ func (s *Store) takeSegmentFile(seq uint64, size int64) (*preallocatedFile, erro
 }
 
 // makeSegmentFile opens a spare file if there is one, and otherwise creates a file of the given
-// size. On a nearly full disk the new file is smaller, but has at least least bytes. The caller
-// holds s.preparing.
-func (s *Store) makeSegmentFile(bytes, least int64) (*preallocatedFile, error) {
+// size. On a nearly full disk the new file is smaller, but not below minBytes. The caller holds
+// s.prepareMu.
+func (s *Store) makeSegmentFile(bytes, minBytes int64) (*preallocatedFile, error) {
 	if b, err := s.openSpare(); b != nil || err != nil {
 		return b, err
 	}
@@ -129,7 +130,7 @@ func (s *Store) makeSegmentFile(bytes, least int64) (*preallocatedFile, error) {
 	if err != nil {
 		return nil, &FailedError{Op: "create", File: name, Err: err}
 	}
-	if bytes, err = preallocate(f, bytes, least); err != nil {
+	if bytes, err = preallocate(f, bytes, minBytes); err != nil {
 		f.Close()
 		_ = s.fs.Remove(name) // if this fails, the next attempt or start removes it
 		return nil, &FailedError{Op: "preallocate", File: name, Err: err}
@@ -138,7 +139,7 @@ func (s *Store) makeSegmentFile(bytes, least int64) (*preallocatedFile, error) {
 }
 
 // openSpare opens a spare segment file, or returns nil if there is none. The caller holds
-// s.preparing, so no other goroutine takes a spare meanwhile.
+// s.prepareMu, so no other goroutine takes a spare meanwhile.
 func (s *Store) openSpare() (*preallocatedFile, error) {
 	s.mu.Lock()
 	spares := s.spares
@@ -154,20 +155,20 @@ func (s *Store) openSpare() (*preallocatedFile, error) {
 	s.mu.Lock()
 	s.spares = s.spares[1:]
 	s.mu.Unlock()
-	return &preallocatedFile{file: f, path: name, bytes: s.o.SegmentBytes, recycled: true}, nil
+	return &preallocatedFile{file: f, path: name, bytes: s.options.SegmentBytes, recycled: true}, nil
 }
 
 // preallocate reserves bytes for a new file and returns the reserved size. While the disk is too
-// full it halves the size, down to least.
-func preallocate(f vfs.File, bytes, least int64) (int64, error) {
+// full it halves the size, down to minBytes.
+func preallocate(f vfs.File, bytes, minBytes int64) (int64, error) {
 	for {
 		err := f.Preallocate(bytes)
-		if !isDiskFull(err) || bytes <= least {
+		if !isDiskFull(err) || bytes <= minBytes {
 			return bytes, err
 		}
 		if err := f.Truncate(0); err != nil { // free any partial allocation
 			return 0, err
 		}
-		bytes = max(bytes/2, least)
+		bytes = max(bytes/2, minBytes)
 	}
 }

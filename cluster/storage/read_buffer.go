@@ -21,32 +21,32 @@ type readBuffer struct {
 
 // bytesAt returns n bytes at off, or fewer at the end of the file. They are valid until the next
 // call. An error is an I/O error, which callers must not treat as corruption or a torn tail.
-func (w *readBuffer) bytesAt(off int64, n int64) ([]byte, error) {
-	n = min(n, w.size-off)
+func (b *readBuffer) bytesAt(off int64, n int64) ([]byte, error) {
+	n = min(n, b.size-off)
 	if n <= 0 {
 		return nil, nil
 	}
-	if off < w.off || off+n > w.off+int64(len(w.buf)) {
-		if err := w.fill(off, max(n, min(readAheadBytes, w.size-off))); err != nil {
+	if off < b.off || off+n > b.off+int64(len(b.buf)) {
+		if err := b.fill(off, max(n, min(readAheadBytes, b.size-off))); err != nil {
 			return nil, err
 		}
 	}
-	n = min(n, int64(len(w.buf))-(off-w.off))
+	n = min(n, int64(len(b.buf))-(off-b.off))
 	if n <= 0 {
 		return nil, nil
 	}
-	return w.buf[off-w.off:][:n], nil
+	return b.buf[off-b.off:][:n], nil
 }
 
-func (w *readBuffer) fill(off, n int64) error {
-	if int64(cap(w.buf)) < n || cap(w.buf) > 4*readAheadBytes && n <= readAheadBytes {
-		w.buf = make([]byte, n)
+func (b *readBuffer) fill(off, n int64) error {
+	if int64(cap(b.buf)) < n || cap(b.buf) > 4*readAheadBytes && n <= readAheadBytes {
+		b.buf = make([]byte, n)
 	}
-	w.buf, w.off = w.buf[:n], off
-	got, err := w.file.ReadAt(w.buf, off)
-	w.buf = w.buf[:got]
+	b.buf, b.off = b.buf[:n], off
+	got, err := b.file.ReadAt(b.buf, off)
+	b.buf = b.buf[:got]
 	if err != nil && err != io.EOF {
-		return &FailedError{Op: "read", File: w.name, Err: err}
+		return &FailedError{Op: "read", File: b.name, Err: err}
 	}
 	return nil
 }

@@ -13,7 +13,7 @@ import (
 
 // Recovered is the state that Recover read from the log and the snapshot files.
 type Recovered struct {
-	Epoch     uint64 // of this start; already durable, and above all earlier ones
+	Epoch     uint64 // this start's epoch; already durable, and above all earlier ones
 	Restarted bool   // the directory had an earlier epoch
 	HardState cluster.HardState
 	// Snapshot is the newest intact snapshot from which the log continues, or zero if there is
@@ -29,12 +29,12 @@ type Recovered struct {
 
 // recovery holds the state of the read-only steps of recovery, which the package comment lists.
 type recovery struct {
-	fs    vfs.FS
-	dir   string
-	owner fileOwner
-	o     Options
+	fs      vfs.FS
+	dir     string
+	owner   fileOwner
+	options Options
 
-	sequences      []uint64   // of all segment files, ascending
+	sequences      []uint64   // sequence numbers of all segment files, ascending
 	chain          []*segment // the segments that form the log, oldest first
 	lastHasContent bool       // the last segment holds entries or a snapshot mark
 	state          logState
@@ -42,15 +42,16 @@ type recovery struct {
 	spans          entrySpans
 	buffer         readBuffer // shared by all scanners
 
-	snapshots []cluster.SnapshotMark // of all snapshot files, ascending
+	snapshots []cluster.SnapshotMark // marks of all snapshot files, ascending
 	sizes     map[cluster.SnapshotMark]int64
 	// snapshot is the one that chooseSnapshot selected.
 	snapshot cluster.SnapshotMark
 	rejected []string
 }
 
-// analyse runs steps 1 to 6 of recovery, which only read.
-func (r *recovery) analyse() error {
+// analyze reads and verifies the segments and chooses a snapshot, without changing anything. These
+// are steps 1 to 6 of recovery in the package comment.
+func (r *recovery) analyze() error {
 	for _, step := range []func() error{r.listSegments, r.followLinks, r.replay, r.listSnapshots, r.chooseSnapshot} {
 		if err := step(); err != nil {
 			return err
@@ -78,8 +79,9 @@ func (r *recovery) listSegments() error {
 	return nil
 }
 
-// followLinks builds the chain by following the links back from the newest segment. Segments that a
-// link skips were superseded by an earlier recovery.
+// followLinks builds the chain of segments, by following each checkpoint's link to the previous
+// segment, starting at the newest one. Segments that a link skips were superseded by an earlier
+// recovery.
 func (r *recovery) followLinks() error {
 	newest := len(r.sequences) - 1
 	for i := newest; ; {
@@ -273,8 +275,8 @@ func (s *Store) Recover() (Recovered, error) {
 	if s.log.ready {
 		panic("storage: Recover called twice")
 	}
-	r := &recovery{fs: s.fs, dir: s.dir, owner: s.owner, o: s.o}
-	if err := r.analyse(); err != nil {
+	r := &recovery{fs: s.fs, dir: s.dir, owner: s.owner, options: s.options}
+	if err := r.analyze(); err != nil {
 		return Recovered{}, err
 	}
 	entries, err := r.loadEntries()
@@ -291,7 +293,8 @@ func (s *Store) Recover() (Recovered, error) {
 	}, nil
 }
 
-// resumeWriting runs steps 8 to 11 of recovery, which write.
+// resumeWriting removes temporary files, truncates a torn tail, and begins a new segment with the
+// next epoch. These are steps 8 to 11 of recovery in the package comment.
 func (s *Store) resumeWriting(r *recovery) error {
 	if err := s.removeTemps(); err != nil {
 		return err
@@ -369,8 +372,8 @@ func rewriteTail(f vfs.File, seg *segment, t tornTail) error {
 		}
 		off += int64(len(b))
 	}
-	// The new segment's link will invalidate the tail anyway. Truncating it frees disk space for
-	// that segment.
+	// The new segment's checkpoint will record where this segment ends, which invalidates the torn
+	// tail anyway. Truncating the tail frees disk space for the new segment.
 	if err := f.Truncate(t.end); err != nil {
 		return &FailedError{Op: "truncate", File: seg.path, Err: err}
 	}
@@ -402,17 +405,17 @@ func (s *Store) removeTemps() error {
 	return nil
 }
 
-// removeSuperseded removes the segments that the chain skips. The removal must be durable: if a
-// power loss brought such a segment back after its successor was compacted, the log would seem to
-// have a hole.
+// removeSuperseded removes the segment files that are not part of the log, because a newer segment
+// has replaced them. The removal must be durable: if a power loss brought such a segment back after
+// its successor was compacted, the log would seem to have a hole.
 func (s *Store) removeSuperseded(sequences []uint64) error {
-	counts := map[uint64]bool{}
+	inLog := map[uint64]bool{}
 	for _, seg := range s.segments {
-		counts[seg.seq] = true
+		inLog[seg.seq] = true
 	}
 	removed := false
 	for _, seq := range sequences {
-		if counts[seq] {
+		if inLog[seq] {
 			continue
 		}
 		name := path.Join(s.dir, logDir, segmentName(seq))

@@ -117,7 +117,7 @@ func (s *segmentScanner) scanLast(visit frameVisitor) (tornTail, error) {
 // records a durable offset above t.end proves that the damaged bytes were durable, which is
 // corruption. Otherwise checkTail sets t.cutBytes.
 func (s *segmentScanner) checkTail(t *tornTail, reason string) error {
-	remains := t.end
+	remainsEnd := t.end
 	for off := t.end; off+frameHeaderBytes <= s.buffer.size; off += frameAlign {
 		b, err := s.buffer.bytesAt(off, frameHeaderBytes)
 		if err != nil {
@@ -131,17 +131,17 @@ func (s *segmentScanner) checkTail(t *tornTail, reason string) error {
 			continue
 		}
 		if s.seg.flags&segmentRecycled == 0 {
-			remains = off + frameAlign
+			remainsEnd = off + frameAlign
 		}
 		h, bad := decodeFrameHeader(b, s.seg.seed, off, s.buffer.size-off)
 		if bad != "" && bad != reasonTooLong {
 			continue
 		}
-		remains = min(s.buffer.size, max(remains, off+h.bytes()))
+		remainsEnd = min(s.buffer.size, max(remainsEnd, off+h.bytes()))
 		if h.durable > t.end {
 			return s.corruptionAt(t.end, fmt.Sprintf("%s, but the frame at %d records that everything below %d was durable", reason, off, h.durable))
 		}
 	}
-	t.cutBytes = max(0, remains-t.end)
+	t.cutBytes = max(0, remainsEnd-t.end)
 	return nil
 }

@@ -156,7 +156,7 @@ type SnapshotWriter struct {
 	chunks    uint64
 	dataBytes uint64
 	buf       []byte
-	pooled    *[]byte // the holder of buf in snapshotBuffers
+	pooled    *[]byte // the pointer under which buf returns to snapshotBuffers
 	err       error   // the first error; Commit returns it
 	done      bool
 }
@@ -179,9 +179,9 @@ func (s *Store) CreateSnapshot(mark cluster.SnapshotMark) (*SnapshotWriter, erro
 	return s.createSnapshot(mark, mark)
 }
 
-// createSnapshot begins a file that is named after mark and has the mark content in its header. The
-// two differ for a backup.
-func (s *Store) createSnapshot(mark, content cluster.SnapshotMark) (*SnapshotWriter, error) {
+// createSnapshot begins a file that is named after mark, and whose header holds headerMark. The two
+// differ for a backup.
+func (s *Store) createSnapshot(mark, headerMark cluster.SnapshotMark) (*SnapshotWriter, error) {
 	if err := s.checkUsable(); err != nil {
 		return nil, err
 	}
@@ -200,12 +200,12 @@ func (s *Store) createSnapshot(mark, content cluster.SnapshotMark) (*SnapshotWri
 		s.releaseWriter(mark)
 		return nil, &snapshotWriteError{"create", w.temp, err}
 	}
-	if room, ok := snapshotBuffers.Get().(*[]byte); ok {
-		w.pooled = room
+	if buffer, ok := snapshotBuffers.Get().(*[]byte); ok {
+		w.pooled = buffer
 	} else {
 		w.pooled = new([]byte)
 	}
-	w.buf, w.seed = appendSnapshotHeader((*w.pooled)[:0], s.owner.cluster, content)
+	w.buf, w.seed = appendSnapshotHeader((*w.pooled)[:0], s.owner.cluster, headerMark)
 	if err := w.flush(); err != nil {
 		w.Abort()
 		return nil, err
@@ -329,8 +329,8 @@ func (w *SnapshotWriter) Abort() {
 // publishSnapshot renames a synced snapshot file to its final name, tracks it, and removes the
 // files that it makes obsolete. It does not block appends to the log.
 func (s *Store) publishSnapshot(w *SnapshotWriter) error {
-	s.publishing.Lock()
-	defer s.publishing.Unlock()
+	s.publishMu.Lock()
+	defer s.publishMu.Unlock()
 	if err := rename(s.fs, w.temp, s.snapshotPath(w.mark)); err != nil {
 		return s.fail(err)
 	}
@@ -351,8 +351,8 @@ func (s *Store) trackSnapshot(added snapshotFile) (keep map[string]bool) {
 
 // dropSnapshots removes the snapshot files that are not kept while disk space is tight.
 func (s *Store) dropSnapshots() error {
-	s.publishing.Lock()
-	defer s.publishing.Unlock()
+	s.publishMu.Lock()
+	defer s.publishMu.Unlock()
 	s.mu.Lock()
 	keep := s.pruneSnapshots(snapshotFile{})
 	s.mu.Unlock()
@@ -365,29 +365,29 @@ func (s *Store) dropSnapshots() error {
 //   - the newest unacceptedKept of the files that are newer than those;
 //   - the held files and the added file.
 func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
-	anchored, kept := s.usableSnapshots(), s.o.SnapshotsKept
+	usable, kept := s.usableSnapshots(), s.options.SnapshotsKept
 	var newest cluster.SnapshotMark
-	if n := len(anchored); n > 0 {
-		newest = anchored[n-1].mark
-		if s.isTight(anchored[n-1].bytes) {
+	if n := len(usable); n > 0 {
+		newest = usable[n-1].mark
+		if s.isTight(usable[n-1].bytes) {
 			kept = 1
 		}
 	}
-	left := slices.Clone(anchored[max(0, len(anchored)-kept):])
-	waiting := s.snapshots
-	for len(waiting) > 0 && !markLess(newest, waiting[0].mark) {
-		waiting = waiting[1:]
+	retained := slices.Clone(usable[max(0, len(usable)-kept):])
+	unaccepted := s.snapshots
+	for len(unaccepted) > 0 && !markLess(newest, unaccepted[0].mark) {
+		unaccepted = unaccepted[1:]
 	}
-	left = append(left, waiting[max(0, len(waiting)-unacceptedKept):]...)
+	retained = append(retained, unaccepted[max(0, len(unaccepted)-unacceptedKept):]...)
 	for _, f := range s.snapshots {
 		// Always keep the added file: its snapshot mark may be the next append.
 		if f == added || slices.Contains(s.held, f.mark) {
-			left = insertSnapshot(left, f)
+			retained = insertSnapshot(retained, f)
 		}
 	}
-	s.snapshots = left
+	s.snapshots = retained
 	keep = map[string]bool{}
-	for _, f := range left {
+	for _, f := range retained {
 		keep[snapshotName(f.mark)] = true
 	}
 	return keep
@@ -513,7 +513,9 @@ type SnapshotReader struct {
 	dataBytes uint64
 	buf       []byte
 	atEnd     bool
-	hash      hash.Hash // of all bytes read; nil unless the file may have an etcdSuffix
+	// hash is the SHA-256 of all bytes read. It is nil unless the file may end with etcd's padding
+	// and hash; see etcdPaddingBytes.
+	hash hash.Hash
 }
 
 // openSnapshot opens a snapshot file of a data directory, and verifies that its header has the

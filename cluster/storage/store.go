@@ -64,11 +64,11 @@ func (o Options) validated() (Options, error) {
 // Close must be called from one goroutine at a time. Once Recover has returned, all other methods
 // may run concurrently on other goroutines. Nothing may run concurrently with Close.
 type Store struct {
-	fs    vfs.FS
-	dir   string
-	o     Options
-	lock  io.Closer
-	owner fileOwner
+	fs      vfs.FS
+	dir     string
+	options Options
+	lock    io.Closer
+	owner   fileOwner
 
 	identityMu sync.Mutex // guards id
 	id         Identity
@@ -79,10 +79,10 @@ type Store struct {
 
 	log logWriter
 
-	publishing sync.Mutex // serializes the renaming and removal of snapshot files
-	compacting sync.Mutex // serializes Compact
-	preparing  sync.Mutex // serializes making and taking segment files; guards newestSeq
-	newestSeq  uint64     // sequence number of the newest segment
+	publishMu sync.Mutex // serializes the renaming and removal of snapshot files
+	compactMu sync.Mutex // serializes Compact
+	prepareMu sync.Mutex // serializes making and taking segment files; guards newestSeq
+	newestSeq uint64     // sequence number of the newest segment
 
 	mu sync.Mutex // guards the following fields
 	// segments are the log's segments, oldest first. The last one is being written.
@@ -96,7 +96,7 @@ type Store struct {
 	durableState logState
 	snapshots    []snapshotFile         // complete files, ascending by index and term
 	writing      []cluster.SnapshotMark // marks of open writers
-	held         []cluster.SnapshotMark // see Hold
+	held         []cluster.SnapshotMark // received snapshots that must not be removed; see Hold
 	stats        Stats
 }
 
@@ -111,8 +111,8 @@ func Create(fsys vfs.FS, dir string, id Identity) error {
 	return create(fsys, dir, id, func() error { return createGenesis(fsys, dir, id, genesis(id.Join)) })
 }
 
-// create creates a data directory whose initial log and snapshot are written by begin.
-func create(fsys vfs.FS, dir string, id Identity, begin func() error) error {
+// create creates a data directory whose initial log and snapshot are written by writeLog.
+func create(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
 	if err := id.validate(); err != nil {
 		return err
 	}
@@ -125,10 +125,10 @@ func create(fsys vfs.FS, dir string, id Identity, begin func() error) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(createLocked(fsys, dir, id, begin), lock.Close())
+	return errors.Join(createLocked(fsys, dir, id, writeLog), lock.Close())
 }
 
-func createLocked(fsys vfs.FS, dir string, id Identity, begin func() error) error {
+func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
 	_, err := readIdentity(fsys, dir)
 	if err == nil {
 		return &fs.PathError{Op: "storage: create", Path: path.Join(dir, identityName), Err: fs.ErrExist}
@@ -139,7 +139,7 @@ func createLocked(fsys vfs.FS, dir string, id Identity, begin func() error) erro
 	if err := removeIncompleteCreate(fsys, dir); err != nil {
 		return err
 	}
-	if err := begin(); err != nil {
+	if err := writeLog(); err != nil {
 		return err
 	}
 	// Write the identity file last, so that a directory that has one is complete.
@@ -149,7 +149,7 @@ func createLocked(fsys vfs.FS, dir string, id Identity, begin func() error) erro
 // removeIncompleteCreate removes the files that an interrupted Create left. It fails if the log or
 // snapshot directory holds any other file.
 func removeIncompleteCreate(fsys vfs.FS, dir string) error {
-	held := func(d, name string) error {
+	unexpectedFile := func(d, name string) error {
 		return fmt.Errorf("storage: %s holds %s but no %s: %w", dir, path.Join(d, name), identityName, fs.ErrExist)
 	}
 	for _, d := range []string{logDir, snapshotDir} {
@@ -160,7 +160,7 @@ func removeIncompleteCreate(fsys vfs.FS, dir string) error {
 		for _, name := range names {
 			full := path.Join(dir, d, name)
 			if !isOwnTempFile(d, name) && (d != logDir || !isGenesis(fsys, full, name)) {
-				return held(d, name)
+				return unexpectedFile(d, name)
 			}
 			if err := fsys.Remove(full); err != nil {
 				return &FailedError{Op: "remove", File: full, Err: err}
@@ -189,7 +189,7 @@ func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
 	}
-	return &Store{fs: fsys, dir: dir, id: id, owner: id.owner(), o: o, lock: lock, space: newSpaceMonitor(o)}, nil
+	return &Store{fs: fsys, dir: dir, id: id, owner: id.owner(), options: o, lock: lock, space: newSpaceMonitor(o)}, nil
 }
 
 // Identity returns the directory's identity. The caller must not modify its slices. It is safe for
@@ -288,9 +288,9 @@ func (s *Store) fail(err error) error {
 	if !errors.As(err, &f) {
 		f = &FailedError{Op: "use", File: s.dir, Err: err}
 	}
-	last := *f // a copy, since other goroutines may hold the error
-	last.fatal = true
-	s.failed.CompareAndSwap(nil, &last)
+	stored := *f // a copy, since other goroutines may hold the error
+	stored.fatal = true
+	s.failed.CompareAndSwap(nil, &stored)
 	return s.failed.Load()
 }
 
@@ -328,7 +328,7 @@ func (s *Store) Stats() Stats {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	st := s.stats
-	st.FreeBytes, st.Segments, st.LogBytes = s.space.free, len(s.segments), int64(len(s.spares))*s.o.SegmentBytes
+	st.FreeBytes, st.Segments, st.LogBytes = s.space.free, len(s.segments), int64(len(s.spares))*s.options.SegmentBytes
 	for _, seg := range s.segments {
 		st.LogBytes += seg.bytes
 	}

@@ -32,7 +32,7 @@ func (r *Request) Began() time.Time { return r.began }
 // Forward starts the span for forwarding the request to the leader, and returns the W3C headers to
 // send along.
 func (r *Request) Forward(peer uint64) (parent, state string) {
-	if r.forward != nil { // a former leader refused the request
+	if r.forward != nil { // a retry: a former leader refused the request
 		r.forward.End()
 	}
 	ctx, span := r.tracer.tracer.Start(trace.ContextWithSpan(context.Background(), r.span), "forward",

@@ -15,7 +15,8 @@ import (
 const failureLogEvery = 30 * time.Second
 
 // spanQueue wraps the SDK's batch span processor to count exported, failed and dropped spans. The
-// SDK silently drops spans when its queue is full, so spanQueue drops them first.
+// SDK silently drops spans when its queue is full, so spanQueue drops and counts them before the
+// SDK would.
 type spanQueue struct {
 	sdktrace.SpanProcessor
 	log *slog.Logger
@@ -29,23 +30,23 @@ type spanQueue struct {
 }
 
 func newSpanQueue(exporter sdktrace.SpanExporter, log *slog.Logger) *spanQueue {
-	o := &spanQueue{log: log, max: sdktrace.DefaultMaxQueueSize}
+	q := &spanQueue{log: log, max: sdktrace.DefaultMaxQueueSize}
 	if n, err := strconv.Atoi(os.Getenv("OTEL_BSP_MAX_QUEUE_SIZE")); err == nil && n > 0 {
-		o.max = int64(n)
+		q.max = int64(n)
 	}
-	o.exportCtx, o.cancelExports = context.WithCancel(context.Background())
-	o.SpanProcessor = sdktrace.NewBatchSpanProcessor(&countingExporter{SpanExporter: exporter, queue: o}, sdktrace.WithMaxQueueSize(int(o.max)))
-	return o
+	q.exportCtx, q.cancelExports = context.WithCancel(context.Background())
+	q.SpanProcessor = sdktrace.NewBatchSpanProcessor(&countingExporter{SpanExporter: exporter, queue: q}, sdktrace.WithMaxQueueSize(int(q.max)))
+	return q
 }
 
 // OnEnd queues a span, or drops it if the queue is full.
-func (o *spanQueue) OnEnd(s sdktrace.ReadOnlySpan) {
-	if o.waiting.Add(1) > o.max {
-		o.waiting.Add(-1)
-		o.dropped.Add(1)
+func (q *spanQueue) OnEnd(s sdktrace.ReadOnlySpan) {
+	if q.waiting.Add(1) > q.max {
+		q.waiting.Add(-1)
+		q.dropped.Add(1)
 		return
 	}
-	o.SpanProcessor.OnEnd(s)
+	q.SpanProcessor.OnEnd(s)
 }
 
 // countingExporter wraps an exporter to update the counters of a spanQueue.

@@ -38,7 +38,7 @@ type Options struct {
 	SampleRatio float64
 	Cluster     string
 	Node        uint64
-	Version     string // of the binary
+	Version     string // version of the binary
 	Logger      *slog.Logger
 }
 
@@ -67,7 +67,7 @@ func New(o Options) (*Tracer, error) {
 	if p := firstEnv("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "OTEL_EXPORTER_OTLP_PROTOCOL"); p != "" && p != "grpc" {
 		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL is %q: traces leave by grpc, which collectors take at port 4317", p)
 	}
-	described, err := o.resource()
+	res, err := o.resource()
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +76,7 @@ func New(o Options) (*Tracer, error) {
 		return nil, fmt.Errorf("the exporter of traces: %w", err)
 	}
 	t := &Tracer{queue: newSpanQueue(exporter, o.Logger), finished: make(chan finishedRequest, finishedMax), closing: make(chan struct{})}
-	t.provider = sdktrace.NewTracerProvider(append(o.samplerOptions(), sdktrace.WithResource(described), sdktrace.WithSpanProcessor(t.queue))...)
+	t.provider = sdktrace.NewTracerProvider(append(o.samplerOptions(), sdktrace.WithResource(res), sdktrace.WithSpanProcessor(t.queue))...)
 	t.tracer = t.provider.Tracer("github.com/lockstepdb/lockstep")
 	t.work.Go(t.run)
 	return t, nil

@@ -40,10 +40,10 @@ func methodName(k LinkKind) string { return "/" + serviceName + "/" + k.String()
 // acceptGRPC serves an incoming gRPC stream.
 func (t *Transport) acceptGRPC(k LinkKind, s grpc.ServerStream) error {
 	conn := inboundOf(s.Context()).conn
-	taking := &meteredStream{ServerStream: s, conn: conn}
-	s = taking
+	metered := &meteredStream{ServerStream: s, conn: conn}
+	s = metered
 	if k == Bulk || k == Forward {
-		go taking.reportProgress()
+		go metered.reportProgress()
 	}
 	defer conn.releaseBuffered(false) // the stream's unread messages are freed with it
 	if err := s.SetHeader(metadata.Pairs(acceptsTracesHeader, "1")); err != nil {
@@ -102,7 +102,8 @@ func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 		}
 		return Hello{}, refusal
 	}
-	// Lift the limit for unverified peers before the answer, which allows the peer to send.
+	// Lift the byte limit for unverified peers before answering, because the answer allows the peer
+	// to send.
 	inboundOf(s.Context()).conn.verified.Store(true)
 	// Build the Hello again, to include what Verify has just recorded.
 	own = t.hello(theirs.Node)

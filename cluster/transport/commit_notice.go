@@ -22,7 +22,8 @@ type commitNoticeDelay struct {
 	timer *time.Timer
 }
 
-// shouldDelay reports whether a notice is to be delayed, and starts the timer if so.
+// shouldDelay reports whether a commit notice (an append without entries) should wait for the next
+// append, and starts the timer if so.
 func (d *commitNoticeDelay) shouldDelay(now time.Duration) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -40,7 +41,8 @@ func (d *commitNoticeDelay) shouldDelay(now time.Duration) bool {
 	return d.busy
 }
 
-// onEntries records that entries are being sent, which takes any delayed notice along.
+// onEntries records that entries are being sent. A delayed commit notice is sent in the same
+// packet.
 func (d *commitNoticeDelay) onEntries(now time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

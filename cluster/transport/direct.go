@@ -42,7 +42,7 @@ type directStream struct {
 	bytesMax int          // the largest packet that is accepted
 	account  *inboundConn // counts partly received packets; nil on the dialling side
 
-	writing sync.Mutex // never held while blocked on the network
+	writeMu sync.Mutex // never held while blocked on the network
 	out     []byte
 
 	sent, received atomic.Bool // since keepAlive last checked
@@ -91,8 +91,8 @@ func (s *directStream) SendMsg(m any) error {
 
 // sendNoWait sends a packet without blocking; see backlogConn.
 func (s *directStream) sendNoWait(frames []byte) error {
-	s.writing.Lock()
-	defer s.writing.Unlock()
+	s.writeMu.Lock()
+	defer s.writeMu.Unlock()
 	s.sent.Store(true)
 	// A small packet is copied so that it takes a single write. Most of a large one is not copied.
 	copied := min(len(frames), directBufferBytes-packetHeaderBytes)

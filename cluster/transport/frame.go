@@ -35,7 +35,7 @@ const (
 	frameSnapshotBusy // empty; the receiver is still working
 	// frameSnapshotResult is empty if the snapshot was accepted, and otherwise has the error.
 	frameSnapshotResult
-	frameTrace // Trace of the next Call; see acceptsTracesHeader
+	frameTrace // the Trace of the next Call; see acceptsTracesHeader
 )
 
 // ProtocolError reports that a peer sent bytes that violate the protocol.

@@ -38,7 +38,7 @@ var (
 // each direction.
 type Hello struct {
 	Version uint64   // ProtocolVersion; set by the transport
-	Frames  Versions // of frames and messages; set by the transport
+	Frames  Versions // versions of frames and messages; set by the transport
 	// Commands are the versions of log entries that the sender can apply. The transport sets them,
 	// but keeps a higher Oldest from the handler, which is the version of the node's state.
 	Commands Versions
@@ -48,7 +48,7 @@ type Hello struct {
 	Address  string // the sender's address for peers, host:port; may be empty
 
 	Target         uint64           // the node that the sender expects to reach
-	TargetInstance cluster.Instance // as known to the sender; zero if unknown
+	TargetInstance cluster.Instance // the target's instance as the sender knows it; zero if unknown
 
 	// Settings are the settings that affect the results of commands. They must be the same on all
 	// nodes.
@@ -65,7 +65,7 @@ type Hello struct {
 	Met []Met
 
 	HTTP, GRPC string // the sender's addresses for clients, host:port; empty in earlier releases
-	Etcd       string // its address for etcd's clients; the host may be unspecified
+	Etcd       string // the sender's address for etcd's clients; may lack a host
 
 	MemoryBytes uint64 // the sender's budget for data plus history; 0 in earlier releases
 }

@@ -24,7 +24,7 @@ type inboundConn struct {
 	verified atomic.Bool // the handshake has verified the peer
 
 	mu            sync.Mutex
-	bufferedBytes int64 // of undelivered messages; also counted in t.bufferedBytes
+	bufferedBytes int64 // bytes of undelivered messages; also counted in t.bufferedBytes
 	closed        bool  // no more bytes are counted
 
 	// Only the reading goroutine uses the following fields.
@@ -164,7 +164,7 @@ type meteredStream struct {
 	grpc.ServerStream
 	conn *inboundConn
 
-	sending   sync.Mutex
+	sendMu    sync.Mutex
 	helloSent bool // the handshake's packet was sent; no other packet may precede it
 }
 
@@ -180,8 +180,8 @@ func (s *meteredStream) RecvMsg(m any) error {
 }
 
 func (s *meteredStream) SendMsg(m any) error {
-	s.sending.Lock()
-	defer s.sending.Unlock()
+	s.sendMu.Lock()
+	defer s.sendMu.Unlock()
 	s.helloSent = true
 	return s.ServerStream.SendMsg(m)
 }
@@ -198,10 +198,10 @@ func (s *meteredStream) reportProgress() {
 			return
 		case <-ticker.C:
 		}
-		s.sending.Lock()
+		s.sendMu.Lock()
 		if s.helloSent && s.conn.addBuffered(0) > 0 {
 			_ = s.ServerStream.SendMsg(&packet{}) // a failure ends the stream
 		}
-		s.sending.Unlock()
+		s.sendMu.Unlock()
 	}
 }

@@ -27,8 +27,8 @@ const (
 	unverifiedBytesMax = 2 * helloBytesMax
 	// receivingBytesMax limits the bytes of partly received packets on one accepted connection.
 	receivingBytesMax = FrameBytesMax + 2*windowBytes
-	// receivingTotalMax limits those bytes on all accepted connections together. A connection that
-	// buffers at most packetBytesTarget is exempt.
+	// receivingTotalMax limits the bytes of partly received packets on all accepted connections
+	// together. A connection that buffers at most packetBytesTarget is exempt.
 	receivingTotalMax = 256 << 20
 	// repliesBytesMax bounds a packet that the dialling side receives: answersMax of the largest
 	// replies, plus pongs.
@@ -56,8 +56,8 @@ const (
 	unacknowledgedMax = 5 * time.Second
 	// inlineBytesMax is the most queued bytes that the caller of Send writes itself. Writing more
 	// would delay the node's event loop.
-	inlineBytesMax = 32 << 10
-	noticeDelayMax = time.Millisecond // see commitNoticeDelay
+	inlineBytesMax       = 32 << 10
+	commitNoticeDelayMax = time.Millisecond // see commitNoticeDelay
 
 	// snapshotSilenceMax is how long a snapshot transfer may make no progress.
 	snapshotSilenceMax = time.Duration(replica.TransferSilenceNanos)

@@ -17,8 +17,8 @@ import (
 
 var errUnexpected = errors.New("transport: this frame does not come down this link")
 
-// link maintains one outgoing stream to a peer and sends its queue on that stream. A session is the
-// lifetime of one connection; when it ends, the link reconnects with backoff.
+// link maintains one outgoing stream to a peer and sends its queue on that stream. When the
+// connection ends, the link reconnects with backoff.
 type link struct {
 	peer  *peer
 	kind  LinkKind
@@ -26,12 +26,12 @@ type link struct {
 
 	retry chan struct{} // capacity 1; ends the current backoff
 
-	mu            sync.Mutex
-	cancelSession context.CancelFunc // cancels the current session
+	mu               sync.Mutex
+	cancelConnection context.CancelFunc // closes the current connection
 
-	sending sync.Mutex    // held from dequeuing frames until they are sent, to keep their order
-	direct  *directStream // the current session's stream, if its protocol is Direct
-	buffer  []byte
+	sendMu sync.Mutex    // held from dequeuing frames until they are sent, to keep their order
+	direct *directStream // the current stream, if its protocol is Direct
+	buffer []byte
 
 	address       string           // where the peer was last reached
 	downSince     time.Time        // when the link went down; zero while it is connected
@@ -49,12 +49,12 @@ func (l *link) retryNow() {
 	}
 }
 
-// reset ends the current session, which makes the link reconnect.
+// reset closes the current connection, which makes the link reconnect.
 func (l *link) reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.cancelSession != nil {
-		l.cancelSession()
+	if l.cancelConnection != nil {
+		l.cancelConnection()
 	}
 }
 
@@ -62,13 +62,15 @@ func (l *link) reset() {
 func (l *link) run(ctx context.Context) {
 	l.downSince = time.Now()
 	wait := backoffMin
-	known := true // false from a connection until the peer's exit is reported
+	// exitReported is false from a successful connection until the peer's exit is reported, so that
+	// each exit is reported once.
+	exitReported := true
 	for ctx.Err() == nil {
-		connected, err := l.runSession(ctx)
-		l.onSessionEnd(connected, err, ctx.Err() != nil)
-		if known = known && !connected; !known && l.kind == Control && ctx.Err() == nil && l.isConnectionRefused() {
+		connected, err := l.runConnection(ctx)
+		l.onConnectionEnd(connected, err, ctx.Err() != nil)
+		if exitReported = exitReported && !connected; !exitReported && l.kind == Control && ctx.Err() == nil && l.isConnectionRefused() {
 			l.peer.t.handler.Ended(l.peer.id)
-			known = true
+			exitReported = true
 		}
 		if connected {
 			wait = backoffMin
@@ -95,12 +97,13 @@ func (l *link) backOff(ctx context.Context, d time.Duration) bool {
 	return false
 }
 
-// runSession connects, performs the handshake, and then sends and receives until an error occurs.
-func (l *link) runSession(parent context.Context) (connected bool, err error) {
+// runConnection connects, performs the handshake, and then sends and receives until an error
+// occurs.
+func (l *link) runConnection(parent context.Context) (connected bool, err error) {
 	ctx, cancel := context.WithCancel(parent)
 	defer cancel()
 	l.mu.Lock()
-	l.cancelSession = cancel
+	l.cancelConnection = cancel
 	l.mu.Unlock()
 	conn, err := l.dialAnyAddress(ctx)
 	if err != nil {
@@ -188,8 +191,9 @@ func (l *link) onConnected(conn connection) {
 	}
 }
 
-// onSessionEnd notifies the queue and the handler that a session has ended or could not begin.
-func (l *link) onSessionEnd(connected bool, err error, stopping bool) {
+// onConnectionEnd notifies the queue and the handler that a connection has ended or could not be
+// established.
+func (l *link) onConnectionEnd(connected bool, err error, stopping bool) {
 	dropped, report := l.queue.onDisconnected(connected)
 	l.peer.counters[l.kind].dropped.Add(uint64(dropped))
 	if stopping {
@@ -204,7 +208,7 @@ func (l *link) onSessionEnd(connected bool, err error, stopping bool) {
 	l.logEnd(connected, err)
 }
 
-// logEnd logs why a session ended: immediately if the cause differs from the last one, and
+// logEnd logs why a connection ended: immediately if the cause differs from the last one, and
 // otherwise every refusalLogEvery. Only the control link logs above debug level. An unreachable
 // peer is a warning only after it has had time to start.
 func (l *link) logEnd(connected bool, err error) {
@@ -213,7 +217,9 @@ func (l *link) logEnd(connected bool, err error) {
 		l.downSince = now
 	}
 	kind, level, refusal := "peer not reachable", slog.LevelInfo, (*Refusal)(nil)
-	why := "" // only for refusals; other errors contain ports, which differ each time
+	// The rate limit compares only the texts of refusals. Other errors contain port numbers, which
+	// differ each time.
+	why := ""
 	switch {
 	case errors.As(err, &refusal):
 		kind, level, why = "peer refused", slog.LevelError, refusal.Text

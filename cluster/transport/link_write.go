@@ -9,19 +9,19 @@ import (
 // direct stream's socket is ready, flush writes them itself, which is cheaper than waking the
 // link's goroutine.
 func (l *link) flush() {
-	o := l.queue.(*messageQueue)
-	if l.sending.TryLock() {
-		inline := l.direct != nil && o.queuedBytes() <= inlineBytesMax && l.direct.socket.isDrained()
+	q := l.queue.(*messageQueue)
+	if l.sendMu.TryLock() {
+		inline := l.direct != nil && q.queuedBytes() <= inlineBytesMax && l.direct.socket.isDrained()
 		if inline {
-			_, _ = l.sendNext(l.direct.sendNoWait) // a failure ends the session
+			_, _ = l.sendNext(l.direct.sendNoWait) // a failure closes the connection
 		}
-		l.sending.Unlock()
+		l.sendMu.Unlock()
 		if inline {
 			return
 		}
 	}
 	select {
-	case o.signal <- struct{}{}:
+	case q.signal <- struct{}{}:
 	default:
 	}
 }
@@ -45,23 +45,23 @@ func (l *link) writeLoop(ctx context.Context, s stream) (err error) {
 		case <-pings:
 			err = send(appendFrame(nil, framePing, nil))
 		case <-l.queue.wake():
-			l.sending.Lock()
+			l.sendMu.Lock()
 			for sent := true; sent; {
 				sent, err = l.sendNext(send)
 			}
-			l.sending.Unlock()
+			l.sendMu.Unlock()
 		}
 	}
 	return err
 }
 
 func (l *link) setDirect(s *directStream) {
-	l.sending.Lock()
-	defer l.sending.Unlock()
+	l.sendMu.Lock()
+	defer l.sendMu.Unlock()
 	l.direct = s
 }
 
-// sendNext sends one packet if anything is queued. The caller holds l.sending.
+// sendNext sends one packet if anything is queued. The caller holds l.sendMu.
 func (l *link) sendNext(send func(frames []byte) error) (sent bool, err error) {
 	b, n := l.queue.take(l.buffer[:0])
 	if n == 0 {

@@ -21,10 +21,11 @@ type sendQueue interface {
 	deliverReceived()
 	// onSent reports that all frames from take were written to the connection.
 	onSent()
-	// onConnected reports that a session has begun, and whether the peer accepts traces.
+	// onConnected reports that the link is connected, and whether the peer accepts traces.
 	onConnected(traces bool)
-	// onDisconnected reports that a session has ended or, if connected is false, could not begin.
-	// It returns the number of dropped items, and whether to report the peer as unreachable.
+	// onDisconnected reports that the connection has ended or, if connected is false, could not be
+	// established. It returns the number of dropped items, and whether to report the peer as
+	// unreachable.
 	onDisconnected(connected bool) (dropped int, report bool)
 }
 
@@ -49,76 +50,76 @@ func newMessageQueue(messagesMax, bytesMax int) *messageQueue {
 }
 
 // push queues or drops the message. first is true for the first drop of an outage.
-func (o *messageQueue) push(m *raftpb.Message) (queued, first bool) {
+func (q *messageQueue) push(m *raftpb.Message) (queued, first bool) {
 	size := cluster.MessageSize(m)
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	full := len(o.queued) >= o.messagesMax || (len(o.queued) > 0 && o.bytes+size > o.bytesMax)
-	if o.unreachable || full {
-		first, o.dropping = !o.dropping, true
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	full := len(q.queued) >= q.messagesMax || (len(q.queued) > 0 && q.bytes+size > q.bytesMax)
+	if q.unreachable || full {
+		first, q.dropping = !q.dropping, true
 		return false, first
 	}
-	o.queued = append(o.queued, m)
-	o.bytes += size
+	q.queued = append(q.queued, m)
+	q.bytes += size
 	return true, false
 }
 
-func (o *messageQueue) queuedBytes() int {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.bytes
+func (q *messageQueue) queuedBytes() int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.bytes
 }
 
-func (o *messageQueue) wake() <-chan struct{} { return o.signal }
+func (q *messageQueue) wake() <-chan struct{} { return q.signal }
 
-func (o *messageQueue) take(dst []byte) ([]byte, int) {
-	o.batch = o.batch[:0]
-	o.mu.Lock()
+func (q *messageQueue) take(dst []byte) ([]byte, int) {
+	q.batch = q.batch[:0]
+	q.mu.Lock()
 	n, size := 0, 0
-	for n < len(o.queued) && (n == 0 || size+cluster.MessageSize(o.queued[n]) <= packetBytesTarget) {
-		size += cluster.MessageSize(o.queued[n])
+	for n < len(q.queued) && (n == 0 || size+cluster.MessageSize(q.queued[n]) <= packetBytesTarget) {
+		size += cluster.MessageSize(q.queued[n])
 		n++
 	}
-	o.batch = append(o.batch, o.queued[:n]...)
-	rest := copy(o.queued, o.queued[n:])
-	clear(o.queued[rest:])
-	o.queued = o.queued[:rest]
-	o.bytes -= size
-	o.mu.Unlock()
-	for i, m := range o.batch {
+	q.batch = append(q.batch, q.queued[:n]...)
+	rest := copy(q.queued, q.queued[n:])
+	clear(q.queued[rest:])
+	q.queued = q.queued[:rest]
+	q.bytes -= size
+	q.mu.Unlock()
+	for i, m := range q.batch {
 		var at int
 		dst, at = beginFrame(dst, frameMessage)
 		dst = endFrame(cluster.AppendMessage(dst, m), at)
-		o.batch[i] = nil
+		q.batch[i] = nil
 	}
 	return dst, n
 }
 
-func (o *messageQueue) receive(frameKind, []byte) error { return errUnexpected }
+func (q *messageQueue) receive(frameKind, []byte) error { return errUnexpected }
 
-func (o *messageQueue) deliverReceived() {}
+func (q *messageQueue) deliverReceived() {}
 
-// onSent ends an outage once the queue is empty. A single message that gets through between two
-// drops does not end it.
-func (o *messageQueue) onSent() {
-	o.mu.Lock()
-	o.dropping = o.dropping && len(o.queued) > 0
-	o.mu.Unlock()
+// onSent ends an outage, the period for which dropped messages are reported only once, when the
+// queue is empty. A single message that gets through between two drops does not end it.
+func (q *messageQueue) onSent() {
+	q.mu.Lock()
+	q.dropping = q.dropping && len(q.queued) > 0
+	q.mu.Unlock()
 }
 
-func (o *messageQueue) onConnected(bool) {
-	o.mu.Lock()
-	o.unreachable = false
-	o.mu.Unlock()
+func (q *messageQueue) onConnected(bool) {
+	q.mu.Lock()
+	q.unreachable = false
+	q.mu.Unlock()
 }
 
-func (o *messageQueue) onDisconnected(connected bool) (dropped int, report bool) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	dropped = len(o.queued)
-	clear(o.queued)
-	o.queued, o.bytes, o.unreachable = o.queued[:0], 0, !connected
-	report = !o.dropping && (connected || dropped > 0)
-	o.dropping = o.dropping || report
+func (q *messageQueue) onDisconnected(connected bool) (dropped int, report bool) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	dropped = len(q.queued)
+	clear(q.queued)
+	q.queued, q.bytes, q.unreachable = q.queued[:0], 0, !connected
+	report = !q.dropping && (connected || dropped > 0)
+	q.dropping = q.dropping || report
 	return dropped, report
 }

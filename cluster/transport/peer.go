@@ -9,16 +9,16 @@ import (
 
 // peer holds the three long-lived links to one node.
 type peer struct {
-	id       uint64
-	route    route
-	counters *counters
-	drift    clockDrift
-	notices  commitNoticeDelay
-	t        *Transport
-	control  *link
-	bulk     *link
-	forward  *link
-	cancel   context.CancelFunc
+	id            uint64
+	route         route
+	counters      *counters
+	drift         clockDrift
+	commitNotices commitNoticeDelay
+	t             *Transport
+	control       *link
+	bulk          *link
+	forward       *link
+	cancel        context.CancelFunc
 }
 
 // startPeer creates a peer and starts its links. The caller holds t.mu.
@@ -34,10 +34,10 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 	bulk := newMessageQueue(bulkMessagesMax, bulkBytesMax)
 	p.control = newLink(p, Control, control)
 	p.bulk = newLink(p, Bulk, bulk)
-	p.notices.max, p.notices.flush = noticeDelayMax, p.bulk.flush
+	p.commitNotices.max, p.commitNotices.flush = commitNoticeDelayMax, p.bulk.flush
 	p.forward = newLink(p, Forward, newForwardQueue(t.handler.Answered))
 	for _, l := range []*link{p.control, p.bulk, p.forward} {
-		t.work.Go(func() { l.run(ctx) })
+		t.goroutines.Go(func() { l.run(ctx) })
 	}
 	return p
 }
@@ -60,8 +60,8 @@ func (p *peer) enqueue(m *raftpb.Message, due []*link) []*link {
 	}
 	switch k := m.GetType(); {
 	case k == raftpb.MsgApp && len(m.GetEntries()) > 0:
-		p.notices.onEntries(p.t.now())
-	case k == raftpb.MsgApp && p.notices.shouldDelay(p.t.now()):
+		p.commitNotices.onEntries(p.t.now())
+	case k == raftpb.MsgApp && p.commitNotices.shouldDelay(p.t.now()):
 		return due
 	case k == raftpb.MsgReadIndexResp, k == raftpb.MsgTimeoutNow:
 		// The peer needs the commit index to act on these messages, so send any delayed commit

@@ -34,17 +34,17 @@ func (t *Transport) dialDirect(ctx context.Context, node uint64, address string,
 	if err != nil {
 		return nil, err
 	}
-	inTime := context.AfterFunc(handshake, func() { raw.Close() })
-	under := &backlogConn{Conn: raw}
-	conn, _, err := t.clientCredentials(node).ClientHandshake(handshake, address, under)
+	stopTimeout := context.AfterFunc(handshake, func() { raw.Close() })
+	backlog := &backlogConn{Conn: raw}
+	conn, _, err := t.clientCredentials(node).ClientHandshake(handshake, address, backlog)
 	if err == nil {
 		err = offerDirect(conn, k)
 	}
 	if err == nil {
-		s = newDirectStream(ctx, under, conn, nil)
+		s = newDirectStream(ctx, backlog, conn, nil)
 		_, err = t.sendHandshake(s, node)
 	}
-	if !inTime() {
+	if !stopTimeout() {
 		err = context.Cause(handshake)
 	}
 	if err != nil {
@@ -74,8 +74,8 @@ func offerDirect(conn net.Conn, k LinkKind) error {
 // dispatch reads the preface of an accepted connection and selects the protocol. It serves a direct
 // stream until that ends, and then returns credentials.ErrConnDispatched. It returns nil to leave
 // the connection to gRPC.
-func (t *Transport) dispatch(under *backlogConn, info inboundInfo) error {
-	defer context.AfterFunc(t.ctx, func() { under.Close() })()
+func (t *Transport) dispatch(backlog *backlogConn, info inboundInfo) error {
+	defer context.AfterFunc(t.ctx, func() { backlog.Close() })()
 	in := info.conn
 	var theirs preface
 	if _, err := io.ReadFull(in.Conn, theirs[:]); err != nil { // gRPC's handshake deadline applies
@@ -89,10 +89,10 @@ func (t *Transport) dispatch(under *backlogConn, info inboundInfo) error {
 	if _, err := in.Write(theirs[:]); err != nil {
 		return err
 	}
-	if err := under.SetDeadline(time.Time{}); err != nil {
+	if err := backlog.SetDeadline(time.Time{}); err != nil {
 		return err
 	}
-	s := newDirectStream(grpcpeer.NewContext(t.ctx, &grpcpeer.Peer{Addr: in.RemoteAddr(), AuthInfo: info}), under, in.Conn, in)
+	s := newDirectStream(grpcpeer.NewContext(t.ctx, &grpcpeer.Peer{Addr: in.RemoteAddr(), AuthInfo: info}), backlog, in.Conn, in)
 	defer s.Close()
 	_ = t.accept(k, s) // the dialler logs why its link ended
 	return credentials.ErrConnDispatched

@@ -78,45 +78,45 @@ type snapshotSender struct {
 	finishMax  time.Duration // how long the receiver may be busy after the last chunk
 }
 
-func (t *Transport) streamSnapshot(o *snapshotSender, h SnapshotHeader, next func() ([]byte, error)) error {
-	if err := o.send(frameSnapshot, appendSnapshotHeader(nil, &h)); err != nil {
-		return o.awaitResult(err)
+func (t *Transport) streamSnapshot(sender *snapshotSender, h SnapshotHeader, next func() ([]byte, error)) error {
+	if err := sender.send(frameSnapshot, appendSnapshotHeader(nil, &h)); err != nil {
+		return sender.awaitResult(err)
 	}
 	for n := uint64(0); ; n++ {
 		chunk, err := next()
 		if errors.Is(err, io.EOF) {
-			return o.awaitResult(o.send(frameSnapshotEnd, binary.AppendUvarint(nil, n)))
+			return sender.awaitResult(sender.send(frameSnapshotEnd, binary.AppendUvarint(nil, n)))
 		}
 		if err != nil {
 			return err
 		}
-		if err := o.send(frameChunk, chunk); err != nil {
-			return o.awaitResult(err)
+		if err := sender.send(frameChunk, chunk); err != nil {
+			return sender.awaitResult(err)
 		}
 	}
 }
 
-func (o *snapshotSender) send(k frameKind, payload []byte) error {
-	o.buffer = appendFrame(o.buffer[:0], k, payload)
-	if err := o.stream.SendMsg(&packet{o.buffer}); err != nil {
+func (s *snapshotSender) send(k frameKind, payload []byte) error {
+	s.buffer = appendFrame(s.buffer[:0], k, payload)
+	if err := s.stream.SendMsg(&packet{s.buffer}); err != nil {
 		return err
 	}
-	o.silence.Reset(o.silenceMax)
-	o.counters[Snapshot].sentFrames.Add(1)
-	o.counters[Snapshot].sentBytes.Add(uint64(len(o.buffer)))
+	s.silence.Reset(s.silenceMax)
+	s.counters[Snapshot].sentFrames.Add(1)
+	s.counters[Snapshot].sentBytes.Add(uint64(len(s.buffer)))
 	return nil
 }
 
 // awaitResult waits for the receiver's result. If the receiver ended the stream early (sendErr is
 // io.EOF), the result states why.
-func (o *snapshotSender) awaitResult(sendErr error) error {
+func (s *snapshotSender) awaitResult(sendErr error) error {
 	if sendErr != nil && !errors.Is(sendErr, io.EOF) {
 		return sendErr
 	}
 	sent := time.Now()
 	for {
 		var p packet
-		if err := o.stream.RecvMsg(&p); err != nil {
+		if err := s.stream.RecvMsg(&p); err != nil {
 			return err
 		}
 		f := frameReader{b: p.frames}
@@ -125,10 +125,10 @@ func (o *snapshotSender) awaitResult(sendErr error) error {
 		case err != nil:
 			return err
 		case k == frameSnapshotBusy:
-			if time.Since(sent) > o.finishMax {
+			if time.Since(sent) > s.finishMax {
 				return errSnapshotUnfinished
 			}
-			o.silence.Reset(o.silenceMax)
+			s.silence.Reset(s.silenceMax)
 		case k == frameSnapshotResult && len(payload) == 0:
 			return nil
 		case k == frameSnapshotResult:

@@ -28,7 +28,7 @@ func (k LinkKind) String() string {
 type counters [linkKinds]struct {
 	sentFrames, sentBytes, receivedFrames, receivedBytes, dropped, connects atomic.Uint64
 	connected                                                               atomic.Int64
-	// direct is set if the latest session uses the protocol Direct.
+	// direct is set if the latest connection uses the protocol Direct.
 	direct atomic.Bool
 }
 
@@ -45,7 +45,7 @@ type PeerStats struct {
 	Connects uint64
 	// Connected is set while the link that this node dials is up.
 	Connected bool
-	// Protocol is the protocol of that link, or empty while the link is down.
+	// Protocol is the protocol of the link that this node dials, or empty while the link is down.
 	Protocol Protocol
 }
 

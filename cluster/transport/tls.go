@@ -38,8 +38,8 @@ func (t *Transport) checkCertificate(ctx context.Context, theirs *Hello) *Refusa
 	}
 	info := inboundOf(ctx)
 	// The TLS handshake has ensured that there is at least one certificate.
-	shown := info.AuthInfo.(credentials.TLSInfo).State.PeerCertificates
-	err := t.keyring.Speaks(shown[0], theirs.Node)
+	presented := info.AuthInfo.(credentials.TLSInfo).State.PeerCertificates
+	err := t.keyring.Speaks(presented[0], theirs.Node)
 	if err == nil {
 		return nil
 	}
@@ -59,8 +59,8 @@ type acceptingCredentials struct {
 
 // ServerHandshake is called by gRPC for each accepted connection.
 func (c *acceptingCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	under := &backlogConn{Conn: socket.Wrap(raw)}
-	conn, info, err := c.TransportCredentials.ServerHandshake(under)
+	backlog := &backlogConn{Conn: socket.Wrap(raw)}
+	conn, info, err := c.TransportCredentials.ServerHandshake(backlog)
 	if err != nil {
 		if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {
 			c.t.log.Warn("no TLS with a process that connected as a peer", "address", raw.RemoteAddr().String(), "error", err.Error())
@@ -68,5 +68,5 @@ func (c *acceptingCredentials) ServerHandshake(raw net.Conn) (net.Conn, credenti
 		return conn, info, err
 	}
 	in := inboundInfo{info, &inboundConn{Conn: conn, t: c.t}}
-	return in.conn, in, c.t.dispatch(under, in)
+	return in.conn, in, c.t.dispatch(backlog, in)
 }

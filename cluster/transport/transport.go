@@ -78,16 +78,16 @@ type Transport struct {
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
 
-	began  time.Time
-	ctx    context.Context // cancelled by Close
-	cancel context.CancelFunc
-	work   sync.WaitGroup
+	began      time.Time
+	ctx        context.Context // cancelled by Close
+	cancel     context.CancelFunc
+	goroutines sync.WaitGroup
 
 	mu              sync.RWMutex
 	closed          bool
 	peers           map[uint64]*peer
 	advertised      map[uint64]Place     // the addresses from each peer's Hello
-	retiredCounters map[uint64]*counters // of former peers, so that counters never decrease
+	retiredCounters map[uint64]*counters // counters of former peers, so that totals never decrease
 }
 
 // New returns a transport, which does nothing until Serve or SetPeers is called.
@@ -173,7 +173,7 @@ func (t *Transport) Close() {
 	t.cancel()
 	t.SetPeers(nil)
 	t.server.Stop()
-	t.work.Wait()
+	t.goroutines.Wait()
 }
 
 func (t *Transport) peer(id uint64) *peer {

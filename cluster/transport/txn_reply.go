@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Flags of a transaction's response, which is an optional part of the reply to a forwarded request.
-// It has the following layout, in which numbers are varints.
+// These are the flags of a transaction's response, which is an optional part of the reply to a
+// forwarded request. The response has the following layout, in which numbers are varints.
 //
 //	response   flags | revision | operations: count, each
 //	operation  kind | deleted | previous: list of items | flag, range | flag, response

@@ -63,14 +63,15 @@ type Hub struct {
 	list     []*watcher // the same watchers, in a deterministic order
 	index    index
 
+	// tip is the shared reader that serves all synced watchers.
 	tip              kv.ChangeReader
 	completeRevision uint64 // the tip has read all changes up to this revision
-	readRevision     uint64 // of the last change that the tip has read; >= completeRevision
+	readRevision     uint64 // last revision that the tip has seen; >= completeRevision
 
 	retained uint64 // the machine retains the changes after this revision
 	steps    int    // Steps since the last updateRetention
 
-	building []*watcher // watchers at the tip whose batch is being filled
+	building []*watcher // synced watchers whose batch is being filled
 	queue    []*watcher // watchers that serveQueue must serve individually
 	sends    []Send
 
@@ -82,16 +83,16 @@ type Hub struct {
 const ProgressNanos = 5_000_000_000
 
 const (
-	// stepChanges bounds the changes that the tip reads in one Step, and separately those that the
-	// watchers behind it read. That takes 50 to 500 µs.
+	// stepChanges bounds the changes that the shared reader (the tip) reads in one Step, and
+	// separately those that the unsynced watchers read. Reading that many takes 50 to 500 µs.
 	stepChanges = 2048
 	// stepWatchers bounds the queued watchers that one Step serves.
 	stepWatchers = 256
 	// retainWatchers amortizes updateRetention, which visits every watcher: with n watchers it runs
 	// once in n/retainWatchers Steps.
 	retainWatchers = 64
-	// stalledReminders is the number of Remind calls after which changes are not retained for a
-	// watcher that takes no batch.
+	// stalledReminders is the number of Remind calls after which a watcher that takes no batch
+	// counts as stalled, so that compacted changes are not retained for it.
 	stalledReminders = 2
 )
 
@@ -114,7 +115,7 @@ func (h *Hub) Len() int { return len(h.list) }
 func (h *Hub) Serve(m *kv.Machine) {
 	h.machine = m
 	if len(h.list) == 0 {
-		return // the next Subscribe positions the tip
+		return // the next Subscribe positions the shared reader
 	}
 	h.retainAfter(h.retained)
 	for _, w := range h.building {
@@ -145,7 +146,7 @@ func (h *Hub) Subscribe(id uint64, r Request) error {
 	if err := (&kv.Range{Key: r.Key, End: r.End}).Validate(&o); err != nil {
 		return err
 	}
-	if len(h.list) == 0 { // without watchers the tip was not advanced
+	if len(h.list) == 0 { // the shared reader is not advanced without watchers
 		h.tip, h.completeRevision = h.machine.NextChanges()
 		h.readRevision = h.completeRevision
 		h.retainAfter(h.completeRevision)
@@ -197,7 +198,7 @@ func (h *Hub) Ready(id uint64) (step bool) {
 }
 
 // Ask requests a progress notification: the watcher gets a batch, possibly empty, once it has
-// reached the tip. It then has all changes that were applied before the call.
+// caught up. It then has all changes that were applied before the call.
 func (h *Hub) Ask(id uint64) {
 	if w := h.watchers[id]; w != nil {
 		w.progressWanted = true
@@ -221,8 +222,8 @@ func (h *Hub) Remind() {
 	h.updateRetention()
 }
 
-// updateRetention lets the machine drop the changes that the tip has read, except those that a
-// watcher behind it still needs.
+// updateRetention lets the machine drop the changes that the shared reader has read, except those
+// that an unsynced watcher still needs.
 func (h *Hub) updateRetention() {
 	if len(h.list) == 0 {
 		return
@@ -272,8 +273,8 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
 
-// readTip advances the tip, and sends the batches that are complete. It reports whether more
-// changes are waiting, and whether the tip has reached the end of the history.
+// readTip advances the shared reader, and sends the batches that are complete. It reports whether
+// more changes are waiting, and whether the reader has reached the end of the history.
 func (h *Hub) readTip() (more, end bool) {
 	n, last := 0, true
 	for ; n < h.stepChanges && h.tip.Next(); n++ {
@@ -308,8 +309,8 @@ func (h *Hub) readTip() (more, end bool) {
 	return n == h.stepChanges, n < h.stepChanges
 }
 
-// fanOut adds the tip's current change to the batches of the watchers that want it. Those that are
-// not ready fall behind.
+// fanOut adds the shared reader's current change to the batches of the watchers that want it. Those
+// that are not ready fall behind (become unsynced).
 func (h *Hub) fanOut() {
 	var complete, bare *kv.Change // with and without Previous; shared by all watchers
 	h.index.each(h.tip.Key(), func(g *group) {
@@ -345,8 +346,8 @@ func withoutPrevious(c *kv.Change) *kv.Change {
 	return &kv.Change{KeyValue: c.KeyValue, Deleted: c.Deleted}
 }
 
-// resetTip moves the tip to the end of the history after the compaction floor has overtaken it. The
-// watchers that were at the tip fall behind, and each finds out whether it has lost changes.
+// resetTip moves the shared reader to the end of the history after compaction has overtaken it. The
+// synced watchers fall behind, and each finds out whether it has lost changes.
 func (h *Hub) resetTip() {
 	tip, newest := h.machine.NextChanges()
 	for _, w := range h.list {
@@ -365,7 +366,7 @@ func (h *Hub) resetTip() {
 	h.tip, h.completeRevision, h.readRevision = tip, newest, newest
 }
 
-// markBehind gives a watcher a new reader of its own, starting at revision from.
+// markBehind makes a watcher unsynced: it gets a new reader of its own, starting at revision from.
 func (h *Hub) markBehind(w *watcher, from uint64) {
 	w.behind, w.from = true, from
 	h.retainAfter(min(h.retained, from-1))
@@ -373,8 +374,9 @@ func (h *Hub) markBehind(w *watcher, from uint64) {
 	h.enqueue(w)
 }
 
-// serveQueue serves the queued watchers in turn: new ones, those that are behind, and those that
-// want a progress notification. The latter wait until the tip has reached the end.
+// serveQueue serves the queued watchers in turn: new ones, unsynced ones, and those that want a
+// progress notification. A progress notification waits until the shared reader has reached the end
+// of the history (atEnd).
 func (h *Hub) serveQueue(atEnd bool) {
 	changes := h.stepChanges
 	for n := min(stepWatchers, len(h.queue)); n > 0 && changes > 0; n-- {
@@ -432,8 +434,8 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 	return 0
 }
 
-// finishCatchUp handles a watcher whose own reader has stopped. Without an error, the watcher
-// rejoins the tip.
+// finishCatchUp handles an unsynced watcher whose own reader has stopped. Without an error, the
+// watcher is synced again, and the shared reader serves it.
 func (h *Hub) finishCatchUp(w *watcher) {
 	switch err := w.reader.Err(); {
 	case isCompacted(err):

@@ -24,7 +24,7 @@ type group struct {
 
 	priority    uint64
 	left, right *group
-	furthest    rangeEnd // in this node's subtree
+	furthest    rangeEnd // the highest range end in this node's subtree
 }
 
 // rangeEnd is the exclusive end of a range. nil means no upper bound.
@@ -115,6 +115,7 @@ func (g *group) isBefore(other *group) bool {
 	return g.key < other.key || g.key == other.key && g.bounds.end < other.bounds.end
 }
 
+// update recomputes g.furthest from g's own range and its children.
 func (g *group) update() {
 	g.furthest = g.end
 	if g.left != nil {

@@ -39,17 +39,18 @@ func ParseSource(text string) (s Source, ok bool) {
 	return s, s.Node != 0 && s.String() == text
 }
 
-// Resume is what a client remembers of its previous stream. The zero value fits every cluster.
+// Resume is what a client remembers of its previous watch stream, so that a node can check that the
+// watch resumes on the same cluster. The zero value passes that check on every cluster.
 type Resume struct {
 	Source Source
-	// Seen is a revision that the cluster had reached. Request.From is not: a client may ask for
-	// a future revision.
+	// Seen is a revision that the cluster is known to have reached. Request.From proves no such
+	// thing, because a client may ask for a future revision.
 	Seen uint64
 }
 
-// Check returns ErrOtherCluster if the watch cannot have begun on this cluster. The membership
-// and the newest revision must follow a linearizable read, or a lagging node would look like a
-// new cluster.
+// Check returns ErrOtherCluster if the watch cannot have begun on this cluster. The caller must get
+// the membership and the newest revision after a linearizable read, or a lagging node would look
+// like a new cluster.
 func (r Resume) Check(members []Source, removed []uint64, newest uint64) error {
 	if r.Seen > newest {
 		return fmt.Errorf("%w: the watch had reached revision %d, and the store is at revision %d",

@@ -9,9 +9,9 @@ import (
 // watcher is one subscription: a key range and a position in the history. It holds changes only
 // while its next batch is being filled.
 //
-// A watcher at the tip has all changes that the hub has read, and costs nothing until a key in its
-// range changes. Otherwise it is behind, and reads the history with its own reader, a part in each
-// Step, until it reaches the end.
+// A synced watcher has all changes that the hub's shared reader has read, and costs nothing until a
+// key in its range changes. Otherwise it is behind (unsynced), and reads the history with its own
+// reader, a part in each Step, until it reaches the end.
 type watcher struct {
 	id         uint64
 	request    Request
@@ -19,19 +19,19 @@ type watcher struct {
 	groupIndex int // position in group.watchers
 	listIndex  int // position in Hub.list
 
-	// from is the first wanted revision that was not sent completely. At the tip it may lag,
-	// because it advances only when a batch is sent.
+	// from is the first wanted revision that was not sent completely. For a synced watcher it may
+	// be out of date, because it advances only when a batch is sent.
 	from         uint64
-	sent         int // changes of revision from that were already sent; 0 at the tip
+	sent         int // changes of revision from that were sent; 0 if synced
 	behind       bool
 	reader       kv.ChangeReader // where a watcher that is behind continues
-	skip         int             // wanted changes that reader will repeat, and that were sent
-	readRevision uint64          // of the last change that reader returned
+	skip         int             // changes to skip, which were sent before reader was reopened
+	readRevision uint64          // revision of the last change that reader returned
 	compacted    bool            // the next changes are compacted, so the watch must end
 
 	ready          bool // it can take a batch
 	started        bool // it has received its first batch
-	progressWanted bool // it gets a batch at the tip, even an empty one
+	progressWanted bool // it gets a batch once it is synced, even an empty one
 	quiet          bool // it got no batch since the last Remind
 	queued         bool
 	canceled       bool
@@ -45,7 +45,8 @@ type watcher struct {
 type pendingBatch struct {
 	changes []*kv.Change
 	bytes   int
-	// begin and start are where the batch's last revision begins, in changes and in the history.
+	// begin is the index in changes at which the batch's last revision begins, and start is a
+	// reader at the same position in the history.
 	begin int
 	start kv.ChangeReader
 }

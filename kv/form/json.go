@@ -34,7 +34,8 @@ type member struct {
 	value  *node
 }
 
-// A node takes far more memory than its text, so the parser bounds their number.
+// These bound the number of JSON values in a document, because a parsed value takes far more memory
+// than its text.
 const (
 	jsonMembersMax = 32                 // in one object; no valid object has that many
 	jsonValuesMax  = 12 * operationsMax // an operation has 11 at most

@@ -166,7 +166,7 @@ func (s *scanner) unquoted() (string, error) {
 		return "", s.failInvisible(start)
 	case isInvisible(last):
 		return "", s.failInvisible(s.at - lastBytes)
-	// Without a second quote it is an apostrophe, as in ’90s.
+	// Without a second quote, the character is an apostrophe, as in ’90s.
 	case strings.ContainsRune(otherQuotes, first) &&
 		strings.ContainsAny(cutAtAny(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
 		return "", s.fail(start, `%c does not quote a word: use " or ', `+
@@ -181,8 +181,8 @@ func (s *scanner) unquoted() (string, error) {
 		if strings.Count(text, q)%2 == 0 {
 			continue
 		}
-		// An open quote that the statement closes later, as in name="a b". After a letter or a
-		// digit it is an apostrophe or a unit instead.
+		// Refuse a quote that opens within the word and closes later in the statement, as in
+		// name="a b". After a letter or a digit, the character is an apostrophe or a unit instead.
 		i := strings.LastIndex(text, q)
 		previous, _ := utf8.DecodeLastRuneInString(text[:i])
 		if !unicode.IsLetter(previous) && !unicode.IsDigit(previous) &&

@@ -67,7 +67,8 @@ const (
 	operationKinds = "put, delete, get or list"
 )
 
-// failEmpty refuses a section without a statement. After an if, that would drop the condition.
+// failEmpty refuses a section (if, then or else) without a statement. Accepting an empty if would
+// silently make the transaction unconditional.
 func (p *textParser) failEmpty(section word) error {
 	kinds := operationKinds
 	if section.keyword() == "if" {

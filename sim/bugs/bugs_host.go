@@ -32,7 +32,9 @@ func HostBugs() []Bug {
 `},
 				{"cluster/host/log_writer.go", `	w.host.disk.onAppend()
 	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
-	if len(w.wake) > 0 { // the next write must not wait for a turn
+	// If more appends are waiting, leave the turn to the event loop, so that the next write starts
+	// at once.
+	if len(w.wake) > 0 {
 		w.host.queue.pushEvent(persisted)
 	} else {
 		w.host.queue.updateAndTurn(func(i *replica.Inbox) { i.Event(persisted) })

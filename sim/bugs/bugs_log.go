@@ -45,16 +45,16 @@ func logBugs() []Bug {
 		{
 			Name:  "old-suffix-in-memory",
 			Title: "entries that replace others leave those behind them in the tail in memory",
-			Edits: []Edit{{"cluster/log_cache.go", `	for _, e := range t.entries[kept:] {
-		t.bytes -= uint64(len(e.GetData()))
+			Edits: []Edit{{"cluster/log_cache.go", `	for _, e := range c.entries[kept:] {
+		c.bytes -= uint64(len(e.GetData()))
 	}
-	t.entries = append(t.entries[:kept], entries...) // in place: Entries gives raft copies
-`, `	replaced := t.entries[kept:min(uint64(len(t.entries)), kept+uint64(len(entries)))]
+	c.entries = append(c.entries[:kept], entries...) // overwriting is safe: raft has only copies
+`, `	replaced := c.entries[kept:min(uint64(len(c.entries)), kept+uint64(len(entries)))]
 	for _, e := range replaced {
-		t.bytes -= uint64(len(e.GetData()))
+		c.bytes -= uint64(len(e.GetData()))
 	}
 	n := copy(replaced, entries)
-	t.entries = append(t.entries, entries[n:]...)
+	c.entries = append(c.entries, entries[n:]...)
 `}},
 		},
 		{

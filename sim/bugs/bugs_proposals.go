@@ -133,7 +133,7 @@ func proposalBugs() []Bug {
 		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
 			return
 		}
-		fits = true
+		eligible = true
 		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
 		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
@@ -144,7 +144,7 @@ func proposalBugs() []Bug {
 		if id == n.config.ID || pr.IsLearner || (wanted != 0 && id != wanted) {
 			continue
 		}
-		fits = true
+		eligible = true
 		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
 			to, match = id, pr.Match
 		}

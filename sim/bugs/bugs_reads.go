@@ -54,7 +54,7 @@ func readBugs() []Bug {
 			Name:  "lease-with-old-time",
 			Title: "a lease is compared with the time of an earlier step",
 			Edits: []Edit{
-				{"cluster/tick.go", `	now     int64 // of the last Tick event
+				{"cluster/tick.go", `	now     int64 // time of the last EventTick
 `, `	now     int64  // of the last Tick event
 	before  int64  // of the one before
 `},

@@ -27,8 +27,8 @@ func snapshotBugs() []Bug {
 		{
 			Name:  "snapshot-while-writing",
 			Title: "a snapshot takes the new value of a key that is overwritten while it is read",
-			Edits: []Edit{{"kv/snapshot_versions.go", `	if v.modRevision > k.revision { // overwritten since the freeze, after save was called
-`, `	if v.modRevision > k.revision && v.createRevision == v.modRevision {
+			Edits: []Edit{{"kv/snapshot_versions.go", `	if v.modRevision > sv.revision {
+`, `	if v.modRevision > sv.revision && v.createRevision == v.modRevision {
 `}},
 		},
 		{

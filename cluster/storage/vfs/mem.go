@@ -71,7 +71,7 @@ type Op struct {
 	Name string
 	Off  int64 // offset of a write or read; new size for a truncation or preallocation
 	Len  int
-	Data []byte // of a write; valid during the call only
+	Data []byte // the bytes of a write; valid during the call only
 }
 
 // NewMem returns an empty file system.

@@ -19,7 +19,8 @@ type Fate struct {
 	Reordered int
 }
 
-// Fate returns the counts of the Crash that produced m, or zero if NewMem did.
+// Fate returns what the Crash that produced m did to the unsynced changes. It is zero if m came
+// from NewMem.
 func (m *Mem) Fate() Fate { return m.fate }
 
 // Crash simulates a power loss and returns the resulting file system, in which everything is

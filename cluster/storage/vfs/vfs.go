@@ -71,8 +71,8 @@ type File interface {
 
 // LockedError reports that a lock is already held.
 type LockedError struct {
-	Name string // of the lock file
-	PID  int    // of the holder; 0 if it could not be read
+	Name string // path of the lock file
+	PID  int    // process id of the holder; 0 if it could not be read
 }
 
 func (e *LockedError) Error() string {

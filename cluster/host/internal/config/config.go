@@ -66,7 +66,7 @@ type Peer struct {
 	// it is not meant for clients.
 	Admin string `koanf:"admin"`
 	// Etcd is the host:port that is advertised to etcd's clients. It is not stored in the
-	// membership either.
+	// membership.
 	Etcd string `koanf:"etcd"`
 }
 
@@ -110,9 +110,9 @@ type RaftConfig struct {
 	// cluster.Config.
 	SnapshotEntries uint64 `koanf:"snapshot-entries"`
 	SnapshotBytes   Size   `koanf:"snapshot-bytes"`
-	// TailEntries and TailBytes bound the entries that are kept in memory after a snapshot, for
-	// slow followers. A follower that lags further gets a snapshot. 0 selects a value that grows
-	// with the store.
+	// TailEntries and TailBytes bound the applied entries that are kept in memory for slow
+	// followers. A follower that lags further gets a snapshot. 0 selects a value that grows with
+	// the store.
 	TailEntries uint64 `koanf:"tail-entries"`
 	TailBytes   Size   `koanf:"tail-bytes"`
 }

@@ -28,7 +28,8 @@ func MemoryLimit() (bytes int64, err error) {
 func (c Config) WithinMemory() (Config, map[string]string, error) {
 	defaults, why := Default(), map[string]string{}
 	derived := c.MemoryLimit > 0 && c.KV.HistoryBytes == min(defaults.KV.HistoryBytes, c.MemoryLimit/16)
-	// The operator chose the value, unless it is the default or an earlier call derived it.
+	// The operator chose kv.history-bytes, unless it has the default value or an earlier call
+	// derived it.
 	chosen := c.KV.HistoryBytes != defaults.KV.HistoryBytes && !derived
 	if !c.KV.HistoryFixed && (chosen || c.KV.HistoryTime < defaults.KV.HistoryTime) {
 		c.KV.HistoryFixed, why["kv.history-fixed"] = true, "kv.history-bytes or kv.history-time is set"
