@@ -10,7 +10,7 @@ func TestBackupsAndSnapshotsTakeTurns(t *testing.T) {
 	s := newScenario(t, 1, func(c *Config) { c.SnapshotEntries = 1000 })
 	s.campaign(1)
 	s.put(1, 1, "v")
-	s.everyone()
+	s.settleAll()
 	n := s.nodes[1].node
 	both := []Event{{Kind: EventBackup, ID: 7}, {Kind: EventSnapshotWanted, Index: n.machine.Applied()}}
 	frozen := func(events ...Event) []bool {

@@ -8,8 +8,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// hangScenario has time pass for all nodes alike, while some of their disks hang and some messages
-// are lost.
+// hangScenario is a scenario in which time passes equally on all nodes, while some disks hang and
+// some messages are lost.
 type hangScenario struct {
 	*scenario
 	hangs   map[uint64]bool // nodes whose disks hang
@@ -17,19 +17,19 @@ type hangScenario struct {
 	request uint64
 }
 
-// newHangScenario has node 1 lead, and one write done.
+// newHangScenario returns a scenario in which node 1 is the leader and has committed one write.
 func newHangScenario(t *testing.T, nodes int) *hangScenario {
 	s := &hangScenario{scenario: newScenario(t, nodes, func(c *Config) { c.RequestTicks, c.TailEntries = 100, 5 }), hangs: map[uint64]bool{}, request: 1}
 	s.campaign(1)
 	s.put(1, 1, "before")
-	s.everyone()
+	s.settleAll()
 	require.Equal(t, Done, s.replies[1].Outcome)
 	return s
 }
 
-// pass has ticks go by, on one node after the other, so that no two campaign at once. Messages take
-// no time.
-func (s *hangScenario) pass(ticks int) {
+// advanceTicks ticks the nodes one after the other, so that no two campaign at once. Messages
+// arrive without delay.
+func (s *hangScenario) advanceTicks(ticks int) {
 	for range ticks {
 		for _, id := range s.ids() {
 			s.tickOnce(id)
@@ -38,7 +38,7 @@ func (s *hangScenario) pass(ticks int) {
 	}
 }
 
-// exchange delivers and persists until nothing moves.
+// exchange delivers messages and persists appends until there are none left.
 func (s *hangScenario) exchange() {
 	for moved := true; moved; {
 		moved = false
@@ -67,7 +67,7 @@ func (s *hangScenario) exchange() {
 	}
 }
 
-// write gives a put to a node and returns the number of the request.
+// write proposes a put at a node, and returns the request's id.
 func (s *hangScenario) write(node uint64) uint64 {
 	s.request++
 	s.put(node, s.request, fmt.Sprint(s.request))
@@ -77,7 +77,7 @@ func (s *hangScenario) write(node uint64) uint64 {
 
 func (s *hangScenario) state(node uint64) State { return s.nodes[node].node.role.State }
 
-// leader is who leads as a node knows it.
+// leader returns the leader that a node knows.
 func (s *hangScenario) leader(node uint64) uint64 { return s.nodes[node].node.role.Leader }
 
 // hangTicks is when a disk of testConfig counts as one that hangs. A tick later its node acts at
@@ -111,23 +111,23 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 			}
 			written := []uint64{s.write(1), s.write(1)}
 			queued := s.write(1)
-			s.pass(hangTicks - 1)
+			s.advanceTicks(hangTicks - 1)
 			require.Equal(t, Leader, s.state(1), "a slow disk changes nothing")
-			s.pass(c.ticks - hangTicks + 1)
+			s.advanceTicks(c.ticks - hangTicks + 1)
 			last := uint64(c.nodes)
 			lead := s.leader(last)
 			require.NotContains(t, []uint64{0, 1}, lead)
 			require.False(t, s.hangs[lead])
 			require.Equal(t, Done, s.replies[s.write(lead)].Outcome)
 			require.Equal(t, Refused, s.replies[queued].Outcome, "it had not left the node")
-			s.pass(1)
+			s.advanceTicks(1)
 			for _, id := range written {
 				require.Equal(t, Unknown, s.replies[id].Outcome, "it may have taken effect")
 			}
-			s.pass(100)
+			s.advanceTicks(100)
 			require.Equal(t, lead, s.leader(1), "it follows, and disturbs nobody")
 			clear(s.hangs)
-			s.pass(20)
+			s.advanceTicks(20)
 			require.Equal(t, lead, s.leader(1))
 			require.Equal(t, s.nodes[lead].node.Marks().Applied, s.nodes[1].node.Marks().Applied)
 		})
@@ -144,9 +144,9 @@ func TestADiskHangsWhileAFollowerNeedsASnapshot(t *testing.T) {
 	}
 	s.hangs[1], s.lost = true, nil
 	s.write(1)
-	s.pass(hangTicks + 1)
+	s.advanceTicks(hangTicks + 1)
 	require.EqualValues(t, 2, s.leader(2))
-	s.pass(10)
+	s.advanceTicks(10)
 	require.Equal(t, Done, s.replies[s.write(2)].Outcome)
 }
 
@@ -172,7 +172,7 @@ func TestALeaderWhoseDiskHangsStaysWithoutOthers(t *testing.T) {
 				s.nodes[id].crashed = true
 			}
 			write := s.write(1)
-			s.pass(5 * hangTicks)
+			s.advanceTicks(5 * hangTicks)
 			require.Equal(t, Leader, s.state(1))
 			s.readAt(1, 1000)
 			s.exchange()
@@ -193,7 +193,7 @@ func TestALeaderWithASlowDiskStays(t *testing.T) {
 		writes := []uint64{s.write(1), s.write(1)}
 		for _, id := range writes {
 			require.NotContains(t, s.replies, id)
-			s.pass(hangTicks - 1)
+			s.advanceTicks(hangTicks - 1)
 			s.persistFirst(1, 1)
 			s.exchange()
 			require.Equal(t, Done, s.replies[id].Outcome)
@@ -207,7 +207,7 @@ func TestANodeWhoseDiskHangsDoesNotCampaign(t *testing.T) {
 	s := newHangScenario(t, 3)
 	s.hangs[3] = true
 	s.write(1)
-	s.pass(hangTicks)
+	s.advanceTicks(hangTicks)
 	term := s.nodes[3].node.term
 	s.step(3, Event{Kind: EventReceive, Message: &raftpb.Message{
 		Type: raftpb.MsgTimeoutNow.Enum(), From: new(uint64(1)), To: new(uint64(3)), Term: new(term)}})
@@ -217,14 +217,14 @@ func TestANodeWhoseDiskHangsDoesNotCampaign(t *testing.T) {
 		require.NotEqual(t, uint64(3), m.GetFrom(), "%v", m)
 		return false
 	}
-	s.pass(10 * hangTicks)
+	s.advanceTicks(10 * hangTicks)
 	s.lost = nil
 	require.Equal(t, term, s.nodes[3].node.term)
 	require.Zero(t, s.leader(3), "it notices that its leader is gone")
 
 	clear(s.hangs)
 	s.nodes[2].crashed = false
-	s.pass(20)
+	s.advanceTicks(20)
 	require.NotZero(t, s.leader(2), "its disk answers: it takes part again")
 	require.Equal(t, s.leader(2), s.leader(3))
 }
@@ -240,14 +240,14 @@ func TestAnswersThatWaitForTheDiskDoNotPileUp(t *testing.T) {
 		}
 		return n
 	}
-	s.pass(2 * hangTicks)
+	s.advanceTicks(2 * hangTicks)
 	before := waiting()
-	s.pass(20 * hangTicks)
+	s.advanceTicks(20 * hangTicks)
 	require.Equal(t, before, waiting())
 	s.nodes[1].crashed, s.nodes[2].crashed = true, true // now it would campaign
-	s.pass(2 * hangTicks)
+	s.advanceTicks(2 * hangTicks)
 	before = waiting()
-	s.pass(20 * hangTicks)
+	s.advanceTicks(20 * hangTicks)
 	require.Equal(t, before, waiting())
 }
 
@@ -256,13 +256,13 @@ func TestADiskHangsWhileMembersChange(t *testing.T) {
 	s := newHangScenario(t, 4)
 	s.hangs[1] = true
 	s.step(1, Event{Kind: EventChangeMember, ID: 50, Change: &MemberChange{Kind: Remove, Member: Member{ID: 4}}})
-	s.pass(hangTicks + 10)
+	s.advanceTicks(hangTicks + 10)
 	lead := s.leader(2)
 	require.NotContains(t, []uint64{0, 1}, lead)
 	require.Len(t, s.nodes[lead].node.members.Members, 3)
 	require.Equal(t, Done, s.replies[s.write(lead)].Outcome)
 	clear(s.hangs)
-	s.pass(5)
+	s.advanceTicks(5)
 	require.Len(t, s.nodes[1].node.members.Members, 3)
 	require.Equal(t, Unknown, s.replies[50].Outcome)
 }
@@ -273,9 +273,9 @@ func TestADiskHangsDuringATransfer(t *testing.T) {
 	s.lost = func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgTimeoutNow && m.GetTo() == 3 }
 	s.hangs[1] = true
 	s.write(1)
-	s.pass(hangTicks - 2)
+	s.advanceTicks(hangTicks - 2)
 	s.step(1, Event{Kind: EventTransfer, ID: 60, Peer: 3})
-	s.pass(electionTicks + 3)
+	s.advanceTicks(electionTicks + 3)
 	require.Equal(t, Unknown, s.replies[60].Outcome)
 	require.EqualValues(t, 2, s.leader(3))
 	require.Equal(t, Done, s.replies[s.write(2)].Outcome)

@@ -48,10 +48,11 @@ func TestStories(t *testing.T) {
 	})
 }
 
-// interactionEnv is a hand-driven world: nothing happens unless the story says so.
+// interactionEnv is a cluster for data-driven tests, like raft's InteractionEnv. Nothing happens
+// unless a directive of the test file says so.
 type interactionEnv struct {
-	t       *testing.T       // of a story
-	check   require.TestingT // of a story or of a random run
+	t       *testing.T       // set only in a data-driven test
+	check   require.TestingT // set in data-driven and in randomized tests
 	nodes   map[uint64]*testNode
 	network []*raftpb.Message // in the order in which they were sent
 	out     bytes.Buffer
@@ -67,20 +68,20 @@ type testNode struct {
 	node     *Node
 	config   Config
 	now      int64
-	appends  []Append // given by the node, not written
+	appends  []Append // emitted by the node, and not persisted yet
 	snapshot *kv.Snapshot
-	install  SnapshotMark // whose machine is wanted
+	install  SnapshotMark // the snapshot whose machine the node waits for
 	disk     disk
 	more     bool
 	crashed  bool
 	waiting  []Event
 }
 
-// disk is what would survive a crash.
+// disk is the state of a node that would survive a crash.
 type disk struct {
 	hardState HardState
 	entries   []*raftpb.Entry
-	mark      SnapshotMark // the log begins behind it
+	mark      SnapshotMark // the log begins after this snapshot
 	files     map[SnapshotMark][][]byte
 	founding  Membership
 	conf      *raftpb.ConfState
@@ -96,7 +97,7 @@ func (s *interactionEnv) run(d *datadriven.TestData) {
 		{"cluster", s.cluster}, {"tick", s.tick}, {"deliver", s.deliver}, {"drop", s.drop}, {"persist", s.persist},
 		{"stabilize", s.stabilize}, {"elect", s.elect}, {"propose", s.propose}, {"read", s.read}, {"get", s.get}, {"restart", s.restart}, {"crash", s.crash},
 		{"transfer", s.transfer}, {"save", s.save}, {"sent", s.sent}, {"change", s.change}, {"status", s.status}, {"network", s.showNetwork},
-		{"disk", s.diskReserve}, {"cancel", s.cancel}, {"join", s.join}, {"hold", s.hold}, {"ended", s.ended}, {"backup", s.backup},
+		{"disk", s.diskReserve}, {"cancel", s.cancel}, {"join", s.join}, {"hold", s.hold}, {"ended", s.reportExit}, {"backup", s.backup},
 	} {
 		if handler.name == d.Cmd {
 			handler.run(d)
@@ -106,7 +107,7 @@ func (s *interactionEnv) run(d *datadriven.TestData) {
 	s.t.Fatalf("%s: unknown directive %q", d.Pos, d.Cmd)
 }
 
-// testConfig has small numbers that a story can count.
+// testConfig returns a configuration whose timeouts are few ticks, so that tests can count them.
 func testConfig(id uint64) Config {
 	return Config{
 		ID: id, Epoch: 1, TickNanos: 1000, ElectionTicks: 5, HeartbeatTicks: 1, RequestTicks: 20, ReadRetryTicks: 2, AppendsInflightMax: 2,
@@ -136,7 +137,7 @@ func (s *interactionEnv) cluster(d *datadriven.TestData) {
 	}
 }
 
-// config applies a directive's options.
+// config returns testConfig with a directive's options applied.
 func (s *interactionEnv) config(d *datadriven.TestData, id uint64) Config {
 	c := testConfig(id)
 	for _, arg := range d.CmdArgs {
@@ -162,21 +163,21 @@ func (s *interactionEnv) config(d *datadriven.TestData, id uint64) Config {
 	return c
 }
 
-// ended tells a node that a peer's process has ended.
-func (s *interactionEnv) ended(d *datadriven.TestData) {
+// reportExit reports to a node that a peer's process has exited.
+func (s *interactionEnv) reportExit(d *datadriven.TestData) {
 	var peer uint64
 	d.ScanArgs(s.t, "peer", &peer)
 	s.step(s.id(d), Event{Kind: EventUnreachable, Peer: peer, Failed: true})
 }
 
-// join makes a node that is no member yet.
+// join starts an empty node that is not a member yet.
 func (s *interactionEnv) join(d *datadriven.TestData) {
 	id := s.id(d)
 	s.nodes[id] = &testNode{config: s.config(d, id), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(id)
 }
 
-// start makes a node from its disk.
+// start creates a node from its disk, in a new epoch.
 func (s *interactionEnv) start(id uint64) {
 	a := s.nodes[id]
 	a.disk.epoch++
@@ -284,7 +285,7 @@ func (s *interactionEnv) printf(format string, args ...any) {
 	}
 }
 
-// id is the directive's first bare argument.
+// id returns the directive's first numeric argument, which is a node id.
 func (s *interactionEnv) id(d *datadriven.TestData) uint64 {
 	for _, arg := range d.CmdArgs {
 		if id, err := strconv.ParseUint(arg.Key, 10, 64); err == nil {
@@ -304,7 +305,7 @@ func (s *interactionEnv) ids() []uint64 {
 	return ids
 }
 
-// tick ID [n=N]: N ticks, one by one.
+// tick runs the directive "tick ID [n=N]", which ticks a node N times.
 func (s *interactionEnv) tick(d *datadriven.TestData) {
 	id, count := s.id(d), 1
 	d.MaybeScanArgs(s.t, "n", &count)
@@ -319,8 +320,8 @@ func (s *interactionEnv) tickOnce(id uint64) {
 	s.step(id, Event{Kind: EventTick, Now: a.now})
 }
 
-// installSnapshot builds the machine that a node wants. One that was being saved from the old
-// machine is given up.
+// installSnapshot builds the machine that a node waits for. It aborts a snapshot that was being
+// saved from the old machine.
 func (s *interactionEnv) installSnapshot(id uint64) {
 	a := s.nodes[id]
 	if a.install.Index == 0 || a.crashed {
@@ -335,7 +336,7 @@ func (s *interactionEnv) installSnapshot(id uint64) {
 	s.step(id, Event{Kind: EventSnapshotInstalled, Staged: &Staged{Machine: machine, Meta: meta}})
 }
 
-// match says whether a message is one that the directive means: from=, to=, type=.
+// match reports whether a message matches the directive's arguments from=, to= and type=.
 func (s *interactionEnv) match(d *datadriven.TestData, m *raftpb.Message) bool {
 	var from, to uint64
 	var kind string
@@ -345,7 +346,7 @@ func (s *interactionEnv) match(d *datadriven.TestData, m *raftpb.Message) bool {
 	return (from == 0 || m.GetFrom() == from) && (to == 0 || m.GetTo() == to) && (kind == "" || m.GetType().String() == kind)
 }
 
-// take removes the messages that the directive means from the network.
+// take removes the messages that match the directive from the network, and returns them.
 func (s *interactionEnv) take(d *datadriven.TestData) []*raftpb.Message {
 	var taken, kept []*raftpb.Message
 	for _, m := range s.network {
@@ -359,8 +360,8 @@ func (s *interactionEnv) take(d *datadriven.TestData) []*raftpb.Message {
 	return taken
 }
 
-// deliver [from=] [to=] [type=] [keep]: each message as a decoded copy; keep leaves the original
-// for a late duplicate.
+// deliver runs the directive "deliver [from=] [to=] [type=] [keep]", which delivers a decoded copy
+// of each matching message. keep leaves the original in the network, as a late duplicate.
 func (s *interactionEnv) deliver(d *datadriven.TestData) {
 	messages := s.take(d)
 	if d.HasArg("keep") {
@@ -389,14 +390,15 @@ func (s *interactionEnv) deliverOne(m *raftpb.Message) {
 	s.step(m.GetTo(), event)
 }
 
-// drop [from=] [to=] [type=]: messages are lost.
+// drop runs the directive "drop [from=] [to=] [type=]", which drops the matching messages.
 func (s *interactionEnv) drop(d *datadriven.TestData) {
 	for _, m := range s.take(d) {
 		s.printf("lost %s\n", describeMessage(m))
 	}
 }
 
-// persist ID [n=N]: the first N appends (default all) are durable.
+// persist runs the directive "persist ID [n=N]", which makes a node's first N appends durable
+// (default: all).
 func (s *interactionEnv) persist(d *datadriven.TestData) {
 	id := s.id(d)
 	count := len(s.nodes[id].appends)
@@ -436,16 +438,16 @@ func (d *disk) write(a *Append) {
 	}
 }
 
-// stabilize [IDs] [quiet]: delivers and persists among the named nodes (default all) until nothing
-// moves.
+// stabilize runs the directive "stabilize [IDs] [quiet]", which delivers messages and persists
+// appends among the named nodes (default: all) until there are none left.
 func (s *interactionEnv) stabilize(d *datadriven.TestData) {
 	s.quiet = d.HasArg("quiet")
-	s.settle(s.among(d, 1))
+	s.settle(s.namedNodes(d, 1))
 	s.quiet = false
 }
 
-// among is the nodes that the directive names, or all when it names fewer than least.
-func (s *interactionEnv) among(d *datadriven.TestData, least int) map[uint64]bool {
+// namedNodes returns the nodes that the directive names, or all nodes if it names fewer than least.
+func (s *interactionEnv) namedNodes(d *datadriven.TestData, least int) map[uint64]bool {
 	among := map[uint64]bool{}
 	for _, arg := range d.CmdArgs {
 		if id, err := strconv.ParseUint(arg.Key, 10, 64); err == nil {
@@ -490,20 +492,21 @@ func (s *interactionEnv) settle(among map[uint64]bool) {
 	}
 }
 
-// elect ID [with PEER...]: ticks a node until it campaigns, and settles among all or the named
-// ones, without a word.
+// elect runs the directive "elect ID [with PEER...]". It ticks a node until it campaigns, and then
+// stabilizes all nodes, or the named ones, without printing anything.
 func (s *interactionEnv) elect(d *datadriven.TestData) {
 	id := s.id(d)
 	s.quiet = true
 	for range s.nodes[id].config.ElectionTicks {
 		s.tickOnce(id)
 	}
-	s.settle(s.among(d, 2))
+	s.settle(s.namedNodes(d, 2))
 	s.quiet = false
 	s.printf("%d: %v of term %d\n", id, s.nodes[id].node.role.State, s.nodes[id].node.term)
 }
 
-// propose ID put|delete KEY... as input lines "ID: put k v".
+// propose runs the directive "propose ID", which proposes the command in each input line. A line
+// looks like "REQUEST: put KEY VALUE".
 func (s *interactionEnv) propose(d *datadriven.TestData) {
 	id := s.id(d)
 	var events []Event
@@ -529,7 +532,8 @@ func parseCommand(t *testing.T, line string) *kv.Command {
 	return nil
 }
 
-// read ID req=R [stale-clock]: the batch carries the time as it is, unless stale-clock.
+// read runs the directive "read ID req=R [stale-clock]", which submits a linearizable read. Its
+// Step includes the current time, unless stale-clock is given.
 func (s *interactionEnv) read(d *datadriven.TestData) {
 	id := s.id(d)
 	var request uint64
@@ -541,7 +545,7 @@ func (s *interactionEnv) read(d *datadriven.TestData) {
 	s.step(id, events...)
 }
 
-// get ID KEY reads the machine.
+// get runs the directive "get ID KEY", which reads directly from a node's machine.
 func (s *interactionEnv) get(d *datadriven.TestData) {
 	key := d.CmdArgs[1].Key
 	item, revision, found := s.nodes[s.id(d)].node.Machine().Get([]byte(key))
@@ -566,7 +570,8 @@ func (s *interactionEnv) transfer(d *datadriven.TestData) {
 	s.step(s.id(d), Event{Kind: EventTransfer, ID: request, Peer: to})
 }
 
-// save ID [failed]: the wanted snapshot is written to a file.
+// save runs the directive "save ID [failed]", which ends the save of the snapshot that the node has
+// asked for.
 func (s *interactionEnv) save(d *datadriven.TestData) {
 	id := s.id(d)
 	a := s.nodes[id]
@@ -590,12 +595,12 @@ func (s *interactionEnv) saveSnapshot(id uint64) {
 	}
 	mark := SnapshotMark{Index: meta.Index, Term: meta.Term}
 	a.disk.files[mark], a.snapshot = chunks, nil
-	a.disk.reach(mark)
+	a.disk.compactTo(mark)
 	s.step(id, Event{Kind: EventSnapshotSaved, Index: meta.Index})
 }
 
-// reach makes a snapshot the one to recover from.
-func (d *disk) reach(mark SnapshotMark) {
+// compactTo makes a snapshot the one to recover from, and drops the entries that it covers.
+func (d *disk) compactTo(mark SnapshotMark) {
 	if mark.Index <= d.mark.Index {
 		return
 	}
@@ -606,7 +611,8 @@ func (d *disk) reach(mark SnapshotMark) {
 	d.hardState.Commit = max(d.hardState.Commit, mark.Index)
 }
 
-// backup ID index=INDEX: a snapshot of the index or a later one is wanted.
+// backup runs the directive "backup ID index=INDEX", which asks for a snapshot at that index or a
+// later one.
 func (s *interactionEnv) backup(d *datadriven.TestData) {
 	var index uint64
 	d.ScanArgs(s.t, "index", &index)
@@ -643,7 +649,8 @@ func (s *interactionEnv) cancel(d *datadriven.TestData) {
 	s.step(s.id(d), Event{Kind: EventCancel, ID: request})
 }
 
-// hold ID for=TICKS: time passes while the node is not stepped.
+// hold runs the directive "hold ID for=TICKS", which advances a node's clock without stepping the
+// node, like a paused process.
 func (s *interactionEnv) hold(d *datadriven.TestData) {
 	var ticks int64
 	d.ScanArgs(s.t, "for", &ticks)

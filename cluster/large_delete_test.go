@@ -8,16 +8,17 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// filled is a node with 1,000 keys under each of a and b. A Step takes 10 ms and deletes 8 of them.
-type filled struct {
+// filledNode is a node with 1,000 keys under each of the prefixes a and b. A Step takes 10 ms and
+// deletes 8 of them.
+type filledNode struct {
 	*Node
 	last    Effects
 	id      uint64
 	replies map[uint64]Reply
 }
 
-func newFilled(t *testing.T) *filled {
-	f := &filled{Node: soloNode(t), replies: map[uint64]Reply{}}
+func newFilledNode(t *testing.T) *filledNode {
+	f := &filledNode{Node: soloNode(t), replies: map[uint64]Reply{}}
 	f.config.VersionMax, f.config.RequestTicks = 3, 1000
 	for _, prefix := range "ab" {
 		var puts []kv.Op
@@ -30,13 +31,13 @@ func newFilled(t *testing.T) *filled {
 	return f
 }
 
-func (f *filled) proposal(c *kv.Command) Event {
+func (f *filledNode) proposal(c *kv.Command) Event {
 	f.id++
 	return Event{Kind: EventPropose, ID: f.id, Command: c}
 }
 
-// steps makes so many, the first one with the events.
-func (f *filled) steps(count int, events ...Event) {
+// steps runs count Steps, and passes the events to the first one.
+func (f *filledNode) steps(count int, events ...Event) {
 	for range count {
 		for _, a := range f.last.Appends {
 			events = append(events, Event{Kind: EventPersisted, ID: a.ID})
@@ -48,7 +49,7 @@ func (f *filled) steps(count int, events ...Event) {
 	}
 }
 
-func (f *filled) finish(events ...Event) {
+func (f *filledNode) finish(events ...Event) {
 	for f.steps(1, events...); f.last.More || len(f.last.Appends) > 0; {
 		f.steps(1)
 	}
@@ -60,7 +61,7 @@ func deleteOf(prefix byte, compares ...kv.Compare) *kv.Command {
 
 func TestGetsDoNotWaitForALargeDelete(t *testing.T) {
 	const get, list = 100, 101
-	f := newFilled(t)
+	f := newFilledNode(t)
 	remove, later := f.proposal(deleteOf('a')), f.proposal(&kv.Command{Kind: kv.Put, Key: []byte("a999")})
 	f.steps(3, remove, later)
 	f.steps(3, Event{Kind: EventCancel, ID: remove.ID}) // it continues all the same
@@ -80,7 +81,7 @@ func TestGetsDoNotWaitForALargeDelete(t *testing.T) {
 func TestALeaseDoesNotEndWhileItsKeepAliveIsQueued(t *testing.T) {
 	large := &kv.Command{Kind: kv.Put, Key: []byte("x"), Value: make([]byte, 400<<10)}
 	for name, before := range map[string][]*kv.Command{"nothing": nil, "another delete": {deleteOf('b')}, "full entries": {large, large, large}} {
-		f := newFilled(t)
+		f := newFilledNode(t)
 		f.finish(f.proposal(&kv.Command{Kind: kv.GrantLease, Lease: 7, TTLMillis: 1000}))
 		f.steps(30, f.proposal(deleteOf('a')))
 		for _, c := range before {
@@ -92,7 +93,7 @@ func TestALeaseDoesNotEndWhileItsKeepAliveIsQueued(t *testing.T) {
 }
 
 func TestDeletesWhoseCompareFailsShareAnEntry(t *testing.T) {
-	f := newFilled(t)
+	f := newFilledNode(t)
 	var events []Event
 	for range 100 {
 		events = append(events, f.proposal(deleteOf('a', kv.Compare{Key: []byte("b000"), Target: kv.CompareVersion, Relation: kv.Equal, Number: 9})))

@@ -27,16 +27,16 @@ func TestALeaseEndsWhenTheClocksDiverge(t *testing.T) {
 			s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
 			s.campaign(1)
 			s.everyTick()
-			s.everyone()
+			s.settleAll()
 			require.EqualValues(t, 625, s.nodes[1].config.WithDefaults().LeaseDriftNanos)
 			now := s.nodes[1].now
 			s.step(1, Event{Kind: EventTick, Now: now, Wall: c.before}, Event{Kind: EventRead, ID: 1})
-			s.everyone()
+			s.settleAll()
 			require.Equal(t, Done, s.replies[1].Outcome, "by a round, which begins a lease")
 			s.step(1, Event{Kind: EventTick, Now: now + 1, Wall: c.after}, Event{Kind: EventRead, ID: 2})
 			_, answered := s.replies[2]
 			require.Equal(t, c.leased, answered)
-			s.everyone()
+			s.settleAll()
 			require.Equal(t, Done, s.replies[2].Outcome, "by a round")
 		})
 	}
@@ -47,11 +47,11 @@ func TestARoundOfBeforeAPauseGivesNoLease(t *testing.T) {
 	s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
 	s.campaign(1)
 	s.everyTick()
-	s.everyone()
+	s.settleAll()
 	now := s.nodes[1].now
 	s.step(1, Event{Kind: EventTick, Now: now, Wall: 1e18}, Event{Kind: EventRead, ID: 1})
 	s.step(1, Event{Kind: EventTick, Now: now + 1, Wall: 2e18})
-	s.everyone()
+	s.settleAll()
 	require.Equal(t, Done, s.replies[1].Outcome)
 	s.step(1, Event{Kind: EventTick, Now: now + 2, Wall: 2e18 + 1}, Event{Kind: EventRead, ID: 2})
 	require.NotContains(t, s.replies, uint64(2))

@@ -9,9 +9,9 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// elected makes node 1 the leader, before any peer has responded to it: its first messages are on
-// their way.
-func (s *scenario) elected(t *testing.T) {
+// electWithoutResponses makes node 1 the leader, and stops before any peer has responded to its
+// first messages.
+func (s *scenario) electWithoutResponses(t *testing.T) {
 	for range electionTicks {
 		s.tickOnce(1)
 	}
@@ -31,21 +31,22 @@ func (s *scenario) elected(t *testing.T) {
 	require.Equal(t, Leader, s.nodes[1].node.role.State)
 }
 
-// forgotten has node 1 lead, and raft forget who answered.
-func (s *scenario) forgotten(t *testing.T) {
+// clearRecentActive makes node 1 the leader, and ticks it until raft has reset its record of active
+// peers.
+func (s *scenario) clearRecentActive(t *testing.T) {
 	s.campaign(1)
 	for range 3 * electionTicks {
 		s.tickOnce(1)
-		if s.answering() == 0 {
+		if s.activeVoters() == 0 {
 			return
 		}
-		s.everyone()
+		s.settleAll()
 	}
 	require.Fail(t, "raft never forgets who answered")
 }
 
-// answering counts the voters that node 1 has heard from.
-func (s *scenario) answering() (n int) {
+// activeVoters returns how many other voters node 1 has recently heard from.
+func (s *scenario) activeVoters() (n int) {
 	s.nodes[1].node.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id != 1 && kind != raft.ProgressTypeLearner && pr.RecentActive {
 			n++
@@ -65,12 +66,12 @@ func TestATransferWaitsForAVoterThatAnswers(t *testing.T) {
 		begin func(*scenario, *testing.T)
 		down  []uint64
 	}{
-		"just elected":              {nodes: 3, begin: (*scenario).elected},
-		"just elected, of two":      {nodes: 2, begin: (*scenario).elected},
-		"just elected, one is down": {nodes: 3, begin: (*scenario).elected, down: []uint64{2}},
-		"forgotten":                 {nodes: 3, begin: (*scenario).forgotten},
-		"forgotten, of two":         {nodes: 2, begin: (*scenario).forgotten},
-		"forgotten, one is down":    {nodes: 3, begin: (*scenario).forgotten, down: []uint64{2}},
+		"just elected":              {nodes: 3, begin: (*scenario).electWithoutResponses},
+		"just elected, of two":      {nodes: 2, begin: (*scenario).electWithoutResponses},
+		"just elected, one is down": {nodes: 3, begin: (*scenario).electWithoutResponses, down: []uint64{2}},
+		"forgotten":                 {nodes: 3, begin: (*scenario).clearRecentActive},
+		"forgotten, of two":         {nodes: 2, begin: (*scenario).clearRecentActive},
+		"forgotten, one is down":    {nodes: 3, begin: (*scenario).clearRecentActive, down: []uint64{2}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, c.nodes, nil)
@@ -78,7 +79,7 @@ func TestATransferWaitsForAVoterThatAnswers(t *testing.T) {
 			for _, id := range c.down {
 				s.nodes[id].crashed = true
 			}
-			require.Zero(t, s.answering())
+			require.Zero(t, s.activeVoters())
 			s.transferFrom1(1)
 			require.NotContains(t, s.replies, uint64(1))
 			require.Equal(t, 1, s.nodes[1].node.Queues().Transfers)
@@ -86,10 +87,10 @@ func TestATransferWaitsForAVoterThatAnswers(t *testing.T) {
 			require.Equal(t, Reply{ID: 2, Outcome: Refused, Reason: ReasonTransferring, Leader: 1}, s.replies[2])
 
 			s.put(1, 3, "meanwhile")
-			s.everyone()
+			s.settleAll()
 			require.Equal(t, Done, s.replies[3].Outcome, "writes go on while it waits")
 			s.tickOnce(1)
-			s.everyone()
+			s.settleAll()
 			require.Equal(t, Done, s.replies[1].Outcome)
 			require.NotContains(t, append(c.down, 0, 1), s.replies[1].Leader)
 			require.Zero(t, s.nodes[1].node.Queues().Transfers)
@@ -103,9 +104,9 @@ func TestATransferThatWaitedGoesToTheFurthest(t *testing.T) {
 	s.campaign(1)
 	s.nodes[2].crashed = true
 	s.put(1, 1, "a")
-	s.everyone()
+	s.settleAll()
 	s.nodes[2].crashed = false
-	for s.answering() > 0 {
+	for s.activeVoters() > 0 {
 		s.network = nil
 		s.tickOnce(1)
 	}
@@ -127,9 +128,9 @@ func TestATransferThatNobodyCanTakeIsRefused(t *testing.T) {
 		reason Reason
 		ticks  int // until the answer
 	}{
-		"alone":                    {nodes: 1, begin: (*scenario).elected, reason: ReasonMembership},
-		"just elected and cut off": {nodes: 3, begin: (*scenario).elected, reason: ReasonExpired, ticks: electionTicks},
-		"forgotten and cut off":    {nodes: 3, begin: (*scenario).forgotten, reason: ReasonExpired, ticks: electionTicks},
+		"alone":                    {nodes: 1, begin: (*scenario).electWithoutResponses, reason: ReasonMembership},
+		"just elected and cut off": {nodes: 3, begin: (*scenario).electWithoutResponses, reason: ReasonExpired, ticks: electionTicks},
+		"forgotten and cut off":    {nodes: 3, begin: (*scenario).clearRecentActive, reason: ReasonExpired, ticks: electionTicks},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, c.nodes, nil)
@@ -150,7 +151,7 @@ func TestATransferThatNobodyCanTakeIsRefused(t *testing.T) {
 // Another node leads before any peer responded: that is what was asked for.
 func TestATransferWaitsAndAnotherNodeIsElected(t *testing.T) {
 	s := newScenario(t, 3, nil)
-	s.forgotten(t)
+	s.clearRecentActive(t)
 	s.network = nil
 	s.transferFrom1(1)
 	for _, id := range []uint64{3, 2} { // node 3 loses patience first, and gives its vote to node 2
@@ -162,6 +163,6 @@ func TestATransferWaitsAndAnotherNodeIsElected(t *testing.T) {
 	lead := s.nodes[2].node.role.Leader
 	require.NotContains(t, []uint64{0, 1}, lead)
 	s.tickOnce(lead)
-	s.everyone()
+	s.settleAll()
 	require.Equal(t, Reply{ID: 1, Outcome: Done, Leader: lead}, s.replies[1])
 }

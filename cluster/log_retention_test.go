@@ -49,7 +49,7 @@ func TestAFollowerCatchesUpFromTheTailNextToAHistory(t *testing.T) {
 	}
 	s.network = nil
 	require.Less(t, s.nodes[1].node.log.offset, s.nodes[3].node.log.last())
-	s.pass(20, 1, 2, 3)
+	s.advanceTicks(20, 1, 2, 3)
 	require.Equal(t, s.nodes[1].node.Marks().Applied, s.nodes[3].node.Marks().Applied)
 }
 

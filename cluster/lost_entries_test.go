@@ -8,8 +8,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// forget restarts a node without the last entry that its disk held.
-func (s *scenario) forget(id uint64) {
+// loseLastEntry restarts a node without the last entry that its disk held.
+func (s *scenario) loseLastEntry(id uint64) {
 	d := &s.nodes[id].disk
 	d.entries = d.entries[:len(d.entries)-1]
 	d.hardState.Commit = min(d.hardState.Commit, d.entries[len(d.entries)-1].GetIndex())
@@ -41,13 +41,13 @@ func TestANodeThatLostAcknowledgedEntriesStops(t *testing.T) {
 	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.put(1, 1, "old")
-	s.everyone()
+	s.settleAll()
 	s.put(1, 2, "acknowledged")
 	s.settle(map[uint64]bool{1: true, 3: true})
 	require.Equal(t, Done, s.replies[2].Outcome)
 	acknowledged := s.nodes[3].node.Marks().Last
 	s.network = nil
-	s.forget(3)
+	s.loseLastEntry(3)
 	s.tickOnce(1)
 	for _, m := range s.pick(1, 3, raftpb.MsgHeartbeat) {
 		s.deliverOne(m)
@@ -86,7 +86,7 @@ func TestLostEntriesAreNotSentWithoutEnd(t *testing.T) {
 			s.campaign(1)
 			for i := uint64(1); i <= 3; i++ {
 				s.put(1, i, "v")
-				s.everyone()
+				s.settleAll()
 			}
 			if hung != 0 {
 				s.nodes[2].crashed = true
@@ -100,7 +100,7 @@ func TestLostEntriesAreNotSentWithoutEnd(t *testing.T) {
 				}
 			}
 			s.network = nil
-			s.forget(3)
+			s.loseLastEntry(3)
 			if hung == 0 {
 				s.nodes[3].node.members = Membership{}
 				s.put(1, 4, "v")
@@ -126,13 +126,13 @@ func TestReplacedEntriesThatComeBackAreNotCommitted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, 3, nil)
 			s.campaign(1)
-			s.everyone()
+			s.settleAll()
 			before := s.nodes[3].node.Marks().Last
 			s.step(1, Event{Kind: EventTransfer, ID: 9, Peer: 2})
-			s.everyone()
+			s.settleAll()
 			require.Equal(t, Leader, s.nodes[2].node.role.State)
 			s.put(2, 1, "acknowledged")
-			s.everyone()
+			s.settleAll()
 			acknowledged := s.nodes[3].node.Marks().Last
 			require.Equal(t, acknowledged, s.nodes[3].node.Marks().Commit)
 			d := &s.nodes[3].disk
@@ -176,12 +176,12 @@ func TestANodeContinuesWhileItsLostEntriesAreRestored(t *testing.T) {
 	s.campaign(1)
 	for id := range uint64(2) {
 		s.put(1, id+1, "acknowledged")
-		s.everyone()
+		s.settleAll()
 	}
 	entries := s.nodes[3].disk.entries
 	last := entries[len(entries)-1]
 	s.network = nil
-	s.forget(3)
+	s.loseLastEntry(3)
 	s.tickOnce(1)
 	former := s.pick(1, 3, raftpb.MsgHeartbeat)[0]
 	require.Equal(t, last.GetIndex(), former.GetCommit())

@@ -13,13 +13,13 @@ import (
 	"pgregory.net/rapid"
 )
 
-// oddNumber draws a number that code may trip over more often than others.
+// oddNumber draws a number, with a bias towards boundary values.
 func oddNumber(t *rapid.T, label string) uint64 {
 	return rapid.OneOf(rapid.Uint64Range(0, 4), rapid.SampledFrom([]uint64{indexMax, indexMax + 1, math.MaxInt64, math.MaxUint64 - 1, math.MaxUint64}),
 		rapid.Uint64()).Draw(t, label)
 }
 
-// oddBatch is a batch that can be decoded, whatever its commands are.
+// oddBatch draws a batch that can be decoded, but whose commands may be invalid.
 func oddBatch(t *rapid.T) []byte {
 	var commands []*kv.Command
 	for range rapid.IntRange(0, 4).Draw(t, "commands") {
@@ -42,8 +42,8 @@ func oddBatch(t *rapid.T) []byte {
 	return kv.AppendBatch(nil, id, commands)
 }
 
-// oddChange is a change of members that can be decoded. What it says to raft need not be what it
-// says to the node.
+// oddChange draws a membership change that can be decoded. Raft's part of it may contradict the
+// node's part.
 func oddChange(t *rapid.T) []byte {
 	addresses := rapid.SampledFrom([]string{"", "h:1", "\x00", strings.Repeat("x", 70_000) + ":1"})
 	change := MemberChange{Kind: ChangeKind(rapid.IntRange(0, int(Remove)).Draw(t, "kind")), Member: Member{

@@ -84,10 +84,10 @@ func TestASnapshotOfTooManyRemovedMembers(t *testing.T) {
 		n.members.Removed = append(n.members.Removed, 1<<61+id)
 	}
 	s.put(1, 1, "v")
-	s.everyone()
+	s.settleAll()
 	s.step(1, Event{Kind: EventSnapshotWanted, Index: n.machine.Applied()})
 	require.Nil(t, s.nodes[1].snapshot)
 	s.put(1, 2, "w")
-	s.everyone()
+	s.settleAll()
 	require.Equal(t, Done, s.replies[2].Outcome)
 }

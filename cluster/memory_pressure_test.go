@@ -33,9 +33,10 @@ func TestWritesDoNotOutrunASnapshot(t *testing.T) {
 	require.Equal(t, ReasonNone, write(put))
 }
 
-// newAlmostFull has 200 KB of keys in 350 KB of memory, and keeps no history and no entries.
-func newAlmostFull(t *testing.T) (f *filled, put func() Reason) {
-	f = newFilled(t)
+// newAlmostFull returns a node with 200 KB of keys in 350 KB of memory, which keeps no history and
+// no applied entries.
+func newAlmostFull(t *testing.T) (f *filledNode, put func() Reason) {
+	f = newFilledNode(t)
 	f.config.TailEntries, f.config.MaintainSteps = 1, 1
 	limits := kv.DefaultLimits()
 	limits.HistoryBytes = 0
@@ -79,7 +80,8 @@ func TestAFullNodeQueuesLittle(t *testing.T) {
 	require.Equal(t, ReasonOverloaded, f.replies[puts[11].ID].Reason)
 }
 
-// newMemoryScenario has three nodes of 1 MB, or of unknown size, whose snapshots are never saved.
+// newMemoryScenario returns three nodes whose snapshots are never saved. The limited ones have 1 MB
+// of memory, and the others no known limit.
 func newMemoryScenario(t *testing.T, limited ...uint64) (s *scenario, do func(kv.Command) Reply) {
 	s = newScenario(t, 3, func(c *Config) {
 		c.SnapshotBytes, c.TailBytes, c.Limits = 100_000, 1, kv.DefaultLimits()
@@ -95,9 +97,9 @@ func newMemoryScenario(t *testing.T, limited ...uint64) (s *scenario, do func(kv
 	do = func(c kv.Command) Reply {
 		id++
 		s.step(1, Event{Kind: EventPropose, ID: id, Command: &c})
-		s.everyone()
+		s.settleAll()
 		s.everyTick()
-		s.everyone()
+		s.settleAll()
 		require.Contains(t, s.replies, id)
 		return s.replies[id]
 	}

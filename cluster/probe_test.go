@@ -12,7 +12,7 @@ import (
 func TestALargeEntryIsSentOnceToAFollowerThatReturns(t *testing.T) {
 	s := newScenario(t, 3, nil)
 	s.campaign(1)
-	s.everyone()
+	s.settleAll()
 	s.put(1, 10, strings.Repeat("v", 2*probeBytesMax))
 	s.settle(map[uint64]bool{1: true, 2: true})
 	s.network = nil
@@ -34,6 +34,6 @@ func TestALargeEntryIsSentOnceToAFollowerThatReturns(t *testing.T) {
 	}
 	require.Len(t, slow, 1)
 	s.deliverOne(slow[0])
-	s.everyone()
+	s.settleAll()
 	require.Equal(t, s.nodes[1].node.machine.Applied(), s.nodes[3].node.machine.Applied())
 }

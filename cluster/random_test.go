@@ -9,8 +9,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// run is a randomized run of a small cluster, with its invariants.
-type run struct {
+// randomRun is a randomized run of a small cluster. Its exported methods are the actions that rapid
+// chooses from.
+type randomRun struct {
 	*interactionEnv
 	t      *rapid.T
 	ids    []uint64
@@ -26,13 +27,13 @@ type run struct {
 	hashes   map[uint64]uint64 // of the state, by applied index
 }
 
-func newRun(t *rapid.T) *run {
-	r := &run{
+func newRandomRun(t *rapid.T) *randomRun {
+	r := &randomRun{
 		interactionEnv: &interactionEnv{check: t, nodes: map[uint64]*testNode{}, quiet: true}, t: t, ids: []uint64{1, 2, 3},
 		puts: map[uint64]string{}, reads: map[uint64]uint64{}, done: map[string]uint64{}, refused: map[string]bool{},
 		answered: map[uint64]bool{}, leaders: map[uint64]uint64{}, hashes: map[uint64]uint64{},
 	}
-	r.onReply = r.answer
+	r.onReply = r.checkReply
 	if rapid.Bool().Draw(t, "one node") {
 		r.ids = r.ids[:1]
 	}
@@ -51,10 +52,10 @@ func newRun(t *rapid.T) *run {
 	return r
 }
 
-func (r *run) any() uint64 { return rapid.SampledFrom(r.ids).Draw(r.t, "node") }
+func (r *randomRun) any() uint64 { return rapid.SampledFrom(r.ids).Draw(r.t, "node") }
 
-// answer checks a reply against what was promised before.
-func (r *run) answer(node uint64, reply *Reply) {
+// checkReply checks that a reply is consistent with all earlier replies.
+func (r *randomRun) checkReply(node uint64, reply *Reply) {
 	require.False(r.t, r.answered[reply.ID], "request %d answered twice", reply.ID)
 	r.answered[reply.ID] = true
 	if floor, ok := r.reads[reply.ID]; ok {
@@ -81,7 +82,7 @@ func (r *run) answer(node uint64, reply *Reply) {
 	}
 }
 
-func (r *run) Propose(t *rapid.T) {
+func (r *randomRun) Propose(t *rapid.T) {
 	id := r.any()
 	var events []Event
 	for range rapid.IntRange(1, 3).Draw(t, "commands") {
@@ -94,15 +95,15 @@ func (r *run) Propose(t *rapid.T) {
 	r.step(id, events...)
 }
 
-func (r *run) Read(*rapid.T) {
+func (r *randomRun) Read(*rapid.T) {
 	id := r.any()
 	r.nextID++
 	r.reads[r.nextID] = r.highest
 	r.step(id, Event{Kind: EventRead, ID: r.nextID}, Event{Kind: EventTick, Now: r.nodes[id].now})
 }
 
-// Tick advances all clocks together: lease reads are only as good as the clocks.
-func (r *run) Tick(*rapid.T) {
+// Tick advances all clocks together, because lease reads rely on that. One node may miss the tick.
+func (r *randomRun) Tick(*rapid.T) {
 	skipped := rapid.SampledFrom([]uint64{0, 0, 0, 1, 2, 3}).Draw(r.t, "skipped")
 	for _, id := range r.ids {
 		a := r.nodes[id]
@@ -113,7 +114,7 @@ func (r *run) Tick(*rapid.T) {
 	}
 }
 
-func (r *run) Deliver(t *rapid.T) {
+func (r *randomRun) Deliver(t *rapid.T) {
 	for range rapid.IntRange(1, 12).Draw(t, "messages") {
 		if len(r.network) == 0 {
 			return
@@ -129,14 +130,14 @@ func (r *run) Deliver(t *rapid.T) {
 	}
 }
 
-func (r *run) Persist(t *rapid.T) {
+func (r *randomRun) Persist(t *rapid.T) {
 	id := r.any()
 	if n := len(r.nodes[id].appends); n > 0 {
 		r.persistFirst(id, rapid.IntRange(1, n).Draw(t, "appends"))
 	}
 }
 
-func (r *run) Settle(*rapid.T) {
+func (r *randomRun) Settle(*rapid.T) {
 	among := map[uint64]bool{}
 	for _, id := range r.ids {
 		among[id] = rapid.IntRange(0, 3).Draw(r.t, "among") > 0
@@ -144,8 +145,8 @@ func (r *run) Settle(*rapid.T) {
 	r.settle(among)
 }
 
-// Restart loses what was not durable; the previous incarnation never replies.
-func (r *run) Restart(*rapid.T) {
+// Restart restarts a node, which loses what was not durable. Its open requests never get a reply.
+func (r *randomRun) Restart(*rapid.T) {
 	id := r.any()
 	now := r.nodes[id].now
 	r.start(id)
@@ -153,44 +154,44 @@ func (r *run) Restart(*rapid.T) {
 	r.step(id, Event{Kind: EventTick, Now: now})
 }
 
-func (r *run) Save(*rapid.T) {
+func (r *randomRun) Save(*rapid.T) {
 	id := r.any()
 	if a := r.nodes[id]; a.snapshot != nil && a.install.Index == 0 {
 		r.saveSnapshot(id)
 	}
 }
 
-func (r *run) Install(*rapid.T) { r.installSnapshot(r.any()) }
+func (r *randomRun) Install(*rapid.T) { r.installSnapshot(r.any()) }
 
-func (r *run) Sent(*rapid.T) {
+func (r *randomRun) Sent(*rapid.T) {
 	r.step(r.any(), Event{Kind: EventSnapshotSent, Peer: r.any(), Failed: rapid.Bool().Draw(r.t, "failed")})
 }
 
-// Ended may also be a mistake.
-func (r *run) Ended(*rapid.T) {
+// Ended reports to a node that a peer's process has exited, which may be false.
+func (r *randomRun) Ended(*rapid.T) {
 	r.step(r.any(), Event{Kind: EventUnreachable, Peer: r.any(), Failed: true})
 }
 
-// Backup wants a snapshot of something that may be saved already, or not applied yet.
-func (r *run) Backup(*rapid.T) {
+// Backup asks for a snapshot at a random index, which may be saved already, or not applied yet.
+func (r *randomRun) Backup(*rapid.T) {
 	id := r.any()
 	applied := r.nodes[id].node.Status().Applied
 	r.step(id, Event{Kind: EventSnapshotWanted, Index: rapid.Uint64Range(0, applied+2).Draw(r.t, "index")})
 }
 
-func (r *run) Transfer(*rapid.T) {
+func (r *randomRun) Transfer(*rapid.T) {
 	r.nextID++
 	r.step(r.any(), Event{Kind: EventTransfer, ID: r.nextID})
 }
 
-func (r *run) Cancel(t *rapid.T) {
+func (r *randomRun) Cancel(t *rapid.T) {
 	if r.nextID > 0 {
 		r.step(r.any(), Event{Kind: EventCancel, ID: rapid.Uint64Range(1, r.nextID).Draw(t, "request")})
 	}
 }
 
-// invariants hold after every action.
-func (r *run) invariants(t *rapid.T) {
+// invariants checks what must hold after every action.
+func (r *randomRun) invariants(t *rapid.T) {
 	for _, id := range r.ids {
 		n := r.nodes[id].node
 		require.NoError(t, n.failed)
@@ -214,8 +215,9 @@ func (r *run) invariants(t *rapid.T) {
 	}
 }
 
-// converge heals everything; then every node must hold every acknowledged write and no refused one.
-func (r *run) converge(t *rapid.T) {
+// converge ends all faults, and then checks that every node has every acknowledged write and no
+// refused one.
+func (r *randomRun) converge(t *rapid.T) {
 	all := map[uint64]bool{1: true, 2: true, 3: true}
 	r.later = nil
 	for range 60 {
@@ -254,7 +256,7 @@ func (r *run) converge(t *rapid.T) {
 
 // checkHistory replays the longest log there is: every acknowledged put must be in it at its
 // revision, no refused one may be.
-func (r *run) checkHistory(t *rapid.T) {
+func (r *randomRun) checkHistory(t *rapid.T) {
 	for _, id := range r.ids {
 		revisions := map[string]uint64{}
 		revision := r.nodes[id].node.machine.Revision()
@@ -285,7 +287,7 @@ func (r *run) checkHistory(t *rapid.T) {
 // with what was durable, and what was said to clients must stay true.
 func TestRandomLives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		r := newRun(t)
+		r := newRandomRun(t)
 		actions := map[string]func(*rapid.T){
 			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver, "persist": r.Persist, "persist2": r.Persist,
 			"settle": r.Settle, "propose": r.Propose, "read": r.Read, "restart": r.Restart, "save": r.Save, "sent": r.Sent,
@@ -296,8 +298,8 @@ func TestRandomLives(t *testing.T) {
 	})
 }
 
-// Change asks for a change of the membership, fitting or not.
-func (r *run) Change(t *rapid.T) {
+// Change requests a random membership change, which may be invalid.
+func (r *randomRun) Change(t *rapid.T) {
 	r.nextID++
 	kind := rapid.SampledFrom([]ChangeKind{AddLearner, Promote, Remove}).Draw(t, "change")
 	member := testMembers(rapid.Uint64Range(1, 5).Draw(t, "member"))[0]
@@ -308,7 +310,7 @@ func (r *run) Change(t *rapid.T) {
 // quorum in the end, so only what must hold at all times is checked.
 func TestRandomLivesWithChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		r := newRun(t)
+		r := newRandomRun(t)
 		r.nodes[4] = &testNode{config: r.nodes[1].config, disk: disk{files: map[SnapshotMark][][]byte{}}}
 		r.nodes[4].config.ID = 4
 		r.ids = append(r.ids, 4)

@@ -10,8 +10,8 @@ import (
 
 func (s *scenario) ready(id uint64) bool { return s.nodes[id].node.Status().Ready }
 
-// pass lets every named node's time pass, tick by tick, with all messages delivered among them.
-func (s *scenario) pass(ticks int, ids ...uint64) {
+// advanceTicks ticks the named nodes, and delivers all messages among them after each tick.
+func (s *scenario) advanceTicks(ticks int, ids ...uint64) {
 	among := map[uint64]bool{}
 	for _, id := range ids {
 		among[id] = true
@@ -71,9 +71,9 @@ func TestReadyFollowsTheLeadersCommit(t *testing.T) {
 			for i := 0; n.machine.Applied() < n.readiness.index; i++ {
 				require.Less(t, i, 50)
 				require.False(t, s.ready(3))
-				s.pass(1, 1, 2, 3)
+				s.advanceTicks(1, 1, 2, 3)
 			}
-			s.pass(1, 1, 2, 3)
+			s.advanceTicks(1, 1, 2, 3)
 			require.True(t, s.ready(3))
 		})
 	}
@@ -102,7 +102,7 @@ func TestReadyEndsWhenANodeFallsBehind(t *testing.T) {
 		}
 	}
 	require.Equal(t, uint64(1), s.nodes[3].node.role.Leader)
-	s.pass(2, 1, 2, 3)
+	s.advanceTicks(2, 1, 2, 3)
 	require.True(t, s.ready(3), "it has caught up")
 }
 
@@ -115,7 +115,7 @@ func TestReadyOfALearner(t *testing.T) {
 	s.step(1, Event{Kind: EventChangeMember, ID: 1, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]}})
 	s.settle(map[uint64]bool{1: true, 2: true})
 	require.False(t, s.ready(2), "the snapshot that it needs is not written yet")
-	s.pass(3, 1, 2)
+	s.advanceTicks(3, 1, 2)
 	require.Equal(t, Learner, s.nodes[2].node.role.State)
 	require.True(t, s.ready(2))
 }
@@ -123,9 +123,9 @@ func TestReadyOfALearner(t *testing.T) {
 func TestReadyNeedsAQuorum(t *testing.T) {
 	s := newScenario(t, 3, nil)
 	s.campaign(1)
-	s.pass(2*s.nodes[1].config.ElectionTicks+1, 1)
+	s.advanceTicks(2*s.nodes[1].config.ElectionTicks+1, 1)
 	require.False(t, s.ready(1), "a leader that nobody answers")
-	s.pass(2*s.nodes[3].config.ElectionTicks+1, 3)
+	s.advanceTicks(2*s.nodes[3].config.ElectionTicks+1, 3)
 	require.False(t, s.ready(3), "a follower without a leader")
 }
 
@@ -134,7 +134,7 @@ func TestReadyNeedsAQuorum(t *testing.T) {
 func TestReadyCostsLittle(t *testing.T) {
 	s := newScenario(t, 3, nil)
 	s.campaign(1)
-	s.pass(1, 1, 2, 3)
+	s.advanceTicks(1, 1, 2, 3)
 	elections, questions := 20, 0
 	for range elections * s.nodes[1].config.ElectionTicks {
 		for _, id := range s.ids() {
@@ -145,7 +145,7 @@ func TestReadyCostsLittle(t *testing.T) {
 				questions++
 			}
 		}
-		s.everyone()
+		s.settleAll()
 		require.True(t, s.ready(1) && s.ready(2) && s.ready(3))
 	}
 	require.Equal(t, 2*elections/readyIntervalElections, questions, "of two followers")
@@ -157,11 +157,11 @@ func TestReadySurvivesALostQuestion(t *testing.T) {
 	s.campaign(1)
 	for i := 0; len(s.pick(2, 1, raftpb.MsgReadIndex)) == 0; i++ {
 		require.Less(t, i, 100)
-		s.everyone()
+		s.settleAll()
 		s.everyTick()
 	}
 	for range 4 * s.nodes[1].config.ElectionTicks {
-		s.pass(1, 1, 2, 3)
+		s.advanceTicks(1, 1, 2, 3)
 		require.True(t, s.ready(2))
 	}
 }
@@ -173,22 +173,22 @@ func TestReadsGoOnSoonAfterACut(t *testing.T) {
 	for name, reads := range map[string]bool{"idle": false, "with reads": true} {
 		t.Run(name, func(t *testing.T) {
 			s := newHangScenario(t, 3)
-			s.pass(electionTicks)
+			s.advanceTicks(electionTicks)
 			require.True(t, s.ready(3))
 			s.lost = func(m *raftpb.Message) bool { return m.GetFrom() == 3 }
 			for i := range uint64(80 * electionTicks) {
 				if reads && i%10 == 0 {
 					s.readAt(3, 1000+i)
 				}
-				s.pass(1)
+				s.advanceTicks(1)
 			}
 			require.EqualValues(t, 1, s.leader(3))
 			require.False(t, s.ready(3))
 			s.lost = nil
 			s.readAt(3, 5000)
-			s.pass(2 * s.nodes[3].config.ReadRetryTicks)
+			s.advanceTicks(2 * s.nodes[3].config.ReadRetryTicks)
 			require.Equal(t, Done, s.replies[5000].Outcome)
-			s.pass(s.nodes[3].config.ReadRetryTicks)
+			s.advanceTicks(s.nodes[3].config.ReadRetryTicks)
 			require.True(t, s.ready(3))
 		})
 	}

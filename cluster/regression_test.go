@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// scenario is a stage for stories that a golden trace tells badly, since messages are picked out
-// one by one.
+// scenario is an interactionEnv that is driven from Go code. It suits tests that select single
+// messages, which a data-driven trace would show badly.
 type scenario struct {
 	*interactionEnv
 	replies map[uint64]Reply
@@ -36,8 +36,8 @@ func newScenario(t *testing.T, nodes int, change func(*Config)) *scenario {
 	return s
 }
 
-// everyone settles among all nodes.
-func (s *scenario) everyone() {
+// settleAll delivers messages and persists appends on all nodes until there are none left.
+func (s *scenario) settleAll() {
 	all := map[uint64]bool{}
 	for id := range s.nodes {
 		all[id] = true
@@ -49,7 +49,7 @@ func (s *scenario) campaign(id uint64) {
 	for range s.nodes[id].config.ElectionTicks {
 		s.tickOnce(id)
 	}
-	s.everyone()
+	s.settleAll()
 	require.Equal(s.t, Leader, s.nodes[id].node.role.State)
 }
 
@@ -61,7 +61,7 @@ func (s *scenario) readAt(node, request uint64) {
 	s.step(node, Event{Kind: EventRead, ID: request}, Event{Kind: EventTick, Now: s.nodes[node].now})
 }
 
-// pick takes messages off the network.
+// pick removes the matching messages from the network, and returns them.
 func (s *scenario) pick(from, to uint64, kind raftpb.MessageType) (picked []*raftpb.Message) {
 	var kept []*raftpb.Message
 	for _, m := range s.network {
@@ -82,7 +82,7 @@ func TestLeaseOutlivesAForgottenLeader(t *testing.T) {
 	s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
 	s.campaign(1)
 	s.everyTick()
-	s.everyone()
+	s.settleAll()
 	for range 5 { // node 1 is cut off, 2 and 3 lose patience
 		s.everyTick()
 	}
@@ -130,12 +130,12 @@ func TestLearnerWaitsForTheLeadersTerm(t *testing.T) {
 	s.start(2)
 	s.step(1, Event{Kind: EventChangeMember, ID: 100, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]}})
 	for range 10 {
-		s.everyone()
+		s.settleAll()
 		if s.nodes[1].snapshot != nil {
 			s.saveSnapshot(1)
 		}
 		s.tickOnce(1)
-		s.everyone()
+		s.settleAll()
 		s.step(1, Event{Kind: EventSnapshotSent, Peer: 2})
 	}
 	require.Equal(t, s.nodes[1].node.machine.Applied(), s.nodes[2].node.machine.Applied())
@@ -161,7 +161,7 @@ func TestLearnerWaitsForTheLeadersTerm(t *testing.T) {
 	}
 	require.Empty(t, s.pick(1, 2, raftpb.MsgReadIndexResp))
 	for range 5 {
-		s.everyone()
+		s.settleAll()
 		s.tickOnce(1)
 		s.tickOnce(2)
 	}
@@ -221,10 +221,10 @@ func TestImplausibleMessagesAreDropped(t *testing.T) {
 		s := newScenario(t, 3, nil)
 		s.campaign(uint64(rapid.IntRange(1, 2).Draw(rt, "leader")))
 		s.put(1, 1, "v")
-		s.everyone()
+		s.settleAll()
 		for range rapid.IntRange(1, 4).Draw(rt, "messages") {
 			m := drawFaulty(rt)
-			if isValidMessage(m, 1) && !harmless(m.GetType()) {
+			if isValidMessage(m, 1) && !isHarmless(m.GetType()) {
 				// a well-formed but false message can come only from a node that breaks the
 				// protocol
 				continue
@@ -234,14 +234,14 @@ func TestImplausibleMessagesAreDropped(t *testing.T) {
 		}
 		for range 20 {
 			s.everyTick()
-			s.everyone()
+			s.settleAll()
 		}
 		require.NotZero(rt, s.nodes[1].node.role.Leader)
 	})
 }
 
-// harmless kinds carry no claim about logs and votes.
-func harmless(kind raftpb.MessageType) bool {
+// isHarmless reports whether a message type makes no claim about logs and votes.
+func isHarmless(kind raftpb.MessageType) bool {
 	return kind == raftpb.MsgReadIndex || kind == raftpb.MsgReadIndexResp || kind == raftpb.MsgHeartbeatResp || kind == raftpb.MsgTimeoutNow
 }
 

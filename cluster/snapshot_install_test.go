@@ -20,15 +20,15 @@ func newInstallScenario(t *testing.T, change func(*Config)) *hangScenario {
 	for range 100 {
 		s.write(1)
 		s.step(1, Event{Kind: EventUnreachable, Peer: 3})
-		s.pass(1)
+		s.advanceTicks(1)
 	}
 	s.start(3)
 	for i := 0; !s.nodes[3].node.isInstalling(); i++ {
 		require.Less(t, i, 100, "no snapshot arrives")
-		s.pass(1)
+		s.advanceTicks(1)
 	}
 	s.step(1, Event{Kind: EventSnapshotSent, Peer: 3})
-	s.pass(2)
+	s.advanceTicks(2)
 	return s
 }
 
@@ -49,7 +49,7 @@ func TestANodeThatInstallsASnapshotDoesNotCampaign(t *testing.T) {
 		s.exchange()
 		require.NotEqual(t, Leader, s.state(3))
 	}
-	s.pass(4 * electionTicks)
+	s.advanceTicks(4 * electionTicks)
 	require.EqualValues(t, 2, s.leader(3))
 	require.True(t, s.nodes[3].node.isInstalling())
 	require.Equal(t, Done, s.replies[s.write(2)].Outcome)
@@ -62,10 +62,10 @@ func TestANodeLeadsOnceItsSnapshotIsInstalled(t *testing.T) {
 	s.lost = func(m *raftpb.Message) bool { return m.GetTo() == 2 }
 	s.write(1)
 	s.nodes[1].crashed, s.lost = true, nil
-	s.pass(10 * electionTicks)
+	s.advanceTicks(10 * electionTicks)
 	require.Zero(t, s.leader(2))
 	s.installSnapshot(3)
-	s.pass(4 * electionTicks)
+	s.advanceTicks(4 * electionTicks)
 	require.EqualValues(t, 3, s.leader(2))
 	require.Equal(t, Done, s.replies[s.write(3)].Outcome)
 }
@@ -81,12 +81,12 @@ func TestANodeThatInstallsASnapshotTakesNoLeadership(t *testing.T) {
 	term := s.nodes[3].node.term
 	s.step(3, Event{Kind: EventReceive, Message: &raftpb.Message{
 		Type: raftpb.MsgTimeoutNow.Enum(), From: new(uint64(1)), To: new(uint64(3)), Term: &term}})
-	s.pass(3 * electionTicks)
+	s.advanceTicks(3 * electionTicks)
 	s.installSnapshot(3)
-	s.pass(3 * electionTicks)
+	s.advanceTicks(3 * electionTicks)
 	require.EqualValues(t, 1, s.leader(3))
 	s.step(1, Event{Kind: EventTransfer, ID: 5001, Peer: 3})
-	s.pass(2)
+	s.advanceTicks(2)
 	require.Equal(t, Done, s.replies[5001].Outcome, "now it can lead")
 	require.EqualValues(t, 3, s.leader(1))
 }
@@ -96,13 +96,13 @@ func TestLeadershipGoesToANodeWithAState(t *testing.T) {
 	for _, hangs := range []bool{false, true} {
 		s := newHangScenario(t, 3)
 		s.nodes[2].node.snapshots.install = SnapshotMark{Index: 1, Term: 1}
-		s.pass(2)
+		s.advanceTicks(2)
 		if s.hangs[1] = hangs; hangs {
 			s.write(1)
-			s.pass(hangTicks + 1)
+			s.advanceTicks(hangTicks + 1)
 		} else {
 			s.step(1, Event{Kind: EventTransfer, ID: 5000})
-			s.pass(1)
+			s.advanceTicks(1)
 		}
 		require.EqualValues(t, 3, s.leader(2), "disk hangs: %v", hangs)
 	}
@@ -116,7 +116,7 @@ func TestEntriesAreKeptForANodeThatInstallsASnapshot(t *testing.T) {
 	_, pinned := n.tailBounds()
 	for range pinned.entries + 20 {
 		s.write(1)
-		s.pass(1)
+		s.advanceTicks(1)
 	}
 	require.Less(t, n.log.last()+s.nodes[1].config.TailEntries, s.nodes[1].node.log.last())
 	s.lost = func(m *raftpb.Message) bool {
@@ -124,7 +124,7 @@ func TestEntriesAreKeptForANodeThatInstallsASnapshot(t *testing.T) {
 		return false
 	}
 	s.installSnapshot(3)
-	s.pass(5)
+	s.advanceTicks(5)
 	require.Equal(t, s.nodes[1].node.Marks().Applied, n.Marks().Applied)
 }
 
@@ -147,7 +147,7 @@ func TestTheTailIsBoundedWhileASnapshotIsInstalled(t *testing.T) {
 			for range 4 * entriesMax {
 				s.request++
 				s.put(1, s.request, strings.Repeat("v", c.value))
-				s.pass(1)
+				s.advanceTicks(1)
 				require.Equal(t, Done, s.replies[s.request].Outcome)
 				require.True(t, s.nodes[3].node.isInstalling())
 				held = max(held, len(n.log.entries))
@@ -159,7 +159,7 @@ func TestTheTailIsBoundedWhileASnapshotIsInstalled(t *testing.T) {
 				require.Less(t, i, 100, "it does not catch up")
 				s.step(1, Event{Kind: EventSnapshotSent, Peer: 3})
 				s.installSnapshot(3)
-				s.pass(1)
+				s.advanceTicks(1)
 			}
 		})
 	}

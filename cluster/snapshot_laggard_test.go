@@ -23,7 +23,7 @@ func TestOneSnapshotIsEnough(t *testing.T) {
 		}
 	}
 	s.nodes[3].crashed = true
-	s.everyone()
+	s.settleAll()
 	for range 3 {
 		load()
 	}
@@ -65,7 +65,7 @@ func TestOneSnapshotIsEnough(t *testing.T) {
 	require.Equal(t, 1, snapshots)
 	require.Empty(t, s.nodes[1].snapshot)
 	load()
-	s.everyone()
+	s.settleAll()
 	load()
 	require.LessOrEqual(t, s.nodes[1].node.Queues().Tail, 2*tail+2, "the tail is short again")
 }

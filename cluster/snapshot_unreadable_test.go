@@ -12,7 +12,7 @@ func TestASnapshotThatHasRoomNowDoesNotWait(t *testing.T) {
 	s := newScenario(t, 1, nil)
 	s.campaign(1)
 	s.put(1, 1, "v")
-	s.everyone()
+	s.settleAll()
 	a := s.nodes[1]
 	index := a.node.machine.Applied()
 	s.step(1, Event{Kind: EventSnapshotWanted, Index: index})
@@ -34,7 +34,7 @@ func TestAnUnreadableSnapshotIsReplaced(t *testing.T) {
 	s := newScenario(t, 1, func(c *Config) { c.SnapshotRetryTicks = 10 })
 	s.campaign(1)
 	s.put(1, 1, "v")
-	s.everyone()
+	s.settleAll()
 	a := s.nodes[1]
 	index := a.node.machine.Applied()
 	s.step(1, Event{Kind: EventSnapshotWanted, Index: index})

@@ -78,8 +78,8 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	require.True(t, node.propose())
 }
 
-// settleOwn steps a single voter until its appends are durable and applied.
-func settleOwn(node *Node, events ...Event) {
+// settleSoleVoter steps a single voter until its appends are durable and applied.
+func settleSoleVoter(node *Node, events ...Event) {
 	for e := node.Step(events...); len(e.Appends) > 0; {
 		e = node.Step(Event{Kind: EventPersisted, ID: e.Appends[len(e.Appends)-1].ID})
 	}
@@ -89,12 +89,12 @@ func TestANewClusterSwitchesOnceAllFoundersCan(t *testing.T) {
 	node := soloNode(t)
 	node.config.FoundingVersion, node.config.Limits = 4, kv.FoundingLimits()
 	node.members.Members = append(node.members.Members, Member{ID: 7})
-	settleOwn(node)
-	settleOwn(node, Event{Kind: EventMemberVersion, Peer: 7, Index: 3})
+	settleSoleVoter(node)
+	settleSoleVoter(node, Event{Kind: EventMemberVersion, Peer: 7, Index: 3})
 	require.EqualValues(t, 1, node.machine.Version())
 
 	last := node.Marks().Last
-	settleOwn(node, Event{Kind: EventMemberVersion, Peer: 7, Index: 4})
+	settleSoleVoter(node, Event{Kind: EventMemberVersion, Peer: 7, Index: 4})
 	require.EqualValues(t, 4, node.machine.Version())
 	require.Equal(t, kv.FoundingLimits(), node.machine.Limits())
 	require.Equal(t, last+1, node.Marks().Last, "one entry")
@@ -106,7 +106,7 @@ func TestAFounderThatIsDownDoesNotDelayTheSwitch(t *testing.T) {
 		node.config.FoundingVersion, node.config.FoundersVersion = 4, 4
 		node.config.Limits = kv.FoundingLimits()
 		node.members.Members = append(node.members.Members, Member{ID: 7})
-		settleOwn(node, Event{Kind: EventMemberVersion, Peer: 7, Index: reported})
+		settleSoleVoter(node, Event{Kind: EventMemberVersion, Peer: 7, Index: reported})
 		require.Equal(t, want, node.machine.Version())
 	}
 }
@@ -115,14 +115,14 @@ func TestAnUpgradedClusterSwitchesOnlyAsFarAsNeeded(t *testing.T) {
 	node := soloNode(t)
 	node.config.Limits = kv.FoundingLimits()
 	long := &kv.Command{Kind: kv.Put, Key: make([]byte, 2000)}
-	settleOwn(node, Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.KeepAlive, Lease: 1}})
+	settleSoleVoter(node, Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.KeepAlive, Lease: 1}})
 	e := node.Step(Event{Kind: EventPropose, ID: 2, Command: long})
 	require.Equal(t, ReasonInvalid, e.Replies[0].Reason)
 	require.EqualValues(t, 3, node.machine.Version())
 	require.Zero(t, node.machine.Limits().HistorySpareBytes)
 
 	set := &kv.Command{Kind: kv.SetLimits, Limits: new(kv.FoundingLimits())}
-	settleOwn(node, Event{Kind: EventPropose, ID: 3, Command: set})
+	settleSoleVoter(node, Event{Kind: EventPropose, ID: 3, Command: set})
 	require.EqualValues(t, 4, node.machine.Version())
 	require.Equal(t, kv.FoundingLimits(), node.machine.Limits())
 }
@@ -131,7 +131,7 @@ func TestTheBudgetFollowsTheSmallestMember(t *testing.T) {
 	node := soloNode(t)
 	node.config.FoundingVersion, node.memberMemory[1] = 4, 900
 	budget := func(events ...Event) uint64 {
-		settleOwn(node, events...)
+		settleSoleVoter(node, events...)
 		return node.machine.Limits().MemoryBytes
 	}
 	reports := func(peer, bytes uint64) Event { return Event{Kind: EventMemberMemory, Peer: peer, Index: bytes} }
@@ -151,11 +151,11 @@ func TestADeleteFreesALowDisk(t *testing.T) {
 		node := soloNode(t)
 		node.config.FoundingVersion, node.config.Limits = 4, kv.FoundingLimits()
 		node.config.Limits.HistoryBytes, node.config.Limits.HistorySpareBytes = 100_000, spareBytes
-		settleOwn(node)
+		settleSoleVoter(node)
 		put := &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 500_000)}
-		settleOwn(node, Event{Kind: EventPropose, ID: 1, Command: put})
+		settleSoleVoter(node, Event{Kind: EventPropose, ID: 1, Command: put})
 		require.EqualValues(t, 4, node.machine.Version())
-		settleOwn(node, Event{Kind: EventDiskReserve, Failed: true},
+		settleSoleVoter(node, Event{Kind: EventDiskReserve, Failed: true},
 			Event{Kind: EventPropose, ID: 2, Command: &kv.Command{Kind: kv.Delete, Key: put.Key}})
 		require.Less(t, node.machine.SnapshotBytes(), int64(1000), spareBytes)
 	}

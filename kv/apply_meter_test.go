@@ -11,23 +11,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// metered is a machine of version 3 that answers transactions.
-type metered struct {
+// meteredMachine is a machine of state version 3 that computes the responses of transactions.
+type meteredMachine struct {
 	*testing.T
 	*Machine
 }
 
-func newMetered(t *testing.T, o Options) metered {
-	m, limits := metered{t, newMachine(t, o)}, DefaultLimits()
+func newMeteredMachine(t *testing.T, o Options) meteredMachine {
+	m, limits := meteredMachine{t, newMachine(t, o)}, DefaultLimits()
 	m.AnswerTxns(1, 1)
 	m.steps(&Command{Kind: Upgrade, Version: 3, Limits: &limits})
 	return m
 }
 
 // steps applies an entry in steps of 16 keys, with maintenance in between, and counts the steps.
-func (m metered) steps(commands ...*Command) int { return m.stepsAfter(0, commands...) }
+func (m meteredMachine) steps(commands ...*Command) int { return m.stepsAfter(0, commands...) }
 
-func (m metered) stepsAfter(millis uint64, commands ...*Command) (steps int) {
+func (m meteredMachine) stepsAfter(millis uint64, commands ...*Command) (steps int) {
 	data := AppendBatch(nil, BatchID{1, 1, 1}, commands)
 	if millis > 0 {
 		data = AppendTimedBatch(nil, BatchID{1, 1, 1}, millis, commands)
@@ -44,7 +44,7 @@ func (m metered) stepsAfter(millis uint64, commands ...*Command) (steps int) {
 	return steps
 }
 
-func (m metered) fill(prefix string, keys, valueBytes int) {
+func (m meteredMachine) fill(prefix string, keys, valueBytes int) {
 	var puts []*Command
 	for i := range keys {
 		key := fmt.Appendf(nil, "%s%06d", prefix, i)
@@ -62,24 +62,24 @@ func TestEveryKindOfWorkIsDividedIntoSteps(t *testing.T) {
 	comparing := func(c Compare) *Command {
 		return &Command{Kind: Transaction, Txn: &Txn{Compares: []Compare{c}}}
 	}
-	for name, steps := range map[string]func(m metered) int{
-		"commands": func(m metered) int {
+	for name, steps := range map[string]func(m meteredMachine) int{
+		"commands": func(m meteredMachine) int {
 			return m.steps(slices.Repeat([]*Command{put("k", "v")}, count)...)
 		},
-		"a compare of a range": func(m metered) int {
+		"a compare of a range": func(m meteredMachine) int {
 			m.fill("k", count, 0)
 			return m.steps(comparing(Compare{Key: from, End: end, Relation: Greater}))
 		},
-		"a compare of values": func(m metered) int {
+		"a compare of values": func(m meteredMachine) int {
 			m.fill("k", 100, 100<<10)
 			value := make([]byte, 100<<10)
 			return m.steps(comparing(Compare{Key: from, End: end, Target: CompareValue, Value: value}))
 		},
-		"a range": func(m metered) int {
+		"a range": func(m meteredMachine) int {
 			m.fill("k", count, 0)
 			return m.steps(transaction(opRead(Range{Key: from, End: end})))
 		},
-		"a range that is read again for a retry": func(m metered) int {
+		"a range that is read again for a retry": func(m meteredMachine) int {
 			m.fill("k", count, 0)
 			c := transaction(opRead(Range{Key: from, End: end}))
 			c.RequestKey = []byte("once")
@@ -88,29 +88,29 @@ func TestEveryKindOfWorkIsDividedIntoSteps(t *testing.T) {
 			require.Len(m, m.TxnResponses()[0].Ops[0].Range.Items, count)
 			return steps
 		},
-		"a count at an old revision": func(m metered) int {
+		"a count at an old revision": func(m meteredMachine) int {
 			m.fill("k", count, 0)
 			return m.steps(transaction(opRead(Range{Key: from, End: end, Revision: 1, CountOnly: true})))
 		},
-		"keys that were created after an old revision": func(m metered) int {
+		"keys that were created after an old revision": func(m meteredMachine) int {
 			m.steps(put("kz", "v"))
 			m.fill("k", count, 0)
 			steps := m.steps(transaction(opRead(Range{Key: from, End: end, Revision: 1})))
 			require.Len(m, m.TxnResponses()[0].Ops[0].Range.Items, 1)
 			return steps / 2 // the count takes the other half
 		},
-		"the versions of one key": func(m metered) int {
+		"the versions of one key": func(m meteredMachine) int {
 			m.steps(put("k", "first"))
 			m.steps(slices.Repeat([]*Command{put("k", "later")}, count)...)
 			steps := m.steps(transaction(opRead(Range{Key: from, Revision: 1})))
 			require.Equal(m, "first", string(m.TxnResponses()[0].Ops[0].Range.Items[0].Value))
 			return steps
 		},
-		"a delete of long keys": func(m metered) int {
+		"a delete of long keys": func(m meteredMachine) int {
 			m.fill("k"+string(make([]byte, 50<<10)), 200, 0)
 			return m.steps(transaction(opDelete("k", "l")))
 		},
-		"leases that were renewed together": func(m metered) int {
+		"leases that were renewed together": func(m meteredMachine) int {
 			var grants, renewals []*Command
 			for id := range uint64(count) {
 				grants = append(grants, &Command{Kind: GrantLease, Lease: id + 1, TTLMillis: 1500})
@@ -124,13 +124,13 @@ func TestEveryKindOfWorkIsDividedIntoSteps(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			require.Greater(t, steps(newMetered(t, Options{KeyBytesMax: KeyBytesLimit})), 50)
+			require.Greater(t, steps(newMeteredMachine(t, Options{KeyBytesMax: KeyBytesLimit})), 50)
 		})
 	}
 }
 
 func TestARangeSkipsDeletedKeys(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	m.fill("k", 10_001, 0)
 	m.steps(transaction(opDelete("k", "k005000"), opDelete("k005001", "l")))
 	for _, reverse := range []bool{false, true} {
@@ -142,7 +142,7 @@ func TestARangeSkipsDeletedKeys(t *testing.T) {
 
 // A writer that is never idle has one Maintain for each step.
 func TestForgettingKeepsUpWithWriting(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	limits := DefaultLimits()
 	limits.HistoryBytes = 0
 	m.steps(&Command{Kind: SetLimits, Limits: &limits})
@@ -156,8 +156,8 @@ func TestForgettingKeepsUpWithWriting(t *testing.T) {
 	require.LessOrEqual(t, m.history.end-m.history.begin, uint64(2*len(puts)))
 }
 
-// allocated is how many bytes a function allocates.
-func allocated(f func()) uint64 {
+// allocatedBytes returns how many bytes a function allocates.
+func allocatedBytes(f func()) uint64 {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	f()
@@ -166,12 +166,12 @@ func allocated(f func()) uint64 {
 }
 
 func TestSmallCommandsDoNotCopyWhatTheyName(t *testing.T) {
-	m := newMetered(t, Options{KeyBytesMax: KeyBytesLimit})
+	m := newMeteredMachine(t, Options{KeyBytesMax: KeyBytesLimit})
 	value := bytes.Repeat([]byte("v"), 1<<20)
 	m.steps(&Command{Kind: Put, Key: []byte("k"), Value: value},
 		&Command{Kind: GrantLease, Lease: 7, TTLMillis: 1000})
 	keep := &Command{Kind: Put, Key: []byte("k"), KeepValue: true, Lease: 7}
-	require.Less(t, allocated(func() { m.steps(slices.Repeat([]*Command{keep}, 50)...) }), uint64(1<<20))
+	require.Less(t, allocatedBytes(func() { m.steps(slices.Repeat([]*Command{keep}, 50)...) }), uint64(1<<20))
 	item, _, _ := m.Get([]byte("k"))
 	require.Equal(t, Item{Value: value, CreateRevision: 1, ModRevision: 51, Version: 51, Lease: 7}, item)
 
@@ -183,14 +183,14 @@ func TestSmallCommandsDoNotCopyWhatTheyName(t *testing.T) {
 	require.Same(t, &first.Items[0].Value[0], &item.Value[0], "a restored history shares it, too")
 
 	m.fill("long"+string(make([]byte, 50<<10)), 100, 0)
-	require.Less(t, allocated(func() {
+	require.Less(t, allocatedBytes(func() {
 		applyAll(t, m.Machine, transaction(opDelete("long", "lonh")))
 	}), uint64(1<<20))
 }
 
 // The history counts a deletion that was replaced as 96 bytes, so it must not keep the value.
 func TestAReplacedDeletionKeepsNoValue(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	m.steps(&Command{Kind: Put, Key: []byte("k"), Value: make([]byte, 1000)})
 	m.steps(&Command{Kind: Delete, Key: []byte("k")}, put("k", "again"))
 	require.False(t, m.history.predecessor(m.latest([]byte("k"))).shared())
@@ -202,7 +202,7 @@ func TestAReplacedDeletionKeepsNoValue(t *testing.T) {
 }
 
 func TestSessionsReserveRoomForResults(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	for i := range byte(3) {
 		m.steps(&Command{Kind: OpenSession, Nonce: [NonceBytes]byte{i}})
 	}
@@ -224,7 +224,7 @@ func TestSessionsReserveRoomForResults(t *testing.T) {
 
 // A response has the previous values that were asked for, or says that reads are unavailable.
 func TestPreviousValuesAfterALargeRead(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	m.fill("list/", 7, 700<<10)
 	for keys := 5; keys <= 7; keys++ { // below, a little above and far above TxnReadBytesMax
 		m.steps(put("owner", "old"), put("job", "only copy"))

@@ -18,8 +18,8 @@ func TestAPreviewIsTheOutcome(t *testing.T) {
 		}
 		large := transaction(opDelete(rapid.SampledFrom(fewKeys).Draw(t, "from"), "\x00"))
 		commands := rapid.SliceOfN(rapid.SampledFrom([]*Command{large, puts[0], {Kind: Transaction, Txn: drawValidTxn(t, 1)}}), 1, 3).Draw(t, "commands")
-		whole, _ := upgraded(t, Options{}, DefaultLimits())
-		steps, _ := upgraded(t, Options{}, DefaultLimits())
+		whole, _ := newVersion2Machine(t, Options{}, DefaultLimits())
+		steps, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 		applyTimed(t, whole, 0, puts...)
 		applyTimed(t, steps, 0, puts...)
 		applyTimed(t, whole, 0, commands...)
@@ -44,7 +44,7 @@ func TestAPreviewIsTheOutcome(t *testing.T) {
 }
 
 func TestNoPreviewIfALeaseEndsInTheSameEntry(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	applyTimed(t, m, 0, grant(1, 10_000), leased("a", 1), put("k/1", "v"), put("k/2", "v"))
 	for range 9 {
 		applyTimed(t, m, 1000)

@@ -48,8 +48,8 @@ func newBenchWriter(tb testing.TB, o Options) *benchWriter {
 	return w
 }
 
-// encode makes a batch of up to benchBatch commands out of next, which says false when there are no
-// more.
+// encode encodes a batch of up to benchBatch commands, for the keys that next returns until it
+// reports false.
 func (w *benchWriter) encode(kind CommandKind, next func() (uint64, bool)) int {
 	n := 0
 	for ; n < benchBatch; n++ {
@@ -300,7 +300,7 @@ func (w *benchWriter) deleteMost() {
 		w.apply()
 		w.maintain(256)
 	}
-	rest(w.maintain)
+	maintainWhileIdle(w.maintain)
 }
 
 func (w *benchWriter) maintain(steps int) bool {

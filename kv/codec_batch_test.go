@@ -127,7 +127,7 @@ func pointers(commands []Command) []*Command {
 	return list
 }
 
-// number draws numbers of all lengths, zero often.
+// number returns a generator of numbers of all lengths, which often yields zero.
 func number(label string) *rapid.Generator[uint64] {
 	return rapid.OneOf(rapid.Just(uint64(0)), rapid.Uint64Range(0, 300), rapid.Uint64())
 }
@@ -151,13 +151,13 @@ func drawBatch(t *rapid.T) Batch {
 	return b
 }
 
-// drawNewer adds what version 2 added.
-func drawNewer(t *rapid.T, b *Batch) {
+// drawVersion2Fields sets the fields that batch version 2 added to random values.
+func drawVersion2Fields(t *rapid.T, b *Batch) {
 	b.Version, b.ElapsedMillis = 2, rapid.Uint64Range(0, ElapsedMillisMax).Draw(t, "elapsed")
 	for i := range b.Commands {
 		c := &b.Commands[i]
 		c.Kind = CommandKind(rapid.IntRange(0, int(SetLimits)).Draw(t, "kind"))
-		c.RequestKey, c.Revision = some(t, "request key"), number("revision").Draw(t, "revision")
+		c.RequestKey, c.Revision = drawBytes(t, "request key"), number("revision").Draw(t, "revision")
 		if rapid.Bool().Draw(t, "with limits") {
 			c.Limits = &Limits{HistoryBytes: number("limit").Draw(t, "limit"), HistoryMillis: number("limit").Draw(t, "limit"), TxnOperations: 1, RequestKeys: 2, RequestKeyMillis: number("limit").Draw(t, "limit")}
 		}
@@ -167,9 +167,9 @@ func drawNewer(t *rapid.T, b *Batch) {
 	}
 }
 
-// drawLeases adds what versions 3 and 4 added.
+// drawLeases sets the fields that batch versions 2 to 4 added to random values.
 func drawLeases(t *rapid.T, b *Batch) {
-	drawNewer(t, b)
+	drawVersion2Fields(t, b)
 	b.Version = rapid.Uint32Range(3, 4).Draw(t, "version")
 	for i := range b.Commands {
 		c := &b.Commands[i]
@@ -195,27 +195,29 @@ func drawLeases(t *rapid.T, b *Batch) {
 	}
 }
 
-func some(t *rapid.T, label string) []byte { return rapid.SliceOfN(rapid.Byte(), 0, 4).Draw(t, label) }
+func drawBytes(t *rapid.T, label string) []byte {
+	return rapid.SliceOfN(rapid.Byte(), 0, 4).Draw(t, label)
+}
 
-// drawTxn draws one that may be invalid.
+// drawTxn draws a random transaction, which may be invalid.
 func drawTxn(t *rapid.T, depth int) *Txn {
 	txn := &Txn{}
 	for range rapid.IntRange(0, 2).Draw(t, "compares") {
 		txn.Compares = append(txn.Compares, Compare{
-			Key: some(t, "key"), End: some(t, "end"), Target: CompareTarget(rapid.IntRange(0, 3).Draw(t, "target")),
-			Relation: Relation(rapid.IntRange(0, 3).Draw(t, "relation")), Number: number("number").Draw(t, "number"), Value: some(t, "value"),
+			Key: drawBytes(t, "key"), End: drawBytes(t, "end"), Target: CompareTarget(rapid.IntRange(0, 3).Draw(t, "target")),
+			Relation: Relation(rapid.IntRange(0, 3).Draw(t, "relation")), Number: number("number").Draw(t, "number"), Value: drawBytes(t, "value"),
 		})
 	}
 	for range rapid.IntRange(0, 4).Draw(t, "operations") {
-		op := Op{Kind: OpKind(rapid.IntRange(0, int(OpTxn)).Draw(t, "operation")), Value: some(t, "value"), PreviousValue: rapid.Bool().Draw(t, "previous")}
+		op := Op{Kind: OpKind(rapid.IntRange(0, int(OpTxn)).Draw(t, "operation")), Value: drawBytes(t, "value"), PreviousValue: rapid.Bool().Draw(t, "previous")}
 		if op.Kind == OpRange {
 			op.Range = &Range{
-				Key: some(t, "key"), End: some(t, "end"), Revision: number("revision").Draw(t, "revision"), Limit: rapid.IntRange(0, 1000).Draw(t, "limit"),
+				Key: drawBytes(t, "key"), End: drawBytes(t, "end"), Revision: number("revision").Draw(t, "revision"), Limit: rapid.IntRange(0, 1000).Draw(t, "limit"),
 				BytesMax: rapid.IntRange(0, 1000).Draw(t, "bytes"), Reverse: rapid.Bool().Draw(t, "reverse"), KeysOnly: rapid.Bool().Draw(t, "keys"),
 				CountOnly: rapid.Bool().Draw(t, "count"),
 			}
 		} else {
-			op.Key, op.End = some(t, "key"), some(t, "end")
+			op.Key, op.End = drawBytes(t, "key"), drawBytes(t, "end")
 		}
 		if op.Kind == OpTxn && depth > 0 && rapid.Bool().Draw(t, "nested") {
 			op.Txn = drawTxn(t, depth-1)
@@ -243,7 +245,7 @@ func TestEncodingIsProtobuf(t *testing.T) {
 		want := drawBatch(t)
 		switch rapid.IntRange(1, 3).Draw(t, "version") {
 		case 2:
-			drawNewer(t, &want)
+			drawVersion2Fields(t, &want)
 		case 3:
 			drawLeases(t, &want)
 		}
@@ -279,7 +281,7 @@ func TestABatchHasTheLowestVersion(t *testing.T) {
 		require.NoError(t, err)
 		return b.Version
 	}
-	require.EqualValues(t, 1, version(put("k", "v"), open(1), closing(1), remove("k")))
+	require.EqualValues(t, 1, version(put("k", "v"), open(1), closeSession(1), remove("k")))
 	withKey := put("k", "v")
 	withKey.RequestKey = []byte("r")
 	for _, c := range []*Command{
@@ -422,7 +424,7 @@ func TestMalformedBatches(t *testing.T) {
 func FuzzDecodeBatch(f *testing.F) {
 	f.Add([]byte{8, 1})
 	f.Add(AppendBatch(nil, BatchID{1, 2, 3}, []*Command{put("k", "v").when(RevisionEquals, 7), remove("k"), open(9)}))
-	f.Add(AppendBatch(nil, BatchID{1, 2, 300}, []*Command{open(0), put("k", "v").in(1, 2, 1), closing(1)}))
+	f.Add(AppendBatch(nil, BatchID{1, 2, 300}, []*Command{open(0), put("k", "v").in(1, 2, 1), closeSession(1)}))
 	f.Add(AppendBatch(nil, BatchID{}, []*Command{{}, {Kind: Put}}))
 	f.Add([]byte{8, 2, 16, 1})
 	f.Add([]byte{8, 4, 16, 1})

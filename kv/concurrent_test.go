@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// read is what a reader saw.
-type read struct {
+// observedRead is the result of one Get by a concurrent reader.
+type observedRead struct {
 	key      int
 	revision uint64
 	found    bool
@@ -21,8 +21,8 @@ type read struct {
 	value    uint64
 }
 
-// written is one change of a key: its item from revision on, until the next change.
-type written struct {
+// recordedWrite is one change of a key. Its item is valid from revision until the next change.
+type recordedWrite struct {
 	revision uint64
 	found    bool
 	item     Item
@@ -55,7 +55,7 @@ func TestReadersBesideTheWriter(t *testing.T) {
 	m := newMachine(t, Options{Shards: 4, RebuildOperationsMin: 20, RebuildDeletesMin: 10, RebuildSparseRatio: 0.9})
 	var stop atomic.Bool
 	var readers sync.WaitGroup
-	seen := make([][]read, raceReaders)
+	seen := make([][]observedRead, raceReaders)
 	for i := range raceReaders {
 		readers.Go(func() { seen[i] = readUntil(m, int64(i), &stop) })
 	}
@@ -73,11 +73,11 @@ func TestReadersBesideTheWriter(t *testing.T) {
 	require.Greater(t, total, 1000)
 }
 
-func readUntil(m *Machine, seed int64, stop *atomic.Bool) []read {
+func readUntil(m *Machine, seed int64, stop *atomic.Bool) []observedRead {
 	random := rand.New(rand.NewSource(seed))
-	var reads []read
+	var reads []observedRead
 	for !stop.Load() && len(reads) < raceReadsMax {
-		r := read{key: anyRaceKey(random)}
+		r := observedRead{key: anyRaceKey(random)}
 		r.item, r.revision, r.found = m.Get(raceKey(r.key))
 		if r.found {
 			r.value = binary.LittleEndian.Uint64(r.item.Value)
@@ -90,9 +90,9 @@ func readUntil(m *Machine, seed int64, stop *atomic.Bool) []read {
 	return reads
 }
 
-// writeRacing writes and returns each key's changes, and how many snapshots were read whole
-// meanwhile.
-func writeRacing(t *testing.T, m *Machine) (history [raceKeys][]written, rounds int) {
+// writeRacing applies random writes while readers run. It returns each key's changes, and how many
+// snapshots were read completely meanwhile.
+func writeRacing(t *testing.T, m *Machine) (history [raceKeys][]recordedWrite, rounds int) {
 	random := rand.New(rand.NewSource(99))
 	var encoded chan [][]byte
 	var frozenHash uint64
@@ -133,13 +133,13 @@ func writeRacing(t *testing.T, m *Machine) (history [raceKeys][]written, rounds 
 	return history, rounds
 }
 
-func record(history *[raceKeys][]written, commands []*Command, results []Result) {
+func record(history *[raceKeys][]recordedWrite, commands []*Command, results []Result) {
 	for i, c := range commands {
 		r := results[i]
 		if c.Kind == Delete && !r.Existed {
 			continue
 		}
-		w := written{revision: r.Revision, found: c.Kind == Put}
+		w := recordedWrite{revision: r.Revision, found: c.Kind == Put}
 		if w.found {
 			w.value = binary.LittleEndian.Uint64(c.Value)
 			w.item = Item{CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version}
@@ -152,17 +152,17 @@ func record(history *[raceKeys][]written, commands []*Command, results []Result)
 
 // checkReads checks that a reader's revisions never fall, and that each read is the key's last
 // change at or below the read's revision.
-func checkReads(history [raceKeys][]written, reads []read) error {
+func checkReads(history [raceKeys][]recordedWrite, reads []observedRead) error {
 	revision := uint64(0)
 	for i, r := range reads {
 		if r.revision < revision {
 			return fmt.Errorf("read %d: revision %d after %d", i, r.revision, revision)
 		}
 		revision = r.revision
-		at, _ := slices.BinarySearchFunc(history[r.key], r.revision+1, func(w written, revision uint64) int {
+		at, _ := slices.BinarySearchFunc(history[r.key], r.revision+1, func(w recordedWrite, revision uint64) int {
 			return int(int64(w.revision) - int64(revision))
 		})
-		var want written
+		var want recordedWrite
 		if at > 0 {
 			want = history[r.key][at-1]
 		}
@@ -176,22 +176,22 @@ func checkReads(history [raceKeys][]written, reads []read) error {
 
 // The check of the reads must be able to fail.
 func TestJudgeReadsFindsFaults(t *testing.T) {
-	var history [raceKeys][]written
-	history[1] = []written{
+	var history [raceKeys][]recordedWrite
+	history[1] = []recordedWrite{
 		{3, true, Item{CreateRevision: 3, ModRevision: 3, Version: 1}, 30},
 		{5, true, Item{CreateRevision: 3, ModRevision: 5, Version: 2}, 50},
 		{9, false, Item{}, 0},
 	}
-	at := func(revision uint64, which int) read {
-		r := read{key: 1, revision: revision}
+	at := func(revision uint64, which int) observedRead {
+		r := observedRead{key: 1, revision: revision}
 		if which >= 0 {
 			w := history[1][which]
 			r.found, r.item, r.value = w.found, w.item, w.value
 		}
 		return r
 	}
-	require.NoError(t, checkReads(history, []read{at(0, -1), at(2, -1), at(3, 0), at(4, 0), at(5, 1), at(8, 1), at(9, 2), at(99, 2)}))
-	for name, reads := range map[string][]read{
+	require.NoError(t, checkReads(history, []observedRead{at(0, -1), at(2, -1), at(3, 0), at(4, 0), at(5, 1), at(8, 1), at(9, 2), at(99, 2)}))
+	for name, reads := range map[string][]observedRead{
 		"revision falls":            {at(4, 0), at(3, 0)},
 		"stale":                     {at(5, 0)},
 		"from the future":           {at(4, 1)},

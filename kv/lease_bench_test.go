@@ -11,7 +11,7 @@ const benchLeases = 100_000
 
 // benchLeased is a machine with leases of 10 s, each with one key.
 func benchLeased(b *testing.B) *Machine {
-	m := withLeases(b, DefaultLimits())
+	m := newLeaseMachine(b, DefaultLimits())
 	for from := uint64(1); from <= benchLeases; from += 1000 {
 		var commands []*Command
 		for i := from; i < from+1000; i++ {

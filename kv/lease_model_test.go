@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// leaseModel says what leases do in the plainest way.
+// leaseModel is the simplest possible reference implementation of leases.
 type leaseModel struct {
 	now    uint64
 	leases map[uint64]*modelLease

@@ -97,7 +97,7 @@ func TestARetryGetsItsLeaseAndRenewsItAfterASnapshot(t *testing.T) {
 }
 
 func TestKeyTTLIsValidated(t *testing.T) {
-	require.Equal(t, NeedsUpgrade, apply(t, withLeases(t, DefaultLimits()), expiring("k", 1)).Status)
+	require.Equal(t, NeedsUpgrade, apply(t, newLeaseMachine(t, DefaultLimits()), expiring("k", 1)).Status)
 	m := withKeyTTL(t, 10)
 	for _, c := range []*Command{
 		expiring("k", LeaseMillisMax+1),

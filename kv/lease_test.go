@@ -23,8 +23,8 @@ func leased(key string, lease uint64) *Command {
 	return &Command{Kind: Put, Key: []byte(key), Value: []byte("v"), Lease: lease}
 }
 
-// withLeases is a machine of version 3.
-func withLeases(t testing.TB, l Limits) *Machine {
+// newLeaseMachine returns an empty machine of state version 3, which has leases.
+func newLeaseMachine(t testing.TB, l Limits) *Machine {
 	m := newMachine(t, Options{})
 	require.Equal(t, OK, apply(t, m, &Command{Kind: Upgrade, Version: 3, Limits: &l}).Status)
 	return m
@@ -32,13 +32,13 @@ func withLeases(t testing.TB, l Limits) *Machine {
 
 func TestLeasesNeedVersion3(t *testing.T) {
 	limits := DefaultLimits()
-	m, _ := upgraded(t, Options{}, limits)
+	m, _ := newVersion2Machine(t, Options{}, limits)
 	for _, c := range []*Command{
 		grant(1, 1000), keepAlive(1), revoke(1), leased("k", 1), transaction(Op{Kind: OpPut, Key: []byte("k"), KeepLease: true}), {Kind: SetLimits, Limits: &limits},
 	} {
 		require.Equal(t, Result{Status: NeedsUpgrade}, apply(t, m, c))
 	}
-	older := limitsOf2()
+	older := version2Limits()
 	older.TxnOperations = 7
 	require.Equal(t, OK, apply(t, m, &Command{Kind: SetLimits, Limits: &older}).Status)
 	require.Equal(t, Invalid, apply(t, m, &Command{Kind: Upgrade, Version: 3, Limits: &older}).Status, "without a shortest time to live")
@@ -51,7 +51,7 @@ func TestLeasesNeedVersion3(t *testing.T) {
 	require.Equal(t, want, m.Limits(), "limits without those of leases leave them as they are")
 	require.Equal(t, Result{Lease: 1, TTLMillis: 1000}, apply(t, m, grant(1, 1000)))
 
-	straight := withLeases(t, limits)
+	straight := newLeaseMachine(t, limits)
 	require.Equal(t, limits, straight.Limits())
 	require.EqualValues(t, 3, straight.Version())
 	require.Equal(t, OK, apply(t, straight, &Command{Kind: Upgrade, Limits: &older}).Status)
@@ -59,7 +59,7 @@ func TestLeasesNeedVersion3(t *testing.T) {
 }
 
 func TestALeaseEndsWithItsKeys(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	require.Equal(t, Result{Lease: 7, TTLMillis: 2000}, apply(t, m, grant(7, 2000)))
 	require.Equal(t, Result{Status: LeaseExists, Lease: 7, TTLMillis: 2000}, apply(t, m, grant(7, 5000)))
 	require.Equal(t, Result{Status: LeaseNotFound}, apply(t, m, leased("a", 8)))
@@ -96,7 +96,7 @@ func TestALeaseEndsWithItsKeys(t *testing.T) {
 }
 
 func TestKeysFollowTheirLastPut(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	apply(t, m, grant(1, 1000))
 	apply(t, m, grant(2, 1000))
 	keys := func(lease uint64) (n int) { l, _ := m.Lease(lease); return l.Keys }
@@ -132,7 +132,7 @@ func TestKeysFollowTheirLastPut(t *testing.T) {
 func TestLeasesFull(t *testing.T) {
 	limits := DefaultLimits()
 	limits.Leases = 2
-	m := withLeases(t, limits)
+	m := newLeaseMachine(t, limits)
 	seen := map[uint64]bool{}
 	for range 2 {
 		r := apply(t, m, grant(0, 1500))
@@ -154,7 +154,7 @@ func TestLeasesFull(t *testing.T) {
 // One entry ends leases with a bounded number of keys. They end in the order of their times,
 // whatever was kept alive between, and never in part.
 func TestManyLeasesEndInSeveralEntries(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	var commands []*Command
 	for i := range LeaseEndKeysMax {
 		commands = append(commands, grant(uint64(i+1), 1000), leased(fmt.Sprint("key ", i), uint64(i+1)))
@@ -185,7 +185,7 @@ func TestManyLeasesEndInSeveralEntries(t *testing.T) {
 }
 
 func TestManyKeysOfALeaseAreInOrder(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	apply(t, m, grant(1, 1000))
 	const keys = 5000
 	for i := range keys {
@@ -210,7 +210,7 @@ func TestManyKeysOfALeaseAreInOrder(t *testing.T) {
 }
 
 func TestARetriedPutIsToldFromOneWithAnotherLease(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	apply(t, m, open(1))
 	apply(t, m, grant(1, 1000))
 	require.Equal(t, OK, apply(t, m, leased("k", 1).in(1, 1, 0)).Status)
@@ -234,7 +234,7 @@ func TestLeaseCommandsAreChecked(t *testing.T) {
 		var invalid *InvalidError
 		require.ErrorAs(t, c.Validate(&Options{}), &invalid, field)
 		require.Equal(t, field, invalid.Field)
-		m := withLeases(t, DefaultLimits())
+		m := newLeaseMachine(t, DefaultLimits())
 		require.Equal(t, Result{Status: Invalid}, apply(t, m, c))
 	}
 	for _, c := range []*Command{
@@ -254,7 +254,7 @@ func (c *Command) attached(lease uint64) *Command {
 
 // sampleLeases is a machine of version 3 with everything in it that a snapshot can hold.
 func sampleLeases(tb testing.TB) *Machine {
-	m := withLeases(tb, DefaultLimits())
+	m := newLeaseMachine(tb, DefaultLimits())
 	applyTimed(tb, m, 100, open(1), grant(9, 1500), grant(3, 1000), grant(5, 5000), keepAlive(3), leased("a", 9), leased("b", 3), leased("c", 5).in(1, 1, 0))
 	applyTimed(tb, m, 1000, leased("a", 5), put("b", "v"), keyed(leased("d", 9), "once"), put("c", "v"), leased("b", 5))
 	applyTimed(tb, m, 100, grant(0, 2000), remove("d"))
@@ -295,7 +295,7 @@ func TestOlderVersionsStayAsTheyWere(t *testing.T) {
 }
 
 func TestLeasesAreReadBesideTheWriter(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	stop := make(chan struct{})
 	var readers sync.WaitGroup
 	readers.Go(func() {
@@ -327,12 +327,12 @@ func TestLeasesAreReadBesideTheWriter(t *testing.T) {
 }
 
 func TestVersion3AllowsLongerValues(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	require.Equal(t, 3<<19, m.ValueBytesMax())
 	require.Equal(t, OK, apply(t, m, put("k", string(make([]byte, 3<<19)))).Status)
 	require.Equal(t, OK, apply(t, m, transaction(Op{Kind: OpPut, Key: []byte("k"), Value: make([]byte, 3<<19)})).Status)
 	require.Equal(t, Invalid, apply(t, m, put("k", string(make([]byte, 3<<19+1)))).Status)
-	older, _ := upgraded(t, Options{}, DefaultLimits())
+	older, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 	require.Equal(t, 1<<20, older.ValueBytesMax())
 	require.Equal(t, Invalid, apply(t, older, put("k", string(make([]byte, 1<<20+1)))).Status)
 }
@@ -347,7 +347,7 @@ func TestAReleasedMachineHasNoLeases(t *testing.T) {
 }
 
 func TestTheKeysOfALeaseAreReadInPages(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	commands, keys := []*Command{{Kind: GrantLease, Lease: 1, TTLMillis: 1000}}, [][]byte{}
 	for i := range 2 * leaseKeysPage {
 		keys = append(keys, fmt.Appendf(nil, "k%05d", i))

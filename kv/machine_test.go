@@ -50,7 +50,7 @@ func open(nonce byte) *Command {
 	return &Command{Kind: OpenSession, Nonce: [NonceBytes]byte{nonce}}
 }
 
-func closing(session uint64) *Command { return &Command{Kind: CloseSession, Session: session} }
+func closeSession(session uint64) *Command { return &Command{Kind: CloseSession, Session: session} }
 
 // step is one command and its expected result.
 type step struct {
@@ -210,7 +210,7 @@ func TestValidateAccepts(t *testing.T) {
 	o := &Options{} // zero fields are the defaults
 	for _, c := range []*Command{
 		put(strings.Repeat("k", 1024), strings.Repeat("v", 1<<20)), put("k", ""), remove("k").when(MustNotExist),
-		put("k", "").when(RevisionEquals, 1).in(1, 3, 3), open(0), closing(1),
+		put("k", "").when(RevisionEquals, 1).in(1, 3, 3), open(0), closeSession(1),
 		{Kind: CloseSession, Session: 1, Sequence: 1},
 	} {
 		require.NoError(t, c.Validate(o))

@@ -12,8 +12,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// oracle is the state machine again, written to be read: Go maps, no sharing of code with the real
-// one.
+// oracle is a reference implementation of the state machine. It uses Go maps, and shares no code
+// with the real one.
 type oracle struct {
 	options  Options
 	revision uint64
@@ -148,7 +148,7 @@ func (o *oracle) write(c *Command) Result {
 	return r
 }
 
-// checkAgainst holds a machine's whole state against the oracle's.
+// checkAgainst compares a machine's complete state with the oracle's.
 func (o *oracle) checkAgainst(t require.TestingT, m *Machine) {
 	require.Equal(t, o.revision, m.Revision())
 	require.Equal(t, len(o.keys), m.Stats().Keys)
@@ -203,7 +203,7 @@ func (o *oracle) checkSessions(t require.TestingT, m *Machine) {
 	require.Equal(t, len(o.sessions), i)
 }
 
-// Options under which everything that is rare happens often.
+// tightOptions returns options with such low limits that rare events happen often.
 func tightOptions(shards int) Options {
 	return Options{
 		Shards: shards, KeyBytesMax: 4, ValueBytesMax: 40, SessionsMax: 4, SessionWindow: 6,
@@ -241,9 +241,9 @@ func drawCommand(t *rapid.T, o *oracle) *Command {
 	return c
 }
 
-// pair is two machines that get the same commands under other shards, batches, snapshots and
-// maintenance.
-type pair struct {
+// machinePair is two machines that get the same commands, but differ in shards, batching, snapshots
+// and maintenance.
+type machinePair struct {
 	oracle *oracle
 	a, b   *Machine
 	index  uint64
@@ -254,7 +254,7 @@ type pair struct {
 	complete bool
 }
 
-func (p *pair) apply(t *rapid.T) {
+func (p *machinePair) apply(t *rapid.T) {
 	var commands []*Command
 	var want []Result
 	for range rapid.IntRange(0, 6).Draw(t, "commands") {
@@ -278,7 +278,7 @@ func (p *pair) apply(t *rapid.T) {
 	require.Equal(t, want, slices.Concat(got))
 }
 
-func (p *pair) freeze(t *rapid.T) {
+func (p *machinePair) freeze(t *rapid.T) {
 	if p.a.Frozen() {
 		t.Skip("frozen already")
 	}
@@ -286,7 +286,7 @@ func (p *pair) freeze(t *rapid.T) {
 	p.at, p.chunks, p.complete = p.oracle.clone(), nil, false
 }
 
-func (p *pair) next(t *rapid.T) {
+func (p *machinePair) next(t *rapid.T) {
 	if p.frozen == nil || p.complete {
 		t.Skip("nothing to read")
 	}
@@ -295,7 +295,7 @@ func (p *pair) next(t *rapid.T) {
 	p.chunks = append(p.chunks, chunk)
 }
 
-func (p *pair) thaw(t *rapid.T) {
+func (p *machinePair) thaw(t *rapid.T) {
 	if p.frozen == nil {
 		t.Skip("nothing is frozen")
 	}
@@ -314,7 +314,7 @@ func (p *pair) thaw(t *rapid.T) {
 	}
 }
 
-func (p *pair) check(t *rapid.T) {
+func (p *machinePair) check(t *rapid.T) {
 	p.oracle.checkAgainst(t, p.a)
 	p.oracle.checkAgainst(t, p.b)
 	require.Equal(t, p.a.StateHash(), p.b.StateHash())
@@ -324,7 +324,7 @@ func (p *pair) check(t *rapid.T) {
 // commands alone, not on shards, batches, snapshots, restores or maintenance.
 func TestMachineAgainstOracle(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p := &pair{oracle: newOracle(tightOptions(1))}
+		p := &machinePair{oracle: newOracle(tightOptions(1))}
 		var err error
 		p.a, err = New(tightOptions(rapid.SampledFrom([]int{1, 2, 8}).Draw(t, "shards")))
 		require.NoError(t, err)

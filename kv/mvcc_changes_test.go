@@ -19,12 +19,12 @@ type changeLog struct {
 }
 
 func newChangeLog(t require.TestingT) *changeLog {
-	m, _ := upgraded(t, Options{Shards: 2}, DefaultLimits())
+	m, _ := newVersion2Machine(t, Options{Shards: 2}, DefaultLimits())
 	return &changeLog{m: m, now: map[string]KeyValue{}}
 }
 
-// write makes a transaction that deletes everything below one key and puts others. It is applied in
-// steps, during which no reader sees a part of it.
+// write applies a transaction that deletes all keys below the given one, and puts others. It is
+// applied in steps, during which no reader may see a part of it.
 func (l *changeLog) write(t require.TestingT, below string, puts []string) {
 	revision, before := l.m.Revision()+1, len(l.list)
 	ops := []Op{}
@@ -66,7 +66,7 @@ func (l *changeLog) write(t require.TestingT, below string, puts []string) {
 	require.Equal(t, len(l.list) > before, newest.Next() || l.m.Compacted() >= revision)
 }
 
-// after is what a reader that begins after a revision is to see.
+// after returns the changes that a reader must see if it starts after a revision.
 func (l *changeLog) after(revision uint64) []Change {
 	return l.list[slices.IndexFunc(append(slices.Clone(l.list), Change{KeyValue: KeyValue{Item: Item{ModRevision: 1 << 60}}}), func(c Change) bool { return c.ModRevision > revision }):]
 }
@@ -158,13 +158,13 @@ func TestChangesAgainstThePlainList(t *testing.T) {
 func TestChangesAtTheFloor(t *testing.T) {
 	const keys = 10
 	deleted := func(valueBytes int) *Machine {
-		m, _ := upgraded(t, Options{}, DefaultLimits())
+		m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 		for i := range byte(keys) {
 			apply(t, m, &Command{Kind: Put, Key: []byte{'k', i}, Value: make([]byte, valueBytes)})
 		}
 		apply(t, m, transaction(opDelete("k", "l")))
 		apply(t, m, &Command{Kind: Compact, Revision: keys + 1})
-		rest(m.Maintain)
+		maintainWhileIdle(m.Maintain)
 		return m
 	}
 	m := deleted(1)
@@ -178,7 +178,7 @@ func TestChangesAtTheFloor(t *testing.T) {
 
 	apply(t, m, &Command{Kind: Put, Key: []byte("k")})
 	m.raiseFloor(1<<20, 1, m.logMillis+2) // the store is idle until its history has ended
-	rest(m.Maintain)
+	maintainWhileIdle(m.Maintain)
 	require.Equal(t, []uint64{keys + 2, keys + 2}, []uint64{m.Compacted(), m.OldestChange()})
 
 	late, err := New(Options{})
@@ -201,16 +201,16 @@ func TestTheNewestRevisionStaysWhateverItsSize(t *testing.T) {
 	const keys = 10
 	limits := DefaultLimits()
 	limits.HistoryBytes = 1 << 20
-	m, _ := upgraded(t, Options{}, limits)
+	m, _ := newVersion2Machine(t, Options{}, limits)
 	for i := range byte(keys) {
 		apply(t, m, &Command{Kind: Put, Key: []byte{'k', i}, Value: make([]byte, floorBytesMax/keys)})
 	}
 	apply(t, m, transaction(opDelete("k", "l")))
-	rest(m.Maintain)
+	maintainWhileIdle(m.Maintain)
 	require.Equal(t, []uint64{keys + 1, keys + 1}, []uint64{m.Compacted(), m.OldestChange()})
 
 	apply(t, m, &Command{Kind: Put, Key: []byte("k")})
-	rest(m.Maintain)
+	maintainWhileIdle(m.Maintain)
 	require.EqualValues(t, ItemOverheadBytes, m.retainedBytes, "the next write frees it")
 }
 
@@ -219,7 +219,7 @@ func TestTheNewestRevisionStaysWhateverItsSize(t *testing.T) {
 func TestChangesBesideTheWriter(t *testing.T) {
 	limits := DefaultLimits()
 	limits.HistoryBytes = 100 << 10
-	m, _ := upgraded(t, Options{}, limits)
+	m, _ := newVersion2Machine(t, Options{}, limits)
 	const transactions = 20_000
 	var readers sync.WaitGroup
 	complete := make([]int, 3)
@@ -274,7 +274,7 @@ func TestChangesBesideTheWriter(t *testing.T) {
 }
 
 func TestOnlyAClientCompactsByRequest(t *testing.T) {
-	m := newMetered(t, Options{})
+	m := newMeteredMachine(t, Options{})
 	m.steps(put("a", "1"), put("b", "2"), &Command{Kind: Compact, Revision: 1})
 	own := AppendBatch(nil, BatchID{}, []*Command{{Kind: Compact, Revision: 2}})
 	_, _, err := m.Apply(m.Applied()+1, own, nil)

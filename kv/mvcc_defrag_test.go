@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// rest calls Maintain as the ticks of an idle node do.
-func rest(maintain func(steps int) bool) {
+// maintainWhileIdle calls Maintain as the ticks of an idle node do, long enough for defragmentation
+// to run.
+func maintainWhileIdle(maintain func(steps int) bool) {
 	for range defragStableCalls + 1 {
 		for maintain(256) {
 		}
@@ -19,7 +20,7 @@ func rest(maintain func(steps int) bool) {
 func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
 	limits := DefaultLimits()
 	limits.HistoryBytes = 0
-	m := withLeases(t, limits)
+	m := newLeaseMachine(t, limits)
 	applyTimed(t, m, 0, grant(1, 10_000))
 	const keys = 8000
 	write := func(picked func(i int) bool, kind CommandKind) {
@@ -55,7 +56,7 @@ func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
 		r, _ := m.Range(all) // an error leaves it empty
 		during <- r
 	}()
-	rest(m.Maintain)
+	maintainWhileIdle(m.Maintain)
 	require.Equal(t, before, <-during)
 	require.Equal(t, keys/4, packed())
 	after, err := m.Range(all)
@@ -66,21 +67,21 @@ func TestAStoreThatHasShrunkIsPacked(t *testing.T) {
 	checkView(t, &m.store, view, state)
 	m.closeView(view)
 	survivor := m.latest([]byte("key00016"))
-	rest(m.Maintain)
+	maintainWhileIdle(m.Maintain)
 	require.NotSame(t, survivor, m.latest([]byte("key00016")), "it would keep a block of garbage")
 	require.Equal(t, keys/16, packed(), "what was overwritten may be so again")
 	checkStore(t, &m.store)
-	checkForgotten(t, &m.store)
+	checkFullyTrimmed(t, &m.store)
 }
 
 func TestAForgottenHistoryKeepsNoBlocks(t *testing.T) {
-	m := withLeases(t, DefaultLimits())
+	m := newLeaseMachine(t, DefaultLimits())
 	for range 3 * blockWrites {
 		applyTimed(t, m, 0, &Command{Kind: Put, Key: []byte("k")})
 	}
 	require.Positive(t, m.HistoryBytes())
 	applyTimed(t, m, 0, &Command{Kind: Compact, Revision: m.Revision()})
-	rest(m.Maintain)
+	maintainWhileIdle(m.Maintain)
 	require.Len(t, m.history.blocks.Load().list, 1)
 	require.Zero(t, m.HistoryBytes())
 }

@@ -82,12 +82,12 @@ func (p *historyFixture) check(t require.TestingT, r *Range) {
 		require.Equal(t, CompactedError{revision, p.m.Compacted()}, *compacted)
 	default:
 		require.NoError(t, err)
-		requireSameRange(t, naive(p.states[revision], r, revision), got, r)
+		requireSameRange(t, naiveRange(p.states[revision], r, revision), got, r)
 	}
 }
 
-// thaw ends the snapshot. If it is complete, it makes a machine that reads the same at each
-// revision from the floor on.
+// thaw ends the snapshot. If the snapshot is complete, thaw restores it, and checks that the result
+// reads the same at each uncompacted revision.
 func (p *historyFixture) thaw(t *rapid.T) {
 	if p.snapshot == nil {
 		return
@@ -193,7 +193,7 @@ func TestHistoryLimits(t *testing.T) {
 	require.Equal(t, p.m.Revision(), p.m.Compacted(), "the floor never falls")
 	for p.m.Maintain(100) {
 	}
-	checkForgotten(t, &p.m.store)
+	checkFullyTrimmed(t, &p.m.store)
 }
 
 // A range that is slower than everything it needs is overwritten gives up, and one without a

@@ -16,7 +16,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// checkStore checks what must always hold within a store while nothing is being written.
+// checkStore checks the invariants of a store that is not being written.
 func checkStore(t require.TestingT, s *store) {
 	cells := 0
 	for i := range s.shards {
@@ -28,8 +28,9 @@ func checkStore(t require.TestingT, s *store) {
 	require.EqualValues(t, s.keys, living)
 }
 
-// checkForgotten has a store without a history or readers forget all that it can: nothing is left.
-func checkForgotten(t require.TestingT, s *store) {
+// checkFullyTrimmed trims a store that has no history and no readers, and checks that no old
+// version is left.
+func checkFullyTrimmed(t require.TestingT, s *store) {
 	s.incompleteFloor.Store(s.compacted()) // the floor's own writes, too
 	for s.trimHistory(10) || s.clearFreedCells(10) {
 		checkStore(t, s)
@@ -109,8 +110,8 @@ func newStore(o Options) *store {
 	return s
 }
 
-// naive is the range of a plain map.
-func naive(state map[string]Item, r *Range, revision uint64) RangeResult {
+// naiveRange reads a range from a plain map, as a reference for Machine.Range.
+func naiveRange(state map[string]Item, r *Range, revision uint64) RangeResult {
 	keys := slices.Sorted(maps.Keys(state))
 	span := r.span()
 	keys = slices.DeleteFunc(keys, func(key string) bool { return !span.contains([]byte(key)) })
@@ -146,7 +147,7 @@ func requireSameRange(t require.TestingT, want, got RangeResult, r *Range) {
 	}
 }
 
-// drawKey has keys that share long beginnings, are beginnings of each other, and hold the lowest
+// drawKey draws keys that share long prefixes, are prefixes of each other, and contain the lowest
 // and highest bytes.
 func drawKey(t *rapid.T, name string) []byte {
 	parts := []string{"", "\x00", "a", "b", "\xff", "abcdefgh", "abcdefghabcdefgh"}
@@ -203,7 +204,7 @@ func TestRangeAgainstMap(t *testing.T) {
 			r := drawRange(t)
 			got, err := m.Range(r)
 			require.NoError(t, err)
-			requireSameRange(t, naive(state.keys, r, state.revision), got, r)
+			requireSameRange(t, naiveRange(state.keys, r, state.revision), got, r)
 			s := r.span()
 			all := RangeResult{Revision: state.revision}
 			m.ascend(s.from, s.end, func(v *version) bool {
@@ -211,10 +212,10 @@ func TestRangeAgainstMap(t *testing.T) {
 				return true
 			})
 			all.Count = uint64(len(all.Items))
-			requireSameRange(t, naive(state.keys, &Range{Key: r.Key, End: r.End}, state.revision), all, r)
+			requireSameRange(t, naiveRange(state.keys, &Range{Key: r.Key, End: r.End}, state.revision), all, r)
 		}
 		m.closeView(reader)
-		checkForgotten(t, &m.store)
+		checkFullyTrimmed(t, &m.store)
 	})
 }
 
@@ -272,7 +273,7 @@ func TestOrderAtSize(t *testing.T) {
 			}
 			for s.trimHistory(1000) || s.clearFreedCells(1000) {
 			}
-			checkForgotten(t, s)
+			checkFullyTrimmed(t, s)
 			for _, key := range slices.Sorted(maps.Keys(state)) {
 				write(false, key)
 			}
@@ -356,5 +357,5 @@ func TestTransactionsAreSeenWhole(t *testing.T) {
 	readers.Wait()
 	for m.Maintain(1000) {
 	}
-	checkForgotten(t, &m.store)
+	checkFullyTrimmed(t, &m.store)
 }

@@ -21,11 +21,11 @@ func TestSessionOpenAndClose(t *testing.T) {
 		{open(7), Result{Session: 1}},
 		{open(8), Result{Session: 2}},
 		{open(7), Result{Session: 1, Replayed: true}},
-		{closing(1), Result{}},
-		{closing(1), Result{Status: SessionExpired}},
+		{closeSession(1), Result{}},
+		{closeSession(1), Result{Status: SessionExpired}},
 		{put("a", "1").in(1, 1, 0), Result{Status: SessionExpired}},
 		{open(7), Result{Session: 3}}, // an id is never used again
-		{closing(99), Result{Status: SessionExpired}},
+		{closeSession(99), Result{Status: SessionExpired}},
 	})
 }
 
@@ -142,7 +142,7 @@ func TestSessionsAreFrozen(t *testing.T) {
 	want := m.StateHash()
 	s := m.Freeze(Meta{Index: m.Applied()})
 	applyAll(t, m, put("a", "1").in(1, 9, 9), put("a", "1").in(1, 10, 0), put("b", "9").in(2, 17, 9))
-	applyAll(t, m, closing(2), open(4), open(5), open(6), put("z", "1").in(4, 1, 0))
+	applyAll(t, m, closeSession(2), open(4), open(5), open(6), put("z", "1").in(4, 1, 0))
 	restored, _ := restore(t, chunksOf(s), Options{})
 	require.Equal(t, want, restored.StateHash())
 	m.Thaw()

@@ -12,8 +12,8 @@ func keyed(c *Command, key string) *Command {
 	return c
 }
 
-// limitsOf2 are the default limits without those that version 3 added.
-func limitsOf2() Limits {
+// version2Limits returns the default limits without those that state version 3 added.
+func version2Limits() Limits {
 	return new(DefaultLimits()).upTo(2)
 }
 
@@ -32,9 +32,9 @@ func TestVersion1RefusesWhatItDoesNotHave(t *testing.T) {
 }
 
 func TestTheFirstUpgradeCounts(t *testing.T) {
-	first, second := limitsOf2(), limitsOf2()
+	first, second := version2Limits(), version2Limits()
 	second.TxnOperations = 1
-	m, _ := upgraded(t, Options{}, first)
+	m, _ := newVersion2Machine(t, Options{}, first)
 	require.Equal(t, OK, apply(t, m, &Command{Kind: Upgrade, Limits: &second}).Status)
 	require.Equal(t, first, m.Limits())
 	require.Equal(t, OK, apply(t, m, transaction(opPut("a"), opPut("b"))).Status)
@@ -59,7 +59,7 @@ func TestLogTime(t *testing.T) {
 func TestARequestKeyTakesEffectOnce(t *testing.T) {
 	limits := DefaultLimits()
 	limits.RequestKeys, limits.RequestKeyMillis = 2, 1000
-	m, _ := upgraded(t, Options{}, limits)
+	m, _ := newVersion2Machine(t, Options{}, limits)
 	first := apply(t, m, keyed(put("k", "v"), "1"))
 	require.Equal(t, Result{Revision: 1, CreateRevision: 1, ModRevision: 1, Version: 1}, first)
 	apply(t, m, put("k", "w"))
@@ -85,7 +85,7 @@ func TestARequestKeyTakesEffectOnce(t *testing.T) {
 func TestManyRequestKeys(t *testing.T) {
 	limits := DefaultLimits()
 	limits.RequestKeyMillis = 3000
-	m, _ := upgraded(t, Options{}, limits)
+	m, _ := newVersion2Machine(t, Options{}, limits)
 	for i := range 10 {
 		var commands []*Command
 		for j := range 700 {
@@ -110,7 +110,7 @@ func TestManyRequestKeys(t *testing.T) {
 }
 
 func TestCompact(t *testing.T) {
-	m, _ := upgraded(t, Options{}, Limits{TxnOperations: 1})
+	m, _ := newVersion2Machine(t, Options{}, Limits{TxnOperations: 1})
 	apply(t, m, put("k", "v"))
 	apply(t, m, put("k", "w"))
 	require.Equal(t, Result{Status: FutureRevision, Revision: 2}, apply(t, m, &Command{Kind: Compact, Revision: 3}))
@@ -124,7 +124,7 @@ func TestCompact(t *testing.T) {
 func TestSettingsSurviveASnapshot(t *testing.T) {
 	limits := DefaultLimits()
 	limits.RequestKeyMillis = 3000
-	m, _ := upgraded(t, Options{}, limits)
+	m, _ := newVersion2Machine(t, Options{}, limits)
 	var commands []*Command
 	for i := range 700 {
 		commands = append(commands, keyed(put("k", fmt.Sprint(i)), fmt.Sprint("key ", i)))

@@ -15,8 +15,8 @@ import (
 func TestARestoredMachineGoesOnAlike(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		limits := Limits{HistoryBytes: rapid.SampledFrom([]uint64{0, 500, 5000}).Draw(t, "history"), HistoryMillis: 3000, TxnOperations: 100, RequestKeys: 3, RequestKeyMillis: 2000}
-		steady, _ := upgraded(t, Options{}, limits)
-		other, _ := upgraded(t, Options{}, limits)
+		steady, _ := newVersion2Machine(t, Options{}, limits)
+		other, _ := newVersion2Machine(t, Options{}, limits)
 		for _, m := range []*Machine{steady, other} {
 			apply(t, m, &Command{Kind: OpenSession, Nonce: [16]byte{1}})
 		}
@@ -54,7 +54,7 @@ func TestARestoredMachineGoesOnAlike(t *testing.T) {
 			millis := rapid.SampledFrom([]uint64{0, 10, 2000}).Draw(t, "millis")
 			require.Equal(t, applyTimed(t, steady, millis, commands...), applyTimed(t, other, millis, commands...))
 			for i, r := range steady.TxnResponses() {
-				require.Equal(t, text(r), text(other.TxnResponses()[i]))
+				require.Equal(t, formatResponse(r), formatResponse(other.TxnResponses()[i]))
 			}
 			if rapid.IntRange(0, 2).Draw(t, "restore") == 0 {
 				other = throughSnapshot(t, other)
@@ -86,7 +86,7 @@ func throughSnapshot(t require.TestingT, m *Machine) *Machine {
 
 // Readers see a transaction completely or not at all, also while it is applied in steps.
 func TestATransactionIsSeenWhole(t *testing.T) {
-	m, _ := upgraded(t, Options{}, DefaultLimits())
+	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 	stop := make(chan struct{})
 	var readers sync.WaitGroup
 	for range 2 {

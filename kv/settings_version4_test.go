@@ -14,8 +14,8 @@ const (
 	miB = 1 << 20
 )
 
-// founded returns the machine of a new cluster, with the default limits at 1/64 of their sizes.
-func founded(t *testing.T, memoryBytes uint64) *Machine {
+// newVersion4Machine returns the machine of a new cluster, with the default limits at 1/64 of their sizes.
+func newVersion4Machine(t *testing.T, memoryBytes uint64) *Machine {
 	l := FoundingLimits()
 	l.HistoryBytes, l.HistorySpareBytes, l.MemoryBytes = 1*miB, 32*miB, memoryBytes
 	m := newMachine(t, Options{})
@@ -23,14 +23,15 @@ func founded(t *testing.T, memoryBytes uint64) *Machine {
 	return m
 }
 
-// passMinutes feeds log time, as a leader does while there are leases.
+// passMinutes advances log time with empty batches, as a leader does while there are leases.
 func passMinutes(t *testing.T, m *Machine, minutes int) {
 	for range minutes * 60_000 / ElapsedMillisMax {
 		applyTimed(t, m, ElapsedMillisMax)
 	}
 }
 
-// overwrite replaces about so many bytes without adding data, while no log time passes.
+// overwrite overwrites one key with about the given bytes in total, which grows the history but not
+// the data. No log time passes.
 func overwrite(t *testing.T, m *Machine, bytes int) {
 	value := strings.Repeat("v", 16*kiB)
 	for range bytes / len(value) {
@@ -39,7 +40,7 @@ func overwrite(t *testing.T, m *Machine, bytes int) {
 }
 
 func TestAQuietClusterKeepsItsHistory(t *testing.T) {
-	m := founded(t, 128*miB)
+	m := newVersion4Machine(t, 128*miB)
 	for range 2 * segmentsMax { // each write begins a stretch
 		applyTimed(t, m, ElapsedMillisMax, put("k", "v"))
 		for range 4 {
@@ -57,7 +58,7 @@ func TestAQuietClusterKeepsItsHistory(t *testing.T) {
 }
 
 func TestABusyClusterKeepsItsHistoryForFifteenMinutes(t *testing.T) {
-	m := founded(t, 128*miB)
+	m := newVersion4Machine(t, 128*miB)
 	overwrite(t, m, 20*miB)
 	passMinutes(t, m, 14)
 	require.Zero(t, m.Compacted())
@@ -69,7 +70,7 @@ func TestABusyClusterKeepsItsHistoryForFifteenMinutes(t *testing.T) {
 }
 
 func TestTheHistoryYieldsToData(t *testing.T) {
-	m := founded(t, 18*miB)
+	m := newVersion4Machine(t, 18*miB)
 	overwrite(t, m, 20*miB)
 	require.InDelta(t, 9*miB, m.HistoryBytes(), 0.2*miB)
 	for i := range 17 * 8 {
@@ -91,7 +92,7 @@ func TestTheHistoryYieldsToData(t *testing.T) {
 
 // A client reads, and watches from the revision in the response, on a node that has restarted.
 func TestTheFloorStaysBelowTheNewestRevision(t *testing.T) {
-	m := founded(t, 128*miB)
+	m := newVersion4Machine(t, 128*miB)
 	limits := m.Limits()
 	limits.HistorySpareBytes, limits.HistoryMillis = 0, 3000
 	apply(t, m, &Command{Kind: SetLimits, Limits: &limits})
@@ -114,7 +115,7 @@ func TestTheFloorStaysBelowTheNewestRevision(t *testing.T) {
 func TestVersion4KeepsTheLimitsOfAnUpgradedCluster(t *testing.T) {
 	before := DefaultLimits()
 	before.HistoryMillis = 5000
-	m := withLeases(t, before)
+	m := newLeaseMachine(t, before)
 	spare, long := FoundingLimits(), put(strings.Repeat("k", KeyBytesLimit), "v")
 	require.Equal(t, NeedsUpgrade, apply(t, m, &Command{Kind: SetLimits, Limits: &spare}).Status)
 	require.Equal(t, NeedsUpgrade, apply(t, m, &Command{Kind: SetMemory, Limits: &Limits{}}).Status)

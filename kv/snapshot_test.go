@@ -58,7 +58,7 @@ func snapshotOf(m *Machine, cluster string) [][]byte {
 // sample is a machine with everything in it that a snapshot can hold.
 func sample(tb testing.TB, o Options) *Machine {
 	m := newMachine(tb, o)
-	applyAll(tb, m, open(1), open(2), open(3), closing(2))
+	applyAll(tb, m, open(1), open(2), open(3), closeSession(2))
 	for i := range 50 {
 		applyAll(tb, m, put(fmt.Sprint("key", i%20), fmt.Sprint("value", i)), remove(fmt.Sprint("key", i%7)))
 	}
@@ -258,7 +258,7 @@ func refusesOtherOrders(t *testing.T, chunks [][]byte) {
 	require.EqualValues(t, len(bytes.Join(chunks, nil)), refused.Offset)
 }
 
-// renumber gives chunks numbers and checksums in order, as a writer with a fault could.
+// renumber gives the chunks consecutive numbers and valid checksums, as a faulty writer could.
 func renumber(chunks [][]byte) [][]byte {
 	var out [][]byte
 	for i, chunk := range chunks {
@@ -319,20 +319,20 @@ func TestRestorerNamesANewerVersion(t *testing.T) {
 	require.EqualValues(t, SnapshotVersion+1, version.Got)
 }
 
-// impossible is a field that no writer makes.
-type impossible struct {
+// impossibleField is a patch that gives a snapshot a field value that no correct writer produces.
+type impossibleField struct {
 	chunk, at int
 	bytes     []byte
 }
 
-// impossibleFields are for the snapshot of TestRestorerRefusesImpossibleFields.
-func impossibleFields() map[string]impossible {
+// impossibleFields returns the patches for the snapshot of TestRestorerRefusesImpossibleFields.
+func impossibleFields() map[string]impossibleField {
 	header, sessions, items, trailer := preambleBytes+frameBytes, frameBytes, frameBytes, frameBytes
 	// the session used last is the second, and the first has no results
 	second := sessions + sessionHeadSize
 	u64 := func(value uint64) []byte { return binary.LittleEndian.AppendUint64(nil, value) }
 	u32 := func(value uint32) []byte { return binary.LittleEndian.AppendUint32(nil, value) }
-	return map[string]impossible{
+	return map[string]impossibleField{
 		"fewer writes than keys":  {0, header + 16, u64(1)},
 		"other number of keys":    {0, header + 24, u64(3)},
 		"fewer keys":              {0, header + 24, u64(1)},

@@ -11,8 +11,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// txnModel is what transactions mean, written down as simply as possible: a map that is copied
-// before each.
+// txnModel is the simplest possible reference implementation of transactions: a map that is copied
+// before each one.
 type txnModel struct {
 	keys     map[string]Item
 	revision uint64
@@ -130,8 +130,8 @@ func compared(keys map[string]Item, c *Compare) bool {
 	return found || c.Target != CompareValue && one(Item{})
 }
 
-// text makes empty and nil alike.
-func text(r *TxnResponse) string { return fmt.Sprintf("%+v", plain(r)) }
+// formatResponse formats a response for comparison, so that empty and nil slices look the same.
+func formatResponse(r *TxnResponse) string { return fmt.Sprintf("%+v", plain(r)) }
 
 func plain(r *TxnResponse) any {
 	if r == nil {
@@ -147,8 +147,8 @@ func plain(r *TxnResponse) any {
 	return list
 }
 
-// upgraded is a machine whose state has version 2, and the model of it.
-func upgraded(t require.TestingT, o Options, l Limits) (*Machine, *txnModel) {
+// newVersion2Machine returns an empty machine of state version 2, and its reference model.
+func newVersion2Machine(t require.TestingT, o Options, l Limits) (*Machine, *txnModel) {
 	m, err := New(o)
 	require.NoError(t, err)
 	m.AnswerTxns(1, 1)
@@ -213,12 +213,12 @@ func drawValidTxn(t *rapid.T, depth int) *Txn {
 
 func TestTransactionsMeanWhatTheModelSays(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		m, model := upgraded(t, Options{Shards: 1 << rapid.IntRange(0, 3).Draw(t, "shards")}, DefaultLimits())
+		m, model := newVersion2Machine(t, Options{Shards: 1 << rapid.IntRange(0, 3).Draw(t, "shards")}, DefaultLimits())
 		for range rapid.IntRange(1, 12).Draw(t, "transactions") {
 			txn := drawValidTxn(t, 2)
 			want, response := model.txn(txn)
 			require.Equal(t, want, apply(t, m, &Command{Kind: Transaction, Txn: txn}))
-			require.Equal(t, text(response), text(m.TxnResponses()[0]))
+			require.Equal(t, formatResponse(response), formatResponse(m.TxnResponses()[0]))
 			require.Equal(t, want.Revision, m.Revision())
 			for _, k := range fewKeys {
 				got, _, found := m.Get([]byte(k))
@@ -235,7 +235,7 @@ func TestTransactionsMeanWhatTheModelSays(t *testing.T) {
 func TestARetriedTransactionGetsItsOutcome(t *testing.T) {
 	repeated := 0
 	rapid.Check(t, func(t *rapid.T) {
-		m, model := upgraded(t, Options{}, DefaultLimits())
+		m, model := newVersion2Machine(t, Options{}, DefaultLimits())
 		session := apply(t, m, &Command{Kind: OpenSession, Nonce: [16]byte{1}}).Session
 		for i := range rapid.IntRange(1, 6).Draw(t, "transactions") {
 			command := &Command{Kind: Transaction, Txn: drawValidTxn(t, 2)}
@@ -258,22 +258,23 @@ func TestARetriedTransactionGetsItsOutcome(t *testing.T) {
 			again := m.TxnResponses()[0]
 			if !again.ReadsUnavailable {
 				repeated++
-				require.Equal(t, text(response), text(again))
+				require.Equal(t, formatResponse(response), formatResponse(again))
 			}
-			same(t, response, again)
+			requireSameResponse(t, response, again)
 		}
 	})
 	require.NotZero(t, repeated)
 }
 
-// same says that a response has nothing that the first one did not have.
-func same(t require.TestingT, first, again *TxnResponse) {
+// requireSameResponse checks that a retry's response has nothing that the first response did not
+// have.
+func requireSameResponse(t require.TestingT, first, again *TxnResponse) {
 	require.Equal(t, []any{first.Succeeded, first.Revision, len(first.Ops)}, []any{again.Succeeded, again.Revision, len(again.Ops)})
 	for i := range first.Ops {
 		was, is := &first.Ops[i], &again.Ops[i]
 		require.Equal(t, was.Kind, is.Kind)
 		if is.Txn != nil {
-			same(t, was.Txn, is.Txn)
+			requireSameResponse(t, was.Txn, is.Txn)
 		}
 		if is.Range != nil {
 			require.Equal(t, fmt.Sprint(was.Range.Items, was.Range.Count, was.Range.More), fmt.Sprint(is.Range.Items, is.Range.Count, is.Range.More))
@@ -287,7 +288,7 @@ func same(t require.TestingT, first, again *TxnResponse) {
 func transaction(then ...Op) *Command { return &Command{Kind: Transaction, Txn: &Txn{Then: then}} }
 
 func TestReadsOfATransactionAreBounded(t *testing.T) {
-	m, _ := upgraded(t, Options{}, DefaultLimits())
+	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 	value := bytes.Repeat([]byte("v"), 1<<20)
 	for _, k := range fewKeys {
 		apply(t, m, &Command{Kind: Put, Key: []byte(k), Value: value})
@@ -315,7 +316,7 @@ func TestReadsOfATransactionAreBounded(t *testing.T) {
 }
 
 func TestOnlyTheNodeThatProposedEvaluatesReads(t *testing.T) {
-	m, _ := upgraded(t, Options{}, DefaultLimits())
+	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 	apply(t, m, transaction(opRange("a", "")))
 	require.Len(t, m.TxnResponses(), 1)
 	m.AnswerTxns(1, 2)
@@ -324,7 +325,7 @@ func TestOnlyTheNodeThatProposedEvaluatesReads(t *testing.T) {
 }
 
 func TestALargeRangeIsDeletedUnderOneRevision(t *testing.T) {
-	m, _ := upgraded(t, Options{}, DefaultLimits())
+	m, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 	var puts []*Command
 	for i := range 1000 {
 		puts = append(puts, put(fmt.Sprintf("k/%04d", i), "v"))
@@ -336,7 +337,7 @@ func TestALargeRangeIsDeletedUnderOneRevision(t *testing.T) {
 }
 
 func TestARevisionThatCannotBeReadRefusesTheTransaction(t *testing.T) {
-	m, _ := upgraded(t, Options{}, Limits{TxnOperations: 10})
+	m, _ := newVersion2Machine(t, Options{}, Limits{TxnOperations: 10})
 	for range 3 {
 		apply(t, m, put("k", "v"))
 	}
@@ -354,8 +355,8 @@ func TestARevisionThatCannotBeReadRefusesTheTransaction(t *testing.T) {
 // complete.
 func TestABatchIsAppliedInSteps(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		whole, _ := upgraded(t, Options{}, DefaultLimits())
-		steps, _ := upgraded(t, Options{}, DefaultLimits())
+		whole, _ := newVersion2Machine(t, Options{}, DefaultLimits())
+		steps, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 		for i := range 5 {
 			var commands []*Command
 			for j := range 3 {
@@ -388,7 +389,7 @@ func TestABatchIsAppliedInSteps(t *testing.T) {
 			}
 			require.Equal(t, whole.StateHash(), steps.StateHash())
 			for i, r := range whole.TxnResponses() {
-				require.Equal(t, text(r), text(steps.TxnResponses()[i]))
+				require.Equal(t, formatResponse(r), formatResponse(steps.TxnResponses()[i]))
 			}
 		}
 	})

@@ -122,7 +122,7 @@ func TestWrittenOnceIsTheRule(t *testing.T) {
 		branch := ops(t, 2)
 		err := checkOverlap(&Txn{Then: branch})
 		wrong := ""
-		for _, path := range paths(branch) {
+		for _, path := range branchPaths(branch) {
 			for _, k := range keys {
 				puts, deletes := 0, 0
 				for _, op := range path {
@@ -142,13 +142,13 @@ func TestWrittenOnceIsTheRule(t *testing.T) {
 	})
 }
 
-// paths are the operations that take effect, for each choice of branches.
-func paths(ops []Op) [][]Op {
+// branchPaths returns, for each choice of branches, the operations that take effect.
+func branchPaths(ops []Op) [][]Op {
 	all := [][]Op{nil}
 	for _, op := range ops {
 		parts := [][]Op{{op}}
 		if op.Kind == OpTxn {
-			parts = append(paths(op.Txn.Then), paths(op.Txn.Else)...)
+			parts = append(branchPaths(op.Txn.Then), branchPaths(op.Txn.Else)...)
 		}
 		var next [][]Op
 		for _, path := range all {

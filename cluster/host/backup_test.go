@@ -26,7 +26,7 @@ import (
 // save writes a backup of everything acknowledged so far to a file.
 func (m *member) save() (file string) {
 	m.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	read := m.submit(&server.Request{Kind: server.Read})
 	require.Equal(m.t, cluster.Done, read.Outcome)
@@ -73,7 +73,7 @@ func TestANewClusterFromABackup(t *testing.T) {
 	lead.write(kv.Command{Kind: kv.Put, Key: []byte("k000007"), Value: []byte("again")})
 	file := old.follower().save()
 	lead.mustPut("later", "not in the backup")
-	want := items(lead)
+	want := readTestItems(lead)
 	delete(want, "later")
 	old.kill()
 
@@ -89,7 +89,7 @@ func TestANewClusterFromABackup(t *testing.T) {
 	for _, m := range g.members {
 		m.awaitReady()
 		m.get("k000000")
-		require.Equal(t, want, items(m), "node %d", m.id)
+		require.Equal(t, want, readTestItems(m), "node %d", m.id)
 	}
 	again := lead.write(once)
 	require.True(t, again.Replayed)
@@ -100,7 +100,7 @@ func TestANewClusterFromABackup(t *testing.T) {
 	g.kill()
 	g.start()
 	g.leader().get("new")
-	require.Len(t, items(g.leader()), len(want)+1, "it is a cluster like any other")
+	require.Len(t, readTestItems(g.leader()), len(want)+1, "it is a cluster like any other")
 	_, err := g.members[0].restore(file)
 	require.ErrorIs(t, err, ErrDirectoryUsed)
 	file = g.follower().save() // of a backup's cluster there are backups, too
@@ -116,8 +116,8 @@ func TestABackupThatReachesTheDataLimit(t *testing.T) {
 	require.Contains(t, Content{DataBytes: 1 << 20}.Warning(c), "1048576 bytes of data, and kv.data-bytes-max is 1MiB: puts will be refused")
 }
 
-// items are the keys that these tests write, with all that is known of them.
-func items(m *member) map[string]kv.Item {
+// readTestItems returns the values and metadata of the keys that these tests write.
+func readTestItems(m *member) map[string]kv.Item {
 	all := map[string]kv.Item{}
 	keys := []string{"once", "later", "new"}
 	for i := range 3000 {
@@ -146,7 +146,7 @@ func TestANodeJoinsARestoredCluster(t *testing.T) {
 	_, err = g.members[0].restore(file)
 	require.NoError(t, err)
 	g.start()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	g.leader()
 	member := cluster.Member{ID: 2, Instance: joiner.host.Identity().Instance, Peer: peers[1].Peer, HTTP: peers[1].HTTP, GRPC: peers[1].GRPC, Learner: true}
@@ -185,7 +185,7 @@ func TestClustersOfOneBackupShareNoRevisionsOrSessions(t *testing.T) {
 
 // A key that the new cluster's requests could not name would be lost, and its memory with it.
 func TestAKeyThatIsTooLongForTheNewCluster(t *testing.T) {
-	old := newGroup(t, 1, func(c *Config) { c.KV.KeyBytesMax = 2000 }).upgraded().start()
+	old := newGroup(t, 1, func(c *Config) { c.KV.KeyBytesMax = 2000 }).asOlderCluster().start()
 	old.leader().mustPut(strings.Repeat("k", 1500), "v")
 	file := old.leader().save()
 	g := newGroup(t, 1, nil)
@@ -222,7 +222,7 @@ func TestNodesOfDifferentBackupsRefuseEachOther(t *testing.T) {
 		}
 		g.start()
 		eventually(t, name+": the difference is told", func() bool {
-			return contains(g.members[0], "waiting for founding nodes", "restore the same file with the same --again on all nodes, or none")
+			return logContains(g.members[0], "waiting for founding nodes", "restore the same file with the same --again on all nodes, or none")
 		})
 		require.Zero(t, g.members[0].host.Status().Role.Leader)
 		g.kill()
@@ -311,7 +311,7 @@ func TestBackupsThatCannotBe(t *testing.T) {
 	m.mustPut("k", "w")
 }
 
-// fullSnapshotFS has no room for snapshots while it is full.
+// fullSnapshotFS reports a full disk for snapshot files while full is set.
 type fullSnapshotFS struct {
 	vfs.FS
 	full atomic.Bool

@@ -60,16 +60,16 @@ func benchmarkGap(b *testing.B, end func(*member)) {
 	g := newGroup(b, 3, func(c *Config) { c.Raft.Tick = Duration(50 * time.Millisecond) }).start()
 	var worst, total time.Duration
 	for range b.N {
-		gap := gapWhile(g, end)
+		gap := longestWriteGap(g, end)
 		worst, total = max(worst, gap), total+gap
 	}
 	b.ReportMetric(float64(total.Milliseconds())/float64(b.N), "ms/gap")
 	b.ReportMetric(float64(worst.Milliseconds()), "ms/worst")
 }
 
-// gapWhile ends the leader under load, starts it again, and returns the longest time without an
-// acknowledged write.
-func gapWhile(g *group, end func(*member)) time.Duration {
+// longestWriteGap stops the leader under load by calling end, restarts it, and returns the longest
+// time without an acknowledged write.
+func longestWriteGap(g *group, end func(*member)) time.Duration {
 	lead, through := g.leader(), g.follower()
 	stop := make(chan struct{})
 	var clients sync.WaitGroup

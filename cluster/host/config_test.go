@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host/internal/config"
 )
 
-// set gives a setting a value by its key.
+// set sets the setting with the given key to value.
 func set(c *Config, key string, value any) {
 	v := reflect.ValueOf(c).Elem()
 	for _, part := range strings.Split(key, ".") {

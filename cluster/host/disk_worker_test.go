@@ -18,7 +18,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// gatedFS has the removal of log segments wait.
+// gatedFS blocks the removal of log segments until gate is closed.
 type gatedFS struct {
 	vfs.FS
 	waits *atomic.Bool
@@ -53,7 +53,7 @@ func TestPutsDoNotWaitForOldSegments(t *testing.T) {
 	}
 }
 
-// meteredFS says how much disk is free, and counts who asks.
+// meteredFS reports a configurable amount of free disk space, and counts the queries.
 type meteredFS struct {
 	vfs.FS
 	free, asked *atomic.Int64
@@ -123,7 +123,7 @@ func TestDeletesFreeDisk(t *testing.T) {
 // that the node's wait after a failure would outlast the test.
 func TestDeletesFreeDiskAfterARefusedSnapshot(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) {
-		c.Raft.Tick, c.Raft.ElectionTicks = Duration(patience/150), 3
+		c.Raft.Tick, c.Raft.ElectionTicks = Duration(testTimeout/150), 3
 		c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, 2<<20
 		c.Raft.SnapshotBytes = 14 << 20
 	})

@@ -60,8 +60,8 @@ func (m *member) etcdWith(security credentials.TransportCredentials) etcdClient 
 	return etcdClient{pb.NewKVClient(c), pb.NewWatchClient(c), pb.NewLeaseClient(c), pb.NewClusterClient(c), pb.NewMaintenanceClient(c), pb.NewAuthClient(c)}
 }
 
-// received is all messages of a stream.
-func received[T any](stream interface{ Recv() (*T, error) }, err error) (all []*T, _ error) {
+// receiveAll returns all messages of a stream.
+func receiveAll[T any](stream interface{ Recv() (*T, error) }, err error) (all []*T, _ error) {
 	for err == nil {
 		var one *T
 		if one, err = stream.Recv(); err == nil {
@@ -177,7 +177,7 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 		strict := metadata.AppendToOutgoingContext(ctx, rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader)
 		_, err = c.Range(strict, q)
 		require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
-		_, err = received[pb.WatchResponse](c.Watch(strict))
+		_, err = receiveAll[pb.WatchResponse](c.Watch(strict))
 		require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
 	})
 }
@@ -195,7 +195,7 @@ func TestEtcdClientsOfOneNode(t *testing.T) {
 				all, err := c.Range(ctx, q)
 				require.NoError(t, err)
 				require.Len(t, all.Kvs, want)
-				parts, err := received[pb.RangeStreamResponse](c.RangeStream(ctx, q))
+				parts, err := receiveAll[pb.RangeStreamResponse](c.RangeStream(ctx, q))
 				require.NoError(t, err)
 				n := 0
 				for _, part := range parts {
@@ -210,7 +210,7 @@ func TestEtcdClientsOfOneNode(t *testing.T) {
 		}
 	})
 	t.Run("a snapshot is a backup", func(t *testing.T) {
-		parts, err := received[pb.SnapshotResponse](c.Snapshot(ctx, &pb.SnapshotRequest{}))
+		parts, err := receiveAll[pb.SnapshotResponse](c.Snapshot(ctx, &pb.SnapshotRequest{}))
 		require.NoError(t, err)
 		var saved []byte
 		for _, part := range parts {
@@ -237,7 +237,7 @@ func TestEtcdClientsOfOneNode(t *testing.T) {
 		for i := range int64(600) {
 			require.NoError(t, stream.Send(&pb.LeaseKeepAliveRequest{ID: i % 3}))
 		}
-		all, err := received[pb.LeaseKeepAliveResponse](stream, stream.CloseSend())
+		all, err := receiveAll[pb.LeaseKeepAliveResponse](stream, stream.CloseSend())
 		require.NoError(t, err)
 		require.Len(t, all, 600)
 		for i, r := range all {
@@ -289,7 +289,7 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	login, err := c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "a", Password: "a"})
 	require.NoError(t, err)
 	own, other := &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte{0}}
-	require.NoError(t, errorOf(received[pb.RangeStreamResponse](c.RangeStream(as(login.Token), own))))
+	require.NoError(t, errorOf(receiveAll[pb.RangeStreamResponse](c.RangeStream(as(login.Token), own))))
 	require.NoError(t, errorOf(c.LeaseGrant(as("root"), &pb.LeaseGrantRequest{ID: 1, TTL: 600})))
 	require.NoError(t, errorOf(c.Put(as("root"), &pb.PutRequest{Key: []byte("b"), Lease: 1})))
 	attach := &pb.PutRequest{Key: []byte("a/k"), Lease: 1}
@@ -304,7 +304,7 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	for ctx, want := range map[context.Context]error{t.Context(): rpctypes.ErrGRPCUserEmpty, as("wrong"): rpctypes.ErrGRPCInvalidAuthToken, as(login.Token): rpctypes.ErrGRPCPermissionDenied} {
 		for name, err := range map[string]error{
 			"Range":           errorOf(c.Range(ctx, other)),
-			"RangeStream":     errorOf(received[pb.RangeStreamResponse](c.RangeStream(ctx, other))),
+			"RangeStream":     errorOf(receiveAll[pb.RangeStreamResponse](c.RangeStream(ctx, other))),
 			"Put":             errorOf(c.Put(ctx, &pb.PutRequest{Key: []byte("b")})),
 			"DeleteRange":     errorOf(c.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: other.Key, RangeEnd: other.RangeEnd})),
 			"Txn":             errorOf(c.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte("b")}}})),
@@ -316,7 +316,7 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 			"LeaseTimeToLive": errorOf(c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})),
 			"LeaseLeases":     errorOf(c.LeaseLeases(ctx, &pb.LeaseLeasesRequest{})),
 			"HashKV":          errorOf(c.HashKV(ctx, &pb.HashKVRequest{})),
-			"Snapshot":        errorOf(received[pb.SnapshotResponse](c.Snapshot(ctx, &pb.SnapshotRequest{}))),
+			"Snapshot":        errorOf(receiveAll[pb.SnapshotResponse](c.Snapshot(ctx, &pb.SnapshotRequest{}))),
 			"MoveLeader":      errorOf(c.MoveLeader(ctx, &pb.MoveLeaderRequest{TargetID: 1})),
 			"MemberRemove":    errorOf(c.MemberRemove(ctx, &pb.MemberRemoveRequest{ID: 2})),
 		} {
@@ -384,7 +384,7 @@ func TestEtcdClientsSpeakTLS(t *testing.T) {
 		"expired": as(f, "alice", -time.Minute), "another authority": as(other, "alice", time.Hour)} {
 		require.Equal(t, codes.Unavailable, status.Code(put(c, "a/2")), name)
 	}
-	parts, err := received[pb.RangeStreamResponse](alice.RangeStream(ctx, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}))
+	parts, err := receiveAll[pb.RangeStreamResponse](alice.RangeStream(ctx, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}))
 	require.NoError(t, err)
 	require.EqualValues(t, 1, parts[0].RangeResponse.Count)
 	list, err := alice.MemberList(ctx, &pb.MemberListRequest{})

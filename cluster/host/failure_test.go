@@ -117,7 +117,7 @@ func TestADiskErrorInASnapshotEndsTheNode(t *testing.T) {
 			break
 		}
 	}
-	require.ErrorIs(t, m.ended(), errDisk)
+	require.ErrorIs(t, m.awaitExit(), errDisk)
 }
 
 // Below the reserve writes are refused before anything is lost; reads go on, and writes as well

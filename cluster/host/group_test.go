@@ -23,15 +23,15 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-const patience = 60 * time.Second
+const testTimeout = 60 * time.Second
 
 // eventually polls until the condition holds.
 func eventually(t testing.TB, what string, condition func() bool) {
 	t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(testTimeout)
 	for !condition() {
 		if time.Now().After(deadline) {
-			t.Fatalf("not within %v: %s", patience, what)
+			t.Fatalf("not within %v: %s", testTimeout, what)
 		}
 		<-time.After(2 * time.Millisecond)
 	}
@@ -55,7 +55,7 @@ func (l *logs) String() string {
 	return l.b.String()
 }
 
-// member is one node of a group, over all its starts.
+// member is one node of a test cluster, across its restarts.
 type member struct {
 	t        testing.TB
 	id       uint64
@@ -128,7 +128,7 @@ func (g *group) start() *group {
 	return g
 }
 
-// kill ends all nodes without grace.
+// kill aborts all nodes, without a graceful stop.
 func (g *group) kill() {
 	for _, m := range g.members {
 		m.kill()
@@ -169,22 +169,22 @@ func (m *member) kill() {
 	m.host = nil
 }
 
-// ended waits until Run ends by itself and returns its reason.
-func (m *member) ended() error {
+// awaitExit waits until Run returns by itself, and returns its error.
+func (m *member) awaitExit() error {
 	m.t.Helper()
 	select {
 	case err := <-m.ran:
 		m.ran <- nil // for kill
 		return err
-	case <-time.After(patience):
-		m.t.Fatalf("node %d runs on after %v", m.id, patience)
+	case <-time.After(testTimeout):
+		m.t.Fatalf("node %d runs on after %v", m.id, testTimeout)
 		return nil
 	}
 }
 
 func (m *member) stop() {
 	m.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	require.NoError(m.t, m.host.Stop(ctx))
 	require.NoError(m.t, <-m.ran)
@@ -209,7 +209,7 @@ func (g *group) leader() *member {
 	return found
 }
 
-// follower is a running node that does not lead and is ready.
+// follower returns a running node that is not the leader, once it is ready.
 func (g *group) follower() *member {
 	g.t.Helper()
 	lead := g.leader()
@@ -228,8 +228,8 @@ func (m *member) awaitReady() {
 	eventually(m.t, fmt.Sprintf("node %d is ready", m.id), func() bool { return m.host.Status().Ready })
 }
 
-// submit gives one request and waits for its reply.
-func (m *member) submit(r *server.Request) cluster.Reply { return m.submitWithin(r, patience) }
+// submit submits one request and waits for its reply.
+func (m *member) submit(r *server.Request) cluster.Reply { return m.submitWithin(r, testTimeout) }
 
 func (m *member) submitWithin(r *server.Request, timeout time.Duration) cluster.Reply {
 	done := make(chan struct{})
@@ -244,7 +244,7 @@ func (m *member) put(key, value string) cluster.Reply {
 	return m.submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value)}})
 }
 
-// mustPut writes, again until it is acknowledged: on a busy machine another node may be elected
+// mustPut retries a put until it is acknowledged, because on a busy machine the leader may change
 // meanwhile.
 func (m *member) mustPut(key, value string) {
 	m.t.Helper()
@@ -270,13 +270,13 @@ func (m *member) fill(prefix string, n, size int) {
 	}
 	// on a busy machine another node may be elected meanwhile
 	eventually(m.t, "all are written", func() bool {
-		left = m.attempt(prefix, left, size)
+		left = m.tryPuts(prefix, left, size)
 		return len(left) == 0
 	})
 }
 
-// attempt writes some of them once, and returns those that failed.
-func (m *member) attempt(prefix string, keys []int, size int) (failed []int) {
+// tryPuts puts each of the numbered keys once, and returns those that failed.
+func (m *member) tryPuts(prefix string, keys []int, size int) (failed []int) {
 	value := bytes.Repeat([]byte("x"), size)
 	var all sync.WaitGroup
 	var mu sync.Mutex
@@ -305,10 +305,10 @@ func refusalText(t *testing.T, err error) string {
 	return err.Error()
 }
 
-// noLeaks fails when goroutines of the driver outlive the test.
+// noLeaks fails the test if goroutines of the host outlive it.
 func noLeaks(t *testing.T) {
 	t.Cleanup(func() {
-		deadline := time.Now().Add(patience)
+		deadline := time.Now().Add(testTimeout)
 		for {
 			buffer := make([]byte, 4<<20)
 			stacks := string(buffer[:runtime.Stack(buffer, true)])

@@ -116,7 +116,7 @@ func TestAGracefulStopHandsLeadershipOver(t *testing.T) {
 
 func TestTransferOnAnyNode(t *testing.T) {
 	g := newGroup(t, 3, nil).start()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	from := g.leader()
 	to := g.follower()
@@ -161,9 +161,9 @@ func TestAFollowerBehindTheLogGetsASnapshot(t *testing.T) {
 	late.start()
 	late.get("k000000")
 	eventually(t, "it has everything", func() bool { return late.host.Machine().Stats().Keys == 10_000 })
-	require.True(t, contains(late, "snapshot received"))
+	require.True(t, logContains(late, "snapshot received"))
 	eventually(t, "the sender knows", func() bool { // the leader may have changed
-		return slices.ContainsFunc(g.members, func(m *member) bool { return contains(m, "snapshot sent") })
+		return slices.ContainsFunc(g.members, func(m *member) bool { return logContains(m, "snapshot sent") })
 	})
 	lead.fill("m", 100, 1000)
 	late.kill()
@@ -179,7 +179,7 @@ func TestTheClusterFormsOnlyWithAllFoundingNodes(t *testing.T) {
 	g.members[1].start()
 	m := g.members[0]
 	eventually(t, "it says whom it waits for", func() bool {
-		return contains(m, "waiting for founding nodes", "node 3")
+		return logContains(m, "waiting for founding nodes", "node 3")
 	})
 	require.Zero(t, m.host.Status().Role.Leader)
 	require.False(t, m.host.Status().Ready)
@@ -209,17 +209,17 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	wiped.kill()
 	require.NoError(t, os.RemoveAll(wiped.dir))
 	wiped.start()
-	err := wiped.ended()
+	err := wiped.awaitExit()
 	remedy := fmt.Sprintf("node %d came back with another instance, so its data-dir is not the directory that it had: if that is a mistake, start it with the right one", wiped.id)
 	require.Contains(t, refusalText(t, err), remedy)
 	lead := g.leader()
 	eventually(t, "the leader says so", func() bool {
 		// the node has heard it from another one, and was gone before it met the leader
-		if !contains(lead, "refused", remedy) {
+		if !logContains(lead, "refused", remedy) {
 			wiped.start()
-			require.Error(t, wiped.ended())
+			require.Error(t, wiped.awaitExit())
 		}
-		return contains(lead, "refused", remedy)
+		return logContains(lead, "refused", remedy)
 	})
 	require.False(t, wiped.host.store.Identity().Formed)
 	lead.mustPut("k", "2")
@@ -248,7 +248,7 @@ func TestFoundingListsMustBeTheSame(t *testing.T) {
 	g.members[2].config.Peers[0].HTTP = closed.Address(t)
 	g.start()
 	eventually(t, "the difference is told", func() bool {
-		return contains(g.members[0], "waiting for founding nodes", "its list of founding nodes and their addresses is not that of node")
+		return logContains(g.members[0], "waiting for founding nodes", "its list of founding nodes and their addresses is not that of node")
 	})
 }
 
@@ -263,7 +263,7 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	g.start()
 	lead := g.leader()
 	lead.fill("k", 1000, 100)
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	added := cluster.Member{ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress, HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress}
 	nameless := added
@@ -291,7 +291,7 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	eventually(t, "it is gone", func() bool { return len(lead.host.Status().Membership.Members) == 3 })
 	for range 2 { // when it learns of its removal, and after each restart
 		var refusal *transport.Refusal
-		require.ErrorAs(t, joiner.ended(), &refusal)
+		require.ErrorAs(t, joiner.awaitExit(), &refusal)
 		require.Equal(t, transport.RefusedRemoved, refusal.Code)
 		require.Equal(t, uint64(4), refusal.Node)
 		require.ErrorContains(t, refusal, "it was removed from the cluster; add it under a new id")
@@ -305,7 +305,7 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 // change from the leader.
 func TestAChangeOfMembersIsTold(t *testing.T) {
 	asked := newGroup(t, 3, nil).start().follower().host
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	nowhere := closed.Address(t)
 	for id := uint64(4); id < 14; id++ {
@@ -325,7 +325,7 @@ func TestALeaderOfTwoIsRemoved(t *testing.T) {
 	lead := g.leader()
 	rest := g.follower()
 	lead.mustPut("k", "v")
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	change := cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: lead.host.Status().ID}}
 	// refused until the next leader has applied an entry of its own
@@ -352,7 +352,7 @@ func TestANodeFollowsALeaderThatItDoesNotKnowYet(t *testing.T) {
 	joiner.config.Join = true
 	g.start()
 	lead := g.leader()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	if lead == away {
 		require.NoError(t, lead.host.Transfer(ctx, 1))
@@ -401,7 +401,7 @@ func TestSettingsThatDecideResultsMustBeTheSame(t *testing.T) {
 	g.members[2].config.KV.KeyBytesMax = 99
 	g.start()
 	eventually(t, "the difference is told", func() bool {
-		return contains(g.members[0], "waiting for founding nodes", "these settings change how commands are applied")
+		return logContains(g.members[0], "waiting for founding nodes", "these settings change how commands are applied")
 	})
 }
 
@@ -489,7 +489,7 @@ func TestRequestsOfAKilledNodeAreAnswered(t *testing.T) {
 			if r.Outcome == cluster.Done {
 				done++
 			}
-		case <-time.After(patience):
+		case <-time.After(testTimeout):
 			t.Fatal("a request was not answered")
 		}
 	}

@@ -17,8 +17,8 @@ func statusOf(t *testing.T, url string) int {
 	return r.StatusCode
 }
 
-// contains says that one line of the member's log holds all parts.
-func contains(m *member, parts ...string) bool {
+// logContains reports whether one line of the member's log contains all parts.
+func logContains(m *member, parts ...string) bool {
 	for line := range strings.Lines(m.logs.String()) {
 		found := true
 		for _, p := range parts {

@@ -25,7 +25,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// withoutRequestTimeout lets requests wait longer than any test, so that only a rule ends them.
+// withoutRequestTimeout makes the request timeout longer than any test, so that it cannot be what
+// ends a request.
 func withoutRequestTimeout(c *Config) { c.Server.RequestTimeout = Duration(10 * time.Minute) }
 
 // grant returns a lease that all nodes have applied.
@@ -47,7 +48,7 @@ func (m *member) keepAlive(lease uint64) (etcd codes.Code, httpStatus int) {
 	go func() {
 		defer close(overHTTP)
 		url := fmt.Sprintf("http://%s/leases/%d/keep-alive", m.config.HTTPAddress, lease)
-		if r, err := (&http.Client{Timeout: patience}).Post(url, "", nil); err == nil {
+		if r, err := (&http.Client{Timeout: testTimeout}).Post(url, "", nil); err == nil {
 			r.Body.Close()
 			overHTTP <- r.StatusCode
 		}
@@ -57,7 +58,7 @@ func (m *member) keepAlive(lease uint64) (etcd codes.Code, httpStatus int) {
 
 // keepAliveThroughEtcd sends the token "a", which a node without an access list ignores.
 func (m *member) keepAliveThroughEtcd(lease uint64) codes.Code {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	ctx = metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, "a")
 	stream, err := m.etcd().LeaseKeepAlive(withoutDeadline{ctx})

@@ -17,7 +17,7 @@ import (
 // The limits in the state are those of all nodes, whichever was asked to change them, and outlast a
 // restart.
 func TestLimitsAreShared(t *testing.T) {
-	g := newGroup(t, 3, func(c *Config) { c.KV.RequestKeysMax = 5 }).upgraded().start()
+	g := newGroup(t, 3, func(c *Config) { c.KV.RequestKeysMax = 5 }).asOlderCluster().start()
 	g.leader()
 	for _, m := range g.members {
 		m.awaitReady()
@@ -25,7 +25,7 @@ func TestLimitsAreShared(t *testing.T) {
 	cl, err := client.New(client.Config{Addresses: []string{g.members[1].config.GRPCAddress}})
 	require.NoError(t, err)
 	defer cl.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 
 	l, err := cl.Limits(ctx)

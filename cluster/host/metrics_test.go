@@ -21,7 +21,7 @@ var update = flag.Bool("update", false, "write docs/metrics.md")
 
 const metricsDoc = "../../docs/metrics.md"
 
-// family is what the documentation tells of a metric.
+// family is the type, labels and help text of a metric, as the documentation lists them.
 type family struct{ kind, labels, help string }
 
 var descPattern = regexp.MustCompile(`fqName: "([^"]*)", help: "((?:[^"\\]|\\.)*)", (?:unit: "[^"]*", )?constLabels: \{([^}]*)\}, variableLabels: \{([^}]*)\}`)

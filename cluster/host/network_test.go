@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// network is between the nodes of a group. It can cut one off and limit the rate of all links.
-// Clients still reach every node.
+// network intercepts the peer connections of a group. It can partition one node and limit the rate
+// of all links. Clients still reach every node.
 type network struct {
 	g        *group
 	isolated atomic.Pointer[member]

@@ -99,7 +99,7 @@ func TestAWatchReportsAClusterThatWasSetUpAnew(t *testing.T) {
 	m := g.leader()
 	m.mustPut("k", "1")
 	m.mustPut("k", "2")
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	early, late := m.nativeClient().Watch(ctx, nil), m.nativeClient().Watch(ctx, nil)
 	r, _ := m.openWatch(t, "", "")
@@ -158,7 +158,7 @@ func TestAWatchOfAFutureRevisionReportsTheStoresRevision(t *testing.T) {
 		_, line := m.openWatch(t, "revision=4", lastEvent)
 		require.Equal(t, `{"revision":1,"changes":[]}`+"\n", line)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	changes := m.nativeClient().Watch(ctx, nil, client.Since(4))
 	m.kill() // the client resumes while its revision is still in the future

@@ -24,7 +24,7 @@ func TestRefusalsNameTheLimitAndItsSetting(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) {
 		c.KV.KeyBytesMax, c.KV.ValueBytesMax, c.KV.DataBytesMax, c.KV.SessionWindow = 11, 2222, 2000, 33
 		c.KV.TxnOperationsMax, c.KV.RequestKeysMax, c.KV.LeasesMax, c.Server.WatchersMax = 4, 0, 0, 1
-	}).upgraded().withEtcd().start()
+	}).asOlderCluster().withEtcd().start()
 	m, ctx := g.leader(), t.Context()
 	defer m.watch(watch.Request{Key: []byte("k")}).Close()
 	conn, etcd, goClient := m.grpcConn(t), m.etcd(), m.nativeClient()

@@ -23,14 +23,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// loadGenerator is many clients at once, each with one write under way.
+// loadGenerator runs many concurrent clients, each with one write in flight.
 type loadGenerator struct {
 	clients, writes int // writes of each
 	value           []byte
 
-	mu     sync.Mutex
-	done   int
-	wanton []cluster.Reply // neither done nor refused as overload
+	mu         sync.Mutex
+	done       int
+	unexpected []cluster.Reply // neither done nor refused as overload
 }
 
 // run lets every client make its writes on its node and returns when all are answered.
@@ -45,13 +45,13 @@ func (c *loadGenerator) run(members []*member) {
 func (c *loadGenerator) client(m *member, number int) {
 	for i := range c.writes {
 		key := fmt.Appendf(nil, "crowd-%04d-%04d", number, i)
-		r := m.submitWithin(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: key, Value: c.value}}, patience)
+		r := m.submitWithin(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: key, Value: c.value}}, testTimeout)
 		c.mu.Lock()
 		switch {
 		case r.Outcome == cluster.Done:
 			c.done++
 		case r.Outcome != cluster.Refused || r.Reason != cluster.ReasonOverloaded:
-			c.wanton = append(c.wanton, r)
+			c.unexpected = append(c.unexpected, r)
 		}
 		c.mu.Unlock()
 	}
@@ -78,7 +78,7 @@ func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	snapshots := strings.Count(lead.logs.String(), "snapshot written")
 	c := loadGenerator{clients: 1024, writes: writes, value: bytes.Repeat([]byte("x"), 256)}
 	c.run(g.members)
-	require.Empty(t, c.wanton, "neither done nor refused as overload")
+	require.Empty(t, c.unexpected, "neither done nor refused as overload")
 	require.Positive(t, c.done)
 	eventually(t, "a snapshot that was begun meanwhile is written", func() bool { return strings.Count(lead.logs.String(), "snapshot written") > snapshots })
 	for _, m := range g.members {
@@ -91,17 +91,19 @@ func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	require.Len(t, value, 500)
 }
 
-// pipes is a listener within the process. What waits for it waits for nothing outside, as virtual
-// time wants.
-type pipes struct {
+// pipeListener is an in-memory listener. Virtual time needs one, because it cannot advance while a
+// goroutine waits for a real socket.
+type pipeListener struct {
 	connections chan net.Conn
 	closed      chan struct{}
 	once        sync.Once
 }
 
-func newPipes() *pipes { return &pipes{connections: make(chan net.Conn), closed: make(chan struct{})} }
+func newPipeListener() *pipeListener {
+	return &pipeListener{connections: make(chan net.Conn), closed: make(chan struct{})}
+}
 
-func (p *pipes) Accept() (net.Conn, error) {
+func (p *pipeListener) Accept() (net.Conn, error) {
 	select {
 	case c := <-p.connections:
 		return c, nil
@@ -110,14 +112,14 @@ func (p *pipes) Accept() (net.Conn, error) {
 	}
 }
 
-func (p *pipes) Close() error {
+func (p *pipeListener) Close() error {
 	p.once.Do(func() { close(p.closed) })
 	return nil
 }
 
-func (p *pipes) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1} }
+func (p *pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1} }
 
-func (p *pipes) dial(ctx context.Context, _ string) (net.Conn, error) {
+func (p *pipeListener) dial(ctx context.Context, _ string) (net.Conn, error) {
 	here, there := net.Pipe()
 	select {
 	case p.connections <- there:
@@ -138,11 +140,11 @@ func TestAWriteWaitsForNoTimer(t *testing.T) {
 	defer runtime.GC()
 	defer runtime.GC()
 	synctest.Test(t, func(t *testing.T) {
-		grpcPipes := newPipes()
+		grpcPipes := newPipeListener()
 		c := Default()
 		c.Node, c.DataDir = 1, dir
 		c.KV.DataBytesMax, c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<30, 4<<20, 1<<20
-		h, err := Open(c, Dependencies{Listeners: Listeners{HTTP: newPipes(), GRPC: grpcPipes, Peer: newPipes(), Admin: newPipes()}})
+		h, err := Open(c, Dependencies{Listeners: Listeners{HTTP: newPipeListener(), GRPC: grpcPipes, Peer: newPipeListener(), Admin: newPipeListener()}})
 		require.NoError(t, err)
 		ran := make(chan error, 1)
 		go func() { ran <- h.Run(context.Background()) }()
@@ -159,7 +161,7 @@ func TestAWriteWaitsForNoTimer(t *testing.T) {
 				_, err := client.Put(t.Context(), &kvpb.PutRequest{Key: []byte(key), Value: []byte("v")})
 				require.NoError(t, err)
 			},
-			"by a pipeline": pipelined(t, client),
+			"by a pipeline": pipelinedPut(t, client),
 		}
 		for name, one := range write {
 			one("first") // connects
@@ -174,8 +176,8 @@ func TestAWriteWaitsForNoTimer(t *testing.T) {
 	})
 }
 
-// pipelined is a write by a stream that stays open.
-func pipelined(t *testing.T, client kvpb.KVClient) func(key string) {
+// pipelinedPut returns a function that puts a key through a Pipeline stream that stays open.
+func pipelinedPut(t *testing.T, client kvpb.KVClient) func(key string) {
 	stream, err := client.Pipeline(t.Context())
 	require.NoError(t, err)
 	return func(key string) {

@@ -20,7 +20,7 @@ func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
 	for what, end := range map[string]func(*member){
 		"after a graceful stop": (*member).stop,
 		"after a quiet moment": func(m *member) {
-			eventually(t, "the log is sealed", func() bool { return m.sealed() })
+			eventually(t, "the log is sealed", func() bool { return m.isSealed() })
 			m.kill()
 		},
 	} {
@@ -30,7 +30,7 @@ func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
 			end(m)
 			corruptFile(t, m.dir, "the last acknowledged write")
 			m.start()
-			err := m.ended()
+			err := m.awaitExit()
 			var damage *storage.CorruptionError
 			require.ErrorAs(t, err, &damage)
 			require.NotZero(t, damage.Offset)
@@ -40,8 +40,8 @@ func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
 	}
 }
 
-// sealed says whether the newest frame of the log repeats the hard state and nothing else.
-func (m *member) sealed() bool {
+// isSealed reports whether the newest frame of the log repeats the hard state and nothing else.
+func (m *member) isSealed() bool {
 	var text strings.Builder
 	require.NoError(m.t, storage.Dump(vfs.OS(), m.dir, &text, storage.DumpOptions{}))
 	return regexp.MustCompile(`(?m)append bytes 48 .*\n  end `).MatchString(text.String())

@@ -21,7 +21,7 @@ func TestAForwardedWriteCrossesSlowLinksBetweenNodes(t *testing.T) {
 			c, err := client.New(client.Config{Addresses: []string{follower}, AttemptTimeout: 400 * time.Millisecond})
 			require.NoError(t, err)
 			defer c.Close()
-			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 			defer cancel()
 			put, err := c.Put(ctx, []byte("k"), make([]byte, 512<<10), client.Node(follower))
 			require.NoError(t, err)

@@ -30,8 +30,8 @@ type receivedSpan struct {
 	node string
 }
 
-// receiver is a collector that keeps what it gets.
-type receiver struct {
+// traceCollector is an OTLP collector that stores the spans that it receives.
+type traceCollector struct {
 	collector.UnimplementedTraceServiceServer
 	address string
 
@@ -40,10 +40,10 @@ type receiver struct {
 	hold  chan struct{} // Export waits for it, if set
 }
 
-func newReceiver(t testing.TB) *receiver {
+func newTraceCollector(t testing.TB) *traceCollector {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	r := &receiver{address: "http://" + l.Addr().String()}
+	r := &traceCollector{address: "http://" + l.Addr().String()}
 	s := grpc.NewServer()
 	collector.RegisterTraceServiceServer(s, r)
 	go s.Serve(l)
@@ -51,7 +51,7 @@ func newReceiver(t testing.TB) *receiver {
 	return r
 }
 
-func (r *receiver) Export(ctx context.Context, q *collector.ExportTraceServiceRequest) (*collector.ExportTraceServiceResponse, error) {
+func (r *traceCollector) Export(ctx context.Context, q *collector.ExportTraceServiceRequest) (*collector.ExportTraceServiceResponse, error) {
 	if r.hold != nil {
 		select {
 		case <-r.hold:
@@ -78,7 +78,7 @@ func (r *receiver) Export(ctx context.Context, q *collector.ExportTraceServiceRe
 }
 
 // roots are the spans without a parent.
-func (r *receiver) roots() (roots []receivedSpan) {
+func (r *traceCollector) roots() (roots []receivedSpan) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, s := range r.spans {
@@ -90,7 +90,7 @@ func (r *receiver) roots() (roots []receivedSpan) {
 }
 
 // trace waits until n spans of the trace have come, and returns them by their start.
-func (r *receiver) trace(t testing.TB, id string, n int) (spans []receivedSpan) {
+func (r *traceCollector) trace(t testing.TB, id string, n int) (spans []receivedSpan) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("%d spans of trace %s have come", n, id), func() bool {
 		r.mu.Lock()
@@ -120,8 +120,9 @@ func tree(spans []receivedSpan, parent []byte, depth int, line func(receivedSpan
 
 func nameAndNode(s receivedSpan) string { return fmt.Sprintf("%s (node %s)", s.Name, s.node) }
 
-// times has a column for when a span began after the first one, and one for how long it took.
-func times(first uint64) func(receivedSpan) string {
+// formatTimes returns a function that formats a span with its start, relative to first, and its
+// duration.
+func formatTimes(first uint64) func(receivedSpan) string {
 	return func(s receivedSpan) string {
 		ms := func(nanos uint64) float64 { return float64(nanos) / 1e6 }
 		return fmt.Sprintf("%s, node %s: from %.2f ms on, for %.2f ms", s.Name, s.node, ms(s.StartTimeUnixNano-first), ms(s.EndTimeUnixNano-s.StartTimeUnixNano))
@@ -129,7 +130,7 @@ func times(first uint64) func(receivedSpan) string {
 }
 
 // tracedGroup is a group of three that sends its traces to r, soon.
-func tracedGroup(t *testing.T, r *receiver) *group {
+func tracedGroup(t *testing.T, r *traceCollector) *group {
 	t.Setenv("OTEL_BSP_SCHEDULE_DELAY", "20") // ms
 	return newGroup(t, 3, func(c *Config) {
 		c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address}
@@ -138,7 +139,7 @@ func tracedGroup(t *testing.T, r *receiver) *group {
 }
 
 // tracedSingle is a cluster of one that traces every request.
-func tracedSingle(t *testing.T, r *receiver) *member {
+func tracedSingle(t *testing.T, r *traceCollector) *member {
 	t.Setenv("OTEL_BSP_SCHEDULE_DELAY", "20") // ms
 	return newGroup(t, 1, func(c *Config) { c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address, SampleRatio: 1} }).start().leader()
 }
@@ -153,7 +154,7 @@ const (
 // leader.
 func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	noLeaks(t)
-	r := newReceiver(t)
+	r := newTraceCollector(t)
 	g := tracedGroup(t, r)
 	follower, lead := g.follower(), g.leader()
 
@@ -167,7 +168,7 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	require.Equal(t, http.StatusCreated, answer.StatusCode)
 
 	spans, caller := r.trace(t, callersTrace, 8), []byte("\xb7\xad\x6b\x71\x69\x20\x33\x31")
-	t.Log("\n" + tree(spans, caller, 0, times(spans[0].StartTimeUnixNano)))
+	t.Log("\n" + tree(spans, caller, 0, formatTimes(spans[0].StartTimeUnixNano)))
 	require.Equal(t, strings.NewReplacer("F", fmt.Sprint(follower.id), "L", fmt.Sprint(lead.id)).Replace(`put (node F)
   queue (node F)
   forward (node F)
@@ -194,14 +195,14 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 // so is the configured share of none.
 func TestTheCallerDecidesWhatIsTraced(t *testing.T) {
 	noLeaks(t)
-	r := newReceiver(t)
+	r := newTraceCollector(t)
 	lead := tracedGroup(t, r).leader()
 	conn, err := grpc.NewClient(lead.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	require.NoError(t, err)
 	defer conn.Close()
 	client := kvpb.NewKVClient(conn)
 	for _, parent := range []string{"", "00-" + strings.Repeat("1", 32) + "-" + callersSpan + "-00", "00-" + callersTrace + "-" + callersSpan + "-01"} {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 		defer cancel()
 		if parent != "" {
 			ctx = metadata.AppendToOutgoingContext(ctx, "traceparent", parent)
@@ -229,12 +230,12 @@ get (node L)
 // A stream lasts too long to be one trace.
 func TestEachWriteOfAPipelineIsATrace(t *testing.T) {
 	noLeaks(t)
-	r := newReceiver(t)
+	r := newTraceCollector(t)
 	lead := tracedSingle(t, r)
 	conn, err := grpc.NewClient(lead.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	require.NoError(t, err)
 	defer conn.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	stream, err := kvpb.NewKVClient(conn).Pipeline(ctx)
 	require.NoError(t, err)
@@ -250,7 +251,7 @@ func TestEachWriteOfAPipelineIsATrace(t *testing.T) {
 // A request that the queue does not take never gets to the loop, which tells of all others.
 func TestARefusalByTheQueueIsTold(t *testing.T) {
 	noLeaks(t)
-	r := newReceiver(t)
+	r := newTraceCollector(t)
 	tracer := tracedSingle(t, r).host.tracer
 	answered := false
 	newQueue(1).submit([]*server.Request{{Trace: tracer.Root("put"), Done: func(*server.Request) { answered = true }}})
@@ -264,8 +265,8 @@ func TestARefusalByTheQueueIsTold(t *testing.T) {
 func TestACollectorThatHangsHoldsNobodyUp(t *testing.T) {
 	noLeaks(t)
 	t.Setenv("OTEL_BSP_MAX_QUEUE_SIZE", "20")
-	t.Setenv("OTEL_EXPORTER_OTLP_TIMEOUT", fmt.Sprint((10 * patience).Milliseconds()))
-	r := newReceiver(t)
+	t.Setenv("OTEL_EXPORTER_OTLP_TIMEOUT", fmt.Sprint((10 * testTimeout).Milliseconds()))
+	r := newTraceCollector(t)
 	r.hold = make(chan struct{})
 	lead := tracedSingle(t, r)
 	for i := range 10 {

@@ -27,8 +27,9 @@ func (f unfoundedFS) List(dir string) ([]string, error) {
 	return slices.DeleteFunc(names, func(n string) bool { return strings.HasPrefix(n, "FOUNDED") }), err
 }
 
-// upgraded makes the group one that an earlier release founded: it begins with version 1.
-func (g *group) upgraded() *group {
+// asOlderCluster makes the group look like one that an earlier release founded, so that it begins
+// with state version 1.
+func (g *group) asOlderCluster() *group {
 	for _, m := range g.members {
 		m.deps.FS = unfoundedFS{vfs.OS()}
 	}
@@ -89,7 +90,7 @@ func TestANewClusterHasVersion4AndTheBudgetOfItsSmallestMember(t *testing.T) {
 }
 
 func TestTheSwitchOfANewClusterSurvivesACrash(t *testing.T) {
-	g := newGroup(t, 1, nil).upgraded().start() // as if it had crashed before the switch
+	g := newGroup(t, 1, nil).asOlderCluster().start() // as if it had crashed before the switch
 	m := g.leader()
 	m.mustPut("k", "v")
 	m.kill()
@@ -99,7 +100,7 @@ func TestTheSwitchOfANewClusterSurvivesACrash(t *testing.T) {
 }
 
 func TestAnUpgradedClusterSwitchesByTheCommandInItsStatus(t *testing.T) {
-	g := newGroup(t, 1, nil).upgraded().withEtcd().start()
+	g := newGroup(t, 1, nil).asOlderCluster().withEtcd().start()
 	m := g.leader()
 	long := &pb.PutRequest{Key: bytes.Repeat([]byte("k"), 1025)}
 	_, err := m.etcd().Put(t.Context(), long)

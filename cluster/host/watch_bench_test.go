@@ -57,8 +57,8 @@ func BenchmarkWriteBesideWatchers(b *testing.B) {
 	}
 }
 
-// cpuTime is what this process has used: unlike the time of the clock it says little about what
-// else the machine does.
+// cpuTime returns the CPU time that this process has used. Unlike wall time, it hardly depends on
+// the machine's other load.
 func cpuTime(b *testing.B) time.Duration {
 	var u syscall.Rusage
 	require.NoError(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))

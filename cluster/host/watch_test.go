@@ -18,17 +18,18 @@ import (
 
 func (m *member) watch(r watch.Request) server.Watcher {
 	m.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	w, err := m.host.Watch(ctx, r)
 	require.NoError(m.t, err)
 	return w
 }
 
-// nextChanges waits for so many changes and the revision up to which there are no others.
+// nextChanges waits for n changes, and returns them with the revision up to which there are no
+// others.
 func nextChanges(t testing.TB, w server.Watcher, n int) (texts []string, revision uint64) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	for len(texts) < n {
 		b, err := w.Next(ctx)
@@ -77,7 +78,7 @@ func TestWatchersOfAllNodes(t *testing.T) {
 	go first.host.beginStop()
 	var stopped *watch.StoppedError
 	for {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 		_, err := ended.Next(ctx)
 		cancel()
 		if err != nil {
@@ -92,7 +93,7 @@ func TestWatchersOfAllNodes(t *testing.T) {
 }
 
 func TestAWatchOfWhatIsCompacted(t *testing.T) {
-	g := newGroup(t, 1, nil).upgraded().start()
+	g := newGroup(t, 1, nil).asOlderCluster().start()
 	m := g.leader()
 	m.mustPut("k", "1")
 	m.watch(watch.Request{Key: []byte("k")}).Close() // the history begins
@@ -127,7 +128,7 @@ func TestProgressOfAQuietWatcher(t *testing.T) {
 	require.NoError(t, err)
 	m.mustPut("other", "1")
 	w.Progress()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	b, err := w.Next(ctx)
 	require.NoError(t, err)
@@ -150,7 +151,7 @@ func TestWatchersLeaveANodeWithoutALeader(t *testing.T) {
 			m.kill()
 		}
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	for err := error(nil); ; _, err = w.Next(ctx) {
 		if err != nil {

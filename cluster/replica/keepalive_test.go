@@ -13,7 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// newLeaseGroup returns a group at rest whose members know that all of them apply leases.
+// newLeaseGroup returns an idle group whose members know that all of them support leases.
 func newLeaseGroup(t *rapid.T) *group {
 	g := newGroup(t)
 	for _, m := range g.members {
@@ -21,22 +21,22 @@ func newLeaseGroup(t *rapid.T) *group {
 			m.inbox.Event(cluster.Event{Kind: cluster.EventMemberVersion, Peer: peer.id, Index: kv.BatchVersion})
 		}
 	}
-	g.rest()
+	g.settle()
 	return g
 }
 
 // write gives a command without a deadline to a member.
-func (m *member) write(kind kv.CommandKind) *asked {
+func (m *member) write(kind kv.CommandKind) *clientRequest {
 	c := &kv.Command{Kind: kv.Put, Key: []byte("k")}
 	if kind == kv.KeepAlive {
 		c = &kv.Command{Kind: kind, Lease: 1}
 	}
-	a := &asked{at: m, kind: replica.Write}
+	a := &clientRequest{at: m, kind: replica.Write}
 	require.Equal(m.group.t, cluster.ReasonNone, m.inbox.Admit(replica.Request{Kind: replica.Write, Command: c, Owner: a}))
 	return a
 }
 
-// run lets time pass in which the messages that lost picks never arrive.
+// run advances time, and drops the messages for which lost returns true.
 func (g *group) run(nanos int64, lost func(*raftpb.Message) bool, forward func()) {
 	for range nanos / (tick / 4) {
 		for _, m := range g.members {
@@ -89,7 +89,7 @@ func TestAKeepAliveWaitsForASlowLeader(t *testing.T) {
 			}
 		})
 		require.Nil(t, keepAlive.reply)
-		g.rest()
+		g.settle()
 		require.Equal(t, cluster.Done, keepAlive.reply.Outcome)
 	})
 }
@@ -98,7 +98,7 @@ func TestAKeepAliveOutlastsATransferOfLeadership(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := newLeaseGroup(t)
 		before := g.members[0].replica.Role()
-		g.ask(g.members[before.Leader-1], replica.Request{Kind: replica.Transfer})
+		g.submit(g.members[before.Leader-1], replica.Request{Kind: replica.Transfer})
 		nothing := func(*raftpb.Message) bool { return false }
 		forward := func() {
 			for len(g.forwards) > 0 {
@@ -107,7 +107,7 @@ func TestAKeepAliveOutlastsATransferOfLeadership(t *testing.T) {
 		}
 		g.run(rapid.Int64Range(0, 2*tick).Draw(t, "delay"), nothing, forward)
 		keepAlive := g.any(t).write(kv.KeepAlive)
-		g.rest()
+		g.settle()
 		require.NotEqual(t, before.Leader, g.members[0].replica.Role().Leader)
 		require.Equal(t, cluster.Done, keepAlive.reply.Outcome)
 	})

@@ -26,8 +26,8 @@ type group struct {
 	t        *rapid.T
 	members  []*member
 	messages []*raftpb.Message
-	forwards []*forwarded
-	asked    []*asked
+	forwards []*forwardedRequest
+	requests []*clientRequest
 }
 
 // member drives one replica.
@@ -46,19 +46,19 @@ type member struct {
 	stopped  bool
 }
 
-// asked is a client's request and its result.
-type asked struct {
+// clientRequest is a client's request and its result.
+type clientRequest struct {
 	at      *member
 	kind    replica.Kind
 	key     string
-	index   uint64 // that a backup is to reach
+	index   uint64 // the index that a backup must reach
 	reply   *cluster.Reply
 	answers int
 	release func(cluster.Reply) // of a forwarded request: the way back
 }
 
-// forwarded is a request between two nodes.
-type forwarded struct {
+// forwardedRequest is a request that one node has forwarded to another.
+type forwardedRequest struct {
 	from *member
 	replica.Forward
 }
@@ -113,7 +113,7 @@ func (m *member) Append(appends []cluster.Append, _ uint64) {
 
 func (m *member) Forward(f *replica.Forward) {
 	require.NotEqual(m.group.t, m.id, f.To)
-	m.group.forwards = append(m.group.forwards, &forwarded{m, *f})
+	m.group.forwards = append(m.group.forwards, &forwardedRequest{m, *f})
 }
 
 func (m *member) Withdraw(w replica.Withdrawal) {
@@ -129,7 +129,7 @@ func (m *member) Withdraw(w replica.Withdrawal) {
 
 func (m *member) Respond(r *replica.Response) {
 	m.answered++
-	a := r.Owner.(*asked)
+	a := r.Owner.(*clientRequest)
 	a.answers++
 	require.Equal(m.group.t, 1, a.answers, "one response")
 	reply := r.Reply
@@ -145,9 +145,9 @@ func (m *member) Respond(r *replica.Response) {
 	}
 }
 
-// ask gives a client's request to a node.
-func (g *group) ask(m *member, r replica.Request) {
-	a := &asked{at: m, kind: r.Kind, key: fmt.Sprintf("k%d", len(g.asked))}
+// submit submits a client's request to a member.
+func (g *group) submit(m *member, r replica.Request) {
+	a := &clientRequest{at: m, kind: r.Kind, key: fmt.Sprintf("k%d", len(g.requests))}
 	if r.Kind == replica.Write {
 		r.Command = &kv.Command{Kind: kv.Put, Key: []byte(a.key), Value: []byte("v"), Condition: kv.MustNotExist}
 	}
@@ -162,10 +162,11 @@ func (g *group) ask(m *member, r replica.Request) {
 		a.answers, a.reply = 1, &cluster.Reply{Outcome: cluster.Refused, Reason: reason}
 		require.Equal(g.t, openMax, m.inbox.Unanswered()-m.stopping(), "there was no room")
 	}
-	g.asked = append(g.asked, a)
+	g.requests = append(g.requests, a)
 }
 
-// stopping is the request to hand over, which needs no room.
+// stopping returns by how many requests a stopping member exceeds openMax. The leader transfer of a
+// graceful stop is exempt from that limit.
 func (m *member) stopping() int {
 	if m.stopped {
 		return m.inbox.Unanswered() - openMax
@@ -180,7 +181,7 @@ func (g *group) Ask(t *rapid.T) {
 	r := replica.Request{Kind: rapid.SampledFrom([]replica.Kind{replica.Write, replica.Write, replica.Read, replica.Transfer, replica.Backup}).Draw(t, "kind")}
 	r.Stays = rapid.IntRange(0, 4).Draw(t, "stays") == 0 && r.Kind != replica.Read
 	r.Deadline = m.now + int64(rapid.SampledFrom([]int{-1, 1, tick / 2, 3 * tick, 50 * tick}).Draw(t, "deadline"))
-	g.ask(m, r)
+	g.submit(m, r)
 }
 
 func (g *group) Tick(t *rapid.T) {
@@ -194,7 +195,7 @@ func (g *group) Tick(t *rapid.T) {
 
 func (g *group) Turn(t *rapid.T) { g.any(t).turn() }
 
-// Persist has a disk answer.
+// Persist makes a random member's appends durable.
 func (g *group) Persist(t *rapid.T) { g.any(t).persist() }
 
 func (m *member) persist() {
@@ -204,7 +205,7 @@ func (m *member) persist() {
 	}
 }
 
-// Save ends the writing of a snapshot, well or not.
+// Save ends the save of a random member's snapshot, successfully or not.
 func (g *group) Save(t *rapid.T) {
 	failed := rapid.IntRange(0, 2).Draw(t, "fails") == 0
 	g.any(t).save(failed)
@@ -223,7 +224,7 @@ func (m *member) save(failed bool) {
 	m.inbox.Event(e)
 }
 
-// Deliver has some messages arrive, or get lost.
+// Deliver delivers or drops some messages.
 func (g *group) Deliver(t *rapid.T) {
 	g.deliver(rapid.IntRange(0, 9).Draw(t, "lost") == 0)
 }
@@ -238,7 +239,7 @@ func (g *group) deliver(lost bool) {
 	}
 }
 
-// Forward has a forwarded request arrive, or its connection break before or after that.
+// Forward delivers a forwarded request, or breaks its connection before or after the delivery.
 func (g *group) Forward(t *rapid.T) {
 	if len(g.forwards) == 0 {
 		return
@@ -254,7 +255,7 @@ func (g *group) pass(fate int) {
 		f.from.inbox.Answer(cluster.Reply{ID: f.ID, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 		return
 	}
-	a := &asked{at: to, kind: f.Request.Kind}
+	a := &clientRequest{at: to, kind: f.Request.Kind}
 	a.release = func(r cluster.Reply) {
 		r.ID = f.ID
 		if fate == 1 {
@@ -269,18 +270,19 @@ func (g *group) pass(fate int) {
 	}
 }
 
-// Stop has a node begin a graceful stop; it runs on, as one does that has not drained.
+// Stop sometimes begins a graceful stop on a random member. The member keeps running, like one that
+// has not drained yet.
 func (g *group) Stop(t *rapid.T) {
 	m := g.any(t)
 	if rapid.IntRange(0, 9).Draw(t, "stop") > 0 || m.stopped {
 		return
 	}
 	m.stopped = true
-	m.inbox.Stop(m.now, &asked{at: m, kind: replica.HandOver})
+	m.inbox.Stop(m.now, &clientRequest{at: m, kind: replica.HandOver})
 }
 
-// rest lets everything arrive until all nodes hold the same and no request is open.
-func (g *group) rest() {
+// settle delivers everything until all nodes have the same state and no request is open.
+func (g *group) settle() {
 	for range 2000 {
 		open := 0
 		for _, m := range g.members {
@@ -314,7 +316,7 @@ func (g *group) agree() bool {
 
 // check compares the responses to clients with what the nodes hold.
 func (g *group) check() {
-	for _, a := range g.asked {
+	for _, a := range g.requests {
 		require.Equal(g.t, 1, a.answers, "%s at node %d", a.key, a.at.id)
 		if a.kind == replica.Backup && a.reply.Outcome == cluster.Done {
 			require.GreaterOrEqual(g.t, a.reply.Index, a.index, "what was applied is in the backup")
@@ -341,13 +343,13 @@ func TestEachRequestGetsOneTrueResponse(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := newGroup(t)
 		if rapid.Bool().Draw(t, "a leader first") {
-			g.rest()
+			g.settle()
 		}
 		actions := map[string]func(*rapid.T){
 			"ask": g.Ask, "ask again": g.Ask, "tick": g.Tick, "turn": g.Turn, "persist": g.Persist, "deliver": g.Deliver, "deliver more": g.Deliver, "forward": g.Forward, "save": g.Save, "stop": g.Stop,
 		}
 		t.Repeat(actions)
-		g.rest()
+		g.settle()
 		g.check()
 	})
 }
@@ -356,7 +358,7 @@ func TestEachRequestGetsOneTrueResponse(t *testing.T) {
 func TestAbandonEndsEverything(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := newGroup(t)
-		g.rest()
+		g.settle()
 		t.Repeat(map[string]func(*rapid.T){"ask": g.Ask, "turn": g.Turn, "deliver": g.Deliver, "persist": g.Persist, "tick": g.Tick})
 		for _, m := range g.members {
 			rest := m.inbox.Close(cluster.ReasonStopping)
@@ -366,7 +368,7 @@ func TestAbandonEndsEverything(t *testing.T) {
 			require.Zero(t, m.replica.Open())
 			require.Equal(t, cluster.ReasonStopping, m.inbox.Admit(replica.Request{Kind: replica.Read}))
 		}
-		for _, a := range g.asked {
+		for _, a := range g.requests {
 			require.Equal(t, 1, a.answers, a.key)
 			if _, _, found := a.at.machine.Get([]byte(a.key)); found {
 				require.NotEqual(t, cluster.Refused, a.reply.Outcome, a.key)

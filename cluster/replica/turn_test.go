@@ -16,7 +16,7 @@ func TestNoTurnDoesMuchWork(t *testing.T) {
 	const workMax = 2*512*kv.KeyWork + 2*messageMax
 	for _, kind := range expensive {
 		t.Run(kind.name, func(t *testing.T) {
-			l := newLoaded(t, 20_000)
+			l := newLoadedReplica(t, 20_000)
 			run, machine := kind.prepare(l), l.Node().Machine()
 			l.around = func(turn func()) {
 				before := machine.Work()
@@ -29,7 +29,7 @@ func TestNoTurnDoesMuchWork(t *testing.T) {
 }
 
 func TestATurnLeavesRequestsForTheNextOnes(t *testing.T) {
-	l := newLoaded(t, 2)
+	l := newLoadedReplica(t, 2)
 	ops := times(txnOpsMax, func(int) kv.Op { return kv.Op{Kind: kv.OpDelete, Key: []byte("a")} })
 	clear(l.results)
 	for _, c := range repeat(20, txn(nil, ops...)) {
@@ -43,7 +43,7 @@ func TestATurnLeavesRequestsForTheNextOnes(t *testing.T) {
 }
 
 func TestSessionsCannotTakeTheMemory(t *testing.T) {
-	l := newLoaded(t, 2)
+	l := newLoadedReplica(t, 2)
 	l.prepare(times(4096, func(i int) *kv.Command {
 		return &kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{byte(i), byte(i >> 8)}}
 	})...)

@@ -30,7 +30,7 @@ func TestRestore(t *testing.T) {
 	put(t, s, synced(entryRun(51, 53, 4)))
 	require.NoError(t, s.Close())
 	s, r = start(t, fsys, tinyOptions())
-	require.Equal(t, lines(entryRun(51, 53, 4)), lines(r.Entries))
+	require.Equal(t, formatEntries(entryRun(51, 53, 4)), formatEntries(r.Entries))
 	require.NoError(t, s.Close())
 
 	require.ErrorIs(t, Restore(fsys, testDir, restoredIdentity, restoredMark, writeRestored), fs.ErrExist)

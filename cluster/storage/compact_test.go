@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// markOver is a log of several segments, and a received snapshot in the middle of it whose mark is
-// appended.
-func markOver(t *testing.T, sync bool) (*Store, func() Recovered) {
+// newLogWithSnapshotMark writes a log of several segments, and appends the mark of a received
+// snapshot whose index is in the middle of that log.
+func newLogWithSnapshotMark(t *testing.T, sync bool) (*Store, func() Recovered) {
 	fsys := newDir(t)
 	s, _ := start(t, fsys, tinyOptions())
 	for i := uint64(1); i <= 80; i++ {
@@ -27,7 +27,7 @@ func markOver(t *testing.T, sync bool) (*Store, func() Recovered) {
 }
 
 func TestCompactDropsWhatAMarkVoided(t *testing.T) {
-	s, crashed := markOver(t, true)
+	s, crashed := newLogWithSnapshotMark(t, true)
 	require.Greater(t, s.Stats().Segments, 5)
 	require.NoError(t, s.Compact(50))
 	require.Equal(t, 1, s.Stats().Segments, "although entries up to 80 were in the others")
@@ -37,7 +37,7 @@ func TestCompactDropsWhatAMarkVoided(t *testing.T) {
 }
 
 func TestCompactKeepsWhatAMarkVoidsUntilTheMarkIsDurable(t *testing.T) {
-	s, crashed := markOver(t, false)
+	s, crashed := newLogWithSnapshotMark(t, false)
 	require.NoError(t, s.Compact(10))
 	r := crashed()
 	require.Equal(t, uint64(10), r.Snapshot.Index)
@@ -96,28 +96,28 @@ func TestSupersededSegmentsAreGoneBeforeOthersAreDropped(t *testing.T) {
 	}
 }
 
-// duringSync is a file system that calls do before each sync of a file.
-type duringSync struct {
+// syncHookFS is a file system that calls do before each sync of a file.
+type syncHookFS struct {
 	vfs.FS
 	do func()
 }
 
-type duringSyncFile struct {
+type syncHookFile struct {
 	vfs.File
-	fs *duringSync
+	fs *syncHookFS
 }
 
-func (f *duringSync) Create(name string) (vfs.File, error) { return f.wrap(f.FS.Create(name)) }
+func (f *syncHookFS) Create(name string) (vfs.File, error) { return f.wrap(f.FS.Create(name)) }
 
-func (f *duringSync) OpenReadWrite(name string) (vfs.File, error) {
+func (f *syncHookFS) OpenReadWrite(name string) (vfs.File, error) {
 	return f.wrap(f.FS.OpenReadWrite(name))
 }
 
-func (f *duringSync) wrap(file vfs.File, err error) (vfs.File, error) {
-	return &duringSyncFile{file, f}, err
+func (f *syncHookFS) wrap(file vfs.File, err error) (vfs.File, error) {
+	return &syncHookFile{file, f}, err
 }
 
-func (f *duringSyncFile) SyncData() error {
+func (f *syncHookFile) SyncData() error {
 	f.fs.do()
 	return f.File.SyncData()
 }
@@ -126,7 +126,7 @@ func (f *duringSyncFile) SyncData() error {
 // that needs the segment before it.
 func TestCompactKeepsASegmentThatAStartFinds(t *testing.T) {
 	mem := newDir(t)
-	fsys := &duringSync{FS: mem, do: func() {}}
+	fsys := &syncHookFS{FS: mem, do: func() {}}
 	s, _ := start(t, fsys, tinyOptions())
 	last := fill(t, s, 0)
 	require.NoError(t, s.Prepare())

@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// The model of a log: dumb, whole, and without compaction.
+// model is a reference implementation of the log, without compaction.
 type model struct {
 	base    cluster.SnapshotMark // the last mark
 	hard    cluster.HardState
@@ -37,7 +37,7 @@ func (m model) with(a cluster.Append) model {
 	return m
 }
 
-// differs says how what was recovered is not this state.
+// differs returns how the recovered state differs from the model, or "".
 func (m model) differs(r Recovered) string {
 	hard := m.hard
 	hard.Commit = max(hard.Commit, r.Snapshot.Index)
@@ -54,7 +54,7 @@ func (m model) differs(r Recovered) string {
 	if next > r.Snapshot.Index+1 || next <= m.base.Index || next+uint64(len(r.Entries)) != m.last()+1 {
 		return fmt.Sprintf("%d entries from %d, snapshot %d, instead of %d to %d", len(r.Entries), next, r.Snapshot.Index, m.base.Index+1, m.last())
 	}
-	want, have := lines(m.entries[next-m.base.Index-1:]), lines(r.Entries)
+	want, have := formatEntries(m.entries[next-m.base.Index-1:]), formatEntries(r.Entries)
 	for i := range want {
 		if want[i] != have[i] {
 			return fmt.Sprintf("entry %s instead of %s", have[i], want[i])
@@ -65,7 +65,8 @@ func (m model) differs(r Recovered) string {
 
 var errPower = errors.New("the power went")
 
-// crasher runs a random workload, takes the power away, recovers, and compares.
+// crasher runs a random workload, simulates power losses, recovers, and compares the result with
+// the model.
 type crasher struct {
 	choose func(n int) int
 	fatal  func(format string, args ...any)
@@ -133,15 +134,15 @@ func (c *crasher) fail(format string, args ...any) {
 	c.fatal(format, args...)
 }
 
-// crash takes the power away now and starts again.
+// crash simulates a power loss, and recovers.
 func (c *crasher) crash() {
 	c.note("crash")
 	c.powerLoss()
 	c.recover()
 }
 
-// recover starts until it succeeds, perhaps with a crash in the middle, and finds the state among
-// those that may be.
+// recover retries recovery, which may itself crash, until it succeeds. It checks that the result is
+// one of the allowed states.
 func (c *crasher) recover() {
 	for tries := 0; ; tries++ {
 		if tries < 3 && c.choose(3) == 0 {
@@ -192,7 +193,7 @@ func (c *crasher) compare(r Recovered) {
 
 func (c *crasher) now() model { return c.history[len(c.history)-1] }
 
-// step does one thing; the power may go during it.
+// step runs one random operation, during which the power may fail.
 func (c *crasher) step() {
 	defer func() {
 		p := recover()
@@ -235,7 +236,7 @@ func (c *crasher) step() {
 	}
 }
 
-// seal makes all that was appended durable, and says nothing new.
+// seal seals the log, which makes all appends durable and does not change the state.
 func (c *crasher) seal() error {
 	c.note("seal")
 	if err := c.store.Seal(); err != nil {
@@ -245,7 +246,8 @@ func (c *crasher) seal() error {
 	return nil
 }
 
-// kill ends the process, not the machine: what was written stays readable, synced or not.
+// kill simulates the exit of the process without a power loss: all writes stay readable, synced or
+// not.
 func (c *crasher) kill() {
 	c.note("kill")
 	if err := c.store.Close(); err != nil {
@@ -316,7 +318,7 @@ func (c *crasher) data() string {
 	return fmt.Sprintf("%d:%0*d", c.choose(1<<20), size, 0)
 }
 
-// saveSnapshot is of an entry that is durable here.
+// saveSnapshot writes a snapshot at a committed entry that is durable on this node.
 func (c *crasher) saveSnapshot() error {
 	m := c.history[c.durable]
 	top := min(m.hard.Commit, c.now().hard.Commit, c.now().last())
@@ -353,7 +355,8 @@ func (c *crasher) writeSnapshot(mark cluster.SnapshotMark) error {
 	return w.Commit()
 }
 
-// receiveSnapshot is of what the cluster has and this node has not; raft may accept it or not.
+// receiveSnapshot writes a snapshot that is ahead of this node's commit index, as if the leader had
+// sent it. Raft may or may not accept it.
 func (c *crasher) receiveSnapshot() error {
 	m := c.now()
 	mark := cluster.SnapshotMark{Index: max(m.hard.Commit, c.snapshot.Index) + 1 + uint64(c.choose(8)), Term: c.term + 1}

@@ -130,13 +130,14 @@ func FuzzRecover(f *testing.F) {
 			return
 		}
 		_, again := start(t, mem.Crash(func(int) int { return 0 }), largeSegmentOptions())
-		require.Equal(t, lines(r.Entries), lines(again.Entries))
+		require.Equal(t, formatEntries(r.Entries), formatEntries(again.Entries))
 		require.Equal(t, r.HardState, again.HardState)
 		require.Equal(t, r.Epoch+1, again.Epoch)
 	})
 }
 
-// fixChecksums makes checksums right, so that the fuzzer gets behind them.
+// fixChecksums corrects a segment's checksums, so that fuzzed input reaches the code after their
+// verification.
 func fixChecksums(b []byte) {
 	if len(b) < segmentFirstFrame {
 		return

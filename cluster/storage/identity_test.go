@@ -24,7 +24,7 @@ func TestFoundingPlaceOfTheLog(t *testing.T) {
 	require.NoError(t, s.Close())
 
 	s, r = start(t, fsys, tinyOptions())
-	require.Equal(t, lines(entryRun(2, 4, 2)), lines(r.Entries))
+	require.Equal(t, formatEntries(entryRun(2, 4, 2)), formatEntries(r.Entries))
 	require.Zero(t, r.Snapshot)
 	require.Panics(t, func() { _, _ = s.Append([]cluster.Append{synced(entryRun(1, 1, 2))}) }, "the founding place is no entry to replace")
 	require.NoError(t, s.Close())

@@ -56,7 +56,7 @@ func BenchmarkAppend(b *testing.B) {
 // BenchmarkEncode leaves the disk out.
 func BenchmarkEncode(b *testing.B) {
 	for _, n := range []int{1, 16, 256} {
-		b.Run(fmt.Sprintf("entries=%d", n), func(b *testing.B) { benchmarkAppend(b, discard{vfs.OS()}, b.TempDir(), n) })
+		b.Run(fmt.Sprintf("entries=%d", n), func(b *testing.B) { benchmarkAppend(b, discardFS{vfs.OS()}, b.TempDir(), n) })
 	}
 }
 
@@ -89,10 +89,10 @@ func benchmarkAppend(b *testing.B, fsys vfs.FS, dir string, n int) {
 	b.ReportMetric(float64(s.Stats().Syncs-before)/float64(b.N), "syncs/op")
 }
 
-// discard opens files that take writes and syncs, and do nothing with those of frames.
-type discard struct{ vfs.FS }
+// discardFS creates files that discard the writes of frames, for benchmarks without a disk.
+type discardFS struct{ vfs.FS }
 
-func (d discard) Create(name string) (vfs.File, error) {
+func (d discardFS) Create(name string) (vfs.File, error) {
 	f, err := d.FS.Create(name)
 	return discardFile{f}, err
 }

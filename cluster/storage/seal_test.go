@@ -70,7 +70,7 @@ func TestDamagedSealIsCut(t *testing.T) {
 		require.NoError(t, fsys.FlipBit(name, off, uint(off)%8))
 		_, r := start(t, fsys, largeSegmentOptions())
 		require.Equal(t, last.HardState, r.HardState)
-		require.Equal(t, append(lines(entryRun(1, 5, 2)), lines(last.Entries)...), lines(r.Entries))
+		require.Equal(t, append(formatEntries(entryRun(1, 5, 2)), formatEntries(last.Entries)...), formatEntries(r.Entries))
 	}
 }
 

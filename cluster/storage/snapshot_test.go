@@ -43,8 +43,8 @@ func TestSnapshotsBesideAppends(t *testing.T) {
 	require.Equal(t, uint64(193), r.Snapshot.Index)
 }
 
-// readNewest may find that the file was replaced by a newer one meanwhile, but never one that is
-// not whole.
+// readNewest reads the newest snapshot. The file may have been replaced by a newer one meanwhile,
+// but must never be incomplete.
 func readNewest(t *testing.T, s *Store) {
 	r, err := s.OpenSnapshot(cluster.SnapshotMark{})
 	if errors.Is(err, fs.ErrNotExist) {

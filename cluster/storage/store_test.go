@@ -65,8 +65,8 @@ func snapshotAt(t testing.TB, s *Store, index, term uint64) {
 	require.NoError(t, w.Commit())
 }
 
-// lines are entries as text, to compare.
-func lines(entries []*raftpb.Entry) []string {
+// formatEntries formats entries as text, for comparison.
+func formatEntries(entries []*raftpb.Entry) []string {
 	out := []string{}
 	for _, e := range entries {
 		out = append(out, fmt.Sprintf("%d/%d %v %q", e.GetIndex(), e.GetTerm(), e.GetType(), e.GetData()))
@@ -100,8 +100,8 @@ func TestEntriesHardStateAndRollsComeBack(t *testing.T) {
 	_, r := start(t, fsys, tinyOptions())
 	require.Equal(t, hard, r.HardState)
 	require.Len(t, r.Entries, 97)
-	require.Equal(t, lines(entryRun(95, 97, 4)), lines(r.Entries[94:]))
-	require.Equal(t, `94/3 EntryNormal "value 94"`, lines(r.Entries[93:94])[0])
+	require.Equal(t, formatEntries(entryRun(95, 97, 4)), formatEntries(r.Entries[94:]))
+	require.Equal(t, `94/3 EntryNormal "value 94"`, formatEntries(r.Entries[93:94])[0])
 }
 
 func TestGiantEntryGetsASegmentOfItsSize(t *testing.T) {
@@ -127,7 +127,7 @@ func TestBigAppendIsDividedAndComesBack(t *testing.T) {
 	put(t, s, cluster.Append{Entries: list, HardState: cluster.HardState{Term: 1, Commit: 100}, Sync: true})
 	require.NoError(t, s.Close())
 	_, r := start(t, fsys, o)
-	require.Equal(t, lines(list), lines(r.Entries))
+	require.Equal(t, formatEntries(list), formatEntries(r.Entries))
 	require.Equal(t, uint64(100), r.HardState.Commit)
 }
 
@@ -143,7 +143,7 @@ func TestSnapshotMarkVoidsTheLog(t *testing.T) {
 
 	s, r := start(t, fsys, tinyOptions())
 	require.Equal(t, mark, r.Snapshot)
-	require.Equal(t, lines(entryRun(201, 203, 5)), lines(r.Entries))
+	require.Equal(t, formatEntries(entryRun(201, 203, 5)), formatEntries(r.Entries))
 	require.Equal(t, uint64(200), r.HardState.Commit)
 	rd, err := s.OpenSnapshot(cluster.SnapshotMark{})
 	require.NoError(t, err)

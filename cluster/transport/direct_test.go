@@ -20,15 +20,15 @@ import (
 // chosen is the protocol of the endpoints that a test creates.
 var chosen Protocol
 
-// choose sets the protocol of the endpoints that the test creates from now on.
-func choose(t *testing.T, p Protocol) {
+// useProtocol sets the protocol of the endpoints that the test creates from now on.
+func useProtocol(t *testing.T, p Protocol) {
 	chosen = p
 	t.Cleanup(func() { chosen = "" })
 }
 
 // The tests of lasting links run with the default, gRPC. This repeats them with direct links.
 func TestWithDirectLinks(t *testing.T) {
-	choose(t, Direct)
+	useProtocol(t, Direct)
 	for name, test := range map[string]func(*testing.T){
 		"messages":       TestMessagesReachTheNodeTheyAreFor,
 		"flood":          TestAFloodOfAppendsDoesNotDelayHeartbeats,
@@ -63,11 +63,11 @@ func TestAppendsKeepTheirOrderOnEveryKindOfLink(t *testing.T) {
 			noLeaks(t)
 			f := certificatetest.New(t)
 			start := func(id uint64, p Protocol) *endpoint {
-				choose(t, p)
+				useProtocol(t, p)
 				if !c.tls {
 					return newEndpoint(t, id)
 				}
-				e, _ := newSecured(t, id, f.Keyring("c", id))
+				e, _ := newTLSEndpoint(t, id, f.Keyring("c", id))
 				return e
 			}
 			a, b := start(1, c.sender), start(2, c.receiver)
@@ -114,8 +114,8 @@ func TestADirectStreamEndsOnlyWhenItIsSilent(t *testing.T) {
 }
 
 func TestStrangersAnnounceNoLargePackets(t *testing.T) {
-	choose(t, Direct)
-	e, log := newSecured(t, 1, nil)
+	useProtocol(t, Direct)
+	e, log := newTLSEndpoint(t, 1, nil)
 	conn, err := net.Dial("tcp", e.address)
 	require.NoError(t, err)
 	defer conn.Close()

@@ -19,21 +19,21 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-const patience = time.Minute
+const testTimeout = time.Minute
 
 // eventually polls until the condition holds.
 func eventually(t *testing.T, what string, condition func() bool) {
 	t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(testTimeout)
 	for !condition() {
 		if time.Now().After(deadline) {
-			t.Fatalf("not within %v: %s", patience, what)
+			t.Fatalf("not within %v: %s", testTimeout, what)
 		}
 		<-time.After(2 * time.Millisecond)
 	}
 }
 
-// endpoint is a transport with a handler that remembers.
+// endpoint is a transport with a handler that records all calls.
 type endpoint struct {
 	t        *testing.T
 	id       uint64
@@ -70,7 +70,8 @@ func newEndpointAt(t *testing.T, id uint64, l net.Listener) *endpoint {
 	return newEndpointOf(t, l, Options{Node: id, Logger: slog.New(slog.DiscardHandler)})
 }
 
-// newEndpointOf is the endpoint of a transport with the options, whose handler it becomes.
+// newEndpointOf creates a transport with the given options, and returns the endpoint that is its
+// handler.
 func newEndpointOf(t *testing.T, l net.Listener, o Options) *endpoint {
 	id := o.Node
 	e := &endpoint{t: t, id: id, instance: instanceOf(id), cluster: "c", address: l.Addr().String(),
@@ -124,7 +125,7 @@ func (e *endpoint) Receive(_ uint64, messages []*raftpb.Message) {
 	e.received = append(e.received, messages...)
 }
 
-// stall makes the endpoint stop reading its bulk streams; release lets it go on.
+// stall makes the endpoint stop reading its bulk streams until release is called.
 func (e *endpoint) stall() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -236,7 +237,7 @@ func message(k raftpb.MessageType, from, to uint64, payload int) *raftpb.Message
 func noLeaks(t *testing.T) {
 	t.Cleanup(func() {
 		var stacks string
-		deadline := time.Now().Add(patience)
+		deadline := time.Now().Add(testTimeout)
 		for {
 			buffer := make([]byte, 1<<20)
 			stacks = string(buffer[:runtime.Stack(buffer, true)])
@@ -257,7 +258,7 @@ func noLeaks(t *testing.T) {
 	})
 }
 
-// proxy passes bytes on until it is cut.
+// proxy forwards TCP connections, and can simulate a partition.
 type proxy struct {
 	listener net.Listener
 	target   string
@@ -271,7 +272,7 @@ func newProxy(t *testing.T, target string) *proxy {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	p := &proxy{listener: l, target: target}
-	t.Cleanup(func() { l.Close(); p.sever() })
+	t.Cleanup(func() { l.Close(); p.partition() })
 	go p.run()
 	return p
 }
@@ -305,8 +306,8 @@ func pipe(a, b net.Conn) {
 	b.Close()
 }
 
-// sever breaks all connections and lets none through until mend.
-func (p *proxy) sever() {
+// partition breaks all connections, and lets none through until heal is called.
+func (p *proxy) partition() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.cut = true
@@ -316,7 +317,7 @@ func (p *proxy) sever() {
 	p.conns = nil
 }
 
-func (p *proxy) mend() {
+func (p *proxy) heal() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.cut = false
@@ -330,7 +331,7 @@ func refusalOf(t *testing.T, err error) *Refusal {
 }
 
 func background(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }

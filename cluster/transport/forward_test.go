@@ -56,7 +56,7 @@ func TestARequestWhoseStreamBreaksIsUnknown(t *testing.T) {
 	eventually(t, "up", func() bool { return a.connected(2, Forward) })
 	a.Forward(2, &Call{ID: 1, Kind: CallWrite, Command: put("k", "v")})
 	answers := <-arrived
-	p.sever()
+	p.partition()
 	eventually(t, "it is answered", func() bool { return len(a.replies()) == 1 })
 	require.Equal(t, cluster.Reply{ID: 1, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, a.replies()[0])
 
@@ -65,7 +65,7 @@ func TestARequestWhoseStreamBreaksIsUnknown(t *testing.T) {
 	require.Equal(t, cluster.Reply{ID: 2, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}, a.replies()[1])
 
 	answers.Answer(cluster.Reply{ID: 1, Outcome: cluster.Done}) // to a stream that has ended
-	p.mend()
+	p.heal()
 	eventually(t, "up again", func() bool { return a.connected(2, Forward) })
 	a.Forward(2, &Call{ID: 3, Kind: CallWrite, Command: put("k", "v")})
 	(<-arrived).Answer(cluster.Reply{ID: 3, Outcome: cluster.Done})

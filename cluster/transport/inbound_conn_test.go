@@ -23,7 +23,7 @@ import (
 // certificate nor in plain text.
 func TestStrangersSendNoLargeMessages(t *testing.T) {
 	f := certificatetest.New(t)
-	secured, log := newSecured(t, 2, f.Keyring("c", 2))
+	secured, log := newTLSEndpoint(t, 2, f.Keyring("c", 2))
 	client := credentials.NewTLS(f.ToServers(f.Pair(f.Client("alice", time.Hour))))
 	conn, err := grpc.NewClient(secured.address, grpc.WithTransportCredentials(client))
 	require.NoError(t, err)

@@ -111,13 +111,13 @@ func TestLinksComeBack(t *testing.T) {
 	p := newProxy(t, b.address)
 	a.SetPeers(map[uint64]string{2: p.listener.Addr().String()})
 	eventually(t, "up", func() bool { return a.connected(2, Control) && a.connected(2, Bulk) })
-	p.sever()
+	p.partition()
 	eventually(t, "the break of each is reported", func() bool { return a.drops(2) == 2 })
 	for range 100 {
 		a.Send([]*raftpb.Message{message(raftpb.MsgApp, 1, 2, 10)})
 	}
 	require.Equal(t, 2, a.drops(2), "one report an episode")
-	p.mend()
+	p.heal()
 	eventually(t, "up again", func() bool { return a.connected(2, Control) && a.connected(2, Bulk) })
 	a.Send([]*raftpb.Message{message(raftpb.MsgApp, 1, 2, 11), message(raftpb.MsgVote, 1, 2, 0)})
 	eventually(t, "carrying again", func() bool { return b.count(raftpb.MsgVote) == 1 && b.count(raftpb.MsgApp) >= 1 })
@@ -144,7 +144,7 @@ func TestASilentPeerIsDialledAgain(t *testing.T) {
 	noLeaks(t)
 	a, b := newEndpoint(t, 1), newEndpoint(t, 2)
 	p := newProxy(t, b.address)
-	f := newFreezer(t, p.listener.Addr().String())
+	f := newBlackholeProxy(t, p.listener.Addr().String())
 	a.SetPeers(map[uint64]string{2: f.listener.Addr().String()})
 	eventually(t, "up", func() bool { return a.connected(2, Control) && a.connected(2, Bulk) })
 	f.freeze()
@@ -200,26 +200,26 @@ func FuzzFrames(f *testing.F) {
 	})
 }
 
-// freezer is a proxy that can stop passing bytes on without closing anything.
-type freezer struct {
+// blackholeProxy is a proxy that can stop forwarding bytes without closing any connection.
+type blackholeProxy struct {
 	listener net.Listener
 	target   string
 	mu       sync.RWMutex // held for writing while frozen
 }
 
-func newFreezer(t *testing.T, target string) *freezer {
+func newBlackholeProxy(t *testing.T, target string) *blackholeProxy {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	f := &freezer{listener: l, target: target}
+	f := &blackholeProxy{listener: l, target: target}
 	t.Cleanup(func() { l.Close() })
 	go f.run()
 	return f
 }
 
-func (f *freezer) freeze() { f.mu.Lock() }
-func (f *freezer) thaw()   { f.mu.Unlock() }
+func (f *blackholeProxy) freeze() { f.mu.Lock() }
+func (f *blackholeProxy) thaw()   { f.mu.Unlock() }
 
-func (f *freezer) run() {
+func (f *blackholeProxy) run() {
 	for {
 		c, err := f.listener.Accept()
 		if err != nil {
@@ -235,7 +235,7 @@ func (f *freezer) run() {
 	}
 }
 
-func (f *freezer) pipe(a, b net.Conn) {
+func (f *blackholeProxy) pipe(a, b net.Conn) {
 	defer a.Close()
 	defer b.Close()
 	buffer := make([]byte, 32<<10)

@@ -77,7 +77,7 @@ func TestTheRecordedAddressStaysOfUse(t *testing.T) {
 
 // Who is not found for a while is worth a warning, once, with all addresses that were tried.
 func TestAPeerThatIsNotFoundIsLogged(t *testing.T) {
-	log := &logged{}
+	log := &logBuffer{}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	a := newEndpointOf(t, l, Options{Node: 1, Logger: slog.New(slog.NewTextHandler(log, nil))})

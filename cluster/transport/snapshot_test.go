@@ -21,7 +21,8 @@ func snapshotMessage(from, to uint64) *raftpb.Message {
 	return m
 }
 
-// chunksOf gives n chunks of a size; the buffer is reused, as a file's reader does.
+// chunksOf returns a source of n chunks of the given size. It reuses its buffer, as a file's reader
+// does.
 func chunksOf(n, size int) func() ([]byte, error) {
 	buffer, i := make([]byte, size), 0
 	return func() ([]byte, error) {
@@ -145,7 +146,7 @@ func TestASnapshotThatBreaksMidwayFailsOnBothSides(t *testing.T) {
 	b.snapshot = func(in *SnapshotReceiver) error {
 		_, err := in.Next()
 		if err == nil {
-			p.sever()
+			p.partition()
 			var got bytes.Buffer
 			err = receiveAll(in, &got)
 		}

@@ -17,37 +17,37 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 )
 
-// logged is a log that goroutines may write to.
-type logged struct {
+// logBuffer is a log destination that is safe for concurrent use.
+type logBuffer struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-func (l *logged) Write(b []byte) (int, error) {
+func (l *logBuffer) Write(b []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.Write(b)
 }
 
-func (l *logged) String() string {
+func (l *logBuffer) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.String()
 }
 
-// newSecured is an endpoint that speaks TLS with the keyring.
-func newSecured(t *testing.T, id uint64, k *certificate.Keyring) (*endpoint, *logged) {
+// newTLSEndpoint returns an endpoint that uses TLS with the keyring, and its log.
+func newTLSEndpoint(t *testing.T, id uint64, k *certificate.Keyring) (*endpoint, *logBuffer) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	log := &logged{}
+	log := &logBuffer{}
 	return newEndpointOf(t, l, Options{Node: id, Keyring: k, Logger: slog.New(slog.NewTextHandler(log, nil))}), log
 }
 
 func TestLinksSpeakTLS(t *testing.T) {
 	noLeaks(t)
 	f := certificatetest.New(t)
-	a, _ := newSecured(t, 1, f.Keyring("c", 1))
-	b, _ := newSecured(t, 2, f.Keyring("c", 2))
+	a, _ := newTLSEndpoint(t, 1, f.Keyring("c", 1))
+	b, _ := newTLSEndpoint(t, 2, f.Keyring("c", 2))
 	connect(a, b)
 	awaitLinks(t, a, b)
 	a.Send([]*raftpb.Message{message(raftpb.MsgApp, 1, 2, 3<<20)})
@@ -56,21 +56,21 @@ func TestLinksSpeakTLS(t *testing.T) {
 
 func TestNodesProveWhoTheyAre(t *testing.T) {
 	f, other := certificatetest.New(t), certificatetest.New(t)
-	b, log := newSecured(t, 2, f.Keyring("c", 2))
+	b, log := newTLSEndpoint(t, 2, f.Keyring("c", 2))
 
-	three, _ := newSecured(t, 3, f.Keyring("c", 3))
+	three, _ := newTLSEndpoint(t, 3, f.Keyring("c", 3))
 	_, err := three.Meet(background(t), 4, b.address)
 	require.ErrorContains(t, err, "identifies lockstep:c/node/2, not lockstep:c/node/4")
 
 	// Its certificate is good, but not for the node that it says to be.
-	impostor, _ := newSecured(t, 1, f.Keyring("c", 3))
+	impostor, _ := newTLSEndpoint(t, 1, f.Keyring("c", 3))
 	_, err = impostor.Meet(background(t), 2, b.address)
 	r := refusalOf(t, err)
 	require.Equal(t, RefusedCertificate, r.Code)
 	require.Contains(t, r.Error(), `node 1 is refused by node 2: the certificate of "node-3" identifies lockstep:c/node/3, not lockstep:c/node/1`)
 	require.Contains(t, log.String(), "refused a peer for its certificate")
 
-	stranger, _ := newSecured(t, 1, other.Keyring("c", 1))
+	stranger, _ := newTLSEndpoint(t, 1, other.Keyring("c", 1))
 	_, err = stranger.Meet(background(t), 2, b.address)
 	require.ErrorContains(t, err, "unknown authority")
 
@@ -84,7 +84,7 @@ func TestNodesProveWhoTheyAre(t *testing.T) {
 // What a client has to show opens nothing here, though the same authority signed it.
 func TestClientsAreNoPeers(t *testing.T) {
 	f := certificatetest.New(t)
-	b, log := newSecured(t, 2, f.Keyring("c", 2))
+	b, log := newTLSEndpoint(t, 2, f.Keyring("c", 2))
 	conn, err := grpc.NewClient(b.address, grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers(f.Pair(f.Client("alice", time.Hour))))))
 	require.NoError(t, err)
 	defer conn.Close()
@@ -100,7 +100,7 @@ func TestClientsAreNoPeers(t *testing.T) {
 }
 
 func TestAFailedHandshakeIsLogged(t *testing.T) {
-	b, log := newSecured(t, 2, certificatetest.New(t).Keyring("c", 2))
+	b, log := newTLSEndpoint(t, 2, certificatetest.New(t).Keyring("c", 2))
 	conn, err := net.Dial("tcp", b.address)
 	require.NoError(t, err)
 	defer conn.Close()

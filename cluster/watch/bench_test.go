@@ -16,7 +16,7 @@ func BenchmarkHub(b *testing.B) {
 		watchers, takes int
 	}{{"others", 10_000, 1}, {"all", 1000, 1}, {"slow", 1000, 100}} {
 		b.Run(fmt.Sprintf("%s/watchers=%d", of.name, of.watchers), func(b *testing.B) {
-			w := newWorld(b, Options{})
+			w := newHubFixture(b, Options{})
 			for i := range of.watchers {
 				r := Request{Key: []byte("k"), End: []byte("l")}
 				if of.name == "others" {

@@ -12,8 +12,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// world is a machine with the plain list of everything that changed in it, a hub, and its watchers.
-type world struct {
+// hubFixture is a hub with its machine and its watchers, and a plain list of all changes as a
+// reference.
+type hubFixture struct {
 	t       require.TestingT
 	m       *kv.Machine
 	hub     *Hub
@@ -24,28 +25,28 @@ type world struct {
 	requested uint64 // the revision of the last Compact
 }
 
-// client checks what a watcher gets.
+// client is the receiving side of a watcher, and records what it has received.
 type client struct {
 	id       uint64
 	r        Request
-	revision uint64 // that of its last batch
-	inside   int    // changes of the next revision that it has
-	waits    bool   // it took its last batch
+	revision uint64 // Batch.Revision of its last batch
+	inside   int    // changes received of the following revision
+	waits    bool   // it has received a batch, and is not ready yet
 	begun    bool
 	batches  int
 }
 
-func newWorld(t require.TestingT, o Options) *world {
+func newHubFixture(t require.TestingT, o Options) *hubFixture {
 	m, err := kv.New(kv.Options{Shards: 1})
 	require.NoError(t, err)
-	w := &world{t: t, m: m, hub: New(o)}
+	w := &hubFixture{t: t, m: m, hub: New(o)}
 	limits := kv.DefaultLimits()
 	w.apply(&kv.Command{Kind: kv.Upgrade, Limits: &limits})
 	w.hub.Serve(m)
 	return w
 }
 
-func (w *world) apply(commands ...*kv.Command) {
+func (w *hubFixture) apply(commands ...*kv.Command) {
 	encode := func() []byte {
 		if w.m.Version() == 1 {
 			return kv.AppendBatch(nil, kv.BatchID{Node: 1}, commands)
@@ -68,7 +69,7 @@ func (w *world) apply(commands ...*kv.Command) {
 	}
 }
 
-func (w *world) subscribe(r Request) *client {
+func (w *hubFixture) subscribe(r Request) *client {
 	w.next++
 	require.NoError(w.t, w.hub.Subscribe(w.next, r))
 	if r.From == 0 {
@@ -80,7 +81,7 @@ func (w *world) subscribe(r Request) *client {
 }
 
 // step does one Step and checks its batches.
-func (w *world) step() (more bool) {
+func (w *hubFixture) step() (more bool) {
 	sends, more := w.hub.Step()
 	for _, s := range sends {
 		at := slices.IndexFunc(w.clients, func(c *client) bool { return c.id == s.Watcher })
@@ -98,13 +99,14 @@ func (w *world) step() (more bool) {
 			w.clients = slices.Delete(w.clients, at, at+1)
 			continue
 		}
-		w.take(c, s.Batch)
+		w.checkBatch(c, s.Batch)
 	}
 	return more
 }
 
-// resumable says whether the list proves that a watcher of one key misses nothing below the floor.
-func (w *world) resumable(c *client) bool {
+// resumable reports whether the list of changes proves that a watcher of one key misses nothing
+// below the compaction floor.
+func (w *hubFixture) resumable(c *client) bool {
 	var last *kv.Change
 	for i, change := range w.list {
 		if change.ModRevision <= w.m.Compacted() && bytes.Equal(change.Key, c.r.Key) {
@@ -117,22 +119,23 @@ func (w *world) resumable(c *client) bool {
 	return last.ModRevision <= c.revision || last.ModRevision == c.revision+1 && !c.r.Previous
 }
 
-// endHistory has the limits raise the floor to the newest revision.
-func (w *world) endHistory() {
+// compactAll compacts the history up to the newest revision, by briefly lowering its size limit to
+// zero.
+func (w *hubFixture) compactAll() {
 	usual, none := w.m.Limits(), w.m.Limits()
 	none.HistoryBytes = 0
 	w.apply(&kv.Command{Kind: kv.SetLimits, Limits: &none})
 	w.apply(&kv.Command{Kind: kv.SetLimits, Limits: &usual})
-	w.forget()
+	w.trimHistory()
 }
 
-func (w *world) forget() {
+func (w *hubFixture) trimHistory() {
 	for w.m.Maintain(1000) {
 	}
 }
 
-// take checks a batch against the list.
-func (w *world) take(c *client, b *Batch) {
+// checkBatch checks a batch against the list of changes.
+func (w *hubFixture) checkBatch(c *client, b *Batch) {
 	c.waits = true
 	c.batches++
 	if !c.begun {
@@ -188,13 +191,13 @@ func (c *client) wants(change *kv.Change) bool {
 	return bytes.Compare(change.Key, c.r.Key) >= 0 && bytes.Compare(change.Key, c.r.End) < 0
 }
 
-func (w *world) ready(c *client) {
+func (w *hubFixture) ready(c *client) {
 	c.waits = false
 	w.hub.Ready(c.id)
 }
 
-// settle has everyone take everything.
-func (w *world) settle() {
+// settle steps the hub until all watchers have received all changes.
+func (w *hubFixture) settle() {
 	for busy := true; busy; {
 		busy = false
 		for w.step() {
@@ -213,7 +216,7 @@ func (w *world) settle() {
 	}
 }
 
-// throughSnapshot is the machine that another node makes of this one's snapshot.
+// throughSnapshot returns the machine that another node would restore from a snapshot of m.
 func throughSnapshot(t require.TestingT, m *kv.Machine) *kv.Machine {
 	s := m.Freeze(kv.Meta{Index: m.Applied(), Term: 1})
 	r, err := kv.NewRestorer(m.Options())
@@ -232,7 +235,7 @@ func throughSnapshot(t require.TestingT, m *kv.Machine) *kv.Machine {
 func TestWatchersAgainstThePlainList(t *testing.T) {
 	keys := []string{"a", "b", "ba", "bb", "c", "d"}
 	rapid.Check(t, func(t *rapid.T) {
-		w := newWorld(t, Options{
+		w := newHubFixture(t, Options{
 			BatchBytesMax:    rapid.SampledFrom([]int{1, 350, 1000, 1 << 20}).Draw(t, "batch bytes"),
 			RetainedBytesMax: rapid.SampledFrom([]int{1, 1, 1000, 0}).Draw(t, "retained bytes"),
 		})
@@ -309,7 +312,7 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 					w.requested = revision
 				}
 			},
-			"end the history": func(*rapid.T) { w.endHistory() },
+			"end the history": func(*rapid.T) { w.compactAll() },
 			"another machine": func(t *rapid.T) {
 				for range rapid.IntRange(0, 2).Draw(t, "steps before") {
 					w.step()

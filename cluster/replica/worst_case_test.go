@@ -15,9 +15,9 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// loaded is the only voter of a cluster, with a disk that is done by the next turn. Its settings
-// are the defaults, except that it accepts the longest keys there are.
-type loaded struct {
+// loadedReplica is the only voter of a cluster, with a disk that completes each write by the next
+// turn. It has the default settings, except that it accepts the longest possible keys.
+type loadedReplica struct {
 	testing.TB
 	*replica.Replica
 	inbox replica.Inbox
@@ -41,7 +41,7 @@ const (
 	messageMax   = 4<<20 - 64<<10 // what a client's message has room for
 )
 
-func newLoaded(tb testing.TB, keys int) *loaded {
+func newLoadedReplica(tb testing.TB, keys int) *loadedReplica {
 	options := kv.Options{KeyBytesMax: kv.KeyBytesLimit}
 	machine, err := kv.New(options)
 	require.NoError(tb, err)
@@ -51,22 +51,23 @@ func newLoaded(tb testing.TB, keys int) *loaded {
 		Membership: cluster.Membership{Members: []cluster.Member{{ID: 1}}},
 	})
 	require.NoError(tb, err)
-	l := &loaded{
+	l := &loadedReplica{
 		TB: tb, Replica: replica.New(replica.Config{Node: 1}, node), inbox: replica.NewInbox(pendingMax),
 		results: map[kv.Status]int{}, refusals: map[cluster.Reason]int{},
 		rand: rand.New(rand.NewPCG(1, 2)), keys: keys, around: func(turn func()) { turn() },
 	}
 	l.inbox.Open()
 	for l.Role().State != cluster.Leader {
-		l.pass(50)
+		l.advanceTime(50)
 	}
 	l.prepare(&kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: kv.LeaseMillisMax})
 	l.fill(keys, l.key, 16, 0)
 	return l
 }
 
-// turn is one turn of the driver: no tick and no message is handled during it.
-func (l *loaded) turn() {
+// turn runs one iteration of the driver's event loop, during which no new tick or message is
+// handled.
+func (l *loadedReplica) turn() {
 	l.batch, l.answered = l.inbox.Take(l.batch, l.answered), 0
 	l.around(func() {
 		for l.Turn(l.now, l.now, &l.batch); l.Next() != nil; {
@@ -75,7 +76,7 @@ func (l *loaded) turn() {
 	})
 }
 
-func (l *loaded) carryOut(e *replica.Effects) {
+func (l *loadedReplica) carryOut(e *replica.Effects) {
 	if e.Node.Fatal != nil {
 		l.Fatal(e.Node.Fatal)
 	}
@@ -95,8 +96,8 @@ func (l *loaded) carryOut(e *replica.Effects) {
 	}
 }
 
-// settle turns until every request is answered and the node has nothing left to do.
-func (l *loaded) settle() {
+// settle runs turns until every request is answered and the node has nothing left to do.
+func (l *loadedReplica) settle() {
 	for idle := 0; idle < 3; idle++ {
 		if l.turn(); l.More() || l.Open() > 0 || l.Node().Machine().LeasesDue() {
 			idle = 0
@@ -104,8 +105,8 @@ func (l *loaded) settle() {
 	}
 }
 
-// pass lets time pass.
-func (l *loaded) pass(millis int) {
+// advanceTime advances the clock in ticks of 50 ms.
+func (l *loadedReplica) advanceTime(millis int) {
 	for ; millis > 0; millis -= 50 {
 		l.now += 50e6
 		l.inbox.Tick()
@@ -114,7 +115,7 @@ func (l *loaded) pass(millis int) {
 }
 
 // send submits all commands at once. Some may be refused as overload; the others must succeed.
-func (l *loaded) send(commands ...*kv.Command) {
+func (l *loadedReplica) send(commands ...*kv.Command) {
 	clear(l.results)
 	clear(l.refusals)
 	for _, c := range commands {
@@ -127,7 +128,7 @@ func (l *loaded) send(commands ...*kv.Command) {
 }
 
 // prepare applies commands in parts that no limit refuses.
-func (l *loaded) prepare(commands ...*kv.Command) {
+func (l *loadedReplica) prepare(commands ...*kv.Command) {
 	for part := range slices.Chunk(commands, max(1, min(4096, 16<<20/commands[0].Size()))) {
 		l.send(part...)
 		require.Empty(l, l.refusals)
@@ -135,7 +136,7 @@ func (l *loaded) prepare(commands ...*kv.Command) {
 }
 
 // fill puts keys in a random order, so that neighbours in the index are far apart in memory.
-func (l *loaded) fill(count int, key func(int) []byte, valueBytes int, lease uint64) {
+func (l *loadedReplica) fill(count int, key func(int) []byte, valueBytes int, lease uint64) {
 	value := make([]byte, valueBytes)
 	for part := range slices.Chunk(l.rand.Perm(count), max(1, 16<<20/(len(key(0))+valueBytes+256))) {
 		l.prepare(times(len(part), func(i int) *kv.Command {
@@ -144,17 +145,18 @@ func (l *loaded) fill(count int, key func(int) []byte, valueBytes int, lease uin
 	}
 }
 
-// scaled is a number that is meant for a million keys, at the size of this store.
-func (l *loaded) scaled(n int) int { return max(2, n*l.keys/millionKeys) }
+// scaled scales n, which is meant for a million keys, to the size of this store.
+func (l *loadedReplica) scaled(n int) int { return max(2, n*l.keys/millionKeys) }
 
-func (l *loaded) key(i int) []byte   { return fmt.Appendf(nil, "key/%012d", i) }
-func (l *loaded) anyKey() []byte     { return l.key(l.rand.IntN(l.keys)) }
-func (l *loaded) revision() uint64   { return l.Node().Machine().Revision() }
-func (l *loaded) all() (k, e []byte) { return []byte("key/"), []byte("key0") }
+func (l *loadedReplica) key(i int) []byte   { return fmt.Appendf(nil, "key/%012d", i) }
+func (l *loadedReplica) anyKey() []byte     { return l.key(l.rand.IntN(l.keys)) }
+func (l *loadedReplica) revision() uint64   { return l.Node().Machine().Revision() }
+func (l *loadedReplica) all() (k, e []byte) { return []byte("key/"), []byte("key0") }
 
 func largeKey(i int) []byte { return fmt.Appendf(nil, "large/%06d", i) }
 
-// longKey differs from the others only at its end, which makes comparisons as slow as can be.
+// longKey returns a key of the maximum length that differs from the others only at its end, so that
+// comparisons are as slow as possible.
 func longKey(i int) []byte {
 	return fmt.Appendf(bytes.Repeat([]byte("x"), kv.KeyBytesLimit-8), "%08d", i)
 }
@@ -181,20 +183,20 @@ var putOne = kv.Op{Kind: kv.OpPut, Key: []byte("out"), Value: []byte("v")}
 // store, and returns the part that is measured.
 var expensive = []struct {
 	name    string
-	prepare func(l *loaded) (run func())
+	prepare func(l *loadedReplica) (run func())
 }{
-	{"small-puts", func(l *loaded) func() {
+	{"small-puts", func(l *loadedReplica) func() {
 		return l.burst(times(l.scaled(pendingMax), func(i int) *kv.Command {
 			return &kv.Command{Kind: kv.Put, Key: append(l.anyKey(), '+')}
 		}))
 	}},
-	{"large-puts", func(l *loaded) func() {
+	{"large-puts", func(l *loadedReplica) func() {
 		value := make([]byte, 1<<20)
 		return l.burst(repeat(l.scaled(30), txn(nil, times(3, func(i int) kv.Op {
 			return kv.Op{Kind: kv.OpPut, Key: largeKey(i), Value: value}
 		})...)))
 	}},
-	{"many-operations", func(l *loaded) func() {
+	{"many-operations", func(l *loadedReplica) func() {
 		return l.burst(times(l.scaled(500), func(int) *kv.Command {
 			first := l.rand.IntN(l.keys / txnOpsMax)
 			return txn(nil, times(txnOpsMax, func(i int) kv.Op {
@@ -202,11 +204,11 @@ var expensive = []struct {
 			})...)
 		}))
 	}},
-	{"tiny-operations", func(l *loaded) func() {
+	{"tiny-operations", func(l *loadedReplica) func() {
 		ops := times(txnOpsMax, func(int) kv.Op { return kv.Op{Kind: kv.OpDelete, Key: []byte("a")} })
 		return l.burst(repeat(l.scaled(5000), txn(nil, ops...)))
 	}},
-	{"nested-operations", func(l *loaded) func() {
+	{"nested-operations", func(l *loadedReplica) func() {
 		c := txn(nil, times(txnOpsMax-kv.TxnDepthMax, func(i int) kv.Op {
 			return kv.Op{Kind: kv.OpPut, Key: longKey(i * 7919 % 1009)[kv.KeyBytesLimit-messageMax/txnOpsMax:]}
 		})...)
@@ -215,37 +217,37 @@ var expensive = []struct {
 		}
 		return l.burst(repeat(l.scaled(16), c))
 	}},
-	{"puts-that-keep-values", func(l *loaded) func() {
+	{"puts-that-keep-values", func(l *loadedReplica) func() {
 		l.fill(32, largeKey, l.scaled(1<<20), 0)
 		return l.burst(repeat(60, txn(nil, times(32, func(i int) kv.Op {
 			return kv.Op{Kind: kv.OpPut, Key: largeKey(i), KeepValue: true, Lease: 1}
 		})...)))
 	}},
-	{"compares-of-ranges", func(l *loaded) func() {
+	{"compares-of-ranges", func(l *loadedReplica) func() {
 		keys := l.scaled(kv.TxnCompareKeysMax)
 		return l.burst(times(l.scaled(300), func(int) *kv.Command {
 			first := l.rand.IntN(l.keys - keys)
 			return txn([]kv.Compare{{Key: l.key(first), End: l.key(first + keys), Relation: kv.Greater}}, putOne)
 		}))
 	}},
-	{"compares-of-values", func(l *loaded) func() {
+	{"compares-of-values", func(l *loadedReplica) func() {
 		l.fill(l.scaled(200), largeKey, 1<<20, 0)
 		c := kv.Compare{Key: []byte("large/"), End: []byte("large0"), Target: kv.CompareValue, Value: make([]byte, 1<<20)}
 		return l.burst(repeat(8, txn([]kv.Compare{c, c, c}, putOne)))
 	}},
-	{"large-reads", func(l *loaded) func() {
+	{"large-reads", func(l *loadedReplica) func() {
 		return l.burst(times(l.scaled(300), func(int) *kv.Command {
 			return txn(nil, read(kv.Range{Key: l.anyKey(), End: []byte("key0")}), putOne)
 		}))
 	}},
-	{"many-counts", func(l *loaded) func() {
+	{"many-counts", func(l *loadedReplica) func() {
 		return l.burst(times(l.scaled(200), func(int) *kv.Command {
 			return txn(nil, times(txnOpsMax, func(int) kv.Op {
 				return read(kv.Range{Key: l.anyKey(), End: l.anyKey(), CountOnly: true})
 			})...)
 		}))
 	}},
-	{"reads-past-deleted-keys", func(l *loaded) func() {
+	{"reads-past-deleted-keys", func(l *loadedReplica) func() {
 		from, end := l.all()
 		l.prepare(txn(nil,
 			kv.Op{Kind: kv.OpDelete, Key: from, End: l.key(l.keys / 5)},
@@ -253,13 +255,13 @@ var expensive = []struct {
 		first, last := kv.Range{Key: from, End: end, Limit: 1}, kv.Range{Key: from, End: end, Limit: 1, Reverse: true}
 		return l.burst(repeat(l.scaled(100), txn(nil, read(first), read(last), putOne)))
 	}},
-	{"reads-of-old-revisions", func(l *loaded) func() {
+	{"reads-of-old-revisions", func(l *loadedReplica) func() {
 		l.prepare(txn(nil, putOne))
 		old := kv.Range{Key: putOne.Key, Revision: l.revision()}
 		l.prepare(repeat(l.keys/2, &kv.Command{Kind: kv.Put, Key: putOne.Key})...)
 		return l.burst(repeat(4, txn(nil, slices.Repeat([]kv.Op{read(old)}, 16)...)))
 	}},
-	{"retries", func(l *loaded) func() {
+	{"retries", func(l *loadedReplica) func() {
 		c := txn(nil, times(txnOpsMax, func(i int) kv.Op {
 			return kv.Op{Kind: kv.OpDelete, Key: l.key(i * (l.keys / txnOpsMax)), PreviousValue: true}
 		})...)
@@ -267,24 +269,24 @@ var expensive = []struct {
 		l.prepare(c)
 		return l.burst(repeat(l.scaled(16), c))
 	}},
-	{"delete-of-everything", func(l *loaded) func() {
+	{"delete-of-everything", func(l *loadedReplica) func() {
 		return l.burst(repeat(1, txn(nil, kv.Op{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}, PreviousValue: true})))
 	}},
-	{"deletes-of-small-ranges", func(l *loaded) func() {
+	{"deletes-of-small-ranges", func(l *loadedReplica) func() {
 		return l.burst(times(l.scaled(pendingMax), func(int) *kv.Command {
 			key := l.anyKey()
 			return txn(nil, kv.Op{Kind: kv.OpDelete, Key: key, End: kv.PrefixEnd(key)})
 		}))
 	}},
-	{"delete-of-long-keys", func(l *loaded) func() {
+	{"delete-of-long-keys", func(l *loadedReplica) func() {
 		l.fill(l.scaled(4000), longKey, 0, 1)
 		return l.burst([]*kv.Command{txn(nil, kv.Op{Kind: kv.OpDelete, Key: []byte("x"), End: []byte("y")})})
 	}},
-	{"revoke-of-all-keys", func(l *loaded) func() {
+	{"revoke-of-all-keys", func(l *loadedReplica) func() {
 		l.fill(l.keys, l.key, 16, 1)
 		return l.burst([]*kv.Command{{Kind: kv.RevokeLease, Lease: 1}})
 	}},
-	{"leases", func(l *loaded) func() {
+	{"leases", func(l *loadedReplica) func() {
 		all := func(c kv.Command) []*kv.Command {
 			return times(l.scaled(int(kv.DefaultLimits().Leases))-1, func(i int) *kv.Command {
 				c.Lease = uint64(i + 2)
@@ -294,13 +296,13 @@ var expensive = []struct {
 		grants, renewals := all(kv.Command{Kind: kv.GrantLease, TTLMillis: 4000}), all(kv.Command{Kind: kv.KeepAlive})
 		return func() { // all are granted together, renewed together, and expire together
 			l.prepare(grants...)
-			l.pass(2000)
+			l.advanceTime(2000)
 			l.prepare(renewals...)
-			l.pass(7000)
+			l.advanceTime(7000)
 			require.Equal(l, 1, l.Node().Machine().LeaseCount())
 		}
 	}},
-	{"sessions", func(l *loaded) func() {
+	{"sessions", func(l *loadedReplica) func() {
 		options := l.Node().Machine().Options()
 		count := l.scaled(options.SessionsMax)
 		l.prepare(times(count, func(i int) *kv.Command {
@@ -310,19 +312,19 @@ var expensive = []struct {
 			return &kv.Command{Kind: kv.Delete, Key: []byte("a"), Session: uint64(i + 1), Sequence: uint64(options.SessionWindow)}
 		}))
 	}},
-	{"request-keys", func(l *loaded) func() {
+	{"request-keys", func(l *loadedReplica) func() {
 		puts := times(l.scaled(int(kv.DefaultLimits().RequestKeys)), func(i int) *kv.Command {
 			return &kv.Command{Kind: kv.Put, Key: l.anyKey(), RequestKey: fmt.Appendf(nil, "%0*d", kv.RequestKeyBytesMax, i)}
 		})
 		return func() {
 			l.prepare(puts...)
-			l.pass(int(kv.DefaultLimits().RequestKeyMillis) + 2000)
+			l.advanceTime(int(kv.DefaultLimits().RequestKeyMillis) + 2000)
 		}
 	}},
-	{"compaction", func(l *loaded) func() {
+	{"compaction", func(l *loadedReplica) func() {
 		l.prepare(txn(nil, kv.Op{Kind: kv.OpDelete, Key: l.key(0), End: l.key(l.keys / 2)}), txn(nil, putOne))
 		return l.burst([]*kv.Command{{Kind: kv.Compact, Revision: l.revision()}})
 	}},
 }
 
-func (l *loaded) burst(commands []*kv.Command) func() { return func() { l.send(commands...) } }
+func (l *loadedReplica) burst(commands []*kv.Command) func() { return func() { l.send(commands...) } }

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// move gives a member other ports. Only its own settings say so.
+// move gives a member other ports, and changes only its own configuration.
 func (m *member) move() {
 	m.kill()
 	m.sockets = bindAll(m.t)
@@ -59,7 +59,7 @@ func TestAMistypedMemberIsFound(t *testing.T) {
 	g.start()
 	lead := g.leader()
 	lead.mustPut("a", "b")
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	nowhere := closed.Address(t)
 	wrong := cluster.Member{ID: 4, Instance: joiner.host.Identity().Instance, Peer: nowhere, HTTP: nowhere, GRPC: nowhere}

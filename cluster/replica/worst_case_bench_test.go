@@ -27,7 +27,7 @@ func BenchmarkExpensiveCommands(b *testing.B) {
 			var peak uint64
 			for range b.N {
 				b.StopTimer()
-				l := newLoaded(b, millionKeys)
+				l := newLoadedReplica(b, millionKeys)
 				run := kind.prepare(l)
 				debug.FreeOSMemory()
 				l.around = func(turn func()) {

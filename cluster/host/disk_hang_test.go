@@ -15,7 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// hangingFS has syncs of files wait while it hangs.
+// hangingFS blocks the syncs of files while gate is locked.
 type hangingFS struct {
 	vfs.FS
 	gate *sync.RWMutex // held for writing while the disk hangs
@@ -44,8 +44,8 @@ func (h hangingFile) SyncData() error {
 	return h.File.SyncData()
 }
 
-// hangingGroup gives each node a disk that can hang. When the test ends, what hung continues, so
-// the directory is removed only after that.
+// hangingGroup starts a cluster in which each node's disk can hang. When the test ends, the hung
+// operations finish before the directories are removed.
 func hangingGroup(t *testing.T, nodes int) (*group, map[uint64]*sync.RWMutex) {
 	g := newGroup(t, nodes, nil)
 	gates := g.withHangingDisks()
@@ -122,7 +122,7 @@ func TestAFailureEndsTheNodeThoughTheDiskHangs(t *testing.T) {
 	eventually(t, "a write is in progress", func() bool { return m.host.Status().AppendNanos > 0 })
 	m.host.fail(errDisk) // as a snapshot does that can't be written
 	require.Equal(t, cluster.Unknown, (<-reply).Outcome)
-	err := m.ended()
+	err := m.awaitExit()
 	require.ErrorIs(t, err, errDisk)
 	require.ErrorContains(t, err, "has not answered for "+(10*time.Second).String())
 }
@@ -138,5 +138,5 @@ func TestAStopDoesNotWaitForARecoveryThatHangs(t *testing.T) {
 	m.start()
 	eventually(t, "it listens", func() bool { return strings.Contains(m.logs.String(), "listening") })
 	m.host.beginStop()
-	require.ErrorContains(t, m.ended(), "has not answered for")
+	require.ErrorContains(t, m.awaitExit(), "has not answered for")
 }

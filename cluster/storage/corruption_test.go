@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// writeLog makes a directory with entries 1 to 9, each synced by itself in one segment, and where
-// the frames of each are.
+// writeLog creates a directory with entries 1 to 9 in one segment, each synced separately. It also
+// returns the offsets of their frames.
 func writeLog(t *testing.T, o Options) (fsys *vfs.Mem, name string, offsets []int64) {
 	t.Helper()
 	fsys = newDir(t)
@@ -33,7 +33,7 @@ func writeLog(t *testing.T, o Options) (fsys *vfs.Mem, name string, offsets []in
 
 func largeSegmentOptions() Options { return Options{SegmentBytes: 4 << 10, DiskReserveBytes: -1} }
 
-// recoverError is what a start says.
+// recoverError returns the error of opening and recovering the directory.
 func recoverError(t *testing.T, fsys vfs.FS, o Options) error {
 	t.Helper()
 	s, err := Open(fsys, testDir, o)
@@ -65,13 +65,13 @@ func TestLastFiveBytesLost(t *testing.T) {
 				return b
 			})
 			s, r := start(t, fsys, largeSegmentOptions())
-			require.Equal(t, lines(entryRun(1, 8, 1)), lines(r.Entries))
+			require.Equal(t, formatEntries(entryRun(1, 8, 1)), formatEntries(r.Entries))
 			require.Positive(t, r.TailCutBytes)
 			put(t, s, synced(entryRun(9, 12, 2)))
 			require.NoError(t, s.Close())
 			for range 2 {
 				s, r = start(t, fsys, largeSegmentOptions())
-				require.Equal(t, append(lines(entryRun(1, 8, 1)), lines(entryRun(9, 12, 2))...), lines(r.Entries))
+				require.Equal(t, append(formatEntries(entryRun(1, 8, 1)), formatEntries(entryRun(9, 12, 2))...), formatEntries(r.Entries))
 				require.Zero(t, r.TailCutBytes)
 				require.NoError(t, s.Close())
 			}
@@ -114,12 +114,12 @@ func TestFrameBehindTheTearIsCutAndStaysCut(t *testing.T) {
 	require.NoError(t, s.Close())
 	edit(t, fsys, name, func(b []byte) []byte { clear(b[second : second+40]); return b })
 	s, r := start(t, fsys, largeSegmentOptions())
-	require.Equal(t, lines(entryRun(1, 1, 1)), lines(r.Entries))
+	require.Equal(t, formatEntries(entryRun(1, 1, 1)), formatEntries(r.Entries))
 	// A frame of the same length in the place of 2 would make 3 and 4 fit again.
 	put(t, s, synced(entryRun(2, 2, 2)))
 	require.NoError(t, s.Close())
 	_, r = start(t, fsys, largeSegmentOptions())
-	require.Equal(t, append(lines(entryRun(1, 1, 1)), lines(entryRun(2, 2, 2))...), lines(r.Entries))
+	require.Equal(t, append(formatEntries(entryRun(1, 1, 1)), formatEntries(entryRun(2, 2, 2))...), formatEntries(r.Entries))
 }
 
 // A start reads what a failed sync left in the page cache; it must be on disk when it is returned.

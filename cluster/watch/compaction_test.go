@@ -16,7 +16,7 @@ func put(key string, valueBytes int) *kv.Command {
 func prefix(p string) Request { return Request{Key: []byte(p), End: kv.PrefixEnd([]byte(p))} }
 
 // requireAll checks that no watcher has ended, and that each has every change.
-func (w *world) requireAll(clients ...*client) {
+func (w *hubFixture) requireAll(clients ...*client) {
 	for _, c := range clients {
 		w.hub.Ask(c.id)
 	}
@@ -50,7 +50,7 @@ func TestWatchersOutliveAFloorThatPassesThem(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			// The history and the bound are 64 and 32 KiB instead of MiB.
-			w := newWorld(t, Options{RetainedBytesMax: 32 << 10})
+			w := newHubFixture(t, Options{RetainedBytesMax: 32 << 10})
 			limits := kv.DefaultLimits()
 			limits.HistoryBytes = 64 << 10
 			w.apply(&kv.Command{Kind: kv.Upgrade, Version: 3, Limits: &limits})
@@ -71,7 +71,7 @@ func TestWatchersOutliveAFloorThatPassesThem(t *testing.T) {
 			w.apply(put("other", 1))
 			w.apply(end(w.m))
 			w.apply(put("other", 1))
-			w.forget()
+			w.trimHistory()
 			require.GreaterOrEqual(t, w.m.Compacted(), w.m.Revision()-1)
 			w.requireAll(idle, busy)
 		})
@@ -89,7 +89,7 @@ func TestWhatIsRetainedHasBounds(t *testing.T) {
 		"stalled":           {reminders: stalledReminders, ends: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, Options{RetainedBytesMax: 10_000})
+			w := newHubFixture(t, Options{RetainedBytesMax: 10_000})
 			w.subscribe(prefix("k"))
 			w.step() // it takes its first batch, and no other one
 			w.apply(put("k", 1))
@@ -100,7 +100,7 @@ func TestWhatIsRetainedHasBounds(t *testing.T) {
 			for range c.reminders {
 				w.hub.Remind()
 			}
-			w.endHistory()
+			w.compactAll()
 			w.settle()
 			require.Equal(t, c.ends, len(w.clients) == 0)
 		})
@@ -109,8 +109,8 @@ func TestWhatIsRetainedHasBounds(t *testing.T) {
 
 func TestAWatchOfOneKeyResumesBelowTheFloor(t *testing.T) {
 	remove := &kv.Command{Kind: kv.Delete, Key: []byte("k")}
-	puts := func(n int) func(*world) {
-		return func(w *world) {
+	puts := func(n int) func(*hubFixture) {
+		return func(w *hubFixture) {
 			for range n {
 				w.apply(put("k", 1))
 			}
@@ -118,7 +118,7 @@ func TestAWatchOfOneKeyResumesBelowTheFloor(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		Request
-		then func(*world) // after the history has ended
+		then func(*hubFixture) // after the history has ended
 		ends bool
 	}{
 		"after its last put":            {Request: Request{From: 3}},
@@ -128,23 +128,23 @@ func TestAWatchOfOneKeyResumesBelowTheFloor(t *testing.T) {
 		"with an unwanted last put":     {Request: Request{From: 2, Previous: true, NoPuts: true}},
 		"a range":                       {Request: Request{From: 3, End: []byte("l")}, ends: true},
 		"a key that does not exist":     {Request: Request{From: 3, Key: []byte("x")}, ends: true},
-		"deleted above the floor":       {Request{From: 3}, func(w *world) { w.apply(remove) }, false},
+		"deleted above the floor":       {Request{From: 3}, func(w *hubFixture) { w.apply(remove) }, false},
 		"changed often above the floor": {Request{From: 2}, puts(kv.KeyVersionsMax), false},
 		"changed too often to look":     {Request{From: 3}, puts(kv.KeyVersionsMax + 1), true},
-		"deleted and created again": {Request{From: 3}, func(w *world) {
+		"deleted and created again": {Request{From: 3}, func(w *hubFixture) {
 			w.apply(remove, put("k", 1))
-			w.endHistory()
+			w.compactAll()
 		}, true},
-		"compacted by a client": {Request{From: 3}, func(w *world) {
+		"compacted by a client": {Request{From: 3}, func(w *hubFixture) {
 			w.apply(&kv.Command{Kind: kv.Compact, Revision: 4})
 		}, true},
 		// The client may have seen a put at revision 5 that the backup lacks.
-		"restored from a backup": {Request{From: 6}, func(w *world) { w.m.SkipAhead(1) }, true},
+		"restored from a backup": {Request{From: 6}, func(w *hubFixture) { w.m.SkipAhead(1) }, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, Options{})
+			w := newHubFixture(t, Options{})
 			w.apply(put("k", 1), put("k", 2), put("other", 1), put("other", 2))
-			w.endHistory()
+			w.compactAll()
 			w.m = throughSnapshot(t, w.m)
 			w.hub.Serve(w.m)
 			if c.then != nil {

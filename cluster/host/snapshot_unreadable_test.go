@@ -81,7 +81,7 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 			late.start()
 			eventually(t, "the damage is noticed", func() bool {
 				for _, m := range g.members {
-					if contains(m, "snapshot can't be read") {
+					if logContains(m, "snapshot can't be read") {
 						return true
 					}
 				}
