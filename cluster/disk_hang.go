@@ -15,9 +15,9 @@ import (
 // transfers leadership, and does not campaign until its disk responds.
 
 const (
-	// hangElectionTimeouts is the number of election timeouts after which a pending append counts as hung.
+	// hangElections is the number of election timeouts after which a pending append counts as hung.
 	// A slow disk that responds sooner has no effect on leadership.
-	hangElectionTimeouts = 3
+	hangElections = 3
 	// hangTransfersMax bounds the leader transfers that a leader with a hung disk attempts. Each
 	// takes up to an election timeout, and a voter that does not take over may have a hung disk
 	// too. After the last attempt the leader steps down, and the others hold an election.
@@ -33,9 +33,9 @@ func (n *Node) appendTicks() uint64 {
 	return n.clock.ticks - n.appends.since
 }
 
-// isDiskHung reports whether an append has been in progress for hangElectionTimeouts election timeouts.
+// isDiskHung reports whether an append has been in progress for hangElections election timeouts.
 func (n *Node) isDiskHung() bool {
-	return n.appendTicks() >= hangElectionTimeouts*uint64(n.config.ElectionTicks)
+	return n.appendTicks() >= hangElections*uint64(n.config.ElectionTicks)
 }
 
 // probeDisk tests the disk by rewriting the unchanged hard state, if this node is a leader that is

@@ -82,7 +82,7 @@ func (s *hangScenario) leader(node uint64) uint64 { return s.nodes[node].node.ro
 
 // hangTicks is when a disk of testConfig counts as one that hangs. A tick later its node acts at
 // the latest: raft forgets now and then who answered.
-const hangTicks = hangElectionTimeouts * electionTicks
+const hangTicks = hangElections * electionTicks
 
 const electionTicks = 5 // of testConfig
 

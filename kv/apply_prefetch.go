@@ -55,7 +55,7 @@ func (p *prefetcher) prefetch(s *store, commands []Command) {
 func (p *prefetcher) prefetchVersions(s *store, versions []*version) {
 	for some := range slices.Chunk(versions, prefetchCommands) {
 		loadIntoCache(some)
-		var hashes [prefetchCommands]uint64 // a.hashes is still needed for the commands
+		var hashes [prefetchCommands]uint64 // p.hashes is still needed for the commands
 		for i, v := range some {
 			hashes[i] = xxhash.Sum64(v.key())
 		}

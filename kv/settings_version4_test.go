@@ -14,7 +14,8 @@ const (
 	miB = 1 << 20
 )
 
-// newVersion4Machine returns the machine of a new cluster, with the default limits at 1/64 of their sizes.
+// newVersion4Machine returns the machine of a new cluster, with the default limits at 1/64 of their
+// sizes.
 func newVersion4Machine(t *testing.T, memoryBytes uint64) *Machine {
 	l := FoundingLimits()
 	l.HistoryBytes, l.HistorySpareBytes, l.MemoryBytes = 1*miB, 32*miB, memoryBytes
