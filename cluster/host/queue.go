@@ -61,7 +61,7 @@ func (q *queue) submit(requests []*server.Request) {
 	q.mu.Lock()
 	for ; n < len(requests); n++ {
 		if reason = q.inbox.Admit(toReplicaRequest(requests[n])); reason != cluster.ReasonNone {
-			break // the following requests would be refused too
+			break // the following requests are refused with it
 		}
 	}
 	q.mu.Unlock()
