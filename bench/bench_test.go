@@ -33,24 +33,24 @@ func (w fakeStore) Syncs(context.Context) (float64, bool) {
 	return 0, false
 }
 
-var small = workload.Options{Mix: "a", Keys: 500, KeyBytes: 32, ValueBytes: 64}
+var smallWorkload = workload.Options{Mix: "a", Keys: 500, KeyBytes: 32, ValueBytes: 64}
 
-// subject uses an echo server.
+// subject returns a Subject that is connected to an echo server.
 func subject(t *testing.T, name, protocol string, pace echo.Pace) *Subject {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(context.Background())
-	go echo.Serve(ctx, protocol, l, small.ValueBytes, pace)
+	go echo.Serve(ctx, protocol, l, smallWorkload.ValueBytes, pace)
 	t.Cleanup(stop)
 	d, err := driver.Named(name)
 	require.NoError(t, err)
-	s, err := Connect(t.Context(), Options{Name: name, Driver: d, Store: fakeStore{l.Addr().String()}, Connections: 2, Timeout: time.Minute, Workload: small})
+	s, err := Connect(t.Context(), Options{Name: name, Driver: d, Store: fakeStore{l.Addr().String()}, Connections: 2, Timeout: time.Minute, Workload: smallWorkload})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s
 }
 
-// A whole comparison against real servers, of a moment each.
+// This is a complete comparison against real servers, with very short runs.
 func TestCompareRealServers(t *testing.T) {
 	subjects := []*Subject{subject(t, "noop-grpc", "grpc", echo.Pace{}), subject(t, "tcp-echo", "tcp", echo.Pace{})}
 	require.NoError(t, subjects[0].Preload(t.Context(), func(int, int) {}))
@@ -140,7 +140,7 @@ func TestHighest(t *testing.T) {
 	require.ErrorIs(t, err, broken)
 }
 
-// memoryClient is a store in memory, which may lie.
+// memoryClient is an in-memory store, which can be made to return wrong values.
 type memoryClient struct {
 	mu    sync.Mutex
 	keys  map[string]string
@@ -167,7 +167,7 @@ func (m *memoryClient) Do(_ context.Context, o *workload.Operation) load.Answer 
 }
 
 func subjectIn(t *testing.T, m *memoryClient, mix string, r *linearizability.Recorder) *Subject {
-	o := small
+	o := smallWorkload
 	o.Mix = mix
 	w, err := workload.New(o)
 	require.NoError(t, err)
@@ -178,8 +178,8 @@ func subjectIn(t *testing.T, m *memoryClient, mix string, r *linearizability.Rec
 	return s
 }
 
-// delayedClient is a client that waits a moment before it asks again: in virtual time it would ask
-// at the instant of the last answer, which has no order.
+// delayedClient waits briefly before each operation. In virtual time the operation would otherwise
+// start at the instant of the last response, and the two would have no order.
 type delayedClient struct{ load.Client }
 
 func (c delayedClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
@@ -232,8 +232,8 @@ func TestLeaderChanges(t *testing.T) {
 	})
 }
 
-// syncCountingStore is a store that syncs each millisecond, and takes its time to say so when the
-// warm-up is over.
+// syncCountingStore counts one fsync each millisecond, and is slow to report the count at the end
+// of the warm-up.
 type syncCountingStore struct {
 	fakeStore
 	began time.Time
@@ -247,8 +247,8 @@ func (c *syncCountingStore) Syncs(context.Context) (float64, bool) {
 	return float64(time.Since(c.began).Milliseconds()), true
 }
 
-// What a busy store is late to tell of the warm-up's end is not newer than what it tells of the
-// run's.
+// The fsync count at the end of the warm-up must be sampled before the final count, even if a busy
+// store delays it.
 func TestWhatIsTakenIsNeverNegative(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, "put", nil)
@@ -259,17 +259,17 @@ func TestWhatIsTakenIsNeverNegative(t *testing.T) {
 	})
 }
 
-// refusing is a store that takes nothing.
-type refusing struct{}
+// refusingClient refuses every operation.
+type refusingClient struct{}
 
-func (refusing) Do(context.Context, *workload.Operation) load.Answer {
+func (refusingClient) Do(context.Context, *workload.Operation) load.Answer {
 	return load.Answer{Outcome: history.Refused, Err: errors.New("full")}
 }
 
 func TestAStoreThatCannotBeFilled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := subjectIn(t, nil, "put", nil)
-		s.clients = []load.Client{refusing{}}
+		s.clients = []load.Client{refusingClient{}}
 		require.ErrorContains(t, s.Preload(t.Context(), func(int, int) {}), "memory: the keys could not be written: a key was tried 20 times: full")
 	})
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// callLogClient is a client that writes down what it is asked for, and into which store.
+// callLogClient records each operation and the store that it was sent to.
 type callLogClient struct {
 	load.Client
 	asked  []string
@@ -39,7 +39,7 @@ func TestSubjectsAreAskedForTheSame(t *testing.T) {
 		var all []*Subject
 		var lists []*callLogClient
 		for i, store := range []string{"one", "one", "two"} {
-			o := Options{Name: store, Store: fakeStore{store}, Workload: small, Beside: all}
+			o := Options{Name: store, Store: fakeStore{store}, Workload: smallWorkload, Beside: all}
 			w, err := o.selectWorkload()
 			require.NoError(t, err)
 			l := &callLogClient{Client: &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, values: values}

@@ -137,8 +137,8 @@ type outageMeter struct {
 	end     time.Time // when the clients stop sending; zero if unknown
 }
 
-// setEnd sets the end of the load, or moves it earlier. The time after it does not count: no new
-// write is sent then, so one slow write would look like an outage.
+// setEnd sets the end of the load, or moves it earlier. Time after the end does not count as an
+// outage: no new write is sent then, so one slow write would look like one.
 func (m *outageMeter) setEnd(end time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

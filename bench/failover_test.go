@@ -20,7 +20,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// fakeElectingCluster is a cluster that takes nothing for a while after its leader has left.
+// fakeElectingCluster refuses all operations for a while after its leader was taken down.
 type fakeElectingCluster struct {
 	fakeStore
 	memoryClient
@@ -133,7 +133,7 @@ func (r *fakeRestartingCluster) Start(int) error {
 			l, err = net.Listen("tcp", r.address)
 		}
 		if err == nil {
-			err = echo.Serve(ctx, "grpc", l, small.ValueBytes, echo.Pace{})
+			err = echo.Serve(ctx, "grpc", l, smallWorkload.ValueBytes, echo.Pace{})
 		}
 		r.gone <- err
 	}()
@@ -149,7 +149,7 @@ func TestRestarts(t *testing.T) {
 	require.NoError(t, r.Start(1))
 	d, err := driver.Named("noop-grpc")
 	require.NoError(t, err)
-	s, err := Connect(t.Context(), Options{Name: "reborn", Driver: d, Store: r, Connections: 1, Timeout: time.Minute, Workload: small})
+	s, err := Connect(t.Context(), Options{Name: "reborn", Driver: d, Store: r, Connections: 1, Timeout: time.Minute, Workload: smallWorkload})
 	require.NoError(t, err)
 	defer s.Close()
 	quick := func() bool {

@@ -59,9 +59,9 @@ var Figures = []Figure{
 	}},
 }
 
-// Primary returns the figure that decides a comparison; the others only explain it. In the closed
-// model it is the throughput. In the open model all subjects get the same rate, so it is the p99
-// latency, in which failed and dropped operations count as infinitely slow.
+// Primary returns the figure that decides a comparison; the other figures only explain it. In the
+// closed model that is the throughput. In the open model all subjects get the same rate, so it is
+// the p99 latency, in which failed and dropped operations count as infinitely slow.
 func Primary(m *Model) Figure {
 	if len(m.Stages) == 0 {
 		return Figures[0]

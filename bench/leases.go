@@ -59,8 +59,8 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 		}
 		return nil
 	}
-	// An earlier release starts keeping an MVCC history with its first lease. One lease is granted
-	// first, so that the rounds without leases pay for that history too.
+	// Earlier releases of Lockstep start keeping an MVCC history with their first lease. So one
+	// lease is granted first, and the rounds without leases pay for that history too.
 	first, drop := context.WithCancel(ctx)
 	_, err = h.Hold(first, ttl, keys[:min(1, leases)], func(int) {})
 	drop()
@@ -93,11 +93,13 @@ func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Dura
 	}
 	for i := range r.Seconds {
 		switch {
-		case i < int(ttl.Seconds()*2/3): // each lease was renewed within the last third of its TTL
+		case i < int(ttl.Seconds()*2/3):
+			// No lease has expired yet, because each was renewed at most a third of its TTL before
+			// the renewals stopped.
 			l.BeforeExpiry.Merge(r.Seconds[i].Latencies)
 		case i <= int(ttl.Seconds()) || r.Seconds[i].Latencies.Quantile(.99) > l.Expiry.Quantile(.99):
-			// A second after the TTL counts only if the store is still slow. Fast seconds would
-			// dilute the tail.
+			// A second that is later than the TTL counts only if the store is still slow in it.
+			// Fast seconds would dilute the tail latency.
 			l.Expiry.Merge(r.Seconds[i].Latencies)
 		}
 	}

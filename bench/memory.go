@@ -27,12 +27,12 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 		return nil, err
 	}
 	all = append(all, first)
-	looking, stop := context.WithCancel(ctx)
+	sampling, stop := context.WithCancel(ctx)
 	defer stop()
-	var look sync.WaitGroup
+	var sampler sync.WaitGroup
 	var failed error
-	look.Go(func() {
-		for i := 1; i <= times && failed == nil && wait.For(looking, time.Until(began.Add(m.For*time.Duration(i)/time.Duration(times)))); i++ {
+	sampler.Go(func() {
+		for i := 1; i <= times && failed == nil && wait.For(sampling, time.Until(began.Add(m.For*time.Duration(i)/time.Duration(times)))); i++ {
 			var sample Memory
 			if sample, failed = s.sampleMemory(time.Since(began)); failed == nil {
 				all = append(all, sample)
@@ -44,7 +44,7 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 	if err != nil {
 		stop()
 	}
-	look.Wait()
+	sampler.Wait()
 	return all, cmp.Or(err, failed)
 }
 

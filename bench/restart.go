@@ -15,8 +15,9 @@ import (
 )
 
 const (
-	// outageRate is the writes per second during a failover. The model is open, because the workers
-	// of a closed model could all be blocked on the dead node while another node already serves.
+	// outageRate is the number of writes per second during a failover. The benchmark uses the open
+	// model, because the workers of a closed model could all be blocked on the dead node while
+	// another node already serves.
 	outageRate = 500
 	// After a restart a new client tries to read every firstReadInterval, each for up to
 	// firstReadTimeout.
@@ -101,7 +102,8 @@ func (s *Subject) measureRestart(ctx context.Context) (time.Duration, error) {
 }
 
 // awaitFirstRead returns as soon as any client has read a key. It keeps starting new clients,
-// because the reconnect backoff of one that came too early would inflate the result.
+// because a client that connected too early would wait in its reconnect backoff and inflate the
+// result.
 func (s *Subject) awaitFirstRead(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout)
 	var reading sync.WaitGroup

@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// kindSamplesMin is the number of operations that a kind needs for its own p99 to be checked.
+// kindSamplesMin is the number of operations of one kind, such as gets, from which that kind's own
+// p99 is checked.
 const kindSamplesMin = 300
 
 // Level is a service level objective (SLO) for latency and failures.
@@ -72,9 +73,9 @@ func (l Level) violation(r *Result, p99 time.Duration) string {
 	return ""
 }
 
-// isGeneratorLimited reports whether the store met the level for the operations that it was sent.
-// Dropped operations count against the store, unless the generator's lag exceeded the store's
-// latency.
+// isGeneratorLimited reports whether a missed level is the load generator's fault: the store met
+// the level for the operations that it was sent. Dropped operations count against the store, unless
+// the generator's lag exceeded the store's latency.
 func (l Level) isGeneratorLimited(r *Result, sent load.Latencies) bool {
 	p99 := sent.Quantile(.99)
 	return sent.Count() > 0 && r.Failures() <= l.Failures && p99 <= l.P99 && (r.Dropped == 0 || r.Lag.Quantile(.99) > p99)

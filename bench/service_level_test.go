@@ -33,24 +33,24 @@ func TestASweep(t *testing.T) {
 	})
 }
 
-// hiccup is a store that stands still once.
-type hiccup struct {
+// hiccupClient stalls once.
+type hiccupClient struct {
 	*memoryClient
 	from, to time.Time
 }
 
-func (h *hiccup) Do(ctx context.Context, o *workload.Operation) load.Answer {
+func (h *hiccupClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	if now := time.Now(); now.After(h.from) {
 		time.Sleep(h.to.Sub(now))
 	}
 	return h.memoryClient.Do(ctx, o)
 }
 
-// One bad moment in a run does not make its rate too much.
+// A single stall in one run does not make the sweep reject that rate.
 func TestASweepTriesAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, "put", nil)
-		s.clients = []load.Client{&hiccup{&memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, time.Now().Add(time.Second), time.Now().Add(2 * time.Second)}}
+		s.clients = []load.Client{&hiccupClient{&memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, time.Now().Add(time.Second), time.Now().Add(2 * time.Second)}}
 		f, err := Sweep(t.Context(), s, Model{For: 4 * time.Second, InFlight: 10, Arrivals: load.Even}, 400, Level{P99: 50 * time.Millisecond}, nil, nil)
 		require.NoError(t, err)
 		require.Equal(t, Missed, f.Steps[0].Standard)
@@ -58,10 +58,10 @@ func TestASweepTriesAgain(t *testing.T) {
 	})
 }
 
-// stalling responds immediately, except for a stall in the last half second of every two.
-type stalling struct{ began time.Time }
+// stallingClient responds immediately, except for a stall in the last half second of every two.
+type stallingClient struct{ began time.Time }
 
-func (s stalling) Do(context.Context, *workload.Operation) load.Answer {
+func (s stallingClient) Do(context.Context, *workload.Operation) load.Answer {
 	time.Sleep(time.Millisecond)
 	if at := time.Since(s.began) % (2 * time.Second); at >= 1500*time.Millisecond {
 		time.Sleep(2*time.Second - at)
@@ -75,7 +75,7 @@ func TestTheSlowestKindIsJudged(t *testing.T) {
 	for _, mix := range []string{"f", "mixed", "a", "put"} {
 		synctest.Test(t, func(t *testing.T) {
 			s := subjectIn(t, nil, mix, nil)
-			s.clients = []load.Client{stalling{time.Now()}}
+			s.clients = []load.Client{stallingClient{time.Now()}}
 			r, err := s.Run(t.Context(), Model{For: 10 * time.Second, InFlight: 1000, Arrivals: load.Even}.Rate(200), nil)
 			require.NoError(t, err)
 			if mix == "f" {
@@ -89,8 +89,8 @@ func TestTheSlowestKindIsJudged(t *testing.T) {
 	}
 }
 
-// Only the generator's own delay excuses a level that is missed: not that of a store which keeps it
-// busy.
+// A missed level is undecided only if the generator's own lag caused it, and not if a slow store
+// kept the generator busy.
 func TestALateGenerator(t *testing.T) {
 	judge := func(t *testing.T, slow time.Duration, inFlight int, l Level) (j Judgement) {
 		synctest.Test(t, func(t *testing.T) {

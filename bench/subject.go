@@ -81,8 +81,8 @@ func Connect(ctx context.Context, o Options) (*Subject, error) {
 	return s, nil
 }
 
-// selectWorkload returns the workload for a new subject. It shares state with the subjects in
-// Beside, as that field describes.
+// selectWorkload returns the workload for a new subject. Subjects of the same store share one
+// workload. A subject of another store gets a copy that never generates the same values.
 func (o *Options) selectWorkload() (*workload.Workload, error) {
 	for _, s := range o.Beside {
 		if s.Store == o.Store {

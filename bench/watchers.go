@@ -55,7 +55,7 @@ type deliveryTracker struct {
 
 // serialOf returns the unique serial number at the start of a value.
 func serialOf(value []byte) uint64 {
-	// A foreign value matches no acknowledgement.
+	// The error is ignored: a value that this benchmark did not write matches no acknowledgement.
 	n, _ := strconv.ParseUint(string(value[:min(len(value), serialBytes)]), 16, 64)
 	return n
 }

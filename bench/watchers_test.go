@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// watchableClient is a store that tells its watchers of a write some time after it has acknowledged
-// it, one after the other. Each watcher and each lease slows writes.
+// watchableClient notifies its watchers one after another, some time after it has acknowledged a
+// write. Each watcher and each lease slows writes.
 type watchableClient struct {
 	memoryClient
 	after   time.Duration // from the acknowledgement

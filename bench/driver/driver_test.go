@@ -21,7 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// testTimeout is how long an operation may take. A busy machine takes its time.
+// testTimeout bounds an operation. It is long enough for a busy machine.
 const testTimeout = time.Minute
 
 func open(t *testing.T, name string, addresses ...string) driver.Client {
@@ -61,7 +61,7 @@ var (
 	remove = workload.Operation{Kind: history.Delete, Key: []byte("k")}
 )
 
-// What the ceilings answer is taken for done, by many goroutines at once.
+// Concurrent operations on the no-op servers all count as done.
 func TestEchoes(t *testing.T) {
 	for name, protocol := range map[string]string{"noop-grpc": "grpc", "noop-http": "http", "tcp-echo": "tcp"} {
 		c := open(t, name, serve(t, protocol))
@@ -83,8 +83,8 @@ func TestEchoes(t *testing.T) {
 	}
 }
 
-// What is under way on a connection leaves room in the receiver's window, and all of it goes out in
-// the end.
+// The bytes in flight on a connection fit into the receiver's window, and all frames are sent
+// eventually.
 func TestABoundOnWhatIsUnderWay(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -137,7 +137,7 @@ func TestAServerThatIsGone(t *testing.T) {
 	require.Equal(t, history.Refused, open(t, "kv-http", closed.Address(t)).Do(t.Context(), &put).Outcome)
 }
 
-// store is a small HTTP store; a follower leads to its leader.
+// store is a small HTTP store. A follower redirects to its leader.
 type store struct {
 	mu     sync.Mutex
 	keys   map[string]string

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// member is a node of etcd that counts what it is asked.
+// member is a fake node of etcd that counts its requests.
 type member struct {
 	etcdpb.UnimplementedKVServer
 	etcdpb.UnimplementedMaintenanceServer

@@ -45,7 +45,7 @@ func (l lockstepClient) Hold(ctx context.Context, ttl time.Duration, keys [][]by
 	if err != nil {
 		return nil, err
 	}
-	// At worst the session stays open until it expires.
+	// The error is ignored: at worst the client's session stays open until it expires.
 	context.AfterFunc(ctx, func() { _ = holder.Close() })
 	leases := make([]*client.Lease, len(keys))
 	err = grantAll(ctx, keys, held, func(i int) (err error) {

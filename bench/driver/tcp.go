@@ -18,9 +18,9 @@ import (
 const (
 	// tcpBufferBytes is the size of the read buffer.
 	tcpBufferBytes = 64 << 10
-	// windowBytes limits the bytes in flight, in addition to the largest frame. A sender that fills
-	// the receiver's TCP window occasionally stalls on a kernel timer while the server has nothing
-	// to read.
+	// windowBytes limits the bytes in flight, in addition to the largest frame. Without a limit the
+	// client fills the receiver's TCP window, and then occasionally stalls on a kernel timer while
+	// the server has nothing to read.
 	windowBytes = 512 << 10
 )
 
@@ -109,7 +109,7 @@ func (t *tcpClient) writeLoop() {
 		t.mu.Unlock()
 		for left := buffer; len(left) > 0 && !failed; {
 			n := t.reserveWindow(len(left))
-			// If the connection is closed, the write fails too.
+			// The error is ignored: if the connection is closed, the write below fails too.
 			_ = t.conn.SetWriteDeadline(time.Now().Add(t.timeout))
 			_, err := t.conn.Write(left[:n])
 			left, failed = left[n:], err != nil
@@ -129,7 +129,7 @@ func (t *tcpClient) reserveWindow(wanted int) int {
 	for t.err == nil && t.inFlightBytes >= t.largestFrame+windowBytes {
 		t.windowOpened.Wait()
 	}
-	// After a failure, writing one byte returns the error.
+	// Allow at least one byte, so that the write reports the error of a failed connection.
 	n := min(wanted, max(t.largestFrame+windowBytes-t.inFlightBytes, 1))
 	t.inFlightBytes += n
 	return n

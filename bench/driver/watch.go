@@ -28,7 +28,7 @@ const (
 	// concurrentOpensMax limits how many watches are being opened at once.
 	concurrentOpensMax = 64
 	// clientWatchesMax limits the watches per client, because nodes limit the streams per
-	// connection. In practice, many watchers are many processes.
+	// connection. Several clients are realistic too: in practice, many watchers are many processes.
 	clientWatchesMax = 500
 )
 
@@ -45,7 +45,7 @@ func (l lockstepClient) Watch(ctx context.Context, ranges []Range, seen func(wat
 			if err != nil {
 				return watches.wait, err
 			}
-			// The client only reads, so nothing can be lost.
+			// The error is ignored: the client only reads, so nothing can be lost.
 			context.AfterFunc(ctx, func() { _ = next.Close() })
 			c = next
 		}

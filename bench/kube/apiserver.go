@@ -25,6 +25,7 @@ type apiServer struct {
 	client
 }
 
+// startAPIServer starts a kube-apiserver on the cluster and waits until it is ready.
 func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...string) (*apiServer, error) {
 	port, err := process.FreePorts(1)
 	if err != nil {
@@ -47,7 +48,7 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 	s.Server = launch.Server{Path: filepath.Join(o.bin, "kube", "kube-apiserver"), Log: dir + ".log", Args: append([]string{
 		"--etcd-servers", strings.Join(c.Addresses("http://"), ","),
 		"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
-		// The endpoint reconciler rejects loopback addresses.
+		// The endpoint reconciler is disabled, because it rejects loopback addresses.
 		"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none",
 		"--token-auth-file", tokenFile, "--authorization-mode", "RBAC", "--service-cluster-ip-range", "10.0.0.0/24",
 		"--service-account-issuer", s.url, "--service-account-key-file", keyFile, "--service-account-signing-key-file", keyFile,
@@ -57,7 +58,7 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 		return nil, err
 	}
 	err = s.AwaitReady(ctx, func(ctx context.Context) error {
-		// The server generates its certificate at startup.
+		// The certificate is read on each poll, because the server generates it at startup.
 		certificate, err := os.ReadFile(filepath.Join(dir, "apiserver.crt"))
 		if err != nil {
 			return err

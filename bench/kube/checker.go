@@ -20,6 +20,7 @@ func (s state) String() string {
 	return fmt.Sprintf("%s at version %d", s.digest, s.version)
 }
 
+// eventKind is the type of a Kubernetes watch event.
 type eventKind string
 
 const (
@@ -89,8 +90,10 @@ type checker struct {
 	deletes map[string]versionRange
 }
 
+// versionRange is an inclusive range of resourceVersions.
 type versionRange struct{ first, last int64 }
 
+// verify checks the history's writes, watch events and lists.
 func (h *history) verify() verdict {
 	v := checker{history: h, names: slices.Sorted(maps.Keys(h.writes)), deletes: map[string]versionRange{},
 		verdict: verdict{Resource: h.name, Objects: len(h.writes), Violations: []string{}}}

@@ -76,7 +76,7 @@ func (c *client) open(ctx context.Context, method, path string, in any) (io.Read
 		return response.Body, nil
 	}
 	defer response.Body.Close()
-	// Best effort: the status code is enough.
+	// The error is ignored, because the status code alone is enough.
 	text, _ := io.ReadAll(io.LimitReader(response.Body, errorBytesMax))
 	return nil, &statusError{response.StatusCode, string(bytes.TrimSpace(text))}
 }
@@ -107,7 +107,7 @@ func (c *client) list(ctx context.Context, r resource) (list, error) {
 		_, err := retry(ctx, func() error {
 			return c.call(ctx, http.MethodGet, r.path()+"?limit=500&continue="+url.QueryEscape(next), nil, &page)
 		})
-		// The first page's version was compacted: start over.
+		// The list's version was compacted between two pages, so start again at the first page.
 		if statusOf(err) == http.StatusGone && next != "" {
 			next = ""
 			continue

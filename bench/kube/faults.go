@@ -17,8 +17,8 @@ import (
 const (
 	valueBytes = 1 << 10
 	listPause  = 2 * time.Second
-	// keepEvery makes every ninth object survive its round. It is odd, so that the survivors are of
-	// both resources.
+	// keepEvery exempts every ninth object from the deletes of its round. It is odd, so that
+	// objects of both resources remain.
 	keepEvery = 9
 )
 
@@ -34,6 +34,7 @@ type faultsResult struct {
 	Contradiction string    `json:"contradiction,omitempty"` // the error that stopped the run
 }
 
+// runFaults implements the command "faults".
 func runFaults(ctx context.Context, o options) (_ result, err error) {
 	// Frequent snapshots and a short log make nodes restart from snapshots and receive them from
 	// the leader.

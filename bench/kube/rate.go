@@ -39,6 +39,7 @@ type measuredStore struct {
 	created atomic.Int64
 }
 
+// runRate implements the command "rate".
 func runRate(ctx context.Context, o options) (_ result, err error) {
 	out := &rateResult{Workers: o.workers, Stores: []*measuredStore{{Store: lockstep}, {Store: etcd}}}
 	if out.Machine, err = machine.Describe(o.dir); err != nil {

@@ -37,6 +37,7 @@ type passCount struct {
 	Lockstep int `json:"lockstep"`
 }
 
+// runStorage implements the command "storage".
 func runStorage(ctx context.Context, o options) (result, error) {
 	var ours, theirs outcomes
 	var errOurs, errTheirs error
@@ -146,7 +147,8 @@ func (r *storageResult) String() string {
 
 // runServe starts the cluster of one test, prints its URLs, and kills it when stdin is closed.
 func runServe(ctx context.Context, o options) (result, error) {
-	// Segments are small, because hundreds of nodes each preallocate one.
+	// Use small log segments, because the tests start hundreds of nodes, and each preallocates a
+	// segment.
 	flags := []string{"--storage-segment-bytes", "4MiB"}
 	if o.store == etcd {
 		flags = []string{"--watch-progress-notify-interval", o.progressInterval.String()}

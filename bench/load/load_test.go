@@ -35,18 +35,18 @@ func ms(all ...float64) (times []time.Duration) {
 
 func TestEvenSchedules(t *testing.T) {
 	require.Equal(t, ms(0, 100, 200, 300, 400), times(t, "10:500ms", Even, 1))
-	// Three operations an iteration: a third as many begin.
+	// With three operations per iteration, a third as many iterations start.
 	require.Equal(t, ms(0, 100, 200, 300, 400), times(t, "30:500ms", Even, 3))
 	// The rate grows from 0 to 10 a second in a second: 5t² are due until t.
 	require.Equal(t, ms(0, 1000*math.Sqrt(.2), 1000*math.Sqrt(.4), 1000*math.Sqrt(.6), 1000*math.Sqrt(.8)), times(t, "0-10:1s", Even, 1))
-	// What is left of one stage counts in the next: half an operation, and a quarter of a second
-	// for the other half.
+	// The fraction of an operation that is left of one stage carries over to the next: half an
+	// operation here, and the other half takes a quarter of a second.
 	require.Equal(t, ms(0, 100, 200, 500, 1000), times(t, "10:250ms,2:1s", Even, 1))
 	require.Len(t, times(t, "10-0:1s", Even, 1), 5)
 }
 
-// Poisson arrivals are as many as even ones on average, and their distances vary as much as they
-// are long.
+// Poisson arrivals have the same mean rate as even ones, and the standard deviation of their gaps
+// equals the mean gap.
 func TestPoissonSchedules(t *testing.T) {
 	all := times(t, "1000:20s", Poisson, 1)
 	require.Equal(t, all, times(t, "1000:20s", Poisson, 1), "the same seed")
@@ -70,17 +70,18 @@ func TestWhatIsNoSchedule(t *testing.T) {
 	}
 }
 
-// stallEnd is no moment at which an operation is due, so that nothing here depends on who is first.
+// stallEnd is chosen so that no operation is due at that moment, which keeps the tests free of
+// races.
 const stallEnd = 2995 * time.Millisecond
 
-// stalling responds after a millisecond, except for a stall from second 2 until stallEnd.
-type stalling struct {
+// stallingClient responds after a millisecond, except for a stall from second 2 until stallEnd.
+type stallingClient struct {
 	began time.Time
 	under atomic.Int64
 	most  atomic.Int64
 }
 
-func (s *stalling) Do(_ context.Context, _ *workload.Operation) Answer {
+func (s *stallingClient) Do(_ context.Context, _ *workload.Operation) Answer {
 	s.most.Store(max(s.most.Load(), s.under.Add(1)))
 	defer s.under.Add(-1)
 	time.Sleep(time.Millisecond)
@@ -104,7 +105,7 @@ func TestAStallIsSeen(t *testing.T) {
 		stages := []Stage{{100, 100, 10 * time.Second}}
 		schedule, err := NewSchedule(stages, Even, 1, 1)
 		require.NoError(t, err)
-		store := &stalling{began: time.Now()}
+		store := &stallingClient{began: time.Now()}
 		open, err := Run(t.Context(), Options{Clients: []Client{store}, Workload: keys(t, "put"), Schedule: schedule, InFlight: 1000})
 		require.NoError(t, err)
 		latencies, _ := open.Of(history.Put)
@@ -115,7 +116,7 @@ func TestAStallIsSeen(t *testing.T) {
 		require.Equal(t, 10*time.Second, open.Length.Round(time.Second))
 		require.False(t, open.Overloaded())
 
-		store = &stalling{began: time.Now()}
+		store = &stallingClient{began: time.Now()}
 		closed, err := Run(t.Context(), Options{Clients: []Client{store}, Workload: keys(t, "put"), Workers: 2, For: 10 * time.Second})
 		require.NoError(t, err)
 		latencies, _ = closed.Of(history.Put)
@@ -125,15 +126,15 @@ func TestAStallIsSeen(t *testing.T) {
 	})
 }
 
-// Beyond the bound on what is under way nothing queues: it is dropped, and counted.
+// Operations beyond the limit on those in flight are not queued. They are dropped and counted.
 func TestDropsAreCounted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		schedule, err := NewSchedule([]Stage{{100, 100, 4 * time.Second}}, Even, 1, 1)
 		require.NoError(t, err)
-		store := &stalling{began: time.Now()}
+		store := &stallingClient{began: time.Now()}
 		r, err := Run(t.Context(), Options{Clients: []Client{store}, Workload: keys(t, "get"), Schedule: schedule, InFlight: 10, Warmup: time.Second})
 		require.NoError(t, err)
-		// 100 were due while the store stood still, and 10 of them could begin.
+		// 100 operations were due during the stall, and 10 of them could start.
 		require.Equal(t, 90, r.Dropped)
 		require.Equal(t, 210, r.Count(history.Done))
 		require.EqualValues(t, 10, store.most.Load())
@@ -142,13 +143,13 @@ func TestDropsAreCounted(t *testing.T) {
 	})
 }
 
-// steady takes its time for each answer and fails one of them.
-type steady struct {
+// steadyClient takes a fixed time for each operation, and fails the fifth.
+type steadyClient struct {
 	took  time.Duration
 	asked atomic.Int64
 }
 
-func (s *steady) Do(_ context.Context, o *workload.Operation) Answer {
+func (s *steadyClient) Do(_ context.Context, o *workload.Operation) Answer {
 	time.Sleep(s.took)
 	if s.asked.Add(1) == 5 {
 		return Answer{Outcome: history.Unknown, Err: errors.New("lost")}
@@ -156,12 +157,12 @@ func (s *steady) Do(_ context.Context, o *workload.Operation) Answer {
 	return Answer{Outcome: history.Done, Found: o.Kind != history.Get}
 }
 
-// The steps of an iteration follow each other, and each is charged for itself alone.
+// The steps of an iteration run in order, and each one's latency covers only that step.
 func TestIterations(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		schedule, err := NewSchedule([]Stage{{30, 30, time.Second}}, Even, 3, 1)
 		require.NoError(t, err)
-		r, err := Run(t.Context(), Options{Clients: []Client{&steady{took: 50 * time.Millisecond}}, Workload: keys(t, "mixed"), Schedule: schedule, InFlight: 10})
+		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: 50 * time.Millisecond}}, Workload: keys(t, "mixed"), Schedule: schedule, InFlight: 10})
 		require.NoError(t, err)
 		require.Len(t, r.Operations, 4, "three kinds, and the read that was lost")
 		for _, o := range r.Operations {
@@ -174,10 +175,10 @@ func TestIterations(t *testing.T) {
 	})
 }
 
-// late answers at once, but its first operation after half a minute.
-type late struct{ asked atomic.Int64 }
+// lateClient answers at once, but its first operation after half a minute.
+type lateClient struct{ asked atomic.Int64 }
 
-func (l *late) Do(context.Context, *workload.Operation) Answer {
+func (l *lateClient) Do(context.Context, *workload.Operation) Answer {
 	if l.asked.Add(1) == 1 {
 		time.Sleep(30 * time.Second)
 	}
@@ -185,11 +186,11 @@ func (l *late) Do(context.Context, *workload.Operation) Answer {
 	return Answer{Outcome: history.Done}
 }
 
-// The rate is what was done while clients began operations, over this time: one late answer does
-// not make it a fortieth.
+// The throughput counts only the time in which operations were started, so one late response does
+// not lower it.
 func TestOneLateAnswerLeavesTheRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, err := Run(t.Context(), Options{Clients: []Client{&late{}}, Workload: keys(t, "put"), Workers: 11, For: time.Second})
+		r, err := Run(t.Context(), Options{Clients: []Client{&lateClient{}}, Workload: keys(t, "put"), Workers: 11, For: time.Second})
 		require.NoError(t, err)
 		require.Equal(t, time.Second, r.Length)
 		require.InEpsilon(t, 1000, r.Rate(), .02)
@@ -201,7 +202,7 @@ func TestOneLateAnswerLeavesTheRate(t *testing.T) {
 // Errors during the warm-up are not reported in the result.
 func TestErrorsOfTheWarmup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, err := Run(t.Context(), Options{Clients: []Client{&steady{took: 10 * time.Millisecond}}, Workload: keys(t, "put"), Workers: 1, For: time.Second, Warmup: time.Second})
+		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: 10 * time.Millisecond}}, Workload: keys(t, "put"), Workers: 1, For: time.Second, Warmup: time.Second})
 		require.NoError(t, err)
 		require.Equal(t, 1, r.Seconds[0].Failed)
 		require.Empty(t, r.Errors)
@@ -213,7 +214,7 @@ func TestARunThatIsCutShort(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 995*time.Millisecond)
 		defer cancel()
 		told := 0
-		r, err := Run(ctx, Options{Clients: []Client{&steady{took: 10 * time.Millisecond}}, Workload: keys(t, "get"), Workers: 1, For: time.Minute,
+		r, err := Run(ctx, Options{Clients: []Client{&steadyClient{took: 10 * time.Millisecond}}, Workload: keys(t, "get"), Workers: 1, For: time.Minute,
 			Progress: func(p Progress) { told++ }})
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.Equal(t, 99, r.Count(history.Done))
@@ -267,13 +268,13 @@ func TestLatenciesMerge(t *testing.T) {
 	require.Equal(t, 901, a.Count(), "what was merged stays as it is")
 }
 
-// Naps that end early, as signals make them, do not make the generator early.
+// A nap that a signal ends early does not make the generator send early.
 func TestNaps(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		schedule, err := NewSchedule([]Stage{{100, 100, time.Second}}, Even, 1, 1)
 		require.NoError(t, err)
 		naps := 0
-		r, err := Run(t.Context(), Options{Clients: []Client{&steady{took: time.Millisecond}}, Workload: keys(t, "put"), Schedule: schedule, InFlight: 10,
+		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: time.Millisecond}}, Workload: keys(t, "put"), Schedule: schedule, InFlight: 10,
 			Nap: func(d time.Duration) {
 				require.LessOrEqual(t, d, napMax)
 				naps++
@@ -286,19 +287,19 @@ func TestNaps(t *testing.T) {
 	})
 }
 
-// instant is a store that takes no time.
-type instant struct{}
+// instantClient responds immediately.
+type instantClient struct{}
 
-func (instant) Do(context.Context, *workload.Operation) Answer {
+func (instantClient) Do(context.Context, *workload.Operation) Answer {
 	return Answer{Outcome: history.Done, Found: true}
 }
 
-// BenchmarkOperation is what the generator takes for an operation, without a client: to draw it, to
-// write its bytes, and to count it.
+// BenchmarkOperation measures the generator's own cost per operation: generating, formatting and
+// recording it.
 func BenchmarkOperation(b *testing.B) {
 	for _, mix := range []string{"put", "b"} {
 		b.Run("workload="+mix, func(b *testing.B) {
-			r := &runner{o: Options{Clients: []Client{instant{}}, Workload: keys(b, mix)}, start: time.Now(), collector: newCollector(0, time.Second)}
+			r := &runner{o: Options{Clients: []Client{instantClient{}}, Workload: keys(b, mix)}, start: time.Now(), collector: newCollector(0, time.Second)}
 			w, source := r.newWorker(1), r.o.Workload.Source(1, 0)
 			for b.Loop() {
 				w.runIteration(b.Context(), r.now(), source.Next())

@@ -13,7 +13,8 @@ type Result struct {
 	Operations []Operations
 	// Length is the measurement window: from the end of the warm-up until operations stop being
 	// started. Within counts the operations that succeeded within the window, whenever they were
-	// due. So one late response does not lower the throughput.
+	// due. The window does not extend to the last response, so one late response does not lower the
+	// throughput.
 	Length time.Duration
 	Within int
 	// Dropped counts the operations that were due but not sent, because too many were in flight.
@@ -142,5 +143,5 @@ func (r *Result) Overloaded() bool {
 	return late > lagMax && late > latencies.Quantile(.99)/2
 }
 
-// lagMax is how late a timer may fire on a machine that is not overloaded.
+// lagMax is how late the load generator may send an operation on a machine that is not overloaded.
 const lagMax = 2 * time.Millisecond

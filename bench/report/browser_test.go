@@ -16,15 +16,15 @@ func TestPageInABrowser(t *testing.T) {
 	for i, name := range []string{"lockstep-stream", "lockstep-http", "etcd", "noop-grpc", "tcp-echo"} {
 		r.Standings = append(r.Standings, bench.Summary{Name: name, Runs: r.Standings[i%2].Runs})
 	}
-	shows(t, b, r)
+	requirePageShows(t, b, r)
 }
 
 func TestPageOfOneRunInABrowser(t *testing.T) {
 	b := pagetest.Start(t)
-	shows(t, b, single(t))
+	requirePageShows(t, b, single(t))
 }
 
-func shows(t *testing.T, b *pagetest.Tab, r *Report) {
+func requirePageShows(t *testing.T, b *pagetest.Tab, r *Report) {
 	var page bytes.Buffer
 	require.NoError(t, r.HTML(&page))
 	for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 390, Height: 800}} {

@@ -102,7 +102,7 @@ func (p *plot) emptyChart(label, why string) template.HTML {
 	return p.svg(label)
 }
 
-// tooShort explains an empty time series.
+// tooShort is the text that is shown instead of a time series without data.
 const tooShort = "no run has a full second after its warm-up"
 
 // latencyChart draws latency by percentile, as HdrHistogram's plots do. Both axes are logarithmic:

@@ -21,10 +21,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// steady answers after a fixed time.
-type steady time.Duration
+// steadyClient answers after a fixed time.
+type steadyClient time.Duration
 
-func (s steady) Do(context.Context, *workload.Operation) load.Answer {
+func (s steadyClient) Do(context.Context, *workload.Operation) load.Answer {
 	time.Sleep(time.Duration(s))
 	return load.Answer{Outcome: history.Done, Found: true}
 }
@@ -36,7 +36,7 @@ func example(t *testing.T) *Report {
 	r := &Report{Command: "lockstep bench compare a <b>", Machine: machine.Machine{CPU: "a processor", Processors: 2, Load: 3}, Workload: w, Connections: 2, Nodes: 3, Model: bench.Model{Workers: 4, For: 3 * time.Second}}
 	synctest.Test(t, func(t *testing.T) {
 		r.Began = time.Now()
-		for i, took := range []steady{steady(8 * time.Millisecond), steady(2 * time.Millisecond)} {
+		for i, took := range []steadyClient{steadyClient(8 * time.Millisecond), steadyClient(2 * time.Millisecond)} {
 			s := bench.Summary{Name: []string{"slow", "<b>"}[i]}
 			for range 5 {
 				measured, err := load.Run(t.Context(), load.Options{Clients: []load.Client{took}, Workload: w, Workers: 4, For: 3 * time.Second, Warmup: time.Second})

@@ -6,8 +6,8 @@ import (
 	"sort"
 )
 
-// exactMax is the largest total number of values for which the exact distribution of U is computed.
-// That takes at most 15 MB.
+// exactMax is the largest total number of values for which the exact distribution of the U
+// statistic is computed. The computation then needs at most 15 MB.
 const exactMax = 100
 
 // MannWhitney returns the two-sided p-value of the U test (Mann and Whitney 1947): the probability

@@ -16,7 +16,8 @@ func TestMedianAndSpread(t *testing.T) {
 	require.Zero(t, Spread(nil))
 }
 
-// Known values: those of complete separation are 2 / (n+m over n), others are from the tables of U.
+// The expected values are 2 / C(n+m, n) for completely separated samples, and otherwise from
+// published tables of U.
 func TestMannWhitney(t *testing.T) {
 	for _, c := range []struct {
 		a, b []float64
@@ -39,7 +40,7 @@ func TestMannWhitney(t *testing.T) {
 	}
 }
 
-// The exact distribution and the approximation for many values meet.
+// The exact distribution and the normal approximation agree for many values.
 func TestTheApproximation(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
 	var a, b []float64

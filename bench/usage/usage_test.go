@@ -32,7 +32,8 @@ func needProc(t *testing.T) {
 	}
 }
 
-// A script that starts a store and waits for it takes nothing itself.
+// A script that starts a store and waits for it uses no resources itself, so its process group must
+// be measured.
 func TestAGroup(t *testing.T) {
 	needProc(t)
 	c := exec.Command("sh", "-c", `i=0; (while [ $i -lt 300000 ]; do i=$((i+1)); done; echo done; exec sleep 60) & wait`)

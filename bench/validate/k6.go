@@ -26,7 +26,7 @@ func (s *settings) runK6(ctx context.Context, address string) (m measurement, er
 	out, err := c.CombinedOutput()
 	var ended *exec.ExitError
 	if errors.As(err, &ended) && ended.ExitCode() == k6ThresholdExitCode {
-		fmt.Println("mind: a threshold of k6 was crossed, as its latency or a dropped iteration; the machine is busy")
+		fmt.Println("note: a threshold of k6 was crossed, as its latency or a dropped iteration; the machine is busy")
 		err = nil
 	}
 	if err != nil {

@@ -56,7 +56,7 @@ func (s *settings) runBench(ctx context.Context, driver, address string, flags .
 	}
 	run := r.Subjects[0].Runs[0]
 	if run.Overloaded {
-		fmt.Println("mind: the generator was overloaded, the machine is busy")
+		fmt.Println("note: the generator was overloaded, the machine is busy")
 	}
 	m.rate, m.latencies = run.Rate, map[string][]time.Duration{}
 	for _, o := range run.Operations {

@@ -1,5 +1,5 @@
-// Command bench-validate validates the load generator of `lockstep bench`, against k6 and against
-// servers with a known latency.
+// Command validate checks the load generator of `lockstep bench` against k6, and against servers
+// with a known latency.
 //
 //	go run ./bench/validate -binary bin/lockstep -k6 bin/k6
 //

@@ -10,7 +10,8 @@ import (
 const (
 	// The server stalls for stallDuration once in every stallInterval.
 	stallDuration, stallInterval = 500 * time.Millisecond, 5 * time.Second
-	// stallWorkers is so small that fewer than 0.1% of the closed model's operations hit a stall.
+	// stallWorkers is the concurrency of the closed model. It is so small that fewer than 0.1% of
+	// that model's operations hit a stall.
 	stallWorkers = 4
 )
 

@@ -6,11 +6,11 @@ import (
 )
 
 // insertCounter assigns numbers to new keys and tracks which of them have been written. It is like
-// YCSB's AcknowledgedCounterGenerator, which however also counts failed inserts. Here the next
-// insert reuses the key of a failed one, so that no client reads a key that was never written.
+// YCSB's AcknowledgedCounterGenerator, except that YCSB counts failed inserts as written. Here the
+// next insert reuses the key of a failed one, so that no client reads a key that was never written.
 //
-// failed and outOfOrder hold at most the inserts that ran during the oldest outstanding one, which
-// the client's timeout bounds.
+// failed and outOfOrder stay small: they hold at most the inserts that ran during the oldest
+// outstanding insert, whose duration the client's timeout bounds.
 type insertCounter struct {
 	// written is the number below which all keys exist. Reads choose among those keys.
 	written atomic.Uint64

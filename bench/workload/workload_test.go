@@ -21,8 +21,8 @@ func newWorkload(t *testing.T, o Options) *Workload {
 	return w
 }
 
-// Draws ranks from exact zipfian probabilities and holds Gray's method against them: the first two
-// ranks are exact, and so is, within a tenth, the share of every larger group.
+// Gray's method is compared with the exact Zipf probabilities. The first two ranks are exact, and
+// the share of every larger group is within a tenth.
 func TestZipfianFrequencies(t *testing.T) {
 	const items, draws = 1000, 200_000
 	sum := zeta(0, items, 0)
@@ -45,7 +45,7 @@ func TestZipfianFrequencies(t *testing.T) {
 	}
 }
 
-// Zeta of 10 billion is a constant in the code: the sum's known approximation gives it, too.
+// The constant scrambledZeta matches the known approximation of the sum for 10 billion items.
 func TestTheZetaConstant(t *testing.T) {
 	const exact = 1_000_000
 	// integral of the rest
@@ -192,8 +192,8 @@ func TestACycle(t *testing.T) {
 	require.NotEqual(t, key, string(writer.Write(w.Source(1, 0).Next().Steps[0]).Key))
 }
 
-// Ranges lie within what is there, pages follow each other, and what a transaction writes its range
-// deletes.
+// Ranges cover only existing keys, pages are consecutive, and a range delete removes the keys that
+// its transaction wrote.
 func TestOperationsOnSeveralKeys(t *testing.T) {
 	steps := func(mix string, keys int, each func(w *Writer, i Iteration)) {
 		w := newWorkload(t, Options{Mix: mix, Keys: keys, Prefix: "p-"})
@@ -247,8 +247,8 @@ func TestOperationsOnSeveralKeys(t *testing.T) {
 	require.ErrorContains(t, err, "takes 1000 or more")
 }
 
-// The same seed draws the same, whatever was drawn before and for whichever store, and no two
-// values are the same.
+// The same seed gives the same operations, for any store and whatever was generated before. No two
+// values are equal.
 func TestSources(t *testing.T) {
 	w := newWorkload(t, Options{Mix: "a", Keys: 100})
 	seen := map[uint64]bool{}

@@ -56,7 +56,7 @@ func selectCanaries(names []string) ([]canary, error) {
 // plantedBug returns the canary's bug from package sim/bugs.
 func (c *canary) plantedBug() bugs.Bug {
 	all := slices.Concat(bugs.Bank(), bugs.HostBugs())
-	// A test checks that all names exist.
+	// The index is never -1: a test checks that every canary names an existing bug.
 	return all[slices.IndexFunc(all, func(b bugs.Bug) bool { return b.Name == c.bug })]
 }
 

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// One canary sings in every test run: if the harness misses an acknowledged write that was lost,
-// nothing that it says can be trusted.
+// One canary is part of every test run: if the harness misses the loss of an acknowledged write,
+// none of its results can be trusted.
 func TestALostWriteIsCaught(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds a binary and runs a cluster of real processes: left out by -short")
@@ -40,9 +40,9 @@ func TestEveryCanaryHasABug(t *testing.T) {
 	require.ErrorContains(t, err, "no-such-bug")
 }
 
-// finds is a look that has an answer ready for each run, an error or findings; the last one is for
-// good, and lasts if it is nil.
-func finds(answers ...any) detector {
+// fakeDetector returns a detector with a prepared result for each run: an error or findings. The
+// last result repeats. A nil result passes, but as the last one it blocks until cancellation.
+func fakeDetector(answers ...any) detector {
 	return func(ctx context.Context, _, _ string, seed uint64) ([]string, error) {
 		switch a := answers[min(int(seed), len(answers))-1].(type) {
 		case error:
@@ -63,12 +63,12 @@ func TestSearch(t *testing.T) {
 		look detector
 		want outcome
 	}{
-		{"found by the fourth run", finds(nil, errors.New("busy"), []string{"node 1 ended"}, []string{"node 1 ended", "stale"}), outcome{caught: true, seed: 4, finding: "stale"}},
-		{"accused of something else", finds([]string{"node 1 ended"}, nil), outcome{seed: 3, finding: "accused of something else: node 1 ended"}},
-		{"hidden", finds(nil, nil), outcome{seed: 3, finding: "all held"}},
-		{"too slow", finds(nil), outcome{seed: 2, finding: "no run ended in time"}},
-		{"nothing can be shown", finds(errors.New("broken")), outcome{seed: 1 + errorsMax, finding: "broken"}},
-		{"not run", finds(strace.ErrUnavailable), outcome{seed: 1, finding: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
+		{"found by the fourth run", fakeDetector(nil, errors.New("busy"), []string{"node 1 ended"}, []string{"node 1 ended", "stale"}), outcome{caught: true, seed: 4, finding: "stale"}},
+		{"accused of something else", fakeDetector([]string{"node 1 ended"}, nil), outcome{seed: 3, finding: "accused of something else: node 1 ended"}},
+		{"hidden", fakeDetector(nil, nil), outcome{seed: 3, finding: "all held"}},
+		{"too slow", fakeDetector(nil), outcome{seed: 2, finding: "no run ended in time"}},
+		{"nothing can be shown", fakeDetector(errors.New("broken")), outcome{seed: 1 + errorsMax, finding: "broken"}},
+		{"not run", fakeDetector(strace.ErrUnavailable), outcome{seed: 1, finding: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
 	} {
 		synctest.Test(t, func(t *testing.T) { // no time passes there while a run is checked
 			h, got := searcher{limit: time.Minute, seed: 1}, outcome{}
@@ -79,7 +79,8 @@ func TestSearch(t *testing.T) {
 	}
 }
 
-// What was not run is no success, a miss is worse, and so is a healthy binary that is accused.
+// A test that was not run is no success. A missed bug, or a healthy binary that fails, takes
+// precedence over that.
 func TestTheCodeSaysWhatCame(t *testing.T) {
 	caught, missed := outcome{caught: true, healthy: healthyPassed}, outcome{finding: "all held"}
 	accused, notRun := outcome{caught: true, healthy: "accused: stale"}, outcome{notRun: "no strace"}
@@ -124,7 +125,7 @@ func TestVerdict(t *testing.T) {
 	}
 }
 
-// Without strace the trace says so, and what to do.
+// Without strace, the error says that it is missing and how to install it.
 func TestTheTraceNeedsStrace(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	_, err := detectByStrace(t.Context(), os.DevNull, t.TempDir(), 1)

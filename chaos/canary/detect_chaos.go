@@ -48,5 +48,6 @@ func parseFindings(summary []byte, ended error) (findings []string, err error) {
 	case len(s.Unchecked) > 0:
 		return nil, fmt.Errorf("not checked: %s", s.Unchecked[0])
 	}
-	return nil, ended // a non-zero exit code is not a pass, even without findings
+	// A non-zero exit code is not a pass, even without findings.
+	return nil, ended
 }

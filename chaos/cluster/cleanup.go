@@ -19,7 +19,8 @@ const (
 	exitPollInterval = 10 * time.Millisecond
 )
 
-// cleanupManifest lists the resources that would be leaked if the harness died now.
+// cleanupManifest lists the processes, mounts and directories that would be leaked if the harness
+// died now. It is kept in a file, from which Sweep cleans up after such a run.
 type cleanupManifest struct {
 	Harness   processID   `json:"harness"`
 	Processes []processID `json:"processes"`
@@ -35,6 +36,7 @@ type processID struct {
 	Started string `json:"started"`
 }
 
+// mount is a tmpfs that the harness has mounted.
 type mount struct {
 	Dir string `json:"dir"`
 }
@@ -124,7 +126,8 @@ func (l *cleanupManifest) clean(dir string) (did []string, err error) {
 		if e := unmount(m.Dir); e == nil {
 			did = append(did, "unmounted "+m.Dir)
 		} else if !errors.Is(e, syscall.EINVAL) && !errors.Is(e, os.ErrNotExist) {
-			// Those two errors would only mean that the directory is not mounted.
+			// EINVAL and ErrNotExist are ignored, because they only mean that the directory is not
+			// mounted.
 			err = errors.Join(err, e)
 		}
 	}
@@ -140,9 +143,9 @@ func (l *cleanupManifest) clean(dir string) (did []string, err error) {
 	return did, err
 }
 
-// isGroupAlive reports whether any process of a node's process group is running. A start script
-// dies with the harness, but its children live on. They are recognized by harnessVariable, because
-// the ID of a dead group may have been reused by an unrelated one.
+// isGroupAlive reports whether any process of a node's process group is running. If a script starts
+// the node, the script dies with the harness, but its children keep running. They are recognized by
+// harnessVariable, because the ID of a dead group may have been reused by an unrelated group.
 func (l *cleanupManifest) isGroupAlive(leader processID) bool {
 	return leader.isAlive() || leader.PID > 1 && groupHasEnviron(leader.PID, l.Harness.environEntry())
 }

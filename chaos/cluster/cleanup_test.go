@@ -28,8 +28,8 @@ func sleeper(t *testing.T) *exec.Cmd {
 	return c
 }
 
-// runs creates a directory of runs, one of which has left a cleanup manifest.
-func runs(t *testing.T, l cleanupManifest) string {
+// writeRunDir creates a directory of runs, one of which has left a cleanup manifest.
+func writeRunDir(t *testing.T, l cleanupManifest) string {
 	dir := t.TempDir()
 	one := filepath.Join(dir, "one")
 	require.NoError(t, os.MkdirAll(filepath.Join(one, "data", "node-1"), 0o755))
@@ -39,8 +39,8 @@ func runs(t *testing.T, l cleanupManifest) string {
 	return dir
 }
 
-// ended is a process that is no more, as a mark of it would look.
-func ended(t *testing.T) processID {
+// exitedProcess returns the ID of a process that has exited.
+func exitedProcess(t *testing.T) processID {
 	c := exec.Command("sleep", "600")
 	require.NoError(t, c.Start())
 	m := newProcessID(c.Process.Pid)
@@ -54,7 +54,7 @@ func TestSweepEndsWhatAKilledRunLeft(t *testing.T) {
 	c := sleeper(t)
 	require.NoError(t, syscall.Kill(c.Process.Pid, syscall.SIGSTOP)) // a node that is paused
 	m := newProcessID(c.Process.Pid)
-	dir := runs(t, cleanupManifest{Harness: ended(t), Processes: []processID{m}})
+	dir := writeRunDir(t, cleanupManifest{Harness: exitedProcess(t), Processes: []processID{m}})
 	did, err := Sweep(dir)
 	require.NoError(t, err)
 	require.Len(t, did, 2)
@@ -66,12 +66,12 @@ func TestSweepEndsWhatAKilledRunLeft(t *testing.T) {
 	require.Empty(t, did)
 }
 
-// What a script has started outlives it.
+// A process that a start script has started outlives the script, and must be killed too.
 func TestSweepEndsWhatAScriptLeft(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux ends the script with its harness; run it there")
 	}
-	harness := ended(t)
+	harness := exitedProcess(t)
 	c := exec.Command("sh", "-c", "sleep 600 & echo; exec sleep 600")
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	c.Env = append(os.Environ(), harness.environEntry())
@@ -86,25 +86,25 @@ func TestSweepEndsWhatAScriptLeft(t *testing.T) {
 	require.NoError(t, c.Process.Kill())
 	_ = c.Wait() // it was killed
 
-	did, err := Sweep(runs(t, cleanupManifest{Harness: newProcessID(os.Getpid()), Processes: []processID{script}}))
+	did, err := Sweep(writeRunDir(t, cleanupManifest{Harness: newProcessID(os.Getpid()), Processes: []processID{script}}))
 	require.NoError(t, err)
 	require.Empty(t, did, "its harness runs")
 	stranger := harness
 	stranger.Started = "another time"
-	did, err = Sweep(runs(t, cleanupManifest{Harness: stranger, Processes: []processID{script}}))
+	did, err = Sweep(writeRunDir(t, cleanupManifest{Harness: stranger, Processes: []processID{script}}))
 	require.NoError(t, err)
 	require.Len(t, did, 1, "the number of the group belongs to another harness")
-	did, err = Sweep(runs(t, cleanupManifest{Harness: harness, Processes: []processID{script}}))
+	did, err = Sweep(writeRunDir(t, cleanupManifest{Harness: harness, Processes: []processID{script}}))
 	require.NoError(t, err)
 	require.Len(t, did, 2)
 	require.False(t, groupHasEnviron(group, harness.environEntry()))
 }
 
-// The number of a process that was noted may belong to another one by now.
+// A recorded PID may since have been reused by an unrelated process, which must not be killed.
 func TestSweepTouchesNoStranger(t *testing.T) {
 	c := sleeper(t)
 	stranger := processID{PID: c.Process.Pid, Started: "long ago"}
-	dir := runs(t, cleanupManifest{Harness: ended(t), Processes: []processID{stranger, {PID: 0}, {PID: 1}, {PID: -1}}})
+	dir := writeRunDir(t, cleanupManifest{Harness: exitedProcess(t), Processes: []processID{stranger, {PID: 0}, {PID: 1}, {PID: -1}}})
 	did, err := Sweep(dir)
 	require.NoError(t, err)
 	require.Len(t, did, 1)
@@ -114,7 +114,7 @@ func TestSweepTouchesNoStranger(t *testing.T) {
 func TestSweepLeavesARunThatGoesOn(t *testing.T) {
 	c := sleeper(t)
 	m := newProcessID(c.Process.Pid)
-	dir := runs(t, cleanupManifest{Harness: newProcessID(os.Getpid()), Processes: []processID{m}})
+	dir := writeRunDir(t, cleanupManifest{Harness: newProcessID(os.Getpid()), Processes: []processID{m}})
 	did, err := Sweep(dir)
 	require.NoError(t, err)
 	require.Empty(t, did)
@@ -125,14 +125,14 @@ func TestSweepLeavesARunThatGoesOn(t *testing.T) {
 // Only directories within the run's own are removed.
 func TestSweepRemovesNothingElse(t *testing.T) {
 	elsewhere := t.TempDir()
-	dir := runs(t, cleanupManifest{Harness: ended(t), Dirs: []string{elsewhere}})
+	dir := writeRunDir(t, cleanupManifest{Harness: exitedProcess(t), Dirs: []string{elsewhere}})
 	_, err := Sweep(dir)
 	require.NoError(t, err)
 	require.DirExists(t, elsewhere)
 }
 
 func TestSweepTellsOfANoteThatItCannotRead(t *testing.T) {
-	dir := runs(t, cleanupManifest{Harness: ended(t)})
+	dir := writeRunDir(t, cleanupManifest{Harness: exitedProcess(t)})
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "one", manifestName), []byte("{"), 0o644))
 	_, err := Sweep(dir)
 	require.ErrorContains(t, err, manifestName)

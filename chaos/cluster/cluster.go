@@ -68,7 +68,8 @@ type Cluster struct {
 	closed   bool
 }
 
-// node is the state of one slot. Its fields are guarded by Cluster.mu.
+// node is the state of one slot, a position in the cluster that outlasts the replacement of its
+// node. Its fields are guarded by Cluster.mu.
 type node struct {
 	place        driver.Place
 	process      *process.Process // nil before the first start
@@ -148,7 +149,7 @@ func (c *Cluster) proxyTargets() error {
 	return nil
 }
 
-// Foreign reports whether the nodes were started outside the harness.
+// Foreign reports whether the nodes were started outside the harness, and given as Options.Targets.
 func (c *Cluster) Foreign() bool { return len(c.o.Targets) > 0 }
 
 // Contained reports whether the nodes run in containers, which the harness can kill, pause, stop
@@ -279,7 +280,8 @@ func (c *Cluster) StartNode(slot int) error {
 	n := c.nodes[slot-1]
 	n.process, n.exitExpected, n.paused = p, false, false
 	n.starts++
-	c.exitMonitors.Go(func() { c.monitorExit(n, p) }) // under mu, so that it precedes Shut's Wait
+	// The goroutine is started under mu, so that this happens before Shut waits for it.
+	c.exitMonitors.Go(func() { c.monitorExit(n, p) })
 	err = c.saveManifest()
 	c.mu.Unlock()
 	return err
@@ -291,8 +293,8 @@ func (c *Cluster) isClosed() bool {
 	return c.closed
 }
 
-// refreshPlace returns a node's Place for its next start. A node that joined gets the current
-// members as its peers, because some may have been replaced in the meantime.
+// refreshPlace returns a node's Place for its next start. A node that joined the cluster later gets
+// the current members as its peers, because some may have been replaced in the meantime.
 func (c *Cluster) refreshPlace(slot int) driver.Place {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -318,9 +320,9 @@ func (c *Cluster) saveManifest() error {
 func (c *Cluster) monitorExit(n *node, p *process.Process) {
 	<-p.Ended()
 	c.mu.Lock()
-	asked := n.exitExpected || n.process != p || c.closed
+	expected := n.exitExpected || n.process != p || c.closed
 	c.mu.Unlock()
-	if !asked && c.o.Ended != nil {
+	if !expected && c.o.Ended != nil {
 		c.o.Ended(c, n.place.Slot, awaitEnding(p))
 	}
 }
@@ -598,8 +600,9 @@ func (c *Cluster) AllReady(all map[int]driver.State) bool {
 }
 
 // Shut stops all processes and closes the network, but keeps the data. Containers are left running.
-// Nodes are stopped gracefully only if the store claims Orderly, because other stores may wait a
-// long time for peers that are also stopping.
+// Nodes are stopped gracefully only if the driver claims an orderly shutdown
+// (driver.Claims.Orderly), because other stores may wait a long time for peers that are also
+// stopping.
 func (c *Cluster) Shut() error {
 	if c.Contained() {
 		return errors.Join(containers(c.o.Containers).ensureRunning(), c.links.Close())
@@ -620,7 +623,7 @@ func (c *Cluster) Shut() error {
 	}
 	stopping.Wait()
 	c.exitMonitors.Wait()
-	return c.links.Close() // idempotent
+	return c.links.Close() // a second Close does no harm
 }
 
 // Close calls Shut and removes the data and mounts that Start created. The logs and the run's other

@@ -79,7 +79,8 @@ func fillDisk(name string, leave int64) error {
 		if excess <= 0 {
 			return nil
 		}
-		// The node is writing concurrently, so the free space may have shrunk since Fstatfs.
+		// Retry after ENOSPC: the node is writing concurrently, so the free space may have shrunk
+		// since Fstatfs.
 		if err = unix.Fallocate(int(f.Fd()), 0, 0, excess); err != unix.ENOSPC {
 			break
 		}

@@ -20,8 +20,8 @@ func startTime(pid int) string {
 	return strings.TrimSpace(string(out))
 }
 
-// groupHasEnviron is not needed on these systems. A start script outlives the harness here, as its
-// children do, so the group's leader can be found.
+// groupHasEnviron returns false, because only Linux needs it. On other systems a start script
+// outlives the harness, as its children do, so the process group can be found by its leader.
 func groupHasEnviron(int, string) bool { return false }
 
 func limitFileSize(int, uint64) error { return driver.ErrUnsupported }

@@ -74,8 +74,9 @@ func batchOf(from client.WatchBatch) batch {
 	return b
 }
 
-// checkOrder verifies that the batch's events are in revision order, later than revision complete,
-// and not later than the batch's own revision.
+// checkOrder verifies that the batch's events are in revision order, and not later than the batch's
+// own revision. They must also be later than complete, the last revision that the watch has
+// delivered in full.
 func (b *batch) checkOrder(complete uint64) error {
 	if b.more { // only a revision above 1 MiB may be split, and no client here writes one
 		return fmt.Errorf("got revision %d split over several batches", b.revision+1)

@@ -12,7 +12,8 @@ import (
 )
 
 const (
-	// ttlMax is shorter than the long pauses of package faults, so those outlast every lease.
+	// ttlMin and ttlMax bound the TTL of the leases. ttlMax is shorter than a faults.LongPause, so
+	// that such a pause outlasts every lease.
 	ttlMin, ttlMax = time.Second, 4 * time.Second
 	// expirySlack is how long a lease may outlive its TTL.
 	expirySlack = time.Second
@@ -83,7 +84,8 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 			s.revoked = l.now()
 		}
 	} else if s.goneAt == 0 {
-		wait.For(ctx, s.sent+s.ttl-l.now()) // an earlier expiry shows in the change log
+		// Polling starts only when the TTL has passed. An earlier expiry shows in the change log.
+		wait.For(ctx, s.sent+s.ttl-l.now())
 	}
 	pollUntil(ctx, func() bool {
 		sent := l.now()

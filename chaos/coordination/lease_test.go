@@ -36,6 +36,6 @@ func TestALeaseEndsNeitherEarlyNorLate(t *testing.T) {
 		"no leader stays":        {lease: lease{lastSeen: 50000 * ms}, up: probes(250*ms, 250*ms)},
 	} {
 		c.ttl, c.sent, c.acked, c.prefix = 1600*ms, 10000*ms, 10100*ms, "p/"
-		finds(t, c.want, c.verify(map[string]deletion{"p/a": c.a, "p/b": c.b}, c.up), name)
+		requireFinding(t, c.want, c.verify(map[string]deletion{"p/a": c.a, "p/b": c.b}, c.up), name)
 	}
 }

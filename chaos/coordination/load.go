@@ -41,7 +41,7 @@ type Options struct {
 	EtcdAPI bool
 }
 
-// Load is the running watchers, lease holders and lock holders.
+// Load is the running workload of watchers, lease holders and lock holders.
 type Load struct {
 	o       Options
 	now     func() time.Duration
@@ -203,8 +203,9 @@ func (l *Load) stop() {
 	}
 }
 
-// Check runs all checkers, after Finish. It also returns the revisions at which writes of unknown
-// outcome took effect, in the form of linearizability.Options.Guess.
+// Check runs the checks of watches, leases and locks against h, the other clients' history. Call it
+// after Finish. It also returns the revisions at which writes of unknown outcome took effect, in
+// the form of linearizability.Options.Guess.
 func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	r := l.report
 	offset := uint64(0)

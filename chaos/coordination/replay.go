@@ -61,8 +61,8 @@ func newReplay(h *history.History, events []event, offset uint64) *replay {
 // unchanged.
 func (p *replay) nativeRevision(revision uint64) uint64 { return revision - min(revision, p.offset) }
 
-// newestObservedRevision returns the highest revision whose existence a result proves. For a read
-// at an old revision that may be only the requested revision.
+// newestObservedRevision returns the highest revision whose existence a result proves. A read at an
+// old revision may prove only the revision that it requested.
 func newestObservedRevision(o *history.Operation) uint64 {
 	if t := o.Transaction; t != nil && o.Outcome == history.Done && t.Failure == history.NoFailure && len(t.Compares) == 0 && len(t.Then) == 1 {
 		return max(o.Revision, uint64(t.Then[0].Revision))
@@ -169,7 +169,7 @@ func (p *replay) matchRevision(got []event) error {
 		return nil // leases and locks have their own checks
 	}
 	reported := at + p.offset
-	// Newest first: most writes take effect soon or never.
+	// Try the newest writes first, because most writes take effect soon or never.
 	for _, i := range slices.Backward(p.uncertain) {
 		o := &p.h.Operations[i]
 		switch {
@@ -216,8 +216,8 @@ func (p *replay) expectedEvents(o *history.Operation, at uint64) []event {
 	return p.stepEvents(nil, &history.Step{Kind: o.Kind, Key: o.Key, Value: o.Value.Data}, at)
 }
 
-// txnEvents appends the events of a transaction. The state before the transaction is sufficient:
-// comparisons see only that state, and no key is written twice.
+// txnEvents appends the events of a transaction. It needs only the state before the transaction,
+// because comparisons see only that state, and no key is written twice.
 func (p *replay) txnEvents(events []event, n *history.Nested, at uint64) []event {
 	steps := branch(n, !slices.ContainsFunc(n.Compares, func(c history.Compare) bool { return !p.evalCompare(c) }))
 	for i := range steps {

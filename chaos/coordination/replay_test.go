@@ -38,7 +38,7 @@ func TestTheLogMustBeWhatWasWritten(t *testing.T) {
 		"half a revision":    {[]event{a, b, own, deleteOf(a, 4)}, "missed the delete of b"},
 		"the last write":     {[]event{a, b, own}, "acknowledged at revision 4"},
 	} {
-		finds(t, c.want, newReplay(h, c.events, 0).run(true), name)
+		requireFinding(t, c.want, newReplay(h, c.events, 0).run(true), name)
 	}
 }
 
@@ -84,6 +84,6 @@ func TestResultsMustFitTheLog(t *testing.T) {
 	} {
 		p := newReplay(&history.History{Operations: c.operations}, c.events, 0)
 		require.NoError(t, p.run(true), name)
-		finds(t, c.want, p.checkResults(), name)
+		requireFinding(t, c.want, p.checkResults(), name)
 	}
 }

@@ -9,7 +9,8 @@ import (
 )
 
 const (
-	// probeKey never exists, so deleting it goes through the Raft log without creating a revision.
+	// probeKey is the key that probeLeaders deletes. It never exists, so the delete goes through
+	// the Raft log without creating a revision.
 	probeKey      = ownPrefix + "probe"
 	probeInterval = 250 * time.Millisecond
 	// batchTimeMax is the most by which one batch advances the store's clock for leases. See
@@ -23,8 +24,9 @@ type probe struct {
 	sent, acked time.Duration
 }
 
-// probeLeaders periodically writes through the leader. If the node is leader in the same term
-// before and after the write, the write belongs to that term.
+// probeLeaders periodically writes through the leader, and records each write as a probe. The
+// probes prove when the store's clock for leases was running; see uptime. If the node is leader in
+// the same term before and after the write, the write belongs to that term.
 func (l *Load) probeLeaders(c *client.Client) {
 	term := uint64(0) // in which the node was last seen as leader; 0 if it was not
 	for node := 0; wait.For(l.working, probeInterval); {
@@ -61,8 +63,8 @@ func uptimeOf(probes []probe) uptime {
 	return u
 }
 
-// between returns a lower bound on the time that the store counted through batches that were
-// proposed and committed between from and to.
+// between returns a lower bound on how far the store's clock for leases advanced between the times
+// from and to. It counts only batches that were proposed and committed in that period.
 func (u uptime) between(from, to time.Duration) (sum time.Duration) {
 	for _, run := range u {
 		for len(run) > 0 && run[0].sent < from {

@@ -19,7 +19,8 @@ const (
 	// watchTimeMax limits how long a watch runs before it is verified and discarded. Most watches
 	// experience a few faults in that time.
 	watchTimeMax = 20 * time.Second
-	// These limit how far before or after the current revision a watch starts.
+	// pastRevisionsMax and futureRevisionsMax limit how far before or after the current revision a
+	// watch starts.
 	pastRevisionsMax   = 10_000
 	futureRevisionsMax = 200
 )
@@ -114,7 +115,8 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 
 	ctx, cancel := context.WithCancel(l.running)
 	var timer sync.WaitGroup
-	// A stalled watch must not pass, so it is canceled only after it has caught up with the log.
+	// A stalled watch must not pass, so the watch is canceled only after it has caught up with the
+	// change log.
 	timer.Go(func() {
 		defer cancel()
 		select {

@@ -28,8 +28,8 @@ func logOf(t *testing.T, events ...event) *changeLog {
 	return log
 }
 
-// finds requires a violation with a text, or none if that is empty.
-func finds(t *testing.T, want string, err error, name string) {
+// requireFinding requires a violation with a text, or none if that is empty.
+func requireFinding(t *testing.T, want string, err error, name string) {
 	t.Helper()
 	if want == "" {
 		require.NoError(t, err, name)
@@ -72,7 +72,7 @@ func TestAWatcherMustDeliverItsPartOfTheLog(t *testing.T) {
 		"gives up":           {1, []batch{upTo(1, a)}, errors.New("broken"), "broken"},
 	} {
 		w := &watch{prefix: "k", previous: true, known: 2, since: one.since, batches: one.batches}
-		finds(t, one.want, w.verify(log, one.ended), name)
+		requireFinding(t, one.want, w.verify(log, one.ended), name)
 	}
 }
 

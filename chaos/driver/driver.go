@@ -52,8 +52,8 @@ type Founder struct {
 	Public Addresses
 }
 
-// Claims are the features and guarantees of a store. The workload uses only those features, and the
-// history is checked against those guarantees.
+// Claims are the features and guarantees that a store claims to have. The workload uses only those
+// features, and the history is checked against those guarantees.
 type Claims struct {
 	Store      string
 	Revisions  history.Revisions

@@ -123,7 +123,8 @@ func (j *Injector) pickNodes(count int) []int {
 }
 
 // execute injects a fault, holds it for its duration, and heals what it did to processes and disks.
-// It heals early if ctx is done. The default is a network fault with constant conditions.
+// It heals early if ctx is done. Kinds without a case of their own are network faults, whose link
+// conditions stay constant until the caller removes them.
 func (j *Injector) execute(ctx context.Context, i *Injected) error {
 	slot := i.slot()
 	switch i.Fault.Do {

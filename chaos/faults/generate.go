@@ -59,8 +59,8 @@ func Draw(s Shape) *Plan {
 	return p
 }
 
-// longRun is the length from which a run's quiet periods are long enough for every recovery. With
-// such periods a shorter run would not reach all kinds of faults.
+// longRun is the run length from which the pauses between faults are long enough for every
+// recovery. Shorter runs use shorter pauses, or they would not reach all kinds of faults.
 const longRun = 5 * 60 * second
 
 // quietPeriod returns a random time without faults, for between two faults.
@@ -161,9 +161,10 @@ func (g *generator) setParameters(f *Fault) {
 	case plan.DiskError:
 		f.Nth = 1
 	case ClockAhead, ClockBack:
-		// The downtime is short, so that leases from before the shift survive it.
+		// Keep the downtime short, so that leases that were granted before the shift are still
+		// alive after it.
 		f.For = g.duration(0, second)
-		// The largest shift exceeds 2^32 ms.
+		// The largest shift exceeds 2^32 ms, which would overflow a 32-bit count of milliseconds.
 		f.By = pick(g, 5*time.Second, time.Minute, time.Hour, 50*24*time.Hour)
 	case LongPause:
 		f.For = g.duration(5*second, 7*second)

@@ -9,8 +9,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// The kinds of faults that exist only for real processes, and not in the simulator. The comments
-// name the fields of Fault that apply, in addition to At and For.
+// The kinds of faults that this package defines, in addition to those of package plan. The
+// simulator also knows the names of Stop, Rolling, Wipe and Rot. The comments name the fields of
+// Fault that apply, in addition to At and For.
 const (
 	// Minority kills the largest minority of the nodes at once.
 	Minority plan.Kind = "crash-minority"
@@ -42,7 +43,8 @@ const (
 	ClockBack plan.Kind = "clock-back"
 	// LongPause pauses Node. Draw makes it last longer than the TTL of any lease.
 	LongPause plan.Kind = "long-pause"
-	// PauseAll pauses all nodes. Each sees all clocks jump ahead, and no other node has taken over.
+	// PauseAll pauses all nodes at once. When they resume, each sees its clocks jump ahead, and no
+	// other node has taken over.
 	PauseAll plan.Kind = "pause-all"
 )
 

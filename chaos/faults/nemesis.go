@@ -234,8 +234,9 @@ func (j *Injector) trackOverlap() func() bool {
 	}
 }
 
-// blameStoreIfNoOverlap turns err into a violation if no other fault overlapped. Otherwise it
-// returns err unchanged, and the fault counts as not run.
+// blameStoreIfNoOverlap turns err into a violation of the store's guarantees if no other fault
+// overlapped, as reported by alone, the result of trackOverlap. Otherwise it returns err unchanged,
+// and the fault counts as not run.
 func (j *Injector) blameStoreIfNoOverlap(ctx context.Context, alone func() bool, err error) error {
 	if ctx.Err() == nil && alone() {
 		return violationf("no other fault lasted, and yet %v", err)
@@ -277,7 +278,8 @@ func (j *Injector) resolveTarget(ctx context.Context, t plan.Target) int {
 	case t == plan.Leader && leader > 0:
 		return leader
 	case (t == plan.Follower || t == plan.Rising) && n > 1:
-		// From outside, the next leader cannot be identified in time.
+		// The target "rising" is treated as a random follower, because the harness cannot identify
+		// the next leader in time.
 		return 1 + (max(leader, 1)-1+1+j.randomBelow(n-1))%n
 	}
 	return 1 + j.randomBelow(n)

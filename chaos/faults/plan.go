@@ -146,7 +146,7 @@ func (f *Fault) validate(p *Plan) error {
 	return f.validateTarget(p)
 }
 
-// validateTarget checks the fault's target node. The simulator's spare nodes do not exist here.
+// validateTarget checks the fault's target node.
 func (f *Fault) validateTarget(p *Plan) error {
 	if n := f.Node.Node(); n < 0 || n > plan.NodesMax {
 		return fmt.Errorf("node %d", n)

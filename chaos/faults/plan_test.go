@@ -15,8 +15,8 @@ func shape(t *rapid.T) Shape {
 		For: plan.Duration(rapid.Int64Range(1, 90).Draw(t, "for")) * second}
 }
 
-// What is drawn is valid, is the same each time, ends in time, and says the same when it is read
-// back.
+// A generated plan is valid, depends only on its Shape, ends in time, and survives encoding and
+// decoding.
 func TestDrawnPlansRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := shape(t)
@@ -36,7 +36,7 @@ func TestDrawnPlansRoundTrip(t *testing.T) {
 	})
 }
 
-// Each kind comes before one comes twice.
+// Each kind of fault occurs once before any occurs twice.
 func TestEveryKindIsDealt(t *testing.T) {
 	p := Draw(Shape{Seed: 1, Nodes: 3, Clients: 4, Kinds: Kinds(), For: 600 * second})
 	met := map[plan.Kind]bool{}
@@ -49,7 +49,7 @@ func TestEveryKindIsDealt(t *testing.T) {
 	require.Empty(t, Draw(Shape{Seed: 1, Nodes: 3, For: 600 * second}).Faults)
 }
 
-// The simulator takes what it knows of a plan.
+// A plan converts to one for the simulator, with the faults that the simulator supports.
 func TestPlansForTheSimulator(t *testing.T) {
 	for seed := range uint64(10) {
 		p := Draw(Shape{Seed: seed, Nodes: 2 + int(seed%6), Clients: 8, Kinds: Kinds(), For: 60 * second})
@@ -66,7 +66,7 @@ func TestPlansForTheSimulator(t *testing.T) {
 	}
 }
 
-// And its plans are taken here, as they are.
+// The simulator's plans are accepted unchanged.
 func TestPlansOfTheSimulator(t *testing.T) {
 	for seed := range uint64(100) {
 		drawn, err := plan.Draw(seed, "standard")

@@ -84,9 +84,9 @@ func (j *Injector) pause(ctx context.Context, i *Injected) (err error) {
 	return nil
 }
 
-// stopNode stops a node gracefully. The node must exit in time, with code 0 if the store claims
-// Orderly; other stores may also die from the signal. stopNode first waits until the node responds,
-// because a newly started process has not yet installed its handler for SIGTERM.
+// stopNode stops a node gracefully. The node must exit in time, and with code 0 if the driver
+// claims an orderly shutdown; other stores may also die from the signal. stopNode first waits until
+// the node responds, because a newly started process has not yet installed its handler for SIGTERM.
 func (j *Injector) stopNode(ctx context.Context, slot int) error {
 	wait, cancel := context.WithTimeout(ctx, stopReadyTimeout)
 	defer cancel()
@@ -270,10 +270,12 @@ func (j *Injector) awaitExitOrReady(ctx context.Context, slot int) (ended bool, 
 	}
 }
 
-// injectDiskFault makes a node's writes fail. A node whose write fails may exit, but must not panic
-// or crash if the store claims Orderly. It is then restarted.
+// injectDiskFault makes a node's writes fail. A node whose write fails may exit, and is then
+// restarted. If the driver claims an orderly shutdown, the node must not panic or die from a
+// signal.
 func (j *Injector) injectDiskFault(ctx context.Context, i *Injected, slot int) error {
-	j.o.Cluster.Expect(slot, true) // first, since the node may exit while its disk is being filled
+	// The exit is allowed first, because the node may exit while its disk is being filled.
+	j.o.Cluster.Expect(slot, true)
 	heal, err := j.failWrites(i, slot)
 	if err != nil {
 		j.o.Cluster.Expect(slot, false)

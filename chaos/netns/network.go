@@ -90,8 +90,8 @@ func (n *Network) connect(node int, run func(func() error) error) error {
 	}
 	defer there.Close()
 	router, own := fmt.Sprintf("198.18.%d.1", node), address(node)
-	// Segmentation offload is disabled, so that a drop loses one packet instead of a batch of 64
-	// KiB.
+	// Segmentation offload is disabled below (gso_max_segs 1), so that a drop loses one packet
+	// instead of a batch of up to 64 KiB.
 	err = n.router.Run(func() error {
 		return runTool(fmt.Sprintf("link add %[1]s type veth peer name eth0 netns /proc/%[2]d/fd/%[3]d\naddr add %[4]s/24 dev %[1]s\nlink set %[1]s up\n",
 			routerInterface(node), os.Getpid(), there.Fd(), router), "ip", "-batch", "-")

@@ -17,10 +17,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// missing says why there is no namespace to test in.
+// missing explains why the tests cannot get a network namespace, or is nil.
 var missing error
 
-// TestMain has the tests begin again in a network namespace of their own, where there can be one.
+// TestMain re-executes the tests in their own network namespace, if that is possible.
 func TestMain(m *testing.M) {
 	missing = Enter()
 	os.Exit(m.Run())
@@ -85,7 +85,7 @@ func (r *fixture) send(c net.Conn, text string) {
 	require.NoError(r.t, err)
 }
 
-// expectReceive reads as much as a text, within a time.
+// expectReceive reads as many bytes as the text has, within a time limit.
 func expectReceive(c net.Conn, text string, limit time.Duration) error {
 	_ = c.SetReadDeadline(time.Now().Add(limit)) // fails only where the read does
 	got := make([]byte, len(text))
@@ -110,8 +110,8 @@ func isTimeout(err error) bool {
 
 const moment = 300 * time.Millisecond
 
-// Nothing passes a cut in its direction, and what was said meanwhile arrives afterwards: the
-// connection survives.
+// No data passes a cut in its direction. The connection survives, and the data that was sent
+// meanwhile arrives afterwards.
 func TestAConnectionSurvivesACut(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)
@@ -142,7 +142,7 @@ func TestRefusedConnectionsAreReset(t *testing.T) {
 	r.pair(1)
 }
 
-// Who was connected to is reset; the other side learns it when it says something after the end.
+// The accepting side is reset. The connecting side learns of that when it sends after the fault.
 func TestHalfOpenConnections(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)
@@ -202,7 +202,7 @@ func TestTheEndIsToldLate(t *testing.T) {
 	require.ErrorIs(t, expectReceive(far, "x", testTimeout), io.EOF)
 }
 
-// can skips where the kernel lacks something.
+// can skips the test if the kernel does not support the condition.
 func (r *fixture) can(c network.Condition) {
 	if err := r.network.Can(c); err != nil {
 		r.t.Skip(err)
@@ -239,8 +239,8 @@ func TestPacketsAreDelayed(t *testing.T) {
 	require.GreaterOrEqual(t, time.Since(began), moment)
 }
 
-// Peers of a machine that lost power hear nothing, and are reset once it is back; its clocks count
-// from its start.
+// The peers of a machine that lost power are not notified, and are reset once it is back. Its
+// clocks then count from its restart.
 func TestAMachineStartsAgain(t *testing.T) {
 	r := start(t)
 	near, far := r.pair(1)

@@ -57,8 +57,8 @@ func (c *connection) run(target string) {
 }
 
 // awaitAdmission waits until both directions allow a new connection, and returns false if the
-// connection must be reset. One that was opened during HalfOpen is reset when that fault heals, so
-// its client must reconnect.
+// connection must be reset. A connection that was opened during a HalfOpen fault is reset when the
+// fault heals, so its client must reconnect.
 func (c *connection) awaitAdmission() bool {
 	wasHalfOpen := false
 	for {
@@ -120,8 +120,8 @@ func (c *connection) enforceCondition(g *gate) {
 			c.reset()
 		case now.HalfOpen && g == c.up && !halved:
 			halved = true
-			// The flag is set first, because the other direction may see the reset before its own
-			// condition changes.
+			// Set halfOpen before the abort, because the other direction may see the reset before
+			// its own condition changes.
 			c.halfOpen.Store(true)
 			abort(c.server)
 		case !now.Cut && c.lostData.Load() && c.isUncut():

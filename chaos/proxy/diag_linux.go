@@ -29,7 +29,7 @@ type diagResponse struct {
 // diagInode returns the socket inode of the IPv4 TCP connection with the given addresses. It
 // returns 0 if there is none, or if the kernel lacks sock_diag.
 func diagInode(local, remote netip.AddrPort) uint32 {
-	// All ones match any state and any cookie.
+	// A value with all bits set matches any state and any cookie.
 	q := diagRequest{Family: unix.AF_INET, Protocol: unix.IPPROTO_TCP, States: ^uint32(0), Cookie: ^uint64(0)}
 	q.Header = unix.NlMsghdr{Len: uint32(binary.Size(q)), Type: unix.SOCK_DIAG_BY_FAMILY, Flags: unix.NLM_F_REQUEST}
 	binary.BigEndian.PutUint16(q.SourcePort[:], local.Port())
@@ -48,7 +48,7 @@ func diagInode(local, remote netip.AddrPort) uint32 {
 	}
 	var r diagResponse
 	response := make([]byte, binary.Size(r))
-	// The kernel queues the response during the write.
+	// The non-blocking read finds the response, because the kernel queues it during the write.
 	if n, _ := unix.Read(fd, response); n != len(response) {
 		return 0
 	}

@@ -41,8 +41,8 @@ func Owner(local, remote net.Addr, pids []int) int {
 var diagWorks atomic.Bool
 
 // inodeOf returns the socket inode of a connection. It reads /proc/net/tcp only if sock_diag is
-// unavailable, because that costs about 10 ms of CPU. On a busy machine, nodes would then time out
-// and reconnect faster than they are identified, and never connect.
+// unavailable, because that read costs about 10 ms of CPU. At that cost, nodes on a busy machine
+// time out and reconnect faster than the proxy identifies them, and never connect.
 func inodeOf(local, remote net.Addr) (string, bool) {
 	from, _ := netip.ParseAddrPort(local.String()) // an invalid address matches no socket
 	to, _ := netip.ParseAddrPort(remote.String())

@@ -55,7 +55,7 @@ func (r *fixture) dial() *endpoint {
 	return r.end(c)
 }
 
-// expectRefused connects, and is reset, be it at once or a moment later.
+// expectRefused connects, and requires a reset, at once or shortly afterwards.
 func (r *fixture) expectRefused() {
 	c, err := net.Dial("tcp", r.address)
 	if err != nil {
@@ -73,7 +73,7 @@ func (r *fixture) accept() *endpoint {
 	return r.end(c)
 }
 
-// expectNoConnection says that no connection has arrived.
+// expectNoConnection requires that no connection has arrived at the server.
 func (r *fixture) expectNoConnection() {
 	require.NoError(r.t, r.server.(*net.TCPListener).SetDeadline(time.Now().Add(50*time.Millisecond)))
 	_, err := r.server.Accept()
@@ -116,8 +116,8 @@ func (e *endpoint) expect(text string) {
 	require.Equal(e.t, text, strings.TrimSpace(line))
 }
 
-// expectNothing looks for a moment: what may not arrive could only be missed here, never be made
-// up.
+// expectNothing requires that no data arrives for a short time. A slow machine can make it miss a
+// violation, but never report a false one.
 func (e *endpoint) expectNothing() {
 	e.t.Helper()
 	require.NoError(e.t, e.SetReadDeadline(time.Now().Add(50*time.Millisecond)))
@@ -136,7 +136,7 @@ func (e *endpoint) expectClose(want error) {
 	require.ErrorIs(e.t, err, want)
 }
 
-// expectLoss waits until what was said into a cut has met it.
+// expectLoss waits until the proxy has dropped data that was sent over a cut link.
 func (r *fixture) expectLoss() {
 	p := r.network.proxies[0]
 	require.Eventually(r.t, func() bool {
@@ -198,7 +198,7 @@ func TestACutLosesWhatWasUnderWay(t *testing.T) {
 	r.accept().expect("waits")
 }
 
-// A connection that had nothing to say notices nothing.
+// A connection that sent nothing during a cut is not affected.
 func TestACutLeavesSilentConnections(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()
@@ -290,7 +290,7 @@ func TestAHalfOpenConnectionIsKeptByItsFirstDirectionAlone(t *testing.T) {
 	client.expectClose(syscall.ECONNRESET)
 }
 
-// These only bound from below: nothing arrives early.
+// The test checks only lower bounds: no data arrives early.
 func TestSlowLinks(t *testing.T) {
 	r := start(t)
 	client, server := r.pair()

@@ -13,8 +13,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// crowded is a run of which ever more faults overlap, the last one until its very end.
-func crowded(n int) *run.Result {
+// resultWithManyFaults returns a run in which more and more faults overlap. The last fault lasts
+// until the end of the run.
+func resultWithManyFaults(n int) *run.Result {
 	r := result(400)
 	r.Faults = nil
 	for i := range n {
@@ -37,11 +38,11 @@ func TestPageInABrowser(t *testing.T) {
 		name, verdict string
 		result        *run.Result
 	}{
-		{"passed", "Passed", result(400)}, {"failed", "Failed", failed}, {"unchecked", "Not checked", unchecked}, {"crowded", "Passed", crowded(14)},
+		{"passed", "Passed", result(400)}, {"failed", "Failed", failed}, {"unchecked", "Not checked", unchecked}, {"crowded", "Passed", resultWithManyFaults(14)},
 	} {
 		for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 390, Height: 800}, {Width: 390, Height: 800, Dark: true}} {
 			t.Run(x.name+" "+s.String(), func(t *testing.T) {
-				b.Open(t, []byte(written(t, x.result)), s, "")
+				b.Open(t, []byte(renderHTML(t, x.result)), s, "")
 				require.Equal(t, x.verdict, b.Text(`document.querySelector("h1").textContent`))
 				b.IsOnFirstScreen("h1")
 				b.IsOnFirstScreen(".icon")

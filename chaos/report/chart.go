@@ -67,8 +67,8 @@ func (d *drawing) gridLine(y float64, label string) {
 	d.Text("", chartLeft-6, y+4, "end", label)
 }
 
-// buckets returns the buckets within the duration of the load. Later ones would look like a drop in
-// throughput.
+// buckets returns the timeline's buckets within the duration of the workload. Later buckets would
+// look like a drop in throughput.
 func (d *drawing) buckets() []workload.Bucket {
 	all := d.r.Load.Buckets
 	return all[:min(len(all), int(d.length/workload.Step))]

@@ -36,7 +36,7 @@ func result(buckets int) *run.Result {
 	return r
 }
 
-func written(t *testing.T, r *run.Result) string {
+func renderHTML(t *testing.T, r *run.Result) string {
 	var b bytes.Buffer
 	require.NoError(t, HTML(&b, r))
 	return b.String()
@@ -45,7 +45,7 @@ func written(t *testing.T, r *run.Result) string {
 func TestThePageTellsWhatHappened(t *testing.T) {
 	r := result(40)
 	r.Failures = []string{"key <k> was lost"}
-	text := written(t, r)
+	text := renderHTML(t, r)
 	for _, want := range []string{"Failed", "key &lt;k&gt; was lost", "crash leader", "321ms", "not run: no disk", "n2 leads", "2s without an acknowledged write",
 		"1,234", "seed 17", "lockstep, revisions, conditional writes, stale reads, exactly-once writes", "node-1.log", "&lt;script&gt;alert(1)", "lockstep chaos --plan &lt;p&gt;"} {
 		require.Contains(t, text, want)
@@ -57,17 +57,17 @@ func TestThePageTellsWhatHappened(t *testing.T) {
 func TestOneFaultIsSingular(t *testing.T) {
 	r := result(4)
 	r.Faults = r.Faults[:1]
-	require.Contains(t, written(t, r), "4 clients on 3 nodes, under 1 fault.")
+	require.Contains(t, renderHTML(t, r), "4 clients on 3 nodes, under 1 fault.")
 }
 
 func TestEachVerdictHasItsLook(t *testing.T) {
-	require.Contains(t, written(t, result(4)), `data-standing="good"`)
+	require.Contains(t, renderHTML(t, result(4)), `data-standing="good"`)
 	r := result(4)
 	r.Unchecked = []string{"the history is empty"}
-	require.Contains(t, written(t, r), `data-standing="open"`)
+	require.Contains(t, renderHTML(t, r), `data-standing="open"`)
 }
 
-// The drawing is well formed, bounded, and is there for a run without anything, too.
+// The chart is well-formed and of bounded size, also for a run without operations or faults.
 func TestTheChart(t *testing.T) {
 	for _, buckets := range []int{0, 1, 40, 7200} {
 		text := string(timeline(result(buckets)))
@@ -84,6 +84,6 @@ func TestTheChart(t *testing.T) {
 		require.NotContains(t, text, "Inf")
 	}
 	require.NotPanics(t, func() {
-		written(t, &run.Result{Options: run.Options{Driver: native.New("", "", nil), Plan: &faults.Plan{}}})
+		renderHTML(t, &run.Result{Options: run.Options{Driver: native.New("", "", nil), Plan: &faults.Plan{}}})
 	})
 }

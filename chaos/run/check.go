@@ -190,7 +190,9 @@ func countContended(h *history.History) int {
 				count++
 			}
 			if o.Return == history.Forever {
-				continue // it would mask all later operations as the latest
+				// Skip an operation that never returned: as the latest one it would mask all later
+				// operations.
+				continue
 			}
 			if last == nil || o.Return > last.Return {
 				last = o

@@ -13,13 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// analyzed returns the result of checking a history, as for a run with one node.
-func analyzed(t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder)) *Result {
-	return analyzedAs(t, p, injected, record, func(whole []byte) []byte { return whole })
+// analyzeHistory returns the result of checking a history, as for a run with one node.
+func analyzeHistory(t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder)) *Result {
+	return analyzeHistoryAs(t, p, injected, record, func(whole []byte) []byte { return whole })
 }
 
-// analyzedAs modifies the history file before it is checked.
-func analyzedAs(t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder), change func([]byte) []byte) *Result {
+// analyzeHistoryAs modifies the history file before it is checked.
+func analyzeHistoryAs(t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder), change func([]byte) []byte) *Result {
 	dir := t.TempDir()
 	f, err := os.Create(filepath.Join(dir, HistoryName))
 	require.NoError(t, err)
@@ -50,7 +50,7 @@ func contend(rec *linearizability.Recorder) {
 }
 
 func TestAHistoryThatShowsSomethingPasses(t *testing.T) {
-	r := analyzed(t, &faults.Plan{}, nil, contend)
+	r := analyzeHistory(t, &faults.Plan{}, nil, contend)
 	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
 	require.Equal(t, 1, r.Contended)
 }
@@ -77,21 +77,21 @@ func TestWhatShowsNothingIsNotChecked(t *testing.T) {
 		}},
 		"none of the 1 faults was carried out": {one, []*faults.Injected{{Fault: one.Faults[0], NotRun: "real processes can't suffer it"}}, contend},
 	} {
-		r := analyzed(t, c.p, c.injected, c.record)
+		r := analyzeHistory(t, c.p, c.injected, c.record)
 		require.Equal(t, NotChecked, r.Verdict(), want)
 		require.Contains(t, r.Unchecked, want)
 	}
 }
 
-// A history whose last line was not written to its end is that of a harness that died.
+// A history with an incomplete last line comes from a harness that died.
 func TestAHistoryThatIsCutShortIsNotChecked(t *testing.T) {
-	r := analyzedAs(t, &faults.Plan{}, nil, contend, func(whole []byte) []byte { return whole[:len(whole)-3] })
+	r := analyzeHistoryAs(t, &faults.Plan{}, nil, contend, func(whole []byte) []byte { return whole[:len(whole)-3] })
 	require.Equal(t, NotChecked, r.Verdict())
 	require.Contains(t, r.Unchecked, "the history is cut short")
 }
 
 func TestAViolationFails(t *testing.T) {
-	r := analyzed(t, &faults.Plan{}, nil, func(rec *linearizability.Recorder) {
+	r := analyzeHistory(t, &faults.Plan{}, nil, func(rec *linearizability.Recorder) {
 		contend(rec)
 		c := rec.Invoke(history.Operation{Client: 1, Kind: history.Get, Key: "k"})
 		_ = rec.Return(c, history.Operation{Outcome: history.Done, Observed: history.Of("nobody wrote this")})
@@ -100,7 +100,7 @@ func TestAViolationFails(t *testing.T) {
 	require.Contains(t, r.Failures[0], "on key k")
 }
 
-// A failure counts before what was not checked.
+// A failure takes precedence over an inconclusive check.
 func TestAFailureCountsFirst(t *testing.T) {
 	require.Equal(t, Failed, (&Result{Failures: []string{"x"}, Unchecked: []string{"y"}}).Verdict())
 	require.Equal(t, NotChecked, (&Result{Unchecked: []string{"y"}}).Verdict())

@@ -34,7 +34,8 @@ type leakDetector struct {
 	bySlot   map[int]*processSamples
 	peak     map[int]map[string]float64 // by slot and metric, over all of the slot's processes
 	findings []string                   // one sentence per leak
-	Judged   int                        // number of processes that ran long enough to be checked
+	// number of processes that ran long enough to be checked
+	checkedCount int
 }
 
 // processSamples holds the samples of one process of a node.
@@ -82,7 +83,7 @@ func (l *leakDetector) checkProcess(slot int) {
 	if quarter == 0 || proc.at[len(proc.at)-1]-proc.at[warm] < leakWindowMin {
 		return
 	}
-	l.Judged++
+	l.checkedCount++
 	for _, m := range leakMetrics {
 		values := proc.values[m.series]
 		first, last := median(values[warm:warm+quarter]), median(values[len(values)-quarter:])

@@ -26,16 +26,16 @@ func feedSamples(memory func(second int) float64, restartAt int) *leakDetector {
 func TestGrowthWithinALifeIsALeak(t *testing.T) {
 	growing := func(second int) float64 { return float64(second) * (4 << 20) }
 	l := feedSamples(growing, 0)
-	require.Equal(t, 1, l.Judged)
+	require.Equal(t, 1, l.checkedCount)
 	require.Len(t, l.findings, 1)
 	require.Contains(t, l.findings[0], "bytes of memory")
 	require.Equal(t, float64(119*(4<<20)), l.peak[1]["process_resident_memory_bytes"])
 
 	l = feedSamples(func(int) float64 { return 200 << 20 }, 0)
-	require.Equal(t, 1, l.Judged)
+	require.Equal(t, 1, l.checkedCount)
 	require.Empty(t, l.findings, "much, but not more and more")
 
 	l = feedSamples(growing, 55)
-	require.Zero(t, l.Judged, "no process lived long enough to tell")
+	require.Zero(t, l.checkedCount, "no process lived long enough to tell")
 	require.Empty(t, l.findings)
 }

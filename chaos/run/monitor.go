@@ -117,7 +117,7 @@ func (r *run) scrapeMetrics(ctx context.Context, slot int) map[string]float64 {
 // nodes.
 func keepRetained(nodes map[int]map[string]float64) map[int]map[string]float64 {
 	for slot, values := range nodes {
-		// A new map, because a Go map keeps its memory when entries are deleted.
+		// Copy into a new map, because a Go map keeps its memory when entries are deleted.
 		nodes[slot] = map[string]float64{}
 		for _, name := range retainedMetrics {
 			if v, ok := values[name]; ok {
@@ -162,7 +162,7 @@ func (r *run) checkLeaks(ctx context.Context, before map[int]map[string]float64)
 	for _, grown := range r.leakDetector.findings {
 		r.fail("%s", grown)
 	}
-	r.result.LivesJudged = r.leakDetector.Judged
+	r.result.LivesJudged = r.leakDetector.checkedCount
 	wait.For(ctx, idleTime)
 	after := keepRetained(r.scrapeAll(ctx))
 	for slot := 1; slot <= r.cluster.Nodes(); slot++ {

@@ -16,15 +16,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// namespaced is the whole command, since it begins again in a network namespace: faults of a plan,
-// in the kernel's own network.
-type namespaced struct {
+// namespacedRun is a process of the chaos command that injects a plan's faults in the kernel's
+// network. It needs its own process, because the command re-executes itself in a network namespace.
+type namespacedRun struct {
 	*exec.Cmd
 	out, errs bytes.Buffer
 	dir       string
 }
 
-func inNamespaces(t *testing.T, p *faults.Plan) *namespaced {
+func inNamespaces(t *testing.T, p *faults.Plan) *namespacedRun {
 	if testing.Short() {
 		t.Skip("it runs a cluster of real processes: left out by -short")
 	}
@@ -35,22 +35,22 @@ func inNamespaces(t *testing.T, p *faults.Plan) *namespaced {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "plan.yaml")
 	require.NoError(t, os.WriteFile(file, text, 0o644))
-	n := &namespaced{dir: dir}
+	n := &namespacedRun{dir: dir}
 	n.Cmd = exec.Command(b, "chaos", "--network", "namespaces", "--plan", file, "--out", dir, "--json", "--clients", "24", "--rate", "400")
 	n.Stdout, n.Stderr = &n.out, &n.errs
 	return n
 }
 
-// skipIfImpossible leaves the test out where the system has no such network, with the reason that
-// the command gave.
-func (n *namespaced) skipIfImpossible(t *testing.T) {
+// skipIfImpossible skips the test, with the command's reason, if the system has no network
+// namespaces.
+func (n *namespacedRun) skipIfImpossible(t *testing.T) {
 	if n.ProcessState != nil && n.ProcessState.ExitCode() == 64 && strings.Contains(n.errs.String(), "network namespaces need") {
 		t.Skip(strings.TrimSpace(n.errs.String()))
 	}
 }
 
 func TestARunInNetworkNamespaces(t *testing.T) {
-	n := inNamespaces(t, list(15*time.Second, faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}}, faults.Fault{Fault: plan.Fault{Do: plan.Isolate, Node: plan.Leader}},
+	n := inNamespaces(t, planOf(15*time.Second, faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}}, faults.Fault{Fault: plan.Fault{Do: plan.Isolate, Node: plan.Leader}},
 		faults.Fault{Fault: plan.Fault{Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, How: faults.Refuse}, faults.Fault{Fault: plan.Fault{Do: plan.Lose, PPM: 50_000}},
 		faults.Fault{Fault: plan.Fault{Do: faults.Reset, Node: plan.Any, Period: plan.Duration(300 * time.Millisecond)}}))
 	err := n.Run()
@@ -68,8 +68,8 @@ func TestARunInNetworkNamespaces(t *testing.T) {
 	}
 }
 
-// networks are the network namespaces that a process's threads are in, as the kernel names them; of
-// all processes for "[0-9]*".
+// networks returns the kernel's names of the network namespaces of a process's threads. The pid
+// "[0-9]*" selects all processes.
 func networks(t *testing.T, pid string) map[string]bool {
 	links, err := filepath.Glob("/proc/" + pid + "/task/[0-9]*/ns/net")
 	require.NoError(t, err)
@@ -83,7 +83,7 @@ func networks(t *testing.T, pid string) map[string]bool {
 }
 
 // started returns the processes of all nodes, once they run.
-func (n *namespaced) started() (pids []string) {
+func (n *namespacedRun) started() (pids []string) {
 	files, _ := filepath.Glob(filepath.Join(n.dir, "*", "running.json")) // the pattern is in order
 	for _, f := range files {
 		var noted struct{ Processes []struct{ PID int } }
@@ -99,7 +99,7 @@ func (n *namespaced) started() (pids []string) {
 
 // However the harness dies, no node outlives it, and nothing keeps a namespace.
 func TestAKilledRunLeavesNoNamespace(t *testing.T) {
-	n := inNamespaces(t, list(time.Minute, faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}}))
+	n := inNamespaces(t, planOf(time.Minute, faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}}))
 	require.NoError(t, n.Start())
 	ended := make(chan struct{})
 	go func() { defer close(ended); _ = n.Wait() }() // it is killed, or says why it can't run

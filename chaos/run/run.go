@@ -239,8 +239,8 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	return nil
 }
 
-// keyPrefix returns a unique key prefix for a cluster that was already running. It may hold data,
-// and the checker assumes that all keys are initially absent.
+// keyPrefix returns a unique key prefix if the cluster was already running, and otherwise "". Such
+// a cluster may hold data, and the checker assumes that all keys are initially absent.
 func (r *run) keyPrefix() string {
 	if !r.cluster.Foreign() {
 		return ""

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// clockSlack, in microseconds, allows for strace rounding both the start and the duration of a
-// call.
+// clockSlack is the tolerance, in microseconds, for comparing times in the traces. strace rounds
+// both the start and the duration of a call.
 const clockSlack = 2
 
 // checkDurability verifies that a majority had synced each write before it was acknowledged. The

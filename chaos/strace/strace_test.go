@@ -26,8 +26,8 @@ func TestAcknowledgedMeansSyncedOnAQuorum(t *testing.T) {
 	require.Empty(t, finding)
 }
 
-// parsed is the trace of some lines.
-func parsed(t *testing.T, lines ...string) trace {
+// parseTrace returns the trace with the given lines.
+func parseTrace(t *testing.T, lines ...string) trace {
 	tr := trace{writes: map[string][]systemCall{}}
 	for _, line := range lines {
 		c, ok := parseCall(line)
@@ -37,8 +37,8 @@ func parsed(t *testing.T, lines ...string) trace {
 	return tr
 }
 
-// The judgment must be able to fail: a sync that began before the write had ended, of another file,
-// or that failed does not count.
+// The check must be able to fail. A sync does not count if it began before the write had ended, is
+// of another file, or failed.
 func TestSynced(t *testing.T) {
 	for _, c := range []struct {
 		name string
@@ -50,18 +50,18 @@ func TestSynced(t *testing.T) {
 		{"another file", "100.000200 fdatasync(8) = 0 <0.000050>", 0},
 		{"failed", "100.000200 fdatasync(9) = -1 EIO (Input/output error) <0.000050>", 0},
 	} {
-		tr := parsed(t, `100.000100 pwrite64(9, "..traced-key-0001..", 64, 4096) = 64 <0.000050>`, c.sync)
+		tr := parseTrace(t, `100.000100 pwrite64(9, "..traced-key-0001..", 64, 4096) = 64 <0.000050>`, c.sync)
 		require.Equal(t, c.want, tr.durableAt("traced-key-0001"), c.name)
 	}
 }
 
 func TestOneWriteHoldsSeveralEntries(t *testing.T) {
-	tr := parsed(t, `100.000100 pwrite64(9, "..traced-key-0001..traced-key-0002..", 128, 4096) = 128 <0.000050>`, "100.000200 fdatasync(9) = 0 <0.000050>")
+	tr := parseTrace(t, `100.000100 pwrite64(9, "..traced-key-0001..traced-key-0002..", 128, 4096) = 128 <0.000050>`, "100.000200 fdatasync(9) = 0 <0.000050>")
 	require.Equal(t, []int64{100_000250, 100_000250, 0}, []int64{tr.durableAt(key(1)), tr.durableAt(key(2)), tr.durableAt(key(3))})
 }
 
-// lines are a node's for all keys; each is answered at 500 µs of a second of its own, if the node
-// leads.
+// lines returns a node's trace lines for all keys. Each key has its own second, and a leader
+// responds 500 µs into it.
 func lines(leads bool, sync string) []string {
 	var all []string
 	for k := range keys {
@@ -85,7 +85,7 @@ func TestJudge(t *testing.T) {
 		{early, late, late, "than 1 of 3 nodes"},
 		{"", "", "", "than 0 of 3 nodes"},
 	} {
-		finding, err := checkDurability([]trace{parsed(t, lines(true, c.leader)...), parsed(t, lines(false, c.second)...), parsed(t, lines(false, c.third)...)})
+		finding, err := checkDurability([]trace{parseTrace(t, lines(true, c.leader)...), parseTrace(t, lines(false, c.second)...), parseTrace(t, lines(false, c.third)...)})
 		require.NoError(t, err)
 		if c.want == "" {
 			require.Empty(t, finding)
@@ -93,6 +93,6 @@ func TestJudge(t *testing.T) {
 			require.True(t, strings.Contains(finding, c.want), finding)
 		}
 	}
-	_, err := checkDurability([]trace{parsed(t, lines(false, early)...)})
+	_, err := checkDurability([]trace{parseTrace(t, lines(false, early)...)})
 	require.ErrorContains(t, err, "no conclusion is possible")
 }

@@ -24,7 +24,7 @@ var available = sync.OnceValue(func() error {
 		if _, err := Shift(time.Hour); err != nil {
 			return err
 		}
-		// After an error, the comparison below fails.
+		// The error is ignored, because an empty result fails the comparison below.
 		own, _ := os.Readlink("/proc/thread-self/ns/time_for_children")
 		child, err := exec.Command("readlink", "-n", "/proc/self/ns/time").Output()
 		if err == nil && string(child) != own {

@@ -203,7 +203,8 @@ func (t *Timeline) LastWrite() time.Duration {
 	return t.lastWrite
 }
 
-// Since returns the sum of the given number of latest full buckets, and their total duration.
+// Since returns the sum of the given number of latest full buckets, and the duration of that many
+// buckets.
 func (t *Timeline) Since(buckets int) (sum Bucket, over time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -31,7 +31,7 @@ func TestOperationsAreDrawnFromTheSeed(t *testing.T) {
 	require.Len(t, keys, 55)
 }
 
-// A store is asked for nothing that it does not claim.
+// The workload uses no feature that the store does not claim.
 func TestClaimsAreKeptTo(t *testing.T) {
 	d := newGenerator(1, 1, 3, 5, 50, driver.Claims{})
 	for range 2000 {
@@ -75,7 +75,8 @@ func TestQuantiles(t *testing.T) {
 	require.Greater(t, l.Quantile(1), time.Minute)
 }
 
-// A window without an acknowledged write ends with the next one, whatever was read meanwhile.
+// A period without an acknowledged write ends only with the next write. Successful reads do not end
+// it.
 func TestGaps(t *testing.T) {
 	line := NewTimeline()
 	line.started = true

@@ -18,7 +18,8 @@ import (
 )
 
 const (
-	// requestTimeout bounds an operation. The harness times out earlier.
+	// requestTimeout bounds an operation. It is only a backstop, because the harness times out
+	// earlier.
 	requestTimeout = 5 * time.Second
 	// inFlightMax limits the concurrent operations. Further requests wait in the pipe.
 	inFlightMax = 256

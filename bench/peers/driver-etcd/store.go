@@ -74,7 +74,7 @@ func outcomeOf(err error) string {
 	if errors.As(err, &known) {
 		code = known.Code()
 	}
-	// This is gRPC's message when it has no connection.
+	// "Error while dialing" is gRPC's message for a request that had no connection.
 	neverSent := strings.Contains(err.Error(), "Error while dialing")
 	if neverSent || code == codes.InvalidArgument || code == codes.ResourceExhausted {
 		return "refused"

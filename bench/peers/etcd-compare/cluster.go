@@ -41,7 +41,8 @@ type node struct {
 func withPair(ctx context.Context, o *options, nodes int, use func(clusterPair) error) error {
 	parent, etcdNodes, etcdFlags := "", 1, []string{"--unsafe-no-fsync", "--watch-progress-notify-interval", "1s"}
 	if o.only == "speed" {
-		// The temporary directory may be a tmpfs, without real fsyncs.
+		// The benchmark uses the current directory, because the temporary directory may be a tmpfs,
+		// without real fsyncs.
 		parent, etcdNodes, etcdFlags = ".", nodes, nil
 	}
 	dir, err := os.MkdirTemp(parent, "etcd-compare-")

@@ -37,6 +37,7 @@ type comparison struct {
 // methodStats counts the requests of one gRPC method.
 type methodStats struct{ sent, refused, different int }
 
+// runRequests runs the differential test with random requests, and adds its results to the table.
 func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err error) {
 	nodes := len(p.lockstep.nodes)
 	c := &comparison{clusterPair: p, current: p.lockstep.nodes[0], watchNode: p.lockstep.follower(ctx), route: rand.New(rand.NewPCG(o.seed, 0)),
@@ -146,7 +147,9 @@ func (c *comparison) compareEvents(ctx context.Context) {
 		}
 	} else {
 		k.refused++
-		c.ours.requestProgress() // a response that moves a watch backwards is recorded as an event
+		// Lockstep is asked anyway: a response that moves a watch backwards is recorded as an
+		// event.
+		c.ours.requestProgress()
 		time.Sleep(etcdWatchSyncTime)
 	}
 	events, a, b := awaitEqualEvents(ctx, c.theirs, c.ours, reports)

@@ -17,7 +17,8 @@ import (
 
 const commandTimeout = 2 * time.Minute
 
-// The expected results of commands. Commands with one of the first two are also run against etcd.
+// The expected results of etcdctl's commands, as the table shows them. Commands whose result is
+// same or works are also run against etcd.
 const (
 	same    = "same output as etcd"
 	works   = "works as with etcd"
@@ -89,13 +90,15 @@ func refusals(group, advice string, subcommands ...string) (all []command) {
 	return all
 }
 
+// runCommands runs the scripts of all commands, and adds their results to the table.
 func runCommands(ctx context.Context, o *options, p clusterPair, t *table) error {
 	etcdctl, err := filepath.Abs(o.etcdctl)
 	lockstep, other := filepath.Abs(o.lockstep)
 	if err := errors.Join(err, other); err != nil {
 		return err
 	}
-	environ := func(c *cluster) []string { // not inherited: the user's may name other servers
+	// The environment is not inherited, because the user's may name other servers.
+	environ := func(c *cluster) []string {
 		return []string{"PATH=" + os.Getenv("PATH"), "CTL=" + etcdctl, "LOCKSTEP=" + lockstep, "ETCDCTL_ENDPOINTS=" + c.follower(ctx).address,
 			"ETCDCTL_COMMAND_TIMEOUT=30s", "ETCDCTL_DIAL_TIMEOUT=30s", "ALL=" + strings.Join(c.Addresses(""), ","), fmt.Sprint("NODES=", len(c.nodes))}
 	}

@@ -61,7 +61,8 @@ func (r *generator) observe(message proto.Message, a reply) {
 			delete(r.starts, id)
 		case start == 0 || start >= r.compacted:
 			r.watches, r.starts[id] = append(r.watches, id), start
-			if start == math.MaxInt64 { // cancel it: it blocks progress notifications
+			// Such a watch is canceled at once, because it would block progress notifications.
+			if start == math.MaxInt64 {
 				r.queue = append(r.queue, request{cancelRequest(id), true})
 			}
 		}
@@ -88,7 +89,8 @@ func (r *generator) request() request {
 	case n < 60:
 		q := r.rangeRequest()
 		if q.Limit = max(q.Limit, 0); q.SortOrder == pb.RangeRequest_NONE {
-			// Otherwise etcd sorts each message separately, and resumes after the wrong key.
+			// Without a sort order, only the key is used as the sort target. With another target
+			// etcd sorts each message separately, and resumes after the wrong key.
 			q.SortTarget = pb.RangeRequest_KEY
 		}
 		return request{message: streamedRange{q}}
@@ -125,7 +127,8 @@ func (r *generator) key() []byte {
 	return []byte(pick(r, "a", "a/1", "a/2", "a/3", "a0", "b", "b\x00", "b/1", "b/2", "c", "c\xff", "\xff\xff", "\x00", "d"))
 }
 
-// onlyDeleted are keys that transactions may delete, but never put.
+// onlyDeleted are keys that transactions may delete, but never put, so that such a delete cannot
+// conflict with a put in the same transaction.
 var onlyDeleted = []string{"e", "e/1"}
 
 // rangeEnd returns a random end of a range: none, a prefix's end, the end of the key space, or
@@ -229,8 +232,8 @@ func (r *generator) branch(depth int) []*pb.RequestOp {
 		case n < 70:
 			q := r.put()
 			if q.IgnoreValue {
-				// If neither the key nor the lease exists, etcd reports the lease, and Lockstep the
-				// key.
+				// Use no lease here, because the stores report different errors if neither the key
+				// nor the lease exists: etcd reports the lease, and Lockstep the key.
 				q.Lease = 0
 			}
 			op.Request = &pb.RequestOp_RequestPut{RequestPut: q}
@@ -293,7 +296,8 @@ func (r *generator) watch() request {
 	if r.oneIn(2) {
 		q.StartRevision = pick(r, r.someRevision(), r.someRevision(), r.compacted)
 	}
-	// Choose a new ID or that of an open watch. etcd keeps the IDs of compacted watches reserved.
+	// Choose a new ID or that of an open watch, but never that of a compacted watch, which etcd
+	// keeps reserved.
 	if r.oneIn(6) {
 		r.lastWatchID++
 		q.WatchId = pick(r, append(slices.Clone(r.watches), r.lastWatchID)...)

@@ -21,6 +21,7 @@ import (
 	"time"
 )
 
+// options holds the command's flags.
 type options struct {
 	etcd, etcdctl, lockstep, docs string
 	module, only                  string

@@ -149,7 +149,7 @@ func (w *watchStream) request(ctx context.Context, q *pb.WatchRequest) (*pb.Watc
 }
 
 func (w *watchStream) requestProgress() {
-	// A failure is reported by receive.
+	// The error is ignored, because receive reports a failure of the stream.
 	_ = w.stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_ProgressRequest{ProgressRequest: &pb.WatchProgressRequest{}}})
 }
 

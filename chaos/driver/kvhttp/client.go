@@ -149,7 +149,8 @@ func (h *httpClient) sessionHeader(t sequenceNumber) http.Header {
 }
 
 // acquireSequence returns the next sequence number, and opens a session if necessary. It waits
-// while half of the session's window is outstanding.
+// while the outstanding writes fill half of the session's window, which is how many results the
+// store remembers for retries.
 func (h *httpClient) acquireSequence(ctx context.Context) (sequenceNumber, error) {
 	for {
 		t, ok := h.tryAcquireSequence()

@@ -66,7 +66,7 @@ func do(t *testing.T, c driver.Client, o history.Operation) history.Operation {
 	return doWithin(t, c, o, time.Minute)
 }
 
-// doWithin is for what is tried again until there is no time left.
+// doWithin executes an operation that the client retries until the given timeout.
 func doWithin(t *testing.T, c driver.Client, o history.Operation, limit time.Duration) history.Operation {
 	ctx, cancel := context.WithTimeout(t.Context(), limit)
 	defer cancel()
@@ -114,8 +114,8 @@ func TestConditionsAreHeaders(t *testing.T) {
 	require.Equal(t, "stale", s.asked[len(s.asked)-1].URL.Query().Get("consistency"))
 }
 
-// What was refused is tried again; what may have taken effect only within a session, under the same
-// number.
+// A refused write is retried. A write that may have taken effect is retried only within a session,
+// under the same sequence number.
 func TestWhatIsTriedAgain(t *testing.T) {
 	s := serve(t, 503, 429, 201)
 	require.Equal(t, history.Done, do(t, s.client(t, false), write).Outcome)
@@ -136,7 +136,7 @@ func TestWhatIsTriedAgain(t *testing.T) {
 	}
 }
 
-// A later refusal does not speak for an earlier attempt.
+// The refusal of a later attempt does not prove that an earlier attempt had no effect.
 func TestWhatMayHaveTakenEffectStaysUnknown(t *testing.T) {
 	require.Equal(t, history.Unknown, doWithin(t, serve(t, 504, 503).client(t, true), write, 2*time.Second).Outcome)
 	require.Equal(t, history.Refused, do(t, serve(t, 410).client(t, true), write).Outcome)
@@ -154,7 +154,7 @@ func TestRedirectsAreFollowed(t *testing.T) {
 	require.Equal(t, "1", leader.asked[0].Header.Get("Lockstep-Sequence"))
 }
 
-// Numbers that are done with are acknowledged, and a session that is gone is replaced.
+// Finished sequence numbers are acknowledged, and an expired session is replaced.
 func TestNumbersGoOn(t *testing.T) {
 	s := serve(t, 201, 201, 410, 201)
 	c := s.client(t, true)
@@ -166,7 +166,7 @@ func TestNumbersGoOn(t *testing.T) {
 	}
 }
 
-// What a store does not promise is not read out of its answers.
+// The client infers nothing from a response that the store's dialect does not promise.
 func TestADialectIsKeptTo(t *testing.T) {
 	s := serve(t, 200)
 	s.header = map[string]string{"Lockstep-Revision": "9", "ETag": `"7"`}
@@ -207,8 +207,7 @@ func TestADialectIsKeptTo(t *testing.T) {
 	}
 }
 
-// A redirect names the address that a node knows of itself; what stands in front of it is not gone
-// around.
+// A redirect names a node's own address. The client must still connect through the node's proxy.
 func TestRedirectsDoNotGoAroundProxies(t *testing.T) {
 	leader, follower := serve(t, 201), serve(t, 307)
 	own := closed.Address(t)
@@ -222,7 +221,7 @@ func TestRedirectsDoNotGoAroundProxies(t *testing.T) {
 	require.Equal(t, []string{"v"}, leader.bodies)
 }
 
-// Who takes a write leads, and who answers a read is ready.
+// A node that accepts a write counts as leader, and one that answers a read as ready.
 func TestAStateIsFoundByTrying(t *testing.T) {
 	store := New("x", Dialect{}, "")
 	look := func(s *server) (driver.State, error) {

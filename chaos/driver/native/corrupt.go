@@ -22,7 +22,7 @@ const (
 
 // tailFramesSpared is the number of frames at the end of the log that are never corrupted.
 // Corruption of the last synced write is indistinguishable from a torn write (docs/format/log.md),
-// so it would prove nothing.
+// so a node cannot be required to detect it.
 const tailFramesSpared = 8
 
 var (

@@ -42,9 +42,9 @@ const MixedTransports = "mixed"
 
 // Native is the driver.Driver for Lockstep.
 type Native struct {
-	// DataBytesShared is divided among the nodes as their kv.data-bytes-max, because each node's
-	// MVCC history grows into whatever its data leaves of that limit. If it is 0, each node sizes
-	// itself for the entire machine.
+	// DataBytesShared is the total size of data that the nodes may hold. Each node gets an equal
+	// share as its kv.data-bytes-max, because a node's MVCC history grows into whatever its data
+	// leaves of that limit. If DataBytesShared is 0, each node sizes itself for the entire machine.
 	DataBytesShared int64
 
 	Binary  string
@@ -84,7 +84,9 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 	if !isLoopback(p.Listen.HTTP) { // beyond loopback, a node needs this flag to run without TLS
 		line = append(line, "--insecure")
 	}
-	if p.ID%2 == 1 { // the other nodes forward writes, so clients exercise both modes
+	// Nodes with odd IDs redirect HTTP writes to the leader, and the others forward them, so that
+	// clients exercise both modes.
+	if p.ID%2 == 1 {
 		line = append(line, "--server-writes", "auto")
 	}
 	switch n.PeerTransport {
@@ -98,7 +100,8 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 		line = append(line, "--peer", fmt.Sprintf("%d=%s,http=%s,grpc=%s", f.ID, f.Public.Peer, f.Public.HTTP, f.Public.GRPC))
 	}
 	environ = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "LOCKSTEP_") })
-	if n.DataBytesShared > 0 { // earlier releases have this setting, but not memory-limit
+	// The limit is set as kv.data-bytes-max, because earlier releases lack memory-limit.
+	if n.DataBytesShared > 0 {
 		share := n.DataBytesShared / int64(max(1, len(p.Founders)))
 		environ = append(environ, fmt.Sprint("LOCKSTEP_KV_DATA_BYTES_MAX=", share))
 	}
@@ -228,6 +231,7 @@ func (n *Native) readInstanceID(ctx context.Context, p driver.Place) ([]byte, er
 	}
 }
 
+// membership is a node's role in the cluster's list of members.
 type membership uint8
 
 const (

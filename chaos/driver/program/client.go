@@ -45,21 +45,23 @@ type call struct {
 	response chan response // capacity 1, so the sender never blocks
 }
 
+// response is the program's answer to an operation or to a status request.
 type response struct {
 	result history.Operation
 	state  driver.State
 }
 
 // startClient starts the program with the nodes' addresses as its arguments.
-func startClient(path string, addresses []string, watches bool) (*client, error) {
+func startClient(path string, addresses []string, statusOnly bool) (*client, error) {
 	theirs, ours, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
 	defer theirs.Close()
-	c := &client{command: exec.Command(path, addresses...), in: ours, statusOnly: watches, exited: make(chan struct{}), inFlight: map[uint64]call{}}
+	c := &client{command: exec.Command(path, addresses...), in: ours, statusOnly: statusOnly, exited: make(chan struct{}), inFlight: map[uint64]call{}}
 	c.command.Stdin, c.command.Stderr = theirs, os.Stderr
-	// Ctrl-C must reach only the harness, which still has operations to complete
+	// The program gets its own process group, because Ctrl-C must reach only the harness, which
+	// still has operations to complete.
 	c.command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	out, err := c.command.StdoutPipe()
 	if err == nil {
@@ -172,7 +174,8 @@ func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.O
 		line = append(strconv.AppendInt(append(line[:len(line)-len("}\n")], `,"node":`...), int64(at), 10), "}\n"...)
 	}
 	if err := c.write(ctx, line); err != nil {
-		// The program cannot execute an incomplete line.
+		// The operation is refused, not unknown, because the program cannot execute an incomplete
+		// line.
 		return history.Operation{Outcome: history.Refused}, err
 	}
 	a, err := c.await(ctx, asked)

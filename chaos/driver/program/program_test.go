@@ -15,7 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestMain is a driver program when DRIVER is set: each key says how it answers.
+// TestMain acts as a driver program when DRIVER is set. The key of each operation selects its
+// response.
 func TestMain(m *testing.M) {
 	if os.Getenv("DRIVER") == "" {
 		os.Exit(m.Run())
@@ -40,11 +41,11 @@ func TestMain(m *testing.M) {
 		}
 		late()
 		late = func() {}
-		reply(q.ID, q.Event+q.Key, q.Node)
+		writeResponse(q.ID, q.Event+q.Key, q.Node)
 	}
 }
 
-func reply(id uint64, what string, node int) {
+func writeResponse(id uint64, what string, node int) {
 	switch what {
 	case "status":
 		fmt.Printf(`{"event":"status","id":%d,"ready":true,"leads":true,"term":3,"commit":9,"applied":8}`+"\n", id)
@@ -122,7 +123,7 @@ func TestOutcomesComeBack(t *testing.T) {
 	require.Equal(t, history.Refused, r.Outcome)
 }
 
-// An answer that comes too late is no trouble for the operations after it.
+// A response after the timeout does not affect later operations.
 func TestALateAnswerIsDropped(t *testing.T) {
 	c := open(t)
 	_, err := do(t, c, get("node"), 1)
@@ -135,7 +136,7 @@ func TestALateAnswerIsDropped(t *testing.T) {
 	require.Equal(t, history.Of("1 of 2"), r.Observed)
 }
 
-// A program that ends, or says what does not exist, is no finding about the store.
+// A program that exits or writes an invalid line is a failure of the driver, not of the store.
 func TestABrokenProgramIsToldApart(t *testing.T) {
 	for key, why := range map[string]string{"end": "exit status 3", "wrong": "unknown perhaps"} {
 		c := open(t)
@@ -156,8 +157,8 @@ func TestStates(t *testing.T) {
 	require.Equal(t, driver.State{Ready: true, Leads: true, Term: 3, Commit: 9, Applied: 8}, s)
 }
 
-// The result of a transaction has other fields than that of a put. One that came too late was taken
-// for nonsense, and ended the program.
+// A late response to a transaction is dropped too, although it has other fields than that to a put.
+// It must not count as an invalid line.
 func TestALateResultOfATransactionIsDropped(t *testing.T) {
 	c := &client{lastID: 1}
 	require.NoError(t, c.handleResponse([]byte(`{"id":1,"outcome":"done","revision":2,"succeeded":true,"results":[{}]}`)))

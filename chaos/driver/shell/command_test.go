@@ -12,8 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// run starts a command as a cluster does, and returns what it printed and the number of the
-// process.
+// run starts a command as package cluster does, and returns its output and its process ID.
 func run(t *testing.T, c Command, p driver.Place) (string, int) {
 	line, environ := c.Line(p)
 	child := exec.Command(line[0], line[1:]...)
@@ -31,7 +30,7 @@ func TestACommandIsToldWhereToRun(t *testing.T) {
 	require.DirExists(t, p.Dir)
 }
 
-// The store is the process that was started, whatever the command begins with.
+// The store replaces the shell's process, whatever the command begins with.
 func TestTheStoreTakesTheShellsPlace(t *testing.T) {
 	self := filepath.Join(t.TempDir(), "self")
 	require.NoError(t, os.WriteFile(self, []byte("#!/bin/sh\necho $$ $WORD\n"), 0o755))

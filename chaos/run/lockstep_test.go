@@ -36,7 +36,7 @@ var binary = sync.OnceValues(func() (string, error) {
 	return name, nil
 })
 
-func real(t *testing.T) Options {
+func lockstepOptions(t *testing.T) Options {
 	if testing.Short() {
 		t.Skip("it runs a cluster of real processes: left out by -short")
 	}
@@ -49,11 +49,11 @@ func real(t *testing.T) Options {
 		Coordination: true, Clients: 24, Rate: 400, Hot: 10, Spread: 200, FullAt: 1<<20 - 1, Reserve: 1 << 20}
 }
 
-// listGap lies between the beginnings of two faults.
+// listGap is the time between the starts of two consecutive faults.
 const listGap = 3 * time.Second
 
-// list makes a plan of faults that follow each other.
-func list(length time.Duration, all ...faults.Fault) *faults.Plan {
+// planOf makes a plan of faults that follow each other.
+func planOf(length time.Duration, all ...faults.Fault) *faults.Plan {
 	p := &faults.Plan{Version: plan.Version, Seed: 1, Profile: faults.Profile, Nodes: 3, Safety: plan.Duration(length)}
 	for i := range all {
 		all[i].At = plan.Duration(i+1) * plan.Duration(listGap)
@@ -65,10 +65,10 @@ func list(length time.Duration, all ...faults.Fault) *faults.Plan {
 	return p
 }
 
-// A healthy store passes under a fault of each group, and everything that a run leaves is there,
-// and nothing else. This is the short run that guards every change; `make soak` is the long one.
+// A correct store passes under one fault of each group, and the run leaves exactly the expected
+// files. This short run guards every change; `make soak` is the long one.
 func TestARealRun(t *testing.T) {
-	o := real(t)
+	o := lockstepOptions(t)
 	fault := func(do plan.Kind, node plan.Target) faults.Fault {
 		return faults.Fault{Fault: plan.Fault{Do: do, Node: node}}
 	}
@@ -86,7 +86,7 @@ func TestARealRun(t *testing.T) {
 	if runtime.GOOS == "linux" { // elsewhere a running process's files can't be limited
 		all = append(all, fault(plan.DiskError, plan.Follower))
 	}
-	o.Plan = list(listGap*time.Duration(len(all)+1), all...)
+	o.Plan = planOf(listGap*time.Duration(len(all)+1), all...)
 	var phases []string
 	o.Progress = func(p Progress) {
 		if len(phases) == 0 || phases[len(phases)-1] != p.Phase {
@@ -125,11 +125,11 @@ func TestARealRun(t *testing.T) {
 	require.Len(t, r.History.Marks, len(r.Leaders)+len(all)-1)
 }
 
-// A graceful stop that waited for the end of a crash comes when the node has just been started:
-// SIGTERM must not meet a process that does not listen yet, which would accuse a healthy store.
+// A graceful stop that waited for a crash to end comes just after the node was started. SIGTERM
+// must not reach the process before it has installed its handler, or a correct store would fail.
 func TestAStopRightAfterACrash(t *testing.T) {
-	o := real(t)
-	o.Plan = list(listGap)
+	o := lockstepOptions(t)
+	o.Plan = planOf(listGap)
 	for i := range plan.Duration(2) {
 		at := (1 + 3*i) * plan.Duration(time.Second)
 		o.Plan.Faults = append(o.Plan.Faults, faults.Fault{Fault: plan.Fault{At: at, For: plan.Duration(time.Second), Do: plan.Crash, Node: "3"}},
@@ -143,10 +143,10 @@ func TestAStopRightAfterACrash(t *testing.T) {
 	}
 }
 
-// A run that is interrupted stops all that it started, and shows nothing.
+// An interrupted run stops all processes that it started, and is inconclusive.
 func TestARunThatIsCutShort(t *testing.T) {
-	o := real(t)
-	o.Plan = list(time.Minute, faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}})
+	o := lockstepOptions(t)
+	o.Plan = planOf(time.Minute, faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}})
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	o.Progress = func(p Progress) {
@@ -163,11 +163,11 @@ func TestARunThatIsCutShort(t *testing.T) {
 	require.Empty(t, string(out))
 }
 
-// A cluster that can't start is the harness's trouble, and leaves nothing either.
+// A binary that does not serve cannot pass, and a missing binary is an error of the harness.
 func TestABinaryThatDoesNotServe(t *testing.T) {
-	o := real(t)
+	o := lockstepOptions(t)
 	o.Driver = native.New("/bin/false", "test", nil)
-	o.Plan = list(time.Second)
+	o.Plan = planOf(time.Second)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 	defer cancel()
 	r, err := Run(ctx, o)

@@ -15,10 +15,10 @@ import (
 	"time"
 )
 
-// tiny is a store for the tests of other people's stores: TestMain runs it when TINY is set. Node 1
-// has all keys, and the others redirect to it. With TINY=stale, node 1 reads from a copy that it
-// takes now and then.
-type tiny struct {
+// tinyServer is a minimal third-party store, which TestMain runs when TINY is set. Node 1 has all
+// keys, and the others redirect to it. With TINY=stale, node 1 reads from a copy that it refreshes
+// periodically.
+type tinyServer struct {
 	mu   sync.Mutex
 	keys map[string]string
 	copy map[string]string
@@ -28,7 +28,7 @@ type tiny struct {
 // tinyCopyEvery is how old a stale read may be.
 const tinyCopyEvery = 100 * time.Millisecond
 
-// record is a line of its log; a nil value stands for a deletion.
+// record is a line of a tinyServer's log. A nil value is a delete.
 type record struct {
 	Key   string
 	Value *string
@@ -43,7 +43,7 @@ func runTiny(kind string) error {
 			return err
 		}
 		if kind == "stale" {
-			go t.copyNowAndThen()
+			go t.copyPeriodically()
 		}
 		handler = t
 	} else {
@@ -65,8 +65,8 @@ func runTiny(kind string) error {
 }
 
 // openTiny reads the log. Half a line at its end was never acknowledged.
-func openTiny(name string) (*tiny, error) {
-	t := &tiny{keys: map[string]string{}}
+func openTiny(name string) (*tinyServer, error) {
+	t := &tinyServer{keys: map[string]string{}}
 	var err error
 	if t.log, err = os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o644); err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func openTiny(name string) (*tiny, error) {
 	}
 }
 
-func (t *tiny) apply(r record) {
+func (t *tinyServer) apply(r record) {
 	if r.Value == nil {
 		delete(t.keys, r.Key)
 		return
@@ -99,7 +99,7 @@ func (t *tiny) apply(r record) {
 	t.keys[r.Key] = *r.Value
 }
 
-func (t *tiny) copyNowAndThen() {
+func (t *tinyServer) copyPeriodically() {
 	for ; ; time.Sleep(tinyCopyEvery) {
 		t.mu.Lock()
 		t.copy = maps.Clone(t.keys)
@@ -107,7 +107,7 @@ func (t *tiny) copyNowAndThen() {
 	}
 }
 
-func (t *tiny) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (t *tinyServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
 		return // the client has gone
@@ -119,7 +119,7 @@ func (t *tiny) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, answer) // the client has gone
 }
 
-func (t *tiny) do(r *http.Request, body string) (status int, answer string) {
+func (t *tinyServer) do(r *http.Request, body string) (status int, answer string) {
 	key := strings.TrimPrefix(r.URL.Path, "/v1/")
 	_, there := t.keys[key]
 	change := record{Key: key}
@@ -146,7 +146,7 @@ func (t *tiny) do(r *http.Request, body string) (status int, answer string) {
 	return http.StatusCreated, ""
 }
 
-func (t *tiny) get(key string) (status int, value string) {
+func (t *tinyServer) get(key string) (status int, value string) {
 	from := t.keys
 	if t.copy != nil {
 		from = t.copy

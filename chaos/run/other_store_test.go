@@ -23,15 +23,15 @@ import (
 
 var tinyDialect = kvhttp.Dialect{Conditions: true, Created: true}
 
-// other are the options for another store than Lockstep.
-func other(t *testing.T) Options {
+// otherStoreOptions returns the options for a store other than Lockstep.
+func otherStoreOptions(t *testing.T) Options {
 	if testing.Short() {
 		t.Skip("it runs real processes: left out by -short")
 	}
 	return Options{Dir: filepath.Join(t.TempDir(), "run"), Command: "test", Clients: 16, Rate: 400, Hot: 5, Spread: 50}
 }
 
-// tinyStore is the test's own binary as a store.
+// tinyStore returns a driver that runs the test binary as a store.
 func tinyStore(t *testing.T, kind string) *kvhttp.Store {
 	self, err := os.Executable()
 	require.NoError(t, err)
@@ -42,7 +42,7 @@ func fault(k plan.Kind, on plan.Target) faults.Fault {
 	return faults.Fault{Fault: plan.Fault{Do: k, Node: on, Period: plan.Duration(200 * time.Millisecond)}}
 }
 
-// byKind sums up what became of the faults.
+// byKind returns the summaries of a run's faults, by kind.
 func byKind(r *Result) map[string]Kind {
 	all := map[string]Kind{}
 	for _, k := range r.Kinds() {
@@ -51,11 +51,11 @@ func byKind(r *Result) map[string]Kind {
 	return all
 }
 
-// A correct store passes under all that the harness can do to it, and is asked for nothing else.
+// A correct store passes under all faults that its driver supports, and gets no others.
 func TestAnotherStore(t *testing.T) {
-	o := other(t)
+	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "correct")
-	o.Plan = list(14*time.Second, fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"), fault(faults.Reset, "2"),
+	o.Plan = planOf(14*time.Second, fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"), fault(faults.Reset, "2"),
 		fault(faults.Wipe, "1"), fault(faults.Rot, "1"))
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
@@ -72,11 +72,11 @@ func TestAnotherStore(t *testing.T) {
 	require.NotContains(t, r.Load.ByKind, "get-stale")
 }
 
-// The same store with reads that are a moment old must be caught, without any fault.
+// A store whose reads are slightly stale must be caught, even without a fault.
 func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
-	o := other(t)
+	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "stale")
-	o.Plan = list(3 * time.Second)
+	o.Plan = planOf(3 * time.Second)
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
 	require.Equal(t, Failed, r.Verdict(), "%v", r.Unchecked)
@@ -86,7 +86,7 @@ func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
 // A cluster that is already running is used and checked, and its processes are left alone. The
 // run's keys are deleted afterwards.
 func TestAClusterThatRunsAlready(t *testing.T) {
-	o := other(t)
+	o := otherStoreOptions(t)
 	var addresses []string
 	for range 3 {
 		address, err := cluster.FreeAddress()
@@ -104,7 +104,7 @@ func TestAClusterThatRunsAlready(t *testing.T) {
 		_ = c.Wait()         // killed
 	}()
 	o.Driver, o.Targets = kvhttp.New("tiny", tinyDialect, ""), addresses
-	o.Plan = list(5*time.Second, fault(plan.Crash, "1"), fault(plan.ClientCut, "2"), fault(plan.Isolate, "1"), fault(faults.Reset, "3"))
+	o.Plan = planOf(5*time.Second, fault(plan.Crash, "1"), fault(plan.ClientCut, "2"), fault(plan.Isolate, "1"), fault(faults.Reset, "3"))
 	for i := range o.Plan.Faults {
 		o.Plan.Faults[i].At = plan.Duration(i/2+1) * plan.Duration(time.Second)
 	}
@@ -140,11 +140,11 @@ func etcdDriver(t *testing.T) *program.Store {
 // and still take effect. clientv3 must not repeat them.
 func TestLockstepThroughEtcdsAPI(t *testing.T) {
 	clients := etcdDriver(t)
-	o := real(t)
+	o := lockstepOptions(t)
 	o.Driver = native.Etcd{Native: o.Driver.(*native.Native), Clients: clients}
 	slow := fault(plan.Slow, plan.Leader)
 	slow.Latency, slow.For = plan.Duration(50*time.Millisecond), plan.Duration(listGap)
-	o.Plan = list(listGap, slow, fault(plan.Crash, plan.Leader))
+	o.Plan = planOf(listGap, slow, fault(plan.Crash, plan.Leader))
 	o.Plan.Faults[0].At, o.Plan.Faults[1].At = 0, plan.Duration(2*time.Second)
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
@@ -153,11 +153,11 @@ func TestLockstepThroughEtcdsAPI(t *testing.T) {
 	require.Equal(t, coordination.Passed, r.Coordination.Watches.Verdict)
 }
 
-// etcd itself, through its own client, in the way that `lockstep chaos --driver etcd` runs it.
+// This tests etcd with its own client, as `lockstep chaos --driver etcd` does.
 func TestEtcd(t *testing.T) {
-	o := other(t)
+	o := otherStoreOptions(t)
 	o.Driver = etcdDriver(t)
-	o.Plan = list(10*time.Second, fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), fault(plan.Pause, plan.Leader))
+	o.Plan = planOf(10*time.Second, fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), fault(plan.Pause, plan.Leader))
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
 	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
