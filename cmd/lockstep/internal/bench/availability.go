@@ -194,7 +194,7 @@ func (n *testbed) reportResults(f jsonResults, aborted error, print func()) erro
 	}
 	print()
 	if aborted != nil {
-		fmt.Fprintf(n.Out, "\nmind: these results are partial: %s\n", f.Partial)
+		fmt.Fprintf(n.Out, "\nnote: these results are partial: %s\n", f.Partial)
 	}
 	_, err := fmt.Fprintf(n.Out, "\nsee %s\n", filepath.Join(n.dir, jsonName))
 	return err

@@ -87,7 +87,7 @@ func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	}
 	if st.cluster == nil {
 		n.line.Clear()
-		fmt.Fprintf(n.Errs, "mind: the store at %s will keep %s keys, which begin with %s\n", spec.Where, human.Thousands(n.Workload.Keys), n.Workload.Prefix)
+		fmt.Fprintf(n.Errs, "note: the store at %s will keep %s keys, which begin with %s\n", spec.Where, human.Thousands(n.Workload.Keys), n.Workload.Prefix)
 	}
 	return subject.Preload(ctx, func(done, of int) {
 		n.line.Show("preload "+spec.Name, fmt.Sprintf("%s %s: %s of %s keys written", progress.Bar(float64(done), float64(of)), spec.Name, human.Thousands(done), human.Thousands(of)))
