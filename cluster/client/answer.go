@@ -31,8 +31,8 @@ func answerOf(code codes.Code, reason kvpb.Reason) policy.Answer {
 	case reason > 0 && reason < 128 && policy.Reason(reason).InAPI():
 		return policy.Answer{Outcome: policy.Refused, Reason: policy.Reason(reason)}
 	}
-	// The reason is from a newer server. The gRPC code still shows whether the request had an
-	// effect.
+	// The reason is unknown to this client, so it comes from a newer server. The gRPC code still
+	// shows whether the request had an effect.
 	switch code {
 	case codes.Unavailable, codes.ResourceExhausted, codes.InvalidArgument, codes.FailedPrecondition, codes.OutOfRange:
 		return policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonUnsupported}
@@ -53,7 +53,7 @@ func answerOfError(err error, sent bool, r *result) policy.Answer {
 		case *errdetails.ErrorInfo:
 			if detail.Domain == errorDomain {
 				reason, hasReason = parseReason(detail.Reason), true
-				// 0 if absent
+				// oldestRevision stays 0 if the metadata has no such entry.
 				r.oldestRevision, _ = strconv.ParseUint(detail.Metadata["oldest_revision"], 10, 64)
 			}
 		case *errdetails.RetryInfo:
@@ -90,8 +90,9 @@ const (
 	wrappedPreface = "error reading server preface: "
 )
 
-// closedInHandshake explains a connection that the node closed at once. A node that expects TLS
-// does that to a plain-text client, and often so does a node that requires a client certificate.
+// closedInHandshake is the error message for a connection that the node closed at once. A node that
+// expects TLS does that to a plain-text client, and a node that requires a client certificate often
+// does it, too.
 const closedInHandshake = "the node closed the connection during the handshake: it may require TLS or a client certificate, or this is not its gRPC port"
 
 // ErrorMessage returns the message of a gRPC error. For a failed connection it returns only the
@@ -124,9 +125,9 @@ func plainMessage(message string) string {
 	return strings.TrimPrefix(plain, wrappedDialing)
 }
 
-// isClosedInHandshake reports whether the message says that the server closed the connection while
-// the client wrote its HTTP/2 preface or waited for the server's. Timing decides which of the two
-// gRPC reports.
+// isClosedInHandshake reports whether a gRPC error message says that the server closed the
+// connection during the HTTP/2 handshake. Timing decides whether gRPC reports that while it writes
+// the client's preface, or while it waits for the server's preface.
 func isClosedInHandshake(message string) bool {
 	first := func(part string) bool { return strings.HasPrefix(message, part) }
 	last := func(part string) bool { return strings.HasSuffix(message, part) }

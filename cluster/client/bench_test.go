@@ -54,9 +54,9 @@ func echoServer(b *testing.B) string {
 }
 
 func echo(in []byte) (out []byte, err error) {
-	err = fields(in, func(operation field) error {
+	err = decodeFields(in, func(operation field) error {
 		var r []byte
-		err := fields(operation.bytes, func(f field) error {
+		err := decodeFields(operation.bytes, func(f field) error {
 			if f.name == 1 {
 				r = appendVarint(make([]byte, 0, 64), 1, f.number)
 			}

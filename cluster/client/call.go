@@ -13,18 +13,23 @@ import (
 
 // call is the state of one Get, Put or other request over all its attempts.
 //
-// The goroutine that made the request owns the call and carries out the policy's decisions. A
-// stream writes to the call only in deliver, under the stream's lock, and only while the call is
-// pending on that stream. A call that is pending on no stream can therefore be reused.
+// The goroutine that made the request owns the call, and carries out the decisions of the retry
+// policy (package policy). A stream writes to the call only in deliver, under the stream's lock,
+// and only while the call is pending on that stream. A call that is pending on no stream can
+// therefore be reused.
 type call struct {
-	op        policy.Operation
+	// the retry policy's state for this call
+	op policy.Operation
+	// the request as it is sent on the pipeline
 	operation operation
-	// wake has capacity 1. It is signalled when an attempt was answered (answered is then set),
-	// when an attempt is overdue, and when the policy's Ready has returned the operation.
+	// wake wakes the call's goroutine; it has capacity 1. It is signalled when an attempt was
+	// answered (answered is then set), when an attempt is overdue, and when policy.Client.Ready has
+	// returned the parked operation.
 	wake  chan struct{}
 	timer *time.Timer
 
-	// The following fields locate the pending attempt. The stream's lock guards them.
+	// stream, id, carrier and offset locate the attempt that is pending on a pipeline stream. The
+	// stream's lock guards them.
 	stream *stream
 	id     uint64
 	// carrier is the message that holds the operation. Its bytes may be accessed until the message
@@ -34,19 +39,21 @@ type call struct {
 	// wakeAt is when the stream wakes the call even without an answer.
 	wakeAt int64
 
-	// answered is set after answer and result. The goroutine must check it after each wake-up,
-	// since a stale signal may wake the goroutine earlier.
+	// answered is true once the fields answer and result are complete. The call's goroutine must
+	// check it after each wake-up, since a signal that is left from an earlier attempt may wake the
+	// goroutine too early.
 	answered atomic.Bool
 	answer   policy.Answer
 	result   result
 
 	// invoke makes an attempt as a separate gRPC call. It is nil for operations that use the
 	// pipeline.
-	invoke     invocation
-	requestKey string // used instead of the session; usually empty
+	invoke invocation
+	// requestKey, if set, deduplicates the write instead of the client's session.
+	requestKey string
 	node       string // address of the last attempt
-	// failedNode is the last node that gave a reason for a failure. If no node did, it is a node
-	// that could not be reached.
+	// failedNode is the address of the last node that gave a reason for a failure. If no node did,
+	// it is the address of a node that could not be reached.
 	failedNode        string
 	message           string // failedNode's message
 	failedNodeReached bool   // failedNode was reachable
@@ -60,7 +67,7 @@ func (c *call) setAnswer(a policy.Answer, r result) {
 }
 
 // noteFailure remembers the failed attempt's node and message for the final error. A node's own
-// message is more useful than a connection error, so the latter never replaces the former.
+// message is more useful than a connection error, so a connection error never replaces it.
 func (c *call) noteFailure() {
 	reached := c.answer.Reason != policy.ReasonUnreachable
 	silent := c.result.message == "" && !(reached && c.answer.Outcome == policy.Refused)
@@ -87,7 +94,8 @@ func (c *call) deliver(a policy.Answer, r result) {
 // invocation makes one attempt on a node and sets the call's answer and result.
 type invocation func(ctx context.Context, n *node, c *call, d *policy.Decision)
 
-var calls = sync.Pool{New: func() any {
+// callPool is a pool of call values, which saves allocating a channel and a timer for each request.
+var callPool = sync.Pool{New: func() any {
 	c := &call{wake: make(chan struct{}, 1), timer: time.NewTimer(time.Hour)}
 	c.timer.Stop()
 	c.op.Owner = c
@@ -95,7 +103,7 @@ var calls = sync.Pool{New: func() any {
 }}
 
 func newCall(kind policy.Kind) *call {
-	c := calls.Get().(*call)
+	c := callPool.Get().(*call)
 	c.op.Kind = kind
 	return c
 }
@@ -109,7 +117,7 @@ func (c *call) release() {
 	}
 	*c = call{wake: c.wake, timer: c.timer}
 	c.op.Owner = c
-	calls.Put(c)
+	callPool.Put(c)
 }
 
 // signal wakes the call's goroutine, now or at its next wait.
@@ -122,15 +130,15 @@ func (c *call) signal() {
 
 // retryLoop carries out the policy's decisions until the call is finished. It returns the last
 // decision, which has the outcome.
-func (c *Client) retryLoop(ctx context.Context, name string, one *call) policy.Decision {
-	d := c.start(ctx, one)
+func (c *Client) retryLoop(ctx context.Context, name string, req *call) policy.Decision {
+	d := c.start(ctx, req)
 	for d.Action != policy.Finish {
 		switch d.Action {
 		case policy.Send, policy.Open:
-			d = c.attempt(ctx, one, &d)
-			c.reportAttempt(name, one, &d)
+			d = c.attempt(ctx, req, &d)
+			c.reportAttempt(name, req, &d)
 		default: // Wait, Park
-			d = c.pause(ctx, one, &d)
+			d = c.pause(ctx, req, &d)
 		}
 	}
 	return d
@@ -138,24 +146,24 @@ func (c *Client) retryLoop(ctx context.Context, name string, one *call) policy.D
 
 // start registers the call with the policy. The call's deadline is that of the context, or
 // Config.Timeout from now if the context has none.
-func (c *Client) start(ctx context.Context, one *call) policy.Decision {
+func (c *Client) start(ctx context.Context, req *call) policy.Decision {
 	now := c.now()
-	one.op.Deadline = now + int64(c.config.Timeout)
+	req.op.Deadline = now + int64(c.config.Timeout)
 	if deadline, ok := ctx.Deadline(); ok {
-		one.op.Deadline = now + int64(time.Until(deadline))
+		req.op.Deadline = now + int64(time.Until(deadline))
 	}
 	if err := ctx.Err(); err != nil {
-		one.cause = err
+		req.cause = err
 		return policy.Decision{Action: policy.Finish, Outcome: policy.Refused, Reason: policy.ReasonDeadline}
 	}
 	random := rand.Uint64()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.wakeReady(c.policy.Start(now, random, &one.op))
+	return c.wakeReady(c.policy.Start(now, random, &req.op))
 }
 
-// wakeReady wakes the parked calls that the decision d has unblocked, and returns d. The caller
-// holds c.mu.
+// wakeReady wakes the parked calls that can continue, for example because the call with the
+// decision d has freed its slot. It returns d. The caller holds c.mu.
 func (c *Client) wakeReady(d policy.Decision) policy.Decision {
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		op.Owner.(*call).signal()
@@ -164,97 +172,100 @@ func (c *Client) wakeReady(d policy.Decision) policy.Decision {
 }
 
 // attempt makes one attempt, waits for the answer, and returns the policy's next decision.
-func (c *Client) attempt(ctx context.Context, one *call, d *policy.Decision) policy.Decision {
+func (c *Client) attempt(ctx context.Context, req *call, d *policy.Decision) policy.Decision {
 	n := c.nodeByNumber(d.Node)
-	one.node = n.address
-	one.answered.Store(false)
+	req.node = n.address
+	req.answered.Store(false)
 	if d.Probe {
 		n.startProbes()
 		defer n.stopProbes()
 	}
-	if invoke := c.unaryInvocation(one, d.Action); invoke != nil {
-		c.attemptUnary(ctx, invoke, n, one, d)
-	} else if unsent := c.attemptPipelined(ctx, n, one, d); !one.answered.Load() && ctx.Err() != nil {
-		return c.giveUp(ctx, one, unsent)
+	if invoke := c.unaryInvocation(req, d.Action); invoke != nil {
+		c.attemptUnary(ctx, invoke, n, req, d)
+	} else if unsent := c.attemptPipelined(ctx, n, req, d); !req.answered.Load() && ctx.Err() != nil {
+		return c.giveUp(ctx, req, unsent)
 	} else if unsent {
-		one.setAnswer(policy.UnsentAnswer(), result{})
+		req.setAnswer(policy.UnsentAnswer(), result{})
 	}
-	if !one.answered.Load() {
-		one.setAnswer(policy.LostAnswer(), result{})
+	if !req.answered.Load() {
+		req.setAnswer(policy.LostAnswer(), result{})
 	}
-	return c.submitAnswer(ctx, one, d.Attempt)
+	return c.submitAnswer(ctx, req, d.Attempt)
 }
 
-// streamedBytesMax is the largest operation that every node accepts on a pipeline. A message above
-// the node's limit would end the stream, and leave the outcome of all writes on it unknown.
+// streamedBytesMax is the largest operation that every node accepts on a pipeline stream; a larger
+// operation is sent as a unary call. A message above the node's limit would end the stream, and
+// leave the outcome of all writes on it unknown.
 const streamedBytesMax = 3 << 20
 
 // unaryInvocation returns the function that makes the attempt as a separate gRPC call, or nil if
 // the attempt uses the pipeline.
-func (c *Client) unaryInvocation(one *call, action policy.Action) invocation {
+func (c *Client) unaryInvocation(req *call, action policy.Action) invocation {
 	switch {
-	case one.invoke != nil && action != policy.Open:
-		return one.invoke
+	case req.invoke != nil && action != policy.Open:
+		return req.invoke
 	case c.config.Unary && action == policy.Open:
 		return invokeOpen
-	case c.config.Unary, action != policy.Open && one.op.Bytes > streamedBytesMax:
+	case c.config.Unary, action != policy.Open && req.op.Bytes > streamedBytesMax:
 		return invokeOperation
 	}
 	return nil
 }
 
 // attemptUnary runs an invocation, and cancels it when the attempt times out.
-func (c *Client) attemptUnary(ctx context.Context, invoke invocation, n *node, one *call, d *policy.Decision) {
-	ctx, cancel := context.WithDeadline(ctx, c.origin.Add(time.Duration(one.op.Deadline)))
+func (c *Client) attemptUnary(ctx context.Context, invoke invocation, n *node, req *call, d *policy.Decision) {
+	ctx, cancel := context.WithDeadline(ctx, c.origin.Add(time.Duration(req.op.Deadline)))
 	defer cancel()
-	if d.At < one.op.Deadline {
-		defer c.startWatchdog(d.At, func() int64 { return c.attemptEnd(one, n) }, cancel).stop()
+	if d.At < req.op.Deadline {
+		defer c.startWatchdog(d.At, func() int64 { return c.attemptEnd(req, n) }, cancel).stop()
 	}
 	if err := n.awaitConnection(ctx); err != nil {
-		one.setAnswer(policy.UnsentAnswer(), result{message: status.Convert(err).Message()})
+		req.setAnswer(policy.UnsentAnswer(), result{message: status.Convert(err).Message()})
 		return
 	}
-	decision := *d // a copy, so that the pipeline's path does not allocate d
-	invoke(ctx, n, one, &decision)
+	// invoke gets a copy of the decision. Passing d itself would make it escape to the heap, also
+	// for the calls that use the pipeline.
+	decision := *d
+	invoke(ctx, n, req, &decision)
 }
 
 // attemptEnd returns when the current attempt times out, given the node's traffic so far.
-func (c *Client) attemptEnd(one *call, n *node) int64 {
+func (c *Client) attemptEnd(req *call, n *node) int64 {
 	traffic := n.currentTraffic()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.policy.AttemptEnd(&one.op, traffic)
+	return c.policy.AttemptEnd(&req.op, traffic)
 }
 
-// attemptPipelined makes an attempt on the node's pipeline. On return the call is answered, or the
-// wait has timed out or was cancelled. In the latter cases unsent is true if the operation was not
-// sent and never will be.
-func (c *Client) attemptPipelined(ctx context.Context, n *node, one *call, d *policy.Decision) (unsent bool) {
-	o := &one.operation
+// attemptPipelined makes an attempt on the node's pipeline stream. It returns when the call is
+// answered, or when the wait has timed out or was cancelled. Without an answer, unsent is true if
+// the operation was not sent and never will be.
+func (c *Client) attemptPipelined(ctx context.Context, n *node, req *call, d *policy.Decision) (unsent bool) {
+	o := &req.operation
 	if d.Action == policy.Open {
 		open := operation{kind: operationOpen, nonce: d.Nonce[:]}
 		o = &open
 	} else {
 		o.session, o.sequence, o.acknowledged = d.Session, d.Sequence, d.Acknowledged
 	}
-	one.wakeAt = d.At
-	if answer, ok := n.submit(one, o); !ok {
-		one.setAnswer(answer, result{})
+	req.wakeAt = d.At
+	if answer, ok := n.submit(req, o); !ok {
+		req.setAnswer(answer, result{})
 		return false
 	}
-	for !one.answered.Load() {
+	for !req.answered.Load() {
 		select {
-		case <-one.wake:
-			if one.answered.Load() || c.now() < one.wakeAt {
+		case <-req.wake:
+			if req.answered.Load() || c.now() < req.wakeAt {
 				continue
 			}
-			end := c.attemptEnd(one, n)
+			end := c.attemptEnd(req, n)
 			if c.now() >= end {
-				return one.stream.withdraw(one)
+				return req.stream.withdraw(req)
 			}
-			one.stream.extend(one, end)
+			req.stream.extend(req, end)
 		case <-ctx.Done():
-			return one.stream.withdraw(one)
+			return req.stream.withdraw(req)
 		}
 	}
 	return false
@@ -262,72 +273,73 @@ func (c *Client) attemptPipelined(ctx context.Context, n *node, one *call, d *po
 
 // pause waits for the backoff to pass (Wait) or for a free slot (Park), and returns the policy's
 // next decision.
-func (c *Client) pause(ctx context.Context, one *call, d *policy.Decision) policy.Decision {
+func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) policy.Decision {
 	at := d.At
 	if d.Action != policy.Wait {
-		at = one.op.Deadline
+		at = req.op.Deadline
 	}
-	one.timer.Reset(time.Duration(at - c.now()))
+	req.timer.Reset(time.Duration(at - c.now()))
 	select {
-	case <-one.wake:
-	case <-one.timer.C:
+	case <-req.wake:
+	case <-req.timer.C:
 	case <-ctx.Done():
-		return c.giveUp(ctx, one, true)
+		return c.giveUp(ctx, req, true)
 	case <-c.closing:
-		return c.giveUp(ctx, one, true)
+		return c.giveUp(ctx, req, true)
 	}
 	now := c.now()
-	if now >= one.op.Deadline {
-		return c.giveUp(ctx, one, true)
+	if now >= req.op.Deadline {
+		return c.giveUp(ctx, req, true)
 	}
 	if d.Action == policy.Wait && now < at {
-		return *d // a stale signal
+		return *d // woken too early by a signal of an earlier attempt
 	}
-	return c.wake(now, one)
+	return c.wake(now, req)
 }
 
-func (c *Client) wake(now int64, one *call) policy.Decision {
+// wake tells the policy that a waiting or parked call was woken, and returns the next decision.
+func (c *Client) wake(now int64, req *call) policy.Decision {
 	random := rand.Uint64()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	d := c.policy.Wake(now, random, &one.op)
+	d := c.policy.Wake(now, random, &req.op)
 	if d.Action == policy.Nothing {
-		return policy.Decision{Action: policy.Park} // a stale signal
+		return policy.Decision{Action: policy.Park} // woken by a stale signal
 	}
 	return c.wakeReady(d)
 }
 
 // giveUp finishes a call that was cancelled or has passed its deadline. unsent is true if no part
 // of the current attempt, if there is one, was sent.
-func (c *Client) giveUp(ctx context.Context, one *call, unsent bool) policy.Decision {
-	one.cause = ctx.Err()
+func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) policy.Decision {
+	req.cause = ctx.Err()
 	now := c.now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.wakeReady(c.policy.Expired(now, &one.op, unsent))
+	return c.wakeReady(c.policy.Expired(now, &req.op, unsent))
 }
 
 // submitAnswer passes the attempt's answer to the policy and returns the next decision.
-func (c *Client) submitAnswer(ctx context.Context, one *call, attempt uint32) policy.Decision {
+func (c *Client) submitAnswer(ctx context.Context, req *call, attempt uint32) policy.Decision {
 	now, random := c.now(), rand.Uint64()
-	a := &one.answer
-	if a.Reason == policy.ReasonNoAnswer && (ctx.Err() != nil || now >= one.op.Deadline) {
-		return c.giveUp(ctx, one, false)
+	a := &req.answer
+	if a.Reason == policy.ReasonNoAnswer && (ctx.Err() != nil || now >= req.op.Deadline) {
+		return c.giveUp(ctx, req, false)
 	}
-	one.noteFailure()
+	req.noteFailure()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if hint := &one.result.leader; hint.address != "" {
+	if hint := &req.result.leader; hint.address != "" {
 		a.Leader, a.Hinted = c.nodeNumber(c.resolve(hint.address))
 		a.Term = hint.term
 	}
-	d := c.policy.Answered(now, random, &one.op, attempt, *a)
+	d := c.policy.Answered(now, random, &req.op, attempt, *a)
 	if err := ctx.Err(); err != nil && d.Action != policy.Finish {
-		one.cause = err
-		d = c.policy.Expired(now, &one.op, true) // the next attempt is not made
+		req.cause = err
+		d = c.policy.Expired(now, &req.op, true) // the next attempt is not made
 	}
 	d = c.wakeReady(d)
-	if a.Outcome == policy.Done && !one.op.Pinned && c.policy.Locate(now) {
+	if a.Outcome == policy.Done && !req.op.Pinned && c.policy.Locate(now) {
 		c.locateLeader(c.nodes[c.policy.Target()])
 	}
 	return d

@@ -21,7 +21,7 @@ const closeTimeout = time.Second
 // it.
 type Client struct {
 	config Config
-	origin time.Time // zero of the policy's clock
+	origin time.Time // the time 0 of the clock that now returns
 	// context is cancelled by Close. It ends the pipelines and background requests. Calls use their
 	// callers' contexts.
 	context context.Context
@@ -35,7 +35,7 @@ type Client struct {
 
 	mu     sync.Mutex
 	policy *policy.Client
-	nodes  []*node // indexed by the policy's node number
+	nodes  []*node // indexed by the node numbers of package policy
 	// numbers maps an address to its node number.
 	numbers map[string]int
 	closed  bool
@@ -96,8 +96,8 @@ func (c *Client) spawn(f func()) bool {
 	return !c.closed
 }
 
-// Close shuts the client down. Calls in progress fail: as refused if they had no effect, otherwise
-// with an unknown outcome.
+// Close shuts the client down. Calls in progress fail: with a RefusedError if they had no effect,
+// and otherwise with an UnknownError.
 //
 // Close tries for one second to close the session in the store. If that fails, the store evicts the
 // session when its session table is full. Close waits for all goroutines of the client. A second
@@ -147,85 +147,85 @@ func closeAll(nodes []*node) error {
 // Get reads a key. The read is linearizable unless the option Stale is given. An absent key is not
 // an error: Item.Found is false.
 func (c *Client) Get(ctx context.Context, key []byte, options ...ReadOption) (Item, error) {
-	one := newCall(policy.Read)
-	defer one.release()
-	one.operation = operation{kind: operationGet, key: key}
+	req := newCall(policy.Read)
+	defer req.release()
+	req.operation = operation{kind: operationGet, key: key}
 	for _, o := range options {
 		switch o := o.(type) {
 		case consistencyOption:
-			one.operation.consistency = kvpb.Consistency(o)
+			req.operation.consistency = kvpb.Consistency(o)
 		case nodeOption:
-			c.pin(one, string(o))
+			c.pin(req, string(o))
 		}
 	}
-	if err := c.run(ctx, "get", one); err != nil {
+	if err := c.run(ctx, "get", req); err != nil {
 		return Item{}, err
 	}
-	r := &one.result
+	r := &req.result
 	return Item{Found: r.found, Value: r.value, Revision: r.revision, CreateRevision: r.createRevision,
 		ModRevision: r.modRevision, Version: r.version, Lease: r.lease}, nil
 }
 
 // Put writes a key. The caller may reuse key and value after Put has returned.
 func (c *Client) Put(ctx context.Context, key, value []byte, options ...WriteOption) (PutResult, error) {
-	one := newCall(policy.Write)
-	defer one.release()
-	one.operation = operation{kind: operationPut, key: key, value: value}
-	if err := c.write(ctx, "put", one, options); err != nil {
+	req := newCall(policy.Write)
+	defer req.release()
+	req.operation = operation{kind: operationPut, key: key, value: value}
+	if err := c.write(ctx, "put", req, options); err != nil {
 		return PutResult{}, err
 	}
-	r := &one.result
+	r := &req.result
 	return PutResult{Existed: r.found, Revision: r.revision, CreateRevision: r.createRevision, ModRevision: r.modRevision,
 		Version: r.version, Lease: r.lease}, nil
 }
 
 // Delete removes a key. Deleting an absent key is not an error: DeleteResult.Existed is false.
 func (c *Client) Delete(ctx context.Context, key []byte, options ...WriteOption) (DeleteResult, error) {
-	one := newCall(policy.Write)
-	defer one.release()
-	one.operation = operation{kind: operationDelete, key: key}
-	if err := c.write(ctx, "delete", one, options); err != nil {
+	req := newCall(policy.Write)
+	defer req.release()
+	req.operation = operation{kind: operationDelete, key: key}
+	if err := c.write(ctx, "delete", req, options); err != nil {
 		return DeleteResult{}, err
 	}
-	r := &one.result
+	r := &req.result
 	return DeleteResult{Existed: r.found, Revision: r.revision, ModRevision: r.modRevision}, nil
 }
 
 // write applies the options to a put or delete, runs it, and converts a failed condition into a
 // *ConditionError.
-func (c *Client) write(ctx context.Context, name string, one *call, options []WriteOption) error {
+func (c *Client) write(ctx context.Context, name string, req *call, options []WriteOption) error {
 	for _, o := range options {
 		switch o := o.(type) {
 		case conditionOption:
-			one.operation.condition, one.operation.conditionRevision = o.condition, o.revision
+			req.operation.condition, req.operation.conditionRevision = o.condition, o.revision
 		case leaseOption:
-			if one.operation.kind != operationPut {
+			if req.operation.kind != operationPut {
 				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid, Message: "only a put has a lease"}
 			}
-			one.operation.lease = uint64(o)
+			req.operation.lease = uint64(o)
 		case ttlOption:
-			if one.operation.kind != operationPut || time.Duration(o) < time.Millisecond {
+			if req.operation.kind != operationPut || time.Duration(o) < time.Millisecond {
 				return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
 					Message: "only a put has a time to live, and that is at least a millisecond"}
 			}
-			one.operation.ttlMillis, one.invoke = uint64(time.Duration(o).Milliseconds()), invokeOperation
+			req.operation.ttlMillis, req.invoke = uint64(time.Duration(o).Milliseconds()), invokeOperation
 		case requestKeyOption:
-			if err := one.setRequestKey(string(o)); err != nil {
+			if err := req.setRequestKey(string(o)); err != nil {
 				return err
 			}
-			one.invoke = invokeOperation
+			req.invoke = invokeOperation
 		case nodeOption:
-			c.pin(one, string(o))
+			c.pin(req, string(o))
 		}
 	}
-	if one.operation.lease != 0 && one.operation.ttlMillis != 0 {
+	if req.operation.lease != 0 && req.operation.ttlMillis != 0 {
 		return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
 			Message: "WithLease and WithTTL exclude each other"}
 	}
-	if err := c.run(ctx, name, one); err != nil {
+	if err := c.run(ctx, name, req); err != nil {
 		return err
 	}
-	if r := &one.result; r.conditionFailed {
+	if r := &req.result; r.conditionFailed {
 		return &ConditionError{Operation: name, Exists: r.modRevision != 0, Revision: r.revision, ModRevision: r.modRevision,
 			CreateRevision: r.createRevision, Version: r.version}
 	}
@@ -233,37 +233,37 @@ func (c *Client) write(ctx context.Context, name string, one *call, options []Wr
 }
 
 // pin restricts all attempts of a call to the node at address.
-func (c *Client) pin(one *call, address string) {
+func (c *Client) pin(req *call, address string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	one.op.Pinned, one.op.Node = true, -1 // the policy refuses node -1
+	req.op.Pinned, req.op.Node = true, -1 // the policy refuses node -1
 	if number, ok := c.nodeNumber(address); ok {
-		one.op.Node = number
+		req.op.Node = number
 	}
 }
 
 // pinIfSet calls pin unless address is empty, which means any node.
-func (c *Client) pinIfSet(one *call, address string) {
+func (c *Client) pinIfSet(req *call, address string) {
 	if address != "" {
-		c.pin(one, address)
+		c.pin(req, address)
 	}
 }
 
 // run executes a call with retries. It returns nil if the call was done, and otherwise a
 // *RefusedError or an *UnknownError.
-func (c *Client) run(ctx context.Context, name string, one *call) error {
-	size := len(one.operation.key) + len(one.operation.value)
+func (c *Client) run(ctx context.Context, name string, req *call) error {
+	size := len(req.operation.key) + len(req.operation.value)
 	if size > c.config.RequestBytesMax {
 		return &RefusedError{Operation: name, Reason: policy.ReasonInvalid,
 			Message: fmt.Sprintf("key and value have %d bytes, and this client is configured to send at most %d; "+
 				"the cluster's limits are kv.key-bytes-max and kv.value-bytes-max", size, c.config.RequestBytesMax)}
 	}
-	one.op.Bytes += size
-	d := c.retryLoop(ctx, name, one)
+	req.op.Bytes += size
+	d := c.retryLoop(ctx, name, req)
 	if d.Outcome == policy.Done {
 		return nil
 	}
-	return one.failure(name, &d)
+	return req.failure(name, &d)
 }
 
 // failure builds the error for a call that was refused or has an unknown outcome.

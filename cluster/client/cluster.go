@@ -34,8 +34,9 @@ func (c *Client) TransferLeader(ctx context.Context, to uint64, options ...Optio
 	})
 }
 
-// ChangeMember adds a learner, promotes it to a voter, or removes a member. It is not repeated when
-// its response is lost: the outcome is then unknown, and Members shows it.
+// ChangeMember adds a learner, promotes a learner to a voter, or removes a member. The request is
+// not repeated if its response is lost. The outcome is then unknown; call Members to find out
+// whether the change took effect.
 func (c *Client) ChangeMember(ctx context.Context, change kvpb.MemberChange, member *kvpb.Member, options ...Option) (*kvpb.ChangeMemberResponse, error) {
 	request := &kvpb.ChangeMemberRequest{Change: change, Member: member}
 	return callUnary(ctx, c, "member change", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
@@ -47,36 +48,38 @@ func (c *Client) ChangeMember(ctx context.Context, change kvpb.MemberChange, mem
 // repeated if its response is lost.
 func callUnary[R any](ctx context.Context, c *Client, name string, kind policy.Kind, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
-	one := newCall(kind)
-	defer one.release()
-	return runUnary(ctx, c, name, one, options, invoke)
+	req := newCall(kind)
+	defer req.release()
+	return runUnary(ctx, c, name, req, options, invoke)
 }
 
 // callIdempotent is callUnary for a write that may safely take effect twice.
 func callIdempotent[R any](ctx context.Context, c *Client, name string, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
-	one := newCall(policy.Write)
-	defer one.release()
-	one.op.Repeatable = true
-	return runUnary(ctx, c, name, one, options, invoke)
+	req := newCall(policy.Write)
+	defer req.release()
+	req.op.Repeatable = true
+	return runUnary(ctx, c, name, req, options, invoke)
 }
 
-func runUnary[R any](ctx context.Context, c *Client, name string, one *call, options []Option,
+// runUnary runs a call whose attempts are made by invoke, without a session, and returns the
+// response of the last attempt.
+func runUnary[R any](ctx context.Context, c *Client, name string, req *call, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
-	one.op.Sessionless = true
+	req.op.Sessionless = true
 	for _, o := range options {
 		if o, ok := o.(nodeOption); ok {
-			c.pin(one, string(o))
+			c.pin(req, string(o))
 		}
 	}
 	var r *R
-	one.invoke = func(ctx context.Context, n *node, one *call, _ *policy.Decision) {
+	req.invoke = func(ctx context.Context, n *node, req *call, _ *policy.Decision) {
 		var p peer.Peer
 		var err error
 		r, err = invoke(ctx, n, &p)
-		one.finishUnary(err, &p)
+		req.finishUnary(err, &p)
 	}
-	if err := c.run(ctx, name, one); err != nil {
+	if err := c.run(ctx, name, req); err != nil {
 		return nil, err
 	}
 	return r, nil

@@ -38,9 +38,9 @@ type Config struct {
 	// Default 2 s. If it is too short, slow nodes receive the same operations again. If it is too
 	// long, the client stays with a hung node for longer.
 	//
-	// The time counts from when a large transfer last made progress, and doubles after each
-	// unanswered attempt if the node is alive. A write without a session waits until its deadline
-	// instead, since it cannot be sent again.
+	// While a large transfer on the connection makes progress, the timeout keeps restarting. It
+	// doubles after each unanswered attempt if the node is alive. A write without a session waits
+	// until its deadline instead, since it cannot be sent again.
 	AttemptTimeout time.Duration
 	// ConnectTimeout is how long a call waits for a connection to a node before it tries another
 	// node. Default 500 ms. Connecting continues in the background for the next attempt, so distant
@@ -53,10 +53,11 @@ type Config struct {
 	// AttemptsMax bounds the attempts of one call, including those that open the session. With 0,
 	// the default, only the deadline bounds them.
 	AttemptsMax int
-	// OnRetry, when set, is called for each failed attempt that is followed by another one, also
-	// of watches and keep-alives, which otherwise wait silently. In an outage that is many times a
-	// second. OnResume is called when a call succeeds after that. Both run on the goroutine of
-	// the call: they must be quick and safe for concurrent use.
+	// OnRetry, when set, is called for each failed attempt that the client will retry. That
+	// includes the attempts of watches and keep-alives, which otherwise wait silently. During an
+	// outage it is called many times a second. OnResume, when set, is called when a call succeeds
+	// after a failed attempt. Both run on the goroutine of the call: they must be quick and safe
+	// for concurrent use.
 	OnRetry  func(Retry)
 	OnResume func()
 

@@ -7,7 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// locateTimeout bounds the request of locateLeader.
+// locateTimeout bounds the request by which locateLeader asks a node for the leader.
 const locateTimeout = time.Second
 
 // nodeByNumber returns the node that the policy knows by the given number.
@@ -72,6 +72,7 @@ func (c *Client) locateLeader(n *node) {
 	}()
 }
 
+// noteLeader passes the leader that a Members response names to the retry policy.
 func (c *Client) noteLeader(members *kvpb.MembersResponse) {
 	for _, m := range members.Members {
 		if m.Node != members.Leader || m.GrpcAddress == "" {

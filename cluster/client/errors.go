@@ -21,8 +21,9 @@ var (
 	// ErrCompacted matches a RefusedError for a revision that is no longer readable. The error's
 	// OldestRevision is the oldest revision that is.
 	ErrCompacted = errors.New("lockstep: the revision is no longer readable")
-	// ErrOtherCluster matches the RefusedError of a watch whose cluster was set up anew. The
-	// revisions that the watch has reported mean nothing in the new cluster.
+	// ErrOtherCluster matches the RefusedError of a watch whose cluster was replaced by a new one
+	// at the same addresses. The revisions that the watch has reported mean nothing in the new
+	// cluster.
 	ErrOtherCluster = errors.New("lockstep: the watch began on another cluster")
 )
 

@@ -17,8 +17,8 @@ import (
 // because its holder has crashed. Create a lease with Client.Grant, put keys WithLease, and call
 // KeepAlive to keep the keys for as long as the program runs.
 //
-// The holder learns of the end before the store does: Lost is closed before the lease can expire in
-// the store, even if the client can reach no node.
+// The holder is warned before the store deletes the keys: the channel Lost is closed before the
+// lease can expire in the store, even if the client can reach no node.
 type Lease struct {
 	client *Client
 	id     uint64
@@ -27,14 +27,15 @@ type Lease struct {
 
 	// The leaseKeeper's lock guards the following fields.
 	policy      policy.Lease
-	bucket      *leaseBucket  // in the leaseQueue
-	bucketIndex int           // in bucket.leases
+	bucket      *leaseBucket  // the lease's bucket in the leaseQueue
+	bucketIndex int           // the lease's index in bucket.leases
 	early       time.Duration // how long before its due time the next keep-alive is sent
 	keepAlive   bool
 	renewing    bool  // a keep-alive is in progress
 	retryAt     int64 // earliest next keep-alive, after a failed one
 	isLost      bool  // lost is closed
-	// reason is why the lease was lost. Before that, it is why the last keep-alive failed.
+	// reason is why the lease was lost. While it is not lost, reason is why the last keep-alive
+	// failed, or nil.
 	reason error
 }
 
@@ -50,7 +51,7 @@ func (c *Client) Grant(ctx context.Context, ttl time.Duration, options ...Option
 	}
 	var sent int64
 	r, err := callIdempotent(ctx, c, "grant", options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GrantLeaseResponse, error) {
-		sent = c.keeper.now() // keeps the time of the attempt that succeeds
+		sent = c.keeper.now() // ends as the send time of the successful attempt
 		return kvpb.NewLeaseClient(n.conn).Grant(ctx, &kvpb.GrantLeaseRequest{TtlMillis: uint64(ttl.Milliseconds())}, grpc.Peer(p))
 	})
 	if err != nil {
@@ -72,9 +73,9 @@ func (l *Lease) TTL() time.Duration { return l.ttl }
 func (l *Lease) KeepAlive() { l.client.keeper.startKeepAlive(l) }
 
 // Lost returns a channel that is closed when the holder must assume that the lease has expired.
-// That is one TTL, less a sixteenth for clock drift, after the last acknowledged keep-alive was
-// sent. It needs no response from the cluster, and includes time in which the machine is suspended.
-// The channel is also closed when the lease is revoked.
+// That happens one TTL, less a sixteenth for clock drift, after the last acknowledged keep-alive
+// was sent. The client decides this without any response from the cluster, and counts the time in
+// which the machine is suspended. The channel is also closed when the lease is revoked.
 func (l *Lease) Lost() <-chan struct{} { return l.lost }
 
 // Context returns a context for work that must stop with the lease. It is cancelled when the lease
@@ -124,12 +125,13 @@ func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options
 	return err
 }
 
-// Renew sends one keep-alive for the lease with the given id. It returns the TTL, which counts from
-// before the call. Use Lease.KeepAlive to renew a lease continuously.
+// Renew sends one keep-alive for the lease with the given id. It returns the TTL; to be safe, count
+// it from the time before the call. Use Lease.KeepAlive to renew a lease continuously.
 //
 // A keep-alive whose response is lost is sent again. The error is then an UnknownError, unless a
 // later attempt renews the lease or finds that it has expired. Set the context's deadline to when
-// the lease would expire, so that the client leaves a silent node in time.
+// the lease would expire, so that the client gives up on an unresponsive node in time to try
+// another.
 func (c *Client) Renew(ctx context.Context, lease uint64) (time.Duration, error) {
 	var ttl time.Duration
 	var failed error

@@ -11,29 +11,31 @@ import (
 	"google.golang.org/grpc"
 )
 
-// keepAliveBatch is the keep-alives of several leases, over all attempts. They use a Pipeline
-// stream of their own, so that many share a message and none queues after the client's large
-// values.
+// keepAliveBatch holds the keep-alives of several leases, over all attempts to send them. They use
+// a Pipeline stream of their own, so that many share a message and none has to queue after the
+// client's large values.
 type keepAliveBatch struct {
-	client  *Client
-	leases  []uint64
-	decided []bool // by index in leases
+	client *Client
+	leases []uint64
+	// decided is true, by index in leases, for a lease that was renewed or is known not to exist.
+	decided []bool
 	// done receives the final results, one for each lease. A result's id is an index in leases.
 	// sent is when the attempt began.
 	done func(sent int64, node string, results []result)
 }
 
-// renew sends keep-alives until each lease is renewed or known not to exist. Otherwise it returns
-// an error. left is the time until the first of the leases is lost.
+// renew sends keep-alives until each lease is renewed or known not to exist, and passes those
+// results to done. It returns an error if it gives up before that. left is the time until the first
+// of the leases is lost.
 func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
 	done func(sent int64, node string, results []result)) error {
 	r := &keepAliveBatch{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
-	one := newCall(policy.Write)
-	defer one.release()
-	one.op.Sessionless, one.op.Repeatable, one.op.Urgent = true, true, true
-	one.op.AttemptTime = policy.KeepAliveAttemptTime(int64(left), int64(c.config.AttemptTimeout))
-	one.invoke = r.attempt
-	return c.run(ctx, "keep-alive", one)
+	req := newCall(policy.Write)
+	defer req.release()
+	req.op.Sessionless, req.op.Repeatable, req.op.Urgent = true, true, true
+	req.op.AttemptTime = policy.KeepAliveAttemptTime(int64(left), int64(c.config.AttemptTimeout))
+	req.invoke = r.attempt
+	return c.run(ctx, "keep-alive", req)
 }
 
 // keepAliveError returns why a final result did not renew its lease, or nil if it did.
@@ -46,14 +48,16 @@ func (r *result) keepAliveError(node string) error {
 
 var keepAliveResponses = sync.Pool{New: func() any { return new(response) }}
 
-func (r *keepAliveBatch) attempt(ctx context.Context, n *node, one *call, _ *policy.Decision) {
+// attempt sends the keep-alives of all undecided leases to the node n on a new stream, and receives
+// their results.
+func (r *keepAliveBatch) attempt(ctx context.Context, n *node, req *call, _ *policy.Decision) {
 	var sender sync.WaitGroup
 	defer sender.Wait()
 	ctx, cancel := context.WithCancel(ctx) // ends the stream
 	defer cancel()
 	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(pipelineCodec{}))
 	if err != nil {
-		one.finishAttempt(err, false)
+		req.finishAttempt(err, false)
 		return
 	}
 	messages, open := r.encode()
@@ -71,7 +75,7 @@ func (r *keepAliveBatch) attempt(ctx context.Context, n *node, one *call, _ *pol
 	var failed result
 	for answered := slices.Clone(r.decided); open > 0; {
 		if err := stream.RecvMsg(received); err != nil {
-			one.finishAttempt(err, true)
+			req.finishAttempt(err, true)
 			return
 		}
 		decisive := received.results[:0]
@@ -91,7 +95,7 @@ func (r *keepAliveBatch) attempt(ctx context.Context, n *node, one *call, _ *pol
 		}
 		r.done(sent, n.address, decisive)
 	}
-	one.setAnswer(answerOfResult(&failed), failed)
+	req.setAnswer(answerOfResult(&failed), failed)
 }
 
 // encode returns the messages with the keep-alives of the undecided leases, and the number of those

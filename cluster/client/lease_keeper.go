@@ -15,14 +15,17 @@ const (
 	// keepAliveInterval is the granularity of keep-alives: all that are due within one interval are
 	// sent as one batch. Very short TTLs use a shorter interval.
 	keepAliveInterval = 40 * time.Millisecond
-	// keepAliveBatchLeases is the size to which large batches are split over time.
+	// keepAliveBatchLeases is the target size of a batch of keep-alives. If more leases are due at
+	// once, their next keep-alives are spread over several intervals.
 	keepAliveBatchLeases = 2048
 	// suspendInterval is the longest sleep of the leaseKeeper. Go's timers stop while the machine
 	// is suspended, so this bounds how late a lost lease is noticed after a resume.
 	suspendInterval = 250 * time.Millisecond
-	// After a keep-alive has failed on all its attempts, the next one waits for TTL/retryDivisor.
+	// retryDivisor sets the pause after a keep-alive has failed on all its attempts: the next
+	// keep-alive waits for TTL/retryDivisor.
 	retryDivisor = 10
-	// A keep-alive may be sent up to TTL/spreadDivisor early, in order to split a large batch.
+	// spreadDivisor limits how early a keep-alive may be sent in order to split a large batch: by
+	// up to TTL/spreadDivisor.
 	spreadDivisor = 6
 )
 
@@ -180,8 +183,9 @@ func (k *leaseKeeper) takeDue(now int64) (due []*Lease, wait time.Duration, more
 			k.markLostLocked(l, l.lossReason())
 			continue
 		}
-		// Spread a large batch over several intervals. Otherwise all leases that became due during
-		// an outage would stay in one batch permanently, and delay other requests each time.
+		// The next keep-alives of a large batch are spread over several intervals. Otherwise all
+		// leases that became due during an outage would stay in one batch permanently, and delay
+		// other requests each time.
 		l.early = min(time.Duration(len(due)/keepAliveBatchLeases)*keepAliveInterval, l.ttl/spreadDivisor)
 		l.renewing = true
 		k.schedule(l)
@@ -191,6 +195,8 @@ func (k *leaseKeeper) takeDue(now int64) (due []*Lease, wait time.Duration, more
 	return due, time.Duration(k.wakeAt - now), k.running
 }
 
+// lossReason returns the error for a lease whose time has run out. The caller holds the
+// leaseKeeper's lock.
 func (l *Lease) lossReason() error {
 	switch {
 	case l.reason != nil:

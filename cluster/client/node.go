@@ -20,13 +20,13 @@ import (
 
 const (
 	// reconnectMin and reconnectMax bound the backoff after a failed connection. During the
-	// backoff, calls to the node fail at once. A node that returns is found within reconnectMax,
+	// backoff, calls to the node fail at once. A node that comes back is found within reconnectMax,
 	// plus lookupInterval if its IP address has changed.
 	reconnectMin = 10 * time.Millisecond
 	reconnectMax = 100 * time.Millisecond
-	// acceptMin is the least timeout for the TCP handshake. After it a dead IP address is given up,
-	// so that the name is resolved again. connectMin is the least timeout for the entire connection
-	// setup, which takes three round trips with TLS. Calls do not wait that long: see
+	// acceptMin is the minimum timeout for the TCP handshake. When it passes, the client gives up a
+	// dead IP address and resolves the name again. connectMin is the minimum timeout for the entire
+	// connection setup, which takes three round trips with TLS. Calls do not wait that long: see
 	// Config.ConnectTimeout.
 	acceptMin  = time.Second
 	connectMin = 5 * time.Second
@@ -68,7 +68,8 @@ func newNode(c *Client, address string) (*node, error) {
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(receiveBytesMax), grpc.MaxCallSendMsgSize(math.MaxInt32)),
 		grpc.WithStaticStreamWindowSize(streamWindowBytes), grpc.WithStaticConnWindowSize(connectionWindowBytes),
-		// Only package policy decides on retries: neither gRPC nor a service config from DNS may.
+		// gRPC's own retries and service configs from DNS are disabled, because only package policy
+		// knows whether a retry is safe.
 		grpc.WithDisableRetry(),
 		grpc.WithDisableServiceConfig(),
 	)...)
@@ -120,13 +121,13 @@ func (n *node) awaitConnection(ctx context.Context) error {
 
 // submit queues a call's operation on the node's pipeline. If that fails, nothing was sent, and
 // submit returns the refusal and false.
-func (n *node) submit(one *call, o *operation) (policy.Answer, bool) {
+func (n *node) submit(req *call, o *operation) (policy.Answer, bool) {
 	for range 2 { // the stream may fail just after currentStream
 		s := n.currentStream()
 		if s == nil {
 			return policy.UnsentAnswer(), false
 		}
-		switch s.submit(one, o) {
+		switch s.submit(req, o) {
 		case submitted:
 			return policy.Answer{}, true
 		case queueFull:

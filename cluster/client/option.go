@@ -89,10 +89,10 @@ type ttlOption time.Duration
 
 func (ttlOption) writeOption() {}
 
-// WithTTL makes a Put attach its key to a new lease with this time to live: PutResult.Lease. The
-// store removes that lease when the key is written again or deleted, so a key can be refreshed as
-// often as needed. An upgraded cluster that has not switched to version 4 of the data refuses the
-// put with policy.ReasonUnsupported; use Grant and WithLease there.
+// WithTTL makes a Put attach its key to a new lease with this time to live. PutResult.Lease is the
+// id of that lease. The store removes the lease when the key is written again or deleted, so a key
+// can be refreshed as often as needed. An upgraded cluster that has not switched to version 4 of
+// the data refuses the put with policy.ReasonUnsupported; use Grant and WithLease there.
 func WithTTL(ttl time.Duration) WriteOption { return ttlOption(ttl) }
 
 // IfAbsent lets the write take effect only if the key does not exist.
@@ -119,10 +119,10 @@ func (toOption) rangeOption()   {}
 func (fromOption) watchOption() {}
 func (toOption) watchOption()   {}
 
-// From leaves out the keys before this one.
+// From sets an inclusive lower bound: it leaves out the keys that sort before key.
 func From(key []byte) BoundOption { return fromOption(key) }
 
-// To leaves out this key and those after it.
+// To sets an exclusive upper bound: it leaves out key and all keys that sort after it.
 func To(key []byte) BoundOption { return toOption(key) }
 
 // keyOption makes a watch treat its prefix as a single key.

@@ -38,7 +38,8 @@ type stream struct {
 	handed   uint64
 	received bool // the node has sent a response
 	failed   bool
-	// timer serves all pending calls, which is much cheaper than a timer for each.
+	// timer wakes the pending calls whose attempts time out. One timer for the stream is much
+	// cheaper than a timer for each call.
 	timer   *time.Timer
 	timerAt int64 // 0 if the timer is not set
 }
@@ -61,7 +62,7 @@ const (
 )
 
 // submit encodes an operation into the last queued message, and registers the call as pending.
-func (s *stream) submit(one *call, o *operation) submitResult {
+func (s *stream) submit(req *call, o *operation) submitResult {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	size := len(o.key) + len(o.value) + operationOverheadMax
@@ -77,9 +78,9 @@ func (s *stream) submit(one *call, o *operation) submitResult {
 	*m.bytes = o.appendTo(*m.bytes, s.lastID)
 	m.operations++
 	s.queued += len(*m.bytes) - before
-	one.stream, one.id, one.carrier, one.offset = s, s.lastID, *m, before
-	s.pending[s.lastID] = one
-	s.setTimer(one.wakeAt)
+	req.stream, req.id, req.carrier, req.offset = s, s.lastID, *m, before
+	s.pending[s.lastID] = req
+	s.setTimer(req.wakeAt)
 	s.signal()
 	return submitted
 }
@@ -98,10 +99,10 @@ func (s *stream) setTimer(at int64) {
 }
 
 // extend postpones the time at which a pending call is woken without an answer.
-func (s *stream) extend(one *call, until int64) {
+func (s *stream) extend(req *call, until int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	one.wakeAt = until
+	req.wakeAt = until
 	if !s.failed {
 		s.setTimer(until)
 	}
@@ -116,11 +117,11 @@ func (s *stream) wakeOverdue() {
 	defer s.mu.Unlock()
 	s.timerAt = 0
 	now := s.node.client.now()
-	for _, one := range s.pending {
-		if one.wakeAt <= now {
-			one.signal()
+	for _, req := range s.pending {
+		if req.wakeAt <= now {
+			req.signal()
 		} else {
-			s.setTimer(max(one.wakeAt, now+int64(timerIntervalMin)))
+			s.setTimer(max(req.wakeAt, now+int64(timerIntervalMin)))
 		}
 	}
 }
@@ -156,9 +157,9 @@ func (s *stream) run() {
 	go s.receive(wire)
 	for s.sendQueued(wire) {
 		<-s.wake
-		// Yield, so that other callers that the same response has woken can queue their operations
-		// too. Batching saves much CPU on both sides, and yielding is nearly free if nothing else
-		// can run.
+		// The sender yields before it takes the queue, so that other callers that the same response
+		// has woken can queue their operations too. Batching saves much CPU on both sides, and
+		// yielding is nearly free if nothing else can run.
 		runtime.Gosched()
 	}
 }
@@ -168,7 +169,8 @@ func (s *stream) open() (grpc.ClientStream, error) {
 	if err := s.node.awaitConnection(s.ctx); err != nil {
 		return nil, err
 	}
-	// if the connection broke again
+	// NewStream would block if the connection has broken again in the meantime, so a timer cancels
+	// it.
 	late := time.AfterFunc(s.node.client.config.ConnectTimeout, s.cancel)
 	defer late.Stop()
 	return s.node.conn.NewStream(s.ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(pipelineCodec{}))
@@ -186,7 +188,8 @@ func (s *stream) sendQueued(wire grpc.ClientStream) bool {
 		if failed || !s.markHanded(queue[i].number) {
 			return false
 		}
-		// receive reports the error, because gRPC returns the stream's status only from RecvMsg.
+		// The error of SendMsg is dropped, because gRPC returns the stream's status only from
+		// RecvMsg. stream.receive gets it there and fails the stream.
 		if wire.SendMsg(&queue[i]) != nil {
 			return false
 		}
@@ -220,34 +223,35 @@ func (s *stream) receive(wire grpc.ClientStream) {
 	}
 }
 
+// deliver passes the results of one received message to their pending calls.
 func (s *stream) deliver(results []result) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.received = true
 	for i := range results {
 		r := &results[i]
-		one, ok := s.pending[r.id]
+		req, ok := s.pending[r.id]
 		if !ok {
-			continue // withdrawn
+			continue // the call has stopped waiting: see withdraw
 		}
 		delete(s.pending, r.id)
-		one.deliver(answerOfResult(r), *r)
+		req.deliver(answerOfResult(r), *r)
 	}
 }
 
 // withdraw stops waiting for a call's result. If the operation was not handed to gRPC yet, withdraw
 // cancels it in its message and returns true. A call that was answered meanwhile keeps its answer.
-func (s *stream) withdraw(one *call) (unsent bool) {
+func (s *stream) withdraw(req *call) (unsent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if one.answered.Load() {
+	if req.answered.Load() {
 		return false
 	}
-	delete(s.pending, one.id)
-	if one.carrier.number <= s.handed {
+	delete(s.pending, req.id)
+	if req.carrier.number <= s.handed {
 		return false
 	}
-	one.carrier.cancelOperation(one.offset)
+	req.carrier.cancelOperation(req.offset)
 	return true
 }
 
@@ -263,23 +267,23 @@ func (s *stream) fail(err error) {
 		s.timer.Stop()
 	}
 	denied, message := deniedBy(err)
-	for id, one := range s.pending {
+	for id, req := range s.pending {
 		delete(s.pending, id)
 		a := policy.LostAnswer()
 		switch {
 		case denied != policy.ReasonNone && !s.received:
 			a = policy.Answer{Outcome: policy.Refused, Reason: denied}
-		case one.carrier.number > s.handed:
+		case req.carrier.number > s.handed:
 			a = policy.UnsentAnswer()
 		}
-		one.deliver(a, result{message: message})
+		req.deliver(a, result{message: message})
 	}
 	s.queue, s.queued = nil, 0
 	s.signal()
 }
 
-// deniedBy returns the reason if the node rejected the call before processing it, or else
-// ReasonNone. It also returns the error's message.
+// deniedBy returns the reason if a gRPC error shows that the node rejected the call before
+// processing it, and otherwise ReasonNone. It also returns the error's message.
 func deniedBy(err error) (policy.Reason, string) {
 	st := status.Convert(err)
 	switch st.Code() {

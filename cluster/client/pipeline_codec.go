@@ -104,16 +104,16 @@ type result struct {
 	oldestRevision                       uint64 // only from errors of unary calls
 }
 
-// field is one field of a protobuf message. number has the value of a varint field, and bytes that
-// of a length-delimited field.
+// field is one field of a protobuf message. name is its field number. number has the value of a
+// varint field, and bytes has the value of a length-delimited field.
 type field struct {
 	name   protowire.Number
 	number uint64
 	bytes  []byte
 }
 
-// fields calls visit for each field of a message. Fields of other wire types are skipped.
-func fields(b []byte, visit func(field) error) error {
+// decodeFields calls visit for each field of a message. Fields of other wire types are skipped.
+func decodeFields(b []byte, visit func(field) error) error {
 	for len(b) > 0 {
 		name, kind, n := protowire.ConsumeTag(b)
 		if n < 0 {
@@ -146,7 +146,7 @@ func fields(b []byte, visit func(field) error) error {
 
 // decodeResults appends the results of an encoded PipelineResponse. They do not refer to b.
 func decodeResults(b []byte, results []result) ([]result, error) {
-	err := fields(b, func(f field) error {
+	err := decodeFields(b, func(f field) error {
 		if f.name != 1 {
 			return nil
 		}
@@ -157,7 +157,7 @@ func decodeResults(b []byte, results []result) ([]result, error) {
 }
 
 func (r *result) decode(b []byte) error {
-	return fields(b, func(f field) error {
+	return decodeFields(b, func(f field) error {
 		switch f.name {
 		case 1:
 			r.id = f.number
@@ -197,7 +197,7 @@ func (r *result) decode(b []byte) error {
 }
 
 func (h *leaderHint) decode(b []byte) error {
-	return fields(b, func(f field) error {
+	return decodeFields(b, func(f field) error {
 		switch f.name {
 		case 2:
 			h.term = f.number

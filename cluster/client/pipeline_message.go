@@ -12,8 +12,8 @@ const (
 	messageBytesMax = 1 << 20
 	// messageOperationsMax bounds the number of operations in a message.
 	messageOperationsMax = 1024
-	// messageBytesLeast is the initial capacity of a message's buffer. gRPC does not return much
-	// smaller buffers to their pool.
+	// messageBytesLeast is the initial capacity of a message's buffer. It is not smaller, because
+	// gRPC does not return very small buffers to their pool.
 	messageBytesLeast = 4 << 10
 	// messageBytesKept is the largest buffer that is kept for reuse.
 	messageBytesKept = 128 << 10

@@ -13,9 +13,9 @@ import (
 	"google.golang.org/grpc/peer"
 )
 
-// listHoldMax is how long a List keeps its stream open while the caller processes a page. After
-// that the List continues on a new stream at the same revision, perhaps from another node. The node
-// would end a stream that is not read.
+// listHoldMax is how long a List keeps its stream open while the caller processes a page. The limit
+// exists because the node would end a stream that is not read. After that time the List continues
+// on a new stream at the same revision, perhaps from another node.
 const listHoldMax = 10 * time.Second
 
 // KeyValue is a key with its value and metadata. Found is always true, and Revision is the same for
@@ -46,17 +46,17 @@ func (p *Page) Next() RangeOption {
 // all keys. A page has up to 1 MiB, or as many keys as Limit allows. Use List to read all pages.
 func (c *Client) Range(ctx context.Context, prefix []byte, options ...RangeOption) (Page, error) {
 	q, address := rangeRequest(prefix, options)
-	one := newCall(policy.Read)
-	defer one.release()
-	c.pinIfSet(one, address)
+	req := newCall(policy.Read)
+	defer req.release()
+	c.pinIfSet(req, address)
 	var r *kvpb.RangeResponse
-	one.invoke = func(ctx context.Context, n *node, one *call, _ *policy.Decision) {
+	req.invoke = func(ctx context.Context, n *node, req *call, _ *policy.Decision) {
 		var p peer.Peer
 		var err error
 		r, err = kvpb.NewKVClient(n.conn).Range(ctx, q, withPageCodec, grpc.Peer(&p))
-		one.finishUnary(err, &p)
+		req.finishUnary(err, &p)
 	}
-	if err := c.run(ctx, "range", one); err != nil {
+	if err := c.run(ctx, "range", req); err != nil {
 		return Page{}, err
 	}
 	return pageOf(r), nil
@@ -67,16 +67,16 @@ func pageOf(r *kvpb.RangeResponse) Page {
 	if len(r.Items) > 0 {
 		page.Items = make([]KeyValue, len(r.Items))
 	}
-	for i, one := range r.Items {
-		page.Items[i] = keyValueOf(one, r.Revision)
+	for i, item := range r.Items {
+		page.Items[i] = keyValueOf(item, r.Revision)
 	}
 	return page
 }
 
 // keyValueOf converts a key that was read at the given revision.
-func keyValueOf(one *kvpb.KeyValue, revision uint64) KeyValue {
-	return KeyValue{one.GetKey(), Item{Found: true, Value: one.GetValue(), Revision: revision, CreateRevision: one.GetCreateRevision(),
-		ModRevision: one.GetModRevision(), Version: one.GetVersion(), Lease: one.GetLease()}}
+func keyValueOf(item *kvpb.KeyValue, revision uint64) KeyValue {
+	return KeyValue{item.GetKey(), Item{Found: true, Value: item.GetValue(), Revision: revision, CreateRevision: item.GetCreateRevision(),
+		ModRevision: item.GetModRevision(), Version: item.GetVersion(), Lease: item.GetLease()}}
 }
 
 // List reads all keys that begin with prefix, in byte order and at one revision. An empty prefix
@@ -104,8 +104,8 @@ func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption
 				return
 			}
 			hold := time.AfterFunc(listHoldMax, l.cancel)
-			for _, one := range page.Items {
-				if !yield(one, nil) {
+			for _, item := range page.Items {
+				if !yield(item, nil) {
 					hold.Stop()
 					return
 				}
@@ -138,14 +138,14 @@ func (l *pager) next(ctx context.Context) (Page, error) {
 		l.cancel()
 		l.stream = nil
 	}
-	one := newCall(policy.Read)
-	defer one.release()
-	l.client.pinIfSet(one, l.address)
+	req := newCall(policy.Read)
+	defer req.release()
+	l.client.pinIfSet(req, l.address)
 	var r *kvpb.RangeResponse
-	one.invoke = func(attempt context.Context, n *node, one *call, _ *policy.Decision) {
-		r = l.open(ctx, attempt, n, one)
+	req.invoke = func(attempt context.Context, n *node, req *call, _ *policy.Decision) {
+		r = l.open(ctx, attempt, n, req)
 	}
-	if err := l.client.run(ctx, "list", one); err != nil {
+	if err := l.client.run(ctx, "list", req); err != nil {
 		return Page{}, err
 	}
 	return l.advance(r), nil
@@ -167,7 +167,7 @@ func (l *pager) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 }
 
 // open opens a stream and waits for its first page for as long as the attempt lasts.
-func (l *pager) open(ctx, attempt context.Context, n *node, one *call) *kvpb.RangeResponse {
+func (l *pager) open(ctx, attempt context.Context, n *node, req *call) *kvpb.RangeResponse {
 	ctx, l.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, l.cancel)
 	var r *kvpb.RangeResponse
@@ -178,13 +178,14 @@ func (l *pager) open(ctx, attempt context.Context, n *node, one *call) *kvpb.Ran
 	if !stop() && err == nil {
 		err = context.DeadlineExceeded // the attempt's timeout has cancelled the stream
 	}
-	one.finishAttempt(err, stream != nil)
+	req.finishAttempt(err, stream != nil)
 	if err != nil {
 		l.cancel()
-		// This node lags behind the one that served the earlier pages. Another node may have the
-		// revision.
-		if l.begun && one.answer.Reason == policy.ReasonFutureRevision {
-			one.answer.Reason = policy.ReasonUnreachable
+		// "Future revision" after the first page means that this node lags behind the node that
+		// served the earlier pages. It is treated like an unreachable node, so that the client
+		// tries another.
+		if l.begun && req.answer.Reason == policy.ReasonFutureRevision {
+			req.answer.Reason = policy.ReasonUnreachable
 		}
 		return nil
 	}

@@ -24,15 +24,17 @@ func (r Retry) String() string {
 }
 
 // reportAttempt reports the attempt that has just ended to the callbacks of Config.
-func (c *Client) reportAttempt(name string, one *call, next *policy.Decision) {
-	switch a := &one.answer; {
+func (c *Client) reportAttempt(name string, req *call, next *policy.Decision) {
+	switch a := &req.answer; {
 	case next.Action == policy.Finish:
 		if next.Outcome == policy.Done {
 			c.reportResumed()
 		}
 	case a.Outcome != policy.Done && !(a.Reason == policy.ReasonNotLeader && a.Hinted):
-		r := Retry{name, a.Reason, one.node, one.result.message}
-		// The client itself has cancelled the attempt on a silent node. That message would mislead.
+		r := Retry{name, a.Reason, req.node, req.result.message}
+		// "context canceled" means that the client itself has cancelled an attempt on an
+		// unresponsive node. The message is dropped, because it would suggest that the caller has
+		// cancelled.
 		if r.Message == context.Canceled.Error() {
 			r.Message = ""
 		}

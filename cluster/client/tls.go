@@ -75,7 +75,8 @@ func (b bearerToken) GetRequestMetadata(context.Context, ...string) (map[string]
 	return b, nil
 }
 
-// RequireTransportSecurity returns false, because the nodes decide where plain text is allowed.
+// RequireTransportSecurity returns false, so that gRPC also sends the token without TLS. The nodes'
+// configuration decides where plain text is allowed.
 func (bearerToken) RequireTransportSecurity() bool { return false }
 
 func (f TLSFiles) loadKeyPair() (*tls.Certificate, error) {

@@ -12,17 +12,20 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// A transfer counts as making progress if transferBytesMin bytes pass within transferWindow, which
-// is 130 kbit/s. Pings and watch progress reports stay far below that.
+// A connection counts as making progress on a large transfer if transferBytesMin bytes pass within
+// transferWindow, which is 130 kbit/s. Pings and watch progress reports stay far below that rate.
 const (
 	transferBytesMin = 16 << 10
 	transferWindow   = time.Second
 )
 
-// traffic records what happens on the connections to one node; see policy.Traffic.
+// traffic records the latest activity on the connections to one node. The retry policy uses it to
+// distinguish a slow link from a dead node: see policy.Traffic.
 type traffic struct {
+	// heardAt is when any bytes last arrived, movedAt when a large transfer last made progress, and
+	// probedAt when the node last answered a probe and knew a leader.
 	heardAt, movedAt, probedAt atomic.Int64
-	// the last connection whose write blocked
+	// upload is the last connection on which a write has blocked.
 	upload  atomic.Pointer[observedConn]
 	probers atomic.Int64 // attempts in progress that want probes
 	probing atomic.Bool  // a goroutine is sending probes
@@ -79,9 +82,10 @@ func (c *observedConn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Write does not count bytes as progress merely because the socket buffer took them. They count
-// from now if the write had to block, since the link has then carried earlier bytes. Otherwise they
-// count only from when the node was last heard, which may have opened its flow-control window.
+// Write writes b, and records the progress of a large upload. Bytes do not count as progress merely
+// because the socket buffer took them. If the write had to block, the link has carried earlier
+// bytes, so progress is recorded for the current time. Otherwise it is recorded only for the time
+// when bytes last arrived from the node, which may have opened its flow-control window then.
 func (c *observedConn) Write(b []byte) (int, error) {
 	n, err := socket.TryWrite(c.Conn, b)
 	waits := err == nil && n < len(b)
@@ -101,12 +105,13 @@ func (c *observedConn) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// probesPerAttempt is how often a node is probed within Config.AttemptTimeout: twice within the
-// shortest attempt, that of a keep-alive.
+// probesPerAttempt is how often a node is probed within Config.AttemptTimeout. That makes two
+// probes within the shortest attempt, which is a keep-alive's with a quarter of that time.
 const probesPerAttempt = 8
 
-// startProbes starts polling the node for its leader, until stopProbes is called. The first probe
-// follows after a pause, so that attempts with a quick answer cause none.
+// startProbes starts probing the node until stopProbes is called. A probe asks the node for its
+// leader, and so shows whether a node that is slow to answer is still working. The first probe is
+// sent after a pause, so that attempts with a quick answer cause none.
 func (n *node) startProbes() {
 	t, c := &n.traffic, n.client
 	t.probers.Add(1)
@@ -120,7 +125,10 @@ func (n *node) startProbes() {
 			case <-c.closing:
 				return
 			}
-			t.probing.Store(false) // first, so that no call of startProbes is missed
+			// probing is cleared before probers is read. In the other order, a concurrent
+			// startProbes could see probing set and rely on this goroutine, which is about to
+			// return.
+			t.probing.Store(false)
 			if t.probers.Load() == 0 || t.probing.Swap(true) {
 				return
 			}
@@ -147,8 +155,9 @@ type watchdog struct {
 	timer *time.Timer // nil after stop
 }
 
-// startWatchdog calls end at the time at, and again at each later time that end returns. When end
-// returns a time that has passed, it calls expire. Neither is called after stop has returned.
+// startWatchdog starts a timer whose deadline can move. At the time `at` the timer calls end, which
+// returns the current deadline. If that deadline has passed, the timer calls expire; otherwise it
+// waits until then and calls end again. Neither function is called after stop has returned.
 func (c *Client) startWatchdog(at int64, end func() int64, expire func()) *watchdog {
 	w := &watchdog{}
 	w.mu.Lock()

@@ -189,12 +189,12 @@ func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, er
 		return TxnResult{}, err
 	}
 	out := TxnResult{Succeeded: r.Succeeded, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: r.ReadsUnavailable}
-	for _, one := range r.Results {
-		result := OpResult{Deleted: one.GetDelete().GetDeleted()}
-		if read := one.GetRange(); read != nil {
+	for _, op := range r.Results {
+		result := OpResult{Deleted: op.GetDelete().GetDeleted()}
+		if read := op.GetRange(); read != nil {
 			result.Page = pageOf(read)
 		}
-		if before := one.GetPut().GetPrevious(); before != nil {
+		if before := op.GetPut().GetPrevious(); before != nil {
 			result.Previous = &pageOf(&kvpb.RangeResponse{Revision: r.Revision, Items: []*kvpb.KeyValue{before}}).Items[0]
 		}
 		out.Results = append(out.Results, result)
@@ -205,14 +205,14 @@ func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, er
 // Transact applies a transaction that is given as a protobuf message. Most programs use Txn
 // instead.
 func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...WriteOption) (*kvpb.TxnResponse, error) {
-	one := newCall(policy.Write)
-	defer one.release()
+	req := newCall(policy.Write)
+	defer req.release()
 	for _, o := range options {
 		switch o := o.(type) {
 		case nodeOption:
-			c.pin(one, string(o))
+			c.pin(req, string(o))
 		case requestKeyOption:
-			if err := one.setRequestKey(string(o)); err != nil {
+			if err := req.setRequestKey(string(o)); err != nil {
 				return nil, err
 			}
 		case conditionOption:
@@ -224,22 +224,23 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 				Message: "WithTTL is an option of Put; in a transaction, give OpPut a lease"}
 		}
 	}
-	// A read-only transaction is safe to repeat, and the role "read" can't open a session.
+	// A read-only transaction is sent without a session. It is safe to repeat, and a client with
+	// the role "read" is not allowed to open a session.
 	if isReadOnly(t) {
-		one.op.Sessionless, one.op.Repeatable = true, true
+		req.op.Sessionless, req.op.Repeatable = true, true
 	}
 	t = proto.CloneOf(t) // an attempt may outlive the call
-	one.op.Bytes = proto.Size(t)
+	req.op.Bytes = proto.Size(t)
 	var r *kvpb.TxnResponse
-	one.invoke = func(ctx context.Context, n *node, one *call, d *policy.Decision) {
+	req.invoke = func(ctx context.Context, n *node, req *call, d *policy.Decision) {
 		var p peer.Peer
 		var err error
-		r, err = kvpb.NewKVClient(n.conn).Txn(one.withRequestKey(ctx), &kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
+		r, err = kvpb.NewKVClient(n.conn).Txn(req.withRequestKey(ctx), &kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
 			Acknowledged: d.Acknowledged}, grpc.Peer(&p))
-		one.finishUnary(err, &p)
-		one.refuseOversized(err, policy.ReasonTxnTooLarge)
+		req.finishUnary(err, &p)
+		req.refuseOversized(err, policy.ReasonTxnTooLarge)
 	}
-	if err := c.run(ctx, "transaction", one); err != nil {
+	if err := c.run(ctx, "transaction", req); err != nil {
 		return nil, err
 	}
 	return r, nil

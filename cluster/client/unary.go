@@ -36,28 +36,28 @@ func (c *call) finishAttempt(err error, sent bool) {
 }
 
 // invokeOpen opens a session by a unary call.
-func invokeOpen(ctx context.Context, n *node, one *call, d *policy.Decision) {
+func invokeOpen(ctx context.Context, n *node, req *call, d *policy.Decision) {
 	var p peer.Peer
 	opened, err := kvpb.NewKVClient(n.conn).OpenSession(ctx, &kvpb.OpenSessionRequest{Nonce: d.Nonce[:]}, grpc.Peer(&p))
-	one.result = result{session: opened.GetSession(), window: opened.GetWindow()}
-	one.finishUnary(err, &p)
+	req.result = result{session: opened.GetSession(), window: opened.GetWindow()}
+	req.finishUnary(err, &p)
 }
 
 // invokeOperation makes an attempt at a get, put or delete by a unary call.
-func invokeOperation(ctx context.Context, n *node, one *call, d *policy.Decision) {
+func invokeOperation(ctx context.Context, n *node, req *call, d *policy.Decision) {
 	var p peer.Peer
 	var err error
-	ctx = one.withRequestKey(ctx)
-	switch one.operation.kind {
+	ctx = req.withRequestKey(ctx)
+	switch req.operation.kind {
 	case operationPut:
-		one.result, err = invokePut(ctx, n, &one.operation, d, &p)
+		req.result, err = invokePut(ctx, n, &req.operation, d, &p)
 	case operationDelete:
-		one.result, err = invokeDelete(ctx, n, &one.operation, d, &p)
+		req.result, err = invokeDelete(ctx, n, &req.operation, d, &p)
 	default:
-		one.result, err = invokeGet(ctx, n, &one.operation, &p)
+		req.result, err = invokeGet(ctx, n, &req.operation, &p)
 	}
-	if one.finishUnary(err, &p); one.op.Bytes > streamedBytesMax {
-		one.refuseOversized(err, policy.ReasonInvalid)
+	if req.finishUnary(err, &p); req.op.Bytes > streamedBytesMax {
+		req.refuseOversized(err, policy.ReasonInvalid)
 	}
 }
 

@@ -13,8 +13,8 @@ import (
 )
 
 // watchHoldMax is how long a watch keeps its stream open while the caller processes a change. After
-// that the watch resumes from the same position on a new stream. A stream that is not read fills
-// the buffers on its path, and the node would end it.
+// that time the watch resumes from the same position on a new stream. The limit exists because a
+// stream that is not read fills the buffers on its path, and the node would end it.
 const watchHoldMax = 10 * time.Second
 
 // watchesMax bounds the watches of a client. They share a connection with the client's other calls,
@@ -127,7 +127,7 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 				yield(WatchBatch{}, err)
 				return
 			}
-			batch := w.take(r)
+			batch := w.newChanges(r)
 			w.hold = time.AfterFunc(c.config.watchHold, w.cancel)
 			if !yield(batch, nil) {
 				w.hold.Stop()
@@ -144,14 +144,14 @@ type watcher struct {
 	address  string // the pinned node, or empty
 	position policy.Watch
 	stream   grpc.ServerStreamingClient[kvpb.WatchResponse] // nil between streams
-	// number of the node that serves the stream
+	// node is the number of the node that serves the stream.
 	node    int
-	context context.Context // the stream's
-	// ends the stream; the next stream resumes the watch
+	context context.Context // the context of the current stream
+	// cancel ends the current stream. The next stream resumes the watch.
 	cancel context.CancelFunc
-	// ends the stream if the caller takes too long
+	// hold ends the stream if the caller takes longer than watchHoldMax to process a batch.
 	hold      *time.Timer
-	revisions []uint64 // scratch space for take
+	revisions []uint64 // scratch space for newChanges
 }
 
 // next returns the next response. It reopens the stream, on another node if necessary, until the
@@ -222,17 +222,17 @@ func (w *watcher) pause(ctx context.Context) error {
 
 // open begins a stream and returns its first response, within Config.Timeout.
 func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
-	one := newCall(policy.Read)
-	defer one.release()
-	one.op.Urgent = true
-	w.client.pinIfSet(one, w.address)
-	one.invoke = func(attempt context.Context, n *node, one *call, d *policy.Decision) {
+	req := newCall(policy.Read)
+	defer req.release()
+	req.op.Urgent = true
+	w.client.pinIfSet(req, w.address)
+	req.invoke = func(attempt context.Context, n *node, req *call, d *policy.Decision) {
 		w.node = d.Node
-		r = w.attemptOpen(ctx, attempt, n, one)
+		r = w.attemptOpen(ctx, attempt, n, req)
 	}
 	limited, cancel := context.WithTimeout(ctx, w.client.config.Timeout)
 	defer cancel()
-	if err := w.client.run(limited, "watch", one); err != nil {
+	if err := w.client.run(limited, "watch", req); err != nil {
 		if ctx.Err() != nil {
 			return nil, watchContextError(ctx)
 		}
@@ -242,7 +242,7 @@ func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 }
 
 // attemptOpen makes one attempt to open the stream on a node.
-func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, one *call) *kvpb.WatchResponse {
+func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) *kvpb.WatchResponse {
 	w.context, w.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, w.cancel)
 	w.client.watches.Add(1)
@@ -256,7 +256,7 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, one *call) 
 	if !stop() && err == nil {
 		err = context.DeadlineExceeded // the attempt's timeout has cancelled the stream
 	}
-	one.finishAttempt(err, stream != nil)
+	req.finishAttempt(err, stream != nil)
 	if err != nil {
 		w.cancel()
 		return nil
@@ -265,26 +265,28 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, one *call) 
 	return r
 }
 
-// take records a response, and returns its changes that were not delivered before.
-func (w *watcher) take(r *kvpb.WatchResponse) WatchBatch {
-	// Earlier releases send no instance, and report a future revision if they were asked for one.
+// newChanges records a response, and returns its changes that were not delivered before.
+func (w *watcher) newChanges(r *kvpb.WatchResponse) WatchBatch {
+	// SeenRevision must be a revision that the cluster has really reached. Nodes of earlier
+	// releases, which send no instance id, report a future revision if the watch asked for one. So
+	// their revision counts only once it has reached the requested revision.
 	if q := w.request; q.Instance != "" || r.Revision >= q.Revision {
 		q.SeenRevision = max(q.SeenRevision, r.Revision)
 	}
 	w.revisions = w.revisions[:0]
-	for _, one := range r.Changes {
-		w.revisions = append(w.revisions, one.GetItem().GetModRevision())
+	for _, change := range r.Changes {
+		w.revisions = append(w.revisions, change.GetItem().GetModRevision())
 	}
 	fresh := r.Changes[w.position.Take(policy.Batch{Revision: r.Revision, More: r.More, Revisions: w.revisions}):]
 	b := WatchBatch{Revision: r.Revision, More: r.More}
 	if len(fresh) > 0 {
 		b.Changes = make([]Change, len(fresh))
 	}
-	for i, one := range fresh {
-		item := one.GetItem()
-		b.Changes[i] = Change{KeyValue: keyValueOf(item, item.GetModRevision()), Deleted: one.Deleted}
-		b.Changes[i].Found = !one.Deleted
-		if before := one.Previous; before != nil {
+	for i, change := range fresh {
+		item := change.GetItem()
+		b.Changes[i] = Change{KeyValue: keyValueOf(item, item.GetModRevision()), Deleted: change.Deleted}
+		b.Changes[i].Found = !change.Deleted
+		if before := change.Previous; before != nil {
 			previous := keyValueOf(before, item.GetModRevision()-1)
 			b.Changes[i].Previous = &previous
 		}
@@ -295,7 +297,8 @@ func (w *watcher) take(r *kvpb.WatchResponse) WatchBatch {
 // watchRequest builds the request for a prefix and options. address is the pinned node, or empty if
 // any node may serve the watch.
 func watchRequest(prefix []byte, options []WatchOption) (q *kvpb.WatchRequest, address string) {
-	// Progress reports let a watch of quiet keys resume from a revision that is not compacted.
+	// Progress reports are always requested. They advance the position of a watch whose keys do not
+	// change, so that it can resume from a revision that is not compacted.
 	q = &kvpb.WatchRequest{Progress: true}
 	var from, to []byte
 	single := false

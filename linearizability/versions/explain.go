@@ -306,10 +306,10 @@ func (c *checker) describeWrongBranch(x *conflict) (verdict.Kind, string, []int3
 	var by []int32
 	var names []string
 	states := ""
-	for _, one := range x.compares {
-		names = append(names, one.String())
-		key, _ := c.space.span(one.Key, one.End)
-		if int(key) >= len(c.space.entries) || one.End != "" && !c.space.entries[key].present {
+	for _, compare := range x.compares {
+		names = append(names, compare.String())
+		key, _ := c.space.span(compare.Key, compare.End)
+		if int(key) >= len(c.space.entries) || compare.End != "" && !c.space.entries[key].present {
 			continue
 		}
 		by = append(by, c.space.entries[key].by)

@@ -39,14 +39,14 @@ func (b *violations) report(kind verdict.Kind, op int32, sentence string, others
 	ops = slices.DeleteFunc(ops, func(i int32) bool { return i == none })
 	slices.Sort(ops)
 	ops = slices.Compact(ops)
-	one := violation{op: op, Contradiction: verdict.Contradiction{Kind: kind, Operations: ops, Sentence: sentence}}
+	v := violation{op: op, Contradiction: verdict.Contradiction{Kind: kind, Operations: ops, Sentence: sentence}}
 	for _, i := range ops {
 		o := &b.history.Operations[i]
-		if one.completedAt = max(one.completedAt, o.Invoke); o.Return != history.Forever {
-			one.completedAt = max(one.completedAt, o.Return)
+		if v.completedAt = max(v.completedAt, o.Invoke); o.Return != history.Forever {
+			v.completedAt = max(v.completedAt, o.Return)
 		}
 	}
-	b.found = append(b.found, one)
+	b.found = append(b.found, v)
 	if len(b.found) >= 8*violationsMax {
 		b.truncate()
 	}
@@ -80,8 +80,8 @@ func (b *violations) markBlamed(op int32) bool {
 func (b *violations) contradictions() []verdict.Contradiction {
 	b.truncate()
 	var all []verdict.Contradiction
-	for _, one := range b.found {
-		all = append(all, one.Contradiction)
+	for _, v := range b.found {
+		all = append(all, v.Contradiction)
 	}
 	return all
 }

@@ -24,8 +24,9 @@ func LostAnswer() Answer { return Answer{Outcome: Unknown, Reason: ReasonNoAnswe
 // UnsentAnswer returns the answer for an attempt of which nothing was sent.
 func UnsentAnswer() Answer { return Answer{Outcome: Refused, Reason: ReasonUnreachable} }
 
-// isUnknown reports whether the attempt may or may not have had an effect. It is conservative: a
-// refusal counts only if its reason does not contradict it.
+// isUnknown reports whether the attempt may or may not have had an effect. It is conservative: an
+// answer with the outcome Refused still counts as unknown if its reason says that the outcome is
+// unknown.
 func (a *Answer) isUnknown() bool {
 	if a.Outcome == Done {
 		return false
@@ -51,8 +52,9 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 	} else {
 		op.markRefused(a.Reason)
 	}
-	// A node that let the request time out may be partitioned, or removed without knowing it. It
-	// would respond the same way again, so the client moves to another node.
+	// ReasonDeadline after a long wait means that the node let the request time out. The node may
+	// be partitioned, or removed from the cluster without knowing it. It would respond the same way
+	// again, so the client moves to another node.
 	leave := a.Reason.Next() == outcome.Elsewhere || a.Reason == ReasonDeadline && c.hasWaitedLong(now, op)
 	if !hinted && !op.isPinned() && leave {
 		c.target.markFailed(now, op.lastNode)
@@ -65,12 +67,15 @@ func (op *Operation) acceptsAnswer(attempt uint32, a *Answer) bool {
 	if attempt == op.attempt && op.state == stateSent {
 		return true
 	}
-	// Only an answer to Open carries a session id. That keeps a duplicated answer to Open from
-	// being taken for the answer to the write.
+	// A late answer to an earlier attempt counts only if it is Done. Only an answer to Open carries
+	// a session id. That keeps a duplicated answer to Open from being taken for the answer to the
+	// write.
 	return a.Outcome == Done && attempt >= op.firstAttempt && attempt <= op.attempt && (a.Session != 0) == op.opening &&
 		(op.state == stateSent || op.state == stateWaiting)
 }
 
+// handleDone handles a successful attempt. It finishes the operation or, if the attempt has only
+// opened the session, continues with the write itself.
 func (c *Client) handleDone(now int64, random uint64, op *Operation, a *Answer) Decision {
 	if !op.opening {
 		return c.finish(op, Decision{Action: Finish, Outcome: Done})
@@ -121,8 +126,8 @@ func (c *Client) hasNoAttemptsLeft(op *Operation) bool {
 	return c.config.AttemptsMax > 0 && int(op.attempt) >= c.config.AttemptsMax
 }
 
-// retry sends the operation to the target if that node was not tried since the last backoff, and
-// otherwise backs off.
+// retry sends the operation at once to the target node if that node was not tried since the last
+// backoff, and otherwise backs off.
 func (c *Client) retry(now int64, random uint64, op *Operation, a *Answer) Decision {
 	if c.hasNoAttemptsLeft(op) {
 		return c.stop(op, op.reasonOr(a.Reason))

@@ -5,36 +5,40 @@ import "math"
 // doublingsMax bounds how often an operation's attempt timeout is doubled.
 const doublingsMax = 5
 
-// largeBytesMin is the size from which a request counts as large. It takes 2 s at 1 Mbit/s.
+// largeBytesMin is the size from which a request counts as large, and may get a longer attempt
+// timeout. Sending that many bytes takes 2 s at 1 Mbit/s.
 const largeBytesMin = 256 << 10
 
-// An answer is prompt if it takes at most Config.AttemptTime/promptFraction, which is 62 ms by
-// default. On a link that a large transfer fills for seconds, an answer takes longer than that.
+// promptFraction defines a prompt answer: it takes at most Config.AttemptTime/promptFraction, which
+// is 62 ms by default. A prompt answer shows that the link is not congested: on a link that a large
+// transfer fills for seconds, an answer takes longer.
 const promptFraction = 32
 
 // Traffic is what a client has observed on its connection to one node. It distinguishes a slow link
 // or a slow cluster from a node that is dead or frozen. A time of 0 means never.
 type Traffic struct {
-	// ProbedAt is when the node last answered a probe, and knew a leader.
+	// ProbedAt is when the node last answered a probe (see Decision.Probe), and knew a leader.
 	ProbedAt int64
 	// MovedAt is when a large transfer last made progress, in either direction. Small requests
 	// don't count, since the kernel of a frozen node accepts them.
 	MovedAt int64
 }
 
-// SilentAt returns when a wait that began at since will have seen no progress for the duration
-// wait.
+// SilentAt returns when a timeout of the duration `wait` expires. The timeout starts at `since`,
+// and restarts whenever a large transfer makes progress (MovedAt).
 func (t Traffic) SilentAt(since, wait int64) int64 { return max(since, t.MovedAt) + wait }
 
-// AttemptEnd returns when the operation's attempt is given up, given the traffic of its node.
-// Call it when the At of a Send or Open has passed, and again at each later instant that it
-// returns. A repeated attempt only adds to the load of a slow link or cluster, so:
+// AttemptEnd returns when the operation's current attempt times out, given the traffic of its node.
+// Call it when the Decision.At of a Send or Open has passed, and again at each later time that it
+// returns. A repeated attempt only adds to the load of a slow link or cluster, so the timeout is
+// extended in two ways:
 //
-//   - The attempt's time counts from when the connection last moved bytes, unless the node has
-//     answered a much later request promptly: then the link is not what holds this one up.
-//   - It doubles with each earlier attempt that met silence, and twice for a large request, which
-//     may have to cross two links between nodes. That lasts only while the node answers probes,
-//     so a frozen node is left as soon on a late attempt as on the first.
+//   - It restarts whenever a large transfer on the connection makes progress. That does not apply
+//     if the node has answered a much later request promptly, which shows that the link is not what
+//     delays this attempt.
+//   - It doubles for each earlier attempt that timed out, and twice more for a large request, which
+//     may have to cross two links between nodes. That applies only while the node answers probes,
+//     so the client leaves a frozen node as soon on a late attempt as on the first.
 func (c *Client) AttemptEnd(op *Operation, t Traffic) int64 {
 	if op.mayWrite() && op.sequence == 0 && !op.Repeatable {
 		return op.Deadline
@@ -68,7 +72,8 @@ func (c *Client) attemptTime(op *Operation) int64 {
 	return c.config.AttemptTime
 }
 
-// noteDuration records an attempt that timed out without an answer, or that got a prompt one.
+// noteDuration records whether an attempt has timed out without an answer, or got a prompt answer.
+// AttemptEnd uses both.
 func (c *Client) noteDuration(now int64, op *Operation, a *Answer) {
 	switch took := now - op.sentAt; {
 	case a.Reason == ReasonNoAnswer && took >= c.attemptTime(op):
@@ -79,8 +84,8 @@ func (c *Client) noteDuration(now int64, op *Operation, a *Answer) {
 }
 
 // KeepAliveAttemptTime returns the Operation.AttemptTime for the keep-alive of a lease that has the
-// given time left. It leaves time to try two more nodes; otherwise one frozen node would cost a
-// short lease.
+// time `left` until it is lost. usual is Config.AttemptTime. The result leaves time to try two more
+// nodes; otherwise a single frozen node would make the client lose a short lease.
 func KeepAliveAttemptTime(left, usual int64) int64 {
 	return min(max(left/3, usual/4), usual)
 }

@@ -40,7 +40,7 @@ type Decision struct {
 
 	Outcome Outcome
 	Reason  Reason
-	// Late is true if the operation ran out of time. Reason is then the obstacle until the
-	// deadline.
+	// Late is true if the operation ran out of time. Reason is then what kept it from succeeding
+	// before the deadline.
 	Late bool
 }

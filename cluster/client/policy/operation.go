@@ -42,17 +42,17 @@ type Operation struct {
 	// opening is true while the operation's attempts open the session. The write itself has not
 	// been sent under the new session yet.
 	opening bool
-	renewed bool // has already met an expired session
+	renewed bool // has already been retried after its session expired
 	// unknown is true once an attempt at the write itself had an unknown outcome. From then on the
 	// operation can never be Refused.
 	unknown bool
-	// unknownReason is the reason of the first such attempt.
+	// unknownReason is the reason of the first attempt with an unknown outcome.
 	unknownReason Reason
-	// reason is that of the last refused attempt. A node's own reason is preferred to a failed
-	// connection.
+	// reason is the reason of the last refused attempt. A failed connection does not replace a
+	// reason that a node has given.
 	reason Reason
-	// session and sequence identify the write to the store. They change only if no attempt so far
-	// had an unknown outcome.
+	// session and sequence identify the write to the store, which deduplicates by them. They change
+	// only if no attempt so far had an unknown outcome.
 	session, sequence uint64
 	attempt           uint32 // number of the last attempt, from 1
 	// firstAttempt is the first attempt that used the current session and sequence number, or that
@@ -107,7 +107,7 @@ func (op *Operation) markUnknown(reason Reason) {
 }
 
 // markRefused records that an attempt had no effect. A node's own reason is more useful than a
-// failed connection, so the latter never replaces the former.
+// failed connection, so ReasonUnreachable never replaces an earlier reason.
 func (op *Operation) markRefused(reason Reason) {
 	if op.reason == ReasonNone || reason != ReasonUnreachable {
 		op.reason = reason

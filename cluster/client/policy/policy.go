@@ -62,7 +62,8 @@ const (
 	holdoffDoublings = 6
 )
 
-// locateNanos is the interval at which the target is asked which node leads.
+// locateNanos is the interval at which the client asks its current node which node leads: see
+// Client.Locate.
 const locateNanos = 5_000_000_000
 
 // Config configures a Client. Times are in nanoseconds.
@@ -119,17 +120,18 @@ type Client struct {
 	target  target
 	session session
 	nonce   nonce
-	// opener is the one operation that is opening the session, or nil.
+	// opener is the operation that is opening the session, or nil. Other writes wait for it.
 	opener *Operation
-	// running counts the operations that hold a slot. Only urgent operations can raise it above
-	// config.InFlightMax.
+	// running counts the operations that hold one of the config.InFlightMax slots. Only urgent
+	// operations can raise it above that limit.
 	running int
 	waiting queue // parked for a slot
 	// needSequence holds the operations that have a slot and are parked for the session to open, or
 	// for a sequence number within its window.
 	needSequence queue
 	closed       bool
-	// promptSentAt has, for each node, when the last promptly answered attempt was sent.
+	// promptSentAt has, for each node, when the last attempt with a prompt answer was sent: see
+	// promptFraction.
 	promptSentAt [NodesMax]int64
 }
 
@@ -210,8 +212,9 @@ func (c *Client) Wake(now int64, random uint64, op *Operation) Decision {
 // Expired finishes an operation whose caller has stopped waiting. A write with an attempt in
 // progress is Unknown, unless unsent says that no part of the attempt was sent or will be.
 //
-// If the attempt has waited long enough, the target moves to another node. Otherwise a client whose
-// deadlines are all shorter than AttemptTime would stay with a hung node.
+// If the attempt has waited for a quarter of Config.AttemptTime, later operations go to another
+// node. Otherwise a client whose deadlines are all shorter than AttemptTime would stay with a hung
+// node.
 func (c *Client) Expired(now int64, op *Operation, unsent bool) Decision {
 	if op.isFinished() {
 		return Decision{}

@@ -2,7 +2,8 @@ package policy
 
 import "github.com/lockstepdb/lockstep/cluster/outcome"
 
-// Outcome is Done, Refused or Unknown. The client never reports one of them instead of another.
+// Outcome is Done, Refused or Unknown. The client never guesses: it reports Done or Refused only if
+// that is certain.
 type Outcome = outcome.Outcome
 
 const (

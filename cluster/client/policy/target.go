@@ -16,9 +16,10 @@ type target struct {
 	locateAt   int64           // when Locate next returns true
 }
 
-// followHint makes the hinted leader the target, and reports whether it did. A hint from an older
-// term is stale. A hint on a successful response (done) only saves a hop, so it is not followed to
-// a node that failed recently. After a refusal the client has no other choice.
+// followHint makes the leader that a response names the target, and reports whether it did. A hint
+// from an older term is stale, and is ignored. A hint on a successful response (done) only saves a
+// hop, so it is not followed to a node that failed recently. A hint on a refusal is followed even
+// then, because the client has no other choice.
 func (t *target) followHint(now int64, node int, term uint64, done bool) bool {
 	if node < 0 || node >= t.nodes || term != 0 && term < t.term {
 		return false
@@ -50,9 +51,9 @@ func (t *target) markFailed(now int64, node int) {
 	t.locateAt = now
 }
 
-// Locate reports whether the caller should now ask the target, in the background, which node leads,
-// and call Located with the response. A follower that forwards writes gives no leader hint, so the
-// client would otherwise stay with it permanently.
+// Locate reports whether the caller should now ask the target node, in the background, which node
+// leads, and call Located with the response. A follower that forwards writes gives no leader hint,
+// so the client would otherwise stay with that follower permanently.
 //
 // Call Locate after an operation was done. It returns true at once after a round-robin change of
 // the target, and then every few seconds.

@@ -33,8 +33,8 @@ func (w *Watch) Begin() uint64 {
 
 // Batch is the part of a watch response that Take needs.
 type Batch struct {
-	// Revision is the revision up to which all changes were sent. If More is set, the changes of
-	// this revision continue in the next batch.
+	// Revision is the revision up to which all changes were sent. If More is set, the last change's
+	// revision continues in the next batch, and Revision is the revision before it.
 	Revision uint64
 	More     bool
 	// Revisions has the revision of each change, in order.
@@ -49,7 +49,9 @@ func (w *Watch) Take(b Batch) (old int) {
 			w.next, w.delivered, w.seen = revision, 0, 0
 		}
 		if revision < w.next {
-			continue // older than requested: deliver it, so that the fault shows
+			// The change is older than requested, which is the server's fault. It is delivered, so
+			// that the fault does not stay hidden.
+			continue
 		}
 		if w.seen++; w.seen <= w.delivered {
 			old++

@@ -32,12 +32,12 @@ func (l Leadership) Announce(ctx context.Context, value []byte) error {
 // Value is Options.Value. Found is false if there is no leader.
 func Leader(ctx context.Context, c *client.Client, name string) (client.KeyValue, error) {
 	var first client.KeyValue
-	for one, err := range c.List(ctx, queuePrefix(name)) {
+	for item, err := range c.List(ctx, queuePrefix(name)) {
 		if err != nil {
 			return client.KeyValue{}, err
 		}
-		if isQueueEntry(queuePrefix(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
-			first = one
+		if isQueueEntry(queuePrefix(name), &item) && (!first.Found || item.CreateRevision < first.CreateRevision) {
+			first = item
 		}
 	}
 	return first, nil
@@ -58,9 +58,9 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 		for reported := false; ; reported = true {
 			changed := candidates.Changed()
 			var first client.KeyValue
-			for one := range candidates.All() {
-				if isQueueEntry(queuePrefix(name), &one) && (!first.Found || one.CreateRevision < first.CreateRevision) {
-					first = one
+			for item := range candidates.All() {
+				if isQueueEntry(queuePrefix(name), &item) && (!first.Found || item.CreateRevision < first.CreateRevision) {
+					first = item
 				}
 			}
 			if err := candidates.Err(); err != nil {

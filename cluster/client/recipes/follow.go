@@ -26,8 +26,8 @@ type Copy struct {
 	err      error
 }
 
-// Follow reads the keys that begin with prefix, and follows them until the context ends. It waits
-// for the end of an outage, also for the first read.
+// Follow returns a Copy of the keys that begin with prefix, and keeps it up to date until the
+// context ends. During an outage it waits for the cluster, also for the first read.
 func Follow(ctx context.Context, c *client.Client, prefix []byte) (*Copy, error) {
 	f := &Copy{client: c, prefix: slices.Clone(prefix), changed: make(chan struct{})}
 	if err := f.load(ctx); err != nil {
@@ -94,8 +94,8 @@ func (f *Copy) Wait(ctx context.Context, revision uint64) error {
 	}
 }
 
-// run follows until an error is permanent. After any other one it reads the keys again, since
-// the changes in between may be gone.
+// run keeps the copy up to date until the context ends or an error is permanent. After a temporary
+// error it reads all keys again, since the store may have compacted the changes in between.
 func (f *Copy) run(ctx context.Context) {
 	var err error
 	for err == nil {
@@ -124,8 +124,8 @@ func (f *Copy) read(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		for _, one := range page.Items {
-			keys[string(one.Key)] = one
+		for _, item := range page.Items {
+			keys[string(item.Key)] = item
 		}
 		if !page.More {
 			break
@@ -138,7 +138,7 @@ func (f *Copy) read(ctx context.Context) error {
 
 // follow watches the prefix and applies the changes of each revision atomically.
 func (f *Copy) follow(ctx context.Context) error {
-	var gathered []client.Change // of a revision that is not complete yet
+	var gathered []client.Change // the changes of a revision that is not complete yet
 	for batch, err := range f.client.WatchBatches(ctx, f.prefix, client.Since(f.Revision()+1)) {
 		if err != nil {
 			return err
@@ -150,11 +150,11 @@ func (f *Copy) follow(ctx context.Context) error {
 			continue
 		}
 		f.update(func() {
-			for _, one := range gathered {
-				if one.Deleted {
-					delete(f.keys, string(one.Key))
+			for _, item := range gathered {
+				if item.Deleted {
+					delete(f.keys, string(item.Key))
 				} else {
-					f.keys[string(one.Key)] = one.KeyValue
+					f.keys[string(item.Key)] = item.KeyValue
 				}
 			}
 			f.revision = batch.Revision
@@ -164,6 +164,7 @@ func (f *Copy) follow(ctx context.Context) error {
 	return ctx.Err()
 }
 
+// update applies a change under the lock, and wakes the callers that wait on Changed.
 func (f *Copy) update(change func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

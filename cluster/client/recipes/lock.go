@@ -76,6 +76,6 @@ func TryLock(ctx context.Context, c *client.Client, name string, o Options) (Hel
 	if err != nil {
 		return Held{}, err
 	}
-	holder, _ := Leader(ctx, c, name) // the error stands even if the holder is unreadable
+	holder, _ := Leader(ctx, c, name) // a HeldError is right even if this read fails
 	return Held{}, &HeldError{name, holder}
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 )
 
-// defaultTTL is long enough to survive a Raft election, or a short pause of the holder.
+// defaultTTL is the default of Options.TTL. It is long enough for a lock to survive a Raft
+// election, or a short pause of the holder.
 const defaultTTL = 10 * time.Second
 
 // Options configures Lock, TryLock and Campaign. Zero values select the defaults.
@@ -49,12 +50,13 @@ type queueSnapshot struct {
 func queuePrefix(name string) []byte { return append([]byte(name), '/') }
 
 // isQueueEntry reports whether a key under a queue's prefix belongs to the queue. Such a key is
-// named after its own lease, in hexadecimal, which etcd's clients write without leading zeros.
-// Other keys are ignored, because a client could wait for them permanently.
-func isQueueEntry(queue []byte, one *client.KeyValue) bool {
-	name := string(one.Key[len(queue):])
-	return one.Lease != 0 &&
-		(name == fmt.Sprintf("%016x", one.Lease) || name == strconv.FormatUint(one.Lease, 16))
+// named after its own lease, in hexadecimal; etcd's clients write that number without leading
+// zeros. Other keys are ignored, because they may never be deleted, and a client would then wait
+// for them permanently.
+func isQueueEntry(queue []byte, item *client.KeyValue) bool {
+	name := string(item.Key[len(queue):])
+	return item.Lease != 0 &&
+		(name == fmt.Sprintf("%016x", item.Lease) || name == strconv.FormatUint(item.Lease, 16))
 }
 
 // newQueueEntry grants the lease for an entry that has not joined the queue yet.
@@ -116,12 +118,12 @@ func (p *queueEntry) predecessor(l queueSnapshot) (*client.KeyValue, error) {
 	var last *client.KeyValue
 	present := false
 	for i := range l.entries {
-		switch one := &l.entries[i]; {
-		case !isQueueEntry(p.queue, one):
-		case one.CreateRevision == p.revision && string(one.Key) == string(p.key):
+		switch item := &l.entries[i]; {
+		case !isQueueEntry(p.queue, item):
+		case item.CreateRevision == p.revision && string(item.Key) == string(p.key):
 			present = true
-		case one.CreateRevision < p.revision && (last == nil || last.CreateRevision < one.CreateRevision):
-			last = one
+		case item.CreateRevision < p.revision && (last == nil || last.CreateRevision < item.CreateRevision):
+			last = item
 		}
 	}
 	if !present {
@@ -130,8 +132,9 @@ func (p *queueEntry) predecessor(l queueSnapshot) (*client.KeyValue, error) {
 	return last, nil
 }
 
-// waitFor returns when a key has changed since a revision, or may have. A put counts, too: it may
-// have removed the key's lease.
+// waitFor waits until a key has changed after the given revision, or until the watch can't show
+// whether it has. A put counts as well as a delete, because it may have detached the key from its
+// lease.
 func (p *queueEntry) waitFor(ctx context.Context, key []byte, revision uint64) error {
 	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1)) {
 		if errors.Is(err, client.ErrCompacted) || errors.Is(err, client.ErrOtherCluster) {

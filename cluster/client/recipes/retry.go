@@ -13,8 +13,8 @@ import (
 // retryDelay is the pause between a temporary error and the next attempt.
 const retryDelay = 250 * time.Millisecond
 
-// isTemporary reports whether a recipe that begins again, with a new lease or at the newest
-// revision, may succeed.
+// isTemporary reports whether a recipe may succeed after err if it starts over, with a new lease or
+// at the newest revision.
 func isTemporary(err error) bool {
 	if errors.Is(err, client.ErrLeaseLost) || errors.Is(err, client.ErrUnknown) {
 		return true

@@ -60,7 +60,8 @@ func (w *waiter) enter(ctx context.Context) (l queueSnapshot, err error) {
 		return w.entry.readQueue(ctx)
 	}
 	if w.entry != nil {
-		// No lease expires while the cluster has no leader, so the old entry may still be queued.
+		// The client's earlier entry is removed before a new one is made. No lease expires while
+		// the cluster has no leader, so that entry may still be in the queue.
 		if err := w.entry.lease.Revoke(ctx); err != nil {
 			return l, err
 		}
@@ -91,6 +92,8 @@ func (w *waiter) reportWaiting(ctx context.Context) error {
 	return nil
 }
 
+// setFailure records why the last attempt failed, or nil if the client is waiting in the queue
+// again, and reports that to Options.Retrying.
 func (w *waiter) setFailure(err error) {
 	if w.options.Retrying != nil && (err != nil || w.failure != nil) {
 		w.options.Retrying(err)
@@ -104,7 +107,8 @@ func (w *waiter) setFailure(err error) {
 func (w *waiter) giveUp(last error) error {
 	var unavailable error
 	if w.entry != nil {
-		// A watch does not report an outage, so this request may be the first to meet it.
+		// The client may have been waiting in a watch, which hides an outage. Then this request is
+		// the first to fail, and its error is the reason to report.
 		unavailable = w.entry.abandon()
 	}
 	switch {

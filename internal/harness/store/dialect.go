@@ -45,7 +45,7 @@ func (d Dialect) Read(kind history.Kind, conditional bool, answer *http.Response
 	case kind == history.Put && (status == http.StatusOK || status == http.StatusCreated):
 		a.Existed = d.existed(status)
 	case kind != history.Get && status == http.StatusNoContent:
-		// 204 does not show whether the key existed
+		// The status 204 does not show whether the key existed.
 	case kind == history.Delete && status == http.StatusOK:
 	case kind != history.Put && status == http.StatusNotFound:
 	case conditional && status == http.StatusPreconditionFailed:

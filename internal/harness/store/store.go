@@ -39,7 +39,8 @@ func (a *Answer) Result(kind history.Kind) history.Operation {
 	r.Revision = a.Revision
 	switch {
 	case a.Outcome == history.ConditionFailed:
-		// A failed condition does not return the value, but does show that the key is absent.
+		// A failed conditional write does not return the key's value, but it does show if the key
+		// is absent.
 		r.KeyRevision, r.HasObserved = a.KeyRevision, !a.Found
 	case kind != history.Get:
 		r.Existed = a.Existed

@@ -78,7 +78,8 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 		}
 		o.Ports = p
 		c, err := start(ctx, o)
-		// Another process may have taken a port since it was found free. Then try again.
+		// Another process may have taken a port since FreePorts found it free. In that case the
+		// start is repeated with other ports.
 		if err == nil || ctx.Err() != nil || !strings.Contains(err.Error(), "is in use; stop what uses it") {
 			return c, err
 		}

@@ -77,9 +77,9 @@ func (s *grpcStore) Put(ctx context.Context, key, value string) (Outcome, error)
 	return grpcOutcome(err), err
 }
 
-// grpcOutcome takes UNAVAILABLE and RESOURCE_EXHAUSTED for refusals only if they come from the
-// node, which adds an ErrorInfo. grpc-go also returns UNAVAILABLE for a connection that broke after
-// the request was sent.
+// grpcOutcome returns the outcome of a write that failed with a gRPC error. UNAVAILABLE and
+// RESOURCE_EXHAUSTED count as refusals only if they come from the node, which adds an ErrorInfo.
+// grpc-go also returns UNAVAILABLE for a connection that broke after the request was sent.
 func grpcOutcome(err error) Outcome {
 	s := status.Convert(err)
 	ours := false

@@ -10,8 +10,8 @@ import (
 // which Go reads, stops while the machine is suspended.
 func Nanos() (int64, error) {
 	var t unix.Timespec
-	// unix.ClockGettime would notify the scheduler of a blocking call, which wakes a runtime
-	// thread.
+	// This is a raw system call. unix.ClockGettime would notify the Go scheduler of a blocking
+	// call, which wakes a runtime thread.
 	if _, _, errno := unix.RawSyscall(unix.SYS_CLOCK_GETTIME, unix.CLOCK_BOOTTIME, uintptr(unsafe.Pointer(&t)), 0); errno != 0 {
 		return 0, errno
 	}

@@ -26,8 +26,9 @@ func (d *Drawing) Grid(x1, y1, x2, y2 float64) {
 // Point is a point of a curve. A point whose Y is NaN makes a gap in the curve.
 type Point struct{ X, Y float64 }
 
-// Path returns the "d" attribute of a curve. alone is appended after an isolated point, which would
-// otherwise be invisible: "h0" draws a dot if lines have round caps.
+// Path returns the "d" attribute of an SVG path through the points. The text `alone` is appended
+// after an isolated point, which would otherwise be invisible: "h0" draws a dot if lines have round
+// caps.
 func Path(points []Point, alone string) string {
 	var b strings.Builder
 	pen := "M"

@@ -1,6 +1,6 @@
-// Package ids reads an id in every form in which Lockstep or etcdctl prints it. Lockstep prints
-// decimal numbers, which are quoted in JSON and in an ETag. etcdctl prints hexadecimal ones without
-// a prefix, and decimal ones in its JSON.
+// Package ids parses the ids of leases and nodes, in every form in which Lockstep or etcdctl prints
+// them. Lockstep prints decimal numbers, which are quoted in JSON and in an ETag. etcdctl prints
+// hexadecimal numbers without a prefix, and decimal numbers in its JSON.
 package ids
 
 import (
@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	// hexDigitsMax is the width to which etcdctl pads a lease.
+	// hexDigitsMax is the width to which etcdctl pads a lease id.
 	hexDigitsMax = 16
-	// hexDigitsMin is the least length of a hexadecimal lease without 0x. The key of an etcd lock
-	// omits leading zeros, which makes two random ids in a million shorter than this. A lower bound
-	// would read "10d" and "1e3" as leases.
+	// hexDigitsMin is the minimum length of a hexadecimal lease id without 0x. The key of an etcd
+	// lock omits leading zeros, so two random ids in a million are shorter than this. A smaller
+	// minimum would accept mistakes such as "10d" and "1e3" as lease ids.
 	hexDigitsMin = 12
 )
 
@@ -33,8 +33,9 @@ func ParseLease(text string) (uint64, error) {
 	return readings[0], nil
 }
 
-// LeaseReadings returns the ids that a text can mean, ParseLease's first. There are two for about
-// one lease in a thousand: those that are printed as 12 to 16 digits without a letter.
+// LeaseReadings returns all lease ids that a text can mean, with the result of ParseLease first. A
+// text of 12 to 16 digits without a letter can be decimal or hexadecimal, and yields two ids. That
+// happens for about one lease in a thousand.
 func LeaseReadings(text string) ([]uint64, error) {
 	digits := unquote(text)
 	bases := []int{10}
@@ -53,12 +54,13 @@ func LeaseReadings(text string) ([]uint64, error) {
 		}
 	}
 	if readings == nil {
-		return nil, fmt.Errorf("%.40q is no lease: %w", text, whyNoLease(unquote(text)))
+		return nil, fmt.Errorf("%.40q is no lease: %w", text, invalidLeaseError(unquote(text)))
 	}
 	return readings, nil
 }
 
-func whyNoLease(text string) error {
+// invalidLeaseError returns the error for a text that is not a lease id.
+func invalidLeaseError(text string) error {
 	if text == "" {
 		return errors.New("it is empty, as after a grant that failed")
 	}

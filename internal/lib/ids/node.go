@@ -6,10 +6,11 @@ import (
 	"strings"
 )
 
-// ParseNode reads the id of a node: decimal, hexadecimal with 0x, or hexadecimal with a letter, as
-// etcdctl prints nodes 10 to 15. It also reads node-3, the name of a member for etcdctl.
+// ParseNode parses the id of a node: decimal, hexadecimal with 0x, or hexadecimal with a letter, as
+// etcdctl prints nodes 10 to 15. It also accepts a name such as node-3, under which etcdctl lists a
+// member.
 //
-// Digits alone are always decimal: "10" is node 10, although etcdctl prints node 16 so.
+// Digits alone are always decimal: "10" is node 10, although etcdctl prints node 16 that way.
 func ParseNode(text string) (uint64, error) {
 	digits, base := unquote(text), 10
 	if rest, ok := strings.CutPrefix(digits, "node-"); ok {

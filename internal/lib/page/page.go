@@ -37,7 +37,7 @@ var (
 	//go:embed *.js
 	scripts embed.FS
 
-	// shared are the scripts that precede every page's own scripts.
+	// shared names the scripts that every page with scripts gets before its own.
 	shared = []string{"element", "number", "palette", "tip", "copy"}
 )
 
@@ -109,7 +109,7 @@ func (s Source) script() string {
 	for _, part := range s.Parts {
 		b.WriteString(read(s.Scripts, "page/"+part+".js"))
 	}
-	// browser tests wait for this
+	// Browser tests wait for this last statement, which shows that all scripts have run.
 	b.WriteString("})().finally(() => { document.body.dataset.ready = \"yes\"; });\n")
 	return b.String()
 }

@@ -5,7 +5,7 @@ package page
 // class="verdict" data-standing="{{.Standing}}"> and {{template "icon" .Standing}}.
 type Standing string
 
-// The results. Open means undecided, and Nothing means that nothing was checked.
+// The values of Standing. Open means undecided, and Nothing means that nothing was checked.
 const (
 	Good    Standing = "good"
 	Bad     Standing = "bad"

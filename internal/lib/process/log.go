@@ -10,9 +10,10 @@ import (
 // lastLineBytesMax bounds how much of the end of a log lastLine reads.
 const lastLineBytesMax = 4096
 
-// Log is a file to which child processes append their output. If its File is a command's Stdout and
-// Stderr, the child writes to the file directly. If the Log itself is, the output passes through
-// the parent, so that a file size limit on the child does not cut it off.
+// Log is a file to which child processes append their output. There are two ways to use it. If
+// Log.File is a command's Stdout and Stderr, the child writes to the file directly. If the Log
+// itself is Stdout and Stderr, the output passes through the parent, so that a file size limit on
+// the child does not cut the output off.
 type Log struct {
 	*os.File
 	from int64 // offset at which the current process's output begins

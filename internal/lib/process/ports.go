@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// portsLowest and portsHighest are below the ephemeral range, so that no outgoing connection
-	// takes the port of a node while it restarts.
+	// portsLowest and portsHighest bound the ports that FreePorts returns. They are below the
+	// ephemeral range, so that no outgoing connection takes the port of a node while it restarts.
 	portsLowest  = 12000
 	portsHighest = 32000
 	// claimOffset is added to a TCP port to get the UDP port that reserves it. The UDP port with

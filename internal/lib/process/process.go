@@ -27,10 +27,11 @@ type Process struct {
 
 // Ending describes how a process exited.
 type Ending struct {
-	Code     int            // -1 after a signal
-	Signal   syscall.Signal // the fatal signal, or 0
-	LastLine string         // of the log, which usually says why the process failed
-	Err      error          // why the exit status is unknown, or nil
+	Code   int            // -1 after a signal
+	Signal syscall.Signal // the fatal signal, or 0
+	// LastLine is the last line of the log, which usually says why the process failed.
+	LastLine string
+	Err      error // why the exit status is unknown, or nil
 }
 
 // Start starts a command, which must have no ExtraFiles. The log may be nil, and is closed when the

@@ -25,8 +25,8 @@ func NewThread() *Thread {
 	return t
 }
 
-// run never unlocks its OS thread, so the thread exits with run and is not reused for other
-// goroutines.
+// run executes the functions that Run sends. It never unlocks its OS thread, so the thread exits
+// with run and is not reused for other goroutines.
 func (t *Thread) run() {
 	runtime.LockOSThread()
 	for {

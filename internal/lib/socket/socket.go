@@ -17,8 +17,8 @@ import (
 	"syscall"
 )
 
-// smallBytesMax bounds the size of a raw system call, because the garbage collector can't stop the
-// world until the call returns.
+// smallBytesMax bounds the bytes that one raw system call transfers. The call must be short,
+// because the garbage collector can't stop the world until it returns.
 const smallBytesMax = 64 << 10
 
 // Wrap returns a connection that behaves like c but uses raw system calls, and takes ownership of
@@ -58,6 +58,7 @@ func CloseWrite(c net.Conn) error {
 	return errors.ErrUnsupported
 }
 
+// conn is the connection that Wrap returns. It reads and writes by raw system calls.
 type conn struct {
 	net.Conn
 	raw     syscall.RawConn

@@ -7,7 +7,7 @@ import (
 )
 
 func limitUnsent(fd, bytes int) {
-	// the limit is optional
+	// An error is ignored, because the limit only reduces latency.
 	_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, bytes)
 }
 
@@ -16,7 +16,8 @@ func draining(fd int) (ago time.Duration, ok bool) {
 	if err != nil || info.Notsent_bytes == 0 {
 		return 0, false
 	}
-	// Progress needs both. A receiver with a full buffer acknowledges but takes no data, and a dead
-	// one gets retransmissions but does not acknowledge.
+	// Progress needs both recently sent data and a recent acknowledgement. A receiver with a full
+	// buffer acknowledges but takes no data, and a dead receiver gets retransmissions but does not
+	// acknowledge.
 	return time.Duration(max(info.Last_data_sent, info.Last_ack_recv)) * time.Millisecond, true
 }

@@ -26,7 +26,7 @@ func EncodeLike(file []byte, text string) []byte {
 	if err != nil || order == nil {
 		return []byte(text)
 	}
-	// fails for other types only
+	// binary.Append fails only for an unsupported type.
 	encoded, _ := binary.Append(nil, order, utf16.Encode([]rune(text)))
 	return encoded
 }

@@ -1,11 +1,13 @@
-// Package textfile reads text, as editors and shells save it, as UTF-8.
+// Package textfile converts text files to UTF-8 from the encodings in which editors and shells save
+// them.
 //
 // Use Decode for a file in memory and NewReader for a stream. Both drop a byte order mark and
-// convert UTF-16, which PowerShell's > writes. Without a mark, UTF-16 is recognized by the zero
-// byte in its first character, if that is ASCII. UTF-32 and broken UTF-16 are an *Error.
+// convert UTF-16, which PowerShell's > writes. Without a byte order mark, UTF-16 is recognized by
+// the zero byte in its first character, if that character is ASCII. UTF-32 and invalid UTF-16 yield
+// an *Error.
 //
-// All other input is returned unchanged, including line ends and bytes that are not UTF-8: what
-// they mean is up to the format. No character is ever replaced by U+FFFD.
+// All other input is returned unchanged, including line ends and bytes that are not UTF-8: the
+// caller decides what they mean. No character is ever replaced by U+FFFD.
 package textfile
 
 import (
@@ -46,10 +48,11 @@ func Decode(text []byte) ([]byte, error) {
 // follows the text that could be converted.
 func NewReader(r io.Reader) io.Reader { return &reader{r: r} }
 
+// reader is the io.Reader that NewReader returns. It detects the encoding at the first Read.
 type reader struct {
 	r        io.Reader
 	detected bool
-	err      error // of the detection
+	err      error // the error of detecting the encoding
 }
 
 func (r *reader) Read(p []byte) (int, error) {
@@ -74,7 +77,9 @@ func open(r io.Reader) (io.Reader, error) {
 		return nil, err
 	}
 	var text io.Reader = bytes.NewReader(head[markBytes:])
-	if len(head) == headBytes { // otherwise r has ended, and a terminal would wait for more
+	// Fewer bytes mean that r has ended. It is not read again, because a terminal would wait for
+	// more input.
+	if len(head) == headBytes {
 		text = io.MultiReader(text, r)
 	}
 	if order == nil {
@@ -83,10 +88,11 @@ func open(r io.Reader) (io.Reader, error) {
 	return transform.NewReader(text, &utf16Decoder{order: order}), nil
 }
 
-// headBytes is how much of a text detect looks at: one character of UTF-32.
+// headBytes is how many bytes detect needs to recognize an encoding: one character of UTF-32.
 const headBytes = 4
 
-// detect returns the byte order of UTF-16, or nil for UTF-8, and the length of the mark.
+// detect returns the byte order of a text in UTF-16, or nil for UTF-8, and the length of the text's
+// byte order mark.
 func detect(text []byte) (order binary.ByteOrder, markBytes int, err error) {
 	const mark = '\ufeff'
 	isASCII := func(c uint32) bool { return 0 < c && c < utf8.RuneSelf }
@@ -106,11 +112,11 @@ func detect(text []byte) (order binary.ByteOrder, markBytes int, err error) {
 	return nil, 0, nil
 }
 
-// utf16Decoder converts UTF-16 to UTF-8. The decoder of x/text would replace what is broken by
-// U+FFFD, and so silently change a key.
+// utf16Decoder converts UTF-16 to UTF-8, and fails on invalid input. The decoder of x/text would
+// replace invalid input by U+FFFD, and so silently change a key.
 type utf16Decoder struct {
 	order binary.ByteOrder
-	lines int // complete ones so far
+	lines int // complete lines so far, for errors
 }
 
 func (d *utf16Decoder) Reset() { d.lines = 0 }
@@ -123,14 +129,14 @@ func (d *utf16Decoder) Transform(dst, src []byte, atEOF bool) (written, read int
 		}
 		if len(rest) < size {
 			if atEOF {
-				return written, read, d.broken("ends in the middle of a character")
+				return written, read, d.invalidInputError("ends in the middle of a character")
 			}
 			return written, read, transform.ErrShortSrc
 		}
 		r := rune(d.order.Uint16(rest))
 		if size == 4 {
 			if r = utf16.DecodeRune(r, rune(d.order.Uint16(rest[2:]))); r == utf8.RuneError {
-				return written, read, d.broken("has half of a surrogate pair")
+				return written, read, d.invalidInputError("has half of a surrogate pair")
 			}
 		}
 		if len(dst)-written < utf8.RuneLen(r) {
@@ -145,6 +151,6 @@ func (d *utf16Decoder) Transform(dst, src []byte, atEOF bool) (written, read int
 	return written, read, nil
 }
 
-func (d *utf16Decoder) broken(how string) error {
+func (d *utf16Decoder) invalidInputError(how string) error {
 	return &Error{d.lines + 1, "the text is in UTF-16 but " + how + ": save it again, as UTF-8"}
 }

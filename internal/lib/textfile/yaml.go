@@ -5,8 +5,9 @@ import (
 	"fmt"
 )
 
-// ExplainYAML adds the likely cause to an error of parsing text, if that has a character which
-// comes from copying a page and which a YAML parser does not name. text is UTF-8; err may be nil.
+// ExplainYAML adds the likely cause to err, the error of parsing text as YAML. It looks for
+// characters that come from copying a web page, and that the YAML parser's error does not mention.
+// text is UTF-8; err may be nil.
 func ExplainYAML(text []byte, err error) error {
 	if err == nil {
 		return nil

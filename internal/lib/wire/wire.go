@@ -70,7 +70,7 @@ func (r *Reader) Failed() bool { return r.err != nil }
 // Rest returns the unread bytes.
 func (r *Reader) Rest() []byte { return r.rest }
 
-// Number reads a number. The common one-byte case needs no function call.
+// Number reads an unsigned varint. The common one-byte case needs no function call.
 func (r *Reader) Number() uint64 {
 	if b := r.rest; len(b) > 0 && b[0] < 0x80 {
 		r.rest = b[1:]

@@ -138,8 +138,8 @@ func (b *Tab) requireNoProblems(t *testing.T) {
 	require.Empty(t, problems)
 }
 
-// Forgive clears the page's problems where they are expected. It fails the test unless each of them
-// contains text.
+// Forgive clears the page's console errors and other problems, for a test that expects them. It
+// fails the test unless each of them contains text.
 func (b *Tab) Forgive(text string) {
 	b.T.Helper()
 	b.mu.Lock()
