@@ -38,9 +38,9 @@ func TestBackup(t *testing.T) {
 	require.ErrorContains(t, refused, "damaged at offset 7")
 
 	full := errors.New("no room")
-	require.ErrorIs(t, c.Backup(ctx, failing{full}, progress), full)
+	require.ErrorIs(t, c.Backup(ctx, failingWriter{full}, progress), full)
 }
 
-type failing struct{ err error }
+type failingWriter struct{ err error }
 
-func (f failing) Write([]byte) (int, error) { return 0, f.err }
+func (f failingWriter) Write([]byte) (int, error) { return 0, f.err }

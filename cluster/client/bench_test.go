@@ -115,7 +115,7 @@ func benchmarkCall(b *testing.B, config Config, goroutines int, call func(c *Cli
 	var left atomic.Int64
 	left.Store(int64(b.N))
 	b.ResetTimer()
-	each(goroutines, 1, func(string) {
+	visitConcurrently(goroutines, 1, func(string) {
 		for left.Add(-1) >= 0 {
 			if err := call(c, key, value); err != nil {
 				b.Error(err)

@@ -23,7 +23,7 @@ func firstError[T any](all iter.Seq2[T, error]) error {
 // that shares with the call.
 func TestCancellationThatMeetsTheResponse(t *testing.T) {
 	const callers, attempts = 4, 200
-	_, c := watched(t, 1)
+	_, c := newWatchCluster(t, 1)
 	lease, err := c.Grant(within(t, patience), time.Hour)
 	require.NoError(t, err)
 	key := []byte("k")

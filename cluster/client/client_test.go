@@ -119,8 +119,9 @@ func TestLeavesTheNodeThatForwards(t *testing.T) {
 	require.EqualValues(t, 1, f.asked.Load())
 }
 
-// chaos breaks streams before and after applying, refuses and forgets, one operation in three.
-func chaos(_ int, o *kvpb.Operation) fault {
+// randomFault breaks streams before and after applying, refuses and forgets, one operation in
+// three.
+func randomFault(_ int, o *kvpb.Operation) fault {
 	if rand.IntN(3) > 0 {
 		return none
 	}
@@ -133,14 +134,14 @@ func TestExactlyOnceWithSessions(t *testing.T) {
 		f := newFakeCluster(t, 3)
 		f.window = 8
 		c := connect(t, f, mode)
-		f.inject(chaos)
-		each(16, 20, func(name string) {
+		f.inject(randomFault)
+		visitConcurrently(16, 20, func(name string) {
 			put, err := c.Put(within(t, patience), []byte(name), []byte(name), IfAbsent())
 			require.NoError(t, err)
 			require.False(t, put.Existed)
 			require.EqualValues(t, 1, put.Version)
 		})
-		each(16, 20, func(name string) {
+		visitConcurrently(16, 20, func(name string) {
 			item, found := f.item(name)
 			require.True(t, found)
 			require.EqualValues(t, 1, item.Version, "%s was applied once", name)
@@ -148,8 +149,8 @@ func TestExactlyOnceWithSessions(t *testing.T) {
 	})
 }
 
-// each calls visit from many goroutines, with names of their own.
-func each(goroutines, names int, visit func(name string)) {
+// visitConcurrently calls visit from many goroutines, with names of their own.
+func visitConcurrently(goroutines, names int, visit func(name string)) {
 	var wait sync.WaitGroup
 	for g := range goroutines {
 		wait.Go(func() {
@@ -166,9 +167,9 @@ func TestOutcomesAreTrueWithoutSessions(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		f := newFakeCluster(t, 3)
 		c := connect(t, f, mode, sessionless)
-		f.inject(chaos)
+		f.inject(randomFault)
 		var unknowns atomic.Int64
-		each(8, 20, func(name string) {
+		visitConcurrently(8, 20, func(name string) {
 			_, err := c.Put(within(t, patience), []byte(name), nil)
 			item, found := f.item(name)
 			switch {
@@ -259,10 +260,10 @@ func TestFailsOverWhenTheLeaderDies(t *testing.T) {
 			})
 		}
 		for round := range 3 {
-			more(t, &done, 50)
+			awaitIncrease(t, &done, 50)
 			f.nodes[round].kill()
 			f.lead((round + 1) % 3)
-			more(t, &done, 50)
+			awaitIncrease(t, &done, 50)
 			f.nodes[round].restart(t)
 		}
 		close(stop)
@@ -270,8 +271,8 @@ func TestFailsOverWhenTheLeaderDies(t *testing.T) {
 	})
 }
 
-// more waits until a count has risen by n.
-func more(t *testing.T, count *atomic.Int64, n int64) {
+// awaitIncrease waits until a count has risen by n.
+func awaitIncrease(t *testing.T, count *atomic.Int64, n int64) {
 	until := count.Load() + n
 	require.Eventually(t, func() bool { return count.Load() >= until }, patience, time.Millisecond)
 }
@@ -341,7 +342,7 @@ func refusal(t *testing.T, call func(limit time.Duration) error, seen func(*Refu
 	}
 }
 
-func saysNoLeader(e *RefusedError) bool { return e.Reason == policy.ReasonNoLeader }
+func isNoLeaderRefusal(e *RefusedError) bool { return e.Reason == policy.ReasonNoLeader }
 
 func TestDefaultTimeout(t *testing.T) {
 	f := newFakeCluster(t, 1)
@@ -349,7 +350,7 @@ func TestDefaultTimeout(t *testing.T) {
 	e := refusal(t, func(limit time.Duration) error {
 		_, err := connect(t, f, func(c *Config) { c.Timeout = limit }).Put(context.Background(), []byte("k"), nil)
 		return err
-	}, saysNoLeader)
+	}, isNoLeaderRefusal)
 	require.Equal(t, policy.ReasonNoLeader, e.Reason)
 	require.ErrorIs(t, e, context.DeadlineExceeded)
 	require.Contains(t, e.Error(), "majority")
@@ -431,7 +432,7 @@ func TestWhatANodeSaidIsKept(t *testing.T) {
 				"get": func(ctx context.Context) error { _, err := c.Get(ctx, []byte("k")); return err },
 				"put": func(ctx context.Context) error { _, err := c.Put(ctx, []byte("k"), nil); return err },
 			} {
-				e := refusal(t, func(limit time.Duration) error { return call(within(t, limit)) }, saysNoLeader)
+				e := refusal(t, func(limit time.Duration) error { return call(within(t, limit)) }, isNoLeaderRefusal)
 				require.Equal(t, policy.ReasonNoLeader, e.Reason, "%s: %v", name, e)
 				require.Equal(t, f.nodes[survivor].address, e.Node)
 				require.NotContains(t, e.Message, "refused")
@@ -583,7 +584,7 @@ func TestLargeValues(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	c := connect(t, f)
 	value := make([]byte, 1<<20)
-	each(8, 4, func(name string) {
+	visitConcurrently(8, 4, func(name string) {
 		_, err := c.Put(within(t, patience), []byte(name), value)
 		require.NoError(t, err)
 		item, err := c.Get(within(t, patience), []byte(name))
@@ -596,7 +597,7 @@ func TestFewPlaces(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	f.window = 2
 	c := connect(t, f, func(c *Config) { c.MaxInFlight = 3 })
-	each(20, 20, func(name string) {
+	visitConcurrently(20, 20, func(name string) {
 		_, err := c.Put(within(t, patience), []byte(name), nil)
 		require.NoError(t, err)
 		_, err = c.Get(within(t, patience), []byte(name))
@@ -628,7 +629,7 @@ func TestClusterCalls(t *testing.T) {
 // Close fails the calls in progress with their true outcomes, and leaves nothing running.
 func TestClose(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		before := goroutinesHere()
+		before := countClientGoroutines()
 		f := newFakeCluster(t, 2)
 		config := Config{Addresses: f.addresses()}
 		mode(&config)
@@ -655,7 +656,7 @@ func TestClose(t *testing.T) {
 				require.ErrorIs(t, err, ErrRefused)
 			})
 		}
-		more(t, &hanging, 16)
+		awaitIncrease(t, &hanging, 16)
 		require.NoError(t, c.Close())
 		wait.Wait()
 		require.NoError(t, c.Close())
@@ -667,12 +668,13 @@ func TestClose(t *testing.T) {
 		for _, n := range f.nodes {
 			n.kill()
 		}
-		require.Eventually(t, func() bool { return goroutinesHere() <= before }, patience, time.Millisecond, "goroutines are left")
+		require.Eventually(t, func() bool { return countClientGoroutines() <= before }, patience, time.Millisecond, "goroutines are left")
 	})
 }
 
-// goroutinesHere counts the goroutines of gRPC connections and of this package, those of tests not.
-func goroutinesHere() int {
+// countClientGoroutines counts the goroutines of gRPC connections and of this package, those of
+// tests not.
+func countClientGoroutines() int {
 	buffer := make([]byte, 1<<20)
 	n := 0
 	for _, stack := range strings.Split(string(buffer[:runtime.Stack(buffer, true)]), "\n\n") {

@@ -17,10 +17,10 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// farLink is an address at which a server is reached with a round trip that light needs to the
-// other side of the earth and back, and more. The kernel accepts at once; what the round trip of a
-// TCP handshake takes is waited for before the first bytes go on.
-func farLink(t *testing.T, server string, roundTrip time.Duration) string {
+// startHighLatencyProxy is an address at which a server is reached with a round trip that light
+// needs to the other side of the earth and back, and more. The kernel accepts at once; what the
+// round trip of a TCP handshake takes is waited for before the first bytes go on.
+func startHighLatencyProxy(t *testing.T, server string, roundTrip time.Duration) string {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	var links sync.WaitGroup
@@ -40,15 +40,15 @@ func farLink(t *testing.T, server string, roundTrip time.Duration) string {
 				_ = near.Close()
 				continue
 			}
-			links.Go(func() { delayed(far, near, accepted.Add(3*roundTrip/2), roundTrip/2) })
-			links.Go(func() { delayed(near, far, accepted, roundTrip/2) })
+			links.Go(func() { copyWithDelay(far, near, accepted.Add(3*roundTrip/2), roundTrip/2) })
+			links.Go(func() { copyWithDelay(near, far, accepted, roundTrip/2) })
 		}
 	})
 	return l.Addr().String()
 }
 
-// delayed copies bytes, each some time after it came and none before an instant.
-func delayed(to, from net.Conn, earliest time.Time, delay time.Duration) {
+// copyWithDelay copies bytes, each some time after it came and none before an instant.
+func copyWithDelay(to, from net.Conn, earliest time.Time, delay time.Duration) {
 	type piece struct {
 		at    time.Time
 		bytes []byte
@@ -91,7 +91,7 @@ func TestNodesFarAwayAreReached(t *testing.T) {
 		secured, err := TLSFiles{CA: folder.File("ca.pem"), Certificate: folder.File("alice.pem"), Key: folder.File("alice-key.pem")}.Config()
 		require.NoError(t, err)
 		c := connect(t, f, mode, func(c *Config) {
-			c.Addresses, c.TLS = []string{farLink(t, f.nodes[0].address, 300*time.Millisecond)}, secured
+			c.Addresses, c.TLS = []string{startHighLatencyProxy(t, f.nodes[0].address, 300*time.Millisecond)}, secured
 		})
 		put, err := c.Put(within(t, patience), []byte("k"), nil)
 		require.NoError(t, err)

@@ -12,15 +12,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// handClock is the clock of leases in a test: it runs with the machine's, and is set ahead by hand.
-type handClock struct {
+// adjustableClock is the clock of leases in a test: it runs with the machine's, and is set ahead by
+// hand.
+type adjustableClock struct {
 	now   func() int64
 	ahead atomic.Int64
 }
 
-func newHandClock() *handClock { return &handClock{now: clockWithSuspend()} }
+func newAdjustableClock() *adjustableClock { return &adjustableClock{now: clockWithSuspend()} }
 
-func (h *handClock) nanos() int64 { return h.now() + h.ahead.Load() }
+func (h *adjustableClock) nanos() int64 { return h.now() + h.ahead.Load() }
 
 func isLost(l *Lease) bool {
 	select {
@@ -127,7 +128,7 @@ func TestALeaseIsLostWithoutAnyResponse(t *testing.T) {
 
 // The machine sleeps for an hour. Go's timers don't notice.
 func TestALeaseIsLostByASuspend(t *testing.T) {
-	f, clock := newFakeCluster(t, 1), newHandClock()
+	f, clock := newFakeCluster(t, 1), newAdjustableClock()
 	c, ctx := connect(t, f, func(c *Config) { c.clock = clock.nanos }), within(t, patience)
 	l, err := c.Grant(ctx, 10*time.Minute)
 	require.NoError(t, err)

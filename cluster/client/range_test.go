@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// fill writes the keys k00, k01, ... and others around them.
-func fill(t testing.TB, c *Client, keys int) {
+// putNumberedKeys writes the keys k00, k01, ... and others around them.
+func putNumberedKeys(t testing.TB, c *Client, keys int) {
 	for i := range keys {
 		_, err := c.Put(t.Context(), fmt.Appendf(nil, "k%02d", i), fmt.Appendf(nil, "value %d", i))
 		require.NoError(t, err)
@@ -24,8 +24,8 @@ func fill(t testing.TB, c *Client, keys int) {
 	}
 }
 
-// listed collects a list, with the values of KeysOnly left out.
-func listed(t testing.TB, c *Client, options ...RangeOption) (keys []string, err error) {
+// collectList collects a list, with the values of KeysOnly left out.
+func collectList(t testing.TB, c *Client, options ...RangeOption) (keys []string, err error) {
 	t.Helper()
 	for item, err := range c.List(t.Context(), []byte("k"), options...) {
 		if err != nil {
@@ -37,7 +37,7 @@ func listed(t testing.TB, c *Client, options ...RangeOption) (keys []string, err
 	return keys, nil
 }
 
-func numbered(from, to int) (keys []string) {
+func numberedKeys(from, to int) (keys []string) {
 	for i := from; i != to; {
 		keys = append(keys, fmt.Sprintf("k%02d", i))
 		if from < to {
@@ -52,24 +52,24 @@ func numbered(from, to int) (keys []string) {
 func TestList(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	c := connect(t, f)
-	fill(t, c, 10)
+	putNumberedKeys(t, c, 10)
 	for _, test := range []struct {
 		name    string
 		options []RangeOption
 		want    []string
 	}{
-		{"prefix", nil, numbered(0, 10)},
-		{"stale", []RangeOption{Stale(), Node(f.nodes[0].address)}, numbered(0, 10)},
-		{"reverse", []RangeOption{Reverse()}, numbered(9, -1)},
-		{"limit", []RangeOption{Limit(4)}, numbered(0, 4)},
-		{"limit of a page", []RangeOption{Limit(3)}, numbered(0, 3)},
-		{"from and to", []RangeOption{From([]byte("k02")), To([]byte("k07"))}, numbered(2, 7)},
-		{"from before the prefix", []RangeOption{From([]byte("a")), To([]byte("z"))}, numbered(0, 10)},
+		{"prefix", nil, numberedKeys(0, 10)},
+		{"stale", []RangeOption{Stale(), Node(f.nodes[0].address)}, numberedKeys(0, 10)},
+		{"reverse", []RangeOption{Reverse()}, numberedKeys(9, -1)},
+		{"limit", []RangeOption{Limit(4)}, numberedKeys(0, 4)},
+		{"limit of a page", []RangeOption{Limit(3)}, numberedKeys(0, 3)},
+		{"from and to", []RangeOption{From([]byte("k02")), To([]byte("k07"))}, numberedKeys(2, 7)},
+		{"from before the prefix", []RangeOption{From([]byte("a")), To([]byte("z"))}, numberedKeys(0, 10)},
 		{"none", []RangeOption{From([]byte("l"))}, nil},
-		{"at a revision", []RangeOption{AtRevision(12)}, numbered(0, 10)},
+		{"at a revision", []RangeOption{AtRevision(12)}, numberedKeys(0, 10)},
 		{"count", []RangeOption{CountOnly()}, nil},
 	} {
-		got, err := listed(t, c, test.options...)
+		got, err := collectList(t, c, test.options...)
 		require.NoError(t, err, test.name)
 		require.Equal(t, test.want, got, test.name)
 	}
@@ -83,7 +83,7 @@ func TestList(t *testing.T) {
 
 func TestRangeByPages(t *testing.T) {
 	c := connect(t, newFakeCluster(t, 1))
-	fill(t, c, 10)
+	putNumberedKeys(t, c, 10)
 	for _, order := range [][]RangeOption{{Limit(4)}, {Limit(4), Reverse()}} {
 		var keys []string
 		options := order
@@ -100,7 +100,7 @@ func TestRangeByPages(t *testing.T) {
 			options = append(order[:len(order):len(order)], page.Next())
 		}
 		require.Len(t, keys, 10)
-		require.Contains(t, [][]string{numbered(0, 10), numbered(9, -1)}, keys)
+		require.Contains(t, [][]string{numberedKeys(0, 10), numberedKeys(9, -1)}, keys)
 	}
 	page, err := c.Range(t.Context(), nil, CountOnly())
 	require.NoError(t, err)
@@ -112,7 +112,7 @@ func TestAListContinuesOnAnotherNode(t *testing.T) {
 	for _, what := range []fault{dropBefore, hang} {
 		f := newFakeCluster(t, 3)
 		c := connect(t, f, func(c *Config) { c.AttemptTimeout = 50 * time.Millisecond })
-		fill(t, c, 20)
+		putNumberedKeys(t, c, 20)
 		asked := 0
 		f.inject(func(int, *kvpb.Operation) fault {
 			if asked++; asked%3 == 2 {
@@ -120,9 +120,9 @@ func TestAListContinuesOnAnotherNode(t *testing.T) {
 			}
 			return none
 		})
-		keys, err := listed(t, c)
+		keys, err := collectList(t, c)
 		require.NoError(t, err)
-		require.Equal(t, numbered(0, 20), keys)
+		require.Equal(t, numberedKeys(0, 20), keys)
 		require.Greater(t, asked, 7)
 	}
 }
@@ -131,7 +131,7 @@ func TestAListContinuesOnAnotherNode(t *testing.T) {
 func TestAListThatIsOvertaken(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	c := connect(t, f)
-	fill(t, c, 10)
+	putNumberedKeys(t, c, 10)
 	pages := 0
 	f.inject(func(int, *kvpb.Operation) fault {
 		if pages++; pages == 2 {
@@ -139,8 +139,8 @@ func TestAListThatIsOvertaken(t *testing.T) {
 		}
 		return none
 	})
-	keys, last := listed(t, c)
-	require.Equal(t, numbered(0, 3), keys)
+	keys, last := collectList(t, c)
+	require.Equal(t, numberedKeys(0, 3), keys)
 	require.ErrorIs(t, last, ErrCompacted)
 	require.ErrorIs(t, last, ErrRefused)
 	var refused *RefusedError
@@ -153,7 +153,7 @@ func TestAListThatIsOvertaken(t *testing.T) {
 func TestAListEndsWithItsContext(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	c := connect(t, f)
-	fill(t, c, 10)
+	putNumberedKeys(t, c, 10)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var last error

@@ -15,8 +15,8 @@ import (
 
 const patience = time.Minute
 
-// queued waits until so many clients are in a queue.
-func queued(t *testing.T, c *client.Client, name string, n int) {
+// awaitQueueLength waits until so many clients are in a queue.
+func awaitQueueLength(t *testing.T, c *client.Client, name string, n int) {
 	t.Helper()
 	require.Eventually(t, func() bool {
 		page, err := c.Range(client.Within(t, patience), []byte(name+"/"))
@@ -54,7 +54,7 @@ func TestALockIsFair(t *testing.T) {
 			require.True(t, rising)
 			assertNoError(t, held.Release())
 		})
-		queued(t, c, "jobs", i+2)
+		awaitQueueLength(t, c, "jobs", i+2)
 	}
 	require.Empty(t, order)
 	require.NoError(t, first.Release())
@@ -117,17 +117,17 @@ func TestAWaitingClientGivesUp(t *testing.T) {
 		_, err := recipes.Lock(short, c, "jobs", recipes.Options{})
 		ended <- err
 	}()
-	queued(t, c, "jobs", 2)
+	awaitQueueLength(t, c, "jobs", 2)
 	last := make(chan recipes.Held)
 	go func() {
 		h, err := recipes.Lock(ctx, c, "jobs", recipes.Options{})
 		assertNoError(t, err)
 		last <- h
 	}()
-	queued(t, c, "jobs", 3)
+	awaitQueueLength(t, c, "jobs", 3)
 	giveUp()
 	require.ErrorIs(t, <-ended, context.Canceled)
-	queued(t, c, "jobs", 2)
+	awaitQueueLength(t, c, "jobs", 2)
 	select {
 	case <-last:
 		t.Fatal("the first one still has it")
@@ -290,7 +290,7 @@ func TestAWaitingClientOutlastsItsLease(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.Error(t, first.Err(), "the holder has released the lock")
-	queued(t, c, "jobs", 1) // the first place of the waiting client is gone
+	awaitQueueLength(t, c, "jobs", 1) // the first place of the waiting client is gone
 }
 
 func TestRecipesStartDuringAnOutage(t *testing.T) {

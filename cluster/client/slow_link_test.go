@@ -123,7 +123,7 @@ func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
 	for name, use := range cases {
 		all.Go(func() {
 			t.Run(name, func(t *testing.T) {
-				f, near := watched(t, 1)
+				f, near := newWatchCluster(t, 1)
 				f.pageKeys = 1
 				ctx := within(t, patience)
 				for i := range 2 {

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// watched is a cluster with a history, and a client.
-func watched(t *testing.T, nodes int, change ...func(*Config)) (*fakeCluster, *Client) {
+// newWatchCluster is a cluster with a history, and a client.
+func newWatchCluster(t *testing.T, nodes int, change ...func(*Config)) (*fakeCluster, *Client) {
 	f := newFakeCluster(t, nodes)
 	f.upgrade()
 	return f, connect(t, f, change...)
@@ -21,7 +21,7 @@ func watched(t *testing.T, nodes int, change ...func(*Config)) (*fakeCluster, *C
 
 // A write right after Watch has returned is reported, although the sequence was not read yet.
 func TestAWatchIsInPlaceWhenItReturns(t *testing.T) {
-	_, c := watched(t, 3)
+	_, c := newWatchCluster(t, 3)
 	ctx := within(t, patience)
 	_, err := c.Put(ctx, []byte("a/0"), nil)
 	require.NoError(t, err)
@@ -51,7 +51,7 @@ func TestAWatchIsInPlaceWhenItReturns(t *testing.T) {
 // Streams break after a few responses, also in the middle of a revision, and nodes end: nothing is
 // lost or repeated. A caller may leave a loop and come back.
 func TestAWatchContinuesWithoutLossOrRepetition(t *testing.T) {
-	f, c := watched(t, 3)
+	f, c := newWatchCluster(t, 3)
 	ctx := within(t, patience)
 	f.watches.set(func(w *fakeWatches) { w.breaks = 3 })
 	changes := c.Watch(ctx, nil)
@@ -81,7 +81,7 @@ func TestAWatchContinuesWithoutLossOrRepetition(t *testing.T) {
 }
 
 func TestAWatchBelowTheHistoryIsCompacted(t *testing.T) {
-	f, c := watched(t, 1)
+	f, c := newWatchCluster(t, 1)
 	ctx := within(t, patience)
 	for range 5 {
 		_, err := c.Put(ctx, []byte("k"), nil)
@@ -107,7 +107,7 @@ func TestAWatchBelowTheHistoryIsCompacted(t *testing.T) {
 }
 
 func TestAWatchEnds(t *testing.T) {
-	f, c := watched(t, 2)
+	f, c := newWatchCluster(t, 2)
 	ctx, cancel := context.WithCancel(within(t, patience))
 	changes := c.Watch(ctx, nil)
 	time.AfterFunc(10*time.Millisecond, cancel)
@@ -148,7 +148,7 @@ func TestAWatchThatCannotBegin(t *testing.T) {
 
 // One more stream than a connection may have would hold up every call of the client.
 func TestTooManyWatchesAreRefused(t *testing.T) {
-	_, c := watched(t, 1, func(c *Config) { c.watchHold = patience })
+	_, c := newWatchCluster(t, 1, func(c *Config) { c.watchHold = patience })
 	ctx, cancel := context.WithCancel(within(t, patience))
 	for range watchesMax {
 		c.Watch(ctx, []byte("k"))
@@ -163,7 +163,7 @@ func TestTooManyWatchesAreRefused(t *testing.T) {
 func TestAWatchReportsItsRetries(t *testing.T) {
 	var last atomic.Pointer[Retry]
 	var resumed atomic.Int64
-	f, c := watched(t, 2, func(c *Config) {
+	f, c := newWatchCluster(t, 2, func(c *Config) {
 		c.OnRetry = func(r Retry) { last.Store(&r) }
 		c.OnResume = func() { resumed.Add(1) }
 	})

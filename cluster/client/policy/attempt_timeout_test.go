@@ -8,8 +8,8 @@ import (
 
 const second = 1000 * millisecond
 
-// sent returns a read whose first attempt began at 10 s, and has 2 s.
-func sent(t *testing.T, op Operation) (*Client, *Operation) {
+// startSentOperation returns a read whose first attempt began at 10 s, and has 2 s.
+func startSentOperation(t *testing.T, op Operation) (*Client, *Operation) {
 	c, err := New(Config{Nodes: 3, BackoffMin: 1, BackoffMax: 1, AttemptTime: 2 * second, InFlightMax: 2})
 	require.NoError(t, err)
 	op.Kind = Read
@@ -18,7 +18,7 @@ func sent(t *testing.T, op Operation) (*Client, *Operation) {
 }
 
 func TestAnAttemptLastsWhileItsConnectionMovesBytes(t *testing.T) {
-	c, op := sent(t, Operation{Deadline: 30 * second})
+	c, op := startSentOperation(t, Operation{Deadline: 30 * second})
 	for traffic, want := range map[Traffic]int64{
 		{}:                      12 * second,
 		{ProbedAt: 11 * second}: 12 * second,
@@ -36,7 +36,7 @@ func TestMovingBytesDoNotCountIfTheLinkIsFast(t *testing.T) {
 		{11 * second, 300 * millisecond, 14 * second},
 		{10*second + millisecond, 10 * millisecond, 14 * second}, // before the transfer began
 	} {
-		c, op := sent(t, Operation{})
+		c, op := startSentOperation(t, Operation{})
 		later := &Operation{Kind: Read}
 		c.Start(other.sent, 0, later)
 		c.Answered(other.sent+other.took, 0, later, 1, Answer{Outcome: Done})
@@ -45,7 +45,7 @@ func TestMovingBytesDoNotCountIfTheLinkIsFast(t *testing.T) {
 }
 
 func TestAttemptsDoubleOnlyAtNodesThatAreAlive(t *testing.T) {
-	c, op := sent(t, Operation{})
+	c, op := startSentOperation(t, Operation{})
 	now := int64(10 * second)
 	for _, want := range []int64{4, 8, 16, 32, 64, 64} {
 		now += 100 * second
@@ -62,20 +62,20 @@ func TestAttemptsDoubleOnlyAtNodesThatAreAlive(t *testing.T) {
 }
 
 func TestALargeRequestHasFourTimesAsLongAtANodeThatIsAlive(t *testing.T) {
-	c, op := sent(t, Operation{Bytes: 1 << 20})
+	c, op := startSentOperation(t, Operation{Bytes: 1 << 20})
 	require.EqualValues(t, 12*second, c.AttemptEnd(op, Traffic{}))
 	require.EqualValues(t, 18*second, c.AttemptEnd(op, Traffic{ProbedAt: 17 * second}))
 }
 
 func TestABrokenConnectionIsNoSilence(t *testing.T) {
-	c, op := sent(t, Operation{})
+	c, op := startSentOperation(t, Operation{})
 	require.False(t, c.Answered(11*second, 0, op, 1, LostAnswer()).Probe)
 	require.EqualValues(t, 13*second, c.AttemptEnd(op, Traffic{ProbedAt: 12 * second}))
 }
 
 func TestAKeepAliveLeavesTimeForOtherNodes(t *testing.T) {
 	for left, want := range map[int64]int64{0: second / 2, 3 * second: second, 60 * second: 2 * second} {
-		c, op := sent(t, Operation{AttemptTime: KeepAliveAttemptTime(left, 2*second)})
+		c, op := startSentOperation(t, Operation{AttemptTime: KeepAliveAttemptTime(left, 2*second)})
 		require.Equal(t, 10*second+want, c.AttemptEnd(op, Traffic{}))
 	}
 }

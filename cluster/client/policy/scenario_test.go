@@ -12,8 +12,8 @@ import (
 
 const millisecond = 1_000_000
 
-// story drives one Client by the lines of a file in testdata. Times are written in milliseconds.
-type story struct {
+// scenario drives one Client by the lines of a file in testdata. Times are written in milliseconds.
+type scenario struct {
 	client     *Client
 	now        int64
 	random     uint64
@@ -22,14 +22,14 @@ type story struct {
 
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		s := &story{}
+		s := &scenario{}
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			return s.command(t, d)
 		})
 	})
 }
 
-func (s *story) command(t *testing.T, d *datadriven.TestData) string {
+func (s *scenario) command(t *testing.T, d *datadriven.TestData) string {
 	switch d.Cmd {
 	case "client":
 		return s.begin(t, d)
@@ -64,7 +64,7 @@ func (s *story) command(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-func (s *story) begin(t *testing.T, d *datadriven.TestData) string {
+func (s *scenario) begin(t *testing.T, d *datadriven.TestData) string {
 	config := Config{Nodes: 3, Sessions: !d.HasArg("sessionless"), Identity: 7, BackoffMin: 10 * millisecond,
 		BackoffMax: 80 * millisecond, AttemptTime: 1000 * millisecond, InFlightMax: 8, WaitingMax: 1}
 	for _, a := range d.CmdArgs {
@@ -81,11 +81,11 @@ func (s *story) begin(t *testing.T, d *datadriven.TestData) string {
 	if err != nil {
 		return err.Error() + "\n"
 	}
-	*s = story{client: client, operations: map[string]*Operation{}}
+	*s = scenario{client: client, operations: map[string]*Operation{}}
 	return ""
 }
 
-func (s *story) start(t *testing.T, d *datadriven.TestData) string {
+func (s *scenario) start(t *testing.T, d *datadriven.TestData) string {
 	op := &Operation{Kind: Read}
 	for _, a := range d.CmdArgs[1:] {
 		switch a.Key {
@@ -104,7 +104,7 @@ func (s *story) start(t *testing.T, d *datadriven.TestData) string {
 	return s.reported(name, s.client.Start(s.now, s.random, op))
 }
 
-func (s *story) answer(t *testing.T, d *datadriven.TestData) string {
+func (s *scenario) answer(t *testing.T, d *datadriven.TestData) string {
 	name := d.CmdArgs[0].Key
 	op := s.operations[name]
 	attempt, a := op.attempt, Answer{}
@@ -140,16 +140,16 @@ func (s *story) answer(t *testing.T, d *datadriven.TestData) string {
 }
 
 // reported prints a decision, and those of the operations that it has unblocked.
-func (s *story) reported(name string, d Decision) string {
+func (s *scenario) reported(name string, d Decision) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n", name, printed(d))
+	fmt.Fprintf(&b, "%s: %s\n", name, formatDecision(d))
 	for op := s.client.Ready(); op != nil; op = s.client.Ready() {
-		fmt.Fprintf(&b, "%s: %s\n", s.nameOf(op), printed(s.client.Wake(s.now, s.random, op)))
+		fmt.Fprintf(&b, "%s: %s\n", s.nameOf(op), formatDecision(s.client.Wake(s.now, s.random, op)))
 	}
 	return b.String()
 }
 
-func (s *story) nameOf(op *Operation) string {
+func (s *scenario) nameOf(op *Operation) string {
 	names := make([]string, 0, len(s.operations))
 	for name := range s.operations {
 		names = append(names, name)
@@ -163,7 +163,7 @@ func (s *story) nameOf(op *Operation) string {
 	return "?"
 }
 
-func printed(d Decision) string {
+func formatDecision(d Decision) string {
 	switch d.Action {
 	case Send:
 		text := fmt.Sprintf("send attempt %d to node %d", d.Attempt, d.Node)

@@ -1,4 +1,4 @@
-// Buttons that copy their data-copy.
+// Makes each button with a data-copy attribute copy its value to the clipboard.
 
 function copy(event) {
   const target = event.currentTarget, text = target.dataset.copy;

@@ -1,4 +1,5 @@
-// Elements. Texts from outside reach the document only as text nodes and attribute values, never as markup.
+// Helpers that create DOM elements. Untrusted text reaches the document only as text nodes and
+// attribute values, never as markup.
 
 function fill(node, attributes, children) {
   for (const [name, value] of Object.entries(attributes || {})) {

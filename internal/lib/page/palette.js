@@ -1,4 +1,4 @@
-// The colours and fonts of the style sheet, for canvases: they know nothing of the scheme.
+// Reads the colours and fonts from the style sheet, for canvases, to which CSS does not apply.
 
 function paintOf(names) {
   const style = getComputedStyle(document.documentElement);

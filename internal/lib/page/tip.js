@@ -1,4 +1,4 @@
-// The tip at the pointer.
+// The tooltip that is shown at the mouse pointer.
 
 const tip = el("div", {id: "tip", role: "tooltip", hidden: true});
 document.body.append(tip);

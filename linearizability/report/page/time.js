@@ -10,7 +10,7 @@ function exact(t) {
   return (t / per).toLocaleString("en-US", {maximumFractionDigits: Math.round(Math.log10(per))}) + " " + unit;
 }
 
-// lasted formats a duration to the nanosecond, and roughly formats it with three digits.
+// lasted formats a duration to the nanosecond. roughly formats a duration with three digits.
 const lasted = t => record.untimed ? inPlaces(t) : exact(t);
 const inPlaces = n => plural(n, "place");
 const roughly = t => record.untimed ? inPlaces(t) : rough(t);
