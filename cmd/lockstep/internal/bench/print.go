@@ -151,7 +151,7 @@ func (n *testbed) printHistories() {
 // report.
 func (n *testbed) printFooter() {
 	for _, w := range n.report.Warnings() {
-		fmt.Fprintln(n.Out, "mind:", w)
+		fmt.Fprintln(n.Out, "note:", w)
 	}
 	fmt.Fprintf(n.Out, "see %s\n", filepath.Join(n.dir, pageName))
 }
