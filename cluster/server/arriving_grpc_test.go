@@ -244,7 +244,7 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 
 			kv := g.kv()
 			for i := range 5 {
-				// a busy machine may be silent for so long that others get the room
+				// a busy machine may be silent for so long that others get the memory
 				eventually(t, "a whole message is taken", func() bool {
 					_, err := kv.Put(contextWithToken(t, adminToken), &kvpb.PutRequest{Key: []byte{byte(i)}, Value: make([]byte, 1<<20)})
 					require.Contains(t, []codes.Code{codes.OK, codes.ResourceExhausted}, status.Code(err), "%v", err)
@@ -260,7 +260,7 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 	}
 }
 
-// Health checks have room of their own, so that unfinished writes of the same client don't end its
+// Health checks have their own budget, so that unfinished writes of the same client don't end its
 // watches.
 func TestWatchesOutliveUnfinishedMessages(t *testing.T) {
 	g := start(t, func(o *Options) { o.ReceivingBytesMax = 4 << 20 })

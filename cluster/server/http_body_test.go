@@ -110,7 +110,7 @@ func TestOthersWriteWhileUploadsStall(t *testing.T) {
 	})
 	for i := range 2 { // each large one waits for the grace period of the stalled ones
 		g.put(fmt.Sprint("small", i), "v")
-		// a busy machine may be silent for so long that others get the room
+		// a busy machine may be silent for so long that others get the memory
 		eventually(t, "a large one is taken", func() bool {
 			r, body := g.send(fmt.Sprint("PUT /v1/large", i), "", strings.Repeat("v", 1<<20))
 			require.Contains(t, []int{201, 429, 503}, r.StatusCode, body)

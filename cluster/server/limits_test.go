@@ -147,7 +147,7 @@ func TestConnectionsBeyondTheBoundAreRefused(t *testing.T) {
 		for _, c := range open {
 			c.Close()
 		}
-		eventually(t, "there is room again", func() bool { return !isClosedByServer(t, address, 100*time.Millisecond) })
+		eventually(t, "a connection is accepted again", func() bool { return !isClosedByServer(t, address, 100*time.Millisecond) })
 	}
 }
 
