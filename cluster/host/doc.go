@@ -95,10 +95,7 @@
 //     TestUsingALeaseNeedsAccessToItsKeys.
 //   - A PUT with a ttl is a lease grant and a put: TestPutWithTTL.
 //   - Each client's operations are rate-limited: TestRateOfOneCaller.
-//   - Large responses and events wait for memory, and a slow client may be disconnected:
-//     TestABorrowerIsEvictedOnlyForOthers.
-//   - A dropped response stops counting against its client:
-//     TestAResetReleasesTheAnswersOfItsStream.
-//   - Concurrent large uploads are bounded: TestUploadsThatKeepSendingComplete.
+//   - Large requests, responses and events wait for memory: TestTransfersAtTheMinimumRateComplete.
+//   - A slow client may lose its stream: TestTheSlowestClaimYieldsToAWaiter.
 //   - The operations in flight on a stream are bounded: TestPipelineBackpressure.
 package host

@@ -2160,10 +2160,11 @@ func (x *WatchRequest) GetSeenRevision() uint64 {
 // begins. If the watch begins in the future, it is the store's revision.
 type WatchResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Every change up to this revision was sent, in this response or before, unless more is set.
+	// Every change up to this revision was sent, in this response or before. If more is set, it is
+	// the revision before that of the last change.
 	Revision uint64    `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
 	Changes  []*Change `protobuf:"bytes,2,rep,name=changes,proto3" json:"changes,omitempty"`
-	// The changes of this revision continue in the next response.
+	// The last change's revision continues in the next response.
 	More bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
 	// Only in the first response: identifies the node's directory, and so its cluster.
 	Instance      string `protobuf:"bytes,4,opt,name=instance,proto3" json:"instance,omitempty"`

@@ -177,7 +177,7 @@ func (e *evaluation) executeSingleKey(o *history.Operation) bool {
 			return e.checkValue(key, o.Observed, o.KeyRevision)
 		}
 		if o.KeyRevision != 0 && (!found.present || found.mod != o.KeyRevision) {
-			return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(found, o.KeyRevision)})
+			return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(o.KeyRevision)})
 		}
 		return true
 	}
@@ -222,7 +222,7 @@ func (e *evaluation) checkValue(key int32, v history.Value, mod uint64) bool {
 // fixForVersion returns the kind of write that could make a key match a returned pair with the mod
 // revision `mod`. If the pair reports a revision (mod is not 0), no write can: an older version
 // can't come back, and the write of a newer version would already have been placed (see claim).
-func fixForVersion(found *entry, mod uint64) fix {
+func fixForVersion(mod uint64) fix {
 	if mod == 0 {
 		return fixByPut
 	}
@@ -235,9 +235,9 @@ func (e *evaluation) checkPair(key int32, p *history.Pair, keyOnly bool) bool {
 	mod := uint64(p.Revision)
 	switch {
 	case !found.present:
-		return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, fix: fixForVersion(found, mod)})
+		return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, fix: fixForVersion(mod)})
 	case mod != 0 && mod != found.mod || !keyOnly && p.Value != found.value:
-		return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: *p, fix: fixForVersion(found, mod)})
+		return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: *p, fix: fixForVersion(mod)})
 	case p.Creation != 0 && uint64(p.Creation) != found.create || p.Version != 0 && uint64(p.Version) != found.version:
 		w, low := fixByPut, found.create
 		switch created := uint64(p.Creation); {
@@ -528,5 +528,5 @@ func (e *evaluation) failOnKey(s *history.Step, result *history.StepResult, key 
 	if e.space.entries[key].present {
 		return e.fail(conflict{conflictReason: missingKey, lo: key, step: s, result: result, fix: fixByDelete})
 	}
-	return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result, fix: fixForVersion(&e.space.entries[key], uint64(p.Revision))})
+	return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result, fix: fixForVersion(uint64(p.Revision))})
 }
