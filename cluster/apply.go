@@ -122,7 +122,8 @@ func (n *Node) finishEntry(e *raftpb.Entry) {
 		n.assertNextIndex(e)
 		n.applyConfChange(e)
 	default:
-		n.fail(fmt.Errorf("cluster: entry %d of unknown type %v: this version is too old for the log", e.GetIndex(), e.GetType()))
+		n.fail(fmt.Errorf("cluster: entry %d of unknown type %v: this version is too old for the log",
+			e.GetIndex(), e.GetType()))
 	}
 	n.settleSuperseded(e.GetTerm())
 }

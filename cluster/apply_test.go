@@ -35,7 +35,9 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 
 	node.snapshots.retryAt = 0
 	applied := node.machine.Applied()
-	e = propose(2, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}}}}})
+	e = propose(2, &kv.Command{
+		Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}}}},
+	})
 	for steps = 1; len(e.Replies) == 0; steps++ {
 		require.True(t, e.More)
 		require.Nil(t, e.Snapshot)
@@ -60,7 +62,9 @@ func TestAStepThatProposesWritesNoMoreKeys(t *testing.T) {
 	for i := range 250 {
 		puts = append(puts, kv.Op{Kind: kv.OpPut, Key: fmt.Appendf(nil, "k/%03d", i)})
 	}
-	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}}})
+	e := node.Step(Event{
+		Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: puts}},
+	})
 	node.Step(Event{Kind: EventPersisted, ID: e.Appends[0].ID})
 	e = node.Step(Event{Kind: EventPropose, ID: 2, Command: &kv.Command{Kind: kv.Put, Key: []byte("other")}})
 	require.Empty(t, e.Replies)

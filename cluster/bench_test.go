@@ -64,7 +64,9 @@ func BenchmarkMessage(b *testing.B) {
 	for _, entries := range []int{1, 64} {
 		m := &raftpb.Message{Type: raftpb.MsgApp.Enum(), To: new(uint64(2)), From: new(uint64(1)), Term: new(uint64(7))}
 		for i := range entries {
-			m.Entries = append(m.Entries, &raftpb.Entry{Term: new(uint64(7)), Index: new(uint64(i)), Data: make([]byte, 300)})
+			m.Entries = append(m.Entries, &raftpb.Entry{
+				Term: new(uint64(7)), Index: new(uint64(i)), Data: make([]byte, 300),
+			})
 		}
 		encoded := AppendMessage(nil, m)
 		b.Run(fmt.Sprintf("encode/entries=%d", entries), func(b *testing.B) {

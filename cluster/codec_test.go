@@ -17,9 +17,9 @@ func drawMessage(t *rapid.T) *raftpb.Message {
 	m := &raftpb.Message{
 		Type: raftpb.MessageType(rapid.IntRange(0, int(messageTypeMax)).Draw(t, "type")).Enum(),
 		To:   new(number.Draw(t, "to")), From: new(number.Draw(t, "from")), Term: new(number.Draw(t, "term")),
-		LogTerm: new(number.Draw(t, "logTerm")), Index: new(number.Draw(t, "index")), Commit: new(number.Draw(t, "commit")),
-		Vote: new(number.Draw(t, "vote")), RejectHint: new(number.Draw(t, "hint")),
-		Context: drawBytes(t, "context"), Entries: drawEntries(t),
+		LogTerm: new(number.Draw(t, "logTerm")), Index: new(number.Draw(t, "index")),
+		Commit: new(number.Draw(t, "commit")), Vote: new(number.Draw(t, "vote")),
+		RejectHint: new(number.Draw(t, "hint")), Context: drawBytes(t, "context"), Entries: drawEntries(t),
 	}
 	if rapid.Bool().Draw(t, "reject") {
 		m.Reject = new(true)
@@ -73,29 +73,38 @@ func drawMembership(t *rapid.T) (m Membership) {
 
 func drawMember(t *rapid.T) Member {
 	return Member{
-		ID: rapid.Uint64().Draw(t, "id"), Instance: Instance{rapid.Byte().Draw(t, "instance")}, Learner: rapid.Bool().Draw(t, "learner"),
-		Peer: rapid.String().Draw(t, "peer"), HTTP: rapid.String().Draw(t, "http"), GRPC: rapid.String().Draw(t, "grpc"),
+		ID: rapid.Uint64().Draw(t, "id"), Instance: Instance{rapid.Byte().Draw(t, "instance")},
+		Learner: rapid.Bool().Draw(t, "learner"), Peer: rapid.String().Draw(t, "peer"),
+		HTTP: rapid.String().Draw(t, "http"), GRPC: rapid.String().Draw(t, "grpc"),
 	}
 }
 
 func drawEvent(t *rapid.T) Event {
 	e := Event{
 		Kind: EventKind(rapid.IntRange(1, int(EventGet)).Draw(t, "kind")), Failed: rapid.Bool().Draw(t, "failed"),
-		ID: rapid.Uint64().Draw(t, "id"), Now: rapid.Int64().Draw(t, "now"), Peer: rapid.Uint64().Draw(t, "peer"), Index: rapid.Uint64().Draw(t, "index"),
+		ID: rapid.Uint64().Draw(t, "id"), Now: rapid.Int64().Draw(t, "now"), Peer: rapid.Uint64().Draw(t, "peer"),
+		Index: rapid.Uint64().Draw(t, "index"),
 	}
 	if rapid.Bool().Draw(t, "with command") {
 		e.Command = &kv.Command{
-			Kind: kv.CommandKind(rapid.Byte().Draw(t, "command")), Condition: kv.Condition(rapid.Byte().Draw(t, "condition")),
-			ConditionRevision: rapid.Uint64().Draw(t, "revision"), Key: drawBytes(t, "key"), Value: drawBytes(t, "value"),
-			Session: rapid.Uint64().Draw(t, "session"), Sequence: rapid.Uint64().Draw(t, "sequence"),
-			Acknowledged: rapid.Uint64().Draw(t, "acknowledged"), Nonce: [kv.NonceBytes]byte{rapid.Byte().Draw(t, "nonce")},
+			Kind:              kv.CommandKind(rapid.Byte().Draw(t, "command")),
+			Condition:         kv.Condition(rapid.Byte().Draw(t, "condition")),
+			ConditionRevision: rapid.Uint64().Draw(t, "revision"), Key: drawBytes(t, "key"),
+			Value: drawBytes(t, "value"), Session: rapid.Uint64().Draw(t, "session"),
+			Sequence: rapid.Uint64().Draw(t, "sequence"), Acknowledged: rapid.Uint64().Draw(t, "acknowledged"),
+			Nonce: [kv.NonceBytes]byte{rapid.Byte().Draw(t, "nonce")},
 		}
 	}
 	if rapid.Bool().Draw(t, "with message") {
 		e.Message = drawMessage(t)
 	}
 	if rapid.Bool().Draw(t, "with staged") {
-		e.Staged = &Staged{Meta: kv.Meta{Index: rapid.Uint64().Draw(t, "index"), Term: rapid.Uint64().Draw(t, "term"), Cluster: drawBytes(t, "cluster")}}
+		e.Staged = &Staged{
+			Meta: kv.Meta{
+				Index: rapid.Uint64().Draw(t, "index"), Term: rapid.Uint64().Draw(t, "term"),
+				Cluster: drawBytes(t, "cluster"),
+			},
+		}
 	}
 	if rapid.Bool().Draw(t, "with change") {
 		e.Change = &MemberChange{Kind: ChangeKind(rapid.IntRange(1, 3).Draw(t, "change")), Member: drawMember(t)}
@@ -108,14 +117,18 @@ func drawEvent(t *rapid.T) Event {
 
 func drawRecord(t *rapid.T) Record {
 	r := Record{
-		Compact: rapid.Uint64().Draw(t, "compact"), Machine: rapid.Uint64().Draw(t, "machine"), More: rapid.Bool().Draw(t, "more"),
-		Fatal: rapid.String().Draw(t, "fatal"), Snapshot: SnapshotMark{rapid.Uint64().Draw(t, "index"), rapid.Uint64().Draw(t, "term")},
+		Compact: rapid.Uint64().Draw(t, "compact"), Machine: rapid.Uint64().Draw(t, "machine"),
+		More: rapid.Bool().Draw(t, "more"), Fatal: rapid.String().Draw(t, "fatal"),
+		Snapshot: SnapshotMark{rapid.Uint64().Draw(t, "index"), rapid.Uint64().Draw(t, "term")},
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "appends") {
 		r.Appends = append(r.Appends, Append{
-			ID:        rapid.Uint64().Draw(t, "id"),
-			HardState: HardState{rapid.Uint64().Draw(t, "term"), rapid.Uint64().Draw(t, "vote"), rapid.Uint64().Draw(t, "commit")},
-			Entries:   drawEntries(t), Snapshot: SnapshotMark{Index: rapid.Uint64().Draw(t, "mark")}, Sync: rapid.Bool().Draw(t, "sync"),
+			ID: rapid.Uint64().Draw(t, "id"),
+			HardState: HardState{
+				rapid.Uint64().Draw(t, "term"), rapid.Uint64().Draw(t, "vote"), rapid.Uint64().Draw(t, "commit"),
+			},
+			Entries: drawEntries(t), Snapshot: SnapshotMark{Index: rapid.Uint64().Draw(t, "mark")},
+			Sync: rapid.Bool().Draw(t, "sync"),
 		})
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "messages") {
@@ -124,9 +137,11 @@ func drawRecord(t *rapid.T) Record {
 	for range rapid.IntRange(0, 2).Draw(t, "replies") {
 		r.Replies = append(r.Replies, Reply{
 			ID: rapid.Uint64().Draw(t, "id"), Outcome: Outcome(rapid.IntRange(1, 3).Draw(t, "outcome")),
-			Reason: Reason(rapid.IntRange(0, int(ReasonConnectionLost)).Draw(t, "reason")), Leader: rapid.Uint64().Draw(t, "leader"), Index: rapid.Uint64().Draw(t, "index"),
+			Reason: Reason(rapid.IntRange(0, int(ReasonConnectionLost)).Draw(t, "reason")),
+			Leader: rapid.Uint64().Draw(t, "leader"), Index: rapid.Uint64().Draw(t, "index"),
 			Result: kv.Result{
-				Status: kv.Status(rapid.IntRange(0, int(kv.Invalid)).Draw(t, "status")), Existed: rapid.Bool().Draw(t, "existed"), Replayed: rapid.Bool().Draw(t, "replayed"),
+				Status:  kv.Status(rapid.IntRange(0, int(kv.Invalid)).Draw(t, "status")),
+				Existed: rapid.Bool().Draw(t, "existed"), Replayed: rapid.Bool().Draw(t, "replayed"),
 				Revision: rapid.Uint64().Draw(t, "revision"), CreateRevision: 1, ModRevision: 2, Version: 3, Session: 4,
 			},
 		})
@@ -136,7 +151,9 @@ func drawRecord(t *rapid.T) Record {
 		r.Members = &m
 	}
 	if rapid.Bool().Draw(t, "with role") {
-		r.Role = &Role{State: State(rapid.IntRange(0, 4).Draw(t, "state")), Term: rapid.Uint64().Draw(t, "term"), Leader: 3}
+		r.Role = &Role{
+			State: State(rapid.IntRange(0, 4).Draw(t, "state")), Term: rapid.Uint64().Draw(t, "term"), Leader: 3,
+		}
 	}
 	return r
 }
@@ -165,7 +182,8 @@ func TestEventRoundTrip(t *testing.T) {
 		require.Equal(t, e.Command, got.Command)
 		require.Equal(t, e.Change, got.Change)
 		require.Equal(t, e.Staged, got.Staged)
-		require.Equal(t, []any{e.Kind, e.Failed, e.ID, e.Now, e.Peer, e.Index}, []any{got.Kind, got.Failed, got.ID, got.Now, got.Peer, got.Index})
+		require.Equal(t, []any{e.Kind, e.Failed, e.ID, e.Now, e.Peer, e.Index},
+			[]any{got.Kind, got.Failed, got.ID, got.Now, got.Peer, got.Index})
 	})
 }
 
@@ -194,7 +212,9 @@ func TestMembershipRoundTrip(t *testing.T) {
 }
 
 func TestDecodersSayWhere(t *testing.T) {
-	whole := AppendMessage(nil, &raftpb.Message{Type: raftpb.MsgApp.Enum(), Entries: []*raftpb.Entry{{Data: []byte("x")}}})
+	whole := AppendMessage(nil, &raftpb.Message{
+		Type: raftpb.MsgApp.Enum(), Entries: []*raftpb.Entry{{Data: []byte("x")}},
+	})
 	for cut := range whole {
 		_, err := DecodeMessage(whole[:cut])
 		var malformed *DecodeError
@@ -208,7 +228,9 @@ func TestDecodersSayWhere(t *testing.T) {
 }
 
 func FuzzDecodeMessage(f *testing.F) {
-	f.Add(AppendMessage(nil, &raftpb.Message{Type: raftpb.MsgApp.Enum(), Entries: []*raftpb.Entry{{Data: []byte("x")}}}))
+	f.Add(AppendMessage(nil, &raftpb.Message{
+		Type: raftpb.MsgApp.Enum(), Entries: []*raftpb.Entry{{Data: []byte("x")}},
+	}))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if m, err := DecodeMessage(b); err == nil {
 			require.Equal(t, b, AppendMessage(nil, m))
@@ -227,7 +249,9 @@ func FuzzDecodeEvent(f *testing.F) {
 }
 
 func FuzzDecodeRecord(f *testing.F) {
-	f.Add(AppendRecord(nil, &Record{Appends: []Append{{ID: 1}}, Replies: []Reply{{ID: 2, Outcome: Done}}, Role: &Role{}}))
+	f.Add(AppendRecord(nil, &Record{
+		Appends: []Append{{ID: 1}}, Replies: []Reply{{ID: 2, Outcome: Done}}, Role: &Role{},
+	}))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if r, err := DecodeRecord(b); err == nil {
 			require.Equal(t, b, AppendRecord(nil, &r))

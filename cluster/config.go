@@ -162,9 +162,11 @@ func (c *Config) validate() error {
 	case c.HeartbeatTicks < 1:
 		return fmt.Errorf("cluster: HeartbeatTicks is %d; at least 1", c.HeartbeatTicks)
 	case c.ElectionTicks < 3 || c.ElectionTicks <= c.HeartbeatTicks:
-		return fmt.Errorf("cluster: ElectionTicks is %d; at least 3 and above HeartbeatTicks (%d)", c.ElectionTicks, c.HeartbeatTicks)
+		return fmt.Errorf("cluster: ElectionTicks is %d; at least 3 and above HeartbeatTicks (%d)",
+			c.ElectionTicks, c.HeartbeatTicks)
 	case c.LeaseReads && c.leaderLeaseNanos() <= 0:
-		return fmt.Errorf("cluster: LeaseDriftNanos %d leaves nothing of a lease of %d ticks of %d ns", c.LeaseDriftNanos, c.ElectionTicks-2, c.TickNanos)
+		return fmt.Errorf("cluster: LeaseDriftNanos %d leaves nothing of a lease of %d ticks of %d ns",
+			c.LeaseDriftNanos, c.ElectionTicks-2, c.TickNanos)
 	}
 	return c.validateBounds()
 }

@@ -19,7 +19,10 @@ type hangScenario struct {
 
 // newHangScenario returns a scenario in which node 1 is the leader and has committed one write.
 func newHangScenario(t *testing.T, nodes int) *hangScenario {
-	s := &hangScenario{scenario: newScenario(t, nodes, func(c *Config) { c.RequestTicks, c.TailEntries = 100, 5 }), hangs: map[uint64]bool{}, request: 1}
+	s := &hangScenario{
+		scenario: newScenario(t, nodes, func(c *Config) { c.RequestTicks, c.TailEntries = 100, 5 }),
+		hangs:    map[uint64]bool{}, request: 1,
+	}
 	s.campaign(1)
 	s.put(1, 1, "before")
 	s.settleAll()
@@ -95,12 +98,14 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 	}{
 		"three nodes":                   {nodes: 3, ticks: hangTicks + 1},
 		"five, the next disk hangs too": {nodes: 5, hangs: []uint64{2}, ticks: hangTicks + 1 + electionTicks + 1},
-		"what asks node 2 is lost": {nodes: 3, ticks: hangTicks + 1 + electionTicks + 1, lost: func(m *raftpb.Message) bool {
-			return m.GetType() == raftpb.MsgTimeoutNow && m.GetTo() == 2
-		}},
-		"nobody can be asked": {nodes: 3, ticks: hangTicks + 1 + 2*(electionTicks+1) + electionTicks, lost: func(m *raftpb.Message) bool {
-			return m.GetType() == raftpb.MsgTimeoutNow
-		}},
+		"what asks node 2 is lost": {nodes: 3, ticks: hangTicks + 1 + electionTicks + 1,
+			lost: func(m *raftpb.Message) bool {
+				return m.GetType() == raftpb.MsgTimeoutNow && m.GetTo() == 2
+			}},
+		"nobody can be asked": {nodes: 3, ticks: hangTicks + 1 + 2*(electionTicks+1) + electionTicks,
+			lost: func(m *raftpb.Message) bool {
+				return m.GetType() == raftpb.MsgTimeoutNow
+			}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newHangScenario(t, c.nodes)

@@ -123,7 +123,9 @@ const (
 	Learner
 )
 
-var stateNames = [...]string{Follower: "follower", Candidate: "candidate", PreCandidate: "pre-candidate", Leader: "leader", Learner: "learner"}
+var stateNames = [...]string{
+	Follower: "follower", Candidate: "candidate", PreCandidate: "pre-candidate", Leader: "leader", Learner: "learner",
+}
 
 // String returns the state in words, for logs and messages.
 func (s State) String() string {

@@ -54,9 +54,9 @@ func eventFlags(e *Event) (flags uint64) {
 		there bool
 		flag  uint64
 	}{
-		{e.Failed, eventFailed}, {e.Command != nil && !needsBatchEncoding(e.Command), eventCommand}, {e.Message != nil, eventMessage},
-		{e.Staged != nil, eventStaged}, {e.Change != nil, eventChange}, {e.Wall != 0, eventWall},
-		{e.Command != nil && needsBatchEncoding(e.Command), eventBatch},
+		{e.Failed, eventFailed}, {e.Command != nil && !needsBatchEncoding(e.Command), eventCommand},
+		{e.Message != nil, eventMessage}, {e.Staged != nil, eventStaged}, {e.Change != nil, eventChange},
+		{e.Wall != 0, eventWall}, {e.Command != nil && needsBatchEncoding(e.Command), eventBatch},
 	} {
 		if part.there {
 			flags |= part.flag

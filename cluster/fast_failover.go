@@ -14,7 +14,8 @@ const campaignStaggerTicks = 2
 // leader lease.
 func (n *Node) onPeerExited(peer uint64) {
 	voters := n.conf.GetVoters()
-	if n.config.LeaseReads || n.role.State != Follower || n.role.Leader != peer || !slices.Contains(voters, n.config.ID) {
+	if n.config.LeaseReads || n.role.State != Follower || n.role.Leader != peer ||
+		!slices.Contains(voters, n.config.ID) {
 		return
 	}
 	_ = n.raw.ForgetLeader()

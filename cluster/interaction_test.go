@@ -95,9 +95,10 @@ func (s *interactionEnv) run(d *datadriven.TestData) {
 		run  func(*datadriven.TestData)
 	}{
 		{"cluster", s.cluster}, {"tick", s.tick}, {"deliver", s.deliver}, {"drop", s.drop}, {"persist", s.persist},
-		{"stabilize", s.stabilize}, {"elect", s.elect}, {"propose", s.propose}, {"read", s.read}, {"get", s.get}, {"restart", s.restart}, {"crash", s.crash},
-		{"transfer", s.transfer}, {"save", s.save}, {"sent", s.sent}, {"change", s.change}, {"status", s.status}, {"network", s.showNetwork},
-		{"disk", s.diskReserve}, {"cancel", s.cancel}, {"join", s.join}, {"hold", s.hold}, {"ended", s.reportExit}, {"backup", s.backup},
+		{"stabilize", s.stabilize}, {"elect", s.elect}, {"propose", s.propose}, {"read", s.read}, {"get", s.get},
+		{"restart", s.restart}, {"crash", s.crash}, {"transfer", s.transfer}, {"save", s.save}, {"sent", s.sent},
+		{"change", s.change}, {"status", s.status}, {"network", s.showNetwork}, {"disk", s.diskReserve},
+		{"cancel", s.cancel}, {"join", s.join}, {"hold", s.hold}, {"ended", s.reportExit}, {"backup", s.backup},
 	} {
 		if handler.name == d.Cmd {
 			handler.run(d)
@@ -110,8 +111,8 @@ func (s *interactionEnv) run(d *datadriven.TestData) {
 // testConfig returns a configuration whose timeouts are few ticks, so that tests can count them.
 func testConfig(id uint64) Config {
 	return Config{
-		ID: id, Epoch: 1, TickNanos: 1000, ElectionTicks: 5, HeartbeatTicks: 1, RequestTicks: 20, ReadRetryTicks: 2, AppendsInflightMax: 2,
-		Machine: kv.Options{Shards: 4},
+		ID: id, Epoch: 1, TickNanos: 1000, ElectionTicks: 5, HeartbeatTicks: 1, RequestTicks: 20, ReadRetryTicks: 2,
+		AppendsInflightMax: 2, Machine: kv.Options{Shards: 4},
 	}
 }
 
@@ -132,7 +133,9 @@ func (s *interactionEnv) cluster(d *datadriven.TestData) {
 	}
 	founding, conf := Founding(testMembers(ids...))
 	for _, id := range ids {
-		s.nodes[id] = &testNode{config: s.config(d, id), disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
+		s.nodes[id] = &testNode{
+			config: s.config(d, id), disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}},
+		}
 		s.start(id)
 	}
 }
@@ -197,7 +200,8 @@ func (s *interactionEnv) start(id uint64) {
 	}
 	a.node, err = New(a.config, r)
 	require.NoError(s.check, err)
-	a.crashed, a.appends, a.snapshot, a.more, a.now, a.waiting, a.install = false, nil, nil, true, 0, nil, SnapshotMark{}
+	a.crashed, a.appends, a.snapshot, a.more, a.now, a.waiting, a.install =
+		false, nil, nil, true, 0, nil, SnapshotMark{}
 	s.step(id, Event{Kind: EventTick, Now: a.now})
 }
 
@@ -343,7 +347,8 @@ func (s *interactionEnv) match(d *datadriven.TestData, m *raftpb.Message) bool {
 	d.MaybeScanArgs(s.t, "from", &from)
 	d.MaybeScanArgs(s.t, "to", &to)
 	d.MaybeScanArgs(s.t, "type", &kind)
-	return (from == 0 || m.GetFrom() == from) && (to == 0 || m.GetTo() == to) && (kind == "" || m.GetType().String() == kind)
+	return (from == 0 || m.GetFrom() == from) && (to == 0 || m.GetTo() == to) &&
+		(kind == "" || m.GetType().String() == kind)
 }
 
 // take removes the messages that match the directive from the network, and returns them.
@@ -665,7 +670,8 @@ func (s *interactionEnv) status(d *datadriven.TestData) {
 		} else {
 			st := a.node.Status()
 			s.printf("%d: %v of term %d, leader %d, log [%d, %d], commit %d, applied %d, snapshot %d, pending %d, reads %d, ready %v\n", id,
-				st.Role.State, st.Role.Term, st.Role.Leader, st.FirstIndex, st.LastIndex, st.Commit, st.Applied, st.Snapshot, st.Pending, st.Reads, st.Ready)
+				st.Role.State, st.Role.Term, st.Role.Leader, st.FirstIndex, st.LastIndex, st.Commit, st.Applied,
+				st.Snapshot, st.Pending, st.Reads, st.Ready)
 		}
 	}
 }
@@ -724,7 +730,8 @@ func describeMessage(m *raftpb.Message) string {
 	}
 	switch m.GetType() {
 	case raftpb.MsgApp, raftpb.MsgVote, raftpb.MsgPreVote:
-		fmt.Fprintf(&b, " after %d/%d commit %d%s", m.GetLogTerm(), m.GetIndex(), m.GetCommit(), describeEntries(m.GetEntries()))
+		fmt.Fprintf(&b, " after %d/%d commit %d%s",
+			m.GetLogTerm(), m.GetIndex(), m.GetCommit(), describeEntries(m.GetEntries()))
 	case raftpb.MsgAppResp:
 		fmt.Fprintf(&b, " index %d", m.GetIndex())
 	case raftpb.MsgSnap:

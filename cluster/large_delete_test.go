@@ -42,7 +42,8 @@ func (f *filledNode) steps(count int, events ...Event) {
 		for _, a := range f.last.Appends {
 			events = append(events, Event{Kind: EventPersisted, ID: a.ID})
 		}
-		f.last, events = f.Step(append([]Event{{Kind: EventTick, Now: f.clock.now + 10*nanosPerMilli}}, events...)...), nil
+		f.last, events = f.Step(append([]Event{{Kind: EventTick, Now: f.clock.now + 10*nanosPerMilli}}, events...)...),
+			nil
 		for _, r := range f.last.Replies {
 			f.replies[r.ID] = r
 		}
@@ -56,7 +57,11 @@ func (f *filledNode) finish(events ...Event) {
 }
 
 func deleteOf(prefix byte, compares ...kv.Compare) *kv.Command {
-	return &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Compares: compares, Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{prefix}, End: []byte{prefix + 1}}}}}
+	return &kv.Command{
+		Kind: kv.Transaction, Txn: &kv.Txn{
+			Compares: compares, Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{prefix}, End: []byte{prefix + 1}}},
+		},
+	}
 }
 
 func TestGetsDoNotWaitForALargeDelete(t *testing.T) {
@@ -80,7 +85,9 @@ func TestGetsDoNotWaitForALargeDelete(t *testing.T) {
 
 func TestALeaseDoesNotEndWhileItsKeepAliveIsQueued(t *testing.T) {
 	large := &kv.Command{Kind: kv.Put, Key: []byte("x"), Value: make([]byte, 400<<10)}
-	for name, before := range map[string][]*kv.Command{"nothing": nil, "another delete": {deleteOf('b')}, "full entries": {large, large, large}} {
+	for name, before := range map[string][]*kv.Command{
+		"nothing": nil, "another delete": {deleteOf('b')}, "full entries": {large, large, large},
+	} {
 		f := newFilledNode(t)
 		f.finish(f.proposal(&kv.Command{Kind: kv.GrantLease, Lease: 7, TTLMillis: 1000}))
 		f.steps(30, f.proposal(deleteOf('a')))
@@ -96,7 +103,8 @@ func TestDeletesWhoseCompareFailsShareAnEntry(t *testing.T) {
 	f := newFilledNode(t)
 	var events []Event
 	for range 100 {
-		events = append(events, f.proposal(deleteOf('a', kv.Compare{Key: []byte("b000"), Target: kv.CompareVersion, Relation: kv.Equal, Number: 9})))
+		events = append(events, f.proposal(
+			deleteOf('a', kv.Compare{Key: []byte("b000"), Target: kv.CompareVersion, Relation: kv.Equal, Number: 9})))
 	}
 	applied := f.machine.Applied()
 	f.finish(events...)

@@ -66,7 +66,9 @@ func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 	case to != 0:
 		n.beginTransfer(leaderTransfer{cause: cause, id: id, to: to})
 	case eligible:
-		n.transfer = leaderTransfer{waiting: true, cause: cause, id: id, deadline: n.clock.ticks + uint64(n.config.ElectionTicks)}
+		n.transfer = leaderTransfer{
+			waiting: true, cause: cause, id: id, deadline: n.clock.ticks + uint64(n.config.ElectionTicks),
+		}
 	default:
 		n.refuse(id, ReasonMembership)
 	}

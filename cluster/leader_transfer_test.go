@@ -128,9 +128,11 @@ func TestATransferThatNobodyCanTakeIsRefused(t *testing.T) {
 		reason Reason
 		ticks  int // until the answer
 	}{
-		"alone":                    {nodes: 1, begin: (*scenario).electWithoutResponses, reason: ReasonMembership},
-		"just elected and cut off": {nodes: 3, begin: (*scenario).electWithoutResponses, reason: ReasonExpired, ticks: electionTicks},
-		"forgotten and cut off":    {nodes: 3, begin: (*scenario).clearRecentActive, reason: ReasonExpired, ticks: electionTicks},
+		"alone": {nodes: 1, begin: (*scenario).electWithoutResponses, reason: ReasonMembership},
+		"just elected and cut off": {nodes: 3, begin: (*scenario).electWithoutResponses, reason: ReasonExpired,
+			ticks: electionTicks},
+		"forgotten and cut off": {nodes: 3, begin: (*scenario).clearRecentActive, reason: ReasonExpired,
+			ticks: electionTicks},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario(t, c.nodes, nil)

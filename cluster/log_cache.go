@@ -41,14 +41,16 @@ func newLogCache(r *Recovered) (*logCache, error) {
 	entries := c.initOffset(r)
 	for i, e := range entries {
 		if e.GetIndex() != c.offset+1+uint64(i) {
-			return nil, fmt.Errorf("cluster: recovered entry %d where %d was due after snapshot %d", e.GetIndex(), c.offset+1+uint64(i), c.offset)
+			return nil, fmt.Errorf("cluster: recovered entry %d where %d was due after snapshot %d",
+				e.GetIndex(), c.offset+1+uint64(i), c.offset)
 		}
 	}
 	c.append(entries)
 	// A snapshot holds committed entries only, whatever commit index was written last.
 	c.hardState.Commit = max(c.hardState.Commit, r.Snapshot.Index)
 	if c.hardState.Commit > c.last() {
-		return nil, fmt.Errorf("cluster: recovered commit index %d is above the last entry %d", c.hardState.Commit, c.last())
+		return nil, fmt.Errorf("cluster: recovered commit index %d is above the last entry %d",
+			c.hardState.Commit, c.last())
 	}
 	return c, nil
 }
@@ -63,7 +65,8 @@ func (c *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 		return entries
 	}
 	behind := r.Snapshot.Index - entries[0].GetIndex()
-	if behind < uint64(len(entries)) && entries[behind].GetIndex() == r.Snapshot.Index && entries[behind].GetTerm() == r.Snapshot.Term {
+	if behind < uint64(len(entries)) && entries[behind].GetIndex() == r.Snapshot.Index &&
+		entries[behind].GetTerm() == r.Snapshot.Term {
 		c.offset, c.offsetTerm = entries[0].GetIndex(), entries[0].GetTerm()
 		return entries[1:]
 	}

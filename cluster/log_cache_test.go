@@ -28,7 +28,9 @@ func TestTailRefusesWhatDoesNotFit(t *testing.T) {
 }
 
 func TestTailKeepsEntriesBehindASnapshot(t *testing.T) {
-	cache, err := newLogCache(&Recovered{Snapshot: SnapshotMark{4, 1}, Entries: testEntries(1, 2, 7), HardState: HardState{Term: 1, Commit: 2}})
+	cache, err := newLogCache(&Recovered{
+		Snapshot: SnapshotMark{4, 1}, Entries: testEntries(1, 2, 7), HardState: HardState{Term: 1, Commit: 2},
+	})
 	require.NoError(t, err)
 	require.EqualValues(t, 7, cache.last())
 	require.EqualValues(t, 4, cache.hardState.Commit, "a snapshot is committed")
@@ -46,7 +48,9 @@ func TestTailKeepsEntriesBehindASnapshot(t *testing.T) {
 }
 
 func TestTailDropsEntriesThatContradictTheSnapshot(t *testing.T) {
-	cache, err := newLogCache(&Recovered{Snapshot: SnapshotMark{4, 2}, Entries: testEntries(1, 2, 4), HardState: HardState{Term: 2, Commit: 4}})
+	cache, err := newLogCache(&Recovered{
+		Snapshot: SnapshotMark{4, 2}, Entries: testEntries(1, 2, 4), HardState: HardState{Term: 2, Commit: 4},
+	})
 	require.NoError(t, err)
 	require.EqualValues(t, 4, cache.offset)
 	term, err := cache.Term(4)
@@ -62,10 +66,12 @@ func TestTailAgainstMemoryStorage(t *testing.T) {
 		oracle := raft.NewMemoryStorage()
 		for range rapid.IntRange(1, 20).Draw(t, "steps") {
 			first := rapid.Uint64Range(cache.offset+1, cache.last()+1).Draw(t, "first")
-			entries := testEntries(rapid.Uint64Range(1, 5).Draw(t, "term"), first, first+rapid.Uint64Range(0, 4).Draw(t, "more"))
+			entries := testEntries(rapid.Uint64Range(1, 5).Draw(t, "term"), first,
+				first+rapid.Uint64Range(0, 4).Draw(t, "more"))
 			cache.append(entries)
 			require.NoError(t, oracle.Append(entries))
-			cache.trim(rapid.Uint64Range(0, cache.last()).Draw(t, "applied"), rapid.Uint64Range(0, 8).Draw(t, "entries"), 1<<20)
+			cache.trim(rapid.Uint64Range(0, cache.last()).Draw(t, "applied"),
+				rapid.Uint64Range(0, 8).Draw(t, "entries"), 1<<20)
 			require.EqualValues(t, 8*len(cache.entries), cache.bytes)
 			last, _ := oracle.LastIndex()
 			require.Equal(t, last, cache.last())

@@ -89,7 +89,8 @@ func (n *Node) proposeLeaseExpiry() bool {
 // if commands are queued, because their batch will carry the time.
 func (n *Node) proposeTime() bool {
 	if n.role.State != Leader || n.logTime.term != n.term || n.applies.term != n.term || n.failed != nil ||
-		n.transfer.active || n.proposals.confChangeTerm == n.term && n.proposals.confChangeBlocks || len(n.proposals.queue) > 0 || !n.canPropose() {
+		n.transfer.active || n.proposals.confChangeTerm == n.term && n.proposals.confChangeBlocks ||
+		len(n.proposals.queue) > 0 || !n.canPropose() {
 		return false
 	}
 	since := n.logTime

@@ -44,7 +44,9 @@ func TestTimePassesForRequestKeys(t *testing.T) {
 			effects = node.Step(Event{Kind: EventPersisted, ID: effects.Appends[len(effects.Appends)-1].ID})
 		}
 	}
-	step(Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), RequestKey: []byte("r")}})
+	step(Event{
+		Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), RequestKey: []byte("r")},
+	})
 	require.Equal(t, 1, node.machine.RequestKeys())
 	age := int64(node.machine.Limits().RequestKeyMillis) * nanosPerMilli
 	now, first := start, node.machine.Applied()

@@ -20,7 +20,8 @@ type LostEntriesError struct {
 
 // Error implements the error interface.
 func (e *LostEntriesError) Error() string {
-	return fmt.Sprintf("cluster: node %d had acknowledged all entries up to %d, but its log has them only up to %d: its disk lost data that was synced, or the directory "+
+	return fmt.Sprintf("cluster: node %d had acknowledged all entries up to %d, but its log has them only up to %d: "+
+		"its disk lost data that was synced, or the directory "+
 		"is an earlier copy. Replace this node: run `lockstep member remove %d`, then add a new node with a new id and an empty directory",
 		e.Node, e.Acknowledged, e.Last, e.Node)
 }
@@ -122,7 +123,8 @@ func (n *Node) noteAcknowledgement(m *raftpb.Message) {
 	case !m.GetReject():
 		a.index = max(a.index, m.GetIndex())
 	case m.GetIndex() <= a.claimed:
-		n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: m.GetIndex() - 1, Acknowledged: a.claimed}, n.lastAppended()+1)
+		n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: m.GetIndex() - 1, Acknowledged: a.claimed},
+			n.lastAppended()+1)
 	}
 }
 

@@ -60,8 +60,8 @@ func TestANodeThatLostAcknowledgedEntriesStops(t *testing.T) {
 	for range 2 * s.nodes[2].config.ElectionTicks {
 		s.tickOnce(2)
 	}
-	s.network = append(s.network, &raftpb.Message{Type: raftpb.MsgVote.Enum(), From: new(uint64(2)), To: new(uint64(3)), Term: new(uint64(9)),
-		Index: new(acknowledged - 1), LogTerm: new(uint64(2))})
+	s.network = append(s.network, &raftpb.Message{Type: raftpb.MsgVote.Enum(), From: new(uint64(2)), To: new(uint64(3)),
+		Term: new(uint64(9)), Index: new(acknowledged - 1), LogTerm: new(uint64(2))})
 	for _, m := range append(s.pick(2, 3, raftpb.MsgPreVote), s.pick(2, 3, raftpb.MsgVote)...) {
 		s.deliverOne(m)
 	}
@@ -166,7 +166,8 @@ func TestReplacedEntriesThatComeBackAreNotCommitted(t *testing.T) {
 			var err *LostEntriesError
 			require.ErrorAs(t, s.nodes[3].node.failed, &err)
 			require.Equal(t, acknowledged, err.Acknowledged)
-			require.Greater(t, s.nodes[3].disk.hardState.Commit, s.nodes[3].node.Marks().Last, "no later start succeeds")
+			require.Greater(t, s.nodes[3].disk.hardState.Commit, s.nodes[3].node.Marks().Last,
+				"no later start succeeds")
 		})
 	}
 }
@@ -185,9 +186,11 @@ func TestANodeContinuesWhileItsLostEntriesAreRestored(t *testing.T) {
 	s.tickOnce(1)
 	former := s.pick(1, 3, raftpb.MsgHeartbeat)[0]
 	require.Equal(t, last.GetIndex(), former.GetCommit())
-	restoring := &raftpb.Message{Type: raftpb.MsgApp.Enum(), From: new(uint64(2)), To: new(uint64(3)), Term: new(last.GetTerm() + 1),
-		Index: new(last.GetIndex() - 1), LogTerm: last.Term, Entries: []*raftpb.Entry{last}, Commit: last.Index}
-	effects := s.nodes[3].node.Step(Event{Kind: EventReceive, Message: restoring}, Event{Kind: EventReceive, Message: former})
+	restoring := &raftpb.Message{Type: raftpb.MsgApp.Enum(), From: new(uint64(2)), To: new(uint64(3)),
+		Term: new(last.GetTerm() + 1), Index: new(last.GetIndex() - 1), LogTerm: last.Term,
+		Entries: []*raftpb.Entry{last}, Commit: last.Index}
+	effects := s.nodes[3].node.Step(Event{Kind: EventReceive, Message: restoring},
+		Event{Kind: EventReceive, Message: former})
 	require.Len(t, effects.Appends, 1)
 	require.False(t, effects.Appends[0].Lost)
 	require.Len(t, effects.Appends[0].Entries, 1)

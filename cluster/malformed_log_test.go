@@ -15,7 +15,8 @@ import (
 
 // oddNumber draws a number, with a bias towards boundary values.
 func oddNumber(t *rapid.T, label string) uint64 {
-	return rapid.OneOf(rapid.Uint64Range(0, 4), rapid.SampledFrom([]uint64{indexMax, indexMax + 1, math.MaxInt64, math.MaxUint64 - 1, math.MaxUint64}),
+	return rapid.OneOf(rapid.Uint64Range(0, 4),
+		rapid.SampledFrom([]uint64{indexMax, indexMax + 1, math.MaxInt64, math.MaxUint64 - 1, math.MaxUint64}),
 		rapid.Uint64()).Draw(t, label)
 }
 
@@ -24,8 +25,10 @@ func oddBatch(t *rapid.T) []byte {
 	var commands []*kv.Command
 	for range rapid.IntRange(0, 4).Draw(t, "commands") {
 		c := &kv.Command{
-			Kind: kv.CommandKind(rapid.IntRange(0, int(kv.CloseSession)).Draw(t, "kind")), Condition: kv.Condition(rapid.IntRange(0, 3).Draw(t, "condition")),
-			Key: []byte(rapid.SampledFrom([]string{"", "a", "b", strings.Repeat("k", 2000)}).Draw(t, "key")), Value: []byte(rapid.StringN(0, 3, -1).Draw(t, "value")),
+			Kind:      kv.CommandKind(rapid.IntRange(0, int(kv.CloseSession)).Draw(t, "kind")),
+			Condition: kv.Condition(rapid.IntRange(0, 3).Draw(t, "condition")),
+			Key:       []byte(rapid.SampledFrom([]string{"", "a", "b", strings.Repeat("k", 2000)}).Draw(t, "key")),
+			Value:     []byte(rapid.StringN(0, 3, -1).Draw(t, "value")),
 		}
 		for _, field := range []*uint64{&c.ConditionRevision, &c.Session, &c.Sequence, &c.Acknowledged} {
 			if rapid.Bool().Draw(t, "set") {
@@ -38,7 +41,10 @@ func oddBatch(t *rapid.T) []byte {
 		}
 		commands = append(commands, c)
 	}
-	id := kv.BatchID{Node: rapid.Uint64Range(0, 2).Draw(t, "node"), Epoch: rapid.Uint64Range(0, 2).Draw(t, "epoch"), Sequence: oddNumber(t, "sequence")}
+	id := kv.BatchID{
+		Node: rapid.Uint64Range(0, 2).Draw(t, "node"), Epoch: rapid.Uint64Range(0, 2).Draw(t, "epoch"),
+		Sequence: oddNumber(t, "sequence"),
+	}
 	return kv.AppendBatch(nil, id, commands)
 }
 
@@ -47,8 +53,9 @@ func oddBatch(t *rapid.T) []byte {
 func oddChange(t *rapid.T) []byte {
 	addresses := rapid.SampledFrom([]string{"", "h:1", "\x00", strings.Repeat("x", 70_000) + ":1"})
 	change := MemberChange{Kind: ChangeKind(rapid.IntRange(0, int(Remove)).Draw(t, "kind")), Member: Member{
-		ID: oddNumber(t, "id"), Instance: Instance{rapid.Byte().Draw(t, "instance")}, Learner: rapid.Bool().Draw(t, "learner"),
-		Peer: addresses.Draw(t, "peer"), HTTP: addresses.Draw(t, "http"), GRPC: addresses.Draw(t, "grpc"),
+		ID: oddNumber(t, "id"), Instance: Instance{rapid.Byte().Draw(t, "instance")},
+		Learner: rapid.Bool().Draw(t, "learner"), Peer: addresses.Draw(t, "peer"), HTTP: addresses.Draw(t, "http"),
+		GRPC: addresses.Draw(t, "grpc"),
 	}}
 	context := binary.AppendUvarint(nil, rapid.Uint64Range(0, 2).Draw(t, "from node"))
 	context = binary.AppendUvarint(context, rapid.Uint64Range(0, 2).Draw(t, "from epoch"))
@@ -58,7 +65,8 @@ func oddChange(t *rapid.T) []byte {
 		cc.Changes = nil
 		for range rapid.IntRange(0, 3).Draw(t, "changes") {
 			cc.Changes = append(cc.Changes, &raftpb.ConfChangeSingle{
-				Type: raftpb.ConfChangeType(rapid.IntRange(0, 4).Draw(t, "type")).Enum(), NodeId: new(oddNumber(t, "raft's id")),
+				Type:   raftpb.ConfChangeType(rapid.IntRange(0, 4).Draw(t, "type")).Enum(),
+				NodeId: new(oddNumber(t, "raft's id")),
 			})
 		}
 	}
@@ -114,7 +122,9 @@ func oddLog(t *rapid.T) {
 		s.tickOnce(1)
 	}
 	s.settle(only)
-	s.step(1, Event{Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("v")}})
+	s.step(1, Event{
+		Kind: EventPropose, ID: 1, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("v")},
+	})
 	s.settle(only)
 	require.Equal(t, Done, replies[1].Outcome)
 }

@@ -157,7 +157,8 @@ func (m *Membership) Full() string {
 	}
 	// Reserve space for a member with the longest fields. Promotions and removals need no more.
 	if size := len(m.encode(m.confState())) + memberBytesMax; size > kv.ClusterBytesMax {
-		return fmt.Sprintf("the cluster has removed %d members, more than it can remember with another one", len(m.Removed))
+		return fmt.Sprintf("the cluster has removed %d members, more than it can remember with another one",
+			len(m.Removed))
 	}
 	return ""
 }
@@ -316,7 +317,8 @@ func (n *Node) isRemovalFromEven(c *MemberChange) bool {
 // receive later entries; see isRemovalFromEven.
 func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	entries := len(m.GetEntries())
-	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() && n.mustWithholdEntries(m.GetTerm())
+	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() &&
+		n.mustWithholdEntries(m.GetTerm())
 }
 
 // mustWithholdEntries reports whether a leader must make its entries durable before it sends them:

@@ -10,15 +10,17 @@ import (
 
 func TestAddresses(t *testing.T) {
 	for _, address := range []string{
-		"10.0.0.4:16801", "node-4.example.com:1", "node_4:65535", "example.com.:80", "[2001:db8::1]:7", "[fe80::1%eth0]:7",
-		strings.Repeat("x", 254) + ":65535",
+		"10.0.0.4:16801", "node-4.example.com:1", "node_4:65535", "example.com.:80", "[2001:db8::1]:7",
+		"[fe80::1%eth0]:7", strings.Repeat("x", 254) + ":65535",
 	} {
 		require.Empty(t, checkAddress(address), address)
 	}
 	for address, reason := range map[string]string{
-		"node-4": "no port", "node-4:": "the port", "node-4:http": "the port", "node-4:0": "the port", "node-4:65536": "the port", "node-4:-1": "the port",
-		"node-4:99999999999999999999": "the port", ":1": "no host", "http://node-4:1": "no host", "a b:1": "no host", "node\n4:1": "no host", "[::1:1": "no host",
-		"::1:1": "no host", "[]:1": "no host", "a/b:1": "no host", "<b>:1": "no host", strings.Repeat("x", 255) + ":65535": "261 bytes long, at most 260",
+		"node-4": "no port", "node-4:": "the port", "node-4:http": "the port", "node-4:0": "the port",
+		"node-4:65536": "the port", "node-4:-1": "the port", "node-4:99999999999999999999": "the port", ":1": "no host",
+		"http://node-4:1": "no host", "a b:1": "no host", "node\n4:1": "no host", "[::1:1": "no host",
+		"::1:1": "no host", "[]:1": "no host", "a/b:1": "no host", "<b>:1": "no host",
+		strings.Repeat("x", 255) + ":65535": "261 bytes long, at most 260",
 	} {
 		require.Contains(t, checkAddress(address), reason, address)
 	}
@@ -36,17 +38,22 @@ func TestAChangeOfMembersIsBounded(t *testing.T) {
 	}
 	long := strings.Repeat("x", 70_000) + ":1"
 	before := s.nodes[1].node.log.last()
-	for i, m := range []Member{{ID: 9, Peer: long}, {ID: 9, HTTP: long}, {ID: 9, GRPC: "nowhere"}, {ID: NodeIDMax + 1}} {
+	for i, m := range []Member{
+		{ID: 9, Peer: long}, {ID: 9, HTTP: long}, {ID: 9, GRPC: "nowhere"}, {ID: NodeIDMax + 1},
+	} {
 		r := add(uint64(100+i), m)
 		require.Equal(t, []any{Refused, ReasonInvalid}, []any{r.Outcome, r.Reason}, "%d", i)
 	}
-	s.step(1, Event{Kind: EventChangeMember, ID: 200, Change: &MemberChange{Kind: Remove, Member: Member{ID: 9, Peer: long}}})
+	s.step(1, Event{
+		Kind: EventChangeMember, ID: 200, Change: &MemberChange{Kind: Remove, Member: Member{ID: 9, Peer: long}},
+	})
 	require.Equal(t, ReasonInvalid, s.replies[200].Reason, "what a removal carries is in the log, too")
 	require.Equal(t, before, s.nodes[1].node.log.last(), "nothing was proposed")
 
 	longest := strings.Repeat("x", 254) + ":65535"
 	for id := uint64(2); id <= MembersMax; id++ {
-		require.Equal(t, Done, add(id, Member{ID: NodeIDMax - id, Peer: longest, HTTP: longest, GRPC: longest}).Outcome, "member %d", id)
+		require.Equal(t, Done, add(id, Member{ID: NodeIDMax - id, Peer: longest, HTTP: longest, GRPC: longest}).Outcome,
+			"member %d", id)
 	}
 	require.Equal(t, ReasonMembership, add(300, Member{ID: 300}).Reason)
 	require.Contains(t, s.nodes[1].node.members.Full(), "at most 64")

@@ -12,7 +12,8 @@ const indexMax = 1 << 62
 // node. A message that passed the transport's checksums and the decoder may still come from a
 // faulty or newer release, and raft would trust it.
 func isValidMessage(m *raftpb.Message, self uint64) bool {
-	if m.GetTo() != self || m.GetFrom() == self || m.GetFrom() == 0 || m.GetFrom() > indexMax || m.GetIndex() > indexMax || m.GetTerm() > indexMax {
+	if m.GetTo() != self || m.GetFrom() == self || m.GetFrom() == 0 || m.GetFrom() > indexMax ||
+		m.GetIndex() > indexMax || m.GetTerm() > indexMax {
 		return false
 	}
 	switch m.GetType() {
@@ -26,8 +27,10 @@ func isValidMessage(m *raftpb.Message, self uint64) bool {
 		return m.GetTerm() > 0 && hasConsecutiveEntries(m)
 	case raftpb.MsgSnap:
 		meta := m.GetSnapshot().GetMetadata()
-		return m.GetTerm() > 0 && meta.GetConfState() != nil && meta.GetIndex() <= indexMax && meta.GetTerm() <= m.GetTerm()
-	case raftpb.MsgAppResp, raftpb.MsgVote, raftpb.MsgVoteResp, raftpb.MsgPreVote, raftpb.MsgPreVoteResp, raftpb.MsgTimeoutNow:
+		return m.GetTerm() > 0 && meta.GetConfState() != nil && meta.GetIndex() <= indexMax &&
+			meta.GetTerm() <= m.GetTerm()
+	case raftpb.MsgAppResp, raftpb.MsgVote, raftpb.MsgVoteResp, raftpb.MsgPreVote, raftpb.MsgPreVoteResp,
+		raftpb.MsgTimeoutNow:
 		return m.GetTerm() > 0 // raft treats a message without a term as local, however stale
 	}
 	return false

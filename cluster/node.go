@@ -71,7 +71,8 @@ func New(c Config, r Recovered) (*Node, error) {
 		return nil, err
 	}
 	if !r.Membership.matches(log.confState) {
-		return nil, fmt.Errorf("cluster: recovered configuration %v is not that of the %d recovered members", log.confState, len(r.Membership.Members))
+		return nil, fmt.Errorf("cluster: recovered configuration %v is not that of the %d recovered members",
+			log.confState, len(r.Membership.Members))
 	}
 	log.snapshot = saved
 	n := &Node{config: c, log: log, machine: r.Machine, members: r.Membership.clone(), conf: log.confState}

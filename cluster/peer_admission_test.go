@@ -24,5 +24,6 @@ func TestPeerAdmission(t *testing.T) {
 	} {
 		require.Equal(t, c.want, m.PeerAdmission(own, c.peer), "%+v", c.peer)
 	}
-	require.Equal(t, Stranger, (&Membership{}).PeerAdmission(own, Introduction{Node: 2, Instance: two}), "a node that joins knows nobody")
+	require.Equal(t, Stranger, (&Membership{}).PeerAdmission(own, Introduction{Node: 2, Instance: two}),
+		"a node that joins knows nobody")
 }

@@ -109,7 +109,8 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 		return Reason(outcome.ReasonTxnTooLarge)
 	case len(n.outdatedMembers(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
-	case len(p.queue)+p.open >= QueueLimit(c, n.config.PendingMax) || p.queuedBytes >= QueueLimit(c, n.config.PendingBytesMax):
+	case len(p.queue)+p.open >= QueueLimit(c, n.config.PendingMax) ||
+		p.queuedBytes >= QueueLimit(c, n.config.PendingBytesMax):
 		return ReasonOverloaded
 	case !n.machine.ReserveResult(c, n.sessionBytesMax()):
 		return ReasonOverloaded
@@ -200,7 +201,8 @@ func (n *Node) propose() bool {
 		n.logTime, p.largeDelete = since, proposedBatch{}
 	}
 	p.reuseEncodeBuffer()
-	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries+1 < n.config.AppendsInflightMax
+	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax &&
+		n.appends.withEntries+1 < n.config.AppendsInflightMax
 	return true
 }
 
@@ -352,7 +354,8 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 		if s >= p.next {
 			// This epoch never assigned the sequence number, so part of the log was lost or another
 			// program wrote it. The next start gets a new epoch.
-			n.fail(fmt.Errorf("cluster: entry %d answers command %d of epoch %d, the next one is %d", index, s, n.config.Epoch, p.next))
+			n.fail(fmt.Errorf("cluster: entry %d answers command %d of epoch %d, the next one is %d",
+				index, s, n.config.Epoch, p.next))
 			return
 		}
 		if s >= base {

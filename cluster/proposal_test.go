@@ -14,7 +14,10 @@ func TestRaftCopiesWhatIsProposed(t *testing.T) {
 	node := soloNode(t)
 	var entries [][]byte
 	for i, value := range []string{"one", "two"} {
-		e := node.Step(Event{Kind: EventPropose, ID: uint64(i + 1), Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte(value)}})
+		e := node.Step(Event{
+			Kind: EventPropose, ID: uint64(i + 1),
+			Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte(value)},
+		})
 		require.Len(t, e.Appends, 1)
 		entries = append(entries, e.Appends[0].Entries[0].GetData())
 		e = node.Step(Event{Kind: EventPersisted, ID: e.Appends[0].ID})

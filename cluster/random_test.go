@@ -29,9 +29,10 @@ type randomRun struct {
 
 func newRandomRun(t *rapid.T) *randomRun {
 	r := &randomRun{
-		interactionEnv: &interactionEnv{check: t, nodes: map[uint64]*testNode{}, quiet: true}, t: t, ids: []uint64{1, 2, 3},
-		puts: map[uint64]string{}, reads: map[uint64]uint64{}, done: map[string]uint64{}, refused: map[string]bool{},
-		answered: map[uint64]bool{}, leaders: map[uint64]uint64{}, hashes: map[uint64]uint64{},
+		interactionEnv: &interactionEnv{check: t, nodes: map[uint64]*testNode{}, quiet: true}, t: t,
+		ids: []uint64{1, 2, 3}, puts: map[uint64]string{}, reads: map[uint64]uint64{}, done: map[string]uint64{},
+		refused: map[string]bool{}, answered: map[uint64]bool{}, leaders: map[uint64]uint64{},
+		hashes: map[uint64]uint64{},
 	}
 	r.onReply = r.checkReply
 	if rapid.Bool().Draw(t, "one node") {
@@ -46,7 +47,9 @@ func newRandomRun(t *rapid.T) *randomRun {
 		c := testConfig(id)
 		c.SnapshotEntries, c.TailEntries, c.LeaseReads = snapshotEntries, tail, lease
 		c.ApplyBytesMax = uint64(rapid.SampledFrom([]int{1, 200, 1 << 20}).Draw(t, "apply bytes"))
-		r.nodes[id] = &testNode{config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
+		r.nodes[id] = &testNode{
+			config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}},
+		}
 		r.start(id)
 	}
 	return r
@@ -61,7 +64,8 @@ func (r *randomRun) checkReply(node uint64, reply *Reply) {
 	if floor, ok := r.reads[reply.ID]; ok {
 		if reply.Outcome == Done {
 			require.False(r.t, r.nodes[node].node.Machine().Released(), "node %d answers a read without a state", node)
-			require.GreaterOrEqual(r.t, r.nodes[node].node.Machine().Revision(), floor, "node %d answers a read from the past", node)
+			require.GreaterOrEqual(r.t, r.nodes[node].node.Machine().Revision(), floor,
+				"node %d answers a read from the past", node)
 		}
 		require.NotEqual(r.t, Unknown, reply.Outcome, "a read is never unknown")
 		return
@@ -90,7 +94,11 @@ func (r *randomRun) Propose(t *rapid.T) {
 		value := fmt.Sprintf("v%d", r.nextID)
 		r.puts[r.nextID] = value
 		key := rapid.SampledFrom([]string{"a", "b", "c"}).Draw(t, "key")
-		events = append(events, Event{Kind: EventPropose, ID: r.nextID, Command: &kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value)}})
+		events = append(events, Event{
+			Kind: EventPropose, ID: r.nextID, Command: &kv.Command{
+				Kind: kv.Put, Key: []byte(key), Value: []byte(value),
+			},
+		})
 	}
 	r.step(id, events...)
 }
@@ -239,7 +247,8 @@ func (r *randomRun) converge(t *rapid.T) {
 		n := r.nodes[id].node
 		require.Equal(t, first.machine.Applied(), n.machine.Applied(), "node %d does not converge", id)
 		require.GreaterOrEqual(t, n.machine.Revision(), r.highest)
-		require.Zero(t, len(n.proposals.queue)+n.proposals.open+n.reads.count(), "requests of node %d are never answered", id)
+		require.Zero(t, len(n.proposals.queue)+n.proposals.open+n.reads.count(),
+			"requests of node %d are never answered", id)
 		for _, key := range []string{"a", "b", "c"} {
 			item, _, found := n.machine.Get([]byte(key))
 			if !found {
@@ -289,9 +298,9 @@ func TestRandomLives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRandomRun(t)
 		actions := map[string]func(*rapid.T){
-			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver, "persist": r.Persist, "persist2": r.Persist,
-			"settle": r.Settle, "propose": r.Propose, "read": r.Read, "restart": r.Restart, "save": r.Save, "sent": r.Sent,
-			"transfer": r.Transfer, "cancel": r.Cancel,
+			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver,
+			"persist": r.Persist, "persist2": r.Persist, "settle": r.Settle, "propose": r.Propose, "read": r.Read,
+			"restart": r.Restart, "save": r.Save, "sent": r.Sent, "transfer": r.Transfer, "cancel": r.Cancel,
 		}
 		t.Repeat(actions)
 		r.converge(t)
@@ -316,9 +325,10 @@ func TestRandomLivesWithChanges(t *testing.T) {
 		r.ids = append(r.ids, 4)
 		r.start(4)
 		t.Repeat(map[string]func(*rapid.T){
-			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver, "persist": r.Persist,
-			"settle": r.Settle, "settle2": r.Settle, "propose": r.Propose, "read": r.Read, "restart": r.Restart, "save": r.Save, "sent": r.Sent,
-			"transfer": r.Transfer, "cancel": r.Cancel, "change": r.Change, "change2": r.Change,
+			"": r.invariants, "tick": r.Tick, "tick2": r.Tick, "deliver": r.Deliver, "deliver2": r.Deliver,
+			"persist": r.Persist, "settle": r.Settle, "settle2": r.Settle, "propose": r.Propose, "read": r.Read,
+			"restart": r.Restart, "save": r.Save, "sent": r.Sent, "transfer": r.Transfer, "cancel": r.Cancel,
+			"change": r.Change, "change2": r.Change,
 		})
 	})
 }

@@ -40,7 +40,9 @@ const readyLagMax = 1000
 
 func (r *readiness) beginCheck(ticks, round uint64) {
 	if !r.started {
-		*r = readiness{started: true, startedAt: ticks, round: round, confirmed: r.confirmed, confirmedAt: r.confirmedAt}
+		*r = readiness{
+			started: true, startedAt: ticks, round: round, confirmed: r.confirmed, confirmedAt: r.confirmedAt,
+		}
 	}
 }
 
@@ -84,5 +86,6 @@ func (n *Node) isReady() bool {
 		return n.commit-n.machine.Applied() <= readyLagMax
 	}
 	r := &n.readiness
-	return r.confirmed && n.clock.ticks-r.confirmedAt <= uint64((readyIntervalElections+readyTimeoutElections)*n.config.ElectionTicks)
+	return r.confirmed && n.clock.ticks-
+		r.confirmedAt <= uint64((readyIntervalElections+readyTimeoutElections)*n.config.ElectionTicks)
 }

@@ -9,9 +9,9 @@ import (
 
 // Nodes of other versions know the reasons by number, and dashboards by label: neither changes.
 func TestReasonsKeepNumbersAndLabels(t *testing.T) {
-	for number, label := range []string{"none", "not_leader", "no_leader", "overloaded", "data_full", "disk_full", "invalid", "superseded", "transferring",
-		"expired", "snapshot_skipped", "membership", "stopping", "canceled", "learner_behind", "quorum_at_risk", "connection_lost",
-		"reason_17", "unauthenticated", "permission_denied"} {
+	for number, label := range []string{"none", "not_leader", "no_leader", "overloaded", "data_full", "disk_full",
+		"invalid", "superseded", "transferring", "expired", "snapshot_skipped", "membership", "stopping", "canceled",
+		"learner_behind", "quorum_at_risk", "connection_lost", "reason_17", "unauthenticated", "permission_denied"} {
 		require.Equal(t, label, Reason(number).Label())
 	}
 	require.Equal(t, "reason_200", Reason(200).Label())

@@ -30,7 +30,8 @@ type Record struct {
 // Deprecated: See Record.
 func RecordOf(e *Effects) Record {
 	r := Record{
-		Appends: e.Appends, Messages: e.Messages, Replies: e.Replies, Compact: e.Compact, Members: e.Members, Role: e.Role, More: e.More,
+		Appends: e.Appends, Messages: e.Messages, Replies: e.Replies, Compact: e.Compact, Members: e.Members,
+		Role: e.Role, More: e.More,
 	}
 	if e.Snapshot != nil {
 		meta := e.Snapshot.Meta()
@@ -180,11 +181,12 @@ func appendReply(dst []byte, r *Reply) []byte {
 
 func (d *decoder) reply() Reply {
 	return Reply{
-		ID: d.Number(), Outcome: Outcome(d.Bounded("outcome", uint64(Unknown))), Reason: Reason(d.Bounded("reason", uint64(ReasonConnectionLost))),
-		Leader: d.Number(), Index: d.Number(),
+		ID: d.Number(), Outcome: Outcome(d.Bounded("outcome", uint64(Unknown))),
+		Reason: Reason(d.Bounded("reason", uint64(ReasonConnectionLost))), Leader: d.Number(), Index: d.Number(),
 		Result: kv.Result{
 			Status: kv.Status(d.Bounded("status", uint64(kv.KeyNotFound))), Existed: d.Bool(), Replayed: d.Bool(),
-			Revision: d.Number(), CreateRevision: d.Number(), ModRevision: d.Number(), Version: d.Number(), Session: d.Number(),
+			Revision: d.Number(), CreateRevision: d.Number(), ModRevision: d.Number(), Version: d.Number(),
+			Session: d.Number(),
 		},
 	}
 }

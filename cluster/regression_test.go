@@ -18,7 +18,10 @@ type scenario struct {
 }
 
 func newScenario(t *testing.T, nodes int, change func(*Config)) *scenario {
-	s := &scenario{interactionEnv: &interactionEnv{t: t, check: t, nodes: map[uint64]*testNode{}, quiet: true}, replies: map[uint64]Reply{}}
+	s := &scenario{
+		interactionEnv: &interactionEnv{t: t, check: t, nodes: map[uint64]*testNode{}, quiet: true},
+		replies:        map[uint64]Reply{},
+	}
 	s.onReply = func(_ uint64, r *Reply) { s.replies[r.ID] = *r }
 	var ids []uint64
 	for id := uint64(1); id <= uint64(nodes); id++ {
@@ -30,7 +33,9 @@ func newScenario(t *testing.T, nodes int, change func(*Config)) *scenario {
 		if change != nil {
 			change(&c)
 		}
-		s.nodes[id] = &testNode{config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}}}
+		s.nodes[id] = &testNode{
+			config: c, disk: disk{founding: founding, conf: conf, files: map[SnapshotMark][][]byte{}},
+		}
 		s.start(id)
 	}
 	return s
@@ -54,7 +59,9 @@ func (s *scenario) campaign(id uint64) {
 }
 
 func (s *scenario) put(node, request uint64, value string) {
-	s.step(node, Event{Kind: EventPropose, ID: request, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte(value)}})
+	s.step(node, Event{
+		Kind: EventPropose, ID: request, Command: &kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte(value)},
+	})
 }
 
 func (s *scenario) readAt(node, request uint64) {
@@ -128,7 +135,9 @@ func TestLearnerWaitsForTheLeadersTerm(t *testing.T) {
 	s.campaign(1)
 	s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(2)
-	s.step(1, Event{Kind: EventChangeMember, ID: 100, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]}})
+	s.step(1, Event{
+		Kind: EventChangeMember, ID: 100, Change: &MemberChange{Kind: AddLearner, Member: testMembers(2)[0]},
+	})
 	for range 10 {
 		s.settleAll()
 		if s.nodes[1].snapshot != nil {
@@ -182,7 +191,9 @@ func TestCampaignWithABacklog(t *testing.T) {
 	for i := uint64(FoundingIndex + 1); i <= 3000; i++ {
 		put := &kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "key-%d", i), Value: make([]byte, 100)}
 		data := kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1, Sequence: i}, []*kv.Command{put})
-		r.Entries = append(r.Entries, &raftpb.Entry{Type: raftpb.EntryNormal.Enum(), Term: new(uint64(2)), Index: new(i), Data: data})
+		r.Entries = append(r.Entries, &raftpb.Entry{
+			Type: raftpb.EntryNormal.Enum(), Term: new(uint64(2)), Index: new(i), Data: data,
+		})
 	}
 	r.HardState = HardState{Term: 2, Vote: 1, Commit: 3000}
 	c := testConfig(1)
@@ -202,11 +213,16 @@ func TestNothingIsForwardedInAnothersName(t *testing.T) {
 	s := newScenario(t, 3, nil)
 	s.campaign(1)
 	s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{
-		Type: raftpb.MsgReadIndex.Enum(), From: new(uint64(3)), To: new(uint64(2)), Entries: []*raftpb.Entry{{Data: []byte("x")}},
+		Type: raftpb.MsgReadIndex.Enum(), From: new(uint64(3)), To: new(uint64(2)),
+		Entries: []*raftpb.Entry{{Data: []byte("x")}},
 	}})
 	require.Empty(t, s.network, "node 3 takes node 2 for the leader; it will ask again")
 	s.step(1,
-		Event{Kind: EventReceive, Message: &raftpb.Message{Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(2)), To: new(uint64(1)), Term: new(uint64(9))}},
+		Event{
+			Kind: EventReceive, Message: &raftpb.Message{
+				Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(2)), To: new(uint64(1)), Term: new(uint64(9)),
+			},
+		},
 		Event{Kind: EventTransfer, ID: 5, Peer: 3})
 	for _, m := range s.network {
 		require.EqualValues(t, 1, m.GetFrom(), describeMessage(m))
@@ -242,21 +258,23 @@ func TestImplausibleMessagesAreDropped(t *testing.T) {
 
 // isHarmless reports whether a message type makes no claim about logs and votes.
 func isHarmless(kind raftpb.MessageType) bool {
-	return kind == raftpb.MsgReadIndex || kind == raftpb.MsgReadIndexResp || kind == raftpb.MsgHeartbeatResp || kind == raftpb.MsgTimeoutNow
+	return kind == raftpb.MsgReadIndex || kind == raftpb.MsgReadIndexResp || kind == raftpb.MsgHeartbeatResp ||
+		kind == raftpb.MsgTimeoutNow
 }
 
 func drawFaulty(t *rapid.T) *raftpb.Message {
 	small := rapid.OneOf(rapid.Uint64Range(0, 6), rapid.Just(uint64(1)<<63))
 	m := &raftpb.Message{
-		Type: raftpb.MessageType(rapid.IntRange(0, int(messageTypeMax)).Draw(t, "type")).Enum(), From: new(uint64(2)), To: new(uint64(1)),
-		Term: new(rapid.SampledFrom([]uint64{0, 1, 2, 2, 3}).Draw(t, "term")), LogTerm: new(small.Draw(t, "log term")),
-		Index: new(small.Draw(t, "index")), Commit: new(small.Draw(t, "commit")), RejectHint: new(small.Draw(t, "hint")),
+		Type: raftpb.MessageType(rapid.IntRange(0, int(messageTypeMax)).Draw(t, "type")).Enum(), From: new(uint64(2)),
+		To: new(uint64(1)), Term: new(rapid.SampledFrom([]uint64{0, 1, 2, 2, 3}).Draw(t, "term")),
+		LogTerm: new(small.Draw(t, "log term")), Index: new(small.Draw(t, "index")),
+		Commit: new(small.Draw(t, "commit")), RejectHint: new(small.Draw(t, "hint")),
 		Reject: new(rapid.Bool().Draw(t, "reject")), Context: rapid.SliceOfN(rapid.Byte(), 0, 9).Draw(t, "context"),
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "entries") {
 		m.Entries = append(m.Entries, &raftpb.Entry{
-			Type: raftpb.EntryType(rapid.IntRange(0, 2).Draw(t, "entry type")).Enum(), Term: new(small.Draw(t, "entry term")),
-			Index: new(small.Draw(t, "entry index")), Data: []byte{1},
+			Type: raftpb.EntryType(rapid.IntRange(0, 2).Draw(t, "entry type")).Enum(),
+			Term: new(small.Draw(t, "entry term")), Index: new(small.Draw(t, "entry index")), Data: []byte{1},
 		})
 	}
 	return m
@@ -273,12 +291,15 @@ func TestStagedSnapshotMustBeTheMessages(t *testing.T) {
 	founding, conf := Founding(testMembers(1, 2))
 	_, other := Founding(testMembers(1, 2, 3))
 	staged := func() *Staged {
-		return &Staged{Machine: machine, Meta: kv.Meta{Index: 9, Term: 2, Cluster: AppendMembership(nil, founding, conf)}}
+		return &Staged{
+			Machine: machine, Meta: kv.Meta{Index: 9, Term: 2, Cluster: AppendMembership(nil, founding, conf)},
+		}
 	}
 	message := func(index, term uint64, cs *raftpb.ConfState) *raftpb.Message {
-		return &raftpb.Message{Type: raftpb.MsgSnap.Enum(), Snapshot: &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{
-			Index: new(index), Term: new(term), ConfState: cs,
-		}}}
+		return &raftpb.Message{Type: raftpb.MsgSnap.Enum(),
+			Snapshot: &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{
+				Index: new(index), Term: new(term), ConfState: cs,
+			}}}
 	}
 	n := s.nodes[1].node
 	require.True(t, n.stageSnapshot(message(9, 2, conf), staged()))
@@ -343,7 +364,8 @@ func TestAHeartbeatForAnEarlierInstance(t *testing.T) {
 	s.nodes[2] = &testNode{config: testConfig(2), disk: disk{files: map[SnapshotMark][][]byte{}}}
 	s.start(2)
 	s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{
-		Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(2)), Commit: new(uint64(9))}})
+		Type: raftpb.MsgHeartbeat.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(2)),
+		Commit: new(uint64(9))}})
 	require.NoError(t, s.nodes[2].node.failed)
 	require.Empty(t, s.nodes[2].appends)
 	require.Empty(t, s.network)
@@ -373,9 +395,14 @@ func TestNoOldChangeIsMadeToTheMembersOfASnapshot(t *testing.T) {
 	require.NoError(t, err)
 	members, conf := Founding(testMembers(1, 2, 3, 4)) // the learner was promoted since
 	term := s.nodes[1].node.Marks().Term
-	s.step(3, Event{Kind: EventReceive, Staged: &Staged{Machine: machine, Meta: kv.Meta{Index: 9, Term: term, Cluster: AppendMembership(nil, members, conf)}},
+	s.step(3, Event{Kind: EventReceive,
+		Staged: &Staged{
+			Machine: machine, Meta: kv.Meta{Index: 9, Term: term, Cluster: AppendMembership(nil, members, conf)},
+		},
 		Message: &raftpb.Message{Type: raftpb.MsgSnap.Enum(), From: new(uint64(1)), To: new(uint64(3)), Term: &term,
-			Snapshot: &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{Index: new(uint64(9)), Term: &term, ConfState: conf}}}})
+			Snapshot: &raftpb.Snapshot{
+				Metadata: &raftpb.SnapshotMetadata{Index: new(uint64(9)), Term: &term, ConfState: conf},
+			}}})
 	id := s.nodes[3].appends[0].ID
 	// of what was asked first: the snapshot's mark is still being written
 	s.step(3, Event{Kind: EventPersisted, ID: id})
@@ -395,7 +422,11 @@ func TestATransferThatWaitsKeepsARestartedNodesSilence(t *testing.T) {
 		n := s.nodes[2].node
 		n.applies.blocked, n.leaderLease.restartHoldOff = true, silent
 		term := n.Marks().Term
-		s.step(2, Event{Kind: EventReceive, Message: &raftpb.Message{Type: raftpb.MsgTimeoutNow.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: &term}})
+		s.step(2, Event{
+			Kind: EventReceive, Message: &raftpb.Message{
+				Type: raftpb.MsgTimeoutNow.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: &term,
+			},
+		})
 		require.Equal(t, !silent, n.role.State == Candidate, "silent: %v", silent)
 	}
 }

@@ -94,7 +94,8 @@ func (n *Node) startSnapshot() {
 	mark := SnapshotMark{Index: applied, Term: n.applies.term}
 	frozen := n.machine.Freeze(kv.Meta{Index: mark.Index, Term: mark.Term, Cluster: n.members.encode(n.conf)})
 	if frozen == nil {
-		n.config.Logger.Errorf("no snapshot at %d: the membership, with %d removed members, does not fit into one", applied, len(n.members.Removed))
+		n.config.Logger.Errorf("no snapshot at %d: the membership, with %d removed members, does not fit into one",
+			applied, len(n.members.Removed))
 		n.backOffSnapshots(uint64(n.config.SnapshotRetryTicks), uint64(n.config.SnapshotRetryTicks))
 		return
 	}
@@ -187,7 +188,8 @@ func (n *Node) stageSnapshot(m *raftpb.Message, staged *Staged) bool {
 	// Raft takes the membership from the message and the node takes it from the snapshot, so the
 	// two must agree.
 	members, conf, err := DecodeMembership(staged.Meta.Cluster)
-	if err != nil || !members.matches(conf) || !bytes.Equal(appendConfState(nil, conf), appendConfState(nil, meta.GetConfState())) {
+	if err != nil || !members.matches(conf) ||
+		!bytes.Equal(appendConfState(nil, conf), appendConfState(nil, meta.GetConfState())) {
 		return false
 	}
 	n.drainReady() // first handle any earlier MsgSnap of this Step

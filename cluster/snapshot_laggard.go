@@ -50,7 +50,8 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 		if pr.RecentActive {
 			l.activeAt = n.clock.ticks
 		}
-		caughtUp := has >= offset && (i < 0 || pr.State == tracker.StateReplicate && has >= n.applies.ackedIndex && !n.isPeerInstalling(id))
+		caughtUp := has >= offset && (i < 0 ||
+			pr.State == tracker.StateReplicate && has >= n.applies.ackedIndex && !n.isPeerInstalling(id))
 		if caughtUp || n.clock.ticks-l.activeAt > uint64(n.config.ElectionTicks) {
 			return
 		}

@@ -64,8 +64,8 @@ func (n *Node) Status() Status {
 	queues := n.Queues()
 	s := Status{
 		ID: n.config.ID, Role: n.role, Epoch: n.config.Epoch,
-		FirstIndex: first, LastIndex: n.log.last(), Commit: n.commit, Applied: n.machine.Applied(), Snapshot: n.log.snapshot.Index,
-		Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
+		FirstIndex: first, LastIndex: n.log.last(), Commit: n.commit, Applied: n.machine.Applied(),
+		Snapshot: n.log.snapshot.Index, Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
 		Ready: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
 		Founding: n.isFounding(),
@@ -134,7 +134,10 @@ type Queues struct {
 // Queues returns the lengths of the node's queues, more cheaply than Status. Only the goroutine
 // that calls Step may call it.
 func (n *Node) Queues() Queues {
-	q := Queues{Proposals: n.proposals.open + len(n.proposals.queue), Reads: n.reads.count(), Appends: len(n.appends.pending), Tail: len(n.log.entries)}
+	q := Queues{
+		Proposals: n.proposals.open + len(n.proposals.queue), Reads: n.reads.count(), Appends: len(n.appends.pending),
+		Tail: len(n.log.entries),
+	}
 	if t := &n.transfer; t.waiting || t.active && t.cause != transferDiskHangs {
 		q.Transfers = 1
 	}

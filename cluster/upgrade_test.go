@@ -8,7 +8,9 @@ import (
 )
 
 func aTxn() *kv.Command {
-	return &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpPut, Key: []byte("k"), Value: []byte("v")}}}}
+	return &kv.Command{
+		Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpPut, Key: []byte("k"), Value: []byte("v")}}},
+	}
 }
 
 // The first entry that needs version 2 switches the state to it; entries before it are written as
@@ -34,7 +36,8 @@ func TestTheFirstTransactionSwitchesTheVersion(t *testing.T) {
 
 	batch, reply := propose(aTxn())
 	require.EqualValues(t, 2, batch.Version)
-	require.Equal(t, []kv.CommandKind{kv.Upgrade, kv.Transaction}, []kv.CommandKind{batch.Commands[0].Kind, batch.Commands[1].Kind})
+	require.Equal(t, []kv.CommandKind{kv.Upgrade, kv.Transaction},
+		[]kv.CommandKind{batch.Commands[0].Kind, batch.Commands[1].Kind})
 	require.EqualValues(t, 2, node.machine.Version())
 	require.Equal(t, kv.OK, reply.Result.Status)
 	require.NotNil(t, reply.Txn)
@@ -49,10 +52,13 @@ func TestTheFirstTransactionSwitchesTheVersion(t *testing.T) {
 func TestATransactionNamesTheMembersThatAreTooOld(t *testing.T) {
 	node := soloNode(t)
 	node.members.Members = append(node.members.Members, Member{ID: 7}, Member{ID: 8, Learner: true}, Member{ID: 9})
-	node.Step(Event{Kind: EventMemberVersion, Peer: 9, Index: kv.BatchVersion}, Event{Kind: EventMemberVersion, Peer: 8, Index: 1})
+	node.Step(Event{Kind: EventMemberVersion, Peer: 9, Index: kv.BatchVersion},
+		Event{Kind: EventMemberVersion, Peer: 8, Index: 1})
 	e := node.Step(Event{Kind: EventPropose, ID: 1, Command: aTxn()})
-	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7, 8}}}, e.Replies)
-	node.Step(Event{Kind: EventMemberVersion, Peer: 7, Index: kv.BatchVersion}, Event{Kind: EventMemberVersion, Peer: 8, Index: kv.BatchVersion})
+	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7, 8}}},
+		e.Replies)
+	node.Step(Event{Kind: EventMemberVersion, Peer: 7, Index: kv.BatchVersion},
+		Event{Kind: EventMemberVersion, Peer: 8, Index: kv.BatchVersion})
 	require.Empty(t, node.outdatedMembers(aTxn().BatchVersion()))
 }
 
@@ -72,7 +78,8 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	node.proposals.confChangeTerm = 0
 	node.members.Members = append(node.members.Members, Member{ID: 7, Learner: true})
 	require.False(t, node.propose())
-	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7}}}, node.effects.Replies)
+	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7}}},
+		node.effects.Replies)
 	node.onMemberVersion(7, kv.BatchVersion)
 	queue(2)
 	require.True(t, node.propose())

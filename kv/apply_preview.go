@@ -21,7 +21,8 @@ const previewLeasesMax = 256
 // with the entry.
 func (m *Machine) beginPreview() {
 	a, t := &m.entry, &m.txn
-	if m.preview.Load() != nil || a.next != len(a.commands)-1 || a.commands[a.next].Kind != Transaction || t.changed == 0 {
+	if m.preview.Load() != nil || a.next != len(a.commands)-1 || a.commands[a.next].Kind != Transaction ||
+		t.changed == 0 {
 		return
 	}
 	if slices.ContainsFunc(t.ops, func(op txnOp) bool { return op.Kind == OpPut }) {

@@ -17,7 +17,9 @@ func TestAPreviewIsTheOutcome(t *testing.T) {
 			puts = append(puts, put(key, "v"))
 		}
 		large := transaction(opDelete(rapid.SampledFrom(fewKeys).Draw(t, "from"), "\x00"))
-		commands := rapid.SliceOfN(rapid.SampledFrom([]*Command{large, puts[0], {Kind: Transaction, Txn: drawValidTxn(t, 1)}}), 1, 3).Draw(t, "commands")
+		commands := rapid.SliceOfN(rapid.SampledFrom([]*Command{
+			large, puts[0], {Kind: Transaction, Txn: drawValidTxn(t, 1)},
+		}), 1, 3).Draw(t, "commands")
 		whole, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 		steps, _ := newVersion2Machine(t, Options{}, DefaultLimits())
 		applyTimed(t, whole, 0, puts...)
@@ -49,7 +51,8 @@ func TestNoPreviewIfALeaseEndsInTheSameEntry(t *testing.T) {
 	for range 9 {
 		applyTimed(t, m, 1000)
 	}
-	require.NoError(t, m.Begin(m.Applied()+1, AppendTimedBatch(nil, BatchID{}, 2000, []*Command{transaction(opDelete("k/", "k0"))}), nil))
+	require.NoError(t, m.Begin(m.Applied()+1,
+		AppendTimedBatch(nil, BatchID{}, 2000, []*Command{transaction(opDelete("k/", "k0"))}), nil))
 	for done := false; !done; {
 		done, _, _ = m.Continue(1)
 		require.Equal(t, m.Applied(), m.AppliedForGets())

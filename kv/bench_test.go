@@ -43,7 +43,9 @@ func newBenchWriter(tb testing.TB, o Options) *benchWriter {
 	require.NoError(tb, err)
 	w := &benchWriter{m: m}
 	for range benchBatch {
-		w.commands = append(w.commands, &Command{Key: make([]byte, benchKeyBytes), Value: make([]byte, benchValueBytes)})
+		w.commands = append(w.commands, &Command{
+			Key: make([]byte, benchKeyBytes), Value: make([]byte, benchValueBytes),
+		})
 	}
 	return w
 }
@@ -241,7 +243,8 @@ func BenchmarkRange(b *testing.B) {
 // batch of 64 inserts.
 func BenchmarkMemory(b *testing.B) {
 	for _, c := range []struct{ keys, keyBytes, valueBytes int }{
-		{benchKeys, 16, 16}, {benchKeys, benchKeyBytes, benchValueBytes}, {10 * benchKeys, benchKeyBytes, benchValueBytes},
+		{benchKeys, 16, 16}, {benchKeys, benchKeyBytes, benchValueBytes},
+		{10 * benchKeys, benchKeyBytes, benchValueBytes},
 	} {
 		b.Run(fmt.Sprintf("keys=%d/size=%d+%d", c.keys, c.keyBytes, c.valueBytes), func(b *testing.B) {
 			if c.keys > benchKeys && testing.Short() {
@@ -366,7 +369,9 @@ func (w *benchWriter) openSessions(b *testing.B, sessions, window int) {
 		require.NoError(b, err)
 		var commands []*Command
 		for sequence := range window {
-			commands = append(commands, &Command{Kind: Delete, Key: []byte("absent"), Session: results[0].Session, Sequence: uint64(sequence + 1)})
+			commands = append(commands, &Command{
+				Kind: Delete, Key: []byte("absent"), Session: results[0].Session, Sequence: uint64(sequence + 1),
+			})
 		}
 		w.index++
 		_, _, err = w.m.Apply(w.index, AppendBatch(nil, BatchID{}, commands), nil)

@@ -44,9 +44,11 @@ const (
 // These tables hold the highest field number or enum value of each batch version. A batch is
 // decoded by the rules of the version that it declares.
 var (
-	batchFields    = [...]uint64{0: 1, 1: 5, 2: 6, 3: 6, 4: 6}
-	commandFields  = [...]uint64{1: 9, 2: 13, 3: 15, 4: 15}
-	commandKinds   = [...]uint64{1: uint64(CloseSession), 2: uint64(SetLimits), 3: uint64(RevokeLease), 4: uint64(SetMemory)}
+	batchFields   = [...]uint64{0: 1, 1: 5, 2: 6, 3: 6, 4: 6}
+	commandFields = [...]uint64{1: 9, 2: 13, 3: 15, 4: 15}
+	commandKinds  = [...]uint64{
+		1: uint64(CloseSession), 2: uint64(SetLimits), 3: uint64(RevokeLease), 4: uint64(SetMemory),
+	}
 	leaseFields    = [...]uint64{3: 4, 4: 5}
 	limitsFields   = [...]uint64{2: 5, 3: 8, 4: 10}
 	opFields       = [...]uint64{2: 12, 3: 13, 4: 13}

@@ -49,27 +49,32 @@ func TestNumbersAreThoseOfTheProtocol(t *testing.T) {
 	require.EqualValues(t, kvpb.CommandOpKind_COMMAND_OP_KIND_TXN, OpTxn)
 	require.Len(t, kvpb.CommandOpKind_name, int(OpTxn)+1)
 	for m, fields := range map[proto.Message]uint64{
-		&kvpb.Batch{}: batchFields[BatchVersion], &kvpb.Command{}: commandFields[BatchVersion], &kvpb.CommandTxn{}: txnFields, &kvpb.CommandCompare{}: compareFields,
-		&kvpb.CommandOp{}: opFields[BatchVersion], &kvpb.CommandLimits{}: limitsFields[BatchVersion], &kvpb.CommandLease{}: leaseFields[BatchVersion],
+		&kvpb.Batch{}: batchFields[BatchVersion], &kvpb.Command{}: commandFields[BatchVersion],
+		&kvpb.CommandTxn{}: txnFields, &kvpb.CommandCompare{}: compareFields, &kvpb.CommandOp{}: opFields[BatchVersion],
+		&kvpb.CommandLimits{}: limitsFields[BatchVersion], &kvpb.CommandLease{}: leaseFields[BatchVersion],
 	} {
 		require.EqualValues(t, fields, m.ProtoReflect().Descriptor().Fields().Len())
 	}
 }
 
 func message(b Batch) *kvpb.Batch {
-	m := &kvpb.Batch{Version: b.Version, Node: b.ID.Node, Epoch: b.ID.Epoch, Sequence: b.ID.Sequence, ElapsedMillis: b.ElapsedMillis}
+	m := &kvpb.Batch{
+		Version: b.Version, Node: b.ID.Node, Epoch: b.ID.Epoch, Sequence: b.ID.Sequence, ElapsedMillis: b.ElapsedMillis,
+	}
 	for i := range b.Commands {
 		c := &b.Commands[i]
 		pc := &kvpb.Command{
 			Kind: kvpb.CommandKind(c.Kind), Key: c.Key, Value: c.Value, Condition: kvpb.Condition(c.Condition),
-			ConditionRevision: c.ConditionRevision, Session: c.Session, Sequence: c.Sequence, Acknowledged: c.Acknowledged,
-			RequestKey: c.RequestKey, Txn: txnMessage(c.Txn), Revision: c.Revision, Lease: leaseMessage(c.lease()), StateVersion: c.Version,
+			ConditionRevision: c.ConditionRevision, Session: c.Session, Sequence: c.Sequence,
+			Acknowledged: c.Acknowledged, RequestKey: c.RequestKey, Txn: txnMessage(c.Txn), Revision: c.Revision,
+			Lease: leaseMessage(c.lease()), StateVersion: c.Version,
 		}
 		if l := c.Limits; l != nil {
 			pc.Limits = &kvpb.CommandLimits{
 				HistoryBytes: l.HistoryBytes, HistoryMillis: l.HistoryMillis, TxnOperations: l.TxnOperations,
-				RequestKeys: l.RequestKeys, RequestKeyMillis: l.RequestKeyMillis, Leases: l.Leases, LeaseMillisMin: l.LeaseMillisMin,
-				ValueBytes: l.ValueBytes, HistorySpareBytes: l.HistorySpareBytes, MemoryBytes: l.MemoryBytes,
+				RequestKeys: l.RequestKeys, RequestKeyMillis: l.RequestKeyMillis, Leases: l.Leases,
+				LeaseMillisMin: l.LeaseMillisMin, ValueBytes: l.ValueBytes, HistorySpareBytes: l.HistorySpareBytes,
+				MemoryBytes: l.MemoryBytes,
 			}
 		}
 		if c.hasNonce() {
@@ -95,14 +100,19 @@ func txnMessage(t *Txn) *kvpb.CommandTxn {
 	m := &kvpb.CommandTxn{}
 	for _, c := range t.Compares {
 		m.Compares = append(m.Compares, &kvpb.CommandCompare{
-			Key: c.Key, End: c.End, Target: kvpb.CommandCompareTarget(c.Target), Relation: kvpb.CommandRelation(c.Relation), Number: c.Number, Value: c.Value,
+			Key: c.Key, End: c.End, Target: kvpb.CommandCompareTarget(c.Target),
+			Relation: kvpb.CommandRelation(c.Relation), Number: c.Number, Value: c.Value,
 		})
 	}
 	ops := func(list []Op) (all []*kvpb.CommandOp) {
 		for _, op := range list {
-			m := &kvpb.CommandOp{Kind: kvpb.CommandOpKind(op.Kind), Key: op.Key, End: op.End, Value: op.Value, PreviousValue: op.PreviousValue, Txn: txnMessage(op.Txn), Lease: leaseMessage(op.lease())}
+			m := &kvpb.CommandOp{
+				Kind: kvpb.CommandOpKind(op.Kind), Key: op.Key, End: op.End, Value: op.Value,
+				PreviousValue: op.PreviousValue, Txn: txnMessage(op.Txn), Lease: leaseMessage(op.lease()),
+			}
 			if r := op.Range; r != nil {
-				m.Key, m.End, m.Revision, m.Limit, m.BytesMax = r.Key, r.End, r.Revision, uint64(r.Limit), uint64(r.BytesMax)
+				m.Key, m.End, m.Revision, m.Limit, m.BytesMax =
+					r.Key, r.End, r.Revision, uint64(r.Limit), uint64(r.BytesMax)
 				m.Reverse, m.KeysOnly, m.CountOnly = r.Reverse, r.KeysOnly, r.CountOnly
 			}
 			all = append(all, m)
@@ -133,7 +143,11 @@ func number(label string) *rapid.Generator[uint64] {
 }
 
 func drawBatch(t *rapid.T) Batch {
-	b := Batch{Version: 1, ID: BatchID{number("node").Draw(t, "node"), number("epoch").Draw(t, "epoch"), number("first").Draw(t, "first")}}
+	b := Batch{
+		Version: 1, ID: BatchID{
+			number("node").Draw(t, "node"), number("epoch").Draw(t, "epoch"), number("first").Draw(t, "first"),
+		},
+	}
 	for range rapid.IntRange(0, 5).Draw(t, "commands") {
 		c := Command{
 			Kind:              CommandKind(rapid.IntRange(0, int(CloseSession)).Draw(t, "kind")),
@@ -159,7 +173,10 @@ func drawVersion2Fields(t *rapid.T, b *Batch) {
 		c.Kind = CommandKind(rapid.IntRange(0, int(SetLimits)).Draw(t, "kind"))
 		c.RequestKey, c.Revision = drawBytes(t, "request key"), number("revision").Draw(t, "revision")
 		if rapid.Bool().Draw(t, "with limits") {
-			c.Limits = &Limits{HistoryBytes: number("limit").Draw(t, "limit"), HistoryMillis: number("limit").Draw(t, "limit"), TxnOperations: 1, RequestKeys: 2, RequestKeyMillis: number("limit").Draw(t, "limit")}
+			c.Limits = &Limits{
+				HistoryBytes: number("limit").Draw(t, "limit"), HistoryMillis: number("limit").Draw(t, "limit"),
+				TxnOperations: 1, RequestKeys: 2, RequestKeyMillis: number("limit").Draw(t, "limit"),
+			}
 		}
 		if c.Kind == Transaction || rapid.Bool().Draw(t, "with a transaction") {
 			c.Txn = drawTxn(t, 3)
@@ -176,21 +193,26 @@ func drawLeases(t *rapid.T, b *Batch) {
 		if kind := rapid.IntRange(0, int(RevokeLease)).Draw(t, "kind"); kind != int(Transaction) {
 			c.Kind = CommandKind(kind)
 		}
-		c.Lease, c.TTLMillis, c.Version = number("lease").Draw(t, "lease"), number("ttl").Draw(t, "ttl"), rapid.SampledFrom([]uint64{0, 1, 3}).Draw(t, "state version")
+		c.Lease, c.TTLMillis, c.Version = number("lease").Draw(t, "lease"), number("ttl").Draw(t, "ttl"),
+			rapid.SampledFrom([]uint64{0, 1, 3}).Draw(t, "state version")
 		c.KeepValue, c.KeepLease = rapid.Bool().Draw(t, "keep value"), rapid.Bool().Draw(t, "keep lease")
 		if b.Version == 4 {
 			c.KeyTTLMillis = number("key's ttl").Draw(t, "key's ttl")
 		}
 		if b.Version == 4 && c.Limits != nil {
 			c.Version = rapid.SampledFrom([]uint64{4, 300}).Draw(t, "state version")
-			c.Limits.HistorySpareBytes, c.Limits.MemoryBytes = number("spare").Draw(t, "spare"), number("memory").Draw(t, "memory")
+			c.Limits.HistorySpareBytes, c.Limits.MemoryBytes = number("spare").Draw(t, "spare"),
+				number("memory").Draw(t, "memory")
 		}
 		if c.Limits != nil && (c.Kind != Upgrade || c.Version > 2) {
-			c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes = number("leases").Draw(t, "leases"), number("shortest").Draw(t, "shortest"), number("value").Draw(t, "value")
+			c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes = number("leases").Draw(t, "leases"),
+				number("shortest").Draw(t, "shortest"), number("value").Draw(t, "value")
 		}
 		for t := c.Txn; t != nil; t = nil {
 			t.Compares = append(t.Compares, Compare{Key: []byte("k"), Target: CompareLease, Number: c.Lease})
-			t.Then = append(t.Then, Op{Kind: OpPut, Key: []byte("k"), Lease: c.Lease, KeepValue: c.KeepLease, KeepLease: c.KeepValue})
+			t.Then = append(t.Then, Op{
+				Kind: OpPut, Key: []byte("k"), Lease: c.Lease, KeepValue: c.KeepLease, KeepLease: c.KeepValue,
+			})
 		}
 	}
 }
@@ -204,16 +226,22 @@ func drawTxn(t *rapid.T, depth int) *Txn {
 	txn := &Txn{}
 	for range rapid.IntRange(0, 2).Draw(t, "compares") {
 		txn.Compares = append(txn.Compares, Compare{
-			Key: drawBytes(t, "key"), End: drawBytes(t, "end"), Target: CompareTarget(rapid.IntRange(0, 3).Draw(t, "target")),
-			Relation: Relation(rapid.IntRange(0, 3).Draw(t, "relation")), Number: number("number").Draw(t, "number"), Value: drawBytes(t, "value"),
+			Key: drawBytes(t, "key"), End: drawBytes(t, "end"),
+			Target:   CompareTarget(rapid.IntRange(0, 3).Draw(t, "target")),
+			Relation: Relation(rapid.IntRange(0, 3).Draw(t, "relation")), Number: number("number").Draw(t, "number"),
+			Value: drawBytes(t, "value"),
 		})
 	}
 	for range rapid.IntRange(0, 4).Draw(t, "operations") {
-		op := Op{Kind: OpKind(rapid.IntRange(0, int(OpTxn)).Draw(t, "operation")), Value: drawBytes(t, "value"), PreviousValue: rapid.Bool().Draw(t, "previous")}
+		op := Op{
+			Kind: OpKind(rapid.IntRange(0, int(OpTxn)).Draw(t, "operation")), Value: drawBytes(t, "value"),
+			PreviousValue: rapid.Bool().Draw(t, "previous"),
+		}
 		if op.Kind == OpRange {
 			op.Range = &Range{
-				Key: drawBytes(t, "key"), End: drawBytes(t, "end"), Revision: number("revision").Draw(t, "revision"), Limit: rapid.IntRange(0, 1000).Draw(t, "limit"),
-				BytesMax: rapid.IntRange(0, 1000).Draw(t, "bytes"), Reverse: rapid.Bool().Draw(t, "reverse"), KeysOnly: rapid.Bool().Draw(t, "keys"),
+				Key: drawBytes(t, "key"), End: drawBytes(t, "end"), Revision: number("revision").Draw(t, "revision"),
+				Limit: rapid.IntRange(0, 1000).Draw(t, "limit"), BytesMax: rapid.IntRange(0, 1000).Draw(t, "bytes"),
+				Reverse: rapid.Bool().Draw(t, "reverse"), KeysOnly: rapid.Bool().Draw(t, "keys"),
 				CountOnly: rapid.Bool().Draw(t, "count"),
 			}
 		} else {
@@ -285,17 +313,21 @@ func TestABatchHasTheLowestVersion(t *testing.T) {
 	withKey := put("k", "v")
 	withKey.RequestKey = []byte("r")
 	for _, c := range []*Command{
-		withKey, {Kind: Transaction, Txn: &Txn{}}, {Kind: Compact, Revision: 1}, {Kind: Upgrade, Limits: &Limits{}}, {Kind: SetLimits, Limits: &Limits{}},
+		withKey, {Kind: Transaction, Txn: &Txn{}}, {Kind: Compact, Revision: 1}, {Kind: Upgrade, Limits: &Limits{}},
+		{Kind: SetLimits, Limits: &Limits{}},
 	} {
 		require.EqualValues(t, 2, version(put("k", "v"), c))
 	}
 	limits := DefaultLimits()
-	require.EqualValues(t, 2, version(&Command{Kind: Upgrade, Limits: &limits}), "to version 2, without what this does not have")
+	require.EqualValues(t, 2, version(&Command{Kind: Upgrade, Limits: &limits}),
+		"to version 2, without what this does not have")
 	require.EqualValues(t, 2, version(&Command{Kind: Upgrade, Version: 2, Limits: &limits}))
 	for _, c := range []*Command{
-		{Kind: Upgrade, Version: 3, Limits: &limits}, {Kind: SetLimits, Limits: &limits}, {Kind: GrantLease, TTLMillis: 1}, {Kind: KeepAlive, Lease: 1}, {Kind: RevokeLease, Lease: 1},
-		{Kind: Put, Key: []byte("k"), Lease: 1}, {Kind: Put, Key: []byte("k"), KeepValue: true}, {Kind: Put, Key: []byte("k"), KeepLease: true},
-		transaction(Op{Kind: OpPut, Key: []byte("k"), Lease: 1}), transaction(Op{Kind: OpTxn, Txn: &Txn{Else: []Op{{Kind: OpPut, KeepLease: true}}}}),
+		{Kind: Upgrade, Version: 3, Limits: &limits}, {Kind: SetLimits, Limits: &limits},
+		{Kind: GrantLease, TTLMillis: 1}, {Kind: KeepAlive, Lease: 1}, {Kind: RevokeLease, Lease: 1},
+		{Kind: Put, Key: []byte("k"), Lease: 1}, {Kind: Put, Key: []byte("k"), KeepValue: true},
+		{Kind: Put, Key: []byte("k"), KeepLease: true}, transaction(Op{Kind: OpPut, Key: []byte("k"), Lease: 1}),
+		transaction(Op{Kind: OpTxn, Txn: &Txn{Else: []Op{{Kind: OpPut, KeepLease: true}}}}),
 		{Kind: Transaction, Txn: &Txn{Compares: []Compare{{Target: CompareLease}}}},
 	} {
 		require.EqualValues(t, 3, version(put("k", "v"), c))
@@ -328,7 +360,9 @@ func TestNewerBatchIsAVersionError(t *testing.T) {
 	}{
 		{"batch version", 5, &kvpb.Batch{Version: 5}},
 		{"command kind", 13, &kvpb.Batch{Version: 4, Commands: []*kvpb.Command{{Kind: 13}}}},
-		{"limits field", 9, &kvpb.Batch{Version: 3, Commands: []*kvpb.Command{{Limits: &kvpb.CommandLimits{HistorySpareBytes: 1}}}}},
+		{"limits field", 9, &kvpb.Batch{
+			Version: 3, Commands: []*kvpb.Command{{Limits: &kvpb.CommandLimits{HistorySpareBytes: 1}}},
+		}},
 		{"batch field", 7, newBatchField},
 		{"batch field", 6, &kvpb.Batch{Version: 1, ElapsedMillis: 1}},
 		{"command kind", 5, withCommand(&kvpb.Command{Kind: 5})},
@@ -338,10 +372,12 @@ func TestNewerBatchIsAVersionError(t *testing.T) {
 		{"command field", 10, withCommand(&kvpb.Command{RequestKey: []byte("k")})},
 		{"operation kind", 5, newer(&kvpb.Command{Txn: &kvpb.CommandTxn{Then: []*kvpb.CommandOp{{Kind: 5}}}})},
 		{"command field", 14, newer(&kvpb.Command{Lease: &kvpb.CommandLease{Id: 1}})},
-		{"operation field", 13, newer(&kvpb.Command{Txn: &kvpb.CommandTxn{Then: []*kvpb.CommandOp{{Lease: &kvpb.CommandLease{Id: 1}}}}})},
+		{"operation field", 13,
+			newer(&kvpb.Command{Txn: &kvpb.CommandTxn{Then: []*kvpb.CommandOp{{Lease: &kvpb.CommandLease{Id: 1}}}}})},
 		{"limits field", 6, newer(&kvpb.Command{Limits: &kvpb.CommandLimits{Leases: 1}})},
 		{"command kind", 12, &kvpb.Batch{Version: 3, Commands: []*kvpb.Command{{Kind: 12}}}},
-		{"compare target", 4, newer(&kvpb.Command{Txn: &kvpb.CommandTxn{Compares: []*kvpb.CommandCompare{{Target: 4}}}})},
+		{"compare target", 4,
+			newer(&kvpb.Command{Txn: &kvpb.CommandTxn{Compares: []*kvpb.CommandCompare{{Target: 4}}}})},
 	} {
 		m := newMachine(t, Options{})
 		applyAll(t, m, put("a", "1"))
@@ -429,19 +465,30 @@ func FuzzDecodeBatch(f *testing.F) {
 	f.Add([]byte{8, 2, 16, 1})
 	f.Add([]byte{8, 4, 16, 1})
 	f.Add(AppendTimedBatch(nil, BatchID{1, 2, 3}, 2000, []*Command{
-		{Kind: Upgrade, Limits: &Limits{HistoryBytes: 1, HistoryMillis: 2, TxnOperations: 3, RequestKeys: 4, RequestKeyMillis: 5}}, {Kind: Compact, Revision: 7},
+		{Kind: Upgrade, Limits: &Limits{
+			HistoryBytes: 1, HistoryMillis: 2, TxnOperations: 3, RequestKeys: 4, RequestKeyMillis: 5,
+		}}, {Kind: Compact, Revision: 7},
 		{Kind: Transaction, RequestKey: []byte("r"), Txn: &Txn{
-			Compares: []Compare{{Key: []byte("a"), End: []byte("b"), Target: CompareModRevision, Relation: Less, Number: 9}, {Key: []byte("k"), Target: CompareValue}},
-			Then:     []Op{{Kind: OpPut, Key: []byte("a"), Value: []byte("v"), PreviousValue: true}, {Kind: OpRange, Range: &Range{Key: []byte("a"), End: []byte{0}, Limit: 3, Reverse: true}}},
-			Else:     []Op{{Kind: OpTxn, Txn: &Txn{Else: []Op{{Kind: OpDelete, Key: []byte("a"), End: []byte("c")}}}}},
+			Compares: []Compare{
+				{Key: []byte("a"), End: []byte("b"), Target: CompareModRevision, Relation: Less, Number: 9},
+				{Key: []byte("k"), Target: CompareValue},
+			},
+			Then: []Op{
+				{Kind: OpPut, Key: []byte("a"), Value: []byte("v"), PreviousValue: true},
+				{Kind: OpRange, Range: &Range{Key: []byte("a"), End: []byte{0}, Limit: 3, Reverse: true}},
+			},
+			Else: []Op{{Kind: OpTxn, Txn: &Txn{Else: []Op{{Kind: OpDelete, Key: []byte("a"), End: []byte("c")}}}}},
 		}},
 	}))
 	limits := DefaultLimits()
 	f.Add(AppendTimedBatch(nil, BatchID{1, 2, 3}, 2000, []*Command{
-		{Kind: Upgrade, Version: 3, Limits: &limits}, {Kind: GrantLease, Lease: 7, TTLMillis: 1500}, {Kind: GrantLease, TTLMillis: 1}, {Kind: Put, Key: []byte("k"), Lease: 7},
-		{Kind: Put, Key: []byte("k"), KeepLease: true, Value: []byte("v")}, {Kind: KeepAlive, Lease: 7}, {Kind: RevokeLease, Lease: 7}, {Kind: SetLimits, Limits: &limits},
+		{Kind: Upgrade, Version: 3, Limits: &limits}, {Kind: GrantLease, Lease: 7, TTLMillis: 1500},
+		{Kind: GrantLease, TTLMillis: 1}, {Kind: Put, Key: []byte("k"), Lease: 7},
+		{Kind: Put, Key: []byte("k"), KeepLease: true, Value: []byte("v")}, {Kind: KeepAlive, Lease: 7},
+		{Kind: RevokeLease, Lease: 7}, {Kind: SetLimits, Limits: &limits},
 		{Kind: Transaction, Txn: &Txn{
-			Compares: []Compare{{Key: []byte("k"), Target: CompareLease, Number: 7}}, Then: []Op{{Kind: OpPut, Key: []byte("a"), Lease: 7}, {Kind: OpPut, Key: []byte("k"), KeepValue: true}},
+			Compares: []Compare{{Key: []byte("k"), Target: CompareLease, Number: 7}},
+			Then:     []Op{{Kind: OpPut, Key: []byte("a"), Lease: 7}, {Kind: OpPut, Key: []byte("k"), KeepValue: true}},
 		}},
 	}))
 	f.Add(AppendTimedBatch(nil, BatchID{1, 2, 3}, 0, []*Command{
@@ -457,7 +504,8 @@ func FuzzDecodeBatch(f *testing.F) {
 		}
 		require.True(t, bytes.Equal(data, encode(nil, &b)), "what decodes is canonical")
 		require.True(t, bytes.Equal(data, marshal(t, message(b))), "and is protobuf's deterministic form")
-		one, many := newMachine(t, Options{Shards: 1, KeyBytesMax: 8}), newMachine(t, Options{Shards: 16, KeyBytesMax: 8})
+		one, many := newMachine(t, Options{Shards: 1, KeyBytesMax: 8}),
+			newMachine(t, Options{Shards: 16, KeyBytesMax: 8})
 		for index := uint64(1); index < 3; index++ {
 			id, results, err := one.Apply(index, data, nil)
 			require.NoError(t, err)

@@ -96,8 +96,8 @@ func (c *Compare) append(dst []byte) []byte {
 }
 
 func (c *Compare) bodyBytes() int {
-	return bytesFieldSize(len(c.Key)) + bytesFieldSize(len(c.End)) + varintFieldSize(uint64(c.Target)) + varintFieldSize(uint64(c.Relation)) +
-		varintFieldSize(c.Number) + bytesFieldSize(len(c.Value))
+	return bytesFieldSize(len(c.Key)) + bytesFieldSize(len(c.End)) + varintFieldSize(uint64(c.Target)) +
+		varintFieldSize(uint64(c.Relation)) + varintFieldSize(c.Number) + bytesFieldSize(len(c.Value))
 }
 
 // noRange is the zero Range that keys returns for operations other than OpRange.
@@ -135,9 +135,10 @@ func (op *Op) append(dst []byte) []byte {
 
 func (op *Op) bodyBytes() int {
 	key, end, r := op.keys()
-	n := varintFieldSize(uint64(op.Kind)) + bytesFieldSize(len(key)) + bytesFieldSize(len(end)) + bytesFieldSize(len(op.Value)) +
-		varintFieldSize(bit(op.PreviousValue)) + varintFieldSize(r.Revision) + varintFieldSize(uint64(r.Limit)) + varintFieldSize(uint64(r.BytesMax)) +
-		varintFieldSize(bit(r.Reverse)) + varintFieldSize(bit(r.KeysOnly)) + varintFieldSize(bit(r.CountOnly))
+	n := varintFieldSize(uint64(op.Kind)) + bytesFieldSize(len(key)) + bytesFieldSize(len(end)) +
+		bytesFieldSize(len(op.Value)) + varintFieldSize(bit(op.PreviousValue)) + varintFieldSize(r.Revision) +
+		varintFieldSize(uint64(r.Limit)) + varintFieldSize(uint64(r.BytesMax)) + varintFieldSize(bit(r.Reverse)) +
+		varintFieldSize(bit(r.KeysOnly)) + varintFieldSize(bit(r.CountOnly))
 	if op.Txn != nil {
 		n += messageFieldSize(op.Txn)
 	}

@@ -32,23 +32,27 @@ func (f *validationError) explain(o *Options) string {
 }
 
 var (
-	invalidKind          = &validationError{"Kind", "unknown kind of command"}
-	invalidKeyEmpty      = &validationError{"Key", "empty"}
-	invalidKeyLong       = &validationError{"Key", "too long"}
-	invalidKeyUnused     = &validationError{"Key", "set on a command that takes none"}
-	invalidValueLong     = &validationError{"Value", "too long"}
-	invalidValueUnused   = &validationError{"Value", "set on a command that takes none"}
-	invalidCondition     = &validationError{"Condition", "unknown condition"}
-	invalidConditionUse  = &validationError{"Condition", "set on a command that takes none"}
-	invalidRevision      = &validationError{"ConditionRevision", "zero, which no key has"}
-	invalidRevisionUse   = &validationError{"ConditionRevision", "set without the condition that the revision equals it"}
+	invalidKind         = &validationError{"Kind", "unknown kind of command"}
+	invalidKeyEmpty     = &validationError{"Key", "empty"}
+	invalidKeyLong      = &validationError{"Key", "too long"}
+	invalidKeyUnused    = &validationError{"Key", "set on a command that takes none"}
+	invalidValueLong    = &validationError{"Value", "too long"}
+	invalidValueUnused  = &validationError{"Value", "set on a command that takes none"}
+	invalidCondition    = &validationError{"Condition", "unknown condition"}
+	invalidConditionUse = &validationError{"Condition", "set on a command that takes none"}
+	invalidRevision     = &validationError{"ConditionRevision", "zero, which no key has"}
+	invalidRevisionUse  = &validationError{
+		"ConditionRevision", "set without the condition that the revision equals it",
+	}
 	invalidNonce         = &validationError{"Nonce", "set on a command that opens no session"}
 	invalidSession       = &validationError{"Session", "zero in the closing of a session"}
 	invalidSessionUse    = &validationError{"Session", "set on a command that takes none"}
 	invalidSessionAlone  = &validationError{"Sequence", "zero within a session"}
 	invalidSequenceAlone = &validationError{"Session", "zero with a sequence number or an acknowledgement"}
 	invalidSequence      = &validationError{"Sequence", fmt.Sprintf("above %d", uint64(SequenceMax))}
-	invalidAcknowledged  = &validationError{"Acknowledged", "above the sequence number, so that it would refuse its own command"}
+	invalidAcknowledged  = &validationError{
+		"Acknowledged", "above the sequence number, so that it would refuse its own command",
+	}
 	invalidRequestKey    = &validationError{"RequestKey", fmt.Sprintf("longer than %d bytes", RequestKeyBytesMax)}
 	invalidRequestKeyUse = &validationError{"RequestKey", "set within a session, or on a command that takes none"}
 	invalidTxn           = &validationError{"Txn", "not valid"}

@@ -190,7 +190,8 @@ func TestJudgeReadsFindsFaults(t *testing.T) {
 		}
 		return r
 	}
-	require.NoError(t, checkReads(history, []observedRead{at(0, -1), at(2, -1), at(3, 0), at(4, 0), at(5, 1), at(8, 1), at(9, 2), at(99, 2)}))
+	require.NoError(t, checkReads(history,
+		[]observedRead{at(0, -1), at(2, -1), at(3, 0), at(4, 0), at(5, 1), at(8, 1), at(9, 2), at(99, 2)}))
 	for name, reads := range map[string][]observedRead{
 		"revision falls":            {at(4, 0), at(3, 0)},
 		"stale":                     {at(5, 0)},

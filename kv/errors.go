@@ -19,7 +19,8 @@ type VersionError struct {
 // Error implements the error interface.
 func (e *VersionError) Error() string {
 	if e.Got < e.Known {
-		return fmt.Sprintf("kv: %s %d is older than this version knows, which is from %d on: run an earlier release", e.What, e.Got, e.Known)
+		return fmt.Sprintf("kv: %s %d is older than this version knows, which is from %d on: run an earlier release",
+			e.What, e.Got, e.Known)
 	}
 	return fmt.Sprintf("kv: %s %d is newer than this version, which knows up to %d", e.What, e.Got, e.Known)
 }

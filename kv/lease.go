@@ -30,7 +30,8 @@ func (m *Machine) Lease(id uint64) (Lease, bool) {
 	}
 	t := &l.records[slot]
 	left := t.expiryMillis - min(t.expiryMillis, m.LogTime())
-	return Lease{ID: id, TTLMillis: t.ttlMillis, RemainingMillis: min(left, t.ttlMillis), Keys: l.keys[slot].count}, true
+	return Lease{ID: id, TTLMillis: t.ttlMillis, RemainingMillis: min(left, t.ttlMillis), Keys: l.keys[slot].count},
+		true
 }
 
 // LeaseKeys returns, in order, up to limit keys of a lease that sort above after. A nil after

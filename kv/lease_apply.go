@@ -169,7 +169,9 @@ func (m *Machine) checkAttach(lease uint64, keeps bool, old *version) Status {
 
 // putKey writes a key for a client's command, and applies KeepValue and KeepLease. If the key had a
 // private lease (from KeyTTLMillis) and is detached from it, that lease is removed.
-func (m *Machine) putKey(at *keyLocation, key, value []byte, lease uint64, keepValue, keepLease bool, revision uint64) *version {
+func (m *Machine) putKey(
+	at *keyLocation, key, value []byte, lease uint64, keepValue, keepLease bool, revision uint64,
+) *version {
 	if keepValue {
 		value = at.newest.value()
 	}

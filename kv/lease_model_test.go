@@ -112,7 +112,8 @@ func drawLeaseCommand(t *rapid.T, leases []uint64) *Command {
 func TestLeasesAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		limits := DefaultLimits()
-		limits.Leases, limits.HistoryBytes = modelLeases, rapid.SampledFrom([]uint64{0, 500, 1 << 20}).Draw(t, "history")
+		limits.Leases, limits.HistoryBytes = modelLeases,
+			rapid.SampledFrom([]uint64{0, 500, 1 << 20}).Draw(t, "history")
 		var machines [2]*Machine
 		for i := range machines {
 			m, err := New(Options{Shards: 1 << i})

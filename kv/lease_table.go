@@ -250,7 +250,9 @@ func (k *leaseKeys) expand() {
 // part.
 func (k *leaseKeys) search(p cellPages, key []byte) (part, at int) {
 	compare := func(number uint32, key []byte) int { return bytes.Compare(p.key(number), key) }
-	part, found := slices.BinarySearchFunc(k.parts, key, func(part []uint32, key []byte) int { return compare(part[0], key) })
+	part, found := slices.BinarySearchFunc(k.parts, key, func(part []uint32, key []byte) int {
+		return compare(part[0], key)
+	})
 	if found || part == 0 {
 		return part, 0
 	}

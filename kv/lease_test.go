@@ -34,14 +34,16 @@ func TestLeasesNeedVersion3(t *testing.T) {
 	limits := DefaultLimits()
 	m, _ := newVersion2Machine(t, Options{}, limits)
 	for _, c := range []*Command{
-		grant(1, 1000), keepAlive(1), revoke(1), leased("k", 1), transaction(Op{Kind: OpPut, Key: []byte("k"), KeepLease: true}), {Kind: SetLimits, Limits: &limits},
+		grant(1, 1000), keepAlive(1), revoke(1), leased("k", 1),
+		transaction(Op{Kind: OpPut, Key: []byte("k"), KeepLease: true}), {Kind: SetLimits, Limits: &limits},
 	} {
 		require.Equal(t, Result{Status: NeedsUpgrade}, apply(t, m, c))
 	}
 	older := version2Limits()
 	older.TxnOperations = 7
 	require.Equal(t, OK, apply(t, m, &Command{Kind: SetLimits, Limits: &older}).Status)
-	require.Equal(t, Invalid, apply(t, m, &Command{Kind: Upgrade, Version: 3, Limits: &older}).Status, "without a shortest time to live")
+	require.Equal(t, Invalid, apply(t, m, &Command{Kind: Upgrade, Version: 3, Limits: &older}).Status,
+		"without a shortest time to live")
 	require.Equal(t, OK, apply(t, m, &Command{Kind: Upgrade, Version: 3, Limits: &limits}).Status)
 	require.EqualValues(t, 3, m.Version())
 	want := limits
@@ -79,7 +81,8 @@ func TestALeaseEndsWithItsKeys(t *testing.T) {
 	require.Equal(t, Result{Lease: 7, TTLMillis: 2000, Revision: 3}, apply(t, m, keepAlive(7)))
 	applyTimed(t, m, 1999, put("c", "w"))
 	require.Equal(t, 1, m.LeaseCount())
-	require.Equal(t, Result{Lease: 7, TTLMillis: 2000, Revision: 4}, applyTimed(t, m, 1, keepAlive(7))[0], "a lease is kept alive before it can end")
+	require.Equal(t, Result{Lease: 7, TTLMillis: 2000, Revision: 4}, applyTimed(t, m, 1, keepAlive(7))[0],
+		"a lease is kept alive before it can end")
 	applyTimed(t, m, 2000)
 	require.Zero(t, m.LeaseCount())
 	require.EqualValues(t, 1, m.Expired())
@@ -91,7 +94,8 @@ func TestALeaseEndsWithItsKeys(t *testing.T) {
 	}
 	_, _, found = m.Get([]byte("c"))
 	require.True(t, found)
-	require.Equal(t, Result{Lease: 7, TTLMillis: 1000, Revision: 5}, apply(t, m, grant(7, 1)), "an id can be used again, and a short time is raised")
+	require.Equal(t, Result{Lease: 7, TTLMillis: 1000, Revision: 5}, apply(t, m, grant(7, 1)),
+		"an id can be used again, and a short time is raised")
 	require.Zero(t, len(m.LeaseKeys(7, nil, 0)))
 }
 
@@ -101,7 +105,8 @@ func TestKeysFollowTheirLastPut(t *testing.T) {
 	apply(t, m, grant(2, 1000))
 	keys := func(lease uint64) (n int) { l, _ := m.Lease(lease); return l.Keys }
 	apply(t, m, leased("k", 1))
-	require.Equal(t, Result{Revision: 2, Existed: true, CreateRevision: 1, ModRevision: 2, Version: 2}, apply(t, m, leased("k", 2)))
+	require.Equal(t, Result{Revision: 2, Existed: true, CreateRevision: 1, ModRevision: 2, Version: 2},
+		apply(t, m, leased("k", 2)))
 	require.Equal(t, []int{0, 1}, []int{keys(1), keys(2)})
 
 	apply(t, m, &Command{Kind: Put, Key: []byte("k"), Value: []byte("w"), KeepLease: true})
@@ -110,14 +115,21 @@ func TestKeysFollowTheirLastPut(t *testing.T) {
 	apply(t, m, &Command{Kind: Put, Key: []byte("k"), KeepValue: true, Lease: 1})
 	item, _, _ = m.Get([]byte("k"))
 	require.Equal(t, Item{Value: []byte("w"), CreateRevision: 1, ModRevision: 4, Version: 4, Lease: 1}, item)
-	require.Equal(t, Result{Status: KeyNotFound, Revision: 4}, apply(t, m, &Command{Kind: Put, Key: []byte("n"), KeepValue: true}))
-	require.Equal(t, Result{Status: KeyNotFound, Revision: 4}, apply(t, m, transaction(opPut("a"), Op{Kind: OpPut, Key: []byte("n"), KeepLease: true})))
-	require.Equal(t, Result{Status: LeaseNotFound, Revision: 4}, apply(t, m, transaction(opPut("a"), Op{Kind: OpPut, Key: []byte("n"), Lease: 3})))
+	require.Equal(t, Result{Status: KeyNotFound, Revision: 4},
+		apply(t, m, &Command{Kind: Put, Key: []byte("n"), KeepValue: true}))
+	require.Equal(t, Result{Status: KeyNotFound, Revision: 4},
+		apply(t, m, transaction(opPut("a"), Op{Kind: OpPut, Key: []byte("n"), KeepLease: true})))
+	require.Equal(t, Result{Status: LeaseNotFound, Revision: 4},
+		apply(t, m, transaction(opPut("a"), Op{Kind: OpPut, Key: []byte("n"), Lease: 3})))
 
-	apply(t, m, transaction(Op{Kind: OpPut, Key: []byte("k"), KeepValue: true}, Op{Kind: OpPut, Key: []byte("l"), Lease: 2}))
+	apply(t, m, transaction(Op{Kind: OpPut, Key: []byte("k"), KeepValue: true},
+		Op{Kind: OpPut, Key: []byte("l"), Lease: 2}))
 	require.Equal(t, []int{0, 1}, []int{keys(1), keys(2)}, "a put without a lease detaches the key")
 	c := transaction(opDelete("k", ""))
-	c.Txn.Compares = []Compare{{Key: []byte("k"), Target: CompareLease}, {Key: []byte("l"), Target: CompareLease, Number: 2}, {Key: []byte("n"), Target: CompareLease}}
+	c.Txn.Compares = []Compare{
+		{Key: []byte("k"), Target: CompareLease}, {Key: []byte("l"), Target: CompareLease, Number: 2},
+		{Key: []byte("n"), Target: CompareLease},
+	}
 	require.EqualValues(t, 1, apply(t, m, c).Branch)
 	apply(t, m, remove("l"))
 	require.Zero(t, keys(2))
@@ -238,8 +250,9 @@ func TestLeaseCommandsAreChecked(t *testing.T) {
 		require.Equal(t, Result{Status: Invalid}, apply(t, m, c))
 	}
 	for _, c := range []*Command{
-		grant(LeaseIDMax+1, 1), grant(1, LeaseMillisMax+1), keepAlive(math.MaxUint64), leased("k", math.MaxUint64), remove("k").attached(1), open(1).attached(1),
-		{Kind: Put, Key: []byte("k"), Lease: 1, KeepLease: true}, {Kind: KeepAlive, Lease: 1, TTLMillis: 1}, transaction(Op{Kind: OpDelete, Key: []byte("k"), Lease: 1}),
+		grant(LeaseIDMax+1, 1), grant(1, LeaseMillisMax+1), keepAlive(math.MaxUint64), leased("k", math.MaxUint64),
+		remove("k").attached(1), open(1).attached(1), {Kind: Put, Key: []byte("k"), Lease: 1, KeepLease: true},
+		{Kind: KeepAlive, Lease: 1, TTLMillis: 1}, transaction(Op{Kind: OpDelete, Key: []byte("k"), Lease: 1}),
 		transaction(Op{Kind: OpPut, Key: []byte("k"), Lease: 1, KeepLease: true}),
 	} {
 		require.Error(t, c.Validate(&Options{}), "%+v", c)
@@ -255,7 +268,8 @@ func (c *Command) attached(lease uint64) *Command {
 // sampleLeases is a machine of version 3 with everything in it that a snapshot can hold.
 func sampleLeases(tb testing.TB) *Machine {
 	m := newLeaseMachine(tb, DefaultLimits())
-	applyTimed(tb, m, 100, open(1), grant(9, 1500), grant(3, 1000), grant(5, 5000), keepAlive(3), leased("a", 9), leased("b", 3), leased("c", 5).in(1, 1, 0))
+	applyTimed(tb, m, 100, open(1), grant(9, 1500), grant(3, 1000), grant(5, 5000), keepAlive(3), leased("a", 9),
+		leased("b", 3), leased("c", 5).in(1, 1, 0))
 	applyTimed(tb, m, 1000, leased("a", 5), put("b", "v"), keyed(leased("d", 9), "once"), put("c", "v"), leased("b", 5))
 	applyTimed(tb, m, 100, grant(0, 2000), remove("d"))
 	return m
@@ -270,7 +284,8 @@ func TestSnapshotOfLeases(t *testing.T) {
 	require.Equal(t, m.LeaseIDs(0, 0), restored.LeaseIDs(0, 0))
 	require.Len(t, m.LeaseIDs(0, 0), 3)
 	require.Equal(t, [][]byte{[]byte("a"), []byte("b")}, restored.LeaseKeys(5, nil, 0))
-	require.Equal(t, apply(t, m, grant(0, 1000)), apply(t, restored, grant(0, 1000)), "the next id is part of the state")
+	require.Equal(t, apply(t, m, grant(0, 1000)), apply(t, restored, grant(0, 1000)),
+		"the next id is part of the state")
 	for range 10 {
 		applyTimed(t, m, 400)
 		applyTimed(t, restored, 400)
@@ -319,7 +334,8 @@ func TestLeasesAreReadBesideTheWriter(t *testing.T) {
 		}
 	})
 	for i := range uint64(3000) {
-		applyTimed(t, m, 10, grant(1+i%100, 500), leased(fmt.Sprint(i%300), 1+i%100), leased(fmt.Sprint(i%70), 1+i%100), keepAlive(1+i%7))
+		applyTimed(t, m, 10, grant(1+i%100, 500), leased(fmt.Sprint(i%300), 1+i%100), leased(fmt.Sprint(i%70), 1+i%100),
+			keepAlive(1+i%7))
 	}
 	close(stop)
 	readers.Wait()

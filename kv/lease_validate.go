@@ -3,7 +3,9 @@ package kv
 import "fmt"
 
 var (
-	invalidVersion    = &validationError{"Version", "neither 0 nor a version from 2 on, or set on a command other than an upgrade"}
+	invalidVersion = &validationError{
+		"Version", "neither 0 nor a version from 2 on, or set on a command other than an upgrade",
+	}
 	invalidLease      = &validationError{"Lease", fmt.Sprintf("above %d", uint64(LeaseIDMax))}
 	invalidLeaseNone  = &validationError{"Lease", "zero in a keep-alive or a revocation"}
 	invalidLeaseUse   = &validationError{"Lease", "set on what takes none, as are keep_value and keep_lease"}
@@ -30,7 +32,8 @@ func (t *Txn) needsLeases() bool {
 	}
 	for _, branch := range [...][]Op{t.Then, t.Else} {
 		for i := range branch {
-			if op := &branch[i]; op.Lease != 0 || op.KeepValue || op.KeepLease || op.Txn != nil && op.Txn.needsLeases() {
+			if op := &branch[i]; op.Lease != 0 || op.KeepValue || op.KeepLease ||
+				op.Txn != nil && op.Txn.needsLeases() {
 				return true
 			}
 		}

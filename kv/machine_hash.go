@@ -66,7 +66,8 @@ func (d *digest) session(s *session) {
 }
 
 func (d *digest) outcome(o *outcome) {
-	d.numbers(o.sequence, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status), uint64(o.flags()))
+	d.numbers(o.sequence, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status),
+		uint64(o.flags()))
 }
 
 // bit returns 1 for true and 0 for false.

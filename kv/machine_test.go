@@ -90,9 +90,13 @@ func TestConditions(t *testing.T) {
 		{remove("a").when(MustNotExist), failed},
 		{put("a", "2").when(RevisionEquals, 2), failed},
 		{remove("a").when(RevisionEquals, 2), failed},
-		{put("a", "2").when(RevisionEquals, 1), Result{Existed: true, Revision: 2, CreateRevision: 1, ModRevision: 2, Version: 2}},
-		{put("a", "3").when(MustExist), Result{Existed: true, Revision: 3, CreateRevision: 1, ModRevision: 3, Version: 3}},
-		{remove("a").when(RevisionEquals, 3), Result{Existed: true, Revision: 4, CreateRevision: 1, ModRevision: 3, Version: 3}},
+		{put("a", "2").when(RevisionEquals, 1),
+			Result{Existed: true, Revision: 2, CreateRevision: 1, ModRevision: 2, Version: 2}},
+		{put("a", "3").when(MustExist), Result{
+			Existed: true, Revision: 3, CreateRevision: 1, ModRevision: 3, Version: 3,
+		}},
+		{remove("a").when(RevisionEquals, 3),
+			Result{Existed: true, Revision: 4, CreateRevision: 1, ModRevision: 3, Version: 3}},
 		{put("a", "4").when(RevisionEquals, 3), Result{Status: ConditionFailed, Revision: 4}},
 	})
 }
@@ -218,7 +222,9 @@ func TestValidateAccepts(t *testing.T) {
 }
 
 func TestUnknownKindsAreInvalidAndNotEncoded(t *testing.T) {
-	for _, c := range []*Command{{Kind: CloseSession + 1}, {Kind: Put, Key: []byte("k"), Condition: RevisionEquals + 1}} {
+	for _, c := range []*Command{
+		{Kind: CloseSession + 1}, {Kind: Put, Key: []byte("k"), Condition: RevisionEquals + 1},
+	} {
 		require.Error(t, c.Validate(&Options{}))
 		require.Panics(t, func() { AppendBatch(nil, BatchID{}, []*Command{c}) })
 	}
@@ -267,7 +273,9 @@ func TestStats(t *testing.T) {
 	m := newMachine(t, Options{Shards: 2, SessionsMax: 1})
 	applyAll(t, m, put("a", "1"), put("b", "2"), remove("a"), open(1), open(2))
 	applyAll(t, m, put("c", "3").in(2, 1, 0), put("c", "3").in(2, 1, 0))
-	want := Stats{Keys: 2, Sessions: 1, DataBytes: 4 + 2*ItemOverheadBytes, Revision: 4, SessionsEvicted: 1, Replayed: 1}
+	want := Stats{
+		Keys: 2, Sessions: 1, DataBytes: 4 + 2*ItemOverheadBytes, Revision: 4, SessionsEvicted: 1, Replayed: 1,
+	}
 	require.Equal(t, want, m.Stats())
 	s := m.Freeze(Meta{Index: m.Applied()})
 	require.NotNil(t, s)

@@ -87,7 +87,9 @@ func (o *oracle) open(c *Command) Result {
 		o.sessions = o.sessions[1:]
 	}
 	o.last++
-	o.sessions = append(o.sessions, &oracleSession{id: o.last, floor: 1, nonce: c.Nonce, results: map[uint64]oracleResult{}})
+	o.sessions = append(o.sessions, &oracleSession{
+		id: o.last, floor: 1, nonce: c.Nonce, results: map[uint64]oracleResult{},
+	})
 	return Result{Session: o.last, Revision: o.revision}
 }
 
@@ -139,7 +141,10 @@ func (o *oracle) write(c *Command) Result {
 		delete(o.keys, string(c.Key))
 		return r
 	}
-	item := Item{Value: slices.Clone(c.Value), CreateRevision: old.CreateRevision, ModRevision: o.revision, Version: old.Version + 1}
+	item := Item{
+		Value: slices.Clone(c.Value), CreateRevision: old.CreateRevision, ModRevision: o.revision,
+		Version: old.Version + 1,
+	}
 	if !existed {
 		item.CreateRevision = o.revision
 	}
@@ -157,7 +162,8 @@ func (o *oracle) checkAgainst(t require.TestingT, m *Machine) {
 		item, revision, found := m.Get([]byte(key))
 		// require.Equal is slow for so many
 		if !found || revision != o.revision || !equalItems(item, want) {
-			require.Fail(t, "item differs", "%q at %d: got %v %+v at %d, want %+v", key, o.revision, found, item, revision, want)
+			require.Fail(t, "item differs", "%q at %d: got %v %+v at %d, want %+v",
+				key, o.revision, found, item, revision, want)
 		}
 		dataBytes += int64(len(key)+len(o.keys[key].Value)) + ItemOverheadBytes
 	}
@@ -236,7 +242,8 @@ func drawCommand(t *rapid.T, o *oracle) *Command {
 		s := rapid.SampledFrom(o.sessions).Draw(t, "session")
 		c.Session = s.id
 		c.Sequence = s.floor - 1 + rapid.Uint64Range(0, 8).Draw(t, "sequence")
-		c.Acknowledged = rapid.SampledFrom([]uint64{0, 0, s.floor, s.floor + 1, c.Sequence, s.floor + 7}).Draw(t, "acknowledged")
+		c.Acknowledged = rapid.SampledFrom([]uint64{0, 0, s.floor, s.floor + 1, c.Sequence, s.floor + 7}).Draw(t,
+			"acknowledged")
 	}
 	return c
 }
@@ -365,7 +372,8 @@ func TestMachineAgainstOracleAtSize(t *testing.T) {
 			for _, c := range commands {
 				want = append(want, oracle.apply(c))
 			}
-			require.Equal(t, want, append([]Result(nil), applyAll(t, m, commands...)...), "seed %d, round %d", seed, round)
+			require.Equal(t, want, append([]Result(nil), applyAll(t, m, commands...)...), "seed %d, round %d",
+				seed, round)
 			switch random.Intn(12) {
 			case 0:
 				if s == nil && !m.Frozen() {

@@ -244,7 +244,9 @@ func (t *btree) insert(key []byte, number uint32) {
 		t.root.leaf = &leaf{generation: t.generation}
 	}
 	if t.root.isFull() {
-		t.root = child{branch: &branch{generation: t.generation, n: 1, children: [branchChildren]child{t.root}}, keys: t.root.keys}
+		t.root = child{
+			branch: &branch{generation: t.generation, n: 1, children: [branchChildren]child{t.root}}, keys: t.root.keys,
+		}
 	}
 	var f fences
 	c := &t.root
@@ -278,7 +280,10 @@ func (t *btree) split(b *branch, at int, key []byte, f fences) {
 			first := pages.key(l.cellIDs[from])
 			separator = string(first[:commonPrefix(pages.key(l.cellIDs[from-1]), first)+1])
 		}
-		r := &leaf{generation: t.generation, prefixLen: l.prefixLen, n: uint16(leafKeys - from), tombstones: l.tombstones >> from}
+		r := &leaf{
+			generation: t.generation, prefixLen: l.prefixLen, n: uint16(leafKeys - from),
+			tombstones: l.tombstones >> from,
+		}
 		copy(r.abbrevs[:], l.abbrevs[from:])
 		copy(r.cellIDs[:], l.cellIDs[from:])
 		l.n = uint16(from)

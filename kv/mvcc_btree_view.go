@@ -26,7 +26,10 @@ func (s *store) openView(revision uint64) *view {
 	tree := &s.btree
 	tree.mu.Lock()
 	defer tree.mu.Unlock()
-	v := &view{pages: s.cells.load(), root: tree.root, generation: tree.generation, historyEnd: tree.historyEnd, pinnedRevision: revision}
+	v := &view{
+		pages: s.cells.load(), root: tree.root, generation: tree.generation, historyEnd: tree.historyEnd,
+		pinnedRevision: revision,
+	}
 	if revision == 0 {
 		v.pinnedRevision = s.revision.Load()
 	}

@@ -240,7 +240,10 @@ func (r *ChangeReader) Before() ChangeReader {
 // Change returns the current change in a newly allocated Change.
 func (r *ChangeReader) Change() *Change {
 	if r.current.deleted() {
-		return &Change{KeyValue: KeyValue{Key: r.current.key(), Item: Item{ModRevision: r.current.modRevision}}, Deleted: true, Previous: r.previous()}
+		return &Change{
+			KeyValue: KeyValue{Key: r.current.key(), Item: Item{ModRevision: r.current.modRevision}}, Deleted: true,
+			Previous: r.previous(),
+		}
 	}
 	return &Change{KeyValue: KeyValue{r.current.key(), r.current.item()}, Previous: r.previous()}
 }

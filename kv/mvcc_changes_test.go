@@ -39,14 +39,20 @@ func (l *changeLog) write(t require.TestingT, below string, puts []string) {
 		slices.Sort(keys)
 		for _, key := range keys {
 			was := l.now[key]
-			l.list = append(l.list, Change{KeyValue: KeyValue{[]byte(key), Item{ModRevision: revision}}, Deleted: true, Previous: &was})
+			l.list = append(l.list, Change{
+				KeyValue: KeyValue{[]byte(key), Item{ModRevision: revision}}, Deleted: true, Previous: &was,
+			})
 			delete(l.now, key)
 		}
 	}
 	for _, key := range puts {
 		value := []byte(strconv.Itoa(len(l.list)))
 		ops = append(ops, Op{Kind: OpPut, Key: []byte(key), Value: value})
-		c := Change{KeyValue: KeyValue{[]byte(key), Item{Value: value, CreateRevision: revision, ModRevision: revision, Version: 1}}}
+		c := Change{
+			KeyValue: KeyValue{
+				[]byte(key), Item{Value: value, CreateRevision: revision, ModRevision: revision, Version: 1},
+			},
+		}
 		if was, there := l.now[key]; there {
 			c.Previous, c.CreateRevision, c.Version = &was, was.CreateRevision, was.Version+1
 		}
@@ -54,7 +60,8 @@ func (l *changeLog) write(t require.TestingT, below string, puts []string) {
 	}
 	newest, err := l.m.Changes(revision - 1)
 	require.NoError(t, err)
-	require.NoError(t, l.m.Begin(l.m.Applied()+1, AppendTimedBatch(nil, BatchID{}, 0, []*Command{transaction(ops...)}), nil))
+	require.NoError(t, l.m.Begin(l.m.Applied()+1,
+		AppendTimedBatch(nil, BatchID{}, 0, []*Command{transaction(ops...)}), nil))
 	for {
 		require.False(t, newest.Next())
 		if done, _, results := l.m.Continue(2); done {
@@ -68,7 +75,10 @@ func (l *changeLog) write(t require.TestingT, below string, puts []string) {
 
 // after returns the changes that a reader must see if it starts after a revision.
 func (l *changeLog) after(revision uint64) []Change {
-	return l.list[slices.IndexFunc(append(slices.Clone(l.list), Change{KeyValue: KeyValue{Item: Item{ModRevision: 1 << 60}}}), func(c Change) bool { return c.ModRevision > revision }):]
+	return l.list[slices.IndexFunc(append(slices.Clone(l.list),
+		Change{KeyValue: KeyValue{Item: Item{ModRevision: 1 << 60}}}), func(c Change) bool {
+		return c.ModRevision > revision
+	}):]
 }
 
 // requireChanges checks that a reader sees these changes, and the end of each revision.
@@ -96,16 +106,20 @@ func TestChangesAgainstThePlainList(t *testing.T) {
 		t.Repeat(map[string]func(*rapid.T){
 			"write": func(t *rapid.T) {
 				for range rapid.IntRange(1, 100).Draw(t, "transactions") {
-					puts := rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"e", "f", "g"}), 0, 3, rapid.ID).Draw(t, "puts")
+					puts := rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"e", "f", "g"}), 0, 3,
+						rapid.ID).Draw(t, "puts")
 					below := rapid.SampledFrom([]string{"", "", "b", "e"}).Draw(t, "below")
 					if below == "" {
-						puts = append(puts, rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"a", "b", "c", "d"}), 1, 4, rapid.ID).Draw(t, "more puts")...)
+						puts = append(puts, rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"a", "b", "c", "d"}), 1,
+							4, rapid.ID).Draw(t, "more puts")...)
 					}
 					l.write(t, below, puts)
 				}
 			},
 			"compact": func(t *rapid.T) {
-				apply(t, l.m, &Command{Kind: Compact, Revision: rapid.Uint64Range(0, l.m.Revision()).Draw(t, "revision")})
+				apply(t, l.m, &Command{
+					Kind: Compact, Revision: rapid.Uint64Range(0, l.m.Revision()).Draw(t, "revision"),
+				})
 			},
 			"snapshot": func(t *rapid.T) {
 				l.m = throughSnapshot(t, l.m)
@@ -189,7 +203,10 @@ func TestChangesAtTheFloor(t *testing.T) {
 	limits := DefaultLimits()
 	apply(t, late, &Command{Kind: Upgrade, Limits: &limits})
 
-	for name, m := range map[string]*Machine{"from a snapshot": throughSnapshot(t, deleted(1)), "too large": deleted(floorBytesMax / keys), "before the history began": late} {
+	for name, m := range map[string]*Machine{
+		"from a snapshot": throughSnapshot(t, deleted(1)), "too large": deleted(floorBytesMax / keys),
+		"before the history began": late,
+	} {
 		_, err := m.RetainedChanges(keys)
 		require.Equal(t, &CompactedError{keys, keys + 1}, err, name)
 		require.Zero(t, m.retainedBytes, name)
@@ -230,7 +247,8 @@ func TestChangesBesideTheWriter(t *testing.T) {
 			for after < transactions {
 				if err == nil && r.Next() {
 					inside++
-					if want := fmt.Sprintf("%d", r.Revision()); r.Revision() != after+1 || string(r.Change().Value) != want {
+					if want := fmt.Sprintf("%d", r.Revision()); r.Revision() != after+1 ||
+						string(r.Change().Value) != want {
 						t.Errorf("revision %d with %q comes after %d", r.Revision(), r.Change().Value, after)
 						return
 					}

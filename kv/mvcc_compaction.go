@@ -174,7 +174,8 @@ func (s *store) extendSegments(revision, now, bytesMax, millisMax uint64) {
 		s.unsegmentedBytes = 0 // nothing new was written above the floor
 		return
 	}
-	if last < 0 || len(s.segments) < segmentsMax && (s.segments[last].bytes >= bytesMax || now-s.segments[last].firstMillis >= millisMax) {
+	if last < 0 || len(s.segments) < segmentsMax &&
+		(s.segments[last].bytes >= bytesMax || now-s.segments[last].firstMillis >= millisMax) {
 		s.segments = append(s.segments, historySegment{firstMillis: now})
 		last++
 	}

@@ -73,7 +73,8 @@ func (s *store) defragment(steps int) (more bool) {
 			v := cell.Load()
 			// Skip versions above the compaction floor. The history points to them, so a copy would
 			// free nothing.
-			if (d.all || v.packed()) && !v.deleted() && v.modRevision <= s.compacted() && len(v.data()) <= packVersionBytesMax {
+			if (d.all || v.packed()) && !v.deleted() && v.modRevision <= s.compacted() &&
+				len(v.data()) <= packVersionBytesMax {
 				cell.Store(d.copy(v))
 			}
 		}

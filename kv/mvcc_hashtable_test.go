@@ -11,7 +11,8 @@ import (
 // Few tags, so that probe sequences are long, wrap around and share tags.
 func TestTableAgainstMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		tags := rapid.SampledFrom([][]uint32{{0}, {0xffffffff, 0xfffffffe, 0}, {1, 2, 3, 4, 5, 6, 7, 8, 9}}).Draw(t, "tags")
+		tags := rapid.SampledFrom([][]uint32{{0}, {0xffffffff, 0xfffffffe, 0}, {1, 2, 3, 4, 5, 6, 7, 8, 9}}).Draw(t,
+			"tags")
 		table, want, cells := new(hashTable), map[string]uint32{}, new(cellPool)
 		for range rapid.IntRange(1, 150).Draw(t, "steps") {
 			name := rapid.Uint16Range(0, 60).Draw(t, "key")

@@ -52,7 +52,10 @@ func (p *historyFixture) write(puts, removes []string) {
 	}
 	for _, key := range puts {
 		old, there := state[key]
-		item := Item{Value: []byte(strconv.FormatUint(revision, 10)), CreateRevision: old.CreateRevision, ModRevision: revision, Version: old.Version + 1}
+		item := Item{
+			Value: []byte(strconv.FormatUint(revision, 10)), CreateRevision: old.CreateRevision, ModRevision: revision,
+			Version: old.Version + 1,
+		}
 		if !there {
 			item.CreateRevision = revision
 		}
@@ -131,7 +134,8 @@ func TestHistoryAgainstStates(t *testing.T) {
 			},
 			"limit": func(t *rapid.T) {
 				p.now += rapid.Uint64Range(0, 300).Draw(t, "time")
-				p.m.raiseFloor(rapid.SampledFrom([]uint64{0, 500, 3000, 1 << 20}).Draw(t, "bytes"), rapid.SampledFrom([]uint64{0, 1, 1000}).Draw(t, "millis"), p.now)
+				p.m.raiseFloor(rapid.SampledFrom([]uint64{0, 500, 3000, 1 << 20}).Draw(t, "bytes"),
+					rapid.SampledFrom([]uint64{0, 1, 1000}).Draw(t, "millis"), p.now)
 			},
 			"maintain": func(t *rapid.T) { p.m.Maintain(rapid.IntRange(1, 20).Draw(t, "steps")) },
 			"freeze": func(t *rapid.T) {
@@ -182,7 +186,8 @@ func TestHistoryLimits(t *testing.T) {
 			require.LessOrEqual(t, p.now-written[floor+1], uint64(10_000+10_000/segmentsMin+20))
 			full := p.m.historyBytes >= 100_000-2*100_000/segmentsMin-400
 			old := p.now-written[floor] > 10_000-10_000/segmentsMin-20
-			require.True(t, full || old, "revision %d was dropped without need: %d bytes, %d ms old", floor, p.m.historyBytes, p.now-written[floor])
+			require.True(t, full || old, "revision %d was dropped without need: %d bytes, %d ms old",
+				floor, p.m.historyBytes, p.now-written[floor])
 		}
 		require.LessOrEqual(t, len(p.m.segments), 3*segmentsMin)
 	}

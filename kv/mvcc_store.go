@@ -144,7 +144,9 @@ func (s *store) latest(key []byte) *version {
 // putAt writes a key at a revision that the caller commits later, and attaches it to a lease (0 for
 // none).
 func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64) *version {
-	h := versionHeader{createRevision: revision, modRevision: revision, version: 1, number: uint32(s.history.end), lease: lease}
+	h := versionHeader{
+		createRevision: revision, modRevision: revision, version: 1, number: uint32(s.history.end), lease: lease,
+	}
 	old, before := at.live(), uint64(0)
 	if old != nil {
 		h.createRevision, h.version, before = old.createRevision, old.version()+1, old.lease()

@@ -129,7 +129,8 @@ func naiveRange(state map[string]Item, r *Range, revision uint64) RangeResult {
 			item.Value = nil
 		}
 		taken += len(key) + len(item.Value)
-		if r.Limit > 0 && len(result.Items) == r.Limit || r.BytesMax > 0 && taken > r.BytesMax && len(result.Items) > 0 {
+		if r.Limit > 0 && len(result.Items) == r.Limit ||
+			r.BytesMax > 0 && taken > r.BytesMax && len(result.Items) > 0 {
 			result.More = true
 			break
 		}
@@ -139,7 +140,8 @@ func naiveRange(state map[string]Item, r *Range, revision uint64) RangeResult {
 }
 
 func requireSameRange(t require.TestingT, want, got RangeResult, r *Range) {
-	require.Equal(t, [...]any{want.Revision, want.Count, want.More, len(want.Items)}, [...]any{got.Revision, got.Count, got.More, len(got.Items)}, "%+v", r)
+	require.Equal(t, [...]any{want.Revision, want.Count, want.More, len(want.Items)},
+		[...]any{got.Revision, got.Count, got.More, len(got.Items)}, "%+v", r)
 	for i := range want.Items {
 		if !bytes.Equal(want.Items[i].Key, got.Items[i].Key) || !equalItems(want.Items[i].Item, got.Items[i].Item) {
 			require.Equal(t, want.Items[i], got.Items[i], "%+v", r)
@@ -162,7 +164,8 @@ func drawRange(t *rapid.T) *Range {
 	r := &Range{
 		Key: drawKey(t, "from"), Reverse: rapid.Bool().Draw(t, "reverse"),
 		KeysOnly: rapid.Bool().Draw(t, "keys only"), CountOnly: rapid.IntRange(0, 9).Draw(t, "count only") == 0,
-		Limit: rapid.SampledFrom([]int{0, 0, 1, 2, 50}).Draw(t, "limit"), BytesMax: rapid.SampledFrom([]int{0, 0, 1, 30, 300}).Draw(t, "bytes"),
+		Limit:    rapid.SampledFrom([]int{0, 0, 1, 2, 50}).Draw(t, "limit"),
+		BytesMax: rapid.SampledFrom([]int{0, 0, 1, 30, 300}).Draw(t, "bytes"),
 	}
 	switch rapid.IntRange(0, 3).Draw(t, "end") {
 	case 0:
@@ -317,14 +320,16 @@ func TestTransactionsAreSeenWhole(t *testing.T) {
 		readers.Go(func() {
 			for before := uint64(0); !stop.Load(); reads.Add(1) {
 				r, err := m.Range(&Range{Key: []byte("key"), End: PrefixEnd([]byte("key"))})
-				if err != nil || r.Revision < before || len(r.Items) != int(r.Count) || len(r.Items) != 0 && len(r.Items) != keys {
+				if err != nil || r.Revision < before || len(r.Items) != int(r.Count) ||
+					len(r.Items) != 0 && len(r.Items) != keys {
 					t.Errorf("%d of %d keys at %d: %v", len(r.Items), r.Count, r.Revision, err)
 					return
 				}
 				before = r.Revision
 				for _, i := range r.Items {
 					if i.ModRevision != r.Items[0].ModRevision {
-						t.Errorf("at %d: %q is of %d, the first key of %d", r.Revision, i.Key, i.ModRevision, r.Items[0].ModRevision)
+						t.Errorf("at %d: %q is of %d, the first key of %d",
+							r.Revision, i.Key, i.ModRevision, r.Items[0].ModRevision)
 						return
 					}
 				}

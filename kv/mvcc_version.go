@@ -158,7 +158,10 @@ func (v *version) key() []byte {
 func (v *version) value() []byte { return v.data()[v.keyBytes():] }
 
 func (v *version) item() Item {
-	return Item{Value: v.value(), CreateRevision: v.createRevision, ModRevision: v.modRevision, Version: v.version(), Lease: v.lease()}
+	return Item{
+		Value: v.value(), CreateRevision: v.createRevision, ModRevision: v.modRevision, Version: v.version(),
+		Lease: v.lease(),
+	}
 }
 
 // dataBytes returns the version's size, as Machine.DataBytes counts it.
@@ -184,7 +187,8 @@ func (v *version) historyBytes() uint64 {
 
 // words returns the complete memory of a version that is not a sharedVersion.
 func (v *version) words() []uint64 {
-	return unsafe.Slice((*uint64)(unsafe.Pointer(v)), (versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
+	return unsafe.Slice((*uint64)(unsafe.Pointer(v)),
+		(versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
 }
 
 // packInto copies the version into dst, a part of a shared block with the length of v.words().

@@ -26,7 +26,8 @@ func spanOf(key, end []byte) keySpan { return (&Range{Key: key, End: end}).span(
 
 // overlaps reports whether some key is in both spans.
 func (s *keySpan) overlaps(other keySpan) bool {
-	return !s.isEmpty() && !other.isEmpty() && (other.end == nil || bytes.Compare(s.from, other.end) < 0) && (s.end == nil || bytes.Compare(other.from, s.end) < 0)
+	return !s.isEmpty() && !other.isEmpty() && (other.end == nil || bytes.Compare(s.from, other.end) < 0) &&
+		(s.end == nil || bytes.Compare(other.from, s.end) < 0)
 }
 
 // keyAfter returns the smallest key that is greater than key.

@@ -34,7 +34,10 @@ func (o *outcome) setFlags(flags byte) bool {
 
 func outcomeOf(r *Result, sequence, command uint64, txn bool) outcome {
 	if txn {
-		return outcome{sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.Branch, modRevision: r.Changed, status: r.Status, txn: true}
+		return outcome{
+			sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.Branch,
+			modRevision: r.Changed, status: r.Status, txn: true,
+		}
 	}
 	return outcome{
 		sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.CreateRevision,
@@ -45,7 +48,9 @@ func outcomeOf(r *Result, sequence, command uint64, txn bool) outcome {
 
 func (o *outcome) result() Result {
 	if o.txn {
-		return Result{Status: o.status, Replayed: true, Revision: o.revision, Branch: o.createRevision, Changed: o.modRevision}
+		return Result{
+			Status: o.status, Replayed: true, Revision: o.revision, Branch: o.createRevision, Changed: o.modRevision,
+		}
 	}
 	r := Result{
 		Status: o.status, Existed: o.existed, Replayed: true, Revision: o.revision,

@@ -88,7 +88,9 @@ func TestSessionSequenceReused(t *testing.T) {
 		{put("a", "1").when(RevisionEquals, 2).in(2, 1, 0), reused},
 		{put("a", "1").in(2, 1, 0), reused},
 		{remove("a").in(2, 1, 0), reused},
-		{original().in(2, 1, 1), Result{Existed: true, Replayed: true, Revision: 2, CreateRevision: 1, ModRevision: 2, Version: 2}},
+		{original().in(2, 1, 1), Result{
+			Existed: true, Replayed: true, Revision: 2, CreateRevision: 1, ModRevision: 2, Version: 2,
+		}},
 	})
 }
 

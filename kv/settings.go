@@ -142,7 +142,8 @@ func (m *Machine) settingsDigest(d *digest) {
 		return
 	}
 	l := &m.limits
-	d.numbers(m.version, m.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis)
+	d.numbers(m.version, m.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys,
+		l.RequestKeyMillis)
 	m.requests.digest(d)
 	if m.version > 2 {
 		d.numbers(l.Leases, l.LeaseMillisMin, l.ValueBytes)

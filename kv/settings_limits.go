@@ -75,11 +75,15 @@ func (l *Limits) Validate() error {
 }
 
 var (
-	invalidHistoryMillis    = &validationError{"Limits.HistoryMillis", "above 10 years"}
-	invalidTxnOperations    = &validationError{"Limits.TxnOperations", fmt.Sprintf("not within 1..%d", TxnOperationsLimit)}
-	invalidRequestKeys      = &validationError{"Limits.RequestKeys", fmt.Sprintf("above %d", RequestKeysLimit)}
-	invalidLeases           = &validationError{"Limits.Leases", fmt.Sprintf("above %d", LeasesLimit)}
-	invalidLeaseMillisMin   = &validationError{"Limits.LeaseMillisMin", "above 10 years, or missing in an upgrade to version 3 or later"}
+	invalidHistoryMillis = &validationError{"Limits.HistoryMillis", "above 10 years"}
+	invalidTxnOperations = &validationError{
+		"Limits.TxnOperations", fmt.Sprintf("not within 1..%d", TxnOperationsLimit),
+	}
+	invalidRequestKeys    = &validationError{"Limits.RequestKeys", fmt.Sprintf("above %d", RequestKeysLimit)}
+	invalidLeases         = &validationError{"Limits.Leases", fmt.Sprintf("above %d", LeasesLimit)}
+	invalidLeaseMillisMin = &validationError{
+		"Limits.LeaseMillisMin", "above 10 years, or missing in an upgrade to version 3 or later",
+	}
 	invalidValueBytes       = &validationError{"Limits.ValueBytes", fmt.Sprintf("above %d", ValueBytesLimit)}
 	invalidRequestKeyMillis = &validationError{"Limits.RequestKeyMillis", "above 10 years"}
 )

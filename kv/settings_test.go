@@ -21,7 +21,10 @@ func TestVersion1RefusesWhatItDoesNotHave(t *testing.T) {
 	m := newMachine(t, Options{})
 	before := m.StateHash()
 	limits := DefaultLimits()
-	for _, c := range []*Command{transaction(opPut("k")), keyed(put("k", "v"), "r"), {Kind: Compact, Revision: 1}, {Kind: SetLimits, Limits: &limits}} {
+	for _, c := range []*Command{
+		transaction(opPut("k")), keyed(put("k", "v"), "r"), {Kind: Compact, Revision: 1},
+		{Kind: SetLimits, Limits: &limits},
+	} {
 		require.Equal(t, Result{Status: NeedsUpgrade}, apply(t, m, c))
 	}
 	applyTimed(t, m, 1000)
@@ -130,7 +133,8 @@ func TestSettingsSurviveASnapshot(t *testing.T) {
 		commands = append(commands, keyed(put("k", fmt.Sprint(i)), fmt.Sprint("key ", i)))
 	}
 	applyTimed(t, m, 1000, commands...)
-	applyTimed(t, m, 2000, keyed(transaction(opPut("k"), opDelete("a", "b")), "txn"), keyed(put("k", "v").when(MustNotExist), "failed"))
+	applyTimed(t, m, 2000, keyed(transaction(opPut("k"), opDelete("a", "b")), "txn"),
+		keyed(put("k", "v").when(MustNotExist), "failed"))
 	digest := func(m *Machine) uint64 {
 		var d digest
 		d.start()

@@ -14,7 +14,10 @@ import (
 // the history included.
 func TestARestoredMachineGoesOnAlike(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		limits := Limits{HistoryBytes: rapid.SampledFrom([]uint64{0, 500, 5000}).Draw(t, "history"), HistoryMillis: 3000, TxnOperations: 100, RequestKeys: 3, RequestKeyMillis: 2000}
+		limits := Limits{
+			HistoryBytes: rapid.SampledFrom([]uint64{0, 500, 5000}).Draw(t, "history"), HistoryMillis: 3000,
+			TxnOperations: 100, RequestKeys: 3, RequestKeyMillis: 2000,
+		}
 		steady, _ := newVersion2Machine(t, Options{}, limits)
 		other, _ := newVersion2Machine(t, Options{}, limits)
 		for _, m := range []*Machine{steady, other} {
@@ -38,7 +41,9 @@ func TestARestoredMachineGoesOnAlike(t *testing.T) {
 				case 1:
 					c = remove(key.Draw(t, "key"))
 				case 2:
-					commands = append(commands, &Command{Kind: Compact, Revision: 1 + rapid.Uint64Range(0, steady.Revision()).Draw(t, "revision")})
+					commands = append(commands, &Command{
+						Kind: Compact, Revision: 1 + rapid.Uint64Range(0, steady.Revision()).Draw(t, "revision"),
+					})
 					continue
 				default:
 					c = &Command{Kind: Transaction, Txn: drawValidTxn(t, 1)}
@@ -98,7 +103,8 @@ func TestATransactionIsSeenWhole(t *testing.T) {
 				default:
 				}
 				r, err := m.Range(&Range{Key: []byte{0}, End: []byte{0}})
-				if !assert.NoError(t, err) || !assert.GreaterOrEqual(t, r.Revision, last) || !assert.Contains(t, []int{0, len(fewKeys)}, len(r.Items)) {
+				if !assert.NoError(t, err) || !assert.GreaterOrEqual(t, r.Revision, last) ||
+					!assert.Contains(t, []int{0, len(fewKeys)}, len(r.Items)) {
 					return
 				}
 				last = r.Revision

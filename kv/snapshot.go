@@ -329,7 +329,8 @@ func (s *Snapshot) appendValue(dst []byte, end int) []byte {
 
 func (s *Snapshot) appendTrailer(dst []byte) []byte {
 	if s.version == 1 && (s.itemKeys != s.keys || s.itemBytes != s.dataBytes) {
-		panic(fmt.Sprintf("kv: frozen with %d keys of %d bytes, found %d of %d", s.keys, s.dataBytes, s.itemKeys, s.itemBytes))
+		panic(fmt.Sprintf("kv: frozen with %d keys of %d bytes, found %d of %d",
+			s.keys, s.dataBytes, s.itemKeys, s.itemBytes))
 	}
 	return appendUint64s(dst, s.itemKeys, s.itemBytes, s.chunks+1, s.bytes, s.hash.Sum64())
 }

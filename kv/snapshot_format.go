@@ -84,8 +84,10 @@ const (
 var chunkOrder = [SnapshotVersion + 1][]chunkKind{
 	1: {headerChunk, sessionsChunk, itemsChunk, trailerChunk},
 	2: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
-	3: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
-	4: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk, trailerChunk},
+	3: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk,
+		trailerChunk},
+	4: {headerChunk, sessionsChunk, settingsChunk, requestsChunk, leasesChunk, historyChunk, itemsChunk, writesChunk,
+		trailerChunk},
 }
 
 // isSingle reports whether a snapshot has exactly one chunk of this kind.
@@ -157,7 +159,9 @@ func ChunkLength(number uint64, prefix []byte) (int, error) {
 	}
 	payload := binary.LittleEndian.Uint32(prefix[skip+4:])
 	if payload > ChunkBytes {
-		return 0, &SnapshotError{Chunk: number, Reason: fmt.Sprintf("payload of %d bytes is above %d", payload, ChunkBytes)}
+		return 0, &SnapshotError{
+			Chunk: number, Reason: fmt.Sprintf("payload of %d bytes is above %d", payload, ChunkBytes),
+		}
 	}
 	return skip + frameBytes + int(payload), nil
 }

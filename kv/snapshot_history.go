@@ -52,7 +52,9 @@ func (s *store) currentHistory() historyCapture {
 		return historyCapture{floor: s.revision.Load()} // state version 1 has no history to pin
 	}
 	c.historyWindow, c.segments = s.history.window(), s.segments
-	compacted := sort.Search(int(c.end-c.begin), func(i int) bool { return c.at(c.begin+uint64(i)).current.Load().modRevision > c.floor })
+	compacted := sort.Search(int(c.end-c.begin), func(i int) bool {
+		return c.at(c.begin+uint64(i)).current.Load().modRevision > c.floor
+	})
 	c.begin += uint64(compacted)
 	return c
 }

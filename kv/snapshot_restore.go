@@ -94,7 +94,9 @@ func (r *Restorer) Add(chunk []byte) error {
 
 // errorAt returns a *SnapshotError for an offset in the current chunk.
 func (r *Restorer) errorAt(at int, reason string, arguments ...any) error {
-	return &SnapshotError{Chunk: r.chunks, Offset: int64(r.bytes) + int64(at), Reason: fmt.Sprintf(reason, arguments...)}
+	return &SnapshotError{
+		Chunk: r.chunks, Offset: int64(r.bytes) + int64(at), Reason: fmt.Sprintf(reason, arguments...),
+	}
 }
 
 func (r *Restorer) add(c *cursor) error {
@@ -198,7 +200,8 @@ func (r *Restorer) checkChunkOrder(kind chunkKind) error {
 	switch {
 	case at < 0:
 		return r.errorAt(0, "chunk of %s", kind)
-	case at < last, at == last && kind.isSingle(), at > last && slices.ContainsFunc(order[last+1:at], chunkKind.isSingle):
+	case at < last, at == last && kind.isSingle(),
+		at > last && slices.ContainsFunc(order[last+1:at], chunkKind.isSingle):
 		return r.errorAt(0, "%s chunk out of order", kind)
 	case r.missingBytes > 0 && kind != r.lastKind:
 		return r.errorAt(0, "%s chunk in the middle of a value", kind)
@@ -232,7 +235,8 @@ func (r *Restorer) addHeader(c *cursor) error {
 	case h.dataBytes > math.MaxInt64:
 		return r.errorAt(c.at, "%d data bytes", h.dataBytes)
 	case r.meta.Index > countersMax || h.revision > countersMax || h.lastSession > countersMax:
-		return r.errorAt(c.at, "index %d, revision %d, last session %d: no log is that long", r.meta.Index, h.revision, h.lastSession)
+		return r.errorAt(c.at, "index %d, revision %d, last session %d: no log is that long",
+			r.meta.Index, h.revision, h.lastSession)
 	}
 	return nil
 }
@@ -327,9 +331,11 @@ func (r *Restorer) addTrailer(c *cursor) error {
 	case r.version == 1 && keys != r.header.keys, keys != r.items:
 		return r.errorAt(c.at, "header has %d keys, trailer %d, found %d", r.header.keys, keys, r.items)
 	case r.version == 1 && dataBytes != r.header.dataBytes, dataBytes != r.itemData:
-		return r.errorAt(c.at, "header has %d data bytes, trailer %d, found %d", r.header.dataBytes, dataBytes, r.itemData)
+		return r.errorAt(c.at, "header has %d data bytes, trailer %d, found %d",
+			r.header.dataBytes, dataBytes, r.itemData)
 	case !r.checkOnly && (uint64(m.keys) != r.header.keys || uint64(m.dataBytes) != r.header.dataBytes):
-		return r.errorAt(c.at, "header has %d keys of %d bytes, after the history there are %d of %d", r.header.keys, r.header.dataBytes, m.keys, m.dataBytes)
+		return r.errorAt(c.at, "header has %d keys of %d bytes, after the history there are %d of %d",
+			r.header.keys, r.header.dataBytes, m.keys, m.dataBytes)
 	case m.leases.orphanKeys != 0:
 		return r.errorAt(c.at, "%d keys have leases that are not there", m.leases.orphanKeys)
 	case r.leasesLeft > 0:
@@ -339,7 +345,8 @@ func (r *Restorer) addTrailer(c *cursor) error {
 	case r.sessions != r.header.sessions:
 		return r.errorAt(c.at, "header has %d sessions, found %d", r.header.sessions, r.sessions)
 	case chunks != r.chunks+1 || bytes != r.bytes:
-		return r.errorAt(c.at, "trailer has %d chunks and %d bytes, found %d and %d", chunks, bytes, r.chunks+1, r.bytes)
+		return r.errorAt(c.at, "trailer has %d chunks and %d bytes, found %d and %d",
+			chunks, bytes, r.chunks+1, r.bytes)
 	case sum != r.hash.Sum64():
 		return r.errorAt(c.at, "checksum of the complete snapshot is wrong")
 	}

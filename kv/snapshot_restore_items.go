@@ -39,7 +39,8 @@ func (r *Restorer) addWrite(c *cursor) error {
 	case keyBytes == 0 || keyBytes > KeyBytesLimit || valueBytes > ValueBytesLimit:
 		return r.errorAt(at, "key of %d bytes and value of %d are out of bounds", keyBytes, valueBytes)
 	case write.modRevision <= r.floor() || write.modRevision < r.lastRevision || write.modRevision > r.header.revision:
-		return r.errorAt(at, "write of revision %d after one of %d, floor %d, store %d", write.modRevision, r.lastRevision, r.floor(), r.header.revision)
+		return r.errorAt(at, "write of revision %d after one of %d, floor %d, store %d",
+			write.modRevision, r.lastRevision, r.floor(), r.header.revision)
 	}
 	r.lastRevision = write.modRevision
 	key := c.take(int(keyBytes))
@@ -79,7 +80,8 @@ func (r *Restorer) addItem(c *cursor) error {
 		return r.errorAt(at, "key of %d bytes and value of %d are out of bounds", keyBytes, valueBytes)
 	}
 	if why := r.checkItem(&item); why != "" {
-		return r.errorAt(at, "%s: create %d, mod %d, version %d, store %d", why, item.createRevision, item.modRevision, item.version, r.header.revision)
+		return r.errorAt(at, "%s: create %d, mod %d, version %d, store %d",
+			why, item.createRevision, item.modRevision, item.version, r.header.revision)
 	}
 	key := c.take(int(keyBytes))
 	if key == nil {

@@ -38,13 +38,16 @@ type settingsCapture struct {
 // 32 bytes for 1,000 keys.
 func (m *Machine) captureSettings() settingsCapture {
 	t := m.requests
-	return settingsCapture{m.logMillis, m.limits, requestKeys{blocks: slices.Clone(t.blocks), begin: t.begin, end: t.end}}
+	return settingsCapture{
+		m.logMillis, m.limits, requestKeys{blocks: slices.Clone(t.blocks), begin: t.begin, end: t.end},
+	}
 }
 
 func (s *settingsCapture) appendSettings(dst []byte) []byte {
 	l := &s.limits
 	return appendUint64s(dst,
-		s.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis, s.requests.count(),
+		s.logMillis, l.HistoryBytes, l.HistoryMillis, l.TxnOperations, l.RequestKeys, l.RequestKeyMillis,
+		s.requests.count(),
 	)
 }
 
@@ -107,7 +110,10 @@ func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases u
 		return 0, 0, "settings of another length"
 	}
 	m.version, m.logMillis = uint64(version), c.u64()
-	m.limits = Limits{HistoryBytes: c.u64(), HistoryMillis: c.u64(), TxnOperations: c.u64(), RequestKeys: c.u64(), RequestKeyMillis: c.u64()}
+	m.limits = Limits{
+		HistoryBytes: c.u64(), HistoryMillis: c.u64(), TxnOperations: c.u64(), RequestKeys: c.u64(),
+		RequestKeyMillis: c.u64(),
+	}
 	if requests = c.u64(); requests > RequestKeysLimit {
 		return 0, 0, "more request keys than there can be"
 	}
@@ -132,7 +138,9 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	}
 	key := string(c.take(int(head[0])))
 	r := requestKeyEntry{key: key, millis: c.u64()}
-	r.outcome = outcome{commandHash: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64()}
+	r.outcome = outcome{
+		commandHash: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64(),
+	}
 	flags := c.take(2)
 	r.status = Status(flags[0])
 	t := &m.requests

@@ -62,7 +62,8 @@ func sample(tb testing.TB, o Options) *Machine {
 	for i := range 50 {
 		applyAll(tb, m, put(fmt.Sprint("key", i%20), fmt.Sprint("value", i)), remove(fmt.Sprint("key", i%7)))
 	}
-	applyAll(tb, m, put("s", "1").in(1, 2, 2), put("s", "2").when(MustNotExist).in(1, 5, 0), remove("s").in(1, 3, 0), put("e", ""))
+	applyAll(tb, m, put("s", "1").in(1, 2, 2), put("s", "2").when(MustNotExist).in(1, 5, 0),
+		remove("s").in(1, 3, 0), put("e", ""))
 	return m
 }
 
@@ -75,10 +76,15 @@ func sampleHistory(tb testing.TB) *Machine {
 		require.NoError(tb, err)
 	}
 	apply(&Command{Kind: Upgrade, Limits: &limits}, put("a", "11"), remove("b"))
-	apply(&Command{Kind: Transaction, Txn: &Txn{Then: []Op{{Kind: OpPut, Key: []byte("b"), Value: []byte("22")}, {Kind: OpDelete, Key: []byte("c")}}}})
+	apply(&Command{
+		Kind: Transaction, Txn: &Txn{
+			Then: []Op{{Kind: OpPut, Key: []byte("b"), Value: []byte("22")}, {Kind: OpDelete, Key: []byte("c")}},
+		},
+	})
 	once := put("d", "4")
 	once.RequestKey = []byte("once")
-	apply(once, put("e", "5").in(1, 1, 0), (&Command{Kind: Transaction, Txn: &Txn{Then: []Op{{Kind: OpPut, Key: []byte("a")}}}}).in(1, 2, 0))
+	apply(once, put("e", "5").in(1, 1, 0),
+		(&Command{Kind: Transaction, Txn: &Txn{Then: []Op{{Kind: OpPut, Key: []byte("a")}}}}).in(1, 2, 0))
 	return m
 }
 
@@ -139,7 +145,9 @@ func TestSnapshotBytesAreThoseOfTheHistory(t *testing.T) {
 // in dst.
 func TestSnapshotOfLargeValues(t *testing.T) {
 	m := newMachine(t, Options{Shards: 1, ValueBytesMax: 3 << 20, KeyBytesMax: KeyBytesLimit})
-	for i, size := range []int{3 << 20, 0, ChunkBytes - itemHeadSize - 2, ChunkBytes - itemHeadSize - 1, 1, ChunkBytes, 700_000} {
+	for i, size := range []int{
+		3 << 20, 0, ChunkBytes - itemHeadSize - 2, ChunkBytes - itemHeadSize - 1, 1, ChunkBytes, 700_000,
+	} {
 		applyAll(t, m, put(fmt.Sprint("k", i), strings.Repeat(string(rune('a'+i)), size)))
 	}
 	applyAll(t, m, put(strings.Repeat("long", KeyBytesLimit/4), "v"))
@@ -167,7 +175,8 @@ func TestSnapshotIsOfTheMomentOfFreeze(t *testing.T) {
 	s := m.Freeze(Meta{Index: m.Applied()})
 	var chunks [][]byte
 	for i, done := 0, false; !done; i++ {
-		applyAll(t, m, put(fmt.Sprint("key", i), "later"), remove(fmt.Sprint("key", i+10)), put(fmt.Sprint("new", i), "x"), open(byte(100+i)))
+		applyAll(t, m, put(fmt.Sprint("key", i), "later"), remove(fmt.Sprint("key", i+10)),
+			put(fmt.Sprint("new", i), "x"), open(byte(100+i)))
 		require.False(t, m.Maintain(100), "nothing moves while it is frozen")
 		var chunk []byte
 		chunk, done = s.Next(nil)
@@ -187,7 +196,8 @@ func TestFreezePanics(t *testing.T) {
 	m := sample(t, Options{})
 	require.Panics(t, m.Thaw)
 	require.Panics(t, func() { m.Freeze(Meta{Index: m.Applied() + 1}) })
-	require.Nil(t, m.Freeze(Meta{Index: m.Applied(), Cluster: make([]byte, ClusterBytesMax+1)}), "a membership comes from outside")
+	require.Nil(t, m.Freeze(Meta{Index: m.Applied(), Cluster: make([]byte, ClusterBytesMax+1)}),
+		"a membership comes from outside")
 	require.False(t, m.Frozen())
 	m.Freeze(Meta{Index: m.Applied()})
 	require.Panics(t, func() { m.Freeze(Meta{Index: m.Applied()}) })
@@ -249,8 +259,10 @@ func refusesOtherOrders(t *testing.T, chunks [][]byte) {
 			requireRefused(t, swapped, "chunks %d and %d swapped", i-1, i)
 		}
 		requireRefused(t, chunks[:i], "only %d chunks", i)
-		requireRefused(t, renumber(append(append([][]byte{}, chunks[:i]...), chunks[i+1:]...)), "without chunk %d, renumbered", i)
-		requireRefused(t, renumber(append(append([][]byte{}, chunks[:i+1]...), chunks[i:]...)), "chunk %d twice, renumbered", i)
+		requireRefused(t, renumber(append(append([][]byte{}, chunks[:i]...), chunks[i+1:]...)),
+			"without chunk %d, renumbered", i)
+		requireRefused(t, renumber(append(append([][]byte{}, chunks[:i+1]...), chunks[i:]...)),
+			"chunk %d twice, renumbered", i)
 	}
 	requireRefused(t, append(append([][]byte{}, chunks...), []byte{}), "an empty chunk behind the end")
 	refused := requireRefused(t, append(append([][]byte{}, chunks...), chunks[len(chunks)-1]), "the trailer twice")
@@ -392,7 +404,8 @@ func impossibleFields() map[string]impossibleField {
 // Fields that no writer makes, under right checksums.
 func TestRestorerRefusesImpossibleFields(t *testing.T) {
 	m := newMachine(t, Options{Shards: 1})
-	applyAll(t, m, put("a", "0"), put("a", "1"), put("b", "22"), open(1), open(2), put("c", "").in(1, 2, 2), remove("c").in(1, 3, 0))
+	applyAll(t, m, put("a", "0"), put("a", "1"), put("b", "22"), open(1), open(2), put("c", "").in(1, 2, 2),
+		remove("c").in(1, 3, 0))
 	chunks := snapshotOf(m, "members")
 	require.Len(t, chunks, 4)
 	for name, c := range impossibleFields() {

@@ -19,7 +19,10 @@ type snapshotVersions struct {
 }
 
 func newSnapshotVersions(s *store, floor uint64) *snapshotVersions {
-	return &snapshotVersions{revision: s.revision.Load(), floor: floor, pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load()))}
+	return &snapshotVersions{
+		revision: s.revision.Load(), floor: floor,
+		pages: make([]atomic.Pointer[[cellsPerPage]cell], len(s.cells.load())),
+	}
 }
 
 // save keeps old if the snapshot still needs it. The writer calls it before it overwrites the cell.

@@ -169,13 +169,17 @@ func apply(t require.TestingT, m *Machine, c *Command) Result { return applyTime
 var fewKeys = []string{"a", "b", "ba", "c", "d"}
 
 func drawKeys(t *rapid.T) (key, end []byte) {
-	return []byte(rapid.SampledFrom(fewKeys).Draw(t, "key")), []byte(rapid.SampledFrom([]string{"", "", "\x00", "b", "bb", "e"}).Draw(t, "end"))
+	return []byte(rapid.SampledFrom(fewKeys).Draw(t, "key")),
+		[]byte(rapid.SampledFrom([]string{"", "", "\x00", "b", "bb", "e"}).Draw(t, "end"))
 }
 
 func drawValidTxn(t *rapid.T, depth int) *Txn {
 	txn := &Txn{}
 	for range rapid.IntRange(0, 2).Draw(t, "compares") {
-		c := Compare{Target: CompareTarget(rapid.IntRange(0, 3).Draw(t, "target")), Relation: Relation(rapid.IntRange(0, 3).Draw(t, "relation"))}
+		c := Compare{
+			Target:   CompareTarget(rapid.IntRange(0, 3).Draw(t, "target")),
+			Relation: Relation(rapid.IntRange(0, 3).Draw(t, "relation")),
+		}
 		c.Key, c.End = drawKeys(t)
 		if c.Target == CompareValue {
 			c.Value = []byte(rapid.SampledFrom([]string{"", "1", "2"}).Draw(t, "value"))
@@ -190,15 +194,18 @@ func drawValidTxn(t *rapid.T, depth int) *Txn {
 			key, end := drawKeys(t)
 			switch {
 			case op.Kind == OpPut:
-				op.Key, op.Value, op.PreviousValue = key, []byte(rapid.SampledFrom([]string{"", "1", "2"}).Draw(t, "value")), rapid.Bool().Draw(t, "previous")
+				op.Key, op.Value, op.PreviousValue = key,
+					[]byte(rapid.SampledFrom([]string{"", "1", "2"}).Draw(t, "value")), rapid.Bool().Draw(t, "previous")
 			case op.Kind == OpDelete:
 				op.Key, op.End, op.PreviousValue = key, end, rapid.Bool().Draw(t, "previous")
 			case op.Kind == OpTxn && depth > 0:
 				op.Txn = drawValidTxn(t, depth-1)
 			default:
 				op.Kind = OpRange
-				op.Range = &Range{Key: key, End: end, Limit: rapid.IntRange(0, 3).Draw(t, "limit"), BytesMax: rapid.IntRange(0, 4).Draw(t, "bytes"),
-					Reverse: rapid.Bool().Draw(t, "reverse"), KeysOnly: rapid.Bool().Draw(t, "keys only"), CountOnly: rapid.IntRange(0, 5).Draw(t, "count only") == 0}
+				op.Range = &Range{Key: key, End: end, Limit: rapid.IntRange(0, 3).Draw(t, "limit"),
+					BytesMax: rapid.IntRange(0, 4).Draw(t, "bytes"), Reverse: rapid.Bool().Draw(t, "reverse"),
+					KeysOnly:  rapid.Bool().Draw(t, "keys only"),
+					CountOnly: rapid.IntRange(0, 5).Draw(t, "count only") == 0}
 			}
 			ops = append(ops, op)
 			if err := checkOverlap(&Txn{Then: ops}); err != nil {
@@ -269,7 +276,8 @@ func TestARetriedTransactionGetsItsOutcome(t *testing.T) {
 // requireSameResponse checks that a retry's response has nothing that the first response did not
 // have.
 func requireSameResponse(t require.TestingT, first, again *TxnResponse) {
-	require.Equal(t, []any{first.Succeeded, first.Revision, len(first.Ops)}, []any{again.Succeeded, again.Revision, len(again.Ops)})
+	require.Equal(t, []any{first.Succeeded, first.Revision, len(first.Ops)},
+		[]any{again.Succeeded, again.Revision, len(again.Ops)})
 	for i := range first.Ops {
 		was, is := &first.Ops[i], &again.Ops[i]
 		require.Equal(t, was.Kind, is.Kind)
@@ -277,7 +285,8 @@ func requireSameResponse(t require.TestingT, first, again *TxnResponse) {
 			requireSameResponse(t, was.Txn, is.Txn)
 		}
 		if is.Range != nil {
-			require.Equal(t, fmt.Sprint(was.Range.Items, was.Range.Count, was.Range.More), fmt.Sprint(is.Range.Items, is.Range.Count, is.Range.More))
+			require.Equal(t, fmt.Sprint(was.Range.Items, was.Range.Count, was.Range.More),
+				fmt.Sprint(is.Range.Items, is.Range.Count, is.Range.More))
 		}
 		if is.Previous != nil {
 			require.Equal(t, fmt.Sprint(was.Previous), fmt.Sprint(is.Previous))
@@ -331,7 +340,8 @@ func TestALargeRangeIsDeletedUnderOneRevision(t *testing.T) {
 		puts = append(puts, put(fmt.Sprintf("k/%04d", i), "v"))
 	}
 	applyTimed(t, m, 0, puts...)
-	require.Equal(t, Result{Revision: 1001, Branch: 1, Changed: 990}, apply(t, m, transaction(opDelete("k/0005", "k/0995"), opRange("k/", "k0"))))
+	require.Equal(t, Result{Revision: 1001, Branch: 1, Changed: 990},
+		apply(t, m, transaction(opDelete("k/0005", "k/0995"), opRange("k/", "k0"))))
 	require.EqualValues(t, 10, m.TxnResponses()[0].Ops[1].Range.Count)
 	require.Equal(t, 10, m.Stats().Keys)
 }

@@ -27,11 +27,13 @@ func TestComparesLookAtABoundedNumberOfKeys(t *testing.T) {
 		}
 		m.AnswerTxns(0, 0)
 		before := m.Revision()
-		_, results, err := m.Apply(m.Applied()+1, AppendBatch(nil, BatchID{}, []*Command{{Kind: Transaction, Txn: txn}}), nil)
+		_, results, err := m.Apply(m.Applied()+1,
+			AppendBatch(nil, BatchID{}, []*Command{{Kind: Transaction, Txn: txn}}), nil)
 		require.NoError(t, err)
 		require.Equal(t, want, results[0].Status, "%d compares", compares)
 		require.Equal(t, want == OK, m.Revision() > before)
-		_, _, err = m.Apply(m.Applied()+1, AppendBatch(nil, BatchID{}, []*Command{{Kind: Delete, Key: []byte("written")}}), nil)
+		_, _, err = m.Apply(m.Applied()+1, AppendBatch(nil, BatchID{},
+			[]*Command{{Kind: Delete, Key: []byte("written")}}), nil)
 		require.NoError(t, err)
 	}
 }

@@ -55,7 +55,8 @@ func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *Rang
 		return nil
 	}
 	items := len(result.Items)
-	if result.More && !asked.CountOnly && items != asked.Limit && (items == bounded.Limit || bounded.BytesMax != asked.BytesMax) {
+	if result.More && !asked.CountOnly && items != asked.Limit &&
+		(items == bounded.Limit || bounded.BytesMax != asked.BytesMax) {
 		r.response.ReadsUnavailable = true
 		return nil
 	}

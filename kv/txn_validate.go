@@ -108,11 +108,14 @@ func (c *txnValidator) checkTxn(t *Txn, depth int) *TxnError {
 		return &TxnError{TxnDepth, "", fmt.Sprintf("nested deeper than %d (no setting raises this limit)", TxnDepthMax)}
 	}
 	if c.txns++; c.txns > TxnCountMax {
-		return &TxnError{TxnCount, "", fmt.Sprintf("more than %d transactions in one (no setting raises this limit)", TxnCountMax)}
+		return &TxnError{
+			TxnCount, "", fmt.Sprintf("more than %d transactions in one (no setting raises this limit)", TxnCountMax),
+		}
 	}
 	// Count the operations before validating them, so that the work is bounded.
 	if c.operations += len(t.Compares) + len(t.Then) + len(t.Else); c.operations > c.operationsMax {
-		return &TxnError{TxnOperations, "", fmt.Sprintf("more than %d compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included", c.operationsMax)}
+		return &TxnError{TxnOperations, "", fmt.Sprintf("more than %d compares and operations "+
+			"(kv.txn-operations-max), those of both branches and of nested transactions included", c.operationsMax)}
 	}
 	for i := range t.Compares {
 		if why := t.Compares[i].check(c.options); why != nil {

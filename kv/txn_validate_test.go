@@ -27,11 +27,14 @@ func TestTxnIsRefusedWithRuleAndPlace(t *testing.T) {
 	for i := range wide.Else {
 		wide.Else[i] = opTxn(nil, nil)
 	}
-	long := &Txn{Then: []Op{opPut("a")}, Else: []Op{opTxn([]Op{opPut("b"), opPut("c")}, nil)}, Compares: make([]Compare, 7)}
+	long := &Txn{
+		Then: []Op{opPut("a")}, Else: []Op{opTxn([]Op{opPut("b"), opPut("c")}, nil)}, Compares: make([]Compare, 7),
+	}
 	for i := range long.Compares {
 		long.Compares[i].Key = []byte("k")
 	}
-	require.EqualError(t, long.Validate(&o, 10), "invalid transaction.failure[0].transaction: more than 10 compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included")
+	require.EqualError(t, long.Validate(&o, 10), "invalid transaction.failure[0].transaction: "+
+		"more than 10 compares and operations (kv.txn-operations-max), those of both branches and of nested transactions included")
 	require.NoError(t, long.Validate(&o, 11))
 	for _, c := range []struct {
 		txn  *Txn
@@ -39,21 +42,27 @@ func TestTxnIsRefusedWithRuleAndPlace(t *testing.T) {
 		text string
 	}{
 		{nil, TxnFields, "Txn: missing"},
-		{deep, TxnDepth, "Txn" + strings.Repeat(".Then[0].Txn", TxnDepthMax) + ": nested deeper than 16 (no setting raises this limit)"},
+		{deep, TxnDepth, "Txn" + strings.Repeat(".Then[0].Txn", TxnDepthMax) +
+			": nested deeper than 16 (no setting raises this limit)"},
 		{wide, TxnCount, "Txn.Else[63].Txn: more than 64 transactions in one (no setting raises this limit)"},
 		{&Txn{Compares: []Compare{{}}}, TxnFields, "Txn.Compares[0].Key: empty"},
 		{&Txn{Compares: []Compare{{Key: []byte("k"), Target: 5}}}, TxnFields, "Txn.Compares[0].Target: unknown target"},
-		{&Txn{Compares: []Compare{{Key: []byte("k"), Relation: 4}}}, TxnFields, "Txn.Compares[0].Relation: unknown relation"},
-		{&Txn{Compares: []Compare{{Key: []byte("k"), Value: []byte("v")}}}, TxnFields, "Txn.Compares[0].Value: set on a compare of numbers"},
-		{&Txn{Compares: []Compare{{Key: []byte("k"), Target: CompareValue, Number: 1}}}, TxnFields, "Txn.Compares[0].Number: set on a compare of values"},
+		{&Txn{Compares: []Compare{{Key: []byte("k"), Relation: 4}}}, TxnFields,
+			"Txn.Compares[0].Relation: unknown relation"},
+		{&Txn{Compares: []Compare{{Key: []byte("k"), Value: []byte("v")}}}, TxnFields,
+			"Txn.Compares[0].Value: set on a compare of numbers"},
+		{&Txn{Compares: []Compare{{Key: []byte("k"), Target: CompareValue, Number: 1}}}, TxnFields,
+			"Txn.Compares[0].Number: set on a compare of values"},
 		{&Txn{Then: []Op{{}}}, TxnFields, "Txn.Then[0].Kind: unknown kind of operation"},
 		{&Txn{Then: []Op{opRange("a", ""), opPut("")}}, TxnFields, "Txn.Then[1].Key: empty"},
 		{&Txn{Then: []Op{opPut("abcde")}}, TxnFields, "Txn.Then[0].Key: longer than 4 bytes (kv.key-bytes-max)"},
 		{&Txn{Then: []Op{{Kind: OpRange}}}, TxnFields, "Txn.Then[0].Range: missing"},
 		{&Txn{Then: []Op{{Kind: OpTxn}}}, TxnFields, "Txn.Then[0].Txn: missing"},
-		{&Txn{Then: []Op{{Kind: OpPut, Key: []byte("k"), End: []byte("l")}}}, TxnFields, "Txn.Then[0].End: set on an operation other than a delete"},
+		{&Txn{Then: []Op{{Kind: OpPut, Key: []byte("k"), End: []byte("l")}}}, TxnFields,
+			"Txn.Then[0].End: set on an operation other than a delete"},
 		{&Txn{Else: []Op{opTxn(nil, []Op{opRange("", "")})}}, TxnFields, "Txn.Else[0].Txn.Else[0].Key: empty"},
-		{&Txn{Then: []Op{opPut("a"), opPut("a")}}, TxnKeyWrittenTwice, `Txn: key "a" is written by two operations that take effect together`},
+		{&Txn{Then: []Op{opPut("a"), opPut("a")}}, TxnKeyWrittenTwice,
+			`Txn: key "a" is written by two operations that take effect together`},
 	} {
 		err := c.txn.Validate(&o, 1<<10)
 		var refused *TxnError
@@ -73,23 +82,25 @@ func TestAKeyIsWrittenOnce(t *testing.T) {
 		ops []Op
 		ok  bool
 	}{
-		"different keys":                       {[]Op{a, b}, true},
-		"overlapping deletes":                  {[]Op{opDelete("a", "c"), opDelete("b", "d"), opDelete("a", "")}, true},
-		"a put and a delete":                   {[]Op{a, opDelete("a", "")}, false},
-		"a delete and a put":                   {[]Op{opDelete("a", ""), a}, false},
-		"a put at the end of a delete":         {[]Op{opDelete("a", "b"), b}, true},
-		"a put in a deleted range":             {[]Op{b, opDelete("a", "c")}, false},
-		"a put after a short delete":           {[]Op{opDelete("a", "c"), opDelete("aa", ""), b}, false},
-		"a put in the range to the end":        {[]Op{b, opDelete("a", "\x00")}, false},
-		"a put before the range to the end":    {[]Op{a, opDelete("b", "\x00")}, true},
-		"a put in an empty range":              {[]Op{b, opDelete("c", "a"), opDelete("b", "b")}, true},
-		"both branches of a nested one":        {[]Op{opTxn([]Op{a}, []Op{a})}, true},
-		"put in one branch, deleted in other":  {[]Op{opTxn([]Op{a}, []Op{opDelete("a", "b")})}, true},
-		"a nested put and one outside":         {[]Op{opTxn(nil, []Op{a}), a}, false},
-		"two nested puts":                      {[]Op{opTxn([]Op{a}, []Op{a}), opTxn([]Op{a}, nil)}, false},
-		"a nested put, then a nested delete":   {[]Op{opTxn([]Op{a}, nil), opTxn([]Op{opDelete("a", "")}, nil)}, false},
-		"twice within one branch of a nested":  {[]Op{opTxn([]Op{a, a}, nil)}, false},
-		"a delete of one operation hides none": {[]Op{opTxn([]Op{opDelete("a", "z")}, []Op{opPut("c")}), opDelete("b", "d")}, false},
+		"different keys":                      {[]Op{a, b}, true},
+		"overlapping deletes":                 {[]Op{opDelete("a", "c"), opDelete("b", "d"), opDelete("a", "")}, true},
+		"a put and a delete":                  {[]Op{a, opDelete("a", "")}, false},
+		"a delete and a put":                  {[]Op{opDelete("a", ""), a}, false},
+		"a put at the end of a delete":        {[]Op{opDelete("a", "b"), b}, true},
+		"a put in a deleted range":            {[]Op{b, opDelete("a", "c")}, false},
+		"a put after a short delete":          {[]Op{opDelete("a", "c"), opDelete("aa", ""), b}, false},
+		"a put in the range to the end":       {[]Op{b, opDelete("a", "\x00")}, false},
+		"a put before the range to the end":   {[]Op{a, opDelete("b", "\x00")}, true},
+		"a put in an empty range":             {[]Op{b, opDelete("c", "a"), opDelete("b", "b")}, true},
+		"both branches of a nested one":       {[]Op{opTxn([]Op{a}, []Op{a})}, true},
+		"put in one branch, deleted in other": {[]Op{opTxn([]Op{a}, []Op{opDelete("a", "b")})}, true},
+		"a nested put and one outside":        {[]Op{opTxn(nil, []Op{a}), a}, false},
+		"two nested puts":                     {[]Op{opTxn([]Op{a}, []Op{a}), opTxn([]Op{a}, nil)}, false},
+		"a nested put, then a nested delete":  {[]Op{opTxn([]Op{a}, nil), opTxn([]Op{opDelete("a", "")}, nil)}, false},
+		"twice within one branch of a nested": {[]Op{opTxn([]Op{a, a}, nil)}, false},
+		"a delete of one operation hides none": {[]Op{
+			opTxn([]Op{opDelete("a", "z")}, []Op{opPut("c")}), opDelete("b", "d"),
+		}, false},
 	} {
 		for _, txn := range []*Txn{{Then: c.ops}, {Else: c.ops}} {
 			err := txn.Validate(&Options{}, 1<<10)
@@ -111,7 +122,8 @@ func TestWrittenOnceIsTheRule(t *testing.T) {
 			case kind < 2:
 				list[i] = opPut(key.Draw(t, "key"))
 			case kind < 3 || depth == 0:
-				list[i] = opDelete(key.Draw(t, "key"), rapid.SampledFrom(append([]string{"", "\x00"}, keys...)).Draw(t, "end"))
+				list[i] = opDelete(key.Draw(t, "key"),
+					rapid.SampledFrom(append([]string{"", "\x00"}, keys...)).Draw(t, "end"))
 			default:
 				list[i] = opTxn(ops(t, depth-1), ops(t, depth-1))
 			}

@@ -117,12 +117,15 @@ func BenchmarkCrowd(b *testing.B) {
 		shape generate.Shape
 	}{
 		{"values=distinct", contendedHistory(0.05)},
-		{"values=repeated", generate.Shape{Operations: 100, Clients: 20, Gets: 1, Puts: 1, Values: 5, Unknown: 0.05, Lost: 0.5}},
+		{"values=repeated", generate.Shape{
+			Operations: 100, Clients: 20, Gets: 1, Puts: 1, Values: 5, Unknown: 0.05, Lost: 0.5,
+		}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			h := generate.History(1, c.shape)
 			for b.Loop() {
-				if r := linearizability.Check(context.Background(), h, linearizability.Options{Workers: 1}); r.Verdict != verdict.Linearizable {
+				if r := linearizability.Check(context.Background(), h,
+					linearizability.Options{Workers: 1}); r.Verdict != verdict.Linearizable {
 					b.Fatal(firstReason(r))
 				}
 			}
@@ -182,7 +185,8 @@ func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs stri
 		}
 		runtime.GC()
 		start := cpuTime()
-		result := linearizability.Check(context.Background(), h, linearizability.Options{Workers: 1, Steps: -1, Time: 10 * comparisonLimit})
+		result := linearizability.Check(context.Background(), h,
+			linearizability.Options{Workers: 1, Steps: -1, Time: 10 * comparisonLimit})
 		a = append(a, cpuTime()-start)
 		if result.Verdict == verdict.Undecided {
 			a[len(a)-1] = comparisonLimit

@@ -110,7 +110,10 @@ type checker struct {
 }
 
 func newChecker(ctx context.Context, h *history.History, o Options) *checker {
-	c := &checker{ctx: ctx, h: h, o: o, locks: slices.ContainsFunc(h.Operations, func(o history.Operation) bool { return o.Kind.Locks() })}
+	c := &checker{
+		ctx: ctx, h: h, o: o, locks: slices.ContainsFunc(h.Operations,
+			func(o history.Operation) bool { return o.Kind.Locks() }),
+	}
 	c.contract, c.multiKey = h.Origin.Revisions == history.Contract && !c.locks, isMultiKey(h) && !c.locks
 	if o.Steps == 0 {
 		c.o.Steps = stepsDefault

@@ -82,7 +82,8 @@ func smallShape(r *rand.Rand) generate.Shape {
 		Gets: 1, Puts: r.Float64(), Deletes: pick(0.5), Appends: pick(0.1), Creates: pick(0.5), Updates: pick(0.5),
 		CompareValues: pick(1), CompareRevisions: pick(1), CompareDeletes: pick(0.3), Stale: pick(0.1),
 		Unknown: pick(0.5), Lost: r.Float64(), Late: pick(1), Refused: pick(0.2), Blind: pick(0.5), Existed: pick(1),
-		Revisions: history.Revisions(r.IntN(3)), Distinct: r.IntN(3) > 0, Values: 1 + r.IntN(4), Grain: int64(1 + 300*r.IntN(2)),
+		Revisions: history.Revisions(r.IntN(3)), Distinct: r.IntN(3) > 0, Values: 1 + r.IntN(4),
+		Grain: int64(1 + 300*r.IntN(2)),
 	}
 }
 
@@ -181,7 +182,8 @@ func TestSoundHistoriesPass(t *testing.T) {
 		shape := smallShape(r)
 		shape.Keys = 1 + r.IntN(3)
 		h := generate.History(r.Uint64(), shape)
-		result := linearizability.Check(context.Background(), h, linearizability.Options{Workers: 1, Certificates: true})
+		result := linearizability.Check(context.Background(), h,
+			linearizability.Options{Workers: 1, Certificates: true})
 		count[result.Verdict]++
 		if result.Verdict == verdict.Violation {
 			t.Fatalf("seed %d, history %d: %+v\n%s", seed, n, result, describe(h))
@@ -200,7 +202,8 @@ func TestHundredOperationsOfTwentyClientsAreDecided(t *testing.T) {
 	for _, unknown := range []float64{0, 0.2} {
 		for seed := range uint64(50) {
 			h := generate.History(seed, contendedHistory(unknown))
-			result := linearizability.Check(context.Background(), h, linearizability.Options{Tiers: []verdict.Tier{verdict.Zones}})
+			result := linearizability.Check(context.Background(), h,
+				linearizability.Options{Tiers: []verdict.Tier{verdict.Zones}})
 			require.Equal(t, verdict.Linearizable, result.Verdict, "seed %d: %+v", seed, result.Keys)
 			require.Equal(t, verdict.Zones, result.Keys[0].Tier)
 			result = linearizability.Check(context.Background(), generate.Mutate(seed, h), linearizability.Options{})
@@ -273,9 +276,11 @@ func TestSpentBudgetIsUndecidedWithAdvice(t *testing.T) {
 		o      linearizability.Options
 		reason string
 	}{
-		{"steps", linearizability.Options{Steps: 5}, "took its 5 steps: raise --budget, record revisions, or write each value only once (witness: results carry no revisions; zones: "},
+		{"steps", linearizability.Options{Steps: 5}, "took its 5 steps: raise --budget, record revisions, " +
+			"or write each value only once (witness: results carry no revisions; zones: "},
 		{"time", linearizability.Options{Steps: -1, Time: time.Nanosecond}, "raise --budget"},
-		{"tiers", linearizability.Options{Tiers: []verdict.Tier{verdict.Witness}}, "none of the tiers that may decide could: witness: results carry no revisions"},
+		{"tiers", linearizability.Options{Tiers: []verdict.Tier{verdict.Witness}},
+			"none of the tiers that may decide could: witness: results carry no revisions"},
 	} {
 		// A search reads the clock only periodically.
 		h := h
@@ -303,18 +308,21 @@ func TestCancelledCheckIsUndecided(t *testing.T) {
 	ctx, cancel = context.WithCancel(context.Background())
 	defer cancel()
 	keys := 0
-	result = linearizability.Check(ctx, mixedHistory(1, history.NoRevisions), linearizability.Options{Workers: 1, Progress: func(done, total int) {
-		if keys = total; done == 3 {
-			cancel()
-		}
-	}})
+	result = linearizability.Check(ctx, mixedHistory(1, history.NoRevisions),
+		linearizability.Options{Workers: 1, Progress: func(done, total int) {
+			if keys = total; done == 3 {
+				cancel()
+			}
+		}})
 	for i, key := range result.Keys {
 		require.Equal(t, i >= 3, strings.Contains(key.Reason, "cancelled"), "key %d of %d: %+v", i, keys, key)
 	}
 }
 
 func TestNothingToCheckIsNoPass(t *testing.T) {
-	refused := history.Operation{Kind: history.Put, Key: "k", Value: history.Of("a"), Outcome: history.Refused, Return: 1}
+	refused := history.Operation{
+		Kind: history.Put, Key: "k", Value: history.Of("a"), Outcome: history.Refused, Return: 1,
+	}
 	for _, h := range []*history.History{{}, {Operations: []history.Operation{refused}}} {
 		result := linearizability.Check(context.Background(), h, linearizability.Options{})
 		require.Equal(t, verdict.Undecided, result.Verdict)
@@ -351,16 +359,28 @@ func TestStaleReadsWithoutContract(t *testing.T) {
 		ops      []history.Operation
 		sentence string // empty: possible
 	}{
-		{"overwritten", []history.Operation{operation(1, history.Put, "a", 0, 10), operation(1, history.Put, "b", 20, 30), stale(operation(2, history.Get, "a", 40, 50))}, ""},
-		{"initial", []history.Operation{operation(1, history.Put, "a", 0, 10), stale(operation(2, history.Get, "", 40, 50))}, ""},
-		{"from nowhere", []history.Operation{operation(1, history.Put, "a", 0, 10), stale(operation(2, history.Get, "z", 40, 50))},
+		{"overwritten", []history.Operation{
+			operation(1, history.Put, "a", 0, 10), operation(1, history.Put, "b", 20, 30),
+			stale(operation(2, history.Get, "a", 40, 50)),
+		}, ""},
+		{"initial", []history.Operation{
+			operation(1, history.Put, "a", 0, 10), stale(operation(2, history.Get, "", 40, 50)),
+		}, ""},
+		{"from nowhere", []history.Operation{
+			operation(1, history.Put, "a", 0, 10), stale(operation(2, history.Get, "z", 40, 50)),
+		},
 			"stale get by client 2 returned z, which no client tried to write"},
-		{"from the future", []history.Operation{stale(operation(2, history.Get, "a", 0, 10)), operation(1, history.Put, "a", 20, 30)},
+		{"from the future", []history.Operation{
+			stale(operation(2, history.Get, "a", 0, 10)), operation(1, history.Put, "a", 20, 30),
+		},
 			"stale get by client 2 returned a before client 1 asked for it (put a)"},
-		{"refused", []history.Operation{refused, stale(operation(2, history.Get, "a", 20, 30)), operation(2, history.Get, "", 40, 50)},
+		{"refused", []history.Operation{
+			refused, stale(operation(2, history.Get, "a", 20, 30)), operation(2, history.Get, "", 40, 50),
+		},
 			"stale get by client 2 returned a, but the put a by client 1 that it came from had no effect (refused)"},
 	} {
-		result := linearizability.Check(context.Background(), &history.History{Operations: c.ops}, linearizability.Options{})
+		result := linearizability.Check(context.Background(), &history.History{Operations: c.ops},
+			linearizability.Options{})
 		if c.sentence == "" {
 			require.Equal(t, verdict.Linearizable, result.Verdict, c.name)
 			require.Equal(t, 1, sum(result.Unchecked), c.name)
@@ -385,7 +405,9 @@ func TestContractOverSeveralKeys(t *testing.T) {
 	first.Revision = 5
 	second := operation(2, history.Put, "b", 20, 30)
 	second.Key, second.Revision = "other", 5
-	h := &history.History{Operations: []history.Operation{first, second}, Origin: history.Origin{Revisions: history.Contract}}
+	h := &history.History{
+		Operations: []history.Operation{first, second}, Origin: history.Origin{Revisions: history.Contract},
+	}
 	result := linearizability.Check(context.Background(), h, linearizability.Options{})
 	require.Equal(t, verdict.Violation, result.Verdict)
 	require.Len(t, result.Contradictions, 1)
@@ -401,11 +423,15 @@ func TestContractOverSeveralKeys(t *testing.T) {
 }
 
 // transaction returns a transaction that puts or reads one key of a store.
-func transaction(client int32, step history.Step, result history.StepResult, revision uint64, invoke, back int64) history.Operation {
+func transaction(
+	client int32, step history.Step, result history.StepResult, revision uint64, invoke, back int64,
+) history.Operation {
 	return history.Operation{
-		Client: client, Kind: history.Transact, Outcome: history.Done, Key: "keys", Revision: revision, Invoke: invoke, Return: back,
+		Client: client, Kind: history.Transact, Outcome: history.Done, Key: "keys", Revision: revision,
+		Invoke: invoke, Return: back,
 		Transaction: &history.Transaction{
-			Kind: history.Steps, Then: []history.Step{step}, Answered: true, Succeeded: true, Results: []history.StepResult{result},
+			Kind: history.Steps, Then: []history.Step{step}, Answered: true, Succeeded: true,
+			Results: []history.StepResult{result},
 		},
 	}
 }
@@ -424,20 +450,25 @@ func TestTransactionsMakeOnePartition(t *testing.T) {
 		by    verdict.Tier
 	}{
 		{"witness", []history.Operation{put, read("1", 2)}, nil, verdict.Linearizable, verdict.Witness},
-		{"search", []history.Operation{put, read("1", 2)}, []verdict.Tier{verdict.Search}, verdict.Linearizable, verdict.Search},
+		{"search", []history.Operation{put, read("1", 2)}, []verdict.Tier{verdict.Search}, verdict.Linearizable,
+			verdict.Search},
 		{"another value", []history.Operation{put, read("2", 2)}, nil, verdict.Violation, verdict.Search},
 		{"another revision", []history.Operation{put, read("1", 3)}, nil, verdict.Violation, verdict.Search},
-		{"mixed with plain operations", []history.Operation{put, operation(1, history.Put, "a", 40, 50)}, nil, verdict.Undecided, verdict.NoTier},
-		{"no tier", []history.Operation{put, read("2", 2)}, []verdict.Tier{verdict.Zones}, verdict.Undecided, verdict.NoTier},
+		{"mixed with plain operations", []history.Operation{put, operation(1, history.Put, "a", 40, 50)}, nil,
+			verdict.Undecided, verdict.NoTier},
+		{"no tier", []history.Operation{put, read("2", 2)}, []verdict.Tier{verdict.Zones}, verdict.Undecided,
+			verdict.NoTier},
 	} {
 		h := &history.History{Operations: c.ops, Origin: history.Origin{Revisions: history.Hints}}
-		result := linearizability.Check(context.Background(), h, linearizability.Options{Tiers: c.tiers, Certificates: true})
+		result := linearizability.Check(context.Background(), h,
+			linearizability.Options{Tiers: c.tiers, Certificates: true})
 		require.Equal(t, c.want, result.Verdict, "%s: %+v", c.name, result)
 		require.Len(t, result.Keys, 1)
 		require.Equal(t, c.want == verdict.Violation, result.Keys[0].Contradiction != nil, c.name)
 		require.Equal(t, c.by, result.Keys[0].Tier, c.name)
 		if c.want == verdict.Violation {
-			require.Contains(t, result.Keys[0].Contradiction.Sentence, "no order explains that get a by client 2", c.name)
+			require.Contains(t, result.Keys[0].Contradiction.Sentence,
+				"no order explains that get a by client 2", c.name)
 			require.Equal(t, []int32{0, 1}, result.Keys[0].Contradiction.Operations)
 		}
 	}

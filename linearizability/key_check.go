@@ -76,7 +76,9 @@ func (c *checker) checkPartition(part history.Partition) verdict.KeyResult {
 
 // hasTransactions reports whether a partition contains a Transact operation.
 func (c *checker) hasTransactions(part history.Partition) bool {
-	return slices.ContainsFunc(part.Operations, func(i int32) bool { return c.h.Operations[i].Kind == history.Transact })
+	return slices.ContainsFunc(part.Operations, func(i int32) bool {
+		return c.h.Operations[i].Kind == history.Transact
+	})
 }
 
 // runTiers tries the enabled tiers, the cheapest first, until one decides.
@@ -162,7 +164,8 @@ func (k *keyCheck) undecidedReason(found search.Result, zones bool) string {
 	case search.DeadlinePassed:
 		reason = fmt.Sprintf("the time was up after %d steps of the search", found.Steps)
 	case search.MemorySpent:
-		reason = fmt.Sprintf("the search of %d operations took its memory after %d steps", k.result.Operations, found.Steps)
+		reason = fmt.Sprintf("the search of %d operations took its memory after %d steps",
+			k.result.Operations, found.Steps)
 	}
 	advice := k.advice(found.End, zones)
 	if len(k.tierFailures) > 0 {

@@ -20,11 +20,13 @@ func TestAdviceListsOnlyWhatHelps(t *testing.T) {
 		zones     bool
 		want      string
 	}{
-		{search.StepsSpent, history.NoRevisions, nil, true, "raise --budget, record revisions, or write each value only once"},
+		{search.StepsSpent, history.NoRevisions, nil, true,
+			"raise --budget, record revisions, or write each value only once"},
 		{search.DeadlinePassed, history.Contract, nil, true, "raise --budget or write each value only once"},
 		{search.StepsSpent, history.Contract, nil, false, "raise --budget"},
 		{search.StepsSpent, history.Contract, slow, false, "raise --budget or allow all --tiers"},
-		{search.MemorySpent, history.NoRevisions, nil, true, "record revisions, write each value only once, or record a shorter run"},
+		{search.MemorySpent, history.NoRevisions, nil, true,
+			"record revisions, write each value only once, or record a shorter run"},
 		{search.MemorySpent, history.Contract, nil, false, "record a shorter run"},
 	} {
 		h := &history.History{Origin: history.Origin{Revisions: c.revisions}}

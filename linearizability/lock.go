@@ -16,7 +16,8 @@ func (k *keyCheck) checkLock(part history.Partition) {
 	for _, i := range part.Operations {
 		o := &k.h.Operations[i]
 		if !o.Kind.Locks() {
-			k.result.Reason = fmt.Sprintf("%s is no operation on a lock, and the history has some: check locks on their own", o.Call())
+			k.result.Reason = fmt.Sprintf(
+				"%s is no operation on a lock, and the history has some: check locks on their own", o.Call())
 			return
 		}
 		if o.Constrains() {
@@ -134,14 +135,17 @@ func (k *keyCheck) describeLockConflict(x int32, order []int32) *verdict.Contrad
 	case o.Kind == history.Release:
 		why.Kind, why.Sentence = verdict.WrongRelease, fmt.Sprintf("%s released %s, which it did not hold", who, name)
 		if other = holder; other >= 0 {
-			why.Sentence += fmt.Sprintf(": %s did. (If anyone may release it, check with --model mutex)", k.clientName(other))
+			why.Sentence += fmt.Sprintf(": %s did. (If anyone may release it, check with --model mutex)",
+				k.clientName(other))
 		}
 	case o.Revision != 0 && highest >= 0 && k.p.Ops[highest].Revision >= o.Revision:
 		other = highest
-		why.Kind, why.Sentence = verdict.FenceBackwards, fmt.Sprintf("%s acquired %s with fence %d, after %s got %d", who, name, o.Revision, k.clientName(other), k.p.Ops[other].Revision)
+		why.Kind, why.Sentence = verdict.FenceBackwards, fmt.Sprintf("%s acquired %s with fence %d, after %s got %d",
+			who, name, o.Revision, k.clientName(other), k.p.Ops[other].Revision)
 	case holder >= 0:
 		other = holder
-		why.Kind, why.Sentence = verdict.TwoHolders, fmt.Sprintf("%s acquired %s while %s held it", who, name, k.clientName(other))
+		why.Kind, why.Sentence = verdict.TwoHolders,
+			fmt.Sprintf("%s acquired %s while %s held it", who, name, k.clientName(other))
 	default:
 		why.Sentence = fmt.Sprintf("no order explains that %s acquired %s", who, name)
 	}

@@ -74,8 +74,14 @@ func randomLockHistory(r *rand.Rand, operations int) []history.Operation {
 		took := free + 1 + r.Int64N(20)
 		gave := took + 1 + r.Int64N(20)
 		free, fence = gave, fence+1+r.Uint64N(3)
-		acquire := history.Operation{Client: client, Kind: history.Acquire, Key: "lock", Value: owner, Outcome: history.Done, Revision: fence, Invoke: took - r.Int64N(60), Return: took + r.Int64N(60)}
-		release := history.Operation{Client: client, Kind: history.Release, Key: "lock", Value: owner, Outcome: history.Done, Invoke: gave - r.Int64N(60), Return: gave + r.Int64N(60)}
+		acquire := history.Operation{
+			Client: client, Kind: history.Acquire, Key: "lock", Value: owner, Outcome: history.Done, Revision: fence,
+			Invoke: took - r.Int64N(60), Return: took + r.Int64N(60),
+		}
+		release := history.Operation{
+			Client: client, Kind: history.Release, Key: "lock", Value: owner, Outcome: history.Done,
+			Invoke: gave - r.Int64N(60), Return: gave + r.Int64N(60),
+		}
 		all = append(all, acquire, release)
 	}
 	for i := range all {

@@ -52,7 +52,8 @@ func firstMissedWrite(ops []model.Op) (missedWrite, bool) {
 // evaluated.
 func reportsRevision(o *model.Op) bool {
 	t := o.Transaction
-	return o.Outcome != history.Unknown && t.Answered && t.Failure == history.NoFailure && t.Kind == history.Steps && o.Revision != 0
+	return o.Outcome != history.Unknown && t.Answered && t.Failure == history.NoFailure && t.Kind == history.Steps &&
+		o.Revision != 0
 }
 
 // add records that ops[i] has returned.
@@ -100,7 +101,8 @@ func (n *newestRevisions) missedBy(ops []model.Op, i int32) (missedWrite, bool) 
 func writtenKeys(o *model.Op) []string {
 	var keys []string
 	for i, s := range o.Transaction.Ran() {
-		if s.Kind == history.Put || s.Kind == history.Delete && i < len(o.Transaction.Results) && o.Transaction.Results[i].Deleted > 0 {
+		if s.Kind == history.Put || s.Kind == history.Delete && i < len(o.Transaction.Results) &&
+			o.Transaction.Results[i].Deleted > 0 {
 			keys = append(keys, s.Key)
 		}
 	}
@@ -121,17 +123,21 @@ func readPairs(o *model.Op) []history.Pair {
 // explainMissedWrite describes m as a contradiction.
 func (k *keyCheck) explainMissedWrite(m missedWrite) verdict.Contradiction {
 	o, w := &k.p.Ops[m.result], &k.p.Ops[m.missed]
-	why := verdict.Contradiction{Kind: verdict.RevisionBackwards, Operations: []int32{k.p.Index[m.result], k.p.Index[m.missed]}}
+	why := verdict.Contradiction{
+		Kind: verdict.RevisionBackwards, Operations: []int32{k.p.Index[m.result], k.p.Index[m.missed]},
+	}
 	slices.Sort(why.Operations)
 	asked, by := k.h.ClientName(o.Client), k.h.ClientName(w.Client)
 	if len(writtenKeys(w)) == 0 {
-		why.Sentence = fmt.Sprintf("%s, but %s by %s had shown revision %d before %s asked", k.describeResult(o), w.Call(), by, w.Revision, asked)
+		why.Sentence = fmt.Sprintf("%s, but %s by %s had shown revision %d before %s asked",
+			k.describeResult(o), w.Call(), by, w.Revision, asked)
 		return why
 	}
 	if len(writtenKeys(o)) == 0 {
 		why.Kind = verdict.StaleRead
 	}
-	why.Sentence = fmt.Sprintf("%s, which misses %s by %s (revision %d), done before %s asked", k.describeResult(o), w.Call(), by, w.Revision, asked)
+	why.Sentence = fmt.Sprintf("%s, which misses %s by %s (revision %d), done before %s asked",
+		k.describeResult(o), w.Call(), by, w.Revision, asked)
 	return why
 }
 

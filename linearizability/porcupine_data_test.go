@@ -20,7 +20,9 @@ import (
 
 // jepsenLinearizable lists the logs from etcd_000 to etcd_102 that porcupine's tests accept. They
 // reject all others except etcd_095, in which etcd did not start.
-var jepsenLinearizable = []int{2, 5, 7, 18, 25, 31, 38, 45, 48, 49, 51, 53, 56, 67, 75, 76, 80, 87, 92, 98, 100, 101, 102}
+var jepsenLinearizable = []int{
+	2, 5, 7, 18, 25, 31, 38, 45, 48, 49, 51, 53, 56, 67, 75, 76, 80, 87, 92, 98, 100, 101, 102,
+}
 
 // porcupineData returns the directory of the test data in porcupine's module.
 func porcupineData(t *testing.T) string {

@@ -98,7 +98,8 @@ type Span uint64
 // available only from Recorder.History.
 func NewRecorder(w io.Writer, o RecorderOptions) (*Recorder, error) {
 	if o.FlushEvery < 0 || o.BufferBytes < 0 {
-		return nil, fmt.Errorf("recorder: flush every %v, buffer of %d bytes: neither can be negative", o.FlushEvery, o.BufferBytes)
+		return nil, fmt.Errorf("recorder: flush every %v, buffer of %d bytes: neither can be negative",
+			o.FlushEvery, o.BufferBytes)
 	}
 	if o.FlushEvery == 0 {
 		o.FlushEvery = recorderFlushEvery

@@ -41,7 +41,9 @@ func BenchmarkRecorder(b *testing.B) {
 			for client := range callers {
 				running.Go(func() {
 					for left.Add(-1) >= 0 {
-						c := r.Invoke(history.Operation{Client: int32(client), Kind: history.Put, Key: "key-17", Value: history.Of("value-12345")})
+						c := r.Invoke(history.Operation{
+							Client: int32(client), Kind: history.Put, Key: "key-17", Value: history.Of("value-12345"),
+						})
 						_ = r.Return(c, history.Operation{Outcome: history.Done, Revision: 12345})
 					}
 				})

@@ -52,7 +52,9 @@ func (c *cell) work(r *Recorder, client int32, more func(i int) bool) {
 		_ = r.Return(put, history.Operation{Outcome: history.Done, Revision: c.put(value)})
 		get := r.Invoke(history.Operation{Client: client, Kind: history.Get, Key: "k"})
 		seen, revision := c.get()
-		_ = r.Return(get, history.Operation{Outcome: history.Done, Observed: seen, Revision: revision, KeyRevision: revision})
+		_ = r.Return(get, history.Operation{
+			Outcome: history.Done, Observed: seen, Revision: revision, KeyRevision: revision,
+		})
 	}
 }
 
@@ -211,7 +213,10 @@ func TestRecordingWithoutAFile(t *testing.T) {
 	r, err := NewRecorder(nil, RecorderOptions{})
 	require.NoError(t, err)
 	r.Leader("n1")
-	call := r.Invoke(history.Operation{Client: 3, Kind: history.Put, Key: "a", Value: history.Of("x"), Condition: history.Condition{Kind: history.MustExist}})
+	call := r.Invoke(history.Operation{
+		Client: 3, Kind: history.Put, Key: "a", Value: history.Of("x"),
+		Condition: history.Condition{Kind: history.MustExist},
+	})
 	forgotten := r.Invoke(history.Operation{Client: 4, Kind: history.Get, Key: "a"})
 	require.NotEqual(t, call, forgotten)
 	require.NoError(t, r.Return(call, history.Operation{Outcome: history.ConditionFailed, HasObserved: true}))
@@ -358,7 +363,8 @@ func TestCloseFreesThoseWhoWait(t *testing.T) {
 		told := make(chan error, 1)
 		go func() {
 			for {
-				if err := r.Return(r.Invoke(history.Operation{Kind: history.Get, Key: "a"}), history.Operation{}); err != nil {
+				if err := r.Return(r.Invoke(history.Operation{Kind: history.Get, Key: "a"}),
+					history.Operation{}); err != nil {
 					told <- err
 					return
 				}
@@ -419,7 +425,8 @@ func TestAFailingDisk(t *testing.T) {
 		writes := g.writes
 		require.ErrorIs(t, r.Err(), full)
 		require.ErrorIs(t, r.Flush(), full)
-		require.ErrorIs(t, r.Return(r.Invoke(history.Operation{Kind: history.Get, Key: "a"}), history.Operation{}), full)
+		require.ErrorIs(t, r.Return(r.Invoke(history.Operation{Kind: history.Get, Key: "a"}), history.Operation{}),
+			full)
 		r.End(r.Fault("", ""))
 		r.Leader("n1")
 		r.Note("", "")
@@ -494,7 +501,9 @@ func TestBigAndSmallEventsAtOnce(t *testing.T) {
 	for client := range clients {
 		running.Go(func() {
 			for i := range rounds {
-				r.Invoke(history.Operation{Client: int32(client), Kind: history.Put, Key: "a", Value: history.Of(valueOf(client, i))})
+				r.Invoke(history.Operation{
+					Client: int32(client), Kind: history.Put, Key: "a", Value: history.Of(valueOf(client, i)),
+				})
 			}
 		})
 	}
@@ -521,10 +530,12 @@ func TestMisuseEndsTheRecording(t *testing.T) {
 		"operation 77":           func(r *Recorder, c Call) { _ = r.Return(Call{id: 77, slot: 900}, done) },
 		"operation 0":            func(r *Recorder, c Call) { _ = r.Return(Call{}, done) },
 		"a put without a value":  func(r *Recorder, c Call) { r.Invoke(history.Operation{Kind: history.Put}) },
-		"does not have":          func(r *Recorder, c Call) { _ = r.Return(c, history.Operation{Outcome: history.ConditionFailed}) },
-		"named twice":            func(r *Recorder, c Call) { r.Name(1, "a"); r.Name(1, "b") },
-		"span 1, which is over":  func(r *Recorder, c Call) { s := r.Fault("", ""); r.End(s); r.End(s) },
-		"span 9, which is over":  func(r *Recorder, c Call) { r.End(9) },
+		"does not have": func(r *Recorder, c Call) {
+			_ = r.Return(c, history.Operation{Outcome: history.ConditionFailed})
+		},
+		"named twice":           func(r *Recorder, c Call) { r.Name(1, "a"); r.Name(1, "b") },
+		"span 1, which is over": func(r *Recorder, c Call) { s := r.Fault("", ""); r.End(s); r.End(s) },
+		"span 9, which is over": func(r *Recorder, c Call) { r.End(9) },
 	} {
 		var g gate
 		r, err := NewRecorder(&g, RecorderOptions{})
@@ -603,7 +614,8 @@ func TestWhatAKilledProgramLeaves(t *testing.T) {
 		require.NoError(t, err)
 		returned := requireRun(t, h)
 		require.GreaterOrEqual(t, returned, 1000*(1+round), "what was flushed is there")
-		t.Logf("%d bytes, %d operations, %d of them returned, torn %v", len(file), len(h.Operations), returned, h.Origin.Torn)
+		t.Logf("%d bytes, %d operations, %d of them returned, torn %v",
+			len(file), len(h.Operations), returned, h.Origin.Torn)
 	}
 }
 
@@ -631,10 +643,12 @@ func recordForever(t *testing.T, name string) {
 // Multi-key operations need a header that allows them. A result is recorded together with the steps
 // of its request.
 func TestRecorderKeepsTransactions(t *testing.T) {
-	read := history.Operation{Client: 1, Kind: history.Transact, Key: history.SeveralKeys, Transaction: &history.Transaction{
-		Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", End: "b"}}}}
-	answer := history.Operation{Outcome: history.Done, Revision: 7, Transaction: &history.Transaction{Answered: true, Succeeded: true,
-		Results: []history.StepResult{{Pairs: []history.Pair{{Key: "a", Value: "x", Revision: 7}}, Count: 1}}}}
+	read := history.Operation{Client: 1, Kind: history.Transact, Key: history.SeveralKeys,
+		Transaction: &history.Transaction{
+			Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", End: "b"}}}}
+	answer := history.Operation{Outcome: history.Done, Revision: 7,
+		Transaction: &history.Transaction{Answered: true, Succeeded: true,
+			Results: []history.StepResult{{Pairs: []history.Pair{{Key: "a", Value: "x", Revision: 7}}, Count: 1}}}}
 	var file bytes.Buffer
 	r, err := NewRecorder(&file, RecorderOptions{Origin: history.Origin{Transactions: true}, Keep: true})
 	require.NoError(t, err)

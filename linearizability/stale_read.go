@@ -78,7 +78,8 @@ func (k *keyCheck) explainStaleRead(read int32, operations []int32) verdict.Cont
 		}
 		switch by := k.h.ClientName(w.Client); {
 		case w.Outcome == history.Refused || w.Outcome == history.ConditionFailed:
-			why.Sentence = fmt.Sprintf("%s, but the %s by %s that it came from had no effect (%s)", what, w.Call(), by, w.Result())
+			why.Sentence = fmt.Sprintf("%s, but the %s by %s that it came from had no effect (%s)",
+				what, w.Call(), by, w.Result())
 		default:
 			why.Sentence = fmt.Sprintf("%s before %s asked for it (%s)", what, by, w.Call())
 		}

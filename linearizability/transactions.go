@@ -29,17 +29,21 @@ func partitions(h *history.History) []history.Partition {
 // transactions or ranges. Package versions checks such histories. Transactions from etcd's
 // robustness tests do not count: model.Store checks those.
 func isMultiKey(h *history.History) bool {
-	return h.Origin.Transactions && slices.ContainsFunc(h.Operations, func(o history.Operation) bool { return o.Kind == history.Transact })
+	return h.Origin.Transactions && slices.ContainsFunc(h.Operations, func(o history.Operation) bool {
+		return o.Kind == history.Transact
+	})
 }
 
 // checkMultiKey checks a multi-key history with package versions.
 func (k *keyCheck) checkMultiKey() {
 	switch {
 	case !k.contract:
-		k.result.Reason = "operations on several keys are checked by the revisions in the results: the header must say \"revisions\":\"contract\""
+		k.result.Reason = "operations on several keys are checked by the revisions in the results: " +
+			"the header must say \"revisions\":\"contract\""
 		return
 	case k.h.Origin.Initial.Present:
-		k.result.Reason = "ranges have no meaning when every key holds something at first: the header must not have initial"
+		k.result.Reason =
+			"ranges have no meaning when every key holds something at first: the header must not have initial"
 		return
 	case !k.tierEnabled(verdict.Witness):
 		k.tierFailures = append(k.tierFailures, "operations on several keys need the tier witness")
@@ -65,7 +69,8 @@ func (k *keyCheck) checkMultiKey() {
 // it has no revision.
 func (c *checker) lacksRevision(o *history.Operation) bool {
 	return c.multiKey && o.Outcome != history.Unknown && o.Outcome != history.Refused && o.Revision == 0 &&
-		(o.Kind != history.Transact || o.Transaction.Kind == history.Steps && o.Transaction.Failure == history.NoFailure && !isHistoricalRead(o.Transaction))
+		(o.Kind != history.Transact || o.Transaction.Kind == history.Steps &&
+			o.Transaction.Failure == history.NoFailure && !isHistoricalRead(o.Transaction))
 }
 
 // isHistoricalRead reports whether a transaction is a single read of a past revision. Such a read
@@ -134,7 +139,8 @@ func (k *keyCheck) explainLongestOrder(partials [][]int32) verdict.Contradiction
 		}
 	}
 	if stuck < 0 {
-		panic(fmt.Sprintf("no order of %d operations, but each has a place in one of %d", len(placed), len(partials[0])))
+		panic(fmt.Sprintf("no order of %d operations, but each has a place in one of %d",
+			len(placed), len(partials[0])))
 	}
 	o := &k.p.Ops[stuck]
 	why := verdict.Contradiction{Kind: verdict.Unorderable, Operations: []int32{k.p.Index[stuck]}}

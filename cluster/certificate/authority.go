@@ -28,8 +28,8 @@ type Issued struct{ Certificate, Key []byte }
 // NewAuthority creates a CA that is valid for the given duration. It also returns the CA's
 // certificate and key, which OpenAuthority can read from files.
 func NewAuthority(name string, validity time.Duration) (*Authority, Issued, error) {
-	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true, MaxPathLenZero: true,
-		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign}
+	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
+		MaxPathLenZero: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign}
 	issued, err := sign(template, nil, validity)
 	if err != nil {
 		return nil, Issued{}, err
@@ -62,7 +62,9 @@ func (a *Authority) Node(cluster string, node uint64, hosts []string, validity t
 
 // Client issues a client certificate with name as its common name.
 func (a *Authority) Client(name string, validity time.Duration) (Issued, error) {
-	return sign(&x509.Certificate{Subject: pkix.Name{CommonName: name}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}, a, validity)
+	return sign(&x509.Certificate{
+		Subject: pkix.Name{CommonName: name}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
+	}, a, validity)
 }
 
 // sign generates a key and issues a certificate for it. If issuer is nil, the certificate is

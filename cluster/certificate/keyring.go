@@ -83,7 +83,9 @@ func (k *Keyring) Load() error {
 	if err != nil {
 		return &FileError{s.Certificate, err}
 	}
-	n := &loadedKeys{certificate: certificate, authorities: authorities, begins: certificate.Leaf.NotBefore, expires: expires}
+	n := &loadedKeys{
+		certificate: certificate, authorities: authorities, begins: certificate.Leaf.NotBefore, expires: expires,
+	}
 	n.peers = s.serverConfig(n, tls.RequireAndVerifyClientCert)
 	n.clients = s.serverConfig(n, s.Clients)
 	k.current.Store(n)
@@ -134,7 +136,9 @@ func readFile(file string) ([]byte, error) {
 
 // validateCertificate verifies the node's own certificate as a peer would, so that a bad one fails
 // here instead of being refused by every peer. It returns when the certificate's chain expires.
-func (s *Settings) validateCertificate(c tls.Certificate, authorities *x509.CertPool, now time.Time) (until time.Time, err error) {
+func (s *Settings) validateCertificate(
+	c tls.Certificate, authorities *x509.CertPool, now time.Time,
+) (until time.Time, err error) {
 	until, misnamed := c.Leaf.NotAfter, checkNodeName(c.Leaf, s.Cluster, s.Node)
 	for _, use := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
 		ends, err := verifyChain(c.Leaf, intermediates(c), authorities, use, now)
@@ -142,7 +146,8 @@ func (s *Settings) validateCertificate(c tls.Certificate, authorities *x509.Cert
 			until = earlier(until, ends)
 			continue
 		}
-		refused := fmt.Errorf("%w; peers would refuse it (a node needs a certificate for servers and clients that an authority in %s signed)", err, s.Authorities)
+		refused := fmt.Errorf("%w; peers would refuse it (a node needs a certificate for servers and clients that an "+
+			"authority in %s signed)", err, s.Authorities)
 		for _, other := range []time.Time{c.Leaf.NotBefore, c.Leaf.NotAfter} {
 			if _, err := verifyChain(c.Leaf, intermediates(c), authorities, use, other); err == nil && misnamed == nil {
 				return until, &ExpiredError{refused}
@@ -173,8 +178,12 @@ func intermediates(c tls.Certificate) []*x509.Certificate {
 
 // verifyChain verifies leaf against the authorities. It returns when the longest-lived valid chain
 // expires.
-func verifyChain(leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.CertPool, use x509.ExtKeyUsage, now time.Time) (until time.Time, err error) {
-	o := x509.VerifyOptions{Roots: authorities, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{use}, CurrentTime: now}
+func verifyChain(
+	leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.CertPool, use x509.ExtKeyUsage, now time.Time,
+) (until time.Time, err error) {
+	o := x509.VerifyOptions{
+		Roots: authorities, Intermediates: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{use}, CurrentTime: now,
+	}
 	for _, c := range rest {
 		o.Intermediates.AddCert(c)
 	}
@@ -193,8 +202,8 @@ func verifyChain(leaf *x509.Certificate, rest []*x509.Certificate, authorities *
 
 // serverConfig returns a TLS server configuration that uses the keys k.
 func (s *Settings) serverConfig(k *loadedKeys, clients tls.ClientAuthType) *tls.Config {
-	return &tls.Config{MinVersion: s.VersionMin, Certificates: []tls.Certificate{k.certificate}, ClientCAs: k.authorities, ClientAuth: clients,
-		SessionTicketsDisabled: true}
+	return &tls.Config{MinVersion: s.VersionMin, Certificates: []tls.Certificate{k.certificate},
+		ClientCAs: k.authorities, ClientAuth: clients, SessionTicketsDisabled: true}
 }
 
 // ForPeers returns the TLS configuration of the listener for peers. Each peer must present a
@@ -228,7 +237,8 @@ func (k *Keyring) ToNode(node uint64) *tls.Config {
 		InsecureSkipVerify: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
 			presented := s.PeerCertificates
-			if _, err := verifyChain(presented[0], presented[1:], k.current.Load().authorities, x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
+			if _, err := verifyChain(presented[0], presented[1:], k.current.Load().authorities,
+				x509.ExtKeyUsageServerAuth, time.Now()); err != nil {
 				return err
 			}
 			return k.Speaks(presented[0], node)

@@ -87,7 +87,8 @@ func TestPeersMustShowACertificate(t *testing.T) {
 	}{
 		{"none", nil, "didn't provide a certificate"},
 		{"expired", []tls.Certificate{p.Pair(p.Node(cluster, 1, nil, -time.Minute))}, "expired"},
-		{"another authority's", []tls.Certificate{other.Pair(other.Node(cluster, 1, nil, time.Hour))}, "unknown authority"},
+		{"another authority's", []tls.Certificate{other.Pair(other.Node(cluster, 1, nil, time.Hour))},
+			"unknown authority"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			address, outcomes := echo(t, k.ForPeers())
@@ -139,15 +140,29 @@ func TestFilesThatCanNotBeUsed(t *testing.T) {
 		file   string
 		text   string
 	}{
-		"no file":           {func(s *certificate.Settings) { s.Certificate = p.File("absent") }, p.File("absent"), "no such file"},
-		"no authority":      {func(s *certificate.Settings) { s.Authorities = p.File("text") }, p.File("text"), "no certificate in PEM form"},
-		"no key":            {func(s *certificate.Settings) { s.Key = p.File("text") }, p.File("text"), "no key in PEM form"},
-		"another key":       {func(s *certificate.Settings) { s.Key = p.File("ca-key.pem") }, p.File("node.pem"), "private key does not match"},
-		"another node":      {func(s *certificate.Settings) { s.Node = 2 }, p.File("node.pem"), "not lockstep:c/node/2"},
-		"another authority": {func(s *certificate.Settings) { s.Authorities = other.File("ca.pem") }, p.File("node.pem"), "peers would refuse it"},
-		"expired": {func(s *certificate.Settings) { s.Certificate, s.Key = p.File("expired.pem"), p.File("expired-key.pem") }, p.File("expired.pem"),
+		"no file": {func(s *certificate.Settings) {
+			s.Certificate = p.File("absent")
+		}, p.File("absent"), "no such file"},
+		"no authority": {func(s *certificate.Settings) {
+			s.Authorities = p.File("text")
+		}, p.File("text"), "no certificate in PEM form"},
+		"no key": {func(s *certificate.Settings) { s.Key = p.File("text") }, p.File("text"),
+			"no key in PEM form"},
+		"another key": {func(s *certificate.Settings) {
+			s.Key = p.File("ca-key.pem")
+		}, p.File("node.pem"), "private key does not match"},
+		"another node": {func(s *certificate.Settings) { s.Node = 2 }, p.File("node.pem"),
+			"not lockstep:c/node/2"},
+		"another authority": {func(s *certificate.Settings) {
+			s.Authorities = other.File("ca.pem")
+		}, p.File("node.pem"), "peers would refuse it"},
+		"expired": {func(s *certificate.Settings) {
+			s.Certificate, s.Key = p.File("expired.pem"), p.File("expired-key.pem")
+		}, p.File("expired.pem"),
 			"expired"},
-		"for clients only": {func(s *certificate.Settings) { s.Certificate, s.Key = p.File("client.pem"), p.File("client-key.pem") }, p.File("client.pem"),
+		"for clients only": {func(s *certificate.Settings) {
+			s.Certificate, s.Key = p.File("client.pem"), p.File("client-key.pem")
+		}, p.File("client.pem"),
 			"incompatible key usage"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -36,7 +36,9 @@ func checkNodeName(c *x509.Certificate, cluster string, node uint64) error {
 	case slices.Contains(names, want):
 		return nil
 	case len(names) == 0:
-		return fmt.Errorf("the certificate of %q names no node, and %s is needed among its URI names", c.Subject.CommonName, want)
+		return fmt.Errorf("the certificate of %q names no node, and %s is needed among its URI names",
+			c.Subject.CommonName, want)
 	}
-	return fmt.Errorf("the certificate of %q identifies %s, not %s", c.Subject.CommonName, strings.Join(names, ", "), want)
+	return fmt.Errorf("the certificate of %q identifies %s, not %s",
+		c.Subject.CommonName, strings.Join(names, ", "), want)
 }

@@ -93,7 +93,8 @@ const (
 // closedInHandshake is the error message for a connection that the node closed at once. A node that
 // expects TLS does that to a plain-text client, and a node that requires a client certificate often
 // does it, too.
-const closedInHandshake = "the node closed the connection during the handshake: it may require TLS or a client certificate, or this is not its gRPC port"
+const closedInHandshake = "the node closed the connection during the handshake: " +
+	"it may require TLS or a client certificate, or this is not its gRPC port"
 
 // ErrorMessage returns the message of a gRPC error. For a failed connection it returns only the
 // cause, without the prefixes that gRPC adds.

@@ -64,7 +64,10 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	number, ok := c.nodeNumber(address)
 	c.mu.Unlock()
 	if !ok {
-		return &RefusedError{Operation: "backup", Reason: policy.ReasonInvalid, Node: address, Message: "the node given is not an address, or too many are known"}
+		return &RefusedError{
+			Operation: "backup", Reason: policy.ReasonInvalid, Node: address,
+			Message: "the node given is not an address, or too many are known",
+		}
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream when the writer fails
@@ -85,7 +88,9 @@ func (d *download) run(ctx context.Context, address string, q *kvpb.BackupReques
 	if status.Code(err) == codes.DataLoss {
 		a.Reason = policy.ReasonDamaged
 	}
-	return &RefusedError{Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err()}
+	return &RefusedError{
+		Operation: "backup", Reason: a.Reason, Node: address, Message: refusal.message, Cause: ctx.Err(),
+	}
 }
 
 func (d *download) write(r *kvpb.BackupResponse) error {

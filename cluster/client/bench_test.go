@@ -33,21 +33,22 @@ func (echoCodec) Unmarshal(data mem.BufferSlice, v any) error {
 func echoServer(b *testing.B) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(b, err)
-	server := grpc.NewServer(grpc.ForceServerCodecV2(echoCodec{}), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
-		var in []byte
-		for {
-			if err := stream.RecvMsg(&in); err != nil {
-				return nil
+	server := grpc.NewServer(grpc.ForceServerCodecV2(echoCodec{}),
+		grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
+			var in []byte
+			for {
+				if err := stream.RecvMsg(&in); err != nil {
+					return nil
+				}
+				out, err := echo(in)
+				if err != nil {
+					return err
+				}
+				if err := stream.SendMsg(&out); err != nil {
+					return err
+				}
 			}
-			out, err := echo(in)
-			if err != nil {
-				return err
-			}
-			if err := stream.SendMsg(&out); err != nil {
-				return err
-			}
-		}
-	}))
+		}))
 	go func() { _ = server.Serve(listener) }()
 	b.Cleanup(server.Stop)
 	return listener.Addr().String()
@@ -75,10 +76,11 @@ func BenchmarkCall(b *testing.B) {
 	address := echoServer(b)
 	for _, goroutines := range []int{1, 16, 256} {
 		b.Run(fmt.Sprintf("op=put/goroutines=%d", goroutines), func(b *testing.B) {
-			benchmarkCall(b, Config{Addresses: []string{address}}, goroutines, func(c *Client, key, value []byte) error {
-				_, err := c.Put(context.Background(), key, value)
-				return err
-			})
+			benchmarkCall(b, Config{Addresses: []string{address}}, goroutines,
+				func(c *Client, key, value []byte) error {
+					_, err := c.Put(context.Background(), key, value)
+					return err
+				})
 		})
 		b.Run(fmt.Sprintf("op=get/goroutines=%d", goroutines), func(b *testing.B) {
 			benchmarkCall(b, Config{Addresses: []string{address}}, goroutines, func(c *Client, key, _ []byte) error {
@@ -127,7 +129,10 @@ func benchmarkCall(b *testing.B, config Config, goroutines int, call func(c *Cli
 
 // BenchmarkSubmit is the client's own part of an operation alone: decide, encode, take the result.
 func BenchmarkSubmit(b *testing.B) {
-	o := operation{kind: operationPut, key: make([]byte, 32), value: make([]byte, 256), session: 1 << 20, sequence: 1 << 20, acknowledged: 1 << 20}
+	o := operation{
+		kind: operationPut, key: make([]byte, 32), value: make([]byte, 256), session: 1 << 20, sequence: 1 << 20,
+		acknowledged: 1 << 20,
+	}
 	var buffer []byte
 	var results []result
 	encoded, err := echo(o.appendTo(nil, 1))

@@ -175,8 +175,8 @@ func (c *Client) Put(ctx context.Context, key, value []byte, options ...WriteOpt
 		return PutResult{}, err
 	}
 	r := &req.result
-	return PutResult{Existed: r.found, Revision: r.revision, CreateRevision: r.createRevision, ModRevision: r.modRevision,
-		Version: r.version, Lease: r.lease}, nil
+	return PutResult{Existed: r.found, Revision: r.revision, CreateRevision: r.createRevision,
+		ModRevision: r.modRevision, Version: r.version, Lease: r.lease}, nil
 }
 
 // Delete removes a key. Deleting an absent key is not an error: DeleteResult.Existed is false.
@@ -226,8 +226,8 @@ func (c *Client) write(ctx context.Context, name string, req *call, options []Wr
 		return err
 	}
 	if r := &req.result; r.conditionFailed {
-		return &ConditionError{Operation: name, Exists: r.modRevision != 0, Revision: r.revision, ModRevision: r.modRevision,
-			CreateRevision: r.createRevision, Version: r.version}
+		return &ConditionError{Operation: name, Exists: r.modRevision != 0, Revision: r.revision,
+			ModRevision: r.modRevision, CreateRevision: r.createRevision, Version: r.version}
 	}
 	return nil
 }
@@ -280,8 +280,10 @@ func (c *call) failure(name string, d *policy.Decision) error {
 		message = "the node given is not an address, or too many are known"
 	}
 	if d.Outcome == policy.Unknown {
-		return &UnknownError{Operation: name, Reason: d.Reason, Node: c.node, Message: message, Attempts: int(d.Attempt), Cause: cause}
+		return &UnknownError{
+			Operation: name, Reason: d.Reason, Node: c.node, Message: message, Attempts: int(d.Attempt), Cause: cause,
+		}
 	}
-	return &RefusedError{Operation: name, Reason: d.Reason, Node: node, Message: message, Attempts: int(d.Attempt), Cause: cause,
-		OldestRevision: c.result.oldestRevision}
+	return &RefusedError{Operation: name, Reason: d.Reason, Node: node, Message: message,
+		Attempts: int(d.Attempt), Cause: cause, OldestRevision: c.result.oldestRevision}
 }

@@ -402,7 +402,9 @@ func TestPinnedToANode(t *testing.T) {
 
 func TestNobodyThere(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		c, err := New(Config{Addresses: []string{closed.Address(t)}, Unary: configured(mode).Unary, DisableSessions: true})
+		c, err := New(Config{
+			Addresses: []string{closed.Address(t)}, Unary: configured(mode).Unary, DisableSessions: true,
+		})
 		require.NoError(t, err)
 		defer func() { require.NoError(t, c.Close()) }()
 		e := refusal(t, func(limit time.Duration) error { // nothing was sent, so nothing is unknown
@@ -668,7 +670,8 @@ func TestClose(t *testing.T) {
 		for _, n := range f.nodes {
 			n.kill()
 		}
-		require.Eventually(t, func() bool { return countClientGoroutines() <= before }, patience, time.Millisecond, "goroutines are left")
+		require.Eventually(t, func() bool { return countClientGoroutines() <= before }, patience, time.Millisecond,
+			"goroutines are left")
 	})
 }
 
@@ -715,12 +718,17 @@ func TestConfigIsChecked(t *testing.T) {
 }
 
 func TestErrorTexts(t *testing.T) {
-	refused := &RefusedError{Operation: "put", Reason: policy.ReasonNoLeader, Node: "n:1", Message: "m", Attempts: 3, Cause: context.DeadlineExceeded}
-	require.EqualError(t, refused, "lockstep: put refused, nothing was changed: no leader (m) [3 attempts, last at n:1, until the deadline]"+
-		"; check that a majority of the nodes runs, then try again")
+	refused := &RefusedError{
+		Operation: "put", Reason: policy.ReasonNoLeader, Node: "n:1", Message: "m", Attempts: 3,
+		Cause: context.DeadlineExceeded,
+	}
+	require.EqualError(t, refused,
+		"lockstep: put refused, nothing was changed: no leader (m) [3 attempts, last at n:1, until the deadline]"+
+			"; check that a majority of the nodes runs, then try again")
 	unknown := &UnknownError{Operation: "put", Reason: policy.ReasonNoAnswer, Attempts: 1, Cause: context.Canceled}
-	require.EqualError(t, unknown, "lockstep: put has an unknown outcome: no answer [until the context ended: context canceled]"+
-		": it may have taken effect; read the key before you write it again")
+	require.EqualError(t, unknown,
+		"lockstep: put has an unknown outcome: no answer [until the context ended: context canceled]"+
+			": it may have taken effect; read the key before you write it again")
 	for r := range Reason(255) {
 		require.NotEmpty(t, refusedAdvice(r))
 	}

@@ -12,36 +12,43 @@ import (
 // Status returns what a node knows about itself and its peers. It asks the node given by the option
 // Node, or else the first node that responds.
 func (c *Client) Status(ctx context.Context, options ...Option) (*kvpb.StatusResponse, error) {
-	return callUnary(ctx, c, "status", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.StatusResponse, error) {
-		return kvpb.NewClusterClient(n.conn).Status(ctx, &kvpb.StatusRequest{}, grpc.Peer(p))
-	})
+	return callUnary(ctx, c, "status", policy.Read, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.StatusResponse, error) {
+			return kvpb.NewClusterClient(n.conn).Status(ctx, &kvpb.StatusRequest{}, grpc.Peer(p))
+		})
 }
 
 // Members returns the members and the leader, as known to the node that responds.
 func (c *Client) Members(ctx context.Context, options ...Option) (*kvpb.MembersResponse, error) {
-	return callUnary(ctx, c, "members", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.MembersResponse, error) {
-		return kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{}, grpc.Peer(p))
-	})
+	return callUnary(ctx, c, "members", policy.Read, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.MembersResponse, error) {
+			return kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{}, grpc.Peer(p))
+		})
 }
 
 // TransferLeader hands leadership to the node with the given id, or to the best candidate if the id
 // is 0. It returns when another node leads. The request is not repeated if its response is lost;
 // the outcome is then unknown.
-func (c *Client) TransferLeader(ctx context.Context, to uint64, options ...Option) (*kvpb.TransferLeaderResponse, error) {
+func (c *Client) TransferLeader(ctx context.Context, to uint64,
+	options ...Option) (*kvpb.TransferLeaderResponse, error) {
 	request := &kvpb.TransferLeaderRequest{Node: to}
-	return callUnary(ctx, c, "leader transfer", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.TransferLeaderResponse, error) {
-		return kvpb.NewClusterClient(n.conn).TransferLeader(ctx, request, grpc.Peer(p))
-	})
+	return callUnary(ctx, c, "leader transfer", policy.Write, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.TransferLeaderResponse, error) {
+			return kvpb.NewClusterClient(n.conn).TransferLeader(ctx, request, grpc.Peer(p))
+		})
 }
 
 // ChangeMember adds a learner, promotes a learner to a voter, or removes a member. The request is
 // not repeated if its response is lost. The outcome is then unknown; call Members to find out
 // whether the change took effect.
-func (c *Client) ChangeMember(ctx context.Context, change kvpb.MemberChange, member *kvpb.Member, options ...Option) (*kvpb.ChangeMemberResponse, error) {
+func (c *Client) ChangeMember(
+	ctx context.Context, change kvpb.MemberChange, member *kvpb.Member, options ...Option,
+) (*kvpb.ChangeMemberResponse, error) {
 	request := &kvpb.ChangeMemberRequest{Change: change, Member: member}
-	return callUnary(ctx, c, "member change", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
-		return kvpb.NewClusterClient(n.conn).ChangeMember(ctx, request, grpc.Peer(p))
-	})
+	return callUnary(ctx, c, "member change", policy.Write, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
+			return kvpb.NewClusterClient(n.conn).ChangeMember(ctx, request, grpc.Peer(p))
+		})
 }
 
 // callUnary executes a unary call that needs no session, with the usual retries. A write is not

@@ -103,7 +103,8 @@ func (c *Config) applyDefaults() {
 
 func (c *Config) validate() error {
 	if len(c.Addresses) == 0 {
-		return errors.New("client: Config.Addresses is empty: give the gRPC address of at least one node, such as 127.0.0.1:9081")
+		return errors.New(
+			"client: Config.Addresses is empty: give the gRPC address of at least one node, such as 127.0.0.1:9081")
 	}
 	addresses, secured, err := ReadAddresses(c.Addresses, c.TLS)
 	if err != nil {
@@ -118,7 +119,8 @@ func (c *Config) validate() error {
 	case c.RequestBytesMax < 0:
 		return fmt.Errorf("client: Config.RequestBytesMax is %d, must not be negative", c.RequestBytesMax)
 	case strings.ContainsFunc(c.Token, func(r rune) bool { return r < ' ' || r > '~' }):
-		return errors.New("client: Config.Token has characters that no header can hold, such as a line break: remove them")
+		return errors.New(
+			"client: Config.Token has characters that no header can hold, such as a line break: remove them")
 	}
 	return nil
 }
@@ -138,7 +140,8 @@ func ReadAddresses(typed []string, secured *tls.Config) ([]string, *tls.Config, 
 			security = says
 		}
 		if says != endpoint.Unsaid && (says != security || says == endpoint.PlainText && secured != nil) {
-			return nil, nil, fmt.Errorf("%q, whose scheme contradicts the other addresses or the settings of TLS: write them all like host:port", text)
+			return nil, nil,
+				fmt.Errorf("%q, whose scheme contradicts the other addresses or the settings of TLS: write them all like host:port", text)
 		}
 		addresses = append(addresses, address)
 	}

@@ -42,7 +42,8 @@ func (e *ConditionError) Error() string {
 	if !e.Exists {
 		return fmt.Sprintf("lockstep: %s not done: the key does not exist (store revision %d)", e.Operation, e.Revision)
 	}
-	return fmt.Sprintf("lockstep: %s not done: the key exists with mod revision %d (store revision %d); read it again and decide anew",
+	return fmt.Sprintf(
+		"lockstep: %s not done: the key exists with mod revision %d (store revision %d); read it again and decide anew",
 		e.Operation, e.ModRevision, e.Revision)
 }
 
@@ -66,7 +67,8 @@ type RefusedError struct {
 }
 
 func (e *RefusedError) Error() string {
-	return describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) + refusedAdvice(e.Reason)
+	return describe(e.Operation+" refused, nothing was changed", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) +
+		refusedAdvice(e.Reason)
 }
 
 // Is reports whether target is ErrRefused, or is ErrCompacted or ErrOtherCluster and the reason is
@@ -97,7 +99,8 @@ func (e *UnknownError) Error() string {
 	case "grant", "keep-alive", "revoke":
 		advice = "it is safe to try again"
 	}
-	return describe(e.Operation+" has an unknown outcome", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) + ": it may have taken effect; " + advice
+	return describe(e.Operation+" has an unknown outcome", e.Reason, e.Node, e.Message, e.Attempts, e.Cause) +
+		": it may have taken effect; " + advice
 }
 
 // Is reports whether target is ErrUnknown.

@@ -106,6 +106,8 @@ func (s *fakeLeases) List(_ context.Context, q *kvpb.ListLeasesRequest) (*kvpb.L
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	ids := f.machine.LeaseIDs(q.After, 3)
-	r := &kvpb.ListLeasesResponse{Count: uint64(f.machine.LeaseCount()), Leases: ids[:min(2, len(ids))], More: len(ids) > 2}
+	r := &kvpb.ListLeasesResponse{
+		Count: uint64(f.machine.LeaseCount()), Leases: ids[:min(2, len(ids))], More: len(ids) > 2,
+	}
 	return r, nil
 }

@@ -293,7 +293,9 @@ func (n *fakeNode) unary(ctx context.Context, o *kvpb.Operation) (*kvpb.Operatio
 	case r.Code == 0:
 		return r, nil
 	}
-	details := []protoadapt.MessageV1{&errdetails.ErrorInfo{Domain: "lockstep", Reason: r.Reason.String()[len("REASON_"):]}}
+	details := []protoadapt.MessageV1{
+		&errdetails.ErrorInfo{Domain: "lockstep", Reason: r.Reason.String()[len("REASON_"):]},
+	}
 	if r.Leader != nil {
 		details = append(details, protoadapt.MessageV1Of(r.Leader))
 	}
@@ -306,8 +308,8 @@ func (n *fakeNode) unary(ctx context.Context, o *kvpb.Operation) (*kvpb.Operatio
 
 func (n *fakeNode) Get(ctx context.Context, q *kvpb.GetRequest) (*kvpb.GetResponse, error) {
 	r, err := n.unary(ctx, &kvpb.Operation{Kind: operationGet, Key: q.Key, Consistency: q.Consistency})
-	return &kvpb.GetResponse{Revision: r.GetRevision(), Found: r.GetFound(), Value: r.GetValue(), ModRevision: r.GetModRevision(),
-		CreateRevision: r.GetCreateRevision(), Version: r.GetVersion()}, err
+	return &kvpb.GetResponse{Revision: r.GetRevision(), Found: r.GetFound(), Value: r.GetValue(),
+		ModRevision: r.GetModRevision(), CreateRevision: r.GetCreateRevision(), Version: r.GetVersion()}, err
 }
 
 func (n *fakeNode) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutResponse, error) {
@@ -320,8 +322,8 @@ func (n *fakeNode) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutRespon
 func (n *fakeNode) Delete(ctx context.Context, q *kvpb.DeleteRequest) (*kvpb.DeleteResponse, error) {
 	r, err := n.unary(ctx, &kvpb.Operation{Kind: operationDelete, Key: q.Key, Condition: q.Condition,
 		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged})
-	return &kvpb.DeleteResponse{Revision: r.GetRevision(), ConditionFailed: r.GetConditionFailed(), Existed: r.GetFound(),
-		ModRevision: r.GetModRevision()}, err
+	return &kvpb.DeleteResponse{Revision: r.GetRevision(), ConditionFailed: r.GetConditionFailed(),
+		Existed: r.GetFound(), ModRevision: r.GetModRevision()}, err
 }
 
 // Txn applies a transaction of puts. An operation of no kind stands for it in faults.
@@ -336,12 +338,18 @@ func (n *fakeNode) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 	if what == dropBefore {
 		return nil, status.Error(codes.Unavailable, "injected: the connection breaks")
 	}
-	c := kv.Command{Kind: kv.Transaction, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged, Txn: &kv.Txn{}}
+	c := kv.Command{
+		Kind: kv.Transaction, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged, Txn: &kv.Txn{},
+	}
 	if key := metadata.ValueFromIncomingContext(ctx, "lockstep-request-key"); len(key) > 0 {
 		c.RequestKey = []byte(key[0])
 	}
 	for _, one := range q.Transaction.Compares {
-		c.Txn.Compares = append(c.Txn.Compares, kv.Compare{Key: one.Key, Target: kv.CompareTarget(one.Target), Relation: kv.Relation(one.Relation), Number: one.Number, Value: one.Value})
+		c.Txn.Compares = append(c.Txn.Compares,
+			kv.Compare{
+				Key: one.Key, Target: kv.CompareTarget(one.Target), Relation: kv.Relation(one.Relation),
+				Number: one.Number, Value: one.Value,
+			})
 	}
 	reads := false // which this server never returns
 	for _, one := range q.Transaction.Success {
@@ -358,7 +366,9 @@ func (n *fakeNode) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnRespon
 	if r.Status != kv.OK {
 		return nil, status.Error(codes.Internal, fmt.Sprint("status ", r.Status))
 	}
-	return &kvpb.TxnResponse{Succeeded: r.Branch&1 != 0, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: reads}, nil
+	return &kvpb.TxnResponse{
+		Succeeded: r.Branch&1 != 0, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: reads,
+	}, nil
 }
 
 // applyCommand applies a command. Under mu.
@@ -432,11 +442,12 @@ func (n *fakeNode) page(q *kvpb.RangeRequest, limit uint64) (*kvpb.RangeResponse
 			return nil, status.Error(codes.Unavailable, "injected: the connection breaks")
 		}
 	}
-	found, err := f.machine.Range(&kv.Range{Key: q.Key, End: q.RangeEnd, Revision: q.Revision, Limit: int(limit), Reverse: q.Reverse,
-		KeysOnly: q.KeysOnly, CountOnly: q.CountOnly})
+	found, err := f.machine.Range(&kv.Range{Key: q.Key, End: q.RangeEnd, Revision: q.Revision, Limit: int(limit),
+		Reverse: q.Reverse, KeysOnly: q.KeysOnly, CountOnly: q.CountOnly})
 	var compacted *kv.CompactedError
 	if errors.As(err, &compacted) {
-		st, err := status.New(codes.OutOfRange, "injected").WithDetails(&errdetails.ErrorInfo{Domain: "lockstep", Reason: "COMPACTED",
+		st, err := status.New(codes.OutOfRange,
+			"injected").WithDetails(&errdetails.ErrorInfo{Domain: "lockstep", Reason: "COMPACTED",
 			Metadata: map[string]string{"oldest_revision": fmt.Sprint(compacted.Oldest)}})
 		if err != nil {
 			return nil, err
@@ -448,7 +459,10 @@ func (n *fakeNode) page(q *kvpb.RangeRequest, limit uint64) (*kvpb.RangeResponse
 	}
 	r := &kvpb.RangeResponse{Revision: found.Revision, Count: found.Count, More: found.More}
 	for _, one := range found.Items {
-		r.Items = append(r.Items, &kvpb.KeyValue{Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision, Version: one.Version, Lease: one.Lease})
+		r.Items = append(r.Items, &kvpb.KeyValue{
+			Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision,
+			Version: one.Version, Lease: one.Lease,
+		})
 	}
 	return r, nil
 }
@@ -479,7 +493,8 @@ func (n *fakeNode) Status(context.Context, *kvpb.StatusRequest) (*kvpb.StatusRes
 	return &kvpb.StatusResponse{Node: uint64(n.number + 1)}, nil
 }
 
-func (n *fakeNode) TransferLeader(ctx context.Context, q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
+func (n *fakeNode) TransferLeader(ctx context.Context,
+	q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
 	if q.Node == 0 || int(q.Node) > len(n.cluster.nodes) {
 		_, err := n.refuse(kvpb.Reason_REASON_MEMBERSHIP)
 		return nil, err

@@ -45,7 +45,8 @@ func (f *fakeCluster) upgradeLocked() {
 }
 
 func refusedAs(code codes.Code, reason string, metadata map[string]string) error {
-	st, err := status.New(code, "injected").WithDetails(&errdetails.ErrorInfo{Domain: "lockstep", Reason: reason, Metadata: metadata})
+	st, err := status.New(code, "injected").
+		WithDetails(&errdetails.ErrorInfo{Domain: "lockstep", Reason: reason, Metadata: metadata})
 	if err != nil {
 		return err
 	}
@@ -70,7 +71,8 @@ func (n *fakeNode) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 		var compacted *kv.CompactedError
 		switch {
 		case errors.As(err, &compacted):
-			return refusedAs(codes.OutOfRange, "COMPACTED", map[string]string{"oldest_revision": fmt.Sprint(compacted.Oldest)})
+			return refusedAs(codes.OutOfRange, "COMPACTED",
+				map[string]string{"oldest_revision": fmt.Sprint(compacted.Oldest)})
 		case denied:
 			return refusedAs(codes.PermissionDenied, "PERMISSION_DENIED", nil)
 		case breaks > 0 && sent > breaks:
@@ -85,7 +87,8 @@ func (n *fakeNode) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 				f.mu.Lock()
 				for len(r.Changes) < 2 && reader.Next() {
 					after, r.More = reader.Revision(), !reader.Last()
-					if key := reader.Key(); bytes.Equal(key, q.Key) || len(q.RangeEnd) > 0 && bytes.Compare(key, q.Key) >= 0 && (q.RangeEnd[0] == 0 || bytes.Compare(key, q.RangeEnd) < 0) {
+					if key := reader.Key(); bytes.Equal(key, q.Key) || len(q.RangeEnd) > 0 &&
+						bytes.Compare(key, q.Key) >= 0 && (q.RangeEnd[0] == 0 || bytes.Compare(key, q.RangeEnd) < 0) {
 						r.Changes = append(r.Changes, changeOf(reader.Change(), q.Previous))
 					}
 				}
@@ -119,7 +122,10 @@ func (n *fakeNode) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 
 func changeOf(c *kv.Change, previous bool) *kvpb.Change {
 	of := func(one *kv.KeyValue) *kvpb.KeyValue {
-		return &kvpb.KeyValue{Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision, Version: one.Version, Lease: one.Lease}
+		return &kvpb.KeyValue{
+			Key: one.Key, Value: one.Value, CreateRevision: one.CreateRevision, ModRevision: one.ModRevision,
+			Version: one.Version, Lease: one.Lease,
+		}
 	}
 	out := &kvpb.Change{Item: of(&c.KeyValue), Deleted: c.Deleted}
 	if previous && c.Previous != nil {

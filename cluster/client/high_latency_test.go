@@ -88,7 +88,9 @@ func TestNodesFarAwayAreReached(t *testing.T) {
 		f := newFakeClusterWith(t, 1, credentials.NewTLS(folder.Keyring("c", 1).ForClients()))
 		issued, err := folder.Client("alice", time.Hour)
 		folder.Write("alice", issued, err)
-		secured, err := TLSFiles{CA: folder.File("ca.pem"), Certificate: folder.File("alice.pem"), Key: folder.File("alice-key.pem")}.Config()
+		secured, err := TLSFiles{
+			CA: folder.File("ca.pem"), Certificate: folder.File("alice.pem"), Key: folder.File("alice-key.pem"),
+		}.Config()
 		require.NoError(t, err)
 		c := connect(t, f, mode, func(c *Config) {
 			c.Addresses, c.TLS = []string{startHighLatencyProxy(t, f.nodes[0].address, 300*time.Millisecond)}, secured
@@ -130,7 +132,9 @@ func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 		host, port, err := net.SplitHostPort(f.nodes[0].address)
 		require.NoError(t, err)
 		dns, began := &names{ips: []string{host}}, time.Now()
-		c := connect(t, f, mode, func(c *Config) { c.Addresses, c.lookup = []string{"node.example:" + port}, dns.lookup })
+		c := connect(t, f, mode, func(c *Config) {
+			c.Addresses, c.lookup = []string{"node.example:" + port}, dns.lookup
+		})
 		_, err = c.Put(within(t, patience), []byte("k"), nil)
 		require.NoError(t, err)
 		// the second one within the time that a single lookup would be kept
@@ -153,7 +157,9 @@ func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 
 func TestANameWithoutAnAddressIsReported(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		c := connect(t, newFakeCluster(t, 1), mode, func(c *Config) { c.Addresses, c.lookup = []string{"node.example"}, (&names{}).lookup })
+		c := connect(t, newFakeCluster(t, 1), mode, func(c *Config) {
+			c.Addresses, c.lookup = []string{"node.example"}, (&names{}).lookup
+		})
 		e := refusal(t, func(limit time.Duration) error {
 			_, err := c.Get(within(t, limit), []byte("k"))
 			return err

@@ -47,13 +47,18 @@ var ErrLeaseLost = errors.New("lockstep: the lease is lost")
 // client grants another lease, and the first one expires unused.
 func (c *Client) Grant(ctx context.Context, ttl time.Duration, options ...Option) (*Lease, error) {
 	if ttl < time.Millisecond {
-		return nil, &RefusedError{Operation: "grant", Reason: policy.ReasonInvalid, Message: fmt.Sprintf("the TTL is %v, and a millisecond is the least", ttl)}
+		return nil, &RefusedError{
+			Operation: "grant", Reason: policy.ReasonInvalid,
+			Message: fmt.Sprintf("the TTL is %v, and a millisecond is the least", ttl),
+		}
 	}
 	var sent int64
-	r, err := callIdempotent(ctx, c, "grant", options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GrantLeaseResponse, error) {
-		sent = c.keeper.now() // ends as the send time of the successful attempt
-		return kvpb.NewLeaseClient(n.conn).Grant(ctx, &kvpb.GrantLeaseRequest{TtlMillis: uint64(ttl.Milliseconds())}, grpc.Peer(p))
-	})
+	r, err := callIdempotent(ctx, c, "grant", options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GrantLeaseResponse, error) {
+			sent = c.keeper.now() // ends as the send time of the successful attempt
+			return kvpb.NewLeaseClient(n.conn).Grant(ctx,
+				&kvpb.GrantLeaseRequest{TtlMillis: uint64(ttl.Milliseconds())}, grpc.Peer(p))
+		})
 	if err != nil {
 		return nil, err
 	}
@@ -114,14 +119,15 @@ func (c *Client) Revoke(ctx context.Context, lease uint64, options ...Option) er
 // revoke revokes a lease, with retries. A lease that is not found counts as revoked if it is known
 // to have existed, or if an earlier attempt may have revoked it.
 func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options []Option) error {
-	_, err := callIdempotent(ctx, c, "revoke", options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.RevokeLeaseResponse, error) {
-		r, err := kvpb.NewLeaseClient(n.conn).Revoke(ctx, &kvpb.RevokeLeaseRequest{Lease: lease}, grpc.Peer(p))
-		if err != nil && existed && answerOfError(err, true, &result{}).Reason == policy.ReasonLeaseNotFound {
-			return r, nil
-		}
-		existed = true // if this response is lost, the next attempt finds no lease
-		return r, err
-	})
+	_, err := callIdempotent(ctx, c, "revoke", options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.RevokeLeaseResponse, error) {
+			r, err := kvpb.NewLeaseClient(n.conn).Revoke(ctx, &kvpb.RevokeLeaseRequest{Lease: lease}, grpc.Peer(p))
+			if err != nil && existed && answerOfError(err, true, &result{}).Reason == policy.ReasonLeaseNotFound {
+				return r, nil
+			}
+			existed = true // if this response is lost, the next attempt finds no lease
+			return r, err
+		})
 	return err
 }
 
@@ -164,23 +170,26 @@ const leaseKeysShown = 1000
 // LeaseState reads the remaining time and the keys of a lease. If the lease does not exist, the
 // error is a RefusedError.
 func (c *Client) LeaseState(ctx context.Context, lease uint64, options ...Option) (LeaseState, error) {
-	r, err := callUnary(ctx, c, "lease", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GetLeaseResponse, error) {
-		return kvpb.NewLeaseClient(n.conn).Get(ctx, &kvpb.GetLeaseRequest{Lease: lease, KeysLimit: leaseKeysShown}, grpc.Peer(p))
-	})
+	r, err := callUnary(ctx, c, "lease", policy.Read, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GetLeaseResponse, error) {
+			return kvpb.NewLeaseClient(n.conn).Get(ctx,
+				&kvpb.GetLeaseRequest{Lease: lease, KeysLimit: leaseKeysShown}, grpc.Peer(p))
+		})
 	if err != nil {
 		return LeaseState{}, err
 	}
-	return LeaseState{ID: r.Lease, TTL: time.Duration(r.TtlMillis) * time.Millisecond, Left: time.Duration(r.RemainingMillis) * time.Millisecond,
-		KeyCount: r.KeyCount, Keys: r.Keys}, nil
+	return LeaseState{ID: r.Lease, TTL: time.Duration(r.TtlMillis) * time.Millisecond,
+		Left: time.Duration(r.RemainingMillis) * time.Millisecond, KeyCount: r.KeyCount, Keys: r.Keys}, nil
 }
 
 // Leases lists the ids of all leases in ascending order. An error ends the sequence.
 func (c *Client) Leases(ctx context.Context, options ...Option) iter.Seq2[uint64, error] {
 	return func(yield func(uint64, error) bool) {
 		for after, more := uint64(0), true; more; {
-			r, err := callUnary(ctx, c, "leases", policy.Read, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ListLeasesResponse, error) {
-				return kvpb.NewLeaseClient(n.conn).List(ctx, &kvpb.ListLeasesRequest{After: after}, grpc.Peer(p))
-			})
+			r, err := callUnary(ctx, c, "leases", policy.Read, options,
+				func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ListLeasesResponse, error) {
+					return kvpb.NewLeaseClient(n.conn).List(ctx, &kvpb.ListLeasesRequest{After: after}, grpc.Peer(p))
+				})
 			if err != nil {
 				yield(0, err)
 				return

@@ -55,7 +55,8 @@ func (r *keepAliveBatch) attempt(ctx context.Context, n *node, req *call, _ *pol
 	defer sender.Wait()
 	ctx, cancel := context.WithCancel(ctx) // ends the stream
 	defer cancel()
-	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(pipelineCodec{}))
+	stream, err := n.conn.NewStream(ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName,
+		grpc.ForceCodecV2(pipelineCodec{}))
 	if err != nil {
 		req.finishAttempt(err, false)
 		return

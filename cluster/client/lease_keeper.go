@@ -86,7 +86,8 @@ func (k *leaseKeeper) schedule(l *Lease) {
 	}
 	at := l.policy.LostAt()
 	if l.keepAlive && !l.renewing {
-		due, step := max(l.policy.RenewAt()-int64(l.early), l.retryAt), int64(min(keepAliveInterval, l.ttl/retryDivisor+1))
+		due, step := max(l.policy.RenewAt()-int64(l.early), l.retryAt),
+			int64(min(keepAliveInterval, l.ttl/retryDivisor+1))
 		at = min(at, due-due%step+step)
 	}
 	k.queue.set(l, at)

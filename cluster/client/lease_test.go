@@ -55,7 +55,9 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 		require.False(t, isLost(l))
 		require.NoError(t, l.Err())
 	}
-	f.keepAlives.with(func(l *keepAlives) { require.Equal(t, rounds, l.messages, "those that fall due together go together") })
+	f.keepAlives.with(func(l *keepAlives) {
+		require.Equal(t, rounds, l.messages, "those that fall due together go together")
+	})
 
 	require.NoError(t, all[0].Revoke(ctx))
 	require.True(t, isLost(all[0]))

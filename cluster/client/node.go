@@ -62,7 +62,9 @@ func newNode(c *Client, address string) (*node, error) {
 	target, options := n.dialTarget()
 	conn, err := grpc.NewClient(target, append(options,
 		grpc.WithConnectParams(grpc.ConnectParams{
-			Backoff:           backoff.Config{BaseDelay: reconnectMin, Multiplier: 1.6, Jitter: 0.2, MaxDelay: reconnectMax},
+			Backoff: backoff.Config{
+				BaseDelay: reconnectMin, Multiplier: 1.6, Jitter: 0.2, MaxDelay: reconnectMax,
+			},
 			MinConnectTimeout: max(connectMin, c.config.ConnectTimeout),
 		}),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}),
@@ -113,7 +115,8 @@ func (n *node) awaitConnection(ctx context.Context) error {
 	for ; state == connectivity.Idle || state == connectivity.Connecting; state = n.conn.GetState() {
 		n.conn.Connect() // no effect while already connecting
 		if !n.conn.WaitForStateChange(ctx, state) {
-			return status.Errorf(codes.Unavailable, "no connection to %s within %v", n.address, n.client.config.ConnectTimeout)
+			return status.Errorf(codes.Unavailable, "no connection to %s within %v",
+				n.address, n.client.config.ConnectTimeout)
 		}
 	}
 	return nil

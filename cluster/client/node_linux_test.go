@@ -20,7 +20,9 @@ func TestAConnectionHasAUserTimeout(t *testing.T) {
 	defer l.Close()
 	client := &Client{config: Config{lookup: net.DefaultResolver.LookupHost}}
 	target, options := (&node{client: client, address: l.Addr().String()}).dialTarget()
-	conn, err := grpc.NewClient(target, append(options, grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}))...)
+	conn, err := grpc.NewClient(target,
+		append(options,
+			grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveTime, Timeout: keepaliveTimeout}))...)
 	require.NoError(t, err)
 	defer conn.Close()
 	conn.Connect()
@@ -36,7 +38,8 @@ func TestAConnectionHasAUserTimeout(t *testing.T) {
 	for _, f := range files {
 		fd, _ := strconv.Atoi(f.Name())
 		peer, _ := unix.Getpeername(fd) // not every file is a socket
-		if to, ok := peer.(*unix.SockaddrInet4); ok && fmt.Sprintf("%s:%d", net.IP(to.Addr[:]), to.Port) == l.Addr().String() {
+		if to, ok := peer.(*unix.SockaddrInet4); ok &&
+			fmt.Sprintf("%s:%d", net.IP(to.Addr[:]), to.Port) == l.Addr().String() {
 			timeout, err := unix.GetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT)
 			require.NoError(t, err)
 			millis = append(millis, timeout)

@@ -173,7 +173,8 @@ func (s *stream) open() (grpc.ClientStream, error) {
 	// it.
 	late := time.AfterFunc(s.node.client.config.ConnectTimeout, s.cancel)
 	defer late.Stop()
-	return s.node.conn.NewStream(s.ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName, grpc.ForceCodecV2(pipelineCodec{}))
+	return s.node.conn.NewStream(s.ctx, &kvpb.KV_ServiceDesc.Streams[0], kvpb.KV_Pipeline_FullMethodName,
+		grpc.ForceCodecV2(pipelineCodec{}))
 }
 
 // sendQueued sends the messages queued so far. It returns false if the stream has failed.

@@ -18,16 +18,19 @@ func TestOperationsAreProtobuf(t *testing.T) {
 		var encoded []byte
 		want := &kvpb.PipelineRequest{}
 		for id := range uint64(rapid.IntRange(0, 3).Draw(t, "operations")) {
-			o := operation{kind: kvpb.OperationKind(rapid.IntRange(0, 5).Draw(t, "kind")), condition: kvpb.Condition(rapid.IntRange(0, 3).Draw(t, "condition")),
-				consistency: kvpb.Consistency(rapid.IntRange(0, 1).Draw(t, "consistency")), conditionRevision: number.Draw(t, "revision"),
-				key: bytes.Draw(t, "key"), value: bytes.Draw(t, "value"), session: number.Draw(t, "session"), sequence: number.Draw(t, "sequence"),
+			o := operation{kind: kvpb.OperationKind(rapid.IntRange(0, 5).Draw(t, "kind")),
+				condition:         kvpb.Condition(rapid.IntRange(0, 3).Draw(t, "condition")),
+				consistency:       kvpb.Consistency(rapid.IntRange(0, 1).Draw(t, "consistency")),
+				conditionRevision: number.Draw(t, "revision"), key: bytes.Draw(t, "key"), value: bytes.Draw(t, "value"),
+				session: number.Draw(t, "session"), sequence: number.Draw(t, "sequence"),
 				acknowledged: number.Draw(t, "acknowledged"), nonce: bytes.Draw(t, "nonce")[:0]}
 			before := len(encoded)
 			encoded = o.appendTo(encoded, id)
 			require.LessOrEqual(t, len(encoded)-before, len(o.key)+len(o.value)+operationOverheadMax)
-			want.Operations = append(want.Operations, &kvpb.Operation{Id: id, Kind: o.kind, Condition: o.condition, Consistency: o.consistency,
-				ConditionRevision: o.conditionRevision, Key: o.key, Value: o.value, Session: o.session, Sequence: o.sequence,
-				Acknowledged: o.acknowledged, Nonce: o.nonce})
+			want.Operations = append(want.Operations,
+				&kvpb.Operation{Id: id, Kind: o.kind, Condition: o.condition, Consistency: o.consistency,
+					ConditionRevision: o.conditionRevision, Key: o.key, Value: o.value, Session: o.session,
+					Sequence: o.sequence, Acknowledged: o.acknowledged, Nonce: o.nonce})
 		}
 		got := &kvpb.PipelineRequest{}
 		require.NoError(t, proto.Unmarshal(encoded, got))
@@ -41,27 +44,33 @@ func TestOperationsAreProtobuf(t *testing.T) {
 
 func TestOperationSlackHolds(t *testing.T) {
 	most := ^uint64(0)
-	o := operation{kind: 5, condition: 3, consistency: 1, conditionRevision: most, session: most, sequence: most, acknowledged: most,
-		nonce: make([]byte, policy.NonceBytes), key: make([]byte, 1<<10), value: make([]byte, 1<<21)}
+	o := operation{kind: 5, condition: 3, consistency: 1, conditionRevision: most, session: most, sequence: most,
+		acknowledged: most, nonce: make([]byte, policy.NonceBytes), key: make([]byte, 1<<10),
+		value: make([]byte, 1<<21)}
 	require.LessOrEqual(t, len(o.appendTo(nil, most)), len(o.key)+len(o.value)+operationOverheadMax)
 }
 
 func TestResultsAreProtobuf(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := rapid.Uint64()
-		r := &kvpb.OperationResult{Id: number.Draw(t, "id"), Code: rapid.Uint32().Draw(t, "code"), Reason: kvpb.Reason(rapid.IntRange(0, 15).Draw(t, "reason")),
-			Message: rapid.String().Draw(t, "message"), Revision: number.Draw(t, "revision"), ConditionFailed: rapid.Bool().Draw(t, "failed"),
-			Found: rapid.Bool().Draw(t, "found"), Value: rapid.SliceOf(rapid.Byte()).Draw(t, "value"), CreateRevision: number.Draw(t, "create"),
-			ModRevision: number.Draw(t, "mod"), Version: number.Draw(t, "version"), Session: number.Draw(t, "session"), Window: number.Draw(t, "window"),
-			Leader: &kvpb.LeaderHint{Node: 3, Term: number.Draw(t, "term"), GrpcAddress: rapid.String().Draw(t, "address"), HttpAddress: "h"}}
+		r := &kvpb.OperationResult{Id: number.Draw(t, "id"), Code: rapid.Uint32().Draw(t, "code"),
+			Reason: kvpb.Reason(rapid.IntRange(0, 15).Draw(t, "reason")), Message: rapid.String().Draw(t, "message"),
+			Revision: number.Draw(t, "revision"), ConditionFailed: rapid.Bool().Draw(t, "failed"),
+			Found: rapid.Bool().Draw(t, "found"), Value: rapid.SliceOf(rapid.Byte()).Draw(t, "value"),
+			CreateRevision: number.Draw(t, "create"), ModRevision: number.Draw(t, "mod"),
+			Version: number.Draw(t, "version"), Session: number.Draw(t, "session"), Window: number.Draw(t, "window"),
+			Leader: &kvpb.LeaderHint{
+				Node: 3, Term: number.Draw(t, "term"), GrpcAddress: rapid.String().Draw(t, "address"), HttpAddress: "h",
+			}}
 		encoded, err := proto.Marshal(&kvpb.PipelineResponse{Results: []*kvpb.OperationResult{{Id: 1}, r}})
 		require.NoError(t, err)
 		got, err := decodeResults(encoded, nil)
 		require.NoError(t, err)
 		require.Len(t, got, 2)
 		require.Equal(t, result{id: 1}, got[0])
-		want := result{id: r.Id, code: r.Code, reason: r.Reason, message: r.Message, revision: r.Revision, conditionFailed: r.ConditionFailed,
-			found: r.Found, createRevision: r.CreateRevision, modRevision: r.ModRevision, version: r.Version, session: r.Session, window: r.Window,
+		want := result{id: r.Id, code: r.Code, reason: r.Reason, message: r.Message, revision: r.Revision,
+			conditionFailed: r.ConditionFailed, found: r.Found, createRevision: r.CreateRevision,
+			modRevision: r.ModRevision, version: r.Version, session: r.Session, window: r.Window,
 			leader: leaderHint{term: r.Leader.Term, address: r.Leader.GrpcAddress}}
 		require.Equal(t, len(r.Value), len(got[1].value))
 		require.Equal(t, string(r.Value), string(got[1].value))
@@ -72,7 +81,9 @@ func TestResultsAreProtobuf(t *testing.T) {
 
 // What decodes here decodes by the generated code, and to the same ids.
 func FuzzDecodeResults(f *testing.F) {
-	seed, err := proto.Marshal(&kvpb.PipelineResponse{Results: []*kvpb.OperationResult{{Id: 1, Value: []byte("v"), Leader: &kvpb.LeaderHint{Term: 2}}}})
+	seed, err := proto.Marshal(&kvpb.PipelineResponse{
+		Results: []*kvpb.OperationResult{{Id: 1, Value: []byte("v"), Leader: &kvpb.LeaderHint{Term: 2}}},
+	})
 	require.NoError(f, err)
 	f.Add(seed)
 	f.Add([]byte{})

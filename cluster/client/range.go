@@ -75,8 +75,9 @@ func pageOf(r *kvpb.RangeResponse) Page {
 
 // keyValueOf converts a key that was read at the given revision.
 func keyValueOf(item *kvpb.KeyValue, revision uint64) KeyValue {
-	return KeyValue{item.GetKey(), Item{Found: true, Value: item.GetValue(), Revision: revision, CreateRevision: item.GetCreateRevision(),
-		ModRevision: item.GetModRevision(), Version: item.GetVersion(), Lease: item.GetLease()}}
+	return KeyValue{item.GetKey(), Item{Found: true, Value: item.GetValue(), Revision: revision,
+		CreateRevision: item.GetCreateRevision(), ModRevision: item.GetModRevision(), Version: item.GetVersion(),
+		Lease: item.GetLease()}}
 }
 
 // List reads all keys that begin with prefix, in byte order and at one revision. An empty prefix

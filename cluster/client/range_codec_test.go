@@ -16,8 +16,9 @@ import (
 func pageWith(items, valueBytes int) *kvpb.RangeResponse {
 	r := &kvpb.RangeResponse{Revision: 1 << 40, Count: 77, More: true}
 	for i := range items {
-		r.Items = append(r.Items, &kvpb.KeyValue{Key: fmt.Appendf(nil, "key %d", i), Value: []byte(strings.Repeat(string(rune('a'+i%26)), valueBytes)),
-			CreateRevision: 1, ModRevision: uint64(i) << 30, Version: 3, Lease: 1 << 62})
+		r.Items = append(r.Items, &kvpb.KeyValue{Key: fmt.Appendf(nil, "key %d", i),
+			Value: []byte(strings.Repeat(string(rune('a'+i%26)), valueBytes)), CreateRevision: 1,
+			ModRevision: uint64(i) << 30, Version: 3, Lease: 1 << 62})
 	}
 	return r
 }
@@ -27,7 +28,9 @@ func pageWith(items, valueBytes int) *kvpb.RangeResponse {
 func TestPagesAreDecodedAsUsual(t *testing.T) {
 	odd := pageWith(2, 10)
 	odd.Items[0].Key, odd.Items[1].Value = []byte{}, nil
-	for _, page := range []*kvpb.RangeResponse{{}, {Revision: 3}, pageWith(1, 0), pageWith(1000, 256), pageWith(40, 3000), pageWith(3, 100_000), odd} {
+	for _, page := range []*kvpb.RangeResponse{
+		{}, {Revision: 3}, pageWith(1, 0), pageWith(1000, 256), pageWith(40, 3000), pageWith(3, 100_000), odd,
+	} {
 		b, err := protobuf.Marshal(page)
 		require.NoError(t, err)
 		got := &kvpb.RangeResponse{Revision: 9, Items: page.Items}

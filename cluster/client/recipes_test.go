@@ -90,7 +90,8 @@ func TestALockEndsWithItsHolder(t *testing.T) {
 	held := make(chan recipes.Held)
 	waited := make(chan client.KeyValue, 1)
 	go func() {
-		h, err := recipes.Lock(ctx, next, "jobs", recipes.Options{TTL: 3 * time.Hour, Waiting: func(holder client.KeyValue) { waited <- holder }})
+		h, err := recipes.Lock(ctx, next, "jobs",
+			recipes.Options{TTL: 3 * time.Hour, Waiting: func(holder client.KeyValue) { waited <- holder }})
 		assertNoError(t, err)
 		held <- h
 	}()

@@ -25,8 +25,12 @@ const requestKeyBytesMax = 128
 
 // setRequestKey makes the call use a request key instead of the session.
 func (c *call) setRequestKey(key string) error {
-	if key == "" || len(key) > requestKeyBytesMax || strings.ContainsFunc(key, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return &RefusedError{Operation: "write", Reason: policy.ReasonInvalid, Message: "a request key has 1 to 128 letters, digits and signs, without blanks"}
+	if key == "" || len(key) > requestKeyBytesMax ||
+		strings.ContainsFunc(key, func(r rune) bool { return r <= ' ' || r > '~' }) {
+		return &RefusedError{
+			Operation: "write", Reason: policy.ReasonInvalid,
+			Message: "a request key has 1 to 128 letters, digits and signs, without blanks",
+		}
 	}
 	c.op.Sessionless, c.op.Repeatable, c.requestKey = true, true, key
 	return nil

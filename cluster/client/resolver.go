@@ -33,7 +33,9 @@ type resolverBuilder struct{ host lookupHost }
 func (resolverBuilder) Scheme() string { return lookupScheme }
 
 // Build implements resolver.Builder. gRPC calls it once for each node.
-func (l resolverBuilder) Build(target resolver.Target, cc resolver.ClientConn, _ resolver.BuildOptions) (resolver.Resolver, error) {
+func (l resolverBuilder) Build(
+	target resolver.Target, cc resolver.ClientConn, _ resolver.BuildOptions,
+) (resolver.Resolver, error) {
 	host, port, err := net.SplitHostPort(target.Endpoint())
 	if err != nil {
 		return nil, err
@@ -41,7 +43,9 @@ func (l resolverBuilder) Build(target resolver.Target, cc resolver.ClientConn, _
 	if host == "" {
 		host = "localhost"
 	}
-	w := &dnsResolver{lookup: l.host, host: host, port: port, cc: cc, again: make(chan struct{}, 1), done: make(chan struct{})}
+	w := &dnsResolver{
+		lookup: l.host, host: host, port: port, cc: cc, again: make(chan struct{}, 1), done: make(chan struct{}),
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w.cancel = cancel
 	if _, err := netip.ParseAddr(host); err == nil {

@@ -24,7 +24,9 @@ func TestTLS(t *testing.T) {
 		_, err = c.Put(within(t, patience), []byte("k"), nil)
 		return err
 	}
-	good := TLSFiles{CA: folder.File("ca.pem"), Certificate: folder.File("alice.pem"), Key: folder.File("alice-key.pem")}
+	good := TLSFiles{
+		CA: folder.File("ca.pem"), Certificate: folder.File("alice.pem"), Key: folder.File("alice-key.pem"),
+	}
 	require.NoError(t, put(good))
 	named := good
 	named.ServerName = "localhost"

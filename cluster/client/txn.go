@@ -84,17 +84,20 @@ func CompareValue(key []byte, relation string, value []byte) Compare {
 // CompareModRevision holds if the key's mod revision has the relation to the given revision. A key
 // that does not exist has the mod revision 0.
 func CompareModRevision(key []byte, relation string, revision uint64) Compare {
-	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION, Number: revision}, relation)
+	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION, Number: revision},
+		relation)
 }
 
 // CompareCreateRevision is like CompareModRevision, for the revision that created the key.
 func CompareCreateRevision(key []byte, relation string, revision uint64) Compare {
-	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION, Number: revision}, relation)
+	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION, Number: revision},
+		relation)
 }
 
 // CompareVersion is like CompareModRevision, for the number of writes since the key's creation.
 func CompareVersion(key []byte, relation string, version uint64) Compare {
-	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_VERSION, Number: version}, relation)
+	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_VERSION, Number: version},
+		relation)
 }
 
 // CompareLease is like CompareModRevision, for the id of the key's lease, or 0 if it has none.
@@ -103,8 +106,9 @@ func CompareLease(key []byte, relation string, lease uint64) Compare {
 }
 
 func compare(c *kvpb.Compare, relation string) Compare {
-	known := map[string]kvpb.CompareRelation{"=": kvpb.CompareRelation_COMPARE_RELATION_EQUAL, "!=": kvpb.CompareRelation_COMPARE_RELATION_NOT_EQUAL,
-		"<": kvpb.CompareRelation_COMPARE_RELATION_LESS, ">": kvpb.CompareRelation_COMPARE_RELATION_GREATER}
+	known := map[string]kvpb.CompareRelation{"=": kvpb.CompareRelation_COMPARE_RELATION_EQUAL,
+		"!=": kvpb.CompareRelation_COMPARE_RELATION_NOT_EQUAL, "<": kvpb.CompareRelation_COMPARE_RELATION_LESS,
+		">": kvpb.CompareRelation_COMPARE_RELATION_GREATER}
 	r, ok := known[relation]
 	if !ok {
 		return Compare{c, fmt.Errorf("the relation %q is none of =, !=, < and >", relation)}
@@ -139,7 +143,9 @@ func OpDeletePrefix(prefix []byte) Op { return OpDeleteRange(prefix, nil, nil) }
 // argument sets no limit.
 func OpDeleteRange(prefix, from, to []byte) Op {
 	key, end := kvpb.Bounds(prefix, from, to)
-	return Op{&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}}}
+	return Op{
+		&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}},
+	}
 }
 
 // OpGet reads a key.
@@ -182,20 +188,25 @@ type OpResult struct {
 // takes effect at most once, however often the client has to send it.
 func (t *Txn) Commit(ctx context.Context, options ...WriteOption) (TxnResult, error) {
 	if t.err != nil {
-		return TxnResult{}, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: t.err.Error()}
+		return TxnResult{}, &RefusedError{
+			Operation: "transaction", Reason: policy.ReasonInvalid, Message: t.err.Error(),
+		}
 	}
 	r, err := t.client.Transact(ctx, t.t, options...)
 	if err != nil {
 		return TxnResult{}, err
 	}
-	out := TxnResult{Succeeded: r.Succeeded, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: r.ReadsUnavailable}
+	out := TxnResult{
+		Succeeded: r.Succeeded, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: r.ReadsUnavailable,
+	}
 	for _, op := range r.Results {
 		result := OpResult{Deleted: op.GetDelete().GetDeleted()}
 		if read := op.GetRange(); read != nil {
 			result.Page = pageOf(read)
 		}
 		if before := op.GetPut().GetPrevious(); before != nil {
-			result.Previous = &pageOf(&kvpb.RangeResponse{Revision: r.Revision, Items: []*kvpb.KeyValue{before}}).Items[0]
+			result.Previous = &pageOf(&kvpb.RangeResponse{Revision: r.Revision, Items: []*kvpb.KeyValue{before}}).
+				Items[0]
 		}
 		out.Results = append(out.Results, result)
 	}
@@ -216,9 +227,14 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 				return nil, err
 			}
 		case conditionOption:
-			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: "conditions of a transaction are its compares"}
+			return nil, &RefusedError{
+				Operation: "transaction", Reason: policy.ReasonInvalid,
+				Message: "conditions of a transaction are its compares",
+			}
 		case leaseOption:
-			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid, Message: "a lease is an option of OpPut"}
+			return nil, &RefusedError{
+				Operation: "transaction", Reason: policy.ReasonInvalid, Message: "a lease is an option of OpPut",
+			}
 		case ttlOption:
 			return nil, &RefusedError{Operation: "transaction", Reason: policy.ReasonInvalid,
 				Message: "WithTTL is an option of Put; in a transaction, give OpPut a lease"}
@@ -235,8 +251,9 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 	req.invoke = func(ctx context.Context, n *node, req *call, d *policy.Decision) {
 		var p peer.Peer
 		var err error
-		r, err = kvpb.NewKVClient(n.conn).Txn(req.withRequestKey(ctx), &kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
-			Acknowledged: d.Acknowledged}, grpc.Peer(&p))
+		r, err = kvpb.NewKVClient(n.conn).Txn(req.withRequestKey(ctx),
+			&kvpb.TxnRequest{Transaction: t, Session: d.Session, Sequence: d.Sequence,
+				Acknowledged: d.Acknowledged}, grpc.Peer(&p))
 		req.finishUnary(err, &p)
 		req.refuseOversized(err, policy.ReasonTxnTooLarge)
 	}
@@ -257,9 +274,10 @@ func isReadOnly(t *kvpb.Transaction) bool {
 // Compact makes the revisions before the given one unreadable and frees their memory. 0 means the
 // newest revision. It returns the oldest readable revision.
 func (c *Client) Compact(ctx context.Context, revision uint64, options ...Option) (oldest uint64, err error) {
-	r, err := callUnary(ctx, c, "compaction", policy.Write, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.CompactResponse, error) {
-		return kvpb.NewKVClient(n.conn).Compact(ctx, &kvpb.CompactRequest{Revision: revision}, grpc.Peer(p))
-	})
+	r, err := callUnary(ctx, c, "compaction", policy.Write, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.CompactResponse, error) {
+			return kvpb.NewKVClient(n.conn).Compact(ctx, &kvpb.CompactRequest{Revision: revision}, grpc.Peer(p))
+		})
 	return r.GetOldestRevision(), err
 }
 
@@ -274,10 +292,13 @@ func (c *Client) SetLimits(ctx context.Context, change *kvpb.Limits, options ...
 	return c.limits(ctx, policy.Write, change, options)
 }
 
-func (c *Client) limits(ctx context.Context, kind policy.Kind, change *kvpb.Limits, options []Option) (*kvpb.Limits, error) {
+func (c *Client) limits(
+	ctx context.Context, kind policy.Kind, change *kvpb.Limits, options []Option,
+) (*kvpb.Limits, error) {
 	q := &kvpb.LimitsRequest{Change: proto.CloneOf(change)} // an attempt may outlive the call
-	r, err := callUnary(ctx, c, "limits", kind, options, func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.LimitsResponse, error) {
-		return kvpb.NewKVClient(n.conn).Limits(ctx, q, grpc.Peer(p))
-	})
+	r, err := callUnary(ctx, c, "limits", kind, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.LimitsResponse, error) {
+			return kvpb.NewKVClient(n.conn).Limits(ctx, q, grpc.Peer(p))
+		})
 	return r.GetLimits(), err
 }

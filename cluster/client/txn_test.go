@@ -25,7 +25,8 @@ func TestATransactionTakesEffectOnce(t *testing.T) {
 				asked++
 				return []fault{dropBefore, dropAfter, none}[min(asked-1, 2)]
 			})
-			r, err := c.Txn().If(Absent([]byte("a"))).Then(OpPut([]byte("a"), []byte("1")), OpPut([]byte("b"), []byte("2"))).Commit(t.Context(), options...)
+			r, err := c.Txn().If(Absent([]byte("a"))).Then(OpPut([]byte("a"), []byte("1")),
+				OpPut([]byte("b"), []byte("2"))).Commit(t.Context(), options...)
 			require.NoError(t, err)
 			require.True(t, r.Succeeded, "the first attempt's outcome, although the key exists by now")
 			require.EqualValues(t, 1, r.Revision)

@@ -72,8 +72,9 @@ func (c *call) refuseOversized(err error, reason policy.Reason) {
 
 func invokeGet(ctx context.Context, n *node, o *operation, p *peer.Peer) (result, error) {
 	r, err := kvpb.NewKVClient(n.conn).Get(ctx, &kvpb.GetRequest{Key: o.key, Consistency: o.consistency}, grpc.Peer(p))
-	return result{revision: r.GetRevision(), found: r.GetFound(), value: r.GetValue(), createRevision: r.GetCreateRevision(),
-		modRevision: r.GetModRevision(), version: r.GetVersion(), lease: r.GetLease()}, err
+	return result{revision: r.GetRevision(), found: r.GetFound(), value: r.GetValue(),
+		createRevision: r.GetCreateRevision(), modRevision: r.GetModRevision(), version: r.GetVersion(),
+		lease: r.GetLease()}, err
 }
 
 func invokePut(ctx context.Context, n *node, o *operation, d *policy.Decision, p *peer.Peer) (result, error) {
@@ -92,13 +93,15 @@ func invokePut(ctx context.Context, n *node, o *operation, d *policy.Decision, p
 			Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged,
 		}, grpc.Peer(p))
 	}
-	return result{lease: r.GetLease(), revision: r.GetRevision(), conditionFailed: r.GetConditionFailed(), found: r.GetExisted(),
-		createRevision: r.GetCreateRevision(), modRevision: r.GetModRevision(), version: r.GetVersion()}, err
+	return result{lease: r.GetLease(), revision: r.GetRevision(), conditionFailed: r.GetConditionFailed(),
+		found: r.GetExisted(), createRevision: r.GetCreateRevision(), modRevision: r.GetModRevision(),
+		version: r.GetVersion()}, err
 }
 
 func invokeDelete(ctx context.Context, n *node, o *operation, d *policy.Decision, p *peer.Peer) (result, error) {
 	r, err := kvpb.NewKVClient(n.conn).Delete(ctx, &kvpb.DeleteRequest{Key: o.key, Condition: o.condition,
-		ConditionRevision: o.conditionRevision, Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged}, grpc.Peer(p))
+		ConditionRevision: o.conditionRevision, Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged},
+		grpc.Peer(p))
 	return result{revision: r.GetRevision(), conditionFailed: r.GetConditionFailed(), found: r.GetExisted(),
 		modRevision: r.GetModRevision()}, err
 }

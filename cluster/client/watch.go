@@ -110,7 +110,9 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 	w.position = policy.NewWatch(w.request.Revision)
 	var first *kvpb.WatchResponse
 	var err error = &RefusedError{Operation: "watch", Reason: policy.ReasonTooMany,
-		Message: fmt.Sprintf("a client has at most %d watches at a time: watch a range instead of many keys, or make another client", watchesMax)}
+		Message: fmt.Sprintf(
+			"a client has at most %d watches at a time: watch a range instead of many keys, or make another client",
+			watchesMax)}
 	if c.watches.Load() < watchesMax {
 		first, err = w.open(ctx)
 	}
@@ -199,7 +201,10 @@ func (w *watcher) handleStreamError(ctx context.Context, err error) error {
 	case ctx.Err() != nil:
 		return watchContextError(ctx)
 	case a.Outcome == policy.Refused && a.Reason.Next() == policy.Stop:
-		return &RefusedError{Operation: "watch", Reason: a.Reason, Node: c.nodes[w.node].address, Message: said.message, OldestRevision: said.oldestRevision}
+		return &RefusedError{
+			Operation: "watch", Reason: a.Reason, Node: c.nodes[w.node].address, Message: said.message,
+			OldestRevision: said.oldestRevision,
+		}
 	}
 	c.policy.Left(now, w.node)
 	return nil
@@ -213,7 +218,8 @@ func watchContextError(ctx context.Context) error {
 func (w *watcher) pause(ctx context.Context) error {
 	config := &w.client.config
 	select {
-	case <-time.After(time.Duration(w.position.Ended(rand.Uint64(), int64(config.BackoffMin), int64(config.BackoffMax)))):
+	case <-time.After(
+		time.Duration(w.position.Ended(rand.Uint64(), int64(config.BackoffMin), int64(config.BackoffMax)))):
 		return nil
 	case <-ctx.Done():
 		return watchContextError(ctx)

@@ -68,7 +68,8 @@ func TestAWatchContinuesWithoutLossOrRepetition(t *testing.T) {
 	for seen < transactions*puts {
 		for change, err := range changes {
 			require.NoError(t, err)
-			require.Equal(t, fmt.Sprintf("k%d=%d", seen%puts, seen/puts), fmt.Sprintf("%s=%s", change.Key, change.Value))
+			require.Equal(t, fmt.Sprintf("k%d=%d", seen%puts, seen/puts),
+				fmt.Sprintf("%s=%s", change.Key, change.Value))
 			if seen++; seen == transactions*puts || seen%17 == 0 {
 				break
 			}

@@ -19,6 +19,7 @@ func TestReasonsAreThoseOfTheProtocol(t *testing.T) {
 		require.NotEmpty(t, d.Title, name)
 		require.NotEqual(t, codes.OK, d.Code, name)
 		require.GreaterOrEqual(t, d.Status, 400, name)
-		require.Equal(t, r == ReasonOutcomeUnknown, d.Code == codes.Aborted, "%s: only an unknown outcome is ABORTED", name)
+		require.Equal(t, r == ReasonOutcomeUnknown, d.Code == codes.Aborted, "%s: only an unknown outcome is ABORTED",
+			name)
 	}
 }

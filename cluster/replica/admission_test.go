@@ -25,9 +25,11 @@ func TestAdmission(t *testing.T) {
 		{"key", "value1", 0, "the value is longer than 5 bytes (kv.value-bytes-max)"},
 		{"key", "v", uint32(kv.RevisionEquals) + 1, "unknown condition"},
 	} {
-		require.Equal(t, c.want, e.InvalidCommand(&kv.Command{Kind: kv.Put, Key: []byte(c.key), Value: []byte(c.value)}, c.condition), "%q", c.key)
+		require.Equal(t, c.want, e.InvalidCommand(&kv.Command{Kind: kv.Put, Key: []byte(c.key), Value: []byte(c.value)},
+			c.condition), "%q", c.key)
 	}
-	require.Contains(t, e.InvalidCommand(&kv.Command{Kind: kv.Delete, Key: []byte("k"), Value: []byte("v")}, 0), "value")
+	require.Contains(t, e.InvalidCommand(&kv.Command{Kind: kv.Delete, Key: []byte("k"), Value: []byte("v")}, 0),
+		"value")
 	require.Equal(t, "the key is longer than 3 bytes (kv.key-bytes-max)", e.InvalidKey([]byte(strings.Repeat("k", 4))))
 
 	require.True(t, e.ServesReads(cluster.Role{State: cluster.Leader}))

@@ -40,7 +40,9 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 		}
 	}
 	if s.Frees { // the log still holds deleted and overwritten data
-		events = append(events, cluster.Event{Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.takeRetry(size)})
+		events = append(events, cluster.Event{
+			Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.takeRetry(size),
+		})
 	}
 	return events, compact
 }

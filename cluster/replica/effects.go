@@ -121,5 +121,7 @@ func send(d Driver, messages []*raftpb.Message) {
 func (e *Effects) reset() {
 	clear(e.Forwards)
 	clear(e.Responses)
-	*e = Effects{Unused: e.Unused[:0], Forwards: e.Forwards[:0], Withdrawals: e.Withdrawals[:0], Responses: e.Responses[:0]}
+	*e = Effects{
+		Unused: e.Unused[:0], Forwards: e.Forwards[:0], Withdrawals: e.Withdrawals[:0], Responses: e.Responses[:0],
+	}
 }

@@ -125,7 +125,10 @@ func (r *Replica) forward(id uint64, e *openRequest) {
 	if e.Kind == Write && e.Command.BatchVersion() > max(1, r.node.Applies(r.role.Leader)) {
 		// An older release would close the connection on this command, and all other requests on it
 		// would have an unknown outcome.
-		r.respond(id, e, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader}, Leader: r.role.Leader})
+		r.respond(id, e, cluster.Reply{
+			Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader},
+			Leader: r.role.Leader,
+		})
 		return
 	}
 	f := Forward{To: r.role.Leader, ID: id, Request: e.Request}

@@ -16,11 +16,13 @@ func TestWhichRefusalsSpeakOfTheNodeAlone(t *testing.T) {
 		write, change bool
 	}{
 		{cluster.ReasonNotLeader, true, true}, {cluster.ReasonNoLeader, true, true},
-		{cluster.ReasonTransferring, true, false}, {cluster.ReasonSuperseded, true, false}, {cluster.ReasonStopping, true, false},
-		{cluster.ReasonOverloaded, false, false}, {cluster.ReasonDataFull, false, false}, {cluster.ReasonCanceled, false, false},
+		{cluster.ReasonTransferring, true, false}, {cluster.ReasonSuperseded, true, false},
+		{cluster.ReasonStopping, true, false}, {cluster.ReasonOverloaded, false, false},
+		{cluster.ReasonDataFull, false, false}, {cluster.ReasonCanceled, false, false},
 		{cluster.ReasonMembership, false, false}, {cluster.ReasonConnectionLost, false, false},
 	} {
-		refused, unknown := &cluster.Reply{Outcome: cluster.Refused, Reason: c.reason}, &cluster.Reply{Outcome: cluster.Unknown, Reason: c.reason}
+		refused, unknown := &cluster.Reply{Outcome: cluster.Refused, Reason: c.reason},
+			&cluster.Reply{Outcome: cluster.Unknown, Reason: c.reason}
 		require.Equal(t, c.write, write.isRetriable(refused), c.reason)
 		require.Equal(t, c.change, change.isRetriable(refused), c.reason)
 		require.False(t, stays.isRetriable(refused), c.reason)

@@ -34,7 +34,9 @@ func (b *Batch) reset() {
 	clear(b.Events)
 	clear(b.Requests)
 	clear(b.canceledBackups)
-	*b = Batch{Events: b.Events[:0], Requests: b.Requests[:0], Answers: b.Answers[:0], canceledBackups: b.canceledBackups[:0]}
+	*b = Batch{
+		Events: b.Events[:0], Requests: b.Requests[:0], Answers: b.Answers[:0], canceledBackups: b.canceledBackups[:0],
+	}
 }
 
 // Inbox is the bounded queue of input for the next turn of the event loop. It refuses requests
@@ -90,7 +92,8 @@ func (i *Inbox) Stop(now int64, owner any) {
 		return
 	}
 	i.batch.stop = true
-	i.batch.Requests = append(i.batch.Requests, Request{Kind: HandOver, Stays: true, Deadline: now + HandOverNanos, Owner: owner})
+	i.batch.Requests = append(i.batch.Requests,
+		Request{Kind: HandOver, Stays: true, Deadline: now + HandOverNanos, Owner: owner})
 	i.open++
 }
 

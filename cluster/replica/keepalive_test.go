@@ -32,7 +32,8 @@ func (m *member) write(kind kv.CommandKind) *clientRequest {
 		c = &kv.Command{Kind: kind, Lease: 1}
 	}
 	a := &clientRequest{at: m, kind: replica.Write}
-	require.Equal(m.group.t, cluster.ReasonNone, m.inbox.Admit(replica.Request{Kind: replica.Write, Command: c, Owner: a}))
+	require.Equal(m.group.t, cluster.ReasonNone,
+		m.inbox.Admit(replica.Request{Kind: replica.Write, Command: c, Owner: a}))
 	return a
 }
 

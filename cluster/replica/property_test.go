@@ -69,17 +69,25 @@ func newGroup(t *rapid.T) *group {
 	g := &group{t: t}
 	var members []cluster.Member
 	for id := uint64(1); id <= 3; id++ {
-		members = append(members, cluster.Member{ID: id, Instance: cluster.Instance{byte(id)}, Peer: fmt.Sprintf("node-%d:1", id)})
+		members = append(members, cluster.Member{
+			ID: id, Instance: cluster.Instance{byte(id)}, Peer: fmt.Sprintf("node-%d:1", id),
+		})
 	}
 	founding, conf := cluster.Founding(members)
 	for _, m := range members {
 		machine, err := kv.New(kv.Options{Shards: 4})
 		require.NoError(t, err)
-		node, err := cluster.New(cluster.Config{ID: m.ID, Epoch: 1, TickNanos: tick, ElectionTicks: 5, PendingMax: 4, Machine: kv.Options{Shards: 4}},
+		node, err := cluster.New(cluster.Config{
+			ID: m.ID, Epoch: 1, TickNanos: tick, ElectionTicks: 5, PendingMax: 4, Machine: kv.Options{Shards: 4},
+		},
 			cluster.Recovered{Machine: machine, Membership: founding, ConfState: conf})
 		require.NoError(t, err)
-		v := &member{group: g, id: m.ID, machine: machine, inbox: replica.NewInbox(openMax), replica: replica.New(replica.Config{Node: m.ID, ElectionNanos: election}, node)}
-		require.Equal(t, cluster.ReasonNoLeader, v.inbox.Admit(replica.Request{Kind: replica.Read}), "it does not run yet")
+		v := &member{
+			group: g, id: m.ID, machine: machine, inbox: replica.NewInbox(openMax),
+			replica: replica.New(replica.Config{Node: m.ID, ElectionNanos: election}, node),
+		}
+		require.Equal(t, cluster.ReasonNoLeader, v.inbox.Admit(replica.Request{Kind: replica.Read}),
+			"it does not run yet")
 		v.inbox.Open()
 		g.members = append(g.members, v)
 	}
@@ -178,7 +186,11 @@ func (g *group) any(t *rapid.T) *member { return rapid.SampledFrom(g.members).Dr
 
 func (g *group) Ask(t *rapid.T) {
 	m := g.any(t)
-	r := replica.Request{Kind: rapid.SampledFrom([]replica.Kind{replica.Write, replica.Write, replica.Read, replica.Transfer, replica.Backup}).Draw(t, "kind")}
+	r := replica.Request{
+		Kind: rapid.SampledFrom([]replica.Kind{
+			replica.Write, replica.Write, replica.Read, replica.Transfer, replica.Backup,
+		}).Draw(t, "kind"),
+	}
 	r.Stays = rapid.IntRange(0, 4).Draw(t, "stays") == 0 && r.Kind != replica.Read
 	r.Deadline = m.now + int64(rapid.SampledFrom([]int{-1, 1, tick / 2, 3 * tick, 50 * tick}).Draw(t, "deadline"))
 	g.submit(m, r)
@@ -250,7 +262,9 @@ func (g *group) Forward(t *rapid.T) {
 func (g *group) pass(fate int) {
 	f := g.forwards[0]
 	g.forwards = g.forwards[1:]
-	to, broken := g.members[f.To-1], cluster.Reply{ID: f.ID, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}
+	to, broken := g.members[f.To-1], cluster.Reply{
+		ID: f.ID, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost,
+	}
 	if fate == 0 { // it never left
 		f.from.inbox.Answer(cluster.Reply{ID: f.ID, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
 		return
@@ -307,7 +321,8 @@ func (g *group) settle() {
 func (g *group) agree() bool {
 	first := g.members[0].replica.Node().Marks()
 	for _, m := range g.members {
-		if s := m.replica.Node().Marks(); s.Applied != first.Last || s.Last != first.Last || m.replica.Role().Leader == 0 {
+		if s := m.replica.Node().Marks(); s.Applied != first.Last || s.Last != first.Last ||
+			m.replica.Role().Leader == 0 {
 			return false
 		}
 	}
@@ -346,7 +361,8 @@ func TestEachRequestGetsOneTrueResponse(t *testing.T) {
 			g.settle()
 		}
 		actions := map[string]func(*rapid.T){
-			"ask": g.Ask, "ask again": g.Ask, "tick": g.Tick, "turn": g.Turn, "persist": g.Persist, "deliver": g.Deliver, "deliver more": g.Deliver, "forward": g.Forward, "save": g.Save, "stop": g.Stop,
+			"ask": g.Ask, "ask again": g.Ask, "tick": g.Tick, "turn": g.Turn, "persist": g.Persist,
+			"deliver": g.Deliver, "deliver more": g.Deliver, "forward": g.Forward, "save": g.Save, "stop": g.Stop,
 		}
 		t.Repeat(actions)
 		g.settle()
@@ -359,7 +375,9 @@ func TestAbandonEndsEverything(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := newGroup(t)
 		g.settle()
-		t.Repeat(map[string]func(*rapid.T){"ask": g.Ask, "turn": g.Turn, "deliver": g.Deliver, "persist": g.Persist, "tick": g.Tick})
+		t.Repeat(map[string]func(*rapid.T){
+			"ask": g.Ask, "turn": g.Turn, "deliver": g.Deliver, "persist": g.Persist, "tick": g.Tick,
+		})
 		for _, m := range g.members {
 			rest := m.inbox.Close(cluster.ReasonStopping)
 			for _, r := range m.replica.Abandon(&rest) {

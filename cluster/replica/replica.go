@@ -237,7 +237,8 @@ func (r *Replica) respond(id uint64, e *openRequest, reply cluster.Reply) {
 
 // finish emits the response to a request, without touching the table.
 func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
-	r.effects.Responses = append(r.effects.Responses, Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
+	r.effects.Responses = append(r.effects.Responses,
+		Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
 }
 
 // Abandon responds to all requests when the replica shuts down; rest is the result of Inbox.Close.
@@ -258,7 +259,8 @@ func (r *Replica) Abandon(rest *Batch) []Response {
 		r.respond(id, e, reply)
 	}
 	for i := range rest.Requests {
-		r.finish(&openRequest{Request: rest.Requests[i]}, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping})
+		r.finish(&openRequest{Request: rest.Requests[i]},
+			cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping})
 	}
 	return r.effects.Responses
 }

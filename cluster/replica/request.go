@@ -101,7 +101,8 @@ func (r *Request) work() int {
 func (r *Request) check() (reason cluster.Reason) {
 	// A new member must have an instance. Without one, the node could lose its directory and vote
 	// again.
-	if r.Kind == ChangeMember && r.Change.Kind == cluster.AddLearner && r.Change.Member.Instance == (cluster.Instance{}) {
+	if r.Kind == ChangeMember && r.Change.Kind == cluster.AddLearner &&
+		r.Change.Member.Instance == (cluster.Instance{}) {
 		return cluster.ReasonMembership
 	}
 	return cluster.ReasonNone

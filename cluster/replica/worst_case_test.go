@@ -232,7 +232,9 @@ var expensive = []struct {
 	}},
 	{"compares-of-values", func(l *loadedReplica) func() {
 		l.fill(l.scaled(200), largeKey, 1<<20, 0)
-		c := kv.Compare{Key: []byte("large/"), End: []byte("large0"), Target: kv.CompareValue, Value: make([]byte, 1<<20)}
+		c := kv.Compare{
+			Key: []byte("large/"), End: []byte("large0"), Target: kv.CompareValue, Value: make([]byte, 1<<20),
+		}
 		return l.burst(repeat(8, txn([]kv.Compare{c, c, c}, putOne)))
 	}},
 	{"large-reads", func(l *loadedReplica) func() {
@@ -270,7 +272,8 @@ var expensive = []struct {
 		return l.burst(repeat(l.scaled(16), c))
 	}},
 	{"delete-of-everything", func(l *loadedReplica) func() {
-		return l.burst(repeat(1, txn(nil, kv.Op{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}, PreviousValue: true})))
+		return l.burst(
+			repeat(1, txn(nil, kv.Op{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}, PreviousValue: true})))
 	}},
 	{"deletes-of-small-ranges", func(l *loadedReplica) func() {
 		return l.burst(times(l.scaled(pendingMax), func(int) *kv.Command {
@@ -309,12 +312,16 @@ var expensive = []struct {
 			return &kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{byte(i), byte(i >> 8)}}
 		})...)
 		return l.burst(times(count, func(i int) *kv.Command { // each takes a full window of results
-			return &kv.Command{Kind: kv.Delete, Key: []byte("a"), Session: uint64(i + 1), Sequence: uint64(options.SessionWindow)}
+			return &kv.Command{
+				Kind: kv.Delete, Key: []byte("a"), Session: uint64(i + 1), Sequence: uint64(options.SessionWindow),
+			}
 		}))
 	}},
 	{"request-keys", func(l *loadedReplica) func() {
 		puts := times(l.scaled(int(kv.DefaultLimits().RequestKeys)), func(i int) *kv.Command {
-			return &kv.Command{Kind: kv.Put, Key: l.anyKey(), RequestKey: fmt.Appendf(nil, "%0*d", kv.RequestKeyBytesMax, i)}
+			return &kv.Command{
+				Kind: kv.Put, Key: l.anyKey(), RequestKey: fmt.Appendf(nil, "%0*d", kv.RequestKeyBytesMax, i),
+			}
 		})
 		return func() {
 			l.prepare(puts...)

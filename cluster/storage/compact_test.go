@@ -19,7 +19,10 @@ func newLogWithSnapshotMark(t *testing.T, sync bool) (*Store, func() Recovered) 
 	}
 	snapshotAt(t, s, 10, 1)
 	snapshotAt(t, s, 50, 9)
-	put(t, s, cluster.Append{Snapshot: cluster.SnapshotMark{Index: 50, Term: 9}, HardState: cluster.HardState{Term: 9, Commit: 50}, Sync: sync})
+	put(t, s, cluster.Append{
+		Snapshot:  cluster.SnapshotMark{Index: 50, Term: 9},
+		HardState: cluster.HardState{Term: 9, Commit: 50}, Sync: sync,
+	})
 	return s, func() Recovered {
 		_, r := start(t, fsys.Crash(func(int) int { return 0 }), tinyOptions())
 		return r

@@ -71,7 +71,8 @@ func TestLastFiveBytesLost(t *testing.T) {
 			require.NoError(t, s.Close())
 			for range 2 {
 				s, r = start(t, fsys, largeSegmentOptions())
-				require.Equal(t, append(formatEntries(entryRun(1, 8, 1)), formatEntries(entryRun(9, 12, 2))...), formatEntries(r.Entries))
+				require.Equal(t, append(formatEntries(entryRun(1, 8, 1)), formatEntries(entryRun(9, 12, 2))...),
+					formatEntries(r.Entries))
 				require.Zero(t, r.TailCutBytes)
 				require.NoError(t, s.Close())
 			}
@@ -119,7 +120,8 @@ func TestFrameBehindTheTearIsCutAndStaysCut(t *testing.T) {
 	put(t, s, synced(entryRun(2, 2, 2)))
 	require.NoError(t, s.Close())
 	_, r = start(t, fsys, largeSegmentOptions())
-	require.Equal(t, append(formatEntries(entryRun(1, 1, 1)), formatEntries(entryRun(2, 2, 2))...), formatEntries(r.Entries))
+	require.Equal(t, append(formatEntries(entryRun(1, 1, 1)), formatEntries(entryRun(2, 2, 2))...),
+		formatEntries(r.Entries))
 }
 
 // A start reads what a failed sync left in the page cache; it must be on disk when it is returned.
@@ -358,7 +360,8 @@ func TestDamagedSnapshotFallsBackAsFarAsTheLogReaches(t *testing.T) {
 		return fsys, s
 	}
 	fsys, s := build()
-	newest, older := s.snapshotPath(cluster.SnapshotMark{Index: 90, Term: 1}), s.snapshotPath(cluster.SnapshotMark{Index: 60, Term: 1})
+	newest, older := s.snapshotPath(cluster.SnapshotMark{Index: 90, Term: 1}),
+		s.snapshotPath(cluster.SnapshotMark{Index: 60, Term: 1})
 	require.NoError(t, s.Close())
 	whole, err := fsys.ReadFile(newest)
 	require.NoError(t, err)
@@ -471,7 +474,9 @@ func TestAppendsThatWouldBreakTheLogPanic(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, _ := start(t, newDir(t), largeSegmentOptions())
-			put(t, s, cluster.Append{Entries: entryRun(1, 10, 2), HardState: cluster.HardState{Term: 2, Vote: 1, Commit: 5}, Sync: true})
+			put(t, s, cluster.Append{
+				Entries: entryRun(1, 10, 2), HardState: cluster.HardState{Term: 2, Vote: 1, Commit: 5}, Sync: true,
+			})
 			require.Panics(t, func() { _, _ = s.Append([]cluster.Append{a}) })
 		})
 	}

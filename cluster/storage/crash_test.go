@@ -52,7 +52,8 @@ func (m model) differs(r Recovered) string {
 		next = r.Entries[0].GetIndex()
 	}
 	if next > r.Snapshot.Index+1 || next <= m.base.Index || next+uint64(len(r.Entries)) != m.last()+1 {
-		return fmt.Sprintf("%d entries from %d, snapshot %d, instead of %d to %d", len(r.Entries), next, r.Snapshot.Index, m.base.Index+1, m.last())
+		return fmt.Sprintf("%d entries from %d, snapshot %d, instead of %d to %d",
+			len(r.Entries), next, r.Snapshot.Index, m.base.Index+1, m.last())
 	}
 	want, have := formatEntries(m.entries[next-m.base.Index-1:]), formatEntries(r.Entries)
 	for i := range want {
@@ -92,7 +93,10 @@ type crasher struct {
 
 func newCrasher(choose func(int) int, fatal func(string, ...any)) *crasher {
 	c := &crasher{choose: choose, fatal: fatal, fs: vfs.NewMem(), term: 1,
-		o: Options{SegmentBytes: 1 << 10, DiskReserveBytes: -1, SnapshotsKept: 1 + choose(3), TailBytes: int64(choose(2)) * 700}}
+		o: Options{
+			SegmentBytes: 1 << 10, DiskReserveBytes: -1, SnapshotsKept: 1 + choose(3),
+			TailBytes: int64(choose(2)) * 700,
+		}}
 	c.history = []model{{}}
 	for c.armPowerLoss(); Create(c.fs, testDir, testIdentity) != nil; c.armPowerLoss() {
 		c.powerLoss()
@@ -183,7 +187,8 @@ func (c *crasher) compare(r Recovered) {
 			c.fail("snapshot %d after %d was durable", r.Snapshot.Index, c.newest)
 		}
 		m.hard.Commit = r.HardState.Commit
-		c.note("recovered state %d of %d to %d, epoch %d snapshot %d last %d", i, c.durable, len(c.history)-1, r.Epoch, r.Snapshot.Index, m.last())
+		c.note("recovered state %d of %d to %d, epoch %d snapshot %d last %d",
+			i, c.durable, len(c.history)-1, r.Epoch, r.Snapshot.Index, m.last())
 		c.history, c.durable, c.snapshot = []model{m}, 0, r.Snapshot
 		c.newest = r.Snapshot.Index
 		return
@@ -359,7 +364,9 @@ func (c *crasher) writeSnapshot(mark cluster.SnapshotMark) error {
 // sent it. Raft may or may not accept it.
 func (c *crasher) receiveSnapshot() error {
 	m := c.now()
-	mark := cluster.SnapshotMark{Index: max(m.hard.Commit, c.snapshot.Index) + 1 + uint64(c.choose(8)), Term: c.term + 1}
+	mark := cluster.SnapshotMark{
+		Index: max(m.hard.Commit, c.snapshot.Index) + 1 + uint64(c.choose(8)), Term: c.term + 1,
+	}
 	c.term += 2 // no entry of this node has the term and the index of what it did not accept
 	c.note("receive %v", mark)
 	if err := c.writeSnapshot(mark); err != nil {
@@ -368,7 +375,9 @@ func (c *crasher) receiveSnapshot() error {
 	if c.choose(3) == 0 {
 		return nil
 	}
-	a := cluster.Append{Snapshot: mark, HardState: cluster.HardState{Term: max(c.term, m.hard.Term), Commit: mark.Index}, Sync: true}
+	a := cluster.Append{
+		Snapshot: mark, HardState: cluster.HardState{Term: max(c.term, m.hard.Term), Commit: mark.Index}, Sync: true,
+	}
 	for i := range uint64(c.choose(3)) {
 		a.Entries = append(a.Entries, entry(mark.Index+1+i, c.term, c.data()))
 	}

@@ -15,7 +15,9 @@ import (
 func TestMakingADirectoryOnAFullDisk(t *testing.T) {
 	for name, create := range map[string]func(vfs.FS) error{
 		"first start": func(f vfs.FS) error { return Create(f, testDir, testIdentity) },
-		"restore":     func(f vfs.FS) error { return Restore(f, testDir, restoredIdentity, restoredMark, writeRestored) },
+		"restore": func(f vfs.FS) error {
+			return Restore(f, testDir, restoredIdentity, restoredMark, writeRestored)
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fsys := vfs.NewMem()

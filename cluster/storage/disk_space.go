@@ -134,7 +134,9 @@ type Space struct {
 // concurrent use.
 func (s *Store) Measure(applied uint64, size int64) (Space, error) {
 	low, err := s.CheckSpace()
-	return Space{Low: low, Tight: s.Tight(), Frees: s.SnapshotFreesSpace(applied, size), Snapshot: s.Stats().SnapshotIndex}, err
+	return Space{
+		Low: low, Tight: s.Tight(), Frees: s.SnapshotFreesSpace(applied, size), Snapshot: s.Stats().SnapshotIndex,
+	}, err
 }
 
 // ErrNoRoom is wrapped in the error of MakeRoom for a snapshot that does not fit on the disk.
@@ -156,7 +158,8 @@ func (s *Store) MakeRoom(size int64) error {
 	case size <= free:
 		return nil
 	case size > free+reclaimable:
-		return fmt.Errorf("storage: a snapshot of about %d bytes %w: next to the log, %d are free on the disk", size, ErrNoRoom, max(free, 0))
+		return fmt.Errorf("storage: a snapshot of about %d bytes %w: next to the log, %d are free on the disk",
+			size, ErrNoRoom, max(free, 0))
 	}
 	if err := next.file.Truncate(next.bytes - reclaimable); err != nil {
 		return s.fail(&FailedError{Op: "truncate", File: next.path, Err: err})

@@ -17,7 +17,8 @@ func TestSpaceHasOneAnswerBetweenItsThresholds(t *testing.T) {
 		free int64
 		low  bool
 	}{
-		{1000, false}, {300, false}, {256, false}, {255, true}, {256, true}, {282, true}, {300, true}, {319, true}, {320, false},
+		{1000, false}, {300, false}, {256, false}, {255, true}, {256, true}, {282, true}, {300, true},
+		{319, true}, {320, false},
 		{256, false}, // a segment was prepared
 		{0, true}, {1000, false},
 	} {

@@ -75,9 +75,11 @@ func (d *dumper) printSegment(r *recovery, seq uint64) {
 		return
 	}
 	c := seg.checkpoint
-	d.printf("segment %d file %s bytes %d recycled %t first %d\n", seq, name, seg.bytes, seg.flags&segmentRecycled != 0, seg.first)
-	d.printf("  %d@%d checkpoint epoch %d term %d vote %d commit %d mark %d/%d last %d/%d previous %d@%d\n", seq, segmentHeaderBytes,
-		c.epoch, c.hard.Term, c.hard.Vote, c.hard.Commit, c.mark.Index, c.mark.Term, c.last.index, c.last.term, c.prev.seq, c.prev.end)
+	d.printf("segment %d file %s bytes %d recycled %t first %d\n",
+		seq, name, seg.bytes, seg.flags&segmentRecycled != 0, seg.first)
+	d.printf("  %d@%d checkpoint epoch %d term %d vote %d commit %d mark %d/%d last %d/%d previous %d@%d\n", seq,
+		segmentHeaderBytes, c.epoch, c.hard.Term, c.hard.Vote, c.hard.Commit, c.mark.Index, c.mark.Term, c.last.index,
+		c.last.term, c.prev.seq, c.prev.end)
 	f, err := d.fs.Open(seg.path)
 	if err != nil {
 		d.printf("  %v\n", err)
@@ -151,7 +153,8 @@ func (d *dumper) printRecovery(r *recovery) {
 		return
 	}
 	h := r.hardState()
-	d.printf("recovery: epoch %d, then the next start is %d; term %d vote %d commit %d; snapshot %d/%d; entries %d to %d; %d bytes of unsynced tail to cut\n",
+	d.printf("recovery: epoch %d, then the next start is %d; term %d vote %d commit %d; snapshot %d/%d; "+
+		"entries %d to %d; %d bytes of unsynced tail to cut\n",
 		r.state.epoch, r.state.epoch+1, h.Term, h.Vote, h.Commit, r.snapshot.Index, r.snapshot.Term,
 		r.state.base.index+1, r.state.last.index, r.tail.cutBytes)
 }

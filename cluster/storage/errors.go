@@ -24,7 +24,8 @@ func (e *CorruptionError) Error() string {
 	if e.Segment == 0 {
 		return fmt.Sprintf("storage: %s is damaged at offset %d: %s", e.File, e.Offset, e.Reason)
 	}
-	return fmt.Sprintf("storage: log segment %d (%s) is damaged at offset %d: %s", e.Segment, e.File, e.Offset, e.Reason)
+	return fmt.Sprintf("storage: log segment %d (%s) is damaged at offset %d: %s",
+		e.Segment, e.File, e.Offset, e.Reason)
 }
 
 // FormatError reports that a file was written by a newer version of this software.
@@ -34,7 +35,8 @@ type FormatError struct {
 }
 
 func (e *FormatError) Error() string {
-	return fmt.Sprintf("storage: %s has format %d, and this software reads formats up to %d: use the newer version that wrote it",
+	return fmt.Sprintf(
+		"storage: %s has format %d, and this software reads formats up to %d: use the newer version that wrote it",
 		e.File, e.Version, e.Supported)
 }
 
@@ -81,7 +83,8 @@ func diskFullMessage(op, file string, err error) string {
 	if errno := syscall.Errno(0); errors.As(err, &errno) {
 		err = errno // drop the path, which the message already has
 	}
-	return fmt.Sprintf("storage: the disk is full: %s of %s failed (%v): free some space, then try again", op, file, err)
+	return fmt.Sprintf("storage: the disk is full: %s of %s failed (%v): free some space, then try again",
+		op, file, err)
 }
 
 // snapshotWriteError reports that one snapshot could not be written. The store remains usable.

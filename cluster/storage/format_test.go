@@ -33,10 +33,14 @@ func TestGoldenBytes(t *testing.T) {
 	s, _ := start(t, fsys, largeSegmentOptions())
 	put(t, s,
 		cluster.Append{HardState: cluster.HardState{Term: 2, Vote: 7}, Sync: true},
-		cluster.Append{Entries: entryRun(1, 2, 2), HardState: cluster.HardState{Term: 2, Vote: 7, Commit: 1}, Sync: true})
+		cluster.Append{
+			Entries: entryRun(1, 2, 2), HardState: cluster.HardState{Term: 2, Vote: 7, Commit: 1}, Sync: true,
+		})
 	name, end := s.log.current.path, s.log.end()
 	snapshotAt(t, s, 9, 3)
-	put(t, s, cluster.Append{Snapshot: cluster.SnapshotMark{Index: 9, Term: 3}, HardState: cluster.HardState{Term: 3, Commit: 9}, Sync: true})
+	put(t, s, cluster.Append{
+		Snapshot: cluster.SnapshotMark{Index: 9, Term: 3}, HardState: cluster.HardState{Term: 3, Commit: 9}, Sync: true,
+	})
 	end = max(end, s.log.end())
 	require.NoError(t, s.Close())
 
@@ -47,7 +51,9 @@ func TestGoldenBytes(t *testing.T) {
 	id := testIdentity
 	id.Formed = true
 	id.Founding = cluster.Membership{
-		Members: []cluster.Member{{ID: 7, Instance: id.Instance, Peer: "127.0.0.1:1", HTTP: "a b:2", GRPC: ""}, {ID: 8, Learner: true}},
+		Members: []cluster.Member{
+			{ID: 7, Instance: id.Instance, Peer: "127.0.0.1:1", HTTP: "a b:2", GRPC: ""}, {ID: 8, Learner: true},
+		},
 		Removed: []uint64{3},
 	}
 	golden(t, "segment.hex", hex.Dump(segment[:end]))
@@ -66,7 +72,8 @@ func FuzzRecord(f *testing.F) {
 	for _, r := range []record{
 		{hardState: cluster.HardState{Term: 1, Vote: 2, Commit: 3}},
 		{mark: cluster.SnapshotMark{Index: 4, Term: 5}},
-		{mark: cluster.SnapshotMark{Index: 4, Term: 5}, hardState: cluster.HardState{Term: 6}, entries: entryRun(5, 7, 6)},
+		{mark: cluster.SnapshotMark{Index: 4, Term: 5}, hardState: cluster.HardState{Term: 6},
+			entries: entryRun(5, 7, 6)},
 	} {
 		b := appendRecord(nil, r, 0, 0, 0)
 		f.Add(b[13], b[frameHeaderBytes:frameHeaderBytes+r.payloadBytes()])
@@ -89,7 +96,8 @@ func FuzzRecord(f *testing.F) {
 
 // FuzzFrameHeader: no header is accepted that would not be written so.
 func FuzzFrameHeader(f *testing.F) {
-	f.Add(appendRecord(nil, record{entries: entryRun(1, 1, 1)}, 176, 99, 176)[:frameHeaderBytes], uint32(99), int64(176))
+	f.Add(appendRecord(nil, record{entries: entryRun(1, 1, 1)}, 176, 99, 176)[:frameHeaderBytes],
+		uint32(99), int64(176))
 	f.Fuzz(func(t *testing.T, b []byte, seed uint32, offset int64) {
 		offset &= 1<<31 - 1
 		h, reason := decodeFrameHeader(b, seed, offset, 1<<20)
@@ -153,7 +161,8 @@ func fixChecksums(b []byte) {
 		}
 		clear(b[off+frameHeaderBytes+size : end])
 		sealed := append([]byte{}, b[off:off+frameHeaderBytes+size]...)
-		sealed = finishFrame(sealed, 0, off, seed, frameKind(b[off+12]), frameParts(b[off+13]), int64(le.Uint64(b[off+16:])))
+		sealed = finishFrame(sealed, 0, off, seed, frameKind(b[off+12]), frameParts(b[off+13]),
+			int64(le.Uint64(b[off+16:])))
 		copy(b[off:end], sealed)
 		off = end
 	}
@@ -182,7 +191,10 @@ func FuzzSnapshot(f *testing.F) {
 // FuzzIdentity: what decodes encodes to the same bytes.
 func FuzzIdentity(f *testing.F) {
 	f.Add(encodeIdentity(testIdentity))
-	f.Add(encodeIdentity(Identity{Cluster: "x\n\"y", Node: 1, Formed: true, Founding: cluster.Membership{Members: []cluster.Member{{ID: 1, Peer: "p q"}}, Removed: []uint64{9}}}))
+	f.Add(encodeIdentity(Identity{
+		Cluster: "x\n\"y", Node: 1, Formed: true,
+		Founding: cluster.Membership{Members: []cluster.Member{{ID: 1, Peer: "p q"}}, Removed: []uint64{9}},
+	}))
 	f.Add(encodeIdentity(Identity{Cluster: "x", Node: 1, Restored: "index=5"}))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		id, err := decodeIdentity("x", b)

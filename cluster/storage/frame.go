@@ -97,7 +97,9 @@ func frameSeed(segmentSeed uint32, offset int64) uint32 { return segmentSeed ^ u
 
 // finishFrame pads the payload at the end of buf and fills in the blank header at buf[start:].
 // offset is the frame's offset in the segment.
-func finishFrame(buf []byte, start int, offset int64, seed uint32, kind frameKind, parts frameParts, durable int64) []byte {
+func finishFrame(
+	buf []byte, start int, offset int64, seed uint32, kind frameKind, parts frameParts, durable int64,
+) []byte {
 	length := len(buf) - start - frameHeaderBytes
 	for len(buf)%frameAlign != start%frameAlign {
 		buf = append(buf, 0)
@@ -299,7 +301,10 @@ func (d decodedRecord) eachEntry(yield func(rawEntry) bool) {
 	rest := d.raw
 	for i := range d.count {
 		size := entryHeaderBytes + int(le.Uint32(rest[12:]))
-		e := rawEntry{index: d.first + i, term: le.Uint64(rest), kind: raftpb.EntryType(le.Uint32(rest[8:])), data: rest[entryHeaderBytes:size]}
+		e := rawEntry{
+			index: d.first + i, term: le.Uint64(rest), kind: raftpb.EntryType(le.Uint32(rest[8:])),
+			data: rest[entryHeaderBytes:size],
+		}
 		if !yield(e) {
 			return
 		}

@@ -66,7 +66,8 @@ type OtherInstanceError struct {
 }
 
 func (e *OtherInstanceError) Error() string {
-	return fmt.Sprintf("storage: node %d has instance %x, and not %x as when it was first met: its directory was lost or replaced",
+	return fmt.Sprintf(
+		"storage: node %d has instance %x, and not %x as when it was first met: its directory was lost or replaced",
 		e.Node, e.Seen[:], e.Known[:])
 }
 
@@ -92,7 +93,8 @@ func (id Identity) validate() error {
 		return fmt.Errorf("storage: settings of %d bytes, at most %d", len(id.Settings), settingsBytesMax)
 	}
 	if len(id.Restored) > restoredBytesMax {
-		return fmt.Errorf("storage: name of the restored state of %d bytes, at most %d", len(id.Restored), restoredBytesMax)
+		return fmt.Errorf("storage: name of the restored state of %d bytes, at most %d",
+			len(id.Restored), restoredBytesMax)
 	}
 	if id.Node == 0 {
 		return errors.New("storage: node id 0")
@@ -258,7 +260,9 @@ func readIdentity(fsys vfs.FS, dir string) (Identity, error) {
 		return Identity{}, &FailedError{Op: "size", File: name, Err: err}
 	}
 	if size > identityBytesMax {
-		return Identity{}, &CorruptionError{File: name, Reason: fmt.Sprintf("%d bytes are too many for an identity", size)}
+		return Identity{}, &CorruptionError{
+			File: name, Reason: fmt.Sprintf("%d bytes are too many for an identity", size),
+		}
 	}
 	b := make([]byte, size)
 	if _, err := f.ReadAt(b, 0); err != nil && err != io.EOF {

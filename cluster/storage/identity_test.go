@@ -19,14 +19,18 @@ func foundingDir(t *testing.T) *vfs.Mem {
 func TestFoundingPlaceOfTheLog(t *testing.T) {
 	fsys := foundingDir(t)
 	s, r := start(t, fsys, tinyOptions())
-	require.Equal(t, Recovered{Epoch: 1, HardState: cluster.HardState{Term: cluster.FoundingTerm, Commit: cluster.FoundingIndex}}, r)
+	require.Equal(t, Recovered{
+		Epoch: 1, HardState: cluster.HardState{Term: cluster.FoundingTerm, Commit: cluster.FoundingIndex},
+	}, r)
 	put(t, s, synced(entryRun(cluster.FoundingIndex+1, 4, 2)))
 	require.NoError(t, s.Close())
 
 	s, r = start(t, fsys, tinyOptions())
 	require.Equal(t, formatEntries(entryRun(2, 4, 2)), formatEntries(r.Entries))
 	require.Zero(t, r.Snapshot)
-	require.Panics(t, func() { _, _ = s.Append([]cluster.Append{synced(entryRun(1, 1, 2))}) }, "the founding place is no entry to replace")
+	require.Panics(t, func() {
+		_, _ = s.Append([]cluster.Append{synced(entryRun(1, 1, 2))})
+	}, "the founding place is no entry to replace")
 	require.NoError(t, s.Close())
 }
 

@@ -87,7 +87,8 @@ func (r *recovery) loadEntries() ([]*raftpb.Entry, error) {
 			return nil, err
 		}
 	}
-	if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex() != r.state.last.index || n == 0 && r.state.last != r.state.base && r.state.last.index > r.snapshot.Index {
+	if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex() != r.state.last.index ||
+		n == 0 && r.state.last != r.state.base && r.state.last.index > r.snapshot.Index {
 		panic(fmt.Sprintf("storage: %d entries were loaded, the last one should be %d", n, r.state.last.index))
 	}
 	return l.entries, nil

@@ -278,7 +278,9 @@ func (s *Store) beginSegment(seq uint64, prev segmentLink, size int64) error {
 	if err != nil {
 		return err
 	}
-	seg := &segment{path: path.Join(s.dir, logDir, segmentName(seq)), bytes: b.bytes, end: segmentFirstFrame, hasTempName: true}
+	seg := &segment{
+		path: path.Join(s.dir, logDir, segmentName(seq)), bytes: b.bytes, end: segmentFirstFrame, hasTempName: true,
+	}
 	if b.recycled {
 		seg.flags = segmentRecycled
 	}
@@ -340,7 +342,8 @@ func isGenesis(fsys vfs.FS, file, name string) bool {
 	}
 	defer f.Close()
 	seg, err := readSegmentHead(f, file, 1, nil)
-	return err == nil && (seg.checkpoint == genesis(true) || seg.checkpoint == genesis(false)) && seg.bytes == segmentFirstFrame
+	return err == nil && (seg.checkpoint == genesis(true) || seg.checkpoint == genesis(false)) &&
+		seg.bytes == segmentFirstFrame
 }
 
 // countAppended adds n to Stats.AppendedBytes and reports whether disk space is low.

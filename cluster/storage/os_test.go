@@ -27,7 +27,9 @@ func TestRealDisk(t *testing.T) {
 			require.Equal(t, last, r.Entries[n-1].GetIndex())
 		}
 		for range 100 {
-			put(t, s, synced([]*raftpb.Entry{entry(last+1, round+1, fmt.Sprintf("%0900d", last)), entry(last+2, round+1, "x")}))
+			put(t, s, synced([]*raftpb.Entry{
+				entry(last+1, round+1, fmt.Sprintf("%0900d", last)), entry(last+2, round+1, "x"),
+			}))
 			last += 2
 		}
 		snapshotAt(t, s, last-10, round+1)
@@ -56,7 +58,9 @@ func BenchmarkAppend(b *testing.B) {
 // BenchmarkEncode leaves the disk out.
 func BenchmarkEncode(b *testing.B) {
 	for _, n := range []int{1, 16, 256} {
-		b.Run(fmt.Sprintf("entries=%d", n), func(b *testing.B) { benchmarkAppend(b, discardFS{vfs.OS()}, b.TempDir(), n) })
+		b.Run(fmt.Sprintf("entries=%d", n), func(b *testing.B) {
+			benchmarkAppend(b, discardFS{vfs.OS()}, b.TempDir(), n)
+		})
 	}
 }
 

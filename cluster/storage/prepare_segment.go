@@ -32,7 +32,8 @@ func (s *Store) Prepare() error {
 	defer s.prepareMu.Unlock()
 	err := s.prepare()
 	if failed := (*FailedError)(nil); isResourceShortage(err) && errors.As(err, &failed) {
-		return fmt.Errorf("storage: the next segment can't be prepared yet: %s of %s: %w", failed.Op, failed.File, failed.Err)
+		return fmt.Errorf("storage: the next segment can't be prepared yet: %s of %s: %w",
+			failed.Op, failed.File, failed.Err)
 	}
 	if err != nil {
 		return s.fail(err)

@@ -137,7 +137,8 @@ func TestGiantEntryGrowsThePreparedSegment(t *testing.T) {
 	fsys := newDir(t)
 	s, _ := start(t, fsys, tinyOptions())
 	require.NoError(t, s.Prepare())
-	put(t, s, synced(entryRun(1, 1, 1)), synced([]*raftpb.Entry{entry(2, 1, string(make([]byte, 10_000)))}), synced(entryRun(3, 3, 1)))
+	put(t, s, synced(entryRun(1, 1, 1)), synced([]*raftpb.Entry{entry(2, 1, string(make([]byte, 10_000)))}),
+		synced(entryRun(3, 3, 1)))
 	require.NoError(t, s.Close())
 	_, r := start(t, fsys, tinyOptions())
 	require.Len(t, r.Entries, 3)
@@ -175,7 +176,9 @@ func TestUpkeepBesideAppend(t *testing.T) {
 		}
 	})
 	for i := uint64(1); i <= total; i++ {
-		put(t, s, cluster.Append{Entries: entryRun(i, i, 1), HardState: cluster.HardState{Term: 1, Commit: i}, Sync: true})
+		put(t, s, cluster.Append{
+			Entries: entryRun(i, i, 1), HardState: cluster.HardState{Term: 1, Commit: i}, Sync: true,
+		})
 		written <- i
 	}
 	close(written)
@@ -193,7 +196,9 @@ func TestUpkeepBesideAppend(t *testing.T) {
 func TestForeignTemporaryFilesStay(t *testing.T) {
 	fsys := newDir(t)
 	foreign := []string{"thesis.tmp", "folder.tmp/notes", "log/notes.tmp", "log/1.seg.tmp", "snapshots/x.snap.tmp"}
-	own := []string{"IDENTITY.tmp", "log/0000000000000009.seg.tmp", "snapshots/0000000000000009-0000000000000001.snap.tmp"}
+	own := []string{
+		"IDENTITY.tmp", "log/0000000000000009.seg.tmp", "snapshots/0000000000000009-0000000000000001.snap.tmp",
+	}
 	for _, name := range append(foreign, own...) {
 		require.NoError(t, fsys.WriteFile(path.Join(testDir, name), []byte("x")))
 	}

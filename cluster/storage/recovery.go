@@ -102,7 +102,8 @@ func (r *recovery) followLinks() error {
 		}
 		if r.sequences[i] != prev {
 			return &CorruptionError{File: r.segmentPath(prev), Segment: prev,
-				Reason: fmt.Sprintf("the segment is missing; segments %d and %d around it are there", r.sequences[i], seg.seq)}
+				Reason: fmt.Sprintf("the segment is missing; segments %d and %d around it are there",
+					r.sequences[i], seg.seq)}
 		}
 	}
 }
@@ -217,7 +218,10 @@ func (r *recovery) chooseSnapshot() error {
 		}
 	}
 	if r.snapshot.Index == 0 && r.state.base.index != 0 && r.state.base != foundingPosition {
-		return &SnapshotError{Dir: r.dir, First: r.state.base.index + 1, Last: r.state.last.index, Mark: r.state.mark, Rejected: r.rejected}
+		return &SnapshotError{
+			Dir: r.dir, First: r.state.base.index + 1, Last: r.state.last.index, Mark: r.state.mark,
+			Rejected: r.rejected,
+		}
 	}
 	return nil
 }
@@ -246,9 +250,12 @@ func (r *recovery) trySnapshot(m cluster.SnapshotMark) error {
 func (r *recovery) explainDiscontinuity(m cluster.SnapshotMark) string {
 	switch {
 	case m.Index > r.state.last.index:
-		return fmt.Sprintf("received, but not accepted before the crash: the log ends with entry %d and has no mark of it", r.state.last.index)
+		return fmt.Sprintf(
+			"received, but not accepted before the crash: the log ends with entry %d and has no mark of it",
+			r.state.last.index)
 	case m.Index < r.state.base.index:
-		return fmt.Sprintf("the log begins at entry %d, entries %d to %d are missing in between", r.state.base.index+1, m.Index+1, r.state.base.index)
+		return fmt.Sprintf("the log begins at entry %d, entries %d to %d are missing in between",
+			r.state.base.index+1, m.Index+1, r.state.base.index)
 	}
 	term, _ := r.state.term(m.Index)
 	return fmt.Sprintf("the log has entry %d of term %d", m.Index, term)

@@ -14,9 +14,10 @@ var elected = cluster.HardState{Term: 2, Vote: 7, Commit: 3}
 
 // lastWrites are what the last append before a stop may be.
 var lastWrites = map[string]cluster.Append{
-	"entries":    {Entries: entryRun(6, 8, 2), HardState: cluster.HardState{Term: 2, Vote: 7, Commit: 5}, Sync: true},
-	"a vote":     {HardState: cluster.HardState{Term: 3, Vote: 1, Commit: 3}, Sync: true},
-	"a snapshot": {Snapshot: cluster.SnapshotMark{Index: 9, Term: 3}, HardState: cluster.HardState{Term: 3, Commit: 9}, Sync: true},
+	"entries": {Entries: entryRun(6, 8, 2), HardState: cluster.HardState{Term: 2, Vote: 7, Commit: 5}, Sync: true},
+	"a vote":  {HardState: cluster.HardState{Term: 3, Vote: 1, Commit: 3}, Sync: true},
+	"a snapshot": {Snapshot: cluster.SnapshotMark{Index: 9, Term: 3},
+		HardState: cluster.HardState{Term: 3, Commit: 9}, Sync: true},
 	"not synced": {Entries: entryRun(6, 6, 2), HardState: elected},
 }
 
@@ -70,7 +71,8 @@ func TestDamagedSealIsCut(t *testing.T) {
 		require.NoError(t, fsys.FlipBit(name, off, uint(off)%8))
 		_, r := start(t, fsys, largeSegmentOptions())
 		require.Equal(t, last.HardState, r.HardState)
-		require.Equal(t, append(formatEntries(entryRun(1, 5, 2)), formatEntries(last.Entries)...), formatEntries(r.Entries))
+		require.Equal(t, append(formatEntries(entryRun(1, 5, 2)), formatEntries(last.Entries)...),
+			formatEntries(r.Entries))
 	}
 }
 

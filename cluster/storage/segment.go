@@ -139,7 +139,10 @@ func decodeSegmentHeader(file string, seq uint64, b []byte) (segmentHeader, erro
 	if v := le.Uint32(b[8:]); v > segmentFormat {
 		return segmentHeader{}, &FormatError{File: file, Version: v, Supported: segmentFormat}
 	}
-	h := segmentHeader{flags: le.Uint32(b[12:]), owner: decodeOwner(b[16:]), seq: le.Uint64(b[48:]), first: le.Uint64(b[56:]), seed: le.Uint32(b[64:])}
+	h := segmentHeader{
+		flags: le.Uint32(b[12:]), owner: decodeOwner(b[16:]), seq: le.Uint64(b[48:]), first: le.Uint64(b[56:]),
+		seed: le.Uint32(b[64:]),
+	}
 	if h.seed != crc32.Checksum(b[:64], castagnoli) || le.Uint32(b[68:]) != 0 {
 		return damaged(0, "checksum of the segment header does not match")
 	}
@@ -241,7 +244,8 @@ func decodeCheckpointFrame(h segmentHeader, b []byte) (c checkpoint, reason stri
 		return c, "checksum of the checkpoint does not match"
 	}
 	c = decodeCheckpoint(payload)
-	if c.last.index+1 != h.first || c.prev.seq >= h.seq || c.prev.end < 0 || (c.prev.seq != 0 && c.prev.end < segmentFirstFrame) {
+	if c.last.index+1 != h.first || c.prev.seq >= h.seq || c.prev.end < 0 ||
+		(c.prev.seq != 0 && c.prev.end < segmentFirstFrame) {
 		return c, "checkpoint does not fit its segment"
 	}
 	return c, ""

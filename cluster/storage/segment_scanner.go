@@ -98,10 +98,11 @@ func (s *segmentScanner) scanClosed(end int64, visit frameVisitor) error {
 // scanLast visits the frames of the last segment, and distinguishes a torn tail from corruption.
 func (s *segmentScanner) scanLast(visit frameVisitor) (tornTail, error) {
 	t := tornTail{durable: segmentFirstFrame}
-	end, reason, err := s.visitFrames(segmentFirstFrame, s.buffer.size, func(off int64, h frameHeader, d decodedRecord) string {
-		t.durable = max(t.durable, h.durable)
-		return visit(off, h, d)
-	})
+	end, reason, err := s.visitFrames(segmentFirstFrame, s.buffer.size,
+		func(off int64, h frameHeader, d decodedRecord) string {
+			t.durable = max(t.durable, h.durable)
+			return visit(off, h, d)
+		})
 	if err != nil {
 		return t, err
 	}
@@ -139,7 +140,8 @@ func (s *segmentScanner) checkTail(t *tornTail, reason string) error {
 		}
 		remainsEnd = min(s.buffer.size, max(remainsEnd, off+h.bytes()))
 		if h.durable > t.end {
-			return s.corruptionAt(t.end, fmt.Sprintf("%s, but the frame at %d records that everything below %d was durable", reason, off, h.durable))
+			return s.corruptionAt(t.end, fmt.Sprintf(
+				"%s, but the frame at %d records that everything below %d was durable", reason, off, h.durable))
 		}
 	}
 	t.cutBytes = max(0, remainsEnd-t.end)

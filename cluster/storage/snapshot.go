@@ -114,7 +114,8 @@ func (s *Store) mustHaveSnapshot(m cluster.SnapshotMark) {
 			return
 		}
 	}
-	panic(fmt.Sprintf("storage: snapshot mark %d of term %d is appended, but there is no durable file of it", m.Index, m.Term))
+	panic(fmt.Sprintf("storage: snapshot mark %d of term %d is appended, but there is no durable file of it",
+		m.Index, m.Term))
 }
 
 // usableSnapshots returns the snapshot files from which the durable log continues, oldest first. It
@@ -484,7 +485,9 @@ func (s *Store) OpenSnapshot(mark cluster.SnapshotMark) (*SnapshotReader, error)
 		newest, ok := s.newestSnapshot()
 		s.mu.Unlock()
 		if !ok {
-			return nil, &fs.PathError{Op: "storage: open snapshot", Path: path.Join(s.dir, snapshotDir), Err: fs.ErrNotExist}
+			return nil, &fs.PathError{
+				Op: "storage: open snapshot", Path: path.Join(s.dir, snapshotDir), Err: fs.ErrNotExist,
+			}
 		}
 		mark = newest.mark
 	}
@@ -659,7 +662,8 @@ func (r *SnapshotReader) checkTrailer(at int64) error {
 	if r.size == SizeUnknown || r.hash != nil {
 		suffix := r.etcdSuffix()
 		rest := make([]byte, len(suffix)+1)
-		if n, err := r.file.ReadAt(rest, r.off); errors.Is(err, io.EOF) && (n == 0 || string(rest[:n]) == string(suffix)) {
+		if n, err := r.file.ReadAt(rest, r.off); errors.Is(err, io.EOF) &&
+			(n == 0 || string(rest[:n]) == string(suffix)) {
 			r.off += int64(n)
 			r.size = r.off
 		}

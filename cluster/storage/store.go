@@ -52,10 +52,12 @@ func (o Options) WithDefaults() Options {
 func (o Options) validated() (Options, error) {
 	o = o.WithDefaults()
 	if o.SegmentBytes < segmentBytesMin || o.SegmentBytes > SegmentBytesMax {
-		return o, fmt.Errorf("storage: segment bytes %d, must be %d to %d", o.SegmentBytes, segmentBytesMin, int64(SegmentBytesMax))
+		return o, fmt.Errorf("storage: segment bytes %d, must be %d to %d",
+			o.SegmentBytes, segmentBytesMin, int64(SegmentBytesMax))
 	}
 	if o.SnapshotsKept < 1 || o.TailBytes < 0 {
-		return o, fmt.Errorf("storage: %d snapshots kept and %d tail bytes, must be at least 1 and 0", o.SnapshotsKept, o.TailBytes)
+		return o, fmt.Errorf("storage: %d snapshots kept and %d tail bytes, must be at least 1 and 0",
+			o.SnapshotsKept, o.TailBytes)
 	}
 	return o, nil
 }

@@ -137,7 +137,9 @@ func TestSnapshotMarkVoidsTheLog(t *testing.T) {
 	put(t, s, synced(entryRun(1, 50, 1)))
 	snapshotAt(t, s, 200, 5)
 	mark := cluster.SnapshotMark{Index: 200, Term: 5}
-	put(t, s, cluster.Append{Snapshot: mark, HardState: cluster.HardState{Term: 5, Commit: 200}, Entries: entryRun(201, 203, 5), Sync: true})
+	put(t, s, cluster.Append{
+		Snapshot: mark, HardState: cluster.HardState{Term: 5, Commit: 200}, Entries: entryRun(201, 203, 5), Sync: true,
+	})
 	require.NoError(t, s.Compact(200))
 	require.NoError(t, s.Close())
 

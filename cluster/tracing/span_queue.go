@@ -35,7 +35,8 @@ func newSpanQueue(exporter sdktrace.SpanExporter, log *slog.Logger) *spanQueue {
 		q.max = int64(n)
 	}
 	q.exportCtx, q.cancelExports = context.WithCancel(context.Background())
-	q.SpanProcessor = sdktrace.NewBatchSpanProcessor(&countingExporter{SpanExporter: exporter, queue: q}, sdktrace.WithMaxQueueSize(int(q.max)))
+	q.SpanProcessor = sdktrace.NewBatchSpanProcessor(&countingExporter{SpanExporter: exporter, queue: q},
+		sdktrace.WithMaxQueueSize(int(q.max)))
 	return q
 }
 

@@ -65,7 +65,8 @@ func New(o Options) (*Tracer, error) {
 		return nil, nil
 	}
 	if p := firstEnv("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "OTEL_EXPORTER_OTLP_PROTOCOL"); p != "" && p != "grpc" {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL is %q: traces leave by grpc, which collectors take at port 4317", p)
+		return nil, fmt.Errorf(
+			"OTEL_EXPORTER_OTLP_PROTOCOL is %q: traces leave by grpc, which collectors take at port 4317", p)
 	}
 	res, err := o.resource()
 	if err != nil {
@@ -75,8 +76,12 @@ func New(o Options) (*Tracer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the exporter of traces: %w", err)
 	}
-	t := &Tracer{queue: newSpanQueue(exporter, o.Logger), finished: make(chan finishedRequest, finishedMax), closing: make(chan struct{})}
-	t.provider = sdktrace.NewTracerProvider(append(o.samplerOptions(), sdktrace.WithResource(res), sdktrace.WithSpanProcessor(t.queue))...)
+	t := &Tracer{
+		queue: newSpanQueue(exporter, o.Logger), finished: make(chan finishedRequest, finishedMax),
+		closing: make(chan struct{}),
+	}
+	t.provider = sdktrace.NewTracerProvider(
+		append(o.samplerOptions(), sdktrace.WithResource(res), sdktrace.WithSpanProcessor(t.queue))...)
 	t.tracer = t.provider.Tracer("github.com/lockstepdb/lockstep")
 	t.work.Go(t.run)
 	return t, nil
@@ -107,7 +112,9 @@ func (o *Options) samplerOptions() []sdktrace.TracerProviderOption {
 	if firstEnv("OTEL_TRACES_SAMPLER") != "" {
 		return nil // the SDK reads the variable itself
 	}
-	return []sdktrace.TracerProviderOption{sdktrace.WithSampler(sdktrace.ParentBased(sdktrace.TraceIDRatioBased(o.SampleRatio)))}
+	return []sdktrace.TracerProviderOption{
+		sdktrace.WithSampler(sdktrace.ParentBased(sdktrace.TraceIDRatioBased(o.SampleRatio))),
+	}
 }
 
 // resource returns the attributes that describe the node. OTEL_RESOURCE_ATTRIBUTES and
@@ -147,7 +154,9 @@ func withRemoteTrace(ctx context.Context, parent, state string) context.Context 
 
 // Begin starts the span of a client's request. parent and state are the request's W3C headers, and
 // may be empty. The caller must end the span in the returned context.
-func (t *Tracer) Begin(ctx context.Context, parent, state, name string, options ...trace.SpanStartOption) context.Context {
+func (t *Tracer) Begin(
+	ctx context.Context, parent, state, name string, options ...trace.SpanStartOption,
+) context.Context {
 	ctx, _ = t.tracer.Start(withRemoteTrace(ctx, parent, state), name, options...)
 	return ctx
 }
@@ -173,7 +182,8 @@ func (t *Tracer) Forwarded(parent, state string) *Request {
 	if t == nil || parent == "" {
 		return nil
 	}
-	return t.startRequest(withRemoteTrace(context.Background(), parent, state), "write", trace.WithSpanKind(trace.SpanKindServer))
+	return t.startRequest(withRemoteTrace(context.Background(), parent, state),
+		"write", trace.WithSpanKind(trace.SpanKindServer))
 }
 
 // startRequest starts a span that Request.Finish will end. It returns nil if the span is not

@@ -32,7 +32,8 @@ func TestStandardVariables(t *testing.T) {
 func TestAForwardedRequestWithoutATraceIsNotTraced(t *testing.T) {
 	tracer := newTracer(t, Options{SampleRatio: 1})
 	require.Nil(t, tracer.Forwarded("", ""))
-	require.Nil(t, tracer.Forwarded("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00", ""), "its caller does not sample")
+	require.Nil(t, tracer.Forwarded("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00", ""),
+		"its caller does not sample")
 	require.NotNil(t, tracer.Forwarded("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", ""))
 	require.Nil(t, (*Tracer)(nil).Forwarded("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", ""))
 }

@@ -96,7 +96,8 @@ func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 		}
 	}
 	if refusal != nil {
-		t.log.Debug("refused a peer", "peer", theirs.Node, "address", remoteAddress(s.Context()), "error", refusal.Error())
+		t.log.Debug("refused a peer", "peer", theirs.Node, "address", remoteAddress(s.Context()),
+			"error", refusal.Error())
 		if err := s.SendMsg(&packet{appendFrame(nil, frameRefusal, appendRefusal(nil, refusal))}); err != nil {
 			return Hello{}, err
 		}
@@ -161,7 +162,8 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 			t.handler.Receive(from, messages)
 		}
 		if pings > 0 {
-			if refusal := (*Refusal)(nil); errors.As(t.handler.Verify(theirs), &refusal) && refusal.Code == RefusedRemoved {
+			if refusal := (*Refusal)(nil); errors.As(t.handler.Verify(theirs), &refusal) &&
+				refusal.Code == RefusedRemoved {
 				return refusal
 			}
 			if err := s.SendMsg(&packet{appendFrame(nil, framePong, encodePongTime(t.now()))}); err != nil {

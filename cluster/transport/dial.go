@@ -59,7 +59,8 @@ func (t *Transport) connect(ctx context.Context, node uint64, address string, k 
 
 // dialGRPC connects with gRPC, opens a stream of kind k, and performs the handshake. The caller
 // closes the connection.
-func (t *Transport) dialGRPC(ctx context.Context, node uint64, address string, k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
+func (t *Transport) dialGRPC(ctx context.Context, node uint64, address string,
+	k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
 	conn, err := grpc.NewClient("passthrough:///"+address, t.dialOptions(node, k)...)
 	if err != nil {
 		return nil, nil, Hello{}, fmt.Errorf("transport: address %q of node %d: %w", address, node, err)
@@ -96,7 +97,9 @@ func dialSocket(ctx context.Context, address string) (net.Conn, error) {
 
 // openStream opens a gRPC stream and performs the handshake within handshakeTimeout. The stream
 // ends with ctx.
-func (t *Transport) openStream(ctx context.Context, conn *grpc.ClientConn, node uint64, k LinkKind) (grpc.ClientStream, Hello, error) {
+func (t *Transport) openStream(
+	ctx context.Context, conn *grpc.ClientConn, node uint64, k LinkKind,
+) (grpc.ClientStream, Hello, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	late := time.AfterFunc(handshakeTimeout, func() { cancel(errHandshakeTimeout) })
 	var hello Hello
@@ -124,7 +127,8 @@ var errHandshakeTimeout = fmt.Errorf("transport: no answer to the handshake with
 // peer's.
 func (t *Transport) sendHandshake(s stream, node uint64) (Hello, error) {
 	own := t.hello(node)
-	if err := s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))}); err != nil && !errors.Is(err, io.EOF) {
+	if err := s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))}); err != nil &&
+		!errors.Is(err, io.EOF) {
 		return Hello{}, err
 	}
 	var p packet

@@ -52,7 +52,9 @@ type directStream struct {
 // newDirectStream takes ownership of the connection and closes it when ctx ends. account is nil on
 // the dialling side.
 func newDirectStream(ctx context.Context, socket *backlogConn, conn net.Conn, account *inboundConn) *directStream {
-	s := &directStream{socket: socket, conn: conn, account: account, bytesMax: repliesBytesMax, closed: make(chan struct{})}
+	s := &directStream{
+		socket: socket, conn: conn, account: account, bytesMax: repliesBytesMax, closed: make(chan struct{}),
+	}
 	if account != nil {
 		s.bytesMax = FrameBytesMax
 	}

@@ -154,7 +154,8 @@ func FuzzPacket(f *testing.F) {
 		frames, err := readPacket(bufio.NewReader(bytes.NewReader(b)), 1024, nil)
 		require.LessOrEqual(t, cap(frames), 1024)
 		if err == nil {
-			require.True(t, bytes.HasPrefix(b, append(binary.LittleEndian.AppendUint32(nil, uint32(len(frames))), frames...)))
+			require.True(t,
+				bytes.HasPrefix(b, append(binary.LittleEndian.AppendUint32(nil, uint32(len(frames))), frames...)))
 		}
 	})
 }

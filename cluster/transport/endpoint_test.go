@@ -226,7 +226,9 @@ func awaitLinks(t *testing.T, endpoints ...*endpoint) {
 }
 
 func message(k raftpb.MessageType, from, to uint64, payload int) *raftpb.Message {
-	m := &raftpb.Message{Type: &k, From: &from, To: &to, Term: new(uint64(3)), Index: new(uint64(9)), LogTerm: new(uint64(2))}
+	m := &raftpb.Message{
+		Type: &k, From: &from, To: &to, Term: new(uint64(3)), Index: new(uint64(9)), LogTerm: new(uint64(2)),
+	}
 	if payload > 0 {
 		m.Entries = []*raftpb.Entry{{Index: new(uint64(10)), Term: new(uint64(3)), Data: make([]byte, payload)}}
 	}

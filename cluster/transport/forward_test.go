@@ -22,14 +22,22 @@ func TestForwardedRequestsAreAnswered(t *testing.T) {
 		for _, c := range calls {
 			got <- c
 			answers.Answer(cluster.Reply{ID: c.ID, Outcome: cluster.Done, Leader: 2, Index: 8,
-				Result: kv.Result{Status: kv.ConditionFailed, Existed: true, Replayed: true, Revision: 1, CreateRevision: 2, ModRevision: 3, Version: 4, Session: 5}})
+				Result: kv.Result{
+					Status: kv.ConditionFailed, Existed: true, Replayed: true, Revision: 1, CreateRevision: 2,
+					ModRevision: 3, Version: 4, Session: 5,
+				}})
 		}
 	}
 	connect(a, b)
 	awaitLinks(t, a, b)
-	change := cluster.MemberChange{Kind: cluster.AddLearner, Member: cluster.Member{ID: 4, Instance: instanceOf(4), Learner: true, Peer: "p:1", HTTP: "h:1", GRPC: "g:1"}}
+	change := cluster.MemberChange{
+		Kind: cluster.AddLearner, Member: cluster.Member{
+			ID: 4, Instance: instanceOf(4), Learner: true, Peer: "p:1", HTTP: "h:1", GRPC: "g:1",
+		},
+	}
 	calls := []*Call{
-		{ID: 11, Kind: CallWrite, Timeout: time.Second, Command: put("k", "v"), Trace: Trace{Parent: "00-parent", State: "a=b"}},
+		{ID: 11, Kind: CallWrite, Timeout: time.Second, Command: put("k", "v"),
+			Trace: Trace{Parent: "00-parent", State: "a=b"}},
 		{ID: 12, Kind: CallChangeMember, Change: change},
 		{ID: 13, Kind: CallTransfer, Peer: 2},
 	}
@@ -39,7 +47,10 @@ func TestForwardedRequestsAreAnswered(t *testing.T) {
 	}
 	eventually(t, "all are answered", func() bool { return len(a.replies()) == 3 })
 	require.Equal(t, cluster.Reply{ID: 11, Outcome: cluster.Done, Leader: 2, Index: 8,
-		Result: kv.Result{Status: kv.ConditionFailed, Existed: true, Replayed: true, Revision: 1, CreateRevision: 2, ModRevision: 3, Version: 4, Session: 5}}, a.replies()[0])
+		Result: kv.Result{
+			Status: kv.ConditionFailed, Existed: true, Replayed: true, Revision: 1, CreateRevision: 2, ModRevision: 3,
+			Version: 4, Session: 5,
+		}}, a.replies()[0])
 }
 
 func TestARequestWhoseStreamBreaksIsUnknown(t *testing.T) {
@@ -58,7 +69,8 @@ func TestARequestWhoseStreamBreaksIsUnknown(t *testing.T) {
 	answers := <-arrived
 	p.partition()
 	eventually(t, "it is answered", func() bool { return len(a.replies()) == 1 })
-	require.Equal(t, cluster.Reply{ID: 1, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, a.replies()[0])
+	require.Equal(t, cluster.Reply{ID: 1, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost},
+		a.replies()[0])
 
 	a.Forward(2, &Call{ID: 2, Kind: CallWrite, Command: put("k", "v")})
 	require.Len(t, a.replies(), 2)
@@ -140,8 +152,11 @@ func TestForwardedRequestsAreBounded(t *testing.T) {
 }
 
 func FuzzCalls(f *testing.F) {
-	for _, c := range []*Call{{ID: 1, Kind: CallWrite, Timeout: 5, Command: put("k", "v")}, {ID: 2, Kind: CallTransfer, Peer: 3},
-		{ID: 3, Kind: CallChangeMember, Change: cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 3}}}} {
+	for _, c := range []*Call{{ID: 1, Kind: CallWrite, Timeout: 5, Command: put("k", "v")},
+		{ID: 2, Kind: CallTransfer, Peer: 3},
+		{ID: 3, Kind: CallChangeMember, Change: cluster.MemberChange{
+			Kind: cluster.Remove, Member: cluster.Member{ID: 3},
+		}}} {
 		f.Add(appendCall(nil, c))
 		f.Add(appendCall(appendTrace(nil, &Trace{Parent: "p", State: "s"}), c))
 	}

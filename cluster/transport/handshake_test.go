@@ -19,8 +19,9 @@ func TestMeetTellsWhatThePeerSaysOfItself(t *testing.T) {
 	h, err := a.Meet(background(t), 2, b.address)
 	require.NoError(t, err)
 	require.Equal(t, Hello{
-		Version: ProtocolVersion, Frames: frameVersions, Commands: commandVersions, Cluster: "c", Node: 2, Instance: instanceOf(2), Address: b.address,
-		Target: 1, TargetInstance: instanceOf(1), Founding: 7, Met: []Met{{Node: 2, Instance: instanceOf(2)}},
+		Version: ProtocolVersion, Frames: frameVersions, Commands: commandVersions, Cluster: "c", Node: 2,
+		Instance: instanceOf(2), Address: b.address, Target: 1, TargetInstance: instanceOf(1), Founding: 7,
+		Met: []Met{{Node: 2, Instance: instanceOf(2)}},
 	}, h)
 }
 
@@ -43,11 +44,14 @@ func TestHandshakeRefusals(t *testing.T) {
 	}{
 		{"cluster", func(a, b *endpoint) { b.cluster = "other" }, 2, RefusedCluster,
 			`node 1 is refused by node 2: it belongs to cluster "c" and node 2 belongs to cluster "other"`},
-		{"another node at the address", func(a, b *endpoint) {}, 3, RefusedTarget, "it looks for node 3 and found node 2"},
+		{"another node at the address", func(a, b *endpoint) {}, 3, RefusedTarget,
+			"it looks for node 3 and found node 2"},
 		{"instance of the dialler", func(a, b *endpoint) { b.known[1] = instanceOf(9) }, 2, RefusedInstance,
-			"node 1 came back with another instance, so its data-dir is not the directory that it had: if that is a mistake, start it with the right one"},
+			"node 1 came back with another instance, so its data-dir is not the directory that it had: " +
+				"if that is a mistake, start it with the right one"},
 		{"instance of the acceptor", func(a, b *endpoint) { a.known[2] = instanceOf(9) }, 2, RefusedInstance,
-			"node 2 came back with another instance, so its data-dir is not the directory that it had: if that is a mistake, start it with the right one"},
+			"node 2 came back with another instance, so its data-dir is not the directory that it had: " +
+				"if that is a mistake, start it with the right one"},
 		{"removed", func(a, b *endpoint) {
 			b.verify = func(h Hello) error {
 				return &Refusal{Code: RefusedRemoved, Node: h.Node, By: 2, Text: "it was removed"}
@@ -84,7 +88,9 @@ func TestAnotherVersionIsRefused(t *testing.T) {
 }
 
 func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
-	own := Hello{Version: ProtocolVersion, Frames: Versions{1, 2}, Commands: Versions{2, 3}, Cluster: "c", Node: 2, Target: 1}
+	own := Hello{
+		Version: ProtocolVersion, Frames: Versions{1, 2}, Commands: Versions{2, 3}, Cluster: "c", Node: 2, Target: 1,
+	}
 	for _, c := range []struct {
 		name             string
 		frames, commands Versions
@@ -93,11 +99,15 @@ func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
 		{"the same", own.Frames, own.Commands, ""},
 		{"one release apart", Versions{2, 3}, Versions{3, 4}, ""},
 		{"an older one", Versions{1, 1}, Versions{1, 2}, ""},
-		{"frames", Versions{3, 4}, own.Commands, "uses versions 3 to 4 of the peers' messages and node 2 uses versions 1 to 2"},
-		{"newer commands", own.Frames, Versions{4, 4}, "applies version 4 of the log's commands and node 2 applies versions 2 to 3"},
+		{"frames", Versions{3, 4}, own.Commands,
+			"uses versions 3 to 4 of the peers' messages and node 2 uses versions 1 to 2"},
+		{"newer commands", own.Frames, Versions{4, 4},
+			"applies version 4 of the log's commands and node 2 applies versions 2 to 3"},
 		{"older commands", own.Frames, Versions{1, 1}, "applies version 1 of the log's commands"},
 	} {
-		theirs := Hello{Version: ProtocolVersion, Frames: c.frames, Commands: c.commands, Cluster: "c", Node: 1, Target: 2}
+		theirs := Hello{
+			Version: ProtocolVersion, Frames: c.frames, Commands: c.commands, Cluster: "c", Node: 1, Target: 2,
+		}
 		r := checkHello(&own, &theirs)
 		if c.text == "" {
 			require.Nil(t, r, c.name)
@@ -151,7 +161,10 @@ func TestStrangersAreDisconnected(t *testing.T) {
 }
 
 func FuzzHello(f *testing.F) {
-	f.Add(appendHello(nil, &Hello{Version: ProtocolVersion, Cluster: "c", Node: 1, Instance: instanceOf(1), Address: "h:1", Target: 2, Formed: true, Founding: 8, Met: []Met{{1, instanceOf(1)}}}))
+	f.Add(appendHello(nil, &Hello{
+		Version: ProtocolVersion, Cluster: "c", Node: 1, Instance: instanceOf(1), Address: "h:1", Target: 2,
+		Formed: true, Founding: 8, Met: []Met{{1, instanceOf(1)}},
+	}))
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		h, err := decodeHello(b)

@@ -146,26 +146,32 @@ func checkHello(own, theirs *Hello) *Refusal {
 	}
 	switch {
 	case theirs.Version != ProtocolVersion:
-		return refuse(RefusedVersion, "it uses version %d of the peer protocol and node %d uses version %d: run adjacent releases",
+		return refuse(RefusedVersion,
+			"it uses version %d of the peer protocol and node %d uses version %d: run adjacent releases",
 			theirs.Version, own.Node, uint64(ProtocolVersion))
 	case !theirs.Frames.overlaps(own.Frames):
 		return refuse(RefusedVersion, "it uses %v of the peers' messages and node %d uses %v: run adjacent releases",
 			theirs.Frames, own.Node, own.Frames)
 	case !theirs.Commands.overlaps(own.Commands):
-		return refuse(RefusedVersion, "it applies %v of the log's commands and node %d applies %v, which would give different data: run adjacent releases",
+		return refuse(RefusedVersion, "it applies %v of the log's commands and node %d applies %v, "+
+			"which would give different data: run adjacent releases",
 			theirs.Commands, own.Node, own.Commands)
 	case theirs.Cluster != own.Cluster:
-		return refuse(RefusedCluster, "it belongs to cluster %q and node %d belongs to cluster %q: check the cluster's name and the peers' addresses",
+		return refuse(RefusedCluster, "it belongs to cluster %q and node %d belongs to cluster %q: "+
+			"check the cluster's name and the peers' addresses",
 			theirs.Cluster, own.Node, own.Cluster)
 	case theirs.Target != own.Node:
-		return refuse(RefusedTarget, "it looks for node %d and found node %d: check the peers' addresses", theirs.Target, own.Node)
+		return refuse(RefusedTarget, "it looks for node %d and found node %d: check the peers' addresses",
+			theirs.Target, own.Node)
 	case theirs.Node == own.Node:
 		return refuse(RefusedTarget, "it has this node's own id %d: give each node an id of its own", own.Node)
 	case theirs.Settings != own.Settings:
-		return refuse(RefusedSettings, "its settings are %q and those of node %d are %q: these settings change how commands are applied; they must be identical on all nodes",
+		return refuse(RefusedSettings, "its settings are %q and those of node %d are %q: "+
+			"these settings change how commands are applied; they must be identical on all nodes",
 			theirs.Settings, own.Node, own.Settings)
 	case theirs.Leases != own.Leases:
-		return refuse(RefusedSettings, "its timing of lease reads is %q and that of node %d is %q: lease reads rely on it, stop all nodes and configure the same on each",
+		return refuse(RefusedSettings, "its timing of lease reads is %q and that of node %d is %q: "+
+			"lease reads rely on it, stop all nodes and configure the same on each",
 			theirs.Leases, own.Node, own.Leases)
 	case theirs.TargetInstance != (cluster.Instance{}) && theirs.TargetInstance != own.Instance:
 		return OtherInstance(own.Node, theirs.Node)

@@ -70,7 +70,8 @@ func (c *inboundConn) admit(bytes, data int) error {
 // receivingTotalMax, and returns false on a timeout. A connection that buffers little never waits,
 // so heartbeats continue.
 func (c *inboundConn) awaitBudget() bool {
-	for deadline := time.Now().Add(handshakeTimeout); c.t.bufferedBytes.Load() > receivingTotalMax && c.addBuffered(0) > packetBytesTarget; {
+	for deadline := time.Now().Add(handshakeTimeout); c.t.bufferedBytes.Load() > receivingTotalMax &&
+		c.addBuffered(0) > packetBytesTarget; {
 		if time.Now().After(deadline) || c.t.ctx.Err() != nil {
 			return false
 		}
@@ -83,7 +84,8 @@ func (c *inboundConn) awaitBudget() bool {
 func (c *inboundConn) limitError(format string, bound int) error {
 	err := fmt.Errorf("transport: "+format, bound)
 	if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {
-		c.t.log.Warn("closed a connection at the peers' address", "address", c.RemoteAddr().String(), "error", err.Error())
+		c.t.log.Warn("closed a connection at the peers' address", "address", c.RemoteAddr().String(),
+			"error", err.Error())
 	}
 	return err
 }

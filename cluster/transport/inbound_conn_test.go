@@ -28,7 +28,8 @@ func TestStrangersSendNoLargeMessages(t *testing.T) {
 	conn, err := grpc.NewClient(secured.address, grpc.WithTransportCredentials(client))
 	require.NoError(t, err)
 	defer conn.Close()
-	stream, err := conn.NewStream(background(t), streamDesc(Control), methodName(Control), grpc.ForceCodecV2(rawCodec{}), grpc.MaxCallSendMsgSize(FrameBytesMax))
+	stream, err := conn.NewStream(background(t), streamDesc(Control), methodName(Control),
+		grpc.ForceCodecV2(rawCodec{}), grpc.MaxCallSendMsgSize(FrameBytesMax))
 	require.NoError(t, err)
 	err = stream.SendMsg(&packet{appendFrame(nil, frameHello, make([]byte, 8<<20))})
 	if err == nil || err == io.EOF {
@@ -48,7 +49,9 @@ func TestWhatIsHeldIsCounted(t *testing.T) {
 	for range 20 {
 		a.Send([]*raftpb.Message{message(raftpb.MsgApp, 1, 2, rand.IntN(3<<20)), message(raftpb.MsgHeartbeat, 1, 2, 0)})
 	}
-	eventually(t, "all arrive", func() bool { return b.count(raftpb.MsgApp) == 20 && b.count(raftpb.MsgHeartbeat) == 20 })
+	eventually(t, "all arrive", func() bool {
+		return b.count(raftpb.MsgApp) == 20 && b.count(raftpb.MsgHeartbeat) == 20
+	})
 	eventually(t, "nothing is held", func() bool { return b.bufferedBytes.Load() == 0 })
 }
 

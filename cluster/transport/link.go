@@ -39,7 +39,10 @@ type link struct {
 }
 
 func newLink(p *peer, k LinkKind, b sendQueue) *link {
-	return &link{peer: p, kind: k, queue: b, retry: make(chan struct{}, 1), endLogLimiter: loglimit.Limiter{Every: refusalLogEvery}}
+	return &link{
+		peer: p, kind: k, queue: b, retry: make(chan struct{}, 1),
+		endLogLimiter: loglimit.Limiter{Every: refusalLogEvery},
+	}
 }
 
 func (l *link) retryNow() {
@@ -68,7 +71,8 @@ func (l *link) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		connected, err := l.runConnection(ctx)
 		l.onConnectionEnd(connected, err, ctx.Err() != nil)
-		if exitReported = exitReported && !connected; !exitReported && l.kind == Control && ctx.Err() == nil && l.isConnectionRefused() {
+		if exitReported = exitReported && !connected; !exitReported && l.kind == Control && ctx.Err() == nil &&
+			l.isConnectionRefused() {
 			l.peer.t.handler.Ended(l.peer.id)
 			exitReported = true
 		}
@@ -226,7 +230,8 @@ func (l *link) logEnd(connected bool, err error) {
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
 	case now.Sub(l.downSince) >= peerSilenceMax:
-		kind, level = "peer not reachable: start it, or check its address in the setting peers, here and there", slog.LevelWarn
+		kind, level = "peer not reachable: start it, or check its address in the setting peers, here and there",
+			slog.LevelWarn
 	}
 	if _, ok := l.endLogLimiter.Admit(now, kind+why); !ok {
 		return
@@ -238,7 +243,8 @@ func (l *link) logEnd(connected bool, err error) {
 	if err != nil {
 		text = err.Error()
 	}
-	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.id, "link", l.kind.String(), "address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
+	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.id, "link", l.kind.String(),
+		"address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
 }
 
 // readLoop receives the pongs and replies that the peer sends back on this link's stream.

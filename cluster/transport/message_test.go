@@ -19,7 +19,10 @@ func TestMessagesReachTheNodeTheyAreFor(t *testing.T) {
 	awaitLinks(t, a, b, c)
 	sent := message(raftpb.MsgApp, 1, 2, 1000)
 	sent.Entries[0].Data[7] = 42
-	a.Send([]*raftpb.Message{sent, message(raftpb.MsgHeartbeat, 1, 2, 0), message(raftpb.MsgHeartbeat, 1, 3, 0), message(raftpb.MsgApp, 1, 77, 0)})
+	a.Send([]*raftpb.Message{
+		sent, message(raftpb.MsgHeartbeat, 1, 2, 0), message(raftpb.MsgHeartbeat, 1, 3, 0),
+		message(raftpb.MsgApp, 1, 77, 0),
+	})
 	eventually(t, "all arrive", func() bool {
 		return b.count(raftpb.MsgApp) == 1 && b.count(raftpb.MsgHeartbeat) == 1 && c.count(raftpb.MsgHeartbeat) == 1
 	})

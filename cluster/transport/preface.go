@@ -27,7 +27,9 @@ var errOnlyGRPC = errors.New("transport: the peer accepts no direct stream")
 
 // dialDirect opens a direct stream and performs the handshake within handshakeTimeout. The stream
 // ends with ctx at the latest.
-func (t *Transport) dialDirect(ctx context.Context, node uint64, address string, k LinkKind) (s *directStream, err error) {
+func (t *Transport) dialDirect(
+	ctx context.Context, node uint64, address string, k LinkKind,
+) (s *directStream, err error) {
 	handshake, cancel := context.WithTimeoutCause(ctx, handshakeTimeout, errHandshakeTimeout)
 	defer cancel()
 	raw, err := dialSocket(handshake, address)
@@ -92,7 +94,8 @@ func (t *Transport) dispatch(backlog *backlogConn, info inboundInfo) error {
 	if err := backlog.SetDeadline(time.Time{}); err != nil {
 		return err
 	}
-	s := newDirectStream(grpcpeer.NewContext(t.ctx, &grpcpeer.Peer{Addr: in.RemoteAddr(), AuthInfo: info}), backlog, in.Conn, in)
+	s := newDirectStream(grpcpeer.NewContext(t.ctx, &grpcpeer.Peer{Addr: in.RemoteAddr(), AuthInfo: info}),
+		backlog, in.Conn, in)
 	defer s.Close()
 	_ = t.accept(k, s) // the dialler logs why its link ended
 	return credentials.ErrConnDispatched

@@ -43,8 +43,10 @@ func (r *Refusal) Error() string {
 // knows its earlier instance.
 func OtherInstance(node, by uint64) *Refusal {
 	return &Refusal{Code: RefusedInstance, Node: node, By: by, Text: fmt.Sprintf(
-		"node %d came back with another instance, so its data-dir is not the directory that it had: if that is a mistake, start it with the right one; "+
-			"if the directory is lost, remove the member and add it under a new id (or, when the cluster has never served, clear the directories of all founding nodes)", node)}
+		"node %d came back with another instance, so its data-dir is not the directory that it had: "+
+			"if that is a mistake, start it with the right one; "+
+			"if the directory is lost, remove the member and add it under a new id (or, "+
+			"when the cluster has never served, clear the directories of all founding nodes)", node)}
 }
 
 func appendRefusal(dst []byte, r *Refusal) []byte {

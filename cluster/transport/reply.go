@@ -28,7 +28,9 @@ func appendReply(dst []byte, r *cluster.Reply) []byte {
 		flags |= resultReplayed
 	}
 	dst = append(dst, byte(r.Result.Status), flags)
-	for _, v := range [...]uint64{r.Result.Revision, r.Result.CreateRevision, r.Result.ModRevision, r.Result.Version, r.Result.Session} {
+	for _, v := range [...]uint64{
+		r.Result.Revision, r.Result.CreateRevision, r.Result.ModRevision, r.Result.Version, r.Result.Session,
+	} {
 		dst = binary.AppendUvarint(dst, v)
 	}
 	return endFrame(appendReplyParts(dst, r), at)
@@ -92,7 +94,9 @@ func decodeReply(b []byte) (cluster.Reply, error) {
 	r.Result.Status = kv.Status(c.Byte())
 	flags := c.Byte()
 	r.Result.Existed, r.Result.Replayed = flags&resultExisted != 0, flags&resultReplayed != 0
-	for _, v := range [...]*uint64{&r.Result.Revision, &r.Result.CreateRevision, &r.Result.ModRevision, &r.Result.Version, &r.Result.Session} {
+	for _, v := range [...]*uint64{
+		&r.Result.Revision, &r.Result.CreateRevision, &r.Result.ModRevision, &r.Result.Version, &r.Result.Session,
+	} {
 		*v = c.Number()
 	}
 	if len(c.Rest()) > 0 {

@@ -84,7 +84,8 @@ func TestAPeerThatIsNotFoundIsLogged(t *testing.T) {
 	nowhere := closed.Address(t)
 	a.SetPeers(map[uint64]string{2: nowhere})
 	eventually(t, "there is a warning", func() bool {
-		return countLines(log.String(), "level=WARN", "peer not reachable: start it, or check its address in the setting peers", nowhere) == 1
+		return countLines(log.String(), "level=WARN",
+			"peer not reachable: start it, or check its address in the setting peers", nowhere) == 1
 	})
 	require.LessOrEqual(t, countLines(log.String(), "peer not reachable"), 2)
 }

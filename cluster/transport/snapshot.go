@@ -54,7 +54,10 @@ func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next fun
 	p.counters[Snapshot].connects.Add(1)
 	p.counters[Snapshot].connected.Add(1)
 	defer p.counters[Snapshot].connected.Add(-1)
-	err = t.streamSnapshot(&snapshotSender{stream: stream, counters: p.counters, silence: silence, silenceMax: t.snapshotSilenceMax, finishMax: t.snapshotFinishMax}, h, next)
+	err = t.streamSnapshot(&snapshotSender{
+		stream: stream, counters: p.counters, silence: silence, silenceMax: t.snapshotSilenceMax,
+		finishMax: t.snapshotFinishMax,
+	}, h, next)
 	if cause := context.Cause(ctx); err != nil && errors.Is(cause, errSnapshotSilent) {
 		return cause
 	}
@@ -64,7 +67,8 @@ func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next fun
 // errSnapshotUnfinished ends a transfer whose receiver has all chunks but does not confirm that
 // they are durable. The receiver's disk may hang, and other followers may be waiting for their
 // transfers.
-var errSnapshotUnfinished = errors.New("transport: the receiver has the whole snapshot and does not finish: its disk may hang")
+var errSnapshotUnfinished = errors.New(
+	"transport: the receiver has the whole snapshot and does not finish: its disk may hang")
 
 var errSnapshotSilent = fmt.Errorf("transport: a snapshot's transfer made no progress for %v", snapshotSilenceMax)
 
@@ -207,7 +211,8 @@ func (r *SnapshotReceiver) Next() ([]byte, error) {
 		return nil, f.unexpectedFrame(k)
 	}
 	if c := wire.Read(payload); c.Number() != r.chunks || c.End() != nil {
-		return nil, f.protocolError(fmt.Sprintf("a snapshot ended after %d chunks, which is not what its sender counted", r.chunks))
+		return nil, f.protocolError(fmt.Sprintf(
+			"a snapshot ended after %d chunks, which is not what its sender counted", r.chunks))
 	}
 	r.ended = true
 	return nil, io.EOF

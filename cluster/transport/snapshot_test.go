@@ -61,7 +61,8 @@ func TestASnapshotArrivesWhole(t *testing.T) {
 		return receiveAll(in, &got)
 	}
 	connect(a, b)
-	require.NoError(t, a.SendSnapshot(background(t), SnapshotHeader{Message: snapshotMessage(1, 2), Bytes: 30 << 20}, chunksOf(120, 256<<10)))
+	require.NoError(t, a.SendSnapshot(background(t), SnapshotHeader{Message: snapshotMessage(1, 2), Bytes: 30 << 20},
+		chunksOf(120, 256<<10)))
 	require.Equal(t, 120*256<<10, got.Len())
 	for i, v := range got.Bytes() {
 		if v != byte(i/(256<<10)) {
@@ -154,7 +155,8 @@ func TestASnapshotThatBreaksMidwayFailsOnBothSides(t *testing.T) {
 		return err
 	}
 	a.SetPeers(map[uint64]string{2: p.listener.Addr().String()})
-	require.Error(t, a.SendSnapshot(background(t), SnapshotHeader{Message: snapshotMessage(1, 2)}, chunksOf(200, 1<<20)))
+	require.Error(t, a.SendSnapshot(background(t), SnapshotHeader{Message: snapshotMessage(1, 2)},
+		chunksOf(200, 1<<20)))
 	require.Error(t, <-received, "a part of a snapshot must not look like a whole one")
 }
 

@@ -43,7 +43,10 @@ func (t *Transport) checkCertificate(ctx context.Context, theirs *Hello) *Refusa
 	if err == nil {
 		return nil
 	}
-	r := &Refusal{Code: RefusedCertificate, Node: theirs.Node, By: t.node, Text: err.Error() + ": give each node a certificate of its own"}
+	r := &Refusal{
+		Code: RefusedCertificate, Node: theirs.Node, By: t.node,
+		Text: err.Error() + ": give each node a certificate of its own",
+	}
 	if _, ok := t.badCertLogLimiter.Admit(time.Now(), ""); ok {
 		t.log.Warn("refused a peer for its certificate", "address", info.conn.RemoteAddr().String(), "error", r.Error())
 	}
@@ -63,7 +66,8 @@ func (c *acceptingCredentials) ServerHandshake(raw net.Conn) (net.Conn, credenti
 	conn, info, err := c.TransportCredentials.ServerHandshake(backlog)
 	if err != nil {
 		if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {
-			c.t.log.Warn("no TLS with a process that connected as a peer", "address", raw.RemoteAddr().String(), "error", err.Error())
+			c.t.log.Warn("no TLS with a process that connected as a peer", "address", raw.RemoteAddr().String(),
+				"error", err.Error())
 		}
 		return conn, info, err
 	}

@@ -67,7 +67,8 @@ func TestNodesProveWhoTheyAre(t *testing.T) {
 	_, err = impostor.Meet(background(t), 2, b.address)
 	r := refusalOf(t, err)
 	require.Equal(t, RefusedCertificate, r.Code)
-	require.Contains(t, r.Error(), `node 1 is refused by node 2: the certificate of "node-3" identifies lockstep:c/node/3, not lockstep:c/node/1`)
+	require.Contains(t, r.Error(),
+		`node 1 is refused by node 2: the certificate of "node-3" identifies lockstep:c/node/3, not lockstep:c/node/1`)
 	require.Contains(t, log.String(), "refused a peer for its certificate")
 
 	stranger, _ := newTLSEndpoint(t, 1, other.Keyring("c", 1))
@@ -85,10 +86,12 @@ func TestNodesProveWhoTheyAre(t *testing.T) {
 func TestClientsAreNoPeers(t *testing.T) {
 	f := certificatetest.New(t)
 	b, log := newTLSEndpoint(t, 2, f.Keyring("c", 2))
-	conn, err := grpc.NewClient(b.address, grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers(f.Pair(f.Client("alice", time.Hour))))))
+	conn, err := grpc.NewClient(b.address,
+		grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers(f.Pair(f.Client("alice", time.Hour))))))
 	require.NoError(t, err)
 	defer conn.Close()
-	stream, err := conn.NewStream(background(t), streamDesc(Control), methodName(Control), grpc.ForceCodecV2(rawCodec{}))
+	stream, err := conn.NewStream(background(t), streamDesc(Control), methodName(Control),
+		grpc.ForceCodecV2(rawCodec{}))
 	require.NoError(t, err)
 	hello := Hello{Version: ProtocolVersion, Cluster: "c", Node: 1, Instance: instanceOf(1), Target: 2}
 	require.NoError(t, stream.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &hello))}))

@@ -94,10 +94,11 @@ type Transport struct {
 func New(o Options) *Transport {
 	ctx, cancel := context.WithCancel(context.Background())
 	t := &Transport{
-		badConnLogLimiter: loglimit.Limiter{Every: refusalLogEvery}, badCertLogLimiter: loglimit.Limiter{Every: refusalLogEvery},
-		node: o.Node, handler: o.Handler, log: o.Logger, keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel,
-		direct: o.Protocol == Direct, snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax,
-		peers: map[uint64]*peer{}, advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{},
+		badConnLogLimiter: loglimit.Limiter{Every: refusalLogEvery},
+		badCertLogLimiter: loglimit.Limiter{Every: refusalLogEvery}, node: o.Node, handler: o.Handler, log: o.Logger,
+		keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel, direct: o.Protocol == Direct,
+		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
+		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{},
 	}
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),
@@ -108,10 +109,14 @@ func New(o Options) *Transport {
 		grpc.MaxConcurrentStreams(1), // each link has its own connection
 		grpc.WaitForHandlers(true),
 		// Close connections without a stream: they are abandoned, or not from a peer.
-		grpc.KeepaliveParams(keepalive.ServerParameters{MaxConnectionIdle: peerSilenceMax, Time: 2 * peerSilenceMax, Timeout: peerSilenceMax}),
+		grpc.KeepaliveParams(keepalive.ServerParameters{
+			MaxConnectionIdle: peerSilenceMax, Time: 2 * peerSilenceMax, Timeout: peerSilenceMax,
+		}),
 		// By default gRPC treats more than two pings within five minutes as abuse if it sends no
 		// data itself. That would break every one-way link after 40 s.
-		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: keepaliveInterval / 2, PermitWithoutStream: true}),
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{
+			MinTime: keepaliveInterval / 2, PermitWithoutStream: true,
+		}),
 	)
 	t.server.RegisterService(&serviceDesc, t)
 	return t

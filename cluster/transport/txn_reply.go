@@ -91,14 +91,18 @@ func readTxn(c *wire.Reader, depth int) *kv.TxnResponse {
 	if depth < 0 {
 		c.Fail("transactions nest too deep")
 	}
-	t := &kv.TxnResponse{Succeeded: flags&txnSucceeded != 0, ReadsUnavailable: flags&txnUnavailable != 0, Revision: c.Number()}
+	t := &kv.TxnResponse{
+		Succeeded: flags&txnSucceeded != 0, ReadsUnavailable: flags&txnUnavailable != 0, Revision: c.Number(),
+	}
 	leases := flags&txnLeases != 0
 	t.Ops = make([]kv.OpResponse, c.Count(opBytesMin))
 	for i := range t.Ops {
 		o := &t.Ops[i]
 		o.Kind, o.Deleted, o.Previous = kv.OpKind(c.Byte()), c.Number(), readItems(c, leases)
 		if c.Bool() {
-			o.Range = &kv.RangeResult{Revision: c.Number(), Count: c.Number(), More: c.Bool(), Items: readItems(c, leases)}
+			o.Range = &kv.RangeResult{
+				Revision: c.Number(), Count: c.Number(), More: c.Bool(), Items: readItems(c, leases),
+			}
 		}
 		if c.Bool() {
 			o.Txn = readTxn(c, depth-1)
@@ -117,7 +121,11 @@ func readItems(c *wire.Reader, leases bool) []kv.KeyValue {
 	}
 	items := make([]kv.KeyValue, n)
 	for i := range items {
-		items[i] = kv.KeyValue{Key: c.Bytes(), Item: kv.Item{Value: c.Bytes(), CreateRevision: c.Number(), ModRevision: c.Number(), Version: c.Number()}}
+		items[i] = kv.KeyValue{
+			Key: c.Bytes(), Item: kv.Item{
+				Value: c.Bytes(), CreateRevision: c.Number(), ModRevision: c.Number(), Version: c.Number(),
+			},
+		}
 		if leases {
 			items[i].Lease = c.Number()
 		}

@@ -11,15 +11,20 @@ import (
 
 // transactionReply has something in every part of a reply to a transaction.
 func transactionReply() cluster.Reply {
-	item := kv.KeyValue{Key: []byte("k"), Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 2, Version: 3}}
+	item := kv.KeyValue{
+		Key: []byte("k"), Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 2, Version: 3},
+	}
 	leased := item
 	leased.Lease = 1 << 62
 	return cluster.Reply{
-		ID: 1, Outcome: cluster.Done, Leader: 2, Index: 3, Result: kv.Result{Revision: 9, Branch: 5, Changed: 2, Lease: 8, TTLMillis: 1000}, Behind: []uint64{3, 300},
+		ID: 1, Outcome: cluster.Done, Leader: 2, Index: 3,
+		Result: kv.Result{Revision: 9, Branch: 5, Changed: 2, Lease: 8, TTLMillis: 1000}, Behind: []uint64{3, 300},
 		Txn: &kv.TxnResponse{Succeeded: true, Revision: 9, Ops: []kv.OpResponse{
 			{Kind: kv.OpPut, Previous: []kv.KeyValue{leased}},
 			{Kind: kv.OpDelete, Deleted: 1},
-			{Kind: kv.OpRange, Range: &kv.RangeResult{Revision: 9, Items: []kv.KeyValue{item, item}, Count: 7, More: true}},
+			{Kind: kv.OpRange, Range: &kv.RangeResult{
+				Revision: 9, Items: []kv.KeyValue{item, item}, Count: 7, More: true,
+			}},
 			{Kind: kv.OpTxn, Txn: &kv.TxnResponse{Revision: 9, ReadsUnavailable: true, Ops: []kv.OpResponse{}}},
 		}},
 	}

@@ -43,7 +43,8 @@ func BenchmarkHub(b *testing.B) {
 			b.ResetTimer()
 			for n := range b.N {
 				b.StopTimer()
-				data := kv.AppendTimedBatch(nil, kv.BatchID{}, 0, []*kv.Command{{Kind: kv.Put, Key: fmt.Appendf(nil, "k%d", n%1000), Value: value}})
+				data := kv.AppendTimedBatch(nil, kv.BatchID{}, 0,
+					[]*kv.Command{{Kind: kv.Put, Key: fmt.Appendf(nil, "k%d", n%1000), Value: value}})
 				if _, _, err := w.m.Apply(w.m.Applied()+1, data, nil); err != nil {
 					b.Fatal(err)
 				}

@@ -146,7 +146,8 @@ func (w *hubFixture) checkBatch(c *client, b *Batch) {
 	require.GreaterOrEqual(w.t, b.Revision, c.revision)
 	var want []kv.Change
 	for _, change := range w.list {
-		if change.ModRevision > c.revision && (change.ModRevision <= b.Revision || b.More && change.ModRevision == b.Revision+1) && c.wants(&change) {
+		if change.ModRevision > c.revision &&
+			(change.ModRevision <= b.Revision || b.More && change.ModRevision == b.Revision+1) && c.wants(&change) {
 			if !c.r.Previous {
 				change.Previous = nil
 			}
@@ -263,12 +264,17 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 			"write": write,
 			"subscribe": func(t *rapid.T) {
 				r := Request{
-					Key: []byte(rapid.SampledFrom(keys).Draw(t, "key")), End: []byte(rapid.SampledFrom([]string{"", "", "", "\x00", "b", "bb", "c", "e"}).Draw(t, "end")),
-					Previous: rapid.Bool().Draw(t, "previous"), Progress: rapid.Bool().Draw(t, "progress"), AtFloor: rapid.Bool().Draw(t, "at the floor"),
+					Key: []byte(rapid.SampledFrom(keys).Draw(t, "key")),
+					End: []byte(rapid.SampledFrom([]string{"", "", "", "\x00", "b", "bb", "c", "e"}).Draw(t,
+						"end")),
+					Previous: rapid.Bool().Draw(t, "previous"), Progress: rapid.Bool().Draw(t, "progress"),
+					AtFloor: rapid.Bool().Draw(t, "at the floor"),
 				}
-				r.NoPuts, r.NoDeletes = rapid.IntRange(0, 4).Draw(t, "no puts") == 0, rapid.IntRange(0, 4).Draw(t, "no deletes") == 0
+				r.NoPuts, r.NoDeletes = rapid.IntRange(0, 4).Draw(t, "no puts") == 0,
+					rapid.IntRange(0, 4).Draw(t, "no deletes") == 0
 				if rapid.Bool().Draw(t, "from a revision") {
-					r.From = rapid.OneOf(rapid.Just(w.m.Compacted()), rapid.Uint64Range(1, w.m.Revision()+5)).Draw(t, "revision")
+					r.From = rapid.OneOf(rapid.Just(w.m.Compacted()),
+						rapid.Uint64Range(1, w.m.Revision()+5)).Draw(t, "revision")
 				}
 				w.subscribe(r)
 			},

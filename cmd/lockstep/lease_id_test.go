@@ -30,7 +30,8 @@ func TestALeaseThatCanBeDecimalOrHexadecimal(t *testing.T) {
 	revoke := func(id string, wantCode int, want string) {
 		t.Helper()
 		var out bytes.Buffer
-		code := run([]string{"lease", "revoke", id, "--json", "--endpoint", address, "--timeout", "1m"}, nil, &out, &out)
+		code := run([]string{"lease", "revoke", id, "--json", "--endpoint", address, "--timeout", "1m"},
+			nil, &out, &out)
 		require.Equal(t, wantCode, code, out.String())
 		require.Contains(t, out.String(), want)
 	}

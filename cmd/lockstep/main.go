@@ -35,7 +35,8 @@ func run(line []string, in io.Reader, out, errs io.Writer) (code int) {
 	root := newRoot()
 	defer func() {
 		if p := recover(); p != nil {
-			fmt.Fprintf(root.ErrOrStderr(), "lockstep: internal error: %v; please report it with the lines below\n%s", p, debug.Stack())
+			fmt.Fprintf(root.ErrOrStderr(), "lockstep: internal error: %v; please report it with the lines below\n%s",
+				p, debug.Stack())
 			code = int(exit.Internal)
 		}
 		cli.FlushOutput(root.OutOrStdout(), root.ErrOrStderr())

@@ -135,7 +135,9 @@ func TestServeFlagsAreDocumented(t *testing.T) {
 }
 
 // toolPages document the commands for testing; all others are in docs/cli.md.
-var toolPages = map[string]string{"check": "linearizability", "sim": "simulator", "chaos": "chaos", "bench": "benchmarks"}
+var toolPages = map[string]string{
+	"check": "linearizability", "sim": "simulator", "chaos": "chaos", "bench": "benchmarks",
+}
 
 // Every command and each of its own flags is in the docs of the command line; every setting is in
 // the example that those point to.

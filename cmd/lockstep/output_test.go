@@ -40,8 +40,9 @@ func serveInto(t *testing.T, log *os.File, flags ...string) (node *exec.Cmd, add
 	t.Helper()
 	address, err := cluster.FreeAddress()
 	require.NoError(t, err)
-	node = exec.Command("lockstep", append([]string{"serve", "--node", "1", "--data-dir", t.TempDir() + "/data", "--log-level", "debug", "--http-address", address,
-		"--grpc-address", "127.0.0.1:0", "--peer-address", "127.0.0.1:0", "--admin-address="}, flags...)...)
+	node = exec.Command("lockstep", append([]string{"serve", "--node", "1", "--data-dir", t.TempDir() + "/data",
+		"--log-level", "debug", "--http-address", address, "--grpc-address", "127.0.0.1:0",
+		"--peer-address", "127.0.0.1:0", "--admin-address="}, flags...)...)
 	node.Stderr = log
 	require.NoError(t, node.Start())
 	t.Cleanup(func() { // it may have exited; its directory is removed next
@@ -55,7 +56,8 @@ func serveInto(t *testing.T, log *os.File, flags ...string) (node *exec.Cmd, add
 func putUntilDone(t *testing.T, address string) {
 	t.Helper()
 	require.Eventually(t, func() bool {
-		request, err := http.NewRequestWithContext(t.Context(), http.MethodPut, "http://"+address+"/v1/a", strings.NewReader("b"))
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodPut, "http://"+address+"/v1/a",
+			strings.NewReader("b"))
 		require.NoError(t, err)
 		response, err := http.DefaultClient.Do(request)
 		if err != nil {
@@ -131,7 +133,9 @@ func TestUpRunsOn(t *testing.T) {
 
 	require.NoError(t, up.Process.Signal(syscall.SIGHUP))
 	require.NoError(t, syscall.Kill(first.Nodes[0].PID, syscall.SIGKILL))
-	require.Eventually(t, func() bool { return syscall.Kill(first.Nodes[0].PID, 0) != nil }, time.Minute, 10*time.Millisecond)
+	require.Eventually(t, func() bool {
+		return syscall.Kill(first.Nodes[0].PID, 0) != nil
+	}, time.Minute, 10*time.Millisecond)
 	putUntilDone(t, http)
 	require.NoError(t, up.Process.Signal(syscall.SIGTERM))
 	require.NoError(t, up.Wait())

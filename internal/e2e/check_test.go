@@ -44,7 +44,8 @@ func TestMakeCheck(t *testing.T) {
 	place("linearizability/testdata/"+bad, bad)
 
 	output, _ := check(0)
-	require.Regexp(t, "(?s)`make sim` has not run, or has failed.*`make chaos`.*Planted examples.*all 2 answers are right.*no run checked", output)
+	require.Regexp(t,
+		"(?s)`make sim` has not run, or has failed.*`make chaos`.*Planted examples.*all 2 answers are right.*no run checked", output)
 	known, err := os.ReadFile(filepath.Join(dir, "reports/check/known/index.html"))
 	require.NoError(t, err)
 	require.Regexp(t, `(?s)data-standing="good" aria.*Planted examples.*violation, as expected`, string(known))

@@ -34,7 +34,8 @@ COMPOSE_PROJECT_NAME=lockstep-e2e
 // composeCommand is what runs compose here, and why nothing does.
 func composeCommand() (command, why string) {
 	if exec.Command("docker", "version").Run() != nil {
-		return "", "no Docker engine answers; install one (Debian: docker.io and docker-compose) and start it (dockerd) to run compose.yaml"
+		return "", "no Docker engine answers; install one (Debian: docker.io and docker-compose) and start it " +
+			"(dockerd) to run compose.yaml"
 	}
 	for _, command := range []string{"docker compose", "docker-compose"} {
 		if exec.Command("sh", "-c", command+" version").Run() == nil {
@@ -63,7 +64,9 @@ func newComposition(t *testing.T) *composition {
 		l.Close()
 	}
 	c := &composition{t, command, t.TempDir()}
-	for name, text := range map[string]string{"compose.yaml": document(t, "compose.yaml"), "images.yaml": composeImages, ".env": composeSettings} {
+	for name, text := range map[string]string{
+		"compose.yaml": document(t, "compose.yaml"), "images.yaml": composeImages, ".env": composeSettings,
+	} {
 		require.NoError(t, os.WriteFile(filepath.Join(c.dir, name), []byte(text), 0o600))
 	}
 	c.run("make -C " + root(t) + " image IMAGE=" + composeImage)
@@ -112,8 +115,9 @@ func TestCompose(t *testing.T) {
 	c.run("docker compose up --detach --no-build")
 	containers := c.healthy()
 	t.Run("chaos", func(t *testing.T) {
-		stdout, stderr, code := lockstep(t, "chaos", "--for", "15s", "--faults", "kill,pause,stop", "--out", t.TempDir(),
-			"--target", "127.0.0.1:8081,127.0.0.1:8082,127.0.0.1:8083", "--container", strings.Join(containers, ","))
+		stdout, stderr, code := lockstep(t, "chaos", "--for", "15s", "--faults", "kill,pause,stop",
+			"--out", t.TempDir(), "--target", "127.0.0.1:8081,127.0.0.1:8082,127.0.0.1:8083",
+			"--container", strings.Join(containers, ","))
 		require.Zero(t, code, "%s%s", stdout, stderr)
 		require.Contains(t, stdout, "linearizable")
 	})
@@ -143,7 +147,8 @@ func (c *composition) restore() {
 	c.Cleanup(func() { c.run("docker compose --project-name lockstep-e2e down --volumes") })
 	const theirs = "COMPOSE_PROJECT_NAME=restored" // which a reader may have by now
 	require.Contains(c, steps[1], theirs+" >>.env")
-	for line := range strings.Lines(strings.Replace(steps[1], theirs, "COMPOSE_PROJECT_NAME=lockstep-e2e-restored", 1)) {
+	for line := range strings.Lines(strings.Replace(steps[1], theirs,
+		"COMPOSE_PROJECT_NAME=lockstep-e2e-restored", 1)) {
 		line = strings.TrimSpace(line)
 		if os.Getuid() == 0 {
 			line = strings.TrimPrefix(line, "sudo ")

@@ -19,7 +19,8 @@ import (
 // slowest put and linearizable gets of that time.
 func BenchmarkLargeDelete(b *testing.B) {
 	ctx, other := b.Context(), []byte("other")
-	cluster, err := testcluster.Start(ctx, testcluster.Options{Binary: binary, Dir: filepath.Join(b.TempDir(), "data"), Nodes: 3, Env: steady})
+	cluster, err := testcluster.Start(ctx,
+		testcluster.Options{Binary: binary, Dir: filepath.Join(b.TempDir(), "data"), Nodes: 3, Env: steady})
 	require.NoError(b, err)
 	defer cluster.Close()
 	c, err := client.New(client.Config{Addresses: strings.Split(endpoints(cluster), ",")})

@@ -18,7 +18,8 @@ func TestWritesGoOnWhenTheLeadersDiskHangs(t *testing.T) {
 	ports, err := testcluster.FreePorts(3)
 	require.NoError(t, err)
 	c := exec.CommandContext(within(t), "../../scripts/stuck-disk.sh", binary)
-	c.Env = append(os.Environ(), "PORT="+strconv.Itoa(ports.HTTP), "MOST="+strconv.FormatInt((waitTimeout/2).Milliseconds(), 10))
+	c.Env = append(os.Environ(), "PORT="+strconv.Itoa(ports.HTTP),
+		"MOST="+strconv.FormatInt((waitTimeout/2).Milliseconds(), 10))
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // it ends what it started
 	printed, err := c.CombinedOutput()
 	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 2 {

@@ -52,8 +52,11 @@ func examples(text string) []example {
 }
 
 func TestExamplesAreFound(t *testing.T) {
-	require.Equal(t, []example{{"curl -i http://a", "201, b"}, {"curl -d debug http://c", ""}, {"bin/lockstep status", " 404"}},
-		examples("text\n    curl -i http://a     # 201, b\nsay `curl -d debug http://c` or `make`\n    bin/lockstep status\n    # 404\n    make up\n"))
+	require.Equal(t, []example{
+		{"curl -i http://a", "201, b"}, {"curl -d debug http://c", ""}, {"bin/lockstep status", " 404"},
+	},
+		examples("text\n    curl -i http://a     # 201, b\nsay `curl -d debug http://c` or `make`\n"+
+			"    bin/lockstep status\n    # 404\n    make up\n"))
 }
 
 // reader follows the documents: it copies their commands, with its own cluster's addresses and with
@@ -88,7 +91,9 @@ func newReader(t *testing.T, c *testcluster.Cluster) *reader {
 	histories, err := filepath.Abs("../../linearizability")
 	require.NoError(t, err)
 	require.NoError(t, os.Symlink(histories, filepath.Join(dir, "linearizability")))
-	return &reader{nodes: c.Nodes(), path: dir, numbers: map[string]string{}, env: []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}}
+	return &reader{
+		nodes: c.Nodes(), path: dir, numbers: map[string]string{}, env: []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)},
+	}
 }
 
 // mine replaces the addresses of a cluster with default ports, and the numbers that the documents
@@ -164,7 +169,8 @@ func checkStatus(t *testing.T, e example, errs, what string) {
 	require.True(t, found, what)
 	status = strings.TrimSpace(status)
 	if named := statusForm.FindAllString(e.says, -1); len(named) > 0 {
-		require.True(t, slices.Contains(named, status), "the document says %q, and the status is %s: %s", e.says, status, what)
+		require.True(t, slices.Contains(named, status), "the document says %q, and the status is %s: %s",
+			e.says, status, what)
 		return
 	}
 	require.Less(t, status, "400", what)

@@ -133,7 +133,8 @@ func TestCommands(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "value")
 	require.NoError(t, os.WriteFile(file, []byte("of a file"), 0o600))
 	expect(0, "revision 3\n", "kv", "put", "a", "--file", file)
-	require.Contains(t, expect(0, "*", "kv", "get", "a", "--json"), `{"key":"YQ==","found":true,"value":"b2YgYSBmaWxl","revision":3,"create_revision":1,"mod_revision":3,"version":3}`)
+	require.Contains(t, expect(0, "*", "kv", "get", "a", "--json"),
+		`{"key":"YQ==","found":true,"value":"b2YgYSBmaWxl","revision":3,"create_revision":1,"mod_revision":3,"version":3}`)
 	expect(0, "revision 4\n", "kv", "put", "--hex", "00ff", "c0de")
 	expect(0, "c0de\n", "kv", "get", "--hex", "00ff")
 	expect(1, "", "kv", "cas", "a", "x", "--if-absent")
@@ -153,7 +154,8 @@ func TestCommands(t *testing.T) {
 	require.Contains(t, out, leads)
 	expect(0, "*", "transfer-leader", "--if-leader", "--endpoint", c.Nodes()[to%3].GRPC)
 	require.Contains(t, expect(0, "*", "status", "--json"), leads, "another node's hook moves nothing")
-	require.NotContains(t, expect(0, "*", "transfer-leader", "--if-leader", "--json", "--endpoint", c.Nodes()[to-1].GRPC), leads)
+	require.NotContains(t, expect(0, "*", "transfer-leader",
+		"--if-leader", "--json", "--endpoint", c.Nodes()[to-1].GRPC), leads)
 	expect(0, "*", "transfer-leader")
 	eventually(t, "the node has applied its new leader's first entry", func() bool {
 		_, _, code := lockstep(t, "healthcheck", "--http-address", c.Nodes()[0].HTTP)
@@ -248,7 +250,8 @@ func TestUpTouchesNothingWhenAPortIsInUse(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	_, errs, code := lockstep(t, append([]string{"up", "--dir", dir}, ports.Args()...)...)
 	require.Equal(t, 69, code)
-	require.Equal(t, "lockstep: "+l.Addr().String()+" (peers of node 3) is in use; stop what uses it, or choose other ports with --peer-port\n", errs)
+	require.Equal(t, "lockstep: "+l.Addr().String()+
+		" (peers of node 3) is in use; stop what uses it, or choose other ports with --peer-port\n", errs)
 	require.NoFileExists(t, dir)
 }
 
@@ -310,10 +313,14 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	mark := c.Mark()
 	require.NoError(t, os.Rename(victim.Dir, victim.Dir+".lost"))
 	require.NoError(t, c.Kill(victim.ID))
-	e, err := c.Await(within(t), mark, func(e testcluster.Event) bool { return e.Event == "down" && strings.Contains(e.Reason, "code 65") })
+	e, err := c.Await(within(t), mark, func(e testcluster.Event) bool {
+		return e.Event == "down" && strings.Contains(e.Reason, "code 65")
+	})
 	require.NoError(t, err)
 	require.Contains(t, e.Reason, "remove the member and add it under a new id")
-	_, err = c.Await(within(t), mark, func(e testcluster.Event) bool { return e.Event == "given_up" && e.Node == victim.ID })
+	_, err = c.Await(within(t), mark, func(e testcluster.Event) bool {
+		return e.Event == "given_up" && e.Node == victim.ID
+	})
 	require.NoError(t, err)
 	log, err := os.ReadFile(filepath.Join(victim.Dir, "node.log"))
 	require.NoError(t, err)
@@ -325,7 +332,9 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	_, errs, code = lockstep(t, "down", "--dir", c.Dir)
 	require.Zero(t, code, errs)
 	again := start(t, testcluster.Options{Nodes: 3, Dir: c.Dir, Ports: c.Ports})
-	_, err = again.Await(within(t), 0, func(e testcluster.Event) bool { return e.Event == "given_up" && e.Node == victim.ID })
+	_, err = again.Await(within(t), 0, func(e testcluster.Event) bool {
+		return e.Event == "given_up" && e.Node == victim.ID
+	})
 	require.NoError(t, err)
 	for _, n := range again.Nodes() {
 		if n.ID != victim.ID {
@@ -347,8 +356,8 @@ func TestTheConfigurationFileTakesEffect(t *testing.T) {
 	file := filepath.Join(dir, "lockstep.yaml")
 	address := func(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
 	require.NoError(t, os.WriteFile(file, []byte("cluster: filed\nnode: 7\ndata-dir: "+data+
-		"\nhttp-address: "+address(ports.HTTP)+"\ngrpc-address: "+address(ports.GRPC)+"\npeer-address: "+address(ports.Peer)+
-		"\nadmin-address: \"\"\nlog: {format: json}\nkv: {value-bytes-max: 8}\n"), 0o600))
+		"\nhttp-address: "+address(ports.HTTP)+"\ngrpc-address: "+address(ports.GRPC)+"\npeer-address: "+
+		address(ports.Peer)+"\nadmin-address: \"\"\nlog: {format: json}\nkv: {value-bytes-max: 8}\n"), 0o600))
 	var log bytes.Buffer
 	node := exec.Command(binary, "serve", "--config", file)
 	node.Stderr = &log

@@ -23,18 +23,24 @@ func securedReader(t *testing.T) *reader {
 	require.Zero(t, code, errs)
 	token = strings.TrimSpace(token)
 	secret := "LOCKSTEP_TOKEN=" + token
-	c := start(t, testcluster.Options{Nodes: 3, Args: []string{"--tls"}, Env: append([]string{"LOCKSTEP_SERVER_ACCESS_FILE=" + list, secret}, steady...)})
+	c := start(t, testcluster.Options{
+		Nodes: 3, Args: []string{"--tls"}, Env: append([]string{"LOCKSTEP_SERVER_ACCESS_FILE=" + list, secret},
+			steady...),
+	})
 	follower := c.Nodes()[c.Leader()%3]
 
 	r := newReader(t, c)
 	authorities := filepath.Join(c.Dir, "tls", "ca.pem")
 	r.nodes = []testcluster.Node{follower, follower, follower}
-	r.env = []string{"LOCKSTEP_ENDPOINTS=" + follower.GRPC, "LOCKSTEP_TLS_CA=" + authorities, secret, "CURL_HOME=" + r.path}
+	r.env = []string{
+		"LOCKSTEP_ENDPOINTS=" + follower.GRPC, "LOCKSTEP_TLS_CA=" + authorities, secret, "CURL_HOME=" + r.path,
+	}
 	for _, port := range []string{"8081", "8082", "8083"} { // the admin address has no TLS
 		r.numbers["http://127.0.0.1:"+port] = "https://" + follower.HTTP
 	}
 	r.numbers["grpcurl -plaintext"] = "grpcurl -cacert " + authorities + ` -H "Authorization: Bearer $LOCKSTEP_TOKEN"`
-	require.NoError(t, os.WriteFile(filepath.Join(r.path, ".curlrc"), []byte("cacert = "+authorities+"\nheader = \"Authorization: Bearer "+token+"\"\n"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(r.path, ".curlrc"),
+		[]byte("cacert = "+authorities+"\nheader = \"Authorization: Bearer "+token+"\"\n"), 0o600))
 	require.NoError(t, os.Symlink(filepath.Dir(authorities), filepath.Join(r.path, "certs")))
 	return r
 }
@@ -58,7 +64,9 @@ func (r *reader) program(t *testing.T, input string, args ...string) string {
 // Whichever node a client knows, and with TLS and a token, the examples work.
 func TestTheExamplesWorkThroughAFollower(t *testing.T) {
 	r := securedReader(t)
-	for page, before := range map[string]string{"README.md": "del greeting", "docs/api.md": "del greeting", "docs/security.md": "put greeting hello"} {
+	for page, before := range map[string]string{
+		"README.md": "del greeting", "docs/api.md": "del greeting", "docs/security.md": "put greeting hello",
+	} {
 		text := document(t, page)
 		if page == "README.md" {
 			_, text, _ = strings.Cut(text, "## Use it\n")
@@ -132,11 +140,13 @@ func (r *reader) goClient(t *testing.T) {
 	for _, b := range append([][]string{connect}, blocks[1:]...) {
 		body.WriteString("{\n" + declares.ReplaceAllString(b[1], "$0\nif err != nil {\nreturn err\n}\n_ = $1") + "}\n")
 	}
-	text := strings.ReplaceAll(body.String(), "client.Config{", `client.Config{TLS: secured, Token: os.Getenv("LOCKSTEP_TOKEN"), `)
+	text := strings.ReplaceAll(body.String(), "client.Config{",
+		`client.Config{TLS: secured, Token: os.Getenv("LOCKSTEP_TOKEN"), `)
 	dir := t.TempDir()
 	file := filepath.Join(dir, "main.go")
 	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(goProgram, "BLOCKS", r.mine(text), 1)), 0o600))
-	built, err := exec.CommandContext(within(t), "go", "build", "-o", filepath.Join(dir, "example"), file).CombinedOutput()
+	built, err := exec.CommandContext(within(t), "go", "build", "-o", filepath.Join(dir, "example"),
+		file).CombinedOutput()
 	require.NoError(t, err, "%s", built)
 	r.program(t, "", filepath.Join(dir, "example"))
 }

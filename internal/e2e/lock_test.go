@@ -66,13 +66,15 @@ func exists(file string) func() bool {
 func TestACommandRunsUnderALock(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()
-	out, errs, code := lockstepIn(t, env, "from stdin", "lock", "jobs", "--", "sh", "-c", `cat; echo " $LOCKSTEP_LOCK $((LOCKSTEP_LOCK_REVISION > 0))"; exit 7`)
+	out, errs, code := lockstepIn(t, env, "from stdin", "lock", "jobs", "--", "sh",
+		"-c", `cat; echo " $LOCKSTEP_LOCK $((LOCKSTEP_LOCK_REVISION > 0))"; exit 7`)
 	require.Equal(t, 7, code, errs)
 	require.Equal(t, "from stdin jobs 1\n", out)
 	require.Empty(t, errs)
 
 	begun := filepath.Join(dir, "begun")
-	holder := startLocker(t, env, "jobs", "--", "sh", "-c", `trap 'exit 9' TERM; touch "$0"; while :; do sleep 0.1; done`, begun)
+	holder := startLocker(t, env, "jobs", "--", "sh",
+		"-c", `trap 'exit 9' TERM; touch "$0"; while :; do sleep 0.1; done`, begun)
 	eventually(t, "the command runs", exists(begun))
 	_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "0s", "--", "true")
 	require.Equal(t, 1, code)
@@ -80,7 +82,8 @@ func TestACommandRunsUnderALock(t *testing.T) {
 	_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "0s", "-E", "0", "--", "false")
 	require.Zero(t, code, errs)
 	eventually(t, "a node responds in time", func() bool {
-		_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "100ms", "--conflict-exit-code", "75", "--", "true")
+		_, errs, code = lockstepIn(t, env, "", "lock", "jobs", "--wait", "100ms",
+			"--conflict-exit-code", "75", "--", "true")
 		return code != 69
 	})
 	require.Equal(t, 75, code, errs)
@@ -97,7 +100,8 @@ func TestACommandRunsUnderALock(t *testing.T) {
 	require.Zero(t, code, "it was released: %s", errs)
 
 	require.NoError(t, os.Remove(begun))
-	holder = startLocker(t, env, "jobs", "--", "sh", "-c", `trap 'exit 0' TERM; touch "$0"; while :; do sleep 0.1; done`, begun)
+	holder = startLocker(t, env, "jobs", "--", "sh",
+		"-c", `trap 'exit 0' TERM; touch "$0"; while :; do sleep 0.1; done`, begun)
 	eventually(t, "the next command runs", exists(begun))
 	_, errs, code = lockstepIn(t, env, "", "kv", "delete", "--prefix", "jobs/")
 	require.Zero(t, code, errs)
@@ -105,8 +109,9 @@ func TestACommandRunsUnderALock(t *testing.T) {
 	require.Equal(t, 2, holder.ProcessState.ExitCode())
 	require.Contains(t, holder.errs.String(), "its key was deleted")
 
-	for _, wrong := range [][]string{{}, {"jobs"}, {"jobs", "true"}, {"--", "true"}, {"jobs", "--"}, {"jobs", "--ttl", "1ms", "--", "true"}, {"jobs", "--", filepath.Join(dir, "absent")},
-		{"jobs", "--", dir}, {"jobs", "--", ""}, {"jobs", "-E", "256", "--", "true"}, {strings.Repeat("n", 70000), "--", "true"}} {
+	for _, wrong := range [][]string{{}, {"jobs"}, {"jobs", "true"}, {"--", "true"}, {"jobs", "--"},
+		{"jobs", "--ttl", "1ms", "--", "true"}, {"jobs", "--", filepath.Join(dir, "absent")}, {"jobs", "--", dir},
+		{"jobs", "--", ""}, {"jobs", "-E", "256", "--", "true"}, {strings.Repeat("n", 70000), "--", "true"}} {
 		_, errs, code = lockstepIn(t, env, "", append([]string{"lock"}, wrong...)...)
 		require.Equal(t, 64, code, "%v: %s", wrong, errs)
 	}
@@ -119,7 +124,8 @@ func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()
 	first, second := filepath.Join(dir, "first"), filepath.Join(dir, "second")
 	const ttl = 15 * time.Second
-	holder := startLocker(t, env, "jobs", "--ttl", ttl.String(), "--", "sh", "-c", `echo $$ > "$0.new"; mv "$0.new" "$0"; exec sleep 600`, first)
+	holder := startLocker(t, env, "jobs", "--ttl", ttl.String(), "--", "sh",
+		"-c", `echo $$ > "$0.new"; mv "$0.new" "$0"; exec sleep 600`, first)
 	eventually(t, "the first command runs", exists(first))
 	next := startLocker(t, env, "jobs", "--", "touch", second)
 
@@ -138,7 +144,8 @@ func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 	killed := time.Now()
 	require.NoError(t, holder.Process.Kill())
 	require.NoError(t, next.Wait(), "%s", &next.errs)
-	t.Logf("the next one had the lock and was done %v after the holder was killed, with a TTL of %v", time.Since(killed), ttl)
+	t.Logf("the next one had the lock and was done %v after the holder was killed, with a TTL of %v",
+		time.Since(killed), ttl)
 	require.FileExists(t, second)
 	require.Contains(t, next.errs.String(), `waiting for the lock "jobs", which `)
 }
@@ -147,7 +154,8 @@ func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 func TestACommandEndsWithItsLock(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 1, Args: []string{"--no-restart"}})
 	begun := filepath.Join(t.TempDir(), "begun")
-	l := startLocker(t, []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, "jobs", "--ttl", "2s", "--grace", "100ms", "--", "sh", "-c", `trap '' TERM; touch "$0"; while :; do sleep 0.1; done`, begun)
+	l := startLocker(t, []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, "jobs", "--ttl", "2s", "--grace", "100ms",
+		"--", "sh", "-c", `trap '' TERM; touch "$0"; while :; do sleep 0.1; done`, begun)
 	eventually(t, "the command runs", exists(begun))
 	require.NoError(t, c.Signal(1, syscall.SIGSTOP))
 	_ = l.Wait()

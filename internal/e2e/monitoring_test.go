@@ -84,7 +84,10 @@ func startPrometheus(t *testing.T, program string, c *testcluster.Cluster) prome
 	require.NoError(t, err)
 	rules, err := filepath.Abs(folder + "rules.yml")
 	require.NoError(t, err)
-	changes := []string{"[rules.yml]", "[" + rules + "]", "scrape_interval: 5s", "scrape_interval: 500ms", "evaluation_interval: 15s", "evaluation_interval: 1s"}
+	changes := []string{
+		"[rules.yml]", "[" + rules + "]", "scrape_interval: 5s", "scrape_interval: 500ms", "evaluation_interval: 15s",
+		"evaluation_interval: 1s",
+	}
 	for _, n := range c.Nodes() {
 		changes = append(changes, fmt.Sprintf("lockstep-%d:16901", n.ID), n.Admin)
 	}
@@ -99,7 +102,8 @@ func startPrometheus(t *testing.T, program string, c *testcluster.Cluster) prome
 	ports, err := testcluster.FreePorts(1)
 	require.NoError(t, err)
 	p := prometheus(fmt.Sprintf("127.0.0.1:%d", ports.HTTP))
-	server := exec.Command(program, "--config.file="+file, "--storage.tsdb.path="+filepath.Join(dir, "data"), "--web.listen-address="+string(p), "--log.level=warn")
+	server := exec.Command(program, "--config.file="+file, "--storage.tsdb.path="+filepath.Join(dir, "data"),
+		"--web.listen-address="+string(p), "--log.level=warn")
 	server.Stderr = os.Stderr
 	require.NoError(t, server.Start())
 	t.Cleanup(func() {

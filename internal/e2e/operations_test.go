@@ -29,7 +29,8 @@ func TestOperationsHaveNoOtherCommands(t *testing.T) {
 			continue
 		}
 		shown++
-		require.True(t, commandForm.MatchString(line) != untestedForm.MatchString(line), "it is neither run by TestOperations nor marked `# untested: WHY`: %s", line)
+		require.True(t, commandForm.MatchString(line) != untestedForm.MatchString(line),
+			"it is neither run by TestOperations nor marked `# untested: WHY`: %s", line)
 	}
 	require.Greater(t, shown, 10)
 }
@@ -79,12 +80,14 @@ func newSite(t *testing.T, c *testcluster.Cluster) *site {
 // configure writes a machine's lockstep.yaml. An option is a line of it.
 func (s *site) configure(node int, cluster string, options ...string) {
 	a := s.addresses[node-1]
-	lines := append(options, "cluster: "+cluster, fmt.Sprint("node: ", node), "data-dir: ./data", "http-address: "+a[8081], "grpc-address: "+a[9081],
-		"peer-address: "+a[16801], `admin-address: ""`, "peers:")
+	lines := append(options, "cluster: "+cluster, fmt.Sprint("node: ", node), "data-dir: ./data",
+		"http-address: "+a[8081], "grpc-address: "+a[9081], "peer-address: "+a[16801], `admin-address: ""`, "peers:")
 	for i, a := range s.addresses[:3] {
-		lines = append(lines, fmt.Sprintf("  - {node: %d, peer: %q, http: %q, grpc: %q}", i+1, a[16801], a[8081], a[9081]))
+		lines = append(lines, fmt.Sprintf("  - {node: %d, peer: %q, http: %q, grpc: %q}",
+			i+1, a[16801], a[8081], a[9081]))
 	}
-	require.NoError(s, os.WriteFile(filepath.Join(s.machines[node-1].path, "lockstep.yaml"), []byte(strings.Join(lines, "\n")+"\n"), 0o600))
+	require.NoError(s, os.WriteFile(filepath.Join(s.machines[node-1].path, "lockstep.yaml"),
+		[]byte(strings.Join(lines, "\n")+"\n"), 0o600))
 }
 
 // follow does what a section says, on the machines of these nodes.

@@ -21,8 +21,10 @@ import (
 )
 
 var (
-	rollingKeys   = flag.Int("rolling-keys", 3_000, "keys of 800 bytes in the store while TestRollingRestart restarts its nodes")
-	rollingWindow = flag.Duration("rolling-window", 0, "fail TestRollingRestart if no write was done for longer; 0: only measure, as a busy machine wants it")
+	rollingKeys = flag.Int("rolling-keys", 3_000,
+		"keys of 800 bytes in the store while TestRollingRestart restarts its nodes")
+	rollingWindow = flag.Duration("rolling-window", 0,
+		"fail TestRollingRestart if no write was done for longer; 0: only measure, as a busy machine wants it")
 )
 
 // member is a node that a test stops and starts.
@@ -72,13 +74,15 @@ func rollingCluster(t *testing.T) (members []*member) {
 	require.NoError(t, err)
 	var peers string
 	for i := range 3 {
-		peers += fmt.Sprintf("  - {node: %d, peer: '127.0.0.1:%d', http: '127.0.0.1:%d', grpc: '127.0.0.1:%d'}\n", i+1, free.Peer+i, free.HTTP+i, free.GRPC+i)
+		peers += fmt.Sprintf("  - {node: %d, peer: '127.0.0.1:%d', http: '127.0.0.1:%d', grpc: '127.0.0.1:%d'}\n",
+			i+1, free.Peer+i, free.HTTP+i, free.GRPC+i)
 	}
 	dir := t.TempDir()
 	for i := range 3 {
 		m := &member{t: t, file: filepath.Join(dir, fmt.Sprintf("node%d.yaml", i+1)),
 			http: "127.0.0.1:" + strconv.Itoa(free.HTTP+i), grpcs: "127.0.0.1:" + strconv.Itoa(free.GRPC+i)}
-		text := fmt.Sprintf("cluster: rolling\nnode: %d\ndata-dir: %s\nhttp-address: %s\ngrpc-address: %s\npeer-address: 127.0.0.1:%d\nadmin-address: ''\n"+
+		text := fmt.Sprintf("cluster: rolling\nnode: %d\ndata-dir: %s\nhttp-address: %s\ngrpc-address: %s\n"+
+			"peer-address: 127.0.0.1:%d\nadmin-address: ''\n"+
 			"raft: {snapshot-entries: 20000, tail-entries: 20, tail-bytes: 64KiB}\npeers:\n%s",
 			i+1, filepath.Join(dir, fmt.Sprint("data", i+1)), m.http, m.grpcs, free.Peer+i, peers)
 		require.NoError(t, os.WriteFile(m.file, []byte(text), 0o600))
@@ -179,10 +183,12 @@ func TestRollingRestart(t *testing.T) {
 		began := time.Now()
 		m.start()
 		m.awaitReady()
-		require.Equal(t, http.StatusOK, m.get("/v1/"+mark+"?consistency=stale"), "node %d is ready without what was acknowledged before its start", i+1)
+		require.Equal(t, http.StatusOK, m.get("/v1/"+mark+"?consistency=stale"),
+			"node %d is ready without what was acknowledged before its start", i+1)
 		gap, done := w.window()
 		longest = max(longest, gap)
-		t.Logf("node %d was ready after %v; %d writes meanwhile, the longest time without one was %v", i+1, time.Since(began).Round(time.Millisecond), done, gap.Round(time.Millisecond))
+		t.Logf("node %d was ready after %v; %d writes meanwhile, the longest time without one was %v",
+			i+1, time.Since(began).Round(time.Millisecond), done, gap.Round(time.Millisecond))
 	}
 	_, err = c.Put(within(t), []byte("after"), []byte("x"))
 	require.NoError(t, err)

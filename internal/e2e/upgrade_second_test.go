@@ -162,11 +162,12 @@ func (l *load) transact(t *testing.T, m *mixed) {
 		defer c.Close()
 		for n := 0; l.ctx.Err() == nil; n++ {
 			value := fmt.Sprint("txn-", n)
-			o := history.Operation{Client: 100, Kind: history.Transact, Transaction: &history.Transaction{Kind: history.Steps, Then: []history.Step{
-				{Kind: history.Get, Key: "key-0", End: "key-4"},
-				{Kind: history.Put, Key: fmt.Sprint("key-", n%4), Value: value},
-				{Kind: history.Put, Key: fmt.Sprint("key-", (n+1)%4), Value: value},
-			}}}
+			o := history.Operation{Client: 100, Kind: history.Transact,
+				Transaction: &history.Transaction{Kind: history.Steps, Then: []history.Step{
+					{Kind: history.Get, Key: "key-0", End: "key-4"},
+					{Kind: history.Put, Key: fmt.Sprint("key-", n%4), Value: value},
+					{Kind: history.Put, Key: fmt.Sprint("key-", (n+1)%4), Value: value},
+				}}}
 			ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 			call := l.recorder.Invoke(o)
 			result, _ := c.(driver.Transactor).Transact(ctx, o, 0) // the result has the outcome

@@ -39,7 +39,8 @@ func buildRelease(t *testing.T, commit string) string {
 		return c.CombinedOutput()
 	}
 	if out, err := git("cat-file", "-e", commit+"^{commit}"); err != nil {
-		t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); a full clone has it: git fetch --unshallow", commit, err, out)
+		t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); "+
+			"a full clone has it: git fetch --unshallow", commit, err, out)
 	}
 	archive := filepath.Join(dir, "source.tar")
 	out, err := git("archive", "--output", archive, commit)
@@ -69,7 +70,8 @@ type load struct {
 }
 
 func startLoad(t *testing.T, addresses ...string) *load {
-	r, err := linearizability.NewRecorder(nil, linearizability.RecorderOptions{Origin: history.Origin{Revisions: history.Contract, Transactions: true}})
+	r, err := linearizability.NewRecorder(nil,
+		linearizability.RecorderOptions{Origin: history.Origin{Revisions: history.Contract, Transactions: true}})
 	require.NoError(t, err)
 	c, err := client.New(client.Config{Addresses: addresses})
 	require.NoError(t, err)
@@ -79,7 +81,10 @@ func startLoad(t *testing.T, addresses ...string) *load {
 	for i := range 6 {
 		l.work.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {
-				o := history.Operation{Client: int32(i + 1), Kind: history.Put, Key: fmt.Sprintf("key-%d", (i+n)%4), Value: history.Of(fmt.Sprintf("%d-%d", i, n))}
+				o := history.Operation{
+					Client: int32(i + 1), Kind: history.Put, Key: fmt.Sprintf("key-%d", (i+n)%4),
+					Value: history.Of(fmt.Sprintf("%d-%d", i, n)),
+				}
 				if n%3 == 0 {
 					o.Kind, o.Value = history.Get, history.Value{}
 				}
@@ -170,7 +175,8 @@ func TestUpgradeFromTheFirstReleaseUnderLoad(t *testing.T) {
 	m.put(1, "before", "1")
 	l := startLoad(t, m.grpc(1), m.grpc(2), m.grpc(3))
 	transact := func() (errs string, code int) {
-		_, errs, code = lockstep(t, "kv", "txn", "then put one 1; put two 2", "--endpoint", m.grpc(1), "--timeout", "30s")
+		_, errs, code = lockstep(t, "kv", "txn", "then put one 1; put two 2", "--endpoint", m.grpc(1),
+			"--timeout", "30s")
 		return errs, code
 	}
 	l.goesOn(t)

@@ -29,8 +29,10 @@ var nextRelease = sync.OnceValues(func() (string, error) {
 	return bugs.Build(context.Background(), bugs.Bug{Name: "the next release", Edits: []bugs.Edit{
 		{File: "kv/codec_batch.go", Old: "\t\"math/bits\"\n", New: "\t\"math/bits\"\n\t\"os\"\n"},
 		{File: "kv/codec_batch.go", Old: "const BatchVersion = 4\n", New: "const BatchVersion = 5\n"},
-		{File: "kv/codec_batch.go", Old: "const BatchVersionOldest = 1\n", New: "var BatchVersionOldest = " + oldest + "\n"},
-		{File: "kv/codec_batch.go", Old: "if b.Version < BatchVersionOldest {", New: "if uint64(b.Version) < BatchVersionOldest {"},
+		{File: "kv/codec_batch.go", Old: "const BatchVersionOldest = 1\n",
+			New: "var BatchVersionOldest = " + oldest + "\n"},
+		{File: "kv/codec_batch.go", Old: "if b.Version < BatchVersionOldest {",
+			New: "if uint64(b.Version) < BatchVersionOldest {"},
 	}}, dir)
 })
 
@@ -69,10 +71,12 @@ func (m *mixed) grpc(id int) string { return fmt.Sprint("127.0.0.1:", m.ports.GR
 
 // run starts a node, on the data that it has.
 func (m *mixed) run(id int, binary string, env ...string) {
-	args := []string{"serve", "--node", fmt.Sprint(id), "--data-dir", filepath.Join(m.dir, fmt.Sprint(id)), "--admin-address=", "--http-address",
-		fmt.Sprint("127.0.0.1:", m.ports.HTTP+id-1), "--grpc-address", m.grpc(id), "--peer-address", fmt.Sprint("127.0.0.1:", m.ports.Peer+id-1)}
+	args := []string{"serve", "--node", fmt.Sprint(id), "--data-dir", filepath.Join(m.dir, fmt.Sprint(id)),
+		"--admin-address=", "--http-address", fmt.Sprint("127.0.0.1:", m.ports.HTTP+id-1), "--grpc-address", m.grpc(id),
+		"--peer-address", fmt.Sprint("127.0.0.1:", m.ports.Peer+id-1)}
 	for peer := 1; peer <= len(m.nodes); peer++ {
-		args = append(args, "--peer", fmt.Sprintf("%d=127.0.0.1:%d,http=127.0.0.1:%d,grpc=%s", peer, m.ports.Peer+peer-1, m.ports.HTTP+peer-1, m.grpc(peer)))
+		args = append(args, "--peer", fmt.Sprintf("%d=127.0.0.1:%d,http=127.0.0.1:%d,grpc=%s",
+			peer, m.ports.Peer+peer-1, m.ports.HTTP+peer-1, m.grpc(peer)))
 	}
 	log, err := os.OpenFile(m.logFile(id), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	require.NoError(m.t, err)
@@ -147,7 +151,10 @@ func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
 	m.run(1, binary)
 	m.run(2, binary)
 	m.run(3, next, far)
-	for id, says := range map[int]string{1: "it applies versions 1 to 4 of the log's commands and node 3 applies version 5", 3: "it applies version 5 of the log's commands and node 1 applies versions 1 to 4"} {
+	for id, says := range map[int]string{
+		1: "it applies versions 1 to 4 of the log's commands and node 3 applies version 5",
+		3: "it applies version 5 of the log's commands and node 1 applies versions 1 to 4",
+	} {
 		eventually(t, "the refusal is logged", func() bool { return strings.Contains(m.log(id), says) })
 	}
 	m.stop(3)
@@ -159,7 +166,8 @@ func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
 	m.run(3, next, far)
 	m.nodes[2].Wait()
 	require.Equal(t, 65, m.nodes[2].ProcessState.ExitCode(), m.log(3))
-	require.Contains(t, m.log(3), "batch version 4 is older than this version knows, which is from 5 on: run an earlier release")
+	require.Contains(t, m.log(3),
+		"batch version 4 is older than this version knows, which is from 5 on: run an earlier release")
 	m.put(1, "a", "2")
 	m.has("a", "2", 1, 2)
 }

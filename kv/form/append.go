@@ -133,5 +133,6 @@ func appendKeys(b []byte, items []*kvpb.KeyValue) []byte {
 }
 
 func appendKey(b []byte, one *kvpb.KeyValue) []byte {
-	return AppendKey(b, &Key{one.Key, one.Value, one.CreateRevision, one.ModRevision, one.Version, one.Lease}, false, false)
+	return AppendKey(b, &Key{one.Key, one.Value, one.CreateRevision, one.ModRevision, one.Version, one.Lease}, false,
+		false)
 }

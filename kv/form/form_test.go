@@ -44,18 +44,20 @@ list orders/`
 }
 
 func TestAllOfATransactionHasAForm(t *testing.T) {
-	got, err := ParseTxn([]byte(`{"compares":[{"prefix":"a","target":"create_revision","relation":"<","number":18446744073709551615}],
+	got, err := ParseTxn(
+		[]byte(`{"compares":[{"prefix":"a","target":"create_revision","relation":"<","number":18446744073709551615}],
 		"success":[{"transaction":{"failure":[{"put":{"key_base64":"/w==","value":"","previous":true}}]}},
 		{"range":{"prefix":"","revision":5,"limit":2,"bytes_max":3,"reverse":true,"keys_only":true,"count_only":true}},{"delete":{"key":"k","previous":true}}]}`))
 	require.NoError(t, err)
 	want := &kvpb.Transaction{
-		Compares: []*kvpb.Compare{{Key: []byte("a"), RangeEnd: []byte("b"), Target: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION,
+		Compares: []*kvpb.Compare{{Key: []byte("a"), RangeEnd: []byte("b"),
+			Target:   kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION,
 			Relation: kvpb.CompareRelation_COMPARE_RELATION_LESS, Number: 1<<64 - 1}},
 		Success: []*kvpb.TxnOperation{
 			{Operation: &kvpb.TxnOperation_Transaction{Transaction: &kvpb.Transaction{Failure: []*kvpb.TxnOperation{
 				{Operation: &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: []byte("\xff"), Previous: true}}}}}}},
-			{Operation: &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: []byte{0}, RangeEnd: []byte{0}, Revision: 5, Limit: 2, BytesMax: 3,
-				Reverse: true, KeysOnly: true, CountOnly: true}}},
+			{Operation: &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: []byte{0}, RangeEnd: []byte{0},
+				Revision: 5, Limit: 2, BytesMax: 3, Reverse: true, KeysOnly: true, CountOnly: true}}},
 			{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: []byte("k"), Previous: true}}},
 		},
 	}
@@ -129,24 +131,31 @@ func TestTheLargestTransaction(t *testing.T) {
 // Results are JSON, and what is no text can't be taken for text.
 func TestResults(t *testing.T) {
 	item := &kvpb.KeyValue{Key: []byte("a<\n"), Value: []byte{0xff}, CreateRevision: 1, ModRevision: 2, Version: 2}
-	b := AppendTxn(nil, &kvpb.TxnResponse{Succeeded: true, Revision: 9, Changed: 3, ReadsUnavailable: true, Results: []*kvpb.TxnResult{
-		{Result: &kvpb.TxnResult_Put{Put: &kvpb.TxnPutResult{}}},
-		{Result: &kvpb.TxnResult_Put{Put: &kvpb.TxnPutResult{Previous: item}}},
-		{Result: &kvpb.TxnResult_Delete{Delete: &kvpb.TxnDeleteResult{Deleted: 2, Previous: []*kvpb.KeyValue{item, item}}}},
-		{Result: &kvpb.TxnResult_Range{Range: &kvpb.RangeResponse{Count: 1, Items: []*kvpb.KeyValue{item}}}},
-		{Result: &kvpb.TxnResult_Transaction{Transaction: &kvpb.TxnResponse{}}},
-		{},
-	}})
+	b := AppendTxn(nil, &kvpb.TxnResponse{Succeeded: true, Revision: 9, Changed: 3, ReadsUnavailable: true,
+		Results: []*kvpb.TxnResult{
+			{Result: &kvpb.TxnResult_Put{Put: &kvpb.TxnPutResult{}}},
+			{Result: &kvpb.TxnResult_Put{Put: &kvpb.TxnPutResult{Previous: item}}},
+			{Result: &kvpb.TxnResult_Delete{
+				Delete: &kvpb.TxnDeleteResult{Deleted: 2, Previous: []*kvpb.KeyValue{item, item}},
+			}},
+			{Result: &kvpb.TxnResult_Range{Range: &kvpb.RangeResponse{Count: 1, Items: []*kvpb.KeyValue{item}}}},
+			{Result: &kvpb.TxnResult_Transaction{Transaction: &kvpb.TxnResponse{}}},
+			{},
+		}})
 	require.True(t, json.Valid(b), "%s", b)
 	one := `{"key":"a\u003c\n","value_base64":"/w==","create_revision":1,"mod_revision":2,"version":2}`
-	require.Equal(t, `{"succeeded":true,"revision":9,"changed":3,"reads_unavailable":true,"results":[{"put":{}},{"put":{"previous":`+one+
-		`}},{"delete":{"deleted":2,"previous":[`+one+`,`+one+`]}},{"range":{"count":1,"more":false,"keys":[`+one+
-		`]}},{"transaction":{"succeeded":false,"revision":0,"changed":0,"results":[]}},{}]}`, string(b))
+	require.Equal(t,
+		`{"succeeded":true,"revision":9,"changed":3,"reads_unavailable":true,"results":[{"put":{}},{"put":{"previous":`+
+			one+`}},{"delete":{"deleted":2,"previous":[`+one+`,`+one+
+			`]}},{"range":{"count":1,"more":false,"keys":[`+one+
+			`]}},{"transaction":{"succeeded":false,"revision":0,"changed":0,"results":[]}},{}]}`, string(b))
 }
 
 // Whatever comes in, there is a transaction or an error with its place, and no panic.
 func FuzzParseTxn(f *testing.F) {
-	for _, seed := range []string{"if absent a; then put a b; else get a", `{"success":[{"put":{"key":"a"}}]}`, `then put "\xff" ""`, `{"a":[[[{`} {
+	for _, seed := range []string{
+		"if absent a; then put a b; else get a", `{"success":[{"put":{"key":"a"}}]}`, `then put "\xff" ""`, `{"a":[[[{`,
+	} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, input []byte) {

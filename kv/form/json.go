@@ -254,7 +254,8 @@ func (r *txnDecoder) compare(n *node) *kvpb.Compare {
 	var number *node // decoded last: its syntax depends on the target, which may follow it
 	members := map[string]func(*node){
 		"target": func(n *node) {
-			c.Target, targeted = readEnum(r, n, jsonTargets, "version, create_revision, mod_revision, value and lease"), true
+			c.Target, targeted = readEnum(r, n, jsonTargets, "version, create_revision, mod_revision, value and lease"),
+				true
 		},
 		"relation": func(n *node) {
 			c.Relation = readEnum(r, n, relations, "=, !=, < and >")
@@ -283,8 +284,8 @@ func (r *txnDecoder) operation(n *node) *kvpb.TxnOperation {
 	r.eachMember(n, map[string]func(*node){
 		"put": func(n *node) {
 			put := &kvpb.TxnPut{}
-			members := map[string]func(*node){"previous": r.boolean(&put.Previous), "lease": r.lease(&put.Lease), "keep_value": r.boolean(&put.KeepValue),
-				"keep_lease": r.boolean(&put.KeepLease)}
+			members := map[string]func(*node){"previous": r.boolean(&put.Previous), "lease": r.lease(&put.Lease),
+				"keep_value": r.boolean(&put.KeepValue), "keep_lease": r.boolean(&put.KeepLease)}
 			r.addBytesMembers(members, "key", &put.Key)
 			r.addBytesMembers(members, "value", &put.Value)
 			r.eachMember(n, members)
@@ -300,8 +301,9 @@ func (r *txnDecoder) operation(n *node) *kvpb.TxnOperation {
 		},
 		"range": func(n *node) {
 			q := &kvpb.RangeRequest{}
-			members := map[string]func(*node){"revision": r.number(&q.Revision), "limit": r.number(&q.Limit), "bytes_max": r.number(&q.BytesMax),
-				"reverse": r.boolean(&q.Reverse), "keys_only": r.boolean(&q.KeysOnly), "count_only": r.boolean(&q.CountOnly)}
+			members := map[string]func(*node){"revision": r.number(&q.Revision), "limit": r.number(&q.Limit),
+				"bytes_max": r.number(&q.BytesMax), "reverse": r.boolean(&q.Reverse),
+				"keys_only": r.boolean(&q.KeysOnly), "count_only": r.boolean(&q.CountOnly)}
 			done := r.addRangeMembers(members, n, &q.Key, &q.RangeEnd)
 			r.eachMember(n, members)
 			done()

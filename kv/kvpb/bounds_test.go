@@ -28,7 +28,8 @@ func TestBounds(t *testing.T) {
 					want := strings.HasPrefix(k, prefix) && k >= from && (to == "" || k < to)
 					got := k >= string(key) && (isOpenEnded(end) || k < string(end))
 					if want != got {
-						t.Fatalf("prefix %q from %q to %q gives %q to %q: %q is in it: %v", prefix, from, to, key, end, k, got)
+						t.Fatalf("prefix %q from %q to %q gives %q to %q: %q is in it: %v",
+							prefix, from, to, key, end, k, got)
 					}
 				}
 			}

@@ -36,7 +36,9 @@ type decomposition struct {
 // also use the refused writes in `allowed`. It never uses x, the operation that observed the value.
 // The second result is undecided if the search reached decomposeStepsMax.
 func (k *explainer) decompose(x int32, data string, allowed []*refusedWrites) ([]component, feasibility) {
-	a := decomposition{k: k, data: data, refused: map[effect]*refusedWrites{}, unused: map[effect]int{}, steps: decomposeStepsMax}
+	a := decomposition{
+		k: k, data: data, refused: map[effect]*refusedWrites{}, unused: map[effect]int{}, steps: decomposeStepsMax,
+	}
 	for e, w := range k.writes.byEffect {
 		a.unused[e] = len(w.byInvoke)
 	}
@@ -136,11 +138,13 @@ func (a *decomposition) componentOf(e effect) component {
 func (k *explainer) explainAppendOrder(x int32, v history.Value, result string) *verdict.Contradiction {
 	parts, found := k.decompose(x, v.Data, nil)
 	if found == undecided {
-		return k.newContradiction(verdict.Unorderable, result+", which nothing that happened to the key until then can explain", x)
+		return k.newContradiction(verdict.Unorderable,
+			result+", which nothing that happened to the key until then can explain", x)
 	}
 	for _, p := range parts {
 		if first := firstOutside(k.writes.byEffect[p.effect].byInvoke, []int32{x}, nil); k.precedes(x, first) {
-			return k.newContradiction(verdict.FutureRead, fmt.Sprintf("%s before %s", result, k.describeInvocation(first)), x, first)
+			return k.newContradiction(verdict.FutureRead,
+				fmt.Sprintf("%s before %s", result, k.describeInvocation(first)), x, first)
 		}
 	}
 	for j := range parts {
@@ -151,7 +155,8 @@ func (k *explainer) explainAppendOrder(x int32, v history.Value, result string) 
 		}
 	}
 	if found == possible {
-		return k.newContradiction(verdict.Unorderable, result+", which nothing that happened to the key until then can explain", x)
+		return k.newContradiction(verdict.Unorderable,
+			result+", which nothing that happened to the key until then can explain", x)
 	}
 	return nil
 }
@@ -163,7 +168,9 @@ func (k *explainer) describeInvocation(i int32) string {
 
 // explainReversedWrites explains a value that contains two writes in the opposite of their
 // real-time order.
-func (k *explainer) explainReversedWrites(x int32, result string, shownFirst, shownLater effect) *verdict.Contradiction {
+func (k *explainer) explainReversedWrites(
+	x int32, result string, shownFirst, shownLater effect,
+) *verdict.Contradiction {
 	later, earlier := k.writes.byEffect[shownFirst], k.writes.byEffect[shownLater]
 	first, last := firstOutside(later.byInvoke, []int32{x}, nil), firstOutside(earlier.byReturn, []int32{x}, nil)
 	if !k.precedes(last, first) {

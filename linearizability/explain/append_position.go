@@ -25,7 +25,9 @@ func (k *explainer) explainAppend(set []int32) *verdict.Contradiction {
 		x, y, v, u = y, x, u, v
 	}
 	if k.precedes(x, y) && strings.HasPrefix(v.Data, u.Data) {
-		return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, although %s before %s asked, which continues it", k.describeResultOn(y, u), k.describeEarlierEffect(x), k.clientName(y)), x, y)
+		return k.newContradiction(verdict.StaleRead,
+			fmt.Sprintf("%s, although %s before %s asked, which continues it",
+				k.describeResultOn(y, u), k.describeEarlierEffect(x), k.clientName(y)), x, y)
 	}
 	for i := range k.ops {
 		c := int32(i)
@@ -37,8 +39,10 @@ func (k *explainer) explainAppend(set []int32) *verdict.Contradiction {
 		case other >= 0 && v.Data[:at] != u.Data[:other]:
 			return k.explainMisplacedAppend(c, x, y, v.Data[:at], u.Data[:other])
 		case other < 0 && v.Data[:at] == u.Data && k.isAcknowledged(c) && k.precedes(c, y):
-			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked, and %s shows it right after",
-				k.describeResultOn(y, u), k.formatValue(k.ops[c].Value), k.describeEarlierEffect(c), k.clientName(y), k.describeOperation(x)), c, x, y)
+			return k.newContradiction(verdict.StaleRead,
+				fmt.Sprintf("%s, which lacks %s, although %s before %s asked, and %s shows it right after",
+					k.describeResultOn(y, u), k.formatValue(k.ops[c].Value), k.describeEarlierEffect(c),
+					k.clientName(y), k.describeOperation(x)), c, x, y)
 		}
 	}
 	return nil
@@ -69,7 +73,8 @@ func (k *explainer) appendedAt(c int32, data string) (at int, once bool) {
 		return 0, false
 	}
 	at = strings.Index(data, o.Value.Data)
-	if at < 0 || strings.Contains(data[at+1:], o.Value.Data) || k.spec.Initial.Present && strings.Contains(k.spec.Initial.Data, o.Value.Data) {
+	if at < 0 || strings.Contains(data[at+1:], o.Value.Data) ||
+		k.spec.Initial.Present && strings.Contains(k.spec.Initial.Data, o.Value.Data) {
 		return 0, false
 	}
 	for i := range k.ops {
@@ -94,6 +99,8 @@ func (k *explainer) explainMisplacedAppend(c, x, y int32, a, b string) *verdict.
 		}
 		return "behind " + k.formatValue(history.Of(s))
 	}
-	return k.newContradiction(verdict.SplitBrain, fmt.Sprintf("%s, which %s appended once, is %s in the result of %s, but %s in that of %s",
-		k.formatValue(k.ops[c].Value), k.clientName(c), position(a), k.describeOperation(x), position(b), k.describeOperation(y)), c, x, y)
+	return k.newContradiction(verdict.SplitBrain,
+		fmt.Sprintf("%s, which %s appended once, is %s in the result of %s, but %s in that of %s",
+			k.formatValue(k.ops[c].Value), k.clientName(c), position(a), k.describeOperation(x), position(b),
+			k.describeOperation(y)), c, x, y)
 }

@@ -21,7 +21,9 @@ func (k *explainer) classify(set []int32) verdict.Contradiction {
 		return *k.explainUnorderable(set)
 	}
 	for _, shape := range []func([]int32) *verdict.Contradiction{
-		k.explainRevisionMismatch, k.explainSingle, k.explainDoubleCAS, k.explainUnknownDoubleCAS, k.explainLostOrRepeatedAppend, k.explainAppendOnly, k.explainAppend, k.explainStaleRead, k.explainPresence, k.explainOppositeOrders, k.explainDivergence,
+		k.explainRevisionMismatch, k.explainSingle, k.explainDoubleCAS, k.explainUnknownDoubleCAS,
+		k.explainLostOrRepeatedAppend, k.explainAppendOnly, k.explainAppend, k.explainStaleRead, k.explainPresence,
+		k.explainOppositeOrders, k.explainDivergence,
 	} {
 		if c := shape(set); c != nil {
 			return *c
@@ -50,7 +52,8 @@ func (k *explainer) explainSingle(set []int32) *verdict.Contradiction {
 		if !k.precedes(x, first) {
 			return nil
 		}
-		return k.newContradiction(verdict.FutureRead, result+" before "+k.clientName(first)+" asked to "+verb(k.ops[first].Kind)+" it", x, first)
+		return k.newContradiction(verdict.FutureRead,
+			result+" before "+k.clientName(first)+" asked to "+verb(k.ops[first].Kind)+" it", x, first)
 	}
 	if v.Present && k.writes.appends {
 		if c := k.explainAppendOrder(x, v, result); c != nil {
@@ -61,7 +64,9 @@ func (k *explainer) explainSingle(set []int32) *verdict.Contradiction {
 		return c
 	}
 	if !v.Present {
-		return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, although the key was %s from the start and no client had deleted it", result, k.formatValue(k.spec.Initial)), x)
+		return k.newContradiction(verdict.Phantom,
+			fmt.Sprintf("%s, although the key was %s from the start and no client had deleted it",
+				result, k.formatValue(k.spec.Initial)), x)
 	}
 	if !k.writes.appends {
 		return k.newContradiction(verdict.Phantom, result+", which no client wrote", x)
@@ -104,17 +109,22 @@ func (k *explainer) explainSingleWithoutValue(x int32) *verdict.Contradiction {
 	case k.isSelfContradictory(x):
 		return k.newContradiction(verdict.Unorderable, k.describeResult(x)+", of which its condition holds", x)
 	case o.Condition.Kind == history.RevisionEquals && o.Outcome == history.Done:
-		return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, although the key never had revision %d until then", k.describeResult(x), o.Condition.Revision), x)
+		return k.newContradiction(verdict.Phantom,
+			fmt.Sprintf("%s, although the key never had revision %d until then",
+				k.describeResult(x), o.Condition.Revision), x)
 	case k.observedPresent(x) && !k.spec.Initial.Present:
 		if r := mergePutsAndAppends(k.refusalsBefore(x)); r != nil && k.isNeverWritten(x) {
 			return k.newRefusedRead(r, k.describeResult(x)+", although "+k.describeOnlyWriters(r, "wrote the key"), x)
 		}
 		if first := k.firstPut(); first >= 0 && k.precedes(x, first) {
-			return k.newContradiction(verdict.FutureRead, k.describeResult(x)+" before any client tried to write the key, "+k.clientName(first)+" being the first", x, first)
+			return k.newContradiction(verdict.FutureRead,
+				k.describeResult(x)+" before any client tried to write the key, "+k.clientName(first)+
+					" being the first", x, first)
 		}
 		return k.newContradiction(verdict.Phantom, k.describeResult(x)+", although no client had written the key", x)
 	}
-	return k.newContradiction(verdict.Unorderable, k.describeResult(x)+", which nothing that happened to the key until then can explain", x)
+	return k.newContradiction(verdict.Unorderable,
+		k.describeResult(x)+", which nothing that happened to the key until then can explain", x)
 }
 
 // isNeverWritten reports whether no other put or append, except refused ones, was invoked before x
@@ -258,8 +268,9 @@ func (k *explainer) explainUnknownCASPair(set []int32, a, b int32) *verdict.Cont
 	default:
 		return nil
 	}
-	return k.newContradiction(verdict.DoubleCompareAndSet, fmt.Sprintf("%s and %s both took effect on %s%s%s", k.describeOperation(a), k.describeOperation(b), what, once, shown),
-		append(all, from.last)...)
+	return k.newContradiction(verdict.DoubleCompareAndSet,
+		fmt.Sprintf("%s and %s both took effect on %s%s%s",
+			k.describeOperation(a), k.describeOperation(b), what, once, shown), append(all, from.last)...)
 }
 
 // findSoleObserver returns an operation in set that observed the value `left`, provided that only
@@ -288,10 +299,12 @@ func (k *explainer) explainDoubleDelete(set []int32, a, b int32) *verdict.Contra
 			return nil
 		}
 	}
-	sentence := fmt.Sprintf("%s and %s both found a value, which no client wrote again between them", k.describeOperation(a), k.describeOperation(b))
+	sentence := fmt.Sprintf("%s and %s both found a value, which no client wrote again between them",
+		k.describeOperation(a), k.describeOperation(b))
 	all := append([]int32{a, b}, set...)
 	if puts := k.writes.puts.byInvoke; len(puts) == 1 {
-		sentence = fmt.Sprintf("%s and %s both found a value, which %s put only once", k.describeOperation(a), k.describeOperation(b), k.clientName(puts[0]))
+		sentence = fmt.Sprintf("%s and %s both found a value, which %s put only once",
+			k.describeOperation(a), k.describeOperation(b), k.clientName(puts[0]))
 		all = append(all, puts[0])
 	}
 	return k.newContradiction(verdict.DoubleCompareAndSet, sentence, all...)
@@ -317,7 +330,9 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 			return k.explainLostAppend(a, x, result, piece)
 		case count > 1 && k.countWritesContaining(piece.Data) == 1:
 			times := map[bool]string{true: "twice", false: fmt.Sprintf("%d times", count)}[count == 2]
-			return k.newContradiction(verdict.Phantom, fmt.Sprintf("%s, which shows %s %s, although it was appended only once, by %s", result, k.formatValue(piece), times, k.clientName(a)), a, x)
+			return k.newContradiction(verdict.Phantom,
+				fmt.Sprintf("%s, which shows %s %s, although it was appended only once, by %s",
+					result, k.formatValue(piece), times, k.clientName(a)), a, x)
 		}
 	}
 	return nil
@@ -328,11 +343,14 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 func (k *explainer) explainLostAppend(a, x int32, result string, piece history.Value) *verdict.Contradiction {
 	for i := range k.ops {
 		if k.observedSubstring(int32(i), piece.Data) {
-			return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, which lacks %s, although %s before %s asked", result, k.formatValue(piece), k.describeEarlierEffect(a), k.clientName(x)), a, x)
+			return k.newContradiction(verdict.StaleRead,
+				fmt.Sprintf("%s, which lacks %s, although %s before %s asked",
+					result, k.formatValue(piece), k.describeEarlierEffect(a), k.clientName(x)), a, x)
 		}
 	}
 	v, _ := k.observedValue(x)
-	sentence := fmt.Sprintf("%s was acknowledged and then lost: %s, and no client ever saw %s", k.describeOperation(a), k.describeLaterResult(x, v), k.formatValue(piece))
+	sentence := fmt.Sprintf("%s was acknowledged and then lost: %s, and no client ever saw %s",
+		k.describeOperation(a), k.describeLaterResult(x, v), k.formatValue(piece))
 	return k.newContradiction(verdict.LostUpdate, sentence, a, x)
 }
 
@@ -367,13 +385,16 @@ func (k *explainer) explainPresence(set []int32) *verdict.Contradiction {
 		return nil
 	case !v.Present && k.observedPresent(x):
 		return k.explainResurrection(o, x)
-	case k.ops[x].Outcome == history.ConditionFailed && k.ops[x].Condition.Kind == history.ValueEquals && k.ops[x].Condition.Value == v:
+	case k.ops[x].Outcome == history.ConditionFailed && k.ops[x].Condition.Kind == history.ValueEquals &&
+		k.ops[x].Condition.Value == v:
 		from, by := origin{last: none}, ""
 		if !k.isAcknowledged(o) {
 			from = k.observedOrigin(o, v)
 			by = k.describeOrigin(v, from)
 		}
-		return k.newContradiction(verdict.Unorderable, fmt.Sprintf("%s, although its condition held: %s before %s asked, and nothing changed it in between", k.describeResult(x), k.describeEarlierEffect(o)+by, k.clientName(x)), o, x, from.last)
+		return k.newContradiction(verdict.Unorderable,
+			fmt.Sprintf("%s, although its condition held: %s before %s asked, and nothing changed it in between",
+				k.describeResult(x), k.describeEarlierEffect(o)+by, k.clientName(x)), o, x, from.last)
 	}
 	return nil
 }
@@ -382,9 +403,13 @@ func (k *explainer) explainPresence(set []int32) *verdict.Contradiction {
 // absent.
 func (k *explainer) explainResurrection(o, x int32) *verdict.Contradiction {
 	if k.isAcknowledged(o) {
-		return k.newContradiction(verdict.ResurrectedDelete, fmt.Sprintf("%s, although %s had deleted the key before %s asked and no client wrote it again", k.describeResult(x), k.clientName(o), k.clientName(x)), o, x)
+		return k.newContradiction(verdict.ResurrectedDelete,
+			fmt.Sprintf("%s, although %s had deleted the key before %s asked and no client wrote it again",
+				k.describeResult(x), k.clientName(o), k.clientName(x)), o, x)
 	}
-	return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, although %s before %s asked and no client wrote it again", k.describeResult(x), k.describeEarlierEffect(o), k.clientName(x)), o, x)
+	return k.newContradiction(verdict.StaleRead,
+		fmt.Sprintf("%s, although %s before %s asked and no client wrote it again",
+			k.describeResult(x), k.describeEarlierEffect(o), k.clientName(x)), o, x)
 }
 
 // explainUnorderable is the fallback for a set that matches no known anomaly. It lists the
@@ -409,7 +434,8 @@ func (k *explainer) explainUnorderable(set []int32) *verdict.Contradiction {
 		b.WriteString(k.describeResult(i) + k.describeRevisions(i))
 		if w := k.writerOf(i); w >= 0 && !slices.Contains(order, w) {
 			v, _ := k.observedValue(i)
-			fmt.Fprintf(&b, " (%s%s)", k.formatValue(v), strings.TrimSuffix(strings.Replace(k.describeOrigin(v, k.observedOrigin(i, v)), "(", "", 1), ")"))
+			fmt.Fprintf(&b, " (%s%s)", k.formatValue(v),
+				strings.TrimSuffix(strings.Replace(k.describeOrigin(v, k.observedOrigin(i, v)), "(", "", 1), ")"))
 			set = append(set[:len(set):len(set)], w)
 		}
 	}
@@ -454,7 +480,9 @@ func (k *explainer) explainUnreduced(conflict []int32) verdict.Contradiction {
 	if len(conflict) > 0 {
 		return *k.explainUnorderable(conflict)
 	}
-	sentence := fmt.Sprintf("no order explains the results of all %d operations, and no smaller set was found within the bound of %d steps", len(k.ops), stepsMax)
+	sentence := fmt.Sprintf(
+		"no order explains the results of all %d operations, and no smaller set was found within the bound of %d steps",
+		len(k.ops), stepsMax)
 	c := k.newContradiction(verdict.Unorderable, sentence)
 	c.Operations = slices.Clone(k.index)
 	return *c

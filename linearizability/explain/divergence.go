@@ -27,7 +27,8 @@ func (k *explainer) explainDivergence(set []int32) *verdict.Contradiction {
 			return nil
 		}
 	}
-	sentence := fmt.Sprintf("clients see two values at once: %s%s and %s%s, although no client was writing either when they asked",
+	sentence := fmt.Sprintf(
+		"clients see two values at once: %s%s and %s%s, although no client was writing either when they asked",
 		k.describeResultOn(x, v), k.describeOrigin(v, fromV), k.describeResultOn(y, u), k.describeOrigin(u, fromU))
 	return k.newContradiction(verdict.SplitBrain, sentence, fromV.last, fromU.last, x, y)
 }
@@ -55,11 +56,13 @@ func (k *explainer) explainAppendOnly(set []int32) *verdict.Contradiction {
 	}
 	switch {
 	case k.precedes(x, y) && strings.HasPrefix(v.Data, u.Data):
-		return k.newContradiction(verdict.StaleRead, fmt.Sprintf("%s, although %s before %s asked and the key was only appended to",
-			k.describeResultOn(y, u), k.describeEarlierEffect(x), k.clientName(y)), x, y)
+		return k.newContradiction(verdict.StaleRead,
+			fmt.Sprintf("%s, although %s before %s asked and the key was only appended to",
+				k.describeResultOn(y, u), k.describeEarlierEffect(x), k.clientName(y)), x, y)
 	case !strings.HasPrefix(v.Data, u.Data) && !strings.HasPrefix(u.Data, v.Data):
-		return k.newContradiction(verdict.SplitBrain, fmt.Sprintf("%s and %s: neither begins with the other, although the key was only appended to",
-			k.describeResultOn(x, v), k.describeResultOn(y, u)), x, y)
+		return k.newContradiction(verdict.SplitBrain,
+			fmt.Sprintf("%s and %s: neither begins with the other, although the key was only appended to",
+				k.describeResultOn(x, v), k.describeResultOn(y, u)), x, y)
 	}
 	return nil
 }

@@ -21,15 +21,19 @@ func decode(data []byte) *history.History {
 		data = data[1:]
 	}
 	v := func(b byte) history.Value {
-		return []history.Value{{}, history.Of("v1"), history.Of("v2"), history.Of(""), history.Of("v"), history.Of("\x00")}[b%6]
+		return []history.Value{
+			{}, history.Of("v1"), history.Of("v2"), history.Of(""), history.Of("v"), history.Of("\x00"),
+		}[b%6]
 	}
 	for ; len(data) >= operationBytes && len(h.Operations) < operationsMax; data = data[operationBytes:] {
 		o := history.Operation{
 			Client: int32(data[0] % 4), Kind: history.Kind(data[0] >> 4 % 7), Outcome: history.Outcome(data[1] % 4),
 			Existed: history.Existed(data[1] >> 4 % 3), Stale: data[1] > 250,
 			Value: v(data[2]), Observed: v(data[2] >> 4), HasObserved: data[2]&8 != 0,
-			Condition: history.Condition{Kind: history.ConditionKind(data[3] % 6), Value: v(data[3] >> 4), Revision: uint64(data[4] % 6)},
-			Revision:  uint64(data[4] >> 4), KeyRevision: uint64(data[5] % 8),
+			Condition: history.Condition{
+				Kind: history.ConditionKind(data[3] % 6), Value: v(data[3] >> 4), Revision: uint64(data[4] % 6),
+			},
+			Revision: uint64(data[4] >> 4), KeyRevision: uint64(data[5] % 8),
 			Invoke: int64(data[6]), Return: int64(data[6]) + int64(int8(data[7])),
 		}
 		if o.Outcome == history.Unknown {

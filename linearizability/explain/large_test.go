@@ -22,8 +22,8 @@ func longHistory(n, clients, values int, unknownPercent int, seed uint64) *histo
 		middle := int64(10 * (i + 1))
 		spread := int64(5 * clients)
 		o := history.Operation{
-			Client: int32(i % clients), Key: "k", Kind: history.Get, Outcome: history.Done, HasObserved: true, Observed: held,
-			Invoke: middle - r.Int64N(spread), Return: middle + r.Int64N(spread),
+			Client: int32(i % clients), Key: "k", Kind: history.Get, Outcome: history.Done, HasObserved: true,
+			Observed: held, Invoke: middle - r.Int64N(spread), Return: middle + r.Int64N(spread),
 		}
 		if r.IntN(2) == 0 {
 			v := i
@@ -110,7 +110,8 @@ func TestBoundIsMet(t *testing.T) {
 // The conflict from a tier is the starting point even if it omits the writers, and a wrong conflict
 // does no harm.
 func TestConflictIsAStart(t *testing.T) {
-	bad := keyOf("k", put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), get(4, 4, 5, "v1"), put(5, 6, 7, "v5"), get(3, 8, 9, "v2"))
+	bad := keyOf("k", put(1, 0, 1, "v1"), put(2, 2, 3, "v2"), get(4, 4, 5, "v1"), put(5, 6, 7, "v5"),
+		get(3, 8, 9, "v2"))
 	spec, p, err := prepare(bad)
 	require.NoError(t, err)
 	first := Key(bad, spec, p, nil)
@@ -136,11 +137,13 @@ func TestContract(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, verdict.StaleRead, Key(h, spec, p, nil).Kind)
 
-	both := keyOf("k", at(2, put(1, 0, 1, "v1")), at(3, put(2, 2, 3, "v2")), at(2, get(3, 4, 5, "v2")), at(3, get(3, 6, 7, "v1")))
+	both := keyOf("k", at(2, put(1, 0, 1, "v1")), at(3, put(2, 2, 3, "v2")), at(2, get(3, 4, 5, "v2")),
+		at(3, get(3, 6, 7, "v1")))
 	both.Origin.Revisions = history.Contract
 	spec, p, err = prepare(both)
 	require.NoError(t, err)
-	require.Equal(t, []int32{0, 1, 3}, Key(both, spec, p, nil).Operations, "the breach of the contract comes first, but convinces less")
+	require.Equal(t, []int32{0, 1, 3}, Key(both, spec, p, nil).Operations,
+		"the breach of the contract comes first, but convinces less")
 
 	h.Operations[2] = at(2, get(3, 4, 5, "v2"))
 	h.Operations[2].Key = "k"
@@ -148,7 +151,9 @@ func TestContract(t *testing.T) {
 	require.NoError(t, err)
 	got := Key(h, spec, p, nil)
 	require.Equal(t, verdict.RevisionMismatch, got.Kind)
-	require.Equal(t, "on key k, get by client 3 returned v2 under revision 2, but v2 was written under revision 3, by client 2", got.Sentence)
+	require.Equal(t,
+		"on key k, get by client 3 returned v2 under revision 2, but v2 was written under revision 3, by client 2",
+		got.Sentence)
 
 	h = keyOf("k", at(9, put(1, 0, 1, "a")), at(9, get(3, 4, 5, "a")))
 	h.Operations[1].KeyRevision = 3
@@ -158,7 +163,9 @@ func TestContract(t *testing.T) {
 	got = Key(h, spec, p, nil)
 	require.Equal(t, verdict.RevisionMismatch, got.Kind)
 	require.Equal(t, []int32{0, 1}, got.Operations)
-	require.Equal(t, "on key k, get by client 3 returned a under revision 3, but a was written under revision 9, by client 1", got.Sentence)
+	require.Equal(t,
+		"on key k, get by client 3 returned a under revision 3, but a was written under revision 9, by client 1",
+		got.Sentence)
 
 	h.Operations[1].KeyRevision, h.Operations[1].Revision = 9, 9
 	spec, p, err = prepare(h)

@@ -53,7 +53,8 @@ func (k *explainer) observedPresent(i int32) bool {
 	o := k.ops[i]
 	switch o.Outcome {
 	case history.Done:
-		return o.Existed == history.Yes || o.Condition.Kind == history.MustExist || o.Condition.Kind == history.RevisionEquals
+		return o.Existed == history.Yes || o.Condition.Kind == history.MustExist ||
+			o.Condition.Kind == history.RevisionEquals
 	case history.ConditionFailed:
 		return o.Condition.Kind == history.MustNotExist
 	}
@@ -93,7 +94,8 @@ func (k *explainer) precedes(a, b int32) bool { return returnTime(k.ops[a]) < k.
 // reports whether the key existed.
 func (k *explainer) isConditionalWrite(i int32) bool {
 	o := k.ops[i]
-	return o.Outcome == history.Done && o.Writes() && (o.Condition.Kind != history.Always || o.Existed != history.NotSaid)
+	return o.Outcome == history.Done && o.Writes() &&
+		(o.Condition.Kind != history.Always || o.Existed != history.NotSaid)
 }
 
 // isAcknowledged reports whether operation i is a write that is known to have taken effect.

@@ -28,8 +28,10 @@ var shapes = []shape{
 	{name: "conditions", operations: 9, clients: 4, values: 3, conditions: true, deletes: true},
 	{name: "conditions on distinct values", operations: 9, clients: 4, values: 100, conditions: true, deletes: true},
 	{name: "appends", operations: 8, clients: 3, values: 3, appends: true, deletes: true, conditions: true},
-	{name: "revisions", operations: 9, clients: 4, values: 3, conditions: true, deletes: true, revisions: history.Hints},
-	{name: "contract", operations: 9, clients: 4, values: 3, conditions: true, deletes: true, revisions: history.Contract},
+	{name: "revisions", operations: 9, clients: 4, values: 3, conditions: true, deletes: true,
+		revisions: history.Hints},
+	{name: "contract", operations: 9, clients: 4, values: 3, conditions: true, deletes: true,
+		revisions: history.Contract},
 }
 
 // generate makes a linearizable history: operations take effect in their order at the middle of
@@ -96,7 +98,9 @@ func (s shape) condition(r *rand.Rand, state model.State) history.Condition {
 }
 
 // fillResult gives an operation its result, applies it, and says whether it changed the key.
-func (s shape) fillResult(r *rand.Rand, spec model.Key, state *model.State, revision *uint64, o *history.Operation) bool {
+func (s shape) fillResult(
+	r *rand.Rand, spec model.Key, state *model.State, revision *uint64, o *history.Operation,
+) bool {
 	if s.revisions != history.NoRevisions {
 		o.Revision = *revision
 		o.KeyRevision = state.Revision
@@ -172,7 +176,11 @@ func mutate(r *rand.Rand, h *history.History) {
 }
 
 // forEachRandomHistory calls check with the given number of random histories, some of them mutated.
-func forEachRandomHistory(t *testing.T, count int, check func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared)) {
+func forEachRandomHistory(
+	t *testing.T, count int, check func(
+		t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared,
+	),
+) {
 	for _, s := range shapes {
 		t.Run(s.name, func(t *testing.T) {
 			for seed := range uint64(count) {
@@ -224,26 +232,28 @@ func count(t *testing.T, full int) int {
 // A sweep over all operations agrees with the brute-force oracle, and a sweep over a subset never
 // rejects what the oracle accepts.
 func TestSweepAgreesWithAllOrders(t *testing.T) {
-	forEachRandomHistory(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
-		want := isLinearizable(spec, p.Ops)
-		k := newExplainer(h, spec, p)
-		all := allIndices(len(p.Ops))
-		got, _ := k.sweepSet(all, false, stepsMax)
-		require.Equal(t, want, got == possible, "all orders say %v, the sweep %v", want, got)
-		if got, _ := k.sweepSet(all, true, stepsMax); want {
-			require.Equal(t, possible, got, "loose")
-		}
-		for range 4 {
-			set := slices.DeleteFunc(slices.Clone(all), func(int32) bool { return r.IntN(3) == 0 })
-			fails := k.isContradictory(set)
-			if want {
-				require.False(t, fails, "%v of a linearizable history", set)
+	forEachRandomHistory(t, count(t, 800),
+		func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
+			want := isLinearizable(spec, p.Ops)
+			k := newExplainer(h, spec, p)
+			all := allIndices(len(p.Ops))
+			got, _ := k.sweepSet(all, false, stepsMax)
+			require.Equal(t, want, got == possible, "all orders say %v, the sweep %v", want, got)
+			if got, _ := k.sweepSet(all, true, stepsMax); want {
+				require.Equal(t, possible, got, "loose")
 			}
-			if smaller := slices.DeleteFunc(slices.Clone(set), func(int32) bool { return r.IntN(3) == 0 }); k.isContradictory(smaller) {
-				require.True(t, fails, "%v fails, but %v does not", smaller, set)
+			for range 4 {
+				set := slices.DeleteFunc(slices.Clone(all), func(int32) bool { return r.IntN(3) == 0 })
+				fails := k.isContradictory(set)
+				if want {
+					require.False(t, fails, "%v of a linearizable history", set)
+				}
+				if smaller := slices.DeleteFunc(slices.Clone(set),
+					func(int32) bool { return r.IntN(3) == 0 }); k.isContradictory(smaller) {
+					require.True(t, fails, "%v fails, but %v does not", smaller, set)
+				}
 			}
-		}
-	})
+		})
 }
 
 func allIndices(n int) []int32 {
@@ -258,30 +268,32 @@ func allIndices(n int) []int32 {
 // clients.
 func TestExplanations(t *testing.T) {
 	kinds := map[string]int{}
-	forEachRandomHistory(t, count(t, 800), func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
-		if isLinearizable(spec, p.Ops) {
-			return
-		}
-		got := Key(h, spec, p, nil)
-		kinds[string(got.Kind)]++
-		require.NotEmpty(t, got.Operations)
-		require.LessOrEqual(t, len(got.Operations), 8, "%s", got.Sentence)
-		require.True(t, slices.IsSortedFunc(got.Operations, func(a, b int32) int {
-			return int(h.Operations[a].Invoke - h.Operations[b].Invoke)
-		}))
-		var alone []model.Op
-		for n, i := range got.Operations {
-			require.False(t, n > 0 && got.Operations[n-1] == i, "twice: %v", got.Operations)
-			require.Contains(t, got.Sentence, h.ClientName(h.Operations[i].Client), "operation %d: %s", i, got.Sentence)
-			if at := slices.Index(p.Index, i); at >= 0 {
-				alone = append(alone, p.Ops[at])
+	forEachRandomHistory(t, count(t, 800),
+		func(t *testing.T, r *rand.Rand, h *history.History, spec model.Key, p model.Prepared) {
+			if isLinearizable(spec, p.Ops) {
+				return
 			}
-		}
-		require.False(t, isLinearizable(spec, alone), "%v has an order: %s", got.Operations, got.Sentence)
-		require.Contains(t, got.Sentence, "on key k, ")
-		require.Equal(t, got, Key(h, spec, p, nil), "a second time")
-		requireMinimalSet(t, h, spec, p)
-	})
+			got := Key(h, spec, p, nil)
+			kinds[string(got.Kind)]++
+			require.NotEmpty(t, got.Operations)
+			require.LessOrEqual(t, len(got.Operations), 8, "%s", got.Sentence)
+			require.True(t, slices.IsSortedFunc(got.Operations, func(a, b int32) int {
+				return int(h.Operations[a].Invoke - h.Operations[b].Invoke)
+			}))
+			var alone []model.Op
+			for n, i := range got.Operations {
+				require.False(t, n > 0 && got.Operations[n-1] == i, "twice: %v", got.Operations)
+				require.Contains(t, got.Sentence, h.ClientName(h.Operations[i].Client), "operation %d: %s",
+					i, got.Sentence)
+				if at := slices.Index(p.Index, i); at >= 0 {
+					alone = append(alone, p.Ops[at])
+				}
+			}
+			require.False(t, isLinearizable(spec, alone), "%v has an order: %s", got.Operations, got.Sentence)
+			require.Contains(t, got.Sentence, "on key k, ")
+			require.Equal(t, got, Key(h, spec, p, nil), "a second time")
+			requireMinimalSet(t, h, spec, p)
+		})
 	t.Log(kinds)
 }
 

@@ -28,7 +28,8 @@ func (k *explainer) refusalsBefore(x int32) []*refusedWrites {
 	for i := range k.h.Operations {
 		o := &k.h.Operations[i]
 		failed := o.Outcome == history.ConditionFailed
-		if o.Key != k.ops[x].Key || !failed && o.Outcome != history.Refused || int32(i) == k.index[x] || o.Invoke > returnTime(k.ops[x]) {
+		if o.Key != k.ops[x].Key || !failed && o.Outcome != history.Refused || int32(i) == k.index[x] ||
+			o.Invoke > returnTime(k.ops[x]) {
 			continue
 		}
 		e := effect{o.Kind, o.Value.Data}
@@ -127,7 +128,8 @@ func (k *explainer) explainRefusedRead(x int32, v history.Value, result string) 
 		case v.Present && r.effect == effect{history.Put, v.Data}:
 			return k.newRefusedRead(r, result+", which "+k.describeOnlyWriters(r, "wrote"), x)
 		case !v.Present && r.effect.kind == history.Delete:
-			return k.newRefusedRead(r, fmt.Sprintf("%s, although the key held %s from the start and %s", result, k.formatValue(k.spec.Initial), k.describeOnlyWriters(r, "deleted it")), x)
+			return k.newRefusedRead(r, fmt.Sprintf("%s, although the key held %s from the start and %s",
+				result, k.formatValue(k.spec.Initial), k.describeOnlyWriters(r, "deleted it")), x)
 		}
 	}
 	if !v.Present {
@@ -135,14 +137,16 @@ func (k *explainer) explainRefusedRead(x int32, v history.Value, result string) 
 	}
 	parts, _ := k.decompose(x, v.Data, all)
 	for _, p := range parts {
-		if p.refused == nil || k.countWritesContaining(p.effect.value) > 0 || k.spec.Initial.Present && strings.Contains(k.spec.Initial.Data, p.effect.value) {
+		if p.refused == nil || k.countWritesContaining(p.effect.value) > 0 ||
+			k.spec.Initial.Present && strings.Contains(k.spec.Initial.Data, p.effect.value) {
 			continue
 		}
 		did := map[history.Kind]string{history.Put: "wrote", history.Append: "brought"}[p.effect.kind]
 		if p.effect.value == v.Data {
 			return k.newRefusedRead(p.refused, result+", which "+k.describeOnlyWriters(p.refused, did), x)
 		}
-		return k.newRefusedRead(p.refused, fmt.Sprintf("%s and shows %s, which %s", result, k.formatValue(history.Of(p.effect.value)), k.describeOnlyWriters(p.refused, did)), x)
+		return k.newRefusedRead(p.refused, fmt.Sprintf("%s and shows %s, which %s",
+			result, k.formatValue(history.Of(p.effect.value)), k.describeOnlyWriters(p.refused, did)), x)
 	}
 	return nil
 }
@@ -154,7 +158,9 @@ func (k *explainer) explainRefusedDelete(r staleRead) *verdict.Contradiction {
 		return nil
 	}
 	for _, deletes := range k.refusalsBefore(r.read) {
-		deletes.writes = slices.DeleteFunc(deletes.writes, func(i int32) bool { return k.h.Operations[i].Return < k.ops[r.newer].Invoke })
+		deletes.writes = slices.DeleteFunc(deletes.writes, func(i int32) bool {
+			return k.h.Operations[i].Return < k.ops[r.newer].Invoke
+		})
 		if deletes.effect.kind != history.Delete || len(deletes.writes) == 0 {
 			continue
 		}
@@ -164,7 +170,8 @@ func (k *explainer) explainRefusedDelete(r staleRead) *verdict.Contradiction {
 			did = "deleted it again"
 		}
 		return k.newRefusedRead(deletes, fmt.Sprintf("%s%s, although %s before %s asked and %s",
-			k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), k.describeOnlyWriters(deletes, did)), r.from.last, r.newer, r.read)
+			k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer),
+			k.clientName(r.read), k.describeOnlyWriters(deletes, did)), r.from.last, r.newer, r.read)
 	}
 	return nil
 }

@@ -16,7 +16,8 @@ func (k *explainer) explainRevisionMismatch(set []int32) *verdict.Contradiction 
 	for _, x := range set {
 		o := k.ops[x]
 		v, ok := k.observedValue(x)
-		if !ok || !v.Present || o.KeyRevision == 0 || o.Revision == 0 || o.Kind != history.Get && o.Outcome != history.ConditionFailed {
+		if !ok || !v.Present || o.KeyRevision == 0 || o.Revision == 0 ||
+			o.Kind != history.Get && o.Outcome != history.ConditionFailed {
 			continue
 		}
 		from := k.originOf(v, history.Forever)
@@ -27,7 +28,8 @@ func (k *explainer) explainRevisionMismatch(set []int32) *verdict.Contradiction 
 		sentence := fmt.Sprintf("%s under revision %d, but %s was written under revision %d, by %s",
 			k.describeResultOn(x, v), o.KeyRevision, k.formatValue(v), last.Wrote, k.clientName(from.last))
 		if len(from.writes) > 1 {
-			sentence = fmt.Sprintf("%s under revision %d, but %s was never written under that one, last under revision %d, by %s",
+			sentence = fmt.Sprintf(
+				"%s under revision %d, but %s was never written under that one, last under revision %d, by %s",
 				k.describeResultOn(x, v), o.KeyRevision, k.formatValue(v), last.Wrote, k.clientName(from.last))
 		}
 		return k.newContradiction(verdict.RevisionMismatch, sentence, x, from.last)

@@ -26,7 +26,9 @@ type staleRead struct {
 func (k *explainer) explainStaleRead(set []int32) *verdict.Contradiction {
 	for _, x := range set {
 		if v, ok := k.observedValue(x); ok {
-			if r := k.findOverwrite(staleRead{read: x, old: v, from: k.observedOrigin(x, v), newer: -1, seen: -1}); r.newer >= 0 {
+			if r := k.findOverwrite(staleRead{
+				read: x, old: v, from: k.observedOrigin(x, v), newer: -1, seen: -1,
+			}); r.newer >= 0 {
 				return k.classifyStaleRead(r)
 			}
 		}
@@ -85,7 +87,8 @@ func (k *explainer) findOverwrite(r staleRead) staleRead {
 		if v, ok := k.writtenValue(c); ok && v.Present || k.ops[c].Kind == history.Append && k.ops[c].Writes() {
 			lastPut = max(lastPut, returnTime(k.ops[c]))
 		}
-		if v, ok := k.writtenValue(c); !ok || v == r.old || c == r.read || !k.isAcknowledged(c) || !k.precedes(c, r.read) || !k.isCompleteBefore(r.from, c) {
+		if v, ok := k.writtenValue(c); !ok || v == r.old || c == r.read || !k.isAcknowledged(c) ||
+			!k.precedes(c, r.read) || !k.isCompleteBefore(r.from, c) {
 			continue
 		}
 		if first < 0 || returnTime(k.ops[c]) < returnTime(k.ops[first]) {
@@ -114,13 +117,17 @@ func (k *explainer) classifyStaleRead(r staleRead) *verdict.Contradiction {
 		return c
 	}
 	if k.ops[r.newer].Kind == history.Delete && k.isAcknowledged(r.newer) {
-		sentence := fmt.Sprintf("%s%s, which %s had deleted before %s asked", k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.clientName(r.read))
+		sentence := fmt.Sprintf("%s%s, which %s had deleted before %s asked", k.describeResultOn(r.read, r.old),
+			k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.clientName(r.read))
 		return k.newContradiction(verdict.ResurrectedDelete, sentence, r.from.last, r.newer, r.read)
 	}
-	if newer := k.originOf(r.new, returnTime(k.ops[r.newer])); !r.new.Present && newer.last >= 0 && !k.isAcknowledged(r.newer) {
+	if newer := k.originOf(r.new, returnTime(k.ops[r.newer])); !r.new.Present && newer.last >= 0 &&
+		!k.isAcknowledged(r.newer) {
 		return k.describeOverwrite(r, verdict.ResurrectedDelete, "")
 	}
-	for _, kind := range []func(staleRead) *verdict.Contradiction{k.explainAlternation, k.explainMutuallyIgnored, k.explainLostUpdate} {
+	for _, kind := range []func(staleRead) *verdict.Contradiction{
+		k.explainAlternation, k.explainMutuallyIgnored, k.explainLostUpdate,
+	} {
 		if c := kind(r); c != nil {
 			return c
 		}
@@ -135,17 +142,21 @@ func (k *explainer) describeOverwrite(r staleRead, kind verdict.Kind, more strin
 	if !k.isAcknowledged(r.newer) {
 		newer := k.originOf(r.new, returnTime(k.ops[r.newer]))
 		sentence := fmt.Sprintf("%s%s, although %s%s before %s asked, and no client %s since %s asked%s",
-			result, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.describeOrigin(r.new, newer), k.clientName(r.read), k.describeReplacement(r.old), k.clientName(r.newer), more)
+			result, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.describeOrigin(r.new, newer),
+			k.clientName(r.read), k.describeReplacement(r.old), k.clientName(r.newer), more)
 		return k.newContradiction(kind, sentence, r.from.last, newer.last, r.newer, r.read)
 	}
 	if !r.old.Present {
-		sentence := fmt.Sprintf("%s%s, although %s before %s asked and no client deleted it again%s", result, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
+		sentence := fmt.Sprintf("%s%s, although %s before %s asked and no client deleted it again%s",
+			result, k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
 		if len(r.from.writes) == 0 {
-			sentence = fmt.Sprintf("%s, although %s before %s asked and no client deleted it%s", result, k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
+			sentence = fmt.Sprintf("%s, although %s before %s asked and no client deleted it%s",
+				result, k.describeEarlierEffect(r.newer), k.clientName(r.read), more)
 		}
 		return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 	}
-	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", result, k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.formatValue(r.new), k.clientName(r.read), more)
+	sentence := fmt.Sprintf("%s%s, which %s overwrote with %s before %s asked%s", result,
+		k.describeOrigin(r.old, r.from), k.clientName(r.newer), k.formatValue(r.new), k.clientName(r.read), more)
 	return k.newContradiction(kind, sentence, r.from.last, r.newer, r.read)
 }
 
@@ -167,7 +178,8 @@ func (k *explainer) explainLostUpdate(r staleRead) *verdict.Contradiction {
 		return nil
 	}
 	sentence := fmt.Sprintf("%s was acknowledged and then lost: %s%s, and no client ever saw %s",
-		k.describeOperation(r.newer), k.describeLaterResult(r.read, r.old), k.describeOrigin(r.old, r.from), k.formatValue(r.new))
+		k.describeOperation(r.newer), k.describeLaterResult(r.read, r.old), k.describeOrigin(r.old, r.from),
+		k.formatValue(r.new))
 	return k.newContradiction(verdict.LostUpdate, sentence, r.from.last, r.newer, r.read)
 }
 
@@ -179,7 +191,8 @@ func (k *explainer) isIgnored(r staleRead) bool {
 	later := history.Forever // the earliest time at which a write may overwrite r.new
 	for i, o := range k.ops {
 		c := int32(i)
-		if v, ok := k.observedValue(c); ok && (v == r.new || k.writes.appends && v.Present && strings.HasPrefix(v.Data, r.new.Data)) {
+		if v, ok := k.observedValue(c); ok &&
+			(v == r.new || k.writes.appends && v.Present && strings.HasPrefix(v.Data, r.new.Data)) {
 			return false
 		}
 		if c != r.newer && o.Writes() && returnTime(o) >= k.ops[r.newer].Invoke {
@@ -229,9 +242,13 @@ func (k *explainer) explainAlternation(r staleRead) *verdict.Contradiction {
 
 // describeAlternation describes that x1 observed the value a, then y observed b, and then x2
 // observed a again.
-func (k *explainer) describeAlternation(a history.Value, fromA origin, b history.Value, fromB origin, x1, y, x2 int32) *verdict.Contradiction {
-	sentence := fmt.Sprintf("results alternate between %s%s and %s%s: %s, then %s, then %s again, although no client %s again",
-		k.formatValue(a), k.describeOrigin(a, fromA), k.formatValue(b), k.describeOrigin(b, fromB), k.describeEffect(x1), k.describeEffect(y), k.describeEffect(x2), k.describeReplacement(a))
+func (k *explainer) describeAlternation(
+	a history.Value, fromA origin, b history.Value, fromB origin, x1, y, x2 int32,
+) *verdict.Contradiction {
+	sentence := fmt.Sprintf(
+		"results alternate between %s%s and %s%s: %s, then %s, then %s again, although no client %s again",
+		k.formatValue(a), k.describeOrigin(a, fromA), k.formatValue(b), k.describeOrigin(b, fromB),
+		k.describeEffect(x1), k.describeEffect(y), k.describeEffect(x2), k.describeReplacement(a))
 	return k.newContradiction(verdict.SplitBrain, sentence, fromA.last, fromB.last, x1, y, x2)
 }
 
@@ -248,7 +265,8 @@ func (k *explainer) firstObserver(after int32, match func(history.Value) bool) i
 		if found >= 0 && o.Invoke > returnTime(k.ops[found]) {
 			break
 		}
-		if v, ok := k.observedValue(c); ok && match(v) && (after == none || k.precedes(after, c)) && (found < 0 || returnTime(o) < returnTime(k.ops[found])) {
+		if v, ok := k.observedValue(c); ok && match(v) && (after == none || k.precedes(after, c)) &&
+			(found < 0 || returnTime(o) < returnTime(k.ops[found])) {
 			found = c
 		}
 	}
@@ -273,7 +291,8 @@ func (k *explainer) explainMutuallyIgnored(r staleRead) *verdict.Contradiction {
 	}
 	for i, o := range k.ops[:min(len(k.ops), mutualOperationsMax)] {
 		x := int32(i)
-		if v, ok := k.observedValue(x); o.Client != there || !ok || !v.Present || len(k.writes.producersOf(k.ops, v)) != 1 {
+		if v, ok := k.observedValue(x); o.Client != there || !ok || !v.Present ||
+			len(k.writes.producersOf(k.ops, v)) != 1 {
 			continue
 		}
 		for _, w := range writes {
@@ -288,10 +307,12 @@ func (k *explainer) explainMutuallyIgnored(r staleRead) *verdict.Contradiction {
 
 func (k *explainer) describeMutuallyIgnored(a, b staleRead) *verdict.Contradiction {
 	half := func(r staleRead) string {
-		return fmt.Sprintf("%s%s, although %s before", k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer))
+		return fmt.Sprintf("%s%s, although %s before",
+			k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.newer))
 	}
-	return k.newContradiction(verdict.SplitBrain, "two clients ignore each other's acknowledged writes: "+half(a)+", and "+half(b),
-		a.from.last, a.newer, a.read, b.from.last, b.newer, b.read)
+	return k.newContradiction(verdict.SplitBrain,
+		"two clients ignore each other's acknowledged writes: "+half(a)+", and "+half(b), a.from.last, a.newer, a.read,
+		b.from.last, b.newer, b.read)
 }
 
 // explainReappearance explains a value that was observed, then overwritten while its own write was
@@ -311,7 +332,8 @@ func (k *explainer) explainReappearance(r staleRead) *verdict.Contradiction {
 		kind = verdict.LostUpdate
 	}
 	sentence := fmt.Sprintf("%s%s, although %s and then %s %s before %s asked",
-		k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.seen), k.clientName(r.newer), what, k.clientName(r.read))
+		k.describeResultOn(r.read, r.old), k.describeOrigin(r.old, r.from), k.describeEarlierEffect(r.seen),
+		k.clientName(r.newer), what, k.clientName(r.read))
 	return k.newContradiction(kind, sentence, writer, r.seen, r.newer, r.read)
 }
 
@@ -352,8 +374,10 @@ func (k *explainer) findOppositeOrder(set []int32, a1, b2 int32, v, u history.Va
 			if !ok || !same || x != u || y != v || !k.precedes(b1, a2) {
 				continue
 			}
-			sentence := fmt.Sprintf("clients disagree which of %s%s and %s%s came first: %s before %s, but %s before %s",
-				k.formatValue(v), k.describeOrigin(v, fromV), k.formatValue(u), k.describeOrigin(u, fromU), k.describeEffect(a1), k.describeEffect(b2), k.describeEffect(b1), k.describeEffect(a2))
+			sentence := fmt.Sprintf(
+				"clients disagree which of %s%s and %s%s came first: %s before %s, but %s before %s",
+				k.formatValue(v), k.describeOrigin(v, fromV), k.formatValue(u), k.describeOrigin(u, fromU),
+				k.describeEffect(a1), k.describeEffect(b2), k.describeEffect(b1), k.describeEffect(a2))
 			return k.newContradiction(verdict.SplitBrain, sentence, a1, b2, b1, a2, fromV.last, fromU.last)
 		}
 	}

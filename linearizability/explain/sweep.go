@@ -126,7 +126,8 @@ func schedule(members []sweepOperation, frees []freeWrite) []event {
 		last = max(last, returnTime(m.op))
 	}
 	for i, f := range frees {
-		events = append(events, event{at: f.from, phase: phaseFreeWriteStart, op: int32(i)}, event{at: f.until, phase: phaseFreeWriteEnd, op: int32(i)})
+		events = append(events, event{at: f.from, phase: phaseFreeWriteStart, op: int32(i)},
+			event{at: f.until, phase: phaseFreeWriteEnd, op: int32(i)})
 	}
 	slices.SortStableFunc(events, func(a, b event) int {
 		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.phase, b.phase))

@@ -82,7 +82,9 @@ func newWriteIndex(ops []model.Op) writeIndex {
 func (w *writers) sort(ops []model.Op) {
 	slices.SortStableFunc(w.byInvoke, func(a, b int32) int { return cmp.Compare(ops[a].Invoke, ops[b].Invoke) })
 	w.byReturn = slices.Clone(w.byInvoke)
-	slices.SortStableFunc(w.byReturn, func(a, b int32) int { return cmp.Compare(returnTime(ops[b]), returnTime(ops[a])) })
+	slices.SortStableFunc(w.byReturn, func(a, b int32) int {
+		return cmp.Compare(returnTime(ops[b]), returnTime(ops[a]))
+	})
 }
 
 // of returns the writes of a value: its puts if it is present, and the deletes if it is absent.
@@ -109,7 +111,9 @@ func (s *writeIndex) producersOf(ops []model.Op, v history.Value) []int32 {
 			found = append(found, w.byInvoke...)
 		}
 	}
-	slices.SortFunc(found, func(a, b int32) int { return cmp.Or(cmp.Compare(ops[a].Invoke, ops[b].Invoke), cmp.Compare(a, b)) })
+	slices.SortFunc(found, func(a, b int32) int {
+		return cmp.Or(cmp.Compare(ops[a].Invoke, ops[b].Invoke), cmp.Compare(a, b))
+	})
 	return found
 }
 
@@ -147,8 +151,11 @@ func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 		add(freeWrite{effect: e, wrote: k.freeRevision(l)}, *k.writes.byEffect[e], hasComparedRevision)
 	}
 	if l.presence != never {
-		isDistinguished := func(i int32) bool { return hasComparedRevision(i) || l.distinguishes(history.Of(k.ops[i].Value.Data)) }
-		add(freeWrite{effect: effect{history.Put, l.other.Data}, wrote: k.freeRevision(l)}, k.writes.puts, isDistinguished)
+		isDistinguished := func(i int32) bool {
+			return hasComparedRevision(i) || l.distinguishes(history.Of(k.ops[i].Value.Data))
+		}
+		add(freeWrite{effect: effect{history.Put, l.other.Data}, wrote: k.freeRevision(l)}, k.writes.puts,
+			isDistinguished)
 	}
 	for _, r := range slices.Sorted(maps.Keys(l.revisions)) {
 		for _, i := range k.writes.byRevision[r] {
@@ -185,7 +192,8 @@ func (k *explainer) distinguishedEffects(l *projection) []effect {
 			found = append(found, e)
 		}
 	}
-	if deletion := (effect{kind: history.Delete}); l.presence != never && l.valueUntil(history.Absent) == never && k.writes.byEffect[deletion] != nil {
+	if deletion := (effect{kind: history.Delete}); l.presence != never && l.valueUntil(history.Absent) == never &&
+		k.writes.byEffect[deletion] != nil {
 		found = append(found, deletion)
 	}
 	slices.SortFunc(found, func(a, b effect) int {

@@ -45,8 +45,8 @@ func (b *Builder) Invoke(id uint64, o *Operation, at int64) error {
 		return err
 	}
 	b.add(Operation{
-		Client: o.Client, Line: o.Line, Kind: o.Kind, Stale: o.Stale, Key: o.Key, Value: o.Value, Condition: o.Condition,
-		Invoke: at, Return: Forever, Transaction: o.Transaction,
+		Client: o.Client, Line: o.Line, Kind: o.Kind, Stale: o.Stale, Key: o.Key, Value: o.Value,
+		Condition: o.Condition, Invoke: at, Return: Forever, Transaction: o.Transaction,
 	})
 	return nil
 }
@@ -187,7 +187,8 @@ func (b *Builder) Name(client int32, name string) error {
 // used.
 func (b *Builder) History() *History {
 	h := &History{
-		Origin: b.origin, Operations: slices.Concat(b.chunks...), Marks: slices.Clone(b.marks), Clients: maps.Clone(b.clients),
+		Origin: b.origin, Operations: slices.Concat(b.chunks...), Marks: slices.Clone(b.marks),
+		Clients: maps.Clone(b.clients),
 	}
 	h.Sort()
 	return h

@@ -32,7 +32,9 @@ func Text(s string) string {
 	if cut {
 		s = s[:textBytesMax]
 	}
-	if s == "" || s == "absent" || strings.ContainsFunc(s, func(r rune) bool { return r <= ' ' || r > '~' || r == '"' }) {
+	if s == "" || s == "absent" || strings.ContainsFunc(s, func(r rune) bool {
+		return r <= ' ' || r > '~' || r == '"'
+	}) {
 		s = strconv.Quote(s)
 	}
 	if cut {

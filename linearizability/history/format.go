@@ -40,8 +40,10 @@ func recordErrorf(format string, args ...any) error {
 // The names of enum values in the format. An empty name marks a value that the format does not
 // support.
 var (
-	kindNames      = [...]string{Get: "get", Put: "put", Delete: "delete", Append: "append", Transact: "txn"}
-	outcomeNames   = [...]string{Unknown: "unknown", Done: "done", ConditionFailed: "condition-failed", Refused: "refused"}
+	kindNames    = [...]string{Get: "get", Put: "put", Delete: "delete", Append: "append", Transact: "txn"}
+	outcomeNames = [...]string{
+		Unknown: "unknown", Done: "done", ConditionFailed: "condition-failed", Refused: "refused",
+	}
 	revisionsNames = [...]string{NoRevisions: "none", Hints: "hints", Contract: "contract"}
 	markNames      = [...]string{Fault: "fault", Leader: "leader", Note: "note"}
 )
@@ -196,7 +198,9 @@ var (
 	returnSchema = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldOutcome),
 		setOf(fieldObserved, fieldRevision, fieldKeyRevision, fieldExisted)}
 	// The schemas of multi-key operations need version 2.
-	txnSchema       = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldClient, fieldKind), setOf(fieldIf, fieldThen, fieldElse, fieldStale)}
+	txnSchema = lineSchema{
+		setOf(fieldEvent, fieldID, fieldAt, fieldClient, fieldKind), setOf(fieldIf, fieldThen, fieldElse, fieldStale),
+	}
 	compactSchema   = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldClient, fieldKind, fieldOldest), 0}
 	txnReturnSchema = lineSchema{setOf(fieldEvent, fieldID, fieldAt, fieldOutcome),
 		setOf(fieldRevision, fieldSucceeded, fieldResults, fieldReadsUnavailable, fieldFailure, fieldOldest)}

@@ -133,13 +133,15 @@ func (s *scanner) checkSchema(what string, form lineSchema) error {
 func (d *decoder) decodeHeader(line []byte, err error) error {
 	s := &d.scanner
 	if v := newerVersion(line); v != "" {
-		return recordErrorf("version %s of %s is newer than %d, the newest that this program reads", v, FormatName, FormatVersion)
+		return recordErrorf("version %s of %s is newer than %d, the newest that this program reads",
+			v, FormatName, FormatVersion)
 	}
 	switch {
 	case err != nil:
 		return err
 	case !s.present.has(fieldFormat):
-		return recordErrorf("this is no %s file: its first line must be the header, with format and version", FormatName)
+		return recordErrorf("this is no %s file: its first line must be the header, with format and version",
+			FormatName)
 	case string(s.values[fieldFormat].text) != FormatName:
 		return recordErrorf("the format %s is not %s", Text(string(s.values[fieldFormat].text)), FormatName)
 	}
@@ -175,8 +177,9 @@ func newerVersion(line []byte) string {
 func (d *decoder) decodeOrigin() error {
 	s := &d.scanner
 	o := Origin{
-		Format: "lockstep", Store: s.string(fieldStore), Command: s.string(fieldCommand), Started: s.string(fieldStarted),
-		HasSeed: s.present.has(fieldSeed), Initial: s.valueOf(fieldInitial), Transactions: s.values[fieldVersion].number > 1,
+		Format: "lockstep", Store: s.string(fieldStore), Command: s.string(fieldCommand),
+		Started: s.string(fieldStarted), HasSeed: s.present.has(fieldSeed), Initial: s.valueOf(fieldInitial),
+		Transactions: s.values[fieldVersion].number > 1,
 	}
 	if o.HasSeed {
 		o.Seed = s.values[fieldSeed].number
@@ -248,7 +251,8 @@ func (d *decoder) decodeEvent() error {
 
 func (d *decoder) decodeInvoke() error {
 	s := &d.scanner
-	if kind := string(s.values[fieldKind].text); s.present.has(fieldKind) && (kind == kindNames[Transact] || kind == compactName) {
+	if kind := string(s.values[fieldKind].text); s.present.has(fieldKind) &&
+		(kind == kindNames[Transact] || kind == compactName) {
 		return d.decodeTxnInvoke(kind)
 	}
 	if err := s.checkSchema("an invoke", invokeSchema); err != nil {
@@ -291,8 +295,8 @@ func (d *decoder) decodeTxnInvoke(kind string) error {
 		return err
 	}
 	o := Operation{
-		Client: client, Line: int32(min(d.lines, math.MaxInt32)), Kind: Transact, Key: SeveralKeys, Transaction: s.transaction(kind),
-		Stale: s.present.has(fieldStale) && s.values[fieldStale].boolean,
+		Client: client, Line: int32(min(d.lines, math.MaxInt32)), Kind: Transact, Key: SeveralKeys,
+		Transaction: s.transaction(kind), Stale: s.present.has(fieldStale) && s.values[fieldStale].boolean,
 	}
 	return d.builder.Invoke(s.values[fieldID].number, &o, int64(s.values[fieldAt].number))
 }
@@ -436,7 +440,10 @@ func (d *decoder) decodeMark(event string) error {
 	if err != nil {
 		return err
 	}
-	m := Mark{Kind: MarkKind(kind), From: int64(s.values[fieldAt].number), To: Forever, Node: s.string(fieldNode), Text: s.string(fieldText)}
+	m := Mark{
+		Kind: MarkKind(kind), From: int64(s.values[fieldAt].number), To: Forever, Node: s.string(fieldNode),
+		Text: s.string(fieldText),
+	}
 	if s.present.has(fieldTo) {
 		m.To = int64(s.values[fieldTo].number)
 		if err := checkTime(m.To); err != nil {

@@ -102,11 +102,13 @@ func equalField(t *testing.T, n *nameEntry, raw json.RawMessage, got scannedValu
 func TestReadDoesNotDependOnHowMuchComesAtOnce(t *testing.T) {
 	h := manyOperations(2000)
 	h.Operations[7].Key = strings.Repeat("long ", readBufferBytes)
-	h.Operations[7].Kind, h.Operations[7].Value, h.Operations[7].Observed, h.Operations[7].KeyRevision = Put, Of("x"), Absent, 0
+	h.Operations[7].Kind, h.Operations[7].Value, h.Operations[7].Observed, h.Operations[7].KeyRevision =
+		Put, Of("x"), Absent, 0
 	file := written(t, h)
 	for name, r := range map[string]io.Reader{
 		"whole": bytes.NewReader(file), "bytes": iotest.OneByteReader(bytes.NewReader(file)),
-		"halves": iotest.HalfReader(bytes.NewReader(file)), "with the error": iotest.DataErrReader(bytes.NewReader(file)),
+		"halves":         iotest.HalfReader(bytes.NewReader(file)),
+		"with the error": iotest.DataErrReader(bytes.NewReader(file)),
 	} {
 		read, err := Read(r)
 		require.NoError(t, err, name)
@@ -130,7 +132,9 @@ func TestEqualTextsShareTheirBytes(t *testing.T) {
 	for i := range h.Operations[1:] {
 		h.Operations[i+1].Key = "k"
 	}
-	h.Operations[999] = Operation{Kind: Get, Key: "k", Observed: Of("v"), Outcome: Done, Invoke: 2_000_000, Return: 2_000_000}
+	h.Operations[999] = Operation{
+		Kind: Get, Key: "k", Observed: Of("v"), Outcome: Done, Invoke: 2_000_000, Return: 2_000_000,
+	}
 	read, err := Read(bytes.NewReader(written(t, h)))
 	require.NoError(t, err)
 	first, last := read.Operations[0], read.Operations[999]

@@ -341,7 +341,8 @@ func (s *scanner) unescapeOne(raw []byte) (int, error) {
 		}
 		first = utf16.DecodeRune(first, second)
 		if !ok || first == utf8.RuneError {
-			return 0, recordErrorf("half a surrogate pair: such bytes belong in base64, into a field whose name ends in 64")
+			return 0, recordErrorf(
+				"half a surrogate pair: such bytes belong in base64, into a field whose name ends in 64")
 		}
 		n += 6
 	}

@@ -238,7 +238,8 @@ func (c Compare) String() string {
 		key = "each of " + describeRange(c.Key, c.End)
 	}
 	switch {
-	case c.Relation == Equal && c.Number == 0 && (c.Target == ModRevision || c.Target == CreateRevision || c.Target == Version):
+	case c.Relation == Equal && c.Number == 0 &&
+		(c.Target == ModRevision || c.Target == CreateRevision || c.Target == Version):
 		return key + " is absent"
 	case c.Relation == Equal && c.Target == ModRevision:
 		return fmt.Sprintf("%s is at revision %d", key, c.Number)
@@ -254,7 +255,9 @@ func (c Compare) String() string {
 
 // String returns the target's name.
 func (t Target) String() string {
-	names := [...]string{ModRevision: "revision", CreateRevision: "creation", Version: "version", KeyValue: "value", KeyLease: "lease"}
+	names := [...]string{
+		ModRevision: "revision", CreateRevision: "creation", Version: "version", KeyValue: "value", KeyLease: "lease",
+	}
 	if int(t) < len(names) && t > 0 {
 		return names[t]
 	}

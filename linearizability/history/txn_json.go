@@ -5,8 +5,10 @@ import "math"
 // The names of a transaction's enum values in the format. An empty name marks a value that the
 // format does not support.
 var (
-	stepNames     = [...]string{Get: "get", Put: "put", Delete: "delete", Transact: "txn"}
-	targetNames   = [...]string{ModRevision: "revision", CreateRevision: "created", Version: "version", KeyValue: "value"}
+	stepNames   = [...]string{Get: "get", Put: "put", Delete: "delete", Transact: "txn"}
+	targetNames = [...]string{
+		ModRevision: "revision", CreateRevision: "created", Version: "version", KeyValue: "value",
+	}
 	relationNames = [...]string{Equal: "=", NotEqual: "!=", Less: "<", Greater: ">"}
 	failureNames  = [...]string{Compacted: "compacted", FutureRevision: "future-revision"}
 )
@@ -125,7 +127,8 @@ func (s *scanner) scanObject(depth int, members []member) (present uint, err err
 		for ; i < len(members); i++ {
 			if n := members[i].name; n == string(name) {
 				break
-			} else if members[i].text != nil && len(name) == len(n)+2 && string(name[:len(n)]) == n && string(name[len(n):]) == "64" {
+			} else if members[i].text != nil && len(name) == len(n)+2 && string(name[:len(n)]) == n &&
+				string(name[len(n):]) == "64" {
 				packed = true
 				break
 			}
@@ -263,8 +266,10 @@ func scanListOf[T any](s *scanner, c byte, items *[]T, item func(*scanner, *T, i
 
 func (s *scanner) scanCompare(c *Compare, depth int) error {
 	present, err := s.scanObject(depth, []member{
-		{name: "key", text: &c.Key}, {name: "end", text: &c.End}, {name: "target", enum: (*uint8)(&c.Target), names: targetNames[:]},
-		{name: "is", enum: (*uint8)(&c.Relation), names: relationNames[:]}, {name: "number", number: &c.Number}, {name: "value", text: &c.Value},
+		{name: "key", text: &c.Key}, {name: "end", text: &c.End},
+		{name: "target", enum: (*uint8)(&c.Target), names: targetNames[:]},
+		{name: "is", enum: (*uint8)(&c.Relation), names: relationNames[:]}, {name: "number", number: &c.Number},
+		{name: "value", text: &c.Value},
 	})
 	switch {
 	case err != nil:
@@ -282,10 +287,12 @@ func (s *scanner) scanCompare(c *Compare, depth int) error {
 func (s *scanner) scanStep(x *Step, depth int) error {
 	var n Nested
 	present, err := s.scanObject(depth, []member{
-		{name: "kind", enum: (*uint8)(&x.Kind), names: stepNames[:]}, {name: "key", text: &x.Key}, {name: "value", text: &x.Value},
-		{name: "end", text: &x.End}, {name: "limit", number: &x.Limit}, {name: "revision", number: &x.Revision},
-		{name: "count_only", boolean: &x.CountOnly}, {name: "keys_only", boolean: &x.KeysOnly}, {name: "reverse", boolean: &x.Reverse},
-		{name: "previous", boolean: &x.Previous}, {name: "if", compares: &n.Compares}, {name: "then", steps: &n.Then}, {name: "else", steps: &n.Else},
+		{name: "kind", enum: (*uint8)(&x.Kind), names: stepNames[:]}, {name: "key", text: &x.Key},
+		{name: "value", text: &x.Value}, {name: "end", text: &x.End}, {name: "limit", number: &x.Limit},
+		{name: "revision", number: &x.Revision}, {name: "count_only", boolean: &x.CountOnly},
+		{name: "keys_only", boolean: &x.KeysOnly}, {name: "reverse", boolean: &x.Reverse},
+		{name: "previous", boolean: &x.Previous}, {name: "if", compares: &n.Compares}, {name: "then", steps: &n.Then},
+		{name: "else", steps: &n.Else},
 	})
 	switch {
 	case err != nil:
@@ -316,8 +323,9 @@ func (s *scanner) scanPair(p *Pair, depth int) error {
 
 func (s *scanner) scanStepResult(r *StepResult, depth int) error {
 	present, err := s.scanObject(depth, []member{
-		{name: "pairs", pairs: &r.Pairs}, {name: "count", number: &r.Count}, {name: "more", boolean: &r.More}, {name: "deleted", number: &r.Deleted},
-		{name: "succeeded", boolean: &r.Succeeded}, {name: "results", results: &r.Results},
+		{name: "pairs", pairs: &r.Pairs}, {name: "count", number: &r.Count}, {name: "more", boolean: &r.More},
+		{name: "deleted", number: &r.Deleted}, {name: "succeeded", boolean: &r.Succeeded},
+		{name: "results", results: &r.Results},
 	})
 	if present&0b10 == 0 {
 		r.Count = NotCounted
@@ -377,7 +385,8 @@ func checkBranches(compares []Compare, then, otherwise []Step, depth int) error 
 	for i := range compares {
 		c := &compares[i]
 		switch {
-		case c.Target == 0 || int(c.Target) >= len(targetNames) || c.Relation == 0 || int(c.Relation) >= len(relationNames):
+		case c.Target == 0 || int(c.Target) >= len(targetNames) || c.Relation == 0 ||
+			int(c.Relation) >= len(relationNames):
 			return recordErrorf("the comparison %s, which this format does not have", c)
 		case c.Target == KeyValue && c.Number != 0 || c.Target != KeyValue && c.Value != "" || c.Number < 0:
 			return recordErrorf("the comparison %s with an operand that it does not use", c)
@@ -456,7 +465,8 @@ func checkResults(ran []Step, results []StepResult, unavailable bool) error {
 		s, r := &ran[i], &results[i]
 		switch {
 		case s.Kind != Delete && r.Deleted != 0 || s.Kind != Transact && (r.Succeeded || len(r.Results) > 0) ||
-			s.Kind != Get && (r.More || r.Count > 0) || len(r.Pairs) > 0 && s.Kind != Get && !s.Previous || r.Count < NotCounted || r.Deleted < 0:
+			s.Kind != Get && (r.More || r.Count > 0) || len(r.Pairs) > 0 && s.Kind != Get && !s.Previous ||
+			r.Count < NotCounted || r.Deleted < 0:
 			return recordErrorf("the result %d does not fit its step, %s", i+1, s)
 		case s.Kind == Transact:
 			if err := checkResults(s.Nested.ran(r.Succeeded), r.Results, unavailable); err != nil {
@@ -551,7 +561,10 @@ func appendSteps(line []byte, name string, steps []Step) []byte {
 		for _, f := range [...]struct {
 			set  bool
 			text string
-		}{{s.CountOnly, `,"count_only":true`}, {s.KeysOnly, `,"keys_only":true`}, {s.Reverse, `,"reverse":true`}, {s.Previous, `,"previous":true`}} {
+		}{
+			{s.CountOnly, `,"count_only":true`}, {s.KeysOnly, `,"keys_only":true`}, {s.Reverse, `,"reverse":true`},
+			{s.Previous, `,"previous":true`},
+		} {
 			if f.set {
 				line = append(line, f.text...)
 			}

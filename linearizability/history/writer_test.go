@@ -33,7 +33,9 @@ func values(t *rapid.T, name string) Value {
 
 // transactions draws any operation on several keys that the format holds.
 func transactions(t *rapid.T, invoke int64) Operation {
-	o := Operation{Client: rapid.Int32().Draw(t, "client"), Kind: Transact, Key: SeveralKeys, Invoke: invoke, Return: Forever}
+	o := Operation{
+		Client: rapid.Int32().Draw(t, "client"), Kind: Transact, Key: SeveralKeys, Invoke: invoke, Return: Forever,
+	}
 	o.Outcome = rapid.SampledFrom([]Outcome{Unknown, Done, Done, Refused}).Draw(t, "outcome")
 	if o.Outcome != Unknown {
 		o.Return = rapid.Int64Range(invoke, Forever-1).Draw(t, "return")
@@ -69,7 +71,8 @@ func branches(t *rapid.T, depth int) Nested {
 	var n Nested
 	number := rapid.Int64Range(0, Forever)
 	for range rapid.IntRange(0, 2).Draw(t, "compares") {
-		c := Compare{Key: texts.Draw(t, "key"), End: texts.Draw(t, "end"), Target: Target(rapid.IntRange(1, int(KeyValue)).Draw(t, "target")),
+		c := Compare{Key: texts.Draw(t, "key"), End: texts.Draw(t, "end"),
+			Target:   Target(rapid.IntRange(1, int(KeyValue)).Draw(t, "target")),
 			Relation: Relation(rapid.IntRange(1, int(Greater)).Draw(t, "relation"))}
 		if c.Target == KeyValue {
 			c.Value = texts.Draw(t, "value")
@@ -90,7 +93,8 @@ func branches(t *rapid.T, depth int) Nested {
 			switch s.Kind {
 			case Get:
 				s.End, s.Limit, s.Revision = texts.Draw(t, "end"), number.Draw(t, "limit"), number.Draw(t, "revision")
-				s.CountOnly, s.KeysOnly, s.Reverse = rapid.Bool().Draw(t, "count"), rapid.Bool().Draw(t, "keys"), rapid.Bool().Draw(t, "reverse")
+				s.CountOnly, s.KeysOnly, s.Reverse =
+					rapid.Bool().Draw(t, "count"), rapid.Bool().Draw(t, "keys"), rapid.Bool().Draw(t, "reverse")
 			case Put:
 				s.Value, s.Previous = texts.Draw(t, "value"), rapid.Bool().Draw(t, "previous")
 			case Delete:
@@ -121,8 +125,9 @@ func answers(t *rapid.T, ran []Step) []StepResult {
 		}
 		if s.Kind == Get || s.Previous {
 			for range rapid.IntRange(0, 2).Draw(t, "pairs") {
-				r.Pairs = append(r.Pairs, Pair{Key: texts.Draw(t, "key"), Value: texts.Draw(t, "value"), Revision: number.Draw(t, "revision"),
-					Version: number.Draw(t, "version"), Creation: number.Draw(t, "creation")})
+				r.Pairs = append(r.Pairs, Pair{Key: texts.Draw(t, "key"), Value: texts.Draw(t, "value"),
+					Revision: number.Draw(t, "revision"), Version: number.Draw(t, "version"),
+					Creation: number.Draw(t, "creation")})
 			}
 		}
 		results = append(results, r)
@@ -137,7 +142,8 @@ func operations(t *rapid.T, invoke int64) Operation {
 	}
 	o := Operation{
 		Client: rapid.Int32().Draw(t, "client"), Kind: Kind(rapid.IntRange(int(Get), int(Append)).Draw(t, "kind")),
-		Outcome: Outcome(rapid.IntRange(0, int(Refused)).Draw(t, "outcome")), Key: texts.Draw(t, "key"), Invoke: invoke, Return: Forever,
+		Outcome: Outcome(rapid.IntRange(0, int(Refused)).Draw(t, "outcome")), Key: texts.Draw(t, "key"), Invoke: invoke,
+		Return: Forever,
 	}
 	if o.Kind == Put || o.Kind == Append {
 		o.Value = Of(texts.Draw(t, "value"))
@@ -190,7 +196,8 @@ func histories(t *rapid.T) *History {
 	h := &History{Origin: Origin{
 		Format: "lockstep", Store: texts.Draw(t, "store"), Command: texts.Draw(t, "command"),
 		Revisions: Revisions(rapid.IntRange(0, int(Contract)).Draw(t, "revisions")), Initial: values(t, "initial"),
-		Started: rapid.SampledFrom([]string{"", "2026-03-01T12:00:00Z", "2026-03-01T12:00:00.123+01:00"}).Draw(t, "started"),
+		Started: rapid.SampledFrom([]string{"", "2026-03-01T12:00:00Z", "2026-03-01T12:00:00.123+01:00"}).Draw(t,
+			"started"),
 	}}
 	if h.Origin.HasSeed = rapid.Bool().Draw(t, "seeded"); h.Origin.HasSeed {
 		h.Origin.Seed = rapid.Uint64().Draw(t, "seed")
@@ -205,8 +212,9 @@ func histories(t *rapid.T) *History {
 	for range rapid.IntRange(0, 4).Draw(t, "marks") {
 		at += rapid.Int64Range(0, 3).Draw(t, "pause")
 		h.Marks = append(h.Marks, Mark{
-			Kind: MarkKind(rapid.IntRange(int(Fault), int(Note)).Draw(t, "kind")), Node: texts.Draw(t, "node"), Text: texts.Draw(t, "text"),
-			From: at, To: rapid.OneOf(rapid.Just(Forever), rapid.Int64Range(at, at+5)).Draw(t, "to"),
+			Kind: MarkKind(rapid.IntRange(int(Fault), int(Note)).Draw(t, "kind")), Node: texts.Draw(t, "node"),
+			Text: texts.Draw(t, "text"), From: at,
+			To: rapid.OneOf(rapid.Just(Forever), rapid.Int64Range(at, at+5)).Draw(t, "to"),
 		})
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "names") {
@@ -276,7 +284,10 @@ func TestWriteOrdersEventsByTime(t *testing.T) {
 			{Client: 3, Kind: Get, Key: "a", Outcome: Unknown, Invoke: 20, Return: Forever},
 			{Client: 2, Kind: Delete, Key: "a", Outcome: Done, Invoke: 21, Return: 21},
 		},
-		Marks:   []Mark{{Kind: Fault, From: 15, To: 99}, {Kind: Leader, Node: "n1", From: 30, To: Forever}, {Kind: Note, From: 50, To: 50}},
+		Marks: []Mark{
+			{Kind: Fault, From: 15, To: 99}, {Kind: Leader, Node: "n1", From: 30, To: Forever},
+			{Kind: Note, From: 50, To: 50},
+		},
 		Clients: map[int32]string{2: "b", 1: "a"},
 	})
 	require.Equal(t, `{"format":"lockstep-history","version":1,"unit":"ns","revisions":"none"}
@@ -304,27 +315,35 @@ func TestWriteRefusesWhatTheFormatCanNotHold(t *testing.T) {
 			o.Kind, o.Value, o.Transaction = Transact, Absent, &Transaction{Kind: GrantLease, Answered: true}
 		}),
 		"1 results for the 0 steps": change(put, func(o *Operation) {
-			o.Kind, o.Value, o.Transaction = Transact, Absent, &Transaction{Kind: Steps, Answered: true, Results: make([]StepResult, 1)}
+			o.Kind, o.Value, o.Transaction = Transact, Absent, &Transaction{
+				Kind: Steps, Answered: true, Results: make([]StepResult, 1),
+			}
 		}),
-		"a put with a transaction":             change(put, func(o *Operation) { o.Transaction = &Transaction{} }),
-		"an operation of kind 0":               change(put, func(o *Operation) { o.Kind = 0 }),
-		"an operation of kind 9":               change(put, func(o *Operation) { o.Kind = 9 }),
-		"an outcome of kind 9":                 change(put, func(o *Operation) { o.Outcome = 9 }),
-		"a condition of kind 9":                change(put, func(o *Operation) { o.Condition.Kind = 9 }),
-		"existed of kind 9":                    change(put, func(o *Operation) { o.Existed = 9 }),
-		"a value that it does not use":         change(put, func(o *Operation) { o.Condition.Value = Of("x") }),
-		"a revision that it does not use":      change(put, func(o *Operation) { o.Condition.Revision = 1 }),
-		"the condition's value is absent and":  change(put, func(o *Operation) { o.Condition = Condition{Kind: ValueEquals, Value: Value{Data: "x"}} }),
+		"a put with a transaction":        change(put, func(o *Operation) { o.Transaction = &Transaction{} }),
+		"an operation of kind 0":          change(put, func(o *Operation) { o.Kind = 0 }),
+		"an operation of kind 9":          change(put, func(o *Operation) { o.Kind = 9 }),
+		"an outcome of kind 9":            change(put, func(o *Operation) { o.Outcome = 9 }),
+		"a condition of kind 9":           change(put, func(o *Operation) { o.Condition.Kind = 9 }),
+		"existed of kind 9":               change(put, func(o *Operation) { o.Existed = 9 }),
+		"a value that it does not use":    change(put, func(o *Operation) { o.Condition.Value = Of("x") }),
+		"a revision that it does not use": change(put, func(o *Operation) { o.Condition.Revision = 1 }),
+		"the condition's value is absent and": change(put, func(o *Operation) {
+			o.Condition = Condition{Kind: ValueEquals, Value: Value{Data: "x"}}
+		}),
 		"the value is absent and has data":     change(read, func(o *Operation) { o.Value.Data = "x" }),
 		"the observed value is absent and has": change(read, func(o *Operation) { o.Observed.Data = "x" }),
 		"does not count": change(put, func(o *Operation) {
 			o.Condition.Kind, o.Outcome, o.Observed = MustExist, ConditionFailed, Of("x")
 		}),
 		"an unknown outcome with a return at 1": change(put, func(o *Operation) { o.Outcome = Unknown }),
-		"the outcome unknown with a result":     change(put, func(o *Operation) { o.Outcome, o.Return, o.Revision = Unknown, Forever, 3 }),
-		"an outcome without a return":           change(put, func(o *Operation) { o.Return = Forever }),
-		"a return at -1":                        change(put, func(o *Operation) { o.Return = -1 }),
-		"means never":                           change(put, func(o *Operation) { o.Outcome, o.Invoke, o.Return = Unknown, Forever, Forever }),
+		"the outcome unknown with a result": change(put, func(o *Operation) {
+			o.Outcome, o.Return, o.Revision = Unknown, Forever, 3
+		}),
+		"an outcome without a return": change(put, func(o *Operation) { o.Return = Forever }),
+		"a return at -1":              change(put, func(o *Operation) { o.Return = -1 }),
+		"means never": change(put, func(o *Operation) {
+			o.Outcome, o.Invoke, o.Return = Unknown, Forever, Forever
+		}),
 	} {
 		err := Write(io.Discard, &History{Operations: []Operation{put, o}})
 		var wrong *RecordError
@@ -523,8 +542,9 @@ func TestTheWriterAllocatesNothing(t *testing.T) {
 	w, err := NewWriter(io.Discard, Origin{})
 	require.NoError(t, err)
 	o := Operation{
-		Client: 3, Kind: Put, Outcome: ConditionFailed, Key: "key \"17\"", Value: Of("\xff\xfe" + strings.Repeat("x", 300)),
-		Condition: Condition{Kind: ValueEquals, Value: Of("v")}, HasObserved: true, Observed: Of("é"), Revision: 1 << 40, KeyRevision: 7,
+		Client: 3, Kind: Put, Outcome: ConditionFailed, Key: "key \"17\"",
+		Value: Of("\xff\xfe" + strings.Repeat("x", 300)), Condition: Condition{Kind: ValueEquals, Value: Of("v")},
+		HasObserved: true, Observed: Of("é"), Revision: 1 << 40, KeyRevision: 7,
 	}
 	id := uint64(0)
 	require.Zero(t, testing.AllocsPerRun(2000, func() {

@@ -143,7 +143,8 @@ func (p *Prepared) attributeRevision(c observedRevision, w unknownWrites, initia
 }
 
 func ambiguityReason(revision uint64) string {
-	return fmt.Sprintf("several writes may have written revision %d: record revisions in all results, and the observed value in reads and failed conditions", revision)
+	return fmt.Sprintf("several writes may have written revision %d: record revisions in all results, "+
+		"and the observed value in reads and failed conditions", revision)
 }
 
 // unreportedSince returns the earliest time at which the key may hold the initial value or the
@@ -178,7 +179,8 @@ func (p *Prepared) flagAmbiguousConditions(initial history.Value) {
 		}
 	}
 	for _, o := range p.Ops {
-		if o.Condition.Kind == history.RevisionEquals && !known[o.Condition.Revision] && since <= o.Return && p.Guess == "" {
+		if o.Condition.Kind == history.RevisionEquals && !known[o.Condition.Revision] && since <= o.Return &&
+			p.Guess == "" {
 			p.Guess = ambiguityReason(o.Condition.Revision)
 		}
 	}

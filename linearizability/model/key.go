@@ -81,7 +81,8 @@ func (k Key) stepRead(s State, o Op) (State, bool) {
 	if o.Kind == history.Get && o.Observed != s.Value {
 		return s, false
 	}
-	if o.Outcome == history.ConditionFailed && (conditionHolds(s, o.Condition) || o.HasObserved && o.Observed != s.Value) {
+	if o.Outcome == history.ConditionFailed &&
+		(conditionHolds(s, o.Condition) || o.HasObserved && o.Observed != s.Value) {
 		return s, false
 	}
 	return k.checkReadRevisions(s, o)

@@ -29,7 +29,9 @@ func replay[S any](state S, step func(S, Op) (S, bool), describe func(S) string,
 		used[i] = true
 		o := ops[i]
 		if o.Return < latest {
-			return fmt.Errorf("place %d: operation %d (%s) returned before operation %d, which precedes it, was invoked", at, i, o, latestAt)
+			return fmt.Errorf(
+				"place %d: operation %d (%s) returned before operation %d, which precedes it, was invoked",
+				at, i, o, latestAt)
 		}
 		if o.Invoke > latest {
 			latest, latestAt = o.Invoke, i

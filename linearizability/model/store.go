@@ -75,7 +75,8 @@ func PrepareStore(h *history.History, indices []int32) (Prepared, error) {
 	for _, i := range indices {
 		o := &h.Operations[i]
 		if o.Kind != history.Transact || o.Transaction == nil {
-			return Prepared{}, fmt.Errorf("operation %d (%s) is no transaction, but others on %s are", i, o.Call(), history.Text(o.Key))
+			return Prepared{}, fmt.Errorf("operation %d (%s) is no transaction, but others on %s are",
+				i, o.Call(), history.Text(o.Key))
 		}
 		if !o.Constrains() || o.Outcome == history.Unknown && !o.Transaction.MayWrite() {
 			continue
@@ -117,7 +118,8 @@ func (p *snapshot) hash() uint64 {
 // equal compares two lists of snapshots.
 func (p *snapshot) equal(other *snapshot) bool {
 	for p != other {
-		if p == nil || other == nil || p.digest != other.digest || p.revision != other.revision || !p.keys.equal(other.keys) {
+		if p == nil || other == nil || p.digest != other.digest || p.revision != other.revision ||
+			!p.keys.equal(other.keys) {
 			return false
 		}
 		p, other = p.older, other.older
@@ -149,7 +151,8 @@ func (m Store) Step(s StoreState, o Op) (StoreState, bool) {
 	if !ok {
 		return s, false
 	}
-	return next, o.Revision == 0 || t.Kind == history.Compact || t.Kind == history.Defragment || o.Revision == uint64(next.revision)
+	return next, o.Revision == 0 || t.Kind == history.Compact || t.Kind == history.Defragment ||
+		o.Revision == uint64(next.revision)
 }
 
 // execute returns the state after a transaction. With check, it fails if the recorded result
@@ -443,10 +446,13 @@ func matchesRead(keys *keyspace, s *history.Step, result *history.StepResult) bo
 
 // matches reports whether a returned pair agrees with the entry.
 func (e *entry) matches(p *history.Pair) bool {
-	return e.key == p.Key && e.value == p.Value && (p.Revision == 0 || p.Revision == e.mod) && (p.Version == 0 || p.Version == e.version)
+	return e.key == p.Key && e.value == p.Value && (p.Revision == 0 || p.Revision == e.mod) &&
+		(p.Version == 0 || p.Version == e.version)
 }
 
 // Replay verifies that an order is a linearization, as Key.Replay does.
 func (m Store) Replay(ops []Op, order []int32) error {
-	return replay(m.Start(), m.Step, func(s StoreState) string { return fmt.Sprintf("the store at revision %d", s.revision) }, ops, order)
+	return replay(m.Start(), m.Step, func(s StoreState) string {
+		return fmt.Sprintf("the store at revision %d", s.revision)
+	}, ops, order)
 }

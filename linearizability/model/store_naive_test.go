@@ -31,7 +31,9 @@ func newNaiveStore() *naiveStore {
 }
 
 func (n *naiveStore) clone() *naiveStore {
-	return &naiveStore{revision: n.revision, compacted: n.compacted, versions: slices.Clone(n.versions), leases: maps.Clone(n.leases)}
+	return &naiveStore{
+		revision: n.revision, compacted: n.compacted, versions: slices.Clone(n.versions), leases: maps.Clone(n.leases),
+	}
 }
 
 // naiveAnswer is the oracle's result. Refused means an error that the client can't distinguish from
@@ -133,7 +135,9 @@ func (n *naiveStore) step(keys map[string]naiveKey, s history.Step) (r history.S
 		if !there {
 			old.create = n.revision + 1
 		}
-		keys[s.Key] = naiveKey{value: s.Value, mod: n.revision + 1, create: old.create, version: old.version + 1, lease: s.Lease}
+		keys[s.Key] = naiveKey{
+			value: s.Value, mod: n.revision + 1, create: old.create, version: old.version + 1, lease: s.Lease,
+		}
 		return r, true
 	case history.Delete:
 		for _, key := range naiveRange(keys, s) {
@@ -169,7 +173,10 @@ func naiveRange(keys map[string]naiveKey, s history.Step) []string {
 
 func naiveCompare(keys map[string]naiveKey, c history.Compare) bool {
 	k, there := keys[c.Key]
-	found := map[history.Target]int64{history.ModRevision: k.mod, history.CreateRevision: k.create, history.Version: k.version, history.KeyLease: k.lease}
+	found := map[history.Target]int64{
+		history.ModRevision: k.mod, history.CreateRevision: k.create, history.Version: k.version,
+		history.KeyLease: k.lease,
+	}
 	order := 0
 	if c.Target == history.KeyValue {
 		if !there {
@@ -182,7 +189,9 @@ func naiveCompare(keys map[string]naiveKey, c history.Compare) bool {
 			order = -1
 		}
 	}
-	return map[history.Relation]bool{history.Equal: order == 0, history.NotEqual: order != 0, history.Less: order < 0, history.Greater: order > 0}[c.Relation]
+	return map[history.Relation]bool{
+		history.Equal: order == 0, history.NotEqual: order != 0, history.Less: order < 0, history.Greater: order > 0,
+	}[c.Relation]
 }
 
 // fits executes an operation and reports whether the oracle returns the recorded result.

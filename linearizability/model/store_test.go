@@ -39,7 +39,9 @@ func (s *simulation) history(n int) []Op {
 		client := s.IntN(s.clients)
 		at := int64(i+1) * 100
 		s.invoke = max(free[client], at-s.Int64N(int64(s.clients)*100))
-		o := &history.Operation{Client: int32(client), Kind: history.Transact, Key: "all keys", Transaction: s.transaction()}
+		o := &history.Operation{
+			Client: int32(client), Kind: history.Transact, Key: "all keys", Transaction: s.transaction(),
+		}
 		o.Invoke, o.Return = s.invoke, at+s.Int64N(100)
 		free[client] = o.Return + 1
 		s.execute(o)
@@ -75,7 +77,8 @@ func (s *simulation) execute(o *history.Operation) {
 		o.Revision *= uint64(s.IntN(2))
 		return
 	}
-	t.Answered, t.Failure, t.Succeeded, t.Results = true, a.failure, a.succeeded && t.Kind == history.Steps && a.failure == history.NoFailure, a.results
+	t.Answered, t.Failure, t.Succeeded, t.Results = true, a.failure, a.succeeded && t.Kind == history.Steps &&
+		a.failure == history.NoFailure, a.results
 	for i := range t.Results {
 		t.Results[i].Pairs = slices.Clone(t.Results[i].Pairs)
 	}
@@ -265,14 +268,19 @@ func TestStoreAgreesWithBruteForce(t *testing.T) {
 	}
 	accepted, rejected, witnessed := 0, 0, 0
 	for seed := range rounds {
-		s := &simulation{Rand: rand.New(rand.NewPCG(uint64(seed), 7)), keys: 2, clients: 3, unknown: 25, unique: seed%2 == 0, leases: seed%3 > 0}
+		s := &simulation{
+			Rand: rand.New(rand.NewPCG(uint64(seed), 7)), keys: 2, clients: 3, unknown: 25, unique: seed%2 == 0,
+			leases: seed%3 > 0,
+		}
 		ops := s.history(3 + s.IntN(4))
 		mutated := seed%4 != 0 && s.mutate(ops)
 		want := bruteForce(ops)
-		require.True(t, want || mutated, "seed %d: the simulation made a history that its own oracle rejects\n%s", seed, describe(ops))
+		require.True(t, want || mutated, "seed %d: the simulation made a history that its own oracle rejects\n%s",
+			seed, describe(ops))
 		require.Equal(t, want, search(ops), "seed %d: search\n%s", seed, describe(ops))
 		order, ok := StoreFor(ops).Witness(ops)
-		require.False(t, ok && !want, "seed %d: the witness %v of a history that is none\n%s", seed, order, describe(ops))
+		require.False(t, ok && !want, "seed %d: the witness %v of a history that is none\n%s",
+			seed, order, describe(ops))
 		if ok {
 			require.NoError(t, StoreFor(ops).Replay(ops, order))
 			witnessed++
@@ -299,8 +307,11 @@ func TestWitnessDecidesRuns(t *testing.T) {
 	}{
 		{"transactions", 10, simulation{keys: 10, clients: 12, unique: true}},
 		{"transactions with unknown outcomes", 7, simulation{keys: 10, clients: 12, unique: true, unknown: 4}},
-		{"leases, compaction and old revisions", 8, simulation{keys: 10, clients: 12, unique: true, leases: true, fresh: true}},
-		{"leases and unknown outcomes", 7, simulation{keys: 10, clients: 12, unique: true, leases: true, fresh: true, unknown: 1}},
+		{"leases, compaction and old revisions", 8,
+			simulation{keys: 10, clients: 12, unique: true, leases: true, fresh: true}},
+		{"leases and unknown outcomes", 7, simulation{
+			keys: 10, clients: 12, unique: true, leases: true, fresh: true, unknown: 1,
+		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			decided := 0
@@ -343,17 +354,29 @@ func TestWitnessRejects(t *testing.T) {
 // TestStoreOfTheAPI pins single answers of the store to what etcd's API promises.
 func TestStoreOfTheAPI(t *testing.T) {
 	put := func(key, value string) *history.Transaction {
-		return &history.Transaction{Kind: history.Steps, Then: []history.Step{{Kind: history.Put, Key: key, Value: value}}, Answered: true, Succeeded: true, Results: []history.StepResult{{}}}
+		return &history.Transaction{
+			Kind: history.Steps, Then: []history.Step{{Kind: history.Put, Key: key, Value: value}}, Answered: true,
+			Succeeded: true, Results: []history.StepResult{{}},
+		}
 	}
 	done := func(t *history.Transaction, revision uint64) Op {
-		return Op{Operation: &history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: revision, Transaction: t}}
+		return Op{
+			Operation: &history.Operation{
+				Kind: history.Transact, Outcome: history.Done, Revision: revision, Transaction: t,
+			},
+		}
 	}
 	get := func(step history.Step, result history.StepResult) *history.Transaction {
 		step.Kind = history.Get
-		return &history.Transaction{Kind: history.Steps, Then: []history.Step{step}, Answered: true, Succeeded: true, Results: []history.StepResult{result}}
+		return &history.Transaction{
+			Kind: history.Steps, Then: []history.Step{step}, Answered: true, Succeeded: true,
+			Results: []history.StepResult{result},
+		}
 	}
 	a := func(value string, revision, version int64) history.StepResult {
-		return history.StepResult{Pairs: []history.Pair{{Key: "a", Value: value, Revision: revision, Version: version}}, Count: 1}
+		return history.StepResult{
+			Pairs: []history.Pair{{Key: "a", Value: value, Revision: revision, Version: version}}, Count: 1,
+		}
 	}
 	refused := func(kind history.TransactionKind, revision int64, failure history.Failure) *history.Transaction {
 		return &history.Transaction{Kind: kind, Revision: revision, Answered: true, Failure: failure}
@@ -366,7 +389,9 @@ func TestStoreOfTheAPI(t *testing.T) {
 			{Kind: history.Get, Key: "b"},
 			{Kind: history.Delete, Key: "a", End: history.AllKeys},
 		},
-		Results: []history.StepResult{{}, {Pairs: []history.Pair{{Key: "b", Value: "x", Revision: 4, Version: 1}}, Count: 1}, {Deleted: 2}},
+		Results: []history.StepResult{
+			{}, {Pairs: []history.Pair{{Key: "b", Value: "x", Revision: 4, Version: 1}}, Count: 1}, {Deleted: 2},
+		},
 	}
 	ops := []Op{
 		done(get(history.Step{Key: "a"}, history.StepResult{}), 1),
@@ -439,7 +464,9 @@ func BenchmarkStoreWitness(b *testing.B) {
 	for _, n := range []int{1_000, 10_000} {
 		for _, unknown := range []int{0, 1} {
 			b.Run(fmt.Sprintf("operations=%d/unknown=%d%%", n, unknown), func(b *testing.B) {
-				s := &simulation{Rand: rand.New(rand.NewPCG(1, 1)), keys: 20, clients: 20, unique: true, unknown: unknown}
+				s := &simulation{
+					Rand: rand.New(rand.NewPCG(1, 1)), keys: 20, clients: 20, unique: true, unknown: unknown,
+				}
 				ops := s.history(n)
 				for b.Loop() {
 					if _, ok := StoreFor(ops).Witness(ops); !ok {
@@ -455,7 +482,9 @@ func BenchmarkStoreWitness(b *testing.B) {
 func TestStoreStatesDiffer(t *testing.T) {
 	var keys, other *keyspace
 	keys, other = keys.put(entry{key: "a", mod: 2}), other.put(entry{key: "a", mod: 3})
-	state := StoreState{revision: 3, compacted: -1, keys: keys, leases: other, snapshots: &snapshot{revision: 2, keys: keys}}
+	state := StoreState{
+		revision: 3, compacted: -1, keys: keys, leases: other, snapshots: &snapshot{revision: 2, keys: keys},
+	}
 	require.True(t, state.Equal(state))
 	for name, change := range map[string]func(*StoreState){
 		"revision":   func(s *StoreState) { s.revision++ },
@@ -477,7 +506,9 @@ func TestStoreStatesDiffer(t *testing.T) {
 // refused.
 func TestRefusedTransactionHasNoEffect(t *testing.T) {
 	o := Op{Operation: &history.Operation{Kind: history.Transact, Transaction: &history.Transaction{
-		Kind: history.Steps, Then: []history.Step{{Kind: history.Put, Key: "a", Value: "1"}, {Kind: history.Put, Key: "b", Value: "1", Lease: 9}},
+		Kind: history.Steps, Then: []history.Step{
+			{Kind: history.Put, Key: "a", Value: "1"}, {Kind: history.Put, Key: "b", Value: "1", Lease: 9},
+		},
 	}}}
 	store := StoreFor([]Op{o})
 	next, ok := store.Step(store.Start(), o)
@@ -491,15 +522,26 @@ func TestWitnessOrdersCompactions(t *testing.T) {
 	var ops []Op
 	add := func(invoke, back int64, revision uint64, x history.Transaction) {
 		x.Answered = true
-		ops = append(ops, Op{Operation: &history.Operation{Kind: history.Transact, Outcome: history.Done, Invoke: invoke, Return: back, Revision: revision, Transaction: &x}})
+		ops = append(ops, Op{
+			Operation: &history.Operation{
+				Kind: history.Transact, Outcome: history.Done, Invoke: invoke, Return: back, Revision: revision,
+				Transaction: &x,
+			},
+		})
 	}
-	put := history.Transaction{Kind: history.Steps, Then: []history.Step{{Kind: history.Put, Key: "a"}}, Succeeded: true, Results: []history.StepResult{{}}}
+	put := history.Transaction{
+		Kind: history.Steps, Then: []history.Step{{Kind: history.Put, Key: "a"}}, Succeeded: true,
+		Results: []history.StepResult{{}},
+	}
 	for i := range int64(4) {
 		add(10*i, 10*i+5, uint64(i+2), put)
 	}
 	add(100, 900, 0, history.Transaction{Kind: history.Compact, Revision: 3})
 	add(100, 800, 0, history.Transaction{Kind: history.Compact, Revision: 4})
-	add(120, 300, 0, history.Transaction{Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", Revision: 3}}, Failure: history.Compacted})
+	add(120, 300, 0, history.Transaction{
+		Kind: history.Steps, Then: []history.Step{{Kind: history.Get, Key: "a", Revision: 3}},
+		Failure: history.Compacted,
+	})
 	add(400, 500, 6, put)
 	order, ok := StoreFor(ops).Witness(ops)
 	require.True(t, ok)

@@ -95,7 +95,9 @@ func (w *witness) buildIndexes() bool {
 			w.unplacedWrites = append(w.unplacedWrites, i)
 			continue
 		case revision == 0 || o.Transaction.Kind == history.Compact || o.Transaction.Kind == history.Defragment:
-			w.timed = append(w.timed, timedOperation{operation: i, deadline: o.Return, compacts: compactedRevision(o.Transaction)})
+			w.timed = append(w.timed, timedOperation{
+				operation: i, deadline: o.Return, compacts: compactedRevision(o.Transaction),
+			})
 			if !o.Transaction.Answered {
 				w.unplacedWrites = append(w.unplacedWrites, i)
 			}
@@ -124,7 +126,8 @@ func changedKeys(t *history.Transaction) bool {
 	}
 	ran := t.Ran()
 	for i := range ran {
-		if ran[i].Kind == history.Put || ran[i].Kind == history.Delete && i < len(t.Results) && t.Results[i].Deleted > 0 {
+		if ran[i].Kind == history.Put || ran[i].Kind == history.Delete && i < len(t.Results) &&
+			t.Results[i].Deleted > 0 {
 			return true
 		}
 	}
@@ -175,7 +178,9 @@ func (w *witness) tightenCompactionDeadlines() {
 		if t.Failure != history.Compacted || refusingCompaction(t) <= noCompaction {
 			continue
 		}
-		i, _ := slices.BinarySearchFunc(done, refusingCompaction(t), func(d *timedOperation, r int64) int { return cmp.Compare(d.compacts, r) })
+		i, _ := slices.BinarySearchFunc(done, refusingCompaction(t), func(d *timedOperation, r int64) int {
+			return cmp.Compare(d.compacts, r)
+		})
 		for i < len(done) && w.ops[done[i].operation].Invoke > x.deadline {
 			i++
 		}

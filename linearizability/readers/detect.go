@@ -19,8 +19,8 @@ const detectBytes = 64 << 10
 
 // maelstromErrors are errors that only Maelstrom's clients record.
 var maelstromErrors = [...]string{
-	"[:key-does-not-exist ", "[:precondition-failed ", "[:temporarily-unavailable ", "[:node-not-found ", "[:malformed-request ",
-	":error :net-timeout",
+	"[:key-does-not-exist ", "[:precondition-failed ", "[:temporarily-unavailable ", "[:node-not-found ",
+	"[:malformed-request ", ":error :net-timeout",
 }
 
 // detect recognizes the format by the beginning of the file. It returns "" if none of these

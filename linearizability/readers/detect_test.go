@@ -55,7 +55,8 @@ func TestHeaders(t *testing.T) {
 		require.Len(t, h.Operations, 1)
 		for _, input := range []string{event, event + "\n", "\ufeff" + event + "\n" + event} {
 			_, err = read1(format, input)
-			require.EqualError(t, err, `h:1: the header is missing: this is an event, and the first line has to begin a history with {"format":"lockstep-history","version":1,...}`)
+			require.EqualError(t, err,
+				`h:1: the header is missing: this is an event, and the first line has to begin a history with {"format":"lockstep-history","version":1,...}`)
 		}
 	}
 }

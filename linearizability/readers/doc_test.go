@@ -16,7 +16,8 @@ func TestDocumentedExamples(t *testing.T) {
 	require.NoError(t, err)
 	doc := string(text)
 	for _, format := range Formats[1:] {
-		m := regexp.MustCompile("(?ms)^## " + format + "\n\n    lockstep check --format " + format + " \\S+\n\n```" + format + "\n(.*?)^```$").FindStringSubmatch(doc)
+		m := regexp.MustCompile("(?ms)^## " + format + "\n\n    lockstep check --format " + format + " \\S+\n\n```" +
+			format + "\n(.*?)^```$").FindStringSubmatch(doc)
 		require.NotNil(t, m, "no section with command and example for %s", format)
 		h, err := read1(format, m[1])
 		require.NoError(t, err, format)

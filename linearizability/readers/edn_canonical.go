@@ -147,7 +147,8 @@ func canonicalFloat(word string) (string, bool) {
 	if strings.Trim(word, "0123456789.eE+-") != "" || !strings.ContainsAny(word, ".eE") {
 		return "", false
 	}
-	if digits := strings.TrimPrefix(word, "-"); len(digits) > 1 && digits[0] == '0' && digits[1] >= '0' && digits[1] <= '9' {
+	if digits := strings.TrimPrefix(word, "-"); len(digits) > 1 && digits[0] == '0' && digits[1] >= '0' &&
+		digits[1] <= '9' {
 		return "", false
 	}
 	x, err := strconv.ParseFloat(word, 64)

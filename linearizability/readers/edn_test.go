@@ -45,8 +45,8 @@ func TestCanonical(t *testing.T) {
 		{`"\n\t\r\b\f\"\\"`, "\"\n\t\r\u0008\u000c\\\"\\\\\""},
 		{`"é😀"`, `"\u00e9\ud83d\ude00"`},
 		{`"\u0001\u007f"`, "\"\x01\x7f\""},
-		{`\a`, `\u0061`, `\o141`}, {`\newline`, `\u000a`}, {`\space`}, {`\u`}, {`\o`}, {`\(`}, {`\"`}, {`\é`}, {`\ud800`},
-		{":a"}, {":a/b"}, {":a.b/c-d?"}, {"a/b"}, {"+"}, {"-"}, {"-a"}, {"a'"}, {"/"}, {".b"},
+		{`\a`, `\u0061`, `\o141`}, {`\newline`, `\u000a`}, {`\space`}, {`\u`}, {`\o`}, {`\(`}, {`\"`},
+		{`\é`}, {`\ud800`}, {":a"}, {":a/b"}, {":a.b/c-d?"}, {"a/b"}, {"+"}, {"-"}, {"-a"}, {"a'"}, {"/"}, {".b"},
 		{"[]", "()", "[ , ]", "[#_a]"}, {"[1 [2 :a]]", "(1 (2 :a))", "[1,[2,:a]]", "[1 #_x [2 ;c\n:a #_y]]"},
 		{"#{}"}, {"#{:a :b}", "#{:b :a}"}, {"{}"},
 		{"{:a 1, :b #{1 2}}", "{:b #{2 1N} :a 1}"}, {`{[1 2] "x", nil 3}`, `{nil 3 (1 2) "x"}`},
@@ -66,7 +66,10 @@ func TestCanonical(t *testing.T) {
 // A form's line is the line on which it begins, also after strings, comments and every kind of
 // form.
 func TestLines(t *testing.T) {
-	in := recordReader{s: newScanner(bufio.NewReader(strings.NewReader("1\n\"a\n\nb\" :k\n; c\n\n#_ x {:a\n\n 1}\n\\newline\n#t\n\n[2]")), 1)}
+	in := recordReader{
+		s: newScanner(
+			bufio.NewReader(strings.NewReader("1\n\"a\n\nb\" :k\n; c\n\n#_ x {:a\n\n 1}\n\\newline\n#t\n\n[2]")), 1),
+	}
 	for _, want := range []int{1, 2, 4, 7, 10, 11} {
 		f, err := in.next()
 		require.NoError(t, err)

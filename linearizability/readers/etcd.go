@@ -175,7 +175,9 @@ func (run *etcdRun) history(file, model string) (*history.History, error) {
 		return nil, &Error{File: file, Reason: "it holds no operation"}
 	}
 	if model != "" && model != "kv" {
-		return nil, &Error{File: file, Reason: fmt.Sprintf("model %q: a history of etcd has several keys, and its model is kv", model)}
+		return nil, &Error{
+			File: file, Reason: fmt.Sprintf("model %q: a history of etcd has several keys, and its model is kv", model),
+		}
 	}
 	h := &history.History{Operations: run.operations, Clients: run.names}
 	h.Origin = history.Origin{Format: etcdFormat, File: file, Store: "etcd", Revisions: history.Hints}
@@ -194,7 +196,9 @@ func (run *etcdRun) toSingleKey() ([]history.Operation, []history.Mark, bool) {
 	var marks []history.Mark
 	for _, o := range run.operations {
 		if o.Transaction.Kind == history.Defragment {
-			marks = append(marks, history.Mark{Kind: history.Note, From: o.Invoke, To: o.Return, Text: "defragment, " + o.Result()})
+			marks = append(marks, history.Mark{
+				Kind: history.Note, From: o.Invoke, To: o.Return, Text: "defragment, " + o.Result(),
+			})
 			continue
 		}
 		plain, ok := toSingleKey(o)

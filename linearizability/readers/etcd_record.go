@@ -280,7 +280,8 @@ func (x *etcdTxn) transaction() (*history.Transaction, error) {
 func (c *etcdCondition) compare() (history.Compare, error) {
 	compare := history.Compare{Key: c.Key, Relation: history.Equal}
 	switch {
-	case c.ExpectedValue != nil && (c.ExpectedRevision != 0 || c.ExpectedVersion != 0), c.ExpectedRevision != 0 && c.ExpectedVersion != 0:
+	case c.ExpectedValue != nil && (c.ExpectedRevision != 0 || c.ExpectedVersion != 0),
+		c.ExpectedRevision != 0 && c.ExpectedVersion != 0:
 		return compare, fmt.Errorf("a condition on %s that expects two things", history.Text(c.Key))
 	case c.ExpectedValue != nil && *c.ExpectedValue == etcdValue{}:
 		compare.Target = history.CreateRevision
@@ -417,7 +418,9 @@ func (x *etcdTxnResponse) copyResult(t *history.Transaction) {
 func etcdPairs(kvs []etcdPair) []history.Pair {
 	var pairs []history.Pair
 	for _, kv := range kvs {
-		pairs = append(pairs, history.Pair{Key: kv.Key, Value: kv.Value.text(), Revision: kv.ModRevision, Version: kv.Version})
+		pairs = append(pairs, history.Pair{
+			Key: kv.Key, Value: kv.Value.text(), Revision: kv.ModRevision, Version: kv.Version,
+		})
 	}
 	return pairs
 }

@@ -7,7 +7,8 @@ import "github.com/lockstepdb/lockstep/linearizability/history"
 // mod revision or value and whose else branch is empty or gets that key.
 func toSingleKey(o history.Operation) (history.Operation, bool) {
 	t := o.Transaction
-	if t.Kind != history.Steps || t.Failure != history.NoFailure || len(t.Then) != 1 || len(t.Compares) > 1 || len(t.Else) > 1 {
+	if t.Kind != history.Steps || t.Failure != history.NoFailure || len(t.Then) != 1 || len(t.Compares) > 1 ||
+		len(t.Else) > 1 {
 		return o, false
 	}
 	step := t.Then[0]
@@ -37,7 +38,8 @@ func convertCondition(t *history.Transaction, o *history.Operation) bool {
 		return len(t.Else) == 0
 	}
 	c := t.Compares[0]
-	if o.Kind == history.Get || c.Key != o.Key || c.Relation != history.Equal || len(t.Else) == 1 && !isSimpleGet(t.Else[0], o.Key) {
+	if o.Kind == history.Get || c.Key != o.Key || c.Relation != history.Equal ||
+		len(t.Else) == 1 && !isSimpleGet(t.Else[0], o.Key) {
 		return false
 	}
 	switch {

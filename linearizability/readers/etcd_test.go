@@ -68,7 +68,8 @@ client-2/1 lamp: get → "long value with hash 28c89e98"
 	require.Equal(t, []uint64{3, 3}, []uint64{failed.Revision, failed.KeyRevision})
 	require.Equal(t, history.Forever, h.Operations[4].Return)
 	require.Equal(t, int32(5), h.Operations[4].Line)
-	require.Equal(t, []history.Existed{history.Yes, history.No}, []history.Existed{h.Operations[5].Existed, h.Operations[6].Existed})
+	require.Equal(t, []history.Existed{history.Yes, history.No},
+		[]history.Existed{h.Operations[5].Existed, h.Operations[6].Existed})
 	for _, part := range h.Partitions() {
 		p, err := model.Prepare(h, part.Operations)
 		require.NoError(t, err)
@@ -144,7 +145,8 @@ const etcdLine = `{"ClientId":1,"Input":{"Type":"txn","Txn":{"Conditions":[{"Key
 // to the store's model: here a client learned from elsewhere that the lost put had made revision 2.
 func TestEtcdConditionMadeByOthers(t *testing.T) {
 	lost := strings.Replace(etcdLine, `"Error":""`, `"Error":"timeout"`, 1)
-	next := strings.NewReplacer(`"ExpectedRevision":0`, `"ExpectedRevision":2`, `"Revision":2,`, `"Revision":3,`, `"Call":10`, `"Call":30`, `"Return":20`, `"Return":40`).Replace(etcdLine)
+	next := strings.NewReplacer(`"ExpectedRevision":0`, `"ExpectedRevision":2`, `"Revision":2,`, `"Revision":3,`,
+		`"Call":10`, `"Call":30`, `"Return":20`, `"Return":40`).Replace(etcdLine)
 	h, err := readEtcd(strings.NewReader(lost+"\n"+next), Options{})
 	require.NoError(t, err)
 	require.Equal(t, history.Hints, h.Origin.Revisions)
@@ -166,7 +168,8 @@ func TestEtcdClientsStayApart(t *testing.T) {
 	}
 	names, err := EtcdRunFiles(fsys)
 	require.NoError(t, err)
-	require.Equal(t, []string{"client-1/operations.json", "client-2/operations.json", "client-11/operations.json"}, names)
+	require.Equal(t, []string{"client-1/operations.json", "client-2/operations.json", "client-11/operations.json"},
+		names)
 	h, err := ReadEtcdRun(fsys, names)
 	require.NoError(t, err)
 	clients := map[string]int{}
@@ -191,14 +194,17 @@ func TestEtcdRefuses(t *testing.T) {
 		{vary(`"ExpectedRevision":0`, `"ExpectedCreate":0`), `unknown field "ExpectedCreate"`},
 		{vary(`"Type":"txn"`, `"Type":"watch"`), `a request of unknown type "watch"`},
 		{vary(`"Type":"txn"`, `"Type":"range"`), `a request of type "range" without its part`},
-		{vary(`"put-operation"`, `"append-operation"`), `an operation of unknown type "append-operation" in a transaction`},
+		{vary(`"put-operation"`, `"append-operation"`),
+			`an operation of unknown type "append-operation" in a transaction`},
 		{vary(`"Call":10,`, ``), `not an operation: ClientId, Input, Call, Output or Return is missing`},
 		{vary(`"Return":20`, `"Return":9`), `it returns at 9, before its call at 10`},
-		{vary(`"Txn":{"Failure":false,"Results":[{}]}`, `"Txn":null`), `a response without error and without the part for a request of type "txn"`},
+		{vary(`"Txn":{"Failure":false,"Results":[{}]}`, `"Txn":null`),
+			`a response without error and without the part for a request of type "txn"`},
 		{vary(`[{}]`, `[{},{}]`), `a response with 2 results for 1 operations`},
 		{vary(`"Revision":2,`, `"Revision":-2,`), `a response with revision -2`},
 		{vary(`"Error":""`, `"ClientError":"no space"`), `an unknown ClientError "no space"`},
-		{vary(`"ExpectedRevision":0`, `"ExpectedRevision":1,"ExpectedVersion":1`), `a condition on a that expects two things`},
+		{vary(`"ExpectedRevision":0`, `"ExpectedRevision":1,"ExpectedVersion":1`),
+			`a condition on a that expects two things`},
 		{vary(`"ClientId":1`, `"ClientId":9999999999`), `ClientId 9999999999 is out of range`},
 		{vary(`"ClientId":1`, `"ClientId":"one"`), `ClientId holds a string where int64 belongs`},
 		{etcdLine[:100], `the record breaks off`},
@@ -215,7 +221,8 @@ func TestEtcdRefuses(t *testing.T) {
 	require.EqualError(t, err, "x.json: it holds no operation")
 	_, err = readEtcd(strings.NewReader(etcdLine), Options{File: "x.json", Model: "register"})
 	require.ErrorContains(t, err, "its model is kv")
-	_, err = ReadEtcdRun(fstest.MapFS{"client-1/operations.json": {Data: []byte("\n{")}}, []string{"client-1/operations.json"})
+	_, err = ReadEtcdRun(fstest.MapFS{"client-1/operations.json": {Data: []byte("\n{")}},
+		[]string{"client-1/operations.json"})
 	require.EqualError(t, err, "client-1/operations.json:2: the record breaks off")
 }
 
@@ -225,13 +232,16 @@ func TestEtcdPrettyPrinted(t *testing.T) {
 	n := strings.Count(pretty, "\n")
 	h, err := readEtcd(strings.NewReader(pretty+pretty+"\n"+etcdLine), Options{})
 	require.NoError(t, err)
-	require.Equal(t, []int32{1, int32(1 + n), int32(2 + 2*n)}, []int32{h.Operations[0].Line, h.Operations[1].Line, h.Operations[2].Line})
+	require.Equal(t, []int32{1, int32(1 + n), int32(2 + 2*n)},
+		[]int32{h.Operations[0].Line, h.Operations[1].Line, h.Operations[2].Line})
 }
 
 // FuzzEtcd checks that no input makes the reader panic, and that an error has a place.
 func FuzzEtcd(f *testing.F) {
 	f.Add([]byte(etcdLine))
-	for _, name := range []string{"single-keys/client-2", "several-keys/client-10", "compaction/client-1", "flat/client-1"} {
+	for _, name := range []string{
+		"single-keys/client-2", "several-keys/client-10", "compaction/client-1", "flat/client-1",
+	} {
 		data, err := os.ReadFile("testdata/etcd/" + name + "/operations.json")
 		require.NoError(f, err)
 		f.Add(data)
@@ -252,7 +262,8 @@ func FuzzEtcd(f *testing.F) {
 // equivalent.
 func TestEtcdWhatIsPlain(t *testing.T) {
 	get := func(fields string) string {
-		return `{"ClientId":1,"Input":{"Type":"range","Range":{"Start":"a"` + fields + `}},"Call":10,"Output":{"Range":{"KVs":[],"Count":0},"Revision":2},"Return":20}`
+		return `{"ClientId":1,"Input":{"Type":"range","Range":{"Start":"a"` + fields +
+			`}},"Call":10,"Output":{"Range":{"KVs":[],"Count":0},"Revision":2},"Return":20}`
 	}
 	vary := func(old, new string) string { return strings.Replace(etcdLine, old, new, 1) }
 	for line, plain := range map[string]bool{
@@ -262,14 +273,22 @@ func TestEtcdWhatIsPlain(t *testing.T) {
 		get(`,"Limit":1`):               false,
 		get(`,"End":"b"`):               false,
 		vary(`[{}]`, `[{"Deleted":1}]`): false,
-		vary(`"Value":{"Value":"1"}`, `"Value":{"Value":"1"},"LeaseID":7`):                                           false,
-		vary(`"Conditions":[{"Key":"a"`, `"Conditions":[{"Key":"b"`):                                                 false,
-		vary(`"ExpectedRevision":0`, `"ExpectedVersion":1`):                                                          false,
-		vary(`"ExpectedRevision":0`, `"ExpectedValue":{"Value":"x"}`):                                                true,
-		vary(`"ExpectedRevision":0`, `"ExpectedValue":{}`):                                                           true,
-		vary(`"OperationsOnFailure":[]`, `"OperationsOnFailure":[{"Type":"range-operation","Range":{"Start":"a"}}]`): true,
-		vary(`"OperationsOnFailure":[]`, `"OperationsOnFailure":[{"Type":"range-operation","Range":{"Start":"b"}}]`): false,
-		vary(`"OperationsOnFailure":[]`, `"OperationsOnFailure":[{"Type":"delete-operation","Delete":{"Key":"a"}}]`): false,
+		vary(`"Value":{"Value":"1"}`,
+			`"Value":{"Value":"1"},"LeaseID":7`): false,
+		vary(`"Conditions":[{"Key":"a"`,
+			`"Conditions":[{"Key":"b"`): false,
+		vary(`"ExpectedRevision":0`,
+			`"ExpectedVersion":1`): false,
+		vary(`"ExpectedRevision":0`,
+			`"ExpectedValue":{"Value":"x"}`): true,
+		vary(`"ExpectedRevision":0`,
+			`"ExpectedValue":{}`): true,
+		vary(`"OperationsOnFailure":[]`,
+			`"OperationsOnFailure":[{"Type":"range-operation","Range":{"Start":"a"}}]`): true,
+		vary(`"OperationsOnFailure":[]`,
+			`"OperationsOnFailure":[{"Type":"range-operation","Range":{"Start":"b"}}]`): false,
+		vary(`"OperationsOnFailure":[]`,
+			`"OperationsOnFailure":[{"Type":"delete-operation","Delete":{"Key":"a"}}]`): false,
 	} {
 		h, err := readEtcd(strings.NewReader(line), Options{})
 		require.NoError(t, err, line)

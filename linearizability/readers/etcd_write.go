@@ -74,7 +74,10 @@ func (w *etcdWriter) write(dir string, operations []int) error {
 		} else if err != nil {
 			continue
 		}
-		record := etcdRecord{ClientID: &w.stream, Input: request, Call: &o.Invoke, Output: etcdResponseOf(o, t, request), Return: new(min(o.Return, w.end))}
+		record := etcdRecord{
+			ClientID: &w.stream, Input: request, Call: &o.Invoke, Output: etcdResponseOf(o, t, request),
+			Return: new(min(o.Return, w.end)),
+		}
 		if at := w.persisted[i]; at > 0 && o.Outcome == history.Unknown {
 			record.Output = &etcdResponse{Persisted: true, PersistedRevision: int64(at)}
 		}
@@ -94,7 +97,10 @@ func asTransaction(o *history.Operation) *history.Transaction {
 	if o.Kind == history.Transact {
 		return o.Transaction
 	}
-	t := &history.Transaction{Kind: history.Steps, Then: []history.Step{{Kind: o.Kind, Key: o.Key, Value: o.Value.Data}}, Succeeded: o.Outcome == history.Done}
+	t := &history.Transaction{
+		Kind: history.Steps, Then: []history.Step{{Kind: o.Kind, Key: o.Key, Value: o.Value.Data}},
+		Succeeded: o.Outcome == history.Done,
+	}
 	var r history.StepResult
 	switch {
 	case o.Observed.Present:
@@ -108,7 +114,9 @@ func asTransaction(o *history.Operation) *history.Transaction {
 	if o.Condition.Kind == history.Always {
 		return t
 	}
-	t.Compares = []history.Compare{{Key: o.Key, Target: history.ModRevision, Relation: history.Equal, Number: int64(o.Condition.Revision)}}
+	t.Compares = []history.Compare{
+		{Key: o.Key, Target: history.ModRevision, Relation: history.Equal, Number: int64(o.Condition.Revision)},
+	}
 	if o.HasObserved {
 		t.Else = []history.Step{{Kind: history.Get, Key: o.Key}}
 	}
@@ -128,7 +136,8 @@ func etcdRequestOf(t *history.Transaction) (*etcdRequest, error) {
 	// A transaction that failed, as with "compacted", can't be written. etcd's checker would need
 	// the compaction that caused the failure, and a store that compacts automatically records no
 	// such operation.
-	if thenErr != nil || elseErr != nil || t.Kind != history.Steps || t.Failure != history.NoFailure || t.ReadsUnavailable {
+	if thenErr != nil || elseErr != nil || t.Kind != history.Steps || t.Failure != history.NoFailure ||
+		t.ReadsUnavailable {
 		return nil, errNotInEtcdFormat
 	}
 	if len(t.Compares) == 0 && len(t.Then) == 1 && t.Then[0].Kind == history.Get {
@@ -151,7 +160,9 @@ func etcdOperationsOf(steps []history.Step) ([]etcdOperation, error) {
 		case !utf8.ValidString(s.Key) || !utf8.ValidString(s.End) || !utf8.ValidString(value.Value):
 			return nil, errNotInEtcdFormat
 		case s.Kind == history.Get && !s.Reverse && !s.KeysOnly && !s.CountOnly:
-			o.Type, o.Range = "range-operation", etcdRange{Start: s.Key, End: s.End, Limit: s.Limit, Revision: s.Revision}
+			o.Type, o.Range = "range-operation", etcdRange{
+				Start: s.Key, End: s.End, Limit: s.Limit, Revision: s.Revision,
+			}
 		case s.Kind == history.Put:
 			o.Type, o.Put = "put-operation", etcdPut{Key: s.Key, Value: value, LeaseID: s.Lease}
 		case s.Kind == history.Delete && s.End == "":
@@ -175,11 +186,14 @@ func etcdResponseOf(o *history.Operation, t *history.Transaction, request *etcdR
 		}
 		results[i].Count = r.Count
 		for _, p := range r.Pairs {
-			results[i].KVs = append(results[i].KVs, etcdPair{Key: p.Key, Value: etcdValueOf(p.Value), ModRevision: p.Revision, Version: p.Version})
+			results[i].KVs = append(results[i].KVs,
+				etcdPair{Key: p.Key, Value: etcdValueOf(p.Value), ModRevision: p.Revision, Version: p.Version})
 		}
 	}
 	if request.Range != nil && len(results) == 1 {
-		return &etcdResponse{Revision: int64(o.Revision), Range: &etcdRangeResponse{KVs: results[0].KVs, Count: results[0].Count}}
+		return &etcdResponse{
+			Revision: int64(o.Revision), Range: &etcdRangeResponse{KVs: results[0].KVs, Count: results[0].Count},
+		}
 	}
 	return &etcdResponse{Revision: int64(o.Revision), Txn: &etcdTxnResponse{Failure: !t.Succeeded, Results: results}}
 }

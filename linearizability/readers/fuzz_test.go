@@ -79,7 +79,9 @@ func FuzzNative(f *testing.F)    { fuzzRead(f, "lockstep") }
 
 // FuzzCanonical: the canonical text of what parses is its own canonical text.
 func FuzzCanonical(f *testing.F) {
-	for _, seed := range []string{`{:a [1 2.5 "x\n" \space #{nil} #inst "2020"]}`, "##NaN", "1/2", "0x1F", "1.5M", `"\ud83d\ude00"`, "#:a{:b 1}"} {
+	for _, seed := range []string{
+		`{:a [1 2.5 "x\n" \space #{nil} #inst "2020"]}`, "##NaN", "1/2", "0x1F", "1.5M", `"\ud83d\ude00"`, "#:a{:b 1}",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, input string) {

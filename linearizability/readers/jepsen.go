@@ -57,7 +57,10 @@ const (
 )
 
 func newJepsenReader(format string, r failRules) *jepsenReader {
-	return &jepsenReader{format: format, rules: r, operationBuilder: newOperationBuilder(), nemesis: nemesis{openFaults: map[string]int{}}}
+	return &jepsenReader{
+		format: format, rules: r, operationBuilder: newOperationBuilder(),
+		nemesis: nemesis{openFaults: map[string]int{}},
+	}
 }
 
 // readJepsen reads a history.edn.
@@ -218,7 +221,8 @@ func (j *jepsenReader) layoutError(e *event, this, that string) error {
 	if j.layoutLine == 0 {
 		return failAt(e.line, ":%s with %s: %s", e.f, this, quoteShort(e.value.canonical()))
 	}
-	return failAt(e.line, ":%s with %s, %s, but that in line %d %s", e.f, this, quoteShort(e.value.canonical()), j.layoutLine, that)
+	return failAt(e.line, ":%s with %s, %s, but that in line %d %s",
+		e.f, this, quoteShort(e.value.canonical()), j.layoutLine, that)
 }
 
 // apply processes the event of a client, once the layout is known.
@@ -314,7 +318,8 @@ func (j *jepsenReader) completeOK(o *history.Operation, e *event) error {
 		return err
 	}
 	if key != o.Key {
-		return failAt(e.line, "process %d completes an operation on key %s, but invoked one on %s in line %d", e.process, quoteShort(key), quoteShort(o.Key), o.Line)
+		return failAt(e.line, "process %d completes an operation on key %s, but invoked one on %s in line %d",
+			e.process, quoteShort(key), quoteShort(o.Key), o.Line)
 	}
 	o.Observed = valueOf(argument)
 	setOutcome(o, history.Done, e.at)
@@ -344,7 +349,8 @@ func (j *jepsenReader) completeFail(o *history.Operation, e *event) error {
 		setOutcome(o, history.Unknown, e.at)
 		return nil
 	case o.Kind != history.Get && j.timedOut(e):
-		return failAt(e.line, ":%s failed by a timeout, which leaves unknown whether it took effect: :info was expected", e.f)
+		return failAt(e.line,
+			":%s failed by a timeout, which leaves unknown whether it took effect: :info was expected", e.f)
 	case j.rules == logRules && o.Condition.Kind == history.ValueEquals:
 		setOutcome(o, history.ConditionFailed, e.at)
 		return j.checkRepeatsInvocation(o, e)
@@ -401,7 +407,8 @@ func (e *event) checkRegisterOperation() error {
 		return nil
 	}
 	if workload, ok := unsupportedWorkloads[e.f]; ok {
-		return failAt(e.line, ":f is :%s, which belongs to %s; only :read, :write and :cas of registers can be checked", e.f, workload)
+		return failAt(e.line, ":f is :%s, which belongs to %s; only :read, :write and :cas of registers can be checked",
+			e.f, workload)
 	}
 	return failAt(e.line, ":f is :%s; only :read, :write and :cas of registers can be checked", e.f)
 }

@@ -177,7 +177,8 @@ type recordFields struct {
 func (r *recordFields) collect(m *form) error {
 	for i := 0; i+1 < len(m.items); i += 2 {
 		if m.items[i].kind != kindKeyword {
-			return failAt(m.items[i].line, "%s is a key of a record, where a keyword was expected", quoteShort(m.items[i].canonical()))
+			return failAt(m.items[i].line, "%s is a key of a record, where a keyword was expected",
+				quoteShort(m.items[i].canonical()))
 		}
 		if field := r.byName(m.items[i].text); field != nil {
 			*field = &m.items[i+1]
@@ -262,7 +263,8 @@ func (e *event) setProcess(process *form) error {
 			return nil
 		}
 	}
-	return failAt(process.line, ":process is %s, which is neither a number from 0 nor :nemesis", quoteShort(process.canonical()))
+	return failAt(process.line, ":process is %s, which is neither a number from 0 nor :nemesis",
+		quoteShort(process.canonical()))
 }
 
 // setTypeAndFunction sets e.phase and e.f from the event's :type and :f.

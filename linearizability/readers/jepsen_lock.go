@@ -52,7 +52,8 @@ func (j *jepsenReader) addLockEvent(e *event) error {
 	case o.Kind != kind:
 		return failAt(e.line, "process %d completes :%s, but invoked %s in line %d", e.process, e.f, o.Call(), o.Line)
 	case key != o.Key && !e.value.isNil():
-		return failAt(e.line, "process %d completes an operation on lock %s, but invoked one on %s in line %d", e.process, quoteShort(key), quoteShort(o.Key), o.Line)
+		return failAt(e.line, "process %d completes an operation on lock %s, but invoked one on %s in line %d",
+			e.process, quoteShort(key), quoteShort(o.Key), o.Line)
 	}
 	if owner.Present {
 		o.Value = owner
@@ -82,7 +83,8 @@ func (l *lockLayout) split(e *event, isPair bool) (key string, owner history.Val
 	v := &e.value
 	switch {
 	case !l.keyed && isPair:
-		return "", owner, 0, failAt(e.line, ":%s with a lock's name, %s, but that in line %d had none", e.f, quoteShort(v.canonical()), l.line)
+		return "", owner, 0, failAt(e.line, ":%s with a lock's name, %s, but that in line %d had none",
+			e.f, quoteShort(v.canonical()), l.line)
 	case !l.keyed:
 		key = lockKey
 	case isPair:
@@ -92,7 +94,8 @@ func (l *lockLayout) split(e *event, isPair bool) (key string, owner history.Val
 		name, argument, _ := v.pair()
 		key, v = name.canonical(), argument
 	case e.phase == phaseInvoke || !v.isNil():
-		return "", owner, 0, failAt(e.line, ":%s with %s, where [lock argument] was expected as in line %d", e.f, quoteShort(v.canonical()), l.line)
+		return "", owner, 0, failAt(e.line, ":%s with %s, where [lock argument] was expected as in line %d",
+			e.f, quoteShort(v.canonical()), l.line)
 	}
 	if v.kind != kindMap {
 		return key, owner, 0, nil // nil, or a number that identifies the operation
@@ -112,7 +115,8 @@ func (l *lockLayout) split(e *event, isPair bool) (key string, owner history.Val
 			// Hazelcast uses 0 or -1 for no token.
 			n, err := strconv.ParseInt(value.text, 10, 64)
 			if value.kind != kindAtom || err != nil || n < -1 {
-				return key, owner, 0, failAt(value.line, ":fence is %s, where a number from 0 was expected", quoteShort(value.canonical()))
+				return key, owner, 0, failAt(value.line, ":fence is %s, where a number from 0 was expected",
+					quoteShort(value.canonical()))
 			}
 			fence = uint64(max(n, 0))
 		}

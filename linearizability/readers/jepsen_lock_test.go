@@ -27,10 +27,12 @@ func TestLocks(t *testing.T) {
 			h.Operations[i].Line = 0
 		}
 		require.Equal(t, []history.Operation{
-			{Client: 1, Kind: history.Release, Key: "lock", Value: history.ProcessOwner(1), Outcome: history.Refused, Invoke: 100, Return: 200},
+			{Client: 1, Kind: history.Release, Key: "lock", Value: history.ProcessOwner(1), Outcome: history.Refused,
+				Invoke: 100, Return: 200},
 			// another process may continue for 2
 			{Client: 2, Kind: history.Acquire, Key: "lock", Outcome: history.Done, Invoke: 300, Return: 400},
-			{Client: 2, Kind: history.Release, Key: "lock", Value: history.ProcessOwner(2), Invoke: 500, Return: history.Forever},
+			{Client: 2, Kind: history.Release, Key: "lock", Value: history.ProcessOwner(2), Invoke: 500,
+				Return: history.Forever},
 		}, h.Operations)
 		require.Len(t, h.Marks, 1)
 	}
@@ -40,8 +42,10 @@ func TestLocks(t *testing.T) {
 	h, err := read1("jepsen-edn", named)
 	require.NoError(t, err)
 	require.Equal(t, []history.Operation{
-		{Client: 0, Line: 1, Kind: history.Acquire, Key: "1", Value: history.Of("a"), Outcome: history.Done, Revision: 5, Invoke: 1, Return: 2},
-		{Client: 0, Line: 2, Kind: history.Release, Key: "1", Value: history.Of("a"), Outcome: history.Done, Invoke: 3, Return: 4},
+		{Client: 0, Line: 1, Kind: history.Acquire, Key: "1", Value: history.Of("a"), Outcome: history.Done,
+			Revision: 5, Invoke: 1, Return: 2},
+		{Client: 0, Line: 2, Kind: history.Release, Key: "1", Value: history.Of("a"), Outcome: history.Done,
+			Invoke: 3, Return: 4},
 	}, h.Operations)
 	h, err = Read(strings.NewReader(named), Options{Format: "jepsen-edn", Model: "mutex"})
 	require.NoError(t, err)

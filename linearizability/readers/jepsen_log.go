@@ -38,7 +38,8 @@ func readLog(r *bufio.Reader, o Options) (*history.History, error) {
 		for _, word := range [...]string{"INFO", "jepsen.util", "-"} {
 			var field string
 			if field, rest = cutField(rest); field != word {
-				return nil, failAt(l.line, `%s where "INFO  jepsen.util - " was expected to begin the line`, quoteShort(field))
+				return nil, failAt(l.line, `%s where "INFO  jepsen.util - " was expected to begin the line`,
+					quoteShort(field))
 			}
 		}
 		return line[len(line)-len(rest):], nil
@@ -47,7 +48,9 @@ func readLog(r *bufio.Reader, o Options) (*history.History, error) {
 
 // readAll reads one event from each line. operation returns the part of a line that has the event,
 // or nil for a line that has none.
-func (l *logLines) readAll(j *jepsenReader, o Options, operation func(line []byte) ([]byte, error)) (*history.History, error) {
+func (l *logLines) readAll(
+	j *jepsenReader, o Options, operation func(line []byte) ([]byte, error),
+) (*history.History, error) {
 	for {
 		line, err := l.next()
 		if errors.Is(err, io.EOF) {

@@ -17,7 +17,8 @@ func newOperationBuilder() operationBuilder {
 // invoke adds an operation, whose outcome is unknown until it completes.
 func (j *operationBuilder) invoke(e *event, o history.Operation) error {
 	if i, busy := j.open[e.process]; busy {
-		return failAt(e.line, "process %d invokes :%s while what it invoked in line %d has not completed", e.process, e.f, j.operations[i].Line)
+		return failAt(e.line, "process %d invokes :%s while what it invoked in line %d has not completed",
+			e.process, e.f, j.operations[i].Line)
 	}
 	o.Client, o.Line, o.Invoke = e.process, int32(e.line), e.at
 	o.Outcome, o.Return = history.Unknown, history.Forever

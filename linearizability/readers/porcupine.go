@@ -23,7 +23,10 @@ func readPorcupine(r *bufio.Reader, o Options) (*history.History, error) {
 		return nil, failAt(0, "there is no operation in it")
 	}
 	return &history.History{
-		Origin:     history.Origin{Format: "porcupine-kv", File: o.File, Revisions: history.NoRevisions, Initial: history.Of(""), Untimed: true},
+		Origin: history.Origin{
+			Format: "porcupine-kv", File: o.File, Revisions: history.NoRevisions, Initial: history.Of(""),
+			Untimed: true,
+		},
 		Operations: k.operations,
 	}, nil
 }
@@ -71,7 +74,8 @@ func (k *porcupineReader) addCompletion(e *event, kind history.Kind) error {
 	case err != nil:
 		return err
 	case kind != o.Kind || e.key.text != o.Key:
-		return failAt(e.line, "process %d completes :%s of %s, but invoked %s of %s in line %d", e.process, e.f, quoteShort(e.key.text), o.Call(), quoteShort(o.Key), o.Line)
+		return failAt(e.line, "process %d completes :%s of %s, but invoked %s of %s in line %d",
+			e.process, e.f, quoteShort(e.key.text), o.Call(), quoteShort(o.Key), o.Line)
 	case e.phase == phaseInfo:
 		setOutcome(o, history.Unknown, e.at)
 		return nil
@@ -83,7 +87,8 @@ func (k *porcupineReader) addCompletion(e *event, kind history.Kind) error {
 	case kind == history.Get:
 		o.Observed = history.Of(e.value.text)
 	case e.value.text != o.Value.Data:
-		return failAt(e.line, "process %d completes :%s with %s, but invoked %s in line %d", e.process, e.f, quoteShort(e.value.text), o.Call(), o.Line)
+		return failAt(e.line, "process %d completes :%s with %s, but invoked %s in line %d",
+			e.process, e.f, quoteShort(e.value.text), o.Call(), o.Line)
 	}
 	setOutcome(o, history.Done, e.at)
 	return nil

@@ -37,7 +37,9 @@ type Options struct {
 }
 
 // Formats lists the names of the formats.
-var Formats = []string{"lockstep", "jepsen-edn", "jepsen-log", "porcupine-kv", "etcd-robustness", "maelstrom", "jepsen-txt"}
+var Formats = []string{
+	"lockstep", "jepsen-edn", "jepsen-log", "porcupine-kv", "etcd-robustness", "maelstrom", "jepsen-txt",
+}
 
 // formats maps the name of each format to its reader. A reader consumes all of its input, and may
 // leave Error.File empty.
@@ -98,7 +100,8 @@ func read(in io.Reader, o Options) (*history.History, error) {
 	r := bufio.NewReaderSize(textfile.NewReader(in), readBufferBytes)
 	reader, known := formats[o.Format]
 	if !known && o.Format != "auto" {
-		return nil, failAt(0, "no format is called %s: name one of auto, %s", quoteShort(o.Format), strings.Join(Formats, ", "))
+		return nil, failAt(0, "no format is called %s: name one of auto, %s",
+			quoteShort(o.Format), strings.Join(Formats, ", "))
 	}
 	head, err := r.Peek(detectBytes)
 	switch {

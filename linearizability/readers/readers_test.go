@@ -59,7 +59,8 @@ func outline(h *history.History) string {
 		if o.Return == history.Forever {
 			returned = "forever"
 		}
-		fmt.Fprintf(&b, "line %d, client %d, key %s: %s [%d, %s]\n", o.Line, o.Client, history.Text(o.Key), o, o.Invoke, returned)
+		fmt.Fprintf(&b, "line %d, client %d, key %s: %s [%d, %s]\n",
+			o.Line, o.Client, history.Text(o.Key), o, o.Invoke, returned)
 	}
 	for _, m := range h.Marks {
 		until := fmt.Sprint(m.To)
@@ -115,7 +116,8 @@ func TestExamples(t *testing.T) {
 			require.Equal(t, name, h.Origin.File)
 			auto, err := Read(iotest.OneByteReader(bytes.NewReader(data)), Options{Format: "auto", File: name})
 			require.NoError(t, err)
-			if format == "maelstrom" && !bytes.Contains(data, []byte(":key-does-not-exist")) && !bytes.Contains(data, []byte(":precondition-failed")) {
+			if format == "maelstrom" && !bytes.Contains(data, []byte(":key-does-not-exist")) &&
+				!bytes.Contains(data, []byte(":precondition-failed")) {
 				auto.Origin.Format = "maelstrom"
 			}
 			require.Equal(t, h, auto)
@@ -200,52 +202,68 @@ func TestOutcomes(t *testing.T) {
 			{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :info, :f :write, :value :timed-out}
 			{:process 0, :type :invoke, :f :read} {:process 0, :type :ok, :f :read, :value 1}`,
 			"put 1 → unknown [1, forever]; get → 1 [3, 4]"},
-		{"a failed read", "jepsen-edn", `{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :fail, :f :read, :value nil, :error :no}`,
+		{"a failed read", "jepsen-edn",
+			`{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :fail, :f :read, :value nil, :error :no}`,
 			"get → refused [1, 2]"},
-		{"a failed compare-and-set", "jepsen-edn", `{:process 0, :type :invoke, :f :cas, :value [1 2]} {:process 0, :type :fail, :f :cas, :value [1 2]}`,
+		{"a failed compare-and-set", "jepsen-edn",
+			`{:process 0, :type :invoke, :f :cas, :value [1 2]} {:process 0, :type :fail, :f :cas, :value [1 2]}`,
 			"put 2 if it equals 1 → refused [1, 2]"},
-		{"a failed write in a log", "jepsen-log", "INFO jepsen.util - 0 :invoke :write 1\nINFO jepsen.util - 0 :fail :write 1",
-			"put 1 → refused [1, 2]"},
-		{"reasons after the value", "jepsen-log", "INFO jepsen.util - 0\t:invoke\t:write\t1\nINFO jepsen.util - 0\t:info\t:write\t1\tindeterminate: no answer",
+		{"a failed write in a log", "jepsen-log",
+			"INFO jepsen.util - 0 :invoke :write 1\nINFO jepsen.util - 0 :fail :write 1", "put 1 → refused [1, 2]"},
+		{"reasons after the value", "jepsen-log",
+			"INFO jepsen.util - 0\t:invoke\t:write\t1\nINFO jepsen.util - 0\t:info\t:write\t1\tindeterminate: no answer",
 			"put 1 → unknown [1, forever]"},
-		{"keys in a log", "jepsen-log", "INFO jepsen.util - 0\t:invoke\t:cas\t[3 [1 2]]\nINFO jepsen.util - 0\t:ok\t:cas\t[3 [1 2]]",
+		{"keys in a log", "jepsen-log",
+			"INFO jepsen.util - 0\t:invoke\t:cas\t[3 [1 2]]\nINFO jepsen.util - 0\t:ok\t:cas\t[3 [1 2]]",
 			"3: put 2 if it equals 1 → done [1, 2]"},
-		{"a get that fails", "porcupine-kv", `{:process 0, :type :invoke, :f :get, :key "k", :value nil} {:process 0, :type :fail, :f :get, :key "k", :value nil}`,
+		{"a get that fails", "porcupine-kv",
+			`{:process 0, :type :invoke, :f :get, :key "k", :value nil} {:process 0, :type :fail, :f :get, :key "k", :value nil}`,
 			"k: get → refused [1, 2]"},
-		{"an append of unknown outcome", "porcupine-kv", `{:process 0, :type :invoke, :f :append, :key "k", :value "v"} {:process 0, :type :info, :f :append, :key "k", :value nil}`,
+		{"an append of unknown outcome", "porcupine-kv",
+			`{:process 0, :type :invoke, :f :append, :key "k", :value "v"} {:process 0, :type :info, :f :append, :key "k", :value nil}`,
 			"k: append v → unknown [1, forever]"},
 		{"times that go back", "jepsen-edn", `
 			{:time 50, :process 0, :type :invoke, :f :write, :value 1} {:time 50, :process 0, :type :ok, :f :write, :value 1}
 			{:time 20, :process 1, :type :invoke, :f :read} {:time 90, :process 1, :type :ok, :f :read, :value 1}`,
 			"put 1 → done [50, 51]; get → 1 [52, 90]"},
-		{"times before the start of the run", "jepsen-edn", `{:time -7, :process 0, :type :invoke, :f :write, :value 1}`, "put 1 → unknown [-7, forever]"},
+		{"times before the start of the run", "jepsen-edn",
+			`{:time -7, :process 0, :type :invoke, :f :write, :value 1}`, "put 1 → unknown [-7, forever]"},
 		{"writes of pairs before a read without a key", "jepsen-edn", `
 			{:process 0, :type :invoke, :f :write, :value [1 2]} {:process 0, :type :ok, :f :write, :value [1 2]} {:process 0, :type :invoke, :f :read}`,
 			"put \"[1 2]\" → done [1, 2]; get → unknown [3, forever]"},
 		{"writes of pairs before a read with a key", "jepsen-edn", `
 			{:process 0, :type :invoke, :f :write, :value [1 2]} {:process 1, :type :invoke, :f :read, :value [1 nil]} {:process 0, :type :ok, :f :write, :value [1 2]}`,
 			"1: put 2 → done [1, 3]; 1: get → unknown [2, forever]"},
-		{"nothing but writes of pairs", "jepsen-edn", `{:process 0, :type :invoke, :f :write, :value [1 2]} {:process 0, :type :ok, :f :write, :value (1 2)}`,
+		{"nothing but writes of pairs", "jepsen-edn",
+			`{:process 0, :type :invoke, :f :write, :value [1 2]} {:process 0, :type :ok, :f :write, :value (1 2)}`,
 			"1: put 2 → done [1, 2]"},
-		{"tagged pairs", "jepsen-edn", `{:process 0, :type :invoke, :f :write, :value #jepsen/kv [1 [2 3]]} {:process 0, :type :ok, :f :write, :value #jepsen/kv [1 [2 3]]}`,
+		{"tagged pairs", "jepsen-edn",
+			`{:process 0, :type :invoke, :f :write, :value #jepsen/kv [1 [2 3]]} {:process 0, :type :ok, :f :write, :value #jepsen/kv [1 [2 3]]}`,
 			"1: put \"[2 3]\" → done [1, 2]"},
 		{"a register of pairs under compare-and-set", "jepsen-edn", `
 			{:process 0, :type :invoke, :f :cas, :value [[1 2] [3 4]]} {:process 1, :type :invoke, :f :read}`,
 			`put "[3 4]" if it equals "[1 2]" → unknown [1, forever]; get → unknown [2, forever]`},
-		{"keys of the client's own", "jepsen-edn", `{:process 0, :type :invoke, :f :read, :node "n1", :exception #object[a.B$c 0x1f "x"], :ext {:a #{1 2}}}`,
+		{"keys of the client's own", "jepsen-edn",
+			`{:process 0, :type :invoke, :f :read, :node "n1", :exception #object[a.B$c 0x1f "x"], :ext {:a #{1 2}}}`,
 			"get → unknown [1, forever]"},
 		{"reads whose invocation has a value", "jepsen-edn", `
 			{:process 0, :type :invoke, :f :read, :value 1} {:process 0, :type :ok, :f :read, :value 1}
 			{:process 0, :type :invoke, :f :read, :value 1} {:process 0, :type :ok, :f :read, :value 2}
 			{:process 0, :type :invoke, :f :read, :value 3}`,
 			"get → 1 [1, 2]; get → 2 [3, 4]; get → unknown [5, forever]"},
-		{"the same with keys", "maelstrom", `{:process 0, :type :invoke, :f :read, :value [7 1]} {:process 0, :type :ok, :f :read, :value [7 1]}`, "7: get → 1 [1, 2]"},
-		{"the same in a log", "jepsen-log", "INFO jepsen.util - 0 :invoke :read 1\nINFO jepsen.util - 0 :ok :read 1", "get → 1 [1, 2]"},
-		{"the same with a key of its own", "porcupine-kv", `{:process 0, :type :invoke, :f :get, :key "k", :value "v"} {:process 0, :type :ok, :f :get, :key "k", :value "v"}`,
+		{"the same with keys", "maelstrom",
+			`{:process 0, :type :invoke, :f :read, :value [7 1]} {:process 0, :type :ok, :f :read, :value [7 1]}`,
+			"7: get → 1 [1, 2]"},
+		{"the same in a log", "jepsen-log", "INFO jepsen.util - 0 :invoke :read 1\nINFO jepsen.util - 0 :ok :read 1",
+			"get → 1 [1, 2]"},
+		{"the same with a key of its own", "porcupine-kv",
+			`{:process 0, :type :invoke, :f :get, :key "k", :value "v"} {:process 0, :type :ok, :f :get, :key "k", :value "v"}`,
 			"k: get → v [1, 2]"},
-		{"an answer without a value", "jepsen-edn", `{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :ok, :f :write}`,
+		{"an answer without a value", "jepsen-edn",
+			`{:process 0, :type :invoke, :f :write, :value 1} {:process 0, :type :ok, :f :write}`,
 			"put 1 → done [1, 2]"},
-		{"discarded forms, commas and comments", "jepsen-edn", "; c\n#_ {:process 9} {:process 0,,:type :invoke ;d\n :f :read #_ #_ a b}", "get → unknown [1, forever]"},
+		{"discarded forms, commas and comments", "jepsen-edn",
+			"; c\n#_ {:process 9} {:process 0,,:type :invoke ;d\n :f :read #_ #_ a b}", "get → unknown [1, forever]"},
 	} {
 		h, err := read1(c.format, c.input)
 		require.NoError(t, err, c.name)
@@ -272,12 +290,13 @@ func TestEncodings(t *testing.T) {
 		want, err := Read(bytes.NewReader(data), Options{Format: "auto"})
 		require.NoError(t, err)
 		for change, changed := range map[string][]byte{
-			"a byte order mark":         append([]byte(byteOrderMark), data...),
-			"UTF-16, little endian":     encode(data, binary.LittleEndian, byteOrderMark),
-			"UTF-16, big endian":        encode(data, binary.BigEndian, byteOrderMark),
-			"UTF-16 LE without a mark":  encode(data, binary.LittleEndian, ""),
-			"UTF-16 BE without a mark":  encode(data, binary.BigEndian, ""),
-			"UTF-16 with Windows' ends": encode(bytes.ReplaceAll(data, []byte("\n"), []byte("\r\n")), binary.LittleEndian, byteOrderMark),
+			"a byte order mark":        append([]byte(byteOrderMark), data...),
+			"UTF-16, little endian":    encode(data, binary.LittleEndian, byteOrderMark),
+			"UTF-16, big endian":       encode(data, binary.BigEndian, byteOrderMark),
+			"UTF-16 LE without a mark": encode(data, binary.LittleEndian, ""),
+			"UTF-16 BE without a mark": encode(data, binary.BigEndian, ""),
+			"UTF-16 with Windows' ends": encode(bytes.ReplaceAll(data, []byte("\n"), []byte("\r\n")),
+				binary.LittleEndian, byteOrderMark),
 		} {
 			got, err := Read(iotest.OneByteReader(bytes.NewReader(changed)), Options{Format: "auto"})
 			require.NoError(t, err, "%s: %s", name, change)
@@ -299,9 +318,10 @@ func TestNemesis(t *testing.T) {
 	act := func(at int, f, value string) string {
 		return fmt.Sprintf("{:time %d, :process :nemesis, :type :info, :f :%s, :value %s}\n", at, f, value)
 	}
-	input := act(1, "kill", ":all") + act(2, "kill", `{"n1" :killed}`) + act(3, "bump-clock", "nil") + act(5, "bump-clock", "9") +
-		act(6, "start", "nil") + act(8, "start", "nil") + act(9, "start-clog", "nil") + act(10, "stop-clog", "nil") +
-		act(11, "pause", "nil") + act(12, "pause", "nil") + act(13, "strobe", `"`+strings.Repeat("ü", 200)+`"`)
+	input := act(1, "kill", ":all") + act(2, "kill", `{"n1" :killed}`) + act(3, "bump-clock", "nil") +
+		act(5, "bump-clock", "9") + act(6, "start", "nil") + act(8, "start", "nil") + act(9, "start-clog", "nil") +
+		act(10, "stop-clog", "nil") + act(11, "pause", "nil") + act(12, "pause", "nil") +
+		act(13, "strobe", `"`+strings.Repeat("ü", 200)+`"`)
 	h, err := read1("jepsen-edn", input)
 	require.NoError(t, err)
 	require.Equal(t, `mark 1: kill {"n1" :killed} [1, 8]
@@ -314,11 +334,13 @@ mark 1: strobe "`+strings.Repeat("ü", 96)+`… [13, 13]
 
 func TestModels(t *testing.T) {
 	for _, c := range []struct{ format, model, input, reason string }{
-		{"jepsen-edn", "register", "\n{:process 0, :type :invoke, :f :cas, :value [1 2]}", "put 2 if it equals 1 is no operation of the model register"},
+		{"jepsen-edn", "register", "\n{:process 0, :type :invoke, :f :cas, :value [1 2]}",
+			"put 2 if it equals 1 is no operation of the model register"},
 		{"jepsen-edn", "cas-register", "\n{:process 0, :type :invoke, :f :cas, :value [1 2]}", ""},
 		{"jepsen-edn", "register", "\n{:process 0, :type :invoke, :f :write, :value 1}", ""},
 		{"jepsen-edn", "kv", "\n{:process 0, :type :invoke, :f :write, :value 1}", ""},
-		{"porcupine-kv", "cas-register", "\n" + `{:process 0, :type :invoke, :f :append, :key "k", :value "v"}`, "append v is no operation of the model cas-register"},
+		{"porcupine-kv", "cas-register", "\n" + `{:process 0, :type :invoke, :f :append, :key "k", :value "v"}`,
+			"append v is no operation of the model cas-register"},
 		{"porcupine-kv", "register", "\n" + `{:process 0, :type :invoke, :f :put, :key "k", :value "v"}`, ""},
 		{"porcupine-kv", "", "\n" + `{:process 0, :type :invoke, :f :append, :key "k", :value "v"}`, ""},
 	} {
@@ -332,7 +354,8 @@ func TestModels(t *testing.T) {
 	_, err := Read(strings.NewReader(""), Options{Format: "jepsen-edn", Model: "queue", File: "h"})
 	require.EqualError(t, err, "h: no model is called queue: name one of register, cas-register, kv, lock, mutex")
 	_, err = Read(strings.NewReader(""), Options{Format: "csv", File: "h"})
-	require.EqualError(t, err, "h: no format is called csv: name one of auto, lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt")
+	require.EqualError(t, err, "h: no format is called csv: name one of auto, lockstep, jepsen-edn, jepsen-log, "+
+		"porcupine-kv, etcd-robustness, maelstrom, jepsen-txt")
 	require.ElementsMatch(t, Formats, slices.Collect(maps.Keys(formats)))
 	require.ElementsMatch(t, Models, slices.Collect(maps.Keys(models)))
 }
@@ -355,19 +378,24 @@ func TestErrorsOfTheReader(t *testing.T) {
 func TestManyWritesOfPairs(t *testing.T) {
 	var b strings.Builder
 	for i := range bufferedMax {
-		fmt.Fprintf(&b, "{:process 0, :type :invoke, :f :write, :value [%d %d]} {:process 0, :type :ok, :f :write, :value [%d %d]}\n", i%7, i, i%7, i)
+		fmt.Fprintf(&b,
+			"{:process 0, :type :invoke, :f :write, :value [%d %d]} {:process 0, :type :ok, :f :write, :value [%d %d]}\n", i%7, i, i%7, i)
 	}
 	h, err := read1("jepsen-edn", b.String())
 	require.NoError(t, err)
 	require.Len(t, h.Operations, bufferedMax)
 	require.Len(t, h.Partitions(), 7)
 	_, err = read1("jepsen-edn", b.String()+"{:process 0, :type :invoke, :f :read}")
-	require.EqualError(t, err, fmt.Sprintf("h:%d: :read with a value that is not [key argument], nil, but that in line %d was", bufferedMax+1, bufferedMax/2))
+	require.EqualError(t, err, fmt.Sprintf(
+		"h:%d: :read with a value that is not [key argument], nil, but that in line %d was",
+		bufferedMax+1, bufferedMax/2))
 }
 
 func TestTimesStayClearOfForever(t *testing.T) {
 	for _, at := range []int64{timeMax, -timeMax} {
-		h, err := read1("jepsen-edn", fmt.Sprintf("{:time %d, :process 0, :type :invoke, :f :read} {:time %d, :process 0, :type :ok, :f :read, :value nil}", at, at))
+		h, err := read1("jepsen-edn", fmt.Sprintf(
+			"{:time %d, :process 0, :type :invoke, :f :read} {:time %d, :process 0, :type :ok, :f :read, :value nil}",
+			at, at))
 		require.NoError(t, err)
 		require.Less(t, h.Operations[0].Return, int64(math.MaxInt64))
 	}

@@ -64,12 +64,16 @@ var smallRun = run{clients: 5, keys: 12, operations: 600}
 func pageFirstScreen(t *testing.T, b tab) {
 	b.open(t, violated(smallRun), pagetest.Laptop)
 	require.Equal(t, asSentence(staleSentence), b.Text(`document.querySelector("#says-1").textContent`))
-	for _, selector := range []string{"#verdict", "#says-1", "#violation-1 .set", "#violation-1 .window svg .pin:last-of-type"} {
+	for _, selector := range []string{
+		"#verdict", "#says-1", "#violation-1 .set", "#violation-1 .window svg .pin:last-of-type",
+	} {
 		b.IsOnFirstScreen(selector)
 	}
 	require.Equal(t, 3.0, b.Number(`document.querySelectorAll("#violation-1 .op.focus").length`))
-	require.Equal(t, 2.0, b.Number(`document.querySelectorAll("#violation-1 .window > svg .before").length`), "put v7 before put v8 before get")
-	require.Equal(t, 1.0, b.Number(`document.querySelectorAll("#violation-1 .window > svg .from").length`), "v7 was read")
+	require.Equal(t, 2.0, b.Number(`document.querySelectorAll("#violation-1 .window > svg .before").length`),
+		"put v7 before put v8 before get")
+	require.Equal(t, 1.0, b.Number(`document.querySelectorAll("#violation-1 .window > svg .from").length`),
+		"v7 was read")
 }
 
 func pageVerdicts(t *testing.T, b tab) {
@@ -77,7 +81,8 @@ func pageVerdicts(t *testing.T, b tab) {
 		t.Run(name, func(t *testing.T) {
 			b.open(t, c, pagetest.Laptop)
 			require.Equal(t, headlines[name], b.Text(`document.querySelector("h1").textContent`))
-			require.True(t, b.Yes(`document.querySelector(".icon .shape").getBoundingClientRect().width > 30`), "the verdict has a shape, not only a colour")
+			require.True(t, b.Yes(`document.querySelector(".icon .shape").getBoundingClientRect().width > 30`),
+				"the verdict has a shape, not only a colour")
 		})
 	}
 }
@@ -89,7 +94,8 @@ func pageBytes(t *testing.T, b tab) {
 	require.Equal(t, "undefined", b.Text("typeof boom"))
 	require.Equal(t, 2.0, b.Number(`document.scripts.length`), "the record and the page's own")
 	require.Equal(t, 0.0, b.Number(`document.images.length`))
-	require.Contains(t, b.Text(`document.querySelector("#violation-1 .kicker").textContent`), `"k1</script><script>boom()</script>\x00\xff\u202e\"'&"`)
+	require.Contains(t, b.Text(`document.querySelector("#violation-1 .kicker").textContent`),
+		`"k1</script><script>boom()</script>\x00\xff\u202e\"'&"`)
 	b.Press(canvas, kb.ArrowRight)
 	require.Contains(t, b.Text(`document.querySelector("#details").textContent`), "boom()")
 	b.Frame(`document.querySelector(".inview summary").click()`)
@@ -101,13 +107,15 @@ func pageDetails(t *testing.T, b tab) {
 	require.True(t, b.Yes(`document.querySelector("#details").hidden`))
 	b.Click("#violation-1 .op.focus:nth-of-type(2)")
 	require.Contains(t, b.Text(`document.querySelector("#details").textContent`), "line 900")
-	require.Equal(t, 1.0, b.Number(`document.querySelectorAll("#violation-1 tr.lit").length`), "its line in the table is marked")
+	require.Equal(t, 1.0, b.Number(`document.querySelectorAll("#violation-1 tr.lit").length`),
+		"its line in the table is marked")
 	b.Press("#details .close", kb.Escape)
 	require.True(t, b.Yes(`document.querySelector("#details").hidden`))
 	b.Press(`#violation-1 .op.focus[aria-label*="number 3"]`, kb.Enter)
 	require.Contains(t, b.Text(`document.querySelector("#details").textContent`), "line 9003")
 	b.Press(`#violation-1 .op.focus[aria-label*="number 3"]`, kb.ArrowLeft)
-	require.True(t, b.Yes(`document.activeElement.classList.contains("op") && !document.activeElement.getAttribute("aria-label").includes("number 3")`), "arrow keys walk")
+	require.True(t,
+		b.Yes(`document.activeElement.classList.contains("op") && !document.activeElement.getAttribute("aria-label").includes("number 3")`), "arrow keys walk")
 	require.False(t, b.Yes(`document.querySelector("#tip").hidden`), "focus shows the tip")
 }
 
@@ -119,7 +127,8 @@ func pageTimelineDetails(t *testing.T, b tab) {
 	b.Press(canvas, kb.ArrowRight)
 	first := b.Text(`document.querySelector("#details h3").textContent`)
 	require.NotEmpty(t, first)
-	x, y := b.Number(`document.querySelector(".lanes canvas").dataset.selectedX`), b.Number(`document.querySelector(".lanes canvas").dataset.selectedY`)
+	x, y := b.Number(`document.querySelector(".lanes canvas").dataset.selectedX`),
+		b.Number(`document.querySelector(".lanes canvas").dataset.selectedY`)
 	b.Press("#details .close", kb.Enter)
 	require.True(t, b.Yes(`document.querySelector("#details").hidden`))
 	b.ClickIn(canvas, x+2, y)
@@ -146,7 +155,8 @@ func pageFilters(t *testing.T, b tab) {
 	require.Contains(t, b.Text(status), fmt.Sprintf("%d of %d matching operations", want, want))
 	b.Choose("#search", "ACCOUNT/11")
 	want = len(partitions(c.History)["account/11"])
-	require.Contains(t, b.Text(status), fmt.Sprintf("%d of %d matching operations", want, want), "keys are searched, too")
+	require.Contains(t, b.Text(status), fmt.Sprintf("%d of %d matching operations", want, want),
+		"keys are searched, too")
 	b.Choose("#search", "client 2")
 	require.Contains(t, b.Text(status), "1 lane", "and clients")
 	b.Choose("#search", "no such value")
@@ -191,7 +201,8 @@ func pageZoom(t *testing.T, b tab) {
 func pageOrders(t *testing.T, b tab) {
 	c := violated(smallRun)
 	b.open(t, c, pagetest.Laptop)
-	require.Equal(t, 3.0, b.Number(`document.querySelectorAll("#order-1 option").length`), "none and two partial orders")
+	require.Equal(t, 3.0, b.Number(`document.querySelectorAll("#order-1 option").length`),
+		"none and two partial orders")
 	require.Equal(t, 0.0, b.Number(`document.querySelectorAll("#violation-1 .place").length`))
 	b.Choose("#order-1", "0")
 	require.NotZero(t, b.Number(`document.querySelectorAll("#violation-1 .place").length`))
@@ -205,7 +216,8 @@ func pageOrders(t *testing.T, b tab) {
 	says := b.Text(`document.querySelector("#violation-1 .says").textContent`)
 	require.Contains(t, says, "Then the key holds v2")
 	require.Contains(t, says, "get → v1 does not fit")
-	require.Equal(t, "1,2,next?", b.Text(`[...document.querySelectorAll("#violation-1 .place-text")].map(n => n.textContent).sort().join()`))
+	require.Equal(t, "1,2,next?",
+		b.Text(`[...document.querySelectorAll("#violation-1 .place-text")].map(n => n.textContent).sort().join()`))
 }
 
 func pageFarApart(t *testing.T, b tab) {
@@ -226,7 +238,8 @@ func pageFarApart(t *testing.T, b tab) {
 func pageKeys(t *testing.T, b tab) {
 	b.open(t, violated(smallRun), pagetest.Laptop)
 	column := func(n int) string {
-		return b.Text(fmt.Sprintf(`[...document.querySelectorAll("#table tbody tr td:nth-child(%d)")].map(n => n.textContent).join()`, n))
+		return b.Text(fmt.Sprintf(
+			`[...document.querySelectorAll("#table tbody tr td:nth-child(%d)")].map(n => n.textContent).join()`, n))
 	}
 	require.True(t, strings.HasPrefix(column(2), "Violation,Undecided,Linearizable"), "problems first")
 	b.Frame(`document.querySelector("#table th button").click()`)
@@ -243,7 +256,10 @@ func pageKeys(t *testing.T, b tab) {
 }
 
 func pageNarrow(t *testing.T, b tab) {
-	for _, s := range []pagetest.Screen{{Width: 420, Height: 800}, {Width: 420, Height: 800, Dark: true}, {Width: 1280, Height: 800, Dark: true}, {Width: 320, Height: 640}} {
+	for _, s := range []pagetest.Screen{
+		{Width: 420, Height: 800}, {Width: 420, Height: 800, Dark: true}, {Width: 1280, Height: 800, Dark: true},
+		{Width: 320, Height: 640},
+	} {
 		t.Run(s.String(), func(t *testing.T) {
 			b.open(t, violated(smallRun), s)
 			b.FitsAcross()
@@ -259,17 +275,28 @@ func pageLabels(t *testing.T, b tab) {
 	h := &history.History{Origin: history.Origin{File: "labels.jsonl"}}
 	for i := range 8 {
 		at := int64(i) * 300
-		h.Operations = append(h.Operations, history.Operation{Client: int32(i % 2), Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of(fmt.Sprintf("value-%d", i)), Invoke: at, Return: at + 250})
+		h.Operations = append(h.Operations,
+			history.Operation{
+				Client: int32(i % 2), Kind: history.Put, Outcome: history.Done, Key: "x",
+				Value: history.Of(fmt.Sprintf("value-%d", i)), Invoke: at, Return: at + 250,
+			})
 	}
 	dense := withVerdicts(h)
 	dense.Result.Verdict = verdict.Violation
 	k := &dense.Result.Keys[0]
-	k.Verdict, k.Contradiction = verdict.Violation, &verdict.Contradiction{Kind: verdict.Unorderable, Operations: []int32{0, 1, 2, 3, 4, 5, 6, 7}, Sentence: "many"}
+	k.Verdict, k.Contradiction = verdict.Violation, &verdict.Contradiction{
+		Kind: verdict.Unorderable, Operations: []int32{0, 1, 2, 3, 4, 5, 6, 7}, Sentence: "many",
+	}
 	// More faults at once than there are rows for.
 	faulty := violated(smallRun)
-	first, last := faulty.History.Operations[0].Invoke, faulty.History.Operations[len(faulty.History.Operations)-1].Invoke
+	first, last := faulty.History.Operations[0].Invoke,
+		faulty.History.Operations[len(faulty.History.Operations)-1].Invoke
 	for i := range int64(9) {
-		faulty.History.Marks = append(faulty.History.Marks, history.Mark{Kind: history.Fault, Node: fmt.Sprintf("node %d", i), Text: "isolate", From: first + (last-first)*(40+i)/100, To: last - i})
+		faulty.History.Marks = append(faulty.History.Marks,
+			history.Mark{
+				Kind: history.Fault, Node: fmt.Sprintf("node %d", i), Text: "isolate",
+				From: first + (last-first)*(40+i)/100, To: last - i,
+			})
 	}
 	faulty.History.Sort()
 	for _, c := range []Checked{violated(smallRun), dense, transactional(), faulty} {
@@ -292,7 +319,8 @@ func pagePlaces(t *testing.T, b tab) {
 	b.open(t, untimed(), pagetest.Laptop)
 	b.Press(canvas, kb.ArrowRight)
 	b.Frame(`document.querySelector(".inview summary").click()`)
-	page := b.Text(`document.body.innerText + [...document.querySelectorAll("[aria-label]")].map(n => n.getAttribute("aria-label")).join() + [...document.querySelectorAll("svg text")].map(n => n.textContent).join()`)
+	page := b.Text(
+		`document.body.innerText + [...document.querySelectorAll("[aria-label]")].map(n => n.getAttribute("aria-label")).join() + [...document.querySelectorAll("svg text")].map(n => n.textContent).join()`)
 	require.NotRegexp(t, `\d (ns|µs|ms|s)\b`, strings.ReplaceAll(page, "not measured", ""))
 	require.Contains(t, b.Text(`document.querySelector("#details").innerText`), "#2")
 	require.Contains(t, b.Text(`document.querySelector("#details").innerText`), "1 place")
@@ -302,8 +330,10 @@ func pagePlaces(t *testing.T, b tab) {
 
 func pageTransactions(t *testing.T, b tab) {
 	b.open(t, transactional(), pagetest.Laptop)
-	require.Equal(t, "1", b.Text(`document.querySelectorAll("#violation-1 .op.read").length`), "a range has the colour of reads")
-	require.Contains(t, b.Text(`document.querySelector("#violation-1 .op.read").getAttribute("aria-label")`), "range a*")
+	require.Equal(t, "1", b.Text(`document.querySelectorAll("#violation-1 .op.read").length`),
+		"a range has the colour of reads")
+	require.Contains(t, b.Text(`document.querySelector("#violation-1 .op.read").getAttribute("aria-label")`),
+		"range a*")
 	require.Equal(t, "all keys", b.Text(`document.querySelector("#table td.key").textContent`))
 }
 
@@ -316,13 +346,15 @@ func pageAxis(t *testing.T, b tab) {
 	}
 	c := verdict1(h, []int32{0, 1}, 2)
 	b.open(t, c, pagetest.Laptop)
-	require.Equal(t, 0.0, b.Number(`document.querySelectorAll("#violation-1 .window .before").length`), "neither drawn nor explained")
+	require.Equal(t, 0.0, b.Number(`document.querySelectorAll("#violation-1 .window .before").length`),
+		"neither drawn nor explained")
 	ticks := `[...document.querySelectorAll("#violation-1 .window .tick")].map(n => n.textContent).join("; ")`
 	require.Contains(t, b.Text(ticks), "20 ms")
 	require.NotRegexp(t, "µs|ns", b.Text(ticks))
 	h.Operations[0].Return = 1_500_000
 	b.open(t, c, pagetest.Laptop)
-	require.Equal(t, 2.0, b.Number(`document.querySelectorAll("#violation-1 .window .before").length`), "one is drawn, and explained")
+	require.Equal(t, 2.0, b.Number(`document.querySelectorAll("#violation-1 .window .before").length`),
+		"one is drawn, and explained")
 }
 
 // nodesMax bounds the DOM nodes of a page of any size.
@@ -331,7 +363,9 @@ const nodesMax = 6_000
 func pageTenThousand(t *testing.T, b tab) {
 	c := violated(run{clients: 16, keys: 40, operations: 10_000})
 	b.open(t, c, pagetest.Laptop)
-	require.Contains(t, b.Text(status), fmt.Sprintf("%s of %s operations", human.Thousands(len(c.History.Operations)), human.Thousands(len(c.History.Operations))), "all are there")
+	require.Contains(t, b.Text(status),
+		fmt.Sprintf("%s of %s operations", human.Thousands(len(c.History.Operations)),
+			human.Thousands(len(c.History.Operations))), "all are there")
 	require.Empty(t, b.Text(`[...document.querySelectorAll(".left-out")].map(n => n.textContent).join()`))
 	for _, x := range []struct{ what, statement string }{
 		{"zoom in", `document.querySelector("#zoom-in").click()`},
@@ -342,7 +376,8 @@ func pageTenThousand(t *testing.T, b tab) {
 	} {
 		frames := b.Number(`+document.querySelector(".lanes canvas").dataset.frames`)
 		took := b.Frame(x.statement)
-		require.LessOrEqual(t, b.Number(`+document.querySelector(".lanes canvas").dataset.frames`)-frames, 2.0, "one interaction is one drawing")
+		require.LessOrEqual(t, b.Number(`+document.querySelector(".lanes canvas").dataset.frames`)-frames, 2.0,
+			"one interaction is one drawing")
 		t.Logf("%s: handled and drawn within %.0f ms, two frames included", x.what, took)
 	}
 	require.Less(t, b.Number(nodes), float64(nodesMax))
@@ -356,10 +391,12 @@ func pageHundredThousand(t *testing.T, b tab) {
 	}
 	c := violated(r)
 	b.open(t, c, pagetest.Laptop)
-	require.Contains(t, b.Text(`[...document.querySelectorAll(".left-out")].map(n => n.textContent).join(" ")`), "This page holds 20,000 of")
+	require.Contains(t, b.Text(`[...document.querySelectorAll(".left-out")].map(n => n.textContent).join(" ")`),
+		"This page holds 20,000 of")
 	require.Equal(t, 1.0, b.Number(`document.querySelectorAll(".left-out").length`))
 	require.Contains(t, b.Text(status), " of 20,000 operations in view")
-	require.Contains(t, b.Text(`document.querySelector("#keys-status").textContent`), "keys with the least problems are in the JSON report only")
+	require.Contains(t, b.Text(`document.querySelector("#keys-status").textContent`),
+		"keys with the least problems are in the JSON report only")
 	took := b.Frame(`document.querySelector("#zoom-in").click()`)
 	t.Logf("zoom: handled and drawn within %.0f ms, two frames included", took)
 	b.Choose("#search", "v7")

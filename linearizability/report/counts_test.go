@@ -60,7 +60,8 @@ func requireCountsAddUpAlways(t *testing.T, name string, h *history.History) {
 	cancel()
 	for _, result := range []verdict.Result{
 		linearizability.Check(t.Context(), h, linearizability.Options{Steps: 10_000}),
-		linearizability.Check(t.Context(), h, linearizability.Options{Steps: 100, Tiers: []verdict.Tier{verdict.Search}}),
+		linearizability.Check(t.Context(), h,
+			linearizability.Options{Steps: 100, Tiers: []verdict.Tier{verdict.Search}}),
 		linearizability.Check(cancelled, h, linearizability.Options{}),
 	} {
 		requireCountsAddUp(t, name, Checked{History: h, Result: result})
@@ -69,7 +70,8 @@ func requireCountsAddUpAlways(t *testing.T, name string, h *history.History) {
 
 func TestCountsAddUpInAllTestdata(t *testing.T) {
 	for _, pattern := range []string{
-		"../testdata/*/*", "../versions/testdata/*.jsonl", "../readers/testdata/*/*.*", "../readers/testdata/etcd/*/*/*.json",
+		"../testdata/*/*", "../versions/testdata/*.jsonl", "../readers/testdata/*/*.*",
+		"../readers/testdata/etcd/*/*/*.json",
 	} {
 		files, err := filepath.Glob(pattern)
 		require.NoError(t, err)
@@ -86,13 +88,14 @@ func TestCountsAddUpInAllTestdata(t *testing.T) {
 
 func TestCountsAddUpInGeneratedHistories(t *testing.T) {
 	for seed := range uint64(60) {
-		h := generate.History(seed, generate.Shape{Operations: 60, Keys: 4, Clients: 3, Stale: .3, Unknown: .1, Refused: .1,
-			Distinct: true, Revisions: history.Revisions(seed % 3)})
+		h := generate.History(seed, generate.Shape{Operations: 60, Keys: 4, Clients: 3, Stale: .3,
+			Unknown: .1, Refused: .1, Distinct: true, Revisions: history.Revisions(seed % 3)})
 		if seed%2 == 0 { // a range of unknown outcome ties the keys together
 			h.Origin.Transactions = true
-			h.Operations = append(h.Operations, history.Operation{Client: 9, Kind: history.Transact, Key: history.SeveralKeys,
-				Return: history.Forever, Transaction: &history.Transaction{Kind: history.Steps,
-					Then: []history.Step{{Kind: history.Get, Key: "a", End: "z"}}}})
+			h.Operations = append(h.Operations,
+				history.Operation{Client: 9, Kind: history.Transact, Key: history.SeveralKeys,
+					Return: history.Forever, Transaction: &history.Transaction{Kind: history.Steps,
+						Then: []history.Step{{Kind: history.Get, Key: "a", End: "z"}}}})
 			h.Sort()
 		}
 		require.Equal(t, 4, h.KeyCount())

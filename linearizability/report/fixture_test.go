@@ -22,8 +22,9 @@ type run struct {
 func (r run) history() *history.History {
 	rnd := rand.New(rand.NewPCG(fixtureSeed, uint64(r.operations)))
 	h := &history.History{
-		Origin: history.Origin{Format: "lockstep", File: "runs/split-17.jsonl", Store: "lockstep", Seed: 17, HasSeed: true, Revisions: history.Contract,
-			Command: "lockstep chaos --seed 17 --nemesis partition", Started: "2026-11-03T09:14:07Z"},
+		Origin: history.Origin{Format: "lockstep", File: "runs/split-17.jsonl", Store: "lockstep", Seed: 17,
+			HasSeed: true, Revisions: history.Contract, Command: "lockstep chaos --seed 17 --nemesis partition",
+			Started: "2026-11-03T09:14:07Z"},
 		Clients: map[int32]string{},
 	}
 	const first = int64(1_000_000_000)
@@ -40,7 +41,10 @@ func (r run) history() *history.History {
 		at := free[client] + int64(rnd.IntN(400_000))
 		took := 300_000 + int64(rnd.IntN(2_000_000))
 		k := rnd.IntN(r.keys)
-		o := history.Operation{Client: int32(client), Line: int32(2*i + 2), Key: r.key(k), Invoke: first + at, Return: first + at + took, Outcome: history.Done, Kind: history.Get, Observed: held[k]}
+		o := history.Operation{
+			Client: int32(client), Line: int32(2*i + 2), Key: r.key(k), Invoke: first + at, Return: first + at + took,
+			Outcome: history.Done, Kind: history.Get, Observed: held[k],
+		}
 		switch rnd.IntN(10) {
 		case 0, 1, 2, 3:
 			revision++
@@ -57,7 +61,8 @@ func (r run) history() *history.History {
 			o.Outcome = history.Refused
 		case 2:
 			if o.Kind == history.Put {
-				o.Outcome, o.Condition, o.HasObserved, o.Observed = history.ConditionFailed, history.Condition{Kind: history.MustNotExist}, true, history.Of("v0")
+				o.Outcome, o.Condition, o.HasObserved, o.Observed =
+					history.ConditionFailed, history.Condition{Kind: history.MustNotExist}, true, history.Of("v0")
 			}
 		}
 		free[client] = at + took
@@ -68,7 +73,8 @@ func (r run) history() *history.History {
 	span := end - first
 	h.Marks = []history.Mark{
 		{Kind: history.Leader, Node: "node 1", From: first, To: first + span*4/10},
-		{Kind: history.Fault, Node: "node 1", Text: "partition: node 1 | nodes 2, 3", From: first + span*3/10, To: first + span*6/10},
+		{Kind: history.Fault, Node: "node 1", Text: "partition: node 1 | nodes 2, 3", From: first + span*3/10,
+			To: first + span*6/10},
 		{Kind: history.Leader, Node: "node 3", From: first + span*42/100, To: history.Forever},
 		{Kind: history.Fault, Node: "node 2", Text: "pause", From: first + span*5/10, To: first + span*7/10},
 	}
@@ -96,14 +102,18 @@ func stale(h *history.History, key string) []int32 {
 	span := h.Operations[len(h.Operations)-1].Invoke - start
 	at := start + span*46/100
 	ops := []history.Operation{
-		{Client: 1, Line: 9001, Kind: history.Put, Outcome: history.Done, Key: key, Value: history.Of("v7"), Revision: 90_001, Invoke: at, Return: at + 1_204_117},
-		{Client: 2, Line: 9002, Kind: history.Put, Outcome: history.Done, Key: key, Value: history.Of("v8"), Revision: 90_002, Invoke: at + 1_800_000, Return: at + 3_104_201},
-		{Client: 3, Line: 9003, Kind: history.Get, Outcome: history.Done, Key: key, Observed: history.Of("v7"), Revision: 90_002, KeyRevision: 90_001, Invoke: at + 3_950_020, Return: at + 5_020_999},
+		{Client: 1, Line: 9001, Kind: history.Put, Outcome: history.Done, Key: key, Value: history.Of("v7"),
+			Revision: 90_001, Invoke: at, Return: at + 1_204_117},
+		{Client: 2, Line: 9002, Kind: history.Put, Outcome: history.Done, Key: key, Value: history.Of("v8"),
+			Revision: 90_002, Invoke: at + 1_800_000, Return: at + 3_104_201},
+		{Client: 3, Line: 9003, Kind: history.Get, Outcome: history.Done, Key: key, Observed: history.Of("v7"),
+			Revision: 90_002, KeyRevision: 90_001, Invoke: at + 3_950_020, Return: at + 5_020_999},
 	}
 	// a client does one thing after the other
 	h.Operations = slices.DeleteFunc(h.Operations, func(o history.Operation) bool {
 		return slices.ContainsFunc(ops, func(x history.Operation) bool {
-			return x.Client == o.Client && o.Invoke <= x.Return && (o.Return >= x.Invoke && o.Return != history.Forever || o.Invoke >= x.Invoke)
+			return x.Client == o.Client && o.Invoke <= x.Return &&
+				(o.Return >= x.Invoke && o.Return != history.Forever || o.Invoke >= x.Invoke)
 		})
 	})
 	h.Operations = append(h.Operations, ops...)
@@ -125,7 +135,10 @@ func withVerdicts(h *history.History) Checked {
 	c := Checked{History: h, Command: "lockstep check --html report.html runs/split-17.jsonl", Nanoseconds: 12_345_678}
 	c.Result = verdict.Result{Verdict: verdict.Linearizable, Operations: len(h.Operations), Unchecked: map[string]int{}}
 	for n, p := range h.Partitions() {
-		k := verdict.KeyResult{Key: p.Key, Verdict: verdict.Linearizable, Tier: []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}[n%3]}
+		k := verdict.KeyResult{
+			Key: p.Key, Verdict: verdict.Linearizable,
+			Tier: []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search}[n%3],
+		}
 		for _, i := range p.Operations {
 			if h.Operations[i].Constrains() {
 				k.Operations++
@@ -160,7 +173,9 @@ func violated(r run) Checked {
 		switch k.Key {
 		case key:
 			k.Verdict, k.Tier = verdict.Violation, verdict.Search
-			k.Contradiction = &verdict.Contradiction{Kind: verdict.StaleRead, Operations: found, Sentence: staleSentence}
+			k.Contradiction = &verdict.Contradiction{
+				Kind: verdict.StaleRead, Operations: found, Sentence: staleSentence,
+			}
 			k.Partial = partials(h, key)
 		case r.key(2):
 			k.Verdict, k.Tier, k.Steps = verdict.Undecided, verdict.NoTier, 10_000_000
@@ -190,11 +205,15 @@ func partials(h *history.History, key string) [][]int32 {
 // second one overwrote. placed is the longest partial linearization, and next the operation that is
 // illegal after it.
 func stuck() (h *history.History, placed []int32, next int32) {
-	h = &history.History{Origin: history.Origin{Format: "lockstep", File: "stuck.jsonl"}, Operations: []history.Operation{
-		{Client: 1, Line: 2, Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of("v1"), Invoke: 1_000, Return: 500_000},
-		{Client: 2, Line: 4, Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of("v2"), Invoke: 600_000, Return: 1_100_000},
-		{Client: 3, Line: 6, Kind: history.Get, Outcome: history.Done, Key: "x", Observed: history.Of("v1"), Invoke: 1_200_000, Return: 1_700_000},
-	}}
+	h = &history.History{Origin: history.Origin{Format: "lockstep", File: "stuck.jsonl"},
+		Operations: []history.Operation{
+			{Client: 1, Line: 2, Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of("v1"),
+				Invoke: 1_000, Return: 500_000},
+			{Client: 2, Line: 4, Kind: history.Put, Outcome: history.Done, Key: "x", Value: history.Of("v2"),
+				Invoke: 600_000, Return: 1_100_000},
+			{Client: 3, Line: 6, Kind: history.Get, Outcome: history.Done, Key: "x", Observed: history.Of("v1"),
+				Invoke: 1_200_000, Return: 1_700_000},
+		}}
 	return h, []int32{0, 1}, 2
 }
 
@@ -203,7 +222,10 @@ func verdict1(h *history.History, placed []int32, next int32) Checked {
 	c.Result.Verdict = verdict.Violation
 	k := &c.Result.Keys[0]
 	k.Verdict, k.Tier, k.Partial = verdict.Violation, verdict.Search, [][]int32{placed}
-	k.Contradiction = &verdict.Contradiction{Kind: verdict.StaleRead, Operations: append(slices.Clone(placed), next), Sentence: "get by client 3 returned v1, which client 2 overwrote before client 3 asked"}
+	k.Contradiction = &verdict.Contradiction{
+		Kind: verdict.StaleRead, Operations: append(slices.Clone(placed), next),
+		Sentence: "get by client 3 returned v1, which client 2 overwrote before client 3 asked",
+	}
 	return c
 }
 
@@ -221,23 +243,34 @@ func verdicts() map[string]Checked {
 	torn.History.Origin.Torn = true
 	empty := Checked{History: &history.History{Origin: history.Origin{File: "-"}}}
 	empty.Result.Verdict = verdict.Linearizable
-	refused := Checked{History: &history.History{Operations: []history.Operation{{Kind: history.Put, Outcome: history.Refused, Key: "x", Value: history.Of("v")}}}}
-	refused.Result = verdict.Result{Verdict: verdict.Linearizable, Operations: 1, Unchecked: map[string]int{"refused": 1}, Keys: []verdict.KeyResult{{Key: "x", Verdict: verdict.Linearizable}}}
+	refused := Checked{
+		History: &history.History{
+			Operations: []history.Operation{
+				{Kind: history.Put, Outcome: history.Refused, Key: "x", Value: history.Of("v")},
+			},
+		},
+	}
+	refused.Result = verdict.Result{
+		Verdict: verdict.Linearizable, Operations: 1, Unchecked: map[string]int{"refused": 1},
+		Keys: []verdict.KeyResult{{Key: "x", Verdict: verdict.Linearizable}},
+	}
 	whole := withVerdicts(smallRun.history())
-	whole.Result.Contradictions = []verdict.Contradiction{{Kind: verdict.RevisionReused, Operations: []int32{3, 40}, Sentence: "two writes have revision 12"}}
+	whole.Result.Contradictions = []verdict.Contradiction{
+		{Kind: verdict.RevisionReused, Operations: []int32{3, 40}, Sentence: "two writes have revision 12"},
+	}
 	bare := withVerdicts(smallRun.history())
 	bare.Result.Keys[0].Verdict = verdict.Violation // and nothing else
 	reasoned := withVerdicts(smallRun.history())
 	reasoned.Result.Reason = "the file has transactions, which no tier checks"
 	return map[string]Checked{
 		"reasoned":  reasoned,
-		"violation": violated(smallRun), "undecided": undecided, "linearizable": withVerdicts(smallRun.history()), "torn": torn, "empty": empty, "refused": refused,
-		"whole": whole, "bare": bare,
+		"violation": violated(smallRun), "undecided": undecided, "linearizable": withVerdicts(smallRun.history()),
+		"torn": torn, "empty": empty, "refused": refused, "whole": whole, "bare": bare,
 	}
 }
 
 var headlines = map[string]string{
 	"reasoned":  "Undecided",
-	"violation": "Violation", "undecided": "Undecided", "linearizable": "Linearizable", "torn": "Linearizable", "empty": "Nothing checked",
-	"refused": "Nothing checked", "whole": "Violation", "bare": "Violation",
+	"violation": "Violation", "undecided": "Undecided", "linearizable": "Linearizable", "torn": "Linearizable",
+	"empty": "Nothing checked", "refused": "Nothing checked", "whole": "Violation", "bare": "Violation",
 }

@@ -18,7 +18,10 @@ var (
 	scripts embed.FS
 
 	pageTemplate = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS, Scripts: scripts,
-		Parts: []string{"operations", "time", "details", "violation", "order", "filters", "timeline", "painter", "gestures", "keys", "start"}})
+		Parts: []string{
+			"operations", "time", "details", "violation", "order", "filters", "timeline", "painter", "gestures",
+			"keys", "start",
+		}})
 )
 
 // HTML writes one self-contained page for one history.

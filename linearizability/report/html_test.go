@@ -45,8 +45,9 @@ func embedded(t require.TestingT, page string) (r pageData) {
 func TestPageSaysWhy(t *testing.T) {
 	page := htmlOf(t, example())
 	for _, want := range []string{
-		">Violation</h1>", "Get by reader returned v1, which client 2 overwrote before reader asked.", "stale read", "found by search", "lockstep check --json run.jsonl",
-		"lockstep chaos --seed 7", "not checked: 1 refused", "1 key undecided:", "The search ended after 1,000 steps; give it more with --budget. (b)", "1.25 ms",
+		">Violation</h1>", "Get by reader returned v1, which client 2 overwrote before reader asked.", "stale read",
+		"found by search", "lockstep check --json run.jsonl", "lockstep chaos --seed 7", "not checked: 1 refused",
+		"1 key undecided:", "The search ended after 1,000 steps; give it more with --budget. (b)", "1.25 ms",
 		"<code>put v2 if it equals v1</code>", ">2,000 ns<", ">2, key 1<",
 	} {
 		has(t, page, want)
@@ -105,7 +106,10 @@ func TestPageHoldsAnyBytes(t *testing.T) {
 	want := shape(htmlOf(t, example()))
 	rapid.Check(t, func(t *rapid.T) {
 		c := withBytes(t)
-		for _, text := range []*string{&c.History.Origin.Store, &c.History.Origin.Command, &c.History.Origin.Format, &c.History.Origin.Started, &c.Command} {
+		for _, text := range []*string{
+			&c.History.Origin.Store, &c.History.Origin.Command, &c.History.Origin.Format,
+			&c.History.Origin.Started, &c.Command,
+		} {
 			*text += "x" // an empty one has no place in the page
 		}
 		page := htmlOf(t, c)
@@ -169,8 +173,10 @@ func TestPageSaysWhatItLeavesOut(t *testing.T) {
 	require.Equal(t, operationsMax, held)
 	p := pageDataOf(c, violationsOf(c))
 	require.Len(t, p.notes, 1, "said once")
-	m := regexp.MustCompile(`^This page holds 20,000 of ([\d,]+) operations, by all 8 clients: all ([\d,]+) on keys with a violation, all ([\d,]+) on undecided keys, ` +
-		`([\d,]+) of ([\d,]+) on the other keys\. The others are in the file only\.$`).FindStringSubmatch(p.notes[0])
+	m := regexp.MustCompile(
+		`^This page holds 20,000 of ([\d,]+) operations, by all 8 clients: all ([\d,]+) on keys with a violation, all ([\d,]+) on undecided keys, ` +
+			`([\d,]+) of ([\d,]+) on the other keys\. The others are in the file only\.$`).
+		FindStringSubmatch(p.notes[0])
 	require.NotNil(t, m, p.notes[0])
 	var n [6]int
 	for i := 1; i < len(m); i++ {
@@ -187,7 +193,9 @@ func TestPageSaysWhatItLeavesOut(t *testing.T) {
 			last = max(last, r.Ops.Invoke[i])
 		}
 	}
-	require.Greater(t, last, r.Ops.Invoke[0]+(c.History.Operations[len(c.History.Operations)-1].Invoke-c.History.Operations[0].Invoke)*9/10, "the sample spans the history")
+	require.Greater(t, last, r.Ops.Invoke[0]+
+		(c.History.Operations[len(c.History.Operations)-1].Invoke-c.History.Operations[0].Invoke)*9/10,
+		"the sample spans the history")
 }
 
 // Clients that take turns are sampled about equally, and a client with few operations is not lost.
@@ -195,13 +203,17 @@ func TestSampleIsNotPeriodic(t *testing.T) {
 	const clients = 20
 	h := &history.History{}
 	for i := range 100_000 {
-		h.Operations = append(h.Operations, history.Operation{Client: int32(i % clients), Kind: history.Kind(1 + i/clients%2), Outcome: history.Done, Key: "k",
-			Value: history.Value{Present: i/clients%2 == 1}, Invoke: int64(i), Return: int64(i)})
+		h.Operations = append(h.Operations,
+			history.Operation{Client: int32(i % clients), Kind: history.Kind(1 + i/clients%2),
+				Outcome: history.Done, Key: "k", Value: history.Value{Present: i/clients%2 == 1}, Invoke: int64(i),
+				Return: int64(i)})
 	}
 	h.Operations[77_777].Client = 400
 	c := withVerdicts(h)
 	r := pageDataOf(c, nil)
-	require.Equal(t, []string{"This page holds 20,000 of 100,000 operations, by all 21 clients. The others are in the file only."}, r.notes)
+	require.Equal(t, []string{
+		"This page holds 20,000 of 100,000 operations, by all 21 clients. The others are in the file only.",
+	}, r.notes)
 	require.Len(t, r.Ops.Index, operationsMax)
 	held, kinds := map[int32]int{}, map[int32]int{}
 	for n := range r.Ops.Index {
@@ -228,11 +240,17 @@ func TestSampleIsNotPeriodic(t *testing.T) {
 // transactional is a run of etcd's transactions: a range that misses a put, and what only reads.
 func transactional() Checked {
 	step := func(client int32, s history.Step, revision uint64, at int64, pairs ...history.Pair) history.Operation {
-		return history.Operation{Client: client, Kind: history.Transact, Outcome: history.Done, Key: "all keys", Revision: revision, Invoke: at, Return: at + 10_000,
-			Transaction: &history.Transaction{Kind: history.Steps, Then: []history.Step{s}, Answered: true, Succeeded: true, Results: []history.StepResult{{Pairs: pairs, Count: int64(len(pairs))}}}}
+		return history.Operation{Client: client, Kind: history.Transact, Outcome: history.Done, Key: "all keys",
+			Revision: revision, Invoke: at, Return: at + 10_000,
+			Transaction: &history.Transaction{
+				Kind: history.Steps, Then: []history.Step{s}, Answered: true, Succeeded: true,
+				Results: []history.StepResult{{Pairs: pairs, Count: int64(len(pairs))}},
+			}}
 	}
 	all := history.Step{Kind: history.Get, Key: "a", End: "b"}
-	return checked(&history.History{Origin: history.Origin{Format: "etcd-robustness", File: "operations.json", Revisions: history.Contract}, Operations: []history.Operation{
+	return checked(&history.History{Origin: history.Origin{
+		Format: "etcd-robustness", File: "operations.json", Revisions: history.Contract,
+	}, Operations: []history.Operation{
 		step(1, history.Step{Kind: history.Put, Key: "ab", Value: "p"}, 2, 0),
 		step(2, history.Step{Kind: history.Put, Key: "ab", Value: "q"}, 3, 20_000),
 		step(1, all, 2, 40_000, history.Pair{Key: "ab", Value: "p", Revision: 2}),
@@ -388,7 +406,8 @@ func TestTimesKeepTheirOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		start := rapid.Int64().Draw(t, "start")
 		var ops []*history.Operation
-		for _, d := range rapid.SliceOfN(rapid.Int64Range(0, 1<<rapid.IntRange(1, 50).Draw(t, "bits")), 2, 12).Draw(t, "times") {
+		for _, d := range rapid.SliceOfN(rapid.Int64Range(0, 1<<rapid.IntRange(1, 50).Draw(t, "bits")), 2,
+			12).Draw(t, "times") {
 			if start > math.MaxInt64-d-1 {
 				continue
 			}
@@ -412,7 +431,10 @@ func value(t require.TestingT, text string) float64 {
 }
 
 func TestTexts(t *testing.T) {
-	for nanoseconds, want := range map[int64]string{0: "not measured", 812: "812 ns", 12_345: "12.3 µs", 999_600: "1 ms", 2_000_000_000: "2 s", 59_990_000_000: "60 s", 250_000_000_000: "4 min 10 s"} {
+	for nanoseconds, want := range map[int64]string{
+		0: "not measured", 812: "812 ns", 12_345: "12.3 µs", 999_600: "1 ms", 2_000_000_000: "2 s",
+		59_990_000_000: "60 s", 250_000_000_000: "4 min 10 s",
+	} {
 		require.Equal(t, want, formatDuration(nanoseconds))
 	}
 	require.Equal(t, "plain", displayName("plain", 0))

@@ -135,11 +135,16 @@ func reportOf(c Checked) historyReport {
 	o, n := c.History.Origin, c.counts()
 	r := historyReport{
 		File: c.History.Origin.File, Format: o.Format, Store: o.Store, Run: o.Command, Started: o.Started,
-		Revisions: revisionsName(o.Revisions), Torn: o.Torn, Untimed: o.Untimed, Command: c.Command, DurationNS: c.Nanoseconds,
-		Verdict: c.verdict(), Reason: c.reason(), Operations: c.Result.Operations, Checked: c.Result.Checked,
-		Unchecked: uncheckedOf(c), KeyCount: n.keys, Contradictions: []contradictionReport{}, Keys: []keyReport{},
-		KeysByVerdict: keysByVerdict{n.verdicts[verdict.Linearizable], n.verdicts[verdict.Violation], n.verdicts[verdict.Undecided]},
-		KeysByTier:    keysByTier{n.tiers[verdict.Witness], n.tiers[verdict.Zones], n.tiers[verdict.Search], n.tiers[verdict.NoTier]},
+		Revisions: revisionsName(o.Revisions), Torn: o.Torn, Untimed: o.Untimed, Command: c.Command,
+		DurationNS: c.Nanoseconds, Verdict: c.verdict(), Reason: c.reason(), Operations: c.Result.Operations,
+		Checked: c.Result.Checked, Unchecked: uncheckedOf(c), KeyCount: n.keys, Contradictions: []contradictionReport{},
+		Keys: []keyReport{},
+		KeysByVerdict: keysByVerdict{
+			n.verdicts[verdict.Linearizable], n.verdicts[verdict.Violation], n.verdicts[verdict.Undecided],
+		},
+		KeysByTier: keysByTier{
+			n.tiers[verdict.Witness], n.tiers[verdict.Zones], n.tiers[verdict.Search], n.tiers[verdict.NoTier],
+		},
 	}
 	if o.HasSeed {
 		r.Seed = strconv.FormatUint(o.Seed, 10)
@@ -154,8 +159,8 @@ func reportOf(c Checked) historyReport {
 }
 
 func keyOf(h *history.History, k *verdict.KeyResult) keyReport {
-	r := keyReport{Verdict: k.Verdict, Tier: k.Tier.String(), Operations: k.Operations, Steps: k.Steps, Reason: k.Reason,
-		Order: k.Order, PartialOrders: k.Partial}
+	r := keyReport{Verdict: k.Verdict, Tier: k.Tier.String(), Operations: k.Operations, Steps: k.Steps,
+		Reason: k.Reason, Order: k.Order, PartialOrders: k.Partial}
 	r.Key, r.Key64 = textOf(k.Key)
 	if k.Contradiction != nil {
 		x := contradictionOf(h, k.Contradiction)
@@ -175,8 +180,9 @@ func contradictionOf(h *history.History, x *verdict.Contradiction) contradiction
 func operationOf(h *history.History, i int32) operationReport {
 	o := &h.Operations[i]
 	r := operationReport{
-		Index: i, Line: o.Line, Client: o.Client, ClientName: h.ClientName(o.Client), Call: h.Call(o), Result: o.Result(), InvokeNS: o.Invoke,
-		Kind: kindName(o.Kind), Outcome: outcomeName(o.Outcome), Stale: o.Stale, Revision: o.Revision, KeyRevision: o.KeyRevision,
+		Index: i, Line: o.Line, Client: o.Client, ClientName: h.ClientName(o.Client), Call: h.Call(o),
+		Result: o.Result(), InvokeNS: o.Invoke, Kind: kindName(o.Kind), Outcome: outcomeName(o.Outcome), Stale: o.Stale,
+		Revision: o.Revision, KeyRevision: o.KeyRevision,
 	}
 	if o.Return != history.Forever {
 		r.ReturnNS = &o.Return
@@ -234,8 +240,8 @@ func textOf(s string) (*string, []byte) {
 }
 
 func kindName(k history.Kind) string {
-	names := [...]string{history.Get: "get", history.Put: "put", history.Delete: "delete", history.Append: "append", history.Transact: "transaction",
-		history.Acquire: "acquire", history.Release: "release"}
+	names := [...]string{history.Get: "get", history.Put: "put", history.Delete: "delete", history.Append: "append",
+		history.Transact: "transaction", history.Acquire: "acquire", history.Release: "release"}
 	if k == 0 || int(k) >= len(names) {
 		return "unknown"
 	}
@@ -243,7 +249,10 @@ func kindName(k history.Kind) string {
 }
 
 func outcomeName(o history.Outcome) string {
-	names := [...]string{history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition-failed", history.Refused: "refused"}
+	names := [...]string{
+		history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition-failed",
+		history.Refused: "refused",
+	}
 	if int(o) >= len(names) {
 		return "unknown"
 	}

@@ -21,16 +21,25 @@ const jsonDoc = "../../docs/format/check-report.md"
 // example is the history whose report the document shows.
 func example() Checked {
 	h := &history.History{
-		Origin: history.Origin{Format: "lockstep", File: "run.jsonl", Store: "lockstep", Command: "lockstep chaos --seed 7", Seed: 7, HasSeed: true,
-			Started: "2026-03-01T12:00:00Z", Revisions: history.Contract},
+		Origin: history.Origin{Format: "lockstep", File: "run.jsonl", Store: "lockstep",
+			Command: "lockstep chaos --seed 7", Seed: 7, HasSeed: true, Started: "2026-03-01T12:00:00Z",
+			Revisions: history.Contract},
 		Clients: map[int32]string{3: "reader"},
 		Operations: []history.Operation{
-			{Client: 1, Line: 2, Kind: history.Put, Outcome: history.Done, Existed: history.No, Key: "a", Value: history.Of("v1"), Condition: history.Condition{Kind: history.MustNotExist}, Revision: 1, Invoke: 1000, Return: 2000},
-			{Client: 2, Line: 4, Kind: history.Put, Outcome: history.Done, Key: "a", Value: history.Of("v2"), Condition: history.Condition{Kind: history.ValueEquals, Value: history.Of("v1")}, Revision: 2, Invoke: 3000, Return: 4000},
-			{Client: 3, Line: 6, Kind: history.Get, Outcome: history.Done, Key: "a", Observed: history.Of("v1"), Revision: 2, KeyRevision: 1, Invoke: 5000, Return: 6000},
-			{Client: 1, Line: 8, Kind: history.Put, Outcome: history.Unknown, Key: "b", Value: history.Of("v3"), Invoke: 7000, Return: history.Forever},
-			{Client: 2, Line: 10, Kind: history.Delete, Outcome: history.Done, Key: "b", Revision: 4, Invoke: 8000, Return: 9000},
-			{Client: 3, Line: 12, Kind: history.Put, Outcome: history.Refused, Key: "\x00\xff", Value: history.Of("v4"), Invoke: 10000, Return: 11000},
+			{Client: 1, Line: 2, Kind: history.Put, Outcome: history.Done, Existed: history.No, Key: "a",
+				Value: history.Of("v1"), Condition: history.Condition{Kind: history.MustNotExist}, Revision: 1,
+				Invoke: 1000, Return: 2000},
+			{Client: 2, Line: 4, Kind: history.Put, Outcome: history.Done, Key: "a", Value: history.Of("v2"),
+				Condition: history.Condition{Kind: history.ValueEquals, Value: history.Of("v1")}, Revision: 2,
+				Invoke: 3000, Return: 4000},
+			{Client: 3, Line: 6, Kind: history.Get, Outcome: history.Done, Key: "a", Observed: history.Of("v1"),
+				Revision: 2, KeyRevision: 1, Invoke: 5000, Return: 6000},
+			{Client: 1, Line: 8, Kind: history.Put, Outcome: history.Unknown, Key: "b", Value: history.Of("v3"),
+				Invoke: 7000, Return: history.Forever},
+			{Client: 2, Line: 10, Kind: history.Delete, Outcome: history.Done, Key: "b", Revision: 4, Invoke: 8000,
+				Return: 9000},
+			{Client: 3, Line: 12, Kind: history.Put, Outcome: history.Refused, Key: "\x00\xff", Value: history.Of("v4"),
+				Invoke: 10000, Return: 11000},
 		},
 	}
 	return Checked{
@@ -38,9 +47,12 @@ func example() Checked {
 		Result: verdict.Result{
 			Verdict: verdict.Violation, Operations: 6, Checked: 5, Unchecked: map[string]int{"refused": 1},
 			Keys: []verdict.KeyResult{
-				{Key: "a", Operations: 3, Verdict: verdict.Violation, Tier: verdict.Search, Steps: 12, Partial: [][]int32{{0, 1}}, Contradiction: &verdict.Contradiction{
-					Kind: verdict.StaleRead, Operations: []int32{0, 1, 2}, Sentence: "get by reader returned v1, which client 2 overwrote before reader asked"}},
-				{Key: "b", Operations: 2, Verdict: verdict.Undecided, Steps: 1000, Reason: "the search ended after 1,000 steps; give it more with --budget"},
+				{Key: "a", Operations: 3, Verdict: verdict.Violation, Tier: verdict.Search, Steps: 12,
+					Partial: [][]int32{{0, 1}}, Contradiction: &verdict.Contradiction{
+						Kind: verdict.StaleRead, Operations: []int32{0, 1, 2},
+						Sentence: "get by reader returned v1, which client 2 overwrote before reader asked"}},
+				{Key: "b", Operations: 2, Verdict: verdict.Undecided, Steps: 1000,
+					Reason: "the search ended after 1,000 steps; give it more with --budget"},
 				{Key: "\x00\xff", Verdict: verdict.Linearizable},
 			},
 		},
@@ -74,14 +86,19 @@ func TestEveryFieldIsDocumented(t *testing.T) {
 	doc, err := os.ReadFile(jsonDoc)
 	require.NoError(t, err)
 	rows := strings.Join(regexp.MustCompile(`(?m)^\| .*$`).FindAllString(string(doc), -1), "\n")
-	for _, v := range []any{document{}, historyReport{}, uncheckedCount{}, keysByVerdict{}, keysByTier{}, keyReport{}, contradictionReport{}, operationReport{}} {
+	for _, v := range []any{
+		document{}, historyReport{}, uncheckedCount{}, keysByVerdict{}, keysByTier{}, keyReport{},
+		contradictionReport{}, operationReport{},
+	} {
 		for i := range reflect.TypeOf(v).NumField() {
 			field, _, _ := strings.Cut(reflect.TypeOf(v).Field(i).Tag.Get("json"), ",")
 			require.Contains(t, rows, "`"+field+"`", "%T", v)
 		}
 	}
-	for _, kind := range []verdict.Kind{verdict.StaleRead, verdict.FutureRead, verdict.Phantom, verdict.RefusedRead, verdict.LostUpdate, verdict.DoubleCompareAndSet, verdict.ResurrectedDelete,
-		verdict.SplitBrain, verdict.RevisionReused, verdict.RevisionBackwards, verdict.RevisionMismatch, verdict.StaleReadImpossible, verdict.Unorderable} {
+	for _, kind := range []verdict.Kind{verdict.StaleRead, verdict.FutureRead, verdict.Phantom, verdict.RefusedRead,
+		verdict.LostUpdate, verdict.DoubleCompareAndSet, verdict.ResurrectedDelete, verdict.SplitBrain,
+		verdict.RevisionReused, verdict.RevisionBackwards, verdict.RevisionMismatch, verdict.StaleReadImpossible,
+		verdict.Unorderable} {
 		require.Contains(t, string(doc), "`"+string(kind)+"`")
 	}
 }
@@ -103,7 +120,10 @@ func TestJSONSpellsOperationsOut(t *testing.T) {
 	require.Contains(t, field(get), `"return_ns":null`)
 	require.NotContains(t, field(get), "observed")
 
-	put := history.Operation{Kind: history.Put, Outcome: history.ConditionFailed, Value: history.Of("v"), Condition: history.Condition{Kind: history.ValueEquals}}
+	put := history.Operation{
+		Kind: history.Put, Outcome: history.ConditionFailed, Value: history.Of("v"),
+		Condition: history.Condition{Kind: history.ValueEquals},
+	}
 	require.Contains(t, field(put), `"if_value":null`)
 	require.NotContains(t, field(put), "observed")
 	put.HasObserved = true
@@ -117,14 +137,17 @@ func TestJSONSpellsOperationsOut(t *testing.T) {
 // No verdict is better than the most severe one in the result.
 func TestVerdictIsTheGravest(t *testing.T) {
 	require.Contains(t, jsonOf(t), `"verdict": "undecided"`)
-	for name, want := range map[string]verdict.Verdict{"violation": verdict.Violation, "undecided": verdict.Undecided, "linearizable": verdict.Linearizable, "torn": verdict.Linearizable,
-		"empty": verdict.Undecided, "reasoned": verdict.Undecided, "refused": verdict.Undecided, "whole": verdict.Violation, "bare": verdict.Violation} {
+	for name, want := range map[string]verdict.Verdict{"violation": verdict.Violation, "undecided": verdict.Undecided,
+		"linearizable": verdict.Linearizable, "torn": verdict.Linearizable, "empty": verdict.Undecided,
+		"reasoned": verdict.Undecided, "refused": verdict.Undecided, "whole": verdict.Violation,
+		"bare": verdict.Violation} {
 		c := verdicts()[name]
 		require.Equal(t, want, c.verdict(), name)
 		require.Contains(t, jsonOf(t, c), `"verdict": "`+want.String()+`"`)
 	}
 	ok := verdicts()["linearizable"]
-	require.Contains(t, jsonOf(t, ok, verdicts()["undecided"]), "{\n  \"schema\": \"lockstep-check/1\",\n  \"verdict\": \"undecided\"")
+	require.Contains(t, jsonOf(t, ok, verdicts()["undecided"]),
+		"{\n  \"schema\": \"lockstep-check/1\",\n  \"verdict\": \"undecided\"")
 }
 
 // Keys and values of arbitrary bytes survive a round trip.
@@ -151,13 +174,17 @@ func decodeText(text *string, bytes []byte) string {
 
 // withBytes is a violation whose every name, key, value and text is arbitrary bytes.
 func withBytes(t *rapid.T) Checked {
-	awkward := rapid.OneOf(rapid.SampledFrom([]string{"", "</script><script>boom()</script>", "]]>", "<!--", "\x00", "\xff\xfe", "\u202e", "\u2028", "absent", `"`, "a\nb", "&amp;", "{{.}}"}),
+	awkward := rapid.OneOf(rapid.SampledFrom([]string{
+		"", "</script><script>boom()</script>", "]]>", "<!--", "\x00", "\xff\xfe", "\u202e", "\u2028", "absent", `"`,
+		"a\nb", "&amp;", "{{.}}",
+	}),
 		rapid.Map(rapid.SliceOf(rapid.Byte()), func(b []byte) string { return string(b) }))
 	draw := func(what string) string { return awkward.Draw(t, what) }
 	c := example()
 	c.Command = draw("command")
 	h := c.History
-	h.Origin.File, h.Origin.Store, h.Origin.Command, h.Origin.Format, h.Origin.Started = draw("file"), draw("store"), draw("run"), draw("format"), draw("started")
+	h.Origin.File, h.Origin.Store, h.Origin.Command, h.Origin.Format, h.Origin.Started =
+		draw("file"), draw("store"), draw("run"), draw("format"), draw("started")
 	h.Clients[1] = draw("client")
 	key := draw("key")
 	for i := range 3 {

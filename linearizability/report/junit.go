@@ -158,8 +158,9 @@ func junitFailure(c Checked, x *verdict.Contradiction) *junitDetail {
 		if groups[o.Key] {
 			key = groups.displayName(o.Key, 0)
 		}
-		fmt.Fprintf(&text, "%d. %s: %s: %s, invoked at %s, %s%s\n", n+1, human.Clean(c.History.ClientName(o.Client)), key,
-			human.Clean(c.History.Call(o)+" → "+o.Result()), c.formatTime(o.Invoke), c.describeReturn(o), describeLine(o))
+		fmt.Fprintf(&text, "%d. %s: %s: %s, invoked at %s, %s%s\n", n+1,
+			human.Clean(c.History.ClientName(o.Client)), key, human.Clean(c.History.Call(o)+" → "+o.Result()),
+			c.formatTime(o.Invoke), c.describeReturn(o), describeLine(o))
 	}
 	if c.Command != "" {
 		fmt.Fprintf(&text, "again: %s\n", human.Clean(c.Command))
@@ -206,7 +207,9 @@ func junitProperties(c Checked) []junitProperty {
 	if o.Torn {
 		ps = append(ps, junitProperty{"torn", "true"})
 	}
-	for _, p := range []junitProperty{{"format", o.Format}, {"store", o.Store}, {"run", o.Command}, {"again", c.Command}} {
+	for _, p := range []junitProperty{
+		{"format", o.Format}, {"store", o.Store}, {"run", o.Command}, {"again", c.Command},
+	} {
 		if p.Value != "" {
 			ps = append(ps, junitProperty{p.Name, human.Clean(p.Value)})
 		}

@@ -38,7 +38,8 @@ func TestJUnit(t *testing.T) {
 	require.Equal(t, "run.jsonl", a.Class)
 	require.Equal(t, "get by reader returned v1, which client 2 overwrote before reader asked", a.Failure.Message)
 	require.Equal(t, "stale-read", a.Failure.Type)
-	require.Contains(t, a.Failure.Text, "2. client 2: key a: put v2 if it equals v1 → done, invoked at 3000 ns, returned at 4000 ns, line 4\n")
+	require.Contains(t, a.Failure.Text,
+		"2. client 2: key a: put v2 if it equals v1 → done, invoked at 3000 ns, returned at 4000 ns, line 4\n")
 	require.Contains(t, a.Failure.Text, "again: lockstep check --json run.jsonl")
 	require.Contains(t, b.Error.Message, "--budget")
 	require.Equal(t, `"\x00\xff"`, c.Name)
@@ -102,7 +103,10 @@ func TestJUnitHoldsAnyBytes(t *testing.T) {
 // A file without a history appears in both documents, and keeps them from passing.
 func TestUnreadFiles(t *testing.T) {
 	const why = "broken.edn:3: :process is x, which is neither a number from 0 nor :nemesis"
-	c := Checked{History: &history.History{Origin: history.Origin{File: "broken.edn"}}, Unread: why, Result: verdict.Result{Reason: why}}
+	c := Checked{
+		History: &history.History{Origin: history.Origin{File: "broken.edn"}}, Unread: why,
+		Result: verdict.Result{Reason: why},
+	}
 	for _, result := range []verdict.Result{c.Result, {}, {Verdict: verdict.Linearizable, Checked: 1}} {
 		c.Result = result
 		s, text := junitOf(t, verdicts()["linearizable"], c)

@@ -107,8 +107,9 @@ func viewOf(c Checked) (view, pageData) {
 	drawn := violations[:min(len(violations), cardsMax)]
 	r := pageDataOf(c, drawn)
 	p := view{
-		File: human.Clean(c.file()), Format: human.Clean(c.History.Origin.Format), Facts: facts(c), Notes: r.notes, Warnings: warnings(c), Undecided: undecidedOf(c),
-		Drawable: len(c.History.Operations) > 0, HasKeys: len(c.Result.Keys) > 0,
+		File: human.Clean(c.file()), Format: human.Clean(c.History.Origin.Format), Facts: facts(c), Notes: r.notes,
+		Warnings: warnings(c), Undecided: undecidedOf(c), Drawable: len(c.History.Operations) > 0,
+		HasKeys: len(c.Result.Keys) > 0,
 	}
 	p.Standing, p.Word, p.Lead = headline(c)
 	p.Commands = commands(c)
@@ -118,7 +119,8 @@ func viewOf(c Checked) (view, pageData) {
 		p.Cards = append(p.Cards, cardOf(c, i+1, v, start, r.Cards[i].Left))
 	}
 	if left := len(violations) - len(drawn); left > 0 {
-		p.CardsLeft = fmt.Sprintf("%s more %s not drawn here. The table of keys has the sentence of each, and the JSON report has their operations.",
+		p.CardsLeft = fmt.Sprintf("%s more %s not drawn here. The table of keys has the sentence of each, "+
+			"and the JSON report has their operations.",
 			human.Thousands(left), map[bool]string{true: "violation is", false: "violations are"}[left == 1])
 	}
 	return p, r
@@ -152,7 +154,10 @@ func undecidedOf(c Checked) []undecidedKeys {
 		if i == reasonsMax {
 			return append(list, undecidedKeys{plural(len(reasons)-i, "more reason"), "see the table of keys.", ""})
 		}
-		u := undecidedKeys{plural(len(names[reason])*c.keysPerResult(), "key"), reason, "(" + strings.Join(names[reason][:min(len(names[reason]), namesMax)], ", ")}
+		u := undecidedKeys{
+			plural(len(names[reason])*c.keysPerResult(), "key"), reason,
+			"(" + strings.Join(names[reason][:min(len(names[reason]), namesMax)], ", "),
+		}
 		if len(names[reason]) > namesMax {
 			u.Keys += ", …"
 		}
@@ -185,7 +190,8 @@ func violationLead(c Checked, n keyCounts) string {
 	if bad := n.verdicts[verdict.Violation]; len(c.Result.Keys) == 1 && c.Result.Keys[0].Verdict == verdict.Violation {
 		parts = append(parts, "No order of the operations explains what clients saw.")
 	} else if bad > 0 {
-		parts = append(parts, fmt.Sprintf("No order of the operations explains what clients saw of %s of %s.", human.Thousands(bad), plural(n.keys, "key")))
+		parts = append(parts, fmt.Sprintf("No order of the operations explains what clients saw of %s of %s.",
+			human.Thousands(bad), plural(n.keys, "key")))
 	}
 	if whole := len(c.Result.Contradictions); whole > 0 {
 		parts = append(parts, fmt.Sprintf("The results break a promise over all keys in %s.", plural(whole, "place")))
@@ -202,8 +208,8 @@ func violationLead(c Checked, n keyCounts) string {
 func undecidedLead(c Checked, n keyCounts) string {
 	var parts []string
 	if open := n.verdicts[verdict.Undecided]; open > 0 {
-		parts = append(parts, fmt.Sprintf("%s of %s %s not decided. This is not a pass.", human.Thousands(open), plural(n.keys, "key"),
-			map[bool]string{true: "was", false: "were"}[open == 1]))
+		parts = append(parts, fmt.Sprintf("%s of %s %s not decided. This is not a pass.", human.Thousands(open),
+			plural(n.keys, "key"), map[bool]string{true: "was", false: "were"}[open == 1]))
 	}
 	if c.reason() != "" {
 		parts = append(parts, asSentence(c.reason()))
@@ -327,10 +333,12 @@ func commands(c Checked) []command {
 func warnings(c Checked) []string {
 	var list []string
 	if c.History.Origin.Untimed {
-		list = append(list, "The record has no clock: the times on this page are places in the record, such as #4, and show only the order.")
+		list = append(list, "The record has no clock: the times on this page are places in the record, such as #4, "+
+			"and show only the order.")
 	}
 	if c.History.Origin.Torn {
-		list = append(list, "The file ends in the middle of a record, as it does when its recorder was killed. The verdict is on what precedes; what came after is not known.")
+		list = append(list, "The file ends in the middle of a record, as it does when its recorder was killed. "+
+			"The verdict is on what precedes; what came after is not known.")
 	}
 	if c.verdict() != verdict.Undecided && c.Result.Reason != "" {
 		list = append(list, asSentence(c.Result.Reason))
@@ -342,7 +350,10 @@ func warnings(c Checked) []string {
 // counts the nearby operations that the drawing omits.
 func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	groups := groupLabelsOf(c.History)
-	x := card{Number: number, Kind: strings.ReplaceAll(string(v.x.Kind), "-", " "), Sentence: asSentence(v.x.Sentence), Whole: v.key == nil}
+	x := card{
+		Number: number, Kind: strings.ReplaceAll(string(v.x.Kind), "-", " "), Sentence: asSentence(v.x.Sentence),
+		Whole: v.key == nil,
+	}
 	if v.key != nil {
 		x.Key, x.Tier = groups.displayName(v.key.Key, textBytesMax), v.key.Tier.String()
 		x.Group = groups[v.key.Key]
@@ -354,8 +365,9 @@ func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	times := timeFormatFor(start, c.History.Origin.Untimed, ops)
 	for n, o := range ops {
 		r := row{
-			Badge: n + 1, Index: v.x.Operations[n], Client: human.Clean(c.History.ClientName(o.Client)), Key: groups.displayName(o.Key, 40), Call: human.Clean(c.History.Call(o)),
-			Result: human.Clean(o.Result()), Invoke: times.text(o.Invoke), Return: times.text(o.Return), Revision: revisionText(o),
+			Badge: n + 1, Index: v.x.Operations[n], Client: human.Clean(c.History.ClientName(o.Client)),
+			Key: groups.displayName(o.Key, 40), Call: human.Clean(c.History.Call(o)), Result: human.Clean(o.Result()),
+			Invoke: times.text(o.Invoke), Return: times.text(o.Return), Revision: revisionText(o),
 		}
 		if o.Line > 0 {
 			r.Line, x.Lines = strconv.Itoa(int(o.Line)), true
@@ -364,7 +376,8 @@ func cardOf(c Checked, number int, v violation, start int64, left int) card {
 		x.Rows = append(x.Rows, r)
 	}
 	if left > 0 {
-		x.Left = fmt.Sprintf("%s on the same keys in this span %s not drawn here.", plural(left, "more operation"), map[bool]string{true: "is", false: "are"}[left == 1])
+		x.Left = fmt.Sprintf("%s on the same keys in this span %s not drawn here.",
+			plural(left, "more operation"), map[bool]string{true: "is", false: "are"}[left == 1])
 	}
 	return x
 }

@@ -109,7 +109,10 @@ type pageDataBuilder struct {
 }
 
 func pageDataOf(c Checked, drawn []violation) pageData {
-	r := &pageDataBuilder{h: c.History, byKey: partitions(c.History), groups: groupLabelsOf(c.History), start: startOf(c.History), strings: map[string]int32{}, keys: map[string]int32{}}
+	r := &pageDataBuilder{
+		h: c.History, byKey: partitions(c.History), groups: groupLabelsOf(c.History), start: startOf(c.History),
+		strings: map[string]int32{}, keys: map[string]int32{},
+	}
 	r.Total, r.Untimed = len(c.History.Operations), c.History.Origin.Untimed
 	r.Strings, r.Keys, r.Marks, r.Cards = []string{}, []keyRecord{}, []markRecord{}, []cardRecord{}
 	r.addKeys(c, drawn)
@@ -139,8 +142,9 @@ func (r *pageDataBuilder) addKeys(c Checked, drawn []violation) {
 	sorted := sortBySeverity(c.Result.Keys)
 	for _, k := range sorted[:min(len(sorted), keysMax)] {
 		row := keyRecord{
-			Name: r.groups.displayName(k.Key, textBytesMax), Group: r.groups[k.Key], Row: true, Verdict: k.Verdict.String(), Tier: k.Tier.String(), Operations: k.Operations,
-			All: len(r.byKey[k.Key]), Steps: k.Steps, Why: explainKeyVerdict(k), Card: cards[k.Key],
+			Name: r.groups.displayName(k.Key, textBytesMax), Group: r.groups[k.Key], Row: true,
+			Verdict: k.Verdict.String(), Tier: k.Tier.String(), Operations: k.Operations, All: len(r.byKey[k.Key]),
+			Steps: k.Steps, Why: explainKeyVerdict(k), Card: cards[k.Key],
 		}
 		if hasNothingToCheck(k) {
 			row.Verdict = "nothing"
@@ -172,7 +176,10 @@ func explainKeyVerdict(k *verdict.KeyResult) string {
 }
 
 func (r *pageDataBuilder) addCard(v violation, w window) {
-	x := cardRecord{Key: -1, From: since(w.From, r.start), To: since(w.To, r.start), Operations: w.Operations, Focus: len(v.x.Operations), Left: w.Left}
+	x := cardRecord{
+		Key: -1, From: since(w.From, r.start), To: since(w.To, r.start), Operations: w.Operations,
+		Focus: len(v.x.Operations), Left: w.Left,
+	}
 	if v.key != nil {
 		x.Key = r.internKey(v.key.Key)
 	}
@@ -206,7 +213,10 @@ func (r *pageDataBuilder) addOperations(chosen []int32) {
 
 // grow allocates all columns, so that even an empty one is encoded as a list and not as null.
 func (c *columns) grow(n int) {
-	for _, list := range []*[]int32{&c.Index, &c.Client, &c.Key, &c.Kind, &c.ReadOnly, &c.Outcome, &c.Stale, &c.Line, &c.Call, &c.Result, &c.Reads, &c.Writes} {
+	for _, list := range []*[]int32{
+		&c.Index, &c.Client, &c.Key, &c.Kind, &c.ReadOnly, &c.Outcome, &c.Stale, &c.Line, &c.Call, &c.Result,
+		&c.Reads, &c.Writes,
+	} {
 		*list = make([]int32, 0, n)
 	}
 	c.Invoke, c.Length = make([]int64, 0, n), make([]int64, 0, n)
@@ -223,11 +233,14 @@ func (r *pageDataBuilder) addOperation(i int32) {
 		length = max(0, since(o.Return, o.Invoke))
 	}
 	c.Index, c.Client, c.Key = append(c.Index, i), append(c.Client, r.clients[o.Client]), append(c.Key, key)
-	c.Kind, c.Outcome, c.Line = append(c.Kind, int32(o.Kind)), append(c.Outcome, int32(o.Outcome)), append(c.Line, o.Line)
+	c.Kind, c.Outcome, c.Line = append(c.Kind, int32(o.Kind)), append(c.Outcome, int32(o.Outcome)),
+		append(c.Line, o.Line)
 	c.Stale, c.ReadOnly = append(c.Stale, boolToInt(o.Stale)), append(c.ReadOnly, boolToInt(isReadOnly(o)))
 	c.Invoke, c.Length = append(c.Invoke, since(o.Invoke, r.start)), append(c.Length, length)
-	c.Call, c.Result = append(c.Call, r.internText(human.Clean(r.h.Call(o)))), append(c.Result, r.internText(human.Clean(o.Result())))
-	c.Revision, c.KeyRevision = append(c.Revision, revisionDigits(o.Revision)), append(c.KeyRevision, revisionDigits(o.KeyRevision))
+	c.Call, c.Result = append(c.Call, r.internText(human.Clean(r.h.Call(o)))),
+		append(c.Result, r.internText(human.Clean(o.Result())))
+	c.Revision, c.KeyRevision = append(c.Revision, revisionDigits(o.Revision)),
+		append(c.KeyRevision, revisionDigits(o.KeyRevision))
 	reads, writes := int32(-1), int32(-1)
 	if observesValue(o) {
 		reads = r.internValue(i, "value read", o.Observed)
@@ -276,7 +289,9 @@ func (r *pageDataBuilder) internKey(key string) int32 {
 	if !ok {
 		at = int32(len(r.Keys))
 		r.keys[key] = at
-		r.Keys = append(r.Keys, keyRecord{Name: r.groups.displayName(key, textBytesMax), Group: r.groups[key], All: len(r.byKey[key])})
+		r.Keys = append(r.Keys, keyRecord{
+			Name: r.groups.displayName(key, textBytesMax), Group: r.groups[key], All: len(r.byKey[key]),
+		})
 	}
 	return at
 }
@@ -302,12 +317,15 @@ func (r *pageDataBuilder) addMarks() {
 			case len(r.Marks) == marksMax:
 				left++
 			default:
-				r.Marks = append(r.Marks, markRecord{m.Kind, human.Clean(m.Node), human.Clean(m.Text), since(m.From, r.start), since(m.To, r.start)})
+				r.Marks = append(r.Marks, markRecord{
+					m.Kind, human.Clean(m.Node), human.Clean(m.Text), since(m.From, r.start), since(m.To, r.start),
+				})
 			}
 		}
 	}
 	if left > 0 {
-		r.notes = append(r.notes, plural(left, "mark")+" of faults, leaders or notes beyond "+human.Thousands(marksMax)+" are in the file only.")
+		r.notes = append(r.notes, plural(left, "mark")+" of faults, leaders or notes beyond "+human.Thousands(marksMax)+
+			" are in the file only.")
 	}
 }
 

@@ -209,7 +209,10 @@ func groupsByVerdict(n int, keys []verdict.KeyResult, byKey map[string][]int32) 
 	for _, g := range []struct {
 		v    verdict.Verdict
 		name string
-	}{{verdict.Violation, "on keys with a violation"}, {verdict.Undecided, "on undecided keys"}, {verdict.Linearizable, "on the other keys"}} {
+	}{
+		{verdict.Violation, "on keys with a violation"}, {verdict.Undecided, "on undecided keys"},
+		{verdict.Linearizable, "on the other keys"},
+	} {
 		var operations []int32
 		for i, v := range verdicts {
 			if v == g.v {
@@ -248,7 +251,8 @@ func (e *excerpt) takeClients(h *history.History) {
 	first := map[int32]int32{}
 	for i := range h.Operations {
 		client := h.Operations[i].Client
-		if best, there := first[client]; !there || e.taken[i] && !e.taken[best] || e.taken[i] == e.taken[best] && splitMix64(int32(i)) < splitMix64(best) {
+		if best, there := first[client]; !there || e.taken[i] && !e.taken[best] ||
+			e.taken[i] == e.taken[best] && splitMix64(int32(i)) < splitMix64(best) {
 			first[client] = int32(i)
 		}
 	}
@@ -300,7 +304,8 @@ func (e *excerpt) addNote(h *history.History, groups []group) {
 	case len(here) < len(all):
 		clients = human.Thousands(len(here)) + " of " + plural(len(all), "client")
 	}
-	text := fmt.Sprintf("This page holds %s of %s, by %s", human.Thousands(len(e.Operations)), plural(len(h.Operations), "operation"), clients)
+	text := fmt.Sprintf("This page holds %s of %s, by %s",
+		human.Thousands(len(e.Operations)), plural(len(h.Operations), "operation"), clients)
 	if len(groups) > 1 {
 		text += ": " + strings.Join(e.describeGroups(groups), ", ")
 	}

@@ -13,7 +13,10 @@ import (
 
 // checked returns the real checker's result for a history.
 func checked(h *history.History) Checked {
-	return Checked{History: h, Result: linearizability.Check(context.Background(), h, linearizability.Options{Certificates: true}), Command: "lockstep check " + h.Origin.File}
+	return Checked{
+		History: h, Result: linearizability.Check(context.Background(), h, linearizability.Options{Certificates: true}),
+		Command: "lockstep check " + h.Origin.File,
+	}
 }
 
 // The three reports say the same of a real verdict.
@@ -41,7 +44,10 @@ func TestReportsOfARealVerdict(t *testing.T) {
 // A real partial order replays, so that the page can say what could not follow it.
 func TestPartialOrdersOfARealVerdict(t *testing.T) {
 	h, _, _ := stuck()
-	c := Checked{History: h, Result: linearizability.Check(context.Background(), h, linearizability.Options{Certificates: true, Tiers: []verdict.Tier{verdict.Search}})}
+	c := Checked{
+		History: h, Result: linearizability.Check(context.Background(), h,
+			linearizability.Options{Certificates: true, Tiers: []verdict.Tier{verdict.Search}}),
+	}
 	r := embedded(t, htmlOf(t, c))
 	require.NotEmpty(t, r.Keys[0].Orders)
 	for _, o := range r.Keys[0].Orders {

@@ -79,7 +79,10 @@ func (c Checked) validateIndices(what string, lists ...[]int32) error {
 	for _, list := range lists {
 		for _, i := range list {
 			if i < 0 || int(i) >= len(c.History.Operations) {
-				return &Error{File: c.file(), Reason: fmt.Sprintf("the result of %s names operation %d of %d", what, i, len(c.History.Operations))}
+				return &Error{
+					File: c.file(), Reason: fmt.Sprintf("the result of %s names operation %d of %d",
+						what, i, len(c.History.Operations)),
+				}
 			}
 		}
 	}

@@ -123,7 +123,8 @@ func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 		result.Verdict = verdict.Linearizable
 		order := reinsertReads(m.order(end), reads)
 		if err := m.spec.Replay(m.ops, order); err != nil {
-			panic(fmt.Sprintf("search accepted an order of %d of %d operations that is none: %v", len(order), len(m.ops), err))
+			panic(fmt.Sprintf("search accepted an order of %d of %d operations that is none: %v",
+				len(order), len(m.ops), err))
 		}
 		if orders {
 			result.Order = order

@@ -79,7 +79,8 @@ func smallShape(r *rand.Rand) generate.Shape {
 		Gets: 1, Puts: r.Float64(), Deletes: pick(0.7), Appends: pick(0.3), Creates: pick(0.5), Updates: pick(0.5),
 		CompareValues: pick(1), CompareRevisions: pick(1), CompareDeletes: pick(0.5),
 		Unknown: pick(0.6), Lost: r.Float64(), Late: pick(1), Refused: pick(0.2), Blind: pick(1), Existed: pick(1),
-		Revisions: history.Revisions(r.IntN(3)), Distinct: r.IntN(3) == 0, Values: 1 + r.IntN(3), Grain: int64(1 + 400*r.IntN(2)),
+		Revisions: history.Revisions(r.IntN(3)), Distinct: r.IntN(3) == 0, Values: 1 + r.IntN(3),
+		Grain: int64(1 + 400*r.IntN(2)),
 	}
 }
 
@@ -99,7 +100,8 @@ func describe(h *history.History) string {
 	var b strings.Builder
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		fmt.Fprintf(&b, "%2d %6d %20d client %d %v revision %d key revision %d existed %d\n", i, o.Invoke, o.Return, o.Client, o, o.Revision, o.KeyRevision, o.Existed)
+		fmt.Fprintf(&b, "%2d %6d %20d client %d %v revision %d key revision %d existed %d\n",
+			i, o.Invoke, o.Return, o.Client, o, o.Revision, o.KeyRevision, o.Existed)
 	}
 	return b.String()
 }
@@ -132,7 +134,8 @@ func TestSearchAgreesWithExhaustiveSearch(t *testing.T) {
 			want = verdict.Linearizable
 		}
 		got := Check(spec, p.Ops, Budget{}, true)
-		require.Equal(t, want, got.Verdict, "seed %d, history %d, contract %v, initial %v:\n%s", seed, n, spec.Contract, spec.Initial, describe(h))
+		require.Equal(t, want, got.Verdict, "seed %d, history %d, contract %v, initial %v:\n%s",
+			seed, n, spec.Contract, spec.Initial, describe(h))
 		require.Equal(t, Finished, got.End)
 		if want == verdict.Linearizable {
 			require.NoError(t, spec.Replay(p.Ops, got.Order))
@@ -226,7 +229,9 @@ func TestRelevantLeavesOutWhatNothingCouldNotice(t *testing.T) {
 		return unknown(operation(1, history.Put, v, from, 0))
 	}
 	blind := operation(3, history.Put, "z", 50, 60)
-	blind.Outcome, blind.Condition = history.ConditionFailed, history.Condition{Kind: history.ValueEquals, Value: history.Of("x")}
+	blind.Outcome, blind.Condition = history.ConditionFailed, history.Condition{
+		Kind: history.ValueEquals, Value: history.Of("x"),
+	}
 	swap := put("b", 0)
 	swap.Condition = history.Condition{Kind: history.ValueEquals, Value: history.Of("a")}
 	for _, c := range []struct {
@@ -241,7 +246,8 @@ func TestRelevantLeavesOutWhatNothingCouldNotice(t *testing.T) {
 		{"a blind failure may be its doing", []history.Operation{put("a", 0), blind}, []int32{0, 1}},
 		{"a chain ends in a read", []history.Operation{put("a", 0), swap, get("b", 10, 20)}, []int32{0, 1, 2}},
 		{"a chain ends in nothing", []history.Operation{put("a", 0), swap, get("c", 10, 20)}, []int32{2}},
-		{"appends make values of values", []history.Operation{put("a", 0), operation(1, history.Append, "b", 0, 10)}, []int32{0, 1}},
+		{"appends make values of values", []history.Operation{put("a", 0), operation(1, history.Append, "b", 0, 10)},
+			[]int32{0, 1}},
 	} {
 		require.Equal(t, c.kept, relevantOperations(prepared(c.ops...)), c.name)
 	}
@@ -269,7 +275,9 @@ func TestCompanionsGoWithTheirHosts(t *testing.T) {
 // interval contains the write of that value.
 func TestFailureOnTheValueAskedForIsAViolation(t *testing.T) {
 	failed := operation(2, history.Put, "b", 0, 30)
-	failed.Outcome, failed.Condition = history.ConditionFailed, history.Condition{Kind: history.ValueEquals, Value: history.Of("a")}
+	failed.Outcome, failed.Condition = history.ConditionFailed, history.Condition{
+		Kind: history.ValueEquals, Value: history.Of("a"),
+	}
 	failed.Observed, failed.HasObserved = history.Of("a"), true
 	ops := prepared(operation(1, history.Put, "a", 10, 20), failed)
 	require.Equal(t, verdict.Violation, Check(model.Key{}, ops, Budget{}, false).Verdict)
@@ -299,8 +307,8 @@ func TestEqualityOfPlaces(t *testing.T) {
 		return fresh
 	}
 	for _, s := range []model.State{
-		state(history.Of("a"), 1, 2), state(history.Of("b"), 1, 2), state(history.Of("a"), 2, 2), state(history.Of("a"), 1, 3),
-		state(history.Absent, 0, 0), state(history.Of(""), 0, 0),
+		state(history.Of("a"), 1, 2), state(history.Of("b"), 1, 2), state(history.Of("a"), 2, 2),
+		state(history.Of("a"), 1, 3), state(history.Absent, 0, 0), state(history.Of(""), 0, 0),
 	} {
 		for call := range ops {
 			require.True(t, visit(call, s), "%+v after %d", s, call)
@@ -445,7 +453,9 @@ func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
 		steps, bytes int64 // at most, for each operation
 	}{{"one client", 1, 0, 1, 300}, {"three clients", 3, 0, 2, 400}, {"unknown outcomes", 1, 0.0005, 2, 300}} {
 		for _, operations := range []int{10_000, 100_000} {
-			h := generate.History(1, generate.Shape{Operations: operations, Clients: c.clients, Overlap: 0.5, Unknown: c.unknown, Gets: 1, Puts: 1})
+			h := generate.History(1, generate.Shape{
+				Operations: operations, Clients: c.clients, Overlap: 0.5, Unknown: c.unknown, Gets: 1, Puts: 1,
+			})
 			search := func() *searcher[model.State] {
 				spec, p, _ := prepareOnlyKey(t, h)
 				kept := relevantOperations(p.Ops)
@@ -460,7 +470,8 @@ func TestLongHistoryTakesLinearTimeAndMemory(t *testing.T) {
 				continue
 			}
 			end := h.Operations[operations-1].Return
-			h.Operations = append(h.Operations, operation(1, history.Put, "v1", end+1, end+2), operation(1, history.Get, "v2", end+3, end+4))
+			h.Operations = append(h.Operations, operation(1, history.Put, "v1", end+1, end+2),
+				operation(1, history.Get, "v2", end+3, end+4))
 			m = search()
 			require.Nil(t, m.run(nil))
 			require.Equal(t, Finished, m.end)
@@ -488,9 +499,12 @@ func TestPhantomIsRejectedWithoutSearch(t *testing.T) {
 		ops  []model.Op
 		want verdict.Verdict
 	}{
-		{"nobody wrote it", prepared(operation(1, history.Put, "a", 0, 10), operation(2, history.Get, "b", 20, 30)), verdict.Violation},
-		{"written only afterwards", prepared(operation(1, history.Put, "a", 40, 50), operation(2, history.Get, "a", 20, 30)), verdict.Violation},
-		{"never deleted", prepared(operation(1, history.Get, "i", 0, 10), operation(2, history.Get, "", 20, 30)), verdict.Violation},
+		{"nobody wrote it", prepared(operation(1, history.Put, "a", 0, 10), operation(2, history.Get, "b", 20, 30)),
+			verdict.Violation},
+		{"written only afterwards", prepared(operation(1, history.Put, "a", 40, 50),
+			operation(2, history.Get, "a", 20, 30)), verdict.Violation},
+		{"never deleted", prepared(operation(1, history.Get, "i", 0, 10), operation(2, history.Get, "", 20, 30)),
+			verdict.Violation},
 		{"initial", prepared(operation(1, history.Get, "i", 0, 10)), verdict.Linearizable},
 	} {
 		result := Check(model.Key{Initial: history.Of("i")}, c.ops, Budget{}, false)

@@ -96,7 +96,10 @@ type searcher[S any] struct {
 }
 
 func newSearcher[S any](spec specification[S], ops []model.Op, kept []int32, budget Budget) *searcher[S] {
-	m := &searcher[S]{spec: spec, ops: ops, kept: kept, budget: budget, calls: make([]call, len(kept)), cache: map[uint64]*config[S]{}}
+	m := &searcher[S]{
+		spec: spec, ops: ops, kept: kept, budget: budget, calls: make([]call, len(kept)),
+		cache: map[uint64]*config[S]{},
+	}
 	for i, index := range kept {
 		op := &ops[index]
 		m.calls[i] = call{op: op, index: index, unknown: op.Outcome == history.Unknown}
@@ -182,7 +185,8 @@ func (m *searcher[S]) visit(p *config[S]) bool {
 	}
 	key := p.hash ^ p.setHash
 	for q := m.cache[key]; q != nil; q = q.nextInBucket {
-		if q.full == p.full && q.afterUnknown == p.afterUnknown && slices.Equal(q.known, known) && slices.Equal(q.unknown, p.unknown) && m.spec.equal(q.state, p.state) {
+		if q.full == p.full && q.afterUnknown == p.afterUnknown && slices.Equal(q.known, known) &&
+			slices.Equal(q.unknown, p.unknown) && m.spec.equal(q.state, p.state) {
 			set.remove(p.call.number)
 			return false
 		}
@@ -263,7 +267,10 @@ func (m *searcher[S]) newConfig(at *config[S], c *call, state S) *config[S] {
 		m.chunk = make([]config[S], configsPerChunk)
 	}
 	p := &m.chunk[0]
-	*p = config[S]{state: state, hash: at.hash, parent: at, call: c, depth: at.depth + 1, remaining: at.remaining, afterUnknown: c.unknown, setHash: at.setHash ^ splitMix64(uint64(c.event))}
+	*p = config[S]{
+		state: state, hash: at.hash, parent: at, call: c, depth: at.depth + 1, remaining: at.remaining,
+		afterUnknown: c.unknown, setHash: at.setHash ^ splitMix64(uint64(c.event)),
+	}
 	if !c.unknown {
 		p.remaining--
 	}

@@ -33,7 +33,9 @@ type keySpecification struct {
 }
 
 func newKeySpecification(spec model.Key, ops []model.Op, kept []int32) *keySpecification {
-	return &keySpecification{Key: spec, observed: newObservedValues(ops, kept), mustBeObserved: writesThatMustBeObserved(ops, kept)}
+	return &keySpecification{
+		Key: spec, observed: newObservedValues(ops, kept), mustBeObserved: writesThatMustBeObserved(ops, kept),
+	}
 }
 
 func (k *keySpecification) equal(a, b model.State) bool { return a == b }
@@ -50,7 +52,8 @@ func (k *keySpecification) hash(s model.State) uint64 {
 // isNoOp implements specification. It ignores State.Seen, because a larger value only makes fewer
 // operations legal.
 func (k *keySpecification) isNoOp(before, after model.State) bool {
-	return before.Value == after.Value && before.Revision == after.Revision && before.Low == after.Low && before.High == after.High
+	return before.Value == after.Value && before.Revision == after.Revision && before.Low == after.Low &&
+		before.High == after.High
 }
 
 func (k *keySpecification) annotate(c *call) {

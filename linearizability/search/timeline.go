@@ -64,7 +64,9 @@ func newTimeline(calls []call) timeline {
 		default:
 			c.event = at
 		}
-		line = append(line, event{call: m.call, returns: m.returns, unknown: c.unknown, next: ring, prev: line[ring].prev})
+		line = append(line, event{
+			call: m.call, returns: m.returns, unknown: c.unknown, next: ring, prev: line[ring].prev,
+		})
 		line.relink(at)
 	}
 	return line

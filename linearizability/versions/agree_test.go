@@ -68,7 +68,10 @@ func (d *generator) compare() history.Compare {
 }
 
 func (d *generator) get() history.Step {
-	s := history.Step{Kind: history.Get, Limit: int64(d.IntN(3)), CountOnly: d.IntN(8) == 0, KeysOnly: d.IntN(6) == 0, Reverse: d.IntN(4) == 0}
+	s := history.Step{
+		Kind: history.Get, Limit: int64(d.IntN(3)), CountOnly: d.IntN(8) == 0, KeysOnly: d.IntN(6) == 0,
+		Reverse: d.IntN(4) == 0,
+	}
 	s.Key, s.End = d.span()
 	if d.IntN(5) == 0 && d.now.revision > 0 {
 		s.Revision = 1 + d.Int64N(int64(d.now.revision))
@@ -83,7 +86,9 @@ func (d *generator) steps(free []string, depth int) []history.Step {
 		switch n := d.IntN(10); {
 		case n < 4 && len(free) > 0:
 			i := d.IntN(len(free))
-			list = append(list, history.Step{Kind: history.Put, Key: free[i], Value: d.value(), Previous: d.IntN(4) == 0})
+			list = append(list, history.Step{
+				Kind: history.Put, Key: free[i], Value: d.value(), Previous: d.IntN(4) == 0,
+			})
 			free = slices.Delete(slices.Clone(free), i, i+1)
 		case n < 6 && len(free) > 0:
 			i := d.IntN(len(free))
@@ -301,7 +306,8 @@ func TestAgreesWithPorcupine(t *testing.T) {
 			if got.Contradiction != nil {
 				why = got.Contradiction.Sentence
 			}
-			require.Equal(t, want, got.Verdict, "seed %d: %s\n%s\n%s", seed, why, strings.Join(lines(h), "\n"), text(t, h))
+			require.Equal(t, want, got.Verdict, "seed %d: %s\n%s\n%s",
+				seed, why, strings.Join(lines(h), "\n"), text(t, h))
 		}
 		counts[fmt.Sprint(want, got.Searched)]++
 	}
@@ -312,7 +318,8 @@ func lines(h *history.History) []string {
 	var all []string
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		all = append(all, fmt.Sprintf("%d: [%d,%d] %s %s r%d k%d", i, o.Invoke, min(o.Return, 9999), o.Key, o, o.Revision, o.KeyRevision))
+		all = append(all, fmt.Sprintf("%d: [%d,%d] %s %s r%d k%d",
+			i, o.Invoke, min(o.Return, 9999), o.Key, o, o.Revision, o.KeyRevision))
 	}
 	return all
 }
@@ -324,14 +331,25 @@ func TestGuesses(t *testing.T) {
 		return history.Operation{Kind: history.Put, Key: "k", Value: history.Of(value), Return: history.Forever}
 	}
 	list := func(at uint64, pairs ...history.Pair) history.Operation {
-		return history.Operation{Kind: history.Transact, Key: history.SeveralKeys, Outcome: history.Done, Revision: at, Invoke: 10, Return: 20, Transaction: &history.Transaction{
-			Kind: history.Steps, Answered: true, Succeeded: true, Then: []history.Step{{Kind: history.Get, Key: "k", End: "l"}},
-			Results: []history.StepResult{{Pairs: pairs, Count: int64(len(pairs))}}}}
+		return history.Operation{Kind: history.Transact, Key: history.SeveralKeys, Outcome: history.Done, Revision: at,
+			Invoke: 10, Return: 20, Transaction: &history.Transaction{
+				Kind: history.Steps, Answered: true, Succeeded: true,
+				Then:    []history.Step{{Kind: history.Get, Key: "k", End: "l"}},
+				Results: []history.StepResult{{Pairs: pairs, Count: int64(len(pairs))}}}}
 	}
 	lost := history.Operation{Kind: history.Delete, Key: "k", Return: history.Forever}
-	good := &history.History{Origin: history.Origin{Revisions: history.Contract, Transactions: true}, Operations: []history.Operation{put("a"), lost, list(2)}}
-	bad := &history.History{Origin: good.Origin, Operations: []history.Operation{put("a"), lost, list(1, history.Pair{Key: "k", Value: "b", Revision: 1, Creation: 1, Version: 1})}}
-	for name, guess := range map[string]map[int]uint64{"none": nil, "right": {0: 1, 1: 2}, "wrong": {0: 2, 1: 1}, "of no write": {2: 1, 9: 4}} {
+	good := &history.History{
+		Origin:     history.Origin{Revisions: history.Contract, Transactions: true},
+		Operations: []history.Operation{put("a"), lost, list(2)},
+	}
+	bad := &history.History{
+		Origin: good.Origin, Operations: []history.Operation{
+			put("a"), lost, list(1, history.Pair{Key: "k", Value: "b", Revision: 1, Creation: 1, Version: 1}),
+		},
+	}
+	for name, guess := range map[string]map[int]uint64{
+		"none": nil, "right": {0: 1, 1: 2}, "wrong": {0: 2, 1: 1}, "of no write": {2: 1, 9: 4},
+	} {
 		r := CheckGuess(good, search.Budget{}, guess)
 		require.Equal(t, verdict.Linearizable, r.Verdict, name)
 		if name == "right" {
@@ -344,6 +362,11 @@ func TestGuesses(t *testing.T) {
 	require.True(t, Fits(seen, map[int]uint64{0: 1}))
 	require.False(t, Fits(seen, nil), "a read saw a write that the guess lacks")
 	require.False(t, Fits(good, map[int]uint64{0: 1}), "a read missed a write that the guess has")
-	twice := &history.History{Origin: good.Origin, Operations: []history.Operation{put("a"), put("b"), list(1, history.Pair{Key: "k", Value: "b", Revision: 1, Creation: 1, Version: 2})}}
-	require.Equal(t, verdict.Violation, CheckGuess(twice, search.Budget{}, map[int]uint64{0: 1, 1: 1}).Verdict, "two writes at one revision")
+	twice := &history.History{
+		Origin: good.Origin, Operations: []history.Operation{
+			put("a"), put("b"), list(1, history.Pair{Key: "k", Value: "b", Revision: 1, Creation: 1, Version: 2}),
+		},
+	}
+	require.Equal(t, verdict.Violation, CheckGuess(twice, search.Budget{}, map[int]uint64{0: 1, 1: 1}).Verdict,
+		"two writes at one revision")
 }

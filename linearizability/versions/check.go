@@ -144,7 +144,8 @@ func (c *checker) verifyPlacement() {
 	again.ignoreClaims, again.guesses = true, slices.Clone(c.placed)
 	slices.SortFunc(again.guesses, comparePlacements)
 	if bad := again.replay(); bad != nil {
-		panic(fmt.Sprintf("an order of %d operations was found that is none: %s", len(c.events), again.explain(bad).Sentence))
+		panic(fmt.Sprintf("an order of %d operations was found that is none: %s",
+			len(c.events), again.explain(bad).Sentence))
 	}
 }
 

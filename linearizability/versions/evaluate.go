@@ -127,7 +127,10 @@ func (c *checker) unchangedUntil(key int32, high uint64) uint64 {
 // conflict, or nil.
 func (c *checker) evaluate(v *event) *conflict {
 	o := &c.h.Operations[v.op]
-	e := evaluation{checker: c, op: v.op, at: v.at, writes: !v.reads || v.maybeWrites && c.written != v.at && c.floors[v.op].revision < v.at, maybeWrites: v.maybeWrites}
+	e := evaluation{
+		checker: c, op: v.op, at: v.at, writes: !v.reads ||
+			v.maybeWrites && c.written != v.at && c.floors[v.op].revision < v.at, maybeWrites: v.maybeWrites,
+	}
 	before := len(c.space.undo)
 	switch {
 	case v.step != nil:
@@ -177,14 +180,18 @@ func (e *evaluation) executeSingleKey(o *history.Operation) bool {
 			return e.checkValue(key, o.Observed, o.KeyRevision)
 		}
 		if o.KeyRevision != 0 && (!found.present || found.mod != o.KeyRevision) {
-			return e.fail(conflict{conflictReason: returnedOtherVersion, lo: key, pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(o.KeyRevision)})
+			return e.fail(conflict{
+				conflictReason: returnedOtherVersion, lo: key,
+				pair: history.Pair{Key: o.Key, Revision: int64(o.KeyRevision)}, fix: fixForVersion(o.KeyRevision),
+			})
 		}
 		return true
 	}
 	if !conditionHolds(found, &o.Condition) {
 		return e.noResult || e.fail(conflict{conflictReason: wrongCondition, lo: key})
 	}
-	if !e.noResult && (o.Existed == history.Yes && !found.present || (o.Existed == history.No || !e.writes) && found.present) {
+	if !e.noResult && (o.Existed == history.Yes && !found.present ||
+		(o.Existed == history.No || !e.writes) && found.present) {
 		w := fixByDelete
 		if !found.present {
 			w = fixByPut
@@ -302,13 +309,18 @@ func (e *evaluation) executeTransaction(t *history.Transaction) bool {
 
 // chooseBranches evaluates comparisons and appends their outcomes to path, the outer transaction
 // before its nested ones.
-func (e *evaluation) chooseBranches(compares []history.Compare, then, otherwise []history.Step, succeeded bool, results []history.StepResult, path *[]bool) bool {
+func (e *evaluation) chooseBranches(
+	compares []history.Compare, then, otherwise []history.Step, succeeded bool,
+	results []history.StepResult, path *[]bool,
+) bool {
 	holds := true
 	for i := range compares {
 		if holds = e.compare(&compares[i]); !holds {
 			if !e.noResult && succeeded {
 				lo, hi := e.space.span(compares[i].Key, compares[i].End)
-				return e.fail(conflict{conflictReason: wrongBranch, lo: lo, hi: hi, compares: []*history.Compare{&compares[i]}})
+				return e.fail(conflict{
+					conflictReason: wrongBranch, lo: lo, hi: hi, compares: []*history.Compare{&compares[i]},
+				})
 			}
 			break
 		}
@@ -441,7 +453,9 @@ func (e *evaluation) delete(s *history.Step, result *history.StepResult) bool {
 		return false
 	}
 	if n := e.space.count(lo, hi); result != nil && result.Deleted != n || !e.writes && n > 0 {
-		x := conflict{conflictReason: wrongDeleted, lo: lo, hi: hi, step: s, result: result, actual: n, fix: fixByDelete}
+		x := conflict{
+			conflictReason: wrongDeleted, lo: lo, hi: hi, step: s, result: result, actual: n, fix: fixByDelete,
+		}
 		if result != nil {
 			x.reported = result.Deleted
 		}
@@ -471,7 +485,10 @@ func (e *evaluation) checkRead(s *history.Step, result *history.StepResult) bool
 		if n < result.Count {
 			w = fixByPut
 		}
-		return e.fail(conflict{conflictReason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: result.Count, actual: n, fix: w})
+		return e.fail(conflict{
+			conflictReason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: result.Count,
+			actual: n, fix: w,
+		})
 	}
 	return true
 }
@@ -528,5 +545,8 @@ func (e *evaluation) failOnKey(s *history.Step, result *history.StepResult, key 
 	if e.space.entries[key].present {
 		return e.fail(conflict{conflictReason: missingKey, lo: key, step: s, result: result, fix: fixByDelete})
 	}
-	return e.fail(conflict{conflictReason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result, fix: fixForVersion(uint64(p.Revision))})
+	return e.fail(conflict{
+		conflictReason: returnedAbsentKey, lo: key, pair: *p, step: s, result: result,
+		fix: fixForVersion(uint64(p.Revision)),
+	})
 }

@@ -45,7 +45,9 @@ func longHistory(size, keys, unknown int) *history.History {
 	}
 	for n := range size {
 		at := int64(10 * n)
-		o := history.Operation{Client: int32(r.IntN(100)), Invoke: at - r.Int64N(500), Return: at + r.Int64N(500), Outcome: history.Done}
+		o := history.Operation{
+			Client: int32(r.IntN(100)), Invoke: at - r.Int64N(500), Return: at + r.Int64N(500), Outcome: history.Done,
+		}
 		lost := r.IntN(1000) < unknown
 		happens := !lost || r.IntN(2) == 0
 		k := r.IntN(keys)
@@ -84,7 +86,9 @@ func longHistory(size, keys, unknown int) *history.History {
 				break
 			}
 			for i := k; i < min(end, k+3); i++ {
-				t.Then = append(t.Then, history.Step{Kind: history.Put, Key: names[i], Value: fmt.Sprint("v", revision+1)})
+				t.Then = append(t.Then, history.Step{
+					Kind: history.Put, Key: names[i], Value: fmt.Sprint("v", revision+1),
+				})
 			}
 			t.Results = make([]history.StepResult, len(t.Then))
 			if r.IntN(20) == 0 {
@@ -108,7 +112,8 @@ func longHistory(size, keys, unknown int) *history.History {
 		}
 		o.Revision = uint64(revision)
 		if lost {
-			o.Outcome, o.Return, o.Revision, o.KeyRevision, o.Observed, o.Existed = history.Unknown, history.Forever, 0, 0, history.Absent, history.NotSaid
+			o.Outcome, o.Return, o.Revision, o.KeyRevision, o.Observed, o.Existed =
+				history.Unknown, history.Forever, 0, 0, history.Absent, history.NotSaid
 			if o.Transaction != nil {
 				t := *o.Transaction
 				t.Answered, t.Succeeded, t.Results = false, false, nil

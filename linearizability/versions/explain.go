@@ -51,7 +51,8 @@ func (c *checker) describeOperation(i int32) string {
 // describeWrite returns a write with its client and revision: "client 1's put a=2 (revision 11)".
 func (c *checker) describeWrite(i int32, at uint64) string {
 	what := c.describeCall(i)
-	if o := &c.h.Operations[i]; o.Kind == history.Transact && (len(o.Transaction.Compares) > 0 || len(o.Transaction.Then)+len(o.Transaction.Else) > 1) {
+	if o := &c.h.Operations[i]; o.Kind == history.Transact &&
+		(len(o.Transaction.Compares) > 0 || len(o.Transaction.Then)+len(o.Transaction.Else) > 1) {
 		what = "transaction"
 	}
 	if c.h.Operations[i].Outcome == history.Unknown {
@@ -115,12 +116,16 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 	case returnedOtherVersion, returnedAbsentKey, wrongMetadata, noWriter:
 		return c.describeWrongVersion(x)
 	case missingKey:
-		kind, text := verdict.LostUpdate, fmt.Sprintf("%s does not show %s, which %s had written and nothing deleted", asked, name, c.describeWrite(found.by, found.mod))
+		kind, text := verdict.LostUpdate, fmt.Sprintf("%s does not show %s, which %s had written and nothing deleted",
+			asked, name, c.describeWrite(found.by, found.mod))
 		switch other := c.newerPair(x); {
 		case isHistorical(x):
-			kind, text = verdict.MovedPage, fmt.Sprintf("%s does not show %s, which existed at revision %d: %s had written it", asked, name, x.at, c.describeWrite(found.by, found.mod))
+			kind, text = verdict.MovedPage, fmt.Sprintf(
+				"%s does not show %s, which existed at revision %d: %s had written it",
+				asked, name, x.at, c.describeWrite(found.by, found.mod))
 		case other != nil:
-			kind, text = verdict.TornRange, fmt.Sprintf("%s shows %s, but not %s, which %s had written: it is torn between two revisions",
+			kind, text = verdict.TornRange, fmt.Sprintf(
+				"%s shows %s, but not %s, which %s had written: it is torn between two revisions",
 				asked, pairText(other, x.step.KeysOnly), name, c.describeWrite(found.by, found.mod))
 			by = append(by, c.writerOf(uint64(other.Revision)))
 		}
@@ -128,24 +133,30 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 	case wrongCount:
 		switch {
 		case x.reported >= 0:
-			return verdict.WrongCount, fmt.Sprintf("%s counted %d keys, but at revision %d there were %d", asked, x.reported, x.at, x.actual), nil
+			return verdict.WrongCount, fmt.Sprintf("%s counted %d keys, but at revision %d there were %d",
+				asked, x.reported, x.at, x.actual), nil
 		case x.result.More:
-			return verdict.WrongCount, fmt.Sprintf("%s says that there are more keys, but at revision %d there were none", asked, x.at), nil
+			return verdict.WrongCount, fmt.Sprintf(
+				"%s says that there are more keys, but at revision %d there were none", asked, x.at), nil
 		}
-		return verdict.WrongCount, fmt.Sprintf("%s does not say that there are more keys, but %s existed at revision %d", asked, name, x.at), by
+		return verdict.WrongCount, fmt.Sprintf(
+			"%s does not say that there are more keys, but %s existed at revision %d", asked, name, x.at), by
 	case wrongDeleted:
-		return verdict.WrongCount, fmt.Sprintf("%s deleted %d keys, but there were %d", asked, x.reported, x.actual), nil
+		return verdict.WrongCount, fmt.Sprintf("%s deleted %d keys, but there were %d", asked, x.reported, x.actual),
+			nil
 	case wrongBranch:
 		return c.describeWrongBranch(x)
 	case wrongCondition:
 		if o.Outcome == history.ConditionFailed {
-			return verdict.Unorderable, fmt.Sprintf("%s failed, but its condition held: %s", asked, c.describeEntry(x.lo, found)), by
+			return verdict.Unorderable, fmt.Sprintf("%s failed, but its condition held: %s",
+				asked, c.describeEntry(x.lo, found)), by
 		}
 		kind := verdict.LostUpdate
 		if found.by != none && c.h.Operations[found.by].Condition == o.Condition {
 			kind = verdict.DoubleCompareAndSet
 		}
-		return kind, fmt.Sprintf("%s succeeded, but its condition did not hold: %s", asked, c.describeEntry(x.lo, found)), by
+		return kind, fmt.Sprintf("%s succeeded, but its condition did not hold: %s",
+			asked, c.describeEntry(x.lo, found)), by
 	case wrongExisted:
 		if found.present {
 			return verdict.LostUpdate, fmt.Sprintf("%s found no key, but %s", asked, c.describeEntry(x.lo, found)), by
@@ -160,7 +171,8 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 	if w == none {
 		return verdict.Unorderable, asked + " does not fit the state at its revision", nil
 	}
-	return verdict.RevisionReused, fmt.Sprintf("%s wrote, but its revision is that of %s", asked, c.describeWrite(w, x.at)), []int32{w}
+	return verdict.RevisionReused, fmt.Sprintf("%s wrote, but its revision is that of %s",
+		asked, c.describeWrite(w, x.at)), []int32{w}
 }
 
 // isHistorical reports whether a conflict is in a read of a past revision.
@@ -211,10 +223,12 @@ func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int
 	case x.conflictReason == noWriter:
 		return c.describeNoWriter(x, text, keyOnly)
 	case x.conflictReason == wrongMetadata:
-		return verdict.RevisionMismatch, fmt.Sprintf("%s as version %d, created at revision %d, but it was version %d, created at revision %d",
+		return verdict.RevisionMismatch, fmt.Sprintf(
+			"%s as version %d, created at revision %d, but it was version %d, created at revision %d",
 			text, x.pair.Version, x.pair.Creation, found.version, found.create), by
 	case mod > x.at && isHistorical(x):
-		return verdict.MovedPage, fmt.Sprintf("%s, which was written after revision %d, the one that was asked for", text, x.at), []int32{w}
+		return verdict.MovedPage, fmt.Sprintf("%s, which was written after revision %d, the one that was asked for",
+			text, x.at), []int32{w}
 	case mod > x.at:
 		kind := verdict.RevisionMismatch
 		if x.step != nil && x.step.End != "" {
@@ -227,21 +241,28 @@ func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int
 	case !keyOnly && !c.wasAttempted(x.lo, x.pair.Value):
 		return verdict.Phantom, text + ", which no client wrote", nil
 	case mod != 0 && mod >= found.mod && w != none && w != found.by:
-		return verdict.RevisionMismatch, fmt.Sprintf("%s, but revision %d is that of %s", text, mod, c.describeWrite(w, mod)), []int32{w}
+		return verdict.RevisionMismatch, fmt.Sprintf("%s, but revision %d is that of %s",
+			text, mod, c.describeWrite(w, mod)), []int32{w}
 	case found.by == none:
-		return verdict.Phantom, fmt.Sprintf("%s, but no client had written %s at revision %d", text, history.Text(x.pair.Key), x.at), nil
+		return verdict.Phantom, fmt.Sprintf("%s, but no client had written %s at revision %d",
+			text, history.Text(x.pair.Key), x.at), nil
 	case !found.present:
-		return verdict.ResurrectedDelete, fmt.Sprintf("%s, which %s had deleted", text, c.describeWrite(found.by, found.mod)), append(by, w)
+		return verdict.ResurrectedDelete, fmt.Sprintf("%s, which %s had deleted",
+			text, c.describeWrite(found.by, found.mod)), append(by, w)
 	case mod == found.mod:
 		return verdict.Phantom, fmt.Sprintf("%s, but %s", text, c.describeEntry(x.lo, found)), by
 	case isHistorical(x):
-		return verdict.MovedPage, fmt.Sprintf("%s, but at revision %d %s", text, x.at, c.describeEntry(x.lo, found)), append(by, w)
+		return verdict.MovedPage, fmt.Sprintf("%s, but at revision %d %s", text, x.at, c.describeEntry(x.lo, found)),
+			append(by, w)
 	}
 	if other := c.newerPair(x); other != nil {
-		return verdict.TornRange, fmt.Sprintf("%s next to %s, but %s had overwritten it: it is torn between two revisions",
-			text, pairText(other, keyOnly), c.describeWrite(found.by, found.mod)), append(by, w, c.writerOf(uint64(other.Revision)))
+		return verdict.TornRange, fmt.Sprintf(
+				"%s next to %s, but %s had overwritten it: it is torn between two revisions",
+				text, pairText(other, keyOnly), c.describeWrite(found.by, found.mod)),
+			append(by, w, c.writerOf(uint64(other.Revision)))
 	}
-	return verdict.StaleRead, fmt.Sprintf("%s, which %s had overwritten", text, c.describeWrite(found.by, found.mod)), append(by, w)
+	return verdict.StaleRead, fmt.Sprintf("%s, which %s had overwritten", text, c.describeWrite(found.by, found.mod)),
+		append(by, w)
 }
 
 // wasAttempted reports whether any client tried to write a value to a key. An append counts for
@@ -249,8 +270,11 @@ func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int
 func (c *checker) wasAttempted(key int32, value string) bool {
 	found := false
 	for i := 0; i < len(c.h.Operations) && !found; i++ {
-		if o := &c.h.Operations[i]; o.Kind != history.Get && (o.Kind != history.Transact || o.Transaction.Kind == history.Steps) {
-			c.forEachWrite(int32(i), func(a possibleWrite) { found = found || a.put && a.lo == key && (a.isAppend || a.value == value) })
+		if o := &c.h.Operations[i]; o.Kind != history.Get &&
+			(o.Kind != history.Transact || o.Transaction.Kind == history.Steps) {
+			c.forEachWrite(int32(i), func(a possibleWrite) {
+				found = found || a.put && a.lo == key && (a.isAppend || a.value == value)
+			})
 		}
 	}
 	return found
@@ -275,13 +299,19 @@ func (c *checker) describeNoWriter(x *conflict, text string, keyOnly bool) (verd
 		by = int32(i)
 		switch {
 		case o.Outcome == history.Refused || o.Outcome == history.ConditionFailed:
-			kind, why = verdict.RefusedRead, fmt.Sprintf("which only %s by %s wrote, and that was refused", c.describeCall(by), c.clientName(by))
+			kind, why = verdict.RefusedRead, fmt.Sprintf("which only %s by %s wrote, and that was refused",
+				c.describeCall(by), c.clientName(by))
 		case o.Revision != 0:
-			return verdict.RevisionMismatch, fmt.Sprintf("%s, but it was written at another revision, by %s", text, c.describeWrite(by, o.Revision)), []int32{by}
+			return verdict.RevisionMismatch, fmt.Sprintf("%s, but it was written at another revision, by %s",
+				text, c.describeWrite(by, o.Revision)), []int32{by}
 		case c.floors[i].revision >= x.at:
-			kind, why = verdict.FutureRead, fmt.Sprintf("but %s by %s, which wrote it, was asked for only after revision %d had been shown", c.describeCall(by), c.clientName(by), c.floors[i].revision)
+			kind, why = verdict.FutureRead, fmt.Sprintf(
+				"but %s by %s, which wrote it, was asked for only after revision %d had been shown",
+				c.describeCall(by), c.clientName(by), c.floors[i].revision)
 		default:
-			kind, why = verdict.RevisionMismatch, fmt.Sprintf("but %s by %s, which wrote it, took effect at another revision, too", c.describeCall(by), c.clientName(by))
+			kind, why = verdict.RevisionMismatch,
+				fmt.Sprintf("but %s by %s, which wrote it, took effect at another revision, too",
+					c.describeCall(by), c.clientName(by))
 		}
 	}
 	return kind, text + ", " + why, []int32{by}

@@ -29,8 +29,9 @@ func (c *checker) checkInvariants() *verdict.Contradiction {
 		if c.h.Operations[a.op].Client != c.h.Operations[b.op].Client {
 			kind = verdict.SplitBrain
 		}
-		return c.contradiction(kind, fmt.Sprintf("%s by %s and %s by %s both took effect at revision %d, which one write alone can have",
-			c.describeCall(a.op), c.clientName(a.op), c.describeCall(b.op), c.clientName(b.op), a.at), a.op, b.op)
+		return c.contradiction(kind,
+			fmt.Sprintf("%s by %s and %s by %s both took effect at revision %d, which one write alone can have",
+				c.describeCall(a.op), c.clientName(a.op), c.describeCall(b.op), c.clientName(b.op), a.at), a.op, b.op)
 	}
 	if why := c.checkRealTimeOrder(); why != nil {
 		return why
@@ -60,7 +61,8 @@ func (c *checker) checkRangeShape(op int32, ran []history.Step, results []histor
 			case j > 0 && r.Pairs[j-1].Key == r.Pairs[j].Key:
 				wrong = fmt.Sprintf("returned %s twice", name)
 			case j > 0 && (r.Pairs[j-1].Key > r.Pairs[j].Key) != s.Reverse:
-				wrong = fmt.Sprintf("returned %s after %s, which is not the order of keys", name, history.Text(r.Pairs[j-1].Key))
+				wrong = fmt.Sprintf("returned %s after %s, which is not the order of keys",
+					name, history.Text(r.Pairs[j-1].Key))
 			default:
 				continue
 			}
@@ -121,10 +123,13 @@ func (c *checker) checkRealTimeOrder() *verdict.Contradiction {
 		}
 		if missed != none {
 			return c.contradiction(verdict.StaleRead, fmt.Sprintf("%s misses %s, done before %s asked",
-				c.describeResult(v.op), c.describeWrite(missed, c.h.Operations[missed].Revision), c.clientName(v.op)), v.op, missed)
+				c.describeResult(v.op), c.describeWrite(missed, c.h.Operations[missed].Revision), c.clientName(v.op)),
+				v.op, missed)
 		}
 	}
-	return c.contradiction(verdict.RevisionBackwards, fmt.Sprintf("%s was done after %s had shown revision %d", c.describeOperation(v.op), c.describeOperation(f.by), f.revision), v.op, f.by)
+	return c.contradiction(verdict.RevisionBackwards,
+		fmt.Sprintf("%s was done after %s had shown revision %d",
+			c.describeOperation(v.op), c.describeOperation(f.by), f.revision), v.op, f.by)
 }
 
 // describeResult describes an operation and its result, as the subject of a sentence.
@@ -187,16 +192,21 @@ func (c *checker) checkCompactions() *verdict.Contradiction {
 				}
 			})
 		} else {
-			forEachStep(append(slices.Clone(t.Then), t.Else...), func(s *history.Step) { highest = max(highest, s.Revision) })
+			forEachStep(append(slices.Clone(t.Then), t.Else...), func(s *history.Step) {
+				highest = max(highest, s.Revision)
+			})
 		}
 		switch {
 		case o.Stale:
 		case lowest > 0 && lowest < limit:
-			return c.contradiction(verdict.CompactedRead, fmt.Sprintf("%s read revision %d, but %s by %s had shown that revision %d was the oldest",
-				c.describeOperation(i), lowest, c.describeCall(by), c.clientName(by), limit), i, by)
+			return c.contradiction(verdict.CompactedRead,
+				fmt.Sprintf("%s read revision %d, but %s by %s had shown that revision %d was the oldest",
+					c.describeOperation(i), lowest, c.describeCall(by), c.clientName(by), limit), i, by)
 		case t.Failure == history.FutureRevision && highest > 0 && uint64(highest) <= c.floors[i].revision:
-			return c.contradiction(verdict.RevisionBackwards, fmt.Sprintf("%s was refused since revision %d had not been written, but %s had shown revision %d before",
-				c.describeOperation(i), highest, c.describeOperation(c.floors[i].by), c.floors[i].revision), i, c.floors[i].by)
+			return c.contradiction(verdict.RevisionBackwards,
+				fmt.Sprintf("%s was refused since revision %d had not been written, but %s had shown revision %d before",
+					c.describeOperation(i), highest, c.describeOperation(c.floors[i].by), c.floors[i].revision), i,
+				c.floors[i].by)
 		}
 	}
 	return nil

@@ -50,8 +50,8 @@ func newKeyspace(names []string, undoable bool) *keyspace {
 	names = slices.Compact(names)
 	n := (len(names) + 63) / 64
 	s := &keyspace{
-		names: names, numbers: make(map[string]int32, len(names)), entries: make([]entry, len(names)), undoable: undoable,
-		words: make([]uint64, n), nonEmpty: make([]uint64, (n+63)/64), sums: make([]int32, n+1),
+		names: names, numbers: make(map[string]int32, len(names)), entries: make([]entry, len(names)),
+		undoable: undoable, words: make([]uint64, n), nonEmpty: make([]uint64, (n+63)/64), sums: make([]int32, n+1),
 	}
 	for i, name := range names {
 		s.numbers[name] = int32(i)

@@ -37,7 +37,8 @@ func TestSpaceFindsAndCounts(t *testing.T) {
 				}
 			}
 			require.Equal(t, int32(next), s.next(int32(lo), int32(hi)), "%d: next in %d to %d", size, lo, hi)
-			require.Equal(t, int32(previous), s.previous(int32(hi), int32(lo)), "%d: previous in %d to %d", size, lo, hi)
+			require.Equal(t, int32(previous), s.previous(int32(hi), int32(lo)), "%d: previous in %d to %d",
+				size, lo, hi)
 			require.Equal(t, count, s.count(int32(lo), int32(hi)))
 		}
 	}

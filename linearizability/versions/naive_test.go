@@ -78,7 +78,10 @@ func naiveHolds(keys map[string]history.Pair, c history.Compare) bool {
 		case history.Version:
 			order = cmp.Compare(p.Version, c.Number)
 		}
-		if ok := map[history.Relation]bool{history.Equal: order == 0, history.NotEqual: order != 0, history.Less: order < 0, history.Greater: order > 0}[c.Relation]; !ok {
+		if ok := map[history.Relation]bool{
+			history.Equal: order == 0, history.NotEqual: order != 0, history.Less: order < 0,
+			history.Greater: order > 0,
+		}[c.Relation]; !ok {
 			return false
 		}
 	}
@@ -86,7 +89,9 @@ func naiveHolds(keys map[string]history.Pair, c history.Compare) bool {
 }
 
 // run runs steps under a revision.
-func (n naiveStore) run(start, keys map[string]history.Pair, steps []history.Step, revision uint64) (results []history.StepResult, wrote bool) {
+func (n naiveStore) run(
+	start, keys map[string]history.Pair, steps []history.Step, revision uint64,
+) (results []history.StepResult, wrote bool) {
 	for _, s := range steps {
 		var r history.StepResult
 		switch s.Kind {
@@ -112,7 +117,9 @@ func (n naiveStore) run(start, keys map[string]history.Pair, steps []history.Ste
 				r.Pairs = found
 			}
 		case history.Transact:
-			r.Succeeded = !slices.ContainsFunc(s.Nested.Compares, func(c history.Compare) bool { return !naiveHolds(start, c) })
+			r.Succeeded = !slices.ContainsFunc(s.Nested.Compares, func(c history.Compare) bool {
+				return !naiveHolds(start, c)
+			})
 			inner := s.Nested.Then
 			if !r.Succeeded {
 				inner = s.Nested.Else
@@ -216,7 +223,8 @@ func matches(told, real *history.Operation) bool {
 		t, r := told.Transaction, real.Transaction
 		return t.Succeeded == r.Succeeded && resultsMatch(t.Results, r.Results, t.ReadsUnavailable)
 	}
-	return (told.Existed == history.NotSaid || told.Existed == real.Existed) && (!told.HasObserved && told.Kind != history.Get || told.Observed == real.Observed) &&
+	return (told.Existed == history.NotSaid || told.Existed == real.Existed) &&
+		(!told.HasObserved && told.Kind != history.Get || told.Observed == real.Observed) &&
 		(told.KeyRevision == 0 || told.KeyRevision == real.KeyRevision)
 }
 
@@ -257,7 +265,8 @@ func checkWithPorcupine(h *history.History, newest uint64) bool {
 	var all []porcupine.Operation
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		if o.Outcome == history.Refused || o.Outcome == history.Unknown && (o.Kind == history.Get || o.Kind == history.Transact && !o.Transaction.MayWrite()) {
+		if o.Outcome == history.Refused || o.Outcome == history.Unknown &&
+			(o.Kind == history.Get || o.Kind == history.Transact && !o.Transaction.MayWrite()) {
 			continue
 		}
 		all = append(all, porcupine.Operation{Input: o, Call: o.Invoke, Return: min(o.Return, math.MaxInt64-1)})
@@ -277,7 +286,8 @@ func checkWithPorcupine(h *history.History, newest uint64) bool {
 				return next
 			}
 			r := o.Revision
-			if o.Kind == history.Transact && onlyOldNaive(o.Transaction) && r <= uint64(o.Transaction.Then[0].Revision) {
+			if o.Kind == history.Transact && onlyOldNaive(o.Transaction) &&
+				r <= uint64(o.Transaction.Then[0].Revision) {
 				r = max(n.revision, uint64(o.Transaction.Then[0].Revision)) // no matter when
 				n.revision = r
 				if _, real, _ := n.do(o, r); matches(o, &real) {

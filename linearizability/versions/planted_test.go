@@ -73,22 +73,24 @@ var planted = map[string]struct {
 		}
 		return r != nil
 	}},
-	"a deleted key": {[]verdict.Kind{verdict.ResurrectedDelete, verdict.StaleRead}, func(h *history.History, i int) bool {
-		// The key was deleted after a client saw it.
-		o := &h.Operations[i]
-		if o.Kind != history.Get || o.Outcome != history.Done || o.Observed.Present {
-			return false
-		}
-		old := before(h, &history.Pair{Key: o.Key, Revision: int64(o.Revision)})
-		for j := range h.Operations {
-			d := &h.Operations[j]
-			if old != nil && d.Kind == history.Delete && d.Key == o.Key && d.Existed == history.Yes && d.Revision > uint64(old.Revision) && d.Revision <= o.Revision {
-				o.Observed, o.KeyRevision = history.Of(old.Value), uint64(old.Revision)
-				return true
+	"a deleted key": {[]verdict.Kind{verdict.ResurrectedDelete, verdict.StaleRead},
+		func(h *history.History, i int) bool {
+			// The key was deleted after a client saw it.
+			o := &h.Operations[i]
+			if o.Kind != history.Get || o.Outcome != history.Done || o.Observed.Present {
+				return false
 			}
-		}
-		return false
-	}},
+			old := before(h, &history.Pair{Key: o.Key, Revision: int64(o.Revision)})
+			for j := range h.Operations {
+				d := &h.Operations[j]
+				if old != nil && d.Kind == history.Delete && d.Key == o.Key && d.Existed == history.Yes &&
+					d.Revision > uint64(old.Revision) && d.Revision <= o.Revision {
+					o.Observed, o.KeyRevision = history.Of(old.Value), uint64(old.Revision)
+					return true
+				}
+			}
+			return false
+		}},
 	"a value of nobody": {[]verdict.Kind{verdict.Phantom}, func(h *history.History, i int) bool {
 		r := rangeResult(h, i)
 		if r == nil || len(r.Pairs) == 0 {
@@ -97,27 +99,30 @@ var planted = map[string]struct {
 		r.Pairs[0].Value = "nobody's"
 		return true
 	}},
-	"an old answer": {[]verdict.Kind{verdict.StaleRead, verdict.RevisionBackwards}, func(h *history.History, i int) bool {
-		o := &h.Operations[i]
-		if o.Kind != history.Get || o.Outcome != history.Done || o.Revision < 200 {
-			return false
-		}
-		o.Revision -= 190
-		return true
-	}},
-	"a write applied twice": {[]verdict.Kind{verdict.RevisionReused, verdict.SplitBrain, verdict.RevisionMismatch}, func(h *history.History, i int) bool {
-		o := &h.Operations[i]
-		if o.Kind != history.Put || o.Outcome != history.Done || i+1 == len(h.Operations) {
-			return false
-		}
-		for j := range h.Operations {
-			if w := &h.Operations[j]; j != i && w.Kind == history.Put && w.Outcome == history.Done && w.Revision > o.Revision {
-				o.Revision = w.Revision
-				return true
+	"an old answer": {[]verdict.Kind{verdict.StaleRead, verdict.RevisionBackwards},
+		func(h *history.History, i int) bool {
+			o := &h.Operations[i]
+			if o.Kind != history.Get || o.Outcome != history.Done || o.Revision < 200 {
+				return false
 			}
-		}
-		return false
-	}},
+			o.Revision -= 190
+			return true
+		}},
+	"a write applied twice": {[]verdict.Kind{verdict.RevisionReused, verdict.SplitBrain, verdict.RevisionMismatch},
+		func(h *history.History, i int) bool {
+			o := &h.Operations[i]
+			if o.Kind != history.Put || o.Outcome != history.Done || i+1 == len(h.Operations) {
+				return false
+			}
+			for j := range h.Operations {
+				if w := &h.Operations[j]; j != i && w.Kind == history.Put && w.Outcome == history.Done &&
+					w.Revision > o.Revision {
+					o.Revision = w.Revision
+					return true
+				}
+			}
+			return false
+		}},
 }
 
 func rangeResult(h *history.History, i int) *history.StepResult {
@@ -135,7 +140,8 @@ func before(h *history.History, p *history.Pair) *history.Pair {
 	var found *history.Pair
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		if o.Kind == history.Put && o.Outcome == history.Done && o.Key == p.Key && int64(o.Revision) < p.Revision && (found == nil || int64(o.Revision) > found.Revision) {
+		if o.Kind == history.Put && o.Outcome == history.Done && o.Key == p.Key && int64(o.Revision) < p.Revision &&
+			(found == nil || int64(o.Revision) > found.Revision) {
 			found = &history.Pair{Key: p.Key, Value: o.Value.Data, Revision: int64(o.Revision)}
 		}
 	}
@@ -145,7 +151,8 @@ func before(h *history.History, p *history.Pair) *history.Pair {
 // seenLater reports whether a get shows the same version after an operation.
 func seenLater(h *history.History, i int, p *history.Pair) bool {
 	return slices.ContainsFunc(h.Operations, func(o history.Operation) bool {
-		return o.Kind == history.Get && o.Key == p.Key && int64(o.KeyRevision) == p.Revision && o.Revision > h.Operations[i].Revision
+		return o.Kind == history.Get && o.Key == p.Key && int64(o.KeyRevision) == p.Revision &&
+			o.Revision > h.Operations[i].Revision
 	})
 }
 

@@ -187,7 +187,8 @@ func (c *checker) prepare() {
 	for i := range ops {
 		o := &ops[i]
 		switch {
-		case o.Outcome == history.Refused || o.Kind == history.Transact && o.Outcome == history.Done && o.Transaction.Failure != history.NoFailure:
+		case o.Outcome == history.Refused ||
+			o.Kind == history.Transact && o.Outcome == history.Done && o.Transaction.Failure != history.NoFailure:
 			continue
 		case o.Kind == history.Transact && o.Transaction.Kind != history.Steps:
 			continue
@@ -200,7 +201,9 @@ func (c *checker) prepare() {
 		if o.Kind == history.Transact {
 			forEachResult(o.Transaction.Ran(), o.Transaction.Results, func(s *history.Step, r *history.StepResult) {
 				if s.Kind == history.Get && s.Revision > 0 {
-					c.events = append(c.events, event{at: uint64(s.Revision), op: int32(i), reads: true, step: s, result: r})
+					c.events = append(c.events, event{
+						at: uint64(s.Revision), op: int32(i), reads: true, step: s, result: r,
+					})
 				}
 			})
 			if isHistoricalRead(o) {
@@ -208,11 +211,15 @@ func (c *checker) prepare() {
 			}
 		}
 		if o.Revision != 0 {
-			c.events = append(c.events, event{at: o.Revision, op: int32(i), reads: changeOf(o) != changesKeys, maybeWrites: changeOf(o) == mayChange})
+			c.events = append(c.events, event{
+				at: o.Revision, op: int32(i), reads: changeOf(o) != changesKeys, maybeWrites: changeOf(o) == mayChange,
+			})
 		}
 	}
 	slices.SortFunc(c.events, func(a, b event) int {
-		return cmp.Or(cmp.Compare(a.position(), b.position()), cmp.Compare(boolToInt(!a.maybeWrites), boolToInt(!b.maybeWrites)), cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
+		return cmp.Or(cmp.Compare(a.position(), b.position()),
+			cmp.Compare(boolToInt(!a.maybeWrites), boolToInt(!b.maybeWrites)),
+			cmp.Compare(ops[a.op].Invoke, ops[b.op].Invoke), cmp.Compare(a.op, b.op))
 	})
 	c.space = newKeyspace(c.allKeys(), len(c.unknown) > 0)
 	c.lastSeen, c.lastAbsent = make([]observation, len(c.space.names)), make([]uint64, len(c.space.names))
@@ -272,8 +279,12 @@ func computeFloors(ops []history.Operation) []floor {
 			returns = append(returns, int32(i))
 		}
 	}
-	slices.SortFunc(calls, func(a, b int32) int { return cmp.Or(cmp.Compare(ops[a].Invoke, ops[b].Invoke), cmp.Compare(a, b)) })
-	slices.SortFunc(returns, func(a, b int32) int { return cmp.Or(cmp.Compare(ops[a].Return, ops[b].Return), cmp.Compare(a, b)) })
+	slices.SortFunc(calls, func(a, b int32) int {
+		return cmp.Or(cmp.Compare(ops[a].Invoke, ops[b].Invoke), cmp.Compare(a, b))
+	})
+	slices.SortFunc(returns, func(a, b int32) int {
+		return cmp.Or(cmp.Compare(ops[a].Return, ops[b].Return), cmp.Compare(a, b))
+	})
 	all, newest := make([]floor, len(ops)), floor{by: none}
 	for _, i := range calls {
 		for ; len(returns) > 0 && ops[returns[0]].Return < ops[i].Invoke; returns = returns[1:] {

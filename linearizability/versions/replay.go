@@ -121,8 +121,12 @@ func (c *checker) placeWritesBefore(until uint64) *conflict {
 	if c.next > 0 {
 		from = c.events[c.next-1].position()
 	}
-	claims := c.claims[sort.Search(len(c.claims), func(i int) bool { return position(c.claims[i].revision, false) > from }):]
-	guesses := c.guesses[sort.Search(len(c.guesses), func(i int) bool { return position(c.guesses[i].revision, false) > from }):]
+	claims := c.claims[sort.Search(len(c.claims), func(i int) bool {
+		return position(c.claims[i].revision, false) > from
+	}):]
+	guesses := c.guesses[sort.Search(len(c.guesses), func(i int) bool {
+		return position(c.guesses[i].revision, false) > from
+	}):]
 	if c.ignoreClaims {
 		claims = nil
 	}

@@ -94,7 +94,8 @@ func (c *checker) repairOptions(bad *conflict) []placement {
 	// Most writes take effect soon after their invocation, or never. So the revisions closest to a
 	// write's floor are tried first.
 	slices.SortStableFunc(all, func(a, b placement) int {
-		return cmp.Or(cmp.Compare(a.revision-c.unknown[a.write].floor, b.revision-c.unknown[b.write].floor), cmp.Compare(b.revision, a.revision))
+		return cmp.Or(cmp.Compare(a.revision-c.unknown[a.write].floor, b.revision-c.unknown[b.write].floor),
+			cmp.Compare(b.revision, a.revision))
 	})
 	return all[:min(len(all), optionsMax)]
 }
@@ -103,11 +104,15 @@ func (c *checker) repairOptions(bad *conflict) []placement {
 func (c *checker) nextFreeRevision(x uint64) uint64 {
 	for {
 		y := c.taken.nextFree(x)
-		if _, there := slices.BinarySearchFunc(c.claims, y, func(a claim, r uint64) int { return cmp.Compare(a.revision, r) }); there && !c.ignoreClaims {
+		if _, there := slices.BinarySearchFunc(c.claims, y, func(a claim, r uint64) int {
+			return cmp.Compare(a.revision, r)
+		}); there && !c.ignoreClaims {
 			x = y + 1
 			continue
 		}
-		if _, there := slices.BinarySearchFunc(c.guesses, y, func(a placement, r uint64) int { return cmp.Compare(a.revision, r) }); there {
+		if _, there := slices.BinarySearchFunc(c.guesses, y, func(a placement, r uint64) int {
+			return cmp.Compare(a.revision, r)
+		}); there {
 			x = y + 1
 			continue
 		}
@@ -125,11 +130,13 @@ func (c *checker) isUnfixable(bad *conflict) bool {
 	if bad.conflictReason == noWriter {
 		return c.countNeededWrites(bad) > len(c.possibleWriters(bad))
 	}
-	if c.maybeTaken.has(uint64(bad.pair.Revision)) || c.maybeTaken.has(bad.at) && slices.ContainsFunc(c.guesses, func(g placement) bool { return g.revision == bad.at }) {
+	if c.maybeTaken.has(uint64(bad.pair.Revision)) || c.maybeTaken.has(bad.at) &&
+		slices.ContainsFunc(c.guesses, func(g placement) bool { return g.revision == bad.at }) {
 		// An operation that does not report whether it wrote may have created that revision.
 		return false
 	}
-	if m := uint64(bad.pair.Revision); m != 0 && bad.hi == bad.lo+1 && m <= c.lastAbsent[bad.lo] && c.lastAbsent[bad.lo] <= bad.at {
+	if m := uint64(bad.pair.Revision); m != 0 && bad.hi == bad.lo+1 && m <= c.lastAbsent[bad.lo] &&
+		c.lastAbsent[bad.lo] <= bad.at {
 		return true // a result showed the key absent since revision m
 	}
 	if slices.ContainsFunc(c.guesses, func(g placement) bool {
@@ -180,7 +187,8 @@ func (c *checker) possibleWriters(bad *conflict) []int32 {
 func (c *checker) countNeededWrites(bad *conflict) int {
 	n, last := 0, uint64(0)
 	for _, x := range c.claims {
-		if x.revision <= bad.at && x.key == bad.lo && x.revision != last && (bad.reported != 0 || !x.keyOnly && x.value == bad.pair.Value) {
+		if x.revision <= bad.at && x.key == bad.lo && x.revision != last &&
+			(bad.reported != 0 || !x.keyOnly && x.value == bad.pair.Value) {
 			n, last = n+1, x.revision
 		}
 	}
@@ -214,7 +222,8 @@ func (c *checker) searchExhaustively(after uint64) bool {
 	for at := c.nextFreeRevision(after + 1); at <= until && !c.exhausted; at = c.nextFreeRevision(at + 1) {
 		c.countStep()
 		for i := range c.unknown {
-			if c.unknown[i].floor >= at || slices.ContainsFunc(c.guesses, func(g placement) bool { return int(g.write) == i }) {
+			if c.unknown[i].floor >= at || slices.ContainsFunc(c.guesses,
+				func(g placement) bool { return int(g.write) == i }) {
 				continue
 			}
 			if c.countStep(); c.exhausted {

@@ -48,7 +48,10 @@ func (c *checker) forEachWrite(op int32, f func(possibleWrite)) {
 	o := &c.h.Operations[op]
 	if o.Kind != history.Transact {
 		key := c.space.numbers[o.Key]
-		f(possibleWrite{lo: key, hi: key + 1, value: o.Value.Data, put: o.Kind != history.Delete, isAppend: o.Kind == history.Append})
+		f(possibleWrite{
+			lo: key, hi: key + 1, value: o.Value.Data, put: o.Kind != history.Delete,
+			isAppend: o.Kind == history.Append,
+		})
 		return
 	}
 	step := func(s *history.Step) {
@@ -148,15 +151,18 @@ func (c *checker) collectClaims() {
 		})
 		if o.Transaction.Succeeded {
 			for _, x := range o.Transaction.Compares {
-				if x.End == "" && x.Relation == history.Equal && (x.Target == history.ModRevision || x.Target == history.CreateRevision) {
+				if x.End == "" && x.Relation == history.Equal &&
+					(x.Target == history.ModRevision || x.Target == history.CreateRevision) {
 					add(uint64(x.Number), x.Key, "", by, true, x.Target == history.CreateRevision)
 				}
 			}
 		}
 	}
 	slices.SortFunc(c.claims, func(a, b claim) int {
-		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.key, b.key), cmp.Compare(boolToInt(a.keyOnly), boolToInt(b.keyOnly)),
-			cmp.Compare(boolToInt(a.created), boolToInt(b.created)), cmp.Compare(a.value, b.value), cmp.Compare(a.by, b.by))
+		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.key, b.key),
+			cmp.Compare(boolToInt(a.keyOnly), boolToInt(b.keyOnly)),
+			cmp.Compare(boolToInt(a.created), boolToInt(b.created)), cmp.Compare(a.value, b.value),
+			cmp.Compare(a.by, b.by))
 	})
 	c.claims = slices.CompactFunc(c.claims, func(a, b claim) bool { a.by = b.by; return a == b })
 }

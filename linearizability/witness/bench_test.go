@@ -11,8 +11,8 @@ import (
 // benchmarkLoad is like a run of Lockstep.
 func benchmarkLoad(operations, keys, unknown int) load {
 	return load{
-		seed: 1, clients: 64, keys: keys, operations: operations, ticks: 1000, lateTicks: 5000, unknown: unknown, refused: 1,
-		stale: 5, conditional: 30, blindFailures: true,
+		seed: 1, clients: 64, keys: keys, operations: operations, ticks: 1000, lateTicks: 5000,
+		unknown: unknown, refused: 1, stale: 5, conditional: 30, blindFailures: true,
 	}
 }
 

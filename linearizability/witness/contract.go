@@ -141,7 +141,9 @@ func (l *contractChecker) writerOf(revision uint64) int32 {
 }
 
 func (l *contractChecker) findWrite(revision uint64) (int, bool) {
-	return slices.BinarySearchFunc(l.writes, revision, func(g knownWrite, r uint64) int { return cmp.Compare(g.revision, r) })
+	return slices.BinarySearchFunc(l.writes, revision, func(g knownWrite, r uint64) int {
+		return cmp.Compare(g.revision, r)
+	})
 }
 
 // hasFreeRevision reports whether some revision in (low, high] belongs to no known write.

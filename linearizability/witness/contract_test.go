@@ -28,7 +28,8 @@ func dump(h *history.History) string {
 	s := ""
 	for i := range h.Operations {
 		o := &h.Operations[i]
-		s += fmt.Sprintf("%3d c%d %s [%d,%d] %s rev=%d key=%d existed=%d\n", i, o.Client, o.Key, o.Invoke, o.Return, o, o.Revision, o.KeyRevision, o.Existed)
+		s += fmt.Sprintf("%3d c%d %s [%d,%d] %s rev=%d key=%d existed=%d\n",
+			i, o.Client, o.Key, o.Invoke, o.Return, o, o.Revision, o.KeyRevision, o.Existed)
 	}
 	return s
 }
@@ -36,8 +37,8 @@ func dump(h *history.History) string {
 func randomLoad(r *rand.Rand, seed uint64) load {
 	l := load{
 		seed: seed, clients: 1 + r.IntN(6), keys: 1 + r.IntN(3), operations: 1 + r.IntN(60), ticks: int64(r.IntN(12)),
-		lateTicks: int64(r.IntN(80)), unknown: r.IntN(40), refused: r.IntN(10), stale: r.IntN(40), conditional: r.IntN(80),
-		rich: r.IntN(3) == 0, repeated: r.IntN(3) == 0, blindFailures: r.IntN(2) == 0,
+		lateTicks: int64(r.IntN(80)), unknown: r.IntN(40), refused: r.IntN(10), stale: r.IntN(40),
+		conditional: r.IntN(80), rich: r.IntN(3) == 0, repeated: r.IntN(3) == 0, blindFailures: r.IntN(2) == 0,
 	}
 	if r.IntN(3) == 0 {
 		l.mute = r.IntN(40)

@@ -102,7 +102,8 @@ func (l *contractChecker) describeVersion(p version) string {
 	case !p.inferred:
 		return l.describeWrite(p.by)
 	case p.writer != none:
-		return fmt.Sprintf("%s (revision %d, according to %s)", l.describeWrite(p.writer), p.revision, l.clientName(p.by))
+		return fmt.Sprintf("%s (revision %d, according to %s)",
+			l.describeWrite(p.writer), p.revision, l.clientName(p.by))
 	case p.hasValue:
 		return fmt.Sprintf("the write of %s that %s observed (revision %d)", p.value, l.clientName(p.by), p.revision)
 	}
@@ -131,10 +132,12 @@ func (l *contractChecker) describeReusedRevision(first, second int32) string {
 	a, b := &l.Operations[first], &l.Operations[second]
 	if a.Client == b.Client {
 		return fmt.Sprintf("%s on %s and %s's %s on %s both took effect at revision %d, which one write alone can have",
-			l.describeWriteCall(first), history.Text(a.Key), l.clientName(second), b.Call(), history.Text(b.Key), b.Revision)
+			l.describeWriteCall(first), history.Text(a.Key), l.clientName(second), b.Call(),
+			history.Text(b.Key), b.Revision)
 	}
 	return fmt.Sprintf("%s on %s and %s's %s on %s both have revision %d, so two leaders assigned it",
-		l.describeWriteCall(first), history.Text(a.Key), l.clientName(second), b.Call(), history.Text(b.Key), b.Revision)
+		l.describeWriteCall(first), history.Text(a.Key), l.clientName(second), b.Call(),
+		history.Text(b.Key), b.Revision)
 }
 
 // describeWriteCall returns a write without its revision: "client 1's put v8".
@@ -143,11 +146,13 @@ func (l *contractChecker) describeWriteCall(i int32) string {
 }
 
 func (l *contractChecker) describeTwoKeys(a, b int32, revision uint64) string {
-	return fmt.Sprintf("%s and %s both name revision %d, but one write has one key", l.describeResult(a), l.describeResult(b), revision)
+	return fmt.Sprintf("%s and %s both name revision %d, but one write has one key",
+		l.describeResult(a), l.describeResult(b), revision)
 }
 
 func (l *contractChecker) describeTwoValues(a, b int32, revision uint64) string {
-	return fmt.Sprintf("%s, but %s: revision %d can't have written both", l.describeResult(a), l.describeResult(b), revision)
+	return fmt.Sprintf("%s, but %s: revision %d can't have written both",
+		l.describeResult(a), l.describeResult(b), revision)
 }
 
 func (l *contractChecker) describeFutureCondition(i int32) string {
@@ -173,31 +178,37 @@ func (l *contractChecker) describeOtherWrite(reader, writer int32, revision uint
 }
 
 func (l *contractChecker) describeFutureRead(reader, writer int32) string {
-	return fmt.Sprintf("%s before %s asked for the %s that wrote it", l.describeResult(reader), l.clientName(writer), noun(l.Operations[writer].Kind))
+	return fmt.Sprintf("%s before %s asked for the %s that wrote it",
+		l.describeResult(reader), l.clientName(writer), noun(l.Operations[writer].Kind))
 }
 
 func (l *contractChecker) describePhantom(c claim) string {
 	if c.hasValue {
 		return fmt.Sprintf("%s, but no client wrote %s at revision %d", l.describeResult(c.by), c.value, c.revision)
 	}
-	return fmt.Sprintf("%s, but no client wrote %s at revision %d", l.describeResult(c.by), history.Text(l.Operations[c.by].Key), c.revision)
+	return fmt.Sprintf("%s, but no client wrote %s at revision %d",
+		l.describeResult(c.by), history.Text(l.Operations[c.by].Key), c.revision)
 }
 
 func (l *contractChecker) describeOtherRevision(c claim, writer int32) string {
-	return fmt.Sprintf("%s, but %s was written under revision %d, by %s", l.describeResult(c.by), c.value, l.Operations[writer].Revision, l.clientName(writer))
+	return fmt.Sprintf("%s, but %s was written under revision %d, by %s",
+		l.describeResult(c.by), c.value, l.Operations[writer].Revision, l.clientName(writer))
 }
 
 func (l *contractChecker) describeTooFewWrites(c, earlier claim, writes int) string {
-	return fmt.Sprintf("%s, and %s knew %s under revision %d, but of its writes with an unknown outcome (%d) too few can have had these revisions",
+	return fmt.Sprintf("%s, and %s knew %s under revision %d, but of its writes with an unknown outcome (%d) too few "+
+		"can have had these revisions",
 		l.describeResult(c.by), l.clientName(earlier.by), c.value, earlier.revision, writes)
 }
 
 func (l *contractChecker) describeRefusedRead(reader, writer int32) string {
-	return fmt.Sprintf("%s, which only %s wrote, and that was refused", l.describeResult(reader), l.describeWrite(writer))
+	return fmt.Sprintf("%s, which only %s wrote, and that was refused",
+		l.describeResult(reader), l.describeWrite(writer))
 }
 
 func (l *contractChecker) describeLateWrite(c claim, writer, passed int32) string {
-	return fmt.Sprintf("%s, but %s, which wrote it, was asked for only after %s", l.describeResult(c.by), l.describeWrite(writer), l.describeResult(passed))
+	return fmt.Sprintf("%s, but %s, which wrote it, was asked for only after %s",
+		l.describeResult(c.by), l.describeWrite(writer), l.describeResult(passed))
 }
 
 // describePrecondition is describeResult for d.op. If its outcome is unknown, the text cites the
@@ -206,17 +217,21 @@ func (t *keyHistory) describePrecondition(d precondition) string {
 	if d.revealedBy == none {
 		return t.describeResult(d.op)
 	}
-	return fmt.Sprintf("%s, whose outcome is unknown, took effect at revision %d, according to %s", t.describeCall(d.op), d.at+1, t.clientName(d.revealedBy))
+	return fmt.Sprintf("%s, whose outcome is unknown, took effect at revision %d, according to %s",
+		t.describeCall(d.op), d.at+1, t.clientName(d.revealedBy))
 }
 
 func (t *keyHistory) describeOverwritten(d precondition, p version, kind verdict.Kind) string {
 	switch kind {
 	case verdict.DoubleCompareAndSet:
-		return fmt.Sprintf("%s, and so did %s, though only one write can follow revision %d", t.describePrecondition(d), t.describeWrite(p.by), d.revision)
+		return fmt.Sprintf("%s, and so did %s, though only one write can follow revision %d",
+			t.describePrecondition(d), t.describeWrite(p.by), d.revision)
 	case verdict.LostUpdate:
-		return fmt.Sprintf("%s, but revision %d had been %s by %s", t.describePrecondition(d), d.revision, p.verb(), t.describeVersion(p))
+		return fmt.Sprintf("%s, but revision %d had been %s by %s",
+			t.describePrecondition(d), d.revision, p.verb(), t.describeVersion(p))
 	}
-	return fmt.Sprintf("%s, which %s had %s %s", t.describePrecondition(d), t.describeVersion(p), p.verb(), t.describeMoment(p, d.op))
+	return fmt.Sprintf("%s, which %s had %s %s",
+		t.describePrecondition(d), t.describeVersion(p), p.verb(), t.describeMoment(p, d.op))
 }
 
 func (t *keyHistory) describeMismatch(d precondition, p version, kind verdict.Kind) string {
@@ -229,14 +244,16 @@ func (t *keyHistory) describeMismatch(d precondition, p version, kind verdict.Ki
 	case !p.present:
 		s += fmt.Sprintf(", but %s had removed the key %s", t.describeVersion(p), t.describeMoment(p, d.op))
 	case d.kind == wantAbsent:
-		s += fmt.Sprintf(", but %s had taken effect %s and nothing removed it", t.describeVersion(p), t.describeMoment(p, d.op))
+		s += fmt.Sprintf(", but %s had taken effect %s and nothing removed it",
+			t.describeVersion(p), t.describeMoment(p, d.op))
 	case p.hasValue:
 		s += fmt.Sprintf(", but what the key held was %s, from %s", p.value, t.describeVersion(p))
 	default:
 		s += fmt.Sprintf(", but what the key held was from %s", t.describeVersion(p))
 	}
 	if p.seenBy != none && p.seen >= d.at {
-		s += fmt.Sprintf(", since %s still met that at revision %d", t.clientName(p.seenBy), t.Operations[p.seenBy].Revision)
+		s += fmt.Sprintf(", since %s still met that at revision %d",
+			t.clientName(p.seenBy), t.Operations[p.seenBy].Revision)
 	} else if t.hasUnknownWrites() {
 		s += ", and no write of unknown outcome can have changed that in time"
 	}
@@ -249,9 +266,11 @@ func (t *keyHistory) hasUnknownWrites() bool {
 }
 
 func (l *contractChecker) describeMissedWrite(i int32, p version) string {
-	return fmt.Sprintf("%s, which misses %s, done before %s asked", l.describeResult(i), l.describeVersion(p), l.clientName(i))
+	return fmt.Sprintf("%s, which misses %s, done before %s asked",
+		l.describeResult(i), l.describeVersion(p), l.clientName(i))
 }
 
 func (l *contractChecker) describeBackwards(i, before int32) string {
-	return fmt.Sprintf("%s, but %s before %s asked: revisions went backwards", l.describeResult(i), l.describeResult(before), l.clientName(i))
+	return fmt.Sprintf("%s, but %s before %s asked: revisions went backwards",
+		l.describeResult(i), l.describeResult(before), l.clientName(i))
 }

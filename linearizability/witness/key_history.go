@@ -107,7 +107,9 @@ func compareVersions(a, b version) int {
 
 // find returns the index of the newest version up to a revision, or -1.
 func (t *keyHistory) find(revision uint64) int {
-	n, ok := slices.BinarySearchFunc(t.versions, revision, func(p version, r uint64) int { return cmp.Compare(p.revision, r) })
+	n, ok := slices.BinarySearchFunc(t.versions, revision, func(p version, r uint64) int {
+		return cmp.Compare(p.revision, r)
+	})
 	if ok {
 		return n
 	}
@@ -148,7 +150,8 @@ func (t *keyHistory) observedRevision(i int32) (claim, bool) {
 		return claim{}, false
 	case o.Kind == history.Get || o.Outcome == history.ConditionFailed:
 		return t.readRevision(i)
-	case o.Condition.Kind != history.RevisionEquals || o.Condition.Revision == 0 || o.Revision == 0 || changeOf(o) != changesKey:
+	case o.Condition.Kind != history.RevisionEquals || o.Condition.Revision == 0 || o.Revision == 0 ||
+		changeOf(o) != changesKey:
 		return claim{}, false
 	case o.Condition.Revision >= o.Revision:
 		t.report(verdict.RevisionMismatch, i, t.describeFutureCondition(i))
@@ -170,11 +173,15 @@ func (t *keyHistory) readRevision(i int32) (claim, bool) {
 	case o.Revision != 0 && o.KeyRevision > o.Revision:
 		t.report(verdict.RevisionMismatch, i, t.describeFutureKeyRevision(i))
 		return claim{}, false
-	case o.Outcome == history.ConditionFailed && o.Condition.Kind == history.RevisionEquals && o.Condition.Revision == o.KeyRevision:
+	case o.Outcome == history.ConditionFailed && o.Condition.Kind == history.RevisionEquals &&
+		o.Condition.Revision == o.KeyRevision:
 		t.report(verdict.RevisionMismatch, i, t.describeWrongFailure(i))
 		return claim{}, false
 	}
-	return claim{revision: o.KeyRevision, by: i, hasValue: known, value: o.Observed, seen: max(o.Revision, o.KeyRevision), seenBy: i}, true
+	return claim{
+		revision: o.KeyRevision, by: i, hasValue: known, value: o.Observed,
+		seen: max(o.Revision, o.KeyRevision), seenBy: i,
+	}, true
 }
 
 // checkObservation compares a claim with the acknowledged write p that has its revision.
@@ -243,8 +250,8 @@ func (t *keyHistory) addClaims() {
 		}
 		t.contractChecker.claims = append(t.contractChecker.claims, c)
 		t.versions = append(t.versions, version{
-			revision: c.revision, by: c.by, writer: m.soleWriter(c), inferred: true, present: true, hasValue: c.hasValue, value: c.value,
-			seen: c.seen, seenBy: c.seenBy,
+			revision: c.revision, by: c.by, writer: m.soleWriter(c), inferred: true, present: true,
+			hasValue: c.hasValue, value: c.value, seen: c.seen, seenBy: c.seenBy,
 		})
 	}
 	m.removeMatched()

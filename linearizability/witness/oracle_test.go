@@ -101,10 +101,12 @@ func (o *oracle) apply(op history.Operation, was oracleKey) bool {
 		}
 		return o.write(op, was)
 	case op.Kind == history.Get || op.Outcome == history.ConditionFailed:
-		if op.Kind != history.Get && holds && !open || (op.Kind == history.Get || op.HasObserved) && op.Observed != was.value {
+		if op.Kind != history.Get && holds && !open ||
+			(op.Kind == history.Get || op.HasObserved) && op.Observed != was.value {
 			return false
 		}
-		if op.KeyRevision != 0 && !was.is(op.KeyRevision) || op.KeyRevision != 0 && !was.written && !o.old(op.KeyRevision) {
+		if op.KeyRevision != 0 && !was.is(op.KeyRevision) ||
+			op.KeyRevision != 0 && !was.written && !o.old(op.KeyRevision) {
 			return false
 		}
 		if op.Revision != 0 && op.KeyRevision > op.Revision {

@@ -19,7 +19,10 @@ type faultInjector struct {
 }
 
 func newFaultInjector(r *rand.Rand, seed uint64) faultInjector {
-	h := load{seed: seed, clients: 5, keys: 3, operations: 120, ticks: 8, lateTicks: 40, unknown: 5, refused: 8, stale: 15, conditional: 40}.run()
+	h := load{
+		seed: seed, clients: 5, keys: 3, operations: 120, ticks: 8, lateTicks: 40, unknown: 5, refused: 8, stale: 15,
+		conditional: 40,
+	}.run()
 	for i := range h.Operations {
 		o := &h.Operations[i]
 		o.Revision, o.KeyRevision, o.Condition.Revision = 2*o.Revision, 2*o.KeyRevision, 2*o.Condition.Revision
@@ -55,12 +58,15 @@ func (s faultInjector) writes(key string) []*history.Operation {
 
 // hasUnknownWrites reports whether a key has writes of unknown outcome.
 func (s faultInjector) hasUnknownWrites(key string) bool {
-	return slices.ContainsFunc(s.Operations, func(o history.Operation) bool { return o.Key == key && isUnknownWrite(&o) })
+	return slices.ContainsFunc(s.Operations, func(o history.Operation) bool {
+		return o.Key == key && isUnknownWrite(&o)
+	})
 }
 
 // previous returns a put and the write that replaced it, both done and the key's only ones in
 // between, such that the test accepts them.
-func (s faultInjector) previous(key string, want func(put, after *history.Operation) bool) (put, after *history.Operation) {
+func (s faultInjector) previous(key string,
+	want func(put, after *history.Operation) bool) (put, after *history.Operation) {
 	if s.hasUnknownWrites(key) {
 		return nil, nil
 	}
@@ -116,7 +122,8 @@ var planted = []struct {
 		i := s.pick(func(o *history.Operation) bool {
 			return reads(o) && o.KeyRevision != 0 && newContractChecker(s.History).writerOf(o.KeyRevision) == none
 		})
-		s.Operations = append(s.Operations, history.Operation{Kind: history.Put, Key: "other", Value: history.Of("w"), Return: history.Forever})
+		s.Operations = append(s.Operations,
+			history.Operation{Kind: history.Put, Key: "other", Value: history.Of("w"), Return: history.Forever})
 		return s.addChangedCopy(i, func(o *history.Operation) { o.Key, o.Observed = "other", history.Of("w") })
 	}},
 	{"an absent key's revision goes back", verdict.RevisionBackwards, func(s faultInjector) int32 {
@@ -133,17 +140,22 @@ var planted = []struct {
 	{"a write's revision goes back", verdict.RevisionBackwards, func(s faultInjector) int32 {
 		floors := newContractChecker(s.History).floors
 		return s.change(func(o *history.Operation) bool {
-			i := slices.IndexFunc(s.Operations, func(p history.Operation) bool { return p.Invoke == o.Invoke && p.Client == o.Client })
+			i := slices.IndexFunc(s.Operations, func(p history.Operation) bool {
+				return p.Invoke == o.Invoke && p.Client == o.Client
+			})
 			if o.Kind != history.Put || o.Outcome != history.Done || floors[i].revision < 20 {
 				return false
 			}
-			o.Key, o.Condition, o.Existed, o.Revision = "never", history.Condition{}, history.NotSaid, floors[i].revision-3
+			o.Key, o.Condition, o.Existed, o.Revision =
+				"never", history.Condition{}, history.NotSaid, floors[i].revision-3
 			return true
 		})
 	}},
 	{"a read is old and says so", verdict.StaleRead, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if !reads(o) || !s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Put && after.Return < o.Invoke }) {
+			if !reads(o) || !s.makeReadStale(o, func(_, after *history.Operation) bool {
+				return after.Kind == history.Put && after.Return < o.Invoke
+			}) {
 				return false
 			}
 			o.Revision = o.KeyRevision
@@ -152,7 +164,9 @@ var planted = []struct {
 	}},
 	{"a read is old at a new revision", verdict.StaleRead, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			return reads(o) && s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Put })
+			return reads(o) && s.makeReadStale(o, func(_, after *history.Operation) bool {
+				return after.Kind == history.Put
+			})
 		})
 	}},
 	{"a failed condition met what was old", verdict.StaleRead, func(s faultInjector) int32 {
@@ -163,12 +177,15 @@ var planted = []struct {
 	}},
 	{"a deleted value comes back", verdict.ResurrectedDelete, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			return reads(o) && s.makeReadStale(o, func(_, after *history.Operation) bool { return after.Kind == history.Delete })
+			return reads(o) && s.makeReadStale(o, func(_, after *history.Operation) bool {
+				return after.Kind == history.Delete
+			})
 		})
 	}},
 	{"a write finds a deleted key", verdict.ResurrectedDelete, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if s.hasUnknownWrites(o.Key) || o.Kind != history.Put || o.Existed != history.No || o.Condition.Kind != history.Always || s.before(o) == nil {
+			if s.hasUnknownWrites(o.Key) || o.Kind != history.Put || o.Existed != history.No ||
+				o.Condition.Kind != history.Always || s.before(o) == nil {
 				return false
 			}
 			o.Existed = history.Yes
@@ -186,7 +203,8 @@ var planted = []struct {
 	}},
 	{"a write is lost to a write", verdict.LostUpdate, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if s.hasUnknownWrites(o.Key) || o.Kind != history.Put || o.Existed != history.Yes || o.Condition.Kind != history.Always {
+			if s.hasUnknownWrites(o.Key) || o.Kind != history.Put || o.Existed != history.Yes ||
+				o.Condition.Kind != history.Always {
 				return false
 			}
 			o.Existed = history.No
@@ -196,7 +214,8 @@ var planted = []struct {
 	{"a condition on an old revision holds", verdict.LostUpdate, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			before := s.before(o)
-			if o.Kind != history.Put || o.Existed != history.Yes || before == nil || before.Condition.Kind == history.RevisionEquals || s.hasUnknownWrites(o.Key) {
+			if o.Kind != history.Put || o.Existed != history.Yes || before == nil ||
+				before.Condition.Kind == history.RevisionEquals || s.hasUnknownWrites(o.Key) {
 				return false
 			}
 			put, _ := s.previous(o.Key, func(_, after *history.Operation) bool { return after == before })
@@ -209,7 +228,8 @@ var planted = []struct {
 	}},
 	{"two writes follow one revision", verdict.DoubleCompareAndSet, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.RevisionEquals {
+			if o.Kind != history.Put || o.Outcome != history.ConditionFailed ||
+				o.Condition.Kind != history.RevisionEquals {
 				return false
 			}
 			return s.plantDoubleCAS(o)
@@ -217,7 +237,8 @@ var planted = []struct {
 	}},
 	{"two writes create one key", verdict.DoubleCompareAndSet, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
-			if o.Kind != history.Put || o.Outcome != history.ConditionFailed || o.Condition.Kind != history.MustNotExist || s.hasUnknownWrites(o.Key) {
+			if o.Kind != history.Put || o.Outcome != history.ConditionFailed ||
+				o.Condition.Kind != history.MustNotExist || s.hasUnknownWrites(o.Key) {
 				return false
 			}
 			return s.plantDoubleCAS(o)
@@ -226,7 +247,8 @@ var planted = []struct {
 	{"a read names another write of its key", verdict.RevisionMismatch, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			all := s.writes(o.Key)
-			if !reads(o) || o.KeyRevision == 0 || s.hasUnknownWrites(o.Key) || all[0].Kind != history.Put || all[0].Revision == o.KeyRevision {
+			if !reads(o) || o.KeyRevision == 0 || s.hasUnknownWrites(o.Key) || all[0].Kind != history.Put ||
+				all[0].Revision == o.KeyRevision {
 				return false
 			}
 			o.Observed = all[0].Value
@@ -236,7 +258,8 @@ var planted = []struct {
 	{"a read names a write of another key", verdict.RevisionMismatch, func(s faultInjector) int32 {
 		return s.change(func(o *history.Operation) bool {
 			l := newContractChecker(s.History)
-			if g := l.writerOf(o.KeyRevision + 2); reads(o) && o.KeyRevision != 0 && o.Revision > o.KeyRevision && g != none && s.Operations[g].Key != o.Key {
+			if g := l.writerOf(o.KeyRevision + 2); reads(o) && o.KeyRevision != 0 && o.Revision > o.KeyRevision &&
+				g != none && s.Operations[g].Key != o.Key {
 				o.KeyRevision += 2
 				return true
 			}
@@ -265,7 +288,9 @@ var planted = []struct {
 		return s.addChangedCopy(i, func(o *history.Operation) { o.KeyRevision++; o.Revision++ })
 	}},
 	{"the value was refused", verdict.RefusedRead, func(s faultInjector) int32 {
-		refused := s.pick(func(o *history.Operation) bool { return o.Kind == history.Put && o.Outcome == history.Refused })
+		refused := s.pick(func(o *history.Operation) bool {
+			return o.Kind == history.Put && o.Outcome == history.Refused
+		})
 		return s.change(func(o *history.Operation) bool {
 			if refused == none || !reads(o) || o.Key != s.Operations[refused].Key {
 				return false

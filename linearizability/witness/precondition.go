@@ -152,7 +152,9 @@ func (t *keyHistory) checkClaimedWrites() {
 		if o.Condition.Kind == history.RevisionEquals && o.Condition.Revision >= p.revision {
 			continue // left to the per-key tiers, which check conditions, too
 		}
-		t.checkPrecondition(precondition{op: p.writer, at: p.revision - 1, revealedBy: p.by}.withTrueCondition(o.Condition))
+		t.checkPrecondition(precondition{
+			op: p.writer, at: p.revision - 1, revealedBy: p.by,
+		}.withTrueCondition(o.Condition))
 	}
 }
 
@@ -192,7 +194,8 @@ func (t *keyHistory) unknownWriteMayMeet(d precondition, low uint64) bool {
 	case wantValue:
 		return may(t.lowestFloorOf(d.value)) || may(t.unknown.appends.lowestFloor())
 	}
-	return may(t.unknown.deletes.lowestFloor()) || may(t.unknown.puts.lowestFloor()) || may(t.unknown.appends.lowestFloor())
+	return may(t.unknown.deletes.lowestFloor()) || may(t.unknown.puts.lowestFloor()) ||
+		may(t.unknown.appends.lowestFloor())
 }
 
 // reportOverwritten reports an operation that observed a version after the next version, p, had

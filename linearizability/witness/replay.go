@@ -60,7 +60,9 @@ func (w *replayer) appendSlot(at int) bool {
 
 // addFloating adds operation i to w.floating, the operations that have no position in the plan.
 func (w *replayer) addFloating(i int32) {
-	n, _ := slices.BinarySearchFunc(w.floating, i, func(a, b int32) int { return compareTimes(w.ops[a].Invoke, w.ops[b].Invoke, a, b) })
+	n, _ := slices.BinarySearchFunc(w.floating, i, func(a, b int32) int {
+		return compareTimes(w.ops[a].Invoke, w.ops[b].Invoke, a, b)
+	})
 	w.floating = slices.Insert(w.floating, n, i)
 }
 

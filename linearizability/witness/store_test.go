@@ -181,7 +181,9 @@ func (s *store) condition(client, key int) history.Condition {
 	case 1:
 		return history.Condition{Kind: history.MustExist}
 	case 4:
-		return history.Condition{Kind: history.ValueEquals, Value: s.keys[key].at(uint64(s.random.Int64N(int64(s.revision) + 1))).value}
+		return history.Condition{
+			Kind: history.ValueEquals, Value: s.keys[key].at(uint64(s.random.Int64N(int64(s.revision) + 1))).value,
+		}
 	}
 	return history.Condition{Kind: history.RevisionEquals, Revision: s.clients[client][key]}
 }

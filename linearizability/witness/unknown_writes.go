@@ -75,7 +75,9 @@ type matching struct {
 }
 
 func newMatching(t *keyHistory) *matching {
-	m := &matching{keyHistory: t, writes: map[string][]floor{}, taken: map[string][]claim{}, refused: map[string]int32{}}
+	m := &matching{
+		keyHistory: t, writes: map[string][]floor{}, taken: map[string][]claim{}, refused: map[string]int32{},
+	}
 	for _, i := range slices.Backward(t.ops) {
 		if o := &t.Operations[i]; o.Outcome == history.Refused && o.Kind == history.Put {
 			m.refused[o.Value.Data] = i
@@ -197,7 +199,8 @@ func (m *matching) removeMatched() {
 // findWriteOfValue finds an acknowledged put of the claimed value, which has another revision.
 func (m *matching) findWriteOfValue(c claim) (int32, bool) {
 	for _, i := range m.ops {
-		if o := &m.Operations[i]; o.Kind == history.Put && o.Outcome == history.Done && o.Value == c.value && o.Revision != 0 {
+		if o := &m.Operations[i]; o.Kind == history.Put && o.Outcome == history.Done && o.Value == c.value &&
+			o.Revision != 0 {
 			return i, true
 		}
 	}

@@ -37,7 +37,9 @@ func Key(spec model.Key, ops []model.Op) (order []int32, ok bool) {
 		if !ok {
 			return nil, false
 		}
-		w := replayer{spec: spec, ops: ops, plan: p, state: spec.Start(), latest: -1 << 63, probes: probesEach * (len(ops) + 1)}
+		w := replayer{
+			spec: spec, ops: ops, plan: p, state: spec.Start(), latest: -1 << 63, probes: probesEach * (len(ops) + 1),
+		}
 		if w.run() {
 			return w.order, true
 		}

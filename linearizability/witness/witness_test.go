@@ -100,31 +100,55 @@ func TestKey(t *testing.T) {
 		b     *builder
 		order []int32 // nil: not accepted
 	}{
-		{"by revision, against time", contract().add(1, put("v1", 7)).at(1, 9).add(2, put("v2", 3)).at(2, 9).add(3, get("v1", 7, 7)).at(3, 9), []int32{1, 0, 2}},
-		{"reads of one revision stand by invocation", contract().add(1, get("v1", 5, 5)).at(3, 9).add(2, get("v1", 5, 5)).at(2, 9).add(3, put("v1", 5)).at(1, 9), []int32{2, 1, 0}},
+		{"by revision, against time", contract().add(1, put("v1", 7)).at(1, 9).add(2, put("v2", 3)).at(2, 9).add(3,
+			get("v1", 7, 7)).at(3, 9), []int32{1, 0, 2}},
+		{"reads of one revision stand by invocation",
+			contract().add(1, get("v1", 5, 5)).at(3, 9).add(2, get("v1", 5, 5)).at(2, 9).add(3, put("v1", 5)).at(1, 9),
+			[]int32{2, 1, 0}},
 		{"real time counts", contract().add(1, put("v1", 7)).at(1, 2).add(2, put("v2", 3)).at(3, 4), nil},
-		{"to touch is to overlap", contract().add(1, put("v1", 7)).at(1, 3).add(2, put("v2", 3)).at(3, 4), []int32{1, 0}},
+		{"to touch is to overlap", contract().add(1, put("v1", 7)).at(1, 3).add(2, put("v2", 3)).at(3, 4),
+			[]int32{1, 0}},
 		{"values count", contract().add(1, put("v1", 7)).add(2, get("v2", 7, 7)), nil},
 		{"conditions count", contract().add(1, put("v1", 7)).add(2, when(put("v2", 8), ifAbsent)), nil},
-		{"an unknown write that was read", contract().add(1, lost(put("v1", 0))).add(2, get("v1", 5, 6)).add(3, put("v2", 8)), []int32{0, 1, 2}},
+		{"an unknown write that was read", contract().add(1, lost(put("v1", 0))).add(2, get("v1", 5, 6)).add(3,
+			put("v2", 8)), []int32{0, 1, 2}},
 		{"an unknown write that nobody saw", contract().add(1, lost(put("v1", 0))).add(2, nothing(6)), []int32{1}},
-		{"an unknown write that a write met", contract().add(1, lost(put("v1", 0))).add(2, existed(put("v2", 6), history.Yes)), []int32{0, 1}},
-		{"an unknown delete between", contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(2, lost(del(0))).add(3, nothing(6)), []int32{0, 1, 3}},
-		{"unknown deletes, the particular one first", contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(2, lost(when(del(0), ifRevision(4)))).add(3, nothing(6)).
-			add(1, put("v2", 7)).add(3, nothing(9)), []int32{0, 2, 3, 4, 1, 5}},
-		{"unknown deletes, the particular one too late", contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(3, nothing(6)).add(2, lost(when(del(0), ifRevision(4)))), []int32{0, 1, 2}},
-		{"an unknown delete that came later", contract().add(1, put("v1", 4)).add(3, nothing(6)).add(2, lost(del(0))), nil},
-		{"an unknown delete within", contract().add(1, put("v1", 4)).add(3, nothing(6)).at(20, 40).add(2, lost(del(0))), []int32{0, 2, 1}},
-		{"an unknown delete below an unknown write", contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(1, lost(when(put("v2", 0), ifAbsent))).add(3, get("v2", 8, 8)), []int32{0, 1, 2, 3}},
-		{"a read without any revision", contract().add(1, put("v1", 4)).add(2, loose(get("v1", 0, 0))).add(1, put("v2", 5)), []int32{0, 1, 2}},
-		{"a read without any revision, misfit", contract().add(1, put("v1", 4)).add(1, put("v2", 5)).add(2, loose(get("v1", 0, 0))), nil},
-		{"nothing found without any revision", contract().add(2, nothing(0)).add(1, put("v1", 4)).add(1, del(5)).add(2, nothing(0)), []int32{0, 1, 2, 3}},
-		{"reads without any revision wait for each other", contract().add(1, put("v2", 4)).at(1, 50).add(1, put("v1", 5)).at(2, 50).add(1, put("v2", 6)).at(3, 50).
-			add(2, loose(get("v1", 0, 0))).at(20, 21).add(2, loose(get("v2", 0, 0))).at(22, 23), []int32{0, 1, 3, 2, 4}},
+		{"an unknown write that a write met",
+			contract().add(1, lost(put("v1", 0))).add(2, existed(put("v2", 6), history.Yes)), []int32{0, 1}},
+		{"an unknown delete between", contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(2, lost(del(0))).add(3,
+			nothing(6)), []int32{0, 1, 3}},
+		{"unknown deletes, the particular one first",
+			contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(2,
+				lost(when(del(0), ifRevision(4)))).add(3, nothing(6)).
+				add(1, put("v2", 7)).add(3, nothing(9)), []int32{0, 2, 3, 4, 1, 5}},
+		{"unknown deletes, the particular one too late",
+			contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(3, nothing(6)).add(2,
+				lost(when(del(0), ifRevision(4)))), []int32{0, 1, 2}},
+		{"an unknown delete that came later",
+			contract().add(1, put("v1", 4)).add(3, nothing(6)).add(2, lost(del(0))), nil},
+		{"an unknown delete within", contract().add(1, put("v1", 4)).add(3, nothing(6)).at(20, 40).add(2, lost(del(0))),
+			[]int32{0, 2, 1}},
+		{"an unknown delete below an unknown write",
+			contract().add(1, put("v1", 4)).add(2, lost(del(0))).add(1, lost(when(put("v2", 0), ifAbsent))).add(3,
+				get("v2", 8, 8)), []int32{0, 1, 2, 3}},
+		{"a read without any revision", contract().add(1, put("v1", 4)).add(2, loose(get("v1", 0, 0))).add(1,
+			put("v2", 5)), []int32{0, 1, 2}},
+		{"a read without any revision, misfit",
+			contract().add(1, put("v1", 4)).add(1, put("v2", 5)).add(2, loose(get("v1", 0, 0))), nil},
+		{"nothing found without any revision",
+			contract().add(2, nothing(0)).add(1, put("v1", 4)).add(1, del(5)).add(2, nothing(0)), []int32{0, 1, 2, 3}},
+		{"reads without any revision wait for each other",
+			contract().add(1, put("v2", 4)).at(1, 50).add(1, put("v1", 5)).at(2, 50).add(1, put("v2", 6)).at(3, 50).
+				add(2, loose(get("v1", 0, 0))).at(20, 21).add(2, loose(get("v2", 0, 0))).at(22, 23),
+			[]int32{0, 1, 3, 2, 4}},
 		{"a write without revision", contract().add(1, put("v1", 0)), nil},
-		{"a delete that found nothing", contract().add(1, put("v1", 4)).add(1, del(5)).add(2, nothing(5)).add(3, existed(del(5), history.No)), []int32{0, 1, 2, 3}},
-		{"a delete that does not tell and found nothing", contract().add(1, put("v1", 4)).add(1, del(5)).add(2, nothing(6)).add(3, existed(del(6), history.NotSaid)), []int32{0, 1, 2, 3}},
-		{"a transaction", contract().add(1, history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 3}), nil},
+		{"a delete that found nothing", contract().add(1, put("v1", 4)).add(1, del(5)).add(2, nothing(5)).add(3,
+			existed(del(5), history.No)), []int32{0, 1, 2, 3}},
+		{"a delete that does not tell and found nothing",
+			contract().add(1, put("v1", 4)).add(1, del(5)).add(2, nothing(6)).add(3, existed(del(6), history.NotSaid)),
+			[]int32{0, 1, 2, 3}},
+		{"a transaction", contract().add(1,
+			history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 3}), nil},
 		{"a revision beyond all bounds", contract().add(1, put("v1", 1<<63)), nil},
 		{"nothing at all", contract(), []int32{}},
 	} {
@@ -168,7 +192,8 @@ func TestKeyGivesUpInTime(t *testing.T) {
 // Of two deletes at the same revision, one created it and the other found nothing. Only the delete
 // that was invoked later reports which it is.
 func TestADeleteThatSaysMoreGoesFirst(t *testing.T) {
-	h, err := history.Read(strings.NewReader(`{"format":"lockstep-history","version":1,"unit":"ns","revisions":"contract"}
+	h, err := history.Read(strings.NewReader(
+		`{"format":"lockstep-history","version":1,"unit":"ns","revisions":"contract"}
 {"event":"invoke","id":1,"at":1,"client":1,"kind":"put","key":"k","value":"v"}
 {"event":"return","id":1,"at":2,"outcome":"done","revision":1}
 {"event":"invoke","id":2,"at":3,"client":1,"kind":"delete","key":"k"}

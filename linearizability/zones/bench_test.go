@@ -58,7 +58,8 @@ func BenchmarkCheck(b *testing.B) {
 		{"swaps", swaps, 1000, 1, false},
 		{"swaps", swaps, 1, 1, true},
 	} {
-		b.Run(fmt.Sprintf("mix=%s/operations=%d/keys=%d/unknown=%d%%/certify=%v", c.name, operations, c.keys, c.unknown, c.certify), func(b *testing.B) {
+		b.Run(fmt.Sprintf("mix=%s/operations=%d/keys=%d/unknown=%d%%/certify=%v",
+			c.name, operations, c.keys, c.unknown, c.certify), func(b *testing.B) {
 			c.mix.unknown = c.unknown
 			w := newWorkload(b, c.mix, operations, c.keys)
 			b.ReportAllocs()

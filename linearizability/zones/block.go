@@ -85,7 +85,9 @@ func (k *keyCheck) cycleConflict() []int32 {
 // or A and M conflict, and that conflict was found before.
 func (k *keyCheck) findBlockConflict() []int32 {
 	others := k.blocks[1:]
-	slices.SortFunc(others, func(x, y block) int { return cmp.Or(cmp.Compare(x.f, y.f), cmp.Compare(x.first, y.first)) })
+	slices.SortFunc(others, func(x, y block) int {
+		return cmp.Or(cmp.Compare(x.f, y.f), cmp.Compare(x.first, y.first))
+	})
 	if len(others) == 0 {
 		return nil
 	}

@@ -19,7 +19,10 @@ type cluster struct {
 }
 
 func newCluster(writer int32, absent bool) cluster {
-	return cluster{writer: writer, prev: none, next: none, observer: none, f: latest, s: earliest, first: none, last: none, absent: absent}
+	return cluster{
+		writer: writer, prev: none, next: none, observer: none, f: latest, s: earliest, first: none, last: none,
+		absent: absent,
+	}
 }
 
 // extendZone extends the cluster's zone, the interval from its earliest return f to its latest

@@ -112,7 +112,8 @@ func (k *keyCheck) evidenceOperations(g evidence) []int32 {
 	}
 	// If the chain ends with a write of unknown outcome, the conflict needs the observers that
 	// prove that it took effect.
-	if top := k.clusters[g.to].writer; top != none && k.entries[top].unknown && g.last == top && !k.hasObserved(g.first, g.to) {
+	if top := k.clusters[g.to].writer; top != none && k.entries[top].unknown && g.last == top &&
+		!k.hasObserved(g.first, g.to) {
 		held = append(held, k.observerChain(top)...)
 	}
 	return held

@@ -93,7 +93,8 @@ func put(outcome history.Outcome, kind history.ConditionKind) func(*history.Oper
 	}
 }
 
-func remove(outcome history.Outcome, existed history.Existed, kind history.ConditionKind) func(*history.Operation, history.Value, uint64) {
+func remove(outcome history.Outcome, existed history.Existed,
+	kind history.ConditionKind) func(*history.Operation, history.Value, uint64) {
 	return func(o *history.Operation, ref history.Value, revision uint64) {
 		put(outcome, kind)(o, ref, revision)
 		o.Kind, o.Existed = history.Delete, existed
@@ -266,7 +267,9 @@ func (e *enumeration) value(ref int) (history.Value, uint64) {
 func (e *enumeration) build() {
 	for i, kind := range e.kinds {
 		o := &e.operations[i]
-		*o = history.Operation{Invoke: int64(e.order[i].l), Return: int64(e.order[i].r), Value: history.Of(strconv.Itoa(i))}
+		*o = history.Operation{
+			Invoke: int64(e.order[i].l), Return: int64(e.order[i].r), Value: history.Of(strconv.Itoa(i)),
+		}
 		value, revision := e.value(e.refs[i])
 		e.deeds[kind].make(o, value, revision)
 		a := &e.apart[i]
@@ -357,9 +360,12 @@ func TestAllSmallHistories(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			for n := 1; n <= c.size; n++ {
-				e := enumeration{t: t, spec: model.Key{Initial: c.initial}, deeds: c.deeds, always: c.always, phantom: c.phantom}
+				e := enumeration{
+					t: t, spec: model.Key{Initial: c.initial}, deeds: c.deeds, always: c.always, phantom: c.phantom,
+				}
 				e.run(n)
-				t.Logf("%d operations: %d histories; decided %d, of them %d violations; %d by porcupine too", n, e.histories, e.decided, e.violations, e.porcupine)
+				t.Logf("%d operations: %d histories; decided %d, of them %d violations; %d by porcupine too",
+					n, e.histories, e.decided, e.violations, e.porcupine)
 			}
 		})
 	}

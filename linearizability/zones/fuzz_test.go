@@ -41,11 +41,13 @@ func decodeOperation(i int, b []byte) model.Op {
 		return history.Of(strconv.Itoa(int(code % 8)))
 	}
 	o := &history.Operation{
-		Kind:      []history.Kind{history.Get, history.Put, history.Put, history.Delete}[b[0]%4],
-		Outcome:   []history.Outcome{history.Done, history.Done, history.Unknown, history.ConditionFailed}[b[0]>>2%4],
-		Existed:   []history.Existed{history.NotSaid, history.NotSaid, history.Yes, history.No}[b[0]>>4%4],
-		Condition: history.Condition{Kind: history.ConditionKind(b[1] % 5), Value: value(b[1] >> 3), Revision: uint64(b[5] % 8)},
-		Value:     history.Of(strconv.Itoa(i)), Observed: value(b[2]),
+		Kind:    []history.Kind{history.Get, history.Put, history.Put, history.Delete}[b[0]%4],
+		Outcome: []history.Outcome{history.Done, history.Done, history.Unknown, history.ConditionFailed}[b[0]>>2%4],
+		Existed: []history.Existed{history.NotSaid, history.NotSaid, history.Yes, history.No}[b[0]>>4%4],
+		Condition: history.Condition{
+			Kind: history.ConditionKind(b[1] % 5), Value: value(b[1] >> 3), Revision: uint64(b[5] % 8),
+		},
+		Value: history.Of(strconv.Itoa(i)), Observed: value(b[2]),
 		Invoke: int64(b[3] % 16), Return: int64(b[3]%16 + b[4]%16),
 		Revision: uint64(b[5] >> 3 % 8), KeyRevision: uint64(b[4] >> 4 % 8),
 	}

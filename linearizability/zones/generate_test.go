@@ -76,7 +76,8 @@ func (r *register) call(o *history.Operation) {
 	}
 	r.answer(o)
 	if o.Kind != history.Get && r.random.IntN(100) < m.unknown {
-		o.Outcome, o.Return, o.Existed, o.Revision, o.HasObserved, o.Observed, o.KeyRevision = history.Unknown, history.Forever, history.NotSaid, 0, false, history.Absent, 0
+		o.Outcome, o.Return, o.Existed, o.Revision, o.HasObserved, o.Observed, o.KeyRevision =
+			history.Unknown, history.Forever, history.NotSaid, 0, false, history.Absent, 0
 	}
 }
 
@@ -97,7 +98,9 @@ func (r *register) expect(o *history.Operation) {
 func (r *register) setCondition(o *history.Operation) {
 	switch at := r.random.IntN(3); {
 	case r.random.IntN(4) == 0:
-		o.Condition.Kind = [...]history.ConditionKind{history.MustNotExist, history.MustExist, history.RevisionEquals}[at]
+		o.Condition.Kind = [...]history.ConditionKind{
+			history.MustNotExist, history.MustExist, history.RevisionEquals,
+		}[at]
 		o.Condition.Revision = uint64(r.random.IntN(int(r.store) + 1))
 	case at == 0 && r.mix.revisions != history.NoRevisions:
 		o.Condition.Kind, o.Condition.Revision = history.RevisionEquals, r.revision

@@ -33,7 +33,9 @@ const (
 
 // whyUnsupported maps those special values of entry.reads that keep an operation from being ordered
 // to the text for Result.Why.
-var whyUnsupported = map[int32]string{duplicateValue: whyDuplicate, unknownRevision: whyRevision, unreported: whyUnreported}
+var whyUnsupported = map[int32]string{
+	duplicateValue: whyDuplicate, unknownRevision: whyRevision, unreported: whyUnreported,
+}
 
 // initial is the cluster of the initial value. Its writer is imaginary and precedes everything.
 const initial int32 = 0
@@ -213,7 +215,8 @@ func (k *keyCheck) resolveValue(i int32, value string) {
 	// It is a contradiction if a condition on a revision failed although the observed value was
 	// written at exactly that revision.
 	if writer := k.clusters[c].writer; writer >= 0 && o.Outcome == history.ConditionFailed && k.contradiction == nil &&
-		o.Condition.Kind == history.RevisionEquals && o.Condition.Revision != 0 && o.Condition.Revision == k.ops[writer].Wrote {
+		o.Condition.Kind == history.RevisionEquals && o.Condition.Revision != 0 &&
+		o.Condition.Revision == k.ops[writer].Wrote {
 		k.contradiction = []int32{i, writer}
 	}
 }

@@ -110,7 +110,8 @@ func (o *oracle) contradictory(spec model.Key, ops []model.Op, conflict []int32)
 		return fmt.Sprintf("the conflict %v is larger than it need be", conflict)
 	}
 	if o.linearizable(spec, withOtherWritesUnknown(ops, conflict, true)) &&
-		(!needsPresent(ops, conflict) || o.linearizable(spec, withOtherWritesUnknown(ops, conflict, false)) || o.linearizable(spec, withoutOtherWrites(ops, conflict))) {
+		(!needsPresent(ops, conflict) || o.linearizable(spec, withOtherWritesUnknown(ops, conflict, false)) ||
+			o.linearizable(spec, withoutOtherWrites(ops, conflict))) {
 		return fmt.Sprintf("the conflict %v can be explained", conflict)
 	}
 	return ""
@@ -169,8 +170,8 @@ func withoutOtherWrites(ops []model.Op, conflict []int32) []model.Op {
 // conflict may need any number of writes, since each could be what another write found.
 func hasOnlyBlindWrites(ops []model.Op) bool {
 	for _, o := range ops {
-		if o.Kind != history.Get && (o.Kind != history.Put || o.Condition.Kind != history.Always) || o.Outcome == history.ConditionFailed ||
-			o.Kind == history.Put && o.Existed != history.NotSaid {
+		if o.Kind != history.Get && (o.Kind != history.Put || o.Condition.Kind != history.Always) ||
+			o.Outcome == history.ConditionFailed || o.Kind == history.Put && o.Existed != history.NotSaid {
 			return false
 		}
 	}
@@ -186,7 +187,8 @@ func text(spec model.Key, ops []model.Op) string {
 		if o.Return == history.Forever {
 			end = "∞"
 		}
-		fmt.Fprintf(&b, "%2d [%d, %s] %s existed=%d revision=%d key=%d wrote=%d\n", i, o.Invoke, end, o, o.Existed, o.Revision, o.KeyRevision, o.Wrote)
+		fmt.Fprintf(&b, "%2d [%d, %s] %s existed=%d revision=%d key=%d wrote=%d\n",
+			i, o.Invoke, end, o, o.Existed, o.Revision, o.KeyRevision, o.Wrote)
 	}
 	return b.String()
 }

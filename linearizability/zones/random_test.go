@@ -17,12 +17,17 @@ var mixes = []mix{
 	{name: "exact compare-and-sets", get: 4, put: 2, cas: 5, unknown: 20, spread: 4},
 	{name: "exact compare-and-sets of a value", get: 4, put: 1, cas: 6, unknown: 40, spread: 6, initial: first},
 	{name: "deletes", get: 4, put: 4, remove: 3, silent: 10, unknown: 10, spread: 3},
-	{name: "deletes that hint", get: 4, put: 4, remove: 3, silent: 10, unknown: 10, spread: 3, revisions: history.Hints},
-	{name: "deletes by contract", get: 4, put: 4, remove: 3, cas: 1, silent: 10, unknown: 15, spread: 4, revisions: history.Contract},
+	{name: "deletes that hint", get: 4, put: 4, remove: 3, silent: 10, unknown: 10, spread: 3,
+		revisions: history.Hints},
+	{name: "deletes by contract", get: 4, put: 4, remove: 3, cas: 1, silent: 10, unknown: 15, spread: 4,
+		revisions: history.Contract},
 	{name: "locks", put: 1, conditional: 4, remove: 4, get: 1, silent: 10, unknown: 10, spread: 3},
-	{name: "everything", get: 4, put: 2, cas: 2, conditional: 3, remove: 2, silent: 10, unknown: 20, spread: 4, revisions: history.Hints},
-	{name: "everything by contract", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10, unknown: 20, spread: 5, initial: first, revisions: history.Contract},
-	{name: "everything without revisions", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10, unknown: 30, spread: 8},
+	{name: "everything", get: 4, put: 2, cas: 2, conditional: 3, remove: 2, silent: 10, unknown: 20, spread: 4,
+		revisions: history.Hints},
+	{name: "everything by contract", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10, unknown: 20,
+		spread: 5, initial: first, revisions: history.Contract},
+	{name: "everything without revisions", get: 4, put: 2, cas: 2, conditional: 3, remove: 1, silent: 10,
+		unknown: 30, spread: 8},
 }
 
 // verdictCounts counts verdicts.
@@ -85,10 +90,12 @@ func (c *verdictCounts) one(t *testing.T, o *oracle, random *rand.Rand, m mix) {
 	if m.name[:5] == "exact" && !twice && !r.Applies {
 		t.Fatalf("undecided: %s\n%s", r.Why, text(spec, ops))
 	}
-	if c.histories%porcupineEvery == 0 && r.Applies && !spec.Contract && checkWithPorcupine(spec, ops) != r.Linearizable {
+	if c.histories%porcupineEvery == 0 && r.Applies && !spec.Contract &&
+		checkWithPorcupine(spec, ops) != r.Linearizable {
 		t.Fatalf("porcupine disagrees\n%+v\n%s", r, text(spec, ops))
 	}
-	if quick := Check(spec, ops, false); quick.Applies != r.Applies || quick.Linearizable != r.Linearizable || quick.Order != nil {
+	if quick := Check(spec, ops, false); quick.Applies != r.Applies || quick.Linearizable != r.Linearizable ||
+		quick.Order != nil {
 		t.Fatalf("without a certificate: %+v\n%+v\n%s", quick, r, text(spec, ops))
 	}
 }

@@ -59,22 +59,31 @@ func TestConflicts(t *testing.T) {
 		conflict   []int32
 	}{
 		{"a value that nobody wrote", []history.Operation{putOf(0, 1, "a"), getOf(2, 3, "b")}, []int32{1}},
-		{"a read that returned before its write was invoked", []history.Operation{getOf(0, 1, "a"), putOf(2, 3, "a")}, []int32{0, 1}},
-		{"a stale read", []history.Operation{putOf(0, 1, "a"), putOf(2, 3, "b"), getOf(4, 5, "b"), getOf(6, 7, "a")}, []int32{0, 1, 3}},
+		{"a read that returned before its write was invoked", []history.Operation{getOf(0, 1, "a"), putOf(2, 3, "a")},
+			[]int32{0, 1}},
+		{"a stale read", []history.Operation{putOf(0, 1, "a"), putOf(2, 3, "b"), getOf(4, 5, "b"), getOf(6, 7, "a")},
+			[]int32{0, 1, 3}},
 		{"a lost write", []history.Operation{putOf(0, 1, "a"), getOf(2, 3, "")}, []int32{0, 1}},
 		{"two reads that disagree", []history.Operation{
-			unknown(putOf(0, 0, "a")), putOf(0, 9, "b"), getOf(1, 2, "a"), getOf(3, 4, "b"), getOf(5, 6, "a"), getOf(7, 8, "b"),
+			unknown(putOf(0, 0, "a")), putOf(0, 9, "b"), getOf(1, 2, "a"), getOf(3, 4, "b"), getOf(5, 6, "a"),
+			getOf(7, 8, "b"),
 		}, []int32{0, 1, 2, 3, 4, 5}},
-		{"two compare-and-sets of one value", []history.Operation{putOf(0, 1, "a"), swapOf(2, 5, "a", "b"), swapOf(2, 5, "a", "c")}, []int32{0, 1, 2}},
-		{"compare-and-sets in a circle", []history.Operation{swapOf(0, 9, "a", "b"), swapOf(0, 9, "b", "c"), swapOf(0, 9, "c", "a")}, []int32{0, 1, 2}},
-		{"an unknown compare-and-set that was observed, of a value that nobody wrote", []history.Operation{unknown(swapOf(0, 0, "z", "a")), getOf(1, 2, "a")}, []int32{0, 1}},
+		{"two compare-and-sets of one value",
+			[]history.Operation{putOf(0, 1, "a"), swapOf(2, 5, "a", "b"), swapOf(2, 5, "a", "c")}, []int32{0, 1, 2}},
+		{"compare-and-sets in a circle", []history.Operation{
+			swapOf(0, 9, "a", "b"), swapOf(0, 9, "b", "c"), swapOf(0, 9, "c", "a"),
+		}, []int32{0, 1, 2}},
+		{"an unknown compare-and-set that was observed, of a value that nobody wrote",
+			[]history.Operation{unknown(swapOf(0, 0, "z", "a")), getOf(1, 2, "a")}, []int32{0, 1}},
 		{"a chain in the wrong order", []history.Operation{
-			putOf(0, 1, "a"), swapOf(2, 3, "a", "b"), swapOf(4, 5, "b", "c"), swapOf(6, 7, "c", "d"), getOf(4, 8, "b"), getOf(8, 9, "b"),
+			putOf(0, 1, "a"), swapOf(2, 3, "a", "b"), swapOf(4, 5, "b", "c"), swapOf(6, 7, "c", "d"), getOf(4, 8, "b"),
+			getOf(8, 9, "b"),
 		}, []int32{1, 2, 5}},
 		{"a write in the middle of a chain", []history.Operation{
 			putOf(0, 1, "a"), swapOf(2, 3, "a", "b"), putOf(4, 5, "x"), swapOf(6, 7, "b", "c"), swapOf(8, 9, "c", "d"),
 		}, []int32{1, 2, 3}},
-		{"a deleted value that came back", []history.Operation{putOf(0, 1, "a"), deleteOf(2, 3), getOf(4, 5, "a")}, []int32{0, 1, 2}},
+		{"a deleted value that came back", []history.Operation{putOf(0, 1, "a"), deleteOf(2, 3), getOf(4, 5, "a")},
+			[]int32{0, 1, 2}},
 		{"two deletes of one value", []history.Operation{
 			putOf(-9, -8, "past"), deleteOf(-7, -6), putOf(0, 9, "a"), deleteOf(1, 8), deleteOf(2, 7),
 		}, []int32{1, 3, 4}},
@@ -94,14 +103,18 @@ func TestAccepted(t *testing.T) {
 	absentThen.Condition.Value = history.Absent
 	for name, operations := range map[string][]history.Operation{
 		"an unknown write that was never observed": {putOf(0, 1, "a"), unknown(putOf(2, 2, "b")), getOf(3, 4, "a")},
-		"an unknown write that took effect late":   {unknown(putOf(0, 0, "a")), putOf(1, 2, "b"), getOf(3, 4, "b"), getOf(5, 6, "a")},
+		"an unknown write that took effect late": {unknown(putOf(0, 0, "a")), putOf(1, 2, "b"), getOf(3, 4, "b"),
+			getOf(5, 6, "a")},
 		"a chain of unknown compare-and-sets": {
-			putOf(0, 1, "a"), unknown(swapOf(2, 2, "a", "b")), unknown(swapOf(2, 2, "b", "c")), unknown(swapOf(2, 2, "a", "x")), getOf(3, 4, "a"), getOf(5, 6, "c"),
+			putOf(0, 1, "a"), unknown(swapOf(2, 2, "a", "b")), unknown(swapOf(2, 2, "b", "c")),
+			unknown(swapOf(2, 2, "a", "x")), getOf(3, 4, "a"), getOf(5, 6, "c"),
 		},
-		"times that touch":                         {getOf(0, 1, "a"), putOf(1, 2, "a")},
-		"a value attempted twice and not observed": {putOf(0, 1, "a"), putOf(2, 3, "a"), putOf(4, 5, "b"), getOf(6, 7, "b")},
-		"two deletes and an unknown put":           {putOf(0, 9, "a"), unknown(putOf(1, 1, "b")), deleteOf(1, 8), deleteOf(2, 7)},
-		"a compare-and-set of a deleted key":       {putOf(0, 1, "a"), deleteOf(2, 3), absentThen, getOf(6, 7, "b")},
+		"times that touch": {getOf(0, 1, "a"), putOf(1, 2, "a")},
+		"a value attempted twice and not observed": {putOf(0, 1, "a"), putOf(2, 3, "a"), putOf(4, 5, "b"),
+			getOf(6, 7, "b")},
+		"two deletes and an unknown put": {putOf(0, 9, "a"), unknown(putOf(1, 1, "b")), deleteOf(1, 8),
+			deleteOf(2, 7)},
+		"a compare-and-set of a deleted key": {putOf(0, 1, "a"), deleteOf(2, 3), absentThen, getOf(6, 7, "b")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := (&oracle{}).mustVerify(t, model.Key{}, prepared(operations))
@@ -155,7 +168,8 @@ func TestConflictsOfLongChainsStaySmall(t *testing.T) {
 func TestConflictsOfPresenceStaySmall(t *testing.T) {
 	var operations []history.Operation
 	for i := range int64(300) {
-		operations = append(operations, putOf(10*i, 10*i+1, fmt.Sprint(i)), deleteOf(10*i+2, 10*i+3), unknown(deleteOf(10*i+2, 0)))
+		operations = append(operations, putOf(10*i, 10*i+1, fmt.Sprint(i)), deleteOf(10*i+2, 10*i+3),
+			unknown(deleteOf(10*i+2, 0)))
 	}
 	for i := range operations {
 		if o := &operations[i]; i/3 == 200 && o.Kind == history.Delete && o.Outcome == history.Unknown {
@@ -174,7 +188,8 @@ func TestConflictsOfPresenceStaySmall(t *testing.T) {
 func TestConflictsOfPresenceHaveTheirWriters(t *testing.T) {
 	failed := func(invoke, ret int64, expected, met string) history.Operation {
 		o := deleteOf(invoke, ret)
-		o.Existed, o.Outcome, o.HasObserved, o.Observed = history.NotSaid, history.ConditionFailed, true, history.Of(met)
+		o.Existed, o.Outcome, o.HasObserved, o.Observed =
+			history.NotSaid, history.ConditionFailed, true, history.Of(met)
 		o.Condition = history.Condition{Kind: history.ValueEquals, Value: history.Of(expected)}
 		return o
 	}
@@ -186,20 +201,22 @@ func TestConflictsOfPresenceHaveTheirWriters(t *testing.T) {
 	last.Existed = history.NotSaid
 	for name, operations := range map[string][]history.Operation{
 		"update": {putOf(-15, -7, "1"), cleared, ifPresent, failed(7, 20, "1", "2")},
-		"delete": {unknown(putOf(1, 0, "2")), putOf(3, 14, "1"), putOf(5, 14, "3"), failed(5, 16, "1", "4"), getOf(8, 16, "2"), putOf(8, 19, "4"), last, deleteOf(23, 26)},
+		"delete": {unknown(putOf(1, 0, "2")), putOf(3, 14, "1"), putOf(5, 14, "3"), failed(5, 16, "1", "4"),
+			getOf(8, 16, "2"), putOf(8, 19, "4"), last, deleteOf(23, 26)},
 		"deletes": {
-			putOf(-2, 0, "1"), putOf(0, 2, "2"), unknown(putOf(0, 0, "3")), getOf(0, 5, "3"), putOf(3, 4, "4"), getOf(3, 6, "4"),
-			deleteOf(5, 9), failed(6, 8, "2", "4"), deleteOf(7, 13),
+			putOf(-2, 0, "1"), putOf(0, 2, "2"), unknown(putOf(0, 0, "3")), getOf(0, 5, "3"), putOf(3, 4, "4"),
+			getOf(3, 6, "4"), deleteOf(5, 9), failed(6, 8, "2", "4"), deleteOf(7, 13),
 		},
 		"the writer before an unknown one": {
-			putOf(-2, 2, "1"), getOf(0, 7, "1"), swapOf(0, 10, "2", "3"), unknown(swapOf(2, 0, "1", "2")), silentDelete(5, 6, ""), deleteOf(8, 11),
+			putOf(-2, 2, "1"), getOf(0, 7, "1"), swapOf(0, 10, "2", "3"), unknown(swapOf(2, 0, "1", "2")),
+			silentDelete(5, 6, ""), deleteOf(8, 11),
 		},
 		"the writer before an added put": {
 			putOf(0, 0, "0"), swapOf(0, 7, "0", "1"), deleteOf(7, 7), silentDelete(3, 3, ""), getOf(0, 0, "1"),
 		},
 		"the writer before a delete": {
-			ifPresentAt(-1, 2, "1"), getOf(0, 2, "1"), silentDelete(0, 3, "1"), getOf(2, 6, ""), unknown(ifPresentAt(3, 0, "3")),
-			getOf(3, 9, "3"), unknown(putOf(4, 0, "2")), getOf(16, 18, "2"),
+			ifPresentAt(-1, 2, "1"), getOf(0, 2, "1"), silentDelete(0, 3, "1"), getOf(2, 6, ""),
+			unknown(ifPresentAt(3, 0, "3")), getOf(3, 9, "3"), unknown(putOf(4, 0, "2")), getOf(16, 18, "2"),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

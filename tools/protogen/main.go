@@ -109,7 +109,9 @@ func rename(request *pluginpb.CodeGeneratorRequest, folder string) {
 	}
 }
 
-func appendAfterImports(dst []*descriptorpb.FileDescriptorProto, f protoreflect.FileDescriptor, seen map[string]bool) []*descriptorpb.FileDescriptorProto {
+func appendAfterImports(
+	dst []*descriptorpb.FileDescriptorProto, f protoreflect.FileDescriptor, seen map[string]bool,
+) []*descriptorpb.FileDescriptorProto {
 	if seen[f.Path()] {
 		return dst
 	}

@@ -16,8 +16,10 @@ import (
 
 func main() {
 	debug.SetGCPercent(300) // collecting is pointless: almost all data stays live until the end
-	all, err := packages.Load(&packages.Config{Tests: true, Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedFiles |
-		packages.NeedCompiledGoFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesSizes, ParseFile: parse}, os.Args[1:]...)
+	all, err := packages.Load(&packages.Config{Tests: true,
+		Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedFiles |
+			packages.NeedCompiledGoFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesSizes,
+		ParseFile: parse}, os.Args[1:]...)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "typecheck:", err)
 		os.Exit(1)

@@ -68,8 +68,9 @@ func (f *Folder) Pair(i certificate.Issued, err error) tls.Certificate {
 
 // Settings returns the settings of a node that uses the certificate with the given name.
 func (f *Folder) Settings(name, cluster string, node uint64) certificate.Settings {
-	return certificate.Settings{Cluster: cluster, Node: node, Certificate: f.File(name + ".pem"), Key: f.File(name + "-key.pem"),
-		Authorities: f.File("ca.pem"), Clients: tls.VerifyClientCertIfGiven, VersionMin: tls.VersionTLS13}
+	return certificate.Settings{Cluster: cluster, Node: node, Certificate: f.File(name + ".pem"),
+		Key: f.File(name + "-key.pem"), Authorities: f.File("ca.pem"), Clients: tls.VerifyClientCertIfGiven,
+		VersionMin: tls.VersionTLS13}
 }
 
 // Keyring issues a certificate for the node under the name "node", and opens a keyring on it.

@@ -56,7 +56,8 @@ func parse(text, defaultPort string, lowest uint64) (Endpoint, error) {
 	if err != nil {
 		host, port = strings.TrimSuffix(strings.TrimPrefix(address, "["), "]"), defaultPort
 		_, number := strconv.Atoi(host)
-		if host == "" || port == "" || number == nil || host == address && strings.Contains(address, ":") && !isBareIPv6(address) {
+		if host == "" || port == "" || number == nil ||
+			host == address && strings.Contains(address, ":") && !isBareIPv6(address) {
 			return Endpoint{}, errors.New("write it like host:port, such as 127.0.0.1:9081 or [::1]:9081")
 		}
 	}
@@ -103,5 +104,7 @@ func isHost(host string) bool {
 		_, err := netip.ParseAddr(host)
 		return err == nil
 	}
-	return !strings.ContainsFunc(host, func(r rune) bool { return isPadding(r) || strings.ContainsRune("/\\?#@,;=[]", r) })
+	return !strings.ContainsFunc(host, func(r rune) bool {
+		return isPadding(r) || strings.ContainsRune("/\\?#@,;=[]", r)
+	})
 }

@@ -83,8 +83,8 @@ const (
 // reset clears the policy's fields, so that the value can be reused.
 func (op *Operation) reset() {
 	*op = Operation{
-		Kind: op.Kind, Sessionless: op.Sessionless, Repeatable: op.Repeatable, Urgent: op.Urgent, Pinned: op.Pinned, Node: op.Node,
-		Deadline: op.Deadline, Bytes: op.Bytes, AttemptTime: op.AttemptTime, Owner: op.Owner,
+		Kind: op.Kind, Sessionless: op.Sessionless, Repeatable: op.Repeatable, Urgent: op.Urgent, Pinned: op.Pinned,
+		Node: op.Node, Deadline: op.Deadline, Bytes: op.Bytes, AttemptTime: op.AttemptTime, Owner: op.Owner,
 	}
 }
 

@@ -110,8 +110,8 @@ type world struct {
 
 func newWorld(t *rapid.T) *world {
 	client, err := New(Config{
-		Nodes: 3, Sessions: rapid.Bool().Draw(t, "sessions"), Identity: 1, BackoffMin: 10, BackoffMax: 40, AttemptTime: 100,
-		AttemptsMax: rapid.IntRange(0, 6).Draw(t, "attemptsMax"),
+		Nodes: 3, Sessions: rapid.Bool().Draw(t, "sessions"), Identity: 1, BackoffMin: 10, BackoffMax: 40,
+		AttemptTime: 100, AttemptsMax: rapid.IntRange(0, 6).Draw(t, "attemptsMax"),
 		InFlightMax: rapid.IntRange(1, 6).Draw(t, "inFlightMax"), WaitingMax: 3,
 	})
 	require.NoError(t, err)
@@ -187,8 +187,10 @@ func (w *world) arrive(t *rapid.T) { w.evaluate(take(t, &w.requests)) }
 // refuse answers a message that then never reaches the store.
 func (w *world) refuse(t *rapid.T) {
 	e := take(t, &w.requests)
-	e.answer = Answer{Outcome: Refused, Reason: rapid.SampledFrom([]Reason{ReasonNotLeader, ReasonNoLeader, ReasonOverloaded,
-		ReasonDataFull, ReasonStopping, ReasonSuperseded, ReasonUnreachable, ReasonDeadline, ReasonInvalid}).Draw(t, "reason")}
+	e.answer = Answer{Outcome: Refused,
+		Reason: rapid.SampledFrom([]Reason{ReasonNotLeader, ReasonNoLeader, ReasonOverloaded,
+			ReasonDataFull, ReasonStopping, ReasonSuperseded, ReasonUnreachable, ReasonDeadline, ReasonInvalid}).Draw(t,
+			"reason")}
 	e.answer.Hinted = rapid.Bool().Draw(t, "hinted")
 	e.answer.Leader = rapid.IntRange(0, 3).Draw(t, "leader")
 	w.answers = append(w.answers, e)

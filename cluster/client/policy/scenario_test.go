@@ -172,7 +172,8 @@ func formatDecision(d Decision) string {
 		}
 		return text + fmt.Sprintf(", give up at %d", d.At/millisecond)
 	case Open:
-		return fmt.Sprintf("open session, attempt %d to node %d, nonce %x, give up at %d", d.Attempt, d.Node, d.Nonce, d.At/millisecond)
+		return fmt.Sprintf("open session, attempt %d to node %d, nonce %x, give up at %d",
+			d.Attempt, d.Node, d.Nonce, d.At/millisecond)
 	case Wait:
 		return fmt.Sprintf("wait until %d", d.At/millisecond)
 	case Park:

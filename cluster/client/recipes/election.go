@@ -59,7 +59,8 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 			changed := candidates.Changed()
 			var first client.KeyValue
 			for item := range candidates.All() {
-				if isQueueEntry(queuePrefix(name), &item) && (!first.Found || item.CreateRevision < first.CreateRevision) {
+				if isQueueEntry(queuePrefix(name), &item) &&
+					(!first.Found || item.CreateRevision < first.CreateRevision) {
 					first = item
 				}
 			}
@@ -67,7 +68,8 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 				yield(client.KeyValue{}, err)
 				return
 			}
-			if !reported || first.Found != last.Found || first.ModRevision != last.ModRevision || !bytes.Equal(first.Key, last.Key) {
+			if !reported || first.Found != last.Found || first.ModRevision != last.ModRevision ||
+				!bytes.Equal(first.Key, last.Key) {
 				if last = first; !yield(first, nil) {
 					return
 				}

@@ -219,7 +219,8 @@ func (f *osFile) Preallocate(size int64) error {
 	}
 	err = preallocate(f.fd, old, size)
 	runtime.KeepAlive(f.File)
-	if errors.Is(err, unix.EOPNOTSUPP) || errors.Is(err, unix.ENOTSUP) || errors.Is(err, unix.ENOSYS) || errors.Is(err, unix.EINVAL) {
+	if errors.Is(err, unix.EOPNOTSUPP) || errors.Is(err, unix.ENOTSUP) || errors.Is(err, unix.ENOSYS) ||
+		errors.Is(err, unix.EINVAL) {
 		return writeZeros(f, old, size)
 	}
 	if err == nil {

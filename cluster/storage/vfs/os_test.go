@@ -29,7 +29,8 @@ func TestMkdirAllSyncsTheNamesOfDirectoriesThatExist(t *testing.T) {
 	// This process may not be allowed to open another user's directory.
 	require.NoError(t, mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EACCES }))
 	require.ErrorIs(t, mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EIO }), syscall.EIO)
-	require.ErrorIs(t, mkdirAll(filepath.Join(top, "new"), func(string) error { return syscall.EACCES }), syscall.EACCES)
+	require.ErrorIs(t, mkdirAll(filepath.Join(top, "new"), func(string) error { return syscall.EACCES }),
+		syscall.EACCES)
 
 	require.NoError(t, os.WriteFile(filepath.Join(top, "file"), nil, 0o600))
 	require.ErrorIs(t, OS().MkdirAll(filepath.Join(top, "file")), syscall.ENOTDIR)

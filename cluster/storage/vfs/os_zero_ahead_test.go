@@ -29,7 +29,8 @@ func TestZerosWrittenAheadChangeNothing(t *testing.T) {
 			want = want[:min(at/4, len(want))]
 			require.NoError(t, f.Truncate(int64(len(want))))
 		default:
-			b, before := bytes.Repeat([]byte{byte(step) | 1}, 1+random.IntN(2*zeroAheadWriteMax)), f.(*osFile).unwritten.from
+			b, before := bytes.Repeat([]byte{byte(step) | 1}, 1+random.IntN(2*zeroAheadWriteMax)),
+				f.(*osFile).unwritten.from
 			_, err := f.WriteAt(b, int64(at))
 			require.NoError(t, err)
 			grow(at + len(b))

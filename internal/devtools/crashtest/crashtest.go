@@ -108,7 +108,9 @@ func (s *crashTest) kill(ctx context.Context, c *testcluster.Cluster) error {
 		return fmt.Errorf("kill the leader: %w", err)
 	}
 	fmt.Fprintf(s.out, "killed the leader, node %d, after %d writes\n", leader, s.acknowledged.Load())
-	if _, err := c.Await(ctx, mark, func(e testcluster.Event) bool { return e.Event == "back" && e.Node == leader }); err != nil {
+	if _, err := c.Await(ctx, mark, func(e testcluster.Event) bool {
+		return e.Event == "back" && e.Node == leader
+	}); err != nil {
 		return err
 	}
 	close(s.leaderBack)
@@ -123,7 +125,9 @@ func (s *crashTest) kill(ctx context.Context, c *testcluster.Cluster) error {
 	}
 	fmt.Fprintf(s.out, "killed all nodes after %d writes\n", s.acknowledged.Load())
 	for _, n := range c.Nodes() {
-		if _, err := c.Await(ctx, mark, func(e testcluster.Event) bool { return e.Event == "back" && e.Node == n.ID }); err != nil {
+		if _, err := c.Await(ctx, mark, func(e testcluster.Event) bool {
+			return e.Event == "back" && e.Node == n.ID
+		}); err != nil {
 			return err
 		}
 	}
@@ -251,7 +255,8 @@ func (s *crashTest) readThroughAll(ctx context.Context, c *testcluster.Cluster) 
 		all = append(all, err)
 	}
 	if len(all) == 0 {
-		fmt.Fprintf(s.out, "read %d keys through each of %d nodes in %v: all there\n", s.keys, s.nodes, time.Since(begun).Round(time.Millisecond))
+		fmt.Fprintf(s.out, "read %d keys through each of %d nodes in %v: all there\n",
+			s.keys, s.nodes, time.Since(begun).Round(time.Millisecond))
 	}
 	return errors.Join(all...)
 }
@@ -306,5 +311,6 @@ func (w keyWrites) check(k int, value string, found bool) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("key %d is %q, which no client wrote: %q was acknowledged and %q are possible", k, value, w.acknowledged, w.possible)
+	return fmt.Errorf("key %d is %q, which no client wrote: %q was acknowledged and %q are possible",
+		k, value, w.acknowledged, w.possible)
 }

@@ -46,7 +46,9 @@ func TestStory(t *testing.T) {
 			if testing.Short() && c.nodes != 1 {
 				t.Skip("it takes half a minute; run without -short (make test)")
 			}
-			s := crashTest{nodes: c.nodes, keys: c.keys, clients: c.clients, binary: binary, dir: t.TempDir(), out: output{t}}
+			s := crashTest{
+				nodes: c.nodes, keys: c.keys, clients: c.clients, binary: binary, dir: t.TempDir(), out: output{t},
+			}
 			require.NoError(t, s.run(t.Context()))
 		})
 	}

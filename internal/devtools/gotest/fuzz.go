@@ -62,12 +62,16 @@ func (r *recorder) fuzz(t target, share time.Duration, printed bool) {
 		"-parallel", fmt.Sprint(fuzzWorkers), "./"+filepath.ToSlash(t.dir))
 	out, err := c.CombinedOutput()
 	if err != nil && isSpuriousDeadline(string(out)) {
-		fmt.Fprintf(r.out, "%s ran its whole time; that go calls this a failure is https://go.dev/issue/75804\n", t.name)
+		fmt.Fprintf(r.out, "%s ran its whole time; that go calls this a failure is https://go.dev/issue/75804\n",
+			t.name)
 		err = nil
 	}
 	if err != nil {
 		r.failed++
-		found := failure{key: key{filepath.ToSlash(t.dir), t.name + " (fuzzing)"}, rerun: rerunLines(strings.Split(string(out), "\n"))}
+		found := failure{
+			key:   key{filepath.ToSlash(t.dir), t.name + " (fuzzing)"},
+			rerun: rerunLines(strings.Split(string(out), "\n")),
+		}
 		fmt.Fprintf(r.out, "%s\n", out)
 		if file := failingInputPath.FindSubmatch(out); file != nil && printed {
 			found.rerun = r.takeInput(t, string(file[1]))
@@ -94,7 +98,8 @@ func (r *recorder) takeInput(t target, name string) []string {
 		return []string{"error: " + err.Error()}
 	}
 	return []string{
-		fmt.Sprintf("mkdir -p %s && printf %%s %s | base64 -d >%s", filepath.ToSlash(filepath.Dir(file)), base64.StdEncoding.EncodeToString(text), filepath.ToSlash(file)),
+		fmt.Sprintf("mkdir -p %s && printf %%s %s | base64 -d >%s",
+			filepath.ToSlash(filepath.Dir(file)), base64.StdEncoding.EncodeToString(text), filepath.ToSlash(file)),
 		fmt.Sprintf("go test -run=%s/%s ./%s", t.name, filepath.Base(file), filepath.ToSlash(t.dir)),
 	}
 }
@@ -148,7 +153,8 @@ func eachTestFile(root string, visit func(name string) error) error {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() && name != root && (strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata" || d.Name() == "tools") {
+		if d.IsDir() && name != root && (strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata" ||
+			d.Name() == "tools") {
 			return filepath.SkipDir
 		}
 		if d.IsDir() || !strings.HasSuffix(name, "_test.go") {

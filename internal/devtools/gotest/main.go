@@ -18,7 +18,8 @@ func main() {
 	fuzz := flag.Duration("fuzz", 0, "time to spend on all fuzz targets together; 0: none")
 	only := flag.Bool("fuzz-only", false, "run no tests, only the fuzz targets")
 	drawn := flag.Bool("drawn", false, "run only tests that draw their inputs, from fresh seeds")
-	printed := flag.Bool("fuzz-print", false, "print the inputs that fuzzing finds and remove them, instead of leaving them in testdata/fuzz as tests")
+	printed := flag.Bool("fuzz-print", false,
+		"print the inputs that fuzzing finds and remove them, instead of leaving them in testdata/fuzz as tests")
 	flag.Parse()
 	args := flag.Args()
 	if *drawn {

@@ -9,24 +9,29 @@ import (
 
 // slowest are the packages whose tests take longest, mostly waiting for real processes. They start
 // first, so that the other packages run meanwhile.
-var slowest = []string{"internal/e2e", "cluster/host", "chaos/run", "linearizability", "cmd/lockstep", "internal/devtools/crashtest", "cluster/server", "sim", "chaos/canary"}
+var slowest = []string{
+	"internal/e2e", "cluster/host", "chaos/run", "linearizability", "cmd/lockstep", "internal/devtools/crashtest",
+	"cluster/server", "sim", "chaos/canary",
+}
 
 // sequential are the packages that use a single goroutine, in their tests too. The race detector
 // would find nothing there and make them ten times slower. A test verifies the list.
 var sequential = []string{
-	"internal/lint", "bench/machine", "bench/report", "bench/statistics", "bench/usage", "bench/workload", "chaos/report", "chaos/strace",
-	"cluster", "cluster/client/endpoint", "cluster/client/policy", "cluster/outcome", "cluster/replica", "cluster/server/access",
-	"cmd/lockstep/internal/certs", "cmd/lockstep/internal/config", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/input",
-	"deploy/deb", "deploy/grafana", "internal/lib/chart", "internal/lib/page", "internal/lib/page/pagetest",
-	"linearizability/explain", "linearizability/history", "linearizability/internal/generate", "linearizability/model", "linearizability/readers", "linearizability/report",
-	"linearizability/witness", "linearizability/zones",
-	"sim", "sim/internal/model", "sim/likelihood", "sim/plan", "sim/shrink", "sim/timeline", "sim/trace",
+	"internal/lint", "bench/machine", "bench/report", "bench/statistics", "bench/usage", "bench/workload",
+	"chaos/report", "chaos/strace", "cluster", "cluster/client/endpoint", "cluster/client/policy", "cluster/outcome",
+	"cluster/replica", "cluster/server/access", "cmd/lockstep/internal/certs", "cmd/lockstep/internal/config",
+	"cmd/lockstep/internal/exit", "cmd/lockstep/internal/input", "deploy/deb", "deploy/grafana", "internal/lib/chart",
+	"internal/lib/page", "internal/lib/page/pagetest", "linearizability/explain", "linearizability/history",
+	"linearizability/internal/generate", "linearizability/model", "linearizability/readers", "linearizability/report",
+	"linearizability/witness", "linearizability/zones", "sim", "sim/internal/model", "sim/likelihood", "sim/plan",
+	"sim/shrink", "sim/timeline", "sim/trace",
 }
 
 // cpuBoundTests are long single-goroutine tests in packages whose other tests need the race
 // detector. They run without it.
 var cpuBoundTests = map[string][]string{
-	"linearizability":        {"TestComparisonTable", "TestPorcupineJepsenLogs", "TestPorcupineKeyValueLogs", "TestTiersAgreeWithPorcupine"},
+	"linearizability": {"TestComparisonTable", "TestPorcupineJepsenLogs", "TestPorcupineKeyValueLogs",
+		"TestTiersAgreeWithPorcupine"},
 	"linearizability/search": {"TestLongHistoryTakesLinearTimeAndMemory", "TestSearchAgreesWithExhaustiveSearch"},
 }
 

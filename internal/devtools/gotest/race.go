@@ -21,7 +21,8 @@ func useRace(mode string) bool {
 		return false
 	}
 	if reason := tryRace(); reason != "" {
-		fmt.Printf("race detector: off, because it does not build here (%s); install a C compiler to enable it\n", reason)
+		fmt.Printf("race detector: off, because it does not build here (%s); install a C compiler to enable it\n",
+			reason)
 		return false
 	}
 	fmt.Println("race detector: on")
@@ -76,7 +77,8 @@ func racingAccesses(output []string) (lines []string) {
 			place, _, _ := strings.Cut(strings.TrimSpace(output[i+2]), " +0x")
 			places = append(places, strings.TrimPrefix(place, module+"/"))
 		}
-		lines = append(lines, fmt.Sprintf("data race: %s at %s", strings.ToLower(access[1]), strings.Join(places, " < ")))
+		lines = append(lines, fmt.Sprintf("data race: %s at %s",
+			strings.ToLower(access[1]), strings.Join(places, " < ")))
 	}
 	return lines
 }

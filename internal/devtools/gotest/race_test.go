@@ -24,7 +24,10 @@ Goroutine 168 (running) created at:
   library.open()
       library/stream.go:5 +0x1dde
 `
-	require.Equal(t, []string{"data race: write at library/stream.go:12", "data race: previous read at client/unary.go:24 < client/watch.go:244"},
+	require.Equal(t, []string{
+		"data race: write at library/stream.go:12",
+		"data race: previous read at client/unary.go:24 < client/watch.go:244",
+	},
 		racingAccesses(slices.Collect(strings.Lines(report+report))))
 	require.Empty(t, racingAccesses([]string{"    a_test.go:3: Read at 0x10 failed\n"}))
 }

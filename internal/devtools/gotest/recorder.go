@@ -105,7 +105,8 @@ func (r *recorder) testAll(race string, args []string) error {
 			problems[1] = r.test(slices.Concat(flags, plain))
 		}
 		if len(calculators) > 0 {
-			problems[1] = errors.Join(problems[1], r.test(slices.Concat(flags, []string{"-run", calculate}, calculators)))
+			problems[1] = errors.Join(problems[1],
+				r.test(slices.Concat(flags, []string{"-run", calculate}, calculators)))
 		}
 	})
 	group.Wait()
@@ -213,7 +214,8 @@ func (r *recorder) endPackage(k key, e event) {
 	case "skip":
 		fmt.Fprintf(r.out, "?   \t%s\t[no test files]\n", k.pkg)
 	default:
-		fmt.Fprintf(r.out, "ok  \t%s\t%v\n", k.pkg, time.Duration(e.Elapsed*float64(time.Second)).Round(time.Millisecond))
+		fmt.Fprintf(r.out, "ok  \t%s\t%v\n",
+			k.pkg, time.Duration(e.Elapsed*float64(time.Second)).Round(time.Millisecond))
 	}
 }
 

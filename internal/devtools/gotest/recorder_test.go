@@ -30,7 +30,8 @@ func TestRecord(t *testing.T) {
 	r.follow(strings.NewReader(stream))
 	require.Equal(t, 1, r.close())
 	require.Contains(t, out.String(), "a_test.go:3: broken")
-	require.Contains(t, out.String(), "\n  p TestA\n    To reproduce, specify -run=\"TestA\" -rapid.seed=7\n", "the end says how to run it again")
+	require.Contains(t, out.String(), "\n  p TestA\n    To reproduce, specify -run=\"TestA\" -rapid.seed=7\n",
+		"the end says how to run it again")
 	require.Contains(t, out.String(), "p TestB: no strace here; install strace")
 	require.NotContains(t, out.String(), "noise")
 	require.Contains(t, out.String(), "p TestC seeds: 5-9\n", "what a test says of itself is shown also if it passes")

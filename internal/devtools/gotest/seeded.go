@@ -75,7 +75,8 @@ func callsSeeded(body ast.Node, draws map[string]bool) (found bool) {
 			found = found || draws[f.Name]
 		case *ast.SelectorExpr:
 			from, _ := f.X.(*ast.Ident)
-			found = found || from != nil && (from.Name == "seeds" && f.Sel.Name == "First" || from.Name == "rapid" && f.Sel.Name == "Check")
+			found = found || from != nil && (from.Name == "seeds" && f.Sel.Name == "First" ||
+				from.Name == "rapid" && f.Sel.Name == "Check")
 		}
 		return !found
 	})
@@ -89,5 +90,6 @@ func seededTestArgs(all []seededPackage) (args []string) {
 		names, dirs = append(names, d.tests...), append(dirs, "./"+d.dir)
 	}
 	slices.Sort(names)
-	return slices.Concat([]string{"-run", "^(" + strings.Join(slices.Compact(names), "|") + ")$"}, dirs, []string{"-rapid.nofailfile"})
+	return slices.Concat([]string{"-run", "^(" + strings.Join(slices.Compact(names), "|") + ")$"}, dirs,
+		[]string{"-rapid.nofailfile"})
 }

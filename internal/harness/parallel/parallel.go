@@ -16,7 +16,8 @@ func For(ctx context.Context, workers, n int, do func(worker, i int) error) erro
 	var running sync.WaitGroup
 	for worker := range min(workers, n) {
 		running.Go(func() {
-			for i := int(next.Add(1)) - 1; i < n && ctx.Err() == nil && failure.Load() == nil; i = int(next.Add(1)) - 1 {
+			for i := int(next.Add(1)) - 1; i < n && ctx.Err() == nil &&
+				failure.Load() == nil; i = int(next.Add(1)) - 1 {
 				if err := do(worker, i); err != nil {
 					failure.CompareAndSwap(nil, &err)
 				}

@@ -10,7 +10,9 @@ import (
 )
 
 // Methods maps each kind of operation to its HTTP method.
-var Methods = map[history.Kind]string{history.Get: http.MethodGet, history.Put: http.MethodPut, history.Delete: http.MethodDelete}
+var Methods = map[history.Kind]string{
+	history.Get: http.MethodGet, history.Put: http.MethodPut, history.Delete: http.MethodDelete,
+}
 
 // Dialect lists the optional features of a store's HTTP API. The zero Dialect is a store that only
 // gets, puts and deletes values. Histories rely on these features, so a feature that the store does
@@ -37,7 +39,8 @@ type Dialect struct {
 func (d Dialect) Read(kind history.Kind, conditional bool, answer *http.Response, body []byte) Answer {
 	a := Answer{Outcome: history.Done}
 	if d.Revisions {
-		a.Revision, a.KeyRevision = parseRevision(answer.Header.Get("Lockstep-Revision")), parseRevision(strings.Trim(answer.Header.Get("ETag"), `"`))
+		a.Revision, a.KeyRevision = parseRevision(answer.Header.Get("Lockstep-Revision")),
+			parseRevision(strings.Trim(answer.Header.Get("ETag"), `"`))
 	}
 	switch status := answer.StatusCode; {
 	case kind == history.Get && status == http.StatusOK:
@@ -51,7 +54,10 @@ func (d Dialect) Read(kind history.Kind, conditional bool, answer *http.Response
 	case conditional && status == http.StatusPreconditionFailed:
 		a.Outcome, a.Found = history.ConditionFailed, !d.Revisions || a.KeyRevision != 0
 	default:
-		return Answer{Outcome: d.failureOutcome(status), Err: fmt.Errorf("%s: %.200s", answer.Status, strings.TrimSpace(string(body)))}
+		return Answer{
+			Outcome: d.failureOutcome(status), Err: fmt.Errorf("%s: %.200s",
+				answer.Status, strings.TrimSpace(string(body))),
+		}
 	}
 	return a
 }

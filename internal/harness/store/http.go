@@ -49,7 +49,8 @@ func (h *HTTP) Do(ctx context.Context, host string, r *Request, header http.Head
 		target += "?consistency=stale"
 	}
 	var connected atomic.Bool
-	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})
+	ctx = httptrace.WithClientTrace(ctx,
+		&httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})
 	refused := func(err error) Response {
 		return Response{Answer: Answer{Outcome: history.Refused, Err: err}, Host: host}
 	}
@@ -65,7 +66,9 @@ func (h *HTTP) Do(ctx context.Context, host string, r *Request, header http.Head
 			return Response{Answer: Answer{Outcome: transportOutcome(connected.Load(), err), Err: err}, Host: host}
 		}
 		if h.Stay || !isRedirect(response.StatusCode, r.Kind) {
-			return Response{h.Dialect.Read(r.Kind, r.Condition.Kind != history.Always, response, body), response.StatusCode, host}
+			return Response{
+				h.Dialect.Read(r.Kind, r.Condition.Kind != history.Always, response, body), response.StatusCode, host,
+			}
 		}
 		to, err := request.URL.Parse(response.Header.Get("Location"))
 		if err != nil {

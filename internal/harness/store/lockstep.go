@@ -17,7 +17,9 @@ func (l Lockstep) Do(ctx context.Context, r *Request) Answer {
 	switch r.Kind {
 	case history.Get:
 		item, err := l.Get(ctx, r.Key, r.readOptions()...)
-		return Answered(Answer{Found: item.Found, Value: item.Value, Revision: item.Revision, KeyRevision: item.ModRevision}, err)
+		return Answered(Answer{
+			Found: item.Found, Value: item.Value, Revision: item.Revision, KeyRevision: item.ModRevision,
+		}, err)
 	case history.Put:
 		w, err := l.Put(ctx, r.Key, r.Value, r.writeOptions()...)
 		return Answered(Answer{Existed: existedOf(w.Existed), Revision: w.Revision}, err)
@@ -69,7 +71,10 @@ func Answered(a Answer, err error) Answer {
 		a.Outcome = history.Done
 		return a
 	case errors.As(err, &condition):
-		return Answer{Outcome: history.ConditionFailed, Found: condition.Exists, Revision: condition.Revision, KeyRevision: condition.ModRevision}
+		return Answer{
+			Outcome: history.ConditionFailed, Found: condition.Exists, Revision: condition.Revision,
+			KeyRevision: condition.ModRevision,
+		}
 	case errors.Is(err, client.ErrRefused):
 		return Answer{Outcome: history.Refused, Err: err}
 	}

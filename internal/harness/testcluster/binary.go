@@ -35,7 +35,10 @@ type Ports struct{ HTTP, GRPC, Peer, Admin int }
 
 // Args returns the flags that select the ports.
 func (p Ports) Args() []string {
-	return []string{"--http-port", strconv.Itoa(p.HTTP), "--grpc-port", strconv.Itoa(p.GRPC), "--peer-port", strconv.Itoa(p.Peer), "--admin-port", strconv.Itoa(p.Admin)}
+	return []string{
+		"--http-port", strconv.Itoa(p.HTTP), "--grpc-port", strconv.Itoa(p.GRPC), "--peer-port", strconv.Itoa(p.Peer),
+		"--admin-port", strconv.Itoa(p.Admin),
+	}
 }
 
 // FreePorts finds free ports for the given number of nodes.

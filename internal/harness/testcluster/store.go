@@ -34,7 +34,9 @@ type Store interface {
 // HTTP returns a Store that uses the HTTP API of one node.
 func HTTP(address string) Store {
 	t := &http.Transport{MaxIdleConnsPerHost: 64, MaxConnsPerHost: 64}
-	return &httpStore{address: address, transport: t, http: store.HTTP{Dialect: store.Dialect{Refusals: true}, Transport: t}}
+	return &httpStore{
+		address: address, transport: t, http: store.HTTP{Dialect: store.Dialect{Refusals: true}, Transport: t},
+	}
 }
 
 type httpStore struct {

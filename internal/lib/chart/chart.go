@@ -15,7 +15,8 @@ type Drawing struct{ strings.Builder }
 
 // Text draws a label. anchor is "start", "middle" or "end".
 func (d *Drawing) Text(class string, x, y float64, anchor, text string) {
-	fmt.Fprintf(d, `<text class="%s" x="%.1f" y="%.1f" text-anchor="%s">%s</text>`, class, x, y, anchor, html.EscapeString(text))
+	fmt.Fprintf(d, `<text class="%s" x="%.1f" y="%.1f" text-anchor="%s">%s</text>`,
+		class, x, y, anchor, html.EscapeString(text))
 }
 
 // Grid draws a grid line.

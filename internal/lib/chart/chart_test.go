@@ -8,7 +8,9 @@ import (
 )
 
 func TestRound(t *testing.T) {
-	for v, want := range map[float64]float64{.3: .5, 1: 1, 1.5: 2, 3: 5, 7: 10, 201: 500, 501: 1000, 1342: 2000, 5000: 5000} {
+	for v, want := range map[float64]float64{
+		.3: .5, 1: 1, 1.5: 2, 3: 5, 7: 10, 201: 500, 501: 1000, 1342: 2000, 5000: 5000,
+	} {
 		require.InDelta(t, want, Round(v), 1e-9)
 	}
 }

@@ -42,8 +42,10 @@ func Count(n int, noun string) string {
 
 // Span formats a duration with about three significant digits.
 func Span(d time.Duration) string {
-	for _, step := range []struct{ from, digit time.Duration }{{10 * time.Second, 100 * time.Millisecond}, {time.Second, 10 * time.Millisecond},
-		{100 * time.Millisecond, time.Millisecond}, {10 * time.Millisecond, 100 * time.Microsecond}, {time.Millisecond, 10 * time.Microsecond}, {10 * time.Microsecond, time.Microsecond}} {
+	for _, step := range []struct{ from, digit time.Duration }{{10 * time.Second, 100 * time.Millisecond},
+		{time.Second, 10 * time.Millisecond}, {100 * time.Millisecond, time.Millisecond},
+		{10 * time.Millisecond, 100 * time.Microsecond}, {time.Millisecond, 10 * time.Microsecond},
+		{10 * time.Microsecond, time.Microsecond}} {
 		if d >= step.from {
 			return d.Round(step.digit).String()
 		}

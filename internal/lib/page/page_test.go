@@ -28,10 +28,13 @@ func TestContrast(t *testing.T) {
 			text, ground string
 			least        float64
 		}{
-			{"ink", "ground", 7}, {"ink", "surface", 7}, {"ink", "sunken", 7}, {"soft", "ground", 4.5}, {"soft", "surface", 4.5}, {"soft", "sunken", 4.5}, {"accent", "surface", 4.5},
-			{"bad", "bad-ground", 4.5}, {"bad", "surface", 4.5}, {"good", "good-ground", 4.5}, {"good", "surface", 4.5}, {"open", "open-ground", 4.5}, {"open", "surface", 4.5}, {"open", "ground", 4.5},
-			{"ink", "bad-ground", 7}, {"ink", "read-ground", 4.5}, {"write-ink", "write", 4.5}, {"write-ink", "delete", 4.5}, {"surface", "bad", 4.5}, {"surface", "ink", 7},
-			{"read", "surface", 3}, {"write", "surface", 3}, {"delete", "surface", 3}, {"line", "surface", 3}, {"fault", "surface", 3},
+			{"ink", "ground", 7}, {"ink", "surface", 7}, {"ink", "sunken", 7}, {"soft", "ground", 4.5},
+			{"soft", "surface", 4.5}, {"soft", "sunken", 4.5}, {"accent", "surface", 4.5}, {"bad", "bad-ground", 4.5},
+			{"bad", "surface", 4.5}, {"good", "good-ground", 4.5}, {"good", "surface", 4.5},
+			{"open", "open-ground", 4.5}, {"open", "surface", 4.5}, {"open", "ground", 4.5}, {"ink", "bad-ground", 7},
+			{"ink", "read-ground", 4.5}, {"write-ink", "write", 4.5}, {"write-ink", "delete", 4.5},
+			{"surface", "bad", 4.5}, {"surface", "ink", 7}, {"read", "surface", 3}, {"write", "surface", 3},
+			{"delete", "surface", 3}, {"line", "surface", 3}, {"fault", "surface", 3},
 		} {
 			got := contrast(t, colour[pair.text], colour[pair.ground])
 			require.GreaterOrEqual(t, got, pair.least, "scheme %d: %s on %s", i, pair.text, pair.ground)

@@ -20,7 +20,8 @@ func FuzzReader(f *testing.F) {
 		number, text, list, yes := r.Number(), r.Bytes(), r.Numbers(), r.Bool()
 		require.LessOrEqual(t, len(text)+cap(list), 2*len(in))
 		if r.End() == nil {
-			require.Equal(t, in, AppendBool(AppendNumbers(AppendBytes(binary.AppendUvarint(nil, number), text), list), yes))
+			require.Equal(t, in, AppendBool(AppendNumbers(AppendBytes(binary.AppendUvarint(nil, number), text), list),
+				yes))
 		}
 	})
 }

@@ -111,7 +111,9 @@ func History(seed uint64, shape Shape) *history.History {
 	s := newStore(seed, shape)
 	plan := s.plan()
 	h := &history.History{
-		Origin:     history.Origin{Format: "generated", Store: "generate", Seed: seed, HasSeed: true, Revisions: shape.Revisions},
+		Origin: history.Origin{
+			Format: "generated", Store: "generate", Seed: seed, HasSeed: true, Revisions: shape.Revisions,
+		},
 		Operations: make([]history.Operation, len(plan)),
 	}
 	for _, i := range byPoint(plan) {
@@ -134,8 +136,9 @@ func newStore(seed uint64, shape Shape) *store {
 		s.keys[i].name = "k" + strconv.Itoa(i)
 	}
 	weights := [...]float64{
-		get: shape.Gets, put: shape.Puts, remove: shape.Deletes, add: shape.Appends, create: shape.Creates, update: shape.Updates,
-		compareValue: shape.CompareValues, compareRevision: shape.CompareRevisions, compareDelete: shape.CompareDeletes,
+		get: shape.Gets, put: shape.Puts, remove: shape.Deletes, add: shape.Appends, create: shape.Creates,
+		update: shape.Updates, compareValue: shape.CompareValues, compareRevision: shape.CompareRevisions,
+		compareDelete: shape.CompareDeletes,
 	}
 	if shape.Revisions == history.NoRevisions {
 		weights[compareRevision] = 0

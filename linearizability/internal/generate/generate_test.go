@@ -12,8 +12,9 @@ import (
 func full(revisions history.Revisions) Shape {
 	return Shape{
 		Operations: 20_000, Keys: 10, Clients: 8, Overlap: 0.8,
-		Gets: 4, Puts: 3, Deletes: 1, Appends: 0.2, Creates: 1, Updates: 1, CompareValues: 1, CompareRevisions: 1, CompareDeletes: 0.5,
-		Stale: 0.1, Unknown: 0.05, Refused: 0.05, Lost: 0.5, Late: 0.5, Blind: 0.3, Existed: 0.5, Revisions: revisions,
+		Gets: 4, Puts: 3, Deletes: 1, Appends: 0.2, Creates: 1, Updates: 1, CompareValues: 1, CompareRevisions: 1,
+		CompareDeletes: 0.5, Stale: 0.1, Unknown: 0.05, Refused: 0.05, Lost: 0.5, Late: 0.5, Blind: 0.3, Existed: 0.5,
+		Revisions: revisions,
 	}
 }
 
@@ -50,7 +51,9 @@ func TestHistoryHoldsWhatTheShapeAsksFor(t *testing.T) {
 	t.Log(count)
 	require.InDelta(t, 1000, count["unknown"], 200)
 	require.InDelta(t, 950, count["refused"], 200)
-	for _, what := range []string{"done", "failed", "get", "put", "delete", "append", "stale", "at a revision", "existed"} {
+	for _, what := range []string{
+		"done", "failed", "get", "put", "delete", "append", "stale", "at a revision", "existed",
+	} {
 		require.Greater(t, count[what], 100, what)
 	}
 }

@@ -24,7 +24,9 @@ func Mutate(seed uint64, h *history.History) *history.History {
 	mutated := *h
 	mutated.Operations = slices.Clone(h.Operations)
 	m := mutation{rand.New(rand.NewPCG(seed, 0x6d7574617465)), mutated.Operations}
-	faults := [...]func(*history.Operation) bool{m.changeRead, m.changeRead, m.swapResults, m.move, m.move, m.changeOutcome, m.changeExisted}
+	faults := [...]func(*history.Operation) bool{
+		m.changeRead, m.changeRead, m.swapResults, m.move, m.move, m.changeOutcome, m.changeExisted,
+	}
 	fault := faults[m.random.IntN(len(faults))]
 	for try := 0; try < triesMax && len(m.all) > 0; try++ {
 		if fault(m.randomOperation()) {
@@ -70,7 +72,8 @@ func (m *mutation) changeRead(o *history.Operation) bool {
 // swapResults swaps the results of two reads of a key.
 func (m *mutation) swapResults(o *history.Operation) bool {
 	other := m.partner(o)
-	if other == nil || o.Kind != history.Get || other.Kind != history.Get || o.Outcome != history.Done || other.Outcome != history.Done {
+	if other == nil || o.Kind != history.Get || other.Kind != history.Get || o.Outcome != history.Done ||
+		other.Outcome != history.Done {
 		return false
 	}
 	o.Observed, other.Observed = other.Observed, o.Observed

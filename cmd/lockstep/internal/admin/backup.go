@@ -48,7 +48,8 @@ exits with 0.`,
 			}
 			if file == stdio {
 				if cli.IsTerminal(c.OutOrStdout()) {
-					return cli.Usagef(c, "a backup is binary, and standard output is a terminal: redirect it, as in `lockstep backup - > FILE`, or name a file")
+					return cli.Usagef(c, "a backup is binary, and standard output is a terminal: redirect it, "+
+						"as in `lockstep backup - > FILE`, or name a file")
 				}
 				report = c.ErrOrStderr()
 			}
@@ -74,7 +75,8 @@ exits with 0.`,
 			if name == stdio {
 				name = "standard output"
 			}
-			_, err = fmt.Fprintf(report, "%s: %s, up to entry %d of the log\n", name, formatBytes(saved.Bytes), saved.Index)
+			_, err = fmt.Fprintf(report, "%s: %s, up to entry %d of the log\n",
+				name, formatBytes(saved.Bytes), saved.Index)
 			return err
 		},
 	}
@@ -119,7 +121,8 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 				return err
 			}
 			if cli.IsTerminal(f) {
-				return errors.Join(exit.New(exit.Usage, "name a file", "a backup is binary, and %s is a terminal", file), f.Close())
+				return errors.Join(exit.New(exit.Usage, "name a file", "a backup is binary, and %s is a terminal",
+					file), f.Close())
 			}
 			written = file
 			saved, err = streamBackup(f, download)

@@ -32,7 +32,8 @@ func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (b
 	}
 	part := name + partSuffix
 	if isStream(part) {
-		return backupResult{}, exit.New(exit.Failure, "name another file", "%s is a pipe or a device, and a file of that name is needed for a moment", part)
+		return backupResult{}, exit.New(exit.Failure, "name another file",
+			"%s is a pipe or a device, and a file of that name is needed for a moment", part)
 	}
 	// A backup that was killed may have left its temporary file.
 	if err := fsys.Remove(part); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -72,7 +73,8 @@ func removeIfExists(fsys vfs.FS, part string) error {
 func downloadAndVerify(fsys vfs.FS, part string, download func(io.Writer) error) (backupResult, error) {
 	f, err := fsys.Create(part)
 	if err != nil {
-		return backupResult{}, exit.Wrap(exit.Failure, "name a file in a directory that exists and can be written, or - for standard output", err)
+		return backupResult{}, exit.Wrap(exit.Failure,
+			"name a file in a directory that exists and can be written, or - for standard output", err)
 	}
 	if err = download(io.NewOffsetWriter(f, 0)); err == nil {
 		err = f.Sync()

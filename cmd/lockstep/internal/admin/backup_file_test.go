@@ -23,7 +23,9 @@ import (
 func validBackup(t *testing.T) []byte {
 	fsys, mark := vfs.NewMem(), cluster.SnapshotMark{Index: 7, Term: 2}
 	id := storage.Identity{Cluster: "x", Node: 1}
-	require.NoError(t, storage.Restore(fsys, "/d", id, mark, func(w *storage.SnapshotWriter) error { return w.Write([]byte("state")) }))
+	require.NoError(t, storage.Restore(fsys, "/d", id, mark, func(w *storage.SnapshotWriter) error {
+		return w.Write([]byte("state"))
+	}))
 	r, err := storage.OpenBackup(fsys, "/d/snapshots/0000000000000007-0000000000000002.snap")
 	require.NoError(t, err)
 	defer r.Close()

@@ -64,7 +64,8 @@ func (s pipeFS) Open(name string) (vfs.File, error) {
 		return f, nil // the caller's first read gets the same error
 	}
 	if string(head) == gzipMagic {
-		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -", "%s is compressed with gzip", name)
+		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -",
+			"%s is compressed with gzip", name)
 		return nil, errors.Join(err, f.Close())
 	}
 	return f, nil

@@ -25,7 +25,8 @@ func (m byteProgress) update(phase string, done, of int64) {
 		m.Line.Show(phase, fmt.Sprintf("%s %s", phase, formatBytes(done)))
 		return
 	}
-	m.Line.Show(phase, fmt.Sprintf("%s %s %s of %s", progress.Bar(float64(done), float64(of)), phase, formatBytes(done), formatBytes(of)))
+	m.Line.Show(phase, fmt.Sprintf("%s %s %s of %s",
+		progress.Bar(float64(done), float64(of)), phase, formatBytes(done), formatBytes(of)))
 }
 
 // formatBytes formats a size in KiB, MiB or GiB.

@@ -60,12 +60,14 @@ func checkHealth(ctx context.Context, c *host.Config, q healthPath) error {
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: secured, DisableKeepAlives: true}}
 	answer, err := client.Do(r)
 	if err != nil {
-		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w", r.URL.Host, unwrapURLError(err))
+		return exit.New(exit.Unavailable, "the node's log has the reason", "no answer from %s: %w",
+			r.URL.Host, unwrapURLError(err))
 	}
 	defer answer.Body.Close()
 	reason, err := io.ReadAll(io.LimitReader(answer.Body, reasonBytesMax))
 	if err != nil || answer.StatusCode != http.StatusOK {
-		return exit.New(exit.Failure, "", "%s answers %s: %s", r.URL.Host, answer.Status, strings.TrimSpace(string(reason)))
+		return exit.New(exit.Failure, "", "%s answers %s: %s",
+			r.URL.Host, answer.Status, strings.TrimSpace(string(reason)))
 	}
 	return nil
 }

@@ -40,7 +40,8 @@ func TestAskOverMutualTLS(t *testing.T) {
 	c := host.Default()
 	c.Cluster, c.Node, c.DataDir = "demo", 1, t.TempDir()+"/node"
 	c.HTTPAddress, c.GRPCAddress, c.PeerAddress, c.AdminAddress = "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0", ""
-	c.TLS.Certificate, c.TLS.Key, c.TLS.CA, c.TLS.ClientCertificates = folder.File("node.pem"), folder.File("node-key.pem"), folder.File("ca.pem"), "required"
+	c.TLS.Certificate, c.TLS.Key, c.TLS.CA, c.TLS.ClientCertificates =
+		folder.File("node.pem"), folder.File("node-key.pem"), folder.File("ca.pem"), "required"
 	h, err := host.Open(c, host.Dependencies{})
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(t.Context())
@@ -50,7 +51,9 @@ func TestAskOverMutualTLS(t *testing.T) {
 	c.HTTPAddress, _, _, _ = h.Addresses()
 
 	require.NoError(t, checkHealth(t.Context(), &c, livenessPath))
-	require.Eventually(t, func() bool { return checkHealth(t.Context(), &c, readinessPath) == nil }, time.Minute, 10*time.Millisecond)
+	require.Eventually(t, func() bool {
+		return checkHealth(t.Context(), &c, readinessPath) == nil
+	}, time.Minute, 10*time.Millisecond)
 
 	plain := c
 	plain.TLS = host.Default().TLS

@@ -148,7 +148,10 @@ type memberJSON struct {
 func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 	members := make([]memberJSON, len(all))
 	for i, m := range all {
-		members[i] = memberJSON{m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(), m.GetGrpcAddress(), m.GetLearner()}
+		members[i] = memberJSON{
+			m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(),
+			m.GetGrpcAddress(), m.GetLearner(),
+		}
 	}
 	if cli.WantsJSON(c) {
 		return cli.PrintJSON(c, struct {

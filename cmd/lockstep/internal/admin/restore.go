@@ -61,12 +61,14 @@ With --check the file is only verified, which needs as much memory as the data. 
 			file := args[0]
 			if file == stdio || file == "/dev/stdin" {
 				if cli.IsTerminal(c.InOrStdin()) {
-					return cli.Usagef(c, "standard input is a terminal: send a backup through it, as in `lockstep restore - < FILE`, or name a file")
+					return cli.Usagef(c, "standard input is a terminal: send a backup through it, "+
+						"as in `lockstep restore - < FILE`, or name a file")
 				}
 				file = "standard input"
 			}
 			meter := newByteProgress(c.ErrOrStderr())
-			content, err := work(at.Config, pipeFS{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()}, file, meter.update)
+			content, err := work(at.Config, pipeFS{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()},
+				file, meter.update)
 			meter.Clear()
 			if err != nil {
 				return classifyRestoreError(err)
@@ -114,16 +116,21 @@ type restoreResult struct {
 
 func printRestoreResult(c *cobra.Command, file string, e config.Effective, absoluteDir string,
 	content host.Content, check bool) error {
-	r := restoreResult{file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index, content.LongestKey}
+	r := restoreResult{
+		file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index,
+		content.LongestKey,
+	}
 	if check {
 		r.Dir = ""
 	}
 	text := fmt.Sprintf("%s is complete: keys %d, sessions %d, revision %d\n", file, r.Keys, r.Sessions, r.Revision)
 	if most := e.Config.KV.KeyBytesMax; check && r.LongestKey > most && content.Version < kv.LongKeysVersion {
-		text += fmt.Sprintf("Its longest key has %d bytes, and kv.key-bytes-max is %d: raise it before you restore.\n", r.LongestKey, most)
+		text += fmt.Sprintf("Its longest key has %d bytes, and kv.key-bytes-max is %d: raise it before you restore.\n",
+			r.LongestKey, most)
 	}
 	if !check {
-		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\nRestore every founding node in the same way, then start them all.\n",
+		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\n"+
+			"Restore every founding node in the same way, then start them all.\n",
 			e.Config.Node, e.Config.Cluster, absoluteDir, r.Keys, r.Sessions, r.Revision)
 	}
 	return cli.PrintResult(c, r, "%s", text)

@@ -213,8 +213,8 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 		} else if n.DataVersion > 0 {
 			history = fmt.Sprintf("%dm", n.HistoryMinutes)
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready, n.Term, n.Leader,
-			n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history)
+		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready,
+			n.Term, n.Leader, n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history)
 	}
 	return t.Flush()
 }

@@ -60,9 +60,21 @@ func queryEndpoints(t *testing.T, endpoints ...string) (clusterStatus, error) {
 
 func TestAskFindsAllMembersFromOne(t *testing.T) {
 	addresses := startFakes(t,
-		&fakeNode{status: &kvpb.StatusResponse{Node: 1, Role: "follower", Term: 4, Leader: 2, CommitIndex: 90, AppliedIndex: 80}},
-		&fakeNode{status: &kvpb.StatusResponse{Node: 2, Role: "leader", Term: 4, Leader: 2, CommitIndex: 100, AppliedIndex: 99}},
-		&fakeNode{status: &kvpb.StatusResponse{Node: 3, Role: "follower", Term: 3, Leader: 1, CommitIndex: 50, AppliedIndex: 50}},
+		&fakeNode{
+			status: &kvpb.StatusResponse{
+				Node: 1, Role: "follower", Term: 4, Leader: 2, CommitIndex: 90, AppliedIndex: 80,
+			},
+		},
+		&fakeNode{
+			status: &kvpb.StatusResponse{
+				Node: 2, Role: "leader", Term: 4, Leader: 2, CommitIndex: 100, AppliedIndex: 99,
+			},
+		},
+		&fakeNode{
+			status: &kvpb.StatusResponse{
+				Node: 3, Role: "follower", Term: 3, Leader: 1, CommitIndex: 50, AppliedIndex: 50,
+			},
+		},
 	)
 	s, err := queryEndpoints(t, addresses[2])
 	require.NoError(t, err)

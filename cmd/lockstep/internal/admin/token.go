@@ -42,7 +42,8 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 				return cli.Usagef(c, "--file - is no file: the list is read and then extended, so name one")
 			}
 			token := access.NewToken()
-			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n", yamlString(args[0]), access.Hash(token), role, yamlString(prefix))
+			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n",
+				yamlString(args[0]), access.Hash(token), role, yamlString(prefix))
 			if err := appendAccessEntry(file, entry); err != nil {
 				return err
 			}

@@ -71,7 +71,9 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 // transferLeadership transfers leadership to the node with the id `to`; 0 lets the leader choose.
 // If the address `only` is set and the node there is not the leader, transferLeadership changes
 // nothing and returns the current leader.
-func transferLeadership(ctx context.Context, cluster *client.Client, to uint64, only string) (*kvpb.TransferLeaderResponse, error) {
+func transferLeadership(
+	ctx context.Context, cluster *client.Client, to uint64, only string,
+) (*kvpb.TransferLeaderResponse, error) {
 	if only != "" {
 		s, err := cluster.Status(ctx, client.Node(only))
 		if err != nil {

@@ -71,7 +71,8 @@ func runFailover(ctx context.Context, s settings) error {
 		for _, subject := range n.subjects {
 			for _, w := range ways {
 				n.line.Show(subject.Name+w.what, progress.Bar(0, 1)+" "+subject.Name+", "+w.what)
-				times, err := subject.Outages(ctx, s.Model.For, w.way, s.Repeat, n.roundProgress(subject.Name+", "+w.what))
+				times, err := subject.Outages(ctx, s.Model.For, w.way, s.Repeat,
+					n.roundProgress(subject.Name+", "+w.what))
 				if len(times) > 0 {
 					all = append(all, newTiming(subject.Name, w.what, times, w.max))
 				}
@@ -107,7 +108,8 @@ func runRestart(ctx context.Context, s settings) error {
 // roundProgress returns a callback that shows each completed round on the progress line.
 func (n *testbed) roundProgress(what string) func(int, time.Duration) {
 	return func(round int, took time.Duration) {
-		n.line.Show(what, fmt.Sprintf("%s %s: round %d of %d took %s", progress.Bar(float64(round+1), float64(n.Repeat)), what, round+1, n.Repeat, human.Span(took)))
+		n.line.Show(what, fmt.Sprintf("%s %s: round %d of %d took %s",
+			progress.Bar(float64(round+1), float64(n.Repeat)), what, round+1, n.Repeat, human.Span(took)))
 	}
 }
 
@@ -116,7 +118,10 @@ func newTiming(store, what string, rounds []time.Duration, bound time.Duration) 
 	for _, took := range rounds {
 		all = append(all, float64(took))
 	}
-	return timing{Store: store, What: what, Rounds: rounds, Median: time.Duration(statistics.Median(all)), Worst: slices.Max(rounds), threshold: bound}
+	return timing{
+		Store: store, What: what, Rounds: rounds, Median: time.Duration(statistics.Median(all)),
+		Worst: slices.Max(rounds), threshold: bound,
+	}
 }
 
 // reportTimings writes and prints the timings, and compares them with their thresholds. aborted is
@@ -130,7 +135,8 @@ func (n *testbed) reportTimings(what string, all []timing, aborted error) error 
 		t := n.newTable(tabwriter.AlignRight)
 		fmt.Fprintln(t, "\t\trounds\tmedian\tworst\t")
 		for _, measured := range all {
-			fmt.Fprintf(t, "%s\t%s\t%d\t%s\t%s\t\n", measured.Store, measured.What, len(measured.Rounds), human.Span(measured.Median), human.Span(measured.Worst))
+			fmt.Fprintf(t, "%s\t%s\t%d\t%s\t%s\t\n", measured.Store, measured.What, len(measured.Rounds),
+				human.Span(measured.Median), human.Span(measured.Worst))
 		}
 		t.Flush()
 	})
@@ -139,7 +145,8 @@ func (n *testbed) reportTimings(what string, all []timing, aborted error) error 
 	}
 	for _, measured := range all {
 		if measured.threshold > 0 && measured.Worst > measured.threshold && err == nil {
-			err = n.thresholdError(fmt.Sprintf("%s, %s: the worst was %s, above %v", measured.Store, measured.What, human.Span(measured.Worst), measured.threshold))
+			err = n.thresholdError(fmt.Sprintf("%s, %s: the worst was %s, above %v",
+				measured.Store, measured.What, human.Span(measured.Worst), measured.threshold))
 		}
 	}
 	return err
@@ -152,7 +159,9 @@ func runMemory(ctx context.Context, s settings) error {
 		var all []memorySample
 		var aborted error
 		for _, subject := range n.subjects {
-			looks, err := subject.Memories(ctx, s.Model, memorySamples, func(p load.Progress) { n.showProgress(subject.Name, p) })
+			looks, err := subject.Memories(ctx, s.Model, memorySamples, func(p load.Progress) {
+				n.showProgress(subject.Name, p)
+			})
 			for _, l := range looks {
 				all = append(all, memorySample{subject.Name, l.After.Seconds(), l.Nodes})
 			}
@@ -165,7 +174,8 @@ func runMemory(ctx context.Context, s settings) error {
 }
 
 func (n *testbed) printMemory(all []memorySample) {
-	fmt.Fprintf(n.Out, "%s keys are written, then overwritten by %d workers; resident memory of the largest node\n\n", human.Thousands(n.Workload.Keys), n.Model.Workers)
+	fmt.Fprintf(n.Out, "%s keys are written, then overwritten by %d workers; resident memory of the largest node\n\n",
+		human.Thousands(n.Workload.Keys), n.Model.Workers)
 	t := n.newTable(tabwriter.AlignRight)
 	for i, sample := range all {
 		if i == 0 || sample.Store != all[i-1].Store {

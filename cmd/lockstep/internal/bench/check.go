@@ -86,7 +86,9 @@ func (r *historyFile) check(ctx context.Context) error {
 	result := linearizability.Check(ctx, h, linearizability.Options{})
 	r.result = &result
 	return rundir.WriteFile(filepath.Join(r.dir, checkPageName), func(w io.Writer) error {
-		return report.HTML(w, report.Checked{History: h, Result: result, Command: "lockstep check " + name, Nanoseconds: time.Since(began).Nanoseconds()})
+		return report.HTML(w, report.Checked{
+			History: h, Result: result, Command: "lockstep check " + name, Nanoseconds: time.Since(began).Nanoseconds(),
+		})
 	})
 }
 
@@ -111,7 +113,8 @@ func (n *testbed) checkHistories(ctx context.Context) error {
 		if err := r.check(ctx); err != nil {
 			return exit.Wrap(exit.Failure, "see "+n.dir, err)
 		}
-		n.report.Histories = append(n.report.Histories, benchreport.History{Store: r.name, Verdict: r.result.Verdict.String(), Checked: r.result.Checked})
+		n.report.Histories = append(n.report.Histories,
+			benchreport.History{Store: r.name, Verdict: r.result.Verdict.String(), Checked: r.result.Checked})
 	}
 	return nil
 }

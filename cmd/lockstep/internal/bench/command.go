@@ -46,7 +46,8 @@ A running store keeps the keys that are written. They are new, with a prefix tha
 Drivers:
 ` + driverTable(),
 	}
-	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(), newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newEchoCommand())
+	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(),
+		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newEchoCommand())
 	return c
 }
 
@@ -66,7 +67,8 @@ func newRunCommand() *cobra.Command {
 		Use:   "run [SUBJECT]",
 		Short: "Measure one store once",
 		Args:  cli.Args(0, 1),
-		Long: `Measure one store once: ` + defaultDriver + ` if no SUBJECT is given. By default each worker begins an operation when its last one has
+		Long: `Measure one store once: ` + defaultDriver +
+			` if no SUBJECT is given. By default each worker begins an operation when its last one has
 ended. With --rate or --stages operations begin on schedule, whether or not earlier ones have ended, and latency counts from the
 scheduled time.
 
@@ -81,10 +83,14 @@ history is not linearizable.`,
 	}
 	addLoadFlags(c, &s)
 	f := c.Flags()
-	f.Float64Var(&s.Rate, "rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
-	f.StringVar(&s.Stages, "stages", "", "rates that change: RATE:TIME or FROM-TO:TIME, with commas between them; instead of --rate and --for")
-	f.DurationVar(&s.Model.Departure.At, "kill-leader-at", 0, "kill the leader this long after the warm-up, and restart it 2 s later")
-	f.DurationVar(&s.P99Max, "p99-max", 0, "exit with code 3 if more than 1% of the operations take longer, fail or are dropped; 0: no limit")
+	f.Float64Var(&s.Rate, "rate", 0,
+		"operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
+	f.StringVar(&s.Stages, "stages", "",
+		"rates that change: RATE:TIME or FROM-TO:TIME, with commas between them; instead of --rate and --for")
+	f.DurationVar(&s.Model.Departure.At, "kill-leader-at", 0,
+		"kill the leader this long after the warm-up, and restart it 2 s later")
+	f.DurationVar(&s.P99Max, "p99-max", 0,
+		"exit with code 3 if more than 1% of the operations take longer, fail or are dropped; 0: no limit")
 	f.Float64Var(&s.ThroughputMin, "throughput-min", 0, "exit with code 3 if fewer operations are done per second")
 	return c
 }
@@ -111,7 +117,8 @@ It exits with code 3 if no rate holds the level, or the highest is below --throu
 	}
 	addLoadFlags(c, &s)
 	f := c.Flags()
-	f.DurationVar(&s.Level.P99, "p99", 50*time.Millisecond, "99 of 100 operations of each kind must be done within this time")
+	f.DurationVar(&s.Level.P99, "p99", 50*time.Millisecond,
+		"99 of 100 operations of each kind must be done within this time")
 	f.Float64Var(&s.Level.Failures, "failures", .01, "the share of operations that may end without a result")
 	f.Float64Var(&s.From, "from", 1000, "the rate to begin with")
 	f.Float64Var(&s.ThroughputMin, "throughput-min", 0, "exit with code 3 if the highest rate is lower")
@@ -136,9 +143,12 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 	}
 	addLoadFlags(c, &s)
 	f := c.Flags()
-	f.Float64Var(&s.Rate, "rate", 0, "operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
-	f.IntVar(&s.Rounds, "rounds", bench.RoundsMin, fmt.Sprintf("how often each store is measured, %d or more", bench.RoundsMin))
-	f.Float64Var(&s.SlowerMax, "slower-max", 0, "exit with code 3 if a store's throughput, with --rate its p99, is worse than the first one's by more than this share; 0: no limit")
+	f.Float64Var(&s.Rate, "rate", 0,
+		"operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
+	f.IntVar(&s.Rounds, "rounds", bench.RoundsMin,
+		fmt.Sprintf("how often each store is measured, %d or more", bench.RoundsMin))
+	f.Float64Var(&s.SlowerMax, "slower-max", 0, "exit with code 3 if a store's throughput, with --rate its p99, "+
+		"is worse than the first one's by more than this share; 0: no limit")
 	return c
 }
 
@@ -147,14 +157,19 @@ func addLoadFlags(c *cobra.Command, s *settings) {
 	addStoreFlags(c, s, 100_000)
 	f := c.Flags()
 	f.IntVar(&s.Model.Workers, "workers", 128, "clients that each do one operation after the other, without a rate")
-	f.BoolVar(&s.Check, "check", false, "record what clients see and check that it is linearizable; this costs the generator time, and memory afterwards")
-	input.WordVar(f, &s.Workload.Mix, "workload", "put", "what clients ask for: "+strings.Join(workload.MixNames(), ", ")+"; the letters are YCSB's")
-	input.WordVar(f, (*string)(&s.Workload.Distribution), "distribution", "", "how keys are chosen: uniform, zipfian, latest or hotspot (default: as the workload has it)")
+	f.BoolVar(&s.Check, "check", false, "record what clients see and check that it is linearizable; "+
+		"this costs the generator time, and memory afterwards")
+	input.WordVar(f, &s.Workload.Mix, "workload",
+		"put", "what clients ask for: "+strings.Join(workload.MixNames(), ", ")+"; the letters are YCSB's")
+	input.WordVar(f, (*string)(&s.Workload.Distribution), "distribution", "",
+		"how keys are chosen: uniform, zipfian, latest or hotspot (default: as the workload has it)")
 	input.Optional(f, "distribution")
 	f.DurationVar(&s.Model.For, "for", 10*time.Second, "how long each run is measured")
 	f.DurationVar(&s.Model.Warmup, "warmup", 2*time.Second, "how long each run lasts before that")
-	input.WordVar(f, (*string)(&s.Model.Arrivals), "arrivals", string(load.Poisson), "how operations of a rate are spread: even or poisson")
-	f.IntVar(&s.Model.InFlight, "in-flight", 4096, "maximum of operations in progress with a rate; more are dropped and counted")
+	input.WordVar(f, (*string)(&s.Model.Arrivals), "arrivals", string(load.Poisson),
+		"how operations of a rate are spread: even or poisson")
+	f.IntVar(&s.Model.InFlight, "in-flight", 4096,
+		"maximum of operations in progress with a rate; more are dropped and counted")
 }
 
 // addStoreFlags adds the flags that configure the stores and their clients. keys is the default of
@@ -222,11 +237,13 @@ func completeSettings(c *cobra.Command, s *settings, words []string) (err error)
 // if --check is set.
 func validateMultiKeyWorkload(s *settings) error {
 	if s.Check {
-		return fmt.Errorf("--check: histories of `bench` have operations on single keys, and the workload %s has others; use `chaos`, which checks them", s.Workload.Mix)
+		return fmt.Errorf("--check: histories of `bench` have operations on single keys, "+
+			"and the workload %s has others; use `chaos`, which checks them", s.Workload.Mix)
 	}
 	for _, spec := range s.Subjects {
 		if !spec.Driver.Several {
-			return fmt.Errorf("the driver %s has no operations on several keys, as the workload %s needs; leave it out", spec.Driver.Name, s.Workload.Mix)
+			return fmt.Errorf("the driver %s has no operations on several keys, as the workload %s needs; leave it out",
+				spec.Driver.Name, s.Workload.Mix)
 		}
 	}
 	return nil
@@ -257,7 +274,8 @@ func validateBounds(s *settings) error {
 	m := &s.Model
 	switch {
 	case m.For <= 0 || m.Warmup < 0 || m.For+m.Warmup > load.LengthMax:
-		return fmt.Errorf("--for %v and --warmup %v: both together are above 0 and up to %v", m.For, m.Warmup, load.LengthMax)
+		return fmt.Errorf("--for %v and --warmup %v: both together are above 0 and up to %v",
+			m.For, m.Warmup, load.LengthMax)
 	case m.Workers < 1 || m.Workers > load.InFlightMax:
 		return fmt.Errorf("--workers %d is not from 1 to %d", m.Workers, load.InFlightMax)
 	case m.InFlight < 1 || m.InFlight > load.InFlightMax:
@@ -275,12 +293,14 @@ func validateBounds(s *settings) error {
 	case m.Departure.At < 0 || m.Departure.At >= m.Length():
 		return fmt.Errorf("--kill-leader-at %v is not within the %v of the run", m.Departure.At, m.Length())
 	case m.Departure.Way != "" && !s.Subjects[0].hasKillableLeader():
-		return fmt.Errorf("--kill-leader-at: %s has no leader that can be killed from here; omit the flag, or use a store that is started here and reports its leader: lockstep-grpc, etcd", s.Subjects[0].Name)
+		return fmt.Errorf("--kill-leader-at: %s has no leader that can be killed from here; omit the flag, "+
+			"or use a store that is started here and reports its leader: lockstep-grpc, etcd", s.Subjects[0].Name)
 	case s.Repeat < 1 || s.Repeat > roundsMax:
 		return fmt.Errorf("--rounds %d is not from 1 to %d", s.Repeat, roundsMax)
 	case s.Level.P99 < 0 || s.Level.Failures < 0 || s.Level.Failures > 1:
 		return errors.New("--p99 and --failures: a time and a share from 0 to 1")
-	case s.P99Max < 0 || s.StopMax < 0 || s.KillMax < 0 || s.RestartMax < 0 || s.ThroughputMin < 0 || s.SlowerMax < 0 || s.SlowerMax >= 1:
+	case s.P99Max < 0 || s.StopMax < 0 || s.KillMax < 0 || s.RestartMax < 0 || s.ThroughputMin < 0 || s.SlowerMax < 0 ||
+		s.SlowerMax >= 1:
 		return errors.New("a threshold must not be negative, and --slower-max is a share below 1")
 	}
 	return nil

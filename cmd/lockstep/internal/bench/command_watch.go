@@ -24,7 +24,8 @@ of that rate the time from a write's acknowledgement until a watcher has it; and
   lockstep bench watch lockstep-grpc etcd --watchers 5000`,
 		RunE: func(c *cobra.Command, words []string) error {
 			if s.Watchers < 1 || s.Others < 1 || max(s.Watchers, s.Others) > watchersMax {
-				return cli.Usagef(c, "--watchers %d and --others %d: both are from 1 to %d", s.Watchers, s.Others, watchersMax)
+				return cli.Usagef(c, "--watchers %d and --others %d: both are from 1 to %d",
+					s.Watchers, s.Others, watchersMax)
 			}
 			return runBench(c, &s, words, runWatch)
 		},
@@ -52,7 +53,8 @@ no longer renewed, and the latency of writes is measured while all of them expir
   lockstep bench leases lockstep-grpc etcd --leases 10000 --ttl 5s`,
 		RunE: func(c *cobra.Command, words []string) error {
 			if s.Leases < 1 || s.Leases > leasesMax || s.TTL < time.Second || s.TTL > time.Hour {
-				return cli.Usagef(c, "--leases %d --ttl %v: from 1 to %d leases, from a second to an hour", s.Leases, s.TTL, leasesMax)
+				return cli.Usagef(c, "--leases %d --ttl %v: from 1 to %d leases, from a second to an hour",
+					s.Leases, s.TTL, leasesMax)
 			}
 			return runBench(c, &s, words, runLeases)
 		},

@@ -38,33 +38,41 @@ func runLeases(ctx context.Context, s settings) error {
 		for _, subject := range n.subjects {
 			l, err := n.measureLeases(ctx, subject)
 			if len(l.Beside) > 0 {
-				all = append(all, leaseResult{subject.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99), l.BeforeExpiry.Quantile(.99)})
+				all = append(all, leaseResult{
+					subject.Name, l.Alone, l.Beside, l.Lost, l.Rate, l.Expiry.Quantile(.5), l.Expiry.Quantile(.99),
+					l.BeforeExpiry.Quantile(.99),
+				})
 			}
 			if aborted = n.abortError(ctx, err); aborted != nil {
 				break
 			}
 		}
-		return errors.Join(aborted, n.reportResults(jsonResults{Leases: all}, aborted, func() { n.printLeaseResults(all) }))
+		return errors.Join(aborted, n.reportResults(jsonResults{Leases: all}, aborted,
+			func() { n.printLeaseResults(all) }))
 	})
 }
 
 func (n *testbed) measureLeases(ctx context.Context, subject *bench.Subject) (bench.Leased, error) {
 	granted := func(done int) {
-		n.line.Show(subject.Name+"grant", fmt.Sprintf("%s %s: %s of %s leases granted", progress.Bar(float64(done), float64(n.Leases)), subject.Name,
-			human.Thousands(done), human.Thousands(n.Leases)))
+		n.line.Show(subject.Name+"grant", fmt.Sprintf("%s %s: %s of %s leases granted",
+			progress.Bar(float64(done), float64(n.Leases)), subject.Name, human.Thousands(done),
+			human.Thousands(n.Leases)))
 	}
-	return subject.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) { n.showProgress(subject.Name+", "+what, p) })
+	return subject.Leases(ctx, n.Model, n.Leases, n.TTL, n.Repeat, granted, func(what string, p load.Progress) {
+		n.showProgress(subject.Name+", "+what, p)
+	})
 }
 
 func (n *testbed) printLeaseResults(all []leaseResult) {
-	fmt.Fprintf(n.Out, "%s leases of %v, each with a key and renewed every %v; puts per second by %d workers\n\n", human.Thousands(n.Leases), n.TTL,
-		(n.TTL / 3).Round(time.Millisecond), n.Model.Workers)
+	fmt.Fprintf(n.Out, "%s leases of %v, each with a key and renewed every %v; puts per second by %d workers\n\n",
+		human.Thousands(n.Leases), n.TTL, (n.TTL / 3).Round(time.Millisecond), n.Model.Workers)
 	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\tputs/s alone\twith leases\t\tleases lost\ta put while all expire\tp99\tp99 before\tat puts/s\t")
 	for _, l := range all {
 		alone, beside := statistics.Median(l.Alone), statistics.Median(l.WithLeases)
-		fmt.Fprintf(t, "%s\t%s\t%s\t%.2f×\t%s\t%s\t%s\t%s\t%s\t\n", l.Store, human.Thousands(int(alone)), human.Thousands(int(beside)), beside/alone,
-			human.Thousands(l.Lost), human.Span(l.ExpiryP50), human.Span(l.ExpiryP99), human.Span(l.BeforeP99), human.Thousands(int(l.Rate)))
+		fmt.Fprintf(t, "%s\t%s\t%s\t%.2f×\t%s\t%s\t%s\t%s\t%s\t\n", l.Store, human.Thousands(int(alone)),
+			human.Thousands(int(beside)), beside/alone, human.Thousands(l.Lost), human.Span(l.ExpiryP50),
+			human.Span(l.ExpiryP99), human.Span(l.BeforeP99), human.Thousands(int(l.Rate)))
 	}
 	t.Flush()
 }

@@ -26,7 +26,8 @@ func (n *testbed) printRun(r *bench.Result) {
 	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\t\toperations\t/s\tp50\tp90\tp99\tp99.9\tmax\t")
 	for _, line := range report.Lines(r, &n.Model) {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t", line.Name, line.Outcome, human.Thousands(line.Latencies.Count()), human.Thousands(int(line.Rate)))
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t", line.Name, line.Outcome, human.Thousands(line.Latencies.Count()),
+			human.Thousands(int(line.Rate)))
 		for _, share := range tableQuantiles {
 			fmt.Fprintf(t, "%s\t", human.Span(line.Latencies.Quantile(share)))
 		}
@@ -56,13 +57,17 @@ var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' 
 
 // printComparison prints a comparison, a line for each subject.
 func (n *testbed) printComparison() {
-	fmt.Fprintf(n.Out, "%s\n%s, %d rounds\n\n", n.report.Load(), report.Arrival(n.Model), len(n.report.Standings[0].Runs))
-	n.printRows(slices.DeleteFunc(bench.Table(n.report.Standings), func(r bench.Row) bool { return !slices.Contains(comparisonColumns, r.Figure.Name) }))
+	fmt.Fprintf(n.Out, "%s\n%s, %d rounds\n\n",
+		n.report.Load(), report.Arrival(n.Model), len(n.report.Standings[0].Runs))
+	n.printRows(slices.DeleteFunc(bench.Table(n.report.Standings), func(r bench.Row) bool {
+		return !slices.Contains(comparisonColumns, r.Figure.Name)
+	}))
 	for rows := range slices.Chunk(bench.KindTable(n.report.Standings), bench.KindFigures) {
 		fmt.Fprintln(n.Out)
 		n.printRows(rows)
 	}
-	fmt.Fprintf(n.Out, "\nmedians, half the distance between quartiles, ratio to the first line; ~: may be chance (Mann-Whitney, p >= 0.05)\n"+
+	fmt.Fprintf(n.Out, "\nmedians, half the distance between quartiles, ratio to the first line; ~: "+
+		"may be chance (Mann-Whitney, p >= 0.05)\n"+
 		"compare the %s: of the other figures, one in twenty differs by chance alone\n", bench.Primary(&n.Model).Name)
 }
 
@@ -98,8 +103,9 @@ func formatCell(f bench.Figure, c bench.Cell, compared bool) string {
 
 func (n *testbed) printSweepHeader() {
 	if !n.JSON {
-		fmt.Fprintf(n.Out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n", n.subjects[0].Name, n.report.Load(),
-			n.Level.P99, 100*n.Level.Failures, "rate", "p50", "p99", "p99.9")
+		fmt.Fprintf(n.Out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, "+
+			"failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n",
+			n.subjects[0].Name, n.report.Load(), n.Level.P99, 100*n.Level.Failures, "rate", "p50", "p99", "p99.9")
 	}
 }
 
@@ -111,7 +117,8 @@ func (n *testbed) printStep(step bench.Step) {
 	if step.Why != "" {
 		text = step.Why
 	}
-	fmt.Fprintf(n.Out, "%10s/s %10s %10s %10s  %s\n", human.Thousands(int(step.Rate)), human.Span(all.Quantile(.5)), human.Span(all.Quantile(.99)), human.Span(all.Quantile(.999)), text)
+	fmt.Fprintf(n.Out, "%10s/s %10s %10s %10s  %s\n", human.Thousands(int(step.Rate)), human.Span(all.Quantile(.5)),
+		human.Span(all.Quantile(.99)), human.Span(all.Quantile(.999)), text)
 }
 
 func (n *testbed) printBest(f bench.Found) {
@@ -134,7 +141,8 @@ func (n *testbed) printBest(f bench.Found) {
 // printHistories prints the verdicts of the linearizability checks.
 func (n *testbed) printHistories() {
 	if n.Check && n.report.Cut != "" {
-		fmt.Fprintf(n.Out, "histories: not checked, because the measurement was cut short; lockstep check %s does it\n", quote.Word(n.dir))
+		fmt.Fprintf(n.Out, "histories: not checked, because the measurement was cut short; lockstep check %s does it\n",
+			quote.Word(n.dir))
 		return
 	}
 	for _, h := range n.report.Histories {

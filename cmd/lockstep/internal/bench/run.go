@@ -93,9 +93,10 @@ func runSweep(ctx context.Context, s settings) error {
 // runCompare measures several subjects in alternating rounds.
 func runCompare(ctx context.Context, s settings) error {
 	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
-		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds, func(round int, subject *bench.Subject, p load.Progress) {
-			n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, subject.Name), p)
-		})
+		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds,
+			func(round int, subject *bench.Subject, p load.Progress) {
+				n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, subject.Name), p)
+			})
 		aborted := n.abortError(ctx, err)
 		if len(all[0].Runs) == 0 { // the first subject runs first, so nothing was measured
 			return aborted
@@ -145,7 +146,8 @@ func (n *testbed) thresholdError(missed string) error {
 // writeReports writes the HTML, JSON and Go benchmark reports. With --json it also prints the JSON
 // report.
 func (n *testbed) writeReports() error {
-	err := errors.Join(rundir.WriteFile(filepath.Join(n.dir, pageName), n.report.HTML), rundir.WriteFile(filepath.Join(n.dir, jsonName), n.report.JSON),
+	err := errors.Join(rundir.WriteFile(filepath.Join(n.dir, pageName), n.report.HTML),
+		rundir.WriteFile(filepath.Join(n.dir, jsonName), n.report.JSON),
 		rundir.WriteFile(filepath.Join(n.dir, gobenchName), n.report.GoBench))
 	if err == nil && n.JSON {
 		err = n.report.JSON(n.Out)

@@ -89,7 +89,8 @@ func (t *thresholds) checkRun(r *bench.Result) string {
 	case t.P99Max > 0 && p99 > t.P99Max:
 		return fmt.Sprintf("p99 was %s, above %v", human.Span(p99), t.P99Max)
 	case r.Rate() < t.ThroughputMin:
-		return fmt.Sprintf("%s operations/s were done, below %s", human.Thousands(int(r.Rate())), human.Thousands(int(t.ThroughputMin)))
+		return fmt.Sprintf("%s operations/s were done, below %s",
+			human.Thousands(int(r.Rate())), human.Thousands(int(t.ThroughputMin)))
 	}
 	return ""
 }
@@ -100,7 +101,8 @@ func (t *thresholds) checkSweep(f bench.Found) string {
 	case f.Rate == 0:
 		return "no rate was found that holds the level"
 	case f.Rate < t.ThroughputMin:
-		return fmt.Sprintf("the highest rate that holds is %s/s, below %s", human.Thousands(int(f.Rate)), human.Thousands(int(t.ThroughputMin)))
+		return fmt.Sprintf("the highest rate that holds is %s/s, below %s",
+			human.Thousands(int(f.Rate)), human.Thousands(int(t.ThroughputMin)))
 	}
 	return ""
 }
@@ -118,7 +120,8 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 		case row.Figure.Higher && c.Ratio < 1-t.SlowerMax:
 			return fmt.Sprintf("%s did %.0f%% fewer operations than %s", all[i].Name, 100*(1-c.Ratio), all[0].Name)
 		case !row.Figure.Higher && c.Ratio > 1+t.SlowerMax:
-			return fmt.Sprintf("p99 of %s was %s, that of %s %s", all[i].Name, formatP99(c.Median), all[0].Name, formatP99(first.Median))
+			return fmt.Sprintf("p99 of %s was %s, that of %s %s",
+				all[i].Name, formatP99(c.Median), all[0].Name, formatP99(first.Median))
 		}
 	}
 	return ""

@@ -37,7 +37,8 @@ func measureRun(t *testing.T, f *failingStore, inFlight int) (r *bench.Result) {
 		require.NoError(t, err)
 		schedule, err := load.NewSchedule([]load.Stage{{From: 100, To: 100, For: 10 * time.Second}}, load.Even, 1, 1)
 		require.NoError(t, err)
-		found, err := load.Run(t.Context(), load.Options{Clients: []load.Client{f}, Workload: w, Schedule: schedule, InFlight: inFlight})
+		found, err := load.Run(t.Context(),
+			load.Options{Clients: []load.Client{f}, Workload: w, Schedule: schedule, InFlight: inFlight})
 		require.NoError(t, err)
 		r = &bench.Result{Result: found}
 	})
@@ -57,7 +58,8 @@ func TestThresholds(t *testing.T) {
 		{&failingStore{took: 10 * ms}, 100, thresholds{P99Max: 20 * ms, ThroughputMin: 99}, ""},
 		{&failingStore{took: 10 * ms}, 100, thresholds{P99Max: 9 * ms}, "p99 was 10ms, above 9ms"},
 		{&failingStore{took: 10 * ms, of100: 1}, 100, thresholds{P99Max: 20 * ms}, ""},
-		{&failingStore{took: 10 * ms, of100: 91}, 100, thresholds{P99Max: 20 * ms}, "p99 was above 20ms: of the operations that were due 910 failed and 0 were dropped"},
+		{&failingStore{took: 10 * ms, of100: 91}, 100, thresholds{P99Max: 20 * ms},
+			"p99 was above 20ms: of the operations that were due 910 failed and 0 were dropped"},
 		{&failingStore{took: 95 * ms}, 1, thresholds{P99Max: time.Hour}, "and 900 were dropped"},
 		{&failingStore{took: 10 * ms, of100: 100}, 100, thresholds{P99Max: 20 * ms}, "nothing was done"},
 		{&failingStore{took: 10 * ms, of100: 100}, 100, thresholds{}, "nothing was done"},
@@ -85,7 +87,8 @@ func TestSlower(t *testing.T) {
 	standing := func(name string, took time.Duration, of100 int64, inFlight int) bench.Summary {
 		s := bench.Summary{Name: name}
 		for i := range bench.RoundsMin {
-			s.Runs = append(s.Runs, measureRun(t, &failingStore{took: took + time.Duration(i)*ms/10, of100: of100}, inFlight))
+			s.Runs = append(s.Runs, measureRun(t,
+				&failingStore{took: took + time.Duration(i)*ms/10, of100: of100}, inFlight))
 		}
 		return s
 	}
@@ -99,7 +102,8 @@ func TestSlower(t *testing.T) {
 		{standing("alike", 11*ms, 0, 100), ""},
 		{standing("faster", 2*ms, 0, 100), ""},
 		{standing("slow", 20*ms, 0, 100), "p99 of slow was 20.3ms, that of first 10.3ms"},
-		{standing("broken", 1*ms, 10, 100), "p99 of broken was above any bound, with what failed or was dropped, that of first 10.3ms"},
+		{standing("broken", 1*ms, 10, 100),
+			"p99 of broken was above any bound, with what failed or was dropped, that of first 10.3ms"},
 		{standing("full", 95*ms, 0, 5), "p99 of full was above any bound"},
 	} {
 		got := bound.checkComparison(&open, []bench.Summary{first, c.other})
@@ -107,6 +111,7 @@ func TestSlower(t *testing.T) {
 		require.Contains(t, got, c.want)
 	}
 	all := []bench.Summary{first, standing("half", 95*ms, 0, 5)}
-	require.Contains(t, bound.checkComparison(&bench.Model{}, all), "half did 50% fewer operations than first", "the closed model goes by the throughput")
+	require.Contains(t, bound.checkComparison(&bench.Model{}, all), "half did 50% fewer operations than first",
+		"the closed model goes by the throughput")
 	require.Empty(t, (&thresholds{}).checkComparison(&open, all))
 }

@@ -49,7 +49,9 @@ var _ bench.Cluster = (*store)(nil)
 
 // startStore starts a subject's store in dir and waits until it is ready, unless the store is
 // external. abort is called if a node exits unexpectedly, and must cancel ctx.
-func (s *settings) startStore(ctx context.Context, spec *subjectSpec, dir string, abort context.CancelCauseFunc) (*store, error) {
+func (s *settings) startStore(
+	ctx context.Context, spec *subjectSpec, dir string, abort context.CancelCauseFunc,
+) (*store, error) {
 	if all := spec.addresses(); len(all) > 0 {
 		return &store{addresses: all}, nil
 	}
@@ -63,9 +65,10 @@ func (s *settings) startStore(ctx context.Context, spec *subjectSpec, dir string
 	if st.metrics, isNative = d.(*native.Native); !isNative {
 		st.metrics = native.New("", "bench", nil)
 	}
-	c, err := cluster.Start(cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct(), Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
-		abort(&nodeExitError{spec.Name, slot, e, c.Log(slot)})
-	}})
+	c, err := cluster.Start(cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct(),
+		Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
+			abort(&nodeExitError{spec.Name, slot, e, c.Log(slot)})
+		}})
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +126,10 @@ func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
 // echoCommand returns the start command of `lockstep bench echo`, a server that does no work.
 func (s *settings) echoCommand(protocol string) func(driver.Place) (line, environ []string) {
 	return func(p driver.Place) (line, environ []string) {
-		return []string{s.Binary, "bench", "echo", protocol, "--address", p.Listen.HTTP, "--value-bytes", strconv.Itoa(s.Workload.ValueBytes)}, os.Environ()
+		return []string{
+			s.Binary, "bench", "echo", protocol, "--address", p.Listen.HTTP,
+			"--value-bytes", strconv.Itoa(s.Workload.ValueBytes),
+		}, os.Environ()
 	}
 }
 

@@ -37,7 +37,9 @@ func parseSubject(text string) (s subjectSpec, err error) {
 	case placed && where == "":
 		return s, fmt.Errorf("%q ends with @: add addresses, or how the store is started", text)
 	case s.Driver.Server == driver.Foreign && where == "":
-		return s, fmt.Errorf("%s needs a store: use %s@HOST:PORT,HOST:PORT if it runs, or %s@'COMMAND' to start its nodes", driverName, driverName, driverName)
+		return s, fmt.Errorf(
+			"%s needs a store: use %s@HOST:PORT,HOST:PORT if it runs, or %s@'COMMAND' to start its nodes",
+			driverName, driverName, driverName)
 	}
 	return s, nil
 }
@@ -72,5 +74,6 @@ func (s *subjectSpec) addresses() []driver.Address {
 
 // hasKillableLeader reports whether this command starts the store and can find out its leader.
 func (s *subjectSpec) hasKillableLeader() bool {
-	return (s.Driver.Server == driver.Lockstep || s.Driver.Server == driver.LockstepEtcd || s.Driver.Server == driver.Etcd) && len(s.addresses()) == 0
+	return (s.Driver.Server == driver.Lockstep || s.Driver.Server == driver.LockstepEtcd ||
+		s.Driver.Server == driver.Etcd) && len(s.addresses()) == 0
 }

@@ -43,7 +43,10 @@ func (s *settings) openTestbed(ctx context.Context, abort context.CancelCauseFun
 		return n, err
 	}
 	n.stores = storeSet{settings: s, dir: n.dir, all: map[string]*store{}, abort: abort}
-	n.report = report.Report{Command: s.Command, Began: time.Now(), Workload: w, Model: s.Model, Connections: s.Connections, Nodes: s.nodeCount()}
+	n.report = report.Report{
+		Command: s.Command, Began: time.Now(), Workload: w, Model: s.Model, Connections: s.Connections,
+		Nodes: s.nodeCount(),
+	}
 	if n.report.Machine, err = machine.Describe(n.dir); err != nil {
 		return n, err
 	}
@@ -76,8 +79,9 @@ func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	}
 	form, cancel := context.WithTimeout(ctx, startupTimeout)
 	defer cancel()
-	subject, err := bench.Connect(form, bench.Options{Name: spec.Name, Driver: spec.Driver, Store: st, Connections: n.Connections, Timeout: n.Timeout,
-		Workload: n.Workload, Beside: n.subjects, Nap: load.Nap, Recorder: st.history.recorderOrNil()})
+	subject, err := bench.Connect(form,
+		bench.Options{Name: spec.Name, Driver: spec.Driver, Store: st, Connections: n.Connections, Timeout: n.Timeout,
+			Workload: n.Workload, Beside: n.subjects, Nap: load.Nap, Recorder: st.history.recorderOrNil()})
 	if err != nil {
 		return err
 	}
@@ -87,16 +91,19 @@ func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	}
 	if st.cluster == nil {
 		n.line.Clear()
-		fmt.Fprintf(n.Errs, "note: the store at %s will keep %s keys, which begin with %s\n", spec.Where, human.Thousands(n.Workload.Keys), n.Workload.Prefix)
+		fmt.Fprintf(n.Errs, "note: the store at %s will keep %s keys, which begin with %s\n",
+			spec.Where, human.Thousands(n.Workload.Keys), n.Workload.Prefix)
 	}
 	return subject.Preload(ctx, func(done, of int) {
-		n.line.Show("preload "+spec.Name, fmt.Sprintf("%s %s: %s of %s keys written", progress.Bar(float64(done), float64(of)), spec.Name, human.Thousands(done), human.Thousands(of)))
+		n.line.Show("preload "+spec.Name, fmt.Sprintf("%s %s: %s of %s keys written",
+			progress.Bar(float64(done), float64(of)), spec.Name, human.Thousands(done), human.Thousands(of)))
 	})
 }
 
 // showProgress shows the state of a run on the progress line.
 func (n *testbed) showProgress(what string, p load.Progress) {
-	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what, p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
+	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what,
+		p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
 	if p.Failed > 0 {
 		text += fmt.Sprintf(", %s failed", human.Thousands(p.Failed))
 	}

@@ -45,7 +45,8 @@ func runWatch(ctx context.Context, s settings) error {
 				break
 			}
 		}
-		return errors.Join(aborted, n.reportResults(jsonResults{Watches: all}, aborted, func() { n.printWatchResults(all) }))
+		return errors.Join(aborted, n.reportResults(jsonResults{Watches: all}, aborted,
+			func() { n.printWatchResults(all) }))
 	})
 }
 
@@ -58,12 +59,15 @@ func (n *testbed) measureWatches(ctx context.Context, subject *bench.Subject) (w
 		return w, err
 	}
 	w.Rate = statistics.Median(w.Alone) / 2
-	delays, err := subject.Delays(ctx, n.Model.Rate(w.Rate), func(p load.Progress) { n.showProgress(subject.Name+", delay of a watcher", p) })
+	delays, err := subject.Delays(ctx, n.Model.Rate(w.Rate), func(p load.Progress) {
+		n.showProgress(subject.Name+", delay of a watcher", p)
+	})
 	if err != nil {
 		return w, err
 	}
 	w.DelayP50, w.DelayP99 = delays.Quantile(.5), delays.Quantile(.99)
-	n.line.Show(subject.Name+"spread", fmt.Sprintf("%s %s, a write to %s watchers", progress.Bar(0, 1), subject.Name, human.Thousands(n.Watchers)))
+	n.line.Show(subject.Name+"spread", fmt.Sprintf("%s %s, a write to %s watchers",
+		progress.Bar(0, 1), subject.Name, human.Thousands(n.Watchers)))
 	w.FanOutTimes, err = subject.Spreads(ctx, n.Watchers, fanOutWrites)
 	return w, err
 }
@@ -72,10 +76,12 @@ func (n *testbed) measureWatches(ctx context.Context, subject *bench.Subject) (w
 const fanOutWrites = 20
 
 func (n *testbed) printWatchResults(all []watchResult) {
-	fmt.Fprintf(n.Out, "from a write's acknowledgement until watchers have it; puts per second by %d workers alone, and with %s watchers of other keys\n\n",
+	fmt.Fprintf(n.Out, "from a write's acknowledgement until watchers have it; puts per second by %d workers alone, "+
+		"and with %s watchers of other keys\n\n",
 		n.Model.Workers, human.Thousands(n.Others))
 	t := n.newTable(tabwriter.AlignRight)
-	fmt.Fprintf(t, "\tone watcher\tp99\tat puts/s\tlast of %s\tworst\tputs/s alone\twith watchers\t\t\n", human.Thousands(n.Watchers))
+	fmt.Fprintf(t, "\tone watcher\tp99\tat puts/s\tlast of %s\tworst\tputs/s alone\twith watchers\t\t\n",
+		human.Thousands(n.Watchers))
 	for _, w := range all {
 		fmt.Fprintf(t, "%s\t", w.Store)
 		if w.Rate == 0 || len(w.FanOutTimes) == 0 {
@@ -85,8 +91,9 @@ func (n *testbed) printWatchResults(all []watchResult) {
 			for _, took := range w.FanOutTimes {
 				times = append(times, float64(took))
 			}
-			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t", human.Span(w.DelayP50), human.Span(w.DelayP99), human.Thousands(int(w.Rate)),
-				human.Span(time.Duration(statistics.Median(times))), human.Span(slices.Max(w.FanOutTimes)))
+			fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t", human.Span(w.DelayP50), human.Span(w.DelayP99),
+				human.Thousands(int(w.Rate)), human.Span(time.Duration(statistics.Median(times))),
+				human.Span(slices.Max(w.FanOutTimes)))
 		}
 		alone, beside := statistics.Median(w.Alone), statistics.Median(w.WithWatchers)
 		fmt.Fprintf(t, "%s\t%s\t%.2f×\t\n", human.Thousands(int(alone)), human.Thousands(int(beside)), beside/alone)

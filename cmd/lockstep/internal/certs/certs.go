@@ -89,8 +89,8 @@ func (o *Options) validate() error {
 		case slices.Contains(names[:i], name):
 			return exit.New(exit.Usage, "give each its own name", "%s is named twice", name)
 		case i > 0 && o.keyPairExists(name):
-			return exit.New(exit.Failure, "name others, choose another --dir, or remove both files to make new ones", "%s or its key exists already",
-				filepath.Join(o.Dir, name+".pem"))
+			return exit.New(exit.Failure, "name others, choose another --dir, or remove both files to make new ones",
+				"%s or its key exists already", filepath.Join(o.Dir, name+".pem"))
 		}
 	}
 	return nil
@@ -129,7 +129,8 @@ func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err
 // first, because a certificate without its key is useless.
 func (o *Options) writeKeyPair(name string, i certificate.Issued) error {
 	certificate, key := Files(o.Dir, name)
-	return exit.Wrap(exit.Failure, "choose another --dir", errors.Join(createExclusive(key, i.Key), createExclusive(certificate, i.Certificate)))
+	return exit.Wrap(exit.Failure, "choose another --dir",
+		errors.Join(createExclusive(key, i.Key), createExclusive(certificate, i.Certificate)))
 }
 
 // createExclusive writes a new file, and fails if the file exists.

@@ -12,7 +12,10 @@ import (
 )
 
 func options(dir string) Options {
-	return Options{Dir: dir, Cluster: "c", Nodes: []uint64{1, 2}, Clients: []string{"alice"}, Hosts: []string{"localhost"}, Validity: time.Hour}
+	return Options{
+		Dir: dir, Cluster: "c", Nodes: []uint64{1, 2}, Clients: []string{"alice"}, Hosts: []string{"localhost"},
+		Validity: time.Hour,
+	}
 }
 
 func TestNodesTakeWhatIsMade(t *testing.T) {
@@ -27,7 +30,9 @@ func TestNodesTakeWhatIsMade(t *testing.T) {
 	require.Equal(t, []string{"node-3"}, made, "the authority was there")
 	for _, id := range []uint64{1, 2, 3} {
 		file, key := Files(dir, NodeName(id))
-		_, err := certificate.Open(certificate.Settings{Cluster: "c", Node: id, Certificate: file, Key: key, Authorities: CAFile(dir), VersionMin: tls.VersionTLS13})
+		_, err := certificate.Open(certificate.Settings{
+			Cluster: "c", Node: id, Certificate: file, Key: key, Authorities: CAFile(dir), VersionMin: tls.VersionTLS13,
+		})
 		require.NoError(t, err)
 		s, err := os.Stat(key)
 		require.NoError(t, err)

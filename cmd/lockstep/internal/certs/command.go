@@ -53,7 +53,8 @@ give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 	f.StringVar(&o.Cluster, "cluster", o.Cluster, "name of the cluster that the nodes belong to")
 	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes, by comma or repeated")
 	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
-	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"}, "host names and IP addresses that clients use for the nodes")
+	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"},
+		"host names and IP addresses that clients use for the nodes")
 	input.AllowEmpty(f, "client", "host") // empty means none
 	f.IntVar(&days, "days", defaultDays, "days until the certificates expire")
 	return c
@@ -96,7 +97,8 @@ func formatNextSteps(o Options, made []string) string {
 	ca := quote.Word(CAFile(o.Dir))
 	if len(o.Nodes) > 0 {
 		id := o.Nodes[0]
-		fmt.Fprintf(&b, "\nStart node %d with\n  --cluster %s --node %d %s --tls-ca %s --tls-client-certificates required\n",
+		fmt.Fprintf(&b,
+			"\nStart node %d with\n  --cluster %s --node %d %s --tls-ca %s --tls-client-certificates required\n",
 			id, quote.Word(o.Cluster), id, keyPairFlags(o.Dir, NodeName(id)), ca)
 	}
 	client := "client"
@@ -108,7 +110,8 @@ func formatNextSteps(o Options, made []string) string {
 		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs --dir %s --client %s\n",
 			cli.ProgramName(), quote.Word(o.Dir), client)
 	}
-	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n", cli.ProgramName(), ca, keyPairFlags(o.Dir, client))
+	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n",
+		cli.ProgramName(), ca, keyPairFlags(o.Dir, client))
 	return b.String()
 }
 

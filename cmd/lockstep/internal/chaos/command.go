@@ -68,7 +68,8 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 	f.IntVar(&s.Rate, "rate", defaultRate, "operations per second of all clients together")
 	f.BoolVar(&s.Coordination, "coordination", true, "also run and verify watchers, leases and locks")
 	f.DurationVar(&s.RecoveryMax, "recovery-max", 0, "exit with code 3 if a recovery takes longer; 0: no limit")
-	f.TextVar(&s.DiskSize, "disk-size", host.Size(0), "give each node a file system of its own in memory, of this `size`, to be filled; needs root and Linux (default: none)")
+	f.TextVar(&s.DiskSize, "disk-size", host.Size(0), "give each node a file system of its own in memory, "+
+		"of this `size`, to be filled; needs root and Linux (default: none)")
 	input.PathVar(f, &s.Dir, "out", filepath.Join("reports", "chaos"), "directory for the results")
 	addStoreFlags(c, &s)
 	c.AddCommand(newPlanCommand())
@@ -78,13 +79,18 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 // addStoreFlags adds the flags that select the store under test.
 func addStoreFlags(c *cobra.Command, s *settings) {
 	f := c.Flags()
-	f.StringVar(&s.Driver, "driver", driverNative, "the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
-	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, which finds $NODE, $DIR, $LISTEN and others in its environment")
-	f.StringVar(&s.Claims, "claims", "", "what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
+	f.StringVar(&s.Driver, "driver", driverNative,
+		"the store: lockstep, lockstep-etcd (through etcd's API), kv-http, etcd, or the path of a driver program")
+	f.StringVar(&s.Start, "start-command", "", "the shell command that runs a node of another store, "+
+		"which finds $NODE, $DIR, $LISTEN and others in its environment")
+	f.StringVar(&s.Claims, "claims", "",
+		"what a kv-http store promises beyond the statuses: "+strings.Join(kvhttp.ClaimNames(), ", "))
 	input.AllowEmpty(f, "claims") // empty means none
-	input.ChoiceVar(f, &s.PeerTransport, "peer-transport", peerTransports, "what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
+	input.ChoiceVar(f, &s.PeerTransport, "peer-transport", peerTransports,
+		"what carries messages between Lockstep's nodes: grpc, direct or mixed (default: the seed decides)")
 	f.StringSliceVar(&s.Targets, "target", nil, "use the cluster that runs at these client addresses, and start none")
-	f.StringSliceVar(&s.Containers, "container", nil, "the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
+	f.StringSliceVar(&s.Containers, "container", nil,
+		"the containers of the --target nodes, in the same order: docker kills, pauses and stops them")
 	input.Optional(f, "start-command", "target", "container")
 }
 
@@ -96,7 +102,8 @@ func validateStoreFlags(c *cobra.Command, s *settings) error {
 	case starts && targets:
 		return cli.Usagef(c, "--target names running nodes, and --start-command starts new ones: omit one of them")
 	case len(s.Containers) > 0 && len(s.Containers) != len(s.Targets):
-		return cli.Usagef(c, "%d containers for %d targets: name the container of each, in the same order", len(s.Containers), len(s.Targets))
+		return cli.Usagef(c, "%d containers for %d targets: name the container of each, in the same order",
+			len(s.Containers), len(s.Targets))
 	case targets && (changed("nodes") || changed("disk-size")):
 		return cli.Usagef(c, "--target defines the nodes: omit --nodes and --disk-size")
 	case targets && s.Network != networkProxies:
@@ -104,7 +111,8 @@ func validateStoreFlags(c *cobra.Command, s *settings) error {
 	case len(s.Targets) > plan.NodesMax:
 		return cli.Usagef(c, "--target has %d addresses, and %d is the most", len(s.Targets), plan.NodesMax)
 	case (starts || targets) && s.Driver == driverEtcdAPI:
-		return cli.Usagef(c, "--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command")
+		return cli.Usagef(c,
+			"--driver lockstep-etcd starts its own nodes: use --driver etcd with --target or --start-command")
 	case starts && s.Driver == driverNative:
 		return cli.Usagef(c, "--start-command is for other stores: add --driver kv-http, or the path of a program")
 	case s.Driver == driverHTTP && !starts && !targets:
@@ -130,7 +138,8 @@ func addPlanFlags(c *cobra.Command, s *settings) {
 	f.IntVar(&s.Nodes, "nodes", defaultNodes, fmt.Sprintf("nodes of the cluster, 1 to %d", plan.NodesMax))
 	f.IntVar(&s.Clients, "clients", defaultClients, "clients that work at once")
 	s.Network = networkProxies
-	f.Var(&s.Network, "network", "network between the nodes: proxies, or namespaces with the kernel's network, which need root and Linux")
+	f.Var(&s.Network, "network",
+		"network between the nodes: proxies, or namespaces with the kernel's network, which need root and Linux")
 	f.String("faults", "all", "all, none, or a list of groups ("+faultGroupNames()+") and kinds; a minus removes")
 }
 

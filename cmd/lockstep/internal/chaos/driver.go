@@ -68,7 +68,8 @@ func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 		return native.Etcd{Native: nodes, Clients: d}, nil
 	}
 	if !d.Starts() && len(s.Targets) == 0 {
-		return nil, exit.New(exit.Usage, "add --start-command or --target", "driver %s does not know how to start a node", s.Driver)
+		return nil, exit.New(exit.Usage, "add --start-command or --target",
+			"driver %s does not know how to start a node", s.Driver)
 	}
 	return d, nil
 }
@@ -88,7 +89,9 @@ func (s *settings) findDriverProgram() (string, error) {
 		if name == driverEtcd {
 			return "", exit.New(exit.Usage, "run `make peers`", "etcd is not built")
 		}
-		return "", exit.New(exit.Usage, "use lockstep, lockstep-etcd, kv-http, etcd, or the path of a program, as in ./"+s.Driver, "there is no driver %q", s.Driver)
+		return "", exit.New(exit.Usage,
+			"use lockstep, lockstep-etcd, kv-http, etcd, or the path of a program, as in ./"+s.Driver,
+			"there is no driver %q", s.Driver)
 	}
 	return path, nil
 }
@@ -104,8 +107,9 @@ func (s *settings) choosePeerTransport(p *faults.Plan) string {
 
 // nodeFlags returns the additional flags with which Lockstep's nodes are started.
 func nodeFlags(p *faults.Plan) []string {
-	flags := []string{"--storage-segment-bytes", strconv.Itoa(segmentBytes), "--raft-snapshot-entries", strconv.Itoa(snapshotEntries),
-		"--raft-tail-entries", strconv.Itoa(tailEntries), "--storage-disk-reserve", strconv.Itoa(diskReserve)}
+	flags := []string{"--storage-segment-bytes", strconv.Itoa(segmentBytes),
+		"--raft-snapshot-entries", strconv.Itoa(snapshotEntries), "--raft-tail-entries", strconv.Itoa(tailEntries),
+		"--storage-disk-reserve", strconv.Itoa(diskReserve)}
 	if p.Node.LeaseReads {
 		flags = append(flags, "--raft-lease-reads")
 	}
@@ -115,8 +119,9 @@ func nodeFlags(p *faults.Plan) []string {
 // storeFlags returns the flags that select the store under test, for the replay command.
 func (s *settings) storeFlags() string {
 	text := ""
-	for _, f := range [][2]string{{"--driver", s.Driver}, {"--start-command", s.Start}, {"--claims", s.Claims}, {"--target", strings.Join(s.Targets, ",")},
-		{"--container", strings.Join(s.Containers, ",")}, {"--peer-transport", s.PeerTransport}} {
+	for _, f := range [][2]string{{"--driver", s.Driver}, {"--start-command", s.Start}, {"--claims", s.Claims},
+		{"--target", strings.Join(s.Targets, ",")}, {"--container", strings.Join(s.Containers, ",")},
+		{"--peer-transport", s.PeerTransport}} {
 		if f[1] != "" && f != [2]string{"--driver", driverNative} {
 			text += " " + f[0] + " " + quote.Word(f[1])
 		}

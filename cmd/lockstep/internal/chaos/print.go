@@ -21,21 +21,27 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	total := r.Load.Total
 	leases := ""
 	if (s.Driver == driverNative || s.Driver == driverEtcdAPI) && len(s.Targets) == 0 {
-		leases = fmt.Sprintf(", lease reads %v, peer transport %s", r.Options.Plan.Node.LeaseReads, s.choosePeerTransport(r.Options.Plan))
+		leases = fmt.Sprintf(", lease reads %v, peer transport %s",
+			r.Options.Plan.Node.LeaseReads, s.choosePeerTransport(r.Options.Plan))
 	}
 	row("seed", "%d, %s%s", r.Options.Plan.Seed, human.Count(r.Options.Plan.Nodes, "node"), leases)
 	row("store", "%v", r.Options.Driver.Claims())
-	row("load", "%.0f s, %s operations, then %s reads to verify the keys", r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
-	row("throughput", "%s acknowledged/s outside of faults, %s/s over all", human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
-	row("latency", "median %v, p99 %v, p99.9 %v", roundDuration(total.Latencies.Quantile(.5)), roundDuration(total.Latencies.Quantile(.99)), roundDuration(total.Latencies.Quantile(.999)))
-	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s", roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
+	row("load", "%.0f s, %s operations, then %s reads to verify the keys",
+		r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
+	row("throughput", "%s acknowledged/s outside of faults, %s/s over all",
+		human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
+	row("latency", "median %v, p99 %v, p99.9 %v", roundDuration(total.Latencies.Quantile(.5)),
+		roundDuration(total.Latencies.Quantile(.99)), roundDuration(total.Latencies.Quantile(.999)))
+	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s",
+		roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
 	row("recovery", "%s", formatRecovery(r))
 	row("contended", "%s operations overlapped another one on their key", human.Thousands(r.Contended))
 	if most := formatPeakUsage(r); most != "" {
 		row("nodes held", "%s", most)
 	}
 	row("check", "%s: %s of %s operations checked, on %s keys, in %v", r.Check.Verdict,
-		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), roundDuration(r.CheckTook))
+		human.Thousands(r.Check.Checked), human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()),
+		roundDuration(r.CheckTook))
 	for _, c := range r.Checks() {
 		row(c.Name, "%s: %s", c.Verdict, c.Detail)
 	}
@@ -58,7 +64,8 @@ func formatPeakUsage(r *run.Result) string {
 	if len(most) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("at most %.0f goroutines, %.0f descriptors, %.0f MB; processes that ran long enough to check for leaks: %d",
+	return fmt.Sprintf(
+		"at most %.0f goroutines, %.0f descriptors, %.0f MB; processes that ran long enough to check for leaks: %d",
 		most["go_goroutines"], most["process_open_fds"], most["process_resident_memory_bytes"]/1e6, r.LivesJudged)
 }
 
@@ -67,7 +74,8 @@ func (s *settings) printOperations(r *run.Result) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(t, "  \tdone\tcondition failed\trefused\tunknown\t")
 	line := func(name string, c workload.Counts) {
-		fmt.Fprintf(t, "  %s\t%s\t%s\t%s\t%s\t\n", name, human.Thousands(c.Done), human.Thousands(c.ConditionFailed), human.Thousands(c.Refused), human.Thousands(c.Unknown))
+		fmt.Fprintf(t, "  %s\t%s\t%s\t%s\t%s\t\n", name, human.Thousands(c.Done), human.Thousands(c.ConditionFailed),
+			human.Thousands(c.Refused), human.Thousands(c.Unknown))
 	}
 	for _, group := range []map[string]workload.Counts{r.Load.ByKind, r.Load.ByWay} {
 		for _, name := range slices.Sorted(maps.Keys(group)) {
@@ -157,12 +165,17 @@ func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 	if r.EtcdCheck != nil {
 		etcd = r.EtcdCheck.Verdict.String()
 	}
-	return summaryJSON{Verdict: r.Verdict().String(), Failures: append([]string{}, r.Failures...), Unchecked: append([]string{}, r.Unchecked...), Dir: dir,
-		Replay: r.Options.Command, Seed: r.Options.Plan.Seed, Nodes: r.Options.Plan.Nodes, Seconds: r.Length.Seconds(), Operations: c.All(),
-		Outcomes: map[string]int{"done": c.Done, "condition-failed": c.ConditionFailed, "refused": c.Refused, "unknown": c.Unknown},
-		ByKind:   r.Load.ByKind, ByWay: r.Load.ByWay, CalmPerSecond: r.Calm(), MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
-		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended, KeysRead: r.KeysRead,
-		CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage, EtcdVerdict: etcd, Report: r.Coordination}
+	return summaryJSON{Verdict: r.Verdict().String(), Failures: append([]string{}, r.Failures...),
+		Unchecked: append([]string{}, r.Unchecked...), Dir: dir, Replay: r.Options.Command, Seed: r.Options.Plan.Seed,
+		Nodes: r.Options.Plan.Nodes, Seconds: r.Length.Seconds(), Operations: c.All(),
+		Outcomes: map[string]int{
+			"done": c.Done, "condition-failed": c.ConditionFailed, "refused": c.Refused, "unknown": c.Unknown,
+		},
+		ByKind: r.Load.ByKind, ByWay: r.Load.ByWay, CalmPerSecond: r.Calm(),
+		MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
+		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended,
+		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
+		EtcdVerdict: etcd, Report: r.Coordination}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {

@@ -15,8 +15,8 @@ func formatProgress(p run.Progress) string {
 	if p.Phase != "faults" {
 		return p.Phase
 	}
-	text := fmt.Sprintf("%s %v %s ops/s, median %v", progress.Bar(p.After.Seconds(), p.Of.Seconds()), p.After.Round(time.Second),
-		human.Thousands(p.Counts.Acknowledged()), p.Median.Round(100*time.Microsecond))
+	text := fmt.Sprintf("%s %v %s ops/s, median %v", progress.Bar(p.After.Seconds(), p.Of.Seconds()),
+		p.After.Round(time.Second), human.Thousands(p.Counts.Acknowledged()), p.Median.Round(100*time.Microsecond))
 	if n := p.Counts.Unknown + p.Counts.Refused; n > 0 {
 		text += fmt.Sprintf(", %d not done", n)
 	}

@@ -97,7 +97,9 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 
 // drawPlan generates the fault plan of the seed.
 func (s *settings) drawPlan() *faults.Plan {
-	return faults.Draw(faults.Shape{Seed: s.Seed, Nodes: s.Nodes, For: plan.Duration(s.For), Kinds: s.Faults, Clients: s.Clients})
+	return faults.Draw(faults.Shape{
+		Seed: s.Seed, Nodes: s.Nodes, For: plan.Duration(s.For), Kinds: s.Faults, Clients: s.Clients,
+	})
 }
 
 // writePlans writes the fault plan to plan.yaml, and the part of it that the simulator can run to
@@ -174,7 +176,8 @@ func (s *settings) exitError(r *run.Result, dir string) error {
 		return exit.New(exit.Undecided, "see "+dir, "not checked: %s", r.Unchecked[0])
 	}
 	if worst := r.WorstRecovery(); s.RecoveryMax > 0 && worst > s.RecoveryMax {
-		return exit.New(exit.Threshold, "see "+dir, "the longest recovery took %v, above %v", worst.Round(time.Millisecond), s.RecoveryMax)
+		return exit.New(exit.Threshold, "see "+dir, "the longest recovery took %v, above %v",
+			worst.Round(time.Millisecond), s.RecoveryMax)
 	}
 	return nil
 }

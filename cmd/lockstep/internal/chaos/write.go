@@ -23,7 +23,10 @@ func (s *settings) writeReports(r *run.Result, dir string) error {
 		return err
 	}
 	history := filepath.Join(dir, run.HistoryName)
-	checked := report.Checked{History: r.History, Result: r.Check, Command: "lockstep check " + history, Nanoseconds: r.CheckTook.Nanoseconds()}
+	checked := report.Checked{
+		History: r.History, Result: r.Check, Command: "lockstep check " + history,
+		Nanoseconds: r.CheckTook.Nanoseconds(),
+	}
 	return errors.Join(
 		rundir.WriteFile(filepath.Join(dir, "report.html"), func(w io.Writer) error { return report.HTML(w, checked) }),
 		rundir.WriteFile(filepath.Join(dir, "index.html"), func(w io.Writer) error { return chaosreport.HTML(w, r) }))

@@ -43,17 +43,22 @@ be read.`,
 	}
 	f := c.Flags()
 	input.WordVar(f, &s.Format, "format", "auto", "auto, "+strings.Join(readers.Formats, ", "))
-	input.WordVar(f, &s.Model, "model", "", "register, cas-register, kv, lock or mutex: operations that it lacks are an error (default: what the format implies)")
-	f.StringVar(&s.Initial, "initial", "", "what every key holds at the start, as the history writes it (default: what the format implies)")
+	input.WordVar(f, &s.Model, "model", "", "register, cas-register, kv, lock or mutex: "+
+		"operations that it lacks are an error (default: what the format implies)")
+	f.StringVar(&s.Initial, "initial", "",
+		"what every key holds at the start, as the history writes it (default: what the format implies)")
 	input.AllowEmpty(f, "initial") // keys may start as the empty string
-	f.Var(&s.Budget, "budget", "the search's bounds: steps of the model for each key (5000000 if not given), a time for each history (none), or both with a comma")
+	f.Var(&s.Budget, "budget", "the search's bounds: steps of the model for each key (5000000 if not given), "+
+		"a time for each history (none), or both with a comma")
 	f.Var(&s.Tiers, "tiers", "the methods that may decide: witness, zones, search")
 	f.IntVar(&s.Workers, "workers", 0, "keys that are searched at once; 0: one per CPU")
-	input.PathVar(f, &s.HTML, "html", "", "write an HTML report: a file (-: to stdout), or a directory for several histories")
+	input.PathVar(f, &s.HTML, "html", "",
+		"write an HTML report: a file (-: to stdout), or a directory for several histories")
 	input.PathVar(f, &s.JUnit, "junit", "", "write JUnit XML with a test case for each key to a file (-: to stdout)")
 	input.Optional(f, "model")
 	f.BoolVarP(&s.Quiet, "quiet", "q", false, "print no keys but those with a problem")
-	f.BoolVar(&s.KnownAnswers, "known-answers", false, "expect a violation in each file of a directory named bad, of the kind that begins the file's name")
+	f.BoolVar(&s.KnownAnswers, "known-answers", false,
+		"expect a violation in each file of a directory named bad, of the kind that begins the file's name")
 	return c
 }
 
@@ -103,7 +108,8 @@ func assignStdout(c *cobra.Command, s *settings) error {
 	case len(wanted) > 1:
 		return cli.Usagef(c, "%s and %s both want standard output", wanted[0], wanted[1])
 	case s.HTML == stdio && len(s.Files) > 1:
-		return cli.Usagef(c, "--html - is one page, and there are %d histories: name a directory for their pages", len(s.Files))
+		return cli.Usagef(c, "--html - is one page, and there are %d histories: name a directory for their pages",
+			len(s.Files))
 	case len(wanted) > 0 && !s.JSON:
 		s.Out, s.Reports = s.Errs, s.Out
 	}

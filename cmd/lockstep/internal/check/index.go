@@ -41,12 +41,16 @@ func (o *reportWriter) writeIndex(all []fileResult, knownAnswers bool) error {
 		return nil
 	}
 	all = slices.SortedStableFunc(slices.Values(all), func(a, b fileResult) int {
-		return cmp.Compare(slices.Index(verdictsBySeverity, a.verdictName()), slices.Index(verdictsBySeverity, b.verdictName()))
+		return cmp.Compare(slices.Index(verdictsBySeverity, a.verdictName()),
+			slices.Index(verdictsBySeverity, b.verdictName()))
 	})
 	var rows, wrong []indexRow
 	count := map[string]int{}
 	for _, c := range all {
-		r := indexRow{File: c.name, Page: c.page, Verdict: c.verdictName(), Operations: c.Result.Operations, Sentence: firstExplanation(c)}
+		r := indexRow{
+			File: c.name, Page: c.page, Verdict: c.verdictName(), Operations: c.Result.Operations,
+			Sentence: firstExplanation(c),
+		}
 		count[r.Verdict]++
 		r.Class = verdictStyles[r.Verdict]
 		if knownAnswers {
@@ -70,7 +74,8 @@ func (o *reportWriter) writeIndex(all []fileResult, knownAnswers bool) error {
 	title, lead := "Checked histories", strings.Join(counts, ", ")
 	if knownAnswers {
 		title = "Planted examples"
-		lead = fmt.Sprintf("These histories test the checker: their violations are planted. %d of %d answers are right.",
+		lead = fmt.Sprintf(
+			"These histories test the checker: their violations are planted. %d of %d answers are right.",
 			len(rows)-len(wrong), len(rows))
 	}
 	var b bytes.Buffer

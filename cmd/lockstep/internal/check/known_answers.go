@@ -22,7 +22,8 @@ func (s *settings) verifyKnownAnswers(all []fileResult) error {
 		}
 	}
 	if len(wrong) > 0 {
-		return exit.New(exit.Failure, "", "%d of %d answers are wrong: %w", len(wrong), len(s.Files), errors.Join(wrong...))
+		return exit.New(exit.Failure, "", "%d of %d answers are wrong: %w",
+			len(wrong), len(s.Files), errors.Join(wrong...))
 	}
 	if !s.JSON {
 		if len(all) == 1 {

@@ -37,7 +37,8 @@ func newReportWriter(s *settings) (*reportWriter, error) {
 		folder := err == nil && at.IsDir() || strings.HasSuffix(s.HTML, "/")
 		switch {
 		case len(s.Files) > 1 && !folder && (err == nil || strings.HasSuffix(s.HTML, ".html")):
-			return nil, exit.New(exit.Usage, "name a directory for their reports", "--html %s is a file, and there are %d histories", s.HTML, len(s.Files))
+			return nil, exit.New(exit.Usage, "name a directory for their reports",
+				"--html %s is a file, and there are %d histories", s.HTML, len(s.Files))
 		case len(s.Files) > 1 || folder:
 			out.dir = s.HTML
 		default:

@@ -18,7 +18,8 @@ func (s *settings) printResult(c fileResult) {
 		fmt.Fprintf(s.Out, "%s: %s\n", c.name, c.Unread)
 		return
 	}
-	fmt.Fprintf(s.Out, "%s: %s (%s, %s)\n", c.name, c.Result.Verdict, formatCounts(c), time.Duration(c.Nanoseconds).Round(time.Millisecond))
+	fmt.Fprintf(s.Out, "%s: %s (%s, %s)\n",
+		c.name, c.Result.Verdict, formatCounts(c), time.Duration(c.Nanoseconds).Round(time.Millisecond))
 	for _, line := range historyNotes(c) {
 		fmt.Fprintln(s.Out, "  "+line)
 	}
@@ -34,7 +35,8 @@ func (s *settings) printResult(c fileResult) {
 }
 
 func formatCounts(c fileResult) string {
-	return fmt.Sprintf("%s, %d checked, %s", pluralize(c.Result.Operations, "operation"), c.Result.Checked, pluralize(c.History.KeyCount(), "key"))
+	return fmt.Sprintf("%s, %d checked, %s",
+		pluralize(c.Result.Operations, "operation"), c.Result.Checked, pluralize(c.History.KeyCount(), "key"))
 }
 
 // pluralize returns "1 key", "2 keys".
@@ -53,7 +55,8 @@ func historyNotes(c fileResult) []string {
 		lines = append(lines, c.Result.Reason)
 	}
 	if c.History.Origin.Torn {
-		lines = append(lines, "the file ends in the middle of a record, as it does when its writer was killed; what precedes was checked")
+		lines = append(lines,
+			"the file ends in the middle of a record, as it does when its writer was killed; what precedes was checked")
 	}
 	var reasons []string
 	for reason := range c.Result.Unchecked {
@@ -113,7 +116,8 @@ func (s *settings) printContradiction(h *history.History, c *verdict.Contradicti
 	origin := earliestInvoke(h, c.Operations)
 	for _, i := range c.Operations {
 		o := &h.Operations[i]
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\n", h.ClientName(o.Client), h.Call(o)+" → "+o.Result(), formatInterval(h, o, origin), formatLine(o))
+		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\n",
+			h.ClientName(o.Client), h.Call(o)+" → "+o.Result(), formatInterval(h, o, origin), formatLine(o))
 	}
 	t.Flush()
 }

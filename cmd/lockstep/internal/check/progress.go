@@ -40,7 +40,10 @@ type progressMeter struct {
 
 // startProgressMeter starts a goroutine that redraws the meter until stop is called.
 func startProgressMeter(out io.Writer, files int) *progressMeter {
-	m := &progressMeter{line: progress.NewLine(out).Delay(terminalDelay, logDelay), files: files, stopCh: make(chan struct{}), hidden: true}
+	m := &progressMeter{
+		line: progress.NewLine(out).Delay(terminalDelay, logDelay), files: files,
+		stopCh: make(chan struct{}), hidden: true,
+	}
 	go m.run()
 	return m
 }
@@ -103,7 +106,8 @@ func (m *progressMeter) hide() {
 // show draws the meter. The caller must hold mu.
 func (m *progressMeter) show() {
 	if !m.hidden {
-		m.line.Show("", fmt.Sprintf("%s file %d of %d, %s: %s, %s", m.bar(), m.file+1, m.files, m.name, m.formatPhase(), time.Since(m.began).Round(time.Second)))
+		m.line.Show("", fmt.Sprintf("%s file %d of %d, %s: %s, %s",
+			m.bar(), m.file+1, m.files, m.name, m.formatPhase(), time.Since(m.began).Round(time.Second)))
 	}
 }
 

@@ -83,7 +83,8 @@ func (s *settings) readDir(from readMonitor, dir string) (*history.History, erro
 		return nil, exit.Wrap(exit.BadData, "", err)
 	}
 	if len(clients) == 0 {
-		return nil, exit.New(exit.BadData, "name a file", "%s holds no history: none of %v, nor client-*/operations.json", dir, historyFileNames)
+		return nil, exit.New(exit.BadData, "name a file",
+			"%s holds no history: none of %v, nor client-*/operations.json", dir, historyFileNames)
 	}
 	if s.Format != "auto" && s.Format != "etcd-robustness" {
 		return nil, exit.New(exit.BadData, "", "%s is a run of etcd's robustness tests, not %s", dir, s.Format)

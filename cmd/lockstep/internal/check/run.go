@@ -71,7 +71,8 @@ func (s *settings) checkFile(ctx context.Context, name string, p *progressMeter)
 		return c
 	}
 	c.Result = linearizability.Check(ctx, c.History, linearizability.Options{
-		Steps: s.Budget.Steps, Time: s.Budget.Time, Workers: s.Workers, Tiers: s.Tiers, Progress: p.setKeys, Certificates: s.HTML != "", Guess: guess,
+		Steps: s.Budget.Steps, Time: s.Budget.Time, Workers: s.Workers, Tiers: s.Tiers, Progress: p.setKeys,
+		Certificates: s.HTML != "", Guess: guess,
 	})
 	c.Command = s.replayCommand(name)
 	c.Nanoseconds = time.Since(started).Nanoseconds()
@@ -137,9 +138,11 @@ func exitError(all []fileResult) error {
 	case len(unread) > 1:
 		return exit.New(exit.BadData, "see above", "%d of %s can't be read", len(unread), pluralize(len(all), "file"))
 	case interrupted:
-		return exit.New(exit.Undecided, "", "interrupted: %s undecided", formatSubject(count[verdict.Undecided], len(all)))
+		return exit.New(exit.Undecided, "", "interrupted: %s undecided",
+			formatSubject(count[verdict.Undecided], len(all)))
 	case count[verdict.Undecided] > 0:
-		return exit.New(exit.Undecided, "see the reason above, or read docs/linearizability.md", "%s undecided", formatSubject(count[verdict.Undecided], len(all)))
+		return exit.New(exit.Undecided, "see the reason above, or read docs/linearizability.md", "%s undecided",
+			formatSubject(count[verdict.Undecided], len(all)))
 	}
 	return nil
 }

@@ -24,7 +24,9 @@ const (
 
 func testSettings(t *testing.T, files ...string) (settings, *bytes.Buffer) {
 	var out bytes.Buffer
-	return settings{Files: files, Format: "auto", Command: "lockstep check", Out: &out, Errs: io.Discard, In: strings.NewReader("")}, &out
+	return settings{
+		Files: files, Format: "auto", Command: "lockstep check", Out: &out, Errs: io.Discard, In: strings.NewReader(""),
+	}, &out
 }
 
 // What was not reached is undecided, and never passes.
@@ -144,7 +146,10 @@ func TestProgress(t *testing.T) {
 }
 
 func TestBudget(t *testing.T) {
-	for text, want := range map[string]budgetFlag{"30s": {Time: 30 * time.Second}, "5000": {Steps: 5000}, "1m, 7": {Steps: 7, Time: time.Minute}, "7,1m": {Steps: 7, Time: time.Minute}} {
+	for text, want := range map[string]budgetFlag{
+		"30s": {Time: 30 * time.Second}, "5000": {Steps: 5000}, "1m, 7": {Steps: 7, Time: time.Minute},
+		"7,1m": {Steps: 7, Time: time.Minute},
+	} {
 		var b budgetFlag
 		require.NoError(t, b.Set(text))
 		require.Equal(t, want, b)

@@ -97,7 +97,9 @@ func (t *tiersFlag) Type() string { return "list" }
 func (t *tiersFlag) Set(s string) error {
 	*t = nil
 	for _, name := range strings.Split(s, ",") {
-		i := slices.IndexFunc(allTiers, func(tier verdict.Tier) bool { return strings.EqualFold(tier.String(), strings.TrimSpace(name)) })
+		i := slices.IndexFunc(allTiers, func(tier verdict.Tier) bool {
+			return strings.EqualFold(tier.String(), strings.TrimSpace(name))
+		})
 		if i < 0 {
 			return fmt.Errorf("unknown tier %q: use witness, zones, search, or several with commas", name)
 		}

@@ -29,9 +29,11 @@ var defaultEndpoints = []string{"127.0.0.1:9081", "127.0.0.1:9082", "127.0.0.1:9
 // AddClientFlags adds the flags of a command that connects to a cluster: --endpoint, --token-file,
 // the TLS flags, and --timeout with the given default.
 func AddClientFlags(c *cobra.Command, timeout time.Duration) {
-	c.Flags().StringSlice("endpoint", defaultEndpoints, "gRPC addresses of nodes, by comma or repeated (environment: "+EndpointsVariable+")")
+	c.Flags().StringSlice("endpoint", defaultEndpoints,
+		"gRPC addresses of nodes, by comma or repeated (environment: "+EndpointsVariable+")")
 	c.Flags().Duration("timeout", timeout, "how long the command may take")
-	input.PathVar(c.Flags(), new(string), "token-file", "", "file with the access token (environment: the token itself in "+TokenVariable+")")
+	input.PathVar(c.Flags(), new(string), "token-file",
+		"", "file with the access token (environment: the token itself in "+TokenVariable+")")
 	input.Optional(c.Flags(), "token-file")
 	for _, f := range tlsFlags {
 		c.Flags().String(f.name, "", f.usage)
@@ -42,8 +44,10 @@ func AddClientFlags(c *cobra.Command, timeout time.Duration) {
 // tlsFlags are the client's TLS flags. The first three have the same name, meaning and environment
 // variable as a setting of a node.
 var tlsFlags = []struct{ name, variable, usage string }{
-	{"tls-ca", "LOCKSTEP_TLS_CA", "use TLS, with nodes whose certificates these authorities signed (PEM file; environment: LOCKSTEP_TLS_CA)"},
-	{"tls-certificate", "LOCKSTEP_TLS_CERTIFICATE", "client certificate (PEM file; environment: LOCKSTEP_TLS_CERTIFICATE)"},
+	{"tls-ca", "LOCKSTEP_TLS_CA",
+		"use TLS, with nodes whose certificates these authorities signed (PEM file; environment: LOCKSTEP_TLS_CA)"},
+	{"tls-certificate", "LOCKSTEP_TLS_CERTIFICATE",
+		"client certificate (PEM file; environment: LOCKSTEP_TLS_CERTIFICATE)"},
 	{"tls-key", "LOCKSTEP_TLS_KEY", "its private key (PEM file; environment: LOCKSTEP_TLS_KEY)"},
 	{"tls-server-name", "", "name in the nodes' certificates, if it is not the host of their addresses"},
 }
@@ -68,7 +72,10 @@ func clientTLS(c *cobra.Command) (*tls.Config, error) {
 	if !on {
 		return nil, nil
 	}
-	secured, err := client.TLSFiles{CA: args["tls-ca"], Certificate: args["tls-certificate"], Key: args["tls-key"], ServerName: args["tls-server-name"]}.Config()
+	secured, err := client.TLSFiles{
+		CA: args["tls-ca"], Certificate: args["tls-certificate"], Key: args["tls-key"],
+		ServerName: args["tls-server-name"],
+	}.Config()
 	return secured, Usage(c, err)
 }
 

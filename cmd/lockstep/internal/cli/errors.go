@@ -48,9 +48,10 @@ func exitCodeForRefusal(r client.Reason) exit.Code {
 	switch r {
 	case policy.ReasonInvalid, policy.ReasonTxnTooLarge, policy.ReasonResponseTooLarge:
 		return exit.Usage
-	case policy.ReasonMembership, policy.ReasonDataFull, policy.ReasonDiskFull, policy.ReasonUnauthenticated, policy.ReasonPermissionDenied,
-		policy.ReasonCompacted, policy.ReasonFutureRevision, policy.ReasonMembersBehind, policy.ReasonLeaseNotFound, policy.ReasonLeaseExists,
-		policy.ReasonLeasesFull, policy.ReasonKeyNotFound, policy.ReasonOtherCluster:
+	case policy.ReasonMembership, policy.ReasonDataFull, policy.ReasonDiskFull, policy.ReasonUnauthenticated,
+		policy.ReasonPermissionDenied, policy.ReasonCompacted, policy.ReasonFutureRevision, policy.ReasonMembersBehind,
+		policy.ReasonLeaseNotFound, policy.ReasonLeaseExists, policy.ReasonLeasesFull, policy.ReasonKeyNotFound,
+		policy.ReasonOtherCluster:
 		return exit.Failure
 	case policy.ReasonDamaged:
 		return exit.BadData

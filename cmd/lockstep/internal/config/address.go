@@ -21,7 +21,10 @@ var tlsFileKeys = []string{"tls.certificate", "tls.key", "tls.ca"}
 var fileKeys = append([]string{"server.access-file"}, tlsFileKeys...)
 
 // defaultPorts maps each address setting to the port that is used if the user gives none.
-var defaultPorts = map[string]string{"http-address": "8081", "grpc-address": "9081", "peer-address": "16801", "admin-address": "16901", "etcd-address": "2379"}
+var defaultPorts = map[string]string{
+	"http-address": "8081", "grpc-address": "9081", "peer-address": "16801", "admin-address": "16901",
+	"etcd-address": "2379",
+}
 
 // parseAddress normalizes the value of the address setting key to host:port. An empty value is left
 // for host.Config.Validate to check.
@@ -40,13 +43,17 @@ var urlScheme = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:http|grpc)(s?)://`)
 func (e Effective) checkSchemes() error {
 	for _, s := range Settings() {
 		for _, asked := range urlScheme.FindAllStringSubmatch(e.addresses[s.Key], -1) {
-			wrong := func(reason string) error { return &Error{Place: e.Origins[s.Key].Place, Key: s.Key, Reason: reason} }
+			wrong := func(reason string) error {
+				return &Error{Place: e.Origins[s.Key].Place, Key: s.Key, Reason: reason}
+			}
 			switch secured := asked[1] != ""; {
 			case secured && s.Key == "admin-address":
 				return wrong("this address speaks plain text, not TLS: write host:port")
 			case secured && e.Config.TLS.Certificate == "":
-				return wrong("its scheme asks for TLS, which only tls.certificate turns on: set that, or write host:port")
-			case !secured && e.Config.TLS.Certificate != "" && (s.Key == "http-address" || s.Key == "grpc-address" || s.Key == "etcd-address"):
+				return wrong(
+					"its scheme asks for TLS, which only tls.certificate turns on: set that, or write host:port")
+			case !secured && e.Config.TLS.Certificate != "" &&
+				(s.Key == "http-address" || s.Key == "grpc-address" || s.Key == "etcd-address"):
 				return wrong("its scheme asks for plain text, and tls.certificate has turned TLS on: write host:port")
 			}
 		}
@@ -89,5 +96,6 @@ func (e Effective) literalDataDirWarning() string {
 	if err != nil {
 		at = e.Config.DataDir
 	}
-	return "data-dir was once taken literally and holds this node's data at " + at + ": move them, or set data-dir to that path; without them it would be " + today
+	return "data-dir was once taken literally and holds this node's data at " + at +
+		": move them, or set data-dir to that path; without them it would be " + today
 }

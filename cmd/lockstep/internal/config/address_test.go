@@ -37,7 +37,8 @@ func TestQuotesAndBlanksAroundEverySetting(t *testing.T) {
 func TestUpperCase(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, s := range Settings() {
-		if s.kind != scalarKind || s.Key == "cluster" || s.Key == "data-dir" || slices.Contains(fileKeys, s.Key) || defaultPorts[s.Key] != "" || s.Type() == "string" && !slices.Contains(enumKeys, s.Key) {
+		if s.kind != scalarKind || s.Key == "cluster" || s.Key == "data-dir" || slices.Contains(fileKeys, s.Key) ||
+			defaultPorts[s.Key] != "" || s.Type() == "string" && !slices.Contains(enumKeys, s.Key) {
 			continue
 		}
 		text := otherText(s)
@@ -94,7 +95,8 @@ func TestAddressesInEverySetting(t *testing.T) {
 	for key, port := range defaultPorts {
 		s, _ := findSetting(Settings(), key, byKey)
 		for text, want := range map[string]string{
-			"127.0.0.1": "127.0.0.1:" + port, "http://127.0.0.1:5/": "127.0.0.1:5", " [::1]": "[::1]:" + port, "localhost:0": "localhost:0", ":5": ":5",
+			"127.0.0.1": "127.0.0.1:" + port, "http://127.0.0.1:5/": "127.0.0.1:5", " [::1]": "[::1]:" + port,
+			"localhost:0": "localhost:0", ":5": ":5",
 		} {
 			e, err := Load(nil, []string{s.Env + "=" + text})
 			require.NoError(t, err, text)
@@ -125,7 +127,9 @@ func TestAddressesInEverySetting(t *testing.T) {
 }
 
 func TestPeersAsTheyAreTyped(t *testing.T) {
-	want := []host.Peer{{Node: 1, Peer: "a:16801", HTTP: "a:8081"}, {Node: 2, Peer: "b:1", GRPC: "b:2", Admin: "b:16901"}}
+	want := []host.Peer{
+		{Node: 1, Peer: "a:16801", HTTP: "a:8081"}, {Node: 2, Peer: "b:1", GRPC: "b:2", Admin: "b:16901"},
+	}
 	for _, text := range []string{
 		"1=a:16801,http=a:8081;2=b:1,grpc=b:2,admin=b:16901",
 		"1=a, http=a, 2=b:1, grpc=b:2, admin=b",
@@ -148,9 +152,11 @@ func TestDirectoriesAndClustersThatWereTakenLiterally(t *testing.T) {
 	environ := []string{"LOCKSTEP_DATA_DIR=~/data", `LOCKSTEP_CLUSTER="prod"`}
 	e, err := Load(nil, environ)
 	require.NoError(t, err)
-	require.Equal(t, []string{"/home/ann/data", "prod", ""}, []string{e.Config.DataDir, e.Config.Cluster, e.literalDataDirWarning()})
+	require.Equal(t, []string{"/home/ann/data", "prod", ""},
+		[]string{e.Config.DataDir, e.Config.Cluster, e.literalDataDirWarning()})
 
-	require.NoError(t, storage.Create(vfs.OS(), "~/data", storage.Identity{Cluster: `"prod"`, Node: 1, Instance: [16]byte{1}}))
+	require.NoError(t, storage.Create(vfs.OS(),
+		"~/data", storage.Identity{Cluster: `"prod"`, Node: 1, Instance: [16]byte{1}}))
 	e, err = Load(nil, environ)
 	require.NoError(t, err)
 	require.Equal(t, []string{"~/data", `"prod"`}, []string{e.Config.DataDir, e.Config.Cluster})

@@ -70,5 +70,6 @@ func TestConfigurationPage(t *testing.T) {
 	}
 	got, err := os.ReadFile(configurationPage)
 	require.NoError(t, err)
-	require.Equal(t, want, string(got), "docs/configuration.md is not up to date: go test ./cmd/lockstep/internal/config -run TestConfigurationPage -update")
+	require.Equal(t, want, string(got), "docs/configuration.md is not up to date: "+
+		"go test ./cmd/lockstep/internal/config -run TestConfigurationPage -update")
 }

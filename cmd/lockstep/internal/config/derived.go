@@ -13,7 +13,8 @@ func resolveDerivedDefaults(c host.Config) (host.Config, map[string]string) {
 	c, why, _ := c.WithinMemory()
 	if c.Raft.LeaseDrift == 0 {
 		node := cluster.Config{TickNanos: int64(c.Raft.Tick), ElectionTicks: c.Raft.ElectionTicks}.WithDefaults()
-		c.Raft.LeaseDrift, why["raft.lease-drift"] = host.Duration(node.LeaseDriftNanos), "an eighth of the election timeout"
+		c.Raft.LeaseDrift, why["raft.lease-drift"] = host.Duration(node.LeaseDriftNanos),
+			"an eighth of the election timeout"
 	}
 	store := kv.Options{}.WithDefaults()
 	for key, zero := range map[string]bool{

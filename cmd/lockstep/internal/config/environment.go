@@ -25,13 +25,16 @@ const (
 )
 
 // nonSettingVariables are the LOCKSTEP_* variables that loadEnvironment skips.
-var nonSettingVariables = []string{FileVariable, cli.EndpointsVariable, cli.TokenVariable, JoinedVariable, LockVariable, FenceVariable}
+var nonSettingVariables = []string{
+	FileVariable, cli.EndpointsVariable, cli.TokenVariable, JoinedVariable, LockVariable, FenceVariable,
+}
 
 // injectedVariable matches the variables that Kubernetes adds to every container for a service
 // whose name is "lockstep" or begins with "lockstep-": NAME_SERVICE_HOST, NAME_SERVICE_PORT,
 // NAME_SERVICE_PORT_PORTNAME, and those of Docker-style links, NAME_PORT_8081_TCP with its _PROTO,
 // _PORT and _ADDR.
-var injectedVariable = regexp.MustCompile(`^LOCKSTEP_([A-Z0-9_]+_)?(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)$`)
+var injectedVariable = regexp.MustCompile(
+	`^LOCKSTEP_([A-Z0-9_]+_)?(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)$`)
 
 // injectedPort and injectedPortValue match the variable NAME_PORT, which Kubernetes sets to an
 // address such as tcp://10.0.0.1:8081. With any other value, the variable is a user's mistake.
@@ -52,7 +55,8 @@ func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 	sort.Strings(sorted) // makes the first error deterministic
 	for _, pair := range sorted {
 		name, value, _ := strings.Cut(pair, "=")
-		if !strings.HasPrefix(name, environmentPrefix) || input.Unquote(value) == "" || slices.Contains(nonSettingVariables, name) {
+		if !strings.HasPrefix(name, environmentPrefix) || input.Unquote(value) == "" ||
+			slices.Contains(nonSettingVariables, name) {
 			continue
 		}
 		s, known := findSetting(settings, name, byEnv)

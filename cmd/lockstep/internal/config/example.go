@@ -39,7 +39,8 @@ func writeExample(w io.Writer) error {
 			fmt.Fprintf(&b, "\n%s:", head)
 			section = head
 		}
-		fmt.Fprintf(&b, "\n%s# %s.\n%s%s:%s\n", indent, s.exampleComment(), indent, name, yamlValue(fieldByKey(example, s.Key)))
+		fmt.Fprintf(&b, "\n%s# %s.\n%s%s:%s\n",
+			indent, s.exampleComment(), indent, name, yamlValue(fieldByKey(example, s.Key)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -67,7 +68,8 @@ func yamlValue(v reflect.Value) string {
 	case []host.Peer:
 		var b strings.Builder
 		for _, p := range x {
-			fmt.Fprintf(&b, "\n  - {node: %d, peer: %q, http: %q, grpc: %q, admin: %q}", p.Node, p.Peer, p.HTTP, p.GRPC, p.Admin)
+			fmt.Fprintf(&b, "\n  - {node: %d, peer: %q, http: %q, grpc: %q, admin: %q}",
+				p.Node, p.Peer, p.HTTP, p.GRPC, p.Admin)
 		}
 		return b.String()
 	case []string:

@@ -30,7 +30,9 @@ func loadFile(settings []Setting, path string) (layer, error) {
 		if errors.Is(err, io.EOF) { // the file is empty or has only comments
 			return newLayer(), nil
 		}
-		return layer{}, &Error{Place: path, Reason: strings.TrimPrefix(textfile.ExplainYAML(text, err).Error(), "yaml: ")}
+		return layer{}, &Error{
+			Place: path, Reason: strings.TrimPrefix(textfile.ExplainYAML(text, err).Error(), "yaml: "),
+		}
 	}
 	if err := decoder.Decode(&yaml.Node{}); !errors.Is(err, io.EOF) {
 		return layer{}, &Error{Place: path, Reason: "it holds more than one YAML document"}
@@ -83,7 +85,9 @@ func (f *fileLoader) loadMapping(prefix string, n *yaml.Node) error {
 		return nil
 	}
 	if n.Kind != yaml.MappingNode {
-		return &Error{Place: f.position(n), Key: strings.TrimSuffix(prefix, "."), Reason: "keys with values are expected here"}
+		return &Error{
+			Place: f.position(n), Key: strings.TrimSuffix(prefix, "."), Reason: "keys with values are expected here",
+		}
 	}
 	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
@@ -168,11 +172,17 @@ func (f *fileLoader) listItemText(s Setting, n *yaml.Node) (string, error) {
 		id string
 		p  host.Peer
 	)
-	fields := map[string]*string{"node": &id, "peer": &p.Peer, "http": &p.HTTP, "grpc": &p.GRPC, "admin": &p.Admin, "etcd": &p.Etcd}
+	fields := map[string]*string{
+		"node": &id, "peer": &p.Peer, "http": &p.HTTP, "grpc": &p.GRPC, "admin": &p.Admin, "etcd": &p.Etcd,
+	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		field, ok := fields[n.Content[i].Value]
 		if !ok {
-			return "", unknownNameError("key", s.Key+"."+n.Content[i].Value, f.position(n.Content[i]), []string{s.Key + ".node", s.Key + ".peer", s.Key + ".http", s.Key + ".grpc", s.Key + ".admin", s.Key + ".etcd"})
+			return "", unknownNameError("key", s.Key+"."+n.Content[i].Value, f.position(n.Content[i]),
+				[]string{
+					s.Key + ".node", s.Key + ".peer", s.Key + ".http", s.Key + ".grpc", s.Key + ".admin",
+					s.Key + ".etcd",
+				})
 		}
 		*field = n.Content[i+1].Value
 	}

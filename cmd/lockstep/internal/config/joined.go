@@ -24,7 +24,10 @@ func parseJoined(text string) (joinedIDs, error) {
 		place, err := strconv.ParseUint(a, 10, 64)
 		id, err2 := strconv.ParseUint(b, 10, 64)
 		if err != nil || err2 != nil || place == 0 || id == 0 || j[place] != 0 || ids[id] {
-			return nil, &Error{Place: JoinedVariable, Reason: fmt.Sprintf("%q is not PLACE=ID with numbers from 1, each given once; write it like 2=102,4=4", part)}
+			return nil, &Error{
+				Place: JoinedVariable, Reason: fmt.Sprintf(
+					"%q is not PLACE=ID with numbers from 1, each given once; write it like 2=102,4=4", part),
+			}
 		}
 		j[place], ids[id] = id, true
 	}

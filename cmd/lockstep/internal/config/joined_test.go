@@ -12,7 +12,10 @@ import (
 // others know, too.
 func TestNodesThatJoined(t *testing.T) {
 	load := func(place, joined string) Effective {
-		e, err := Load(nil, []string{"LOCKSTEP_NODE=" + place, "LOCKSTEP_PEERS=1=a:1,http=a:2; 2=b:1,http=b:2; 3=c:1", "LOCKSTEP_DATA_DIR=/data", "LOCKSTEP_JOINED=" + joined})
+		e, err := Load(nil, []string{
+			"LOCKSTEP_NODE=" + place, "LOCKSTEP_PEERS=1=a:1,http=a:2; 2=b:1,http=b:2; 3=c:1",
+			"LOCKSTEP_DATA_DIR=/data", "LOCKSTEP_JOINED=" + joined,
+		})
 		require.NoError(t, err)
 		require.NoError(t, e.Validate())
 		return e
@@ -35,7 +38,9 @@ func TestNodesThatJoined(t *testing.T) {
 	require.Equal(t, host.Peer{Node: 102, Peer: "b:1", HTTP: "b:2"}, load("1", "2=102").Config.Peers[1])
 	require.Equal(t, Origin{Environment, "LOCKSTEP_JOINED"}, load("2", "2=102").Origins["node"])
 
-	for _, wrong := range []string{"2", "2=", "=2", "0=2", "2=0", "2=x", "2=102,2=103", "2=102,3=102", "2=102;4=4", "2=2e+06"} {
+	for _, wrong := range []string{
+		"2", "2=", "=2", "0=2", "2=0", "2=x", "2=102,2=103", "2=102,3=102", "2=102;4=4", "2=2e+06",
+	} {
 		_, err := Load(nil, []string{"LOCKSTEP_JOINED=" + wrong})
 		require.ErrorContains(t, err, "LOCKSTEP_JOINED: ", wrong)
 	}

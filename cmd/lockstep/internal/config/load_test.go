@@ -78,7 +78,8 @@ func TestNames(t *testing.T) {
 }
 
 func TestLayersOverrideEachOther(t *testing.T) {
-	file := writeFile(t, "cluster: from-file\ndata-dir: /file\nraft:\n  tick: 10ms\n  election-ticks: 20\nlog:\n  level: warn\n")
+	file := writeFile(t,
+		"cluster: from-file\ndata-dir: /file\nraft:\n  tick: 10ms\n  election-ticks: 20\nlog:\n  level: warn\n")
 	environ := []string{"LOCKSTEP_DATA_DIR=/environment", "LOCKSTEP_RAFT_TICK=20ms", "HOME=/x"}
 	e, err := Load(flagSet(t, "--config", file, "--raft-tick=30ms"), environ)
 	require.NoError(t, err)
@@ -115,7 +116,8 @@ func TestEverySettingTakesEffectFromEveryLayer(t *testing.T) {
 			fromFile, err := Load(flagSet(t, "--config", writeFile(t, yamlOf(s.Key, text))), nil)
 			require.NoError(t, err)
 			for _, e := range []Effective{fromFlag, fromEnv, fromFile} {
-				require.NotEqual(t, printableValue(fieldByKey(defaults(), s.Key)), printableValue(fieldByKey(e.Config, s.Key)))
+				require.NotEqual(t, printableValue(fieldByKey(defaults(), s.Key)),
+					printableValue(fieldByKey(e.Config, s.Key)))
 				require.Equal(t, fromFlag.Config, e.Config)
 			}
 		})
@@ -241,7 +243,8 @@ func TestPeersReadAlikeEverywhere(t *testing.T) {
 		{Node: 2, Peer: "[::1]:16802"},
 	}
 	one, two := FormatPeer(want[0]), FormatPeer(want[1])
-	file := writeFile(t, "peers:\n  - {node: 1, peer: '10.0.0.1:16801', http: '10.0.0.1:8081', grpc: '10.0.0.1:9081', admin: '10.0.0.1:16901'}\n  - node: 2\n    peer: '[::1]:16802'\n")
+	file := writeFile(t, "peers:\n  - {node: 1, peer: '10.0.0.1:16801', http: '10.0.0.1:8081', grpc: "+
+		"'10.0.0.1:9081', admin: '10.0.0.1:16901'}\n  - node: 2\n    peer: '[::1]:16802'\n")
 	for name, load := range map[string]func() (Effective, error){
 		"flag":        func() (Effective, error) { return Load(flagSet(t, "--peer", one, "--peer", two), nil) },
 		"environment": func() (Effective, error) { return Load(nil, []string{"LOCKSTEP_PEERS=" + one + "; " + two}) },
@@ -310,7 +313,8 @@ func TestNearest(t *testing.T) {
 	require.Equal(t, 0, editDistance("", ""))
 	require.Equal(t, "data-dir", closestName("datadir", []string{"node", "data-dir"}))
 	require.Empty(t, closestName("zzz", []string{"node", "data-dir"}))
-	require.Empty(t, closestName("LOCKSTEP_PORT", []string{"LOCKSTEP_NODE", "LOCKSTEP_JOIN"}), "they have only the prefix in common")
+	require.Empty(t, closestName("LOCKSTEP_PORT", []string{"LOCKSTEP_NODE", "LOCKSTEP_JOIN"}),
+		"they have only the prefix in common")
 	require.Empty(t, closestName("a-long-name-of-something-else", []string{"a-long-story-of-nothing-else"}))
 }
 

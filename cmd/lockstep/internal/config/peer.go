@@ -15,7 +15,8 @@ import (
 // is required.
 func parsePeer(text string) (host.Peer, error) {
 	bad := func(why string) (host.Peer, error) {
-		return host.Peer{}, fmt.Errorf("%q is not a peer (%s); write it like 1=10.0.0.1:16801,http=10.0.0.1:8081,grpc=10.0.0.1:9081", text, why)
+		return host.Peer{}, fmt.Errorf(
+			"%q is not a peer (%s); write it like 1=10.0.0.1:16801,http=10.0.0.1:8081,grpc=10.0.0.1:9081", text, why)
 	}
 	id, rest, found := strings.Cut(text, "=")
 	node, err := strconv.ParseUint(strings.TrimSpace(id), 10, 64)
@@ -53,7 +54,9 @@ var (
 // and quotes may separate both peers and their fields; a new peer begins at each "ID=".
 func splitPeers(text string) []string {
 	var peers []string
-	for _, part := range strings.FieldsFunc(aroundEquals.ReplaceAllString(text, "="), func(r rune) bool { return strings.ContainsRune(",; \t\r\n\"'", r) }) {
+	for _, part := range strings.FieldsFunc(aroundEquals.ReplaceAllString(text, "="), func(r rune) bool {
+		return strings.ContainsRune(",; \t\r\n\"'", r)
+	}) {
 		if len(peers) > 0 && !nextPeer.MatchString(part) {
 			peers[len(peers)-1] += "," + part
 		} else {
@@ -87,7 +90,9 @@ func formatPeer(id string, p host.Peer) string {
 }
 
 func peerMap(p host.Peer) map[string]any {
-	return map[string]any{"node": p.Node, "peer": p.Peer, "http": p.HTTP, "grpc": p.GRPC, "admin": p.Admin, "etcd": p.Etcd}
+	return map[string]any{
+		"node": p.Node, "peer": p.Peer, "http": p.HTTP, "grpc": p.GRPC, "admin": p.Admin, "etcd": p.Etcd,
+	}
 }
 
 // parseTexts parses the values of a repeated flag, or the parts of a variable, into the value that

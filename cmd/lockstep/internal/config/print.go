@@ -29,7 +29,10 @@ func (e Effective) rows() []settingRow {
 	rows := make([]settingRow, len(settings))
 	for i, s := range settings {
 		o := e.Origins[s.Key]
-		rows[i] = settingRow{Key: s.Key, Value: printableValue(fieldByKey(effective, s.Key)), From: o.Layer.String(), Place: o.Place, Derived: why[s.Key]}
+		rows[i] = settingRow{
+			Key: s.Key, Value: printableValue(fieldByKey(effective, s.Key)), From: o.Layer.String(), Place: o.Place,
+			Derived: why[s.Key],
+		}
 	}
 	return rows
 }

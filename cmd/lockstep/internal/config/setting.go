@@ -56,7 +56,9 @@ func appendSettings(dst []Setting, prefix string, t reflect.Type) []Setting {
 }
 
 func newSetting(key string, t reflect.Type) Setting {
-	s := Setting{Key: key, Flag: strings.ReplaceAll(key, ".", "-"), Env: environmentName(key), Doc: settingDocs[key], typ: t}
+	s := Setting{
+		Key: key, Flag: strings.ReplaceAll(key, ".", "-"), Env: environmentName(key), Doc: settingDocs[key], typ: t,
+	}
 	if r := host.Range(key); r != "" {
 		s.Range = strings.Replace(cmp.Or(s.Range, "%s"), "%s", r, 1)
 	}

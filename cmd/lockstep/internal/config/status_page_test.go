@@ -7,7 +7,8 @@ import (
 )
 
 func TestPublicSettings(t *testing.T) {
-	e, err := Load(flagSet(t, "--tls-key", "/run/secrets/one.pem", "--tls-certificate", "one.pem", "--server-cors-origin", "https://me:pass@example.org,https://example.org"), []string{"LOCKSTEP_RAFT_TICK=77ms"})
+	e, err := Load(flagSet(t, "--tls-key", "/run/secrets/one.pem", "--tls-certificate", "one.pem",
+		"--server-cors-origin", "https://me:pass@example.org,https://example.org"), []string{"LOCKSTEP_RAFT_TICK=77ms"})
 	require.NoError(t, err)
 	shown, from := map[string]string{}, map[string]string{}
 	for _, s := range e.StatusPageSettings() {
@@ -27,7 +28,10 @@ func TestPublicSettings(t *testing.T) {
 
 // Future settings are recognized as secret by their names.
 func TestConfidentialNames(t *testing.T) {
-	for name, want := range map[string]bool{"key": true, "headers": true, "api-key": true, "token": true, "client-secret": true, "passwords": true, "key-bytes-max": false, "keys-max": false, "monkey": false} {
+	for name, want := range map[string]bool{
+		"key": true, "headers": true, "api-key": true, "token": true, "client-secret": true, "passwords": true,
+		"key-bytes-max": false, "keys-max": false, "monkey": false,
+	} {
 		require.Equal(t, want, secretKeyPattern.MatchString(name), name)
 	}
 }

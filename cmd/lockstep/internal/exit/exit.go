@@ -38,12 +38,14 @@ type Row struct {
 func Table() []Row {
 	return []Row{
 		{OK, "ok", "it was done"},
-		{Failure, "failure", "it was not done, a condition did not hold, a key is absent, or a check found a violation"},
+		{Failure, "failure",
+			"it was not done, a condition did not hold, a key is absent, or a check found a violation"},
 		{Undecided, "undecided", "the outcome is unknown, or something was not checked"},
 		{Threshold, "threshold missed", "a measurement is worse than the bound that was asked for"},
 		{Usage, "usage", "a command, flag, argument or setting is wrong"},
 		{BadData, "bad data", "a file or directory is damaged, of another cluster, or of an unknown format"},
-		{Unavailable, "unavailable", "no node answers, no leader is known, an address is in use, or a node's certificate has expired; nothing was changed"},
+		{Unavailable, "unavailable", "no node answers, no leader is known, an address is in use, " +
+			"or a node's certificate has expired; nothing was changed"},
 		{Internal, "internal", "a bug in lockstep"},
 	}
 }

@@ -124,7 +124,9 @@ func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 		switch v := Unwrap(f).(type) {
 		case pathValue:
 			if today, literal := WasTakenLiterally(*v.to); literal {
-				fmt.Fprintf(warnings, "warning: --%s uses %s as it is written, since that exists; without it this would be %s\n", f.Name, *v.to, today)
+				fmt.Fprintf(warnings,
+					"warning: --%s uses %s as it is written, since that exists; without it this would be %s\n",
+					f.Name, *v.to, today)
 			}
 		case pflag.SliceValue:
 			err = cmp.Or(err, trimList(v))

@@ -57,7 +57,8 @@ func expandPath(text string) (string, error) {
 		}
 		return home + path[1:], nil
 	case strings.HasPrefix(path, "~"):
-		return "", errors.New("another user's home directory is not looked up: write the path in full, or ./" + path + " for that name")
+		return "", errors.New("another user's home directory is not looked up: write the path in full, or ./" + path +
+			" for that name")
 	case shellVariable.MatchString(path):
 		return "", errors.New("variables are not replaced here: write the path in full")
 	case strings.Trim(path, `"'`) != path:

@@ -14,7 +14,8 @@ import (
 
 func TestText(t *testing.T) {
 	for text, want := range map[string]string{
-		" a\r\n": "a", `"a b"`: "a b", "'a'": "a", `""`: "", `""a""`: `"a"`, `"a`: `"a`, `a"b"`: `a"b"`, "": "", `"`: `"`,
+		" a\r\n": "a", `"a b"`: "a b", "'a'": "a", `""`: "", `""a""`: `"a"`, `"a`: `"a`, `a"b"`: `a"b"`,
+		"": "", `"`: `"`,
 	} {
 		require.Equal(t, want, Unquote(text), text)
 	}
@@ -24,7 +25,8 @@ func TestPath(t *testing.T) {
 	t.Setenv("HOME", "/home/ann")
 	none := func(string) bool { return false }
 	for text, want := range map[string]string{
-		"~": "/home/ann", "~/data": "/home/ann/data", `"~/data/"`: "/home/ann/data/", "/data\r": "/data", "a~b": "a~b", "./~bob": "./~bob", "": "", "-": "-", "price$5": "price$5",
+		"~": "/home/ann", "~/data": "/home/ann/data", `"~/data/"`: "/home/ann/data/", "/data\r": "/data", "a~b": "a~b",
+		"./~bob": "./~bob", "": "", "-": "-", "price$5": "price$5",
 	} {
 		path, err := Path(text, none)
 		require.NoError(t, err, text)
@@ -33,7 +35,8 @@ func TestPath(t *testing.T) {
 		require.False(t, literal, text)
 	}
 	for text, why := range map[string]string{
-		"~bob/data": "another user", "${HOME}/data": "variables", "$HOME/data": "variables", `"/data`: "quote at one end", "file:///data": "it is a URL",
+		"~bob/data": "another user", "${HOME}/data": "variables", "$HOME/data": "variables",
+		`"/data`: "quote at one end", "file:///data": "it is a URL",
 	} {
 		_, err := Path(text, none)
 		require.ErrorContains(t, err, why, text)
@@ -71,7 +74,9 @@ func TestFlags(t *testing.T) {
 	require.Empty(t, parse("--dir=~/empty"))
 	require.Equal(t, "/home/ann/empty", dir)
 	require.NoError(t, os.MkdirAll("~/used/node-1", 0o755))
-	require.Equal(t, "warning: --dir uses ~/used as it is written, since that exists; without it this would be /home/ann/used\n", parse("--dir=~/used"))
+	require.Equal(t,
+		"warning: --dir uses ~/used as it is written, since that exists; without it this would be /home/ann/used\n",
+		parse("--dir=~/used"))
 	require.Equal(t, "~/used", dir)
 }
 
@@ -123,7 +128,9 @@ func TestLenient(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, []any{true, 7, " 7 ", "edn"}, []any{on, keys, value, format})
 	}
-	for _, wrong := range []string{"--node=1 2", "--node=a, 1", "--for=1 30s", "--for=9", "--json=perhaps", "--keys=1 000"} {
+	for _, wrong := range []string{
+		"--node=1 2", "--node=a, 1", "--for=1 30s", "--for=9", "--json=perhaps", "--keys=1 000",
+	} {
 		_, err := parse(wrong)
 		_, typed, _ := strings.Cut(wrong, "=")
 		require.ErrorContains(t, err, `invalid argument "`+typed+`"`)

@@ -19,7 +19,8 @@ func newDelete() *cobra.Command {
 		Long: `Delete a key, or together all keys that --prefix, --from and --to select. Deleting an absent key is no error.
 
 These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'then delete prefix ""'`,
-		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
+		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n" +
+			"  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
 		RunE: func(c *cobra.Command, args []string) error {
 			if slices.ContainsFunc(rangeFlags, c.Flags().Changed) {
 				return deleteRange(c, args)

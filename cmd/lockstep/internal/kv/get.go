@@ -67,7 +67,10 @@ func printItem(c *cobra.Command, key []byte, item client.Item) error {
 		item.Value = []byte{} // "" in JSON, because null means an absent key
 	}
 	if cli.WantsJSON(c) {
-		err := cli.PrintJSON(c, getResult{key, item.Found, item.Value, item.Revision, item.CreateRevision, item.ModRevision, item.Version, formatLeaseID(item.Lease)})
+		err := cli.PrintJSON(c, getResult{
+			key, item.Found, item.Value, item.Revision, item.CreateRevision, item.ModRevision, item.Version,
+			formatLeaseID(item.Lease),
+		})
 		return errors.Join(err, absent)
 	}
 	if absent != nil {

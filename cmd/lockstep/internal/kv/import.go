@@ -62,7 +62,8 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 	f.BoolVar(&o.IfAbsent, "if-absent", false, "keep the keys that exist")
 	f.BoolVar(&dropLeases, "drop-leases", false, "also import keys that had a lease, as permanent keys")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
-	f.Lookup("timeout").Usage = "how long a request may take; without this flag, the import outlasts an outage once it has begun"
+	f.Lookup("timeout").
+		Usage = "how long a request may take; without this flag, the import outlasts an outage once it has begun"
 	return c
 }
 
@@ -149,7 +150,8 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *imp
 	if request, ok := cli.AsRetry(err); ok {
 		cause = request.String()
 	}
-	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s", r.StoppedAt, cause)
+	return exit.New(code, "run the import again to complete it", "the import stopped at entry %d: %s",
+		r.StoppedAt, cause)
 }
 
 // formatImportReport returns the report as text. shown holds the first overwritten keys, and text

@@ -23,7 +23,9 @@ Exit codes: 1 a key is absent or a condition does not hold; 2 the outcome of a w
 nothing was changed.`,
 		RunE: cli.ShowHelp,
 	}
-	c.PersistentFlags().Bool("hex", false, "keys and values are hexadecimal in arguments and output, but not in files, stdin and JSON")
-	c.AddCommand(newPut(), newGet(), newList(), newWatch(), newDelete(), newCAS(), newTxn(), newImport(), newCompact(), newLimits())
+	c.PersistentFlags().Bool("hex", false,
+		"keys and values are hexadecimal in arguments and output, but not in files, stdin and JSON")
+	c.AddCommand(newPut(), newGet(), newList(), newWatch(), newDelete(), newCAS(), newTxn(), newImport(),
+		newCompact(), newLimits())
 	return c
 }

@@ -98,7 +98,8 @@ func newLeaseGrant() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return cli.PrintResult(c, leaseResult{formatLeaseID(lease.ID()), lease.TTL().Milliseconds()}, "%d\n", lease.ID())
+				return cli.PrintResult(c, leaseResult{formatLeaseID(lease.ID()), lease.TTL().Milliseconds()},
+					"%d\n", lease.ID())
 			})
 		},
 	}
@@ -161,10 +162,14 @@ func printLease(c *cobra.Command, lease *client.LeaseState) error {
 			RemainingMillis int64    `json:"remaining_millis"`
 			KeyCount        uint64   `json:"key_count"`
 			Keys            [][]byte `json:"keys"`
-		}{leaseResult{formatLeaseID(lease.ID), lease.TTL.Milliseconds()}, lease.Left.Milliseconds(), lease.KeyCount, append([][]byte{}, lease.Keys...)})
+		}{
+			leaseResult{formatLeaseID(lease.ID), lease.TTL.Milliseconds()}, lease.Left.Milliseconds(), lease.KeyCount,
+			append([][]byte{}, lease.Keys...),
+		})
 	}
 	out, text := c.OutOrStdout(), bytesFormatter(c)
-	_, err := fmt.Fprintf(out, "%v of %v left, %s\n", lease.Left.Round(time.Millisecond), lease.TTL, formatKeyCount(lease.KeyCount))
+	_, err := fmt.Fprintf(out, "%v of %v left, %s\n",
+		lease.Left.Round(time.Millisecond), lease.TTL, formatKeyCount(lease.KeyCount))
 	for _, key := range lease.Keys {
 		_, failed := fmt.Fprintln(out, text(key))
 		err = errors.Join(err, failed)

@@ -43,12 +43,15 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 	}
 	c.Flags().BoolVar(&once, "once", false, "renew it a single time")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
-	c.Flags().Lookup("timeout").Usage = "how long a renewal may take, or the time that the lease has left if longer; the default applies only to --once"
+	c.Flags().Lookup("timeout").Usage =
+		"how long a renewal may take, or the time that the lease has left if longer; the default applies only to --once"
 	return c
 }
 
 // keepAlive renews a lease every third of its time to live, or only once. bound is --timeout.
-func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration) error {
+func keepAlive(
+	c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration,
+) error {
 	// expires is when the lease expires without another renewal. It is zero before the first
 	// renewal.
 	var expires time.Time
@@ -75,7 +78,9 @@ func keepAlive(c *cobra.Command, ctx context.Context, cl *client.Client, id uint
 
 // renewLease renews a lease. It keeps trying for the duration `bound`, or until the lease's expiry
 // time `expires` if that is later.
-func renewLease(ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time) (time.Duration, error) {
+func renewLease(
+	ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time,
+) (time.Duration, error) {
 	if left := time.Until(expires); left > 0 {
 		// The first attempt has the lease's expiry as its deadline, so that the client abandons an
 		// unresponsive node while the lease can still be saved.

@@ -53,7 +53,8 @@ func listLeases(c *cobra.Command, ctx context.Context, cl *client.Client, long b
 		leases = append(leases, client.LeaseState{ID: id})
 	}
 	if long && !cli.WantsJSON(c) && len(leases) > 0 {
-		if _, err := fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, "LEASE", "LEFT", "TTL", "KEYS", "FIRST KEY"); err != nil {
+		if _, err := fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, "LEASE", "LEFT", "TTL", "KEYS",
+			"FIRST KEY"); err != nil {
 			return err
 		}
 	}
@@ -114,6 +115,7 @@ func printLeaseRow(c *cobra.Command, lease *client.LeaseState) (err error) {
 	if len(lease.Keys) > 0 {
 		first = truncateValue(lease.Keys[0], quote.Text)
 	}
-	_, err = fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, lease.ID, lease.Left.Round(time.Second), lease.TTL, lease.KeyCount, first)
+	_, err = fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, lease.ID, lease.Left.Round(time.Second), lease.TTL,
+		lease.KeyCount, first)
 	return err
 }

@@ -70,9 +70,11 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 		},
 	}
 	f := c.Flags()
-	f.TextVar(&historyBytes, "history-bytes", host.Size(0), "keep this `size` of the latest writes readable at older revisions")
+	f.TextVar(&historyBytes, "history-bytes", host.Size(0),
+		"keep this `size` of the latest writes readable at older revisions")
 	f.DurationVar(&historyTime, "history-time", 0, "keep older revisions readable for this long")
-	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0), "let the history grow to this `size` in unused memory; needs version 4 of the data")
+	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0),
+		"let the history grow to this `size` in unused memory; needs version 4 of the data")
 	f.Uint64Var(&operations, "txn-operations-max", 0, "allow this many compares and operations in one transaction")
 	f.Uint64Var(&requestKeys, "request-keys-max", 0, "remember at most this many request keys at a time")
 	f.DurationVar(&requestAge, "request-key-time", 0, "remember a request key for this long")
@@ -111,8 +113,10 @@ func changeLimits(
 func printLimits(w io.Writer, l *kvpb.Limits) error {
 	t := tabwriter.NewWriter(w, 0, 0, 1, ' ', 0)
 	millis := func(n uint64) time.Duration { return time.Duration(n) * time.Millisecond }
-	fmt.Fprintf(t, "history-bytes\t%v\nhistory-time\t%v\n", host.Size(l.GetHistoryBytes()), millis(l.GetHistoryMillis()))
-	fmt.Fprintf(t, "txn-operations-max\t%d\nrequest-keys-max\t%d\nrequest-key-time\t%v\n", l.GetTxnOperations(), l.GetRequestKeys(), millis(l.GetRequestKeyMillis()))
+	fmt.Fprintf(t, "history-bytes\t%v\nhistory-time\t%v\n",
+		host.Size(l.GetHistoryBytes()), millis(l.GetHistoryMillis()))
+	fmt.Fprintf(t, "txn-operations-max\t%d\nrequest-keys-max\t%d\nrequest-key-time\t%v\n",
+		l.GetTxnOperations(), l.GetRequestKeys(), millis(l.GetRequestKeyMillis()))
 	fmt.Fprintf(t, "leases-max\t%d\nlease-time-min\t%v\n", l.GetLeases(), millis(l.GetLeaseMillisMin()))
 	fmt.Fprintf(t, "history-spare-bytes\t%v\n", host.Size(l.GetHistorySpareBytes()))
 	return t.Flush()

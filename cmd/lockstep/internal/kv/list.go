@@ -59,7 +59,8 @@ The table shortens long values, and quotes keys and values that are not plain te
 	f.Uint64Var(&l.revision, "revision", 0, "print the keys as they were at this revision of the store")
 	f.BoolVar(&l.stale, "stale", false, "read what the node has, however old")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
-	f.Lookup("timeout").Usage = "how long to wait for the next keys; the default limits only the wait for the first ones"
+	f.Lookup("timeout").
+		Usage = "how long to wait for the next keys; the default limits only the wait for the first ones"
 	return c
 }
 
@@ -69,7 +70,9 @@ func (l *listFlags) rangeOptions(c *cobra.Command) ([]client.RangeOption, error)
 	if err != nil {
 		return nil, err
 	}
-	options := []client.RangeOption{client.From(from), client.To(to), client.Limit(l.limit), client.AtRevision(l.revision)}
+	options := []client.RangeOption{
+		client.From(from), client.To(to), client.Limit(l.limit), client.AtRevision(l.revision),
+	}
 	if l.keysOnly {
 		options = append(options, client.KeysOnly())
 	}
@@ -110,7 +113,9 @@ func (l *listFlags) run(c *cobra.Command, args []string) error {
 	})
 }
 
-func printCount(c *cobra.Command, ctx context.Context, cl *client.Client, prefix []byte, options []client.RangeOption) error {
+func printCount(
+	c *cobra.Command, ctx context.Context, cl *client.Client, prefix []byte, options []client.RangeOption,
+) error {
 	page, err := cl.Range(ctx, prefix, options...)
 	if err != nil {
 		return err
@@ -174,7 +179,10 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 	p.rows++
 	switch {
 	case p.json != nil:
-		line := listItem{Key: item.Key, Revision: item.Revision, CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: formatLeaseID(item.Lease)}
+		line := listItem{
+			Key: item.Key, Revision: item.Revision, CreateRevision: item.CreateRevision, ModRevision: item.ModRevision,
+			Version: item.Version, Lease: formatLeaseID(item.Lease),
+		}
 		if !p.keysOnly {
 			value := append([]byte{}, item.Value...) // an empty value is "" and not null
 			line.Value = &value
@@ -192,7 +200,8 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(p.table, "%s\t%d\t%s\n", p.formatBytes(item.Key), item.ModRevision, truncateValue(item.Value, p.formatBytes))
+	_, err = fmt.Fprintf(p.table, "%s\t%d\t%s\n",
+		p.formatBytes(item.Key), item.ModRevision, truncateValue(item.Value, p.formatBytes))
 	return err
 }
 

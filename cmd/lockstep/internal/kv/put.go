@@ -38,7 +38,8 @@ func newCAS() *cobra.Command {
 		Use:   "cas KEY [VALUE]",
 		Short: "Write a key if it is as expected",
 		Args:  cli.Args(1, 2),
-		Long:  "Write a key only if its last write has the given revision, or if the key does not exist. Otherwise it changes nothing and exits with code 1.",
+		Long: "Write a key only if its last write has the given revision, or if the key does not exist. " +
+			"Otherwise it changes nothing and exits with code 1.",
 		Example: `  lockstep kv cas lock alice --if-absent
   lockstep kv cas lock bob --if-revision 17`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -182,7 +183,8 @@ func readValue(r io.Reader) ([]byte, error) {
 		return nil, exit.Wrap(exit.Usage, "name a file that can be read", err)
 	}
 	if len(value) > cli.RequestBytesMax {
-		err = exit.New(exit.Usage, "split it", "the value is longer than %d bytes, which is more than kv.value-bytes-max can allow", cli.RequestBytesMax)
+		err = exit.New(exit.Usage, "split it",
+			"the value is longer than %d bytes, which is more than kv.value-bytes-max can allow", cli.RequestBytesMax)
 	}
 	return value, err
 }

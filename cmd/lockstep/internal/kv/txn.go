@@ -181,7 +181,8 @@ func readTxnText(r io.Reader) ([]byte, error) {
 	return text, exit.Wrap(exit.Usage, "name a file that can be read", err)
 }
 
-var errComparesFailed = errors.New(`the compares do not hold, so that the operations after "else" took effect, if there are any`)
+var errComparesFailed = errors.New(
+	`the compares do not hold, so that the operations after "else" took effect, if there are any`)
 
 func printTxn(c *cobra.Command, r *kvpb.TxnResponse) error {
 	out := c.OutOrStdout()
@@ -213,7 +214,8 @@ func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 		}
 	}
 	if r.ReadsUnavailable {
-		fmt.Fprintln(c.ErrOrStderr(), "some of what it read is not shown: it takes too much, or can't be read again; read the keys by themselves")
+		fmt.Fprintln(c.ErrOrStderr(),
+			"some of what it read is not shown: it takes too much, or can't be read again; read the keys by themselves")
 	}
 	_, err := fmt.Fprintf(out, "%s changed (revision %d)\n", formatKeyCount(r.Changed), r.Revision)
 	return err
@@ -223,8 +225,10 @@ func printTxnText(c *cobra.Command, out io.Writer, r *kvpb.TxnResponse) error {
 func collectReads(r *kvpb.TxnResponse) (read []client.KeyValue) {
 	for _, result := range r.Results {
 		for _, item := range result.GetRange().GetItems() {
-			read = append(read, client.KeyValue{Key: item.Key, Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
-				CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}})
+			read = append(read, client.KeyValue{Key: item.Key,
+				Item: client.Item{Found: true, Value: item.Value, Revision: r.Revision,
+					CreateRevision: item.CreateRevision, ModRevision: item.ModRevision, Version: item.Version,
+					Lease: item.Lease}})
 		}
 		if nested := result.GetTransaction(); nested != nil {
 			read = append(read, collectReads(nested)...)

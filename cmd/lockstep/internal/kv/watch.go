@@ -48,7 +48,8 @@ During an outage it waits, also at the start, and reports the reason on stderr. 
 	addBoundsFlags(c)
 	input.AllowEmpty(f, "from", "to") // empty means no bound
 	f.StringVar(&w.only, "only", "", "print only \"puts\" or only \"deletes\"")
-	f.BoolVar(&w.progress, "progress", false, "also print up to which revision everything was printed, when other keys have changed")
+	f.BoolVar(&w.progress, "progress", false,
+		"also print up to which revision everything was printed, when other keys have changed")
 	f.Uint64Var(&w.revision, "revision", 0, "begin with the changes of this revision of the store")
 	f.IntVar(&w.limit, "limit", 0, "exit after this many changes")
 	f.BoolVar(&w.previous, "previous", false, "also print what each key had before")
@@ -182,7 +183,8 @@ func newChangeItem(item *client.KeyValue, deleted bool) *changeItem {
 	out := &changeItem{Key: item.Key, Deleted: deleted, ModRevision: item.ModRevision}
 	if !deleted {
 		value := append([]byte{}, item.Value...) // an empty value is "" and not null
-		out.Value, out.CreateRevision, out.Version, out.Lease = &value, item.CreateRevision, item.Version, formatLeaseID(item.Lease)
+		out.Value, out.CreateRevision, out.Version, out.Lease =
+			&value, item.CreateRevision, item.Version, formatLeaseID(item.Lease)
 	}
 	return out
 }
@@ -210,7 +212,8 @@ func (p *changePrinter) print(change *client.Change) error {
 		_, err := fmt.Fprintf(p.out, "%d  delete  %s%s\n", change.ModRevision, p.formatBytes(change.Key), was)
 		return err
 	}
-	_, err := fmt.Fprintf(p.out, "%d  put     %s  %s%s\n", change.ModRevision, p.formatBytes(change.Key), truncateValue(change.Value, p.formatBytes), was)
+	_, err := fmt.Fprintf(p.out, "%d  put     %s  %s%s\n",
+		change.ModRevision, p.formatBytes(change.Key), truncateValue(change.Value, p.formatBytes), was)
 	return err
 }
 

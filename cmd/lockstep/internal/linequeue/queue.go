@@ -44,7 +44,9 @@ type Queue struct {
 
 // New returns a queue that writes to out. It never closes out.
 func New(out io.Writer) *Queue {
-	q := &Queue{out: out, formatDropped: formatDroppedText, wake: make(chan struct{}, 1), progress: make(chan struct{}, 1)}
+	q := &Queue{
+		out: out, formatDropped: formatDroppedText, wake: make(chan struct{}, 1), progress: make(chan struct{}, 1),
+	}
 	go q.run()
 	return q
 }

@@ -78,8 +78,10 @@ Exit codes, besides those of the command:
 	f.DurationVar(&s.TTL, "ttl", 10*time.Second, "how long the others wait at most if this machine crashes")
 	f.DurationVar(&s.Wait, "wait", waitForever, "how long to wait for the lock; 0s: not at all")
 	f.Lookup("wait").DefValue = "no limit"
-	f.DurationVar(&s.Grace, "grace", 5*time.Second, "time between SIGTERM and SIGKILL when the command's processes are ended")
-	f.IntVarP((*int)(&s.ConflictCode), "conflict-exit-code", "E", int(exit.Failure), "exit code if another client has the lock, 0 to 255")
+	f.DurationVar(&s.Grace, "grace", 5*time.Second,
+		"time between SIGTERM and SIGKILL when the command's processes are ended")
+	f.IntVarP((*int)(&s.ConflictCode), "conflict-exit-code", "E", int(exit.Failure),
+		"exit code if another client has the lock, 0 to 255")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	f.Lookup("timeout").Usage = "how long each request to the cluster may take"
 	return c
@@ -147,7 +149,8 @@ func printEvent(w io.Writer, e event, asJSON bool) {
 	case e.Event == "requeued":
 		fmt.Fprintf(w, "lockstep: entering the queue of the lock %q again: %s\n", e.Name, e.Reason)
 	case e.Event == "lost":
-		fmt.Fprintf(w, "lockstep: the lock %q is lost, so that the command is ended: %s\n", e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
+		fmt.Fprintf(w, "lockstep: the lock %q is lost, so that the command is ended: %s\n",
+			e.Name, strings.TrimPrefix(e.Reason, "lockstep: "))
 	case e.Event == "lingering":
 		fmt.Fprintf(w, "lockstep: waiting for the processes %v, which SIGKILL has not ended\n", e.Processes)
 	}

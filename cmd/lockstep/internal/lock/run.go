@@ -106,7 +106,9 @@ func releaseLost(held recipes.Held) {
 
 // runCommand runs the user's command until all its processes have exited. holding is canceled when
 // the lock is lost, and revision is the fencing token.
-func (s *settings) runCommand(holding context.Context, revision uint64, signals *signalState) (code int, lost bool, err error) {
+func (s *settings) runCommand(
+	holding context.Context, revision uint64, signals *signalState,
+) (code int, lost bool, err error) {
 	// The user's command has not been started yet. So a signal that has arrived by now is not
 	// forwarded: it makes `lockstep lock` exit without running the command.
 	for len(signals.received) > 0 {
@@ -134,7 +136,8 @@ func (s *settings) runCommand(holding context.Context, revision uint64, signals 
 // monitorLock returns a context that is canceled when the lock is lost: when its lease may have
 // expired, or when its key is deleted or detached from the lease. The key must be watched, because
 // an arbitrary command makes no fenced write that would detect the loss.
-func monitorLock(ctx context.Context, c *client.Client, held recipes.Held) (holding context.Context, stop context.CancelFunc) {
+func monitorLock(ctx context.Context, c *client.Client,
+	held recipes.Held) (holding context.Context, stop context.CancelFunc) {
 	ctx, stop = held.Context(ctx)
 	holding, lose := context.WithCancelCause(ctx)
 	go func() {

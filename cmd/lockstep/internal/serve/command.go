@@ -41,7 +41,9 @@ other than loopback addresses, and a network that is trusted. TLS alone admits e
 			if cli.WantsJSON(c) {
 				e.Config.Log.Format = "json"
 			}
-			return runNode(c.Context(), options{Config: e.Config, Settings: e.StatusPageSettings(), ParentFD: parent, Log: log})
+			return runNode(c.Context(), options{
+				Config: e.Config, Settings: e.StatusPageSettings(), ParentFD: parent, Log: log,
+			})
 		},
 	}
 	config.AddFlags(c.Flags())

@@ -61,7 +61,9 @@ func runNode(ctx context.Context, o options) error {
 	// By default OpenTelemetry would write its errors directly to stderr.
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Warn("tracing", "error", err.Error()) }))
 
-	h, err := host.Open(o.Config, host.Dependencies{Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings})
+	h, err := host.Open(o.Config, host.Dependencies{
+		Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings,
+	})
 	if err != nil {
 		return ClassifyError(err)
 	}
@@ -115,7 +117,8 @@ func newHandler(format string, w io.Writer, level slog.Leveler) slog.Handler {
 func droppedLineFormatter(format string) func(dropped uint64) []byte {
 	return func(dropped uint64) []byte {
 		var line bytes.Buffer
-		slog.New(newHandler(format, &line, slog.LevelWarn)).Warn("log lines were dropped, because they were not read", "lines", dropped)
+		slog.New(newHandler(format, &line, slog.LevelWarn)).Warn("log lines were dropped, because they were not read",
+			"lines", dropped)
 		return line.Bytes()
 	}
 }
@@ -160,7 +163,9 @@ func ClassifyError(err error) error {
 		return exit.Wrap(exit.Unavailable, "replace the certificate, or set the clock", err)
 	case errors.As(err, &config):
 		return exit.Wrap(exit.Usage, "`lockstep config print` shows its source", err)
-	case errors.As(err, &directory), errors.As(err, &damage), errors.As(err, &lost), errors.As(err, &format), errors.As(err, &identity), errors.As(err, &snapshot), errors.As(err, &state), errors.As(err, &refusal), errors.As(err, &version):
+	case errors.As(err, &directory), errors.As(err, &damage), errors.As(err, &lost), errors.As(err, &format),
+		errors.As(err, &identity), errors.As(err, &snapshot), errors.As(err, &state), errors.As(err, &refusal),
+		errors.As(err, &version):
 		return exit.Wrap(exit.BadData, "", err)
 	case errors.Is(err, syscall.EADDRINUSE):
 		return exit.Wrap(exit.Unavailable, "stop what uses the address, or choose another", err)

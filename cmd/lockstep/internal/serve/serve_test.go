@@ -112,7 +112,9 @@ func TestANodeEndsWithItsParent(t *testing.T) {
 	go func() {
 		ended <- runNode(context.Background(), options{Config: nodeConfig(t), ParentFD: fds[0], Log: &log})
 	}()
-	require.Eventually(t, func() bool { return bytes.Contains([]byte(log.String()), []byte("listening")) }, time.Minute, 10*time.Millisecond)
+	require.Eventually(t, func() bool {
+		return bytes.Contains([]byte(log.String()), []byte("listening"))
+	}, time.Minute, 10*time.Millisecond)
 	require.NoError(t, unix.Close(fds[1]))
 	select {
 	case err := <-ended:

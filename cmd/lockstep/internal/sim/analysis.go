@@ -34,7 +34,10 @@ func (s *settings) startAnalysis() (*analysis, error) {
 	if err := s.checkWritable(); err != nil {
 		return nil, err
 	}
-	return &analysis{settings: s, plan: r.Plan, file: r.File, replay: r.Replay, pool: fleet.NewPool(s.Workers, workerCommand, analysisRunTimeout)}, nil
+	return &analysis{
+		settings: s, plan: r.Plan, file: r.File, replay: r.Replay,
+		pool: fleet.NewPool(s.Workers, workerCommand, analysisRunTimeout),
+	}, nil
 }
 
 func (s *analysis) close() { s.pool.Close() }
@@ -44,7 +47,8 @@ func (s *analysis) close() { s.pool.Close() }
 func (s *analysis) failureError(ctx context.Context, err error, passes bool) error {
 	switch {
 	case passes:
-		return exit.New(exit.Undecided, fmt.Sprintf("see it with `%s`", s.replay), "%s does not fail: there is nothing to study", s.runLabel())
+		return exit.New(exit.Undecided, fmt.Sprintf("see it with `%s`", s.replay),
+			"%s does not fail: there is nothing to study", s.runLabel())
 	case ctx.Err() != nil:
 		return exit.New(exit.Undecided, "", "interrupted before the plan ran once")
 	}
@@ -57,12 +61,14 @@ func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Repo
 	l.Seed, l.Plan, l.Version, l.Check = p.Seed, p, buildVersion(), s.checkCommand(l.Keep)
 	parted, err := s.pool.Keep(context.WithoutCancel(ctx), l, *before)
 	if err == nil && parted != nil {
-		err = exit.New(exit.Failure, "", "the plan gave another run when it was repeated: %s: %s", parted.Kind, parted.Message)
+		err = exit.New(exit.Failure, "", "the plan gave another run when it was repeated: %s: %s",
+			parted.Kind, parted.Message)
 	}
 	return err
 }
 
 // printOriginalFailure prints the failure that is being analyzed.
 func (s *analysis) printOriginalFailure(r *fleet.Report) {
-	fmt.Fprintf(s.Out, "%s fails: %s\n  %s%s\n\n", s.runLabel(), r.Failure.Kind, r.Failure.Message, formatFailureTime(r.Failure))
+	fmt.Fprintf(s.Out, "%s fails: %s\n  %s%s\n\n",
+		s.runLabel(), r.Failure.Kind, r.Failure.Message, formatFailureTime(r.Failure))
 }

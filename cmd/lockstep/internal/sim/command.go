@@ -70,8 +70,10 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	input.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
 	f.Var(&s.Until, "until", "stop at this simulated time and keep nothing (with --seed or --plan)")
-	f.BoolVar(&s.RequireProbes, "require-probes", false, "fail if an event that must happen in some runs happened in none")
-	f.BoolVarP(&s.Verbose, "verbose", "v", false, "print every failure, and the counts of all operations, faults and probes")
+	f.BoolVar(&s.RequireProbes, "require-probes", false,
+		"fail if an event that must happen in some runs happened in none")
+	f.BoolVarP(&s.Verbose, "verbose", "v", false,
+		"print every failure, and the counts of all operations, faults and probes")
 	c.AddCommand(newPlanCommand(), newShrinkCommand(), newLikelihoodCommand())
 	return c
 }

@@ -18,7 +18,9 @@ import (
 
 // configureAnalysisCommand adds the argument and flags that `sim shrink` and `sim likelihood`
 // share. The command validates them, calls check to validate its own flags, and then calls run.
-func configureAnalysisCommand(c *cobra.Command, check func() error, run func(*cobra.Command, settings) error) *cobra.Command {
+func configureAnalysisCommand(
+	c *cobra.Command, check func() error, run func(*cobra.Command, settings) error,
+) *cobra.Command {
 	s := settings{Single: true}
 	c.Args = cli.Args(0, 1)
 	c.RunE = func(c *cobra.Command, args []string) error {

@@ -56,10 +56,11 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 		return nil
 	}
 	j := summaryJSON{
-		Version: buildVersion(), Profile: sum.Profile, From: sum.From, Seeds: sum.Seeds, Workers: sum.Workers, Interrupted: sum.Interrupted,
-		Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(), Simulated: sum.Simulated.Seconds(), CPU: sum.CPU.Seconds(), Events: sum.Events, Steps: sum.Steps,
-		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faultCounts(sum), Probes: sum.Probes, Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()},
-		Twice: sum.Twice,
+		Version: buildVersion(), Profile: sum.Profile, From: sum.From, Seeds: sum.Seeds, Workers: sum.Workers,
+		Interrupted: sum.Interrupted, Failures: []failureJSON{}, Unreached: []string{}, Wall: sum.Wall.Seconds(),
+		Simulated: sum.Simulated.Seconds(), CPU: sum.CPU.Seconds(), Events: sum.Events, Steps: sum.Steps,
+		Operations: sum.Operations, Outcomes: sum.Outcomes, Faults: faultCounts(sum), Probes: sum.Probes,
+		Slowest: slowestJSON{sum.Slowest, sum.SlowestTime.Seconds()}, Twice: sum.Twice,
 	}
 	for _, p := range sum.Unreached() {
 		j.Unreached = append(j.Unreached, p.Name)

@@ -29,9 +29,11 @@ func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error 
 	}
 	defer a.close()
 	p := newProgressMeter(s.Errs, 0, 0)
-	c, err := likelihood.Estimate(ctx, a.plan, a.pool.Stream, likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(runs, atMost int) {
-		p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(runs), float64(atMost)), time.Since(p.started).Round(time.Second), human.Count(runs, "run"), human.Thousands(atMost)))
-	}})
+	c, err := likelihood.Estimate(ctx, a.plan, a.pool.Stream,
+		likelihood.Options{Tries: o.Tries, Points: o.Points, Refine: o.Refine, Progress: func(runs, atMost int) {
+			p.Show("", fmt.Sprintf("%s %s %s of at most %s", progress.Bar(float64(runs), float64(atMost)),
+				time.Since(p.started).Round(time.Second), human.Count(runs, "run"), human.Thousands(atMost)))
+		}})
 	p.Clear()
 	if err != nil {
 		return a.failureError(ctx, err, errors.Is(err, likelihood.ErrPasses))
@@ -123,5 +125,8 @@ func (a *analysis) writeCurve(c *likelihood.Curve) error {
 		return nil
 	}
 	jumps := append([]likelihood.Jump{}, c.Jumps()...)
-	return a.writeJSONValue(curveJSON{buildVersion(), c.Report.Seed, c.Report.Failure.Kind, c.Report.Failure.Message, c.End, c.Interrupted, c.Points, jumps, a.replay})
+	return a.writeJSONValue(curveJSON{
+		buildVersion(), c.Report.Seed, c.Report.Failure.Kind, c.Report.Failure.Message, c.End, c.Interrupted, c.Points,
+		jumps, a.replay,
+	})
 }

@@ -49,7 +49,8 @@ func (s *settings) printFailure(f fleet.Found) {
 }
 
 func printFailure(out io.Writer, what string, f fleet.Found) {
-	fmt.Fprintf(out, "%s failed: %s\n  %s%s\n  replay: %s\n", what, f.Kind, f.Message, formatFailureTime(&f.Failure), f.Replay)
+	fmt.Fprintf(out, "%s failed: %s\n  %s%s\n  replay: %s\n",
+		what, f.Kind, f.Message, formatFailureTime(&f.Failure), f.Replay)
 	if f.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", f.Dir)
 	}
@@ -68,7 +69,8 @@ func (s *settings) printSummary(sum *fleet.Summary) {
 	wall := max(sum.Wall.Seconds(), 1e-9)
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	row := func(name, format string, args ...any) { fmt.Fprintf(t, "%s\t%s\n", name, fmt.Sprintf(format, args...)) }
-	row("seeds", "%s, from %d on, profile %s, %s", human.Thousands(sum.Seeds), sum.From, sum.Profile, human.Count(sum.Workers, "worker"))
+	row("seeds", "%s, from %d on, profile %s, %s",
+		human.Thousands(sum.Seeds), sum.From, sum.Profile, human.Count(sum.Workers, "worker"))
 	row("time", "%.1f s, %.1f seeds/s", wall, float64(sum.Seeds)/wall)
 	if !s.Verbose {
 		row("simulated", "%v with %s and %s", sum.Simulated.Round(time.Second),
@@ -85,7 +87,8 @@ func (s *settings) printSummary(sum *fleet.Summary) {
 	if cpu := sum.CPU.Seconds(); cpu > 0 {
 		row("CPU", "%.1f s, %.1f seeds/s per core", cpu, float64(sum.Seeds)/cpu)
 	}
-	row("simulated", "%v, %s times real time", sum.Simulated.Round(time.Second), human.Thousands(uint64(sum.Simulated.Seconds()/wall)))
+	row("simulated", "%v, %s times real time",
+		sum.Simulated.Round(time.Second), human.Thousands(uint64(sum.Simulated.Seconds()/wall)))
 	row("events", "%s, %s/s", human.Thousands(sum.Events), human.Thousands(uint64(float64(sum.Events)/wall)))
 	row("operations", "%s: %s", human.Thousands(sum.Operations), formatCounts(sum.Outcomes))
 	row("twice", "%s ran in two processes each, to compare", human.Count(sum.Twice, "seed"))
@@ -138,7 +141,8 @@ func (s *settings) formatVerdict(sum *fleet.Summary) string {
 	case sum.Interrupted:
 		return fmt.Sprintf("interrupted: %s passed", human.Count(int(sum.Seeds), "seed"))
 	}
-	return fmt.Sprintf("passed: %s%s; see %s for seed %d", human.Count(int(sum.Seeds), "seed"), formatUndecided(sum), s.lastRunDir(), sum.Last())
+	return fmt.Sprintf("passed: %s%s; see %s for seed %d",
+		human.Count(int(sum.Seeds), "seed"), formatUndecided(sum), s.lastRunDir(), sum.Last())
 }
 
 // formatUndecided returns a clause with the number of histories that the linearizability checker
@@ -166,7 +170,8 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 		verdict = fmt.Sprintf("nothing failed until %v", r.Until)
 	}
 	fmt.Fprintf(out, "%s: %s, trace hash %s\n", what, verdict, fleet.Hash(sum.TraceHash()))
-	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond), human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))
+	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond),
+		human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))
 	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), formatCounts(sum.Faults))
 	if r.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", r.Dir)
@@ -178,7 +183,9 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
-	fmt.Fprintf(out, "  under this version seed %d is another plan (or of another profile); the one that failed is kept: `%s --plan %s`\n", s.Seed, s.Command, quote.Word(kept))
+	fmt.Fprintf(out,
+		"  under this version seed %d is another plan (or of another profile); the one that failed is kept: `%s --plan %s`\n",
+		s.Seed, s.Command, quote.Word(kept))
 }
 
 // printComparisonWithSaved prints a note if the program's version or the trace hash differs from
@@ -188,11 +195,14 @@ func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	same := before.TraceHash == fleet.Hash(hash)
 	switch now := buildVersion(); {
 	case before.Version != now && same:
-		fmt.Fprintf(out, "  the code has changed (%s, now %s); the run is still the same as the one that was kept\n", before.Version, now)
+		fmt.Fprintf(out, "  the code has changed (%s, now %s); the run is still the same as the one that was kept\n",
+			before.Version, now)
 	case before.Version != now:
-		fmt.Fprintf(out, "  the code has changed (%s, now %s), and so has the run: trace hash %s was kept\n", before.Version, now, before.TraceHash)
+		fmt.Fprintf(out, "  the code has changed (%s, now %s), and so has the run: trace hash %s was kept\n",
+			before.Version, now, before.TraceHash)
 	case !same:
-		fmt.Fprintf(out, "  the run is not the one that was kept: trace hash %s; has the code changed within %s?\n", before.TraceHash, now)
+		fmt.Fprintf(out, "  the run is not the one that was kept: trace hash %s; has the code changed within %s?\n",
+			before.TraceHash, now)
 	}
 }
 

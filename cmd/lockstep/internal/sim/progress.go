@@ -22,7 +22,9 @@ type progressMeter struct {
 }
 
 func newProgressMeter(out io.Writer, seeds uint64, length time.Duration) *progressMeter {
-	return &progressMeter{Line: progress.NewLine(out).Delay(0, logDelay), seeds: seeds, length: length, started: time.Now()}
+	return &progressMeter{
+		Line: progress.NewLine(out).Delay(0, logDelay), seeds: seeds, length: length, started: time.Now(),
+	}
 }
 
 // show updates the progress line with the workers' counts.
@@ -37,8 +39,9 @@ func (m *progressMeter) format(c fleet.Counts, after time.Duration) string {
 	if m.seeds > 0 {
 		share = max(share, float64(c.Seeds)/float64(m.seeds))
 	}
-	line := fmt.Sprintf("%s %s %s, %s simulated, %s, %s, slowest %d (%.2f s)", progress.Bar(share, 1), after.Round(time.Second), human.Count(int(c.Seeds), "seed"),
-		c.Simulated.Round(time.Second), human.Count(c.Operations, "operation"), human.Count(c.Injected, "fault"), c.Slowest, c.SlowestTime.Seconds())
+	line := fmt.Sprintf("%s %s %s, %s simulated, %s, %s, slowest %d (%.2f s)", progress.Bar(share, 1),
+		after.Round(time.Second), human.Count(int(c.Seeds), "seed"), c.Simulated.Round(time.Second),
+		human.Count(c.Operations, "operation"), human.Count(c.Injected, "fault"), c.Slowest, c.SlowestTime.Seconds())
 	if c.Failures > 0 {
 		line += ", FAILED: " + human.Thousands(c.Failures)
 	}

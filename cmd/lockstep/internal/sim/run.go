@@ -65,7 +65,8 @@ func unreachedProbesError(probes []sim.Probe) error {
 	if len(probes) == 0 {
 		return nil
 	}
-	return exit.New(exit.Failure, "run more seeds, or find out why it does not happen any more", "%s not reached: %s", human.Count(len(probes), "probe"), probes[0].Name)
+	return exit.New(exit.Failure, "run more seeds, or find out why it does not happen any more", "%s not reached: %s",
+		human.Count(len(probes), "probe"), probes[0].Name)
 }
 
 // workerCommand returns the command of a worker: a process of this executable that runs the seeds
@@ -106,11 +107,13 @@ func (s *settings) checkCommand(dir string) string {
 func exitError(sum *fleet.Summary) error {
 	switch {
 	case sum.Counts.Failures > 0:
-		return exit.New(exit.Failure, fmt.Sprintf("replay with `%s`", sum.Failures[0].Replay), "%d of %s failed", sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
+		return exit.New(exit.Failure, fmt.Sprintf("replay with `%s`", sum.Failures[0].Replay), "%d of %s failed",
+			sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
 	case sum.Interrupted:
 		return exit.New(exit.Undecided, "", "interrupted; what was run until then passed")
 	case sum.TooManyUndecided():
-		return exit.New(exit.Failure, "find out why the checker gives up more often than it did", "the histories of %s could not be decided", human.Count(sum.Undecided(), "seed"))
+		return exit.New(exit.Failure, "find out why the checker gives up more often than it did",
+			"the histories of %s could not be decided", human.Count(sum.Undecided(), "seed"))
 	}
 	return nil
 }

@@ -39,9 +39,10 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	p := newProgressMeter(s.Errs, 0, o.For)
 	bounded, cancel := context.WithTimeout(ctx, o.For)
 	defer cancel()
-	r, err := shrink.Shrink(bounded, a.plan, a.pool.Stream, shrink.Options{Tries: o.Tries, Seeds: o.Seeds, Progress: func(g shrink.Progress) {
-		p.Show("", formatShrinkProgress(g, time.Since(p.started), o.For))
-	}})
+	r, err := shrink.Shrink(bounded, a.plan, a.pool.Stream,
+		shrink.Options{Tries: o.Tries, Seeds: o.Seeds, Progress: func(g shrink.Progress) {
+			p.Show("", formatShrinkProgress(g, time.Since(p.started), o.For))
+		}})
 	p.Clear()
 	if err != nil {
 		return a.failureError(ctx, err, errors.Is(err, shrink.ErrPasses))
@@ -50,7 +51,8 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	replay := s.Command + " --plan " + quote.Word(filepath.Join(dir, fleet.PlanName))
 	_, err = os.Stat(filepath.Join(dir, fleet.PlanName))
 	replaced := err == nil
-	if err := a.saveRun(ctx, r.Plan, &r.Report, fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(a, &r)}); err != nil {
+	if err := a.saveRun(ctx, r.Plan, &r.Report,
+		fleet.Task{Keep: dir, Replay: replay, Note: shrunkNote(a, &r)}); err != nil {
 		return err
 	}
 	a.printShrunk(&r, time.Since(started), replay, dir)
@@ -58,7 +60,10 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 		fmt.Fprintln(s.Out, "  it replaces the plan that was kept there before")
 	}
 	if s.JSON != "" {
-		if err := s.writeJSONValue(shrunkJSON{buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message, measurePlan(a.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir}); err != nil {
+		if err := s.writeJSONValue(shrunkJSON{
+			buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message,
+			measurePlan(a.plan), measurePlan(r.Plan), r.Tries, r.Minimal, time.Since(started).Seconds(), replay, dir,
+		}); err != nil {
 			return err
 		}
 	}
@@ -99,12 +104,13 @@ func measurePlan(p *plan.Plan) planSize {
 }
 
 func (z planSize) String() string {
-	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults, "fault"), human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"),
-		human.Count(z.Nodes+z.Spares, "node"))
+	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults, "fault"), human.Count(z.Operations, "operation"),
+		human.Count(z.Clients, "client"), human.Count(z.Nodes+z.Spares, "node"))
 }
 
 func formatShrinkProgress(g shrink.Progress, after, length time.Duration) string {
-	return fmt.Sprintf("%s %s %s: %s; trying %s", progress.Bar(after.Seconds(), length.Seconds()), after.Round(time.Second), formatTries(g.Tries), measurePlan(g.Plan), g.Step)
+	return fmt.Sprintf("%s %s %s: %s; trying %s", progress.Bar(after.Seconds(), length.Seconds()),
+		after.Round(time.Second), formatTries(g.Tries), measurePlan(g.Plan), g.Step)
 }
 
 func formatTries(n int) string {
@@ -116,7 +122,8 @@ func formatTries(n int) string {
 
 // shrunkNote returns the comment in the first line of the saved plan.
 func shrunkNote(a *analysis, r *shrink.Result) string {
-	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s", a.runLabel(), a.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
+	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s",
+		a.runLabel(), a.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)
 }
 
 // faultsShownMax limits the list of the shrunk plan's faults, in lines. A longer list is not
@@ -139,7 +146,8 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
 		fmt.Fprintf(a.Out, "\n%s\n", strings.Join(lines, "\n"))
 	}
-	fmt.Fprintf(a.Out, "\nwhat is left fails: %s\n  %s%s\n\n", r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
+	fmt.Fprintf(a.Out, "\nwhat is left fails: %s\n  %s%s\n\n",
+		r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
 	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
 	if !r.Minimal {
 		fmt.Fprint(a.Out, "; more may go with more time")

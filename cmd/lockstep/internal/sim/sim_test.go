@@ -26,12 +26,18 @@ import (
 // failedSummary is the summary of a run in which two of many seeds failed.
 func failedSummary() *fleet.Summary {
 	return &fleet.Summary{
-		Counts: fleet.Counts{Seeds: 1234, Simulated: 20 * time.Hour, Events: 5_000_000, Operations: 500_000, Injected: 70_000, Failures: 2, Twice: 77, Slowest: 8, SlowestTime: time.Second},
-		From:   1, Profile: "standard", Workers: 2, Wall: time.Minute, CPU: 2 * time.Minute,
-		Outcomes: map[string]int{"done": 499_000, "unknown": 1000}, Faults: map[string]int{"crash": 70_000}, Probes: map[string]int{"snapshot saved": 3},
+		Counts: fleet.Counts{
+			Seeds: 1234, Simulated: 20 * time.Hour, Events: 5_000_000, Operations: 500_000, Injected: 70_000,
+			Failures: 2, Twice: 77, Slowest: 8, SlowestTime: time.Second,
+		},
+		From: 1, Profile: "standard", Workers: 2, Wall: time.Minute, CPU: 2 * time.Minute,
+		Outcomes: map[string]int{"done": 499_000, "unknown": 1000}, Faults: map[string]int{"crash": 70_000},
+		Probes: map[string]int{"snapshot saved": 3},
 		Failures: []fleet.Found{
-			{Seed: 17, Failure: fleet.Failure{Kind: "state", Message: "n2 holds another state", At: 12_345_678_900}, Replay: "lockstep sim --seed 17", Dir: "reports/sim/17"},
-			{Seed: 19, Failure: fleet.Failure{Kind: "panic", Message: "index out of range"}, Replay: "lockstep sim --seed 19"},
+			{Seed: 17, Failure: fleet.Failure{Kind: "state", Message: "n2 holds another state", At: 12_345_678_900},
+				Replay: "lockstep sim --seed 17", Dir: "reports/sim/17"},
+			{Seed: 19, Failure: fleet.Failure{Kind: "panic", Message: "index out of range"},
+				Replay: "lockstep sim --seed 19"},
 		},
 	}
 }
@@ -142,7 +148,8 @@ func TestTheCodeHasChanged(t *testing.T) {
 	for _, c := range []struct{ version, hash, want string }{
 		{buildVersion(), "0000000000000007", ""},
 		{buildVersion(), "0000000000000008", "the run is not the one that was kept: trace hash 0000000000000008"},
-		{"v0.1", "0000000000000007", "the code has changed (v0.1, now " + buildVersion() + "); the run is still the same"},
+		{"v0.1", "0000000000000007", "the code has changed (v0.1, now " + buildVersion() +
+			"); the run is still the same"},
 		{"v0.1", "0000000000000008", "and so has the run: trace hash 0000000000000008 was kept"},
 	} {
 		var out bytes.Buffer
@@ -171,11 +178,15 @@ func TestFailuresInJSON(t *testing.T) {
 	require.NoError(t, err)
 	var j map[string]any
 	require.NoError(t, json.Unmarshal(text, &j))
-	for _, name := range []string{"seeds", "failures", "workers", "wall_seconds", "simulated_seconds", "cpu_seconds", "events", "operations", "faults", "probes"} {
+	for _, name := range []string{
+		"seeds", "failures", "workers", "wall_seconds", "simulated_seconds", "cpu_seconds", "events", "operations",
+		"faults", "probes",
+	} {
 		require.Contains(t, j, name)
 	}
 	require.Equal(t, map[string]any{
-		"seed": 17.0, "kind": "state", "message": "n2 holds another state", "at_seconds": 12.3456789, "replay": "lockstep sim --seed 17", "dir": "reports/sim/17",
+		"seed": 17.0, "kind": "state", "message": "n2 holds another state", "at_seconds": 12.3456789,
+		"replay": "lockstep sim --seed 17", "dir": "reports/sim/17",
 	}, j["failures"].([]any)[0])
 }
 
@@ -188,10 +199,12 @@ func TestTheReplayNamesTheProfile(t *testing.T) {
 
 func TestProgress(t *testing.T) {
 	c := failedSummary().Counts
-	require.Equal(t, "[########........] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, slowest 8 (1.00 s), FAILED: 2",
+	require.Equal(t, "[########........] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, "+
+		"slowest 8 (1.00 s), FAILED: 2",
 		(&progressMeter{length: time.Minute}).format(c, 30*time.Second))
 	c.Failures = 0
-	require.Equal(t, "[################] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, slowest 8 (1.00 s)",
+	require.Equal(t,
+		"[################] 30s 1,234 seeds, 20h0m0s simulated, 500,000 operations, 70,000 faults, slowest 8 (1.00 s)",
 		(&progressMeter{length: time.Minute, seeds: 1234}).format(c, 30*time.Second))
 
 	// Where there is no terminal, a short run shows nothing.
@@ -206,14 +219,17 @@ func TestWhatCannotBeWritten(t *testing.T) {
 	file := filepath.Join(dir, "file")
 	require.NoError(t, os.WriteFile(file, []byte("text"), 0o600))
 	for _, s := range []settings{
-		{Dir: file}, {Dir: filepath.Join(file, "below")}, {Dir: dir, JSON: dir}, {Dir: dir, JSON: filepath.Join(dir, "missing", "out.json")}, {Dir: dir, JSON: filepath.Join(file, "out.json")},
+		{Dir: file}, {Dir: filepath.Join(file, "below")}, {Dir: dir, JSON: dir},
+		{Dir: dir, JSON: filepath.Join(dir, "missing", "out.json")}, {Dir: dir, JSON: filepath.Join(file, "out.json")},
 	} {
 		require.Equal(t, exit.Usage, exit.CodeOf(s.checkWritable()), "%+v", s)
 		require.Error(t, runSim(t.Context(), s))
 	}
 	for _, s := range []settings{
-		{Dir: filepath.Join(dir, "deep", "down")}, {Dir: dir, JSON: file}, {Dir: dir, JSON: filepath.Join(dir, "new.json")}, {Dir: dir, JSON: stdio},
-		{Dir: filepath.Join(file, "below"), Until: 1}, {Dir: filepath.Join(dir, "a"), JSON: filepath.Join(dir, "a", "out.json")},
+		{Dir: filepath.Join(dir, "deep", "down")}, {Dir: dir, JSON: file},
+		{Dir: dir, JSON: filepath.Join(dir, "new.json")}, {Dir: dir, JSON: stdio},
+		{Dir: filepath.Join(file, "below"), Until: 1},
+		{Dir: filepath.Join(dir, "a"), JSON: filepath.Join(dir, "a", "out.json")},
 	} {
 		require.NoError(t, s.checkWritable(), "%+v", s)
 	}
@@ -231,7 +247,10 @@ type failingWriter struct{ err error }
 func (f failingWriter) Write([]byte) (int, error) { return 0, f.err }
 
 func TestATraceThatCannotBeWritten(t *testing.T) {
-	s := settings{Single: true, Seed: 4, Profile: "quiet", Trace: true, Until: 2e8, Out: failingWriter{syscall.ENOSPC}, Errs: io.Discard}
+	s := settings{
+		Single: true, Seed: 4, Profile: "quiet", Trace: true, Until: 2e8, Out: failingWriter{syscall.ENOSPC},
+		Errs: io.Discard,
+	}
 	require.ErrorIs(t, runSim(t.Context(), s), syscall.ENOSPC)
 	s.Out = failingWriter{syscall.EPIPE} // the reader has seen enough
 	require.NoError(t, runSim(t.Context(), s))
@@ -241,7 +260,10 @@ func TestAnInterruptedLifeIsUndecided(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	var out bytes.Buffer
-	s := settings{Single: true, Seed: 4, Profile: "quiet", Dir: t.TempDir(), JSON: stdio, JSONOut: &out, Out: &out, Errs: io.Discard}
+	s := settings{
+		Single: true, Seed: 4, Profile: "quiet", Dir: t.TempDir(), JSON: stdio, JSONOut: &out, Out: &out,
+		Errs: io.Discard,
+	}
 	err := runSim(ctx, s)
 	require.Equal(t, exit.Undecided, exit.CodeOf(err))
 	require.Contains(t, out.String(), "seed 4: interrupted, nothing failed until 0s, ")

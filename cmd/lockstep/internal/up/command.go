@@ -46,7 +46,8 @@ set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets
 	f.IntVar(&o.Ports.GRPC, "grpc-port", defaultPorts.GRPC, "gRPC port of node 1")
 	f.IntVar(&o.Ports.Peer, "peer-port", defaultPorts.Peer, "peer port of node 1")
 	f.IntVar(&o.Ports.Admin, "admin-port", defaultPorts.Admin, "admin port of node 1")
-	f.IntVar(&o.Ports.Etcd, "etcd-port", defaultEtcdPort, "port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
+	f.IntVar(&o.Ports.Etcd, "etcd-port", defaultEtcdPort,
+		"port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
 	o.TLS = f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
 	cli.AddPeerTransportFlag(c, new(string))
 	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
@@ -83,8 +84,8 @@ func clearUnsetFlags(c *cobra.Command, w *overrides) error {
 		flag  string
 		value *int
 	}{
-		{"nodes", &w.Nodes}, {"http-port", &w.Ports.HTTP}, {"grpc-port", &w.Ports.GRPC}, {"peer-port", &w.Ports.Peer}, {"admin-port", &w.Ports.Admin},
-		{"etcd-port", &w.Ports.Etcd},
+		{"nodes", &w.Nodes}, {"http-port", &w.Ports.HTTP}, {"grpc-port", &w.Ports.GRPC}, {"peer-port", &w.Ports.Peer},
+		{"admin-port", &w.Ports.Admin}, {"etcd-port", &w.Ports.Etcd},
 	} {
 		switch {
 		case !c.Flags().Changed(override.flag):
@@ -104,7 +105,8 @@ func validateServeArgs(line []string) error {
 	}
 	e, err := config.ValidFromCommand(c)
 	if err == nil && e.Config.TLS.Certificate != "" && e.Origins["tls.certificate"].Layer != config.Flag {
-		err = exit.New(exit.Usage, "unset it and pass --tls", "%s is one certificate, and `up` gives each node its own", e.Origins["tls.certificate"].Place)
+		err = exit.New(exit.Usage, "unset it and pass --tls", "%s is one certificate, and `up` gives each node its own",
+			e.Origins["tls.certificate"].Place)
 	}
 	return err
 }

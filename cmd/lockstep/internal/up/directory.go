@@ -107,7 +107,9 @@ type overrides struct {
 func newManifest(w overrides) manifest {
 	name := make([]byte, 4)
 	rand.Read(name) // never fails
-	m := manifest{Format: formatVersion, Cluster: "up-" + hex.EncodeToString(name), Nodes: defaultNodes, Ports: defaultPorts}
+	m := manifest{
+		Format: formatVersion, Cluster: "up-" + hex.EncodeToString(name), Nodes: defaultNodes, Ports: defaultPorts,
+	}
 	overrideIfSet(&m.Nodes, w.Nodes)
 	m, _ = m.withOverrides(w, "")
 	return m
@@ -167,7 +169,8 @@ func inspectDirectory(dir string, w overrides) (directory, error) {
 }
 
 func inUseError(dir string, pid int) error {
-	return exit.New(exit.Unavailable, "stop it with `lockstep down --dir "+dir+"`", "another `lockstep up` (pid %d) uses %s", pid, dir)
+	return exit.New(exit.Unavailable, "stop it with `lockstep down --dir "+dir+"`",
+		"another `lockstep up` (pid %d) uses %s", pid, dir)
 }
 
 // checkWritable verifies that dir, or its nearest existing parent, is a writable directory.

@@ -106,7 +106,8 @@ func TestAnUnwritableDirectoryIsRefused(t *testing.T) {
 	require.NoError(t, os.Chmod(dir, 0o500))
 	if os.Geteuid() == 0 {
 		if err := mountReadOnly(t, dir); err != nil {
-			t.Skipf("root may write everywhere and can't mount a read-only directory here (%v); run as another user to check that an unwritable directory is refused", err)
+			t.Skipf("root may write everywhere and can't mount a read-only directory here (%v); "+
+				"run as another user to check that an unwritable directory is refused", err)
 		}
 	}
 	_, err := inspectDirectory(filepath.Join(dir, "data"), overrides{})

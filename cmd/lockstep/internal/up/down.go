@@ -55,10 +55,12 @@ func stopCluster(ctx context.Context, dir string) (pid int, err error) {
 		return 0, err
 	}
 	if pid < 0 {
-		return 0, exit.New(exit.Failure, "stop it where it was started", "a process that is not visible here uses %s", dir)
+		return 0, exit.New(exit.Failure, "stop it where it was started", "a process that is not visible here uses %s",
+			dir)
 	}
 	if err := syscall.Kill(pid, syscall.SIGTERM); err != nil {
-		return pid, exit.Wrap(exit.Failure, "stop it as the user who started it", fmt.Errorf("signal process %d: %w", pid, err))
+		return pid, exit.Wrap(exit.Failure, "stop it as the user who started it",
+			fmt.Errorf("signal process %d: %w", pid, err))
 	}
 	tick := time.NewTicker(downPollInterval)
 	defer tick.Stop()
@@ -69,7 +71,8 @@ func stopCluster(ctx context.Context, dir string) (pid int, err error) {
 		}
 		select {
 		case <-ctx.Done():
-			return pid, exit.New(exit.Failure, fmt.Sprintf("look at it, or end it with kill -9 %d", pid), "process %d has not stopped in time", pid)
+			return pid, exit.New(exit.Failure, fmt.Sprintf("look at it, or end it with kill -9 %d", pid),
+				"process %d has not stopped in time", pid)
 		case <-tick.C:
 		}
 	}

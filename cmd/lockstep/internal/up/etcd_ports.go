@@ -49,5 +49,6 @@ func (p clusterPlan) findEtcdPorts(from int) (found clusterPlan, release func(),
 		}
 		held.Close()
 	}
-	return p, nil, exit.New(exit.Unavailable, "choose others with --etcd-port", "no ports for etcd's API are free from %d to %d", from, from+etcdRangesMax*etcdPortsStep-1)
+	return p, nil, exit.New(exit.Unavailable, "choose others with --etcd-port",
+		"no ports for etcd's API are free from %d to %d", from, from+etcdRangesMax*etcdPortsStep-1)
 }

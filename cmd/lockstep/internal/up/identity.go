@@ -20,7 +20,8 @@ func checkIdentities(p clusterPlan) error {
 			return exit.Wrap(exit.BadData, "restore it, or choose another --dir", err)
 		case id.Cluster != p.Cluster || id.Node != n.ID:
 			return exit.New(exit.BadData, "put it back where it belongs, or choose another --dir",
-				"%s holds node %d of cluster %s, and node %d of cluster %s is expected", n.Dir, id.Node, id.Cluster, n.ID, p.Cluster)
+				"%s holds node %d of cluster %s, and node %d of cluster %s is expected",
+				n.Dir, id.Node, id.Cluster, n.ID, p.Cluster)
 		}
 	}
 	return nil

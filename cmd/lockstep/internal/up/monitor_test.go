@@ -159,6 +159,7 @@ func TestReportForPrograms(t *testing.T) {
 	r.printEvent(event{Kind: eventLeader, Node: 1, Term: 2})
 	r.printReady(p, 1)
 	lines := strings.Split(out.String(), "\n")
-	require.Equal(t, `{"nodes":[{"id":1,"pid":5,"role":"leader","http":"127.0.0.1:8081","grpc":"127.0.0.1:9081","peer":"127.0.0.1:16801","admin":"127.0.0.1:16901","dir":"/data/node-1"}],"leader":1}`, lines[0])
+	require.Equal(t,
+		`{"nodes":[{"id":1,"pid":5,"role":"leader","http":"127.0.0.1:8081","grpc":"127.0.0.1:9081","peer":"127.0.0.1:16801","admin":"127.0.0.1:16901","dir":"/data/node-1"}],"leader":1}`, lines[0])
 	require.Contains(t, lines[1], `"event":"leader"`)
 }

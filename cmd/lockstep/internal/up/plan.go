@@ -60,7 +60,8 @@ type plannedNode struct {
 
 func newPlan(m manifest, dir string) (clusterPlan, error) {
 	if m.Nodes < 1 || m.Nodes > nodesMax {
-		return clusterPlan{}, exit.New(exit.Usage, fmt.Sprintf("choose 1 to %d with --nodes", nodesMax), "%d nodes are not possible", m.Nodes)
+		return clusterPlan{}, exit.New(exit.Usage, fmt.Sprintf("choose 1 to %d with --nodes", nodesMax),
+			"%d nodes are not possible", m.Nodes)
 	}
 	p := clusterPlan{Cluster: m.Cluster, Dir: dir, TLS: m.TLS}
 	for i := range m.Nodes {
@@ -105,7 +106,8 @@ func (p clusterPlan) validatePorts() error {
 		for _, l := range n.listeners() {
 			_, port, _ := net.SplitHostPort(l.address)
 			if number, _ := strconv.Atoi(port); number < 1 || number > 65535 {
-				return exit.New(exit.Usage, "choose 1..65535 with "+l.flag, "port %s (%s) does not exist", port, l.purpose)
+				return exit.New(exit.Usage, "choose 1..65535 with "+l.flag, "port %s (%s) does not exist",
+					port, l.purpose)
 			}
 			if other, taken := seen[l.address]; taken {
 				return exit.New(exit.Usage, "choose ranges that do not overlap with "+other.flag+" and "+l.flag,
@@ -139,7 +141,8 @@ func portError(l listener, err error) error {
 		return exit.New(exit.Unavailable, "stop what uses it, or choose other ports with "+l.flag,
 			"%s (%s) is in use", l.address, l.purpose)
 	}
-	return exit.New(exit.Unavailable, "choose other ports with "+l.flag, "cannot listen on %s (%s): %w", l.address, l.purpose, err)
+	return exit.New(exit.Unavailable, "choose other ports with "+l.flag, "cannot listen on %s (%s): %w",
+		l.address, l.purpose, err)
 }
 
 // serveArgs returns the command line of a node. It uses flags instead of a file, because flags
@@ -152,7 +155,9 @@ func (p clusterPlan) serveArgs(n plannedNode) []string {
 		args = append(args, "--etcd-address", n.Etcd)
 	}
 	for _, other := range p.Nodes {
-		args = append(args, "--peer", config.FormatPeer(host.Peer{Node: other.ID, Peer: other.Peer, HTTP: other.HTTP, GRPC: other.GRPC, Admin: other.Admin, Etcd: other.Etcd}))
+		args = append(args, "--peer", config.FormatPeer(host.Peer{
+			Node: other.ID, Peer: other.Peer, HTTP: other.HTTP, GRPC: other.GRPC, Admin: other.Admin, Etcd: other.Etcd,
+		}))
 	}
 	args = append(args, p.tlsArgs(n)...)
 	if p.MemoryLimit > 0 {

@@ -30,7 +30,10 @@ func TestPlanGivesEachNodeItsPorts(t *testing.T) {
 	p, err := newPlan(newManifest(overrides{}), "/data")
 	require.NoError(t, err)
 	require.Len(t, p.Nodes, 3)
-	require.Equal(t, plannedNode{ID: 1, HTTP: "127.0.0.1:8081", GRPC: "127.0.0.1:9081", Peer: "127.0.0.1:16801", Admin: "127.0.0.1:16901", Dir: "/data/node-1"}, p.Nodes[0])
+	require.Equal(t, plannedNode{
+		ID: 1, HTTP: "127.0.0.1:8081", GRPC: "127.0.0.1:9081", Peer: "127.0.0.1:16801", Admin: "127.0.0.1:16901",
+		Dir: "/data/node-1",
+	}, p.Nodes[0])
 	require.Equal(t, "127.0.0.1:16903", p.Nodes[2].Admin)
 }
 
@@ -58,7 +61,8 @@ func TestPlanTellsAPortInUse(t *testing.T) {
 	require.NoError(t, err)
 	err = p.checkPortsFree()
 	require.Equal(t, exit.Unavailable, exit.CodeOf(err))
-	require.ErrorContains(t, err, "(HTTP of node 1) is in use; stop what uses it, or choose other ports with --http-port")
+	require.ErrorContains(t, err,
+		"(HTTP of node 1) is in use; stop what uses it, or choose other ports with --http-port")
 }
 
 func TestServeArgsNameEveryPeer(t *testing.T) {

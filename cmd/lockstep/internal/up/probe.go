@@ -28,7 +28,10 @@ type probeResult struct {
 func probeNode(ctx context.Context, n plannedNode, security []grpc.DialOption, answers chan<- probeResult) {
 	// Clip makes append copy the slice, which all probes share.
 	conn, err := grpc.NewClient(n.GRPC, append(slices.Clip(security),
-		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.Config{BaseDelay: probeInterval, Multiplier: 1, MaxDelay: probeInterval}, MinConnectTimeout: probeTimeout}))...)
+		grpc.WithConnectParams(grpc.ConnectParams{
+			Backoff:           backoff.Config{BaseDelay: probeInterval, Multiplier: 1, MaxDelay: probeInterval},
+			MinConnectTimeout: probeTimeout,
+		}))...)
 	if err != nil {
 		panic("up: " + err.Error()) // unreachable: this package has built the address
 	}

@@ -131,7 +131,8 @@ func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 		if n.PID != 0 {
 			pid = strconv.Itoa(n.PID)
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%s://%s\t%s\t%s\thttp://%s\t%s\t%s\n", n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir), n.Etcd)
+		fmt.Fprintf(t, "%d\t%s\t%s\t%s://%s\t%s\t%s\thttp://%s\t%s\t%s\n",
+			n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir), n.Etcd)
 	}
 	t.Flush()
 	b.WriteString(r.formatExamples(p.runningNodes()))

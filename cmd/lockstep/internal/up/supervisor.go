@@ -243,7 +243,9 @@ func (s *supervisor) handleExit(e nodeExit) error {
 	case isPermanentFailure(e.Ending) && !s.isReady && !s.canServe():
 		return exit.New(exit.Code(e.Code), "see "+logName(s.node(e.id).Dir), "node %d %s", e.id, reason)
 	case isPermanentFailure(e.Ending):
-		s.reportEvents(event{Time: time.Now(), Kind: eventGivenUp, Node: e.id, Reason: "see " + logName(s.node(e.id).Dir)})
+		s.reportEvents(event{
+			Time: time.Now(), Kind: eventGivenUp, Node: e.id, Reason: "see " + logName(s.node(e.id).Dir),
+		})
 	case !s.options.NoRestart:
 		time.AfterFunc(restartDelay, func() {
 			select {

@@ -40,7 +40,10 @@ func (d directory) ensureCertificates() error {
 	if _, err := os.Stat(certs.CAFile(dir)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	o := certs.Options{Dir: dir, Cluster: d.manifest.Cluster, Clients: []string{"client"}, Hosts: []string{"localhost", "127.0.0.1"}, Validity: certificateValidity}
+	o := certs.Options{
+		Dir: dir, Cluster: d.manifest.Cluster, Clients: []string{"client"}, Hosts: []string{"localhost", "127.0.0.1"},
+		Validity: certificateValidity,
+	}
 	for i := range d.manifest.Nodes {
 		o.Nodes = append(o.Nodes, uint64(i+1))
 	}

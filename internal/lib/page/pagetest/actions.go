@@ -43,13 +43,15 @@ func (b *Tab) Yes(expression string) bool {
 // milliseconds that this took.
 func (b *Tab) Frame(statement string) (milliseconds float64) {
 	b.T.Helper()
-	return evaluate[float64](b, `(async () => { const start = performance.now(); `+statement+`; await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); return performance.now() - start; })()`)
+	return evaluate[float64](b, `(async () => { const start = performance.now(); `+statement+
+		`; await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); return performance.now() - start; })()`)
 }
 
 // Choose sets the value of a form control and fires the event that a user's choice would.
 func (b *Tab) Choose(selector, value string) {
 	b.T.Helper()
-	b.Frame(fmt.Sprintf(`const node = document.querySelector(%q); node.value = %q; node.dispatchEvent(new Event(node.type === "search" ? "input" : "change", {bubbles: true}))`, selector, value))
+	b.Frame(fmt.Sprintf(
+		`const node = document.querySelector(%q); node.value = %q; node.dispatchEvent(new Event(node.type === "search" ? "input" : "change", {bubbles: true}))`, selector, value))
 }
 
 // Click scrolls an element into view and clicks it.
@@ -80,7 +82,8 @@ func (b *Tab) Press(selector string, keys ...string) {
 // FitsAcross fails the test if the page scrolls horizontally.
 func (b *Tab) FitsAcross() {
 	b.T.Helper()
-	require.LessOrEqual(b.T, b.Number("document.scrollingElement.scrollWidth"), b.Number("document.documentElement.clientWidth"), "the page scrolls sideways")
+	require.LessOrEqual(b.T, b.Number("document.scrollingElement.scrollWidth"),
+		b.Number("document.documentElement.clientWidth"), "the page scrolls sideways")
 }
 
 // IsOnFirstScreen fails the test unless an element is completely visible without scrolling.

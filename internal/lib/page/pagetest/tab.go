@@ -70,11 +70,13 @@ func Start(t *testing.T) *Tab {
 	profile, err := os.MkdirTemp("", "lockstep-page-")
 	require.NoError(t, err)
 	ctx, cancel := context.WithTimeout(context.Background(), browserTimeout)
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(profile))
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox,
+		chromedp.DisableGPU, chromedp.UserDataDir(profile))
 	allocator, _ := chromedp.NewExecAllocator(ctx, options...)
 	b := &Tab{T: t, at: "about:blank"}
 	// Errors are ignored, because newer browsers send events that chromedp does not know.
-	b.ctx, _ = chromedp.NewContext(allocator, chromedp.WithListener(b.recordProblem), chromedp.WithErrorf(func(string, ...any) {}))
+	b.ctx, _ = chromedp.NewContext(allocator, chromedp.WithListener(b.recordProblem),
+		chromedp.WithErrorf(func(string, ...any) {}))
 	t.Cleanup(func() {
 		_ = chromedp.Cancel(b.ctx) // waits for the browser to exit
 		cancel()
@@ -94,7 +96,8 @@ func browser(t *testing.T) string {
 			return path
 		}
 	}
-	t.Skipf("%s is not installed; install chromium (Debian: apt-get install chromium), or name a browser in %s, to open the pages in it", strings.Join(names, " or "), browserVariable)
+	t.Skipf("%s is not installed; install chromium (Debian: apt-get install chromium), or name a browser in %s, to open the pages in it",
+		strings.Join(names, " or "), browserVariable)
 	return ""
 }
 
@@ -122,7 +125,9 @@ func (b *Tab) Visit(t *testing.T, address string, s Screen, fragment string) {
 		b.requireNoProblems(t)
 	})
 	b.Run(chromedp.EmulateViewport(s.Width, s.Height),
-		call(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: s.scheme()}}}),
+		call(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+			Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: s.scheme()}},
+		}),
 		chromedp.Navigate(b.at+fragment))
 	b.Frame(`const isReady = () => document.scripts.length === 0 || document.body.dataset.ready === "yes";
 		if (!isReady()) await new Promise(go => { new MutationObserver(() => isReady() && go()).observe(document.body, {attributes: true}); if (isReady()) go(); })`)

@@ -10,7 +10,8 @@ import (
 // A page that does what it should not is found out: otherwise quiet pages would mean nothing.
 func TestWhatAPageMayNotDoIsNoticed(t *testing.T) {
 	b := Start(t)
-	b.Open(t, []byte(`<!doctype html><html lang="en"><title>loud</title><body data-ready="yes"><img src="absent.png" alt="">
+	b.Open(t, []byte(
+		`<!doctype html><html lang="en"><title>loud</title><body data-ready="yes"><img src="absent.png" alt="">
 		<script>console.log("here"); setTimeout(() => { throw new Error("there"); })</script></body></html>`), Laptop, "")
 	b.Frame(`await new Promise(done => setTimeout(done, 50))`)
 	b.mu.Lock()
