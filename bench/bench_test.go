@@ -44,7 +44,10 @@ func subject(t *testing.T, name, protocol string, pace echo.Pace) *Subject {
 	t.Cleanup(stop)
 	d, err := driver.Named(name)
 	require.NoError(t, err)
-	s, err := Connect(t.Context(), Options{Name: name, Driver: d, Store: fakeStore{l.Addr().String()}, Connections: 2, Timeout: time.Minute, Workload: smallWorkload})
+	s, err := Connect(t.Context(), Options{
+		Name: name, Driver: d, Store: fakeStore{l.Addr().String()}, Connections: 2, Timeout: time.Minute,
+		Workload: smallWorkload,
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s
@@ -73,7 +76,11 @@ func TestCompareRealServers(t *testing.T) {
 	require.Equal(t, "throughput", rows[0].Figure.Name)
 	require.Len(t, rows[0].Cells[1].Values, 3)
 	require.Equal(t, 1., rows[0].Cells[0].Ratio)
-	_, err = subjects[0].Run(t.Context(), Model{Stages: []load.Stage{{From: 0, To: 2000, For: 50 * time.Millisecond}}, Arrivals: load.Poisson, InFlight: 100, Warmup: time.Second}, nil)
+	_, err = subjects[0].Run(t.Context(),
+		Model{
+			Stages: []load.Stage{{From: 0, To: 2000, For: 50 * time.Millisecond}}, Arrivals: load.Poisson,
+			InFlight: 100, Warmup: time.Second,
+		}, nil)
 	require.NoError(t, err, "a ramp is its own warm-up")
 }
 
@@ -97,7 +104,8 @@ func TestAStallOfARealServerIsSeen(t *testing.T) {
 	open := Model{Arrivals: load.Even, InFlight: 4096, Stages: []load.Stage{{From: 200, To: 200, For: 2 * time.Second}}}
 	require.Greater(t, longest(open, 0), stall*9/10)
 	require.GreaterOrEqual(t, longest(open, 10), stall/2, "a hundred were due during the stall")
-	require.LessOrEqual(t, longest(Model{Workers: 1}, 10), stall/2, "coordinated omission: one worker has no time for ten long answers, however slow the machine")
+	require.LessOrEqual(t, longest(Model{Workers: 1}, 10), stall/2,
+		"coordinated omission: one worker has no time for ten long answers, however slow the machine")
 }
 
 func TestTurns(t *testing.T) {
@@ -171,7 +179,9 @@ func subjectIn(t *testing.T, m *memoryClient, mix string, r *linearizability.Rec
 	o.Mix = mix
 	w, err := workload.New(o)
 	require.NoError(t, err)
-	s := &Subject{Options: Options{Name: "memory", Workload: o, Store: fakeStore{}}, workload: w, clients: []load.Client{m}}
+	s := &Subject{
+		Options: Options{Name: "memory", Workload: o, Store: fakeStore{}}, workload: w, clients: []load.Client{m},
+	}
 	if r != nil {
 		s.clients = []load.Client{recordingClient{m, r}}
 	}
@@ -195,7 +205,8 @@ func TestTheHistoryIsJudged(t *testing.T) {
 			var file bytes.Buffer
 			r, err := linearizability.NewRecorder(&file, linearizability.RecorderOptions{})
 			require.NoError(t, err)
-			s := subjectIn(t, &memoryClient{keys: map[string]string{}, stale: stale, slow: 100 * time.Microsecond}, "mixed", r)
+			s := subjectIn(t, &memoryClient{keys: map[string]string{}, stale: stale, slow: 100 * time.Microsecond},
+				"mixed", r)
 			s.clients[0] = delayedClient{s.clients[0]}
 			require.NoError(t, s.Preload(t.Context(), func(int, int) {}))
 			_, err = s.Run(t.Context(), Model{Workers: 4, For: 20 * time.Millisecond}, nil)
@@ -253,7 +264,8 @@ func TestWhatIsTakenIsNeverNegative(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, "put", nil)
 		s.Store = &syncCountingStore{began: time.Now()}
-		r, err := s.Run(t.Context(), Model{Workers: 1, Warmup: 100 * time.Millisecond, For: 100 * time.Millisecond}, nil)
+		r, err := s.Run(t.Context(), Model{Workers: 1, Warmup: 100 * time.Millisecond, For: 100 * time.Millisecond},
+			nil)
 		require.NoError(t, err)
 		require.GreaterOrEqual(t, r.Syncs, 0.)
 	})
@@ -270,6 +282,7 @@ func TestAStoreThatCannotBeFilled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := subjectIn(t, nil, "put", nil)
 		s.clients = []load.Client{refusingClient{}}
-		require.ErrorContains(t, s.Preload(t.Context(), func(int, int) {}), "memory: the keys could not be written: a key was tried 20 times: full")
+		require.ErrorContains(t, s.Preload(t.Context(), func(int, int) {}),
+			"memory: the keys could not be written: a key was tried 20 times: full")
 	})
 }

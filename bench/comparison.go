@@ -27,7 +27,10 @@ type Summary struct {
 // drift in the machine's speed favours no subject. Within a round all subjects get the same seed,
 // and thus the same operations on the same schedule. progress, which may be nil, receives the
 // progress of the current run.
-func Compare(ctx context.Context, subjects []*Subject, m Model, rounds int, progress func(round int, s *Subject, p load.Progress)) ([]Summary, error) {
+func Compare(
+	ctx context.Context, subjects []*Subject, m Model, rounds int,
+	progress func(round int, s *Subject, p load.Progress),
+) ([]Summary, error) {
 	all := make([]Summary, len(subjects))
 	for i, s := range subjects {
 		all[i].Name = s.Name

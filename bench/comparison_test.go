@@ -42,7 +42,9 @@ func TestSubjectsAreAskedForTheSame(t *testing.T) {
 			o := Options{Name: store, Store: fakeStore{store}, Workload: smallWorkload, Beside: all}
 			w, err := o.selectWorkload()
 			require.NoError(t, err)
-			l := &callLogClient{Client: &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, values: values}
+			l := &callLogClient{
+				Client: &memoryClient{keys: map[string]string{}, slow: time.Millisecond}, values: values,
+			}
 			s := &Subject{Options: o, workload: w, clients: []load.Client{l}}
 			if i != 1 {
 				s.workload.Source(0, 0) // as who fills the store does

@@ -61,12 +61,16 @@ func (e *fakeElectingCluster) Do(ctx context.Context, o *workload.Operation) loa
 // TestOutages verifies that the gap between two acknowledged writes is measured with any node as
 // leader, even if the gap lasts until the end.
 func TestOutages(t *testing.T) {
-	for takes, want := range map[time.Duration]time.Duration{700 * time.Millisecond: 700 * time.Millisecond, time.Hour: 4 * time.Second} {
+	for takes, want := range map[time.Duration]time.Duration{
+		700 * time.Millisecond: 700 * time.Millisecond, time.Hour: 4 * time.Second,
+	} {
 		synctest.Test(t, func(t *testing.T) {
 			var file bytes.Buffer
 			r, err := linearizability.NewRecorder(&file, linearizability.RecorderOptions{})
 			require.NoError(t, err)
-			e := &fakeElectingCluster{takes: takes, memoryClient: memoryClient{keys: map[string]string{}, slow: time.Millisecond}}
+			e := &fakeElectingCluster{
+				takes: takes, memoryClient: memoryClient{keys: map[string]string{}, slow: time.Millisecond},
+			}
 			e.leader.Store(2)
 			s := subjectIn(t, nil, "put", nil)
 			s.Store, s.Recorder, s.clients = e, r, []load.Client{e}
@@ -91,7 +95,9 @@ func TestNobodyLeavesAfterTheEnd(t *testing.T) {
 		e.leader.Store(2)
 		s := subjectIn(t, nil, "put", nil)
 		s.Store, s.clients = e, []load.Client{e}
-		r, err := s.Run(t.Context(), Model{Workers: 1, For: time.Second, Departure: Failover{Way: Killed, At: 5 * time.Second}}, nil)
+		r, err := s.Run(t.Context(), Model{
+			Workers: 1, For: time.Second, Departure: Failover{Way: Killed, At: 5 * time.Second},
+		}, nil)
 		require.NoError(t, err)
 		require.Empty(t, r.Faults)
 		require.Zero(t, r.Outage)
@@ -149,7 +155,9 @@ func TestRestarts(t *testing.T) {
 	require.NoError(t, r.Start(1))
 	d, err := driver.Named("noop-grpc")
 	require.NoError(t, err)
-	s, err := Connect(t.Context(), Options{Name: "reborn", Driver: d, Store: r, Connections: 1, Timeout: time.Minute, Workload: smallWorkload})
+	s, err := Connect(t.Context(), Options{
+		Name: "reborn", Driver: d, Store: r, Connections: 1, Timeout: time.Minute, Workload: smallWorkload,
+	})
 	require.NoError(t, err)
 	defer s.Close()
 	quick := func() bool {

@@ -39,7 +39,10 @@ type Leased struct {
 // Leases measures the closed model m for the given number of rounds in each of three phases: before
 // any leases exist, while they are renewed, and after they have expired. It measures the latency
 // during their simultaneous expiry by an open model at half of the first phase's throughput.
-func (s *Subject) Leases(ctx context.Context, m Model, leases int, ttl time.Duration, rounds int, granted func(int), progress func(what string, p load.Progress)) (l Leased, err error) {
+func (s *Subject) Leases(
+	ctx context.Context, m Model, leases int, ttl time.Duration, rounds int, granted func(int),
+	progress func(what string, p load.Progress),
+) (l Leased, err error) {
 	h, ok := s.opened[0].(driver.Holder)
 	if !ok {
 		return l, fmt.Errorf("%s: %s has no leases", s.Name, s.Driver.Name)

@@ -20,7 +20,9 @@ type Memory struct {
 
 // Memories samples the nodes' memory once before the load, right after the preload, and then the
 // given number of times, evenly spaced, during a run of m.
-func (s *Subject) Memories(ctx context.Context, m Model, times int, progress func(load.Progress)) (all []Memory, err error) {
+func (s *Subject) Memories(
+	ctx context.Context, m Model, times int, progress func(load.Progress),
+) (all []Memory, err error) {
 	began := time.Now()
 	first, err := s.sampleMemory(0)
 	if err != nil {
@@ -32,7 +34,8 @@ func (s *Subject) Memories(ctx context.Context, m Model, times int, progress fun
 	var sampler sync.WaitGroup
 	var failed error
 	sampler.Go(func() {
-		for i := 1; i <= times && failed == nil && wait.For(sampling, time.Until(began.Add(m.For*time.Duration(i)/time.Duration(times)))); i++ {
+		for i := 1; i <= times && failed == nil &&
+			wait.For(sampling, time.Until(began.Add(m.For*time.Duration(i)/time.Duration(times)))); i++ {
 			var sample Memory
 			if sample, failed = s.sampleMemory(time.Since(began)); failed == nil {
 				all = append(all, sample)

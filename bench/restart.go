@@ -30,9 +30,13 @@ const (
 // Outages takes the leader down under load, once per round, and returns each round's longest time
 // without an acknowledged write. A round lasts for length, and the failover comes after a fifth of
 // it. report receives each round's result, and may be nil.
-func (s *Subject) Outages(ctx context.Context, length time.Duration, way Way, rounds int, report func(round int, outage time.Duration)) (all []time.Duration, err error) {
+func (s *Subject) Outages(
+	ctx context.Context, length time.Duration, way Way, rounds int, report func(round int, outage time.Duration),
+) (all []time.Duration, err error) {
 	writes := int(outageRate * length.Seconds())
-	m := Model{For: length, InFlight: writes, Arrivals: load.Even, Departure: Failover{Way: way, At: length / 5}}.Rate(outageRate)
+	m := Model{
+		For: length, InFlight: writes, Arrivals: load.Even, Departure: Failover{Way: way, At: length / 5},
+	}.Rate(outageRate)
 	return s.measureRounds(ctx, rounds, report, func(ctx context.Context) (time.Duration, error) {
 		r, err := s.Run(ctx, m, nil)
 		if err != nil {
@@ -75,7 +79,9 @@ func (s *Subject) awaitRecovery(ctx context.Context) error {
 // Restarts measures the cold start of a preloaded store. Each round kills all nodes, starts them
 // together, and measures the time from that start until a new client has read a key. report
 // receives each round's result, and may be nil.
-func (s *Subject) Restarts(ctx context.Context, rounds int, report func(round int, took time.Duration)) (all []time.Duration, err error) {
+func (s *Subject) Restarts(
+	ctx context.Context, rounds int, report func(round int, took time.Duration),
+) (all []time.Duration, err error) {
 	return s.measureRounds(ctx, rounds, report, s.measureRestart)
 }
 

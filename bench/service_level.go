@@ -53,7 +53,8 @@ func (l Level) Judge(r *Result) Judgement {
 	j.Standard = Missed
 	if l.isGeneratorLimited(r, sent) {
 		j.Standard = Undecided
-		j.Why = fmt.Sprintf("undecided: %s, but %v from the sending: the generator was late", j.Why, roundLatency(sent.Quantile(.99)))
+		j.Why = fmt.Sprintf("undecided: %s, but %v from the sending: the generator was late",
+			j.Why, roundLatency(sent.Quantile(.99)))
 	}
 	return j
 }
@@ -78,7 +79,8 @@ func (l Level) violation(r *Result, p99 time.Duration) string {
 // the generator's lag exceeded the store's latency.
 func (l Level) isGeneratorLimited(r *Result, sent load.Latencies) bool {
 	p99 := sent.Quantile(.99)
-	return sent.Count() > 0 && r.Failures() <= l.Failures && p99 <= l.P99 && (r.Dropped == 0 || r.Lag.Quantile(.99) > p99)
+	return sent.Count() > 0 && r.Failures() <= l.Failures && p99 <= l.P99 &&
+		(r.Dropped == 0 || r.Lag.Quantile(.99) > p99)
 }
 
 // slowestKindLatencies returns the latencies with the highest p99 of any kind of operation,

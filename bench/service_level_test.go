@@ -50,8 +50,14 @@ func (h *hiccupClient) Do(ctx context.Context, o *workload.Operation) load.Answe
 func TestASweepTriesAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, "put", nil)
-		s.clients = []load.Client{&hiccupClient{&memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, time.Now().Add(time.Second), time.Now().Add(2 * time.Second)}}
-		f, err := Sweep(t.Context(), s, Model{For: 4 * time.Second, InFlight: 10, Arrivals: load.Even}, 400, Level{P99: 50 * time.Millisecond}, nil, nil)
+		s.clients = []load.Client{
+			&hiccupClient{
+				&memoryClient{keys: map[string]string{}, slow: 20 * time.Millisecond}, time.Now().Add(time.Second),
+				time.Now().Add(2 * time.Second),
+			},
+		}
+		f, err := Sweep(t.Context(), s, Model{For: 4 * time.Second, InFlight: 10, Arrivals: load.Even}, 400,
+			Level{P99: 50 * time.Millisecond}, nil, nil)
 		require.NoError(t, err)
 		require.Equal(t, Missed, f.Steps[0].Standard)
 		require.InEpsilon(t, 500, f.Rate, .06)
@@ -76,7 +82,8 @@ func TestTheSlowestKindIsJudged(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s := subjectIn(t, nil, mix, nil)
 			s.clients = []load.Client{stallingClient{time.Now()}}
-			r, err := s.Run(t.Context(), Model{For: 10 * time.Second, InFlight: 1000, Arrivals: load.Even}.Rate(200), nil)
+			r, err := s.Run(t.Context(), Model{For: 10 * time.Second, InFlight: 1000, Arrivals: load.Even}.Rate(200),
+				nil)
 			require.NoError(t, err)
 			if mix == "f" {
 				writes, _ := r.Of(history.Put)
@@ -96,7 +103,8 @@ func TestALateGenerator(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s := subjectIn(t, &memoryClient{keys: map[string]string{}, slow: slow}, "put", nil)
 			s.Nap = func(d time.Duration) { time.Sleep(d + 60*time.Millisecond) }
-			r, err := s.Run(t.Context(), Model{For: 4 * time.Second, InFlight: inFlight, Arrivals: load.Even}.Rate(500), nil)
+			r, err := s.Run(t.Context(), Model{For: 4 * time.Second, InFlight: inFlight, Arrivals: load.Even}.Rate(500),
+				nil)
 			require.NoError(t, err)
 			j = l.Judge(r)
 		})
@@ -106,7 +114,9 @@ func TestALateGenerator(t *testing.T) {
 	late := judge(t, 10*ms, 1000, Level{P99: 50 * ms})
 	require.Equal(t, Undecided, late.Standard)
 	require.Contains(t, late.Why, "ms, but 10ms from the sending: the generator was late")
-	require.Equal(t, Held, judge(t, 10*ms, 1000, Level{P99: 100 * ms}).Standard, "the level is held in spite of the generator")
+	require.Equal(t, Held, judge(t, 10*ms, 1000, Level{P99: 100 * ms}).Standard,
+		"the level is held in spite of the generator")
 	require.Equal(t, Missed, judge(t, 60*ms, 1000, Level{P99: 50 * ms}).Standard, "the store alone is too slow")
-	require.Equal(t, Undecided, judge(t, 10*ms, 15, Level{P99: 50 * ms}).Standard, "dropped, because the generator begins many at once")
+	require.Equal(t, Undecided, judge(t, 10*ms, 15, Level{P99: 50 * ms}).Standard,
+		"dropped, because the generator begins many at once")
 }

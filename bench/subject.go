@@ -163,7 +163,10 @@ func writeWithRetry(ctx context.Context, c load.Client, o *workload.Operation) e
 
 // Run generates the load of m and returns the measurements. progress may be nil.
 func (s *Subject) Run(ctx context.Context, m Model, progress func(load.Progress)) (*Result, error) {
-	o := load.Options{Clients: s.clients, Workload: s.workload, Seed: m.Seed, Warmup: m.Warmup, InFlight: m.InFlight, Workers: m.Workers, For: m.For, Progress: progress, Nap: s.Nap}
+	o := load.Options{
+		Clients: s.clients, Workload: s.workload, Seed: m.Seed, Warmup: m.Warmup, InFlight: m.InFlight,
+		Workers: m.Workers, For: m.For, Progress: progress, Nap: s.Nap,
+	}
 	if len(m.Stages) > 0 {
 		if err := s.setSchedule(&o, m); err != nil {
 			return nil, err

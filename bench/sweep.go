@@ -41,7 +41,10 @@ type Found struct {
 // from, until a rate fails, and then bisects. A failing rate is run a second time, so that a brief
 // disturbance of the machine does not end the search. report receives each step. progress and
 // report may be nil.
-func Sweep(ctx context.Context, s *Subject, m Model, from float64, l Level, progress func(rate float64, p load.Progress), report func(Step)) (f Found, err error) {
+func Sweep(
+	ctx context.Context, s *Subject, m Model, from float64, l Level, progress func(rate float64, p load.Progress),
+	report func(Step),
+) (f Found, err error) {
 	try := func(rate float64) (Standard, error) {
 		now := m
 		now.For = max(m.For, time.Duration(sweepOperationsMin/rate*float64(time.Second)))

@@ -27,7 +27,9 @@ const (
 )
 
 // openWatches opens one watch per range. done closes them and returns their first error.
-func (s *Subject) openWatches(ctx context.Context, ranges []driver.Range, seen func(watch int, value []byte)) (done func() error, err error) {
+func (s *Subject) openWatches(
+	ctx context.Context, ranges []driver.Range, seen func(watch int, value []byte),
+) (done func() error, err error) {
 	w, ok := s.opened[0].(driver.Watcher)
 	if !ok {
 		return nil, fmt.Errorf("%s: %s has no watches", s.Name, s.Driver.Name)
@@ -124,7 +126,8 @@ func (s *Subject) Delays(ctx context.Context, m Model, progress func(load.Progre
 	_, err = reporting.Run(ctx, m, progress)
 	for end := time.Now().Add(deliveryTimeout); err == nil && tracker.undelivered() > 0; {
 		if !wait.For(ctx, pollInterval) || time.Now().After(end) {
-			err = fmt.Errorf("%s: %d writes did not reach their watcher within %v", s.Name, tracker.undelivered(), deliveryTimeout)
+			err = fmt.Errorf("%s: %d writes did not reach their watcher within %v",
+				s.Name, tracker.undelivered(), deliveryTimeout)
 		}
 	}
 	err = cmp.Or(err, done())
@@ -161,7 +164,8 @@ func (s *Subject) Spreads(ctx context.Context, watchers, rounds int) (all []time
 		case at := <-last:
 			all = append(all, max(0, at.Sub(acknowledged)))
 		case <-time.After(deliveryTimeout):
-			err = fmt.Errorf("%s: %d of %d watchers did not get a write within %v", s.Name, left.Load(), watchers, deliveryTimeout)
+			err = fmt.Errorf("%s: %d of %d watchers did not get a write within %v",
+				s.Name, left.Load(), watchers, deliveryTimeout)
 		case <-ctx.Done():
 			err = ctx.Err()
 		}
@@ -175,7 +179,9 @@ func (s *Subject) Spreads(ctx context.Context, watchers, rounds int) (all []time
 // Beside measures what idle watches cost other clients. It returns the throughput of the load
 // without watches (alone), and with the given number of watches on keys that are never written
 // (watched). The runs are interleaved: alone, watched, watched, alone.
-func (s *Subject) Beside(ctx context.Context, m Model, watchers, rounds int, progress func(round int, p load.Progress)) (alone, watched []float64, err error) {
+func (s *Subject) Beside(
+	ctx context.Context, m Model, watchers, rounds int, progress func(round int, p load.Progress),
+) (alone, watched []float64, err error) {
 	writer := s.workload.Writer(0)
 	ranges := make([]driver.Range, watchers)
 	for i := range ranges {

@@ -54,7 +54,9 @@ func (o *watchableClient) Do(ctx context.Context, q *workload.Operation) load.An
 	return a
 }
 
-func (o *watchableClient) Watch(ctx context.Context, ranges []driver.Range, seen func(int, []byte)) (func() error, error) {
+func (o *watchableClient) Watch(
+	ctx context.Context, ranges []driver.Range, seen func(int, []byte),
+) (func() error, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.watches, o.seen = ranges, seen
@@ -67,7 +69,9 @@ func (o *watchableClient) Watch(ctx context.Context, ranges []driver.Range, seen
 	}, nil
 }
 
-func (o *watchableClient) Hold(ctx context.Context, _ time.Duration, keys [][]byte, held func(int)) (func() int, error) {
+func (o *watchableClient) Hold(
+	ctx context.Context, _ time.Duration, keys [][]byte, held func(int),
+) (func() int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.leases = len(keys)
@@ -105,7 +109,9 @@ func TestWhatWatchersWaitFor(t *testing.T) {
 func TestWhatWatchersAndLeasesCost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := Model{For: time.Second, Workers: 1, InFlight: 10, Arrivals: load.Even}
-		s := watchedBy(t, &watchableClient{memoryClient: memoryClient{slow: 10 * time.Millisecond}, slower: time.Millisecond})
+		s := watchedBy(t, &watchableClient{
+			memoryClient: memoryClient{slow: 10 * time.Millisecond}, slower: time.Millisecond,
+		})
 		alone, beside, err := s.Beside(t.Context(), m, 10, 3, func(int, load.Progress) {})
 		require.NoError(t, err)
 		require.InDeltaSlice(t, []float64{100, 100, 100}, alone, 1)

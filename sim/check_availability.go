@@ -40,12 +40,15 @@ func onAvailabilityCheck(w *World, _ *event) {
 		// A leader that is shutting down still serves writes until its successor has all entries.
 		candidates = append(slices.Clip(healthy), l)
 	}
-	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) || s.isApplyingBacklog(w, healthy) {
+	if len(healthy) == 0 || w.hasServingLeader(candidates) || s.catchUp.isCatchingUp(w, nil) ||
+		s.isApplyingBacklog(w, healthy) {
 		s.stalledSince = w.now
 	}
 	most := w.stallMax()
 	if w.now-s.stalledSince > most {
-		w.fail("service", "no node has taken a write for %.1f s, though %d nodes are a quorum and nothing disturbs them", float64(w.now-s.stalledSince)/1e9, len(healthy))
+		w.fail("service",
+			"no node has taken a write for %.1f s, though %d nodes are a quorum and nothing disturbs them",
+			float64(w.now-s.stalledSince)/1e9, len(healthy))
 	}
 	if len(healthy) > 0 && w.now-s.stableSince > most {
 		w.probe(probeHealthyQuorum)
@@ -54,7 +57,8 @@ func onAvailabilityCheck(w *World, _ *event) {
 			// If the plan sets small limits on messages or on applying, a member may need longer to
 			// catch up, so the check is skipped.
 			if applied := p.node.Marks().Applied; applied < s.committed && n.MessageBytes == 0 && n.ApplyBytes == 0 {
-				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it", p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
+				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
+					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
 			}
 		}
 		s.stableSince, s.committed = w.now, w.checks.commitIndex()
@@ -85,7 +89,8 @@ func (w *World) healthyQuorum() []*process {
 	if w.now < w.network.replaysUntil {
 		return nil
 	}
-	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil && l.corruption.part == plan.PartSnapshot {
+	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
+		l.corruption.part == plan.PartSnapshot {
 		// A node waits before it replaces a second corrupted snapshot, and followers that need the
 		// snapshot cannot catch up meanwhile.
 		return nil
@@ -158,7 +163,8 @@ func onStallCheck(w *World, ev *event) {
 		d.stalledSince = w.now
 	}
 	if most := w.stallMax(); w.now-d.stalledSince > most {
-		w.fail("stall", "no node has taken a write for %.1f s, though only the disk of n%d hangs", float64(w.now-d.stalledSince)/1e9, p.number)
+		w.fail("stall", "no node has taken a write for %.1f s, though only the disk of n%d hangs",
+			float64(w.now-d.stalledSince)/1e9, p.number)
 		return
 	}
 	w.reschedule(ev, int64(w.plan.Node.Tick))
@@ -260,7 +266,8 @@ func (w *World) catchUpTarget(except *process) uint64 {
 // up to committed, which was the commit index when the node stopped.
 func (p *process) checkReadiness(committed uint64) {
 	if applied := p.node.Marks().Applied; applied < committed {
-		p.w.fail("readiness", "n%d says that it is ready, but has applied %d, and %d was committed before it was stopped",
+		p.w.fail("readiness",
+			"n%d says that it is ready, but has applied %d, and %d was committed before it was stopped",
 			p.number, applied, committed)
 	}
 }

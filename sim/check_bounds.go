@@ -87,10 +87,13 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster.Queues) {
 	held := q.Proposals + q.Reads + q.Transfers
 	if held+len(e.Replies) != len(p.requests) {
-		b.w.fail("requests", "n%d was asked %d times; it holds %d requests, and answers %d", p.number, len(p.requests), held, len(e.Replies))
+		b.w.fail("requests", "n%d was asked %d times; it holds %d requests, and answers %d",
+			p.number, len(p.requests), held, len(e.Replies))
 	}
-	if q.Proposals > cluster.QueueLimit(&kv.Command{Kind: kv.KeepAlive}, b.config.PendingMax) || q.Reads > b.config.PendingMax {
-		b.w.fail("bounds", "n%d holds %d proposals and %d reads; up to %d each", p.number, q.Proposals, q.Reads, b.config.PendingMax)
+	if q.Proposals > cluster.QueueLimit(&kv.Command{Kind: kv.KeepAlive}, b.config.PendingMax) ||
+		q.Reads > b.config.PendingMax {
+		b.w.fail("bounds", "n%d holds %d proposals and %d reads; up to %d each",
+			p.number, q.Proposals, q.Reads, b.config.PendingMax)
 	}
 }
 
@@ -110,7 +113,8 @@ func (b *boundsChecker) checkApplyBytes(p *process, from, to uint64) {
 		sum += uint64(len(b.w.checks.committed[i].entry.GetData())) + entryOverheadBytes
 	}
 	if sum >= b.config.ApplyBytesMax {
-		b.w.fail("bounds", "n%d applied entries %d to %d in one step: %d bytes before the last one; up to %d", p.number, from+1, to, sum, b.config.ApplyBytesMax)
+		b.w.fail("bounds", "n%d applied entries %d to %d in one step: %d bytes before the last one; up to %d",
+			p.number, from+1, to, sum, b.config.ApplyBytesMax)
 	}
 }
 
@@ -121,7 +125,8 @@ func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 		sum += uint64(len(e.GetData()))
 	}
 	if sum > b.config.MessageBytesMax {
-		b.w.fail("bounds", "n%d sends %d entries of %d bytes in a message; up to %d", p.number, len(m.GetEntries()), sum, b.config.MessageBytesMax)
+		b.w.fail("bounds", "n%d sends %d entries of %d bytes in a message; up to %d",
+			p.number, len(m.GetEntries()), sum, b.config.MessageBytesMax)
 	}
 }
 
@@ -135,7 +140,8 @@ func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.
 		n, bytes = n-1, bytes-batch.Commands[0].Size()
 	}
 	if n > b.config.EntryCommandsMax || n > 1 && bytes > b.config.EntryBytesMax+kv.BatchHeaderBytesMax {
-		b.w.fail("bounds", "entry %d holds %d commands in %d bytes; up to %d and %d", index, n, len(e.GetData()), b.config.EntryCommandsMax, b.config.EntryBytesMax)
+		b.w.fail("bounds", "entry %d holds %d commands in %d bytes; up to %d and %d",
+			index, n, len(e.GetData()), b.config.EntryCommandsMax, b.config.EntryBytesMax)
 	}
 }
 
@@ -181,12 +187,15 @@ func olderSnapshotIndex(p *process) uint64 {
 // index. Entries that were far from being applied at that compaction may still be needed.
 func (b *boundsChecker) checkLogSize(p *process) {
 	g, stats := &b.logs[p.number-1], p.store.Stats()
-	if g.incarnation != p.incarnation || g.count < len(g.written) || g.peak > olderSnapshotIndex(p) || g.last[0] > g.allowed[len(g.allowed)-2] {
+	if g.incarnation != p.incarnation || g.count < len(g.written) || g.peak > olderSnapshotIndex(p) ||
+		g.last[0] > g.allowed[len(g.allowed)-2] {
 		return
 	}
-	most := int64(stats.AppendedBytes-g.written[0])*2 + extraSegmentsMax*int64(b.w.plan.Node.SegmentBytes+b.entryBytesMax+segmentHeadBytes)
+	most := int64(stats.AppendedBytes-g.written[0])*2 +
+		extraSegmentsMax*int64(b.w.plan.Node.SegmentBytes+b.entryBytesMax+segmentHeadBytes)
 	if stats.LogBytes > most {
-		b.w.fail("bounds", "n%d has a log of %d bytes in %d segments at the end; up to %d", p.number, stats.LogBytes, stats.Segments, most)
+		b.w.fail("bounds", "n%d has a log of %d bytes in %d segments at the end; up to %d",
+			p.number, stats.LogBytes, stats.Segments, most)
 	}
 }
 
@@ -208,7 +217,9 @@ func (c *safetyChecker) checkDiskUsage(p *process) {
 	// The store holds a received snapshot until the log records it, which cannot happen on a
 	// hanging disk.
 	if n := p.store.Held(); n > 0 && p.disk.hangs == 0 {
-		c.w.fail("bounds", "n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other", p.number, n, storage.HeldMax)
+		c.w.fail("bounds",
+			"n%d still holds %d received snapshots at the end; only %d can be held, and then it takes no other",
+			p.number, n, storage.HeldMax)
 	}
 	c.bounds.checkLogSize(p)
 }

@@ -37,8 +37,10 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 		if h := v.at(s.Applied); h != nil && !d.contains(s.Applied, h.id) {
 			c.w.fail("durability", "n%d has applied entry %d, which is not on its disk", p.number, s.Applied)
 		}
-		if i := c.w.protocol.lastMemberChange(p, v.applied, s.Applied); e.Members != nil && i > max(d.commit, d.snapshotIndex) {
-			c.w.fail("durability", "n%d follows the change of members at %d, and its disk knows of no commit above %d", p.number, i, d.commit)
+		if i := c.w.protocol.lastMemberChange(p, v.applied, s.Applied); e.Members != nil &&
+			i > max(d.commit, d.snapshotIndex) {
+			c.w.fail("durability", "n%d follows the change of members at %d, and its disk knows of no commit above %d",
+				p.number, i, d.commit)
 		}
 	}
 }
@@ -64,7 +66,9 @@ func (p *process) checkStoreHealthy() {
 func (p *process) checkRecoveryDurable() {
 	now, err := p.disk.mem.List(logDir)
 	if durable := p.disk.mem.DurableNames(nil, logDir); err == nil && !slices.Equal(now, durable) {
-		p.w.fail("disk", "n%d has recovered, and a crash would still change the files of its log: %v are durable, and %v there", p.number, durable, now)
+		p.w.fail("disk",
+			"n%d has recovered, and a crash would still change the files of its log: %v are durable, and %v there",
+			p.number, durable, now)
 	}
 }
 
@@ -73,10 +77,12 @@ func (p *process) checkRecoveryDurable() {
 func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 	v := c.view(p)
 	if r.HardState.Term < v.promisedTerm {
-		c.w.fail("term", "n%d came back with term %d after it had acted in term %d", p.number, r.HardState.Term, v.promisedTerm)
+		c.w.fail("term", "n%d came back with term %d after it had acted in term %d",
+			p.number, r.HardState.Term, v.promisedTerm)
 	}
 	if r.HardState.Term == v.promisedTerm && v.vote != 0 && r.HardState.Vote != v.vote {
-		c.w.fail("vote", "n%d came back with vote %d in term %d, in which it had voted for %d", p.number, r.HardState.Vote, v.promisedTerm, v.vote)
+		c.w.fail("vote", "n%d came back with vote %d in term %d, in which it had voted for %d",
+			p.number, r.HardState.Vote, v.promisedTerm, v.vote)
 	}
 	ackedChain, _ := c.chainAt(v, v.ackedIndex)
 	v.first, v.entries = r.Snapshot.Index+1, v.entries[:0]
@@ -85,7 +91,8 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 	}
 	for _, e := range r.Entries {
 		if !c.addEntry(p, v, e) {
-			c.w.fail("log", "n%d came back with an entry %d of term %d that no node ever appended", p.number, e.GetIndex(), e.GetTerm())
+			c.w.fail("log", "n%d came back with an entry %d of term %d that no node ever appended",
+				p.number, e.GetIndex(), e.GetTerm())
 		}
 	}
 	v.commit, v.applied, v.term = 0, r.Snapshot.Index, r.HardState.Term
@@ -99,11 +106,14 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 // ackedChain is the digest of those entries before the restart.
 func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedChain uint64) {
 	if v.ackedIndex > last {
-		c.w.fail("durability", "n%d came back with a log that ends at %d, after it had promised entries up to %d in term %d", p.number, last, v.ackedIndex, v.ackedTerm)
+		c.w.fail("durability",
+			"n%d came back with a log that ends at %d, after it had promised entries up to %d in term %d",
+			p.number, last, v.ackedIndex, v.ackedTerm)
 		return
 	}
 	if now, ok := c.chainAt(v, v.ackedIndex); !ok || now != ackedChain {
-		c.w.fail("durability", "n%d came back with other entries up to %d than it had promised in term %d", p.number, v.ackedIndex, v.ackedTerm)
+		c.w.fail("durability", "n%d came back with other entries up to %d than it had promised in term %d",
+			p.number, v.ackedIndex, v.ackedTerm)
 	}
 }
 
@@ -116,7 +126,8 @@ func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, id entryID,
 		held, of = c.countDurableCopies(changed, index, id)
 	}
 	if 2*held <= of {
-		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters", p.number, index, id.term, held, of)
+		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters",
+			p.number, index, id.term, held, of)
 	}
 }
 

@@ -118,8 +118,11 @@ func (e *efficiencyChecker) checkAppendResponse(p *process, s *replicationState,
 		s.match = max(s.match, m.GetIndex())
 	case s.rejected == 0 || m.GetIndex() < s.rejected:
 		s.probing, s.rejected = true, m.GetIndex()
-		if s.stepsBack++; s.stepsBack > stepsBackMax && s.stepsBack > stepsBackMax+e.countTerms(p)+e.countTerms(e.w.process(m.GetFrom())) {
-			e.w.fail("economy", "n%d has asked n%d %d times where their logs part, and goes back by too little each time", p.number, m.GetFrom(), s.stepsBack)
+		if s.stepsBack++; s.stepsBack > stepsBackMax &&
+			s.stepsBack > stepsBackMax+e.countTerms(p)+e.countTerms(e.w.process(m.GetFrom())) {
+			e.w.fail("economy",
+				"n%d has asked n%d %d times where their logs part, and goes back by too little each time",
+				p.number, m.GetFrom(), s.stepsBack)
 		}
 	default:
 		s.probing = true
@@ -151,7 +154,8 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 	first := m.GetIndex() + 1
 	for i, entry := range m.GetEntries() {
 		if entry.GetIndex() != first+uint64(i) {
-			e.w.fail("log", "n%d sends n%d entry %d where %d has its place", p.number, m.GetTo(), entry.GetIndex(), first+uint64(i))
+			e.w.fail("log", "n%d sends n%d entry %d where %d has its place",
+				p.number, m.GetTo(), entry.GetIndex(), first+uint64(i))
 		}
 	}
 	// At the start of a term, append messages may wait for the leader's own disk. Responses that
@@ -159,7 +163,8 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 	// these messages are then sent in one step.
 	waited := s.sentStep == e.w.nodeSteps && wrote
 	if !s.probing && s.sent != 0 && first <= s.sent && !waited {
-		e.w.fail("economy", "n%d sends n%d entry %d again, and nothing says that it was lost", p.number, m.GetTo(), first)
+		e.w.fail("economy", "n%d sends n%d entry %d again, and nothing says that it was lost",
+			p.number, m.GetTo(), first)
 	}
 	// Do not record the message in the step in which probing ended: the leader may have created it
 	// before the response that ended the probing.
@@ -175,14 +180,17 @@ func (e *efficiencyChecker) checkSnapshotNeeded(p *process, m *raftpb.Message, e
 		s.probing = true
 	}
 	for i := range events {
-		if events[i].Kind == cluster.EventReceive && events[i].Message.GetFrom() == m.GetTo() && events[i].Message.GetType() == raftpb.MsgAppResp {
+		if events[i].Kind == cluster.EventReceive && events[i].Message.GetFrom() == m.GetTo() &&
+			events[i].Message.GetType() == raftpb.MsgAppResp {
 			return // the response may have been handled after the snapshot was chosen
 		}
 	}
 	status := p.node.Status()
 	for _, peer := range status.Peers {
 		if peer.ID == m.GetTo() && peer.Match+1 >= status.FirstIndex {
-			e.w.fail("economy", "n%d sends n%d a snapshot, though that has all entries up to %d, and its own log begins at %d", p.number, peer.ID, peer.Match, status.FirstIndex)
+			e.w.fail("economy",
+				"n%d sends n%d a snapshot, though that has all entries up to %d, and its own log begins at %d",
+				p.number, peer.ID, peer.Match, status.FirstIndex)
 		}
 	}
 }
@@ -194,6 +202,7 @@ func (e *efficiencyChecker) checkReadIndexResponse(p *process, m *raftpb.Message
 	}
 	question := string(m.GetEntries()[0].GetData())
 	if e.readIndexRequests[p.number][question]--; e.readIndexRequests[p.number][question] < 0 {
-		e.w.fail("economy", "n%d answers a question of n%d for its commit index more often than it was asked", p.number, m.GetTo())
+		e.w.fail("economy", "n%d answers a question of n%d for its commit index more often than it was asked",
+			p.number, m.GetTo())
 	}
 }

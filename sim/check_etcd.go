@@ -26,7 +26,10 @@ func (c *controller) objectAt(key string, revision int64) etcdObject {
 			switch {
 			case int64(s.Revision) >= revision:
 			case s.Exists:
-				return etcdObject{key, string(s.Item.Value), int64(s.Item.CreateRevision) + 1, int64(s.Item.ModRevision) + 1, int64(s.Item.Version)}
+				return etcdObject{
+					key, string(s.Item.Value), int64(s.Item.CreateRevision) + 1, int64(s.Item.ModRevision) + 1,
+					int64(s.Item.Version),
+				}
 			default:
 				return etcdObject{}
 			}
@@ -56,7 +59,8 @@ func (c *controller) checkRange(q *pb.RangeRequest, r *pb.RangeResponse, revisio
 		got = append(got, etcdObject{string(v.Key), string(v.Value), v.CreateRevision, v.ModRevision, v.Version})
 	}
 	if !slices.Equal(got, want) || r.GetCount() != count || r.GetMore() != more {
-		return fmt.Sprintf("at revision %d it reads %+v of %d (more: %t); by the log it is %+v of %d", revision, got, r.GetCount(), r.GetMore(), want, count)
+		return fmt.Sprintf("at revision %d it reads %+v of %d (more: %t); by the log it is %+v of %d",
+			revision, got, r.GetCount(), r.GetMore(), want, count)
 	}
 	return ""
 }
@@ -66,7 +70,8 @@ func (c *controller) checkRange(q *pb.RangeRequest, r *pb.RangeResponse, revisio
 func (c *controller) checkRefusals() {
 	for _, value := range c.refused {
 		if index, ok := c.w.checks.model.WrittenAt[value]; ok {
-			c.w.fail("etcd", "the write of %s by controller %d was reported as refused, and took effect at index %d", value, c.number, index)
+			c.w.fail("etcd", "the write of %s by controller %d was reported as refused, and took effect at index %d",
+				value, c.number, index)
 		}
 	}
 }
@@ -74,5 +79,8 @@ func (c *controller) checkRefusals() {
 // isRefusal reports whether an etcd client may conclude from err that its write has no effect. Some
 // clients retry after any UNAVAILABLE.
 func isRefusal(err error) bool {
-	return status.Code(err) == codes.Unavailable || slices.Contains([]error{rpctypes.ErrGRPCNotLeader, rpctypes.ErrGRPCRequestTooManyRequests, rpctypes.ErrGRPCNoSpace}, err)
+	return status.Code(err) == codes.Unavailable ||
+		slices.Contains([]error{
+			rpctypes.ErrGRPCNotLeader, rpctypes.ErrGRPCRequestTooManyRequests, rpctypes.ErrGRPCNoSpace,
+		}, err)
 }

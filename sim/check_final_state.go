@@ -32,11 +32,13 @@ func (c *safetyChecker) checkFinalState() {
 func (c *safetyChecker) checkAckedWrites(l *process) {
 	for i := range c.w.history.h.Operations {
 		o := &c.w.history.h.Operations[i]
-		if o.Kind == history.Get || o.Kind == history.Transact || o.Outcome != history.Done || o.Kind == history.Delete && o.Existed != history.Yes {
+		if o.Kind == history.Get || o.Kind == history.Transact || o.Outcome != history.Done ||
+			o.Kind == history.Delete && o.Existed != history.Yes {
 			continue
 		}
 		if wrong := c.describeLostWrite(l, o); wrong != "" {
-			c.w.fail("acknowledged", "a client has an acknowledged write to %s at revision %d, and %s", o.Key, o.Revision, wrong)
+			c.w.fail("acknowledged", "a client has an acknowledged write to %s at revision %d, and %s",
+				o.Key, o.Revision, wrong)
 			return
 		}
 	}
@@ -48,11 +50,13 @@ func (c *safetyChecker) describeLostWrite(l *process, o *history.Operation) stri
 	switch {
 	case o.Revision == 0 || o.Revision > uint64(len(c.model.Changes)):
 		return "nothing that was committed has that revision"
-	case c.model.Changes[o.Revision-1].Key != o.Key || c.model.Changes[o.Revision-1].Deleted != (o.Kind == history.Delete):
+	case c.model.Changes[o.Revision-1].Key != o.Key ||
+		c.model.Changes[o.Revision-1].Deleted != (o.Kind == history.Delete):
 		return "something else was committed at it"
 	case found && item.ModRevision < o.Revision:
 		return "what is there is older"
-	case found && item.ModRevision == o.Revision && (o.Kind == history.Delete || history.Of(string(item.Value)) != o.Value):
+	case found && item.ModRevision == o.Revision &&
+		(o.Kind == history.Delete || history.Of(string(item.Value)) != o.Value):
 		return "what is there is something else"
 	case !found && o.Kind == history.Put && !c.isDeletedLater(o):
 		return "nothing is there"
@@ -62,13 +66,17 @@ func (c *safetyChecker) describeLostWrite(l *process, o *history.Operation) stri
 
 func (c *safetyChecker) isDeletedLater(o *history.Operation) bool {
 	deletes := func(did model.Change) bool { return did.Key == o.Key && did.Deleted }
-	return slices.ContainsFunc(c.model.Changes[o.Revision:], func(did model.Change) bool { return deletes(did) || slices.ContainsFunc(did.More, deletes) })
+	return slices.ContainsFunc(c.model.Changes[o.Revision:], func(did model.Change) bool {
+		return deletes(did) || slices.ContainsFunc(did.More, deletes)
+	})
 }
 
 // checkLogReplay applies the entire committed log to a new state machine. The result must equal m,
 // the state of leader l, including the sessions and their cached results.
 func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
-	fresh, err := kv.New(kv.Options{Shards: 1, SessionsMax: m.Options().SessionsMax, SessionWindow: m.Options().SessionWindow})
+	fresh, err := kv.New(kv.Options{
+		Shards: 1, SessionsMax: m.Options().SessionsMax, SessionWindow: m.Options().SessionWindow,
+	})
 	if err != nil {
 		panic(err) // cannot happen: every node uses these options
 	}
@@ -80,7 +88,8 @@ func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 		_, _, err = fresh.Apply(i, commands, nil)
 	}
 	if err != nil || fresh.StateHash() != m.StateHash() {
-		c.w.fail("replay", "the log, applied from its beginning, gives another state than n%d holds at index %d (%v)", l.number, m.Applied(), err)
+		c.w.fail("replay", "the log, applied from its beginning, gives another state than n%d holds at index %d (%v)",
+			l.number, m.Applied(), err)
 	}
 }
 

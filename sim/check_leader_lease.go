@@ -34,7 +34,8 @@ func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cl
 	}
 	t, now := &b.lease, events[0].Now
 	for i := range events {
-		if m := events[i].Message; events[i].Kind == cluster.EventReceive && m.GetType() == raftpb.MsgHeartbeatResp && len(m.GetContext()) == 8 {
+		if m := events[i].Message; events[i].Kind == cluster.EventReceive && m.GetType() == raftpb.MsgHeartbeatResp &&
+			len(m.GetContext()) == 8 {
 			t.recordAck(m)
 		}
 	}
@@ -51,8 +52,10 @@ func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cl
 		}
 		slices.Sort(since)
 		config := &c.w.checks.bounds.config
-		if most := since[(len(since)-1)/2] + int64(config.ElectionTicks-2)*config.TickNanos - config.LeaseDriftNanos; until > most {
-			c.w.fail("lease", "n%d has a lease that lasts %.3f s longer than a quorum has promised", p.number, float64(until-most)/1e9)
+		if most := since[(len(since)-1)/2] + int64(config.ElectionTicks-2)*config.TickNanos -
+			config.LeaseDriftNanos; until > most {
+			c.w.fail("lease", "n%d has a lease that lasts %.3f s longer than a quorum has promised",
+				p.number, float64(until-most)/1e9)
 		}
 	}
 	if p.node.LeaseUntil() > t.until {
@@ -90,7 +93,8 @@ func hasLocalRead(events []cluster.Event, e *cluster.Effects) bool {
 func (c *protocolChecker) checkLeaseRead(p *process, t *leaseState, now int64) {
 	unnoticed := max(0, p.clock.frozenNanos-t.frozenNanos-c.w.checks.bounds.config.LeaseDriftNanos)
 	if late := now + unnoticed - t.until; late >= 0 {
-		c.w.fail("lease", "n%d answers a read without asking a quorum, %.3f s after its lease ended", p.number, float64(late)/1e9)
+		c.w.fail("lease", "n%d answers a read without asking a quorum, %.3f s after its lease ended",
+			p.number, float64(late)/1e9)
 	}
 }
 
@@ -128,7 +132,8 @@ func (c *safetyChecker) checkLeaderLeaseOverlap(p *process, term uint64) {
 			continue
 		}
 		if left := q.node.Status().LeaseUntil - q.clock.now(c.w.now); left > 0 {
-			c.w.fail("lease", "n%d is elected in term %d, and the lease of n%d, from term %d, lasts %.3f s longer", p.number, term, q.number, q.role.Term, float64(left)/1e9)
+			c.w.fail("lease", "n%d is elected in term %d, and the lease of n%d, from term %d, lasts %.3f s longer",
+				p.number, term, q.number, q.role.Term, float64(left)/1e9)
 		}
 	}
 }

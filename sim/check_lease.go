@@ -17,7 +17,9 @@ func (h *lockClient) checkAcquired(fence uint64) {
 	w.probe(probeLockTaken)
 	for _, o := range w.lockClients {
 		if o != h && o.lock == h.lock && o.holdsLock() {
-			w.fail("lock", "holder %d gets %s with fence %d, and holder %d relies on it with fence %d for %.3f s longer", h.number, h.lock, fence, o.number, o.fence, float64(o.leasePolicy.LostAt()-w.now)/1e9)
+			w.fail("lock",
+				"holder %d gets %s with fence %d, and holder %d relies on it with fence %d for %.3f s longer",
+				h.number, h.lock, fence, o.number, o.fence, float64(o.leasePolicy.LostAt()-w.now)/1e9)
 			return
 		}
 	}
@@ -30,7 +32,8 @@ func (h *lockClient) checkAcquired(fence uint64) {
 func (w *World) checkNoEarlyExpiry() {
 	for _, h := range w.lockClients {
 		if h.lease != 0 && !h.revoking && w.now < h.leasePolicy.LostAt() && w.checks.model.Lease(h.lease) == nil {
-			w.fail("lease", "lease %d of holder %d ends %.3f s too early", h.lease, h.number, float64(h.leasePolicy.LostAt()-w.now)/1e9)
+			w.fail("lease", "lease %d of holder %d ends %.3f s too early",
+				h.lease, h.number, float64(h.leasePolicy.LostAt()-w.now)/1e9)
 		}
 	}
 }
@@ -50,7 +53,8 @@ func (w *World) checkLeasesExpire() bool {
 	}
 	const slack = 4_000_000_000
 	if ttl := int64(max(left[0].TTL, leaseTTLMillisMax)) * 1_000_000; w.now-w.quiescentSince > ttl*11/10+slack {
-		w.fail("lease", "lease %d is still there %.1f s after its cluster came to rest, and no client renews it", left[0].ID, float64(w.now-w.quiescentSince)/1e9)
+		w.fail("lease", "lease %d is still there %.1f s after its cluster came to rest, and no client renews it",
+			left[0].ID, float64(w.now-w.quiescentSince)/1e9)
 	}
 	return false
 }
@@ -66,7 +70,8 @@ func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
 	b := &c.nodes[p.number-1]
 	b.logTime += int64(millis) * 1_000_000
 	if ahead := b.logTime - max(b.now, p.clock.now(c.w.now)); ahead > 0 {
-		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election", p.number, float64(ahead)/1e9)
+		c.w.fail("lease", "n%d has added %.3f s more to the log's time than has passed since its election",
+			p.number, float64(ahead)/1e9)
 	}
 }
 

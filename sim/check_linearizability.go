@@ -27,7 +27,8 @@ func (w *World) guessRevisions() map[int]uint64 {
 		value, deleted := writeOf(o)
 		switch {
 		case o.Outcome == history.Done && deleted:
-			if o.Existed == history.Yes || o.Kind == history.Transact && (len(o.Transaction.Results) == 0 || o.Transaction.Results[0].Deleted > 0) {
+			if o.Existed == history.Yes || o.Kind == history.Transact &&
+				(len(o.Transaction.Results) == 0 || o.Transaction.Results[0].Deleted > 0) {
 				known[o.Revision] = true
 			}
 		case o.Outcome != history.Unknown:
@@ -44,7 +45,8 @@ func (w *World) guessRevisions() map[int]uint64 {
 		}
 		best := -1
 		for _, j := range deletes {
-			if found[j] == 0 && w.mayHaveDeleted(&ops[j], revision) && (best < 0 || ops[j].Condition.Kind == history.RevisionEquals) {
+			if found[j] == 0 && w.mayHaveDeleted(&ops[j], revision) &&
+				(best < 0 || ops[j].Condition.Kind == history.RevisionEquals) {
 				best = j // a delete that is conditional on this revision fits nowhere else
 			}
 		}
@@ -78,7 +80,8 @@ func (w *World) mayHaveDeleted(o *history.Operation, revision uint64) bool {
 	case o.Kind == history.Transact: // it must have deleted every key in its range
 		s := &o.Transaction.Then[0]
 		for _, name := range r.KeyNames {
-			if _, there := r.LastWriteBefore(name, revision); there && s.Key <= name && name < s.End && c.ForKey(name) == nil {
+			if _, there := r.LastWriteBefore(name, revision); there && s.Key <= name && name < s.End &&
+				c.ForKey(name) == nil {
 				return false
 			}
 		}
@@ -97,7 +100,8 @@ const SearchSteps = 50_000
 
 // checkLinearizability verifies that the clients' history is linearizable.
 func (w *World) checkLinearizability() {
-	v := linearizability.Check(context.Background(), &w.history.h, linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guessRevisions()})
+	v := linearizability.Check(context.Background(), &w.history.h,
+		linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guessRevisions()})
 	switch {
 	case v.Verdict == verdict.Linearizable || v.Checked == 0:
 	case v.Verdict == verdict.Undecided:

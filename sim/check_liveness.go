@@ -55,7 +55,9 @@ func (w *World) finalRequests() (all []plan.Operation) {
 	for _, key := range keys {
 		ask(plan.Get, key, 0)
 	}
-	for _, do := range []plan.Action{plan.Put, plan.Swap, plan.PutPresent, plan.Delete, plan.PutAbsent, plan.DeleteSwap, plan.Get} {
+	for _, do := range []plan.Action{
+		plan.Put, plan.Swap, plan.PutPresent, plan.Delete, plan.PutAbsent, plan.DeleteSwap, plan.Get,
+	} {
 		ask(do, keys[0], 0)
 	}
 	for _, m := range w.leader().members.Members {
@@ -79,7 +81,8 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	case reason == policy.ReasonSessionExpired && k.unknown:
 		// The failure is legitimate: a client replaces an expired session only if no attempt can
 		// have taken effect.
-	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.plan.Network.LossPPM+w.plan.Network.ReorderPPM > 0:
+	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions &&
+		w.plan.Network.LossPPM+w.plan.Network.ReorderPPM > 0:
 		// The failure is legitimate: the network may lose or delay the request, and a client
 		// without a session does not retry it.
 	case !w.canLose(nil): // an earlier membership change has destroyed the quorum
@@ -90,7 +93,8 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 		if k.plan.Node > 0 {
 			at = fmt.Sprintf(" at n%d", k.plan.Node)
 		}
-		w.fail("liveness", "%s of %s%s, asked when all was at rest, is %v: %v", k.plan.Do, k.plan.Key, at, d.Outcome, d.Reason)
+		w.fail("liveness", "%s of %s%s, asked when all was at rest, is %v: %v",
+			k.plan.Do, k.plan.Key, at, d.Outcome, d.Reason)
 	}
 }
 

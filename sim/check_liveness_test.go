@@ -18,7 +18,8 @@ func TestFinalRequests(t *testing.T) {
 
 	k := &call{plan: &w.finalChecks.operations[0], isFinalCheck: true, unknown: true}
 	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Refused, Reason: policy.ReasonSessionExpired}, nil)
-	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Unknown, Reason: policy.ReasonNoAnswer}, &answer{Answer: policy.Answer{Reason: policy.ReasonSessionExpired}})
+	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Unknown, Reason: policy.ReasonNoAnswer},
+		&answer{Answer: policy.Answer{Reason: policy.ReasonSessionExpired}})
 	require.Nil(t, w.failure)
 	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Unknown, Reason: policy.ReasonNoAnswer}, nil)
 	require.Equal(t, "liveness", w.failure.Kind)

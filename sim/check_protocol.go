@@ -54,8 +54,10 @@ func (c *protocolChecker) init(w *World) {
 // resetNode resets the state of a process that has started with the recovered state r.
 func (c *protocolChecker) resetNode(p *process, r *cluster.Recovered) {
 	n := len(c.w.processes) + 1
-	c.nodes[p.number-1] = nodeState{lastTickAt: -1, leaderHeardAt: -never, peerHeardAt: slices.Repeat([]int64{-never}, n), votableTerm: make([]uint64, n), commit: p.node.Marks().Commit,
-		heartbeatAckedAt: -never, restarted: r.Restarted && c.w.plan.Node.LeaseReads, lease: leaseState{ackedAt: slices.Repeat([]int64{-never}, n)}}
+	c.nodes[p.number-1] = nodeState{lastTickAt: -1, leaderHeardAt: -never,
+		peerHeardAt: slices.Repeat([]int64{-never}, n), votableTerm: make([]uint64, n), commit: p.node.Marks().Commit,
+		heartbeatAckedAt: -never, restarted: r.Restarted && c.w.plan.Node.LeaseReads,
+		lease: leaseState{ackedAt: slices.Repeat([]int64{-never}, n)}}
 }
 
 // hangElections is the number of election timeouts without a response from its disk after which a
@@ -82,7 +84,9 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		marks := p.node.Marks()
 		c.checkApplyProgress(p, b, &marks, 2*elections)
 	}
-	if !p.isWriting() || slices.ContainsFunc(events, func(e cluster.Event) bool { return e.Kind == cluster.EventPersisted }) {
+	if !p.isWriting() || slices.ContainsFunc(events, func(e cluster.Event) bool {
+		return e.Kind == cluster.EventPersisted
+	}) {
 		b.diskHeardAt = b.ticks
 	}
 	b.now = max(b.now, events[0].Now)
@@ -94,22 +98,28 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		switch m.GetType() {
 		case raftpb.MsgPreVote:
 			if since := b.ticks - b.leaderHeardAt; since < elections {
-				c.w.fail("patience", "n%d campaigns %d ticks after it heard its leader; at least %d", p.number, since, elections)
+				c.w.fail("patience", "n%d campaigns %d ticks after it heard its leader; at least %d",
+					p.number, since, elections)
 			}
 			if i := c.firstUnappliedChange(p, b.commit); i != 0 {
-				c.w.fail("members", "n%d campaigns, and has not applied the change of members at %d, which it knows to be committed", p.number, i)
+				c.w.fail("members",
+					"n%d campaigns, and has not applied the change of members at %d, which it knows to be committed",
+					p.number, i)
 			}
 		case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
 			if !m.GetReject() && m.GetTerm() > b.votableTerm[m.GetTo()] {
-				c.w.fail("patience", "n%d gives n%d its vote for term %d, and hears a leader", p.number, m.GetTo(), m.GetTerm())
+				c.w.fail("patience", "n%d gives n%d its vote for term %d, and hears a leader",
+					p.number, m.GetTo(), m.GetTerm())
 			}
 		case raftpb.MsgTimeoutNow:
 			c.checkTransferTarget(p, m.GetTo())
 		}
 	}
-	if r := e.Role; r != nil && r.State != cluster.Leader && r.Term == p.role.Term && p.role.State == cluster.Leader && e.Members == nil && b.ticks-b.diskHeardAt < hangElections*elections {
+	if r := e.Role; r != nil && r.State != cluster.Leader && r.Term == p.role.Term && p.role.State == cluster.Leader &&
+		e.Members == nil && b.ticks-b.diskHeardAt < hangElections*elections {
 		if heard, voters := c.countActiveVoters(p, b, elections); 2*heard > voters {
-			c.w.fail("patience", "n%d resigns, though it has heard %d of %d voters within %d ticks", p.number, heard, voters, elections)
+			c.w.fail("patience", "n%d resigns, though it has heard %d of %d voters within %d ticks",
+				p.number, heard, voters, elections)
 		}
 	}
 	c.checkTermExchange(p, b, events, e)
@@ -135,7 +145,9 @@ func (c *protocolChecker) checkFollowerCommit(p *process, b *nodeState, events [
 		}
 	}
 	if p.role.State != cluster.Leader && commit > max(b.commit, b.matched) {
-		c.w.fail("commit", "n%d commits entry %d, and has compared its log with a leader's only up to %d since it started", p.number, commit, b.matched)
+		c.w.fail("commit",
+			"n%d commits entry %d, and has compared its log with a leader's only up to %d since it started",
+			p.number, commit, b.matched)
 	}
 }
 
@@ -169,7 +181,8 @@ func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []
 // learned of a later term or restarted.
 func (c *protocolChecker) mustWithholdVote(b *nodeState, m *raftpb.Message) bool {
 	elections := int64(c.w.plan.Node.ElectionTicks)
-	return c.w.plan.Node.LeaseReads && (b.restarted && b.ticks < elections || b.ticks-b.heartbeatAckedAt < elections && len(m.GetContext()) == 0)
+	return c.w.plan.Node.LeaseReads && (b.restarted && b.ticks < elections ||
+		b.ticks-b.heartbeatAckedAt < elections && len(m.GetContext()) == 0)
 }
 
 // isPeerExit reports whether the event says that a peer's process has exited, which a refused
@@ -219,10 +232,12 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 				continue
 			}
 			if c.removesMember(p, entry, p.number) {
-				c.w.fail("members", "n%d leads, and proposes its own removal at %d: who is left may need its vote", p.number, entry.GetIndex())
+				c.w.fail("members", "n%d leads, and proposes its own removal at %d: who is left may need its vote",
+					p.number, entry.GetIndex())
 			}
 			if first := c.firstUnappliedChange(p, entry.GetIndex()-1); first != 0 {
-				c.w.fail("members", "n%d changes the members at %d, and has not applied the change at %d", p.number, entry.GetIndex(), first)
+				c.w.fail("members", "n%d changes the members at %d, and has not applied the change at %d",
+					p.number, entry.GetIndex(), first)
 			}
 		}
 	}
@@ -230,7 +245,8 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 		return
 	}
 	if heard, voters := c.countActiveVoters(p, b, ticksMax); 2*heard <= voters {
-		c.w.fail("patience", "n%d leads, and has heard %d of %d voters within %d ticks", p.number, heard, voters, ticksMax)
+		c.w.fail("patience", "n%d leads, and has heard %d of %d voters within %d ticks",
+			p.number, heard, voters, ticksMax)
 	}
 }
 
@@ -277,7 +293,8 @@ func (c *protocolChecker) lastMemberChange(p *process, before, last uint64) uint
 func (c *protocolChecker) removesMember(p *process, e *raftpb.Entry, member uint64) bool {
 	var change raftpb.ConfChangeV2
 	if err := proto.Unmarshal(e.GetData(), &change); err != nil {
-		c.w.fail("codec", "the change of members at %d, which n%d appends, does not decode: %v", e.GetIndex(), p.number, err)
+		c.w.fail("codec", "the change of members at %d, which n%d appends, does not decode: %v",
+			e.GetIndex(), p.number, err)
 		return false
 	}
 	return slices.ContainsFunc(change.GetChanges(), func(s *raftpb.ConfChangeSingle) bool {
@@ -301,7 +318,9 @@ func (c *protocolChecker) checkAppendAfterRemoval(p *process, index uint64) {
 	count := countVoters(&p.members)
 	for _, m := range p.members.Members {
 		if count%2 == 0 && !m.Learner && c.removesMember(p, change, m.ID) {
-			c.w.fail("members", "n%d adds entry %d to the log before it has applied the removal of n%d, one of %d voters, at %d", p.number, index, m.ID, count, i)
+			c.w.fail("members",
+				"n%d adds entry %d to the log before it has applied the removal of n%d, one of %d voters, at %d",
+				p.number, index, m.ID, count, i)
 		}
 	}
 }
@@ -322,11 +341,13 @@ func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluste
 	// An unchanged applied index can still be progress: a large entry may be applied one key per
 	// step, and steps may be a tick apart.
 	inParts := p.machine.Applying() && p.replica.More()
-	if inParts || m.Applied != b.applied || m.Applied == m.Commit || p.node.Queues().Appends > 0 || p.machine.Released() {
+	if inParts || m.Applied != b.applied || m.Applied == m.Commit || p.node.Queues().Appends > 0 ||
+		p.machine.Released() {
 		b.applied, b.appliedAt = m.Applied, b.ticks
 	}
 	if b.ticks-b.appliedAt > ticksMax {
-		c.w.fail("applied", "n%d has applied %d, and nothing keeps it from applying up to %d", p.number, m.Applied, m.Commit)
+		c.w.fail("applied", "n%d has applied %d, and nothing keeps it from applying up to %d",
+			p.number, m.Applied, m.Commit)
 	}
 }
 
@@ -340,7 +361,8 @@ func (c *protocolChecker) checkTransferTarget(p *process, to uint64) {
 	}
 	own, other := c.w.checks.view(p), c.w.checks.view(q)
 	last := own.last()
-	if chain, ok := c.w.checks.chainAt(other, last); q.up && q.lostWrite == nil && (!ok || chain != own.entries[len(own.entries)-1].chain) {
+	if chain, ok := c.w.checks.chainAt(other, last); q.up && q.lostWrite == nil &&
+		(!ok || chain != own.entries[len(own.entries)-1].chain) {
 		c.w.fail("transfer", "n%d offers leadership to n%d, which lacks entry %d", p.number, to, last)
 	}
 }
@@ -380,7 +402,8 @@ func (c *protocolChecker) checkQuorumIndex(p *process, acknowledged []uint64, s 
 	slices.Sort(acknowledged)
 	index := acknowledged[(len(acknowledged)-1)/2]
 	if e := c.w.checks.view(p).at(index); index > s.Commit && e != nil && e.id.term == s.Term {
-		c.w.fail("commit", "n%d leads, and does not commit entry %d, which a quorum has acknowledged: it stops at %d", p.number, index, s.Commit)
+		c.w.fail("commit", "n%d leads, and does not commit entry %d, which a quorum has acknowledged: it stops at %d",
+			p.number, index, s.Commit)
 	}
 }
 
@@ -403,15 +426,19 @@ func (c *protocolChecker) checkTermExchange(p *process, b *nodeState, events []c
 		switch m.GetType() {
 		case raftpb.MsgHeartbeatResp, raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
 			if m.GetTerm() > term && (m.GetReject() || m.GetType() != raftpb.MsgPreVoteResp) {
-				c.w.fail("term", "n%d hears from n%d of term %d, and stays in term %d", p.number, m.GetFrom(), m.GetTerm(), term)
+				c.w.fail("term", "n%d hears from n%d of term %d, and stays in term %d",
+					p.number, m.GetFrom(), m.GetTerm(), term)
 			}
 		case raftpb.MsgPreVote:
 			if m.GetTerm() < p.role.Term && !c.mustWithholdVote(b, m) && !sendsTerm(e, m.GetFrom(), p.role.Term) {
-				c.w.fail("term", "n%d hears n%d campaign for term %d, and does not tell it of term %d", p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
+				c.w.fail("term", "n%d hears n%d campaign for term %d, and does not tell it of term %d",
+					p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
 			}
 		case raftpb.MsgHeartbeat:
-			if m.GetTerm() < p.role.Term && m.GetCommit() <= p.lastMarks.Last && !sendsTerm(e, m.GetFrom(), p.role.Term) {
-				c.w.fail("term", "n%d hears n%d lead in term %d, and does not tell it of term %d", p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
+			if m.GetTerm() < p.role.Term && m.GetCommit() <= p.lastMarks.Last &&
+				!sendsTerm(e, m.GetFrom(), p.role.Term) {
+				c.w.fail("term", "n%d hears n%d lead in term %d, and does not tell it of term %d",
+					p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
 			}
 		}
 	}

@@ -34,7 +34,8 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.stepWithMessage(f, message(raftpb.MsgPreVote, f.number, l.number, last.Term+1, last.Last))
 		}},
 		{"patience", "gives", func(w *World, l, f *process, last cluster.Marks) {
-			w.stepWithMessage(f, message(raftpb.MsgPreVoteResp, f.number, 5, last.Term+1, 0), received(message(raftpb.MsgPreVote, 5, f.number, last.Term+1, last.Last)))
+			w.stepWithMessage(f, message(raftpb.MsgPreVoteResp, f.number, 5, last.Term+1, 0),
+				received(message(raftpb.MsgPreVote, 5, f.number, last.Term+1, last.Last)))
 		}},
 		{"patience", "leads", func(w *World, l, f *process, last cluster.Marks) {
 			w.protocol.nodes[l.number-1].ticks += 1000
@@ -72,7 +73,8 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.plan.Node.LeaseReads = true
 			w.protocol.nodes[f.number-1].heartbeatAckedAt = w.protocol.nodes[f.number-1].ticks
 			f.role.Leader = 0
-			w.stepWithMessage(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0), received(message(raftpb.MsgVote, 5, f.number, last.Term+1, last.Last)))
+			w.stepWithMessage(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0),
+				received(message(raftpb.MsgVote, 5, f.number, last.Term+1, last.Last)))
 		}},
 		{"lease", "promised", func(w *World, l, f *process, last cluster.Marks) {
 			w.plan.Node.LeaseReads = true
@@ -122,7 +124,8 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		}},
 		{"vote", "both", func(w *World, l, f *process, last cluster.Marks) {
 			for _, to := range []uint64{4, 5} {
-				w.checks.recordPromise(w.checks.view(f), message(raftpb.MsgVoteResp, f.number, to, last.Term+1, 0), last.Term+1)
+				w.checks.recordPromise(w.checks.view(f),
+					message(raftpb.MsgVoteResp, f.number, to, last.Term+1, 0), last.Term+1)
 			}
 		}},
 		{"snapshot", "which it holds", func(w *World, l, f *process, last cluster.Marks) {
@@ -171,7 +174,8 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.stepWithMessage(l, m)
 		}},
 		{"log", "has its place", func(w *World, l, f *process, last cluster.Marks) {
-			w.stepWithMessage(l, message(raftpb.MsgApp, l.number, f.number, last.Term, last.Last, entry(last.Last+2, last.Term)))
+			w.stepWithMessage(l, message(raftpb.MsgApp, l.number, f.number, last.Term, last.Last,
+				entry(last.Last+2, last.Term)))
 		}},
 		{"economy", "part", func(w *World, l, f *process, last cluster.Marks) {
 			for i := range uint64(2000) {
@@ -236,7 +240,9 @@ func (w *World) checkMessageDurable(p *process, m *raftpb.Message) {
 
 // removal is an entry that removes a member.
 func removal(t *testing.T, index, term, member uint64) *raftpb.Entry {
-	data, err := proto.Marshal(&raftpb.ConfChangeV2{Changes: []*raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode.Enum(), NodeId: &member}}})
+	data, err := proto.Marshal(&raftpb.ConfChangeV2{
+		Changes: []*raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode.Enum(), NodeId: &member}},
+	})
 	require.NoError(t, err)
 	e := entry(index, term)
 	e.Type, e.Data = raftpb.EntryConfChangeV2.Enum(), data

@@ -27,7 +27,8 @@ func (p *process) handleStartError(err error) {
 	case errors.Is(err, fs.ErrNotExist):
 		p.w.fail("start", "n%d has no directory: %v", p.number, err)
 	case p.corruption != nil:
-		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v", p.number, p.corruption.off, p.corruption.name, err)
+		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v",
+			p.number, p.corruption.off, p.corruption.name, err)
 	default:
 		p.w.fail("start", "n%d can't start, and nothing damaged its data: %v", p.number, err)
 	}
@@ -54,14 +55,16 @@ func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
 	}
 	switch p.corruption.part {
 	case plan.PartLog, plan.PartIdentity:
-		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted", p.number, p.corruption.off, p.corruption.name)
+		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted",
+			p.number, p.corruption.off, p.corruption.name)
 	case plan.PartTail:
 		p.w.probe(probeCorruptTailCut)
 	case plan.PartEnd:
 		p.checkStartAfterLostWrite()
 	case plan.PartSnapshot:
 		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) {
-			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted", p.number, p.corruption.name, p.corruption.off)
+			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted",
+				p.number, p.corruption.name, p.corruption.off)
 		}
 		p.w.probe(probeCorruptSnapshotSkipped)
 	}
@@ -79,7 +82,8 @@ func (r *corruption) explains(err error) bool {
 	}
 	switch r.part {
 	case plan.PartLog:
-		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from && damage.Offset <= r.off
+		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from &&
+			damage.Offset <= r.off
 	case plan.PartSnapshot, plan.PartEnd:
 		// The last frame may hold the log's record of a snapshot.
 		return errors.As(err, &gap)
@@ -103,7 +107,8 @@ func (p *process) checkStartAfterLostWrite() {
 	case p.lostWrite == nil:
 		p.w.probe(probeCorruptLastFrameHarmless)
 	case p.sealed:
-		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged", p.number, p.lostWrite.index)
+		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged",
+			p.number, p.lostWrite.index)
 	default:
 		p.w.checks.forgetAcks(p)
 		p.w.probe(probeStartWithLostWrite)

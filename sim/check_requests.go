@@ -73,7 +73,9 @@ func (p *process) checkRangeError(l *kv.Range, err error) answer {
 	var gone *kv.CompactedError
 	floor := p.w.checks.model.Settings.Floor
 	if !errors.As(err, &gone) || l.Revision == 0 || l.Revision >= floor || gone.Oldest > floor {
-		p.w.fail("range", "n%d can't read keys at revision %d (0: the newest), and everything from %d on is readable: %v", p.number, l.Revision, floor, err)
+		p.w.fail("range",
+			"n%d can't read keys at revision %d (0: the newest), and everything from %d on is readable: %v",
+			p.number, l.Revision, floor, err)
 		return answer{Answer: policy.LostAnswer()}
 	}
 	p.w.probe(probeCompacted)
@@ -93,7 +95,8 @@ func (c *client) checkRequestKey(k *call, a *answer) {
 	if first.firstResult == nil {
 		first.firstResult = &result
 	} else if *first.firstResult != result {
-		c.w.fail("request key", "client %d repeats number %d under its request key and gets %+v; the first answer was %+v",
+		c.w.fail("request key",
+			"client %d repeats number %d under its request key and gets %+v; the first answer was %+v",
 			c.number, k.effective.Number, result, *first.firstResult)
 	}
 }

@@ -68,7 +68,8 @@ type logView struct {
 const foundingChain = 1
 
 func (c *safetyChecker) init(w *World) {
-	c.w, c.leaders, c.hashes, c.chains = w, map[uint64]uint64{}, make(map[uint64]uint64, len(w.plan.Operations)), make(map[logPosition]uint64, len(w.plan.Operations))
+	c.w, c.leaders, c.hashes, c.chains = w, map[uint64]uint64{}, make(map[uint64]uint64, len(w.plan.Operations)),
+		make(map[logPosition]uint64, len(w.plan.Operations))
 	c.views = make([]logView, w.plan.Nodes+w.plan.Spares)
 	c.committed = make([]committedEntry, cluster.FoundingIndex+1, 512)
 	c.committed[cluster.FoundingIndex] = committedEntry{id: entryID{term: cluster.FoundingTerm}, chain: foundingChain}
@@ -137,7 +138,8 @@ func (c *safetyChecker) addEntry(p *process, v *logView, e *raftpb.Entry) (known
 	at := logPosition{e.GetIndex(), e.GetTerm()}
 	other, known := c.chains[at]
 	if known && other != h.chain {
-		c.w.fail("log matching", "n%d holds another log up to index %d of term %d than another node", p.number, at.index, at.term)
+		c.w.fail("log matching", "n%d holds another log up to index %d of term %d than another node",
+			p.number, at.index, at.term)
 	}
 	c.chains[at] = h.chain
 	return known
@@ -220,7 +222,8 @@ func (c *safetyChecker) checkLeaderCompleteness(p *process, v *logView, term uin
 		last--
 	}
 	if chain, ok := c.chainAt(v, last); !ok || chain != c.committed[last].chain {
-		c.w.fail("leader completeness", "n%d leads, and does not hold entry %d of term %d, which was committed before", p.number, last, c.committed[last].id.term)
+		c.w.fail("leader completeness", "n%d leads, and does not hold entry %d of term %d, which was committed before",
+			p.number, last, c.committed[last].id.term)
 	}
 }
 
@@ -276,7 +279,8 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 			c.w.fail("committed", "n%d commits entry %d, and no node has committed %d", p.number, i, len(c.committed))
 			return
 		case c.committed[i].id != e.id:
-			c.w.fail("committed", "n%d commits another entry at %d (term %d) than was committed there before (term %d)", p.number, i, e.id.term, c.committed[i].id.term)
+			c.w.fail("committed", "n%d commits another entry at %d (term %d) than was committed there before (term %d)",
+				p.number, i, e.id.term, c.committed[i].id.term)
 		}
 	}
 	v.commit = commit
@@ -286,14 +290,17 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 // term. An entry of an earlier term may be overwritten even if a majority holds it.
 func (c *safetyChecker) checkCommitTerm(p *process, v *logView, s *cluster.Marks) {
 	if e := v.at(s.Commit); e != nil && e.id.term != s.Term {
-		c.w.fail("commit", "n%d leads in term %d and commits up to %d, an entry of term %d", p.number, s.Term, s.Commit, e.id.term)
+		c.w.fail("commit", "n%d leads in term %d and commits up to %d, an entry of term %d",
+			p.number, s.Term, s.Commit, e.id.term)
 	}
 }
 
 // recordCommit checks an entry that is committed for the first time, and applies it to the
 // reference model.
 func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, changed *cluster.Membership) {
-	c.committed = append(c.committed, committedEntry{id: e.id, chain: e.chain, entry: e.entry, commitTerm: c.view(p).term})
+	c.committed = append(c.committed, committedEntry{
+		id: e.id, chain: e.chain, entry: e.entry, commitTerm: c.view(p).term,
+	})
 	c.checkQuorumDurable(p, index, e.id, changed)
 	for _, q := range c.w.processes {
 		if q.up && q.role.State == cluster.Leader && q.role.Term > p.node.Marks().Term {

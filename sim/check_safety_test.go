@@ -66,7 +66,9 @@ func TestEveryCheckCanFail(t *testing.T) {
 			c.recordAppend(p, c.view(p), appendOf(entry(7, 2)))
 		}},
 		{"log", func(w *World, c *safetyChecker) {
-			c.checkRecovery(w.processes[0], &cluster.Recovered{HardState: cluster.HardState{Term: 2}, Entries: []*raftpb.Entry{entry(2, 2)}})
+			c.checkRecovery(w.processes[0], &cluster.Recovered{
+				HardState: cluster.HardState{Term: 2}, Entries: []*raftpb.Entry{entry(2, 2)},
+			})
 		}},
 		{"two leaders", func(w *World, c *safetyChecker) {
 			for _, p := range w.processes[:2] {
@@ -91,9 +93,14 @@ func TestEveryCheckCanFail(t *testing.T) {
 		{"read", func(w *World, c *safetyChecker) {
 			commitEntry(w, c, entry(2, 2))
 			p := w.processes[0]
-			r := &request{call: &call{client: w.clients[0], plan: &plan.Operation{Number: 1}}, kind: kindRead, command: *put("k", "")}
+			r := &request{
+				call: &call{client: w.clients[0], plan: &plan.Operation{Number: 1}}, kind: kindRead,
+				command: *put("k", ""),
+			}
 			p.handleRequest(r)
-			p.Respond(&replica.Response{Request: replica.Request{Owner: r}, Reply: cluster.Reply{Outcome: cluster.Done, Index: 1}})
+			p.Respond(&replica.Response{
+				Request: replica.Request{Owner: r}, Reply: cluster.Reply{Outcome: cluster.Done, Index: 1},
+			})
 		}},
 		{"durability", func(w *World, c *safetyChecker) {
 			p := w.processes[0]
@@ -104,24 +111,36 @@ func TestEveryCheckCanFail(t *testing.T) {
 		{"durability", func(w *World, c *safetyChecker) {
 			p := w.processes[0]
 			c.recordAppend(p, c.view(p), appendOf(entry(2, 2), entry(3, 2)))
-			c.recordPromise(c.view(p), &raftpb.Message{Type: raftpb.MsgAppResp.Enum(), Term: new(uint64(2)), Index: new(uint64(3))}, 2)
-			c.checkRecovery(p, &cluster.Recovered{HardState: cluster.HardState{Term: 2}, Entries: []*raftpb.Entry{entry(2, 2)}})
+			c.recordPromise(c.view(p), &raftpb.Message{
+				Type: raftpb.MsgAppResp.Enum(), Term: new(uint64(2)), Index: new(uint64(3)),
+			}, 2)
+			c.checkRecovery(p, &cluster.Recovered{
+				HardState: cluster.HardState{Term: 2}, Entries: []*raftpb.Entry{entry(2, 2)},
+			})
 		}},
 		{"durability", func(w *World, c *safetyChecker) {
 			p, other := w.processes[0], entry(3, 1)
 			c.recordAppend(w.processes[1], c.view(w.processes[1]), appendOf(entry(2, 1), other))
 			c.recordAppend(p, c.view(p), appendOf(entry(2, 1), entry(3, 2)))
-			c.recordPromise(c.view(p), &raftpb.Message{Type: raftpb.MsgAppResp.Enum(), Term: new(uint64(2)), Index: new(uint64(3))}, 2)
-			c.checkRecovery(p, &cluster.Recovered{HardState: cluster.HardState{Term: 2}, Entries: []*raftpb.Entry{entry(2, 1), other}})
+			c.recordPromise(c.view(p), &raftpb.Message{
+				Type: raftpb.MsgAppResp.Enum(), Term: new(uint64(2)), Index: new(uint64(3)),
+			}, 2)
+			c.checkRecovery(p, &cluster.Recovered{
+				HardState: cluster.HardState{Term: 2}, Entries: []*raftpb.Entry{entry(2, 1), other},
+			})
 		}},
 		{"vote", func(w *World, c *safetyChecker) {
 			p := w.processes[0]
-			c.recordPromise(c.view(p), &raftpb.Message{Type: raftpb.MsgVoteResp.Enum(), Term: new(uint64(2)), To: new(uint64(3))}, 2)
+			c.recordPromise(c.view(p), &raftpb.Message{
+				Type: raftpb.MsgVoteResp.Enum(), Term: new(uint64(2)), To: new(uint64(3)),
+			}, 2)
 			c.checkRecovery(p, &cluster.Recovered{HardState: cluster.HardState{Term: 2, Vote: 1}})
 		}},
 		{"term", func(w *World, c *safetyChecker) {
 			p := w.processes[0]
-			c.recordPromise(c.view(p), &raftpb.Message{Type: raftpb.MsgVote.Enum(), Term: new(uint64(2)), From: new(uint64(1))}, 2)
+			c.recordPromise(c.view(p), &raftpb.Message{
+				Type: raftpb.MsgVote.Enum(), Term: new(uint64(2)), From: new(uint64(1)),
+			}, 2)
 			c.checkRecovery(p, &cluster.Recovered{HardState: cluster.HardState{Term: 1}})
 		}},
 		{"snapshot", func(w *World, c *safetyChecker) {
@@ -167,7 +186,8 @@ func TestEveryCheckCanFail(t *testing.T) {
 		}},
 		{"acknowledged", func(w *World, c *safetyChecker) {
 			w.processes[0].start()
-			w.history.h.Operations = append(w.history.h.Operations, history.Operation{Kind: history.Put, Outcome: history.Done, Key: "k", Revision: 1})
+			w.history.h.Operations = append(w.history.h.Operations,
+				history.Operation{Kind: history.Put, Outcome: history.Done, Key: "k", Revision: 1})
 			c.checkAckedWrites(w.processes[0])
 		}},
 		{"replay", func(w *World, c *safetyChecker) {
@@ -197,13 +217,19 @@ func TestEveryCheckCanFail(t *testing.T) {
 		}},
 		{"bounds", func(w *World, c *safetyChecker) {
 			c.bounds.config.MessageBytesMax = 1
-			c.bounds.checkMessageSize(w.processes[0], &raftpb.Message{Entries: []*raftpb.Entry{entry(2, 2), entry(3, 2)}})
+			c.bounds.checkMessageSize(w.processes[0],
+				&raftpb.Message{Entries: []*raftpb.Entry{entry(2, 2), entry(3, 2)}})
 		}},
 		{"sender", func(w *World, c *safetyChecker) {
-			w.network.send(w.processes[0], &raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), From: new(uint64(2)), To: new(uint64(3))})
+			w.network.send(w.processes[0], &raftpb.Message{
+				Type: raftpb.MsgReadIndex.Enum(), From: new(uint64(2)), To: new(uint64(3)),
+			})
 		}},
 		{"session", func(w *World, c *safetyChecker) {
-			k := &call{client: w.clients[0], incarnation: w.clients[0].incarnation, plan: &plan.Operation{Number: 1}, effective: &plan.Operation{Number: 1}}
+			k := &call{
+				client: w.clients[0], incarnation: w.clients[0].incarnation, plan: &plan.Operation{Number: 1},
+				effective: &plan.Operation{Number: 1},
+			}
 			told := answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonSequenceAcknowledged}}
 			onAnswer(w, &event{arg: &response{&request{call: k}, told}})
 		}},
@@ -216,7 +242,9 @@ func TestEveryCheckCanFail(t *testing.T) {
 		{"bounds", func(w *World, c *safetyChecker) {
 			p := w.processes[0]
 			p.start()
-			c.bounds.logs[0] = logGrowth{incarnation: p.incarnation, count: 9, written: [4]uint64{p.store.Stats().AppendedBytes}}
+			c.bounds.logs[0] = logGrowth{
+				incarnation: p.incarnation, count: 9, written: [4]uint64{p.store.Stats().AppendedBytes},
+			}
 			w.plan.Node.SegmentBytes = -segmentHeadBytes
 			c.bounds.checkLogSize(p)
 		}},

@@ -14,10 +14,12 @@ import (
 // must be of a committed entry that the node does not hold.
 func (c *safetyChecker) checkSnapshotInstall(p *process, v *logView, mark cluster.SnapshotMark) {
 	if mark.Index >= uint64(len(c.committed)) || c.committed[mark.Index].id.term != mark.Term {
-		c.w.fail("snapshot", "n%d takes a snapshot of index %d and term %d, which was never committed", p.number, mark.Index, mark.Term)
+		c.w.fail("snapshot", "n%d takes a snapshot of index %d and term %d, which was never committed",
+			p.number, mark.Index, mark.Term)
 	}
 	if h := v.at(mark.Index); h != nil && h.id.term == mark.Term {
-		c.w.fail("snapshot", "n%d gives up its log, which ends at %d, for a snapshot of index %d, which it holds", p.number, v.last(), mark.Index)
+		c.w.fail("snapshot", "n%d gives up its log, which ends at %d, for a snapshot of index %d, which it holds",
+			p.number, v.last(), mark.Index)
 	}
 	v.first, v.entries = mark.Index+1, v.entries[:0]
 	v.ackedIndex = 0
@@ -46,7 +48,8 @@ func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
 	}
 	restored, _, err := r.Finish()
 	if err != nil || restored.StateHash() != want {
-		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from (%v)", l.number, m.Applied(), err)
+		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from (%v)",
+			l.number, m.Applied(), err)
 	}
 }
 
@@ -64,7 +67,8 @@ func (b *backup) checkRestore(w *World) {
 	case err != nil:
 		w.fail("backup", "a backup of n%d can't be restored: %v", b.node, err)
 	case meta.Index < b.index:
-		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for", b.node, meta.Index, b.index)
+		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for",
+			b.node, meta.Index, b.index)
 	default:
 		if wrong := w.checks.model.DiffBackup(machine, meta.Index); wrong != "" {
 			w.fail("backup", "a backup of n%d at index %d: %s", b.node, meta.Index, wrong)
@@ -89,6 +93,7 @@ func (w *World) isExpectedSnapshotError(err error) bool {
 // snapshot of the same index and term could be written again.
 func (p *process) checkSnapshotAborted(mark cluster.SnapshotMark, err error) {
 	if p.store.Writes(mark) && !errors.Is(err, storage.ErrSnapshotBusy) {
-		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v", p.number, mark.Index, err)
+		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v",
+			p.number, mark.Index, err)
 	}
 }

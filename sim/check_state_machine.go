@@ -84,6 +84,7 @@ func (c *safetyChecker) checkReadIndex(p *process, r *request, index uint64) {
 		index = min(index, p.node.Machine().Applied())
 	}
 	if index < r.committed {
-		c.w.fail("read", "n%d releases a read at index %d, and %d was committed before it was asked", p.number, index, r.committed)
+		c.w.fail("read", "n%d releases a read at index %d, and %d was committed before it was asked",
+			p.number, index, r.committed)
 	}
 }

@@ -17,7 +17,8 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		case !first || len(b.Changes) > 0:
 			return "changes come before it is said where the watch begins"
 		case b.Revision < s.committedAtRequest:
-			return fmt.Sprintf("it begins after revision %d, and %d was committed before", b.Revision, s.committedAtRequest)
+			return fmt.Sprintf("it begins after revision %d, and %d was committed before",
+				b.Revision, s.committedAtRequest)
 		}
 		c.next = b.Revision + 1
 	}
@@ -50,7 +51,8 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		return ""
 	}
 	if want := c.nextExpected(b.Revision); want != nil {
-		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d", b.Revision, want.Key, c.next)
+		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d",
+			b.Revision, want.Key, c.next)
 	}
 	if b.Revision >= c.next {
 		c.next, c.delivered = b.Revision+1, 0
@@ -61,7 +63,9 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 // checkCompacted verifies that a watch that ends as compacted really needs a compacted revision.
 func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
 	if floor := c.w.checks.model.Settings.Floor; c.next > floor || b.Compacted > floor || b.Compacted < c.next {
-		c.w.fail("watch", "watcher %d needs revision %d, and n%d says that %d is the oldest that can be read; by the log it is %d", c.number, c.next, s.node.number, b.Compacted, floor)
+		c.w.fail("watch",
+			"watcher %d needs revision %d, and n%d says that %d is the oldest that can be read; by the log it is %d",
+			c.number, c.next, s.node.number, b.Compacted, floor)
 	}
 	c.w.probe(probeWatchCompacted)
 	c.restart()

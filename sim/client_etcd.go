@@ -41,7 +41,10 @@ var objectKeys = []string{"object/a", "object/b", "object/c"}
 const objectKeysEnd = "object0"
 
 func newController(w *World, number int) *controller {
-	return &controller{w: w, number: number, random: plan.NewStream(w.plan.Seed, "controller", uint64(number)), known: map[string]int64{}}
+	return &controller{
+		w: w, number: number, random: plan.NewStream(w.plan.Seed, "controller", uint64(number)),
+		known: map[string]int64{},
+	}
 }
 
 // onControllerCall starts a controller's next call.
@@ -92,15 +95,20 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 		if err != nil {
 			text = rpctypes.ErrorDesc(err)
 		}
-		w.emit(trace.Event{Kind: trace.Watch, Node: p.number, What: "etcd " + method, Text: text, Numbers: numbers{uint64(c.number), uint64(revision)}})
+		w.emit(trace.Event{
+			Kind: trace.Watch, Node: p.number, What: "etcd " + method, Text: text,
+			Numbers: numbers{uint64(c.number), uint64(revision)},
+		})
 		// A timeout is a write with an unknown outcome. Any other UNKNOWN status is an error that
 		// the server failed to translate.
 		unanswered := text == rpctypes.ErrTimeout.Error()
 		switch code := status.Code(err); {
-		case code == codes.Unknown && !unanswered, code == codes.InvalidArgument, errors.Is(err, rpctypes.ErrGRPCFutureRev):
+		case code == codes.Unknown && !unanswered, code == codes.InvalidArgument,
+			errors.Is(err, rpctypes.ErrGRPCFutureRev):
 			wrong = "a valid request fails: " + text
 		case err == nil && (revision < before && !isExpiredKeepAlive(r) || revision > c.committedRevision()):
-			wrong = fmt.Sprintf("the header has revision %d; the store was at %d before the call, and is at %d", revision, before, c.committedRevision())
+			wrong = fmt.Sprintf("the header has revision %d; the store was at %d before the call, and is at %d",
+				revision, before, c.committedRevision())
 		default:
 			c.revision = max(c.revision, revision)
 			wrong = check(err)
@@ -144,7 +152,9 @@ func (c *controller) endCall() {
 // and reads the object otherwise.
 func (c *controller) write(key string, deletes bool) {
 	expected, value, get := c.known[key], fmt.Sprintf("o%d.%d", c.number, c.calls), &pb.RangeRequest{Key: []byte(key)}
-	op := &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: get.Key, Value: []byte(value)}}}
+	op := &pb.RequestOp{
+		Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: get.Key, Value: []byte(value)}},
+	}
 	if deletes = deletes && expected != 0; deletes {
 		op.Request = &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: get.Key}}
 	}
@@ -170,7 +180,9 @@ func (c *controller) write(key string, deletes bool) {
 		}
 		was, is := c.objectAt(key, c.revision-1), c.objectAt(key, c.revision)
 		if was.modified != expected || deletes && is != (etcdObject{}) || !deletes && is.value != value {
-			return fmt.Sprintf("it succeeds at revision %d for mod revision %d; by the log %s went from %+v to %+v there", c.revision, expected, key, was, is)
+			return fmt.Sprintf(
+				"it succeeds at revision %d for mod revision %d; by the log %s went from %+v to %+v there",
+				c.revision, expected, key, was, is)
 		}
 		c.known[key] = is.modified
 		return ""
@@ -180,20 +192,24 @@ func (c *controller) write(key string, deletes bool) {
 // readIfChanged reads an object only if it has changed, by a read-only transaction.
 func (c *controller) readIfChanged(key string) {
 	expected, get, r := c.known[key], &pb.RangeRequest{Key: []byte(key)}, &pb.TxnResponse{}
-	c.send("Txn", &pb.TxnRequest{Compare: compareModRevision(key, expected), Failure: rangeOps(get)}, r, func(err error) string {
-		switch is := c.objectAt(key, c.revision); {
-		case err != nil:
-		case r.Succeeded != (is.modified == expected):
-			return fmt.Sprintf("the compare with mod revision %d results in %t; by the log %s is %+v", expected, r.Succeeded, key, is)
-		case !r.Succeeded:
-			return c.checkRange(get, r.Responses[0].GetResponseRange(), c.revision)
-		}
-		return ""
-	})
+	c.send("Txn", &pb.TxnRequest{Compare: compareModRevision(key, expected), Failure: rangeOps(get)}, r,
+		func(err error) string {
+			switch is := c.objectAt(key, c.revision); {
+			case err != nil:
+			case r.Succeeded != (is.modified == expected):
+				return fmt.Sprintf("the compare with mod revision %d results in %t; by the log %s is %+v",
+					expected, r.Succeeded, key, is)
+			case !r.Succeeded:
+				return c.checkRange(get, r.Responses[0].GetResponseRange(), c.revision)
+			}
+			return ""
+		})
 }
 
 func compareModRevision(key string, modified int64) []*pb.Compare {
-	return []*pb.Compare{{Key: []byte(key), Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{ModRevision: modified}}}
+	return []*pb.Compare{
+		{Key: []byte(key), Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{ModRevision: modified}},
+	}
 }
 
 func rangeOps(q *pb.RangeRequest) []*pb.RequestOp {
@@ -205,8 +221,10 @@ func (c *controller) list(q *pb.RangeRequest) {
 	r := &pb.RangeResponse{}
 	c.send("Range", q, r, func(err error) string {
 		c.page = nil
-		if s := &c.w.checks.model.Settings; errors.Is(err, rpctypes.ErrGRPCCompacted) && (q.Revision == 0 || q.Revision > int64(s.Floor)) {
-			return fmt.Sprintf("revision %d (0: the newest) is reported as compacted, and the oldest is %d", q.Revision, s.Floor+1)
+		if s := &c.w.checks.model.Settings; errors.Is(err, rpctypes.ErrGRPCCompacted) &&
+			(q.Revision == 0 || q.Revision > int64(s.Floor)) {
+			return fmt.Sprintf("revision %d (0: the newest) is reported as compacted, and the oldest is %d",
+				q.Revision, s.Floor+1)
 		}
 		if err != nil {
 			return ""
@@ -217,7 +235,10 @@ func (c *controller) list(q *pb.RangeRequest) {
 		}
 		wrong := c.checkRange(q, r, revision)
 		if wrong == "" && r.More {
-			c.page = &pb.RangeRequest{Key: append(slices.Clone(r.Kvs[len(r.Kvs)-1].Key), 0), RangeEnd: q.RangeEnd, Limit: q.Limit, Revision: revision}
+			c.page = &pb.RangeRequest{
+				Key: append(slices.Clone(r.Kvs[len(r.Kvs)-1].Key), 0), RangeEnd: q.RangeEnd, Limit: q.Limit,
+				Revision: revision,
+			}
 		}
 		return wrong
 	})

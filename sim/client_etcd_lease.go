@@ -36,7 +36,8 @@ func (c *controller) useLease() {
 				return ""
 			}
 			if l := reference.Lease(uint64(id)); l != nil && r.TTL > 0 && l.Expiry < began+l.TTL {
-				return fmt.Sprintf("lease %d is renewed for %d ms after log time %d, and by the log it ends at %d", id, l.TTL, began, l.Expiry)
+				return fmt.Sprintf("lease %d is renewed for %d ms after log time %d, and by the log it ends at %d",
+					id, l.TTL, began, l.Expiry)
 			}
 			return checkExistence(r.TTL > 0)
 		})

@@ -47,7 +47,11 @@ func TestControllersCheckWhatTheyRead(t *testing.T) {
 		{Revision: 2},
 	}}}
 	q := &pb.RangeRequest{Key: []byte(objectKeys[0])}
-	r := &pb.RangeResponse{Count: 1, Kvs: []*mvccpb.KeyValue{{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1}}}
+	r := &pb.RangeResponse{
+		Count: 1, Kvs: []*mvccpb.KeyValue{
+			{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1},
+		},
+	}
 	require.Empty(t, c.checkRange(q, r, 2))
 	require.NotEmpty(t, c.checkRange(q, r, 1), "not written yet")
 	require.NotEmpty(t, c.checkRange(q, r, 3), "deleted")

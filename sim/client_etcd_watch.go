@@ -56,7 +56,8 @@ func (c *watcher) checkEtcdBatch(s *watchStream, b *watch.Batch, first bool) (wr
 // lacksPrevious reports whether a change has no previous value and is allowed to have none. etcd
 // sends none at the compacted revision.
 func (s *watchStream) lacksPrevious(c *kv.Change) bool {
-	return s.etcd != nil && c.Previous == nil && c.ModRevision == s.request.From && c.ModRevision <= s.node.w.checks.model.Settings.Floor
+	return s.etcd != nil && c.Previous == nil && c.ModRevision == s.request.From &&
+		c.ModRevision <= s.node.w.checks.model.Settings.Floor
 }
 
 // batchOf converts an etcd response to the form that watchers check.
@@ -68,7 +69,10 @@ func batchOf(r *pb.WatchResponse) *watch.Batch {
 	}
 	b := &watch.Batch{Revision: uint64(r.Header.Revision - 1)}
 	for _, e := range r.Events {
-		b.Changes = append(b.Changes, &kv.Change{KeyValue: *fromEtcdKeyValue(e.Kv), Previous: fromEtcdKeyValue(e.PrevKv), Deleted: e.Type == mvccpb.Event_DELETE})
+		b.Changes = append(b.Changes, &kv.Change{
+			KeyValue: *fromEtcdKeyValue(e.Kv), Previous: fromEtcdKeyValue(e.PrevKv),
+			Deleted: e.Type == mvccpb.Event_DELETE,
+		})
 	}
 	return b
 }

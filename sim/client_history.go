@@ -19,19 +19,25 @@ type historyRecorder struct {
 const finalOperations = 32
 
 func (r *historyRecorder) init(p *plan.Plan) {
-	r.h.Origin = history.Origin{Format: "lockstep", Store: "lockstep", Seed: p.Seed, HasSeed: true, Revisions: history.Contract}
+	r.h.Origin = history.Origin{
+		Format: "lockstep", Store: "lockstep", Seed: p.Seed, HasSeed: true, Revisions: history.Contract,
+	}
 	r.h.Operations = make([]history.Operation, 0, len(p.Operations)+finalOperations)
 	r.outcomes = map[string]int{}
 }
 
 var historyKinds = map[plan.Action]history.Kind{
-	plan.Get: history.Get, plan.GetFollower: history.Get, plan.GetStale: history.Get, plan.Put: history.Put, plan.PutAbsent: history.Put,
-	plan.PutPresent: history.Put, plan.Swap: history.Put, plan.Delete: history.Delete, plan.DeleteSwap: history.Delete,
-	plan.List: history.Transact, plan.Txn: history.Transact, plan.Clear: history.Transact,
-	plan.Pages: history.Transact, plan.Past: history.Transact, plan.Compact: history.Transact,
+	plan.Get: history.Get, plan.GetFollower: history.Get, plan.GetStale: history.Get, plan.Put: history.Put,
+	plan.PutAbsent: history.Put, plan.PutPresent: history.Put, plan.Swap: history.Put, plan.Delete: history.Delete,
+	plan.DeleteSwap: history.Delete, plan.List: history.Transact, plan.Txn: history.Transact,
+	plan.Clear: history.Transact, plan.Pages: history.Transact, plan.Past: history.Transact,
+	plan.Compact: history.Transact,
 }
 
-var outcomeNames = [...]string{history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed", history.Refused: "refused"}
+var outcomeNames = [...]string{
+	history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed",
+	history.Refused: "refused",
+}
 
 // recordInvoke records the start of a call. The outcome is unknown until the call returns, which it
 // may never do.
@@ -47,10 +53,17 @@ func (r *historyRecorder) recordInvoke(now int64, k *call) {
 	if kind == history.Transact {
 		k.historyIndex = len(r.h.Operations)
 		r.h.Origin.Transactions = true
-		r.h.Operations = append(r.h.Operations, history.Operation{Client: int32(k.client.number), Kind: kind, Key: history.SeveralKeys, Transaction: k.historyTxn(), Invoke: now, Return: history.Forever})
+		r.h.Operations = append(r.h.Operations,
+			history.Operation{
+				Client: int32(k.client.number), Kind: kind, Key: history.SeveralKeys, Transaction: k.historyTxn(),
+				Invoke: now, Return: history.Forever,
+			})
 		return
 	}
-	o := history.Operation{Client: int32(k.client.number), Kind: kind, Key: k.plan.Key, Stale: k.plan.Do == plan.GetStale, Invoke: now, Return: history.Forever}
+	o := history.Operation{
+		Client: int32(k.client.number), Kind: kind, Key: k.plan.Key, Stale: k.plan.Do == plan.GetStale, Invoke: now,
+		Return: history.Forever,
+	}
 	if kind == history.Put {
 		o.Value = history.Of(string(k.value))
 	}

@@ -61,7 +61,9 @@ type call struct {
 func (k *call) isObsolete() bool { return k.done || k.incarnation != k.client.incarnation }
 
 func newClient(w *World, number int) *client {
-	c := &client{w: w, number: number, random: plan.NewStream(w.plan.Seed, "client", uint64(number)), seen: map[string]uint64{}}
+	c := &client{
+		w: w, number: number, random: plan.NewStream(w.plan.Seed, "client", uint64(number)), seen: map[string]uint64{},
+	}
 	c.reset()
 	return c
 }
@@ -71,8 +73,9 @@ func (c *client) reset() {
 	p := &c.w.plan.Clients
 	var err error
 	c.policy, err = policy.New(policy.Config{
-		Nodes: c.w.plan.Nodes + c.w.plan.Spares, Sessions: p.Sessions, Identity: c.random.Next(), BackoffMin: 10_000_000, BackoffMax: 500_000_000,
-		AttemptTime: int64(p.Attempt), InFlightMax: p.Pipeline, WaitingMax: p.Pipeline,
+		Nodes: c.w.plan.Nodes + c.w.plan.Spares, Sessions: p.Sessions, Identity: c.random.Next(),
+		BackoffMin: 10_000_000, BackoffMax: 500_000_000, AttemptTime: int64(p.Attempt), InFlightMax: p.Pipeline,
+		WaitingMax: p.Pipeline,
 	})
 	if err != nil {
 		panic(err)
@@ -151,7 +154,10 @@ func (c *client) begin(k *call) {
 	}
 	c.inFlight++
 	c.w.history.recordInvoke(c.w.now, k)
-	c.w.emit(trace.Event{Kind: trace.Invoke, Client: c.number, What: string(k.plan.Do), Text: o.Key, Numbers: numbers{uint64(k.plan.Number)}})
+	c.w.emit(trace.Event{
+		Kind: trace.Invoke, Client: c.number, What: string(k.plan.Do), Text: o.Key,
+		Numbers: numbers{uint64(k.plan.Number)},
+	})
 	c.w.at(k.op.Deadline, onCallDeadline, 0, 0, k)
 	c.execute(k, c.policy.Start(c.w.now, c.random.Next(), &k.op), nil)
 }
@@ -225,7 +231,10 @@ func (k *call) fillRequest(r *request, d *policy.Decision) {
 	r.command.Kind, r.command.Value = kv.Put, k.value
 	switch o.Do {
 	case plan.Txn, plan.Clear:
-		r.command = kv.Command{Kind: kv.Transaction, Txn: k.transaction(), Session: d.Session, Sequence: d.Sequence, Acknowledged: d.Acknowledged}
+		r.command = kv.Command{
+			Kind: kv.Transaction, Txn: k.transaction(), Session: d.Session, Sequence: d.Sequence,
+			Acknowledged: d.Acknowledged,
+		}
 	case plan.PutAbsent:
 		r.command.Condition = kv.MustNotExist
 	case plan.PutPresent:
@@ -298,7 +307,8 @@ func onAnswer(w *World, ev *event) {
 		return
 	}
 	if wrong := sequenceError(v); wrong != policy.ReasonNone {
-		w.fail("session", "client %d gets %q for operation %d, which it has not finished", c.number, wrong, k.plan.Number)
+		w.fail("session", "client %d gets %q for operation %d, which it has not finished",
+			c.number, wrong, k.plan.Number)
 		return
 	}
 	k.unknown = k.unknown || v.a.Outcome == policy.Unknown && v.r.command.Kind != kv.OpenSession
@@ -356,7 +366,9 @@ func (c *client) finish(k *call, d *policy.Decision, a *answer) {
 	k.done = true
 	c.inFlight--
 	c.w.history.recordReturn(c.w.now, k, d, a)
-	c.w.emit(trace.Event{Kind: trace.Return, Client: c.number, What: d.Outcome.String(), Text: reasonText(d), Numbers: a.numbers(k)})
+	c.w.emit(trace.Event{
+		Kind: trace.Return, Client: c.number, What: d.Outcome.String(), Text: reasonText(d), Numbers: a.numbers(k),
+	})
 	if k.isFinalCheck {
 		c.w.checkFinalRequest(k, d, a)
 	}

@@ -65,7 +65,8 @@ func newLockClient(w *World, number int) *lockClient {
 	h := &lockClient{w: w, number: number, random: plan.NewStream(w.plan.Seed, "holder", uint64(number))}
 	var err error
 	h.policy, err = policy.New(policy.Config{
-		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: 500_000_000, AttemptTime: int64(w.plan.Clients.Attempt), InFlightMax: 1 << 10,
+		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: 500_000_000,
+		AttemptTime: int64(w.plan.Clients.Attempt), InFlightMax: 1 << 10,
 	})
 	if err != nil {
 		panic(err)
@@ -95,17 +96,18 @@ func onGrantLease(w *World, ev *event) {
 	h.lease, h.leasePolicy, h.crashed, h.revoking, h.fence = 0, policy.Lease{}, false, false, 0
 	h.lock = fmt.Sprintf("lock%d", 1+h.random.Below(locksCount))
 	ttl := h.random.Between(1000, leaseTTLMillisMax)
-	h.submit(kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl)}, true, func(d *policy.Decision, a *answer, sent int64) {
-		if d.Outcome != policy.Done {
-			h.restart(2_000_000_000)
-			return
-		}
-		h.lease = a.result.Lease
-		h.leasePolicy.Renewed(w.now, sent, int64(a.result.TTLMillis)*1_000_000)
-		h.emit("grant", h.lease)
-		w.at(max(w.now, h.leasePolicy.RenewAt()), onRenewLease, number, h.generation, nil)
-		w.after(0, onAcquireLock, number, h.generation, nil)
-	})
+	h.submit(kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl)}, true,
+		func(d *policy.Decision, a *answer, sent int64) {
+			if d.Outcome != policy.Done {
+				h.restart(2_000_000_000)
+				return
+			}
+			h.lease = a.result.Lease
+			h.leasePolicy.Renewed(w.now, sent, int64(a.result.TTLMillis)*1_000_000)
+			h.emit("grant", h.lease)
+			w.at(max(w.now, h.leasePolicy.RenewAt()), onRenewLease, number, h.generation, nil)
+			w.after(0, onAcquireLock, number, h.generation, nil)
+		})
 }
 
 // restart gives up the lease, and requests a new one within after nanoseconds.
@@ -193,9 +195,12 @@ func onReleaseLock(w *World, ev *event) {
 		h.crash()
 	case 1:
 		h.revoking = true
-		h.submit(kv.Command{Kind: kv.RevokeLease, Lease: h.lease}, true, func(*policy.Decision, *answer, int64) { h.restart(1_000_000_000) })
+		h.submit(kv.Command{Kind: kv.RevokeLease, Lease: h.lease}, true,
+			func(*policy.Decision, *answer, int64) { h.restart(1_000_000_000) })
 	default: // delete the lock's key, and keep the lease
-		h.submit(kv.Command{Kind: kv.Delete, Key: []byte(h.lock), Condition: kv.RevisionEquals, ConditionRevision: fence}, false, func(d *policy.Decision, a *answer, _ int64) {
+		h.submit(kv.Command{
+			Kind: kv.Delete, Key: []byte(h.lock), Condition: kv.RevisionEquals, ConditionRevision: fence,
+		}, false, func(d *policy.Decision, a *answer, _ int64) {
 			if d.Outcome != policy.Done {
 				h.crash()
 				return
@@ -220,7 +225,10 @@ func (h *lockClient) crash() {
 // command does no harm if it takes effect twice.
 func (h *lockClient) submit(c kv.Command, repeatable bool, done func(d *policy.Decision, a *answer, sent int64)) {
 	k := &lockCall{client: h, generation: h.generation, command: c, done: done}
-	k.op = policy.Operation{Kind: policy.Write, Sessionless: true, Repeatable: repeatable, Deadline: h.w.now + int64(h.w.plan.Clients.Deadline), Owner: k}
+	k.op = policy.Operation{
+		Kind: policy.Write, Sessionless: true, Repeatable: repeatable,
+		Deadline: h.w.now + int64(h.w.plan.Clients.Deadline), Owner: k,
+	}
 	h.w.at(k.op.Deadline, func(*World, *event) {
 		if !k.finished {
 			k.execute(h.policy.Expired(h.w.now, &k.op, false), nil, 0)

@@ -25,7 +25,9 @@ func TestHoldersCheckTheirLeases(t *testing.T) {
 	a.checkAcquired(7)
 	require.Nil(t, w.failure)
 	b.checkAcquired(8)
-	require.Equal(t, "lock: holder 2 gets lock1 with fence 8, and holder 1 relies on it with fence 7 for 0.938 s longer", w.failure.Error())
+	require.Equal(t,
+		"lock: holder 2 gets lock1 with fence 8, and holder 1 relies on it with fence 7 for 0.938 s longer",
+		w.failure.Error())
 
 	w, a, b = begin()
 	a.revoking, b.revoking = true, true

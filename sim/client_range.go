@@ -29,7 +29,9 @@ func (c *client) prepareList(k *call) {
 	switch {
 	case k.list != nil:
 	case k.plan.Do == plan.Pages:
-		k.list = &kv.Range{Key: []byte(allKeys), End: []byte(allKeysEnd), Limit: 1 + k.plan.Number%3, Reverse: k.plan.Number%4 == 0}
+		k.list = &kv.Range{
+			Key: []byte(allKeys), End: []byte(allKeysEnd), Limit: 1 + k.plan.Number%3, Reverse: k.plan.Number%4 == 0,
+		}
 	default:
 		k.list = listRange(k.plan)
 		if k.plan.Do == plan.Past {

@@ -50,24 +50,33 @@ func (k *call) transaction() *kv.Txn {
 	if k.effective.Number%4 == 0 {
 		second = kv.Op{Kind: kv.OpTxn, Txn: &kv.Txn{Compares: same, Then: []kv.Op{second}}}
 	}
-	return &kv.Txn{Compares: same, Then: []kv.Op{{Kind: kv.OpPut, Key: key, Value: k.value}, second, all}, Else: []kv.Op{all}}
+	return &kv.Txn{
+		Compares: same, Then: []kv.Op{{Kind: kv.OpPut, Key: key, Value: k.value}, second, all}, Else: []kv.Op{all},
+	}
 }
 
 // historyTxn converts the call to a transaction of the history.
 func (k *call) historyTxn() *history.Transaction {
 	switch {
 	case k.list != nil:
-		return &history.Transaction{Kind: history.Steps, Then: []history.Step{stepOf(&kv.Op{Kind: kv.OpRange, Range: k.list})}}
+		return &history.Transaction{
+			Kind: history.Steps, Then: []history.Step{stepOf(&kv.Op{Kind: kv.OpRange, Range: k.list})},
+		}
 	case k.plan.Do == plan.Compact:
 		return &history.Transaction{Kind: history.Compact, Revision: int64(k.expected)}
 	}
 	asked := k.transaction()
-	return &history.Transaction{Kind: history.Steps, Compares: comparesOf(asked.Compares), Then: stepsOf(asked.Then), Else: stepsOf(asked.Else)}
+	return &history.Transaction{
+		Kind: history.Steps, Compares: comparesOf(asked.Compares), Then: stepsOf(asked.Then), Else: stepsOf(asked.Else),
+	}
 }
 
 func comparesOf(asked []kv.Compare) (compares []history.Compare) {
 	for i := range asked {
-		compares = append(compares, history.Compare{Key: string(asked[i].Key), Target: history.ModRevision, Relation: history.Equal, Number: int64(asked[i].Number)})
+		compares = append(compares, history.Compare{
+			Key: string(asked[i].Key), Target: history.ModRevision, Relation: history.Equal,
+			Number: int64(asked[i].Number),
+		})
 	}
 	return compares
 }
@@ -86,10 +95,17 @@ func stepOf(o *kv.Op) history.Step {
 	case kv.OpDelete:
 		return history.Step{Kind: history.Delete, Key: string(o.Key), End: string(o.End)}
 	case kv.OpTxn:
-		return history.Step{Kind: history.Transact, Nested: &history.Nested{Compares: comparesOf(o.Txn.Compares), Then: stepsOf(o.Txn.Then), Else: stepsOf(o.Txn.Else)}}
+		return history.Step{
+			Kind: history.Transact, Nested: &history.Nested{
+				Compares: comparesOf(o.Txn.Compares), Then: stepsOf(o.Txn.Then), Else: stepsOf(o.Txn.Else),
+			},
+		}
 	}
 	r := o.Range
-	return history.Step{Kind: history.Get, Key: string(r.Key), End: string(r.End), Limit: int64(r.Limit), Revision: int64(r.Revision), CountOnly: r.CountOnly, KeysOnly: r.KeysOnly, Reverse: r.Reverse}
+	return history.Step{
+		Kind: history.Get, Key: string(r.Key), End: string(r.End), Limit: int64(r.Limit), Revision: int64(r.Revision),
+		CountOnly: r.CountOnly, KeysOnly: r.KeysOnly, Reverse: r.Reverse,
+	}
 }
 
 // recordTxnResult adds the result to the call's operation in the history.
@@ -137,7 +153,11 @@ func rangeResult(r *kv.RangeResult) history.StepResult {
 	result := history.StepResult{Count: int64(r.Count), More: r.More}
 	for i := range r.Items {
 		v := &r.Items[i]
-		result.Pairs = append(result.Pairs, history.Pair{Key: string(v.Key), Value: string(v.Value), Revision: int64(v.ModRevision), Version: int64(v.Version), Creation: int64(v.CreateRevision)})
+		result.Pairs = append(result.Pairs,
+			history.Pair{
+				Key: string(v.Key), Value: string(v.Value), Revision: int64(v.ModRevision), Version: int64(v.Version),
+				Creation: int64(v.CreateRevision),
+			})
 	}
 	return result
 }

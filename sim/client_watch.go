@@ -70,7 +70,8 @@ type watchStream struct {
 func newWatcher(w *World, number int) *watcher {
 	c := &watcher{w: w, number: number, random: plan.NewStream(w.plan.Seed, "watcher", uint64(number))}
 	c.config = policy.Config{
-		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: 500_000_000, AttemptTime: int64(w.plan.Clients.Attempt), InFlightMax: 1,
+		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: 500_000_000,
+		AttemptTime: int64(w.plan.Clients.Attempt), InFlightMax: 1,
 	}
 	var err error
 	if c.policy, err = policy.New(c.config); err != nil {
@@ -83,7 +84,9 @@ func (w *World) watcher(number uint64) *watcher { return w.watchers[number-1] }
 
 // emit records a trace event of the watcher.
 func (c *watcher) emit(what string, node, revision uint64, changes int) {
-	c.w.emit(trace.Event{Kind: trace.Watch, Node: node, What: what, Numbers: numbers{uint64(c.number), revision, uint64(changes)}})
+	c.w.emit(trace.Event{
+		Kind: trace.Watch, Node: node, What: what, Numbers: numbers{uint64(c.number), revision, uint64(changes)},
+	})
 }
 
 // onWatchBegin starts a new watch.
@@ -189,7 +192,9 @@ func onWatchBackoffEnd(w *World, ev *event) {
 // sendAttempt sends a request for a stream to a node.
 func (c *watcher) sendAttempt(d *policy.Decision) {
 	p := c.w.process(uint64(d.Node + 1))
-	s := &watchStream{watcher: c, generation: c.generation, node: p, request: c.request, attempt: d.Attempt, opening: c.openings}
+	s := &watchStream{
+		watcher: c, generation: c.generation, node: p, request: c.request, attempt: d.Attempt, opening: c.openings,
+	}
 	if c.etcd != nil {
 		c.resumeAsEtcd(s)
 	} else {
@@ -230,7 +235,8 @@ func (c *watcher) closeStream() {
 
 // scheduleReopen requests the next stream after a backoff.
 func (c *watcher) scheduleReopen() {
-	c.w.after(c.watchPolicy.Ended(c.random.Next(), c.config.BackoffMin, c.config.BackoffMax), onWatchReopen, uint64(c.number), c.generation, nil)
+	c.w.after(c.watchPolicy.Ended(c.random.Next(), c.config.BackoffMin, c.config.BackoffMax), onWatchReopen,
+		uint64(c.number), c.generation, nil)
 }
 
 // reconnect closes a broken stream. If it is the watcher's current stream, the watcher opens
@@ -280,7 +286,8 @@ func onBatchArrival(w *World, ev *event) {
 		take = c.checkEtcdBatch
 	}
 	if wrong := take(s, b, ev.a == 0); wrong != "" {
-		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s", c.number, c.subject(), c.request.From, s.node.number, wrong)
+		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s",
+			c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
 	// Break a stream now and then. This is a fault, so it happens only in the safety phase.

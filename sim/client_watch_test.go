@@ -18,11 +18,14 @@ func TestWatchersCheckWhatTheyGet(t *testing.T) {
 	w.checks.model.Summaries = []model.Summary{{Revision: 3}}
 	w.checks.model.Changes = []model.Change{
 		{Key: "a", Value: "1"},
-		{Key: "a", Value: "2", Existed: true, Previous: kv.Item{Value: []byte("1"), ModRevision: 1}, More: []model.Change{{Key: "b", Value: "3"}}},
+		{Key: "a", Value: "2", Existed: true, Previous: kv.Item{Value: []byte("1"), ModRevision: 1},
+			More: []model.Change{{Key: "b", Value: "3"}}},
 		{Key: "a", Deleted: true, Existed: true, Previous: kv.Item{Value: []byte("2"), ModRevision: 2}},
 	}
 	put := func(key, value string, revision uint64) *kv.Change {
-		return &kv.Change{KeyValue: kv.KeyValue{Key: []byte(key), Item: kv.Item{Value: []byte(value), ModRevision: revision}}}
+		return &kv.Change{
+			KeyValue: kv.KeyValue{Key: []byte(key), Item: kv.Item{Value: []byte(value), ModRevision: revision}},
+		}
 	}
 	gone := &kv.Change{KeyValue: kv.KeyValue{Key: []byte("a"), Item: kv.Item{ModRevision: 3}}, Deleted: true}
 	a1, a2, b3 := put("a", "1", 1), put("a", "2", 2), put("b", "3", 2)
@@ -32,18 +35,29 @@ func TestWatchersCheckWhatTheyGet(t *testing.T) {
 		wrong   string
 	}{
 		{1, []watch.Batch{{Revision: 0}, {Revision: 3, Changes: []*kv.Change{a1, a2, b3, gone}}, {Revision: 3}}, ""},
-		{1, []watch.Batch{{Revision: 1, Changes: []*kv.Change{a1}, More: true}}, "revision 2 is to continue, and nothing of it is there"},
-		{2, []watch.Batch{{Revision: 1, Changes: []*kv.Change{a2}, More: true}, {Revision: 2, Changes: []*kv.Change{b3}}}, ""},
-		{2, []watch.Batch{{Revision: 2, Changes: []*kv.Change{a2}}}, "everything up to revision 2 is there, but not b of revision 2"},
-		{1, []watch.Batch{{Revision: 1, Changes: []*kv.Change{a1}}, {Revision: 2, Changes: []*kv.Change{a1, a2, b3}}}, `"a" = "1" at revision 1 comes, and "a" = "2" at revision 2 was due`},
-		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{a2}}}, `"a" = "2" at revision 2 comes, and the delete of "a" at revision 3 was due`},
+		{1, []watch.Batch{{Revision: 1, Changes: []*kv.Change{a1}, More: true}},
+			"revision 2 is to continue, and nothing of it is there"},
+		{2, []watch.Batch{
+			{Revision: 1, Changes: []*kv.Change{a2}, More: true}, {Revision: 2, Changes: []*kv.Change{b3}},
+		}, ""},
+		{2, []watch.Batch{{Revision: 2, Changes: []*kv.Change{a2}}},
+			"everything up to revision 2 is there, but not b of revision 2"},
+		{1, []watch.Batch{{Revision: 1, Changes: []*kv.Change{a1}}, {Revision: 2, Changes: []*kv.Change{a1, a2, b3}}},
+			`"a" = "1" at revision 1 comes, and "a" = "2" at revision 2 was due`},
+		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{a2}}},
+			`"a" = "2" at revision 2 comes, and the delete of "a" at revision 3 was due`},
 		{3, []watch.Batch{{Revision: 3}}, "everything up to revision 3 is there, but not a of revision 3"},
-		{9, []watch.Batch{{Revision: 8}, {Revision: 8, Changes: []*kv.Change{gone}}}, `the delete of "a" at revision 3 comes, and no change was due`},
+		{9, []watch.Batch{{Revision: 8}, {Revision: 8, Changes: []*kv.Change{gone}}},
+			`the delete of "a" at revision 3 comes, and no change was due`},
 		{3, []watch.Batch{{Revision: 1}}, "everything up to revision 2 was there, and now it is 1"},
-		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{gone}}, {Revision: 5}}, "everything up to revision 5 is there, and the newest is 3"},
+		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{gone}}, {Revision: 5}},
+			"everything up to revision 5 is there, and the newest is 3"},
 		{0, []watch.Batch{{Revision: 1}}, "it begins after revision 1, and 2 was committed before"},
 	} {
-		client := &watcher{w: w, request: watch.Request{Key: []byte("a"), End: []byte("c"), From: c.from}, watchPolicy: policy.NewWatch(c.from), next: c.from}
+		client := &watcher{
+			w: w, request: watch.Request{Key: []byte("a"), End: []byte("c"), From: c.from},
+			watchPolicy: policy.NewWatch(c.from), next: c.from,
+		}
 		wrong := ""
 		client.watchPolicy.Begin()
 		for i := range c.batches {

@@ -36,7 +36,8 @@ func TestTwoProcessesRunTheSame(t *testing.T) {
 	binary := buildHasher(t, runtime.GOARCH)
 	for _, profile := range []string{"standard", "production"} {
 		count := seedCount(8)
-		one, four := hashes(t, "1", binary, profile, fmt.Sprint(count)), hashes(t, "4", binary, profile, fmt.Sprint(count))
+		one, four := hashes(t, "1", binary, profile, fmt.Sprint(count)),
+			hashes(t, "4", binary, profile, fmt.Sprint(count))
 		require.Equal(t, int(count), strings.Count(one, "\n"))
 		require.Equal(t, one, four)
 	}

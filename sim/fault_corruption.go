@@ -52,7 +52,9 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 	if !p.up || !p.isIntact() || !f.w.canLose(p) {
 		return false
 	}
-	names := slices.DeleteFunc(p.disk.mem.DurableNames(nil, snapshotDir), func(name string) bool { return !strings.HasSuffix(name, ".snap") })
+	names := slices.DeleteFunc(p.disk.mem.DurableNames(nil, snapshotDir), func(name string) bool {
+		return !strings.HasSuffix(name, ".snap")
+	})
 	if len(names) == 0 {
 		return false
 	}
@@ -69,7 +71,8 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 
 // clearSnapshotCorruption forgets the corruption of a snapshot whose file was rewritten.
 func (p *process) clearSnapshotCorruption(mark cluster.SnapshotMark) {
-	if p.corruption != nil && p.corruption.part == plan.PartSnapshot && path.Base(p.corruption.name) == snapshotFile(mark) {
+	if p.corruption != nil && p.corruption.part == plan.PartSnapshot &&
+		path.Base(p.corruption.name) == snapshotFile(mark) {
 		p.corruption = nil
 		p.w.probe(probeCorruptSnapshotReplaced)
 	}
@@ -178,10 +181,12 @@ func (f *faultInjector) pickFileByte(part string, p *process, name string) *corr
 // start that it prevents.
 var (
 	corruptionProbes = map[string]probe{
-		plan.PartLog: probeCorruptLog, plan.PartTail: probeCorruptTail, plan.PartSnapshot: probeCorruptSnapshot, plan.PartIdentity: probeCorruptIdentity,
+		plan.PartLog: probeCorruptLog, plan.PartTail: probeCorruptTail, plan.PartSnapshot: probeCorruptSnapshot,
+		plan.PartIdentity: probeCorruptIdentity,
 	}
 	refusedStartProbes = map[string]probe{
-		plan.PartLog: probeRefusedLog, plan.PartEnd: probeRefusedLog, plan.PartSnapshot: probeRefusedSnapshot, plan.PartIdentity: probeRefusedIdentity,
+		plan.PartLog: probeRefusedLog, plan.PartEnd: probeRefusedLog, plan.PartSnapshot: probeRefusedSnapshot,
+		plan.PartIdentity: probeRefusedIdentity,
 	}
 )
 

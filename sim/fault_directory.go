@@ -62,7 +62,8 @@ func (p *process) wipe() {
 	p.disk.mount(vfs.NewMem())
 	p.durable = durableLog{}
 	p.newInstance()
-	p.needsDirectory, p.dataLost, p.corruption, p.lostWrite, p.sealed, p.members = true, false, nil, nil, false, cluster.Membership{}
+	p.needsDirectory, p.dataLost, p.corruption, p.lostWrite, p.sealed, p.members =
+		true, false, nil, nil, false, cluster.Membership{}
 	p.w.checks.resetNode(p)
 }
 

@@ -88,7 +88,8 @@ func (t *diskTrap) countDown() bool {
 // fires.
 func (d *disk) fireTraps(op vfs.Op) error {
 	for _, t := range d.traps {
-		if t.persisted || t.recovering && !d.recovering || t.kind != "" && t.kind != op.Kind || t.action == trapCorruptTail && !isLogOp(op) {
+		if t.persisted || t.recovering && !d.recovering || t.kind != "" && t.kind != op.Kind ||
+			t.action == trapCorruptTail && !isLogOp(op) {
 			continue
 		}
 		if t.countDown() {
@@ -120,7 +121,9 @@ func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 		return fmt.Errorf("%w: %w", syscall.EIO, errInjected)
 	case trapShortWrite:
 		d.p.w.probe(probeShortWrite)
-		return &vfs.ShortWriteError{Bytes: d.p.random.Below(op.Len), Err: fmt.Errorf("%w: %w", syscall.EIO, errInjected)}
+		return &vfs.ShortWriteError{
+			Bytes: d.p.random.Below(op.Len), Err: fmt.Errorf("%w: %w", syscall.EIO, errInjected),
+		}
 	case trapCorruptTail:
 		d.corruptOnCrash = true
 	}

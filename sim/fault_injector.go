@@ -84,7 +84,8 @@ func (f *faultInjector) pickTarget(t plan.Target) *process {
 	}
 	var choice []*process
 	for _, p := range f.w.processes {
-		if p.up && (t == plan.Any || t == plan.Leader && (leader == nil || p == leader) || t == plan.Follower && p != leader) {
+		if p.up && (t == plan.Any || t == plan.Leader && (leader == nil || p == leader) ||
+			t == plan.Follower && p != leader) {
 			choice = append(choice, p)
 		}
 	}
@@ -124,7 +125,9 @@ func (f *faultInjector) begin(i int, p *process) {
 
 // record adds an injected fault to the trace and the history.
 func (f *faultInjector) record(i int, fault *plan.Fault, p *process) {
-	e := trace.Event{Kind: trace.Fault, What: string(fault.Do), Text: "for " + fault.For.String(), Numbers: numbers{uint64(i)}}
+	e := trace.Event{
+		Kind: trace.Fault, What: string(fault.Do), Text: "for " + fault.For.String(), Numbers: numbers{uint64(i)},
+	}
 	to := f.w.now + int64(fault.For)
 	if fault.Stays {
 		e.Text, to = "for good", history.Forever
@@ -144,7 +147,9 @@ func (f *faultInjector) heal(i int) {
 	if undo := f.undo[i]; undo != nil {
 		delete(f.undo, i)
 		undo()
-		f.w.emit(trace.Event{Kind: trace.Heal, Node: f.victims[i], What: string(f.w.plan.Faults[i].Do), Numbers: numbers{uint64(i)}})
+		f.w.emit(trace.Event{
+			Kind: trace.Heal, Node: f.victims[i], What: string(f.w.plan.Faults[i].Do), Numbers: numbers{uint64(i)},
+		})
 	}
 }
 
@@ -171,7 +176,9 @@ func (f *faultInjector) makePermanent(i int, fault *plan.Fault, p *process) {
 }
 
 // permanentFaultProbes holds the probe for each kind of permanent fault.
-var permanentFaultProbes = map[plan.Kind]probe{plan.Crash: probeLeftDown, plan.Isolate: probeLeftIsolated, plan.DiskHang: probeLeftHanging}
+var permanentFaultProbes = map[plan.Kind]probe{
+	plan.Crash: probeLeftDown, plan.Isolate: probeLeftIsolated, plan.DiskHang: probeLeftHanging,
+}
 
 // healAll heals all faults in the plan's order, except for permanent ones. It also heals the
 // permanent faults if the unaffected nodes are not a quorum, which a membership change can cause.

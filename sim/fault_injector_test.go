@@ -16,8 +16,11 @@ import (
 // each 50 ms.
 func smallPlan(seed uint64, nodes, spares int, faults ...plan.Fault) *plan.Plan {
 	p := &plan.Plan{
-		Version: plan.Version, Seed: seed, Profile: "standard", Nodes: nodes, Spares: spares, Safety: 30 * second, Liveness: 60 * second,
-		Node:    plan.Node{Tick: 1e8, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 20, SnapshotEntries: 50, TailEntries: 10, SegmentBytes: 4 << 10},
+		Version: plan.Version, Seed: seed, Profile: "standard", Nodes: nodes, Spares: spares, Safety: 30 * second,
+		Liveness: 60 * second, Node: plan.Node{
+			Tick: 1e8, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 20, SnapshotEntries: 50, TailEntries: 10,
+			SegmentBytes: 4 << 10,
+		},
 		Network: plan.Network{LatencyMin: 1e5, LatencyMax: 1e6}, Disk: plan.Disk{SyncMin: 1e5, SyncMax: 5e6},
 		Clients: plan.Clients{Count: 2, Pipeline: 2, Sessions: true, Attempt: 1e9, Deadline: 5e9}, Faults: faults,
 	}
@@ -26,14 +29,16 @@ func smallPlan(seed uint64, nodes, spares int, faults ...plan.Fault) *plan.Plan 
 		if i%2 == 0 {
 			do = plan.Get
 		}
-		p.Operations = append(p.Operations, plan.Operation{At: plan.Duration(i) * second / 20, Client: 1 + i%2, Do: do, Key: "k", Number: i})
+		p.Operations = append(p.Operations,
+			plan.Operation{At: plan.Duration(i) * second / 20, Client: 1 + i%2, Do: do, Key: "k", Number: i})
 	}
 	return p
 }
 
 // changeAt adds an operation on the membership.
 func changeAt(p *plan.Plan, at plan.Duration, do plan.Action, node int) {
-	p.Operations = append(p.Operations, plan.Operation{At: at, Client: 1, Do: do, Node: node, Number: len(p.Operations) + 1})
+	p.Operations = append(p.Operations,
+		plan.Operation{At: at, Client: 1, Do: do, Node: node, Number: len(p.Operations) + 1})
 }
 
 // runPlan runs a plan, and returns its final world.
@@ -127,7 +132,10 @@ func TestAWipedSpare(t *testing.T) {
 }
 
 func TestLossesStayWithinTheBudget(t *testing.T) {
-	two := []plan.Fault{{At: 5 * second, For: second, Do: plan.Wipe, Node: "3"}, {At: 10 * second, For: second, Do: plan.Wipe, Node: "2"}}
+	two := []plan.Fault{
+		{At: 5 * second, For: second, Do: plan.Wipe, Node: "3"},
+		{At: 10 * second, For: second, Do: plan.Wipe, Node: "2"},
+	}
 	_, r := runPlan(t, smallPlan(3, 3, 0, two...))
 	require.Equal(t, 1, r.Faults["wipe"], "the second is one too many")
 	require.NotZero(t, doneAfter(r, 12*second))
@@ -163,25 +171,33 @@ func TestTheBudgetCountsWhatDisksHold(t *testing.T) {
 
 func TestRotInTheLogIsRefused(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
-		return smallPlan(seed, 3, 0, plan.Fault{At: 15 * second, For: second, Do: plan.Rot, Part: plan.PartLog, Node: "2"})
+		return smallPlan(seed, 3, 0, plan.Fault{
+			At: 15 * second, For: second, Do: plan.Rot, Part: plan.PartLog, Node: "2",
+		})
 	}, "start refused because of rot in the log", "node without its directory refused by its peers")
 }
 
 func TestRotInTheIdentityIsRefused(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
-		return smallPlan(seed, 3, 0, plan.Fault{At: 5 * second, For: second, Do: plan.Rot, Part: plan.PartIdentity, Node: plan.Leader})
+		return smallPlan(seed, 3, 0, plan.Fault{
+			At: 5 * second, For: second, Do: plan.Rot, Part: plan.PartIdentity, Node: plan.Leader,
+		})
 	}, "start refused because of rot in the identity")
 }
 
 func TestRotInTheTailIsCut(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
-		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: 9 * second, Do: plan.Rot, Part: plan.PartTail, Node: plan.Follower})
+		return smallPlan(seed, 3, 0, plan.Fault{
+			At: 10 * second, For: 9 * second, Do: plan.Rot, Part: plan.PartTail, Node: plan.Follower,
+		})
 	}, "rot in the tail", "rotten tail cut on recovery")
 }
 
 func TestRotInASnapshotIsPassedOverOrRefused(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
-		return smallPlan(seed, 3, 0, plan.Fault{At: plan.Duration(seed) * second, For: second, Do: plan.Rot, Part: plan.PartSnapshot, Node: plan.Any})
+		return smallPlan(seed, 3, 0, plan.Fault{
+			At: plan.Duration(seed) * second, For: second, Do: plan.Rot, Part: plan.PartSnapshot, Node: plan.Any,
+		})
 	}, "rotten snapshot passed over", "start refused because of rot in the snapshot")
 }
 
@@ -199,7 +215,8 @@ func TestRotBeyondTheBudget(t *testing.T) {
 
 func TestSwappedDirectoriesAreRefused(t *testing.T) {
 	for _, part := range []string{"", plan.PartLog} {
-		w, r := runPlan(t, smallPlan(6, 3, 0, plan.Fault{At: 10 * second, For: 3 * second, Do: plan.SwapDisks, Part: part, Node: "1", Peer: "2"}))
+		w, r := runPlan(t, smallPlan(6, 3, 0,
+			plan.Fault{At: 10 * second, For: 3 * second, Do: plan.SwapDisks, Part: part, Node: "1", Peer: "2"}))
 		require.Equal(t, 2, r.Probes["start refused on another node's directory"])
 		require.True(t, w.process(1).up && w.process(2).up, "they have their own again")
 		require.NotZero(t, doneAfter(r, 14*second))
@@ -218,7 +235,9 @@ func TestPowerIsLostAtMoments(t *testing.T) {
 	} {
 		t.Run(probe, func(t *testing.T) {
 			requireProbes(t, func(seed uint64) *plan.Plan {
-				f := plan.Fault{At: 5 * second, For: 20 * second, Do: plan.CrashAt, Op: op, Nth: 1 + int(seed%10), Node: plan.Any}
+				f := plan.Fault{
+					At: 5 * second, For: 20 * second, Do: plan.CrashAt, Op: op, Nth: 1 + int(seed%10), Node: plan.Any,
+				}
 				g := f
 				g.At += 10 * second
 				return smallPlan(seed, 3, 0, f, g)
@@ -229,7 +248,9 @@ func TestPowerIsLostAtMoments(t *testing.T) {
 
 func TestAShortWriteEndsTheProcess(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
-		return smallPlan(seed, 3, 0, plan.Fault{At: 5 * second, For: 5 * second, Do: plan.ShortWrite, Nth: 3, Node: plan.Any})
+		return smallPlan(seed, 3, 0, plan.Fault{
+			At: 5 * second, For: 5 * second, Do: plan.ShortWrite, Nth: 3, Node: plan.Any,
+		})
 	}, "write cut short by an error", "ended after a disk error", "torn tail cut on recovery")
 }
 
@@ -254,10 +275,14 @@ func TestClocksJumpAndDrift(t *testing.T) {
 func TestLossOfOneLinksMessages(t *testing.T) {
 	l := lossRule{message: raftpb.MsgAppResp, from: 2, to: 1}
 	require.True(t, l.matches(&packet{from: 2, to: 1, kind: raftpb.MsgAppResp}))
-	for _, k := range []packet{{from: 3, to: 1, kind: raftpb.MsgAppResp}, {from: 2, to: 3, kind: raftpb.MsgAppResp}, {from: 2, to: 1, kind: raftpb.MsgApp}} {
+	for _, k := range []packet{
+		{from: 3, to: 1, kind: raftpb.MsgAppResp}, {from: 2, to: 3, kind: raftpb.MsgAppResp},
+		{from: 2, to: 1, kind: raftpb.MsgApp},
+	} {
 		require.False(t, l.matches(&k))
 	}
-	_, r := runPlan(t, smallPlan(8, 3, 0, plan.Fault{At: 5 * second, For: 20 * second, Do: plan.Lose, PPM: 1_000_000, Node: "2", Peer: "1"}))
+	_, r := runPlan(t, smallPlan(8, 3, 0,
+		plan.Fault{At: 5 * second, For: 20 * second, Do: plan.Lose, PPM: 1_000_000, Node: "2", Peer: "1"}))
 	require.Equal(t, 1, r.Faults["lose"])
 }
 
@@ -277,19 +302,22 @@ func TestNodesLeftBehind(t *testing.T) {
 
 // A follower whose disk hangs disturbs no other node.
 func TestAFollowerWithAHangingDisk(t *testing.T) {
-	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Follower}))
+	_, r := runPlan(t, smallPlan(1, 3, 0,
+		plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Follower}))
 	require.NotZero(t, doneBetween(r, 11*second, 24*second))
 }
 
 // Another node takes over from a leader whose disk hangs, and writes continue.
 func TestALeaderWithAHangingDisk(t *testing.T) {
-	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Leader}))
+	_, r := runPlan(t, smallPlan(1, 3, 0,
+		plan.Fault{At: 10 * second, For: 15 * second, Do: plan.DiskHang, Node: plan.Leader}))
 	require.NotZero(t, r.Probes["leader with a hanging disk replaced"])
 	require.NotZero(t, doneBetween(r, 18*second, 24*second))
 }
 
 func TestAGracefulStop(t *testing.T) {
-	_, r := runPlan(t, smallPlan(1, 3, 0, plan.Fault{At: 10 * second, For: 5 * second, Do: plan.Stop, Node: plan.Leader}))
+	_, r := runPlan(t, smallPlan(1, 3, 0,
+		plan.Fault{At: 10 * second, For: 5 * second, Do: plan.Stop, Node: plan.Leader}))
 	require.Equal(t, 1, r.Probes["stopped gracefully"])
 	require.NotZero(t, r.Probes["leadership transferred"])
 	require.NotZero(t, doneBetween(r, 11*second, 15*second))
@@ -322,7 +350,9 @@ func TestRotAfterAGracefulStopIsRefused(t *testing.T) {
 // detects that, and stops permanently.
 func TestANodeThatForgetsStops(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
-		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: plan.Follower})
+		return smallPlan(seed, 3, 0, plan.Fault{
+			At: 10 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: plan.Follower,
+		})
 	}, "node started without what it had acknowledged", "node without what it had acknowledged stopped")
 }
 
@@ -335,7 +365,8 @@ func TestFaultsWaitForTheirMoment(t *testing.T) {
 	for _, m := range plan.Moments() {
 		faults = append(faults, at(m, plan.Itself))
 	}
-	faults = append(faults, at(plan.SendsSnapshot, plan.Other), plan.Fault{At: 6 * second, For: second, Do: plan.Crash, Node: plan.Leader},
+	faults = append(faults, at(plan.SendsSnapshot, plan.Other),
+		plan.Fault{At: 6 * second, For: second, Do: plan.Crash, Node: plan.Leader},
 		plan.Fault{At: 9 * second, For: 4 * second, Do: plan.Isolate, Node: "3"})
 	p := smallPlan(1, 3, 1, faults...)
 	changeAt(p, 15*second, plan.AddMember, 4)

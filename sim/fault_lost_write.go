@@ -97,7 +97,8 @@ func (w *World) toleratesLostWrite(p *process, before *durableLog) bool {
 	}
 	for i, id := range before.entries {
 		index := before.first + uint64(i)
-		if !now.contains(index, id) && (index >= uint64(len(w.checks.committed)) || w.checks.committed[index].id != id) {
+		if !now.contains(index, id) && (index >= uint64(len(w.checks.committed)) ||
+			w.checks.committed[index].id != id) {
 			return false
 		}
 	}

@@ -14,7 +14,8 @@ const retransmitMax = 500_000_000
 func (f *faultInjector) freeze(p *process) (undo func()) {
 	wake, began, incarnation := f.suspend(p), f.w.now, p.incarnation
 	return func() {
-		if slept := f.w.now - began; p.incarnation == incarnation && (!f.w.plan.Node.LeaseReads || slept > f.w.electionTimeout()/4) {
+		if slept := f.w.now - began; p.incarnation == incarnation &&
+			(!f.w.plan.Node.LeaseReads || slept > f.w.electionTimeout()/4) {
 			p.clock.rewind(f.w.now, slept)
 		}
 		wake()

@@ -74,7 +74,9 @@ func (f *faultInjector) detectMoments(p *process, e *cluster.Effects) {
 		if e.Appends[i].Snapshot.Index != 0 {
 			f.trigger(p, plan.TakesSnapshot, 0)
 		}
-		if slices.ContainsFunc(e.Appends[i].Entries, func(e *raftpb.Entry) bool { return e.GetType() == raftpb.EntryConfChangeV2 }) {
+		if slices.ContainsFunc(e.Appends[i].Entries, func(e *raftpb.Entry) bool {
+			return e.GetType() == raftpb.EntryConfChangeV2
+		}) {
 			f.trigger(p, plan.LogsChange, 0)
 		}
 	}

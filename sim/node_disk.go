@@ -105,7 +105,10 @@ func (d *disk) probeCrashDamage(f vfs.Fate) {
 	for _, c := range []struct {
 		probe probe
 		count int
-	}{{probeNameLost, f.NamesLost}, {probeWriteLost, f.WritesLost}, {probeWriteTorn, f.WritesTorn}, {probeWritesReordered, f.Reordered}} {
+	}{
+		{probeNameLost, f.NamesLost}, {probeWriteLost, f.WritesLost}, {probeWriteTorn, f.WritesTorn},
+		{probeWritesReordered, f.Reordered},
+	} {
 		if c.count > 0 {
 			d.p.w.probe(c.probe)
 		}

@@ -140,7 +140,8 @@ func frameLength(b []byte, seed uint32, off int64) int64 {
 // isFrameHeader reports whether b starts with an intact frame header. The rest of the frame may be
 // torn.
 func isFrameHeader(b []byte, seed uint32, off int64) bool {
-	return len(b) >= frameBytes && binary.LittleEndian.Uint32(b) == crc32.Update(seed^uint32(off), castagnoli, b[4:frameBytes])
+	return len(b) >= frameBytes && binary.LittleEndian.Uint32(b) == crc32.Update(seed^uint32(off), castagnoli,
+		b[4:frameBytes])
 }
 
 // readCheckpoint applies a segment's summary of all earlier segments. Entries after the

@@ -166,7 +166,8 @@ func (k *etcdCall) Status() cluster.Status { return k.node.Status() }
 
 // apiError returns the gRPC error with which the native API reports a reason.
 func apiError(r policy.Reason) error {
-	s, err := status.New(r.Definition().Code, r.Definition().Title).WithDetails(&errdetails.ErrorInfo{Reason: strings.ToUpper(r.Label())})
+	s, err := status.New(r.Definition().Code,
+		r.Definition().Title).WithDetails(&errdetails.ErrorInfo{Reason: strings.ToUpper(r.Label())})
 	if err != nil {
 		panic(err)
 	}

@@ -28,7 +28,9 @@ const (
 
 // Forward sends a request to the leader.
 func (p *process) Forward(f *replica.Forward) {
-	h := &forwardedRequest{from: p.number, to: f.To, id: f.ID, incarnation: p.incarnation, timeout: f.Timeout, request: f.Request}
+	h := &forwardedRequest{
+		from: p.number, to: f.To, id: f.ID, incarnation: p.incarnation, timeout: f.Timeout, request: f.Request,
+	}
 	p.forwarded[f.ID] = h
 	p.w.probe(probeForwarded)
 	p.w.after(p.w.network.links[h.from][h.to].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, h)
@@ -106,7 +108,8 @@ type forwardReply struct {
 func onForwardReply(w *World, ev *event) {
 	r := ev.arg.(*forwardReply)
 	if w.network.cut[r.request.to][r.request.from] > 0 {
-		w.after(w.network.links[r.request.to][r.request.from].Between(0, linkSilenceMax), onForwardBroken, 0, 0, r.request)
+		w.after(w.network.links[r.request.to][r.request.from].Between(0, linkSilenceMax), onForwardBroken,
+			0, 0, r.request)
 		return
 	}
 	r.request.deliverReply(w, r.Reply)

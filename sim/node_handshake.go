@@ -94,7 +94,8 @@ func onHandshakeRetry(w *World, ev *event) {
 		return
 	}
 	for _, q := range w.processes[:w.plan.Nodes] {
-		if q != p && q.up && q.paused == 0 && w.network.cut[p.number][q.number] == 0 && w.network.cut[q.number][p.number] == 0 && q.rejectsPeer(p) {
+		if q != p && q.up && q.paused == 0 && w.network.cut[p.number][q.number] == 0 &&
+			w.network.cut[q.number][p.number] == 0 && q.rejectsPeer(p) {
 			p.exitRejected(q)
 			return
 		}
@@ -104,7 +105,10 @@ func onHandshakeRetry(w *World, ev *event) {
 
 // exitRejected stops a process permanently because a peer has rejected it.
 func (p *process) exitRejected(by *process) {
-	p.w.emit(trace.Event{Kind: trace.Exit, Node: p.number, Peer: by.number, Text: fmt.Sprintf("refused by n%d: it has lost its directory, or was removed", by.number)})
+	p.w.emit(trace.Event{
+		Kind: trace.Exit, Node: p.number, Peer: by.number,
+		Text: fmt.Sprintf("refused by n%d: it has lost its directory, or was removed", by.number),
+	})
 	p.w.probe(probeRejectedByPeers)
 	p.closeStore()
 	p.halt()

@@ -95,7 +95,10 @@ type process struct {
 }
 
 func newProcess(w *World, number uint64) *process {
-	p := &process{w: w, number: number, random: plan.NewStream(w.plan.Seed, "process", number), raftRandom: plan.NewStream(w.plan.Seed, "raft", number)}
+	p := &process{
+		w: w, number: number, random: plan.NewStream(w.plan.Seed, "process", number),
+		raftRandom: plan.NewStream(w.plan.Seed, "raft", number),
+	}
 	p.join = int(number) > w.plan.Nodes
 	p.disk.init(p)
 	p.clock.base = p.random.Between(0, 1_000_000_000_000)
@@ -120,8 +123,9 @@ const (
 const identitySettings = "simulated"
 
 func (w *World) machineOptions() kv.Options {
-	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax, SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64),
-		KeyBytesMax: plan.KeyBytesMax, ValueBytesMax: plan.ValueBytesMax}
+	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax,
+		SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64), KeyBytesMax: plan.KeyBytesMax,
+		ValueBytesMax: plan.ValueBytesMax}
 }
 
 // bootstrap creates all directories. Those of the founding nodes are created as if their handshakes
@@ -150,7 +154,9 @@ func (p *process) member() cluster.Member {
 // createDirectory creates the data directory. founding is nil if the cluster was founded without
 // this directory.
 func (p *process) createDirectory(founding *cluster.Membership) error {
-	id := storage.Identity{Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings}
+	id := storage.Identity{
+		Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings,
+	}
 	if founding != nil && !p.join {
 		id.Formed, id.Founding = true, *founding
 	}
@@ -215,7 +221,8 @@ func (p *process) start() {
 	p.checkStartAfterCorruption(&recovered)
 	p.checkRecoveryDurable()
 	p.readDurable()
-	p.node, p.machine, p.members, p.role = node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
+	p.node, p.machine, p.members, p.role =
+		node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
 	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
 	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * p.w.electionTimeout()}, node)
 	// The inbox holds more requests than the node's own limit, so that runs also reach the node's
@@ -230,8 +237,9 @@ func (p *process) start() {
 	p.w.observer.observeStart(p, &recovered)
 	p.w.efficiency.resetNode(p)
 	p.w.protocol.resetNode(p, &recovered)
-	p.w.emit(trace.Event{Kind: trace.Start, Node: p.number, Numbers: numbers{epoch, recovered.HardState.Term, recovered.HardState.Commit,
-		recovered.Snapshot.Index, uint64(len(recovered.Entries))}})
+	p.w.emit(trace.Event{Kind: trace.Start, Node: p.number,
+		Numbers: numbers{epoch, recovered.HardState.Term, recovered.HardState.Commit,
+			recovered.Snapshot.Index, uint64(len(recovered.Entries))}})
 	p.emitState()
 	p.after(p.clock.worldDuration(p.random.Between(0, int64(p.w.plan.Node.Tick))), onTick, nil)
 	p.wake(0)
@@ -247,7 +255,8 @@ func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
 		}
 		p.needsDirectory = false
 	}
-	s, err := storage.Open(volume{p.disk.mem, p}, dataDir, storage.Options{SegmentBytes: int64(p.w.plan.Node.SegmentBytes), DiskReserveBytes: diskReserve})
+	s, err := storage.Open(volume{p.disk.mem, p}, dataDir,
+		storage.Options{SegmentBytes: int64(p.w.plan.Node.SegmentBytes), DiskReserveBytes: diskReserve})
 	if err != nil {
 		return r, 0, err
 	}
@@ -262,7 +271,9 @@ func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
 	if read.TailCutBytes > 0 {
 		p.w.probe(probeTornTail)
 	}
-	r = cluster.Recovered{HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted}
+	r = cluster.Recovered{
+		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
+	}
 	if read.Snapshot.Index != 0 {
 		var meta kv.Meta
 		if r.Machine, meta, err = p.restore(read.Snapshot); err != nil {
@@ -313,10 +324,12 @@ func configOf(o *plan.Node) cluster.Config {
 	return cluster.Config{
 		Limits: limits, FoundingVersion: uint64(o.FoundingVersion),
 		TickNanos: int64(o.Tick), ElectionTicks: o.ElectionTicks, HeartbeatTicks: o.HeartbeatTicks,
-		RequestTicks: o.RequestTicks, EntryBytesMax: o.EntryBytes, EntryCommandsMax: o.EntryCommands, MessageBytesMax: uint64(o.MessageBytes),
-		InflightMax: o.Inflight, InflightBytesMax: uint64(o.InflightBytes), ApplyBytesMax: uint64(o.ApplyBytes), AppendsInflightMax: o.AppendsInflight,
-		PendingMax: o.Pending, UncommittedBytesMax: uint64(o.Uncommitted), ReadRetryTicks: o.ReadRetryTicks, MaintainSteps: o.MaintainSteps,
-		DataBytesMax: int64(o.DataBytes), SnapshotEntries: uint64(o.SnapshotEntries), SnapshotBytes: uint64(o.SnapshotBytes), TailEntries: uint64(o.TailEntries), LeaseReads: o.LeaseReads,
+		RequestTicks: o.RequestTicks, EntryBytesMax: o.EntryBytes, EntryCommandsMax: o.EntryCommands,
+		MessageBytesMax: uint64(o.MessageBytes), InflightMax: o.Inflight, InflightBytesMax: uint64(o.InflightBytes),
+		ApplyBytesMax: uint64(o.ApplyBytes), AppendsInflightMax: o.AppendsInflight, PendingMax: o.Pending,
+		UncommittedBytesMax: uint64(o.Uncommitted), ReadRetryTicks: o.ReadRetryTicks, MaintainSteps: o.MaintainSteps,
+		DataBytesMax: int64(o.DataBytes), SnapshotEntries: uint64(o.SnapshotEntries),
+		SnapshotBytes: uint64(o.SnapshotBytes), TailEntries: uint64(o.TailEntries), LeaseReads: o.LeaseReads,
 	}
 }
 
@@ -402,7 +415,9 @@ func (p *process) step(events []cluster.Event) bool {
 func (p *process) emitState() {
 	if m := p.node.Marks(); m != p.lastMarks {
 		p.lastMarks = m
-		p.w.emit(trace.Event{Kind: trace.State, Node: p.number, Numbers: numbers{m.Term, m.Vote, m.Commit, m.Applied, m.Last}})
+		p.w.emit(trace.Event{
+			Kind: trace.State, Node: p.number, Numbers: numbers{m.Term, m.Vote, m.Commit, m.Applied, m.Last},
+		})
 	}
 }
 
@@ -453,7 +468,9 @@ func (p *process) Fail(err error) { panic(err) }
 // OnRole records a change of role or leader.
 func (p *process) OnRole(r cluster.Role) {
 	p.role = r
-	p.w.emit(trace.Event{Kind: trace.Role, Node: p.number, Peer: r.Leader, What: r.State.String(), Numbers: numbers{r.Term}})
+	p.w.emit(trace.Event{
+		Kind: trace.Role, Node: p.number, Peer: r.Leader, What: r.State.String(), Numbers: numbers{r.Term},
+	})
 	if r.State == cluster.Leader && r.Term > p.w.lastLeaderTerm {
 		p.w.lastLeaderTerm = r.Term
 		p.w.history.recordLeader(p.w.now, fmt.Sprintf("n%d", p.number))

@@ -61,7 +61,10 @@ type answer struct {
 // in the socket of a paused process.
 func onRequestArrival(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
-	w.emit(trace.Event{Kind: trace.Request, Node: p.number, Client: r.call.client.number, Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt)}})
+	w.emit(trace.Event{
+		Kind: trace.Request, Node: p.number, Client: r.call.client.number,
+		Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt)},
+	})
 	switch {
 	case w.network.cut[0][p.number] > 0:
 		return // the attempt times out
@@ -114,7 +117,10 @@ func onRequestDeadline(w *World, ev *event) {
 }
 
 // replicaKinds maps request kinds to those of package replica.
-var replicaKinds = [...]replica.Kind{kindRead: replica.Read, kindWrite: replica.Write, kindMemberChange: replica.ChangeMember, kindTransfer: replica.Transfer, kindBackup: replica.Backup}
+var replicaKinds = [...]replica.Kind{
+	kindRead: replica.Read, kindWrite: replica.Write, kindMemberChange: replica.ChangeMember,
+	kindTransfer: replica.Transfer, kindBackup: replica.Backup,
+}
 
 // handleRequest runs admission control for a client's request. It serves a stale read at once, and
 // queues any other request.
@@ -135,7 +141,9 @@ func (p *process) handleRequest(r *request) {
 
 // toReplica converts the request for the replica.
 func (r *request) toReplica() replica.Request {
-	return replica.Request{Kind: replicaKinds[r.kind], Get: r.get, Command: &r.command, Change: r.change, Peer: r.peer, Owner: r}
+	return replica.Request{
+		Kind: replicaKinds[r.kind], Get: r.get, Command: &r.command, Change: r.change, Peer: r.peer, Owner: r,
+	}
 }
 
 // admit gives a request to the replica's inbox, which may refuse it.
@@ -158,7 +166,8 @@ func (p *process) recordRequests(events []cluster.Event) {
 	for i := range events {
 		e := &events[i]
 		switch e.Kind {
-		case cluster.EventRead, cluster.EventGet, cluster.EventPropose, cluster.EventChangeMember, cluster.EventTransfer:
+		case cluster.EventRead, cluster.EventGet, cluster.EventPropose, cluster.EventChangeMember,
+			cluster.EventTransfer:
 		case cluster.EventDiskReserve:
 			p.refusesPuts = e.Failed
 			continue
@@ -170,7 +179,8 @@ func (p *process) recordRequests(events []cluster.Event) {
 		switch {
 		case r.kind == kindWrite:
 			p.w.checks.recordProposal(p, r)
-		case r.kind == kindMemberChange && r.change.Kind == cluster.Remove && r.change.Member.ID == p.number && p.role.State == cluster.Leader:
+		case r.kind == kindMemberChange && r.change.Kind == cluster.Remove && r.change.Member.ID == p.number &&
+			p.role.State == cluster.Leader:
 			p.w.probe(probeLeaderSelfRemoval)
 		}
 	}
@@ -221,7 +231,10 @@ func (p *process) Respond(q *replica.Response) {
 	case r.call == nil: // the process's own request
 		return
 	}
-	p.w.emit(trace.Event{Kind: trace.Reply, Node: p.number, Client: r.call.client.number, What: e.Outcome.String(), Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt), e.Result.Revision}})
+	p.w.emit(trace.Event{
+		Kind: trace.Reply, Node: p.number, Client: r.call.client.number, What: e.Outcome.String(),
+		Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt), e.Result.Revision},
+	})
 	if e.Outcome == cluster.Done && r.kind == kindRead {
 		p.w.checks.checkReadIndex(p, r, e.Index)
 		if e.Index > p.node.Machine().Applied() {

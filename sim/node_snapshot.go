@@ -24,14 +24,18 @@ type snapshotSave struct {
 // Save starts writing a snapshot.
 func (p *process) Save(s *kv.Snapshot) {
 	meta := s.Meta()
-	job := &snapshotSave{snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}}
+	job := &snapshotSave{
+		snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term},
+	}
 	p.emitSnapshot("save", 0, job.mark)
 	p.after(p.chunkTime(), onSaveChunk, job)
 }
 
 // emitSnapshot records a trace event about a snapshot.
 func (p *process) emitSnapshot(what string, peer uint64, mark cluster.SnapshotMark) {
-	p.w.emit(trace.Event{Kind: trace.Snapshot, Node: p.number, Peer: peer, What: what, Numbers: numbers{mark.Index, mark.Term}})
+	p.w.emit(trace.Event{
+		Kind: trace.Snapshot, Node: p.number, Peer: peer, What: what, Numbers: numbers{mark.Index, mark.Term},
+	})
 }
 
 // chunkTime draws how long a chunk of a snapshot takes.
@@ -130,7 +134,10 @@ type snapshotTransfer struct {
 // SendSnapshot streams a snapshot to a peer.
 func (p *process) SendSnapshot(m *raftpb.Message) {
 	meta := m.GetSnapshot().GetMetadata()
-	job := &snapshotTransfer{message: m, from: p.number, to: m.GetTo(), incarnation: p.incarnation, mark: cluster.SnapshotMark{Index: meta.GetIndex(), Term: meta.GetTerm()}}
+	job := &snapshotTransfer{
+		message: m, from: p.number, to: m.GetTo(), incarnation: p.incarnation,
+		mark: cluster.SnapshotMark{Index: meta.GetIndex(), Term: meta.GetTerm()},
+	}
 	p.emitSnapshot("send", job.to, job.mark)
 	p.w.after(p.w.network.latency(job.from, job.to), onTransferChunk, 0, 0, job)
 }
@@ -188,7 +195,10 @@ func onTransferChunk(w *World, ev *event) {
 // response.
 func (j *snapshotTransfer) duplicate(w *World) {
 	if n := &w.network; !j.isDuplicate && n.duplicatePPM > 0 && n.links[j.from][j.to].Hit(n.duplicatePPM) {
-		w.after(n.latency(j.from, j.to), onTransferChunk, 0, 0, &snapshotTransfer{message: j.message, mark: j.mark, from: j.from, to: j.to, incarnation: j.incarnation, isDuplicate: true})
+		w.after(n.latency(j.from, j.to), onTransferChunk, 0, 0,
+			&snapshotTransfer{
+				message: j.message, mark: j.mark, from: j.from, to: j.to, incarnation: j.incarnation, isDuplicate: true,
+			})
 	}
 }
 
@@ -247,7 +257,8 @@ var errTransferBroken = errors.New("the stream broke")
 // snapshot and its node was notified.
 func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 	from, to := w.process(j.from), w.process(j.to)
-	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 || j.writer != nil && to.incarnation != j.toIncarnation {
+	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 ||
+		j.writer != nil && to.incarnation != j.toIncarnation {
 		return false, errTransferBroken
 	}
 	if j.reader == nil {
@@ -361,7 +372,9 @@ func onInstall(w *World, ev *event) {
 	}
 	switch {
 	case err == nil:
-		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta}})
+		p.enqueue(cluster.Event{
+			Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta},
+		})
 	case !w.isExpectedSnapshotError(err):
 		w.fail("snapshot", "n%d can't install a received snapshot: %v", p.number, err)
 	default: // the process exits, and recovers from the log that starts with this snapshot

@@ -125,7 +125,8 @@ func (p *process) subscribe(s *watchStream) {
 		err = h.hub.Subscribe(h.count, s.request)
 	}
 	if err != nil {
-		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v", p.number, s.watcher.subject(), s.request.From, err)
+		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v",
+			p.number, s.watcher.subject(), s.request.From, err)
 		return
 	}
 	s.number, s.machine = h.count, p.machine
@@ -274,7 +275,8 @@ func onStreamKeepAlive(w *World, ev *event) {
 		s.close()
 		return
 	}
-	if !p.isRunning(ev.b) || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().Ready) || w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
+	if !p.isRunning(ev.b) || p.paused == 0 && p.watchServer.unready.Over(p.clock.now(w.now), p.node.Status().Ready) ||
+		w.network.cut[0][p.number]+w.network.cut[p.number][0] > 0 {
 		s.drop()
 		return
 	}

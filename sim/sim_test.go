@@ -36,7 +36,8 @@ func runSeeds(t *testing.T, profile string, from, to uint64, o Options) (reached
 	for seed := from; seed <= to; seed++ {
 		r := Run(draw(t, seed, profile), o)
 		if r.Failure != nil {
-			t.Errorf("seed %d: %v, at %.3f s; replay: %s", seed, r.Failure, float64(r.Failure.At)/1e9, replayOf(seed, profile))
+			t.Errorf("seed %d: %v, at %.3f s; replay: %s",
+				seed, r.Failure, float64(r.Failure.At)/1e9, replayOf(seed, profile))
 		}
 		for name, n := range r.Probes {
 			reached[name] += n

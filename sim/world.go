@@ -318,8 +318,9 @@ func (w *World) finish() Result {
 func (w *World) buildResult() Result {
 	h := &w.history.h
 	return Result{
-		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now, Operations: len(h.Operations),
-		Outcomes: w.history.outcomes, Faults: w.faults.injected, Probes: w.reachedByName(), History: h, Steps: w.nodeSteps,
+		Failure: w.failure, TraceHash: w.eventLog.hash.Sum(), Events: w.events, Simulated: w.now,
+		Operations: len(h.Operations), Outcomes: w.history.outcomes, Faults: w.faults.injected,
+		Probes: w.reachedByName(), History: h, Steps: w.nodeSteps,
 	}
 }
 

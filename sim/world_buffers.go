@@ -18,7 +18,8 @@ const cachedSlotsMax = 1 << 16
 // takeBuffers gives the cached buffers to a new World.
 func (w *World) takeBuffers() {
 	q := &w.queue
-	q.heap, q.slots, q.buckets, q.free, w.network.free = cachedBuffers.heap, cachedBuffers.slots, cachedBuffers.buckets, cachedBuffers.free, cachedBuffers.packets
+	q.heap, q.slots, q.buckets, q.free, w.network.free =
+		cachedBuffers.heap, cachedBuffers.slots, cachedBuffers.buckets, cachedBuffers.free, cachedBuffers.packets
 	cachedBuffers = bufferCache{}
 }
 

@@ -39,7 +39,9 @@ func onNudgeLeader(w *World, ev *event) {
 	}
 	if l := w.leader(); l != nil && l.permanentFault == plan.DiskHang && !l.isWriting() {
 		w.nudges++
-		w.clients[0].begin(&call{plan: &plan.Operation{Client: 1, Do: plan.Delete, Key: "k1", Number: nudgeNumbers + w.nudges}})
+		w.clients[0].begin(&call{
+			plan: &plan.Operation{Client: 1, Do: plan.Delete, Key: "k1", Number: nudgeNumbers + w.nudges},
+		})
 	}
 	w.reschedule(ev, w.electionTimeout())
 }

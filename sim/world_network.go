@@ -120,7 +120,8 @@ func (n *network) send(from *process, m *raftpb.Message) {
 		return
 	}
 	if m.GetFrom() != from.number {
-		n.w.fail("sender", "n%d sends a %s in the name of n%d: its peers would break the connection", from.number, messageNames[m.GetType()], m.GetFrom())
+		n.w.fail("sender", "n%d sends a %s in the name of n%d: its peers would break the connection",
+			from.number, messageNames[m.GetType()], m.GetFrom())
 		return
 	}
 	k := n.pack(from, m)
@@ -188,7 +189,10 @@ func (n *network) pack(from *process, m *raftpb.Message) *packet {
 	n.free = n.free[:last]
 	n.sent++
 	bytes := cluster.AppendMessage(slices.Grow(k.bytes[:0], cluster.MessageSize(m)), m)
-	*k = packet{from: from.number, to: m.GetTo(), sender: from.introduction(m.GetTo()), kind: m.GetType(), number: n.sent, bytes: bytes, hash: xxhash.Sum64(bytes)}
+	*k = packet{
+		from: from.number, to: m.GetTo(), sender: from.introduction(m.GetTo()), kind: m.GetType(), number: n.sent,
+		bytes: bytes, hash: xxhash.Sum64(bytes),
+	}
 	return k
 }
 
@@ -252,7 +256,10 @@ func onPacketArrival(w *World, ev *event) {
 
 // emitUndelivered records a trace event for a message that was dropped on arrival.
 func (w *World) emitUndelivered(k *packet, why string) {
-	w.emit(trace.Event{Kind: trace.Lose, Node: k.from, Peer: k.to, What: messageNames[k.kind], Text: why, Numbers: numbers{4: k.number}})
+	w.emit(trace.Event{
+		Kind: trace.Lose, Node: k.from, Peer: k.to, What: messageNames[k.kind], Text: why,
+		Numbers: numbers{4: k.number},
+	})
 }
 
 // receive decodes a packet and queues its message for the node.

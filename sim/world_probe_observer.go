@@ -193,7 +193,8 @@ func (s *probeObserver) observeCommit(p *process, e *logEntry, evicted bool) {
 	if s.memoryBytes != 0 && s.memoryBytes != rules.Limits.MemoryBytes {
 		s.w.probe(probeBudgetChanged)
 	}
-	s.memoryBytes, rules.KeptPastAge, rules.CutForMemory, rules.KeptNewest = rules.Limits.MemoryBytes, false, false, false
+	s.memoryBytes, rules.KeptPastAge, rules.CutForMemory, rules.KeptNewest =
+		rules.Limits.MemoryBytes, false, false, false
 }
 
 // observeReply observes a node's reply to a request.

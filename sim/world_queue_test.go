@@ -18,8 +18,12 @@ func TestEventQueueKeepsOrder(t *testing.T) {
 		now, number := int64(0), uint64(0)
 		add := func() {
 			number++
-			after := rapid.SampledFrom([]int64{0, 1, 1 << bucketBits, 1<<bucketBits - 1, 3 << bucketBits, 90_000_000_000, bucketsMax << bucketBits}).Draw(t, "after")
-			next := event{eventKey: eventKey{at: now + after + rapid.Int64Range(0, 3).Draw(t, "and")}, a: number, arg: number}
+			after := rapid.SampledFrom([]int64{
+				0, 1, 1 << bucketBits, 1<<bucketBits - 1, 3 << bucketBits, 90_000_000_000, bucketsMax << bucketBits,
+			}).Draw(t, "after")
+			next := event{
+				eventKey: eventKey{at: now + after + rapid.Int64Range(0, 3).Draw(t, "and")}, a: number, arg: number,
+			}
 			a.push(next)
 			model = append(model, next)
 			slices.SortStableFunc(model, func(x, y event) int { return int(min(max(x.at-y.at, -1), 1)) })

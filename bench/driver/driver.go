@@ -71,7 +71,8 @@ var Drivers = []Driver{
 	{"kvstore-grpc", "any store with the gRPC service kv_store_v1.KVStore", Foreign, false, false, openKVStore},
 	{"noop-grpc", "a gRPC server that does nothing: the ceiling for unary calls", GRPCEcho, false, false, openKVStore},
 	{"noop-http", "an HTTP server that does nothing", HTTPEcho, false, false, openHTTP},
-	{"tcp-echo", "a TCP server that sends back what it gets: the ceiling for everything", TCPEcho, false, false, openTCP},
+	{"tcp-echo", "a TCP server that sends back what it gets: the ceiling for everything", TCPEcho, false,
+		false, openTCP},
 }
 
 // Custom returns a driver for a client that is implemented outside this package.

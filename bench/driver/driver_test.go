@@ -198,7 +198,10 @@ func TestHTTP(t *testing.T) {
 	require.False(t, gone.Found)
 	require.Equal(t, 1, follower.asked, "the leader is remembered")
 
-	for status, want := range map[int]history.Outcome{400: history.Refused, 404: history.Refused, 429: history.Refused, 500: history.Unknown, 503: history.Unknown, 202: history.Unknown} {
+	for status, want := range map[int]history.Outcome{
+		400: history.Refused, 404: history.Refused, 429: history.Refused, 500: history.Unknown, 503: history.Unknown,
+		202: history.Unknown,
+	} {
 		leader.status = status
 		require.Equal(t, want, ask(put).Outcome, status)
 	}

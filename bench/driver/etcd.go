@@ -51,7 +51,9 @@ func (e *etcdClient) doOn(ctx context.Context, node *grpc.ClientConn, o *workloa
 	return a
 }
 
-func (e *etcdClient) call(ctx context.Context, c etcdpb.KVClient, o *workload.Operation, option grpc.CallOption) (a load.Answer, err error) {
+func (e *etcdClient) call(
+	ctx context.Context, c etcdpb.KVClient, o *workload.Operation, option grpc.CallOption,
+) (a load.Answer, err error) {
 	switch o.Kind {
 	case history.Get:
 		r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: o.Key}, option)
@@ -72,7 +74,9 @@ func (e *etcdClient) call(ctx context.Context, c etcdpb.KVClient, o *workload.Op
 		}
 		return a, err
 	case workload.List, workload.NextPage:
-		r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: o.Key, RangeEnd: o.End, Limit: int64(o.Count), Revision: int64(o.Revision)}, option,
+		r, err := c.Range(ctx, &etcdpb.RangeRequest{
+			Key: o.Key, RangeEnd: o.End, Limit: int64(o.Count), Revision: int64(o.Revision),
+		}, option,
 			grpc.MaxCallRecvMsgSize(math.MaxInt32))
 		a.Revision, a.Found = uint64(r.GetHeader().GetRevision()), len(r.GetKvs()) == o.Count
 		return a, err
@@ -96,9 +100,13 @@ func etcdTxn(o *workload.Operation) *etcdpb.TxnRequest {
 	if o.New {
 		relation = etcdpb.Compare_EQUAL
 	}
-	t := &etcdpb.TxnRequest{Compare: []*etcdpb.Compare{{Key: o.Key, Result: relation, TargetUnion: &etcdpb.Compare_Version{}}}}
+	t := &etcdpb.TxnRequest{
+		Compare: []*etcdpb.Compare{{Key: o.Key, Result: relation, TargetUnion: &etcdpb.Compare_Version{}}},
+	}
 	for _, put := range o.Puts {
-		t.Success = append(t.Success, &etcdpb.RequestOp{Request: &etcdpb.RequestOp_RequestPut{RequestPut: &etcdpb.PutRequest{Key: put.Key, Value: put.Value}}})
+		t.Success = append(t.Success, &etcdpb.RequestOp{
+			Request: &etcdpb.RequestOp_RequestPut{RequestPut: &etcdpb.PutRequest{Key: put.Key, Value: put.Value}},
+		})
 	}
 	return t
 }

@@ -32,7 +32,11 @@ func openLockstepHTTP(nodes []Address, timeout time.Duration) (Client, error) {
 
 func newHTTP(nodes []Address, timeout time.Duration, revisions bool) *httpClient {
 	conns := &connPool{timeout: timeout}
-	h := &httpClient{timeout: timeout, conns: conns, store: store.HTTP{Dialect: store.Dialect{Revisions: revisions}, Transport: conns}}
+	h := &httpClient{
+		timeout: timeout, conns: conns, store: store.HTTP{
+			Dialect: store.Dialect{Revisions: revisions}, Transport: conns,
+		},
+	}
 	for _, n := range nodes {
 		h.hosts = append(h.hosts, n.HTTP)
 	}

@@ -43,7 +43,8 @@ func (k *kvstoreClient) Close() error { return closeAll(k.connections) }
 
 // dial creates a connection for each node. gRPC connects lazily, on the first call.
 func dial(nodes []Address, options ...grpc.DialOption) (all []*grpc.ClientConn, err error) {
-	options = append(options, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDisableRetry(), grpc.WithDisableServiceConfig())
+	options = append(options, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithDisableRetry(),
+		grpc.WithDisableServiceConfig())
 	for _, n := range nodes {
 		c, err := grpc.NewClient(n.GRPC, options...)
 		if err != nil {
@@ -71,7 +72,9 @@ func (k *kvstoreClient) Do(ctx context.Context, o *workload.Operation) load.Answ
 	return load.Answer{Outcome: outcomeOf(err, p.Addr != nil), Err: err}
 }
 
-func callKVStore(ctx context.Context, c kvstorepb.KVStoreClient, o *workload.Operation, option grpc.CallOption) (load.Answer, error) {
+func callKVStore(
+	ctx context.Context, c kvstorepb.KVStoreClient, o *workload.Operation, option grpc.CallOption,
+) (load.Answer, error) {
 	switch o.Kind {
 	case history.Get:
 		r, err := c.Get(ctx, &kvstorepb.GetReq{Key: string(o.Key)}, option)
@@ -89,7 +92,8 @@ func callKVStore(ctx context.Context, c kvstorepb.KVStoreClient, o *workload.Ope
 // sent.
 func outcomeOf(err error, connected bool) history.Outcome {
 	switch status.Code(err) {
-	case codes.InvalidArgument, codes.FailedPrecondition, codes.Unimplemented, codes.PermissionDenied, codes.Unauthenticated:
+	case codes.InvalidArgument, codes.FailedPrecondition, codes.Unimplemented, codes.PermissionDenied,
+		codes.Unauthenticated:
 		return history.Refused
 	}
 	if !connected {

@@ -40,7 +40,9 @@ func grantAll(ctx context.Context, keys [][]byte, held func(int), grant func(i i
 }
 
 // Hold uses a separate client, whose keep-alives run in the background.
-func (l lockstepClient) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error) {
+func (l lockstepClient) Hold(
+	ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int),
+) (lost func() int, err error) {
 	holder, err := client.New(l.config)
 	if err != nil {
 		return nil, err
@@ -66,7 +68,9 @@ func (l lockstepClient) Hold(ctx context.Context, ttl time.Duration, keys [][]by
 }
 
 // Hold spreads the leases over the nodes, with one keep-alive stream per node.
-func (e *etcdClient) Hold(ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int)) (lost func() int, err error) {
+func (e *etcdClient) Hold(
+	ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int),
+) (lost func() int, err error) {
 	var gone atomic.Int64
 	keepers := make([]*etcdLeaseRenewer, len(e.connections))
 	for i, connection := range e.connections {
@@ -90,7 +94,8 @@ func (e *etcdClient) Hold(ctx context.Context, ttl time.Duration, keys [][]byte,
 	}
 	err = grantAll(ctx, keys, held, func(i int) error {
 		node := i % len(keepers)
-		r, err := etcdpb.NewLeaseClient(e.connections[node]).LeaseGrant(ctx, &etcdpb.LeaseGrantRequest{TTL: int64(ttl / time.Second)})
+		r, err := etcdpb.NewLeaseClient(e.connections[node]).LeaseGrant(ctx,
+			&etcdpb.LeaseGrantRequest{TTL: int64(ttl / time.Second)})
 		if err == nil && r.Error != "" {
 			err = errors.New(r.Error)
 		}

@@ -44,7 +44,8 @@ func openLockstep(nodes []Address, c client.Config) (Client, error) {
 func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.Answer) {
 	switch o.Kind {
 	case workload.List, workload.NextPage:
-		page, err := l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(o.Count), client.AtRevision(o.Revision))
+		page, err := l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(o.Count),
+			client.AtRevision(o.Revision))
 		left := o.Count - len(page.Items)
 		// A page holds at most 1 MiB, so a list may need several.
 		for ; err == nil && left > 0 && page.More; left -= len(page.Items) {
@@ -70,7 +71,9 @@ func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.A
 		}
 		return store.Answered(a, err)
 	case workload.DeleteRange:
-		del := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: o.Key, RangeEnd: o.End}}}
+		del := &kvpb.TxnOperation{
+			Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: o.Key, RangeEnd: o.End}},
+		}
 		r, err := l.Transact(ctx, &kvpb.Transaction{Success: []*kvpb.TxnOperation{del}})
 		a.Revision = r.GetRevision()
 		return store.Answered(a, err)

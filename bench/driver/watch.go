@@ -34,7 +34,9 @@ const (
 
 // Watch uses one stream per watch, as the Go client does, and one client per clientWatchesMax
 // watches.
-func (l lockstepClient) Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (func() error, error) {
+func (l lockstepClient) Watch(
+	ctx context.Context, ranges []Range, seen func(watch int, value []byte),
+) (func() error, error) {
 	watches := &watchGroup{}
 	var opening sync.WaitGroup
 	semaphore := make(chan struct{}, concurrentOpensMax)
@@ -105,7 +107,9 @@ func (w *watchGroup) wait() error {
 
 // Watch multiplexes the watches on one stream per node, as etcd's clientv3 does for the watches of
 // one context.
-func (e *etcdClient) Watch(ctx context.Context, ranges []Range, seen func(watch int, value []byte)) (func() error, error) {
+func (e *etcdClient) Watch(
+	ctx context.Context, ranges []Range, seen func(watch int, value []byte),
+) (func() error, error) {
 	watches, created := &watchGroup{}, make(chan bool, len(ranges)+len(e.connections))
 	for node, connection := range e.connections {
 		stream, err := etcdpb.NewWatchClient(connection).Watch(ctx)
@@ -115,7 +119,9 @@ func (e *etcdClient) Watch(ctx context.Context, ranges []Range, seen func(watch 
 		watches.running.Go(func() {
 			for i := node; i < len(ranges); i += len(e.connections) {
 				q := &etcdpb.WatchCreateRequest{Key: ranges[i].Key, RangeEnd: ranges[i].End, WatchId: int64(i) + 1}
-				if err := stream.Send(&etcdpb.WatchRequest{RequestUnion: &etcdpb.WatchRequest_CreateRequest{CreateRequest: q}}); err != nil {
+				if err := stream.Send(&etcdpb.WatchRequest{
+					RequestUnion: &etcdpb.WatchRequest_CreateRequest{CreateRequest: q},
+				}); err != nil {
 					return // Recv reports the error
 				}
 			}

@@ -67,8 +67,9 @@ func (l wrappingListener) Accept() (net.Conn, error) {
 }
 
 func serveGRPC(ctx context.Context, l net.Listener, value string, p *pacer) error {
-	s := grpc.NewServer(grpc.WriteBufferSize(grpcBufferBytes), grpc.ReadBufferSize(grpcBufferBytes), grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
-		grpc.StaticConnWindowSize(grpcConnectionWindowBytes), grpc.NumStreamWorkers(grpcWorkers))
+	s := grpc.NewServer(grpc.WriteBufferSize(grpcBufferBytes), grpc.ReadBufferSize(grpcBufferBytes),
+		grpc.StaticStreamWindowSize(grpcStreamWindowBytes), grpc.StaticConnWindowSize(grpcConnectionWindowBytes),
+		grpc.NumStreamWorkers(grpcWorkers))
 	kvstorepb.RegisterKVStoreServer(s, &noopServer{value: value, pacer: p})
 	defer context.AfterFunc(ctx, s.Stop)()
 	if err := s.Serve(l); err != nil && ctx.Err() == nil {

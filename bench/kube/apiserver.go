@@ -40,19 +40,22 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 	keyFile, tokenFile := filepath.Join(dir, "service-accounts.key"), filepath.Join(dir, "tokens.csv")
 	if err := errors.Join(
 		os.Mkdir(dir, 0o700),
-		os.WriteFile(keyFile, pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}), 0o600),
+		os.WriteFile(keyFile,
+			pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}), 0o600),
 		os.WriteFile(tokenFile, []byte(s.token+",admin,admin,system:masters\n"), 0o600),
 	); err != nil {
 		return nil, err
 	}
-	s.Server = launch.Server{Path: filepath.Join(o.bin, "kube", "kube-apiserver"), Log: dir + ".log", Args: append([]string{
-		"--etcd-servers", strings.Join(c.Addresses("http://"), ","),
-		"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
-		// The endpoint reconciler is disabled, because it rejects loopback addresses.
-		"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none",
-		"--token-auth-file", tokenFile, "--authorization-mode", "RBAC", "--service-cluster-ip-range", "10.0.0.0/24",
-		"--service-account-issuer", s.url, "--service-account-key-file", keyFile, "--service-account-signing-key-file", keyFile,
-	}, flags...)}
+	s.Server = launch.Server{Path: filepath.Join(o.bin, "kube", "kube-apiserver"), Log: dir + ".log",
+		Args: append([]string{
+			"--etcd-servers", strings.Join(c.Addresses("http://"), ","),
+			"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
+			// The endpoint reconciler is disabled, because it rejects loopback addresses.
+			"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none",
+			"--token-auth-file", tokenFile, "--authorization-mode", "RBAC", "--service-cluster-ip-range", "10.0.0.0/24",
+			"--service-account-issuer", s.url, "--service-account-key-file", keyFile,
+			"--service-account-signing-key-file", keyFile,
+		}, flags...)}
 	logProgress("starting kube-apiserver on %d nodes of %s", len(c.Nodes), o.store)
 	if err := s.Start(); err != nil {
 		return nil, err
@@ -66,7 +69,9 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 		roots := x509.NewCertPool()
 		roots.AppendCertsFromPEM(certificate)
 		s.http.CloseIdleConnections()
-		s.http.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: 2 * o.workers, DisableCompression: true}
+		s.http.Transport = &http.Transport{
+			TLSClientConfig: &tls.Config{RootCAs: roots}, MaxIdleConnsPerHost: 2 * o.workers, DisableCompression: true,
+		}
 		return s.checkReady(ctx)
 	})
 	if err != nil {

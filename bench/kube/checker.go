@@ -129,7 +129,8 @@ func (v *checker) checkWatch() {
 	var relists []*list
 	for _, e := range v.events {
 		if e.version < position || e.version == position && e.kind != bookmark && e.kind != relisted {
-			v.addViolation("out of order: %s %s at version %d came after version %d", e.kind, e.name, e.version, position)
+			v.addViolation("out of order: %s %s at version %d came after version %d",
+				e.kind, e.name, e.version, position)
 		}
 		switch e.kind {
 		case bookmark:
@@ -192,7 +193,8 @@ func (v *checker) skipRelisted(due map[string][]event, position int64, l *list) 
 func (v *checker) checkList(l *list) {
 	v.Lists++
 	if l.version < l.acknowledged {
-		v.addViolation("stale list: it has version %d, and began after version %d was acknowledged", l.version, l.acknowledged)
+		v.addViolation("stale list: it has version %d, and began after version %d was acknowledged",
+			l.version, l.acknowledged)
 	}
 	known := 0
 	for _, name := range v.names {
@@ -216,6 +218,7 @@ func (v *checker) checkList(l *list) {
 		}
 	}
 	if known != l.items {
-		v.addViolation("wrong list at version %d: %d objects are repeated or were never written", l.version, l.items-known)
+		v.addViolation("wrong list at version %d: %d objects are repeated or were never written",
+			l.version, l.items-known)
 	}
 }

@@ -130,7 +130,8 @@ func (c *client) list(ctx context.Context, r resource) (list, error) {
 
 // watch calls deliver for each event after the given resourceVersion, until the stream breaks.
 func (c *client) watch(ctx context.Context, r resource, after int64, deliver func(event)) error {
-	body, err := c.open(ctx, http.MethodGet, fmt.Sprintf("%s?watch=true&allowWatchBookmarks=true&resourceVersion=%d", r.path(), after), nil)
+	body, err := c.open(ctx, http.MethodGet,
+		fmt.Sprintf("%s?watch=true&allowWatchBookmarks=true&resourceVersion=%d", r.path(), after), nil)
 	if err != nil {
 		return err
 	}

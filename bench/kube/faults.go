@@ -47,7 +47,8 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Kill()) }()
-	api, err := startAPIServer(ctx, o, c, "--watch-cache-sizes", podTemplates.name+"#0", "--etcd-compaction-interval", "20s")
+	api, err := startAPIServer(ctx, o, c, "--watch-cache-sizes", podTemplates.name+"#0",
+		"--etcd-compaction-interval", "20s")
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +65,10 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 	}
 	var n nemesis
 	err = runWorkload(ctx, o, c, &n, recorders)
-	out := &faultsResult{Store: o.store, LeaderKills: n.leaders.Load(), FollowerKills: n.followers.Load(), ClusterKills: n.clusters.Load()}
+	out := &faultsResult{
+		Store: o.store, LeaderKills: n.leaders.Load(), FollowerKills: n.followers.Load(),
+		ClusterKills: n.clusters.Load(),
+	}
 	for _, r := range recorders {
 		out.Retried += r.retried.Load()
 	}
@@ -139,7 +143,9 @@ func runWorkload(ctx context.Context, o options, c *launch.Cluster, n *nemesis, 
 }
 
 func (r *faultsResult) passed() bool {
-	return r.Contradiction == "" && !slices.ContainsFunc(r.Resources, func(v verdict) bool { return len(v.Violations) > 0 })
+	return r.Contradiction == "" && !slices.ContainsFunc(r.Resources, func(v verdict) bool {
+		return len(v.Violations) > 0
+	})
 }
 
 func (r *faultsResult) String() string {
@@ -156,9 +162,11 @@ func (r *faultsResult) String() string {
 			fmt.Fprintln(&b, " ", text)
 		}
 	}
-	fmt.Fprintf(&b, "kills: %d of the leader, %d of a follower, %d of all nodes; %d writes were retried\n", r.LeaderKills, r.FollowerKills, r.ClusterKills, r.Retried)
+	fmt.Fprintf(&b, "kills: %d of the leader, %d of a follower, %d of all nodes; %d writes were retried\n",
+		r.LeaderKills, r.FollowerKills, r.ClusterKills, r.Retried)
 	if r.passed() {
-		fmt.Fprintf(&b, "%s passed in %.0f s: no watch event was lost apart from %d writes that only a relist covered, and no object changed without a version\n",
+		fmt.Fprintf(&b, "%s passed in %.0f s: no watch event was lost apart from %d writes that only a relist "+
+			"covered, and no object changed without a version\n",
 			r.Store, r.Seconds, relisted)
 	} else {
 		fmt.Fprintf(&b, "%s FAILED after %.0f s. %s\n", r.Store, r.Seconds, r.Contradiction)

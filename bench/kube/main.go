@@ -63,7 +63,8 @@ func parseFlags(name string, args []string) (c command, o options, err error) {
 	o = options{store: lockstep, nodes: 3, objects: 2000, workers: 32, rounds: 5, duration: time.Minute}
 	flags := flag.NewFlagSet("kube "+name, flag.ExitOnError)
 	flags.StringVar(&o.bin, "bin", "bin", "directory with lockstep, peers/etcd and kube/")
-	flags.StringVar(&o.dir, "dir", os.TempDir(), "where a directory for data and logs is made; it is kept if the run fails")
+	flags.StringVar(&o.dir, "dir", os.TempDir(),
+		"where a directory for data and logs is made; it is kept if the run fails")
 	flags.BoolVar(&o.json, "json", false, "print JSON")
 	switch name {
 	case "faults":
@@ -71,7 +72,8 @@ func parseFlags(name string, args []string) (c command, o options, err error) {
 		flags.StringVar(&o.store, "store", o.store, "lockstep or etcd")
 		flags.IntVar(&o.objects, "objects", o.objects, "objects that each round creates")
 		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")
-		flags.DurationVar(&o.duration, "for", o.duration, "time after which no round begins, once each kind of kill has happened")
+		flags.DurationVar(&o.duration, "for", o.duration,
+			"time after which no round begins, once each kind of kill has happened")
 	case "rate":
 		c = runRate
 		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")
@@ -85,7 +87,8 @@ func parseFlags(name string, args []string) (c command, o options, err error) {
 		c = runServe
 		flags.StringVar(&o.store, "store", o.store, "lockstep or etcd")
 		flags.IntVar(&o.nodes, "nodes", o.nodes, "nodes of the cluster")
-		flags.DurationVar(&o.progressInterval, "progress-interval", 0, "time between etcd's progress notifications; 0 is its default")
+		flags.DurationVar(&o.progressInterval, "progress-interval", 0,
+			"time between etcd's progress notifications; 0 is its default")
 	default:
 		return nil, o, fmt.Errorf("there is no command %q\n\n%s", name, help)
 	}

@@ -126,12 +126,15 @@ func (*rateResult) passed() bool { return true }
 func (r *rateResult) String() string {
 	var b strings.Builder
 	for _, s := range r.Stores {
-		fmt.Fprintf(&b, "%-9s %6.0f objects/s ±%2.0f%%", s.Store, statistics.Median(s.Rates), 100*statistics.Spread(s.Rates))
+		fmt.Fprintf(&b, "%-9s %6.0f objects/s ±%2.0f%%",
+			s.Store, statistics.Median(s.Rates), 100*statistics.Spread(s.Rates))
 		if len(s.StoreCPU) > 0 {
-			fmt.Fprintf(&b, "   CPU for each: %4.0f µs in the store, %4.0f µs in kube-apiserver", statistics.Median(s.StoreCPU), statistics.Median(s.ServerCPU))
+			fmt.Fprintf(&b, "   CPU for each: %4.0f µs in the store, %4.0f µs in kube-apiserver",
+				statistics.Median(s.StoreCPU), statistics.Median(s.ServerCPU))
 		}
 		b.WriteByte('\n')
 	}
-	fmt.Fprintf(&b, "%.2f times etcd (p = %.3f); %d writers, %d CPUs, load %.1f before; took %.0f s\n", r.Ratio, r.P, r.Workers, r.Machine.Processors, r.Machine.Load, r.Seconds)
+	fmt.Fprintf(&b, "%.2f times etcd (p = %.3f); %d writers, %d CPUs, load %.1f before; took %.0f s\n",
+		r.Ratio, r.P, r.Workers, r.Machine.Processors, r.Machine.Load, r.Seconds)
 	return b.String()
 }

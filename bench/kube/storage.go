@@ -63,7 +63,9 @@ func runTests(ctx context.Context, o options, store string, nodes int) (outcomes
 	if err != nil {
 		return nil, err
 	}
-	serve, err := json.Marshal([]string{self, "serve", "--bin", o.bin, "--store", store, "--nodes", strconv.Itoa(nodes)})
+	serve, err := json.Marshal([]string{
+		self, "serve", "--bin", o.bin, "--store", store, "--nodes", strconv.Itoa(nodes),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +74,8 @@ func runTests(ctx context.Context, o options, store string, nodes int) (outcomes
 		return nil, err
 	}
 	defer log.Close()
-	c := exec.CommandContext(ctx, filepath.Join(o.bin, "kube", "storage.test"), "-test.v", "-test.timeout=30m", "-test.run="+o.run)
+	c := exec.CommandContext(ctx, filepath.Join(o.bin, "kube", "storage.test"),
+		"-test.v", "-test.timeout=30m", "-test.run="+o.run)
 	c.Env, c.Stderr = append(os.Environ(), "KUBE_STORE_COMMAND="+string(serve), "TMPDIR="+o.dir), log
 	stdout, err := c.StdoutPipe()
 	if err != nil {
@@ -81,7 +84,9 @@ func runTests(ctx context.Context, o options, store string, nodes int) (outcomes
 	if err := c.Start(); err != nil {
 		return nil, fmt.Errorf("%w; make kube-storage builds the tests", err)
 	}
-	found, complete := readOutcomes(io.TeeReader(stdout, log), func(name, outcome string) { logProgress("%-8s %s %s", store, outcome, name) })
+	found, complete := readOutcomes(io.TeeReader(stdout, log), func(name, outcome string) {
+		logProgress("%-8s %s %s", store, outcome, name)
+	})
 	if err := c.Wait(); !complete {
 		return nil, fmt.Errorf("the tests with %s stopped early (%v), see %s", store, err, log.Name())
 	}

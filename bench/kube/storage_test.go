@@ -20,8 +20,12 @@ func TestOnlyAPassCountsAsOne(t *testing.T) {
 	ours, complete := readOutcomes(strings.NewReader(output+"FAIL\n"), ignore)
 	require.True(t, complete)
 
-	r := compareOutcomes(ours, outcomes{"TestA": "PASS", "TestA/skipped": "PASS", "TestB": "PASS", "TestB/part": "PASS", "TestB/unreached": "PASS", "TestC": "FAIL"})
-	require.Equal(t, &storageResult{Tests: passCount{Etcd: 2, Lockstep: 1}, WithSubtests: passCount{Etcd: 5, Lockstep: 2},
-		Failed: []string{"TestA/skipped", "TestB", "TestB/unreached"}, NotWithEtcd: []string{"TestC"}}, r)
+	r := compareOutcomes(ours, outcomes{
+		"TestA": "PASS", "TestA/skipped": "PASS", "TestB": "PASS", "TestB/part": "PASS", "TestB/unreached": "PASS",
+		"TestC": "FAIL",
+	})
+	require.Equal(t, &storageResult{Tests: passCount{Etcd: 2, Lockstep: 1},
+		WithSubtests: passCount{Etcd: 5, Lockstep: 2}, Failed: []string{"TestA/skipped", "TestB", "TestB/unreached"},
+		NotWithEtcd: []string{"TestC"}}, r)
 	require.False(t, r.passed())
 }

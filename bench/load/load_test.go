@@ -38,7 +38,8 @@ func TestEvenSchedules(t *testing.T) {
 	// With three operations per iteration, a third as many iterations start.
 	require.Equal(t, ms(0, 100, 200, 300, 400), times(t, "30:500ms", Even, 3))
 	// The rate grows from 0 to 10 a second in a second: 5t² are due until t.
-	require.Equal(t, ms(0, 1000*math.Sqrt(.2), 1000*math.Sqrt(.4), 1000*math.Sqrt(.6), 1000*math.Sqrt(.8)), times(t, "0-10:1s", Even, 1))
+	require.Equal(t, ms(0, 1000*math.Sqrt(.2), 1000*math.Sqrt(.4), 1000*math.Sqrt(.6), 1000*math.Sqrt(.8)),
+		times(t, "0-10:1s", Even, 1))
 	// The fraction of an operation that is left of one stage carries over to the next: half an
 	// operation here, and the other half takes a quarter of a second.
 	require.Equal(t, ms(0, 100, 200, 500, 1000), times(t, "10:250ms,2:1s", Even, 1))
@@ -64,7 +65,10 @@ func TestWhatIsNoSchedule(t *testing.T) {
 		_, err := ParseStages(text)
 		require.ErrorContains(t, err, "write it like", text)
 	}
-	for _, s := range []Stage{{0, 0, time.Second}, {1, 1, 0}, {-1, 5, time.Second}, {1, math.NaN(), time.Second}, {1, math.Inf(1), time.Second}} {
+	for _, s := range []Stage{
+		{0, 0, time.Second}, {1, 1, 0}, {-1, 5, time.Second}, {1, math.NaN(), time.Second},
+		{1, math.Inf(1), time.Second},
+	} {
 		_, err := NewSchedule([]Stage{s}, Even, 1, 0)
 		require.Error(t, err, s.String())
 	}
@@ -106,7 +110,9 @@ func TestAStallIsSeen(t *testing.T) {
 		schedule, err := NewSchedule(stages, Even, 1, 1)
 		require.NoError(t, err)
 		store := &stallingClient{began: time.Now()}
-		open, err := Run(t.Context(), Options{Clients: []Client{store}, Workload: keys(t, "put"), Schedule: schedule, InFlight: 1000})
+		open, err := Run(t.Context(), Options{
+			Clients: []Client{store}, Workload: keys(t, "put"), Schedule: schedule, InFlight: 1000,
+		})
 		require.NoError(t, err)
 		latencies, _ := open.Of(history.Put)
 		require.Equal(t, 1000, latencies.Count())
@@ -117,7 +123,9 @@ func TestAStallIsSeen(t *testing.T) {
 		require.False(t, open.Overloaded())
 
 		store = &stallingClient{began: time.Now()}
-		closed, err := Run(t.Context(), Options{Clients: []Client{store}, Workload: keys(t, "put"), Workers: 2, For: 10 * time.Second})
+		closed, err := Run(t.Context(), Options{
+			Clients: []Client{store}, Workload: keys(t, "put"), Workers: 2, For: 10 * time.Second,
+		})
 		require.NoError(t, err)
 		latencies, _ = closed.Of(history.Put)
 		require.InEpsilon(t, 2*9000, latencies.Count(), .01)
@@ -132,7 +140,9 @@ func TestDropsAreCounted(t *testing.T) {
 		schedule, err := NewSchedule([]Stage{{100, 100, 4 * time.Second}}, Even, 1, 1)
 		require.NoError(t, err)
 		store := &stallingClient{began: time.Now()}
-		r, err := Run(t.Context(), Options{Clients: []Client{store}, Workload: keys(t, "get"), Schedule: schedule, InFlight: 10, Warmup: time.Second})
+		r, err := Run(t.Context(), Options{
+			Clients: []Client{store}, Workload: keys(t, "get"), Schedule: schedule, InFlight: 10, Warmup: time.Second,
+		})
 		require.NoError(t, err)
 		// 100 operations were due during the stall, and 10 of them could start.
 		require.Equal(t, 90, r.Dropped)
@@ -162,7 +172,10 @@ func TestIterations(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		schedule, err := NewSchedule([]Stage{{30, 30, time.Second}}, Even, 3, 1)
 		require.NoError(t, err)
-		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: 50 * time.Millisecond}}, Workload: keys(t, "mixed"), Schedule: schedule, InFlight: 10})
+		r, err := Run(t.Context(), Options{
+			Clients: []Client{&steadyClient{took: 50 * time.Millisecond}}, Workload: keys(t, "mixed"),
+			Schedule: schedule, InFlight: 10,
+		})
 		require.NoError(t, err)
 		require.Len(t, r.Operations, 4, "three kinds, and the read that was lost")
 		for _, o := range r.Operations {
@@ -190,7 +203,9 @@ func (l *lateClient) Do(context.Context, *workload.Operation) Answer {
 // not lower it.
 func TestOneLateAnswerLeavesTheRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, err := Run(t.Context(), Options{Clients: []Client{&lateClient{}}, Workload: keys(t, "put"), Workers: 11, For: time.Second})
+		r, err := Run(t.Context(), Options{
+			Clients: []Client{&lateClient{}}, Workload: keys(t, "put"), Workers: 11, For: time.Second,
+		})
 		require.NoError(t, err)
 		require.Equal(t, time.Second, r.Length)
 		require.InEpsilon(t, 1000, r.Rate(), .02)
@@ -202,7 +217,10 @@ func TestOneLateAnswerLeavesTheRate(t *testing.T) {
 // Errors during the warm-up are not reported in the result.
 func TestErrorsOfTheWarmup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: 10 * time.Millisecond}}, Workload: keys(t, "put"), Workers: 1, For: time.Second, Warmup: time.Second})
+		r, err := Run(t.Context(), Options{
+			Clients: []Client{&steadyClient{took: 10 * time.Millisecond}}, Workload: keys(t, "put"), Workers: 1,
+			For: time.Second, Warmup: time.Second,
+		})
 		require.NoError(t, err)
 		require.Equal(t, 1, r.Seconds[0].Failed)
 		require.Empty(t, r.Errors)
@@ -214,8 +232,8 @@ func TestARunThatIsCutShort(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 995*time.Millisecond)
 		defer cancel()
 		told := 0
-		r, err := Run(ctx, Options{Clients: []Client{&steadyClient{took: 10 * time.Millisecond}}, Workload: keys(t, "get"), Workers: 1, For: time.Minute,
-			Progress: func(p Progress) { told++ }})
+		r, err := Run(ctx, Options{Clients: []Client{&steadyClient{took: 10 * time.Millisecond}},
+			Workload: keys(t, "get"), Workers: 1, For: time.Minute, Progress: func(p Progress) { told++ }})
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.Equal(t, 99, r.Count(history.Done))
 		require.Equal(t, 1, r.Count(history.Unknown))
@@ -232,13 +250,19 @@ func TestAnOverloadedGenerator(t *testing.T) {
 		if i%10 == 0 {
 			took = time.Second
 		}
-		stall.record(stall.shard(1), &sample{kind: history.Get, outcome: history.Done, due: 0, sent: 3 * time.Millisecond, ended: took, measured: true, first: true})
+		stall.record(stall.shard(1), &sample{
+			kind: history.Get, outcome: history.Done, due: 0, sent: 3 * time.Millisecond, ended: took,
+			measured: true, first: true,
+		})
 	}
 	require.False(t, stall.result().Overloaded())
 
 	one := newCollector(0, time.Second)
 	for range 100 {
-		one.record(one.shard(1), &sample{kind: history.Get, outcome: history.Done, due: 0, sent: 9 * time.Millisecond, ended: 10 * time.Millisecond, measured: true, first: true})
+		one.record(one.shard(1), &sample{
+			kind: history.Get, outcome: history.Done, due: 0, sent: 9 * time.Millisecond, ended: 10 * time.Millisecond,
+			measured: true, first: true,
+		})
 	}
 	r := one.result()
 	require.True(t, r.Overloaded())
@@ -274,7 +298,8 @@ func TestNaps(t *testing.T) {
 		schedule, err := NewSchedule([]Stage{{100, 100, time.Second}}, Even, 1, 1)
 		require.NoError(t, err)
 		naps := 0
-		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: time.Millisecond}}, Workload: keys(t, "put"), Schedule: schedule, InFlight: 10,
+		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: time.Millisecond}},
+			Workload: keys(t, "put"), Schedule: schedule, InFlight: 10,
 			Nap: func(d time.Duration) {
 				require.LessOrEqual(t, d, napMax)
 				naps++
@@ -299,7 +324,10 @@ func (instantClient) Do(context.Context, *workload.Operation) Answer {
 func BenchmarkOperation(b *testing.B) {
 	for _, mix := range []string{"put", "b"} {
 		b.Run("workload="+mix, func(b *testing.B) {
-			r := &runner{o: Options{Clients: []Client{instantClient{}}, Workload: keys(b, mix)}, start: time.Now(), collector: newCollector(0, time.Second)}
+			r := &runner{
+				o: Options{Clients: []Client{instantClient{}}, Workload: keys(b, mix)}, start: time.Now(),
+				collector: newCollector(0, time.Second),
+			}
 			w, source := r.newWorker(1), r.o.Workload.Source(1, 0)
 			for b.Loop() {
 				w.runIteration(b.Context(), r.now(), source.Next())

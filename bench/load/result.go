@@ -64,7 +64,8 @@ func (c *collector) result() *Result {
 	for k := range kinds {
 		for o := range outcomes {
 			if done[k][o].Count() > 0 {
-				r.Operations = append(r.Operations, Operations{history.Kind(k), history.Outcome(o), done[k][o], sent[k][o]})
+				r.Operations = append(r.Operations,
+					Operations{history.Kind(k), history.Outcome(o), done[k][o], sent[k][o]})
 			}
 		}
 	}

@@ -96,7 +96,10 @@ type worker struct {
 }
 
 func (r *runner) newWorker(number int) *worker {
-	return &worker{runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: r.o.Workload.Writer(int32(number)), shard: r.collector.shard(number)}
+	return &worker{
+		runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: r.o.Workload.Writer(int32(number)),
+		shard: r.collector.shard(number),
+	}
 }
 
 func (w *worker) loop(ctx context.Context, jobs <-chan job) func() {

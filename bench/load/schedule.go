@@ -61,7 +61,9 @@ func NewSchedule(stages []Stage, arrivals Arrivals, steps float64, seed uint64) 
 	if steps < 1 {
 		return nil, fmt.Errorf("an iteration of %v operations", steps)
 	}
-	s := &Schedule{stages: stages, arrivals: arrivals, stepsPerIteration: steps, random: rand.New(rand.NewPCG(seed, 0x5ced))}
+	s := &Schedule{
+		stages: stages, arrivals: arrivals, stepsPerIteration: steps, random: rand.New(rand.NewPCG(seed, 0x5ced)),
+	}
 	if arrivals == Poisson {
 		s.next = s.random.ExpFloat64()
 	}

@@ -27,7 +27,9 @@ func TestPageOfOneRunInABrowser(t *testing.T) {
 func requirePageShows(t *testing.T, b *pagetest.Tab, r *Report) {
 	var page bytes.Buffer
 	require.NoError(t, r.HTML(&page))
-	for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 390, Height: 800}} {
+	for _, s := range []pagetest.Screen{
+		pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 390, Height: 800},
+	} {
 		t.Run(s.String(), func(t *testing.T) {
 			b.Open(t, page.Bytes(), s, "")
 			require.Contains(t, b.Text(`document.querySelector("h1").textContent`), "operations/s")

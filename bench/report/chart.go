@@ -63,11 +63,13 @@ func (p *plot) drawCurve(subject int, name string, at []chart.Point) {
 	for i, share := range at {
 		at[i] = chart.Point{X: p.x(share.X), Y: p.y(max(0, min(1, share.Y)))}
 	}
-	fmt.Fprintf(p, `<path class="curve s%d" d="%s"><title>%s</title></path>`, subject%colours, chart.Path(at, "m-5 0h10"), html.EscapeString(name))
+	fmt.Fprintf(p, `<path class="curve s%d" d="%s"><title>%s</title></path>`,
+		subject%colours, chart.Path(at, "m-5 0h10"), html.EscapeString(name))
 }
 
 func (p *plot) svg(label string) template.HTML {
-	return template.HTML(fmt.Sprintf(`<svg viewBox="0 0 %d %d" role="img" aria-label="%s">%s</svg>`, chartWidth, chartHeight, html.EscapeString(label), p.String()))
+	return template.HTML(fmt.Sprintf(`<svg viewBox="0 0 %d %d" role="img" aria-label="%s">%s</svg>`,
+		chartWidth, chartHeight, html.EscapeString(label), p.String()))
 }
 
 // logAxis is a logarithmic axis of durations. low and high are its ends, as powers of ten of a
@@ -230,7 +232,8 @@ func (p *plot) drawRuns(subject int, s bench.Summary, length float64, value func
 }
 
 func (p *plot) drawAnnotation(subject int, x float64, class, text string) {
-	fmt.Fprintf(p, `<line class="%s s%d" x1="%.1f" x2="%.1f" y1="%.1f" y2="%.1f"><title>%s</title></line>`, class, subject%colours, p.x(min(1, x)), p.x(min(1, x)), p.y(0), p.y(1), html.EscapeString(text))
+	fmt.Fprintf(p, `<line class="%s s%d" x1="%.1f" x2="%.1f" y1="%.1f" y2="%.1f"><title>%s</title></line>`,
+		class, subject%colours, p.x(min(1, x)), p.x(min(1, x)), p.y(0), p.y(1), html.EscapeString(text))
 }
 
 // measuredSeconds returns the full seconds of a run after its warm-up.

@@ -17,10 +17,11 @@ import (
 // top keep benchstat from comparing runs with different parameters.
 func (r *Report) GoBench(w io.Writer) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "goos: %s\ngoarch: %s\ncpu: %s\npkg: github.com/lockstepdb/lockstep/bench\n", runtime.GOOS, runtime.GOARCH, r.Machine.CPU)
+	fmt.Fprintf(&b, "goos: %s\ngoarch: %s\ncpu: %s\npkg: github.com/lockstepdb/lockstep/bench\n",
+		runtime.GOOS, runtime.GOARCH, r.Machine.CPU)
 	shape := r.parameters()
-	fmt.Fprintf(&b, "keys: %d\ndistribution: %s\nkey-bytes: %d\nvalue-bytes: %d\nconnections: %d\nnodes: %d\n", shape.Keys, shape.Distribution, shape.KeyBytes, shape.ValueBytes,
-		shape.Connections, shape.Nodes)
+	fmt.Fprintf(&b, "keys: %d\ndistribution: %s\nkey-bytes: %d\nvalue-bytes: %d\nconnections: %d\nnodes: %d\n",
+		shape.Keys, shape.Distribution, shape.KeyBytes, shape.ValueBytes, shape.Connections, shape.Nodes)
 	for _, f := range bench.Figures {
 		if f.Higher {
 			fmt.Fprintf(&b, "Unit %s better=higher\n", f.Unit)
@@ -33,7 +34,8 @@ func (r *Report) GoBench(w io.Writer) error {
 	for _, s := range r.Standings {
 		for _, run := range s.Runs {
 			all, _ := run.Of(0)
-			fmt.Fprintf(&b, "BenchmarkStore/workload=%s/model=%s/store=%s %d %d ns/op", r.Workload.Options().Mix, benchmarkNamePart(r.Model), benchmarkNamePart(s.Name), max(1, run.Count(history.Done)), all.Mean())
+			fmt.Fprintf(&b, "BenchmarkStore/workload=%s/model=%s/store=%s %d %d ns/op", r.Workload.Options().Mix,
+				benchmarkNamePart(r.Model), benchmarkNamePart(s.Name), max(1, run.Count(history.Done)), all.Mean())
 			for _, f := range figures {
 				if v, ok := f.Of(run); ok {
 					fmt.Fprintf(&b, " %s %s", strconv.FormatFloat(v, 'f', -1, 64), f.Unit)

@@ -61,9 +61,10 @@ type displayCell struct {
 
 // HTML writes the report as a self-contained page without scripts.
 func (r *Report) HTML(w io.Writer) error {
-	v := view{Title: r.title(), Lead: r.Load() + "; " + Arrival(r.Model) + ".", Standing: page.Nothing, Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Command,
-		Facts: r.facts(), Warnings: r.Warnings(), Latency: latencyChart(r.Standings), Rate: rateChart(r.Standings), Tail: tailChart(r.Standings), Rounds: len(r.Standings[0].Runs),
-		Lines: r.lines(), Primary: bench.Primary(&r.Model).Name}
+	v := view{Title: r.title(), Lead: r.Load() + "; " + Arrival(r.Model) + ".", Standing: page.Nothing,
+		Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Command, Facts: r.facts(), Warnings: r.Warnings(),
+		Latency: latencyChart(r.Standings), Rate: rateChart(r.Standings), Tail: tailChart(r.Standings),
+		Rounds: len(r.Standings[0].Runs), Lines: r.lines(), Primary: bench.Primary(&r.Model).Name}
 	for i, s := range r.Standings {
 		v.Subjects = append(v.Subjects, legend{s.Name, i % colours})
 	}
@@ -93,7 +94,8 @@ func (r *Report) lines() (all []line) {
 	}
 	for _, part := range Lines(r.Standings[0].Runs[0], &r.Model) {
 		l := latenciesOf(part.Latencies)
-		all = append(all, line{part.Name, part.Outcome, human.Thousands(part.Latencies.Count()), human.Thousands(int(part.Rate)), human.Span(l.P50), human.Span(l.P90), human.Span(l.P99),
+		all = append(all, line{part.Name, part.Outcome, human.Thousands(part.Latencies.Count()),
+			human.Thousands(int(part.Rate)), human.Span(l.P50), human.Span(l.P90), human.Span(l.P99),
 			human.Span(l.P999), human.Span(l.Max)})
 	}
 	return all
@@ -166,7 +168,9 @@ func (r *Report) Warnings() []string {
 		list = append(list, "these results are partial: "+r.Cut)
 	}
 	if m := &r.Machine; m.Load > float64(m.Processors)/2 {
-		list = append(list, fmt.Sprintf("the machine was busy: %.1f processes competed for its %d CPUs in the minute before", m.Load, m.Processors))
+		list = append(list,
+			fmt.Sprintf("the machine was busy: %.1f processes competed for its %d CPUs in the minute before",
+				m.Load, m.Processors))
 	}
 	for _, s := range r.Standings {
 		late, dropped, failed, absent, elections, outage := 0, 0, 0., 0, 0, time.Duration(0)
@@ -184,8 +188,10 @@ func (r *Report) Warnings() []string {
 			is   bool
 			text string
 		}{
-			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %d runs: their latencies describe the generator more than the store", late, len(s.Runs))},
-			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were under way", human.Thousands(dropped))},
+			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %d runs: "+
+				"their latencies describe the generator more than the store", late, len(s.Runs))},
+			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were under way",
+				human.Thousands(dropped))},
 			{failed > 0, fmt.Sprintf("up to %.2f%% of a run's operations had no result", 100*failed)},
 			{absent > 0, fmt.Sprintf("%s reads found nothing", human.Thousands(absent))},
 			{outage > 0, fmt.Sprintf("the leader was ended, and no write was acknowledged for %s", human.Span(outage))},

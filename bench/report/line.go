@@ -25,7 +25,8 @@ func Lines(r *bench.Result, m *bench.Model) (lines []Line) {
 	all, sent := r.Of(0)
 	lines = append(lines, Line{"all", "ok", all, r.Rate()})
 	if len(m.Stages) > 0 {
-		lines = append(lines, Line{"from sending", "ok", sent, r.Rate()}, Line{"generator's lag", "", r.Lag, each(r.Lag)})
+		lines = append(lines, Line{"from sending", "ok", sent, r.Rate()},
+			Line{"generator's lag", "", r.Lag, each(r.Lag)})
 	}
 	return lines
 }
@@ -35,5 +36,7 @@ var speedFigures = []string{"throughput", "p50", "p90", "p99", "p99.9", "max"}
 
 // Costs returns the rows of resource usage: CPU, memory, disk writes and fsyncs.
 func Costs(all []bench.Summary) []bench.Row {
-	return slices.DeleteFunc(bench.Table(all), func(r bench.Row) bool { return slices.Contains(speedFigures, r.Figure.Name) })
+	return slices.DeleteFunc(bench.Table(all), func(r bench.Row) bool {
+		return slices.Contains(speedFigures, r.Figure.Name)
+	})
 }

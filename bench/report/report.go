@@ -49,7 +49,8 @@ type History struct {
 // Load describes the workload in words.
 func (r *Report) Load() string {
 	o := r.Workload.Options()
-	return fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d", o.Mix, r.Workload.Mix().Text, human.Thousands(o.Keys), o.Distribution, o.KeyBytes, o.ValueBytes)
+	return fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d",
+		o.Mix, r.Workload.Mix().Text, human.Thousands(o.Keys), o.Distribution, o.KeyBytes, o.ValueBytes)
 }
 
 // Arrival describes the load model in words.
@@ -84,7 +85,9 @@ func Amount(f bench.Figure, v float64) string {
 }
 
 // OutcomeNames maps each outcome to its name in reports.
-var OutcomeNames = map[history.Outcome]string{history.Done: "ok", history.Refused: "refused", history.Unknown: "unknown"}
+var OutcomeNames = map[history.Outcome]string{
+	history.Done: "ok", history.Refused: "refused", history.Unknown: "unknown",
+}
 
 // jsonReport is the top-level object of the JSON output.
 type jsonReport struct {
@@ -179,7 +182,10 @@ type jsonSecond struct {
 
 // JSON writes the report as one JSON object on one line.
 func (r *Report) JSON(w io.Writer) error {
-	s := jsonReport{Command: r.Command, Partial: r.Cut, Began: r.Began, Machine: r.Machine, Workload: r.Load(), parameters: r.parameters(), Model: Arrival(r.Model), Checked: r.Histories, Table: map[string][]jsonCell{}}
+	s := jsonReport{
+		Command: r.Command, Partial: r.Cut, Began: r.Began, Machine: r.Machine, Workload: r.Load(),
+		parameters: r.parameters(), Model: Arrival(r.Model), Checked: r.Histories, Table: map[string][]jsonCell{},
+	}
 	for _, entry := range r.Standings {
 		all := jsonSubject{Name: entry.Name}
 		for _, r := range entry.Runs {
@@ -189,20 +195,28 @@ func (r *Report) JSON(w io.Writer) error {
 	}
 	for _, row := range append(bench.Table(r.Standings), bench.KindTable(r.Standings)...) {
 		for i, c := range row.Cells {
-			s.Table[row.Figure.Unit] = append(s.Table[row.Figure.Unit], jsonCell{r.Standings[i].Name, append([]float64{}, c.Values...), c.Median, c.Spread, c.Ratio, c.P})
+			s.Table[row.Figure.Unit] = append(s.Table[row.Figure.Unit],
+				jsonCell{r.Standings[i].Name, append([]float64{}, c.Values...), c.Median, c.Spread, c.Ratio, c.P})
 		}
 	}
 	for _, entry := range r.Steps {
-		s.Sweep = append(s.Sweep, jsonStep{entry.Rate, entry.Standard == bench.Held, entry.Why, latenciesOf(entry.Latencies)})
+		s.Sweep = append(s.Sweep, jsonStep{
+			entry.Rate, entry.Standard == bench.Held, entry.Why, latenciesOf(entry.Latencies),
+		})
 	}
 	return json.NewEncoder(w).Encode(s)
 }
 
 func runOf(r *bench.Result) jsonRun {
-	out := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent, LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(),
-		Overloaded: r.Overloaded(), Errors: r.Errors, Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{}}
+	out := jsonRun{Began: r.Began, Seconds: r.Length.Seconds(), Rate: r.Rate(), Dropped: r.Dropped, Absent: r.Absent,
+		LagP99: r.Lag.Quantile(.99), LagMax: r.Lag.Max(), Overloaded: r.Overloaded(), Errors: r.Errors,
+		Operations: []jsonOperations{}, Leaders: []jsonLeaderChange{}, Outage: r.Outage, Series: []jsonSecond{}}
 	for _, o := range r.Operations {
-		out.Operations = append(out.Operations, jsonOperations{bench.KindNames[o.Kind], OutcomeNames[o.Outcome], o.Latencies.Count(), latenciesOf(o.Latencies), latenciesOf(o.Sent)})
+		out.Operations = append(out.Operations,
+			jsonOperations{
+				bench.KindNames[o.Kind], OutcomeNames[o.Outcome], o.Latencies.Count(), latenciesOf(o.Latencies),
+				latenciesOf(o.Sent),
+			})
 	}
 	for _, l := range r.Leaders {
 		out.Leaders = append(out.Leaders, jsonLeaderChange{l.At.Seconds(), l.Node})
@@ -211,7 +225,9 @@ func runOf(r *bench.Result) jsonRun {
 		out.Faults = append(out.Faults, jsonFault{f.At.Seconds(), f.Node, f.What})
 	}
 	for _, s := range r.Seconds {
-		out.Series = append(out.Series, jsonSecond{s.Done, s.Failed, s.Dropped, s.Latencies.Quantile(.5), s.Latencies.Quantile(.99), nil})
+		out.Series = append(out.Series, jsonSecond{
+			s.Done, s.Failed, s.Dropped, s.Latencies.Quantile(.5), s.Latencies.Quantile(.99), nil,
+		})
 	}
 	for _, m := range annotationsOf(r) {
 		if i := int(m.at / time.Second); i < len(out.Series) {

@@ -33,15 +33,24 @@ func (s steadyClient) Do(context.Context, *workload.Operation) load.Answer {
 func example(t *testing.T) *Report {
 	w, err := workload.New(workload.Options{Mix: "a", Keys: 1000, KeyBytes: 32, ValueBytes: 256})
 	require.NoError(t, err)
-	r := &Report{Command: "lockstep bench compare a <b>", Machine: machine.Machine{CPU: "a processor", Processors: 2, Load: 3}, Workload: w, Connections: 2, Nodes: 3, Model: bench.Model{Workers: 4, For: 3 * time.Second}}
+	r := &Report{
+		Command: "lockstep bench compare a <b>", Machine: machine.Machine{CPU: "a processor", Processors: 2, Load: 3},
+		Workload: w, Connections: 2, Nodes: 3, Model: bench.Model{Workers: 4, For: 3 * time.Second},
+	}
 	synctest.Test(t, func(t *testing.T) {
 		r.Began = time.Now()
 		for i, took := range []steadyClient{steadyClient(8 * time.Millisecond), steadyClient(2 * time.Millisecond)} {
 			s := bench.Summary{Name: []string{"slow", "<b>"}[i]}
 			for range 5 {
-				measured, err := load.Run(t.Context(), load.Options{Clients: []load.Client{took}, Workload: w, Workers: 4, For: 3 * time.Second, Warmup: time.Second})
+				measured, err := load.Run(t.Context(),
+					load.Options{
+						Clients: []load.Client{took}, Workload: w, Workers: 4, For: 3 * time.Second,
+						Warmup: time.Second,
+					})
 				require.NoError(t, err)
-				one := &bench.Result{Result: measured, Servers: &usage.Usage{CPU: time.Second, Memory: 1 << 20, Written: -1}, Syncs: -1}
+				one := &bench.Result{
+					Result: measured, Servers: &usage.Usage{CPU: time.Second, Memory: 1 << 20, Written: -1}, Syncs: -1,
+				}
 				one.Leaders = []bench.LeaderChange{{At: 2 * time.Second, Node: 3}}
 				one.Faults = []bench.Fault{{At: 1500 * time.Millisecond, Node: 1, What: "killed"}}
 				s.Runs = append(s.Runs, one)
@@ -65,7 +74,10 @@ func single(t *testing.T) *Report {
 func TestOneRun(t *testing.T) {
 	var b bytes.Buffer
 	require.NoError(t, single(t).HTML(&b))
-	for _, want := range []string{"<td>put</td><td>ok</td>", "<td>all</td><td>ok</td><td class=\"num\">1,500</td><td class=\"num\">500</td>", "<td>from sending</td>", "<td>generator&#39;s lag</td>"} {
+	for _, want := range []string{
+		"<td>put</td><td>ok</td>", "<td>all</td><td>ok</td><td class=\"num\">1,500</td><td class=\"num\">500</td>",
+		"<td>from sending</td>", "<td>generator&#39;s lag</td>",
+	} {
 		require.Contains(t, b.String(), want)
 	}
 	require.NotContains(t, b.String(), "±")
@@ -92,7 +104,12 @@ func TestReports(t *testing.T) {
 	var b bytes.Buffer
 	require.NoError(t, r.HTML(&b))
 	text := b.String()
-	for _, want := range []string{"slow: 500 operations/s", "&lt;b&gt;</span>", `class="better">4.00×`, "a processor", "closed model, 4 workers for 3s", "&lt;b&gt;: node 3 leads", `class="fault s0"`, "slow: node 1 was killed", "the leader changed 5 times", "the machine was busy: 3.0 processes", "99.999%", "<td>get p99</td>", "<td>put max</td>", "p99 of each second"} {
+	for _, want := range []string{
+		"slow: 500 operations/s", "&lt;b&gt;</span>", `class="better">4.00×`, "a processor",
+		"closed model, 4 workers for 3s", "&lt;b&gt;: node 3 leads", `class="fault s0"`, "slow: node 1 was killed",
+		"the leader changed 5 times", "the machine was busy: 3.0 processes", "99.999%",
+		"<td>get p99</td>", "<td>put max</td>", "p99 of each second",
+	} {
 		require.Contains(t, text, want)
 	}
 	require.NotContains(t, text, "<script")
@@ -120,7 +137,8 @@ func TestReports(t *testing.T) {
 		require.Zero(t, len(strings.Fields(l))%2, l)
 		require.Contains(t, l, " ops/s")
 	}
-	require.Contains(t, b.String(), "\nkeys: 1000\ndistribution: zipfian\nkey-bytes: 32\nvalue-bytes: 256\nconnections: 2\nnodes: 3\n")
+	require.Contains(t, b.String(),
+		"\nkeys: 1000\ndistribution: zipfian\nkey-bytes: 32\nvalue-bytes: 256\nconnections: 2\nnodes: 3\n")
 	require.Equal(t, parameters{1000, "zipfian", 32, 256, 2, 3}, s.parameters)
 	require.True(t, strings.HasPrefix(lines[0], "BenchmarkStore/workload=a/model=workers:4/store=slow 15"), lines[0])
 }

@@ -124,7 +124,10 @@ func parseStat(line string) (s procStat, err error) {
 			return s, err
 		}
 	}
-	s = procStat{group: int(n[0]), cpu: time.Duration(n[1]+n[2]) * clockTick, childrenCPU: time.Duration(n[3]+n[4]) * clockTick, memory: n[5] * int64(os.Getpagesize())}
+	s = procStat{
+		group: int(n[0]), cpu: time.Duration(n[1]+n[2]) * clockTick, childrenCPU: time.Duration(n[3]+n[4]) * clockTick,
+		memory: n[5] * int64(os.Getpagesize()),
+	}
 	s.pid, err = strconv.Atoi(pid)
 	return s, err
 }

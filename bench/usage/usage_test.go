@@ -11,9 +11,12 @@ import (
 )
 
 func TestReadingProc(t *testing.T) {
-	s, err := parseStat("43 (a) name (x) S 1 42 42 0 -1 4194560 100 0 0 0 150 50 70 30 20 0 8 0 999 1000000 300 18446744073709551615 1 1 0")
+	s, err := parseStat("43 (a) name (x) S 1 42 42 0 -1 4194560 100 0 0 0 150 50 70 30 20 0 8 0 999 1000000 300 " +
+		"18446744073709551615 1 1 0")
 	require.NoError(t, err)
-	require.Equal(t, procStat{pid: 43, group: 42, cpu: 2 * time.Second, childrenCPU: time.Second, memory: 300 * int64(os.Getpagesize())}, s)
+	require.Equal(t, procStat{
+		pid: 43, group: 42, cpu: 2 * time.Second, childrenCPU: time.Second, memory: 300 * int64(os.Getpagesize()),
+	}, s)
 	_, err = parseStat("42 (a) S 1")
 	require.Error(t, err)
 	require.EqualValues(t, 4096, parseWritten([]byte("rchar: 5\nwrite_bytes: 4096\ncancelled_write_bytes: 7\n")))
@@ -22,7 +25,8 @@ func TestReadingProc(t *testing.T) {
 
 func TestWhatWasTaken(t *testing.T) {
 	before := Usage{CPU: time.Second, Memory: 5, Written: 10}
-	require.Equal(t, Usage{CPU: time.Second, Memory: 7, Written: 20}, Usage{CPU: 2 * time.Second, Memory: 7, Written: 30}.Sub(before))
+	require.Equal(t, Usage{CPU: time.Second, Memory: 7, Written: 20},
+		Usage{CPU: 2 * time.Second, Memory: 7, Written: 30}.Sub(before))
 	require.EqualValues(t, -1, Usage{Written: -1}.Sub(before).Written, "not known is not 0")
 }
 
@@ -36,7 +40,8 @@ func needProc(t *testing.T) {
 // be measured.
 func TestAGroup(t *testing.T) {
 	needProc(t)
-	c := exec.Command("sh", "-c", `i=0; (while [ $i -lt 300000 ]; do i=$((i+1)); done; echo done; exec sleep 60) & wait`)
+	c := exec.Command("sh",
+		"-c", `i=0; (while [ $i -lt 300000 ]; do i=$((i+1)); done; echo done; exec sleep 60) & wait`)
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	out, err := c.StdoutPipe()
 	require.NoError(t, err)

@@ -21,7 +21,8 @@ var (
 // compare runs `lockstep bench` and k6 alternately against a server, prints their results, and
 // returns their largest relative deviation.
 func (s *settings) compare(ctx context.Context, what, address string) (apart float64, err error) {
-	fmt.Printf("%s: put, get, delete at %d operations/s, %d runs of %v each, medians\n\n", what, s.rate, s.rounds, s.length)
+	fmt.Printf("%s: put, get, delete at %d operations/s, %d runs of %v each, medians\n\n",
+		what, s.rate, s.rounds, s.length)
 	tools := [2]func(context.Context, string) (measurement, error){s.runMixed, s.runK6}
 	var runs [2][]measurement
 	for round := range s.rounds {
@@ -52,9 +53,11 @@ func printTable(native, k6 []measurement) {
 		}
 	}
 	done := func(m measurement) float64 { return m.rate }
-	fmt.Fprintf(t, "operations/s\t%.0f\t%.0f\t%.2f×\t\n", median(native, done), median(k6, done), median(k6, done)/median(native, done))
+	fmt.Fprintf(t, "operations/s\t%.0f\t%.0f\t%.2f×\t\n",
+		median(native, done), median(k6, done), median(k6, done)/median(native, done))
 	cpu := func(m measurement) float64 { return float64(m.cpu) }
-	fmt.Fprintf(t, "tool's CPU per operation\t%v\t%v\t%.1f×\t\n", roundDuration(median(native, cpu)), roundDuration(median(k6, cpu)), median(k6, cpu)/median(native, cpu))
+	fmt.Fprintf(t, "tool's CPU per operation\t%v\t%v\t%.1f×\t\n",
+		roundDuration(median(native, cpu)), roundDuration(median(k6, cpu)), median(k6, cpu)/median(native, cpu))
 }
 
 // maxDeviation returns the largest difference between the tools' latencies, relative to those of

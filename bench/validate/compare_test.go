@@ -23,7 +23,8 @@ func TestTheDistanceOfTheTools(t *testing.T) {
 	require.NoError(t, err)
 	slower.latencies["get"][2] = 201 * time.Millisecond
 	require.InEpsilon(t, .5, maxDeviation([]measurement{k6}, []measurement{slower}), .001)
-	require.InEpsilon(t, .25, maxDeviation([]measurement{k6}, []measurement{k6, slower}), .001, "the median of two runs")
+	require.InEpsilon(t, .25, maxDeviation([]measurement{k6}, []measurement{k6, slower}), .001,
+		"the median of two runs")
 
 	_, err = parseK6([]byte(`{"metrics":{}}`))
 	require.ErrorContains(t, err, "has no rate of http_reqs")

@@ -39,7 +39,8 @@ func (s *settings) runK6(ctx context.Context, address string) (m measurement, er
 	if m, err = parseK6(text); err != nil {
 		return m, err
 	}
-	m.cpu = (c.ProcessState.UserTime() + c.ProcessState.SystemTime()) / time.Duration(max(1, int(m.rate*s.length.Seconds())))
+	m.cpu = (c.ProcessState.UserTime() + c.ProcessState.SystemTime()) /
+		time.Duration(max(1, int(m.rate*s.length.Seconds())))
 	return m, nil
 }
 

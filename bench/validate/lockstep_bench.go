@@ -41,8 +41,8 @@ type benchResult struct {
 // runBench runs `lockstep bench run`. It takes the latencies from the actual send time, because k6
 // measures those.
 func (s *settings) runBench(ctx context.Context, driver, address string, flags ...string) (m measurement, err error) {
-	line := append([]string{"bench", "run", driver + "@" + address, "--json", "--keys", "1000", "--for", s.length.String(), "--warmup", "1s",
-		"--out", filepath.Join(s.dir, "runs")}, flags...)
+	line := append([]string{"bench", "run", driver + "@" + address, "--json", "--keys", "1000",
+		"--for", s.length.String(), "--warmup", "1s", "--out", filepath.Join(s.dir, "runs")}, flags...)
 	var errs bytes.Buffer
 	c := exec.CommandContext(ctx, s.binary, line...)
 	c.Stderr = &errs
@@ -78,5 +78,6 @@ func (r *benchResult) median(unit string) time.Duration {
 
 // runMixed runs the same workload as the scripts in bench/k6, at the configured rate.
 func (s *settings) runMixed(ctx context.Context, address string) (measurement, error) {
-	return s.runBench(ctx, "kv-http", address, "--workload", "mixed", "--arrivals", "even", "--rate", strconv.Itoa(s.rate))
+	return s.runBench(ctx, "kv-http", address, "--workload", "mixed", "--arrivals", "even",
+		"--rate", strconv.Itoa(s.rate))
 }

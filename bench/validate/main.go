@@ -52,10 +52,13 @@ func main() {
 	flag.IntVar(&s.rate, "rate", 900, "operations a second")
 	flag.DurationVar(&s.length, "for", 8*time.Second, "length of each run, 5s or more")
 	flag.IntVar(&s.rounds, "rounds", 4, "runs of each tool against each server")
-	flag.Float64Var(&s.deviationMax, "apart-max", 0, "exit with code 3 if medians or p99 of the known server differ by more than this share; 0: no limit")
+	flag.Float64Var(&s.deviationMax, "apart-max", 0,
+		"exit with code 3 if medians or p99 of the known server differ by more than this share; 0: no limit")
 	flag.Parse()
 	if s.length < stallInterval || s.rounds < 1 || s.rate < 1 {
-		fmt.Fprintf(os.Stderr, "bench-validate: -for is %v or more, since a server stalls that often; -rounds and -rate are above 0\n", stallInterval)
+		fmt.Fprintf(os.Stderr,
+			"bench-validate: -for is %v or more, since a server stalls that often; -rounds and -rate are above 0\n",
+			stallInterval)
 		os.Exit(exitUsage)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -97,7 +100,9 @@ func (s *settings) compareAll(ctx context.Context) (held bool, err error) {
 	if err := errors.Join(err, known.Kill()); err != nil {
 		return false, err
 	}
-	c, err := testcluster.Start(ctx, testcluster.Options{Binary: s.binary, Dir: filepath.Join(s.dir, "cluster"), Nodes: 3})
+	c, err := testcluster.Start(ctx, testcluster.Options{
+		Binary: s.binary, Dir: filepath.Join(s.dir, "cluster"), Nodes: 3,
+	})
 	if err != nil {
 		return false, err
 	}

@@ -26,7 +26,10 @@ const cycleKeysBase = 1 << 36
 // Source returns a new source. Its operations and keys depend only on seed and on number, the index
 // of its goroutine in the run. Its values differ from those of every other source.
 func (w *Workload) Source(seed uint64, number int) *Source {
-	return &Source{workload: w, random: rand.New(rand.NewPCG(seed, uint64(number))), zipfian: w.zipfian, serial: w.sources.Add(1) << sourceShift}
+	return &Source{
+		workload: w, random: rand.New(rand.NewPCG(seed, uint64(number))), zipfian: w.zipfian,
+		serial: w.sources.Add(1) << sourceShift,
+	}
 }
 
 // Next returns a random iteration, according to the shares of the mix.
@@ -36,8 +39,9 @@ func (s *Source) Next() (i Iteration) {
 	for _, part := range [...]struct {
 		share float64
 		add   func(*Source, *Iteration)
-	}{{m.Read, (*Source).read}, {m.Update, (*Source).update}, {m.Insert, (*Source).insert}, {m.Modify, (*Source).modify},
-		{m.List, (*Source).list}, {m.Pages, (*Source).pages}, {m.Txn, (*Source).txn}, {m.Clear, (*Source).clear}} {
+	}{{m.Read, (*Source).read}, {m.Update, (*Source).update}, {m.Insert, (*Source).insert},
+		{m.Modify, (*Source).modify}, {m.List, (*Source).list}, {m.Pages, (*Source).pages}, {m.Txn, (*Source).txn},
+		{m.Clear, (*Source).clear}} {
 		if share < part.share {
 			part.add(s, &i)
 			return i

@@ -109,13 +109,15 @@ var Mixes = []Mix{
 	{Name: "b", Text: "YCSB B: 95% reads, 5% updates", Read: .95, Update: .05, Keys: Zipfian},
 	{Name: "c", Text: "YCSB C: reads only", Read: 1, Keys: Zipfian},
 	{Name: "d", Text: "YCSB D: 95% reads of the newest, 5% inserts", Read: .95, Insert: .05, Keys: Latest},
-	{Name: "e", Text: "YCSB E: 95% ranges of up to 100 keys, 5% inserts", List: .95, Insert: .05, Span: 100, Varied: true, Keys: Zipfian},
+	{Name: "e", Text: "YCSB E: 95% ranges of up to 100 keys, 5% inserts", List: .95, Insert: .05, Span: 100,
+		Varied: true, Keys: Zipfian},
 	{Name: "f", Text: "YCSB F: half reads, half read-modify-writes", Read: .5, Modify: .5, Keys: Zipfian},
 	{Name: "list", Text: "ranges of 1,000 keys", List: 1, Span: 1000, Keys: Uniform},
 	{Name: "list-10k", Text: "ranges of 10,000 keys", List: 1, Span: 10_000, Keys: Uniform},
 	{Name: "pages", Text: "three pages of 100 keys at one revision", Pages: 1, Span: 100, Keys: Uniform},
 	{Name: "txn", Text: "transactions that compare a key and put three", Txn: 1, Span: 3, Keys: Uniform},
-	{Name: "clear", Text: "100 new keys in a transaction, then their range deleted", Clear: 1, Span: 100, Keys: Uniform},
+	{Name: "clear", Text: "100 new keys in a transaction, then their range deleted", Clear: 1, Span: 100,
+		Keys: Uniform},
 }
 
 // MixNames returns the names of all mixes.
@@ -210,7 +212,8 @@ func (w *Workload) validate() error {
 	case !slices.Contains(Distributions, o.Distribution):
 		return fmt.Errorf("unknown distribution %q: use one of %v", o.Distribution, Distributions)
 	case o.Keys < w.mix.keysMin() && o.Keys > 0:
-		return fmt.Errorf("%d keys are too few for the workload %s: it takes %d or more", o.Keys, o.Mix, w.mix.keysMin())
+		return fmt.Errorf("%d keys are too few for the workload %s: it takes %d or more",
+			o.Keys, o.Mix, w.mix.keysMin())
 	case o.Keys < 1 || o.Keys > KeysMax:
 		return fmt.Errorf("%d keys are not from 1 to %d", o.Keys, KeysMax)
 	case o.KeyBytes < KeyBytesMin || o.KeyBytes > KeyBytesMax:

@@ -179,7 +179,8 @@ func TestACycle(t *testing.T) {
 	w := newWorkload(t, Options{Mix: "mixed", Keys: 10, Prefix: "p-"})
 	i := w.Source(1, 0).Next()
 	require.Equal(t, 3, i.Count)
-	require.Equal(t, []history.Kind{history.Put, history.Get, history.Delete}, []history.Kind{i.Steps[0].Kind, i.Steps[1].Kind, i.Steps[2].Kind})
+	require.Equal(t, []history.Kind{history.Put, history.Get, history.Delete},
+		[]history.Kind{i.Steps[0].Kind, i.Steps[1].Kind, i.Steps[2].Kind})
 	writer := w.Writer(4)
 	put := writer.Write(i.Steps[0])
 	key, value := string(put.Key), string(put.Value)
@@ -220,7 +221,8 @@ func TestOperationsOnSeveralKeys(t *testing.T) {
 	})
 	require.Greater(t, len(lengths), 90)
 	steps("pages", 300, func(w *Writer, i Iteration) {
-		require.Equal(t, []history.Kind{List, NextPage, NextPage}, []history.Kind{i.Steps[0].Kind, i.Steps[1].Kind, i.Steps[2].Kind})
+		require.Equal(t, []history.Kind{List, NextPage, NextPage},
+			[]history.Kind{i.Steps[0].Kind, i.Steps[1].Kind, i.Steps[2].Kind})
 		end := string(w.Write(i.Steps[0]).End)
 		next := w.Write(i.Steps[1])
 		require.Equal(t, end, string(next.Key))

@@ -38,7 +38,10 @@ type Writer struct {
 
 // Writer returns a Writer for the client with the given number.
 func (w *Workload) Writer(client int32) *Writer {
-	writer := &Writer{workload: w, key: make([]byte, w.o.KeyBytes), end: make([]byte, w.o.KeyBytes), value: make([]byte, w.o.ValueBytes), client: client}
+	writer := &Writer{
+		workload: w, key: make([]byte, w.o.KeyBytes), end: make([]byte, w.o.KeyBytes),
+		value: make([]byte, w.o.ValueBytes), client: client,
+	}
 	if w.mix.Txn+w.mix.Clear > 0 {
 		for range w.mix.Span {
 			writer.puts = append(writer.puts, KeyValue{make([]byte, w.o.KeyBytes), make([]byte, w.o.ValueBytes)})

@@ -63,12 +63,15 @@ func TestSearch(t *testing.T) {
 		look detector
 		want outcome
 	}{
-		{"found by the fourth run", fakeDetector(nil, errors.New("busy"), []string{"node 1 ended"}, []string{"node 1 ended", "stale"}), outcome{caught: true, seed: 4, finding: "stale"}},
-		{"accused of something else", fakeDetector([]string{"node 1 ended"}, nil), outcome{seed: 3, finding: "accused of something else: node 1 ended"}},
+		{"found by the fourth run", fakeDetector(nil, errors.New("busy"), []string{"node 1 ended"},
+			[]string{"node 1 ended", "stale"}), outcome{caught: true, seed: 4, finding: "stale"}},
+		{"accused of something else", fakeDetector([]string{"node 1 ended"}, nil),
+			outcome{seed: 3, finding: "accused of something else: node 1 ended"}},
 		{"hidden", fakeDetector(nil, nil), outcome{seed: 3, finding: "all held"}},
 		{"too slow", fakeDetector(nil), outcome{seed: 2, finding: "no run ended in time"}},
 		{"nothing can be shown", fakeDetector(errors.New("broken")), outcome{seed: 1 + errorsMax, finding: "broken"}},
-		{"not run", fakeDetector(strace.ErrUnavailable), outcome{seed: 1, finding: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
+		{"not run", fakeDetector(strace.ErrUnavailable),
+			outcome{seed: 1, finding: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
 	} {
 		synctest.Test(t, func(t *testing.T) { // no time passes there while a run is checked
 			h, got := searcher{limit: time.Minute, seed: 1}, outcome{}
@@ -88,7 +91,9 @@ func TestTheCodeSaysWhatCame(t *testing.T) {
 		rows []outcome
 		want int
 	}{
-		{[]outcome{caught, caught}, 0}, {[]outcome{caught, missed}, exitFailed}, {[]outcome{accused, caught}, exitFailed}, {[]outcome{notRun, caught}, exitUndecided}, {[]outcome{notRun, missed}, exitFailed},
+		{[]outcome{caught, caught}, 0}, {[]outcome{caught, missed}, exitFailed},
+		{[]outcome{accused, caught}, exitFailed}, {[]outcome{notRun, caught}, exitUndecided},
+		{[]outcome{notRun, missed}, exitFailed},
 	} {
 		code, err := exitCode(c.rows)
 		require.Equal(t, c.want, code)

@@ -21,7 +21,8 @@ const stopTimeout = time.Minute
 // bug is in code that the harness uses.
 func chaosDetector(faults string, length time.Duration) detector {
 	return func(ctx context.Context, binary, dir string, seed uint64) (findings []string, err error) {
-		c := exec.CommandContext(ctx, binary, "chaos", "--json", "--seed", strconv.FormatUint(seed, 10), "--for", length.String(), "--faults", faults, "--out", dir)
+		c := exec.CommandContext(ctx, binary, "chaos", "--json", "--seed", strconv.FormatUint(seed, 10),
+			"--for", length.String(), "--faults", faults, "--out", dir)
 		var out bytes.Buffer
 		c.Stdout, c.Stderr = &out, os.Stderr
 		// The run gets its own process group. Otherwise Ctrl-C would reach it twice, from the

@@ -86,7 +86,9 @@ func TestSweepEndsWhatAScriptLeft(t *testing.T) {
 	require.NoError(t, c.Process.Kill())
 	_ = c.Wait() // it was killed
 
-	did, err := Sweep(writeRunDir(t, cleanupManifest{Harness: newProcessID(os.Getpid()), Processes: []processID{script}}))
+	did, err := Sweep(writeRunDir(t, cleanupManifest{
+		Harness: newProcessID(os.Getpid()), Processes: []processID{script},
+	}))
 	require.NoError(t, err)
 	require.Empty(t, did, "its harness runs")
 	stranger := harness
@@ -104,7 +106,9 @@ func TestSweepEndsWhatAScriptLeft(t *testing.T) {
 func TestSweepTouchesNoStranger(t *testing.T) {
 	c := sleeper(t)
 	stranger := processID{PID: c.Process.Pid, Started: "long ago"}
-	dir := writeRunDir(t, cleanupManifest{Harness: exitedProcess(t), Processes: []processID{stranger, {PID: 0}, {PID: 1}, {PID: -1}}})
+	dir := writeRunDir(t, cleanupManifest{
+		Harness: exitedProcess(t), Processes: []processID{stranger, {PID: 0}, {PID: 1}, {PID: -1}},
+	})
 	did, err := Sweep(dir)
 	require.NoError(t, err)
 	require.Len(t, did, 1)

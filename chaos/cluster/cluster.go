@@ -268,7 +268,8 @@ func (c *Cluster) StartNode(slot int) error {
 		return nil
 	}
 	line, environ := c.o.Driver.Command(c.refreshPlace(slot))
-	p, err := startProcess(line, append(environ, c.manifest.Harness.environEntry()), c.Log(slot), func(f func() error) error { return c.links.Run(slot, f) })
+	p, err := startProcess(line, append(environ, c.manifest.Harness.environEntry()), c.Log(slot),
+		func(f func() error) error { return c.links.Run(slot, f) })
 	if err != nil {
 		return err
 	}
@@ -582,7 +583,8 @@ func (c *Cluster) Await(ctx context.Context, what string, fits func(map[int]driv
 			if leader := LeaderOf(seen); leader > 0 {
 				leads = fmt.Sprintf("node %d leads", leader)
 			}
-			return fmt.Errorf("%s: not in time: %w; %d of %d nodes answer, %s", what, ctx.Err(), len(seen), c.o.Nodes, leads)
+			return fmt.Errorf("%s: not in time: %w; %d of %d nodes answer, %s",
+				what, ctx.Err(), len(seen), c.o.Nodes, leads)
 		}
 	}
 }

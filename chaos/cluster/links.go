@@ -45,8 +45,8 @@ func (l *proxiedLinks) Place(p *driver.Place) error {
 		public *string
 		listen string
 		peers  bool
-	}{{&p.Public.HTTP, p.Listen.HTTP, false}, {&p.Public.GRPC, p.Listen.GRPC, false}, {&p.Public.Etcd, p.Listen.Etcd, false},
-		{&p.Public.Peer, p.Listen.Peer, true}} {
+	}{{&p.Public.HTTP, p.Listen.HTTP, false}, {&p.Public.GRPC, p.Listen.GRPC, false},
+		{&p.Public.Etcd, p.Listen.Etcd, false}, {&p.Public.Peer, p.Listen.Peer, true}} {
 		var err error
 		if *a.public, err = l.Add(p.Slot, a.listen, a.peers); err != nil {
 			return err

@@ -60,7 +60,8 @@ func limitFileSize(pid int, bytes uint64) error {
 
 // mountTmpfs mounts a tmpfs of the given size on dir. It needs root.
 func mountTmpfs(dir string, bytes int64) error {
-	return os.NewSyscallError("mount "+dir, unix.Mount("lockstep-chaos", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
+	return os.NewSyscallError("mount "+dir,
+		unix.Mount("lockstep-chaos", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
 }
 
 // fillDisk creates a file so large that only leave bytes remain free on its file system.

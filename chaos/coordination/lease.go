@@ -60,7 +60,8 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 	defer l.withLock(func() { l.leases = append(l.leases, s) })
 
 	prefix, with := fmt.Sprintf("%slease/%d-%d/", ownPrefix, r.worker, r.number), client.WithLease(s.id)
-	if _, err := c.Txn().Then(client.OpPut([]byte(prefix+"a"), nil, with), client.OpPut([]byte(prefix+"b"), nil, with)).Commit(ctx); err != nil {
+	if _, err := c.Txn().Then(client.OpPut([]byte(prefix+"a"), nil, with),
+		client.OpPut([]byte(prefix+"b"), nil, with)).Commit(ctx); err != nil {
 		if isLeaseNotFound(err) {
 			s.goneAt = l.now()
 		}
@@ -124,7 +125,8 @@ func (r *Leases) check(all []lease, deleted map[string]deletion, up uptime) {
 func (s *lease) verify(deleted map[string]deletion, up uptime) error {
 	a, b := deleted[s.prefix+"a"], deleted[s.prefix+"b"]
 	if a.revision != b.revision {
-		return fmt.Errorf("lost only one of its keys at revision %d", cmp.Or(min(a.revision, b.revision), max(a.revision, b.revision)))
+		return fmt.Errorf("lost only one of its keys at revision %d",
+			cmp.Or(min(a.revision, b.revision), max(a.revision, b.revision)))
 	}
 	ended := time.Duration(0) // the earliest time at which it was known to be gone
 	for _, at := range []time.Duration{s.goneAt, s.revoked, a.seen} {
@@ -134,12 +136,17 @@ func (s *lease) verify(deleted map[string]deletion, up uptime) error {
 	}
 	switch {
 	case ended > 0 && ended < s.sent+s.ttl-s.ttl/policy.LeaseDrift && (s.revoking == 0 || ended < s.revoking):
-		return fmt.Errorf("ended early: its last acknowledged grant or keep-alive was sent at %.3f s, and it was gone at %.3f s", s.sent.Seconds(), ended.Seconds())
+		return fmt.Errorf(
+			"ended early: its last acknowledged grant or keep-alive was sent at %.3f s, and it was gone at %.3f s",
+			s.sent.Seconds(), ended.Seconds())
 	case ended > 0 && s.lastSeen > ended:
-		return fmt.Errorf("had ended at %.3f s, and its keys were read at %.3f s", ended.Seconds(), s.lastSeen.Seconds())
+		return fmt.Errorf("had ended at %.3f s, and its keys were read at %.3f s",
+			ended.Seconds(), s.lastSeen.Seconds())
 	}
 	if counted := up.between(s.acked, s.lastSeen); counted > time.Duration(1+s.unanswered)*s.ttl+expirySlack {
-		return fmt.Errorf("ended late: last renewed at %.3f s, it had keys at %.3f s, after leaders had served for %.3f s", s.acked.Seconds(), s.lastSeen.Seconds(), counted.Seconds())
+		return fmt.Errorf(
+			"ended late: last renewed at %.3f s, it had keys at %.3f s, after leaders had served for %.3f s",
+			s.acked.Seconds(), s.lastSeen.Seconds(), counted.Seconds())
 	}
 	return nil
 }

@@ -21,19 +21,24 @@ func TestALeaseEndsNeitherEarlyNorLate(t *testing.T) {
 		up   uptime
 		want string
 	}{
-		"within the drift":       {lease: lease{goneAt: 11500 * ms}},
-		"early":                  {lease: lease{goneAt: 11499 * ms}, want: "ended early"},
-		"early, seen by a watch": {lease: lease{goneAt: 12000 * ms}, a: deletion{7, 11000 * ms}, b: deletion{7, 11000 * ms}, want: "ended early"},
-		"revoked":                {lease: lease{revoking: 10500 * ms, revoked: 10600 * ms}},
-		"gone before its revoke": {lease: lease{revoking: 10500 * ms}, a: deletion{7, 10400 * ms}, b: deletion{7, 10400 * ms}, want: "ended early"},
-		"survives its revoke":    {lease: lease{revoking: 10500 * ms, revoked: 10600 * ms, lastSeen: 10700 * ms}, want: "its keys were read"},
-		"keys end separately":    {a: deletion{7, 12000 * ms}, b: deletion{8, 12000 * ms}, want: "only one of its keys at revision 7"},
-		"within the slack":       {lease: lease{lastSeen: 12700 * ms}, up: steady},
-		"late":                   {lease: lease{lastSeen: 13500 * ms}, up: steady, want: "ended late"},
-		"late over many terms":   {lease: lease{lastSeen: 16000 * ms}, up: probes(250*ms, time.Second), want: "ended late"},
-		"a delayed keep-alive":   {lease: lease{lastSeen: 13500 * ms, unanswered: 1}, up: steady},
-		"a starved leader":       {lease: lease{lastSeen: 50000 * ms}, up: probes(3*time.Second, time.Hour)},
-		"no leader stays":        {lease: lease{lastSeen: 50000 * ms}, up: probes(250*ms, 250*ms)},
+		"within the drift": {lease: lease{goneAt: 11500 * ms}},
+		"early":            {lease: lease{goneAt: 11499 * ms}, want: "ended early"},
+		"early, seen by a watch": {lease: lease{goneAt: 12000 * ms}, a: deletion{7, 11000 * ms},
+			b: deletion{7, 11000 * ms}, want: "ended early"},
+		"revoked": {lease: lease{revoking: 10500 * ms, revoked: 10600 * ms}},
+		"gone before its revoke": {lease: lease{revoking: 10500 * ms}, a: deletion{7, 10400 * ms},
+			b: deletion{7, 10400 * ms}, want: "ended early"},
+		"survives its revoke": {lease: lease{revoking: 10500 * ms, revoked: 10600 * ms, lastSeen: 10700 * ms},
+			want: "its keys were read"},
+		"keys end separately": {a: deletion{7, 12000 * ms}, b: deletion{8, 12000 * ms},
+			want: "only one of its keys at revision 7"},
+		"within the slack": {lease: lease{lastSeen: 12700 * ms}, up: steady},
+		"late":             {lease: lease{lastSeen: 13500 * ms}, up: steady, want: "ended late"},
+		"late over many terms": {lease: lease{lastSeen: 16000 * ms}, up: probes(250*ms, time.Second),
+			want: "ended late"},
+		"a delayed keep-alive": {lease: lease{lastSeen: 13500 * ms, unanswered: 1}, up: steady},
+		"a starved leader":     {lease: lease{lastSeen: 50000 * ms}, up: probes(3*time.Second, time.Hour)},
+		"no leader stays":      {lease: lease{lastSeen: 50000 * ms}, up: probes(250*ms, 250*ms)},
 	} {
 		c.ttl, c.sent, c.acked, c.prefix = 1600*ms, 10000*ms, 10100*ms, "p/"
 		requireFinding(t, c.want, c.verify(map[string]deletion{"p/a": c.a, "p/b": c.b}, c.up), name)

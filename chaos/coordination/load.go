@@ -72,7 +72,9 @@ func Start(ctx context.Context, o Options) (*Load, error) {
 	l := &Load{o: o, now: newClock(), log: changeLog{deleted: map[string]deletion{}}, open: map[*watch]struct{}{}}
 	l.running, l.stopRunning = context.WithCancel(ctx)
 	l.working, l.stopWorking = context.WithCancel(l.running)
-	for _, config := range []client.Config{{Timeout: openTimeout}, {Timeout: callTimeout}, {Timeout: callTimeout}, {Timeout: callTimeout, AttemptsMax: 1}} {
+	for _, config := range []client.Config{
+		{Timeout: openTimeout}, {Timeout: callTimeout}, {Timeout: callTimeout}, {Timeout: callTimeout, AttemptsMax: 1},
+	} {
 		config.Addresses = o.Addresses
 		c, err := client.New(config)
 		if err != nil {
@@ -124,7 +126,8 @@ func pick[T any](r *round, of ...T) T { return of[r.Below(len(of))] }
 func (l *Load) startWorkers(name string, workers int, do func(*round)) {
 	for i := range workers {
 		l.workers.Go(func() {
-			for r := (&round{Stream: plan.NewStream(l.o.Seed, name, uint64(i)), worker: i}); wait.For(l.working, pollInterval); r.number++ {
+			for r := (&round{Stream: plan.NewStream(l.o.Seed, name, uint64(i)), worker: i}); wait.For(l.working,
+				pollInterval); r.number++ {
 				do(r)
 			}
 		})
@@ -158,7 +161,8 @@ func (l *Load) Finish(timeout time.Duration) {
 	pollUntil(ctx, func() bool {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && l.locksAreLive() && slices.ContainsFunc(l.leases, func(s lease) bool { return s.hasExpired() })
+		return l.o.EtcdAPI || l.report.Locks.Accepted > 0 && l.locksAreLive() &&
+			slices.ContainsFunc(l.leases, func(s lease) bool { return s.hasExpired() })
 	})
 	l.stopWorking()
 
@@ -187,10 +191,14 @@ func (l *Load) Finish(timeout time.Duration) {
 		return
 	}
 	for w := range l.open {
-		l.report.Watches.addViolation(fmt.Errorf("%v is still at revision %d and the watcher of all keys at %d, %v after the load", w, w.reached.Load(), l.log.revision(), timeout))
+		l.report.Watches.addViolation(fmt.Errorf(
+			"%v is still at revision %d and the watcher of all keys at %d, %v after the load",
+			w, w.reached.Load(), l.log.revision(), timeout))
 	}
 	if read {
-		l.report.Watches.addViolation(fmt.Errorf("the watcher of all keys is still at revision %d of %d, %v after the load", l.log.revision(), last.Revision, timeout))
+		l.report.Watches.addViolation(fmt.Errorf(
+			"the watcher of all keys is still at revision %d of %d, %v after the load",
+			l.log.revision(), last.Revision, timeout))
 	}
 }
 
@@ -230,7 +238,8 @@ func (l *Load) Check(h *history.History) (Report, map[int]uint64) {
 	r.Watches.requireEvidence(r.Watches.Writes > 0, "no recorded write was watched")
 	r.Leases.requireEvidence(r.Leases.Expired > 0, "no lease expired")
 	r.Locks.requireEvidence(r.Locks.Accepted > 0, "no holder of a lock wrote")
-	r.Locks.requireEvidence(l.locksAreLive(), "a lock could not be taken after healing: it is stuck, or the machine is too busy")
+	r.Locks.requireEvidence(l.locksAreLive(),
+		"a lock could not be taken after healing: it is stuck, or the machine is too busy")
 	for _, f := range all {
 		f.setVerdict()
 	}

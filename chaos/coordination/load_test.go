@@ -28,10 +28,11 @@ func TestEachLockMustBeTakenAfterHealing(t *testing.T) {
 func TestAMismatchFailsTheWatches(t *testing.T) {
 	l := &Load{final: true}
 	l.log.events = []event{created("a", "v", 1)}
-	r, _ := l.Check(&history.History{Origin: history.Origin{Revisions: history.Contract}, Operations: []history.Operation{
-		{Kind: history.Put, Key: "a", Value: history.Of("v"), Invoke: 1, Return: history.Forever},
-		{Kind: history.Get, Key: "a", Outcome: history.Done, Revision: 1, Invoke: 2, Return: 3},
-	}})
+	r, _ := l.Check(&history.History{Origin: history.Origin{Revisions: history.Contract},
+		Operations: []history.Operation{
+			{Kind: history.Put, Key: "a", Value: history.Of("v"), Invoke: 1, Return: history.Forever},
+			{Kind: history.Get, Key: "a", Outcome: history.Done, Revision: 1, Invoke: 2, Return: 3},
+		}})
 	require.Equal(t, Failed, r.Watches.Verdict)
 	require.True(t, r.Watches.Mismatch)
 }

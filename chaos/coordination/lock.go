@@ -71,7 +71,8 @@ func (l *Load) runLockHolder(r *round, c *client.Client) {
 	h.key, h.fence = string(held.Key()), held.Revision()
 	for i := range writes {
 		w := fencedWrite{value: fmt.Sprintf("%d-%d-%d", r.worker, r.number, i), sent: l.now()}
-		result, err := c.Txn().If(held.Holds()).Then(client.OpPut([]byte(h.lock+guardedSuffix), []byte(w.value))).Commit(ctx)
+		result, err := c.Txn().If(held.Holds()).
+			Then(client.OpPut([]byte(h.lock+guardedSuffix), []byte(w.value))).Commit(ctx)
 		switch {
 		case errors.Is(err, client.ErrRefused):
 			w.outcome = history.Refused
@@ -104,7 +105,8 @@ func (l *Load) locksAreLive() bool { return slices.Min(l.lastAcquireRequest[:]) 
 func (r *Locks) check(holds []lockHold, log *changeLog) {
 	r.Acquired = len(holds)
 	r.addViolation(verifyFence(holds, log))
-	for _, k := range linearizability.Check(context.Background(), lockHistory(holds, log.deleted), linearizability.Options{}).Keys {
+	for _, k := range linearizability.Check(context.Background(), lockHistory(holds, log.deleted),
+		linearizability.Options{}).Keys {
 		if k.Contradiction != nil {
 			r.addViolation(errors.New(k.Contradiction.Sentence))
 		}
@@ -153,7 +155,8 @@ func verifyFence(holds []lockHold, log *changeLog) error {
 	}
 	for _, a := range pending {
 		if a.outcome == history.Done && a.revision <= log.complete {
-			return fmt.Errorf("a write with fence %d was acknowledged at revision %d, and no watcher saw it", a.fence, a.revision)
+			return fmt.Errorf("a write with fence %d was acknowledged at revision %d, and no watcher saw it",
+				a.fence, a.revision)
 		}
 	}
 	return nil
@@ -166,9 +169,13 @@ func verifyFence(holds []lockHold, log *changeLog) error {
 func lockHistory(holds []lockHold, deleted map[string]deletion) *history.History {
 	all := &history.History{}
 	for _, h := range holds {
-		release := history.Operation{Client: int32(h.worker), Kind: history.Release, Key: h.lock, Value: history.Of(h.key), Invoke: int64(h.requested), Return: history.Forever}
+		release := history.Operation{
+			Client: int32(h.worker), Kind: history.Release, Key: h.lock, Value: history.Of(h.key),
+			Invoke: int64(h.requested), Return: history.Forever,
+		}
 		acquire := release
-		acquire.Kind, acquire.Outcome, acquire.Revision, acquire.Return = history.Acquire, history.Done, h.fence, int64(h.acquired)
+		acquire.Kind, acquire.Outcome, acquire.Revision, acquire.Return =
+			history.Acquire, history.Done, h.fence, int64(h.acquired)
 		for _, w := range h.writes {
 			if w.outcome == history.Done {
 				release.Invoke = int64(w.sent)

@@ -20,19 +20,21 @@ func TestALockHasOneHolder(t *testing.T) {
 		acquired time.Duration // by the second
 		want     string
 	}{
-		"in turn":              {inTime, history.Done, 3, 30, ""},
-		"unknown, in time":     {inTime, history.Unknown, 0, 30, ""},
-		"stale and rejected":   {late[:1], history.ConditionFailed, 0, 15, ""},
-		"stale and accepted":   {late, history.Done, 4, 30, "fence 1 while the holder had fence 2"},
-		"stale and unknown":    {late, history.Unknown, 0, 30, "fence 1 while the holder had fence 2"},
-		"without any holder":   {[]event{deleteOf(first, 3), deleteOf(second, 4), write(5)}, history.Done, 5, 30, "was free"},
+		"in turn":            {inTime, history.Done, 3, 30, ""},
+		"unknown, in time":   {inTime, history.Unknown, 0, 30, ""},
+		"stale and rejected": {late[:1], history.ConditionFailed, 0, 15, ""},
+		"stale and accepted": {late, history.Done, 4, 30, "fence 1 while the holder had fence 2"},
+		"stale and unknown":  {late, history.Unknown, 0, 30, "fence 1 while the holder had fence 2"},
+		"without any holder": {[]event{deleteOf(first, 3), deleteOf(second, 4), write(5)}, history.Done, 5,
+			30, "was free"},
 		"rejected and written": {inTime, history.ConditionFailed, 0, 30, "no client got that result"},
 		"accepted and lost":    {late[:1], history.Done, 3, 30, "no watcher saw it"},
 		"acquired too soon":    {inTime, history.Done, 3, 15, "held it"},
 	} {
 		var r Locks
 		r.check([]lockHold{
-			{worker: 1, lock: lock, key: first.key, fence: 1, requested: 1, acquired: 10, writes: []fencedWrite{{"v", 20, c.outcome, c.revision}}},
+			{worker: 1, lock: lock, key: first.key, fence: 1, requested: 1, acquired: 10,
+				writes: []fencedWrite{{"v", 20, c.outcome, c.revision}}},
 			{worker: 2, lock: lock, key: second.key, fence: 2, requested: 11, acquired: c.acquired},
 		}, logOf(t, append([]event{first, second}, c.events...)...))
 		if r.setVerdict(); c.want == "" {

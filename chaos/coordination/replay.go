@@ -32,7 +32,10 @@ type replay struct {
 }
 
 func newReplay(h *history.History, events []event, offset uint64) *replay {
-	p := &replay{h: h, events: events, offset: offset, state: map[string]item{}, acknowledged: map[uint64]int{}, candidates: map[uint64][]int{}, guess: map[int]uint64{}}
+	p := &replay{
+		h: h, events: events, offset: offset, state: map[string]item{}, acknowledged: map[uint64]int{},
+		candidates: map[uint64][]int{}, guess: map[int]uint64{},
+	}
 	last := uint64(0)
 	for _, e := range events {
 		p.state[e.key], last = item{}, e.revision
@@ -64,7 +67,8 @@ func (p *replay) nativeRevision(revision uint64) uint64 { return revision - min(
 // newestObservedRevision returns the highest revision whose existence a result proves. A read at an
 // old revision may prove only the revision that it requested.
 func newestObservedRevision(o *history.Operation) uint64 {
-	if t := o.Transaction; t != nil && o.Outcome == history.Done && t.Failure == history.NoFailure && len(t.Compares) == 0 && len(t.Then) == 1 {
+	if t := o.Transaction; t != nil && o.Outcome == history.Done && t.Failure == history.NoFailure &&
+		len(t.Compares) == 0 && len(t.Then) == 1 {
 		return max(o.Revision, uint64(t.Then[0].Revision))
 	}
 	return o.Revision
@@ -83,7 +87,8 @@ func stepsChangedAKey(steps []history.Step, results []history.StepResult) bool {
 		if s.Kind == history.Put {
 			return true
 		}
-		if i < len(results) && (results[i].Deleted > 0 || s.Nested != nil && stepsChangedAKey(branch(s.Nested, results[i].Succeeded), results[i].Results)) {
+		if i < len(results) && (results[i].Deleted > 0 ||
+			s.Nested != nil && stepsChangedAKey(branch(s.Nested, results[i].Succeeded), results[i].Results)) {
 			return true
 		}
 	}
@@ -115,7 +120,8 @@ func (p *replay) run(final bool) error {
 	}
 	if final && len(p.acknowledged) > 0 {
 		at := slices.Min(slices.Collect(maps.Keys(p.acknowledged)))
-		return fmt.Errorf("the watcher of all keys missed %s, acknowledged at revision %d", p.h.Operations[p.acknowledged[at]].Call(), at)
+		return fmt.Errorf("the watcher of all keys missed %s, acknowledged at revision %d",
+			p.h.Operations[p.acknowledged[at]].Call(), at)
 	}
 	return nil
 }
@@ -209,7 +215,8 @@ func (p *replay) expectedEvents(o *history.Operation, at uint64) []event {
 		return sortByKey(p.txnEvents(nil, &history.Nested{Compares: t.Compares, Then: t.Then, Else: t.Else}, at))
 	}
 	modified := p.state[o.Key].modified
-	if c := o.Condition; c.Kind == history.MustExist && modified == 0 || c.Kind == history.MustNotExist && modified != 0 ||
+	if c := o.Condition; c.Kind == history.MustExist && modified == 0 ||
+		c.Kind == history.MustNotExist && modified != 0 ||
 		c.Kind == history.RevisionEquals && modified != p.nativeRevision(c.Revision) {
 		return nil
 	}
@@ -249,9 +256,13 @@ func (p *replay) stepEvents(events []event, s *history.Step, at uint64) []event 
 		return p.txnEvents(events, s.Nested, at)
 	case history.Put:
 		was := p.state[s.Key]
-		return append(events, event{s.Key, at, item{maphash.String(hashSeed, s.Value), cmp.Or(was.created, at), at, was.version + 1}, was.digest()})
+		return append(events, event{
+			s.Key, at, item{maphash.String(hashSeed, s.Value), cmp.Or(was.created, at), at, was.version + 1},
+			was.digest(),
+		})
 	case history.Delete:
-		for i, _ := slices.BinarySearch(p.keys, s.Key); i < len(p.keys) && (p.keys[i] == s.Key || p.keys[i] < s.End); i++ {
+		for i, _ := slices.BinarySearch(p.keys, s.Key); i < len(p.keys) &&
+			(p.keys[i] == s.Key || p.keys[i] < s.End); i++ {
 			if was := p.state[p.keys[i]]; was.version > 0 {
 				events = append(events, event{key: p.keys[i], revision: at, previous: was.digest()})
 			}

@@ -9,12 +9,16 @@ import (
 
 func TestTheLogMustBeWhatWasWritten(t *testing.T) {
 	h := &history.History{Operations: []history.Operation{
-		{Kind: history.Put, Key: "a", Value: history.Of("acknowledged"), Outcome: history.Done, Revision: 1, Invoke: 1, Return: 2},
+		{Kind: history.Put, Key: "a", Value: history.Of("acknowledged"), Outcome: history.Done, Revision: 1,
+			Invoke: 1, Return: 2},
 		{Kind: history.Put, Key: "b", Value: history.Of("unknown"), Invoke: 3, Return: history.Forever},
 		{Kind: history.Put, Key: "b", Value: history.Of("refused"), Outcome: history.Refused, Invoke: 3, Return: 4},
-		{Kind: history.Put, Key: "b", Value: history.Of("conditional"), Condition: history.Condition{Kind: history.MustExist}, Invoke: 3, Return: history.Forever},
-		{Kind: history.Transact, Outcome: history.Done, Revision: 4, Invoke: 5, Return: 6, Transaction: &history.Transaction{Kind: history.Steps,
-			Then: []history.Step{{Kind: history.Delete, Key: "a", End: "c"}}, Answered: true, Succeeded: true, Results: []history.StepResult{{Deleted: 2}}}},
+		{Kind: history.Put, Key: "b", Value: history.Of("conditional"),
+			Condition: history.Condition{Kind: history.MustExist}, Invoke: 3, Return: history.Forever},
+		{Kind: history.Transact, Outcome: history.Done, Revision: 4, Invoke: 5, Return: 6,
+			Transaction: &history.Transaction{Kind: history.Steps,
+				Then: []history.Step{{Kind: history.Delete, Key: "a", End: "c"}}, Answered: true, Succeeded: true,
+				Results: []history.StepResult{{Deleted: 2}}}},
 		{Kind: history.Put, Key: "b", Value: history.Of("later"), Invoke: 7, Return: history.Forever},
 	}}
 	a, b, own := created("a", "acknowledged", 1), created("b", "unknown", 2), created(ownPrefix+"x", "", 3)
@@ -34,9 +38,10 @@ func TestTheLogMustBeWhatWasWritten(t *testing.T) {
 		"failed condition":   {[]event{a, created("b", "conditional", 2)}, unexplained},
 		"before it was sent": {[]event{a, created("b", "later", 2)}, unexplained},
 		"phantom delete":     {[]event{a, deleteOf(a, 2)}, unexplained},
-		"applied twice":      {[]event{a, b, own, deleteOf(a, 4), deleteOf(b, 4), created("b", "unknown", 5)}, unexplained},
-		"half a revision":    {[]event{a, b, own, deleteOf(a, 4)}, "missed the delete of b"},
-		"the last write":     {[]event{a, b, own}, "acknowledged at revision 4"},
+		"applied twice": {[]event{a, b, own, deleteOf(a, 4), deleteOf(b, 4), created("b", "unknown", 5)},
+			unexplained},
+		"half a revision": {[]event{a, b, own, deleteOf(a, 4)}, "missed the delete of b"},
+		"the last write":  {[]event{a, b, own}, "acknowledged at revision 4"},
 	} {
 		requireFinding(t, c.want, newReplay(h, c.events, 0).run(true), name)
 	}
@@ -45,12 +50,17 @@ func TestTheLogMustBeWhatWasWritten(t *testing.T) {
 func TestEachDeleteOfUnknownOutcomeExplainsOneRevision(t *testing.T) {
 	const offset = 1
 	h := &history.History{Operations: []history.Operation{
-		{Kind: history.Delete, Key: "a", Condition: history.Condition{Kind: history.RevisionEquals, Revision: 1 + offset}, Return: history.Forever},
+		{Kind: history.Delete, Key: "a", Condition: history.Condition{
+			Kind: history.RevisionEquals, Revision: 1 + offset,
+		}, Return: history.Forever},
 		{Kind: history.Delete, Key: "a", Return: history.Forever},
 	}}
 	var events []event
 	for at := uint64(1); at < 6; at += 2 {
-		h.Operations = append(h.Operations, history.Operation{Kind: history.Put, Key: "a", Value: history.Of("v"), Outcome: history.Done, Revision: at + offset})
+		h.Operations = append(h.Operations,
+			history.Operation{
+				Kind: history.Put, Key: "a", Value: history.Of("v"), Outcome: history.Done, Revision: at + offset,
+			})
 		events = append(events, created("a", "v", at), deleteOf(created("a", "v", at), at+1))
 	}
 	p := newReplay(h, events, offset)
@@ -61,14 +71,18 @@ func TestEachDeleteOfUnknownOutcomeExplainsOneRevision(t *testing.T) {
 // Each of these histories is linearizable, and each event has its write.
 func TestResultsMustFitTheLog(t *testing.T) {
 	a := created("a", "v", 1)
-	put := history.Operation{Kind: history.Put, Key: "a", Value: history.Of("v"), Outcome: history.Done, Revision: 1, Invoke: 1, Return: 2}
+	put := history.Operation{
+		Kind: history.Put, Key: "a", Value: history.Of("v"), Outcome: history.Done, Revision: 1, Invoke: 1, Return: 2,
+	}
 	lost := history.Operation{Kind: history.Delete, Key: "a", Invoke: 4, Return: history.Forever}
 	absent := history.Operation{Kind: history.Get, Key: "a", Outcome: history.Done, Revision: 2, Invoke: 7, Return: 8}
 	present := absent
 	present.Observed = put.Value
-	retried := history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 2, Invoke: 3, Return: 6, Transaction: &history.Transaction{Kind: history.Steps,
-		Compares: []history.Compare{{Key: "a", Target: history.Version, Relation: history.Greater}}, Then: []history.Step{{Kind: history.Delete, Key: "a"}},
-		Answered: true, Succeeded: true, ReadsUnavailable: true}}
+	retried := history.Operation{Kind: history.Transact, Outcome: history.Done, Revision: 2, Invoke: 3, Return: 6,
+		Transaction: &history.Transaction{Kind: history.Steps,
+			Compares: []history.Compare{{Key: "a", Target: history.Version, Relation: history.Greater}},
+			Then:     []history.Step{{Kind: history.Delete, Key: "a"}}, Answered: true, Succeeded: true,
+			ReadsUnavailable: true}}
 	deleted, kept := []event{a, deleteOf(a, 2)}, []event{a, created(ownPrefix+"x", "", 2)}
 	for name, c := range map[string]struct {
 		operations []history.Operation

@@ -80,8 +80,9 @@ type Row struct {
 func (r *Report) Rows() []Row {
 	n := human.Thousands[int]
 	rows := []Row{
-		{r.Watches.Findings, "watches", fmt.Sprintf("%s watchers got %s events and %s progress reports, compared with %s writes",
-			n(r.Watches.Watchers), n(r.Watches.Events), n(r.Watches.Progress), n(r.Watches.Writes))},
+		{r.Watches.Findings,
+			"watches", fmt.Sprintf("%s watchers got %s events and %s progress reports, compared with %s writes",
+				n(r.Watches.Watchers), n(r.Watches.Events), n(r.Watches.Progress), n(r.Watches.Writes))},
 		{r.Leases.Findings, "leases", fmt.Sprintf("%s granted, %s keep-alives, %s expired, %s revoked",
 			n(r.Leases.Granted), n(r.Leases.KeepAlives), n(r.Leases.Expired), n(r.Leases.Revoked))},
 		{r.Locks.Findings, "locks", fmt.Sprintf("%s acquired; the fence accepted %s writes and rejected %s",

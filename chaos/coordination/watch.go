@@ -39,7 +39,9 @@ func (l *Load) recordLog(batches iter.Seq2[client.WatchBatch, error]) {
 		case l.running.Err() != nil:
 			return
 		case isCompacted(err, l.log.revision()+1):
-			l.withLock(func() { counts.Reason = "the watcher of all keys fell behind the store's history: lower --rate" })
+			l.withLock(func() {
+				counts.Reason = "the watcher of all keys fell behind the store's history: lower --rate"
+			})
 			return
 		default:
 			err = fmt.Errorf("ended after revision %d: %w", l.log.revision(), err)
@@ -79,8 +81,12 @@ func (w *watch) String() string {
 }
 
 func (l *Load) randomWatch(r *round) *watch {
-	w := &watch{prefix: pick(r, "", "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0, known: l.log.revision()}
-	w.since = pick(r, 0, w.known+1-min(w.known, uint64(r.Below(pastRevisionsMax))), w.known+1+uint64(r.Below(futureRevisionsMax)))
+	w := &watch{
+		prefix: pick(r, "", "hot-", "hot-00", "key-", "key-001", "pair-", ownPrefix), previous: r.Below(2) == 0,
+		known: l.log.revision(),
+	}
+	w.since = pick(r, 0, w.known+1-min(w.known, uint64(r.Below(pastRevisionsMax))),
+		w.known+1+uint64(r.Below(futureRevisionsMax)))
 	filter := r.Below(8)
 	w.noPuts, w.noDeletes = filter == 0, filter == 1
 	if r.Below(3) == 0 { // by default a client keeps all of its watches on one node
@@ -94,8 +100,8 @@ func (w *watch) options() []client.WatchOption {
 	for _, candidate := range []struct {
 		asked  bool
 		option client.WatchOption
-	}{{w.since > 0, client.Since(w.since)}, {w.previous, client.WithPrevious()}, {w.noPuts, client.DeletesOnly()}, {w.noDeletes, client.PutsOnly()},
-		{w.node != "", client.Node(w.node)}} {
+	}{{w.since > 0, client.Since(w.since)}, {w.previous, client.WithPrevious()}, {w.noPuts, client.DeletesOnly()},
+		{w.noDeletes, client.PutsOnly()}, {w.node != "", client.Node(w.node)}} {
 		if candidate.asked {
 			options = append(options, candidate.option)
 		}

@@ -85,8 +85,9 @@ func TestTheLogHasEveryRevisionOnce(t *testing.T) {
 }
 
 func TestAWatchMustNotBeRefusedPermanently(t *testing.T) {
-	for reason, want := range map[client.Reason]bool{policy.ReasonInvalid: true, policy.ReasonFutureRevision: true, policy.ReasonUnreachable: false,
-		policy.ReasonNoAnswer: false, policy.ReasonNoLeader: false, policy.ReasonNotLeader: false, policy.ReasonDeadline: false, policy.ReasonStopping: false} {
+	for reason, want := range map[client.Reason]bool{policy.ReasonInvalid: true, policy.ReasonFutureRevision: true,
+		policy.ReasonUnreachable: false, policy.ReasonNoAnswer: false, policy.ReasonNoLeader: false,
+		policy.ReasonNotLeader: false, policy.ReasonDeadline: false, policy.ReasonStopping: false} {
 		ended := &client.RefusedError{Reason: reason}
 		require.Equal(t, want, isPermanent(ended), reason)
 		require.Equal(t, want, (&watch{node: "a"}).verify(&changeLog{}, ended) != nil, reason)

@@ -85,7 +85,8 @@ func (c Claims) String() string {
 		claimed bool
 		name    string
 	}{
-		{c.Revisions == history.Contract, "revisions"}, {c.Conditions, "conditional writes"}, {c.Stale, "stale reads"}, {c.ExactlyOnce, "exactly-once writes"}, {c.Transactions, "ranges and transactions"},
+		{c.Revisions == history.Contract, "revisions"}, {c.Conditions, "conditional writes"}, {c.Stale, "stale reads"},
+		{c.ExactlyOnce, "exactly-once writes"}, {c.Transactions, "ranges and transactions"},
 	} {
 		if part.claimed {
 			text += ", " + part.name

@@ -15,8 +15,8 @@ import (
 
 // isProcessFault reports whether a kind of fault needs exclusive control of its nodes' processes.
 func isProcessFault(k plan.Kind) bool {
-	return slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot, plan.Pause, Stop, Rolling, Wipe, Rot,
-		plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll}, k)
+	return slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot, plan.Pause, Stop,
+		Rolling, Wipe, Rot, plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll}, k)
 }
 
 // prepare resolves a fault's targets, and claims their processes if necessary. It returns the
@@ -76,7 +76,9 @@ func (j *Injector) unsupportedReason(k plan.Kind) string {
 	_, replaces := j.o.Driver.(driver.Replacer)
 	_, rots := j.o.Driver.(driver.Corrupter)
 	switch store := j.o.Driver.Claims().Store; {
-	case j.o.Cluster.Contained() && slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, plan.Pause, LongPause, PauseAll, Stop, Rolling}, k):
+	case j.o.Cluster.Contained() && slices.Contains([]plan.Kind{
+		plan.Crash, Minority, plan.CrashAll, plan.Storm, plan.Pause, LongPause, PauseAll, Stop, Rolling,
+	}, k):
 	case j.o.Cluster.Contained() && isProcessFault(k):
 		return "it can't be done to a container"
 	case j.o.Cluster.Foreign() && isProcessFault(k):

@@ -45,7 +45,8 @@ func Draw(s Shape) *Plan {
 		f := g.fault(at, end, false)
 		p.Faults = append(p.Faults, f)
 		over := f.At + f.For
-		if !isExclusive(f.Do) && g.Below(4) == 0 && slices.ContainsFunc(s.Kinds, func(k plan.Kind) bool { return !isExclusive(k) }) {
+		if !isExclusive(f.Do) && g.Below(4) == 0 &&
+			slices.ContainsFunc(s.Kinds, func(k plan.Kind) bool { return !isExclusive(k) }) {
 			other := g.fault(at+g.duration(0, f.For), end, true)
 			p.Faults = append(p.Faults, other)
 			over = max(over, other.At+other.For)
@@ -74,7 +75,9 @@ func (g *generator) quietPeriod() plan.Duration {
 // isExclusive reports whether a kind of fault is never paired with another, because healing it
 // needs a working cluster.
 func isExclusive(k plan.Kind) bool {
-	return slices.Contains([]plan.Kind{Wipe, Rot, Rolling, plan.DiskError, plan.DiskFull, plan.DiskLow, plan.CrashAll, PauseAll}, k)
+	return slices.Contains([]plan.Kind{
+		Wipe, Rot, Rolling, plan.DiskError, plan.DiskFull, plan.DiskLow, plan.CrashAll, PauseAll,
+	}, k)
 }
 
 // destroysData reports whether a kind of fault makes a node's data unusable.

@@ -141,5 +141,6 @@ func kindsNamed(name string, all []plan.Kind) ([]plan.Kind, error) {
 	if slices.Contains(Kinds(), plan.Kind(name)) {
 		return []plan.Kind{plan.Kind(name)}, nil
 	}
-	return nil, fmt.Errorf("unknown fault %q: use all, none, %s, or a kind as in plans", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("unknown fault %q: use all, none, %s, or a kind as in plans",
+		name, strings.Join(names, ", "))
 }

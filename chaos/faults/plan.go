@@ -46,7 +46,8 @@ func Encode(p *Plan) ([]byte, error) {
 		}
 	}
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "# Faults against real processes. Run them with `lockstep chaos --plan FILE`; edit the file at will.\n")
+	fmt.Fprintf(&b,
+		"# Faults against real processes. Run them with `lockstep chaos --plan FILE`; edit the file at will.\n")
 	e := yaml.NewEncoder(&b)
 	e.SetIndent(2)
 	if err := e.Encode(&n); err != nil {

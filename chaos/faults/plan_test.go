@@ -11,8 +11,8 @@ import (
 )
 
 func shape(t *rapid.T) Shape {
-	return Shape{Seed: rapid.Uint64().Draw(t, "seed"), Nodes: rapid.IntRange(2, plan.NodesMax).Draw(t, "nodes"), Clients: 8, Kinds: Kinds(),
-		For: plan.Duration(rapid.Int64Range(1, 90).Draw(t, "for")) * second}
+	return Shape{Seed: rapid.Uint64().Draw(t, "seed"), Nodes: rapid.IntRange(2, plan.NodesMax).Draw(t, "nodes"),
+		Clients: 8, Kinds: Kinds(), For: plan.Duration(rapid.Int64Range(1, 90).Draw(t, "for")) * second}
 }
 
 // A generated plan is valid, depends only on its Shape, ends in time, and survives encoding and
@@ -150,10 +150,14 @@ func links(w network.Weather) map[[2]int]bool {
 
 func TestWhatIsCut(t *testing.T) {
 	fault := func(f plan.Fault) *Fault { return &Fault{Fault: f} }
-	require.Equal(t, map[[2]int]bool{{1, 2}: true, {2, 1}: true, {2, 3}: true, {3, 2}: true}, links(networkConditions(fault(plan.Fault{Do: plan.Isolate}), 2, 3)))
-	require.Equal(t, map[[2]int]bool{{2, 1}: true, {2, 3}: true}, links(networkConditions(fault(plan.Fault{Do: plan.OneWay}), 2, 3)))
-	require.Equal(t, map[[2]int]bool{{2, 3}: true}, links(networkConditions(fault(plan.Fault{Do: plan.OneWay, Peer: "3"}), 2, 3)))
-	require.Equal(t, map[[2]int]bool{{0, 2}: true, {2, 0}: true}, links(networkConditions(fault(plan.Fault{Do: plan.ClientCut}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{1, 2}: true, {2, 1}: true, {2, 3}: true, {3, 2}: true},
+		links(networkConditions(fault(plan.Fault{Do: plan.Isolate}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{2, 1}: true, {2, 3}: true},
+		links(networkConditions(fault(plan.Fault{Do: plan.OneWay}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{2, 3}: true},
+		links(networkConditions(fault(plan.Fault{Do: plan.OneWay, Peer: "3"}), 2, 3)))
+	require.Equal(t, map[[2]int]bool{{0, 2}: true, {2, 0}: true},
+		links(networkConditions(fault(plan.Fault{Do: plan.ClientCut}), 2, 3)))
 	halves := links(networkConditions(fault(plan.Fault{Do: plan.Partition, Groups: [][]int{{1, 2}, {3, 4}}}), 0, 5))
 	require.False(t, halves[[2]int{1, 2}])
 	require.True(t, halves[[2]int{2, 3}] && halves[[2]int{3, 2}])
@@ -176,14 +180,16 @@ func TestWhatIsLost(t *testing.T) {
 		return all
 	}
 	require.Len(t, lost(plan.Fault{}, 0), 4*3, "all directions among three nodes and the clients")
-	require.ElementsMatch(t, []network.Link{{From: 2, To: 0}, {From: 2, To: 1}, {From: 2, To: 3}}, lost(plan.Fault{Node: "2"}, 2))
+	require.ElementsMatch(t, []network.Link{{From: 2, To: 0}, {From: 2, To: 1}, {From: 2, To: 3}},
+		lost(plan.Fault{Node: "2"}, 2))
 	require.Equal(t, []network.Link{{From: 2, To: 3}}, lost(plan.Fault{Node: "2", Peer: "3"}, 2))
 }
 
 // In a ring each node reaches two neighbours. Of three nodes, only the middle one reaches both
 // others.
 func TestRings(t *testing.T) {
-	require.Equal(t, map[[2]int]bool{{1, 3}: true, {3, 1}: true}, links(networkConditions(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, 3)))
+	require.Equal(t, map[[2]int]bool{{1, 3}: true, {3, 1}: true},
+		links(networkConditions(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, 3)))
 	for n := 4; n <= plan.NodesMax; n++ {
 		cut := links(networkConditions(&Fault{Fault: plan.Fault{Do: plan.Ring}}, 0, n))
 		for a := 1; a <= n; a++ {

@@ -238,7 +238,8 @@ func (j *Injector) corruptFile(ctx context.Context, i *Injected, slot int) error
 	case ctx.Err() != nil && err != nil:
 		return nil
 	case err != nil:
-		return violationf("node %d neither serves nor refuses after byte %d of %s changed: %v", slot, spot.Offset, spot.File, err)
+		return violationf("node %d neither serves nor refuses after byte %d of %s changed: %v",
+			slot, spot.Offset, spot.File, err)
 	case !ended:
 		i.Note = "recovered"
 		c.Expect(slot, false)

@@ -93,14 +93,16 @@ func (n *Network) connect(node int, run func(func() error) error) error {
 	// Segmentation offload is disabled below (gso_max_segs 1), so that a drop loses one packet
 	// instead of a batch of up to 64 KiB.
 	err = n.router.Run(func() error {
-		return runTool(fmt.Sprintf("link add %[1]s type veth peer name eth0 netns /proc/%[2]d/fd/%[3]d\naddr add %[4]s/24 dev %[1]s\nlink set %[1]s up\n",
+		return runTool(fmt.Sprintf("link add %[1]s type veth peer name eth0 netns /proc/%[2]d/fd/%[3]d\n"+
+			"addr add %[4]s/24 dev %[1]s\nlink set %[1]s up\n",
 			routerInterface(node), os.Getpid(), there.Fd(), router), "ip", "-batch", "-")
 	})
 	if err != nil {
 		return err
 	}
 	return run(func() error {
-		return runTool(fmt.Sprintf("link set lo up\nlink set eth0 gso_max_segs 1\naddr add %s/24 dev eth0\nlink set eth0 up\nroute add default via %s\n", own, router),
+		return runTool(fmt.Sprintf("link set lo up\nlink set eth0 gso_max_segs 1\naddr add %s/24 dev eth0\n"+
+			"link set eth0 up\nroute add default via %s\n", own, router),
 			"ip", "-batch", "-")
 	})
 }

@@ -21,7 +21,8 @@ func sortedLinks(w network.Weather) []network.Link {
 // nftRuleset returns an nft script that atomically replaces the router's rules with those for w.
 func nftRuleset(w network.Weather) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "table inet weather\ndelete table inet weather\ntable inet weather {\nchain forward {\ntype filter hook forward priority filter; policy accept\n")
+	fmt.Fprintf(&b, "table inet weather\ndelete table inet weather\ntable inet weather {\nchain forward {\n"+
+		"type filter hook forward priority filter; policy accept\n")
 	fmt.Fprintf(&b, "tcp dport %[1]d accept\ntcp sport %[1]d accept\n", adminPort)
 	for _, l := range sortedLinks(w) {
 		for _, verdict := range nftVerdicts(l, w[l]) {

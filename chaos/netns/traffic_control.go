@@ -45,7 +45,9 @@ func tcCommands(w network.Weather, node int) string {
 			fmt.Fprintf(&b, "qdisc add dev %s root handle 1: htb\n", routerInterface(node))
 		}
 		rate := cmp.Or(c.BytesPerSecond, lineBytesPerSecond)
-		fmt.Fprintf(&b, "class add dev %[1]s parent 1: classid 1:%[2]s htb rate %[3]dbps burst %[4]d cburst %[4]d quantum 1500\n", routerInterface(node), tcClass(l), rate, max(burstBytesMin, rate/1000))
+		fmt.Fprintf(&b,
+			"class add dev %[1]s parent 1: classid 1:%[2]s htb rate %[3]dbps burst %[4]d cburst %[4]d quantum 1500\n",
+			routerInterface(node), tcClass(l), rate, max(burstBytesMin, rate/1000))
 		fmt.Fprintf(&b, "qdisc add dev %s parent 1:%s %s\n", routerInterface(node), tcClass(l), leafQdisc(c, rate))
 	}
 	return b.String()
@@ -58,5 +60,6 @@ func leafQdisc(c network.Condition, rate int) string {
 		return fmt.Sprintf("bfifo limit %d", max(queueBytesMin, int(queueDelayMax.Seconds()*float64(rate))))
 	}
 	half := c.Jitter / 2 // netem applies jitter in both directions around the delay
-	return fmt.Sprintf("netem limit %d delay %dus %dus", queuePacketsMax, (c.Delay + half).Microseconds(), half.Microseconds())
+	return fmt.Sprintf("netem limit %d delay %dus %dus",
+		queuePacketsMax, (c.Delay + half).Microseconds(), half.Microseconds())
 }

@@ -24,5 +24,6 @@ func restartClocks() error {
 		return fmt.Errorf("this kernel has no time namespaces: %w", err)
 	}
 	// The path uses the thread ID, because /proc/thread-self lacks this file.
-	return os.WriteFile(fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid()), fmt.Appendf(nil, "monotonic %d 0\nboottime %d 0\n", -monotonic.Sec, -boot.Sec), 0)
+	return os.WriteFile(fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid()),
+		fmt.Appendf(nil, "monotonic %d 0\nboottime %d 0\n", -monotonic.Sec, -boot.Sec), 0)
 }

@@ -215,7 +215,8 @@ func (c *connection) deliver(next chunk, to *net.TCPConn, g *gate) bool {
 		return false
 	}
 	now, _ := g.current()
-	if now.BytesPerSecond > 0 && !c.sleep(time.Duration(len(next.bytes))*time.Second/time.Duration(now.BytesPerSecond)) {
+	if now.BytesPerSecond > 0 &&
+		!c.sleep(time.Duration(len(next.bytes))*time.Second/time.Duration(now.BytesPerSecond)) {
 		return false
 	}
 	if _, err := to.Write(next.bytes); err != nil {

@@ -38,7 +38,8 @@ func diagInode(local, remote netip.AddrPort) uint32 {
 	copy(q.Destination[:], remote.Addr().Unmap().AsSlice())
 	request, _ := binary.Append(nil, binary.NativeEndian, q) // cannot fail for a fixed-size struct
 
-	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.NETLINK_SOCK_DIAG)
+	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK,
+		unix.NETLINK_SOCK_DIAG)
 	if err != nil {
 		return 0
 	}
@@ -52,7 +53,8 @@ func diagInode(local, remote netip.AddrPort) uint32 {
 	if n, _ := unix.Read(fd, response); n != len(response) {
 		return 0
 	}
-	if _, err := binary.Decode(response, binary.NativeEndian, &r); err != nil || r.Header.Type != unix.SOCK_DIAG_BY_FAMILY {
+	if _, err := binary.Decode(response, binary.NativeEndian, &r); err != nil ||
+		r.Header.Type != unix.SOCK_DIAG_BY_FAMILY {
 		return 0
 	}
 	return r.Inode

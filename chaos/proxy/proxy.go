@@ -32,7 +32,10 @@ type proxy struct {
 }
 
 func newProxy(n *Network, node int, target string, peers bool, l net.Listener) *proxy {
-	return &proxy{network: n, node: node, target: target, peers: peers, listener: l, done: make(chan struct{}), open: map[*connection]struct{}{}}
+	return &proxy{
+		network: n, node: node, target: target, peers: peers, listener: l, done: make(chan struct{}),
+		open: map[*connection]struct{}{},
+	}
 }
 
 func (p *proxy) accept() {
@@ -58,7 +61,10 @@ func (p *proxy) serve(near *net.TCPConn) {
 		return
 	}
 	link := network.Link{From: from, To: p.node}
-	c := &connection{link: link, up: p.network.gate(link), down: p.network.gate(link.Back()), client: near, done: make(chan struct{})}
+	c := &connection{
+		link: link, up: p.network.gate(link), down: p.network.gate(link.Back()), client: near,
+		done: make(chan struct{}),
+	}
 	if !p.track(c) {
 		abort(near)
 		return

@@ -20,10 +20,15 @@ func resultWithManyFaults(n int) *run.Result {
 	r.Faults = nil
 	for i := range n {
 		at := time.Duration(i) * 1500 * time.Millisecond
-		r.Faults = append(r.Faults, &faults.Injected{Fault: faults.Fault{Fault: plan.Fault{Do: plan.Partition, Groups: [][]int{{1, 2}, {3}}}}, Slots: []int{1, 2, 3},
+		r.Faults = append(r.Faults, &faults.Injected{Fault: faults.Fault{
+			Fault: plan.Fault{Do: plan.Partition, Groups: [][]int{{1, 2}, {3}}},
+		}, Slots: []int{1, 2, 3},
 			From: at, To: r.Length - time.Duration(n-i)*100*time.Millisecond, Judged: true, Recovery: time.Second})
 	}
-	r.Leaders = []run.Span{{Node: 1, To: 9 * time.Second}, {Node: 2, From: 9 * time.Second, To: 9*time.Second + 50*time.Millisecond}, {Node: 3, From: 9*time.Second + 50*time.Millisecond, To: r.Length}}
+	r.Leaders = []run.Span{
+		{Node: 1, To: 9 * time.Second}, {Node: 2, From: 9 * time.Second, To: 9*time.Second + 50*time.Millisecond},
+		{Node: 3, From: 9*time.Second + 50*time.Millisecond, To: r.Length},
+	}
 	return r
 }
 
@@ -38,9 +43,13 @@ func TestPageInABrowser(t *testing.T) {
 		name, verdict string
 		result        *run.Result
 	}{
-		{"passed", "Passed", result(400)}, {"failed", "Failed", failed}, {"unchecked", "Not checked", unchecked}, {"crowded", "Passed", resultWithManyFaults(14)},
+		{"passed", "Passed", result(400)}, {"failed", "Failed", failed}, {"unchecked", "Not checked", unchecked},
+		{"crowded", "Passed", resultWithManyFaults(14)},
 	} {
-		for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 390, Height: 800}, {Width: 390, Height: 800, Dark: true}} {
+		for _, s := range []pagetest.Screen{
+			pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 390, Height: 800},
+			{Width: 390, Height: 800, Dark: true},
+		} {
 			t.Run(x.name+" "+s.String(), func(t *testing.T) {
 				b.Open(t, []byte(renderHTML(t, x.result)), s, "")
 				require.Equal(t, x.verdict, b.Text(`document.querySelector("h1").textContent`))

@@ -52,8 +52,9 @@ func timeline(r *run.Result) template.HTML {
 	d.drawLeaders()
 	d.drawGaps()
 	d.drawAxis(top)
-	return template.HTML(fmt.Sprintf(`<svg viewBox="0 0 %d %.0f" role="img" aria-label="throughput, latency, faults, leaders and windows without a write over time">%s%s</svg>`,
-		chartWidth, d.y+20, d.background.String(), d.String()))
+	return template.HTML(
+		fmt.Sprintf(`<svg viewBox="0 0 %d %.0f" role="img" aria-label="throughput, latency, faults, leaders and windows without a write over time">%s%s</svg>`,
+			chartWidth, d.y+20, d.background.String(), d.String()))
 }
 
 // x returns the horizontal position of a time.
@@ -89,7 +90,9 @@ func downsample(all []workload.Bucket) (few []workload.Bucket, step time.Duratio
 }
 
 // drawCurve draws one value per bucket. A NaN leaves a gap.
-func (d *drawing) drawCurve(class string, buckets []workload.Bucket, step time.Duration, y func(*workload.Bucket) float64) {
+func (d *drawing) drawCurve(
+	class string, buckets []workload.Bucket, step time.Duration, y func(*workload.Bucket) float64,
+) {
 	points := make([]chart.Point, len(buckets))
 	for i := range buckets {
 		points[i] = chart.Point{X: d.x(time.Duration(i)*step + step/2), Y: y(&buckets[i])}
@@ -124,7 +127,10 @@ func (d *drawing) drawLatency() {
 		ms := max(latencyLow, min(latencyHigh, t.Seconds()*1000))
 		return d.y + plotHeight*(1-math.Log10(ms/latencyLow)/math.Log10(latencyHigh/latencyLow))
 	}
-	for _, t := range []time.Duration{100 * time.Microsecond, time.Millisecond, 10 * time.Millisecond, 100 * time.Millisecond, time.Second, 10 * time.Second} {
+	for _, t := range []time.Duration{
+		100 * time.Microsecond, time.Millisecond, 10 * time.Millisecond, 100 * time.Millisecond, time.Second,
+		10 * time.Second,
+	} {
 		d.gridLine(place(t), t.String())
 	}
 	for class, q := range map[string]float64{"p50": .5, "p99": .99} {
@@ -153,7 +159,8 @@ func (d *drawing) shadeFaults(top, bottom float64) {
 	done := 0.0
 	for _, s := range spans {
 		if from := max(s.from, done); from < s.to {
-			fmt.Fprintf(&d.background, `<rect class="shade" x="%.1f" y="%.1f" width="%.1f" height="%.1f"/>`, from, top, s.to-from, bottom-top)
+			fmt.Fprintf(&d.background, `<rect class="shade" x="%.1f" y="%.1f" width="%.1f" height="%.1f"/>`,
+				from, top, s.to-from, bottom-top)
 			done = s.to
 		}
 	}
@@ -213,8 +220,9 @@ func (d *drawing) drawFault(i *faults.Injected, b band, y float64) {
 	if i.Err != nil {
 		class = "fault bad"
 	}
-	fmt.Fprintf(d, `<rect class="%s" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>%s, %s to %s</title></rect>`, class, b.x, y, b.width, laneHeight-3,
-		html.EscapeString(i.Text()), formatSeconds(d.r.FaultsAt+i.From), formatSeconds(d.r.FaultsAt+i.To))
+	fmt.Fprintf(d, `<rect class="%s" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>%s, %s to %s</title></rect>`,
+		class, b.x, y, b.width, laneHeight-3, html.EscapeString(i.Text()), formatSeconds(d.r.FaultsAt+i.From),
+		formatSeconds(d.r.FaultsAt+i.To))
 	d.Text("lane", b.label, y+laneHeight-6, "start", i.Text())
 }
 
@@ -226,8 +234,9 @@ func (d *drawing) drawLeaders() {
 	for _, s := range d.r.Leaders {
 		x := d.x(s.From)
 		width := max(1, d.x(s.To)-x)
-		fmt.Fprintf(d, `<rect class="n%d" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>n%d leads, %s to %s</title></rect>`, (s.Node-1)%7, x, d.y, width, laneHeight-3,
-			s.Node, formatSeconds(s.From), formatSeconds(s.To))
+		fmt.Fprintf(d,
+			`<rect class="n%d" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>n%d leads, %s to %s</title></rect>`,
+			(s.Node-1)%7, x, d.y, width, laneHeight-3, s.Node, formatSeconds(s.From), formatSeconds(s.To))
 		if x >= free && x < chartWidth-2*chartRight {
 			d.Text("lane", x+2, d.y+laneHeight+8, "start", fmt.Sprintf("n%d", s.Node))
 			free = x + 3*letterWidth
@@ -241,8 +250,9 @@ func (d *drawing) drawGaps() {
 	d.Text("title", chartLeft, d.y-6, "start", "no acknowledged write")
 	for _, g := range d.r.Load.Gaps {
 		x := d.x(g.From)
-		fmt.Fprintf(d, `<rect class="none" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>%s without an acknowledged write, from %s</title></rect>`, x, d.y,
-			max(1, d.x(g.To)-x), laneHeight-3, formatDuration(g.Length()), formatSeconds(g.From))
+		fmt.Fprintf(d,
+			`<rect class="none" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>%s without an acknowledged write, from %s</title></rect>`,
+			x, d.y, max(1, d.x(g.To)-x), laneHeight-3, formatDuration(g.Length()), formatSeconds(g.From))
 	}
 	d.y += laneHeight + 8
 }

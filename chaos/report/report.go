@@ -76,13 +76,20 @@ type nodeRow struct {
 func HTML(w io.Writer, r *run.Result) error { return pages.Write(w, viewOf(r)) }
 
 // verdictStyles maps each verdict to its colour and icon on the page.
-var verdictStyles = map[run.Verdict]page.Standing{run.Passed: page.Good, run.Failed: page.Bad, run.NotChecked: page.Open}
+var verdictStyles = map[run.Verdict]page.Standing{
+	run.Passed: page.Good, run.Failed: page.Bad, run.NotChecked: page.Open,
+}
 
 func viewOf(r *run.Result) view {
 	p := view{
-		Standing: verdictStyles[r.Verdict()], Verdict: r.Verdict().String(), Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed, Failures: r.Failures, Unchecked: r.Unchecked,
-		Facts: factsOf(r), Checks: r.Checks(), Chart: timeline(r), Operations: operationsOf(r), Nodes: nodesOf(r),
-		Legend: []legend{{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"}, {"fault", "a fault"}, {"none", "no acknowledged write"}},
+		Standing: verdictStyles[r.Verdict()], Verdict: r.Verdict().String(),
+		Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed,
+		Failures: r.Failures, Unchecked: r.Unchecked, Facts: factsOf(r), Checks: r.Checks(), Chart: timeline(r),
+		Operations: operationsOf(r), Nodes: nodesOf(r),
+		Legend: []legend{
+			{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"},
+			{"fault", "a fault"}, {"none", "no acknowledged write"},
+		},
 	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
 	p.Lead = fmt.Sprintf("%s of %s on %s, under %s. The history is %s.",
@@ -99,8 +106,10 @@ func factsOf(r *run.Result) []fact {
 	l := &r.Load.Total.Latencies
 	facts := []fact{
 		{"outside of faults", human.Thousands(int(r.Calm())) + " acknowledged/s"},
-		{"median, p99, p99.9", fmt.Sprintf("%s, %s, %s", formatDuration(l.Quantile(.5)), formatDuration(l.Quantile(.99)), formatDuration(l.Quantile(.999)))},
-		{"longest window without a write", formatDuration(r.Load.Longest.Length()) + " at " + formatSeconds(r.Load.Longest.From)},
+		{"median, p99, p99.9", fmt.Sprintf("%s, %s, %s",
+			formatDuration(l.Quantile(.5)), formatDuration(l.Quantile(.99)), formatDuration(l.Quantile(.999)))},
+		{"longest window without a write", formatDuration(r.Load.Longest.Length()) + " at " +
+			formatSeconds(r.Load.Longest.From)},
 		{"longest recovery", formatDuration(r.WorstRecovery())},
 		{"contended", human.Thousands(r.Contended) + " operations"},
 		{"read back", human.Thousands(r.KeysRead) + " reads"},
@@ -115,7 +124,10 @@ func factsOf(r *run.Result) []fact {
 }
 
 func rowOf(r *run.Result, i *faults.Injected) faultRow {
-	row := faultRow{At: formatSeconds(r.FaultsAt + i.From), For: formatDuration(i.To - i.From), Text: i.Text(), Remark: i.Note, Bad: i.Err != nil}
+	row := faultRow{
+		At: formatSeconds(r.FaultsAt + i.From), For: formatDuration(i.To - i.From), Text: i.Text(), Remark: i.Note,
+		Bad: i.Err != nil,
+	}
 	for _, slot := range i.Slots {
 		row.Nodes += fmt.Sprintf("n%d ", slot)
 	}
@@ -136,7 +148,10 @@ func rowOf(r *run.Result, i *faults.Injected) faultRow {
 func operationsOf(r *run.Result) []operationRow {
 	var rows []operationRow
 	add := func(name string, c workload.Counts, sum bool) {
-		rows = append(rows, operationRow{name, human.Thousands(c.Done), human.Thousands(c.ConditionFailed), human.Thousands(c.Refused), human.Thousands(c.Unknown), sum})
+		rows = append(rows, operationRow{
+			name, human.Thousands(c.Done), human.Thousands(c.ConditionFailed), human.Thousands(c.Refused),
+			human.Thousands(c.Unknown), sum,
+		})
 	}
 	for _, group := range []map[string]workload.Counts{r.Load.ByKind, r.Load.ByWay} {
 		for _, name := range slices.Sorted(maps.Keys(group)) {
@@ -163,7 +178,8 @@ func nodesOf(r *run.Result) []nodeRow {
 		for _, name := range []string{"go_goroutines", "process_open_fds"} {
 			n.Values = append(n.Values, formatMetric(u.Before, name), formatMetric(u.Last, name))
 		}
-		n.Values = append(n.Values, mebibytes(u.Before["process_resident_memory_bytes"]), mebibytes(u.Last["process_resident_memory_bytes"]), mebibytes(u.Most["process_resident_memory_bytes"]))
+		n.Values = append(n.Values, mebibytes(u.Before["process_resident_memory_bytes"]),
+			mebibytes(u.Last["process_resident_memory_bytes"]), mebibytes(u.Most["process_resident_memory_bytes"]))
 		rows = append(rows, n)
 	}
 	return rows

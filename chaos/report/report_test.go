@@ -18,10 +18,16 @@ import (
 )
 
 func result(buckets int) *run.Result {
-	r := &run.Result{Options: run.Options{Driver: native.New("", "", nil), Plan: &faults.Plan{Seed: 17, Nodes: 3}, Clients: 4, Command: "lockstep chaos --plan <p>"},
+	r := &run.Result{Options: run.Options{
+		Driver: native.New("", "", nil), Plan: &faults.Plan{Seed: 17, Nodes: 3}, Clients: 4,
+		Command: "lockstep chaos --plan <p>",
+	},
 		Length: time.Duration(buckets) * workload.Step, Leaders: []run.Span{{Node: 2, To: time.Second}},
-		Usage: []run.Usage{{Slot: 1, Before: map[string]float64{"go_goroutines": 97}, Last: map[string]float64{"go_goroutines": 1234}}}}
-	r.Load.ByKind, r.Load.ByWay = map[string]workload.Counts{"put": {Done: 1000}}, map[string]workload.Counts{"grpc": {Unknown: 7}}
+		Usage: []run.Usage{
+			{Slot: 1, Before: map[string]float64{"go_goroutines": 97}, Last: map[string]float64{"go_goroutines": 1234}},
+		}}
+	r.Load.ByKind, r.Load.ByWay = map[string]workload.Counts{"put": {Done: 1000}},
+		map[string]workload.Counts{"grpc": {Unknown: 7}}
 	for i := range buckets {
 		b := workload.Bucket{Counts: workload.Counts{Done: i % 50, Unknown: i % 3}}
 		b.Latencies[i%60]++
@@ -29,7 +35,8 @@ func result(buckets int) *run.Result {
 	}
 	r.Load.Gaps = []workload.Gap{{From: time.Second, To: 3 * time.Second}}
 	r.Faults = []*faults.Injected{
-		{Fault: faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}}, Slots: []int{2}, From: time.Second, To: 2 * time.Second, Judged: true, Recovery: 321 * time.Millisecond},
+		{Fault: faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}}, Slots: []int{2}, From: time.Second,
+			To: 2 * time.Second, Judged: true, Recovery: 321 * time.Millisecond},
 		{Fault: faults.Fault{Fault: plan.Fault{Do: faults.Wipe}}, Err: errors.New("<script>alert(1)</script>")},
 		{Fault: faults.Fault{Fault: plan.Fault{Do: plan.DiskLow}}, NotRun: "no disk"},
 	}
@@ -46,8 +53,10 @@ func TestThePageTellsWhatHappened(t *testing.T) {
 	r := result(40)
 	r.Failures = []string{"key <k> was lost"}
 	text := renderHTML(t, r)
-	for _, want := range []string{"Failed", "key &lt;k&gt; was lost", "crash leader", "321ms", "not run: no disk", "n2 leads", "2s without an acknowledged write",
-		"1,234", "seed 17", "lockstep, revisions, conditional writes, stale reads, exactly-once writes", "node-1.log", "&lt;script&gt;alert(1)", "lockstep chaos --plan &lt;p&gt;"} {
+	for _, want := range []string{"Failed", "key &lt;k&gt; was lost", "crash leader", "321ms", "not run: no disk",
+		"n2 leads", "2s without an acknowledged write", "1,234", "seed 17",
+		"lockstep, revisions, conditional writes, stale reads, exactly-once writes", "node-1.log",
+		"&lt;script&gt;alert(1)", "lockstep chaos --plan &lt;p&gt;"} {
 		require.Contains(t, text, want)
 	}
 	require.NotContains(t, text, "<script")

@@ -113,7 +113,9 @@ func readHistory(dir string) (*history.History, error) {
 // little, for example if no write succeeded or no fault was injected.
 func (r *run) conclude() {
 	res := r.result
-	unchecked := func(format string, args ...any) { res.Unchecked = append(res.Unchecked, fmt.Sprintf(format, args...)) }
+	unchecked := func(format string, args ...any) {
+		res.Unchecked = append(res.Unchecked, fmt.Sprintf(format, args...))
+	}
 	switch res.Check.Verdict {
 	case verdict.Violation:
 		res.Failures = append(res.Failures, "the history is not linearizable: "+firstSentence(&res.Check))
@@ -216,8 +218,9 @@ func overlaps(before, o *history.Operation) bool {
 func (r *Result) Checks() []coordination.Row {
 	rows := r.Coordination.Rows()
 	if c := r.EtcdCheck; c != nil {
-		rows = append(rows, coordination.Row{Name: "etcd's format", Findings: coordination.Findings{Verdict: c.Verdict.String()},
-			Detail: human.Thousands(c.Checked) + " operations in " + EtcdName + "/"})
+		rows = append(rows, coordination.Row{Name: "etcd's format",
+			Findings: coordination.Findings{Verdict: c.Verdict.String()},
+			Detail:   human.Thousands(c.Checked) + " operations in " + EtcdName + "/"})
 	}
 	return rows
 }

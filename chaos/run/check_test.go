@@ -14,12 +14,17 @@ import (
 )
 
 // analyzeHistory returns the result of checking a history, as for a run with one node.
-func analyzeHistory(t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder)) *Result {
+func analyzeHistory(
+	t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder),
+) *Result {
 	return analyzeHistoryAs(t, p, injected, record, func(whole []byte) []byte { return whole })
 }
 
 // analyzeHistoryAs modifies the history file before it is checked.
-func analyzeHistoryAs(t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder), change func([]byte) []byte) *Result {
+func analyzeHistoryAs(
+	t *testing.T, p *faults.Plan, injected []*faults.Injected, record func(*linearizability.Recorder),
+	change func([]byte) []byte,
+) *Result {
 	dir := t.TempDir()
 	f, err := os.Create(filepath.Join(dir, HistoryName))
 	require.NoError(t, err)
@@ -75,7 +80,8 @@ func TestWhatShowsNothingIsNotChecked(t *testing.T) {
 				_ = rec.Return(a, history.Operation{Outcome: history.Done})
 			}
 		}},
-		"none of the 1 faults was carried out": {one, []*faults.Injected{{Fault: one.Faults[0], NotRun: "real processes can't suffer it"}}, contend},
+		"none of the 1 faults was carried out": {one,
+			[]*faults.Injected{{Fault: one.Faults[0], NotRun: "real processes can't suffer it"}}, contend},
 	} {
 		r := analyzeHistory(t, c.p, c.injected, c.record)
 		require.Equal(t, NotChecked, r.Verdict(), want)
@@ -108,10 +114,13 @@ func TestAFailureCountsFirst(t *testing.T) {
 
 func TestWhatIsContended(t *testing.T) {
 	operation := func(client int32, kind history.Kind, invoke, back int64) history.Operation {
-		return history.Operation{Client: client, Kind: kind, Outcome: history.Done, Key: "k", Invoke: invoke, Return: back}
+		return history.Operation{
+			Client: client, Kind: kind, Outcome: history.Done, Key: "k", Invoke: invoke, Return: back,
+		}
 	}
 	for want, operations := range map[int][]history.Operation{
-		0: {operation(1, history.Put, 0, 5), operation(2, history.Put, 5, 9), operation(2, history.Get, 9, 12), operation(3, history.Get, 10, 13)},
+		0: {operation(1, history.Put, 0, 5), operation(2, history.Put, 5, 9), operation(2, history.Get, 9, 12),
+			operation(3, history.Get, 10, 13)},
 		1: {operation(1, history.Put, 0, 5), operation(2, history.Get, 4, 9)},
 		2: {operation(1, history.Get, 0, 9), operation(2, history.Put, 1, 8), operation(3, history.Get, 2, 3)},
 	} {
@@ -119,5 +128,7 @@ func TestWhatIsContended(t *testing.T) {
 	}
 	unknown := operation(1, history.Put, 0, history.Forever)
 	unknown.Outcome = history.Unknown
-	require.Zero(t, countContended(&history.History{Operations: []history.Operation{unknown, operation(2, history.Put, 5, 9)}}), "a write without an answer is no load")
+	require.Zero(t, countContended(&history.History{
+		Operations: []history.Operation{unknown, operation(2, history.Put, 5, 9)},
+	}), "a write without an answer is no load")
 }

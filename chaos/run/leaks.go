@@ -88,7 +88,8 @@ func (l *leakDetector) checkProcess(slot int) {
 		values := proc.values[m.series]
 		first, last := median(values[warm:warm+quarter]), median(values[len(values)-quarter:])
 		if last > first+m.growthMax {
-			l.findings = append(l.findings, fmt.Sprintf("node %d held %.0f %s some time after its start at %.0f s, and %.0f at %.0f s", slot, first, m.title,
+			l.findings = append(l.findings, fmt.Sprintf(
+				"node %d held %.0f %s some time after its start at %.0f s, and %.0f at %.0f s", slot, first, m.title,
 				proc.from.Seconds(), last, proc.at[len(proc.at)-1].Seconds()))
 		}
 	}

@@ -17,7 +17,8 @@ func feedSamples(memory func(second int) float64, restartAt int) *leakDetector {
 			started = 2
 		}
 		l.add(Sample{At: time.Duration(second) * time.Second, Nodes: map[int]map[string]float64{1: {
-			startTimeMetric: started, "go_goroutines": 100, "process_open_fds": 50, "process_resident_memory_bytes": memory(second)}}})
+			startTimeMetric: started, "go_goroutines": 100, "process_open_fds": 50,
+			"process_resident_memory_bytes": memory(second)}}})
 	}
 	l.checkProcess(1)
 	return l

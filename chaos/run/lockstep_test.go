@@ -42,7 +42,10 @@ func lockstepOptions(t *testing.T) Options {
 	}
 	b, err := binary()
 	require.NoError(t, err)
-	flags := []string{"--storage-segment-bytes", "1048576", "--raft-snapshot-entries", "500", "--raft-tail-entries", "50", "--storage-disk-reserve", "1048576"}
+	flags := []string{
+		"--storage-segment-bytes", "1048576", "--raft-snapshot-entries", "500", "--raft-tail-entries", "50",
+		"--storage-disk-reserve", "1048576",
+	}
 	nodes := native.New(b, "test", flags)
 	nodes.PeerTransport = native.MixedTransports
 	return Options{Driver: nodes, Dir: filepath.Join(t.TempDir(), "run"), Command: "test",
@@ -72,10 +75,13 @@ func TestARealRun(t *testing.T) {
 	fault := func(do plan.Kind, node plan.Target) faults.Fault {
 		return faults.Fault{Fault: plan.Fault{Do: do, Node: node}}
 	}
-	slow, reset, rot, lose := fault(plan.Slow, plan.Leader), fault(faults.Reset, plan.Leader), fault(faults.Rot, plan.Follower), fault(plan.Lose, "")
-	slow.Latency, reset.Period, rot.Op, lose.PPM = plan.Duration(50*time.Millisecond), plan.Duration(200*time.Millisecond), "log", 100_000
-	all := []faults.Fault{fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), fault(plan.Pause, plan.Leader), fault(faults.Stop, plan.Leader),
-		slow, reset, lose, rot, fault(faults.Wipe, plan.Follower)}
+	slow, reset, rot, lose := fault(plan.Slow, plan.Leader), fault(faults.Reset, plan.Leader),
+		fault(faults.Rot, plan.Follower), fault(plan.Lose, "")
+	slow.Latency, reset.Period, rot.Op, lose.PPM =
+		plan.Duration(50*time.Millisecond), plan.Duration(200*time.Millisecond), "log", 100_000
+	all := []faults.Fault{fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader),
+		fault(plan.Pause, plan.Leader), fault(faults.Stop, plan.Leader), slow, reset, lose, rot,
+		fault(faults.Wipe, plan.Follower)}
 	if err := timens.Available(); err != nil {
 		t.Log("no clock is shifted:", err)
 	} else {
@@ -132,8 +138,14 @@ func TestAStopRightAfterACrash(t *testing.T) {
 	o.Plan = planOf(listGap)
 	for i := range plan.Duration(2) {
 		at := (1 + 3*i) * plan.Duration(time.Second)
-		o.Plan.Faults = append(o.Plan.Faults, faults.Fault{Fault: plan.Fault{At: at, For: plan.Duration(time.Second), Do: plan.Crash, Node: "3"}},
-			faults.Fault{Fault: plan.Fault{At: at + plan.Duration(500*time.Millisecond), For: plan.Duration(100 * time.Millisecond), Do: faults.Stop, Node: "3"}})
+		o.Plan.Faults = append(o.Plan.Faults,
+			faults.Fault{Fault: plan.Fault{At: at, For: plan.Duration(time.Second), Do: plan.Crash, Node: "3"}},
+			faults.Fault{
+				Fault: plan.Fault{
+					At: at + plan.Duration(500*time.Millisecond), For: plan.Duration(100 * time.Millisecond),
+					Do: faults.Stop, Node: "3",
+				},
+			})
 	}
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
@@ -146,7 +158,9 @@ func TestAStopRightAfterACrash(t *testing.T) {
 // An interrupted run stops all processes that it started, and is inconclusive.
 func TestARunThatIsCutShort(t *testing.T) {
 	o := lockstepOptions(t)
-	o.Plan = planOf(time.Minute, faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}})
+	o.Plan = planOf(time.Minute, faults.Fault{
+		Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)},
+	})
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	o.Progress = func(p Progress) {
@@ -173,6 +187,9 @@ func TestABinaryThatDoesNotServe(t *testing.T) {
 	r, err := Run(ctx, o)
 	require.NoError(t, err)
 	require.NotEqual(t, Passed, r.Verdict())
-	_, err = Run(t.Context(), Options{Driver: native.New("/no/such/binary", "test", nil), Plan: o.Plan, Dir: filepath.Join(t.TempDir(), "x"), Clients: 1, Rate: 1, Hot: 1, Spread: 1})
+	_, err = Run(t.Context(), Options{
+		Driver: native.New("/no/such/binary", "test", nil), Plan: o.Plan, Dir: filepath.Join(t.TempDir(), "x"),
+		Clients: 1, Rate: 1, Hot: 1, Spread: 1,
+	})
 	require.ErrorContains(t, err, "/no/such/binary")
 }

@@ -18,7 +18,10 @@ import (
 const samplesName = "metrics.jsonl"
 
 // retainedMetrics are the series that are kept in memory for the report. The file has all series.
-var retainedMetrics = []string{"go_goroutines", "process_open_fds", "process_resident_memory_bytes", startTimeMetric, "lockstep_log_bytes", "lockstep_raft_applied_index"}
+var retainedMetrics = []string{
+	"go_goroutines", "process_open_fds", "process_resident_memory_bytes", startTimeMetric, "lockstep_log_bytes",
+	"lockstep_raft_applied_index",
+}
 
 // samplesMax limits the samples in memory. When it is reached, every second sample is dropped.
 const samplesMax = 4000
@@ -60,7 +63,10 @@ func (r *run) reportProgress() {
 	defer r.progressMu.Unlock()
 	last, _ := r.timeline.Since(4)
 	r.mu.Lock()
-	p := Progress{Phase: r.phase, Of: time.Duration(r.o.Plan.Safety), Counts: last.Counts, Median: last.Latencies.Quantile(.5), Leader: r.leader}
+	p := Progress{
+		Phase: r.phase, Of: time.Duration(r.o.Plan.Safety), Counts: last.Counts, Median: last.Latencies.Quantile(.5),
+		Leader: r.leader,
+	}
 	injector, began := r.injector, r.began
 	r.mu.Unlock()
 	p.LastWrite = r.timeline.Now() - r.timeline.LastWrite()
@@ -166,11 +172,15 @@ func (r *run) checkLeaks(ctx context.Context, before map[int]map[string]float64)
 	wait.For(ctx, idleTime)
 	after := keepRetained(r.scrapeAll(ctx))
 	for slot := 1; slot <= r.cluster.Nodes(); slot++ {
-		u := Usage{Slot: slot, Before: before[slot], Last: after[slot], Most: r.leakDetector.peak[slot], Restarted: r.cluster.Starts(slot) > 1}
+		u := Usage{
+			Slot: slot, Before: before[slot], Last: after[slot], Most: r.leakDetector.peak[slot],
+			Restarted: r.cluster.Starts(slot) > 1,
+		}
 		r.result.Usage = append(r.result.Usage, u)
 		for _, name := range []string{"go_goroutines", "process_open_fds"} {
 			if grown := u.Last[name] - u.Before[name]; u.Before != nil && u.Last != nil && grown > leakMax {
-				r.fail("node %d has %s %.0f after the load and had %.0f before it", slot, name, u.Last[name], u.Before[name])
+				r.fail("node %d has %s %.0f after the load and had %.0f before it",
+					slot, name, u.Last[name], u.Before[name])
 			}
 		}
 	}

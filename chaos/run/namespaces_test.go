@@ -36,7 +36,8 @@ func inNamespaces(t *testing.T, p *faults.Plan) *namespacedRun {
 	file := filepath.Join(dir, "plan.yaml")
 	require.NoError(t, os.WriteFile(file, text, 0o644))
 	n := &namespacedRun{dir: dir}
-	n.Cmd = exec.Command(b, "chaos", "--network", "namespaces", "--plan", file, "--out", dir, "--json", "--clients", "24", "--rate", "400")
+	n.Cmd = exec.Command(b, "chaos", "--network", "namespaces", "--plan", file, "--out", dir,
+		"--json", "--clients", "24", "--rate", "400")
 	n.Stdout, n.Stderr = &n.out, &n.errs
 	return n
 }
@@ -44,15 +45,20 @@ func inNamespaces(t *testing.T, p *faults.Plan) *namespacedRun {
 // skipIfImpossible skips the test, with the command's reason, if the system has no network
 // namespaces.
 func (n *namespacedRun) skipIfImpossible(t *testing.T) {
-	if n.ProcessState != nil && n.ProcessState.ExitCode() == 64 && strings.Contains(n.errs.String(), "network namespaces need") {
+	if n.ProcessState != nil && n.ProcessState.ExitCode() == 64 &&
+		strings.Contains(n.errs.String(), "network namespaces need") {
 		t.Skip(strings.TrimSpace(n.errs.String()))
 	}
 }
 
 func TestARunInNetworkNamespaces(t *testing.T) {
-	n := inNamespaces(t, planOf(15*time.Second, faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}}, faults.Fault{Fault: plan.Fault{Do: plan.Isolate, Node: plan.Leader}},
-		faults.Fault{Fault: plan.Fault{Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, How: faults.Refuse}, faults.Fault{Fault: plan.Fault{Do: plan.Lose, PPM: 50_000}},
-		faults.Fault{Fault: plan.Fault{Do: faults.Reset, Node: plan.Any, Period: plan.Duration(300 * time.Millisecond)}}))
+	n := inNamespaces(t, planOf(15*time.Second, faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}},
+		faults.Fault{Fault: plan.Fault{Do: plan.Isolate, Node: plan.Leader}},
+		faults.Fault{Fault: plan.Fault{Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, How: faults.Refuse},
+		faults.Fault{Fault: plan.Fault{Do: plan.Lose, PPM: 50_000}},
+		faults.Fault{
+			Fault: plan.Fault{Do: faults.Reset, Node: plan.Any, Period: plan.Duration(300 * time.Millisecond)},
+		}))
 	err := n.Run()
 	n.skipIfImpossible(t)
 	require.NoError(t, err, n.errs.String())
@@ -99,7 +105,8 @@ func (n *namespacedRun) started() (pids []string) {
 
 // However the harness dies, no node outlives it, and nothing keeps a namespace.
 func TestAKilledRunLeavesNoNamespace(t *testing.T) {
-	n := inNamespaces(t, planOf(time.Minute, faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}}))
+	n := inNamespaces(t, planOf(time.Minute,
+		faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}}))
 	require.NoError(t, n.Start())
 	ended := make(chan struct{})
 	go func() { defer close(ended); _ = n.Wait() }() // it is killed, or says why it can't run

@@ -55,8 +55,8 @@ func byKind(r *Result) map[string]Kind {
 func TestAnotherStore(t *testing.T) {
 	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "correct")
-	o.Plan = planOf(14*time.Second, fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"), fault(faults.Reset, "2"),
-		fault(faults.Wipe, "1"), fault(faults.Rot, "1"))
+	o.Plan = planOf(14*time.Second, fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"),
+		fault(faults.Reset, "2"), fault(faults.Wipe, "1"), fault(faults.Rot, "1"))
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
 	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
@@ -104,7 +104,8 @@ func TestAClusterThatRunsAlready(t *testing.T) {
 		_ = c.Wait()         // killed
 	}()
 	o.Driver, o.Targets = kvhttp.New("tiny", tinyDialect, ""), addresses
-	o.Plan = planOf(5*time.Second, fault(plan.Crash, "1"), fault(plan.ClientCut, "2"), fault(plan.Isolate, "1"), fault(faults.Reset, "3"))
+	o.Plan = planOf(5*time.Second, fault(plan.Crash, "1"), fault(plan.ClientCut, "2"), fault(plan.Isolate, "1"),
+		fault(faults.Reset, "3"))
 	for i := range o.Plan.Faults {
 		o.Plan.Faults[i].At = plan.Duration(i/2+1) * plan.Duration(time.Second)
 	}
@@ -157,7 +158,8 @@ func TestLockstepThroughEtcdsAPI(t *testing.T) {
 func TestEtcd(t *testing.T) {
 	o := otherStoreOptions(t)
 	o.Driver = etcdDriver(t)
-	o.Plan = planOf(10*time.Second, fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), fault(plan.Pause, plan.Leader))
+	o.Plan = planOf(10*time.Second, fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader),
+		fault(plan.Pause, plan.Leader))
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
 	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)

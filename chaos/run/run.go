@@ -85,7 +85,10 @@ const HistoryName = "history.jsonl"
 // Run executes a chaos test. If ctx is done, it stops early and checks what was recorded. An error
 // is a failure of the harness, and says nothing about the store.
 func Run(ctx context.Context, o Options) (*Result, error) {
-	r := &run{o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(), leakDetector: newLeakDetector()}
+	r := &run{
+		o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(),
+		leakDetector: newLeakDetector(),
+	}
 	r.result.Coordination = coordination.Skipped("the cluster did not serve")
 	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
 		return nil, err
@@ -96,8 +99,8 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	}
 	defer file.Close()
 	r.recorder, err = linearizability.NewRecorder(file, linearizability.RecorderOptions{Origin: history.Origin{
-		Store: o.Driver.Claims().Store, Command: o.Command, Seed: o.Plan.Seed, HasSeed: true, Revisions: o.Driver.Claims().Revisions,
-		Transactions: o.Driver.Claims().Transactions}})
+		Store: o.Driver.Claims().Store, Command: o.Command, Seed: o.Plan.Seed, HasSeed: true,
+		Revisions: o.Driver.Claims().Revisions, Transactions: o.Driver.Claims().Transactions}})
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +166,10 @@ func (r *run) setPhase(name string) {
 // runCluster starts the cluster, runs the workload against it, and stops it.
 func (r *run) runCluster(ctx context.Context) (err error) {
 	r.setPhase("starting")
-	r.cluster, err = cluster.Start(cluster.Options{Driver: r.o.Driver, Nodes: r.o.Plan.Nodes, Dir: r.o.Dir, Memory: r.o.Memory, Links: r.o.Links, Targets: r.o.Targets, Containers: r.o.Containers, Ended: r.handleUnexpectedExit})
+	r.cluster, err = cluster.Start(cluster.Options{
+		Driver: r.o.Driver, Nodes: r.o.Plan.Nodes, Dir: r.o.Dir, Memory: r.o.Memory, Links: r.o.Links,
+		Targets: r.o.Targets, Containers: r.o.Containers, Ended: r.handleUnexpectedExit,
+	})
 	if err != nil {
 		return err
 	}
@@ -198,7 +204,8 @@ func (r *run) startupHint() string {
 	case r.cluster.Foreign():
 		return "do these addresses take clients?"
 	case n > 0:
-		return fmt.Sprintf("%d connections between nodes came from processes that the harness did not start: the start command must exec the store; "+
+		return fmt.Sprintf("%d connections between nodes came from processes that the harness did not start: "+
+			"the start command must exec the store; "+
 			"see also the nodes' logs in %s", n, r.o.Dir)
 	}
 	return "see the nodes' logs in " + r.o.Dir
@@ -215,8 +222,9 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	}
 	// The timeline restarts here, so that the cluster's start-up does not count as an outage.
 	r.timeline = workload.NewTimeline()
-	r.load, err = workload.Start(workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(), Recorder: r.recorder, Timeline: r.timeline,
-		Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate, Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix()})
+	r.load, err = workload.Start(workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(),
+		Recorder: r.recorder, Timeline: r.timeline, Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate,
+		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix()})
 	if err != nil {
 		r.finishCoordination()
 		return err
@@ -254,9 +262,9 @@ func (r *run) runNemesis(ctx context.Context) {
 	r.mu.Lock()
 	r.began = r.timeline.Now()
 	r.spans = map[*faults.Injected]linearizability.Span{}
-	r.injector = faults.NewInjector(faults.Options{Plan: r.o.Plan, Cluster: r.cluster, Driver: r.o.Driver, Die: r.load.Die,
-		FullAt: r.o.FullAt, Reserve: r.o.Reserve, Begun: r.beginSpan, Ended: r.endSpan, Recovered: r.awaitRecovery,
-		Now: func() time.Duration { return r.timeline.Now() - r.began }})
+	r.injector = faults.NewInjector(faults.Options{Plan: r.o.Plan, Cluster: r.cluster, Driver: r.o.Driver,
+		Die: r.load.Die, FullAt: r.o.FullAt, Reserve: r.o.Reserve, Begun: r.beginSpan, Ended: r.endSpan,
+		Recovered: r.awaitRecovery, Now: func() time.Duration { return r.timeline.Now() - r.began }})
 	r.result.FaultsAt = r.began
 	r.mu.Unlock()
 	r.setPhase("faults")

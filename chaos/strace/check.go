@@ -19,7 +19,8 @@ func checkDurability(traces []trace) (finding string, err error) {
 	}
 	slices.Sort(answered)
 	if len(answered) != keys {
-		return "", fmt.Errorf("the traces show %d responses to %d writes: no conclusion is possible", len(answered), keys)
+		return "", fmt.Errorf("the traces show %d responses to %d writes: no conclusion is possible",
+			len(answered), keys)
 	}
 	for k, at := range answered {
 		durable := 0
@@ -29,7 +30,9 @@ func checkDurability(traces []trace) (finding string, err error) {
 			}
 		}
 		if durable <= len(traces)/2 {
-			return fmt.Sprintf("write %d of %d was acknowledged when no more than %d of %d nodes had completed an fdatasync of it", k+1, keys, durable, len(traces)), nil
+			return fmt.Sprintf(
+				"write %d of %d was acknowledged when no more than %d of %d nodes had completed an fdatasync of it",
+				k+1, keys, durable, len(traces)), nil
 		}
 	}
 	return "", nil

@@ -19,7 +19,8 @@ func TestAcknowledgedMeansSyncedOnAQuorum(t *testing.T) {
 		t.Skip(err)
 	}
 	binary := filepath.Join(t.TempDir(), "lockstep")
-	out, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary, "github.com/lockstepdb/lockstep/cmd/lockstep").CombinedOutput()
+	out, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary,
+		"github.com/lockstepdb/lockstep/cmd/lockstep").CombinedOutput()
 	require.NoError(t, err, string(out))
 	finding, err := Run(t.Context(), binary, filepath.Join(t.TempDir(), "run"))
 	require.NoError(t, err)
@@ -56,8 +57,10 @@ func TestSynced(t *testing.T) {
 }
 
 func TestOneWriteHoldsSeveralEntries(t *testing.T) {
-	tr := parseTrace(t, `100.000100 pwrite64(9, "..traced-key-0001..traced-key-0002..", 128, 4096) = 128 <0.000050>`, "100.000200 fdatasync(9) = 0 <0.000050>")
-	require.Equal(t, []int64{100_000250, 100_000250, 0}, []int64{tr.durableAt(key(1)), tr.durableAt(key(2)), tr.durableAt(key(3))})
+	tr := parseTrace(t, `100.000100 pwrite64(9, "..traced-key-0001..traced-key-0002..", 128, 4096) = 128 <0.000050>`,
+		"100.000200 fdatasync(9) = 0 <0.000050>")
+	require.Equal(t, []int64{100_000250, 100_000250, 0},
+		[]int64{tr.durableAt(key(1)), tr.durableAt(key(2)), tr.durableAt(key(3))})
 }
 
 // lines returns a node's trace lines for all keys. Each key has its own second, and a leader
@@ -71,7 +74,8 @@ func lines(leads bool, sync string) []string {
 			all = append(all, fmt.Sprintf("%d.%s fdatasync(9) = 0 <0.000050>", second, sync))
 		}
 		if leads {
-			all = append(all, fmt.Sprintf(`%d.000500 write(11, "HTTP/1.1 201 Created\r\n", 22) = 22 <0.000010>`, second))
+			all = append(all, fmt.Sprintf(`%d.000500 write(11, "HTTP/1.1 201 Created\r\n", 22) = 22 <0.000010>`,
+				second))
 		}
 	}
 	return all
@@ -85,7 +89,10 @@ func TestJudge(t *testing.T) {
 		{early, late, late, "than 1 of 3 nodes"},
 		{"", "", "", "than 0 of 3 nodes"},
 	} {
-		finding, err := checkDurability([]trace{parseTrace(t, lines(true, c.leader)...), parseTrace(t, lines(false, c.second)...), parseTrace(t, lines(false, c.third)...)})
+		finding, err := checkDurability([]trace{
+			parseTrace(t, lines(true, c.leader)...), parseTrace(t, lines(false, c.second)...),
+			parseTrace(t, lines(false, c.third)...),
+		})
 		require.NoError(t, err)
 		if c.want == "" {
 			require.Empty(t, finding)

@@ -58,7 +58,8 @@ func Shift(by time.Duration) (time.Duration, error) {
 		return 0, fmt.Errorf("%s: %w", name, err)
 	}
 	for seconds := int64(by / time.Second); seconds != 0; seconds /= 2 {
-		err := os.WriteFile(name, fmt.Appendf(nil, "monotonic %d %d\nboottime %d %d\n", monotonic+seconds, monotonicNanos, boot+seconds, bootNanos), 0)
+		err := os.WriteFile(name, fmt.Appendf(nil, "monotonic %d %d\nboottime %d %d\n",
+			monotonic+seconds, monotonicNanos, boot+seconds, bootNanos), 0)
 		if !errors.Is(err, unix.ERANGE) {
 			return time.Duration(seconds) * time.Second, err
 		}

@@ -22,8 +22,8 @@ type actionWeight struct {
 	weight int
 }
 
-var actionWeights = []actionWeight{{plan.Get, 26}, {plan.GetFollower, 10}, {plan.GetStale, 5}, {plan.Put, 30}, {plan.Swap, 14}, {plan.PutAbsent, 4},
-	{plan.PutPresent, 3}, {plan.Delete, 5}, {plan.DeleteSwap, 3}}
+var actionWeights = []actionWeight{{plan.Get, 26}, {plan.GetFollower, 10}, {plan.GetStale, 5}, {plan.Put, 30},
+	{plan.Swap, 14}, {plan.PutAbsent, 4}, {plan.PutPresent, 3}, {plan.Delete, 5}, {plan.DeleteSwap, 3}}
 
 // hotPercent is the percentage of single-key operations that use the hot keys.
 const hotPercent = 60
@@ -51,8 +51,8 @@ type generator struct {
 }
 
 func newGenerator(seed uint64, client int32, nodes, hot, spread int, claims driver.Claims) *generator {
-	return &generator{Stream: plan.NewStream(seed, "client", uint64(client)), client: client, nodes: nodes, hot: hot, spread: spread, claims: claims,
-		seen: map[string]uint64{}}
+	return &generator{Stream: plan.NewStream(seed, "client", uint64(client)), client: client, nodes: nodes, hot: hot,
+		spread: spread, claims: claims, seen: map[string]uint64{}}
 }
 
 func (g *generator) next() operation {
@@ -134,7 +134,9 @@ func (g *generator) condition(a plan.Action, key string) history.Condition {
 // rangeRead returns a read of the hot keys, of ten other keys, or of the next page of the previous
 // range at the same revision.
 func (g *generator) rangeRead() operation {
-	o := operation{Operation: history.Operation{Client: g.client, Kind: history.Transact, Key: history.SeveralKeys}, kind: "range"}
+	o := operation{
+		Operation: history.Operation{Client: g.client, Kind: history.Transact, Key: history.SeveralKeys}, kind: "range",
+	}
 	s := history.Step{Kind: history.Get, Key: g.prefix + "hot-"}
 	switch n := g.Below(10); {
 	case g.nextPage != nil && n < 7:
@@ -159,8 +161,11 @@ func (g *generator) rangeRead() operation {
 // transaction returns a transaction that writes several keys, often on a condition, or that deletes
 // a range of ten keys.
 func (g *generator) transaction() operation {
-	o := operation{Operation: history.Operation{Client: g.client, Kind: history.Transact, Key: history.SeveralKeys}, kind: "txn"}
-	hot, key := fmt.Sprintf("%shot-%02d", g.prefix, g.Below(g.hot)), fmt.Sprintf("%skey-%05d", g.prefix, g.Below(g.spread))
+	o := operation{
+		Operation: history.Operation{Client: g.client, Kind: history.Transact, Key: history.SeveralKeys}, kind: "txn",
+	}
+	hot, key := fmt.Sprintf("%shot-%02d", g.prefix, g.Below(g.hot)),
+		fmt.Sprintf("%skey-%05d", g.prefix, g.Below(g.spread))
 	pair := fmt.Sprintf("%spair-%02d", g.prefix, g.Below(20))
 	put := func(key string) history.Step {
 		return history.Step{Kind: history.Put, Key: key, Value: g.value().Data, Previous: g.Below(4) == 0}
@@ -174,7 +179,8 @@ func (g *generator) transaction() operation {
 		if c.Number == 0 && !g.claims.EtcdAPI {
 			c.Target, c.Relation = history.Version, history.Greater
 		}
-		t.Compares, t.Then, t.Else = []history.Compare{c}, []history.Step{put(hot), put(pair)}, []history.Step{get(hot), get(pair)}
+		t.Compares, t.Then, t.Else = []history.Compare{c}, []history.Step{put(hot), put(pair)},
+			[]history.Step{get(hot), get(pair)}
 	case n < 6 || g.claims.EtcdAPI:
 		all := history.Step{Kind: history.Get, Key: g.prefix + "pair-", End: history.PrefixEnd(g.prefix + "pair-")}
 		t.Then = []history.Step{put(key), put(pair), all}

@@ -37,7 +37,8 @@ func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	var done atomic.Int64
 	// finalRead handles ctx itself, so that the error names the key that could not be read.
 	err = parallel.For(context.Background(), verifyWorkers, reads, func(worker, i int) error {
-		err := l.finalRead(ctx, clients[worker%len(clients)], int32(firstVerifierClient+worker), keys[i%len(keys)], i/len(keys))
+		err := l.finalRead(ctx, clients[worker%len(clients)], int32(firstVerifierClient+worker),
+			keys[i%len(keys)], i/len(keys))
 		if err == nil {
 			done.Add(1)
 		}

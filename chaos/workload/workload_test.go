@@ -54,7 +54,8 @@ func TestConditionsUseWhatWasSeen(t *testing.T) {
 	require.Equal(t, uint64(9), d.seen["hot-00"])
 	require.Equal(t, history.Condition{Kind: history.MustExist}, d.condition("swap", "never seen"))
 	for i := range 2 * seenMax {
-		d.observe(&operation{Operation: history.Operation{Kind: history.Get, Key: string(rune('a' + i))}}, &history.Operation{Outcome: history.Done})
+		d.observe(&operation{Operation: history.Operation{Kind: history.Get, Key: string(rune('a' + i))}},
+			&history.Operation{Outcome: history.Done})
 	}
 	require.Len(t, d.seen, seenMax)
 	require.Len(t, d.seenList, seenMax)

@@ -30,5 +30,7 @@ func (s authService) Authenticate(ctx context.Context, q *pb.AuthenticateRequest
 // AuthStatus reports authentication as enabled if the node has an access list.
 func (s authService) AuthStatus(context.Context, *pb.AuthStatusRequest) (*pb.AuthStatusResponse, error) {
 	_, err := s.node.Authenticate("", "")
-	return &pb.AuthStatusResponse{Header: s.headerWithoutRevision(), Enabled: err != nil && !errors.Is(err, rpctypes.ErrGRPCAuthNotEnabled)}, nil
+	return &pb.AuthStatusResponse{
+		Header: s.headerWithoutRevision(), Enabled: err != nil && !errors.Is(err, rpctypes.ErrGRPCAuthNotEnabled),
+	}, nil
 }

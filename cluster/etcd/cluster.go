@@ -65,15 +65,19 @@ func (s clusterService) MemberAdd(ctx context.Context, q *pb.MemberAddRequest) (
 	if err != nil || peer.Port() == "" {
 		return nil, rpctypes.ErrGRPCMemberBadURLs
 	}
-	if slices.ContainsFunc(s.node.Status().Membership.Members, func(m cluster.Member) bool { return m.Peer == peer.Host }) {
+	if slices.ContainsFunc(s.node.Status().Membership.Members, func(m cluster.Member) bool {
+		return m.Peer == peer.Host
+	}) {
 		return nil, rpctypes.ErrGRPCPeerURLExist
 	}
 	if !q.IsLearner {
-		return nil, status.Error(codes.FailedPrecondition, "etcdserver: a Lockstep node joins as a learner: add it with --learner, then promote it")
+		return nil, status.Error(codes.FailedPrecondition,
+			"etcdserver: a Lockstep node joins as a learner: add it with --learner, then promote it")
 	}
 	member, waits := s.node.Applicant(peer.Host)
 	if !waits {
-		return nil, status.Errorf(codes.FailedPrecondition, "etcdserver: no node at %s waits to be added: first start it with --join, and with a --peer for each member and for itself", peer.Host)
+		return nil, status.Errorf(codes.FailedPrecondition, "etcdserver: no node at %s waits to be added: "+
+			"first start it with --join, and with a --peer for each member and for itself", peer.Host)
 	}
 	member.Learner = true
 	change := cluster.MemberChange{Kind: cluster.AddLearner, Member: member}
@@ -83,12 +87,14 @@ func (s clusterService) MemberAdd(ctx context.Context, q *pb.MemberAddRequest) (
 	if err := s.node.ChangeMember(ctx, change); err != nil {
 		return nil, err
 	}
-	return &pb.MemberAddResponse{Header: s.headerWithoutRevision(), Member: s.member(&member), Members: s.members()}, nil
+	return &pb.MemberAddResponse{Header: s.headerWithoutRevision(), Member: s.member(&member), Members: s.members()},
+		nil
 }
 
 // MemberUpdate is refused with advice, since a node announces a new address itself.
 func (s clusterService) MemberUpdate(context.Context, *pb.MemberUpdateRequest) (*pb.MemberUpdateResponse, error) {
-	return nil, status.Error(codes.Unimplemented, "etcdserver: a Lockstep node reports a new address itself: change its own entry in its peers, and restart it")
+	return nil, status.Error(codes.Unimplemented,
+		"etcdserver: a Lockstep node reports a new address itself: change its own entry in its peers, and restart it")
 }
 
 // MemberRemove removes a member from the cluster.
@@ -100,7 +106,8 @@ func (s clusterService) MemberRemove(ctx context.Context, q *pb.MemberRemoveRequ
 }
 
 // MemberPromote makes a learner a voter.
-func (s clusterService) MemberPromote(ctx context.Context, q *pb.MemberPromoteRequest) (*pb.MemberPromoteResponse, error) {
+func (s clusterService) MemberPromote(ctx context.Context,
+	q *pb.MemberPromoteRequest) (*pb.MemberPromoteResponse, error) {
 	if err := s.changeMember(ctx, cluster.Promote, q.ID); err != nil {
 		return nil, err
 	}

@@ -81,7 +81,8 @@ func Invalid(err error) error {
 		return rpctypes.ErrGRPCDuplicateKey
 	case errors.As(err, &txn) && (txn.Rule == kv.TxnOperations || txn.Rule == kv.TxnDepth || txn.Rule == kv.TxnCount):
 		return rpctypes.ErrGRPCTooManyOps
-	case errors.As(err, &field) && strings.HasSuffix(field.Field, "Value") && !strings.HasSuffix(field.Field, "KeepValue"):
+	case errors.As(err, &field) && strings.HasSuffix(field.Field, "Value") &&
+		!strings.HasSuffix(field.Field, "KeepValue"):
 		return rpctypes.ErrGRPCRequestTooLarge
 	}
 	return status.Error(codes.InvalidArgument, "etcdserver: "+err.Error())

@@ -30,7 +30,8 @@ func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []
 		return nil, err
 	}
 	for r.Next() && r.Revision() == revision {
-		if !rangeContains(wanted.Key, wanted.End, r.Key()) || r.Deleted() && wanted.NoDeletes || !r.Deleted() && wanted.NoPuts {
+		if !rangeContains(wanted.Key, wanted.End, r.Key()) || r.Deleted() && wanted.NoDeletes ||
+			!r.Deleted() && wanted.NoPuts {
 			continue
 		}
 		c := r.Change()

@@ -34,7 +34,10 @@ func (s kvService) Put(ctx context.Context, q *pb.PutRequest) (*pb.PutResponse, 
 		out.Header = s.header(o.after)
 		return out, nil
 	}
-	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Lease: uint64(q.Lease), KeepValue: q.IgnoreValue, KeepLease: q.IgnoreLease},
+	reply, err := s.propose(ctx, &kv.Command{
+		Kind: kv.Put, Key: q.Key, Value: q.Value, Lease: uint64(q.Lease), KeepValue: q.IgnoreValue,
+		KeepLease: q.IgnoreLease,
+	},
 		len(q.Key)+len(q.Value))
 	if err != nil {
 		return nil, s.putError(ctx, q, err)
@@ -116,7 +119,9 @@ func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*respons
 }
 
 // evaluateReadOnly answers a read-only transaction from the local store, without a log entry.
-func (s kvService) evaluateReadOnly(ctx context.Context, t *kv.Txn, serializable bool, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
+func (s kvService) evaluateReadOnly(
+	ctx context.Context, t *kv.Txn, serializable bool, bytes int,
+) (*responseBuilder, *kv.TxnResponse, error) {
 	if err := s.beginRead(ctx, serializable); err != nil {
 		return nil, nil, err
 	}

@@ -32,14 +32,18 @@ func (s leaseService) LeaseGrant(ctx context.Context, q *pb.LeaseGrantRequest) (
 		return nil, rpctypes.ErrGRPCLeaseTTLTooLarge
 	}
 	if q.ID < 0 {
-		return nil, status.Error(codes.InvalidArgument, "etcdserver: Lockstep has no negative lease IDs: use a positive one, or 0 for any")
+		return nil, status.Error(codes.InvalidArgument,
+			"etcdserver: Lockstep has no negative lease IDs: use a positive one, or 0 for any")
 	}
 	millis := min(uint64(max(q.TTL, leaseSecondsMin))*1000, kv.LeaseMillisMax)
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.GrantLease, Lease: uint64(q.ID), TTLMillis: millis}, 0)
 	if err != nil {
 		return nil, err
 	}
-	return &pb.LeaseGrantResponse{Header: s.header(reply.Result.Revision), ID: int64(reply.Result.Lease), TTL: ceilSeconds(reply.Result.TTLMillis)}, nil
+	return &pb.LeaseGrantResponse{
+		Header: s.header(reply.Result.Revision), ID: int64(reply.Result.Lease),
+		TTL: ceilSeconds(reply.Result.TTLMillis),
+	}, nil
 }
 
 // ceilSeconds rounds up, so that a live lease never reports a TTL of 0, which means expired.
@@ -76,7 +80,9 @@ type renewal struct {
 //
 // If any renewal in flight finds this node unavailable, the stream ends without waiting for earlier
 // renewals, because clientv3 tries another node only when the stream ends.
-func (s leaseService) LeaseKeepAlive(stream grpc.BidiStreamingServer[pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse]) error {
+func (s leaseService) LeaseKeepAlive(
+	stream grpc.BidiStreamingServer[pb.LeaseKeepAliveRequest, pb.LeaseKeepAliveResponse],
+) error {
 	ctx, cancel := context.WithCancelCause(stream.Context())
 	defer cancel(nil)
 	renewals := make(chan *renewal, renewalsMax)
@@ -145,7 +151,9 @@ func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveRe
 		switch reason := reasonOf(err); {
 		case err == nil:
 			// the header has the renewal's revision: at a later one the lease may be gone
-			return &pb.LeaseKeepAliveResponse{Header: s.header(reply.Result.Revision), ID: id, TTL: ceilSeconds(reply.Result.TTLMillis)}, nil
+			return &pb.LeaseKeepAliveResponse{
+				Header: s.header(reply.Result.Revision), ID: id, TTL: ceilSeconds(reply.Result.TTLMillis),
+			}, nil
 		case reason == outcome.ReasonOutcomeUnknown:
 			return nil, rpctypes.ErrGRPCTimeout // UNAVAILABLE, since a retry is safe
 		case reason != outcome.ReasonLeaseNotFound:
@@ -157,7 +165,8 @@ func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveRe
 }
 
 // LeaseTimeToLive returns the remaining time of a lease and, on request, its keys.
-func (s leaseService) LeaseTimeToLive(ctx context.Context, q *pb.LeaseTimeToLiveRequest) (*pb.LeaseTimeToLiveResponse, error) {
+func (s leaseService) LeaseTimeToLive(ctx context.Context,
+	q *pb.LeaseTimeToLiveRequest) (*pb.LeaseTimeToLiveResponse, error) {
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err
 	}

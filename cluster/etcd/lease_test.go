@@ -29,7 +29,8 @@ func (n attachingNode) MayUse(_ context.Context, lease uint64, _ bool) error {
 func TestTheKeysOfALeaseAreCheckedAsReturned(t *testing.T) {
 	n := attachingNode{newStoreNode(t)}
 	n.apply(kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 60_000})
-	_, err := leaseService{service: &service{node: n}}.LeaseTimeToLive(t.Context(), &pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})
+	_, err := leaseService{service: &service{node: n}}.LeaseTimeToLive(t.Context(),
+		&pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})
 	require.ErrorIs(t, err, rpctypes.ErrGRPCPermissionDenied)
 }
 

@@ -32,8 +32,9 @@ func memberName(id uint64) string { return "node-" + strconv.FormatUint(id, 10) 
 func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*pb.StatusResponse, error) {
 	s.catchUp(ctx)
 	own, size := s.node.Status(), max(1, s.node.Machine().DataBytes()) // clients divide by the size
-	out := &pb.StatusResponse{Header: s.currentHeader(), Version: Version, StorageVersion: storageVersion, Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term,
-		RaftAppliedIndex: own.Applied, DbSize: size, DbSizeInUse: size, DbSizeQuota: own.DataBytesMax, DowngradeInfo: &pb.DowngradeInfo{}}
+	out := &pb.StatusResponse{Header: s.currentHeader(), Version: Version, StorageVersion: storageVersion,
+		Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term, RaftAppliedIndex: own.Applied,
+		DbSize: size, DbSizeInUse: size, DbSizeQuota: own.DataBytesMax, DowngradeInfo: &pb.DowngradeInfo{}}
 	for i := range own.Membership.Members {
 		out.IsLearner = out.IsLearner || own.Membership.Members[i].ID == own.ID && own.Membership.Members[i].Learner
 	}
@@ -119,7 +120,9 @@ func (s *service) hash(ctx context.Context, revision uint64) (uint32, error) {
 	h := crc32.New(crc32.MakeTable(crc32.Castagnoli))
 	var numbers [48]byte
 	err := s.scan(ctx, kv.Range{Key: []byte{0}, End: []byte{0}, Revision: revision}, func(one *kv.KeyValue) bool {
-		for at, n := range [...]uint64{uint64(len(one.Key)), uint64(len(one.Value)), one.CreateRevision, one.ModRevision, one.Version, one.Lease} {
+		for at, n := range [...]uint64{
+			uint64(len(one.Key)), uint64(len(one.Value)), one.CreateRevision, one.ModRevision, one.Version, one.Lease,
+		} {
 			binary.LittleEndian.PutUint64(numbers[8*at:], n)
 		}
 		h.Write(numbers[:])

@@ -97,7 +97,9 @@ func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.Ser
 // header returns a response header that identifies this node and carries a store revision.
 func (s *service) header(revision uint64) *pb.ResponseHeader {
 	status := s.node.Status()
-	return &pb.ResponseHeader{ClusterId: s.clusterID, MemberId: status.ID, Revision: etcdRevision(revision), RaftTerm: status.Role.Term}
+	return &pb.ResponseHeader{
+		ClusterId: s.clusterID, MemberId: status.ID, Revision: etcdRevision(revision), RaftTerm: status.Role.Term,
+	}
 }
 
 // currentHeader returns a header with the newest revision that this node has applied.
@@ -128,7 +130,8 @@ func (s *service) noteAcknowledged(revision uint64) {
 // requiresLeader reports whether the client has set etcd's require-leader flag: it prefers an error
 // to waiting on a node without a leader.
 func requiresLeader(ctx context.Context) bool {
-	return slices.Contains(metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataRequireLeaderKey), rpctypes.MetadataHasLeader)
+	return slices.Contains(metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataRequireLeaderKey),
+		rpctypes.MetadataHasLeader)
 }
 
 // requiredDataVersion is the version of the replicated state that supports etcd's features: older
@@ -142,7 +145,8 @@ func (s *service) upgradeDataVersion(ctx context.Context) error {
 		return nil
 	}
 	// Any command of that version triggers the switch. This keep-alive changes nothing else.
-	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: kv.LeaseIDMax}, 0); err != nil && reasonOf(err) != outcome.ReasonLeaseNotFound {
+	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: kv.LeaseIDMax}, 0); err != nil &&
+		reasonOf(err) != outcome.ReasonLeaseNotFound {
 		return err
 	}
 	return s.node.Linearize(ctx) // wait until this node has applied the switch

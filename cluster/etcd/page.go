@@ -94,8 +94,9 @@ func sizeHeader(h *pb.ResponseHeader) int {
 }
 
 func sizeItem(item *kv.KeyValue) int {
-	return sizeBytes(item.Key) + sizeNumber(uint64(etcdRevision(item.CreateRevision))) + sizeNumber(uint64(etcdRevision(item.ModRevision))) +
-		sizeNumber(item.Version) + sizeBytes(item.Value) + sizeNumber(item.Lease)
+	return sizeBytes(item.Key) + sizeNumber(uint64(etcdRevision(item.CreateRevision))) +
+		sizeNumber(uint64(etcdRevision(item.ModRevision))) + sizeNumber(item.Version) + sizeBytes(item.Value) +
+		sizeNumber(item.Lease)
 }
 
 // All fields have numbers below 16, and therefore a tag of one byte. As in proto3, zeros and empty
@@ -154,7 +155,8 @@ func ValueBytes(response any) (n int) {
 		}
 	case *pb.TxnResponse:
 		for _, op := range r.GetResponses() {
-			n += ValueBytes(op.GetResponseRange()) + ValueBytes(op.GetResponsePut()) + ValueBytes(op.GetResponseDeleteRange()) + ValueBytes(op.GetResponseTxn())
+			n += ValueBytes(op.GetResponseRange()) + ValueBytes(op.GetResponsePut()) +
+				ValueBytes(op.GetResponseDeleteRange()) + ValueBytes(op.GetResponseTxn())
 		}
 	case *pb.WatchResponse:
 		for _, e := range r.GetEvents() {

@@ -19,10 +19,16 @@ func TestAPageIsEncodedAsByProtobuf(t *testing.T) {
 		}
 		p := &Page{count: number(), more: rapid.Bool().Draw(t, "more"), streamed: rapid.Bool().Draw(t, "streamed")}
 		if rapid.Bool().Draw(t, "header") {
-			p.header = &pb.ResponseHeader{ClusterId: number(), MemberId: number(), Revision: int64(number()), RaftTerm: number()}
+			p.header = &pb.ResponseHeader{
+				ClusterId: number(), MemberId: number(), Revision: int64(number()), RaftTerm: number(),
+			}
 		}
 		for range number() % 4 {
-			p.items = append(p.items, kv.KeyValue{Key: text(), Item: kv.Item{Value: text(), CreateRevision: number(), ModRevision: number(), Version: number(), Lease: number()}})
+			p.items = append(p.items, kv.KeyValue{
+				Key: text(), Item: kv.Item{
+					Value: text(), CreateRevision: number(), ModRevision: number(), Version: number(), Lease: number(),
+				},
+			})
 		}
 		var message proto.Message = p.message()
 		if p.streamed {

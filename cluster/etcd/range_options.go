@@ -15,7 +15,10 @@ import (
 // rangeOf converts a request to the range that the store reads. pageOf applies the options that the
 // store lacks.
 func rangeOf(q *pb.RangeRequest) kv.Range {
-	r := kv.Range{Key: q.Key, End: q.RangeEnd, CountOnly: q.CountOnly, KeysOnly: q.KeysOnly && q.SortTarget != pb.RangeRequest_VALUE}
+	r := kv.Range{
+		Key: q.Key, End: q.RangeEnd, CountOnly: q.CountOnly,
+		KeysOnly: q.KeysOnly && q.SortTarget != pb.RangeRequest_VALUE,
+	}
 	switch {
 	case q.Revision == 1:
 		// etcd's revision 1 is the empty store, but revision 0 in a kv.Range means the newest. A
@@ -50,7 +53,8 @@ func pageOf(q *pb.RangeRequest, r *kv.RangeResult) *Page {
 				created < q.MinCreateRevision || q.MaxCreateRevision != 0 && created > q.MaxCreateRevision
 		})
 	}
-	if asked := rangeOf(q); !asked.Reverse && (q.SortTarget != pb.RangeRequest_KEY || q.SortOrder == pb.RangeRequest_DESCEND) {
+	if asked := rangeOf(q); !asked.Reverse &&
+		(q.SortTarget != pb.RangeRequest_KEY || q.SortOrder == pb.RangeRequest_DESCEND) {
 		items = sortItems(q, items)
 	}
 	if q.Limit > 0 && int64(len(items)) > q.Limit {

@@ -31,7 +31,9 @@ func kvServiceDesc() *grpc.ServiceDesc {
 	d.Methods = slices.Clone(d.Methods)
 	info := &grpc.UnaryServerInfo{FullMethod: pb.KV_Range_FullMethodName}
 	at := slices.IndexFunc(d.Methods, func(m grpc.MethodDesc) bool { return m.MethodName == "Range" })
-	d.Methods[at].Handler = func(service any, ctx context.Context, receive func(any) error, intercept grpc.UnaryServerInterceptor) (any, error) {
+	d.Methods[at].Handler = func(
+		service any, ctx context.Context, receive func(any) error, intercept grpc.UnaryServerInterceptor,
+	) (any, error) {
 		q := new(pb.RangeRequest)
 		if err := receive(q); err != nil {
 			return nil, err
@@ -133,7 +135,8 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 
 // getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the
 // caller must take the general path: the node has no state, or must catchUp.
-func (s *service) getKey(ctx context.Context, key []byte, serializable bool) (result kv.RangeResult, ok bool, err error) {
+func (s *service) getKey(ctx context.Context, key []byte,
+	serializable bool) (result kv.RangeResult, ok bool, err error) {
 	if !serializable {
 		if err := s.node.LinearizeGet(ctx); err != nil {
 			return result, false, err
@@ -176,7 +179,8 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	switch err := validateRange(q); {
 	case err != nil:
 		return err
-	case q.SortOrder != pb.RangeRequest_NONE && (q.SortTarget != pb.RangeRequest_KEY || q.SortOrder != pb.RangeRequest_ASCEND):
+	case q.SortOrder != pb.RangeRequest_NONE &&
+		(q.SortTarget != pb.RangeRequest_KEY || q.SortOrder != pb.RangeRequest_ASCEND):
 		return status.Error(codes.Unimplemented, "RangeStream does not support custom sort orders")
 	case hasRevisionFilter(q):
 		return status.Error(codes.Unimplemented, "RangeStream does not support revision filters")

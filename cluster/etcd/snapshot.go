@@ -13,13 +13,17 @@ const sectorBytes = 512
 
 // Snapshot sends a Lockstep backup, padded with zeros and followed by its hash. `lockstep restore`
 // can read the result; etcdutl cannot.
-func (s maintenanceService) Snapshot(_ *pb.SnapshotRequest, stream grpc.ServerStreamingServer[pb.SnapshotResponse]) error {
+func (s maintenanceService) Snapshot(
+	_ *pb.SnapshotRequest, stream grpc.ServerStreamingServer[pb.SnapshotResponse],
+) error {
 	hash := sha256.New()
 	var remaining uint64
 	send := func(blob []byte) error {
 		hash.Write(blob)
 		remaining -= min(remaining, uint64(len(blob)))
-		return stream.Send(&pb.SnapshotResponse{Header: s.currentHeader(), RemainingBytes: remaining, Blob: blob, Version: storageVersion})
+		return stream.Send(&pb.SnapshotResponse{
+			Header: s.currentHeader(), RemainingBytes: remaining, Blob: blob, Version: storageVersion,
+		})
 	}
 	err := s.node.Backup(stream.Context(), func(part []byte, total uint64) error {
 		remaining += (total + sectorBytes - 1) / sectorBytes * sectorBytes

@@ -11,7 +11,10 @@ import (
 // txnOf converts a transaction to the store's form, sharing its keys and values. floor is the
 // oldest readable revision.
 func txnOf(q *pb.TxnRequest, floor uint64) *kv.Txn {
-	t := &kv.Txn{Compares: make([]kv.Compare, len(q.GetCompare())), Then: opsOf(q.GetSuccess(), floor), Else: opsOf(q.GetFailure(), floor)}
+	t := &kv.Txn{
+		Compares: make([]kv.Compare, len(q.GetCompare())), Then: opsOf(q.GetSuccess(), floor),
+		Else: opsOf(q.GetFailure(), floor),
+	}
 	for i, c := range q.GetCompare() {
 		t.Compares[i] = compareOf(c)
 	}
@@ -42,7 +45,10 @@ func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 }
 
 func putOf(q *pb.PutRequest) kv.Op {
-	return kv.Op{Kind: kv.OpPut, Key: q.Key, Value: q.Value, Lease: uint64(q.Lease), KeepValue: q.IgnoreValue, KeepLease: q.IgnoreLease, PreviousValue: q.PrevKv}
+	return kv.Op{
+		Kind: kv.OpPut, Key: q.Key, Value: q.Value, Lease: uint64(q.Lease), KeepValue: q.IgnoreValue,
+		KeepLease: q.IgnoreLease, PreviousValue: q.PrevKv,
+	}
 }
 
 func deleteOf(q *pb.DeleteRangeRequest) kv.Op {
@@ -132,7 +138,9 @@ func (o *responseBuilder) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnRespon
 	if !t.Succeeded {
 		branch = q.GetFailure()
 	}
-	out := &pb.TxnResponse{Header: &pb.ResponseHeader{}, Succeeded: t.Succeeded, Responses: make([]*pb.ResponseOp, len(branch))}
+	out := &pb.TxnResponse{
+		Header: &pb.ResponseHeader{}, Succeeded: t.Succeeded, Responses: make([]*pb.ResponseOp, len(branch)),
+	}
 	for i := range branch {
 		out.Responses[i] = o.op(branch[i], &t.Ops[i])
 	}

@@ -18,7 +18,8 @@ import (
 // txnKeysMax bounds the keys that all operations of an evaluated transaction read together.
 const txnKeysMax = 1 << 20
 
-var errTxnReadsTooMuch = status.Errorf(codes.ResourceExhausted, "etcdserver: the transaction reads more than %d keys: read them in pages", txnKeysMax)
+var errTxnReadsTooMuch = status.Errorf(codes.ResourceExhausted,
+	"etcdserver: the transaction reads more than %d keys: read them in pages", txnKeysMax)
 
 // comparedKeysMax bounds the keys that all compares of an evaluated transaction read together. They
 // need no memory, but each of thousands of compares might scan the entire store.
@@ -149,7 +150,9 @@ func withoutWritten(items []kv.KeyValue, writes []*kv.Op) []kv.KeyValue {
 	ends := make([]int, len(items)+1)
 	for _, w := range writes {
 		first := sort.Search(len(items), func(i int) bool { return bytes.Compare(items[i].Key, w.Key) >= 0 })
-		count := sort.Search(len(items)-first, func(i int) bool { return !rangeContains(w.Key, w.End, items[first+i].Key) })
+		count := sort.Search(len(items)-first, func(i int) bool {
+			return !rangeContains(w.Key, w.End, items[first+i].Key)
+		})
 		ends[first] = max(ends[first], first+count)
 	}
 	kept, end := items[:0], 0
@@ -213,8 +216,13 @@ func (e *txnEvaluator) compare(c *kv.Compare) (bool, error) {
 func satisfies(item *kv.Item, c *kv.Compare) bool {
 	order := bytes.Compare(item.Value, c.Value)
 	if c.Target != kv.CompareValue {
-		numbers := [...]uint64{kv.CompareVersion: item.Version, kv.CompareCreateRevision: item.CreateRevision, kv.CompareModRevision: item.ModRevision, kv.CompareLease: item.Lease}
+		numbers := [...]uint64{
+			kv.CompareVersion: item.Version, kv.CompareCreateRevision: item.CreateRevision,
+			kv.CompareModRevision: item.ModRevision, kv.CompareLease: item.Lease,
+		}
 		order = cmp.Compare(numbers[c.Target], c.Number)
 	}
-	return [...]bool{kv.Equal: order == 0, kv.Greater: order > 0, kv.Less: order < 0, kv.NotEqual: order != 0}[c.Relation]
+	return [...]bool{
+		kv.Equal: order == 0, kv.Greater: order > 0, kv.Less: order < 0, kv.NotEqual: order != 0,
+	}[c.Relation]
 }

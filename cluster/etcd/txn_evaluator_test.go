@@ -35,7 +35,8 @@ func (n storeNode) Range(r *kv.Range) (kv.RangeResult, error) { return n.machine
 func (n storeNode) Status() cluster.Status                    { return cluster.Status{} }
 
 func (n storeNode) apply(c kv.Command) kv.Result {
-	_, results, err := n.machine.Apply(n.machine.Applied()+1, kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1}, []*kv.Command{&c}), nil)
+	_, results, err := n.machine.Apply(n.machine.Applied()+1,
+		kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1}, []*kv.Command{&c}), nil)
 	require.NoError(n.t, err)
 	return results[0]
 }
@@ -47,8 +48,10 @@ func drawTxn(t *rapid.T, depth int) *pb.TxnRequest {
 	q := &pb.TxnRequest{}
 	for range below(3) {
 		c := []*pb.Compare{
-			{Target: pb.Compare_VERSION, TargetUnion: &pb.Compare_Version{Version: 1}}, {Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: 3}},
-			{Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{ModRevision: 4}}, {Target: pb.Compare_VALUE, TargetUnion: &pb.Compare_Value{Value: key()}}, {Target: pb.Compare_LEASE},
+			{Target: pb.Compare_VERSION, TargetUnion: &pb.Compare_Version{Version: 1}},
+			{Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: 3}},
+			{Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{ModRevision: 4}},
+			{Target: pb.Compare_VALUE, TargetUnion: &pb.Compare_Value{Value: key()}}, {Target: pb.Compare_LEASE},
 		}[below(5)]
 		c.Key, c.RangeEnd, c.Result = key(), end(), pb.Compare_CompareResult(below(4))
 		q.Compare = append(q.Compare, c)
@@ -58,13 +61,18 @@ func drawTxn(t *rapid.T, depth int) *pb.TxnRequest {
 			op := &pb.RequestOp{}
 			switch kind := below(6); {
 			case kind < 2:
-				op.Request = &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key(), Value: key(), PrevKv: kind == 0}}
+				op.Request = &pb.RequestOp_RequestPut{
+					RequestPut: &pb.PutRequest{Key: key(), Value: key(), PrevKv: kind == 0},
+				}
 			case kind == 2:
-				op.Request = &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: key(), RangeEnd: end(), PrevKv: below(2) == 0}}
+				op.Request = &pb.RequestOp_RequestDeleteRange{
+					RequestDeleteRange: &pb.DeleteRangeRequest{Key: key(), RangeEnd: end(), PrevKv: below(2) == 0},
+				}
 			case kind == 3 && depth > 0:
 				op.Request = &pb.RequestOp_RequestTxn{RequestTxn: drawTxn(t, depth-1)}
 			default:
-				op.Request = &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key(), RangeEnd: end(), Limit: int64(below(3)), Revision: int64(below(4) / 3 * 2),
+				op.Request = &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key(), RangeEnd: end(),
+					Limit: int64(below(3)), Revision: int64(below(4) / 3 * 2),
 					SortOrder: pb.RangeRequest_SortOrder(below(3)), KeysOnly: below(5) == 4, CountOnly: below(5) == 4}}
 			}
 			*branch = append(*branch, op)
@@ -87,7 +95,8 @@ func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
 			got, err := e.evaluateTxn(c.Txn)
 			require.Equal(t, result.Status == kv.OK, err == nil, err)
 			if err == nil {
-				require.Equal(t, new(responseBuilder).txn(q, n.machine.TxnResponses()[0]).String(), new(responseBuilder).txn(q, got).String())
+				require.Equal(t, new(responseBuilder).txn(q, n.machine.TxnResponses()[0]).String(),
+					new(responseBuilder).txn(q, got).String())
 			}
 		}
 	})
@@ -113,7 +122,11 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 	for limit, want := range map[int]int{10: 0, keys / 2: 1, keys: 1} {
 		n.reservations = 0
 		e := txnEvaluator{service: &service{node: n}, ctx: t.Context(), before: keys, after: keys}
-		_, err := e.evaluateTxn(&kv.Txn{Then: slices.Repeat([]kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), Limit: limit}}}, 3)})
+		_, err := e.evaluateTxn(&kv.Txn{
+			Then: slices.Repeat([]kv.Op{
+				{Kind: kv.OpRange, Range: &kv.Range{Key: []byte("k"), End: []byte("l"), Limit: limit}},
+			}, 3),
+		})
 		require.NoError(t, err)
 		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
 	}

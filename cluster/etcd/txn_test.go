@@ -12,7 +12,10 @@ import (
 
 // holds evaluates a compare of a number as the store does.
 func holds(c kv.Compare, number uint64) bool {
-	return map[kv.Relation]bool{kv.Equal: number == c.Number, kv.NotEqual: number != c.Number, kv.Less: number < c.Number, kv.Greater: number > c.Number}[c.Relation]
+	return map[kv.Relation]bool{
+		kv.Equal: number == c.Number, kv.NotEqual: number != c.Number, kv.Less: number < c.Number,
+		kv.Greater: number > c.Number,
+	}[c.Relation]
 }
 
 // A compare with a revision holds for the same keys as in etcd, where an existing key's revisions
@@ -20,9 +23,13 @@ func holds(c kv.Compare, number uint64) bool {
 func TestComparesWithRevisions(t *testing.T) {
 	for theirs, ours := range map[int64]uint64{0: 0, 2: 1, 3: 2, 4: 3} {
 		for asked := int64(-2); asked < 6; asked++ {
-			for relation, want := range map[pb.Compare_CompareResult]bool{pb.Compare_EQUAL: theirs == asked, pb.Compare_NOT_EQUAL: theirs != asked,
-				pb.Compare_LESS: theirs < asked, pb.Compare_GREATER: theirs > asked} {
-				c := compareOf(&pb.Compare{Key: []byte("k"), Target: pb.Compare_MOD, Result: relation, TargetUnion: &pb.Compare_ModRevision{ModRevision: asked}})
+			for relation, want := range map[pb.Compare_CompareResult]bool{pb.Compare_EQUAL: theirs == asked,
+				pb.Compare_NOT_EQUAL: theirs != asked, pb.Compare_LESS: theirs < asked,
+				pb.Compare_GREATER: theirs > asked} {
+				c := compareOf(&pb.Compare{
+					Key: []byte("k"), Target: pb.Compare_MOD, Result: relation,
+					TargetUnion: &pb.Compare_ModRevision{ModRevision: asked},
+				})
 				require.Equal(t, want, holds(c, ours), "a key at %d %v %d", theirs, relation, asked)
 			}
 		}
@@ -31,7 +38,8 @@ func TestComparesWithRevisions(t *testing.T) {
 
 // Limits count after filters and sorting, as in etcd.
 func TestRangesThatTheStoreDoesNotHave(t *testing.T) {
-	items := []kv.KeyValue{{Key: []byte("a"), Item: kv.Item{CreateRevision: 5, ModRevision: 5, Version: 1}}, {Key: []byte("b"), Item: kv.Item{CreateRevision: 1, ModRevision: 7, Version: 3}},
+	items := []kv.KeyValue{{Key: []byte("a"), Item: kv.Item{CreateRevision: 5, ModRevision: 5, Version: 1}},
+		{Key: []byte("b"), Item: kv.Item{CreateRevision: 1, ModRevision: 7, Version: 3}},
 		{Key: []byte("c"), Item: kv.Item{CreateRevision: 3, ModRevision: 3, Version: 1}}}
 	keys := func(q *pb.RangeRequest) (out string) {
 		r := rangeOf(q)
@@ -41,7 +49,9 @@ func TestRangesThatTheStoreDoesNotHave(t *testing.T) {
 		}
 		return out
 	}
-	require.Equal(t, "bc", keys(&pb.RangeRequest{Limit: 2, SortOrder: pb.RangeRequest_ASCEND, SortTarget: pb.RangeRequest_CREATE}))
-	require.Equal(t, "a", keys(&pb.RangeRequest{Limit: 1, SortOrder: pb.RangeRequest_DESCEND, SortTarget: pb.RangeRequest_CREATE}))
+	require.Equal(t,
+		"bc", keys(&pb.RangeRequest{Limit: 2, SortOrder: pb.RangeRequest_ASCEND, SortTarget: pb.RangeRequest_CREATE}))
+	require.Equal(t,
+		"a", keys(&pb.RangeRequest{Limit: 1, SortOrder: pb.RangeRequest_DESCEND, SortTarget: pb.RangeRequest_CREATE}))
 	require.Equal(t, "ab", keys(&pb.RangeRequest{Limit: 5, MinModRevision: 5}))
 }

@@ -96,7 +96,9 @@ func (s *Watches) ChooseID(q *pb.WatchCreateRequest) (id int64, refusal string) 
 
 // Refuse tells the client that a watcher was not created.
 func (s *Watches) Refuse(why string) {
-	s.driver.Send(&pb.WatchResponse{Header: s.currentHeader(), WatchId: noWatcher, Created: true, Canceled: true, CancelReason: why})
+	s.driver.Send(&pb.WatchResponse{
+		Header: s.currentHeader(), WatchId: noWatcher, Created: true, Canceled: true, CancelReason: why,
+	})
 }
 
 func (s *Watches) currentHeader() *pb.ResponseHeader {
@@ -123,7 +125,10 @@ func (s *Watches) Cancel(id int64, why string) {
 // Compacted ends a watcher whose changes are no longer in the history. Clients watch again from the
 // revision in the response, so it is the oldest one whose changes are still available.
 func (s *Watches) Compacted(id int64) {
-	r := &pb.WatchResponse{Header: s.currentHeader(), WatchId: id, Canceled: true, CompactRevision: etcdRevision(s.driver.Machine().OldestChange())}
+	r := &pb.WatchResponse{
+		Header: s.currentHeader(), WatchId: id, Canceled: true,
+		CompactRevision: etcdRevision(s.driver.Machine().OldestChange()),
+	}
 	r.Header.Revision = 0
 	s.endWatcher(r)
 }
@@ -234,7 +239,9 @@ func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) 
 		for i := 0; w.startsAtCompacted && i < n && events[i].Kv.ModRevision == w.request.StartRevision; i++ {
 			events[i].PrevKv = nil
 		}
-		s.driver.Send(&pb.WatchResponse{Header: s.driver.Header(revision), WatchId: w.id, Events: events, Fragment: n < len(changes)})
+		s.driver.Send(&pb.WatchResponse{
+			Header: s.driver.Header(revision), WatchId: w.id, Events: events, Fragment: n < len(changes),
+		})
 		changes = changes[n:]
 	}
 }
@@ -244,7 +251,8 @@ func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) 
 func (s *Watches) RequestProgress() {
 	m, ids := s.driver.Machine(), slices.Sorted(maps.Keys(s.open))
 	revision := m.Revision() // no later event has been sent
-	if len(ids) == 0 || m.Released() || slices.ContainsFunc(ids, func(id int64) bool { return !s.open[id].hasStarted(revision) }) {
+	if len(ids) == 0 || m.Released() ||
+		slices.ContainsFunc(ids, func(id int64) bool { return !s.open[id].hasStarted(revision) }) {
 		return
 	}
 	s.barrier = &progressBarrier{revision: revision, awaited: len(ids)}

@@ -149,7 +149,8 @@ func (w *watchStream) refuse(why string) {
 // filtersAllEvents reports whether a watch excludes both puts and deletes. Such a watch still
 // reports progress.
 func filtersAllEvents(q *pb.WatchCreateRequest) bool {
-	return slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT) && slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
+	return slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT) &&
+		slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
 }
 
 // WatchRequest converts etcd's request for a watch to the node's form.
@@ -185,7 +186,8 @@ func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (
 // isResumable reports whether a watch that failed can resume on another node, or on this one later.
 func isResumable(err error) bool {
 	switch reasonOf(err) {
-	case outcome.ReasonNoLeader, outcome.ReasonStopping, outcome.ReasonNotLeader, outcome.ReasonDeadline, outcome.ReasonOverloaded, outcome.ReasonSuperseded, outcome.ReasonOutcomeUnknown:
+	case outcome.ReasonNoLeader, outcome.ReasonStopping, outcome.ReasonNotLeader, outcome.ReasonDeadline,
+		outcome.ReasonOverloaded, outcome.ReasonSuperseded, outcome.ReasonOutcomeUnknown:
 		return true
 	}
 	return false

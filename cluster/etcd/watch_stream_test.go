@@ -27,8 +27,10 @@ type scriptedWatches struct {
 }
 
 func newScriptedWatches(t *testing.T) *scriptedWatches {
-	s := &scriptedWatches{storeNode: newStoreNode(t), t: t, requests: make(chan *pb.WatchRequest), responses: make(chan string, 16),
-		batches: map[string]chan *watch.Batch{"a": make(chan *watch.Batch), "b": make(chan *watch.Batch)}}
+	s := &scriptedWatches{storeNode: newStoreNode(t), t: t, requests: make(chan *pb.WatchRequest),
+		responses: make(chan string, 16), batches: map[string]chan *watch.Batch{
+			"a": make(chan *watch.Batch), "b": make(chan *watch.Batch),
+		}}
 	for range 9 {
 		s.apply(kv.Command{Kind: kv.Put, Key: []byte("k")})
 	}
@@ -53,7 +55,8 @@ func (s *scriptedWatches) ReserveEvents(_ context.Context, bytes int) func() {
 func (s *scriptedWatches) writeLarge() {
 	value := make([]byte, fragmentBytesMax)
 	s.apply(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{
-		{Kind: kv.OpPut, Key: []byte("x"), Value: value}, {Kind: kv.OpPut, Key: []byte("y"), Value: value}, {Kind: kv.OpPut, Key: []byte("z")}}}})
+		{Kind: kv.OpPut, Key: []byte("x"), Value: value}, {Kind: kv.OpPut, Key: []byte("y"), Value: value},
+		{Kind: kv.OpPut, Key: []byte("z")}}}})
 }
 
 func (s *scriptedWatches) Recv() (*pb.WatchRequest, error) {
@@ -113,7 +116,9 @@ func (s *scriptedWatches) create(key string, after uint64, q *pb.WatchCreateRequ
 func (s *scriptedWatches) give(key string, complete uint64, changes ...uint64) {
 	b := &watch.Batch{Revision: complete - 1}
 	for _, revision := range changes {
-		b.Changes = append(b.Changes, &kv.Change{KeyValue: kv.KeyValue{Item: kv.Item{ModRevision: revision - 1, Value: make([]byte, fragmentBytesMax)}}})
+		b.Changes = append(b.Changes, &kv.Change{
+			KeyValue: kv.KeyValue{Item: kv.Item{ModRevision: revision - 1, Value: make([]byte, fragmentBytesMax)}},
+		})
 		b.More = revision > complete
 	}
 	s.batches[key] <- b
@@ -175,7 +180,9 @@ func TestWatchStream(t *testing.T) {
 			s.give("a", 10, 11)
 			s.give("a", 11, 11)
 			s.expect("0 at 10: created", "1 at 10: created")
-			s.apply(kv.Command{Kind: kv.Compact, Revision: s.apply(kv.Command{Kind: kv.Put, Key: []byte("k")}).Revision})
+			s.apply(kv.Command{
+				Kind: kv.Compact, Revision: s.apply(kv.Command{Kind: kv.Put, Key: []byte("k")}).Revision,
+			})
 			s.give("b", 12)
 			s.expect("-1 at 10:", "reserve 2 MiB", "release", "0 at 0: compacted 12")
 		},
@@ -187,7 +194,11 @@ func TestWatchStream(t *testing.T) {
 			s.expect("0 at 10: created", "0 at 11: 11")
 		},
 		"both filters leave progress": func(s *scriptedWatches) {
-			s.create("a", 8, &pb.WatchCreateRequest{Filters: []pb.WatchCreateRequest_FilterType{pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE}})
+			s.create("a", 8, &pb.WatchCreateRequest{
+				Filters: []pb.WatchCreateRequest_FilterType{
+					pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE,
+				},
+			})
 			s.give("a", 9, 9)
 			s.requestProgress()
 			s.give("a", 10, 10)

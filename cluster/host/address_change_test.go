@@ -20,7 +20,9 @@ func (m *member) move() {
 	m.config.PeerAddress, m.config.AdminAddress = m.sockets.Peer.Addr().String(), m.sockets.Admin.Addr().String()
 	m.config.Peers = slices.Clone(m.config.Peers)
 	at := slices.IndexFunc(m.config.Peers, func(p Peer) bool { return p.Node == m.id })
-	m.config.Peers[at] = Peer{Node: m.id, Peer: m.config.PeerAddress, HTTP: m.config.HTTPAddress, GRPC: m.config.GRPCAddress}
+	m.config.Peers[at] = Peer{
+		Node: m.id, Peer: m.config.PeerAddress, HTTP: m.config.HTTPAddress, GRPC: m.config.GRPCAddress,
+	}
 }
 
 func TestANodeThatMovedIsFound(t *testing.T) {
@@ -42,7 +44,8 @@ func TestANodeThatMovedIsFound(t *testing.T) {
 	eventually(t, "clients are told its new addresses", func() bool {
 		known := g.members[0].host.Status().Membership
 		at, _ := known.Find(3)
-		return at.GRPC == moved.config.GRPCAddress && at.HTTP == moved.config.HTTPAddress && at.Peer == moved.config.PeerAddress
+		return at.GRPC == moved.config.GRPCAddress && at.HTTP == moved.config.HTTPAddress &&
+			at.Peer == moved.config.PeerAddress
 	})
 	moved.mustPut("after", "it")
 }
@@ -62,7 +65,9 @@ func TestAMistypedMemberIsFound(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	nowhere := closed.Address(t)
-	wrong := cluster.Member{ID: 4, Instance: joiner.host.Identity().Instance, Peer: nowhere, HTTP: nowhere, GRPC: nowhere}
+	wrong := cluster.Member{
+		ID: 4, Instance: joiner.host.Identity().Instance, Peer: nowhere, HTTP: nowhere, GRPC: nowhere,
+	}
 	require.NoError(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: wrong}))
 	eventually(t, "it has everything", func() bool { return joiner.host.Machine().Stats().Keys == 1 })
 	eventually(t, "its right address is told", func() bool {

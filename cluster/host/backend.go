@@ -69,7 +69,8 @@ func (h *Host) ChangeMember(ctx context.Context, change cluster.MemberChange) er
 // later changes, because ids are never reused.
 func reflectsChange(m *cluster.Membership, change cluster.MemberChange) bool {
 	member, found := m.Find(change.Member.ID)
-	return slices.Contains(m.Removed, change.Member.ID) || change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || !member.Learner)
+	return slices.Contains(m.Removed, change.Member.ID) ||
+		change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || !member.Learner)
 }
 
 // submitAndWait passes a request to the event loop and waits for the reply. If ctx ends first, the
@@ -87,6 +88,8 @@ func (h *Host) submitAndWait(ctx context.Context, q replica.Request) (cluster.Re
 		}
 		return r, &cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason, Leader: r.Leader, Behind: r.Behind}
 	case <-ctx.Done():
-		return cluster.Reply{}, &cluster.Rejection{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired, Leader: h.Status().Role.Leader}
+		return cluster.Reply{}, &cluster.Rejection{
+			Outcome: cluster.Unknown, Reason: cluster.ReasonExpired, Leader: h.Status().Role.Leader,
+		}
 	}
 }

@@ -21,7 +21,9 @@ func TestWhoStopsWaitingLearnsNoOutcome(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	err := m.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: cluster.Member{ID: 3, Instance: cluster.Instance{3}, Peer: "127.0.0.1:1"}})
+	err := m.host.ChangeMember(ctx, cluster.MemberChange{
+		Kind: cluster.AddLearner, Member: cluster.Member{ID: 3, Instance: cluster.Instance{3}, Peer: "127.0.0.1:1"},
+	})
 	var r *cluster.Rejection
 	require.ErrorAs(t, err, &r)
 	require.Equal(t, cluster.Unknown, r.Outcome)

@@ -48,7 +48,8 @@ type backupRequest struct {
 // frozen for as long as a slow client reads.
 func (h *Host) Backup(ctx context.Context, index uint64) (server.Backup, error) {
 	owner := &backupRequest{make(chan replica.Response, 1), saveJob{done: make(chan struct{})}}
-	if reason := h.queue.admit(replica.Request{Kind: replica.Backup, Index: index, Owner: owner}); reason != cluster.ReasonNone {
+	if reason := h.queue.admit(replica.Request{Kind: replica.Backup, Index: index, Owner: owner}); reason !=
+		cluster.ReasonNone {
 		return nil, &cluster.Rejection{Outcome: cluster.Refused, Reason: reason}
 	}
 	defer context.AfterFunc(ctx, func() {

@@ -68,7 +68,10 @@ func TestANewClusterFromABackup(t *testing.T) {
 	lead := old.leader()
 	lead.fill("k", 3000, 300)
 	session := lead.write(kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{1}}).Session
-	once := kv.Command{Kind: kv.Put, Key: []byte("once"), Value: []byte("1"), Condition: kv.MustNotExist, Session: session, Sequence: 1}
+	once := kv.Command{
+		Kind: kv.Put, Key: []byte("once"), Value: []byte("1"), Condition: kv.MustNotExist,
+		Session: session, Sequence: 1,
+	}
 	first := lead.write(once)
 	lead.write(kv.Command{Kind: kv.Put, Key: []byte("k000007"), Value: []byte("again")})
 	file := old.follower().save()
@@ -95,7 +98,8 @@ func TestANewClusterFromABackup(t *testing.T) {
 	require.True(t, again.Replayed)
 	require.Equal(t, [2]uint64{first.Revision, first.ModRevision}, [2]uint64{again.Revision, again.ModRevision})
 	require.Greater(t, lead.write(kv.Command{Kind: kv.Put, Key: []byte("new")}).Revision, first.Revision+kv.RestoreGap)
-	require.Greater(t, lead.write(kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{2}}).Session, session+kv.RestoreGap)
+	require.Greater(t, lead.write(kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{2}}).Session,
+		session+kv.RestoreGap)
 
 	g.kill()
 	g.start()
@@ -113,7 +117,8 @@ func TestABackupThatReachesTheDataLimit(t *testing.T) {
 	require.Empty(t, Content{DataBytes: 1 << 20}.Warning(c), "half of the memory is more")
 	c.KV.DataBytesMax = 1 << 20
 	require.Empty(t, Content{DataBytes: 1<<20 - 1}.Warning(c))
-	require.Contains(t, Content{DataBytes: 1 << 20}.Warning(c), "1048576 bytes of data, and kv.data-bytes-max is 1MiB: puts will be refused")
+	require.Contains(t, Content{DataBytes: 1 << 20}.Warning(c),
+		"1048576 bytes of data, and kv.data-bytes-max is 1MiB: puts will be refused")
 }
 
 // readTestItems returns the values and metadata of the keys that these tests write.
@@ -149,8 +154,12 @@ func TestANodeJoinsARestoredCluster(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	g.leader()
-	member := cluster.Member{ID: 2, Instance: joiner.host.Identity().Instance, Peer: peers[1].Peer, HTTP: peers[1].HTTP, GRPC: peers[1].GRPC, Learner: true}
-	require.NoError(t, g.members[0].host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: member}))
+	member := cluster.Member{
+		ID: 2, Instance: joiner.host.Identity().Instance, Peer: peers[1].Peer, HTTP: peers[1].HTTP, GRPC: peers[1].GRPC,
+		Learner: true,
+	}
+	require.NoError(t, g.members[0].host.ChangeMember(ctx,
+		cluster.MemberChange{Kind: cluster.AddLearner, Member: member}))
 	joiner.awaitReady()
 	value, found := joiner.get("k")
 	require.True(t, found)
@@ -176,7 +185,10 @@ func TestClustersOfOneBackupShareNoRevisionsOrSessions(t *testing.T) {
 			g.kill()
 			continue
 		}
-		late := kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("lost"), Condition: kv.RevisionEquals, ConditionRevision: first.ModRevision}
+		late := kv.Command{
+			Kind: kv.Put, Key: []byte("k"), Value: []byte("lost"), Condition: kv.RevisionEquals,
+			ConditionRevision: first.ModRevision,
+		}
 		require.Equal(t, kv.ConditionFailed, lead.write(late).Status)
 		late = kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("lost"), Session: first.Session, Sequence: 1}
 		require.Equal(t, kv.SessionExpired, lead.write(late).Status)
@@ -211,7 +223,9 @@ func TestNodesOfDifferentBackupsRefuseEachOther(t *testing.T) {
 	old.leader().mustPut("k", "1")
 	first := restored{file: old.leader().save()}
 	old.leader().mustPut("k", "2")
-	for name, other := range map[string]restored{"later": {file: old.leader().save()}, "again": {first.file, 1}, "empty": {}} {
+	for name, other := range map[string]restored{
+		"later": {file: old.leader().save()}, "again": {first.file, 1}, "empty": {},
+	} {
 		g := newGroup(t, 2, nil)
 		for i, r := range []restored{first, other} {
 			if r.file == "" {
@@ -222,7 +236,8 @@ func TestNodesOfDifferentBackupsRefuseEachOther(t *testing.T) {
 		}
 		g.start()
 		eventually(t, name+": the difference is told", func() bool {
-			return logContains(g.members[0], "waiting for founding nodes", "restore the same file with the same --again on all nodes, or none")
+			return logContains(g.members[0], "waiting for founding nodes",
+				"restore the same file with the same --again on all nodes, or none")
 		})
 		require.Zero(t, g.members[0].host.Status().Role.Leader)
 		g.kill()
@@ -252,8 +267,8 @@ func TestADamagedBackupIsRefused(t *testing.T) {
 	whole, err := os.ReadFile(file)
 	require.NoError(t, err)
 	m := newGroup(t, 1, nil).members[0]
-	for name, text := range map[string]string{"cut": string(whole[:len(whole)-1]), "empty": "", "longer": string(whole) + "x",
-		"flipped": string(whole[:100]) + string(whole[100]^4) + string(whole[101:])} {
+	for name, text := range map[string]string{"cut": string(whole[:len(whole)-1]), "empty": "",
+		"longer": string(whole) + "x", "flipped": string(whole[:100]) + string(whole[100]^4) + string(whole[101:])} {
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 		_, err := m.restore(file)
 		var damage *storage.CorruptionError

@@ -18,13 +18,17 @@ import (
 func BenchmarkWrite(b *testing.B) {
 	for _, nodes := range []int{1, 3} {
 		for _, clients := range []int{1, 64, 1024} {
-			b.Run(fmt.Sprintf("nodes=%d/clients=%d", nodes, clients), func(b *testing.B) { benchmarkWrite(b, nodes, clients) })
+			b.Run(fmt.Sprintf("nodes=%d/clients=%d", nodes, clients), func(b *testing.B) {
+				benchmarkWrite(b, nodes, clients)
+			})
 		}
 	}
 }
 
 func benchmarkWrite(b *testing.B, nodes, clients int) {
-	g := newGroup(b, nodes, func(c *Config) { c.Raft.Tick, c.Storage.SegmentBytes = Duration(50*time.Millisecond), 64<<20 }).start()
+	g := newGroup(b, nodes, func(c *Config) {
+		c.Raft.Tick, c.Storage.SegmentBytes = Duration(50*time.Millisecond), 64<<20
+	}).start()
 	lead := g.leader()
 	value := make([]byte, 256)
 	var next atomic.Int64

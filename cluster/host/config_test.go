@@ -26,7 +26,10 @@ func set(c *Config, key string, value any) {
 
 // The packages behind the settings take every number that the ranges allow.
 func TestANodeStartsAtTheEndsOfAllRanges(t *testing.T) {
-	for name, end := range map[string]func(config.Bound) any{"lowest": func(s config.Bound) any { return s.Lowest }, "highest": func(s config.Bound) any { return s.Highest }} {
+	for name, end := range map[string]func(config.Bound) any{
+		"lowest":  func(s config.Bound) any { return s.Lowest },
+		"highest": func(s config.Bound) any { return s.Highest },
+	} {
 		t.Run(name, func(t *testing.T) {
 			m := newGroup(t, 1, nil).members[0]
 			for _, s := range config.Bounds(&m.config) {
@@ -35,7 +38,9 @@ func TestANodeStartsAtTheEndsOfAllRanges(t *testing.T) {
 			// it takes as much disk
 			m.config.Storage.SegmentBytes = min(m.config.Storage.SegmentBytes, 64<<20)
 			m.start()
-			eventually(t, "it recovers", func() bool { return len(m.ran) > 0 || strings.Contains(m.logs.String(), "msg=recovered") })
+			eventually(t, "it recovers", func() bool {
+				return len(m.ran) > 0 || strings.Contains(m.logs.String(), "msg=recovered")
+			})
 			m.host.Abort()
 			err := <-m.ran
 			m.host = nil

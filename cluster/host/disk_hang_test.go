@@ -67,8 +67,9 @@ func (g *group) withHangingDisks() map[uint64]*sync.RWMutex {
 // submitAsync submits a put without waiting for it.
 func (m *member) submitAsync() <-chan cluster.Reply {
 	reply := make(chan cluster.Reply, 1)
-	m.host.Submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("late")},
-		Done: func(r *server.Request) { reply <- r.Reply }})
+	m.host.Submit(&server.Request{Kind: server.Write,
+		Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("late")},
+		Done:    func(r *server.Request) { reply <- r.Reply }})
 	return reply
 }
 
@@ -105,7 +106,9 @@ func TestAnotherNodeLeadsWhenTheDiskHangs(t *testing.T) {
 
 	gates[old.id].Unlock()
 	eventually(t, "it catches up", func() bool { return old.host.Status().Applied >= lead.host.Status().Commit })
-	eventually(t, "nothing is in progress", func() bool { return gaugeValue(t, old.registry, "lockstep_log_append_age_seconds") == 0 })
+	eventually(t, "nothing is in progress", func() bool {
+		return gaugeValue(t, old.registry, "lockstep_log_append_age_seconds") == 0
+	})
 	require.Contains(t, old.logs.String(), "the disk answers again")
 	value, _ := old.get("k")
 	require.Equal(t, "after", value)

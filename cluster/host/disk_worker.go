@@ -96,7 +96,8 @@ func (d *diskWorker) prepare() error {
 		return fmt.Errorf("preparing a log segment: %w", err)
 	}
 	if failed := err != nil; d.prepareFailed.Swap(failed) != failed && failed {
-		d.host.log.Warn("the next log segment can't be prepared: this is tried again every second", "error", err.Error())
+		d.host.log.Warn("the next log segment can't be prepared: this is tried again every second",
+			"error", err.Error())
 	}
 	return nil
 }

@@ -109,7 +109,9 @@ func TestDeletesFreeDisk(t *testing.T) {
 			})
 			require.Greater(t, keys, 100)
 			for i := range keys {
-				r := m.submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)}})
+				r := m.submit(&server.Request{
+					Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)},
+				})
 				require.Equal(t, cluster.Done, r.Outcome, "delete %d of %d: reason %d", i, keys, r.Reason)
 			}
 			compact := kv.Command{Kind: kv.Compact, Revision: m.host.Machine().Revision()}
@@ -141,7 +143,9 @@ func TestDeletesFreeDiskAfterARefusedSnapshot(t *testing.T) {
 	})
 	eventually(t, "a snapshot was refused", func() bool { return strings.Contains(m.logs.String(), "has no room") })
 	for i := range keys {
-		r := m.submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)}})
+		r := m.submit(&server.Request{
+			Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)},
+		})
 		require.Equal(t, cluster.Done, r.Outcome, "delete %d of %d: reason %d", i, keys, r.Reason)
 	}
 	eventually(t, "puts work again", func() bool { return m.put("k", "there is room").Outcome == cluster.Done })

@@ -19,7 +19,8 @@ func TestEtcdClientsDoNotUseANodeThatStarts(t *testing.T) {
 	g := newGroup(t, 3, func(*Config) {}).withEtcd()
 	first := g.members[0]
 	first.start()
-	conn, err := grpc.NewClient(first.host.listeners.Etcd.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()))
+	conn, err := grpc.NewClient(first.host.listeners.Etcd.Addr().String(),
+		grpc.WithTransportCredentials(insecure.NewCredentials()))
 	require.NoError(t, err)
 	defer conn.Close()
 

@@ -57,7 +57,10 @@ func (m *member) etcdWith(security credentials.TransportCredentials) etcdClient 
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20)))
 	require.NoError(m.t, err)
 	m.t.Cleanup(func() { c.Close() })
-	return etcdClient{pb.NewKVClient(c), pb.NewWatchClient(c), pb.NewLeaseClient(c), pb.NewClusterClient(c), pb.NewMaintenanceClient(c), pb.NewAuthClient(c)}
+	return etcdClient{
+		pb.NewKVClient(c), pb.NewWatchClient(c), pb.NewLeaseClient(c), pb.NewClusterClient(c),
+		pb.NewMaintenanceClient(c), pb.NewAuthClient(c),
+	}
 }
 
 // receiveAll returns all messages of a stream.
@@ -88,7 +91,9 @@ func (c etcdClient) watchFrom(t *testing.T, q *pb.WatchCreateRequest) (r *pb.Wat
 }
 
 func TestEtcdClientsOfAFollower(t *testing.T) {
-	g := newGroup(t, 4, func(c *Config) { c.Server.Writes, c.Server.FollowerReads = server.WritesRedirect, false }).withEtcd()
+	g := newGroup(t, 4, func(c *Config) {
+		c.Server.Writes, c.Server.FollowerReads = server.WritesRedirect, false
+	}).withEtcd()
 	joiner := g.members[3]
 	joiner.config.Join = true
 	for _, m := range g.members[:3] {
@@ -109,7 +114,9 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 	t.Run("a transaction that only reads is not in the log", func(t *testing.T) {
 		before := g.leader().host.Machine().Applied()
 		got, err := c.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte("k")}},
-			Failure: []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: []byte("k")}}}}})
+			Failure: []*pb.RequestOp{
+				{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: []byte("k")}}},
+			}})
 		require.NoError(t, err)
 		require.EqualValues(t, 20, got.Responses[0].GetResponseRange().Kvs[0].Version)
 		require.Equal(t, before, g.leader().host.Machine().Applied())
@@ -121,7 +128,9 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 		}
 		_, err := c.Put(ctx, &pb.PutRequest{Key: []byte("l"), Value: make([]byte, 3<<19+1)})
 		require.ErrorIs(t, err, rpctypes.ErrGRPCRequestTooLarge)
-		deleted, err := c.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: []byte("l"), RangeEnd: []byte("m"), PrevKv: true})
+		deleted, err := c.DeleteRange(ctx, &pb.DeleteRangeRequest{
+			Key: []byte("l"), RangeEnd: []byte("m"), PrevKv: true,
+		})
 		require.NoError(t, err)
 		require.Len(t, deleted.PrevKvs, 3)
 	})
@@ -143,7 +152,9 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 	})
 	t.Run("all nodes know the client URL of one that joined", func(t *testing.T) {
 		eventually(t, "it is added", func() bool {
-			_, err := c.MemberAdd(ctx, &pb.MemberAddRequest{PeerURLs: []string{"http://" + joiner.config.PeerAddress}, IsLearner: true})
+			_, err := c.MemberAdd(ctx, &pb.MemberAddRequest{
+				PeerURLs: []string{"http://" + joiner.config.PeerAddress}, IsLearner: true,
+			})
 			// by an attempt with an unknown outcome
 			return err == nil || errors.Is(err, rpctypes.ErrGRPCPeerURLExist)
 		})
@@ -269,7 +280,8 @@ func TestEtcdClientsOfOneNode(t *testing.T) {
 		for _, f := range families {
 			for _, one := range f.Metric {
 				if f.GetName() == "lockstep_requests_total" {
-					series = append(series, one.Label[2].GetValue()+" "+one.Label[1].GetValue()+" "+one.Label[0].GetValue())
+					series = append(series, one.Label[2].GetValue()+" "+one.Label[1].GetValue()+" "+
+						one.Label[0].GetValue())
 				}
 			}
 		}
@@ -279,16 +291,20 @@ func TestEtcdClientsOfOneNode(t *testing.T) {
 
 func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "access.yaml")
-	require.NoError(t, os.WriteFile(file, fmt.Appendf(nil, `[{name: a, role: write, prefix: a/, token: %q}, {name: root, role: admin, token: %q}]`, access.Hash("a"), access.Hash("root")), 0o600))
+	require.NoError(t, os.WriteFile(file,
+		fmt.Appendf(nil, `[{name: a, role: write, prefix: a/, token: %q}, {name: root, role: admin, token: %q}]`,
+			access.Hash("a"), access.Hash("root")), 0o600))
 	c := newGroup(t, 1, func(c *Config) { c.Server.AccessFile = file }).withEtcd().start().leader().etcd()
 	as := func(token string) context.Context {
 		return metadata.AppendToOutgoingContext(t.Context(), rpctypes.TokenFieldNameGRPC, token)
 	}
 	errorOf := func(_ any, err error) error { return err }
-	require.ErrorIs(t, errorOf(c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "a", Password: "wrong"})), rpctypes.ErrGRPCAuthFailed)
+	require.ErrorIs(t, errorOf(c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "a", Password: "wrong"})),
+		rpctypes.ErrGRPCAuthFailed)
 	login, err := c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "a", Password: "a"})
 	require.NoError(t, err)
-	own, other := &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte{0}}
+	own, other := &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")},
+		&pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte{0}}
 	require.NoError(t, errorOf(receiveAll[pb.RangeStreamResponse](c.RangeStream(as(login.Token), own))))
 	require.NoError(t, errorOf(c.LeaseGrant(as("root"), &pb.LeaseGrantRequest{ID: 1, TTL: 600})))
 	require.NoError(t, errorOf(c.Put(as("root"), &pb.PutRequest{Key: []byte("b"), Lease: 1})))
@@ -301,16 +317,21 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	}
 	require.NoError(t, renew(as("root")))
 
-	for ctx, want := range map[context.Context]error{t.Context(): rpctypes.ErrGRPCUserEmpty, as("wrong"): rpctypes.ErrGRPCInvalidAuthToken, as(login.Token): rpctypes.ErrGRPCPermissionDenied} {
+	for ctx, want := range map[context.Context]error{
+		t.Context(): rpctypes.ErrGRPCUserEmpty, as("wrong"): rpctypes.ErrGRPCInvalidAuthToken,
+		as(login.Token): rpctypes.ErrGRPCPermissionDenied,
+	} {
 		for name, err := range map[string]error{
-			"Range":           errorOf(c.Range(ctx, other)),
-			"RangeStream":     errorOf(receiveAll[pb.RangeStreamResponse](c.RangeStream(ctx, other))),
-			"Put":             errorOf(c.Put(ctx, &pb.PutRequest{Key: []byte("b")})),
-			"DeleteRange":     errorOf(c.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: other.Key, RangeEnd: other.RangeEnd})),
-			"Txn":             errorOf(c.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte("b")}}})),
-			"Compact":         errorOf(c.Compact(ctx, &pb.CompactionRequest{Revision: 2})),
-			"Put, lease":      errorOf(c.Put(ctx, attach)),
-			"Txn, lease":      errorOf(c.Txn(ctx, &pb.TxnRequest{Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: attach}}}})),
+			"Range":       errorOf(c.Range(ctx, other)),
+			"RangeStream": errorOf(receiveAll[pb.RangeStreamResponse](c.RangeStream(ctx, other))),
+			"Put":         errorOf(c.Put(ctx, &pb.PutRequest{Key: []byte("b")})),
+			"DeleteRange": errorOf(c.DeleteRange(ctx,
+				&pb.DeleteRangeRequest{Key: other.Key, RangeEnd: other.RangeEnd})),
+			"Txn":        errorOf(c.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte("b")}}})),
+			"Compact":    errorOf(c.Compact(ctx, &pb.CompactionRequest{Revision: 2})),
+			"Put, lease": errorOf(c.Put(ctx, attach)),
+			"Txn, lease": errorOf(c.Txn(ctx,
+				&pb.TxnRequest{Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: attach}}}})),
 			"LeaseKeepAlive":  renew(ctx),
 			"LeaseRevoke":     errorOf(c.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: 1})),
 			"LeaseTimeToLive": errorOf(c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1, Keys: true})),
@@ -326,7 +347,11 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	watch, err := c.Watch(as(login.Token))
 	require.NoError(t, err)
 	for r, want := range map[*pb.RangeRequest]string{own: "", other: rpctypes.ErrGRPCPermissionDenied.Error()} {
-		require.NoError(t, watch.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: r.Key, RangeEnd: r.RangeEnd}}}))
+		require.NoError(t, watch.Send(&pb.WatchRequest{
+			RequestUnion: &pb.WatchRequest_CreateRequest{
+				CreateRequest: &pb.WatchCreateRequest{Key: r.Key, RangeEnd: r.RangeEnd},
+			},
+		}))
 		created, err := watch.Recv()
 		require.NoError(t, err)
 		require.Equal(t, want, created.CancelReason)
@@ -337,10 +362,13 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 // clientv3 opens a stream again after UNAVAILABLE, and gives up its watches after any other
 // refusal.
 func TestEtcdWatchesAboveTheRateAreNotLost(t *testing.T) {
-	c := newGroup(t, 1, func(c *Config) { c.Server.RateMax, c.Server.RateBurst = 50, 1 }).withEtcd().start().leader().etcd()
+	c := newGroup(t, 1, func(c *Config) { c.Server.RateMax, c.Server.RateBurst = 50, 1 }).withEtcd().start().
+		leader().etcd()
 	create := func(stream pb.Watch_WatchClient) error {
 		// Recv has the error
-		_ = stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("k")}}})
+		_ = stream.Send(&pb.WatchRequest{
+			RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("k")}},
+		})
 		r, err := stream.Recv()
 		require.Empty(t, r.GetCancelReason())
 		return err
@@ -364,7 +392,8 @@ func TestEtcdWatchesAboveTheRateAreNotLost(t *testing.T) {
 func TestEtcdClientsSpeakTLS(t *testing.T) {
 	f, other, ctx := certificatetest.New(t), certificatetest.New(t), t.Context()
 	file := filepath.Join(t.TempDir(), "access.yaml")
-	require.NoError(t, os.WriteFile(file, []byte(`[{name: alice, role: write, prefix: a/, certificate: alice}]`), 0o600))
+	require.NoError(t, os.WriteFile(file,
+		[]byte(`[{name: alice, role: write, prefix: a/, certificate: alice}]`), 0o600))
 	m := newGroup(t, 1, func(c *Config) {
 		withTLS(f)(c)
 		c.TLS.ClientCertificates, c.Server.AccessFile = "required", file
@@ -380,11 +409,13 @@ func TestEtcdClientsSpeakTLS(t *testing.T) {
 	require.NoError(t, put(alice, "a/1"))
 	require.ErrorIs(t, put(alice, "b"), rpctypes.ErrGRPCPermissionDenied)
 	require.ErrorIs(t, put(as(f, "bob", time.Hour), "a/2"), rpctypes.ErrGRPCUserEmpty)
-	for name, c := range map[string]etcdClient{"plain text": m.etcd(), "no certificate": m.etcdWith(credentials.NewTLS(f.ToServers())),
-		"expired": as(f, "alice", -time.Minute), "another authority": as(other, "alice", time.Hour)} {
+	for name, c := range map[string]etcdClient{"plain text": m.etcd(),
+		"no certificate": m.etcdWith(credentials.NewTLS(f.ToServers())), "expired": as(f, "alice", -time.Minute),
+		"another authority": as(other, "alice", time.Hour)} {
 		require.Equal(t, codes.Unavailable, status.Code(put(c, "a/2")), name)
 	}
-	parts, err := receiveAll[pb.RangeStreamResponse](alice.RangeStream(ctx, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}))
+	parts, err := receiveAll[pb.RangeStreamResponse](
+		alice.RangeStream(ctx, &pb.RangeRequest{Key: []byte("a/"), RangeEnd: []byte("a0")}))
 	require.NoError(t, err)
 	require.EqualValues(t, 1, parts[0].RangeResponse.Count)
 	list, err := alice.MemberList(ctx, &pb.MemberListRequest{})

@@ -82,8 +82,9 @@ func TestASyncErrorEndsTheNode(t *testing.T) {
 	const n = 100
 	replies := make(chan cluster.Reply, n)
 	for i := range n {
-		m.host.Submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "k%d", i)},
-			Done: func(r *server.Request) { replies <- r.Reply }})
+		m.host.Submit(&server.Request{Kind: server.Write,
+			Command: kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "k%d", i)},
+			Done:    func(r *server.Request) { replies <- r.Reply }})
 	}
 	for range n {
 		r := <-replies

@@ -40,8 +40,10 @@ func divideDescriptors(limit, nodes, clientsMax int) (descriptorBudget, error) {
 	nodes = min(nodes, cluster.MembersMax)
 	least := reservedDescriptors + 2*peerConnectionsEach*nodes + adminConnectionsMin + 2*clientConnectionsMin
 	if limit < least {
-		return descriptorBudget{}, fmt.Errorf("this process may open %d files, connections included, and the node needs at least %d: raise the limit "+
-			"(`ulimit -n` in a shell, LimitNOFILE= in a systemd unit, --ulimit nofile= for a container)", limit, least)
+		return descriptorBudget{}, fmt.Errorf(
+			"this process may open %d files, connections included, and the node needs at least %d: raise the limit "+
+				"(`ulimit -n` in a shell, LimitNOFILE= in a systemd unit, --ulimit nofile= for a container)", limit,
+			least)
 	}
 	left := limit - least
 	d := descriptorBudget{
@@ -67,7 +69,8 @@ func raiseDescriptorLimit() (int, error) {
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &l); err != nil {
 		return 0, fmt.Errorf("the limit of open files can't be read: %w", err)
 	}
-	if raised := (syscall.Rlimit{Cur: l.Max, Max: l.Max}); l.Cur < l.Max && syscall.Setrlimit(syscall.RLIMIT_NOFILE, &raised) == nil {
+	if raised := (syscall.Rlimit{Cur: l.Max, Max: l.Max}); l.Cur < l.Max &&
+		syscall.Setrlimit(syscall.RLIMIT_NOFILE, &raised) == nil {
 		// macOS may refuse the hard limit. Go's runtime has then already raised the soft limit as
 		// far as possible.
 		l = raised

@@ -29,7 +29,8 @@ func TestConnectionsLeaveTheLogItsFiles(t *testing.T) {
 			if e := d.withEtcd(); e.clients < 1 || reservedDescriptors+1+3*e.clients+e.admin+2*e.peers > limit {
 				t.Fatalf("with etcd's API: %+v", e)
 			}
-			if used := reservedDescriptors + 2*d.clients + d.admin + 2*d.peers; used > limit || d.clients < clientConnectionsMin || d.admin < adminConnectionsMin ||
+			if used := reservedDescriptors + 2*d.clients + d.admin + 2*d.peers; used > limit ||
+				d.clients < clientConnectionsMin || d.admin < adminConnectionsMin ||
 				d.peers < peerConnectionsEach*min(nodes, cluster.MembersMax) {
 				t.Fatalf("%d nodes, limit %d: %+v uses %d", nodes, limit, d, used)
 			}
@@ -38,7 +39,8 @@ func TestConnectionsLeaveTheLogItsFiles(t *testing.T) {
 	}
 	d, err := divideDescriptors(1<<20, 3, 8192)
 	require.NoError(t, err)
-	require.Equal(t, descriptorBudget{limit: 1 << 20, clients: 8192, admin: 64, peers: 256}, d, "the bounds without a low limit")
+	require.Equal(t, descriptorBudget{limit: 1 << 20, clients: 8192, admin: 64, peers: 256}, d,
+		"the bounds without a low limit")
 	d, err = divideDescriptors(1<<20, 3, 1)
 	require.NoError(t, err)
 	require.Equal(t, 1, d.clients)

@@ -35,7 +35,8 @@ type formation struct {
 // newFormation returns a formation with a retry channel for each other founding node.
 func newFormation(h *Host) *formation {
 	f := &formation{host: h, id: h.identity, version: kv.BatchVersion, confirmed: map[uint64]bool{},
-		errors: map[uint64]string{}, metCounts: map[uint64]int{}, retries: map[uint64]chan struct{}{}, fatal: make(chan error, 1)}
+		errors: map[uint64]string{}, metCounts: map[uint64]int{}, retries: map[uint64]chan struct{}{},
+		fatal: make(chan error, 1)}
 	for _, p := range h.identity.founders {
 		if p.Node != h.identity.own.Node {
 			f.retries[p.Node] = make(chan struct{}, 1)
@@ -140,7 +141,8 @@ func (f *formation) meetFounder(ctx context.Context, p Peer) {
 // recordHandshake records the result of a handshake. It returns true if no retry is needed: the
 // node is confirmed, or has permanently refused this node.
 func (f *formation) recordHandshake(node uint64, hello transport.Hello, err error) bool {
-	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Node == f.id.own.Node && (r.Code == transport.RefusedInstance || r.Code == transport.RefusedRemoved) {
+	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Node == f.id.own.Node &&
+		(r.Code == transport.RefusedInstance || r.Code == transport.RefusedRemoved) {
 		f.abort(r)
 		return true
 	}

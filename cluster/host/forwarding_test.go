@@ -28,7 +28,9 @@ func TestNothingFailsWhileLeadershipMoves(t *testing.T) {
 		wait.Go(func() {
 			for i := 0; moving.Load(); i++ {
 				key := fmt.Sprintf("%d-%d", w, i)
-				r := at.submitWithin(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Condition: kv.MustNotExist}}, testTimeout)
+				r := at.submitWithin(&server.Request{
+					Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Condition: kv.MustNotExist},
+				}, testTimeout)
 				require.Equal(t, cluster.Done, r.Outcome, "%v", r.Reason)
 				require.Equal(t, kv.OK, r.Result.Status, "it took effect once")
 				r = at.submitWithin(&server.Request{Kind: server.Read}, testTimeout)
@@ -56,7 +58,8 @@ func TestWithoutAMajorityRequestsEndSoon(t *testing.T) {
 	eventually(t, "it knows no leader", func() bool { return left.host.Status().Role.Leader == 0 })
 	began := time.Now()
 	for _, kind := range []server.RequestKind{server.Write, server.Read} {
-		r := left.submitWithin(&server.Request{Kind: kind, Command: kv.Command{Kind: kv.Put, Key: []byte("k")}}, 10*testTimeout)
+		r := left.submitWithin(&server.Request{Kind: kind, Command: kv.Command{Kind: kv.Put, Key: []byte("k")}},
+			10*testTimeout)
 		require.Equal(t, cluster.Refused, r.Outcome)
 		require.Equal(t, cluster.ReasonNoLeader, r.Reason)
 	}

@@ -83,7 +83,10 @@ func newGroup(t testing.TB, n int, change func(*Config)) *group {
 	for id := uint64(1); id <= uint64(n); id++ {
 		m := &member{t: t, id: id, dir: filepath.Join(t.TempDir(), "data"), logs: &logs{}}
 		m.sockets = bindAll(t)
-		peers = append(peers, Peer{Node: id, Peer: m.sockets.Peer.Addr().String(), HTTP: m.sockets.HTTP.Addr().String(), GRPC: m.sockets.GRPC.Addr().String()})
+		peers = append(peers, Peer{
+			Node: id, Peer: m.sockets.Peer.Addr().String(), HTTP: m.sockets.HTTP.Addr().String(),
+			GRPC: m.sockets.GRPC.Addr().String(),
+		})
 		g.members = append(g.members, m)
 	}
 	for _, m := range g.members {
@@ -241,7 +244,9 @@ func (m *member) submitWithin(r *server.Request, timeout time.Duration) cluster.
 }
 
 func (m *member) put(key, value string) cluster.Reply {
-	return m.submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value)}})
+	return m.submit(&server.Request{
+		Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte(key), Value: []byte(value)},
+	})
 }
 
 // mustPut retries a put until it is acknowledged, because on a busy machine the leader may change
@@ -284,7 +289,8 @@ func (m *member) tryPuts(prefix string, keys []int, size int) (failed []int) {
 	for _, i := range keys {
 		room <- struct{}{}
 		all.Add(1)
-		m.host.Submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "%s%06d", prefix, i), Value: value},
+		m.host.Submit(&server.Request{Kind: server.Write,
+			Command: kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "%s%06d", prefix, i), Value: value},
 			Done: func(r *server.Request) {
 				if r.Reply.Outcome != cluster.Done {
 					mu.Lock()

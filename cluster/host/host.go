@@ -191,8 +191,8 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	h.identity = newIdentity(h.store, h.config.Peers)
 	h.identity.leaseTiming = leaderLeaseTiming(&h.config)
 	h.formation = newFormation(h)
-	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log, Keyring: h.security.keyring,
-		Protocol: transport.Protocol(h.config.PeerTransport)})
+	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log,
+		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport)})
 	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
 	if err := h.startTracing(d.Version); err != nil {
 		return err
@@ -205,7 +205,8 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 		return err
 	}
 	if created {
-		h.log.Info("data directory made", "dir", h.config.DataDir, "cluster", id.Cluster, "instance", fmt.Sprintf("%x", id.Instance))
+		h.log.Info("data directory made", "dir", h.config.DataDir, "cluster", id.Cluster,
+			"instance", fmt.Sprintf("%x", id.Instance))
 	}
 	h.server, err = server.New(h.serverOptions(d, registry))
 	return err
@@ -278,19 +279,24 @@ func (h *Host) Run(ctx context.Context) error {
 func (h *Host) serve() error {
 	h.goroutines.Go(func() { h.runReloader(h.ctx) })
 	h.goroutines.Go(func() {
-		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers, h.metrics.peerConnections, h.metrics.peersRefused)); err != nil {
+		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers,
+			h.metrics.peerConnections, h.metrics.peersRefused)); err != nil {
 			h.fail(fmt.Errorf("peer-address: %w", err))
 		}
 	})
-	if err := h.server.Start(server.Listeners{HTTP: h.listeners.HTTP, GRPC: h.listeners.GRPC, Admin: h.listeners.Admin, Etcd: h.listeners.Etcd}); err != nil {
+	if err := h.server.Start(server.Listeners{
+		HTTP: h.listeners.HTTP, GRPC: h.listeners.GRPC, Admin: h.listeners.Admin, Etcd: h.listeners.Etcd,
+	}); err != nil {
 		return err
 	}
-	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(), "peer", h.listeners.Peer.Addr().String())
+	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(),
+		"peer", h.listeners.Peer.Addr().String())
 	for _, warning := range config.SecurityWarnings(&h.config) {
 		h.log.Warn(warning)
 	}
 	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,
-		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers, "admin-connections-max", h.descriptors.admin)
+		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers,
+		"admin-connections-max", h.descriptors.admin)
 	if err := h.startNode(); err != nil {
 		if (isClosed(h.stopping) || h.ctx.Err() != nil) && errors.Is(err, context.Canceled) {
 			return nil // Host.close returns the cause
@@ -349,7 +355,10 @@ func (h *Host) startNode() error {
 		return forming.Err()
 	}
 	election := 2 * int64(h.config.Raft.Tick) * int64(h.config.Raft.ElectionTicks)
-	l := &loop{host: h, replica: replica.New(replica.Config{Node: h.config.Node, ElectionNanos: election}, node), recorder: h.recorder}
+	l := &loop{
+		host: h, replica: replica.New(replica.Config{Node: h.config.Node, ElectionNanos: election}, node),
+		recorder: h.recorder,
+	}
 	l.unready.ElectionNanos = election
 	l.publishStatus(h.Now(), true)
 	h.watches.setMachine(h.Machine())
@@ -409,7 +418,8 @@ func (h *Host) logHandover(r cluster.Reply) {
 	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership:
 		// This node was not the leader, or there is no other voter.
 	default:
-		h.log.Warn("leadership was not transferred", "error", (&cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason}).Error())
+		h.log.Warn("leadership was not transferred",
+			"error", (&cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason}).Error())
 	}
 }
 
@@ -424,7 +434,8 @@ func (h *Host) close() error {
 	select {
 	case err = <-closed:
 	case <-time.After(closeTimeout):
-		err = fmt.Errorf("the disk of %s has not answered for %v; the node ends without waiting for it", h.config.DataDir, closeTimeout)
+		err = fmt.Errorf("the disk of %s has not answered for %v; the node ends without waiting for it",
+			h.config.DataDir, closeTimeout)
 	}
 	if cause := context.Cause(h.ctx); !errors.Is(cause, errStopped) {
 		return errors.Join(cause, err)

@@ -210,7 +210,8 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	require.NoError(t, os.RemoveAll(wiped.dir))
 	wiped.start()
 	err := wiped.awaitExit()
-	remedy := fmt.Sprintf("node %d came back with another instance, so its data-dir is not the directory that it had: if that is a mistake, start it with the right one", wiped.id)
+	remedy := fmt.Sprintf("node %d came back with another instance, so its data-dir is not the directory that it "+
+		"had: if that is a mistake, start it with the right one", wiped.id)
 	require.Contains(t, refusalText(t, err), remedy)
 	lead := g.leader()
 	eventually(t, "the leader says so", func() bool {
@@ -248,7 +249,8 @@ func TestFoundingListsMustBeTheSame(t *testing.T) {
 	g.members[2].config.Peers[0].HTTP = closed.Address(t)
 	g.start()
 	eventually(t, "the difference is told", func() bool {
-		return logContains(g.members[0], "waiting for founding nodes", "its list of founding nodes and their addresses is not that of node")
+		return logContains(g.members[0], "waiting for founding nodes",
+			"its list of founding nodes and their addresses is not that of node")
 	})
 }
 
@@ -265,14 +267,20 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	lead.fill("k", 1000, 100)
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
-	added := cluster.Member{ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress, HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress}
+	added := cluster.Member{
+		ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress,
+		HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress,
+	}
 	nameless := added
 	nameless.Instance = cluster.Instance{}
 	require.Error(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: nameless}))
-	require.NoError(t, g.follower().host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
+	require.NoError(t, g.follower().host.ChangeMember(ctx,
+		cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
 	eventually(t, "the learner has everything", func() bool { return joiner.host.Machine().Stats().Keys == 1000 })
 	eventually(t, "it is promoted", func() bool { // refused until the leader sees that it caught up
-		return lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Promote, Member: cluster.Member{ID: 4}}) == nil
+		return lead.host.ChangeMember(ctx, cluster.MemberChange{
+			Kind: cluster.Promote, Member: cluster.Member{ID: 4},
+		}) == nil
 	})
 	joiner.mustPut("from", "joiner")
 	eventually(t, "all know it", func() bool {
@@ -287,7 +295,8 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	joiner.start()
 	_, found := joiner.get("from")
 	require.True(t, found)
-	require.NoError(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 4}}))
+	require.NoError(t, lead.host.ChangeMember(ctx,
+		cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 4}}))
 	eventually(t, "it is gone", func() bool { return len(lead.host.Status().Membership.Members) == 3 })
 	for range 2 { // when it learns of its removal, and after each restart
 		var refusal *transport.Refusal
@@ -309,10 +318,13 @@ func TestAChangeOfMembersIsTold(t *testing.T) {
 	defer cancel()
 	nowhere := closed.Address(t)
 	for id := uint64(4); id < 14; id++ {
-		added := cluster.Member{ID: id, Instance: cluster.Instance{byte(id)}, Peer: nowhere, HTTP: nowhere, GRPC: nowhere}
+		added := cluster.Member{
+			ID: id, Instance: cluster.Instance{byte(id)}, Peer: nowhere, HTTP: nowhere, GRPC: nowhere,
+		}
 		require.NoError(t, asked.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
 		require.Len(t, asked.Status().Membership.Members, 4)
-		require.NoError(t, asked.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: id}}))
+		require.NoError(t, asked.ChangeMember(ctx,
+			cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: id}}))
 		require.Len(t, asked.Status().Membership.Members, 3)
 	}
 }
@@ -361,15 +373,21 @@ func TestANodeFollowsALeaderThatItDoesNotKnowYet(t *testing.T) {
 	}
 	away.awaitReady()
 	away.kill()
-	added := cluster.Member{ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress, HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress}
+	added := cluster.Member{
+		ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress,
+		HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress,
+	}
 	require.NoError(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
 	eventually(t, "it is promoted", func() bool {
-		return lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Promote, Member: cluster.Member{ID: 4}}) == nil
+		return lead.host.ChangeMember(ctx, cluster.MemberChange{
+			Kind: cluster.Promote, Member: cluster.Member{ID: 4},
+		}) == nil
 	})
 	eventually(t, "it leads", func() bool { return lead.host.Transfer(ctx, 4) == nil })
 	// refused until the new leader has applied an entry of its own
 	eventually(t, "node 1 is removed", func() bool {
-		return joiner.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 1}}) == nil
+		return joiner.host.ChangeMember(ctx,
+			cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: 1}}) == nil
 	})
 	joiner.mustPut("from", "joiner")
 	// Of the voters 2, 3 and 4 only 3 and 4 are left, and 3 has never heard of 4.
@@ -516,7 +534,10 @@ func TestDeadlines(t *testing.T) {
 		}
 	}
 	h := lead.host // without a quorum nothing can be committed
-	late := &server.Request{Kind: server.Write, DeadlineNanos: h.Now() + int64(300*time.Millisecond), Command: kv.Command{Kind: kv.Put, Key: []byte("k")}}
+	late := &server.Request{
+		Kind: server.Write, DeadlineNanos: h.Now() + int64(300*time.Millisecond),
+		Command: kv.Command{Kind: kv.Put, Key: []byte("k")},
+	}
 	late.Done = func(*server.Request) { done <- struct{}{} }
 	h.Submit(late)
 	<-done

@@ -106,8 +106,9 @@ func (i *identity) hello(target uint64) transport.Hello {
 	defer i.mu.Unlock()
 	place := i.ownPlace()
 	return transport.Hello{
-		Cluster: i.own.Cluster, Node: i.own.Node, Instance: i.own.Instance, Address: place.Peer, HTTP: place.HTTP, GRPC: place.GRPC, Settings: i.own.Settings, Leases: i.leaseTiming,
-		TargetInstance: i.instanceOf(target), Formed: i.formed && !i.own.Join, Founding: i.foundingDigest, Met: slices.Clone(i.met),
+		Cluster: i.own.Cluster, Node: i.own.Node, Instance: i.own.Instance, Address: place.Peer, HTTP: place.HTTP,
+		GRPC: place.GRPC, Settings: i.own.Settings, Leases: i.leaseTiming, TargetInstance: i.instanceOf(target),
+		Formed: i.formed && !i.own.Join, Founding: i.foundingDigest, Met: slices.Clone(i.met),
 	}
 }
 
@@ -151,8 +152,10 @@ func (i *identity) verify(h transport.Hello) error {
 		return transport.OtherInstance(h.Node, i.own.Node)
 	}
 	if h.Founding != 0 && i.foundingDigest != 0 && h.Founding != i.foundingDigest {
-		return i.refuse(&h, transport.RefusedFounding, "its list of founding nodes and their addresses is not that of node %d, or one was not restored from the other's backup: "+
-			"configure the same list on both, and restore the same file with the same --again on all nodes, or none", i.own.Node)
+		return i.refuse(&h, transport.RefusedFounding, "its list of founding nodes and their addresses is not that "+
+			"of node %d, or one was not restored from the other's backup: "+
+			"configure the same list on both, and restore the same file with the same --again on all nodes, or none",
+			i.own.Node)
 	}
 	if !i.formed {
 		return i.recordFounder(&h)
@@ -163,7 +166,8 @@ func (i *identity) verify(h transport.Hello) error {
 // recordFounder durably records the instance of a founding node, or refuses the node.
 func (i *identity) recordFounder(h *transport.Hello) error {
 	if !slices.ContainsFunc(i.founders, func(p Peer) bool { return p.Node == h.Node }) {
-		return i.refuse(h, transport.RefusedUnknown, "it is not among the founding nodes that node %d is configured with", i.own.Node)
+		return i.refuse(h, transport.RefusedUnknown,
+			"it is not among the founding nodes that node %d is configured with", i.own.Node)
 	}
 	err := i.store.Meet(h.Node, h.Instance)
 	if other := (*storage.OtherInstanceError)(nil); errors.As(err, &other) {
@@ -181,14 +185,16 @@ func (i *identity) recordFounder(h *transport.Hello) error {
 // membership is outdated, or that joins and has none, needs this: its leader may have been added
 // while it was away.
 func (i *identity) verifyMember(h *transport.Hello) error {
-	switch i.membership.PeerAdmission(i.own.Instance, cluster.Introduction{Node: h.Node, Instance: h.Instance, Target: h.TargetInstance}) {
+	switch i.membership.PeerAdmission(i.own.Instance,
+		cluster.Introduction{Node: h.Node, Instance: h.Instance, Target: h.TargetInstance}) {
 	case cluster.KnownPeer:
 		return nil
 	case cluster.Guest:
 		i.addGuest(h)
 		return nil
 	case cluster.Expelled:
-		return i.refuse(h, transport.RefusedRemoved, "it was removed from the cluster; add it under a new id with an empty directory")
+		return i.refuse(h, transport.RefusedRemoved,
+			"it was removed from the cluster; add it under a new id with an empty directory")
 	case cluster.Replaced:
 		return transport.OtherInstance(h.Node, i.own.Node)
 	case cluster.Mistaken:
@@ -286,7 +292,8 @@ func (i *identity) overrideAddresses(m *cluster.Membership, moved map[uint64]tra
 		}
 		if p, ok := moved[m.Members[at].ID]; ok {
 			m.Members[at].Peer = p.Peer
-			m.Members[at].HTTP, m.Members[at].GRPC = cmp.Or(p.HTTP, m.Members[at].HTTP), cmp.Or(p.GRPC, m.Members[at].GRPC)
+			m.Members[at].HTTP, m.Members[at].GRPC = cmp.Or(p.HTTP, m.Members[at].HTTP),
+				cmp.Or(p.GRPC, m.Members[at].GRPC)
 		}
 	}
 }

@@ -37,7 +37,8 @@ func TestLimitsAreShared(t *testing.T) {
 	require.EqualValues(t, 5, l.GetRequestKeys(), "what was not named stays")
 
 	ask := func(method, body string) string {
-		q, err := http.NewRequestWithContext(ctx, method, "http://"+g.members[2].config.HTTPAddress+"/limits", strings.NewReader(body))
+		q, err := http.NewRequestWithContext(ctx, method, "http://"+g.members[2].config.HTTPAddress+"/limits",
+			strings.NewReader(body))
 		require.NoError(t, err)
 		r, err := http.DefaultClient.Do(q)
 		require.NoError(t, err)
@@ -46,7 +47,9 @@ func TestLimitsAreShared(t *testing.T) {
 		require.NoError(t, err)
 		return string(text)
 	}
-	require.Equal(t, `{"history_bytes":0,"history_millis":900000,"txn_operations":1024,"request_keys":5,"request_key_millis":120000,"leases":262144,"lease_millis_min":1000,"history_spare_bytes":0}`+"\n", ask("GET", ""))
+	require.Equal(t,
+		`{"history_bytes":0,"history_millis":900000,"txn_operations":1024,"request_keys":5,"request_key_millis":120000,"leases":262144,"lease_millis_min":1000,"history_spare_bytes":0}`+
+			"\n", ask("GET", ""))
 	require.Contains(t, ask("PUT", `{"txn_operations":3}`), `"txn_operations":3`)
 	require.Contains(t, ask("PUT", `{"txn_operations":99999}`), "txn_operations: not within 1..4096")
 	require.Contains(t, ask("PUT", `{"operations":3}`), "unknown field")

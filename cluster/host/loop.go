@@ -150,13 +150,16 @@ func (l *loop) Fail(err error) { l.host.fail(err) }
 
 // callKinds maps the replica's kinds of requests to the transport's.
 var callKinds = [...]transport.CallKind{
-	replica.Write: transport.CallWrite, replica.ChangeMember: transport.CallChangeMember, replica.Transfer: transport.CallTransfer,
+	replica.Write: transport.CallWrite, replica.ChangeMember: transport.CallChangeMember,
+	replica.Transfer: transport.CallTransfer,
 }
 
 // Forward sends a request to the leader.
 func (l *loop) Forward(f *replica.Forward) {
 	r := &f.Request
-	c := &transport.Call{ID: f.ID, Kind: callKinds[r.Kind], Timeout: time.Duration(f.Timeout), Command: r.Command, Peer: r.Peer}
+	c := &transport.Call{
+		ID: f.ID, Kind: callKinds[r.Kind], Timeout: time.Duration(f.Timeout), Command: r.Command, Peer: r.Peer,
+	}
 	if r.Change != nil {
 		c.Change = *r.Change
 	}
@@ -247,8 +250,8 @@ func (l *loop) logDiskHang(s *cluster.Status) {
 		l.host.log.Info("the disk answers again", "dir", l.host.config.DataDir)
 		return
 	}
-	l.host.log.Error("the disk hangs: a write to the log has not returned; this node does not lead while others can", "dir", l.host.config.DataDir,
-		"for", time.Duration(s.AppendNanos))
+	l.host.log.Error("the disk hangs: a write to the log has not returned; this node does not lead while others can",
+		"dir", l.host.config.DataDir, "for", time.Duration(s.AppendNanos))
 }
 
 // abandon closes the queue and answers all pending requests, when the host stops.

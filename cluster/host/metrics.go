@@ -42,7 +42,9 @@ type metrics struct {
 }
 
 func newHistogram(name, help string, buckets []float64) prometheus.Histogram {
-	return prometheus.NewHistogram(prometheus.HistogramOpts{Namespace: "lockstep", Name: name, Help: help, Buckets: buckets})
+	return prometheus.NewHistogram(prometheus.HistogramOpts{
+		Namespace: "lockstep", Name: name, Help: help, Buckets: buckets,
+	})
 }
 
 func newCounter(name, help string) prometheus.Counter {
@@ -55,28 +57,39 @@ func newCounterVec(name, help string, labels ...string) *prometheus.CounterVec {
 
 func newMetrics(h *Host) *metrics {
 	m := &metrics{
-		host:          h,
-		stepDuration:  newHistogram("loop_step_duration_seconds", "Time of one step of the node, without disk and network.", secondsBuckets),
-		writeDuration: newHistogram("write_duration_seconds", "Time from a write's arrival at the node to its result.", secondsBuckets),
-		readDuration:  newHistogram("read_duration_seconds", "Time from a linearizable read's arrival at the node to its release.", secondsBuckets),
-		rejections:    newCounterVec("rejections_total", "Requests that were not done (refused, unknown).", "outcome", "reason"),
+		host: h,
+		stepDuration: newHistogram("loop_step_duration_seconds",
+			"Time of one step of the node, without disk and network.", secondsBuckets),
+		writeDuration: newHistogram("write_duration_seconds", "Time from a write's arrival at the node to its result.",
+			secondsBuckets),
+		readDuration: newHistogram("read_duration_seconds",
+			"Time from a linearizable read's arrival at the node to its release.", secondsBuckets),
+		rejections: newCounterVec("rejections_total", "Requests that were not done (refused, unknown).",
+			"outcome", "reason"),
 		proposals:     newCounter("proposals_total", "Writes that arrived at the node, forwarded ones included."),
 		reads:         newCounter("reads_total", "Linearizable reads that arrived at the node."),
 		forwarded:     newCounter("forwarded_total", "Requests forwarded to the leader."),
 		leaderChanges: newCounter("raft_leader_changes_total", "Leaders that this node has seen elected."),
 
-		appendEntries:  newHistogram("log_append_entries", "Entries written to the log at once.", countBuckets),
-		appendBytes:    newHistogram("log_append_bytes", "Bytes of entries written to the log at once.", bytesBuckets),
-		appendDuration: newHistogram("log_append_duration_seconds", "Time of one write to the log, sync included.", secondsBuckets),
-		syncDuration:   newHistogram("log_sync_duration_seconds", "Time of one sync of the log.", secondsBuckets),
+		appendEntries: newHistogram("log_append_entries", "Entries written to the log at once.", countBuckets),
+		appendBytes:   newHistogram("log_append_bytes", "Bytes of entries written to the log at once.", bytesBuckets),
+		appendDuration: newHistogram("log_append_duration_seconds", "Time of one write to the log, sync included.",
+			secondsBuckets),
+		syncDuration: newHistogram("log_sync_duration_seconds", "Time of one sync of the log.", secondsBuckets),
 
-		snapshotDuration: newHistogram("snapshot_duration_seconds", "Time to write a snapshot while serving.", prometheus.ExponentialBuckets(1e-3, 4, 10)),
-		snapshotBytes:    newHistogram("snapshot_bytes", "Size of a snapshot.", prometheus.ExponentialBuckets(4096, 8, 9)),
-		snapshots:        newCounterVec("snapshots_total", "Snapshots written (ok, failed).", "result"),
-		transfers:        newCounterVec("snapshot_transfers_total", "Snapshots received from and sent to peers (in, out; ok, failed).", "direction", "result"),
+		snapshotDuration: newHistogram("snapshot_duration_seconds", "Time to write a snapshot while serving.",
+			prometheus.ExponentialBuckets(1e-3, 4, 10)),
+		snapshotBytes: newHistogram("snapshot_bytes", "Size of a snapshot.",
+			prometheus.ExponentialBuckets(4096, 8, 9)),
+		snapshots: newCounterVec("snapshots_total", "Snapshots written (ok, failed).", "result"),
+		transfers: newCounterVec("snapshot_transfers_total",
+			"Snapshots received from and sent to peers (in, out; ok, failed).", "direction", "result"),
 	}
-	m.peerConnections = prometheus.NewGauge(prometheus.GaugeOpts{Namespace: "lockstep", Name: "peer_connections", Help: "Open connections at the peers' address."})
-	m.peersRefused = newCounter("peer_connections_refused_total", "Connections at the peers' address refused because too many were open.")
+	m.peerConnections = prometheus.NewGauge(prometheus.GaugeOpts{
+		Namespace: "lockstep", Name: "peer_connections", Help: "Open connections at the peers' address.",
+	})
+	m.peersRefused = newCounter("peer_connections_refused_total",
+		"Connections at the peers' address refused because too many were open.")
 	for _, result := range []string{"ok", "failed"} {
 		m.snapshots.WithLabelValues(result)
 		m.transfers.WithLabelValues("in", result)
@@ -88,9 +101,11 @@ func newMetrics(h *Host) *metrics {
 // register registers all metrics, including those of the Go runtime and the process.
 func (m *metrics) register(r prometheus.Registerer, version string) error {
 	for _, c := range []prometheus.Collector{
-		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded, m.leaderChanges,
-		m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration, m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused,
-		pollingCollector{m.host}, buildMetric(version), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
+		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded,
+		m.leaderChanges, m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration,
+		m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused, pollingCollector{m.host},
+		buildMetric(version), collectors.NewGoCollector(),
+		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	} {
 		if err := r.Register(c); err != nil {
 			return err

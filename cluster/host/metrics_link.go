@@ -16,14 +16,23 @@ type linkMetric struct {
 }
 
 var linkMetricTable = []linkMetric{
-	{"peer_sent_messages_total", "Messages sent to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.SentFrames) }},
-	{"peer_sent_bytes_total", "Bytes sent to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.SentBytes) }},
-	{"peer_received_messages_total", "Messages received from the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.ReceivedFrames) }},
-	{"peer_received_bytes_total", "Bytes received from the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.ReceivedBytes) }},
-	{"peer_dropped_messages_total", "Messages dropped because the link was down or its queue full.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.Dropped) }},
-	{"peer_connects_total", "Connections made to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.Connects) }},
-	{"peer_connected", "1 while the link to the peer is up.", prometheus.GaugeValue, func(s *transport.PeerStats) float64 { return boolToFloat(s.Connected) }},
-	{"peer_direct", "1 while the link to the peer is direct; 0 while it uses gRPC or is down.", prometheus.GaugeValue, func(s *transport.PeerStats) float64 { return boolToFloat(s.Protocol == transport.Direct) }},
+	{"peer_sent_messages_total", "Messages sent to the peer.", prometheus.CounterValue,
+		func(s *transport.PeerStats) float64 { return float64(s.SentFrames) }},
+	{"peer_sent_bytes_total", "Bytes sent to the peer.", prometheus.CounterValue, func(s *transport.PeerStats) float64 {
+		return float64(s.SentBytes)
+	}},
+	{"peer_received_messages_total", "Messages received from the peer.", prometheus.CounterValue,
+		func(s *transport.PeerStats) float64 { return float64(s.ReceivedFrames) }},
+	{"peer_received_bytes_total", "Bytes received from the peer.", prometheus.CounterValue,
+		func(s *transport.PeerStats) float64 { return float64(s.ReceivedBytes) }},
+	{"peer_dropped_messages_total", "Messages dropped because the link was down or its queue full.",
+		prometheus.CounterValue, func(s *transport.PeerStats) float64 { return float64(s.Dropped) }},
+	{"peer_connects_total", "Connections made to the peer.", prometheus.CounterValue,
+		func(s *transport.PeerStats) float64 { return float64(s.Connects) }},
+	{"peer_connected", "1 while the link to the peer is up.", prometheus.GaugeValue,
+		func(s *transport.PeerStats) float64 { return boolToFloat(s.Connected) }},
+	{"peer_direct", "1 while the link to the peer is direct; 0 while it uses gRPC or is down.", prometheus.GaugeValue,
+		func(s *transport.PeerStats) float64 { return boolToFloat(s.Protocol == transport.Direct) }},
 }
 
 func linkMetrics(links []transport.PeerStats) (all []*polledMetric) {

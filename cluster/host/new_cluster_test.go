@@ -134,7 +134,8 @@ func TestAWatchResumesOnAFollowerThatLags(t *testing.T) {
 	r, _ := lead.openWatch(t, "", "")
 	follower.start()
 	eventually(t, "the follower serves the watch", func() bool {
-		r, line := follower.openWatch(t, "instance="+r.Header.Get("Lockstep-Instance"), r.Header.Get("Lockstep-Revision"))
+		r, line := follower.openWatch(t, "instance="+r.Header.Get("Lockstep-Instance"),
+			r.Header.Get("Lockstep-Revision"))
 		require.NotEqual(t, 409, r.StatusCode, line)
 		return r.StatusCode == 200
 	})

@@ -56,10 +56,11 @@ func machineOptions(c *Config) kv.Options {
 // first needs them.
 func clusterLimits(c *Config) kv.Limits {
 	l := kv.Limits{
-		HistoryBytes: uint64(c.KV.HistoryBytes), HistoryMillis: uint64(time.Duration(c.KV.HistoryTime).Milliseconds()), TxnOperations: uint64(c.KV.TxnOperationsMax),
-		RequestKeys: uint64(c.KV.RequestKeysMax), RequestKeyMillis: uint64(time.Duration(c.KV.RequestKeyTime).Milliseconds()),
-		Leases: uint64(c.KV.LeasesMax), LeaseMillisMin: uint64(time.Duration(c.KV.LeaseTimeMin).Milliseconds()),
-		ValueBytes: max(kv.DefaultLimits().ValueBytes, uint64(c.KV.ValueBytesMax)),
+		HistoryBytes: uint64(c.KV.HistoryBytes), HistoryMillis: uint64(time.Duration(c.KV.HistoryTime).Milliseconds()),
+		TxnOperations: uint64(c.KV.TxnOperationsMax), RequestKeys: uint64(c.KV.RequestKeysMax),
+		RequestKeyMillis: uint64(time.Duration(c.KV.RequestKeyTime).Milliseconds()), Leases: uint64(c.KV.LeasesMax),
+		LeaseMillisMin: uint64(time.Duration(c.KV.LeaseTimeMin).Milliseconds()),
+		ValueBytes:     max(kv.DefaultLimits().ValueBytes, uint64(c.KV.ValueBytesMax)),
 	}
 	if !c.KV.HistoryFixed {
 		l.HistorySpareBytes = kv.FoundingLimits().HistorySpareBytes
@@ -104,14 +105,15 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 	return server.Options{
 		Backend: h, Logger: h.log, LogLevel: d.LogLevel, Registerer: registry, Gatherer: registry, Tracer: h.tracer,
 		Cluster: c.Cluster, Version: d.Version, TLS: h.security.clientTLSConfig(), Access: h.security.access,
-		RequestTimeout: time.Duration(c.Server.RequestTimeout), Writes: c.Server.Writes, FollowerReads: c.Server.FollowerReads,
-		CORSOrigins: c.Server.CORSOrigins, ConnectionsMax: h.descriptors.clients, AdminConnectionsMax: h.descriptors.admin, StreamsMax: c.Server.StreamsMax,
-		RateMax: c.Server.RateMax, RateBurst: c.Server.RateBurst, ReadHeaderTimeout: time.Duration(c.Server.HeaderTimeout),
+		RequestTimeout: time.Duration(c.Server.RequestTimeout), Writes: c.Server.Writes,
+		FollowerReads: c.Server.FollowerReads, CORSOrigins: c.Server.CORSOrigins, ConnectionsMax: h.descriptors.clients,
+		AdminConnectionsMax: h.descriptors.admin, StreamsMax: c.Server.StreamsMax, RateMax: c.Server.RateMax,
+		RateBurst: c.Server.RateBurst, ReadHeaderTimeout: time.Duration(c.Server.HeaderTimeout),
 		BodyTimeout: time.Duration(c.Server.BodyTimeout), IdleTimeout: time.Duration(c.Server.IdleTimeout),
-		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow, Limits: clusterLimits(c),
-		PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
-		MemoryLimit:    int64(c.MemoryLimit),
-		AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(), Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
+		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow,
+		Limits: clusterLimits(c), PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
+		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(),
+		Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
 		Warnings: config.SecurityWarnings(c),
 	}
 }

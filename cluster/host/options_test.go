@@ -19,15 +19,26 @@ var kvBounds = []struct {
 	set      func(*KVConfig, float64)
 	in, over []float64
 }{
-	{"kv.shards", func(k *KVConfig, v float64) { k.Shards = int(v) }, []float64{1, 65536}, []float64{0, 3, 65537, 131072}},
-	{"kv.key-bytes-max", func(k *KVConfig, v float64) { k.KeyBytesMax = int(v) }, []float64{1, 65535}, []float64{0, 65536}},
-	{"kv.value-bytes-max", func(k *KVConfig, v float64) { k.ValueBytesMax = Size(v) }, []float64{1, 16 << 20}, []float64{0, 16<<20 + 1}},
-	{"kv.data-bytes-max", func(k *KVConfig, v float64) { k.DataBytesMax = Size(v) }, []float64{0, 1 << 50}, []float64{-1, 1<<50 + 1}},
-	{"kv.sessions-max", func(k *KVConfig, v float64) { k.SessionsMax = int(v) }, []float64{1, 65536}, []float64{0, 65537}},
-	{"kv.session-window", func(k *KVConfig, v float64) { k.SessionWindow = int(v) }, []float64{1, 4096}, []float64{0, 4097}},
-	{"kv.rebuild-sparse-ratio", func(k *KVConfig, v float64) { k.RebuildSparseRatio = v }, []float64{0, 0.9}, []float64{-0.1, 0.91, math.Inf(1)}},
-	{"kv.rebuild-operations-min", func(k *KVConfig, v float64) { k.RebuildOperationsMin = int(v) }, []float64{0, 1 << 30}, []float64{-1, 1<<30 + 1}},
-	{"kv.rebuild-deletes-min", func(k *KVConfig, v float64) { k.RebuildDeletesMin = int(v) }, []float64{0, 1 << 30}, []float64{-1, 1<<30 + 1}},
+	{"kv.shards", func(k *KVConfig, v float64) { k.Shards = int(v) }, []float64{1, 65536},
+		[]float64{0, 3, 65537, 131072}},
+	{"kv.key-bytes-max", func(k *KVConfig, v float64) { k.KeyBytesMax = int(v) }, []float64{1, 65535},
+		[]float64{0, 65536}},
+	{"kv.value-bytes-max", func(k *KVConfig, v float64) { k.ValueBytesMax = Size(v) }, []float64{1, 16 << 20},
+		[]float64{0, 16<<20 + 1}},
+	{"kv.data-bytes-max", func(k *KVConfig, v float64) { k.DataBytesMax = Size(v) }, []float64{0, 1 << 50},
+		[]float64{-1, 1<<50 + 1}},
+	{"kv.sessions-max", func(k *KVConfig, v float64) { k.SessionsMax = int(v) }, []float64{1, 65536},
+		[]float64{0, 65537}},
+	{"kv.session-window", func(k *KVConfig, v float64) { k.SessionWindow = int(v) }, []float64{1, 4096},
+		[]float64{0, 4097}},
+	{"kv.rebuild-sparse-ratio", func(k *KVConfig, v float64) { k.RebuildSparseRatio = v }, []float64{0, 0.9},
+		[]float64{-0.1, 0.91, math.Inf(1)}},
+	{"kv.rebuild-operations-min", func(k *KVConfig, v float64) {
+		k.RebuildOperationsMin = int(v)
+	}, []float64{0, 1 << 30}, []float64{-1, 1<<30 + 1}},
+	{"kv.rebuild-deletes-min", func(k *KVConfig, v float64) {
+		k.RebuildDeletesMin = int(v)
+	}, []float64{0, 1 << 30}, []float64{-1, 1<<30 + 1}},
 }
 
 // What passes validation opens, and what does not leaves no directory behind: its settings would be
@@ -55,7 +66,8 @@ func TestTheStoreTakesWhatValidationLetsThrough(t *testing.T) {
 			})
 		}
 	}
-	require.Len(t, tried, reflect.TypeFor[kv.Options]().NumField()+1, "beside kv.data-bytes-max: an option of the store has no setting")
+	require.Len(t, tried, reflect.TypeFor[kv.Options]().NumField()+1,
+		"beside kv.data-bytes-max: an option of the store has no setting")
 }
 
 // Settings that behave the same are recorded as the same text.

@@ -48,7 +48,10 @@ func (d *peerDirectory) record(h *transport.Hello, member bool) {
 	}
 	others := slices.DeleteFunc(*list, func(known peerEntry) bool { return known.ID == h.Node })
 	*list = append(others[max(0, len(others)+1-peerEntriesMax):],
-		peerEntry{cluster.Member{ID: h.Node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC}, h.Etcd, time.Now()})
+		peerEntry{
+			cluster.Member{ID: h.Node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC},
+			h.Etcd, time.Now(),
+		})
 }
 
 // EtcdAddress returns the address that a member advertised for etcd's clients, or "".
@@ -68,7 +71,8 @@ func (d *peerDirectory) Applicant(peerAddress string) (cluster.Member, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, known := range slices.Backward(d.applicants) {
-		if known.Peer == peerAddress && known.HTTP != "" && known.GRPC != "" && time.Since(known.lastSeen) < applicantSilenceMax {
+		if known.Peer == peerAddress && known.HTTP != "" && known.GRPC != "" &&
+			time.Since(known.lastSeen) < applicantSilenceMax {
 			return known.Member, true
 		}
 	}

@@ -48,7 +48,9 @@ func (q *queue) close(reason cluster.Reason) replica.Batch {
 
 // toReplicaRequest converts a client's request for the replica.
 func toReplicaRequest(r *server.Request) replica.Request {
-	q := replica.Request{Kind: replica.Write, Stays: r.NoForward, Get: r.Get, Command: &r.Command, Deadline: r.DeadlineNanos, Owner: r}
+	q := replica.Request{
+		Kind: replica.Write, Stays: r.NoForward, Get: r.Get, Command: &r.Command, Deadline: r.DeadlineNanos, Owner: r,
+	}
 	if r.Kind == server.Read {
 		q.Kind, q.Stays, q.Command = replica.Read, false, nil
 	}

@@ -31,9 +31,11 @@ type DirectoryError struct {
 
 func (e *DirectoryError) Error() string {
 	if e.Cluster == e.WantedCluster && e.Node == e.WantedNode {
-		return fmt.Sprintf("directory %s was made with join=%v but the configuration has join=%v: restore the original value, or use another directory", e.Dir, e.Joined, e.WantJoin)
+		return fmt.Sprintf("directory %s was made with join=%v but the configuration has join=%v: "+
+			"restore the original value, or use another directory", e.Dir, e.Joined, e.WantJoin)
 	}
-	return fmt.Sprintf("directory %s belongs to node %d of cluster %q, not to node %d of cluster %q: name another directory, or correct node and cluster",
+	return fmt.Sprintf("directory %s belongs to node %d of cluster %q, not to node %d of cluster %q: "+
+		"name another directory, or correct node and cluster",
 		e.Dir, e.Node, e.Cluster, e.WantedNode, e.WantedCluster)
 }
 
@@ -42,8 +44,10 @@ func (e *DirectoryError) Error() string {
 type SettingsError struct{ Dir, Made, Configured string }
 
 func (e *SettingsError) Error() string {
-	return fmt.Sprintf("directory %s was made with %q, but the configuration has %q: these settings are fixed when a cluster is made, "+
-		"since replaying the log must give the same state; restore the original values", e.Dir, e.Made, e.Configured)
+	return fmt.Sprintf(
+		"directory %s was made with %q, but the configuration has %q: these settings are fixed when a cluster is made, "+
+			"since replaying the log must give the same state; restore the original values", e.Dir,
+		e.Made, e.Configured)
 }
 
 // openStore opens the node's data directory, and creates it first if needed. It does not touch a
@@ -61,12 +65,12 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 	case id.Cluster == c.Cluster && id.Node == c.Node && id.Join == c.Join && id.Settings != fixedSettings(c):
 		return nil, false, &SettingsError{Dir: c.DataDir, Made: id.Settings, Configured: fixedSettings(c)}
 	case id.Cluster != c.Cluster || id.Node != c.Node || id.Join != c.Join:
-		return nil, false, &DirectoryError{Dir: c.DataDir, Cluster: id.Cluster, Node: id.Node, WantedCluster: c.Cluster, WantedNode: c.Node,
-			Joined: id.Join, WantJoin: c.Join}
+		return nil, false, &DirectoryError{Dir: c.DataDir, Cluster: id.Cluster, Node: id.Node, WantedCluster: c.Cluster,
+			WantedNode: c.Node, Joined: id.Join, WantJoin: c.Join}
 	}
 	o := storage.Options{
-		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve), SnapshotsKept: c.Storage.SnapshotsKept,
-		TailBytes: int64(c.Raft.TailBytes),
+		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve),
+		SnapshotsKept: c.Storage.SnapshotsKept, TailBytes: int64(c.Raft.TailBytes),
 	}
 	if o.TailBytes == 0 {
 		// During startup, the entries before the snapshot that are kept for slow followers are in
@@ -107,7 +111,9 @@ func (h *Host) recover() (*cluster.Node, error) {
 	if err != nil {
 		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
-	r := cluster.Recovered{HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted}
+	r := cluster.Recovered{
+		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
+	}
 	if err := h.recoverMachine(&r); err != nil {
 		return nil, fmt.Errorf("recovering %s: %w", h.config.DataDir, err)
 	}
@@ -137,8 +143,10 @@ func (h *Host) withRecoveryAdvice(err error) error {
 	if !errors.As(err, &damage) && !errors.As(err, &gap) {
 		return err
 	}
-	return fmt.Errorf("%w. Nothing was changed. Acknowledged writes may be missing here, so replace this node: run `lockstep member remove %d`, "+
-		"then add a new node with a new id and an empty directory. If the cluster has no other node, restore a backup", err, h.config.Node)
+	return fmt.Errorf("%w. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
+		"run `lockstep member remove %d`, "+
+		"then add a new node with a new id and an empty directory. If the cluster has no other node, restore a backup",
+		err, h.config.Node)
 }
 
 // recoverMachine loads the state machine and membership from the snapshot, or creates an empty

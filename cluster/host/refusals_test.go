@@ -46,13 +46,13 @@ func TestRefusalsNameTheLimitAndItsSetting(t *testing.T) {
 	keyed := metadata.AppendToOutgoingContext(ctx, "Lockstep-Request-Key", "once")
 	for want, texts := range map[string][]string{
 		`11 bytes \(kv.key-bytes-max`: {
-			overHTTP("PUT", "/v1/"+long, "v"), overHTTP("GET", "/v1/"+long, ""), overHTTP("GET", "/keys?prefix="+long, ""),
-			overHTTP("GET", "/watch?prefix="+long, ""), overHTTP("POST", "/txn", "then delete "+long),
+			overHTTP("PUT", "/v1/"+long, "v"), overHTTP("GET", "/v1/"+long, ""),
+			overHTTP("GET", "/keys?prefix="+long, ""), overHTTP("GET", "/watch?prefix="+long, ""),
+			overHTTP("POST", "/txn", "then delete "+long),
 			refusal(native.Get(ctx, &kvpb.GetRequest{Key: []byte(long)})),
 			refusal(native.Range(ctx, &kvpb.RangeRequest{Key: key, RangeEnd: []byte(long)})),
 			refusal(native.Txn(ctx, &kvpb.TxnRequest{Transaction: compare})),
-			refusal(goClient.Put(ctx, []byte(long), nil)),
-			refusal(etcd.Put(ctx, &pb.PutRequest{Key: []byte(long)})),
+			refusal(goClient.Put(ctx, []byte(long), nil)), refusal(etcd.Put(ctx, &pb.PutRequest{Key: []byte(long)})),
 			refusal(etcd.Range(ctx, &pb.RangeRequest{Key: key, RangeEnd: []byte(long)})),
 			refusal(etcd.DeleteRange(ctx, &pb.DeleteRangeRequest{Key: key, RangeEnd: []byte(long)})),
 			refusal(etcd.Txn(ctx, &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte(long)}}})),
@@ -76,7 +76,8 @@ func TestRefusalsNameTheLimitAndItsSetting(t *testing.T) {
 			refusal(native.Put(ctx, &kvpb.PutRequest{Key: key, Session: session.Session, Sequence: 100})),
 		},
 		`txn_operations: not within 1..4096`: {overHTTP("PUT", "/limits", `{"txn_operations":5000}`)},
-		`history_millis: above 10 years`:     {overHTTP("PUT", "/limits", fmt.Sprintf(`{"history_millis":%d}`, uint64(1)<<60))},
+		`history_millis: above 10 years`: {overHTTP("PUT",
+			"/limits", fmt.Sprintf(`{"history_millis":%d}`, uint64(1)<<60))},
 	} {
 		for _, text := range texts {
 			require.Regexp(t, want, text)

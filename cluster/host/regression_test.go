@@ -45,7 +45,9 @@ func (c *loadGenerator) run(members []*member) {
 func (c *loadGenerator) client(m *member, number int) {
 	for i := range c.writes {
 		key := fmt.Appendf(nil, "crowd-%04d-%04d", number, i)
-		r := m.submitWithin(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: key, Value: c.value}}, testTimeout)
+		r := m.submitWithin(&server.Request{
+			Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: key, Value: c.value},
+		}, testTimeout)
 		c.mu.Lock()
 		switch {
 		case r.Outcome == cluster.Done:
@@ -80,7 +82,9 @@ func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
 	c.run(g.members)
 	require.Empty(t, c.unexpected, "neither done nor refused as overload")
 	require.Positive(t, c.done)
-	eventually(t, "a snapshot that was begun meanwhile is written", func() bool { return strings.Count(lead.logs.String(), "snapshot written") > snapshots })
+	eventually(t, "a snapshot that was begun meanwhile is written", func() bool {
+		return strings.Count(lead.logs.String(), "snapshot written") > snapshots
+	})
 	for _, m := range g.members {
 		after := m.host.Status().Role
 		require.Equal(t, before.Term, after.Term, "node %d saw an election", m.id)
@@ -144,14 +148,19 @@ func TestAWriteWaitsForNoTimer(t *testing.T) {
 		c := Default()
 		c.Node, c.DataDir = 1, dir
 		c.KV.DataBytesMax, c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<30, 4<<20, 1<<20
-		h, err := Open(c, Dependencies{Listeners: Listeners{HTTP: newPipeListener(), GRPC: grpcPipes, Peer: newPipeListener(), Admin: newPipeListener()}})
+		h, err := Open(c, Dependencies{
+			Listeners: Listeners{
+				HTTP: newPipeListener(), GRPC: grpcPipes, Peer: newPipeListener(), Admin: newPipeListener(),
+			},
+		})
 		require.NoError(t, err)
 		ran := make(chan error, 1)
 		go func() { ran <- h.Run(context.Background()) }()
 		defer func() { h.Abort(); <-ran }()
 		m := &member{t: t, id: 1, host: h}
 		m.awaitReady()
-		conn, err := grpc.NewClient("passthrough:///node", grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithContextDialer(grpcPipes.dial))
+		conn, err := grpc.NewClient("passthrough:///node", grpc.WithTransportCredentials(insecure.NewCredentials()),
+			grpc.WithContextDialer(grpcPipes.dial))
 		require.NoError(t, err)
 		defer conn.Close()
 		client := kvpb.NewKVClient(conn)

@@ -71,7 +71,8 @@ func (h *Host) runReloader(ctx context.Context) {
 	var last certExpiryWarning
 	for {
 		if k := h.security.keyring; k != nil && last.shouldWarn(k.Begins(), k.Expires(), time.Now()) {
-			h.log.Warn("the certificate expires: replace its files, which needs no restart", "expires", k.Expires(), "file", h.config.TLS.Certificate)
+			h.log.Warn("the certificate expires: replace its files, which needs no restart", "expires", k.Expires(),
+				"file", h.config.TLS.Certificate)
 		}
 		select {
 		case <-ctx.Done():

@@ -37,7 +37,8 @@ func (c Content) Warning(config Config) string {
 	if c.DataBytes < int64(most) {
 		return ""
 	}
-	return fmt.Sprintf("the backup has %d bytes of data, and kv.data-bytes-max is %v: puts will be refused until keys are deleted or the limit is raised", c.DataBytes, most)
+	return fmt.Sprintf("the backup has %d bytes of data, and kv.data-bytes-max is %v: "+
+		"puts will be refused until keys are deleted or the limit is raised", c.DataBytes, most)
 }
 
 // ErrDirectoryUsed is returned by Restore for a directory that already belongs to a node.
@@ -48,7 +49,8 @@ var ErrDirectoryUsed = errors.New("it is a node's already: name another data dir
 type AgainError struct{ Again, Most uint64 }
 
 func (e *AgainError) Error() string {
-	return fmt.Sprintf("--again %d makes revisions too large for JSON clients: use at most %d for this backup", e.Again, e.Most)
+	return fmt.Sprintf("--again %d makes revisions too large for JSON clients: use at most %d for this backup",
+		e.Again, e.Most)
 }
 
 // ReadBackup reads and verifies an entire backup, and changes nothing.
@@ -62,14 +64,18 @@ func ReadBackup(c Config, fsys vfs.FS, file string, progress Progress) (Content,
 
 func contentOf(m *kv.Machine) Content {
 	s := m.Stats()
-	return Content{Index: m.Applied(), Revision: s.Revision, Keys: s.Keys, Sessions: s.Sessions, DataBytes: s.DataBytes, LongestKey: m.LongestKey(),
-		Version: m.Version()}
+	return Content{Index: m.Applied(), Revision: s.Revision, Keys: s.Keys, Sessions: s.Sessions, DataBytes: s.DataBytes,
+		LongestKey: m.LongestKey(), Version: m.Version()}
 }
 
 // checkKeys refuses a backup that has a key longer than requests may contain.
 func checkKeys(m *kv.Machine) error {
 	if longest, most := m.LongestKey(), m.Bounds().KeyBytesMax; longest > most {
-		return &ConfigError{Field: "kv.key-bytes-max", Value: most, Text: fmt.Sprintf("the backup has a key of %d bytes, which could be neither read nor deleted: set it to %d or more, the same on every node", longest, longest)}
+		return &ConfigError{
+			Field: "kv.key-bytes-max", Value: most, Text: fmt.Sprintf("the backup has a key of %d bytes, "+
+				"which could be neither read nor deleted: set it to %d or more, the same on every node",
+				longest, longest),
+		}
 	}
 	return nil
 }
@@ -82,7 +88,9 @@ func checkKeys(m *kv.Machine) error {
 // gives each restored cluster its own range of revisions.
 func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress) (Content, error) {
 	if c.Join {
-		return Content{}, &ConfigError{Field: "join", Value: c.Join, Text: "restore the founding nodes; one that joins gets its state from them"}
+		return Content{}, &ConfigError{
+			Field: "join", Value: c.Join, Text: "restore the founding nodes; one that joins gets its state from them",
+		}
 	}
 	switch _, err := storage.Inspect(fsys, c.DataDir); {
 	case err == nil:
@@ -107,7 +115,9 @@ func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress
 	}
 	mark := cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}
 	id.Restored = fmt.Sprintf("index=%d term=%d state=%016x", mark.Index, mark.Term, m.StateHash())
-	err = storage.Restore(fsys, c.DataDir, id, mark, func(w *storage.SnapshotWriter) error { return writeState(w, m, mark, progress) })
+	err = storage.Restore(fsys, c.DataDir, id, mark, func(w *storage.SnapshotWriter) error {
+		return writeState(w, m, mark, progress)
+	})
 	if err != nil {
 		return Content{}, fmt.Errorf("making the data directory %s: %w", c.DataDir, err)
 	}
@@ -136,7 +146,10 @@ func readBackup(c *Config, fsys vfs.FS, file string, progress Progress) (*kv.Mac
 // writeState writes m as a snapshot with an empty membership. The old cluster's members do not
 // belong to the new cluster, whose members are known only after formation.
 func writeState(w *storage.SnapshotWriter, m *kv.Machine, mark cluster.SnapshotMark, progress Progress) error {
-	s := m.Freeze(kv.Meta{Index: mark.Index, Term: mark.Term, Cluster: cluster.AppendMembership(nil, cluster.Membership{}, &raftpb.ConfState{})})
+	s := m.Freeze(kv.Meta{
+		Index: mark.Index, Term: mark.Term,
+		Cluster: cluster.AppendMembership(nil, cluster.Membership{}, &raftpb.ConfState{}),
+	})
 	defer m.Thaw()
 	var buffer []byte
 	written, total := int64(0), m.DataBytes()

@@ -27,6 +27,7 @@ func TestTheAccessFileIsFollowed(t *testing.T) {
 		return r.StatusCode
 	}
 	require.Equal(t, http.StatusUnauthorized, status())
-	require.NoError(t, os.WriteFile(file, []byte(`[{name: a, role: read, token: "`+access.Hash("some-token")+`"}]`), 0o600))
+	require.NoError(t, os.WriteFile(file,
+		[]byte(`[{name: a, role: read, token: "`+access.Hash("some-token")+`"}]`), 0o600))
 	eventually(t, "the caller is let in", func() bool { return status() == http.StatusNotFound })
 }

@@ -58,12 +58,15 @@ func (h *Host) saveSnapshot(s *kv.Snapshot) {
 			h.disk.onSnapshotFailed(err, max(bytes, size))
 			return
 		}
-		h.log.Info("snapshot written", "index", mark.Index, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
+		h.log.Info("snapshot written", "index", mark.Index, "bytes", bytes,
+			"took", time.Since(began).Round(time.Millisecond))
 		h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: mark.Index})
 	})
 }
 
-func (h *Host) writeSnapshot(mark cluster.SnapshotMark, s *kv.Snapshot, size int64, aborted *atomic.Bool) (bytes int64, err error) {
+func (h *Host) writeSnapshot(
+	mark cluster.SnapshotMark, s *kv.Snapshot, size int64, aborted *atomic.Bool,
+) (bytes int64, err error) {
 	if err := h.store.MakeRoom(size); err != nil {
 		return 0, err
 	}
@@ -141,7 +144,8 @@ func (h *Host) sendSnapshot(m *raftpb.Message) {
 		if err != nil {
 			h.log.Warn("snapshot not sent", "peer", m.GetTo(), "index", header.Mark().Index, "error", err.Error())
 		} else {
-			h.log.Info("snapshot sent", "peer", m.GetTo(), "index", header.Mark().Index, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
+			h.log.Info("snapshot sent", "peer", m.GetTo(), "index", header.Mark().Index, "bytes", bytes,
+				"took", time.Since(began).Round(time.Millisecond))
 		}
 		h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: m.GetTo(), Failed: err != nil})
 	})
@@ -200,7 +204,8 @@ func (p transportHandler) Snapshot(in *transport.SnapshotReceiver) error {
 	if !p.store.Hold(in.Mark()) {
 		return errTransferBusy // earlier snapshots are still waiting for a slow log
 	}
-	p.log.Info("snapshot received", "peer", in.From, "index", in.Mark().Index, "bytes", bytes, "took", time.Since(began).Round(time.Millisecond))
+	p.log.Info("snapshot received", "peer", in.From, "index", in.Mark().Index, "bytes", bytes,
+		"took", time.Since(began).Round(time.Millisecond))
 	p.queue.pushEvent(cluster.Event{Kind: cluster.EventReceive, Message: in.Message, Staged: staged})
 	return nil
 }
@@ -257,8 +262,11 @@ func (h *Host) installSnapshot(mark cluster.SnapshotMark) {
 		case err != nil:
 			h.fail(fmt.Errorf("installing a received snapshot: %w", err))
 		default:
-			h.log.Info("snapshot installed", "index", mark.Index, "keys", machine.Stats().Keys, "took", time.Since(began).Round(time.Millisecond))
-			h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta}})
+			h.log.Info("snapshot installed", "index", mark.Index, "keys", machine.Stats().Keys,
+				"took", time.Since(began).Round(time.Millisecond))
+			h.queue.pushEvent(cluster.Event{
+				Kind: cluster.EventSnapshotInstalled, Staged: &cluster.Staged{Machine: machine, Meta: meta},
+			})
 		}
 	})
 }
@@ -280,7 +288,8 @@ func (h *Host) loadSnapshot(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, er
 // checkSnapshotMeta verifies that a snapshot's contents have the index and term of mark.
 func checkSnapshotMeta(meta kv.Meta, mark cluster.SnapshotMark) error {
 	if meta.Index != mark.Index || meta.Term != mark.Term {
-		return fmt.Errorf("the snapshot for index %d term %d holds index %d term %d", mark.Index, mark.Term, meta.Index, meta.Term)
+		return fmt.Errorf("the snapshot for index %d term %d holds index %d term %d",
+			mark.Index, mark.Term, meta.Index, meta.Term)
 	}
 	return nil
 }

@@ -20,7 +20,8 @@ func TestAStartReadsTheConfiguredTail(t *testing.T) {
 		m.config.Raft.TailBytes, m.logs = tail, &logs{}
 		m.start()
 		m.awaitReady()
-		found := regexp.MustCompile(`msg=recovered .*snapshot=[1-9].* entries=(\d+)`).FindStringSubmatch(m.logs.String())
+		found := regexp.MustCompile(`msg=recovered .*snapshot=[1-9].* entries=(\d+)`).
+			FindStringSubmatch(m.logs.String())
 		require.NotNil(t, found, m.logs.String())
 		n, err := strconv.Atoi(found[1])
 		require.NoError(t, err)

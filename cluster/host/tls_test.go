@@ -74,10 +74,13 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 	}
 	alive()
 	first := expiry()
-	require.Equal(t, float64(first.Unix()), scrapeGauge(t, m.registry, "lockstep_tls_certificate_expiry_timestamp_seconds"))
+	require.Equal(t, float64(first.Unix()),
+		scrapeGauge(t, m.registry, "lockstep_tls_certificate_expiry_timestamp_seconds"))
 
 	require.NoError(t, os.WriteFile(m.config.TLS.Certificate, []byte("half a fi"), 0o600))
-	eventually(t, "the broken file is told", func() bool { return scrapeGauge(t, m.registry, "lockstep_reload_failed") == 1 })
+	eventually(t, "the broken file is told", func() bool {
+		return scrapeGauge(t, m.registry, "lockstep_reload_failed") == 1
+	})
 	require.Contains(t, m.logs.String(), "certificate can't be used, what it held before stays in use")
 	require.Equal(t, first, expiry())
 
@@ -91,7 +94,9 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 	// This certificate is in the last third of its validity, which began 5 minutes ago.
 	issued, err = f.Node("test", m.id, certificatetest.Hosts, 2*time.Minute)
 	f.Write("node-1", issued, err)
-	eventually(t, "the log says that it expires", func() bool { return strings.Contains(m.logs.String(), "the certificate expires") })
+	eventually(t, "the log says that it expires", func() bool {
+		return strings.Contains(m.logs.String(), "the certificate expires")
+	})
 }
 
 func TestACertificateThatCanNotBeUsedIsAnErrorOfItsSetting(t *testing.T) {

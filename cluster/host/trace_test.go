@@ -51,7 +51,9 @@ func newTraceCollector(t testing.TB) *traceCollector {
 	return r
 }
 
-func (r *traceCollector) Export(ctx context.Context, q *collector.ExportTraceServiceRequest) (*collector.ExportTraceServiceResponse, error) {
+func (r *traceCollector) Export(
+	ctx context.Context, q *collector.ExportTraceServiceRequest,
+) (*collector.ExportTraceServiceResponse, error) {
 	if r.hold != nil {
 		select {
 		case <-r.hold:
@@ -103,7 +105,9 @@ func (r *traceCollector) trace(t testing.TB, id string, n int) (spans []received
 		}
 		return len(spans) >= n
 	})
-	slices.SortStableFunc(spans, func(a, b receivedSpan) int { return cmp.Compare(a.StartTimeUnixNano, b.StartTimeUnixNano) })
+	slices.SortStableFunc(spans, func(a, b receivedSpan) int {
+		return cmp.Compare(a.StartTimeUnixNano, b.StartTimeUnixNano)
+	})
 	return spans
 }
 
@@ -125,7 +129,8 @@ func nameAndNode(s receivedSpan) string { return fmt.Sprintf("%s (node %s)", s.N
 func formatTimes(first uint64) func(receivedSpan) string {
 	return func(s receivedSpan) string {
 		ms := func(nanos uint64) float64 { return float64(nanos) / 1e6 }
-		return fmt.Sprintf("%s, node %s: from %.2f ms on, for %.2f ms", s.Name, s.node, ms(s.StartTimeUnixNano-first), ms(s.EndTimeUnixNano-s.StartTimeUnixNano))
+		return fmt.Sprintf("%s, node %s: from %.2f ms on, for %.2f ms",
+			s.Name, s.node, ms(s.StartTimeUnixNano-first), ms(s.EndTimeUnixNano-s.StartTimeUnixNano))
 	}
 }
 
@@ -141,7 +146,9 @@ func tracedGroup(t *testing.T, r *traceCollector) *group {
 // tracedSingle is a cluster of one that traces every request.
 func tracedSingle(t *testing.T, r *traceCollector) *member {
 	t.Setenv("OTEL_BSP_SCHEDULE_DELAY", "20") // ms
-	return newGroup(t, 1, func(c *Config) { c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address, SampleRatio: 1} }).start().leader()
+	return newGroup(t, 1, func(c *Config) {
+		c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address, SampleRatio: 1}
+	}).start().leader()
 }
 
 const (
@@ -158,7 +165,8 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	g := tracedGroup(t, r)
 	follower, lead := g.follower(), g.leader()
 
-	q, err := http.NewRequest(http.MethodPut, "http://"+follower.config.HTTPAddress+"/v1/"+secret, strings.NewReader(secret))
+	q, err := http.NewRequest(http.MethodPut, "http://"+follower.config.HTTPAddress+"/v1/"+secret,
+		strings.NewReader(secret))
 	require.NoError(t, err)
 	q.Header.Set("traceparent", "00-"+callersTrace+"-"+callersSpan+"-01")
 	q.Header.Set("tracestate", "vendor=1")
@@ -187,7 +195,8 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	}
 	require.Equal(t, stages["queue"].EndTimeUnixNano, stages["append"].StartTimeUnixNano)
 	require.Equal(t, stages["append"].StartTimeUnixNano, stages["replicate"].StartTimeUnixNano)
-	require.Equal(t, max(stages["append"].EndTimeUnixNano, stages["replicate"].EndTimeUnixNano), stages["apply"].StartTimeUnixNano)
+	require.Equal(t, max(stages["append"].EndTimeUnixNano, stages["replicate"].EndTimeUnixNano),
+		stages["apply"].StartTimeUnixNano)
 	require.LessOrEqual(t, stages["apply"].EndTimeUnixNano, stages["write"].EndTimeUnixNano)
 }
 
@@ -201,7 +210,10 @@ func TestTheCallerDecidesWhatIsTraced(t *testing.T) {
 	require.NoError(t, err)
 	defer conn.Close()
 	client := kvpb.NewKVClient(conn)
-	for _, parent := range []string{"", "00-" + strings.Repeat("1", 32) + "-" + callersSpan + "-00", "00-" + callersTrace + "-" + callersSpan + "-01"} {
+	for _, parent := range []string{
+		"", "00-" + strings.Repeat("1", 32) + "-" + callersSpan + "-00",
+		"00-" + callersTrace + "-" + callersSpan + "-01",
+	} {
 		ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 		defer cancel()
 		if parent != "" {
@@ -244,7 +256,8 @@ func TestEachWriteOfAPipelineIsATrace(t *testing.T) {
 	eventually(t, "both are told", func() bool { return len(r.roots()) == 2 })
 	for _, root := range r.roots() {
 		spans := r.trace(t, fmt.Sprintf("%x", root.TraceId), 5)
-		require.Equal(t, "put (node 1)\n  queue (node 1)\n  append (node 1)\n  replicate (node 1)\n  apply (node 1)\n", tree(spans, nil, 0, nameAndNode))
+		require.Equal(t, "put (node 1)\n  queue (node 1)\n  append (node 1)\n  replicate (node 1)\n  apply (node 1)\n",
+			tree(spans, nil, 0, nameAndNode))
 	}
 }
 
@@ -270,7 +283,8 @@ func TestACollectorThatHangsHoldsNobodyUp(t *testing.T) {
 	r.hold = make(chan struct{})
 	lead := tracedSingle(t, r)
 	for i := range 10 {
-		q, err := http.NewRequest(http.MethodPut, fmt.Sprintf("http://%s/v1/%d", lead.config.HTTPAddress, i), strings.NewReader("v"))
+		q, err := http.NewRequest(http.MethodPut, fmt.Sprintf("http://%s/v1/%d", lead.config.HTTPAddress, i),
+			strings.NewReader("v"))
 		require.NoError(t, err)
 		answer, err := http.DefaultClient.Do(q)
 		require.NoError(t, err)
@@ -290,7 +304,8 @@ func TestTimeline(t *testing.T) {
 	require.Zero(t, line.timeOf(1))
 	line.add(3, at(1))
 	line.add(7, at(2))
-	require.Equal(t, []time.Time{at(1), at(1), at(2), at(2), {}}, []time.Time{line.timeOf(1), line.timeOf(3), line.timeOf(4), line.timeOf(7), line.timeOf(8)})
+	require.Equal(t, []time.Time{at(1), at(1), at(2), at(2), {}},
+		[]time.Time{line.timeOf(1), line.timeOf(3), line.timeOf(4), line.timeOf(7), line.timeOf(8)})
 	line.add(5, at(3)) // another leader's entry took the place
 	require.Equal(t, []time.Time{at(1), at(3), {}}, []time.Time{line.timeOf(3), line.timeOf(4), line.timeOf(7)})
 	for i := range 2 * marksMax {

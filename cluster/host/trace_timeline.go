@@ -38,7 +38,9 @@ func (t *timeline) add(index uint64, at time.Time) {
 
 // timeOf returns when the entry at index reached the stage, or the zero time if that is not known.
 func (t *timeline) timeOf(index uint64) time.Time {
-	i, _ := slices.BinarySearchFunc(t.marks, index, func(m timelineMark, index uint64) int { return cmp.Compare(m.index, index) })
+	i, _ := slices.BinarySearchFunc(t.marks, index, func(m timelineMark, index uint64) int {
+		return cmp.Compare(m.index, index)
+	})
 	if i == len(t.marks) || i == 0 && t.truncated {
 		return time.Time{}
 	}

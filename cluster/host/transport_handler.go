@@ -98,7 +98,8 @@ func forwardedDone(r *server.Request) { r.Caller.(*forwardedRequest).answer(r.Re
 
 // requestKinds maps the transport's kinds of calls to the replica's kinds of requests.
 var requestKinds = [...]replica.Kind{
-	transport.CallWrite: replica.Write, transport.CallChangeMember: replica.ChangeMember, transport.CallTransfer: replica.Transfer,
+	transport.CallWrite: replica.Write, transport.CallChangeMember: replica.ChangeMember,
+	transport.CallTransfer: replica.Transfer,
 }
 
 // Forwarded submits the requests that another node has forwarded.
@@ -107,12 +108,14 @@ func (p transportHandler) Forwarded(_ uint64, calls []transport.Call, answers *t
 	for i := range calls {
 		c := &calls[i]
 		f := &forwardedRequest{id: c.ID, answers: answers}
-		r := replica.Request{Kind: requestKinds[c.Kind], Change: &c.Change, Peer: c.Peer}.Received(p.Now(), int64(c.Timeout))
+		r := replica.Request{Kind: requestKinds[c.Kind], Change: &c.Change, Peer: c.Peer}.Received(p.Now(),
+			int64(c.Timeout))
 		if c.Kind != transport.CallWrite {
 			p.queue.call(r, f.answer)
 			continue
 		}
-		f.request = server.Request{Kind: server.Write, Command: *c.Command, DeadlineNanos: r.Deadline, NoForward: r.Stays, Done: forwardedDone, Caller: f,
+		f.request = server.Request{Kind: server.Write, Command: *c.Command, DeadlineNanos: r.Deadline,
+			NoForward: r.Stays, Done: forwardedDone, Caller: f,
 			Trace: p.tracer.Forwarded(c.Trace.Parent, c.Trace.State)}
 		requests = append(requests, &f.request)
 	}

@@ -62,7 +62,8 @@ func (m *member) statusResponse(t *testing.T) *kvpb.StatusResponse {
 }
 
 func (m *member) request(t *testing.T, method, path, body string) (status int, response string) {
-	q, err := http.NewRequestWithContext(t.Context(), method, "http://"+m.config.HTTPAddress+path, strings.NewReader(body))
+	q, err := http.NewRequestWithContext(t.Context(), method, "http://"+m.config.HTTPAddress+path,
+		strings.NewReader(body))
 	require.NoError(t, err)
 	r, err := http.DefaultClient.Do(q)
 	require.NoError(t, err)

@@ -30,7 +30,9 @@ type watchDispatcher struct {
 }
 
 func newWatchDispatcher(max int) *watchDispatcher {
-	return &watchDispatcher{wake: make(chan struct{}, 1), hub: watch.New(watch.Options{WatchersMax: max}), watchers: map[uint64]*watcher{}}
+	return &watchDispatcher{
+		wake: make(chan struct{}, 1), hub: watch.New(watch.Options{WatchersMax: max}), watchers: map[uint64]*watcher{},
+	}
 }
 
 // cancelAllUnready cancels all watches because the node has lost contact with the cluster.

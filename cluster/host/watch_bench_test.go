@@ -45,7 +45,9 @@ func BenchmarkWriteBesideWatchers(b *testing.B) {
 					done := make(chan struct{}, 1)
 					r := &server.Request{Kind: server.Write, Done: func(*server.Request) { done <- struct{}{} }}
 					for n := client; n < b.N; n += 64 {
-						r.Command = kv.Command{Kind: kv.Put, Key: fmt.Appendf(nil, "key-%012d", n%100_000), Value: value}
+						r.Command = kv.Command{
+							Kind: kv.Put, Key: fmt.Appendf(nil, "key-%012d", n%100_000), Value: value,
+						}
 						lead.host.Submit(r)
 						<-done
 					}
@@ -91,10 +93,12 @@ func BenchmarkWatchers(b *testing.B) {
 			for b.Loop() {
 				var acknowledged time.Time
 				done := make(chan struct{})
-				lead.host.Submit(&server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("v")}, Done: func(*server.Request) {
-					acknowledged = time.Now()
-					close(done)
-				}})
+				lead.host.Submit(&server.Request{Kind: server.Write,
+					Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: []byte("v")},
+					Done: func(*server.Request) {
+						acknowledged = time.Now()
+						close(done)
+					}})
 				<-done
 				slowest := time.Duration(0)
 				for range watchers {

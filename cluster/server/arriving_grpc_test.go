@@ -97,7 +97,10 @@ func (g *testServer) requireNothingHeld() {
 func TestStrangersAreRefusedBeforeTheirMessage(t *testing.T) {
 	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	c := g.dialRaw(t, plain)
-	methods := []string{putMethod, "/lockstep.kv.v1.KV/Get", pipelineMethod, "/lockstep.kv.v1.Cluster/Status", "/lockstep.kv.v1.Cluster/Backup"}
+	methods := []string{
+		putMethod, "/lockstep.kv.v1.KV/Get", pipelineMethod, "/lockstep.kv.v1.Cluster/Status",
+		"/lockstep.kv.v1.Cluster/Backup",
+	}
 	for i, method := range methods {
 		c.call(uint32(2*i+1), method)
 	}
@@ -106,7 +109,8 @@ func TestStrangersAreRefusedBeforeTheirMessage(t *testing.T) {
 	}
 	c.call(99, putMethod, "authorization", "Bearer "+readerToken)
 	require.Equal(t, callStatus{codes.PermissionDenied, "PERMISSION_DENIED"}, c.readStatuses(1)[99])
-	require.Contains(t, g.metricsText(), `lockstep_requests_total{code="UNAUTHENTICATED",method="put",transport="grpc"} 1`)
+	require.Contains(t, g.metricsText(),
+		`lockstep_requests_total{code="UNAUTHENTICATED",method="put",transport="grpc"} 1`)
 	g.requireNothingHeld()
 }
 
@@ -115,9 +119,11 @@ func TestUnfinishedCallsEnd(t *testing.T) {
 	g := start(t, func(o *Options) { o.BodyTimeout = 300 * time.Millisecond })
 	c := g.dialRaw(t, plain)
 	part := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 100)})[:50]
-	methods := []string{putMethod, "/lockstep.kv.v1.Cluster/Status", "/lockstep.kv.v1.Cluster/Backup", "/grpc.health.v1.Health/Check", "/grpc.health.v1.Health/Watch",
-		"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", pipelineMethod,
-		"/lockstep.kv.v1.KV/Watch", "/lockstep.kv.v1.KV/List"}
+	methods := []string{putMethod, "/lockstep.kv.v1.Cluster/Status", "/lockstep.kv.v1.Cluster/Backup",
+		"/grpc.health.v1.Health/Check", "/grpc.health.v1.Health/Watch",
+		"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
+		"/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", pipelineMethod, "/lockstep.kv.v1.KV/Watch",
+		"/lockstep.kv.v1.KV/List"}
 	for i, method := range methods {
 		c.call(uint32(4*i+1), method)
 		c.data(uint32(4*i+1), part)
@@ -132,7 +138,9 @@ func TestUnfinishedCallsEnd(t *testing.T) {
 		require.Equal(t, callStatus{codes.Unavailable, "DEADLINE"}, e, methods[stream/4])
 	}
 	c.data(idle, message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k")}}}))
-	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().StreamID == idle && f.Header().Type == http2.FrameData }), "it is answered")
+	require.True(t, c.until(func(f http2.Frame) bool {
+		return f.Header().StreamID == idle && f.Header().Type == http2.FrameData
+	}), "it is answered")
 	c.data(idle, part)
 	require.Equal(t, callStatus{codes.Unavailable, "DEADLINE"}, c.readStatuses(1)[idle])
 	g.requireNothingHeld()
@@ -201,7 +209,9 @@ func TestAPipelineEndsBehindItsResults(t *testing.T) {
 	g.node.hold(true)
 	c := g.dialRaw(t, plain)
 	c.call(1, pipelineMethod)
-	whole := message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 7, Kind: opPut, Key: []byte("k"), Value: []byte("v")}}})
+	whole := message(&kvpb.PipelineRequest{
+		Operations: []*kvpb.Operation{{Id: 7, Kind: opPut, Key: []byte("k"), Value: []byte("v")}},
+	})
 	c.data(1, append(whole, whole[:9]...))
 	eventually(t, "it is queued", func() bool { return g.node.queued() == 1 })
 	time.AfterFunc(300*time.Millisecond, func() { g.node.hold(false) })
@@ -215,7 +225,9 @@ func TestAPipelineEndsBehindItsResults(t *testing.T) {
 // client that finishes its message is served.
 func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 	list := newAccessList(t)
-	for name, method := range map[string]string{"on the list": putMethod, "open to everybody": "/grpc.health.v1.Health/Check"} {
+	for name, method := range map[string]string{
+		"on the list": putMethod, "open to everybody": "/grpc.health.v1.Health/Check",
+	} {
 		t.Run(name, func(t *testing.T) {
 			g := start(t, func(o *Options) { o.ReceivingBytesMax, o.Access = 4<<20, list })
 			const calls = 60
@@ -246,7 +258,8 @@ func TestUnfinishedMessagesHoldLittle(t *testing.T) {
 			for i := range 5 {
 				// a busy machine may be silent for so long that others get the memory
 				eventually(t, "a whole message is taken", func() bool {
-					_, err := kv.Put(contextWithToken(t, adminToken), &kvpb.PutRequest{Key: []byte{byte(i)}, Value: make([]byte, 1<<20)})
+					_, err := kv.Put(contextWithToken(t, adminToken),
+						&kvpb.PutRequest{Key: []byte{byte(i)}, Value: make([]byte, 1<<20)})
 					require.Contains(t, []codes.Code{codes.OK, codes.ResourceExhausted}, status.Code(err), "%v", err)
 					return err == nil
 				})

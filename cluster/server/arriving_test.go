@@ -75,7 +75,8 @@ func (g *testServer) exhaust(b *admission.Budget) *admission.Claim {
 // wait.
 func (g *testServer) stallUploads(t *testing.T) (stalled []net.Conn) {
 	for range g.Arriving.Limit/2/100_000 + 5 {
-		stalled = append(stalled, sendPartialRequest(t, g.http, "PUT /v1/slow"+headersWithoutBody+strings.Repeat("v", 10_000)))
+		stalled = append(stalled, sendPartialRequest(t, g.http,
+			"PUT /v1/slow"+headersWithoutBody+strings.Repeat("v", 10_000)))
 	}
 	return stalled
 }
@@ -83,7 +84,9 @@ func (g *testServer) stallUploads(t *testing.T) (stalled []net.Conn) {
 // No upload is evicted here, so the other puts succeed only if they never wait behind the slow
 // ones.
 func TestSlowUploadsDoNotDelayOtherSizes(t *testing.T) {
-	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
+	g := start(t, func(o *Options) {
+		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
+	})
 	g.stallUploads(t)
 	eventually(t, "uploads wait", func() bool { return g.Arriving.Usage().Waiting == 5 })
 	kv := g.kv()
@@ -100,7 +103,9 @@ func TestSlowUploadsDoNotDelayOtherSizes(t *testing.T) {
 }
 
 func TestSlowUploadsYieldToThoseThatWait(t *testing.T) {
-	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Second })
+	g := start(t, func(o *Options) {
+		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Second
+	})
 	responses := make(chan string, 100)
 	for _, conn := range g.stallUploads(t) {
 		go func() {
@@ -135,7 +140,8 @@ func TestAnUploadThatKeepsSendingIsNotCutOff(t *testing.T) {
 	eventually(t, "gRPC takes it", func() bool {
 		c := g.dialRaw(t, plain)
 		c.call(1, putMethod)
-		trickle(message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 50_000)}), func(b []byte) { c.data(1, b) })
+		trickle(message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 50_000)}),
+			func(b []byte) { c.data(1, b) })
 		_ = c.WriteData(1, true, nil)
 		return c.readStatuses(1)[1].code == codes.OK
 	})
@@ -182,7 +188,9 @@ func (c *rawGRPCClient) untilWindow() (stream, size uint32) {
 // The budget relies on gRPC granting a large message's window in one WINDOW_UPDATE. With several
 // smaller ones it would hold back nothing.
 func TestALargeMessageGetsItsWindowWithItsReservation(t *testing.T) {
-	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
+	g := start(t, func(o *Options) {
+		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
+	})
 	put := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})
 	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)
@@ -205,7 +213,9 @@ func TestALargeMessageGetsItsWindowWithItsReservation(t *testing.T) {
 // gRPC reads a second message of a unary call before the handler gets the first. A call that kept
 // the first one's reservation while it waits for the second would wait for itself.
 func TestASecondLargeMessageDoesNotDeadlock(t *testing.T) {
-	g := start(t, func(o *Options) { o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
+	g := start(t, func(o *Options) {
+		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
+	})
 	put := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})
 	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)

@@ -22,15 +22,17 @@ func TestUsingALeaseNeedsAccessToItsKeys(t *testing.T) {
 	var lease uint64
 	overHTTP := func(request, body string) codes.Code {
 		r, _ := g.send(request, "Authorization: Bearer "+writerToken, body)
-		code, known := map[int]codes.Code{http.StatusOK: codes.OK, http.StatusCreated: codes.OK, http.StatusNoContent: codes.OK,
-			http.StatusForbidden: codes.PermissionDenied, http.StatusServiceUnavailable: codes.Unavailable}[r.StatusCode]
+		code, known := map[int]codes.Code{http.StatusOK: codes.OK, http.StatusCreated: codes.OK,
+			http.StatusNoContent: codes.OK, http.StatusForbidden: codes.PermissionDenied,
+			http.StatusServiceUnavailable: codes.Unavailable}[r.StatusCode]
 		require.True(t, known, "%s: %s", request, r.Status)
 		return code
 	}
 	pipelined := func(kind kvpb.OperationKind, key []byte) codes.Code {
 		stream, err := c.Pipeline(ctx)
 		require.NoError(t, err)
-		require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Kind: kind, Key: key, Lease: lease}}}))
+		require.NoError(t,
+			stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Kind: kind, Key: key, Lease: lease}}}))
 		r, err := stream.Recv()
 		require.NoError(t, err)
 		require.NoError(t, stream.CloseSend())
@@ -41,17 +43,28 @@ func TestUsingALeaseNeedsAccessToItsKeys(t *testing.T) {
 		"HTTP put":        func() codes.Code { return overHTTP(fmt.Sprintf("PUT /v1/a/new?lease=%d", lease), "v") },
 		"HTTP keep-alive": func() codes.Code { return overHTTP(fmt.Sprintf("POST /leases/%d/keep-alive", lease), "") },
 		"HTTP txn": func() codes.Code {
-			return overHTTP("POST /txn", fmt.Sprintf(`{"success":[{"put":{"key":"a/new","value":"v","lease":"%d"}}]}`, lease))
+			return overHTTP("POST /txn", fmt.Sprintf(`{"success":[{"put":{"key":"a/new","value":"v","lease":"%d"}}]}`,
+				lease))
 		},
 		"put": func() codes.Code { return codeOf(c.Put(ctx, &kvpb.PutRequest{Key: key, Lease: lease})) },
 		"nested txn": func() codes.Code {
-			inner := &kvpb.Transaction{Failure: []*kvpb.TxnOperation{{Operation: &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: key, Lease: lease}}}}}
-			outer := &kvpb.Transaction{Success: []*kvpb.TxnOperation{{Operation: &kvpb.TxnOperation_Transaction{Transaction: inner}}}}
+			inner := &kvpb.Transaction{
+				Failure: []*kvpb.TxnOperation{
+					{Operation: &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: key, Lease: lease}}},
+				},
+			}
+			outer := &kvpb.Transaction{
+				Success: []*kvpb.TxnOperation{{Operation: &kvpb.TxnOperation_Transaction{Transaction: inner}}},
+			}
 			return codeOf(c.Txn(ctx, &kvpb.TxnRequest{Transaction: outer}))
 		},
-		"revoke":               func() codes.Code { return codeOf(leases.Revoke(ctx, &kvpb.RevokeLeaseRequest{Lease: lease})) },
-		"pipelined put":        func() codes.Code { return pipelined(opPut, key) },
-		"pipelined keep-alive": func() codes.Code { return pipelined(kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, nil) },
+		"revoke": func() codes.Code {
+			return codeOf(leases.Revoke(ctx, &kvpb.RevokeLeaseRequest{Lease: lease}))
+		},
+		"pipelined put": func() codes.Code { return pipelined(opPut, key) },
+		"pipelined keep-alive": func() codes.Code {
+			return pipelined(kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, nil)
+		},
 	}
 	for name, use := range uses {
 		for _, one := range []struct {
@@ -89,7 +102,8 @@ func TestUsingALeaseNeedsAccessToItsKeys(t *testing.T) {
 				if one.lags {
 					create()
 				}
-				return cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}, r.Kind == Read && one.noLeader
+				return cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}, r.Kind == Read &&
+					one.noLeader
 			}
 			n.mu.Unlock()
 			require.Equal(t, one.want, use(), "%s: %+v", name, one)
@@ -101,7 +115,8 @@ func TestAnUnknownLeaseDoesNotHoldUpItsPipeline(t *testing.T) {
 	g := start(t, func(o *Options) { o.Access = newAccessList(t) })
 	g.node.hold(true)
 	defer g.node.hold(false)
-	stream, err := g.kv().Pipeline(metadata.AppendToOutgoingContext(background(t), "authorization", "Bearer "+writerToken))
+	stream, err := g.kv().Pipeline(metadata.AppendToOutgoingContext(background(t),
+		"authorization", "Bearer "+writerToken))
 	require.NoError(t, err)
 	require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{
 		{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, Lease: 9},

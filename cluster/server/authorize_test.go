@@ -143,7 +143,10 @@ func TestWhoMayDoWhatOnGRPC(t *testing.T) {
 			_, err := kvs.OpenSession(ctx, &kvpb.OpenSessionRequest{Nonce: make([]byte, 16)})
 			return err
 		},
-		"members": func(ctx context.Context) error { _, err := clusters.Members(ctx, &kvpb.MembersRequest{}); return err },
+		"members": func(ctx context.Context) error {
+			_, err := clusters.Members(ctx, &kvpb.MembersRequest{})
+			return err
+		},
 		"transfer": func(ctx context.Context) error {
 			_, err := clusters.TransferLeader(ctx, &kvpb.TransferLeaderRequest{})
 			return err
@@ -191,7 +194,8 @@ func TestWhoMayDoWhatOnAPipeline(t *testing.T) {
 	stream, err := kvs.Pipeline(contextWithToken(t, writerToken))
 	require.NoError(t, err)
 	ask := func(kind kvpb.OperationKind, key string) kvpb.Reason {
-		require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kind, Key: []byte(key)}}}))
+		require.NoError(t,
+			stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kind, Key: []byte(key)}}}))
 		r, err := stream.Recv()
 		require.NoError(t, err)
 		return r.Results[0].Reason
@@ -243,9 +247,12 @@ func TestAReaderCannotMakeWritesFail(t *testing.T) {
 	const far = 1_000_000_000
 	read, err := form.ParseTxn([]byte("then get a/k"))
 	require.NoError(t, err)
-	_, err = kv.Txn(reader, &kvpb.TxnRequest{Transaction: read, Session: opened.Session, Sequence: far, Acknowledged: far})
+	_, err = kv.Txn(reader, &kvpb.TxnRequest{
+		Transaction: read, Session: opened.Session, Sequence: far, Acknowledged: far,
+	})
 	require.NoError(t, err)
-	_, err = kv.Txn(metadata.AppendToOutgoingContext(reader, service.HeaderRequestKey, "first"), &kvpb.TxnRequest{Transaction: read})
+	_, err = kv.Txn(metadata.AppendToOutgoingContext(reader, service.HeaderRequestKey, "first"),
+		&kvpb.TxnRequest{Transaction: read})
 	require.NoError(t, err)
 	for _, headers := range []string{
 		fmt.Sprintf("Lockstep-Session: %d\nLockstep-Sequence: %d\nLockstep-Acknowledged: %[2]d", opened.Session, far),
@@ -259,7 +266,8 @@ func TestAReaderCannotMakeWritesFail(t *testing.T) {
 	_, err = kv.Put(writer, put)
 	require.NoError(t, err)
 	for _, key := range []string{"first", "second"} {
-		_, err = kv.Put(metadata.AppendToOutgoingContext(writer, service.HeaderRequestKey, key), &kvpb.PutRequest{Key: put.Key})
+		_, err = kv.Put(metadata.AppendToOutgoingContext(writer, service.HeaderRequestKey, key),
+			&kvpb.PutRequest{Key: put.Key})
 		require.NoError(t, err, "the reader has taken the request key")
 	}
 
@@ -272,7 +280,9 @@ func TestAReaderCannotMakeWritesFail(t *testing.T) {
 	p, err := kv.Pipeline(reader)
 	require.NoError(t, err)
 	for kind := range kvpb.OperationKind_name {
-		op := &kvpb.Operation{Kind: kvpb.OperationKind(kind), Key: put.Key, Session: opened.Session, Sequence: far, Acknowledged: far}
+		op := &kvpb.Operation{
+			Kind: kvpb.OperationKind(kind), Key: put.Key, Session: opened.Session, Sequence: far, Acknowledged: far,
+		}
 		require.NoError(t, p.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{op}}))
 		r, err := p.Recv()
 		require.NoError(t, err)

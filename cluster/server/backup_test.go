@@ -66,7 +66,9 @@ func TestABackupIsTheFile(t *testing.T) {
 	closed, asked := make(chan struct{}), uint64(0)
 	_, _, err := g.node.Machine().Apply(3, nil, nil) // its published status does not tell yet
 	require.NoError(t, err)
-	g.node.answerBy(func(*Request) (cluster.Reply, bool) { return cluster.Reply{Outcome: cluster.Done, Index: 7}, true })
+	g.node.answerBy(func(*Request) (cluster.Reply, bool) {
+		return cluster.Reply{Outcome: cluster.Done, Index: 7}, true
+	})
 	g.node.backup = func(_ context.Context, index uint64) (Backup, error) {
 		asked = index
 		return &fakeBackup{all: []string{"header ", "one ", "two ", "trailer"}, closed: closed}, nil

@@ -45,7 +45,9 @@ func BenchmarkHTTP(b *testing.B) {
 func BenchmarkPipeline(b *testing.B) {
 	for _, kind := range []kvpb.OperationKind{opPut, opGet, kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE} {
 		for _, each := range []int{1, 64, 1024} {
-			b.Run(fmt.Sprintf("kind=%v/operations=%d", operationMethodName(kind), each), func(b *testing.B) { benchmarkPipeline(b, kind, each, nil) })
+			b.Run(fmt.Sprintf("kind=%v/operations=%d", operationMethodName(kind), each), func(b *testing.B) {
+				benchmarkPipeline(b, kind, each, nil)
+			})
 		}
 	}
 }
@@ -63,7 +65,8 @@ func benchmarkPipeline(b *testing.B, kind kvpb.OperationKind, each int, change f
 	p := g.pipeline()
 	message := &kvpb.PipelineRequest{}
 	for i := range each {
-		message.Operations = append(message.Operations, &kvpb.Operation{Id: uint64(i), Kind: kind, Key: make([]byte, 32), Value: make([]byte, 256)})
+		message.Operations = append(message.Operations,
+			&kvpb.Operation{Id: uint64(i), Kind: kind, Key: make([]byte, 32), Value: make([]byte, 256)})
 	}
 	if kind == kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE {
 		g.node.answer(&Request{Kind: Write, Command: kv.Command{Kind: kv.GrantLease, Lease: 1, TTLMillis: 10_000}})

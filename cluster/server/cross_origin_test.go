@@ -15,13 +15,15 @@ func TestPagesDoNotReachTheAdminAddress(t *testing.T) {
 	})
 	ask := func(method, host, headers string) int {
 		t.Helper()
-		r, _ := rawTo(t, g.adminURL[len("http://"):], method+" /log-level HTTP/1.1\r\nHost: "+host+"\r\n"+headers+"Content-Length: 4\r\n\r\ninfo")
+		r, _ := rawTo(t, g.adminURL[len("http://"):],
+			method+" /log-level HTTP/1.1\r\nHost: "+host+"\r\n"+headers+"Content-Length: 4\r\n\r\ninfo")
 		return r.StatusCode
 	}
 	for host, status := range map[string]int{
-		"127.0.0.1:16901": 200, "[::1]:1": 200, "[::1]": 200, "localhost": 200, "LOCALHOST:16901": 200, "localhost.:1": 200, "admin.localhost": 200,
-		"node-1.example:16901": 200, "Node-1.Example": 200, "10.1.2.3": 200,
-		"evil.example": 403, "evil.example:16901": 403, "localhost.evil.example": 403, "127.0.0.1.evil.example": 403, "node-2.example": 403,
+		"127.0.0.1:16901": 200, "[::1]:1": 200, "[::1]": 200, "localhost": 200, "LOCALHOST:16901": 200,
+		"localhost.:1": 200, "admin.localhost": 200, "node-1.example:16901": 200, "Node-1.Example": 200,
+		"10.1.2.3": 200, "evil.example": 403, "evil.example:16901": 403, "localhost.evil.example": 403,
+		"127.0.0.1.evil.example": 403, "node-2.example": 403,
 	} {
 		require.Equal(t, status, ask("PUT", host, ""), host)
 		require.Equal(t, status, ask("GET", host, ""), host)

@@ -62,7 +62,8 @@ func TestClientsMayCompress(t *testing.T) {
 		require.NoError(t, err)
 		require.Zero(t, r.Results[0].Reason)
 	}
-	_, err := healthpb.NewHealthClient(conn).Check(ctx, &healthpb.HealthCheckRequest{Service: kvpb.KV_ServiceDesc.ServiceName})
+	_, err := healthpb.NewHealthClient(conn).Check(ctx,
+		&healthpb.HealthCheckRequest{Service: kvpb.KV_ServiceDesc.ServiceName})
 	require.NoError(t, err)
 	own.requireNothingHeld()
 }
@@ -78,9 +79,11 @@ func TestCompressedMessagesKeepTheBounds(t *testing.T) {
 	_, err = watch.Recv()
 	require.ErrorContains(t, err, "at most 4096 bytes")
 
-	_, err = kvpb.NewKVClient(conn).Put(contextWithToken(t, adminToken), &kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 5<<20)})
+	_, err = kvpb.NewKVClient(conn).Put(contextWithToken(t, adminToken),
+		&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 5<<20)})
 	require.Equal(t, codes.ResourceExhausted, status.Code(err))
-	changes, err := kvpb.NewKVClient(conn).Watch(contextWithToken(t, readerToken), &kvpb.WatchRequest{Key: make([]byte, 3<<20)})
+	changes, err := kvpb.NewKVClient(conn).Watch(contextWithToken(t, readerToken),
+		&kvpb.WatchRequest{Key: make([]byte, 3<<20)})
 	require.NoError(t, err)
 	_, err = changes.Recv()
 	require.ErrorContains(t, err, "a message of this method has at most")

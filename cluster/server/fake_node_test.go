@@ -48,8 +48,8 @@ type fakeNode struct {
 func newFakeNode(t testing.TB) *fakeNode {
 	machine, err := kv.New(kv.Options{SessionsMax: 16, SessionWindow: 4})
 	require.NoError(t, err)
-	n := &fakeNode{start: time.Now(), stopping: make(chan struct{}), wake: make(chan struct{}, 1), quit: make(chan struct{}),
-		ended: make(chan struct{}), machine: machine}
+	n := &fakeNode{start: time.Now(), stopping: make(chan struct{}), wake: make(chan struct{}, 1),
+		quit: make(chan struct{}), ended: make(chan struct{}), machine: machine}
 	machine.AnswerTxns(1, 1)
 	n.status = cluster.Status{Cluster: "c", ID: 1, Epoch: 3, Ready: true, DataBytesMax: 1 << 30,
 		Role: cluster.Role{State: cluster.Leader, Term: 7, Leader: 1},
@@ -334,10 +334,14 @@ func startWithoutAdmin(t testing.TB, change func(*Options)) *testServer {
 
 func startOn(t testing.TB, change func(*Options), l Listeners) *testServer {
 	t.Helper()
-	g := &testServer{t: t, node: newFakeNode(t), registry: prometheus.NewPedanticRegistry(), level: new(slog.LevelVar), logged: &logBuffer{}}
+	g := &testServer{
+		t: t, node: newFakeNode(t), registry: prometheus.NewPedanticRegistry(), level: new(slog.LevelVar),
+		logged: &logBuffer{},
+	}
 	g.level.Set(slog.LevelInfo)
-	o := Options{Backend: g.node, Registerer: g.registry, Cluster: "demo", Version: "v0", FollowerReads: true, SessionWindow: 4,
-		Logger: slog.New(slog.NewTextHandler(g.logged, &slog.HandlerOptions{Level: g.level})), LogLevel: g.level}
+	o := Options{Backend: g.node, Registerer: g.registry, Cluster: "demo", Version: "v0", FollowerReads: true,
+		SessionWindow: 4, Logger: slog.New(slog.NewTextHandler(g.logged, &slog.HandlerOptions{Level: g.level})),
+		LogLevel: g.level}
 	if change != nil {
 		change(&o)
 	}

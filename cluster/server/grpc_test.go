@@ -59,7 +59,9 @@ func TestUnaryOperations(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []uint64{1, 1, 1, 1}, []uint64{put.Revision, put.CreateRevision, put.ModRevision, put.Version})
 	require.False(t, put.Existed)
-	for _, consistency := range []kvpb.Consistency{kvpb.Consistency_CONSISTENCY_LINEARIZABLE, kvpb.Consistency_CONSISTENCY_STALE} {
+	for _, consistency := range []kvpb.Consistency{
+		kvpb.Consistency_CONSISTENCY_LINEARIZABLE, kvpb.Consistency_CONSISTENCY_STALE,
+	} {
 		get, err := c.Get(ctx, &kvpb.GetRequest{Key: []byte("k"), Consistency: consistency})
 		require.NoError(t, err)
 		require.True(t, get.Found)
@@ -71,14 +73,20 @@ func TestUnaryOperations(t *testing.T) {
 	require.False(t, get.Found)
 	require.Equal(t, uint64(1), get.Revision)
 
-	put, err = c.Put(ctx, &kvpb.PutRequest{Key: []byte("k"), Value: []byte("w"), Condition: kvpb.Condition_CONDITION_REVISION_EQUALS, ConditionRevision: 9})
+	put, err = c.Put(ctx, &kvpb.PutRequest{
+		Key: []byte("k"), Value: []byte("w"), Condition: kvpb.Condition_CONDITION_REVISION_EQUALS, ConditionRevision: 9,
+	})
 	require.NoError(t, err, "a condition that does not hold is no error")
 	require.True(t, put.ConditionFailed)
 	require.Equal(t, uint64(1), put.ModRevision)
-	put, err = c.Put(ctx, &kvpb.PutRequest{Key: []byte("k"), Value: []byte("w"), Condition: kvpb.Condition_CONDITION_REVISION_EQUALS, ConditionRevision: 1})
+	put, err = c.Put(ctx, &kvpb.PutRequest{
+		Key: []byte("k"), Value: []byte("w"), Condition: kvpb.Condition_CONDITION_REVISION_EQUALS, ConditionRevision: 1,
+	})
 	require.NoError(t, err)
 	require.True(t, put.Existed)
-	deleted, err := c.Delete(ctx, &kvpb.DeleteRequest{Key: []byte("k"), Condition: kvpb.Condition_CONDITION_MUST_NOT_EXIST})
+	deleted, err := c.Delete(ctx, &kvpb.DeleteRequest{
+		Key: []byte("k"), Condition: kvpb.Condition_CONDITION_MUST_NOT_EXIST,
+	})
 	require.NoError(t, err)
 	require.True(t, deleted.ConditionFailed)
 	deleted, err = c.Delete(ctx, &kvpb.DeleteRequest{Key: []byte("k")})
@@ -147,18 +155,27 @@ func TestUnaryFailures(t *testing.T) {
 		reason string
 		retry  bool
 	}{
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNotLeader, Leader: 2}, codes.Unavailable, "NOT_LEADER", true},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNotLeader, Leader: 2}, codes.Unavailable,
+			"NOT_LEADER", true},
 		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}, codes.Unavailable, "NO_LEADER", true},
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonTransferring, Leader: 2}, codes.Unavailable, "NO_LEADER", true},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonTransferring, Leader: 2}, codes.Unavailable,
+			"NO_LEADER", true},
 		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonStopping}, codes.Unavailable, "STOPPING", true},
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonSuperseded}, codes.Unavailable, "SUPERSEDED", true},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonSuperseded}, codes.Unavailable,
+			"SUPERSEDED", true},
 		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonCanceled}, codes.Unavailable, "DEADLINE", true},
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded}, codes.ResourceExhausted, "OVERLOADED", true},
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonDataFull}, codes.ResourceExhausted, "DATA_FULL", true},
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonDiskFull}, codes.ResourceExhausted, "DISK_FULL", true},
-		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonInvalid}, codes.InvalidArgument, "INVALID", false},
-		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired}, codes.Aborted, "OUTCOME_UNKNOWN", false},
-		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, codes.Aborted, "OUTCOME_UNKNOWN", false},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded}, codes.ResourceExhausted,
+			"OVERLOADED", true},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonDataFull}, codes.ResourceExhausted,
+			"DATA_FULL", true},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonDiskFull}, codes.ResourceExhausted,
+			"DISK_FULL", true},
+		{cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonInvalid}, codes.InvalidArgument,
+			"INVALID", false},
+		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonExpired}, codes.Aborted,
+			"OUTCOME_UNKNOWN", false},
+		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, codes.Aborted,
+			"OUTCOME_UNKNOWN", false},
 	} {
 		g.node.force(f.reply)
 		_, err := c.Put(ctx, &kvpb.PutRequest{Key: []byte("k")})
@@ -208,7 +225,9 @@ func TestUnaryDeadlines(t *testing.T) {
 
 func TestFollowerOverGRPC(t *testing.T) {
 	k := []byte("k")
-	for writes, want := range map[string]codes.Code{WritesAuto: codes.OK, WritesForward: codes.OK, WritesRedirect: codes.Unavailable} {
+	for writes, want := range map[string]codes.Code{
+		WritesAuto: codes.OK, WritesForward: codes.OK, WritesRedirect: codes.Unavailable,
+	} {
 		g := start(t, func(o *Options) { o.Writes = writes })
 		g.node.follow("127.0.0.1:9")
 		_, err := g.kv().Put(background(t), &kvpb.PutRequest{Key: k})
@@ -293,14 +312,23 @@ func TestClusterService(t *testing.T) {
 	g.node.change = func(context.Context, cluster.MemberChange) error {
 		return &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonMembership}
 	}
-	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{Change: kvpb.MemberChange_MEMBER_CHANGE_REMOVE, Member: &kvpb.Member{Node: 9}})
+	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{
+		Change: kvpb.MemberChange_MEMBER_CHANGE_REMOVE, Member: &kvpb.Member{Node: 9},
+	})
 	require.ErrorContains(t, err, "no such member: node 9")
-	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{Change: kvpb.MemberChange_MEMBER_CHANGE_REMOVE, Member: &kvpb.Member{Node: 2}})
+	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{
+		Change: kvpb.MemberChange_MEMBER_CHANGE_REMOVE, Member: &kvpb.Member{Node: 2},
+	})
 	require.Equal(t, codes.FailedPrecondition, status.Code(err))
 	require.NotContains(t, err.Error(), "no such member")
 	g.node.change = func(context.Context, cluster.MemberChange) error { return errors.New("never asked") }
-	long := &kvpb.Member{Node: 9, Instance: make([]byte, 16), PeerAddress: strings.Repeat("x", 70_000) + ":1", HttpAddress: "h:1", GrpcAddress: "g:1"}
-	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{Change: kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, Member: long})
+	long := &kvpb.Member{
+		Node: 9, Instance: make([]byte, 16), PeerAddress: strings.Repeat("x", 70_000) + ":1", HttpAddress: "h:1",
+		GrpcAddress: "g:1",
+	}
+	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{
+		Change: kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, Member: long,
+	})
 	require.Equal(t, codes.InvalidArgument, status.Code(err))
 	require.ErrorContains(t, err, "70002 bytes long, at most 260")
 	require.Less(t, len(err.Error()), 300)
@@ -315,15 +343,19 @@ func TestClusterService(t *testing.T) {
 		Member: &kvpb.Member{Node: 3, Instance: instance, PeerAddress: "p:1", HttpAddress: "h:1", GrpcAddress: "g:1"}}
 	_, err = c.ChangeMember(ctx, add)
 	require.NoError(t, err)
-	require.Equal(t, cluster.MemberChange{Kind: cluster.AddLearner, Member: cluster.Member{ID: 3, Instance: cluster.Instance(instance),
-		Learner: true, Peer: "p:1", HTTP: "h:1", GRPC: "g:1"}}, change)
-	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{Change: kvpb.MemberChange_MEMBER_CHANGE_REMOVE, Member: &kvpb.Member{Node: 3}})
+	require.Equal(t, cluster.MemberChange{Kind: cluster.AddLearner,
+		Member: cluster.Member{ID: 3, Instance: cluster.Instance(instance),
+			Learner: true, Peer: "p:1", HTTP: "h:1", GRPC: "g:1"}}, change)
+	_, err = c.ChangeMember(ctx, &kvpb.ChangeMemberRequest{
+		Change: kvpb.MemberChange_MEMBER_CHANGE_REMOVE, Member: &kvpb.Member{Node: 3},
+	})
 	require.NoError(t, err)
 	require.Equal(t, cluster.Remove, change.Kind)
 	for _, bad := range []*kvpb.ChangeMemberRequest{{}, {Change: kvpb.MemberChange_MEMBER_CHANGE_PROMOTE},
 		{Member: &kvpb.Member{Node: 1}},
 		{Change: kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, Member: &kvpb.Member{Node: 3, Instance: instance}},
-		{Change: kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, Member: &kvpb.Member{Node: 3, PeerAddress: "p", HttpAddress: "h", GrpcAddress: "g"}}} {
+		{Change: kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER,
+			Member: &kvpb.Member{Node: 3, PeerAddress: "p", HttpAddress: "h", GrpcAddress: "g"}}} {
 		_, err = c.ChangeMember(ctx, bad)
 		require.Equal(t, codes.InvalidArgument, status.Code(err))
 	}
@@ -390,15 +422,18 @@ func TestReflection(t *testing.T) {
 	conn, ctx := g.dial(), background(t)
 	v1, err := reflectionpb.NewServerReflectionClient(conn).ServerReflectionInfo(ctx)
 	require.NoError(t, err)
-	require.NoError(t, v1.Send(&reflectionpb.ServerReflectionRequest{MessageRequest: &reflectionpb.ServerReflectionRequest_ListServices{}}))
+	require.NoError(t, v1.Send(&reflectionpb.ServerReflectionRequest{
+		MessageRequest: &reflectionpb.ServerReflectionRequest_ListServices{},
+	}))
 	r, err := v1.Recv()
 	require.NoError(t, err)
 	var names []string
 	for _, s := range r.GetListServicesResponse().Service {
 		names = append(names, s.Name)
 	}
-	require.ElementsMatch(t, []string{"grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection",
-		"lockstep.kv.v1.Cluster", "lockstep.kv.v1.KV", "lockstep.kv.v1.Lease", "lockstep.kv.v1.TTL"}, names)
+	require.ElementsMatch(t, []string{"grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection",
+		"grpc.reflection.v1alpha.ServerReflection", "lockstep.kv.v1.Cluster", "lockstep.kv.v1.KV",
+		"lockstep.kv.v1.Lease", "lockstep.kv.v1.TTL"}, names)
 	require.NoError(t, g.Stop(ctx), "open reflection streams do not hold up a stop")
 }
 

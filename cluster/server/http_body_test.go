@@ -66,7 +66,9 @@ func TestRequestsWithoutTheirBodyEnd(t *testing.T) {
 // a body that is far too long.
 func TestARefusedBodyLeavesTheAnswerReadable(t *testing.T) {
 	g := start(t, nil)
-	for _, framing := range []string{"Content-Length: 20000000\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\n1312d00\r\n"} {
+	for _, framing := range []string{
+		"Content-Length: 20000000\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\n1312d00\r\n",
+	} {
 		conn := sendPartialRequest(t, g.http, "PUT /v1/k HTTP/1.1\r\nHost: x\r\n"+framing)
 		_, err := conn.Write(make([]byte, 20_000_000))
 		require.NoError(t, err)
@@ -102,7 +104,9 @@ func TestOthersWriteWhileUploadsStall(t *testing.T) {
 		if i%2 == 0 {
 			sendPartialRequest(t, g.http, "PUT /v1/k HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n")
 		} else {
-			sendPartialRequest(t, g.http, "PUT /v1/k HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n30d40\r\n"+strings.Repeat("v", 100_000))
+			sendPartialRequest(t, g.http,
+				"PUT /v1/k HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n30d40\r\n"+
+					strings.Repeat("v", 100_000))
 		}
 	}
 	eventually(t, "the server has read what came", func() bool {

@@ -136,8 +136,10 @@ var keyStatuses = []struct {
 	{"acknowledged alone", "PUT /v1/there", "Lockstep-Acknowledged: 1", "v", 400, "invalid"},
 	{"signed session", "PUT /v1/there", "Lockstep-Session: +1\nLockstep-Sequence: 1", "v", 400, "invalid"},
 	{"zero sequence", "PUT /v1/there", "Lockstep-Session: 1\nLockstep-Sequence: 0", "v", 400, "invalid"},
-	{"two sessions", "PUT /v1/there", "Lockstep-Session: 1\nLockstep-Session: 1\nLockstep-Sequence: 1", "v", 400, "invalid"},
-	{"acknowledged above", "PUT /v1/there", "Lockstep-Session: 1\nLockstep-Sequence: 1\nLockstep-Acknowledged: 2", "v", 400, "invalid"},
+	{"two sessions", "PUT /v1/there", "Lockstep-Session: 1\nLockstep-Session: 1\nLockstep-Sequence: 1", "v",
+		400, "invalid"},
+	{"acknowledged above", "PUT /v1/there", "Lockstep-Session: 1\nLockstep-Sequence: 1\nLockstep-Acknowledged: 2", "v",
+		400, "invalid"},
 	{"unknown session", "PUT /v1/there", "Lockstep-Session: 9\nLockstep-Sequence: 1", "v", 410, "session-expired"},
 	{"headers too long", "GET /v1/there", "X: " + strings.Repeat("x", 64<<10), "-", 431, ""},
 	{"no escape", "GET /v1/a%2", "", "-", 400, ""},
@@ -154,7 +156,8 @@ func TestKeyStatuses(t *testing.T) {
 			var r *http.Response
 			var body string
 			if c.headers == "Transfer-Encoding: chunked" {
-				r, body = g.raw(c.line + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n1\r\nc\r\n0\r\n\r\n")
+				r, body = g.raw(c.line +
+					" HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n1\r\nc\r\n0\r\n\r\n")
 			} else {
 				r, body = g.send(c.line, c.headers, c.body)
 			}
@@ -199,7 +202,10 @@ func TestSlowBody(t *testing.T) {
 func TestResultHeaders(t *testing.T) {
 	g := start(t, nil)
 	h := func(r *http.Response) [4]string {
-		return [4]string{r.Header.Get("ETag"), r.Header.Get(headerRevision), r.Header.Get(headerCreateRevision), r.Header.Get(headerVersion)}
+		return [4]string{
+			r.Header.Get("ETag"), r.Header.Get(headerRevision), r.Header.Get(headerCreateRevision),
+			r.Header.Get(headerVersion),
+		}
 	}
 	require.Equal(t, [4]string{`"1"`, "1", "1", "1"}, h(g.put("a", "x")))
 	require.Equal(t, [4]string{`"2"`, "2", "2", "1"}, h(g.put("b", "x")))
@@ -240,10 +246,11 @@ func TestReadPreconditions(t *testing.T) {
 	}{
 		{`If-None-Match: "2"`, 304}, {`If-None-Match: W/"2"`, 304}, {`If-None-Match: "1", W/"9" , "2"`, 304},
 		{"If-None-Match: \"1\"\nIf-None-Match: \"2\"", 304}, {`If-None-Match: *`, 304}, {`If-None-Match: "1"`, 200},
-		{`If-None-Match: "02"`, 200}, {`If-None-Match: "a,b"`, 200}, {`If-None-Match: 2`, 400}, {`If-None-Match: "2`, 400},
-		{`If-Match: "2"`, 200}, {`If-Match: W/"2"`, 412}, {`If-Match: "1", "2"`, 200}, {`If-Match: *`, 200}, {`If-Match: "1"`, 412},
-		{"If-Match: \"1\"\nIf-None-Match: \"2\"", 412}, {"If-Match: \"2\"\nIf-None-Match: \"2\"", 304},
-		{`If-None-Match: *, "2"`, 400}, {`If-None-Match: "2" "3"`, 400}, {"If-None-Match: " + strings.Repeat(`"7",`, 65), 400},
+		{`If-None-Match: "02"`, 200}, {`If-None-Match: "a,b"`, 200}, {`If-None-Match: 2`, 400},
+		{`If-None-Match: "2`, 400}, {`If-Match: "2"`, 200}, {`If-Match: W/"2"`, 412}, {`If-Match: "1", "2"`, 200},
+		{`If-Match: *`, 200}, {`If-Match: "1"`, 412}, {"If-Match: \"1\"\nIf-None-Match: \"2\"", 412},
+		{"If-Match: \"2\"\nIf-None-Match: \"2\"", 304}, {`If-None-Match: *, "2"`, 400}, {`If-None-Match: "2" "3"`, 400},
+		{"If-None-Match: " + strings.Repeat(`"7",`, 65), 400},
 	} {
 		for _, method := range []string{"GET", "HEAD"} {
 			r, body := g.send(method+" /v1/a", c.headers, "-")
@@ -311,8 +318,10 @@ func TestFailures(t *testing.T) {
 		{unknown, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
 		{unknown, "DELETE", 504, "outcome-unknown", service.EffectUnknown, ""},
 		{unknown, "GET", 503, "deadline", service.EffectNone, "1"},
-		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
-		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonSnapshotSkipped}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
+		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}, "PUT", 504,
+			"outcome-unknown", service.EffectUnknown, ""},
+		{cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonSnapshotSkipped}, "PUT", 504,
+			"outcome-unknown", service.EffectUnknown, ""},
 		// a Backend that forgot the outcome
 		{cluster.Reply{}, "PUT", 504, "outcome-unknown", service.EffectUnknown, ""},
 	} {
@@ -324,7 +333,8 @@ func TestFailures(t *testing.T) {
 		require.Equal(t, c.effect, d.Effect)
 		require.Equal(t, c.retry, r.Header.Get("Retry-After"))
 		if c.status != 400 {
-			require.Equal(t, &httpapi.LeaderDocument{Node: 1, Term: 7, HTTP: "127.0.0.1:2", GRPC: "127.0.0.1:3"}, d.Leader)
+			require.Equal(t, &httpapi.LeaderDocument{Node: 1, Term: 7, HTTP: "127.0.0.1:2", GRPC: "127.0.0.1:3"},
+				d.Leader)
 		}
 	}
 }
@@ -427,7 +437,8 @@ func TestSessions(t *testing.T) {
 	require.NotEqual(t, id, r.Header.Get(headerSession))
 
 	write := func(line, body string, sequence, acknowledged int) (*http.Response, string) {
-		return g.send(line, fmt.Sprintf("Lockstep-Session: %s\nLockstep-Sequence: %d\nLockstep-Acknowledged: %d", id, sequence, acknowledged), body)
+		return g.send(line, fmt.Sprintf("Lockstep-Session: %s\nLockstep-Sequence: %d\nLockstep-Acknowledged: %d",
+			id, sequence, acknowledged), body)
 	}
 	first, _ := write("PUT /v1/k", "v", 1, 0)
 	require.Equal(t, 201, first.StatusCode)
@@ -469,8 +480,9 @@ func TestPagesAndProbes(t *testing.T) {
 		r, body := g.send("GET "+path, "", "-")
 		return r.StatusCode, body
 	}
-	for path, want := range map[string]string{"/": "/v1/{key}", "/livez": "ok", "/readyz": "ready", "/healthz?verbose": `"ready":true`,
-		"/openapi.yaml": "openapi: 3.1", "/openapi.json": `{"openapi":"3.1.0"`, "/docs/": "<!doctype html>"} {
+	for path, want := range map[string]string{"/": "/v1/{key}", "/livez": "ok", "/readyz": "ready",
+		"/healthz?verbose": `"ready":true`, "/openapi.yaml": "openapi: 3.1", "/openapi.json": `{"openapi":"3.1.0"`,
+		"/docs/": "<!doctype html>"} {
 		status, body := get(path)
 		require.Equal(t, 200, status, path)
 		require.Contains(t, body, want)

@@ -86,7 +86,8 @@ func TestRepeatedPutWithTTL(t *testing.T) {
 			if r.Command.Kind == kv.KeepAlive {
 				renewed.Store(true)
 			}
-			return cluster.Reply{Outcome: cluster.Done, Result: kv.Result{Status: kv.RequestKeysFull}}, r.Command.Kind == kv.Put && !renewed.Load()
+			return cluster.Reply{Outcome: cluster.Done, Result: kv.Result{Status: kv.RequestKeysFull}},
+				r.Command.Kind == kv.Put && !renewed.Load()
 		})
 		put(g, "10s", http.StatusInsufficientStorage)
 		put(g, "10s", http.StatusCreated)

@@ -16,13 +16,15 @@ import (
 
 // weirdTargets are request targets and the keys they mean.
 var weirdTargets = []struct{ target, key string }{
-	{"/v1/a//b", "a//b"}, {"/v1//", "/"}, {"/v1//a", "/a"}, {"/v1///", "//"}, {"/v1/a/", "a/"}, {"/v1/..", ".."}, {"/v1/.", "."},
-	{"/v1/../x", "../x"}, {"/v1/a/../b", "a/../b"}, {"/v1/a/./b", "a/./b"}, {"/v1/a/..", "a/.."}, {"/v1/../../etc/passwd", "../../etc/passwd"},
-	{"/v1/%2F", "/"}, {"/v1/a%2Fb", "a/b"}, {"/v1/a%2fb", "a/b"}, {"/v1/%2E%2E", ".."}, {"/v1/%2e%2e/x", "../x"}, {"/v1/%00", "\x00"},
-	{"/v1/%25", "%"}, {"/v1/%2525", "%25"}, {"/v1/%FF%fe", "\xff\xfe"}, {"/v1/\xff", "\xff"}, {"/v1/a+b", "a+b"}, {"/v1/a%20b", "a b"},
-	{"/v1/a;b=c,d", "a;b=c,d"}, {"/v1/%3F", "?"}, {"/v1/a%23b", "a#b"}, {"/v1/a#b", "a#b"}, {"/v1/~!$&'()*:@=_-.", "~!$&'()*:@=_-."},
-	{"/v1/v1/x", "v1/x"}, {"/v1/k?", "k"}, {"/v1/k?consistency=stale", "k"}, {"/v1/a\"<>^`{|}\\", "a\"<>^`{|}\\"},
-	{"http://other.example/v1/abs", "abs"}, {"http://other.example/v1/a//b", "a//b"}, {"http://other.example/v1/a%2Fb?consistency=stale", "a/b"},
+	{"/v1/a//b", "a//b"}, {"/v1//", "/"}, {"/v1//a", "/a"}, {"/v1///", "//"}, {"/v1/a/", "a/"}, {"/v1/..", ".."},
+	{"/v1/.", "."}, {"/v1/../x", "../x"}, {"/v1/a/../b", "a/../b"}, {"/v1/a/./b", "a/./b"}, {"/v1/a/..", "a/.."},
+	{"/v1/../../etc/passwd", "../../etc/passwd"}, {"/v1/%2F", "/"}, {"/v1/a%2Fb", "a/b"}, {"/v1/a%2fb", "a/b"},
+	{"/v1/%2E%2E", ".."}, {"/v1/%2e%2e/x", "../x"}, {"/v1/%00", "\x00"}, {"/v1/%25", "%"}, {"/v1/%2525", "%25"},
+	{"/v1/%FF%fe", "\xff\xfe"}, {"/v1/\xff", "\xff"}, {"/v1/a+b", "a+b"}, {"/v1/a%20b", "a b"},
+	{"/v1/a;b=c,d", "a;b=c,d"}, {"/v1/%3F", "?"}, {"/v1/a%23b", "a#b"}, {"/v1/a#b", "a#b"},
+	{"/v1/~!$&'()*:@=_-.", "~!$&'()*:@=_-."}, {"/v1/v1/x", "v1/x"}, {"/v1/k?", "k"}, {"/v1/k?consistency=stale", "k"},
+	{"/v1/a\"<>^`{|}\\", "a\"<>^`{|}\\"}, {"http://other.example/v1/abs", "abs"},
+	{"http://other.example/v1/a//b", "a//b"}, {"http://other.example/v1/a%2Fb?consistency=stale", "a/b"},
 	{"HTTPS://u@other.example:1/v1/..", ".."}, {"/v1/http://x/y", "http://x/y"},
 }
 
@@ -93,7 +95,8 @@ func TestNetHTTPFollowsRedirects(t *testing.T) {
 	follower.node.follow(leader.http)
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 	for _, key := range []string{"a", "a//b", "a/../b", "/", "\x00", "a#b?c", "a%2Fb", "..."} {
-		q, err := http.NewRequest("PUT", "http://"+follower.http+"/v1/"+EscapeKey([]byte(key)), strings.NewReader("v"+key))
+		q, err := http.NewRequest("PUT", "http://"+follower.http+"/v1/"+EscapeKey([]byte(key)),
+			strings.NewReader("v"+key))
 		require.NoError(t, err)
 		r, err := client.Do(q)
 		require.NoError(t, err)
@@ -113,9 +116,11 @@ func TestCurlFollowsRedirects(t *testing.T) {
 	leader := start(t, nil)
 	follower := start(t, redirecting)
 	follower.node.follow(leader.http)
-	for _, c := range []struct{ path, key string }{{"a", "a"}, {"x//y", "x//y"}, {"a/../b", "a/../b"}, {"a%2Fb", "a/b"}, {"%00", "\x00"}, {"a/./c/", "a/./c/"}} {
-		out, err := exec.Command(curl, "-sS", "-L", "--path-as-is", "--noproxy", "*", "-o", "/dev/null", "-w", "%{http_code}",
-			"-T", "-", "http://"+follower.http+"/v1/"+c.path).CombinedOutput()
+	for _, c := range []struct{ path, key string }{
+		{"a", "a"}, {"x//y", "x//y"}, {"a/../b", "a/../b"}, {"a%2Fb", "a/b"}, {"%00", "\x00"}, {"a/./c/", "a/./c/"},
+	} {
+		out, err := exec.Command(curl, "-sS", "-L", "--path-as-is", "--noproxy", "*", "-o", "/dev/null",
+			"-w", "%{http_code}", "-T", "-", "http://"+follower.http+"/v1/"+c.path).CombinedOutput()
 		require.NoError(t, err, string(out))
 		require.Equal(t, "201", string(out), c.path)
 		_, _, found := leader.node.machine.Get([]byte(c.key))
@@ -141,7 +146,10 @@ func TestFollowerWrites(t *testing.T) {
 		writes        string
 		status        int
 		leaderAddress string
-	}{{WritesAuto, 307, "127.0.0.1:9"}, {WritesRedirect, 307, "127.0.0.1:9"}, {WritesForward, 201, "127.0.0.1:9"}, {"", 201, "127.0.0.1:9"}, {WritesAuto, 503, ""}} {
+	}{
+		{WritesAuto, 307, "127.0.0.1:9"}, {WritesRedirect, 307, "127.0.0.1:9"}, {WritesForward, 201, "127.0.0.1:9"},
+		{"", 201, "127.0.0.1:9"}, {WritesAuto, 503, ""},
+	} {
 		g := start(t, func(o *Options) { o.Writes = c.writes })
 		g.node.follow(c.leaderAddress)
 		for _, line := range []string{"PUT /v1/a%2Fb", "DELETE /v1/a%2Fb", "POST /sessions", "DELETE /sessions/1"} {
@@ -191,7 +199,8 @@ func TestReadSeesWhatWasAppliedBeforeItsRelease(t *testing.T) {
 		answer <- body
 	}()
 	eventually(t, "queued", func() bool { return g.node.queued() == 1 })
-	data := kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1, Sequence: 1}, []*kv.Command{{Kind: kv.Put, Key: []byte("k"), Value: []byte("new")}})
+	data := kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1, Sequence: 1},
+		[]*kv.Command{{Kind: kv.Put, Key: []byte("k"), Value: []byte("new")}})
 	_, _, err := g.node.machine.Apply(1, data, nil)
 	require.NoError(t, err)
 	g.node.hold(false)

@@ -32,9 +32,13 @@ func TestLeasesOnGRPC(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, granted.Lease, item.Lease)
 	r, err := c.Txn(ctx, &kvpb.TxnRequest{Transaction: &kvpb.Transaction{
-		Compares: []*kvpb.Compare{{Key: []byte("a"), Target: kvpb.CompareTarget_COMPARE_TARGET_LEASE, Number: granted.Lease}},
+		Compares: []*kvpb.Compare{
+			{Key: []byte("a"), Target: kvpb.CompareTarget_COMPARE_TARGET_LEASE, Number: granted.Lease},
+		},
 		Success: []*kvpb.TxnOperation{
-			{Operation: &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: []byte("a"), Value: []byte("w"), KeepLease: true}}},
+			{Operation: &kvpb.TxnOperation_Put{
+				Put: &kvpb.TxnPut{Key: []byte("a"), Value: []byte("w"), KeepLease: true},
+			}},
 			{Operation: &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: []byte("b"), Lease: granted.Lease}}},
 			{Operation: &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: []byte("a")}}}}}})
 	require.NoError(t, err)
@@ -111,7 +115,10 @@ func TestPutWithTTL(t *testing.T) {
 
 	r, _ = g.send("PUT /v1/a", "", "v")
 	require.Empty(t, r.Header.Get("Lockstep-Lease"), "without a lease the key is attached to none")
-	for query, status := range map[string]int{"ttl=10": 400, "ttl=-1s": 400, "ttl=100000h": 400, "ttl=10s&lease=5": 400, "lease=0": 400, "lease=x": 400, "lease=77": 404, "tll=10s": 400} {
+	for query, status := range map[string]int{
+		"ttl=10": 400, "ttl=-1s": 400, "ttl=100000h": 400, "ttl=10s&lease=5": 400, "lease=0": 400, "lease=x": 400,
+		"lease=77": 404, "tll=10s": 400,
+	} {
 		r, body := g.send("PUT /v1/c?"+query, "", "v")
 		require.Equal(t, status, r.StatusCode, "%s: %s", query, body)
 	}
@@ -146,7 +153,8 @@ func TestLeasesOfOthers(t *testing.T) {
 	denied(err)
 	_, err = l.Revoke(as(writerToken), &kvpb.RevokeLeaseRequest{Lease: one.Lease})
 	denied(err)
-	r, body := g.send("DELETE /leases/"+strings.TrimSpace(service.JoinNumbers([]uint64{one.Lease})), "Authorization: Bearer "+writerToken, "-")
+	r, body := g.send("DELETE /leases/"+strings.TrimSpace(service.JoinNumbers([]uint64{one.Lease})),
+		"Authorization: Bearer "+writerToken, "-")
 	require.Equal(t, http.StatusForbidden, r.StatusCode, body)
 	stream, err := l.KeepAlive(as(readerToken))
 	require.NoError(t, err)

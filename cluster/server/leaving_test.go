@@ -239,7 +239,9 @@ func TestSharedChangesKeepTheirForm(t *testing.T) {
 // Lists that are larger than the budget are sent one at a time, without a copy of the data.
 func TestUnpagedListsOfAllData(t *testing.T) {
 	const lists, keys, size = 6, 4000, 4 * kib
-	own, etcd := startWithEtcd(t, func(o *Options) { o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour })
+	own, etcd := startWithEtcd(t, func(o *Options) {
+		o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
+	})
 	for i := range keys {
 		own.node.write(fmt.Sprintf("k%04d", i), strings.Repeat(fmt.Sprintf("%04d", i), size/4))
 	}
@@ -321,7 +323,9 @@ func TestAResetReleasesTheResponseOfItsStream(t *testing.T) {
 
 // The writes of a pipeline count as in flight only until the node has answered them.
 func TestPipelinesThatAreNotReadBlockNoWrites(t *testing.T) {
-	g := start(t, func(o *Options) { o.InflightBytesMax, o.BodyTimeout, o.RequestTimeout = 2<<20, time.Hour, time.Hour })
+	g := start(t, func(o *Options) {
+		o.InflightBytesMax, o.BodyTimeout, o.RequestTimeout = 2<<20, time.Hour, time.Hour
+	})
 	key := strings.Repeat("k", 1000)
 	g.node.write(key, strings.Repeat("v", 1<<20))
 	p, err := kvpb.NewKVClient(g.dial(grpc.WithStaticStreamWindowSize(64 * kib))).Pipeline(background(t))
@@ -334,7 +338,9 @@ func TestPipelinesThatAreNotReadBlockNoWrites(t *testing.T) {
 		eventually(t, "it is applied", func() bool { return g.node.machine.Revision() == uint64(i+2) })
 	}
 	g.put("k", strings.Repeat("v", 1<<20))
-	eventually(t, "the keys of the gets count as responses", func() bool { return g.Leaving.Usage().Bytes > 1<<20+900_000 })
+	eventually(t, "the keys of the gets count as responses", func() bool {
+		return g.Leaving.Usage().Bytes > 1<<20+900_000
+	})
 }
 
 func TestWatchersThatDoNotReadDoNotDelayAStop(t *testing.T) {
@@ -348,7 +354,9 @@ func TestWatchersThatDoNotReadDoNotDelayAStop(t *testing.T) {
 		for range 8 {
 			g.node.write("k", strings.Repeat("v", size))
 		}
-		eventually(t, "they are sent", func() bool { return !strings.Contains(g.metricsText(), "watch_changes_total 0") })
+		eventually(t, "they are sent", func() bool {
+			return !strings.Contains(g.metricsText(), "watch_changes_total 0")
+		})
 		ctx, cancel := context.WithTimeout(t.Context(), waitTimeout/2)
 		require.NoError(t, g.Stop(ctx))
 		cancel()

@@ -52,7 +52,10 @@ func (g *testServer) dialRaw(t *testing.T, settings ...http2.Setting) *rawGRPCCl
 func headers(method string, more ...string) []byte {
 	var b bytes.Buffer
 	e := hpack.NewEncoder(&b)
-	all := append([]string{":method", "POST", ":scheme", "http", ":path", method, ":authority", "x", "content-type", "application/grpc", "te", "trailers"}, more...)
+	all := append([]string{
+		":method", "POST", ":scheme", "http", ":path", method, ":authority", "x", "content-type", "application/grpc",
+		"te", "trailers",
+	}, more...)
 	for i := 0; i < len(all); i += 2 {
 		if err := e.WriteField(hpack.HeaderField{Name: all[i], Value: all[i+1]}); err != nil {
 			panic(err) // a buffer takes everything
@@ -62,7 +65,9 @@ func headers(method string, more ...string) []byte {
 }
 
 func (c *rawGRPCClient) call(stream uint32, method string, more ...string) {
-	_ = c.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: headers(method, more...), EndHeaders: true})
+	_ = c.WriteHeaders(http2.HeadersFrameParam{
+		StreamID: stream, BlockFragment: headers(method, more...), EndHeaders: true,
+	})
 }
 
 // message is a gRPC message with its prefix.
@@ -141,13 +146,17 @@ func TestConnectionsBeyondTheBoundAreRefused(t *testing.T) {
 			open = append(open, c)
 		}
 		labels := fmt.Sprintf(`{listener=%q}`, name)
-		eventually(t, "two are open", func() bool { return strings.Contains(g.metricsText(), "lockstep_connections"+labels+" 2\n") })
+		eventually(t, "two are open", func() bool {
+			return strings.Contains(g.metricsText(), "lockstep_connections"+labels+" 2\n")
+		})
 		require.True(t, isClosedByServer(t, address, waitTimeout))
 		require.Contains(t, g.metricsText(), "lockstep_connections_refused_total"+labels+" 1\n")
 		for _, c := range open {
 			c.Close()
 		}
-		eventually(t, "a connection is accepted again", func() bool { return !isClosedByServer(t, address, 100*time.Millisecond) })
+		eventually(t, "a connection is accepted again", func() bool {
+			return !isClosedByServer(t, address, 100*time.Millisecond)
+		})
 	}
 }
 
@@ -302,7 +311,9 @@ func TestSlowReaderOverHTTP(t *testing.T) {
 	require.NoError(t, err)
 	_, err = io.ReadFull(conn, make([]byte, 1))
 	require.NoError(t, err, "it is served")
-	eventually(t, "it is closed", func() bool { return strings.Contains(g.metricsText(), `lockstep_connections{listener="http"} 0`+"\n") })
+	eventually(t, "it is closed", func() bool {
+		return strings.Contains(g.metricsText(), `lockstep_connections{listener="http"} 0`+"\n")
+	})
 }
 
 // A client that gives a response no window loses its stream, and keeps its connection.
@@ -312,7 +323,11 @@ func TestSlowReaderOverGRPC(t *testing.T) {
 	for _, method := range []string{"Get", "Pipeline"} {
 		q := message(get)
 		if method == "Pipeline" {
-			q = message(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_GET, Key: get.Key, Consistency: get.Consistency}}})
+			q = message(&kvpb.PipelineRequest{
+				Operations: []*kvpb.Operation{
+					{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_GET, Key: get.Key, Consistency: get.Consistency},
+				},
+			})
 		}
 		// on a busy machine the request itself may come too late
 		eventually(t, "it is reset", func() bool {
@@ -389,7 +404,8 @@ func TestHeaderBytesOverGRPC(t *testing.T) {
 	}
 	all := headers("/lockstep.kv.v1.KV/Pipeline", more...)
 	first := min(len(all), 16<<10)
-	require.NoError(t, c.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: all[:first], EndHeaders: first == len(all)}))
+	require.NoError(t,
+		c.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: all[:first], EndHeaders: first == len(all)}))
 	for rest := all[first:]; len(rest) > 0; {
 		n := min(len(rest), 16<<10)
 		c.WriteContinuation(1, n == len(rest), rest[:n]) // it may have hung up by now
@@ -439,7 +455,8 @@ func TestConnectionsInUseReplaceOthers(t *testing.T) {
 	require.NoError(t, err)
 	ask := func(id uint64) {
 		t.Helper()
-		require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: id, Kind: opPut, Key: []byte("k")}}}))
+		require.NoError(t,
+			stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: id, Kind: opPut, Key: []byte("k")}}}))
 		_, err := stream.Recv()
 		require.NoError(t, err)
 	}

@@ -106,7 +106,10 @@ func TestAdmin(t *testing.T) {
 	r, _ = g.admin("PUT", "/log-level", "loud")
 	require.Equal(t, 400, r.StatusCode)
 	require.Equal(t, slog.LevelDebug, g.level.Level())
-	for path, want := range map[string]string{"/": "/metrics", "/livez": "ok", "/debug/pprof/": "goroutine", "/debug/pprof/goroutine?debug=1": "goroutine profile"} {
+	for path, want := range map[string]string{
+		"/": "/metrics", "/livez": "ok", "/debug/pprof/": "goroutine",
+		"/debug/pprof/goroutine?debug=1": "goroutine profile",
+	} {
 		r, text := g.admin("GET", path, "")
 		require.Equal(t, 200, r.StatusCode)
 		require.Contains(t, text, want)

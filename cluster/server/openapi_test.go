@@ -124,42 +124,47 @@ func scenarios(access *access.List) map[string]scenario {
 		"GET /keys 307":                  {node: following, options: noReads, body: "-"},
 		"GET /keys 400":                  {target: "/keys?prefxi=t", body: "-"},
 		"GET /keys 409":                  {target: "/keys?revision=999", body: "-"},
-		"GET /keys 410":                  {target: "/keys?revision=1", body: "-", node: func(n *fakeNode) { n.write("there", "w") }},
-		"GET /keys 429":                  {node: refusing(cluster.ReasonOverloaded), body: "-"},
-		"GET /keys 503":                  {node: refusing(cluster.ReasonNoLeader), body: "-"},
-		"DELETE /keys 200":               {target: "/keys?prefix=t", body: "-"},
-		"DELETE /keys 400":               {body: "-"},
-		"POST /txn 200":                  {body: "if exists there; then put there w"},
-		"POST /txn 400":                  {body: "if exists"},
-		"POST /txn 411":                  {body: "-"},
-		"POST /txn 415":                  {headers: "Content-Encoding: br", body: "then put a b"},
-		"POST /compact 200":              {body: "-"},
-		"POST /compact 307":              {target: "/compact?revision=1", node: following, options: redirecting, body: "-"},
-		"POST /compact 400":              {target: "/compact?revison=1", body: "-"},
-		"POST /compact 409":              {target: "/compact?revision=9", body: "-"},
-		"POST /compact 410":              {target: "/compact?revision=1", body: "-", node: func(n *fakeNode) { n.write("there", "w") }},
-		"POST /compact 429":              {node: refusing(cluster.ReasonOverloaded), body: "-"},
-		"POST /compact 503":              {node: refusing(cluster.ReasonNoLeader), body: "-"},
-		"POST /compact 504":              {target: "/compact?revision=1", node: unknown, body: "-"},
-		"GET /limits 200":                {body: "-"},
-		"GET /limits 307":                {node: following, options: noReads, body: "-"},
-		"GET /limits 400":                {target: "/limits?of=history", body: "-"},
-		"GET /limits 429":                {node: refusing(cluster.ReasonOverloaded), body: "-"},
-		"GET /limits 503":                {node: refusing(cluster.ReasonNoLeader), body: "-"},
-		"PUT /limits 200":                {body: `{"request_keys":7}`},
-		"PUT /limits 307":                {node: following, options: redirecting, body: `{"request_keys":7}`},
-		"PUT /limits 400":                {body: `{"txn_operations":0}`},
-		"PUT /limits 411":                {body: "-"},
-		"PUT /limits 415":                {headers: "Content-Encoding: br", body: `{"request_keys":7}`},
-		"PUT /limits 429":                {node: refusing(cluster.ReasonOverloaded), body: `{"request_keys":7}`},
-		"PUT /limits 503":                {node: refusing(cluster.ReasonNoLeader), body: `{"request_keys":7}`},
-		"PUT /limits 504":                {node: unknownWrites, body: `{"request_keys":7}`},
-		"PUT /v1/{key} 404":              {target: "/v1/there?lease=7", node: resulting(kv.LeaseNotFound)},
-		"GET /watch 200":                 {target: "/watch?prefix=t&revision=2&previous=true", body: "-", node: (*fakeNode).changeAndStop},
-		"GET /watch 400":                 {target: "/watch?prefxi=t", body: "-"},
-		"GET /watch 410":                 {target: "/watch?revision=1", body: "-", node: func(n *fakeNode) { n.write("there", "w") }},
-		"GET /watch 409":                 {body: "-", node: func(n *fakeNode) { n.watch = watch.ErrOtherCluster }},
-		"GET /watch 429":                 {body: "-", node: func(n *fakeNode) { n.watch = watch.ErrFull }},
+		"GET /keys 410": {target: "/keys?revision=1", body: "-",
+			node: func(n *fakeNode) { n.write("there", "w") }},
+		"GET /keys 429":     {node: refusing(cluster.ReasonOverloaded), body: "-"},
+		"GET /keys 503":     {node: refusing(cluster.ReasonNoLeader), body: "-"},
+		"DELETE /keys 200":  {target: "/keys?prefix=t", body: "-"},
+		"DELETE /keys 400":  {body: "-"},
+		"POST /txn 200":     {body: "if exists there; then put there w"},
+		"POST /txn 400":     {body: "if exists"},
+		"POST /txn 411":     {body: "-"},
+		"POST /txn 415":     {headers: "Content-Encoding: br", body: "then put a b"},
+		"POST /compact 200": {body: "-"},
+		"POST /compact 307": {target: "/compact?revision=1", node: following,
+			options: redirecting, body: "-"},
+		"POST /compact 400": {target: "/compact?revison=1", body: "-"},
+		"POST /compact 409": {target: "/compact?revision=9", body: "-"},
+		"POST /compact 410": {target: "/compact?revision=1", body: "-",
+			node: func(n *fakeNode) { n.write("there", "w") }},
+		"POST /compact 429": {node: refusing(cluster.ReasonOverloaded), body: "-"},
+		"POST /compact 503": {node: refusing(cluster.ReasonNoLeader), body: "-"},
+		"POST /compact 504": {target: "/compact?revision=1", node: unknown, body: "-"},
+		"GET /limits 200":   {body: "-"},
+		"GET /limits 307":   {node: following, options: noReads, body: "-"},
+		"GET /limits 400":   {target: "/limits?of=history", body: "-"},
+		"GET /limits 429":   {node: refusing(cluster.ReasonOverloaded), body: "-"},
+		"GET /limits 503":   {node: refusing(cluster.ReasonNoLeader), body: "-"},
+		"PUT /limits 200":   {body: `{"request_keys":7}`},
+		"PUT /limits 307":   {node: following, options: redirecting, body: `{"request_keys":7}`},
+		"PUT /limits 400":   {body: `{"txn_operations":0}`},
+		"PUT /limits 411":   {body: "-"},
+		"PUT /limits 415":   {headers: "Content-Encoding: br", body: `{"request_keys":7}`},
+		"PUT /limits 429":   {node: refusing(cluster.ReasonOverloaded), body: `{"request_keys":7}`},
+		"PUT /limits 503":   {node: refusing(cluster.ReasonNoLeader), body: `{"request_keys":7}`},
+		"PUT /limits 504":   {node: unknownWrites, body: `{"request_keys":7}`},
+		"PUT /v1/{key} 404": {target: "/v1/there?lease=7", node: resulting(kv.LeaseNotFound)},
+		"GET /watch 200": {target: "/watch?prefix=t&revision=2&previous=true", body: "-",
+			node: (*fakeNode).changeAndStop},
+		"GET /watch 400": {target: "/watch?prefxi=t", body: "-"},
+		"GET /watch 410": {target: "/watch?revision=1", body: "-",
+			node: func(n *fakeNode) { n.write("there", "w") }},
+		"GET /watch 409": {body: "-", node: func(n *fakeNode) { n.watch = watch.ErrOtherCluster }},
+		"GET /watch 429": {body: "-", node: func(n *fakeNode) { n.watch = watch.ErrFull }},
 		"GET /watch 503": {body: "-", node: func(n *fakeNode) {
 			n.watch = &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}
 		}},
@@ -195,13 +200,19 @@ func scenarios(access *access.List) map[string]scenario {
 		out[op+"429"] = scenario{target: "/v1/there", node: refusing(cluster.ReasonOverloaded), body: "-"}
 		out[op+"503"] = scenario{target: "/v1/there", node: refusing(cluster.ReasonNoLeader), body: "-"}
 	}
-	for op, target := range map[string]string{"POST /leases ": "/leases?ttl=10s", "DELETE /leases/{lease} ": "/leases/5", "POST /leases/{lease}/keep-alive ": "/leases/5/keep-alive"} {
+	for op, target := range map[string]string{
+		"POST /leases ": "/leases?ttl=10s", "DELETE /leases/{lease} ": "/leases/5",
+		"POST /leases/{lease}/keep-alive ": "/leases/5/keep-alive",
+	} {
 		out[op+"307"] = scenario{target: target, node: following, options: redirecting, body: "-"}
 		out[op+"429"] = scenario{target: target, node: refusing(cluster.ReasonOverloaded), body: "-"}
 		out[op+"503"] = scenario{target: target, node: refusing(cluster.ReasonNoLeader), body: "-"}
 		out[op+"504"] = scenario{target: target, node: unknown, body: "-"}
 	}
-	for op, target := range map[string]string{"GET /leases/{lease} ": "/leases/", "DELETE /leases/{lease} ": "/leases/", "POST /leases/{lease}/keep-alive ": "/leases/"} {
+	for op, target := range map[string]string{
+		"GET /leases/{lease} ": "/leases/", "DELETE /leases/{lease} ": "/leases/",
+		"POST /leases/{lease}/keep-alive ": "/leases/",
+	} {
 		suffix := ""
 		if strings.HasPrefix(op, "POST") {
 			suffix = "/keep-alive"
@@ -234,10 +245,14 @@ func scenarios(access *access.List) map[string]scenario {
 		out[op+"503"] = scenario{target: "/v1/there", node: refusing(cluster.ReasonNoLeader)}
 		out[op+"504"] = scenario{target: "/v1/there", node: unknown}
 	}
-	for _, op := range []string{"GET /v1/{key} ", "HEAD /v1/{key} ", "PUT /v1/{key} ", "DELETE /v1/{key} ", "GET /keys ", "DELETE /keys ", "POST /txn ", "POST /compact ", "GET /limits ", "PUT /limits ", "POST /sessions ", "DELETE /sessions/{session} ",
-		"GET /watch ", "GET /leases ", "POST /leases ", "GET /leases/{lease} ", "DELETE /leases/{lease} ", "POST /leases/{lease}/keep-alive "} {
-		target := map[string]string{"/v1/{key}": "/v1/there", "/keys": "/keys?prefix=t", "/txn": "/txn", "/compact": "/compact", "/limits": "/limits", "/sessions": "/sessions", "/sessions/{session}": "/sessions/5",
-			"/watch": "/watch?prefix=t", "/leases": "/leases?ttl=10s", "/leases/{lease}": "/leases/5", "/leases/{lease}/keep-alive": "/leases/5/keep-alive"}[strings.Fields(op)[1]]
+	for _, op := range []string{"GET /v1/{key} ", "HEAD /v1/{key} ", "PUT /v1/{key} ", "DELETE /v1/{key} ",
+		"GET /keys ", "DELETE /keys ", "POST /txn ", "POST /compact ", "GET /limits ", "PUT /limits ",
+		"POST /sessions ", "DELETE /sessions/{session} ", "GET /watch ", "GET /leases ", "POST /leases ",
+		"GET /leases/{lease} ", "DELETE /leases/{lease} ", "POST /leases/{lease}/keep-alive "} {
+		target := map[string]string{"/v1/{key}": "/v1/there", "/keys": "/keys?prefix=t", "/txn": "/txn",
+			"/compact": "/compact", "/limits": "/limits", "/sessions": "/sessions",
+			"/sessions/{session}": "/sessions/5", "/watch": "/watch?prefix=t", "/leases": "/leases?ttl=10s",
+			"/leases/{lease}": "/leases/5", "/leases/{lease}/keep-alive": "/leases/5/keep-alive"}[strings.Fields(op)[1]]
 		known := "Authorization: Bearer " + readerToken
 		if strings.HasPrefix(op, "GET") || strings.HasPrefix(op, "HEAD") {
 			known = "Authorization: Bearer " + writerToken // which may read below a/ alone
@@ -290,8 +305,9 @@ func TestOpenAPIConformance(t *testing.T) {
 }
 
 // undocumentedHeaders are headers that HTTP itself has, or that say nothing about the operation.
-var undocumentedHeaders = map[string]bool{"Date": true, "Content-Length": true, "Content-Type": true, "Cache-Control": true, "Connection": true,
-	"X-Content-Type-Options": true, "X-Request-Id": true, "Content-Security-Policy": true, "X-Accel-Buffering": true}
+var undocumentedHeaders = map[string]bool{"Date": true, "Content-Length": true, "Content-Type": true,
+	"Cache-Control": true, "Connection": true, "X-Content-Type-Options": true, "X-Request-Id": true,
+	"Content-Security-Policy": true, "X-Accel-Buffering": true}
 
 // checkHeaders compares both ways: required headers are there and well-formed, and no header is a
 // secret.
@@ -435,7 +451,8 @@ func TestReasonsAreDocumented(t *testing.T) {
 			continue
 		}
 		require.Contains(t, of, reason, "no failure has the reason")
-		code := strings.ToUpper(regexp.MustCompile("([a-z])([A-Z])").ReplaceAllString(of[reason].Code.String(), "${1}_$2"))
+		code := strings.ToUpper(regexp.MustCompile("([a-z])([A-Z])").ReplaceAllString(of[reason].Code.String(),
+			"${1}_$2"))
 		row := fmt.Sprintf("(?m)^\\| `%s` \\|.*`%s`", code, strings.TrimPrefix(name, "REASON_"))
 		require.Regexp(t, row, string(text), "docs/api.md")
 	}

@@ -29,7 +29,8 @@ func ParseOrigin(text string) (string, error) {
 	case err != nil || u.Scheme == "" || u.Hostname() == "" && u.Scheme != "file":
 		return "", errors.New("write it like https://example.org")
 	case u.User != nil || strings.Trim(u.Path, "/") != "" || strings.ContainsAny(text, "?#"):
-		return "", errors.New("an origin has a scheme, a host and a port, and nothing else: write it like https://example.org")
+		return "", errors.New(
+			"an origin has a scheme, a host and a port, and nothing else: write it like https://example.org")
 	case u.Scheme != "http" && u.Scheme != "https":
 		// an app's or extension's scheme, whose host is case-sensitive
 		return u.Scheme + "://" + u.Host, nil

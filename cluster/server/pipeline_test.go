@@ -70,7 +70,8 @@ func TestPipelineMixedOperations(t *testing.T) {
 	k := []byte("k")
 	p.send(&kvpb.Operation{Id: 1, Kind: opPut, Key: k, Value: []byte("v")})
 	r := p.receive(1)[1]
-	require.Equal(t, []uint64{0, 1, 1, 1, 1}, []uint64{uint64(r.Code), r.Revision, r.CreateRevision, r.ModRevision, r.Version})
+	require.Equal(t, []uint64{0, 1, 1, 1, 1},
+		[]uint64{uint64(r.Code), r.Revision, r.CreateRevision, r.ModRevision, r.Version})
 	p.send(
 		&kvpb.Operation{Id: 2, Kind: opGet, Key: k},
 		&kvpb.Operation{Id: 3, Kind: opGet, Key: k, Consistency: opStale},
@@ -237,8 +238,10 @@ func TestPipelineClientGoesAway(t *testing.T) {
 	stream, err := g.kv().Pipeline(ctx)
 	require.NoError(t, err)
 	g.node.hold(true)
-	require.NoError(t, stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k"), Value: []byte("v")},
-		{Id: 2, Kind: opGet, Key: []byte("k")}, {Id: 3, Kind: opGet, Key: []byte("k")}}}))
+	require.NoError(t,
+		stream.Send(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: opPut, Key: []byte("k"),
+			Value: []byte("v")},
+			{Id: 2, Kind: opGet, Key: []byte("k")}, {Id: 3, Kind: opGet, Key: []byte("k")}}}))
 	eventually(t, "queued", func() bool { return g.node.queued() == 2 })
 	cancel()
 	_, err = stream.Recv()
@@ -246,7 +249,9 @@ func TestPipelineClientGoesAway(t *testing.T) {
 	eventually(t, "the stream ended", func() bool { return gauge(t, g, "lockstep_pipeline_streams") == 0 })
 	require.Equal(t, int64(4), g.Admission.Bytes().Used())
 	g.node.hold(false)
-	eventually(t, "given back", func() bool { return g.Admission.Bytes().Used() == 0 && gauge(t, g, "lockstep_requests_in_flight") == 0 })
+	eventually(t, "given back", func() bool {
+		return g.Admission.Bytes().Used() == 0 && gauge(t, g, "lockstep_requests_in_flight") == 0
+	})
 	item, _, found := g.node.machine.Get([]byte("k"))
 	require.True(t, found)
 	require.Equal(t, "v", string(item.Value))
@@ -340,7 +345,8 @@ func TestPipelineStress(t *testing.T) {
 				for m := range messages {
 					var ops []*kvpb.Operation
 					for i := range each {
-						op := &kvpb.Operation{Id: uint64(m*each + i), Kind: []kvpb.OperationKind{opGet, opPut, opDelete}[random.IntN(3)], Key: key,
+						op := &kvpb.Operation{Id: uint64(m*each + i),
+							Kind: []kvpb.OperationKind{opGet, opPut, opDelete}[random.IntN(3)], Key: key,
 							Value: make([]byte, random.IntN(100)), Consistency: kvpb.Consistency(random.IntN(2))}
 						if op.Kind != opPut {
 							op.Value = nil

@@ -50,7 +50,9 @@ func TestRangesOverGRPC(t *testing.T) {
 		{"reverse", func(q *kvpb.RangeRequest) { q.Reverse = true }, []string{"a/3", "a/2", "a/1"}, false},
 		{"limit", func(q *kvpb.RangeRequest) { q.Limit = 2 }, []string{"a/1", "a/2"}, true},
 		{"bytes", func(q *kvpb.RangeRequest) { q.BytesMax = 1 }, []string{"a/1"}, true},
-		{"stale", func(q *kvpb.RangeRequest) { q.Consistency = kvpb.Consistency_CONSISTENCY_STALE }, []string{"a/1", "a/2", "a/3"}, false},
+		{"stale", func(q *kvpb.RangeRequest) {
+			q.Consistency = kvpb.Consistency_CONSISTENCY_STALE
+		}, []string{"a/1", "a/2", "a/3"}, false},
 		{"at a revision", func(q *kvpb.RangeRequest) { q.Revision = 5 }, []string{"a/1", "a/2", "a/3"}, false},
 		{"count", func(q *kvpb.RangeRequest) { q.CountOnly = true }, nil, false},
 	} {
@@ -89,9 +91,12 @@ func TestRangesThatCanNotBeRead(t *testing.T) {
 	}{
 		{&kvpb.RangeRequest{}, codes.InvalidArgument, "INVALID", nil},
 		{&kvpb.RangeRequest{Key: []byte("a"), Consistency: 9}, codes.InvalidArgument, "INVALID", nil},
-		{&kvpb.RangeRequest{Key: []byte("a"), Revision: 1}, codes.OutOfRange, "COMPACTED", map[string]string{"oldest_revision": "2"}},
-		{&kvpb.RangeRequest{Key: []byte("a"), Revision: 3}, codes.OutOfRange, "FUTURE_REVISION", map[string]string{"newest_revision": "2"}},
-		{&kvpb.RangeRequest{Key: []byte("a"), BytesMax: 1<<20 + 1}, codes.InvalidArgument, "RESPONSE_TOO_LARGE", map[string]string{"response_bytes_max": "1048576"}},
+		{&kvpb.RangeRequest{Key: []byte("a"), Revision: 1}, codes.OutOfRange,
+			"COMPACTED", map[string]string{"oldest_revision": "2"}},
+		{&kvpb.RangeRequest{Key: []byte("a"), Revision: 3}, codes.OutOfRange,
+			"FUTURE_REVISION", map[string]string{"newest_revision": "2"}},
+		{&kvpb.RangeRequest{Key: []byte("a"), BytesMax: 1<<20 + 1}, codes.InvalidArgument,
+			"RESPONSE_TOO_LARGE", map[string]string{"response_bytes_max": "1048576"}},
 	} {
 		_, unary := client.Range(ctx, test.q)
 		stream, err := client.List(ctx, test.q)
@@ -217,7 +222,10 @@ func TestRangesStayWithinTheCallersPrefix(t *testing.T) {
 	}
 	_, err := client.Range(context.Background(), prefixed("a/"))
 	require.Equal(t, codes.Unauthenticated, status.Code(err))
-	for query, want := range map[string]int{"prefix=a/": 200, "prefix=a/&from=b": 200, "prefix=a/&only=count": 200, "prefix=a": 403, "": 403, "only=count": 403, "prefix=b/": 403} {
+	for query, want := range map[string]int{
+		"prefix=a/": 200, "prefix=a/&from=b": 200, "prefix=a/&only=count": 200, "prefix=a": 403, "": 403,
+		"only=count": 403, "prefix=b/": 403,
+	} {
 		r, body := g.send("GET /keys?"+query, "Authorization: Bearer "+writerToken, "-")
 		require.Equal(t, want, r.StatusCode, "%s: %s", query, body)
 		require.NotContains(t, body, "b/1")
@@ -281,7 +289,10 @@ func TestListingOverHTTP(t *testing.T) {
 	l, body = g.list("/keys?prefix=none")
 	require.NotNil(t, l.Keys, body)
 
-	for _, query := range []string{"prefix=a&prefix=b", "limit=0", "limit=x", "limit=-1", "revision=0", "only=values", "order=up", "encoding=hex", "consistency=some", "prefix=%zz", "keys-only"} {
+	for _, query := range []string{
+		"prefix=a&prefix=b", "limit=0", "limit=x", "limit=-1", "revision=0", "only=values", "order=up", "encoding=hex",
+		"consistency=some", "prefix=%zz", "keys-only",
+	} {
 		r, body := g.send("GET /keys?"+query, "", "-")
 		require.Equal(t, "invalid", strings.TrimPrefix(problemOf(t, r, body).Type, problemTypePrefix), query)
 	}

@@ -111,9 +111,12 @@ func (s *Server) Start(l Listeners) error {
 	return nil
 }
 
-func (s *Server) limitConnections(name string, l net.Listener, max int, writeTimeout time.Duration) *admission.Listener {
+func (s *Server) limitConnections(
+	name string, l net.Listener, max int, writeTimeout time.Duration,
+) *admission.Listener {
 	m := s.service.Metrics
-	limited := admission.NewListener(l, max, m.Connections.WithLabelValues(name), m.ConnectionsRefused.WithLabelValues(name))
+	limited := admission.NewListener(l, max, m.Connections.WithLabelValues(name),
+		m.ConnectionsRefused.WithLabelValues(name))
 	limited.EvictsIdle, limited.WriteTimeout = true, writeTimeout
 	return limited
 }
@@ -134,7 +137,8 @@ func (s *Server) serve(name string, accept func() error) {
 	go func() {
 		defer s.serving.Done()
 		err := accept()
-		if err == nil || errors.Is(err, http.ErrServerClosed) || errors.Is(err, grpc.ErrServerStopped) || s.service.IsDraining() {
+		if err == nil || errors.Is(err, http.ErrServerClosed) || errors.Is(err, grpc.ErrServerStopped) ||
+			s.service.IsDraining() {
 			return
 		}
 		s.failed <- fmt.Errorf("server: %s: %w", name, err)

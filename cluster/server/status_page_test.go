@@ -22,7 +22,9 @@ func TestAdminRoot(t *testing.T) {
 	require.Equal(t, "text/html; charset=utf-8", r.Header.Get("Content-Type"))
 	require.Equal(t, "Accept", r.Header.Get("Vary"))
 	require.Equal(t, "frame-ancestors 'none'", r.Header.Get("Content-Security-Policy"))
-	for _, want := range []string{"Node 1 leads", "demo", `href="http://127.0.0.1:7/"`, "51ms", `data-name="term" class="num">7<`, "data-renew"} {
+	for _, want := range []string{
+		"Node 1 leads", "demo", `href="http://127.0.0.1:7/"`, "51ms", `data-name="term" class="num">7<`, "data-renew",
+	} {
 		require.Contains(t, text, want)
 	}
 	_, text = g.admin("GET", "/?still=1", "", "Accept", "text/html")

@@ -28,7 +28,9 @@ func TestTransactionsOverGRPC(t *testing.T) {
 	g := start(t, nil)
 	g.node.write("a", "1")
 	client, ctx := kvpb.NewKVClient(g.dial()), context.Background()
-	q := &kvpb.TxnRequest{Transaction: transaction(t, "if value a = 1; then put a 2; get a; put b 1; delete prefix c; else get a")}
+	q := &kvpb.TxnRequest{
+		Transaction: transaction(t, "if value a = 1; then put a 2; get a; put b 1; delete prefix c; else get a"),
+	}
 	q.Transaction.Success[0].GetPut().Previous = true
 	r, err := client.Txn(ctx, q)
 	require.NoError(t, err)
@@ -56,7 +58,9 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 	}
 	deep := &kvpb.Transaction{}
 	for range 500 {
-		deep = &kvpb.Transaction{Success: []*kvpb.TxnOperation{{Operation: &kvpb.TxnOperation_Transaction{Transaction: deep}}}}
+		deep = &kvpb.Transaction{
+			Success: []*kvpb.TxnOperation{{Operation: &kvpb.TxnOperation_Transaction{Transaction: deep}}},
+		}
 	}
 	for _, test := range []struct {
 		q      *kvpb.TxnRequest
@@ -65,9 +69,12 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 	}{
 		{&kvpb.TxnRequest{Transaction: many}, "TXN_TOO_LARGE", "(kv.txn-operations-max)"},
 		{&kvpb.TxnRequest{Transaction: deep}, "TXN_TOO_LARGE", "(kv.txn-operations-max)"},
-		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1; put a 2")}, "INVALID", `key "a" is written by two operations`},
-		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Success: []*kvpb.TxnOperation{{}}}}, "INVALID", "success[0].kind: unknown kind of operation"},
-		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Compares: []*kvpb.Compare{{Key: []byte("a"), Target: 256}}}}, "INVALID", "unknown target"},
+		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1; put a 2")}, "INVALID",
+			`key "a" is written by two operations`},
+		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Success: []*kvpb.TxnOperation{{}}}}, "INVALID",
+			"success[0].kind: unknown kind of operation"},
+		{&kvpb.TxnRequest{Transaction: &kvpb.Transaction{Compares: []*kvpb.Compare{{Key: []byte("a"), Target: 256}}}},
+			"INVALID", "unknown target"},
 		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1"), Session: 1}, "INVALID", ""},
 		{&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1"), Session: 9, Sequence: 1}, "SESSION_EXPIRED", ""},
 	} {
@@ -78,10 +85,13 @@ func TestTransactionsThatAreRefused(t *testing.T) {
 	require.Zero(t, g.node.machine.Revision())
 	require.Zero(t, g.Admission.Bytes().Used())
 
-	g.node.force(cluster.Reply{Outcome: cluster.Refused, Reason: cluster.Reason(kvpb.Reason_REASON_MEMBERS_BEHIND), Behind: []uint64{2, 3}})
+	g.node.force(cluster.Reply{
+		Outcome: cluster.Refused, Reason: cluster.Reason(kvpb.Reason_REASON_MEMBERS_BEHIND), Behind: []uint64{2, 3},
+	})
 	_, err := client.Txn(ctx, &kvpb.TxnRequest{Transaction: transaction(t, "then put a 1")})
 	require.ErrorContains(t, err, "nodes that run an older release: 2,3")
-	require.Equal(t, map[string]string{"members_behind": "2,3"}, status.Convert(err).Details()[0].(*errdetails.ErrorInfo).Metadata)
+	require.Equal(t, map[string]string{"members_behind": "2,3"},
+		status.Convert(err).Details()[0].(*errdetails.ErrorInfo).Metadata)
 }
 
 // A transaction that took effect is never refused for what it read.
@@ -90,7 +100,8 @@ func TestLargeReadsAreUnavailable(t *testing.T) {
 	for i := range 5 {
 		g.node.write(fmt.Sprint("k", i), strings.Repeat("v", 1<<20-1000))
 	}
-	r, err := kvpb.NewKVClient(g.dial()).Txn(context.Background(), &kvpb.TxnRequest{Transaction: transaction(t, "then put a 1; list k")})
+	r, err := kvpb.NewKVClient(g.dial()).Txn(context.Background(),
+		&kvpb.TxnRequest{Transaction: transaction(t, "then put a 1; list k")})
 	require.NoError(t, err)
 	require.True(t, r.Succeeded)
 	require.True(t, r.ReadsUnavailable)
@@ -107,10 +118,15 @@ func TestTransactionsStayWithinTheCallersPrefix(t *testing.T) {
 		return metadata.AppendToOutgoingContext(context.Background(), "authorization", "Bearer "+token)
 	}
 	nested := func(text string) *kvpb.Transaction {
-		return &kvpb.Transaction{Failure: []*kvpb.TxnOperation{{Operation: &kvpb.TxnOperation_Transaction{Transaction: transaction(t, text)}}}}
+		return &kvpb.Transaction{
+			Failure: []*kvpb.TxnOperation{
+				{Operation: &kvpb.TxnOperation_Transaction{Transaction: transaction(t, text)}},
+			},
+		}
 	}
-	for _, text := range []string{"if exists b/1; then get a/1", "if value b/1 < x; then put a/1 v", "then get b/1", "then list a", `then list ""`, "then put b/1 v", "then delete prefix a",
-		"then get a/1; else delete b/1", `if absent a/1; then get a/1; else list b/`} {
+	for _, text := range []string{"if exists b/1; then get a/1", "if value b/1 < x; then put a/1 v", "then get b/1",
+		"then list a", `then list ""`, "then put b/1 v", "then delete prefix a", "then get a/1; else delete b/1",
+		`if absent a/1; then get a/1; else list b/`} {
 		for _, one := range []*kvpb.Transaction{transaction(t, text), nested(text)} {
 			_, err := client.Txn(as(writerToken), &kvpb.TxnRequest{Transaction: one})
 			require.Equal(t, codes.PermissionDenied, status.Code(err), text)
@@ -119,7 +135,10 @@ func TestTransactionsStayWithinTheCallersPrefix(t *testing.T) {
 		require.Equal(t, 403, r.StatusCode, text)
 		require.NotContains(t, body, "secret")
 	}
-	_, err := client.Txn(as(writerToken), &kvpb.TxnRequest{Transaction: transaction(t, "if absent a/1; then put a/1 v; delete prefix a/tmp/; else list a/")})
+	_, err := client.Txn(as(writerToken),
+		&kvpb.TxnRequest{
+			Transaction: transaction(t, "if absent a/1; then put a/1 v; delete prefix a/tmp/; else list a/"),
+		})
 	require.NoError(t, err)
 	_, err = client.Txn(as(readerToken), &kvpb.TxnRequest{Transaction: transaction(t, "then get b/1")})
 	require.NoError(t, err)
@@ -139,13 +158,15 @@ func TestTransactionsStayWithinTheCallersPrefix(t *testing.T) {
 
 func TestTransactionsOverHTTP(t *testing.T) {
 	g := start(t, nil)
-	r, body := g.send("POST /txn", "", `{"compares":[{"key":"a"}],"success":[{"put":{"key":"a","value":"1"}},{"put":{"key_base64":"/w==","value":"2"}}]}`)
+	r, body := g.send("POST /txn", "",
+		`{"compares":[{"key":"a"}],"success":[{"put":{"key":"a","value":"1"}},{"put":{"key_base64":"/w==","value":"2"}}]}`)
 	require.Equal(t, 200, r.StatusCode, body)
 	require.Equal(t, `{"succeeded":true,"revision":1,"changed":2,"results":[{"put":{}},{"put":{}}]}`+"\n", body)
 	require.Equal(t, "1", r.Header.Get("Lockstep-Revision"))
 	r, body = g.send("POST /txn", "", "if absent a\nthen put a 1\nelse get a")
 	require.Equal(t, 200, r.StatusCode, body)
-	require.Contains(t, body, `"succeeded":false,"revision":1,"changed":0,"results":[{"range":{"count":1,"more":false,"keys":[{"key":"a","value":"1"`)
+	require.Contains(t, body,
+		`"succeeded":false,"revision":1,"changed":0,"results":[{"range":{"count":1,"more":false,"keys":[{"key":"a","value":"1"`)
 	r, body = g.send("POST /txn", "", "if absent a\nthen put")
 	require.Equal(t, "line 2, column 9: the key is missing", problemOf(t, r, body).Detail)
 	r, body = g.send("DELETE /keys?prefix=a", "", "-")
@@ -169,14 +190,19 @@ func TestRequestKeys(t *testing.T) {
 	r, body := g.send("PUT /v1/lock", key+"\nIf-None-Match: *", "bob")
 	require.Equal(t, 409, r.StatusCode)
 	require.Equal(t, "REQUEST_KEY_REUSED", problemOf(t, r, body).Reason)
-	for _, headers := range []string{key + "\n" + inSession, key + "\n" + key, "Lockstep-Request-Key:", "Lockstep-Request-Key: " + strings.Repeat("k", 129)} {
+	for _, headers := range []string{
+		key + "\n" + inSession, key + "\n" + key,
+		"Lockstep-Request-Key:", "Lockstep-Request-Key: " + strings.Repeat("k", 129),
+	} {
 		r, body := g.send("PUT /v1/lock", headers, "alice")
 		require.Equal(t, 400, r.StatusCode, "%s: %s", headers, body)
 	}
 	client := kvpb.NewKVClient(g.dial())
 	ctx := metadata.AppendToOutgoingContext(context.Background(), "lockstep-request-key", "6a")
 	for range 2 {
-		r, err := client.Txn(ctx, &kvpb.TxnRequest{Transaction: transaction(t, "if absent n; then put n 1; else put n 2")})
+		r, err := client.Txn(ctx, &kvpb.TxnRequest{
+			Transaction: transaction(t, "if absent n; then put n 1; else put n 2"),
+		})
 		require.NoError(t, err)
 		require.True(t, r.Succeeded)
 		require.EqualValues(t, 2, r.Revision)
@@ -227,7 +253,8 @@ func TestCompactionThatOthersOvertake(t *testing.T) {
 	_, err := client.Txn(ctx, &kvpb.TxnRequest{Transaction: transaction(t, "then put a 1")})
 	require.NoError(t, err)
 	g.node.answerBy(func(r *Request) (cluster.Reply, bool) {
-		return cluster.Reply{Outcome: cluster.Done, Result: kv.Result{Status: kv.Compacted, Revision: 7}}, r.Command.Kind == kv.Compact
+		return cluster.Reply{Outcome: cluster.Done, Result: kv.Result{Status: kv.Compacted, Revision: 7}},
+			r.Command.Kind == kv.Compact
 	})
 	r, err := client.Compact(ctx, &kvpb.CompactRequest{})
 	require.NoError(t, err)

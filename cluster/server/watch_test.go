@@ -35,7 +35,8 @@ func next(t *testing.T, w grpc.ServerStreamingClient[kvpb.WatchResponse]) *kvpb.
 }
 
 // readFinalStatus is how a watch ended, with what the ErrorInfo has besides.
-func readFinalStatus(t *testing.T, w grpc.ServerStreamingClient[kvpb.WatchResponse]) (codes.Code, string, map[string]string) {
+func readFinalStatus(t *testing.T,
+	w grpc.ServerStreamingClient[kvpb.WatchResponse]) (codes.Code, string, map[string]string) {
 	for {
 		_, err := w.Recv()
 		if err == nil {
@@ -123,8 +124,10 @@ func TestWatchOnHTTP(t *testing.T) {
 	}
 	require.Equal(t, `{"revision":0,"changes":[]}`+"\n", line(lines))
 	g.send("POST /txn", "", "then put a1 one; put a2 two; put b three")
-	require.Equal(t, `{"revision":1,"changes":[{"key":"a1","value":"one","create_revision":1,"mod_revision":1,"version":1},`+
-		`{"key":"a2","value":"two","create_revision":1,"mod_revision":1,"version":1}]}`+"\n", line(lines), "a transaction is one line")
+	require.Equal(t,
+		`{"revision":1,"changes":[{"key":"a1","value":"one","create_revision":1,"mod_revision":1,"version":1},`+
+			`{"key":"a2","value":"two","create_revision":1,"mod_revision":1,"version":1}]}`+"\n", line(lines),
+		"a transaction is one line")
 	g.send("DELETE /v1/a1", "", "")
 	require.Equal(t, `{"revision":2,"changes":[{"key":"a1","deleted":true,"mod_revision":2,`+
 		`"previous":{"key":"a1","value":"one","create_revision":1,"mod_revision":1,"version":1}}]}`+"\n", line(lines))
@@ -132,11 +135,15 @@ func TestWatchOnHTTP(t *testing.T) {
 	r, events := g.get(ctx, "/watch?key=a1", "Accept: text/event-stream", "Last-Event-ID: 0")
 	require.Equal(t, "text/event-stream", r.Header.Get("Content-Type"))
 	require.Equal(t, "id: 1\n", line(events))
-	require.Equal(t, `data: {"revision":1,"changes":[{"key":"a1","value":"one","create_revision":1,"mod_revision":1,"version":1}]}`+"\n", line(events))
+	require.Equal(t,
+		`data: {"revision":1,"changes":[{"key":"a1","value":"one","create_revision":1,"mod_revision":1,"version":1}]}`+
+			"\n", line(events))
 	require.Equal(t, "\n", line(events))
 	require.Equal(t, "id: 2\n", line(events))
 
-	for _, query := range []string{"key=a&prefix=b", "key=a&key=b", "key=", "prefix=a&only=some", "prefix=a&revision=0", "prefix=a&limit=1"} {
+	for _, query := range []string{
+		"key=a&prefix=b", "key=a&key=b", "key=", "prefix=a&only=some", "prefix=a&revision=0", "prefix=a&limit=1",
+	} {
 		r, _ := g.send("GET /watch?"+query, "", "-")
 		require.Equal(t, 400, r.StatusCode, query)
 	}
@@ -164,7 +171,8 @@ func TestWatchesEndWithAccess(t *testing.T) {
 	}
 	_, reason, _ := readFinalStatus(t, g.watch(as(writerToken), &kvpb.WatchRequest{Key: []byte("b")}))
 	require.Equal(t, "PERMISSION_DENIED", reason)
-	writers, admins := g.watch(as(writerToken), &kvpb.WatchRequest{Key: []byte("a/k")}), g.watch(as(adminToken), &kvpb.WatchRequest{Key: []byte("a/k")})
+	writers, admins := g.watch(as(writerToken), &kvpb.WatchRequest{Key: []byte("a/k")}),
+		g.watch(as(adminToken), &kvpb.WatchRequest{Key: []byte("a/k")})
 	next(t, writers)
 	next(t, admins)
 	_, lines := g.get(ctx, "/watch?prefix=a/", "Authorization: Bearer "+writerToken)
@@ -173,7 +181,8 @@ func TestWatchesEndWithAccess(t *testing.T) {
 
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(file, []byte(strings.ReplaceAll(string(text), "role: write, prefix: a/", "role: write, prefix: c/")), 0o600))
+	require.NoError(t, os.WriteFile(file,
+		[]byte(strings.ReplaceAll(string(text), "role: write, prefix: a/", "role: write, prefix: c/")), 0o600))
 	require.NoError(t, list.Load())
 	_, reason, _ = readFinalStatus(t, writers)
 	require.Equal(t, "PERMISSION_DENIED", reason)

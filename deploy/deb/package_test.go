@@ -16,7 +16,8 @@ func TestThePackageMakesTheGroupOfTheUnit(t *testing.T) {
 	require.NoError(t, err)
 	group := regexp.MustCompile(`(?m)^SupplementaryGroups=(\S+)$`).FindSubmatch(unit)
 	require.NotNil(t, group)
-	require.NotEqual(t, "lockstep", string(group[1]), "DynamicUser takes the unit's name for user and group, and refuses a group that exists without the user")
+	require.NotEqual(t, "lockstep", string(group[1]),
+		"DynamicUser takes the unit's name for user and group, and refuses a group that exists without the user")
 
 	dir := t.TempDir() // the only programs that the script finds
 	made := filepath.Join(dir, "made")

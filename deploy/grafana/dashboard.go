@@ -90,10 +90,10 @@ const (
 
 func newDashboard(rows []row) dashboard {
 	d := dashboard{
-		UID: "lockstep", Title: "Lockstep", Tags: []string{"lockstep"}, SchemaVersion: 39, Editable: true, GraphTooltip: 1, Refresh: "10s",
-		Description: "Made by `make generate` from deploy/grafana.",
-		Time:        timeRange{"now-30m", "now"},
-		Templating:  templating{variables()},
+		UID: "lockstep", Title: "Lockstep", Tags: []string{"lockstep"}, SchemaVersion: 39, Editable: true,
+		GraphTooltip: 1, Refresh: "10s", Description: "Made by `make generate` from deploy/grafana.",
+		Time:       timeRange{"now-30m", "now"},
+		Templating: templating{variables()},
 	}
 	y := 0
 	for _, r := range rows {
@@ -105,8 +105,8 @@ func newDashboard(rows []row) dashboard {
 
 func variables() []variable {
 	labels := func(name, label, query string) variable {
-		return variable{Name: name, Label: label, Type: "query", Datasource: selectedDatasource, Query: map[string]string{"query": query, "refId": name},
-			Definition: query, Refresh: 2, Sort: 1}
+		return variable{Name: name, Label: label, Type: "query", Datasource: selectedDatasource,
+			Query: map[string]string{"query": query, "refId": name}, Definition: query, Refresh: 2, Sort: 1}
 	}
 	instance := labels("instance", "Node", `label_values(lockstep_build_info{job="$job"}, instance)`)
 	instance.Multi, instance.IncludeAll, instance.AllValue = true, true, ".*"
@@ -140,7 +140,13 @@ func (d *dashboard) addRow(r row, y int) int {
 
 func (p panel) toGrafana(number bool) grafanaPanel {
 	g := grafanaPanel{Type: "timeseries", Title: p.title, Description: p.description, Datasource: selectedDatasource,
-		FieldConfig: &fieldConfig{map[string]any{"unit": p.unit, "min": 0, "custom": map[string]any{"lineWidth": 1, "fillOpacity": 8, "showPoints": "never"}}, []any{}},
+		FieldConfig: &fieldConfig{
+			map[string]any{
+				"unit": p.unit, "min": 0, "custom": map[string]any{
+					"lineWidth": 1, "fillOpacity": 8, "showPoints": "never",
+				},
+			}, []any{},
+		},
 		Options: map[string]any{
 			"legend":  map[string]any{"displayMode": "list", "placement": "bottom", "showLegend": true},
 			"tooltip": map[string]any{"mode": "multi", "sort": "desc"},
@@ -148,7 +154,9 @@ func (p panel) toGrafana(number bool) grafanaPanel {
 	if number {
 		g.Type = "stat"
 		g.FieldConfig = &fieldConfig{map[string]any{"unit": p.unit}, []any{}}
-		g.Options = map[string]any{"graphMode": "area", "colorMode": "none", "reduceOptions": map[string]any{"calcs": []string{"lastNotNull"}}}
+		g.Options = map[string]any{
+			"graphMode": "area", "colorMode": "none", "reduceOptions": map[string]any{"calcs": []string{"lastNotNull"}},
+		}
 	}
 	for i, q := range p.queries {
 		g.Targets = append(g.Targets, target{string(rune('A' + i)), selectedDatasource, q.expand(), q.legend})

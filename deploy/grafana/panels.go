@@ -21,14 +21,18 @@ type query struct{ expr, legend string }
 func quantiles(histogram string) []query {
 	var out []query
 	for _, q := range []struct{ value, name string }{{"0.5", "p50"}, {"0.99", "p99"}, {"0.999", "p99.9"}} {
-		out = append(out, query{fmt.Sprintf("histogram_quantile(%s, sum by (le) (rate(%s_bucket{@}[@])))", q.value, histogram), q.name})
+		out = append(out, query{
+			fmt.Sprintf("histogram_quantile(%s, sum by (le) (rate(%s_bucket{@}[@])))", q.value, histogram), q.name,
+		})
 	}
 	return out
 }
 
 // p99ByInstance returns a query for each node's p99 of a histogram.
 func p99ByInstance(histogram string) []query {
-	return []query{{"histogram_quantile(0.99, sum by (instance, le) (rate(" + histogram + "_bucket{@}[@])))", "{{instance}}"}}
+	return []query{
+		{"histogram_quantile(0.99, sum by (instance, le) (rate(" + histogram + "_bucket{@}[@])))", "{{instance}}"},
+	}
 }
 
 func byInstance(expr string) []query { return []query{{expr, "{{instance}}"}} }
@@ -36,17 +40,24 @@ func byInstance(expr string) []query { return []query{{expr, "{{instance}}"}} }
 var rows = []row{
 	{title: "Cluster", stats: true, panels: []panel{
 		{"Leader", "none", "Id of the node that leads; 0 for none.", []query{{"max(lockstep_raft_leader{@})", ""}}},
-		{"Nodes ready", "none", "Nodes that know a leader and have applied what was committed.", []query{{"sum(lockstep_ready{@})", ""}}},
+		{"Nodes ready", "none", "Nodes that know a leader and have applied what was committed.",
+			[]query{{"sum(lockstep_ready{@})", ""}}},
 		{"Operations", "ops", "", []query{{"sum(rate(lockstep_requests_total{@}[@]))", ""}}},
-		{"Failures", "ops", "Operations that were refused or have an unknown outcome.", []query{{"sum(rate(lockstep_request_failures_total{@}[@]))", ""}}},
+		{"Failures", "ops", "Operations that were refused or have an unknown outcome.",
+			[]query{{"sum(rate(lockstep_request_failures_total{@}[@]))", ""}}},
 		{"Keys", "short", "", []query{{"max(lockstep_kv_keys{@})", ""}}},
-		{"Data of the limit", "percentunit", "At the limit, kv.data-bytes-max, puts are refused.", []query{{"max(lockstep_kv_data_bytes{@} / lockstep_kv_data_limit_bytes{@})", ""}}},
+		{"Data of the limit", "percentunit", "At the limit, kv.data-bytes-max, puts are refused.",
+			[]query{{"max(lockstep_kv_data_bytes{@} / lockstep_kv_data_limit_bytes{@})", ""}}},
 	}},
 	{title: "Requests", panels: []panel{
-		{"Operations by transport and method", "ops", "", []query{{"sum by (transport, method) (rate(lockstep_requests_total{@}[@]))", "{{transport}} {{method}}"}}},
-		{"Answers by code", "ops", "HTTP statuses and gRPC codes.", []query{{"sum by (transport, code) (rate(lockstep_requests_total{@}[@]))", "{{transport}} {{code}}"}}},
-		{"Failures by reason", "ops", "outcome_unknown is for writes that may have taken effect; all others had none.", []query{{"sum by (reason) (rate(lockstep_request_failures_total{@}[@]))", "{{reason}}"}}},
-		{"Latency by method, p99", "s", "", []query{{"histogram_quantile(0.99, sum by (transport, method, le) (rate(lockstep_request_duration_seconds_bucket{@}[@])))", "{{transport}} {{method}}"}}},
+		{"Operations by transport and method", "ops", "",
+			[]query{{"sum by (transport, method) (rate(lockstep_requests_total{@}[@]))", "{{transport}} {{method}}"}}},
+		{"Answers by code", "ops", "HTTP statuses and gRPC codes.",
+			[]query{{"sum by (transport, code) (rate(lockstep_requests_total{@}[@]))", "{{transport}} {{code}}"}}},
+		{"Failures by reason", "ops", "outcome_unknown is for writes that may have taken effect; all others had none.",
+			[]query{{"sum by (reason) (rate(lockstep_request_failures_total{@}[@]))", "{{reason}}"}}},
+		{"Latency by method, p99", "s", "", []query{{"histogram_quantile(0.99, sum by (transport, method, " +
+			"le) (rate(lockstep_request_duration_seconds_bucket{@}[@])))", "{{transport}} {{method}}"}}},
 		{"In flight", "short", "", []query{{"sum by (transport) (lockstep_requests_in_flight{@})", "{{transport}}"}}},
 		{"Traffic of clients", "Bps", "Bytes of keys and values.", []query{
 			{"sum(rate(lockstep_request_bytes_total{@}[@]))", "received"},
@@ -54,8 +65,10 @@ var rows = []row{
 		}},
 	}},
 	{title: "Reads and writes", panels: []panel{
-		{"Writes: latency", "s", "From the arrival at the node to the reply: batching, commit and apply.", quantiles("lockstep_write_duration_seconds")},
-		{"Linearizable reads: latency", "s", "From the arrival at the node to the release of the read.", quantiles("lockstep_read_duration_seconds")},
+		{"Writes: latency", "s", "From the arrival at the node to the reply: batching, commit and apply.",
+			quantiles("lockstep_write_duration_seconds")},
+		{"Linearizable reads: latency", "s", "From the arrival at the node to the release of the read.",
+			quantiles("lockstep_read_duration_seconds")},
 		{"Arrivals", "ops", "", []query{
 			{"sum(rate(lockstep_proposals_total{@}[@]))", "writes"},
 			{"sum(rate(lockstep_reads_total{@}[@]))", "linearizable reads"},
@@ -64,22 +77,31 @@ var rows = []row{
 	}},
 	{title: "Raft", panels: []panel{
 		{"Leader", "none", "1 while the node leads.", byInstance("lockstep_raft_is_leader{@}")},
-		{"Term", "none", "A term that rises without a new leader: elections fail.", byInstance("lockstep_raft_term{@}")},
-		{"Elections", "none", "Leaders that a node saw elected.", byInstance("increase(lockstep_raft_leader_changes_total{@}[@])")},
-		{"Committed, not applied", "short", "Entries that a node knows to be committed and has not applied yet.", byInstance("lockstep_raft_commit_index{@} - lockstep_raft_applied_index{@}")},
-		{"Followers behind the leader", "short", "Entries; beyond raft.tail-entries a follower gets a snapshot.", []query{{"max by (peer) (lockstep_raft_peer_lag_entries{@})", "node {{peer}}"}}},
-		{"Followers by state", "none", "replicate is the normal one.", []query{{"sum by (state) (lockstep_raft_peer_state{@})", "{{state}}"}}},
-		{"Entries committed", "ops", "Many writes share one entry.", []query{{"max(rate(lockstep_raft_commit_index{@}[@]))", "entries"}}},
-		{"Traffic between nodes", "Bps", "", []query{{"sum by (link) (rate(lockstep_peer_sent_bytes_total{@}[@]))", "{{link}}"}}},
+		{"Term", "none", "A term that rises without a new leader: elections fail.",
+			byInstance("lockstep_raft_term{@}")},
+		{"Elections", "none", "Leaders that a node saw elected.",
+			byInstance("increase(lockstep_raft_leader_changes_total{@}[@])")},
+		{"Committed, not applied", "short", "Entries that a node knows to be committed and has not applied yet.",
+			byInstance("lockstep_raft_commit_index{@} - lockstep_raft_applied_index{@}")},
+		{"Followers behind the leader", "short", "Entries; beyond raft.tail-entries a follower gets a snapshot.",
+			[]query{{"max by (peer) (lockstep_raft_peer_lag_entries{@})", "node {{peer}}"}}},
+		{"Followers by state", "none", "replicate is the normal one.",
+			[]query{{"sum by (state) (lockstep_raft_peer_state{@})", "{{state}}"}}},
+		{"Entries committed", "ops", "Many writes share one entry.",
+			[]query{{"max(rate(lockstep_raft_commit_index{@}[@]))", "entries"}}},
+		{"Traffic between nodes", "Bps", "",
+			[]query{{"sum by (link) (rate(lockstep_peer_sent_bytes_total{@}[@]))", "{{link}}"}}},
 		{"Messages dropped", "ops", "Raft sends again what it needs.", []query{
 			{"sum by (instance) (rate(lockstep_peer_dropped_messages_total{@}[@]))", "{{instance}} not sent"},
 			{"rate(lockstep_peer_overflow_messages_total{@}[@])", "{{instance}} not taken in"},
 		}},
 	}},
 	{title: "Log and disk", panels: []panel{
-		{"Sync, p99", "s", "Every write waits for the syncs of a majority.", p99ByInstance("lockstep_log_sync_duration_seconds")},
+		{"Sync, p99", "s", "Every write waits for the syncs of a majority.",
+			p99ByInstance("lockstep_log_sync_duration_seconds")},
 		{"Written to the log", "Bps", "", byInstance("rate(lockstep_log_written_bytes_total{@}[@])")},
-		{"Entries in one write", "short", "The mean: what queues during a sync goes into the next one.", byInstance("rate(lockstep_log_append_entries_sum{@}[@]) / rate(lockstep_log_append_entries_count{@}[@])")},
+		{"Entries in one write", "short", "The mean: what queues during a sync goes into the next one.",
+			byInstance("rate(lockstep_log_append_entries_sum{@}[@]) / rate(lockstep_log_append_entries_count{@}[@])")},
 		{"Size of the log", "bytes", "", byInstance("lockstep_log_bytes{@}")},
 		{"Segments", "short", "", byInstance("lockstep_log_segments{@}")},
 		{"Free disk", "bytes", "Below the reserve writes are refused.", []query{
@@ -88,9 +110,15 @@ var rows = []row{
 		}},
 	}},
 	{title: "Snapshots", panels: []panel{
-		{"Snapshots written", "none", "", []query{{"sum by (instance, result) (increase(lockstep_snapshots_total{@}[@]))", "{{instance}} {{result}}"}}},
+		{"Snapshots written", "none", "", []query{
+			{"sum by (instance, result) (increase(lockstep_snapshots_total{@}[@]))", "{{instance}} {{result}}"},
+		}},
 		{"Newest snapshot", "bytes", "", byInstance("lockstep_snapshot_file_bytes{@}")},
-		{"Snapshots between nodes", "none", "", []query{{"sum by (direction, result) (increase(lockstep_snapshot_transfers_total{@}[@]))", "{{direction}} {{result}}"}}},
+		{"Snapshots between nodes", "none",
+			"", []query{
+				{"sum by (direction, result) (increase(lockstep_snapshot_transfers_total{@}[@]))",
+					"{{direction}} {{result}}"},
+			}},
 	}},
 	{title: "Store, sessions and overload", panels: []panel{
 		{"Data", "bytes", "Keys, values and a fixed cost for each key.", []query{
@@ -101,31 +129,55 @@ var rows = []row{
 			{"max(lockstep_kv_request_keys{@})", "remembered"},
 			{"max(lockstep_kv_request_keys_limit{@})", "limit"},
 		}},
-		{"Version of the data", "none", "After it has risen, an upgrade can't be reverted to a release that does not know it.", byInstance("lockstep_kv_data_version{@}")},
+		{"Version of the data", "none",
+			"After it has risen, an upgrade can't be reverted to a release that does not know it.",
+			byInstance("lockstep_kv_data_version{@}")},
 		{"Keys read by lists", "ops", "", byInstance("rate(lockstep_range_keys_total{@}[@])")},
-		{"Sessions", "short", "", []query{{"max(lockstep_kv_sessions{@})", "sessions"}, {"max(increase(lockstep_kv_sessions_evicted_total{@}[@]))", "evicted"}}},
-		{"Waiting for an answer", "short", "At server.pending-max requests are refused as overload.", byInstance("lockstep_pending_requests{@}")},
+		{"Sessions", "short", "", []query{
+			{"max(lockstep_kv_sessions{@})", "sessions"},
+			{"max(increase(lockstep_kv_sessions_evicted_total{@}[@]))", "evicted"},
+		}},
+		{"Waiting for an answer", "short", "At server.pending-max requests are refused as overload.",
+			byInstance("lockstep_pending_requests{@}")},
 	}},
 	{title: "History, watches and leases", panels: []panel{
-		{"Readable revisions", "short", "Lists and reads at older ones are refused as compacted. See lockstep kv limits.", byInstance("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
-		{"History", "bytes", "At the limit the oldest revisions are compacted before their time. lockstep kv limits changes it.", []query{
-			{"max(lockstep_kv_history_bytes{@})", "history"},
-			{"max(lockstep_kv_history_limit_bytes{@})", "limit"},
-		}},
-		{"Refused as compacted", "ops", "Requests for a revision that has left the history.", []query{{`sum(rate(lockstep_request_failures_total{@,reason="compacted"}[@]))`, "compacted"}}},
+		{"Readable revisions", "short",
+			"Lists and reads at older ones are refused as compacted. See lockstep kv limits.",
+			byInstance("lockstep_kv_revision{@} - lockstep_kv_oldest_revision{@}")},
+		{"History", "bytes",
+			"At the limit the oldest revisions are compacted before their time. lockstep kv limits changes it.",
+			[]query{
+				{"max(lockstep_kv_history_bytes{@})", "history"},
+				{"max(lockstep_kv_history_limit_bytes{@})", "limit"},
+			}},
+		{"Refused as compacted", "ops", "Requests for a revision that has left the history.",
+			[]query{{`sum(rate(lockstep_request_failures_total{@,reason="compacted"}[@]))`, "compacted"}}},
 		{"Watches", "short", "", byInstance("lockstep_watchers{@}")},
 		{"Changes sent to watchers", "ops", "", byInstance("rate(lockstep_watch_changes_total{@}[@])")},
-		{"Slowest watcher", "short", "Revisions by which its client is behind. One that is behind by all readable revisions ends as compacted.", byInstance("lockstep_watch_lag_revisions{@}")},
-		{"Leases", "short", "At lockstep_kv_leases_limit new ones are refused. lockstep kv limits changes it.", []query{{"max(lockstep_kv_leases{@})", "leases"}}},
-		{"Requests for leases", "ops", "A stream of etcd's keep-alives counts as one request.", []query{{`sum by (method) (rate(lockstep_requests_total{@,method=~"grant_lease|keep_alive|revoke_lease"}[@]))`, "{{method}}"}}},
-		{"Leases expired", "ops", "Their holders stopped renewing them, or could not reach the cluster.", []query{{"max(rate(lockstep_kv_leases_expired_total{@}[@]))", "expired"}}},
+		{"Slowest watcher", "short",
+			"Revisions by which its client is behind. One that is behind by all readable revisions ends as compacted.",
+			byInstance("lockstep_watch_lag_revisions{@}")},
+		{"Leases", "short", "At lockstep_kv_leases_limit new ones are refused. lockstep kv limits changes it.",
+			[]query{{"max(lockstep_kv_leases{@})", "leases"}}},
+		{"Requests for leases", "ops", "A stream of etcd's keep-alives counts as one request.",
+			[]query{
+				{`sum by (method) (rate(lockstep_requests_total{@,method=~"grant_lease|keep_alive|revoke_lease"}[@]))`,
+					"{{method}}"},
+			}},
+		{"Leases expired", "ops", "Their holders stopped renewing them, or could not reach the cluster.",
+			[]query{{"max(rate(lockstep_kv_leases_expired_total{@}[@]))", "expired"}}},
 	}},
 	{title: "Process", panels: []panel{
 		{"Processor", "none", "Cores in use.", byInstance("rate(process_cpu_seconds_total{@}[@])")},
-		{"Memory", "bytes", "", []query{{"process_resident_memory_bytes{@}", "{{instance}} resident"}, {"go_memstats_heap_inuse_bytes{@}", "{{instance}} heap"}}},
+		{"Memory", "bytes", "", []query{
+			{"process_resident_memory_bytes{@}", "{{instance}} resident"},
+			{"go_memstats_heap_inuse_bytes{@}", "{{instance}} heap"},
+		}},
 		{"Longest pause for garbage", "s", "", byInstance("max by (instance) (go_gc_duration_seconds{@})")},
 		{"Goroutines", "short", "", byInstance("go_goroutines{@}")},
 		{"Open files", "short", "", byInstance("process_open_fds{@}")},
-		{"Step of the node, p99", "s", "Without disk and network: what one core has to do between two looks at its queue.", p99ByInstance("lockstep_loop_step_duration_seconds")},
+		{"Step of the node, p99", "s",
+			"Without disk and network: what one core has to do between two looks at its queue.",
+			p99ByInstance("lockstep_loop_step_duration_seconds")},
 	}},
 }

@@ -29,7 +29,8 @@ func checkCluster(t *testing.T, all objects, name string, nodes, joined int) {
 	}
 
 	for name := range all {
-		require.True(t, !strings.HasPrefix(name, "StatefulSet ") || name == "StatefulSet "+set.Name, "two sets restart pods at the same time")
+		require.True(t, !strings.HasPrefix(name, "StatefulSet ") || name == "StatefulSet "+set.Name,
+			"two sets restart pods at the same time")
 	}
 	pods := labels.Set(set.Spec.Template.Labels)
 	headless := get[*core.Service](t, all, "Service "+set.Spec.ServiceName)
@@ -76,17 +77,21 @@ func checkSet(t *testing.T, set *apps.StatefulSet) {
 	require.False(t, c.Resources.Requests.Memory().IsZero())
 	require.False(t, c.Resources.Limits.Memory().IsZero(), "the bound on data follows from it")
 	alive := []string{"/lockstep", "healthcheck", "--live"}
-	for probe, command := range map[*core.Probe][]string{c.StartupProbe: alive, c.LivenessProbe: alive, c.ReadinessProbe: alive[:2]} {
+	for probe, command := range map[*core.Probe][]string{
+		c.StartupProbe: alive, c.LivenessProbe: alive, c.ReadinessProbe: alive[:2],
+	} {
 		require.Equal(t, command, probe.Exec.Command, "the kubelet could not show a certificate")
 		require.Greater(t, probe.TimeoutSeconds, int32(3), "the command's own bound tells more")
 	}
 	require.Equal(t, []string{"/lockstep", "transfer-leader", "--if-leader"}, c.Lifecycle.PreStop.Exec.Command[:3])
-	require.Contains(t, c.VolumeMounts, core.VolumeMount{Name: set.Spec.VolumeClaimTemplates[0].Name, MountPath: "/data"})
+	require.Contains(t, c.VolumeMounts,
+		core.VolumeMount{Name: set.Spec.VolumeClaimTemplates[0].Name, MountPath: "/data"})
 	id := c.Env[1]
 	require.Equal(t, "LOCKSTEP_NODE", id.Name)
 	require.Equal(t, "metadata.labels['apps.kubernetes.io/pod-index']", id.ValueFrom.FieldRef.FieldPath)
 	token := c.Env[3]
-	require.Equal(t, "LOCKSTEP_TOKEN", token.Name, "with an access list the node refuses the preStop command without one")
+	require.Equal(t, "LOCKSTEP_TOKEN", token.Name,
+		"with an access list the node refuses the preStop command without one")
 	require.Equal(t, set.Name+"-token", token.ValueFrom.SecretKeyRef.Name)
 	require.True(t, *token.ValueFrom.SecretKeyRef.Optional)
 }

@@ -33,7 +33,8 @@ func (r running) GetClientFor(apiVersion, kind string) (dynamic.NamespaceableRes
 
 func (r running) Namespace(string) dynamic.ResourceInterface { return r }
 
-func (r running) Get(_ context.Context, name string, _ meta.GetOptions, _ ...string) (*unstructured.Unstructured, error) {
+func (r running) Get(_ context.Context, name string, _ meta.GetOptions,
+	_ ...string) (*unstructured.Unstructured, error) {
 	for _, set := range r.sets {
 		if set.Name == name {
 			fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(set)
@@ -48,7 +49,8 @@ func (r running) upgrade(t *testing.T, values map[string]any) error {
 	t.Helper()
 	chart, err := loader.Load("../helm/lockstep")
 	require.NoError(t, err)
-	all, err := chartutil.ToRenderValues(chart, values, chartutil.ReleaseOptions{Name: "my", Namespace: "space", IsUpgrade: true, Revision: 7}, nil)
+	all, err := chartutil.ToRenderValues(chart, values,
+		chartutil.ReleaseOptions{Name: "my", Namespace: "space", IsUpgrade: true, Revision: 7}, nil)
 	require.NoError(t, err)
 	_, err = engine.RenderWithClientProvider(chart, all, r)
 	return err
@@ -69,12 +71,14 @@ settings: {tls.certificate: /secrets/certificates/tls.crt}
 		values  values
 		problem string
 	}{
-		"the same":                 {values{"joined": 2, "settings": secured}, ""},
-		"one more":                 {values{"joined": 3.0, "settings": secured}, ""},
-		"forgotten":                {values{"image": values{"tag": "v2"}}, "5 nodes run and 3 would stay (remove the members of pods my-4 to my-5 first); the nodes use TLS and would no longer."},
-		"one less":                 {values{"joined": 1, "settings": secured}, "5 nodes run and 4 would stay"},
-		"no TLS":                   {values{"joined": 2}, "the nodes use TLS and would no longer"},
-		"founding instead of join": {values{"nodes": 5, "settings": secured}, "3 nodes founded the cluster and nodes is 5"},
+		"the same": {values{"joined": 2, "settings": secured}, ""},
+		"one more": {values{"joined": 3.0, "settings": secured}, ""},
+		"forgotten": {values{"image": values{"tag": "v2"}}, "5 nodes run and 3 would stay (remove the " +
+			"members of pods my-4 to my-5 first); the nodes use TLS and would no longer."},
+		"one less": {values{"joined": 1, "settings": secured}, "5 nodes run and 4 would stay"},
+		"no TLS":   {values{"joined": 2}, "the nodes use TLS and would no longer"},
+		"founding instead of join": {values{"nodes": 5, "settings": secured},
+			"3 nodes founded the cluster and nodes is 5"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := five.upgrade(t, test.values)
@@ -131,5 +135,6 @@ func TestNodesOfAnEarlierChartAreNotDeleted(t *testing.T) {
 }
 
 func TestAReplacedPodExists(t *testing.T) {
-	require.ErrorContains(t, running{}.upgrade(t, map[string]any{"replaced": map[string]any{"4": 104}}), "replaced.4: the pods have the numbers 1 to 3")
+	require.ErrorContains(t, running{}.upgrade(t, map[string]any{"replaced": map[string]any{"4": 104}}),
+		"replaced.4: the pods have the numbers 1 to 3")
 }

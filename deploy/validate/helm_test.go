@@ -22,7 +22,8 @@ func helm(t *testing.T, name, values string) objects {
 	require.NoError(t, chart.Validate())
 	var given map[string]any
 	require.NoError(t, yaml.Unmarshal([]byte(values), &given))
-	all, err := chartutil.ToRenderValues(chart, given, chartutil.ReleaseOptions{Name: name, Namespace: "space", IsInstall: true}, nil)
+	all, err := chartutil.ToRenderValues(chart, given,
+		chartutil.ReleaseOptions{Name: name, Namespace: "space", IsInstall: true}, nil)
 	require.NoError(t, err)
 	files, err := engine.Engine{Strict: true}.Render(chart, all)
 	require.NoError(t, err)
@@ -66,13 +67,16 @@ prometheusRule: {enabled: true, labels: {release: prometheus}}
 	checkCluster(t, all, "my", 5, 2)
 	set := get[*apps.StatefulSet](t, all, "StatefulSet my")
 	checkJoined(t, all, set, "2=102,4=104,6=6,7=7")
-	for name, value := range map[string]string{"LOCKSTEP_INSECURE": "false", "LOCKSTEP_RAFT_TICK": "20ms", "LOCKSTEP_KV_DATA_BYTES_MAX": "4GiB"} {
+	for name, value := range map[string]string{
+		"LOCKSTEP_INSECURE": "false", "LOCKSTEP_RAFT_TICK": "20ms", "LOCKSTEP_KV_DATA_BYTES_MAX": "4GiB",
+	} {
 		require.Equal(t, value, variable(set, name))
 	}
 	spec := set.Spec.Template.Spec
 	require.Equal(t, "registry.example.org/lockstep:v1.2.3", spec.Containers[0].Image)
 	require.Equal(t, "certificates", spec.Volumes[0].Secret.SecretName)
-	require.Contains(t, spec.Containers[0].VolumeMounts, core.VolumeMount{Name: "certificates", MountPath: "/secrets/certificates", ReadOnly: true})
+	require.Contains(t, spec.Containers[0].VolumeMounts,
+		core.VolumeMount{Name: "certificates", MountPath: "/secrets/certificates", ReadOnly: true})
 	require.Equal(t, "fast", *set.Spec.VolumeClaimTemplates[0].Spec.StorageClassName)
 	require.Len(t, spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution, 1)
 
@@ -84,9 +88,12 @@ prometheusRule: {enabled: true, labels: {release: prometheus}}
 
 // Two clusters in one job hide each other's missing leader.
 func TestEachReleaseHasAJob(t *testing.T) {
-	for release, job := range map[string]string{"lockstep": "lockstep", "a": "lockstep-a", "lockstep-a": "lockstep-lockstep-a"} {
+	for release, job := range map[string]string{
+		"lockstep": "lockstep", "a": "lockstep-a", "lockstep-a": "lockstep-lockstep-a",
+	} {
 		all := helm(t, release, "serviceMonitor: {enabled: true}")
-		checkMonitor(t, get[*monitoring.ServiceMonitor](t, all, "ServiceMonitor "+release), get[*core.Service](t, all, "Service "+release+"-peers"), job)
+		checkMonitor(t, get[*monitoring.ServiceMonitor](t, all, "ServiceMonitor "+release),
+			get[*core.Service](t, all, "Service "+release+"-peers"), job)
 	}
 }
 
@@ -99,8 +106,8 @@ storage: {size: 10737418240}
 replaced: {2: 1000002}
 `)
 	set := get[*apps.StatefulSet](t, all, "StatefulSet my")
-	for name, value := range map[string]string{"RAFT_SNAPSHOT_ENTRIES": "2000000", "KV_DATA_BYTES_MAX": "536870912", "RAFT_ELECTION_TICKS": "10",
-		"TRACING_SAMPLE_RATIO": "0.25", "SERVER_CORS_ORIGINS": "a,b"} {
+	for name, value := range map[string]string{"RAFT_SNAPSHOT_ENTRIES": "2000000", "KV_DATA_BYTES_MAX": "536870912",
+		"RAFT_ELECTION_TICKS": "10", "TRACING_SAMPLE_RATIO": "0.25", "SERVER_CORS_ORIGINS": "a,b"} {
 		require.Equal(t, value, variable(set, "LOCKSTEP_"+name))
 	}
 	require.Equal(t, "lockstep:20261221", set.Spec.Template.Spec.Containers[0].Image)

@@ -247,7 +247,8 @@ func (k *kube) address(n int) string { return fmt.Sprint(k.network, n) }
 // volume.
 func (k *kube) local(n int, text string) string {
 	text = regexp.MustCompile(`[\w-]+-(\d+)\.[\w-]+-peers\.[\w-]+\.svc`).ReplaceAllString(text, k.network+"$1")
-	return strings.NewReplacer("127.0.0.1:", k.address(n)+":", "0.0.0.0:", k.address(n)+":", "=/data", "="+k.volume(n)).Replace(text)
+	return strings.NewReplacer("127.0.0.1:", k.address(n)+":", "0.0.0.0:", k.address(n)+":",
+		"=/data", "="+k.volume(n)).Replace(text)
 }
 
 // command is the image's program in a pod.
@@ -276,7 +277,8 @@ func (k *kube) command(ctx context.Context, p *pod, args ...string) *exec.Cmd {
 			}
 		}
 		if value != "" {
-			c.Env = append(c.Env, v.Name+"="+k.local(p.number, strings.ReplaceAll(value, "$(POD_NAMESPACE)", k.set.Name)))
+			c.Env = append(c.Env, v.Name+"="+k.local(p.number,
+				strings.ReplaceAll(value, "$(POD_NAMESPACE)", k.set.Name)))
 		}
 	}
 	return c

@@ -28,12 +28,15 @@ func TestOverlays(t *testing.T) {
 			all := kustomize(t, "overlays/"+name)
 			checkCluster(t, all, "lockstep", 3, 0)
 			// Pods that the namespace's standard forbids would never start.
-			require.Equal(t, "restricted", get[*core.Namespace](t, all, "Namespace lockstep").Labels["pod-security.kubernetes.io/enforce"])
+			require.Equal(t, "restricted",
+				get[*core.Namespace](t, all, "Namespace lockstep").Labels["pod-security.kubernetes.io/enforce"])
 		})
 	}
 	production := kustomize(t, "overlays/production")
-	checkMonitor(t, get[*monitoring.ServiceMonitor](t, production, "ServiceMonitor lockstep"), get[*core.Service](t, production, "Service lockstep-peers"), "lockstep")
-	affinity := get[*apps.StatefulSet](t, production, "StatefulSet lockstep").Spec.Template.Spec.Affinity.PodAntiAffinity
+	checkMonitor(t, get[*monitoring.ServiceMonitor](t, production, "ServiceMonitor lockstep"),
+		get[*core.Service](t, production, "Service lockstep-peers"), "lockstep")
+	affinity := get[*apps.StatefulSet](t, production,
+		"StatefulSet lockstep").Spec.Template.Spec.Affinity.PodAntiAffinity
 	require.Len(t, affinity.RequiredDuringSchedulingIgnoredDuringExecution, 1)
 	set := get[*apps.StatefulSet](t, production, "StatefulSet lockstep")
 	require.Equal(t, "required", variable(set, "LOCKSTEP_TLS_CLIENT_CERTIFICATES"))

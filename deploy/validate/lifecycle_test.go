@@ -37,7 +37,8 @@ func (o *operator) helm(set string) error {
 	values = chartutil.CoalesceTables(values, o.values)
 	chart, err := loader.Load("../helm/lockstep")
 	require.NoError(o.t, err)
-	all, err := chartutil.ToRenderValues(chart, values, chartutil.ReleaseOptions{Name: "lockstep", Namespace: "lockstep", Revision: o.revision + 1}, nil)
+	all, err := chartutil.ToRenderValues(chart, values,
+		chartutil.ReleaseOptions{Name: "lockstep", Namespace: "lockstep", Revision: o.revision + 1}, nil)
 	require.NoError(o.t, err)
 	live := running{}
 	if o.set != nil {
@@ -162,13 +163,17 @@ type writer struct {
 }
 
 func startWriter(k *kube) *writer {
-	w := &writer{kube: k, client: http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}, failed: map[string]int{}, longest: map[string]int{}}
+	w := &writer{
+		kube: k, client: http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}},
+		failed: map[string]int{}, longest: map[string]int{},
+	}
 	ctx, stop := context.WithCancel(context.Background())
 	w.stop = stop
 	w.done.Go(func() {
 		for turn := 0; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
 			began, failed := time.Now(), 0
-			for ; w.ask(http.MethodPut, w.written, turn) != fmt.Sprint("value-", w.written) && ctx.Err() == nil; turn++ {
+			for ; w.ask(http.MethodPut, w.written, turn) != fmt.Sprint("value-", w.written) &&
+				ctx.Err() == nil; turn++ {
 				failed++
 				time.Sleep(10 * time.Millisecond)
 			}
@@ -199,7 +204,8 @@ func (w *writer) ask(method string, key, turn int) string {
 		return ""
 	}
 	value := fmt.Sprint("value-", key)
-	r, err := http.NewRequest(method, fmt.Sprintf("http://%s:8081/v1/key-%d", w.kube.address(ready[turn%len(ready)]), key), nil)
+	r, err := http.NewRequest(method, fmt.Sprintf("http://%s:8081/v1/key-%d",
+		w.kube.address(ready[turn%len(ready)]), key), nil)
 	require.NoError(w.kube.t, err)
 	if method == http.MethodPut {
 		r.Body, r.ContentLength = io.NopCloser(strings.NewReader(value)), int64(len(value))
@@ -242,7 +248,8 @@ func TestTheStepsOfThePage(t *testing.T) {
 			now, failed, longest := w.written, w.failed[what], w.longest[what]
 			w.mu.Unlock()
 			if now > before+1 {
-				t.Logf("%s: %d writes, %d attempts failed and were repeated, the slowest write took %d ms", what, now-before, failed, longest)
+				t.Logf("%s: %d writes, %d attempts failed and were repeated, the slowest write took %d ms",
+					what, now-before, failed, longest)
 				return
 			}
 			require.True(t, time.Now().Before(deadline), "%s: writes are not done any more", what)
@@ -257,7 +264,10 @@ func TestTheStepsOfThePage(t *testing.T) {
 		o.lost[2] = true // its disk
 		o.terminate(o.pods[2])
 		o.mu.Unlock()
-		o.eventually("the node without its data is not ready", func() bool { p := o.pods[2]; return p != nil && !p.terminating && !p.ready })
+		o.eventually("the node without its data is not ready", func() bool {
+			p := o.pods[2]
+			return p != nil && !p.terminating && !p.ready
+		})
 		require.ErrorIs(t, o.evict(3), errBudget, "two of three would be away")
 		require.ErrorContains(t, o.helm("image.tag=v0.3.0"), "2 of 3 pods are ready")
 		o.follow("Replace a node that lost its disk")

@@ -69,6 +69,7 @@ func get[T any](t *testing.T, all objects, name string) T {
 
 func TestAFieldThatDoesNotExistIsAnError(t *testing.T) {
 	const service = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {publishNotReadyAddresses: true}\n"
-	require.Error(t, yaml.UnmarshalStrict([]byte(strings.ReplaceAll(service, "Addresses", "Address")), new(core.Service)))
+	require.Error(t, yaml.UnmarshalStrict([]byte(strings.ReplaceAll(service, "Addresses", "Address")),
+		new(core.Service)))
 	require.True(t, get[*core.Service](t, decode(t, service), "Service a").Spec.PublishNotReadyAddresses)
 }

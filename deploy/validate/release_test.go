@@ -58,9 +58,14 @@ func readRecipe(t *testing.T) recipe {
 // pack builds the package around a file that stands for the binary.
 func (r *recipe) pack(t *testing.T, binary string) string {
 	p := r.Packages[0]
-	info := &nfpm.Info{Name: p.Name, Arch: "amd64", Platform: "linux", Version: "v1.2.3", Section: p.Section, Maintainer: p.Maintainer, Homepage: p.Homepage, License: p.License, Description: p.Description}
+	info := &nfpm.Info{
+		Name: p.Name, Arch: "amd64", Platform: "linux", Version: "v1.2.3", Section: p.Section, Maintainer: p.Maintainer,
+		Homepage: p.Homepage, License: p.License, Description: p.Description,
+	}
 	root := func(name string) string { return filepath.Join("../..", name) }
-	info.Contents = files.Contents{{Source: binary, Destination: p.Bindir + "/lockstep", FileInfo: &files.ContentFileInfo{Mode: 0o755}}}
+	info.Contents = files.Contents{
+		{Source: binary, Destination: p.Bindir + "/lockstep", FileInfo: &files.ContentFileInfo{Mode: 0o755}},
+	}
 	for _, c := range p.Contents {
 		one := &files.Content{Destination: c.Destination, Type: c.Type}
 		if c.Source != "" {
@@ -114,7 +119,8 @@ func TestThePackageFitsItsUnit(t *testing.T) {
 func TestTheRecipeNamesWhatExists(t *testing.T) {
 	r := readRecipe(t)
 	require.FileExists(t, filepath.Join("../..", r.Builds[0].Main, "main.go"))
-	stamped := regexp.MustCompile(`-X github\.com/lockstepdb/lockstep/(\S+)\.(\w+)=`).FindAllStringSubmatch(strings.Join(r.Builds[0].LDFlags, " "), -1)
+	stamped := regexp.MustCompile(`-X github\.com/lockstepdb/lockstep/(\S+)\.(\w+)=`).
+		FindAllStringSubmatch(strings.Join(r.Builds[0].LDFlags, " "), -1)
 	require.Len(t, stamped, 2)
 	for _, v := range stamped {
 		text, err := os.ReadFile(filepath.Join("../..", v[1], "build.go"))

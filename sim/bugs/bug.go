@@ -49,7 +49,9 @@ type RaftEdit struct {
 
 // Bank returns all planted bugs for the simulator, in the order in which reports list them.
 func Bank() []Bug {
-	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(), raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(), etcdBugs(), pastBugs())
+	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(),
+		raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(),
+		etcdBugs(), pastBugs())
 }
 
 // Find returns the bugs with the given names in the order of Bank, or all bugs if names is empty.

@@ -16,7 +16,10 @@ func etcdBugs() []Bug {
 		{
 			Name:  "etcd-txn-reads-locally",
 			Title: "a transaction that only reads is evaluated without asking a quorum",
-			Edits: []Edit{{"cluster/etcd/kv.go", `s.evaluateReadOnly(ctx, t, serializable,`, `s.evaluateReadOnly(ctx, t, serializable || reads,`}},
+			Edits: []Edit{
+				{"cluster/etcd/kv.go", `s.evaluateReadOnly(ctx, t, serializable,`,
+					`s.evaluateReadOnly(ctx, t, serializable || reads,`},
+			},
 		},
 		{
 			Name:  "etcd-watch-resumes-late",

@@ -43,7 +43,8 @@ func hardwareBugs() []Bug {
 		{
 			Name:  "lease-over-a-pause",
 			Title: "a lease depends on the monotonic clock alone, which stood still while the virtual machine was paused",
-			Edits: []Edit{{"cluster/leader_lease.go", `	return l.clockFresh && now < l.until && l.lastTick.driftSince(l.leaseStart) <= l.driftMax
+			Edits: []Edit{{"cluster/leader_lease.go",
+				`	return l.clockFresh && now < l.until && l.lastTick.driftSince(l.leaseStart) <= l.driftMax
 `, `	return l.clockFresh && now < l.until
 `}},
 		},

@@ -7,7 +7,8 @@ func HostBugs() []Bug {
 		{
 			Name:  "snapshot-not-restored",
 			Title: "a node that starts takes over a snapshot's index without its contents",
-			Edits: []Edit{{"cluster/host/recover.go", `	if r.Machine, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
+			Edits: []Edit{{"cluster/host/recover.go",
+				`	if r.Machine, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
 		return err
 	}
 `, `	if _, meta, err = h.loadSnapshot(r.Snapshot); err != nil {

@@ -6,7 +6,10 @@ func leaseBugs() []Bug {
 		{
 			Name:  "leases-end-by-a-former-leader",
 			Title: "a new leader counts time from its election on, though batches of the former leader may still add theirs",
-			Edits: []Edit{{"cluster/apply.go", `n.logTime.begin(n.term, n.clock.now)`, `n.logTime.begin(n.term, n.clock.now-int64(n.config.ElectionTicks)*n.config.TickNanos)`}},
+			Edits: []Edit{
+				{"cluster/apply.go", `n.logTime.begin(n.term, n.clock.now)`,
+					`n.logTime.begin(n.term, n.clock.now-int64(n.config.ElectionTicks)*n.config.TickNanos)`},
+			},
 		},
 		{
 			Name:  "time-counted-twice",

@@ -6,7 +6,10 @@ func logBugs() []Bug {
 		{
 			Name:  "vote-forgotten",
 			Title: "a restarted node does not tell raft whom it voted for",
-			Edits: []Edit{{"cluster/log_cache.go", `Term: new(hs.Term), Vote: new(hs.Vote), Commit: new(hs.Commit)`, `Term: new(hs.Term), Commit: new(hs.Commit)`}},
+			Edits: []Edit{
+				{"cluster/log_cache.go", `Term: new(hs.Term), Vote: new(hs.Vote), Commit: new(hs.Commit)`,
+					`Term: new(hs.Term), Commit: new(hs.Commit)`},
+			},
 		},
 		{
 			Name:  "vote-not-recovered",
@@ -28,7 +31,8 @@ func logBugs() []Bug {
 				{"cluster/storage/load_entries.go", `			top.last, replaced = n.first-1, true
 `, `			replaced = true
 `},
-				{"cluster/storage/load_entries.go", `		if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex()+1 != e.index {
+				{"cluster/storage/load_entries.go",
+					`		if n := len(l.entries); n > 0 && l.entries[n-1].GetIndex()+1 != e.index {
 			reason = fmt.Sprintf("entry %d follows entry %d, on second reading", e.index, l.entries[n-1].GetIndex())
 			return false
 		}
@@ -39,7 +43,8 @@ func logBugs() []Bug {
 			}
 		}
 `},
-				{"cluster/storage/load_entries.go", `l.entries[n-1].GetIndex() != r.state.last.index ||`, `l.entries[n-1].GetIndex() < r.state.last.index ||`},
+				{"cluster/storage/load_entries.go", `l.entries[n-1].GetIndex() != r.state.last.index ||`,
+					`l.entries[n-1].GetIndex() < r.state.last.index ||`},
 			},
 		},
 		{
@@ -74,7 +79,8 @@ func logBugs() []Bug {
 			Name:  "mark-not-durable",
 			Title: "the log's segments go before the snapshot mark that makes them void is durable",
 			Edits: []Edit{
-				{"cluster/append.go", `Sync: true}`, `Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote || len(p.entries) > 0}`},
+				{"cluster/append.go", `Sync: true}`,
+					`Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote || len(p.entries) > 0}`},
 				{"cluster/storage/log.go", `	l.applyRecord(r)
 `, `	l.applyRecord(r)
 	if r.mark.Index != 0 {

@@ -22,7 +22,8 @@ func pastBugs() []Bug {
 		{
 			Name:  "hold-leaked",
 			Title: "the file of a snapshot that arrived twice and was taken once is held permanently, and no other is received any more",
-			Edits: []Edit{{"cluster/storage/snapshot.go", `	s.held = slices.DeleteFunc(s.held, func(m cluster.SnapshotMark) bool { return m == mark })
+			Edits: []Edit{{"cluster/storage/snapshot.go",
+				`	s.held = slices.DeleteFunc(s.held, func(m cluster.SnapshotMark) bool { return m == mark })
 `, `	if i := slices.Index(s.held, mark); i >= 0 {
 		s.held = slices.Delete(s.held, i, i+1)
 	}
@@ -78,12 +79,18 @@ func pastBugs() []Bug {
 		{
 			Name:  "removal-forgotten",
 			Title: "who is left of two forgets in a crash that the other one is gone, and waits for its vote",
-			Edits: []Edit{{"cluster/apply.go", `e.GetType() == raftpb.EntryConfChangeV2 && !n.ensureCommitDurable(e.GetIndex())`, `false`}},
+			Edits: []Edit{
+				{"cluster/apply.go", `e.GetType() == raftpb.EntryConfChangeV2 && !n.ensureCommitDurable(e.GetIndex())`,
+					`false`},
+			},
 		},
 		{
 			Name:  "removed-with-the-longer-log",
 			Title: "one of two voters gets entries behind its own removal, and the other one, which lost them, needs its vote",
-			Edits: []Edit{{"cluster/proposal.go", `p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose()`, `!n.canPropose()`}},
+			Edits: []Edit{
+				{"cluster/proposal.go", `p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose()`,
+					`!n.canPropose()`},
+			},
 		},
 		{
 			Name:  "replaced-entries-believed",

@@ -45,7 +45,10 @@ func persistenceBugs() []Bug {
 		{
 			Name:  "entries-not-synced",
 			Title: "only a change of term or vote asks for a sync, entries do not",
-			Edits: []Edit{{"cluster/append.go", `Sync: true}`, `Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote}`}},
+			Edits: []Edit{
+				{"cluster/append.go", `Sync: true}`,
+					`Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote}`},
+			},
 		},
 		{
 			Name:  "vote-not-synced",
@@ -56,7 +59,8 @@ func persistenceBugs() []Bug {
 			Name:  "only-last-append-synced",
 			Title: "of a batch of appends the last one decides whether it is synced",
 			Edits: []Edit{
-				{"cluster/append.go", `Sync: true}`, `Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote || len(p.entries) > 0}`},
+				{"cluster/append.go", `Sync: true}`,
+					`Sync: p.hardState.Term != n.appends.written.Term || p.hardState.Vote != n.appends.written.Vote || len(p.entries) > 0}`},
 				{"cluster/storage/log.go", `		sync = sync || appends[i].Sync
 `, `		sync = appends[i].Sync && len(appends[i].Entries) > 0
 `},
@@ -119,7 +123,8 @@ func persistenceBugs() []Bug {
 		{
 			Name:  "segment-name-not-durable",
 			Title: "the directory is not synced after a segment gets its name",
-			Edits: []Edit{{"cluster/storage/log.go", `		if err := rename(s.fs, l.tempPath, l.current.path); err != nil {
+			Edits: []Edit{{"cluster/storage/log.go",
+				`		if err := rename(s.fs, l.tempPath, l.current.path); err != nil {
 			return err
 		}
 `, `		if err := s.fs.Rename(l.tempPath, l.current.path); err != nil {
@@ -130,7 +135,8 @@ func persistenceBugs() []Bug {
 		{
 			Name:  "snapshot-name-not-durable",
 			Title: "the directory is not synced after a snapshot gets its name",
-			Edits: []Edit{{"cluster/storage/snapshot.go", `	if err := rename(s.fs, w.temp, s.snapshotPath(w.mark)); err != nil {
+			Edits: []Edit{{"cluster/storage/snapshot.go",
+				`	if err := rename(s.fs, w.temp, s.snapshotPath(w.mark)); err != nil {
 		return s.fail(err)
 	}
 `, `	if err := s.fs.Rename(w.temp, s.snapshotPath(w.mark)); err != nil {

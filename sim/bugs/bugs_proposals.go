@@ -65,7 +65,8 @@ func proposalBugs() []Bug {
 		{
 			Name:  "unknown-told-as-refused",
 			Title: "a request whose time is over is reported as refused, though its entry may still be committed",
-			Edits: []Edit{{"cluster/proposal.go", `		n.settle(i, Reply{Outcome: Unknown, Reason: ReasonExpired, Leader: n.role.Leader})
+			Edits: []Edit{{"cluster/proposal.go",
+				`		n.settle(i, Reply{Outcome: Unknown, Reason: ReasonExpired, Leader: n.role.Leader})
 	}
 	n.popSettled()
 }
@@ -99,7 +100,8 @@ func proposalBugs() []Bug {
 		{
 			Name:  "apply-error-skips-entry",
 			Title: "a node whose disk is low skips an entry instead of stopping",
-			Edits: []Edit{{"cluster/apply.go", `		if err := n.machine.Begin(e.GetIndex(), e.GetData(), q.results[:0]); err != nil {
+			Edits: []Edit{{"cluster/apply.go",
+				`		if err := n.machine.Begin(e.GetIndex(), e.GetData(), q.results[:0]); err != nil {
 `, `		data := e.GetData()
 		if n.diskLow {
 			data = nil
@@ -129,7 +131,8 @@ func proposalBugs() []Bug {
 			Name:  "map-order-decides",
 			Title: "who takes the leadership over depends on the order of a map",
 			Twice: true,
-			Edits: []Edit{{"cluster/leader_transfer.go", `	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
+			Edits: []Edit{{"cluster/leader_transfer.go",
+				`	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
 			return
 		}

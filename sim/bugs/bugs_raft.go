@@ -8,17 +8,26 @@ func raftBugs() []Bug {
 		{
 			Name:  "commit-quorum-too-small",
 			Title: "half of an even number of voters commits an entry",
-			Raft:  []RaftEdit{{File: "quorum/majority.go", Func: "MajorityConfig.CommittedIndex", Place: firstValueOf("pos"), New: "n - (n+1)/2"}},
+			Raft: []RaftEdit{
+				{File: "quorum/majority.go", Func: "MajorityConfig.CommittedIndex", Place: firstValueOf("pos"),
+					New: "n - (n+1)/2"},
+			},
 		},
 		{
 			Name:  "vote-quorum-too-small",
 			Title: "half of an even number of voters elects a leader",
-			Raft:  []RaftEdit{{File: "quorum/majority.go", Func: "MajorityConfig.VoteResult", Place: firstValueOf("q"), New: "(len(c) + 1) / 2"}},
+			Raft: []RaftEdit{
+				{File: "quorum/majority.go", Func: "MajorityConfig.VoteResult", Place: firstValueOf("q"),
+					New: "(len(c) + 1) / 2"},
+			},
 		},
 		{
 			Name:  "quorum-one-too-small",
 			Title: "one voter less than a majority commits an entry, where there are four or more",
-			Raft:  []RaftEdit{{File: "quorum/majority.go", Func: "MajorityConfig.CommittedIndex", Place: firstValueOf("pos"), New: "n - max(n/2, min(n, 2))"}},
+			Raft: []RaftEdit{
+				{File: "quorum/majority.go", Func: "MajorityConfig.CommittedIndex", Place: firstValueOf("pos"),
+					New: "n - max(n/2, min(n, 2))"},
+			},
 		},
 		{
 			Name:  "own-entry-counted-early",
@@ -29,7 +38,9 @@ func raftBugs() []Bug {
 		{
 			Name:  "older-term-committed",
 			Title: "an entry of an earlier term is committed by counting who has it",
-			Raft:  []RaftEdit{{File: "log.go", Func: "raftLog.maybeCommit", Place: nthCall("matchTerm", 1), New: "true"}},
+			Raft: []RaftEdit{
+				{File: "log.go", Func: "raftLog.maybeCommit", Place: nthCall("matchTerm", 1), New: "true"},
+			},
 		},
 		{
 			Name:  "two-votes-in-a-term",
@@ -50,13 +61,17 @@ func raftBugs() []Bug {
 		{
 			Name:  "commit-beyond-match",
 			Title: "a heartbeat tells a follower a commit index beyond what its log is known to share",
-			Raft:  []RaftEdit{{File: "raft.go", Func: "raft.sendHeartbeat", Place: firstValueOf("commit"), New: "r.raftLog.committed"}},
+			Raft: []RaftEdit{
+				{File: "raft.go", Func: "raft.sendHeartbeat", Place: firstValueOf("commit"),
+					New: "r.raftLog.committed"},
+			},
 		},
 		{
 			Name:  "read-confirmed-by-anyone",
 			Title: "one answer confirms a round of reads, where a quorum has to",
-			Raft: []RaftEdit{{File: "read_only.go", Func: "readOnly.maybeAdvance", Place: firstValueOf("newConfirmedReads"),
-				New: "func() (n uint64) {\n for _, ack := range ro.acks {\n n = max(n, ack)\n }\n return n\n}()"}},
+			Raft: []RaftEdit{{File: "read_only.go", Func: "readOnly.maybeAdvance",
+				Place: firstValueOf("newConfirmedReads"),
+				New:   "func() (n uint64) {\n for _, ack := range ro.acks {\n n = max(n, ack)\n }\n return n\n}()"}},
 		},
 	}
 }

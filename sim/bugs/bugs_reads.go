@@ -25,7 +25,8 @@ func readBugs() []Bug {
 			return false
 		}
 `, ``},
-				{"cluster/node.go", `	return len(n.conf.GetVoters()) > 1 || n.applies.term == status.HardState.GetTerm()
+				{"cluster/node.go",
+					`	return len(n.conf.GetVoters()) > 1 || n.applies.term == status.HardState.GetTerm()
 `, `	return true
 `},
 			},
@@ -33,7 +34,8 @@ func readBugs() []Bug {
 		{
 			Name:  "lease-without-margin",
 			Title: "a lease lasts a whole election timeout: its margins are forgotten",
-			Edits: []Edit{{"cluster/leader_lease.go", `	return int64(c.ElectionTicks-2)*c.TickNanos - c.LeaseDriftNanos
+			Edits: []Edit{{"cluster/leader_lease.go",
+				`	return int64(c.ElectionTicks-2)*c.TickNanos - c.LeaseDriftNanos
 `, `	return int64(c.ElectionTicks) * c.TickNanos
 `}},
 		},
@@ -69,7 +71,8 @@ func readBugs() []Bug {
 		{
 			Name:  "vote-without-patience",
 			Title: "a node that answered a heartbeat gives its vote to another before a lease that counts on it has ended",
-			Edits: []Edit{{"cluster/leader_lease.go", `	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
+			Edits: []Edit{{"cluster/leader_lease.go",
+				`	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
 `, `	return true
 `}},
 		},
@@ -97,7 +100,8 @@ func readBugs() []Bug {
 		{
 			Name:  "late-round-answer",
 			Title: "the answer to an earlier round is taken for that to the present one",
-			Edits: []Edit{{"cluster/read.go", `	if !r.round.active || string(rs.RequestCtx) != string(n.readContext(r.round.number)) {
+			Edits: []Edit{{"cluster/read.go",
+				`	if !r.round.active || string(rs.RequestCtx) != string(n.readContext(r.round.number)) {
 `, `	if !r.round.active {
 `}},
 		},

@@ -95,7 +95,8 @@ func (m *Machine) ExpireSession() {
 		{
 			Name:  "unknown-sent-again",
 			Title: "a client without a session sends a write again whose outcome it does not know",
-			Edits: []Edit{{"cluster/client/policy/answer.go", `	case a.isUnknown() && op.mayWrite() && op.sequence == 0 && !op.Repeatable:
+			Edits: []Edit{{"cluster/client/policy/answer.go",
+				`	case a.isUnknown() && op.mayWrite() && op.sequence == 0 && !op.Repeatable:
 `, `	case a.isUnknown() && op.mayWrite() && op.sequence == 0 && !op.Repeatable && a.Reason != ReasonNoAnswer:
 `}},
 		},

@@ -50,7 +50,8 @@ func snapshotBugs() []Bug {
 		{
 			Name:  "skipped-requests-refused",
 			Title: "requests among the entries that a snapshot skips are reported as refused",
-			Edits: []Edit{{"cluster/proposal.go", `		n.settle(i, Reply{Outcome: Unknown, Reason: reason, Leader: n.role.Leader})
+			Edits: []Edit{{"cluster/proposal.go",
+				`		n.settle(i, Reply{Outcome: Unknown, Reason: reason, Leader: n.role.Leader})
 `, `		n.settle(i, Reply{Outcome: Refused, Reason: ReasonSuperseded, Leader: n.role.Leader})
 `}},
 		},

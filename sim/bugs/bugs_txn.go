@@ -16,7 +16,8 @@ func txnBugs() []Bug {
 		{
 			Name:  "compare-sees-own-write",
 			Title: "a compare of a nested transaction sees what the outer one wrote before it",
-			Edits: []Edit{{"kv/txn_compare.go", `		if ops[i].Kind == OpTxn && !m.evaluateBranches(ops[i].Txn, bit) {
+			Edits: []Edit{{"kv/txn_compare.go",
+				`		if ops[i].Kind == OpTxn && !m.evaluateBranches(ops[i].Txn, bit) {
 `, `		for j := range i {
 			if t := ops[i].Txn; t != nil && len(t.Compares) > 0 && *bit == r.compares.decided &&
 				m.mayWrite([]txnOp{{Op: &ops[j]}}, t.Compares[0].Key, t.Compares[0].End) {

@@ -6,7 +6,8 @@ func watchBugs() []Bug {
 		{
 			Name:  "progress-before-changes",
 			Title: "a batch of a watcher that is behind says how far the others are",
-			Edits: []Edit{{"cluster/watch/hub.go", `func (h *Hub) send(w *watcher) { h.sends = append(h.sends, Send{w.id, w.takeBatch()}) }
+			Edits: []Edit{{"cluster/watch/hub.go",
+				`func (h *Hub) send(w *watcher) { h.sends = append(h.sends, Send{w.id, w.takeBatch()}) }
 `, `func (h *Hub) send(w *watcher) {
 	b := w.takeBatch()
 	b.Revision = max(b.Revision, h.completeRevision)

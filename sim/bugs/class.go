@@ -24,12 +24,13 @@ func Classes() []Class { return []Class{Network, Disk, Process, Clock, Clients} 
 
 // classOf maps each kind of fault to its class.
 var classOf = map[plan.Kind]Class{
-	plan.Partition: Network, plan.Isolate: Network, plan.OneWay: Network, plan.Deaf: Network, plan.Ring: Network, plan.Flap: Network, plan.Lose: Network,
-	plan.Duplicate: Network, plan.Replay: Network, plan.Slow: Network, plan.Clog: Network,
-	plan.Crash: Process, plan.CrashAll: Process, plan.Storm: Process, plan.Stop: Process, plan.Rolling: Process, plan.Pause: Process, plan.Busy: Process, plan.Suspend: Process, plan.Freeze: Process, plan.CrashAt: Process,
-	plan.DiskSlow: Disk, plan.DiskHang: Disk, plan.DiskError: Disk, plan.DiskFull: Disk, plan.DiskLow: Disk, plan.DiskFluctuates: Disk, plan.NoDescriptors: Disk, plan.SnapshotRots: Disk,
-	plan.Wipe: Disk, plan.Rot: Disk, plan.SwapDisks: Disk, plan.ShortWrite: Disk,
-	plan.Drift: Clock, plan.ClockJump: Clock,
+	plan.Partition: Network, plan.Isolate: Network, plan.OneWay: Network, plan.Deaf: Network, plan.Ring: Network,
+	plan.Flap: Network, plan.Lose: Network, plan.Duplicate: Network, plan.Replay: Network, plan.Slow: Network,
+	plan.Clog: Network, plan.Crash: Process, plan.CrashAll: Process, plan.Storm: Process, plan.Stop: Process,
+	plan.Rolling: Process, plan.Pause: Process, plan.Busy: Process, plan.Suspend: Process, plan.Freeze: Process,
+	plan.CrashAt: Process, plan.DiskSlow: Disk, plan.DiskHang: Disk, plan.DiskError: Disk, plan.DiskFull: Disk,
+	plan.DiskLow: Disk, plan.DiskFluctuates: Disk, plan.NoDescriptors: Disk, plan.SnapshotRots: Disk, plan.Wipe: Disk,
+	plan.Rot: Disk, plan.SwapDisks: Disk, plan.ShortWrite: Disk, plan.Drift: Clock, plan.ClockJump: Clock,
 	plan.ClientCut: Clients, plan.ClientDies: Clients,
 }
 

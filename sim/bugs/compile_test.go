@@ -37,7 +37,8 @@ type checker struct {
 }
 
 func newChecker(t testing.TB, dir string) *checker {
-	out, err := runGo(t.Context(), dir, "list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
+	out, err := runGo(t.Context(), dir, "list",
+		"-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
 	require.NoError(t, err)
 	c := &checker{fset: token.NewFileSet(), packages: map[string]listedPackage{}}
 	for d := json.NewDecoder(strings.NewReader(out)); ; {

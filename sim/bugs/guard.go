@@ -81,7 +81,10 @@ func (g *Guard) check(ctx context.Context, b *Bug) (Sight, error) {
 		return s, err
 	}
 	if b.Twice {
-		h := Hunt{Binary: v.Binary, Env: v.Env, Workers: 1, Profile: plan.Profiles[0], From: 1, SeedsMax: twiceSeedsMax, Twice: true}
+		h := Hunt{
+			Binary: v.Binary, Env: v.Env, Workers: 1, Profile: plan.Profiles[0], From: 1,
+			SeedsMax: twiceSeedsMax, Twice: true,
+		}
 		c, err := h.Run(ctx)
 		s.Seen, s.Kind = c.Found, c.Kind
 		if !c.Found {

@@ -108,6 +108,7 @@ func compareRuns(a, b *fleet.Report) *fleet.Failure {
 	if a.TraceHash == b.TraceHash {
 		return nil
 	}
-	return &fleet.Failure{Kind: fleet.Determinism, Message: fmt.Sprintf("the same seed took two courses: trace %s, then trace %s",
-		fleet.Hash(a.TraceHash), fleet.Hash(b.TraceHash))}
+	return &fleet.Failure{Kind: fleet.Determinism,
+		Message: fmt.Sprintf("the same seed took two courses: trace %s, then trace %s",
+			fleet.Hash(a.TraceHash), fleet.Hash(b.TraceHash))}
 }

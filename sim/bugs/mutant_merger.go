@@ -17,7 +17,9 @@ const plantedVariable = "LOCKSTEP_PLANTED"
 // selectorFile returns the source file that reads plantedVariable. Each package with a merged file
 // gets one.
 func selectorFile(pkg string) string {
-	return fmt.Sprintf("package %s\n\nimport (\n\t\"os\"\n\t\"strconv\"\n)\n\nvar planted__, _ = strconv.Atoi(os.Getenv(%q))\n", pkg, plantedVariable)
+	return fmt.Sprintf(
+		"package %s\n\nimport (\n\t\"os\"\n\t\"strconv\"\n)\n\nvar planted__, _ = strconv.Atoi(os.Getenv(%q))\n",
+		pkg, plantedVariable)
 }
 
 // mutantMerger merges several mutants of one source file into a single file (a mutant schema). The
@@ -77,7 +79,9 @@ func (s *source) renamed(f *ast.FuncDecl, suffix string) string {
 
 func newMutantMerger(text string) (*mutantMerger, error) {
 	whole, err := parse(text)
-	return &mutantMerger{original: whole, variants: map[string]map[int]string{}, added: map[string]string{}, types: map[int]string{}}, err
+	return &mutantMerger{
+		original: whole, variants: map[string]map[int]string{}, added: map[string]string{}, types: map[int]string{},
+	}, err
 }
 
 // add merges a bug's version of the file. After an error the bug needs its own binary, and the
@@ -102,7 +106,8 @@ func (w *mutantMerger) add(bug int, text string) error {
 		f, now := s.funcs[name], s.textOf(s.funcs[name])
 		old := w.original.funcs[name]
 		switch {
-		case old == nil && w.added[name] != "" && w.added[name] != now, old != nil && old.Type.TypeParams != nil && w.original.textOf(old) != now:
+		case old == nil && w.added[name] != "" && w.added[name] != now,
+			old != nil && old.Type.TypeParams != nil && w.original.textOf(old) != now:
 			return fmt.Errorf("function %s", name)
 		case old == nil:
 			w.added[name] = now
@@ -120,7 +125,8 @@ func (w *mutantMerger) add(bug int, text string) error {
 // affect code that ignores them.
 func addsFields(now, before *ast.GenDecl) bool {
 	a, b := fieldsOf(now), fieldsOf(before)
-	return len(b) > 0 && len(a) > len(b) && !slices.ContainsFunc(b, func(name string) bool { return !slices.Contains(a, name) })
+	return len(b) > 0 && len(a) > len(b) &&
+		!slices.ContainsFunc(b, func(name string) bool { return !slices.Contains(a, name) })
 }
 
 func fieldsOf(d *ast.GenDecl) (names []string) {

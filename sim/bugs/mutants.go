@@ -75,7 +75,8 @@ func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Woven, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = runGo(ctx, root, "build", "-buildvcs=false", "-o", w.Healthy().Binary, "-overlay", overlay, "-modfile", modfile, "./cmd/lockstep")
+	_, err = runGo(ctx, root, "build", "-buildvcs=false", "-o", w.Healthy().Binary, "-overlay", overlay,
+		"-modfile", modfile, "./cmd/lockstep")
 	return w, err
 }
 

@@ -34,7 +34,8 @@ func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error 
 	}
 	defer os.RemoveAll(dir)
 	seed := strconv.FormatUint(c.Seed, 10)
-	shrink := exec.CommandContext(ctx, v.Binary, "sim", "shrink", seed, "--profile", t.Profile, "--workers", strconv.Itoa(t.Workers), "--for", shrinkFor.String(), "--out", dir)
+	shrink := exec.CommandContext(ctx, v.Binary, "sim", "shrink", seed, "--profile", t.Profile,
+		"--workers", strconv.Itoa(t.Workers), "--for", shrinkFor.String(), "--out", dir)
 	shrink.Env = append(shrink.Environ(), v.Env...)
 	if out, err := shrink.CombinedOutput(); err != nil {
 		return fmt.Errorf("shrink seed %d: %w\n%s", c.Seed, err, out)
@@ -117,7 +118,10 @@ func (t *Trial) Renew(ctx context.Context, b Bug, starts int) (missing, err erro
 		return err, ctx.Err()
 	}
 	for i := range starts {
-		h := Hunt{Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, From: 1 + uint64(i)*startSpacing, Twice: b.Twice}
+		h := Hunt{
+			Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax,
+			From: 1 + uint64(i)*startSpacing, Twice: b.Twice,
+		}
 		c, err := h.Run(ctx)
 		if err != nil {
 			return nil, err

@@ -12,10 +12,12 @@ import (
 // Table writes the rows as a table in Markdown.
 func Table(w io.Writer, rows []Row) error {
 	var b strings.Builder
-	b.WriteString("| Bug | What is wrong | Seeds to find: median (least to most) | Found by | Hidden without faults of |\n|---|---|---|---|---|\n")
+	b.WriteString("| Bug | What is wrong | Seeds to find: median (least to most) | Found by | Hidden without faults " +
+		"of |\n|---|---|---|---|---|\n")
 	for i := range rows {
 		r := &rows[i]
-		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", r.Name, r.Title, r.SeedsText(), strings.Join(r.Kinds(), ", "), r.HiddenText())
+		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n",
+			r.Name, r.Title, r.SeedsText(), strings.Join(r.Kinds(), ", "), r.HiddenText())
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -124,7 +124,9 @@ func (t *Trial) run(ctx context.Context, b Bug, row *Row) error {
 	if err != nil {
 		return err
 	}
-	h := Hunt{Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, Twice: b.Twice}
+	h := Hunt{
+		Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax, Twice: b.Twice,
+	}
 	if row.Catches, err = t.search(ctx, h); err != nil {
 		return err
 	}

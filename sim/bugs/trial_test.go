@@ -46,7 +46,10 @@ func TestBands(t *testing.T) {
 		return r
 	}
 	var b strings.Builder
-	require.NoError(t, Bands(&b, []Row{row("c", true, 11), row("late", true, 9, 3, 1000), row("a", true, 1, 1, 2), row("b", true, 1), row("never", false, 2000), row("d", true, 301)}))
+	require.NoError(t, Bands(&b, []Row{
+		row("c", true, 11), row("late", true, 9, 3, 1000), row("a", true, 1, 1, 2), row("b", true, 1),
+		row("never", false, 2000), row("d", true, 301),
+	}))
 	require.Equal(t, `| seeds (bugs) | which |
 |---|---|
 | 1 (2) | `+"`a`, `b`"+` |

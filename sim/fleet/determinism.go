@@ -102,7 +102,8 @@ func diffTraces(a, b io.Reader) (line string, at int64, err error) {
 		case errQ != nil && errQ != io.EOF:
 			return "", 0, errQ
 		case p != q:
-			return fmt.Sprintf("they part at line %d: %s, and %s", n, quotedLine(p), quotedLine(q)), max(timeOf(p), timeOf(q)), nil
+			return fmt.Sprintf("they part at line %d: %s, and %s", n, quotedLine(p), quotedLine(q)),
+				max(timeOf(p), timeOf(q)), nil
 		case errP == io.EOF:
 			return "", 0, nil
 		}

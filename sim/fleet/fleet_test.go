@@ -34,8 +34,9 @@ func TestMain(m *testing.M) {
 // passingRunner is a Runner that passes, with numbers that follow from the seed.
 func passingRunner(l Task) (Report, error) {
 	return Report{
-		Seed: l.Seed, TraceHash: l.Seed * 7, Events: l.Seed, Simulated: int64(l.Seed), Operations: int(l.Seed % 10), Steps: 1, Nanoseconds: int64(l.Seed),
-		Faults: map[string]int{"crash": int(l.Seed % 3)}, Probes: map[string]int{"even": int(1 - l.Seed%2)}, Outcomes: map[string]int{"done": 1},
+		Seed: l.Seed, TraceHash: l.Seed * 7, Events: l.Seed, Simulated: int64(l.Seed), Operations: int(l.Seed % 10),
+		Steps: 1, Nanoseconds: int64(l.Seed), Faults: map[string]int{"crash": int(l.Seed % 3)},
+		Probes: map[string]int{"even": int(1 - l.Seed%2)}, Outcomes: map[string]int{"done": 1},
 	}, nil
 }
 
@@ -73,7 +74,11 @@ var runners = map[string]Runner{
 			r.Failure = &Failure{Kind: "state", Message: "n1 and n2 differ", At: 5}
 			return r, nil
 		case 5:
-			return Report{Seed: 5, Failure: &Failure{Kind: Panic, Message: "index out of range", Detail: "panic: index out of range\nstack"}}, nil
+			return Report{
+				Seed: 5, Failure: &Failure{
+					Kind: Panic, Message: "index out of range", Detail: "panic: index out of range\nstack",
+				},
+			}, nil
 		case 7:
 			return Report{Steps: overflow(0)}, nil
 		case 9:
@@ -132,7 +137,9 @@ var runners = map[string]Runner{
 
 func jobOf(runner string, seeds uint64, workers int) Job {
 	return Job{
-		From: 1, Seeds: seeds, Profile: "standard", Workers: workers, Replay: func(s uint64) string { return fmt.Sprint("replay ", s) },
+		From: 1, Seeds: seeds, Profile: "standard", Workers: workers, Replay: func(s uint64) string {
+			return fmt.Sprint("replay ", s)
+		},
 		Worker: func() *exec.Cmd {
 			c := Self()
 			c.Env = append(c.Env, runnerVariable+"="+runner)
@@ -185,9 +192,13 @@ func TestEveryFailureIsToldAndTheRunGoesOn(t *testing.T) {
 	want := []Found{
 		{Seed: 3, Failure: Failure{Kind: "state", Message: "n1 and n2 differ", At: 5}},
 		{Seed: 5, Failure: Failure{Kind: Panic, Message: "index out of range"}},
-		{Seed: 7, Failure: Failure{Kind: Crash, Message: "the process exited during the run: fatal error: stack overflow"}},
+		{Seed: 7, Failure: Failure{
+			Kind: Crash, Message: "the process exited during the run: fatal error: stack overflow",
+		}},
 		{Seed: 9, Failure: Failure{Kind: Crash, Message: "the process exited during the run: exit status 3"}},
-		{Seed: 11, Failure: Failure{Kind: Crash, Message: "the process exited during the run: it wrote something that is no answer"}},
+		{Seed: 11, Failure: Failure{
+			Kind: Crash, Message: "the process exited during the run: it wrote something that is no answer",
+		}},
 		{Seed: 13, Failure: Failure{Kind: Crash, Message: "the process exited during the run: panic: elsewhere"}},
 	}
 	for i := range want {
@@ -245,7 +256,8 @@ func TestTwoCourses(t *testing.T) {
 	require.Equal(t, 1, s.Counts.Failures)
 	require.Equal(t, Determinism, s.Failures[0].Kind)
 	require.EqualValues(t, 3, s.Failures[0].Seed)
-	require.Contains(t, s.Failures[0].Message, "trace 0000000000000015, passed; then trace 0000000000000016, passed; repeated, their traces are alike")
+	require.Contains(t, s.Failures[0].Message,
+		"trace 0000000000000015, passed; then trace 0000000000000016, passed; repeated, their traces are alike")
 }
 
 // A share of the seeds also runs with another GOMAXPROCS. A dependence on that is found and shown.

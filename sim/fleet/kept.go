@@ -44,7 +44,10 @@ func (r *Recording) writeKept(report Report) error {
 		report.Failure = &short
 	}
 	report.Nanoseconds = 0 // depends on the machine
-	text, err := json.MarshalIndent(Kept{Version: r.Version, Replay: r.Replay, PlanHash: PlanHash(r.File), TraceHash: Hash(report.TraceHash), Report: report}, "", "  ")
+	text, err := json.MarshalIndent(Kept{
+		Version: r.Version, Replay: r.Replay, PlanHash: PlanHash(r.File), TraceHash: Hash(report.TraceHash),
+		Report: report,
+	}, "", "  ")
 	if err != nil {
 		return err
 	}

@@ -147,13 +147,15 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	}
 	h.Origin.File = HistoryName
 	checked := report.Checked{History: h, Command: r.Check}
-	checked.Result = linearizability.Check(context.Background(), h, linearizability.Options{Workers: 1, Certificates: true, Steps: sim.SearchSteps})
+	checked.Result = linearizability.Check(context.Background(), h,
+		linearizability.Options{Workers: 1, Certificates: true, Steps: sim.SearchSteps})
 	if err := r.writeFile(PageName, func(w io.Writer) error { return report.HTML(w, checked) }); err != nil {
 		return err
 	}
 	in := timeline.Input{
-		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(), History: h, Verdict: &checked.Result,
-		Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash), Report: PageName,
+		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
+		History: h, Verdict: &checked.Result, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
+		Report: PageName,
 	}
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}

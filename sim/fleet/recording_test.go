@@ -25,7 +25,9 @@ func TestWhatIsKeptIsTheRun(t *testing.T) {
 	bare, err := RunSeed(Task{Seed: 4, Profile: "quiet"})
 	require.NoError(t, err)
 	var trace bytes.Buffer
-	kept, err := (&Recording{Plan: drawn(t, 4), Dir: dir, Replay: "again 4", Check: "check again 4", Trace: &trace}).Run()
+	kept, err := (&Recording{
+		Plan: drawn(t, 4), Dir: dir, Replay: "again 4", Check: "check again 4", Trace: &trace,
+	}).Run()
 	require.NoError(t, err)
 	require.Equal(t, bare.TraceHash, kept.TraceHash)
 	require.Nil(t, compareRuns(bare, kept))

@@ -82,11 +82,13 @@ func compareRuns(first, second Report) *Failure {
 	switch {
 	case isWorkerFailure(second) && first.Failure == nil:
 		return second.Failure
-	case isWorkerFailure(first), isWorkerFailure(second), first.isDivergent(), a == b && first.TraceHash == second.TraceHash:
+	case isWorkerFailure(first), isWorkerFailure(second), first.isDivergent(),
+		a == b && first.TraceHash == second.TraceHash:
 		return nil
 	}
-	return &Failure{Kind: Determinism, Message: fmt.Sprintf("the same seed took two courses: trace %s, %s; then trace %s, %s",
-		Hash(first.TraceHash), a, Hash(second.TraceHash), b)}
+	return &Failure{Kind: Determinism,
+		Message: fmt.Sprintf("the same seed took two courses: trace %s, %s; then trace %s, %s",
+			Hash(first.TraceHash), a, Hash(second.TraceHash), b)}
 }
 
 // isDivergent reports whether the run has already failed the determinism check.

@@ -50,7 +50,8 @@ func Serve(in io.Reader, out io.Writer, runner Runner) error {
 	runtime.MemProfileRate = 0 // the allocation profile is never read
 	debug.SetMaxStack(stackBytesMax)
 	go watchHeap(heapBytesMax, func(bytes uint64) {
-		fmt.Fprintf(os.Stderr, "fatal error: the run needs %d MiB of memory; %d are allowed\n", bytes>>20, heapBytesMax>>20)
+		fmt.Fprintf(os.Stderr, "fatal error: the run needs %d MiB of memory; %d are allowed\n",
+			bytes>>20, heapBytesMax>>20)
 		os.Exit(1)
 	})
 	w := json.NewEncoder(out)

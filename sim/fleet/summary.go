@@ -52,7 +52,10 @@ type Summary struct {
 }
 
 func newSummary(job *Job) *Summary {
-	return &Summary{From: job.From, Profile: job.Profile, Workers: job.Workers, Outcomes: map[string]int{}, Faults: map[string]int{}, Probes: map[string]int{}}
+	return &Summary{
+		From: job.From, Profile: job.Profile, Workers: job.Workers, Outcomes: map[string]int{},
+		Faults: map[string]int{}, Probes: map[string]int{},
+	}
 }
 
 // Single returns the summary of one run.

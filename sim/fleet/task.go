@@ -49,7 +49,10 @@ func RunSeed(task Task) (Report, error) {
 		return Report{Seed: task.Seed, Failure: &Failure{Kind: BadPlan, Message: err.Error()}}, nil
 	}
 	if task.Keep != "" {
-		return (&Recording{Plan: p, Dir: task.Keep, Replay: task.Replay, Version: task.Version, Note: task.Note, Check: task.Check, Reseed: task.Reseed}).Run()
+		return (&Recording{
+			Plan: p, Dir: task.Keep, Replay: task.Replay, Version: task.Version, Note: task.Note, Check: task.Check,
+			Reseed: task.Reseed,
+		}).Run()
 	}
 	o := sim.Options{Reseed: task.Reseed}
 	var hits []Hit
@@ -92,8 +95,8 @@ func simulate(p *plan.Plan, o sim.Options) (r Report, h *history.History) {
 
 func reportOf(result *sim.Result) Report {
 	r := Report{
-		TraceHash: result.TraceHash, Events: result.Events, Simulated: result.Simulated, Operations: result.Operations, Steps: result.Steps,
-		Outcomes: result.Outcomes, Faults: result.Faults, Probes: result.Probes,
+		TraceHash: result.TraceHash, Events: result.Events, Simulated: result.Simulated, Operations: result.Operations,
+		Steps: result.Steps, Outcomes: result.Outcomes, Faults: result.Faults, Probes: result.Probes,
 	}
 	if f := result.Failure; f != nil {
 		r.Failure = &Failure{Kind: f.Kind, Message: f.Message, At: f.At, Contradiction: f.Contradiction}

@@ -155,9 +155,14 @@ func (p *workerSlot) wait(ctx context.Context, task Task) (answer, *Failure, err
 				return answer{}, nil, ctx.Err()
 			}
 			w.kill()
-			return answer{}, &Failure{Kind: Crash, Message: "the process exited during the run: " + w.exitReason(), Detail: w.stderr.String()}, nil
+			return answer{}, &Failure{
+				Kind: Crash, Message: "the process exited during the run: " + w.exitReason(), Detail: w.stderr.String(),
+			}, nil
 		case <-limit.C:
-			return answer{}, &Failure{Kind: Hang, Message: fmt.Sprintf("the run did not end within %v of real time", p.runTimeMax), Detail: w.dumpStacks()}, nil
+			return answer{}, &Failure{
+				Kind: Hang, Message: fmt.Sprintf("the run did not end within %v of real time", p.runTimeMax),
+				Detail: w.dumpStacks(),
+			}, nil
 		case <-cancelled:
 			cancelled = nil
 			after := time.NewTimer(graceMax)

@@ -137,7 +137,9 @@ func (e *estimator) sample(moments []int64) {
 	tasks := func(yield func(fleet.Task) bool) {
 		for _, at := range moments {
 			for try := range e.o.Tries {
-				if !yield(fleet.Task{Seed: e.plan.Seed, Plan: e.plan, Reseed: sim.Reseed{At: at, Seed: uint64(try + 1)}}) {
+				if !yield(fleet.Task{
+					Seed: e.plan.Seed, Plan: e.plan, Reseed: sim.Reseed{At: at, Seed: uint64(try + 1)},
+				}) {
 					return
 				}
 			}

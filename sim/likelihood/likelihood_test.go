@@ -64,7 +64,9 @@ func TestTheMomentIsFound(t *testing.T) {
 		require.LessOrEqual(t, j.To-j.From, int64(gapMin))
 		require.InDelta(t, 0.1, j.Before, 0.01)
 		require.InDelta(t, 1.0, j.After, 0)
-		require.Contains(t, c.Sentence(), fmt.Sprintf("with chance from %s on 10 %% fail, from %s on 100 %%: the moment is between the two", Time(j.From), Time(j.To)))
+		require.Contains(t, c.Sentence(), fmt.Sprintf(
+			"with chance from %s on 10 %% fail, from %s on 100 %%: the moment is between the two",
+			Time(j.From), Time(j.To)))
 		for i := 1; i < len(c.Points); i++ {
 			require.Less(t, c.Points[i-1].At, c.Points[i].At)
 		}
@@ -97,7 +99,8 @@ func TestOnlyTheSameWayCounts(t *testing.T) {
 }
 
 func TestAFailureOfUnknownTime(t *testing.T) {
-	c, err := Estimate(t.Context(), drawPlan(), fake(func(fleet.Task) *fleet.Failure { return &fleet.Failure{Kind: fleet.Hang} }), defaultOptions)
+	c, err := Estimate(t.Context(), drawPlan(),
+		fake(func(fleet.Task) *fleet.Failure { return &fleet.Failure{Kind: fleet.Hang} }), defaultOptions)
 	require.NoError(t, err)
 	require.Equal(t, int64(60e9), c.End)
 }
@@ -129,7 +132,10 @@ func TestInterrupted(t *testing.T) {
 }
 
 func TestText(t *testing.T) {
-	c := &Curve{End: 4e9, Points: []Point{{0, 20, 1}, {2e9, 20, 2}, {2_000_900_000, 20, 18}, {4e9, 20, 20}}, Report: fleet.Report{Failure: &fleet.Failure{Kind: "state", Message: "n1 <b> n2"}}}
+	c := &Curve{
+		End: 4e9, Points: []Point{{0, 20, 1}, {2e9, 20, 2}, {2_000_900_000, 20, 18}, {4e9, 20, 20}},
+		Report: fleet.Report{Failure: &fleet.Failure{Kind: "state", Message: "n1 <b> n2"}},
+	}
 	var out bytes.Buffer
 	c.Text(&out)
 	require.Equal(t, `   chance from                                            share that fails
@@ -138,7 +144,8 @@ func TestText(t *testing.T) {
       2.0009 s  ####################################....   90 % (18 of 20)  <- and before this
       4.0000 s  ########################################  100 % (20 of 20)  <- it appears
 `, out.String())
-	require.Equal(t, "with chance from 2.0000 s on 10 % fail, from 2.0009 s on 90 %: the moment is between the two, 1.9991 s before it showed", c.Sentence())
+	require.Equal(t, "with chance from 2.0000 s on 10 % fail, from 2.0009 s on 90 %: the moment is between the two, "+
+		"1.9991 s before it showed", c.Sentence())
 
 	out.Reset()
 	require.NoError(t, (&Page{Title: "seed 17", Curve: c, Lines: []string{"1.0 send"}}).Write(&out))
@@ -151,12 +158,18 @@ func TestText(t *testing.T) {
 // A failure with two causes becomes likelier twice. The shares are those measured next to the
 // jumps, not overall means.
 func TestSeveralJumps(t *testing.T) {
-	c := &Curve{End: 9e9, Points: []Point{{0, 20, 3}, {1e9, 20, 0}, {2e9, 20, 6}, {3e9, 20, 4}, {4e9, 20, 13}, {9e9, 20, 20}}}
-	require.Equal(t, []Jump{{From: 1e9, To: 2e9, Before: 0, After: 0.3}, {From: 3e9, To: 4e9, Before: 0.2, After: 0.65}, {From: 4e9, To: 9e9, Before: 0.65, After: 1}}, c.Jumps())
+	c := &Curve{
+		End: 9e9, Points: []Point{{0, 20, 3}, {1e9, 20, 0}, {2e9, 20, 6}, {3e9, 20, 4}, {4e9, 20, 13}, {9e9, 20, 20}},
+	}
+	require.Equal(t, []Jump{
+		{From: 1e9, To: 2e9, Before: 0, After: 0.3}, {From: 3e9, To: 4e9, Before: 0.2, After: 0.65},
+		{From: 4e9, To: 9e9, Before: 0.65, After: 1},
+	}, c.Jumps())
 	j, ok := c.Jump()
 	require.True(t, ok)
 	require.EqualValues(t, 3e9, j.From)
-	require.Equal(t, "the share jumps 3 times: with chance from 1.0000 s on 0 % fail, from 2.0000 s on 30 %; with chance from 3.0000 s on 20 % fail, from 4.0000 s on 65 %; "+
+	require.Equal(t, "the share jumps 3 times: with chance from 1.0000 s on 0 % fail, from 2.0000 s on 30 %; "+
+		"with chance from 3.0000 s on 20 % fail, from 4.0000 s on 65 %; "+
 		"with chance from 4.0000 s on 65 % fail, from 9.0000 s on 100 %", c.Sentence())
 }
 

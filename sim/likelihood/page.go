@@ -51,10 +51,15 @@ func (p *Page) Write(w io.Writer) error {
 		Points, Across, Up      []plotPoint
 		Jumps                   []band
 		Left, Top, Right, Base  float64
-	}{Page: p, Failure: c.Report.Failure.Message, Kind: c.Report.Failure.Kind, Sentence: c.Sentence(), Left: plotLeft, Top: plotTop, Right: plotLeft + plotWidth, Base: plotTop + plotHeight}
+	}{
+		Page: p, Failure: c.Report.Failure.Message, Kind: c.Report.Failure.Kind, Sentence: c.Sentence(), Left: plotLeft,
+		Top: plotTop, Right: plotLeft + plotWidth, Base: plotTop + plotHeight,
+	}
 	var line []string
 	for _, q := range c.Points {
-		m := plotPoint{c.x(q.At), y(q.Share()), fmt.Sprintf("random from %s: %d of %d runs fail", Time(q.At), q.Fails, q.Tries)}
+		m := plotPoint{
+			c.x(q.At), y(q.Share()), fmt.Sprintf("random from %s: %d of %d runs fail", Time(q.At), q.Fails, q.Tries),
+		}
 		v.Points = append(v.Points, m)
 		line = append(line, fmt.Sprintf("%.2f,%.2f", m.X, m.Y))
 	}

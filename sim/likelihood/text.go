@@ -12,7 +12,8 @@ import (
 func describeJumps(jumps []Jump, end int64) string {
 	var parts []string
 	for _, j := range jumps {
-		parts = append(parts, fmt.Sprintf("with chance from %s on %s fail, from %s on %s", Time(j.From), percent(j.Before), Time(j.To), percent(j.After)))
+		parts = append(parts, fmt.Sprintf("with chance from %s on %s fail, from %s on %s",
+			Time(j.From), percent(j.Before), Time(j.To), percent(j.After)))
 	}
 	if len(jumps) > 1 {
 		return fmt.Sprintf("the share jumps %d times: %s", len(jumps), strings.Join(parts, "; "))
@@ -59,7 +60,8 @@ func (c *Curve) Text(out io.Writer) {
 			mark = "  <- it appears"
 		}
 		cells := int(p.Share()*barCells + 0.5)
-		fmt.Fprintf(out, "%14s  %s%s  %3.0f %% (%d of %d)%s\n", Time(p.At), strings.Repeat("#", cells), strings.Repeat(".", barCells-cells), p.Share()*100, p.Fails, p.Tries, mark)
+		fmt.Fprintf(out, "%14s  %s%s  %3.0f %% (%d of %d)%s\n", Time(p.At), strings.Repeat("#", cells),
+			strings.Repeat(".", barCells-cells), p.Share()*100, p.Fails, p.Tries, mark)
 	}
 }
 

@@ -92,12 +92,13 @@ func (d *generator) drawCluster(tick Duration) {
 	p.Spares = pick(d, 0, 0, 1, 2)
 	p.Safety, p.Liveness = 60*second, 30*second
 	p.Node = Node{
-		Tick: tick, ElectionTicks: pick(d, 10, 10, 10, 5, 3), HeartbeatTicks: pick(d, 1, 1, 2), RequestTicks: pick(d, 20, 50, 100),
-		EntryBytes: pick(d, 0, 0, 200, 2000), EntryCommands: pick(d, 0, 0, 1, 3), MessageBytes: pick(d, 0, 0, 1, 300), Inflight: pick(d, 0, 0, 1, 2, 8),
-		ApplyBytes: pick(d, 0, 0, 1, 300), AppendsInflight: pick(d, 0, 0, 1, 2),
-		Pending: pick(d, 0, 0, 0, 2, 5), Uncommitted: pick(d, 0, 0, 0, 500, 5000), ReadRetryTicks: pick(d, 0, 0, 1, 2), MaintainSteps: pick(d, 0, 1, 4),
-		DataBytes: pick(d, 0, 0, 0, 0, 0, 500), SnapshotBytes: pick(d, 0, 0, 500, 5000),
-		SnapshotEntries: pick(d, 5, 20, 20, 50, 100, 1000), TailEntries: pick(d, 1, 10, 10, 50, 1000), SegmentBytes: pick(d, 1<<10, 4<<10, 16<<10, 64<<10),
+		Tick: tick, ElectionTicks: pick(d, 10, 10, 10, 5, 3), HeartbeatTicks: pick(d, 1, 1, 2),
+		RequestTicks: pick(d, 20, 50, 100), EntryBytes: pick(d, 0, 0, 200, 2000), EntryCommands: pick(d, 0, 0, 1, 3),
+		MessageBytes: pick(d, 0, 0, 1, 300), Inflight: pick(d, 0, 0, 1, 2, 8), ApplyBytes: pick(d, 0, 0, 1, 300),
+		AppendsInflight: pick(d, 0, 0, 1, 2), Pending: pick(d, 0, 0, 0, 2, 5), Uncommitted: pick(d, 0, 0, 0, 500, 5000),
+		ReadRetryTicks: pick(d, 0, 0, 1, 2), MaintainSteps: pick(d, 0, 1, 4), DataBytes: pick(d, 0, 0, 0, 0, 0, 500),
+		SnapshotBytes: pick(d, 0, 0, 500, 5000), SnapshotEntries: pick(d, 5, 20, 20, 50, 100, 1000),
+		TailEntries: pick(d, 1, 10, 10, 50, 1000), SegmentBytes: pick(d, 1<<10, 4<<10, 16<<10, 64<<10),
 		SessionsMax: pick(d, 0, 0, 3, 8), LeaseReads: d.Below(3) == 0,
 	}
 	if d.Below(8) == 0 {
@@ -114,7 +115,11 @@ func (d *generator) drawCluster(tick Duration) {
 		p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0
 	}
 	p.Disk = Disk{SyncMin: 100 * micro, SyncMax: pick(d, 2*milli, 10*milli, 40*milli)}
-	p.Clients = Clients{Count: pick(d, 3, 5, 8), Pipeline: pick(d, 1, 1, 2, 4, 8), Padding: pick(d, 0, 0, 0, 0, 50, 1000), Sessions: d.Below(4) > 0, Attempt: pick(d, 500*milli, 2*second), Deadline: pick(d, 2*second, 5*second, 10*second), PaddingEvery: pick(d, 0, 2, 3)}
+	p.Clients = Clients{
+		Count: pick(d, 3, 5, 8), Pipeline: pick(d, 1, 1, 2, 4, 8), Padding: pick(d, 0, 0, 0, 0, 50, 1000),
+		Sessions: d.Below(4) > 0, Attempt: pick(d, 500*milli, 2*second),
+		Deadline: pick(d, 2*second, 5*second, 10*second), PaddingEvery: pick(d, 0, 2, 3),
+	}
 }
 
 // useNodeDefaults selects a node's default timings and its default limits on messages and entries.
@@ -123,7 +128,8 @@ func (d *generator) drawCluster(tick Duration) {
 func (d *generator) useNodeDefaults() {
 	n := &d.p.Node
 	n.HeartbeatTicks, n.RequestTicks = 1, 0
-	n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes, n.ApplyBytes, n.AppendsInflight = 0, 0, 0, 0, 0, 0, 0
+	n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes, n.ApplyBytes, n.AppendsInflight =
+		0, 0, 0, 0, 0, 0, 0
 }
 
 // weight is how often a value is drawn, relative to the others.
@@ -153,7 +159,10 @@ const operationsPerPlan = 400
 
 // drawOperations draws the clients' operations. They use few keys, so that they conflict.
 func (d *generator) drawOperations() {
-	bag := swarmBag(d, []weight[Action]{{Put, 6}, {Get, 5}, {GetFollower, 3}, {GetStale, 1}, {Swap, 3}, {PutAbsent, 1}, {PutPresent, 1}, {Delete, 2}, {DeleteSwap, 1}, {List, 2}, {Txn, 2}, {Clear, 1}})
+	bag := swarmBag(d, []weight[Action]{
+		{Put, 6}, {Get, 5}, {GetFollower, 3}, {GetStale, 1}, {Swap, 3}, {PutAbsent, 1}, {PutPresent, 1}, {Delete, 2},
+		{DeleteSwap, 1}, {List, 2}, {Txn, 2}, {Clear, 1},
+	})
 	bag = append(bag, Put, Get, Put, Get)
 	keys, when := pick(d, 1, 2, 4, 8), d.drawArrivals()
 	for i := 1; i <= int(operationsPerPlan*d.p.Safety/(60*second)); i++ {
@@ -240,7 +249,8 @@ func (d *generator) replaceLostNodes() {
 // addMemberOperation adds a membership change or a leader transfer, within the safety phase.
 func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 	at = min(at, d.p.Safety)
-	d.p.Operations = append(d.p.Operations, Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
+	d.p.Operations = append(d.p.Operations,
+		Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
 
 const faultsPerPlan = 50
@@ -252,8 +262,11 @@ func (d *generator) drawFaults() {
 		sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 		return
 	}
-	bag := swarmBag(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1}, {Lose, 3}, {Duplicate, 2}, {Replay, 2}, {Slow, 2}, {Clog, 2},
-		{ClientCut, 2}, {Crash, 6}, {CrashAll, 1}, {Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1}, {DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1}, {SwapDisks, 1}, {Drift, 2}, {ClockJump, d.weightUnlessLeaseReads(2)}})
+	bag := swarmBag(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1},
+		{Lose, 3}, {Duplicate, 2}, {Replay, 2}, {Slow, 2}, {Clog, 2}, {ClientCut, 2}, {Crash, 6}, {CrashAll, 1},
+		{Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1},
+		{DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1},
+		{SwapDisks, 1}, {Drift, 2}, {ClockJump, d.weightUnlessLeaseReads(2)}})
 	for range d.Below(faultsPerPlan) + faultsPerPlan/4 {
 		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: bag[d.Below(len(bag))]}
 		d.drawFaultFields(&f)
@@ -287,7 +300,10 @@ func (d *generator) drawDiskLosses() {
 		return
 	}
 	for range 1 + d.Below(2) {
-		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: pick(d, Wipe, Wipe, Rot), Node: pick(d, Leader, Follower, Any, Number(1+d.Below(d.p.Nodes)))}
+		f := Fault{
+			At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: pick(d, Wipe, Wipe, Rot),
+			Node: pick(d, Leader, Follower, Any, Number(1+d.Below(d.p.Nodes))),
+		}
 		if f.Do == Rot {
 			f.Part = pick(d, "", PartLog, PartSnapshot, PartIdentity)
 		}
@@ -305,9 +321,14 @@ func (d *generator) drawLostWrites() {
 	}
 	for range 1 + d.Below(3) {
 		n := Number(1 + d.Below(d.p.Nodes))
-		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: Rot, Part: PartEnd, Node: pick(d, Leader, Follower, Any, n, n, n)}
+		f := Fault{
+			At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: Rot, Part: PartEnd,
+			Node: pick(d, Leader, Follower, Any, n, n, n),
+		}
 		if f.Node == n && d.Below(2) == 0 {
-			d.p.Faults = append(d.p.Faults, Fault{At: max(0, f.At-shutdownTime), For: shutdownTime + f.For, Do: Stop, Node: n})
+			d.p.Faults = append(d.p.Faults, Fault{
+				At: max(0, f.At-shutdownTime), For: shutdownTime + f.For, Do: Stop, Node: n,
+			})
 		}
 		d.p.Faults = append(d.p.Faults, f)
 		if f.Node == n {
@@ -325,7 +346,10 @@ func (d *generator) drawPermanentFaults() {
 		return
 	}
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
-		d.p.Faults = append(d.p.Faults, Fault{At: d.duration(d.p.Safety-10*second, d.p.Safety-milli), Do: pick(d, Crash, Isolate, DiskHang), Node: d.drawTarget(), Stays: true})
+		d.p.Faults = append(d.p.Faults, Fault{
+			At: d.duration(d.p.Safety-10*second, d.p.Safety-milli), Do: pick(d, Crash, Isolate, DiskHang),
+			Node: d.drawTarget(), Stays: true,
+		})
 	}
 }
 
@@ -344,7 +368,10 @@ func (d *generator) drawFaultDuration() Duration {
 	return d.duration(0, pick(d, 100*milli, second, 3*second, 3*second, 10*second))
 }
 
-var lossMessageTypes = []string{"", "", "MsgApp", "MsgAppResp", "MsgHeartbeat", "MsgHeartbeatResp", "MsgVote", "MsgVoteResp", "MsgPreVote", "MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp"}
+var lossMessageTypes = []string{
+	"", "", "MsgApp", "MsgAppResp", "MsgHeartbeat", "MsgHeartbeatResp", "MsgVote", "MsgVoteResp", "MsgPreVote",
+	"MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp",
+}
 
 // drawFaultFields draws the fields that the fault's kind needs.
 func (d *generator) drawFaultFields(f *Fault) {
@@ -374,10 +401,12 @@ func (d *generator) drawFaultFields(f *Fault) {
 	case Slow, DiskSlow:
 		f.Latency = d.duration(milli, pick(d, 20*milli, 200*milli, 2*second))
 	case CrashAt:
-		f.Op, f.Nth = pick(d, "", "write", "sync", "sync", "create", "rename", "syncdir", "remove", OpPersisted, OpPersisted, OpRecovery, OpRecovery), 1+d.Below(pick(d, 1, 4, 12))
+		f.Op, f.Nth = pick(d, "", "write", "sync", "sync", "create", "rename", "syncdir", "remove", OpPersisted,
+			OpPersisted, OpRecovery, OpRecovery), 1+d.Below(pick(d, 1, 4, 12))
 		f.For += 5 * second
 	case DiskError:
-		f.Op, f.Nth = pick(d, "", "read", "write", "sync", "create", "rename", "syncdir", "remove"), 1+d.Below(pick(d, 1, 1, 4, 12))
+		f.Op, f.Nth = pick(d, "", "read", "write", "sync", "create", "rename", "syncdir", "remove"), 1+
+			d.Below(pick(d, 1, 1, 4, 12))
 		f.For += 5 * second
 	case ShortWrite:
 		f.Nth = 1 + d.Below(pick(d, 1, 4, 20))

@@ -36,7 +36,10 @@ func (d *generator) drawEdgeInputs() {
 // useEdgeKeys consistently replaces the keys by unusual ones, and gives some operations a key that
 // is too long.
 func (d *generator) useEdgeKeys() {
-	names := []string{strings.Repeat("k", KeyBytesMax), strings.Repeat("k", KeyBytesMax-1), " ", ".", "..", "/", "%2F", "a/../b", "k=\"1\"&<b>", "\u00e9\U0001F511", "\\0"}
+	names := []string{
+		strings.Repeat("k", KeyBytesMax), strings.Repeat("k", KeyBytesMax-1), " ", ".", "..", "/", "%2F",
+		"a/../b", "k=\"1\"&<b>", "\u00e9\U0001F511", "\\0",
+	}
 	known := map[string]string{}
 	for i := range d.p.Operations {
 		o := &d.p.Operations[i]

@@ -12,10 +12,14 @@ func (d *generator) drawResourceFaults() {
 		return
 	}
 	if s.Below(4) == 0 { // long values in a long log, so that a snapshot frees much space
-		d.p.Clients.Padding, d.p.Clients.PaddingEvery, d.p.Node.SnapshotEntries, d.p.Node.SnapshotBytes = 1000, 0, 1000, 0
+		d.p.Clients.Padding, d.p.Clients.PaddingEvery, d.p.Node.SnapshotEntries, d.p.Node.SnapshotBytes =
+			1000, 0, 1000, 0
 	}
 	for range 1 + s.Below(4) {
-		f := Fault{At: s.duration(0, d.p.Safety-second), For: s.duration(second, 20*second), Do: pick(s, DiskFluctuates, DiskFluctuates, NoDescriptors, SnapshotRots), Node: s.drawTarget()}
+		f := Fault{
+			At: s.duration(0, d.p.Safety-second), For: s.duration(second, 20*second),
+			Do: pick(s, DiskFluctuates, DiskFluctuates, NoDescriptors, SnapshotRots), Node: s.drawTarget(),
+		}
 		switch f.Do {
 		case DiskFluctuates:
 			f.Period = s.duration(200*milli, 4*second)

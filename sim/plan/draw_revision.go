@@ -10,7 +10,8 @@ func (d *generator) drawPastReadsAndRequestKeys() {
 		return
 	}
 	n := &d.p.Node
-	n.HistoryBytes, n.HistoryTime, n.RequestKeys = pick(s, 0, 0, 0, 500, 5000), pick(s, 0, 0, 0, second, 5*second), pick(s, 0, 0, 0, 3)
+	n.HistoryBytes, n.HistoryTime, n.RequestKeys =
+		pick(s, 0, 0, 0, 500, 5000), pick(s, 0, 0, 0, second, 5*second), pick(s, 0, 0, 0, 3)
 	reads := swarmBag(s, []weight[Action]{{Pages, 4}, {Past, 4}, {Compact, 1}})
 	read, keyed, again := pick(s, 2, 4, 8), pick(s, 0, 2, 4), pick(s, 1, 1, 4)
 	var more []Operation
@@ -26,7 +27,10 @@ func (d *generator) drawPastReadsAndRequestKeys() {
 		case o.Do.isWrite() && keyed > 0 && s.Below(keyed) == 0:
 			o.Keyed = true
 			if s.Below(again) == 0 {
-				more = append(more, Operation{At: o.At + s.duration(0, pick(s, 10*milli, second)), Client: 1 + s.Below(d.p.Clients.Count), Do: Again})
+				more = append(more, Operation{
+					At:     o.At + s.duration(0, pick(s, 10*milli, second)),
+					Client: 1 + s.Below(d.p.Clients.Count), Do: Again,
+				})
 			}
 		}
 	}

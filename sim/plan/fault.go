@@ -121,7 +121,9 @@ const (
 // Kinds returns all kinds of faults, in the order in which reports list them.
 func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
-		Crash, CrashAll, Storm, Stop, Rolling, Pause, Busy, Suspend, Freeze, CrashAt, ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors, SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump}
+		Crash, CrashAll, Storm, Stop, Rolling, Pause, Busy, Suspend, Freeze, CrashAt, ClientDies, DiskSlow, DiskHang,
+		DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors, SnapshotRots, Wipe, Rot, SwapDisks,
+		Drift, ClockJump}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -182,7 +184,10 @@ const (
 
 // Moments returns all moments.
 func Moments() []Moment {
-	return []Moment{Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, CommitsChange, AppliesChange, SavesSnapshot, SendsSnapshot, TakesSnapshot, Compacts}
+	return []Moment{
+		Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, CommitsChange, AppliesChange, SavesSnapshot,
+		SendsSnapshot, TakesSnapshot, Compacts,
+	}
 }
 
 // Fault is a fault that begins at At and lasts For. If When is set, the fault is armed at At, waits
@@ -237,7 +242,8 @@ func (f *Fault) validate(p *Plan) error {
 	if f.At < 0 || f.For < 0 || f.At > DurationMax || f.For > DurationMax {
 		return fmt.Errorf("at %v for %v", f.At, f.For)
 	}
-	if err := requires(!f.Stays || f.Do == Crash || f.Do == Isolate || f.Do == DiskHang, "no stays: only a crash, an isolation or a hanging disk can"); err != nil {
+	if err := requires(!f.Stays || f.Do == Crash || f.Do == Isolate || f.Do == DiskHang,
+		"no stays: only a crash, an isolation or a hanging disk can"); err != nil {
 		return err
 	}
 	if err := f.validateTrigger(); err != nil {
@@ -246,7 +252,8 @@ func (f *Fault) validate(p *Plan) error {
 	switch f.Do {
 	case Partition:
 		return requires(len(f.Groups) > 0, "groups")
-	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors, SnapshotRots, ClientCut, Clog, Wipe:
+	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
+		SnapshotRots, ClientCut, Clog, Wipe:
 		return f.validateTarget(p)
 	case DiskFull:
 		if err := requires(f.Nth >= 0, "nth from 0 on"); err != nil {
@@ -298,10 +305,12 @@ func (f *Fault) validate(p *Plan) error {
 // validateTrigger checks When and After.
 func (f *Fault) validateTrigger() error {
 	if f.When == "" {
-		return requires(f.After == 0 && f.Node != Itself && f.Node != Other, "when: a moment; without one it takes neither after nor itself nor other")
+		return requires(f.After == 0 && f.Node != Itself && f.Node != Other,
+			"when: a moment; without one it takes neither after nor itself nor other")
 	}
 	if f.After < 0 || f.After > DurationMax || f.Node == Rising {
-		return fmt.Errorf("%v after it %s, to node %q; use a time from 0 on, and itself for rising", f.After, f.When, f.Node)
+		return fmt.Errorf("%v after it %s, to node %q; use a time from 0 on, and itself for rising",
+			f.After, f.When, f.Node)
 	}
 	return requires(slices.Contains(Moments(), f.When), fmt.Sprintf("when: one of %v", Moments()))
 }
@@ -319,12 +328,14 @@ func (f *Fault) hasKnownOp() bool {
 
 // validatePart checks the fields of a Rot or SwapDisks fault.
 func (f *Fault) validatePart(p *Plan) error {
-	ok := f.Part == "" || f.Part == PartLog || f.Do == Rot && (f.Part == PartEnd || f.Part == PartTail || f.Part == PartSnapshot || f.Part == PartIdentity)
+	ok := f.Part == "" || f.Part == PartLog ||
+		f.Do == Rot && (f.Part == PartEnd || f.Part == PartTail || f.Part == PartSnapshot || f.Part == PartIdentity)
 	if err := requires(ok, "no part, or one that this can happen to"); err != nil {
 		return err
 	}
 	if f.Do == SwapDisks && f.Peer != "" {
-		if err := requires(p.isNode(f.Peer.Node()) && f.Peer != f.Node, "a peer: the number of another node, or none"); err != nil {
+		if err := requires(p.isNode(f.Peer.Node()) && f.Peer != f.Node,
+			"a peer: the number of another node, or none"); err != nil {
 			return err
 		}
 	}
@@ -336,5 +347,6 @@ func (f *Fault) validateTarget(p *Plan) error {
 	case Leader, Deposed, Follower, Rising, Any, Itself, Other:
 		return nil
 	}
-	return requires(p.isNode(f.Node.Node()), "a node: its number, leader, follower, rising, any, or with when itself or other")
+	return requires(p.isNode(f.Node.Node()),
+		"a node: its number, leader, follower, rising, any, or with when itself or other")
 }

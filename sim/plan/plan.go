@@ -298,8 +298,10 @@ func (p *Plan) Validate() error {
 	case p.Safety < 0 || p.Safety > DurationMax || p.Liveness <= 0 || p.Liveness > DurationMax:
 		return fmt.Errorf("plan: safety %v and liveness %v; up to %v", p.Safety, p.Liveness, DurationMax)
 	case len(p.Operations) > OperationsMax || len(p.Faults) > FaultsMax:
-		return fmt.Errorf("plan: %d operations and %d faults; up to %d and %d", len(p.Operations), len(p.Faults), OperationsMax, FaultsMax)
-	case p.Network.LatencyMin < 0 || p.Network.LatencyMax < p.Network.LatencyMin || p.Disk.SyncMin < 0 || p.Disk.SyncMax < p.Disk.SyncMin:
+		return fmt.Errorf("plan: %d operations and %d faults; up to %d and %d",
+			len(p.Operations), len(p.Faults), OperationsMax, FaultsMax)
+	case p.Network.LatencyMin < 0 || p.Network.LatencyMax < p.Network.LatencyMin || p.Disk.SyncMin < 0 ||
+		p.Disk.SyncMax < p.Disk.SyncMin:
 		return errors.New("plan: latencies need 0 <= least <= most")
 	}
 	for _, share := range []int{p.Network.LossPPM, p.Network.DuplicatePPM, p.Network.ReorderPPM} {
@@ -316,8 +318,10 @@ func (p *Plan) Validate() error {
 		}
 	}
 	for i := range p.Faults {
-		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].validateReferences(p), p.Faults[i].validateUnusedFields()); err != nil {
-			return fmt.Errorf("plan: fault %d of %d, %s at %v: %w", i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)
+		if err := errors.Join(p.Faults[i].validate(p), p.Faults[i].validateReferences(p),
+			p.Faults[i].validateUnusedFields()); err != nil {
+			return fmt.Errorf("plan: fault %d of %d, %s at %v: %w",
+				i+1, len(p.Faults), p.Faults[i].Do, p.Faults[i].At, err)
 		}
 	}
 	return p.validateNumbers()

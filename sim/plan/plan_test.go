@@ -9,7 +9,10 @@ import (
 )
 
 func TestDurations(t *testing.T) {
-	for text, want := range map[string]Duration{"0s": 0, "1.5s": 1_500_000_000, "20ms": 20_000_000, "1us": 1000, "999ns": 999, "60s": 60_000_000_000, "1.000000001s": 1_000_000_001} {
+	for text, want := range map[string]Duration{
+		"0s": 0, "1.5s": 1_500_000_000, "20ms": 20_000_000, "1us": 1000, "999ns": 999, "60s": 60_000_000_000,
+		"1.000000001s": 1_000_000_001,
+	} {
 		got, err := ParseDuration(text)
 		require.NoError(t, err)
 		require.Equal(t, want, got)
@@ -68,16 +71,18 @@ func TestPlansThatAreWrongSaySo(t *testing.T) {
 			p.Node.LeaseReads = true
 			p.Faults = []Fault{{Do: ClockJump, Node: Any, Latency: 1}}
 		},
-		"ppm from 1":                    func(p *Plan) { p.Faults = []Fault{{Do: Lose}} },
-		"number 1;":                     func(p *Plan) { p.Operations[1].Number, p.Operations[0].Number = 1, 1 },
-		"a tick":                        func(p *Plan) { p.Node.Tick = 1 },
-		"election_ticks":                func(p *Plan) { p.Node.ElectionTicks = 1 },
-		"segment_bytes":                 func(p *Plan) { p.Node.SegmentBytes = 1 },
-		"none is below 0":               func(p *Plan) { p.Node.Inflight = -1 },
-		"peer \"77\"":                   func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: "77"}} },
-		"peer \"leader\"":               func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: Leader}} },
-		"message \"MsgFoo\"":            func(p *Plan) { p.Faults = []Fault{{Do: Lose, PPM: 5, Message: "MsgFoo"}} },
-		"each at most once":             func(p *Plan) { p.Faults = []Fault{{Do: Partition, Groups: [][]int{{1, 2}, {2}}}} },
+		"ppm from 1":         func(p *Plan) { p.Faults = []Fault{{Do: Lose}} },
+		"number 1;":          func(p *Plan) { p.Operations[1].Number, p.Operations[0].Number = 1, 1 },
+		"a tick":             func(p *Plan) { p.Node.Tick = 1 },
+		"election_ticks":     func(p *Plan) { p.Node.ElectionTicks = 1 },
+		"segment_bytes":      func(p *Plan) { p.Node.SegmentBytes = 1 },
+		"none is below 0":    func(p *Plan) { p.Node.Inflight = -1 },
+		"peer \"77\"":        func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: "77"}} },
+		"peer \"leader\"":    func(p *Plan) { p.Faults = []Fault{{Do: OneWay, Node: Any, Peer: Leader}} },
+		"message \"MsgFoo\"": func(p *Plan) { p.Faults = []Fault{{Do: Lose, PPM: 5, Message: "MsgFoo"}} },
+		"each at most once": func(p *Plan) {
+			p.Faults = []Fault{{Do: Partition, Groups: [][]int{{1, 2}, {2}}}}
+		},
 		"no use for ppm; it takes node": func(p *Plan) { p.Faults = []Fault{{Do: Crash, Node: Any, PPM: 5}} },
 		"a period of 1ns":               func(p *Plan) { p.Faults = []Fault{{Do: Flap, Node: Any, Period: 1}} },
 		"0 <= least <= most":            func(p *Plan) { p.Disk.SyncMin, p.Disk.SyncMax = 2, 1 },

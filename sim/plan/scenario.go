@@ -20,8 +20,9 @@ func (d *generator) drawScenarios() {
 	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
 		return
 	}
-	all := []scenario{d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures, d.slowReader, d.repeatedCrashes, d.hungLeaderDisk,
-		d.slowDiskFailover, d.minorityWithSlowDisk, d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader}
+	all := []scenario{d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures,
+		d.slowReader, d.repeatedCrashes, d.hungLeaderDisk, d.slowDiskFailover, d.minorityWithSlowDisk,
+		d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader}
 	a, b := pick(d, all...), pick(d, all...)
 	if d.p.Node.LeaseReads && d.Below(4) > 0 {
 		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
@@ -48,7 +49,10 @@ func (d *generator) addWindow(at, length Duration, node int) {
 // that it does not learn of its successor.
 func (d *generator) unnoticedTransfer(at, election Duration) {
 	d.transfers = append(d.transfers, at)
-	d.addFault(Fault{At: at + d.duration(-30*milli, 30*milli), For: d.duration(election/2, 3*election), Do: pick(d, Deaf, Deaf, Isolate, OneWay), Node: Leader})
+	d.addFault(Fault{
+		At: at + d.duration(-30*milli, 30*milli), For: d.duration(election/2, 3*election),
+		Do: pick(d, Deaf, Deaf, Isolate, OneWay), Node: Leader,
+	})
 	d.addWindow(at-election/2, 2*election, 0)
 }
 
@@ -59,9 +63,15 @@ func (d *generator) deposedLeader(at, election Duration) {
 		d.addFault(Fault{At: at - election, For: 4 * election, Do: Drift, Node: Leader, PPM: -120_000})
 	}
 	if d.Below(3) == 0 {
-		d.addFault(Fault{At: at - election, For: d.duration(election, 3*election), Do: Slow, Node: Leader, Latency: d.duration(milli, election/2)})
+		d.addFault(Fault{
+			At: at - election, For: d.duration(election, 3*election), Do: Slow, Node: Leader,
+			Latency: d.duration(milli, election/2),
+		})
 	}
-	d.addFault(Fault{At: at, For: d.duration(election, 6*election), Do: pick(d, Isolate, Isolate, Deaf, Deaf, OneWay, Clog), Node: Leader})
+	d.addFault(Fault{
+		At: at, For: d.duration(election, 6*election),
+		Do: pick(d, Isolate, Isolate, Deaf, Deaf, OneWay, Clog), Node: Leader,
+	})
 	d.addWindow(at-pick(d, election/4, 20*milli), pick[Duration](d, 2, 2, 4)*election, 0)
 }
 
@@ -73,7 +83,9 @@ func (d *generator) leaseUnderDrift(at, election Duration) {
 	}
 	d.addFault(Fault{At: at - election, For: 3 * election, Do: Drift, Node: Leader, PPM: -120_000})
 	d.addFault(Fault{At: at, For: 2 * election, Do: pick(d, Isolate, Isolate, Deaf), Node: Leader})
-	d.windows = append(d.windows, workloadWindow{at: at - d.duration(0, 60*milli), length: election + election/4, staleLeader: true})
+	d.windows = append(d.windows, workloadWindow{
+		at: at - d.duration(0, 60*milli), length: election + election/4, staleLeader: true,
+	})
 }
 
 // lateHeartbeatAcks delays the followers' responses to a leader, and then drops the leader's
@@ -84,7 +96,10 @@ func (d *generator) lateHeartbeatAcks(at, election Duration) {
 	length := d.duration(8*election, 14*election)
 	d.removeFaults(at-length-2*election, at+2*election)
 	for step := range 3 + Duration(d.Below(2)) {
-		d.addFault(Fault{At: at - length + step*election*3/2, For: length + 4*election, Do: Slow, Node: Leader, Latency: d.duration(election/4, election/3)})
+		d.addFault(Fault{
+			At: at - length + step*election*3/2, For: length + 4*election, Do: Slow, Node: Leader,
+			Latency: d.duration(election/4, election/3),
+		})
 	}
 	d.addFault(Fault{At: at, For: 4 * election, Do: OneWay, Node: Leader})
 	d.addWindow(at-4*election, 5*election, 0)
@@ -100,7 +115,10 @@ func (d *generator) removeFaults(from, to Duration) {
 func (d *generator) repeatedCrashes(at, election Duration) {
 	n := Number(1 + d.Below(d.p.Nodes))
 	for range 4 + d.Below(8) {
-		d.addFault(Fault{At: at, For: 3 * election, Do: CrashAt, Node: n, Op: pick(d, "create", "remove", "rename", "syncdir", "syncdir", OpRecovery), Nth: 1 + d.Below(3)})
+		d.addFault(Fault{
+			At: at, For: 3 * election, Do: CrashAt, Node: n,
+			Op: pick(d, "create", "remove", "rename", "syncdir", "syncdir", OpRecovery), Nth: 1 + d.Below(3),
+		})
 		at += d.duration(election/2, 3*election)
 	}
 }
@@ -129,7 +147,9 @@ func (d *generator) pausedLeader(at, election Duration) {
 func (d *generator) campaignDuringRestarts(at, election Duration) {
 	d.addFault(Fault{At: at, For: 6 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
 	for range 2 + d.Below(4) {
-		d.addFault(Fault{At: at + election + d.duration(0, 4*election), For: d.duration(0, election/4), Do: Crash, Node: Follower})
+		d.addFault(Fault{
+			At: at + election + d.duration(0, 4*election), For: d.duration(0, election/4), Do: Crash, Node: Follower,
+		})
 	}
 	d.addWindow(at+election, 5*election, 0)
 }
@@ -139,7 +159,10 @@ func (d *generator) campaignDuringRestarts(at, election Duration) {
 func (d *generator) leaderFailures(at, election Duration) {
 	when := at
 	for range 3 + d.Below(6) {
-		f := Fault{At: when, For: d.duration(0, 3*election), Do: pick(d, Crash, Crash, Isolate, OneWay, CrashAt), Node: pick(d, Leader, Leader, Rising)}
+		f := Fault{
+			At: when, For: d.duration(0, 3*election), Do: pick(d, Crash, Crash, Isolate, OneWay, CrashAt),
+			Node: pick(d, Leader, Leader, Rising),
+		}
 		if f.Do == CrashAt {
 			f.Op, f.Nth = OpPersisted, 1+d.Below(3)
 		}
@@ -188,6 +211,9 @@ func (d *generator) drawClockDrift() {
 	}
 	least := pick(d, -60_000, 60_000)
 	for n := 1; n <= d.p.Nodes; n++ {
-		d.addFault(Fault{At: 0, For: d.p.Safety, Do: Drift, Node: Number(n), PPM: pick(d, least, 60_000, max(least, -20_000), max(least, 20_000))})
+		d.addFault(Fault{
+			At: 0, For: d.p.Safety, Do: Drift, Node: Number(n),
+			PPM: pick(d, least, 60_000, max(least, -20_000), max(least, 20_000)),
+		})
 	}
 }

@@ -10,7 +10,10 @@ import "slices"
 // A theme is a function that sets the options that its scenarios need, and returns the scenarios
 // and the least time between two of them.
 func (d *generator) drawFocusedPlan() {
-	themes := []func() (scenarios []scenario, apart Duration){d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections}
+	themes := []func() (scenarios []scenario, apart Duration){
+		d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads,
+		d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections,
+	}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
 	for at := 2*second + d.duration(0, apart); ; at += apart + d.duration(0, apart) {
@@ -85,7 +88,8 @@ func (d *generator) useManyClients() {
 // disturbMemberChange adds faults, writes and leader transfers around a membership change.
 func (d *generator) disturbMemberChange(at, election Duration) {
 	for range d.Below(4) {
-		d.addTriggeredFault(at-d.duration(0, election), election, LogsChange, CommitsChange, AppliesChange, AppliesChange, Leads, HandsOver, Votes)
+		d.addTriggeredFault(at-d.duration(0, election), election, LogsChange, CommitsChange, AppliesChange,
+			AppliesChange, Leads, HandsOver, Votes)
 	}
 	if d.Below(3) > 0 { // writes arrive together with the change
 		d.addWindow(at-20*milli, pick(d, 100*milli, 300*milli, 3*election), 0)
@@ -100,14 +104,23 @@ func (d *generator) disturbMemberChange(at, election Duration) {
 func (d *generator) removeMember(at, election Duration, node int) {
 	d.addMemberChange(at, Remove, node, 1+d.Below(4), election)
 	if d.Below(2) == 0 {
-		d.addFault(Fault{At: at - 10*milli, When: LogsChange, After: d.duration(0, pick(d, 5*milli, 30*milli)), For: d.duration(0, pick(d, election/2, 2*election)), Do: pick(d, Crash, Crash, OneWay, OneWay, Isolate, Pause, Busy, Busy), Node: Itself})
+		d.addFault(Fault{
+			At: at - 10*milli, When: LogsChange, After: d.duration(0, pick(d, 5*milli, 30*milli)),
+			For: d.duration(0, pick(d, election/2, 2*election)),
+			Do:  pick(d, Crash, Crash, OneWay, OneWay, Isolate, Pause, Busy, Busy), Node: Itself,
+		})
 	}
 	if d.Below(3) == 0 {
-		d.addFault(Fault{At: at - 10*milli, When: AppliesChange, After: d.duration(0, pick(d, 0, milli, 20*milli)), For: d.duration(0, election), Do: Crash, Node: pick(d, Leader, Itself)})
+		d.addFault(Fault{
+			At: at - 10*milli, When: AppliesChange, After: d.duration(0, pick(d, 0, milli, 20*milli)),
+			For: d.duration(0, election), Do: Crash, Node: pick(d, Leader, Itself),
+		})
 	}
 	switch d.Below(5) {
 	case 0, 1:
-		d.addFault(Fault{At: at, When: AppliesChange, After: d.duration(0, election), Do: Crash, Node: Number(node), Stays: true})
+		d.addFault(Fault{
+			At: at, When: AppliesChange, After: d.duration(0, election), Do: Crash, Node: Number(node), Stays: true,
+		})
 	case 2: // the member has just lost its disk, and returns with an empty one
 		away := d.duration(0, pick(d, 100*milli, election))
 		d.addFault(Fault{At: at - away + d.duration(0, 20*milli), For: away, Do: Wipe, Node: Number(node)})
@@ -121,7 +134,9 @@ func (d *generator) removeMember(at, election Duration, node int) {
 // arrives meanwhile.
 func (d *generator) wipeDuringRemoval(at Duration, node int) {
 	tick := d.p.Node.Tick
-	d.addFault(Fault{At: at, When: pick(d, LogsChange, CommitsChange), For: d.duration(0, tick), Do: Wipe, Node: Number(node)})
+	d.addFault(Fault{
+		At: at, When: pick(d, LogsChange, CommitsChange), For: d.duration(0, tick), Do: Wipe, Node: Number(node),
+	})
 	d.addFault(Fault{At: at, When: CommitsChange, For: d.duration(tick, 3*tick), Do: Busy, Node: Itself})
 }
 
@@ -156,7 +171,9 @@ func (d *generator) laggingFollower(at, election Duration) {
 // disturbSnapshot adds a fault to the next snapshot: a write fails partway or at the end, the
 // snapshot arrives twice, or one of the two sides fails.
 func (d *generator) disturbSnapshot(at, election Duration) {
-	f := Fault{At: at, When: pick(d, SendsSnapshot, SendsSnapshot, SavesSnapshot), For: d.duration(0, 3*election), Node: Other}
+	f := Fault{
+		At: at, When: pick(d, SendsSnapshot, SendsSnapshot, SavesSnapshot), For: d.duration(0, 3*election), Node: Other,
+	}
 	if f.When == SavesSnapshot {
 		f.Node = Itself
 	}
@@ -173,7 +190,8 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 		slow := f
 		slow.Do, slow.For, slow.Latency = DiskSlow, 5*election, d.duration(2*election, 5*election)
 		d.addFault(slow)
-		f.When, f.Do, f.Node, f.For = TakesSnapshot, pick(d, Isolate, Crash, Deaf), Leader, d.duration(3*election, 6*election)
+		f.When, f.Do, f.Node, f.For = TakesSnapshot, pick(d, Isolate, Crash, Deaf), Leader,
+			d.duration(3*election, 6*election)
 	case 5: // late responses cause a resend before the node has handled the first copy
 		slow := f
 		slow.Do, slow.For, slow.Latency = Slow, 6*election, d.duration(milli, election/4)
@@ -198,7 +216,9 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
 	hangs := at + d.duration(election, 3*election)
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
-		d.addFault(Fault{At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower})
+		d.addFault(Fault{
+			At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower,
+		})
 	}
 	d.addFault(Fault{At: hangs, For: 14 * election, Do: DiskHang, Node: Leader})
 	d.addWindow(at, hangs-at, 0)
@@ -212,7 +232,9 @@ func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 	if d.Below(4) == 0 {
 		return []scenario{d.lateHeartbeatAcks}, 16 * d.electionTimeout()
 	}
-	return []scenario{pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.disruptiveCandidate, d.nodeInLaterTerm, d.pausedLeader)}, 6 * d.electionTimeout()
+	return []scenario{
+		pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.disruptiveCandidate, d.nodeInLaterTerm, d.pausedLeader),
+	}, 6 * d.electionTimeout()
 }
 
 // disruptiveCandidate makes a node campaign that does not hear the leader, while other nodes
@@ -220,9 +242,15 @@ func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 func (d *generator) disruptiveCandidate(at, election Duration) {
 	d.addFault(Fault{At: at, For: 3 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
 	for range d.p.Nodes/2 + d.Below(2) {
-		d.addFault(Fault{At: at + election/2, When: Campaigns, After: d.duration(0, pick(d, 0, milli)), For: d.duration(0, pick(d, 0, milli, 20*milli)), Do: Crash, Node: Other})
+		d.addFault(Fault{
+			At: at + election/2, When: Campaigns, After: d.duration(0, pick(d, 0, milli)),
+			For: d.duration(0, pick(d, 0, milli, 20*milli)), Do: Crash, Node: Other,
+		})
 	}
-	d.addFault(Fault{At: at + election/2, When: pick(d, Campaigns, Stands), After: d.duration(0, 10*milli), For: 2 * election, Do: pick(d, Isolate, Deaf), Node: Leader})
+	d.addFault(Fault{
+		At: at + election/2, When: pick(d, Campaigns, Stands), After: d.duration(0, 10*milli), For: 2 * election,
+		Do: pick(d, Isolate, Deaf), Node: Leader,
+	})
 	// The operations are mostly reads: they renew the leader lease, and after a write the candidate
 	// could not win.
 	d.windows = append(d.windows, workloadWindow{at: at + election/2, length: 2 * election, staleLeader: true})
@@ -235,9 +263,14 @@ func (d *generator) nodeInLaterTerm(at, election Duration) {
 	d.addFault(Fault{At: at, When: Stands, For: d.duration(0, 3*election), Do: pick(d, OneWay, Isolate), Node: Itself})
 	d.addFault(Fault{At: at, For: 8 * election, Do: Replay, PPM: 200_000})
 	for n := range d.p.Nodes {
-		d.addFault(Fault{At: at + 2*election, For: 4 * election, Do: OneWay, Node: Number(1 + n), Peer: Number(1 + d.Below(d.p.Nodes))})
+		d.addFault(Fault{
+			At: at + 2*election, For: 4 * election, Do: OneWay, Node: Number(1 + n),
+			Peer: Number(1 + d.Below(d.p.Nodes)),
+		})
 	}
-	d.addFault(Fault{At: at + d.duration(3*election, 5*election), For: 2 * election, Do: pick(d, Isolate, Deaf), Node: Leader})
+	d.addFault(Fault{
+		At: at + d.duration(3*election, 5*election), For: 2 * election, Do: pick(d, Isolate, Deaf), Node: Leader,
+	})
 	d.windows = append(d.windows, workloadWindow{at: at + 2*election, length: 4 * election, staleLeader: true})
 }
 
@@ -259,7 +292,10 @@ func (d *generator) crashRecovery() ([]scenario, Duration) {
 func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 3, 4, 5)
 	d.useManyClients()
-	return []scenario{d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader, d.overlappingMemberChanges}, 6*d.electionTimeout() + second
+	return []scenario{
+		d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader,
+		d.overlappingMemberChanges,
+	}, 6*d.electionTimeout() + second
 }
 
 // rapidElections sets up a focused plan in which leaders follow each other closely.

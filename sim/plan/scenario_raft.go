@@ -9,10 +9,16 @@ package plan
 func (d *generator) slowDiskFailover(at, election Duration) {
 	length := d.duration(4*election, 8*election)
 	for n := 1; n <= d.p.Nodes; n++ {
-		d.addFault(Fault{At: at - election, For: length + election, Do: DiskSlow, Node: Number(n), Latency: d.duration(milli, pick(d, election/8, election/2, election))})
+		d.addFault(Fault{
+			At: at - election, For: length + election, Do: DiskSlow, Node: Number(n),
+			Latency: d.duration(milli, pick(d, election/8, election/2, election)),
+		})
 	}
 	for when := at; when < at+length; when += d.duration(election, 3*election) {
-		d.addFault(Fault{At: when, For: d.duration(election/2, 2*election), Do: pick(d, Isolate, Isolate, Deaf, OneWay, Pause), Node: Leader})
+		d.addFault(Fault{
+			At: when, For: d.duration(election/2, 2*election),
+			Do: pick(d, Isolate, Isolate, Deaf, OneWay, Pause), Node: Leader,
+		})
 	}
 	d.addWindow(at-election/4, length, 0)
 }
@@ -35,7 +41,10 @@ func (d *generator) minorityWithSlowDisk(at, election Duration) {
 	length := d.duration(3*election/2, 3*election)
 	d.removeFaults(at-election, at+length+election)
 	d.memberChanges = append(d.memberChanges, Operation{At: at - 2*election, Do: Transfer, Node: a})
-	d.addFault(Fault{At: at - d.duration(0, election/4), For: length + election, Do: DiskSlow, Node: Number(b), Latency: d.duration(length/2, length+election)})
+	d.addFault(Fault{
+		At: at - d.duration(0, election/4), For: length + election, Do: DiskSlow, Node: Number(b),
+		Latency: d.duration(length/2, length+election),
+	})
 	d.addFault(Fault{At: at, For: length, Do: Partition, Groups: [][]int{{a, b}, rest}})
 	d.addWindow(at-election/4, length/2, 0)
 }
@@ -45,7 +54,10 @@ func (d *generator) minorityWithSlowDisk(at, election Duration) {
 func (d *generator) returningLeader(at, election Duration) {
 	away := d.duration(election, 3*election)
 	d.addFault(Fault{At: at, For: away, Do: pick(d, Isolate, OneWay, Deaf, Clog), Node: Leader})
-	d.addFault(Fault{At: at + away + d.duration(-election/4, election/4), For: d.duration(2*election, 4*election), Do: pick(d, Isolate, Crash, Pause), Node: Leader})
+	d.addFault(Fault{
+		At: at + away + d.duration(-election/4, election/4), For: d.duration(2*election, 4*election),
+		Do: pick(d, Isolate, Crash, Pause), Node: Leader,
+	})
 	d.addWindow(at-election/4, away+3*election, 0)
 }
 
@@ -53,18 +65,23 @@ func (d *generator) returningLeader(at, election Duration) {
 // for a change before the previous change is applied.
 func (d *generator) overlappingMemberChanges(at, election Duration) {
 	for i := range d.p.Spares {
-		d.memberChanges = append(d.memberChanges, Operation{At: at - 3*election, Do: AddMember, Node: d.p.Nodes + 1 + i})
+		d.memberChanges = append(d.memberChanges,
+			Operation{At: at - 3*election, Do: AddMember, Node: d.p.Nodes + 1 + i})
 	}
 	for range 3 + d.Below(6) {
-		o := Operation{At: max(0, at+d.duration(-election/2, 4*election)), Do: Promote, Node: d.p.Nodes + 1 + d.Below(max(d.p.Spares, 1))}
+		o := Operation{
+			At: max(0, at+d.duration(-election/2, 4*election)), Do: Promote,
+			Node: d.p.Nodes + 1 + d.Below(max(d.p.Spares, 1)),
+		}
 		if d.p.Spares == 0 || d.Below(3) == 0 {
 			o.Do, o.Node = Remove, 1+d.Below(d.p.Nodes+d.p.Spares)
 		}
 		d.memberChanges = append(d.memberChanges, o)
 	}
 	for range 1 + d.Below(3) {
-		f := Fault{At: at + d.duration(-election, 2*election), When: pick(d, LogsChange, LogsChange, AppliesChange), For: d.duration(election/4, 3*election),
-			Do: pick(d, Crash, Isolate, Isolate, Deaf, Pause, DiskSlow), Node: pick(d, Itself, Itself, Follower)}
+		f := Fault{At: at + d.duration(-election, 2*election), When: pick(d, LogsChange, LogsChange, AppliesChange),
+			For: d.duration(election/4, 3*election), Do: pick(d, Crash, Isolate, Isolate, Deaf, Pause, DiskSlow),
+			Node: pick(d, Itself, Itself, Follower)}
 		if f.Do == DiskSlow {
 			f.Latency = d.duration(milli, election)
 		}
@@ -78,9 +95,15 @@ func (d *generator) overlappingMemberChanges(at, election Duration) {
 func (d *generator) minorityDown(at, election Duration) {
 	length := quietElections * election
 	d.removeFaults(at, at+length)
-	d.addFault(Fault{At: at - d.duration(election, 3*election), For: d.duration(election, 4*election), Do: pick(d, Isolate, Deaf, Crash), Node: Leader})
+	d.addFault(Fault{
+		At: at - d.duration(election, 3*election), For: d.duration(election, 4*election),
+		Do: pick(d, Isolate, Deaf, Crash), Node: Leader,
+	})
 	for range max(1, (d.p.Nodes-1)/2) {
-		d.addFault(Fault{At: at - 2*election, When: pick(d, Campaigns, Stands, Votes, Votes, Leads), For: length, Do: pick(d, Isolate, Crash), Node: Itself})
+		d.addFault(Fault{
+			At: at - 2*election, When: pick(d, Campaigns, Stands, Votes, Votes, Leads), For: length,
+			Do: pick(d, Isolate, Crash), Node: Itself,
+		})
 	}
 	d.addWindow(at-2*election, length, 0)
 }

@@ -18,8 +18,8 @@ const (
 // Messages lists the raft message types that a fault may select. The empty string selects all
 // types.
 var Messages = []string{
-	"", "MsgApp", "MsgAppResp", "MsgHeartbeat", "MsgHeartbeatResp", "MsgVote", "MsgVoteResp", "MsgPreVote", "MsgPreVoteResp",
-	"MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp", "MsgSnap",
+	"", "MsgApp", "MsgAppResp", "MsgHeartbeat", "MsgHeartbeatResp", "MsgVote", "MsgVoteResp", "MsgPreVote",
+	"MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp", "MsgSnap",
 }
 
 // validate returns an error for the first option that a node would reject.
@@ -30,7 +30,8 @@ func (n *Node) validate() error {
 	case n.HeartbeatTicks < 1:
 		return fmt.Errorf("heartbeat_ticks %d; at least 1", n.HeartbeatTicks)
 	case n.ElectionTicks < electionTicksMin || n.ElectionTicks <= n.HeartbeatTicks:
-		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks", n.ElectionTicks, electionTicksMin)
+		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks",
+			n.ElectionTicks, electionTicksMin)
 	case n.SnapshotEntries < 1 || n.TailEntries < 1:
 		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1", n.SnapshotEntries, n.TailEntries)
 	case n.FoundingVersion < 0 || n.FoundingVersion > FoundingVersionMax:
@@ -38,9 +39,10 @@ func (n *Node) validate() error {
 	case n.SegmentBytes < segmentBytesMin:
 		return fmt.Errorf("segment_bytes %d; at least %d", n.SegmentBytes, segmentBytesMin)
 	}
-	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes, n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted,
-		n.ReadRetryTicks, n.MaintainSteps, n.DataBytes, n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime), n.RequestKeys,
-		n.HistorySpareBytes, n.MemoryBytes} {
+	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes,
+		n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted, n.ReadRetryTicks, n.MaintainSteps, n.DataBytes,
+		n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime),
+		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes} {
 		if v < 0 {
 			return fmt.Errorf("an option of %d; none is below 0", v)
 		}
@@ -55,7 +57,8 @@ func (p *Plan) validateNumbers() error {
 	for i := range p.Operations {
 		n := p.Operations[i].Number
 		if seen[n] {
-			return fmt.Errorf("plan: two operations have the number %d; give each its own, since it distinguishes the values that they write", n)
+			return fmt.Errorf("plan: two operations have the number %d; give each its own, "+
+				"since it distinguishes the values that they write", n)
 		}
 		seen[n] = true
 	}
@@ -88,10 +91,12 @@ func (f *Fault) validateReferences(p *Plan) error {
 // validated separately.
 var kindFields = map[Kind]string{
 	Partition: "groups", Isolate: "node", OneWay: "node peer", Deaf: "node peer", Ring: "", Flap: "node period",
-	Lose: "ppm message node peer", Duplicate: "ppm", Replay: "ppm", Slow: "node latency", Clog: "node peer", ClientCut: "node",
-	Crash: "node", CrashAll: "", Storm: "node period", Stop: "node", Pause: "node", Busy: "node", Suspend: "node", Freeze: "node", CrashAt: "node op nth", ClientDies: "client",
-	DiskSlow: "node latency", DiskHang: "node", DiskError: "node op nth", ShortWrite: "node nth", DiskFull: "node nth", DiskLow: "node", DiskFluctuates: "node period", NoDescriptors: "node", SnapshotRots: "node", Rolling: "",
-	Wipe: "node beyond", Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
+	Lose: "ppm message node peer", Duplicate: "ppm", Replay: "ppm", Slow: "node latency", Clog: "node peer",
+	ClientCut: "node", Crash: "node", CrashAll: "", Storm: "node period", Stop: "node", Pause: "node", Busy: "node",
+	Suspend: "node", Freeze: "node", CrashAt: "node op nth", ClientDies: "client", DiskSlow: "node latency",
+	DiskHang: "node", DiskError: "node op nth", ShortWrite: "node nth", DiskFull: "node nth", DiskLow: "node",
+	DiskFluctuates: "node period", NoDescriptors: "node", SnapshotRots: "node", Rolling: "", Wipe: "node beyond",
+	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
 }
 
 // validateUnusedFields rejects a field that the fault's kind ignores, because the plan's author
@@ -102,9 +107,9 @@ func (f *Fault) validateUnusedFields() error {
 		name string
 		set  bool
 	}{
-		{"node", f.Node != ""}, {"peer", f.Peer != ""}, {"groups", len(f.Groups) > 0}, {"client", f.Client != 0}, {"message", f.Message != ""},
-		{"ppm", f.PPM != 0}, {"latency", f.Latency != 0}, {"period", f.Period != 0}, {"op", f.Op != ""}, {"nth", f.Nth != 0}, {"part", f.Part != ""},
-		{"beyond", f.Beyond},
+		{"node", f.Node != ""}, {"peer", f.Peer != ""}, {"groups", len(f.Groups) > 0}, {"client", f.Client != 0},
+		{"message", f.Message != ""}, {"ppm", f.PPM != 0}, {"latency", f.Latency != 0}, {"period", f.Period != 0},
+		{"op", f.Op != ""}, {"nth", f.Nth != 0}, {"part", f.Part != ""}, {"beyond", f.Beyond},
 	} {
 		if given.set && !slices.Contains(takes, given.name) {
 			if len(takes) == 0 {

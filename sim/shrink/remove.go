@@ -198,7 +198,9 @@ func withoutNode(p *plan.Plan, node, other int) *plan.Plan {
 			}
 		}
 	}
-	p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool { return f.Node == plan.Number(gone) || f.Peer == plan.Number(gone) })
+	p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool {
+		return f.Node == plan.Number(gone) || f.Peer == plan.Number(gone)
+	})
 	return p
 }
 

@@ -95,8 +95,9 @@ func (n *bugTrigger) met(p *plan.Plan) bool {
 			clients[o.Client] = true
 		}
 	}
-	return puts >= n.puts && len(clients) >= n.clients && p.Nodes >= n.nodes && p.Clients.Pipeline >= n.pipeline && p.Node.HeartbeatTicks >= n.heartbeat &&
-		(!n.loss || p.Network.LossPPM > 0) && (!n.duplicates || p.Network.DuplicatePPM > 0)
+	return puts >= n.puts && len(clients) >= n.clients && p.Nodes >= n.nodes && p.Clients.Pipeline >= n.pipeline &&
+		p.Node.HeartbeatTicks >= n.heartbeat && (!n.loss || p.Network.LossPPM > 0) &&
+		(!n.duplicates || p.Network.DuplicatePPM > 0)
 }
 
 // drawNeeds draws a bugTrigger that the plan satisfies.
@@ -236,7 +237,9 @@ func TestTheWayItFailsStays(t *testing.T) {
 // Events after the failure are removed first, and the safety phase is shortened to match.
 func TestTheRestIsCutOff(t *testing.T) {
 	p := drawPlan(t, 3)
-	r, err := Shrink(t.Context(), p, fake(1, func(p *plan.Plan) *fleet.Failure { return &fleet.Failure{Kind: "state", At: 10_000_500_000} }), Options{Tries: 4})
+	r, err := Shrink(t.Context(), p, fake(1, func(p *plan.Plan) *fleet.Failure {
+		return &fleet.Failure{Kind: "state", At: 10_000_500_000}
+	}), Options{Tries: 4})
 	require.NoError(t, err)
 	require.Equal(t, plan.Duration(10_001_000_000), r.Plan.Safety)
 	require.NotEmpty(t, r.Plan.Operations)
@@ -249,7 +252,9 @@ func TestTheRestIsCutOff(t *testing.T) {
 // If a reduced plan passes under its own seed, other seeds are tried.
 func TestOtherSeeds(t *testing.T) {
 	p := drawPlan(t, 3)
-	tasks := fake(2, failing(func(c *plan.Plan) bool { return c.Seed == 2 || c.Seed == p.Seed && len(c.Faults) == len(p.Faults) }))
+	tasks := fake(2, failing(func(c *plan.Plan) bool {
+		return c.Seed == 2 || c.Seed == p.Seed && len(c.Faults) == len(p.Faults)
+	}))
 	r, err := Shrink(t.Context(), p, tasks, Options{})
 	require.NoError(t, err)
 	require.Len(t, r.Plan.Faults, len(p.Faults))
@@ -313,16 +318,23 @@ func TestANodeLess(t *testing.T) {
 	p := drawPlan(t, 1)
 	p.Nodes, p.Spares = 3, 1
 	p.Faults = []plan.Fault{
-		{Do: plan.Crash, Node: "2"}, {Do: plan.Crash, Node: "3"}, {Do: plan.OneWay, Node: "1", Peer: "2"}, {Do: plan.OneWay, Node: "4", Peer: "1"},
-		{Do: plan.Partition, Groups: [][]int{{1, 2}, {3, 4}}}, {Do: plan.Crash, Node: plan.Leader},
+		{Do: plan.Crash, Node: "2"}, {Do: plan.Crash, Node: "3"}, {Do: plan.OneWay, Node: "1", Peer: "2"},
+		{Do: plan.OneWay, Node: "4", Peer: "1"}, {Do: plan.Partition, Groups: [][]int{{1, 2}, {3, 4}}},
+		{Do: plan.Crash, Node: plan.Leader},
 	}
-	p.Operations = []plan.Operation{{Client: 1, Do: plan.Remove, Node: 2, Number: 1}, {Client: 1, Do: plan.AddMember, Node: 4, Number: 2}, {Client: 1, Do: plan.Put, Key: "k", Number: 3}}
+	p.Operations = []plan.Operation{
+		{Client: 1, Do: plan.Remove, Node: 2, Number: 1}, {Client: 1, Do: plan.AddMember, Node: 4, Number: 2},
+		{Client: 1, Do: plan.Put, Key: "k", Number: 3},
+	}
 	c := withoutNode(p, 2, 0)
 	require.NoError(t, c.Validate())
 	require.Equal(t, []plan.Fault{
-		{Do: plan.Crash, Node: "2"}, {Do: plan.OneWay, Node: "3", Peer: "1"}, {Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, {Do: plan.Crash, Node: plan.Leader},
+		{Do: plan.Crash, Node: "2"}, {Do: plan.OneWay, Node: "3", Peer: "1"},
+		{Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, {Do: plan.Crash, Node: plan.Leader},
 	}, c.Faults)
-	require.Equal(t, []plan.Operation{{Client: 1, Do: plan.AddMember, Node: 3, Number: 2}, {Client: 1, Do: plan.Put, Key: "k", Number: 3}}, c.Operations)
+	require.Equal(t, []plan.Operation{
+		{Client: 1, Do: plan.AddMember, Node: 3, Number: 2}, {Client: 1, Do: plan.Put, Key: "k", Number: 3},
+	}, c.Operations)
 	require.Equal(t, [2]int{2, 1}, [2]int{c.Nodes, c.Spares})
 	require.Equal(t, [2]int{3, 0}, [2]int{withoutNode(p, 4, 0).Nodes, withoutNode(p, 4, 0).Spares})
 	require.Equal(t, [][]int{{1, 2}, {3, 4}}, p.Faults[4].Groups)
@@ -331,8 +343,9 @@ func TestANodeLess(t *testing.T) {
 	c = withoutNode(p, 2, 1)
 	require.NoError(t, c.Validate())
 	require.Equal(t, []plan.Fault{
-		{Do: plan.Crash, Node: "1"}, {Do: plan.Crash, Node: "2"}, {Do: plan.OneWay, Node: "1", Peer: "1"}, {Do: plan.OneWay, Node: "3", Peer: "1"},
-		{Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, {Do: plan.Crash, Node: plan.Leader},
+		{Do: plan.Crash, Node: "1"}, {Do: plan.Crash, Node: "2"}, {Do: plan.OneWay, Node: "1", Peer: "1"},
+		{Do: plan.OneWay, Node: "3", Peer: "1"}, {Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}},
+		{Do: plan.Crash, Node: plan.Leader},
 	}, c.Faults)
 	require.Equal(t, 1, c.Operations[0].Node)
 }

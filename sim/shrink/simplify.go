@@ -40,7 +40,8 @@ var optionResets = append([]func(*plan.Plan){
 	func(p *plan.Plan) { p.Node.SnapshotEntries = 1000 },
 	func(p *plan.Plan) { p.Node.TailEntries = 1000 },
 	func(p *plan.Plan) { p.Node.SegmentBytes = 64 << 10 },
-}, append(optionalFieldResets[plan.Node](func(p *plan.Plan) any { return &p.Node }), optionalFieldResets[plan.Clients](func(p *plan.Plan) any { return &p.Clients })...)...)
+}, append(optionalFieldResets[plan.Node](func(p *plan.Plan) any { return &p.Node }),
+	optionalFieldResets[plan.Clients](func(p *plan.Plan) any { return &p.Clients })...)...)
 
 // lowerThresholds makes snapshots, compactions and new segments more frequent, so that fewer
 // operations are needed to trigger them. resetOptions reverts this where it does not matter.

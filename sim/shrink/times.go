@@ -60,7 +60,9 @@ func (s *shrinker) shortenTimes() {
 		if gap <= gapMin {
 			return nil
 		}
-		for _, v := range []plan.Duration{gapMin, truncateToMillis(int64(gap / 2)), truncateToMillis(int64(gap - gap/4))} {
+		for _, v := range []plan.Duration{
+			gapMin, truncateToMillis(int64(gap / 2)), truncateToMillis(int64(gap - gap/4)),
+		} {
 			if v >= gapMin && v < gap {
 				all = append(all, modifiedCopy(p, func(p *plan.Plan) { closeGap(p, i, v) }))
 			}

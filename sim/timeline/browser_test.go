@@ -37,14 +37,16 @@ func (b tab) length() int { return b.attribute("to") - b.attribute("from") }
 // goTo selects an event by its index, from 0.
 func (b tab) goTo(place int) {
 	b.T.Helper()
-	b.Frame(fmt.Sprintf(`const go = document.querySelector("#go"); go.value = "#%d"; go.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true}))`, place+1))
+	b.Frame(fmt.Sprintf(
+		`const go = document.querySelector("#go"); go.value = "#%d"; go.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true}))`, place+1))
 	require.Equal(b.T, place, b.attribute("current"))
 }
 
 // panel is what the panel says of the nodes.
 func (b tab) panel() string {
 	b.T.Helper()
-	return b.Text(`[...document.querySelectorAll("#state tbody tr")].map(row => [...row.querySelectorAll("td")].map(cell => cell.textContent).join(" ")).join("\n")`)
+	return b.Text(
+		`[...document.querySelectorAll("#state tbody tr")].map(row => [...row.querySelectorAll("td")].map(cell => cell.textContent).join(" ")).join("\n")`)
 }
 
 // expectedPanel is what the panel must say after the events.
@@ -80,7 +82,10 @@ func expectedPanel(events []trace.Event, nodes int) string {
 			vote = fmt.Sprintf("n%d", s.vote)
 		}
 		begun := s.up != "not started"
-		rows = append(rows, strings.Join([]string{role, number(begun, s.term), vote, number(begun, s.commit), number(begun, s.applied), number(s.known, s.last)}, " "))
+		rows = append(rows, strings.Join([]string{
+			role, number(begun, s.term), vote, number(begun, s.commit), number(begun, s.applied),
+			number(s.known, s.last),
+		}, " "))
 	}
 	return strings.Join(rows, "\n")
 }
@@ -88,7 +93,8 @@ func expectedPanel(events []trace.Event, nodes int) string {
 // row returns the list's line for the selected event, in the format of the trace.
 func (b tab) row() string {
 	b.T.Helper()
-	return b.Text(`[...document.querySelectorAll(".list tr.here td")].filter((_, column) => column !== 1).map(cell => cell.textContent).join(" ")`)
+	return b.Text(
+		`[...document.querySelectorAll(".list tr.here td")].filter((_, column) => column !== 1).map(cell => cell.textContent).join(" ")`)
 }
 
 func line(t *testing.T, e *trace.Event) string {
@@ -131,7 +137,8 @@ func pagePassed(t *testing.T, b tab, run *Input) {
 	require.Equal(t, "Passed", b.Text(`document.querySelector("h1").textContent`))
 	require.Equal(t, 0, b.attribute("current"))
 	require.Equal(t, 0, b.attribute("from"))
-	require.Contains(t, b.Text(`document.querySelector(".facts").textContent`), "Trace events"+human.Thousands(len(run.Events)))
+	require.Contains(t, b.Text(`document.querySelector(".facts").textContent`),
+		"Trace events"+human.Thousands(len(run.Events)))
 	require.Equal(t, "0", b.Text(`document.querySelectorAll("#to-failure, #go-failure").length`))
 	require.Equal(t, "report.html", b.Text(`document.querySelector("nav a").getAttribute("href")`))
 	require.Equal(t, "canvas", b.Text(`document.activeElement.id`), "arrow keys step at once")
@@ -180,7 +187,8 @@ func pageState(t *testing.T, b tab, run *Input) {
 		require.Equal(t, expectedPanel(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
 	}
 	for i := range run.Events {
-		if e := &run.Events[i]; e.Kind == trace.Crash || e.Kind == trace.Start || e.Kind == trace.Heal && e.What == "pause" {
+		if e := &run.Events[i]; e.Kind == trace.Crash || e.Kind == trace.Start ||
+			e.Kind == trace.Heal && e.What == "pause" {
 			b.goTo(i)
 			require.Equal(t, expectedPanel(run.Events[:i+1], run.Plan.Nodes), b.panel(), "after event %d", i)
 		}
@@ -322,7 +330,8 @@ func pageZoom(t *testing.T, b tab, run *Input) {
 	require.Positive(t, b.length(), "zooming in ends somewhere")
 	frames := b.attribute("frames")
 	b.Frame(`document.querySelector("#zoom-fit").click()`)
-	require.LessOrEqual(t, b.attribute("frames"), frames+2, "one interaction is one drawing, and another if the lanes get another height")
+	require.LessOrEqual(t, b.attribute("frames"), frames+2,
+		"one interaction is one drawing, and another if the lanes get another height")
 }
 
 func pagePointing(t *testing.T, b tab, run *Input) {
@@ -332,11 +341,13 @@ func pagePointing(t *testing.T, b tab, run *Input) {
 	// here, but that it was a node's, and when.
 	e := run.Events[b.attribute("current")]
 	require.NotZero(t, e.Node, "a click into the lanes of the nodes looks at an event of one")
-	at := int64(b.attribute("from")) + int64(float64(b.length())*300/b.Number(`document.querySelector("#canvas").clientWidth`))
+	at := int64(b.attribute("from")) + int64(
+		float64(b.length())*300/b.Number(`document.querySelector("#canvas").clientWidth`))
 	require.InDelta(t, at, e.At, float64(b.length())/5, "and at one near where it was")
 	b.Frame(`const node = document.querySelector("#canvas"), box = node.getBoundingClientRect(); node.dispatchEvent(new PointerEvent("pointermove", {clientX: 0, clientY: 0, bubbles: true}))`)
 	b.Frame(`document.querySelector(".list tr").click()`)
-	require.Equal(t, b.Text(`document.querySelector(".list tr.here").dataset.event`), fmt.Sprint(b.attribute("current")))
+	require.Equal(t, b.Text(`document.querySelector(".list tr.here").dataset.event`),
+		fmt.Sprint(b.attribute("current")))
 }
 
 func pageCrowd(t *testing.T, b tab, run *Input) {
@@ -346,7 +357,8 @@ func pageCrowd(t *testing.T, b tab, run *Input) {
 	require.GreaterOrEqual(t, b.attribute("messages"), sent)
 	require.Less(t, b.attribute("arrows"), b.attribute("messages"))
 	status := b.Text(`document.querySelector("#status").textContent`)
-	require.Contains(t, status, fmt.Sprintf("%s of %s messages in view as arrows", human.Thousands(b.attribute("arrows")), human.Thousands(b.attribute("messages"))))
+	require.Contains(t, status, fmt.Sprintf("%s of %s messages in view as arrows",
+		human.Thousands(b.attribute("arrows")), human.Thousands(b.attribute("messages"))))
 	require.Contains(t, status, "MsgHeartbeat")
 	require.Contains(t, status, "as density")
 	b.Choose("#by-type", "MsgVote")
@@ -390,19 +402,26 @@ func pageContradiction(t *testing.T, b tab) {
 	require.Equal(t, "Failed: linearizability", b.Text(`document.querySelector("h1").textContent`))
 	require.Equal(t, 4, b.attribute("current"), "it opens where the last of the contradicting calls returns")
 	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`), "the get misses v1")
-	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`), "1 operation of it not on this page")
-	require.Equal(t, "report.html#violation-2", b.Text(`document.querySelector("#contradictions a").getAttribute("href")`))
+	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`),
+		"1 operation of it not on this page")
+	require.Equal(t, "report.html#violation-2",
+		b.Text(`document.querySelector("#contradictions a").getAttribute("href")`))
 	b.Frame(`[...document.querySelectorAll("#contradictions button")].at(1).click()`)
 	require.Equal(t, 3, b.attribute("current"), "the invocation of the get")
-	require.Equal(t, "number 2 of violation 2 in the report", b.Text(`document.querySelector("#event .links a").textContent`))
+	require.Equal(t, "number 2 of violation 2 in the report",
+		b.Text(`document.querySelector("#event .links a").textContent`))
 }
 
 func pageHostileText(t *testing.T, b tab) {
-	in := &Input{Title: hostileText, Plan: smallPlan(), Replay: hostileText, Failure: &Failure{hostileText, hostileText, 3}, Events: []trace.Event{
-		{Kind: trace.Start, Node: 1}, {Kind: trace.Raft, Node: 1, Text: hostileText}, {Kind: trace.Role, Node: 1, What: hostileText}, {Kind: trace.Send, Node: 1, Peer: 2, What: hostileText},
-		{Kind: trace.Invoke, Client: 1, What: hostileText, Text: hostileText}, {Kind: trace.Fault, Node: 99, What: hostileText, Text: hostileText}, {Kind: trace.Disk, Node: 77, What: hostileText, Text: hostileText},
-		{Kind: trace.Request, Node: 88, Client: 55}, {Kind: trace.Receive, Node: 60, Peer: 61, What: hostileText},
-	}}
+	in := &Input{Title: hostileText, Plan: smallPlan(), Replay: hostileText,
+		Failure: &Failure{hostileText, hostileText, 3}, Events: []trace.Event{
+			{Kind: trace.Start, Node: 1}, {Kind: trace.Raft, Node: 1, Text: hostileText},
+			{Kind: trace.Role, Node: 1, What: hostileText}, {Kind: trace.Send, Node: 1, Peer: 2, What: hostileText},
+			{Kind: trace.Invoke, Client: 1, What: hostileText, Text: hostileText},
+			{Kind: trace.Fault, Node: 99, What: hostileText, Text: hostileText},
+			{Kind: trace.Disk, Node: 77, What: hostileText, Text: hostileText},
+			{Kind: trace.Request, Node: 88, Client: 55}, {Kind: trace.Receive, Node: 60, Peer: 61, What: hostileText},
+		}}
 	b.open(t, in, pagetest.Laptop, "")
 	for range in.Events {
 		b.Press(canvas, kb.ArrowLeft)
@@ -423,7 +442,9 @@ func pageLegend(t *testing.T, b tab, run *Input) {
 	require.Equal(t, "false", b.Text(`document.querySelector("#legend").open`))
 	b.Press(canvas, "/")
 	require.Equal(t, "search", b.Text(`document.activeElement.id`))
-	require.Empty(t, b.Text(`[...document.querySelectorAll("button, input, select")].filter(node => !node.textContent.trim() && !node.getAttribute("aria-label")).map(node => node.outerHTML).join()`), "all controls have names")
+	require.Empty(t,
+		b.Text(`[...document.querySelectorAll("button, input, select")].filter(node => !node.textContent.trim() && !node.getAttribute("aria-label")).map(node => node.outerHTML).join()`),
+		"all controls have names")
 }
 
 func pageAddresses(t *testing.T, b tab, run *Input) {
@@ -432,7 +453,9 @@ func pageAddresses(t *testing.T, b tab, run *Input) {
 	b.Frame(`location.hash = "#at=30.5s"`)
 	require.GreaterOrEqual(t, run.Events[b.attribute("current")].At, int64(30.5e9))
 	require.Less(t, run.Events[b.attribute("current")-1].At, int64(30.5e9))
-	invoked := slices.IndexFunc(run.Events, func(e trace.Event) bool { return e.Kind == trace.Invoke && e.Number("operation") > 0 })
+	invoked := slices.IndexFunc(run.Events, func(e trace.Event) bool {
+		return e.Kind == trace.Invoke && e.Number("operation") > 0
+	})
 	require.Positive(t, invoked)
 	b.Frame(fmt.Sprintf(`location.hash = "#operation=%d"`, run.Events[invoked].Number("operation")))
 	require.Equal(t, invoked, b.attribute("current"))
@@ -443,13 +466,17 @@ func pageAddresses(t *testing.T, b tab, run *Input) {
 }
 
 func pageScreens(t *testing.T, b tab, run *Input) {
-	for _, s := range []pagetest.Screen{pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 1366, Height: 680}, {Width: 420, Height: 800, Dark: true}} {
+	for _, s := range []pagetest.Screen{
+		pagetest.Laptop, {Width: 1280, Height: 800, Dark: true}, {Width: 1366, Height: 680},
+		{Width: 420, Height: 800, Dark: true},
+	} {
 		t.Run(s.String(), func(t *testing.T) {
 			b.open(t, run, s, "#at=20s")
 			b.FitsAcross()
 			require.Positive(t, b.attribute("messages"))
 			if s.Width >= 1280 {
-				require.LessOrEqual(t, b.Number("document.scrollingElement.scrollHeight"), float64(s.Height), "nor downwards")
+				require.LessOrEqual(t, b.Number("document.scrollingElement.scrollHeight"), float64(s.Height),
+					"nor downwards")
 				require.GreaterOrEqual(t, b.Number(`document.querySelectorAll(".list tr").length`), 4.0)
 				require.GreaterOrEqual(t, b.Number(`document.querySelector(".lanes").clientHeight`), 240.0)
 				b.fills(t)
@@ -465,7 +492,8 @@ func pageScreens(t *testing.T, b tab, run *Input) {
 // fills asserts that the drawing takes all the available height.
 func (b tab) fills(t *testing.T) {
 	t.Helper()
-	require.InDelta(t, b.Number(`document.querySelector(".lanes").clientHeight`), b.Number(`document.querySelector("#canvas").clientHeight`), 1)
+	require.InDelta(t, b.Number(`document.querySelector(".lanes").clientHeight`),
+		b.Number(`document.querySelector("#canvas").clientHeight`), 1)
 }
 
 func pageEmpty(t *testing.T, b tab) {
@@ -496,7 +524,8 @@ func pageLarge(t *testing.T, b tab) {
 		in.Events = in.Events[len(in.Events)-150_000:]
 	}
 	b.open(t, in, pagetest.Laptop, "")
-	require.Contains(t, b.Text(`document.querySelector("#missing").textContent`), human.Thousands(in.Missing)+" events at the beginning are left out")
+	require.Contains(t, b.Text(`document.querySelector("#missing").textContent`),
+		human.Thousands(in.Missing)+" events at the beginning are left out")
 	for _, x := range []struct{ what, statement string }{
 		{"zoom to fit", `document.querySelector("#zoom-fit").click()`},
 		{"zoom in", `document.querySelector("#zoom-in").click()`},

@@ -62,5 +62,6 @@ func TestCollectorOfALongRunIsBounded(t *testing.T) {
 	require.Less(t, len(kept), 700)
 	require.EqualValues(t, len(in.Events)-len(kept), c.Missing())
 	require.Equal(t, in.Events[len(in.Events)-500:], kept[len(kept)-500:])
-	require.Equal(t, stateOf(in.Events, in.Plan.Nodes), stateOf(kept, in.Plan.Nodes), "where the nodes stand in the end does not depend on what was left out")
+	require.Equal(t, stateOf(in.Events, in.Plan.Nodes), stateOf(kept, in.Plan.Nodes),
+		"where the nodes stand in the end does not depend on what was left out")
 }

@@ -23,7 +23,8 @@ func simulatedInput(t *testing.T, seed uint64, until int64) *Input {
 	result := sim.Run(p, sim.Options{Until: until, Events: c.Add})
 	in := &Input{
 		Title: fmt.Sprintf("seed %d", seed), Plan: p, Events: c.Events(), Missing: c.Missing(), History: result.History,
-		Replay: fmt.Sprintf("bin/lockstep sim --seed %d", seed), Version: "test", TraceHash: fmt.Sprintf("%016x", result.TraceHash), Report: "report.html",
+		Replay: fmt.Sprintf("bin/lockstep sim --seed %d", seed), Version: "test",
+		TraceHash: fmt.Sprintf("%016x", result.TraceHash), Report: "report.html",
 	}
 	checked := linearizability.Check(context.Background(), result.History, linearizability.Options{Workers: 1})
 	in.Verdict = &checked
@@ -36,7 +37,11 @@ func simulatedInput(t *testing.T, seed uint64, until int64) *Input {
 // failingAt makes a run fail at one of its events.
 func failingAt(in *Input, place int) *Input {
 	e := in.Events[place]
-	in.Events = append(in.Events[:place:place], trace.Event{At: e.At, Kind: trace.Fail, Node: 2, What: "state", Text: "n2 holds another state at index 40 than another node held there"})
+	in.Events = append(in.Events[:place:place],
+		trace.Event{
+			At: e.At, Kind: trace.Fail, Node: 2, What: "state",
+			Text: "n2 holds another state at index 40 than another node held there",
+		})
 	in.Failure = &Failure{"state", "n2 holds another state at index 40 than another node held there", e.At}
 	return in
 }

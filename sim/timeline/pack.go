@@ -125,7 +125,9 @@ func (c *columns) add(e *trace.Event) {
 	if int(kind) >= len(c.kinds) {
 		kind = 0
 	}
-	for i, n := range [...]uint64{uint64(kind), e.Node, e.Peer, uint64(e.Client), c.strings.intern(e.What), c.strings.intern(e.Text)} {
+	for i, n := range [...]uint64{
+		uint64(kind), e.Node, e.Peer, uint64(e.Client), c.strings.intern(e.What), c.strings.intern(e.Text),
+	} {
 		c.head[i+1] = binary.AppendUvarint(c.head[i+1], n)
 	}
 	for i, place := range c.kinds[kind].indexes {

@@ -25,7 +25,10 @@ var (
 	scripts embed.FS
 
 	pages = page.New(page.Source{HTML: pageHTML, Style: pageCSS, Scripts: scripts,
-		Parts: []string{"unpack", "time", "run", "state", "format", "filters", "lanes", "view", "painter", "arrows", "marks", "gestures", "inspector", "list", "legend", "start"}})
+		Parts: []string{
+			"unpack", "time", "run", "state", "format", "filters", "lanes", "view", "painter", "arrows", "marks",
+			"gestures", "inspector", "list", "legend", "start",
+		}})
 )
 
 // view holds what the HTML template shows without running a script.
@@ -58,15 +61,21 @@ func Write(w io.Writer, in *Input) error {
 }
 
 func viewOf(in *Input, r *record) view {
-	v := view{Standing: page.Good, Title: r.Title, Word: "Passed", Message: "No check failed in this run.", Replay: clean(in.Replay), Report: r.Report, Facts: factsOf(in, r)}
+	v := view{
+		Standing: page.Good, Title: r.Title, Word: "Passed", Message: "No check failed in this run.",
+		Replay: clean(in.Replay), Report: r.Report, Facts: factsOf(in, r),
+	}
 	if f := r.Failure; f != nil {
 		v.Standing, v.Word, v.Message, v.At = page.Bad, f.Kind, f.Message, seconds(f.At)
 	}
 	if in.Failure == nil && in.Verdict != nil && in.Verdict.Verdict == verdict.Violation {
-		v.Standing, v.Word, v.Message = page.Bad, linearizabilityCheck, "No order of the calls explains what the clients saw."
+		v.Standing, v.Word, v.Message = page.Bad, linearizabilityCheck,
+			"No order of the calls explains what the clients saw."
 	}
 	if in.Missing > 0 {
-		v.Missing = fmt.Sprintf("%s events at the beginning are left out: the page has the last %s, and what still held before them.", human.Thousands(in.Missing), human.Thousands(r.Count))
+		v.Missing = fmt.Sprintf(
+			"%s events at the beginning are left out: the page has the last %s, and what still held before them.",
+			human.Thousands(in.Missing), human.Thousands(r.Count))
 	}
 	return v
 }
@@ -77,8 +86,9 @@ func factsOf(in *Input, r *record) []fact {
 		end = in.Events[n-1].At
 	}
 	list := []fact{
-		{"Nodes", strconv.Itoa(r.Founders)}, {"Clients", strconv.Itoa(r.Clients)}, {"Simulated", seconds(end)}, {"Trace events", human.Thousands(r.Count)},
-		{"Operations", human.Thousands(len(r.Operations))}, {"Faults", human.Thousands(len(r.Faults))},
+		{"Nodes", strconv.Itoa(r.Founders)}, {"Clients", strconv.Itoa(r.Clients)}, {"Simulated", seconds(end)},
+		{"Trace events", human.Thousands(r.Count)}, {"Operations", human.Thousands(len(r.Operations))},
+		{"Faults", human.Thousands(len(r.Faults))},
 	}
 	if spares := r.Nodes - r.Founders; spares > 0 {
 		list[0].Value += " + " + strconv.Itoa(spares)

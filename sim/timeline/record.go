@@ -69,8 +69,9 @@ func recordOf(in *Input) (*record, *columns) {
 		c.add(&in.Events[i])
 	}
 	r := &record{
-		Title: clean(in.Title), Nodes: in.Plan.Nodes + in.Plan.Spares, Founders: in.Plan.Nodes, Clients: in.Plan.Clients.Count,
-		Safety: int64(in.Plan.Safety), Count: len(in.Events), Missing: in.Missing, Kinds: c.kinds, Report: relativeLink(in.Report),
+		Title: clean(in.Title), Nodes: in.Plan.Nodes + in.Plan.Spares, Founders: in.Plan.Nodes,
+		Clients: in.Plan.Clients.Count, Safety: int64(in.Plan.Safety), Count: len(in.Events), Missing: in.Missing,
+		Kinds: c.kinds, Report: relativeLink(in.Report),
 	}
 	calls := callsOf(in)
 	r.Operations, r.Contradictions = calls.list, contradictionsOf(in.Verdict, calls.indexes)
@@ -118,7 +119,10 @@ func callsOf(in *Input) calls {
 	for i := range in.Events {
 		switch e := &in.Events[i]; e.Kind {
 		case trace.Invoke:
-			o := operation{Number: e.Number("operation"), Client: e.Client, Action: clean(e.What), Key: clean(e.Text), Invoke: i, Return: -1, Outcome: "unknown"}
+			o := operation{
+				Number: e.Number("operation"), Client: e.Client, Action: clean(e.What), Key: clean(e.Text), Invoke: i,
+				Return: -1, Outcome: "unknown",
+			}
 			if h := recorded.take(e); h >= 0 {
 				o.addHistoryDetails(&in.History.Operations[h])
 				c.indexes[h] = len(c.list)
@@ -142,7 +146,10 @@ func (o *operation) finish(i int, e *trace.Event) {
 	}
 }
 
-var outcomeNames = [...]string{history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed", history.Refused: "refused"}
+var outcomeNames = [...]string{
+	history.Unknown: "unknown", history.Done: "done", history.ConditionFailed: "condition failed",
+	history.Refused: "refused",
+}
 
 func (o *operation) addHistoryDetails(h *history.Operation) {
 	o.Call, o.Result = clean(h.Call()), clean(h.Result())

@@ -24,7 +24,10 @@ func stateOf(events []trace.Event, nodes int) []nodeState {
 		s := &all[e.Node-1]
 		switch e.Kind {
 		case trace.Start:
-			*s = nodeState{up: "up", role: "follower", term: e.Number("term"), commit: e.Number("commit"), applied: e.Number("snapshot")}
+			*s = nodeState{
+				up: "up", role: "follower", term: e.Number("term"), commit: e.Number("commit"),
+				applied: e.Number("snapshot"),
+			}
 		case trace.Crash:
 			s.up = "down"
 		case trace.Exit:
@@ -32,7 +35,8 @@ func stateOf(events []trace.Event, nodes int) []nodeState {
 		case trace.Role:
 			s.role, s.term = e.What, e.Number("term")
 		case trace.State:
-			s.term, s.vote, s.commit, s.applied, s.last, s.known = e.Number("term"), e.Number("vote"), e.Number("commit"), e.Number("applied"), e.Number("last"), true
+			s.term, s.vote, s.commit, s.applied, s.last, s.known =
+				e.Number("term"), e.Number("vote"), e.Number("commit"), e.Number("applied"), e.Number("last"), true
 		case trace.Apply:
 			s.applied = e.Number("index")
 		}

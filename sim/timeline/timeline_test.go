@@ -62,8 +62,10 @@ func (u *unpacked) heads(t require.TestingT, r io.ByteReader, next func() uint64
 		u.events[i].At = at
 	}
 	columns := []func(e *trace.Event, n uint64){
-		func(e *trace.Event, n uint64) { e.Kind = trace.Kind(n) }, func(e *trace.Event, n uint64) { e.Node = n }, func(e *trace.Event, n uint64) { e.Peer = n },
-		func(e *trace.Event, n uint64) { e.Client = int(n) }, func(e *trace.Event, n uint64) { e.What = u.Strings[n] }, func(e *trace.Event, n uint64) { e.Text = u.Strings[n] },
+		func(e *trace.Event, n uint64) { e.Kind = trace.Kind(n) }, func(e *trace.Event, n uint64) { e.Node = n },
+		func(e *trace.Event, n uint64) { e.Peer = n }, func(e *trace.Event, n uint64) { e.Client = int(n) },
+		func(e *trace.Event, n uint64) { e.What = u.Strings[n] },
+		func(e *trace.Event, n uint64) { e.Text = u.Strings[n] },
 	}
 	for _, set := range columns {
 		for i := range u.events {
@@ -108,7 +110,8 @@ func dataOf(t require.TestingT, page []byte) string {
 
 func smallPlan() *plan.Plan {
 	return &plan.Plan{Nodes: 3, Spares: 1, Clients: plan.Clients{Count: 2}, Safety: 60e9, Faults: []plan.Fault{
-		{At: 5, For: 70, Do: plan.Crash, Node: plan.Leader}, {At: 6, For: 10e9, Do: plan.Lose, PPM: 300_000, Message: "MsgAppResp"},
+		{At: 5, For: 70, Do: plan.Crash, Node: plan.Leader},
+		{At: 6, For: 10e9, Do: plan.Lose, PPM: 300_000, Message: "MsgAppResp"},
 		{At: 7, For: 100, Do: plan.Partition, Groups: [][]int{{1, 2}, {3}}},
 	}}
 }
@@ -120,9 +123,11 @@ func TestEventsSurviveThePage(t *testing.T) {
 		at, in := int64(0), &Input{Plan: smallPlan()}
 		for range rapid.IntRange(0, 40).Draw(t, "events") {
 			at += rapid.Int64Range(0, 1<<40).Draw(t, "passed")
-			e := trace.Event{At: at, Kind: trace.Kind(rapid.IntRange(1, int(trace.Fail)).Draw(t, "kind")), Node: rapid.Uint64Range(0, 9).Draw(t, "node"),
-				Peer: rapid.Uint64Range(0, 9).Draw(t, "peer"), Client: rapid.IntRange(0, 64).Draw(t, "client"),
-				What: rapid.SampledFrom([]string{"", "MsgApp", "</script>", "写"}).Draw(t, "what"), Text: rapid.StringN(0, 50, 200).Draw(t, "text")}
+			e := trace.Event{At: at, Kind: trace.Kind(rapid.IntRange(1, int(trace.Fail)).Draw(t, "kind")),
+				Node: rapid.Uint64Range(0, 9).Draw(t, "node"), Peer: rapid.Uint64Range(0, 9).Draw(t, "peer"),
+				Client: rapid.IntRange(0, 64).Draw(t, "client"),
+				What:   rapid.SampledFrom([]string{"", "MsgApp", "</script>", "写"}).Draw(t, "what"),
+				Text:   rapid.StringN(0, 50, 200).Draw(t, "text")}
 			for f, name := range e.Kind.Fields() {
 				if n := rapid.Uint64().Draw(t, name); e.Kind != trace.Disk || name != "hash" {
 					e.Numbers[f] = n
@@ -152,8 +157,12 @@ func TestHashesOfTheDiskStayOut(t *testing.T) {
 const hostileText = "</script><script>boom()</script><!--\u202e\x00\xff\"'&\u2028"
 
 func TestNoTextEscapes(t *testing.T) {
-	in := &Input{Title: hostileText, Plan: smallPlan(), Replay: hostileText, Version: hostileText, TraceHash: hostileText, Report: "javascript:boom()", Failure: &Failure{hostileText, hostileText, 3},
-		Events: []trace.Event{{Kind: trace.Raft, What: hostileText, Text: hostileText}, {Kind: trace.Invoke, Client: 1, What: hostileText, Text: hostileText}}}
+	in := &Input{Title: hostileText, Plan: smallPlan(), Replay: hostileText, Version: hostileText,
+		TraceHash: hostileText, Report: "javascript:boom()", Failure: &Failure{hostileText, hostileText, 3},
+		Events: []trace.Event{
+			{Kind: trace.Raft, What: hostileText, Text: hostileText},
+			{Kind: trace.Invoke, Client: 1, What: hostileText, Text: hostileText},
+		}}
 	page := string(pageBytes(t, in))
 	require.Equal(t, 2, strings.Count(page, "<script"), "the data and the page's own")
 	require.Equal(t, 2, strings.Count(page, "</script>"))
@@ -212,7 +221,8 @@ func TestFaultsEndWhenTheyHealOrTheirTimeIsOver(t *testing.T) {
 // contradictoryInput returns an input with three calls, two of which contradict each other.
 func contradictoryInput() *Input {
 	in := &Input{Plan: smallPlan(), Report: "report.html", History: &history.History{Operations: []history.Operation{
-		{Client: 1, Kind: history.Put, Key: "k1", Value: history.Of("v1"), Outcome: history.Done, Invoke: 10, Return: 20},
+		{Client: 1, Kind: history.Put, Key: "k1", Value: history.Of("v1"), Outcome: history.Done,
+			Invoke: 10, Return: 20},
 		{Client: 2, Kind: history.Get, Key: "k1", Outcome: history.Done, Invoke: 30, Return: 40},
 	}}, Events: []trace.Event{
 		{At: 10, Kind: trace.Invoke, Client: 1, What: "put", Text: "k1", Numbers: [6]uint64{1}},
@@ -224,7 +234,8 @@ func contradictoryInput() *Input {
 	}}
 	in.Verdict = &verdict.Result{Verdict: verdict.Violation, Keys: []verdict.KeyResult{
 		{Key: "j", Verdict: verdict.Violation},
-		{Key: "k1", Verdict: verdict.Violation, Contradiction: &verdict.Contradiction{Operations: []int32{0, 1, 7}, Sentence: "the get misses v1"}},
+		{Key: "k1", Verdict: verdict.Violation,
+			Contradiction: &verdict.Contradiction{Operations: []int32{0, 1, 7}, Sentence: "the get misses v1"}},
 	}}
 	return in
 }
@@ -232,11 +243,14 @@ func contradictoryInput() *Input {
 func TestCallsAreJoinedWithTheHistory(t *testing.T) {
 	r, _ := recordOf(contradictoryInput())
 	require.Equal(t, []operation{
-		{Number: 1, Client: 1, Action: "put", Key: "k1", Invoke: 0, Return: 1, Outcome: "done", Call: "put v1", Result: "done"},
+		{Number: 1, Client: 1, Action: "put", Key: "k1", Invoke: 0, Return: 1, Outcome: "done", Call: "put v1",
+			Result: "done"},
 		{Number: 2, Client: 2, Action: "transfer", Invoke: 2, Return: 5, Outcome: "refused", Result: "no leader"},
-		{Number: 3, Client: 2, Action: "get", Key: "k1", Invoke: 3, Return: 4, Outcome: "done", Call: "get", Result: "absent"},
+		{Number: 3, Client: 2, Action: "get", Key: "k1", Invoke: 3, Return: 4, Outcome: "done", Call: "get",
+			Result: "absent"},
 	}, r.Operations)
-	require.Equal(t, []contradiction{{Sentence: "the get misses v1", Operations: []int{0, 2}, Card: 2, Left: 1}}, r.Contradictions)
+	require.Equal(t, []contradiction{{Sentence: "the get misses v1", Operations: []int{0, 2}, Card: 2, Left: 1}},
+		r.Contradictions)
 }
 
 func TestTheFailureIsAnEvent(t *testing.T) {

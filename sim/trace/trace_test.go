@@ -27,13 +27,21 @@ func TestLines(t *testing.T) {
 		e    Event
 	}{
 		{" 14178.103442  send        n1   MsgApp to n3 term 2 index 71 entries 1 packet 9\n",
-			Event{At: 14_178_103_442, Kind: Send, Node: 1, Peer: 3, What: "MsgApp", Numbers: [NumbersMax]uint64{2, 71, 1, 0, 9}}},
-		{"     0.000001  receive     n3   MsgApp from n1\n", Event{At: 1, Kind: Receive, Node: 3, Peer: 1, What: "MsgApp"}},
+			Event{
+				At: 14_178_103_442, Kind: Send, Node: 1, Peer: 3, What: "MsgApp",
+				Numbers: [NumbersMax]uint64{2, 71, 1, 0, 9},
+			}},
+		{"     0.000001  receive     n3   MsgApp from n1\n",
+			Event{At: 1, Kind: Receive, Node: 3, Peer: 1, What: "MsgApp"}},
 		{"     0.000000  crash       n4   power lost\n", Event{Kind: Crash, Node: 4, Text: "power lost"}},
-		{"     0.000000  invoke      -    c5 get k1 operation 191\n", Event{Kind: Invoke, Client: 5, What: "get", Text: "k1", Numbers: [NumbersMax]uint64{191}}},
-		{"     0.000000  sync        n2   /node/log/1.seg\n", Event{Kind: Disk, Node: 2, What: "sync", Text: "/node/log/1.seg", Numbers: [NumbersMax]uint64{0, 0, 77}}},
-		{"     0.000000  role        n2   follower under n1 term 3\n", Event{Kind: Role, Node: 2, Peer: 1, What: "follower", Numbers: [NumbersMax]uint64{3}}},
-		{"     0.000000  FAIL        -    state n2 holds another state\n", Event{Kind: Fail, What: "state", Text: "n2 holds another state"}},
+		{"     0.000000  invoke      -    c5 get k1 operation 191\n",
+			Event{Kind: Invoke, Client: 5, What: "get", Text: "k1", Numbers: [NumbersMax]uint64{191}}},
+		{"     0.000000  sync        n2   /node/log/1.seg\n",
+			Event{Kind: Disk, Node: 2, What: "sync", Text: "/node/log/1.seg", Numbers: [NumbersMax]uint64{0, 0, 77}}},
+		{"     0.000000  role        n2   follower under n1 term 3\n",
+			Event{Kind: Role, Node: 2, Peer: 1, What: "follower", Numbers: [NumbersMax]uint64{3}}},
+		{"     0.000000  FAIL        -    state n2 holds another state\n",
+			Event{Kind: Fail, What: "state", Text: "n2 holds another state"}},
 	} {
 		var b bytes.Buffer
 		require.NoError(t, Write(&b, &c.e))
@@ -54,8 +62,9 @@ func TestHash(t *testing.T) {
 	}
 	seen := map[uint64]bool{0: true, sum(one): true}
 	for _, change := range []func(*Event){
-		func(e *Event) { e.At++ }, func(e *Event) { e.Kind = Receive }, func(e *Event) { e.Node = 3 }, func(e *Event) { e.Peer = 3 },
-		func(e *Event) { e.Client = 1 }, func(e *Event) { e.What = "MsgAppResp" }, func(e *Event) { e.Numbers[4]++ },
+		func(e *Event) { e.At++ }, func(e *Event) { e.Kind = Receive }, func(e *Event) { e.Node = 3 },
+		func(e *Event) { e.Peer = 3 }, func(e *Event) { e.Client = 1 }, func(e *Event) { e.What = "MsgAppResp" },
+		func(e *Event) { e.Numbers[4]++ },
 	} {
 		other := one
 		change(&other)

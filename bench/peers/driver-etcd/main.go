@@ -48,8 +48,8 @@ func run(addresses []string) error {
 		return err
 	}
 	out := &responseWriter{to: json.NewEncoder(os.Stdout)}
-	err = out.write(map[string]any{"store": "etcd", "revisions": true, "conditions": true, "stale": true, "status": true,
-		"start": fmt.Sprintf(startCommand, filepath.Join(filepath.Dir(self), "etcd"))})
+	err = out.write(map[string]any{"store": "etcd", "revisions": true, "conditions": true, "stale": true,
+		"status": true, "start": fmt.Sprintf(startCommand, filepath.Join(filepath.Dir(self), "etcd"))})
 	if err != nil || len(addresses) == 0 {
 		return err
 	}

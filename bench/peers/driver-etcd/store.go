@@ -23,7 +23,9 @@ const probeKey = "lockstep-chaos-probe"
 // reconnect makes clients find a restarted node quickly. gRPC's default backoff grows to two
 // minutes.
 var reconnect = grpc.ConnectParams{MinConnectTimeout: time.Second,
-	Backoff: backoff.Config{BaseDelay: 50 * time.Millisecond, Multiplier: 1.5, Jitter: .2, MaxDelay: 300 * time.Millisecond}}
+	Backoff: backoff.Config{
+		BaseDelay: 50 * time.Millisecond, Multiplier: 1.5, Jitter: .2, MaxDelay: 300 * time.Millisecond,
+	}}
 
 // store holds the clients of a cluster. The client at index 0 balances over all nodes, and the one
 // at index i connects only to node i.

@@ -32,9 +32,11 @@ func opsOf(steps []step, stale bool) []clientv3.Op {
 		for _, candidate := range []struct {
 			asked  bool
 			option clientv3.OpOption
-		}{{s.End != "", clientv3.WithRange(s.End)}, {s.Limit > 0, clientv3.WithLimit(s.Limit)}, {s.Revision > 0, clientv3.WithRev(s.Revision)},
-			{s.Reverse, clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend)}, {s.Previous, clientv3.WithPrevKV()},
-			{s.KeysOnly, clientv3.WithKeysOnly()}, {s.CountOnly, clientv3.WithCountOnly()}, {stale, clientv3.WithSerializable()}} {
+		}{{s.End != "", clientv3.WithRange(s.End)}, {s.Limit > 0, clientv3.WithLimit(s.Limit)},
+			{s.Revision > 0, clientv3.WithRev(s.Revision)},
+			{s.Reverse, clientv3.WithSort(clientv3.SortByKey, clientv3.SortDescend)},
+			{s.Previous, clientv3.WithPrevKV()}, {s.KeysOnly, clientv3.WithKeysOnly()},
+			{s.CountOnly, clientv3.WithCountOnly()}, {stale, clientv3.WithSerializable()}} {
 			if candidate.asked {
 				options = append(options, candidate.option)
 			}
@@ -93,7 +95,10 @@ func rangeResult(r *pb.RangeResponse) map[string]any {
 func pairs(kvs ...*mvccpb.KeyValue) []any {
 	all := []any{}
 	for _, kv := range kvs {
-		all = append(all, map[string]any{"key": string(kv.Key), "value": string(kv.Value), "revision": kv.ModRevision, "version": kv.Version, "created": kv.CreateRevision})
+		all = append(all, map[string]any{
+			"key": string(kv.Key), "value": string(kv.Value), "revision": kv.ModRevision, "version": kv.Version,
+			"created": kv.CreateRevision,
+		})
 	}
 	return all
 }

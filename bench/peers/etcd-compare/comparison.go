@@ -40,8 +40,9 @@ type methodStats struct{ sent, refused, different int }
 // runRequests runs the differential test with random requests, and adds its results to the table.
 func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err error) {
 	nodes := len(p.lockstep.nodes)
-	c := &comparison{clusterPair: p, current: p.lockstep.nodes[0], watchNode: p.lockstep.follower(ctx), route: rand.New(rand.NewPCG(o.seed, 0)),
-		generator: newGenerator(o.seed, uint64(nodes)), shown: o.shown, methods: map[string]*methodStats{}}
+	c := &comparison{clusterPair: p, current: p.lockstep.nodes[0], watchNode: p.lockstep.follower(ctx),
+		route: rand.New(rand.NewPCG(o.seed, 0)), generator: newGenerator(o.seed, uint64(nodes)), shown: o.shown,
+		methods: map[string]*methodStats{}}
 	if c.theirs, err = newWatchStream(ctx, p.etcd.nodes[0], false); err != nil {
 		return err
 	}
@@ -49,7 +50,8 @@ func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err 
 		return err
 	}
 	began, printed := time.Now(), time.Now()
-	for (time.Since(began) < o.duration && (o.requests == 0 || c.sent < o.requests) || len(c.generator.queue) > 0) && c.differences < o.differences {
+	for (time.Since(began) < o.duration && (o.requests == 0 || c.sent < o.requests) || len(c.generator.queue) > 0) &&
+		c.differences < o.differences {
 		if err := c.step(ctx); err != nil {
 			return err
 		}
@@ -72,7 +74,8 @@ func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err 
 		t.add("random requests", name, "same responses, errors and events as etcd", differs)
 	}
 	w.Flush()
-	fmt.Printf("seed %d, cluster of %d: %d requests and %d events compared, %d differences\n", o.seed, nodes, c.sent, c.events, c.differences)
+	fmt.Printf("seed %d, cluster of %d: %d requests and %d events compared, %d differences\n",
+		o.seed, nodes, c.sent, c.events, c.differences)
 	return nil
 }
 
@@ -142,7 +145,8 @@ func (c *comparison) compareEvents(ctx context.Context) {
 	k, reports := c.statsOf("WatchProgress"), c.generator.allStarted()
 	k.sent++
 	if reports {
-		if err := errors.Join(c.watchNode.sync(ctx), c.theirs.awaitProgress(ctx, c.generator.revision), c.ours.awaitProgress(ctx, c.generator.revision)); err != nil {
+		if err := errors.Join(c.watchNode.sync(ctx), c.theirs.awaitProgress(ctx, c.generator.revision),
+			c.ours.awaitProgress(ctx, c.generator.revision)); err != nil {
 			c.reportDifference(k, fmt.Sprint("progress at ", c.generator.revision), err.Error())
 		}
 	} else {

@@ -49,14 +49,18 @@ func runExamples(ctx context.Context, o *options, p clusterPair, t *table) error
 		fmt.Printf("  not run: %s: %s\n", e[0], e[1])
 		skip += "|^Example" + e[0]
 	}
-	for _, set := range []struct{ dir, pkg string }{{"examples", "clientv3_test"}, {"concurrency", "concurrency_test"}} {
+	for _, set := range []struct{ dir, pkg string }{
+		{"examples", "clientv3_test"}, {"concurrency", "concurrency_test"},
+	} {
 		fmt.Printf("  building and running %s\n", set.dir)
-		files, err := linkExamples(filepath.Join(module.Dir, "integration", "clientv3", set.dir), filepath.Join(p.lockstep.Dir, set.dir),
-			fmt.Appendf(nil, examplesSetup, set.pkg, p.lockstep.Addresses("")))
+		files, err := linkExamples(filepath.Join(module.Dir, "integration", "clientv3", set.dir),
+			filepath.Join(p.lockstep.Dir, set.dir), fmt.Appendf(nil, examplesSetup, set.pkg, p.lockstep.Addresses("")))
 		if err != nil {
 			return err
 		}
-		test := exec.CommandContext(ctx, "go", append([]string{"test", "-C", o.module, "-trimpath", "-vet=off", "-count=1", "-v", "-skip", skip}, files...)...)
+		test := exec.CommandContext(ctx, "go",
+			append([]string{"test", "-C", o.module, "-trimpath", "-vet=off", "-count=1", "-v", "-skip", skip},
+				files...)...)
 		out, err := test.CombinedOutput()
 		passed := regexp.MustCompile(`--- PASS: Example(\w+)`).FindAllSubmatch(out, -1)
 		if err != nil || len(passed) == 0 {

@@ -41,7 +41,10 @@ type request struct {
 }
 
 func newGenerator(seed, stream uint64) *generator {
-	return &generator{random: rand.New(rand.NewPCG(seed, stream)), revision: 1, lastWatchID: 1 << 40, starts: map[int64]int64{}, queue: regressions()}
+	return &generator{
+		random: rand.New(rand.NewPCG(seed, stream)), revision: 1, lastWatchID: 1 << 40, starts: map[int64]int64{},
+		queue: regressions(),
+	}
 }
 
 // observe updates the generator's view of the store from a reply of etcd.
@@ -71,7 +74,9 @@ func (r *generator) observe(message proto.Message, a reply) {
 
 // allStarted reports whether at least one watch is open and none starts at a future revision.
 func (r *generator) allStarted() bool {
-	return len(r.watches) > 0 && !slices.ContainsFunc(r.watches, func(id int64) bool { return r.starts[id] > r.revision })
+	return len(r.watches) > 0 && !slices.ContainsFunc(r.watches, func(id int64) bool {
+		return r.starts[id] > r.revision
+	})
 }
 
 func (r *generator) request() request {
@@ -124,7 +129,8 @@ func (r *generator) key() []byte {
 	if r.oneIn(200) {
 		return nil
 	}
-	return []byte(pick(r, "a", "a/1", "a/2", "a/3", "a0", "b", "b\x00", "b/1", "b/2", "c", "c\xff", "\xff\xff", "\x00", "d"))
+	return []byte(pick(r, "a", "a/1", "a/2", "a/3", "a0", "b", "b\x00", "b/1", "b/2", "c", "c\xff",
+		"\xff\xff", "\x00", "d"))
 }
 
 // onlyDeleted are keys that transactions may delete, but never put, so that such a delete cannot
@@ -162,7 +168,9 @@ func (r *generator) someRevision() int64 {
 }
 
 func (r *generator) rangeRequest() *pb.RangeRequest {
-	q := &pb.RangeRequest{Key: r.key(), RangeEnd: r.rangeEnd(), Serializable: r.oneIn(4), KeysOnly: r.oneIn(8), CountOnly: r.oneIn(10)}
+	q := &pb.RangeRequest{
+		Key: r.key(), RangeEnd: r.rangeEnd(), Serializable: r.oneIn(4), KeysOnly: r.oneIn(8), CountOnly: r.oneIn(10),
+	}
 	if r.oneIn(3) {
 		q.Revision = r.someRevision()
 	}
@@ -170,7 +178,8 @@ func (r *generator) rangeRequest() *pb.RangeRequest {
 		q.Limit = r.random.Int64N(6) - 1
 	}
 	if r.oneIn(3) {
-		q.SortOrder, q.SortTarget = pb.RangeRequest_SortOrder(r.random.IntN(3)), pb.RangeRequest_SortTarget(r.random.IntN(5))
+		q.SortOrder, q.SortTarget = pb.RangeRequest_SortOrder(r.random.IntN(3)),
+			pb.RangeRequest_SortTarget(r.random.IntN(5))
 		if r.oneIn(50) {
 			q.SortTarget = pick(r, pb.RangeRequest_SortTarget(9), -1)
 		}
@@ -216,7 +225,9 @@ func (r *generator) txn(depth int) *pb.TxnRequest {
 	q.Success, q.Failure = r.branch(depth), r.branch(depth)
 	if r.oneIn(300) { // exactly at the limit of operations, or one above it
 		for range 128 - len(q.Success) + r.random.IntN(2) {
-			q.Success = append(q.Success, &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: []byte("a")}}})
+			q.Success = append(q.Success, &pb.RequestOp{
+				Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: []byte("a")}},
+			})
 		}
 	}
 	return q
@@ -260,7 +271,10 @@ func (r *generator) branch(depth int) []*pb.RequestOp {
 }
 
 func (r *generator) compare() *pb.Compare {
-	c := &pb.Compare{Key: r.key(), Result: pb.Compare_CompareResult(r.random.IntN(4)), Target: pb.Compare_CompareTarget(r.random.IntN(5))}
+	c := &pb.Compare{
+		Key: r.key(), Result: pb.Compare_CompareResult(r.random.IntN(4)),
+		Target: pb.Compare_CompareTarget(r.random.IntN(5)),
+	}
 	if r.oneIn(4) {
 		c.RangeEnd = r.rangeEnd()
 	}
@@ -292,7 +306,9 @@ func (r *generator) watch() request {
 		// The events are compared first, because a cancel discards pending ones.
 		return request{cancelRequest(pick(r, r.watches...)), true}
 	}
-	q := &pb.WatchCreateRequest{Key: r.key(), RangeEnd: r.rangeEnd(), PrevKv: r.oneIn(2), Fragment: r.oneIn(3), ProgressNotify: r.oneIn(8)}
+	q := &pb.WatchCreateRequest{
+		Key: r.key(), RangeEnd: r.rangeEnd(), PrevKv: r.oneIn(2), Fragment: r.oneIn(3), ProgressNotify: r.oneIn(8),
+	}
 	if r.oneIn(2) {
 		q.StartRevision = pick(r, r.someRevision(), r.someRevision(), r.compacted)
 	}
@@ -313,7 +329,9 @@ func createRequest(q *pb.WatchCreateRequest) *pb.WatchRequest {
 }
 
 func cancelRequest(id int64) *pb.WatchRequest {
-	return &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CancelRequest{CancelRequest: &pb.WatchCancelRequest{WatchId: id}}}
+	return &pb.WatchRequest{
+		RequestUnion: &pb.WatchRequest_CancelRequest{CancelRequest: &pb.WatchCancelRequest{WatchId: id}},
+	}
 }
 
 func (r *generator) leaseRequest() proto.Message {

@@ -37,7 +37,9 @@ type part struct {
 	run   func(context.Context, *options, clusterPair, *table) error
 }
 
-var parts = []part{{"etcdctl", 3, runCommands}, {"recipes", 3, runRecipes}, {"one", 1, runRequests}, {"three", 3, runRequests}}
+var parts = []part{
+	{"etcdctl", 3, runCommands}, {"recipes", 3, runRecipes}, {"one", 1, runRequests}, {"three", 3, runRequests},
+}
 
 func main() {
 	var o options
@@ -46,12 +48,15 @@ func main() {
 	flag.StringVar(&o.lockstep, "lockstep", "bin/lockstep", "the binary of Lockstep")
 	flag.StringVar(&o.docs, "docs", "", "a page that must hold the table")
 	flag.StringVar(&o.module, "module", "bench/peers", "the Go module in which clientv3's examples are built")
-	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, or examples or speed, which run in no other way")
+	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, "+
+		"or examples or speed, which run in no other way")
 	flag.Uint64Var(&o.seed, "seed", 1, "what the random requests are made from")
 	flag.DurationVar(&o.duration, "for", 30*time.Second, "how long to send them to one node, and to three")
-	flag.DurationVar(&o.turn, "turn", 1500*time.Millisecond, "with --only speed: how long a store is measured at a time")
+	flag.DurationVar(&o.turn, "turn", 1500*time.Millisecond,
+		"with --only speed: how long a store is measured at a time")
 	flag.IntVar(&o.requests, "requests", 0, "stop after this many; 0 is no bound")
-	flag.IntVar(&o.differences, "differences", 1, "stop after this many differences; those after the first may follow from it")
+	flag.IntVar(&o.differences, "differences", 1,
+		"stop after this many differences; those after the first may follow from it")
 	flag.IntVar(&o.shown, "show", 25, "how many requests before a difference are printed")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -77,7 +82,9 @@ func run(ctx context.Context, o *options) error {
 	var t table
 	for _, part := range chosen {
 		fmt.Printf("running part %q\n", part.name)
-		if err := withPair(ctx, o, part.nodes, func(p clusterPair) error { return part.run(ctx, o, p, &t) }); err != nil {
+		if err := withPair(ctx, o, part.nodes, func(p clusterPair) error {
+			return part.run(ctx, o, p, &t)
+		}); err != nil {
 			return err
 		}
 	}

@@ -76,7 +76,8 @@ func runRecipes(ctx context.Context, _ *options, p clusterPair, t *table) error 
 		for j, c := range []*cluster{p.etcd, p.lockstep} {
 			all.Go(func() {
 				var got string
-				if err := catchPanic(func() { got = fmt.Sprint(r.run(recipeRunner{ctx, c})) }); err != nil || got != r.want {
+				if err := catchPanic(func() { got = fmt.Sprint(r.run(recipeRunner{ctx, c})) }); err != nil ||
+					got != r.want {
 					errs[i][j] = errors.Join(fmt.Errorf("with %s the result is %q, not %q", c.name, got, r.want), err)
 				}
 			})
@@ -156,7 +157,8 @@ func (p recipeRunner) readWriteLock() []any {
 }
 
 func (p recipeRunner) election() (seen []any) {
-	first, second := concurrency.NewElection(p.session(0), "election"), concurrency.NewElection(p.session(1), "election")
+	first, second := concurrency.NewElection(p.session(0), "election"),
+		concurrency.NewElection(p.session(1), "election")
 	leaders := concurrency.NewElection(p.session(2), "election").Observe(p.ctx)
 	observe := func(err error) {
 		check(err)
@@ -174,7 +176,9 @@ func (p recipeRunner) election() (seen []any) {
 }
 
 func (p recipeRunner) stm() []any {
-	for _, level := range []concurrency.Isolation{concurrency.SerializableSnapshot, concurrency.Serializable, concurrency.RepeatableReads} {
+	for _, level := range []concurrency.Isolation{
+		concurrency.SerializableSnapshot, concurrency.Serializable, concurrency.RepeatableReads,
+	} {
 		runConcurrently(func(i int) {
 			for range 10 {
 				must(concurrency.NewSTM(p.client(i), func(s concurrency.STM) error {
@@ -242,7 +246,8 @@ func (p recipeRunner) namespace() []any {
 func (p recipeRunner) naming() []any {
 	updates := must(must(endpoints.NewManager(p.client(0), "service")).NewWatchChannel(p.ctx))
 	s := p.session(1)
-	check(must(endpoints.NewManager(p.client(1), "service")).AddEndpoint(p.ctx, "service/1", endpoints.Endpoint{Addr: "somewhere"}, clientv3.WithLease(s.Lease())))
+	check(must(endpoints.NewManager(p.client(1), "service")).AddEndpoint(p.ctx,
+		"service/1", endpoints.Endpoint{Addr: "somewhere"}, clientv3.WithLease(s.Lease())))
 	added := <-updates
 	check(s.Close())
 	return []any{added[0].Endpoint.Addr, (<-updates)[0].Op == endpoints.Delete}

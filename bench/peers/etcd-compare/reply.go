@@ -43,7 +43,8 @@ func methodName(message proto.Message) string {
 	if _, ok := message.(streamedRange); ok {
 		return "RangeStream"
 	}
-	return strings.Replace(strings.TrimSuffix(string(proto.MessageName(message).Name()), "Request"), "Compaction", "Compact", 1)
+	return strings.Replace(strings.TrimSuffix(string(proto.MessageName(message).Name()), "Request"),
+		"Compaction", "Compact", 1)
 }
 
 // send sends a request without retries and returns the normalized reply.
@@ -51,7 +52,10 @@ func send(ctx context.Context, n *node, w *watchStream, message proto.Message) r
 	r, err := call(ctx, n.conn, w, message)
 	if err != nil {
 		code := status.Code(err)
-		return reply{failure: fmt.Sprintf("%s: %s", code, status.Convert(err).Message()), refused: true, lost: code == codes.Unavailable || ctx.Err() != nil}
+		return reply{
+			failure: fmt.Sprintf("%s: %s", code, status.Convert(err).Message()), refused: true,
+			lost: code == codes.Unavailable || ctx.Err() != nil,
+		}
 	}
 	if h := r.GetHeader(); h != nil {
 		h.ClusterId, h.MemberId, h.RaftTerm = min(h.ClusterId, 1), min(h.MemberId, 1), min(h.RaftTerm, 1)

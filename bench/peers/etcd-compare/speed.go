@@ -18,8 +18,10 @@ import (
 // runSpeed benchmarks both stores in interleaved rounds, as `lockstep bench compare` does, but
 // through clientv3. It prints each row of the table as soon as it is measured.
 func runSpeed(ctx context.Context, o *options, p clusterPair) error {
-	fmt.Printf("medians of %d turns of %s; Lockstep, then etcd; ~ marks a ratio that may be chance\n\n", bench.RoundsMin, o.turn)
-	fmt.Println("| workload | clients | operations per second | ratio | p99, ms | servers' CPU, µs | clients' CPU, µs |\n|---|---|---|---|---|---|---|")
+	fmt.Printf("medians of %d turns of %s; Lockstep, then etcd; ~ marks a ratio that may be chance\n\n",
+		bench.RoundsMin, o.turn)
+	fmt.Println("| workload | clients | operations per second | ratio | p99, ms | servers' CPU, µs | clients' CPU, " +
+		"µs |\n|---|---|---|---|---|---|---|")
 	for i, mix := range []string{"get", "put", "txn"} {
 		if err := measure(ctx, o, p, mix, i == 0); err != nil {
 			return err
@@ -31,8 +33,9 @@ func runSpeed(ctx context.Context, o *options, p clusterPair) error {
 func measure(ctx context.Context, o *options, p clusterPair, mix string, preload bool) error {
 	var subjects []*bench.Subject
 	for _, c := range []*cluster{p.etcd, p.lockstep} {
-		s, err := bench.Connect(ctx, bench.Options{Name: c.name, Driver: driver.Custom("clientv3", openClient), Store: benchStore{c}, Connections: 1,
-			Timeout: 5 * time.Second, Beside: subjects, Workload: workload.Options{Mix: mix, Keys: 20_000, KeyBytes: 32, ValueBytes: 256}})
+		s, err := bench.Connect(ctx, bench.Options{Name: c.name, Driver: driver.Custom("clientv3", openClient),
+			Store: benchStore{c}, Connections: 1, Timeout: 5 * time.Second, Beside: subjects,
+			Workload: workload.Options{Mix: mix, Keys: 20_000, KeyBytes: 32, ValueBytes: 256}})
 		if err != nil {
 			return err
 		}
@@ -44,14 +47,16 @@ func measure(ctx context.Context, o *options, p clusterPair, mix string, preload
 		}
 	}
 	for _, clients := range []int{16, 128, 512} {
-		all, err := bench.Compare(ctx, subjects, bench.Model{Workers: clients, For: o.turn, Warmup: o.turn / 5, Seed: o.seed}, bench.RoundsMin, nil)
+		all, err := bench.Compare(ctx, subjects,
+			bench.Model{Workers: clients, For: o.turn, Warmup: o.turn / 5, Seed: o.seed}, bench.RoundsMin, nil)
 		if err != nil {
 			return err
 		}
 		for _, s := range all {
 			for _, r := range s.Runs {
 				if failed := r.Ended() - r.Count(history.Done); failed > 0 {
-					return fmt.Errorf("%s with %d clients: %d operations failed on %s; run it again on a quiet machine", mix, clients, failed, s.Name)
+					return fmt.Errorf("%s with %d clients: %d operations failed on %s; run it again on a quiet machine",
+						mix, clients, failed, s.Name)
 				}
 			}
 		}
@@ -72,7 +77,8 @@ func formatFigures(all []bench.Summary) string {
 	if rate.Differs() {
 		chance = ""
 	}
-	return fmt.Sprintf("%s | %.2f%s | %s | %s | %s", both("ops/s", 1), rate.Ratio, chance, both("p99-ns/op", 1e6), both("server-cpu-ns/op", 1e3), both("generator-cpu-ns/op", 1e3))
+	return fmt.Sprintf("%s | %.2f%s | %s | %s | %s", both("ops/s", 1), rate.Ratio, chance, both("p99-ns/op", 1e6),
+		both("server-cpu-ns/op", 1e3), both("generator-cpu-ns/op", 1e3))
 }
 
 // benchStore adapts a cluster to bench.Store.

@@ -43,7 +43,10 @@ func newWatchStream(ctx context.Context, at *node, lockstep bool) (*watchStream,
 	if err != nil {
 		return nil, err
 	}
-	w := &watchStream{stream: stream, lockstep: lockstep, replies: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{}, events: map[int64][]string{}}
+	w := &watchStream{
+		stream: stream, lockstep: lockstep, replies: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{},
+		events: map[int64][]string{},
+	}
 	go func() {
 		for w.failed == nil {
 			w.failed = w.receive()
@@ -81,7 +84,8 @@ func (w *watchStream) receive() error {
 		if !w.lockstep {
 			w.compacted = append(w.compacted, id)
 		}
-		w.record(id, "compacted at %d, canceled %t %q, header %d", r.CompactRevision, r.Canceled, r.CancelReason, revision)
+		w.record(id, "compacted at %d, canceled %t %q, header %d",
+			r.CompactRevision, r.Canceled, r.CancelReason, revision)
 		delete(w.open, id)
 	case r.Canceled:
 		delete(w.open, id)
@@ -128,7 +132,8 @@ func describe(k *mvccpb.KeyValue) string {
 	if k == nil {
 		return "none"
 	}
-	return fmt.Sprintf("%q=%.24q (CRC %x) create %d mod %d version %d lease %d", k.Key, k.Value, crc32.ChecksumIEEE(k.Value), k.CreateRevision, k.ModRevision, k.Version, k.Lease)
+	return fmt.Sprintf("%q=%.24q (CRC %x) create %d mod %d version %d lease %d",
+		k.Key, k.Value, crc32.ChecksumIEEE(k.Value), k.CreateRevision, k.ModRevision, k.Version, k.Lease)
 }
 
 // request creates or cancels a watch, and waits for the server's reply.
@@ -150,7 +155,9 @@ func (w *watchStream) request(ctx context.Context, q *pb.WatchRequest) (*pb.Watc
 
 func (w *watchStream) requestProgress() {
 	// The error is ignored, because receive reports a failure of the stream.
-	_ = w.stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_ProgressRequest{ProgressRequest: &pb.WatchProgressRequest{}}})
+	_ = w.stream.Send(&pb.WatchRequest{
+		RequestUnion: &pb.WatchRequest_ProgressRequest{ProgressRequest: &pb.WatchProgressRequest{}},
+	})
 }
 
 // awaitProgress waits for a progress notification at the given revision. Lockstep must answer a
@@ -194,7 +201,8 @@ func (w *watchStream) drainEvents(into map[int64][]string) {
 // awaitEqualEvents waits until both stores have delivered the same events, or ctx is done. If
 // complete is set, Lockstep has reported progress, so its later events do not count. ofEtcd and
 // ofLockstep describe the first difference, and are equal if there is none.
-func awaitEqualEvents(ctx context.Context, etcd, lockstep *watchStream, complete bool) (events int, ofEtcd, ofLockstep string) {
+func awaitEqualEvents(ctx context.Context, etcd, lockstep *watchStream,
+	complete bool) (events int, ofEtcd, ofLockstep string) {
 	a, b := map[int64][]string{}, map[int64][]string{}
 	for lockstep.drainEvents(b); ; time.Sleep(etcdWatchSyncTime / 10) {
 		if etcd.drainEvents(a); !complete {

@@ -119,10 +119,14 @@ func (h *httpClient) Do(ctx context.Context, o history.Operation, at int) (histo
 
 // attempt sends the operation once. r is a definite result only if err is nil. final means that a
 // retry would fail too, for example because the session has expired.
-func (h *httpClient) attempt(ctx context.Context, o history.Operation, address string, t sequenceNumber) (r history.Operation, final bool, err error) {
+func (h *httpClient) attempt(
+	ctx context.Context, o history.Operation, address string, t sequenceNumber,
+) (r history.Operation, final bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 	defer cancel()
-	a := h.store.Do(ctx, address, &store.Request{Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale}, h.sessionHeader(t))
+	a := h.store.Do(ctx, address, &store.Request{
+		Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale,
+	}, h.sessionHeader(t))
 	if a.Status == http.StatusGone {
 		h.dropSession(t.session)
 	}

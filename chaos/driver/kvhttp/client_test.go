@@ -82,16 +82,20 @@ func TestAnswersBecomeResults(t *testing.T) {
 	s.body = "value"
 	read := history.Operation{Kind: history.Get, Key: "k"}
 	c := s.client(t, false)
-	require.Equal(t, history.Operation{Outcome: history.Done, Revision: 9, KeyRevision: 7, Observed: history.Of("value")}, do(t, c, read))
+	require.Equal(t, history.Operation{
+		Outcome: history.Done, Revision: 9, KeyRevision: 7, Observed: history.Of("value"),
+	}, do(t, c, read))
 	require.Equal(t, history.Operation{Outcome: history.Done, Revision: 9, Existed: history.Yes}, do(t, c, write))
 	s.statuses = []int{201}
 	require.Equal(t, history.Operation{Outcome: history.Done, Revision: 9, Existed: history.No}, do(t, c, write))
 	s.statuses = []int{412}
 	guarded := write
 	guarded.Condition.Kind = history.MustNotExist
-	require.Equal(t, history.Operation{Outcome: history.ConditionFailed, Revision: 9, KeyRevision: 7}, do(t, c, guarded))
+	require.Equal(t, history.Operation{Outcome: history.ConditionFailed, Revision: 9, KeyRevision: 7},
+		do(t, c, guarded))
 	s.header = map[string]string{"Lockstep-Revision": "9"}
-	require.Equal(t, history.Operation{Outcome: history.ConditionFailed, Revision: 9, HasObserved: true}, do(t, c, guarded))
+	require.Equal(t, history.Operation{Outcome: history.ConditionFailed, Revision: 9, HasObserved: true},
+		do(t, c, guarded))
 	s.statuses = []int{404}
 	require.Equal(t, history.Operation{Outcome: history.Done, Revision: 9}, do(t, c, read))
 	require.Equal(t, "/v1/a%2Fb%20c", s.asked[1].URL.EscapedPath())
@@ -143,7 +147,8 @@ func TestWhatMayHaveTakenEffectStaysUnknown(t *testing.T) {
 	require.Equal(t, history.Unknown, do(t, serve(t, 504, 410).client(t, true), write).Outcome)
 	c := newHTTP(Lockstep, []driver.Addresses{{HTTP: closed.Address(t)}}, false)
 	refused := func() bool { return doWithin(t, c, write, 500*time.Millisecond).Outcome == history.Refused }
-	require.Eventually(t, refused, time.Minute, time.Millisecond, "an attempt that the deadline cuts off is rightly unknown")
+	require.Eventually(t, refused, time.Minute, time.Millisecond,
+		"an attempt that the deadline cuts off is rightly unknown")
 }
 
 func TestRedirectsAreFollowed(t *testing.T) {
@@ -180,7 +185,8 @@ func TestADialectIsKeptTo(t *testing.T) {
 		}
 		return doWithin(t, newHTTP(d, []driver.Addresses{{HTTP: s.address}}, false), o, limit)
 	}
-	read, remove, guarded := history.Operation{Kind: history.Get, Key: "k"}, history.Operation{Kind: history.Delete, Key: "k"}, write
+	read, remove, guarded := history.Operation{Kind: history.Get, Key: "k"},
+		history.Operation{Kind: history.Delete, Key: "k"}, write
 	guarded.Condition.Kind = history.MustExist
 	done := history.Operation{Outcome: history.Done}
 	plain, all := Dialect{}, Dialect{Conditions: true, Created: true, Refusals: true}
@@ -192,8 +198,9 @@ func TestADialectIsKeptTo(t *testing.T) {
 	require.Equal(t, history.Operation{Outcome: history.ConditionFailed}, ask(all, 412, guarded))
 	// without and with the promise that 503 means no effect
 	for status, want := range map[int][2]history.Outcome{
-		400: {history.Refused, history.Refused}, 404: {history.Refused, history.Refused}, 412: {history.Refused, history.Refused},
-		202: {history.Unknown, history.Unknown}, 500: {history.Unknown, history.Unknown}, 502: {history.Unknown, history.Unknown},
+		400: {history.Refused, history.Refused}, 404: {history.Refused, history.Refused},
+		412: {history.Refused, history.Refused}, 202: {history.Unknown, history.Unknown},
+		500: {history.Unknown, history.Unknown}, 502: {history.Unknown, history.Unknown},
 		503: {history.Unknown, history.Refused},
 	} {
 		promised := history.Unknown

@@ -38,12 +38,17 @@ var _ driver.Driver = (*Store)(nil)
 // New returns a driver. start is the command that starts a node, and is empty if the nodes are
 // already running.
 func New(name string, d Dialect, start shell.Command) *Store {
-	return &Store{name: name, dialect: d, start: start, probe: store.HTTP{Transport: &http.Transport{DisableKeepAlives: true}, Stay: true}}
+	return &Store{
+		name: name, dialect: d, start: start,
+		probe: store.HTTP{Transport: &http.Transport{DisableKeepAlives: true}, Stay: true},
+	}
 }
 
 // Claims returns the claims that follow from the dialect.
 func (s *Store) Claims() driver.Claims {
-	c := driver.Claims{Store: s.name, Conditions: s.dialect.Conditions, Stale: s.dialect.Stale, ExactlyOnce: s.dialect.Sessions}
+	c := driver.Claims{
+		Store: s.name, Conditions: s.dialect.Conditions, Stale: s.dialect.Stale, ExactlyOnce: s.dialect.Sessions,
+	}
 	if s.dialect.Revisions {
 		c.Revisions = history.Contract
 	}

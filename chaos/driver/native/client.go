@@ -56,7 +56,9 @@ type grpcClient struct {
 
 // Do executes a single-key operation.
 func (g *grpcClient) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
-	r := store.Request{Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale}
+	r := store.Request{
+		Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale,
+	}
 	if at > 0 {
 		r.Node = g.addresses[at-1]
 	}
@@ -98,8 +100,8 @@ func (g *grpcClient) Transact(ctx context.Context, o history.Operation, at int) 
 	}
 	r := history.StepResult{Count: int64(page.Count), More: page.More}
 	for _, entry := range page.Items {
-		r.Pairs = append(r.Pairs, history.Pair{Key: string(entry.Key), Value: string(entry.Value), Revision: int64(entry.ModRevision),
-			Creation: int64(entry.CreateRevision), Version: int64(entry.Version)})
+		r.Pairs = append(r.Pairs, history.Pair{Key: string(entry.Key), Value: string(entry.Value),
+			Revision: int64(entry.ModRevision), Creation: int64(entry.CreateRevision), Version: int64(entry.Version)})
 	}
 	return history.Operation{Outcome: history.Done, Revision: page.Revision, Transaction: &history.Transaction{
 		Answered: true, Succeeded: true, Results: []history.StepResult{r}}}, nil

@@ -66,21 +66,25 @@ var (
 
 // New returns a driver for a binary.
 func New(binary, cluster string, flags []string) *Native {
-	return &Native{Binary: binary, Cluster: cluster, Flags: flags, admin: http.Client{Transport: &http.Transport{DisableKeepAlives: true}}}
+	return &Native{
+		Binary: binary, Cluster: cluster, Flags: flags,
+		admin: http.Client{Transport: &http.Transport{DisableKeepAlives: true}},
+	}
 }
 
 // Claims returns the guarantees of docs/api.md.
 func (n *Native) Claims() driver.Claims {
-	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true, ExactlyOnce: true, Orderly: true, Transactions: true,
-		Coordination: true}
+	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true,
+		ExactlyOnce: true, Orderly: true, Transactions: true, Coordination: true}
 }
 
 // Command returns the command line of `lockstep serve`. The harness's own LOCKSTEP_ environment
 // variables are not passed on.
 func (n *Native) Command(p driver.Place) (line, environ []string) {
-	line = []string{n.Binary, "serve", "--cluster", n.Cluster, "--node", strconv.FormatUint(p.ID, 10), "--data-dir", p.Dir,
-		"--join=" + strconv.FormatBool(p.Join), "--http-address", p.Listen.HTTP, "--grpc-address", p.Listen.GRPC,
-		"--peer-address", p.Listen.Peer, "--admin-address", p.Admin, "--exit-with-parent-fd", "3"}
+	line = []string{n.Binary, "serve", "--cluster", n.Cluster, "--node", strconv.FormatUint(p.ID, 10),
+		"--data-dir", p.Dir, "--join=" + strconv.FormatBool(p.Join), "--http-address", p.Listen.HTTP,
+		"--grpc-address", p.Listen.GRPC, "--peer-address", p.Listen.Peer, "--admin-address", p.Admin,
+		"--exit-with-parent-fd", "3"}
 	if !isLoopback(p.Listen.HTTP) { // beyond loopback, a node needs this flag to run without TLS
 		line = append(line, "--insecure")
 	}
@@ -97,7 +101,8 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 		line = append(line, "--peer-transport", n.PeerTransport)
 	}
 	for _, f := range p.Founders {
-		line = append(line, "--peer", fmt.Sprintf("%d=%s,http=%s,grpc=%s", f.ID, f.Public.Peer, f.Public.HTTP, f.Public.GRPC))
+		line = append(line, "--peer", fmt.Sprintf("%d=%s,http=%s,grpc=%s",
+			f.ID, f.Public.Peer, f.Public.HTTP, f.Public.GRPC))
 	}
 	environ = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "LOCKSTEP_") })
 	// The limit is set as kv.data-bytes-max, because earlier releases lack memory-limit.
@@ -160,7 +165,9 @@ func (n *Native) State(ctx context.Context, p driver.Place) (driver.State, error
 	if err := json.Unmarshal(body, &d); err != nil {
 		return driver.State{}, err
 	}
-	s := driver.State{Leads: d.Role == "leader", Term: d.Term, Leader: d.Leader, Ready: d.Ready, Commit: d.Commit, Applied: d.Applied}
+	s := driver.State{
+		Leads: d.Role == "leader", Term: d.Term, Leader: d.Leader, Ready: d.Ready, Commit: d.Commit, Applied: d.Applied,
+	}
 	for _, m := range d.Members {
 		s.Members = append(s.Members, driver.Member{ID: m.Node, Learner: m.Learner})
 	}
@@ -191,9 +198,10 @@ func (n *Native) Metrics(ctx context.Context, p driver.Place) (map[string]float6
 
 // Leave removes a member.
 func (n *Native) Leave(ctx context.Context, id uint64, all []driver.Addresses) error {
-	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_REMOVE, &kvpb.Member{Node: id}, func(m *kvpb.MembersResponse) bool {
-		return membershipOf(m, id) == absent
-	})
+	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_REMOVE, &kvpb.Member{Node: id},
+		func(m *kvpb.MembersResponse) bool {
+			return membershipOf(m, id) == absent
+		})
 }
 
 // Enter adds the node at p as a learner and promotes it.
@@ -202,14 +210,19 @@ func (n *Native) Enter(ctx context.Context, p driver.Place, all []driver.Address
 	if err != nil {
 		return err
 	}
-	m := &kvpb.Member{Node: p.ID, Instance: instance, PeerAddress: p.Public.Peer, HttpAddress: p.Public.HTTP, GrpcAddress: p.Public.GRPC, Learner: true}
-	err = n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, m, func(m *kvpb.MembersResponse) bool { return membershipOf(m, p.ID) != absent })
+	m := &kvpb.Member{
+		Node: p.ID, Instance: instance, PeerAddress: p.Public.Peer, HttpAddress: p.Public.HTTP,
+		GrpcAddress: p.Public.GRPC, Learner: true,
+	}
+	err = n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, m,
+		func(m *kvpb.MembersResponse) bool { return membershipOf(m, p.ID) != absent })
 	if err != nil {
 		return err
 	}
-	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_PROMOTE, &kvpb.Member{Node: p.ID}, func(m *kvpb.MembersResponse) bool {
-		return membershipOf(m, p.ID) == voter
-	})
+	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_PROMOTE, &kvpb.Member{Node: p.ID},
+		func(m *kvpb.MembersResponse) bool {
+			return membershipOf(m, p.ID) == voter
+		})
 }
 
 // readInstanceID reads the instance ID from the file IDENTITY in a node's directory. It waits for
@@ -253,7 +266,10 @@ func membershipOf(m *kvpb.MembersResponse, id uint64) membership {
 }
 
 // changeMembership repeats a membership change until isDone accepts the leader's list of members.
-func (n *Native) changeMembership(ctx context.Context, all []driver.Addresses, what kvpb.MemberChange, m *kvpb.Member, isDone func(*kvpb.MembersResponse) bool) error {
+func (n *Native) changeMembership(
+	ctx context.Context, all []driver.Addresses, what kvpb.MemberChange, m *kvpb.Member,
+	isDone func(*kvpb.MembersResponse) bool,
+) error {
 	var addresses []string
 	for _, a := range all {
 		addresses = append(addresses, a.GRPC)

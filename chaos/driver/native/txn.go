@@ -20,18 +20,27 @@ func (g *grpcClient) transact(ctx context.Context, t *history.Transaction, at in
 		return history.Operation{Outcome: store.Answered(store.Answer{}, err).Outcome}, err
 	}
 	return history.Operation{Outcome: history.Done, Revision: r.Revision, Transaction: &history.Transaction{
-		Answered: true, Succeeded: r.Succeeded, ReadsUnavailable: r.ReadsUnavailable, Results: resultsOf(r.Results)}}, nil
+			Answered: true, Succeeded: r.Succeeded, ReadsUnavailable: r.ReadsUnavailable,
+			Results: resultsOf(r.Results)}},
+		nil
 }
 
 // requestOf converts a transaction of the history to its protobuf form.
 func requestOf(compares []history.Compare, then, otherwise []history.Step) *kvpb.Transaction {
-	targets := map[history.Target]kvpb.CompareTarget{history.KeyValue: kvpb.CompareTarget_COMPARE_TARGET_VALUE, history.Version: kvpb.CompareTarget_COMPARE_TARGET_VERSION,
-		history.ModRevision: kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION, history.CreateRevision: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION}
-	relations := map[history.Relation]kvpb.CompareRelation{history.Equal: kvpb.CompareRelation_COMPARE_RELATION_EQUAL, history.NotEqual: kvpb.CompareRelation_COMPARE_RELATION_NOT_EQUAL,
-		history.Less: kvpb.CompareRelation_COMPARE_RELATION_LESS, history.Greater: kvpb.CompareRelation_COMPARE_RELATION_GREATER}
+	targets := map[history.Target]kvpb.CompareTarget{history.KeyValue: kvpb.CompareTarget_COMPARE_TARGET_VALUE,
+		history.Version:        kvpb.CompareTarget_COMPARE_TARGET_VERSION,
+		history.ModRevision:    kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION,
+		history.CreateRevision: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION}
+	relations := map[history.Relation]kvpb.CompareRelation{history.Equal: kvpb.CompareRelation_COMPARE_RELATION_EQUAL,
+		history.NotEqual: kvpb.CompareRelation_COMPARE_RELATION_NOT_EQUAL,
+		history.Less:     kvpb.CompareRelation_COMPARE_RELATION_LESS,
+		history.Greater:  kvpb.CompareRelation_COMPARE_RELATION_GREATER}
 	t := &kvpb.Transaction{Success: operationsOf(then), Failure: operationsOf(otherwise)}
 	for _, c := range compares {
-		compare := &kvpb.Compare{Key: []byte(c.Key), RangeEnd: []byte(c.End), Target: targets[c.Target], Relation: relations[c.Relation], Number: uint64(c.Number)}
+		compare := &kvpb.Compare{
+			Key: []byte(c.Key), RangeEnd: []byte(c.End), Target: targets[c.Target], Relation: relations[c.Relation],
+			Number: uint64(c.Number),
+		}
 		if c.Target == history.KeyValue {
 			compare.Value = []byte(c.Value)
 		}
@@ -47,14 +56,21 @@ func operationsOf(steps []history.Step) []*kvpb.TxnOperation {
 		var op kvpb.TxnOperation
 		switch s.Kind {
 		case history.Put:
-			op.Operation = &kvpb.TxnOperation_Put{Put: &kvpb.TxnPut{Key: key, Value: []byte(s.Value), Previous: s.Previous}}
+			op.Operation = &kvpb.TxnOperation_Put{
+				Put: &kvpb.TxnPut{Key: key, Value: []byte(s.Value), Previous: s.Previous},
+			}
 		case history.Delete:
-			op.Operation = &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end, Previous: s.Previous}}
+			op.Operation = &kvpb.TxnOperation_Delete{
+				Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end, Previous: s.Previous},
+			}
 		case history.Transact:
-			op.Operation = &kvpb.TxnOperation_Transaction{Transaction: requestOf(s.Nested.Compares, s.Nested.Then, s.Nested.Else)}
+			op.Operation = &kvpb.TxnOperation_Transaction{
+				Transaction: requestOf(s.Nested.Compares, s.Nested.Then, s.Nested.Else),
+			}
 		default:
-			op.Operation = &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: key, RangeEnd: end, Limit: uint64(s.Limit), Revision: uint64(s.Revision),
-				Reverse: s.Reverse, KeysOnly: s.KeysOnly, CountOnly: s.CountOnly}}
+			op.Operation = &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: key, RangeEnd: end,
+				Limit: uint64(s.Limit), Revision: uint64(s.Revision), Reverse: s.Reverse, KeysOnly: s.KeysOnly,
+				CountOnly: s.CountOnly}}
 		}
 		all = append(all, &op)
 	}
@@ -75,7 +91,9 @@ func resultsOf(results []*kvpb.TxnResult) []history.StepResult {
 		case *kvpb.TxnResult_Transaction:
 			result.Succeeded, result.Results = r.Transaction.GetSucceeded(), resultsOf(r.Transaction.GetResults())
 		case *kvpb.TxnResult_Range:
-			result = history.StepResult{Pairs: pairsOf(r.Range.GetItems()), Count: int64(r.Range.GetCount()), More: r.Range.GetMore()}
+			result = history.StepResult{
+				Pairs: pairsOf(r.Range.GetItems()), Count: int64(r.Range.GetCount()), More: r.Range.GetMore(),
+			}
 			if r.Range.GetRevision() == 0 { // the read's result is unavailable
 				result.Count = history.NotCounted
 			}
@@ -90,8 +108,8 @@ func resultsOf(results []*kvpb.TxnResult) []history.StepResult {
 func pairsOf(items []*kvpb.KeyValue) []history.Pair {
 	var all []history.Pair
 	for _, item := range items {
-		all = append(all, history.Pair{Key: string(item.Key), Value: string(item.Value), Revision: int64(item.ModRevision),
-			Creation: int64(item.CreateRevision), Version: int64(item.Version)})
+		all = append(all, history.Pair{Key: string(item.Key), Value: string(item.Value),
+			Revision: int64(item.ModRevision), Creation: int64(item.CreateRevision), Version: int64(item.Version)})
 	}
 	return all
 }

@@ -58,7 +58,10 @@ func startClient(path string, addresses []string, statusOnly bool) (*client, err
 		return nil, err
 	}
 	defer theirs.Close()
-	c := &client{command: exec.Command(path, addresses...), in: ours, statusOnly: statusOnly, exited: make(chan struct{}), inFlight: map[uint64]call{}}
+	c := &client{
+		command: exec.Command(path, addresses...), in: ours, statusOnly: statusOnly, exited: make(chan struct{}),
+		inFlight: map[uint64]call{},
+	}
 	c.command.Stdin, c.command.Stderr = theirs, os.Stderr
 	// The program gets its own process group, because Ctrl-C must reach only the harness, which
 	// still has operations to complete.
@@ -133,7 +136,9 @@ func (c *client) handleStatus(line []byte) error {
 		return fmt.Errorf("%.200q: %w", line, err)
 	}
 	if asked, ok := c.unregister(s.ID); ok {
-		asked.response <- response{state: driver.State{Ready: s.Ready, Leads: s.Leads, Term: s.Term, Commit: s.Commit, Applied: s.Applied}}
+		asked.response <- response{
+			state: driver.State{Ready: s.Ready, Leads: s.Leads, Term: s.Term, Commit: s.Commit, Applied: s.Applied},
+		}
 	}
 	return nil
 }

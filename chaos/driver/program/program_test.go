@@ -50,7 +50,8 @@ func writeResponse(id uint64, what string, node int) {
 	case "status":
 		fmt.Printf(`{"event":"status","id":%d,"ready":true,"leads":true,"term":3,"commit":9,"applied":8}`+"\n", id)
 	case "invokenode":
-		fmt.Printf(`{"event":"return","at":0,"id":%d,"outcome":"done","observed":"%d of %d","revision":7,"key_revision":5}`+"\n", id, node, len(os.Args)-1)
+		fmt.Printf(`{"event":"return","at":0,"id":%d,"outcome":"done","observed":"%d of %d","revision":7,"key_revision":5}`+
+			"\n", id, node, len(os.Args)-1)
 	case "invokeput":
 		fmt.Printf(`{"id":%d,"outcome":"done","existed":false}`+"\n", id)
 	case "invokerefused":
@@ -92,8 +93,11 @@ func do(t *testing.T, c driver.Client, o history.Operation, at int) (history.Ope
 func get(key string) history.Operation { return history.Operation{Kind: history.Get, Key: key} }
 
 func TestAProgramSaysWhatItPromises(t *testing.T) {
-	s := store(t, `{"store":"x","revisions":true,"conditions":true,"stale":true,"exactly_once":true,"start":"run $NODE"}`)
-	require.Equal(t, driver.Claims{Store: "x", Revisions: history.Contract, Conditions: true, Stale: true, ExactlyOnce: true}, s.Claims())
+	s := store(t,
+		`{"store":"x","revisions":true,"conditions":true,"stale":true,"exactly_once":true,"start":"run $NODE"}`)
+	require.Equal(t, driver.Claims{
+		Store: "x", Revisions: history.Contract, Conditions: true, Stale: true, ExactlyOnce: true,
+	}, s.Claims())
 	require.True(t, s.Starts())
 	require.False(t, store(t, `{"store":"x"}`).Starts())
 }
@@ -114,7 +118,9 @@ func TestOutcomesComeBack(t *testing.T) {
 	c := open(t)
 	r, err := do(t, c, get("node"), 2)
 	require.NoError(t, err)
-	require.Equal(t, history.Operation{Outcome: history.Done, Observed: history.Of("2 of 2"), Revision: 7, KeyRevision: 5}, r)
+	require.Equal(t, history.Operation{
+		Outcome: history.Done, Observed: history.Of("2 of 2"), Revision: 7, KeyRevision: 5,
+	}, r)
 	r, err = do(t, c, history.Operation{Kind: history.Put, Key: "put", Value: history.Of("v")}, 0)
 	require.NoError(t, err)
 	require.Equal(t, history.Operation{Outcome: history.Done, Existed: history.No}, r)
@@ -161,6 +167,7 @@ func TestStates(t *testing.T) {
 // It must not count as an invalid line.
 func TestALateResultOfATransactionIsDropped(t *testing.T) {
 	c := &client{lastID: 1}
-	require.NoError(t, c.handleResponse([]byte(`{"id":1,"outcome":"done","revision":2,"succeeded":true,"results":[{}]}`)))
+	require.NoError(t,
+		c.handleResponse([]byte(`{"id":1,"outcome":"done","revision":2,"succeeded":true,"results":[{}]}`)))
 	require.Error(t, c.handleResponse([]byte(`{"id":2,"outcome":"done"}`)))
 }

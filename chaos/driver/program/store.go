@@ -68,7 +68,8 @@ func New(path, start string) (*Store, error) {
 		return nil, fmt.Errorf("driver %s: %w", path, err)
 	}
 	if err := json.Unmarshal(out, &s.introduction); err != nil || s.introduction.Store == "" {
-		return nil, fmt.Errorf("driver %s: without arguments it must print one line, {\"store\":NAME, ...}, and not %.100q", path, out)
+		return nil, fmt.Errorf(
+			"driver %s: without arguments it must print one line, {\"store\":NAME, ...}, and not %.100q", path, out)
 	}
 	if start == "" {
 		s.start = shell.Command(s.introduction.Start)
@@ -81,7 +82,10 @@ func (s *Store) Starts() bool { return s.start != "" }
 
 // Claims returns the guarantees from the program's Introduction.
 func (s *Store) Claims() driver.Claims {
-	c := driver.Claims{Store: s.introduction.Store, Conditions: s.introduction.Conditions, Stale: s.introduction.Stale, ExactlyOnce: s.introduction.ExactlyOnce}
+	c := driver.Claims{
+		Store: s.introduction.Store, Conditions: s.introduction.Conditions, Stale: s.introduction.Stale,
+		ExactlyOnce: s.introduction.ExactlyOnce,
+	}
 	if s.introduction.Revisions {
 		c.Revisions = history.Contract
 	}

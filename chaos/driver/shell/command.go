@@ -52,7 +52,8 @@ func (c Command) Line(p driver.Place) (line, environ []string) {
 		environ = append(environ, v[0]+"="+values[i])
 	}
 	for _, f := range p.Founders {
-		environ = append(environ, fmt.Sprintf("ADDRESS_%d=%s", f.ID, f.Public.HTTP), fmt.Sprintf("PEER_ADDRESS_%d=%s", f.ID, f.Public.Peer))
+		environ = append(environ, fmt.Sprintf("ADDRESS_%d=%s", f.ID, f.Public.HTTP),
+			fmt.Sprintf("PEER_ADDRESS_%d=%s", f.ID, f.Public.Peer))
 	}
 	return []string{"sh", "-c", "mkdir -p \"$DIR\" || exit\n" + script}, environ
 }

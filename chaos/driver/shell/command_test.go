@@ -23,10 +23,17 @@ func run(t *testing.T, c Command, p driver.Place) (string, int) {
 }
 
 func TestACommandIsToldWhereToRun(t *testing.T) {
-	p := driver.Place{ID: 2, Dir: filepath.Join(t.TempDir(), "a b"), Listen: driver.Addresses{HTTP: "l:1", Peer: "l:2"}, Public: driver.Addresses{HTTP: "p:1", Peer: "p:2"},
-		Founders: []driver.Founder{{ID: 1, Public: driver.Addresses{HTTP: "q:1", Peer: "q:2"}}, {ID: 2, Public: driver.Addresses{HTTP: "p:1", Peer: "p:2"}}}}
-	out, _ := run(t, `printf '%s\n' $NODE "$DIR" $LISTEN $PEER_LISTEN $ADDRESS $PEER_ADDRESS $ADDRESSES $PEERS $ADDRESS_1 $PEER_ADDRESS_2`, p)
-	require.Equal(t, strings.Join([]string{"2", p.Dir, "l:1", "l:2", "p:1", "p:2", "1=q:1,2=p:1", "1=q:2,2=p:2", "q:1", "p:2"}, "\n"), out)
+	p := driver.Place{ID: 2, Dir: filepath.Join(t.TempDir(), "a b"), Listen: driver.Addresses{HTTP: "l:1", Peer: "l:2"},
+		Public: driver.Addresses{HTTP: "p:1", Peer: "p:2"},
+		Founders: []driver.Founder{
+			{ID: 1, Public: driver.Addresses{HTTP: "q:1", Peer: "q:2"}},
+			{ID: 2, Public: driver.Addresses{HTTP: "p:1", Peer: "p:2"}},
+		}}
+	out, _ := run(t,
+		`printf '%s\n' $NODE "$DIR" $LISTEN $PEER_LISTEN $ADDRESS $PEER_ADDRESS $ADDRESSES $PEERS $ADDRESS_1 $PEER_ADDRESS_2`, p)
+	require.Equal(t, strings.Join([]string{
+		"2", p.Dir, "l:1", "l:2", "p:1", "p:2", "1=q:1,2=p:1", "1=q:2,2=p:2", "q:1", "p:2",
+	}, "\n"), out)
 	require.DirExists(t, p.Dir)
 }
 

@@ -59,8 +59,8 @@ func TestRolesAndPrefixes(t *testing.T) {
 	require.True(t, l.Certified("ops").Allows(Admin))
 	require.False(t, l.Bearer(token).Allows(Admin))
 	require.True(t, l.Bearer(token).Allows(Write), "sessions are about no key")
-	for _, stranger := range []Credentials{{}, {Token: token + "x"}, {Token: "x", Certificate: "ops"}, {Certificate: "orders"},
-		{Token: strings.Repeat("x", 1000)}, {Token: Hash(token)}} {
+	for _, stranger := range []Credentials{{}, {Token: token + "x"}, {Token: "x", Certificate: "ops"},
+		{Certificate: "orders"}, {Token: strings.Repeat("x", 1000)}, {Token: Hash(token)}} {
 		require.Nil(t, l.Of(stranger), "%+v", stranger)
 	}
 }

@@ -46,7 +46,8 @@ func (d *digest) UnmarshalText(text []byte) error {
 	digits, marked := strings.CutPrefix(string(text), hashPrefix)
 	b, err := hex.DecodeString(digits)
 	if !marked || err != nil || len(b) != len(d) {
-		return errors.New("a token is written as sha256: and 64 hexadecimal digits; `lockstep token` prints both it and its hash")
+		return errors.New(
+			"a token is written as sha256: and 64 hexadecimal digits; `lockstep token` prints both it and its hash")
 	}
 	*d = digest(b)
 	return nil

@@ -21,18 +21,26 @@ func TestPageInABrowser(t *testing.T) {
 	r, h := example()
 	r.Still = true
 	page := []byte(write(t, r, h))
-	for _, s := range []pagetest.Screen{{Width: 1400, Height: 900}, {Width: 1400, Height: 900, Dark: true}, {Width: 800, Height: 1000}, {Width: 360, Height: 800}, {Width: 360, Height: 800, Dark: true}} {
+	for _, s := range []pagetest.Screen{
+		{Width: 1400, Height: 900}, {Width: 1400, Height: 900, Dark: true}, {Width: 800, Height: 1000},
+		{Width: 360, Height: 800}, {Width: 360, Height: 800, Dark: true},
+	} {
 		t.Run(s.String(), func(t *testing.T) {
 			b.Open(t, page, s, "")
 			b.IsOnFirstScreen("h1")
 			b.IsOnFirstScreen(".warning:not(.absent)")
 			b.FitsAcross()
-			require.Equal(t, s.Width > 700, b.Yes(`document.querySelector("#nodes thead").getBoundingClientRect().height > 0`), "a narrow table is folded")
+			require.Equal(t, s.Width > 700, b.Yes(
+				`document.querySelector("#nodes thead").getBoundingClientRect().height > 0`),
+				"a narrow table is folded")
 			for _, cell := range []string{"#nodes .silent .state", "#leaders td", "#settings td"} {
-				require.True(t, b.Yes(`(box => box.width > 0 && box.left >= 0 && box.right <= innerWidth)(document.querySelector("`+cell+`").getBoundingClientRect())`), cell)
+				require.True(t,
+					b.Yes(`(box => box.width > 0 && box.left >= 0 && box.right <= innerWidth)(document.querySelector("`+
+						cell+`").getBoundingClientRect())`), cell)
 			}
 			require.Equal(t, 4., b.Number(`document.querySelectorAll(".plot svg").length`))
-			require.Greater(t, b.Number(`document.querySelector(".plot path.read").getBoundingClientRect().height`), 30., "the curve is drawn")
+			require.Greater(t, b.Number(`document.querySelector(".plot path.read").getBoundingClientRect().height`),
+				30., "the curve is drawn")
 		})
 	}
 }
@@ -86,7 +94,8 @@ func TestAPageIsLoadedAnewWithoutScripts(t *testing.T) {
 		asked.Add(1)
 		plain, _, found := strings.Cut(write(t, r, h), "<script>")
 		require.True(t, found)
-		fmt.Fprint(w, strings.NewReplacer("<noscript>", "", "</noscript>", "", `content="5;`, `content="1;`).Replace(plain))
+		fmt.Fprint(w, strings.NewReplacer("<noscript>", "", "</noscript>", "", `content="5;`,
+			`content="1;`).Replace(plain))
 	}))
 	t.Cleanup(server.Close)
 	b.Visit(t, server.URL+"/", pagetest.Screen{Width: 360, Height: 800}, "#leaders")

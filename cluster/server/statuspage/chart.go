@@ -83,7 +83,9 @@ func newPlot(now time.Time, samples []Sample, elections []Election) *plot {
 	}
 	for _, e := range elections {
 		if now.Sub(e.At) <= p.window {
-			p.marks = append(p.marks, electionMark{int(math.Round(p.x(e.At))), fmt.Sprintf("node %d led from term %d on", e.Leader, e.Term)})
+			p.marks = append(p.marks, electionMark{
+				int(math.Round(p.x(e.At))), fmt.Sprintf("node %d led from term %d on", e.Leader, e.Term),
+			})
 		}
 	}
 	return p
@@ -96,10 +98,12 @@ func (p *plot) x(at time.Time) float64 {
 func (p *plot) charts() []sparkline {
 	return []sparkline{
 		p.draw("Operations of this node's clients", rateScale,
-			series{"reads", "read", func(s *Sample) float64 { return s.Reads }}, series{"writes", "write", func(s *Sample) float64 { return s.Writes }}),
+			series{"reads", "read", func(s *Sample) float64 { return s.Reads }},
+			series{"writes", "write", func(s *Sample) float64 { return s.Writes }}),
 		p.drawLatency("Latency of reads", "read", func(s *Sample) Latency { return s.ReadLatency }),
 		p.drawLatency("Latency of writes", "write", func(s *Sample) Latency { return s.WriteLatency }),
-		p.draw("Writes applied, of all clients", rateScale, series{"applied", "write", func(s *Sample) float64 { return s.Applied }}),
+		p.draw("Writes applied, of all clients", rateScale,
+			series{"applied", "write", func(s *Sample) float64 { return s.Applied }}),
 	}
 }
 

@@ -19,7 +19,9 @@ func read(t *testing.T, h prometheus.Histogram) Distribution {
 }
 
 func TestADistributionIsThatOfTheHistogram(t *testing.T) {
-	h := prometheus.NewHistogram(prometheus.HistogramOpts{NativeHistogramBucketFactor: 1.1, NativeHistogramMaxBucketNumber: 100})
+	h := prometheus.NewHistogram(prometheus.HistogramOpts{
+		NativeHistogramBucketFactor: 1.1, NativeHistogramMaxBucketNumber: 100,
+	})
 	require.Empty(t, read(t, h))
 	require.Zero(t, read(t, h).Latency())
 	h.Observe(0)
@@ -43,7 +45,9 @@ func TestADistributionIsThatOfTheHistogram(t *testing.T) {
 
 // Prometheus makes the classes wider when there are too many, and may begin anew.
 func TestWiderClassesAreNoDifference(t *testing.T) {
-	h := prometheus.NewHistogram(prometheus.HistogramOpts{NativeHistogramBucketFactor: 1.1, NativeHistogramMaxBucketNumber: 10})
+	h := prometheus.NewHistogram(prometheus.HistogramOpts{
+		NativeHistogramBucketFactor: 1.1, NativeHistogramMaxBucketNumber: 10,
+	})
 	h.Observe(.001)
 	h.Observe(.0012)
 	before := read(t, h)

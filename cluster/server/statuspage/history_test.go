@@ -34,7 +34,8 @@ func TestElectionsTellHowLongTheVoteTook(t *testing.T) {
 	h.LeaderChanged(at(10.5), 3, 2)
 	h.LeaderChanged(at(20), 4, 3) // handed over
 	_, elections := h.snapshot()
-	require.Equal(t, []Election{{at(0), 2, 1, 0}, {at(10.5), 3, 2, 500 * time.Millisecond}, {at(20), 4, 3, 0}}, elections)
+	require.Equal(t, []Election{{at(0), 2, 1, 0}, {at(10.5), 3, 2, 500 * time.Millisecond}, {at(20), 4, 3, 0}},
+		elections)
 }
 
 // Raft forgets who answered at each election timeout. That is no silence.

@@ -31,7 +31,9 @@ func (r *Reading) memberRows(h *History) []memberRow {
 	}
 	var out []memberRow
 	for _, m := range r.Status.Membership.Members {
-		one := memberRow{ID: m.ID, Learner: m.Learner, Role: r.role(&m), HTTP: m.HTTP, GRPC: m.GRPC, Page: r.Pages[m.ID]}
+		one := memberRow{
+			ID: m.ID, Learner: m.Learner, Role: r.role(&m), HTTP: m.HTTP, GRPC: m.GRPC, Page: r.Pages[m.ID],
+		}
 		if m.ID == r.Status.ID {
 			r.describeSelf(&one)
 		} else if p := peers[m.ID]; p != nil {

@@ -56,7 +56,9 @@ var (
 	//go:embed page/*.js
 	scripts embed.FS
 
-	pages = page.New(page.Source{HTML: pageHTML, Style: page.Document + pageCSS, Scripts: scripts, Parts: []string{"renew"}, AsksItself: true})
+	pages = page.New(page.Source{
+		HTML: pageHTML, Style: page.Document + pageCSS, Scripts: scripts, Parts: []string{"renew"}, AsksItself: true,
+	})
 )
 
 // view is the data of the page's template.
@@ -122,7 +124,9 @@ func (r *Reading) facts() []fact {
 }
 
 func (e *Election) view(now time.Time) electionView {
-	out := electionView{At: e.At.Format("2006-01-02 15:04:05"), Ago: formatAge(now.Sub(e.At)), Term: e.Term, Leader: e.Leader}
+	out := electionView{
+		At: e.At.Format("2006-01-02 15:04:05"), Ago: formatAge(now.Sub(e.At)), Term: e.Term, Leader: e.Leader,
+	}
 	if e.Vote > 0 {
 		out.Vote = human.Span(e.Vote)
 	}

@@ -20,7 +20,10 @@ func example() (Reading, *History) {
 	h.LeaderChanged(at(0), 4, 3)
 	h.LeaderChanged(at(100), 4, 0)
 	h.LeaderChanged(at(100.7), 5, 1)
-	peers := []cluster.PeerStatus{{ID: 2, State: "replicate", Match: 12340, RecentActive: true}, {ID: 3, State: "probe", Match: 12000, RecentActive: true}}
+	peers := []cluster.PeerStatus{
+		{ID: 2, State: "replicate", Match: 12340, RecentActive: true},
+		{ID: 3, State: "probe", Match: 12000, RecentActive: true},
+	}
 	h.Look(at(100.8), peers)
 	peers[1].RecentActive = false
 	h.Look(at(200), peers)
@@ -34,13 +37,20 @@ func example() (Reading, *History) {
 		h.Add(s)
 	}
 	return Reading{
-		Now: at(200), Began: at(-90), Cluster: "orders", Version: "v1.2.3", Keys: 1200345, DataBytes: 3 << 30, Leases: 1024, Watches: 12,
-		Status: cluster.Status{ID: 1, Role: cluster.Role{State: cluster.Leader, Term: 5, Leader: 1}, LastIndex: 12345, Commit: 12345, Applied: 12340, Peers: peers,
-			DataBytesMax: 8 << 30, Membership: cluster.Membership{Members: []cluster.Member{
-				{ID: 1, HTTP: "kv-1.example.org:8081", GRPC: "kv-1.example.org:9081"}, {ID: 2, HTTP: "kv-2.example.org:8081", GRPC: "kv-2.example.org:9081"},
-				{ID: 3, HTTP: "kv-3.example.org:8081", GRPC: "kv-3.example.org:9081"}, {ID: 4, Learner: true, HTTP: "kv-4.example.org:8081"}}}},
-		Pages:    map[uint64]string{1: "kv-1.example.org:16901", 2: "kv-2.example.org:16901"},
-		Settings: []Setting{{"cluster", "orders", "lockstep.yaml:3"}, {"raft.tick", "50ms", ""}, {"raft.lease-reads", "true", "LOCKSTEP_RAFT_LEASE_READS"}},
+		Now: at(200), Began: at(-90), Cluster: "orders", Version: "v1.2.3", Keys: 1200345, DataBytes: 3 << 30,
+		Leases: 1024, Watches: 12,
+		Status: cluster.Status{ID: 1, Role: cluster.Role{State: cluster.Leader, Term: 5, Leader: 1}, LastIndex: 12345,
+			Commit: 12345, Applied: 12340, Peers: peers, DataBytesMax: 8 << 30,
+			Membership: cluster.Membership{Members: []cluster.Member{
+				{ID: 1, HTTP: "kv-1.example.org:8081", GRPC: "kv-1.example.org:9081"},
+				{ID: 2, HTTP: "kv-2.example.org:8081", GRPC: "kv-2.example.org:9081"},
+				{ID: 3, HTTP: "kv-3.example.org:8081", GRPC: "kv-3.example.org:9081"},
+				{ID: 4, Learner: true, HTTP: "kv-4.example.org:8081"}}}},
+		Pages: map[uint64]string{1: "kv-1.example.org:16901", 2: "kv-2.example.org:16901"},
+		Settings: []Setting{
+			{"cluster", "orders", "lockstep.yaml:3"}, {"raft.tick", "50ms", ""},
+			{"raft.lease-reads", "true", "LOCKSTEP_RAFT_LEASE_READS"},
+		},
 	}, h
 }
 
@@ -62,9 +72,11 @@ func TestThePageOfALeader(t *testing.T) {
 	page := write(t, r, h)
 	said := text(page)
 	for _, want := range []string{
-		"Node 1 leads 3 of 4 nodes answer.", "data 3 GiB of 8 GiB", "leases 1,024 watches here 12", "up for 4 min", "node 3 has not answered for 99 s.", "if one more voter fails",
-		"node 1 this one leader ready 12,345 5", "node 2 follower replicating 12,340 5 kv-2", "node 3 voter silent for 99 s 12,000 345", "node 4 learner – – –",
-		"99 s ago 2026-05-04 12:01:40 node 1 5 700ms", "3 min ago 2026-05-04 12:00:00 node 3 4 –", "lease-reads true LOCKSTEP_RAFT_LEASE_READS", "tick 50ms",
+		"Node 1 leads 3 of 4 nodes answer.", "data 3 GiB of 8 GiB", "leases 1,024 watches here 12", "up for 4 min",
+		"node 3 has not answered for 99 s.", "if one more voter fails", "node 1 this one leader ready 12,345 5",
+		"node 2 follower replicating 12,340 5 kv-2", "node 3 voter silent for 99 s 12,000 345", "node 4 learner – – –",
+		"99 s ago 2026-05-04 12:01:40 node 1 5 700ms", "3 min ago 2026-05-04 12:00:00 node 3 4 –",
+		"lease-reads true LOCKSTEP_RAFT_LEASE_READS", "tick 50ms",
 	} {
 		require.Contains(t, said, want)
 	}
@@ -87,16 +99,23 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 	}{
 		"follower": {func(r *Reading) { r.Status.Role, r.Status.Peers = cluster.Role{Term: 5, Leader: 2}, nil }, "good",
 			"Node 1 follows node 2 This node is ready."},
-		"learner": {func(r *Reading) { r.Status.Role, r.Status.Peers = cluster.Role{State: cluster.Learner, Leader: 2}, nil }, "good", "Node 1 learns from node 2"},
+		"learner": {func(r *Reading) {
+			r.Status.Role, r.Status.Peers = cluster.Role{State: cluster.Learner, Leader: 2}, nil
+		}, "good", "Node 1 learns from node 2"},
 		"no leader": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{State: cluster.PreCandidate}, nil, "no leader known"
 		}, "bad", "Node 1 knows no leader Writes and linearizable reads wait or are refused"},
 		"catching up": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{Leader: 2}, nil, "catching up"
 		}, "open", "This node is not ready: catching up."},
-		"disk":  {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open", "Warning: the disk is nearly full."},
-		"data":  {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open", "Warning: the store holds 94% of the data that it may."},
-		"alone": {func(r *Reading) { r.Status.Peers = nil; r.Status.Membership.Members = r.Status.Membership.Members[:1] }, "good", "1 of 1 nodes answer."},
+		"disk": {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open",
+			"Warning: the disk is nearly full."},
+		"data": {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open",
+			"Warning: the store holds 94% of the data that it may."},
+		"alone": {func(r *Reading) {
+			r.Status.Peers = nil
+			r.Status.Membership.Members = r.Status.Membership.Members[:1]
+		}, "good", "1 of 1 nodes answer."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, h := example()
@@ -138,10 +157,15 @@ func TestTextsFromOutsideAreText(t *testing.T) {
 }
 
 func TestLengthsAndSizes(t *testing.T) {
-	for d, want := range map[time.Duration]string{-time.Second: "0 s", 119 * time.Second: "119 s", 2 * time.Minute: "2 min", 3 * time.Hour: "3 hours", 50 * time.Hour: "2 days"} {
+	for d, want := range map[time.Duration]string{
+		-time.Second: "0 s", 119 * time.Second: "119 s", 2 * time.Minute: "2 min", 3 * time.Hour: "3 hours",
+		50 * time.Hour: "2 days",
+	} {
 		require.Equal(t, want, formatAge(d))
 	}
-	for n, want := range map[int64]string{0: "0 B", 999: "999 B", 1023: "0.999 KiB", 1536: "1.5 KiB", 1 << 30: "1 GiB", 5 << 40: "5 TiB"} {
+	for n, want := range map[int64]string{
+		0: "0 B", 999: "999 B", 1023: "0.999 KiB", 1536: "1.5 KiB", 1 << 30: "1 GiB", 5 << 40: "5 TiB",
+	} {
 		require.Equal(t, want, formatBytes(n))
 	}
 }

@@ -22,7 +22,8 @@ func (r *Reading) summarize(nodes []memberRow) verdict {
 	v := verdict{Standing: page.Good, Title: r.title(), Warnings: r.warnings(nodes)}
 	switch {
 	case s.Role.Leader == 0:
-		v.Standing, v.Lead = page.Bad, "Writes and linearizable reads wait or are refused until a majority of the voters runs and reaches each other."
+		v.Standing, v.Lead = page.Bad, "Writes and linearizable reads wait or are refused until a majority of the "+
+			"voters runs and reaches each other."
 	case r.Unready != "":
 		v.Standing, v.Lead = page.Open, "This node is not ready: "+r.Unready+"."
 	case r.isLeader():
@@ -79,7 +80,9 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 		list = append(list, "the disk is nearly full. Puts are refused until there is room.")
 	}
 	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataWarningShare*limit {
-		list = append(list, fmt.Sprintf("the store holds %.0f%% of the data that it may. Puts above the limit are refused.", 100*float64(r.DataBytes)/limit))
+		list = append(list,
+			fmt.Sprintf("the store holds %.0f%% of the data that it may. Puts above the limit are refused.",
+				100*float64(r.DataBytes)/limit))
 	}
 	return append(list, r.ConfigWarnings...)
 }

@@ -46,7 +46,8 @@ func runTrials(ctx context.Context, t bugs.Trial, selected []bugs.Bug, print boo
 		if !print {
 			line = os.Stderr
 		}
-		fmt.Fprintf(line, "%-32s %-28s by %v, hidden without faults of: %s (%.0f s)\n", row.Name, row.SeedsText(), row.Kinds(), row.HiddenText(), time.Since(started).Seconds())
+		fmt.Fprintf(line, "%-32s %-28s by %v, hidden without faults of: %s (%.0f s)\n",
+			row.Name, row.SeedsText(), row.Kinds(), row.HiddenText(), time.Since(started).Seconds())
 		for _, text := range []string{row.Error, row.NoPlan} {
 			if text != "" {
 				fmt.Fprintln(os.Stderr, text)

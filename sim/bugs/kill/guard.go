@@ -21,7 +21,8 @@ func checkPlans(ctx context.Context, o *options, selected []bugs.Bug) error {
 		}
 	}
 	if unseen > 0 {
-		return fmt.Errorf("%d of %d bugs are not seen any more; `make sim-bugs ARGS=-renew` finds new plans", unseen, len(selected))
+		return fmt.Errorf("%d of %d bugs are not seen any more; `make sim-bugs ARGS=-renew` finds new plans",
+			unseen, len(selected))
 	}
 	return nil
 }
@@ -49,7 +50,8 @@ func runPlans(ctx context.Context, o *options, selected []bugs.Bug) (sights []bu
 		count[verdict]++
 		fmt.Printf("%-9s %-34s %s\n", verdict, s.Bug, why)
 	}
-	fmt.Printf("%d bugs: %d seen, %d excused, %d not seen, in %.0f s\n", len(sights), count["seen"], count["excused"], count["NOT SEEN"], time.Since(began).Seconds())
+	fmt.Printf("%d bugs: %d seen, %d excused, %d not seen, in %.0f s\n",
+		len(sights), count["seen"], count["excused"], count["NOT SEEN"], time.Since(began).Seconds())
 	return sights, nil
 }
 

@@ -45,7 +45,8 @@ type options struct {
 func parseFlags() (options, error) {
 	var o options
 	t := &o.trial
-	flag.BoolVar(&o.renew, "renew", false, "find and shrink a new plan for each of the named bugs; without names for those whose plan shows nothing")
+	flag.BoolVar(&o.renew, "renew", false,
+		"find and shrink a new plan for each of the named bugs; without names for those whose plan shows nothing")
 	flag.StringVar(&o.part, "part", "", "only a part of the bugs: 2/5 is the second fifth, and auto/5 that of the day")
 	flag.StringVar(&o.plansDir, "regressions", "sim/testdata/regressions", "the directory of the plans")
 	flag.IntVar(&t.Workers, "workers", 2, "processes that run seeds")
@@ -53,7 +54,8 @@ func parseFlags() (options, error) {
 	flag.Uint64Var(&t.SeedsMax, "seeds-max", 2000, "give a hunt up after this many seeds")
 	flag.BoolVar(&o.count, "count", false, "count the seeds until each bug is found; so do the flags below")
 	flag.IntVar(&t.Starts, "starts", 3, "hunts for each bug, each from seeds of its own")
-	flag.BoolVar(&t.Median, "median", false, "end each hunt as soon as it can't change the median of all hunts for that bug")
+	flag.BoolVar(&t.Median, "median", false,
+		"end each hunt as soon as it can't change the median of all hunts for that bug")
 	flag.BoolVar(&t.Classes, "classes", true, "look also without each class of faults")
 	flag.StringVar(&t.Plans, "plans", "", "write the smallest plan that shows each bug to this directory")
 	flag.StringVar(&o.file, "json", "", "write the result to a file, as JSON")

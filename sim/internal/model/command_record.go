@@ -34,12 +34,14 @@ func (st *Store) Record(node, epoch uint64, c *kv.Command) *CommandRecord {
 	rest := encodeNewerFields(c)
 	f := st.records[commandID{
 		node: node, epoch: epoch, kind: c.Kind, condition: c.Condition, conditionRevision: c.ConditionRevision,
-		session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: rest,
+		session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key),
+		value: string(c.Value), newer: rest,
 	}]
 	if f == nil {
 		f = &CommandRecord{id: commandID{
 			node: node, epoch: epoch, kind: c.Kind, condition: c.Condition, conditionRevision: c.ConditionRevision,
-			session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key), value: string(c.Value), newer: rest,
+			session: c.Session, sequence: c.Sequence, nonce: c.Nonce, key: string(c.Key),
+			value: string(c.Value), newer: rest,
 		}}
 		st.records[f.id] = f
 	}
@@ -64,7 +66,8 @@ func (f *CommandRecord) CheckResult(result kv.Result) (wrong string) {
 	if len(f.results) == 0 {
 		return fmt.Sprintf("n%d tells a result for a command on %q that is not in the log", f.id.node, f.id.key)
 	}
-	return fmt.Sprintf("n%d answers a command on %q with %+v; by the log it is %+v", f.id.node, f.id.key, result, f.results[len(f.results)-1])
+	return fmt.Sprintf("n%d answers a command on %q with %+v; by the log it is %+v",
+		f.id.node, f.id.key, result, f.results[len(f.results)-1])
 }
 
 // encodeNewerFields encodes the fields that were added after version 1 of the command format. It

@@ -24,20 +24,25 @@ func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 		want.floor = want.Revision
 	}
 	if got := (Summary{stats.Revision, m.Compacted(), stats.Keys, stats.Sessions, leaseDigestOf(m)}); got != want {
-		return fmt.Sprintf("revision %d, readable from %d, %d keys, %d sessions, leases with mark %x; by the log it is %d, %d, %d, %d, %x",
-			got.Revision, got.floor, got.keys, got.sessions, got.leases, want.Revision, want.floor, want.keys, want.sessions, want.leases)
+		return fmt.Sprintf(
+			"revision %d, readable from %d, %d keys, %d sessions, leases with mark %x; by the log it is %d, %d, %d, %d, %x",
+			got.Revision, got.floor, got.keys, got.sessions, got.leases, want.Revision, want.floor, want.keys,
+			want.sessions, want.leases)
 	}
 	// Two values are correct, because a state machine that was restored from a snapshot lacks the
 	// changes of the compaction floor's own revision.
-	if oldest := max(want.floor, st.Settings.firstFloor+1); m.Version() > 1 && m.OldestChange() != oldest && m.OldestChange() != want.floor+1 {
+	if oldest := max(want.floor, st.Settings.firstFloor+1); m.Version() > 1 && m.OldestChange() != oldest &&
+		m.OldestChange() != want.floor+1 {
 		return fmt.Sprintf("changes from revision %d on; by the log from %d", m.OldestChange(), oldest)
 	}
 	for _, name := range st.KeyNames {
 		want := st.Keys[name].At(index)
 		got, _, found := m.Get([]byte(name))
-		if found != want.Exists || !bytes.Equal(got.Value, want.Item.Value) || got.CreateRevision != want.Item.CreateRevision ||
-			got.ModRevision != want.Item.ModRevision || got.Version != want.Item.Version || got.Lease != want.Item.Lease {
-			return fmt.Sprintf("%s is %s; by the log it is %s", name, itemText(found, got), itemText(want.Exists, want.Item))
+		if found != want.Exists || !bytes.Equal(got.Value, want.Item.Value) ||
+			got.CreateRevision != want.Item.CreateRevision || got.ModRevision != want.Item.ModRevision ||
+			got.Version != want.Item.Version || got.Lease != want.Item.Lease {
+			return fmt.Sprintf("%s is %s; by the log it is %s",
+				name, itemText(found, got), itemText(want.Exists, want.Item))
 		}
 	}
 	return ""
@@ -57,8 +62,10 @@ func (st *Store) DiffRange(all *kv.RangeResult) string {
 			}
 		}
 		got, found := items[name]
-		if found != want.Exists || got.ModRevision != want.Item.ModRevision || !bytes.Equal(got.Value, want.Item.Value) {
-			return fmt.Sprintf("at revision %d %s is %s; by the log it is %s", all.Revision, name, itemText(found, got), itemText(want.Exists, want.Item))
+		if found != want.Exists || got.ModRevision != want.Item.ModRevision ||
+			!bytes.Equal(got.Value, want.Item.Value) {
+			return fmt.Sprintf("at revision %d %s is %s; by the log it is %s",
+				all.Revision, name, itemText(found, got), itemText(want.Exists, want.Item))
 		}
 	}
 	return ""
@@ -68,13 +75,15 @@ func itemText(exists bool, i kv.Item) string {
 	if !exists {
 		return "absent"
 	}
-	return fmt.Sprintf("%s (revision %d, created at %d, version %d, lease %d)", i.Value, i.ModRevision, i.CreateRevision, i.Version, i.Lease)
+	return fmt.Sprintf("%s (revision %d, created at %d, version %d, lease %d)",
+		i.Value, i.ModRevision, i.CreateRevision, i.Version, i.Lease)
 }
 
 // Diff compares a change that a watcher received with this change, which has the given revision.
 // previous says whether the watcher asked for previous values.
 func (want *Change) Diff(revision uint64, got *kv.Change, previous bool) string {
-	same := got.ModRevision == revision && string(got.Key) == want.Key && got.Deleted == want.Deleted && string(got.Value) == want.Value
+	same := got.ModRevision == revision && string(got.Key) == want.Key && got.Deleted == want.Deleted &&
+		string(got.Value) == want.Value
 	if !same {
 		return fmt.Sprintf("%s comes, and %s was due", ChangeText(got), want.text(revision))
 	}
@@ -82,8 +91,10 @@ func (want *Change) Diff(revision uint64, got *kv.Change, previous bool) string 
 	case !previous && was != nil:
 		return ChangeText(got) + " comes with the value before, which was not asked for"
 	case !previous:
-	case (was != nil) != want.Existed, was != nil && (was.ModRevision != want.Previous.ModRevision || string(was.Value) != string(want.Previous.Value)):
-		return fmt.Sprintf("%s comes with another value before it than the one of revision %d", ChangeText(got), want.Previous.ModRevision)
+	case (was != nil) != want.Existed, was != nil &&
+		(was.ModRevision != want.Previous.ModRevision || string(was.Value) != string(want.Previous.Value)):
+		return fmt.Sprintf("%s comes with another value before it than the one of revision %d",
+			ChangeText(got), want.Previous.ModRevision)
 	}
 	return ""
 }

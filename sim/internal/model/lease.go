@@ -117,7 +117,9 @@ func (st *Store) revokeLease(l *Lease) uint64 {
 // expireLeases runs at the end of each batch. It revokes expired leases, oldest first, up to a
 // total of 4,096 leases and keys, but at least one lease.
 func (st *Store) expireLeases() {
-	slices.SortFunc(st.Leases, func(a, b *Lease) int { return cmp.Or(cmp.Compare(a.Expiry, b.Expiry), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(st.Leases, func(a, b *Lease) int {
+		return cmp.Or(cmp.Compare(a.Expiry, b.Expiry), cmp.Compare(a.ID, b.ID))
+	})
 	for count := 0; len(st.Leases) > 0 && st.Leases[0].Expiry <= st.Settings.Millis; {
 		weight := 1 + len(st.attachedKeys(st.Leases[0]))
 		if count > 0 && count+weight > 4096 {

@@ -42,7 +42,9 @@ func (st *Store) openSession(c *kv.Command) kv.Result {
 		st.Evicted++
 	}
 	st.opened++
-	st.sessions = append(st.sessions, &session{id: st.opened, floor: 1, nonce: c.Nonce, results: map[uint64]cachedResult{}})
+	st.sessions = append(st.sessions, &session{
+		id: st.opened, floor: 1, nonce: c.Nonce, results: map[uint64]cachedResult{},
+	})
 	result.Session = st.opened
 	return result
 }

@@ -32,7 +32,8 @@ func (st *Store) advanceTime(b *kv.Batch) {
 		return
 	}
 	s.Millis += b.ElapsedMillis
-	for n := 1024 + 2*len(b.Commands); n > 0 && len(s.requests) > 0 && s.requests[0].millis+s.Limits.RequestKeyMillis <= s.Millis; n-- {
+	for n := 1024 + 2*len(b.Commands); n > 0 && len(s.requests) > 0 &&
+		s.requests[0].millis+s.Limits.RequestKeyMillis <= s.Millis; n-- {
 		s.requests = s.requests[1:]
 	}
 }
@@ -59,7 +60,8 @@ func (st *Store) applySetting(c *kv.Command) kv.Result {
 			s.compact(st.Summary().Revision)
 		}
 		if s.Version < 3 && c.Version >= 3 {
-			s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes = c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes
+			s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes =
+				c.Limits.Leases, c.Limits.LeaseMillisMin, c.Limits.ValueBytes
 		}
 		// Both limits are 0 in an upgrade to a version before 4.
 		s.Limits.HistorySpareBytes, s.Limits.MemoryBytes = c.Limits.HistorySpareBytes, c.Limits.MemoryBytes

@@ -60,7 +60,10 @@ type Change struct {
 
 // Init resets the store, and preallocates for about that many commands.
 func (st *Store) Init(o kv.Options, commands int) {
-	*st = Store{options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands), records: make(map[commandID]*CommandRecord, commands)}
+	*st = Store{
+		options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands),
+		records: make(map[commandID]*CommandRecord, commands),
+	}
 	// The log is empty up to and including the founding index.
 	st.Summaries = make([]Summary, 2, 512)
 }
@@ -86,7 +89,8 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 			wrong = broken
 		case len(f.results)+f.refused > f.Proposed && c.Kind != kv.Upgrade && b.ID.Node != 0:
 			// Upgrade commands are exempt, because nodes propose them without being asked.
-			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times", f.id.node, describeKind(c.Kind), c.Key, f.Proposed, f.refused, len(f.results))
+			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times",
+				f.id.node, describeKind(c.Kind), c.Key, f.Proposed, f.refused, len(f.results))
 		}
 	}
 	st.expireLeases()
@@ -96,9 +100,10 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 }
 
 func describeKind(k kv.CommandKind) string {
-	return [...]string{kv.Put: "a put of", kv.Delete: "a delete of", kv.OpenSession: "the opening of a session", kv.CloseSession: "the closing of a session",
-		kv.Transaction: "a transaction", kv.Compact: "a compaction", kv.Upgrade: "an upgrade", kv.SetLimits: "a change of the limits",
-		kv.GrantLease: "a grant of a lease", kv.KeepAlive: "a keep-alive of a lease", kv.RevokeLease: "a revocation of a lease",
+	return [...]string{kv.Put: "a put of", kv.Delete: "a delete of", kv.OpenSession: "the opening of a session",
+		kv.CloseSession: "the closing of a session", kv.Transaction: "a transaction", kv.Compact: "a compaction",
+		kv.Upgrade: "an upgrade", kv.SetLimits: "a change of the limits", kv.GrantLease: "a grant of a lease",
+		kv.KeepAlive: "a keep-alive of a lease", kv.RevokeLease: "a revocation of a lease",
 		kv.SetMemory: "a change of the budget of memory"}[k]
 }
 
@@ -111,7 +116,8 @@ func (st *Store) applyCommand(f *CommandRecord, c *kv.Command) (kv.Result, strin
 	switch {
 	case c.BatchVersion() > uint64(max(1, st.Settings.Version)) && c.Kind != kv.Upgrade:
 		return st.result(kv.NeedsUpgrade), ""
-	case c.Validate(st.validationOptions()) != nil, c.Kind == kv.Transaction && c.Txn.Validate(st.validationOptions(), int(st.Settings.Limits.TxnOperations)) != nil:
+	case c.Validate(st.validationOptions()) != nil, c.Kind == kv.Transaction &&
+		c.Txn.Validate(st.validationOptions(), int(st.Settings.Limits.TxnOperations)) != nil:
 		return st.result(kv.Invalid), ""
 	case c.Kind == kv.Compact, c.Kind == kv.Upgrade, c.Kind == kv.SetLimits, c.Kind == kv.SetMemory:
 		return st.applySetting(c), ""
@@ -137,7 +143,8 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 	old := h.last()
 	result = st.result(kv.OK)
 	result.Existed = old.Exists
-	result.CreateRevision, result.ModRevision, result.Version = old.Item.CreateRevision, old.Item.ModRevision, old.Item.Version
+	result.CreateRevision, result.ModRevision, result.Version =
+		old.Item.CreateRevision, old.Item.ModRevision, old.Item.Version
 	switch {
 	case c.Condition == kv.MustExist && !old.Exists, c.Condition == kv.MustNotExist && old.Exists,
 		c.Condition == kv.RevisionEquals && (!old.Exists || old.Item.ModRevision != c.ConditionRevision):
@@ -171,7 +178,10 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 // keeps the key's value.
 func (st *Store) put(h *KeyHistory, key []byte, next kv.Item, kept bool) (item kv.Item, change Change, wrong string) {
 	old, value := h.last(), next.Value
-	item = kv.Item{Value: slices.Clone(value), CreateRevision: old.Item.CreateRevision, ModRevision: st.Summary().Revision + 1, Version: old.Item.Version + 1, Lease: next.Lease}
+	item = kv.Item{
+		Value: slices.Clone(value), CreateRevision: old.Item.CreateRevision, ModRevision: st.Summary().Revision + 1,
+		Version: old.Item.Version + 1, Lease: next.Lease,
+	}
 	if !old.Exists {
 		item.CreateRevision = item.ModRevision
 	}

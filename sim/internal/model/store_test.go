@@ -28,7 +28,8 @@ func TestTheModelAgreesWithTheMachine(t *testing.T) {
 			}
 			data := kv.AppendBatch(nil, kv.BatchID{Node: 1, Epoch: 1}, commands)
 			if m.Version() > 1 {
-				data = kv.AppendTimedBatch(nil, kv.BatchID{Node: 1, Epoch: 1}, rapid.Uint64Range(0, 2000).Draw(t, "elapsed"), commands)
+				data = kv.AppendTimedBatch(nil, kv.BatchID{Node: 1, Epoch: 1},
+					rapid.Uint64Range(0, 2000).Draw(t, "elapsed"), commands)
 			}
 			b, err := kv.DecodeBatch(data)
 			require.NoError(t, err)
@@ -47,8 +48,9 @@ func TestTheModelAgreesWithTheMachine(t *testing.T) {
 	if testing.Short() {
 		return // too little is drawn to meet every status
 	}
-	for _, status := range []kv.Status{kv.OK, kv.SessionExpired, kv.Invalid, kv.NeedsUpgrade, kv.RequestKeyReused, kv.RequestKeysFull, kv.Compacted, kv.FutureRevision,
-		kv.LeaseNotFound, kv.LeaseExists, kv.LeasesFull, kv.KeyNotFound} {
+	for _, status := range []kv.Status{kv.OK, kv.SessionExpired, kv.Invalid, kv.NeedsUpgrade, kv.RequestKeyReused,
+		kv.RequestKeysFull, kv.Compacted, kv.FutureRevision, kv.LeaseNotFound, kv.LeaseExists, kv.LeasesFull,
+		kv.KeyNotFound} {
 		require.NotZero(t, seen[status], "status %d", status)
 	}
 	require.NotZero(t, changed)
@@ -129,7 +131,9 @@ func TestModelExpiresPrivateLeasesLikeTheMachine(t *testing.T) {
 
 func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 	key := func() []byte {
-		return []byte(rapid.SampledFrom([]string{"a", "b", "bb", "c", "a", "b", "bb", "c", "a", "b", "bb", "c", "too long"}).Draw(t, "key"))
+		return []byte(rapid.SampledFrom([]string{
+			"a", "b", "bb", "c", "a", "b", "bb", "c", "a", "b", "bb", "c", "too long",
+		}).Draw(t, "key"))
 	}
 	end := func() []byte { return []byte(rapid.SampledFrom([]string{"", "", "b", "c", "\x00"}).Draw(t, "end")) }
 	value := func() []byte {
@@ -138,8 +142,8 @@ func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 	}
 	small := func(label string) uint64 { return rapid.Uint64Range(0, 5).Draw(t, label) }
 	c := &kv.Command{Kind: rapid.SampledFrom([]kv.CommandKind{
-		kv.Put, kv.Delete, kv.OpenSession, kv.CloseSession, kv.Transaction, kv.Transaction, kv.Transaction, kv.Compact, kv.Upgrade, kv.Upgrade, kv.SetLimits,
-		kv.GrantLease, kv.GrantLease, kv.KeepAlive, kv.RevokeLease, kv.SetMemory,
+		kv.Put, kv.Delete, kv.OpenSession, kv.CloseSession, kv.Transaction, kv.Transaction, kv.Transaction, kv.Compact,
+		kv.Upgrade, kv.Upgrade, kv.SetLimits, kv.GrantLease, kv.GrantLease, kv.KeepAlive, kv.RevokeLease, kv.SetMemory,
 	}).Draw(t, "kind")}
 	if c.Kind <= kv.Delete || c.Kind == kv.Transaction {
 		switch small("once") {
@@ -173,8 +177,9 @@ func drawCommand(t *rapid.T, wrote *int) *kv.Command {
 	case kv.SetMemory:
 		c.Limits = &kv.Limits{MemoryBytes: 500 * small("memory")}
 	case kv.Upgrade, kv.SetLimits:
-		c.Limits = &kv.Limits{TxnOperations: 1 + 3*small("operations"), RequestKeys: small("request keys"), RequestKeyMillis: 1000 * small("age"),
-			HistoryBytes: 200 * small("bytes"), HistoryMillis: 1000 * small("age")}
+		c.Limits = &kv.Limits{TxnOperations: 1 + 3*small("operations"), RequestKeys: small("request keys"),
+			RequestKeyMillis: 1000 * small("age"), HistoryBytes: 200 * small("bytes"),
+			HistoryMillis: 1000 * small("age")}
 		if small("leases") > 1 {
 			c.Limits.Leases, c.Limits.LeaseMillisMin = 1+small("leases"), 700
 			if c.Kind == kv.Upgrade {
@@ -206,7 +211,10 @@ func drawKept(t *rapid.T, value func() []byte) (v []byte, lease uint64, keepValu
 func drawTxn(t *rapid.T, depth int, key, end, value func() []byte) *kv.Txn {
 	txn := &kv.Txn{}
 	for range rapid.IntRange(0, 2).Draw(t, "compares") {
-		c := kv.Compare{Key: key(), End: end(), Target: kv.CompareTarget(rapid.IntRange(0, 4).Draw(t, "target")), Relation: kv.Relation(rapid.IntRange(0, 3).Draw(t, "relation"))}
+		c := kv.Compare{
+			Key: key(), End: end(), Target: kv.CompareTarget(rapid.IntRange(0, 4).Draw(t, "target")),
+			Relation: kv.Relation(rapid.IntRange(0, 3).Draw(t, "relation")),
+		}
 		if c.Target == kv.CompareValue {
 			c.Value = []byte("5")
 		} else {
@@ -226,7 +234,9 @@ func drawTxn(t *rapid.T, depth int, key, end, value func() []byte) *kv.Txn {
 			case op.Kind == kv.OpTxn && depth > 0:
 				op.Txn = drawTxn(t, depth-1, key, end, value)
 			default:
-				op.Kind, op.Range = kv.OpRange, &kv.Range{Key: key(), End: end(), Revision: rapid.SampledFrom([]uint64{0, 0, 0, 1, 2, 5}).Draw(t, "revision")}
+				op.Kind, op.Range = kv.OpRange, &kv.Range{
+					Key: key(), End: end(), Revision: rapid.SampledFrom([]uint64{0, 0, 0, 1, 2, 5}).Draw(t, "revision"),
+				}
 			}
 			*branch = append(*branch, op)
 		}

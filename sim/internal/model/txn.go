@@ -15,7 +15,8 @@ func (st *Store) applyTxn(t *kv.Txn) (result kv.Result, wrong string) {
 	ops, _ := st.chooseBranches(t, &result.Branch, 0)
 	for _, op := range ops {
 		if op.Kind == kv.OpPut {
-			if _, status := st.resolvePut(st.key(string(op.Key)), nil, op.Lease, op.KeepValue, op.KeepLease); status != kv.OK {
+			if _, status := st.resolvePut(st.key(string(op.Key)), nil, op.Lease, op.KeepValue,
+				op.KeepLease); status != kv.OK {
 				return st.result(status), ""
 			}
 		}
@@ -105,7 +106,8 @@ func compareHolds(c *kv.Compare, i kv.Item) bool {
 	case kv.CompareModRevision:
 		order = cmp.Compare(i.ModRevision, c.Number)
 	}
-	return c.Relation == kv.Equal && order == 0 || c.Relation == kv.NotEqual && order != 0 || c.Relation == kv.Less && order < 0 || c.Relation == kv.Greater && order > 0
+	return c.Relation == kv.Equal && order == 0 || c.Relation == kv.NotEqual && order != 0 ||
+		c.Relation == kv.Less && order < 0 || c.Relation == kv.Greater && order > 0
 }
 
 // keysInRange returns the existing keys of a range.

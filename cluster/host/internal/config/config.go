@@ -207,29 +207,36 @@ type TracingConfig struct {
 // Default returns a Config with every default. The caller must set Node and DataDir. A setting that
 // is passed on to another package has that package's default.
 func Default() Config {
-	node, disk, store, api := cluster.Config{}.WithDefaults(), storage.Options{}.WithDefaults(), kv.Options{}.WithDefaults(), server.Options{}.WithDefaults()
+	node, disk, store, api := cluster.Config{}.WithDefaults(), storage.Options{}.WithDefaults(),
+		kv.Options{}.WithDefaults(), server.Options{}.WithDefaults()
 	limits := kv.FoundingLimits()
 	return Config{
 		Cluster:     "lockstep",
-		HTTPAddress: "127.0.0.1:8081", GRPCAddress: "127.0.0.1:9081", PeerAddress: "127.0.0.1:16801", AdminAddress: "127.0.0.1:16901",
-		PeerTransport: string(transport.GRPC),
-		TLS:           TLSConfig{ClientCertificates: "optional", VersionMin: "1.3"},
-		Log:           LogConfig{Level: "info", Format: "text"},
+		HTTPAddress: "127.0.0.1:8081", GRPCAddress: "127.0.0.1:9081", PeerAddress: "127.0.0.1:16801",
+		AdminAddress: "127.0.0.1:16901", PeerTransport: string(transport.GRPC),
+		TLS: TLSConfig{ClientCertificates: "optional", VersionMin: "1.3"},
+		Log: LogConfig{Level: "info", Format: "text"},
 		Raft: RaftConfig{
 			Tick: Duration(node.TickNanos), ElectionTicks: node.ElectionTicks, HeartbeatTicks: node.HeartbeatTicks,
 		},
-		Storage: StorageConfig{SegmentBytes: Size(disk.SegmentBytes), DiskReserve: Size(disk.DiskReserveBytes), SnapshotsKept: disk.SnapshotsKept},
+		Storage: StorageConfig{
+			SegmentBytes: Size(disk.SegmentBytes), DiskReserve: Size(disk.DiskReserveBytes),
+			SnapshotsKept: disk.SnapshotsKept,
+		},
 		KV: KVConfig{
 			Shards: store.Shards, KeyBytesMax: store.KeyBytesMax, ValueBytesMax: Size(store.ValueBytesMax),
 			SessionsMax: store.SessionsMax, SessionWindow: store.SessionWindow,
-			HistoryBytes: Size(limits.HistoryBytes), HistoryTime: millis(limits.HistoryMillis), TxnOperationsMax: int(limits.TxnOperations),
-			RequestKeysMax: int(limits.RequestKeys), RequestKeyTime: millis(limits.RequestKeyMillis),
-			LeasesMax: int(limits.Leases), LeaseTimeMin: millis(limits.LeaseMillisMin),
+			HistoryBytes: Size(limits.HistoryBytes), HistoryTime: millis(limits.HistoryMillis),
+			TxnOperationsMax: int(limits.TxnOperations), RequestKeysMax: int(limits.RequestKeys),
+			RequestKeyTime: millis(limits.RequestKeyMillis), LeasesMax: int(limits.Leases),
+			LeaseTimeMin: millis(limits.LeaseMillisMin),
 		},
 		Server: ServerConfig{
-			RequestTimeout: Duration(api.RequestTimeout), PendingMax: node.PendingMax, Writes: api.Writes, FollowerReads: true,
-			StopTimeout: replica.StopNanos, ConnectionsMax: api.ConnectionsMax, StreamsMax: api.StreamsMax, WatchersMax: watch.Options{}.WithDefaults().WatchersMax,
-			HeaderTimeout: Duration(api.ReadHeaderTimeout), BodyTimeout: Duration(api.BodyTimeout), IdleTimeout: Duration(api.IdleTimeout),
+			RequestTimeout: Duration(api.RequestTimeout), PendingMax: node.PendingMax, Writes: api.Writes,
+			FollowerReads: true, StopTimeout: replica.StopNanos, ConnectionsMax: api.ConnectionsMax,
+			StreamsMax: api.StreamsMax, WatchersMax: watch.Options{}.WithDefaults().WatchersMax,
+			HeaderTimeout: Duration(api.ReadHeaderTimeout), BodyTimeout: Duration(api.BodyTimeout),
+			IdleTimeout: Duration(api.IdleTimeout),
 		},
 		Tracing: TracingConfig{SampleRatio: 0.01},
 	}

@@ -22,7 +22,8 @@ func (c *Config) validateTLS() error {
 	files := []struct{ field, file string }{{"tls.certificate", t.Certificate}, {"tls.key", t.Key}, {"tls.ca", t.CA}}
 	for _, f := range files {
 		if f.file == "" && (t.Certificate != "" || t.Key != "" || t.CA != "") {
-			return &ConfigError{f.field, f.file, "tls.certificate, tls.key and tls.ca are set together, or none of them: `lockstep certs` makes the files"}
+			return &ConfigError{f.field, f.file, "tls.certificate, tls.key and tls.ca are set together, " +
+				"or none of them: `lockstep certs` makes the files"}
 		}
 	}
 	if _, ok := clientCertificates[t.ClientCertificates]; !ok {

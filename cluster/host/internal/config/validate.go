@@ -27,7 +27,8 @@ func (e *ConfigError) Error() string {
 // that can be checked without accessing files or sockets.
 func (c *Config) Validate() error {
 	for _, check := range []func() error{
-		c.validateIdentity, c.validateTLS, c.validateAddresses, c.validatePeers, c.validateLog, c.validateNumbers, c.validateServer, c.validateTracing,
+		c.validateIdentity, c.validateTLS, c.validateAddresses, c.validatePeers, c.validateLog, c.validateNumbers,
+		c.validateServer, c.validateTracing,
 	} {
 		if err := check(); err != nil {
 			return err
@@ -67,10 +68,12 @@ func (c *Config) validateAddresses() error {
 			continue
 		}
 		if a.field == "admin-address" {
-			return &ConfigError{a.field, a.address, "this is not a loopback address, and traffic is plain text there, with TLS too: bind to 127.0.0.1, or set insecure if the network is trusted"}
+			return &ConfigError{a.field, a.address, "this is not a loopback address, " +
+				"and traffic is plain text there, with TLS too: bind to 127.0.0.1, or set insecure if the network is trusted"}
 		}
 		if !c.TLS.enabled() {
-			return &ConfigError{a.field, a.address, "this is not a loopback address and traffic is plain text: bind to 127.0.0.1, set tls.certificate, or set insecure if the network is trusted"}
+			return &ConfigError{a.field, a.address, "this is not a loopback address and traffic is plain text: " +
+				"bind to 127.0.0.1, set tls.certificate, or set insecure if the network is trusted"}
 		}
 	}
 	return nil
@@ -134,7 +137,9 @@ func (c *Config) validatePeers() error {
 	case c.Join && len(c.Peers) == 0:
 		return &ConfigError{"peers", "", "a node that joins needs at least one node of the cluster"}
 	case !c.Join && len(c.Peers) > 0 && !self:
-		return &ConfigError{"peers", c.Node, "this node is not among the founding nodes: add it to the list, or set join"}
+		return &ConfigError{
+			"peers", c.Node, "this node is not among the founding nodes: add it to the list, or set join",
+		}
 	}
 	return nil
 }
@@ -161,13 +166,18 @@ func (c *Config) validateNumbers() error {
 	lease := c.Raft.Tick * Duration(c.Raft.ElectionTicks-2)
 	switch ratio := c.KV.RebuildSparseRatio; {
 	case c.Raft.LeaseReads && lease <= c.Raft.LeaseDrift:
-		return &ConfigError{"raft.lease-drift", c.Raft.LeaseDrift, "nothing is left of the lease: lower it, or raise election-ticks"}
+		return &ConfigError{
+			"raft.lease-drift", c.Raft.LeaseDrift, "nothing is left of the lease: lower it, or raise election-ticks",
+		}
 	case c.MemoryLimit != 0 && c.MemoryLimit < memoryLimitMin:
 		return &ConfigError{"memory-limit", c.MemoryLimit, "a node needs at least 32MiB; is the unit missing?"}
 	case c.KV.Shards&(c.KV.Shards-1) != 0:
 		return &ConfigError{"kv.shards", c.KV.Shards, "it must be a power of two"}
 	case !(ratio >= 0 && ratio <= kv.RebuildSparseRatioLimit): // also rejects NaN
-		return &ConfigError{"kv.rebuild-sparse-ratio", ratio, fmt.Sprintf("it must be from 0 (the default) to %v", kv.RebuildSparseRatioLimit)}
+		return &ConfigError{
+			"kv.rebuild-sparse-ratio", ratio, fmt.Sprintf("it must be from 0 (the default) to %v",
+				kv.RebuildSparseRatioLimit),
+		}
 	}
 	return nil
 }

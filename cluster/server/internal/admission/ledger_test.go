@@ -241,7 +241,8 @@ func TestTransfersAtTheMinimumRateComplete(t *testing.T) {
 			b.elapse(step)
 			clients = slices.DeleteFunc(clients, func(c *client) bool {
 				if c.evicted > 0 {
-					require.True(t, c.rate == 0 || c.rate < rateMin && usage.Waiting > 0, "seed %d: rate %d", seed, c.rate)
+					require.True(t, c.rate == 0 || c.rate < rateMin && usage.Waiting > 0, "seed %d: rate %d",
+						seed, c.rate)
 				} else if c.granted {
 					c.rest -= c.rate / 4
 					c.Progress(int(c.rate/4), 0, true)

@@ -18,13 +18,19 @@ func (nopConn) Close() error { return nil }
 func TestWhoGivesWay(t *testing.T) {
 	now := time.Now()
 	at := func(ago time.Duration, address string, answering int64) *Connection {
-		c := &Connection{Conn: nopConn{}, client: client{name: address}, listener: &Listener{open: prometheus.NewGauge(prometheus.GaugeOpts{Name: "open"}), max: 1}}
+		c := &Connection{
+			Conn: nopConn{}, client: client{name: address},
+			listener: &Listener{open: prometheus.NewGauge(prometheus.GaugeOpts{Name: "open"}), max: 1},
+		}
 		c.idleSince.Store(now.Add(-ago).UnixNano())
 		c.activeRequests.Store(answering)
 		return c
 	}
 	l := &Listener{EvictsIdle: true, max: 8, refused: prometheus.NewCounter(prometheus.CounterOpts{Name: "refused"})}
-	all := []*Connection{at(time.Hour, "a", 0), at(9*time.Second, "b", 0), at(8*time.Second, "b", 0), at(7*time.Second, "b", 0), at(time.Hour, "b", 1), at(0, "b", 0)}
+	all := []*Connection{
+		at(time.Hour, "a", 0), at(9*time.Second, "b", 0), at(8*time.Second, "b", 0), at(7*time.Second, "b", 0),
+		at(time.Hour, "b", 1), at(0, "b", 0),
+	}
 	for _, c := range all {
 		l.connections.Store(c, nil)
 	}

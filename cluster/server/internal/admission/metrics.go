@@ -13,7 +13,8 @@ var (
 	limitMetric   = budgetMetric("lockstep_budget_limit_bytes", "Size of a memory budget for requests or responses.")
 	usedMetric    = budgetMetric("lockstep_budget_used_bytes", "Bytes of a memory budget that clients hold.")
 	waitingMetric = budgetMetric("lockstep_budget_waiting", "Requests or responses that wait for a memory budget.")
-	evictedMetric = budgetMetric("lockstep_budget_evictions_total", "Streams ended because their clients were too slow.")
+	evictedMetric = budgetMetric("lockstep_budget_evictions_total",
+		"Streams ended because their clients were too slow.")
 )
 
 // Describe implements prometheus.Collector.

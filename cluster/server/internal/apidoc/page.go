@@ -118,8 +118,8 @@ func (d yamlNode) items() []yamlNode {
 // renderPage renders an OpenAPI document as HTML.
 func renderPage(root *yaml.Node) ([]byte, error) {
 	d := yamlNode{root, root}
-	view := pageView{Title: d.text("info", "title"), Summary: d.text("info", "summary"), Version: d.text("info", "version"),
-		Description: d.text("info", "description")}
+	view := pageView{Title: d.text("info", "title"), Summary: d.text("info", "summary"),
+		Version: d.text("info", "version"), Description: d.text("info", "description")}
 	for _, tag := range d.get("tags").items() {
 		name := tag.text("name")
 		view.Sections = append(view.Sections, sectionView{name, tag.text("description"), viewOperations(d, name)})
@@ -143,10 +143,13 @@ func viewOperations(d yamlNode, tag string) []operationView {
 			if tags := op.get("tags").items(); len(tags) == 0 || tags[0].n.Value != tag {
 				return
 			}
-			v := operationView{ID: op.text("operationId"), Method: strings.ToUpper(method), Path: path, Summary: op.text("summary"),
-				Description: op.text("description"), Body: contentTypes(op.get("requestBody"))}
+			v := operationView{ID: op.text("operationId"), Method: strings.ToUpper(method), Path: path,
+				Summary: op.text("summary"), Description: op.text("description"),
+				Body: contentTypes(op.get("requestBody"))}
 			v.Parameters = append(append(v.Parameters, shared...), viewParameters(op.get("parameters"))...)
-			op.get("responses").each(func(status string, r yamlNode) { v.Responses = append(v.Responses, viewResponse(status, r)) })
+			op.get("responses").each(func(status string, r yamlNode) {
+				v.Responses = append(v.Responses, viewResponse(status, r))
+			})
 			out = append(out, v)
 		})
 	})
@@ -156,7 +159,10 @@ func viewOperations(d yamlNode, tag string) []operationView {
 func viewParameters(list yamlNode) []fieldView {
 	var out []fieldView
 	for _, p := range list.items() {
-		out = append(out, fieldView{p.text("name"), p.text("in"), summarizeSchema(p.get("schema")), p.text("description"), p.text("required") == "true"})
+		out = append(out, fieldView{
+			p.text("name"), p.text("in"), summarizeSchema(p.get("schema")), p.text("description"),
+			p.text("required") == "true",
+		})
 	}
 	return out
 }
@@ -182,7 +188,9 @@ func viewSchema(name string, schema yamlNode) schemaView {
 		required[r.n.Value] = true
 	}
 	schema.get("properties").each(func(field string, s yamlNode) {
-		v.Fields = append(v.Fields, fieldView{Name: field, Kind: summarizeSchema(s), Description: s.text("description"), Required: required[field]})
+		v.Fields = append(v.Fields, fieldView{
+			Name: field, Kind: summarizeSchema(s), Description: s.text("description"), Required: required[field],
+		})
 	})
 	return v
 }

@@ -124,7 +124,8 @@ func (p *pipeline) submitAfterLeaseCheck(g *access.Grant, operations []*operatio
 				f = service.FailOverloaded // no effect, and worth another attempt
 			}
 		}()
-		return check.Authorize(p.ctx, service.Origin{Transport: service.OverPipeline, Method: o.method, Grant: g}, &o.Command)
+		return check.Authorize(p.ctx, service.Origin{Transport: service.OverPipeline, Method: o.method, Grant: g},
+			&o.Command)
 	}
 	for _, o := range operations {
 		if o.failure = authorize(o); o.failure != nil {

@@ -112,7 +112,8 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 
 // mayPause reports whether the client may pause between two messages.
 func (c *callState) mayPause() bool {
-	return c.method == service.MethodPipeline || c.method == service.MethodKeepAlive || c.method == service.MethodWatches
+	return c.method == service.MethodPipeline || c.method == service.MethodKeepAlive ||
+		c.method == service.MethodWatches
 }
 
 // expectsBytes reports whether the client has to send more. The caller holds c.mu.
@@ -322,7 +323,9 @@ func (s *Server) withAuth(d *grpc.ServiceDesc) *grpc.ServiceDesc {
 		out.Methods[i].Handler = func(
 			impl any, ctx context.Context, receive func(any) error, intercept grpc.UnaryServerInterceptor,
 		) (any, error) {
-			return handle(impl, ctx, func(message any) error { return s.receiveUnary(ctx, message, receive) }, intercept)
+			return handle(impl, ctx, func(message any) error {
+				return s.receiveUnary(ctx, message, receive)
+			}, intercept)
 		}
 	}
 	return &out

@@ -21,15 +21,16 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 	st := s.Backend.Status()
 	stats := s.Backend.Machine().Stats()
 	watchers, _ := s.Watches.Stats()
-	r := &kvpb.StatusResponse{Cluster: s.Cluster, Node: st.ID, Role: service.RoleName(st.Role.State), Term: st.Role.Term,
-		Leader: st.Role.Leader, FirstIndex: st.FirstIndex, LastIndex: st.LastIndex, CommitIndex: st.Commit,
-		AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision, Keys: uint64(stats.Keys),
-		DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax), Sessions: uint64(stats.Sessions),
-		Version: s.Version, Ready: s.UnreadyReason() == "", Epoch: st.Epoch,
+	r := &kvpb.StatusResponse{Cluster: s.Cluster, Node: st.ID, Role: service.RoleName(st.Role.State),
+		Term: st.Role.Term, Leader: st.Role.Leader, FirstIndex: st.FirstIndex, LastIndex: st.LastIndex,
+		CommitIndex: st.Commit, AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision,
+		Keys: uint64(stats.Keys), DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax),
+		Sessions: uint64(stats.Sessions), Version: s.Version, Ready: s.UnreadyReason() == "", Epoch: st.Epoch,
 		Leases: uint64(s.Backend.Machine().LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings}
 	m := s.Backend.Machine()
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
-	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis = uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
+	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
+		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
 	for _, p := range st.Peers {
 		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,
 			RecentActive: p.RecentActive, Learner: p.Learner})
@@ -41,8 +42,8 @@ func membersOf(m cluster.Membership) []*kvpb.Member {
 	out := make([]*kvpb.Member, 0, len(m.Members))
 	for i := range m.Members {
 		one := &m.Members[i]
-		out = append(out, &kvpb.Member{Node: one.ID, Instance: append([]byte(nil), one.Instance[:]...), PeerAddress: one.Peer,
-			HttpAddress: one.HTTP, GrpcAddress: one.GRPC, Learner: one.Learner})
+		out = append(out, &kvpb.Member{Node: one.ID, Instance: append([]byte(nil), one.Instance[:]...),
+			PeerAddress: one.Peer, HttpAddress: one.HTTP, GrpcAddress: one.GRPC, Learner: one.Learner})
 	}
 	return out
 }
@@ -52,7 +53,8 @@ func (c clusterService) Members(context.Context, *kvpb.MembersRequest) (*kvpb.Me
 	return &kvpb.MembersResponse{Members: membersOf(st.Membership), Leader: st.Role.Leader}, nil
 }
 
-func (c clusterService) TransferLeader(ctx context.Context, q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
+func (c clusterService) TransferLeader(ctx context.Context,
+	q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
 	defer cancel()
 	if err := c.s.Backend.Transfer(ctx, q.Node); err != nil {
@@ -66,7 +68,8 @@ func (c clusterService) TransferLeader(ctx context.Context, q *kvpb.TransferLead
 	return &kvpb.TransferLeaderResponse{Leader: role.Leader, Term: role.Term}, nil
 }
 
-func (c clusterService) ChangeMember(ctx context.Context, q *kvpb.ChangeMemberRequest) (*kvpb.ChangeMemberResponse, error) {
+func (c clusterService) ChangeMember(ctx context.Context,
+	q *kvpb.ChangeMemberRequest) (*kvpb.ChangeMemberResponse, error) {
 	change, detail := parseMemberChange(q)
 	if detail != "" {
 		return nil, c.s.fail(ctx, service.Invalid(detail))
@@ -74,7 +77,8 @@ func (c clusterService) ChangeMember(ctx context.Context, q *kvpb.ChangeMemberRe
 	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
 	defer cancel()
 	if err := c.s.Backend.ChangeMember(ctx, change); err != nil {
-		return nil, c.s.rejectionError(ctx, err, c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner))
+		return nil, c.s.rejectionError(ctx, err,
+			c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner))
 	}
 	return &kvpb.ChangeMemberResponse{Members: membersOf(c.s.Backend.Status().Membership)}, nil
 }

@@ -14,7 +14,11 @@ import (
 
 // The codec decodes what protobuf decodes, and nothing else, except for the bound.
 func FuzzPipelineRequest(f *testing.F) {
-	seed, err := proto.Marshal(&kvpb.PipelineRequest{Operations: []*kvpb.Operation{{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: []byte("k"), Value: []byte("v")}, {}}})
+	seed, err := proto.Marshal(&kvpb.PipelineRequest{
+		Operations: []*kvpb.Operation{
+			{Id: 1, Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: []byte("k"), Value: []byte("v")}, {},
+		},
+	})
 	require.NoError(f, err)
 	f.Add(seed)
 	f.Add([]byte{0x0a, 0x80})

@@ -47,7 +47,9 @@ func statusMessage(title, detail string) string {
 
 // statusError converts a failure to a gRPC status with details. hint may be nil.
 func statusError(f *service.Failure, hint *kvpb.LeaderHint) error {
-	details := []protoadapt.MessageV1{&errdetails.ErrorInfo{Reason: service.ReasonName(f.Reason), Domain: errorDomain, Metadata: f.Facts.Metadata()}}
+	details := []protoadapt.MessageV1{
+		&errdetails.ErrorInfo{Reason: service.ReasonName(f.Reason), Domain: errorDomain, Metadata: f.Facts.Metadata()},
+	}
 	if f.RetryAfter > 0 {
 		details = append(details, &errdetails.RetryInfo{RetryDelay: durationpb.New(f.RetryAfter)})
 	}

@@ -22,10 +22,11 @@ const etcdStreamsFactor = 16
 // NewEtcdServer returns the server of etcd's API. It shares the limits and the access list with
 // Lockstep's own API.
 func (s *Server) NewEtcdServer() *grpc.Server {
-	g := s.newGRPCServer(etcdStreamsFactor*s.StreamsMax, grpc.StreamInterceptor(s.interceptEtcdStream), grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
-		name, _ := grpc.MethodFromServerStream(stream)
-		return etcd.Unimplemented(name)
-	}))
+	g := s.newGRPCServer(etcdStreamsFactor*s.StreamsMax, grpc.StreamInterceptor(s.interceptEtcdStream),
+		grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
+			name, _ := grpc.MethodFromServerStream(stream)
+			return etcd.Unimplemented(name)
+		}))
 	etcd.Register(g, etcdNode{s}, s.Cluster, func(d *grpc.ServiceDesc) *grpc.ServiceDesc {
 		out := s.withAuth(d)
 		out.Methods = slices.DeleteFunc(out.Methods, func(m grpc.MethodDesc) bool {
@@ -62,7 +63,9 @@ func transportOf(fullMethod string) service.Transport {
 }
 
 // interceptEtcdStream is interceptStream with etcd's require-leader check.
-func (s *Server) interceptEtcdStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) error {
+func (s *Server) interceptEtcdStream(
+	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
+) error {
 	c := callOf(stream.Context())
 	if c == nil { // a method that does not exist
 		return handle(impl, stream)

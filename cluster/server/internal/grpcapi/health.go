@@ -113,7 +113,9 @@ func (h healthService) List(context.Context, *healthpb.HealthListRequest) (*heal
 }
 
 // Watch sends the current health and every change of it, until the server stops.
-func (h healthService) Watch(q *healthpb.HealthCheckRequest, stream grpc.ServerStreamingServer[healthpb.HealthCheckResponse]) error {
+func (h healthService) Watch(
+	q *healthpb.HealthCheckRequest, stream grpc.ServerStreamingServer[healthpb.HealthCheckResponse],
+) error {
 	h.s.readiness.subscribe()
 	defer h.s.readiness.unsubscribe()
 	last := healthpb.HealthCheckResponse_UNKNOWN

@@ -14,7 +14,9 @@ import (
 
 // interceptUnary wraps every unary handler, after its message has been received. It authorizes the
 // message's keys, records metrics and the debug log, and turns a panic into INTERNAL.
-func (s *Server) interceptUnary(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (r any, err error) {
+func (s *Server) interceptUnary(
+	ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler,
+) (r any, err error) {
 	start := time.Now()
 	c := callOf(ctx)
 	k := c.method
@@ -59,8 +61,8 @@ func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Ti
 		s.Metrics.ObserveDuration(t, k, took)
 	}
 	if s.Log.IsDebugEnabled() {
-		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(ctx)), "transport", t.String(), "method", k.String(),
-			"code", status.Code(err).String(), "took", took)
+		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(ctx)), "transport", t.String(),
+			"method", k.String(), "code", status.Code(err).String(), "took", took)
 	}
 }
 
@@ -70,7 +72,9 @@ func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Ti
 const ReauthorizeInterval = time.Second
 
 // interceptStream wraps every streaming handler.
-func (s *Server) interceptStream(impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler) (err error) {
+func (s *Server) interceptStream(
+	impl any, stream grpc.ServerStream, info *grpc.StreamServerInfo, handle grpc.StreamHandler,
+) (err error) {
 	start, ctx := time.Now(), stream.Context()
 	c := callOf(ctx)
 	// Watches and etcd's long-lived streams end when their context does. Pipelines and

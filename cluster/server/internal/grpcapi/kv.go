@@ -56,7 +56,8 @@ func (s *Server) readBarrier(ctx context.Context, m service.Method) (index uint6
 
 func (k kvService) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutResponse, error) {
 	command := kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Condition: kv.Condition(q.Condition),
-		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged, Lease: q.Lease}
+		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged,
+		Lease: q.Lease}
 	return k.s.put(ctx, &command, q.Condition)
 }
 
@@ -76,8 +77,8 @@ func (k kvService) Delete(ctx context.Context, q *kvpb.DeleteRequest) (*kvpb.Del
 	if err != nil {
 		return nil, err
 	}
-	return &kvpb.DeleteResponse{Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
-		ModRevision: r.ModRevision}, nil
+	return &kvpb.DeleteResponse{Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed,
+		Existed: r.Existed, ModRevision: r.ModRevision}, nil
 }
 
 func (k kvService) OpenSession(ctx context.Context, q *kvpb.OpenSessionRequest) (*kvpb.OpenSessionResponse, error) {
@@ -150,7 +151,10 @@ func (k kvService) Limits(ctx context.Context, q *kvpb.LimitsRequest) (*kvpb.Lim
 // Txn applies a transaction.
 func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnResponse, error) {
 	s := k.s
-	command := kv.Command{Kind: kv.Transaction, Txn: service.TxnOf(q.Transaction), Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged}
+	command := kv.Command{
+		Kind: kv.Transaction, Txn: service.TxnOf(q.Transaction), Session: q.Session, Sequence: q.Sequence,
+		Acknowledged: q.Acknowledged,
+	}
 	if f := service.Invalid(setRequestKey(ctx, &command)); f != nil {
 		return nil, s.fail(ctx, f)
 	}

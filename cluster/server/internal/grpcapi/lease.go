@@ -40,8 +40,8 @@ func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.G
 	if f != nil {
 		return nil, s.fail(ctx, f)
 	}
-	return &kvpb.GetLeaseResponse{Revision: one.Revision, Lease: one.ID, TtlMillis: one.TTLMillis, RemainingMillis: one.RemainingMillis,
-		KeyCount: uint64(one.Keys), Keys: one.PageKeys}, nil
+	return &kvpb.GetLeaseResponse{Revision: one.Revision, Lease: one.ID, TtlMillis: one.TTLMillis,
+		RemainingMillis: one.RemainingMillis, KeyCount: uint64(one.Keys), Keys: one.PageKeys}, nil
 }
 
 func (l leaseService) List(ctx context.Context, q *kvpb.ListLeasesRequest) (*kvpb.ListLeasesResponse, error) {
@@ -75,8 +75,8 @@ func (k keepAliveStream) Recv() (*kvpb.PipelineRequest, error) {
 
 func (k keepAliveStream) Send(r *kvpb.PipelineResponse) error {
 	for _, one := range r.Results {
-		err := k.BidiStreamingServer.Send(&kvpb.KeepAliveResponse{Id: one.Id, Lease: one.Lease, Code: one.Code, Reason: one.Reason, Message: one.Message,
-			Leader: one.Leader, TtlMillis: one.TtlMillis})
+		err := k.BidiStreamingServer.Send(&kvpb.KeepAliveResponse{Id: one.Id, Lease: one.Lease, Code: one.Code,
+			Reason: one.Reason, Message: one.Message, Leader: one.Leader, TtlMillis: one.TtlMillis})
 		if err != nil {
 			return err
 		}

@@ -104,8 +104,9 @@ func (k kvService) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest
 
 func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]) error {
 	ctx := stream.Context()
-	p := &pipeline{s: s, stream: stream, ctx: ctx, refused: callOf(ctx).refused, caller: s.newCaller(ctx), from: peerAddress(ctx),
-		requestID: requestID(ctx), wake: make(chan struct{}, 1), capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
+	p := &pipeline{s: s, stream: stream, ctx: ctx, refused: callOf(ctx).refused, caller: s.newCaller(ctx),
+		from: peerAddress(ctx), requestID: requestID(ctx), wake: make(chan struct{}, 1),
+		capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
 	c := callOf(ctx)
 	p.backlog.Init(s.Leaving, c.sender(), c.conn)
 	defer p.close()

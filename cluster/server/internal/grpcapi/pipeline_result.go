@@ -87,7 +87,8 @@ func (b *responseBatch) add(o *operation) error {
 		code = int(f.Code)
 	case o.method == service.MethodGet:
 		r.Revision, r.Found, r.Value = revision, found, item.Value
-		r.CreateRevision, r.ModRevision, r.Version, r.Lease = item.CreateRevision, item.ModRevision, item.Version, item.Lease
+		r.CreateRevision, r.ModRevision, r.Version, r.Lease =
+			item.CreateRevision, item.ModRevision, item.Version, item.Lease
 	default:
 		s.fillWrite(r, &o.Reply.Result, o.method)
 	}

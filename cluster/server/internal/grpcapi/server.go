@@ -76,8 +76,12 @@ func (s *Server) newGRPCServer(streamsMax int, own ...grpc.ServerOption) *grpc.S
 		grpc.MaxConcurrentStreams(uint32(streamsMax)),
 		grpc.MaxHeaderListSize(uint32(s.HeaderBytesMax)),
 		grpc.ConnectionTimeout(s.ReadHeaderTimeout),
-		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: keepalivePingMin, PermitWithoutStream: true}),
-		grpc.KeepaliveParams(keepalive.ServerParameters{MaxConnectionIdle: s.IdleTimeout, Time: s.SilenceMax / 4 * 3, Timeout: s.SilenceMax / 4}),
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{
+			MinTime: keepalivePingMin, PermitWithoutStream: true,
+		}),
+		grpc.KeepaliveParams(keepalive.ServerParameters{
+			MaxConnectionIdle: s.IdleTimeout, Time: s.SilenceMax / 4 * 3, Timeout: s.SilenceMax / 4,
+		}),
 		grpc.WriteBufferSize(grpcBufferBytes),
 		grpc.ReadBufferSize(0), // frameConn buffers reads itself
 		grpc.StaticStreamWindowSize(grpcStreamWindowBytes),

@@ -28,7 +28,8 @@ func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
 			return s.interceptUnary(ctx, q, info, handle)
 		}
 		ctx = s.Tracer.Begin(ctx, strings.Join(metadata.ValueFromIncomingContext(ctx, "traceparent"), ","),
-			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), k.String(), service.SpanOptions[transportOf(info.FullMethod)]...)
+			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), k.String(),
+			service.SpanOptions[transportOf(info.FullMethod)]...)
 		span := trace.SpanFromContext(ctx)
 		defer span.End()
 		r, err := s.interceptUnary(ctx, q, info, handle)
@@ -45,7 +46,8 @@ func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
 // code as an error. The other codes concern what the client sent.
 func isServerFault(c grpccodes.Code) bool {
 	switch c {
-	case grpccodes.Unknown, grpccodes.DeadlineExceeded, grpccodes.Unimplemented, grpccodes.Internal, grpccodes.Unavailable, grpccodes.DataLoss:
+	case grpccodes.Unknown, grpccodes.DeadlineExceeded, grpccodes.Unimplemented, grpccodes.Internal,
+		grpccodes.Unavailable, grpccodes.DataLoss:
 		return true
 	}
 	return false

@@ -15,5 +15,6 @@ func TestWhichCodesAreErrorsOfTheServersSpan(t *testing.T) {
 			errors = append(errors, code.Code(c).String())
 		}
 	}
-	require.Equal(t, []string{"UNKNOWN", "DEADLINE_EXCEEDED", "UNIMPLEMENTED", "INTERNAL", "UNAVAILABLE", "DATA_LOSS"}, errors)
+	require.Equal(t, []string{"UNKNOWN", "DEADLINE_EXCEEDED", "UNIMPLEMENTED", "INTERNAL", "UNAVAILABLE", "DATA_LOSS"},
+		errors)
 }

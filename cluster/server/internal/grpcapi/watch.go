@@ -20,8 +20,9 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	if !ok && q.Instance != "" {
 		return s.fail(ctx, service.Invalid("instance is not that of a WatchResponse"))
 	}
-	w, batch, f := s.BeginWatch(ctx, s.newCaller(ctx), watch.Request{Key: q.Key, End: q.RangeEnd, From: q.Revision, Previous: q.Previous, NoPuts: q.NoPuts,
-		NoDeletes: q.NoDeletes, Progress: q.Progress, Resume: watch.Resume{Source: source, Seen: q.SeenRevision}})
+	w, batch, f := s.BeginWatch(ctx, s.newCaller(ctx),
+		watch.Request{Key: q.Key, End: q.RangeEnd, From: q.Revision, Previous: q.Previous, NoPuts: q.NoPuts,
+			NoDeletes: q.NoDeletes, Progress: q.Progress, Resume: watch.Resume{Source: source, Seen: q.SeenRevision}})
 	if f == nil {
 		defer w.Close()
 	}

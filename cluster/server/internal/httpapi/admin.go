@@ -37,7 +37,9 @@ const symbolsBytesMax = 256 << 10
 func (s *Server) adminMux() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", s.serveAdminRoot)
-	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { writeBody(w, plainText, []byte("ok\n")) })
+	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) {
+		writeBody(w, plainText, []byte("ok\n"))
+	})
 	mux.HandleFunc("GET /raft", s.serveRaft)
 	if s.Gatherer != nil {
 		mux.Handle("GET /metrics", promhttp.HandlerFor(s.Gatherer, promhttp.HandlerOpts{EnableOpenMetrics: true}))
@@ -110,10 +112,11 @@ type peerDocument struct {
 
 func (s *Server) serveRaft(w http.ResponseWriter, _ *http.Request) {
 	st := s.Backend.Status()
-	d := RaftDocument{Cluster: s.Cluster, Node: st.ID, Epoch: st.Epoch, Role: service.RoleName(st.Role.State), Term: st.Role.Term,
-		Leader: st.Role.Leader, Ready: s.UnreadyReason() == "", First: st.FirstIndex, Last: st.LastIndex, Commit: st.Commit,
-		Applied: st.Applied, Snapshot: st.Snapshot, Pending: st.Pending, Reads: st.Reads, DiskLow: st.DiskLow,
-		Members: memberDocuments(st.Membership), Removed: append([]uint64{}, st.Membership.Removed...), Peers: []peerDocument{}}
+	d := RaftDocument{Cluster: s.Cluster, Node: st.ID, Epoch: st.Epoch, Role: service.RoleName(st.Role.State),
+		Term: st.Role.Term, Leader: st.Role.Leader, Ready: s.UnreadyReason() == "", First: st.FirstIndex,
+		Last: st.LastIndex, Commit: st.Commit, Applied: st.Applied, Snapshot: st.Snapshot, Pending: st.Pending,
+		Reads: st.Reads, DiskLow: st.DiskLow, Members: memberDocuments(st.Membership),
+		Removed: append([]uint64{}, st.Membership.Removed...), Peers: []peerDocument{}}
 	for _, p := range st.Peers {
 		d.Peers = append(d.Peers, peerDocument{p.ID, p.State, p.Match, p.Next, p.Learner})
 	}
@@ -179,7 +182,9 @@ func (s *Server) serveAdmin(w http.ResponseWriter, r *http.Request, admin http.H
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	switch {
 	case local != nil && local.IP.IsLoopback() && !s.isAdminHost(r.Host):
-		http.Error(w, fmt.Sprintf("%q is none of this address's names: use 127.0.0.1 or localhost, or name the host in admin-address", r.Host), http.StatusForbidden)
+		http.Error(w,
+			fmt.Sprintf("%q is none of this address's names: use 127.0.0.1 or localhost, or name the host in admin-address",
+				r.Host), http.StatusForbidden)
 	case !s.isOriginAllowed(r):
 		http.Error(w, "a web page sent this, and its origin is not in server.cors-origins", http.StatusForbidden)
 	default:

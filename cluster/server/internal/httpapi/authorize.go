@@ -10,7 +10,9 @@ import (
 
 // CredentialsOf returns the token and the certificate name of a request.
 func CredentialsOf(r *http.Request) access.Credentials {
-	return access.Credentials{Token: service.BearerToken(r.Header.Get("Authorization")), Certificate: service.CertificateName(r.TLS)}
+	return access.Credentials{
+		Token: service.BearerToken(r.Header.Get("Authorization")), Certificate: service.CertificateName(r.TLS),
+	}
 }
 
 // authorize checks the client's rate, and whether it may use the method on a key, or on none if key
@@ -42,5 +44,6 @@ func (x *exchange) authorizeRange(key, end []byte) bool {
 
 // isStillAuthorized checks a list between two pages, since the access list may have been reloaded.
 func (x *exchange) isStillAuthorized(q *rangeQuery) bool {
-	return x.s.Access == nil || service.AuthorizeRange(x.s.Access.Of(CredentialsOf(x.r)), x.Method, q.r.Key, q.r.End) == nil
+	return x.s.Access == nil || service.AuthorizeRange(x.s.Access.Of(CredentialsOf(x.r)), x.Method, q.r.Key,
+		q.r.End) == nil
 }

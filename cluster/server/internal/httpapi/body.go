@@ -56,7 +56,8 @@ func (x *exchange) readBody(c *service.Call) bool {
 		return false
 	default:
 		x.w.Header()["Connection"] = []string{"close"}
-		x.failInvalid("The body ended early, or paused for more than " + x.s.BodyTimeout.String() + " (server.body-timeout).")
+		x.failInvalid("The body ended early, or paused for more than " + x.s.BodyTimeout.String() +
+			" (server.body-timeout).")
 		return false
 	}
 	x.markReceived()
@@ -147,14 +148,16 @@ func setReadDeadline(w http.ResponseWriter, t time.Time) {
 // failBodyTooLong refuses a body that is longer than the request may have.
 func (x *exchange) failBodyTooLong() {
 	if x.Method == service.MethodTxn {
-		x.fail(service.Failures[outcome.ReasonTxnTooLarge].WithDetail(fmt.Sprintf("a transaction has at most %d bytes (it grows with kv.value-bytes-max)", x.bodyBytesMax())))
+		x.fail(service.Failures[outcome.ReasonTxnTooLarge].WithDetail(
+			fmt.Sprintf("a transaction has at most %d bytes (it grows with kv.value-bytes-max)", x.bodyBytesMax())))
 		return
 	}
 	if x.Method == service.MethodLimits {
 		x.writeProblem(problemValueLength, "The limits have at most "+strconv.Itoa(x.bodyBytesMax())+" bytes.")
 		return
 	}
-	x.writeProblem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyBytesMax())+" bytes (kv.value-bytes-max).")
+	x.writeProblem(problemValueLength, "A value has at most "+strconv.Itoa(x.bodyBytesMax())+
+		" bytes (kv.value-bytes-max).")
 }
 
 // bodyBytesMax returns the longest body that the request's method accepts.

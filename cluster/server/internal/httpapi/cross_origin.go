@@ -20,7 +20,8 @@ import (
 // is not from a browser, or comes from a page of this server or of an allowed origin.
 func (s *Server) isOriginAllowed(r *http.Request) bool {
 	var others http.CrossOriginProtection
-	return others.Check(r) == nil || slices.Contains(s.CORSOrigins, "*") || slices.Contains(s.CORSOrigins, r.Header.Get("Origin"))
+	return others.Check(r) == nil || slices.Contains(s.CORSOrigins, "*") ||
+		slices.Contains(s.CORSOrigins, r.Header.Get("Origin"))
 }
 
 // checkOrigin refuses a request that isOriginAllowed rejects. It returns false if it has responded.
@@ -28,7 +29,8 @@ func (x *exchange) checkOrigin() bool {
 	if x.s.isOriginAllowed(x.r) {
 		return true
 	}
-	x.fail(service.FailPermissionDenied.WithDetail("A web page sent this, and its origin is not in server.cors-origins."))
+	x.fail(service.FailPermissionDenied.WithDetail(
+		"A web page sent this, and its origin is not in server.cors-origins."))
 	return false
 }
 
@@ -48,8 +50,10 @@ func (s *Server) isAdminHost(host string) bool {
 // Methods and headers that a CORS preflight allows and exposes.
 const (
 	corsMethods = "GET, HEAD, PUT, DELETE, POST"
-	corsHeaders = "Authorization, Content-Type, If-Match, If-None-Match, Lockstep-Session, Lockstep-Sequence, Lockstep-Acknowledged, Lockstep-Nonce, Lockstep-Request-Key, Last-Event-ID, X-Request-Id, Traceparent, Tracestate"
-	corsExposes = "ETag, Location, Retry-After, Lockstep-Revision, Lockstep-Create-Revision, Lockstep-Version, Lockstep-Lease, Lockstep-Session, Lockstep-Instance, X-Request-Id"
+	corsHeaders = "Authorization, Content-Type, If-Match, If-None-Match, Lockstep-Session, Lockstep-Sequence, " +
+		"Lockstep-Acknowledged, Lockstep-Nonce, Lockstep-Request-Key, Last-Event-ID, X-Request-Id, Traceparent, Tracestate"
+	corsExposes = "ETag, Location, Retry-After, Lockstep-Revision, Lockstep-Create-Revision, Lockstep-Version, " +
+		"Lockstep-Lease, Lockstep-Session, Lockstep-Instance, X-Request-Id"
 )
 
 // handleCORS adds the CORS headers for an allowed origin. It returns true if the request was a

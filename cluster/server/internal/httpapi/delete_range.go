@@ -38,7 +38,9 @@ func (x *exchange) serveDeleteRange() {
 		c.Release()
 		return
 	}
-	operation := &kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}}}
+	operation := &kvpb.TxnOperation{
+		Operation: &kvpb.TxnOperation_Delete{Delete: &kvpb.TxnDelete{Key: key, RangeEnd: end}},
+	}
 	if reply, ok := x.executeTxn(c, &kvpb.Transaction{Success: []*kvpb.TxnOperation{operation}}); ok {
 		x.writeJSONf(reply.Result.Revision, `{"revision":%d,"deleted":%d}`, reply.Result.Revision, reply.Result.Changed)
 	}

@@ -28,7 +28,9 @@ const eventRetryMin = time.Second
 // finalEvents are the failures to which a page must react by reading its keys again. The page
 // gets them as an event whose id is the failure's slug. The browser reconnects with that id and
 // gets the failure's status, which stops it.
-var finalEvents = []*service.Failure{service.Failures[outcome.ReasonCompacted], service.Failures[outcome.ReasonOtherCluster]}
+var finalEvents = []*service.Failure{
+	service.Failures[outcome.ReasonCompacted], service.Failures[outcome.ReasonOtherCluster],
+}
 
 // finalEvent returns the element of finalEvents whose slug is id, or nil.
 func finalEvent(id string) *service.Failure {

@@ -102,8 +102,9 @@ func (x *exchange) finish() {
 	m.ReceivedBytes[service.OverHTTP].Add(float64(x.bytesIn))
 	m.SentBytes[service.OverHTTP].Add(float64(x.bytesOut))
 	if x.s.Log.IsDebugEnabled() {
-		x.s.Log.Logger.Debug("request", "request", x.RequestID, "transport", "http", "method", x.r.Method, "path", x.path,
-			"status", x.status, "took", took, "in", x.bytesIn, "out", x.bytesOut, "remote", x.r.RemoteAddr)
+		x.s.Log.Logger.Debug("request", "request", x.RequestID, "transport", "http", "method", x.r.Method,
+			"path", x.path, "status", x.status, "took", took, "in", x.bytesIn, "out", x.bytesOut,
+			"remote", x.r.RemoteAddr)
 	}
 	if x.connection != nil {
 		x.connection.EndRequest()
@@ -159,7 +160,8 @@ func (x *exchange) fail(f *service.Failure) {
 		d.Leader = &LeaderDocument{Node: hint.Node, Term: hint.Term, HTTP: hint.HttpAddress, GRPC: hint.GrpcAddress}
 	}
 	redirects := x.s.RedirectsWrites(service.OverHTTP) || x.Method.ReadsFirst()
-	if f.Reason == kvpb.Reason_REASON_NOT_LEADER && redirects && hint.GetHttpAddress() != "" && hint.Node != x.s.NodeID {
+	if f.Reason == kvpb.Reason_REASON_NOT_LEADER && redirects && hint.GetHttpAddress() != "" &&
+		hint.Node != x.s.NodeID {
 		location := x.s.URL(hint.HttpAddress) + RedirectPath(x.path)
 		if x.query != "" {
 			location += "?" + x.query

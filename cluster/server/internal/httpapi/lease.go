@@ -75,7 +75,9 @@ func (x *exchange) serveGrantLease() {
 	if !x.checkNoParametersInBody() || !x.checkValid(err) {
 		return
 	}
-	if r, ok := x.executeLeaseCommand(&kv.Command{Kind: kv.GrantLease, Lease: q.lease, TTLMillis: uint64(q.ttl.Milliseconds())}); ok {
+	if r, ok := x.executeLeaseCommand(&kv.Command{
+		Kind: kv.GrantLease, Lease: q.lease, TTLMillis: uint64(q.ttl.Milliseconds()),
+	}); ok {
 		x.w.Header().Set("Location", fmt.Sprint(leasesPath, "/", r.Lease))
 		body := fmt.Appendf(nil, `{"revision":%d,"lease":"%d","ttl_millis":%d}`+"\n", r.Revision, r.Lease, r.TTLMillis)
 		x.writeJSON(http.StatusCreated, r.Revision, body)
@@ -151,8 +153,8 @@ func (x *exchange) serveGetLease() {
 	if !x.check(f) {
 		return
 	}
-	b := fmt.Appendf(nil, `{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`, one.Revision, one.ID, one.TTLMillis,
-		one.RemainingMillis, one.Keys)
+	b := fmt.Appendf(nil, `{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`,
+		one.Revision, one.ID, one.TTLMillis, one.RemainingMillis, one.Keys)
 	for i, key := range one.PageKeys {
 		if i > 0 {
 			b = append(b, ',')

@@ -45,7 +45,8 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 				err = errors.New(wrong.Field + " must be a whole number from 0 on")
 			}
 		}
-		return nil, errors.New("the body is no JSON object with limits as GET " + limitsPath + " returns them: " + err.Error())
+		return nil, errors.New("the body is no JSON object with limits as GET " + limitsPath +
+			" returns them: " + err.Error())
 	}
 	if _, err := d.Token(); err != io.EOF {
 		return nil, errors.New("the body continues after the limits")
@@ -53,9 +54,9 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 	if err := requireDistinctMembers(text); err != nil {
 		return nil, err
 	}
-	return &kvpb.Limits{HistoryBytes: body.HistoryBytes, HistoryMillis: body.HistoryMillis, TxnOperations: body.TxnOperations,
-		RequestKeys: body.RequestKeys, RequestKeyMillis: body.RequestKeyMillis, Leases: body.Leases, LeaseMillisMin: body.LeaseMillisMin,
-		HistorySpareBytes: body.HistorySpareBytes}, nil
+	return &kvpb.Limits{HistoryBytes: body.HistoryBytes, HistoryMillis: body.HistoryMillis,
+		TxnOperations: body.TxnOperations, RequestKeys: body.RequestKeys, RequestKeyMillis: body.RequestKeyMillis,
+		Leases: body.Leases, LeaseMillisMin: body.LeaseMillisMin, HistorySpareBytes: body.HistorySpareBytes}, nil
 }
 
 // requireDistinctMembers refuses two things that encoding/json silently accepts: null instead of an

@@ -69,8 +69,8 @@ type healthDocument struct {
 func (x *exchange) serveHealthz() {
 	st := x.s.Backend.Status()
 	reason := x.s.UnreadyReason()
-	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID, service.RoleName(st.Role.State), st.Role.Term,
-		st.Role.Leader, x.s.Version})
+	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID,
+		service.RoleName(st.Role.State), st.Role.Term, st.Role.Leader, x.s.Version})
 	body = append(body, '\n')
 	if reason != "" {
 		x.writeNotReady(jsonType, body)
@@ -108,7 +108,8 @@ func (x *exchange) serveOpenAPIJSON() {
 
 // serveDocs serves the API's documentation as a page that has no scripts and loads nothing else.
 func (x *exchange) serveDocs() {
-	x.w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
+	x.w.Header().Set("Content-Security-Policy",
+		"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
 	x.writeBody(http.StatusOK, htmlType, x.s.description.HTML)
 }
 

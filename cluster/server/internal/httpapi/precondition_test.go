@@ -13,7 +13,10 @@ import (
 
 // FuzzTags parses lists of entity tags; what parses is written again and must mean the same.
 func FuzzTags(f *testing.F) {
-	for _, seed := range []string{`"1"`, `W/"2"`, "*", `"1", "2",W/"3"`, `,, "1",`, `"`, `W/`, `"a b"`, `"18446744073709551615"`, `"18446744073709551616"`, "* , *", `"1""2"`, "\"\xff\""} {
+	for _, seed := range []string{
+		`"1"`, `W/"2"`, "*", `"1", "2",W/"3"`, `,, "1",`, `"`, `W/`, `"a b"`, `"18446744073709551615"`,
+		`"18446744073709551616"`, "* , *", `"1""2"`, "\"\xff\"",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, v string) {
@@ -55,7 +58,9 @@ func FuzzSessionHeaders(f *testing.F) {
 	f.Add("1", "18446744073709550000", "0") // beyond kv.SequenceMax
 	f.Fuzz(func(t *testing.T, session, sequence, acknowledged string) {
 		h := http.Header{}
-		for name, v := range map[string]string{headerSession: session, headerSequence: sequence, headerAcknowledged: acknowledged} {
+		for name, v := range map[string]string{
+			headerSession: session, headerSequence: sequence, headerAcknowledged: acknowledged,
+		} {
 			require.Equal(t, name, textproto.CanonicalMIMEHeaderKey(name))
 			if v != "" {
 				h.Set(name, v)

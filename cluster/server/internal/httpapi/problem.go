@@ -17,18 +17,37 @@ const problemTypePrefix = "https://github.com/lockstepdb/lockstep/blob/main/docs
 
 // These problems exist only on HTTP. The failures of operations are in package service.
 var (
-	problemRedirect = &service.Failure{Status: 307, Slug: "redirect", Title: "Another node leads", Reason: kvpb.Reason_REASON_NOT_LEADER,
+	problemRedirect = &service.Failure{Status: 307, Slug: "redirect", Title: "Another node leads",
+		Reason: kvpb.Reason_REASON_NOT_LEADER,
 		Detail: "Send the same request to the address in Location. Nothing was done here."}
-	problemNotFound       = &service.Failure{Status: 404, Slug: "key-not-found", Title: "The key does not exist"}
-	problemPath           = &service.Failure{Status: 404, Slug: "path-not-found", Title: "Nothing is served under this path"}
-	problemMethod         = &service.Failure{Status: 405, Slug: "method-not-allowed", Title: "The path does not take this method"}
-	problemLengthRequired = &service.Failure{Status: 411, Slug: "length-required", Title: "The request has no Content-Length and is not chunked"}
-	problemCondition      = &service.Failure{Status: 412, Slug: "condition-failed", Title: "The precondition does not hold"}
-	problemValueLength    = &service.Failure{Status: 413, Slug: "value-too-long", Title: "The value is too long", Reason: kvpb.Reason_REASON_INVALID}
-	problemKeyLength      = &service.Failure{Status: 414, Slug: "key-too-long", Title: "The key is too long", Reason: kvpb.Reason_REASON_INVALID}
-	problemCoding         = &service.Failure{Status: 415, Slug: "content-coding", Title: "Values are stored as they come; send no Content-Encoding"}
-	problemHeaders        = &service.Failure{Status: 431, Slug: "too-many-headers", Title: "The request has too many headers"}
-	problemInternal       = &service.Failure{Status: 500, Slug: "internal", Title: "A defect in the server", Effect: service.EffectUnknown}
+	problemNotFound = &service.Failure{Status: 404, Slug: "key-not-found", Title: "The key does not exist"}
+	problemPath     = &service.Failure{
+		Status: 404, Slug: "path-not-found", Title: "Nothing is served under this path",
+	}
+	problemMethod = &service.Failure{
+		Status: 405, Slug: "method-not-allowed", Title: "The path does not take this method",
+	}
+	problemLengthRequired = &service.Failure{
+		Status: 411, Slug: "length-required", Title: "The request has no Content-Length and is not chunked",
+	}
+	problemCondition = &service.Failure{
+		Status: 412, Slug: "condition-failed", Title: "The precondition does not hold",
+	}
+	problemValueLength = &service.Failure{
+		Status: 413, Slug: "value-too-long", Title: "The value is too long", Reason: kvpb.Reason_REASON_INVALID,
+	}
+	problemKeyLength = &service.Failure{
+		Status: 414, Slug: "key-too-long", Title: "The key is too long", Reason: kvpb.Reason_REASON_INVALID,
+	}
+	problemCoding = &service.Failure{
+		Status: 415, Slug: "content-coding", Title: "Values are stored as they come; send no Content-Encoding",
+	}
+	problemHeaders = &service.Failure{
+		Status: 431, Slug: "too-many-headers", Title: "The request has too many headers",
+	}
+	problemInternal = &service.Failure{
+		Status: 500, Slug: "internal", Title: "A defect in the server", Effect: service.EffectUnknown,
+	}
 )
 
 // ProblemDocument is the body of an error response (RFC 9457).

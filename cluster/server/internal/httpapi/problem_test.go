@@ -14,8 +14,9 @@ import (
 func TestProblemTypesAreDocumented(t *testing.T) {
 	text, err := os.ReadFile("../../../../docs/api.md")
 	require.NoError(t, err)
-	all := []*service.Failure{problemRedirect, service.FailInvalid, problemNotFound, problemPath, problemMethod, problemLengthRequired, problemCondition,
-		problemValueLength, problemKeyLength, problemCoding, problemHeaders, problemInternal}
+	all := []*service.Failure{problemRedirect, service.FailInvalid, problemNotFound, problemPath, problemMethod,
+		problemLengthRequired, problemCondition, problemValueLength, problemKeyLength, problemCoding, problemHeaders,
+		problemInternal}
 	for _, f := range allFailures {
 		all = append(all, f)
 	}

@@ -13,9 +13,11 @@ import (
 )
 
 var (
-	errSessionHeaders = errors.New(headerSession + " and " + headerSequence + " are used together, " + headerAcknowledged + " only with them")
-	errSessionNumber  = errors.New(headerSession + ", " + headerSequence + " and " + headerAcknowledged + " are one decimal number each, the first two from 1")
-	errNonce          = errors.New(headerNonce + " is 16 random bytes as 32 hexadecimal digits")
+	errSessionHeaders = errors.New(headerSession + " and " + headerSequence + " are used together, " +
+		headerAcknowledged + " only with them")
+	errSessionNumber = errors.New(headerSession + ", " + headerSequence + " and " + headerAcknowledged +
+		" are one decimal number each, the first two from 1")
+	errNonce = errors.New(headerNonce + " is 16 random bytes as 32 hexadecimal digits")
 )
 
 // parseSession copies the session headers, which make a write take effect exactly once, into a

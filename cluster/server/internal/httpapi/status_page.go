@@ -38,11 +38,11 @@ func (s *Server) readStatus(still bool) statuspage.Reading {
 	m := s.Backend.Machine()
 	watches, _ := s.Watches.Stats()
 	return statuspage.Reading{
-		Now: time.Now(), Began: s.began, Cluster: s.Cluster, Version: s.Version, Status: s.Backend.Status(), Unready: s.UnreadyReason(),
-		Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(), Watches: watches, Pages: s.AdminAddresses, Settings: s.Settings, Still: still,
-		HistoryBytes: m.HistoryBytes(), HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond,
-		HistoryAdvice: s.HistoryAdvice(), HistoryComplete: service.IsHistoryComplete(m),
-		ConfigWarnings: s.Warnings,
+		Now: time.Now(), Began: s.began, Cluster: s.Cluster, Version: s.Version, Status: s.Backend.Status(),
+		Unready: s.UnreadyReason(), Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(),
+		Watches: watches, Pages: s.AdminAddresses, Settings: s.Settings, Still: still, HistoryBytes: m.HistoryBytes(),
+		HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond, HistoryAdvice: s.HistoryAdvice(),
+		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings,
 	}
 }
 
@@ -77,8 +77,8 @@ type Counters struct {
 // ReadCounters returns the current counts.
 func (s *Server) ReadCounters() Counters {
 	m := s.Backend.Machine()
-	return Counters{At: time.Now(), reads: s.Metrics.Latencies(service.MethodGet, service.MethodHead), writes: s.Metrics.Latencies(service.MethodPut, service.MethodDelete),
-		Machine: m, revision: m.Revision()}
+	return Counters{At: time.Now(), reads: s.Metrics.Latencies(service.MethodGet, service.MethodHead),
+		writes: s.Metrics.Latencies(service.MethodPut, service.MethodDelete), Machine: m, revision: m.Revision()}
 }
 
 // Since returns the rates and latencies between two readings. A rate that cannot be computed is

@@ -36,7 +36,8 @@ func (x *exchange) annotateSpan() {
 	}
 	span := trace.SpanFromContext(x.r.Context())
 	span.SetName(x.Method.String())
-	span.SetAttributes(attribute.Int("http.response.status_code", x.status), attribute.String("lockstep.request", x.RequestID))
+	span.SetAttributes(attribute.Int("http.response.status_code", x.status),
+		attribute.String("lockstep.request", x.RequestID))
 	if x.status >= http.StatusInternalServerError {
 		span.SetStatus(codes.Error, http.StatusText(x.status))
 	}

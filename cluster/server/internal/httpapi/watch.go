@@ -267,5 +267,8 @@ func (x *exchange) errorLine(f *service.Failure) []byte {
 
 // formOf converts an item to the type from which package form writes JSON.
 func formOf(k *kv.KeyValue) *form.Key {
-	return &form.Key{Key: k.Key, Value: k.Value, CreateRevision: k.CreateRevision, ModRevision: k.ModRevision, Version: k.Version, Lease: k.Lease}
+	return &form.Key{
+		Key: k.Key, Value: k.Value, CreateRevision: k.CreateRevision, ModRevision: k.ModRevision, Version: k.Version,
+		Lease: k.Lease,
+	}
 }

@@ -37,7 +37,8 @@ func (x *exchange) serveWrite() {
 }
 
 // earlierAttemptDetail explains ProblemDocument.EarlierAttempt.
-const earlierAttemptDetail = "If a client or proxy sent this request more than once, an earlier copy may have taken effect, and may be why the condition does not hold. " +
+const earlierAttemptDetail = "If a client or proxy sent this request more than once, " +
+	"an earlier copy may have taken effect, and may be why the condition does not hold. " +
 	"Read the key to find out, or write in a session."
 
 // writeResult responds with the result of a put or delete.

@@ -61,7 +61,8 @@ func (s *Service) NeedsLeaseCheck(g *access.Grant, c *kv.Command) bool {
 	}
 	return UsesLease(c, func(lease uint64) bool {
 		first, last, found := s.Backend.Machine().LeaseBounds(lease)
-		return !found || c.Kind == kv.RevokeLease || first == nil && c.Kind != kv.KeepAlive || !allowsKeysBetween(g, access.Write, first, last)
+		return !found || c.Kind == kv.RevokeLease || first == nil && c.Kind != kv.KeepAlive ||
+			!allowsKeysBetween(g, access.Write, first, last)
 	})
 }
 

@@ -9,8 +9,8 @@ import (
 
 // RangeOf converts a request to the store's form. It leaves BytesMax to the caller.
 func RangeOf(q *kvpb.RangeRequest) kv.Range {
-	return kv.Range{Key: q.Key, End: q.RangeEnd, Revision: q.Revision, Limit: int(min(q.Limit, math.MaxInt)), Reverse: q.Reverse,
-		KeysOnly: q.KeysOnly, CountOnly: q.CountOnly}
+	return kv.Range{Key: q.Key, End: q.RangeEnd, Revision: q.Revision, Limit: int(min(q.Limit, math.MaxInt)),
+		Reverse: q.Reverse, KeysOnly: q.KeysOnly, CountOnly: q.CountOnly}
 }
 
 // KeyValues converts items with two allocations in total. Keys and values are shared, not copied.
@@ -28,7 +28,8 @@ func KeyValues(items []kv.KeyValue) []*kvpb.KeyValue {
 
 // FillKeyValue converts one item. Key and value are shared, not copied.
 func FillKeyValue(to *kvpb.KeyValue, from *kv.KeyValue) {
-	to.Key, to.Value, to.CreateRevision, to.ModRevision, to.Version = from.Key, from.Value, from.CreateRevision, from.ModRevision, from.Version
+	to.Key, to.Value, to.CreateRevision, to.ModRevision, to.Version =
+		from.Key, from.Value, from.CreateRevision, from.ModRevision, from.Version
 	to.Lease = from.Lease
 }
 
@@ -37,8 +38,9 @@ func FillKeyValue(to *kvpb.KeyValue, from *kv.KeyValue) {
 func TxnOf(t *kvpb.Transaction) *kv.Txn {
 	out := &kv.Txn{Then: opsOf(t.GetSuccess()), Else: opsOf(t.GetFailure())}
 	for _, c := range t.GetCompares() {
-		out.Compares = append(out.Compares, kv.Compare{Key: c.Key, End: c.RangeEnd, Target: kv.CompareTarget(clampEnum(int32(c.Target))),
-			Relation: kv.Relation(clampEnum(int32(c.Relation))), Number: c.Number, Value: c.Value})
+		out.Compares = append(out.Compares,
+			kv.Compare{Key: c.Key, End: c.RangeEnd, Target: kv.CompareTarget(clampEnum(int32(c.Target))),
+				Relation: kv.Relation(clampEnum(int32(c.Relation))), Number: c.Number, Value: c.Value})
 	}
 	return out
 }
@@ -57,10 +59,14 @@ func opsOf(all []*kvpb.TxnOperation) []kv.Op {
 	for i, o := range all {
 		switch o := o.Operation.(type) {
 		case *kvpb.TxnOperation_Put:
-			out[i] = kv.Op{Kind: kv.OpPut, Key: o.Put.GetKey(), Value: o.Put.GetValue(), PreviousValue: o.Put.GetPrevious(),
-				Lease: o.Put.GetLease(), KeepValue: o.Put.GetKeepValue(), KeepLease: o.Put.GetKeepLease()}
+			out[i] = kv.Op{Kind: kv.OpPut, Key: o.Put.GetKey(), Value: o.Put.GetValue(),
+				PreviousValue: o.Put.GetPrevious(), Lease: o.Put.GetLease(), KeepValue: o.Put.GetKeepValue(),
+				KeepLease: o.Put.GetKeepLease()}
 		case *kvpb.TxnOperation_Delete:
-			out[i] = kv.Op{Kind: kv.OpDelete, Key: o.Delete.GetKey(), End: o.Delete.GetRangeEnd(), PreviousValue: o.Delete.GetPrevious()}
+			out[i] = kv.Op{
+				Kind: kv.OpDelete, Key: o.Delete.GetKey(), End: o.Delete.GetRangeEnd(),
+				PreviousValue: o.Delete.GetPrevious(),
+			}
 		case *kvpb.TxnOperation_Range:
 			r := RangeOf(o.Range)
 			r.BytesMax = int(min(o.Range.GetBytesMax(), math.MaxInt))
@@ -89,10 +95,14 @@ func resultOf(o *kv.OpResponse) *kvpb.TxnResult {
 		}
 		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Put{Put: put}}
 	case o.Kind == kv.OpDelete:
-		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Delete{Delete: &kvpb.TxnDeleteResult{Deleted: o.Deleted, Previous: KeyValues(o.Previous)}}}
+		return &kvpb.TxnResult{
+			Result: &kvpb.TxnResult_Delete{
+				Delete: &kvpb.TxnDeleteResult{Deleted: o.Deleted, Previous: KeyValues(o.Previous)},
+			},
+		}
 	case o.Range != nil:
-		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Range{Range: &kvpb.RangeResponse{Revision: o.Range.Revision, Items: KeyValues(o.Range.Items),
-			Count: o.Range.Count, More: o.Range.More}}}
+		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Range{Range: &kvpb.RangeResponse{Revision: o.Range.Revision,
+			Items: KeyValues(o.Range.Items), Count: o.Range.Count, More: o.Range.More}}}
 	case o.Txn != nil:
 		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Transaction{Transaction: responseOf(o.Txn)}}
 	}

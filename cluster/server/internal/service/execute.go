@@ -41,7 +41,9 @@ func (s *Service) Execute(ctx context.Context, o Origin, c *Call, bytes int) (cl
 }
 
 // ExecuteCommand is Execute for a command that does not point into the buffers of a call.
-func (s *Service) ExecuteCommand(ctx context.Context, o Origin, command *kv.Command, bytes int) (cluster.Reply, *Failure) {
+func (s *Service) ExecuteCommand(
+	ctx context.Context, o Origin, command *kv.Command, bytes int,
+) (cluster.Reply, *Failure) {
 	c := s.NewCall()
 	c.Command = *command
 	return s.Execute(ctx, o, c, bytes)

@@ -55,7 +55,8 @@ type Facts struct {
 // Metadata returns the facts as the metadata of a gRPC ErrorInfo.
 func (f *Facts) Metadata() map[string]string {
 	all := map[string]string{}
-	for name, value := range map[string]*uint64{"oldest_revision": f.OldestRevision, "newest_revision": f.NewestRevision, "response_bytes_max": f.ResponseBytesMax,
+	for name, value := range map[string]*uint64{"oldest_revision": f.OldestRevision,
+		"newest_revision": f.NewestRevision, "response_bytes_max": f.ResponseBytesMax,
 		"txn_operations_max": f.TxnOperationsMax, "resume_revision": f.ResumeRevision} {
 		if value != nil {
 			all[name] = strconv.FormatUint(*value, 10)
@@ -107,7 +108,10 @@ var Failures = func() (all [ReasonCount]*Failure) {
 		if r == outcome.ReasonOutcomeUnknown {
 			effect = EffectUnknown
 		}
-		all[i] = &Failure{Reason: kvpb.Reason(i), Code: d.Code, Status: d.Status, Slug: strings.ReplaceAll(d.Name, " ", "-"), Title: d.Title, Effect: effect, RetryAfter: d.RetryAfter}
+		all[i] = &Failure{
+			Reason: kvpb.Reason(i), Code: d.Code, Status: d.Status, Slug: strings.ReplaceAll(d.Name, " ", "-"),
+			Title: d.Title, Effect: effect, RetryAfter: d.RetryAfter,
+		}
 	}
 	return all
 }()
@@ -131,8 +135,9 @@ var (
 		"or installing a snapshot. Another node can answer.")
 	// FailRateLimited refuses a client above Options.RateMax. The rate is at least one a second, so
 	// a retry after a second finds a token.
-	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429, Slug: "rate-limited",
-		Title: "This client sends more operations than it may", Effect: EffectNone, RetryAfter: time.Second}
+	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429,
+		Slug: "rate-limited", Title: "This client sends more operations than it may", Effect: EffectNone,
+		RetryAfter: time.Second}
 )
 
 // failComparedKeys explains why the store found a transaction invalid that passed the server's
@@ -160,7 +165,8 @@ func (s *Service) FailureDetail(f *Failure) string {
 	case outcome.ReasonSequenceOutOfWindow:
 		return fmt.Sprintf("the limit is %d after the acknowledged one (kv.session-window)", s.SessionWindow)
 	case outcome.ReasonRequestKeysFull:
-		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)", s.currentLimits().RequestKeys)
+		return fmt.Sprintf("the limit is %d (kv.request-keys-max, or `lockstep kv limits`)",
+			s.currentLimits().RequestKeys)
 	case outcome.ReasonLeasesFull:
 		return fmt.Sprintf("the limit is %d (kv.leases-max, or `lockstep kv limits`)", s.currentLimits().Leases)
 	case outcome.ReasonTxnTooLarge:

@@ -55,7 +55,9 @@ func (s *Service) ListLeases(after, limit uint64) (*kvpb.ListLeasesResponse, *Fa
 	if limit == 0 || limit > leasesMax {
 		limit = leasesMax
 	}
-	r := &kvpb.ListLeasesResponse{Revision: m.Revision(), Count: uint64(m.LeaseCount()), Leases: m.LeaseIDs(after, int(limit)+1)}
+	r := &kvpb.ListLeasesResponse{
+		Revision: m.Revision(), Count: uint64(m.LeaseCount()), Leases: m.LeaseIDs(after, int(limit)+1),
+	}
 	if r.More = len(r.Leases) > int(limit); r.More {
 		r.Leases = r.Leases[:limit]
 	}

@@ -53,9 +53,10 @@ func (s *Service) HistoryAdvice() string {
 // limitFields maps each optional field of the API's limits to the store's field.
 func limitFields(l *kvpb.Limits, state *kv.Limits) map[**uint64]*uint64 {
 	return map[**uint64]*uint64{
-		&l.HistoryBytes: &state.HistoryBytes, &l.HistoryMillis: &state.HistoryMillis, &l.TxnOperations: &state.TxnOperations,
-		&l.RequestKeys: &state.RequestKeys, &l.RequestKeyMillis: &state.RequestKeyMillis, &l.Leases: &state.Leases, &l.LeaseMillisMin: &state.LeaseMillisMin,
-		&l.HistorySpareBytes: &state.HistorySpareBytes,
+		&l.HistoryBytes: &state.HistoryBytes, &l.HistoryMillis: &state.HistoryMillis,
+		&l.TxnOperations: &state.TxnOperations, &l.RequestKeys: &state.RequestKeys,
+		&l.RequestKeyMillis: &state.RequestKeyMillis, &l.Leases: &state.Leases,
+		&l.LeaseMillisMin: &state.LeaseMillisMin, &l.HistorySpareBytes: &state.HistorySpareBytes,
 	}
 }
 

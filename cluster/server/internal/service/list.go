@@ -38,7 +38,9 @@ func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
 			break
 		}
 	}
-	page = kv.RangeResult{Revision: l.revision, Items: l.buffered[:n:n], Count: l.count, More: l.more || n < len(l.buffered)}
+	page = kv.RangeResult{
+		Revision: l.revision, Items: l.buffered[:n:n], Count: l.count, More: l.more || n < len(l.buffered),
+	}
 	l.buffered = l.buffered[n:]
 	return page, len(l.buffered) == 0 && (!l.more || l.limited && l.remaining.Limit == 0), nil
 }

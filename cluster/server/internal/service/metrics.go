@@ -13,8 +13,8 @@ import (
 )
 
 // HTTPCodes are the values of the code label for HTTP. Any other status counts as "other".
-var HTTPCodes = [...]string{"200", "201", "204", "304", "307", "400", "401", "403", "404", "405", "409", "410", "411", "412", "413", "414",
-	"415", "429", "431", "500", "503", "504", "507", "other"}
+var HTTPCodes = [...]string{"200", "201", "204", "304", "307", "400", "401", "403", "404", "405", "409", "410", "411",
+	"412", "413", "414", "415", "429", "431", "500", "503", "504", "507", "other"}
 
 // CodeCount is greater than every gRPC code and every index of HTTPCodes.
 const CodeCount = 32
@@ -51,22 +51,33 @@ var durationBuckets = []float64{.0001, .00025, .0005, .001, .0025, .005, .01, .0
 func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 	m := &Metrics{
 		Requests: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_requests_total",
-			Help: "Operations answered; the code is an HTTP status or a gRPC code."}, []string{"transport", "method", "code"}),
+			Help: "Operations answered; the code is an HTTP status or a gRPC code."},
+			[]string{"transport", "method", "code"}),
 		durations: prometheus.NewHistogramVec(prometheus.HistogramOpts{Name: "lockstep_request_duration_seconds",
 			Help: "Time from an operation's arrival to its answer. Also a native histogram: if you scrape those, set " +
 				"always_scrape_classic_histograms for the dashboard.",
 			Buckets: durationBuckets, NativeHistogramBucketFactor: 1.1, NativeHistogramMaxBucketNumber: 100,
 			NativeHistogramMinResetDuration: time.Hour}, []string{"transport", "method"}),
-		PipelineStreams: prometheus.NewGauge(prometheus.GaugeOpts{Name: "lockstep_pipeline_streams", Help: "Open pipeline streams."}),
-		PipelineMessageSizes: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "lockstep_pipeline_message_operations",
-			Help: "Operations in a message of a pipeline stream.", Buckets: prometheus.ExponentialBuckets(1, 4, 7)}),
-		Connections: prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "lockstep_connections", Help: "Open connections of clients."}, []string{"listener"}),
+		PipelineStreams: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "lockstep_pipeline_streams", Help: "Open pipeline streams.",
+		}),
+		PipelineMessageSizes: prometheus.NewHistogram(
+			prometheus.HistogramOpts{Name: "lockstep_pipeline_message_operations",
+				Help:    "Operations in a message of a pipeline stream.",
+				Buckets: prometheus.ExponentialBuckets(1, 4, 7)}),
+		Connections: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "lockstep_connections", Help: "Open connections of clients.",
+		}, []string{"listener"}),
 		ConnectionsRefused: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_connections_refused_total",
 			Help: "Connections closed because too many were open."}, []string{"listener"}),
 		ConnectionsCut: prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_connections_cut_total",
 			Help: "gRPC connections closed because the client did not even read the reset of a stream."}),
-		listedKeys:   prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_range_keys_total", Help: "Keys read by ranges and lists."}),
-		watchChanges: prometheus.NewCounter(prometheus.CounterOpts{Name: "lockstep_watch_changes_total", Help: "Changes sent to watchers."}),
+		listedKeys: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "lockstep_range_keys_total", Help: "Keys read by ranges and lists.",
+		}),
+		watchChanges: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "lockstep_watch_changes_total", Help: "Changes sent to watchers.",
+		}),
 	}
 	inflight := prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "lockstep_requests_in_flight",
 		Help: "Operations received and not answered."}, []string{"transport"})
@@ -77,7 +88,8 @@ func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 	rejections := prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_request_failures_total",
 		Help: "Operations that were refused or have an unknown outcome (outcome_unknown)."}, []string{"reason"})
 	for i, name := range transportNames {
-		m.Inflight[i], m.ReceivedBytes[i], m.SentBytes[i] = inflight.WithLabelValues(name), received.WithLabelValues(name), sent.WithLabelValues(name)
+		m.Inflight[i], m.ReceivedBytes[i], m.SentBytes[i] =
+			inflight.WithLabelValues(name), received.WithLabelValues(name), sent.WithLabelValues(name)
 	}
 	for i := 1; i < ReasonCount; i++ {
 		m.Failures[i] = rejections.WithLabelValues(outcome.Reason(i).Label())
@@ -85,7 +97,10 @@ func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 	if r == nil {
 		return m, nil
 	}
-	for _, c := range []prometheus.Collector{m.Requests, m.durations, m.PipelineStreams, m.PipelineMessageSizes, m.Connections, m.ConnectionsRefused, m.ConnectionsCut, m.listedKeys, m.watchChanges, inflight, received, sent, rejections} {
+	for _, c := range []prometheus.Collector{
+		m.Requests, m.durations, m.PipelineStreams, m.PipelineMessageSizes, m.Connections, m.ConnectionsRefused,
+		m.ConnectionsCut, m.listedKeys, m.watchChanges, inflight, received, sent, rejections,
+	} {
 		if err := r.Register(c); err != nil {
 			return nil, err
 		}

@@ -245,7 +245,8 @@ func ValidateOptions(o *Options) error {
 	switch o.Writes {
 	case WritesAuto, WritesForward, WritesRedirect:
 	default:
-		return fmt.Errorf("server: Writes is %q, must be %s, %s or %s", o.Writes, WritesAuto, WritesForward, WritesRedirect)
+		return fmt.Errorf("server: Writes is %q, must be %s, %s or %s",
+			o.Writes, WritesAuto, WritesForward, WritesRedirect)
 	}
 	if o.Backend == nil {
 		return fmt.Errorf("server: Backend is required")

@@ -45,10 +45,13 @@ func rangeFailure(err error) *Failure {
 	var future *kv.FutureRevisionError
 	switch {
 	case errors.As(err, &compacted):
-		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("revision %d was asked for, the oldest readable one is %d", compacted.Requested, compacted.Oldest),
+		return Failures[outcome.ReasonCompacted].withFacts(
+			fmt.Sprintf("revision %d was asked for, the oldest readable one is %d",
+				compacted.Requested, compacted.Oldest),
 			Facts{OldestRevision: &compacted.Oldest})
 	case errors.As(err, &future):
-		return Failures[outcome.ReasonFutureRevision].withFacts(fmt.Sprintf("revision %d was asked for, the newest one is %d", future.Requested, future.Newest),
+		return Failures[outcome.ReasonFutureRevision].withFacts(
+			fmt.Sprintf("revision %d was asked for, the newest one is %d", future.Requested, future.Newest),
 			Facts{NewestRevision: &future.Newest})
 	}
 	return Invalid(err.Error())
@@ -62,7 +65,8 @@ func (s *Service) PageBytes(asked uint64) (int, *Failure) {
 	case asked == 0:
 		return s.ResponseBytes, nil
 	case asked > limit:
-		return 0, Failures[outcome.ReasonResponseTooLarge].withFacts(fmt.Sprintf("a page has at most %d bytes of keys and values", limit), Facts{ResponseBytesMax: &limit})
+		return 0, Failures[outcome.ReasonResponseTooLarge].withFacts(
+			fmt.Sprintf("a page has at most %d bytes of keys and values", limit), Facts{ResponseBytesMax: &limit})
 	}
 	return int(asked), nil
 }

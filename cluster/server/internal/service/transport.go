@@ -29,7 +29,8 @@ func (t Transport) String() string { return transportNames[t] }
 var SpanOptions = func() (o [transportCount][]trace.SpanStartOption) {
 	for t, name := range transportNames {
 		o[t] = []trace.SpanStartOption{
-			trace.WithSpanKind(trace.SpanKindServer), trace.WithAttributes(attribute.String("lockstep.transport", name)),
+			trace.WithSpanKind(trace.SpanKindServer),
+			trace.WithAttributes(attribute.String("lockstep.transport", name)),
 		}
 	}
 	return o

@@ -78,7 +78,9 @@ func (s *Service) TxnResponse(reply *cluster.Reply) *kvpb.TxnResponse {
 			return response
 		}
 	}
-	return &kvpb.TxnResponse{Succeeded: r.Branch&1 != 0, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: true}
+	return &kvpb.TxnResponse{
+		Succeeded: r.Branch&1 != 0, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: true,
+	}
 }
 
 // SubmessageBytes estimates the memory of a decoded protobuf submessage: its struct, and its part

@@ -98,7 +98,8 @@ func (w *WatchRegistry) Stats() (open int, lagMax uint64) {
 
 var (
 	watchersMetric = prometheus.NewDesc("lockstep_watchers", "Open watches of clients.", nil, nil)
-	watchLagMetric = prometheus.NewDesc("lockstep_watch_lag_revisions", "By how many revisions the slowest client of a watch is behind.", nil, nil)
+	watchLagMetric = prometheus.NewDesc("lockstep_watch_lag_revisions",
+		"By how many revisions the slowest client of a watch is behind.", nil, nil)
 )
 
 // Describe implements prometheus.Collector.
@@ -116,7 +117,8 @@ func (w *WatchRegistry) Collect(out chan<- prometheus.Metric) {
 
 // BeginWatch starts a watch and returns its first batch, which has the revision at which it starts.
 // The caller must close the watch.
-func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller, r watch.Request) (*Watch, *watch.Batch, *Failure) {
+func (s *Service) BeginWatch(ctx context.Context, caller *access.Caller,
+	r watch.Request) (*Watch, *watch.Batch, *Failure) {
 	if detail := s.Admission.InvalidRange(&kv.Range{Key: r.Key, End: r.End}); detail != "" {
 		return nil, nil, Invalid(detail)
 	}
@@ -223,7 +225,8 @@ func (w *Watch) toFailure(err error) *Failure {
 	case w.ctx.Err() != nil:
 		return FailClientGone
 	case errors.As(err, &compacted):
-		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("the changes after revision %d are no longer there: read the keys at revision %d or later, and watch from the next one on",
+		return Failures[outcome.ReasonCompacted].withFacts(fmt.Sprintf("the changes after revision %d are no longer "+
+			"there: read the keys at revision %d or later, and watch from the next one on",
 			compacted.Requested, compacted.Oldest), Facts{OldestRevision: &compacted.Oldest})
 	case errors.As(err, &stopped):
 		if stopped.From > 0 {
