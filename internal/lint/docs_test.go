@@ -48,7 +48,8 @@ func required(t *testing.T) []string {
 	require.NoError(t, err)
 	require.NotRegexp(t, `(?m)^\s*replace\b`, string(text), "go.mod must not replace modules")
 	var modules []string
-	for _, m := range regexp.MustCompile(`(?m)^(?:require)?\s+(\S+\.\S+) v\S+`).FindAllStringSubmatch(string(text), -1) {
+	for _, m := range regexp.MustCompile(`(?m)^(?:require)?\s+(\S+\.\S+) v\S+`).FindAllStringSubmatch(string(text),
+		-1) {
 		modules = append(modules, m[1])
 	}
 	require.NotEmpty(t, modules)
@@ -60,7 +61,8 @@ func imported(t *testing.T) map[string]string {
 	t.Helper()
 	modules, by := required(t), map[string]string{}
 	walk(t, ".go", func(name, text string) {
-		if strings.HasPrefix(name, "tools/") || strings.HasPrefix(name, "bench/peers/") || strings.Contains(name, "/testdata/") {
+		if strings.HasPrefix(name, "tools/") || strings.HasPrefix(name, "bench/peers/") ||
+			strings.Contains(name, "/testdata/") {
 			return
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), name, text, parser.ImportsOnly)
@@ -171,7 +173,8 @@ func TestAlertsLeadToTheirRemedy(t *testing.T) {
 	require.NotEmpty(t, alerts)
 	for _, a := range alerts {
 		name, rest, _ := strings.Cut(a, "\n")
-		link := regexp.MustCompile(`runbook_url: https://github\.com/lockstepdb/lockstep/blob/main/(\S+)`).FindStringSubmatch(rest)
+		link := regexp.MustCompile(`runbook_url: https://github\.com/lockstepdb/lockstep/blob/main/(\S+)`).
+			FindStringSubmatch(rest)
 		require.NotNil(t, link, "%s has no runbook_url", name)
 		require.Equal(t, "docs/operations.md#"+anchor(name), link[1])
 		require.NoError(t, checkLink("docs_test.go", link[1]))
@@ -199,4 +202,46 @@ func TestTheCodeHasNoLooseEnds(t *testing.T) {
 			t.Errorf("%s: unwritten", name)
 		}
 	})
+}
+
+// Docs and comments name only Go files and tests that exist, so a rename must update them.
+func TestNamedFilesAndTestsExist(t *testing.T) {
+	var (
+		existing []string              // files and tests
+		mentions = map[string]string{} // the first place of each name
+		declared = regexp.MustCompile(`(?m)^func (Test\w+)`)
+		named    = regexp.MustCompile(`[\w/*]+\.go\b|\bTest[A-Z]\w+`)
+	)
+	eachHandWrittenFile(t, func(name, text string) {
+		note := func(text string) {
+			for _, mention := range named.FindAllString(text, -1) {
+				mentions[mention] = name
+			}
+		}
+		switch filepath.Ext(name) {
+		case ".md":
+			note(text)
+		case ".go":
+			existing = append(existing, name)
+			for _, m := range declared.FindAllStringSubmatch(text, -1) {
+				existing = append(existing, m[1])
+			}
+			eachToken(text, func(_ int, kind token.Token, literal string) {
+				if kind == token.COMMENT {
+					note(literal)
+				}
+			})
+		}
+	})
+	for mention, place := range mentions {
+		pattern := "^" + mention // a test, or the prefix that -run takes
+		if strings.HasSuffix(mention, ".go") {
+			pattern = `(^|/)` + strings.ReplaceAll(regexp.QuoteMeta(strings.TrimLeft(mention, "/")), `\*`, `[^/]*`) +
+				`$`
+		}
+		isOfKubernetes := strings.HasPrefix(mention, "pkg/")
+		if !isOfKubernetes && !slices.ContainsFunc(existing, regexp.MustCompile(pattern).MatchString) {
+			t.Errorf("%s names %s, which does not exist", place, mention)
+		}
+	}
 }

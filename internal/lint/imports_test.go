@@ -125,35 +125,69 @@ var importRules = []importRule{
 	{"cluster/storage", true, []string{"cluster", "cluster/storage/vfs", "kv"}},
 	{"cluster/certificate", true, []string{"cluster/certificate", "internal/lib/textfile"}},
 	{"cluster/tracing", true, nil},
-	{"cluster/transport", true, []string{"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...", "internal/lib/socket", "internal/lib/wire", "kv", "kv/kvpb"}},
+	{"cluster/transport", true, []string{
+		"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...",
+		"internal/lib/socket", "internal/lib/wire", "kv", "kv/kvpb",
+	}},
 	{"cluster/etcd", true, []string{"cluster", "cluster/outcome", "cluster/watch", "kv", "kv/kvpb"}},
 	{"cluster/server", false, []string{"cluster/server/..."}},
 	{"cluster/server/access", true, []string{"internal/lib/textfile", "kv"}},
 	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
 	{"cluster/server/internal/apidoc", true, nil},
 	{"cluster/server/internal/service", true, belowTheAPIs},
-	{"cluster/server/internal/httpapi", true, append([]string{"cluster/server/internal/service", "cluster/server/internal/apidoc", "kv/form", "internal/lib/ids", "internal/lib/textfile"}, belowTheAPIs...)},
-	{"cluster/server/internal/grpcapi", true, append([]string{"cluster/server/internal/service", "cluster/etcd"}, belowTheAPIs...)},
+	{"cluster/server/internal/httpapi", true,
+		append([]string{
+			"cluster/server/internal/service", "cluster/server/internal/apidoc", "kv/form", "internal/lib/ids",
+			"internal/lib/textfile",
+		}, belowTheAPIs...)},
+	{"cluster/server/internal/grpcapi", true,
+		append([]string{"cluster/server/internal/service", "cluster/etcd"}, belowTheAPIs...)},
 	{"cluster/client/policy", true, []string{"cluster/outcome"}},
-	{"cluster/client", true, []string{"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile"}},
+	{"cluster/client", true, []string{
+		"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile",
+	}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/..."}},
-	{"cluster/host", true, []string{"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...", "cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...", "cluster/server/...", "cluster/watch", "kv", "kv/kvpb"}},
-	{"cluster/host/internal/config", false, []string{"cluster", "cluster/certificate", "cluster/replica", "cluster/server",
-		"cluster/storage", "cluster/transport", "cluster/watch", "internal/lib/human", "kv"}},
+	{"cluster/host", true, []string{
+		"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...",
+		"cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...",
+		"cluster/server/...", "cluster/watch", "kv", "kv/kvpb",
+	}},
+	{"cluster/host/internal/config", false,
+		[]string{"cluster", "cluster/certificate", "cluster/replica", "cluster/server",
+			"cluster/storage", "cluster/transport", "cluster/watch", "internal/lib/human", "kv"}},
 	{"linearizability", true, []string{"linearizability/...", "internal/lib/..."}},
 	{"internal/lib", true, []string{"internal/lib/..."}},
 	{"internal/testutil", true, nil},
-	{"internal/harness", true, []string{"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history"}},
-	{"internal/devtools", true, []string{"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history"}},
+	{"internal/harness", true, []string{
+		"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history",
+	}},
+	{"internal/devtools", true, []string{
+		"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history",
+	}},
 	{"sim/internal/model", true, []string{"kv"}},
 	{"sim/plan", true, []string{"sim/plan/..."}},
-	{"sim", true, []string{"cluster", "cluster/etcd", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv", "kv/kvpb", "cluster/client/policy", "sim/...", "linearizability/...", "internal/lib/..."}},
-	{"chaos", true, []string{"cluster/client/...", "sim/plan/...", "linearizability/...", "chaos/...", "internal/harness/...", "internal/lib/...", "kv/kvpb"}},
+	{"sim", true, []string{
+		"cluster", "cluster/etcd", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv", "kv/kvpb",
+		"cluster/client/policy", "sim/...", "linearizability/...", "internal/lib/...",
+	}},
+	{"chaos", true, []string{
+		"cluster/client/...", "sim/plan/...", "linearizability/...", "chaos/...", "internal/harness/...",
+		"internal/lib/...", "kv/kvpb",
+	}},
 	{"chaos/canary", true, []string{"chaos/...", "sim/bugs"}},
-	{"bench", true, []string{"cluster/client/...", "linearizability/...", "bench/...", "internal/harness/...", "internal/lib/...", "kv/kvpb"}},
-	{"cmd", true, []string{"cluster/...", "kv", "kv/form", "kv/kvpb", "sim/...", "linearizability/...", "chaos/...", "bench/...", "cmd/...", "internal/lib/...", "deploy"}},
+	{"bench", true, []string{
+		"cluster/client/...", "linearizability/...", "bench/...", "internal/harness/...", "internal/lib/...", "kv/kvpb",
+	}},
+	{"cmd", true, []string{
+		"cluster/...", "kv", "kv/form", "kv/kvpb", "sim/...", "linearizability/...", "chaos/...", "bench/...",
+		"cmd/...", "internal/lib/...", "deploy",
+	}},
 	// What the commands share imports no command.
-	{"cmd/lockstep/internal/cli", true, []string{"cluster/client/...", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/input", "cmd/lockstep/internal/linequeue"}},
+	{"cmd/lockstep/internal/cli", true,
+		[]string{
+			"cluster/client/...", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/input",
+			"cmd/lockstep/internal/linequeue",
+		}},
 	{"scripts", true, []string{"internal/testutil/..."}}, // deprecated forwarders
 	{"deploy", true, []string{"deploy/..."}},
 }
@@ -208,7 +242,8 @@ func TestOnlyCmdImportsSimChaosAndBench(t *testing.T) {
 			for _, top := range []string{"sim", "chaos", "bench"} {
 				// The fault language is a leaf, and a command that plants bugs is no part of the
 				// harness.
-				shared := within(dir, "sim/plan") && within(p.dir, "chaos") || dir == "sim/bugs" && p.dir == "chaos/canary"
+				shared := within(dir, "sim/plan") && within(p.dir, "chaos") ||
+					dir == "sim/bugs" && p.dir == "chaos/canary"
 				if within(dir, top) && !within(p.dir, top) && !shared {
 					t.Errorf("%s: only cmd may import %s", i.pos, dir)
 				}
@@ -224,7 +259,8 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 	for _, p := range sorted(loadPackages(t)) {
 		for _, i := range p.imports {
 			dir, _ := ownDir(i.name)
-			if within(p.dir, "sim") && (within(dir, "cluster/host") || within(dir, "cluster/transport") || within(dir, "cluster/server")) {
+			if within(p.dir, "sim") && (within(dir, "cluster/host") || within(dir, "cluster/transport") ||
+				within(dir, "cluster/server")) {
 				t.Errorf("%s: the simulator is its own driver and may not import %s", i.pos, dir)
 			}
 		}
@@ -232,11 +268,17 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 }
 
 // pure are the packages whose results depend on their inputs alone.
-var pure = []string{"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy", "cluster/storage", "sim/plan"}
+var pure = []string{
+	"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy",
+	"cluster/storage", "sim/plan",
+}
 
 // forbidden are imports that bring a clock, the outside world, cancellation, randomness or a log
 // into a pure package.
-var forbidden = []string{"os", "net", "time", "context", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "testing", "hash/maphash"}
+var forbidden = []string{
+	"os", "net", "time", "context", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "testing",
+	"hash/maphash",
+}
 
 // allowed are the imports of other modules' packages that the core may have.
 var allowed = map[string][]string{
@@ -267,7 +309,8 @@ func TestTheCoreDependsOnFewModules(t *testing.T) {
 			if _, isOwn := ownDir(i.name); isOwn || !strings.Contains(strings.SplitN(i.name, "/", 2)[0], ".") {
 				continue
 			}
-			if !slices.ContainsFunc(modules, func(m string) bool { return within(i.name, m) }) && !within(i.name, "google.golang.org/protobuf") {
+			if !slices.ContainsFunc(modules, func(m string) bool { return within(i.name, m) }) &&
+				!within(i.name, "google.golang.org/protobuf") {
 				t.Errorf("%s: %s may not import %s", i.pos, dir, i.name)
 			}
 		}
@@ -365,7 +408,8 @@ func TestTheRulesFindWhatTheyForbid(t *testing.T) {
 	_, ok = ruleFor("newpackage")
 	require.False(t, ok)
 
-	f, err := parser.ParseFile(token.NewFileSet(), "x.go", "package x\nimport r \"crypto/rand\"\nfunc f() { r.Reader = nil; g(&r.Reader); _ = r.Reader }", 0)
+	f, err := parser.ParseFile(token.NewFileSet(), "x.go",
+		"package x\nimport r \"crypto/rand\"\nfunc f() { r.Reader = nil; g(&r.Reader); _ = r.Reader }", 0)
 	require.NoError(t, err)
 	require.Equal(t, "r", importedAs(f, "crypto/rand"))
 	found := 0

@@ -19,7 +19,8 @@ func TestMakeListsEveryTarget(t *testing.T) {
 	makefile, err := os.ReadFile("Makefile")
 	require.NoError(t, err)
 	var targets []string
-	for _, m := range regexp.MustCompile(`(?m)^([^\s.#:=][^\s:=]*):([^=]|$)`).FindAllStringSubmatch(string(makefile), -1) {
+	for _, m := range regexp.MustCompile(`(?m)^([^\s.#:=][^\s:=]*):([^=]|$)`).FindAllStringSubmatch(string(makefile),
+		-1) {
 		targets = append(targets, m[1])
 	}
 	require.Contains(t, targets, "k6")

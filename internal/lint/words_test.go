@@ -1,57 +1,147 @@
 package lint_test
 
 import (
-	"go/ast"
-	"go/parser"
+	"go/scanner"
 	"go/token"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// oddWords are what pages and messages said for the field's own words: report, run, check,
-// continue, next to, after, directory, CPU. Only those are here that have no other use in them.
-var oddWords = regexp.MustCompile(`(?i)\b(judge[sd]?|judging|nobody|somebody|anybody|everybody|goes on|in place of|beside|came of|come[s]? to|for ever|but for|folders?|ends with \d+)\b`)
+// oddWords are everyday words that are easily used instead of the field's terms: check, a client,
+// continues, instead of, next to, the result, permanently, except, directory, exits with code,
+// report, run, fixed, scenario. Only words that have no other use in this project are listed.
+var oddWords = regexp.MustCompile(`(?i)\b(judge[sd]?|judging|nobody|somebody|anybody|everybody|whoever|` +
+	`goes on|in place of|beside|(came|comes) of|comes? to|for ever|but for|folders?|ends with \d+|` +
+	`told|life|lives|mended|drama)\b`)
 
-// What users read, in pages, help and messages, has one word for one thing.
+// keptNames contain odd words but can't change: exported Go names, a file of the simulator's
+// reports, the names of two planted bugs, and a probe's name, which is part of trace hashes.
+var keptNames = regexp.MustCompile(`\b(Beside|Folder|Judged?|Life|Lives|life\.json|old-leader-not-told|` +
+	`unknown-told-as-refused|leader's end told)\b`)
+
+// textFiles are the endings of files that are checked line by line: docs, web pages, build scripts,
+// deployment recipes and protocol definitions.
+var textFiles = []string{
+	".md", ".html", ".js", ".css", "Makefile", "Dockerfile", ".ci/run", ".sh", ".yml", ".yaml", ".proto",
+}
+
+const (
+	// commentColumnsMax bounds every line that has a comment. A tab counts as 4 columns.
+	commentColumnsMax = 100
+	// codeColumnsMax bounds all other lines of Go. The contents of one string literal don't count,
+	// so that a message can stay in one piece for those who search for it.
+	codeColumnsMax = 120
+)
+
+// Docs, pages, scripts, messages and comments use one word for one thing.
 func TestPlainWords(t *testing.T) {
-	require.NoError(t, filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
+	check := func(name string, line int, text string) {
+		if word := oddWords.FindString(keptNames.ReplaceAllString(text, "")); word != "" {
+			t.Errorf("%s:%d: use the field's term instead of %q: %s", name, line, word, text)
+		}
+	}
+	eachHandWrittenFile(t, func(name, text string) {
+		if slices.ContainsFunc(textFiles, func(ending string) bool { return strings.HasSuffix(name, ending) }) {
+			for i, line := range strings.Split(text, "\n") {
+				isExample := strings.HasSuffix(name, ".md") && strings.HasPrefix(line, "    ")
+				if !isExample {
+					check(name, i+1, line)
+				}
+			}
+		}
+		if strings.HasSuffix(name, ".go") {
+			eachToken(text, func(line int, kind token.Token, literal string) {
+				// A string without a blank is a path or a name, which formats and seeds depend on.
+				isMessage := kind == token.STRING && strings.Contains(literal, " ")
+				if kind == token.COMMENT ||
+					isMessage && !strings.HasSuffix(name, "_test.go") {
+					check(name, line, literal)
+				}
+			})
+		}
+	})
+}
+
+// Go code and its comments can be read in a side-by-side review.
+func TestLineWidths(t *testing.T) {
+	eachHandWrittenFile(t, func(name, text string) {
+		if strings.HasSuffix(name, ".go") {
+			for _, line := range wideLines(text) {
+				t.Errorf("%s:%d: wrap comments at %d columns, and code at %d",
+					name, line, commentColumnsMax, codeColumnsMax)
+			}
+		}
+	})
+}
+
+func TestWideLinesAreFound(t *testing.T) {
+	long := strings.Repeat("x", 115)
+	require.Equal(t, []int{1, 2, 4}, wideLines(strings.Join([]string{
+		"// " + long[:98],
+		"\t" + long[:90] + " // too wide",
+		"\t" + long,
+		"\t\t" + long,
+		`f("` + long + long + `")`,
+		"f(`\n" + long + long + "`)",
+	}, "\n")))
+}
+
+// wideLines returns the numbers of the lines of Go source that are too wide.
+func wideLines(source string) (wide []int) {
+	hasComment, exempt := map[int]bool{}, map[int]int{}
+	eachToken(source, func(line int, kind token.Token, literal string) {
+		switch {
+		case kind == token.COMMENT && !strings.HasPrefix(literal, "//go:") && !strings.HasPrefix(literal, "//lint:"):
+			hasComment[line] = true
+		case kind == token.STRING || kind == token.COMMENT:
+			for i, part := range strings.Split(literal, "\n") {
+				exempt[line+i] = max(exempt[line+i], columns(part))
+			}
+		}
+	})
+	for i, text := range strings.Split(source, "\n") {
+		line := i + 1
+		if hasComment[line] && columns(text) > commentColumnsMax || columns(text)-exempt[line] > codeColumnsMax {
+			wide = append(wide, line)
+		}
+	}
+	return wide
+}
+
+func columns(text string) int { return utf8.RuneCountInString(text) + 3*strings.Count(text, "\t") }
+
+// eachToken calls visit for each token of Go source, including comments.
+func eachToken(source string, visit func(line int, kind token.Token, literal string)) {
+	file := token.NewFileSet().AddFile("", -1, len(source))
+	var s scanner.Scanner
+	s.Init(file, []byte(source), nil, scanner.ScanComments)
+	for at, kind, literal := s.Scan(); kind != token.EOF; at, kind, literal = s.Scan() {
+		visit(file.Line(at), kind, literal)
+	}
+}
+
+// eachHandWrittenFile visits the repository's files, except test data, generated code and output.
+func eachHandWrittenFile(t *testing.T, visit func(name, text string)) {
+	skipped := []string{".git", "testdata", "bin", "reports", "data", "dist", "node_modules"}
+	require.NoError(t, filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "testdata" || d.Name() == "bin" || d.Name() == "reports" || d.Name() == "data" || strings.HasPrefix(d.Name(), ".") && path != "."):
+		case d.IsDir() && slices.Contains(skipped, d.Name()):
 			return filepath.SkipDir
-		case strings.HasSuffix(path, ".md"):
-			text, err := os.ReadFile(path)
-			require.NoError(t, err)
-			for i, line := range strings.Split(string(text), "\n") {
-				if !strings.HasPrefix(line, "    ") { // an example may show anything
-					assert.Empty(t, oddWords.FindString(line), "%s:%d: %s", path, i+1, line)
-				}
-			}
-		case strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") && !strings.HasSuffix(path, ".pb.go"):
-			messages(t, path)
+		case !d.Type().IsRegular() || strings.HasSuffix(name, ".pb.go"):
+			return nil
 		}
-		return nil
+		text, err := os.ReadFile(name)
+		visit(filepath.ToSlash(name), string(text))
+		return err
 	}))
-}
-
-// messages looks at the strings of a source file.
-func messages(t *testing.T, path string) {
-	files := token.NewFileSet()
-	f, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
-	require.NoError(t, err)
-	ast.Inspect(f, func(n ast.Node) bool {
-		// a path or a name is none
-		if l, ok := n.(*ast.BasicLit); ok && l.Kind == token.STRING && strings.Contains(l.Value, " ") {
-			assert.Empty(t, oddWords.FindString(l.Value), "%s: %s", files.Position(l.Pos()), l.Value)
-		}
-		return true
-	})
 }
