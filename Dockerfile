@@ -1,9 +1,11 @@
-# The image holds one static binary and an empty directory for data: no shell, no packages, no root.
+# The image holds one static binary and an empty data directory. It has no shell and no packages,
+# and does not run as root.
 #
 #   make image                     builds the binary with the Go of this machine; pulls nothing
 #   docker build -t lockstep .     builds it within Docker, from the golang image
 #
-# The stages are in this order so that a builder that runs all stages up to its target pulls nothing for `make image`.
+# The order of the stages matters: some builders run all stages up to the target, and `make image`
+# must pull nothing.
 
 FROM scratch AS runtime
 USER 65532:65532

@@ -1,4 +1,5 @@
-# Lockstep's commands. `make` lists them. They need Go and make, nothing else; what is optional says so when it is missing.
+# Lockstep's commands; `make` lists them. They need only Go and make. A target that lacks an
+# optional program says so.
 # Written for GNU make 3.81 (macOS) and a POSIX sh.
 
 GO      ?= go

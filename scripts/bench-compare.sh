@@ -1,6 +1,7 @@
 #!/bin/sh
-# Runs Go's benchmarks of this tree and of another version in turns, and has benchstat tell the differences. The arguments are the path of
-# benchstat, a version for git, which benchmarks, and packages. Without changes, REF=HEAD shows how much chance does here.
+# Runs the Go benchmarks of this tree and of another commit alternately, and compares them with
+# benchstat. The arguments are the path of benchstat, a git revision, a pattern of benchmarks, and
+# packages. On an unchanged tree, REF=HEAD shows the machine's noise.
 set -eu
 benchstat=$1 ref=$2 bench=$3
 shift 3
@@ -13,7 +14,8 @@ trap 'git worktree remove --force "$work/old" 2>/dev/null || true; rm -rf "$work
 trap 'exit 130' INT TERM
 git worktree add --quiet --detach "$work/old" "$commit"
 
-# Tests are built once, so that the runs differ only in the code. Each runs in its package's directory, where its files are.
+# The test binaries are built once, so that the runs differ only in the code. Each runs in its
+# package's directory, where its test data is.
 build() { # TREE NAME PACKAGE...
 	tree=$1 name=$2
 	shift 2

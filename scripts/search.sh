@@ -1,6 +1,8 @@
 #!/bin/sh
-# Looks for bugs by chance and ends with what it found: `make search`. Each part runs, whatever the others find. The arguments name the parts to
-# run, all if there are none; FOR is how long the simulator and the fuzzer take each (60s). FINDS names a file that gets what is printed at the end.
+# Searches for bugs with random seeds, and prints the findings at the end: `make search`. The
+# arguments name the parts to run; the default is all. A failing part does not stop the others. FOR
+# is how long the simulator and the fuzzer each run (60s). FINDS names a file that also gets the
+# findings.
 set -u
 cd "$(dirname "$0")/.."
 length=${FOR:-60s} finds=${FINDS:-}
@@ -9,7 +11,8 @@ trap 'rm -rf "$work"' EXIT
 : >"$work/finds"
 [ $# -gt 0 ] || set -- sim drawn fuzz story race
 
-# attempt WHAT COMMAND...: runs a part and notes how it failed: the list of what failed, or else its last words.
+# attempt WHAT COMMAND... runs one part. If it fails, attempt records its list of failures, or else
+# the end of its output.
 attempt() {
 	what=$1
 	shift

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Has the leader's disk hang under load, and measures for how long no write is done through the other nodes. It starts a cluster of its own and ends
-# with 0 if that is at most MOST ms (5000), with 1 if it is longer, and with 2 if it can't be tried here. The argument is the path of lockstep
-# (bin/lockstep); PORT is the first of the nodes' 12 ports (18300).
+# Makes the leader's disk hang under load, and measures for how long writes through the other nodes
+# stall. It starts its own cluster. It exits with code 0 if the stall is at most MOST ms (5000),
+# with 1 if it is longer, and with 2 if this machine can't run the test. The argument is the path of
+# lockstep (bin/lockstep). PORT is the first of the nodes' 12 ports (18300).
 set -eu
 lockstep=${1:-bin/lockstep} port=${PORT:-18300} most=${MOST:-5000}
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs govulncheck, whose path is the argument. It needs the vulnerability database: without the network nothing can be said, which is
-# no failure. Vulnerabilities that the code reaches are one.
+# Runs govulncheck, whose path is the argument. It fails if the code reaches a known vulnerability.
+# It does not fail if the vulnerability database is unreachable.
 set -u
 out=$("$1" ./... 2>&1)
 code=$?

@@ -249,7 +249,7 @@ func (c *Cluster) runningProcess(slot int) *process.Process {
 		return nil
 	}
 	select {
-	case <-p.Ended():
+	case <-p.Exited():
 		return nil
 	default:
 		return p
@@ -319,7 +319,7 @@ func (c *Cluster) saveManifest() error {
 
 // monitorExit waits for a process to exit, and calls Options.Ended if the exit was unexpected.
 func (c *Cluster) monitorExit(n *node, p *process.Process) {
-	<-p.Ended()
+	<-p.Exited()
 	c.mu.Lock()
 	expected := n.exitExpected || n.process != p || c.closed
 	c.mu.Unlock()
@@ -350,7 +350,7 @@ func (c *Cluster) Kill(slot int) {
 		return
 	}
 	if p, err := c.signal(slot, syscall.SIGKILL, true); err == nil {
-		<-p.Ended()
+		<-p.Exited()
 		c.setPaused(slot, false)
 	}
 }
@@ -366,7 +366,7 @@ func (c *Cluster) Stop(slot int) (Ending, error) {
 		return Ending{}, err
 	}
 	select {
-	case <-p.Ended():
+	case <-p.Exited():
 		return awaitEnding(p), nil
 	case <-time.After(stopTimeout):
 		c.Kill(slot)
@@ -440,7 +440,7 @@ func (c *Cluster) AwaitEnd(ctx context.Context, slot int) (Ending, error) {
 	p := c.nodes[slot-1].process
 	c.mu.Unlock()
 	select {
-	case <-p.Ended():
+	case <-p.Exited():
 		return awaitEnding(p), nil
 	case <-ctx.Done():
 		return Ending{}, fmt.Errorf("node %d still runs: %w", slot, ctx.Err())

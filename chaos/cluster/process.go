@@ -37,7 +37,7 @@ func startProcess(line, environ []string, name string, run func(f func() error) 
 
 // awaitEnding waits until a process has exited, and returns how it did.
 func awaitEnding(p *process.Process) Ending {
-	e := p.Ending()
+	e := p.Wait()
 	reason := fmt.Sprintf("exited with code %d: %s", e.Code, e.LastLine[:min(len(e.LastLine), reasonBytesMax)])
 	switch {
 	case e.Err != nil:

@@ -47,8 +47,8 @@ func (s *Server) Start() error {
 // checkCrashed returns an error if the process has exited by itself.
 func (s *Server) checkCrashed() error {
 	select {
-	case <-s.Process.Ended():
-		return fmt.Errorf("%s exited by itself, see %s: %s", s.Path, s.Log, s.Process.Ending().LastLine)
+	case <-s.Process.Exited():
+		return fmt.Errorf("%s exited by itself, see %s: %s", s.Path, s.Log, s.Process.Wait().LastLine)
 	default:
 		return nil
 	}
@@ -62,7 +62,7 @@ func (s *Server) Kill() error {
 	err := s.checkCrashed()
 	if err == nil {
 		err = s.Process.Signal(syscall.SIGKILL)
-		<-s.Process.Ended()
+		<-s.Process.Exited()
 	}
 	s.Process = nil
 	return err

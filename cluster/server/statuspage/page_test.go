@@ -143,7 +143,7 @@ func TestAPageWithoutAnything(t *testing.T) {
 	said := text(write(t, Reading{Now: noon, Began: noon, Status: cluster.Status{ID: 7}}, NewHistory()))
 	require.Contains(t, said, "This node does not know its cluster yet.")
 	require.Contains(t, said, "This node has seen no leader since it started.")
-	require.Contains(t, said, "This node was not told how it was configured.")
+	require.Contains(t, said, "This node has no record of its settings.")
 }
 
 func TestTextsFromOutsideAreText(t *testing.T) {

@@ -107,8 +107,8 @@ func (c *Cluster) awaitReady(ctx context.Context, timeout time.Duration) error {
 	select {
 	case <-c.ready:
 		return nil
-	case <-c.process.Ended():
-		return fmt.Errorf("lockstep up exited with code %d: %s", c.process.Ending().Code, &c.errs)
+	case <-c.process.Exited():
+		return fmt.Errorf("lockstep up exited with code %d: %s", c.process.Wait().Code, &c.errs)
 	case <-ctx.Done():
 		c.Close()
 		return fmt.Errorf("the cluster was not ready in time: %s", &c.errs)
@@ -196,7 +196,7 @@ func (c *Cluster) Await(ctx context.Context, mark int, fits func(Event) bool) (E
 		}
 		select {
 		case <-news:
-		case <-c.process.Ended():
+		case <-c.process.Exited():
 			return Event{}, errors.New("lockstep up has ended: " + c.errs.String())
 		case <-ctx.Done():
 			return Event{}, fmt.Errorf("no such event in time; there were %+v", events)
@@ -223,8 +223,8 @@ func (c *Cluster) PID() int { return c.process.PID }
 func (c *Cluster) Stop(ctx context.Context) (int, error) {
 	_ = c.process.Signal(syscall.SIGTERM) // fails if it has exited already
 	select {
-	case <-c.process.Ended():
-		return c.process.Ending().Code, nil
+	case <-c.process.Exited():
+		return c.process.Wait().Code, nil
 	case <-ctx.Done():
 		return -1, errors.New("lockstep up has not stopped in time")
 	}
@@ -233,7 +233,7 @@ func (c *Cluster) Stop(ctx context.Context) (int, error) {
 // KillUp sends SIGKILL to `up` itself and waits until it has exited.
 func (c *Cluster) KillUp() {
 	_ = c.process.Signal(syscall.SIGKILL) // fails if it has exited already
-	<-c.process.Ended()
+	<-c.process.Exited()
 }
 
 // Close stops all processes: gracefully if that works within 30 s, and otherwise with SIGKILL.

@@ -21,12 +21,12 @@ const ParentFD = 3
 type Process struct {
 	PID    int
 	alive  *os.File // the parent's end of the ParentFD pipe
-	ended  chan struct{}
-	ending Ending // valid once ended is closed
+	exited chan struct{}
+	status ExitStatus // valid once exited is closed
 }
 
-// Ending describes how a process exited.
-type Ending struct {
+// ExitStatus describes how a process exited.
+type ExitStatus struct {
 	Code   int            // -1 after a signal
 	Signal syscall.Signal // the fatal signal, or 0
 	// LastLine is the last line of the log, which usually says why the process failed.
@@ -54,40 +54,40 @@ func Start(c *exec.Cmd, log *Log, run func(f func() error) error) (*Process, err
 		ours.Close()
 		return nil, fmt.Errorf("start %s: %w", c.Args[0], err)
 	}
-	p := &Process{PID: c.Process.Pid, alive: ours, ended: make(chan struct{})}
+	p := &Process{PID: c.Process.Pid, alive: ours, exited: make(chan struct{})}
 	go p.wait(c, log)
 	return p, nil
 }
 
 func (p *Process) wait(c *exec.Cmd, log *Log) {
-	defer close(p.ended)
+	defer close(p.exited)
 	defer log.close()
 	err := c.Wait()
 	p.alive.Close()
 	// Kill what a script has left running in the process group. Usually the group is gone.
 	_ = syscall.Kill(-p.PID, syscall.SIGKILL)
-	p.ending = Ending{Code: c.ProcessState.ExitCode(), LastLine: log.lastLine()}
+	p.status = ExitStatus{Code: c.ProcessState.ExitCode(), LastLine: log.lastLine()}
 	if status, ok := c.ProcessState.Sys().(syscall.WaitStatus); ok && status.Signaled() {
-		p.ending.Signal = status.Signal()
+		p.status.Signal = status.Signal()
 	}
 	if failed := (*exec.ExitError)(nil); !errors.As(err, &failed) {
-		p.ending.Err = err
+		p.status.Err = err
 	}
 }
 
-// Ended returns a channel that is closed when the process has exited.
-func (p *Process) Ended() <-chan struct{} { return p.ended }
+// Exited returns a channel that is closed when the process has exited.
+func (p *Process) Exited() <-chan struct{} { return p.exited }
 
-// Ending waits for the process to exit and returns its exit status.
-func (p *Process) Ending() Ending {
-	<-p.ended
-	return p.ending
+// Wait waits for the process to exit and returns its exit status.
+func (p *Process) Wait() ExitStatus {
+	<-p.exited
+	return p.status
 }
 
 // Signal sends a signal to the process and to everything else in its process group.
 func (p *Process) Signal(s syscall.Signal) error {
 	select {
-	case <-p.ended:
+	case <-p.exited:
 		return errors.New("it does not run")
 	default:
 		return syscall.Kill(-p.PID, s)

@@ -30,20 +30,20 @@ func startShell(t *testing.T, script string, direct bool) *Process {
 }
 
 func TestEndings(t *testing.T) {
-	for script, want := range map[string]Ending{
+	for script, want := range map[string]ExitStatus{
 		"exit 0": {},
 		"echo first; echo the reason >&2; exit 65": {Code: 65, LastLine: "the reason"},
 		"kill -9 $$": {Code: -1, Signal: syscall.SIGKILL},
 	} {
-		require.Equal(t, want, startShell(t, script, true).Ending(), script)
-		require.Equal(t, want, startShell(t, script, false).Ending(), script)
+		require.Equal(t, want, startShell(t, script, true).Wait(), script)
+		require.Equal(t, want, startShell(t, script, false).Wait(), script)
 	}
 }
 
 func TestAChildSeesTheEndOfItsPipe(t *testing.T) {
 	p := startShell(t, "cat <&3; echo the parent is gone; exit 7", true)
 	require.NoError(t, p.alive.Close())
-	require.Equal(t, Ending{Code: 7, LastLine: "the parent is gone"}, p.Ending())
+	require.Equal(t, ExitStatus{Code: 7, LastLine: "the parent is gone"}, p.Wait())
 }
 
 // A Ctrl-C is for the parent alone, and a signal reaches what a script has started.
@@ -53,6 +53,6 @@ func TestAChildHasAProcessGroupOfItsOwn(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, p.PID, group)
 	require.NoError(t, p.Signal(syscall.SIGTERM))
-	require.Equal(t, syscall.SIGTERM, p.Ending().Signal)
+	require.Equal(t, syscall.SIGTERM, p.Wait().Signal)
 	require.Error(t, p.Signal(syscall.SIGTERM))
 }

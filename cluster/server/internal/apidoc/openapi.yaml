@@ -10,7 +10,7 @@ info:
     Keys and values are arbitrary bytes. A key is everything behind `/v1/` in the request target, percent-decoded once and
     never cleaned: `a//b`, `..`, `a/` and `%00` are keys of their own. The query is no part of it.
 
-    An operation comes to one of three outcomes. Done: a status below 300, or 304, 404, 412. Refused: it had no effect and
+    An operation has one of three outcomes. Done: a status below 300, or 304, 404, 412. Refused: it had no effect and
     never will; every other status but 504 and 500. Unknown: it may or may not take effect; 504 and 500. A broken connection is unknown, too.
 
     Every evaluated operation carries the store's revision in `Lockstep-Revision`. A revision counts writes, over all keys.

@@ -45,12 +45,12 @@ func openLog(dir string) (*process.Log, error) {
 
 // isPermanentFailure reports whether a node's exit code means that a restart would fail in the same
 // way.
-func isPermanentFailure(e process.Ending) bool {
+func isPermanentFailure(e process.ExitStatus) bool {
 	return e.Code == int(exit.Usage) || e.Code == int(exit.BadData)
 }
 
 // describeExit describes how a node's process has exited.
-func describeExit(e process.Ending) string {
+func describeExit(e process.ExitStatus) string {
 	switch {
 	case e.Err != nil:
 		return e.Err.Error()

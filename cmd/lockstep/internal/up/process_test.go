@@ -33,7 +33,7 @@ func TestEndings(t *testing.T) {
 		{"exit 1", "exited with code 1", false},
 		{"kill -9 $$", "killed by signal 9 (killed)", false},
 	} {
-		e := startShell(t, c.script).Ending()
+		e := startShell(t, c.script).Wait()
 		require.Equal(t, c.reason, describeExit(e))
 		require.Equal(t, c.final, isPermanentFailure(e))
 	}
@@ -112,7 +112,7 @@ func TestTheLockTellsItsHolder(t *testing.T) {
 	stopped, err := stopCluster(ctx, dir)
 	require.NoError(t, err)
 	require.Equal(t, pid, stopped)
-	require.Equal(t, syscall.SIGTERM, p.Ending().Signal)
+	require.Equal(t, syscall.SIGTERM, p.Wait().Signal)
 
 	stopped, err = stopCluster(ctx, dir)
 	require.NoError(t, err)

@@ -115,7 +115,7 @@ type supervisor struct {
 type nodeExit struct {
 	id  uint64
 	pid int
-	process.Ending
+	process.ExitStatus
 }
 
 func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
@@ -151,7 +151,7 @@ func (s *supervisor) start(n *plannedNode) error {
 	s.processes[n.ID] = p
 	id := n.ID
 	go func() {
-		e := nodeExit{id, p.PID, p.Ending()}
+		e := nodeExit{id, p.PID, p.Wait()}
 		select {
 		case s.exits <- e:
 		case <-s.stopped:
@@ -234,15 +234,15 @@ func (s *supervisor) announceReady(leader uint64) error {
 func (s *supervisor) handleExit(e nodeExit) error {
 	delete(s.processes, e.id)
 	s.node(e.id).PID = 0
-	reason := describeExit(e.Ending)
+	reason := describeExit(e.ExitStatus)
 	s.reportEvents(s.monitor.recordExit(e.id, e.pid, reason, time.Now()))
-	if isPermanentFailure(e.Ending) {
+	if isPermanentFailure(e.ExitStatus) {
 		s.givenUp[e.id] = true
 	}
 	switch {
-	case isPermanentFailure(e.Ending) && !s.isReady && !s.canServe():
+	case isPermanentFailure(e.ExitStatus) && !s.isReady && !s.canServe():
 		return exit.New(exit.Code(e.Code), "see "+logName(s.node(e.id).Dir), "node %d %s", e.id, reason)
-	case isPermanentFailure(e.Ending):
+	case isPermanentFailure(e.ExitStatus):
 		s.reportEvents(event{
 			Time: time.Now(), Kind: eventGivenUp, Node: e.id, Reason: "see " + logName(s.node(e.id).Dir),
 		})
@@ -288,7 +288,7 @@ func (s *supervisor) stop() {
 		case e := <-s.exits:
 			delete(s.processes, e.id)
 			if e.Code != 0 {
-				s.reportEvents(s.monitor.recordExit(e.id, e.pid, describeExit(e.Ending), time.Now()))
+				s.reportEvents(s.monitor.recordExit(e.id, e.pid, describeExit(e.ExitStatus), time.Now()))
 			}
 		case <-s.probeResults:
 		case <-s.restarts:
