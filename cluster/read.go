@@ -80,12 +80,14 @@ func (n *Node) startReads() bool {
 	if r.round.active {
 		return false
 	}
-	n.startRound()
+	n.startReadIndexRound()
 	return true
 }
 
-// startRound moves the waiting reads into a new round with a unique context.
-func (n *Node) startRound() {
+// startReadIndexRound moves the waiting linearizable reads into a new ReadIndex round, in which
+// raft confirms with a quorum that this node's leader still leads. The round's context is unique,
+// so that a late response to an earlier round is not mistaken for it.
+func (n *Node) startReadIndexRound() {
 	r := &n.reads
 	r.rounds++
 	r.round = readRound{

@@ -99,7 +99,7 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 		return false, BatchID{}, nil
 	}
 	if m.version > 1 {
-		m.raiseFloor(m.limits.historyBytesMax(uint64(m.dataBytes)), m.limits.HistoryMillis, m.logMillis)
+		m.autoCompact(m.limits.historyBytesMax(uint64(m.dataBytes)), m.limits.HistoryMillis, m.logMillis)
 	}
 	m.history.publish(m.revision.Load())
 	m.applied.Store(a.index)

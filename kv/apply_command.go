@@ -82,12 +82,13 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	case c.Sequence-s.floor >= window:
 		return m.result(SequenceOutOfWindow)
 	}
-	return m.writeOnce(s, c, hash)
+	return m.writeDeduplicated(s, c, hash)
 }
 
-// writeOnce applies a write, unless the session has a stored outcome for its sequence number. It
-// then returns that outcome, or SequenceReused if the command differs.
-func (m *Machine) writeOnce(s *session, c *Command, hash uint64) Result {
+// writeDeduplicated deduplicates retried writes. It applies a write unless the session has a stored
+// result for its sequence number. It then returns that result, or SequenceReused if the command
+// differs.
+func (m *Machine) writeDeduplicated(s *session, c *Command, hash uint64) Result {
 	command := m.commandHash(c)
 	if known := s.outcome(c.Sequence); known != nil {
 		if known.commandHash != command {
@@ -102,7 +103,7 @@ func (m *Machine) writeOnce(s *session, c *Command, hash uint64) Result {
 }
 
 // replay answers a retry with the stored outcome of the earlier attempt.
-func (m *Machine) replay(c *Command, known *outcome) Result {
+func (m *Machine) replay(c *Command, known *storedResult) Result {
 	m.replayed++
 	if c.Kind == Transaction && m.responses.wanted {
 		return m.replayTxn(c.Txn, known.result())

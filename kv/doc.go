@@ -57,7 +57,7 @@
 //	range*     range reads
 //	mvcc_*     storage: versions, hash table, B-tree, history, compaction, changes for watches
 //	lease*     leases: queries, the table with its expiry heap, grant, revocation and expiry
-//	session*   deduplication of retries, by client session or by request key
+//	session*   stored results by session or request key; writeDeduplicated uses them for retries
 //	settings*  the replicated limits, log time and upgrades of the state version
 //	codec_*    the encoding of log entries
 //	snapshot*  the snapshot format, its writer and its restorer

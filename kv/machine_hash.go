@@ -65,7 +65,7 @@ func (d *digest) session(s *session) {
 	d.numbers(0) // terminates the outcomes: no sequence number is 0
 }
 
-func (d *digest) outcome(o *outcome) {
+func (d *digest) outcome(o *storedResult) {
 	d.numbers(o.sequence, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version, uint64(o.status),
 		uint64(o.flags()))
 }

@@ -264,7 +264,7 @@ func TestSizes(t *testing.T) {
 	require.EqualValues(t, 128, unsafe.Sizeof(shard{}))
 	require.EqualValues(t, versionHeadBytes, unsafe.Sizeof(version{}))
 	require.EqualValues(t, 768, unsafe.Sizeof(leaf{}))
-	require.EqualValues(t, outcomeBytes, unsafe.Sizeof(outcome{}))
+	require.EqualValues(t, outcomeBytes, unsafe.Sizeof(storedResult{}))
 	require.EqualValues(t, sessionBytes-2*mapEntryBytes, unsafe.Sizeof(session{}))
 	require.Equal(t, 4096*(192+1024*56), Options{}.SessionBytesMax())
 }

@@ -196,7 +196,7 @@ func (o *oracle) checkSessions(t require.TestingT, m *Machine) {
 		i++
 		require.Equal(t, []any{want.id, want.floor, want.nonce}, []any{s.id, s.floor, s.nonce})
 		got := map[uint64]Result{}
-		s.outcomes(func(known *outcome) {
+		s.outcomes(func(known *storedResult) {
 			r := known.result()
 			r.Replayed = false
 			got[known.sequence] = r

@@ -191,7 +191,7 @@ func TestChangesAtTheFloor(t *testing.T) {
 	}
 
 	apply(t, m, &Command{Kind: Put, Key: []byte("k")})
-	m.raiseFloor(1<<20, 1, m.logMillis+2) // the store is idle until its history has ended
+	m.autoCompact(1<<20, 1, m.logMillis+2) // the store is idle until its history has ended
 	maintainWhileIdle(m.Maintain)
 	require.Equal(t, []uint64{keys + 2, keys + 2}, []uint64{m.Compacted(), m.OldestChange()})
 

@@ -117,10 +117,10 @@ func (m *Machine) highestFloor() uint64 {
 	return revision
 }
 
-// raiseFloor is automatic compaction. It adds the batch that was applied at log time now to the
+// autoCompact is automatic compaction. It adds the batch that was applied at log time now to the
 // segments, and raises the compaction floor until the history is within both limits. If either
 // limit is zero, no history is kept.
-func (m *Machine) raiseFloor(bytesMax, millisMax, now uint64) {
+func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 	revision := m.revision.Load()
 	if bytesMax == 0 || millisMax == 0 {
 		m.extendSegments(revision, now, 0, 0)

@@ -134,7 +134,7 @@ func TestHistoryAgainstStates(t *testing.T) {
 			},
 			"limit": func(t *rapid.T) {
 				p.now += rapid.Uint64Range(0, 300).Draw(t, "time")
-				p.m.raiseFloor(rapid.SampledFrom([]uint64{0, 500, 3000, 1 << 20}).Draw(t, "bytes"),
+				p.m.autoCompact(rapid.SampledFrom([]uint64{0, 500, 3000, 1 << 20}).Draw(t, "bytes"),
 					rapid.SampledFrom([]uint64{0, 1, 1000}).Draw(t, "millis"), p.now)
 			},
 			"maintain": func(t *rapid.T) { p.m.Maintain(rapid.IntRange(1, 20).Draw(t, "steps")) },
@@ -179,7 +179,7 @@ func TestHistoryLimits(t *testing.T) {
 		p.m.store.put([]byte{byte(random.IntN(50))}, make([]byte, random.IntN(200)), revision)
 		p.m.commit(revision)
 		written = append(written, p.now)
-		p.m.raiseFloor(100_000, 10_000, p.now)
+		p.m.autoCompact(100_000, 10_000, p.now)
 		floor := p.m.Compacted()
 		require.LessOrEqual(t, p.m.historyBytes, uint64(100_000))
 		if floor > 0 && floor < revision {
@@ -191,7 +191,7 @@ func TestHistoryLimits(t *testing.T) {
 		}
 		require.LessOrEqual(t, len(p.m.segments), 3*segmentsMin)
 	}
-	p.m.raiseFloor(0, 10_000, p.now)
+	p.m.autoCompact(0, 10_000, p.now)
 	require.Equal(t, p.m.Revision(), p.m.Compacted())
 	require.Zero(t, p.m.historyBytes)
 	p.m.compact(5)

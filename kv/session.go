@@ -6,9 +6,9 @@ import (
 	"slices"
 )
 
-// outcome is the stored result of a command, from which a retry is answered. The command's hash
-// distinguishes a retry from another command with the same sequence number or request key.
-type outcome struct {
+// storedResult is the stored result of a command, from which a retry is answered. The command's
+// hash distinguishes a retry from another command with the same sequence number or request key.
+type storedResult struct {
 	sequence uint64
 	// identifies the command; see Machine.commandHash
 	commandHash                                    uint64
@@ -24,29 +24,29 @@ type outcome struct {
 }
 
 // flags encodes the outcome's booleans as one byte, for snapshots and hashes.
-func (o *outcome) flags() byte { return byte(bit(o.existed) | bit(o.txn)<<1 | bit(o.leased)<<2) }
+func (o *storedResult) flags() byte { return byte(bit(o.existed) | bit(o.txn)<<1 | bit(o.leased)<<2) }
 
 // setFlags is the inverse of flags. It returns false for an impossible combination.
-func (o *outcome) setFlags(flags byte) bool {
+func (o *storedResult) setFlags(flags byte) bool {
 	o.existed, o.txn, o.leased = flags&1 != 0, flags&2 != 0, flags&4 != 0
 	return flags <= 5
 }
 
-func outcomeOf(r *Result, sequence, command uint64, txn bool) outcome {
+func outcomeOf(r *Result, sequence, command uint64, txn bool) storedResult {
 	if txn {
-		return outcome{
+		return storedResult{
 			sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.Branch,
 			modRevision: r.Changed, status: r.Status, txn: true,
 		}
 	}
-	return outcome{
+	return storedResult{
 		sequence: sequence, commandHash: command, revision: r.Revision, createRevision: r.CreateRevision,
 		modRevision: cmp.Or(r.Lease, r.ModRevision), version: r.Version,
 		status: r.Status, existed: r.Existed, leased: r.Lease != 0,
 	}
 }
 
-func (o *outcome) result() Result {
+func (o *storedResult) result() Result {
 	if o.txn {
 		return Result{
 			Status: o.status, Replayed: true, Revision: o.revision, Branch: o.createRevision, Changed: o.modRevision,
@@ -72,7 +72,7 @@ type session struct {
 	// ring holds each outcome at its sequence number modulo len(ring). The length is a power of
 	// two, and no more than the window needs. An element counts as empty if its number is below
 	// floor or is not the one looked up, so raising floor needs no cleanup.
-	ring []outcome
+	ring []storedResult
 	// ringCapture is sessionTable.captures when ring was last copied or created. If the two differ,
 	// a snapshot may share the ring.
 	ringCapture uint64
@@ -99,7 +99,7 @@ func ringLength(span int) int {
 }
 
 // outcome returns the stored outcome of a sequence number at or above the session's floor, or nil.
-func (s *session) outcome(sequence uint64) *outcome {
+func (s *session) outcome(sequence uint64) *storedResult {
 	if len(s.ring) == 0 {
 		return nil
 	}
@@ -111,7 +111,7 @@ func (s *session) outcome(sequence uint64) *outcome {
 
 // record stores an outcome whose sequence number is at or above the session's floor and within the
 // window.
-func (s *session) record(o outcome) {
+func (s *session) record(o storedResult) {
 	if length := ringLength(int(o.sequence - s.floor + 1)); length > len(s.ring) {
 		s.growRing(length)
 	}
@@ -119,7 +119,7 @@ func (s *session) record(o outcome) {
 }
 
 func (s *session) growRing(length int) {
-	ring := make([]outcome, length)
+	ring := make([]storedResult, length)
 	for i := range s.ring {
 		if o := &s.ring[i]; o.sequence >= s.floor {
 			ring[o.sequence&uint64(length-1)] = *o
@@ -129,7 +129,7 @@ func (s *session) growRing(length int) {
 }
 
 // outcomes calls visit for each stored outcome, by ascending sequence number.
-func (s *session) outcomes(visit func(*outcome)) {
+func (s *session) outcomes(visit func(*storedResult)) {
 	for span := range uint64(len(s.ring)) {
 		if o := s.outcome(s.floor + span); o != nil {
 			visit(o)
@@ -245,7 +245,7 @@ func (t *sessionTable) unlink(entry int32) {
 
 // record stores an outcome in a session, and returns the bytes that it allocated. If a snapshot may
 // be reading the session's ring, it copies the ring first.
-func (t *sessionTable) record(s *session, o outcome) (allocated int) {
+func (t *sessionTable) record(s *session, o storedResult) (allocated int) {
 	length := len(s.ring)
 	if t.captured && s.ringCapture != t.captures {
 		s.ring = slices.Clone(s.ring)
@@ -269,7 +269,8 @@ type sessionsCapture struct {
 	lastID  uint64
 }
 
-// capture copies the entries for a snapshot, at 80 bytes each. It shares their rings.
+// capture copies the session table for a snapshot, at 80 bytes a session. Each session's ring
+// buffer of stored results is shared with the copy until the session's next write.
 func (t *sessionTable) capture() sessionsCapture {
 	t.captures++
 	t.captured = true

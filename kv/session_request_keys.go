@@ -16,7 +16,7 @@ type requestKeys struct {
 type requestKeyEntry struct {
 	key    string
 	millis uint64 // log time of the first request
-	outcome
+	storedResult
 }
 
 const (
@@ -78,7 +78,7 @@ func (t *requestKeys) digest(d *digest) {
 		r := t.at(number)
 		d.numbers(uint64(len(r.key)), r.millis)
 		d.hash.WriteString(r.key)
-		d.outcome(&r.outcome)
+		d.outcome(&r.storedResult)
 	}
 }
 
@@ -90,7 +90,7 @@ func (m *Machine) writeWithRequestKey(c *Command, hash uint64) Result {
 		if known.commandHash != command {
 			return m.result(RequestKeyReused)
 		}
-		return m.replay(c, &known.outcome)
+		return m.replay(c, &known.storedResult)
 	}
 	if m.requests.count() >= m.limits.RequestKeys {
 		return m.result(RequestKeysFull)

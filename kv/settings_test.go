@@ -172,9 +172,9 @@ func TestSettingsSurviveASnapshot(t *testing.T) {
 		"unknown flags": func(b []byte) []byte { b[len(b)-1] = 4; return b },
 		"status":        func(b []byte) []byte { b[len(b)-2] = 9; return b },
 	} {
-		good := appendOutcome(append([]byte{1, 'n'}, 0xb8, 0x0b, 0, 0, 0, 0, 0, 0), &outcome{})
+		good := appendOutcome(append([]byte{1, 'n'}, 0xb8, 0x0b, 0, 0, 0, 0, 0, 0), &storedResult{})
 		require.NotEmpty(t, restored.restoreRequest(&cursor{data: damage(good)}, 1), name)
 	}
-	good := appendOutcome(append([]byte{1, 'n'}, 0xb8, 0x0b, 0, 0, 0, 0, 0, 0), &outcome{})
+	good := appendOutcome(append([]byte{1, 'n'}, 0xb8, 0x0b, 0, 0, 0, 0, 0, 0), &storedResult{})
 	require.Empty(t, restored.restoreRequest(&cursor{data: good}, 1))
 }

@@ -228,7 +228,7 @@ func (s *Snapshot) appendSessions(dst []byte, end int) []byte {
 	for s.nextSession >= 0 {
 		next := &s.sessions.entries[s.nextSession]
 		count := 0
-		next.outcomes(func(*outcome) { count++ })
+		next.outcomes(func(*storedResult) { count++ })
 		if len(dst)+sessionHeadSize+count*outcomeSize > end {
 			break
 		}
@@ -243,7 +243,7 @@ func appendSession(dst []byte, s *session, count int) []byte {
 	dst = append(dst, s.nonce[:]...)
 	dst = binary.LittleEndian.AppendUint64(dst, s.floor)
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(count))
-	s.outcomes(func(o *outcome) {
+	s.outcomes(func(o *storedResult) {
 		dst = appendOutcome(binary.LittleEndian.AppendUint64(dst, o.sequence), o)
 	})
 	return dst

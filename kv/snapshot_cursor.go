@@ -23,8 +23,8 @@ func (c *cursor) take(n int) []byte {
 func (c *cursor) u32() uint32 { return binary.LittleEndian.Uint32(c.take(4)) }
 func (c *cursor) u64() uint64 { return binary.LittleEndian.Uint64(c.take(8)) }
 
-func (c *cursor) outcome() outcome {
-	o := outcome{
+func (c *cursor) outcome() storedResult {
+	o := storedResult{
 		sequence: c.u64(), commandHash: c.u64(), revision: c.u64(),
 		createRevision: c.u64(), modRevision: c.u64(), version: c.u64(),
 	}

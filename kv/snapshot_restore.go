@@ -285,7 +285,7 @@ func (r *Restorer) addSession(c *cursor) error {
 	return nil
 }
 
-func (r *Restorer) checkOutcome(s *session, o *outcome, previous uint64) string {
+func (r *Restorer) checkOutcome(s *session, o *storedResult, previous uint64) string {
 	switch {
 	case o.sequence <= previous:
 		return "out of order"

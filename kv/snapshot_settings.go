@@ -88,7 +88,7 @@ func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 		}
 		dst = append(append(dst, byte(len(r.key))), r.key...)
 		dst = binary.LittleEndian.AppendUint64(dst, r.millis)
-		dst = appendOutcome(dst, &r.outcome)
+		dst = appendOutcome(dst, &r.storedResult)
 		if t.begin++; t.begin%requestBlock == 0 {
 			t.blocks = t.blocks[1:]
 		}
@@ -97,7 +97,7 @@ func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 }
 
 // appendOutcome appends an outcome without its sequence number.
-func appendOutcome(dst []byte, o *outcome) []byte {
+func appendOutcome(dst []byte, o *storedResult) []byte {
 	dst = appendUint64s(dst, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version)
 	return append(dst, byte(o.status), o.flags())
 }
@@ -138,7 +138,7 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	}
 	key := string(c.take(int(head[0])))
 	r := requestKeyEntry{key: key, millis: c.u64()}
-	r.outcome = outcome{
+	r.storedResult = storedResult{
 		commandHash: c.u64(), revision: c.u64(), createRevision: c.u64(), modRevision: c.u64(), version: c.u64(),
 	}
 	flags := c.take(2)
@@ -152,7 +152,7 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	case !r.setFlags(flags[1]):
 		return "request key with unknown flags"
 	}
-	if why := r.outcome.check(revision, m.version); why != "" {
+	if why := r.storedResult.check(revision, m.version); why != "" {
 		return why
 	}
 	t.add(r)
@@ -161,7 +161,7 @@ func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 
 // check returns the reason if a store with the given revision and state version cannot have
 // produced the outcome, and otherwise "".
-func (o *outcome) check(revision, version uint64) string {
+func (o *storedResult) check(revision, version uint64) string {
 	switch r := o.result(); {
 	case o.status > ConditionFailed, o.txn && version == 1, o.leased && version < KeyTTLVersion:
 		return "impossible status or flag"

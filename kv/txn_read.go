@@ -1,8 +1,8 @@
 package kv
 
-// TxnReadBytesMax bounds what one transaction reads, ranges and previous values together, counted
-// as DataBytes counts keys. Beyond it the reads are marked as unavailable; what the transaction
-// changes is not affected.
+// TxnReadBytesMax is the budget for a transaction's range results and previous values together.
+// Each item costs its key, its value and ItemOverheadBytes. The first item of a range may overdraw
+// the budget by half. Reads that don't fit set ReadsUnavailable, and the writes still take effect.
 const TxnReadBytesMax = 4 << 20
 
 // readRange reads a range for the response, at a revision that may be the transaction's own

@@ -19,11 +19,11 @@ const wallBase = 1_800_000_000_000_000_000
 // that was frozen.
 func (c *clock) wall(world int64) int64 { return wallBase + c.now(world) + c.frozenNanos }
 
-// rewind sets the clock back by what it advanced in the last passed nanoseconds of true time, as if
-// it had been frozen in a paused virtual machine.
-func (c *clock) rewind(world, passed int64) {
+// rewind undoes the clock's advance between the true times world-pause and world, as if the clock's
+// virtual machine had been paused.
+func (c *clock) rewind(world, pause int64) {
 	// If the rate has changed meanwhile, the clock goes back only to that change.
-	before := c.now(world - passed)
+	before := c.now(world - pause)
 	lost := max(0, c.now(world)-max(before, c.base))
 	c.jump(world, -lost)
 	c.frozenNanos += lost

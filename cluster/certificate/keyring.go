@@ -176,8 +176,8 @@ func intermediates(c tls.Certificate) []*x509.Certificate {
 	return all
 }
 
-// verifyChain verifies leaf against the authorities. It returns when the longest-lived valid chain
-// expires.
+// verifyChain verifies leaf against the authorities. It returns the expiry time of the valid chain
+// that lasts longest.
 func verifyChain(
 	leaf *x509.Certificate, rest []*x509.Certificate, authorities *x509.CertPool, use x509.ExtKeyUsage, now time.Time,
 ) (until time.Time, err error) {

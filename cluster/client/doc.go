@@ -33,4 +33,12 @@
 // By default the client opens a session on its first write. The store applies each write of a
 // session at most once, so the client can repeat a write whose response was lost. Without sessions
 // (Config.DisableSessions) such a write has an unknown outcome at once.
+//
+// # Files
+//
+//	client.go, range.go, txn.go, watch.go, lease.go, cluster.go, backup.go   the calls
+//	call.go, answer.go, traffic.go   the retry loop, and how a failure or silence is classified
+//	pipeline*.go, unary.go           the two ways to send an operation
+//	node.go, discovery.go, resolver.go, tls.go   connections, and finding the leader
+//	lease_*.go                       keep-alives
 package client

@@ -20,8 +20,8 @@ import (
 
 const (
 	// reconnectMin and reconnectMax bound the backoff after a failed connection. During the
-	// backoff, calls to the node fail at once. A node that comes back is found within reconnectMax,
-	// plus lookupInterval if its IP address has changed.
+	// backoff, calls to the node fail at once. A node that comes back is found in about
+	// reconnectMax, plus lookupInterval if its IP address has changed.
 	reconnectMin = 10 * time.Millisecond
 	reconnectMax = 100 * time.Millisecond
 	// acceptMin is the minimum timeout for the TCP handshake. When it passes, the client gives up a

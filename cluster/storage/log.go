@@ -18,8 +18,8 @@ const (
 	bufferKeepBytes = 2 * writeBytesMax
 )
 
-// logWriter is the state of the goroutine that appends to the log.
-type logWriter struct {
+// segmentWriter is the state of the goroutine that appends to the log.
+type segmentWriter struct {
 	current *segment // the segment being written; the last of Store.segments
 	file    vfs.File // the file of current
 	// tempPath is the file's path until its first sync, after which it is renamed to the segment's
@@ -38,7 +38,7 @@ type logWriter struct {
 }
 
 // end returns the offset of the next frame.
-func (l *logWriter) end() int64 { return l.written + int64(len(l.buf)) }
+func (l *segmentWriter) end() int64 { return l.written + int64(len(l.buf)) }
 
 // Append writes the appends to the log in order, as a group commit: one write for all of them and,
 // if any of them has Sync set, one fsync. After that fsync they and all earlier appends are
@@ -160,7 +160,7 @@ func (s *Store) encodeRecord(r record) {
 // applyRecord updates the log's state with r. It panics if r breaks the log's invariants, because
 // recovery would reject such a log. The hard state is not checked if r.lost is set: the purpose of
 // such a record is to make recovery fail (see cluster.Append.Lost).
-func (l *logWriter) applyRecord(r record) {
+func (l *segmentWriter) applyRecord(r record) {
 	must := func(reason string) {
 		if reason != "" {
 			panic("storage: append breaks the log: " + reason)
@@ -181,7 +181,7 @@ func (l *logWriter) applyRecord(r record) {
 	}
 }
 
-func (l *logWriter) applyEntries(entries []*raftpb.Entry) {
+func (l *segmentWriter) applyEntries(entries []*raftpb.Entry) {
 	for _, e := range entries {
 		if e.GetIndex() != l.state.last.index+1 {
 			panic(fmt.Sprintf("storage: entry %d follows entry %d in one append", e.GetIndex(), l.state.last.index))

@@ -79,7 +79,7 @@ type Store struct {
 	failed atomic.Pointer[FailedError]
 	closed atomic.Bool
 
-	log logWriter
+	log segmentWriter
 
 	publishMu sync.Mutex // serializes the renaming and removal of snapshot files
 	compactMu sync.Mutex // serializes Compact

@@ -58,7 +58,8 @@
 //
 //   - Outgoing: peer.go, route.go, link.go, link_write.go, dial.go, message_queue.go,
 //     forward_queue.go, commit_notice.go.
-//   - Incoming: accept.go, inbound_conn.go, answers.go.
-//   - Wire formats: frame.go, hello.go, refusal.go, call.go, reply.go, txn_reply.go, trace.go.
+//   - Incoming: accept.go, inbound_conn.go, forward_server.go.
+//   - Wire formats: frame.go, hello.go, refusal.go, call.go, reply_codec.go, txn_reply.go,
+//     trace.go.
 //   - snapshot.go has both sides of a snapshot transfer, and limits.go all bounds and timeouts.
 package transport

@@ -10,10 +10,11 @@ import (
 )
 
 // AppendBytes appends a JSON object member whose value is a byte string. It writes text if value is
-// valid UTF-8. Otherwise, or if always is set, it writes base64 and adds "_base64" to the name.
-func AppendBytes(b []byte, name string, value []byte, always bool) []byte {
+// valid UTF-8. Otherwise, or if forceBase64 is set, it writes base64 and adds "_base64" to the
+// name.
+func AppendBytes(b []byte, name string, value []byte, forceBase64 bool) []byte {
 	b = append(append(b, '"'), name...)
-	if always || !utf8.Valid(value) {
+	if forceBase64 || !utf8.Valid(value) {
 		b = append(b, `_base64":"`...)
 		return append(base64.StdEncoding.AppendEncode(b, value), '"')
 	}
@@ -36,12 +37,12 @@ type Key struct {
 	Lease                                uint64 // 0: none
 }
 
-// AppendKey appends a key as a JSON object. keyOnly omits the value, and always forces base64 as in
+// AppendKey appends a key as a JSON object. keyOnly omits the value, and forceBase64 is as in
 // AppendBytes.
-func AppendKey(b []byte, k *Key, keyOnly, always bool) []byte {
-	b = AppendBytes(append(b, '{'), "key", k.Key, always)
+func AppendKey(b []byte, k *Key, keyOnly, forceBase64 bool) []byte {
+	b = AppendBytes(append(b, '{'), "key", k.Key, forceBase64)
 	if !keyOnly {
-		b = AppendBytes(append(b, ','), "value", k.Value, always)
+		b = AppendBytes(append(b, ','), "value", k.Value, forceBase64)
 	}
 	b = appendNumber(b, `,"create_revision":`, k.CreateRevision)
 	b = appendNumber(b, `,"mod_revision":`, k.ModRevision)
@@ -59,17 +60,18 @@ func AppendLease(b []byte, lease uint64) []byte {
 }
 
 // AppendChange appends a watch event as a JSON object. previous is the key's earlier state, or nil
-// if that is unknown or the key did not exist.
-func AppendChange(b []byte, k *Key, deleted bool, previous *Key, always bool) []byte {
+// if that is unknown or the key did not exist. If forceBase64 is set, keys and values are written
+// as base64 even if they are valid UTF-8.
+func AppendChange(b []byte, k *Key, deleted bool, previous *Key, forceBase64 bool) []byte {
 	if deleted {
-		b = AppendBytes(append(b, '{'), "key", k.Key, always)
+		b = AppendBytes(append(b, '{'), "key", k.Key, forceBase64)
 		b = appendNumber(append(b, `,"deleted":true`...), `,"mod_revision":`, k.ModRevision)
 	} else {
-		b = AppendKey(b, k, false, always)
+		b = AppendKey(b, k, false, forceBase64)
 		b = b[:len(b)-1]
 	}
 	if previous != nil {
-		b = AppendKey(append(b, `,"previous":`...), previous, false, always)
+		b = AppendKey(append(b, `,"previous":`...), previous, false, forceBase64)
 	}
 	return append(b, '}')
 }

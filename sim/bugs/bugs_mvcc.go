@@ -28,8 +28,8 @@ func mvccBugs() []Bug {
 			Name:  "floor-waits-for-snapshot",
 			Title: "the oldest readable revision stays where it is while the node writes a snapshot, so that nodes differ",
 			Edits: []Edit{{"kv/apply.go", `	if m.version > 1 {
-		m.raiseFloor(`, `	if m.version > 1 && m.snapshot == nil {
-		m.raiseFloor(`}},
+		m.autoCompact(`, `	if m.version > 1 && m.snapshot == nil {
+		m.autoCompact(`}},
 		},
 		{
 			Name:  "floor-lost-in-restore",

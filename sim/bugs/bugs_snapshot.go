@@ -13,9 +13,9 @@ func snapshotBugs() []Bug {
 		{
 			Name:  "snapshot-without-results",
 			Title: "a snapshot keeps the sessions, but not what their requests came to",
-			Edits: []Edit{{"kv/snapshot.go", `		next.outcomes(func(*outcome) { count++ })
-`, ``}, {"kv/snapshot.go", `	s.outcomes(func(o *outcome) {
-		dst`, `	(&session{floor: s.floor}).outcomes(func(o *outcome) {
+			Edits: []Edit{{"kv/snapshot.go", `		next.outcomes(func(*storedResult) { count++ })
+`, ``}, {"kv/snapshot.go", `	s.outcomes(func(o *storedResult) {
+		dst`, `	(&session{floor: s.floor}).outcomes(func(o *storedResult) {
 		dst`}},
 		},
 		{

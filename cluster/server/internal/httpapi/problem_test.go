@@ -17,9 +17,7 @@ func TestProblemTypesAreDocumented(t *testing.T) {
 	all := []*service.Failure{problemRedirect, service.FailInvalid, problemNotFound, problemPath, problemMethod,
 		problemLengthRequired, problemCondition, problemValueLength, problemKeyLength, problemCoding, problemHeaders,
 		problemInternal}
-	for _, f := range allFailures {
-		all = append(all, f)
-	}
+	all = append(all, allFailures...)
 	for _, p := range all {
 		require.Contains(t, string(text), fmt.Sprintf("\n#### %s\n%d. ", p.Slug, p.Status), "docs/api.md")
 	}
