@@ -7,9 +7,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// availabilityChecker verifies, during the safety phase, that a healthy quorum takes writes however
-// many other nodes are down, and that the healthy members keep up with the commit index. Without
-// this checker, a stall that the next fault happens to resolve would go unnoticed.
+// availabilityChecker verifies, while faults are being injected, that a healthy quorum takes writes
+// however many other nodes are down, and that the healthy members keep up with the commit index.
+// Without this checker, a stall that the next fault happens to resolve would go unnoticed.
 type availabilityChecker struct {
 	stalledSince int64  // since when a healthy quorum has taken no writes
 	healthySet   uint64 // a bit for each healthy process
@@ -246,7 +246,8 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 }
 
 // catchUpTarget returns the index that a quorum must reach before a new write can commit: the first
-// entry of the leader's term, or the commit index if there is no leader.
+// entry of the leader's term, or the commit index if there is no leader. A leader that is the
+// process except, which may be nil, counts as no leader.
 func (w *World) catchUpTarget(except *process) uint64 {
 	index := w.checks.model.Applied()
 	l := w.leader()

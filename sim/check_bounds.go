@@ -40,8 +40,9 @@ func (b *boundsChecker) init(w *World) {
 // each new term and vote, and no setting limits those.
 const votesWaitingMax = 64
 
-// While a follower needs a snapshot, the leader's in-memory log tail may grow to pinnedTail times
-// its limit, or to one entry for each pinnedTailBytes of data in the state machine.
+// These constants loosen the limit on the log entries in a leader's memory while a follower needs a
+// snapshot. The leader may then hold pinnedTail times the configured number, or one entry for each
+// pinnedTailBytes of data in the state machine.
 const (
 	pinnedTail      = 8
 	pinnedTailBytes = 4 * 512
@@ -97,16 +98,17 @@ func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster
 	}
 }
 
-// checkTail verifies that the held entries in a node's memory are within the limit. needed is the
-// number of unapplied entries, which are always allowed. data is the state machine's size in bytes.
+// checkTail verifies the limit on the log entries in a node's memory. held is their number, needed
+// the number of unapplied entries, which are always allowed, and data the state machine's size in
+// bytes.
 func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
 	if most := max(needed, pinnedTail*int(b.config.TailEntries), data/pinnedTailBytes); held > most {
 		b.w.fail("bounds", "n%d keeps %d entries in memory; up to %d", p.number, held, most)
 	}
 }
 
-// checkApplyBytes verifies that one step applies at most ApplyBytesMax. Only the step's last entry
-// may exceed the limit.
+// checkApplyBytes verifies that a step that applied the log entries in (from, to] stayed within
+// ApplyBytesMax. Only the step's last entry may exceed the limit.
 func (b *boundsChecker) checkApplyBytes(p *process, from, to uint64) {
 	sum := uint64(0)
 	for i := max(from, cluster.FoundingIndex) + 1; i < to; i++ {

@@ -72,8 +72,8 @@ func (p *process) checkRecoveryDurable() {
 	}
 }
 
-// checkRecovery rebuilds the view from what a process recovered, and verifies that the term, the
-// vote and the acknowledged entries survived the restart.
+// checkRecovery rebuilds the checker's copy of a process's log from what the process recovered, and
+// verifies that the term, the vote and the acknowledged entries survived the restart.
 func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 	v := c.view(p)
 	if r.HardState.Term < v.promisedTerm {
@@ -102,8 +102,8 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 	}
 }
 
-// checkAckedEntries verifies that the recovered log holds every entry that the node acknowledged.
-// ackedChain is the digest of those entries before the restart.
+// checkAckedEntries verifies that the recovered log, which ends at index last, holds every entry
+// that the node acknowledged. ackedChain is the digest of those entries before the restart.
 func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedChain uint64) {
 	if v.ackedIndex > last {
 		c.w.fail("durability",
@@ -118,6 +118,7 @@ func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedCha
 }
 
 // checkQuorumDurable verifies that a newly committed entry is durable on the disks of a quorum.
+// changed is the membership that the node applied in this step, or nil.
 func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, id entryID, changed *cluster.Membership) {
 	held, of := c.countDurableCopies(&p.members, index, id)
 	if 2*held <= of && changed != nil {

@@ -22,8 +22,8 @@ type replicationState struct {
 	sent uint64
 	// probing is set while the leader does not know the follower's log, and may resend entries.
 	probing         bool
-	replicatingStep int    // the step in which probing ended
-	sentStep        int    // the step in which sent was set
+	replicatingStep int    // the value of World.nodeSteps when probing ended
+	sentStep        int    // the value of World.nodeSteps when sent was set
 	match           uint64 // the highest acknowledged index
 	// rejected is the lowest index that the follower has rejected since it last accepted an append,
 	// and stepsBack how often that index has fallen.

@@ -88,8 +88,8 @@ func hasLocalRead(events []cluster.Event, e *cluster.Effects) bool {
 }
 
 // checkLeaseRead verifies that the leader lease has not expired when a read uses it, whether or not
-// another node leads yet. Time in which the leader's clock was frozen counts as elapsed, except for
-// the drift that leader leases tolerate.
+// another node leads yet. now is the leader's clock reading. Time in which that clock was frozen
+// counts as elapsed, except for the drift that leader leases tolerate.
 func (c *protocolChecker) checkLeaseRead(p *process, t *leaseState, now int64) {
 	unnoticed := max(0, p.clock.frozenNanos-t.frozenNanos-c.w.checks.bounds.config.LeaseDriftNanos)
 	if late := now + unnoticed - t.until; late >= 0 {

@@ -4,8 +4,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// checkAcquired verifies mutual exclusion for a newly acquired lock: no other client believes that
-// it holds the lock.
+// checkAcquired records that the client has acquired its lock with the fencing token fence, and
+// verifies mutual exclusion: no other client believes that it holds the lock.
 func (h *lockClient) checkAcquired(fence uint64) {
 	w := h.w
 	h.fence = fence
@@ -39,15 +39,15 @@ func (w *World) checkNoEarlyExpiry() {
 }
 
 // checkLeasesExpire reports whether all leases have expired, and fails the run if one is overdue.
-// It is called when the cluster is otherwise quiescent: leases must expire even if nothing is
+// It is called when the cluster has nothing else to do: leases must expire even if nothing is
 // written.
 func (w *World) checkLeasesExpire() bool {
 	left := w.checks.model.Leases
 	if len(left) == 0 {
 		return true
 	}
-	// Time without a leader does not count for leases, and a bad network can depose leaders even in
-	// the liveness phase. So each new term restarts the wait.
+	// Time without a leader does not count for leases, and a bad network can depose leaders even
+	// after all faults are healed. So each new term restarts the wait.
 	if term := w.checks.committed[len(w.checks.committed)-1].id.term; w.quiescentTerm != term {
 		w.quiescentSince, w.quiescentTerm = w.now, term
 	}

@@ -57,7 +57,8 @@ func (w *World) guessRevisions() map[int]uint64 {
 	return found
 }
 
-// writeOf returns the value that an operation writes if it takes effect, or that it is a delete.
+// writeOf returns the value that an operation writes if it takes effect. deleted is true if the
+// operation deletes the key instead.
 func writeOf(o *history.Operation) (value string, deleted bool) {
 	if o.Kind != history.Transact {
 		return o.Value.Data, o.Kind == history.Delete

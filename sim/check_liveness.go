@@ -34,8 +34,8 @@ func (w *World) nextFinalCheck() bool {
 	return true
 }
 
-// finalRequests returns a read of each key, which must show every acknowledged write, one write of
-// each kind, and a read at each member.
+// finalRequests returns the operations that test the cluster at the end of a run: a read of each
+// key, which must show every acknowledged write, one write of each kind, and a read at each member.
 func (w *World) finalRequests() (all []plan.Operation) {
 	keys, number := []string{}, 0
 	for i := range w.plan.Operations {
@@ -68,8 +68,8 @@ func (w *World) finalRequests() (all []plan.Operation) {
 	return all
 }
 
-// checkFinalRequest verifies that a final request succeeded, unless a limit of the plan explains
-// its failure. last is the last answer, or nil.
+// checkFinalRequest verifies that a request that tests the cluster at the end of a run succeeded,
+// unless a limit of the plan explains its failure. last is the last answer, or nil.
 func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	reason := d.Reason
 	if d.Outcome == policy.Unknown && last != nil {

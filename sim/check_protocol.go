@@ -38,7 +38,7 @@ type nodeState struct {
 	// its restart it may have answered a heartbeat that extended a leader lease.
 	restarted bool
 	lease     leaseState
-	applied   uint64 // the applied index
+	applied   uint64 // the node's applied index at appliedAt
 	// appliedAt is when the node last applied an entry, or had none that it could apply.
 	appliedAt int64
 	matched   uint64 // the highest index that a leader has sent to this incarnation
@@ -250,8 +250,8 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 	}
 }
 
-// countActiveVoters returns how many voters a leader has heard from within that many ticks, itself
-// included, and the number of voters.
+// countActiveVoters returns how many voters a leader has heard from, itself included, and the
+// number of voters. The parameter within is how many ticks back a contact counts.
 func (c *protocolChecker) countActiveVoters(p *process, b *nodeState, within int64) (heard, voters int) {
 	for i := range p.members.Members {
 		m := &p.members.Members[i]
@@ -335,8 +335,8 @@ func countVoters(m *cluster.Membership) (count int) {
 	return count
 }
 
-// checkApplyProgress verifies that a node applies committed entries within ticksMax ticks once they
-// are on its disk.
+// checkApplyProgress verifies that a node applies committed entries once they are on its disk. The
+// node may go at most ticksMax ticks without progress.
 func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluster.Marks, ticksMax int64) {
 	// An unchanged applied index can still be progress: a large entry may be applied one key per
 	// step, and steps may be a tick apart.
@@ -394,7 +394,8 @@ func (c *protocolChecker) checkCommitProgress(p *process) {
 }
 
 // checkQuorumIndex verifies that the commit index has reached the highest index that a quorum has
-// acknowledged, if that entry is of the leader's term.
+// acknowledged, if that entry is of the leader's term. acknowledged holds each voter's highest
+// acknowledged index.
 func (c *protocolChecker) checkQuorumIndex(p *process, acknowledged []uint64, s *cluster.Marks) {
 	if len(acknowledged) == 0 {
 		return

@@ -101,7 +101,9 @@ func (r *corruption) isInVersion() bool {
 	return r.off >= 8 && r.off < 12
 }
 
-// checkStartAfterLostWrite checks a successful start after the log's last frame was corrupted.
+// checkStartAfterLostWrite checks a node that has started although the last frame of its log was
+// corrupted. The node may lose an acknowledged entry only if it had not sealed its log, that is,
+// appended proof that the entry was synced.
 func (p *process) checkStartAfterLostWrite() {
 	switch {
 	case p.lostWrite == nil:

@@ -22,8 +22,8 @@ func (k *call) isOversized() bool {
 	return key > o.KeyBytesMax || len(k.value) > o.ValueBytesMax
 }
 
-// checkValidation describes how a node accepted an invalid operation or refused a valid one, or
-// returns "".
+// checkValidation describes the violation if a node accepted an invalid operation or refused a
+// valid one. Otherwise it returns "".
 func checkValidation(v *response) string {
 	invalid := v.a.Outcome == policy.Refused && v.a.Reason == policy.ReasonInvalid
 	// The answer to opening a session may arrive late, when the call has moved on to its write.
@@ -82,8 +82,8 @@ func (p *process) checkRangeError(l *kv.Range, err error) answer {
 	return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonCompacted}, at: gone.Oldest}
 }
 
-// checkRequestKey verifies that all calls under one request key get the same result, whichever
-// client made them.
+// checkRequestKey verifies that all calls with the same request key (idempotency key) get the same
+// result, whichever client made them.
 func (c *client) checkRequestKey(k *call, a *answer) {
 	first := k
 	if k.repeats != nil {

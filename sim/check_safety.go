@@ -42,7 +42,7 @@ type logEntry struct {
 type committedEntry struct {
 	id         entryID
 	chain      uint64
-	entry      *raftpb.Entry // nil up to the founding index
+	entry      *raftpb.Entry // nil up to cluster.FoundingIndex, where every log starts
 	commitTerm uint64        // the term of the first node that committed the entry
 }
 
@@ -51,7 +51,7 @@ type committedEntry struct {
 type logView struct {
 	entries []logEntry // durable or not
 	first   uint64     // the index of entries[0]; 0 for a new directory
-	commit  uint64     // reset at each start
+	commit  uint64     // the node's commit index; reset at each start
 	applied uint64
 	term    uint64 // reset to the recovered term at each start
 	// promisedTerm is the highest term in which the node sent a vote, a vote request, an append, a
@@ -64,7 +64,8 @@ type logView struct {
 	hasher                kv.StateHasher
 }
 
-// foundingChain is the digest of the log up to the founding index, which is the same on all nodes.
+// foundingChain is the digest of a new cluster's initial log, up to cluster.FoundingIndex. It is
+// the same on all nodes.
 const foundingChain = 1
 
 func (c *safetyChecker) init(w *World) {
@@ -124,8 +125,8 @@ func (c *safetyChecker) chainAt(v *logView, index uint64) (chain uint64, ok bool
 	return 0, false
 }
 
-// addEntry appends an entry to the view of a node's log and checks the log matching property. It
-// reports whether any node has appended that entry before.
+// addEntry appends an entry to the checker's copy of a node's log, and checks the log matching
+// property. It reports whether any node has appended that entry before.
 func (c *safetyChecker) addEntry(p *process, v *logView, e *raftpb.Entry) (known bool) {
 	before, ok := c.chainAt(v, e.GetIndex()-1)
 	if !ok {
@@ -176,8 +177,8 @@ func (c *safetyChecker) checkStep(p *process, e *cluster.Effects) {
 	c.checkApply(p, v, &s)
 }
 
-// recordAppend updates the view of a node's log with the snapshot and the entries that the node
-// wants written to disk.
+// recordAppend updates the checker's copy of a node's log with the snapshot and the entries that
+// the node wants written to disk.
 func (c *safetyChecker) recordAppend(p *process, v *logView, a *cluster.Append) {
 	if a.Snapshot.Index != 0 {
 		c.checkSnapshotInstall(p, v, a.Snapshot)
@@ -251,7 +252,8 @@ func (c *safetyChecker) recordPromise(v *logView, m *raftpb.Message, term uint64
 	}
 }
 
-// promise records that the node acted in a term, and its vote unless that is 0.
+// promise records that the node has sent a message in a term, so it must never restart in a lower
+// one. Unless vote is 0, it also records that the node voted for that candidate.
 func (v *logView) promise(term, vote uint64) {
 	if term > v.promisedTerm {
 		v.promisedTerm, v.vote = term, 0
@@ -261,7 +263,9 @@ func (v *logView) promise(term, vote uint64) {
 	}
 }
 
-// checkCommit compares the entries that a node has newly committed with the committed log.
+// checkCommit compares the entries that a node has newly committed with the committed log. commit
+// is the node's new commit index, and changed the membership that the node applied in this step, or
+// nil.
 func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, changed *cluster.Membership) {
 	for i := v.commit + 1; i <= commit; i++ {
 		e := v.at(i)
@@ -296,7 +300,7 @@ func (c *safetyChecker) checkCommitTerm(p *process, v *logView, s *cluster.Marks
 }
 
 // recordCommit checks an entry that is committed for the first time, and applies it to the
-// reference model.
+// reference model. changed is the membership that the node applied in this step, or nil.
 func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, changed *cluster.Membership) {
 	c.committed = append(c.committed, committedEntry{
 		id: e.id, chain: e.chain, entry: e.entry, commitTerm: c.view(p).term,

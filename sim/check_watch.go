@@ -126,9 +126,9 @@ func (c *watcher) isBehind() bool {
 	return missing
 }
 
-// isResumable reports whether the reference model proves that a watch that ended as compacted could
-// have continued: it watches a single existing key that has not changed since end.Revision, and no
-// client has compacted beyond that revision.
+// isResumable reports whether a watch that the batch end closed as compacted could have continued.
+// The reference model proves that if the watch is on a single existing key that has not changed
+// since end.Revision, and no client has compacted beyond that revision.
 func (s *watchStream) isResumable(end *watch.Batch) bool {
 	r := s.node.w.checks.model
 	key := r.Keys[string(s.request.Key)]

@@ -21,7 +21,7 @@ type backup struct {
 	index             uint64 // the read index, which the backup must include
 	mark              cluster.SnapshotMark
 	frozen            *kv.Snapshot // nil once the file is written
-	machine           *kv.Machine  // the state machine that was frozen
+	machine           *kv.Machine  // the state machine that the backup is taken of
 	writer            *storage.BackupWriter
 	reader            *storage.SnapshotReader
 	chunks            [][]byte

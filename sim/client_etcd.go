@@ -148,8 +148,9 @@ func (c *controller) endCall() {
 	}
 }
 
-// write creates, updates or deletes an object if it is unchanged since the controller last saw it,
-// and reads the object otherwise.
+// write changes a key if it is unchanged since the controller last saw it, and reads the key
+// otherwise. The change is a delete if deletes is set and the key existed then, and otherwise a
+// put.
 func (c *controller) write(key string, deletes bool) {
 	expected, value, get := c.known[key], fmt.Sprintf("o%d.%d", c.number, c.calls), &pb.RangeRequest{Key: []byte(key)}
 	op := &pb.RequestOp{
@@ -216,7 +217,8 @@ func rangeOps(q *pb.RangeRequest) []*pb.RequestOp {
 	return []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: q}}}
 }
 
-// list reads an object, or a page of them. The next page is read at the same revision.
+// list reads one key or one page of keys through etcd's API. The next page is read at the same
+// revision.
 func (c *controller) list(q *pb.RangeRequest) {
 	r := &pb.RangeResponse{}
 	c.send("Range", q, r, func(err error) string {

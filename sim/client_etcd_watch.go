@@ -36,7 +36,8 @@ func (c *watcher) resumeAsEtcd(s *watchStream) {
 	s.request, s.etcd = etcd.WatchRequest(c.etcd), &etcdWatch{request: proto.CloneOf(c.etcd)}
 }
 
-// checkEtcdBatch checks a response, and records the revision at which clientv3 would resume.
+// checkEtcdBatch checks a watch response, and records the revision at which etcd's Go client would
+// resume. first is true for a stream's first response. It describes the violation, or returns "".
 func (c *watcher) checkEtcdBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
 	switch q, header := c.etcd, int64(b.Revision)+1; {
 	case first && q.StartRevision != 0:

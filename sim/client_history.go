@@ -10,9 +10,11 @@ import (
 // historyRecorder records the clients' history for the linearizability checker. Virtual time makes
 // the timestamps exact.
 type historyRecorder struct {
-	h          history.History
-	outcomes   map[string]int
-	leaderMark int // the index of the current leader's mark in h.Marks, plus 1; 0 if none
+	h        history.History
+	outcomes map[string]int
+	// leaderMark is 1 plus the index in h.Marks of the current leader's period in office, or 0 if
+	// there is no leader.
+	leaderMark int
 }
 
 // finalOperations is roughly how many operations the final checks add to those of the plan.
@@ -117,9 +119,9 @@ func (r *historyRecorder) recordReturn(now int64, k *call, d *policy.Decision, a
 	}
 }
 
-// recordRepeat merges a call into the history's operation of the call that it repeats. Calls under
-// one request key have a single effect, which any of them may cause, so the refusal of one call
-// does not make the operation refused.
+// recordRepeat records a call that reuses an earlier call's request key (idempotency key), as part
+// of the earlier call's operation in the history. Such calls have a single effect, which any of
+// them may cause, so the refusal of one call does not make the operation refused.
 func (r *historyRecorder) recordRepeat(k *call) {
 	k.historyIndex, k.repeated, k.repeats.repeated = k.repeats.historyIndex, true, true
 	if o := &r.h.Operations[k.historyIndex]; o.Outcome == history.Refused {

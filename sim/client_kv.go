@@ -376,7 +376,7 @@ func (c *client) finish(k *call, d *policy.Decision, a *answer) {
 		c.recordAnswer(k, a)
 	}
 	if next := k.nextPage(d, a); next != nil {
-		c.inFlight++ // the next page keeps the slot in the pipeline
+		c.inFlight++ // the next page still counts as in progress
 		c.w.after(pageDelay(k.plan), onNextPage, c.incarnation, 0, next)
 		return
 	}
@@ -387,7 +387,8 @@ func (c *client) finish(k *call, d *policy.Decision, a *answer) {
 	}
 }
 
-// numbers returns the fields of the trace event for a call's return. a is nil if no answer arrived.
+// numbers returns the numeric fields of the trace event for the end of call k: the operation's
+// number, the revision, and a hash of the value read. a is nil if no answer arrived.
 func (a *answer) numbers(k *call) numbers {
 	n := numbers{uint64(k.plan.Number)}
 	if a != nil {

@@ -110,7 +110,8 @@ func onGrantLease(w *World, ev *event) {
 		})
 }
 
-// restart gives up the lease, and requests a new one within after nanoseconds.
+// restart gives up the lease, and requests a new one with a random delay. The parameter after is
+// the longest delay, in nanoseconds.
 func (h *lockClient) restart(after int64) {
 	h.generation++
 	h.fence, h.lease = 0, 0
@@ -157,7 +158,7 @@ func onAcquireLock(w *World, ev *event) {
 		case d.Outcome == policy.Done && a.result.Branch&1 != 0:
 			h.checkAcquired(a.result.Revision)
 		case d.Outcome == policy.Unknown, d.Outcome == policy.Refused && d.Reason == policy.ReasonLeaseNotFound:
-			h.crash() // the client may have acquired the lock
+			h.crash() // it is unknown whether the client got the lock
 		default:
 			w.after(h.random.Between(10_000_000, 1_000_000_000), onAcquireLock, number, generation, nil)
 		}
@@ -221,8 +222,9 @@ func (h *lockClient) crash() {
 	}, 0, 0, nil)
 }
 
-// submit runs a command under the retry policy and calls done with the outcome. A repeatable
-// command does no harm if it takes effect twice.
+// submit runs a command under the retry policy. It calls done with the outcome, the answer, and the
+// time at which the answered attempt was sent. Set repeatable if the command does no harm when it
+// takes effect twice.
 func (h *lockClient) submit(c kv.Command, repeatable bool, done func(d *policy.Decision, a *answer, sent int64)) {
 	k := &lockCall{client: h, generation: h.generation, command: c, done: done}
 	k.op = policy.Operation{

@@ -20,11 +20,12 @@ func (c *client) recordAnswer(k *call, a *answer) {
 }
 
 // pastRevision returns one of the revisions that the client has seen, chosen by an operation's
-// number. It returns 0 if the chosen element of c.revisions is still unset.
+// number. It may return 0 while the client has seen few revisions.
 func (c *client) pastRevision(number int) uint64 { return c.revisions[number/2%len(c.revisions)] }
 
-// prepareList sets the range of a list call, unless the call continues an earlier page, and pins a
-// page to a node if the plan asks for it.
+// prepareList sets the key range of a list call, unless the call continues an earlier page. If a
+// paged list names a node in the plan, the first page is read at that node, and each further page
+// at the next one.
 func (c *client) prepareList(k *call) {
 	switch {
 	case k.list != nil:

@@ -35,10 +35,11 @@ func listRange(o *plan.Operation) *kv.Range {
 	return r
 }
 
-// transaction builds the transaction of a Txn or a Clear. A Txn writes the key and its companion if
-// the key is unchanged since the client last saw it, and reads all keys in either case. Some Txns
-// write the companion in a nested transaction with the same condition, which must still hold there.
-// A Clear deletes both keys.
+// transaction builds the transaction for the action plan.Txn or plan.Clear. Both change the call's
+// key and its companion, a second key that only transactions write. A Txn writes both if the key is
+// unchanged since the client last saw it, and reads all keys in either case. Some Txns write the
+// companion in a nested transaction with the same condition, which must still hold there. A Clear
+// deletes both keys.
 func (k *call) transaction() *kv.Txn {
 	key, other := k.key, append(k.key[:len(k.key):len(k.key)], companionSuffix...)
 	all := kv.Op{Kind: kv.OpRange, Range: &kv.Range{Key: []byte(allKeys), End: []byte(allKeysEnd)}}

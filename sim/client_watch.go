@@ -29,10 +29,11 @@ type watcher struct {
 	active      bool
 	request     watch.Request
 	watchPolicy policy.Watch
-	resume      watch.Resume           // from the last batch of any of its watches
-	etcd        *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
-	op          policy.Operation       // the operation that opens a stream
-	opening     bool
+	// lets a node check that the watch resumes on the same cluster
+	resume  watch.Resume
+	etcd    *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
+	op      policy.Operation       // the operation that opens a stream
+	opening bool
 	// openings counts the operations that have opened a stream, so that late answers to earlier
 	// ones are ignored.
 	openings uint64
@@ -49,15 +50,17 @@ type watcher struct {
 
 // watchStream is one stream from a node to a watcher.
 type watchStream struct {
-	watcher            *watcher
-	generation         uint64 // of the watcher
-	node               *process
-	nodeIncarnation    uint64
-	number             uint64 // its ID in the node's hub; 0 if it is not subscribed
-	request            watch.Request
-	etcd               *etcdWatch // nil for the native API
-	attempt            uint32
-	opening            uint64 // the watcher's openings when the stream was requested
+	watcher         *watcher
+	generation      uint64 // of the watcher
+	node            *process
+	nodeIncarnation uint64
+	number          uint64 // its ID in the node's hub; 0 if it is not subscribed
+	request         watch.Request
+	etcd            *etcdWatch // nil for the native API
+	attempt         uint32
+	// opening identifies the watcher's operation that requested the stream: it is the value of
+	// watcher.openings at that time.
+	opening            uint64
 	committedAtRequest uint64 // the committed revision when the request reached the node
 	lastArrival        int64  // when the latest batch arrives; a stream preserves order
 	broken             bool
@@ -82,7 +85,8 @@ func newWatcher(w *World, number int) *watcher {
 
 func (w *World) watcher(number uint64) *watcher { return w.watchers[number-1] }
 
-// emit records a trace event of the watcher.
+// emit records a trace event of the watcher. what names the event, and changes counts key changes:
+// those of a received batch or, when a stream breaks, those already received of that revision.
 func (c *watcher) emit(what string, node, revision uint64, changes int) {
 	c.w.emit(trace.Event{
 		Kind: trace.Watch, Node: node, What: what, Numbers: numbers{uint64(c.number), revision, uint64(changes)},
@@ -165,7 +169,8 @@ func onWatchReopen(w *World, ev *event) {
 	}
 }
 
-// execute carries out a decision of the retry policy for the operation that opens a stream.
+// execute carries out a decision of the retry policy for the operation that opens a stream. If the
+// operation has succeeded, s becomes the watcher's stream.
 func (c *watcher) execute(d policy.Decision, s *watchStream) {
 	switch d.Action {
 	case policy.Send:
@@ -290,7 +295,7 @@ func onBatchArrival(w *World, ev *event) {
 			c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
-	// Break a stream now and then. This is a fault, so it happens only in the safety phase.
+	// Break a stream now and then. This is a fault, so it stops once all faults are healed.
 	if c.random.Below(40) == 0 && !w.healed {
 		s.reconnect()
 	}

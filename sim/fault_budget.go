@@ -11,15 +11,17 @@ type faultBudget struct {
 	index  uint64             // that node's applied index at the time
 }
 
-// updateMembers records a membership unless a newer one is known.
+// updateMembers records the membership that a node has at its applied index, unless a newer one is
+// known.
 func (b *faultBudget) updateMembers(m cluster.Membership, applied uint64) {
 	if applied >= b.index {
 		b.latest, b.index = m, applied
 	}
 }
 
-// canLose reports whether the cluster survives the permanent loss of process without, in addition
-// to the processes that are already lost. If without is nil, it considers only those already lost.
+// canLose reports whether the cluster survives the permanent loss of one more process, the
+// parameter without, in addition to those that are already lost. If without is nil, it considers
+// only those already lost.
 func (w *World) canLose(without *process) bool {
 	if !w.hasSafeQuorum(&w.budget.latest, without) {
 		return false
@@ -39,8 +41,9 @@ func (p *process) isMember(m *cluster.Member) bool {
 	return p.instance == m.Instance && !p.dataLost && p.permanentFault == ""
 }
 
-// hasSafeQuorum reports whether the voters of m that are not lost are a quorum, and those of them
-// that lack the last committed entry are not a quorum. Process without counts as lost.
+// hasSafeQuorum reports whether the voters of m that still have their data are a quorum, and those
+// of them that lack the last committed entry are not a quorum. The parameter without is one more
+// process to count as lost, or nil.
 func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 	voters, left, behind := 0, 0, 0
 	last := len(w.checks.committed) - 1

@@ -78,8 +78,8 @@ func (p *process) clearSnapshotCorruption(mark cluster.SnapshotMark) {
 	}
 }
 
-// corrupt flips the bits of mask in the byte that r names, and records the corruption. r may be
-// nil.
+// corrupt flips the bits of mask in the byte on disk that r names, and records the corruption. It
+// does nothing if r is nil.
 func (p *process) corrupt(r *corruption, mask int) {
 	if r == nil {
 		return
@@ -168,7 +168,8 @@ func (f *faultInjector) pickSnapshotByte(p *process) *corruption {
 	return f.pickFileByte(plan.PartSnapshot, p, names[f.random().Below(len(names))])
 }
 
-// pickFileByte picks any byte of a file.
+// pickFileByte picks a random byte of a file to corrupt, or returns nil if the file is missing or
+// empty. part is the plan.Part constant for that file.
 func (f *faultInjector) pickFileByte(part string, p *process, name string) *corruption {
 	b, err := p.disk.mem.ReadFile(name)
 	if err != nil || len(b) == 0 {

@@ -107,8 +107,9 @@ func (f *faultInjector) pickSwapPartner(fault *plan.Fault, p *process) *process 
 	return f.w.processes[at]
 }
 
-// exchange calls the function that swaps the processes' files, with fault injection turned off, and
-// records whether they now have each other's.
+// exchange runs its argument, which swaps the files of both processes, with fault injection turned
+// off. swapped is true if each process then has the other's files, and false if it has its own
+// again.
 func (f *faultInjector) exchange(exchange func(), swapped bool, both ...*process) {
 	for _, v := range both {
 		v.disk.mem.SetHook(nil)

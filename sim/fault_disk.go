@@ -51,13 +51,14 @@ func (d *disk) fill(nth int) func() {
 	}
 }
 
-// arm activates a trap until undo.
+// arm makes a disk fault wait for its operation, until undo is called.
 func (d *disk) arm(t *diskTrap) (undo func()) {
 	d.traps = append(d.traps, t)
 	return func() { d.traps = slices.DeleteFunc(d.traps, func(other *diskTrap) bool { return other == t }) }
 }
 
-// trapOf returns the trap for a fault.
+// trapOf converts a plan's disk fault to a diskTrap, which fires at the nth matching disk
+// operation.
 func trapOf(fault *plan.Fault) *diskTrap {
 	t := &diskTrap{kind: vfs.OpKind(fault.Op), nth: fault.Nth, fault: fault.Do}
 	switch {
@@ -75,7 +76,8 @@ func trapOf(fault *plan.Fault) *diskTrap {
 	return t
 }
 
-// countDown counts one matching operation, and reports whether the trap fires.
+// countDown counts one disk operation that the armed fault waits for, and reports whether the fault
+// is due.
 func (t *diskTrap) countDown() bool {
 	if t.nth == 0 {
 		return false
@@ -84,8 +86,8 @@ func (t *diskTrap) countDown() bool {
 	return t.nth == 0
 }
 
-// fireTraps counts an operation for the matching traps, and returns the error of the first one that
-// fires.
+// fireTraps counts a disk operation for each armed fault that waits for it, and returns the error
+// of the first one that fires.
 func (d *disk) fireTraps(op vfs.Op) error {
 	for _, t := range d.traps {
 		if t.persisted || t.recovering && !d.recovering || t.kind != "" && t.kind != op.Kind ||
@@ -99,7 +101,8 @@ func (d *disk) fireTraps(op vfs.Op) error {
 	return nil
 }
 
-// fireReadTraps is fireTraps for reads. Only traps that wait for reads count them.
+// fireReadTraps counts a disk read for each armed fault that waits for reads, and returns the error
+// of the first one that fires.
 func (d *disk) fireReadTraps(op vfs.Op) error {
 	for _, t := range d.traps {
 		if t.kind == vfs.OpRead && t.countDown() {
@@ -109,7 +112,7 @@ func (d *disk) fireReadTraps(op vfs.Op) error {
 	return nil
 }
 
-// fire injects a trap's fault into an operation, and returns the operation's error.
+// fire injects an armed fault into a disk operation, and returns the operation's error.
 func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 	if t.action == trapDiskFull { // this fault was counted when it began
 		d.full++

@@ -18,7 +18,7 @@ type faultInjector struct {
 	// injected counts the faults by kind, for the result.
 	injected          map[string]int
 	awaitingCandidate []int // faults that wait for a node to campaign
-	awaitingMoment    []int // faults that wait for a plan.Moment
+	awaitingMoment    []int // faults that wait for an event at a node, such as a vote
 	// undo heals each active fault.
 	undo      map[int]func()
 	victims   map[int]uint64   // the process that each fault hit
@@ -165,10 +165,12 @@ func isDiskTrap(fault *plan.Fault) bool {
 	return false
 }
 
-// countInjected counts a fault whose trap has fired.
+// countInjected counts a fault as injected. It is for disk faults that count only once the
+// operation that they wait for occurs.
 func (f *faultInjector) countInjected(kind plan.Kind) { f.injected[string(kind)]++ }
 
-// makePermanent marks a fault as never healed, if the cluster can lose the node.
+// makePermanent marks the plan's fault i as never healed, if the cluster survives the permanent
+// loss of process p.
 func (f *faultInjector) makePermanent(i int, fault *plan.Fault, p *process) {
 	if p.permanentFault == "" && f.w.canLose(p) {
 		p.permanentFault, f.permanent[i] = fault.Do, p

@@ -16,11 +16,12 @@ type lostWrite struct {
 	id    entryID
 }
 
-// corruptLastFrame corrupts the last frame that a stopped process synced, and reports whether it
-// did. No later frame proves that this frame was durable, so recovery cannot distinguish the damage
-// from a torn write, and drops the frame. In a sealed log the seal is that proof, and a start
-// without the frame fails the run. For an unsealed log the fault is skipped if losing the frame
-// could make a correct cluster vote twice in a term or commit two entries at one index.
+// corruptLastFrame corrupts the last log frame that a stopped process synced, and reports whether
+// it did. No later frame proves that this frame was durable, so recovery cannot distinguish the
+// damage from a torn write, and drops the frame. The exception is a sealed log, which ends with an
+// extra frame as that proof: there a start without the corrupted frame fails the run. For an
+// unsealed log the fault is skipped if losing the frame could make a correct cluster vote twice in
+// a term or commit two entries at one index.
 func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
 	r := f.pickLastFrameByte(p)
 	if r == nil {
@@ -49,8 +50,8 @@ func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
 	return true
 }
 
-// pickLastFrameByte picks a byte of the log's last frame. In a sealed log, whose last frame is the
-// seal, it usually picks a byte of the frame before.
+// pickLastFrameByte picks a byte of the log's last frame to corrupt. If that frame is a seal, which
+// only proves that the frame before it was synced, it usually picks a byte of that earlier frame.
 func (f *faultInjector) pickLastFrameByte(p *process) *corruption {
 	c := readLogLayout(p.disk.mem)
 	if len(c) == 0 {
@@ -112,8 +113,9 @@ func (p *process) clearLostWrite() {
 	}
 }
 
-// stopForLostWrite reports whether a lost write explains a node's fatal error or failed start. If
-// so, the process exits and stays down until an operator replaces it.
+// stopForLostWrite reports whether the injected loss of an acknowledged entry explains a node's
+// fatal error or failed start. If so, the process exits and stays down until an operator replaces
+// it.
 func (p *process) stopForLostWrite(err error) bool {
 	var lost *cluster.LostEntriesError  // reported by a running node
 	var damage *storage.CorruptionError // reported at each later start

@@ -87,7 +87,8 @@ func (n *network) block(matches func(from, to int) bool) (undo func()) {
 	return n.addFault(n.cut, matches)
 }
 
-// addFault increments the fault counters of the matching links between processes until undo.
+// addFault starts a fault on the matching links between processes. It increments their counters in
+// links, a matrix by sender and receiver, and undo decrements them.
 func (n *network) addFault(links [][]int, matches func(from, to int) bool) (undo func()) {
 	var hit [][2]int
 	for from := 1; from < len(links); from++ {

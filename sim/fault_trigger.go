@@ -26,8 +26,9 @@ func (f *faultInjector) trigger(p *process, m plan.Moment, other uint64) {
 	})
 }
 
-// pickOtherNode returns the victim for the target plan.Other: the peer that the moment involves, or
-// else a random running non-leader other than p, or else p.
+// pickOtherNode returns the victim for the target plan.Other. That is other, the peer involved in
+// the triggering event at p, if there is one; or else a random running non-leader other than p; or
+// else p. fault is the fault's index in the plan.
 func (f *faultInjector) pickOtherNode(p *process, other uint64, fault int) uint64 {
 	if other >= 1 && other <= uint64(len(f.w.processes)) {
 		return other
@@ -45,7 +46,8 @@ func (f *faultInjector) pickOtherNode(p *process, other uint64, fault int) uint6
 	return choice[f.stream(fault).Below(len(choice))]
 }
 
-// detectMoments triggers the faults that wait for something in a step's effects.
+// detectMoments triggers the faults that wait for an event, such as a vote or an election, if the
+// effects of a node's step show that event.
 func (f *faultInjector) detectMoments(p *process, e *cluster.Effects) {
 	if len(f.awaitingMoment) == 0 {
 		return

@@ -4,7 +4,7 @@ package sim
 // machine is suspended, and it may run fast or slow. Parameters named world are the simulator's
 // true time. All times are in nanoseconds.
 type clock struct {
-	base, since int64 // the clock read base at world time since
+	base, since int64 // the clock's reading (base) at a true time (since)
 	// ppm is the drift in parts per million, within the plan's limit.
 	ppm          int64
 	requestedPPM int64 // the sum of the drifts that active faults ask for
@@ -15,12 +15,12 @@ type clock struct {
 // wallBase is the wall clock's reading when the monotonic clock reads 0.
 const wallBase = 1_800_000_000_000_000_000
 
-// wall returns the wall clock. It drifts like the monotonic clock, but includes the time in which
-// that was frozen.
+// wall returns the wall clock's reading when the simulator's true time is world. It drifts like the
+// monotonic clock, but includes the time in which that was frozen.
 func (c *clock) wall(world int64) int64 { return wallBase + c.now(world) + c.frozenNanos }
 
-// rewind undoes the clock's advance between the true times world-pause and world, as if the clock's
-// virtual machine had been paused.
+// rewind takes back what the clock advanced in the last pause nanoseconds, as if its virtual
+// machine had been frozen for that long. world is the simulator's true time.
 func (c *clock) rewind(world, pause int64) {
 	// If the rate has changed meanwhile, the clock goes back only to that change.
 	before := c.now(world - pause)
@@ -30,22 +30,24 @@ func (c *clock) rewind(world, pause int64) {
 	c.thawedAt = c.now(world)
 }
 
-// now returns the clock's reading at a true time.
+// now returns the clock's reading when the simulator's true time is world.
 func (c *clock) now(world int64) int64 {
 	passed := world - c.since
 	return c.base + passed + passed/1_000_000*c.ppm + passed%1_000_000*c.ppm/1_000_000
 }
 
-// setRate changes the drift from this moment on.
+// setRate sets the drift to ppm (parts per million) from the simulator's true time world on.
 func (c *clock) setRate(world, ppm int64) { c.base, c.since, c.ppm = c.now(world), world, ppm }
 
-// drift adds ppm to the drift, and clamps the result to ±limit.
+// drift adds ppm (parts per million) to the clock's drift, and clamps the result to ±limit. The
+// change starts at world, the simulator's true time.
 func (c *clock) drift(world, ppm, limit int64) {
 	c.requestedPPM += ppm
 	c.setRate(world, max(-limit, min(limit, c.requestedPPM)))
 }
 
-// jump moves the clock forward, or backward if by is negative.
+// jump moves the clock forward by that many nanoseconds, or backward if by is negative. world is
+// the simulator's true time.
 func (c *clock) jump(world, by int64) {
 	c.setRate(world, c.ppm)
 	c.base += by

@@ -23,9 +23,9 @@ type disk struct {
 	p            *process
 	mem          *vfs.Mem
 	powerLost    bool    // the power was lost during an operation
-	full         int     // writes fail with ENOSPC
-	fluctuating  int     // other programs use up space
-	hangs        int     // operations do not return
+	full         int     // counts the faults that make writes fail with ENOSPC
+	fluctuating  int     // counts the faults that vary the free space
+	hangs        int     // counts the faults that keep operations from returning
 	hangCount    uint64  // how many hangs have begun; identifies the current one
 	waiting      []event // the events that wait for the hang to end
 	stalledSince int64   // since when this hang alone has kept the cluster from taking writes

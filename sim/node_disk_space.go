@@ -19,7 +19,8 @@ type volume struct {
 	p *process
 }
 
-// FreeBytes reports less than the reserve while a DiskLow fault is active.
+// FreeBytes returns the free disk space. While a DiskLow fault is active, it reports so little that
+// the node refuses puts.
 func (v volume) FreeBytes(dir string) (int64, error) {
 	if v.p.lowDisk > 0 {
 		return diskReserve / 2, nil

@@ -27,7 +27,7 @@ type durableLog struct {
 
 	first         uint64 // the index of entries[0]
 	entries       []entryID
-	snapshotIndex uint64 // from the last snapshot mark
+	snapshotIndex uint64 // the index of the last snapshot that the log records
 	term          uint64
 	vote          uint64
 	commit        uint64
@@ -124,7 +124,8 @@ func (d *durableLog) readFrame(b []byte) int64 {
 	return length
 }
 
-// frameLength returns the length of the intact frame at the start of b, or 0 if there is none.
+// frameLength returns the length of the intact log frame at the start of b, or 0 if there is none.
+// seed is the segment's checksum seed, and off the offset of b in the segment.
 func frameLength(b []byte, seed uint32, off int64) int64 {
 	if !isFrameHeader(b, seed, off) {
 		return 0
@@ -137,8 +138,9 @@ func frameLength(b []byte, seed uint32, off int64) int64 {
 	return length
 }
 
-// isFrameHeader reports whether b starts with an intact frame header. The rest of the frame may be
-// torn.
+// isFrameHeader reports whether b starts with the intact header of a log frame. The rest of the
+// frame may be torn. The header's checksum depends on the segment's seed and on off, the offset of
+// b in the segment.
 func isFrameHeader(b []byte, seed uint32, off int64) bool {
 	return len(b) >= frameBytes && binary.LittleEndian.Uint32(b) == crc32.Update(seed^uint32(off), castagnoli,
 		b[4:frameBytes])
@@ -162,7 +164,7 @@ func (d *durableLog) readCheckpoint(b []byte) {
 	}
 }
 
-// resetToSnapshot empties the log and makes it start after a snapshot.
+// resetToSnapshot empties the log and makes it start after a snapshot whose index is mark.
 func (d *durableLog) resetToSnapshot(mark uint64) {
 	d.snapshotIndex, d.first, d.entries = mark, mark+1, d.entries[:0]
 }

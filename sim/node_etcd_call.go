@@ -41,7 +41,9 @@ type etcdCall struct {
 	node      *cluster.Node
 }
 
-// serveEtcd starts a call. The caller must call its stop function when the client stops waiting.
+// serveEtcd starts a call of an etcd method at the process. When the handler returns, response is
+// filled in and done gets the error. The caller must call the result's stop function when the
+// client stops waiting.
 func (p *process) serveEtcd(method string, request, response proto.Message, done func(error)) *etcdCall {
 	k := &etcdCall{p: p, incarnation: p.incarnation, node: p.node, method: method}
 	etcd.Register(k, k, "sim", func(d *grpc.ServiceDesc) *grpc.ServiceDesc { return d })

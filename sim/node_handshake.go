@@ -35,7 +35,8 @@ func (p *process) checkIdentity(id storage.Identity) error {
 	return nil
 }
 
-// peerAdmission classifies a peer by the same rule as package host.
+// peerAdmission decides from a peer's handshake whether the process accepts or rejects the peer, by
+// the same rule as a real server.
 func (p *process) peerAdmission(of cluster.Introduction) cluster.PeerAdmission {
 	return p.members.PeerAdmission(p.instance, of)
 }

@@ -62,7 +62,8 @@ func (p *process) persist(appends []cluster.Append) bool {
 	return true
 }
 
-// scheduleSeal arranges for the log to be sealed after replica.SealNanos without a write.
+// scheduleSeal arranges for the log to be sealed after replica.SealNanos without a write. A seal is
+// a record that proves to recovery that the last write was synced.
 func (p *process) scheduleSeal() {
 	if p.sealAt == 0 {
 		p.after(replica.SealNanos, onSealTimer, nil)
@@ -70,7 +71,8 @@ func (p *process) scheduleSeal() {
 	p.sealAt = p.w.now + replica.SealNanos
 }
 
-// onSealTimer seals the log if it has been idle for long enough.
+// onSealTimer seals the log if it has been idle for long enough: it appends a record that proves to
+// recovery that the last write was synced.
 func onSealTimer(w *World, ev *event) {
 	p := w.process(ev.a)
 	switch {

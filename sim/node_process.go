@@ -22,7 +22,7 @@ type process struct {
 	w        *World
 	number   uint64
 	instance cluster.Instance
-	// join is set for a spare, which joins the cluster after its founding.
+	// join is set for a node that joins the cluster after its founding (a spare).
 	join bool
 
 	disk       disk
@@ -34,25 +34,28 @@ type process struct {
 	// incarnation increases at each start and each exit. Events of an earlier incarnation are
 	// ignored.
 	incarnation uint64
-	epoch       uint64 // the storage epoch of this start
+	epoch       uint64 // counts the starts that the directory has recorded
 	paused      int    // counts the faults that pause the entire process
-	busyNode    int    // counts the faults that only keep the node from taking turns
+	busyNode    int    // counts the faults that stall only the node's goroutine
 	suspended   int    // counts the pauses that suspend the entire machine
 	// shutdown is nil unless a graceful stop is in progress.
 	shutdown *shutdown
-	lowDisk  int // counts the faults that make free disk fall below the reserve
+	lowDisk  int // counts the faults that report too little free disk for puts
 	// noDescriptors counts the faults that use up the process's file descriptors.
 	noDescriptors int
 	// The following fields record the faults that have hit the directory, and permanent faults.
 	needsDirectory      bool        // the directory was wiped, and the next start creates it
 	dataLost            bool        // the cluster cannot count on the directory's data
 	swapped             bool        // the directory is another node's
-	corruption          *corruption // nil if there is none
+	corruption          *corruption // the injected damage to the directory, or nil
 	snapshotCorruptions int         // how often a snapshot was corrupted while the process ran
-	sealed              bool        // nothing was written since the log was sealed
-	// sealAt is when the idle log is to be sealed; 0 if no seal is scheduled.
+	// sealed is set if the log still ends with a seal, the record that proves that the last write
+	// was synced.
+	sealed bool
+	// sealAt is when the idle log gets a seal, the record that proves that the last write was
+	// synced; 0 if none is scheduled.
 	sealAt         int64
-	lostWrite      *lostWrite       // nil if there is none
+	lostWrite      *lostWrite       // an acknowledged entry that a fault destroyed, or nil
 	wiped          []wipedDirectory // the process's earlier directories
 	permanentFault plan.Kind        // the fault that is never healed, or ""
 
@@ -70,7 +73,7 @@ type process struct {
 	inbox      replica.Inbox
 	batch      replica.Batch
 	answered   int // responses since the last turn began
-	// waking is set while a turn is scheduled.
+	// waking is set while a turn, which handles everything in the replica's inbox, is scheduled.
 	waking bool
 	// persistReportAt is when the node learns of the latest durable append.
 	persistReportAt int64
@@ -79,9 +82,9 @@ type process struct {
 	writing       []cluster.Append // the appends of the write in progress
 	compacting    uint64           // the index of the log compaction in progress, or 0
 	preparing     bool             // the next segment's file is being created
-	prepareFailed bool             // there was no space for that file
+	prepareFailed bool             // there was no space for the next log segment's file
 	diskPolicy    replica.DiskPolicy
-	// refusesPuts is set while the node knows that free disk space is below the reserve.
+	// refusesPuts is set while the node knows that free disk space is below diskReserve.
 	refusesPuts bool
 
 	// requests holds the requests that the node has received and not answered. The checkers use it,
@@ -151,8 +154,8 @@ func (p *process) member() cluster.Member {
 	return cluster.Member{ID: p.number, Instance: p.instance}
 }
 
-// createDirectory creates the data directory. founding is nil if the cluster was founded without
-// this directory.
+// createDirectory creates the data directory. founding is the cluster's initial membership, or nil
+// if the cluster was founded without this directory.
 func (p *process) createDirectory(founding *cluster.Membership) error {
 	id := storage.Identity{
 		Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings,
@@ -163,7 +166,8 @@ func (p *process) createDirectory(founding *cluster.Membership) error {
 	return storage.Create(p.disk.mem, dataDir, id)
 }
 
-// after schedules an event for the process's current incarnation.
+// after schedules a call of handler in delay nanoseconds. The event carries the process's number
+// and incarnation, so that the handler can detect a restart.
 func (p *process) after(delay int64, handler func(*World, *event), arg any) {
 	p.w.after(delay, handler, p.number, p.incarnation, arg)
 }
@@ -247,7 +251,8 @@ func (p *process) start() {
 	p.after(0, onDiskCheck, nil)
 }
 
-// recover opens the store and reads the node's state from it.
+// recover opens the store and reads the node's state from it. epoch counts the node's starts,
+// including this one.
 func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
 	if p.needsDirectory {
 		if err := p.createDirectory(nil); err != nil && !errors.Is(err, fs.ErrExist) {
@@ -344,13 +349,14 @@ func onTick(w *World, ev *event) {
 	p.wake(0)
 }
 
-// enqueue queues an event for the node's next turn.
+// enqueue adds an event to the replica's inbox, and schedules the handling of the inbox.
 func (p *process) enqueue(e cluster.Event) {
 	p.inbox.Event(e)
 	p.wake(p.random.Between(0, 20_000))
 }
 
-// wake schedules a turn after a delay, unless one is scheduled or the process is paused.
+// wake schedules a turn, which handles everything in the replica's inbox, with a delay of after
+// nanoseconds. It does nothing if a turn is scheduled or the process is paused.
 func (p *process) wake(after int64) {
 	if p.waking || p.paused > 0 || p.busyNode > 0 {
 		return
@@ -448,7 +454,8 @@ func (p *process) OnMembers(m *cluster.Membership) {
 	p.w.budget.updateMembers(p.members, p.node.Marks().Applied)
 }
 
-// Append queues appends for the disk.
+// Append queues writes to the Raft log and starts them if the disk is idle. Unless compact is 0, it
+// also schedules the compaction of the log up to that index.
 func (p *process) Append(appends []cluster.Append, compact uint64) {
 	p.queued = append(p.queued, appends...)
 	p.compactLog(compact)
@@ -499,7 +506,8 @@ func (p *process) crashAndRestart(why string) {
 	p.after(p.random.Between(10_000_000, 2_000_000_000), onStart, nil)
 }
 
-// halt ends the incarnation. Waiting clients see a broken connection, or no answer at all.
+// halt marks the process as down and drops its work in progress. Waiting clients see a broken
+// connection, or no answer at all.
 func (p *process) halt() {
 	p.up, p.waking, p.receiving, p.shutdown = false, false, nil, nil
 	p.incarnation++

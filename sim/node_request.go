@@ -26,8 +26,8 @@ type request struct {
 	kind        requestKind
 	// peer is the target of a leader transfer.
 	peer uint64
-	step int    // the step in which the node received the read
-	term uint64 // the node's term in that step
+	step int    // the value of World.nodeSteps when the node received the read
+	term uint64 // the node's term when it received the read
 	// committed is the highest index that any node had committed when the read was admitted.
 	committed uint64
 	responded bool
@@ -81,8 +81,8 @@ func onRequestArrival(w *World, ev *event) {
 }
 
 // respondForDownNode handles a request to a process that is down. A running machine refuses the
-// connection. A machine without power stays silent, and the attempt times out. A request that had
-// waited in a socket sees a broken connection.
+// connection. A machine without power stays silent, and the attempt times out. If waited is set,
+// the request was already in the process's socket, and the client sees a broken connection.
 func (w *World) respondForDownNode(p *process, r *request, waited bool) {
 	silent := w.network.links[0][p.number].Below(2) == 0
 	switch {
@@ -108,8 +108,8 @@ func (p *process) drawDeadline(r *request) int64 {
 	return p.clock.now(p.w.now) + after
 }
 
-// onRequestDeadline schedules a turn of the replica at a request's deadline, so that the request
-// expires on time instead of at the next tick.
+// onRequestDeadline wakes the replica at a request's deadline, so that the request expires on time
+// instead of at the next tick.
 func onRequestDeadline(w *World, ev *event) {
 	if p := w.process(ev.a); p.isRunning(ev.b) && !ev.arg.(*request).responded {
 		p.wake(p.random.Between(0, 20_000))

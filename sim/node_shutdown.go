@@ -43,8 +43,8 @@ func onDrainCheck(w *World, ev *event) {
 
 var errShutdown = errors.New("stopped, as it was asked to")
 
-// finishShutdown ends a stopping process. The write in progress is completed, and queued appends
-// are dropped.
+// finishShutdown ends a stopping process. The log write in progress is completed, and queued log
+// writes are dropped.
 func (p *process) finishShutdown() {
 	down := p.shutdown.downtime
 	if p.disk.hangs > 0 {
@@ -63,7 +63,9 @@ func (p *process) finishShutdown() {
 	p.after(down, onStart, nil)
 }
 
-// refuseClient answers a request to a stopping process, which has closed its listener.
+// refuseClient answers a request to a stopping process, which has closed its listener. If waited is
+// set, the request was already in the process's socket, so the client sees a broken connection
+// instead of a refused one.
 func (p *process) refuseClient(r *request, waited bool) {
 	a := policy.UnsentAnswer()
 	if waited {

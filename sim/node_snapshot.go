@@ -15,7 +15,7 @@ import (
 // snapshotSave is a snapshot that is being written to disk, chunk by chunk.
 type snapshotSave struct {
 	snapshot *kv.Snapshot
-	machine  *kv.Machine // the state machine that was frozen
+	machine  *kv.Machine // the state machine that the snapshot is taken of
 	writer   *storage.SnapshotWriter
 	mark     cluster.SnapshotMark
 	size     int64 // an estimate, in bytes
@@ -287,7 +287,8 @@ func (j *snapshotTransfer) reportUnreadable(from *process, err error) {
 	}
 }
 
-// openReceiver reserves the receiver's slot for an incoming snapshot and creates the file.
+// openReceiver makes this transfer the one snapshot that process to is receiving, and creates the
+// file.
 func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 	if !to.acceptsPeer(from.introduction(j.to)) {
 		return errTransferBroken
@@ -308,7 +309,7 @@ func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 	return err
 }
 
-// endReceive frees the slot for an incoming snapshot.
+// endReceive ends the receipt of a snapshot, so that the process can receive another one.
 func (p *process) endReceive() {
 	p.receiving = nil
 	p.incoming.Received()

@@ -22,7 +22,7 @@ type watchServer struct {
 	unready watch.UnreadyTimeout
 }
 
-// delivery is a batch in flight.
+// delivery is a batch of changes on its way to a watcher.
 type delivery struct {
 	stream *watchStream
 	batch  *watch.Batch
@@ -52,8 +52,9 @@ func onWatchRequest(w *World, ev *event) {
 	}
 }
 
-// prepare submits a request that a watch needs before it starts: the command that enables the MVCC
-// history, or a linearizable read, which ensures that all committed entries are applied.
+// prepare submits a request that a watch needs before it starts. That is either the command that
+// enables the MVCC history, or a linearizable read, which ensures that all committed entries are
+// applied.
 func (s *watchStream) prepare(p *process, r *request) {
 	q := r.toReplica()
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
@@ -95,7 +96,7 @@ func (s *watchStream) reply(a policy.Answer) {
 	}
 }
 
-// subscribe registers a stream with the hub, which it creates on first use.
+// subscribe registers a stream with the node's watch hub, which it creates on first use.
 func (p *process) subscribe(s *watchStream) {
 	h := &p.watchServer
 	if s.broken {
@@ -148,7 +149,7 @@ func (p *process) serveWatchers() {
 	p.after(h.random.Between(0, 200_000), onHubStep, nil)
 }
 
-// onHubStep steps the hub and sends its batches.
+// onHubStep runs the node's watch hub once, and sends the resulting batches of changes.
 func onHubStep(w *World, ev *event) {
 	p := w.process(ev.a)
 	if !p.isRunning(ev.b) {
@@ -174,8 +175,8 @@ func onHubStep(w *World, ev *event) {
 	}
 }
 
-// send checks a batch from the hub and sends it. The hub sends the next batch when the stream is
-// ready again, which is soon unless the client is slow.
+// send checks a batch of changes from the node's watch hub, and sends it to the watcher. The hub
+// sends the next batch when the stream is ready again, which is soon unless the client is slow.
 func (s *watchStream) send(b *watch.Batch) {
 	if b.Compacted != 0 && s.isResumable(b) {
 		s.node.w.fail("watch", "n%d ends the watch of %s after revision %d, though the key is unchanged",
@@ -200,7 +201,8 @@ func (s *watchStream) send(b *watch.Batch) {
 	}
 }
 
-// transmit sends a batch over the network, in order. A cut link breaks the stream.
+// transmit sends a batch of changes to the watcher over the network, in order. A cut link breaks
+// the stream.
 func (s *watchStream) transmit(b *watch.Batch) {
 	p, w := s.node, s.node.w
 	first := s.lastArrival == 0
@@ -289,7 +291,8 @@ func (s *watchStream) close() {
 	s.unsubscribe()
 }
 
-// unsubscribe removes a stream from the hub, by way of its etcd stream if it has one.
+// unsubscribe removes a watch stream from the node's watch hub, by way of its etcd stream if it has
+// one.
 func (s *watchStream) unsubscribe() {
 	if s.etcd != nil && s.etcd.stream != nil {
 		s.etcd.cancel()

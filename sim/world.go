@@ -62,7 +62,8 @@ type World struct {
 	lockClients []*lockClient
 	controllers []*controller
 	resources   map[string]fencedResource // by lock
-	// quiescentTerm is the term of the last committed entry at quiescentSince.
+	// quiescentTerm is the term of the last committed entry when the run began to wait only for
+	// leases to expire.
 	quiescentTerm uint64
 	// quiescentSince is the time from which only unexpired leases have kept the run from ending.
 	quiescentSince int64
@@ -81,12 +82,12 @@ type World struct {
 	lastLeaderTerm uint64 // the highest term that had a leader
 	nodeSteps      int
 	operationsDue  int // the number of operations that have become due
-	// nudges counts the writes of onNudgeLeader.
+	// nudges counts the writes sent to make a leader notice that its disk hangs.
 	nudges int
 
 	failure     *Failure
 	probeCounts [probeCount]int // by probe
-	healed      bool            // the safety phase is over
+	healed      bool            // the phase with faults is over
 	finished    bool            // the run is over
 }
 
@@ -253,7 +254,8 @@ func (w *World) at(at int64, handler func(*World, *event), a, b uint64, arg any)
 	w.queue.push(event{eventKey: eventKey{at: at}, handler: handler, a: a, b: b, arg: arg})
 }
 
-// after schedules an event after a delay.
+// after schedules a call of handler in delay nanoseconds. The handler finds a, b and arg in the
+// event.
 func (w *World) after(delay int64, handler func(*World, *event), a, b uint64, arg any) {
 	w.at(w.now+delay, handler, a, b, arg)
 }

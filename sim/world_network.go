@@ -71,7 +71,8 @@ func (n *network) init(w *World) {
 	n.slow = make([]int64, count)
 }
 
-// seed gives each link a random stream.
+// seed gives each link a random stream. count is the number of endpoints: the processes, plus one
+// for all clients.
 func (n *network) seed(seed uint64, count int) {
 	n.links, n.lastArrival = make([][]*plan.Stream, count), make([][]int64, count)
 	for from := range n.links {
@@ -85,7 +86,8 @@ func (n *network) seed(seed uint64, count int) {
 // replayMax is the longest delay of a replayed message, in nanoseconds.
 const replayMax = 10_000_000_000
 
-// latency draws the delay of a message on a link.
+// latency draws the delay, in nanoseconds, of a message between two processes. Number 0 stands for
+// the clients.
 func (n *network) latency(from, to uint64) int64 {
 	p := &n.w.plan.Network
 	random := n.links[from][to]

@@ -7,7 +7,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// probeObserver detects probes from outside the nodes, in their effects, messages and replies.
+// probeObserver detects probes, the situations that some runs must cover, from outside the nodes:
+// in their effects, messages and replies.
 type probeObserver struct {
 	memoryBytes uint64 // the memory budget in the model after the last commit
 
@@ -38,7 +39,8 @@ func (s *probeObserver) observeStart(p *process, r *cluster.Recovered) {
 	s.w.faults.trigger(p, plan.Starts, 0)
 }
 
-// observeStep observes a step's effects before they are carried out.
+// observeStep records the coverage probes that a step's effects reach, before the effects are
+// carried out.
 func (s *probeObserver) observeStep(p *process, events []cluster.Event, e *cluster.Effects) {
 	for i := range events {
 		if !isRead(&events[i]) {
@@ -123,7 +125,8 @@ func countWithEntries(appends []cluster.Append) (n int) {
 	return n
 }
 
-// observeMembers classifies a membership change.
+// observeMembers records the coverage probes for a process's change to the membership now: a member
+// was added, promoted or removed.
 func (s *probeObserver) observeMembers(p *process, now *cluster.Membership) {
 	for _, m := range p.members.Members {
 		after, ok := now.Find(m.ID)
@@ -169,7 +172,8 @@ func (s *probeObserver) observeSnapshot(p *process) {
 	site.overlaid = overlaid
 }
 
-// observeCommit observes an entry that is committed for the first time.
+// observeCommit records the coverage probes that an entry reaches when it is committed for the
+// first time. evicted is true if applying the entry evicted a client session.
 func (s *probeObserver) observeCommit(p *process, e *logEntry, evicted bool) {
 	if p.role.State == cluster.Leader && e.id.term < p.role.Term {
 		s.w.probe(probeOlderTerm)
@@ -197,7 +201,7 @@ func (s *probeObserver) observeCommit(p *process, e *logEntry, evicted bool) {
 		rules.Limits.MemoryBytes, false, false, false
 }
 
-// observeReply observes a node's reply to a request.
+// observeReply records the coverage probes that a node's reply to a request reaches.
 func (s *probeObserver) observeReply(p *process, r *request, e *cluster.Reply) {
 	switch {
 	case r.kind == kindTransfer && e.Outcome == cluster.Done:
@@ -221,7 +225,7 @@ func (s *probeObserver) observeRead(p *process, r *request) {
 	case !leads:
 		s.w.probe(probeFollowerRead)
 	case !s.w.plan.Node.LeaseReads || len(p.members.Members) < 2:
-	case r.step == s.w.nodeSteps: // released at once, so no peer was asked
+	case r.step == s.w.nodeSteps: // answered in the step that received it, so no peer was asked
 		s.w.probe(probeLeaseRead)
 	default:
 		s.w.probe(probeReadWithoutLease)

@@ -20,7 +20,7 @@ type event struct {
 type eventKey struct {
 	at int64
 	// order holds the event's sequence number, which breaks ties in the order of scheduling, and in
-	// its low bits the event's slot.
+	// its low bits the event's index in eventQueue.slots.
 	order uint64
 }
 
@@ -33,10 +33,10 @@ type eventKey struct {
 type eventQueue struct {
 	heap    []eventKey // 4-ary: flatter than a binary heap, so fewer cache misses
 	buckets []uint64   // by bucket: the slot of its first event, plus 1; 0 if it is empty
-	// lastBucket is the last bucket that was moved into the heap.
+	// lastBucket is the last time bucket whose events were moved into the heap.
 	lastBucket int64
 	slots      []event
-	free       []uint64 // unused slots
+	free       []uint64 // the unused indexes of slots
 	count      uint64   // events scheduled so far
 }
 
@@ -44,7 +44,7 @@ const (
 	// slotBits is the number of bits of eventKey.order that hold the slot. It bounds how many
 	// events are scheduled at once, and leaves 40 bits for sequence numbers.
 	slotBits = 24
-	// bucketBits makes a bucket 8.4 ms long.
+	// bucketBits makes each bucket of future events cover 2^23 ns, or 8.4 ms.
 	bucketBits = 23
 	// bucketsMax bounds the number of buckets. Events after 2.4 hours go directly into the heap.
 	bucketsMax = 1 << 20
@@ -72,7 +72,7 @@ func (q *eventQueue) push(ev event) {
 	q.slots[slot] = ev
 }
 
-// allocSlot returns an unused slot.
+// allocSlot returns an unused index of q.slots, in which an event can be stored.
 func (q *eventQueue) allocSlot() uint64 {
 	if last := len(q.free) - 1; last >= 0 {
 		slot := q.free[last]
@@ -105,7 +105,8 @@ func (q *eventQueue) pop(ev *event) bool {
 	return true
 }
 
-// refillHeap moves buckets into the heap until the heap's first event is the earliest of all.
+// refillHeap moves the events of the next time buckets into the heap, until the heap's first event
+// is the earliest of all.
 func (q *eventQueue) refillHeap() {
 	for q.lastBucket+1 < int64(len(q.buckets)) && (len(q.heap) == 0 || q.heap[0].bucket() > q.lastBucket) {
 		q.lastBucket++

@@ -105,7 +105,7 @@ func (b *Bug) editedFiles(root string) (map[string]string, error) {
 }
 
 // writeOverlay writes the edited files to dir, and returns the -overlay file that substitutes them
-// for the originals.
+// for the originals. texts holds their contents, by path relative to root.
 func writeOverlay(texts map[string]string, root, dir string) (string, error) {
 	replace := map[string]string{}
 	for file, text := range texts {
@@ -131,8 +131,9 @@ func raftDir(ctx context.Context, root string) (string, error) {
 	return runGo(ctx, root, "list", "-m", "-f", "{{.Dir}}", raftModule)
 }
 
-// writeModfile writes a copy of the raft module with the edited files, and returns the -modfile
-// file that selects this copy.
+// writeModfile copies the raft module from directory from into dir, and replaces the files in
+// texts, which holds their contents by name. It returns a -modfile file, based on the go.mod in
+// root, that selects this copy.
 func writeModfile(ctx context.Context, texts map[string]string, root, from, dir string) (string, error) {
 	raft, name := filepath.Join(dir, "raft"), filepath.Join(dir, "go.mod")
 	if err := copyRaft(from, raft); err != nil {

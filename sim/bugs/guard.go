@@ -21,7 +21,7 @@ type Guard struct {
 	Plans   string // the directory of the plans, which are named after their bugs
 }
 
-// Sight is a Guard's result for one bug.
+// Sight records whether a planted bug made its regression plan fail.
 type Sight struct {
 	Bug string
 	// Seen is set if the bug caused a failure.

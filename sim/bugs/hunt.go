@@ -17,8 +17,8 @@ const runTimeMax = 2 * time.Minute
 
 // Hunt searches a range of seeds for the first one that fails.
 type Hunt struct {
-	Binary  string   // from Build, or of a Victim
-	Env     []string // added to the binary's environment, as in a Victim
+	Binary  string   // the path of a lockstep binary with the bug
+	Env     []string // added to the binary's environment, to activate a bug
 	Workers int      // the number of processes, at least 1
 	Profile string   // from plan.Profiles
 	// From is the first seed, and SeedsMax the largest number of seeds to run, at least 1.
@@ -29,7 +29,7 @@ type Hunt struct {
 	Twice bool
 }
 
-// Catch is the result of a Hunt.
+// Catch is the result of a search for a failing seed.
 type Catch struct {
 	Found bool   `json:"found"`
 	Seeds uint64 `json:"seeds"` // how many seeds ran, including the failing one

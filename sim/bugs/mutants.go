@@ -80,8 +80,9 @@ func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Woven, error) {
 	return w, err
 }
 
-// merge returns the merged files of the project and of raft, by name. If a bug cannot be merged, it
-// starts again without that bug.
+// merge returns the source files with all bugs merged in, by name: own holds the project's files,
+// and engine those of the raft library. root and raft are their directories. If a bug cannot be
+// merged, it starts again without that bug.
 func (w *Woven) merge(bugs []Bug, root, raft string) (own, engine map[string]string, err error) {
 again:
 	for {
@@ -124,7 +125,8 @@ again:
 // fileEdit is a file's text without and with a bug.
 type fileEdit struct{ before, after string }
 
-// fileEdits returns the files of the project and of raft that a bug changes.
+// fileEdits returns the files of the project and of raft that a bug changes. root and raft are the
+// directories of the two modules.
 func (b *Bug) fileEdits(root, raft string) (map[string]fileEdit, error) {
 	all := map[string]fileEdit{}
 	for _, from := range []struct {

@@ -87,7 +87,8 @@ func (b *Bug) regressionFile(p *plan.Plan, c *Catch) ([]byte, error) {
 	return append([]byte(head), text...), nil
 }
 
-// Reseed rewrites a bug's plan with the seed under which a Guard has seen the bug.
+// Reseed rewrites a bug's regression plan with s.Seed, the seed under which the plan has shown the
+// bug.
 func (t *Trial) Reseed(ctx context.Context, s *Sight) error {
 	name := filepath.Join(t.Plans, s.Bug+".yaml")
 	text, err := os.ReadFile(name)
@@ -110,8 +111,8 @@ func (t *Trial) Reseed(ctx context.Context, s *Sight) error {
 
 var seedLine = regexp.MustCompile(`(?m)^seed: \d+$`)
 
-// Renew finds and writes a new regression plan for a bug. It searches from up to starts different
-// seeds. missing explains why no plan was written.
+// Renew finds and writes a new regression plan for a bug. starts is the largest number of seed
+// ranges to search. missing explains why no plan was written.
 func (t *Trial) Renew(ctx context.Context, b Bug, starts int) (missing, err error) {
 	v, err := t.Woven.Wake(ctx, &b)
 	if err != nil {

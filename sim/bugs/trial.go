@@ -28,11 +28,11 @@ type Trial struct {
 	Plans string
 }
 
-// startSpacing is the distance between the first seeds of two searches. No search runs that many
-// seeds.
+// startSpacing is the distance between the first seeds of two searches for a bug. No search runs
+// that many seeds, so they never overlap.
 const startSpacing = 1_000_000
 
-// Row is a Trial's result for one bug.
+// Row is the result of the searches for one planted bug: one row of the report.
 type Row struct {
 	Name    string  `json:"name"`
 	Title   string  `json:"title"`
@@ -141,7 +141,7 @@ func (t *Trial) run(ctx context.Context, b Bug, row *Row) error {
 	return t.searchWithoutClasses(ctx, h, row)
 }
 
-// search runs one Hunt from each start.
+// search runs t.Starts searches for the bug, each over its own range of seeds.
 func (t *Trial) search(ctx context.Context, h Hunt) (catches []Catch, err error) {
 	pool := fleet.NewPool(h.Workers, h.worker, runTimeMax)
 	defer pool.Close()
@@ -187,8 +187,8 @@ func (t *Trial) searchRoundRobin(hunt func(from, seeds uint64) (Catch, error)) (
 const (
 	hiddenFactor   = 10
 	hiddenSeedsMin = 50
-	// hiddenMedianMax is the largest median for which the classes are tested. Beyond it the test
-	// would take hours.
+	// hiddenMedianMax is the largest median number of seeds to find a bug for which the search is
+	// repeated without each class of faults. Beyond it that would take hours.
 	hiddenMedianMax = 100
 )
 

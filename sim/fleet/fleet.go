@@ -261,8 +261,8 @@ func (f *coordinator) failureDir(seed uint64) (string, error) {
 	return free, err
 }
 
-// saveRun repeats a seed in another process to save its trace, and compares the result with the
-// first run.
+// saveRun repeats a seed in another process to save its trace in dir. It returns the failure to
+// report, after comparing the result with the first run.
 func (f *coordinator) saveRun(d *workerPair, first Report, dir string) (Failure, error) {
 	task := f.task(first.Seed)
 	task.Keep, task.Replay, task.Version = dir, f.job.Replay(first.Seed), f.job.Version

@@ -59,8 +59,8 @@ func (p *Pool) RunSeed(ctx context.Context, task Task) (Report, error) {
 	}
 }
 
-// Keep repeats a run in order to save it in task.Keep. It returns a Failure if the run differs from
-// the report before.
+// Keep repeats a run in order to save it in the directory task.Keep. before is the report of the
+// first run, and Keep returns a Failure if the repeat differs from it.
 func (p *Pool) Keep(ctx context.Context, task Task, before Report) (*Failure, error) {
 	r, err := p.RunSeed(ctx, task)
 	if err != nil {

@@ -100,7 +100,8 @@ func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
 // much in that time, because new memory must be zeroed.
 const heapCheckEvery = 50 * time.Millisecond
 
-// watchHeap calls beyond once the heap is larger than bytesMax.
+// watchHeap polls the heap's size. When it exceeds bytesMax, watchHeap calls the function beyond
+// with the size, and returns.
 func watchHeap(bytesMax uint64, beyond func(bytes uint64)) {
 	sample := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	for {

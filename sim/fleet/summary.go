@@ -58,7 +58,8 @@ func newSummary(job *Job) *Summary {
 	}
 }
 
-// Single returns the summary of one run.
+// Single returns the summary of one run. replay is the command that reproduces the run, and dir the
+// directory in which it was saved, or "".
 func Single(r Report, profile, replay, dir string) *Summary {
 	s := newSummary(&Job{From: r.Seed, Profile: profile, Workers: 1})
 	s.add(r)
@@ -118,15 +119,15 @@ func (s *Summary) Unreached() (all []sim.Probe) {
 // Their other checks passed or failed as usual.
 func (s *Summary) Undecided() int { return s.Probes[sim.UndecidedProbe] }
 
-// These constants bound the share of undecided runs. About one in a thousand is normal, and a small
-// job may have a few by chance.
+// These constants bound the share of runs in which the linearizability checker reaches no verdict.
+// About one in a thousand is normal, and a small job may have a few by chance.
 const (
 	undecidedPerMille = 10
 	undecidedMin      = 10
 )
 
-// TooManyUndecided reports whether so many histories were undecided that the job proves little
-// about linearizability.
+// TooManyUndecided reports whether the linearizability checker reached no verdict in so many runs
+// that the job proves little about linearizability.
 func (s *Summary) TooManyUndecided() bool {
 	n := uint64(s.Undecided())
 	return n >= undecidedMin && n*1000 > s.Seeds*undecidedPerMille

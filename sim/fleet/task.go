@@ -23,7 +23,8 @@ type Task struct {
 	Plan *plan.Plan `json:"plan,omitempty"`
 	// Reseed changes the random numbers for the rest of the run.
 	Reseed sim.Reseed `json:"reseed,omitzero"`
-	// Hits requests Report.Hits, which costs some time.
+	// Hits asks for the time and the victim of each injected fault in Report.Hits, which costs some
+	// time.
 	Hits bool `json:"hits,omitempty"`
 	// Keep is the directory in which the run is saved; see Recording. If it is empty, nothing is
 	// saved.

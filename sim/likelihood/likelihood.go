@@ -47,7 +47,8 @@ type Point struct {
 // Share returns the failure rate, from 0 to 1.
 func (p Point) Share() float64 { return float64(p.Fails) / float64(max(1, p.Tries)) }
 
-// Curve is the failure rate as a function of the time of reseeding.
+// Curve is the failure rate of a plan as a function of the time from which its runs get other
+// random numbers.
 type Curve struct {
 	// Report is the report of the original run.
 	Report fleet.Report
@@ -68,7 +69,8 @@ const (
 	gapMin = 1_000_000
 	// timeStep is the unit that times are rounded to, so that they print exactly: 0.1 ms.
 	timeStep = 100_000
-	// jumpsMax is how many jumps are reported. With more of them there is no single cause.
+	// jumpsMax is how many sharp rises of the failure rate are reported. With more of them there is
+	// no single cause.
 	jumpsMax = 3
 )
 
@@ -113,7 +115,8 @@ func evenTimes(end int64, points int) (all []int64) {
 	return all
 }
 
-// round rounds a time down to timeStep, unless the gap to its neighbour is too small for that.
+// round rounds a time down to a multiple of timeStep. It leaves the time unchanged if gap, the
+// distance between the points around it, is less than two such steps.
 func round(at, gap int64) int64 {
 	if gap < 2*timeStep {
 		return at
@@ -177,8 +180,9 @@ func (c *Curve) add(p Point) {
 	c.Points = slices.Insert(c.Points, i, p)
 }
 
-// steepestMidpoint returns the time halfway between the neighbours with the largest rise, if any
-// pair is worth refining.
+// steepestMidpoint returns the next time to sample: halfway between the neighbouring points with
+// the largest rise of the failure rate. ok is false if all rises are too small or their points too
+// close.
 func (c *Curve) steepestMidpoint() (at int64, ok bool) {
 	rise := jumpMin
 	for i := 1; i < len(c.Points); i++ {
@@ -200,8 +204,8 @@ type Jump struct {
 	After  float64 `json:"after"`
 }
 
-// Jumps returns the largest rises, at most three, in order of time. There are none if chance could
-// explain every rise, or if the plan fails under any random numbers.
+// Jumps returns the largest rises of the failure rate, at most three, in order of time. There are
+// none if chance could explain every rise, or if the plan fails under any random numbers.
 func (c *Curve) Jumps() (all []Jump) {
 	for i := 1; i < len(c.Points); i++ {
 		if a, b := c.Points[i-1], c.Points[i]; b.Share()-a.Share() >= jumpMin {
@@ -216,7 +220,8 @@ func (c *Curve) Jumps() (all []Jump) {
 
 func (j *Jump) rise() float64 { return j.After - j.Before }
 
-// Jump returns the largest rise, or the first of several equal ones.
+// Jump returns the largest rise of the failure rate, or the first of several equal ones. ok is
+// false if there is no significant rise.
 func (c *Curve) Jump() (largest Jump, ok bool) {
 	for _, j := range c.Jumps() {
 		if !ok || j.rise() > largest.rise() {

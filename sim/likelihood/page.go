@@ -22,7 +22,7 @@ var (
 type Page struct {
 	Title  string // such as "seed 17"
 	Curve  *Curve
-	Replay string   // the command that shows the jump
+	Replay string   // the command that replays the run around the jump in the failure rate
 	Lines  []string // the trace's lines around the jump
 }
 
@@ -38,7 +38,7 @@ type plotPoint struct {
 	Text string
 }
 
-// band is the shaded area of a jump.
+// band is the shaded area of the plot in which the failure rate jumps.
 type band struct{ X, Width float64 }
 
 // Write writes the page as HTML without scripts.

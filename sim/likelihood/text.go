@@ -8,7 +8,8 @@ import (
 	"strings"
 )
 
-// describeJumps describes where the failure rate jumps, and by how much.
+// describeJumps describes where the failure rate jumps, and by how much. end is the time of the
+// original failure, in nanoseconds.
 func describeJumps(jumps []Jump, end int64) string {
 	var parts []string
 	for _, j := range jumps {
@@ -40,7 +41,8 @@ func formatSeconds(nanoseconds int64) string {
 // barCells is the width of a full bar, in characters.
 const barCells = 40
 
-// Text draws the curve with one line for each point, and marks the ends of jumps.
+// Text draws the failure rate as a bar chart with one line for each time, and marks the times
+// between which the rate jumps.
 func (c *Curve) Text(out io.Writer) {
 	from, to := map[int64]bool{}, map[int64]bool{}
 	for _, j := range c.Jumps() {

@@ -18,7 +18,8 @@ func (p *Plan) catchUpTime() Duration {
 	return 2 * all
 }
 
-// entriesWithin estimates how many entries fit into a limit in bytes. One entry always does.
+// entriesWithin estimates how many log entries fit into a limit in bytes. The result is at least 1,
+// because a single entry may exceed any limit.
 func entriesWithin(bytes int) int { return max(1, bytes/entryBytes) }
 
 const (

@@ -59,7 +59,7 @@ type generator struct {
 	// transfers holds the times of leader transfers.
 	transfers     []Duration
 	memberChanges []Operation // without client and number
-	focused       bool        // see drawFocusedPlan
+	focused       bool        // the plan's scenarios all test one area; see drawFocusedPlan
 }
 
 // fork returns a generator for the same plan with its own random stream. Each optional feature is
@@ -246,7 +246,8 @@ func (d *generator) replaceLostNodes() {
 	}
 }
 
-// addMemberOperation adds a membership change or a leader transfer, within the safety phase.
+// addMemberOperation adds a membership change or a leader transfer at time at, or at the end of the
+// phase with faults if that is earlier.
 func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 	at = min(at, d.p.Safety)
 	d.p.Operations = append(d.p.Operations,
@@ -255,7 +256,8 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 
 const faultsPerPlan = 50
 
-// drawFaults draws the faults: a focused plan in two of five cases, otherwise a random mix.
+// drawFaults draws the faults: in two of five plans scripted scenarios that all test one area, such
+// as snapshots, and otherwise a random mix.
 func (d *generator) drawFaults() {
 	if d.focused = d.Below(5) < 2; d.focused {
 		d.drawFocusedPlan()
@@ -340,7 +342,7 @@ func (d *generator) drawLostWrites() {
 // shutdownTime is roughly the longest time that a graceful stop takes.
 const shutdownTime = 3 * second
 
-// drawPermanentFaults adds faults that are not healed at the end of the safety phase.
+// drawPermanentFaults adds, to one plan in three, faults that are not healed when all others are.
 func (d *generator) drawPermanentFaults() {
 	if d.Below(3) > 0 {
 		return
@@ -353,8 +355,8 @@ func (d *generator) drawPermanentFaults() {
 	}
 }
 
-// weightUnlessLeaseReads returns times, or 0 if the plan uses lease reads. It is for faults that
-// leader leases cannot tolerate.
+// weightUnlessLeaseReads returns the weight (times) with which a kind of fault is drawn, or 0 if
+// the plan uses lease reads. It is for faults that leader leases cannot tolerate.
 func (d *generator) weightUnlessLeaseReads(times int) int {
 	if d.p.Node.LeaseReads {
 		return 0

@@ -13,7 +13,7 @@ func (d *generator) drawBackups() {
 		number = max(number, d.p.Operations[i].Number)
 	}
 	at := s.duration(0, d.p.Safety-second)
-	for range 1 + s.Below(6) { // some at the same time, so that a node must refuse one
+	for range 1 + s.Below(6) { // some coincide, so that a node must refuse a backup
 		number++
 		if s.Below(2) == 0 {
 			at = s.duration(0, d.p.Safety-second)

@@ -1,6 +1,6 @@
 package plan
 
-// The limits on Clients.Watchers and Clients.Holders.
+// The most watchers (Clients.Watchers) and lock clients (Clients.Holders) that a plan may have.
 const (
 	WatchersMax = 64
 	HoldersMax  = 64

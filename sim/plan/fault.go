@@ -49,8 +49,8 @@ const (
 	CrashAll Kind = "crash-all"
 	// Storm [Node, Period] crashes Node repeatedly, also during recovery.
 	Storm Kind = "storm"
-	// Stop [Node] stops Node gracefully, with a leader transfer and a sealed log, and restarts it
-	// after For.
+	// Stop [Node] stops Node gracefully, and restarts it after For. Node first transfers its
+	// leadership and marks the end of its log as synced (seals it).
 	Stop Kind = "stop"
 	// Rolling restarts the nodes one by one, each when the previous one is ready.
 	Rolling Kind = "rolling"
@@ -86,10 +86,10 @@ const (
 	ShortWrite Kind = "short-write"
 	// DiskFull [Node, Nth] fails writes with ENOSPC, at once or from the Nth write on.
 	DiskFull Kind = "disk-full"
-	// DiskLow [Node] reports less free space than the reserve.
+	// DiskLow [Node] reports so little free disk space that the node refuses puts.
 	DiskLow Kind = "disk-low"
-	// DiskFluctuates [Node, Period] moves the free space above and below the reserve repeatedly, as
-	// if other programs filled and emptied the disk.
+	// DiskFluctuates [Node, Period] repeatedly moves the free space above and below the level at
+	// which the node refuses puts, as if other programs filled and emptied the disk.
 	DiskFluctuates Kind = "disk-fluctuates"
 	// NoDescriptors [Node] fails every attempt to open a file.
 	NoDescriptors Kind = "no-descriptors"
@@ -138,11 +138,11 @@ const (
 	// there is no leader.
 	Deposed  Target = "deposed"
 	Follower Target = "follower" // a node that does not lead
-	Rising   Target = "rising"   // the next node to campaign, at that moment
+	Rising   Target = "rising"   // the next node to campaign; the fault waits for that
 	Any      Target = "any"
 	Itself   Target = "itself" // the node at which the moment of Fault.When occurred
-	// Other is the peer that the moment involves (it gets the vote, the leadership or the
-	// snapshot), or else another follower.
+	// Other is the peer involved in the event that triggers the fault (it gets the vote, the
+	// leadership or the snapshot), or else another follower.
 	Other Target = "other"
 )
 
@@ -162,7 +162,7 @@ func (t Target) Node() int {
 // the short window after such an event.
 type Moment string
 
-// The moments that a fault can wait for.
+// The events at a node that a fault can wait for.
 const (
 	Starts     Moment = "starts"
 	Campaigns  Moment = "campaigns"   // the node starts a pre-vote
@@ -182,7 +182,7 @@ const (
 	Compacts      Moment = "compacts" // the node drops the start of its log
 )
 
-// Moments returns all moments.
+// Moments returns all events at a node that can trigger a fault.
 func Moments() []Moment {
 	return []Moment{
 		Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, CommitsChange, AppliesChange, SavesSnapshot,
@@ -230,7 +230,8 @@ const (
 // The parts of a data directory.
 const (
 	PartLog = "log" // the durable part of the log
-	// PartEnd is the log's last frame, which nothing proves to be synced unless the log was sealed.
+	// PartEnd is the log's last frame (checksummed record). Recovery has no proof that it was
+	// synced, unless the log was sealed by a further frame.
 	PartEnd      = "end"
 	PartTail     = "tail"     // what was written to the log after the last sync
 	PartSnapshot = "snapshot" // a snapshot file

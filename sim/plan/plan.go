@@ -71,7 +71,8 @@ type Node struct {
 	EntryCommands  int      `yaml:"entry_commands,omitempty"`
 	MessageBytes   int      `yaml:"message_bytes,omitempty"`
 	Inflight       int      `yaml:"inflight,omitempty"`
-	// InflightBytes limits unacknowledged messages. It is raised to at least MessageBytes.
+	// InflightBytes limits the bytes of a leader's unacknowledged messages to a follower. It is
+	// raised to at least MessageBytes.
 	InflightBytes   int `yaml:"inflight_bytes,omitempty"`
 	ApplyBytes      int `yaml:"apply_bytes,omitempty"`
 	AppendsInflight int `yaml:"appends_inflight,omitempty"`
@@ -95,12 +96,13 @@ type Node struct {
 	HistoryBytes int  `yaml:"history_bytes,omitempty"` // the size limit of the MVCC history
 	// HistoryTime is how long old revisions stay readable.
 	HistoryTime Duration `yaml:"history_time,omitempty"`
-	// RequestKeys is how many request keys are remembered.
+	// RequestKeys is how many request keys (idempotency keys of writes) the store remembers.
 	RequestKeys int `yaml:"request_keys,omitempty"`
 	// FoundingVersion is the version of the command format that the cluster upgrades to on its own.
 	// 0 means none, as in a cluster that an earlier release founded.
 	FoundingVersion int `yaml:"founding_version,omitempty"`
-	// HistorySpareBytes is kv.Limits.HistorySpareBytes of a cluster that is founded with version 4.
+	// HistorySpareBytes is the size up to which the MVCC history may grow in memory that the data
+	// leaves unused. It applies to a cluster that is founded with version 4 of the command format.
 	HistorySpareBytes int `yaml:"history_spare_bytes,omitempty"`
 	// MemoryBytes is the smallest memory budget for data and MVCC history. Each start of a node
 	// gets one to three times as much. With 0 the nodes report no budget.
@@ -157,7 +159,8 @@ type Clients struct {
 	Watchers int `yaml:"watchers,omitempty"`
 	// Holders is the number of additional clients that take locks under leases.
 	Holders int `yaml:"holders,omitempty"`
-	// TTLKeys makes the holders also refresh and delete keys that have a time to live.
+	// TTLKeys makes the lock clients (Holders) also refresh and delete keys that have a time to
+	// live.
 	TTLKeys bool `yaml:"ttl_keys,omitempty"`
 	// Controllers is the number of additional clients that read and write through etcd's API as
 	// Kubernetes does. EtcdWatchers is the number that watch as etcd's clients do.
@@ -180,9 +183,10 @@ const (
 	Delete      Action = "delete"
 	DeleteSwap  Action = "delete-swap" // a delete under the same condition
 	List        Action = "list"        // reads all keys, with options that depend on Number
-	// Txn writes the key and its companion under the same condition as Swap, and reads all keys.
+	// Txn writes the key and a second key that is paired with it, if the key is unchanged since the
+	// client last saw it, and reads all keys.
 	Txn       Action = "txn"
-	Clear     Action = "clear"   // deletes the key and its companion
+	Clear     Action = "clear"   // deletes the key and the second key that Txn pairs with it
 	Pages     Action = "pages"   // reads all keys in pages, each at the first page's revision
 	Past      Action = "past"    // reads all keys at a revision that this client saw earlier
 	Compact   Action = "compact" // compacts up to a revision that this client saw earlier
@@ -219,7 +223,8 @@ type Operation struct {
 	Target Target `yaml:"target,omitempty"`
 	// Number makes the written value unique. It does not change when other operations are removed.
 	Number int `yaml:"number"`
-	// Keyed gives a write its own request key instead of a sequence number in the client's session.
+	// Keyed deduplicates a write by its own request key (an idempotency key) instead of by a
+	// sequence number in the client's session.
 	Keyed bool `yaml:"keyed,omitempty"`
 }
 

@@ -14,8 +14,9 @@ type workloadWindow struct {
 	staleLeader bool // nearly all operations are reads at a leader that may be deposed
 }
 
-// drawScenarios adds several scenarios of two kinds to half of the plans. Plans with lease reads
-// get them more often, because little else tests leader leases.
+// drawScenarios gives half of the plans several scenarios (scripted sequences of faults), each a
+// repeat of one of two randomly chosen ones. Plans with lease reads get them more often, because
+// little else tests leader leases.
 func (d *generator) drawScenarios() {
 	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
 		return
@@ -34,19 +35,21 @@ func (d *generator) drawScenarios() {
 	d.p.Clients.Count, d.p.Clients.Pipeline = pick(d, 8, 16), pick(d, 2, 4, 8)
 }
 
-// addFault adds a scenario's fault, within the safety phase.
+// addFault adds a scenario's fault, and moves its start into the safety phase, the part of a run in
+// which faults are injected.
 func (d *generator) addFault(f Fault) {
 	f.At = max(0, min(f.At, d.p.Safety-second))
 	d.p.Faults = append(d.p.Faults, f)
 }
 
-// addWindow concentrates operations in a period.
+// addWindow asks that the clients' operations be concentrated in a period. node is the node that
+// gets the reads, or 0 for the nodes that believe they lead.
 func (d *generator) addWindow(at, length Duration, node int) {
 	d.windows = append(d.windows, workloadWindow{at: at, length: length, node: node})
 }
 
 // unnoticedTransfer transfers leadership while the leader is cut off in one or both directions, so
-// that it does not learn of its successor.
+// that it does not learn of its successor. The parameter election is the election timeout.
 func (d *generator) unnoticedTransfer(at, election Duration) {
 	d.transfers = append(d.transfers, at)
 	d.addFault(Fault{
@@ -57,7 +60,7 @@ func (d *generator) unnoticedTransfer(at, election Duration) {
 }
 
 // deposedLeader cuts a leader off until another one is elected. A slow clock makes it believe for
-// longer that it leads.
+// longer that it leads. The parameter election is the election timeout.
 func (d *generator) deposedLeader(at, election Duration) {
 	if d.Below(2) == 0 {
 		d.addFault(Fault{At: at - election, For: 4 * election, Do: Drift, Node: Leader, PPM: -120_000})
@@ -76,7 +79,8 @@ func (d *generator) deposedLeader(at, election Duration) {
 }
 
 // leaseUnderDrift cuts off a leader that has just extended its leader lease. By its slow clock the
-// leader lease is still valid when the others' fast clocks start an election.
+// leader lease is still valid when the others' fast clocks start an election. The parameter
+// election is the election timeout.
 func (d *generator) leaseUnderDrift(at, election Duration) {
 	for n := 1; n <= d.p.Nodes; n++ {
 		d.addFault(Fault{At: at - election, For: 3 * election, Do: Drift, Node: Number(n), PPM: 60_000})
@@ -91,7 +95,8 @@ func (d *generator) leaseUnderDrift(at, election Duration) {
 // lateHeartbeatAcks delays the followers' responses to a leader, and then drops the leader's
 // messages. When the leader extends its leader lease on the late responses, the followers' election
 // timers have already run for a long time. The links slow down in steps and other faults are
-// removed, because the leader would otherwise be deposed too early.
+// removed, because the leader would otherwise be deposed too early. The parameter election is the
+// election timeout.
 func (d *generator) lateHeartbeatAcks(at, election Duration) {
 	length := d.duration(8*election, 14*election)
 	d.removeFaults(at-length-2*election, at+2*election)
@@ -111,7 +116,7 @@ func (d *generator) removeFaults(from, to Duration) {
 }
 
 // repeatedCrashes cuts one node's power at one disk operation after another, so that each recovery
-// finds the leftovers of the previous one.
+// finds the leftovers of the previous one. The parameter election is the election timeout.
 func (d *generator) repeatedCrashes(at, election Duration) {
 	n := Number(1 + d.Below(d.p.Nodes))
 	for range 4 + d.Below(8) {
@@ -124,7 +129,7 @@ func (d *generator) repeatedCrashes(at, election Duration) {
 }
 
 // hungLeaderDisk hangs the leader's disk without any other fault. Writes must continue under
-// another leader.
+// another leader. The parameter election is the election timeout.
 func (d *generator) hungLeaderDisk(at, election Duration) {
 	length := 14 * election
 	d.removeFaults(at-election, at+length)
@@ -133,7 +138,8 @@ func (d *generator) hungLeaderDisk(at, election Duration) {
 }
 
 // pausedLeader pauses and cuts off a leader. When it resumes, it handles the waiting requests
-// before it can learn from its peers that it was deposed.
+// before it can learn from its peers that it was deposed. The parameter election is the election
+// timeout.
 func (d *generator) pausedLeader(at, election Duration) {
 	length := d.duration(election/2, 3*election)
 	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Pause, Suspend, Freeze), Node: Leader})
@@ -143,7 +149,7 @@ func (d *generator) pausedLeader(at, election Duration) {
 
 // campaignDuringRestarts makes one node miss the leader's messages while its peers restart. The
 // node campaigns. A restarted peer that has forgotten the leader's recent heartbeats would vote for
-// it.
+// it. The parameter election is the election timeout.
 func (d *generator) campaignDuringRestarts(at, election Duration) {
 	d.addFault(Fault{At: at, For: 6 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
 	for range 2 + d.Below(4) {
@@ -155,7 +161,7 @@ func (d *generator) campaignDuringRestarts(at, election Duration) {
 }
 
 // leaderFailures crashes or cuts off one leader after another, each before it has committed all its
-// entries.
+// entries. The parameter election is the election timeout.
 func (d *generator) leaderFailures(at, election Duration) {
 	when := at
 	for range 3 + d.Below(6) {
@@ -172,7 +178,8 @@ func (d *generator) leaderFailures(at, election Duration) {
 	d.addWindow(at-election/4, when-at, 0)
 }
 
-// slowReader makes a node's linearizable reads take longer than the writes at other nodes.
+// slowReader makes a node's linearizable reads take longer than the writes at other nodes. The
+// parameter election is the election timeout.
 func (d *generator) slowReader(at, election Duration) {
 	n, length := 1+d.Below(d.p.Nodes), d.duration(election, 6*election)
 	f := Fault{At: at, For: length, Do: pick(d, Slow, Clog, Lose, DiskSlow), Node: Number(n)}
@@ -186,8 +193,8 @@ func (d *generator) slowReader(at, election Duration) {
 	d.addWindow(at, length, n)
 }
 
-// placeInWindow moves an operation into a random window, and directs it to the node that the window
-// asks for.
+// placeInWindow moves an operation into a random one of the periods in which scenarios want client
+// traffic. It may turn the operation into a read at the node that the scenario tests.
 func (d *generator) placeInWindow(o *Operation) {
 	s := &d.windows[d.Below(len(d.windows))]
 	o.At = max(0, min(s.at+d.duration(0, s.length), d.p.Safety))

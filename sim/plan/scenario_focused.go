@@ -29,7 +29,9 @@ func (d *generator) electionTimeout() Duration {
 	return d.p.Node.Tick * Duration(d.p.Node.ElectionTicks)
 }
 
-// addTriggeredFault adds a fault that is armed at a time and waits for one of the moments.
+// addTriggeredFault adds a fault that is armed at time at, and is then injected when a randomly
+// chosen one of moments, such as a vote or an election, occurs at a node. The parameter election is
+// the election timeout.
 func (d *generator) addTriggeredFault(at, election Duration, moments ...Moment) {
 	f := Fault{At: at, When: pick(d, moments...), For: d.duration(0, pick(d, election/4, election, 3*election))}
 	f.After = d.duration(0, pick(d, 0, milli, 20*milli, 100*milli, election))
@@ -44,8 +46,9 @@ func (d *generator) addTriggeredFault(at, election Duration, moments ...Moment) 
 	d.addFault(f)
 }
 
-// addMemberChange adds a membership change or a leader transfer. It adds the operation times times,
-// at random intervals up to apart, because a node may refuse any single attempt.
+// addMemberChange adds a membership change or a leader transfer. Because a node may refuse any
+// single attempt, it adds the operation repeatedly: the parameter times is the count, and apart is
+// the longest random gap between two attempts.
 func (d *generator) addMemberChange(at Duration, do Action, node, times int, apart Duration) {
 	for range times {
 		d.memberChanges = append(d.memberChanges, Operation{At: at, Do: do, Node: node})
@@ -53,8 +56,9 @@ func (d *generator) addMemberChange(at Duration, do Action, node, times int, apa
 	}
 }
 
-// membershipChurn sets up a focused plan in which members of a small cluster are added and removed
-// while leaders change, down to removing one of two.
+// membershipChurn sets up a plan that only adds and removes members of a small cluster while
+// leaders change, down to removing one of two members. It returns the scenarios to repeat and the
+// least time between two of them.
 func (d *generator) membershipChurn() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 2, 2, 2, 3, 4), pick(d, 1, 2, 3)
 	d.useManyClients()
@@ -85,7 +89,8 @@ func (d *generator) useManyClients() {
 	d.p.Clients.Count, d.p.Clients.Pipeline = pick(d, 3, 8, 16), pick(d, 1, 2, 4, 8)
 }
 
-// disturbMemberChange adds faults, writes and leader transfers around a membership change.
+// disturbMemberChange adds faults, writes and leader transfers around a membership change. The
+// parameter election is the election timeout.
 func (d *generator) disturbMemberChange(at, election Duration) {
 	for range d.Below(4) {
 		d.addTriggeredFault(at-d.duration(0, election), election, LogsChange, CommitsChange, AppliesChange,
@@ -100,7 +105,8 @@ func (d *generator) disturbMemberChange(at, election Duration) {
 }
 
 // removeMember removes a member, and often makes the leader fail before the removal completes. The
-// member may then be switched off, or it may have lost its disk.
+// member may then be switched off, or it may have lost its disk. The parameter election is the
+// election timeout.
 func (d *generator) removeMember(at, election Duration, node int) {
 	d.addMemberChange(at, Remove, node, 1+d.Below(4), election)
 	if d.Below(2) == 0 {
@@ -140,8 +146,8 @@ func (d *generator) wipeDuringRemoval(at Duration, node int) {
 	d.addFault(Fault{At: at, When: CommitsChange, For: d.duration(tick, 3*tick), Do: Busy, Node: Itself})
 }
 
-// snapshotCatchUp sets up a focused plan in which followers lag until they need a snapshot, and
-// faults hit the transfer.
+// snapshotCatchUp sets up a plan in which followers lag until they need a snapshot, and faults hit
+// the transfer. It returns the scenarios to repeat and the least time between two of them.
 func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	n := &d.p.Node
 	d.p.Nodes = pick(d, 3, 3, 2, 5)
@@ -157,7 +163,8 @@ func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	return []scenario{d.laggingFollower}, 4 * second
 }
 
-// laggingFollower cuts a node off during writes, and disturbs the snapshots that follow.
+// laggingFollower cuts a node off during writes, and disturbs the snapshots that follow. The
+// parameter election is the election timeout.
 func (d *generator) laggingFollower(at, election Duration) {
 	length := d.duration(election, 3*election)
 	late := pick(d, Follower, Number(1+d.Below(d.p.Nodes)))
@@ -169,7 +176,8 @@ func (d *generator) laggingFollower(at, election Duration) {
 }
 
 // disturbSnapshot adds a fault to the next snapshot: a write fails partway or at the end, the
-// snapshot arrives twice, or one of the two sides fails.
+// snapshot arrives twice, or one of the two sides fails. The parameter election is the election
+// timeout.
 func (d *generator) disturbSnapshot(at, election Duration) {
 	f := Fault{
 		At: at, When: pick(d, SendsSnapshot, SendsSnapshot, SavesSnapshot), For: d.duration(0, 3*election), Node: Other,
@@ -212,7 +220,7 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 }
 
 // hungLeaderWithLaggingFollower hangs the leader's disk just as a follower returns that needs a
-// snapshot.
+// snapshot. The parameter election is the election timeout.
 func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
 	hangs := at + d.duration(election, 3*election)
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
@@ -224,7 +232,8 @@ func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
 	d.addWindow(at, hangs-at, 0)
 }
 
-// leaderLeaseReads sets up a focused plan that tests reads under a leader lease.
+// leaderLeaseReads sets up a plan that tests reads under a leader lease. It returns the scenarios
+// to repeat and the least time between two of them.
 func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 3, 3, 3, 5, 2), 0
 	d.p.Node.LeaseReads, d.p.Node.ElectionTicks = true, pick(d, 10, 10, 5)
@@ -238,7 +247,7 @@ func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 }
 
 // disruptiveCandidate makes a node campaign that does not hear the leader, while other nodes
-// restart and the leader is cut off.
+// restart and the leader is cut off. The parameter election is the election timeout.
 func (d *generator) disruptiveCandidate(at, election Duration) {
 	d.addFault(Fault{At: at, For: 3 * election, Do: OneWay, Node: Leader, Peer: Number(1 + d.Below(d.p.Nodes))})
 	for range d.p.Nodes/2 + d.Below(2) {
@@ -257,7 +266,7 @@ func (d *generator) disruptiveCandidate(at, election Duration) {
 }
 
 // nodeInLaterTerm leaves a node in a later term than the leader's. Its responses make other nodes
-// forget their leader.
+// forget their leader. The parameter election is the election timeout.
 func (d *generator) nodeInLaterTerm(at, election Duration) {
 	d.addFault(Fault{At: at, For: d.duration(election, 2*election), Do: pick(d, Pause, Isolate), Node: Leader})
 	d.addFault(Fault{At: at, When: Stands, For: d.duration(0, 3*election), Do: pick(d, OneWay, Isolate), Node: Itself})
@@ -274,8 +283,8 @@ func (d *generator) nodeInLaterTerm(at, election Duration) {
 	d.windows = append(d.windows, workloadWindow{at: at + 2*election, length: 4 * election, staleLeader: true})
 }
 
-// crashRecovery sets up a focused plan in which nodes lose power during starts, snapshots,
-// compactions and votes.
+// crashRecovery sets up a plan in which nodes lose power during starts, snapshots, compactions and
+// votes. It returns the scenarios to repeat and the least time between two of them.
 func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n := &d.p.Node
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
@@ -287,8 +296,9 @@ func (d *generator) crashRecovery() ([]scenario, Duration) {
 	}}, 5 * second
 }
 
-// logOverwrites sets up a focused plan in which successive leaders overwrite entries that other
-// nodes have written or are about to write.
+// logOverwrites sets up a plan in which successive leaders overwrite entries that other nodes have
+// written or are about to write. It returns the scenarios to repeat and the least time between two
+// of them.
 func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 3, 4, 5)
 	d.useManyClients()
@@ -298,7 +308,8 @@ func (d *generator) logOverwrites() ([]scenario, Duration) {
 	}, 6*d.electionTimeout() + second
 }
 
-// rapidElections sets up a focused plan in which leaders follow each other closely.
+// rapidElections sets up a plan in which leaders follow each other closely. It returns the
+// scenarios to repeat and the least time between two of them.
 func (d *generator) rapidElections() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 4, 5)
 	return []scenario{d.leaderFailures, d.unnoticedTransfer, d.campaignDuringRestarts, func(at, election Duration) {

@@ -5,7 +5,8 @@ package plan
 // down.
 
 // slowDiskFailover slows all disks while leaders change. Entries are overwritten before they are
-// durable, and their writes complete when they are obsolete.
+// durable, and their writes complete when they are obsolete. The parameter election is the election
+// timeout.
 func (d *generator) slowDiskFailover(at, election Duration) {
 	length := d.duration(4*election, 8*election)
 	for n := 1; n <= d.p.Nodes; n++ {
@@ -25,7 +26,7 @@ func (d *generator) slowDiskFailover(at, election Duration) {
 
 // minorityWithSlowDisk partitions off a leader together with a follower whose disk is slow. While
 // the follower is still writing entries that both sides share, the leader sends it more entries,
-// which the majority's new leader then overwrites.
+// which the majority's new leader then overwrites. The parameter election is the election timeout.
 func (d *generator) minorityWithSlowDisk(at, election Duration) {
 	if d.p.Nodes < 3 {
 		return
@@ -50,7 +51,8 @@ func (d *generator) minorityWithSlowDisk(at, election Duration) {
 }
 
 // returningLeader cuts off a leader, and cuts off its successor when the first one returns. The
-// first one may lead again, with its old requests still pending.
+// first one may lead again, with its old requests still pending. The parameter election is the
+// election timeout.
 func (d *generator) returningLeader(at, election Duration) {
 	away := d.duration(election, 3*election)
 	d.addFault(Fault{At: at, For: away, Do: pick(d, Isolate, OneWay, Deaf, Clog), Node: Leader})
@@ -62,7 +64,8 @@ func (d *generator) returningLeader(at, election Duration) {
 }
 
 // overlappingMemberChanges changes the membership while leaders fail, so that a new leader is asked
-// for a change before the previous change is applied.
+// for a change before the previous change is applied. The parameter election is the election
+// timeout.
 func (d *generator) overlappingMemberChanges(at, election Duration) {
 	for i := range d.p.Spares {
 		d.memberChanges = append(d.memberChanges,
@@ -90,8 +93,8 @@ func (d *generator) overlappingMemberChanges(at, election Duration) {
 	d.addWindow(at, 4*election, 0)
 }
 
-// minorityDown takes a minority away at some moment of an election, without any other fault. The
-// majority must serve on its own.
+// minorityDown makes a minority of the nodes unavailable at some moment of an election, without any
+// other fault. The majority must serve on its own. The parameter election is the election timeout.
 func (d *generator) minorityDown(at, election Duration) {
 	length := quietElections * election
 	d.removeFaults(at, at+length)
@@ -113,7 +116,8 @@ func (d *generator) minorityDown(at, election Duration) {
 const quietElections = 16
 
 // stableLeader lets one leader write a lot for a long time, so that a leak in its flow control,
-// such as in-flight bytes that are never released, adds up to a stall.
+// such as in-flight bytes that are never released, adds up to a stall. The parameter election is
+// the election timeout.
 func (d *generator) stableLeader(at, election Duration) {
 	length := quietElections * election
 	d.removeFaults(at-election, at+length)

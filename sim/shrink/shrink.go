@@ -82,12 +82,12 @@ type shrinker struct {
 	signature fleet.FailureSignature
 
 	best   *plan.Plan
-	key    uint64       // of best
-	report fleet.Report // of best
+	key    uint64       // the hash of the smallest plan so far
+	report fleet.Report // of the smallest plan so far
 	step   string
 	seeds  int // how many other seeds each candidate gets in this round
 	tries  int
-	tried  map[uint64]bool // the keys of plans that do not fail in the same way
+	tried  map[uint64]bool // hashes of the plans that do not fail in the same way
 	err    error
 }
 
@@ -105,8 +105,8 @@ func (s *shrinker) isExhausted() bool {
 	return s.err != nil || s.ctx.Err() != nil || s.o.Tries > 0 && s.tries >= s.o.Tries
 }
 
-// steps lists the reductions of a round, the most rewarding first. Only coarse ones are worth
-// trying under other seeds; the others merely simplify.
+// steps lists the ways to shrink a plan, the most rewarding first. Those marked coarse are also
+// worth trying under other seeds; the others merely simplify.
 var steps = []struct {
 	name   string
 	coarse bool
@@ -125,7 +125,8 @@ var steps = []struct {
 	{"rounder times", false, (*shrinker).roundTimes},
 }
 
-// round runs each step once and reports whether the plan has shrunk.
+// round tries each way to shrink the plan once, and reports whether the plan has shrunk. seeds is
+// how many other seeds each candidate is also run under.
 func (s *shrinker) round(seeds int) bool {
 	before := s.best
 	s.seeds = seeds
@@ -174,8 +175,8 @@ func (s *shrinker) acceptFirstFailing(candidates iter.Seq[*plan.Plan]) int {
 	return -1
 }
 
-// accept makes a candidate the best plan if it fails with the original signature, and reports
-// whether it does.
+// accept makes a candidate the smallest plan so far if its run r fails in the same way as the
+// original plan, and reports whether it does.
 func (s *shrinker) accept(c candidate, r fleet.Report) bool {
 	fails := r.FailureSignature() == s.signature
 	if fails {
@@ -251,7 +252,7 @@ func (s *shrinker) tryPlans(plans ...*plan.Plan) {
 func (s *shrinker) simplify(count func(*plan.Plan) int, simpler func(p *plan.Plan, i int) []*plan.Plan) {
 	for at := 0; at < count(s.best); {
 		from := s.best
-		var of []int // the item of each candidate
+		var of []int // for each candidate, the index of the item that it simplifies
 		index := s.acceptFirstFailing(func(yield func(*plan.Plan) bool) {
 			for i := at; i < count(from); i++ {
 				for _, c := range simpler(from, i) {

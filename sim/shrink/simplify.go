@@ -97,8 +97,9 @@ func (s *shrinker) simplifyFaults() {
 	})
 }
 
-// actualTargets returns, by index, a function for each injected fault that pins it to the node and
-// the time that it hit. It runs the plan only if some fault has a role or a trigger.
+// actualTargets returns, by index in the plan, a function for each injected fault that pins the
+// fault to the node and the time that it hit. It runs the plan to learn those, but only if some
+// fault names its victim by role, such as the leader, or waits for an event.
 func (s *shrinker) actualTargets() map[int]func(plan.Fault) plan.Fault {
 	aims := map[int]func(plan.Fault) plan.Fault{}
 	byRole := false
@@ -157,7 +158,8 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 	return all
 }
 
-// smallerValues returns values from least up to below v, in ascending order.
+// smallerValues returns up to three values to try instead of v, in ascending order: least, half of
+// v, and three quarters of v. None is below least.
 func smallerValues(v, least int64) (all []int64) {
 	if v <= least {
 		return nil

@@ -25,14 +25,15 @@ func (s *shrinker) truncateAfterFailure() {
 const (
 	// gapMin is the gap that is left between two events that need no delay.
 	gapMin = 100 * millisecond
-	// livenessMin is the shortest liveness phase.
+	// livenessMin is the shortest time that a shrunk plan gives the cluster to recover after its
+	// faults are healed.
 	livenessMin = second
 	// individualTimesMax limits how many times are adjusted one by one. A plan with more is too
 	// long to read anyway.
 	individualTimesMax = 100
 )
 
-// shortenTimes shortens both phases and the gaps between events.
+// shortenTimes shortens the phase with faults, the phase for recovery, and the gaps between events.
 func (s *shrinker) shortenTimes() {
 	s.simplify(func(*plan.Plan) int { return 2 }, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		switch {

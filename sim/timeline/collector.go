@@ -18,7 +18,8 @@ type Collector struct {
 	next      int
 	seen      uint64
 	eventsMax int // 0 means EventsMax
-	// carried holds evicted events that are still in effect.
+	// carried holds the events that have left the ring buffer but are still in effect, such as
+	// active faults.
 	carried map[stateKey]sequencedEvent
 }
 
@@ -54,8 +55,9 @@ func (c *Collector) capacity() int {
 	return c.eventsMax
 }
 
-// evict carries over an event that leaves the ring if it may still be in effect, and drops the
-// carried event that it ends.
+// evict handles an event that is about to be overwritten in the ring buffer. It keeps the event in
+// c.carried if its effect may last, as that of a fault does. If the event ends such an effect, it
+// drops the kept event instead.
 func (c *Collector) evict(e *trace.Event) {
 	if c.carried == nil {
 		c.carried = map[stateKey]sequencedEvent{}

@@ -48,7 +48,7 @@ func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 	}
 	planned := &p.Faults[n]
 	f.Says = clean(describe(planned))
-	switch planned.Do { // no event ends these kinds
+	switch planned.Do { // no trace event marks the end of these kinds of faults
 	case plan.Crash, plan.CrashAll:
 		f.Until = e.At + max(int64(planned.For), 1)
 	case plan.ClientDies:

@@ -62,7 +62,8 @@ type contradiction struct {
 	Left int `json:"left"`
 }
 
-// recordOf converts an Input to the page's record and event columns.
+// recordOf converts an Input to the page's data: a summary that is stored as JSON, and the events,
+// encoded column by column.
 func recordOf(in *Input) (*record, *columns) {
 	c := newColumns()
 	for i := range in.Events {
@@ -195,8 +196,9 @@ func (r historyIndex) take(e *trace.Event) int32 {
 // contradictionsMax is how many contradictions are listed. A longer list would not be read.
 const contradictionsMax = 10
 
-// contradictionsOf lists the checker's findings in the order of its report: first those that
-// concern no single key, then those of each key.
+// contradictionsOf lists the linearizability checker's findings in the order of its report: first
+// those that concern no single key, then those of each key. places maps an operation's index in the
+// history to its index on the page.
 func contradictionsOf(v *verdict.Result, places map[int32]int) []contradiction {
 	list := []contradiction{}
 	if v == nil {
@@ -205,7 +207,7 @@ func contradictionsOf(v *verdict.Result, places map[int32]int) []contradiction {
 	card := 0
 	add := func(x *verdict.Contradiction) {
 		card++
-		if x == nil { // the report still has a card for this key
+		if x == nil { // the report still has a numbered section for this key
 			return
 		}
 		c := contradiction{Sentence: clean(x.Sentence), Operations: []int{}, Card: card}

@@ -12,9 +12,9 @@ import (
 // no events.
 type Hash struct{ state uint64 }
 
-// Add adds an event. Raft's log lines are skipped, because they exist only when the trace has a
-// reader. Of the other texts only file names and keys are hashed, since the rest follows from the
-// numbers.
+// Add adds an event to the hash. Raft's log lines are skipped, because they are produced only when
+// someone reads the trace. Of the other texts only file names and keys are hashed, since the rest
+// follows from the event's numeric fields.
 func (h *Hash) Add(e *Event) {
 	if e.Kind == Raft {
 		return

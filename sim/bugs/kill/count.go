@@ -32,7 +32,8 @@ func countSeeds(ctx context.Context, o *options, selected []bugs.Bug) error {
 	return checkAllFound(rows)
 }
 
-// runTrials searches for one bug after another.
+// runTrials searches for one planted bug after another, and writes a line for each: to standard
+// output if print is set, and otherwise to standard error.
 func runTrials(ctx context.Context, t bugs.Trial, selected []bugs.Bug, print bool) (rows []bugs.Row, err error) {
 	for i, b := range selected {
 		fmt.Fprintf(os.Stderr, "%d of %d: %s\n", i+1, len(selected), b.Name)

@@ -16,7 +16,7 @@ type commandID struct {
 	session, sequence uint64
 	nonce             [kv.NonceBytes]byte
 	key, value        string
-	newer             string // see encodeNewerFields
+	newer             string // the encoded fields that later command formats added
 }
 
 // CommandRecord counts how often a command was proposed and refused, and holds the result of each

@@ -14,7 +14,8 @@ func (st *Store) Diff(m *kv.Machine, index uint64) string { return st.diff(m, in
 // history.
 func (st *Store) DiffBackup(m *kv.Machine, index uint64) string { return st.diff(m, index, true) }
 
-// diff implements Diff and DiffBackup.
+// diff describes how a state machine that has applied a log index differs from the model at that
+// index, or returns "". If backup is set, the state machine must have no MVCC history.
 func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 	if index > st.Applied() {
 		return fmt.Sprintf("index %d is applied, and no node has committed it", index)

@@ -27,8 +27,9 @@ func (st *Store) historyBytesMax() uint64 {
 	return max(min(l.HistorySpareBytes, uint64(max(0, unused))/2), min(l.HistoryBytes, l.MemoryBytes/8))
 }
 
-// mergeSegments joins the two adjacent segments with the fewest bytes, if the history has too many
-// segments.
+// mergeSegments joins the two adjacent revision ranges (segments) of the MVCC history with the
+// fewest bytes, if there are more than 256 and HistorySpareBytes is set. The newest segment is
+// never joined.
 func (s *Settings) mergeSegments() {
 	if s.Limits.HistorySpareBytes == 0 || len(s.history) <= 256 {
 		return
@@ -42,7 +43,7 @@ func (s *Settings) mergeSegments() {
 	s.history = slices.Replace(s.history, at, at+2, historySegment{newer.revision, pairs[at], older.first, newer.last})
 }
 
-// compact raises the compaction floor to a revision, and drops the segments up to it.
+// compact makes revision the oldest readable one, and drops the MVCC history up to it.
 func (s *Settings) compact(revision uint64) {
 	s.Floor = revision
 	s.history = slices.DeleteFunc(s.history, func(part historySegment) bool { return part.revision <= revision })

@@ -60,8 +60,8 @@ func (st *Store) grant(id, ttl uint64) *Lease {
 	return l
 }
 
-// grantPrivate grants the private lease of a put with a time to live, and returns its ID. It
-// returns 0 if the limit on leases is reached.
+// grantPrivate creates the lease for a put with a time to live of ttl milliseconds, and returns its
+// ID. h is the key's history. It returns 0 if the put would exceed the limit on leases.
 func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 	old := st.Lease(h.last().Item.Lease)
 	if (old == nil || !old.private) && len(st.Leases) >= int(st.Settings.Limits.Leases) {
@@ -72,8 +72,9 @@ func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 	return l.ID
 }
 
-// releasePrivateLeases runs after each command that took effect. A private lease that one of the
-// command's puts named becomes an ordinary lease, and a private lease without keys is deleted.
+// releasePrivateLeases runs after each command that took effect. A private lease is one that a put
+// with a time to live created for its key. It becomes an ordinary lease if it is in named, the
+// leases that the command's puts gave explicitly, and is otherwise deleted once it has no keys.
 func (st *Store) releasePrivateLeases(named ...uint64) {
 	st.Leases = slices.DeleteFunc(st.Leases, func(l *Lease) bool {
 		l.private = l.private && !slices.Contains(named, l.ID)

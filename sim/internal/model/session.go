@@ -57,7 +57,9 @@ func (st *Store) closeSession(c *kv.Command) kv.Result {
 	return st.result(kv.OK)
 }
 
-// writeInSession applies a write once, however often it is in the log.
+// writeInSession applies a write once, however often it is in the log. name identifies the command,
+// so that another command under the same sequence number is refused. The string describes a
+// violation, or is "".
 func (st *Store) writeInSession(name commandID, c *kv.Command) (kv.Result, string) {
 	window := uint64(st.options.SessionWindow)
 	s := st.touchSession(func(s *session) bool { return s.id == c.Session })
@@ -92,7 +94,9 @@ type keyedRequest struct {
 	cachedResult
 }
 
-// writeWithRequestKey applies a write once for its request key.
+// writeWithRequestKey applies a write unless its request key (idempotency key) is known. A retry
+// gets the first result; name identifies the command, so that another command under the same key is
+// refused. The string describes a violation, or is "".
 func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, string) {
 	name.node, name.epoch = 0, 0
 	s := &st.Settings
@@ -115,8 +119,8 @@ func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, 
 	return result, wrong
 }
 
-// replayResult returns the first attempt's result for a retry, and renews the private lease that
-// the result names.
+// replayResult returns the first attempt's result for a retry. If that attempt was a put with a
+// time to live, it renews the lease that the put created.
 func (st *Store) replayResult(first kv.Result) kv.Result {
 	if l := st.Lease(first.Lease); l != nil && l.private {
 		l.Expiry = st.Settings.Millis + l.TTL

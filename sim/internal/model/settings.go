@@ -9,10 +9,11 @@ import (
 type Settings struct {
 	Version  int // of the command format; 0 before the first upgrade
 	Limits   kv.Limits
-	Millis   uint64 // the log's time
+	Millis   uint64 // log time: the sum of the batches' elapsed milliseconds
 	requests []keyedRequest
 
-	firstFloor uint64           // the revision at the upgrade to version 2
+	// the revision at the upgrade to version 2, where the history begins
+	firstFloor uint64
 	Floor      uint64           // the oldest revision that can be read
 	history    []historySegment // the revisions above Floor, oldest first
 	replaced   uint64           // the bytes that the current batch has added to the history
@@ -24,8 +25,8 @@ type Settings struct {
 	CompactRevision uint64 // the revision of the last Compact command
 }
 
-// advanceTime adds a batch's elapsed time to the log's time, and forgets expired request keys: at
-// most 1,024 plus two for each command.
+// advanceTime adds a batch's elapsed time to the store's replicated clock, and forgets expired
+// request keys (idempotency keys): at most 1,024 plus two for each command.
 func (st *Store) advanceTime(b *kv.Batch) {
 	s := &st.Settings
 	if s.Version < 2 {
@@ -70,8 +71,8 @@ func (st *Store) applySetting(c *kv.Command) kv.Result {
 	return st.result(kv.OK)
 }
 
-// setLimits replaces the limits. It keeps the memory budget, and keeps the limits of version 3
-// unless newer is set.
+// setLimits replaces the limits, except for the memory budget. Unless newer is set, it also keeps
+// those that version 3 of the command format added: Leases, LeaseMillisMin and ValueBytes.
 func (s *Settings) setLimits(l kv.Limits, newer bool) {
 	if !newer {
 		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes

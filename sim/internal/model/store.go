@@ -64,14 +64,14 @@ func (st *Store) Init(o kv.Options, commands int) {
 		options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands),
 		records: make(map[commandID]*CommandRecord, commands),
 	}
-	// The log is empty up to and including the founding index.
+	// A new cluster's log holds no commands up to and including cluster.FoundingIndex.
 	st.Summaries = make([]Summary, 2, 512)
 }
 
 // Applied returns the index of the last applied entry.
 func (st *Store) Applied() uint64 { return uint64(len(st.Summaries) - 1) }
 
-// Summary returns the summary of the current state.
+// Summary returns the revision, the counts and the other figures of the current state.
 func (st *Store) Summary() Summary { return st.Summaries[len(st.Summaries)-1] }
 
 // Apply applies the next committed entry, and checks that no command takes effect more often than
@@ -107,7 +107,7 @@ func describeKind(k kv.CommandKind) string {
 		kv.SetMemory: "a change of the budget of memory"}[k]
 }
 
-// result returns a result with that status at the current revision.
+// result returns a command's result with status s and the current revision.
 func (st *Store) result(s kv.Status) kv.Result {
 	return kv.Result{Status: s, Revision: st.Summary().Revision}
 }
@@ -174,8 +174,9 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 	return result, wrong
 }
 
-// put gives a key the value and the lease of next, at the next revision. kept means that the put
-// keeps the key's value.
+// put gives a key the value and the lease of next, at the next revision. Clients write each value
+// once, so wrong reports a value that was written before, unless kept says that the put keeps the
+// key's current value.
 func (st *Store) put(h *KeyHistory, key []byte, next kv.Item, kept bool) (item kv.Item, change Change, wrong string) {
 	old, value := h.last(), next.Value
 	item = kv.Item{
@@ -275,7 +276,8 @@ func (c *Change) ForKey(key string) *Change {
 	return nil
 }
 
-// resolvePut returns the value and the lease that a put gives its key.
+// resolvePut returns the value and the lease that a put gives its key. keepValue and keepLease make
+// the put keep the key's current value or lease, and require that the key exists.
 func (st *Store) resolvePut(h *KeyHistory, value []byte, lease uint64, keepValue, keepLease bool) (kv.Item, kv.Status) {
 	old := h.last()
 	next := kv.Item{Value: value, Lease: lease}

@@ -54,8 +54,9 @@ func (st *Store) applyTxn(t *kv.Txn) (result kv.Result, wrong string) {
 	return result, wrong
 }
 
-// chooseBranches returns the operations of the branches that a transaction takes. It records each
-// choice in branch, starting at bit, and returns the next unused bit.
+// chooseBranches returns the operations of the branches that a transaction and its nested ones
+// take. It records each choice as one bit of *branch, starting at position bit, and returns the
+// next unused position.
 func (st *Store) chooseBranches(t *kv.Txn, branch *uint64, bit int) (ops []*kv.Op, next int) {
 	taken := t.Then
 	if st.comparesHold(t.Compares) {

@@ -1,6 +1,6 @@
 // Command hashes prints the trace hashes of the first seeds of a profile: `hashes standard 8`.
-// Tests compare those of different processes and architectures. It needs half of what a test binary
-// does, which counts where all is compiled for another architecture.
+// Tests compare its output between processes and architectures. It has half as much to compile as a
+// test binary, which saves time when everything is compiled for another architecture.
 package main
 
 import (
