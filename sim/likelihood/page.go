@@ -22,7 +22,7 @@ var (
 type Page struct {
 	Title  string // such as "seed 17"
 	Curve  *Curve
-	Replay string   // the command that replays the run around the jump in the failure rate
+	Replay string   // the command that prints the trace where the failure rate jumps
 	Lines  []string // the trace's lines around the jump
 }
 
