@@ -61,10 +61,10 @@ func (m *Machine) closeSession(c *Command) Result {
 	return m.result(OK)
 }
 
-// writeInSession applies a write at most once, however often the client sends it. Every release
-// must keep the order of the steps, because it affects results: the session is marked as used, then
-// its lowest unacknowledged sequence number (floor) rises, and then the command's sequence number
-// is checked.
+// writeInSession applies a write at most once, however often the client sends it; hash is the hash
+// of c.Key. Every release must keep the order of the steps, because it affects results: the session
+// is marked as used, then its lowest unacknowledged sequence number (floor) rises, and then the
+// command's sequence number is checked.
 func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	entry, ok := m.sessions.byID[c.Session]
 	if !ok {
@@ -85,9 +85,8 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	return m.writeDeduplicated(s, c, hash)
 }
 
-// writeDeduplicated deduplicates retried writes. It applies a write unless the session has a stored
-// result for its sequence number. It then returns that result, or SequenceReused if the command
-// differs.
+// writeDeduplicated applies a write unless the session has a stored result for its sequence number.
+// It then returns that result, or SequenceReused if the command differs. hash is the hash of c.Key.
 func (m *Machine) writeDeduplicated(s *session, c *Command, hash uint64) Result {
 	command := m.commandHash(c)
 	if known := s.outcome(c.Sequence); known != nil {
@@ -162,7 +161,8 @@ func (m *Machine) commandHash(c *Command) uint64 {
 	return m.digest.Sum64()
 }
 
-// write applies a put, a delete or a transaction. It commits a new revision if any key changes.
+// write applies a put, a delete or a transaction; hash is the hash of c.Key. It commits a new
+// revision if any key changes.
 func (m *Machine) write(c *Command, hash uint64) Result {
 	if c.Kind == Transaction {
 		return m.applyTxn(c.Txn)

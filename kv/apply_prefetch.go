@@ -51,7 +51,8 @@ func (p *prefetcher) prefetch(s *store, commands []Command) {
 	}
 }
 
-// prefetchVersions loads versions that were found in the B-tree, and their hash buckets.
+// prefetchVersions loads versions that were found in the B-tree, and their hash buckets, into the
+// CPU cache.
 func (p *prefetcher) prefetchVersions(s *store, versions []*version) {
 	for some := range slices.Chunk(versions, prefetchCommands) {
 		loadIntoCache(some)
@@ -74,8 +75,8 @@ func (p *prefetcher) prefetchBuckets(s *store, hashes []uint64) {
 	}
 }
 
-// prefetchKeepAlives loads the leases that the keep-alive commands refer to, and returns the number
-// of those commands.
+// prefetchKeepAlives loads the leases that the keep-alive commands refer to into the CPU cache, and
+// returns the number of those commands.
 func (p *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (count int) {
 	if len(l.records) == 0 {
 		return 0
@@ -96,8 +97,8 @@ func (p *prefetcher) prefetchKeepAlives(l *leaseTable, commands []Command) (coun
 // prefetchLeases is the number of expiring leases that are prefetched together.
 const prefetchLeases = 32
 
-// prefetchExpiring loads the leases that expire next and the first key of each. It returns the
-// number of those leases.
+// prefetchExpiring loads into the CPU cache the next leases that have expired at log time millis,
+// and the first key of each. It returns the number of those leases.
 func (p *prefetcher) prefetchExpiring(s *store, millis uint64) int {
 	l := &s.leases
 	var buffer [prefetchLeases]leaseExpiry

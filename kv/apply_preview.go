@@ -13,7 +13,8 @@ type preview struct {
 	deleted  []keySpan
 }
 
-// previewLeasesMax bounds the work that beginPreview adds to a step, in keys.
+// previewLeasesMax bounds the work that beginPreview spends in one step to find out whether a lease
+// expires. The unit is the work of writing one key.
 const previewLeasesMax = 256
 
 // beginPreview lets Get see the result of a paused range delete early (see preview). It does so

@@ -164,8 +164,9 @@ func (l *Limits) bodyBytes() (n int) {
 	return n
 }
 
-// message decodes a nested message, and calls field for each of its tags. fields is the highest
-// known field number, and tags up to repeated may occur several times.
+// message decodes a nested message, and calls field for each of its tags. what names its fields in
+// errors. fields is the highest known field number, and tags up to the value of repeated may occur
+// several times.
 func (w *wireReader) message(what string, fields, repeated uint64, field func(tag uint64)) {
 	length := w.varint()
 	if length > uint64(len(w.data)-w.at) {

@@ -97,8 +97,8 @@ func (m *Machine) beginRevocation(slot uint32) {
 	m.revocation = revocation{active: true, slot: slot, revision: m.revision.Load() + 1}
 }
 
-// stepRevocation deletes keys of the lease that is being removed until none is left or the meter is
-// exhausted. After the last key it removes the lease and commits the revision.
+// stepRevocation deletes keys of the lease that is being removed until none is left or the step's
+// work budget is used up. After the last key it removes the lease and commits the revision.
 func (m *Machine) stepRevocation() (done bool) {
 	e := &m.revocation
 	for keys := &m.leases.keys[e.slot]; keys.count > 0; {
@@ -153,8 +153,8 @@ func (m *Machine) expireLeases() (done bool) {
 	}
 }
 
-// checkAttach checks that a put's lease exists, and that its key exists if the put keeps the value
-// or the lease. old is the key's version, or nil.
+// checkAttach checks that a put's lease exists, unless it is 0. If keeps is set, the put has
+// KeepValue or KeepLease, and its key must exist too. old is the key's version, or nil.
 func (m *Machine) checkAttach(lease uint64, keeps bool, old *version) Status {
 	if keeps && old == nil {
 		return KeyNotFound

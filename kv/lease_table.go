@@ -17,7 +17,7 @@ type leaseTable struct {
 	cells *cellPool
 
 	mu sync.RWMutex // the writer locks it to modify the table, but not to read it
-	// slots maps a lease id to its slot.
+	// slots maps a lease id to its slot: the lease's index in records, keys and heapIndex.
 	slots     map[uint64]uint32
 	records   []leaseRecord // by slot
 	keys      []leaseKeys   // by slot
@@ -53,7 +53,7 @@ type leaseExpiry struct {
 	slot uint32
 }
 
-// find returns a lease's slot. Writer only.
+// find returns a lease's slot, which is its index in l.records and l.keys. Writer only.
 func (l *leaseTable) find(id uint64) (slot uint32, found bool) {
 	slot, found = l.slots[id]
 	return slot, found
@@ -108,7 +108,8 @@ func (l *leaseTable) release() {
 	l.clear()
 }
 
-// renew postpones a lease's expiry. It does not update the heap; fixHeap does that lazily.
+// renew postpones the expiry of the lease in a slot to log time endMillis. It does not update the
+// expiry heap; fixHeap does that lazily.
 func (l *leaseTable) renew(slot uint32, endMillis uint64) {
 	l.mu.Lock()
 	l.records[slot].expiryMillis = endMillis
@@ -134,8 +135,9 @@ func (l *leaseTable) fixHeap(millis uint64, m *meter) (done bool) {
 	return true
 }
 
-// nextExpired returns the lease that expires first, if it has expired at log time millis. fixHeap
-// must have finished before.
+// nextExpired returns the table index of the lease that expires first, and whether that lease has
+// expired at log time millis. fixHeap must have finished before, so that the top of the expiry heap
+// is up to date.
 func (l *leaseTable) nextExpired(millis uint64) (slot uint32, due bool) {
 	if len(l.heap) == 0 || l.heap[0].millis > millis {
 		return 0, false
@@ -143,10 +145,12 @@ func (l *leaseTable) nextExpired(millis uint64) (slot uint32, due bool) {
 	return l.heap[0].slot, true
 }
 
-// peekExpiring fills due, in order, with the first heap entries that expire at or before millis.
-// The top entry must be one of them. The leases may have been renewed since.
+// peekExpiring fills due to its capacity, in order, with the first entries of the expiry heap that
+// expire at or before log time millis. The heap's top must be one of them. The leases may have been
+// renewed since their entries were made.
 func (l *leaseTable) peekExpiring(due []leaseExpiry, millis uint64) []leaseExpiry {
-	places := make([]int, 1, prefetchLeases*heapArity+1) // sorted children of the entries taken
+	// places holds the heap positions that may be taken next, sorted by expiry.
+	places := make([]int, 1, prefetchLeases*heapArity+1)
 	for len(places) > 0 && len(due) < cap(due) {
 		first := heapArity*places[0] + 1
 		due, places = append(due, l.heap[places[0]]), places[1:]
@@ -205,7 +209,8 @@ func (l *leaseTable) siftDown(at int) int {
 	return at
 }
 
-// moveKey detaches a key from one lease and attaches it to another. An id of 0 means no lease.
+// moveKey detaches a key from one lease and attaches it to another. number is the key's cell
+// number. from and to are lease ids, or 0 for no lease.
 func (l *leaseTable) moveKey(key []byte, number uint32, from, to uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -246,8 +251,8 @@ func (k *leaseKeys) expand() {
 	}
 }
 
-// search returns the position of the first key at or above key. at may equal the length of the
-// part.
+// search returns the position k.parts[part][at] of the first key at or above key. at may equal the
+// length of that part.
 func (k *leaseKeys) search(p cellPages, key []byte) (part, at int) {
 	compare := func(number uint32, key []byte) int { return bytes.Compare(p.key(number), key) }
 	part, found := slices.BinarySearchFunc(k.parts, key, func(part []uint32, key []byte) int {

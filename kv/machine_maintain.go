@@ -9,8 +9,8 @@ type maintenanceState struct {
 	backlog      bool   // the call could not trim all compacted writes
 }
 
-// writeOverheadBytes is about what a write in the history takes besides the version that it
-// replaced: its entry, and the version of a delete.
+// writeOverheadBytes is about the memory that a write in the history takes besides the version that
+// it replaced: its historyEntry and, for a delete, the tombstone.
 const writeOverheadBytes = 64
 
 // HeldBytes estimates the memory of all keys and old versions. transient is the part that will be

@@ -44,7 +44,7 @@ type leaf struct {
 	// prefixLen is the length of a prefix that all keys of the leaf share, because the separators
 	// on both sides of the leaf do.
 	n, prefixLen uint16
-	// abbrevs holds the abbreviation of each key; see abbreviate.
+	// abbrevs holds, for each key, the eight bytes after the leaf's common prefix; see abbreviate.
 	abbrevs [leafKeys]uint64
 	cellIDs [leafKeys]uint32
 }
@@ -160,8 +160,9 @@ func (l *leaf) remove(at int) {
 	l.n--
 }
 
-// setPrefixLen recomputes the abbreviations for a new length of the common prefix. That reads all
-// keys, so it is skipped if the prefix has grown by fewer than four bytes.
+// setPrefixLen sets the length of the prefix that the leaf's keys share to common, and recomputes
+// their abbreviations (the eight bytes after the prefix). That reads all keys, so it is skipped if
+// the prefix has grown by fewer than four bytes.
 func (l *leaf) setPrefixLen(p cellPages, common int) {
 	if common >= int(l.prefixLen) && common < int(l.prefixLen)+4 {
 		return
@@ -172,7 +173,8 @@ func (l *leaf) setPrefixLen(p cellPages, common int) {
 	}
 }
 
-// search returns the index of the child that covers key, and narrows f to that child's fences.
+// search returns the index of the child that covers key, and narrows the key bounds f to those of
+// that child.
 func (b *branch) search(key []byte, f *fences) int {
 	low, high := 1, b.n
 	for low < high {
@@ -238,7 +240,7 @@ func (t *btree) copyOnWrite(c *child) {
 	}
 }
 
-// insert adds a key that is not in the tree.
+// insert adds a key that is not in the tree, with the number of its cell.
 func (t *btree) insert(key []byte, number uint32) {
 	if t.root == (child{}) {
 		t.root.leaf = &leaf{generation: t.generation}
@@ -265,7 +267,7 @@ func (t *btree) insert(key []byte, number uint32) {
 	c.keys++
 }
 
-// split splits the full child b.children[at], whose fences are f, before key is inserted.
+// split splits the full child b.children[at], whose key bounds are f, before key is inserted.
 func (t *btree) split(b *branch, at int, key []byte, f fences) {
 	left := &b.children[at]
 	t.copyOnWrite(left)
@@ -323,7 +325,7 @@ func (c *child) recount() {
 	}
 }
 
-// remove removes a key that is marked as deleted.
+// remove removes a key that is marked as deleted, and whose cell has the given number.
 func (t *btree) remove(key []byte, number uint32) {
 	l := t.descend(key, 0)
 	l.remove(l.find(key, number))
@@ -332,20 +334,20 @@ func (t *btree) remove(key []byte, number uint32) {
 	}
 }
 
-// markDeleted sets a key's tombstone bit.
+// markDeleted marks a key of the tree, whose cell has the given number, as a tombstone.
 func (t *btree) markDeleted(key []byte, number uint32) {
 	l := t.descend(key, -1)
 	l.tombstones |= 1 << l.find(key, number)
 }
 
-// markLive clears a key's tombstone bit.
+// markLive clears the tombstone mark of a key of the tree, whose cell has the given number.
 func (t *btree) markLive(key []byte, number uint32) {
 	l := t.descend(key, 1)
 	l.tombstones &^= 1 << l.find(key, number)
 }
 
-// descend returns the key's leaf, ready to be modified. On the way down it adds change to the
-// counts of live keys, and merges small nodes with a neighbor.
+// descend returns the key's leaf, ready to be modified. On the way down it adds change (-1, 0 or 1)
+// to each node's count of live keys, and merges small nodes with a neighbor.
 func (t *btree) descend(key []byte, change int) *leaf {
 	var f fences
 	c := &t.root

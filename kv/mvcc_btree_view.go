@@ -132,7 +132,8 @@ func (it *iterator) push(b *branch, at int) {
 	it.height++
 }
 
-// descend positions the iterator before the first key of a subtree, or after its last key.
+// descend positions the iterator before the first key of the subtree c or, if last is set, after
+// its last key.
 func (it *iterator) descend(c *child, last bool) {
 	for c.branch != nil {
 		at := 0
@@ -148,8 +149,8 @@ func (it *iterator) descend(c *child, last bool) {
 	}
 }
 
-// fetch appends the newest versions of the next keys, up to the capacity of the slice, and loads
-// them into the CPU cache together.
+// fetch appends the newest versions of the next keys (the previous keys if reverse is set) until
+// versions is at its capacity, and loads them into the CPU cache together.
 func (it *iterator) fetch(versions []*version, reverse bool) []*version {
 	for len(versions) < cap(versions) {
 		var number uint32

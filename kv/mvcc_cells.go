@@ -24,8 +24,8 @@ type cellPool struct {
 	free  freeList
 }
 
-// load returns the pages. They cover every cell number that the caller can have seen in the hash
-// table or the B-tree.
+// load returns the current pages of cells. They cover every cell number that the caller can have
+// seen in the hash table or the B-tree.
 func (c *cellPool) load() cellPages {
 	if p := c.pages.Load(); p != nil {
 		return *p
@@ -35,8 +35,9 @@ func (c *cellPool) load() cellPages {
 
 func (c *cellPool) at(number uint32) *cell { return c.load().at(number) }
 
-// allocate returns an unused cell number. It reuses a freed number only if all views that were open
-// when it was freed are closed, because those views may still read the cell.
+// allocate returns an unused cell number. It reuses a freed number only if all B-tree views that
+// were open when it was freed are closed, because those views may still read the cell. oldestView
+// is the B-tree generation of the oldest open view.
 func (c *cellPool) allocate(oldestView uint64) uint32 {
 	if number := c.free.pop(oldestView); number != 0 {
 		return number
@@ -51,7 +52,8 @@ func (c *cellPool) allocate(oldestView uint64) uint32 {
 }
 
 // clearFreed sets up to steps freed cells to nil, so that the garbage collector can free their
-// versions. It reports whether more may be left.
+// versions. It stops at a cell that an open B-tree view may still read; oldestView is the
+// generation of the oldest such view. It reports whether more may be left.
 func (c *cellPool) clearFreed(oldestView uint64, steps int) (more bool) {
 	for ; steps > 0; steps-- {
 		number := c.free.nextToClean(oldestView)
@@ -71,7 +73,8 @@ type freeList struct {
 
 // freeBlock is one block of a freeList.
 type freeBlock struct {
-	// numbers[from:to] are queued, and the cells of numbers[from:cleaned] are cleared.
+	// numbers[from:to] are the queued cell numbers. The cells of numbers[from:cleaned] are already
+	// set to nil.
 	from, cleaned, to int
 	generation        uint64 // B-tree generation in which the last number was freed
 	numbers           [1016]uint32
@@ -88,8 +91,8 @@ func (q *freeList) push(number uint32, generation uint64) {
 	b.to++
 }
 
-// pop returns the number that was freed first. It returns 0 if the list is empty or an open view
-// may still read that cell.
+// pop returns the cell number that was freed first. It returns 0 if the list is empty, or if the
+// oldest open B-tree view, of generation oldestView, may still read that cell.
 func (q *freeList) pop(oldestView uint64) uint32 {
 	if len(q.blocks) == 0 || q.blocks[0].generation > oldestView {
 		return 0
@@ -106,8 +109,9 @@ func (q *freeList) pop(oldestView uint64) uint32 {
 	return number
 }
 
-// nextToClean returns the next queued number whose cell is not cleared yet. It returns 0 if there
-// is none, or if an open view may still read that cell.
+// nextToClean returns the next freed cell number whose cell is not set to nil yet. It returns 0 if
+// there is none, or if the oldest open B-tree view, of generation oldestView, may still read that
+// cell.
 func (q *freeList) nextToClean(oldestView uint64) uint32 {
 	for ; q.cleaned < len(q.blocks); q.cleaned++ {
 		b := q.blocks[q.cleaned]

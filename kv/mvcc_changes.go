@@ -44,13 +44,13 @@ type ChangeReader struct {
 // concurrent use.
 func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
 
-// RetainedChanges is like Changes, but reaches back to OldestChange, which may differ between nodes
-// with the same state.
+// RetainedChanges is like Changes, but also reads the changes of the compacted revision itself if
+// this node still has them (see OldestChange). Nodes with the same state may differ in that.
 func (m *Machine) RetainedChanges(after uint64) (ChangeReader, error) { return m.changes(after, true) }
 
-// OldestChange returns the first revision of which this node has all changes. That is Compacted, or
-// Compacted+1 if the compacted revision was very large or arrived in a snapshot. Safe for
-// concurrent use.
+// OldestChange returns the first revision of which this node has all changes. That is the
+// compaction floor (see Compacted), or the next revision if the floor's own changes were too large
+// to keep or this node got that revision in a snapshot. Safe for concurrent use.
 func (m *Machine) OldestChange() uint64 {
 	if floor := m.floor.Load(); floor != noHistory && m.incompleteFloor.Load() < floor {
 		return floor
@@ -76,17 +76,18 @@ func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 // of the state: a machine restored from a snapshot starts with 0. Safe for concurrent use.
 func (m *Machine) CompactedByRequest() uint64 { return m.requestedFloor.Load() }
 
-// RetainChanges keeps the changes after a revision in memory for open ChangeReaders, even below the
-// compaction floor, until more than bytesMax were put after them. Deletes don't count, because the
-// versions that they keep alive were in memory already. The writer never waits for a reader. Each
-// call replaces the previous one, and after = math.MaxUint64 retains nothing. Safe for concurrent
-// use.
+// RetainChanges keeps the changes after the given revision in memory for open ChangeReaders, even
+// below the compaction floor. A change is kept only until the puts from it onwards total more than
+// bytesMax bytes. Deletes don't count, because the versions that they keep alive were in memory
+// already. The writer never waits for a reader. Each call replaces the previous one, and after =
+// math.MaxUint64 retains nothing. Safe for concurrent use.
 func (m *Machine) RetainChanges(after, bytesMax uint64) {
 	m.watchBytesMax.Store(bytesMax)
 	m.watchRevision.Store(after)
 }
 
-// putBytes is the memory that a write adds to the store, as RetainChanges counts it.
+// putBytes returns the memory that the write of v added to the store: the size of its key and
+// value, unless it shares them with its predecessor, plus ItemOverheadBytes. It is 0 for a delete.
 func (v *version) putBytes() uint64 {
 	if v.deleted() {
 		return 0
@@ -169,8 +170,9 @@ func (h *history) search(revision, end uint64) uint64 {
 	return high
 }
 
-// load returns the version that a write created and the one that it replaced, or nil if the write
-// was trimmed. Safe for concurrent use for the writes of applied entries.
+// load returns the version that the write at history position number created (now) and the version
+// that it replaced (was). Both are nil if the write was trimmed from the history. It is safe for
+// concurrent use if the write's log entry is completely applied.
 func (h *history) load(number uint64) (now, was *version) {
 	w := h.at(number)
 	if w == nil {

@@ -29,8 +29,9 @@ const segmentsMin = 128
 // Compacted returns the compaction floor: the oldest readable revision. Safe for concurrent use.
 func (m *Machine) Compacted() uint64 { return m.compacted() }
 
-// HistoryBytes returns the size of the history, as Limits.HistoryBytes counts it. Safe for
-// concurrent use.
+// HistoryBytes returns the size of the history that Limits.HistoryBytes bounds: for each
+// uncompacted write, the key and value that it replaced plus ItemOverheadBytes. Safe for concurrent
+// use.
 func (m *Machine) HistoryBytes() int64 { return m.published.historyBytes.Load() }
 
 // HistoryMillis returns the age, in log time, of the oldest write in the history. Safe for
@@ -71,8 +72,9 @@ func (s *store) compacted() uint64 {
 	return s.revision.Load()
 }
 
-// floorBytesMax bounds the retained writes of the compaction floor's own revision. Deleting many
-// keys and then compacting must free their memory.
+// floorBytesMax bounds the memory kept for the writes made at exactly the compaction floor's
+// revision, which only watchers need. Without it, deleting many keys and then compacting would not
+// free their memory.
 const floorBytesMax = 8 << 20
 
 // retainFloorWrites reports whether to keep the writes made at exactly the compaction floor's
@@ -117,9 +119,9 @@ func (m *Machine) highestFloor() uint64 {
 	return revision
 }
 
-// autoCompact is automatic compaction. It adds the batch that was applied at log time now to the
-// segments, and raises the compaction floor until the history is within both limits. If either
-// limit is zero, no history is kept.
+// autoCompact raises the compaction floor until the history is at most bytesMax large and millisMax
+// old. It first adds the writes of the batch that was applied at log time now to the history's
+// segments. If either limit is zero, no history is kept.
 func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 	revision := m.revision.Load()
 	if bytesMax == 0 || millisMax == 0 {
@@ -127,8 +129,8 @@ func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 		m.compact(revision)
 		return
 	}
-	// The bounds of a segment are never 0, so that the segments stay few even if log time stands
-	// still.
+	// The + 1 keeps a segment's size and age limits above 0, so that the segments stay few even if
+	// log time stands still.
 	m.extendSegments(revision, now, bytesMax/segmentsMin+1, millisMax/segmentsMin+1)
 	ageless := uint64(0) // this many of the newest bytes never expire by age
 	if m.limits.HistorySpareBytes > 0 {
@@ -166,8 +168,9 @@ func (s *store) mergeSegments() {
 	s.segments = slices.Delete(s.segments, at, at+1)
 }
 
-// extendSegments adds the writes since its last call to the last segment. It first starts a new
-// segment if the last one has reached bytesMax or millisMax.
+// extendSegments adds the writes since its last call, up to revision, to the history's last
+// segment. It first starts a new segment if the last one holds bytesMax bytes, or is millisMax old
+// at log time now.
 func (s *store) extendSegments(revision, now, bytesMax, millisMax uint64) {
 	last := len(s.segments) - 1
 	if newest := s.floor.Load(); last < 0 && revision == newest || last >= 0 && revision == s.segments[last].revision {

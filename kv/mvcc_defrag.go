@@ -9,8 +9,9 @@ package kv
 // fraction of its peak, and packed versions are packed again once some of them have been replaced.
 type defragmenter struct {
 	peak int64 // the store's largest size since the last full pass
-	// packed is the size of what the last pass packed, and garbage is the part of it that was
-	// replaced since. Both are counted like DataBytes.
+	// packed is the size of the versions that the last defragmentation pass copied into shared
+	// blocks, and garbage is the part of it that was replaced since. Both count keys and values
+	// plus ItemOverheadBytes for each version.
 	packed, garbage int64
 	lowest          int64 // the store's smallest size since a pass became due
 	stableCalls     int   // Maintain calls since the size last fell
@@ -31,14 +32,15 @@ const (
 	// that is about to be deleted is not worth copying.
 	defragStableCalls = 32
 
-	packBlockBytes  = 32 << 10 // fills one heap span
+	packBlockBytes  = 32 << 10 // size of a shared block, which fills one Go heap span
 	packBlockLeaves = 42
-	// packVersionBytesMax is the largest key plus value that is packed. A larger version shares its
-	// span with few others anyway.
+	// packVersionBytesMax is the largest key plus value that defragmentation copies into a shared
+	// block. A larger version shares its Go heap span with few others anyway.
 	packVersionBytesMax = 4096
 )
 
-// beginIfDue starts a pass if one is due for a store of the given size, and reports whether it did.
+// beginIfDue starts a defragmentation pass if one is due for a store of size bytes, and reports
+// whether it did.
 func (d *defragmenter) beginIfDue(size int64) bool {
 	shrunk := size <= d.peak/defragShrinkFactor && d.peak-size >= defragGainBytesMin
 	if !shrunk && d.garbage < max(d.packed/defragGarbageFactor, defragGainBytesMin) || size < d.lowest {
@@ -58,8 +60,9 @@ func (d *defragmenter) beginIfDue(size int64) bool {
 // size returns the bytes of live data plus history.
 func (s *store) size() int64 { return s.dataBytes + int64(s.retainedBytes) }
 
-// defragment packs about the given number of keys, if a pass is due or in progress. It must not be
-// called during a snapshot, which would keep the originals alive.
+// defragment copies the versions of about steps keys into shared blocks, if a pass is due or in
+// progress. It reports whether the pass has more to do. It must not be called during a snapshot,
+// which would keep the originals alive.
 func (s *store) defragment(steps int) (more bool) {
 	d := &s.defrag
 	if !d.active && !d.beginIfDue(s.size()) {
@@ -85,8 +88,8 @@ func (s *store) defragment(steps int) (more bool) {
 	return d.active
 }
 
-// defragLeaf moves the pass's next leaf into a block and returns it. After the last leaf it ends
-// the pass.
+// defragLeaf moves the next B-tree leaf of the defragmentation pass into a shared block, and
+// returns it. After the last leaf it ends the pass.
 func (s *store) defragLeaf() *leaf {
 	d, tree := &s.defrag, &s.btree
 	if len(d.leaves) == 0 {

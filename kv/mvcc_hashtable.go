@@ -19,7 +19,8 @@ type hashTable struct {
 	count int
 }
 
-// find returns the key's cell number and newest version, or 0 and nil if the key has no cell.
+// find returns the number of the key's cell (the pointer to its newest version) and that version,
+// or 0 and nil if the key is not in the table. tag is the high 32 bits of the key's hash.
 func (t *hashTable) find(c *cellPool, tag uint32, key []byte) (uint32, *version) {
 	if len(t.index) == 0 {
 		return 0, nil
@@ -39,8 +40,8 @@ func (t *hashTable) find(c *cellPool, tag uint32, key []byte) (uint32, *version)
 	}
 }
 
-// candidate returns the first cell with the given tag, or 0. It compares no keys, so the result is
-// only good for prefetching.
+// candidate returns the cell number in the first bucket that has the given tag (the high 32 bits of
+// a key's hash), or 0. It compares no keys, so the result is only good for prefetching.
 func (t *hashTable) candidate(tag uint32) uint32 {
 	if len(t.index) == 0 {
 		return 0
@@ -81,15 +82,17 @@ func nextVacant(index []uint64, at, mask uint32) uint32 {
 	return at
 }
 
-// insert adds a key that is not in the table. The table must not be full.
+// insert adds a key that is not in the table, given the high 32 bits of its hash (tag) and its cell
+// number. The table must not be full.
 func (t *hashTable) insert(tag, number uint32) {
 	mask := uint32(len(t.index) - 1)
 	t.index[nextVacant(t.index, tag&mask, mask)] = uint64(tag)<<32 | uint64(number)
 	t.count++
 }
 
-// remove deletes a key that is in the table. It shifts back the later entries that probed past it,
-// so the table needs no tombstones.
+// remove deletes a key that is in the table, given the high 32 bits of its hash (tag) and its cell
+// number. It shifts back the later buckets that probed past the key's, so the table needs no
+// tombstones.
 func (t *hashTable) remove(tag, number uint32) {
 	want := uint64(tag)<<32 | uint64(number)
 	mask := uint32(len(t.index) - 1)

@@ -44,7 +44,8 @@ const blockWrites = 512
 type historyBlocks struct {
 	first uint64 // number of the first write in list[0]
 	list  []*[blockWrites]historyEntry
-	// dropped counts the blocks before list that its backing array still keeps alive.
+	// dropped counts the blocks that were cut from the front of list, and that its backing array
+	// still keeps alive.
 	dropped int
 }
 
@@ -67,7 +68,9 @@ func (h *history) extend(old *historyBlocks) *historyBlocks {
 		skip := (h.begin - old.first) / blockWrites
 		next.first = old.first + skip*blockWrites
 		next.list, next.dropped = old.list[skip:], old.dropped+int(skip)
-		if next.dropped >= len(next.list) { // amortizes the copy: there may be 40,000 blocks
+		// Copy the list only once half of its array is dropped blocks. That amortizes the copy of
+		// up to 40,000 blocks.
+		if next.dropped >= len(next.list) {
 			next.list, next.dropped = slices.Clone(next.list), 0
 		}
 	}
@@ -123,7 +126,8 @@ func (w *historyWindow) at(number uint64) *historyEntry {
 	return &w.blocks.list[at/blockWrites][at%blockWrites]
 }
 
-// predecessor returns the version that v replaced. The write of v must be in the window.
+// predecessor returns the version that v replaced. The write that created v must be in this part of
+// the history.
 func (w *historyWindow) predecessor(v *version) *version {
 	at := uint64(v.number() - uint32(w.blocks.first))
 	return w.blocks.list[at/blockWrites][at%blockWrites].replaced.Load()

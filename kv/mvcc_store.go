@@ -25,7 +25,8 @@ type store struct {
 
 	revision       atomic.Uint64
 	pinnedRevision atomic.Uint64 // lowest revision that a range read has pinned, or pinNothing
-	// range reads below this revision fail: their versions were trimmed
+	// lostRevision is the revision below which range reads in progress fail, because versions that
+	// they need were trimmed from the history.
 	lostRevision atomic.Uint64
 
 	floor atomic.Uint64 // the oldest readable revision, or noHistory
@@ -35,7 +36,8 @@ type store struct {
 	incompleteFloor atomic.Uint64
 	// requestedFloor is the revision of the last Compact command; see CompactedByRequest.
 	requestedFloor atomic.Uint64
-	// Writes after watchRevision stay in memory, up to watchBytesMax; see RetainChanges.
+	// The writes after watchRevision stay in memory for watchers, until the history's puts exceed
+	// watchBytesMax bytes; see RetainChanges.
 	watchRevision, watchBytesMax atomic.Uint64
 
 	// Only the writer uses the remaining fields.
@@ -43,12 +45,17 @@ type store struct {
 	segments          []historySegment // summary of the uncompacted history, oldest first
 	historyBytes      uint64           // sum of the segments' bytes
 	restoringRevision uint64           // revision that restoreWrite is replaying
-	unsegmentedBytes  uint64           // bytes replaced since the last extendSegments
+	// unsegmentedBytes is the size of the replaced versions that no element of segments counts yet.
+	unsegmentedBytes uint64
 	// retainedBytes is the size of the history, including compacted writes that are not trimmed
 	// yet.
-	retainedBytes       uint64
-	sharedBytes         uint64 // part of retainedBytes that newer versions share
-	snapshotPinnedBytes uint64 // trimmed bytes that the snapshot may still hold
+	retainedBytes uint64
+	// sharedBytes is the part of retainedBytes that takes no memory of its own, because newer
+	// versions reuse the same key and value.
+	sharedBytes uint64
+	// snapshotPinnedBytes is the size of the versions that were trimmed from the history, but that
+	// the snapshot in progress may still keep in memory.
+	snapshotPinnedBytes uint64
 	putBytes            uint64 // bytes that the puts in the history allocated
 	encodedBytes        uint64 // what the history adds to a snapshot
 	// snapshot is the snapshot in progress, or nil.
@@ -75,8 +82,8 @@ func (s *store) init(o Options) {
 	s.history.publish(0)
 }
 
-// locate splits a key's hash into the shard number and the tag within that shard's table. The two
-// use disjoint bits.
+// locate splits a key's hash into the shard number (low bits) and the tag (high 32 bits), which
+// that shard's hash table stores instead of the key.
 func (s *store) locate(hash uint64) (number int32, tag uint32) {
 	return int32(hash & s.mask), uint32(hash >> 32)
 }
@@ -206,8 +213,8 @@ func (s *store) restoreItem(h versionHeader, key, value []byte) {
 	}
 }
 
-// replace makes now the key's newest version. It saves the old version for the snapshot and in the
-// history first, so that a reader who sees the new version always finds the old one.
+// replace makes the given version the key's newest one. It saves the old version for the snapshot
+// and in the history first, so that a reader who sees the new version always finds the old one.
 func (s *store) replace(at *keyLocation, now *version) {
 	if s.snapshot != nil {
 		s.snapshot.versions.save(at.cellID, at.newest)
@@ -216,7 +223,8 @@ func (s *store) replace(at *keyLocation, now *version) {
 	s.cells.at(at.cellID).Store(now)
 }
 
-// appendHistory appends a write to the history, and updates the byte counts.
+// appendHistory appends a write to the history, given the version that it created (now) and the one
+// that it replaced (was). It also updates the history's byte counts.
 func (s *store) appendHistory(now, was *version) {
 	s.history.append(now, was)
 	bytes := was.historyBytes()
@@ -227,7 +235,8 @@ func (s *store) appendHistory(now, was *version) {
 	s.encodedBytes += encodedBytes(now, was)
 }
 
-// create adds a key that has no cell yet.
+// create adds a key, with the given first version. The key must not be in the hash table or the
+// B-tree, not even as a tombstone.
 func (s *store) create(at *keyLocation, now *version) {
 	s.btree.mu.Lock()
 	s.appendHistory(now, neverExisted)
@@ -367,7 +376,9 @@ func (s *store) purgeTombstone(deleted *version) {
 	s.cells.free.push(at.cellID, s.btree.generation)
 	oldest := s.btree.oldestView()
 	s.btree.mu.Unlock()
-	s.cells.clearFreed(oldest, 2) // more than one cell, to catch up after a view was closed
+	// Clear two freed cells for the one just freed, so that the backlog from an open read view
+	// shrinks after that view is closed.
+	s.cells.clearFreed(oldest, 2)
 	s.queueIfSparse(at.shard)
 }
 

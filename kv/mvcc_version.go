@@ -88,8 +88,9 @@ func (v *version) share(h versionHeader) *version {
 }
 
 // forHistory returns the version that the history stores when a write replaces v. That is v itself,
-// unless v is a tombstone that shares an earlier version's memory. It is then a copy without that
-// memory, which historyBytes does not count, and no reader needs the tombstone's key.
+// unless v is a tombstone that points to an earlier version's key and value. It is then a copy
+// without that pointer: no reader needs the tombstone's key, and the history's size limit does not
+// count the memory that it would keep alive.
 func (v *version) forHistory() *version {
 	if !v.deleted() || !v.shared() {
 		return v
@@ -164,7 +165,8 @@ func (v *version) item() Item {
 	}
 }
 
-// dataBytes returns the version's size, as Machine.DataBytes counts it.
+// dataBytes returns the version's size for the data limit: the lengths of key and value plus
+// ItemOverheadBytes.
 func (v *version) dataBytes() int64 { return int64(v.keyBytes()+v.valueBytes()) + ItemOverheadBytes }
 
 // reusedBytes returns how many bytes a put shares with its predecessor instead of copying them.
@@ -175,9 +177,9 @@ func (v *version) reusedBytes() uint64 {
 	return uint64(v.keyBytes() + v.valueBytes())
 }
 
-// historyBytes returns what the history limit counts for a write that replaced this version. A
-// tombstone counts the same as a key that never existed, because one node may have purged it while
-// another has not.
+// historyBytes returns how much a write that replaced v counts towards Limits.HistoryBytes: v's key
+// and value plus ItemOverheadBytes. A tombstone counts only the overhead, like a key that never
+// existed, because one node may have purged it while another has not.
 func (v *version) historyBytes() uint64 {
 	if v.deleted() {
 		return ItemOverheadBytes

@@ -17,8 +17,10 @@ type scan struct {
 	view    *view
 	result  RangeResult
 
-	undoEnd  uint64 // the count must still undo the writes before this history position
-	deletes  bool   // a key of the range was deleted after the revision
+	// undoEnd is the history position before which the writes are not yet undone in the key count;
+	// see undoChanges.
+	undoEnd  uint64
+	deletes  bool // a key of the range was deleted after the revision
 	counted  bool
 	itemsMax int
 	bytes    int // size of the items so far
@@ -41,7 +43,8 @@ func (c *scan) begin(v *view, r *Range, revision uint64, m *meter) {
 	}
 }
 
-// run continues until the result is complete or the meter is exhausted. Each call makes progress.
+// run continues the scan until the result is complete, or until the work budget in m is used up.
+// Each call makes progress.
 func (c *scan) run(s *store, m *meter) (done bool) {
 	if !c.counted {
 		if c.counted = c.undoChanges(&s.history, m); !c.counted {
@@ -107,7 +110,8 @@ func (c *scan) seek(m *meter) {
 	}
 }
 
-// collect adds keys to the result. It relies on the count to stop at the end of the range.
+// collect adds keys to the result. It compares no key with the range's end: it stops at itemsMax,
+// which is at most the number of keys in the range. It returns false if it had to pause.
 func (c *scan) collect(s *store, m *meter) (done bool) {
 	for len(c.result.Items) < c.itemsMax && (c.next < c.fetched || c.fetch()) {
 		v := c.prefetched[c.next]

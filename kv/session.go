@@ -23,7 +23,7 @@ type storedResult struct {
 	leased bool
 }
 
-// flags encodes the outcome's booleans as one byte, for snapshots and hashes.
+// flags encodes the stored result's booleans as one byte, for snapshots and hashes.
 func (o *storedResult) flags() byte { return byte(bit(o.existed) | bit(o.txn)<<1 | bit(o.leased)<<2) }
 
 // setFlags is the inverse of flags. It returns false for an impossible combination.
@@ -69,22 +69,23 @@ type session struct {
 	nonce [NonceBytes]byte
 	// floor is the lowest sequence number that is not acknowledged. It starts at 1 and never falls.
 	floor uint64
-	// ring holds each outcome at its sequence number modulo len(ring). The length is a power of
-	// two, and no more than the window needs. An element counts as empty if its number is below
-	// floor or is not the one looked up, so raising floor needs no cleanup.
+	// ring holds each stored result at its sequence number modulo len(ring). The length is a power
+	// of two, and no more than Options.SessionWindow needs. An element counts as empty if its
+	// number is below floor or is not the one looked up, so raising floor needs no cleanup.
 	ring []storedResult
-	// ringCapture is sessionTable.captures when ring was last copied or created. If the two differ,
-	// a snapshot may share the ring.
+	// ringCapture is the number of snapshots started (sessionTable.captures) when ring was last
+	// copied or created. If that number has grown since, a snapshot may share the ring.
 	ringCapture uint64
 	// older and newer link the entries in LRU order, with -1 at both ends. In a free entry, newer
 	// is the next free one.
 	older, newer int32
-	// reserved is the length that ring has, or may reach through commands that ReserveResult has
-	// admitted. It is not replicated state.
+	// reserved is the number of results that ring has space for, or may need space for once the
+	// commands that ReserveResult has admitted are applied. It is not replicated state.
 	reserved int
 }
 
-// These are sizes in memory, for Options.SessionBytesMax. A test compares them with the types.
+// These are sizes in memory, from which Options.SessionBytesMax is computed. A test checks them
+// against the real sizes of the types.
 const (
 	outcomeBytes  = 56
 	sessionBytes  = 80 + 2*mapEntryBytes
@@ -93,12 +94,14 @@ const (
 	ringLengthMin = 4
 )
 
-// ringLength returns the length of a ring that holds span consecutive sequence numbers.
+// ringLength returns the length, a power of two, of a ring buffer that holds the results of span
+// consecutive sequence numbers.
 func ringLength(span int) int {
 	return max(ringLengthMin, 1<<bits.Len(uint(span-1)))
 }
 
-// outcome returns the stored outcome of a sequence number at or above the session's floor, or nil.
+// outcome returns the stored result of a sequence number that the client has not acknowledged yet,
+// or nil if there is none.
 func (s *session) outcome(sequence uint64) *storedResult {
 	if len(s.ring) == 0 {
 		return nil
@@ -109,8 +112,9 @@ func (s *session) outcome(sequence uint64) *storedResult {
 	return nil
 }
 
-// record stores an outcome whose sequence number is at or above the session's floor and within the
-// window.
+// record stores a command's result in the session, and grows the ring buffer if necessary. The
+// result's sequence number must be unacknowledged, and less than Options.SessionWindow above the
+// lowest unacknowledged one.
 func (s *session) record(o storedResult) {
 	if length := ringLength(int(o.sequence - s.floor + 1)); length > len(s.ring) {
 		s.growRing(length)
@@ -137,21 +141,24 @@ func (s *session) outcomes(visit func(*storedResult)) {
 	}
 }
 
-// sessionTable holds all sessions in LRU order. The entries are values in one slice, so a snapshot
-// copies them in one sweep. Their rings are copied on the first write after that.
+// sessionTable holds all client sessions in LRU order. The sessions are values in one slice, so a
+// snapshot copies them in one sweep. A session's ring buffer of stored results is copied only on
+// its first write after that.
 type sessionTable struct {
 	entries        []session
 	byID           map[uint64]int32 // never iterated, for determinism
 	byNonce        map[[NonceBytes]byte]int32
 	oldest, newest int32 // ends of the LRU list; -1 if it is empty
-	free           int32 // first free entry; -1 if there is none
+	free           int32 // first unused index in entries; -1 if there is none
 	count          int
-	slots          int    // total length of all rings, an upper bound of the outcomes
-	reserved       int    // sum of session.reserved
-	lastID         uint64 // the last session id assigned
-	captures       uint64 // number of capture calls so far
-	evicted        uint64
-	captured       bool // a snapshot is reading the rings of the last capture
+	// slots is the total length of all sessions' ring buffers, and so an upper bound on the number
+	// of stored results.
+	slots    int
+	reserved int    // results that memory is reserved for, in all sessions
+	lastID   uint64 // the last session id assigned
+	captures uint64 // number of snapshots that have copied the table
+	evicted  uint64
+	captured bool // a snapshot in progress shares the sessions' stored results
 }
 
 func newSessions() sessionTable {
@@ -210,7 +217,7 @@ func (t *sessionTable) close(entry int32) {
 	t.count--
 }
 
-// touch marks an entry as the most recently used one.
+// touch marks the session t.entries[entry] as the most recently used one.
 func (t *sessionTable) touch(entry int32) {
 	if t.newest != entry {
 		t.unlink(entry)
@@ -243,8 +250,8 @@ func (t *sessionTable) unlink(entry int32) {
 	}
 }
 
-// record stores an outcome in a session, and returns the bytes that it allocated. If a snapshot may
-// be reading the session's ring, it copies the ring first.
+// record stores a command's result in a session, and returns the bytes that it allocated. If a
+// snapshot may be reading the session's ring buffer of results, record copies that buffer first.
 func (t *sessionTable) record(s *session, o storedResult) (allocated int) {
 	length := len(s.ring)
 	if t.captured && s.ringCapture != t.captures {
@@ -277,7 +284,8 @@ func (t *sessionTable) capture() sessionsCapture {
 	return sessionsCapture{slices.Clone(t.entries), t.oldest, t.count, t.lastID}
 }
 
-// release ends the sharing of rings with the last capture.
+// release records that the snapshot has ended, so that writes need not copy a session's stored
+// results first.
 func (t *sessionTable) release() { t.captured = false }
 
 // eachByAge calls visit for each session, from the least to the most recently used.

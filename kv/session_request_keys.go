@@ -21,8 +21,8 @@ type requestKeyEntry struct {
 
 const (
 	requestBlock = 256
-	// requestsExpireMin is how many expired entries any batch may remove. A batch with many
-	// commands may remove more.
+	// requestsExpireMin is how many expired request keys any batch may remove. A batch may remove
+	// two more for each of its commands.
 	requestsExpireMin = 1024
 )
 
@@ -53,7 +53,7 @@ func (t *requestKeys) add(r requestKeyEntry) {
 	t.keyBytes += uint64(len(r.key))
 }
 
-// expire removes the entries that are at least age old at log time now, but no more than limit.
+// expire removes up to limit request keys that are at least age milliseconds old at log time now.
 func (t *requestKeys) expire(now, age uint64, limit int) {
 	for ; limit > 0 && t.begin < t.end; limit-- {
 		r := t.at(t.begin)
@@ -82,8 +82,8 @@ func (t *requestKeys) digest(d *digest) {
 	}
 }
 
-// writeWithRequestKey applies a write unless its request key is known. For a retry it returns the
-// stored result.
+// writeWithRequestKey applies a write unless its request key (idempotency key) is already stored.
+// For a retry it returns the stored result. hash is the hash of c.Key.
 func (m *Machine) writeWithRequestKey(c *Command, hash uint64) Result {
 	command := m.commandHash(c)
 	if known := m.requests.find(c.RequestKey); known != nil {

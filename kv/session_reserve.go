@@ -16,7 +16,8 @@ func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 	t := &m.sessions
 	entry, open := t.byID[c.Session]
 	if !open {
-		// An expired session stores nothing. A session that is not opened yet cannot reserve.
+		// Admit the command of an expired session, which stores no result. Refuse that of a session
+		// that is not opened yet, for which nothing can be reserved.
 		return c.Session <= t.lastID
 	}
 	s := &t.entries[entry]
@@ -30,7 +31,8 @@ func (m *Machine) ReserveResult(c *Command, bytesMax int64) bool {
 	return true
 }
 
-// reserve records that a session's ring has, or may grow to, the given length.
+// reserve raises a session's memory reservation to length stored results. A reservation never
+// shrinks.
 func (t *sessionTable) reserve(s *session, length int) {
 	if length > s.reserved {
 		t.reserved += length - s.reserved

@@ -42,8 +42,8 @@ const LongKeysVersion = 4
 // longer keys and values than the configured Options. Safe for concurrent use.
 func (m *Machine) Bounds() Options { return m.options.extendedBy(m.Version(), m.Limits().ValueBytes) }
 
-// extendedBy returns the options with the larger bounds that a state version and Limits.ValueBytes
-// allow.
+// extendedBy returns the options with their bounds raised to what the replicated state allows:
+// longer keys from state version LongKeysVersion on, and values of valueBytes (Limits.ValueBytes).
 func (o Options) extendedBy(version, valueBytes uint64) Options {
 	o.ValueBytesMax = max(o.ValueBytesMax, int(valueBytes))
 	if version >= LongKeysVersion {
@@ -124,7 +124,8 @@ func (m *Machine) compactTo(revision uint64) Result {
 	return m.result(OK)
 }
 
-// advanceLogTime adds a batch's elapsed time to log time, and expires request keys.
+// advanceLogTime adds a batch's elapsed milliseconds to log time, and expires request keys.
+// commands is the number of commands in the batch: a larger batch may expire more request keys.
 func (m *Machine) advanceLogTime(millis uint64, commands int) {
 	if m.version < 2 {
 		return

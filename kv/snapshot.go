@@ -156,7 +156,8 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 	return dst, len(s.chunkKinds) == 0
 }
 
-// hasMore reports whether data is left for a chunk kind that may occur any number of times.
+// hasMore reports whether the snapshot needs another chunk of this kind, which must be a kind that
+// may occur any number of times.
 func (s *Snapshot) hasMore(kind chunkKind) bool {
 	switch kind {
 	case sessionsChunk:
@@ -181,8 +182,9 @@ func (s *Snapshot) payloadBytes(kind chunkKind) int {
 	case leasesChunk:
 		return min(ChunkBytes, len(s.leases.records)*leaseRecordBytes)
 	case itemsChunk:
-		// dataBytes counts more overhead for a key than an item's header takes. The items at the
-		// compaction floor may exceed dataBytes, though.
+		// The remaining data size is a generous estimate, because it counts more overhead for a key
+		// than an item's header takes. It can still reach 0 early: the items are the keys as of the
+		// compaction floor, which may be larger than the newest ones.
 		return int(min(ChunkBytes, s.dataBytes-min(s.dataBytes, s.itemBytes)+uint64(len(s.value))))
 	default:
 		return len(s.meta.Cluster) + ChunkBytes/1024

@@ -22,8 +22,8 @@ import (
 const (
 	segmentBytes   = 4 * 8
 	writeHeadBytes = 2*4 + 8
-	// segmentsMax is the most segments in a history. There are fewer unless the limits change; see
-	// segmentsMin.
+	// segmentsMax is the most segments in a history. It is reached only if the history limits
+	// change: otherwise a full history has far fewer.
 	segmentsMax = 8 * segmentsMin
 
 	deletedLength = math.MaxUint32
@@ -156,7 +156,7 @@ func (s *store) commitRestored() {
 // historyDigests caches a hash of each write in the history and of the version that it replaced.
 type historyDigests struct {
 	begin uint64 // number of the first write
-	bytes []byte // writeDigestBytes for each
+	bytes []byte // the hashes: writeDigestBytes for each write
 }
 
 const writeDigestBytes = 3 * 8

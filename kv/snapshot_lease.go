@@ -70,8 +70,8 @@ func (m *Machine) restoreLeaseSettings(c *cursor) (leases uint64, why string) {
 	return leases, ""
 }
 
-// restoreLease reads the next lease, whose id must be greater than before. why is not empty if the
-// lease is invalid.
+// restoreLease reads the next lease of a snapshot. Its id must be greater than the previous lease's
+// id (before). It returns the id, or the reason why the lease is invalid.
 func (m *Machine) restoreLease(c *cursor, before uint64) (id uint64, why string) {
 	if len(c.rest()) < leaseRecordBytes {
 		return 0, "lease is cut off"

@@ -30,7 +30,8 @@ type Restorer struct {
 	lastLeaseID  uint64        // leases must be in ascending order
 	lastRevision uint64        // revision of the last history write restored
 	items        uint64        // number of items so far
-	// itemData is the size of the items so far, as DataBytes counts it.
+	// itemData is the size of the items so far: their keys and values plus ItemOverheadBytes for
+	// each.
 	itemData  uint64
 	checkOnly bool // validate only, and keep no keys
 

@@ -12,8 +12,9 @@ const (
 	gapsRevisionMax = 1 << 52
 )
 
-// GapsMax returns the most gaps that may be passed to SkipAhead. It is at least 1, and more while
-// the revision stays far below the largest number that JSON clients read exactly.
+// GapsMax returns the most multiples of RestoreGap by which SkipAhead may advance the revision. It
+// is at least 1, and more while the revision stays far below the largest number that JSON clients
+// read exactly.
 func (m *Machine) GapsMax() uint64 {
 	revision := min(m.revision.Load(), gapsRevisionMax)
 	return max(1, (gapsRevisionMax-revision)/RestoreGap)

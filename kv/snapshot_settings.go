@@ -23,7 +23,7 @@ import (
 //	limit         field number in kvpb.CommandLimits u64 | value u64
 const (
 	settingsBytes        = 7 * 8
-	requestOverheadBytes = 1 + 8 + 5*8 + 2 // size of an entry without its key
+	requestOverheadBytes = 1 + 8 + 5*8 + 2 // size of a request key's record, without the key
 )
 
 // settingsCapture holds the settings and request keys at the start of a snapshot. It may be read

@@ -18,7 +18,8 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 		int64(len(m.leases.slots)*leaseRecordBytes)
 	if withHistory {
 		// encodedBytes includes writes below the compaction floor that are not trimmed yet, such as
-		// a large delete. No write encodes to more than twice what historyBytes counts for it.
+		// a large delete. So cap it at twice the size of the uncompacted history: no write encodes
+		// to more than twice what it adds to historyBytes.
 		bytes += int64(min(m.encodedBytes, 2*m.historyBytes))
 	}
 	return bytes + bytes/chunkFramingPart
@@ -32,7 +33,8 @@ const (
 )
 
 // encodedBytes returns what a write in the history adds to a snapshot of the newest keys: its own
-// header, and the version that it replaced.
+// header, and the version that it replaced. The arguments are the version that the write created,
+// and the replaced one.
 func encodedBytes(now, was *version) uint64 {
 	bytes := writeHeadBytes
 	if !was.deleted() {

@@ -25,7 +25,8 @@ func newSnapshotVersions(s *store, floor uint64) *snapshotVersions {
 	}
 }
 
-// save keeps old if the snapshot still needs it. The writer calls it before it overwrites the cell.
+// save keeps old, the version in the cell with the given number, if the snapshot still needs it.
+// The writer calls save before it overwrites that cell.
 func (sv *snapshotVersions) save(number uint32, old *version) {
 	if old.modRevision > sv.revision || old.deleted() && old.modRevision <= sv.floor {
 		return
@@ -47,7 +48,7 @@ func (sv *snapshotVersions) save(number uint32, old *version) {
 // may be a tombstone, and is nil if the key had no version then.
 func (sv *snapshotVersions) take(p cellPages, number uint32) *version {
 	v := p.at(number).Load()
-	// overwritten since the freeze, so save has seen the old version
+	// If the key was overwritten since the snapshot began, use the version that save kept.
 	if v.modRevision > sv.revision {
 		v = nil
 		if page := sv.pages[number/cellsPerPage].Load(); page != nil {

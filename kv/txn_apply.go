@@ -11,7 +11,7 @@ import (
 // sees yet. Finally that revision is committed.
 type txnState struct {
 	compares  compareProgress
-	branch    uint64 // as Result.Branch
+	branch    uint64 // a bit for each transaction reached: set if its compares held
 	listed    bool   // the compares are done, and ops is filled
 	ops       []txnOp
 	next      int    // index into ops
@@ -47,7 +47,7 @@ func (r *txnState) start(revision uint64, answer bool) {
 	}
 }
 
-// stepTxn continues the transaction until it is done or the meter is exhausted.
+// stepTxn continues the transaction until it is done or the step's work budget is used up.
 func (m *Machine) stepTxn(t *Txn) Result {
 	r := &m.txn
 	if !r.listed {
@@ -59,8 +59,9 @@ func (m *Machine) stepTxn(t *Txn) Result {
 			r.clearOps()
 			return m.result(status)
 		}
-		// Make the named leases ordinary ones before the first write, which might otherwise remove
-		// a private lease that a later put names.
+		// Turn each private lease (one that ends with its key) that a put names into an ordinary
+		// lease. Do so before the first write, which might otherwise remove a lease that a later
+		// put names.
 		for i := range r.ops {
 			m.shareLease(r.ops[i].Lease)
 		}
@@ -153,7 +154,8 @@ func (m *Machine) stepOp(op *txnOp) (done bool) {
 	return true
 }
 
-// findForWrite looks up a key that is about to be written, and counts the write for its shard.
+// findForWrite looks up a key that is about to be written. It also counts the write in the key's
+// hash table shard, for deciding when to rebuild that shard.
 func (m *Machine) findForWrite(key []byte) keyLocation {
 	at := m.find(key, xxhash.Sum64(key))
 	m.shards[at.shard].operations++
@@ -177,7 +179,8 @@ func (m *Machine) removeKey(op *txnOp, key []byte) {
 // deleteBatchKeys is how many keys of a range are looked up together before they are deleted.
 const deleteBatchKeys = 128
 
-// removeRange deletes the keys of a range in their order, until the meter is exhausted.
+// removeRange deletes the keys of a range in their order. It returns false if it had to pause
+// because the step's work budget is used up.
 func (m *Machine) removeRange(op *txnOp) (done bool) {
 	r := &m.txn
 	s := spanOf(op.Key, op.End)

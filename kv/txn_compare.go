@@ -12,7 +12,7 @@ const TxnCompareKeysMax = 50_000
 // compareProgress is the position in the evaluation of a transaction's compares. The evaluation can
 // pause at any key, because comparing the values of a range may read hundreds of MiB.
 type compareProgress struct {
-	decided   uint   // number of bits in txnState.branch that are known
+	decided   uint   // transactions, nested ones included, whose branch is known
 	next      int    // next compare of the first undecided transaction
 	resumeKey []byte // where that compare's range continues, or nil
 	keys      int    // keys that range compares have visited so far
@@ -20,8 +20,8 @@ type compareProgress struct {
 
 // evaluateBranches evaluates the compares of a transaction and of the nested transactions in the
 // selected branches. All of them see the state before the transaction. It returns false if it had
-// to pause; the next call follows the known branches back to that point. bit is the position of t
-// in txnState.branch.
+// to pause; the next call follows the known branches back to that point. *bit is the index of the
+// bit in txnState.branch that records whether t's compares held.
 func (m *Machine) evaluateBranches(t *Txn, bit *uint) (done bool) {
 	r := &m.txn
 	if *bit == r.compares.decided {
@@ -44,7 +44,8 @@ func (m *Machine) evaluateBranches(t *Txn, bit *uint) (done bool) {
 	return true
 }
 
-// branch returns Then or Else, as selected by bit *next of a Result.Branch, and increments *next.
+// branch returns t.Then if bit number *next of bits (a Result.Branch) is set, and otherwise t.Else.
+// It increments *next.
 func (t *Txn) branch(bits uint64, next *uint) (ops []Op, succeeded bool) {
 	succeeded = bits>>*next&1 == 1
 	if *next++; succeeded {
@@ -53,8 +54,8 @@ func (t *Txn) branch(bits uint64, next *uint) (ops []Op, succeeded bool) {
 	return t.Else, false
 }
 
-// evaluateCompares continues to evaluate compares until one fails, all hold, or the meter is
-// exhausted.
+// evaluateCompares continues to evaluate compares from position at, until one fails or all hold.
+// done is false if it had to pause because the step's work budget is used up.
 func (m *Machine) evaluateCompares(compares []Compare, at *compareProgress) (holds, done bool) {
 	for first := at.next; at.next < len(compares); at.next++ {
 		if at.next > first && m.meter.exhausted() {

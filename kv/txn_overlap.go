@@ -49,8 +49,8 @@ type writeSet []writeWord
 // writeWord holds the bits of 64 keys in a writeSet.
 type writeWord struct{ puts, deletes uint64 }
 
-// add merges the writes of another operation into one word of the set. It returns the index of a
-// conflicting key, or -1.
+// add merges w, another operation's puts and deletes of 64 keys, into s[word]. It returns the index
+// of a key that is then put twice, or put and deleted, or -1 if there is none.
 func (s writeSet) add(word int, w writeWord) (twice int) {
 	have := &s[word]
 	if both := w.puts&(have.puts|have.deletes) | w.deletes&have.puts; both != 0 {

@@ -43,8 +43,10 @@ func (r *txnState) limitToBudget(asked *Range) Range {
 	return bounded
 }
 
-// chargeBudget subtracts a result from the read budget. It returns nil and sets ReadsUnavailable if
-// the budget, and not a limit of the client, cut the result short.
+// chargeBudget subtracts a result from the bytes that the transaction may still read. asked is the
+// client's range, and bounded is that range with its limits lowered to the budget. chargeBudget
+// returns nil and sets ReadsUnavailable if the budget, and not a limit of the client, cut the
+// result short, or if the result overdraws the budget by more than half of TxnReadBytesMax.
 func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *RangeResult {
 	for i := range result.Items {
 		r.readBudget -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes

@@ -135,7 +135,7 @@ func readFile(file string) ([]byte, error) {
 }
 
 // validateCertificate verifies the node's own certificate as a peer would, so that a bad one fails
-// here instead of being refused by every peer. It returns when the certificate's chain expires.
+// here instead of being refused by every peer. until is the expiry time of the certificate's chain.
 func (s *Settings) validateCertificate(
 	c tls.Certificate, authorities *x509.CertPool, now time.Time,
 ) (until time.Time, err error) {

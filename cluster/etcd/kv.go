@@ -84,8 +84,8 @@ func (s kvService) DeleteRange(ctx context.Context, q *pb.DeleteRangeRequest) (*
 	return out, nil
 }
 
-// applyOp applies one operation as a transaction. A plain command cannot return previous values or
-// delete a range.
+// applyOp applies one operation as a transaction, because a plain command cannot return previous
+// values or delete a range. bytes is the memory that the client's request holds.
 func (s kvService) applyOp(ctx context.Context, op kv.Op, bytes int) (*responseBuilder, *kv.OpResponse, error) {
 	o, t, err := s.applyTxn(ctx, &kv.Txn{Then: []kv.Op{op}}, bytes)
 	if err != nil {
@@ -94,8 +94,8 @@ func (s kvService) applyOp(ctx context.Context, op kv.Op, bytes int) (*responseB
 	return o, &t.Ops[0], nil
 }
 
-// applyTxn proposes a transaction. If the reply lacks what the transaction read, applyTxn reads
-// that from the history.
+// applyTxn proposes a transaction; bytes is the memory that the client's request holds. If the
+// reply lacks what the transaction read, applyTxn reads that from the MVCC history.
 func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: t}, bytes)
 	switch {
@@ -118,7 +118,9 @@ func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*respons
 	return nil, nil, errOutcomeUnknown
 }
 
-// evaluateReadOnly answers a read-only transaction from the local store, without a log entry.
+// evaluateReadOnly answers a read-only transaction from the local store, without a log entry. The
+// read is linearizable unless serializable is set. If its revision is compacted meanwhile, the
+// transaction is proposed after all, with bytes as the memory that its request holds.
 func (s kvService) evaluateReadOnly(
 	ctx context.Context, t *kv.Txn, serializable bool, bytes int,
 ) (*responseBuilder, *kv.TxnResponse, error) {
@@ -135,8 +137,8 @@ func (s kvService) evaluateReadOnly(
 	}
 	e := txnEvaluator{service: s.service, ctx: ctx, before: revision, after: revision}
 	response, err := e.evaluateTxn(t)
-	// A compaction may have overtaken the evaluation; without a history, every write does. The
-	// transaction then goes through the log.
+	// The revision may have been compacted during the evaluation; if no history is kept, any write
+	// causes that. The transaction then goes through the log.
 	if reasonOf(err) == outcome.ReasonCompacted && s.node.Machine().Compacted() > revision {
 		return s.applyTxn(ctx, t, bytes)
 	}

@@ -86,7 +86,7 @@ func (s leaseService) LeaseKeepAlive(
 	ctx, cancel := context.WithCancelCause(stream.Context())
 	defer cancel(nil)
 	renewals := make(chan *renewal, renewalsMax)
-	var ended error // valid once renewals is closed
+	var ended error // why receiving stopped; valid once renewals is closed
 	go func() {
 		ended = s.receiveKeepAlives(ctx, cancel, stream, renewals)
 		close(renewals)
@@ -182,7 +182,9 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context,
 			return nil, err
 		}
 		out.Keys = m.LeaseKeys(uint64(q.ID), nil, math.MaxInt)
-		for _, key := range out.Keys { // a key may have been attached since MayUse
+		// Check each key's permission too, because a key may have been attached since MayUse
+		// checked the lease.
+		for _, key := range out.Keys {
 			if err := s.node.Permit(ctx, &pb.RangeRequest{Key: key}); err != nil {
 				return nil, err
 			}

@@ -81,7 +81,8 @@ type service struct {
 }
 
 // Register adds etcd's services to a gRPC server, whose codec must be able to encode a Page. name
-// is the cluster's name. Each service description passes through each, which may wrap its handlers.
+// is the cluster's name. The function each is called with every service description, and may wrap
+// its handlers.
 func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.ServiceDesc) *grpc.ServiceDesc) {
 	h := fnv.New64a()
 	h.Write([]byte(name))
@@ -105,8 +106,9 @@ func (s *service) header(revision uint64) *pb.ResponseHeader {
 // currentHeader returns a header with the newest revision that this node has applied.
 func (s *service) currentHeader() *pb.ResponseHeader { return s.header(s.node.Machine().Revision()) }
 
-// propose replicates a command. It first upgrades the cluster's data version if all members allow
-// that, so that the writes of etcd's clients have a history from the first one on.
+// propose replicates a command; bytes is the memory that the client's request holds. It first
+// upgrades the cluster's data version if all members allow that, so that the writes of etcd's
+// clients have a history from the first one on.
 func (s *service) propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
 	if err := s.upgradeDataVersion(ctx); err != nil && reasonOf(err) != outcome.ReasonMembersBehind {
 		return cluster.Reply{}, err

@@ -17,7 +17,7 @@ type Page struct {
 	more     bool
 	streamed bool // the encoding is wrapped in a RangeStreamResponse
 	size     int  // cached size of the RangeResponse; 0 until Size is called
-	part     bool // the page comes from Split
+	part     bool // the page is one part of a larger response; see Split
 }
 
 // Keys returns the number of keys in the page.

@@ -63,7 +63,8 @@ func pageOf(q *pb.RangeRequest, r *kv.RangeResult) *Page {
 	if q.KeysOnly {
 		for i := range items {
 			items[i].Value = nil
-			// etcd then reads its index, which has no leases
+			// For a keys-only range that is not sorted by value, etcd reads only its index, which
+			// has no leases.
 			if q.SortTarget != pb.RangeRequest_VALUE {
 				items[i].Lease = 0
 			}

@@ -21,7 +21,8 @@ const (
 	// unreservedKeysMax is how many keys a request may read without reserving memory. It equals the
 	// largest page of Lockstep's own API.
 	unreservedKeysMax = 16 << 10
-	// catchUpTimeout bounds how long a serializable read waits in catchUp.
+	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
+	// that it has acknowledged.
 	catchUpTimeout = time.Second
 )
 
@@ -134,7 +135,8 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 }
 
 // getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the
-// caller must take the general path: the node has no state, or must catchUp.
+// caller must take the general path: a snapshot is replacing the node's state, or the read is
+// serializable and the node has not yet applied a revision that it acknowledged.
 func (s *service) getKey(ctx context.Context, key []byte,
 	serializable bool) (result kv.RangeResult, ok bool, err error) {
 	if !serializable {

@@ -28,8 +28,9 @@ func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 		case *pb.RequestOp_RequestRange:
 			r := rangeOf(o.RequestRange)
 			if asked := o.RequestRange.Revision; (asked == 1 || asked < 0) && floor > 1 {
-				// The store has no number for these revisions. Its revision 1 is compacted too, and
-				// causes the same error.
+				// The store has no number for etcd's revision 1 or a negative one, which are
+				// compacted here. The store's own revision 1 is compacted too, and causes the same
+				// error.
 				r.Revision = 1
 			}
 			ops[i] = kv.Op{Kind: kv.OpRange, Range: &r}

@@ -51,7 +51,7 @@ type watcher struct {
 	id                int64
 	request           *pb.WatchCreateRequest
 	startsAtCompacted bool // it starts at or before the compacted revision
-	awaited           bool // the progress barrier is waiting for it
+	awaited           bool // the pending progress request waits for this watcher
 
 	// A large revision arrives in several batches. Its changes are only measured, and read again
 	// from the history once the revision is complete. They cannot be sent as they arrive, even as
@@ -59,7 +59,8 @@ type watcher struct {
 	splitRevision uint64 // 0 if there is none
 	splitBytes    int
 	changes       []*kv.Change // unsent changes after splitRevision
-	revision      uint64       // splitRevision and changes cover everything up to this revision
+	// revision is the revision up to which all of the watcher's changes have arrived from the node.
+	revision uint64
 }
 
 // progressBarrier coordinates the response to a progress request. That one response applies to all
@@ -106,7 +107,7 @@ func (s *Watches) currentHeader() *pb.ResponseHeader {
 }
 
 // Begin adds a watcher that the node has started, and confirms it to the client. after is the
-// revision of its first batch.
+// revision after which the watcher's events begin.
 func (s *Watches) Begin(id int64, q *pb.WatchCreateRequest, after uint64) {
 	m := s.driver.Machine()
 	if q.StartRevision != 0 {
@@ -182,7 +183,8 @@ func (w *watcher) hasStarted(revision uint64) bool {
 	return w.request.StartRevision <= etcdRevision(revision)
 }
 
-// deliver sends a watcher's pending events, up to the barrier's revision if there is a barrier.
+// deliver sends a watcher's pending events. While a progress request is pending, it holds back
+// those after the revision that the progress response will report.
 func (s *Watches) deliver(w *watcher) {
 	b, upTo := s.barrier, w.revision
 	if b != nil {
@@ -206,9 +208,9 @@ func (s *Watches) deliver(w *watcher) {
 	s.arriveAtBarrier(w)
 }
 
-// sendSplitRevision reads the split revision from the history and sends it. It returns false if the
-// watcher ended instead. It holds memory only while it sends, and so never while it waits for
-// another watcher.
+// sendSplitRevision sends the revision that was too large for one batch (w.splitRevision), after
+// reading it again from the history. It returns false if the watcher ended instead. It holds memory
+// only while it sends, and so never while it waits for another watcher.
 func (s *Watches) sendSplitRevision(w *watcher) bool {
 	var err error
 	s.driver.WithMemory(w.splitBytes, func() {
@@ -227,8 +229,8 @@ func (s *Watches) sendSplitRevision(w *watcher) bool {
 	return err == nil
 }
 
-// sendEvents sends changes as one response, or as its fragments. As in etcd, events at the
-// compacted revision have no previous values.
+// sendEvents sends changes as one response, or as its fragments, with revision in the header. As in
+// etcd, events at the compacted revision have no previous values.
 func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) {
 	for len(changes) > 0 {
 		n := len(changes)
@@ -265,8 +267,9 @@ func (s *Watches) RequestProgress() {
 // Waits reports whether a progress request is pending.
 func (s *Watches) Waits() bool { return s.barrier != nil }
 
-// arriveAtBarrier records that a watcher has reached the barrier or ended. After the last one it
-// sends the progress response and releases the events that were held back.
+// arriveAtBarrier records that a watcher has ended, or has sent its events up to the revision of
+// the pending progress request. After the last watcher it sends the progress response, and releases
+// the events that were held back.
 func (s *Watches) arriveAtBarrier(w *watcher) {
 	if !w.awaited {
 		return

@@ -13,7 +13,7 @@ type Limiter struct {
 	Lines int
 
 	mu sync.Mutex
-	// subject identifies what the last line was about.
+	// subject identifies what the last log line was about; see Admit.
 	subject    string
 	since      time.Time // start of the period
 	written    int       // lines admitted in this period

@@ -12,9 +12,9 @@ package outcome
 type Outcome uint8
 
 const (
-	Done    Outcome = iota + 1 // it was evaluated, even if its condition failed
-	Refused                    // it had no effect and never will
-	Unknown                    // it may have taken effect, or may still do so
+	Done    Outcome = iota + 1 // the request was evaluated, even if its condition failed
+	Refused                    // the request had no effect and never will
+	Unknown                    // the request may have taken effect, or may still do so
 )
 
 var outcomeNames = [...]string{"none", "done", "refused", "unknown"}

@@ -80,11 +80,11 @@ type Definition struct {
 	// Name appears in the client's errors and, with other separators, in the API, in metrics and in
 	// HTTP problem types.
 	Name       string
-	Next       Next          // for the client
+	Next       Next          // what the client should do after the refusal
 	Advice     string        // the hint in the client's error message
 	Title      string        // the gRPC status message and the HTTP problem's title
-	Code       codes.Code    // of gRPC
-	Status     int           // of HTTP
+	Code       codes.Code    // the gRPC status code
+	Status     int           // the HTTP status code
 	RetryAfter time.Duration // the suggested delay; 0 if a retry is useless
 }
 

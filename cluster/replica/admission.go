@@ -56,9 +56,9 @@ func (a *Admission) InvalidKey(key []byte) string {
 	return ""
 }
 
-// InvalidCommand returns why a write is invalid, or "" if it is valid. condition is the unconverted
-// number from the request. The state machine applies the same rules, but this method describes the
-// most common mistakes in the API's terms.
+// InvalidCommand returns why a write is invalid, or "" if it is valid. condition is the request's
+// kvpb.Condition before it was narrowed to the byte c.Condition. The state machine applies the same
+// rules, but this method describes the most common mistakes in the API's terms.
 func (a *Admission) InvalidCommand(c *kv.Command, condition uint32) string {
 	if detail := a.InvalidPuts(c); detail != "" {
 		return detail

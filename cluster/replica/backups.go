@@ -10,8 +10,9 @@ import (
 // being written, or are being read. Further ones are refused.
 const BackupsMax = 2
 
-// requestBackup refuses the canceled backups, and asks the node to start the oldest remaining one
-// whose index is applied. Turn calls it last, so that the request is still open during the Step.
+// requestBackup refuses the waiting backups whose Request.Owner is in canceled, and asks the node
+// to start the oldest remaining one whose Request.Index is applied. Turn calls it last, so that the
+// request is still open during the Step.
 func (r *Replica) requestBackup(canceled []any) {
 	applied, asked := r.node.Marks().Applied, false
 	r.backups = slices.DeleteFunc(r.backups, func(id uint64) bool {

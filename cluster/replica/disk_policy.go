@@ -15,7 +15,8 @@ import (
 // (see storage.Store.Measure) and calls Observe every DiskNanos, and after each maintenance of the
 // log.
 type DiskPolicy struct {
-	// low and tight are storage.Space.Low and Tight of the last measurement.
+	// low and tight are from the last measurement. While space is low, puts are refused; when it
+	// becomes tight, the log is compacted up to the newest snapshot.
 	low, tight bool
 	// retryBelowBytes is the size below which a snapshot is retried at once, without the node's
 	// backoff, when there is space for it. It is 0 unless the last snapshot failed for lack of
@@ -39,7 +40,8 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 			compact = s.Snapshot // drop more of the log than usual
 		}
 	}
-	if s.Frees { // the log still holds deleted and overwritten data
+	// A snapshot would free space, because the log still holds deleted and overwritten data.
+	if s.Frees {
 		events = append(events, cluster.Event{
 			Kind: cluster.EventSnapshotWanted, Index: applied, Failed: p.takeRetry(size),
 		})

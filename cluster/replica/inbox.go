@@ -25,7 +25,7 @@ type Batch struct {
 	// stop is true if a graceful stop begins with this batch.
 	stop            bool
 	more            bool  // requests were left for the next turn
-	canceledBackups []any // owners of the backups that were canceled
+	canceledBackups []any // Request.Owner of each backup that was canceled
 	bytes           int   // size of the messages in Events
 }
 
@@ -85,8 +85,9 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 }
 
 // Stop begins a graceful stop: the node transfers leadership if it leads, and open requests still
-// get their responses. The node has drained once Unanswered returns 0. Later calls do nothing. The
-// driver must keep new clients out itself.
+// get their responses. owner is the Request.Owner that gets the transfer's response. The node has
+// drained once Unanswered returns 0. Later calls do nothing. The driver must keep new clients out
+// itself.
 func (i *Inbox) Stop(now int64, owner any) {
 	if i.reason != cluster.ReasonNone || i.batch.stop {
 		return
@@ -97,7 +98,8 @@ func (i *Inbox) Stop(now int64, owner any) {
 	i.open++
 }
 
-// GiveUp cancels the backup request of the given owner, which still gets a Response.
+// GiveUp cancels the backup request whose Request.Owner is owner. The request still gets a
+// Response.
 func (i *Inbox) GiveUp(owner any) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.canceledBackups = append(i.batch.canceledBackups, owner)

@@ -26,7 +26,8 @@ func (r *Replica) abortStrandedKeepAlives() {
 		case e.waiting:
 			timeout = r.config.ElectionNanos
 		case e.dispatchRole.Term != r.role.Term || e.dispatchRole.Leader != r.role.Leader:
-			// Wait a little: after a leader transfer the result is about to arrive.
+			// The leader has changed. Wait a little, because after a leader transfer the
+			// keep-alive's result is about to arrive.
 			timeout = r.config.ElectionNanos / 2
 		default:
 			continue

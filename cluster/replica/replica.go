@@ -70,9 +70,9 @@ func (r *Replica) Request(id uint64) *Request {
 	return nil
 }
 
-// Turn begins to process a batch; call Step until Next returns nil. now is a monotonic time that
-// includes suspend, read after the batch's last request arrived, and wall is the wall clock at that
-// time. The caller may reuse the batch once Next returns nil.
+// Turn begins one iteration of the event loop, on the input b; call Step until Next returns nil.
+// now is a monotonic time that includes suspend, read after the batch's last request arrived, and
+// wall is the wall clock at that time. The caller may reuse the batch once Next returns nil.
 func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.now, r.wall = now, wall
 	r.effects.reset()
@@ -200,7 +200,7 @@ func (r *Replica) Step() *Effects {
 	return e
 }
 
-// More reports whether another turn is needed soon, even without new input.
+// More reports whether the driver must call Turn again soon, even without new input.
 func (r *Replica) More() bool {
 	return r.more || r.backlog ||
 		r.dispatchDue && len(r.waiting) > 0

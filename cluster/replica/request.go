@@ -62,9 +62,9 @@ type Forward struct {
 	Request Request
 }
 
-// Received adapts a forwarded request for the node that receives it, with a deadline on that node's
-// clock. The request is not forwarded again: if this node refuses it, the sender decides where to
-// retry.
+// Received adapts a forwarded request for the node that receives it. Its deadline is timeout
+// nanoseconds after now on that node's clock, or none if timeout is 0. The request is not forwarded
+// again: if this node refuses it, the sender decides where to retry.
 func (r Request) Received(now, timeout int64) Request {
 	r.Stays, r.Deadline = true, 0
 	if timeout > 0 {
@@ -99,8 +99,8 @@ func (r *Request) work() int {
 
 // check returns the reason if every node would refuse the request, and otherwise ReasonNone.
 func (r *Request) check() (reason cluster.Reason) {
-	// A new member must have an instance. Without one, the node could lose its directory and vote
-	// again.
+	// A new member must have an instance, the random id of its data directory. Without one, the
+	// node could lose its directory unnoticed and vote twice in a term.
 	if r.Kind == ChangeMember && r.Change.Kind == cluster.AddLearner &&
 		r.Change.Member.Instance == (cluster.Instance{}) {
 		return cluster.ReasonMembership

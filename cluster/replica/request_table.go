@@ -5,7 +5,8 @@ import "github.com/lockstepdb/lockstep/cluster"
 // openRequest is a request that has no response yet.
 type openRequest struct {
 	Request
-	// generation counts the uses of this slot, and is the high half of the request's id.
+	// generation counts the requests that have used this element of requestTable. It is the high 32
+	// bits of the request's id.
 	generation   uint32
 	used         bool
 	canceled     bool         // its cancellation has been requested

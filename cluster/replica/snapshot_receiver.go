@@ -9,17 +9,17 @@ type SnapshotReceiver struct {
 	installing cluster.SnapshotMark
 }
 
-// Place is the result of asking for the single slot for an incoming snapshot.
+// Place is the answer to a request to receive a snapshot, of which only one is received at a time.
 type Place uint8
 
 const (
-	Busy   Place = iota // another transfer keeps the slot
-	Taken               // the caller has the slot until it calls Received
-	Yields              // an earlier leader has the slot: abort its transfer, and ask again
+	Busy   Place = iota // another snapshot is being received
+	Taken               // the caller may receive, and must then call Received
+	Yields              // an earlier leader is sending: abort its transfer, and ask again
 )
 
-// Receive asks for the slot, for a snapshot from the leader of the given term. A later leader
-// preempts an earlier one, whose disk may be hung.
+// Receive asks for permission to receive a snapshot from the leader of the given term; only one is
+// received at a time. A later leader preempts an earlier one, whose disk may be hung.
 func (r *SnapshotReceiver) Receive(term uint64) Place {
 	switch {
 	case r.term == 0:
@@ -31,7 +31,7 @@ func (r *SnapshotReceiver) Receive(term uint64) Place {
 	return Busy
 }
 
-// Received frees the slot, whether or not the transfer succeeded.
+// Received ends the incoming transfer, whether or not it succeeded, so that another may begin.
 func (r *SnapshotReceiver) Received() { r.term = 0 }
 
 // Install records which snapshot the node has accepted.

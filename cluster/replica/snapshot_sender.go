@@ -25,10 +25,10 @@ type transfer struct {
 	reported    bool // the node was informed that the file is unreadable
 }
 
-// noteUnreadable reports whether an EventSnapshotUnreadable is new and must be passed to the node.
-// A second transfer may still be reading the old file after a new one with the same index has
-// replaced it. If that were reported, the node would discard the new file too, and wait long before
-// it writes another.
+// noteUnreadable reports whether an EventSnapshotUnreadable for the snapshot at a log index is new,
+// and must be passed to the node. A second transfer may still be reading the damaged file after a
+// new one with the same index has replaced it. If its failure were reported, the node would discard
+// the new file too, and wait long before it writes another.
 func (s *snapshotSender) noteUnreadable(index uint64) bool {
 	if slices.ContainsFunc(s.active, func(t transfer) bool { return t.index == index && t.reported }) {
 		return false

@@ -65,8 +65,8 @@ type Hub struct {
 
 	// tip is the shared reader that serves all synced watchers.
 	tip              kv.ChangeReader
-	completeRevision uint64 // the tip has read all changes up to this revision
-	readRevision     uint64 // last revision that the tip has seen; >= completeRevision
+	completeRevision uint64 // the shared reader has read all changes up to this revision
+	readRevision     uint64 // last revision that the shared reader has seen, maybe in part
 
 	retained uint64 // the machine retains the changes after this revision
 	steps    int    // Steps since the last updateRetention
@@ -111,7 +111,8 @@ func New(o Options) *Hub {
 // Len returns the number of watchers.
 func (h *Hub) Len() int { return len(h.list) }
 
-// Serve makes the hub read changes from m. Existing watchers continue at their revisions.
+// Serve makes the hub read changes from the state machine m. Existing watchers continue at their
+// revisions.
 func (h *Hub) Serve(m *kv.Machine) {
 	h.machine = m
 	if len(h.list) == 0 {
@@ -243,8 +244,8 @@ func (h *Hub) retainAfter(revision uint64) {
 	h.machine.RetainChanges(revision, uint64(h.options.RetainedBytesMax))
 }
 
-// enqueue queues a watcher for serveQueue if it is ready and may have a batch of its own. It
-// reports whether the watcher is queued.
+// enqueue queues a watcher for serveQueue if it can take a batch and needs individual service: it
+// is new, is unsynced, or wants a progress notification. It reports whether the watcher is queued.
 func (h *Hub) enqueue(w *watcher) bool {
 	if !w.ready || w.started && !w.behind && !w.progressWanted {
 		return false
@@ -295,8 +296,8 @@ func (h *Hub) readTip() (more, end bool) {
 	for _, w := range h.building {
 		switch {
 		case w.canceled || w.behind || len(w.batch.changes) == 0:
-			// The watcher is canceled, or its batch was full and is sent. It may have caught up
-			// since.
+			// Nothing is left to send: the watcher is canceled, or its batch filled up and was sent
+			// already. In that case it fell behind, and may have caught up since.
 		case !last && w.batch.changes[len(w.batch.changes)-1].ModRevision == h.readRevision:
 			waiting = append(waiting, w)
 		default:
@@ -439,7 +440,9 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 func (h *Hub) finishCatchUp(w *watcher) {
 	switch err := w.reader.Err(); {
 	case isCompacted(err):
-		h.markBehind(w, w.from) // ends the watch, unless its single key has not changed
+		// Reopen the reader. That ends the watch, unless it is on a single key that has no
+		// compacted change.
+		h.markBehind(w, w.from)
 		return
 	case err != nil:
 		return // the machine was released; Serve will provide a new one

@@ -15,11 +15,12 @@ import (
 // the same addresses and was deleted. Its revisions mean nothing here.
 var ErrOtherCluster = errors.New("this one was set up anew")
 
-// Source identifies the node that served a watch, and so its cluster. A cluster has no random id
-// of its own, but it never reuses a node id, and each node's instance is random.
+// Source identifies the node that served a watch, and so its cluster. A cluster has no random id of
+// its own, but it never reuses a node id, and each node's data directory has a random id, its
+// instance.
 type Source struct {
 	Node     uint64   // 0: unknown
-	Instance [16]byte // a cluster.Instance
+	Instance [16]byte // the random id of the node's data directory; a cluster.Instance
 }
 
 // String is the form that clients see, NODE-INSTANCE. It is empty if the source is unknown.
@@ -33,7 +34,8 @@ func (s Source) String() string {
 // ParseSource reads what Source.String returns for a known source.
 func ParseSource(text string) (s Source, ok bool) {
 	node, instance, _ := strings.Cut(text, "-")
-	s.Node, _ = strconv.ParseUint(node, 10, 64) // the comparison below finds all errors
+	// Ignore parse errors: the comparison of s.String() with text below finds them all.
+	s.Node, _ = strconv.ParseUint(node, 10, 64)
 	bytes, _ := hex.DecodeString(instance)
 	copy(s.Instance[:], bytes)
 	return s, s.Node != 0 && s.String() == text
@@ -48,16 +50,16 @@ type Resume struct {
 	Seen uint64
 }
 
-// Check returns ErrOtherCluster if the watch cannot have begun on this cluster. The caller must get
-// the membership and the newest revision after a linearizable read, or a lagging node would look
-// like a new cluster.
+// Check returns ErrOtherCluster if the watch cannot have begun on this cluster, given the cluster's
+// members, the ids of its removed nodes, and its newest revision. The caller must get these after a
+// linearizable read, or a lagging node would look like a new cluster.
 func (r Resume) Check(members []Source, removed []uint64, newest uint64) error {
 	if r.Seen > newest {
 		return fmt.Errorf("%w: the watch had reached revision %d, and the store is at revision %d",
 			ErrOtherCluster, r.Seen, newest)
 	}
-	// A restored cluster has new instances, but continues the old one's revisions after a gap.
-	// Its history decides whether the watch can continue.
+	// A cluster restored from a backup has new members, but continues the old one's revisions after
+	// a large gap. Its MVCC history decides whether the watch can continue.
 	restored := newest-r.Seen > kv.RestoreGap/2
 	known := slices.Contains(members, r.Source) || slices.Contains(removed, r.Source.Node)
 	if r.Source.Node == 0 || known || restored {

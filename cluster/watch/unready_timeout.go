@@ -13,7 +13,8 @@ type UnreadyTimeout struct {
 	since         int64 // when the node became unready; 0 if it is ready
 }
 
-// Over records whether the node is ready now, and reports whether it has been unready for too long.
+// Over records whether the node is ready at time now, in nanoseconds, and reports whether it has
+// been unready for more than unreadyElectionsMax election timeouts.
 func (t *UnreadyTimeout) Over(now int64, ready bool) bool {
 	switch {
 	case ready:

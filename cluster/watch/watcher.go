@@ -21,8 +21,10 @@ type watcher struct {
 
 	// from is the first wanted revision that was not sent completely. For a synced watcher it may
 	// be out of date, because it advances only when a batch is sent.
-	from         uint64
-	sent         int // changes of revision from that were sent; 0 if synced
+	from uint64
+	// sent is how many changes of the revision w.from were sent already. It is 0 for a synced
+	// watcher.
+	sent         int
 	behind       bool
 	reader       kv.ChangeReader // where a watcher that is behind continues
 	skip         int             // changes to skip, which were sent before reader was reopened
@@ -138,7 +140,8 @@ func (w *watcher) takeBatch() *Batch {
 	return b
 }
 
-// changeBytes returns the size of a change, as Options.BatchBytesMax counts it.
+// changeBytes returns the size of a change for Options.BatchBytesMax: key and value plus a fixed
+// overhead, and the same again for the previous state if it is included.
 func changeBytes(c *kv.Change) int {
 	bytes := kv.ItemOverheadBytes + len(c.Key) + len(c.Value)
 	if c.Previous != nil {

@@ -38,7 +38,7 @@ type member struct {
 // than its text.
 const (
 	jsonMembersMax = 32                 // in one object; no valid object has that many
-	jsonValuesMax  = 12 * operationsMax // an operation has 11 at most
+	jsonValuesMax  = 12 * operationsMax // an operation has at most 11 JSON values
 )
 
 // jsonParser parses a document into nodes. encoding/json's Unmarshal would report neither the

@@ -98,7 +98,8 @@ func (s *scanner) endStatement() error {
 		"and begin a new line or write ; before the next statement", quote(extra))
 }
 
-// word reads the statement's next word. what describes it for the error if there is none.
+// word reads the statement's next word. The argument describes the expected word, such as "the
+// key", for the error if there is none.
 func (s *scanner) word(what string) (word, error) {
 	if !s.hasWord() {
 		if strings.HasPrefix(s.text[s.at:], "#") {

@@ -77,7 +77,8 @@ func (p *textParser) failEmpty(section word) error {
 	return p.fail(section.offset+len(section.text), "%s is missing after %s", kinds, section.text)
 }
 
-// statement adds the statement that begins with kind to a section of t.
+// statement parses the statement whose first word is kind, and adds it to a section of t: "if",
+// "then" or "else".
 func (p *textParser) statement(t *kvpb.Transaction, section string, kind word) error {
 	switch section {
 	case "if":
@@ -162,7 +163,8 @@ var relations = map[string]kvpb.CompareRelation{
 	">":  kvpb.CompareRelation_COMPARE_RELATION_GREATER,
 }
 
-// compare reads the rest of a statement after if.
+// compare reads the rest of a statement in the "if" section. kind is the statement's first word,
+// such as "exists".
 func (p *textParser) compare(kind word) (*kvpb.Compare, error) {
 	target, known := textTargets[kind.keyword()]
 	if !known {
@@ -174,7 +176,7 @@ func (p *textParser) compare(kind word) (*kvpb.Compare, error) {
 	}
 	c := &kvpb.Compare{Key: key, Target: target}
 	switch kind.keyword() {
-	case "absent": // version = 0
+	case "absent": // a key is absent if its version equals 0
 		return c, nil
 	case "exists":
 		c.Relation = kvpb.CompareRelation_COMPARE_RELATION_GREATER
@@ -206,7 +208,8 @@ func (p *textParser) compare(kind word) (*kvpb.Compare, error) {
 	return c, nil
 }
 
-// operation reads the rest of a statement after then or else.
+// operation reads the rest of a statement in the "then" or "else" section. kind is the statement's
+// first word, such as "put".
 func (p *textParser) operation(kind word) (*kvpb.TxnOperation, error) {
 	switch kind.keyword() {
 	case "put":
