@@ -155,7 +155,7 @@ func (m *outageMeter) now() time.Time {
 	return m.end
 }
 
-// reset discards the gaps that were measured so far.
+// reset discards the outages that were measured so far.
 func (m *outageMeter) reset() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -172,8 +172,8 @@ func (m *outageMeter) recordAck() {
 	m.lastAck = now
 }
 
-// longestOutage returns the longest gap, including one that lasts to the end of the load. It
-// returns 0 if no write was ever acknowledged.
+// longestOutage returns the longest time without an acknowledged write, including one that lasts to
+// the end of the load. It returns 0 if no write was ever acknowledged.
 func (m *outageMeter) longestOutage() time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()

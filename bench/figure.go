@@ -73,7 +73,8 @@ func quantile(kind history.Kind, share float64) func(*Result) (float64, bool) {
 	return latency(kind, func(l load.Latencies) time.Duration { return l.Quantile(share) })
 }
 
-// latency returns a figure's function for one kind of operation, or for all kinds if kind is 0.
+// latency returns a function for Figure.Of. It applies the statistic `of`, such as a percentile, to
+// a run's latencies for one kind of operation, or for all kinds if kind is 0.
 func latency(kind history.Kind, of func(load.Latencies) time.Duration) func(*Result) (float64, bool) {
 	return func(r *Result) (float64, bool) {
 		all, _ := r.Result.Of(kind)

@@ -37,7 +37,8 @@ func KindTable(all []Summary) []Row {
 	return buildTable(figures, all)
 }
 
-// KindFigures is the number of rows per kind of operation.
+// KindFigures is the number of rows that KindTable has for each kind of operation: three
+// percentiles and the maximum.
 const KindFigures = 4
 
 // quantiles are reported for each kind of operation, in addition to the maximum.

@@ -36,9 +36,11 @@ type Leased struct {
 	BeforeExpiry load.Latencies
 }
 
-// Leases measures the closed model m for the given number of rounds in each of three phases: before
-// any leases exist, while they are renewed, and after they have expired. It measures the latency
-// during their simultaneous expiry by an open model at half of the first phase's throughput.
+// Leases measures how the given number of leases affect other clients. It runs the closed model m
+// for the given number of rounds in each of three phases: before the leases exist, while they are
+// renewed, and after they have expired. It measures the latency during their simultaneous expiry by
+// an open model at half of the first phase's throughput. granted receives the number of leases
+// granted so far.
 func (s *Subject) Leases(
 	ctx context.Context, m Model, leases int, ttl time.Duration, rounds int, granted func(int),
 	progress func(what string, p load.Progress),
@@ -101,8 +103,8 @@ func (s *Subject) Leases(
 			// the renewals stopped.
 			l.BeforeExpiry.Merge(r.Seconds[i].Latencies)
 		case i <= int(ttl.Seconds()) || r.Seconds[i].Latencies.Quantile(.99) > l.Expiry.Quantile(.99):
-			// A second that is later than the TTL counts only if the store is still slow in it.
-			// Fast seconds would dilute the tail latency.
+			// A second of the run after the TTL has passed counts towards the expiry only if the
+			// store is still slow in it. Including fast seconds would dilute the tail latency.
 			l.Expiry.Merge(r.Seconds[i].Latencies)
 		}
 	}

@@ -29,7 +29,7 @@ type monitor struct {
 	began        time.Time
 	result       Result
 	baseline     usageSample
-	warming      sync.WaitGroup     // done when baseline is final
+	warming      sync.WaitGroup     // done once the usage after the warm-up has been sampled
 	cancelWarmup context.CancelFunc // stops the wait for the end of the warm-up
 	stop         context.CancelFunc
 	running      sync.WaitGroup

@@ -9,8 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// kindSamplesMin is the number of operations of one kind, such as gets, from which that kind's own
-// p99 is checked.
+// kindSamplesMin is the minimum number of operations of one kind, such as gets, that a run needs
+// for that kind's p99 to be checked separately.
 const kindSamplesMin = 300
 
 // Level is a service level objective (SLO) for latency and failures.
@@ -74,9 +74,10 @@ func (l Level) violation(r *Result, p99 time.Duration) string {
 	return ""
 }
 
-// isGeneratorLimited reports whether a missed level is the load generator's fault: the store met
-// the level for the operations that it was sent. Dropped operations count against the store, unless
-// the generator's lag exceeded the store's latency.
+// isGeneratorLimited reports whether a missed service level is the load generator's fault: the
+// store met the level by the latencies in sent, which are measured from the actual send time.
+// Dropped operations count against the store, unless the generator's lag exceeded the store's
+// latency.
 func (l Level) isGeneratorLimited(r *Result, sent load.Latencies) bool {
 	p99 := sent.Quantile(.99)
 	return sent.Count() > 0 && r.Failures() <= l.Failures && p99 <= l.P99 &&

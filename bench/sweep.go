@@ -72,8 +72,9 @@ func Sweep(
 	return f, err
 }
 
-// searchMaxRate returns the highest rate for which try returns Held, assuming that all lower rates
-// pass too. It stops early, with atLeast set, if a rate above a passing one is Undecided.
+// searchMaxRate returns the highest rate that meets the service level, as try reports it, assuming
+// that all lower rates pass too. It starts at the rate from. It stops early, with atLeast set, if
+// the load generator cannot keep up with a rate above a passing one.
 func searchMaxRate(from float64, try func(rate float64) (Standard, error)) (good float64, atLeast bool, err error) {
 	bad := 0.
 	for rate, n := from, 0; n < sweepStepsMax && rate >= SweepLeast; n++ {

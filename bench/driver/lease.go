@@ -27,7 +27,8 @@ type Holder interface {
 // concurrentGrantsMax limits the number of concurrent lease grants.
 const concurrentGrantsMax = 256
 
-// grantAll calls grant concurrently for each key's index, and stops at the first error.
+// grantAll calls grant concurrently for each key's index, and stops at the first error. After each
+// grant, held receives the number of leases granted so far.
 func grantAll(ctx context.Context, keys [][]byte, held func(int), grant func(i int) error) error {
 	var done atomic.Int64
 	return parallel.For(ctx, concurrentGrantsMax, len(keys), func(_, i int) error {
@@ -135,7 +136,7 @@ func (k *etcdLeaseRenewer) sendKeepAlives(ctx context.Context, stream etcdpb.Lea
 	for wait.For(ctx, keepAliveTick) {
 		for _, id := range k.takeDue(time.Now()) {
 			if stream.Send(&etcdpb.LeaseKeepAliveRequest{ID: id}) != nil {
-				return // the leases expire, which the store's figures show
+				return // the leases then expire, which shows in the benchmark's results
 			}
 		}
 	}

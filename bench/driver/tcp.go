@@ -121,8 +121,8 @@ func (t *tcpClient) writeLoop() {
 	}
 }
 
-// reserveWindow waits until at least one of the wanted bytes may be written. It returns how many
-// may, and counts those as in flight.
+// reserveWindow waits until the limit on bytes in flight allows at least one of the wanted bytes to
+// be written. It returns how many may be written, and counts those as in flight.
 func (t *tcpClient) reserveWindow(wanted int) int {
 	t.mu.Lock()
 	defer t.mu.Unlock()

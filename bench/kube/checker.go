@@ -85,8 +85,9 @@ type checker struct {
 	*history
 	verdict
 	names []string
-	// deletes bounds the version of each delete. The bound is exact if the watch delivered the
-	// delete, and otherwise spans the gap in the watch that the delete fell into.
+	// deletes holds, by object name, the range in which the resourceVersion of its delete must be.
+	// The range is a single version if the watch delivered the delete, and otherwise spans the
+	// versions that the watch skipped by relisting.
 	deletes map[string]versionRange
 }
 
@@ -171,8 +172,9 @@ func (v *checker) reportLost(writes []event) {
 	}
 }
 
-// skipRelisted removes from due the writes that a relist covered: those after the watcher's
-// position, up to the list's version.
+// skipRelisted removes from due, the writes that the watch has yet to deliver, those that the
+// watcher learned of from the new list l instead. Those have a resourceVersion above position,
+// which the watch had reached, and up to the list's.
 func (v *checker) skipRelisted(due map[string][]event, position int64, l *list) {
 	for name, writes := range due {
 		_, listed := l.objects[name]

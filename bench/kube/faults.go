@@ -17,8 +17,8 @@ import (
 const (
 	valueBytes = 1 << 10
 	listPause  = 2 * time.Second
-	// keepEvery exempts every ninth object from the deletes of its round. It is odd, so that
-	// objects of both resources remain.
+	// keepEvery exempts every ninth object from being deleted. It is odd because the objects
+	// alternate between two resource types, and some of each should remain.
 	keepEvery = 9
 )
 

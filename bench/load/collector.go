@@ -23,8 +23,10 @@ type sample struct {
 	err              error
 	due, sent, ended time.Duration
 	measured         bool // its iteration was due after the warm-up
-	first            bool // first step of its iteration, so sent-due is the generator's lag
-	absent           bool // a read that found nothing
+	// first is set for the first operation of an iteration. Only for that one is sent minus due the
+	// load generator's own lag.
+	first  bool
+	absent bool // a read that found nothing
 }
 
 // collector accumulates the samples of a run. It is sharded, so that workers rarely contend for a
@@ -43,7 +45,7 @@ type shard struct {
 	serviceTime  [kinds][outcomes]Latencies // from the actual send time
 	lag          Latencies                  // actual minus intended send time
 	seconds      []Second
-	doneInWindow int // see Result.Within
+	doneInWindow int // operations that succeeded between the warm-up and the end
 	absent       int
 	dropped      int
 	errors       map[string]int
@@ -72,7 +74,8 @@ func (c *collector) recordDrop(due time.Duration, steps int) {
 	}
 }
 
-// second returns the entry for the given time, and creates it if necessary. The caller holds mu.
+// second returns the counters for the second of the run that contains the time at, and creates them
+// if necessary. The caller holds mu.
 func (s *shard) second(at time.Duration) *Second {
 	i := int(at / time.Second)
 	for len(s.seconds) <= i {

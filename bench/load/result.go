@@ -86,6 +86,7 @@ func (r *Result) addSeconds(seconds []Second) {
 }
 
 // Of returns the latencies of the successful operations of one kind, or of all kinds if kind is 0.
+// The first result is measured from the intended send time, and sent from the actual one.
 func (r *Result) Of(kind history.Kind) (latencies, sent Latencies) {
 	for _, o := range r.Operations {
 		if o.Outcome == history.Done && (kind == 0 || o.Kind == kind) {

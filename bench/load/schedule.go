@@ -41,7 +41,7 @@ type Schedule struct {
 
 	stage      int
 	stageStart time.Duration // since the start of the run
-	next       float64       // position of the next arrival in the stage, in iterations
+	next       float64       // iterations from the stage's start to the next arrival
 }
 
 // NewSchedule returns the schedule for a seed. steps is the average number of operations per
@@ -113,8 +113,9 @@ func (s *Schedule) nextGap() float64 {
 // operationCount returns the expected number of operations in the stage.
 func (s Stage) operationCount() float64 { return (s.From + s.To) / 2 * s.For.Seconds() }
 
-// timeOfOperation returns the time in the stage at which n operations have been due. It solves
-// From*t + slope*t*t/2 = n, in the form that is numerically stable for small slopes.
+// timeOfOperation returns the time t since the stage's start by which n operations are to be
+// started. It solves From*t + slope*t*t/2 = n, in the form that is numerically stable for small
+// slopes.
 func (s Stage) timeOfOperation(n float64) time.Duration {
 	if n == 0 {
 		return 0

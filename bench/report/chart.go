@@ -43,7 +43,7 @@ func (p *plot) y(share float64) float64 {
 	return chartTop + (1-share)*(chartHeight-chartTop-chartBottom)
 }
 
-// horizontalGridLine draws a grid line with its label on the y axis.
+// horizontalGridLine draws a labelled grid line at the height share, from 0 (bottom) to 1 (top).
 func (p *plot) horizontalGridLine(share float64, label string) {
 	p.Grid(p.x(0), p.y(share), p.x(1), p.y(share))
 	p.Text("", p.x(0)-6, p.y(share)+4, "end", label)
@@ -58,7 +58,9 @@ func (p *plot) verticalGridLine(share float64, label string) {
 	p.Text("", p.x(share), chartHeight-6, anchor, label)
 }
 
-// drawCurve draws a subject's curve through the points. A NaN coordinate leaves a gap.
+// drawCurve draws a curve through the points, whose coordinates are from 0 to 1. subject, the index
+// of the store under test, selects the colour, and name is the tooltip. A NaN coordinate leaves a
+// gap.
 func (p *plot) drawCurve(subject int, name string, at []chart.Point) {
 	for i, share := range at {
 		at[i] = chart.Point{X: p.x(share.X), Y: p.y(max(0, min(1, share.Y)))}
@@ -133,7 +135,8 @@ func latencyChart(all []bench.Summary) template.HTML {
 	p.verticalGridLine(math.Log10(2)/ninesMax, "50%")
 	for i, l := range merged {
 		var at []chart.Point
-		// The curve stops at the percentile that has a single operation above it.
+		// The curve stops at the percentile above which only one operation remains, because higher
+		// percentiles would need more samples.
 		end := min(ninesMax, math.Log10(float64(max(l.Count(), 1))))
 		for n := range curvePoints + 1 {
 			nines := end * float64(n) / curvePoints

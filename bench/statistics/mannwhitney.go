@@ -42,9 +42,9 @@ func rankValues(a, b []float64) (ranks []int, sumOfA int) {
 	return ranks, sumOfA
 }
 
-// exactPValue counts the subsets of n ranks by their rank sum. Under the null hypothesis all
-// subsets are equally likely, so the p-value is the fraction whose sum is at least as far from the
-// mean as the observed sum.
+// exactPValue returns the exact p-value for a sample of n of the ranks whose rank sum is sum. Under
+// the null hypothesis all subsets of n ranks are equally likely, so the p-value is the fraction of
+// them whose sum is at least as far from the mean.
 func exactPValue(ranks []int, sum, n int) float64 {
 	total := 0
 	for _, r := range ranks {
@@ -74,7 +74,8 @@ func exactPValue(ranks []int, sum, n int) float64 {
 	return far / all
 }
 
-// approximatePValue uses the normal approximation, corrected for ties and continuity.
+// approximatePValue returns the p-value for a sample of n of the ranks whose rank sum is sum. It
+// uses the normal approximation, corrected for ties and continuity.
 func approximatePValue(ranks []int, sum, n int) float64 {
 	total := float64(len(ranks))
 	mean := float64(n) * (total + 1) / 2

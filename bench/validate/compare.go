@@ -18,8 +18,8 @@ var (
 	comparedPercentiles = []int{0, 2}
 )
 
-// compare runs `lockstep bench` and k6 alternately against a server, prints their results, and
-// returns their largest relative deviation.
+// compare runs `lockstep bench` and k6 alternately against the server at address, and prints their
+// results under the title what. It returns the largest relative difference between their latencies.
 func (s *settings) compare(ctx context.Context, what, address string) (apart float64, err error) {
 	fmt.Printf("%s: put, get, delete at %d operations/s, %d runs of %v each, medians\n\n",
 		what, s.rate, s.rounds, s.length)

@@ -11,10 +11,10 @@ import (
 	"time"
 )
 
-// measurement is the result of one run of either tool.
+// measurement is the result of one run of `lockstep bench` or k6.
 type measurement struct {
 	rate      float64                    // successful operations per second
-	latencies map[string][]time.Duration // by kind of operation, in the order of percentiles
+	latencies map[string][]time.Duration // p50, p90 and p99, by kind of operation
 	p999      time.Duration              // of all operations, from the intended send time
 	cpu       time.Duration              // the tool's CPU time per operation
 }

@@ -18,7 +18,7 @@ type insertCounter struct {
 	mu         sync.Mutex
 	next       uint64              // the lowest key that was never assigned
 	failed     []uint64            // keys to assign again
-	outOfOrder map[uint64]struct{} // written keys above a gap
+	outOfOrder map[uint64]struct{} // written keys that follow a key that is not written yet
 }
 
 // init sets the number of preloaded keys.

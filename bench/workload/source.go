@@ -17,10 +17,12 @@ type Source struct {
 	serial uint64
 }
 
-// sourceShift allows 68 billion values per source, and 268 million sources.
+// sourceShift is the number of low bits of a value's serial number that are a counter; the higher
+// bits identify the Source. It allows 68 billion values per Source, and 268 million Sources.
 const sourceShift = 36
 
-// cycleKeysBase is the number of the first temporary key, which its own iteration puts and deletes.
+// cycleKeysBase is the number from which temporary keys are counted. A temporary key is put and
+// deleted again within one iteration of the workload.
 const cycleKeysBase = 1 << 36
 
 // Source returns a new source. Its operations and keys depend only on seed and on number, the index
@@ -48,7 +50,7 @@ func (s *Source) Next() (i Iteration) {
 		}
 		share -= part.share
 	}
-	switch { // the cycle's share, and any remainder from rounding
+	switch { // what is left is the probability m.Cycle, and any rounding error
 	case m.Cycle > 0:
 		s.cycle(&i)
 	case m.Several():
@@ -119,7 +121,8 @@ func (s *Source) clear(i *Iteration) {
 	i.add(Step{Kind: DeleteRange, Key: first, Count: keys})
 }
 
-// txnStep returns a transaction that puts unique values on consecutive keys.
+// txnStep returns a transaction that puts unique values on the given number of consecutive keys,
+// starting at key number first.
 func (s *Source) txnStep(first uint64, keys int) Step {
 	step := Step{Kind: Txn, Key: first, Count: keys, Serial: s.serial + 1}
 	s.serial += uint64(keys)

@@ -170,9 +170,10 @@ type Options struct {
 type Workload struct {
 	o       Options
 	mix     Mix
-	zipfian zipfian // over the preloaded keys
+	zipfian zipfian // chooses among the preloaded keys
 	inserts insertCounter
-	// cycled counts the temporary keys of Cycle and Clear, which are numbered from cycleKeysBase.
+	// cycled counts the temporary keys, which the iterations of Mix.Cycle and Mix.Clear put and
+	// delete again. They are numbered from cycleKeysBase.
 	cycled atomic.Uint64
 	// sources counts the sources of this workload and of its copies from Another.
 	sources *atomic.Uint64
@@ -235,8 +236,8 @@ func (w *Workload) Begin(s Step) Step {
 	return s
 }
 
-// End records whether a step from Begin succeeded. After a successful insert, reads may choose the
-// new key.
+// End records the outcome of a step that Begin returned; done says whether it succeeded. After a
+// successful insert, reads may choose the new key.
 func (w *Workload) End(s Step, done bool) {
 	if s.Insert {
 		w.inserts.end(s.Key, done)

@@ -10,8 +10,8 @@ import (
 const (
 	prefixBytesMax = 8
 	serialDigits   = 16
-	// fillerSpare is how much longer the filler is than a value, so that values can start at
-	// different offsets in it.
+	// fillerSpare is how many bytes longer than a value the random text is from which values are
+	// cut, so that they can start at different offsets in it.
 	fillerSpare = 4096
 	letters     = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 )

@@ -20,7 +20,7 @@ const (
 // YCSB uses it too. The Zipf of math/rand supports only exponents above 1.
 type zipfian struct {
 	items float64
-	zeta  float64 // the sum of all 1/k^theta
+	zeta  float64 // the sum of 1/k^theta for k from 1 to items
 	eta   float64
 }
 
@@ -30,7 +30,8 @@ func newZipfian(items, zetaOfItems float64) zipfian {
 	return z
 }
 
-// zeta returns sum plus the terms 1/(i+1)^theta for i from from to to-1.
+// zeta extends the partial sum of the zeta series: it returns sum plus 1/(i+1)^theta for each i in
+// [from, to).
 func zeta(from, to int, sum float64) float64 {
 	for i := from; i < to; i++ {
 		sum += 1 / math.Pow(float64(i+1), theta)

@@ -15,7 +15,7 @@ import (
 
 // searcher tries consecutive seeds on each planted bug until the harness catches it.
 type searcher struct {
-	limit time.Duration // for each bug
+	limit time.Duration // time limit of the search for each bug
 	seed  uint64        // the first seed
 	out   string
 }
@@ -26,7 +26,7 @@ type outcome struct {
 	caught  bool
 	seed    uint64        // the seed that caught the bug
 	after   time.Duration // since the start of the first run
-	finding string        // the finding, or why there is none
+	finding string        // the violation that the harness reported, or why there is none
 	// healthy is the result of the control run: the binary without the bug, with the same seed.
 	healthy string
 	notRun  string // why the test cannot run here
@@ -73,8 +73,8 @@ func build(ctx context.Context, b bugs.Bug, dir string) (binary string, err erro
 	return bugs.Build(ctx, b, dir)
 }
 
-// searchAndControl searches for a bug. If the bug is caught, it runs the healthy binary with the
-// same seed as a control.
+// searchAndControl tries seeds on binary, which contains the planted bug of c. If the bug is
+// caught, it runs healthy, the binary without the bug, with the same seed as a control.
 func (s *searcher) searchAndControl(ctx context.Context, c *canary, binary, healthy string) outcome {
 	r := outcome{bug: c.bug}
 	s.search(ctx, c, binary, &r)
@@ -121,5 +121,6 @@ func (s *searcher) search(ctx context.Context, c *canary, binary string, r *outc
 	}
 }
 
-// dir returns the parent directory for the runs of the planted or the healthy binary.
+// dir returns the parent directory for the runs of one binary. which is "planted" for the binary
+// with c's bug, and "healthy" for the one without.
 func (s *searcher) dir(c *canary, which string) string { return filepath.Join(s.out, c.bug, which) }

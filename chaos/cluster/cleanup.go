@@ -10,7 +10,8 @@ import (
 	"time"
 )
 
-// manifestName is the name of the cleanup manifest in a run's directory.
+// manifestName is the file in a run's directory that lists what must be cleaned up if the harness
+// dies.
 const manifestName = "running.json"
 
 const (
@@ -145,7 +146,8 @@ func (l *cleanupManifest) clean(dir string) (did []string, err error) {
 
 // isGroupAlive reports whether any process of a node's process group is running. If a script starts
 // the node, the script dies with the harness, but its children keep running. They are recognized by
-// harnessVariable, because the ID of a dead group may have been reused by an unrelated group.
+// the environment variable that the harness gave them, because the ID of a dead group may have been
+// reused by an unrelated group.
 func (l *cleanupManifest) isGroupAlive(leader processID) bool {
 	return leader.isAlive() || leader.PID > 1 && groupHasEnviron(leader.PID, l.Harness.environEntry())
 }

@@ -43,8 +43,8 @@ type Options struct {
 	// loopback.
 	Links Links
 	// Targets are the client addresses of nodes that are already running. If they are set, the
-	// fields above are ignored, except Driver. The nodes get proxies for client traffic. No fault
-	// can be injected between them, and process faults need Containers.
+	// harness starts no nodes, and ignores the options for starting them. The nodes get proxies for
+	// client traffic. No fault can be injected between them, and process faults need Containers.
 	Targets []string
 	// Containers are the names of the Docker containers of the Targets, in the same order. Without
 	// them the targets cannot be killed or paused.
@@ -163,8 +163,8 @@ func (c *Cluster) makeDir(dir string) error {
 	return mountTmpfs(dir, c.o.Memory)
 }
 
-// identifyNode returns the slot of the node that opened a connection. It is the proxies'
-// proxy.Identify.
+// identifyNode returns the position in the cluster (slot) of the node that opened a connection, or
+// false if no node did. The proxies need it to apply the faults of the right link.
 func (c *Cluster) identifyNode(local, remote net.Addr) (int, bool) {
 	var pids []int
 	slots := map[int]int{}
@@ -195,7 +195,8 @@ func (c *Cluster) Unidentified() int {
 // Nodes returns the number of nodes.
 func (c *Cluster) Nodes() int { return c.o.Nodes }
 
-// Addresses returns the addresses to which clients connect. Those of slot i are at index i-1.
+// Addresses returns the addresses to which clients connect, one element per node. Those of the node
+// at position (slot) i are at index i-1.
 func (c *Cluster) Addresses() []driver.Addresses {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -294,8 +295,9 @@ func (c *Cluster) isClosed() bool {
 	return c.closed
 }
 
-// refreshPlace returns a node's Place for its next start. A node that joined the cluster later gets
-// the current members as its peers, because some may have been replaced in the meantime.
+// refreshPlace returns the ID, addresses and peers with which a node is to be started next. A node
+// that joined the cluster later gets the current members as its peers, because some may have been
+// replaced in the meantime.
 func (c *Cluster) refreshPlace(slot int) driver.Place {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -374,12 +376,13 @@ func (c *Cluster) Stop(slot int) (Ending, error) {
 	}
 }
 
-// Reboot resets the state that a machine's reboot would reset, for a node that has been killed. See
-// Links.Reboot.
+// Reboot resets the state that a machine's reboot would reset, such as connections and clocks, as
+// far as the network simulates it. The node must have been killed.
 func (c *Cluster) Reboot(slot int) error { return c.links.Reboot(slot) }
 
 // ShiftClocks shifts a node's monotonic and boot clocks, starting with its next process. It returns
-// the actual shift; see timens.Shift.
+// the actual shift, which is in whole seconds, and is smaller than requested if a clock would
+// become negative.
 func (c *Cluster) ShiftClocks(slot int, by time.Duration) (moved time.Duration, err error) {
 	if _, oneThread := c.links.(directLinks); oneThread || c.Foreign() {
 		return 0, driver.ErrUnsupported
@@ -447,8 +450,8 @@ func (c *Cluster) AwaitEnd(ctx context.Context, slot int) (Ending, error) {
 	}
 }
 
-// Expect sets whether a node is allowed to exit by itself. The permission lasts until the node's
-// next start.
+// Expect allows a node to exit by itself if may is true, and forbids it otherwise. An allowed exit
+// is not reported to Options.Ended. The permission lasts until the node's next start.
 func (c *Cluster) Expect(slot int, may bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -466,7 +469,7 @@ func (c *Cluster) Wipe(slot int) error {
 // ballastName is the file that fills a node's file system. It is next to the data directory.
 const ballastName = "ballast"
 
-// Fill fills a node's tmpfs with a ballast file, until only the given number of bytes is free.
+// Fill creates a file on a node's tmpfs that is so large that only leave bytes remain free.
 func (c *Cluster) Fill(slot int, leave int64) error {
 	if c.o.Memory == 0 {
 		return driver.ErrUnsupported
@@ -474,7 +477,7 @@ func (c *Cluster) Fill(slot int, leave int64) error {
 	return fillDisk(filepath.Join(filepath.Dir(c.Place(slot).Dir), ballastName), leave)
 }
 
-// Empty removes the ballast file of Fill.
+// Empty frees the disk space that Fill took up on a node's file system, by removing Fill's file.
 func (c *Cluster) Empty(slot int) error {
 	return os.Remove(filepath.Join(filepath.Dir(c.Place(slot).Dir), ballastName))
 }
@@ -496,8 +499,8 @@ func (c *Cluster) Flip(s driver.Spot) error {
 	return errors.Join(err, f.Sync())
 }
 
-// Renew prepares the slot of a stopped node for a replacement. It assigns an unused node ID, wipes
-// the directory, and marks the node as joining.
+// Renew prepares a replacement for the stopped node at a position in the cluster (slot). It assigns
+// an unused node ID, wipes the directory, and marks the node as joining.
 func (c *Cluster) Renew(slot int) (driver.Place, error) {
 	if err := c.Wipe(slot); err != nil {
 		return driver.Place{}, err
@@ -529,8 +532,8 @@ func (c *Cluster) State(ctx context.Context, slot int) (driver.State, error) {
 	return c.o.Driver.State(ctx, c.Place(slot))
 }
 
-// States queries all nodes concurrently, and returns their states by slot. Nodes that do not
-// respond are omitted.
+// States queries all nodes concurrently, and returns their states by slot (position in the cluster,
+// from 1). Nodes that do not respond are omitted.
 func (c *Cluster) States(ctx context.Context) map[int]driver.State {
 	var mu sync.Mutex
 	all := map[int]driver.State{}
@@ -551,8 +554,8 @@ func (c *Cluster) States(ctx context.Context) map[int]driver.State {
 	return all
 }
 
-// LeaderOf returns the slot of the leader with the highest term. It returns 0 if no node claims
-// leadership, or several do in that term.
+// LeaderOf returns the key in all, a node's position in the cluster, of the leader with the highest
+// term. It returns 0 if no node claims leadership, or several do in that term.
 func LeaderOf(all map[int]driver.State) int {
 	leader, term := 0, uint64(0)
 	for slot, s := range all {

@@ -9,7 +9,7 @@ import (
 )
 
 // containers holds the names of the nodes' containers, which are controlled through the docker
-// command. The name of slot i is at index i-1.
+// command. Nodes are numbered from 1, so the name of node i is at index i-1.
 type containers []string
 
 // docker runs a docker command on a node's container and returns its output.

@@ -9,7 +9,8 @@ import (
 // directLinks connects the nodes over loopback without proxies, for benchmarks.
 type directLinks struct{}
 
-// Direct returns links on loopback that add no overhead and support no faults.
+// Direct returns a network in which the nodes connect over loopback without proxies. It adds no
+// overhead and supports no faults.
 func Direct() Links { return directLinks{} }
 
 // Place assigns free ports, which clients and peers use directly.
@@ -36,7 +37,7 @@ func (directLinks) Run(_ int, f func() error) error { return process.OnThread(f)
 
 func (directLinks) Reboot(int) error { return nil }
 
-// Can returns an error for every condition.
+// Can returns an error for every network fault, because direct connections support none.
 func (directLinks) Can(network.Condition) error { return driver.ErrUnsupported }
 
 // Set accepts only a network without faults.

@@ -11,8 +11,8 @@ import (
 // processes run.
 type Links interface {
 	network.Network
-	// Place assigns the addresses of the node in p.Slot and stores them in p. It is called once per
-	// slot.
+	// Place assigns the addresses of the node at position p.Slot in the cluster, and stores them in
+	// p. It is called once per position.
 	Place(p *driver.Place) error
 	// Run calls f on the OS thread that must start the node's processes. That thread exists until
 	// Close, because the kernel kills the processes when it exits.
@@ -26,8 +26,9 @@ type Links interface {
 // privileges.
 type proxiedLinks struct {
 	*proxy.Network
-	// threads holds the OS thread that starts each slot's processes, because a process inherits its
-	// time namespace from that thread. Only Place writes the map, before any node runs.
+	// threads holds, for each node, the OS thread that starts its processes, because a process
+	// inherits its time namespace from that thread. Only Place writes the map, before any node
+	// runs.
 	threads map[int]*process.Thread
 }
 
@@ -57,7 +58,7 @@ func (l *proxiedLinks) Place(p *driver.Place) error {
 
 func (l *proxiedLinks) Run(slot int, f func() error) error { return l.threads[slot].Run(f) }
 
-// Close stops the proxies and the threads.
+// Close stops the proxies, and the OS threads that start the nodes' processes.
 func (l *proxiedLinks) Close() error {
 	for _, t := range l.threads {
 		t.Close()

@@ -25,6 +25,7 @@ type Ending struct {
 }
 
 // startProcess starts a command line, and appends its output to the log file with the given name.
+// run must call its argument on the OS thread that is to start the process.
 func startProcess(line, environ []string, name string, run func(f func() error) error) (*process.Process, error) {
 	log, err := process.OpenLog(name, 0o644)
 	if err != nil {

@@ -20,8 +20,9 @@ func startTime(pid int) string {
 	return strings.TrimSpace(string(out))
 }
 
-// groupHasEnviron returns false, because only Linux needs it. On other systems a start script
-// outlives the harness, as its children do, so the process group can be found by its leader.
+// groupHasEnviron would search a process group for an environment variable. It returns false,
+// because only Linux needs that search. On other systems a start script outlives the harness, as
+// its children do, so the process group can be found by its leader.
 func groupHasEnviron(int, string) bool { return false }
 
 func limitFileSize(int, uint64) error { return driver.ErrUnsupported }

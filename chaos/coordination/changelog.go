@@ -78,7 +78,7 @@ func batchOf(from client.WatchBatch) batch {
 // own revision. They must also be later than complete, the last revision that the watch has
 // delivered in full.
 func (b *batch) checkOrder(complete uint64) error {
-	if b.more { // only a revision above 1 MiB may be split, and no client here writes one
+	if b.more { // only a revision above 1 MiB may span batches, and no client here writes one
 		return fmt.Errorf("got revision %d split over several batches", b.revision+1)
 	}
 	for i, e := range b.events {
@@ -117,7 +117,7 @@ func (c *changeLog) add(b batch, now time.Duration) error {
 	if err := b.checkOrder(c.complete); err != nil {
 		return err
 	}
-	last := c.complete // every revision changes a key, so none may be missing
+	last := c.complete // every revision changes a key, so no revision may be skipped
 	for _, e := range b.events {
 		if e.revision > last+1 {
 			return fmt.Errorf("got %v, but nothing of revision %d", e, last+1)

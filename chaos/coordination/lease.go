@@ -24,7 +24,7 @@ const (
 type lease struct {
 	id     uint64
 	ttl    time.Duration
-	prefix string // of its two keys; empty if their put was not acknowledged
+	prefix string // of the lease's two keys; empty unless their put was acknowledged
 
 	sent, acked time.Duration // when the last acknowledged keep-alive or grant was sent and acked
 	keepAlives  int
@@ -121,14 +121,15 @@ func (r *Leases) check(all []lease, deleted map[string]deletion, up uptime) {
 }
 
 // verify checks that the lease's keys were deleted atomically, that it did not expire early or
-// late, and that its keys did not reappear.
+// late, and that its keys did not reappear. deleted holds the deletes that a watch saw, by key. up
+// holds the periods in which a leader provably served, which alone count towards a late expiry.
 func (s *lease) verify(deleted map[string]deletion, up uptime) error {
 	a, b := deleted[s.prefix+"a"], deleted[s.prefix+"b"]
 	if a.revision != b.revision {
 		return fmt.Errorf("lost only one of its keys at revision %d",
 			cmp.Or(min(a.revision, b.revision), max(a.revision, b.revision)))
 	}
-	ended := time.Duration(0) // the earliest time at which it was known to be gone
+	ended := time.Duration(0) // the earliest time at which the lease was known to be gone
 	for _, at := range []time.Duration{s.goneAt, s.revoked, a.seen} {
 		if at > 0 && (ended == 0 || at < ended) {
 			ended = at

@@ -67,7 +67,8 @@ type Load struct {
 	lastAcquireRequest [locks]time.Duration
 }
 
-// Start starts the change log and then the workers. Finish stops them.
+// Start opens the watch that records every change to the store, and then starts the workers that
+// use watches, leases and locks. Finish stops them.
 func Start(ctx context.Context, o Options) (*Load, error) {
 	l := &Load{o: o, now: newClock(), log: changeLog{deleted: map[string]deletion{}}, open: map[*watch]struct{}{}}
 	l.running, l.stopRunning = context.WithCancel(ctx)
@@ -110,7 +111,7 @@ func newClock() func() time.Duration {
 }
 
 // round is one iteration of a worker, with one watch, lease or lock. It carries the worker's random
-// stream.
+// number generator.
 type round struct {
 	*plan.Stream
 	worker, number int
@@ -122,7 +123,8 @@ func (r *round) duration(least, most time.Duration) time.Duration {
 
 func pick[T any](r *round, of ...T) T { return of[r.Below(len(of))] }
 
-// startWorkers starts workers that each call do repeatedly. name seeds their random streams.
+// startWorkers starts the given number of goroutines, which each call do repeatedly. name is part
+// of the seed of their random number generators.
 func (l *Load) startWorkers(name string, workers int, do func(*round)) {
 	for i := range workers {
 		l.workers.Go(func() {

@@ -114,9 +114,9 @@ func (r *Locks) check(holds []lockHold, log *changeLog) {
 	}
 }
 
-// verifyFence reconstructs each lock's queue of waiters from the change log. A fenced write may
-// succeed only while its client's key is first in the queue, and the log must agree with the
-// outcome that the client saw.
+// verifyFence reconstructs each lock's queue of waiters from the watched changes in log. A write
+// that is conditional on holding the lock may succeed only while its client's key is first in the
+// queue, and the log must agree with the outcome that the client saw.
 func verifyFence(holds []lockHold, log *changeLog) error {
 	type attempt struct {
 		*lockHold

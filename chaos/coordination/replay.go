@@ -12,19 +12,25 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/versions"
 )
 
-// replay checks the change log against the recorded writes. Each revision must have exactly the
-// events that one write causes, given the state after the previous revisions.
+// replay checks the events that a watch on all keys delivered against the writes in the history.
+// Each revision must have exactly the events that one write causes, given the state after the
+// previous revisions.
 type replay struct {
 	h      *history.History
 	events []event
-	offset uint64   // a revision in the history minus the same revision in events
+	// offset is how much higher a revision is numbered in the history than in the events, as it is
+	// with clients of etcd's API.
+	offset uint64
 	keys   []string // the keys of all events, sorted
 	state  map[string]item
 
 	acknowledged map[uint64]int // by revision: the index of the operation that reported creating it
-	// uncertain holds the other operations that may have written, in order of invocation.
+	// uncertain holds the indexes of the operations that may have written without reporting that
+	// they created a revision, in order of invocation.
 	uncertain []int
-	existedBy []int64 // by revision: when a response first showed it or a later revision
+	// existedBy holds, for each revision, the time of the first response that showed this revision
+	// or a later one.
+	existedBy []int64
 
 	compared   int
 	candidates map[uint64][]int // by the history's revision: the uncertain writes that match it
@@ -193,8 +199,9 @@ func (p *replay) matchRevision(got []event) error {
 }
 
 // assign matches a revision with a write that no other revision has, by an augmenting path of
-// bipartite matching. Values are unique, but deletes are indistinguishable, so an earlier revision
-// may have taken the delete that this one needs.
+// bipartite matching, and reports whether it found one. tried holds the writes that the search has
+// visited. Values are unique, but deletes are indistinguishable, so an earlier revision may have
+// taken the delete that this one needs.
 func (p *replay) assign(revision uint64, tried map[int]bool) bool {
 	for _, i := range p.candidates[revision] {
 		if tried[i] {
@@ -223,8 +230,9 @@ func (p *replay) expectedEvents(o *history.Operation, at uint64) []event {
 	return p.stepEvents(nil, &history.Step{Kind: o.Kind, Key: o.Key, Value: o.Value.Data}, at)
 }
 
-// txnEvents appends the events of a transaction. It needs only the state before the transaction,
-// because comparisons see only that state, and no key is written twice.
+// txnEvents appends the events that the transaction n causes at revision at. It needs only the
+// state before the transaction, because comparisons see only that state, and no key is written
+// twice.
 func (p *replay) txnEvents(events []event, n *history.Nested, at uint64) []event {
 	steps := branch(n, !slices.ContainsFunc(n.Compares, func(c history.Compare) bool { return !p.evalCompare(c) }))
 	for i := range steps {

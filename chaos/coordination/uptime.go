@@ -13,12 +13,13 @@ const (
 	// the Raft log without creating a revision.
 	probeKey      = ownPrefix + "probe"
 	probeInterval = 250 * time.Millisecond
-	// batchTimeMax is the most by which one batch advances the store's clock for leases. See
-	// docs/format/command.md.
+	// batchTimeMax is the most by which one batch of commands, a Raft entry, advances the clock by
+	// which the store expires leases. See docs/format/command.md.
 	batchTimeMax = 2 * time.Second
 )
 
-// probe is a write that the leader of term proposed between the times sent and acked.
+// probe is a write that the leader of the given Raft term proposed between the times sent and
+// acked. It proves that this leader was serving then.
 type probe struct {
 	term        uint64
 	sent, acked time.Duration
@@ -28,7 +29,7 @@ type probe struct {
 // probes prove when the store's clock for leases was running; see uptime. If the node is leader in
 // the same term before and after the write, the write belongs to that term.
 func (l *Load) probeLeaders(c *client.Client) {
-	term := uint64(0) // in which the node was last seen as leader; 0 if it was not
+	term := uint64(0) // the term in which the node was last seen as leader, or 0
 	for node := 0; wait.For(l.working, probeInterval); {
 		at := client.Node(l.o.Addresses[node])
 		ctx, cancel := context.WithTimeout(l.working, batchTimeMax/2)
@@ -48,8 +49,8 @@ func (l *Load) probeLeaders(c *client.Client) {
 }
 
 // uptime is the time that provably counted towards the TTL of leases. The store does not count the
-// time between leaders, nor long gaps between two batches of one leader. So uptime consists of runs
-// of closely spaced probes within one term.
+// time between leaders, nor long gaps between two Raft entries of one leader. So each element is a
+// series of closely spaced test writes (probes) within one term.
 type uptime [][]probe
 
 func uptimeOf(probes []probe) uptime {
@@ -64,7 +65,7 @@ func uptimeOf(probes []probe) uptime {
 }
 
 // between returns a lower bound on how far the store's clock for leases advanced between the times
-// from and to. It counts only batches that were proposed and committed in that period.
+// from and to. It counts only the probe writes that were both sent and acknowledged in that period.
 func (u uptime) between(from, to time.Duration) (sum time.Duration) {
 	for _, run := range u {
 		for len(run) > 0 && run[0].sent < from {

@@ -89,7 +89,7 @@ func (l *Load) randomWatch(r *round) *watch {
 		w.known+1+uint64(r.Below(futureRevisionsMax)))
 	filter := r.Below(8)
 	w.noPuts, w.noDeletes = filter == 0, filter == 1
-	if r.Below(3) == 0 { // by default a client keeps all of its watches on one node
+	if r.Below(3) == 0 { // pin some watches, since by default a client has them all on one node
 		w.node = pick(r, l.o.Addresses...)
 	}
 	return w

@@ -38,7 +38,7 @@ type Place struct {
 	ID     uint64
 	Listen Addresses // the addresses that the process binds
 	Public Addresses // the addresses for clients and peers, which may be proxies
-	Admin  string    // never proxied
+	Admin  string    // for status and metrics; never proxied
 	Dir    string
 	// Founders are the initial members, including this node. If Join is set, this node joins an
 	// existing cluster, and Founders are the other members.
@@ -55,9 +55,11 @@ type Founder struct {
 // Claims are the features and guarantees that a store claims to have. The workload uses only those
 // features, and the history is checked against those guarantees.
 type Claims struct {
-	Store      string
-	Revisions  history.Revisions
-	Conditions bool // conditional writes; on revisions only if results carry revisions
+	Store     string
+	Revisions history.Revisions
+	// Conditions means conditional writes. Conditions on a key's revision are used only if the
+	// store's results carry revisions.
+	Conditions bool
 	Stale      bool // stale reads
 	// Transactions means range reads and multi-key transactions, through clients that implement
 	// Transactor.
@@ -123,7 +125,8 @@ type Driver interface {
 	State(ctx context.Context, p Place) (State, error)
 	// Ways returns the names of the store's client protocols.
 	Ways() []string
-	// Open returns a client that uses one of the Ways. The addresses of slot i+1 are at index i.
+	// Open returns a client that uses the protocol way, one of the names that Ways returns. all
+	// holds the addresses of each node, in the order of their positions in the cluster.
 	Open(way string, all []Addresses) (Client, error)
 	// Alarms returns strings that must never appear in a node's log, whatever faults are injected.
 	Alarms() []string
@@ -151,8 +154,8 @@ type Replacer interface {
 // files.
 type Corrupter interface {
 	Replacer
-	// Rot picks a byte to corrupt in a stopped node's directory. what is "log" or "snapshot", and
-	// how returns a random number below n.
+	// Rot picks a byte to corrupt in a stopped node's directory. The parameter what is "log" or
+	// "snapshot". The function how is the source of randomness: it returns a number below n.
 	Rot(dir, what string, how func(n int) int) (Spot, error)
 }
 
@@ -165,8 +168,9 @@ type Spot struct {
 // Client is a connection to the store. It is safe for concurrent use.
 type Client interface {
 	// Do executes a Get, Put or Delete, and returns its result in the form that
-	// linearizability.Recorder.Return takes. at pins the operation to a slot; 0 allows any node.
-	// ctx carries the timeout. The error explains a refused or unknown outcome.
+	// linearizability.Recorder.Return takes. at is the position in the cluster, from 1, of the node
+	// that must receive it; 0 allows any node. ctx carries the timeout. The error explains a
+	// refused or unknown outcome.
 	Do(ctx context.Context, o history.Operation, at int) (history.Operation, error)
 	Close() error
 }

@@ -19,8 +19,8 @@ func isProcessFault(k plan.Kind) bool {
 		Rolling, Wipe, Rot, plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll}, k)
 }
 
-// prepare resolves a fault's targets, and claims their processes if necessary. It returns the
-// reason why the fault cannot be injected, or "" if it can.
+// prepare determines the nodes that a fault targets, and takes exclusive control of their processes
+// if the fault needs it. It returns the reason why the fault cannot be injected, or "" if it can.
 func (j *Injector) prepare(ctx context.Context, i *Injected) (notRun string) {
 	if !slices.Contains(Kinds(), i.Fault.Do) {
 		return "real processes can't suffer it"
@@ -51,7 +51,8 @@ func (j *Injector) prepare(ctx context.Context, i *Injected) (notRun string) {
 	return ""
 }
 
-// slot returns the fault's first target, or 0 if it targets no particular node.
+// slot returns the number of the first node that the fault targets, or 0 if it targets no
+// particular node.
 func (i *Injected) slot() int {
 	if len(i.Slots) == 0 {
 		return 0
@@ -113,7 +114,7 @@ func (j *Injector) targetSlots(ctx context.Context, f *Fault) []int {
 	return []int{j.resolveTarget(ctx, f.Node)}
 }
 
-// pickNodes returns count consecutive slots, starting at a random one.
+// pickNodes returns count consecutive node numbers, starting at a random one.
 func (j *Injector) pickNodes(count int) []int {
 	n := j.o.Cluster.Nodes()
 	first := j.randomBelow(n)
@@ -162,7 +163,7 @@ func (j *Injector) execute(ctx context.Context, i *Injected) error {
 	return err
 }
 
-// flap alternately isolates a node and heals its links, once per period.
+// flap alternately isolates a node and heals its links, switching after each Fault.Period.
 func (j *Injector) flap(ctx context.Context, i *Injected) error {
 	on := true
 	for end := j.o.Now() + time.Duration(i.Fault.For); j.o.Now() < end || !on; on = !on {
@@ -177,7 +178,8 @@ func (j *Injector) flap(ctx context.Context, i *Injected) error {
 	return nil
 }
 
-// resetConnections resets all of a node's connections once per period.
+// resetConnections resets all of a node's connections once per Fault.Period, for the fault's
+// duration.
 func (j *Injector) resetConnections(ctx context.Context, i *Injected, slot int) error {
 	for end := j.o.Now() + time.Duration(i.Fault.For); j.o.Now() < end; {
 		if err := j.o.Cluster.Network().Reset(slot); err != nil || !wait.For(ctx, time.Duration(i.Fault.Period)) {

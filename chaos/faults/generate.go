@@ -97,8 +97,9 @@ func (g *generator) duration(least, most plan.Duration) plan.Duration {
 	return plan.Duration(g.Between(int64(least), int64(most))) / milli * milli
 }
 
-// nextKind takes the next kind from the deck, and refills the deck if necessary. If pair is set, it
-// skips exclusive kinds.
+// nextKind takes the next kind of fault from the shuffled list of unused kinds, which it refills if
+// necessary. pair is set if the fault will overlap another one; kinds that must run alone are then
+// skipped.
 func (g *generator) nextKind(pair bool) plan.Kind {
 	for {
 		for i, k := range g.deck {
@@ -116,7 +117,8 @@ func (g *generator) nextKind(pair bool) plan.Kind {
 	}
 }
 
-// fault generates a fault that starts at the time at and is healed by end.
+// fault generates a fault that starts at the time at and is healed by the time end. pair is set if
+// it will overlap another fault, which rules out the kinds that must run alone.
 func (g *generator) fault(at, end plan.Duration, pair bool) Fault {
 	f := Fault{Fault: plan.Fault{At: at, Do: g.nextKind(pair)}}
 	f.For = g.duration(500*milli, pick(g, second, 3*second, 3*second, 6*second))

@@ -10,8 +10,8 @@ import (
 )
 
 // The kinds of faults that this package defines, in addition to those of package plan. The
-// simulator also knows the names of Stop, Rolling, Wipe and Rot. The comments name the fields of
-// Fault that apply, in addition to At and For.
+// simulator also knows the names of Stop, Rolling, Wipe and Rot. In the comments, words such as
+// Node, Latency and Period are the fields of Fault that the kind uses, in addition to At and For.
 const (
 	// Minority kills the largest minority of the nodes at once.
 	Minority plan.Kind = "crash-minority"
@@ -34,14 +34,15 @@ const (
 	SlowClose plan.Kind = "slow-close"
 	// Wipe deletes the data of Node. The cluster must reject the node, which is then replaced.
 	Wipe plan.Kind = "wipe"
-	// Rot corrupts a byte of the log or the snapshot of Node, as Op selects, while the node is
-	// down.
+	// Rot corrupts a byte in the files of Node while the node is down. The field Op selects the log
+	// or the snapshot.
 	Rot plan.Kind = "rot"
 	// ClockAhead kills Node, and restarts it with its monotonic and boot clocks ahead by By.
 	ClockAhead plan.Kind = "clock-ahead"
 	// ClockBack is like ClockAhead, but sets the clocks back, as far as they stay positive.
 	ClockBack plan.Kind = "clock-back"
-	// LongPause pauses Node. Draw makes it last longer than the TTL of any lease.
+	// LongPause pauses Node. In a generated plan it lasts longer than the TTL of any lease of the
+	// workload.
 	LongPause plan.Kind = "long-pause"
 	// PauseAll pauses all nodes at once. When they resume, each sees its clocks jump ahead, and no
 	// other node has taken over.
@@ -60,7 +61,7 @@ type Fault struct {
 	By time.Duration `yaml:"by,omitempty"`
 }
 
-// The values of Fault.How.
+// The values of Fault.How, which says what happens to connections over a cut link.
 const (
 	Drop   = "drop"
 	Refuse = "refuse"

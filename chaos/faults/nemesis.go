@@ -23,9 +23,9 @@ type Options struct {
 	Driver  driver.Driver
 	// Die crashes a client and replaces it with a new one.
 	Die func(client int) error
-	// FullAt simulates a full disk for a node without its own file system: writes beyond this file
-	// size fail. Reserve is the free space below which a node with its own file system refuses
-	// writes.
+	// FullAt is the file size beyond which writes fail, to simulate a full disk for a node without
+	// its own file system. Reserve is the free space below which a node with its own file system
+	// refuses writes. Both are in bytes.
 	FullAt, Reserve int64
 	// Begun and Ended are called when a fault is injected and when it is healed. The calls never
 	// overlap.
@@ -94,7 +94,7 @@ type Injector struct {
 
 	mu         sync.Mutex
 	conditions map[*Injected]network.Weather
-	busy       map[int]bool // slots whose process is claimed by a fault
+	busy       map[int]bool // the nodes whose process a fault controls exclusively
 	active     int
 	begunCount int
 	all        []*Injected
@@ -170,8 +170,8 @@ func (j *Injector) recordStart(i *Injected) {
 	j.o.Begun(i)
 }
 
-// healAndAwaitRecovery heals a fault's network conditions and records the fault's outcome. If no
-// other fault is active, it then measures the recovery time.
+// healAndAwaitRecovery heals a fault's network conditions and records its outcome, given err, the
+// error of its injection. If no other fault is active, it then measures the recovery time.
 func (j *Injector) healAndAwaitRecovery(ctx context.Context, i *Injected, err error) {
 	j.mu.Lock()
 	delete(j.conditions, i)
@@ -234,9 +234,9 @@ func (j *Injector) trackOverlap() func() bool {
 	}
 }
 
-// blameStoreIfNoOverlap turns err into a violation of the store's guarantees if no other fault
-// overlapped, as reported by alone, the result of trackOverlap. Otherwise it returns err unchanged,
-// and the fault counts as not run.
+// blameStoreIfNoOverlap turns err into a violation of the store's guarantees if alone() reports
+// that no other fault overlapped this one. Otherwise it returns err unchanged, and the fault counts
+// as not run.
 func (j *Injector) blameStoreIfNoOverlap(ctx context.Context, alone func() bool, err error) error {
 	if ctx.Err() == nil && alone() {
 		return violationf("no other fault lasted, and yet %v", err)
@@ -264,7 +264,7 @@ func (j *Injector) randomBelow(n int) int {
 	return j.random.Below(n)
 }
 
-// resolveTarget returns the slot that a target such as "leader" currently denotes.
+// resolveTarget returns the number of the node that a target such as "leader" currently denotes.
 func (j *Injector) resolveTarget(ctx context.Context, t plan.Target) int {
 	n := j.o.Cluster.Nodes()
 	if number := t.Node(); number > 0 {
@@ -278,15 +278,15 @@ func (j *Injector) resolveTarget(ctx context.Context, t plan.Target) int {
 	case t == plan.Leader && leader > 0:
 		return leader
 	case (t == plan.Follower || t == plan.Rising) && n > 1:
-		// The target "rising" is treated as a random follower, because the harness cannot identify
-		// the next leader in time.
+		// The target "rising", the node that is about to become leader, is treated as a random
+		// follower, because the harness cannot identify that node in time.
 		return 1 + (max(leader, 1)-1+1+j.randomBelow(n-1))%n
 	}
 	return 1 + j.randomBelow(n)
 }
 
-// findLeader returns the leader's slot, or 0 if it finds none. It polls several times, because
-// elections take time, and so do responses on a busy machine.
+// findLeader returns the leader's position in the cluster, from 1, or 0 if it finds none. It polls
+// several times, because elections take time, and so do responses on a busy machine.
 func (j *Injector) findLeader(ctx context.Context) int {
 	for range leaderPollsMax {
 		if leader := cluster.LeaderOf(j.o.Cluster.States(ctx)); leader > 0 {
@@ -299,7 +299,7 @@ func (j *Injector) findLeader(ctx context.Context) int {
 	return 0
 }
 
-// claim takes exclusive control of the processes in the given slots. It waits up to claimTimeout
+// claim takes exclusive control of the processes of the given nodes. It waits up to claimTimeout
 // for other faults to release them, and returns false if they do not.
 func (j *Injector) claim(ctx context.Context, slots ...int) bool {
 	for end := j.o.Now() + claimTimeout; ; {

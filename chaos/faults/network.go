@@ -15,8 +15,8 @@ func (f *Fault) cutCondition() network.Condition {
 	return network.Condition{Cut: true}
 }
 
-// networkConditions returns the link conditions that a fault on slot causes in a cluster of n
-// nodes.
+// networkConditions returns what the fault f does to each link in a cluster of n nodes. slot is the
+// number of the targeted node, or 0 if there is none.
 func networkConditions(f *Fault, slot, n int) network.Weather {
 	w := network.Weather{}
 	switch f.Do {
@@ -50,7 +50,8 @@ func networkConditions(f *Fault, slot, n int) network.Weather {
 	return w
 }
 
-// forEachPeer calls do for the given peer of slot, or for all of its peers if none is given.
+// forEachPeer calls do for each of the nodes 1 to n, except node number slot. If peer names a node
+// by its number, do is called only for that node.
 func forEachPeer(slot, n int, peer plan.Target, do func(int)) {
 	for other := 1; other <= n; other++ {
 		if other != slot && (peer.Node() == 0 || peer.Node() == other) {
@@ -59,19 +60,21 @@ func forEachPeer(slot, n int, peer plan.Target, do func(int)) {
 	}
 }
 
-// setPeerLinks adds a condition to all links between slot and the other nodes.
+// setPeerLinks adds c to both directions between node number slot and each other node of a cluster
+// of n.
 func setPeerLinks(w network.Weather, slot, n int, c network.Condition) {
 	forEachPeer(slot, n, "", func(peer int) { w.Both(slot, peer, c) })
 }
 
-// setAllLinks adds a condition to all links of slot, including those with clients.
+// setAllLinks adds c to all links of node number slot in a cluster of n, including its links with
+// clients.
 func setAllLinks(w network.Weather, slot, n int, c network.Condition) {
 	setPeerLinks(w, slot, n, c)
 	w.Both(network.Clients, slot, c)
 }
 
-// dropPackets adds packet loss to what slot sends, either to the fault's peer or to all nodes and
-// clients. If slot is 0, it adds loss to all links.
+// dropPackets adds packet loss to what node number slot sends, either to f.Peer or, if that is not
+// set, to all n nodes and the clients. If slot is 0, it adds loss to all links.
 func dropPackets(w network.Weather, f *Fault, slot, n int) {
 	c := network.Condition{LosePPM: f.PPM}
 	if slot == 0 {
@@ -86,7 +89,8 @@ func dropPackets(w network.Weather, f *Fault, slot, n int) {
 	}
 }
 
-// partition cuts all links between different groups. A node that is in no group is isolated.
+// partition cuts all links between nodes that are in different groups of f.Groups, in a cluster of
+// n nodes. A node that is in no group is isolated.
 func partition(w network.Weather, f *Fault, n int) {
 	group := map[int]int{}
 	for g, nodes := range f.Groups {
@@ -103,9 +107,9 @@ func partition(w network.Weather, f *Fault, n int) {
 	}
 }
 
-// ring cuts all links except those between neighbours, so that each node sees a different subset of
-// the cluster. Three nodes would all be neighbours, so they form a line instead, which is Jepsen's
-// bridge partition.
+// ring arranges the n nodes in a circle, and applies the cut c to all links except those between
+// neighbours, so that each node sees a different subset of the cluster. Three nodes would all be
+// neighbours, so they form a line instead, which is Jepsen's bridge partition.
 func ring(w network.Weather, n int, c network.Condition) {
 	for a := 1; a <= n; a++ {
 		for b := a + 2; b <= n; b++ {

@@ -178,7 +178,8 @@ func (p *Plan) Sim() (*plan.Plan, int, error) {
 	s.Node.LeaseReads = p.Node.LeaseReads
 	s.Operations = slices.DeleteFunc(s.Operations, func(o plan.Operation) bool { return o.Node > p.Nodes })
 	for i := range s.Operations {
-		// Keep the number of operations, and scale their times to this plan's length.
+		// Keep the number of the simulator's client operations, and scale their times to this
+		// plan's length.
 		s.Operations[i].At = plan.Duration(float64(s.Operations[i].At) / float64(drawn) * float64(p.Safety))
 	}
 	left := 0

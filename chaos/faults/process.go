@@ -48,7 +48,7 @@ func (j *Injector) crash(ctx context.Context, i *Injected) error {
 	return j.startAll(i.Slots)
 }
 
-// crashLoop kills and restarts a node once per period.
+// crashLoop kills and restarts a node once per Fault.Period.
 func (j *Injector) crashLoop(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	for end := j.o.Now() + time.Duration(i.Fault.For); j.o.Now() < end && ctx.Err() == nil; {
@@ -169,7 +169,8 @@ func (j *Injector) isRefusalExit(e cluster.Ending) bool {
 	return slices.Contains(j.o.Driver.(driver.Replacer).Refusals(), e.Code)
 }
 
-// replaceNode removes the member in a slot from the cluster, and adds a new member in that slot.
+// replaceNode removes the member at a position in the cluster (slot), and adds a member with a new
+// ID at that position.
 func (j *Injector) replaceNode(ctx context.Context, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
@@ -199,8 +200,8 @@ func (j *Injector) replaceNode(ctx context.Context, slot int) error {
 	return nil
 }
 
-// destroyData runs a Wipe or a Rot. It admits one such fault at a time, and only while all nodes
-// serve, because no store survives the loss of a majority's data.
+// destroyData deletes (Wipe) or corrupts (Rot) a node's data. It admits one such fault at a time,
+// and only while all nodes serve, because no store survives the loss of a majority's data.
 func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error {
 	select {
 	case j.dataLossToken <- struct{}{}:
@@ -275,12 +276,13 @@ func (j *Injector) awaitExitOrReady(ctx context.Context, slot int) (ended bool, 
 // restarted. If the driver claims an orderly shutdown, the node must not panic or die from a
 // signal.
 func (j *Injector) injectDiskFault(ctx context.Context, i *Injected, slot int) error {
-	// The exit is allowed first, because the node may exit while its disk is being filled.
+	// Tell the cluster to expect an exit before the fault begins, because the node may exit while
+	// its disk is being filled.
 	j.o.Cluster.Expect(slot, true)
 	heal, err := j.failWrites(i, slot)
 	if err != nil {
 		j.o.Cluster.Expect(slot, false)
-		err = errors.Join(err, j.o.Cluster.StartNode(slot)) // it may have exited nevertheless
+		err = errors.Join(err, j.o.Cluster.StartNode(slot)) // the node may have exited anyway
 	}
 	if errors.Is(err, driver.ErrUnsupported) {
 		remedy := ", or Linux to limit files"
@@ -314,7 +316,7 @@ func (j *Injector) failWrites(i *Injected, slot int) (heal func() error, err err
 	c := j.o.Cluster
 	lift := func() error {
 		if c.PID(slot) == 0 {
-			return nil // the limit applied only to the exited process
+			return nil // the file size limit went away with the process
 		}
 		return c.LimitFiles(slot, -1)
 	}

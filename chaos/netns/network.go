@@ -145,7 +145,7 @@ func (n *Network) Can(c network.Condition) error {
 	return nil
 }
 
-// Set replaces the conditions of all links.
+// Set replaces the faults of all links with those in w. Links that are not in w are healed.
 func (n *Network) Set(w network.Weather) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()

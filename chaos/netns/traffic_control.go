@@ -16,7 +16,8 @@ const (
 	queueBytesMin = 16 << 10
 	// queuePacketsMax limits the packets in flight on a delayed link.
 	queuePacketsMax = 10_000
-	// burstBytesMin is the minimum burst size. A fast link may burst a millisecond of traffic.
+	// burstBytesMin is the minimum burst size of a link's rate limiter. A faster link may burst a
+	// millisecond of its traffic.
 	burstBytesMin = 4000
 	// lineBytesPerSecond is the rate of a link that is not throttled.
 	lineBytesPerSecond = 1 << 30
@@ -53,8 +54,8 @@ func tcCommands(w network.Weather, node int) string {
 	return b.String()
 }
 
-// leafQdisc returns the queueing discipline for a link's class: netem for a delay, and otherwise a
-// plain FIFO.
+// leafQdisc returns the tc queueing discipline for one link: netem for a delay, and otherwise a
+// plain FIFO that is sized for rate, in bytes per second.
 func leafQdisc(c network.Condition, rate int) string {
 	if !hasDelay(c) {
 		return fmt.Sprintf("bfifo limit %d", max(queueBytesMin, int(queueDelayMax.Seconds()*float64(rate))))

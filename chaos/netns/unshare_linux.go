@@ -23,7 +23,7 @@ func restartClocks() error {
 	if err := unix.Unshare(unix.CLONE_NEWTIME); err != nil {
 		return fmt.Errorf("this kernel has no time namespaces: %w", err)
 	}
-	// The path uses the thread ID, because /proc/thread-self lacks this file.
+	// The path uses the thread ID, because /proc/thread-self has no file timens_offsets.
 	return os.WriteFile(fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid()),
 		fmt.Appendf(nil, "monotonic %d 0\nboottime %d 0\n", -monotonic.Sec, -boot.Sec), 0)
 }

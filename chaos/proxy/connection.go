@@ -22,12 +22,15 @@ const (
 )
 
 // connection is a proxied TCP connection: client is the accepted socket, and server the socket to
-// the proxy's target. up is the gate from client to server, and down the gate back.
+// the proxy's target. up holds the network faults that apply from client to server, and down those
+// of the opposite direction.
 type connection struct {
-	link     network.Link // the direction of up
+	link     network.Link // from client to server
 	up, down *gate
-	lostData atomic.Bool // data was due while a direction was cut
-	halfOpen atomic.Bool // only server was reset; client learns of it when the fault heals
+	lostData atomic.Bool // data was ready to forward while a direction was cut
+	// halfOpen is set once a HalfOpen fault has reset the socket server. The socket client stays
+	// open until the fault heals.
+	halfOpen atomic.Bool
 
 	done chan struct{} // closed by reset, or when both directions have finished
 	once sync.Once
@@ -109,8 +112,8 @@ func (c *connection) reset() {
 	})
 }
 
-// enforceCondition watches one direction's condition, and resets or half-closes the connection when
-// the condition requires it.
+// enforceCondition watches the network faults of one direction, g, and resets the connection when
+// they require it. A HalfOpen fault resets only the socket to the server, until it heals.
 func (c *connection) enforceCondition(g *gate) {
 	halved := false
 	for {
@@ -149,8 +152,8 @@ type chunk struct {
 	end   error // io.EOF for an orderly close; any other error for a reset
 }
 
-// forward copies one direction of the connection, subject to its gate, until that direction has
-// finished.
+// forward copies one direction of the connection until that direction has finished. It applies the
+// network faults that g holds.
 func (c *connection) forward(from, to *net.TCPConn, g *gate) {
 	queue := make(chan chunk, chunksMax)
 	var reading sync.WaitGroup
@@ -163,7 +166,8 @@ func (c *connection) forward(from, to *net.TCPConn, g *gate) {
 	reading.Wait()
 }
 
-// read queues incoming data with its delivery time. It closes the queue after the final chunk.
+// read queues incoming data together with its delivery time, which includes the delay and jitter
+// that g prescribes. It closes the queue after the final chunk.
 func (c *connection) read(from *net.TCPConn, g *gate, queue chan<- chunk) {
 	defer close(queue)
 	var last time.Time // keeps jitter from reordering chunks
@@ -198,8 +202,8 @@ func (c *connection) enqueue(queue chan<- chunk, next chunk) bool {
 	}
 }
 
-// deliver writes a chunk once it is due and the gate is open. It returns false if the direction has
-// finished.
+// deliver writes a chunk once its delivery time has come and no fault in g blocks the direction. It
+// returns false if the direction has finished.
 func (c *connection) deliver(next chunk, to *net.TCPConn, g *gate) bool {
 	if !c.sleep(time.Until(next.due)) || !c.awaitOpenGate(g) {
 		return false
@@ -230,14 +234,15 @@ func (c *connection) deliver(next chunk, to *net.TCPConn, g *gate) bool {
 	return true
 }
 
-// isHalfOpen reports whether a close must currently be hidden from the other side.
+// isHalfOpen reports whether a HalfOpen fault applies, during which one side must not learn that
+// the other has closed the connection.
 func (c *connection) isHalfOpen(g *gate) bool {
 	now, _ := g.current()
 	return now.HalfOpen || c.halfOpen.Load()
 }
 
-// awaitOpenGate waits while the direction is cut or held. It returns false if the connection has
-// been reset, or is about to be because it lost data.
+// awaitOpenGate waits while a Cut or Hold fault blocks the direction of g. It returns false if the
+// connection has been reset, or is about to be because it lost data.
 func (c *connection) awaitOpenGate(g *gate) bool {
 	for {
 		now, changed := g.current()

@@ -52,7 +52,7 @@ func (n *Network) Add(node int, target string, peers bool) (string, error) {
 	return l.Addr().String(), nil
 }
 
-// gate returns the gate of a link, and creates it if necessary.
+// gate returns the holder of a link's current faults, and creates it if necessary.
 func (n *Network) gate(l network.Link) *gate {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -72,7 +72,7 @@ func (n *Network) Can(c network.Condition) error {
 	return nil
 }
 
-// Set replaces the conditions of all links.
+// Set replaces the faults of all links with those in w. Links that are not in w are healed.
 func (n *Network) Set(w network.Weather) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// Owner makes several attempts. A socket appears in /proc immediately, but a read of a table
-	// that is changing can miss an entry.
+	// Owner tries up to ownerAttemptsMax times. A socket appears in /proc immediately, but a read
+	// of the kernel's socket table can miss it while the table is changing.
 	ownerAttemptsMax = 5
 	ownerPause       = 2 * time.Millisecond
 )
@@ -87,7 +87,8 @@ func tableAddress(a net.Addr) string {
 	return fmt.Sprintf("%s:%04X", strings.ToUpper(hex.EncodeToString(ip[:])), p.Port())
 }
 
-// hasDescriptor reports whether a process has a file descriptor whose link in /proc is what.
+// hasDescriptor reports whether a process has a file descriptor whose symbolic link in /proc/PID/fd
+// has the target what, such as "socket:[123]".
 func hasDescriptor(pid int, what string) bool {
 	dir := fmt.Sprintf("/proc/%d/fd", pid)
 	entries, err := os.ReadDir(dir)

@@ -24,7 +24,7 @@ type proxy struct {
 	peers    bool
 	listener net.Listener
 	running  sync.WaitGroup
-	done     chan struct{} // closed by close
+	done     chan struct{} // closed when the proxy shuts down
 
 	mu     sync.Mutex
 	open   map[*connection]struct{}
@@ -73,7 +73,8 @@ func (p *proxy) serve(near *net.TCPConn) {
 	c.run(p.target)
 }
 
-// identifySource returns the node that opened a connection, or network.Clients on a client port.
+// identifySource returns the node that opened a connection, or network.Clients on a client port. It
+// returns false if the node cannot be identified.
 func (p *proxy) identifySource(c net.Conn) (int, bool) {
 	if !p.peers {
 		return network.Clients, true
@@ -87,7 +88,8 @@ func (p *proxy) identifySource(c net.Conn) (int, bool) {
 	return node, ok
 }
 
-// track registers a connection. It returns false if the proxy is closed or full.
+// track registers an open connection. It returns false if the proxy is closed or has reached its
+// limit of connections.
 func (p *proxy) track(c *connection) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -25,10 +25,10 @@ const (
 	plotGap     = 34
 	laneHeight  = 15
 	lanesMax    = 12
-	letterWidth = 5.6 // an upper estimate for a letter of a fault's label
+	letterWidth = 5.6 // upper estimate of a letter's width in a fault's label
 	pointsMax   = 900
 	ticks       = 12
-	latencyLow  = 0.1 // ms
+	latencyLow  = 0.1 // bottom of the latency axis, in ms
 	latencyHigh = 10_000
 )
 
@@ -89,7 +89,8 @@ func downsample(all []workload.Bucket) (few []workload.Bucket, step time.Duratio
 	return few, time.Duration(per) * workload.Step
 }
 
-// drawCurve draws one value per bucket. A NaN leaves a gap.
+// drawCurve draws a curve of the given CSS class, with one point per bucket. step is the duration
+// of a bucket, and y returns its vertical position; a NaN leaves a gap.
 func (d *drawing) drawCurve(
 	class string, buckets []workload.Bucket, step time.Duration, y func(*workload.Bucket) float64,
 ) {
@@ -257,7 +258,8 @@ func (d *drawing) drawGaps() {
 	d.y += laneHeight + 8
 }
 
-// drawAxis draws the time axis at the bottom, with its vertical grid lines.
+// drawAxis draws the time axis at the bottom, with vertical grid lines that reach up to the y
+// coordinate top.
 func (d *drawing) drawAxis(top float64) {
 	step := chart.Round(d.length.Seconds() / ticks)
 	for i := 0; float64(i)*step <= d.length.Seconds(); i++ {

@@ -192,8 +192,8 @@ func countContended(h *history.History) int {
 				count++
 			}
 			if o.Return == history.Forever {
-				// Skip an operation that never returned: as the latest one it would mask all later
-				// operations.
+				// Skip an operation that never returned. It would remain the one that returned
+				// last, and so hide the overlaps between all later operations.
 				continue
 			}
 			if last == nil || o.Return > last.Return {
@@ -225,7 +225,8 @@ func (r *Result) Checks() []coordination.Row {
 	return rows
 }
 
-// KeysChecked returns the number of keys in the history, counted as in the checker's report.
+// KeysChecked returns the number of keys in the history. If the history itself is not available, it
+// returns the number of keys that the checker has results for.
 func (r *Result) KeysChecked() int {
 	if r.History == nil {
 		return len(r.Check.Keys)

@@ -15,7 +15,8 @@ import (
 const EtcdName = "etcd-robustness"
 
 // checkAsEtcd writes the history in etcd's format, reads it back, and checks it against etcd's
-// model, in which revisions have no gaps.
+// model, in which revisions have no gaps. persisted maps the index of each write of unknown outcome
+// that took effect to its revision.
 func (r *run) checkAsEtcd(persisted map[int]uint64) error {
 	dir := filepath.Join(r.o.Dir, EtcdName)
 	if err := readers.WriteEtcdRun(dir, r.result.History, persisted); err != nil {

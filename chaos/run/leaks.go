@@ -32,7 +32,7 @@ const (
 // leakDetector finds processes whose use of a resource keeps growing under a constant load.
 type leakDetector struct {
 	bySlot   map[int]*processSamples
-	peak     map[int]map[string]float64 // by slot and metric, over all of the slot's processes
+	peak     map[int]map[string]float64 // highest value, by node and metric, across restarts
 	findings []string                   // one sentence per leak
 	// number of processes that ran long enough to be checked
 	checkedCount int

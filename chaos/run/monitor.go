@@ -148,7 +148,7 @@ func (r *run) retainSample(s Sample) {
 	r.result.Samples = half
 }
 
-// scrapeAll returns the metrics of each node that responds, by slot.
+// scrapeAll returns the metrics of each node that responds, by node number and metric name.
 func (r *run) scrapeAll(ctx context.Context) map[int]map[string]float64 {
 	all := map[int]map[string]float64{}
 	for slot := 1; slot <= r.cluster.Nodes(); slot++ {
@@ -159,8 +159,9 @@ func (r *run) scrapeAll(ctx context.Context) map[int]map[string]float64 {
 	return all
 }
 
-// checkLeaks compares each node's resources before and after the workload, and each process's
-// resources early and late during it.
+// checkLeaks fails the run if a node leaks resources. It compares each node's goroutines and file
+// descriptors with before, the nodes' metrics from before the workload. It also compares each
+// process's resources early and late during the workload.
 func (r *run) checkLeaks(ctx context.Context, before map[int]map[string]float64) {
 	for slot := 1; slot <= r.cluster.Nodes(); slot++ {
 		r.leakDetector.checkProcess(slot)

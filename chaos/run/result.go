@@ -16,7 +16,7 @@ type Span struct {
 	From, To time.Duration
 }
 
-// Sample holds the nodes' metrics at one time, by slot.
+// Sample holds the nodes' metrics at one time, by node number.
 type Sample struct {
 	At    time.Duration
 	Nodes map[int]map[string]float64

@@ -51,15 +51,19 @@ type Options struct {
 	Dir string
 	// Command is the command line that reproduces the run. It is recorded in the history.
 	Command string
-	// Clients, Rate, Hot and Spread are as in workload.Options.
+	// Clients is the number of concurrent clients, and Rate their total operations per second. Hot
+	// is the number of heavily contended keys, and Spread the number of other keys.
 	Clients, Rate, Hot, Spread int
 	// Coordination adds the workload of watches, leases and locks, if the driver claims them.
 	Coordination bool
-	// Links connect the nodes, as in cluster.Options.
+	// Links is the network between the nodes. The default is TCP proxies on loopback.
 	Links cluster.Links
-	// Memory, FullAt and Reserve are as in cluster.Options and faults.Options.
+	// Memory, if not 0, is the size of the tmpfs that each node gets for its data. Without one, a
+	// full disk is simulated by failing writes beyond the file size FullAt. Reserve is the free
+	// space below which a node refuses writes. All are in bytes.
 	Memory, FullAt, Reserve int64
-	// Targets and Containers describe a cluster that is already running, as in cluster.Options.
+	// Targets are the client addresses of a cluster that is already running, and Containers
+	// optionally the names of its nodes' Docker containers, in the same order.
 	Targets, Containers []string
 	// Progress is called a few times per second, never concurrently. It may be nil.
 	Progress func(Progress)
@@ -115,7 +119,8 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	return r.result, errors.Join(err, r.cleanUp(err))
 }
 
-// cleanUp releases the cluster's resources. The nodes' data is kept if the run failed.
+// cleanUp releases the cluster's resources. The nodes' data is kept if the store violated a
+// guarantee, or if failed, the harness's own error, is not nil.
 func (r *run) cleanUp(failed error) error {
 	if r.cluster == nil {
 		return nil
@@ -128,16 +133,18 @@ func (r *run) cleanUp(failed error) error {
 
 // run is a chaos test in progress.
 type run struct {
-	o            Options
-	result       *Result
-	recorder     *linearizability.Recorder
-	timeline     *workload.Timeline
-	cluster      *cluster.Cluster
-	load         *workload.Load
-	injector     *faults.Injector
-	monitors     sync.WaitGroup
-	leakDetector *leakDetector // used by sampleMetrics, and after that has returned
-	progressMu   sync.Mutex    // serializes the calls of Options.Progress
+	o        Options
+	result   *Result
+	recorder *linearizability.Recorder
+	timeline *workload.Timeline
+	cluster  *cluster.Cluster
+	load     *workload.Load
+	injector *faults.Injector
+	monitors sync.WaitGroup
+	// leakDetector has no lock: only the goroutine of sampleMetrics uses it, until that has
+	// returned.
+	leakDetector *leakDetector
+	progressMu   sync.Mutex // serializes the calls of Options.Progress
 
 	coordination *coordination.Load // nil if that workload is skipped
 
@@ -145,7 +152,7 @@ type run struct {
 	phase  string
 	leader int
 	spans  map[*faults.Injected]linearizability.Span
-	began  time.Duration // start of the plan, on the timeline
+	began  time.Duration // start of the fault plan, since the start of the workload
 }
 
 func (r *run) fail(format string, args ...any) {
@@ -300,8 +307,9 @@ func (r *run) endSpan(i *faults.Injected) {
 	r.recorder.End(s)
 }
 
-// awaitRecovery waits until a write has been acknowledged after the time healed and all nodes
-// serve. It implements faults.Options.Recovered.
+// awaitRecovery waits until all nodes serve and a write has been acknowledged since healed, the
+// time at which a fault ended. It returns the time of the recovery, or 0 if another fault began
+// first. Both times count from the start of the plan.
 func (r *run) awaitRecovery(ctx context.Context, healed time.Duration) (time.Duration, error) {
 	limit, cancel := context.WithTimeout(ctx, healTimeout)
 	defer cancel()

@@ -56,8 +56,8 @@ func (r *Result) WorstRecovery() time.Duration {
 	return worst
 }
 
-// assumedRecovery is the recovery time that Calm assumes for a fault whose recovery was not
-// measured.
+// assumedRecovery is how long after a fault the throughput is left out of the fault-free average
+// (Calm), if the fault's recovery time was not measured.
 const assumedRecovery = time.Second
 
 // Calm returns the acknowledged operations per second while no fault was active and the cluster had
@@ -78,7 +78,8 @@ func (r *Result) Calm() float64 {
 	return float64(done) / (float64(steps) * workload.Step.Seconds())
 }
 
-// overlapsFault reports whether a period overlaps a fault or the recovery from it.
+// overlapsFault reports whether a period overlaps a fault or the recovery from it. from and to
+// count from the start of the workload.
 func (r *Result) overlapsFault(from, to time.Duration) bool {
 	for _, i := range r.Faults {
 		end := i.To + assumedRecovery

@@ -34,7 +34,7 @@ func Available() error {
 const (
 	nodes = 3
 	// keys is the number of traced writes. Each is recognized by its key, which appears verbatim in
-	// the log.
+	// the data written to the Raft log.
 	keys = 25
 	// formTimeout bounds the time until the traced cluster serves, and writeTimeout bounds each
 	// write.

@@ -15,8 +15,8 @@ import (
 // Available returns an error if clocks cannot be shifted on this machine.
 func Available() error { return available() }
 
-// available tries a shift on a temporary thread, because a thread cannot undo Shift, and on some
-// kernels cannot start a process afterwards.
+// available tests once whether clocks can be shifted. It uses a temporary thread, because a thread
+// cannot undo Shift, and on some kernels cannot start a process afterwards.
 var available = sync.OnceValue(func() error {
 	t := process.NewThread()
 	defer t.Close()
@@ -46,7 +46,7 @@ func Shift(by time.Duration) (time.Duration, error) {
 	if err := unix.Unshare(unix.CLONE_NEWTIME); err != nil {
 		return 0, os.NewSyscallError("unshare", err)
 	}
-	// The path uses the thread ID, because /proc/thread-self lacks this file.
+	// The path uses the thread ID, because /proc/thread-self has no file timens_offsets.
 	name := fmt.Sprintf("/proc/%d/timens_offsets", unix.Gettid())
 	text, err := os.ReadFile(name)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 type operation struct {
 	history.Operation
 	kind string // label in the Timeline's counts
-	at   int    // the slot to send it to; 0 for any
+	at   int    // the number of the node to send it to; 0 for any
 }
 
 // actionWeight is the relative frequency of a single-key action.
@@ -218,7 +218,8 @@ func (o *operation) writtenKeys() []string {
 	return keys
 }
 
-// rememberNextPage prepares the read of the next page, if r is a page with more to follow.
+// rememberNextPage prepares the read of the next page, if o was a range read and its result r says
+// that more keys follow.
 func (g *generator) rememberNextPage(o *operation, r *history.Operation) {
 	if o.Writes() || r.Outcome != history.Done || len(r.Transaction.Results) == 0 {
 		return

@@ -53,7 +53,7 @@ type Load struct {
 
 	mu         sync.Mutex
 	keys       map[string]struct{} // the keys on which a write was attempted
-	firstError error               // see Trouble
+	firstError error               // the error that Trouble returns
 }
 
 // connection is a driver.Client that several workers share. Load.Die replaces it, to simulate a

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// Step is the duration of one Bucket.
+// Step is the length of the intervals (buckets) by which a Timeline groups operations.
 const Step = 250 * time.Millisecond
 
 const (
@@ -19,9 +19,9 @@ const (
 	latencyMin    = 50 * time.Microsecond
 	latencyGrowth = 1.25
 	latencyCount  = 64 // enough bins for a minute
-	// gapMin is the shortest Gap that is recorded.
+	// gapMin is the shortest period without an acknowledged write that is recorded as an outage.
 	gapMin = 250 * time.Millisecond
-	// gapsMax limits the number of recorded gaps. The longest gap is always kept.
+	// gapsMax limits the number of recorded write outages. The longest one is always kept.
 	gapsMax = 10_000
 )
 
@@ -106,8 +106,8 @@ type Timeline struct {
 	longest   Gap
 	sealed    bool
 
-	// Gaps are measured only while started is set and stopped is not. The current gap began at
-	// gapFrom.
+	// Write outages (gaps) are measured only while started is set and stopped is not. The current
+	// gap began at gapFrom.
 	started, stopped bool
 	gapFrom          time.Duration
 }
@@ -120,7 +120,8 @@ func NewTimeline() *Timeline {
 // Now returns the time since the timeline's start.
 func (t *Timeline) Now() time.Duration { return time.Since(t.start) }
 
-// observe counts an operation that has just completed.
+// observe counts an operation that has just completed with the outcome o. kind is its label in the
+// statistics, way the name of its client protocol, and write says whether it is a write.
 func (t *Timeline) observe(kind, way string, write bool, o history.Outcome, took time.Duration) {
 	now := t.Now()
 	t.mu.Lock()
@@ -150,7 +151,8 @@ func countOutcome(counts map[string]Counts, name string, o history.Outcome) {
 	counts[name] = c
 }
 
-// sendingWrite records that a client is about to send a write. The first call opens the first gap.
+// sendingWrite records that a client is about to send a write. The first call starts the
+// measurement of gaps, the periods without an acknowledged write.
 func (t *Timeline) sendingWrite() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -159,8 +161,9 @@ func (t *Timeline) sendingWrite() {
 	}
 }
 
-// stopSending closes the last gap. The time that the outstanding operations take says nothing about
-// the store's availability, because no new write is sent during it.
+// stopSending ends the measurement of periods without an acknowledged write. The time that the
+// outstanding operations take says nothing about the store's availability, because no new write is
+// sent during it.
 func (t *Timeline) stopSending() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -174,7 +177,8 @@ func (t *Timeline) recordWrite(now time.Duration) {
 	t.closeGap(now)
 }
 
-// closeGap closes the current gap and opens the next. The caller holds mu.
+// closeGap ends the current period without an acknowledged write, records it if it is long enough,
+// and starts the next. The caller holds mu.
 func (t *Timeline) closeGap(now time.Duration) {
 	if !t.started || t.stopped {
 		return
@@ -203,8 +207,8 @@ func (t *Timeline) LastWrite() time.Duration {
 	return t.lastWrite
 }
 
-// Since returns the sum of the given number of latest full buckets, and the duration of that many
-// buckets.
+// Since returns the merged statistics of the latest completed time buckets, of which it takes the
+// given number, and the duration of that many buckets.
 func (t *Timeline) Since(buckets int) (sum Bucket, over time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -232,7 +236,7 @@ type Summary struct {
 	Buckets []Bucket
 	ByKind  map[string]Counts
 	ByWay   map[string]Counts
-	Gaps    []Gap // those of at least 250 ms
+	Gaps    []Gap // write outages of at least 250 ms
 	Longest Gap
 	Total   Bucket
 }

@@ -47,8 +47,8 @@ func (l *Load) Verify(ctx context.Context) (read int, err error) {
 	return int(done.Load()), err
 }
 
-// finalRead retries a read until it succeeds. The read is linearizable if slot is 0, and otherwise
-// a stale read from that node.
+// finalRead retries a read until it succeeds, and records it under the given client number. The
+// read is linearizable if slot is 0, and otherwise a stale read from node number slot.
 func (l *Load) finalRead(ctx context.Context, c driver.Client, client int32, key string, slot int) error {
 	o := history.Operation{Client: client, Kind: history.Get, Key: key, Stale: slot > 0}
 	for {

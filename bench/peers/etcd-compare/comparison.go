@@ -151,8 +151,8 @@ func (c *comparison) compareEvents(ctx context.Context) {
 		}
 	} else {
 		k.refused++
-		// Lockstep is asked anyway: a response that moves a watch backwards is recorded as an
-		// event.
+		// Request a progress notification from Lockstep, although etcd would send none: if the
+		// response moves a watch backwards, it shows as a difference.
 		c.ours.requestProgress()
 		time.Sleep(etcdWatchSyncTime)
 	}

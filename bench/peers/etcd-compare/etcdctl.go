@@ -17,8 +17,8 @@ import (
 
 const commandTimeout = 2 * time.Minute
 
-// The expected results of etcdctl's commands, as the table shows them. Commands whose result is
-// same or works are also run against etcd.
+// The expected results of etcdctl's commands, as the compatibility table shows them. Commands that
+// are marked with the constant `same` or `works` are also run against etcd.
 const (
 	same    = "same output as etcd"
 	works   = "works as with etcd"

@@ -64,7 +64,8 @@ func (r *generator) observe(message proto.Message, a reply) {
 			delete(r.starts, id)
 		case start == 0 || start >= r.compacted:
 			r.watches, r.starts[id] = append(r.watches, id), start
-			// Such a watch is canceled at once, because it would block progress notifications.
+			// A watch that starts at a revision that is never reached is canceled at once, because
+			// it would block progress notifications.
 			if start == math.MaxInt64 {
 				r.queue = append(r.queue, request{cancelRequest(id), true})
 			}
@@ -94,8 +95,8 @@ func (r *generator) request() request {
 	case n < 60:
 		q := r.rangeRequest()
 		if q.Limit = max(q.Limit, 0); q.SortOrder == pb.RangeRequest_NONE {
-			// Without a sort order, only the key is used as the sort target. With another target
-			// etcd sorts each message separately, and resumes after the wrong key.
+			// Without a sort order, sort only by key. With another sort target etcd sorts each
+			// message of a RangeStream separately, and resumes after the wrong key.
 			q.SortTarget = pb.RangeRequest_KEY
 		}
 		return request{message: streamedRange{q}}
@@ -211,7 +212,7 @@ func (r *generator) put() *pb.PutRequest {
 
 func (r *generator) deleteRange() *pb.DeleteRangeRequest {
 	q := &pb.DeleteRangeRequest{Key: r.key(), PrevKv: r.oneIn(2)}
-	if r.oneIn(3) { // rarely a range, or few keys would survive
+	if r.oneIn(3) { // ranges are rare, since otherwise few keys would survive
 		q.RangeEnd = r.rangeEnd()
 	}
 	return q
@@ -223,7 +224,7 @@ func (r *generator) txn(depth int) *pb.TxnRequest {
 		q.Compare = append(q.Compare, r.compare())
 	}
 	q.Success, q.Failure = r.branch(depth), r.branch(depth)
-	if r.oneIn(300) { // exactly at the limit of operations, or one above it
+	if r.oneIn(300) { // exactly at the limit of 128 operations, or one above it
 		for range 128 - len(q.Success) + r.random.IntN(2) {
 			q.Success = append(q.Success, &pb.RequestOp{
 				Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: []byte("a")}},

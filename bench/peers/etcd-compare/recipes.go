@@ -125,8 +125,8 @@ func addDecimal(number string, n int) string {
 	return strconv.Itoa(was + n)
 }
 
-// increment does an unprotected read-modify-write, which loses updates unless the caller holds a
-// lock.
+// increment adds 1 to the number in key, through client i, by an unprotected read-modify-write.
+// That loses updates unless the caller holds a lock.
 func (p recipeRunner) increment(i int, key string) {
 	must(p.client(i).Put(p.ctx, key, addDecimal(p.get(p.client(i), key), 1)))
 }

@@ -35,8 +35,9 @@ func regressions() (all []request) {
 		&pb.LeaseTimeToLiveRequest{ID: -1},
 		// The header of a RangeStream at an old revision has the store's current revision.
 		&pb.PutRequest{Key: a}, streamedRange{&pb.RangeRequest{Key: a, Revision: 2}},
-		// Revisions that have no native number in Lockstep count as compacted in transactions too.
-		// The response that cancels a compacted watch has no revision.
+		// Revision 1, etcd's empty store, has no counterpart in Lockstep's own numbering. It and
+		// negative revisions count as compacted in transactions too. The response that cancels a
+		// compacted watch has no revision.
 		&pb.CompactionRequest{Revision: 3}, readAt(1), readAt(-1),
 		createRequest(&pb.WatchCreateRequest{Key: a, StartRevision: 2}),
 		&pb.PutRequest{Key: a, Value: make([]byte, 3<<19+1)},

@@ -114,8 +114,9 @@ func (w *watchStream) record(id int64, format string, args ...any) {
 	w.events[id] = append(w.events[id], fmt.Sprintf(format, args...))
 }
 
-// advance checks that a response of Lockstep neither splits a revision nor moves its watch
-// backwards. A violation is recorded as an event, and so shows as a difference from etcd.
+// advance records that a response for the watch id covers the revisions first to last. For Lockstep
+// it checks that the response neither splits a revision nor moves the watch backwards. A violation
+// is recorded as an event, and so shows as a difference from etcd.
 func (w *watchStream) advance(id, first, last int64) {
 	switch open := w.open[id]; {
 	case !w.lockstep:
@@ -141,7 +142,7 @@ func (w *watchStream) request(ctx context.Context, q *pb.WatchRequest) (*pb.Watc
 	w.mu.Lock()
 	w.creating = q.GetCreateRequest()
 	w.mu.Unlock()
-	_ = w.stream.Send(q) // receive gets the error
+	_ = w.stream.Send(q) // if Send fails, the method receive gets the error
 	select {
 	case r := <-w.replies:
 		if r == nil {
@@ -188,7 +189,7 @@ func (w *watchStream) awaitProgress(ctx context.Context, revision int64) error {
 	return fmt.Errorf("no such progress (from Lockstep: %t)", w.lockstep)
 }
 
-// drainEvents moves the buffered events to into.
+// drainEvents appends the buffered events to the map into, by watch ID, and empties the buffer.
 func (w *watchStream) drainEvents(into map[int64][]string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -199,8 +200,9 @@ func (w *watchStream) drainEvents(into map[int64][]string) {
 }
 
 // awaitEqualEvents waits until both stores have delivered the same events, or ctx is done. If
-// complete is set, Lockstep has reported progress, so its later events do not count. ofEtcd and
-// ofLockstep describe the first difference, and are equal if there is none.
+// complete is set, Lockstep has declared its events complete by a progress notification, so later
+// ones do not count. It returns the number of etcd's events. ofEtcd and ofLockstep describe the
+// first difference, and are equal if there is none.
 func awaitEqualEvents(ctx context.Context, etcd, lockstep *watchStream,
 	complete bool) (events int, ofEtcd, ofLockstep string) {
 	a, b := map[int64][]string{}, map[int64][]string{}

@@ -79,8 +79,9 @@ func (h *httpClient) Close() error {
 	return nil
 }
 
-// Do retries the operation until it has a result or ctx is done. A write that may have taken effect
-// is retried only within a session; otherwise its outcome is unknown.
+// Do retries the operation until it has a result or ctx is done. at is the number of the node to
+// use, or 0 for any. A write that may have taken effect is retried only within a session; otherwise
+// its outcome is unknown.
 func (h *httpClient) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	var t sequenceNumber
 	if h.sessions && o.Kind != history.Get {
@@ -173,8 +174,9 @@ func (h *httpClient) acquireSequence(ctx context.Context) (sequenceNumber, error
 	}
 }
 
-// tryAcquireSequence returns the next sequence number, if there is a session with fewer than half
-// of its window outstanding.
+// tryAcquireSequence returns the session's next sequence number. It returns false if there is no
+// session, or if the outstanding writes have reached half of the number of results that the store
+// remembers for retries.
 func (h *httpClient) tryAcquireSequence() (sequenceNumber, bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -44,7 +44,7 @@ func New(name string, d Dialect, start shell.Command) *Store {
 	}
 }
 
-// Claims returns the claims that follow from the dialect.
+// Claims returns the guarantees that the harness may check, as the store's Dialect declares them.
 func (s *Store) Claims() driver.Claims {
 	c := driver.Claims{
 		Store: s.name, Conditions: s.dialect.Conditions, Stale: s.dialect.Stale, ExactlyOnce: s.dialect.Sessions,
@@ -58,7 +58,8 @@ func (s *Store) Claims() driver.Claims {
 // Command returns the start command, with its environment.
 func (s *Store) Command(p driver.Place) (line, environ []string) { return s.start.Line(p) }
 
-// Ways returns Way, and also SessionWay if the dialect has sessions.
+// Ways returns the names of the client protocols: plain HTTP, and also HTTP with sessions if the
+// store supports them.
 func (s *Store) Ways() []string {
 	if s.dialect.Sessions {
 		return []string{Way, SessionWay}
@@ -66,7 +67,7 @@ func (s *Store) Ways() []string {
 	return []string{Way}
 }
 
-// Open returns a client for Way or SessionWay.
+// Open returns a client. It uses a session if way is SessionWay, and plain HTTP otherwise.
 func (s *Store) Open(way string, all []driver.Addresses) (driver.Client, error) {
 	return Open(s.dialect, all, way == SessionWay), nil
 }
@@ -76,7 +77,8 @@ func Open(d Dialect, all []driver.Addresses, session bool) driver.Client {
 	return newHTTP(d, all, session)
 }
 
-// Alarms returns nil, because nothing is known about another store's log.
+// Alarms returns the log messages that indicate a bug: none, because nothing is known about another
+// store's log.
 func (s *Store) Alarms() []string { return nil }
 
 // State probes a node. The node is ready if it serves or redirects both a read and a write, and

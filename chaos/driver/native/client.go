@@ -15,7 +15,7 @@ import (
 // The client protocols; see driver.Driver.Ways.
 const (
 	Unary       = "grpc"        // one gRPC call per operation
-	Stream      = "stream"      // the pipelined stream
+	Stream      = "stream"      // operations pipelined on a gRPC stream
 	Sessionless = "sessionless" // the stream without sessions, so writes are not retried
 	HTTP        = kvhttp.Way    // follows redirects
 	HTTPSession = kvhttp.SessionWay
@@ -24,7 +24,8 @@ const (
 // Ways returns all of Lockstep's native client protocols.
 func (n *Native) Ways() []string { return []string{Unary, Stream, Sessionless, HTTP, HTTPSession} }
 
-// Open returns a client for one of the Ways.
+// Open returns a client for the protocol way, one of the names that Ways returns. all holds each
+// node's addresses.
 func (n *Native) Open(way string, all []driver.Addresses) (driver.Client, error) {
 	c := client.Config{}
 	for _, a := range all {
@@ -54,7 +55,7 @@ type grpcClient struct {
 	addresses []string
 }
 
-// Do executes a single-key operation.
+// Do executes a single-key operation on node number at, or on any node if at is 0.
 func (g *grpcClient) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	r := store.Request{
 		Kind: o.Kind, Key: []byte(o.Key), Value: []byte(o.Value.Data), Condition: o.Condition, Stale: o.Stale,
@@ -66,7 +67,8 @@ func (g *grpcClient) Do(ctx context.Context, o history.Operation, at int) (histo
 	return a.Result(o.Kind), a.Err
 }
 
-// Transact executes a transaction. One that consists of a single Get is sent as a range read.
+// Transact executes a transaction on node number at, or on any node if at is 0. A transaction that
+// consists of a single Get is sent as a range read.
 func (g *grpcClient) Transact(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	t := o.Transaction
 	if len(t.Compares)+len(t.Else) > 0 || len(t.Then) != 1 || t.Then[0].Kind != history.Get {

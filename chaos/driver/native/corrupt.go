@@ -30,7 +30,9 @@ var (
 	frameLine   = regexp.MustCompile(`^  \d+@(\d+) append bytes (\d+) `)
 )
 
-// Rot picks a random byte in an older frame of the log, or in the newest snapshot.
+// Rot picks a random byte to corrupt in the data directory dir: in the newest snapshot if what is
+// RotSnapshot, and otherwise in the log, except for its last few appends. how(n) returns a random
+// number below n.
 func (n *Native) Rot(dir, what string, how func(n int) int) (driver.Spot, error) {
 	if what == RotSnapshot {
 		return pickSnapshotByte(dir, how)

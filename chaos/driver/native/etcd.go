@@ -25,7 +25,7 @@ func (e Etcd) Command(p driver.Place) (line, environ []string) {
 	return append(line, "--etcd-address", p.Listen.Etcd), environ
 }
 
-// Ways returns the protocols of Clients.
+// Ways returns the names of the client protocols, which are those of the etcd driver in e.Clients.
 func (e Etcd) Ways() []string { return e.Clients.Ways() }
 
 // Open returns a client that knows only the addresses for etcd's API.

@@ -30,7 +30,7 @@ import (
 const (
 	// responseBytesMax limits how much of an admin response is read.
 	responseBytesMax = 4 << 20
-	// changePause is the time between the attempts of Leave and Enter.
+	// changePause is the time between the attempts to remove or add a member.
 	changePause = 200 * time.Millisecond
 	// changeTimeout bounds one attempt at a membership change.
 	changeTimeout = 2 * time.Second
@@ -64,7 +64,8 @@ var (
 	_ driver.Corrupter = (*Native)(nil)
 )
 
-// New returns a driver for a binary.
+// New returns a driver that runs the lockstep executable at the path binary. cluster is the
+// cluster's name, and flags are added to every node's command line.
 func New(binary, cluster string, flags []string) *Native {
 	return &Native{
 		Binary: binary, Cluster: cluster, Flags: flags,
@@ -118,7 +119,8 @@ func isLoopback(address string) bool {
 	return err == nil && a.Addr().IsLoopback()
 }
 
-// Refusals returns Lockstep's exit code for bad data.
+// Refusals returns the exit code of a Lockstep node that rejects its data directory or is rejected
+// by the cluster.
 func (n *Native) Refusals() []int { return []int{65} }
 
 // Alarms returns the log messages that indicate a bug. An unrecovered panic prints a line that
@@ -204,7 +206,7 @@ func (n *Native) Leave(ctx context.Context, id uint64, all []driver.Addresses) e
 		})
 }
 
-// Enter adds the node at p as a learner and promotes it.
+// Enter adds the node that p describes to the cluster as a learner, and promotes it to a voter.
 func (n *Native) Enter(ctx context.Context, p driver.Place, all []driver.Addresses) error {
 	instance, err := n.readInstanceID(ctx, p)
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// transact sends a transaction and converts its result for the history.
+// transact sends a transaction to node number at, or to any node if at is 0, and converts its
+// result for the history.
 func (g *grpcClient) transact(ctx context.Context, t *history.Transaction, at int) (history.Operation, error) {
 	var options []client.WriteOption
 	if at > 0 {

@@ -51,7 +51,8 @@ type response struct {
 	state  driver.State
 }
 
-// startClient starts the program with the nodes' addresses as its arguments.
+// startClient starts the driver program at path, with the nodes' addresses as its arguments. If
+// statusOnly is set, the client is used only to request a node's status, and not for operations.
 func startClient(path string, addresses []string, statusOnly bool) (*client, error) {
 	theirs, ours, err := os.Pipe()
 	if err != nil {
@@ -167,7 +168,8 @@ func (c *client) unregister(id uint64) (call, bool) {
 	return asked, ok
 }
 
-// Do sends an operation as a line in the history format, extended by the node to use.
+// Do sends an operation to the program as a line in the history format. The line also carries at,
+// the number of the node to use, or 0 for any.
 func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	id, asked := c.register(o)
 	defer c.unregister(id)
@@ -179,8 +181,8 @@ func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.O
 		line = append(strconv.AppendInt(append(line[:len(line)-len("}\n")], `,"node":`...), int64(at), 10), "}\n"...)
 	}
 	if err := c.write(ctx, line); err != nil {
-		// The operation is refused, not unknown, because the program cannot execute an incomplete
-		// line.
+		// The outcome is "refused" (certainly no effect) and not "unknown", because the program
+		// cannot execute an incomplete line.
 		return history.Operation{Outcome: history.Refused}, err
 	}
 	a, err := c.await(ctx, asked)
@@ -193,8 +195,8 @@ func (c *client) Do(ctx context.Context, o history.Operation, at int) (history.O
 	return a.result, err
 }
 
-// Transact sends a transaction like any other operation. Only the program for etcd receives
-// transactions, through native.Etcd.
+// Transact sends a transaction like any other operation. Only the driver program for etcd receives
+// transactions, and only when it is run against Lockstep's etcd API.
 func (c *client) Transact(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	return c.Do(ctx, o, at)
 }

@@ -77,10 +77,10 @@ func New(path, start string) (*Store, error) {
 	return s, nil
 }
 
-// Starts reports whether there is a command to start nodes.
+// Starts reports whether a shell command for starting the store's nodes is known.
 func (s *Store) Starts() bool { return s.start != "" }
 
-// Claims returns the guarantees from the program's Introduction.
+// Claims returns the guarantees that the program declared in its first line of output.
 func (s *Store) Claims() driver.Claims {
 	c := driver.Claims{
 		Store: s.introduction.Store, Conditions: s.introduction.Conditions, Stale: s.introduction.Stale,
@@ -107,7 +107,8 @@ func (s *Store) Open(_ string, all []driver.Addresses) (driver.Client, error) {
 	return startClient(s.path, addresses, false)
 }
 
-// Alarms returns nil, because nothing is known about another store's log.
+// Alarms returns the log messages that indicate a bug: none, because nothing is known about another
+// store's log.
 func (s *Store) Alarms() []string { return nil }
 
 // State queries a process of the program that knows only this node. If the program does not support
