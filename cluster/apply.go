@@ -14,17 +14,20 @@ type applyQueue struct {
 	next     int               // number of applied entries in messages[0]
 	// work is the work done in this Step, in the unit of Config.ApplyBytesMax.
 	work       uint64
-	term       uint64      // term of the last applied entry
-	ackedIndex uint64      // last index reported to raft as applied; <= machine.Applied
-	blocked    bool        // the next entry waits for the disk; see applyNext
-	paused     bool        // the next entry is partly applied: it needs several Steps
-	id         kv.BatchID  // batch id of the last applied entry
-	results    []kv.Result // results of the last applied entry; the array is reused
+	term       uint64 // term of the last applied entry
+	ackedIndex uint64 // last index reported to raft as applied; <= machine.Applied
+	// blocked is true while the next entry must wait: for a received snapshot to be installed or,
+	// if it is a membership change, for its commit index to be durable.
+	blocked bool
+	paused  bool        // the next entry is partly applied: it needs several Steps
+	id      kv.BatchID  // batch id of the last applied entry
+	results []kv.Result // results of the last applied entry; the array is reused
 }
 
 func (q *applyQueue) push(m *raftpb.Message) { q.messages = append(q.messages, m) }
 
-// endStep uses up the current Step's budget, so that it applies nothing more.
+// endStep uses up the current Step's budget for applying log entries, so that the Step applies
+// nothing more.
 func (q *applyQueue) endStep(c *Config) { q.work = max(q.work, c.ApplyBytesMax) }
 
 // hasWork reports whether entries can be applied now.
@@ -128,8 +131,8 @@ func (n *Node) finishEntry(e *raftpb.Entry) {
 	n.settleSuperseded(e.GetTerm())
 }
 
-// replyToBatch replies to the commands of the last applied entry, if this node proposed it in the
-// current epoch.
+// replyToBatch replies to the commands of the last applied log entry, which has the given index, if
+// this node has proposed that entry since its last start.
 func (n *Node) replyToBatch(index uint64) {
 	id, results := n.applies.id, n.applies.results
 	if id == (kv.BatchID{}) && len(results) > 0 {

@@ -9,10 +9,12 @@ import (
 // it cannot serve as one of the node's snapshots: a node that restarted from it would have another
 // compacted revision than its peers.
 type backupState struct {
-	wanted     bool        // an EventBackup arrived in this Step
-	id         uint64      // id of the last EventBackup
-	machine    *kv.Machine // the machine that is frozen for a backup, or nil
-	frozenLast bool        // the last freeze was for a backup, not a snapshot
+	wanted  bool        // an EventBackup arrived in this Step
+	id      uint64      // id of the last EventBackup
+	machine *kv.Machine // the machine that is frozen for a backup, or nil
+	// frozenLast is true if the state machine was last frozen for a backup instead of a snapshot,
+	// so that a snapshot has the next turn.
+	frozenLast bool
 }
 
 // startBackupOrSnapshot starts a backup or a snapshot, if one is due. The machine can be frozen for

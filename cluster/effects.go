@@ -70,8 +70,8 @@ type Append struct {
 	Lost bool
 }
 
-// Takes reports whether the node accepted a received snapshot in this Step, so that its mark is
-// among the Appends.
+// Takes reports whether the node accepted the received snapshot s in this Step, that is, whether
+// one of the Appends records that snapshot's index and term in the log.
 func (e *Effects) Takes(s *Staged) bool {
 	for i := range e.Appends {
 		if e.Appends[i].Snapshot == (SnapshotMark{Index: s.Meta.Index, Term: s.Meta.Term}) {

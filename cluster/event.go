@@ -29,26 +29,26 @@ const (
 	EventSnapshotSaved
 	// EventSnapshotSent (Peer, Failed) says that sending a snapshot to the peer has ended.
 	EventSnapshotSent
-	// EventUnreachable (Peer) says that a message to the peer was dropped. Failed means that the
-	// peer's process has exited.
+	// EventUnreachable (Peer) says that a message to the peer was dropped. If the event's field
+	// Failed is set, the peer's process has exited.
 	EventUnreachable
-	// EventDiskReserve says that free disk space fell below the reserve (Failed), or is above it
-	// again (not Failed).
+	// EventDiskReserve says that free disk space fell below the reserve, if the event's field
+	// Failed is set, and otherwise that it is above the reserve again.
 	EventDiskReserve
 	// EventCancel (ID) says that no caller waits for the request any more, because its deadline has
 	// passed.
 	EventCancel
 	// EventSnapshotWanted (Index) asks for a snapshot at that index or a later one. The driver
-	// repeats it until there is one. Failed means that the last attempt ran out of disk space, and
-	// that there is enough now.
+	// repeats it until there is one. If the event's field Failed is set, the last attempt ran out
+	// of disk space and there is enough now, so the node retries without a backoff.
 	EventSnapshotWanted
 	// EventSnapshotUnreadable (Index) says that the snapshot file of that index is damaged or
 	// missing, or that the disk fails to read it.
 	EventSnapshotUnreadable
 	// EventSnapshotInstalled (Staged) delivers the machine that Effects.Install asked for.
 	EventSnapshotInstalled
-	// EventMemberVersion says that Peer has reported Index as the newest batch version that it
-	// supports.
+	// EventMemberVersion (Peer, Index) reports the newest batch version that the peer supports. The
+	// field Index holds that version, not a log index.
 	EventMemberVersion
 	// EventGet (ID) is a linearizable read that will call only kv.Machine.Get, and therefore need
 	// not wait until a large range delete is completely applied.
@@ -59,7 +59,8 @@ const (
 	// EventBackupWritten says that the driver has stopped reading Effects.Backup, whether or not
 	// the backup is complete.
 	EventBackupWritten
-	// EventMemberMemory says that Peer has reported Index as its Config.MemoryBytes.
+	// EventMemberMemory (Peer, Index) reports the peer's memory budget, its Config.MemoryBytes. The
+	// field Index holds those bytes, not a log index.
 	EventMemberMemory
 )
 
@@ -85,9 +86,9 @@ type Event struct {
 }
 
 // Staged is a received snapshot whose file is durable and verified. Machine is usually nil: the
-// node asks for it with Effects.Install only after raft has accepted the snapshot and its mark is
-// durable, so that two machines never need memory at once. If the driver has already built the
-// machine, it passes it along, and the node swaps it in immediately.
+// node asks for it with Effects.Install only after raft has accepted the snapshot and the log
+// durably records its index and term, so that two machines never need memory at once. If the driver
+// has already built the machine, it passes it along, and the node swaps it in immediately.
 type Staged struct {
 	Machine *kv.Machine
 	Meta    kv.Meta

@@ -30,8 +30,10 @@ import "go.etcd.io/raft/v3/raftpb"
 // machine may lose that time. The node detects this when the wall clock is corrected, because the
 // wall clock has then advanced further than the monotonic one.
 type leaderLease struct {
-	until        int64  // the leader lease is valid before this time
-	clockFresh   bool   // this Step had an EventTick, whose time is later than its reads
+	until int64 // the leader lease is valid before this time
+	// clockFresh is true if this Step had an EventTick, whose time was taken after the Step's read
+	// requests arrived.
+	clockFresh   bool
 	disabledTerm uint64 // a leader transfer was attempted in this term
 	// restartHoldOff is true while a node that has just restarted must grant no vote.
 	restartHoldOff bool
@@ -39,8 +41,11 @@ type leaderLease struct {
 
 	lastTick   clockReading // time of the last EventTick
 	roundStart clockReading // when the last ReadIndex round began
-	leaseStart clockReading // when the round began on which the leader lease rests
-	driftMax   int64        // limit on monotonic versus wall clock drift since leaseStart
+	// leaseStart is when the ReadIndex round began that last renewed the leader lease.
+	leaseStart clockReading
+	// driftMax is how many nanoseconds the monotonic and the wall clock may drift apart after
+	// leaseStart before the leader lease becomes invalid.
+	driftMax int64
 }
 
 // clockReading is one time on both the monotonic clock and the wall clock, in nanoseconds. wall is
@@ -87,8 +92,8 @@ func (l *leaderLease) disableForTerm(term uint64) {
 // CampaignType of the same name.
 const campaignTransfer = "CampaignTransfer"
 
-// mayVote reports whether a vote request may be passed to raft, or must be dropped to protect a
-// leader lease.
+// mayVote reports whether the vote request m may be passed to raft, or must be dropped to protect a
+// leader lease. ticks is the node's current tick count.
 func (l *leaderLease) mayVote(m *raftpb.Message, ticks uint64) bool {
 	if l.restartHoldOff {
 		return false
@@ -96,14 +101,16 @@ func (l *leaderLease) mayVote(m *raftpb.Message, ticks uint64) bool {
 	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
 }
 
-// onHeartbeat starts the vote hold-off on which the sender's leader lease relies.
+// onHeartbeat makes this node withhold its vote for an election timeout after a heartbeat, if
+// LeaseReads is set. The sender's leader lease relies on that.
 func (n *Node) onHeartbeat(m *raftpb.Message) {
 	if n.config.LeaseReads && m.GetTerm() >= n.term {
 		n.leaderLease.voteHoldOff = n.clock.ticks + uint64(n.config.ElectionTicks)
 	}
 }
 
-// onTick ends the vote hold-off of a restarted node after one election timeout.
+// onTick allows a restarted node to vote again once ticks, the count since its start, has reached
+// one election timeout.
 func (l *leaderLease) onTick(ticks uint64, electionTicks int) {
 	if ticks >= uint64(electionTicks) {
 		l.restartHoldOff = false

@@ -22,8 +22,9 @@ type transferCause uint8
 
 const (
 	transferRequested transferCause = iota
-	transferRemoval                 // this leader is to be removed, which its successor must do
-	transferDiskHangs               // see resignIfDiskHangs; there is no request
+	// transferRemoval means that this leader is to be removed, which only its successor may do.
+	transferRemoval
+	transferDiskHangs // this leader's disk hangs; no request waits for the result
 )
 
 // onTransfer transfers leadership to a voter, or to the most up-to-date one if to is 0. The request
@@ -51,9 +52,10 @@ func (n *Node) isLeader() bool {
 	return n.role.State == Leader && n.raw.BasicStatus().RaftState == raft.StateLeader
 }
 
-// transferLeadership starts a transfer for a request. If no voter is known to be active, the
-// transfer waits for the next heartbeat responses: a new leader has none yet, and raft resets its
-// record of them every election timeout.
+// transferLeadership starts a leader transfer for the request with the given id. The argument
+// wanted is the voter that should take over, or 0 for the most up-to-date one. If no voter is known
+// to be active, the transfer waits for the next heartbeat responses: a new leader has none yet, and
+// raft resets its record of them every election timeout.
 func (n *Node) transferLeadership(id, wanted uint64, cause transferCause) {
 	to, eligible := n.pickTransferee(wanted)
 	switch {
@@ -138,7 +140,7 @@ func (n *Node) settleTransfer() {
 	switch t.cause {
 	case transferDiskHangs:
 		return
-	case transferRemoval: // the removal was not proposed
+	case transferRemoval: // the request was to remove this leader, which it did not propose
 		r.Reason = ReasonTransferring
 		if r.Outcome == Done {
 			r.Reason = ReasonNotLeader

@@ -108,8 +108,8 @@ func (c *logCache) exceeds(entriesMax, bytesMax uint64) bool {
 	return uint64(len(c.entries)) > entriesMax || c.bytes > bytesMax
 }
 
-// trim drops the oldest entries while the cache exceeds entriesMax or bytesMax, but none above
-// index limit.
+// trim drops the oldest entries while the cache holds more than entriesMax entries or bytesMax
+// bytes. It never drops an entry whose index is above limit.
 func (c *logCache) trim(limit, entriesMax, bytesMax uint64) {
 	n := 0
 	for n < len(c.entries) && c.entries[n].GetIndex() <= limit &&

@@ -28,9 +28,9 @@ const (
 // tailBounds limit the log cache. The tighter of the two bounds applies.
 type tailBounds struct{ entries, bytes uint64 }
 
-// tail returns the bounds on the applied entries in memory, for a store of the given size. The
-// wider pinned bounds apply to entries that are needed after a snapshot that is being saved, or by
-// a follower that is catching up from one (see laggard).
+// tail returns the bounds on the applied log entries that stay in memory, given the size of data
+// plus history. The first result normally applies. The second, wider one applies to the entries
+// that follow a snapshot that is being saved, or that a follower is catching up from (see laggard).
 func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	entries, bytes := cmp.Or(c.TailEntries, tailEntriesDefault), cmp.Or(c.TailBytes, tailBytesDefault)
 	part := storeBytes / tailStorePart
@@ -46,8 +46,9 @@ func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	return usual, tailBounds{max(pinned.entries, part/tailEntryBytes), max(pinned.bytes, part)}
 }
 
-// fitMemory lowers a default bound on the bytes of log entries if the node has little memory. It
-// estimates the node's memory from DataBytesMax, which by default is half of it.
+// fitMemory lowers bytes, a default bound on the size of log entries, to a quarter of DataBytesMax
+// (but not to less than 32 MiB), for nodes with little memory. DataBytesMax serves as the estimate
+// of the node's memory, since by default it is half of it.
 func (c *Config) fitMemory(bytes uint64) uint64 {
 	const bytesMin = 32 << 20
 	if c.DataBytesMax == 0 {

@@ -9,26 +9,30 @@ import (
 // begins when it has applied an entry of its own term, after which no entry of an earlier leader
 // can follow. So log time never runs ahead of real time, apart from clock drift.
 type logTime struct {
-	term        uint64
-	began       int64 // clock.now at the start of this leader's first interval
-	loggedUntil int64 // clock.now up to which time is included in proposed batches
+	term uint64
+	// began is the value of clock.now when this leader first applied an entry of its term.
+	began int64
+	// loggedUntil is the value of clock.now up to which proposed batches have added the elapsed
+	// time to the replicated clock.
+	loggedUntil int64
 	// expiryIndex is the applied index at which proposeLeaseExpiry last tried to propose.
 	expiryIndex uint64
 }
 
 const nanosPerMilli = 1_000_000
 
-// begin starts measuring when a leader applies the first entry of its term.
+// begin starts measuring elapsed time for the replicated clock, unless it has already started in
+// this term. A leader calls it when it applies an entry of its own term.
 func (t *logTime) begin(term uint64, now int64) {
 	if t.term != term {
 		*t = logTime{term: term, began: now, loggedUntil: now}
 	}
 }
 
-// takeMillis returns the elapsed milliseconds for a batch that is proposed now. Time beyond
-// kv.ElapsedMillisMax is dropped, which only slows log time down. Fractions of a millisecond are
-// carried over; otherwise log time would stand still when batches are less than a millisecond
-// apart.
+// takeMillis returns the milliseconds up to now that no proposed batch has added to log time (the
+// replicated clock) yet, and counts them as added. Time beyond kv.ElapsedMillisMax is dropped,
+// which only slows log time down. Fractions of a millisecond are carried over; otherwise log time
+// would stand still when batches are less than a millisecond apart.
 func (t *logTime) takeMillis(now int64) (millis uint64) {
 	passed := max(0, now-t.loggedUntil) / nanosPerMilli
 	if passed > kv.ElapsedMillisMax {
@@ -54,8 +58,9 @@ func (n *Node) batchTime(remaining []queuedProposal) int64 {
 // advance log time. It is less than kv.ElapsedMillisMax, so that no time is dropped.
 const logTimeNanos = 1_000_000_000
 
-// logTimeNanosMin replaces logTimeNanos for a newly elected leader: it is the shortest wait before
-// an empty batch advances log time.
+// logTimeNanosMin is the shortest time that a leader waits before it proposes an empty batch to
+// advance log time, the replicated clock. A new leader starts with this wait, which then grows to
+// logTimeNanos.
 const logTimeNanosMin = 100_000_000
 
 // isDue reports whether the elapsed time should be written to the log now. Time that a leader has
@@ -85,8 +90,9 @@ func (n *Node) proposeLeaseExpiry() bool {
 	return false
 }
 
-// proposeTime proposes a batch that has only log time, and reports whether it did. It does nothing
-// if commands are queued, because their batch will carry the time.
+// proposeTime proposes a batch without commands, which only advances log time (the replicated
+// clock), and reports whether it did. It does nothing if commands are queued, because their batch
+// will carry the time.
 func (n *Node) proposeTime() bool {
 	if n.role.State != Leader || n.logTime.term != n.term || n.applies.term != n.term || n.failed != nil ||
 		n.transfer.active || n.proposals.confChangeTerm == n.term && n.proposals.confChangeBlocks ||

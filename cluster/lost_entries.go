@@ -48,8 +48,9 @@ func (n *Node) onCommitBeyondLog(commit uint64) {
 	n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: n.log.last(), Acknowledged: commit}, commit)
 }
 
-// stopForLostEntries writes a commit index that is beyond the end of the log. The node fails once
-// that write is durable.
+// stopForLostEntries stops a node whose log lacks entries that it had acknowledged. The argument
+// beyond is an index after the end of the log. It is written as the commit index, so that every
+// later recovery rejects the log. The node fails with err once that write is durable.
 func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 	n.lostEntries = err
 	hs := n.appends.written
@@ -64,8 +65,8 @@ func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 type ackTracker struct {
 	// index is the highest index that this process has acknowledged in term.
 	term, index uint64
-	// claimed is the highest commit index of any heartbeat that exceeded index. The leader thereby
-	// claims that this node has acknowledged it.
+	// claimed is the highest commit index that a heartbeat has carried while that was above the
+	// field index. A leader sends only commit indexes that it believes this node has acknowledged.
 	claimed uint64
 }
 

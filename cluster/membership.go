@@ -128,8 +128,8 @@ func (m *Membership) check(c *MemberChange) string {
 	return ""
 }
 
-// checkAdd returns why a learner cannot be added, or "". known says that its id belongs to a
-// member.
+// checkAdd returns why the learner in c cannot be added, or "". The argument known is true if a
+// member already has the learner's id.
 func (m *Membership) checkAdd(c *MemberChange, known bool) string {
 	switch {
 	case c.Member.ID == 0:
@@ -368,8 +368,9 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 // changeOrigin identifies the request that caused a membership change.
 type changeOrigin struct{ node, epoch, sequence uint64 }
 
-// settleChange replies to the request for a membership change, if this node proposed it in the
-// current epoch.
+// settleChange replies to the request for a membership change that was just applied, if this node
+// has proposed it since its last start. If valid is false, the change did not fit the membership
+// and had no effect, so the request is refused.
 func (n *Node) settleChange(o changeOrigin, valid bool) {
 	p := &n.proposals
 	base := p.next - uint64(len(p.pending))

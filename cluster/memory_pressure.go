@@ -23,20 +23,21 @@ type memoryReports struct {
 // nearMemoryLimit reports whether puts should pause for this node.
 func (n *Node) nearMemoryLimit() bool { return n.memoryFull(0) }
 
-// overMemoryLimit reports whether this node must accept no more entries. The margin is for the puts
-// that the leader admitted before it learned that the node is near its limit.
+// overMemoryLimit reports whether this node has so little memory left that it must accept no more
+// log entries. Its threshold is a twentieth of the limit above that of nearMemoryLimit, to leave
+// space for the puts that the leader admitted before it learned that the node is near its limit.
 func (n *Node) overMemoryLimit() bool { return n.memoryFull(n.config.MemoryLimit / 20) }
 
-// memoryFull reports whether the node's estimated memory has reached four fifths of
-// Config.MemoryLimit plus margin. It is false unless a noticeable part of that memory is temporary,
-// because pausing puts would then free nothing.
+// memoryFull reports whether the node's estimated memory use has reached four fifths of
+// Config.MemoryLimit plus margin bytes. It is false unless a noticeable part of that memory (1/32
+// of the limit, plus margin) is temporary, because pausing puts would then free nothing.
 func (n *Node) memoryFull(margin uint64) bool {
 	limit := n.config.MemoryLimit
 	if limit == 0 {
 		return false
 	}
-	// A fifth of the limit is reserved for the program and for garbage. buffers is the measured
-	// memory of requests and entries in flight.
+	// A fifth of the limit is reserved for the program and for garbage. buffers is a fixed
+	// allowance, chosen from measurements, for the requests and entries in flight.
 	most, buffers, noticeable := limit/5*4+margin, min(64<<20, limit/4), limit/32+margin
 	held, transient := n.machine.HeldBytes()
 	queued := uint64(n.proposals.queuedBytes)

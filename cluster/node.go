@@ -36,19 +36,25 @@ type Node struct {
 	transfer         leaderTransfer
 	triedTransferees []uint64 // transfer targets tried since the disk hung
 	logTime          logTime
-	memberVersions   map[uint64]uint64 // newest batch version of each peer; never iterated
-	memberMemory     map[uint64]uint64 // Config.MemoryBytes of each member; never iterated
+	// memberVersions holds the newest batch version that each peer supports. To keep the node
+	// deterministic, the map is never iterated.
+	memberVersions map[uint64]uint64
+	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
+	// is never iterated.
+	memberMemory map[uint64]uint64
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
 	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
 
 	memoryReports    memoryReports
 	diskLow          bool
-	gotHeartbeatResp bool              // a heartbeat response arrived in this Step
-	lostEntries      *LostEntriesError // detected; fatal once it is recorded on disk
-	acks             ackTracker
-	failed           error // set once, and returned as Effects.Fatal
-	effects          Effects
+	gotHeartbeatResp bool // a heartbeat response arrived in this Step
+	// lostEntries is set when the node detects that its log lacks acknowledged entries. The node
+	// fails with it once that fact is recorded on disk.
+	lostEntries *LostEntriesError
+	acks        ackTracker
+	failed      error // set once, and returned as Effects.Fatal
+	effects     Effects
 }
 
 // New returns a node that continues from the state that its driver recovered. The first Steps apply

@@ -23,7 +23,8 @@ const (
 	// Guest is not in this node's membership. But it knows this node's instance, which it can only
 	// have learned from a newer membership.
 	Guest
-	// Mistaken is a peer that expects an earlier instance with this node's id.
+	// Mistaken is a peer that expects this node's id with another Instance: it knows this node from
+	// an earlier data directory.
 	Mistaken
 	// Replaced is a peer with a member's id but another instance: it has lost its data directory.
 	Replaced

@@ -13,25 +13,28 @@ import (
 // queuedProposal is a command that waits to be batched into an entry. It has not left the node, so
 // it can still be refused.
 type queuedProposal struct {
-	id       uint64
-	command  *kv.Command
-	bytes    int // encoded size
-	cost     kv.Cost
-	growth   int64  // most that it adds to the data size; see maxGrowth
+	id      uint64
+	command *kv.Command
+	bytes   int // encoded size
+	cost    kv.Cost
+	// growth is the most bytes that the command can add to the stored data; see maxGrowth.
+	growth   int64
 	deadline uint64 // in ticks
 	arrived  int64  // clock.now on arrival
 }
 
-// pendingProposal is a command that is in an entry of the current epoch, and waits for that entry
-// to be applied.
+// pendingProposal is a command that this node has put into a log entry since it started, and that
+// waits for that entry to be applied.
 type pendingProposal struct {
-	id       uint64
-	growth   int64 // most that it adds to the data size; see maxGrowth
+	id uint64
+	// growth is the most bytes that the command can add to the stored data; see maxGrowth.
+	growth   int64
 	answered bool
 	deadline uint64 // in ticks
 }
 
-// proposedBatch is one entry that this node proposed in the current epoch.
+// proposedBatch identifies the commands of one log entry that this node has proposed since it
+// started.
 type proposedBatch struct {
 	term        uint64
 	first, last uint64 // sequence numbers, inclusive
@@ -47,14 +50,17 @@ type proposalQueue struct {
 	pending     []pendingProposal
 	next        uint64 // sequence number of the next command, from 1
 	batches     []proposedBatch
-	// inflight holds the last sequence number of each unsettled raft proposal. It has at most
-	// AppendsInflightMax elements.
-	inflight          []uint64
-	open              int    // number of pending proposals without a reply
-	growth            int64  // sum of maxGrowth over all queued and pending proposals
-	confChangeTerm    uint64 // term in which a membership change is pending, or 0
-	leaderCommandTerm uint64 // term in which a leader command is pending, or 0
-	deferLarge        bool   // the next Step applies nothing, and proposes a large command
+	// inflight has an element for each raft proposal that is not completely answered: the sequence
+	// number of its last command. It has at most AppendsInflightMax elements.
+	inflight []uint64
+	open     int // number of pending proposals without a reply
+	// growth is the most bytes that all queued and pending commands can add to the stored data.
+	growth         int64
+	confChangeTerm uint64 // term in which a membership change is pending, or 0
+	// leaderCommandTerm is the term in which a command that the leader issued itself (see
+	// nextLeaderCommand) is pending, or 0.
+	leaderCommandTerm uint64
+	deferLarge        bool // the next Step applies nothing, and proposes a large command
 	// confChangeBlocks is true if no entry may follow the pending membership change; see
 	// isRemovalFromEven.
 	confChangeBlocks bool
@@ -85,15 +91,16 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	}
 }
 
-// isLarge reports whether the command is so large that validating it and encoding it each take a
-// Step.
+// isLarge reports whether the command is so large that validating it takes one call of Node.Step,
+// and encoding it another.
 func (q *queuedProposal) isLarge() bool { return q.cost.Work() > entryWorkMax }
 
 // memory returns about how much memory the command holds while it is queued.
 func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
 
-// admit is admission control for a command, before it has any effect. It returns the reason to
-// refuse the command, or ReasonNone.
+// admit is admission control for a command, before it has any effect. growth is the most bytes that
+// the command can add to the stored data. admit returns the reason to refuse the command, or
+// ReasonNone.
 func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	p, bounds := &n.proposals, n.machine.Bounds()
 	switch {
@@ -126,7 +133,8 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	return ReasonNone
 }
 
-// sessionBytesMax bounds the results that sessions keep for retries to an eighth of DataBytesMax.
+// sessionBytesMax returns how much memory the results may take that client sessions keep for
+// retries: an eighth of DataBytesMax but at least 16 MiB, and no limit without DataBytesMax.
 // Without a bound, 8,192 small commands could allocate 235 MB.
 func (n *Node) sessionBytesMax() int64 {
 	const least = 16 << 20
@@ -206,7 +214,8 @@ func (n *Node) propose() bool {
 	return true
 }
 
-// canPropose reports whether another batch may be in flight.
+// canPropose reports whether the leader may propose another batch: fewer than
+// Config.AppendsInflightMax are in flight, and no large range delete waits to be applied.
 func (n *Node) canPropose() bool {
 	p := &n.proposals
 	if n.largeDeletePending() {
@@ -222,8 +231,9 @@ func (n *Node) canPropose() bool {
 
 // These bound an entry, in addition to the bounds in Config. A single command always fits.
 const (
-	// entryWorkMax bounds an entry's work to that of about 4,000 commands or transaction
-	// operations, because an entry is encoded in a single Step, and decoded in a single Step.
+	// entryWorkMax bounds the CPU cost of a log entry (in the unit of kv.Machine.Work) to that of
+	// about 4,000 commands or transaction operations, because an entry is encoded in a single Step,
+	// and decoded in a single Step.
 	entryWorkMax = 512 * kv.KeyWork
 	// entryRangesMax bounds the range reads in an entry's transactions. Each returns up to
 	// kv.TxnReadBytesMax, and all responses are held in memory until the entry is completely
@@ -257,8 +267,10 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 	return e
 }
 
-// encodeEntry assigns sequence numbers to the commands, marks them as pending, and encodes them as
-// one entry. The entry advances log time up to until.
+// encodeEntry assigns sequence numbers to the commands in queue, marks them as pending, and encodes
+// them as one log entry. bytes is their total encoded size. The argument until is a time on this
+// node's clock: the entry adds the time that has passed up to then to log time, the replicated
+// clock by which leases expire.
 func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raftpb.Entry {
 	p := &n.proposals
 	commands := p.commands[:0]
@@ -300,12 +312,14 @@ func (p *proposalQueue) reuseEncodeBuffer() {
 	}
 }
 
-// encodedKeptMax is the largest buffer that is kept. It exceeds any proposal under the default
-// limits, because allocating such a buffer each time would double the duration of the Step.
+// encodedKeptMax is the size of the largest encoding buffer that is kept for the next proposal. It
+// exceeds any proposal under the default limits, because allocating such a buffer each time would
+// double the duration of the Step.
 const encodedKeptMax = 6 << 20
 
-// submit passes raft the proposal that holds the first taken commands of the queue, whose sequence
-// numbers start at first. Raft accepts all or none of them, and submit reports which.
+// submit passes the proposal prop to raft, and removes its commands from the front of the queue.
+// taken is the number of those commands, and first is the proposal's first sequence number. submit
+// reports whether raft accepted the proposal; if not, it refuses all the commands as overloaded.
 func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	p := &n.proposals
 	err := n.raw.Step(prop)
@@ -328,7 +342,8 @@ func (n *Node) submit(prop *raftpb.Message, taken int, first uint64) bool {
 	return false
 }
 
-// settle replies to pending[i], unless it has had a reply.
+// settle sends the reply r for the pending command n.proposals.pending[i], unless that command has
+// had a reply.
 func (n *Node) settle(i int, r Reply) {
 	p := &n.proposals.pending[i]
 	if p.answered {
@@ -352,8 +367,8 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	for i := range results {
 		s := sequence + uint64(i)
 		if s >= p.next {
-			// This epoch never assigned the sequence number, so part of the log was lost or another
-			// program wrote it. The next start gets a new epoch.
+			// This node has not assigned that sequence number since it started, so part of the log
+			// was lost or another program wrote it. The next start gets a new Config.Epoch.
 			n.fail(fmt.Errorf("cluster: entry %d answers command %d of epoch %d, the next one is %d",
 				index, s, n.config.Epoch, p.next))
 			return
@@ -369,8 +384,9 @@ func (n *Node) settleDone(index, sequence uint64, results []kv.Result, txns []*k
 	n.popSettled()
 }
 
-// settleSuperseded refuses the pending commands whose entries have an earlier term than an entry
-// that was just applied. Terms never decrease along a log, so those entries can never be committed.
+// settleSuperseded is called with the term of a log entry that was just applied. It refuses the
+// pending commands whose entries have an earlier term. Terms never decrease along a log, so those
+// entries can never be committed.
 func (n *Node) settleSuperseded(term uint64) {
 	p := &n.proposals
 	base := p.next - uint64(len(p.pending))
@@ -441,8 +457,8 @@ func (n *Node) dropQueued(reason Reason, drop func(*queuedProposal) bool) {
 	p.queue = kept
 }
 
-// expireProposals replies to the proposals whose deadline has passed. It relies on the order of
-// deadlines in the queues.
+// expireProposals replies to the proposals whose deadline has passed. It relies on the queued and
+// the pending proposals each being sorted by deadline.
 func (n *Node) expireProposals() {
 	p := &n.proposals
 	if len(p.queue) > 0 && p.queue[0].deadline <= n.clock.ticks {

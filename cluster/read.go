@@ -32,19 +32,21 @@ type indexedRead struct {
 	index uint64
 }
 
-// readQueue holds linearizable reads from their arrival to their release, at most Config.PendingMax
-// in total.
+// readQueue holds linearizable reads from their arrival until they are answered, at most
+// Config.PendingMax in total.
 type readQueue struct {
 	waiting []waitingRead
 	round   readRound
-	rounds  uint64 // rounds started; makes contexts unique within an epoch
-	ready   []indexedRead
+	// rounds counts the ReadIndex rounds since the node started, which makes their contexts unique.
+	rounds uint64
+	ready  []indexedRead
 }
 
 func (r *readQueue) count() int { return len(r.waiting) + len(r.round.reads) + len(r.ready) }
 
 // onRead queues a linearizable read. Any member can serve it: a follower asks its leader for the
-// read index.
+// read index. get means that the read fetches single keys only, and so need not wait until a large
+// range delete is completely applied.
 func (n *Node) onRead(id uint64, get bool) {
 	switch {
 	case n.role.Leader == 0:
@@ -107,7 +109,8 @@ func (n *Node) startReadIndexRound() {
 
 const readContextBytes = 24
 
-// readContext returns the globally unique context of a round: node id, epoch and round number.
+// readContext returns the globally unique context that identifies a ReadIndex round to raft: the
+// node's id, its Config.Epoch (which differs at every start), and the round's number.
 func (n *Node) readContext(number uint64) []byte {
 	b := make([]byte, 0, readContextBytes)
 	b = binary.BigEndian.AppendUint64(b, n.config.ID)
@@ -132,8 +135,9 @@ func (n *Node) onReadState(rs raft.ReadState) {
 	n.startReads()
 }
 
-// onLateReadState handles the response to a round that was abandoned and retried. The index is
-// valid for the reads that had arrived when that round started, but may be too old for later ones.
+// onLateReadState handles the response to a ReadIndex round that was abandoned and retried. Its
+// read index is valid for the reads that had arrived when that round started, but may be too old
+// for later ones.
 func (n *Node) onLateReadState(rs raft.ReadState) {
 	r := &n.reads
 	if len(rs.RequestCtx) != readContextBytes {
@@ -141,7 +145,7 @@ func (n *Node) onLateReadState(rs raft.ReadState) {
 	}
 	number := binary.BigEndian.Uint64(rs.RequestCtx[readContextBytes-8:])
 	if number > r.rounds || string(rs.RequestCtx) != string(n.readContext(number)) {
-		return // the round is from an earlier epoch
+		return // the round predates a restart of this node
 	}
 	answer := func(reads []waitingRead) []waitingRead {
 		kept := reads[:0]
@@ -160,7 +164,8 @@ func (n *Node) onLateReadState(rs raft.ReadState) {
 	}
 }
 
-// setReadIndex queues reads for release once index is applied.
+// setReadIndex gives the reads their read index. They are answered once the log is applied up to
+// that index.
 func (n *Node) setReadIndex(reads []waitingRead, index uint64) {
 	for _, w := range reads {
 		n.reads.ready = append(n.reads.ready, indexedRead{w, index})
@@ -188,8 +193,8 @@ func (n *Node) releaseReads() {
 	r.ready = kept
 }
 
-// restartReads abandons the current round, whose response may never come, and returns its reads to
-// the queue. If the response does arrive, onLateReadState uses it.
+// restartReads abandons the current ReadIndex round, whose response may never come, and returns its
+// reads to the queue. If the response does arrive, onLateReadState uses it.
 func (n *Node) restartReads() {
 	r := &n.reads
 	if !r.round.active {
@@ -199,8 +204,8 @@ func (n *Node) restartReads() {
 	r.round = readRound{}
 }
 
-// retryReads abandons a round that got no response within Config.ReadRetryTicks, so that a new one
-// starts.
+// retryReads abandons a ReadIndex round that got no response within Config.ReadRetryTicks, so that
+// a new round starts.
 func (n *Node) retryReads() {
 	if r := &n.reads.round; r.active && n.clock.ticks-r.tick >= uint64(n.config.ReadRetryTicks) {
 		n.restartReads()
@@ -212,7 +217,8 @@ func (n *Node) expireReads() {
 	n.refuseReads(ReasonExpired, func(_, deadline uint64) bool { return deadline <= n.clock.ticks })
 }
 
-// cancelReads refuses the reads that were canceled.
+// cancelReads refuses the unanswered reads whose request ids are in wanted, the set of canceled
+// requests.
 func (n *Node) cancelReads(wanted map[uint64]bool) {
 	n.refuseReads(ReasonCanceled, func(id, _ uint64) bool { return wanted[id] })
 }

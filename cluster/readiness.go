@@ -22,8 +22,9 @@ type readiness struct {
 	round             uint64 // the first ReadIndex round of the current check
 	index             uint64 // the read index of the current check
 	// confirmed is true once any check has completed in time.
-	confirmed   bool
-	confirmedAt uint64 // tick at which the last timely check began
+	confirmed bool
+	// confirmedAt is the tick at which the last readiness check began that completed in time.
+	confirmedAt uint64
 }
 
 // These bound a readiness check's duration and set the interval between checks, in election

@@ -16,7 +16,7 @@ type Record struct {
 	Appends  []Append
 	Messages []*raftpb.Message
 	Replies  []Reply
-	Snapshot SnapshotMark // of Effects.Snapshot
+	Snapshot SnapshotMark // index and term of Effects.Snapshot
 	Compact  uint64
 	Machine  uint64 // applied index of Effects.Machine
 	Members  *Membership

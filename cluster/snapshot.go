@@ -18,9 +18,11 @@ type snapshotState struct {
 	retryAt uint64 // tick before which no save is attempted, or 0
 	// urgentRetryAt replaces retryAt for a snapshot that a follower or the driver waits for.
 	urgentRetryAt uint64
-	failures      int    // consecutive failed saves
-	replaceAt     uint64 // tick before which no further unreadable file is replaced, or 0
-	laggards      []laggard
+	failures      int // consecutive failed saves
+	// replaceAt is the earliest tick at which another unreadable snapshot file may be replaced by a
+	// new snapshot, or 0.
+	replaceAt uint64
+	laggards  []laggard
 	// installers are the followers whose last heartbeat response said that they are installing a
 	// snapshot.
 	installers []uint64
@@ -35,8 +37,9 @@ type snapshotSave struct {
 	mark SnapshotMark
 	conf *raftpb.ConfState
 	// machine is the frozen machine. A received snapshot may have replaced it in the node since.
-	machine  *kv.Machine
-	logBytes uint64 // size of the entries since the previous snapshot
+	machine *kv.Machine
+	// logBytes is the size of the log entries between the previous snapshot and this one.
+	logBytes uint64
 }
 
 // snapshotTrigger counts the entries that were applied since the last snapshot, to decide when the
@@ -105,7 +108,8 @@ func (n *Node) startSnapshot() {
 	s.since = snapshotTrigger{}
 }
 
-// onSnapshotSaved handles the end of a save. On success it allows the log to be compacted.
+// onSnapshotSaved handles the driver's report that writing the snapshot at index has succeeded or
+// failed. On success it allows the log to be compacted up to that index.
 func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	s := n.snapshots.saving
 	if s == nil || (!failed && index != s.mark.Index) {
@@ -138,7 +142,8 @@ func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 // passed.
 const urgentRetryElections = 4
 
-// backOffSnapshots delays the next save by ticks, but an urgent one by at most urgentMax.
+// backOffSnapshots delays the next attempt to save a snapshot by the given number of ticks. A
+// snapshot that a follower or the driver waits for is delayed by at most urgentMax ticks.
 func (n *Node) backOffSnapshots(ticks, urgentMax uint64) {
 	s, now := &n.snapshots, n.clock.ticks
 	s.retryAt, s.urgentRetryAt = now+ticks, now+min(ticks, urgentMax)
@@ -197,7 +202,8 @@ func (n *Node) stageSnapshot(m *raftpb.Message, staged *Staged) bool {
 	return true
 }
 
-// takeStaged returns the staged snapshot after raft has accepted it.
+// takeStaged returns the received snapshot that stageSnapshot was holding, after raft has accepted
+// it.
 func (n *Node) takeStaged(snapshot *raftpb.Snapshot) *Staged {
 	s := n.snapshots.staged
 	if s == nil || s.Meta.Index != snapshot.GetMetadata().GetIndex() {
@@ -207,7 +213,8 @@ func (n *Node) takeStaged(snapshot *raftpb.Snapshot) *Staged {
 	return s
 }
 
-// dropStaged discards a staged snapshot that raft did not accept.
+// dropStaged discards the received snapshot that stageSnapshot was holding, if raft did not accept
+// it.
 func (n *Node) dropStaged() { n.snapshots.staged = nil }
 
 // dropApplies discards the committed entries that a received snapshot covers. It still reports them

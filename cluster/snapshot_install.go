@@ -24,7 +24,8 @@ import (
 // then belongs to the driver.
 func (n *Node) isInstalling() bool { return n.snapshots.install.Index != 0 }
 
-// installSnapshot switches to a received snapshot once its mark is durable.
+// installSnapshot switches to a received snapshot, once the append p that records the snapshot's
+// index and term in the log is durable.
 func (n *Node) installSnapshot(p *pendingAppend) {
 	members, conf, err := DecodeMembership(p.staged.Meta.Cluster)
 	if err != nil {

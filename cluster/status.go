@@ -50,7 +50,8 @@ type Rejection struct {
 	Outcome Outcome // Refused or Unknown
 	Reason  Reason
 	Leader  uint64
-	Behind  []uint64 // as Reply.Behind
+	// Behind lists, with ReasonMembersBehind, the members that must be upgraded first.
+	Behind []uint64
 }
 
 // Error implements the error interface.
@@ -120,8 +121,8 @@ func (n *Node) Snapshot() SnapshotMark { return n.log.snapshot }
 
 // Queues holds the lengths of a node's queues. Each field's comment names its bound in Config.
 type Queues struct {
-	Proposals int // writes without a reply; PendingMax
-	Reads     int // reads without a reply; PendingMax
+	Proposals int // writes without a reply; at most Config.PendingMax
+	Reads     int // reads without a reply; at most Config.PendingMax
 	Transfers int // leader transfers without a reply; at most 1
 	// Appends counts the appends that are not durable yet: up to AppendsInflightMax on a leader and
 	// InflightMax on a follower, plus one for each new term or vote.

@@ -70,8 +70,8 @@ func (n *Node) refuseUpgrades() (waits bool) {
 	return false
 }
 
-// upgradeFor returns the Upgrade command that must precede the given commands in their entry, or
-// nil.
+// upgradeFor returns the Upgrade command that must precede the given commands in their log entry
+// because they need a newer version of the replicated state, or nil.
 func (n *Node) upgradeFor(queue []queuedProposal) *kv.Command {
 	wanted := uint64(0)
 	for i := range queue {
@@ -99,7 +99,8 @@ func (n *Node) upgradeTo(version uint64) *kv.Command {
 	return upgrade
 }
 
-// isFounding reports whether the upgrade to Config.FoundingVersion is still pending, and possible.
+// isFounding reports whether a newly bootstrapped cluster has yet to upgrade its state to
+// Config.FoundingVersion, and all its members support that version.
 func (n *Node) isFounding() bool {
 	version := n.config.FoundingVersion
 	if n.machine.Version() >= version {

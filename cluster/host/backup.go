@@ -35,9 +35,10 @@ func (b backupReader) Close() error {
 // endBackup notifies the replica that the backup is over.
 func (h *Host) endBackup() { h.queue.update((*replica.Inbox).BackupEnded) }
 
-// backupRequest is the Owner of a backup's replica.Request. The event loop sends the response, with
-// the frozen state, to answer. It also makes save the host's lastSave, so that installing a
-// received snapshot aborts the backup.
+// backupRequest connects a call of Host.Backup with the event loop, as the Owner field of its
+// replica.Request. The loop sends the response, which has the frozen state, on the channel answer.
+// It also stores the field save in Host.lastSave, so that installing a received snapshot aborts the
+// backup.
 type backupRequest struct {
 	answer chan replica.Response
 	save   saveJob

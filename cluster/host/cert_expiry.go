@@ -15,7 +15,8 @@ type certExpiryWarning struct {
 	expires time.Time // the expiry that the last warning was about
 }
 
-// shouldWarn reports whether a warning is due, and if so records it as given.
+// shouldWarn reports whether a warning about the certificate's expiry is due, and if so records it
+// as given. The first two arguments are the start and the end of the certificate's validity.
 func (w *certExpiryWarning) shouldWarn(begins, expires, now time.Time) bool {
 	before := min(certWarningLead, expires.Sub(begins)/3)
 	if now.Before(expires.Add(-before)) || expires.Equal(w.expires) && now.Sub(w.at) < certWarningInterval {

@@ -16,18 +16,21 @@ type clock struct {
 	origin     time.Time
 	bootTime   func() (int64, error) // includes suspends; its origin is arbitrary
 	bootOrigin int64                 // the value of bootTime at origin
-	suspended  atomic.Int64          // total nanoseconds up to the last refresh
+	// suspended is for how many nanoseconds the machine has been suspended, as of the last refresh.
+	suspended atomic.Int64
 }
 
 // suspendMin is the shortest suspend that is detected. A smaller difference may just be the delay
 // between reading the two clocks.
 const suspendMin = time.Millisecond
 
-// newClock starts a clock. If the system clock can't be read, it returns the error together with a
-// clock that ignores suspends.
+// newClock starts a clock. system reads the boot time clock, which includes suspends, in
+// nanoseconds. If that fails, newClock returns the error together with a clock that ignores
+// suspends.
 func newClock(system func() (int64, error)) (c *clock, err error) {
 	c = &clock{bootTime: system, origin: time.Now()}
-	// A pause between the two readings would look like a suspend, so retry after one.
+	// Read the boot time clock and Go's clock together. A pause between the two readings would
+	// later look like a suspend, so try again if there was a pause.
 	for range 3 {
 		before := time.Now()
 		if c.bootOrigin, err = system(); err != nil {
@@ -46,7 +49,7 @@ func (c *clock) now() int64 { return int64(time.Since(c.origin)) + c.suspended.L
 // nanos converts t to a time on this clock.
 func (c *clock) nanos(t time.Time) int64 { return int64(t.Sub(c.origin)) + c.suspended.Load() }
 
-// time is the inverse of nanos.
+// time converts nanoseconds on this clock to a time.Time. It is the inverse of the method nanos.
 func (c *clock) time(nanos int64) time.Time {
 	return c.origin.Add(time.Duration(nanos - c.suspended.Load()))
 }

@@ -102,7 +102,8 @@ func (d *diskWorker) prepare() error {
 	return nil
 }
 
-// checkFreeSpace measures the free disk space, and passes the policy's events to the node.
+// checkFreeSpace measures the free disk space, lets replica.DiskPolicy decide what to do about it,
+// and passes the resulting events to the node.
 func (d *diskWorker) checkFreeSpace() {
 	h := d.host
 	applied, size := h.Status().Applied, replica.SnapshotBytes(h.Machine())
@@ -130,8 +131,8 @@ func (d *diskWorker) checkFreeSpace() {
 	}
 }
 
-// onSnapshotFailed reports to the policy that writing a snapshot of about size bytes failed with
-// err.
+// onSnapshotFailed reports to replica.DiskPolicy that writing a snapshot of about size bytes failed
+// with err.
 func (d *diskWorker) onSnapshotFailed(err error, size int64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

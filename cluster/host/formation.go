@@ -22,9 +22,13 @@ type formation struct {
 	mu sync.Mutex
 	// confirmed holds the nodes that reported the same complete list of instances as this node.
 	confirmed map[uint64]bool
-	errors    map[uint64]string        // why each other node is not confirmed yet
-	metCounts map[uint64]int           // how many instances each node last reported
-	retries   map[uint64]chan struct{} // wakes each node's meetFounder; the map never changes
+	errors    map[uint64]string // why each other node is not confirmed yet
+	// metCounts holds, for each node, how many founding nodes it had recorded at its last
+	// handshake.
+	metCounts map[uint64]int
+	// retries has a channel for each other founding node, which ends the backoff before the next
+	// handshake with it. The map never changes.
+	retries map[uint64]chan struct{}
 	// version is the newest version of commands that all confirmed nodes support. It is constant
 	// once all are confirmed.
 	version uint64

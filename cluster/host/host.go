@@ -178,7 +178,8 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	return h
 }
 
-// initComponents creates the components that depend on the open store.
+// initComponents creates the components that depend on the open store. created says that this start
+// has created the data directory, which is then logged.
 func (h *Host) initComponents(d Dependencies, created bool) error {
 	machine, err := kv.New(machineOptions(&h.config))
 	if err != nil {

@@ -25,10 +25,12 @@ type identityStore interface {
 // identity holds this node's own identity and what it knows about its peers. It builds this node's
 // Hello, and decides whether to accept a peer's.
 type identity struct {
-	own         storage.Identity // as of startup; only its immutable fields are used
-	place       transport.Place  // this node's configured addresses; empty on most joined nodes
-	store       identityStore
-	leaseTiming string // see leaderLeaseTiming
+	own   storage.Identity // as of startup; only its immutable fields are used
+	place transport.Place  // this node's configured addresses; empty on most joined nodes
+	store identityStore
+	// leaseTiming is the text of the settings that the leader lease relies on, which all nodes must
+	// share. It is empty without lease reads.
+	leaseTiming string
 	founders    []Peer // Config.Peers, by id; for a joining node, the nodes to contact
 
 	mu             sync.Mutex
@@ -62,8 +64,8 @@ func newIdentity(r identityStore, peers []Peer) *identity {
 	return i
 }
 
-// readMet copies the recorded instances from the store. The caller holds i.mu or is the
-// constructor.
+// readMet copies the founding nodes' instances that the store has recorded into i.met. The caller
+// holds i.mu or is the constructor.
 func (i *identity) readMet() {
 	i.met = i.met[:0:0]
 	for _, m := range i.store.Identity().Met {
@@ -86,8 +88,9 @@ func membershipOf(peers []Peer, met []transport.Met) cluster.Membership {
 	return m
 }
 
-// foundingDigest returns a nonzero hash of the founding nodes' ids and addresses and of the
-// restored state. It omits instances, which are not known yet when nodes compare the digest.
+// foundingDigest returns a nonzero hash of the founding nodes' ids and addresses, and of restored,
+// which identifies the backup that the cluster starts from, if any. It omits instances (the random
+// ids of the data directories), which are not known yet when nodes compare the digest.
 func foundingDigest(m cluster.Membership, restored string) uint64 {
 	h := sha256.New()
 	for _, v := range m.Members {
@@ -274,8 +277,8 @@ func (i *identity) addresses() map[uint64]string {
 	return out
 }
 
-// overrideAddresses replaces the addresses in m with the configured ones, and those with the
-// advertised addresses of nodes that have moved.
+// overrideAddresses replaces the members' addresses in m with the configured ones. moved takes
+// precedence over both: it holds the advertised addresses of the nodes that were reached elsewhere.
 func (i *identity) overrideAddresses(m *cluster.Membership, moved map[uint64]transport.Place) {
 	for at := range m.Members {
 		for _, p := range i.founders {

@@ -30,8 +30,9 @@ type loop struct {
 	replica  *replica.Replica
 	recorder Recorder
 
-	turnMu    sync.Mutex
-	answered  int // requests answered since the last turn began
+	turnMu sync.Mutex
+	// answered counts the requests that were answered since the loop's last iteration began.
+	answered  int
 	batch     replica.Batch
 	statusAt  int64 // when the status was last published; 0 forces a new one
 	diskHangs bool  // DiskHangs of the last published status
@@ -41,7 +42,7 @@ type loop struct {
 
 var _ replica.Driver = (*loop)(nil)
 
-// run runs turns until ctx ends, and then answers all pending requests.
+// run runs iterations of the event loop until ctx ends, and then answers all pending requests.
 func (l *loop) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		select {
@@ -53,8 +54,8 @@ func (l *loop) run(ctx context.Context) {
 			more := l.replica.More()
 			l.turnMu.Unlock()
 			if more {
-				// Yield, or the goroutines that the turn has woken would wait until the loop is
-				// preempted.
+				// Yield, or the goroutines that this iteration has woken would wait until the loop
+				// is preempted.
 				runtime.Gosched()
 			}
 		}
@@ -105,9 +106,10 @@ func (l *loop) turn() {
 	}
 }
 
-// readClocks returns the monotonic and the wall time for a turn. A leader checks for a suspend of
-// the machine in every turn: its leader lease depends on that, and the suspend must not be charged
-// to a key's lease that was renewed afterwards. Other nodes check once a tick.
+// readClocks returns the monotonic and the wall time, in nanoseconds, for one iteration of the
+// event loop. tick says that a Raft tick is due in it. A leader checks for a suspend of the machine
+// in every iteration: its leader lease depends on that, and the suspend must not be charged to a
+// key's lease that was renewed afterwards. Other nodes check only when a tick is due.
 func (l *loop) readClocks(tick bool) (now, wall int64) {
 	h := l.host
 	if tick || l.role.State == cluster.Leader {
@@ -119,7 +121,7 @@ func (l *loop) readClocks(tick bool) (now, wall int64) {
 	return h.clock.nanos(t), t.UnixNano()
 }
 
-// Release ends the hold on the file of a received snapshot.
+// Release allows the file of a received snapshot to be removed again; see storage.Store.Hold.
 func (l *loop) Release(mark cluster.SnapshotMark) { l.host.store.Release(mark) }
 
 // Serve switches reads and watches to another state machine.
@@ -131,7 +133,8 @@ func (l *loop) Serve(m *kv.Machine) {
 // Install starts building the state machine from a received snapshot.
 func (l *loop) Install(mark cluster.SnapshotMark) { l.host.installSnapshot(mark) }
 
-// Append queues appends for the log writer, and requests a compaction if compact is not 0.
+// Append queues appends for the log writer. If compact is not 0, it also requests a compaction of
+// the log up to that index.
 func (l *loop) Append(appends []cluster.Append, compact uint64) {
 	l.host.writer.enqueue(appends, compact)
 }
@@ -202,7 +205,7 @@ func (l *loop) OnMembers(m *cluster.Membership) {
 	l.host.log.Info("membership changed", "members", len(m.Members), "removed", len(m.Removed))
 }
 
-// Respond delivers a response to the request's owner.
+// Respond delivers a response to the caller that submitted the request.
 func (l *loop) Respond(r *replica.Response) {
 	l.answered++
 	l.host.metrics.observeResponse(r, l.host.Now())
@@ -223,9 +226,9 @@ func (l *loop) Respond(r *replica.Response) {
 	}
 }
 
-// publishStatus updates the status that other goroutines read: on each tick, after a change of role
-// or membership, and otherwise at most every statusInterval. It also cancels all watches if the
-// node has been unready for too long.
+// publishStatus updates the status that other goroutines read: if tick is set (a Raft tick is due),
+// after a change of role or membership, and otherwise at most every statusInterval. It also cancels
+// all watches if the node has been unready for too long.
 func (l *loop) publishStatus(now int64, tick bool) {
 	if !tick && l.statusAt != 0 && now-l.statusAt < int64(statusInterval) {
 		return

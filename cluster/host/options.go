@@ -23,7 +23,8 @@ func completePeers(c *Config) {
 	slices.SortFunc(c.Peers, func(a, b Peer) int { return int(int64(a.Node) - int64(b.Node)) })
 }
 
-// nodeConfig returns the configuration of the cluster.Node.
+// nodeConfig returns the configuration of the cluster.Node. epoch is the number that recovery has
+// assigned to this start of the node.
 func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 	c := &h.config
 	tick := int64(c.Raft.Tick)

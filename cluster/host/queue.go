@@ -15,9 +15,11 @@ import (
 type queue struct {
 	wake chan struct{} // capacity 1
 
-	mu      sync.Mutex
-	inbox   replica.Inbox
-	tryTurn func() bool // loop.tryTurn; nil until the loop runs
+	mu    sync.Mutex
+	inbox replica.Inbox
+	// tryTurn runs one iteration of the event loop if none is in progress. It is nil until the loop
+	// runs.
+	tryTurn func() bool
 }
 
 func newQueue(pendingMax int) *queue {
@@ -31,7 +33,8 @@ func (q *queue) signal() {
 	}
 }
 
-// open makes the queue accept requests and events.
+// open makes the queue accept requests and events. tryTurn runs one iteration of the event loop on
+// the caller's goroutine, and returns false if another is in progress.
 func (q *queue) open(tryTurn func() bool) {
 	q.mu.Lock()
 	q.tryTurn = tryTurn
@@ -63,7 +66,7 @@ func (q *queue) submit(requests []*server.Request) {
 	q.mu.Lock()
 	for ; n < len(requests); n++ {
 		if reason = q.inbox.Admit(toReplicaRequest(requests[n])); reason != cluster.ReasonNone {
-			break // the following requests are refused with it
+			break // the remaining requests are refused for the same reason
 		}
 	}
 	q.mu.Unlock()
@@ -99,7 +102,8 @@ func (q *queue) admit(r replica.Request) cluster.Reason {
 	return reason
 }
 
-// update runs put on the inbox and wakes the event loop.
+// update calls the function put with the inbox, under the queue's lock, and then wakes the event
+// loop.
 func (q *queue) update(put func(*replica.Inbox)) {
 	q.mu.Lock()
 	put(&q.inbox)

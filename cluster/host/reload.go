@@ -24,8 +24,9 @@ type fileStamp struct {
 	modified time.Time
 }
 
-// newFileWatcher must be called before the files are first read, so that no change is missed. The
-// caller then sets load.
+// newFileWatcher returns a watcher of the files; what describes them in the log. It must be called
+// before the files are first read, so that no change is missed. The caller then sets the watcher's
+// load function.
 func newFileWatcher(what string, files ...string) *fileWatcher {
 	w := &fileWatcher{description: what, files: files}
 	w.lastLoaded = w.stamps()
@@ -33,8 +34,8 @@ func newFileWatcher(what string, files ...string) *fileWatcher {
 	return w
 }
 
-// stamps returns the files' current stamps. A file that can't be examined has a zero stamp; load
-// reports the error.
+// stamps returns the size and modification time of each file. They are zero for a file that can't
+// be examined; loading that file reports the error.
 func (w *fileWatcher) stamps() []fileStamp {
 	all := make([]fileStamp, len(w.files))
 	for i, file := range w.files {
@@ -45,8 +46,9 @@ func (w *fileWatcher) stamps() []fileStamp {
 	return all
 }
 
-// poll reloads the files if they have changed and then stayed the same for one interval. It waits
-// because a certificate and its key are not replaced at the same moment.
+// poll reloads the files if they have changed and then stayed the same since the previous poll. It
+// waits because a certificate and its key are not replaced at the same moment. read reports whether
+// it tried to load them.
 func (w *fileWatcher) poll() (read bool, err error) {
 	now := w.stamps()
 	stable := slices.Equal(now, w.lastSeen)

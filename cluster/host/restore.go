@@ -84,8 +84,8 @@ func checkKeys(m *kv.Machine) error {
 // restored from the same file, which they verify in their handshakes. The cluster then starts like
 // a new one.
 //
-// again is the number of clusters that were restored earlier from backups of the same cluster. It
-// gives each restored cluster its own range of revisions.
+// The argument again is the number of clusters that were restored earlier from backups of the same
+// cluster, so it is 0 the first time. It gives each restored cluster its own range of revisions.
 func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress) (Content, error) {
 	if c.Join {
 		return Content{}, &ConfigError{

@@ -81,7 +81,8 @@ func (h *Host) writeSnapshot(
 	return bytes, w.Commit()
 }
 
-// writeChunks writes all chunks of a frozen state, unless the job is aborted or the host stops.
+// writeChunks passes each chunk of the frozen state s to write, and returns their total size. It
+// stops with an error if aborted becomes true or the host stops.
 func (h *Host) writeChunks(
 	write func([]byte) error, s *kv.Snapshot, aborted *atomic.Bool,
 ) (bytes int64, err error) {

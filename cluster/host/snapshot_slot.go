@@ -14,12 +14,12 @@ type snapshotSlot struct {
 	mu       sync.Mutex
 	policy   replica.SnapshotReceiver
 	cancel   func()
-	released chan struct{} // closed when the current transfer releases the slot
+	released chan struct{} // closed when the current transfer has ended
 }
 
-// acquire takes the slot for a snapshot from the leader of term, until end is called. A transfer
-// from an earlier leader is cancelled first. cancel must end the caller's own transfer soon, in
-// case a later leader needs the slot. ok is false if another transfer keeps the slot.
+// acquire reserves the right to receive a snapshot from the leader of term, until end is called. A
+// transfer from an earlier leader is cancelled first. cancel must end the caller's own transfer
+// soon, in case a later leader sends a snapshot. ok is false if another transfer continues instead.
 func (s *snapshotSlot) acquire(term uint64, cancel func()) (end func(), ok bool) {
 	timeout := time.After(replica.ResendNanos)
 	for {
@@ -59,7 +59,8 @@ func (s *snapshotSlot) setAccepted(mark cluster.SnapshotMark) {
 	s.policy.Install(mark)
 }
 
-// shouldInstall reports whether mark is still the most recently accepted snapshot.
+// shouldInstall reports whether the snapshot with the index and term in mark is still the last one
+// that Raft has accepted.
 func (s *snapshotSlot) shouldInstall(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -27,7 +27,7 @@ func (s *stageTracker) onStep(e *cluster.Effects, commit uint64, began time.Time
 	defer s.mu.Unlock()
 	if commit > s.commit {
 		s.commit = commit
-		// the commit followed from input that arrived before the step
+		// Use the step's start time, because the input that caused the commit had arrived by then.
 		s.committed.add(commit, began)
 	}
 	if last := lastIndex(e.Appends); last > 0 {
@@ -71,8 +71,10 @@ func (s *stageTracker) finish(t *tracing.Request, r *replica.Response) {
 	t.Finish(failureName(&r.Reply), list...)
 }
 
-// writeStages returns the stages of a write whose entry has the given index. "append" and
-// "replicate" begin together, because the leader writes to its disk in parallel with its followers.
+// writeStages returns the stages for the trace of a write, given its arrival time, the index of its
+// log entry, and the time of its response. It returns nil if the entry's times are not known.
+// "append" and "replicate" begin together, because the leader writes to its disk in parallel with
+// its followers.
 func (s *stageTracker) writeStages(began time.Time, index uint64, now time.Time) []tracing.Stage {
 	s.mu.Lock()
 	appended, durable, committed := s.appended.timeOf(index), s.durable.timeOf(index), s.committed.timeOf(index)

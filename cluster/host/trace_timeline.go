@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// marksMax bounds a timeline. A write that takes longer than about this many appends or commits
-// gets no stages in its trace.
+// marksMax bounds the pairs of log index and time in a timeline. A write that takes longer than
+// about this many appends or commits gets no stages in its trace.
 const marksMax = 4096
 
 // timelineMark is the time at which all log entries up to index reached a stage.
@@ -16,14 +16,15 @@ type timelineMark struct {
 	at    time.Time
 }
 
-// timeline records when log entries reached one stage, as at most marksMax marks by ascending
-// index.
+// timeline records when log entries reached one stage of a write, such as durable or committed. It
+// holds at most marksMax pairs of log index and time, by ascending index.
 type timeline struct {
 	marks     []timelineMark
-	truncated bool // older marks were dropped
+	truncated bool // the oldest times were dropped to stay within marksMax
 }
 
-// add appends a mark. It first drops the marks at or above index, whose entries were overwritten.
+// add records that the log entries up to index reached the timeline's stage at the given time. It
+// first forgets the times of index and above, since those entries were overwritten.
 func (t *timeline) add(index uint64, at time.Time) {
 	n := len(t.marks)
 	for n > 0 && t.marks[n-1].index >= index {

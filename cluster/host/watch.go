@@ -42,9 +42,10 @@ func (w *watchDispatcher) cancelAllUnready() {
 	}
 }
 
-// cancelAll ends all watches, which their clients can resume on another node. It closes each
-// watcher's own channel. A shared channel would be simpler, but a thousand goroutines that select
-// on it would contend for its lock on every event.
+// cancelAll ends all watches, which their clients can resume on another node. stopped means that
+// this node is stopping, so that new watches are refused too. cancelAll closes each watcher's own
+// channel. A shared channel would be simpler, but a thousand goroutines that select on it would
+// contend for its lock on every event.
 func (w *watchDispatcher) cancelAll(stopped bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -65,8 +66,8 @@ func (w *watchDispatcher) signal() {
 	}
 }
 
-// onApplied wakes the dispatcher if the revision has changed. The event loop calls it after each
-// turn.
+// onApplied wakes the dispatcher if the store's revision has changed. The event loop calls it after
+// each of its iterations.
 func (w *watchDispatcher) onApplied(m *kv.Machine) {
 	if _, revision := m.NextChanges(); revision != w.revision {
 		w.revision = revision
@@ -107,7 +108,8 @@ func (w *watchDispatcher) run(ctx context.Context, stopping <-chan struct{}) {
 	}
 }
 
-// step runs one step of the hub, and delivers the resulting batches.
+// step lets the watch.Hub match a bounded amount of changes to watchers, and delivers the resulting
+// batches of events. more reports whether the hub has work left.
 func (w *watchDispatcher) step() (more bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -44,7 +44,9 @@ func (s *Store) Compact(index uint64) error {
 	return nil
 }
 
-// compactLimit returns the highest index that Compact may drop.
+// compactLimit returns the highest index, at most index, up to which Compact may drop entries. It
+// keeps the entries after the previous snapshot as a fallback, unless tight is set (disk space is
+// short) or only one snapshot is kept. It panics if index is above the newest durable snapshot.
 func (s *Store) compactLimit(index uint64, tight bool) uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -58,8 +60,9 @@ func (s *Store) compactLimit(index uint64, tight bool) uint64 {
 	return index
 }
 
-// oldestDroppable returns the oldest segment if it can be dropped, and nil otherwise. It never
-// returns the segment being written, nor the last segment that recovery would find.
+// oldestDroppable returns the oldest segment if none of its entries has an index above limit, and
+// nil otherwise. It never returns the segment being written, nor the last segment that recovery
+// would find.
 func (s *Store) oldestDroppable(limit uint64) *segment {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -82,7 +85,8 @@ func (s *Store) untrackSegment(seg *segment) {
 	s.droppedIndex = max(s.droppedIndex, index)
 }
 
-// dropSegment durably removes a segment's file, or renames it to a spare for reuse.
+// dropSegment durably removes a segment's file, or renames it to a spare for reuse as a later
+// segment. If tight is set, disk space is short, and the file is always removed.
 func (s *Store) dropSegment(seg *segment, tight bool) error {
 	dir := path.Join(s.dir, logDir)
 	s.mu.Lock()

@@ -61,7 +61,7 @@ func (s *Store) Capacity() int64 {
 		return math.MaxInt64
 	}
 	for _, dir := range []string{path.Join(s.dir, logDir), path.Join(s.dir, snapshotDir)} {
-		names, _ := s.fs.List(dir) // Recover reports any error
+		names, _ := s.fs.List(dir) // Recover reports an unreadable directory
 		for _, name := range names {
 			if f, err := s.fs.Open(path.Join(dir, name)); err == nil {
 				size, _ := f.Size()
@@ -124,7 +124,7 @@ func (s *Store) SnapshotFreesSpace(index uint64, size int64) bool {
 
 // Space is the result of Store.Measure.
 type Space struct {
-	Low, Tight bool   // see CheckSpace and Tight
+	Low, Tight bool   // Low: below the reserve; Tight: low, or soon will be
 	Frees      bool   // a snapshot would free space; see SnapshotFreesSpace
 	Snapshot   uint64 // index of the newest snapshot; 0 if there is none
 }
@@ -178,13 +178,14 @@ func (s *Store) freeForSnapshot() int64 {
 	case s.next != nil:
 		return free
 	case s.space.full:
-		return free - free/4 // the next segments will be small
+		return free - free/4 // the disk is full, so new segments will be smaller
 	}
 	return free - s.options.SegmentBytes
 }
 
-// reclaimableBytes returns how many bytes MakeRoom may take from the prepared segment. The caller
-// holds s.mu.
+// reclaimableBytes returns how many bytes MakeRoom may free for a snapshot by shrinking the
+// preallocated file of the next segment: half of it if the file has its full size and disk space is
+// low, and otherwise 0. The caller holds s.mu.
 func (s *Store) reclaimableBytes() int64 {
 	if !s.space.low || s.next == nil || s.next.bytes < s.options.SegmentBytes {
 		return 0

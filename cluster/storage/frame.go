@@ -36,7 +36,7 @@ const (
 // frameKind is the type of a frame.
 type frameKind uint8
 
-// These numbers are stored on disk and must never change.
+// The kinds of frames. Their numbers are stored on disk and must never change.
 const (
 	frameCheckpoint frameKind = 1 // the first frame of a segment, and no other
 	frameAppend     frameKind = 2 // one cluster.Append, or a part of a large one
@@ -57,7 +57,7 @@ func (k frameKind) String() string {
 type frameParts uint8
 
 const (
-	partMark      frameParts = 1 << iota // index u64, term u64
+	partMark      frameParts = 1 << iota // a snapshot's index u64 and term u64
 	partHardState                        // term u64, vote u64, commit u64
 	// partEntries is the first index u64, count u32, zero u32, and then each entry: term u64, type
 	// u32, bytes u32, data.
@@ -96,7 +96,8 @@ func align(n int64) int64 { return (n + frameAlign - 1) &^ (frameAlign - 1) }
 func frameSeed(segmentSeed uint32, offset int64) uint32 { return segmentSeed ^ uint32(offset) }
 
 // finishFrame pads the payload at the end of buf and fills in the blank header at buf[start:].
-// offset is the frame's offset in the segment.
+// offset is the frame's offset in the segment, seed is the segment's CRC seed, and durable is the
+// offset below which the segment is already on disk.
 func finishFrame(
 	buf []byte, start int, offset int64, seed uint32, kind frameKind, parts frameParts, durable int64,
 ) []byte {
@@ -117,8 +118,9 @@ func finishFrame(
 // matches.
 const reasonTooLong = "frame is longer than the rest of the segment"
 
-// decodeFrameHeader decodes the header of the frame at offset. space is the number of bytes that
-// the segment has from offset on. If the header is not valid, reason says why.
+// decodeFrameHeader decodes the header of the frame at offset. seed is the segment's CRC seed, and
+// space is the number of bytes that the segment has from offset on. If the header is not valid,
+// reason says why.
 func decodeFrameHeader(b []byte, seed uint32, offset, space int64) (h frameHeader, reason string) {
 	if space < frameHeaderBytes || len(b) < frameHeaderBytes {
 		return h, "no room for a frame header"
@@ -175,7 +177,9 @@ func (r record) payloadBytes() int64 {
 
 func entryBytes(e *raftpb.Entry) int64 { return entryHeaderBytes + int64(len(e.GetData())) }
 
-// appendRecord appends the frame of r to buf. offset is the frame's offset in the segment.
+// appendRecord encodes r as an append frame at the end of buf. offset is the frame's offset in the
+// segment, and seed is the segment's CRC seed. durable is the offset below which the segment is
+// already on disk, which the frame's header records.
 func appendRecord(buf []byte, r record, offset int64, seed uint32, durable int64) []byte {
 	start := len(buf)
 	buf = append(buf, blankHeader[:]...)
@@ -228,8 +232,9 @@ type decodedRecord struct {
 	raw   []byte // the encoded entries
 }
 
-// decodeRecord decodes and validates the entire payload of an append frame, so that eachEntry
-// cannot fail. The encoding is canonical: a payload that decodes encodes to the same bytes.
+// decodeRecord decodes and validates b, the entire payload of an append frame, so that eachEntry
+// cannot fail. parts comes from the frame's header. If the payload is not valid, reason says why.
+// The encoding is canonical: a payload that decodes encodes to the same bytes.
 func decodeRecord(parts frameParts, b []byte) (d decodedRecord, reason string) {
 	if parts == 0 || parts&^partsKnown != 0 {
 		return d, "append frame with unknown parts"

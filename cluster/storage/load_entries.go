@@ -6,8 +6,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// entrySpan locates the entries first to last: they are in the frames between two offsets of one
-// segment. These frames may also hold entries that were overwritten.
+// entrySpan locates the log entries whose indexes are in [first, last]: they are in the frames
+// between the offsets from and end of one segment. These frames may also hold entries that were
+// overwritten.
 type entrySpan struct {
 	seg         int // index in recovery.chain
 	from, end   int64
@@ -31,7 +32,8 @@ type entrySpans []entrySpan
 
 func (s *entrySpans) reset() { *s = nil }
 
-// add records a frame with new entries, and drops the entries that they overwrite.
+// add records n, the location of a frame with new log entries, and forgets the earlier entries that
+// those overwrite.
 func (s *entrySpans) add(n entrySpan) {
 	list := *s
 	replaced := false
@@ -52,8 +54,8 @@ func (s *entrySpans) add(n entrySpan) {
 	*s = append(list, n)
 }
 
-// firstToLoad returns the lowest index from which the entries up to index take at most the given
-// bytes of frames.
+// firstToLoad returns the first log index to load, so that the frames with the entries from there
+// up to index take at most the given number of bytes. It returns index+1 if none of them fit.
 func (s entrySpans) firstToLoad(index uint64, bytes int64) uint64 {
 	from := index + 1
 	for i := len(s) - 1; i >= 0; i-- {
@@ -118,8 +120,10 @@ type entryLoader struct {
 	from    uint64
 	bytes   int64 // size of the frames that are not loaded yet
 	entries []*raftpb.Entry
-	owned   []ownedEntry // the unused rest of the current block of entries
-	block   []byte       // the unused rest of the current block of data
+	// owned is the unused rest of the last allocated array of entry structs.
+	owned []ownedEntry
+	// block is the unused rest of the last buffer that was allocated for the data of small entries.
+	block []byte
 }
 
 // ownedEntry holds an entry together with the values that its pointer fields refer to, which saves

@@ -26,8 +26,8 @@ type segmentWriter struct {
 	// path. From then on tempPath is empty.
 	tempPath string
 	state    logState // includes all frames in file and buf
-	// markUnsynced is set if a snapshot mark was added since the last sync. The entries of older
-	// segments stay valid until the mark is durable.
+	// markUnsynced is set if the log has restarted after a received snapshot since the last sync.
+	// The entries of older segments stay valid until the frame that records the restart is durable.
 	markUnsynced bool
 	buf          []byte // frames that are not written yet
 	written      int64  // the file offset at which buf will be written
@@ -265,9 +265,10 @@ func (s *Store) rollSegment(size int64) error {
 	return s.beginSegment(old.seq+1, segmentLink{old.seq, old.end}, size)
 }
 
-// beginSegment switches to a new segment. Its header and checkpoint are written together with its
-// first frames, and the file gets its final name once they are durable, so a crash leaves the
-// segment intact or absent.
+// beginSegment switches to a new segment with sequence number seq and space for at least size bytes
+// of frames. prev names the previous segment and its end. The header and checkpoint are written
+// together with the first frames, and the file gets its final name once they are durable, so a
+// crash leaves the segment intact or absent.
 //
 // A new segment costs one more sync than an ordinary append: that of the directory. Prepare has
 // already preallocated the file, once for SegmentBytes of log. The blocks of a recycled file were
@@ -301,8 +302,8 @@ func (s *Store) beginSegment(seq uint64, prev segmentLink, size int64) error {
 }
 
 // genesis returns the first checkpoint of a new directory: epoch 0 and no entries. A founding
-// node's log begins at cluster.FoundingIndex. A joining node's log is empty until it receives a
-// snapshot.
+// node's log begins at cluster.FoundingIndex. If join is set, the node joins a running cluster, and
+// its log is empty until it receives a snapshot.
 func genesis(join bool) checkpoint {
 	if join {
 		return checkpoint{}
@@ -331,7 +332,8 @@ func createGenesis(fsys vfs.FS, dir string, id Identity, c checkpoint) error {
 	return syncAndRename(fsys, f, err, temp, name)
 }
 
-// isGenesis reports whether a file was written by createGenesis for an empty log, of any owner.
+// isGenesis reports whether a file is the first segment of an empty log, exactly as createGenesis
+// writes it, for any cluster and node. file is its path, and name its base name.
 func isGenesis(fsys vfs.FS, file, name string) bool {
 	if name != segmentName(1) {
 		return false

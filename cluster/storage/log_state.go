@@ -12,9 +12,10 @@ import (
 type logState struct {
 	epoch uint64
 	hard  cluster.HardState
-	mark  cluster.SnapshotMark // the last snapshot mark
-	base  position             // the entry before the log's first entry
-	last  position             // the last entry; equal to base if the log is empty
+	// mark is the index and term of the last snapshot after which the log restarted, or zero.
+	mark cluster.SnapshotMark
+	base position // the entry before the log's first entry
+	last position // the last entry; equal to base if the log is empty
 	// runs holds the terms of the entries after base. Its elements are never modified, so copies of
 	// the state can share it.
 	runs []termRun
@@ -59,7 +60,8 @@ func (s *logState) continuesFrom(m cluster.SnapshotMark) bool {
 	return !known && m.Index == s.base.index || known && term == m.Term
 }
 
-// setMark discards all entries and restarts the log after the snapshot m.
+// setMark discards all entries and restarts the log after the snapshot m. If m is below the commit
+// index, it changes nothing and returns a description of that violation; otherwise it returns "".
 func (s *logState) setMark(m cluster.SnapshotMark) (reason string) {
 	if m.Index < s.hard.Commit {
 		return fmt.Sprintf("snapshot mark %d is below commit %d", m.Index, s.hard.Commit)
@@ -72,7 +74,7 @@ func (s *logState) setMark(m cluster.SnapshotMark) (reason string) {
 }
 
 // beginEntries checks that new entries may begin at index first, and drops the entries that they
-// overwrite.
+// overwrite. It returns the invariant that they would break, or "".
 func (s *logState) beginEntries(first uint64) (reason string) {
 	switch {
 	case first > s.last.index+1:
@@ -147,7 +149,8 @@ func (s *logState) dropTo(index uint64) {
 	s.base, s.runs = position{index, term}, runs
 }
 
-// replay applies a record that was read from the log.
+// replay updates the state with the contents of an append frame that was read from the log. It
+// returns the invariant that the frame breaks, or "".
 func (s *logState) replay(d decodedRecord) (reason string) {
 	if d.mark.Index != 0 {
 		if reason = s.setMark(d.mark); reason != "" {

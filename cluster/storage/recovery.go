@@ -13,8 +13,9 @@ import (
 
 // Recovered is the state that Recover read from the log and the snapshot files.
 type Recovered struct {
-	Epoch     uint64 // this start's epoch; already durable, and above all earlier ones
-	Restarted bool   // the directory had an earlier epoch
+	// Epoch numbers this start of the node. It is already durable, and above all earlier epochs.
+	Epoch     uint64
+	Restarted bool // the node has started from this directory before
 	HardState cluster.HardState
 	// Snapshot is the newest intact snapshot from which the log continues, or zero if there is
 	// none.
@@ -42,7 +43,8 @@ type recovery struct {
 	spans          entrySpans
 	buffer         readBuffer // shared by all scanners
 
-	snapshots []cluster.SnapshotMark // marks of all snapshot files, ascending
+	// snapshots holds the index and term of every snapshot file, in ascending order.
+	snapshots []cluster.SnapshotMark
 	sizes     map[cluster.SnapshotMark]int64
 	// snapshot is the one that chooseSnapshot selected.
 	snapshot cluster.SnapshotMark
@@ -158,8 +160,9 @@ func (r *recovery) newScanner(f vfs.File, seg *segment) *segmentScanner {
 }
 
 // applyCheckpoint verifies that a segment's checkpoint matches the state after the earlier
-// segments, and adopts its epoch and hard state. That hard state may be newer, since it also covers
-// superseded segments and the commit index that a snapshot implies.
+// segments, and returns the mismatch, or "". It adopts the checkpoint's epoch and hard state. That
+// hard state may be newer, since it also covers superseded segments and the commit index that a
+// snapshot implies.
 func (r *recovery) applyCheckpoint(c checkpoint) (reason string) {
 	s := &r.state
 	switch {
@@ -175,7 +178,8 @@ func (r *recovery) applyCheckpoint(c checkpoint) (reason string) {
 	return s.setHardState(c.hard)
 }
 
-// applyFrame applies the append frame at offset off of segment i of the chain.
+// applyFrame replays the append frame at offset off of the segment r.chain[i], and records where
+// its entries are. It returns the invariant of the log that the frame breaks, or "".
 func (r *recovery) applyFrame(i int, off int64, h frameHeader, d decodedRecord) (reason string) {
 	if reason := r.state.replay(d); reason != "" {
 		return reason
@@ -202,7 +206,7 @@ func (r *recovery) listSnapshots() error {
 	}
 	for _, name := range names {
 		if m, ok := parseSnapshotName(name); ok {
-			r.snapshots = append(r.snapshots, m) // sorted, since names sort like marks
+			r.snapshots = append(r.snapshots, m) // sorted, since file names sort by index and term
 		}
 	}
 	return nil

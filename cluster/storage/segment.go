@@ -55,9 +55,11 @@ const (
 type checkpoint struct {
 	epoch uint64
 	hard  cluster.HardState
-	mark  cluster.SnapshotMark // the last snapshot mark in the log
-	last  position             // the last entry, or the snapshot mark that replaced it
-	prev  segmentLink
+	// mark is the index and term of the last snapshot after which the log restarted, or zero.
+	mark cluster.SnapshotMark
+	// last is the log's last entry or, if the log is empty after a snapshot, that snapshot's.
+	last position
+	prev segmentLink
 }
 
 // position is the index and term of a log entry. Term 0 means that the term is not known.
@@ -124,7 +126,9 @@ func appendSegmentHead(buf []byte, h segmentHeader, c checkpoint) ([]byte, uint3
 	return buf, seed
 }
 
-// decodeSegmentHeader decodes and verifies a segment's header, except for its owner.
+// decodeSegmentHeader decodes b as the header of the segment with sequence number seq, and verifies
+// it. It does not check which cluster, node and instance the header names. The path file is only
+// used in errors.
 func decodeSegmentHeader(file string, seq uint64, b []byte) (segmentHeader, error) {
 	damaged := func(offset int64, reason string) (segmentHeader, error) {
 		return segmentHeader{}, &CorruptionError{File: file, Segment: seq, Offset: offset, Reason: reason}
@@ -161,7 +165,8 @@ func decodeOwner(b []byte) fileOwner {
 	return o
 }
 
-// check returns an *IdentityError if o, the owner of a file, differs from want.
+// check returns an *IdentityError if o, the cluster, node and instance that a file's header names,
+// differs from want.
 func (o fileOwner) check(file string, want fileOwner) error {
 	mismatch := func(field, found, want string) error {
 		return &IdentityError{File: file, Field: field, Found: found, Want: want}
@@ -198,14 +203,14 @@ type segment struct {
 	// hasTempName is set until the segment's first sync and rename; recovery would not find the
 	// segment before. Store.mu guards it.
 	hasTempName bool
-	// indexMax is the highest index of the segment's entries that no snapshot mark has invalidated,
-	// or 0 if there are none. It includes entries that were overwritten, since their replacements
-	// may be in a later segment.
+	// indexMax is the highest index among the segment's entries, or 0 if there are none. Entries
+	// that were discarded when the log restarted after a received snapshot do not count. Entries
+	// that were overwritten do, since their replacements may be in a later segment.
 	indexMax uint64
 }
 
-// readSegmentHead reads and verifies a segment's header and checkpoint. If want is nil, it accepts
-// any owner.
+// readSegmentHead reads and verifies the header and checkpoint of the segment with sequence number
+// seq. The header must name the cluster, node and instance in want, unless want is nil.
 func readSegmentHead(f vfs.File, name string, seq uint64, want *fileOwner) (*segment, error) {
 	size, err := f.Size()
 	if err != nil {

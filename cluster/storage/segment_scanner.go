@@ -114,9 +114,10 @@ func (s *segmentScanner) scanLast(visit frameVisitor) (tornTail, error) {
 	return t, s.checkTail(&t, reason)
 }
 
-// checkTail searches the bytes after the last intact frame for frame headers. A valid header that
-// records a durable offset above t.end proves that the damaged bytes were durable, which is
-// corruption. Otherwise checkTail sets t.cutBytes.
+// checkTail searches the bytes after t.end, the end of the last intact frame, for frame headers. A
+// valid header that records a durable offset above t.end proves that the damaged bytes were
+// durable. checkTail then returns a *CorruptionError that includes reason, the defect found at
+// t.end. Otherwise the damage is a torn write, and checkTail sets t.cutBytes to its length.
 func (s *segmentScanner) checkTail(t *tornTail, reason string) error {
 	remainsEnd := t.end
 	for off := t.end; off+frameHeaderBytes <= s.buffer.size; off += frameAlign {

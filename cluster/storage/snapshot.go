@@ -104,8 +104,8 @@ func appendChunkHeader(buf []byte, length uint32, number uint64) []byte {
 
 func checksumChunk(b []byte, seed uint32) { le.PutUint32(b, crc32.Update(seed, castagnoli, b[4:])) }
 
-// mustHaveSnapshot panics if there is no durable file for a snapshot mark that is about to be
-// appended. Such a log could not be recovered.
+// mustHaveSnapshot panics if the log is about to restart after the snapshot m, but that snapshot
+// has no durable file. Such a log could not be recovered.
 func (s *Store) mustHaveSnapshot(m cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -166,7 +166,8 @@ type SnapshotWriter struct {
 // chunk.
 var snapshotBuffers sync.Pool
 
-// release returns the writer's buffer to the pool and allows another writer for its mark.
+// release returns the writer's buffer to the pool, and allows another writer for a snapshot with
+// the same index and term.
 func (w *SnapshotWriter) release() {
 	w.done = true
 	*w.pooled, w.buf = w.buf[:0], nil
@@ -174,8 +175,8 @@ func (w *SnapshotWriter) release() {
 	w.s.releaseWriter(w.mark)
 }
 
-// CreateSnapshot begins a snapshot file. The mark's index must be above 0, and each mark can have
-// only one writer at a time.
+// CreateSnapshot begins the file of the snapshot with the index and term in mark. The index must be
+// above 0, and each snapshot can have only one writer at a time.
 func (s *Store) CreateSnapshot(mark cluster.SnapshotMark) (*SnapshotWriter, error) {
 	return s.createSnapshot(mark, mark)
 }
@@ -214,8 +215,8 @@ func (s *Store) createSnapshot(mark, headerMark cluster.SnapshotMark) (*Snapshot
 	return w, nil
 }
 
-// claimWriter reserves a mark for one writer until releaseWriter. It returns false if the mark
-// already has a writer.
+// claimWriter allows only one writer for the snapshot with the index and term in mark, until
+// releaseWriter. It returns false if that snapshot already has a writer.
 func (s *Store) claimWriter(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -381,7 +382,7 @@ func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
 	}
 	retained = append(retained, unaccepted[max(0, len(unaccepted)-unacceptedKept):]...)
 	for _, f := range s.snapshots {
-		// Always keep the added file: its snapshot mark may be the next append.
+		// Always keep the added file: the next Append may make the log restart after that snapshot.
 		if f == added || slices.Contains(s.held, f.mark) {
 			retained = insertSnapshot(retained, f)
 		}
@@ -394,13 +395,13 @@ func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
 	return keep
 }
 
-// HeldMax bounds the number of holds on snapshot files; see Hold.
+// HeldMax bounds how many calls of Hold may protect snapshot files from removal at the same time.
 const HeldMax = 2
 
-// Hold protects a received snapshot file from removal until its mark is appended to the log or
-// Release is called. Call it before passing the snapshot to the node, which may append the mark
-// much later if the log is slow, after further snapshots have arrived. Hold returns false if there
-// are already HeldMax holds.
+// Hold protects the file of a received snapshot from removal, until an Append records the
+// snapshot's index and term (mark) in the log, or Release is called. Call it before passing the
+// snapshot to the node. If the log is slow, that Append may come much later, after further
+// snapshots have arrived. Hold returns false if HeldMax calls of it are still in effect.
 func (s *Store) Hold(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -411,7 +412,7 @@ func (s *Store) Hold(mark cluster.SnapshotMark) bool {
 	return true
 }
 
-// Held returns the number of holds on snapshot files.
+// Held returns how many calls of Hold currently protect snapshot files from removal.
 func (s *Store) Held() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -426,15 +427,16 @@ func (s *Store) Writes(mark cluster.SnapshotMark) bool {
 	return slices.Contains(s.writing, mark)
 }
 
-// releaseAllHolds ends all holds of a mark that was appended. From then on the log itself protects
-// the file.
+// releaseAllHolds undoes every call of Hold for a snapshot that an Append has recorded in the log.
+// From then on the file is kept because the log depends on it.
 func (s *Store) releaseAllHolds(mark cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.held = slices.DeleteFunc(s.held, func(m cluster.SnapshotMark) bool { return m == mark })
 }
 
-// Release ends one hold, for a snapshot that the node did not accept.
+// Release undoes one call of Hold, so that the file of a snapshot that the node did not accept may
+// be removed.
 func (s *Store) Release(mark cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

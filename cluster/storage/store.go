@@ -34,8 +34,9 @@ type Options struct {
 	// SnapshotsKept is how many snapshots are kept; default 2. With 1, recovery has no fallback for
 	// a damaged snapshot.
 	SnapshotsKept int
-	// TailBytes bounds the frames at or below the snapshot whose entries Recover returns; default
-	// 64 MiB. The disk may hold more.
+	// TailBytes bounds how much of the log that the snapshot already covers is also returned by
+	// Recover, for lagging followers. It counts bytes on disk; default 64 MiB. The disk may hold
+	// more.
 	TailBytes int64
 }
 
@@ -88,16 +89,18 @@ type Store struct {
 
 	mu sync.Mutex // guards the following fields
 	// segments are the log's segments, oldest first. The last one is being written.
-	segments     []*segment
-	next         *preallocatedFile // the file of the next segment; nil if not prepared
-	spares       []string          // paths of compacted segments for reuse, of SegmentBytes each
-	droppedIndex uint64            // highest index compacted since the last sync; 0: none
+	segments []*segment
+	next     *preallocatedFile // the file of the next segment; nil if not prepared
+	spares   []string          // paths of compacted segments for reuse, of SegmentBytes each
+	// droppedIndex is the highest log index that Compact has dropped since the last sync, or 0. The
+	// next sync applies it to the writer's state.
+	droppedIndex uint64
 	space        spaceMonitor
 	// durableState is the log's state at the last sync. It decides which snapshot files are usable
 	// for recovery.
 	durableState logState
 	snapshots    []snapshotFile         // complete files, ascending by index and term
-	writing      []cluster.SnapshotMark // marks of open writers
+	writing      []cluster.SnapshotMark // the snapshots whose files are being written
 	held         []cluster.SnapshotMark // received snapshots that must not be removed; see Hold
 	stats        Stats
 }

@@ -16,9 +16,9 @@ type CallKind uint8
 
 // The kinds of calls, each with the field of Call that it uses.
 const (
-	CallWrite        CallKind = iota + 1 // Command
-	CallChangeMember                     // Change
-	CallTransfer                         // Peer
+	CallWrite        CallKind = iota + 1 // a write; uses Call.Command
+	CallChangeMember                     // a membership change; uses Call.Change
+	CallTransfer                         // a leader transfer; uses Call.Peer
 )
 
 // Call is a request that a node forwards to the leader.

@@ -16,9 +16,12 @@ type commitNoticeDelay struct {
 	max   time.Duration
 	flush func() // sends the notice if no entries follow within max
 
-	mu    sync.Mutex
-	since time.Duration // time of the first notice since the last entries; 0: none
-	busy  bool          // entries followed the previous notice within max
+	mu sync.Mutex
+	// since is when the first commit notice after the last log entries was queued, or 0 if there
+	// was none.
+	since time.Duration
+	// busy is true if log entries followed the previous commit notice within the duration max.
+	busy  bool
 	timer *time.Timer
 }
 

@@ -45,12 +45,14 @@ type directStream struct {
 	writeMu sync.Mutex // never held while blocked on the network
 	out     []byte
 
-	sent, received atomic.Bool // since keepAlive last checked
+	// sent and received record whether there was such traffic since keepAlive last checked.
+	sent, received atomic.Bool
 	closed         chan struct{}
 }
 
-// newDirectStream takes ownership of the connection and closes it when ctx ends. account is nil on
-// the dialling side.
+// newDirectStream takes ownership of the connection and closes it when ctx ends. conn is socket
+// itself, or TLS over it. account enforces the memory limits of an accepted connection, and is nil
+// on the dialling side.
 func newDirectStream(ctx context.Context, socket *backlogConn, conn net.Conn, account *inboundConn) *directStream {
 	s := &directStream{
 		socket: socket, conn: conn, account: account, bytesMax: repliesBytesMax, closed: make(chan struct{}),
@@ -122,8 +124,9 @@ func (s *directStream) RecvMsg(m any) (err error) {
 	return s.fail(err)
 }
 
-// readPacket reads one packet, and checks its length before allocating memory for it. account may
-// be nil.
+// readPacket reads one packet, and checks its length against bytesMax before allocating memory for
+// it. If account is not nil, the packet counts against that accepted connection's memory limits
+// while it is read.
 func readPacket(in *bufio.Reader, bytesMax int, account *inboundConn) ([]byte, error) {
 	header, err := in.Peek(packetHeaderBytes)
 	if err != nil {

@@ -79,7 +79,7 @@ func (t *Transport) acceptForwards(from uint64, s stream) error {
 // refuseOverloaded answers a call that was not admitted with ReasonOverloaded.
 func (a *Answers) refuseOverloaded(id uint64) {
 	a.mu.Lock()
-	a.unanswered++ // take decrements it for every reply
+	a.unanswered++ // Answers.take subtracts every reply, including this one
 	a.mu.Unlock()
 	a.Answer(cluster.Reply{ID: id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
 }

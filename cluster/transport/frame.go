@@ -20,16 +20,16 @@ type frameKind uint8
 
 // The kinds of frames, each with its payload.
 const (
-	frameHello   frameKind = iota + 1 // Hello
-	frameRefusal                      // Refusal
+	frameHello   frameKind = iota + 1 // carries a Hello
+	frameRefusal                      // carries a Refusal
 	frameMessage                      // a Raft message; see cluster.AppendMessage
 	framePing                         // empty
 	// framePong has the time of the sender's clock (see clockDrift). Earlier releases send it
 	// empty.
 	framePong
-	frameCall         // Call
-	frameAnswer       // cluster.Reply
-	frameSnapshot     // SnapshotHeader
+	frameCall         // carries a Call
+	frameAnswer       // carries the cluster.Reply to a Call
+	frameSnapshot     // carries a SnapshotHeader
 	frameChunk        // bytes of a snapshot
 	frameSnapshotEnd  // the number of chunks
 	frameSnapshotBusy // empty; the receiver is still working

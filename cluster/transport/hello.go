@@ -39,8 +39,9 @@ var (
 type Hello struct {
 	Version uint64   // ProtocolVersion; set by the transport
 	Frames  Versions // versions of frames and messages; set by the transport
-	// Commands are the versions of log entries that the sender can apply. The transport sets them,
-	// but keeps a higher Oldest from the handler, which is the version of the node's state.
+	// Commands is the range of versions of log entries that the sender can apply. The transport
+	// fills in the range that this release supports. If the handler has set a higher Oldest (the
+	// version of the node's replicated state), that is kept.
 	Commands Versions
 	Cluster  string
 	Node     uint64 // the sender

@@ -48,8 +48,9 @@ func (c *inboundConn) Read(b []byte) (n int, err error) {
 	return n, err
 }
 
-// admit accounts for received bytes, of which data are message payload. It returns an error if a
-// limit is exceeded.
+// admit counts newly received bytes against the connection's limits, and returns an error if one is
+// exceeded. The argument bytes is their total number, and data is how many of them belong to
+// messages instead of framing.
 func (c *inboundConn) admit(bytes, data int) error {
 	if !c.verified.Load() {
 		if c.unverifiedBytes += bytes; c.unverifiedBytes > unverifiedBytesMax {
@@ -80,7 +81,8 @@ func (c *inboundConn) awaitBudget() bool {
 	return true
 }
 
-// limitError returns the error for an exceeded limit, and logs it at a limited rate.
+// limitError returns the error for an exceeded limit, and logs it at a limited rate. bound is the
+// limit in bytes, which fills the one %d in format.
 func (c *inboundConn) limitError(format string, bound int) error {
 	err := fmt.Errorf("transport: "+format, bound)
 	if _, ok := c.t.badConnLogLimiter.Admit(time.Now(), ""); ok {

@@ -34,14 +34,20 @@ const (
 	// replies, plus pongs.
 	repliesBytesMax = 8 << 20
 
-	handshakeTimeout     = 2 * time.Second // covers dialling, both Hellos, and the fsync in between
-	pingInterval         = 500 * time.Millisecond
-	peerSilenceMax       = 3 * time.Second  // without a pong on the control link
-	keepaliveInterval    = 10 * time.Second // between gRPC's own pings; gRPC's minimum
-	progressInterval     = time.Second      // see reportProgress
-	backoffMin           = 20 * time.Millisecond
-	backoffMax           = time.Second
-	livenessProbeTimeout = 500 * time.Millisecond // needs a round trip, 200 ms between continents
+	handshakeTimeout = 2 * time.Second // covers dialling, both Hellos, and the fsync in between
+	pingInterval     = 500 * time.Millisecond
+	// peerSilenceMax is how long the control link waits for a pong before all links to the peer
+	// reconnect.
+	peerSilenceMax    = 3 * time.Second
+	keepaliveInterval = 10 * time.Second // between gRPC's own pings; gRPC's minimum
+	// progressInterval is the time between the empty packets that show the sender of a long message
+	// that it is still arriving; see reportProgress.
+	progressInterval = time.Second
+	backoffMin       = 20 * time.Millisecond
+	backoffMax       = time.Second
+	// livenessProbeTimeout bounds the dial that tests whether a peer's process has exited. It must
+	// cover a round trip, which takes 200 ms between continents.
+	livenessProbeTimeout = 500 * time.Millisecond
 
 	directBufferBytes = 64 << 10
 	// directKeepalive is the keepalive interval of a direct stream, which sends at least once in
@@ -56,8 +62,10 @@ const (
 	unacknowledgedMax = 5 * time.Second
 	// inlineBytesMax is the most queued bytes that the caller of Send writes itself. Writing more
 	// would delay the node's event loop.
-	inlineBytesMax       = 32 << 10
-	commitNoticeDelayMax = time.Millisecond // see commitNoticeDelay
+	inlineBytesMax = 32 << 10
+	// commitNoticeDelayMax is how long a new commit index may wait to share a packet with the next
+	// entries; see commitNoticeDelay.
+	commitNoticeDelayMax = time.Millisecond
 
 	// snapshotSilenceMax is how long a snapshot transfer may make no progress.
 	snapshotSilenceMax = time.Duration(replica.TransferSilenceNanos)

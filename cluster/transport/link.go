@@ -102,7 +102,7 @@ func (l *link) backOff(ctx context.Context, d time.Duration) bool {
 }
 
 // runConnection connects, performs the handshake, and then sends and receives until an error
-// occurs.
+// occurs. connected reports whether the handshake succeeded.
 func (l *link) runConnection(parent context.Context) (connected bool, err error) {
 	ctx, cancel := context.WithCancel(parent)
 	defer cancel()
@@ -195,8 +195,9 @@ func (l *link) onConnected(conn connection) {
 	}
 }
 
-// onConnectionEnd notifies the queue and the handler that a connection has ended or could not be
-// established.
+// onConnectionEnd notifies the queue and the handler that a connection has ended with err or, if
+// connected is false, could not be established. If stopping is set, the link is being closed on
+// purpose, and only the queue is notified.
 func (l *link) onConnectionEnd(connected bool, err error, stopping bool) {
 	dropped, report := l.queue.onDisconnected(connected)
 	l.peer.counters[l.kind].dropped.Add(uint64(dropped))
@@ -212,9 +213,10 @@ func (l *link) onConnectionEnd(connected bool, err error, stopping bool) {
 	l.logEnd(connected, err)
 }
 
-// logEnd logs why a connection ended: immediately if the cause differs from the last one, and
-// otherwise every refusalLogEvery. Only the control link logs above debug level. An unreachable
-// peer is a warning only after it has had time to start.
+// logEnd logs why a connection ended or, if connected is false, could not be established:
+// immediately if the cause differs from the last one, and otherwise every refusalLogEvery. Only the
+// control link logs above debug level. An unreachable peer is a warning only after it has had time
+// to start.
 func (l *link) logEnd(connected bool, err error) {
 	now := time.Now()
 	if connected {
@@ -247,7 +249,8 @@ func (l *link) logEnd(connected bool, err error) {
 		"address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
 }
 
-// readLoop receives the pongs and replies that the peer sends back on this link's stream.
+// readLoop receives the pongs and replies that the peer sends back on this link's stream. Each pong
+// restarts the timer silence, which is nil on a link that does not ping.
 func (l *link) readLoop(s stream, silence *time.Timer) error {
 	for {
 		var p packet

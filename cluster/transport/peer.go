@@ -44,8 +44,9 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 
 func (p *peer) stop() { p.cancel() }
 
-// enqueue queues the message on the link for its type, and reports the first drop of an outage to
-// the handler. It returns due extended by the links that the caller must flush.
+// enqueue queues the message on the link for its type. At the first message that is dropped during
+// an outage, it reports the peer to the handler as unreachable. due lists the links that the caller
+// must flush; enqueue adds to it and returns it.
 func (p *peer) enqueue(m *raftpb.Message, due []*link) []*link {
 	l := p.bulk
 	if isControlMessage(m.GetType()) {

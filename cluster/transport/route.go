@@ -63,8 +63,10 @@ func (r *route) moved() (Place, bool) {
 	return r.advertised, r.lastReached != "" && r.lastReached == r.advertised.Peer && r.lastReached != r.configured
 }
 
-// isUsableAddress reports whether another node can dial an advertised address. Not every node knows
-// its public address: it may listen on all interfaces, or be configured with a loopback address.
+// isUsableAddress reports whether this node can dial the address that a peer advertises. Not every
+// node knows its public address: it may listen on all interfaces, or be configured with a loopback
+// address. A loopback address is usable only if recorded, the address that this node already has
+// for the peer, is one too.
 func isUsableAddress(address, recorded string) bool {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil || host == "" || port == "" || port == "0" || len(address) > addressBytesMax {

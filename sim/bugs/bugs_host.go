@@ -33,8 +33,8 @@ func HostBugs() []Bug {
 `},
 				{"cluster/host/log_writer.go", `	w.host.disk.onAppend()
 	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
-	// If more appends are waiting, leave the turn to the event loop, so that the next write starts
-	// at once.
+	// If more appends are waiting, only wake the event loop instead of running its next iteration
+	// on this goroutine, so that the next write starts at once.
 	if len(w.wake) > 0 {
 		w.host.queue.pushEvent(persisted)
 	} else {

@@ -15,7 +15,8 @@ func proposalBugs() []Bug {
 `, `	first, last uint64 // sequence numbers, inclusive
 	index       uint64 // of the entry; 0 until it is appended
 `},
-				{"cluster/proposal.go", `// settle replies to pending[i], unless it has had a reply.
+				{"cluster/proposal.go", `// settle sends the reply r for the pending command n.proposals.pending[i], unless that command has
+// had a reply.
 `, `func (n *Node) placeBatches(entries []*raftpb.Entry) {
 	for _, e := range entries {
 		for i := range n.proposals.batches {
@@ -27,7 +28,8 @@ func proposalBugs() []Bug {
 	}
 }
 
-// settle replies to pending[i], unless it has had a reply.
+// settle sends the reply r for the pending command n.proposals.pending[i], unless that command has
+// had a reply.
 `},
 				{"cluster/append.go", `		n.appends.withEntries++
 `, `		n.appends.withEntries++

@@ -161,7 +161,8 @@ func (m *Mem) MkdirAll(dir string) error {
 	return nil
 }
 
-// lookupDir returns the directory and the base name of a path. The caller holds m.mu.
+// lookupDir returns the directory and the base name of a path. op names the operation in the error
+// for a missing directory. The caller holds m.mu.
 func (m *Mem) lookupDir(op, name string) (*memDir, string, error) {
 	if name == m.lastLookup.name && m.lastLookup.dir != nil {
 		return m.lastLookup.dir, m.lastLookup.leaf, nil

@@ -48,7 +48,8 @@ func (m *Mem) sortedDirs() []string {
 }
 
 // crash returns the directory after a power loss. It first decides which names survive, and then
-// the contents of those files.
+// the contents of those files, by calling choose as described at Mem.Crash. moved maps each old
+// inode to its result, so that a file with two names crashes only once. fate counts the losses.
 func (d *memDir) crash(choose func(int) int, moved map[*inode]*inode, fate *Fate) *memDir {
 	names := map[string]*inode{}
 	for name, node := range d.durable {
@@ -97,8 +98,8 @@ func (n *inode) crash(choose func(int) int, fate *Fate) *inode {
 }
 
 // applyTorn applies part of a write: either any subset of its sectors, or a prefix of any length,
-// since not every disk writes sectors atomically. Lost bytes beyond the old end of the file read as
-// zeros.
+// since not every disk writes sectors atomically. choose(n) returns a number in [0, n), and selects
+// the part. Lost bytes beyond the old end of the file read as zeros.
 func (c *contents) applyTorn(change fileChange, choose func(int) int) {
 	if change.data == nil {
 		return

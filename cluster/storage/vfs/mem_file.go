@@ -58,8 +58,9 @@ func (n *inode) apply(c fileChange) {
 	n.pending = append(n.pending, c)
 }
 
-// unshare gives content its own copy of the bytes. The pending changes still refer to the old
-// memory, so durable is clipped to keep it from growing into them.
+// unshare gives n.content its own copy of the file's bytes, which it has shared with n.durable and
+// n.pending. The pending changes still refer to the old memory, so the capacity of n.durable is
+// clipped to keep it from growing into them.
 func (n *inode) unshare() {
 	if !n.unshared {
 		n.content, n.durable.bytes, n.unshared = n.content.clone(), slices.Clip(n.durable.bytes), true
@@ -131,8 +132,9 @@ func (f *memFile) WriteAt(p []byte, off int64) (int, error) {
 	return len(p), nil
 }
 
-// applyChange applies c, unless the hook or the capacity rejects it. After c the file has at least
-// size bytes. The caller holds f.fs.mu.
+// applyChange applies c to the file, unless the hook (see SetHook) fails op or the file system's
+// capacity would be exceeded. size is the length that the file has at least after c. The caller
+// holds f.fs.mu.
 func (f *memFile) applyChange(op Op, c fileChange, size int64) error {
 	op.Name = f.name
 	err := errors.Join(f.checkAccess(string(op.Kind), true), f.fs.runHook(op))

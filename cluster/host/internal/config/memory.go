@@ -65,8 +65,9 @@ func memoryLimit() (bytes int64, source string, err error) {
 	return bytes, source, nil
 }
 
-// smallestLimit returns the smallest of total and the cgroup limits, which it reads from proc and
-// sys below root. It ignores cgroups that can't be read.
+// smallestLimit returns the smallest of total (the machine's memory in bytes) and the cgroup
+// limits, with the name of its source. It reads the limits from the directories proc and sys below
+// root, and ignores cgroups that can't be read.
 func smallestLimit(root fs.FS, total int64) (bytes int64, source string) {
 	bytes, source = total, "the machine's memory"
 	for _, name := range cgroupLimitFiles(root) {
