@@ -163,7 +163,8 @@ func (c *Client) start(ctx context.Context, req *call) policy.Decision {
 }
 
 // wakeReady wakes the parked calls that can continue, for example because the call with the
-// decision d has freed its slot. It returns d. The caller holds c.mu.
+// decision d has finished and no longer counts against Config.MaxInFlight. It returns d. The caller
+// holds c.mu.
 func (c *Client) wakeReady(d policy.Decision) policy.Decision {
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		op.Owner.(*call).signal()
@@ -271,8 +272,8 @@ func (c *Client) attemptPipelined(ctx context.Context, n *node, req *call, d *po
 	return false
 }
 
-// pause waits for the backoff to pass (Wait) or for a free slot (Park), and returns the policy's
-// next decision.
+// pause waits for the backoff to pass (Wait) or until the policy lets a parked call continue
+// (Park), and returns the policy's next decision.
 func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) policy.Decision {
 	at := d.At
 	if d.Action != policy.Wait {

@@ -249,8 +249,8 @@ func (c *Client) pinIfSet(req *call, address string) {
 	}
 }
 
-// run executes a call with retries. It returns nil if the call was done, and otherwise a
-// *RefusedError or an *UnknownError.
+// run executes a call with retries. name is the operation's name in errors and retry reports. run
+// returns nil if the call was done, and otherwise a *RefusedError or an *UnknownError.
 func (c *Client) run(ctx context.Context, name string, req *call) error {
 	size := len(req.operation.key) + len(req.operation.value)
 	if size > c.config.RequestBytesMax {

@@ -116,8 +116,8 @@ func (c *Client) Revoke(ctx context.Context, lease uint64, options ...Option) er
 	return c.revoke(ctx, lease, false, options)
 }
 
-// revoke revokes a lease, with retries. A lease that is not found counts as revoked if it is known
-// to have existed, or if an earlier attempt may have revoked it.
+// revoke revokes a lease, with retries. A lease that is not found counts as revoked if the caller
+// knows that it was granted (existed is true), or if an earlier attempt may have revoked it.
 func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options []Option) error {
 	_, err := callIdempotent(ctx, c, "revoke", options,
 		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.RevokeLeaseResponse, error) {

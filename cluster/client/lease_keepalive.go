@@ -25,8 +25,8 @@ type keepAliveBatch struct {
 }
 
 // renew sends keep-alives until each lease is renewed or known not to exist, and passes those
-// results to done. It returns an error if it gives up before that. left is the time until the first
-// of the leases is lost.
+// results to the callback `done`. It returns an error if it gives up before that. `left` is the
+// time until the first of the leases is lost.
 func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
 	done func(sent int64, node string, results []result)) error {
 	r := &keepAliveBatch{client: c, leases: leases, decided: make([]bool, len(leases)), done: done}
@@ -48,8 +48,8 @@ func (r *result) keepAliveError(node string) error {
 
 var keepAliveResponses = sync.Pool{New: func() any { return new(response) }}
 
-// attempt sends the keep-alives of all undecided leases to the node n on a new stream, and receives
-// their results.
+// attempt sends the keep-alives of all leases that have no final result yet to the node n on a new
+// stream, and receives their results.
 func (r *keepAliveBatch) attempt(ctx context.Context, n *node, req *call, _ *policy.Decision) {
 	var sender sync.WaitGroup
 	defer sender.Wait()
@@ -99,8 +99,8 @@ func (r *keepAliveBatch) attempt(ctx context.Context, n *node, req *call, _ *pol
 	req.setAnswer(answerOfResult(&failed), failed)
 }
 
-// encode returns the messages with the keep-alives of the undecided leases, and the number of those
-// leases.
+// encode returns the messages with the keep-alives of the leases that have no final result yet, and
+// the number of those leases.
 func (r *keepAliveBatch) encode() (messages []message, count int) {
 	for index, id := range r.leases {
 		if r.decided[index] {

@@ -167,7 +167,8 @@ func (l *pager) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 	return l.stream.Recv()
 }
 
-// open opens a stream and waits for its first page for as long as the attempt lasts.
+// open opens a stream and returns its first page, or nil if the attempt fails. The stream ends with
+// ctx. The context `attempt` bounds only the wait for the first page.
 func (l *pager) open(ctx, attempt context.Context, n *node, req *call) *kvpb.RangeResponse {
 	ctx, l.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, l.cancel)

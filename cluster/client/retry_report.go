@@ -8,7 +8,7 @@ import (
 
 // Retry describes a failed attempt that the client follows with another one. See Config.OnRetry.
 type Retry struct {
-	Operation string // as in RefusedError
+	Operation string // the name of the call, such as "put"
 	Reason    Reason
 	Node      string // the address that was tried
 	Message   string // from the node or the connection; may be empty

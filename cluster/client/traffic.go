@@ -52,7 +52,8 @@ type observedConn struct {
 	in, out transfer
 }
 
-// transfer counts the recent bytes of one direction.
+// transfer counts the bytes that a connection has recently sent or received, to detect a large
+// transfer that makes progress.
 type transfer struct {
 	since int64
 	bytes int

@@ -33,7 +33,7 @@ type Txn struct {
 // Txn begins a transaction.
 func (c *Client) Txn() *Txn { return &Txn{client: c, t: &kvpb.Transaction{}} }
 
-// If adds compares.
+// If adds compares that must all hold for the operations of Then to run.
 func (t *Txn) If(compares ...Compare) *Txn {
 	for _, c := range compares {
 		if c.err != nil && t.err == nil {

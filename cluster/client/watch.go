@@ -175,7 +175,9 @@ func (w *watcher) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 			}
 			w.stream = nil
 			if w.context.Err() != nil && ctx.Err() == nil {
-				continue // the hold timer or the end of an earlier loop closed the stream
+				// The client itself closed the stream: the caller took longer than watchHoldMax, or
+				// left an earlier loop over the watch.
+				continue
 			}
 			w.cancel()
 			if err := w.handleStreamError(ctx, err); err != nil {
@@ -247,7 +249,9 @@ func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 	return r, nil
 }
 
-// attemptOpen makes one attempt to open the stream on a node.
+// attemptOpen makes one attempt to open the stream on a node, and returns the first response, or
+// nil if it fails. The stream ends with ctx. The context `attempt` bounds only the wait for that
+// response.
 func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) *kvpb.WatchResponse {
 	w.context, w.cancel = context.WithCancel(ctx)
 	stop := context.AfterFunc(attempt, w.cancel)

@@ -36,7 +36,7 @@ const (
 
 // The values of Options.Writes, which decides what a follower does with a write.
 const (
-	WritesForward  = service.WritesForward  // it forwards the write to the leader; the default
+	WritesForward  = service.WritesForward  // a follower forwards writes to the leader; the default
 	WritesAuto     = service.WritesAuto     // gRPC forwards, HTTP redirects with 307
 	WritesRedirect = service.WritesRedirect // HTTP redirects, gRPC refuses with a leader hint
 )

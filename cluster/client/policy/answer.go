@@ -5,7 +5,7 @@ import "github.com/lockstepdb/lockstep/cluster/outcome"
 // Answer is the result of one attempt.
 type Answer struct {
 	Outcome Outcome
-	Reason  Reason // unless Done
+	Reason  Reason // why the attempt failed; unset if Outcome is Done
 	// Hinted is true if the answer names Leader as the leader of Term. Term is 0 if the answer does
 	// not state it.
 	Hinted bool
@@ -13,7 +13,8 @@ type Answer struct {
 	Term   uint64
 	// RetryAfter is the delay that the node asks for, in nanoseconds.
 	RetryAfter int64
-	// Session and Window are the result of a successful Open.
+	// Session and Window are the result of a successful Open: the session's id, and how many of its
+	// sequence numbers may be outstanding at once.
 	Session, Window uint64
 }
 

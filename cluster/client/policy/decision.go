@@ -30,7 +30,7 @@ type Decision struct {
 	Action  Action
 	Node    int
 	Attempt uint32 // with Finish: the number of attempts made
-	At      int64  // 0: never
+	At      int64  // when a Wait ends or an attempt times out; 0 means never
 	// Probe asks the caller to poll the node for its leader during the attempt, and to report the
 	// responses in Traffic.ProbedAt.
 	Probe bool

@@ -90,8 +90,8 @@ type Config struct {
 	// InFlightMax is how many operations may be in progress at once, at least 1. Further operations
 	// are parked.
 	InFlightMax int
-	// WaitingMax is how many operations may be parked for a slot, at least 0. Further operations
-	// are refused.
+	// WaitingMax is how many operations may wait because InFlightMax others are in progress, at
+	// least 0. Further operations are refused.
 	WaitingMax int
 }
 
@@ -125,9 +125,9 @@ type Client struct {
 	// running counts the operations that hold one of the config.InFlightMax slots. Only urgent
 	// operations can raise it above that limit.
 	running int
-	waiting queue // parked for a slot
-	// needSequence holds the operations that have a slot and are parked for the session to open, or
-	// for a sequence number within its window.
+	waiting queue // operations that wait because config.InFlightMax are in progress
+	// needSequence holds the operations that count against config.InFlightMax already, and wait for
+	// the session to open or for a free sequence number.
 	needSequence queue
 	closed       bool
 	// promptSentAt has, for each node, when the last attempt with a prompt answer was sent: see
@@ -158,7 +158,8 @@ func (c *Client) Target() int { return c.target.node }
 // Session returns the id of the open session, or 0 if there is none.
 func (c *Client) Session() uint64 { return c.session.id }
 
-// Running returns the number of operations in progress, without those that wait for a slot.
+// Running returns the number of operations in progress, without those that wait because of
+// Config.InFlightMax.
 func (c *Client) Running() int { return c.running }
 
 // Start begins an operation whose exported fields the caller has set. The policy keeps the pointer,
@@ -181,7 +182,8 @@ func (c *Client) Start(now int64, random uint64, op *Operation) Decision {
 }
 
 // Ready returns a parked operation that may now continue, or nil if there is none. Call Wake for
-// it. Its slot or sequence number is already reserved, so no later operation can overtake it.
+// it. What it waited for (a place within Config.InFlightMax, or a sequence number) is already
+// reserved, so no later operation can overtake it.
 func (c *Client) Ready() *Operation {
 	if c.closed {
 		return nil
@@ -247,7 +249,7 @@ func (c *Client) Close() (session uint64) {
 	return session
 }
 
-// proceed makes the next attempt of an operation that holds a slot.
+// proceed makes the next attempt of an operation that has been admitted under Config.InFlightMax.
 func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 	if c.closed {
 		return c.stop(op, ReasonClosed)
@@ -283,8 +285,8 @@ func (c *Client) usesSession(op *Operation) bool {
 	return op.Kind == Write && c.config.Sessions && !op.Sessionless
 }
 
-// assignSequence gives the operation a sequence number, or makes it the opener if no session is
-// open. It returns false if the operation has to wait.
+// assignSequence gives the operation a sequence number or, if no session is open, makes it the
+// operation that opens one. It returns false if the operation has to wait.
 func (c *Client) assignSequence(op *Operation) bool {
 	if op.opening {
 		return true
@@ -346,7 +348,8 @@ func (c *Client) stop(op *Operation, reason Reason) Decision {
 	return c.finish(op, Decision{Action: Finish, Outcome: outcome, Reason: reason})
 }
 
-// finish releases the operation's queue position, slot and sequence number.
+// finish ends the operation with the decision d. It removes the operation from its queue, stops
+// counting it against Config.InFlightMax, and marks its sequence number as finished.
 func (c *Client) finish(op *Operation, d Decision) Decision {
 	if op.list != nil {
 		op.list.remove(op)

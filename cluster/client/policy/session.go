@@ -6,6 +6,7 @@ import "encoding/binary"
 type session struct {
 	id     uint64
 	window uint64
+	// floor is the lowest sequence number that is not finished, and next is the next one to assign.
 	// Invariant: floor <= next <= floor+window. The numbers from floor up to next, exclusive, are
 	// outstanding or finished. floor itself is outstanding, or equals next. The store accepts a
 	// number n if n < floor+window.
@@ -16,14 +17,16 @@ type session struct {
 // noSession is the state in which no session is open.
 var noSession session
 
-// newSession returns a session whose first sequence number is 1. A window of 0 would block the
-// client permanently, so it is raised to 1.
+// newSession returns a session whose first sequence number is 1. window is how many sequence
+// numbers may be outstanding at once. It is capped at WindowMax, and 0 is raised to 1, since 0
+// would block the client permanently.
 func newSession(id, window uint64) session {
 	window = min(max(window, 1), WindowMax)
 	return session{id: id, window: window, floor: 1, next: 1, finished: make([]bool, window)}
 }
 
-// take returns the next sequence number, or false if the window is full.
+// take returns the next sequence number, or false if that would be s.window or more above the
+// oldest unfinished one.
 func (s *session) take() (uint64, bool) {
 	if s.next >= s.floor+s.window {
 		return 0, false
@@ -34,7 +37,8 @@ func (s *session) take() (uint64, bool) {
 	return n, true
 }
 
-// finish marks a sequence number as finished, and advances the floor past all finished numbers.
+// finish marks a sequence number as finished, and advances s.floor to the lowest number that is not
+// finished.
 func (s *session) finish(n uint64) {
 	s.finished[n%s.window] = true
 	for s.floor < s.next && s.finished[s.floor%s.window] {

@@ -16,10 +16,11 @@ type target struct {
 	locateAt   int64           // when Locate next returns true
 }
 
-// followHint makes the leader that a response names the target, and reports whether it did. A hint
-// from an older term is stale, and is ignored. A hint on a successful response (done) only saves a
-// hop, so it is not followed to a node that failed recently. A hint on a refusal is followed even
-// then, because the client has no other choice.
+// followHint makes node, which a response names as the leader of term, the target of further
+// attempts, and reports whether it did. A hint from an older term is stale, and is ignored. done is
+// true if the response was a success. Such a hint only saves a hop, so it is not followed to a node
+// that failed recently. A hint on a refusal is followed even then, because the client has no other
+// choice.
 func (t *target) followHint(now int64, node int, term uint64, done bool) bool {
 	if node < 0 || node >= t.nodes || term != 0 && term < t.term {
 		return false

@@ -41,7 +41,8 @@ type Batch struct {
 	Revisions []uint64
 }
 
-// Take records a batch, and returns how many of its leading changes were delivered before.
+// Take records a batch that arrived on the current stream. It returns how many of the batch's
+// leading changes an earlier stream has delivered, which the caller must drop.
 func (w *Watch) Take(b Batch) (old int) {
 	before := *w
 	for _, revision := range b.Revisions {
@@ -68,9 +69,9 @@ func (w *Watch) Take(b Batch) (old int) {
 	return old
 }
 
-// Ended returns the delay before the next stream, in nanoseconds. There is no delay after a stream
-// that made progress. After other streams the delay is random, up to a bound that doubles from
-// least to most (full jitter).
+// Ended records that a stream has ended, and returns the delay before the next one, in nanoseconds.
+// There is no delay after a stream that made progress. After other streams the delay is drawn with
+// the number `random`, up to a bound that starts at `least` and doubles up to `most` (full jitter).
 func (w *Watch) Ended(random uint64, least, most int64) int64 {
 	w.idleStreams++
 	if w.idleStreams == 1 {

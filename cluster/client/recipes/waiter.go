@@ -14,14 +14,14 @@ type waiter struct {
 	name    string
 	options Options
 
-	entry   *queueEntry // nil before the first grant
+	entry   *queueEntry // nil until the first lease is granted
 	queued  bool        // the entry is believed to be in the queue
 	waited  bool        // Options.Waiting was called
 	failure error       // why the last attempt failed; nil while the client waits in the queue
 }
 
-// wait returns nil when the client's entry is first in the queue. After an error it can be called
-// again, and keeps the entry if that still exists.
+// wait blocks until the client's key is first in the lock's queue, and then returns nil. After an
+// error it can be called again, and keeps the client's place if that key still exists.
 func (w *waiter) wait(parent context.Context) error {
 	l, err := w.enter(parent)
 	if err != nil {

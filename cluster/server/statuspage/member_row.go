@@ -90,6 +90,6 @@ func (r *Reading) describePeer(n *memberRow, p *cluster.PeerStatus, silence time
 	}
 }
 
-// saturatingSub returns a - b, or 0 if b is greater. That happens because the two are read at
-// different moments.
+// saturatingSub returns a - b, or 0 if b is greater. That can happen with two counters that are
+// read at different moments.
 func saturatingSub(a, b uint64) uint64 { return max(a, b) - b }

@@ -14,7 +14,8 @@ import (
 //
 // The rules are in ledger. Budget adds the lock, the clock and the callbacks.
 type Budget struct {
-	Holders string // what holds the memory, for messages
+	// Holders names the users of the memory in error messages, such as "unsent responses".
+	Holders string
 
 	mu sync.Mutex
 	ledger
@@ -26,8 +27,10 @@ type Budget struct {
 // tickMax is the longest interval at which a Budget looks for slow clients.
 const tickMax = 100 * time.Millisecond
 
-// NewBudget returns a budget of limit bytes. A client may move no byte for timeout. While others
-// wait, it may fall behind the minimum rate by grace.
+// NewBudget returns a budget of limit bytes. holders names its users in error messages. A client
+// that is expected to send or read is evicted if it transfers no byte for the duration timeout.
+// While other claims wait for memory, it may also be evicted once it is more than the duration
+// grace behind the minimum transfer rate.
 func NewBudget(holders string, limit int64, timeout, grace time.Duration) *Budget {
 	return &Budget{Holders: holders, ledger: ledger{
 		Limit: limit, timeout: timeout, grace: grace, claims: map[*Claim]struct{}{}, shares: map[uint64]*share{},
@@ -36,8 +39,8 @@ func NewBudget(holders string, limit int64, timeout, grace time.Duration) *Budge
 
 // Usage is the state of a Budget.
 type Usage struct {
-	Bytes     int64 // reserved or charged
-	Waiting   int   // claims
+	Bytes     int64 // reserved, or held beyond reservations
+	Waiting   int   // number of claims that wait for memory
 	Evictions int   // since the start
 }
 
@@ -52,14 +55,16 @@ func (b *Budget) Usage() Usage {
 	return u
 }
 
-// Stop has slow clients evicted as if others waited, so that they don't delay a graceful stop.
+// Stop makes the budget evict every client that is below the minimum transfer rate, even if no
+// claim waits for memory, so that slow clients don't delay a graceful stop.
 func (b *Budget) Stop() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.stopping = true
 }
 
-// unlock carries out the ledger's decisions, keeps its clock running, and unlocks b.mu.
+// unlock notifies the claims that the ledger has granted or evicted, sets the timer that looks for
+// slow clients, and unlocks b.mu.
 func (b *Budget) unlock() {
 	defer b.mu.Unlock()
 	for _, c := range b.evicted {
@@ -105,8 +110,8 @@ type Claim struct {
 	used, closed atomic.Bool
 
 	// Guarded by Budget.mu.
-	waiter func(granted bool) // of the pending Request
-	pinned bool               // see Pin
+	waiter func(granted bool) // callback of the pending Request, or nil
+	pinned bool               // the reservation stays until Unpin or Close
 	account
 }
 
@@ -172,13 +177,14 @@ func (c *Claim) Reserve(ctx context.Context, size Size, timeout time.Duration) b
 }
 
 // Pin is Reserve for memory that a response needs across its messages, such as the keys of a list.
-// Until Unpin or Close the claim keeps this reservation, and its messages get no other. They must
-// not wait while the claim holds memory: all holders could then wait for each other.
+// Until Unpin or Close the claim keeps this reservation, and further requests for one succeed at
+// once without reserving more. A claim must not wait while it holds memory, or claims could
+// deadlock.
 func (c *Claim) Pin(ctx context.Context, bytes int64, timeout time.Duration) bool {
 	return c.Reserve(ctx, Size{Own: bytes}, timeout) && c.change(func() { c.pinned = true })
 }
 
-// Unpin returns the reservation of Pin.
+// Unpin frees the reservation that Pin made.
 func (c *Claim) Unpin() {
 	c.change(func() { c.pinned = false })
 	c.Release(0)
@@ -187,8 +193,8 @@ func (c *Claim) Unpin() {
 // Resize replaces the claim's reservation without waiting, even beyond the limit.
 func (c *Claim) Resize(size Size) { c.change(func() { c.budget.reserve(c, size, true) }) }
 
-// EncodeShared returns the shared bytes of the claim's reservation. Of all claims that share them,
-// only the first has its encode called.
+// EncodeShared returns the result of encode, which is computed only once for all claims whose
+// reservations have the same Size.Key.
 func (c *Claim) EncodeShared(encode func() []byte) []byte {
 	c.change(func() {
 		if s := c.budget.shares[c.size.Key]; s != nil {
@@ -201,10 +207,11 @@ func (c *Claim) EncodeShared(encode func() []byte) []byte {
 	return encode()
 }
 
-// Progress records that the client has moved bytes, and that the holder has so much more in memory.
-// What exceeds its reservation is charged. timed says whether the client is expected to move more
-// bytes; the time that a claim waits does not count. Progress returns false if the claim is
-// evicted.
+// Progress records that the client has sent or read `bytes` more bytes, and that the claim holds
+// `memory` more bytes. Memory beyond the reservation counts against the budget too. timed says
+// whether the client is expected to transfer more, and so can be evicted for being slow; time spent
+// waiting for a reservation does not count. Progress returns false if the claim is evicted or
+// closed.
 func (c *Claim) Progress(bytes int, memory int64, timed bool) bool {
 	return c.change(func() {
 		c.held += memory
@@ -212,8 +219,9 @@ func (c *Claim) Progress(bytes int, memory int64, timed bool) bool {
 	})
 }
 
-// Release stops the clock and returns the reservation, unless that is pinned. The claim stays
-// charged for held bytes, and can be used for the next message.
+// Release frees the claim's reservation unless it is pinned, and stops measuring the client's
+// transfer rate. held is the bytes that stay in memory, and still count against the budget. The
+// claim can be used for the next message.
 func (c *Claim) Release(held int64) { c.change(func() { c.release(held) }) }
 
 func (c *Claim) release(held int64) {

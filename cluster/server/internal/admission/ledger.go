@@ -21,16 +21,25 @@ import (
 //     every stream send 64 KiB without asking. If charges exceed their part of the limit, claims
 //     are evicted at once.
 type ledger struct {
-	Limit   int64         // in bytes; it never changes
-	timeout time.Duration // how long a timed claim may move no byte
-	grace   time.Duration // how far a timed claim may fall behind rateMin while others wait
-	now     time.Duration
+	Limit int64 // in bytes; it never changes
+	// timeout is how long a client that is expected to send or read may transfer no byte before its
+	// claim is evicted.
+	timeout time.Duration
+	// grace is how far a client's transfer may fall behind rateMin before its claim may be evicted
+	// for the sake of waiting claims.
+	grace time.Duration
+	now   time.Duration
 
-	claims   map[*Claim]struct{} // those that hold memory, wait, or are timed
-	reserved int64               // with each share once
-	charged  int64               // <= Limit - min(reserved, 5/8 Limit) after settle
-	classes  [len(classBytesMax) + 1]sizeClass
-	shares   map[uint64]*share // by Size.Key
+	// claims has every claim that holds memory, waits for some, or whose client is expected to send
+	// or read.
+	claims map[*Claim]struct{}
+	// reserved is the bytes of all reservations. Bytes that several claims share count once.
+	reserved int64
+	// charged is the bytes that claims hold beyond their reservations. After settle it is at most
+	// Limit - min(reserved, 5/8 Limit).
+	charged int64
+	classes [len(classBytesMax) + 1]sizeClass
+	shares  map[uint64]*share // by Size.Key
 
 	granted, evicted []*Claim // decisions that the caller has not taken yet
 }
@@ -39,7 +48,7 @@ type ledger struct {
 const rateMin = 128 << 10
 
 // SmallBytesMax is the size up to which a request or response never waits for a Budget. The limits
-// on connections and streams bound those.
+// on connections and streams bound the total memory of such small messages.
 const SmallBytesMax = 4 << 10
 
 // classBytesMax divides reservations into size classes; the last class has no upper bound. Each
@@ -49,23 +58,27 @@ var classBytesMax = [...]int64{64 << 10, 512 << 10, 4 << 20}
 
 // sizeClass is the state of the reservations of one size class.
 type sizeClass struct {
-	reserved int64     // with a share once for each of its claims
+	// reserved is the bytes reserved in this class. Bytes that several claims share count once for
+	// each of those claims.
+	reserved int64
 	queue    list.List // of *Claim, oldest first; bounded by the limits on connections and streams
 }
 
 // Size is the memory that a claim reserves.
 type Size struct {
 	Own int64
-	// Shared bytes count once for all claims with the same Key. Those are the watchers of the same
-	// changes, and have the same Shared.
+	// Shared is bytes that count once for all claims with the same Key. Such claims belong to
+	// watchers that send the same encoded changes, and must have the same value of Shared.
 	Shared int64
 	Key    uint64
 }
 
 func (s Size) total() int64 { return s.Own + s.Shared }
 
-// AddChange adds a change to the Key. form is comparable, and identifies the encoding. The hash has
-// a secret seed, so that a client can't choose keys that collide with those of another.
+// AddChange hashes one change of a watch into s.Key, so that watchers that send the same bytes get
+// the same Key. form is any comparable value that identifies the encoding. withPrevious says
+// whether the key's previous state is sent too. The hash has a secret seed, so that a client can't
+// choose keys that collide with those of another client.
 func (s *Size) AddChange(form any, revision uint64, key []byte, withPrevious bool) {
 	type change struct {
 		form           any
@@ -83,25 +96,35 @@ type share struct {
 	encoded func() []byte // see Claim.EncodeShared
 }
 
-// account is the ledger's record of a claim.
+// account is the state that the ledger keeps for one claim: its memory, its place in a queue, and
+// its client's transfer rate.
 type account struct {
-	size    Size // reserved, or wanted while the claim is queued
-	class   int
-	queued  *list.Element
-	held    int64 // what exceeds the reservation is charged
+	size   Size // reserved, or wanted while the claim is queued
+	class  int
+	queued *list.Element
+	// held is the bytes that the claim really has in memory. What exceeds its reservation counts in
+	// ledger.charged.
+	held    int64
 	counted int64 // the claim's part of ledger.charged
 
-	timed   bool          // the claim's client is expected to move bytes
-	movedAt time.Duration // when it last did
-	lateAt  time.Duration // when it falls behind rateMin by more than the grace period
+	// timed is true while the client is expected to send or read, and can be evicted for being
+	// slow.
+	timed   bool
+	movedAt time.Duration // when the client last sent or read a byte
+	// lateAt is when the client will be more than ledger.grace behind rateMin, unless it transfers
+	// more bytes.
+	lateAt time.Duration
 
 	evictions int
-	stalled   bool // the last eviction was for the timeout
+	// stalled is true if the last eviction was because the client transferred no byte for
+	// ledger.timeout.
+	stalled bool
 }
 
-// reserve returns the claim's reservation, and queues it for a new one unless force is set. A claim
-// that had one continues a request that has waited before. It goes first, since its bytes are
-// charged meanwhile.
+// reserve gives up the claim's current reservation and asks for one of the given size, which is
+// granted or queued. With force it is granted at once, even beyond the limit. A claim that had a
+// reservation goes to the front of the queue: its request has waited before, and the bytes that it
+// holds count in l.charged meanwhile.
 func (l *ledger) reserve(c *Claim, size Size, force bool) {
 	continues := c.queued == nil && c.size.Own > 0
 	l.unreserve(c)
@@ -117,7 +140,8 @@ func (l *ledger) reserve(c *Claim, size Size, force bool) {
 	}
 }
 
-// cost is what the claim's size adds to the reservations.
+// cost returns the bytes that granting the claim's size adds to l.reserved. They exclude shared
+// bytes that another claim has reserved already.
 func (l *ledger) cost(c *Claim) int64 {
 	if l.shares[c.size.Key] != nil {
 		return c.size.Own
@@ -125,8 +149,9 @@ func (l *ledger) cost(c *Claim) int64 {
 	return c.size.total()
 }
 
-// fits reports whether the claim may have its size. Reservations share half of the limit. Beyond
-// that each class may have a 32nd of the limit, or a single reservation of any size.
+// fits reports whether the size that the claim asks for can be reserved now. All reservations share
+// half of the limit. Beyond that each size class may have a 32nd of the limit, or a single
+// reservation of any size. A small reservation always fits.
 func (l *ledger) fits(c *Claim) bool {
 	cost, inClass := l.cost(c), l.classes[c.class].reserved
 	return cost <= SmallBytesMax || l.reserved+cost <= l.Limit/2 || inClass+cost <= l.Limit/32 || inClass == 0
@@ -144,7 +169,7 @@ func (l *ledger) grant(c *Claim) {
 	l.granted = append(l.granted, c)
 }
 
-// unreserve takes the claim out of its queue, or returns its reservation.
+// unreserve takes a waiting claim out of its queue, or frees the reservation of any other claim.
 func (l *ledger) unreserve(c *Claim) {
 	if class := &l.classes[c.class]; c.queued != nil {
 		class.queue.Remove(c.queued)
@@ -162,9 +187,10 @@ func (l *ledger) unreserve(c *Claim) {
 
 func (l *ledger) restartClock(c *Claim) { c.movedAt, c.lateAt = l.now, l.now+l.grace }
 
-// progress records moved bytes, and starts or stops the claim's clock. Credit is capped, or a burst
-// into a socket's buffer would excuse a long stall. Debt is not: the claim with most is evicted
-// first.
+// progress records that the client has sent or read bytes. timed says whether it is expected to
+// transfer more. A client can get at most l.grace ahead of rateMin, or a burst into a socket's
+// buffer would excuse a long stall. How far it falls behind is not capped, since the claim that is
+// furthest behind is evicted first.
 func (l *ledger) progress(c *Claim, bytes int, timed bool) {
 	if !c.timed {
 		l.restartClock(c)
@@ -175,13 +201,16 @@ func (l *ledger) progress(c *Claim, bytes int, timed bool) {
 	}
 }
 
-// settle follows every change of a claim. It grants what fits, and evicts while charges overflow.
+// settle must be called after every change of a claim. It grants the waiting reservations that fit,
+// and evicts the slowest claims while l.charged (the bytes held beyond reservations) exceeds its
+// bound.
 func (l *ledger) settle(changed *Claim) {
 	l.recount(changed)
 	for i := range l.classes {
 		for queue := &l.classes[i].queue; queue.Len() > 0; {
-			// The memory of an evicted claim goes to the newest waiter. Those that came with the
-			// evicted one may be as slow, and each would delay a good client by a grace period.
+			// Memory that an eviction frees goes to the newest waiting claim. The older ones
+			// arrived with the evicted claim and may be as slow, and each would delay a fast client
+			// by l.grace.
 			next := queue.Front()
 			if changed.evictions > 0 {
 				next = queue.Back()
@@ -202,8 +231,9 @@ func (l *ledger) settle(changed *Claim) {
 	}
 }
 
-// recount updates the claim's charge, and whether it is in l.claims. An evicted claim's charge ends
-// at once, so that one overflow has one victim. Its reservation stays until it is released.
+// recount updates the bytes that the claim holds beyond its reservation (its part of l.charged),
+// and whether it is in l.claims. An evicted claim stops counting at once, so that one excess of
+// l.charged does not evict further claims. Its reservation stays until it is released.
 func (l *ledger) recount(c *Claim) {
 	l.charged -= c.counted
 	if c.counted = c.held; c.evictions > 0 {
@@ -230,8 +260,9 @@ func (l *ledger) slowestFirst(matches func(*Claim) bool) (found []*Claim) {
 	return found
 }
 
-// evict decides that the claim loses its stream. If it is still there after another grace period
-// or timeout, it is evicted again.
+// evict adds the claim to l.evicted, so that its request or stream is ended. stalled is true if the
+// cause is that its client transferred no byte for l.timeout. A claim that is not released within
+// another l.grace or l.timeout is evicted again.
 func (l *ledger) evict(c *Claim, stalled bool) {
 	if c.queued != nil {
 		l.unreserve(c)
@@ -243,17 +274,19 @@ func (l *ledger) evict(c *Claim, stalled bool) {
 	l.settle(c)
 }
 
-// advance lets time pass, and applies the rule for slow clients to the timed claims:
+// advance moves the ledger's time forward by d, and evicts the claims of clients that are expected
+// to send or read but are too slow:
 //
-//   - A claim that has moved no byte for the timeout is evicted.
-//   - While claims wait, those furthest behind rateMin are evicted, until they cover what is waited
-//     for. Smaller classes are exempt, since a class never needs their memory. So is a connection
-//     that has all the waiters: its link is the bottleneck, and evictions would not help.
-//   - While the server is stopping, all claims that are behind rateMin are evicted.
+//   - A claim whose client has transferred no byte for l.timeout is evicted.
+//   - While claims wait for memory, those furthest behind rateMin are evicted, until their
+//     reservations add up to the bytes waited for. Size classes below the smallest waiting one are
+//     exempt, since a class never needs their memory. So is a connection to which all waiting
+//     claims belong: its link is the bottleneck, and evictions would not help.
+//   - If stopping is set (the server is stopping), all claims that are behind rateMin are evicted.
 func (l *ledger) advance(d time.Duration, stopping bool) {
 	l.now += d
 	var wanted int64
-	var waiter *Claim // of the smallest class that has one
+	var waiter *Claim // a waiting claim of the smallest class that has any
 	oneConnection := true
 	for i := range l.classes {
 		for e := l.classes[i].queue.Front(); e != nil; e = e.Next() {

@@ -35,12 +35,15 @@ type Listener struct {
 	lastFailedEviction time.Time
 }
 
-// NewListener returns a listener that keeps at most max connections of l open. It owns l.
+// NewListener returns a listener that keeps at most max connections of l open. It owns l. The
+// metric open tracks the open connections, and refused counts those that are closed because of the
+// limit.
 func NewListener(l net.Listener, max int, open prometheus.Gauge, refused prometheus.Counter) *Listener {
 	return &Listener{Listener: l, max: int64(max), open: open, refused: refused}
 }
 
-// Accept waits for a connection within the bound.
+// Accept returns the next connection. At the limit on open connections, a new one replaces an idle
+// one or is closed.
 func (l *Listener) Accept() (net.Conn, error) {
 	for {
 		c, err := l.Listener.Accept()
@@ -74,8 +77,8 @@ const unsentBytesMax = 128 << 10
 // new one may replace it.
 const idleBeforeEviction = time.Second
 
-// evictionsMax bounds the connections that are evicted at a time. Several are, because the search
-// visits all connections.
+// evictionsMax bounds the idle connections that one call of evictIdle closes. It closes several,
+// because its search visits all connections.
 const evictionsMax = 32
 
 // evictIdle closes the longest idle connections of the client that has the most idle ones. It

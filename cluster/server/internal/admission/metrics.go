@@ -2,7 +2,8 @@ package admission
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// Collector exports the metrics of budgets, by the value of their label.
+// Collector exports the metrics of budgets. A budget's key in the map is the label value of its
+// metrics.
 type Collector map[string]*Budget
 
 func budgetMetric(name, help string) *prometheus.Desc {

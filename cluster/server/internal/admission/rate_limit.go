@@ -51,7 +51,8 @@ func RemoteAddress(a net.Addr) netip.Addr {
 // clientsMax bounds the clients that have a bucket of their own.
 const clientsMax = 65536
 
-// sweepInterval is the shortest time between two sweeps, since a sweep visits all buckets.
+// sweepInterval is the shortest time between two searches for unused token buckets, since a search
+// visits all buckets.
 const sweepInterval = time.Second
 
 // RateLimiter has a token bucket for each recent client. A nil RateLimiter allows everything.

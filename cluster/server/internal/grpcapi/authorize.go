@@ -49,7 +49,7 @@ func credentialsOf(ctx context.Context) (c access.Credentials) {
 	if values := metadata.ValueFromIncomingContext(ctx, "authorization"); len(values) > 0 {
 		c.Token = service.BearerToken(values[0])
 	} else if values := metadata.ValueFromIncomingContext(ctx, rpctypes.TokenFieldNameGRPC); len(values) > 0 {
-		// etcd's clients send it here
+		// etcd's clients send their token under this metadata key.
 		c.Token = values[0]
 	}
 	if p, ok := peer.FromContext(ctx); ok {

@@ -43,16 +43,19 @@ type callState struct {
 	claim admission.Claim // on the budget for arriving requests
 
 	mu       sync.Mutex // taken before frameConn.mu and the budgets' locks
-	reserved bool       // claim has asked for a reservation
+	reserved bool       // the call has asked its budget to reserve memory
 	awaiting bool       // the handler waits for a message, or has not begun
 	pending  int        // bytes of messages that have arrived, and that the handler has not taken
 	finished bool       // the call receives nothing more
 
 	// gRPC's side of the stream; nil until there is a handler
-	handler     grpc.ServerTransportStream
-	stopCleanup func() bool // see beginCounting
+	handler grpc.ServerTransportStream
+	// stopCleanup cancels the cleanup that beginCounting registers for a call that may never get a
+	// handler.
+	stopCleanup func() bool
 	refusal     *service.Failure
-	// refused is closed when a stream is refused whose handler ends by itself; nil for other calls.
+	// refused is closed when the call is refused, to tell the handler to return. It is nil unless
+	// the handler selects on it.
 	refused chan struct{}
 }
 
@@ -60,10 +63,12 @@ const (
 	// callBytes is what an unfinished call holds besides its messages and headers, mostly its
 	// stack.
 	callBytes = 16 << 10
-	// frameRecordBytes is gRPC's record of a frame that it has not passed on yet.
+	// frameRecordBytes is the memory of gRPC's bookkeeping for a received frame that it has not
+	// passed to the handler yet.
 	frameRecordBytes = 64
-	// publicMessageBytesMax bounds the messages of calls that need no token. They have the name of
-	// a service or of a file.
+	// publicMessageBytesMax bounds the messages of calls that need no token: health checks,
+	// reflection and etcd's login. Those carry only the name of a service or of a file, or
+	// credentials.
 	publicMessageBytesMax = 4 << 10
 	// messagePrefixBytes precede each gRPC message.
 	messagePrefixBytes = 5
@@ -74,7 +79,8 @@ const (
 
 type callKey struct{}
 
-// Value also returns the call itself, for callOf.
+// Value implements context.Context. For callKey it returns c itself, which is how callOf finds the
+// call.
 func (c *callState) Value(key any) any {
 	if key == (callKey{}) {
 		return c
@@ -121,7 +127,7 @@ func (c *callState) expectsBytes() bool {
 	return c.awaiting && !c.finished && (c.pending > 0 || !c.mayPause())
 }
 
-// overheadBytes is what the call holds besides its messages.
+// overheadBytes estimates the memory of the call apart from its messages: its stack and headers.
 func (c *callState) overheadBytes() int64 {
 	n := callBytes
 	for name, values := range c.headers {
@@ -132,14 +138,16 @@ func (c *callState) overheadBytes() int64 {
 	return int64(n)
 }
 
-// beginCounting has the connection report the frames of a call that does not arrive in one.
+// beginCounting starts to count a call's memory against its budget, and registers the call with the
+// connection, which then reports each of its DATA frames. It is for calls that do not arrive in a
+// single frame.
 func (c *callState) beginCounting() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.finished {
 		return
 	}
-	if c.handler == nil { // some calls never get one, such as those whose deadline has passed
+	if c.handler == nil { // some calls never get a handler, as when their deadline has passed
 		c.stopCleanup = context.AfterFunc(c.Context, func() {
 			c.markFinished()
 			c.claim.Close()
@@ -151,7 +159,8 @@ func (c *callState) beginCounting() {
 	c.conn.receivers[c.stream] = c
 }
 
-// countFrame charges a DATA frame with a payload of which so many bytes belong to messages.
+// countFrame counts an arriving DATA frame against the call's budget. payload is the length of the
+// frame's payload, and bytes is that length without padding.
 func (c *callState) countFrame(bytes, payload int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -164,7 +173,8 @@ func (c *callState) countFrame(bytes, payload int) {
 	}
 }
 
-// frameMemory is what gRPC holds for a frame. Above 1 KiB it uses a buffer of one of two sizes.
+// frameMemory returns the bytes that gRPC holds for a frame with a payload of that length. Above 1
+// KiB gRPC uses a buffer of 4 or 16 KiB.
 func frameMemory(payload int) int64 {
 	switch {
 	case payload > 4<<10:
@@ -175,8 +185,9 @@ func frameMemory(payload int) int64 {
 	return frameRecordBytes + int64(payload)
 }
 
-// requestWindow reserves memory for a large message, and then gives the client the window to send
-// it. It returns false if the message has arrived without that, against the rules of HTTP/2.
+// requestWindow asks for memory for a large message of size bytes. Once that is granted, the client
+// gets the HTTP/2 flow-control window to send the message. requestWindow returns false if the call
+// expects no more bytes, as when the client has violated flow control and sent the message already.
 func (c *callState) requestWindow(size uint32) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -193,7 +204,8 @@ func (c *callState) requestWindow(size uint32) bool {
 	return true
 }
 
-// awaitMessage starts the client's clock, if it has to send a message or the rest of one.
+// awaitMessage records that the handler waits for a message. If the client has to send one, or the
+// rest of one, it can from now on be evicted for sending too slowly.
 func (c *callState) awaitMessage() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -202,20 +214,24 @@ func (c *callState) awaitMessage() {
 	}
 }
 
-// takeMessage returns the memory of a message that a stream's handler has received.
+// takeMessage frees the budget's memory for a message of the given size, which a stream's handler
+// has received.
 func (c *callState) takeMessage(bytes int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.awaiting = false
 	c.pending = max(0, c.pending-messagePrefixBytes-bytes)
 	held := int64(c.pending)
-	if c.method.IsPublic() { // anyone may keep such a stream open, so it stays charged
+	// Anyone may keep a stream open that needs no token, so its stack and headers keep counting
+	// against the budget.
+	if c.method.IsPublic() {
 		held += c.overheadBytes()
 	}
 	c.claim.Release(held)
 }
 
-// Evict refuses the call.
+// Evict implements admission.Holder by refusing the call: with a timeout if its client has stopped
+// sending (stalled), and otherwise as overloaded.
 func (c *callState) Evict(stalled, _ bool) {
 	f := service.BudgetFull(c.s.Arriving)
 	if stalled {
@@ -244,7 +260,8 @@ func (c *callState) refuse(f *service.Failure) {
 	}
 }
 
-// errRefused stands for the refusal that finishReceiving returns.
+// errRefused is a placeholder error for a call that was refused before its handler began. The
+// client gets the error of finishReceiving instead.
 var errRefused = errors.New("refused")
 
 // beginHandler authorizes the call by its headers, before any of its message is awaited. If
@@ -272,14 +289,14 @@ func (c *callState) beginHandler(ctx context.Context, watchesRefused bool) error
 		return errRefused
 	}
 	err := c.s.authorizeCall(ctx, c)
-	if err != nil { // its message may be on its way, and never arrive
+	if err != nil { // the refused call's message may never arrive completely
 		c.conn.closeUnlessUsed(c.s.BodyTimeout)
 	}
 	return err
 }
 
-// finishReceiving returns the error of a call that was refused while it received. After it the call
-// can't be refused any more.
+// finishReceiving ends the call's receiving phase, after which refuse has no effect. It returns the
+// gRPC error if the call was refused before that, and otherwise nil.
 func (c *callState) finishReceiving() error {
 	if f := c.markFinished(); f != nil {
 		return c.s.fail(c, f)
@@ -287,8 +304,9 @@ func (c *callState) finishReceiving() error {
 	return nil
 }
 
-// markFinished stops the call's clock. A reservation stays until the handler returns, so that the
-// node gets no more large writes at a time than it accepts.
+// markFinished records that the call receives nothing more, so that its client can't be evicted for
+// sending slowly. It returns the call's refusal, if any. Reserved memory stays reserved until the
+// handler returns, so that no more large writes are uploaded at a time than the node accepts.
 func (c *callState) markFinished() (refusal *service.Failure) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -339,7 +357,8 @@ func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any
 		c.awaitMessage()
 		_, err = c.receiveMessage(receive, message)
 	}
-	// A refusal counts even if the last byte came meanwhile, since the client has received it.
+	// A refused call fails even if its message arrived completely meanwhile, since the client has
+	// been sent the refusal.
 	if err = cmp.Or(c.finishReceiving(), err); err != nil {
 		c.claim.Close()
 		err = c.translateError(err)
@@ -350,29 +369,35 @@ func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any
 	return err
 }
 
-// budgetedStream applies both budgets to the messages of a stream.
+// budgetedStream is a stream whose messages count against the memory budgets for arriving requests
+// and for leaving responses.
 type budgetedStream struct {
 	grpc.ServerStream
 	call *callState
-	busy atomic.Bool // it counts as a request of its connection
+	// busy is true once the stream counts as an active request, which keeps its connection from
+	// being evicted as idle.
+	busy atomic.Bool
 }
 
-// RecvMsg is called by one goroutine at a time.
+// RecvMsg receives a message within the budget for arriving requests. Only one goroutine at a time
+// may call it.
 func (s *budgetedStream) RecvMsg(message any) error {
 	s.call.awaitMessage()
 	bytes, err := s.call.receiveMessage(s.ServerStream.RecvMsg, message)
 	s.call.takeMessage(bytes)
-	// A stream that needs no token must not protect its connection from being replaced.
+	// A stream that needs no token must not keep its connection from being evicted as idle.
 	if err == nil && !s.call.method.IsPublic() && !s.busy.Swap(true) {
 		s.call.conn.client.BeginRequest()
 	}
 	return err
 }
 
-// SendMsg is called by one goroutine at a time.
+// SendMsg sends a message within the budget for leaving responses. Only one goroutine at a time may
+// call it.
 func (s *budgetedStream) SendMsg(message any) error { return s.call.out.send(s.ServerStream, message) }
 
-// end is called when the handler has returned. A pipeline's reader may still be receiving.
+// end stops counting the stream as an active request of its connection. It is called when the
+// handler has returned, although a pipeline's reader may still be in RecvMsg.
 func (s *budgetedStream) end() {
 	if s.busy.Swap(true) {
 		s.call.conn.client.EndRequest()

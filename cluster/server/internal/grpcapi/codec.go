@@ -8,8 +8,8 @@ import (
 	protobuf "google.golang.org/protobuf/proto"
 )
 
-// codec leaves large responses to sender.encode, and all requests to callState.decode, since those
-// reserve memory first.
+// codec is the server's gRPC codec. It leaves the encoding of large responses to sender.encode, and
+// the decoding of all requests to callState.decode, since those reserve memory first.
 type codec struct{}
 
 func (codec) Name() string { return "proto" }
@@ -17,8 +17,8 @@ func (codec) Name() string { return "proto" }
 // pooledBytesMax is the largest buffer that is taken from gRPC's pool, whose next size is 1 MiB.
 const pooledBytesMax = 32 << 10
 
-// Marshal passes a mem.BufferSlice on. It encodes an *etcd.Page, or a protobuf message whose size
-// was computed after its last change.
+// Marshal encodes an *etcd.Page, or a protobuf message whose size was computed after its last
+// change. A mem.BufferSlice is encoded already, and is returned unchanged.
 func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
 	if encoded, ok := v.(mem.BufferSlice); ok {
 		return encoded, nil
@@ -42,7 +42,7 @@ func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
 	return mem.BufferSlice{buffer}, err
 }
 
-// Unmarshal keeps a reference to the bytes in an *encoded, which all calls receive into.
+// Unmarshal does not decode. It stores the bytes in v, which is always a *receivedMessage.
 func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	v.(*receivedMessage).buffer = data.MaterializeToBuffer(mem.DefaultBufferPool())
 	return nil
@@ -59,7 +59,8 @@ func encodedSize(message any, o protobuf.MarshalOptions) int {
 // encodeLazily returns the encoding of a range of etcd's API, which may be as large as the store.
 // Each part is encoded only when gRPC is about to write it, and is freed after that.
 func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice) {
-	for _, part := range page.Split(pooledBytesMax / 2) { // the rest is for the keys' revisions
+	// A part gets half of a pooled buffer, which leaves space for the keys' revisions.
+	for _, part := range page.Split(pooledBytesMax / 2) {
 		b := &lazyBuffer{part: part}
 		b.references.Store(1)
 		encoded = append(encoded, b)
@@ -67,7 +68,8 @@ func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice) {
 	return encoded
 }
 
-// lazyBuffer is a part of a range. It implements the methods of mem.Buffer that gRPC uses to send.
+// lazyBuffer is a part of an etcd range response that is encoded only when gRPC reads it. It
+// implements the methods of mem.Buffer that gRPC uses to send.
 type lazyBuffer struct {
 	mem.Buffer // nil until gRPC reads it, which one goroutine does
 	part       *etcd.Page

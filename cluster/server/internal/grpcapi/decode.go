@@ -29,13 +29,15 @@ import (
 const (
 	submessageBytes = service.SubmessageBytes
 	fieldBytes      = 32
-	// decodedBytesMax is for all requests except transactions and pipelines. Up to this size
-	// a message needs no reservation, either.
+	// decodedBytesMax bounds the memory that decoding may add to a request other than a transaction
+	// or a pipeline's message. Up to this size, decoding needs no reservation in the budget.
 	decodedBytesMax = 64 << 10
-	// txnOperationBytes covers an operation that has all of its fields.
+	// txnOperationBytes is the estimated memory of a decoded transaction operation that has all of
+	// its fields.
 	txnOperationBytes  = 2*submessageBytes + 16*fieldBytes
 	txnDecodedBytesMax = kv.TxnOperationsLimit * txnOperationBytes
-	// messageDepthMax allows for a request, two levels for each transaction, and an operation.
+	// messageDepthMax bounds the nesting of protobuf messages: one level for the request, two for
+	// each nested transaction, and one for an operation.
 	messageDepthMax = 2*kv.TxnDepthMax + 2
 )
 
@@ -56,7 +58,8 @@ func (c *callState) receiveMessage(receive func(any) error, message any) (int, e
 	return buffer.Len(), err
 }
 
-// decode checks the limits of a message, waits for the memory that it grows by, and decodes it.
+// decode checks the size limits of the message in b, reserves the memory that decompressing and
+// decoding it will add, and decodes it.
 func (c *callState) decode(b []byte, message protobuf.Message) error {
 	s, size := c.s, len(b)
 	compressed := isGzip(b)
@@ -93,7 +96,9 @@ func (c *callState) decode(b []byte, message protobuf.Message) error {
 	if pipeline, ok := message.(*kvpb.PipelineRequest); ok {
 		return decodeError(unmarshalPipeline(b, pipeline, excessFactor*s.MessageOperationsMax))
 	}
-	if len(b)/2*submessageBytes > decodedBytesMax { // shorter ones can't take more
+	// A shorter message can't exceed decodedBytesMax, since a submessage takes at least two bytes
+	// on the wire.
+	if len(b)/2*submessageBytes > decodedBytesMax {
 		switch cost := decodedBytes(b, message.ProtoReflect().Descriptor(), 1, most); {
 		case cost > most && c.method == service.MethodTxn:
 			return s.fail(c, s.TxnTooLarge())
@@ -108,9 +113,9 @@ func (c *callState) decode(b []byte, message protobuf.Message) error {
 	return decodeError(unmarshalOptions.Unmarshal(b, message))
 }
 
-// reserveDecoded waits until the message may take so many bytes in all. A unary call keeps them
-// until its handler returns, and a stream until RecvMsg does: other bounds cover what it keeps
-// longer.
+// reserveDecoded waits until the given bytes are reserved for decoding a message. A unary call
+// keeps them until its handler returns. A stream keeps them until RecvMsg returns; other limits
+// bound what it keeps longer.
 func (c *callState) reserveDecoded(bytes int) error {
 	c.mu.Lock()
 	c.awaiting, c.reserved = false, true
@@ -121,8 +126,9 @@ func (c *callState) reserveDecoded(bytes int) error {
 	return nil
 }
 
-// streamMessageBytesMax is for streams other than pipelines. Their requests have two keys at most,
-// which may be longer on etcd's port, and no budget counts them once they have arrived.
+// streamMessageBytesMax returns the size limit of a request on a long-lived stream other than a
+// pipeline. The limit is low because no budget counts such a request once it has arrived. It allows
+// for two keys, which may be longer in etcd's API.
 func (s *Server) streamMessageBytesMax() int {
 	return 2*max(s.KeyBytesMax, 64<<10) + service.MessageBytesSlack
 }
@@ -145,15 +151,16 @@ func decodeError(err error) error {
 // unmarshalOptions drops unknown fields: a watch would keep them for as long as it lasts.
 var unmarshalOptions = protobuf.UnmarshalOptions{Merge: true, DiscardUnknown: true}
 
-// decodedBytes estimates what a message takes in memory besides its own bytes. It stops counting
-// above most. What is malformed is left to the decoder.
+// decodedBytes estimates the memory that decoding the message in b takes, besides b itself. depth
+// is the message's nesting level, from 1. Counting stops once the total exceeds the limit `most`.
+// Malformed input is left for the decoder to report.
 func decodedBytes(b []byte, message protoreflect.MessageDescriptor, depth, most int) (total int) {
 	for fields := message.Fields(); len(b) > 0 && total <= most; {
 		number, kind, tag := protowire.ConsumeTag(b)
 		if tag < 0 {
 			break
 		}
-		// groups nest, too; no API has any
+		// Protobuf groups could nest deeply too. No API has any, so they count as too large.
 		if depth > messageDepthMax || kind == protowire.StartGroupType {
 			return most + 1
 		}
@@ -175,8 +182,9 @@ func decodedBytes(b []byte, message protoreflect.MessageDescriptor, depth, most 
 	return total
 }
 
-// excessFactor times Options.MessageOperationsMax operations in a message are still answered one
-// by one. More end the stream.
+// excessFactor times Options.MessageOperationsMax is the number of operations above which a
+// pipeline's message ends its stream. Up to that number, each operation beyond
+// Options.MessageOperationsMax gets its own refusal.
 const excessFactor = 4
 
 // unmarshalPipeline decodes a pipeline's message into pooled operations. From the first field that

@@ -35,15 +35,17 @@ type frameConn struct {
 	in         *bufio.Reader
 	growBuffer bool // the buffer was full once, and is replaced by a large one when it is empty
 	header     frameHeader
-	filled     int        // bytes of header
-	unread     int        // bytes of the frame's payload
-	lastOpened uint32     // the stream of the last HEADERS
-	fresh      *callState // the last call, while no frame has followed its HEADERS
-	injected   []byte     // the rest of the frames that Read has taken from resets
+	filled     int    // bytes of the current frame's header read so far
+	unread     int    // bytes of the current frame's payload still to read
+	lastOpened uint32 // the stream of the last HEADERS
+	// fresh is the call that was just opened, until the next frame after its HEADERS arrives.
+	fresh *callState
+	// injected is the synthetic frames, taken from resets, that Read has yet to return to gRPC.
+	injected []byte
 
 	writeMu   sync.Mutex
 	writing   frameHeader
-	unwritten int // bytes of that frame
+	unwritten int // bytes still to write of the frame being written
 	// the start of a frame that is too short to be recognized, not written yet
 	partial []byte
 	written []frameHeader // the frames that the current Write completes
@@ -54,15 +56,18 @@ type frameConn struct {
 	hasResets   atomic.Bool
 
 	mu sync.Mutex
-	// Both maps are by stream, and so are bounded by the limit on streams.
+	// The keys of receivers and senders are HTTP/2 stream ids, so the limit on streams bounds both
+	// maps.
 	receivers map[uint32]*callState // calls that did not arrive in one frame, while they receive
 	senders   map[uint32]*sender
 	// lastReset is the one stream that the client has reset and gRPC may not have canceled yet.
 	lastReset uint32
-	resets    []byte // frames for Read to inject; at most two for each stream
+	// resets has the synthetic frames that Read is to pass to gRPC to make it reset streams; at
+	// most two for each stream.
+	resets    []byte
 	closed    bool
-	idleTimer *time.Timer // see closeUnlessUsed
-	idleSince int64       // callsOpened when that was called
+	idleTimer *time.Timer // closes the connection if unused; see closeUnlessUsed
+	idleSince int64       // value of callsOpened when idleTimer was last set
 }
 
 const (
@@ -131,15 +136,17 @@ func (f *frameConn) Read(p []byte) (int, error) {
 	}
 }
 
-// isBetweenFrames reports whether any frame may be read next. None may interrupt a header block.
+// isBetweenFrames reports whether a synthetic frame can be injected now: no frame is partly read,
+// and no header block, which HTTP/2 forbids to interrupt, is incomplete.
 func (f *frameConn) isBetweenFrames() bool {
 	kind := f.header.kind()
 	inBlock := kind == http2.FrameHeaders || kind == http2.FrameContinuation
 	return f.filled == 0 && f.unread == 0 && (!inBlock || f.header.has(http2.FlagHeadersEndHeaders))
 }
 
-// wasInterrupted reports whether resetStream has ended a read, and lets the next one block again.
-// gRPC itself uses a deadline only before the first stream.
+// wasInterrupted reports whether err is from the read deadline that resetStream sets to wake a
+// blocked read. If so, it clears that deadline. gRPC itself uses a deadline only before the first
+// stream.
 func (f *frameConn) wasInterrupted(err error) bool {
 	return err != nil && f.lastOpened != 0 && errors.Is(err, os.ErrDeadlineExceeded) &&
 		f.SetReadDeadline(time.Time{}) == nil
@@ -184,7 +191,8 @@ func (f *frameConn) readFrame(p []byte) (int, error) {
 	return n, err
 }
 
-// handleHeader counts a frame that begins to arrive.
+// handleHeader is called with the header of each arriving frame. It notes new streams, and counts a
+// DATA frame against its call's memory budget.
 func (f *frameConn) handleHeader(h *frameHeader) {
 	if c := f.fresh; c != nil {
 		f.fresh = nil
@@ -205,8 +213,8 @@ func (f *frameConn) handleHeader(h *frameHeader) {
 	}
 }
 
-// peekPadding returns how many bytes of the current DATA frame are no part of a message. If the
-// byte that says so can't be read, gRPC's own read fails next.
+// peekPadding returns how many bytes of the current DATA frame are padding, including the byte with
+// the padding's length. If that byte can't be read it returns 0; gRPC's own read fails next.
 func (f *frameConn) peekPadding() int {
 	for f.header.has(http2.FlagDataPadded) && f.unread > 0 {
 		if first, err := f.in.Peek(1); err == nil {
@@ -224,7 +232,9 @@ func (f *frameConn) receiver(stream uint32) *callState {
 	return f.receivers[stream]
 }
 
-// Write takes frames or parts of frames from gRPC.
+// Write writes gRPC's frames, or parts of frames, to the socket and reports them to their streams'
+// senders. It holds back a WINDOW_UPDATE for a large message until memory is reserved for that
+// message.
 func (f *frameConn) Write(p []byte) (int, error) {
 	f.writeMu.Lock()
 	defer f.writeMu.Unlock()
@@ -269,7 +279,8 @@ func (f *frameConn) writeAll(p []byte) (err error) {
 	return err
 }
 
-// countWritten reports the frames that have left to their senders.
+// countWritten tells each stream's sender about the frames that the current Write has completed, so
+// that it can free their memory.
 func (f *frameConn) countWritten() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -285,8 +296,9 @@ func (f *frameConn) countWritten() {
 	}
 }
 
-// withholds reports whether a WINDOW_UPDATE is for a large message, which must have a reservation
-// first. Smaller updates only replace bytes that gRPC has taken.
+// withholds reports whether a WINDOW_UPDATE must be held back, because it would let the client send
+// a large message. If so, it asks for that message's memory, and the update is sent once that is
+// reserved. Smaller updates only restore the window for bytes that gRPC has consumed.
 func (f *frameConn) withholds(stream, increment uint32) bool {
 	if increment <= grpcStreamWindowBytes {
 		return false
@@ -303,7 +315,8 @@ func (f *frameConn) sendWindow(stream, increment uint32) {
 	f.flushWindows() // gRPC notices a broken connection itself
 }
 
-// flushWindows writes only between two frames. The Write that completes a frame calls it again.
+// flushWindows writes the pending WINDOW_UPDATEs, unless another frame is partly written. The Write
+// that completes that frame calls it again.
 func (f *frameConn) flushWindows() error {
 	if f.unwritten > 0 {
 		return nil

@@ -43,7 +43,7 @@ func (s *Server) interceptUnary(
 	if r, err = handle(ctx, q); err != nil {
 		return nil, err
 	}
-	c.claim.Close() // a request holds no memory while its response waits for some
+	c.claim.Close() // free the request's memory before the response waits for its own
 	return c.prepareResponse(r)
 }
 

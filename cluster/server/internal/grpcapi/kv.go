@@ -121,10 +121,11 @@ func setRequestKey(ctx context.Context, command *kv.Command) (detail string) {
 	return service.SetRequestKey(metadata.ValueFromIncomingContext(ctx, service.HeaderRequestKey), command)
 }
 
-// execute is service.ExecuteCommand for a call of either gRPC API.
+// execute is service.ExecuteCommand for a call of either gRPC API. bytes is what the command counts
+// against Options.InflightBytesMax.
 func (s *Server) execute(ctx context.Context, command *kv.Command, bytes int) (cluster.Reply, error) {
-	// The grant is needed only for leases. It is not taken from the call: a stream of keep-alives
-	// replaces that one while its earlier messages are being checked.
+	// The caller's permissions are needed only for leases. They are looked up anew, since a stream
+	// of keep-alives overwrites callState.grant while its earlier messages are being checked.
 	var g *access.Grant
 	if s.Access != nil && service.UsesLease(command, func(uint64) bool { return true }) {
 		g = s.Access.Of(credentialsOf(ctx))

@@ -53,8 +53,9 @@ func (o *operation) release() {
 	operationPool.Put(o)
 }
 
-// backlogBytesMin is the unit in which a pipeline's backlog is charged. A pipeline whose client
-// reads its results stays below it, and never takes the budget's lock.
+// backlogBytesMin is the unit in which the keys of a pipeline's unsent results (its backlog) count
+// against the budget for responses. A pipeline whose client reads its results stays below one unit,
+// and never takes the budget's lock.
 const backlogBytesMin = 64 << 10
 
 // pipeline is one stream of pipelined operations. The handler's goroutine writes results, a second
@@ -76,13 +77,15 @@ type pipeline struct {
 
 	readErr error // nil if the client closed its side of the stream
 
-	mu              sync.Mutex
-	answered        []*operation // results that the writer has not taken yet
-	operations      int          // in flight, <= Options.PipelineOperationsMax
-	bytes           int          // keys and values in flight, <= Options.PipelineBytesMax
-	accepted        int          // operations in flight that have operation.accepted set
-	readerPanicked  bool         // the counts above may then be wrong
-	handlerReturned bool         // no more results can be sent
+	mu         sync.Mutex
+	answered   []*operation // results that the writer has not taken yet
+	operations int          // in flight, <= Options.PipelineOperationsMax
+	bytes      int          // keys and values in flight, <= Options.PipelineBytesMax
+	accepted   int          // operations in flight that have operation.accepted set
+	// readerPanicked is true if readLoop has panicked. The counts of operations and bytes in flight
+	// may then be wrong.
+	readerPanicked  bool
+	handlerReturned bool // no more results can be sent
 
 	// The keys of answered gets stay in memory until their results are sent. From backlogBytesMin
 	// on they are charged to the budget for responses.
@@ -361,7 +364,8 @@ func (p *pipeline) queueResult(o *operation) {
 	}
 }
 
-// addBacklog changes backlogBytes. The caller holds p.mu.
+// addBacklog adds bytes, which may be negative, to backlogBytes, and updates what the budget for
+// responses counts for it. The caller holds p.mu.
 func (p *pipeline) addBacklog(bytes int) {
 	before := p.backlogBytes / backlogBytesMin
 	p.backlogBytes += bytes

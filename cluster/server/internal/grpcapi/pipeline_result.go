@@ -51,10 +51,10 @@ type responseBatch struct {
 	now      time.Time
 	size     int // upper bound on the encoded size of the current message
 	count    int // results in the current message
-	accepted int // their part of pipeline.accepted
-	bytes    int // their part of pipeline.bytes
-	keyBytes int // their part of pipeline.backlogBytes
-	sent     int // bytes of their values, for metrics
+	accepted int // the current message's part of pipeline.accepted
+	bytes    int // the current message's part of pipeline.bytes
+	keyBytes int // the current message's part of pipeline.backlogBytes
+	sent     int // bytes of values in the current message, for metrics
 	// the Reply.Leader for which hint was computed
 	hintedLeader uint64
 	hint         *kvpb.LeaderHint

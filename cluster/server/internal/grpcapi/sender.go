@@ -25,21 +25,27 @@ import (
 type sender struct {
 	call  *callState
 	claim admission.Claim
-	sent  chan struct{} // signaled when a timed message has left
+	// sent is signaled when all bytes that send waits for have been written to the socket.
+	sent chan struct{}
 
 	// Guarded by frameConn.mu.
-	unsent int  // bytes that gRPC has taken and not written
-	timed  bool // the claim is released when unsent reaches 0
-	// pageBytes is the memory of the keys of a unary etcd.Page, whose other memory is freed as it
-	// leaves.
+	unsent int // bytes that gRPC has taken and not written
+	// timed is true while the client can be evicted for reading too slowly. When unsent reaches 0,
+	// it is cleared and the claim is released.
+	timed bool
+	// pageBytes is the memory of the kv.KeyValue structs of an etcd range response. It stays
+	// reserved until the end, while the reservation for the encoded bytes shrinks as they are
+	// written.
 	pageBytes int64
 }
 
-// unclaimedBytesMax is how many unsent bytes of small messages a stream may have without a claim.
-// It is below the 64 KiB at which gRPC blocks a send, so a stream never blocks without being timed.
+// unclaimedBytesMax is how many unsent bytes of small messages a stream may have outside the
+// budget. It is below the 64 KiB at which gRPC blocks a send, so a send blocks only when the budget
+// can evict its slow client.
 const unclaimedBytesMax = 32 << 10
 
-// sender returns the call's sender. The first call creates it, on the handler's goroutine.
+// sender returns the call's sender. It creates it on first use, which must be on the handler's
+// goroutine.
 func (c *callState) sender() *sender {
 	if c.out != nil {
 		return c.out
@@ -50,7 +56,7 @@ func (c *callState) sender() *sender {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.senders[c.stream] = s
-	// the stream's end has passed already
+	// The stream has ended already, so nothing else would close s.
 	if f.closed || f.lastReset == c.stream || c.Err() != nil {
 		s.close()
 	}
@@ -66,8 +72,8 @@ func (s *sender) close() {
 	}
 }
 
-// Evict resets the stream. If that had no effect, gRPC is blocked on the socket, and only closing
-// the connection frees the memory.
+// Evict implements admission.Holder by resetting the stream. again means that an earlier reset had
+// no effect: gRPC is then blocked on the socket, and only closing the connection frees the memory.
 func (s *sender) Evict(_, again bool) {
 	if c := s.call; again {
 		c.s.Metrics.ConnectionsCut.Inc()
@@ -90,11 +96,13 @@ func (s *sender) countSent(bytes int) {
 	}
 }
 
-// pin reserves memory until the call ends, and returns false if that takes too long.
+// pin reserves bytes of the budget for responses until the call ends. It returns false if they are
+// not granted within Options.RequestTimeout.
 func (c *callState) pin(bytes int64) bool { return c.sender().claim.Pin(c, bytes, c.s.RequestTimeout) }
 
-// finishSending is called when the handler returns. What is still unsent becomes timed, so that a
-// client that does not read can't keep the stream open.
+// finishSending is called when the handler returns. From then on the client can be evicted for
+// reading the unsent rest too slowly, so that a client that does not read can't keep the stream
+// open.
 func (c *callState) finishSending() {
 	if s := c.out; s != nil {
 		c.conn.mu.Lock()
@@ -138,7 +146,8 @@ func (s *sender) send(stream grpc.ServerStream, message any) error {
 	return err
 }
 
-// measure returns the size of a message's encoding, and counts its values for etcd's API.
+// measure returns the size of a message's encoding. For a response of etcd's API it also adds the
+// bytes of its values to the metrics.
 func (c *callState) measure(message any) int {
 	if n := etcd.ValueBytes(message); n > 0 {
 		c.s.Metrics.SentBytes[service.OverEtcd].Add(float64(n))
@@ -146,10 +155,12 @@ func (c *callState) measure(message any) int {
 	return encodedSize(message, protobuf.MarshalOptions{})
 }
 
-// encode waits for memory, encodes a message, and starts its clock.
+// encode reserves memory for a message whose encoding has size bytes, and encodes it. From then on
+// the client can be evicted for reading too slowly.
 func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err error) {
 	c := s.call
-	// Only a read can be refused. A write has taken effect, and a stream would only come again.
+	// Only a read gives up waiting for memory. A write has taken effect already, and the client of
+	// a refused stream would only open it again.
 	var timeout time.Duration
 	refusal := service.FailUnknown
 	if c.method == service.MethodGet || c.method == service.MethodRange {
@@ -188,9 +199,9 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 	return encoded, nil
 }
 
-// takeEvents removes the events from a watch's response, and returns them as a message of the same
-// type, which other watchers may send as well. It makes their memory shared. For other messages it
-// returns nil.
+// takeEvents moves the events of a watch response into a new message of the same type, and returns
+// that. Other watchers may send the same events, so their bytes move from memory.Own to
+// memory.Shared. For other messages it returns nil.
 func takeEvents(message any, memory *admission.Size) (events protobuf.Message) {
 	switch r := message.(type) {
 	case *kvpb.WatchResponse:

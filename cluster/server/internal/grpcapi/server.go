@@ -30,7 +30,8 @@ func New(core *service.Service) *Server {
 // would estimate the bandwidth-delay product.
 const (
 	grpcBufferBytes = 64 << 10
-	// gRPC's minimum; frameConn controls when a longer message may follow
+	// grpcStreamWindowBytes is the smallest flow-control window that gRPC allows. frameConn decides
+	// when a client may send a longer message.
 	grpcStreamWindowBytes     = 64 << 10
 	grpcConnectionWindowBytes = 4 << 20
 )

@@ -41,7 +41,8 @@ func (k kvService) Watch(q *kvpb.WatchRequest, stream grpc.ServerStreamingServer
 	return s.fail(ctx, f)
 }
 
-// watchResponse converts a batch without copying keys or values.
+// watchResponse converts a batch without copying keys or values. If previous is set, each change
+// includes the key's previous state.
 func (s *Server) watchResponse(b *watch.Batch, previous bool) *kvpb.WatchResponse {
 	r := &kvpb.WatchResponse{Revision: b.Revision, More: b.More}
 	if len(b.Changes) == 0 {

@@ -65,7 +65,7 @@ func writeBody(w http.ResponseWriter, contentType []string, body []byte) {
 func writeJSON(w http.ResponseWriter, v any) {
 	body, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {
-		panic(err) // structs of strings and numbers
+		panic(err) // v has only strings and numbers, so this can't happen
 	}
 	writeBody(w, jsonType, append(body, '\n'))
 }

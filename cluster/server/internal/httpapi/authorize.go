@@ -42,7 +42,8 @@ func (x *exchange) authorizeRange(key, end []byte) bool {
 		(x.s.Access == nil || x.check(x.s.Log.Denied(x.Origin, service.AuthorizeRange(x.Grant, x.Method, key, end))))
 }
 
-// isStillAuthorized checks a list between two pages, since the access list may have been reloaded.
+// isStillAuthorized reports whether the caller may still read the range. It is called between the
+// pages of a response, since the access list may have been reloaded.
 func (x *exchange) isStillAuthorized(q *rangeQuery) bool {
 	return x.s.Access == nil || service.AuthorizeRange(x.s.Access.Of(CredentialsOf(x.r)), x.Method, q.r.Key,
 		q.r.End) == nil

@@ -97,7 +97,9 @@ func (x *exchange) fillBody(c *service.Call) error {
 func (x *exchange) readUpTo(c *service.Call, r io.Reader, size int) (err error) {
 	c.Body = slices.Grow(c.Body, size-len(c.Body))
 	for n := 0; err == nil && len(c.Body) < size; c.Body = c.Body[:len(c.Body)+n] {
-		setReadDeadline(x.w, time.Now().Add(x.s.BodyTimeout)) // first, or it could undo an eviction
+		// The deadline is extended before the check for an eviction, since an eviction works by
+		// setting that deadline.
+		setReadDeadline(x.w, time.Now().Add(x.s.BodyTimeout))
 		if c.Upload != nil && !c.Upload.Progress(n, 0, true) {
 			return errEvicted
 		}
@@ -116,7 +118,7 @@ const closeAboveBytes = 256 << 10
 // enableEarlyResponse has net/http send a response before it reads the rest of the body, which may
 // never come.
 func enableEarlyResponse(w http.ResponseWriter) {
-	http.NewResponseController(w).EnableFullDuplex() // only a test's recorder fails
+	http.NewResponseController(w).EnableFullDuplex() // fails only on an httptest recorder
 }
 
 // respondBeforeBody prepares a response to a request whose body has not been read.
@@ -142,7 +144,7 @@ func drainBody(w http.ResponseWriter, r *http.Request, until time.Time) bool {
 }
 
 func setReadDeadline(w http.ResponseWriter, t time.Time) {
-	http.NewResponseController(w).SetReadDeadline(t) // only a test's recorder fails
+	http.NewResponseController(w).SetReadDeadline(t) // fails only on an httptest recorder
 }
 
 // failBodyTooLong refuses a body that is longer than the request may have.

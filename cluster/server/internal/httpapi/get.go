@@ -66,8 +66,8 @@ func (x *exchange) setRevision(revision uint64) {
 	x.w.Header()[headerRevision] = []string{strconv.FormatUint(revision, 10)}
 }
 
-// setItem sets a key's headers. All four values share one string and one slice, which saves six
-// allocations.
+// setItem sets the headers with the store's revision and a key's create revision, mod revision (the
+// ETag) and version. All four values share one string and one slice, which saves six allocations.
 func (x *exchange) setItem(revision, create, mod, version uint64) {
 	var buf [4*20 + 2]byte
 	b := append(buf[:0], '"')

@@ -48,7 +48,7 @@ func (x *exchange) checkNoParametersInBody() bool {
 	}
 	c := x.s.NewCall()
 	defer c.Release()
-	// readBody would allocate the announced length
+	// The length is checked first, since readBody would allocate what Content-Length announces.
 	tooLong := x.r.ContentLength > int64(x.bodyBytesMax())
 	if !tooLong && !x.readBody(c) {
 		return false

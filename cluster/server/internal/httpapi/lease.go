@@ -52,9 +52,9 @@ func (s *Server) parseExistingLease(text string) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	// The second reading is tried only if it is greater, which excludes ids with leading zeros.
-	// Both readings of such a small id can be leases that clients chose, and if the intended one
-	// has expired, the other must not be revoked instead.
+	// The id is tried as hexadecimal only if that gives a greater number than decimal, which
+	// excludes ids with leading zeros. For such a small id both numbers can be leases that clients
+	// chose, and if the intended one has expired, the other must not be revoked instead.
 	if len(readings) > 1 && readings[0] < readings[1] {
 		m := s.Backend.Machine()
 		if _, found := m.Lease(readings[0]); !found {

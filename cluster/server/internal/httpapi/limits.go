@@ -38,7 +38,7 @@ func parseLimits(text []byte) (*kvpb.Limits, error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&body); err != nil {
-		// its own text would name Go types
+		// The decoder's error is reworded, since it would name Go types.
 		if wrong := new(json.UnmarshalTypeError); errors.As(err, &wrong) {
 			err = errors.New("it is a JSON " + wrong.Value)
 			if wrong.Field != "" {

@@ -97,7 +97,8 @@ func (x *exchange) serveList() {
 }
 
 // writePages streams the pages of a list as one JSON document. Each key has its own line, so that
-// neither side needs to hold the entire document.
+// neither side needs to hold the entire document. page is the first page, and last says whether it
+// is the only one. values is the request's query, for the link to further keys.
 func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values, page kv.RangeResult, last bool) {
 	b := fmt.Appendf(nil, `{"revision":%d,"count":%d`, page.Revision, page.Count-min(page.Count, uint64(q.skip)))
 	if !q.r.CountOnly {
@@ -140,7 +141,8 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 	x.send(b, len(b))
 }
 
-// nextPage returns the next page of a list, once there is memory for its JSON.
+// nextPage returns the next page of a list and whether it is the last, once memory is reserved for
+// its JSON. timeout bounds the wait for that memory; 0 means no limit.
 func (x *exchange) nextPage(l *service.List, timeout time.Duration) (kv.RangeResult, bool, *service.Failure) {
 	page, last, f := l.Next()
 	bytes := 0
@@ -174,8 +176,9 @@ func (p *listPosition) advance(key []byte) {
 }
 
 // nextPageLink returns the path and query that continue a list after its last key. If that key is
-// too long for a request line, the link continues after the last short key and skips the keys since
-// then. That is exact, because the link fixes the revision.
+// too long for a request line, the link continues after the last key of at most shortKeyBytesMax
+// bytes, and skips the keys since then by count. That is exact, because the link fixes the
+// revision.
 func (x *exchange) nextPageLink(values url.Values, q *rangeQuery, revision uint64, at *listPosition) string {
 	link := func(after []byte, skip int) string {
 		next := maps.Clone(values)

@@ -13,13 +13,15 @@ import (
 // seen.
 const writeBytesMax = 64 << 10
 
-// interrupter evicts a request or response by a deadline in the past. HTTP/1.1 can end either only
-// with its connection.
+// interrupter is an admission.Holder that evicts an HTTP request or response by setting its
+// connection's deadline to the past. HTTP/1.1 can abort either only by ending the connection.
 type interrupter func()
 
 func (i interrupter) Evict(_, _ bool) { i() }
 
-// newClaim returns a claim for the direction whose deadline is set by setDeadline.
+// newClaim returns a claim on the budget b. To evict the claim, setDeadline is called with a time
+// in the past: pass the read deadline's setter for a request, and the write deadline's for a
+// response.
 func (x *exchange) newClaim(
 	b *admission.Budget, setDeadline func(*http.ResponseController, time.Time) error,
 ) *admission.Claim {
@@ -36,7 +38,8 @@ func (x *exchange) claim() *admission.Claim {
 	return x.download
 }
 
-// jsonBytes estimates the JSON of keys that have so many bytes with their values.
+// jsonBytes estimates the size of a list of keys as JSON. keys is their number, and bytes is the
+// total length of the keys and their values.
 func jsonBytes(bytes, keys int) int64 {
 	const keyOverheadBytes = 128
 	return int64(bytes/3*4 + keys*keyOverheadBytes) // 4/3 is for base64
@@ -48,9 +51,9 @@ func (x *exchange) reserve(bytes int64, timeout time.Duration) bool {
 	return bytes <= admission.SmallBytesMax || x.claim().Reserve(x.r.Context(), admission.Size{Own: bytes}, timeout)
 }
 
-// send writes a part of the response and returns its reservation. held is how many of the bytes
-// this response has to account for: what exceeds the reservation is charged. send returns false if
-// the client is gone or evicted.
+// send writes b as a part of the response, and then frees the memory that was reserved for it. held
+// is how many bytes of b count against this response's claim, even beyond its reservation. send
+// returns false if the client is gone or evicted.
 func (x *exchange) send(b []byte, held int) bool {
 	if x.download == nil && held <= admission.SmallBytesMax {
 		_, err := x.w.Write(b)
@@ -59,7 +62,9 @@ func (x *exchange) send(b []byte, held int) bool {
 	defer x.claim().Release(0)
 	written := 0
 	for chunk := range slices.Chunk(b, writeBytesMax) {
-		x.extendWriteDeadline() // first, or it could undo an eviction
+		// The deadline is extended before the check for an eviction, since an eviction works by
+		// setting that deadline.
+		x.extendWriteDeadline()
 		if !x.download.Progress(written, int64(held), true) {
 			return false
 		}

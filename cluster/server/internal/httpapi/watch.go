@@ -19,7 +19,7 @@ import (
 // watchQuery is the parsed query of GET /watch.
 type watchQuery struct {
 	r      watch.Request
-	base64 bool // as in rangeQuery
+	base64 bool // encode all keys and values as base64, even valid text
 	silent bool // progress=false: send no heartbeat, even against idle timeouts
 }
 
@@ -97,7 +97,8 @@ func (x *exchange) serveWatch() {
 		return
 	}
 	lines := watchEncoder{x: x, q: &q, isEventStream: x.isEventStream}
-	q.r.Progress = q.r.Progress || lines.isEventStream // a page does not see progress events
+	// a browser hides progress events from scripts
+	q.r.Progress = q.r.Progress || lines.isEventStream
 	var caller *access.Caller
 	if x.s.Access != nil {
 		caller = x.s.Access.NewCaller(CredentialsOf(x.r))
@@ -182,7 +183,8 @@ func (l *watchEncoder) send(batch *watch.Batch) bool {
 	if !claim.Reserve(l.x.r.Context(), size, 0) {
 		return false
 	}
-	// escapes can exceed the estimate, and only the watcher that encodes is charged for that
+	// JSON escapes can make the lines longer than was reserved. The excess counts only against the
+	// claim of the watcher that encodes them.
 	held := 0
 	lines := claim.EncodeShared(func() []byte {
 		lines := l.encode(batch)

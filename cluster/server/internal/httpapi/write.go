@@ -41,7 +41,9 @@ const earlierAttemptDetail = "If a client or proxy sent this request more than o
 	"an earlier copy may have taken effect, and may be why the condition does not hold. " +
 	"Read the key to find out, or write in a session."
 
-// writeResult responds with the result of a put or delete.
+// writeResult responds with the result of a put or delete. inSession says whether the write belongs
+// to a session. If it does not, the response to a failed condition warns that an earlier attempt
+// may have taken effect.
 func (x *exchange) writeResult(r *kv.Result, inSession bool) {
 	switch {
 	case r.Status == kv.ConditionFailed:

@@ -30,8 +30,8 @@ type Request struct {
 	DeadlineNanos int64
 	// NoForward makes a follower refuse a Write with ReasonNotLeader instead of forwarding it.
 	NoForward bool
-	// Get marks a Read after which the caller reads only single keys. It need not wait for a large
-	// delete.
+	// Get marks a Read after which the caller reads only single keys, not ranges. Such a Read need
+	// not wait until a large range delete has been applied completely.
 	Get bool
 
 	// Trace records the request's progress through the node. It is nil if the request is not

@@ -40,7 +40,8 @@ func (s *Service) Execute(ctx context.Context, o Origin, c *Call, bytes int) (cl
 	return reply, f.WithLeader(reply.Leader)
 }
 
-// ExecuteCommand is Execute for a command that does not point into the buffers of a call.
+// ExecuteCommand is Execute for a command that does not point into the buffers of a Call. bytes is
+// what the command counts against Options.InflightBytesMax.
 func (s *Service) ExecuteCommand(
 	ctx context.Context, o Origin, command *kv.Command, bytes int,
 ) (cluster.Reply, *Failure) {

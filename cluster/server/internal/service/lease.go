@@ -22,8 +22,9 @@ type LeaseState struct {
 	PageKeys [][]byte
 }
 
-// ReadLease reads a lease and up to limit of its keys from the local state machine. If the caller
-// may not read all its keys, a request for keys is refused, and otherwise their count is hidden.
+// ReadLease reads a lease from the local state machine, with up to limit of its keys that follow
+// the key `after`. If the caller may not read all keys of the lease, a request with a limit above 0
+// is refused, and any other reports 0 keys.
 func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit int) (*LeaseState, *Failure) {
 	m := s.Backend.Machine()
 	one, found := m.Lease(lease)

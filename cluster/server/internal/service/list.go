@@ -4,16 +4,16 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// List iterates over a range of any size at one revision. It reads the store in parts, and returns
-// pages.
+// List iterates over a range of any size at one revision. It reads many keys from the store at a
+// time (a part), and returns them in pages of bounded size.
 type List struct {
 	s         *Service
 	remaining kv.Range // the part of the range that has not been read
 	limited   bool     // the client set a limit, of which remaining.Limit is left
-	// read, and not yet returned
+	// buffered has the keys that were read from the store and not yet returned.
 	buffered []kv.KeyValue
 	more     bool   // the range has keys after those in buffered
-	revision uint64 // of all parts
+	revision uint64 // at which all keys are read; 0 before the first read
 	count    uint64 // keys in the entire range
 	pin      func(bytes int64) bool
 }

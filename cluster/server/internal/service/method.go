@@ -62,7 +62,7 @@ var methods = [methodCount]struct {
 	role  access.Role
 	flags int
 	grpc  string // gRPC methods of package lockstep.kv.v1, separated by spaces; or full names
-	etcd  string // the same for package etcdserverpb
+	etcd  string // like the field grpc, for methods of package etcdserverpb
 }{
 	MethodGet:          {"get", access.Read, traced | readsFirst, "KV/Get", ""},
 	MethodHead:         {"head", access.Read, readsFirst, "", ""},

@@ -17,7 +17,7 @@ import (
 
 // The values of Options.Writes, which decides what a follower does with a write.
 const (
-	WritesForward  = "forward"  // it forwards the write to the leader; the default
+	WritesForward  = "forward"  // a follower forwards writes to the leader; the default
 	WritesAuto     = "auto"     // gRPC forwards, HTTP redirects with 307
 	WritesRedirect = "redirect" // HTTP redirects, gRPC refuses with a leader hint
 )
@@ -101,7 +101,7 @@ type Options struct {
 	// ConnectionsMax bounds the connections of each client listener. Default 8,192. At the limit a
 	// new connection evicts an idle one, or is closed at once. A metric counts both.
 	ConnectionsMax int
-	// AdminConnectionsMax is the same for the admin address. Default 64.
+	// AdminConnectionsMax bounds the connections to the admin address. Default 64.
 	AdminConnectionsMax int
 	// StreamsMax bounds the concurrent calls and streams of one gRPC connection. Default 1,024;
 	// etcd's port allows 16 times as many. HTTP/2 announces the limit, so clients wait. Streams
@@ -123,8 +123,8 @@ type Options struct {
 	// frame, despite a keepalive ping. Default 40 s, at least SilenceMin.
 	SilenceMax time.Duration
 	// MemoryLimit is the memory that the node's process may use, or 0 if that is unknown. The
-	// defaults of the next three options are at most a twelfth, a sixteenth and an eighth of it,
-	// but not below 16 MiB.
+	// defaults of InflightBytesMax, ReceivingBytesMax and SendingBytesMax are at most a twelfth, a
+	// sixteenth and an eighth of it, but not below 16 MiB.
 	MemoryLimit int64
 	// InflightBytesMax bounds the keys and values of all requests that have arrived and have no
 	// outcome yet. Default 256 MiB, and at least ten requests of the largest size. Further requests

@@ -57,8 +57,8 @@ func rangeFailure(err error) *Failure {
 	return Invalid(err.Error())
 }
 
-// PageBytes returns the size limit of a page for which a client asked for that many bytes, or for
-// the default with 0.
+// PageBytes returns the size limit in bytes of a page of a range. asked is the limit that the
+// client requested, or 0 for Options.ResponseBytes. A request for more than that fails.
 func (s *Service) PageBytes(asked uint64) (int, *Failure) {
 	limit := uint64(s.ResponseBytes)
 	switch {

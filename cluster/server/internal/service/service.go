@@ -25,7 +25,8 @@ type Service struct {
 
 	// Arriving bounds the memory of requests that are not complete, and Leaving that of responses
 	// and events. Anonymous is like Arriving, for gRPC's calls that need no token, such as health
-	// checks: strangers must not be able to evict the clients on the access list.
+	// checks. It is separate so that unauthenticated callers can't cause the eviction of clients on
+	// the access list.
 	Arriving, Leaving, Anonymous *admission.Budget
 }
 
@@ -42,7 +43,9 @@ func New(o Options) (*Service, error) {
 		Admission:   replica.NewAdmission(bounds, o.InflightBytesMax, o.FollowerReads),
 		RateLimiter: admission.NewRateLimiter(o.RateMax, o.RateBurst),
 	}
-	// The grace is short enough that a waiting request outlasts several slow clients ahead of it.
+	// grace is how far a client may fall behind the minimum transfer rate while others wait for
+	// memory. It is short enough that several slow clients can be evicted in turn before a waiting
+	// request times out.
 	grace := o.RequestTimeout / 5
 	s.Arriving = admission.NewBudget("unfinished requests", o.ReceivingBytesMax, o.BodyTimeout, grace)
 	s.Anonymous = admission.NewBudget("calls without a token", o.ReceivingBytesMax, o.BodyTimeout, grace)
