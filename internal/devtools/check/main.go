@@ -95,7 +95,8 @@ func check(args ...string) (histories []history, failure string, err error) {
 	return report.Histories, failure, nil
 }
 
-// checkRun checks the history that `make sim` or `make chaos` recorded last.
+// checkRun checks the history that `make sim` or `make chaos` recorded last. kind is "sim" or
+// "chaos".
 func checkRun(kind string) (ownRun, error) {
 	r := ownRun{Kind: kind}
 	page, junit := filepath.Join(outDir, kind+".html"), filepath.Join(outDir, kind+".xml")

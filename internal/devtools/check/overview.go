@@ -13,7 +13,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page"
 )
 
-// Bounds of an explanation in the terminal. The HTML reports have the complete text.
+// These constants limit how much of a verdict's explanation is printed in the terminal. The HTML
+// reports have the complete text.
 const (
 	whyLinesMax   = 3
 	whyColumnsMax = 90
@@ -39,7 +40,8 @@ type ownRun struct {
 	Failed  bool
 	Counts  string
 	Why     string // explains any verdict except "linearizable"
-	Page    string // in outDir; empty if the history is unreadable
+	// Page is the name of the HTML report in outDir. It is empty if the history is unreadable.
+	Page string
 }
 
 // examples is the result of testing the checker on the histories with known verdicts.
@@ -57,7 +59,7 @@ func (e examples) Summary() string {
 		e.Bad+e.Good, e.Bad, e.Good)
 }
 
-// problems names what failed.
+// problems returns a short phrase for each check that failed.
 func (o *overview) problems() (all []string) {
 	for _, r := range o.Runs {
 		if r.Failed {
@@ -70,7 +72,9 @@ func (o *overview) problems() (all []string) {
 	return all
 }
 
-// headline returns the verdict. Right answers to the examples alone say nothing about Lockstep.
+// headline returns the overall result of `make check`: its status, a title and a line of
+// explanation. It passes only if a recorded run was checked, because testing the checker on known
+// histories says nothing about Lockstep.
 func (o *overview) headline() (standing page.Standing, title, lead string) {
 	if problems := o.problems(); len(problems) > 0 {
 		return page.Bad, "FAILED", strings.Join(problems, ", ")

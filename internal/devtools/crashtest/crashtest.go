@@ -35,8 +35,8 @@ type crashTest struct {
 	unknown      atomic.Int64
 	refused      atomic.Int64
 	writes       []keyWrites // by key
-	// leaderBack is closed when the killed leader serves again. The second half of the keys waits
-	// for it.
+	// leaderBack is closed when the killed leader serves again. The clients wait for that before
+	// they write the second half of the keys.
 	leaderBack chan struct{}
 }
 
@@ -44,8 +44,8 @@ type crashTest struct {
 // it.
 type keyWrites struct {
 	acknowledged string // the newest acknowledged value; empty for none
-	// possible are the values with an unknown outcome. Any of them may replace the acknowledged
-	// one, even late.
+	// possible are the values of the writes whose outcome is unknown. Any of them may replace the
+	// acknowledged value, even after the client has given up on it.
 	possible []string
 }
 
@@ -196,9 +196,9 @@ func closeAll(stores []testcluster.Store) {
 
 func key(k int) string { return fmt.Sprintf("crashtest/%06d", k) }
 
-// write retries until an attempt is acknowledged or the run times out. It has no limit on attempts,
-// since their number depends only on how quickly killed nodes restart. Each attempt writes a
-// distinct value and goes to the next node.
+// write writes key number k, and retries until an attempt is acknowledged or the run times out. It
+// has no limit on attempts, since their number depends only on how quickly killed nodes restart.
+// Each attempt writes a distinct value and goes to the next node.
 func (s *crashTest) write(ctx context.Context, stores []testcluster.Store, k int) error {
 	w := &s.writes[k]
 	for attempt := 0; ; attempt++ {
@@ -281,8 +281,8 @@ func (s *crashTest) readAll(ctx context.Context, store testcluster.Store) error 
 	return errors.Join(first, ctx.Err())
 }
 
-// readOne reads and checks one key. It retries after an error, since a node may not know its leader
-// yet, but never after a response.
+// readOne reads key number k and checks its value against the recorded writes. It retries after an
+// error, since a node may not know its leader yet, but never after a response.
 func (s *crashTest) readOne(ctx context.Context, store testcluster.Store, k int) error {
 	for {
 		value, found, err := store.Get(ctx, key(k))
@@ -295,7 +295,8 @@ func (s *crashTest) readOne(ctx context.Context, store testcluster.Store, k int)
 	}
 }
 
-// check returns an error unless the recorded writes explain the value that was read.
+// check returns an error unless the recorded writes explain the result of reading key number k: its
+// value, and whether it was found.
 func (w keyWrites) check(k int, value string, found bool) error {
 	if !found {
 		if w.acknowledged != "" {

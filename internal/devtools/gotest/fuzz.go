@@ -86,8 +86,8 @@ func (r *recorder) fuzz(t target, share time.Duration, printed bool) {
 // failingInputPath matches the path of a failing input, relative to the package's directory.
 var failingInputPath = regexp.MustCompile(`Failing input written to (\S+)`)
 
-// takeInput deletes the file of a failing input, and returns shell commands that recreate and run
-// it.
+// takeInput deletes the file in which the fuzzer saved a failing input, and returns shell commands
+// that recreate and run it. name is the file's path, relative to the package of t.
 func (r *recorder) takeInput(t target, name string) []string {
 	file := filepath.Join(t.dir, filepath.FromSlash(name))
 	text, err := os.ReadFile(file)

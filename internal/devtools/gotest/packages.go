@@ -77,8 +77,8 @@ func splitByRace(all []string) (raced, plain []string) {
 	return raced, plain
 }
 
-// cpuBoundOf returns a -run pattern for the cpuBoundTests of the given packages, and the packages
-// that have such tests.
+// cpuBoundOf finds, in the packages `raced` that get the race detector, the long single-goroutine
+// tests that run without it. It returns a -run pattern for those tests, and their packages.
 func cpuBoundOf(raced []string) (pattern string, pkgs []string) {
 	var names []string
 	for _, pkg := range raced {

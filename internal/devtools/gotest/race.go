@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// useRace reports whether to pass -race. It tries a build, since a C compiler may be installed and
-// still not work.
+// useRace reports whether to pass -race. Unless mode is "on" or "off", a trial build decides, since
+// a C compiler may be installed and still not work.
 func useRace(mode string) bool {
 	switch mode {
 	case "on":
@@ -40,8 +40,8 @@ func tryRace() string {
 	return reason
 }
 
-// raceEnv is the additional environment for builds with the race detector. raceArgs undo it for the
-// test processes, which build binaries themselves.
+// raceEnv is the additional environment for builds with the race detector. raceArgs are flags of
+// `go test` that undo that environment for the test processes, which build binaries themselves.
 var raceEnv, raceArgs []string
 
 func buildWithRace() string {

@@ -20,7 +20,7 @@ import (
 type event struct {
 	Action     string
 	Package    string
-	ImportPath string // of build output
+	ImportPath string // the package that a line of build output is about
 	Test       string
 	Elapsed    float64
 	Output     string
@@ -60,8 +60,8 @@ func newRecorder(out io.Writer) *recorder {
 	return &recorder{out: out, output: map[key][]string{}}
 }
 
-// testAll runs the tests. With race "auto" it uses the race detector only for concurrent packages,
-// and with "on" for all.
+// testAll runs `go test` with args. If race is "auto", it uses the race detector only for
+// concurrent packages, and if it is "on", for all.
 func (r *recorder) testAll(race string, args []string) error {
 	// Linking without debug information takes two thirds of the time. Vet is off because `make
 	// lint` runs it, and more thoroughly.
@@ -84,14 +84,15 @@ func (r *recorder) testAll(race string, args []string) error {
 		atOnce *= 2
 	}
 	flags = append([]string{"-p", fmt.Sprint(atOnce)}, flags...)
-	// Run both groups at once, so that one can use the CPU while the other waits.
+	// Test the packages with and without the race detector at once, so that one group can use the
+	// CPU while the other waits.
 	var (
 		group    sync.WaitGroup
 		problems [2]error
 	)
 	calculate, calculators := cpuBoundOf(raced)
 	if slices.Contains(flags, "-run") || slices.Contains(flags, "-skip") {
-		calculators = nil // the caller chooses the tests
+		calculators = nil // the user's -run or -skip chooses the tests
 	}
 	if len(raced) > 0 {
 		args := slices.Concat([]string{"-race"}, raceArgs, flags)

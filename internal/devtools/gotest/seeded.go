@@ -63,7 +63,8 @@ func seededTestsIn(files []*ast.File) (tests []string) {
 	return tests
 }
 
-// callsSeeded reports whether body calls rapid.Check, seeds.First or one of the functions in draws.
+// callsSeeded reports whether body calls rapid.Check, seeds.First or a function named in `draws`,
+// the set of functions already known to use a seed.
 func callsSeeded(body ast.Node, draws map[string]bool) (found bool) {
 	ast.Inspect(body, func(n ast.Node) bool {
 		call, ok := n.(*ast.CallExpr)

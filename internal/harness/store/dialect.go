@@ -34,7 +34,8 @@ type Dialect struct {
 	Sessions bool
 }
 
-// Read interprets the HTTP response to an operation. If the status does not show whether a write
+// Read interprets the HTTP response to an operation. conditional says that the request had a
+// precondition, so that 412 means a failed condition. If the status does not show whether a write
 // took effect, the outcome is unknown.
 func (d Dialect) Read(kind history.Kind, conditional bool, answer *http.Response, body []byte) Answer {
 	a := Answer{Outcome: history.Done}
@@ -77,8 +78,9 @@ func (d Dialect) existed(status int) history.Existed {
 	return history.Yes
 }
 
-// failureOutcome returns the outcome for a status that carries no result. A 503 is unknown unless
-// the dialect has Refusals, since a store that stops waiting may still apply the write later.
+// failureOutcome returns the outcome for an HTTP status that carries no result. A 503 or 507 is
+// unknown, since a store that stops waiting may still apply the write later, unless d.Refusals
+// promises that such a request has no effect.
 func (d Dialect) failureOutcome(status int) history.Outcome {
 	switch {
 	case status == http.StatusServiceUnavailable || status == http.StatusInsufficientStorage:

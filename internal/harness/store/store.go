@@ -23,14 +23,16 @@ type Answer struct {
 	// After a failed condition, Found is false if the key is absent.
 	Found bool
 	Value []byte
-	// Existed, Revision and KeyRevision are as in history.Operation, if the store reports them.
+	// Existed says whether a written key existed before, Revision is the store's revision, and
+	// KeyRevision is the key's mod revision. Each is zero if the store does not report it.
 	Existed               history.Existed
 	Revision, KeyRevision uint64
 	// Err is the reason why there is no result.
 	Err error
 }
 
-// Result converts the answer to an operation of the given kind into the form of a history.
+// Result converts the answer into the result fields of an operation in a history. kind is the kind
+// of operation that was answered.
 func (a *Answer) Result(kind history.Kind) history.Operation {
 	r := history.Operation{Outcome: a.Outcome}
 	if a.Outcome != history.Done && a.Outcome != history.ConditionFailed {

@@ -176,14 +176,16 @@ func (c *Cluster) Leader() uint64 {
 	return c.leader
 }
 
-// Mark returns the current position in the list of events, for Await.
+// Mark returns the number of events that `up` has reported so far. Pass it to Await to wait only
+// for later events.
 func (c *Cluster) Mark() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.events)
 }
 
-// Await waits for an event after mark for which fits returns true.
+// Await waits for an event of `up` for which the predicate `fits` returns true. It skips the first
+// `mark` events; Mark returns the current count.
 func (c *Cluster) Await(ctx context.Context, mark int, fits func(Event) bool) (Event, error) {
 	for {
 		c.mu.Lock()

@@ -58,7 +58,7 @@ type Source struct {
 	AsksItself bool
 }
 
-// Page renders pages of one kind.
+// Page renders HTML pages from one template, with its style and scripts.
 type Page struct {
 	// template is a pointer so that Page, which a public package aliases, stays comparable.
 	template *func() *template.Template

@@ -27,8 +27,9 @@ const (
 // Other processes see that socket, it does not hinder the server, and it is closed when this
 // process exits.
 type portAllocator struct {
-	mu     sync.Mutex
-	next   int // relative to portsLowest
+	mu sync.Mutex
+	// next selects the next port to try: portsLowest plus next, modulo the size of the range.
+	next   int
 	claims []io.Closer
 }
 

@@ -65,7 +65,8 @@ type conn struct {
 	in, out direction
 }
 
-// direction holds the arguments and results of a read or write, so that the call does not allocate.
+// direction is the reading or the writing side of a connection. It holds the arguments and results
+// of the current system call, so that the call does not allocate.
 type direction struct {
 	sync.Mutex
 	attempt func(fd uintptr) (done bool)
@@ -74,7 +75,8 @@ type direction struct {
 	err     error
 }
 
-// call makes the system call, and returns false if the socket is not ready.
+// call makes the read or write system call `transfer` on d's buffer, and stores the result in d. It
+// returns false if the call would block.
 func (d *direction) call(transfer func(fd int, b []byte) (int, error), fd uintptr) bool {
 	for {
 		switch n, err := transfer(int(fd), d.b); err {
@@ -114,7 +116,7 @@ func (c *conn) Write(b []byte) (n int, err error) {
 	return n + rest, err
 }
 
-// TryWrite implements the package's function TryWrite.
+// TryWrite writes as much of b as the socket accepts without blocking.
 func (c *conn) TryWrite(b []byte) (n int, err error) {
 	c.out.Lock()
 	defer c.out.Unlock()
@@ -129,8 +131,9 @@ func (c *conn) tryWrite(b []byte) (int, error) {
 	return c.result("write", &c.out, c.raw.Write(c.out.attempt))
 }
 
-// result returns the result of a system call, with the error type that package net would return.
-// net/http and gRPC inspect that type.
+// result returns and clears the result of d's system call. Its error, or waitErr from waiting for
+// the socket, is wrapped in a *net.OpError for op ("read" or "write"), because net/http and gRPC
+// inspect that type.
 func (c *conn) result(op string, d *direction, waitErr error) (int, error) {
 	n, err := d.n, os.NewSyscallError(op, d.err)
 	d.b, d.n, d.err = nil, 0, nil

@@ -15,8 +15,9 @@ func LimitUnsent(c net.Conn, bytes int) {
 	}
 }
 
-// Draining reports whether the kernel has unsent bytes for c, and how long ago it last both sent
-// data and received an acknowledgement. It works only on Linux, for a connection from Wrap.
+// Draining returns ok if the kernel has unsent bytes for c. ago is then the time since c last sent
+// data or last received an acknowledgement, whichever is longer. It works only on Linux, for a
+// connection from Wrap.
 func Draining(c net.Conn) (ago time.Duration, ok bool) {
 	if s, wrapped := c.(*conn); wrapped {
 		_ = s.raw.Control(func(fd uintptr) { ago, ok = draining(int(fd)) })

@@ -93,7 +93,8 @@ func (r *Reader) longNumber() uint64 {
 	return v
 }
 
-// Bounded reads a number, and fails if it exceeds bound. what names the value in the error.
+// Bounded reads an unsigned varint, and fails if it exceeds bound. The parameter `what` names the
+// value in the error.
 func (r *Reader) Bounded(what string, bound uint64) uint64 {
 	v := r.Number()
 	if v > bound {

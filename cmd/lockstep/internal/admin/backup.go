@@ -145,8 +145,8 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 // backupRetryInterval is the pause between two attempts at a backup.
 const backupRetryInterval = 500 * time.Millisecond
 
-// retryBackup repeats attempt while the cluster refuses it for a temporary reason and attempt
-// reports that it can be repeated.
+// retryBackup calls attempt, and calls it again as long as the cluster refuses the backup for a
+// temporary reason and attempt returns again = true.
 func retryBackup(ctx context.Context, log *cli.OutageLog, attempt func() (again bool, err error)) error {
 	for {
 		again, err := attempt()

@@ -119,7 +119,8 @@ func newMemberChange(use, short, example string, change kvpb.MemberChange) *cobr
 	return c
 }
 
-// changeMember requests a membership change and prints the resulting members.
+// changeMember requests a membership change for the node whose id is the text `node`, and prints
+// the resulting members. m describes a node that is added, and is otherwise empty.
 func changeMember(c *cobra.Command, change kvpb.MemberChange, node string, m *kvpb.Member) error {
 	id, err := parseNodeID(c, node)
 	if err != nil {

@@ -105,7 +105,8 @@ func runRestart(ctx context.Context, s settings) error {
 	})
 }
 
-// roundProgress returns a callback that shows each completed round on the progress line.
+// roundProgress returns a callback that shows each completed round on the progress line, labeled
+// with the text `what`.
 func (n *testbed) roundProgress(what string) func(int, time.Duration) {
 	return func(round int, took time.Duration) {
 		n.line.Show(what, fmt.Sprintf("%s %s: round %d of %d took %s",
@@ -124,8 +125,9 @@ func newTiming(store, what string, rounds []time.Duration, bound time.Duration) 
 	}
 }
 
-// reportTimings writes and prints the timings, and compares them with their thresholds. aborted is
-// the error that aborted the measurement, or nil; after an abort no threshold is checked.
+// reportTimings writes the timings, prints them under the heading `what`, and returns an error if
+// one exceeds its threshold. aborted is the error that aborted the measurement, or nil; after an
+// abort no threshold is checked.
 func (n *testbed) reportTimings(what string, all []timing, aborted error) error {
 	if len(all) == 0 {
 		return aborted

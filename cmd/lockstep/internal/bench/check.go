@@ -24,18 +24,21 @@ const (
 	checkPageName = "history.html"
 )
 
-// historyFile records the operations on one store for the linearizability check. All subjects (see
-// subjectSpec) that use the store share the file, since each subject sees the writes of the others.
+// historyFile records the operations on one store for the linearizability check. If the store is
+// measured through several client protocols, they share the file, since each sees the writes of the
+// others.
 type historyFile struct {
-	name     string // the names of the subjects that share the file
+	// name lists the benchmark arguments that share the file, by their names in the report.
+	name     string
 	dir      string
 	file     *os.File
 	recorder *linearizability.Recorder
 	result   *verdict.Result // nil until the history is checked
 }
 
-// createHistoryFile starts to record the history of a subject's store. The revisions in the results
-// are checked only if the driver declares that the store guarantees history.Contract.
+// createHistoryFile starts to record, in dir, the history of the store that spec names. The
+// revisions in the responses are checked only if spec's driver declares that the store guarantees
+// them.
 func (s *settings) createHistoryFile(spec *subjectSpec, dir string) (*historyFile, error) {
 	r := &historyFile{name: spec.Name, dir: dir}
 	err := os.MkdirAll(dir, 0o755) // an external store has no directory yet
@@ -119,7 +122,7 @@ func (n *testbed) checkHistories(ctx context.Context) error {
 	return nil
 }
 
-// historyFiles returns each store's history once, in the order of the subjects.
+// historyFiles returns each store's history once, in the order of the command's arguments.
 func (n *testbed) historyFiles() (all []*historyFile) {
 	seen := map[*historyFile]bool{}
 	for _, s := range n.subjects {

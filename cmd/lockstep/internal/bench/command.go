@@ -188,7 +188,8 @@ func addStoreFlags(c *cobra.Command, s *settings, keys int) {
 	input.PathVar(f, &s.Dir, "out", filepath.Join("reports", "bench"), "directory for the results")
 }
 
-// runBench completes and validates the settings, and calls run with a context that signals cancel.
+// runBench completes and validates the settings, and calls run with a context that a signal such as
+// Ctrl-C cancels. words are the positional arguments, which name the stores to measure.
 func runBench(c *cobra.Command, s *settings, words []string, run func(context.Context, settings) error) error {
 	if err := completeSettings(c, s, words); err != nil {
 		return cli.Usage(c, err)
@@ -199,7 +200,7 @@ func runBench(c *cobra.Command, s *settings, words []string, run func(context.Co
 }
 
 // completeSettings fills in the settings that no flag sets directly, and validates all of them.
-// words are the SUBJECT arguments.
+// words are the positional arguments, which name the stores to measure.
 func completeSettings(c *cobra.Command, s *settings, words []string) (err error) {
 	s.Out, s.Errs, s.JSON = c.OutOrStdout(), c.ErrOrStderr(), cli.WantsJSON(c)
 	if s.Binary, err = os.Executable(); err != nil {
@@ -306,7 +307,8 @@ func validateBounds(s *settings) error {
 	return nil
 }
 
-// replayCommand returns the command line that repeats this run, including its seed.
+// replayCommand returns the command line that repeats this run, including its seed. words are the
+// run's positional arguments.
 func replayCommand(c *cobra.Command, s *settings, words []string) string {
 	text := cli.ProgramName() + strings.TrimPrefix(c.CommandPath(), c.Root().Name())
 	for _, w := range words {

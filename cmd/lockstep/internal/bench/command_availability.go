@@ -44,7 +44,8 @@ It exits with code 3 if the worst round is above --stop-max or --kill-max.`,
 
 func newRestartCommand() *cobra.Command {
 	s := overwriteSettings()
-	s.Model.For = time.Second // only needed to pass validateBounds
+	// `bench restart` does not use this duration, but the validation of the flags needs one.
+	s.Model.For = time.Second
 	c := &cobra.Command{
 		Use:   "restart [SUBJECT...]",
 		Short: "Measure recovery time after all nodes are killed",

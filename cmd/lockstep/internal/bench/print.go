@@ -52,10 +52,10 @@ func (n *testbed) printCosts() {
 	t.Flush()
 }
 
-// comparisonColumns are the figures that `bench compare` prints. The HTML report has all figures.
+// comparisonColumns are the metrics that `bench compare` prints. The HTML report has all metrics.
 var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
 
-// printComparison prints a comparison, a line for each subject.
+// printComparison prints the results of `bench compare`, a line for each store or client protocol.
 func (n *testbed) printComparison() {
 	fmt.Fprintf(n.Out, "%s\n%s, %d rounds\n\n",
 		n.report.Load(), report.Arrival(n.Model), len(n.report.Standings[0].Runs))
@@ -71,7 +71,8 @@ func (n *testbed) printComparison() {
 		"compare the %s: of the other figures, one in twenty differs by chance alone\n", bench.Primary(&n.Model).Name)
 }
 
-// printRows prints figures side by side, a line for each subject.
+// printRows prints a table with a column for each metric in rows, and a line for each compared
+// store or client protocol.
 func (n *testbed) printRows(rows []bench.Row) {
 	t := n.newTable(tabwriter.AlignRight)
 	for _, row := range rows {
@@ -88,8 +89,8 @@ func (n *testbed) printRows(rows []bench.Row) {
 	t.Flush()
 }
 
-// formatCell formats two table cells: a median with its spread and, if compared is set, its ratio
-// to the median of the first subject.
+// formatCell formats two table cells for the metric f: the median of one store's runs with their
+// spread and, if compared is set, its ratio to the median of the first store.
 func formatCell(f bench.Figure, c bench.Cell, compared bool) string {
 	if len(c.Values) == 0 {
 		return "\t-\t"

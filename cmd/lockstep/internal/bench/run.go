@@ -27,7 +27,7 @@ const (
 // with the stores, and can spare memory more easily than CPU time.
 const generatorGCPercent = 400
 
-// withTestbed opens a testbed, calls work, and closes the testbed. The context of work is also
+// withTestbed starts the stores under test, calls work, and stops them. The context of work is also
 // canceled if a node exits unexpectedly, because later measurements would be meaningless.
 func (s *settings) withTestbed(ctx context.Context, work func(context.Context, *testbed) error) (err error) {
 	if os.Getenv("GOGC") == "" {
@@ -47,7 +47,7 @@ func (s *settings) withTestbed(ctx context.Context, work func(context.Context, *
 	return work(ctx, n)
 }
 
-// runOnce measures one subject once.
+// runOnce implements `bench run`: it measures a single store under one load.
 func runOnce(ctx context.Context, s settings) error {
 	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		subject := n.subjects[0]
@@ -60,7 +60,8 @@ func runOnce(ctx context.Context, s settings) error {
 	})
 }
 
-// runSweep searches for the highest rate at which the store meets the service level.
+// runSweep implements `bench sweep`: it searches for the highest request rate at which the store
+// stays within the limits on p99 latency and failures.
 func runSweep(ctx context.Context, s settings) error {
 	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		subject := n.subjects[0]
@@ -90,7 +91,8 @@ func runSweep(ctx context.Context, s settings) error {
 	})
 }
 
-// runCompare measures several subjects in alternating rounds.
+// runCompare implements `bench compare`: it measures several stores or client protocols in
+// alternating rounds.
 func runCompare(ctx context.Context, s settings) error {
 	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		all, err := bench.Compare(ctx, n.subjects, s.Model, s.Rounds,
@@ -98,7 +100,8 @@ func runCompare(ctx context.Context, s settings) error {
 				n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, subject.Name), p)
 			})
 		aborted := n.abortError(ctx, err)
-		if len(all[0].Runs) == 0 { // the first subject runs first, so nothing was measured
+		// The first store is measured first, so without a run of it nothing was measured.
+		if len(all[0].Runs) == 0 {
 			return aborted
 		}
 		n.report.Standings = all

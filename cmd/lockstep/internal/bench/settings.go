@@ -24,7 +24,8 @@ type settings struct {
 	Subjects []subjectSpec
 	Workload workload.Options
 	Model    bench.Model
-	// Rate and Stages are the flags that Model.Stages is made from.
+	// Rate and Stages are the values of --rate and --stages. Either one sets the request rate over
+	// time, Model.Stages.
 	Rate   float64
 	Stages string
 	// Connections and Timeout configure the clients. Nodes is the size of each cluster that is
@@ -35,7 +36,7 @@ type settings struct {
 	PeerTransport string
 	// Check enables recording each store's history and checking it for linearizability.
 	Check bool
-	// Rounds is how often `bench compare` measures each subject.
+	// Rounds is how often `bench compare` measures each store or client protocol.
 	Rounds int
 	// Repeat is the number of rounds of `bench failover`, `restart`, `watch` and `leases`.
 	Repeat int
@@ -69,8 +70,9 @@ type thresholds struct {
 	// ThroughputMin is the minimum for the throughput of a run, and for the rate that a sweep
 	// finds.
 	ThroughputMin float64
-	// SlowerMax is the fraction by which a subject of a comparison may be slower than the first
-	// subject. Only a statistically significant difference in the figure bench.Primary counts.
+	// SlowerMax is the fraction by which a store in `bench compare` may be slower than the first
+	// store. It applies to throughput or, if the request rate is fixed, to the p99 latency. Only a
+	// statistically significant difference counts.
 	SlowerMax float64
 	// StopMax and KillMax limit the write downtime after the leader is stopped or killed.
 	// RestartMax limits the time for a restart of all nodes.
@@ -107,7 +109,8 @@ func (t *thresholds) checkSweep(f bench.Found) string {
 	return ""
 }
 
-// checkComparison describes the first subject that is too slow, or returns "".
+// checkComparison returns a message about the first store that is slower than all[0] by more than
+// t.SlowerMax, or "" if there is none.
 func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string {
 	if t.SlowerMax == 0 {
 		return ""
@@ -127,9 +130,9 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 	return ""
 }
 
-// formatP99 formats the median of several runs' p99 latencies (load.Result.Waited). A failed or
-// dropped operation has the latency load.Never, and the median of two values can be half of
-// load.Never. Both numbers exceed the longest possible run, which is how they are recognized.
+// formatP99 formats the median of several runs' p99 latencies, given in nanoseconds. A failed or
+// dropped operation has the huge latency load.Never, and the median of two values can be half of
+// that. Both numbers exceed the longest possible run, which is how they are recognized.
 func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
 		return "above any bound, with what failed or was dropped"

@@ -38,7 +38,7 @@ var fsyncMetrics = map[benchdriver.Server]string{
 // addresses are known.
 type store struct {
 	addresses []benchdriver.Address
-	cluster   *cluster.Cluster // nil for an external store
+	cluster   *cluster.Cluster // nil if this command did not start the store
 	server    benchdriver.Server
 	metrics   *native.Native // scrapes the nodes' metrics
 	driver    driver.Driver  // starts and queries the nodes
@@ -47,8 +47,9 @@ type store struct {
 
 var _ bench.Cluster = (*store)(nil)
 
-// startStore starts a subject's store in dir and waits until it is ready, unless the store is
-// external. abort is called if a node exits unexpectedly, and must cancel ctx.
+// startStore starts the store that spec names in dir, and waits until it is ready. A store that
+// spec gives by its addresses is already running, and is not started. abort is called if a node
+// exits unexpectedly, and must cancel ctx.
 func (s *settings) startStore(
 	ctx context.Context, spec *subjectSpec, dir string, abort context.CancelCauseFunc,
 ) (*store, error) {
@@ -92,8 +93,8 @@ func (s *settings) startStore(
 	return st, nil
 }
 
-// nodeDriver returns the driver that starts the nodes of a subject's store, and the number of
-// nodes.
+// nodeDriver returns the driver that starts the nodes of the store that spec names, and the number
+// of nodes.
 func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
 	switch spec.Driver.Server {
 	case benchdriver.Lockstep, benchdriver.LockstepEtcd:
@@ -105,8 +106,8 @@ func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
 		d.PeerTransport = s.PeerTransport
 		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
 		if spec.Driver.Server == benchdriver.LockstepEtcd {
-			// The field Clients is only a placeholder here, because the benchmark has its own
-			// clients.
+			// native.Etcd needs a driver in Clients, but the benchmark never uses it, because it
+			// has its own clients.
 			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil
 		}
 		return d, s.Nodes, nil
@@ -142,7 +143,7 @@ const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
 
 // etcdDriver returns a driver for an etcd binary, by default the binary that `make peers` builds in
 // the directory "peers" next to this executable. If that directory has the program driver-etcd,
-// etcdDriver uses it, because it can identify the leader and an opaqueDriver cannot.
+// etcdDriver uses it, because it can identify the leader and the generic fallback driver cannot.
 func (s *settings) etcdDriver(binary string) (driver.Driver, error) {
 	peers := filepath.Join(filepath.Dir(s.Binary), "peers")
 	if binary == "" {
@@ -166,7 +167,7 @@ func fileExists(name string) bool {
 // Addresses returns the client addresses of the nodes.
 func (s *store) Addresses() []benchdriver.Address { return s.addresses }
 
-// Processes returns the process ids of the nodes, or nil for an external store.
+// Processes returns the process ids of the nodes, or nil if this command did not start the store.
 func (s *store) Processes() (pids []int) {
 	if s.cluster == nil {
 		return nil
@@ -177,8 +178,8 @@ func (s *store) Processes() (pids []int) {
 	return pids
 }
 
-// Leader returns the number of the leading node, or 0 if it is unknown, as it always is for an
-// external store or an opaqueDriver.
+// Leader returns the number of the leading node, or 0 if it is unknown. It is always unknown if
+// this command did not start the store, or knows nothing about it but its start command.
 func (s *store) Leader(ctx context.Context) int {
 	if _, silent := s.driver.(*opaqueDriver); silent || s.cluster == nil {
 		return 0
@@ -186,7 +187,7 @@ func (s *store) Leader(ctx context.Context) int {
 	return cluster.LeaderOf(s.cluster.States(ctx))
 }
 
-// Nodes returns the number of nodes, or 0 for an external store.
+// Nodes returns the number of nodes, or 0 if this command did not start the store.
 func (s *store) Nodes() int {
 	if s.cluster == nil {
 		return 0
@@ -250,7 +251,8 @@ func (s *store) close() error {
 	return errors.Join(all...)
 }
 
-// storeSet holds the stores of a run. Subjects with the same server and location share one store.
+// storeSet holds the stores of a run. Arguments that name the same server and location share one
+// store, even if their client protocols differ.
 type storeSet struct {
 	settings *settings
 	dir      string
@@ -258,8 +260,8 @@ type storeSet struct {
 	abort    context.CancelCauseFunc // called if a node exits unexpectedly
 }
 
-// getOrStart returns a subject's store, and starts it if necessary. fresh reports that the subject
-// is the store's first user.
+// getOrStart returns the store that spec names, and starts it if necessary. fresh reports that no
+// earlier call has returned that store.
 func (s *storeSet) getOrStart(ctx context.Context, spec *subjectSpec) (st *store, fresh bool, err error) {
 	key := string(spec.Driver.Server) + "@" + spec.Where
 	if st := s.all[key]; st != nil {

@@ -20,7 +20,8 @@ type subjectSpec struct {
 	Where string
 }
 
-// parseSubject parses one SUBJECT argument.
+// parseSubject parses an argument of the form [NAME=]DRIVER[@WHERE], which names a store to measure
+// and its client protocol.
 func parseSubject(text string) (s subjectSpec, err error) {
 	way, where, placed := strings.Cut(text, "@")
 	name, driverName, named := strings.Cut(way, "=")
@@ -44,7 +45,8 @@ func parseSubject(text string) (s subjectSpec, err error) {
 	return s, nil
 }
 
-// parseSubjects parses the SUBJECT arguments, whose names must differ.
+// parseSubjects parses the arguments that name the stores to measure, each [NAME=]DRIVER[@WHERE].
+// Their names must differ.
 func parseSubjects(words []string) ([]subjectSpec, error) {
 	var all []subjectSpec
 	for _, word := range words {
@@ -60,7 +62,8 @@ func parseSubjects(words []string) ([]subjectSpec, error) {
 	return all, nil
 }
 
-// addresses returns the addresses of an external store, or nil if the store must be started.
+// addresses returns the addresses in s.Where if it names a store that is already running, or nil if
+// the store must be started.
 func (s *subjectSpec) addresses() []driver.Address {
 	var all []driver.Address
 	for _, a := range strings.Split(s.Where, ",") {

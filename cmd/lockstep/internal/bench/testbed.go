@@ -19,7 +19,7 @@ import (
 )
 
 // testbed holds the resources of a running benchmark: its output directory, the started stores, and
-// the connected subjects.
+// the clients that are connected to them.
 type testbed struct {
 	*settings
 	dir      string
@@ -69,8 +69,9 @@ func (s *settings) nodeCount() int {
 	return s.Nodes
 }
 
-// addSubject starts a subject's store, connects to it, and loads the keys. A store that an earlier
-// subject uses is neither started nor loaded again.
+// addSubject starts the store that spec names, connects to it with spec's client protocol, and
+// writes the initial keys. A store that an earlier spec has named is neither started nor filled
+// again.
 func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	n.line.Show(spec.Name, progress.Bar(0, 1)+" starting "+spec.Name)
 	st, fresh, err := n.stores.getOrStart(ctx, spec)
@@ -100,7 +101,8 @@ func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	})
 }
 
-// showProgress shows the state of a run on the progress line.
+// showProgress shows the elapsed time, rate and errors of a run on the progress line, labeled with
+// the text `what`.
 func (n *testbed) showProgress(what string, p load.Progress) {
 	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what,
 		p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
@@ -127,7 +129,7 @@ func (n *testbed) abortError(ctx context.Context, err error) error {
 	return exit.Wrap(exit.Failure, "see "+n.dir, err)
 }
 
-// close disconnects the subjects and stops the stores.
+// close disconnects the clients and stops the stores.
 func (n *testbed) close() error {
 	n.line.Clear()
 	var all []error

@@ -90,7 +90,8 @@ func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error
 	return nil
 }
 
-// formatNextSteps lists the created certificates, and the commands that use them.
+// formatNextSteps lists the created certificates, whose base names are in `made`, and the commands
+// that use them.
 func formatNextSteps(o Options, made []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "made in %s: %s\n", o.Dir, strings.Join(made, ", "))

@@ -25,8 +25,8 @@ import (
 const (
 	driverNative = "lockstep"
 	driverHTTP   = "kv-http"
-	// driverEtcdAPI runs Lockstep's nodes, and accesses them with the clients of the driver program
-	// for etcd.
+	// driverEtcdAPI is the value of --driver that runs Lockstep's nodes and tests their etcd API,
+	// with the same clients that test etcd itself.
 	driverEtcdAPI = "lockstep-etcd"
 )
 

@@ -44,8 +44,8 @@ func (n *networkKind) String() string { return string(*n) }
 // Type implements pflag.Value.
 func (n *networkKind) Type() string { return "network" }
 
-// enterNamespace re-executes this process in namespaces in which it can build the network. It does
-// nothing for proxies.
+// enterNamespace re-executes this process in Linux namespaces in which it may build the network
+// between the nodes. It does nothing if network faults are injected by proxies.
 func (n networkKind) enterNamespace() error {
 	if n != networkNamespaces {
 		return nil
@@ -53,8 +53,8 @@ func (n networkKind) enterNamespace() error {
 	return exit.Wrap(exit.Usage, fmt.Sprintf("take --network %s without them", networkProxies), netns.Enter())
 }
 
-// newLinks creates the network between the nodes. For proxies it returns nil, because the cluster
-// creates those by default.
+// newLinks creates the network of Linux namespaces between the nodes. If faults are injected by
+// proxies, it returns nil, because package cluster creates those by default.
 func (n networkKind) newLinks() (cluster.Links, error) {
 	if n != networkNamespaces {
 		return nil, nil

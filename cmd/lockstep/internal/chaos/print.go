@@ -81,7 +81,7 @@ func (s *settings) printOperations(r *run.Result) {
 		for _, name := range slices.Sorted(maps.Keys(group)) {
 			line(name, group[name])
 		}
-		line("all", r.Load.Total.Counts) // both groupings have the same total
+		line("all", r.Load.Total.Counts) // the total is the same by kind and by client
 	}
 	t.Flush()
 }
@@ -110,7 +110,8 @@ func formatVerdict(r *run.Result) string {
 	return text
 }
 
-// formatRecovery describes the longest recovery, among the faults whose recovery was measured.
+// formatRecovery describes the longest time that the cluster took to recover after a fault was
+// healed, among the faults for which that time was measured.
 func formatRecovery(r *run.Result) string {
 	judged := 0
 	for _, k := range r.Kinds() {

@@ -90,7 +90,9 @@ func (s *settings) loadPlan() (*faults.Plan, error) {
 		return nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", s.File, textfile.ExplainYAML(text, err)))
 	}
 	if len(s.Targets) > 0 {
-		p.Nodes = len(s.Targets) // faults on nodes beyond the targets count as not run
+		// The cluster's real size replaces the plan's. A fault on a node that --target does not
+		// list is reported as not run.
+		p.Nodes = len(s.Targets)
 	}
 	return p, nil
 }

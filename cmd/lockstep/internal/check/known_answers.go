@@ -35,8 +35,9 @@ func (s *settings) verifyKnownAnswers(all []fileResult) error {
 	return nil
 }
 
-// verifyKnownAnswer returns an error if the verdict on one file is not the verdict that its path
-// announces: see verifyKnownAnswers.
+// verifyKnownAnswer returns an error if a file's verdict is not the one that its path announces. A
+// file below a directory named "bad" must have a violation of the kind with which its name begins,
+// and any other file must be linearizable.
 func verifyKnownAnswer(c fileResult) error {
 	if c.err != nil {
 		return c.err

@@ -39,7 +39,7 @@ func formatCounts(c fileResult) string {
 		pluralize(c.Result.Operations, "operation"), c.Result.Checked, pluralize(c.History.KeyCount(), "key"))
 }
 
-// pluralize returns "1 key", "2 keys".
+// pluralize returns n followed by the noun `of`, with a plural s if needed: "1 key", "2 keys".
 func pluralize(n int, of string) string {
 	if n == 1 {
 		return "1 " + of

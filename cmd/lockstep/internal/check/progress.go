@@ -33,7 +33,7 @@ type progressMeter struct {
 	name        string
 	began       time.Time // when the current file was begun
 	bytesRead   int64     // of the current file
-	done, total int       // decided and total keys of the current file
+	done, total int       // keys of the current file with a verdict, and all its keys
 	hidden      bool
 	stopped     bool
 }
@@ -88,7 +88,7 @@ func (m *progressMeter) addBytes(n int) {
 	m.bytesRead += int64(n)
 }
 
-// setKeys records how many of the file's keys are decided.
+// setKeys records that the check has a verdict for `done` of the current file's `total` keys.
 func (m *progressMeter) setKeys(done, total int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -120,7 +120,7 @@ func (m *progressMeter) formatPhase() string {
 }
 
 // bar returns the progress bar over all files. The current file counts with the fraction of its
-// keys that are decided.
+// keys that have a verdict.
 func (m *progressMeter) bar() string {
 	cells := barCells * m.file / m.files
 	if m.total > 0 {

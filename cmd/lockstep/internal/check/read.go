@@ -30,9 +30,9 @@ func (s *settings) readHistory(ctx context.Context, name string, p *progressMete
 	return h, nil
 }
 
-// readGuess reads the optional file next to a history with transactions that has the likely
-// revisions of writes of unknown outcome: see linearizability.ReadGuess. It returns nil if there is
-// no such file.
+// readGuess reads an optional file next to the history file `name`, which gives the likely
+// revisions of the writes whose outcome is unknown. It returns nil if there is no such file, or if
+// the history h has no transactions.
 func readGuess(name string, h *history.History) (map[int]uint64, error) {
 	if name == "-" || !h.Origin.Transactions {
 		return nil, nil

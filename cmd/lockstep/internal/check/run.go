@@ -147,8 +147,8 @@ func exitError(all []fileResult) error {
 	return nil
 }
 
-// formatSubject returns the beginning of a sentence, such as "the history is" or "2 of 3 histories
-// are".
+// formatSubject returns the beginning of a sentence about n histories out of the total `of`, such
+// as "the history is" or "2 of 3 histories are".
 func formatSubject(n, of int) string {
 	switch {
 	case of == 1:

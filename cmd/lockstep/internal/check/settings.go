@@ -36,7 +36,8 @@ type settings struct {
 	Reports   io.Writer // stdout, if the HTML or JUnit report goes there
 }
 
-// budgetFlag is the value of --budget, which bounds the search. A zero field selects the default.
+// budgetFlag is the value of --budget, which limits the steps and the time of the search for a
+// linearization. A zero field selects the default.
 type budgetFlag struct {
 	Steps int64
 	Time  time.Duration

@@ -14,8 +14,9 @@ import (
 // refused, because it usually comes from an unset shell variable.
 var emptyAllowedArguments = []string{"VALUE", "PREFIX"}
 
-// Args returns a validator that requires between least and most positional arguments. A negative
-// most means no upper limit. It also refuses empty arguments: see emptyAllowedArguments.
+// Args returns a validator that requires between `least` and `most` positional arguments. A
+// negative `most` means no upper limit. It also refuses an empty argument, which usually comes from
+// an unset shell variable, unless that is a VALUE or a PREFIX.
 func Args(least, most int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		switch {
@@ -120,9 +121,9 @@ func lookupFlag(c *cobra.Command, word string) *pflag.Flag {
 	return nil
 }
 
-// warnOfNonUTF8 prints a warning if --json is set and a word is not valid UTF-8, which JSON cannot
-// represent. Commands that have the flag --hex need no warning, because their JSON has keys and
-// values in base64.
+// warnOfNonUTF8 prints a warning if --json is set and a word of the command line is not valid
+// UTF-8, which JSON cannot represent. Commands that have the flag --hex need no warning, because
+// their JSON has keys and values in base64.
 func warnOfNonUTF8(c *cobra.Command, words []string) {
 	if !WantsJSON(c) || c.Flags().Lookup("hex") != nil {
 		return

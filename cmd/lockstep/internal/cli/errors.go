@@ -61,7 +61,8 @@ func exitCodeForRefusal(r client.Reason) exit.Code {
 	return exit.Unavailable
 }
 
-// Usagef is Usage for an error that is formatted as by fmt.Errorf.
+// Usagef returns an error about a mistake in the command line, formatted as by fmt.Errorf. It has
+// the code exit.Usage and a hint to read the help.
 func Usagef(c *cobra.Command, format string, args ...any) error {
 	return Usage(c, fmt.Errorf(format, args...))
 }

@@ -33,7 +33,7 @@ type OutageLog struct {
 	since       time.Time       // the start of the current outage, or zero
 	reported    []client.Reason // the reasons printed during this outage
 	lastRetry   client.Retry
-	waitMax     time.Duration // 0 means no limit
+	waitMax     time.Duration // the longest outage to wait for; 0 means no limit
 	giveUpTimer *time.Timer   // runs during an outage; nil without waitMax
 }
 

@@ -15,7 +15,9 @@ const environmentPrefix = "LOCKSTEP_"
 // These environment variables have the prefix of a node's settings, but are not settings.
 const (
 	FileVariable = "LOCKSTEP_CONFIG" // the configuration file, like --config
-	// JoinedVariable lists the ids of the nodes that joined later: see applyJoinedIDs.
+	// JoinedVariable maps configured node ids to the ids with which those nodes have joined the
+	// cluster, as in "2=102". It is for pods that replace a removed node, whose id cannot be
+	// reused.
 	JoinedVariable = "LOCKSTEP_JOINED"
 	// `lockstep lock` sets LockVariable to the lock's name and FenceVariable to its fencing token,
 	// for the command that it runs. That command may be `lockstep serve`, which must not refuse

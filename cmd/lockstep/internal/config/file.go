@@ -68,7 +68,7 @@ func errorWithoutPath(err error) string {
 	return err.Error()
 }
 
-// fileLoader collects the settings of a YAML file into a layer.
+// fileLoader collects the settings of a YAML file, each with its line for error messages.
 type fileLoader struct {
 	path     string
 	settings []Setting
@@ -129,7 +129,8 @@ func (f *fileLoader) isSection(key string) bool {
 	return false
 }
 
-// loadSetting loads the value n of one setting. A key without a value counts as unset.
+// loadSetting loads one setting, whose YAML key is the node `name` and whose value is the node n. A
+// key without a value counts as unset.
 func (f *fileLoader) loadSetting(s Setting, name, n *yaml.Node) error {
 	if isNull(n) {
 		return nil

@@ -29,8 +29,8 @@ func AddFlags(flags *pflag.FlagSet) {
 		"server-access-file", "server-cors-origin", "tracing-endpoint")
 }
 
-// flagValue is the pflag.Value of a setting. It keeps the raw text, which is parsed together with
-// the other layers, so that errors have the same form for all layers.
+// flagValue is the pflag.Value of a setting. It keeps the raw text, which is parsed later in the
+// same way as values from the file and the environment, so that all errors have the same form.
 type flagValue struct {
 	setting     Setting
 	defaultText string // shown in the help

@@ -12,7 +12,8 @@ import (
 // node (PLACE in the variable's syntax) to the id with which that node has joined the cluster.
 type joinedIDs map[uint64]uint64
 
-// parseJoined parses a comma-separated list of PLACE=ID.
+// parseJoined parses a list such as "2=102,4=4". Each pair is a node's configured id and the id
+// with which it has joined the cluster.
 func parseJoined(text string) (joinedIDs, error) {
 	j, ids := joinedIDs{}, map[uint64]bool{}
 	text = input.Unquote(text)

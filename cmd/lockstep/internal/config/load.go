@@ -62,7 +62,7 @@ func (e *Error) Error() string {
 	return strings.Join(parts, ": ")
 }
 
-// layer holds the parsed settings of one source, by key.
+// layer holds the parsed settings of one source (the file, the environment or the flags), by key.
 type layer struct {
 	values  map[string]any
 	origins map[string]Origin
@@ -83,7 +83,8 @@ func (l layer) set(s Setting, o Origin, texts []string) error {
 	return nil
 }
 
-// Effective is the configuration that results from merging all layers.
+// Effective is the configuration that results from merging the defaults, the file, the environment
+// and the flags.
 type Effective struct {
 	Config host.Config
 	// Origins has the origin of each setting, by key. A setting that is missing has its default
@@ -93,8 +94,9 @@ type Effective struct {
 	addresses map[string]string
 }
 
-// Load reads and merges all layers. flags may be nil. Load only parses the values;
-// Effective.Validate checks their ranges and their consistency.
+// Load merges the defaults, the configuration file, the environment and the flags, with later
+// sources winning. flags may be nil. Load only parses the values; Effective.Validate checks their
+// ranges and their consistency.
 func Load(flags *pflag.FlagSet, environ []string) (Effective, error) {
 	file, err := configFilePath(flags, environ)
 	if err != nil {
@@ -140,7 +142,8 @@ func loadLayers(flags *pflag.FlagSet, environ []string, file string) ([]layer, e
 	return layers, nil
 }
 
-// merge applies the layers to the defaults in order, so that later layers win.
+// merge applies the settings of each source (file, environment, flags) to the defaults in order, so
+// that later sources win.
 func merge(layers []layer) (Effective, error) {
 	k := koanf.New(".")
 	e := Effective{Config: defaults(), Origins: map[string]Origin{}, addresses: map[string]string{}}

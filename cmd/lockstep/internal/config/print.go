@@ -18,7 +18,8 @@ type settingRow struct {
 	Value any    `json:"value"`
 	From  string `json:"from"`
 	Place string `json:"place,omitempty"`
-	// Derived is set if the setting is 0 and Value was derived. It explains how.
+	// Derived explains how Value was computed, if the setting was left at 0, which means automatic.
+	// Otherwise it is empty.
 	Derived string `json:"derived,omitempty"`
 }
 

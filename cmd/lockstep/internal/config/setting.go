@@ -14,17 +14,18 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// Setting describes one configuration key, with its name in each layer.
+// Setting describes one configuration key, with its names in the file, as a flag and in the
+// environment.
 type Setting struct {
 	Key  string // in the file and in `config print`: raft.tick
 	Flag string // without dashes: raft-tick
-	Env  string // LOCKSTEP_RAFT_TICK
+	Env  string // the environment variable: LOCKSTEP_RAFT_TICK
 	Doc
 	kind settingKind
 	typ  reflect.Type
 }
 
-// settingKind distinguishes single values from the two kinds of lists.
+// settingKind says whether a setting is a single value, a list of strings or a list of peers.
 type settingKind uint8
 
 const (
@@ -170,7 +171,8 @@ func describeType(t reflect.Type) string {
 	return "a number"
 }
 
-// findSetting returns the setting with the given name. selector is byKey or byEnv.
+// findSetting returns the setting with the given name. selector picks which of a setting's names is
+// compared: its key or its environment variable.
 func findSetting(settings []Setting, name string, selector func(Setting) string) (Setting, bool) {
 	for _, s := range settings {
 		if selector(s) == name {

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// unknownNameError returns the error for an unknown key or variable, which suggests the closest
-// known name.
+// unknownNameError returns the error for an unknown key or variable, and suggests the closest known
+// name. `what` is the word for the kind of name, and place says where the name was found.
 func unknownNameError(what, name, place string, known []string) error {
 	reason := fmt.Sprintf("unknown %s %s", what, name)
 	if near := closestName(name, known); near != "" {

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-// defaults returns the lowest layer of the configuration.
+// defaults returns the configuration that applies where no file, variable or flag sets a value.
 func defaults() host.Config { return host.Default() }
 
 // Validate checks the ranges of the values and their consistency. The error is an *Error that names

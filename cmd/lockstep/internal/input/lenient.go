@@ -31,10 +31,12 @@ func Duration(text string) (time.Duration, error) {
 	return time.Duration(d), err
 }
 
-// Uint parses an unsigned integer as a flag does: see normalizeInteger.
+// Uint parses an unsigned integer. It is decimal, even with leading zeros, unless it has a prefix
+// such as 0x. Quotes and the "W/" of an HTTP ETag are ignored.
 func Uint(text string) (uint64, error) { return strconv.ParseUint(normalizeInteger(text), 0, 64) }
 
-// Int is like Uint, for a signed integer.
+// Int parses a signed integer. Like Uint, it ignores quotes and does not read leading zeros as
+// octal.
 func Int(text string) (int64, error) {
 	return strconv.ParseInt(normalizeInteger(text), 0, strconv.IntSize)
 }
@@ -104,7 +106,8 @@ type wordValue struct{ pflag.Value }
 
 func (w wordValue) Set(text string) error { return w.Value.Set(strings.ToLower(Unquote(text))) }
 
-// normalize rewrites text in the syntax that pflag expects for the type kind.
+// normalize rewrites text in the syntax that pflag expects. kind is pflag's name of the flag's
+// type, such as "bool" or "duration".
 func normalize(kind, text string) string {
 	switch kind {
 	case "bool":

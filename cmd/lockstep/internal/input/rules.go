@@ -78,7 +78,8 @@ type strictValue struct {
 var errEmpty = errors.New("it is empty, as from a variable that is not set: give a value, or omit the flag")
 
 func (c *strictValue) Set(text string) error {
-	// A plain string flag is taken verbatim, with its blanks and quotes, because it may be a key.
+	// A plain string flag is taken verbatim, with its blanks and quotes, because it may be a key of
+	// the store.
 	verbatim := isBuiltin(c.Value) && c.Type() == "string"
 	c.empty = text == "" || !verbatim && Unquote(text) == ""
 	// An empty element of a list is not refused here: Finish checks the complete list.

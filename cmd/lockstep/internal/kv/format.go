@@ -10,7 +10,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// truncateValue formats a value for a table. A long value is cut, and followed by its length.
+// truncateValue formats a value for a table, with the function `text`. A long value is cut, and
+// followed by its length.
 func truncateValue(value []byte, text func([]byte) string) string {
 	end := 0
 	for range tableValueRunes {

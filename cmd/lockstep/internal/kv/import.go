@@ -68,7 +68,8 @@ input is bad; 69 the cluster is unavailable, and nothing was changed.`,
 }
 
 // openAndReadImport reads and validates all input of `kv import`, from the FILE argument or stdin.
-// It runs before the first write, so that bad input changes nothing.
+// It runs before the first write, so that bad input changes nothing. Keys that had a lease are
+// skipped, unless dropLeases is set: then they are imported without it.
 func openAndReadImport(c *cobra.Command, args []string, dropLeases bool, line *progress.Line) (*importInput, error) {
 	source := c.InOrStdin()
 	if len(args) == 0 && cli.IsTerminal(source) {
@@ -154,8 +155,8 @@ func runImport(c *cobra.Command, ctx context.Context, cl *client.Client, in *imp
 		r.StoppedAt, cause)
 }
 
-// formatImportReport returns the report as text. shown holds the first overwritten keys, and text
-// formats a key.
+// formatImportReport returns the report as text. shown holds the first overwritten keys, and the
+// function `text` formats a key. With dryRun the report says what would have happened.
 func formatImportReport(r importReport, dryRun bool, shown [][]byte, text func([]byte) string) string {
 	var b strings.Builder
 	verb := "overwrote"

@@ -150,8 +150,8 @@ func (l *listedKeyJSON) toEntry() (e importEntry, err error) {
 	return e, nil
 }
 
-// recordEntry counts an entry, and updates in.lowest, in.highest, in.longestKey and
-// in.longestValue.
+// recordEntry counts a key-value pair of the input. It remembers the pair if it has the lowest key,
+// the highest key, the longest key or the longest value so far.
 func (in *importInput) recordEntry(e importEntry) {
 	in.Keys++
 	keyOnly := importEntry{Number: e.Number, Key: e.Key}
@@ -175,8 +175,8 @@ const (
 	batchBytesMax = 4 << 20
 )
 
-// batches yields the entries in input order. No batch contains a key twice, so the last entry for a
-// key determines its value.
+// batches yields the key-value pairs in input order, in groups that can be written concurrently. No
+// group contains a key twice, so the last pair for a key determines its value.
 func (in *importInput) batches() iter.Seq2[[]importEntry, error] {
 	return func(yield func([]importEntry, error) bool) {
 		decoder := gob.NewDecoder(io.NewSectionReader(in.file, 0, 1<<62))

@@ -38,8 +38,8 @@ type importReport struct {
 	Leased      int `json:"leased"`    // skipped for having a lease
 	Unknown     int `json:"unknown"`   // may or may not have been written
 	Remaining   int `json:"remaining"` // not written, because the import stopped
-	// StoppedAt is the number of the first entry that is unknown or remaining, or 0 if there is
-	// none.
+	// StoppedAt is the position in the input, from 1, of the first key that was not written or may
+	// not have been. It is 0 if there is none.
 	StoppedAt int `json:"stopped_at,omitempty"`
 }
 

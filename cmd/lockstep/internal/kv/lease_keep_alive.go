@@ -48,7 +48,8 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 	return c
 }
 
-// keepAlive renews a lease every third of its time to live, or only once. bound is --timeout.
+// keepAlive renews a lease every third of its time to live, or a single time if once is set. bound,
+// the value of --timeout, is how long a renewal is tried, unless the lease lasts longer.
 func keepAlive(
 	c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration,
 ) error {

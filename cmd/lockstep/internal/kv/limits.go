@@ -84,8 +84,9 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 	return c
 }
 
-// changeLimits applies change to the cluster's limits, whose current values are before. It warns if
-// the change implicitly reduces the spare memory of the MVCC history.
+// changeLimits applies change to the cluster's limits, and returns the new limits. `before` holds
+// the current ones. It warns if the change, as a side effect, lowers how much otherwise unused
+// memory the MVCC history may occupy.
 func changeLimits(
 	ctx context.Context, cl *client.Client, before, change *kvpb.Limits, warnings io.Writer,
 ) (*kvpb.Limits, error) {

@@ -234,7 +234,8 @@ func (l *listFlags) listWithResume(ctx context.Context, c *cobra.Command, cl *cl
 				after = client.To(last.Key)
 			}
 			rest = append(slices.Clip(options), after, client.AtRevision(last.Revision),
-				client.Limit(l.limit-count)) // negative, and so unlimited, without --limit
+				// Without --limit the difference is negative, which means no limit.
+				client.Limit(l.limit-count))
 		}
 	}
 }

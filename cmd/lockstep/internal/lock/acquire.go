@@ -51,8 +51,9 @@ func (s *settings) waitInQueue(ctx context.Context, c *client.Client) (recipes.H
 			err = exit.New(s.ConflictCode, "wait for it with --wait", "%s", err)
 		case errors.Is(err, client.ErrUnknown), errors.Is(err, client.ErrLeaseLost),
 			errors.Is(err, context.DeadlineExceeded):
-			// It is unknown whether this client's key has entered the lock's queue. The user's
-			// command has certainly not run, so the error is "unavailable" and not "unknown".
+			// It is unknown whether this client's key has entered the lock's queue. But the user's
+			// command has certainly not run, so the exit code says that the cluster is unavailable,
+			// and not that the outcome is unknown.
 			err = s.unavailableError(err)
 		}
 		return held, err
@@ -103,7 +104,8 @@ func (s *settings) unavailableError(err error) error {
 // errorText returns the text of err without the "lockstep: " prefixes of the client.
 func errorText(err error) string { return strings.ReplaceAll(err.Error(), "lockstep: ", "") }
 
-// retryOf is cli.AsRetry, except that a lost lease does not count as a failed request.
+// retryOf extracts the reason, node and message from the error of a request that was refused or
+// whose outcome is unknown. It returns false for any other error, and if the lock's lease was lost.
 func retryOf(err error) (client.Retry, bool) {
 	r, ok := cli.AsRetry(err)
 	return r, ok && !errors.Is(err, client.ErrLeaseLost)

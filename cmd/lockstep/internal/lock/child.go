@@ -15,7 +15,7 @@ import (
 type child struct {
 	pid       int
 	exited    chan syscall.WaitStatus
-	childless chan struct{} // closed when the keeper has no child process left
+	childless chan struct{} // closed when this process has no child left
 	// seen has the start times of the descendants that were last listed, by process id.
 	seen map[int]uint64
 }
@@ -81,8 +81,8 @@ func waitForChild(child int) (pid int, status syscall.WaitStatus, err error) {
 	}
 }
 
-// reap waits for the command and for the orphans that the keeper has adopted, so that none stays a
-// zombie.
+// reap waits for the user's command and for the orphaned descendants that this process has adopted,
+// so that none stays a zombie.
 func (c *child) reap() {
 	defer close(c.childless)
 	for exited := c.exited; ; {
@@ -107,8 +107,8 @@ type processInfo struct {
 
 func (p processInfo) ignores(s syscall.Signal) bool { return p.ignored>>(s-1)&1 != 0 }
 
-// descendants lists all descendants of the keeper. A process that was listed before is still
-// included after its parent has exited. That matters on systems where the keeper cannot adopt
+// descendants lists all descendants of this process. A process that was listed before is still
+// included after its parent has exited. That matters on systems where this process cannot adopt
 // orphans.
 func (c *child) descendants() (found []processInfo) {
 	self, children := os.Getpid(), map[int][]processInfo{}

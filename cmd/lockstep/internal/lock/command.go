@@ -118,7 +118,8 @@ func runKeeper(c *cobra.Command, s settings) error {
 		func(o *client.Config) { o.OnRetry, o.OnResume = s.Retry, outages.OnResume })
 }
 
-// completeSettings validates the flags, and sets the holder's description.
+// completeSettings validates the flags, and sets s.Holder, the text that tells waiting clients who
+// holds the lock.
 func completeSettings(c *cobra.Command, s *settings) error {
 	switch {
 	case s.ConflictCode < 0 || s.ConflictCode > 255:
@@ -134,8 +135,8 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	if err != nil {
 		host = "unknown host"
 	}
-	// This code runs in the keeper process. Its parent is the `lockstep lock` that the user
-	// started, so that is the process id to show to other clients.
+	// This code runs in a child of the `lockstep lock` that the user started. So the parent's
+	// process id is the one to show to other clients.
 	s.Holder = fmt.Sprintf("%s, process %d", host, os.Getppid())
 	return nil
 }

@@ -23,10 +23,12 @@ import (
 // forwarded, and so the user's command would receive nothing.
 const KeeperName = "lock-keeper"
 
-// fromWrapper decodes the pipe from the wrapper. It is nil in every process except the keeper.
+// fromWrapper decodes the pipe on which the parent, `lockstep lock`, sends its command line and the
+// signals that it receives. It is nil except in the keeper, the child process that holds the lock.
 var fromWrapper *gob.Decoder
 
-// isKeeper reports whether this process is the keeper. Args must have been called.
+// isKeeper reports whether this process is the keeper: the child process that `lockstep lock`
+// starts to hold the lock. Args must have been called.
 func isKeeper() bool { return fromWrapper != nil }
 
 // Args returns the command line that main should parse: normally os.Args[1:]. In the keeper, the
@@ -45,20 +47,21 @@ func Args() []string {
 	fromWrapper = gob.NewDecoder(os.NewFile(uintptr(fd), "wrapper"))
 	var args []string
 	if fromWrapper.Decode(&args) != nil {
-		os.Exit(int(exit.Failure)) // the wrapper was killed before anything started
+		os.Exit(int(exit.Failure)) // the parent was killed before anything started
 	}
 	return args
 }
 
-// runWrapper is the main function of the wrapper. It starts the keeper with its own command line,
-// forwards signals to the keeper, and returns the keeper's exit code as an error without text.
+// runWrapper is the main function of the wrapper: the `lockstep lock` process that the user
+// started. It starts the keeper, the child process that holds the lock, and sends it the command
+// line and the signals that arrive. It returns the keeper's exit code as an error without text.
 func runWrapper() error {
 	received := make(chan os.Signal, signalsMax)
-	// The wrapper may later have to die of SIGINT. That is impossible if the signal is ignored, or
-	// if the wrapper is PID 1 of a container, which cannot kill itself with a signal.
+	// This process may later have to kill itself with SIGINT, so that the shell notices a Ctrl-C.
+	// That is impossible if the signal is ignored, or if this process is PID 1 of a container.
 	interruptible := !signal.Ignored(syscall.SIGINT) && os.Getpid() != 1
-	// A child inherits an ignored signal only if the parent does not catch it. So the wrapper
-	// catches the signals that are ignored only after it has forked the keeper.
+	// A child inherits an ignored signal only if the parent does not catch it. So ignored signals
+	// are left alone here, and are caught only after the fork below.
 	for _, s := range forwardedSignals {
 		if !signal.Ignored(s) {
 			signal.Notify(received, s)
@@ -74,7 +77,7 @@ func runWrapper() error {
 	interrupted := make(chan bool)
 	go func() {
 		toKeeper, sawInterrupt := gob.NewEncoder(pipe), false
-		_ = toKeeper.Encode(os.Args[1:]) // writes fail only when the keeper has exited
+		_ = toKeeper.Encode(os.Args[1:]) // writes fail only when the child has exited
 		for s := range received {
 			sawInterrupt = sawInterrupt || s == syscall.SIGINT
 			_ = toKeeper.Encode(s.(syscall.Signal))
@@ -92,7 +95,8 @@ func runWrapper() error {
 	if <-interrupted && interruptible && code == signalCode(syscall.SIGINT) {
 		// After Ctrl-C, a shell aborts its loop or script only if its child has died of SIGINT.
 		_ = syscall.Kill(os.Getpid(), syscall.SIGINT)
-		time.Sleep(time.Second) // another thread handles the signal
+		// Wait for the signal to kill this process: another thread handles it.
+		time.Sleep(time.Second)
 	}
 	if status.Signaled() && status.Signal() == syscall.SIGKILL {
 		return exit.New(exit.Code(code), "look for processes that the command has left",
@@ -101,7 +105,8 @@ func runWrapper() error {
 	return silentExit(code)
 }
 
-// forkKeeper starts the keeper, and returns its process id and the write end of the pipe to it.
+// forkKeeper starts the keeper, the child process that holds the lock. It returns the keeper's
+// process id and the write end of the pipe to it.
 func forkKeeper() (pid int, pipe *os.File, err error) {
 	program, err := ownProgram()
 	if err != nil {

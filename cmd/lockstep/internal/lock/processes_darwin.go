@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// adoptsOrphans is false: macOS gives every orphan to launchd. The keeper knows only the
-// descendants that it has listed while their parents were running.
+// adoptsOrphans is false: macOS gives every orphan to launchd. The process that holds the lock
+// knows only the descendants that it has listed while their parents were running.
 const adoptsOrphans = false
 
 func adoptOrphans() {}

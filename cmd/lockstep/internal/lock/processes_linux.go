@@ -11,16 +11,17 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// adoptsOrphans reports that the keeper is a subreaper: it becomes the parent of any descendant
-// whose parent has exited. So the keeper has descendants exactly as long as it has children.
+// adoptsOrphans reports that the process that holds the lock is a subreaper: it becomes the parent
+// of any descendant whose parent has exited. So it has descendants exactly as long as it has
+// children.
 const adoptsOrphans = true
 
 func adoptOrphans() {
 	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // every kernel that Go supports has it
 }
 
-// dieWithKeeper returns attributes that make the kernel kill the command when the keeper's thread
-// that started it exits.
+// dieWithKeeper returns attributes that make the kernel kill the user's command when the thread
+// that started it exits, as it does when the keeper (this process, which holds the lock) dies.
 func dieWithKeeper() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }
 
 // listProcesses returns all processes, except those that exit while /proc is read.

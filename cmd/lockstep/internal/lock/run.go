@@ -35,16 +35,20 @@ import (
 // waitForever is the value of settings.Wait that means no limit.
 const waitForever = time.Duration(-1)
 
-// settings holds the arguments and flags of `lockstep lock`, and the keeper's callbacks.
+// settings holds the arguments and flags of `lockstep lock`, and the callbacks that report its
+// progress.
 type settings struct {
-	Name         string
-	TTL          time.Duration
-	Wait         time.Duration // for the lock; 0 takes it only if it is free
+	Name string
+	TTL  time.Duration
+	// Wait is how long to wait for the lock. 0 takes it only if it is free.
+	Wait         time.Duration
 	Grace        time.Duration // between SIGTERM and SIGKILL
 	ConflictCode exit.Code     // the exit code if another client has the lock
-	Holder       string        // describes this client to those that wait
-	Command      []string
-	Report       func(event) // must not block
+	// Holder describes this client, by host and process id, to clients that wait for the lock.
+	Holder  string
+	Command []string
+	// Report is called for each change in the state of the lock. It must not block.
+	Report func(event)
 	// Retry is called for each request to the cluster that fails while waiting for the lock.
 	Retry func(client.Retry)
 	// Flush waits, for a bounded time, until the events passed to Report are written.
@@ -61,9 +65,9 @@ type event struct {
 	Processes []int  `json:"processes,omitempty"` // for "lingering": the survivors of SIGKILL
 }
 
-// holdAndRun is the main function of the keeper. It waits for the lock, runs the command, and
-// releases the lock when the command's processes have exited. It returns the command's exit code as
-// an error without text.
+// holdAndRun waits for the lock, runs the user's command, and releases the lock when the command's
+// processes have exited. It runs in the child process that `lockstep lock` starts to hold the lock.
+// It returns the command's exit code as an error without text.
 func holdAndRun(ctx context.Context, c *client.Client, s settings) error {
 	// Only signals and the loss of the lock may terminate the command.
 	ctx = context.WithoutCancel(ctx)
@@ -171,8 +175,8 @@ func watchKey(ctx context.Context, c *client.Client, key []byte) error {
 	return nil
 }
 
-// whyNotHeld returns nil if the key still holds the lock. The name of a lock's key ends with the id
-// of its lease.
+// whyNotHeld returns why a key no longer holds the lock, or nil if it still does. item is the key's
+// current state. The key must exist and be attached to the lease whose id ends the key's name.
 func whyNotHeld(key []byte, item client.Item) error {
 	switch {
 	case !item.Found:
@@ -193,8 +197,8 @@ func exitCode(status syscall.WaitStatus) int {
 
 func signalCode(s syscall.Signal) int { return 128 + int(s) }
 
-// silentExit returns an error that has an exit code but no message, because the command has printed
-// its own.
+// silentExit returns an error that has an exit code but no message, because the user's command has
+// printed its own. It returns nil for code 0.
 func silentExit(code int) error {
 	if code == 0 {
 		return nil

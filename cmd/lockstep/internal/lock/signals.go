@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// forwardedSignals are the signals that the wrapper passes on to the command. The list includes
-// SIGALRM, which the Go runtime would discard, and SIGABRT, which watchdogs send and which would
-// crash the runtime.
+// forwardedSignals are the signals that `lockstep lock` passes on to the user's command. The list
+// includes SIGALRM, which the Go runtime would discard, and SIGABRT, which watchdogs send and which
+// would crash the runtime.
 var forwardedSignals = []os.Signal{
 	syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGUSR1, syscall.SIGUSR2,
 	syscall.SIGALRM, syscall.SIGABRT,
@@ -20,22 +20,28 @@ var forwardedSignals = []os.Signal{
 // signalsMax limits the signals that are buffered in a channel, and those that signalMatcher holds.
 const signalsMax = 64
 
-// receivedSignal is a signal that the wrapper or the keeper has received.
+// receivedSignal is a signal that has arrived at the wrapper (the `lockstep lock` that the user
+// started) or at the keeper (its child process, which holds the lock).
 type receivedSignal struct {
-	signal    syscall.Signal
-	atWrapper bool // false if the keeper has received it
+	signal syscall.Signal
+	// atWrapper is true if the parent process received the signal, and false if this process did.
+	atWrapper bool
 }
 
-// signalState is the keeper's view of the signals that it and the wrapper receive.
+// signalState collects the signals that arrive at this process, which holds the lock, and those
+// that its parent, `lockstep lock`, reports through a pipe.
 type signalState struct {
 	own chan os.Signal
-	// received has the signals of both processes. The wrapper's exit arrives as a SIGKILL.
+	// received has the signals of this process and of its parent. The parent's exit arrives as a
+	// SIGKILL.
 	received chan receivedSignal
-	// ignored has the signals that the caller ignores, and that the command inherits as ignored.
+	// ignored has the signals that were already ignored when `lockstep lock` started, as under
+	// nohup. The user's command inherits them as ignored.
 	ignored map[syscall.Signal]bool
 }
 
-// receiveSignals starts to collect the keeper's own signals and those that the wrapper reports.
+// receiveSignals starts to collect the signals that arrive at this process, and those that its
+// parent, `lockstep lock`, reports through a pipe.
 func receiveSignals() *signalState {
 	s := &signalState{
 		own:      make(chan os.Signal, signalsMax),
@@ -64,8 +70,9 @@ func receiveSignals() *signalState {
 	return s
 }
 
-// inheritedIgnored returns the signals that the caller has set to be ignored, as far as a Go
-// program can know: the runtime replaces all other dispositions before main begins.
+// inheritedIgnored returns the signals that were already ignored when this process started, as far
+// as a Go program can know: the runtime replaces the dispositions of the other signals before main
+// begins.
 func inheritedIgnored() map[syscall.Signal]bool {
 	ignored := map[syscall.Signal]bool{
 		syscall.SIGHUP: signal.Ignored(syscall.SIGHUP),
@@ -103,7 +110,7 @@ func (s *signalState) waitForSignal(ctx context.Context) error {
 var jobControlSignals = []syscall.Signal{syscall.SIGTSTP, syscall.SIGTTIN, syscall.SIGTTOU}
 
 // aroundFork calls fork with the signal dispositions that the user's command should inherit.
-// Afterwards the keeper ignores job control signals such as Ctrl-Z, so that it keeps renewing the
+// Afterwards this process ignores job control signals such as Ctrl-Z, so that it keeps renewing the
 // lock. Before the fork they still stop it, so that a suspended job does not take the lock.
 func (s *signalState) aroundFork(fork func() error) error {
 	for _, sig := range jobControlSignals {
@@ -122,40 +129,44 @@ func (s *signalState) aroundFork(fork func() error) error {
 }
 
 const (
-	// keeperDelayMax is how long the keeper waits for its own copy of a signal that the wrapper has
-	// reported. It is short, because the kernel has delivered both copies before the wrapper
-	// reports.
+	// keeperDelayMax is how long the keeper (this process, which holds the lock) waits for its own
+	// copy of a signal that its parent has reported. It is short, because the kernel delivers a
+	// signal to the whole process group before the parent reports it.
 	keeperDelayMax = 100 * time.Millisecond
-	// wrapperDelayMax is how long the keeper waits for the wrapper to report a signal that the
-	// keeper has received. It is longer, because the wrapper must be scheduled first.
+	// wrapperDelayMax is how long this process waits, after it has received a signal, for the
+	// wrapper (its parent, `lockstep lock`) to report the same signal. It is longer than
+	// keeperDelayMax, because the wrapper must be scheduled first.
 	wrapperDelayMax = time.Second
 )
 
-// signalMatcher distinguishes signals to the process group, which the command has received already,
-// from signals to one process, which must be forwarded.
+// signalMatcher distinguishes signals to the process group, which the user's command has received
+// already, from signals to one process, which must be forwarded.
 //
-// A signal to the process group, such as Ctrl-C or `kill %1`, arrives at the wrapper, the keeper
-// and the command. Forwarding it would deliver it twice, which many programs take as a demand to
-// skip their cleanup. A signal that arrives at only the wrapper or only the keeper was sent to that
-// process. The sender's identity does not help: Go does not report it, and kill(2) looks the same
-// in both cases.
+// A signal to the process group, such as Ctrl-C or `kill %1`, arrives at the wrapper (the `lockstep
+// lock` that the user started), the keeper (its child, which holds the lock) and the command.
+// Forwarding it would deliver it twice, which many programs take as a demand to skip their cleanup.
+// A signal that arrives at only the wrapper or only the keeper was sent to that process. The
+// sender's identity does not help: Go does not report it, and kill(2) looks the same in both cases.
 //
 // timeout(1) signals its child and then its group, so the wrapper may report two copies. A copy at
 // the wrapper within keeperDelayMax of a signal to the group therefore counts as the same signal.
 type signalMatcher struct {
 	unmatched []unmatchedSignal
-	lastGroup syscall.Signal // the last signal to the group
+	lastGroup syscall.Signal // the last signal sent to the whole process group
 	lastAt    time.Time
 }
 
-// unmatchedSignal is a signal that only one of the wrapper and the keeper has received so far. If
-// the other process receives it before the time due, it was sent to the process group.
+// unmatchedSignal is a signal that has so far arrived at this process or at its parent, but not at
+// both. If the other process receives it before the deadline `due`, it was sent to the process
+// group.
 type unmatchedSignal struct {
 	receivedSignal
 	due time.Time
 }
 
-// add records a signal, and reports whether it is the second copy of a signal to the group.
+// add records a signal that has arrived at this process or at its parent. It returns true if the
+// other of the two has received the same signal, which means that it was sent to the whole process
+// group.
 func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
 	other := receivedSignal{a.signal, !a.atWrapper}
 	if i := slices.IndexFunc(m.unmatched, func(u unmatchedSignal) bool { return u.receivedSignal == other }); i >= 0 {
@@ -173,8 +184,9 @@ func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
 	return false
 }
 
-// expire removes and returns the signals that only one of the wrapper and the keeper has received
-// in time. They were sent to that single process, and must be forwarded.
+// expire removes the signals that arrived at only one of this process and its parent before their
+// deadline, and returns those that must be forwarded to the user's command. It omits the parent's
+// extra copy of a signal that was just sent to the whole process group, as timeout(1) does.
 func (m *signalMatcher) expire(now time.Time) (toProcess []syscall.Signal) {
 	m.unmatched = slices.DeleteFunc(m.unmatched, func(u unmatchedSignal) bool {
 		if now.Before(u.due) {

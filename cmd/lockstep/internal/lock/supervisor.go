@@ -11,12 +11,12 @@ import (
 )
 
 const (
-	// pollInterval is how often the supervisor polls while signals are unmatched or processes are
-	// being terminated.
+	// pollInterval is how often the supervisor wakes up while it terminates processes, or waits to
+	// learn whether a signal was sent to the whole process group.
 	pollInterval = 25 * time.Millisecond
-	// settleTime is the delay between the command's exit and the SIGTERM to its remaining
-	// processes. In that time a signal that has killed the command also reaches the keeper, and a
-	// daemon can detach itself.
+	// settleTime is the delay between the exit of the user's command and the SIGTERM to its
+	// remaining processes. In that time a signal that has killed the command also reaches this
+	// process, and a daemon can detach itself.
 	settleTime = keeperDelayMax
 	// lingerTime is how long a process may survive SIGKILL before the event "lingering" is
 	// reported.
@@ -97,9 +97,10 @@ func (v *supervisor) run(holding context.Context) {
 		}
 		remaining := v.remainingProcesses()
 		// A scan of the process table can miss a process that forks and exits during the scan. The
-		// reliable sign that all descendants have exited is that the keeper has no children left,
+		// reliable sign that all descendants have exited is that this process has no children left,
 		// which is tested above. An empty scan is trusted only where that test is not possible: if
-		// the system lacks adoptsOrphans, or if daemons are allowed to keep running.
+		// this process cannot adopt orphans on this system, or if daemons are allowed to keep
+		// running.
 		if v.exited && len(remaining) == 0 && (!adoptsOrphans || v.sparesDaemons()) {
 			return
 		}
@@ -125,9 +126,10 @@ func (v *supervisor) handleSignal(a receivedSignal) {
 	}
 }
 
-// forward sends a signal to the processes that would receive it if the command were a shell job of
-// its own. If the signal was sent to the keeper's process group, the members of that group have it
-// already. It is then forwarded only to those processes of the job that are in another group.
+// forward sends a signal to the processes that would receive it if the user's command were a shell
+// job of its own. sentToGroup means that the signal was sent to this process's group, whose members
+// have it already. It is then forwarded only to those processes of the job that are in another
+// group.
 func (v *supervisor) forward(s syscall.Signal, sentToGroup bool) {
 	for _, p := range v.processes() {
 		if v.inJob(p) && (!sentToGroup || p.group != syscall.Getpgrp()) {
@@ -136,7 +138,8 @@ func (v *supervisor) forward(s syscall.Signal, sentToGroup bool) {
 	}
 }
 
-// inJob reports whether p is the command, or is in the keeper's or the command's process group.
+// inJob reports whether p belongs to the shell job of the user's command: whether it is the
+// command, or is in the process group of the command or of this process.
 func (v *supervisor) inJob(p processInfo) bool {
 	return p.group == syscall.Getpgrp() || p.group == v.child.pid || p.pid == v.child.pid
 }
@@ -151,8 +154,9 @@ func (v *supervisor) processes() []processInfo {
 	return all
 }
 
-// sparesDaemons reports whether processes with their own session may keep running. They may if the
-// command exits on its own, as a script that starts a server does.
+// sparesDaemons reports whether descendants with their own session (setsid) may keep running after
+// the lock is released. They may if the user's command exits on its own, as a script that starts a
+// server does.
 func (v *supervisor) sparesDaemons() bool { return !v.lost && v.stopSignal == 0 }
 
 // remainingProcesses lists the processes that must exit before the lock is released.

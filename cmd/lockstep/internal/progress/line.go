@@ -46,8 +46,8 @@ func (l *Line) Delay(terminal, elsewhere time.Duration) *Line {
 	return l
 }
 
-// Show updates the line with text. Updates are rate-limited, except that a new phase is shown at
-// once.
+// Show updates the line with text. Updates are rate-limited, except when phase, a label that is not
+// printed, differs from that of the previous update.
 func (l *Line) Show(phase, text string) {
 	now := time.Now()
 	if now.Before(l.showAfter) || phase == l.phase && now.Before(l.nextUpdate) {
@@ -71,7 +71,7 @@ func (l *Line) Clear() {
 	}
 }
 
-// Bar returns a progress bar for the fraction done/of.
+// Bar returns a progress bar that is filled to `done` out of the total `of`.
 func Bar(done, of float64) string {
 	cells := int(max(0, min(1, done/max(of, 1e-9))) * barCells)
 	return "[" + strings.Repeat("#", cells) + strings.Repeat(".", barCells-cells) + "]"

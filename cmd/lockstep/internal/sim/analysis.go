@@ -42,8 +42,9 @@ func (s *settings) startAnalysis() (*analysis, error) {
 
 func (s *analysis) close() { s.pool.Close() }
 
-// failureError returns the command's error for an analysis that has no result: because the plan
-// passes, because of an interruption, or because of err.
+// failureError returns the command's error when `sim shrink` or `sim likelihood` has no result.
+// passes means that the run to analyze did not fail. Otherwise the cause is an interruption, or
+// err.
 func (s *analysis) failureError(ctx context.Context, err error, passes bool) error {
 	switch {
 	case passes:

@@ -16,8 +16,9 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// configureAnalysisCommand adds the argument and flags that `sim shrink` and `sim likelihood`
-// share. The command validates them, calls check to validate its own flags, and then calls run.
+// configureAnalysisCommand adds to c the argument and flags that `sim shrink` and `sim likelihood`
+// share, and returns c. When c is executed, it validates those, calls check to validate the
+// subcommand's other flags, and then calls run.
 func configureAnalysisCommand(
 	c *cobra.Command, check func() error, run func(*cobra.Command, settings) error,
 ) *cobra.Command {

@@ -111,7 +111,8 @@ func formatFailedSeeds(failures []fleet.Found) string {
 	return text
 }
 
-// printTables prints how often each fault was injected and each probe was reached.
+// printTables prints how often each fault was injected, and how often each probe (a situation that
+// the simulation should cover) was reached.
 func printTables(out io.Writer, sum *fleet.Summary) {
 	fmt.Fprintf(out, "\nfaults injected: %s\n", human.Thousands(sum.Injected))
 	printColumns(out, faultCounts(sum), 4)
@@ -178,8 +179,8 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	}
 }
 
-// printPreservedPlan explains that the seed yields a different plan than the saved failure has, and
-// that the saved plan was not overwritten.
+// printPreservedPlan explains that the seed generates a different plan (description of a simulated
+// run) than when its failure was saved, and that the saved plan was not overwritten.
 func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
@@ -188,8 +189,8 @@ func (s *settings) printPreservedPlan() {
 		s.Seed, s.Command, quote.Word(kept))
 }
 
-// printComparisonWithSaved prints a note if the program's version or the trace hash differs from
-// that of the saved run of the same plan.
+// printComparisonWithSaved prints a note if this run differs from `before`, the saved run of the
+// same plan, in the program's version or in hash, the hash of the run's trace.
 func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	out := s.resultOutput()
 	same := before.TraceHash == fleet.Hash(hash)

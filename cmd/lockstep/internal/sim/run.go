@@ -58,8 +58,8 @@ func (s *settings) runSeeds(ctx context.Context) error {
 }
 
 // unreachedProbesError returns the error of --require-probes for probes that no run has reached. A
-// probe marks a situation that the simulation should cover. Probes that are marked as Seldom are
-// not required.
+// probe marks a situation that the simulation should cover. Probes that a few hundred runs may miss
+// (Seldom) are not required.
 func unreachedProbesError(probes []sim.Probe) error {
 	probes = slices.DeleteFunc(probes, func(p sim.Probe) bool { return p.Seldom })
 	if len(probes) == 0 {
@@ -163,7 +163,7 @@ func (s *settings) runSingle(ctx context.Context) error {
 	return nil
 }
 
-// loadSavedRun returns the record of an earlier run of the same plan, or nil. It looks in the
+// loadSavedRun returns what an earlier run of the same plan has saved, or nil. It looks in the
 // directory in which this run will be saved, or next to the plan's file. If this run would
 // overwrite a saved failure of another plan or program version, loadSavedRun changes r.Dir to avoid
 // that. The result `another` is true if the saved failure has another plan.
@@ -186,7 +186,8 @@ func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool
 	return k, another, nil
 }
 
-// newRecording generates or reads the plan of a single run, and chooses where the run is saved.
+// newRecording prepares a single simulated run. It generates the run's plan from the seed or reads
+// it from --plan, and chooses the directory in which the run is saved.
 func (s *settings) newRecording() (*fleet.Recording, error) {
 	r := &fleet.Recording{Replay: s.replayCommand(s.Seed), Version: buildVersion(), Until: plan.Duration(s.Until)}
 	var err error

@@ -30,18 +30,18 @@ type settings struct {
 	// RequireProbes makes the command fail if no run reached some probe. A probe marks a situation
 	// in the code that the simulation should cover.
 	RequireProbes bool
-	// Verbose prints every failure, figure, fault and probe. Without it the output fits on a
-	// screen.
+	// Verbose prints every failure, and all statistics on faults and coverage. Without it the
+	// output fits on a screen.
 	Verbose bool
 
 	Profile string
-	JSON    string // the file for the JSON output, stdio, or empty
+	JSON    string // the file for the JSON output; "-" is stdout, "" is none
 	Dir     string // the parent of the saved runs
 
 	// Command is how the user invoked `lockstep sim`, without flags. Replay commands begin with it.
 	Command string
 
-	// In supplies the plan if File is stdio. JSONOut receives the JSON output if JSON is stdio.
+	// In supplies the plan if File is "-". JSONOut receives the JSON output if JSON is "-".
 	In        io.Reader
 	JSONOut   io.Writer
 	Out, Errs io.Writer

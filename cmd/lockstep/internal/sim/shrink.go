@@ -23,8 +23,8 @@ import (
 // shrinkSettings holds the flags of `sim shrink`.
 type shrinkSettings struct {
 	For   time.Duration
-	Tries int // the maximum of candidate plans; 0 means no limit
-	Seeds int // additional seeds to try for each candidate
+	Tries int // the most reduced plans to try; 0 means no limit
+	Seeds int // additional seeds to try for each reduced plan
 }
 
 // runShrink implements `sim shrink`. It searches for the smallest plan that fails in the same way

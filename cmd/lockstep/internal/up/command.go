@@ -66,7 +66,7 @@ func runUp(ctx context.Context, c *cobra.Command, o options) error {
 	if !c.Flags().Changed("tls") {
 		o.TLS = nil
 	}
-	// the nodes inherit this process's environment
+	// --peer-transport reaches the nodes through the environment, which they inherit.
 	if chosen := c.Flag("peer-transport"); chosen.Changed {
 		if err := os.Setenv("LOCKSTEP_PEER_TRANSPORT", chosen.Value.String()); err != nil {
 			return err

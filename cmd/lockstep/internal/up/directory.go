@@ -220,8 +220,8 @@ func checkEmpty(dir string) error {
 	return nil
 }
 
-// claim creates and locks the directory, and writes the certificates and the manifest. It is the
-// first step that writes anything.
+// claim creates and locks the directory, and writes the certificates and cluster.json. It is the
+// first step of `up` that writes anything.
 func (d directory) claim() (unlock func(), err error) {
 	if err := os.MkdirAll(d.dir, dirMode); err != nil {
 		return nil, exit.Wrap(exit.Failure, "choose another --dir", err)
@@ -244,7 +244,8 @@ func (d directory) claim() (unlock func(), err error) {
 	return unlock, nil
 }
 
-// markFormed records in the manifest that the cluster has served.
+// markFormed records in cluster.json that the cluster has been ready at least once, so that later
+// starts need only a majority of the nodes.
 func (d *directory) markFormed() error {
 	if d.manifest.Formed {
 		return nil

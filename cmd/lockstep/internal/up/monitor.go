@@ -9,21 +9,22 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// eventKind is the field "event" of a JSON line. The comments below refer to the fields of event.
+// eventKind says what happened to the cluster. It is the field "event" in the JSON output of `up`.
+// The names in parentheses below are further fields of the struct event that each kind sets.
 type eventKind string
 
 const (
-	eventLeader   eventKind = "leader"    // Node leads in Term
+	eventLeader   eventKind = "leader"    // a node was elected leader (Node, Term)
 	eventNoLeader eventKind = "no_leader" // no node has led for a while
-	eventStarted  eventKind = "started"   // Node was restarted, as PID
-	eventDown     eventKind = "down"      // Node's process exited, for Reason
-	eventBack     eventKind = "back"      // Node serves again, AfterMillis after its exit
-	eventNotReady eventKind = "not_ready" // Node has been unready for a while, for Reason
-	eventReady    eventKind = "ready"     // Node is ready again
-	eventGivenUp  eventKind = "given_up"  // Node is not restarted, for Reason
+	eventStarted  eventKind = "started"   // a node's process was restarted (Node, PID)
+	eventDown     eventKind = "down"      // a node's process exited (Node, Reason)
+	eventBack     eventKind = "back"      // a node serves after an exit (Node, AfterMillis)
+	eventNotReady eventKind = "not_ready" // a node has been unready for a while (Node, Reason)
+	eventReady    eventKind = "ready"     // an unready node is ready again (Node)
+	eventGivenUp  eventKind = "given_up"  // a failed node is not restarted (Node, Reason)
 	eventStopping eventKind = "stopping"  // all nodes are being stopped
 	eventStopped  eventKind = "stopped"   // all nodes have exited
-	eventDropped  eventKind = "dropped"   // Lines lines of output were dropped
+	eventDropped  eventKind = "dropped"   // lines of output were dropped (Lines)
 )
 
 // event is something that happened to the cluster. Each event is printed as one line.

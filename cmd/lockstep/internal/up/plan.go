@@ -16,7 +16,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// nodesMax limits the size of a cluster on one machine, and so the length of each port range.
+// nodesMax limits the size of a cluster on one machine, and so the number of consecutive ports that
+// each API uses.
 const nodesMax = 9
 
 // ports holds the ports of node 1. Node i uses each port plus i - 1.

@@ -18,7 +18,7 @@ const (
 	probeTimeout = time.Second
 )
 
-// probeResult is an observation together with the id of its node.
+// probeResult is the result of one status request, together with the id of the node that was asked.
 type probeResult struct {
 	id uint64
 	observation
@@ -26,7 +26,7 @@ type probeResult struct {
 
 // probeNode polls the status of a node, and sends each result to answers, until ctx is canceled.
 func probeNode(ctx context.Context, n plannedNode, security []grpc.DialOption, answers chan<- probeResult) {
-	// Clip makes append copy the slice, which all probes share.
+	// Clip makes append copy `security`, which the goroutines of all nodes share.
 	conn, err := grpc.NewClient(n.GRPC, append(slices.Clip(security),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: probeInterval, Multiplier: 1, MaxDelay: probeInterval},

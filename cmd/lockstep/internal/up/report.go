@@ -63,10 +63,12 @@ func (r *jsonReporter) printLine(v any) {
 
 // textReporter prints human-readable text.
 type textReporter struct {
-	out        io.Writer
-	restart    bool
-	command    string // the name by which the user invoked this program
-	dots       bool   // the current line of dots has no newline yet
+	out     io.Writer
+	restart bool
+	command string // the name by which the user invoked this program
+	// dots is set while the last printed line, which shows the wait for the nodes as a row of dots,
+	// lacks its newline.
+	dots       bool
 	waitingFor string
 }
 
@@ -122,7 +124,8 @@ func (e event) describe() string {
 
 func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 	r.endDots()
-	var b strings.Builder // one Write, so that no part is dropped separately
+	// The text is printed with one Write, so that a full output queue cannot drop a part of it.
+	var b strings.Builder
 	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, human.Count(len(p.Nodes), "node"), p.Dir)
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tROLE\tPID\tHTTP\tGRPC\tPEER\tADMIN\tLOG\tETCD")

@@ -62,7 +62,8 @@ func runCluster(ctx context.Context, o options) error {
 	return s.supervise(ctx)
 }
 
-// prepare plans the cluster and performs all checks. It writes nothing.
+// prepare inspects the data directory, assigns each node its addresses, and verifies that the nodes
+// can start. It writes nothing.
 func prepare(o options) (d directory, p clusterPlan, err error) {
 	if o.Dir == "" {
 		return d, p, exit.New(exit.Usage, "name a directory with --dir", "no directory")
@@ -200,8 +201,9 @@ func (s *supervisor) reportEvents(events ...event) {
 	}
 }
 
-// announceIfReady announces the cluster once a leader is ready and the other nodes are ready too,
-// or stragglerTimeout has passed.
+// announceIfReady prints that the cluster is ready, once a leader is ready and either all other
+// nodes are too or stragglerTimeout has passed since then. Until then it prints which nodes it
+// waits for.
 func (s *supervisor) announceIfReady(now time.Time) error {
 	if s.isReady {
 		return nil

@@ -60,9 +60,9 @@ func (p clusterPlan) tlsArgs(n plannedNode) []string {
 	return []string{"--tls-certificate", certificate, "--tls-key", key, "--tls-ca", certs.CAFile(p.tlsDir())}
 }
 
-// dialOptions returns the gRPC credentials with which the probes connect to the nodes.
+// dialOptions returns the gRPC credentials with which `up` polls the status of its nodes.
 func (p clusterPlan) dialOptions() ([]grpc.DialOption, error) {
-	// The probes may need a token, because the nodes can inherit an access list from the
+	// The status requests may need a token, because the nodes can inherit an access list from the
 	// environment.
 	token, err := input.Token(os.Getenv(cli.TokenVariable))
 	if err != nil {

@@ -51,7 +51,7 @@ func (s Screen) scheme() string {
 	return "light"
 }
 
-// String returns "1280x800-light".
+// String describes the screen, as in "1280x800-light".
 func (s Screen) String() string { return fmt.Sprintf("%dx%d-%s", s.Width, s.Height, s.scheme()) }
 
 // Tab is a browser tab that shows one page at a time.
@@ -111,8 +111,8 @@ func (b *Tab) Open(t *testing.T, page []byte, s Screen, fragment string) {
 	b.Visit(t, (&url.URL{Scheme: "file", Path: file}).String(), s, fragment)
 }
 
-// Visit is Open for a page that a server serves at address. The page may request that address
-// again, but no other.
+// Visit opens the page that a server serves at address, with the same checks as Open. The page may
+// request that address again, but no other.
 func (b *Tab) Visit(t *testing.T, address string, s Screen, fragment string) {
 	t.Helper()
 	b.requireNoProblems(t)
