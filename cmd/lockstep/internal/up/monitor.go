@@ -15,7 +15,7 @@ type eventKind string
 
 const (
 	eventLeader   eventKind = "leader"    // a node was elected leader (Node, Term)
-	eventNoLeader eventKind = "no_leader" // no node has led for a while
+	eventNoLeader eventKind = "no_leader" // no node has led for a while (Reason)
 	eventStarted  eventKind = "started"   // a node's process was restarted (Node, PID)
 	eventDown     eventKind = "down"      // a node's process exited (Node, Reason)
 	eventBack     eventKind = "back"      // a node serves after an exit (Node, AfterMillis)
