@@ -14,7 +14,8 @@ import (
 // That file is a JSON object that maps the line of each write's invocation to its revision.
 const guessSuffix = ".guess"
 
-// WriteGuess stores an Options.Guess next to the file that h was read from.
+// WriteGuess stores the revisions at which writes of unknown outcome took effect (Options.Guess)
+// next to the file that h was read from.
 func WriteGuess(file string, h *history.History, guess map[int]uint64) error {
 	byLine := map[int32]uint64{}
 	for i, revision := range guess {
@@ -27,7 +28,8 @@ func WriteGuess(file string, h *history.History, guess map[int]uint64) error {
 	return os.WriteFile(file+guessSuffix, append(text, '\n'), 0o644)
 }
 
-// ReadGuess returns the guess that WriteGuess stored for file, or nil if there is none.
+// ReadGuess returns the revisions of writes of unknown outcome (Options.Guess) that WriteGuess
+// stored for file, or nil if there are none.
 func ReadGuess(file string, h *history.History) (map[int]uint64, error) {
 	text, err := os.ReadFile(file + guessSuffix)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -175,6 +175,7 @@ func (k *keyCheck) undecidedReason(found search.Result, zones bool) string {
 }
 
 // advice lists the remedies that can help a search that ended for the given reason, and no others.
+// zones is true if the algorithm of package zones supports this kind of operations.
 func (k *keyCheck) advice(end search.End, zones bool) string {
 	var all []string
 	if k.locks {
@@ -222,9 +223,10 @@ func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Order = historyIndices(k.p, order)
 }
 
-// reject records a violation, with an explanation. If model.Prepare had to guess which write
-// created some revision, the lack of a linearization proves nothing: reject then leaves the key
-// undecided and returns false.
+// reject records a violation that the given tier found, and explains it, starting from the
+// operations in conflict, if any. If model.Prepare had to guess which write created some revision,
+// the lack of a linearization proves nothing: reject then leaves the key undecided and returns
+// false.
 func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
 	if k.p.Guess != "" {
 		k.result.Reason = k.p.Guess

@@ -425,11 +425,12 @@ func (r *Recorder) Close() error {
 // number of slots is the peak number of concurrent operations.
 type openCalls struct {
 	last  uint64   // id of the last operation
-	slots []uint64 // ids; 0 is free
+	slots []uint64 // the ids of the pending operations; 0 marks an unused element
 	free  []int32
 }
 
-// begin assigns the next id, c.last, and returns a slot for it.
+// begin registers a pending operation under the next id, which it stores in c.last, and returns the
+// operation's index in c.slots.
 func (c *openCalls) begin() int32 {
 	c.last++
 	if n := len(c.free); n > 0 {
@@ -442,7 +443,7 @@ func (c *openCalls) begin() int32 {
 	return int32(len(c.slots) - 1)
 }
 
-// end frees the slot of a call. It returns false if the call is not pending.
+// end removes a call from the pending operations. It returns false if the call is not pending.
 func (c *openCalls) end(call Call) bool {
 	if call.id == 0 || int(call.slot) >= len(c.slots) || c.slots[call.slot] != call.id {
 		return false

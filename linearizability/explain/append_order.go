@@ -91,7 +91,8 @@ func (a *decomposition) matchStart() bool {
 	return false
 }
 
-// matchAppends tries to make up data[at:] of appends.
+// matchAppends reports whether a.data[at:] is a concatenation of unused appends, and adds those to
+// a.parts.
 func (a *decomposition) matchAppends(at int) bool {
 	if at == len(a.data) {
 		return len(a.parts) > 0
@@ -107,7 +108,8 @@ func (a *decomposition) matchAppends(at int) bool {
 	return false
 }
 
-// tryWrite tries a write with effect e as the next component, which ends at offset next.
+// tryWrite tries a write with effect e as the next part of the observed value, ending at byte
+// offset `next`. It reports whether the rest of the value can then be made up of appends.
 func (a *decomposition) tryWrite(e effect, next int) bool {
 	const stepBytes = 64
 	if a.steps -= 1 + len(e.value)/stepBytes; a.steps <= 0 || a.unused[e] <= 0 {
@@ -166,8 +168,9 @@ func (k *explainer) describeInvocation(i int32) string {
 	return fmt.Sprintf("%s asked to %s %s", k.clientName(i), verb(k.ops[i].Kind), k.formatValue(k.ops[i].Value))
 }
 
-// explainReversedWrites explains a value that contains two writes in the opposite of their
-// real-time order.
+// explainReversedWrites explains a value, observed by operation x, that contains the write
+// shownFirst before the write shownLater, against their real-time order. The explanation begins
+// with the text `result`, which describes x. It returns nil if real-time order allows the value.
 func (k *explainer) explainReversedWrites(
 	x int32, result string, shownFirst, shownLater effect,
 ) *verdict.Contradiction {

@@ -99,8 +99,8 @@ func (k *explainer) isSelfContradictory(x int32) bool {
 	return false
 }
 
-// explainSingleWithoutValue is explainSingle for a result that reports no value, or contradicts
-// itself.
+// explainSingleWithoutValue explains why the result of operation x is impossible on its own, for a
+// result that reports no value or contradicts itself.
 func (k *explainer) explainSingleWithoutValue(x int32) *verdict.Contradiction {
 	o := k.ops[x]
 	switch {
@@ -229,7 +229,9 @@ func (k *explainer) explainUnknownDoubleCAS(set []int32) *verdict.Contradiction 
 	return nil
 }
 
-// explainUnknownCASPair is explainUnknownDoubleCAS for the writes a and b.
+// explainUnknownCASPair explains that the conditional writes a and b, of which one or both have an
+// unknown outcome, both took effect on the same version of the key. It returns nil if the set does
+// not show that.
 func (k *explainer) explainUnknownCASPair(set []int32, a, b int32) *verdict.Contradiction {
 	v, ok := k.requiredValue(a)
 	if other, same := k.requiredValue(b); !ok || !same || v != other {
@@ -338,8 +340,9 @@ func (k *explainer) explainLostOrRepeatedAppend(set []int32) *verdict.Contradict
 	return nil
 }
 
-// explainLostAppend explains that x lacks the data of the append a: as a stale read if any result
-// contains that data, and otherwise as a lost update.
+// explainLostAppend explains that the result of operation x lacks `piece`, the data of the append
+// a: as a stale read if any result contains that data, and otherwise as a lost update. The text
+// `result` describes x.
 func (k *explainer) explainLostAppend(a, x int32, result string, piece history.Value) *verdict.Contradiction {
 	for i := range k.ops {
 		if k.observedSubstring(int32(i), piece.Data) {
@@ -399,8 +402,8 @@ func (k *explainer) explainPresence(set []int32) *verdict.Contradiction {
 	return nil
 }
 
-// explainResurrection explains that x found the key present after o had deleted it or found it
-// absent.
+// explainResurrection explains that operation x found the key present after operation o had deleted
+// it or found it absent.
 func (k *explainer) explainResurrection(o, x int32) *verdict.Contradiction {
 	if k.isAcknowledged(o) {
 		return k.newContradiction(verdict.ResurrectedDelete,

@@ -58,8 +58,8 @@ func (k *explainer) describeResult(i int32) string {
 	return k.describeOperation(i) + " succeeded"
 }
 
-// describeResultOn is describeResult in a form that ends with v, the value that the operation
-// observed.
+// describeResultOn describes operation i and its result in a phrase that ends with v, the value
+// that the operation observed.
 func (k *explainer) describeResultOn(i int32, v history.Value) string {
 	o := k.ops[i]
 	if o.Outcome == history.Done && o.Kind != history.Get && o.Existed != history.No {
@@ -74,7 +74,8 @@ func (k *explainer) describeResultOn(i int32, v history.Value) string {
 	return k.describeResult(i)
 }
 
-// describeLaterResult is describeResultOn with a remark that the operation was invoked later.
+// describeLaterResult describes operation i and the value v that it observed, with the remark
+// "asked later" after the client's name.
 func (k *explainer) describeLaterResult(i int32, v history.Value) string {
 	asked := k.describeOperation(i)
 	return asked + ", asked later," + strings.TrimPrefix(k.describeResultOn(i, v), asked)
@@ -105,7 +106,8 @@ func (k *explainer) describeEffect(i int32) string {
 	return k.describeOperation(i)
 }
 
-// describeEarlierEffect is describeEffect in the past perfect: "client 1 had put v8".
+// describeEarlierEffect returns a write or a read as a clause in the past perfect: "client 1 had
+// put v8".
 func (k *explainer) describeEarlierEffect(i int32) string {
 	who := k.clientName(i)
 	return who + " had" + strings.TrimPrefix(k.describeEffect(i), who)

@@ -117,7 +117,8 @@ func (k *explainer) originOf(v history.Value, until int64) origin {
 	return k.originExcept(none, v, until)
 }
 
-// originExcept is originOf without the operation x.
+// originExcept returns the writes, other than operation x, that may have produced v and were
+// invoked no later than `until`.
 func (k *explainer) originExcept(x int32, v history.Value, until int64) origin {
 	from := origin{initial: v == k.spec.Initial, last: -1}
 	for _, i := range k.writes.producersOf(k.ops, v) {

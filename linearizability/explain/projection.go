@@ -19,7 +19,8 @@ type projection struct {
 	// revisions maps each revision that a condition or the revision contract compares with to the
 	// latest return of such an operation.
 	revisions map[uint64]int64
-	// presence is the latest return of an operation for which observesPresence is true.
+	// presence is the latest return of an operation whose result depends on whether the key is
+	// present, or on whether it differs from some value.
 	presence int64
 	// prefixes holds the data of the present entries of `values`, sorted, if the key has appends.
 	// Appends can extend a prefix of such a value to that value, so every prefix must be
@@ -65,8 +66,8 @@ func (l *projection) add(o model.Op, until int64) {
 	}
 }
 
-// addRevision makes the projection distinguish revision r, unless r is 0, the revision of an absent
-// key.
+// addRevision records that an operation that is pending up to the time `until` compares with
+// revision r. It ignores 0, the revision of an absent key.
 func (l *projection) addRevision(r uint64, until int64) {
 	if r != 0 {
 		l.revisions[r] = max(until, l.revisionUntil(r))
@@ -104,7 +105,8 @@ func (l *projection) finish() {
 	}
 }
 
-// valueUntil returns the latest return of an operation that mentions v, or never.
+// valueUntil returns the latest return of an operation that mentions v, or the constant never if
+// there is none.
 func (l *projection) valueUntil(v history.Value) int64 {
 	if until, ok := l.values[v]; ok {
 		return until
@@ -112,7 +114,8 @@ func (l *projection) valueUntil(v history.Value) int64 {
 	return never
 }
 
-// revisionUntil returns the latest return of an operation that compares with revision r, or never.
+// revisionUntil returns the latest return of an operation that compares with revision r, or the
+// constant never if there is none.
 func (l *projection) revisionUntil(r uint64) int64 {
 	if until, ok := l.revisions[r]; ok {
 		return until

@@ -17,7 +17,8 @@ const (
 	keyStepsMax = 1_500_000
 	// setStepsMax bounds one run of the checker in sweep.go over a candidate set of operations.
 	setStepsMax = 60_000
-	// windowStepsEach is added to setStepsMax for each operation of a window: see findWindow.
+	// windowStepsEach is added to the step budget, setStepsMax, for each operation in a candidate
+	// set that findWindow checks.
 	windowStepsEach = 40
 	// searchStepsMax bounds one search over a prefix of the key's history.
 	searchStepsMax = 200_000
@@ -123,8 +124,10 @@ func (k *explainer) sweepSet(set []int32, loose bool, budget int64) (feasibility
 	return impossible, at[i]
 }
 
-// sweepOperations returns the operations of a set in the form that a sweep takes, their indices,
-// and their projection.
+// sweepOperations prepares a set of operations for the checker in sweep.go. It returns them, their
+// indices in k.ops, and the projection onto the values that they mention. It omits the operations
+// invoked after the time k.cut, and the reads that had not returned by then. With loose it also
+// omits the writes that had not returned by then, or whose outcome is unknown.
 func (k *explainer) sweepOperations(set []int32, loose bool) ([]sweepOperation, []int32, *projection) {
 	l := newProjection(k.spec.Contract, k.writes.appends)
 	members := make([]sweepOperation, 0, len(set))
@@ -207,8 +210,9 @@ func (k *explainer) findWindow() ([]int32, bool) {
 	}
 }
 
-// returnedBeforeCut returns the operations that had returned at the time k.cut, sorted by return,
-// with k.culprit last.
+// returnedBeforeCut returns the operations that had returned by k.cut, the time at which the
+// history stops being linearizable. They are sorted by return, and k.culprit, whose return causes
+// that, is last.
 func (k *explainer) returnedBeforeCut() []int32 {
 	var before []int32
 	for i, o := range k.ops {
@@ -307,15 +311,17 @@ func (k *explainer) minimize(set []int32) []int32 {
 	return k.shrink(set)
 }
 
-// sortByPreference orders a set for the enumeration of its subsets. k.culprit comes first, and then
-// the acknowledged writes, which make the clearest explanations.
+// sortByPreference orders a set for the enumeration of its subsets. k.culprit, the operation that
+// makes the history non-linearizable, comes first, and then the acknowledged writes, which make the
+// clearest explanations.
 func (k *explainer) sortByPreference(set []int32) []int32 {
 	order := slices.Clone(set)
 	slices.SortStableFunc(order, func(a, b int32) int { return k.rank(a) - k.rank(b) })
 	return order
 }
 
-// rank returns the sort key of operation i for sortByPreference.
+// rank returns the sort key of operation i: 0 for k.culprit, the operation that makes the history
+// non-linearizable, 1 for a write and 2 for a read of known outcome, and 3 for an unknown outcome.
 func (k *explainer) rank(i int32) int {
 	switch o := k.ops[i]; {
 	case i == k.culprit:
@@ -338,7 +344,7 @@ func (k *explainer) findSubsetOfSize(order []int32, size int, reserve int64) []i
 	set := make([]int32, size)
 	for k.steps > reserve {
 		if k.culprit >= 0 && order[0] == k.culprit && pick[0] != 0 {
-			return nil // every contradictory subset contains the culprit
+			return nil // subsets that lack k.culprit are not contradictory
 		}
 		for i, at := range pick {
 			set[i] = order[at]

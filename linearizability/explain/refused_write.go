@@ -107,8 +107,8 @@ func mergePutsAndAppends(all []*refusedWrites) *refusedWrites {
 	return m
 }
 
-// newRefusedRead is newContradiction for a RefusedRead. It also lists the first of the refused
-// writes.
+// newRefusedRead returns a contradiction of kind RefusedRead with the given sentence. It lists the
+// operations in set, and the first of the refused writes r.
 func (k *explainer) newRefusedRead(r *refusedWrites, sentence string, set ...int32) *verdict.Contradiction {
 	c := k.newContradiction(verdict.RefusedRead, sentence, set...)
 	if first := r.writes[0]; !slices.Contains(c.Operations, first) {
@@ -120,7 +120,8 @@ func (k *explainer) newRefusedRead(r *refusedWrites, sentence string, set ...int
 	return c
 }
 
-// explainRefusedRead explains an observed value that can only come from a refused write.
+// explainRefusedRead explains the value v that operation x observed, if v can only come from a
+// refused write. The explanation begins with the text `result`, which describes x.
 func (k *explainer) explainRefusedRead(x int32, v history.Value, result string) *verdict.Contradiction {
 	all := k.refusalsBefore(x)
 	for _, r := range all {
@@ -176,7 +177,8 @@ func (k *explainer) explainRefusedDelete(r staleRead) *verdict.Contradiction {
 	return nil
 }
 
-// recount updates r.refused after r.writes has changed.
+// recount updates r.refused, the number of writes with the outcome Refused, after r.writes has
+// changed.
 func (r *refusedWrites) recount(h *history.History) {
 	r.refused = 0
 	for _, i := range r.writes {

@@ -11,10 +11,11 @@ import (
 
 // staleRead is an operation that observed an old value after the key had held a newer one.
 type staleRead struct {
-	read  int32 // the operation that observed old
-	old   history.Value
-	from  origin // the writes of old
-	newer int32  // precedes read in real time, and wrote or observed new
+	read int32 // the operation that observed the old value
+	old  history.Value
+	from origin // the writes of the old value
+	// newer is an operation that precedes `read` in real time, and wrote or observed the new value.
+	newer int32
 	new   history.Value
 	// seen is an operation that observed the old value before `newer` was invoked, or -1. If the
 	// write of the old value had not returned by then, only such an observation proves that the old
@@ -53,9 +54,9 @@ func (k *explainer) explainStaleRead(set []int32) *verdict.Contradiction {
 	return nil
 }
 
-// newStaleRead returns the staleRead in which x missed the newer value of o. It returns false
-// unless o precedes x in real time, and the key held a different value during o than the value that
-// x observed.
+// newStaleRead returns the staleRead in which operation x missed the newer value that operation o
+// wrote or observed. It returns false unless o precedes x in real time, and the two values are
+// known and differ.
 func (k *explainer) newStaleRead(x, o int32) (staleRead, bool) {
 	r := staleRead{read: x, newer: o, seen: -1}
 	var met, shown bool
@@ -240,8 +241,8 @@ func (k *explainer) explainAlternation(r staleRead) *verdict.Contradiction {
 	return k.describeAlternation(r.old, from, v, k.originOf(v, returnTime(k.ops[y])), x1, y, x2)
 }
 
-// describeAlternation describes that x1 observed the value a, then y observed b, and then x2
-// observed a again.
+// describeAlternation describes that operation x1 observed the value a, then y observed b, and then
+// x2 observed a again. fromA and fromB are the writes of the two values.
 func (k *explainer) describeAlternation(
 	a history.Value, fromA origin, b history.Value, fromB origin, x1, y, x2 int32,
 ) *verdict.Contradiction {
@@ -360,8 +361,9 @@ func (k *explainer) explainOppositeOrders(set []int32) *verdict.Contradiction {
 	return nil
 }
 
-// findOppositeOrder is given a1 and b2, which show that v came before u. It looks for two
-// operations that show that u came before v.
+// findOppositeOrder is given the operations a1 and b2, which show that the value v came before the
+// value u. It looks in set for two operations that show the opposite order, and returns that
+// contradiction, or nil.
 func (k *explainer) findOppositeOrder(set []int32, a1, b2 int32, v, u history.Value) *verdict.Contradiction {
 	fromV, fromU := k.originOf(v, history.Forever), k.originOf(u, history.Forever)
 	if !k.isWrittenOnce(fromV) || !k.isWrittenOnce(fromU) {

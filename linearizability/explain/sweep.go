@@ -34,8 +34,10 @@ type sweep struct {
 	spec       model.Key
 	projection *projection
 	slots      [pendingMax]model.Op
-	pending    uint64 // slots in use
-	reads      uint64 // slots whose operation changes nothing
+	// pending has bit i set if slots[i] holds a pending operation.
+	pending uint64
+	// reads has bit i set if the operation slots[i] changes nothing.
+	reads uint64
 	// free holds the writes outside the set that may happen at the current time.
 	free    []freeWrite
 	configs []config
@@ -45,10 +47,12 @@ type sweep struct {
 	steps   *int64 // the remaining budget
 }
 
-// config is one possible configuration at the sweep's current time.
+// config is one possible configuration at the sweep's current time: a state of the key, and which
+// pending operations have taken effect.
 type config struct {
-	state   model.State
-	applied uint64 // pending slots that have taken effect
+	state model.State
+	// applied has bit i set if the pending operation sweep.slots[i] has taken effect.
+	applied uint64
 }
 
 // event is one step of a sweep. Events at the same time are ordered by phase. So operations whose
@@ -71,7 +75,8 @@ const (
 	phaseRetire // an optional operation can no longer affect any result
 )
 
-// sweepOperation is an operation of the set, with the sweep's bookkeeping.
+// sweepOperation is an operation of the set being checked, with the bookkeeping of the checker
+// (sweep).
 type sweepOperation struct {
 	op       model.Op
 	optional bool // the operation may take effect once or never
@@ -80,8 +85,9 @@ type sweepOperation struct {
 	slot  int8
 }
 
-// run reports whether the set has a linearization. If not, it also returns the index of the
-// operation whose return completes the contradiction.
+// run reports whether the operations in members have a linearization, given that the writes in
+// frees may happen any number of times. If not, it also returns the index of the operation whose
+// return completes the contradiction.
 func (s *sweep) run(members []sweepOperation, frees []freeWrite) (feasibility, int) {
 	s.visited = map[config]struct{}{}
 	s.configs = append(s.configs[:0], config{state: s.projection.project(s.spec.Start())})
@@ -109,7 +115,9 @@ func (s *sweep) run(members []sweepOperation, frees []freeWrite) (feasibility, i
 	return possible, 0
 }
 
-// schedule returns the events up to the last return, in order.
+// schedule returns the events of a sweep in the order of time, up to the last return: the
+// invocations and returns of members, the operations being checked, and the times between which
+// each of the other writes, frees, may happen.
 func schedule(members []sweepOperation, frees []freeWrite) []event {
 	events := make([]event, 0, 2*(len(members)+len(frees)))
 	last := never
@@ -159,7 +167,7 @@ func (s *sweep) admit(m *sweepOperation) bool {
 	return true
 }
 
-// complete frees an operation's slot. Unless the operation is optional, only the configurations in
+// complete removes m from the pending operations. Unless m is optional, only the configurations in
 // which it has taken effect remain.
 func (s *sweep) complete(m *sweepOperation) {
 	bit := uint64(1) << m.slot
@@ -190,9 +198,10 @@ func (s *sweep) clearVisited() {
 	clear(s.visited)
 }
 
-// expand applies pending operations and free writes in all possible orders. If target is a slot, it
-// keeps the configurations in which that operation has just taken effect, and does not go beyond
-// them. If target is -1, it keeps all reachable configurations.
+// expand applies the pending operations, and the possible writes from outside the set (s.free), in
+// all orders. If target is the index in s.slots of a pending operation, it keeps the configurations
+// in which that operation has just taken effect, and does not go beyond them. If target is -1, it
+// keeps all reachable configurations.
 func (s *sweep) expand(target int) {
 	var bit uint64
 	if target >= 0 {
@@ -224,8 +233,8 @@ func (s *sweep) expand(target int) {
 	s.spare, s.configs = s.configs, out
 }
 
-// visitSuccessors calls reach with each configuration that one operation or free write leads to
-// from c.
+// visitSuccessors calls reach with each configuration that follows from c by one pending operation,
+// or by one write from outside the set (s.free).
 func (s *sweep) visitSuccessors(c config, reach func(config)) {
 	for rest := s.pending &^ c.applied; rest != 0; rest &= rest - 1 {
 		slot := bits.TrailingZeros64(rest)
@@ -257,9 +266,9 @@ func (s *sweep) applyReads(c config) config {
 	return c
 }
 
-// apply returns the state after the free write f. Under a revision contract (history.Contract), a
-// free write with a revision can happen only once, and a free write without a revision does not
-// advance State.Seen.
+// apply returns the state after f, a write from outside the checked set, and whether f is legal in
+// s. Under a revision contract (history.Contract), such a write with a revision can happen only
+// once, and one without a revision does not advance State.Seen, the newest known revision.
 func (f freeWrite) apply(spec model.Key, s model.State) (model.State, bool) {
 	if spec.Contract && f.wrote != 0 {
 		if f.wrote <= s.Seen {

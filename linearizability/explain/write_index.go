@@ -134,9 +134,10 @@ type freeWrite struct {
 	from, until int64
 }
 
-// freeWrites returns the weakened form of all writes outside the set `kept`. It omits the effects
-// whose values no operation of the set distinguishes (see projection), unless an operation observes
-// whether the key is present.
+// freeWrites returns the writes outside the set `kept` as free writes, which may take effect any
+// number of times within their interval, regardless of conditions. It omits those whose values no
+// operation of the set mentions, according to l, unless an operation observes whether the key is
+// present.
 func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 	var all []freeWrite
 	add := func(f freeWrite, w writers, skip func(int32) bool) {
@@ -165,9 +166,9 @@ func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 	return all
 }
 
-// freeRevision returns the revision for a free write whose real revision no operation compares
-// with. Under a revision contract it returns 0, so that the write does not advance State.Seen. That
-// is the weaker constraint.
+// freeRevision returns the placeholder revision for a write outside the checked set (a free write)
+// whose real revision no operation compares with. Under a revision contract it returns 0, so that
+// the write does not advance State.Seen, the newest known revision. That is the weaker constraint.
 func (k *explainer) freeRevision(l *projection) uint64 {
 	if l.contract || len(l.revisions) == 0 {
 		return 0
@@ -175,8 +176,8 @@ func (k *explainer) freeRevision(l *projection) uint64 {
 	return otherRevision
 }
 
-// distinguishedEffects returns the effects that the projection distinguishes, in a deterministic
-// order.
+// distinguishedEffects returns the effects of those writes whose values matter to the operations in
+// l, in a deterministic order.
 func (k *explainer) distinguishedEffects(l *projection) []effect {
 	var found []effect
 	if k.writes.appends {

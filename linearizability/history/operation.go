@@ -66,8 +66,8 @@ func Of(data string) Value { return Value{Present: true, Data: data} }
 // Condition guards a Put, Delete or Append.
 type Condition struct {
 	Kind     ConditionKind
-	Value    Value  // of ValueEquals
-	Revision uint64 // of RevisionEquals
+	Value    Value  // what the kind ValueEquals compares with
+	Revision uint64 // what the kind RevisionEquals compares with
 }
 
 // Outcome is what a client knows about an operation when it stops waiting.

@@ -118,7 +118,8 @@ func (d *decoder) readLine() ([]byte, error) {
 	return part, nil
 }
 
-// checkSchema checks that the line has all required fields and no unexpected ones.
+// checkSchema checks that the line has all fields that form requires, and no unexpected ones.
+// `what` names the type of line in errors.
 func (s *scanner) checkSchema(what string, form lineSchema) error {
 	if missing := form.required &^ s.present; missing != 0 {
 		return recordErrorf("%s without %s", what, missing)

@@ -110,7 +110,7 @@ type StepResult struct {
 	Pairs   []Pair // of Get, and of a Put or Delete with Step.Previous
 	Count   int64  // of Get: the keys in the range, ignoring Limit; or NotCounted
 	More    bool   // of Get: the range has more keys than Pairs
-	Deleted int64  // of Delete
+	Deleted int64  // for a Delete: the number of deleted keys
 	// Succeeded and Results are the result of a nested transaction (a step of kind Transact).
 	Succeeded bool
 	Results   []StepResult
@@ -134,19 +134,20 @@ const (
 // is the revision at which the store evaluated it.
 type Transaction struct {
 	Kind     TransactionKind
-	Compares []Compare // of Steps
-	Then     []Step    // of Steps: what runs if every comparison holds
-	Else     []Step    // of Steps: what runs otherwise
+	Compares []Compare // for the kind Steps
+	Then     []Step    // for the kind Steps: what runs if every comparison holds
+	Else     []Step    // for the kind Steps: what runs otherwise
 	Lease    int64     // of GrantLease and RevokeLease; 0: the client does not know it
-	Revision int64     // of Compact
+	Revision int64     // for the kind Compact: the oldest revision to keep
 
 	// Answered is true if the result below is known. An operation that is Done but not Answered is
 	// known from another source, such as the store's log, to have been executed.
-	Answered  bool
-	Failure   Failure
-	Oldest    int64        // of Compacted: the oldest readable revision; 0: not reported
-	Succeeded bool         // of Steps: Then ran
-	Results   []StepResult // of Steps: one for each step that ran
+	Answered bool
+	Failure  Failure
+	// Oldest is the oldest readable revision, if the failure is Compacted. 0: not reported.
+	Oldest    int64
+	Succeeded bool         // for the kind Steps: the branch Then ran
+	Results   []StepResult // for the kind Steps: one for each step that ran
 	// ReadsUnavailable is true if the result omits what the transaction read, as in the response to
 	// a retried request. Results is then empty, or has only the branches taken and the numbers of
 	// deleted keys.

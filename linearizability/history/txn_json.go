@@ -62,7 +62,8 @@ func (s *scanner) transaction(kind string) *Transaction {
 	return t
 }
 
-// txnResult returns a copy of the request asked, with the result in the current line.
+// txnResult returns a copy of the transaction `asked`, filled in with the result in the current
+// line.
 func (s *scanner) txnResult(asked *Transaction) (*Transaction, error) {
 	t := &Transaction{Answered: true}
 	if s.present.has(fieldFailure) {
@@ -230,7 +231,8 @@ func (s *scanner) intern(name string, text []byte) string {
 	return s.keys.intern(text)
 }
 
-// scanListOf scans a list of objects whose first byte, c, was already consumed.
+// scanListOf scans a list of objects into items, each by the function `item`. The list's first
+// byte, c, was already consumed. depth is the level of nesting of transactions.
 func scanListOf[T any](s *scanner, c byte, items *[]T, item func(*scanner, *T, int) error, depth int) error {
 	if c != '[' {
 		return recordErrorf("%q where a list belongs", c)
@@ -363,7 +365,7 @@ func checkStep(s *Step) error {
 	return nil
 }
 
-// checkSteps validates steps, including nested ones.
+// checkSteps validates steps, including nested ones. depth is their level of nesting.
 func checkSteps(steps []Step, depth int) error {
 	for i := range steps {
 		if err := checkStep(&steps[i]); err != nil {
@@ -453,7 +455,8 @@ func checkTxnResult(o *Operation) error {
 	return checkResults(t.Ran(), t.Results, t.ReadsUnavailable)
 }
 
-// checkResults validates results against the steps that ran.
+// checkResults validates results against the steps that ran. unavailable is true if the response
+// omits what the transaction read (Transaction.ReadsUnavailable), so that results may be empty.
 func checkResults(ran []Step, results []StepResult, unavailable bool) error {
 	if unavailable && len(results) == 0 {
 		return nil

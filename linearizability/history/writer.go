@@ -154,7 +154,8 @@ func AppendMark(dst []byte, id uint64, m *Mark) ([]byte, error) {
 	return endLine(dst, line)
 }
 
-// AppendEnd appends the end of a mark.
+// AppendEnd appends the line that ends the mark (a fault, leader or note) with this id, at the time
+// `at`.
 func AppendEnd(dst []byte, id uint64, at int64) ([]byte, error) {
 	if id == 0 {
 		return dst, recordErrorf("mark 0 ends: 0 is no number")
@@ -172,7 +173,8 @@ func AppendName(dst []byte, client int32, name string) ([]byte, error) {
 	return endLine(dst, appendText(line, "name", name))
 }
 
-// endLine terminates the line that begins at len(dst), and checks its length.
+// endLine closes the JSON object in `line`, which is dst with one record appended, and adds the
+// newline. If the record is longer than LineBytesMax, it returns dst and an error.
 func endLine(dst, line []byte) ([]byte, error) {
 	line = append(line, '}', '\n')
 	if n := len(line) - len(dst); n > LineBytesMax {
@@ -189,7 +191,8 @@ func appendUnsigned(line []byte, name string, n uint64) []byte {
 	return strconv.AppendUint(append(line, name...), n, 10)
 }
 
-// appendWord appends a string that needs no escape.
+// appendWord appends `name`, the literal JSON text before a value, and then `word` in quotes. word
+// must need no escaping.
 func appendWord(line []byte, name, word string) []byte {
 	line = append(line, name...)
 	line = append(line, '"')
@@ -212,7 +215,8 @@ func appendText(line []byte, name, text string) []byte {
 	return appendField(append(line, ','), name, text)
 }
 
-// appendField is appendText for the first field of an object.
+// appendField appends a string field without a leading comma. Text that is not valid UTF-8 is
+// written in base64.
 func appendField(line []byte, name, text string) []byte {
 	line = append(line, '"')
 	line = append(line, name...)

@@ -83,10 +83,12 @@ func (o Op) observedRevision() (observedRevision, bool) {
 
 // unknownWrites indexes the puts and appends of unknown outcome, as indices into Ops.
 type unknownWrites struct {
-	puts, appends   []int
-	byValue         map[string][]int
-	compared        map[uint64]bool // revisions that conditions compare with
-	unreportedSince int64           // see Prepared.unreportedSince
+	puts, appends []int
+	byValue       map[string][]int
+	compared      map[uint64]bool // revisions that conditions compare with
+	// unreportedSince is the earliest time at which the key may hold the initial value, or the
+	// value of an acknowledged write that reports no revision.
+	unreportedSince int64
 }
 
 func (p *Prepared) indexUnknownWrites() unknownWrites {

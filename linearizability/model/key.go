@@ -88,8 +88,9 @@ func (k Key) stepRead(s State, o Op) (State, bool) {
 	return k.checkReadRevisions(s, o)
 }
 
-// checkReadRevisions checks the revisions in the result of an operation that changed nothing, and
-// narrows the state's bounds with them.
+// checkReadRevisions checks the revisions in the result of an operation that changed nothing. If
+// the key's mod revision is not known, it uses them to narrow the bounds on it (State.Low and
+// High).
 func (k Key) checkReadRevisions(s State, o Op) (State, bool) {
 	if !k.Contract {
 		return s, true

@@ -102,7 +102,7 @@ func (k *keyspace) put(e entry) *keyspace {
 	return k.insert(e, xxhash.Sum64String(e.key))
 }
 
-// insert is put with the key's priority.
+// insert returns the keyspace with the entry e set. priority is the treap priority of e's key.
 func (k *keyspace) insert(e entry, priority uint64) *keyspace {
 	switch {
 	case k == nil:

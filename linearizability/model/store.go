@@ -173,7 +173,8 @@ func (m Store) execute(s StoreState, t *history.Transaction, check bool) (StoreS
 }
 
 // grant creates a lease. It ignores a lease whose id the client did not learn, since no operation
-// can use that lease.
+// can use that lease. Granting an existing lease changes nothing, and fails if check is set, which
+// means that the recorded result must match.
 func (s StoreState) grant(t *history.Transaction, check bool) (StoreState, bool) {
 	if t.Lease == 0 {
 		return s, true
@@ -185,7 +186,8 @@ func (s StoreState) grant(t *history.Transaction, check bool) (StoreState, bool)
 	return s, true
 }
 
-// revoke removes a lease and deletes its keys, all at one revision.
+// revoke removes a lease and deletes its keys, all at one revision. Revoking a missing lease
+// changes nothing, and fails if check is set, which means that the recorded result must match.
 func (m Store) revoke(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	if !s.hasLease(t.Lease) {
 		return s, !check
@@ -215,7 +217,8 @@ func (m Store) advanceRevision(s StoreState, before *keyspace) StoreState {
 	return s
 }
 
-// compact makes the revisions before t.Revision unreadable.
+// compact makes the revisions before t.Revision unreadable. If check is set, it returns false
+// unless the error recorded in t, or its lack, is the same as the model's.
 func (s StoreState) compact(t *history.Transaction, check bool) (StoreState, bool) {
 	failure := history.NoFailure
 	switch {
@@ -233,7 +236,8 @@ func (s StoreState) compact(t *history.Transaction, check bool) (StoreState, boo
 	return s, true
 }
 
-// executeSteps evaluates a transaction's comparisons and runs the branch that they select.
+// executeSteps evaluates a transaction's comparisons and runs the branch that they select. If check
+// is set, it returns false unless the result recorded in t is the same as the model's.
 func (m Store) executeSteps(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	ran := t.Else
 	succeeded := s.compare(t.Compares)

@@ -47,7 +47,8 @@ type witness struct {
 	last  int64 // the newest revision in a result
 
 	writer map[int64]int32 // the operation whose result shows that it created a revision
-	// readsAt holds the other operations whose result has a revision, sorted by invocation.
+	// readsAt holds, by revision and sorted by invocation, the operations that were evaluated at
+	// that revision and are not known to have created it.
 	readsAt map[int64][]int32
 	// maybeWriters holds the operations in readsAt that may have created their revision: their
 	// results do not show whether they changed keys.
@@ -274,12 +275,14 @@ func (w *witness) isUnchangedAt(key string, revision int64) bool {
 	return i < len(spans) && spans[i].after < revision
 }
 
-// position is a point in a partialOrder to which the search can backtrack.
+// position is a point in the growing linearization (partialOrder) to which the search can
+// backtrack.
 type position struct {
-	state       StoreState
-	latest      int64 // the latest invocation so far
-	placed      int   // the number of operations placed
-	timedPlaced int   // the number of entries of witness.timed placed
+	state  StoreState
+	latest int64 // the latest invocation so far
+	placed int   // the number of operations placed
+	// timedPlaced counts the operations without a revision (witness.timed) that are placed.
+	timedPlaced int
 }
 
 // choice is a choice point of the search: the operations that may have created the next revision.
@@ -289,7 +292,7 @@ type choice struct {
 	next       int // the candidate to try next
 }
 
-// partialOrder is the linearization that the witness has built so far.
+// partialOrder is the prefix of a linearization that Store.Witness has built so far.
 type partialOrder struct {
 	*witness
 	position
@@ -319,8 +322,9 @@ func (w *witness) search() ([]int32, bool) {
 	}
 }
 
-// advance places the next legal candidate of the newest choice, and backtracks to older choices if
-// there is none. It returns the choices that remain.
+// advance tries the next candidate writer of the newest revision on the stack `choices`, and
+// backtracks to older revisions if no candidate is legal. It returns the remaining stack, which is
+// empty if all candidates failed.
 func (t *partialOrder) advance(choices []choice) []choice {
 	for len(choices) > 0 {
 		c := &choices[len(choices)-1]
@@ -392,8 +396,8 @@ func (t *partialOrder) evidenceAgainst(i int32, revision int64) (elsewhere, quie
 	return elsewhere, quiet
 }
 
-// placeWriter places operation i as the write of a revision, followed by the results at that
-// revision.
+// placeWriter appends operation i to the order as the write of a revision, followed by the results
+// at that revision. It returns false if that contradicts the model, real-time order or a result.
 func (t *partialOrder) placeWriter(i int32, revision int64) bool {
 	if !t.place(i) || t.state.revision != revision {
 		return false

@@ -134,8 +134,8 @@ func (s *scanner) skipSpace() {
 	}
 }
 
-// next parses a form. ok is false if there is none: at the end of the input, before a closing
-// bracket, and after a discarded form (#_).
+// next parses a form (an EDN value) that is nested `depth` levels deep. ok is false if there is
+// none: at the end of the input, before a closing bracket, and after a discarded form (#_).
 func (s *scanner) next(depth int) (f form, ok bool, err error) {
 	s.skipSpace()
 	f.line = s.line
@@ -248,7 +248,8 @@ func allScalars(items []form, step int) bool {
 	return true
 }
 
-// checkDistinctByText is checkDistinct for many items, or nested ones.
+// checkDistinctByText checks that items 0, step, 2*step and so on are distinct, with a map of their
+// canonical texts. It is for many items, or nested ones.
 func checkDistinctByText(items []form, step int) error {
 	seen := make(map[string]bool, len(items)/step)
 	for i := 0; i < len(items); i += step {
@@ -290,7 +291,8 @@ func (s *scanner) scanDispatch(f form, depth int) (form, bool, error) {
 	return f, err == nil, err
 }
 
-// scanRequired parses a form that must be present. after names what precedes it, for the error.
+// scanRequired parses an EDN value that must be present, one level deeper than `depth`. The text
+// `after` names what precedes the value, for the error.
 func (s *scanner) scanRequired(depth int, after string) (form, error) {
 	for {
 		item, ok, err := s.next(depth + 1)

@@ -148,7 +148,7 @@ func (run *etcdRun) addFile(file string, data []byte, label string) error {
 }
 
 // clientNumber maps a client's number in a file to a number that is unique in the run, and names
-// the client.
+// the client "label/number" unless label is empty. renamed holds the file's mappings so far.
 func (run *etcdRun) clientNumber(label string, number int32, renamed map[int32]int32) int32 {
 	if known, ok := renamed[number]; ok {
 		return known

@@ -40,11 +40,12 @@ type jepsenReader struct {
 	nemesis nemesis
 
 	format     string
-	layoutLine int // the line that determined the layout
+	layoutLine int // the line that revealed whether values include a key
 	layout     valueLayout
-	buffered   []event // events that arrived before the layout was known
-	rules      failRules
-	locks      *lockLayout // nil: the history is about registers
+	// buffered holds the events that arrived before it was known whether values include a key.
+	buffered []event
+	rules    failRules
+	locks    *lockLayout // nil: the history is about registers
 }
 
 // failRules selects how :fail is interpreted, which depends on the format.
@@ -143,7 +144,8 @@ func (j *jepsenReader) addEvent(e *event) error {
 	return nil
 }
 
-// setLayout sets the layout, and processes the buffered events.
+// setLayout records whether the history's values include a key, and which line revealed that. It
+// then processes the events that were buffered meanwhile.
 func (j *jepsenReader) setLayout(s valueLayout, line int) error {
 	j.layout, j.layoutLine = s, line
 	for i := range j.buffered {
@@ -155,8 +157,9 @@ func (j *jepsenReader) setLayout(s valueLayout, line int) error {
 	return nil
 }
 
-// layout returns the layout that an event reveals, or undecided. A write of a pair reveals nothing:
-// the pair may be [key value], or the value of a single register.
+// layout returns what an event reveals about whether the history's values include a key, which may
+// be nothing. A write of a pair reveals nothing: the pair may be [key value], or the value of a
+// single register.
 func (e *event) layout() valueLayout {
 	first, second, isPair := e.value.pair()
 	switch {
@@ -225,7 +228,8 @@ func (j *jepsenReader) layoutError(e *event, this, that string) error {
 		e.f, this, quoteShort(e.value.canonical()), j.layoutLine, that)
 }
 
-// apply processes the event of a client, once the layout is known.
+// apply processes the event of a client, once it is known whether the history's values include a
+// key (j.layout).
 func (j *jepsenReader) apply(e *event) error {
 	if e.phase == phaseInvoke {
 		o, err := j.parseInvocation(e)

@@ -19,7 +19,7 @@ const lockKey = "lock"
 type lockLayout struct {
 	named bool // owners have names
 	keyed bool // :value is [lock argument]
-	line  int  // the line that determined keyed
+	line  int  // the line that revealed whether :value names a lock
 }
 
 // addLockEvent processes an event in a history of locks.
@@ -79,6 +79,7 @@ func (j *jepsenReader) workloadName() string {
 }
 
 // split extracts the lock's name, the owner and the fencing token from the value of an event.
+// isPair is true if that value has the form [lock argument].
 func (l *lockLayout) split(e *event, isPair bool) (key string, owner history.Value, fence uint64, err error) {
 	v := &e.value
 	switch {

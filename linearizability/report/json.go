@@ -219,7 +219,8 @@ func observesValue(o *history.Operation) bool {
 	return o.Kind == history.Get && o.Outcome == history.Done || o.Outcome == history.ConditionFailed && o.HasObserved
 }
 
-// valueOf is like textOf for a Value. An absent value becomes null.
+// valueOf returns v for one of two JSON fields: as text if it is valid UTF-8, and otherwise as
+// bytes, which JSON encodes in base64. An absent value becomes null.
 func valueOf(v history.Value) (text any, bytes []byte) {
 	if !v.Present {
 		return json.RawMessage("null"), nil

@@ -256,7 +256,8 @@ type uncheckedCount struct {
 	Operations int    `json:"operations"`
 }
 
-// uncheckedOf returns the counts by reason, the largest first.
+// uncheckedOf returns how many operations the check skipped for each reason, the largest count
+// first.
 func uncheckedOf(c Checked) []uncheckedCount {
 	list := []uncheckedCount{}
 	for reason, n := range c.Result.Unchecked {

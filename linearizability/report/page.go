@@ -55,7 +55,7 @@ type card struct {
 	Key    string // empty if the violation is about no single key
 	// Whole is true if the violation is about the entire history and not one key.
 	Whole     bool
-	Group     bool // Key is a label for all keys of transactions
+	Group     bool // Key is a label for all keys that transactions tie together
 	Kind      string
 	Tier      string
 	Sentence  string
@@ -346,8 +346,8 @@ func warnings(c Checked) []string {
 	return list
 }
 
-// cardOf returns the card for the violation v. start is the time that the page shows as 0, and left
-// counts the nearby operations that the drawing omits.
+// cardOf returns the page's section for the violation v, with the given number. start is the time
+// that the page shows as 0, and `left` counts the nearby operations that the drawing omits.
 func cardOf(c Checked, number int, v violation, start int64, left int) card {
 	groups := groupLabelsOf(c.History)
 	x := card{

@@ -61,7 +61,7 @@ type columns struct {
 // keyRecord is a key with its verdict, for the table of keys and the timeline's filter.
 type keyRecord struct {
 	Name string `json:"name"`
-	// Name is a label for all keys of transactions
+	// Group is true if Name is no key, but a label for all keys that transactions tie together.
 	Group      bool          `json:"group,omitempty"`
 	Row        bool          `json:"row"` // the key is listed in the table
 	Verdict    string        `json:"verdict"`
@@ -85,7 +85,7 @@ type markRecord struct {
 	To   int64            `json:"to"` // beyond all operations if the mark never ended
 }
 
-// cardRecord is the window that the drawing of a violation shows.
+// cardRecord is the interval of time and the operations that the drawing of one violation shows.
 type cardRecord struct {
 	Key  int32 `json:"key"` // index into pageData.Keys, or -1
 	From int64 `json:"from"`
@@ -130,7 +130,8 @@ func pageDataOf(c Checked, drawn []violation) pageData {
 	return r.pageData
 }
 
-// addKeys fills the table of keys, problems first.
+// addKeys fills the table of keys, violations and undecided keys first. drawn are the violations
+// that the page draws, to which the table links.
 func (r *pageDataBuilder) addKeys(c Checked, drawn []violation) {
 	cards := map[string]int{}
 	for i, v := range drawn {
@@ -261,8 +262,8 @@ func isReadOnly(o *history.Operation) bool {
 	return o.Kind == history.Get
 }
 
-// internValue returns the index of a value's text. If descriptions truncate the value, it also
-// stores the text in Ops.Long.
+// internValue returns the index in r.Strings of the text of v, a value of operation i. If
+// descriptions truncate the value, it also stores the text in Ops.Long, under the label `what`.
 func (r *pageDataBuilder) internValue(i int32, what string, v history.Value) int32 {
 	text := valueText(v)
 	if short := v.String(); len(text) > len(short) {

@@ -197,7 +197,8 @@ type group struct {
 	operations []int32 // ascending
 }
 
-// groupsByVerdict partitions the operations by the verdict of their key, the most severe first.
+// groupsByVerdict partitions the history's n operations by the verdict of their key, the most
+// severe first.
 func groupsByVerdict(n int, keys []verdict.KeyResult, byKey map[string][]int32) []group {
 	verdicts := slices.Repeat([]verdict.Verdict{verdict.Linearizable}, n)
 	for i := range keys {
@@ -226,8 +227,8 @@ func groupsByVerdict(n int, keys []verdict.KeyResult, byKey map[string][]int32) 
 	return list
 }
 
-// take adds the operations of list that are not yet in the excerpt. If the total would exceed most,
-// it adds a sample.
+// take adds the operations of list that are not yet in the excerpt. If the excerpt would then have
+// more than `most` operations, it adds only a sample.
 func (e *excerpt) take(list []int32, most int) {
 	fresh := make([]int32, 0, len(list))
 	for _, i := range list {

@@ -14,7 +14,8 @@ const (
 	ordersMax = 12
 	// orderEntriesMax bounds the total length of all linearizations in a page.
 	orderEntriesMax = 200_000
-	// blockedMax bounds the length of orderRecord.Blocked.
+	// blockedMax bounds how many candidates for the next operation the page lists after a partial
+	// linearization.
 	blockedMax = 20
 )
 
@@ -30,7 +31,7 @@ type orderRecord struct {
 	// Blocked lists the operations that real-time order allows after a partial linearization. One
 	// of them would have to come next.
 	Blocked []blockedOperation `json:"blocked,omitempty"`
-	// BlockedMore counts the operations that Blocked omits because of blockedMax.
+	// BlockedMore counts the operations that Blocked omits because it holds at most blockedMax.
 	BlockedMore int `json:"more,omitempty"`
 }
 
@@ -43,7 +44,8 @@ type blockedOperation struct {
 }
 
 // ordersOf returns as many of a key's linearizations as the page has space for, and how many it
-// omits. *places is what remains of orderEntriesMax; ordersOf subtracts what it uses.
+// omits. indices are the key's operations. *places is how many more operations the page's
+// linearizations may list in total; ordersOf subtracts what it uses.
 func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places *int) (list []orderRecord, left int) {
 	all := slices.Clone(k.Partial)
 	slices.SortStableFunc(all, func(a, b []int32) int { return len(b) - len(a) })
@@ -64,8 +66,8 @@ func ordersOf(h *history.History, k *verdict.KeyResult, indices []int32, places 
 	return list, 0
 }
 
-// describePartialOrder replays a partial linearization to find its final state and the operations
-// that could not follow it.
+// describePartialOrder replays the partial linearization `placed` to find its final state and the
+// operations that could not follow it. indices are all operations of the key.
 func describePartialOrder(h *history.History, indices, placed []int32) orderRecord {
 	spec := model.Key{Initial: h.Origin.Initial, Contract: h.Origin.Revisions == history.Contract}
 	result := orderRecord{Operations: placed}

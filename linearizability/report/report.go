@@ -197,7 +197,8 @@ func groupLabelsOf(h *history.History) groupLabels {
 	return g
 }
 
-// displayName formats a label as it is, and any other key like the function displayName.
+// displayName formats a key for reports: quoted unless it is printable ASCII, and truncated after
+// limit bytes (0: no limit). A label for a group of keys is neither quoted nor truncated.
 func (g groupLabels) displayName(key string, limit int) string {
 	if g[key] {
 		return human.Clean(key)

@@ -30,7 +30,8 @@ var units = []struct {
 // largestInUnit is the value from which the next larger unit is used.
 const largestInUnit = 10_000
 
-// timeFormatFor returns the format for the times of ops.
+// timeFormatFor returns the format for the times of ops, relative to the time `start`. If untimed
+// is set, the times are positions in the recording, and have no unit.
 func timeFormatFor(start int64, untimed bool, ops []*history.Operation) timeFormat {
 	if untimed {
 		return timeFormat{start: start, per: 1, untimed: true}

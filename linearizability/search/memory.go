@@ -20,8 +20,8 @@ func NewMemory(searches int) *Memory {
 	return &Memory{shareBytes: cacheBytesMax / 2 / int64(max(searches, 1)), token: make(chan struct{}, 1)}
 }
 
-// acquire waits for the token. It returns Finished when it has the token, and otherwise the reason
-// why the search must end.
+// acquire waits for the token that lets one search at a time grow beyond its share of memory. It
+// returns Finished when it has the token, and otherwise the reason why the search must end.
 func (m *Memory) acquire(budget Budget) End {
 	var late <-chan time.Time
 	if !budget.Deadline.IsZero() {

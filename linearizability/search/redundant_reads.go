@@ -49,9 +49,11 @@ func splitRedundantReads(spec model.Key, ops []model.Op, kept []int32) ([]int32,
 	return separateAttached(kept, anchorOf)
 }
 
-// findAnchors finds anchors within a group of operations that have the same value. It visits them
-// from the latest invocation backwards. A read then contains every operation visited earlier that
-// returned no later than the read, so it is enough to remember the operation that returned first.
+// findAnchors records in anchorOf an anchor for the reads in group: an operation with the same
+// value whose interval lies within the read's, so that the read can directly follow it. All of
+// group has the same value. findAnchors visits it from the latest invocation backwards. A read then
+// contains every operation visited earlier that returned no later than the read, so it is enough to
+// remember the operation that returned first.
 func findAnchors(ops []model.Op, group []int32, anchorOf map[int32]int32) {
 	slices.SortFunc(group, func(a, b int32) int {
 		x, y := &ops[a], &ops[b]
@@ -82,7 +84,8 @@ func findAnchors(ops []model.Op, group []int32, anchorOf map[int32]int32) {
 	}
 }
 
-// separateAttached splits kept into the operations without an anchor and the reads with one.
+// separateAttached splits the operations in kept into those that the search must order, and the
+// redundant reads, each of which directly follows the operation that anchorOf gives.
 func separateAttached(kept []int32, anchorOf map[int32]int32) ([]int32, []attachedRead) {
 	if len(anchorOf) == 0 {
 		return kept, nil

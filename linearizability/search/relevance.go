@@ -14,11 +14,17 @@ const never int64 = math.MinInt64
 // when. Each time is the latest return of an operation that needs that effect in order to be legal
 // directly after the write.
 type observers struct {
-	value    map[history.Value]int64 // the key holds this value
-	revision map[uint64]int64        // the key has this revision, which is not 0
-	presence int64                   // the key is present, with any value
-	change   int64                   // the key changed, as a failed condition shows
-	// there are appends, so every value may become part of another
+	// value has, for each value, the latest return of an operation that needs the key to hold it.
+	value map[history.Value]int64
+	// revision has, for each revision except 0, the latest return of an operation that needs the
+	// key to have it.
+	revision map[uint64]int64
+	// presence is the latest return of an operation that needs the key present, with any value.
+	presence int64
+	// change is the latest return of an operation whose failed condition needs the key to have
+	// changed.
+	change int64
+	// hasAppends is true if the key has appends, so that every value may become part of another.
 	hasAppends bool
 }
 

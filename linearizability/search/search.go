@@ -100,7 +100,8 @@ func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
 	return result
 }
 
-// CheckStore is Check for a partition of transactions. ops must come from model.PrepareStore.
+// CheckStore decides whether a partition of transactions is linearizable. ops must come from
+// model.PrepareStore. With orders, it fills in Result.Order or Result.Partial.
 func CheckStore(ops []model.Op, budget Budget, orders bool) Result {
 	spec := storeSpecification{model.StoreFor(ops)}
 	return run(newSearcher[model.StoreState](spec, ops, allIndices(ops), budget), nil, orders)
@@ -114,7 +115,9 @@ func allIndices(ops []model.Op) []int32 {
 	return all
 }
 
-// run runs a search, verifies the linearization that it finds, and builds the Result.
+// run runs a search, verifies the linearization that it finds, and builds the Result. reads are the
+// redundant reads that were left out of the search, and are put back into the order. With orders,
+// it fills in Result.Order or Result.Partial.
 func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}

@@ -77,7 +77,7 @@ type config[S any] struct {
 type searcher[S any] struct {
 	spec   specification[S]
 	ops    []model.Op
-	kept   []int32 // into ops; calls[i] is kept[i]
+	kept   []int32 // the indices in ops of the operations to order; calls[i] is ops[kept[i]]
 	calls  []call
 	budget Budget
 
@@ -165,7 +165,8 @@ func (m *searcher[S]) run(stuck func(*config[S])) *config[S] {
 	return at
 }
 
-// setOf returns the bitset that tracks c.
+// setOf returns the set of linearized operations in which c has its bit: there is one for known
+// outcomes, and one for unknown outcomes.
 func (m *searcher[S]) setOf(c *call) *bitset {
 	if c.unknown {
 		return &m.unknown
@@ -289,7 +290,7 @@ func splitMix64(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// hash returns the value of config.hash for p.
+// hash returns the hash of the configuration p's state and of its flag afterUnknown.
 func (m *searcher[S]) hash(p *config[S]) uint64 {
 	h := m.spec.hash(p.state)
 	if p.afterUnknown {

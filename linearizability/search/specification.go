@@ -28,8 +28,10 @@ type specification[S any] interface {
 // keySpecification adapts model.Key to the search.
 type keySpecification struct {
 	model.Key
-	observed       observedValues
-	mustBeObserved map[int32]bool // see writesThatMustBeObserved
+	observed observedValues
+	// mustBeObserved holds the writes whose value some operation must observe, because a read
+	// follows and nothing can overwrite the value in between.
+	mustBeObserved map[int32]bool
 }
 
 func newKeySpecification(spec model.Key, ops []model.Op, kept []int32) *keySpecification {

@@ -73,9 +73,10 @@ func newTimeline(calls []call) timeline {
 }
 
 // nextCandidate returns the next invocation event that the search should try after the given event,
-// or 0 if there is none. Pass knownRing to get the first. A call is a candidate only if it was
-// invoked before the earliest remaining return. Calls of unknown outcome come last, because a long
-// history has many of them and most are not needed.
+// or 0 if there is none. Pass knownRing, the head of the list of invocations of known outcome, to
+// get the first. A call is a candidate only if it was invoked before the earliest remaining return.
+// Calls of unknown outcome come last, because a long history has many of them and most are not
+// needed.
 func (t timeline) nextCandidate(invocation int32) int32 {
 	next, end := t[invocation].next, t[returnRing].next
 	if next < ringCount || next > end {

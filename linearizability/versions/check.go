@@ -89,13 +89,16 @@ func CheckGuess(h *history.History, budget search.Budget, guess map[int]uint64) 
 	return r
 }
 
-// Fits reports whether all results are consistent with a guess (see CheckGuess). An empty guess
-// means that no write of unknown outcome took effect.
+// Fits reports whether all results are consistent with guess, which maps writes of unknown outcome,
+// by index in the history, to the revisions at which they took effect. An empty guess means that
+// none of them took effect.
 func Fits(h *history.History, guess map[int]uint64) bool {
 	return newChecker(h, search.Budget{}).guessFits(guess)
 }
 
-// Misfit returns the first result that is inconsistent with a guess, or nil if the guess [Fits].
+// Misfit returns the first result that is inconsistent with guess, or nil if there is none (see
+// [Fits]). guess maps writes of unknown outcome, by index in the history, to the revisions at which
+// they took effect.
 func Misfit(h *history.History, guess map[int]uint64) *verdict.Contradiction {
 	c := newChecker(h, search.Budget{})
 	if !c.applyGuess(guess) {

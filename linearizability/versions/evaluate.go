@@ -34,8 +34,8 @@ type conflict struct {
 	at uint64 // the revision of the state
 	// [lo, hi) are the keys on which the result and the state disagree, usually just one.
 	lo, hi int32
-	found  entry        // the state's entry for the key lo
-	pair   history.Pair // the result's pair for that key, if it has one
+	found  entry        // the replayed state of the key lo
+	pair   history.Pair // the result's key-value pair for the key lo, if any
 	step   *history.Step
 	result *history.StepResult
 	// compares are the comparisons whose outcome differs from the result.
@@ -59,7 +59,8 @@ const (
 	fixByPut
 )
 
-// observation records that a result showed the version mod of a key at the revision at.
+// observation records that a result, evaluated at the store revision `at`, showed a key with the
+// mod revision `mod`.
 type observation struct{ mod, at uint64 }
 
 // evaluation executes one operation on the state at the revision at, and compares the outcome with
@@ -110,8 +111,8 @@ func (e *evaluation) fail(c conflict) bool {
 	return false
 }
 
-// unchangedUntil returns the newest revision, up to high, at which results confirm the current
-// entry of a key. No write of unknown outcome can have changed the key until then.
+// unchangedUntil returns the newest revision, at most `high`, at which results confirm the key's
+// state in the replay. No write of unknown outcome can have changed the key until then.
 func (c *checker) unchangedUntil(key int32, high uint64) uint64 {
 	found := &c.space.entries[key]
 	if seen := c.lastSeen[key]; found.present && seen.mod == found.mod {
@@ -236,7 +237,8 @@ func fixForVersion(mod uint64) fix {
 	return noFix
 }
 
-// checkPair compares a returned pair with the state.
+// checkPair compares a returned key-value pair with the replayed state of the key. If keyOnly is
+// set, the result has no value, so only its revisions and version are compared.
 func (e *evaluation) checkPair(key int32, p *history.Pair, keyOnly bool) bool {
 	found := &e.space.entries[key]
 	mod := uint64(p.Revision)
@@ -307,8 +309,9 @@ func (e *evaluation) executeTransaction(t *history.Transaction) bool {
 	return e.executeSteps(ran, t.Results, &path)
 }
 
-// chooseBranches evaluates comparisons and appends their outcomes to path, the outer transaction
-// before its nested ones.
+// chooseBranches evaluates a transaction's comparisons and appends to path whether they hold, the
+// outer transaction before its nested ones. succeeded and results are the recorded result; it
+// returns false if that took another branch.
 func (e *evaluation) chooseBranches(
 	compares []history.Compare, then, otherwise []history.Step, succeeded bool,
 	results []history.StepResult, path *[]bool,
@@ -402,7 +405,9 @@ func relationHolds[T uint64 | string](r history.Relation, a, b T) bool {
 	return a > b
 }
 
-// executeSteps executes the steps of one branch. Nested transactions take their branches from path.
+// executeSteps executes `ran`, the steps of one branch, and compares them with their recorded
+// results. Each nested transaction consumes the first element of path, which is true for its Then
+// branch.
 func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResult, path *[]bool) bool {
 	for i := range ran {
 		s := &ran[i]
@@ -439,7 +444,8 @@ func (e *evaluation) executeSteps(ran []history.Step, results []history.StepResu
 	return true
 }
 
-// checkPrevious compares the previous pairs that a write returned with the pairs that it replaces.
+// checkPrevious compares the previous key-value pairs that the write s returned with the replayed
+// state of the keys [lo, hi), which it replaces.
 func (e *evaluation) checkPrevious(s *history.Step, result *history.StepResult, lo, hi int32) bool {
 	if result == nil || !s.Previous || e.unavailable && len(result.Pairs) == 0 {
 		return true
@@ -493,7 +499,8 @@ func (e *evaluation) checkRead(s *history.Step, result *history.StepResult) bool
 	return true
 }
 
-// checkPairs compares the pairs of a range with the state.
+// checkPairs compares the key-value pairs that the step s returned with the replayed state of the
+// keys [lo, hi).
 func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo, hi int32) bool {
 	at := e.space.next(lo, hi)
 	if s.Reverse {

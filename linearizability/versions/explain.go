@@ -61,7 +61,8 @@ func (c *checker) describeWrite(i int32, at uint64) string {
 	return fmt.Sprintf("%s's %s (revision %d)", c.clientName(i), what, at)
 }
 
-// pairText formats a returned pair: "a=2 (revision 5)".
+// pairText formats a returned key-value pair: "a=2 (revision 5)". If keyOnly is set, it omits the
+// value.
 func pairText(p *history.Pair, keyOnly bool) string {
 	text := history.Text(p.Key)
 	if !keyOnly {
@@ -204,8 +205,9 @@ func (c *checker) describeEntry(key int32, e *entry) string {
 	return fmt.Sprintf("%s was %s, by %s", name, history.Of(e.value), c.describeWrite(e.by, e.mod))
 }
 
-// describeWrongVersion is describeConflict for a result with a version of a key that the state does
-// not have.
+// describeWrongVersion explains a result that shows a version of a key that the replayed state does
+// not have. It returns the anomaly, a sentence, and the operations other than x.op that the
+// sentence mentions.
 func (c *checker) describeWrongVersion(x *conflict) (verdict.Kind, string, []int32) {
 	keyOnly := x.step != nil && x.step.KeysOnly || x.conflictReason == noWriter && x.reported != 0
 	found, mod := &x.found, uint64(x.pair.Revision)
@@ -280,8 +282,9 @@ func (c *checker) wasAttempted(key int32, value string) bool {
 	return found
 }
 
-// describeNoWriter is describeConflict for a value at a revision at which no operation can have
-// written it.
+// describeNoWriter explains a result that shows a value at a revision at which no operation can
+// have written it. It returns the anomaly, a sentence that begins with `text`, and the write that
+// the sentence mentions, or none. keyOnly is true if the result has the key without its value.
 func (c *checker) describeNoWriter(x *conflict, text string, keyOnly bool) (verdict.Kind, string, []int32) {
 	kind, why, by := verdict.Phantom, "but no client wrote that", none
 	for i := range c.h.Operations {
@@ -317,7 +320,8 @@ func (c *checker) describeNoWriter(x *conflict, text string, keyOnly bool) (verd
 	return kind, text + ", " + why, []int32{by}
 }
 
-// describeWrongBranch is describeConflict for a transaction that took the wrong branch.
+// describeWrongBranch explains a transaction that took the wrong branch. It returns the anomaly, a
+// sentence, and the operations other than x.op that the sentence mentions.
 func (c *checker) describeWrongBranch(x *conflict) (verdict.Kind, string, []int32) {
 	t := c.h.Operations[x.op].Transaction
 	text := c.describeOperation(x.op)

@@ -142,8 +142,8 @@ func (c *checker) describeResult(i int32) string {
 	return c.describeOperation(i)
 }
 
-// readsKeyOf reports whether the operation read accesses a key that the operation write may have
-// written.
+// readsKeyOf reports whether the operation with the index `read` accesses a key that the operation
+// with the index `write` may have written.
 func (c *checker) readsKeyOf(read, write int32) bool {
 	o := &c.h.Operations[read]
 	if o.Kind != history.Transact {

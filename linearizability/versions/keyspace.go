@@ -30,7 +30,7 @@ type keyspace struct {
 	entries []entry
 
 	words    []uint64 // a bit for each present key
-	nonEmpty []uint64 // a bit for each word that is not empty
+	nonEmpty []uint64 // a bit for each element of `words` that is not 0
 	sums     []int32  // a Fenwick tree over the numbers of bits in words
 
 	// undo is the undo log: the entry that each write replaced. It is kept only if undoable is set.
@@ -44,7 +44,8 @@ type undoRecord struct {
 	entry
 }
 
-// newKeyspace returns a keyspace for the given keys, in which all of them are absent.
+// newKeyspace returns a keyspace for the given keys, in which all of them are absent. If undoable
+// is set, it keeps an undo log, so that writes can be rolled back.
 func newKeyspace(names []string, undoable bool) *keyspace {
 	slices.Sort(names)
 	names = slices.Compact(names)
@@ -80,7 +81,8 @@ func (s *keyspace) rollBack(n int) {
 	}
 }
 
-// updatePresence updates the bitsets and the Fenwick tree if a key appears or disappears.
+// updatePresence updates the bitsets of present keys and the Fenwick tree of their counts. `was`
+// and `is` say whether the key is present before and after a write.
 func (s *keyspace) updatePresence(key int32, was, is bool) {
 	if was == is {
 		return

@@ -8,7 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// event is a result to compare with the state at the revision at. Events are sorted by position.
+// event is a result to compare with the state at the revision `at`. Events are sorted by revision,
+// and the write of a revision comes before the reads at it.
 type event struct {
 	at    uint64
 	op    int32

@@ -21,13 +21,16 @@ type checker struct {
 	events       []event
 	unknown      []unknownWrite
 	unknownByKey unknownIndex
-	claims       []claim     // sorted by revision
-	taken        revisionSet // the revisions of the known writes
+	// claims are the revisions that results show as written but no known write has, ascending.
+	claims []claim
+	taken  revisionSet // the revisions of the known writes
 	// maybeTaken has the revisions of the operations that do not report whether they changed any
 	// key. Such an operation may or may not be the write of its revision.
 	maybeTaken revisionSet
 	space      *keyspace
-	lastSeen   []observation // by key
+	// lastSeen is, for each key, the version that a result last showed, and at which store
+	// revision.
+	lastSeen []observation
 	// lastAbsent is, for each key, the newest revision at which a result showed the key absent. A
 	// range read updates it only if the key's absence caused a conflict.
 	lastAbsent []uint64
@@ -36,9 +39,11 @@ type checker struct {
 	written     uint64       // the last revision that was written, if known
 	checkpoints []checkpoint // by event
 	placed      []placement  // the unknown writes that have taken effect, in that order
-	guesses     []placement  // the placements that the search chose, sorted by revision
+	// guesses are the revisions that the search chose for writes of unknown outcome, ascending.
+	guesses []placement
 	// ignoreClaims makes the replay apply the writes of unknown outcome only where `guesses` puts
-	// them. Otherwise the replay also places a write wherever a claim requires one.
+	// them. Otherwise the replay also applies one at each revision that a result shows as written
+	// but no known write has (`claims`).
 	ignoreClaims bool
 
 	steps     int64
@@ -111,8 +116,9 @@ func (c *checker) budgetEnd() search.End {
 	return search.Finished
 }
 
-// placeWritesBefore applies the writes of unknown outcome that c.claims and c.guesses put between
-// the previous event and the position `until`.
+// placeWritesBefore applies the writes of unknown outcome that results require (c.claims) or the
+// search chose (c.guesses) between the previous event and `until`, a sort key as the function
+// position returns it. It returns the conflict, or nil.
 func (c *checker) placeWritesBefore(until uint64) *conflict {
 	if len(c.unknown) == 0 {
 		return nil

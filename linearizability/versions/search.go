@@ -9,11 +9,13 @@ const (
 	// revisionsPerWrite is how many revisions are tried for each write of unknown outcome that may
 	// fix a conflict.
 	revisionsPerWrite = 3
-	// optionsMax bounds how many placements are tried for one conflict.
+	// optionsMax bounds how many placements (a write of unknown outcome, and a revision for it) are
+	// tried for one result that conflicts with the replay.
 	optionsMax = 64
 )
 
-// repair is a choice point of the heuristic search: the placements that may fix one conflict.
+// repair is a choice point of the heuristic search. It lists the placements (a write of unknown
+// outcome, and a revision for it) that may fix one result that conflicts with the replay.
 type repair struct {
 	options []placement
 	tried   int
@@ -52,8 +54,9 @@ func (c *checker) replayWithRepairs() (bad *conflict, certain bool) {
 	}
 }
 
-// nextRepair backtracks to the newest repair with an untried placement, applies that placement and
-// rewinds the replay. It returns false if there is none.
+// nextRepair backtracks to the newest choice point in repairs that has an untried option, assigns
+// that option's revision to its write of unknown outcome, and rewinds the replay. It returns false
+// if no option is left.
 func (c *checker) nextRepair(repairs *[]repair) bool {
 	from := uint64(1<<64 - 1)
 	for len(*repairs) > 0 {
@@ -76,7 +79,8 @@ func (c *checker) nextRepair(repairs *[]repair) bool {
 	return false
 }
 
-// repairOptions returns placements that may fix a conflict, the likeliest first.
+// repairOptions returns the placements (a write of unknown outcome, and a revision for it) that may
+// fix the conflict between a result and the replay, the likeliest first.
 func (c *checker) repairOptions(bad *conflict) []placement {
 	var all []placement
 	for _, i := range c.candidateWrites(bad.lo, bad.hi, bad.fix) {
@@ -91,8 +95,8 @@ func (c *checker) repairOptions(bad *conflict) []placement {
 			all = append(all, placement{i, at})
 		}
 	}
-	// Most writes take effect soon after their invocation, or never. So the revisions closest to a
-	// write's floor are tried first.
+	// Most writes take effect soon after their invocation, or never. So the revisions closest to
+	// floor, the newest revision known at the write's invocation, are tried first.
 	slices.SortStableFunc(all, func(a, b placement) int {
 		return cmp.Or(cmp.Compare(a.revision-c.unknown[a.write].floor, b.revision-c.unknown[b.write].floor),
 			cmp.Compare(b.revision, a.revision))
@@ -100,7 +104,8 @@ func (c *checker) repairOptions(bad *conflict) []placement {
 	return all[:min(len(all), optionsMax)]
 }
 
-// nextFreeRevision returns the first revision from x on that no known write, claim or guess has.
+// nextFreeRevision returns the first revision from x on that no known write has, that no result
+// shows as written, and that the search has not assigned.
 func (c *checker) nextFreeRevision(x uint64) uint64 {
 	for {
 		y := c.taken.nextFree(x)
@@ -162,8 +167,8 @@ func (c *checker) mayWriteRange(op, lo, hi int32) (found bool) {
 	return found
 }
 
-// isClaimed reports whether a result confirms that a key was written at the revision of its entry
-// e.
+// isClaimed reports whether a result confirms that a write of unknown outcome wrote the key at
+// e.mod, its mod revision in the replay.
 func (c *checker) isClaimed(key int32, e *entry) bool {
 	i, _ := slices.BinarySearchFunc(c.claims, e.mod, func(x claim, r uint64) int { return cmp.Compare(x.revision, r) })
 	for ; e.present && i < len(c.claims) && c.claims[i].revision == e.mod; i++ {
@@ -175,15 +180,16 @@ func (c *checker) isClaimed(key int32, e *entry) bool {
 }
 
 // possibleWriters returns the writes of unknown outcome that were invoked early enough to have
-// written the pair of a noWriter conflict.
+// written bad.pair, a returned key and value whose revision has no writer in the replay.
 func (c *checker) possibleWriters(bad *conflict) []int32 {
 	return slices.DeleteFunc(c.candidateWrites(bad.lo, bad.hi, fixByPut), func(i int32) bool {
 		return c.unknown[i].floor >= bad.at || !c.mayHaveWritten(i, bad)
 	})
 }
 
-// countNeededWrites counts the revisions, up to that of a noWriter conflict, at which results show
-// the same value of the key. Each of them needs a separate write.
+// countNeededWrites counts the revisions up to bad.at that no known write has, and at which results
+// show the key and value of bad.pair (any value, if that result has none). Each of them needs a
+// separate write of unknown outcome.
 func (c *checker) countNeededWrites(bad *conflict) int {
 	n, last := 0, uint64(0)
 	for _, x := range c.claims {
@@ -195,7 +201,8 @@ func (c *checker) countNeededWrites(bad *conflict) int {
 	return n
 }
 
-// mayHaveWritten reports whether the unknown write i may write the pair of a noWriter conflict.
+// mayHaveWritten reports whether c.unknown[i], a write of unknown outcome, may write the key and
+// value of bad.pair.
 func (c *checker) mayHaveWritten(i int32, bad *conflict) bool {
 	found := false
 	c.forEachWrite(c.unknown[i].op, func(a possibleWrite) {
@@ -213,7 +220,7 @@ func (c *checker) searchExhaustively(after uint64) bool {
 		return !c.exhausted
 	}
 	if n := len(c.guesses); n > 0 && c.unknown[c.guesses[n-1].write].revision == 0 {
-		return false // the last guess has no effect at its revision
+		return false // the write placed last changes nothing at its revision
 	}
 	until := c.events[c.next].at
 	if !c.events[c.next].reads {

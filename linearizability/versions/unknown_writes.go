@@ -64,7 +64,8 @@ func (c *checker) forEachWrite(op int32, f func(possibleWrite)) {
 	forEachStep(o.Transaction.Else, step)
 }
 
-// indexUnknownWrites builds c.unknownByKey.
+// indexUnknownWrites indexes the writes of unknown outcome by the keys that they may change, in
+// c.unknownByKey.
 func (c *checker) indexUnknownWrites() {
 	c.unknownByKey = unknownIndex{puts: map[int32][]int32{}, deletes: map[int32][]int32{}}
 	for i := range c.unknown {
@@ -81,8 +82,8 @@ func (c *checker) indexUnknownWrites() {
 	}
 }
 
-// candidateWrites returns the writes of unknown outcome, as indices into c.unknown, that may
-// perform a write of kind w on a key in [lo, hi).
+// candidateWrites returns the writes of unknown outcome, as indices into c.unknown, that may change
+// a key in [lo, hi). w selects puts, deletes, both or neither.
 func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 	var found []int32
 	if w == noFix || len(c.unknown) == 0 {
@@ -121,7 +122,8 @@ func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 	return slices.Compact(found)
 }
 
-// collectClaims collects the claims of all results, sorted by revision and without duplicates.
+// collectClaims fills c.claims with the revisions that results show as written but no known write
+// has, sorted and without duplicates.
 func (c *checker) collectClaims() {
 	if len(c.unknown) == 0 {
 		return
@@ -174,8 +176,9 @@ func boolToInt(b bool) int {
 	return 0
 }
 
-// placeClaimed places a write of unknown outcome that satisfies claims, which all have the same
-// revision. It returns a conflict if no write does.
+// placeClaimed applies a write of unknown outcome that produces claims: the keys and values that
+// results show as written at one revision, which no known write has. It returns a conflict if no
+// write does.
 func (c *checker) placeClaimed(claims []claim) *conflict {
 	at := claims[0].revision
 	candidates := c.candidateWrites(claims[0].key, claims[0].key+1, fixByPut)
@@ -189,7 +192,7 @@ func (c *checker) placeClaimed(claims []claim) *conflict {
 		}
 	}
 	if c.maybeTaken.has(at) {
-		return nil // an operation in maybeTaken may be the writer
+		return nil // an operation that does not report whether it wrote may be the writer
 	}
 	// No write satisfies the claims in the current state. An earlier write of unknown outcome may
 	// still fix this conflict, by making a candidate's condition true.
@@ -201,8 +204,9 @@ func (c *checker) placeClaimed(claims []claim) *conflict {
 	}
 }
 
-// tryPlace applies the unknown write i at a revision. If the write changes nothing or does not
-// satisfy claims, tryPlace undoes it and returns false.
+// tryPlace applies c.unknown[i], a write of unknown outcome, at the revision `at`. If the write
+// changes nothing, or does not produce what results show at that revision (claims), tryPlace undoes
+// it and returns false.
 func (c *checker) tryPlace(i int32, at uint64, claims []claim) bool {
 	before := len(c.space.undo)
 	ok := c.executeUnknown(c.unknown[i].op, at)

@@ -186,7 +186,7 @@ const (
 )
 
 // changeOf returns whether o changed its key, as far as its own result shows. For an unknown
-// outcome it returns never.
+// outcome it returns changesNothing.
 func changeOf(o *history.Operation) change {
 	switch {
 	case o.Outcome != history.Done:

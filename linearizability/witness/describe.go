@@ -120,7 +120,8 @@ func (l *contractChecker) describeMoment(p version, i int32) string {
 	return "by then"
 }
 
-// verb returns what the write of p did to the previous value.
+// verb returns what the write of this version did to the previous value: "overwritten" or
+// "deleted".
 func (p version) verb() string {
 	if p.present {
 		return "overwritten"
@@ -211,8 +212,8 @@ func (l *contractChecker) describeLateWrite(c claim, writer, passed int32) strin
 		l.describeResult(c.by), l.describeWrite(writer), l.describeResult(passed))
 }
 
-// describePrecondition is describeResult for d.op. If its outcome is unknown, the text cites the
-// result that reveals its revision.
+// describePrecondition describes the operation d.op and its result. If its outcome is unknown, the
+// text cites the result that reveals its revision.
 func (t *keyHistory) describePrecondition(d precondition) string {
 	if d.revealedBy == none {
 		return t.describeResult(d.op)

@@ -53,7 +53,8 @@ type keyHistory struct {
 	unknown unknownWrites
 }
 
-// checkKey checks the contract for the operations on one key.
+// checkKey checks the store's guarantees on revisions (history.Contract) for the operations on one
+// key.
 func (l *contractChecker) checkKey(part history.Partition) {
 	t := &keyHistory{contractChecker: l, key: part.Key, ops: part.Operations}
 	t.addWrites()
@@ -105,7 +106,8 @@ func compareVersions(a, b version) int {
 	return cmp.Compare(a.by, b.by)
 }
 
-// find returns the index of the newest version up to a revision, or -1.
+// find returns the index in t.versions of the newest version at or before the given revision, or
+// -1.
 func (t *keyHistory) find(revision uint64) int {
 	n, ok := slices.BinarySearchFunc(t.versions, revision, func(p version, r uint64) int {
 		return cmp.Compare(p.revision, r)
@@ -125,8 +127,9 @@ func (t *keyHistory) versionAt(revision uint64) version {
 	return version{by: none, writer: none, present: initial.Present, hasValue: true, value: initial, seenBy: none}
 }
 
-// addResults compares each revision that a result observed with the write that has this revision.
-// If no acknowledged write of the key has it, the claim is added to t.claims.
+// addResults compares each key revision that a result observed with the acknowledged write that has
+// this revision. If the key has no such write, or only a delete that may have found nothing, the
+// observation is added to t.claims.
 func (t *keyHistory) addResults() {
 	for _, i := range t.ops {
 		c, ok := t.observedRevision(i)
@@ -184,7 +187,9 @@ func (t *keyHistory) readRevision(i int32) (claim, bool) {
 	}, true
 }
 
-// checkObservation compares a claim with the acknowledged write p that has its revision.
+// checkObservation compares c, a result's observation of a key revision, with p, the acknowledged
+// write that has this revision. It reports a violation if their values differ, or if the result
+// returned before the write was invoked.
 func (t *keyHistory) checkObservation(p *version, c claim) {
 	reader, writer := &t.Operations[c.by], &t.Operations[p.by]
 	switch {
@@ -202,15 +207,16 @@ func (t *keyHistory) checkObservation(p *version, c claim) {
 	}
 }
 
-// extendSeen records that the claim's result still observed this version.
+// extendSeen raises p.seen, the newest store revision at which this version was still observed, to
+// that of the observation c.
 func (p *version) extendSeen(c claim) {
 	if c.seen > p.seen {
 		p.seen, p.seenBy = c.seen, c.seenBy
 	}
 }
 
-// mergeClaims merges the claims that have the same revision. It reports two different values at one
-// revision as a split brain.
+// mergeClaims merges the observations in t.claims that are of the same key revision. It reports two
+// different values at one revision as a split brain.
 func (t *keyHistory) mergeClaims() {
 	slices.SortFunc(t.claims, func(a, b claim) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.by, b.by))
@@ -236,8 +242,8 @@ func (t *keyHistory) mergeClaims() {
 	t.claims = kept
 }
 
-// addClaims matches each claim with a write of unknown outcome that may have created it, and adds
-// the matched claims as versions.
+// addClaims matches each observed revision that no acknowledged write has (t.claims) with a write
+// of unknown outcome that may have created it, and adds the matched revisions to t.versions.
 func (t *keyHistory) addClaims() {
 	if len(t.claims) == 0 {
 		return

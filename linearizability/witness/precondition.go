@@ -18,7 +18,8 @@ const (
 	wantOtherValue    // the key does not hold precondition.value, which is present
 )
 
-// precondition is what the result of op requires of the key's newest version up to the revision at.
+// precondition is the state in which the operation `op` must have found the key, according to its
+// result. It applies to the key's newest version at or before the store revision `at`.
 type precondition struct {
 	op       int32
 	at       uint64
@@ -72,8 +73,9 @@ func (t *keyHistory) checkResult(i int32) {
 	}
 }
 
-// checkWrite checks the state that an acknowledged write found. If the write changed the key, that
-// is the state at the preceding revision.
+// checkWrite checks that the acknowledged write o found the key in a state that its result allows.
+// If the write changed the key, that is the state at the preceding revision. d has the write's
+// index and revision.
 func (t *keyHistory) checkWrite(d precondition, o *history.Operation) {
 	switch changeOf(o) {
 	case mayChange:
@@ -93,7 +95,8 @@ func (t *keyHistory) checkWrite(d precondition, o *history.Operation) {
 	t.checkPrecondition(d)
 }
 
-// withObservation completes d from the value or revision that o observed.
+// withObservation returns the precondition d, set to require the key revision or else the value
+// that o observed.
 func (t *keyHistory) withObservation(d precondition, o *history.Operation) precondition {
 	switch {
 	case o.KeyRevision != 0:
@@ -106,7 +109,8 @@ func (t *keyHistory) withObservation(d precondition, o *history.Operation) preco
 	return d
 }
 
-// withTrueCondition completes d from a condition that held.
+// withTrueCondition returns the precondition d, set to require a state in which the write condition
+// c holds.
 func (d precondition) withTrueCondition(c history.Condition) precondition {
 	present, implied := impliedPresence(c)
 	switch {
@@ -123,7 +127,8 @@ func (d precondition) withTrueCondition(c history.Condition) precondition {
 	return d
 }
 
-// withFalseCondition completes d from a condition that failed.
+// withFalseCondition returns the precondition d, set to require a state in which the write
+// condition c fails.
 func (d precondition) withFalseCondition(c history.Condition) precondition {
 	present, implied := impliedPresence(c)
 	switch {
@@ -150,7 +155,7 @@ func (t *keyHistory) checkClaimedWrites() {
 		}
 		o := &t.Operations[p.writer]
 		if o.Condition.Kind == history.RevisionEquals && o.Condition.Revision >= p.revision {
-			continue // left to the per-key tiers, which check conditions, too
+			continue // checkers of single keys (tiers) check this write's condition, too
 		}
 		t.checkPrecondition(precondition{
 			op: p.writer, at: p.revision - 1, revealedBy: p.by,
@@ -158,8 +163,8 @@ func (t *keyHistory) checkClaimedWrites() {
 	}
 }
 
-// checkPrecondition reports a violation if the newest known version does not meet d, and no write
-// of unknown revision can have followed that version.
+// checkPrecondition reports a violation if the key's newest known version is not the state d that a
+// result requires, and no write of unknown revision can have followed that version.
 func (t *keyHistory) checkPrecondition(d precondition) {
 	if d.kind == wantAnything || t.isReported(d.op) {
 		return
@@ -182,8 +187,8 @@ func (t *keyHistory) checkPrecondition(d precondition) {
 	t.reportMismatch(d, p)
 }
 
-// unknownWriteMayMeet reports whether a write of unknown revision may have met d at a revision in
-// (low, d.at].
+// unknownWriteMayMeet reports whether a write of unknown revision may have made the precondition d
+// true, by taking effect at a revision in (low, d.at].
 func (t *keyHistory) unknownWriteMayMeet(d precondition, low uint64) bool {
 	may := func(above uint64, ok bool) bool { return ok && t.hasFreeRevision(max(low, above), d.at) }
 	switch d.kind {
@@ -198,8 +203,8 @@ func (t *keyHistory) unknownWriteMayMeet(d precondition, low uint64) bool {
 		may(t.unknown.appends.lowestFloor())
 }
 
-// reportOverwritten reports an operation that observed a version after the next version, p, had
-// replaced it.
+// reportOverwritten reports a violation: the operation d.op observed a version of the key after the
+// next version, p, had replaced it.
 func (t *keyHistory) reportOverwritten(d precondition, p version) {
 	o, writer := &t.Operations[d.op], &t.Operations[p.by]
 	kind := verdict.StaleRead
@@ -217,7 +222,8 @@ func (t *keyHistory) reportOverwritten(d precondition, p version) {
 	t.report(kind, d.op, t.describeOverwritten(d, p, kind), t.evidence(d, p)...)
 }
 
-// reportMismatch reports an operation that is inconsistent with p, the newest version of its key.
+// reportMismatch reports a violation: p, the key's newest version when the operation d.op was
+// evaluated, is not the state d that the operation's result requires.
 func (t *keyHistory) reportMismatch(d precondition, p version) {
 	o := &t.Operations[d.op]
 	reads := o.Kind == history.Get || o.Outcome == history.ConditionFailed
@@ -241,7 +247,8 @@ func (t *keyHistory) reportMismatch(d precondition, p version) {
 	t.report(kind, d.op, t.describeMismatch(d, p, kind), t.evidence(d, p)...)
 }
 
-// isDoubleCAS reports whether op and the write of p both succeeded on the same condition.
+// isDoubleCAS reports whether operation op and the write that created version p both succeeded on
+// the same condition.
 func (t *keyHistory) isDoubleCAS(op int32, p version) bool {
 	a, b := t.Operations[op].Condition, t.Operations[p.by].Condition
 	return !p.inferred && a.Kind != history.Always && a == b
@@ -251,8 +258,8 @@ func (t *keyHistory) isDoubleCAS(op int32, p version) bool {
 // thoroughly broken store is as fast as checking a correct one.
 const neighboursMax = 1000
 
-// heldRecently reports whether v is the initial value, or the value of one of the last versions
-// before a revision.
+// heldRecently reports whether v is the key's initial value, or the value of one of the
+// neighboursMax versions that precede the version current at the revision `before`.
 func (t *keyHistory) heldRecently(v history.Value, before uint64) bool {
 	past := t.versions[:t.find(before)]
 	for _, p := range past[max(0, len(past)-neighboursMax):] {
@@ -263,7 +270,8 @@ func (t *keyHistory) heldRecently(v history.Value, before uint64) bool {
 	return t.Origin.Initial == v
 }
 
-// evidence returns the operations, other than d.op, that show that d is not met.
+// evidence returns the operations, other than d.op, that show that the key was at version p and so
+// did not meet the precondition d. The list may contain the index none.
 func (t *keyHistory) evidence(d precondition, p version) []int32 {
 	ops := []int32{p.by, p.writer, d.revealedBy}
 	if d.kind != wantRevision && p.seen > p.revision && p.seen >= d.at {

@@ -22,12 +22,14 @@ type replayer struct {
 	state model.State
 	// latest is the latest invocation among the operations in `order`. Real-time order forbids
 	// appending an operation that returned before it.
-	latest         int64
-	earliestReturn []int64 // caches deadline for each slot; built on first use
-	probes         int     // the remaining budget of insertions to try
+	latest int64
+	// earliestReturn caches the result of the method deadline for each position. It is built on
+	// first use.
+	earliestReturn []int64
+	probes         int // the remaining budget of insertions to try
 }
 
-// run verifies the plan. If it returns true, w.order is a linearization.
+// run replays the planned order against the model. If it returns true, w.order is a linearization.
 func (w *replayer) run() bool {
 	w.order = make([]int32, 0, len(w.slots)+len(w.floating))
 	for at := range w.slots {
@@ -41,8 +43,8 @@ func (w *replayer) run() bool {
 	return len(w.floating) == 0 || w.appendFloating(len(w.slots)) && len(w.floating) == 0
 }
 
-// appendSlot appends the operation of a slot. If that is illegal, it tries again after an
-// unobserved write of unknown outcome.
+// appendSlot appends the operation at position `at` of the planned order to the linearization. If
+// that is illegal, it tries again after a write of unknown outcome that no result observed.
 func (w *replayer) appendSlot(at int) bool {
 	i := w.slots[at].op
 	if !w.state.Value.Present && changeOf(w.ops[i].Operation) == mayChange {
@@ -52,8 +54,8 @@ func (w *replayer) appendSlot(at int) bool {
 	if w.step(i) || w.appendAfterUnknown(at) {
 		return true
 	}
-	// The slot's operation is illegal here. A write of unknown outcome can be skipped, since it may
-	// have had no effect. If a later result depends on it, that result fails.
+	// The planned operation is illegal here. A write of unknown outcome can be skipped, since it
+	// may have had no effect. If a later result depends on it, that result fails.
 	o := w.ops[i]
 	return o.Outcome == history.Unknown && o.Wrote != 0
 }
@@ -66,8 +68,8 @@ func (w *replayer) addFloating(i int32) {
 	w.floating = slices.Insert(w.floating, n, i)
 }
 
-// step appends an operation if real-time order and the model allow it. A write of unknown outcome
-// is appended only if it takes effect.
+// step appends operation i to the linearization if real-time order and the model allow it, and
+// reports whether it did. A write of unknown outcome is appended only if it takes effect.
 func (w *replayer) step(i int32) bool {
 	o := w.ops[i]
 	if o.Return < w.latest {
@@ -89,9 +91,9 @@ func hasEffect(before, after model.State, o model.Op) bool {
 	return before != after || o.Kind == history.Put && before.Value == o.Value && o.Condition.Kind == history.Always
 }
 
-// appendAfterUnknown looks for an unobserved operation of unknown outcome after which the slot's
-// operation is legal, and appends both. That operation must have been invoked before any operation
-// of this or a later slot returned.
+// appendAfterUnknown looks for an unobserved operation of unknown outcome after which the operation
+// at position `at` of the planned order is legal, and appends both. The first must have been
+// invoked before any operation at this or a later position returned.
 func (w *replayer) appendAfterUnknown(at int) bool {
 	deadline := w.deadline(at)
 	state, latest, length := w.state, w.latest, len(w.order)
@@ -111,8 +113,9 @@ func (w *replayer) appendAfterUnknown(at int) bool {
 	return false
 }
 
-// appendFloating appends the operations without a position (w.floating) that are legal before the
-// slot `at`, and that no remaining slot precedes in real time. It fails if w.probes is used up.
+// appendFloating appends to the linearization the operations without a planned position
+// (w.floating) that are legal before position `at`, and that no remaining planned operation
+// precedes in real time. It fails if the budget of attempts, w.probes, is used up.
 func (w *replayer) appendFloating(at int) bool {
 	deadline, kept := w.deadline(at), w.floating[:0]
 	for n, i := range w.floating {
@@ -133,7 +136,8 @@ func (w *replayer) appendFloating(at int) bool {
 	return true
 }
 
-// deadline returns the earliest return among the slots from at on.
+// deadline returns the earliest return time among the operations at position `at` and later in the
+// planned order. An operation invoked after that time can't be inserted before `at`.
 func (w *replayer) deadline(at int) int64 {
 	if w.earliestReturn == nil {
 		w.earliestReturn = make([]int64, len(w.slots)+1)

@@ -11,7 +11,8 @@ import (
 // unknownWrites holds the writes on one key whose own results report no revision.
 type unknownWrites struct {
 	puts, deletes, appends writeSet
-	// byValue has the lowest floor among the puts of each value. It is built on first use.
+	// byValue maps each value to the lowest revision above which one of its puts may have taken
+	// effect. It is built on first use.
 	byValue map[string]uint64
 }
 
@@ -20,8 +21,8 @@ type unknownWrites struct {
 // itself.
 type writeSet struct {
 	writes []floor
-	// low is the lowest floor in the set. The write with this floor can have had any revision that
-	// another write of the set can have had.
+	// low is the lowest of the revisions that the writes must exceed. The write with this bound can
+	// have had any revision that another write of the set can have had.
 	low uint64
 }
 
@@ -32,7 +33,8 @@ func (p *writeSet) add(above uint64, op int32) {
 	p.writes = append(p.writes, floor{above, op})
 }
 
-// lowestFloor returns the lowest floor, and false if the set is empty.
+// lowestFloor returns the lowest revision above which some write of the set may have taken effect,
+// and false if the set is empty.
 func (p *writeSet) lowestFloor() (uint64, bool) { return p.low, len(p.writes) > 0 }
 
 func (s *unknownWrites) add(o *history.Operation, above uint64, op int32) {
@@ -46,7 +48,8 @@ func (s *unknownWrites) add(o *history.Operation, above uint64, op int32) {
 	}
 }
 
-// lowestFloorOf is lowestFloor for the puts of one value.
+// lowestFloorOf returns the lowest revision above which some put of v, among the puts of unknown
+// revision, may have taken effect. It returns false if there is no such put.
 func (t *keyHistory) lowestFloorOf(v history.Value) (uint64, bool) {
 	if t.unknown.byValue == nil {
 		t.unknown.byValue = map[string]uint64{}
@@ -61,15 +64,17 @@ func (t *keyHistory) lowestFloorOf(v history.Value) (uint64, bool) {
 	return low, ok
 }
 
-// matching is a bipartite matching of a key's claims with the writes of unknown revision that may
-// have created them. Each write has at most one revision, which is above its floor. The matching is
-// greedy: claims come in ascending order, and each takes the remaining write of its value with the
-// lowest floor. If that floor is too high, the claims so far outnumber the writes that can have
-// created them, so no matching exists (Hall's condition).
+// matching is a bipartite matching of claims (revisions of a key that results observed, but no
+// acknowledged write has) with the writes of unknown revision that may have created them. Each
+// write has at most one revision, which is above its floor, the lower bound that real-time order
+// sets. The matching is greedy: claims come in ascending order, and each takes the remaining write
+// of its value with the lowest floor. If that floor is too high, the claims so far outnumber the
+// writes that can have created them, so no matching exists (Hall's condition).
 type matching struct {
 	*keyHistory
-	writes map[string][]floor // by value, sorted by floor
-	// taken holds the matched claims, by value.
+	// writes holds the puts of each value, sorted by the revision that each must exceed.
+	writes map[string][]floor
+	// taken holds, by value, the observed revisions that are already matched with a write.
 	taken   map[string][]claim
 	refused map[string]int32 // the first refused put of each value
 }
@@ -95,8 +100,9 @@ func newMatching(t *keyHistory) *matching {
 	return m
 }
 
-// matchClaim reports whether the key was certainly written at the claimed revision. If the claims
-// up to c can't all be true, it reports a violation by c's result.
+// matchClaim looks for a write of unknown revision that explains c, a revision of the key that a
+// result observed. It reports whether the key was certainly written at that revision. If the
+// observations up to c can't all be true, it reports a violation by c's result.
 func (m *matching) matchClaim(c claim) bool {
 	if g := m.writerOf(c.revision); g != none {
 		m.report(verdict.RevisionMismatch, c.by, m.describeOtherWrite(c.by, g, c.revision), g)
@@ -123,8 +129,8 @@ func (m *matching) matchClaim(c claim) bool {
 	return true
 }
 
-// mayBeInitialOrAppend reports whether a claim may refer to the initial value, or to an append,
-// whose resulting value is not known.
+// mayBeInitialOrAppend reports whether the observed revision c may be that of the initial value, or
+// of an append, whose resulting value is not known.
 func (m *matching) mayBeInitialOrAppend(c claim) bool {
 	initial := m.Origin.Initial
 	if initial.Present && (!c.hasValue || c.value == initial) {
@@ -134,7 +140,9 @@ func (m *matching) mayBeInitialOrAppend(c claim) bool {
 	return ok && low < c.revision
 }
 
-// reportUnmatched reports the result of a claim for which no write is left.
+// reportUnmatched reports a violation: a result (c) shows a value at a revision, and no write of
+// unknown revision is left that can have put it there. writes are the puts of that value, and taken
+// the earlier observations that were matched with them.
 func (m *matching) reportUnmatched(c claim, taken []claim, writes []floor) {
 	if len(taken) > 0 {
 		also := []int32{}
@@ -162,8 +170,9 @@ func (m *matching) reportUnmatched(c claim, taken []claim, writes []floor) {
 	m.report(verdict.Phantom, c.by, m.describePhantom(c))
 }
 
-// reportLateWrite reports a claim whose value was written only by operations invoked after the
-// store had passed the claimed revision.
+// reportLateWrite reports a violation: a result (c) shows a value at some revision, but all writes
+// of that value were invoked after the store had reached that revision. writer is the earliest such
+// write.
 func (m *matching) reportLateWrite(c claim, writer int32) {
 	reader, passed := &m.Operations[c.by], m.floors[writer].by
 	switch {
@@ -176,7 +185,7 @@ func (m *matching) reportLateWrite(c claim, writer int32) {
 	}
 }
 
-// soleWriter returns the only write that can have created the claim, or none.
+// soleWriter returns the only write that can have created the observed revision c, or none.
 func (m *matching) soleWriter(c claim) int32 {
 	if !c.hasValue || m.mayBeInitialOrAppend(c) || len(m.writes[c.value.Data]) != 1 {
 		return none
@@ -184,8 +193,8 @@ func (m *matching) soleWriter(c claim) int32 {
 	return m.writes[c.value.Data][0].by
 }
 
-// removeMatched removes puts from m.unknown if all puts of their value are matched with claims.
-// Such puts can't have had any other revision.
+// removeMatched removes the puts of a value from m.unknown if each of them is matched with a
+// revision that a result observed. Such puts can't have had any other revision.
 func (m *matching) removeMatched() {
 	rest := writeSet{}
 	for _, f := range m.unknown.puts.writes {
@@ -196,7 +205,8 @@ func (m *matching) removeMatched() {
 	m.unknown.puts = rest
 }
 
-// findWriteOfValue finds an acknowledged put of the claimed value, which has another revision.
+// findWriteOfValue finds an acknowledged put of the value that c observed. That put has another
+// revision than c.
 func (m *matching) findWriteOfValue(c claim) (int32, bool) {
 	for _, i := range m.ops {
 		if o := &m.Operations[i]; o.Kind == history.Put && o.Outcome == history.Done && o.Value == c.value &&

@@ -52,7 +52,7 @@ func (b *violations) report(kind verdict.Kind, op int32, sentence string, others
 	}
 }
 
-// truncate keeps the violationsMax violations that were completed first.
+// truncate keeps only violationsMax violations: those whose operations had all returned earliest.
 func (b *violations) truncate() {
 	slices.SortFunc(b.found, func(x, y violation) int {
 		return cmp.Or(cmp.Compare(x.completedAt, y.completedAt), cmp.Compare(x.op, y.op))

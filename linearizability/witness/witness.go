@@ -55,7 +55,7 @@ const (
 	byRevision orderingRule = iota
 	// byWrite uses revisions only to find the write that a result observed. It orders the results
 	// between two writes by invocation, which respects real-time order among them. Results without
-	// any revision get no slot.
+	// any revision get no fixed position.
 	byWrite
 )
 
@@ -72,8 +72,9 @@ type slot struct {
 
 // plan is a candidate order that is not yet verified.
 type plan struct {
-	slots    []slot
-	floating []int32 // results without a slot, sorted by invocation
+	slots []slot
+	// floating holds the operations with a result but no fixed position, sorted by invocation.
+	floating []int32
 	// unobserved holds the operations of unknown outcome that no result is known to have observed.
 	// Those with the most restrictive conditions come first: see specificity.
 	unobserved []int32
@@ -82,8 +83,9 @@ type plan struct {
 // revisionMax is the largest revision that fits into slot.rank.
 const revisionMax = 1<<63 - 1
 
-// buildPlan assigns slots to the operations. It fails on a transaction, on a revision above
-// revisionMax, and on an acknowledged write without a revision.
+// buildPlan sorts the operations into a candidate order by their revisions, and lists apart those
+// whose revisions give no position. It fails on a transaction, on a revision above revisionMax, and
+// on an acknowledged write without a revision.
 func (r orderingRule) buildPlan(ops []model.Op) (plan, bool) {
 	p := plan{slots: make([]slot, 0, len(ops))}
 	for i, o := range ops {
@@ -113,7 +115,7 @@ func (r orderingRule) buildPlan(ops []model.Op) (plan, bool) {
 
 // positionOf returns the revision by which an operation is ordered. after is 1 if the operation
 // follows the write of that revision, and 0 if it is that write. fixed is false if the operation
-// gets no slot.
+// gets no fixed position in the order.
 func (r orderingRule) positionOf(o model.Op) (revision, after uint64, fixed bool) {
 	switch {
 	case o.Outcome == history.Unknown, changeOf(o.Operation) == changesKey:
@@ -143,8 +145,8 @@ func specificity(o model.Op) int {
 	return 2
 }
 
-// groupByWrite gives all results between two writes the same rank, so that they are sorted by
-// invocation.
+// groupByWrite gives all results between two writes the same primary sort key (slot.rank), so that
+// they are sorted by invocation.
 func (p *plan) groupByWrite() {
 	rank := uint64(1)
 	for i := range p.slots {

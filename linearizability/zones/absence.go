@@ -14,17 +14,18 @@ import (
 // single source is early enough.
 type absenceIndex struct {
 	sources []int32 // clusters, by the invocation of their writers
-	invoked []int64 // the invocation times of sources
-	// byRevision holds the sources whose revision is known, sorted by revision. revisions holds
-	// those revisions in the same order.
+	// invoked[i] is the invocation time of the delete in sources[i].
+	invoked []int64
+	// byRevision holds the clusters of the deletes whose revision is known, sorted by revision.
+	// revisions holds those revisions in the same order.
 	byRevision []int32
 	revisions  []uint64
 }
 
 func (a *absenceIndex) add(c int32) { a.sources = append(a.sources, c) }
 
-// sortSources adds the initial cluster if the key starts absent, and sorts the sources by
-// invocation.
+// sortSources sorts a.sources, the clusters in which the key is absent, by invocation. It adds the
+// cluster of the initial value if the key starts absent.
 func (a *absenceIndex) sortSources(k *keyCheck) {
 	if k.clusters[initial].absent {
 		a.sources = append(a.sources, initial)
@@ -82,8 +83,8 @@ func (a *absenceIndex) guessSource(k *keyCheck, i int32, by preference) int32 {
 	return doubtful
 }
 
-// newestSource returns the source with the highest revision that operation i may have observed, or
-// none if revisions do not identify one.
+// newestSource returns the cluster of the delete with the highest revision that operation i may
+// have observed, or none if revisions do not identify one.
 func (a *absenceIndex) newestSource(k *keyCheck, i int32) int32 {
 	o := &k.ops[i]
 	seen := o.Revision

@@ -13,8 +13,9 @@ type block struct {
 	first, last int32
 }
 
-// buildBlocks chains the clusters into blocks. It returns a conflict if a chain violates real-time
-// order or is a cycle.
+// buildBlocks joins the clusters (each a write with its readers) that conditional writes link into
+// chains, called blocks. It returns the contradicting operations if a chain violates real-time
+// order or is a cycle, and otherwise nil.
 func (k *keyCheck) buildBlocks() []int32 {
 	k.blocks = append(k.blocks[:0], block{})
 	counted, chained := 0, 0
@@ -43,7 +44,9 @@ func (k *keyCheck) buildBlocks() []int32 {
 	return nil
 }
 
-// buildBlock builds the block that begins with the cluster first, and counts its clusters.
+// buildBlock builds a block: the chain of clusters (each a write with its readers) that conditional
+// writes link to the cluster `first`. length counts its clusters. conflict lists the contradicting
+// operations if the chain violates real-time order.
 func (k *keyCheck) buildBlock(first int32) (b block, length int, conflict []int32) {
 	b = block{f: latest, s: earliest, first: first}
 	for c := first; c != none; c = k.clusters[c].next {

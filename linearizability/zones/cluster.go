@@ -8,8 +8,9 @@ type cluster struct {
 	// observer is set if the writer's outcome is unknown. It is the operation that observed the
 	// value, which proves that the write took effect and must be included in the check.
 	observer int32
-	// f is the earliest return and s the latest invocation in the cluster. first and last are the
-	// operations with these times, or none while no operation of the cluster is included.
+	// f (finish) is the earliest return and s (start) the latest invocation among the write and its
+	// readers. first and last are the operations with these times, or none while the cluster is
+	// empty.
 	f, s        int64
 	first, last int32
 
@@ -63,8 +64,8 @@ func (k *keyCheck) findConflict() []int32 {
 	return k.findBlockConflict()
 }
 
-// include adds operation i to the check, and with it the write that i observed. It returns a
-// conflict, or nil.
+// include adds operation i, which e describes, to the check, and with it the write that i observed.
+// It returns the contradicting operations, or nil.
 func (k *keyCheck) include(i int32, e *entry) []int32 {
 	if e.writes != none {
 		k.clusters[e.writes].extendZone(i, e)
@@ -85,7 +86,8 @@ func (k *keyCheck) include(i int32, e *entry) []int32 {
 	return k.observe(i, e)
 }
 
-// observe records that operation i observed the cluster e.reads. It returns a conflict, or nil.
+// observe adds operation i, which e describes, to the cluster of the write that it observed
+// (e.reads). It returns the contradicting operations, or nil.
 func (k *keyCheck) observe(i int32, e *entry) []int32 {
 	c := &k.clusters[e.reads]
 	if c.writer != none && c.observer == none && k.entries[c.writer].unknown {

@@ -2,14 +2,16 @@ package zones
 
 import "sort"
 
-// chainPosition is a cluster and its position in its chain.
+// chainPosition is a cluster (a write with its readers) and its position in a chain of conditional
+// writes.
 type chainPosition struct {
 	cluster int32
 	at      int // from 0
 }
 
-// chainConflict returns a small conflict within the chain that begins with first: the two closest
-// clusters that violate real-time order, with the writes that chain them.
+// chainConflict returns a few contradicting operations from the chain of conditional writes that
+// begins at the cluster `first`: operations of the two closest clusters (each a write with its
+// readers) that violate real-time order, and the writes that link them.
 func (k *keyCheck) chainConflict(first int32) []int32 {
 	// descent is a monotonic stack: it holds the clusters so far whose latest invocation s is later
 	// than that of every following cluster.
@@ -60,9 +62,9 @@ func (k *keyCheck) blockConflict(a, b block) []int32 {
 // first is none for the initial cluster, whose imaginary writer precedes everything.
 type evidence struct{ first, last, from, to int32 }
 
-// closestEvidence returns an operation of b that returned before the time s and an operation that
-// was invoked after the time f, from clusters as close to each other as possible. The caller
-// guarantees that both exist.
+// closestEvidence returns an operation of the block b (a chain of writes with their readers) that
+// returned before the time s, and one that was invoked after the time f, as close to each other in
+// the chain as possible. The caller guarantees that both exist.
 func (k *keyCheck) closestEvidence(b block, f, s int64) evidence {
 	early, late := chainPosition{cluster: none}, chainPosition{cluster: none}
 	var bestEarly, bestLate chainPosition
@@ -88,8 +90,9 @@ func (k *keyCheck) closestEvidence(b block, f, s int64) evidence {
 	return evidence{first, last, bestEarly.cluster, bestLate.cluster}
 }
 
-// pickOperations picks the two operations of closestEvidence from their clusters. It prefers the
-// writers, which are part of the conflict anyway.
+// pickOperations picks an operation of the cluster `early` that returned before the time s, and one
+// of the cluster `late` that was invoked after the time f. It prefers the clusters' writes, which
+// are part of the conflict anyway. first is none for the initial value, which has no write.
 func (k *keyCheck) pickOperations(early, late int32, f, s int64) (first, last int32) {
 	first, last = k.clusters[early].first, k.clusters[late].last
 	if w := k.clusters[early].writer; w != none && k.entries[w].ret < s {
@@ -119,7 +122,7 @@ func (k *keyCheck) evidenceOperations(g evidence) []int32 {
 	return held
 }
 
-// hasObserved reports whether operation i observed the cluster.
+// hasObserved reports whether operation i observed the value of the given cluster's write.
 func (k *keyCheck) hasObserved(i, cluster int32) bool {
 	return i != none && k.entries[i].reads == cluster
 }

@@ -21,7 +21,8 @@ const (
 	whyReplay      = "the order found does not fit the revisions or the deletes"
 )
 
-// These are the special values of entry.reads, which is otherwise the index of a cluster.
+// These are the special values of entry.reads, which otherwise identifies the write that an
+// operation observed, as an index into keyCheck.clusters.
 const (
 	none            int32 = -1 - iota
 	impossible            // no state of the key is consistent with the result
@@ -40,7 +41,7 @@ var whyUnsupported = map[int32]string{
 // initial is the cluster of the initial value. Its writer is imaginary and precedes everything.
 const initial int32 = 0
 
-// entry is what this tier needs to know about an operation.
+// entry is what the zones algorithm needs to know about an operation.
 type entry struct {
 	invoke, ret int64
 	// reads is the cluster whose value the operation observed, or a negative constant such as none
@@ -48,8 +49,8 @@ type entry struct {
 	reads int32
 	// writes is the cluster that the operation creates, or none if it writes nothing.
 	writes int32
-	// unknown marks an unknown outcome. Such an operation is included only if its value was
-	// observed.
+	// unknown marks an unknown outcome. Such an operation takes part in the check only if its value
+	// was observed.
 	unknown bool
 	// dropped marks an operation of unknown outcome that can have no effect.
 	dropped bool
@@ -70,17 +71,21 @@ type keyCheck struct {
 	byRevision map[uint64]int32
 	absences   absenceIndex
 
-	queue []int32 // observed writes of unknown outcome that are not yet included
+	// queue holds the writes of unknown outcome that a result observed, and that findConflict has
+	// yet to add to their clusters.
+	queue []int32
 
 	// contradiction is a conflict that newKeyCheck has found while it resolved the reads, or nil.
 	contradiction []int32
-	// guesses are the observations that fit several clusters. Each has its likely cluster, or none
-	// if it observed an absence, for which guessSource chooses later.
+	// guesses are the results that could have observed any of several writes. Each has the cluster
+	// of the likeliest write, or none if it found the key absent: guessSource chooses that delete
+	// later.
 	guesses []observation
-	// guessed is true if findConflict left out the ambiguous observation of an included operation.
+	// guessed is true if findConflict ignored what some operation observed, because several writes
+	// could have produced it.
 	guessed bool
-	// needsSchedule is true if an included write must find the key present: see "Presence" in the
-	// package comment.
+	// needsSchedule is true if some write in the check must find the key present, so that the order
+	// of the other writes matters: see "Presence" in the package comment.
 	needsSchedule bool
 	// unsupported is set if findConflict had to ignore what some operation observed, and says why.
 	// The key can then be rejected but not accepted.
@@ -90,8 +95,9 @@ type keyCheck struct {
 // observation is an operation and the cluster that it may have observed.
 type observation struct{ op, cluster int32 }
 
-// newKeyCheck determines which cluster each operation writes and which it reads. If this tier does
-// not apply, it returns the reason instead.
+// newKeyCheck determines the cluster (a write with its readers) that each operation creates, and
+// the cluster that it observed. If the zones algorithm does not apply, it returns the reason
+// instead.
 func newKeyCheck(spec model.Key, ops []model.Op) (*keyCheck, string) {
 	k := &keyCheck{spec: spec, ops: ops, entries: make([]entry, len(ops)), byValue: make(map[string]int32, len(ops)/2)}
 	k.clusters = make([]cluster, 1, len(ops)/2+1)
@@ -161,13 +167,15 @@ func whyNotApplicable(o *model.Op) string {
 	return ""
 }
 
-// addCluster adds a cluster and returns its index.
+// addCluster adds the cluster (a write with its readers) of the operation `writer`, and returns its
+// index. absent is true if the write leaves the key absent.
 func (k *keyCheck) addCluster(writer int32, absent bool) int32 {
 	k.clusters = append(k.clusters, newCluster(writer, absent))
 	return int32(len(k.clusters) - 1)
 }
 
-// resolveRead determines which cluster operation i observed.
+// resolveRead determines which write operation i observed, and stores that write's cluster, or a
+// special value such as ambiguous, in the operation's entry.reads.
 func (k *keyCheck) resolveRead(i int32) {
 	e := &k.entries[i]
 	if e.dropped {
@@ -199,7 +207,8 @@ func (k *keyCheck) resolveRead(i int32) {
 	}
 }
 
-// resolveValue is resolveRead for an operation that observed a value.
+// resolveValue finds the write of the value that operation i observed, and stores that write's
+// cluster, or a special value such as ambiguous, in the operation's entry.reads.
 func (k *keyCheck) resolveValue(i int32, value string) {
 	e, o := &k.entries[i], &k.ops[i]
 	c, ok := k.byValue[value]
@@ -221,13 +230,16 @@ func (k *keyCheck) resolveValue(i int32, value string) {
 	}
 }
 
-// addGuess marks the observation of operation i as ambiguous, with c as its likely cluster.
+// addGuess records that operation i could have observed several writes. c is the cluster of the
+// likeliest, or none if that is chosen later.
 func (k *keyCheck) addGuess(i, c int32) {
 	k.entries[i].reads = ambiguous
 	k.guesses = append(k.guesses, observation{i, c})
 }
 
-// resolveAbsent is resolveRead for an operation that found the key absent.
+// resolveAbsent determines which delete, or initial absence, operation i observed when it found the
+// key absent. It stores that cluster, or a special value such as ambiguous, in the operation's
+// entry.reads.
 func (k *keyCheck) resolveAbsent(i int32) {
 	e := &k.entries[i]
 	switch sources := k.absences.countBefore(e.ret); {
@@ -265,9 +277,10 @@ func (k *keyCheck) indexRevisions() {
 	}
 }
 
-// applyGuesses resets the clusters and assigns each ambiguous observation to its likely cluster. It
-// visits the observations from the latest return backwards, so that later conditional writes have
-// already claimed the later deletes.
+// applyGuesses resets the clusters (each a write with its readers), and assigns each result that
+// could have observed several writes to the likeliest one. `by` selects the rule for choosing among
+// deletes. It visits the results from the latest return backwards, so that later conditional writes
+// have already claimed the later deletes.
 func (k *keyCheck) applyGuesses(by preference) {
 	for i := range k.clusters {
 		c := &k.clusters[i]

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// preference is the rule that chooses which block to place next, among those that no remaining
-// block must precede.
+// preference is the rule that chooses which block (a chain of writes with their readers) comes next
+// in the linearization, among those that no remaining block must precede.
 type preference uint8
 
 const (
@@ -17,9 +17,10 @@ const (
 	byRevision
 )
 
-// linearize returns a linearization of a key in which findConflict found nothing: the initial
-// block, then the others in an order that their zones allow. With byZone it returns nil only if no
-// order lets every write that needs a present key find one.
+// linearize returns a linearization of a key in which findConflict found nothing. It orders the
+// blocks (chains of writes with their readers): that of the initial value first, then the others as
+// real-time order allows, chosen by the rule `by`. With byZone it returns nil only if no order lets
+// every write that needs a present key find one.
 func (k *keyCheck) linearize(by preference) []int32 {
 	s := &schedule{key: k, by: by, readers: k.readersByCluster(by), unobserved: k.unobservedPuts()}
 	s.order = make([]int32, 0, len(k.ops))
@@ -31,7 +32,8 @@ func (k *keyCheck) linearize(by preference) []int32 {
 	return s.order
 }
 
-// schedule places the blocks one after another.
+// schedule builds a linearization by placing the blocks (chains of writes with their readers) one
+// after another.
 //
 // A block is ready when no other remaining block must precede it. The choice among ready blocks
 // matters only because some writes must find the key present. The package comment proves, under
@@ -43,25 +45,30 @@ type schedule struct {
 	order   []int32
 	absent  bool // the key is absent after the blocks placed so far
 
-	byS      []int32 // blocks, sorted by latest invocation s
-	released int     // how many of byS have been queued
+	byS []int32 // blocks, sorted by latest invocation s
+	// released counts the blocks at the start of byS that have been queued as ready.
+	released int
 	// first and second are the two remaining blocks with the earliest returns f.
 	first, second  int
 	placed, queued []bool // by block
 	ranks          []uint64
-	ready          [4]heap // by blockKind
+	// ready holds, by blockKind, the blocks that no other remaining block must precede.
+	ready [4]heap
 
-	unobserved []int32 // see keyCheck.unobservedPuts
+	// unobserved holds the unused puts of unknown outcome that no operation observed, sorted by
+	// invocation. Each can make an absent key present.
+	unobserved []int32
 }
 
-// blockKind classifies a block by the state that it needs and the state that it leaves.
+// blockKind classifies a block (a chain of writes with their readers) by whether it needs the key
+// present, and whether it leaves the key present.
 type blockKind uint8
 
 const (
-	putBlock    blockKind = iota // needs nothing, leaves a value
-	clearBlock                   // needs nothing, leaves the key absent
-	updateBlock                  // needs a value, leaves a value
-	deleteBlock                  // needs a value, leaves the key absent
+	putBlock    blockKind = iota // starts in any state, leaves the key present
+	clearBlock                   // starts in any state, leaves the key absent
+	updateBlock                  // needs the key present, leaves it present
+	deleteBlock                  // needs the key present, leaves it absent
 )
 
 func (k *keyCheck) kindOf(b block) blockKind {
@@ -75,7 +82,8 @@ func (k *keyCheck) kindOf(b block) blockKind {
 	return n
 }
 
-// rankBlocks computes each block's priority in the ready heaps, and sorts byS.
+// rankBlocks computes each block's priority among the blocks that are ready to be placed, and sorts
+// s.byS by latest invocation.
 func (s *schedule) rankBlocks() {
 	k := s.key
 	s.ranks = make([]uint64, len(k.blocks))

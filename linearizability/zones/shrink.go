@@ -81,8 +81,9 @@ func (k *keyCheck) mentionedWrites(i int32, writers map[history.Value][]int32) [
 // the subset.
 type shrinker struct {
 	key      *keyCheck
-	definite []int32             // the operations of known outcome, by return
-	weakened []history.Operation // the weakened form of each operation
+	definite []int32 // the operations of known outcome, by return
+	// weakened holds the less constraining form that each operation takes outside the subset.
+	weakened []history.Operation
 	kept     []bool
 	ops      []model.Op
 	steps    int // operations visited

@@ -51,9 +51,10 @@ func Check(spec model.Key, ops []model.Op, certify bool) Result {
 // a conflict prove that the key is linearizable.
 func (k *keyCheck) isExact() bool { return !k.guessed && k.unsupported == "" && !k.spec.Contract }
 
-// guessAndReplay tries to accept a key of which findConflict ignored some constraints. It guesses
-// the ambiguous observations, builds an order, and replays it against the model. A failed replay
-// proves nothing, so the tier then does not apply.
+// guessAndReplay tries to prove a key linearizable although findConflict ignored some constraints.
+// It guesses which write each ambiguous result observed, builds an order, and replays it against
+// the model. A failed replay proves nothing, so Result.Applies is then false. With certify, the
+// result includes the order.
 func (k *keyCheck) guessAndReplay(certify bool) Result {
 	for _, by := range [...]preference{byRevision, byZone} {
 		k.applyGuesses(by)

@@ -28,10 +28,10 @@ const lateDurations = 20
 // puts.
 type Shape struct {
 	Operations int
-	Keys       int // 0: 1
-	Clients    int // 0: 1
+	Keys       int // 0 means 1
+	Clients    int // 0 means 1
 	// Overlap is the share of its time that a client has an operation pending, so that about
-	// Clients*Overlap operations are concurrent. 0: 1.
+	// Clients*Overlap operations are concurrent. 0 means 1.
 	Overlap float64
 
 	// These are the weights of the unconditional operations.
@@ -47,8 +47,8 @@ type Shape struct {
 	Unknown, Refused float64
 	// Lost is the share of the operations of unknown outcome that never take effect.
 	Lost float64
-	// Late is the share of the other operations of unknown outcome that take effect long after
-	// their invocation.
+	// Late is the share of the operations of unknown outcome that take effect long after their
+	// invocation, if at all.
 	Late float64
 	// Blind is the share of failed conditional writes that do not report the value that they found.
 	Blind float64
