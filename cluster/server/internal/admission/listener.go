@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
+	"errors"
 	"net"
 	"net/http"
+	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -24,7 +26,8 @@ type Listener struct {
 	// EvictsIdle lets new connections replace idle ones. It is for the addresses of clients, whose
 	// servers call BeginRequest and EndRequest.
 	EvictsIdle bool
-	// WriteTimeout bounds each write. It is 0 if the server sets its own deadlines.
+	// WriteTimeout is how long a client may take no byte. It is 0 if the server sets its own
+	// deadlines.
 	WriteTimeout time.Duration
 	open         prometheus.Gauge
 	refused      prometheus.Counter
@@ -157,14 +160,28 @@ func ConnectionOf(r *http.Request) *Connection {
 
 var noConnection Connection
 
-// Write fails if the client does not take the bytes within Listener.WriteTimeout.
+// writeTicks is the number of deadlines into which Write divides Listener.WriteTimeout. A pause of
+// the node costs the client only one of them, however long it is.
+const writeTicks = 4
+
+// Write fails if the client takes no byte for Listener.WriteTimeout.
 func (c *Connection) Write(b []byte) (int, error) {
-	if d := c.listener.WriteTimeout; d > 0 {
-		if err := c.SetWriteDeadline(time.Now().Add(d)); err != nil {
-			return 0, err
+	tick := c.listener.WriteTimeout / writeTicks
+	if tick == 0 {
+		return c.Conn.Write(b)
+	}
+	for written, silentTicks := 0, 0; ; {
+		if err := c.SetWriteDeadline(time.Now().Add(tick)); err != nil {
+			return written, err
+		}
+		n, err := c.Conn.Write(b[written:])
+		if written, silentTicks = written+n, silentTicks+1; n > 0 {
+			silentTicks = 0
+		}
+		if silentTicks == writeTicks || !errors.Is(err, os.ErrDeadlineExceeded) {
+			return written, err
 		}
 	}
-	return c.Conn.Write(b)
 }
 
 // TryWrite lets socket.TryWrite reach the wrapped connection.

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"net"
+	"os"
 	"testing"
 	"time"
 
@@ -40,4 +41,37 @@ func TestWhoGivesWay(t *testing.T) {
 		c.closed.Do(func() { closed = false })
 		require.Equal(t, i == 1 || i == 2, closed, i)
 	}
+}
+
+// scriptedConn takes the given number of bytes in each write, and then reports its deadline.
+type scriptedConn struct {
+	net.Conn
+	takes   []int
+	written []byte
+}
+
+func (*scriptedConn) SetWriteDeadline(time.Time) error { return nil }
+
+func (c *scriptedConn) Write(b []byte) (n int, err error) {
+	n, c.takes = c.takes[0], c.takes[1:]
+	if c.written = append(c.written, b[:n]...); n < len(b) {
+		err = os.ErrDeadlineExceeded
+	}
+	return n, err
+}
+
+// A pause of the node ends one deadline. Only writeTicks in a row without a byte end the write.
+func TestWriteCountsSilentTicks(t *testing.T) {
+	write := func(takes ...int) (string, error) {
+		conn := &scriptedConn{takes: takes}
+		n, err := (&Connection{Conn: conn, listener: &Listener{WriteTimeout: time.Second}}).Write([]byte("abc"))
+		require.Len(t, conn.written, n)
+		return string(conn.written), err
+	}
+	written, err := write(0, 0, 0, 1, 0, 0, 0, 2)
+	require.NoError(t, err)
+	require.Equal(t, "abc", written)
+	written, err = write(1, 0, 0, 0, 0)
+	require.ErrorIs(t, err, os.ErrDeadlineExceeded)
+	require.Equal(t, "a", written)
 }

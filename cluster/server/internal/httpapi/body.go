@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -72,35 +73,44 @@ func (x *exchange) readBody(c *service.Call) bool {
 var errEvicted = errors.New("evicted from the budget for arriving requests")
 
 // fillBody reads the first admission.SmallBytesMax bytes without a reservation, so that a small
-// request never waits, and a client that only announces a large one holds nothing.
+// request never waits, and a client that only announces a large one holds nothing. A body that is
+// announced as small has a deadline instead of a claim, which spares it the budget's lock.
 func (x *exchange) fillBody(c *service.Call) error {
 	r, size := x.r.Body, int(x.r.ContentLength)
 	if size < 0 {
 		r = http.MaxBytesReader(x.w, r, int64(x.bodyBytesMax()))
 		size = x.bodyBytesMax() + 1 // one more, to see the end, or that the body is too long
 	}
-	if err := x.readUpTo(c, r, min(size, admission.SmallBytesMax)); err != nil || len(c.Body) == size {
+	if size <= admission.SmallBytesMax {
+		return x.readUpTo(c, r, size)
+	}
+	t := x.newTransfer(x.s.Arriving, http.NewResponseController(x.w).SetReadDeadline)
+	c.Upload = &t.Claim
+	setReadDeadline(x.w, time.Time{}) // a server that embeds the handler may have a deadline
+	err := x.readUpTo(c, r, admission.SmallBytesMax)
+	if err == nil {
+		t.Release(0) // the clock starts anew with the reservation
+		if !t.Reserve(x.r.Context(), admission.Size{Own: int64(size)}, 0) {
+			return errEvicted
+		}
+		err = x.readUpTo(c, r, size)
+	}
+	switch {
+	case t.Progress(0, 0, false):
 		return err
+	case t.stalled.Load():
+		return os.ErrDeadlineExceeded
 	}
-	c.Upload = x.newClaim(x.s.Arriving, (*http.ResponseController).SetReadDeadline)
-	if !c.Upload.Reserve(x.r.Context(), admission.Size{Own: int64(size)}, 0) {
-		return errEvicted
-	}
-	err := x.readUpTo(c, r, size)
-	if !c.Upload.Progress(0, 0, false) {
-		return errEvicted
-	}
-	return err
+	return errEvicted
 }
 
 // readUpTo reads until the call's buffer has size bytes, or r fails or ends.
 func (x *exchange) readUpTo(c *service.Call, r io.Reader, size int) (err error) {
 	c.Body = slices.Grow(c.Body, size-len(c.Body))
 	for n := 0; err == nil && len(c.Body) < size; c.Body = c.Body[:len(c.Body)+n] {
-		// The deadline is extended before the check for an eviction, since an eviction works by
-		// setting that deadline.
-		setReadDeadline(x.w, time.Now().Add(x.s.BodyTimeout))
-		if c.Upload != nil && !c.Upload.Progress(n, 0, true) {
+		if c.Upload == nil {
+			setReadDeadline(x.w, time.Now().Add(x.s.BodyTimeout))
+		} else if !c.Upload.Progress(n, 0, true) {
 			return errEvicted
 		}
 		n, err = r.Read(c.Body[len(c.Body):size])

@@ -48,11 +48,11 @@ type exchange struct {
 	// connection is nil until the request has been received completely. From then on the connection
 	// counts as busy.
 	connection    *admission.Connection
-	isEventStream bool             // the request is for a watch as server-sent events
-	status        int              // 0 until the response's header is written
-	bytesIn       int              // bytes of keys and values, for metrics
-	bytesOut      int              // bytes of values, for metrics
-	download      *admission.Claim // nil until the response needs a part of the budget
+	isEventStream bool      // the request is for a watch as server-sent events
+	status        int       // 0 until the response's header is written
+	bytesIn       int       // bytes of keys and values, for metrics
+	bytesOut      int       // bytes of values, for metrics
+	download      *transfer // nil until the response needs a part of the budget
 }
 
 // serveHTTP serves one request of the public address. It uses no http.ServeMux, which would clean
@@ -203,7 +203,7 @@ func (x *exchange) writeBody(status int, contentType []string, body []byte) {
 	x.w.Header()["Content-Length"] = []string{strconv.Itoa(len(body))}
 	x.writeHeader(status)
 	if x.r.Method != http.MethodHead {
-		x.send(body, len(body))
+		x.send(body)
 	}
 }
 

@@ -49,8 +49,7 @@ func (x *exchange) writeItem(item *kv.Item, revision uint64, found bool, match, 
 
 func (x *exchange) writeValue(item *kv.Item, revision uint64) {
 	if x.Method == service.MethodGet {
-		if !x.reserve(int64(len(item.Value)), x.s.RequestTimeout) {
-			x.fail(service.BudgetFull(x.s.Leaving))
+		if !x.reserveForRead(len(item.Value)) {
 			return
 		}
 		x.bytesOut = len(item.Value)

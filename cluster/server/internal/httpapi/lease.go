@@ -101,7 +101,7 @@ func (x *exchange) serveListLeases() {
 		return
 	}
 	page, f := x.s.ListLeases(after, 0)
-	if !x.check(f) {
+	if !x.check(f) || !x.reserveForRead(objectBytesMax+len(page.Leases)*elementBytesMax) {
 		return
 	}
 	b := fmt.Appendf(nil, `{"revision":%d,"count":%d,"leases":[`, page.Revision, page.Count)
@@ -153,7 +153,15 @@ func (x *exchange) serveGetLease() {
 	if !x.check(f) {
 		return
 	}
-	b := fmt.Appendf(nil, `{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`,
+	size := objectBytesMax
+	for _, key := range one.PageKeys {
+		size += elementBytesMax + stringBytes(key, false)
+	}
+	if !x.reserveForRead(size) {
+		return
+	}
+	b := fmt.Appendf(make([]byte, 0, size),
+		`{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`,
 		one.Revision, one.ID, one.TTLMillis, one.RemainingMillis, one.Keys)
 	for i, key := range one.PageKeys {
 		if i > 0 {

@@ -84,8 +84,9 @@ func (x *exchange) serveList() {
 	if !x.authorizeRange(q.r.Key, q.r.End) || !x.checkNoParametersInBody() || !q.stale && !x.linearize() {
 		return
 	}
-	l := x.s.NewList(q.r, func(bytes int64) bool { return x.claim().Pin(x.r.Context(), bytes, x.s.RequestTimeout) })
-	page, last, f := x.nextPage(l, x.s.RequestTimeout)
+	l := &listReader{x: x, base64: q.base64}
+	l.list = x.s.NewList(q.r, l.pinKeys)
+	page, last, f := l.nextPage(x.s.RequestTimeout)
 	if !x.check(f) {
 		return
 	}
@@ -99,8 +100,9 @@ func (x *exchange) serveList() {
 // writePages streams the pages of a list as one JSON document. Each key has its own line, so that
 // neither side needs to hold the entire document. page is the first page, and last says whether it
 // is the only one. values is the request's query, for the link to further keys.
-func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values, page kv.RangeResult, last bool) {
-	b := fmt.Appendf(nil, `{"revision":%d,"count":%d`, page.Revision, page.Count-min(page.Count, uint64(q.skip)))
+func (x *exchange) writePages(l *listReader, q *rangeQuery, values url.Values, page kv.RangeResult, last bool) {
+	b := make([]byte, 0, l.pageBytes)
+	b = fmt.Appendf(b, `{"revision":%d,"count":%d`, page.Revision, page.Count-min(page.Count, uint64(q.skip)))
 	if !q.r.CountOnly {
 		b = append(b, `,"keys":[`...)
 	}
@@ -119,15 +121,15 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 		if last {
 			break
 		}
-		if !x.send(b, len(b)) || !x.isStillAuthorized(q) {
+		if !x.send(b) || !x.isStillAuthorized(q) {
 			panic(http.ErrAbortHandler) // the client notices that the document is truncated
 		}
-		b = nil // the buffer's reservation has ended
 		var f *service.Failure
-		if page, last, f = x.nextPage(l, 0); f != nil {
+		if page, last, f = l.nextPage(0); f != nil {
 			x.s.Metrics.CountFailure(f)
 			panic(http.ErrAbortHandler)
 		}
+		b = make([]byte, 0, l.pageBytes)
 	}
 	if !q.r.CountOnly {
 		b = fmt.Appendf(b, "\n],\"more\":%v", page.More)
@@ -138,21 +140,53 @@ func (x *exchange) writePages(l *service.List, q *rangeQuery, values url.Values,
 		b = fmt.Appendf(b, `,"next":"%s"`, x.nextPageLink(values, q, page.Revision, &at))
 	}
 	b = append(b, "}\n"...)
-	x.send(b, len(b))
+	x.send(b)
 }
 
-// nextPage returns the next page of a list and whether it is the last, once memory is reserved for
-// its JSON. timeout bounds the wait for that memory; 0 means no limit.
-func (x *exchange) nextPage(l *service.List, timeout time.Duration) (kv.RangeResult, bool, *service.Failure) {
-	page, last, f := l.Next()
-	bytes := 0
-	for _, item := range page.Items {
-		bytes += len(item.Key) + len(item.Value)
+// listReader reads the pages of a list, and reserves memory for them.
+type listReader struct {
+	x         *exchange
+	list      *service.List
+	base64    bool
+	keysBytes int64 // what is pinned for the keys of a long list, or 0
+	pageBytes int   // bounds the JSON of the last page that was read
+}
+
+// pinKeys reserves memory for the keys of a long list until the response ends.
+func (l *listReader) pinKeys(bytes int64) bool {
+	if l.x.claim().Pin(l.x.r.Context(), bytes, l.x.s.RequestTimeout) {
+		l.keysBytes = bytes
 	}
-	if !x.reserve(jsonBytes(bytes, len(page.Items)), timeout) {
-		f = service.BudgetFull(x.s.Leaving)
+	return l.keysBytes == bytes
+}
+
+// nextPage returns the next page and whether it is the last, once memory is reserved for its JSON.
+// timeout bounds the wait for that memory; 0 means no limit.
+func (l *listReader) nextPage(timeout time.Duration) (kv.RangeResult, bool, *service.Failure) {
+	page, last, f := l.list.Next()
+	l.pageBytes = objectBytesMax
+	for _, item := range page.Items {
+		l.pageBytes += keyBytesMax(item.Key, item.Value, l.base64)
+	}
+	if n := len(page.Items); last && page.More && n > 0 { // the link may escape every byte
+		l.pageBytes += 3 * (len(l.x.query) + len(page.Items[n-1].Key))
+	}
+	if !l.reservePage(timeout) {
+		f = service.BudgetFull(l.x.s.Leaving)
 	}
 	return page, last, f
+}
+
+// reservePage waits until the list's reservation covers the page. A claim must not wait while it
+// has a reservation, so a pin that is too small is returned first, and the keys are charged
+// meanwhile.
+func (l *listReader) reservePage(timeout time.Duration) bool {
+	if l.keysBytes == 0 || int64(l.pageBytes) <= l.keysBytes {
+		return l.x.reserve(l.pageBytes, timeout)
+	}
+	claim := l.x.claim()
+	claim.Unpin()
+	return claim.Progress(0, l.keysBytes, false) && claim.Pin(l.x.r.Context(), int64(l.pageBytes), timeout)
 }
 
 // shortKeyBytesMax is the length up to which a key fits into a link even if every byte is escaped.

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"net/http"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
@@ -13,70 +14,79 @@ import (
 // seen.
 const writeBytesMax = 64 << 10
 
-// interrupter is an admission.Holder that evicts an HTTP request or response by setting its
-// connection's deadline to the past. HTTP/1.1 can abort either only by ending the connection.
-type interrupter func()
+// transfer is a request's body or a response, with its claim on a budget. While the claim is timed
+// the socket has no deadline: that would also count the time in which the node itself is paused.
+type transfer struct {
+	admission.Claim
+	setDeadline func(time.Time) error // of the transfer's direction
+	stalled     atomic.Bool           // the client was evicted for Options.BodyTimeout
+}
 
-func (i interrupter) Evict(_, _ bool) { i() }
+// Evict interrupts the transfer by a deadline in the past. HTTP/1.1 can end a request or response
+// only with its connection.
+func (t *transfer) Evict(stalled, again bool) {
+	if !again {
+		t.stalled.Store(stalled)
+	}
+	t.setDeadline(time.Unix(1, 0))
+}
 
-// newClaim returns a claim on the budget b. To evict the claim, setDeadline is called with a time
-// in the past: pass the read deadline's setter for a request, and the write deadline's for a
-// response.
-func (x *exchange) newClaim(
-	b *admission.Budget, setDeadline func(*http.ResponseController, time.Time) error,
-) *admission.Claim {
-	c, controller := new(admission.Claim), http.NewResponseController(x.w)
-	c.Init(b, interrupter(func() { setDeadline(controller, time.Unix(1, 0)) }), admission.ConnectionOf(x.r))
-	return c
+// newTransfer returns a transfer on the budget b. setDeadline sets the read deadline for a request,
+// and the write deadline for a response.
+func (x *exchange) newTransfer(b *admission.Budget, setDeadline func(time.Time) error) *transfer {
+	t := &transfer{setDeadline: setDeadline}
+	t.Init(b, t, admission.ConnectionOf(x.r))
+	return t
 }
 
 // claim returns the response's claim, which it creates at the first call.
-func (x *exchange) claim() *admission.Claim {
+func (x *exchange) claim() *transfer {
 	if x.download == nil {
-		x.download = x.newClaim(x.s.Leaving, (*http.ResponseController).SetWriteDeadline)
+		x.download = x.newTransfer(x.s.Leaving, http.NewResponseController(x.w).SetWriteDeadline)
 	}
 	return x.download
 }
 
-// jsonBytes estimates the size of a list of keys as JSON. keys is their number, and bytes is the
-// total length of the keys and their values.
-func jsonBytes(bytes, keys int) int64 {
-	const keyOverheadBytes = 128
-	return int64(bytes/3*4 + keys*keyOverheadBytes) // 4/3 is for base64
+// reserve waits for memory for the next send, before that is encoded. bytes is an upper bound on
+// its length. reserve returns false if the client is gone, or the timeout passes (0: no timeout).
+func (x *exchange) reserve(bytes int, timeout time.Duration) bool {
+	return bytes <= admission.SmallBytesMax ||
+		x.claim().Reserve(x.r.Context(), admission.Size{Own: int64(bytes)}, timeout)
 }
 
-// reserve waits for memory for the next send, before that is encoded. It returns false if the
-// client is gone, or the timeout passes (0: no timeout).
-func (x *exchange) reserve(bytes int64, timeout time.Duration) bool {
-	return bytes <= admission.SmallBytesMax || x.claim().Reserve(x.r.Context(), admission.Size{Own: bytes}, timeout)
+// reserveForRead is reserve for a request without effect, which can be refused. It returns false if
+// it has responded.
+func (x *exchange) reserveForRead(bytes int) bool {
+	return x.reserve(bytes, x.s.RequestTimeout) || x.check(service.BudgetFull(x.s.Leaving))
 }
 
-// send writes b as a part of the response, and then frees the memory that was reserved for it. held
-// is how many bytes of b count against this response's claim, even beyond its reservation. send
-// returns false if the client is gone or evicted.
-func (x *exchange) send(b []byte, held int) bool {
-	if x.download == nil && held <= admission.SmallBytesMax {
+// send writes b as a part of the response, and then frees the memory that was reserved for it. Only
+// a small part or a static page may be sent without a reservation. send returns false if the client
+// is gone or evicted.
+func (x *exchange) send(b []byte) bool {
+	if x.download == nil && len(b) <= admission.SmallBytesMax {
 		_, err := x.w.Write(b)
 		return err == nil
 	}
-	defer x.claim().Release(0)
+	t := x.claim()
+	defer t.Release(0)
+	t.setDeadline(time.Time{}) // this may undo an eviction, which Progress then reports
 	written := 0
 	for chunk := range slices.Chunk(b, writeBytesMax) {
-		// The deadline is extended before the check for an eviction, since an eviction works by
-		// setting that deadline.
-		x.extendWriteDeadline()
-		if !x.download.Progress(written, int64(held), true) {
+		if !t.Progress(written, 0, true) {
+			t.setDeadline(time.Unix(1, 0))
 			return false
 		}
 		if _, err := x.w.Write(chunk); err != nil {
 			return false
 		}
-		written, held = len(chunk), 0
+		written = len(chunk)
 	}
+	defer x.extendWriteDeadline() // for what net/http writes after the handler
 	return x.Method != service.MethodWatch || http.NewResponseController(x.w).Flush() == nil
 }
 
-// extendWriteDeadline gives the client Options.BodyTimeout to take the next write.
+// extendWriteDeadline gives the client Options.BodyTimeout to take the writes that no claim times.
 func (x *exchange) extendWriteDeadline() {
 	http.NewResponseController(x.w).SetWriteDeadline(time.Now().Add(x.s.BodyTimeout))
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
-	protobuf "google.golang.org/protobuf/proto"
 )
 
 // serveTxn serves POST /txn.
@@ -21,10 +20,11 @@ func (x *exchange) serveTxn() {
 		c.Release()
 	} else if reply, ok := x.executeTxn(c, t); ok {
 		response := x.s.TxnResponse(&reply)
-		if !x.reserve(jsonBytes(protobuf.Size(response), len(response.Results)), 0) {
+		size := txnBytesMax(response)
+		if !x.reserve(size, 0) {
 			panic(http.ErrAbortHandler) // the client is gone
 		}
-		x.writeJSON(http.StatusOK, reply.Result.Revision, append(form.AppendTxn(nil, response), '\n'))
+		x.writeJSON(http.StatusOK, reply.Result.Revision, append(form.AppendTxn(make([]byte, 0, size), response), '\n'))
 	}
 }
 

@@ -132,7 +132,7 @@ func (x *exchange) serveWatch() {
 	}
 	if f != service.FailClientGone {
 		x.s.Metrics.CountFailure(f)
-		x.send(lines.encodeEnd(f), 0)
+		x.send(lines.encodeEnd(f))
 	}
 }
 
@@ -168,30 +168,23 @@ type watchEncoder struct {
 func (l *watchEncoder) send(batch *watch.Batch) bool {
 	var size admission.Size
 	for _, c := range batch.Changes {
-		bytes, withPrevious := len(c.Key)+len(c.Value), l.q.r.Previous && c.Previous != nil
+		size.Shared += int64(objectBytesMax + keyBytesMax(c.Key, c.Value, l.q.base64))
+		withPrevious := l.q.r.Previous && c.Previous != nil
 		if withPrevious {
-			bytes += len(c.Key) + len(c.Previous.Value)
+			size.Shared += int64(keyBytesMax(c.Key, c.Previous.Value, l.q.base64))
 		}
-		size.Shared += jsonBytes(bytes, 1)
 		size.AddChange([...]bool{l.isEventStream, l.q.base64, batch.More}, c.ModRevision, c.Key, withPrevious)
 		l.x.bytesOut += len(c.Value)
 	}
 	claim := l.x.claim() // also for a small batch, so that a stopping server can evict its client
 	if size.Shared <= admission.SmallBytesMax {
-		return l.x.send(l.encode(batch), 0)
+		return l.x.send(l.encode(batch))
 	}
-	if !claim.Reserve(l.x.r.Context(), size, 0) {
-		return false
-	}
-	// JSON escapes can make the lines longer than was reserved. The excess counts only against the
-	// claim of the watcher that encodes them.
-	held := 0
-	lines := claim.EncodeShared(func() []byte {
-		lines := l.encode(batch)
-		l.b, held = nil, len(lines)
-		return lines
-	})
-	return l.x.send(lines, held)
+	return claim.Reserve(l.x.r.Context(), size, 0) && l.x.send(claim.EncodeShared(func() []byte {
+		l.b = make([]byte, 0, size.Shared)
+		defer func() { l.b = nil }() // other watchers refer to the lines
+		return l.encode(batch)
+	}))
 }
 
 // encode returns the lines of a batch, which are valid until the next call.
