@@ -13,6 +13,7 @@ import (
 type Page struct {
 	header   *pb.ResponseHeader // may be nil
 	items    []kv.KeyValue
+	revision uint64 // of the store, at which items were read
 	count    uint64
 	more     bool
 	streamed bool // the encoding is wrapped in a RangeStreamResponse
@@ -20,8 +21,9 @@ type Page struct {
 	part     bool // the page is one part of a larger response; see Split
 }
 
-// Keys returns the number of keys in the page.
-func (p *Page) Keys() int { return len(p.items) }
+// Retains returns how many keys the page keeps in memory, and the store revision at which they were
+// read. The page refers to the store's own keys and values, and copies none.
+func (p *Page) Retains() (keys int, revision uint64) { return cap(p.items), p.revision }
 
 // Split divides the response of Range into parts whose encodings, concatenated, are its own. A
 // part has at most bytesMax bytes of keys and values, or one key.

@@ -18,9 +18,12 @@ const (
 	// streamKeysMax and streamBytesMax bound one message of RangeStream.
 	streamKeysMax  = 4 << 10
 	streamBytesMax = 512 << 10
-	// unreservedKeysMax is how many keys a request may read without reserving memory. It equals the
-	// largest page of Lockstep's own API.
+	// unreservedKeysMax is how many keys a transaction may read without reserving memory. It equals
+	// the largest page of Lockstep's own API.
 	unreservedKeysMax = 16 << 10
+	// unreservedRangeKeysMax is that bound for Range, whose reservation is exact and therefore
+	// cheap. A page of Kubernetes has 500 keys.
+	unreservedRangeKeysMax = 512
 	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
 	// that it has acknowledged.
 	catchUpTimeout = time.Second
@@ -74,9 +77,10 @@ func (s *service) catchUp(ctx context.Context) {
 	}
 }
 
-// readRange reads a range from the local store, after reserving memory if it has many keys.
-func (s *service) readRange(ctx context.Context, r *kv.Range) (kv.RangeResult, error) {
-	keys, err := s.countKeysAbove(r, unreservedKeysMax)
+// readRange reads a range from the local store. It first reserves memory if the range has more than
+// unreserved keys.
+func (s *service) readRange(ctx context.Context, r *kv.Range, unreserved int) (kv.RangeResult, error) {
+	keys, err := s.countKeysAbove(r, unreserved)
 	if keys > 0 {
 		err = s.node.ReserveKeys(ctx, keys)
 	}
@@ -113,7 +117,7 @@ func (s kvService) serveRange(ctx context.Context, q *pb.RangeRequest) (*Page, e
 		return nil, err
 	}
 	p := pageOf(q, &result)
-	p.header = s.readHeader(q, &result)
+	p.header, p.revision = s.readHeader(q, &result), result.Revision
 	return p, nil
 }
 
@@ -131,7 +135,7 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 	if err := s.checkRevision(q.Revision); err != nil {
 		return kv.RangeResult{}, err
 	}
-	return s.readRange(ctx, &r)
+	return s.readRange(ctx, &r, unreservedRangeKeysMax)
 }
 
 // getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the
@@ -207,7 +211,7 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 		if hasHistory && (part.Limit == 0 || part.Limit > streamKeysMax) {
 			part.Limit = streamKeysMax
 		}
-		result, err := s.readRange(ctx, &part)
+		result, err := s.readRange(ctx, &part, streamKeysMax)
 		if err != nil {
 			return err
 		}

@@ -130,7 +130,7 @@ func TestAClientThatBlocksItsSocketYieldsToThoseThatWait(t *testing.T) {
 	c := etcd.dialRaw(t, window(math.MaxInt32))
 	_ = c.WriteWindowUpdate(0, 1<<30)
 	c.request(1, etcdRangeMethod, all)
-	eventually(t, "it holds the budget", func() bool { return own.Leaving.Usage().Bytes > 4<<20 })
+	eventually(t, "it holds the budget", func() bool { return own.Leaving.Usage().Bytes > 2<<20 })
 	kv := etcdpb.NewKVClient(etcd.dial())
 	eventually(t, "another client is served", func() bool {
 		_, err := kv.Range(background(t), all, grpc.MaxCallRecvMsgSize(math.MaxInt32))
@@ -236,12 +236,13 @@ func TestSharedChangesKeepTheirForm(t *testing.T) {
 	}
 }
 
-// Lists that are larger than the budget are sent one at a time, without a copy of the data.
+// Lists that are larger than the budget need no copy of the data, and wait if their keys don't fit.
 func TestUnpagedListsOfAllData(t *testing.T) {
 	const lists, keys, size = 6, 4000, 4 * kib
 	own, etcd := startWithEtcd(t, func(o *Options) {
 		o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
 	})
+	const admitted = 3 // half of the budget, at 128 bytes a key
 	for i := range keys {
 		own.node.write(fmt.Sprintf("k%04d", i), strings.Repeat(fmt.Sprintf("%04d", i), size/4))
 	}
@@ -252,7 +253,7 @@ func TestUnpagedListsOfAllData(t *testing.T) {
 		c.request(2*i+1, etcdRangeMethod, all)
 	}
 	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
-	eventually(t, "the others wait", func() bool { return own.Leaving.Usage().Waiting == lists-1 })
+	eventually(t, "the others wait", func() bool { return own.Leaving.Usage().Waiting == lists-admitted })
 	require.Less(t, heapBytes()-before, int64(keys*size/3))
 
 	kv := etcdpb.NewKVClient(etcd.dial(grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32))))
@@ -276,10 +277,48 @@ func TestUnpagedListsOfAllData(t *testing.T) {
 	own.requireNothingHeld()
 }
 
+// A range reserves memory for its keys, and for its values only once the store has dropped their
+// revision. So a slow reader of a large range does not keep other large ranges waiting.
+func TestARangeHoldsOnlyWhatTheStoreDoesNot(t *testing.T) {
+	const keys, size = 1000, 8 * kib
+	own, etcd := startWithEtcd(t, func(o *Options) { o.SendingBytesMax, o.BodyTimeout = 4<<20, time.Hour })
+	for i := range keys {
+		own.node.write(fmt.Sprint("k", i), strings.Repeat("v", size))
+	}
+	all := &etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")}
+	slow := etcd.dialRaw(t, window(1000))
+	slow.request(1, etcdRangeMethod, all)
+	require.True(t, slow.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+	require.Less(t, own.Leaving.Usage().Bytes, int64(keys*size/10))
+	r, err := etcdpb.NewKVClient(etcd.dial()).Range(background(t), all, grpc.MaxCallRecvMsgSize(math.MaxInt32))
+	require.NoError(t, err)
+	require.Len(t, r.Kvs, keys)
+
+	own.node.write("k0", "this store has no history")
+	require.NoError(t, slow.WriteWindowUpdate(1, 1000))
+	eventually(t, "the values count", func() bool { return own.Leaving.Usage().Bytes > keys*size })
+}
+
+// A transaction reserves memory for its keys before it reads them, and then for its real response.
+func TestTheResponseOfALargeTransactionIsCounted(t *testing.T) {
+	const keys, size, ranges = 17_000, 200, 2
+	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = time.Hour })
+	for i := range keys {
+		own.node.write(fmt.Sprint("k", i), strings.Repeat("v", size))
+	}
+	all := &etcdpb.RequestOp{Request: &etcdpb.RequestOp_RequestRange{
+		RequestRange: &etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")},
+	}}
+	c := etcd.dialRaw(t, window(1000))
+	c.request(1, "/etcdserverpb.KV/Txn", &etcdpb.TxnRequest{Success: slices.Repeat([]*etcdpb.RequestOp{all}, ranges)})
+	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+	require.InEpsilon(t, ranges*keys*(size+25), own.Leaving.Usage().Bytes, 0.05)
+}
+
 func TestAReadThatWaitsTooLongIsRefused(t *testing.T) {
 	own, etcd := startWithEtcd(t, func(o *Options) { o.RequestTimeout = 50 * time.Millisecond })
-	for i := range 20_000 { // more than a range looks up without a reservation
-		own.node.write(fmt.Sprint("k", i), strings.Repeat("v", 200))
+	for i := range 40_000 { // their list is in the largest size class
+		own.node.write(fmt.Sprint("k", i), "v")
 	}
 	holder := own.exhaust(own.Leaving)
 	kv := etcdpb.NewKVClient(etcd.dial(grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32))))

@@ -190,6 +190,19 @@ func (c *Claim) Unpin() {
 	c.Release(0)
 }
 
+// EndPin prepares a pinned claim for its last message, which needs the given size. If the
+// reservation of Pin covers that, it shrinks to it. Otherwise the next Request waits, ahead of the
+// other claims, and the pinned bytes are charged meanwhile.
+func (c *Claim) EndPin(size Size) {
+	c.change(func() {
+		if c.pinned && size.total() <= c.size.total() {
+			c.budget.reserve(c, size, true)
+		} else if c.pinned {
+			c.pinned, c.held = false, c.size.total()
+		}
+	})
+}
+
 // Resize replaces the claim's reservation without waiting, even beyond the limit.
 func (c *Claim) Resize(size Size) { c.change(func() { c.budget.reserve(c, size, true) }) }
 

@@ -44,8 +44,14 @@ type ledger struct {
 	granted, evicted []*Claim // decisions that the caller has not taken yet
 }
 
-// rateMin is the rate in bytes per second below which a claim may be evicted while others wait.
+// rateMin is the rate in bytes per second below which a claim may be evicted while others wait. The
+// transfers of one connection share its link, and so each needs only its share of this rate.
 const rateMin = 128 << 10
+
+// siblingDelay is how much longer a claim may be silent for each other transfer on its connection,
+// while that connection moves bytes. gRPC sends one frame of 16 KiB for each stream in rotation, so
+// this covers links down to 16 KiB/s.
+const siblingDelay = time.Second
 
 // SmallBytesMax is the size up to which a request or response never waits for a Budget. The limits
 // on connections and streams bound the total memory of such small messages.
@@ -114,6 +120,8 @@ type account struct {
 	// lateAt is when the client will be more than ledger.grace behind rateMin, unless it transfers
 	// more bytes.
 	lateAt time.Duration
+	// siblings is the number of other transfers on the claim's connection at the last advance.
+	siblings int
 
 	evictions int
 	// stalled is true if the last eviction was because the client transferred no byte for
@@ -197,7 +205,7 @@ func (l *ledger) progress(c *Claim, bytes int, timed bool) {
 	}
 	if c.timed = timed; bytes > 0 {
 		c.movedAt = l.now
-		c.lateAt = min(c.lateAt+time.Duration(bytes)*time.Second/rateMin, l.now+l.grace)
+		c.lateAt = min(c.lateAt+time.Duration(bytes*(1+c.siblings))*time.Second/rateMin, l.now+l.grace)
 	}
 }
 
@@ -277,7 +285,8 @@ func (l *ledger) evict(c *Claim, stalled bool) {
 // advance moves the ledger's time forward by d, and evicts the claims of clients that are expected
 // to send or read but are too slow:
 //
-//   - A claim whose client has transferred no byte for l.timeout is evicted.
+//   - A claim whose client has transferred no byte for l.timeout is evicted, unless it may just be
+//     waiting for its turn on a busy connection: see siblingDelay.
 //   - While claims wait for memory, those furthest behind rateMin are evicted, until their
 //     reservations add up to the bytes waited for. Size classes below the smallest waiting one are
 //     exempt, since a class never needs their memory. So is a connection to which all waiting
@@ -296,10 +305,20 @@ func (l *ledger) advance(d time.Duration, stopping bool) {
 			oneConnection = oneConnection && c.connection == waiter.connection
 		}
 	}
-	isStalled := func(c *Claim) bool { return l.now-c.movedAt > l.timeout }
-	for _, c := range l.slowestFirst(func(c *Claim) bool {
-		return c.timed && c.queued == nil && (l.now > c.lateAt || isStalled(c))
-	}) {
+	transfers := l.slowestFirst(func(c *Claim) bool { return c.timed && c.queued == nil })
+	count, movedAt := map[any]int{}, map[any]time.Duration{} // by connection
+	for _, c := range transfers {
+		count[c.connection]++
+		movedAt[c.connection] = max(movedAt[c.connection], c.movedAt)
+	}
+	isStalled := func(c *Claim) bool {
+		return l.now-movedAt[c.connection] > l.timeout ||
+			l.now-c.movedAt > l.timeout+time.Duration(c.siblings)*siblingDelay
+	}
+	for _, c := range transfers {
+		if c.siblings = count[c.connection] - 1; l.now <= c.lateAt && !isStalled(c) {
+			continue
+		}
 		if isStalled(c) || stopping || wanted > 0 && c.size.total() > 0 && c.class >= waiter.class &&
 			!(oneConnection && c.connection == waiter.connection) {
 			wanted -= l.cost(c)

@@ -106,6 +106,69 @@ func TestAConnectionDoesNotEvictItself(t *testing.T) {
 	require.Equal(t, 1, holder.evicted)
 }
 
+// transfersOn begins n timed transfers on one connection.
+func (b *Budget) transfersOn(connection any, n int, bytes int64) (all []*testHolder) {
+	for range n {
+		h := b.holder(connection).request(Size{Own: bytes})
+		h.Progress(0, 0, true)
+		all = append(all, h)
+	}
+	return all
+}
+
+func TestTheMinimumRateIsThatOfAConnection(t *testing.T) {
+	b := manualBudget(20 << 20)
+	all := b.transfersOn(1, 10, 1<<20)
+	require.True(t, b.transfer(1<<20).waiting)
+	read, unread := all[1:], all[0]
+	for range 100 {
+		b.elapse(100 * time.Millisecond)
+		for _, h := range read {
+			h.Progress(rateMin/10/len(read)+1, 0, true)
+		}
+	}
+	require.Positive(t, unread.evicted)
+	for _, h := range read {
+		require.Zero(t, h.evicted)
+	}
+}
+
+func TestStreamsMayWaitForTheirTurnOnASlowLink(t *testing.T) {
+	b := manualBudget(1 << 30)
+	all, dead := b.transfersOn(1, 500, 100<<10), b.transfersOn(2, 500, 100<<10)
+	read, unread := all[1:], all[0]
+	for second := range 2 * len(read) { // one frame a second, in rotation
+		b.elapse(time.Second)
+		read[second%len(read)].Progress(16<<10, 0, true)
+		require.Equal(t, second >= 30, dead[0].evicted > 0, "a silent connection has only the timeout")
+	}
+	require.Positive(t, unread.evicted)
+	for _, h := range read {
+		require.Zero(t, h.evicted)
+	}
+}
+
+func TestTheLastMessageOfAPinnedClaimIsCounted(t *testing.T) {
+	b := manualBudget(64 << 20)
+	pinned := func() *testHolder {
+		h := b.holder(new(int))
+		require.True(t, h.Pin(t.Context(), 8<<20, 0))
+		return h
+	}
+	last := func(h *testHolder, bytes int64) *testHolder {
+		h.EndPin(Size{Own: bytes})
+		return h.request(Size{Own: bytes})
+	}
+	smaller, larger := pinned(), pinned()
+	later := b.transfer(100 << 20)
+	require.True(t, last(smaller, 5<<20).granted)
+	require.True(t, last(larger, 200<<20).waiting)
+	require.Equal(t, Usage{Bytes: 5<<20 + 8<<20, Waiting: 2}, b.Usage())
+	smaller.Close()
+	require.True(t, larger.granted && later.waiting)
+	require.Equal(t, Usage{Bytes: 200 << 20, Waiting: 1}, b.Usage())
+}
+
 func TestAClaimAboveTheLimitGoesAloneAndDelaysNoSmallerOne(t *testing.T) {
 	b := manualBudget(8 << 20)
 	first, second := b.transfer(100<<20), b.transfer(100<<20)
@@ -183,7 +246,7 @@ func TestEventsInAnyOrderLeaveNothingCounted(t *testing.T) {
 			all[i] = b.holder(i % 3)
 		}
 		for range 300 {
-			switch i := random.IntN(len(all)); random.IntN(11) {
+			switch i := random.IntN(len(all)); random.IntN(12) {
 			case 0, 1, 2:
 				all[i].request(size())
 			case 3:
@@ -203,6 +266,8 @@ func TestEventsInAnyOrderLeaveNothingCounted(t *testing.T) {
 				all[i] = b.holder(i % 3)
 			case 10:
 				b.elapse(time.Duration(random.Int64N(int64(10 * time.Second))))
+			case 11:
+				all[i].EndPin(size())
 			}
 			requireConsistent(t, &b.ledger, all)
 		}

@@ -57,15 +57,16 @@ func encodedSize(message any, o protobuf.MarshalOptions) int {
 }
 
 // encodeLazily returns the encoding of a range of etcd's API, which may be as large as the store.
-// Each part is encoded only when gRPC is about to write it, and is freed after that.
-func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice) {
+// Each part is encoded only when gRPC is about to write it, and is freed after that. largest is
+// the size of the largest part.
+func encodeLazily(page *etcd.Page) (encoded mem.BufferSlice, largest int) {
 	// A part gets half of a pooled buffer, which leaves space for the keys' revisions.
 	for _, part := range page.Split(pooledBytesMax / 2) {
 		b := &lazyBuffer{part: part}
 		b.references.Store(1)
-		encoded = append(encoded, b)
+		encoded, largest = append(encoded, b), max(largest, part.Size())
 	}
-	return encoded
+	return encoded, largest
 }
 
 // lazyBuffer is a part of an etcd range response that is encoded only when gRPC reads it. It

@@ -79,7 +79,12 @@ func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
 }
 
 func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
-	if !callOf(ctx).pin(n.s.LookupBytes(keys)) {
+	c, bytes := callOf(ctx), int64(keys)*pageKeyBytes+2*pooledBytesMax
+	// it reads many keys at once only if the store has no history
+	if c.method == service.MethodList {
+		bytes = n.s.LookupBytes(keys)
+	}
+	if !c.pin(bytes) {
 		return n.s.failOrContext(ctx, service.BudgetFull(n.s.Leaving))
 	}
 	return nil

@@ -3,9 +3,7 @@ package grpcapi
 import (
 	"math"
 	"time"
-	"unsafe"
 
-	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	protobuf "google.golang.org/protobuf/proto"
@@ -33,11 +31,15 @@ type sender struct {
 	// timed is true while the client can be evicted for reading too slowly. When unsent reaches 0,
 	// it is cleared and the claim is released.
 	timed bool
-	// pageBytes is the memory of the kv.KeyValue structs of an etcd range response. It stays
-	// reserved until the end, while the reservation for the encoded bytes shrinks as they are
-	// written.
-	pageBytes int64
+	// pageBytes is the reservation of a lazily encoded etcd.Page, and 0 for other responses.
+	// pageRevision is the revision at which that page was read.
+	pageBytes    int64
+	pageRevision uint64
 }
+
+// pageKeyBytes is the memory that a range of etcd's API needs for each key: a kv.KeyValue, and its
+// share of a lazyBuffer.
+const pageKeyBytes = 128
 
 // unclaimedBytesMax is how many unsent bytes of small messages a stream may have outside the
 // budget. It is below the 64 KiB at which gRPC blocks a send, so a send blocks only when the budget
@@ -91,7 +93,12 @@ func (s *sender) countSent(bytes int) {
 	if s.timed = s.unsent > 0; !s.timed {
 		s.claim.Release(0)
 		signal(s.sent)
-	} else if s.claim.Progress(bytes, 0, true); s.pageBytes > 0 {
+		return
+	}
+	s.claim.Progress(bytes, 0, true)
+	// The store keeps a page's values in its own memory until their revision is compacted. After
+	// that the page may be all that keeps its unsent values alive.
+	if s.pageBytes > 0 && s.call.s.Backend.Machine().Compacted() > s.pageRevision {
 		s.claim.Resize(admission.Size{Own: s.pageBytes + int64(s.unsent)})
 	}
 }
@@ -170,20 +177,25 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 		return nil, status.Error(codes.ResourceExhausted,
 			"etcdserver: the response exceeds gRPC's 2 GiB: set a limit, or use RangeStream")
 	}
-	memory, pageBytes := admission.Size{Own: int64(size)}, int64(0)
+	memory, pageBytes, revision := admission.Size{Own: int64(size)}, int64(0), uint64(0)
 	events := takeEvents(message, &memory)
-	page, isPage := message.(*etcd.Page)
-	if isPage = isPage && c.method == service.MethodRange; isPage {
-		pageBytes = int64(page.Keys()) * int64(unsafe.Sizeof(kv.KeyValue{}))
-		memory.Own += pageBytes
+	if page, ok := message.(*etcd.Page); ok && c.method == service.MethodRange {
+		var keys, largest int
+		keys, revision = page.Retains()
+		encoded, largest = encodeLazily(page)
+		pageBytes = int64(keys*pageKeyBytes + min(size, 2*largest)) // a frame may span two parts
+		memory.Own = pageBytes
+	}
+	if !c.method.IsLongLived() {
+		s.claim.EndPin(memory)
 	}
 	if size > math.MaxInt32 || !s.claim.Reserve(c, memory, timeout) {
 		return nil, c.s.failOrContext(c, refusal)
 	}
-	if isPage {
-		encoded = encodeLazily(page)
-	} else if encoded, err = (codec{}).Marshal(message); err != nil {
-		return nil, err
+	if pageBytes == 0 {
+		if encoded, err = (codec{}).Marshal(message); err != nil {
+			return nil, err
+		}
 	}
 	if events != nil { // protobuf merges concatenated messages
 		encoded = append(encoded, mem.SliceBuffer(s.claim.EncodeShared(func() []byte {
@@ -194,7 +206,7 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 	c.conn.mu.Lock()
 	defer c.conn.mu.Unlock()
 	s.unsent += messagePrefixBytes + size
-	s.timed, s.pageBytes = true, pageBytes
+	s.timed, s.pageBytes, s.pageRevision = true, pageBytes, revision
 	s.claim.Progress(0, 0, true)
 	return encoded, nil
 }
