@@ -85,6 +85,7 @@ func imported(t *testing.T) map[string]string {
 }
 
 func TestEveryDependencyIsExplained(t *testing.T) {
+	inRoot(t)
 	text, err := os.ReadFile("docs/dependencies.md")
 	require.NoError(t, err)
 	listed := map[string]bool{}
@@ -114,6 +115,7 @@ var (
 
 // Links within the repository lead to files that exist, and to headings that they have.
 func TestLinksLeadSomewhere(t *testing.T) {
+	inRoot(t)
 	walk(t, ".md", func(name, text string) {
 		plain := inlineCode.ReplaceAllString(codeBlock.ReplaceAllString(text, ""), "")
 		for _, m := range linkForm.FindAllStringSubmatch(plain, -1) {
@@ -167,6 +169,7 @@ func anchor(heading string) string {
 
 // Each alert links to the section of the operations guide that says what to do.
 func TestAlertsLeadToTheirRemedy(t *testing.T) {
+	inRoot(t)
 	text, err := os.ReadFile("deploy/prometheus/rules.yml")
 	require.NoError(t, err)
 	alerts := strings.Split(string(text), "- alert: ")[1:]
@@ -182,6 +185,7 @@ func TestAlertsLeadToTheirRemedy(t *testing.T) {
 }
 
 func TestAnchors(t *testing.T) {
+	inRoot(t)
 	require.Equal(t, "exit-codes", anchor("Exit codes"))
 	require.Equal(t, "lockstep-up-and-down", anchor("`lockstep up` and `down`"))
 	require.Error(t, checkLink("docs_test.go", "nowhere.md"))
@@ -190,6 +194,7 @@ func TestAnchors(t *testing.T) {
 
 // House rules that a reader would notice.
 func TestTheCodeHasNoLooseEnds(t *testing.T) {
+	inRoot(t)
 	loose := regexp.MustCompile(`\b(TODO|FIXME|XXX|HACK)\b`)
 	walk(t, ".go", func(name, text string) {
 		if name == "internal/lint/docs_test.go" {
@@ -206,6 +211,7 @@ func TestTheCodeHasNoLooseEnds(t *testing.T) {
 
 // Docs and comments name only Go files and tests that exist, so a rename must update them.
 func TestNamedFilesAndTestsExist(t *testing.T) {
+	inRoot(t)
 	var (
 		existing []string              // files and tests
 		mentions = map[string]string{} // the first place of each name

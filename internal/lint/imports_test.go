@@ -215,6 +215,7 @@ func (a importRule) allows(dir string) bool {
 }
 
 func TestImports(t *testing.T) {
+	inRoot(t)
 	for _, p := range sorted(loadPackages(t)) {
 		rule, ok := ruleFor(p.dir)
 		if !ok {
@@ -233,6 +234,7 @@ func TestImports(t *testing.T) {
 // table fails.
 
 func TestOnlyCmdImportsSimChaosAndBench(t *testing.T) {
+	inRoot(t)
 	for _, p := range sorted(loadPackages(t)) {
 		for _, i := range p.imports {
 			dir, ok := ownDir(i.name)
@@ -256,6 +258,7 @@ func TestOnlyCmdImportsSimChaosAndBench(t *testing.T) {
 }
 
 func TestSimNeverImportsTheRealDriver(t *testing.T) {
+	inRoot(t)
 	for _, p := range sorted(loadPackages(t)) {
 		for _, i := range p.imports {
 			dir, _ := ownDir(i.name)
@@ -287,6 +290,7 @@ var allowed = map[string][]string{
 }
 
 func TestTheCoreIsPure(t *testing.T) {
+	inRoot(t)
 	packages := loadPackages(t)
 	for _, dir := range pure {
 		p := packages[dir]
@@ -303,6 +307,7 @@ func TestTheCoreIsPure(t *testing.T) {
 }
 
 func TestTheCoreDependsOnFewModules(t *testing.T) {
+	inRoot(t)
 	packages := loadPackages(t)
 	for dir, modules := range allowed {
 		for _, i := range packages[dir].imports {
@@ -319,6 +324,7 @@ func TestTheCoreDependsOnFewModules(t *testing.T) {
 
 // A goroutine's schedule cannot be reproduced, nor can a select's choice.
 func TestTheCoreStartsNoGoroutine(t *testing.T) {
+	inRoot(t)
 	packages := loadPackages(t)
 	for _, dir := range pure {
 		p := packages[dir]
@@ -342,6 +348,7 @@ func TestTheCoreStartsNoGoroutine(t *testing.T) {
 // raft draws its election jitter from crypto/rand.Reader, which the simulator replaces. Nothing
 // that serves may: TLS and instance ids need real randomness.
 func TestOnlyTheSimulatorReplacesRandomness(t *testing.T) {
+	inRoot(t)
 	for _, p := range sorted(loadPackages(t)) {
 		if within(p.dir, "sim") {
 			continue

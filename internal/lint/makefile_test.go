@@ -13,6 +13,7 @@ import (
 
 // `make` lists every target, with the descriptions in one column and in plain words.
 func TestMakeListsEveryTarget(t *testing.T) {
+	inRoot(t)
 	if _, err := exec.LookPath("make"); err != nil {
 		t.Skip("make is not installed; install it to test the Makefile")
 	}

@@ -43,6 +43,7 @@ const (
 
 // Docs, pages, scripts, messages and comments use one word for one thing.
 func TestPlainWords(t *testing.T) {
+	inRoot(t)
 	check := func(name string, line int, text string) {
 		if word := oddWords.FindString(keptNames.ReplaceAllString(text, "")); word != "" {
 			t.Errorf("%s:%d: use the field's term instead of %q: %s", name, line, word, text)
@@ -72,6 +73,7 @@ func TestPlainWords(t *testing.T) {
 
 // Go code and its comments can be read in a side-by-side review.
 func TestLineWidths(t *testing.T) {
+	inRoot(t)
 	eachHandWrittenFile(t, func(name, text string) {
 		if strings.HasSuffix(name, ".go") {
 			for _, line := range wideLines(text) {
