@@ -71,7 +71,7 @@ func TestWhenASnapshotIsDue(t *testing.T) {
 	} {
 		due := func(entries uint64) bool {
 			since := snapshotTrigger{entries: entries, bytes: entries * c.entryBytes}
-			return since.isDue(&c.config, c.stateBytes)
+			return since.isSnapshotDue(&c.config, c.stateBytes)
 		}
 		require.Equal(t, []bool{false, true}, []bool{due(c.entries - 1), due(c.entries)}, name)
 	}

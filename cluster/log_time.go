@@ -63,9 +63,9 @@ const logTimeNanos = 1_000_000_000
 // logTimeNanos.
 const logTimeNanosMin = 100_000_000
 
-// isDue reports whether the elapsed time should be written to the log now. Time that a leader has
-// not written is lost when it is deposed, so a new leader waits no longer than it has been leading.
-// Otherwise no lease would expire while leaders change every second.
+// isSnapshotDue reports whether the elapsed time should be written to the log now. Time that a
+// leader has not written is lost when it is deposed, so a new leader waits no longer than it has
+// been leading. Otherwise no lease would expire while leaders change every second.
 func (t *logTime) isDue(now int64) bool {
 	return now-t.loggedUntil >= min(max(t.loggedUntil-t.began, logTimeNanosMin), logTimeNanos)
 }

@@ -239,7 +239,7 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	case n.members.check(c) != "" || c.Kind == AddLearner && n.members.Full() != "":
 		n.refuse(id, ReasonMembership)
 		return
-	case c.Kind == Promote && !n.isCaughtUp(c.Member.ID):
+	case c.Kind == Promote && !n.canPromoteLearner(c.Member.ID):
 		n.refuse(id, ReasonBehind)
 		return
 	case c.Kind == Remove && !n.hasQuorumWithout(c.Member.ID):
@@ -274,9 +274,9 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	p.open++
 }
 
-// isCaughtUp reports whether a learner follows the log closely enough to be promoted. A voter that
-// is still catching up would delay commits.
-func (n *Node) isCaughtUp(learner uint64) bool {
+// canPromoteLearner reports whether a learner follows the log closely enough to become a voter. A
+// voter that still lags would delay commits.
+func (n *Node) canPromoteLearner(learner uint64) bool {
 	pr, _ := n.progressOf(learner)
 	return pr.RecentActive && pr.State == tracker.StateReplicate && pr.Match+readyLagMax >= n.commit
 }

@@ -64,9 +64,9 @@ const (
 	appendOverheadBytes = 64
 )
 
-// isDue reports whether enough was applied to take another snapshot, whose size would be
+// isSnapshotDue reports whether enough was applied to take another snapshot, whose size would be
 // stateBytes.
-func (t *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
+func (t *snapshotTrigger) isSnapshotDue(config *Config, stateBytes uint64) bool {
 	logBytes := t.bytes + t.entries*appendOverheadBytes
 	// A restart holds both the state and the log in memory, so an almost full store needs a shorter
 	// log.
@@ -86,7 +86,7 @@ func (t *snapshotTrigger) isDue(config *Config, stateBytes uint64) bool {
 // a follower or the driver needs a newer one.
 func (n *Node) startSnapshot() {
 	s := &n.snapshots
-	due, retry := s.since.isDue(&n.config, uint64(n.machine.SnapshotBytes())), s.retryAt
+	due, retry := s.since.isSnapshotDue(&n.config, uint64(n.machine.SnapshotBytes())), s.retryAt
 	if n.log.snapshotWanted {
 		due, retry = true, s.urgentRetryAt
 	}

@@ -129,8 +129,9 @@ func (m *Machine) restoreSettings(c *cursor, version uint32) (requests, leases u
 	return requests, leases, ""
 }
 
-// restoreRequest reads the next request key of a snapshot at the given revision. It returns the
-// reason if the entry is invalid, and otherwise "".
+// restoreRequest decodes one request key (a client's idempotency key) and its stored result from c,
+// and adds them to m.requests. revision is the snapshot's revision, which the result must not
+// exceed. It returns why the record is invalid, or "".
 func (m *Machine) restoreRequest(c *cursor, revision uint64) (why string) {
 	head := c.take(1)
 	if head == nil || len(c.rest()) < int(head[0])+requestOverheadBytes-1 {

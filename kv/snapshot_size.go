@@ -17,9 +17,9 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 		int64(m.requests.count()*requestOverheadBytes+m.requests.keyBytes) +
 		int64(len(m.leases.slots)*leaseRecordBytes)
 	if withHistory {
-		// encodedBytes includes writes below the compaction floor that are not trimmed yet, such as
-		// a large delete. So cap it at twice the size of the uncompacted history: no write encodes
-		// to more than twice what it adds to historyBytes.
+		// m.encodedBytes still counts writes that are compacted but not trimmed yet, such as a
+		// large delete, and m.historyBytes does not. No write encodes to more than twice its share
+		// of m.historyBytes, so that is used as a cap.
 		bytes += int64(min(m.encodedBytes, 2*m.historyBytes))
 	}
 	return bytes + bytes/chunkFramingPart

@@ -9,8 +9,8 @@ import (
 // YCSB's AcknowledgedCounterGenerator, except that YCSB counts failed inserts as written. Here the
 // next insert reuses the key of a failed one, so that no client reads a key that was never written.
 //
-// failed and outOfOrder stay small: they hold at most the inserts that ran during the oldest
-// outstanding insert, whose duration the client's timeout bounds.
+// failed holds the keys that await another attempt. outOfOrder grows until the lowest unwritten key
+// is written, which may take several attempts.
 type insertCounter struct {
 	// written is the number below which all keys exist. Reads choose among those keys.
 	written atomic.Uint64

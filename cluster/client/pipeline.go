@@ -256,8 +256,9 @@ func (s *stream) withdraw(req *call) (unsent bool) {
 	return true
 }
 
-// fail ends the stream and answers all pending calls. Operations that were handed to gRPC have an
-// unknown outcome, and the others were not sent.
+// fail ends the stream and answers all pending calls. They are refused if the node has rejected the
+// stream before any response. Otherwise those that were handed to gRPC have an unknown outcome, and
+// the others were not sent.
 func (s *stream) fail(err error) {
 	s.cancel()
 	s.node.dropStream(s)

@@ -10,10 +10,13 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// DiskPolicy decides how a node reacts to low disk space: when to refuse puts, compact the log, or
-// take a snapshot to free space. The zero value assumes enough space. The driver measures the disk
-// (see storage.Store.Measure) and calls Observe every DiskNanos, and after each maintenance of the
-// log.
+// DiskPolicy decides how a node reacts when its disk is nearly full: when to refuse puts, compact
+// the log, or take a snapshot to free space. The zero value assumes enough space.
+//
+// The driver measures the disk (cluster/storage/disk_space.go) and calls Observe every DiskNanos,
+// and after each maintenance of the log. While space is low, the leader refuses commands that add
+// data (admit in cluster/proposal.go) and compacts the history so that snapshots shrink
+// (cluster/leader_commands.go).
 type DiskPolicy struct {
 	// low and tight are from the last measurement. While space is low, puts are refused; when it
 	// becomes tight, the log is compacted up to the newest snapshot.

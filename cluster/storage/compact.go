@@ -28,7 +28,7 @@ func (s *Store) Compact(index uint64) error {
 	defer s.compactMu.Unlock()
 	_, _ = s.CheckSpace()
 	tight := s.Tight()
-	limit := s.compactLimit(index, tight)
+	limit := s.logCompactionLimit(index, tight)
 	for seg := s.oldestDroppable(limit); seg != nil; seg = s.oldestDroppable(limit) {
 		if err := s.dropSegment(seg, tight); err != nil {
 			return s.fail(err)
@@ -44,10 +44,11 @@ func (s *Store) Compact(index uint64) error {
 	return nil
 }
 
-// compactLimit returns the highest index, at most index, up to which Compact may drop entries. It
-// keeps the entries after the previous snapshot as a fallback, unless tight is set (disk space is
-// short) or only one snapshot is kept. It panics if index is above the newest durable snapshot.
-func (s *Store) compactLimit(index uint64, tight bool) uint64 {
+// logCompactionLimit returns the highest index, at most index, up to which Compact may drop
+// entries. It keeps the entries after the previous snapshot as a fallback, unless tight is set
+// (disk space is short) or only one snapshot is kept. It panics if index is above the newest
+// durable snapshot.
+func (s *Store) logCompactionLimit(index uint64, tight bool) uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	newest, _ := s.newestSnapshot()

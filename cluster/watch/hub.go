@@ -280,7 +280,7 @@ func (h *Hub) readTip() (more, end bool) {
 	n, last := 0, true
 	for ; n < h.stepChanges && h.tip.Next(); n++ {
 		h.readRevision = max(h.readRevision, h.tip.Revision())
-		h.fanOut()
+		h.dispatchChange()
 		if last = h.tip.Last(); last {
 			h.completeRevision = h.readRevision
 		}
@@ -310,9 +310,9 @@ func (h *Hub) readTip() (more, end bool) {
 	return n == h.stepChanges, n < h.stepChanges
 }
 
-// fanOut adds the shared reader's current change to the batches of the watchers that want it. Those
-// that are not ready fall behind (become unsynced).
-func (h *Hub) fanOut() {
+// dispatchChange adds the shared reader's current change to the batches of the watchers of its key.
+// Watchers that are not ready fall behind (become unsynced).
+func (h *Hub) dispatchChange() {
 	var complete, bare *kv.Change // with and without Previous; shared by all watchers
 	h.index.each(h.tip.Key(), func(g *group) {
 		for _, w := range g.watchers {

@@ -17,7 +17,8 @@ import (
 )
 
 // authorizeMessage returns nil if a caller may use the method on all keys that a request of either
-// gRPC API names.
+// gRPC API names. A new message type that names a range or several keys needs a case here: without
+// one, at most its field "key" is checked.
 func authorizeMessage(g *access.Grant, k service.Method, message any) *service.Failure {
 	f := service.Authorize(g, k, nil)
 	if etcd.Uses(message, func(write bool, key, end []byte) {

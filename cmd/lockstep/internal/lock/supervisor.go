@@ -35,7 +35,8 @@ type supervisor struct {
 	code   int // the command's exit code, once it has exited
 	lost   bool
 
-	// stopSignal is the last signal that asked the command to exit, or 0.
+	// stopSignal is the last signal that asked the command to exit. It is 0 if none came, if it is
+	// too old to explain the exit, or if the loss of the lock began the termination.
 	stopSignal   syscall.Signal
 	stopSignalAt time.Time
 
