@@ -23,7 +23,7 @@ func (n *Node) startBackupOrSnapshot() {
 	if !n.backups.frozenLast {
 		n.startBackup()
 	}
-	if n.startSnapshot(); n.effects.Snapshot != nil {
+	if n.maybeStartSnapshot(); n.effects.Snapshot != nil {
 		n.backups.frozenLast = false
 	}
 	n.startBackup()

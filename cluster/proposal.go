@@ -98,9 +98,10 @@ func (q *queuedProposal) isLarge() bool { return q.cost.Work() > entryWorkMax }
 // memory returns about how much memory the command holds while it is queued.
 func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
 
-// admit is admission control for a command, before it has any effect. growth is the most bytes that
-// the command can add to the stored data. admit returns the reason to refuse the command, or
-// ReasonNone.
+// admit is admission control for a command, before it has any effect. It enforces the queue limits,
+// the storage quota, and the refusal of puts while the disk is nearly full. growth is the most
+// bytes that the command can add to the stored data. admit returns the reason to refuse the
+// command, or ReasonNone.
 func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	p, bounds := &n.proposals, n.machine.Bounds()
 	switch {
@@ -125,12 +126,18 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 		return ReasonNone
 	case n.diskLow:
 		return ReasonDiskFull
-	case n.config.DataBytesMax > 0 && n.machine.DataBytes()+p.growth+growth > n.config.DataBytesMax:
+	case n.exceedsStorageQuota(growth):
 		return ReasonDataFull
 	case n.mustPausePuts():
 		return ReasonOverloaded
 	}
 	return ReasonNone
+}
+
+// exceedsStorageQuota reports whether the data would exceed Config.DataBytesMax after the pending
+// proposals and another growth bytes.
+func (n *Node) exceedsStorageQuota(growth int64) bool {
+	return n.config.DataBytesMax > 0 && n.machine.DataBytes()+n.proposals.growth+growth > n.config.DataBytesMax
 }
 
 // sessionBytesMax returns how much memory the results may take that client sessions keep for

@@ -82,9 +82,9 @@ func (t *snapshotTrigger) isSnapshotDue(config *Config, stateBytes uint64) bool 
 	return byEntries || byBytes || t.saveFailed
 }
 
-// startSnapshot freezes the machine for a snapshot if enough was applied since the last one, or if
-// a follower or the driver needs a newer one.
-func (n *Node) startSnapshot() {
+// maybeStartSnapshot freezes the machine for a snapshot if enough was applied since the last one,
+// or if a follower or the driver needs a newer one.
+func (n *Node) maybeStartSnapshot() {
 	s := &n.snapshots
 	due, retry := s.since.isSnapshotDue(&n.config, uint64(n.machine.SnapshotBytes())), s.retryAt
 	if n.log.snapshotWanted {

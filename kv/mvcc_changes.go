@@ -44,8 +44,9 @@ type ChangeReader struct {
 // concurrent use.
 func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
 
-// RetainedChanges is like Changes, but also reads the changes of the compacted revision itself if
-// this node still has them (see OldestChange). Nodes with the same state may differ in that.
+// RetainedChanges is like Changes, but also accepts a value of after that is one below the
+// compaction floor, if this node still has the changes made at the floor (see OldestChange). One
+// node may have them while another with the same state does not.
 func (m *Machine) RetainedChanges(after uint64) (ChangeReader, error) { return m.changes(after, true) }
 
 // OldestChange returns the first revision of which this node has all changes. That is the

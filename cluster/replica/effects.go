@@ -29,7 +29,7 @@ type Withdrawal struct{ To, ID uint64 }
 type Driver interface {
 	// Release releases the file of a received snapshot.
 	Release(cluster.SnapshotMark)
-	// Serve makes the driver serve reads from this machine from now on.
+	// Serve makes the driver serve reads from the given state machine from now on.
 	Serve(*kv.Machine)
 	// Install starts to build the machine of a received snapshot; see cluster.Effects. It aborts a
 	// snapshot that is being saved, and an earlier Install (see SnapshotReceiver).

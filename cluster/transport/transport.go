@@ -25,9 +25,10 @@ type Handler interface {
 	// Hello returns this node's Hello for the node target, which is 0 if unknown. The transport
 	// fills in the versions and Target.
 	Hello(target uint64) Hello
-	// Verify checks a peer whose cluster, version and target are correct. Anything that it records
-	// must be durable when it returns nil. A *Refusal is sent to the peer as it is, and any other
-	// error as RefusedFailed.
+	// Verify decides whether to accept a peer, after the transport has checked the cluster, version
+	// and addressee in the peer's Hello. Whatever Verify records must be durable before it returns
+	// nil. In a handshake, a *Refusal is sent to the peer unchanged, and any other error as
+	// RefusedFailed. Verify is called again on pings, where only RefusedRemoved ends the link.
 	Verify(peer Hello) error
 	// Refused reports that either side refused a handshake that this node began. peer is the node
 	// that was dialled.

@@ -8,7 +8,8 @@ import (
 
 // Result is the result of Check.
 type Result struct {
-	// Applies is false if this tier can't decide the key. Why then has the reason.
+	// Applies reports whether Check could decide if the key's operations are linearizable. If it is
+	// false, the field Why gives the reason.
 	Applies bool
 	Why     string
 	// Linearizable is the verdict, if Applies is true.

@@ -289,8 +289,10 @@ func (f *coordinator) saveRun(d *workerPair, first Report, dir string) (Failure,
 	return failure, err
 }
 
-// saveLastRun saves the last seed of a job without failures. After a failure it removes the last
-// seed of an earlier job, which `make check` would report as the latest result.
+// saveLastRun reruns the job's last seed and saves its trace in the directory LastName, for `make
+// check`. A failure of the rerun is reported like any other. If the job has already failed,
+// saveLastRun removes that directory instead, so that `make check` does not report an earlier job's
+// run.
 func (f *coordinator) saveLastRun() error {
 	if f.job.Dir != "" && len(f.summary.Failures) > 0 {
 		return os.RemoveAll(filepath.Join(f.job.Dir, LastName))
