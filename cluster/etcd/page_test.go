@@ -3,6 +3,7 @@ package etcd
 import (
 	"testing"
 
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"

@@ -437,3 +437,21 @@ func sorted(packages map[string]*pkg) []*pkg {
 	sort.Slice(all, func(i, j int) bool { return all[i].dir < all[j].dir })
 	return all
 }
+
+// Without package seeds, rapid draws a new seed for each run, and chance decides whether CI passes.
+func TestPropertyTestsAreSeeded(t *testing.T) {
+	inRoot(t)
+	usesRapid, isSeeded := map[string]bool{}, map[string]bool{}
+	eachHandWrittenFile(t, func(name, text string) {
+		if dir := path.Dir(name); strings.HasSuffix(name, "_test.go") && dir != "internal/lint" {
+			usesRapid[dir] = usesRapid[dir] || strings.Contains(text, `"pgregory.net/rapid"`)
+			isSeeded[dir] = isSeeded[dir] || strings.Contains(text, `/internal/testutil/seeds"`)
+		}
+	})
+	require.True(t, usesRapid["kv"])
+	for dir, uses := range usesRapid {
+		if uses && !isSeeded[dir] {
+			t.Errorf("the tests of %s use rapid, and must import internal/testutil/seeds", dir)
+		}
+	}
+}
