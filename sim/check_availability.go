@@ -31,8 +31,8 @@ func onAvailabilityCheck(w *World, _ *event) {
 		set |= 1 << p.number
 	}
 	if set != s.healthySet {
-		// The set has changed, so restart the wait: a node that has just returned needs time to
-		// catch up.
+		// The set of healthy members has changed, so restart the time that they get to catch up: a
+		// node that has just returned needs it.
 		s.healthySet, s.stableSince, s.committed = set, w.now, w.checks.commitIndex()
 	}
 	candidates := healthy
@@ -54,8 +54,8 @@ func onAvailabilityCheck(w *World, _ *event) {
 		w.probe(probeHealthyQuorum)
 		n := &w.plan.Node
 		for _, p := range healthy {
-			// If the plan sets small limits on messages or on applying, a member may need longer to
-			// catch up, so the check is skipped.
+			// If the plan sets small limits on message size or on the bytes applied in a step, a
+			// member may need longer to catch up, so the check is skipped.
 			if applied := p.node.Marks().Applied; applied < s.committed && n.MessageBytes == 0 && n.ApplyBytes == 0 {
 				w.fail("service", "n%d has applied %d, and %d was committed %.1f s ago, since when nothing disturbs it",
 					p.number, applied, s.committed, float64(w.now-s.stableSince)/1e9)
@@ -220,8 +220,8 @@ func (w *World) isHealthyExcept(p *process) bool {
 // lastIndexSum is the sum of the voters' last log indexes at the previous call of isCatchingUp.
 type catchUpTracker struct{ lastIndexSum uint64 }
 
-// isCatchingUp reports whether a quorum needs voters that are behind, and the voters have made
-// progress since the last call. It ignores the process except, which may be nil.
+// isCatchingUp reports whether a quorum needs voters whose logs are behind, and the voters have
+// made progress since the last call. The parameter except is a process to ignore, or nil.
 func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 	voters, current, reached, goal := 0, 0, uint64(0), w.catchUpTarget(except)
 	for i := range w.budget.latest.Members {
@@ -245,9 +245,9 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 	return 2*current <= voters && reached > before
 }
 
-// catchUpTarget returns the index that a quorum must reach before a new write can commit: the first
-// entry of the leader's term, or the commit index if there is no leader. A leader that is the
-// process except, which may be nil, counts as no leader.
+// catchUpTarget returns the log index that a quorum must reach before a new write can commit: that
+// of the first entry of the leader's term if it is uncommitted, and otherwise, or without a leader,
+// the commit index. The parameter except is a process that does not count as leader, or nil.
 func (w *World) catchUpTarget(except *process) uint64 {
 	index := w.checks.model.Applied()
 	l := w.leader()
@@ -263,8 +263,8 @@ func (w *World) catchUpTarget(except *process) uint64 {
 	return index
 }
 
-// checkReadiness verifies that a restarted node whose readiness probe succeeds has applied the log
-// up to committed, which was the commit index when the node stopped.
+// checkReadiness verifies that a restarted node that reports ready has applied everything that was
+// committed when it stopped. The parameter committed is the commit index at that time.
 func (p *process) checkReadiness(committed uint64) {
 	if applied := p.node.Marks().Applied; applied < committed {
 		p.w.fail("readiness",

@@ -18,13 +18,14 @@ type boundsChecker struct {
 	entryBytesMax int            // the size of the largest committed entry so far
 }
 
-// logGrowth records the state of a process's log at its last four compactions, the newest last.
+// logGrowth records how large a process's log was at its last four compactions, the newest last, so
+// that checkLogSize can bound its size on disk.
 type logGrowth struct {
 	incarnation uint64
 	written     [4]uint64 // bytes appended up to each compaction
 	last        [4]uint64 // the log's last index at each compaction
 	allowed     [4]uint64 // the index up to which each compaction could drop entries
-	// count is the number of compactions in this incarnation.
+	// count is the number of log compactions since the process last started.
 	count int
 	peak  uint64 // the highest index that the log held in any incarnation
 }
@@ -52,7 +53,8 @@ const (
 // entry's data.
 const entryOverheadBytes = 16
 
-// checkStep checks a node after a step, before the step's effects are carried out.
+// checkStep verifies, after a node's step and before its effects are carried out, that the node has
+// lost no request and that its queues, cached log entries and messages are within their limits.
 func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s *cluster.Marks) {
 	q, g := p.node.Queues(), &b.logs[p.number-1]
 	g.peak = max(g.peak, v.last())
@@ -60,9 +62,9 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 	if most := max(b.config.AppendsInflightMax, b.config.InflightMax) + votesWaitingMax; q.Appends > most {
 		b.w.fail("bounds", "n%d has %d appends waiting for its disk; up to %d", p.number, q.Appends, most)
 	}
-	// The in-memory tail is checked only when applying has caught up. Raft learns of applied
-	// entries only when the entire batch that it handed out is applied, and the rest of the batch
-	// may be waiting for the disk.
+	// The limit on log entries in memory is checked only when applying has caught up. Raft learns
+	// of applied entries only when the entire batch that it handed out is applied, and the rest of
+	// the batch may be waiting for the disk.
 	if !e.More && s.Applied == s.Commit {
 		m := p.node.Machine()
 		b.checkTail(p, q.Tail, int(s.Last)-int(s.Applied), int(m.DataBytes()+m.HistoryBytes()))
@@ -98,9 +100,9 @@ func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster
 	}
 }
 
-// checkTail verifies the limit on the log entries in a node's memory. held is their number, needed
-// the number of unapplied entries, which are always allowed, and data the state machine's size in
-// bytes.
+// checkTail verifies the limit on the log entries in a node's memory. The parameter held is their
+// number, needed is the number of unapplied entries, which are always allowed, and data is the
+// state machine's size in bytes.
 func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
 	if most := max(needed, pinnedTail*int(b.config.TailEntries), data/pinnedTailBytes); held > most {
 		b.w.fail("bounds", "n%d keeps %d entries in memory; up to %d", p.number, held, most)
@@ -120,7 +122,8 @@ func (b *boundsChecker) checkApplyBytes(p *process, from, to uint64) {
 	}
 }
 
-// checkMessageSize checks the size of an append message that holds several entries.
+// checkMessageSize verifies that an append message with several entries stays within
+// MessageBytesMax.
 func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 	sum := uint64(0)
 	for _, e := range m.GetEntries() {
@@ -132,7 +135,8 @@ func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 	}
 }
 
-// checkBatchSize checks the size of an entry that holds several commands.
+// checkBatchSize verifies that a log entry stays within the limit on commands and, if it holds more
+// than one, within the limit on bytes.
 func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.Entry) {
 	n, bytes := len(batch.Commands), len(e.GetData())
 	b.entryBytesMax = max(b.entryBytesMax, bytes)

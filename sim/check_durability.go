@@ -117,8 +117,8 @@ func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedCha
 	}
 }
 
-// checkQuorumDurable verifies that a newly committed entry is durable on the disks of a quorum.
-// changed is the membership that the node applied in this step, or nil.
+// checkQuorumDurable verifies that a newly committed entry is durable on the disks of a quorum. The
+// parameter changed is the membership that the node applied in this step, or nil.
 func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, id entryID, changed *cluster.Membership) {
 	held, of := c.countDurableCopies(&p.members, index, id)
 	if 2*held <= of && changed != nil {

@@ -45,7 +45,8 @@ func (e *efficiencyChecker) resetNode(p *process) {
 	clear(e.readIndexRequests[p.number])
 }
 
-// checkStep checks the messages that a node sends in a step against the events that it received.
+// checkStep verifies that the messages that a node sends in a step are not wasteful, given the
+// events that it has received.
 func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effects *cluster.Effects) {
 	term := p.node.Marks().Term
 	wrote := false // a write became durable
@@ -97,8 +98,8 @@ func (e *efficiencyChecker) recordEvent(p *process, input *cluster.Event, term u
 				s.probing = true
 			}
 		case m.GetType() == raftpb.MsgAppResp && m.GetTerm() == term && p.role.State == cluster.Leader:
-			// Only a leader's responses are tracked: one that arrives before the node leads answers
-			// an append of an earlier term.
+			// Responses are tracked only for a leader: a response that arrives before the node
+			// leads answers an append of an earlier term.
 			if s := e.peerState(p, m.GetFrom(), term); s != nil {
 				e.checkAppendResponse(p, s, m)
 			}
@@ -145,7 +146,8 @@ func (e *efficiencyChecker) countTerms(p *process) (n int) {
 }
 
 // checkAppend verifies that an append message holds consecutive entries, and that none is resent
-// without a reason. wrote is true if a log write became durable in this step.
+// without a sign that it was lost. The parameter wrote is true if a write to the sender's log
+// became durable in this step.
 func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint64, wrote bool) {
 	s := e.peerState(p, m.GetTo(), term)
 	if s == nil || m.GetTerm() != term {

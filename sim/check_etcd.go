@@ -19,7 +19,8 @@ type etcdObject struct {
 // committedRevision returns the store's revision after the committed log, in etcd's numbering.
 func (c *controller) committedRevision() int64 { return int64(c.w.checks.model.Summary().Revision) + 1 }
 
-// objectAt returns a key as of a revision, according to the reference model.
+// objectAt returns a key's state at a revision in etcd's numbering, according to the reference
+// model.
 func (c *controller) objectAt(key string, revision int64) etcdObject {
 	if h := c.w.checks.model.Keys[key]; h != nil {
 		for _, s := range slices.Backward(h.Versions) {

@@ -19,7 +19,8 @@ type heartbeatRound struct {
 // computes how long its leader lease may last.
 type leaseState struct {
 	rounds []heartbeatRound
-	// ackedAt holds, by process number, the send time of the last round that the peer acknowledged.
+	// ackedAt holds, by process number, when the leader sent the last round of heartbeats that the
+	// peer acknowledged.
 	ackedAt     []int64
 	until       int64 // the end of the leader lease after the previous step
 	frozenNanos int64 // the clock's frozenNanos when the leader lease was last extended
@@ -107,7 +108,8 @@ func (t *leaseState) recordHeartbeat(term, number uint64, now int64) {
 	}
 }
 
-// recordAck records a heartbeat response, which also acknowledges all earlier rounds.
+// recordAck records a peer's heartbeat response, which also acknowledges all earlier rounds of
+// heartbeats.
 func (t *leaseState) recordAck(m *raftpb.Message) {
 	number := binary.LittleEndian.Uint64(m.GetContext())
 	for i := len(t.rounds) - 1; i >= 0; i-- {

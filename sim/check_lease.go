@@ -4,8 +4,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// checkAcquired records that the client has acquired its lock with the fencing token fence, and
-// verifies mutual exclusion: no other client believes that it holds the lock.
+// checkAcquired records that the client has acquired its lock with the fencing token fence,
+// verifies that no other client believes that it holds the lock, and schedules the lock's use and
+// release. If the client's lease may have expired already, the client gives up instead.
 func (h *lockClient) checkAcquired(fence uint64) {
 	w := h.w
 	h.fence = fence
@@ -46,8 +47,9 @@ func (w *World) checkLeasesExpire() bool {
 	if len(left) == 0 {
 		return true
 	}
-	// Time without a leader does not count for leases, and a bad network can depose leaders even
-	// after all faults are healed. So each new term restarts the wait.
+	// Time without a leader does not count toward a lease's expiry, and a bad network can depose
+	// leaders even after all faults are healed. So each new term restarts the wait for the leases
+	// to expire.
 	if term := w.checks.committed[len(w.checks.committed)-1].id.term; w.quiescentTerm != term {
 		w.quiescentSince, w.quiescentTerm = w.now, term
 	}
@@ -59,10 +61,11 @@ func (w *World) checkLeasesExpire() bool {
 	return false
 }
 
-// checkLogTime verifies that a leader's batches advance the log's time, by which leases expire, by
-// no more than has passed since its election. Earlier leaders may have counted the time before the
-// election. Without this check, time that is counted twice would show only if a keep-alive happened
-// to be late at that moment.
+// checkLogTime verifies that a leader advances the replicated clock, by which leases expire, by no
+// more than has passed since its election. millis is what one of its log entries, of the given
+// term, adds to that clock. Earlier leaders may have counted the time before the election. Without
+// this check, time that is counted twice would show only if a keep-alive happened to be late at
+// that moment.
 func (c *protocolChecker) checkLogTime(p *process, term, millis uint64) {
 	if p.role.State != cluster.Leader || p.role.Term != term {
 		return

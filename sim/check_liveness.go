@@ -16,11 +16,12 @@ type finalChecks struct {
 	sent       int
 }
 
-// finalCheckTime is how long a client may retry a final request, in nanoseconds. It is long enough
-// to try other nodes when one is permanently isolated.
+// finalCheckTime is how long a client may retry each request that tests the cluster at the end of a
+// run, in nanoseconds. It is long enough to try other nodes when one is permanently isolated.
 const finalCheckTime = 20_000_000_000
 
-// nextFinalCheck sends the next final request. It returns false if none is left.
+// nextFinalCheck sends the next of the requests that test the quiescent cluster at the end of a
+// run. It returns false if none is left.
 func (w *World) nextFinalCheck() bool {
 	if w.finalChecks.operations == nil {
 		w.finalChecks.operations = w.finalRequests()
@@ -68,8 +69,10 @@ func (w *World) finalRequests() (all []plan.Operation) {
 	return all
 }
 
-// checkFinalRequest verifies that a request that tests the cluster at the end of a run succeeded,
-// unless a limit of the plan explains its failure. last is the last answer, or nil.
+// checkFinalRequest verifies that call k, which tests the quiescent cluster at the end of a run,
+// has succeeded. It excuses a failure that the plan's limit on data, an expired session, an
+// unreliable network or a lost quorum explains. d holds the call's outcome, and last is the last
+// answer that the client got, or nil.
 func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	reason := d.Reason
 	if d.Outcome == policy.Unknown && last != nil {
@@ -98,8 +101,9 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	}
 }
 
-// onLivenessPhaseEnd fails the run if the cluster has a quorum and is not quiescent. ev.a is the
-// number of final requests that had been sent when the event was scheduled.
+// onLivenessPhaseEnd ends the run, and fails it if the cluster has a quorum and is not quiescent.
+// It postpones itself while the requests that test the cluster at the end make progress: ev.a is
+// how many of them had been sent when the event was scheduled.
 func onLivenessPhaseEnd(w *World, ev *event) {
 	if asked := uint64(w.finalChecks.sent); asked > ev.a { // the final requests are making progress
 		w.after(int64(w.plan.Liveness)+finalCheckTime, onLivenessPhaseEnd, asked, 0, nil)

@@ -22,28 +22,31 @@ type protocolChecker struct {
 type nodeState struct {
 	lastTickAt, ticks int64 // the node's clock at its last tick, and the tick count
 	leaderHeardAt     int64 // the last heartbeat from the leader of its term
-	// peerHeardAt is when each peer last responded.
+	// peerHeardAt holds, by process number, the node's tick count when each peer last responded.
 	peerHeardAt []int64
-	// leaderSince is the start of the node's leadership, or the last membership change if that is
-	// later.
+	// leaderSince is the node's tick count at the start of its leadership, or at the last
+	// membership change if that is later.
 	leaderSince int64
 	// votableTerm is, by peer, the highest term in which the peer requested a vote that the node
 	// was allowed to grant.
 	votableTerm []uint64
 	commit      uint64 // the commit index before this step
 	diskHeardAt int64  // when its disk last completed a write or was idle
-	// heartbeatAckedAt is when the node last answered a heartbeat that may extend a leader lease.
+	// heartbeatAckedAt is the node's tick count when it last answered a heartbeat that may extend a
+	// leader lease.
 	heartbeatAckedAt int64
 	// restarted is set if the node must not vote during its first election timeout, because before
 	// its restart it may have answered a heartbeat that extended a leader lease.
 	restarted bool
 	lease     leaseState
 	applied   uint64 // the node's applied index at appliedAt
-	// appliedAt is when the node last applied an entry, or had none that it could apply.
+	// appliedAt is the node's tick count when it last applied an entry, or had none that it could
+	// apply.
 	appliedAt int64
 	matched   uint64 // the highest index that a leader has sent to this incarnation
-	// now is the latest reading of the node's clock. logTime is the reading at its election plus
-	// the time that its batches have added to the log. Both are in nanoseconds.
+	// now is the latest reading of the node's clock. logTime is the reading at the node's election,
+	// plus the time by which its log entries have since advanced the replicated clock that expires
+	// leases. Both are in nanoseconds.
 	now, logTime int64
 }
 
@@ -51,7 +54,8 @@ func (c *protocolChecker) init(w *World) {
 	c.w, c.nodes = w, make([]nodeState, w.plan.Nodes+w.plan.Spares)
 }
 
-// resetNode resets the state of a process that has started with the recovered state r.
+// resetNode resets what the checker tracks of a process that has just started. r is what the
+// process recovered from its disk.
 func (c *protocolChecker) resetNode(p *process, r *cluster.Recovered) {
 	n := len(c.w.processes) + 1
 	c.nodes[p.number-1] = nodeState{lastTickAt: -1, leaderHeardAt: -never,
@@ -68,8 +72,8 @@ const hangElections = 3
 // happened.
 const never = 1 << 40
 
-// checkStep checks one step of a node. p still has the role and the membership from before the
-// step.
+// checkStep verifies that one step of a node obeys Raft's rules for votes, leadership and commits.
+// p still has the role and the membership from before the step.
 func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *cluster.Effects) {
 	b, elections := &c.nodes[p.number-1], int64(c.w.plan.Node.ElectionTicks)
 	if b.lastTickAt < 0 {
@@ -176,8 +180,8 @@ func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []
 	}
 }
 
-// mustWithholdVote reports whether a leader lease forbids the node to grant vote request m. After
-// answering a heartbeat, the node must not vote for an election timeout, even if it has since
+// mustWithholdVote reports whether a leader lease forbids the node to grant vote request m. For one
+// election timeout after answering a heartbeat, the node must not vote, even if it has since
 // learned of a later term or restarted.
 func (c *protocolChecker) mustWithholdVote(b *nodeState, m *raftpb.Message) bool {
 	elections := int64(c.w.plan.Node.ElectionTicks)
@@ -250,8 +254,9 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 	}
 }
 
-// countActiveVoters returns how many voters a leader has heard from, itself included, and the
-// number of voters. The parameter within is how many ticks back a contact counts.
+// countActiveVoters returns how many voters a leader has heard from recently, itself included, and
+// the number of voters. The parameter within is the age, in ticks, from which a contact does not
+// count as recent.
 func (c *protocolChecker) countActiveVoters(p *process, b *nodeState, within int64) (heard, voters int) {
 	for i := range p.members.Members {
 		m := &p.members.Members[i]

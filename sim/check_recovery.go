@@ -10,8 +10,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// handleStartError retries a start that failed with an injected error. It fails the run if no fault
-// explains the error.
+// handleStartError handles a process's failure to start. After an injected I/O error it retries the
+// start, and a founding node with a new directory shakes hands with its peers instead. A refusal to
+// start that a swapped or damaged disk explains is accepted. Any other error fails the run.
 func (p *process) handleStartError(err error) {
 	switch {
 	case errors.Is(err, errUnformed):
@@ -34,8 +35,8 @@ func (p *process) handleStartError(err error) {
 	}
 }
 
-// checkSwapRefusal verifies that a start on another node's directory or log fails for the right
-// reason.
+// checkSwapRefusal verifies that a start on another node's directory or log failed with an error
+// about the directory's owner, and then lets the process exit.
 func (p *process) checkSwapRefusal(err error) {
 	var directory *directoryError
 	var owner *storage.IdentityError

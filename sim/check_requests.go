@@ -26,7 +26,8 @@ func (k *call) isOversized() bool {
 // valid one. Otherwise it returns "".
 func checkValidation(v *response) string {
 	invalid := v.a.Outcome == policy.Refused && v.a.Reason == policy.ReasonInvalid
-	// The answer to opening a session may arrive late, when the call has moved on to its write.
+	// A request to open a session is never oversized, even if the call's write is. Its answer may
+	// arrive late, when the call has moved on to that write.
 	oversized := v.r.call.isOversized() && v.r.command.Kind != kv.OpenSession
 	switch {
 	case oversized && v.a.Outcome == policy.Done:
@@ -67,8 +68,8 @@ func (p *process) checkReplies(replies []cluster.Reply) {
 	}
 }
 
-// checkRangeError verifies that a range read failed only because the committed log has compacted
-// its revision.
+// checkRangeError verifies that a range read failed only because its revision was compacted, and
+// returns the answer for the client.
 func (p *process) checkRangeError(l *kv.Range, err error) answer {
 	var gone *kv.CompactedError
 	floor := p.w.checks.model.Settings.Floor

@@ -25,7 +25,7 @@ type safetyChecker struct {
 	bounds    boundsChecker
 }
 
-// logPosition identifies an entry as Raft does.
+// logPosition identifies a log entry by its index and term.
 type logPosition struct{ index, term uint64 }
 
 // entryID identifies an entry by its term and a digest of its data.
@@ -78,8 +78,8 @@ func (c *safetyChecker) init(w *World) {
 	c.bounds.init(w)
 }
 
-// resetNode forgets a process whose directory was wiped. It returns as a new instance, which has
-// promised nothing.
+// resetNode forgets the log, votes and acknowledgements of a process whose directory was wiped. The
+// process comes back as a new instance, which is not bound by them.
 func (c *safetyChecker) resetNode(p *process) { *c.view(p) = logView{} }
 
 func (c *safetyChecker) view(p *process) *logView { return &c.views[p.number-1] }
@@ -197,8 +197,8 @@ func (c *safetyChecker) recordAppend(p *process, v *logView, a *cluster.Append) 
 	}
 }
 
-// checkElection verifies that a term has at most one leader, and checks each new leader's log and
-// the leader leases of the others.
+// checkElection verifies that a term has at most one leader, that a new leader holds the committed
+// entries, and that no earlier leader's leader lease still lasts.
 func (c *safetyChecker) checkElection(p *process, v *logView, r *cluster.Role) {
 	if r.State != cluster.Leader {
 		return
@@ -263,9 +263,10 @@ func (v *logView) promise(term, vote uint64) {
 	}
 }
 
-// checkCommit compares the entries that a node has newly committed with the committed log. commit
-// is the node's new commit index, and changed the membership that the node applied in this step, or
-// nil.
+// checkCommit verifies that the entries that a node has newly committed equal those that other
+// nodes committed at the same indexes, and records those that are committed for the first time.
+// commit is the node's new commit index. The parameter changed is the membership that the node
+// applied in this step, or nil.
 func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, changed *cluster.Membership) {
 	for i := v.commit + 1; i <= commit; i++ {
 		e := v.at(i)
@@ -299,8 +300,9 @@ func (c *safetyChecker) checkCommitTerm(p *process, v *logView, s *cluster.Marks
 	}
 }
 
-// recordCommit checks an entry that is committed for the first time, and applies it to the
-// reference model. changed is the membership that the node applied in this step, or nil.
+// recordCommit verifies that an entry that is committed for the first time is durable on a quorum
+// and held by the leaders of later terms, and applies it to the reference model. The parameter
+// changed is the membership that the node applied in this step, or nil.
 func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, changed *cluster.Membership) {
 	c.committed = append(c.committed, committedEntry{
 		id: e.id, chain: e.chain, entry: e.entry, commitTerm: c.view(p).term,

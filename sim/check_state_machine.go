@@ -6,8 +6,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// checkApply verifies that the applied index grows and stays within the commit index, and checks
-// the resulting state.
+// checkApply verifies that a node's applied index never decreases and stays within its commit
+// index, and compares the resulting state with that of the other nodes and the reference model.
 func (c *safetyChecker) checkApply(p *process, v *logView, s *cluster.Marks) {
 	if m := p.node.Machine(); m.Applying() {
 		c.checkPartialApply(p, m)
@@ -27,8 +27,9 @@ func (c *safetyChecker) checkApply(p *process, v *logView, s *cluster.Marks) {
 	}
 }
 
-// checkPartialApply reads all keys of a state machine that has applied part of an entry. A
-// transaction must not be visible before it is complete.
+// checkPartialApply verifies that a transaction is not visible before it is complete: it reads all
+// keys of a state machine that has applied part of an entry, and compares them with the reference
+// model.
 func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
 	all, err := m.Range(&kv.Range{Key: []byte{0}, End: []byte{0}})
 	if err != nil || m.Released() {
@@ -39,8 +40,8 @@ func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
 	}
 }
 
-// checkState compares a state with the state of every other node at the same index, and with the
-// reference model.
+// checkState verifies that state machine m, which has applied the log up to index, equals that of
+// every other node at the same index, and the reference model.
 func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
 	hash := c.view(p).hasher.Hash(m)
 	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hash}})

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
-// checkBatch verifies that a batch holds exactly the watcher's next matching changes, in order.
-// first is true for a stream's first batch. It describes the violation, or returns "".
+// checkBatch verifies that a batch holds exactly the next changes that match the watch, in order.
+// first is true for a stream's first batch. checkBatch describes the violation, or returns "".
 func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
 	newest := c.w.checks.model.Summary().Revision
 	if c.next == 0 {
@@ -60,7 +60,8 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 	return ""
 }
 
-// checkCompacted verifies that a watch that ends as compacted really needs a compacted revision.
+// checkCompacted verifies that a watch that ends as compacted really needs a compacted revision,
+// and then makes the watcher start a new watch.
 func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
 	if floor := c.w.checks.model.Settings.Floor; c.next > floor || b.Compacted > floor || b.Compacted < c.next {
 		c.w.fail("watch",
@@ -71,8 +72,9 @@ func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
 	c.restart()
 }
 
-// nextExpected returns the next matching change up to a revision, or nil. It advances c.next to
-// that change's revision.
+// nextExpected returns the next change that the watcher must receive according to the reference
+// model, or nil if there is none up to the given revision. It advances c.next past the revisions
+// that hold no such change.
 func (c *watcher) nextExpected(revision uint64) *model.Change {
 	all := c.w.checks.model.Changes
 	for ; c.next <= min(revision, uint64(len(all))); c.next, c.delivered = c.next+1, 0 {
@@ -126,9 +128,10 @@ func (c *watcher) isBehind() bool {
 	return missing
 }
 
-// isResumable reports whether a watch that the batch end closed as compacted could have continued.
-// The reference model proves that if the watch is on a single existing key that has not changed
-// since end.Revision, and no client has compacted beyond that revision.
+// isResumable reports whether a watch that was closed as compacted could have continued. The
+// parameter end is the batch that closed it. The reference model proves that it could if the watch
+// is on a single existing key that has not changed since end.Revision, and no client has compacted
+// beyond that revision.
 func (s *watchStream) isResumable(end *watch.Batch) bool {
 	r := s.node.w.checks.model
 	key := r.Keys[string(s.request.Key)]

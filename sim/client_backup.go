@@ -138,7 +138,8 @@ func (b *backup) writeChunk(p *process) (err error) {
 	return err
 }
 
-// readChunk reads one chunk. It returns io.EOF at the end of the file.
+// readChunk reads the next chunk of the backup file into b.chunks. It returns io.EOF at the end of
+// the file.
 func (b *backup) readChunk(*process) error {
 	chunk, err := b.reader.Next()
 	if err == nil {

@@ -77,8 +77,9 @@ type etcdResponse interface {
 	GetHeader() *pb.ResponseHeader
 }
 
-// send sends request q to a random node. If the response arrives in time, it is stored in r, and
-// check is called with the call's error. check returns a description of a violation, or "".
+// send sends request q of the named etcd method to a random node. If the response arrives in time,
+// it is stored in r, and the function check is called with the call's error; check returns a
+// description of a violation, or "". In any case the controller's next call is then scheduled.
 func (c *controller) send(method string, q proto.Message, r etcdResponse, check func(error) (wrong string)) {
 	w, number, before := c.w, c.calls, c.committedRevision()
 	p := w.processes[c.random.Below(len(w.processes))]
@@ -99,8 +100,8 @@ func (c *controller) send(method string, q proto.Message, r etcdResponse, check 
 			Kind: trace.Watch, Node: p.number, What: "etcd " + method, Text: text,
 			Numbers: numbers{uint64(c.number), uint64(revision)},
 		})
-		// A timeout is a write with an unknown outcome. Any other UNKNOWN status is an error that
-		// the server failed to translate.
+		// A timeout error is legitimate: it reports a write with an unknown outcome. Any other
+		// error with gRPC's code UNKNOWN is one that the server failed to translate.
 		unanswered := text == rpctypes.ErrTimeout.Error()
 		switch code := status.Code(err); {
 		case code == codes.Unknown && !unanswered, code == codes.InvalidArgument,
@@ -138,8 +139,8 @@ func (c *controller) scheduleNextCall() {
 	c.w.after(c.random.Between(0, 1)*c.random.Between(0, 3_000_000_000), onControllerCall, 0, 0, c)
 }
 
-// endCall ends the current call and its handler. A command that the handler has proposed may still
-// take effect.
+// endCall ends the controller's current call, and stops the server-side handler that serves it. A
+// command that the handler has proposed may still take effect.
 func (c *controller) endCall() {
 	c.calls++
 	if c.call != nil {
@@ -217,8 +218,9 @@ func rangeOps(q *pb.RangeRequest) []*pb.RequestOp {
 	return []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: q}}}
 }
 
-// list reads one key or one page of keys through etcd's API. The next page is read at the same
-// revision.
+// list reads one key or one page of keys through etcd's API, and compares the response with the
+// reference model. If more keys remain, it stores in c.page the request for the next page at the
+// same revision.
 func (c *controller) list(q *pb.RangeRequest) {
 	r := &pb.RangeResponse{}
 	c.send("Range", q, r, func(err error) string {
@@ -246,7 +248,8 @@ func (c *controller) list(q *pb.RangeRequest) {
 	})
 }
 
-// compact discards the history before a revision.
+// compact asks the cluster to discard the MVCC history before a revision, and verifies that a
+// successful call has done so.
 func (c *controller) compact(revision int64) {
 	c.send("Compact", &pb.CompactionRequest{Revision: revision}, &pb.CompactionResponse{}, func(err error) string {
 		if oldest := int64(c.w.checks.model.Settings.Floor) + 1; err == nil && oldest < revision {

@@ -36,8 +36,9 @@ func (c *watcher) resumeAsEtcd(s *watchStream) {
 	s.request, s.etcd = etcd.WatchRequest(c.etcd), &etcdWatch{request: proto.CloneOf(c.etcd)}
 }
 
-// checkEtcdBatch checks a watch response, and records the revision at which etcd's Go client would
-// resume. first is true for a stream's first response. It describes the violation, or returns "".
+// checkEtcdBatch verifies that an etcd watch response holds the changes that the watcher expects,
+// and records the revision at which etcd's Go client would resume. first is true for a stream's
+// first response. checkEtcdBatch describes the violation, or returns "".
 func (c *watcher) checkEtcdBatch(s *watchStream, b *watch.Batch, first bool) (wrong string) {
 	switch q, header := c.etcd, int64(b.Revision)+1; {
 	case first && q.StartRevision != 0:
@@ -54,14 +55,16 @@ func (c *watcher) checkEtcdBatch(s *watchStream, b *watch.Batch, first bool) (wr
 	return c.checkBatch(s, b, first)
 }
 
-// lacksPrevious reports whether a change has no previous value and is allowed to have none. etcd
-// sends none at the compacted revision.
+// lacksPrevious reports whether a change on an etcd watch has no previous value and is allowed to
+// have none. etcd sends none for a change at the oldest readable revision, because the value before
+// it is compacted.
 func (s *watchStream) lacksPrevious(c *kv.Change) bool {
 	return s.etcd != nil && c.Previous == nil && c.ModRevision == s.request.From &&
 		c.ModRevision <= s.node.w.checks.model.Settings.Floor
 }
 
-// batchOf converts an etcd response to the form that watchers check.
+// batchOf converts an etcd watch response to a watch.Batch, so that it can be checked like a native
+// one.
 func batchOf(r *pb.WatchResponse) *watch.Batch {
 	// Compacted is the last revision whose changes are gone. It is at least 1, because the store
 	// has no number for etcd's first revision.

@@ -179,7 +179,8 @@ func (c *client) execute(k *call, d policy.Decision, a *answer) {
 	}
 }
 
-// send sends one attempt.
+// send sends one attempt of call k to the node that the retry policy's decision d names. The
+// attempt may be a request to open a session.
 func (c *client) send(k *call, d *policy.Decision) {
 	if k.unknown && k.op.Kind == policy.Write && d.Action == policy.Send {
 		c.w.probe(probeRetryAfterUnknown)
@@ -294,7 +295,8 @@ func (k *call) memberChange() *cluster.MemberChange {
 	return change
 }
 
-// onAnswer delivers an answer to its client.
+// onAnswer delivers a node's answer to the client that asked, unless the call is over or the link
+// is cut.
 func onAnswer(w *World, ev *event) {
 	v := ev.arg.(*response)
 	k := v.r.call

@@ -110,15 +110,17 @@ func onGrantLease(w *World, ev *event) {
 		})
 }
 
-// restart gives up the lease, and requests a new one with a random delay. The parameter after is
-// the longest delay, in nanoseconds.
+// restart gives up the client's lease, and requests a new one at a random later time. The parameter
+// after is the longest delay, in nanoseconds.
 func (h *lockClient) restart(after int64) {
 	h.generation++
 	h.fence, h.lease = 0, 0
 	h.w.after(h.random.Between(0, after), onGrantLease, uint64(h.number), h.generation, nil)
 }
 
-// onRenewLease sends a keep-alive. The next one is scheduled relative to the last acknowledged one.
+// onRenewLease sends a keep-alive for a lock client's lease, and schedules the next one relative to
+// the last acknowledged one. If the lease may have expired already, the client gives it up and
+// starts over instead.
 func onRenewLease(w *World, ev *event) {
 	h := w.lockClient(ev.a)
 	if h.generation != ev.b || h.crashed || w.healed {
@@ -211,7 +213,8 @@ func onReleaseLock(w *World, ev *event) {
 	}
 }
 
-// crash stops the keep-alives, so that the lease expires and releases the lock.
+// crash simulates a lock client's crash: its keep-alives stop, so that its lease expires and
+// releases the lock. The client starts over once the lease may have expired.
 func (h *lockClient) crash() {
 	h.crashed, h.fence = true, 0
 	generation := h.generation
@@ -275,8 +278,9 @@ func (t *lockAttempt) deliverAnswer(a *answer) {
 	}
 }
 
-// onLockAttemptArrival delivers an attempt to process ev.a. ev.b is 1 if the attempt has waited for
-// a suspended machine.
+// onLockAttemptArrival delivers a lock client's request to process ev.a, unless the link is cut or
+// the process is down or stopping. ev.b is 1 if the request has waited for a suspended machine to
+// wake up.
 func onLockAttemptArrival(w *World, ev *event) {
 	p, attempt := w.process(ev.a), ev.arg.(*lockAttempt)
 	switch {

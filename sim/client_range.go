@@ -8,8 +8,9 @@ import (
 
 // This file holds the clients' reads at past revisions and their paged lists.
 
-// recordAnswer remembers the revision of a completed operation, and checks the result of a write
-// with a request key.
+// recordAnswer remembers the revision of a completed operation, for later reads of past revisions.
+// For a write with a request key (idempotency key), it verifies that all calls with that key get
+// the same result.
 func (c *client) recordAnswer(k *call, a *answer) {
 	if r := max(a.at, a.result.Revision); r > 0 {
 		c.revisions[k.plan.Number%len(c.revisions)] = r

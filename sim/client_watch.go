@@ -29,13 +29,13 @@ type watcher struct {
 	active      bool
 	request     watch.Request
 	watchPolicy policy.Watch
-	// lets a node check that the watch resumes on the same cluster
+	// resume lets a node check that the watch resumes on the same cluster.
 	resume  watch.Resume
 	etcd    *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
 	op      policy.Operation       // the operation that opens a stream
 	opening bool
-	// openings counts the operations that have opened a stream, so that late answers to earlier
-	// ones are ignored.
+	// openings counts the watcher's operations to open a stream, so that late answers to an earlier
+	// operation are ignored.
 	openings uint64
 	stream   *watchStream // the open stream, or nil
 
@@ -85,8 +85,9 @@ func newWatcher(w *World, number int) *watcher {
 
 func (w *World) watcher(number uint64) *watcher { return w.watchers[number-1] }
 
-// emit records a trace event of the watcher. what names the event, and changes counts key changes:
-// those of a received batch or, when a stream breaks, those already received of that revision.
+// emit records a trace event of the watcher, named by the parameter what. The parameter changes is
+// the number of key changes in a received batch or, when a stream breaks, the number already
+// received of that revision.
 func (c *watcher) emit(what string, node, revision uint64, changes int) {
 	c.w.emit(trace.Event{
 		Kind: trace.Watch, Node: node, What: what, Numbers: numbers{uint64(c.number), revision, uint64(changes)},

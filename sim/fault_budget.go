@@ -19,9 +19,9 @@ func (b *faultBudget) updateMembers(m cluster.Membership, applied uint64) {
 	}
 }
 
-// canLose reports whether the cluster survives the permanent loss of one more process, the
-// parameter without, in addition to those that are already lost. If without is nil, it considers
-// only those already lost.
+// canLose reports whether the cluster would keep a quorum and all committed entries if one more
+// process were lost permanently, in addition to those already lost. The parameter without is that
+// process, or nil to consider only those already lost.
 func (w *World) canLose(without *process) bool {
 	if !w.hasSafeQuorum(&w.budget.latest, without) {
 		return false

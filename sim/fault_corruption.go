@@ -178,8 +178,8 @@ func (f *faultInjector) pickFileByte(part string, p *process, name string) *corr
 	return &corruption{part: part, name: name, off: int64(f.random().Below(len(b)))}
 }
 
-// These maps hold, by part of the directory, the probes for an injected corruption and for the
-// start that it prevents.
+// These maps hold, by part of the directory, the coverage probes for an injected corruption and for
+// a start that is refused because of it.
 var (
 	corruptionProbes = map[string]probe{
 		plan.PartLog: probeCorruptLog, plan.PartTail: probeCorruptTail, plan.PartSnapshot: probeCorruptSnapshot,
@@ -192,7 +192,7 @@ var (
 )
 
 // stopForCorruption reports whether the injected corruption explains a failed start. If so, the
-// process exits.
+// process exits, and in half of the cases restarts with a wiped directory.
 func (p *process) stopForCorruption(err error) bool {
 	if p.corruption == nil || !p.corruption.explains(err) {
 		return false

@@ -43,7 +43,8 @@ type wipedDirectory struct {
 	durable  durableLog
 }
 
-// heldDurably reports whether an instance's directory holds an entry, or held it when it was wiped.
+// heldDurably reports whether the process's data directory with that instance ID holds a log entry,
+// or held it when it was wiped.
 func (p *process) heldDurably(instance cluster.Instance, index uint64, id entryID) bool {
 	if p.instance == instance {
 		return p.durable.contains(index, id)
@@ -107,9 +108,9 @@ func (f *faultInjector) pickSwapPartner(fault *plan.Fault, p *process) *process 
 	return f.w.processes[at]
 }
 
-// exchange runs its argument, which swaps the files of both processes, with fault injection turned
-// off. swapped is true if each process then has the other's files, and false if it has its own
-// again.
+// exchange calls the function of the same name, which swaps the files of two processes, with fault
+// injection turned off. The parameter swapped is true if each process then has the other's files,
+// and false if it has its own again.
 func (f *faultInjector) exchange(exchange func(), swapped bool, both ...*process) {
 	for _, v := range both {
 		v.disk.mem.SetHook(nil)

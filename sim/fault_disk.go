@@ -16,8 +16,8 @@ import (
 type diskTrap struct {
 	kind vfs.OpKind // empty matches every operation except reads
 	nth  int        // the remaining count; 0 once the trap has fired
-	// recovering restricts the trap to operations during recovery. persisted makes the trap count
-	// durable log appends instead of disk operations.
+	// If the field recovering is set, the trap counts only disk operations during recovery. If
+	// persisted is set, it counts durable log appends instead of disk operations.
 	recovering, persisted bool
 	action                trapAction
 	fault                 plan.Kind
@@ -140,7 +140,8 @@ func (d *disk) fire(t *diskTrap, op vfs.Op) error {
 
 func isLogOp(op vfs.Op) bool { return strings.HasPrefix(op.Name, logDir) }
 
-// powerLossProbe returns the probe for a power loss just before op, or false if there is none.
+// powerLossProbe returns the coverage probe for a power loss just before op, or false if there is
+// none.
 func (d *disk) powerLossProbe(op vfs.Op) (probe, bool) {
 	inSnapshots := strings.HasPrefix(op.Name, snapshotDir)
 	switch {
@@ -155,8 +156,8 @@ func (d *disk) powerLossProbe(op vfs.Op) (probe, bool) {
 	return 0, false
 }
 
-// firePersistedTrap is called when an append is durable, before the node learns of it. It reports
-// whether the power is lost at that moment.
+// firePersistedTrap reports whether an armed fault cuts the power at this moment, when a log append
+// is durable and the node has not learned of it yet.
 func (d *disk) firePersistedTrap() bool {
 	for _, t := range d.traps {
 		if t.persisted && t.countDown() {

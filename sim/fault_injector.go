@@ -19,7 +19,7 @@ type faultInjector struct {
 	injected          map[string]int
 	awaitingCandidate []int // faults that wait for a node to campaign
 	awaitingMoment    []int // faults that wait for an event at a node, such as a vote
-	// undo heals each active fault.
+	// undo holds the function that heals each active fault, by the fault's index in the plan.
 	undo      map[int]func()
 	victims   map[int]uint64   // the process that each fault hit
 	permanent map[int]*process // the victims of faults that are never healed
@@ -42,10 +42,10 @@ func (f *faultInjector) stream(i int) *plan.Stream {
 	return s
 }
 
-// random returns the stream of the fault being injected.
+// random returns the random stream of the fault being injected.
 func (f *faultInjector) random() *plan.Stream { return f.stream(f.current) }
 
-// reseed derives the streams of all faults from another seed.
+// reseed derives the random streams of all faults from another seed.
 func (f *faultInjector) reseed(seed uint64) { f.seed, f.streams = seed, map[int]*plan.Stream{} }
 
 // schedule adds the plan's faults to the event queue.
@@ -95,7 +95,8 @@ func (f *faultInjector) pickTarget(t plan.Target) *process {
 	return choice[f.random().Below(len(choice))]
 }
 
-// begin injects fault i into p and schedules its healing.
+// begin injects the plan's fault i into process p, unless that is impossible at the moment, and
+// schedules its healing unless it is permanent. p is nil if the fault has no victim.
 func (f *faultInjector) begin(i int, p *process) {
 	fault := &f.w.plan.Faults[i]
 	f.current = i
@@ -177,7 +178,7 @@ func (f *faultInjector) makePermanent(i int, fault *plan.Fault, p *process) {
 	}
 }
 
-// permanentFaultProbes holds the probe for each kind of permanent fault.
+// permanentFaultProbes holds the coverage probe for each kind of permanent fault.
 var permanentFaultProbes = map[plan.Kind]probe{
 	plan.Crash: probeLeftDown, plan.Isolate: probeLeftIsolated, plan.DiskHang: probeLeftHanging,
 }

@@ -65,8 +65,8 @@ func (f *faultInjector) flap(fault *plan.Fault, p *process) (undo func()) {
 	}
 }
 
-// groupsOf returns the group of each process in a partition. A process in no group gets a group of
-// its own.
+// groupsOf returns, by process number, the group of each of count processes in a network partition.
+// A process in no group gets a group of its own.
 func groupsOf(groups [][]int, count int) []int {
 	of := make([]int, count+1)
 	for i := range of {
@@ -106,7 +106,8 @@ func (n *network) addFault(links [][]int, matches func(from, to int) bool) (undo
 	}
 }
 
-// partition cuts the links between processes of different groups. of holds each process's group.
+// partition cuts the links between processes of different groups, until the returned function is
+// called. The parameter of holds each process's group, by process number.
 func (n *network) partition(of []int) func() {
 	return n.block(func(from, to int) bool { return of[from] != of[to] })
 }

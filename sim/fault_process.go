@@ -7,10 +7,10 @@ import "github.com/lockstepdb/lockstep/sim/plan"
 // at growing intervals.
 const retransmitMax = 500_000_000
 
-// freeze pauses a virtual machine, including its monotonic clock, until undo is called. No node can
-// detect a freeze that is within the drift that leader leases tolerate. With lease reads, such a
-// short freeze therefore leaves the clock running, because other faults may have used up that
-// tolerance.
+// freeze pauses a virtual machine, including its monotonic clock, until undo is called. If the plan
+// uses lease reads, a freeze of up to a quarter of an election timeout leaves the clock running
+// instead. No node can detect a freeze that is within the clock drift that leader leases tolerate,
+// and other faults may have used up that tolerance.
 func (f *faultInjector) freeze(p *process) (undo func()) {
 	wake, began, incarnation := f.suspend(p), f.w.now, p.incarnation
 	return func() {
@@ -112,8 +112,8 @@ func (w *World) crash(p *process, down int64) {
 	p.after(down, onStart, nil)
 }
 
-// pause stops a process, or only the stepping of its node, until undo is called. faults points to
-// p.paused or p.busyNode, respectively. A restart in between ends the pause.
+// pause stops a process until undo is called, if the parameter faults points to p.paused. If it
+// points to p.busyNode, only the stepping of the node stops. A restart in between ends the pause.
 func (p *process) pause(faults *int) (undo func()) {
 	incarnation := p.incarnation
 	*faults++

@@ -26,9 +26,9 @@ func (f *faultInjector) trigger(p *process, m plan.Moment, other uint64) {
 	})
 }
 
-// pickOtherNode returns the victim for the target plan.Other. That is other, the peer involved in
-// the triggering event at p, if there is one; or else a random running non-leader other than p; or
-// else p. fault is the fault's index in the plan.
+// pickOtherNode returns the number of the victim for the target plan.Other. The parameter other is
+// the peer involved in the triggering event at p, or 0, and is the first choice. The second is a
+// random running non-leader besides p, and the last is p. fault is the fault's index in the plan.
 func (f *faultInjector) pickOtherNode(p *process, other uint64, fault int) uint64 {
 	if other >= 1 && other <= uint64(len(f.w.processes)) {
 		return other
@@ -93,7 +93,8 @@ func (f *faultInjector) detectMoments(p *process, e *cluster.Effects) {
 	}
 }
 
-// triggerOnCampaign triggers the faults that wait for a candidate.
+// triggerOnCampaign injects into p, which has begun to campaign, the faults whose target is the
+// next candidate (plan.Rising).
 func (f *faultInjector) triggerOnCampaign(p *process) {
 	waiting := f.awaitingCandidate
 	f.awaitingCandidate = nil

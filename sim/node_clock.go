@@ -15,12 +15,12 @@ type clock struct {
 // wallBase is the wall clock's reading when the monotonic clock reads 0.
 const wallBase = 1_800_000_000_000_000_000
 
-// wall returns the wall clock's reading when the simulator's true time is world. It drifts like the
-// monotonic clock, but includes the time in which that was frozen.
+// wall returns the wall clock's reading. The parameter world is the simulator's true time. The wall
+// clock drifts like the monotonic clock, but also counts the time in which the machine was frozen.
 func (c *clock) wall(world int64) int64 { return wallBase + c.now(world) + c.frozenNanos }
 
-// rewind takes back what the clock advanced in the last pause nanoseconds, as if its virtual
-// machine had been frozen for that long. world is the simulator's true time.
+// rewind sets the clock back as if its virtual machine had just been frozen. The parameter pause is
+// the length of the freeze in nanoseconds, and world is the simulator's true time.
 func (c *clock) rewind(world, pause int64) {
 	// If the rate has changed meanwhile, the clock goes back only to that change.
 	before := c.now(world - pause)
@@ -30,13 +30,14 @@ func (c *clock) rewind(world, pause int64) {
 	c.thawedAt = c.now(world)
 }
 
-// now returns the clock's reading when the simulator's true time is world.
+// now returns the clock's reading. The parameter world is the simulator's true time.
 func (c *clock) now(world int64) int64 {
 	passed := world - c.since
 	return c.base + passed + passed/1_000_000*c.ppm + passed%1_000_000*c.ppm/1_000_000
 }
 
-// setRate sets the drift to ppm (parts per million) from the simulator's true time world on.
+// setRate sets the clock's drift to ppm (parts per million). The parameter world is the simulator's
+// true time, from which the new rate applies.
 func (c *clock) setRate(world, ppm int64) { c.base, c.since, c.ppm = c.now(world), world, ppm }
 
 // drift adds ppm (parts per million) to the clock's drift, and clamps the result to ±limit. The

@@ -100,7 +100,7 @@ func (d *disk) crash() {
 	}
 }
 
-// probeCrashDamage reports as probes what a crash did to unsynced data.
+// probeCrashDamage records as coverage probes what a crash did to unsynced data.
 func (d *disk) probeCrashDamage(f vfs.Fate) {
 	for _, c := range []struct {
 		probe probe

@@ -146,8 +146,8 @@ func isFrameHeader(b []byte, seed uint32, off int64) bool {
 		b[4:frameBytes])
 }
 
-// readCheckpoint applies a segment's summary of all earlier segments. Entries after the
-// checkpoint's last index are dropped.
+// readCheckpoint applies a checkpoint, the first frame of a log segment, which summarizes all
+// earlier segments. Entries after the checkpoint's last index are dropped.
 func (d *durableLog) readCheckpoint(b []byte) {
 	var v [checkpointFields]uint64
 	for i := range v {
@@ -271,7 +271,8 @@ func readSegmentLayout(b []byte) segmentLayout {
 	return s
 }
 
-// frameAt returns the offset of the frame that holds a byte, or 0 for the segment's header.
+// frameAt returns the offset of the log frame that holds the byte at offset off, or 0 if that byte
+// is in the segment's header.
 func (s *segmentLayout) frameAt(off int64) (from int64) {
 	for _, f := range s.frames {
 		if f <= off {

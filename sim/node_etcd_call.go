@@ -35,8 +35,8 @@ type etcdCall struct {
 	yield       func(struct{}) bool
 	reply       cluster.Reply
 	// abandoned is set when the client has stopped waiting. The handler then runs to its end, and
-	// all its further requests fail. It keeps reading from node, the node at the time of the call,
-	// even if the process has restarted.
+	// all its further requests fail. It keeps reading from the field node, which holds the node at
+	// the time of the call, even if the process has restarted.
 	abandoned bool
 	node      *cluster.Node
 }
@@ -83,7 +83,8 @@ func (k *etcdCall) invoke(request proto.Message) (any, error) {
 	}, nil)
 }
 
-// handle runs the method and fills in the response as a client would decode it.
+// handle runs the server's handler for the call's etcd method, and fills in the response as a
+// client would decode it.
 func (k *etcdCall) handle(request, response proto.Message) error {
 	out, err := k.invoke(request)
 	if err != nil {
@@ -96,7 +97,8 @@ func (k *etcdCall) handle(request, response proto.Message) error {
 	return nil
 }
 
-// onEtcdResume runs a handler until it blocks again.
+// onEtcdResume resumes the coroutine that handles an etcd call, until it waits for the replica
+// again or returns.
 func onEtcdResume(w *World, ev *event) {
 	switch k := ev.arg.(*etcdCall); {
 	case k.p.incarnation != k.incarnation:

@@ -37,8 +37,9 @@ func (p *process) etcdStream() *etcdStream {
 	return e
 }
 
-// request simulates a client's request on the stream. It calls handle with a delay of after
-// nanoseconds, or later if the process is paused or the stream has a progress request pending.
+// request simulates a client's request on the stream by calling the function handle later. The
+// parameter after is the delay in nanoseconds, which is extended while the process is paused or the
+// stream has a progress request pending.
 func (e *etcdStream) request(after int64, handle func()) {
 	e.p.w.after(after, func(*World, *event) {
 		switch {

@@ -48,7 +48,8 @@ func (p *process) Withdraw(w replica.Withdrawal) {
 	p.wake(0)
 }
 
-// onForwardSend sends a forwarded request, or refuses it if there is no connection.
+// onForwardSend sends a follower's forwarded request to the leader. If the link is cut or the
+// leader is down, the request is refused instead.
 func onForwardSend(w *World, ev *event) {
 	h := ev.arg.(*forwardedRequest)
 	from := w.process(h.from)
@@ -63,7 +64,8 @@ func onForwardSend(w *World, ev *event) {
 }
 
 // onForwardArrival delivers a forwarded request to the leader, possibly after the sender has given
-// up.
+// up. If the leader is unreachable or rejects the sender, the sender later sees a broken connection
+// instead.
 func onForwardArrival(w *World, ev *event) {
 	h := ev.arg.(*forwardedRequest)
 	to := w.process(h.to)
@@ -90,8 +92,8 @@ func (p *process) acceptForwarded(h *forwardedRequest) {
 	p.admit(r, q)
 }
 
-// replyToForwarder sends the reply to a forwarded request. During the safety phase the connection
-// may break instead.
+// replyToForwarder sends the reply to a forwarded request. While faults are being injected, the
+// connection sometimes breaks instead.
 func (p *process) replyToForwarder(h *forwardedRequest, e cluster.Reply) {
 	if !p.w.healed && p.w.network.links[h.to][h.from].Below(16) == 0 {
 		e = lostConnection
@@ -115,10 +117,11 @@ func onForwardReply(w *World, ev *event) {
 	r.request.deliverReply(w, r.Reply)
 }
 
-// onForwardBroken lets a sender notice that its connection is dead.
+// onForwardBroken tells the follower that forwarded a request that its connection to the leader is
+// dead, so that the outcome is unknown.
 func onForwardBroken(w *World, ev *event) { ev.arg.(*forwardedRequest).deliverReply(w, lostConnection) }
 
-// deliverReply gives the sender its reply, at most once.
+// deliverReply gives the follower that forwarded the request its reply, at most once.
 func (h *forwardedRequest) deliverReply(w *World, e cluster.Reply) {
 	from := w.process(h.from)
 	if h.finished || !from.isRunning(h.incarnation) {

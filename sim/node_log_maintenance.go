@@ -61,8 +61,8 @@ func onLogCompacted(w *World, ev *event) {
 // compaction that drops two segments.
 const maintenanceCallsMax = 6
 
-// interruptMaintenance decides how far the compaction or preparation in progress got before a power
-// loss.
+// interruptMaintenance decides how far the log compaction, or the creation of the next segment's
+// file, got before a power loss.
 func (p *process) interruptMaintenance() {
 	if p.disk.powerLost || p.disk.callsLeft >= 0 || p.compacting == 0 && !p.preparing {
 		return

@@ -116,7 +116,8 @@ func onPersisted(w *World, ev *event) {
 	}
 }
 
-// readDurable updates p.durable from the disk.
+// readDurable updates p.durable, the log that would survive a power loss, from the disk. It fails
+// the run if that log is malformed.
 func (p *process) readDurable() {
 	if err := p.durable.read(p.disk.mem); err != nil {
 		p.w.fail("disk", "n%d: an independent reader finds: %v", p.number, err)

@@ -73,7 +73,7 @@ type process struct {
 	inbox      replica.Inbox
 	batch      replica.Batch
 	answered   int // responses since the last turn began
-	// waking is set while a turn, which handles everything in the replica's inbox, is scheduled.
+	// waking is set while the handling of the replica's inbox (onTurn) is scheduled.
 	waking bool
 	// persistReportAt is when the node learns of the latest durable append.
 	persistReportAt int64
@@ -109,7 +109,8 @@ func newProcess(w *World, number uint64) *process {
 	return p
 }
 
-// newInstance draws the instance ID of a new directory.
+// newInstance draws a new instance ID, by which peers distinguish a node's data directory from one
+// that it had earlier.
 func (p *process) newInstance() {
 	if _, err := p.random.Read(p.instance[:]); err != nil {
 		panic(err)
@@ -194,7 +195,7 @@ func onStart(w *World, ev *event) {
 	p.start()
 }
 
-// start recovers from the directory and runs a new incarnation.
+// start recovers the node from its data directory and runs it, as a new incarnation of the process.
 func (p *process) start() {
 	p.incarnation++
 	p.lastMarks = cluster.Marks{}
@@ -355,8 +356,9 @@ func (p *process) enqueue(e cluster.Event) {
 	p.wake(p.random.Between(0, 20_000))
 }
 
-// wake schedules a turn, which handles everything in the replica's inbox, with a delay of after
-// nanoseconds. It does nothing if a turn is scheduled or the process is paused.
+// wake schedules the handling of everything in the replica's inbox. The parameter after is the
+// delay in nanoseconds. It does nothing if that is already scheduled, or if a Pause or Busy fault
+// holds the node up.
 func (p *process) wake(after int64) {
 	if p.waking || p.paused > 0 || p.busyNode > 0 {
 		return

@@ -73,7 +73,8 @@ func onRequestArrival(w *World, ev *event) {
 	case p.shutdown != nil:
 		p.refuseClient(r, ev.b > 0)
 	case p.suspended > 0, p.paused > 0 && r.kind == kindStaleRead:
-		// Other requests to a paused process wait in its inbox.
+		// The request waits in the socket. If the process is merely paused, only a stale read does,
+		// because it would be served at once; other requests wait in the inbox.
 		w.after(50_000_000, onRequestArrival, ev.a, 1, r)
 	default:
 		p.handleRequest(r)
@@ -280,7 +281,7 @@ func answerTo(r *request, e *cluster.Reply) answer {
 	return a
 }
 
-// response is an answer in flight.
+// response is a node's answer on its way to a client, with the request that it answers.
 type response struct {
 	r *request
 	a answer

@@ -38,7 +38,7 @@ func (p *process) emitSnapshot(what string, peer uint64, mark cluster.SnapshotMa
 	})
 }
 
-// chunkTime draws how long a chunk of a snapshot takes.
+// chunkTime draws how long the disk takes for one chunk of a snapshot, in nanoseconds.
 func (p *process) chunkTime() int64 { return p.random.Between(1000, 5_000_000) + p.disk.extraLatency }
 
 // onSaveChunk writes the next chunk of a snapshot.
@@ -253,8 +253,9 @@ func (j *snapshotTransfer) abort(w *World) {
 
 var errTransferBroken = errors.New("the stream broke")
 
-// copyChunk advances the transfer by one step. done is true when the receiver has the entire
-// snapshot and its node was notified.
+// copyChunk takes the transfer's next step: it opens the sender's file, creates the receiver's, or
+// copies one chunk. done is true at the end of the file; if err is nil then, the receiver's node
+// was notified.
 func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 	from, to := w.process(j.from), w.process(j.to)
 	if w.network.cut[j.from][j.to] > 0 || !to.up || to.paused > 0 ||
@@ -287,8 +288,9 @@ func (j *snapshotTransfer) reportUnreadable(from *process, err error) {
 	}
 }
 
-// openReceiver makes this transfer the one snapshot that process to is receiving, and creates the
-// file.
+// openReceiver starts the receiving side of the transfer and creates the snapshot's file. The
+// receiver, the parameter to, takes one snapshot at a time, so either a transfer in progress is
+// aborted or this one fails.
 func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 	if !to.acceptsPeer(from.introduction(j.to)) {
 		return errTransferBroken
@@ -315,8 +317,8 @@ func (p *process) endReceive() {
 	p.incoming.Received()
 }
 
-// finish commits and verifies the received file, and gives the message to the node. The node calls
-// Install later.
+// finish commits and verifies the snapshot file that the process to has received, and queues raft's
+// snapshot message for its node, which calls Install later.
 func (j *snapshotTransfer) finish(to *process) error {
 	to.endReceive()
 	w := j.writer
@@ -353,7 +355,8 @@ func (p *process) verifySnapshot(mark cluster.SnapshotMark) (kv.Meta, error) {
 	return cluster.CheckSnapshot(p.w.machineOptions(), r.Next)
 }
 
-// Install releases the old state machine at once, and builds the new one after a delay.
+// Install replaces the state machine by the received snapshot that mark identifies. It releases the
+// old state machine at once, and builds the new one after a delay.
 func (p *process) Install(mark cluster.SnapshotMark) {
 	p.machine.Release()
 	p.incoming.Install(mark)

@@ -61,7 +61,8 @@ func (s *watchStream) prepare(p *process, r *request) {
 	p.admit(r, q)
 }
 
-// handleResponse continues setting up a watch after the replica's response.
+// handleResponse takes the replica's response to a request that must precede the watch, such as a
+// linearizable read. If that request failed, the client is refused; otherwise the setup continues.
 func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 	r := q.Owner.(*request)
 	switch {
@@ -75,8 +76,9 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 	p.after(0, onWatchPrepared, r)
 }
 
-// onWatchPrepared takes the next step of setting up a watch: the linearizable read, or the
-// subscription.
+// onWatchPrepared takes the next step of setting up a watch. After the command that enables the
+// MVCC history it submits a linearizable read, and after that read it subscribes the stream to the
+// watch hub.
 func onWatchPrepared(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
 	switch {
@@ -138,8 +140,8 @@ func (p *process) subscribe(s *watchStream) {
 	p.serveWatchers()
 }
 
-// serveWatchers schedules a step of the hub, because an entry was applied or a watcher needs
-// something.
+// serveWatchers schedules a step of the node's watch hub, which sends changes to watchers, unless
+// one is scheduled or there is no hub.
 func (p *process) serveWatchers() {
 	h := &p.watchServer
 	if h.hub == nil || h.serving {
@@ -223,15 +225,15 @@ func (s *watchStream) transmit(b *watch.Batch) {
 func (s *watchStream) scheduleReady() {
 	p, w := s.node, s.node.w
 	delay := p.watchServer.random.Between(0, 100_000)
-	// Make the client slow now and then. This is a fault, so it happens only in the safety phase.
+	// Make the client slow now and then. This is a fault, so it stops once all faults are healed.
 	if p.watchServer.random.Below(20) == 0 && !w.healed {
 		delay = p.watchServer.random.Between(0, 3_000_000_000)
 	}
 	p.after(delay, onStreamReady, s)
 }
 
-// onStreamReady reports to the hub that a stream can take another batch. Sometimes it also requests
-// a progress notification.
+// onStreamReady reports to the node's watch hub that a stream can take another batch of changes.
+// Sometimes it also requests a progress notification.
 func onStreamReady(w *World, ev *event) {
 	p, s := w.process(ev.a), ev.arg.(*watchStream)
 	if !p.isRunning(ev.b) || s.number == 0 {

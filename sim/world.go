@@ -118,10 +118,10 @@ type Options struct {
 	Until int64
 	// Stop is polled periodically, and ends the run when it returns true. It may be nil.
 	Stop func() bool
-	// Reseed changes the random numbers for the rest of the run.
+	// Reseed switches the run to other random numbers from a given simulated time on.
 	Reseed Reseed
-	// Lost receives the partial result if the code under test panics. The panic then continues.
-	// Lost may be nil.
+	// Lost, if not nil, is called with the partial result when the code under test panics. The
+	// panic then continues.
 	Lost func(Result)
 }
 
@@ -132,8 +132,8 @@ type Reseed struct {
 	Seed uint64 // 0 disables reseeding
 }
 
-// Run simulates p until it completes or a check fails. p must be valid. Calls are serialized,
-// because Run replaces crypto/rand.Reader.
+// Run simulates p until it completes or a check fails. p must be valid. Concurrent calls run one at
+// a time, because Run replaces crypto/rand.Reader to make the nodes' randomness repeatable.
 func Run(p *plan.Plan, o Options) Result {
 	runMu.Lock()
 	defer runMu.Unlock()
@@ -223,8 +223,8 @@ func (w *World) start() {
 // stopEvery is the number of events between two calls of Options.Stop.
 const stopEvery = 1024
 
-// run is the event loop. It returns at the first failure, at the end of the run, or at time until
-// if that is not 0.
+// run is the event loop. It returns at the first failure, at the end of the run, when Options.Stop
+// asks for it, or at the simulated time given by the parameter until, if that is not 0.
 func (w *World) run(until int64) {
 	for ev := &w.current; w.failure == nil; {
 		if w.stop != nil && w.events%stopEvery == 0 && w.stop() {

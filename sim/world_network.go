@@ -218,7 +218,8 @@ func (n *network) drawLoss(k *packet) bool {
 	return false
 }
 
-// dispatch sends one copy of a packet.
+// dispatch sends one copy of a packet, or holds it back while a Clog or Suspend fault blocks its
+// link.
 func (n *network) dispatch(k *packet) {
 	k.copies++
 	if n.clogged[k.from][k.to] > 0 {
@@ -228,7 +229,7 @@ func (n *network) dispatch(k *packet) {
 	n.w.at(n.arrival(k.from, k.to), onPacketArrival, k.to, 0, k)
 }
 
-// releaseClogged sends the packets of links that are not clogged any more.
+// releaseClogged sends the packets that were held back, unless a fault still holds back their link.
 func (n *network) releaseClogged() {
 	held := n.cloggedPackets
 	n.cloggedPackets = nil

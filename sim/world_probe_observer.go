@@ -16,7 +16,7 @@ type probeObserver struct {
 	nodes []observedNode // by process number-1
 }
 
-// observedNode is what the probeObserver remembers of one incarnation.
+// observedNode is what the probeObserver remembers of a process since its last start.
 type observedNode struct {
 	// led is set if the node has been leader.
 	led      bool
@@ -30,7 +30,8 @@ func (s *probeObserver) init(w *World) {
 
 func (s *probeObserver) node(p *process) *observedNode { return &s.nodes[p.number-1] }
 
-// observeStart begins observing a new incarnation.
+// observeStart resets what the observer remembers of a process that has just started, and triggers
+// the faults that wait for a start.
 func (s *probeObserver) observeStart(p *process, r *cluster.Recovered) {
 	*s.node(p) = observedNode{recycled: p.durable.recycled}
 	if n := len(r.Entries); n > 0 && r.Entries[n-1].GetIndex() > max(r.HardState.Commit, r.Snapshot.Index) {
@@ -125,8 +126,8 @@ func countWithEntries(appends []cluster.Append) (n int) {
 	return n
 }
 
-// observeMembers records the coverage probes for a process's change to the membership now: a member
-// was added, promoted or removed.
+// observeMembers records the coverage probes for a membership change at a process: a member was
+// added, promoted or removed. The parameter now is the new membership.
 func (s *probeObserver) observeMembers(p *process, now *cluster.Membership) {
 	for _, m := range p.members.Members {
 		after, ok := now.Find(m.ID)
@@ -153,7 +154,8 @@ func (s *probeObserver) observeMembers(p *process, now *cluster.Membership) {
 	}
 }
 
-// observeCompaction detects that a leader drops entries that a member still needs.
+// observeCompaction records a coverage probe if compacting p's log up to index drops entries that a
+// member still needs.
 func (s *probeObserver) observeCompaction(p *process, index uint64) {
 	for _, m := range p.members.Members {
 		if s.w.checks.view(s.w.process(m.ID)).last() < index {
@@ -279,7 +281,7 @@ func (s *probeObserver) observeResult(r *request, result *kv.Result) {
 	}
 }
 
-// observeExit detects that the last running process has gone down.
+// observeExit records a coverage probe if no process is running any more.
 func (s *probeObserver) observeExit() {
 	for _, p := range s.w.processes {
 		if p.up {

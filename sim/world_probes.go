@@ -11,10 +11,10 @@ type Probe struct {
 	Seldom bool
 }
 
-// Probes returns all probes.
+// Probes returns all coverage probes.
 func Probes() []Probe { return append([]Probe(nil), probes[:]...) }
 
-// probe is an index into probes.
+// probe identifies a coverage marker by its index in the table probes; see Probe.
 type probe uint8
 
 // The probes, by area. The production code contains none of them: the simulator observes each one
@@ -370,13 +370,15 @@ var probes = [probeCount]Probe{
 		Title: "more was lost than the cluster can do without", Seldom: true},
 }
 
-// probe records that the run has reached a probe.
+// probe records that the run has reached a coverage probe, a situation that some runs must
+// exercise.
 func (w *World) probe(p probe) {
 	w.probeCounts[p]++
 	w.emit(trace.Event{Kind: trace.Probe, What: probes[p].Name})
 }
 
-// reachedByName returns the count of each probe that was reached.
+// reachedByName returns, by name, how often the run reached each coverage probe. It omits those
+// that were not reached.
 func (w *World) reachedByName() map[string]int {
 	names := map[string]int{}
 	for p, n := range w.probeCounts {

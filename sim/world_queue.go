@@ -12,7 +12,8 @@ type event struct {
 	// For an event of a process, a is the process's number and b its incarnation.
 	a, b uint64
 	arg  any
-	// next is the slot of the next event in the same bucket, plus 1; 0 ends the list.
+	// next links the events of one time bucket: it is the next event's index in eventQueue.slots
+	// plus 1, or 0 at the end of the list.
 	next uint64
 }
 
@@ -41,8 +42,9 @@ type eventQueue struct {
 }
 
 const (
-	// slotBits is the number of bits of eventKey.order that hold the slot. It bounds how many
-	// events are scheduled at once, and leaves 40 bits for sequence numbers.
+	// slotBits is the number of bits of eventKey.order that hold the event's index in
+	// eventQueue.slots. It bounds how many events are scheduled at once, and leaves 40 bits for
+	// sequence numbers.
 	slotBits = 24
 	// bucketBits makes each bucket of future events cover 2^23 ns, or 8.4 ms.
 	bucketBits = 23

@@ -1,6 +1,6 @@
 package bugs
 
-// leaseBugs are bugs in leases and in the log's time, by which they expire.
+// leaseBugs are bugs in leases and in the replicated clock by which they expire.
 func leaseBugs() []Bug {
 	return []Bug{
 		{

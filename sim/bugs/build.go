@@ -131,9 +131,9 @@ func raftDir(ctx context.Context, root string) (string, error) {
 	return runGo(ctx, root, "list", "-m", "-f", "{{.Dir}}", raftModule)
 }
 
-// writeModfile copies the raft module from directory from into dir, and replaces the files in
-// texts, which holds their contents by name. It returns a -modfile file, based on the go.mod in
-// root, that selects this copy.
+// writeModfile copies the raft module into dir, with edited files. The parameter from is the
+// module's directory, and texts holds the edited contents by file name. It returns a file for go's
+// -modfile flag, based on the go.mod in root, that selects this copy.
 func writeModfile(ctx context.Context, texts map[string]string, root, from, dir string) (string, error) {
 	raft, name := filepath.Join(dir, "raft"), filepath.Join(dir, "go.mod")
 	if err := copyRaft(from, raft); err != nil {

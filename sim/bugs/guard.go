@@ -27,13 +27,13 @@ type Sight struct {
 	// Seen is set if the bug caused a failure.
 	Seen bool
 	Kind string // the check that failed
-	// Seed is the seed under which the plan failed, and Own is set if that is the plan's own seed.
-	// Any change of the code can shift random draws, such as the arrival times of messages, so a
-	// plan may need another seed.
+	// Seed is the seed under which the plan failed. The field Own is set if that is the seed in the
+	// plan's file. Any change of the code can shift random draws, such as the arrival times of
+	// messages, so a plan may need another seed.
 	Seed uint64
 	Own  bool
-	// Why explains why the bug was not seen. Excused is set if that is acceptable, because the bug
-	// is marked Seldom.
+	// The field Why explains why the bug caused no failure. Excused is set if that is acceptable,
+	// because Bug.Seldom marks the bug as rarely found.
 	Why     string
 	Excused bool
 }
@@ -41,7 +41,8 @@ type Sight struct {
 // twiceSeedsMax is how many seeds run twice for a bug that no single run shows.
 const twiceSeedsMax = 200
 
-// Run checks the bugs in parallel and yields the results in order.
+// Run runs each bug's regression plan with that bug active, in parallel, and yields the results in
+// the order of the bugs.
 func (g *Guard) Run(ctx context.Context, bugs []Bug) iter.Seq2[Sight, error] {
 	return func(yield func(Sight, error) bool) {
 		type result struct {
@@ -73,7 +74,8 @@ func (g *Guard) Run(ctx context.Context, bugs []Bug) iter.Seq2[Sight, error] {
 	}
 }
 
-// check runs the regression plan of one bug.
+// check runs a bug's regression plan with the bug active. For a bug that shows only as
+// nondeterminism (Bug.Twice), it runs seeds twice instead.
 func (g *Guard) check(ctx context.Context, b *Bug) (Sight, error) {
 	s := Sight{Bug: b.Name}
 	v, err := g.Woven.Wake(ctx, b)

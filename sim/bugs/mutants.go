@@ -80,9 +80,9 @@ func BuildMutants(ctx context.Context, bugs []Bug, dir string) (*Woven, error) {
 	return w, err
 }
 
-// merge returns the source files with all bugs merged in, by name: own holds the project's files,
-// and engine those of the raft library. root and raft are their directories. If a bug cannot be
-// merged, it starts again without that bug.
+// merge returns the source files with all bugs merged in, by file name. The result named own holds
+// the project's files, and engine those of the raft library. root and raft are the directories of
+// the two modules. If a bug cannot be merged, merge starts again without that bug.
 func (w *Woven) merge(bugs []Bug, root, raft string) (own, engine map[string]string, err error) {
 again:
 	for {

@@ -22,8 +22,9 @@ const (
 	livenessMin = plan.Duration(time.Minute)
 )
 
-// savePlan shrinks the failing seed and writes the result to NAME.yaml in t.Plans, where
-// TestRegressions of package sim runs it. A bug marked Twice has no plan.
+// savePlan shrinks the plan of the seed that found bug b, and writes the result to the directory
+// t.Plans under the bug's name. TestRegressions of package sim runs it there. A bug that shows only
+// as nondeterminism (Bug.Twice) gets no plan.
 func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error {
 	if t.Plans == "" || b.Twice || !c.Found {
 		return nil
@@ -48,7 +49,8 @@ func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error 
 	if err != nil {
 		return err
 	}
-	// With the bug the run fails earlier. Without it, the cluster needs time to become quiescent.
+	// The shrunk plan may leave little time for recovery, because with the bug the run fails before
+	// that. Without the bug, the cluster needs the time to become quiescent.
 	p.Liveness = max(p.Liveness, livenessMin)
 	if err := t.checkPlan(ctx, v, p); err != nil {
 		return fmt.Errorf("seed %d: %w", c.Seed, err)
@@ -111,8 +113,8 @@ func (t *Trial) Reseed(ctx context.Context, s *Sight) error {
 
 var seedLine = regexp.MustCompile(`(?m)^seed: \d+$`)
 
-// Renew finds and writes a new regression plan for a bug. starts is the largest number of seed
-// ranges to search. missing explains why no plan was written.
+// Renew finds and writes a new regression plan for a bug. The parameter starts is the largest
+// number of seed ranges to search. If no plan was written, the result named missing explains why.
 func (t *Trial) Renew(ctx context.Context, b Bug, starts int) (missing, err error) {
 	v, err := t.Woven.Wake(ctx, &b)
 	if err != nil {

@@ -16,10 +16,11 @@ type Trial struct {
 	Profile  string // from plan.Profiles
 	SeedsMax uint64 // the limit for one search
 	Starts   int    // the number of searches, each with its own range of seeds; at least 1
-	// Median stops the searches as soon as their median is known, which takes a fraction of the
-	// time.
+	// Median stops the searches as soon as the median number of seeds to find the bug is known,
+	// which takes a fraction of the time.
 	Median bool
-	// Classes repeats the search without each class of faults.
+	// Classes repeats the search once for each class of faults, with that class removed, to learn
+	// which faults the bug needs.
 	Classes bool
 	// Woven is the binary with the bugs. If it is nil, each bug is built separately.
 	Woven *Woven
@@ -38,11 +39,12 @@ type Row struct {
 	Title   string  `json:"title"`
 	Seldom  bool    `json:"seldom,omitempty"`
 	Catches []Catch `json:"catches"` // one for each search
-	// Median is set if the searches were stopped early, so that only their median is meaningful.
+	// Median is set if the searches for the bug were stopped early, so that only their median
+	// number of seeds is meaningful.
 	Median bool `json:"median,omitempty"`
-	// Survives lists the classes of faults without which the bug was not found, even in several
-	// times the seeds that it normally takes. Untold is set if that was not tested, because
-	// Trial.Classes is off or the bug takes too many seeds.
+	// Survives lists the classes of faults that the bug needs: without such a class it was not
+	// found, even in several times the seeds that it normally takes. The field Untold is set if
+	// that was not tested, because Trial.Classes is off or the bug takes too many seeds.
 	Survives []Class `json:"survives"`
 	Untold   bool    `json:"untold,omitempty"`
 	// NoPlan explains why no plan was saved, for example because the bug depends on more than the
@@ -162,8 +164,9 @@ func (t *Trial) search(ctx context.Context, h Hunt) (catches []Catch, err error)
 	return catches, nil
 }
 
-// searchRoundRobin advances the searches in turn, by one seed per worker, until more than half have
-// found the bug. No search then runs many more seeds than the median.
+// searchRoundRobin advances the searches for a bug in turn, by one seed per worker, until more than
+// half have found the bug. No search then runs many more seeds than the median. The function hunt
+// runs the given range of seeds.
 func (t *Trial) searchRoundRobin(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, error) {
 	row := Row{Median: true, Catches: make([]Catch, t.Starts)}
 	for done := uint64(0); done < t.SeedsMax && !row.Found(); done += uint64(t.Workers) {
@@ -192,7 +195,8 @@ const (
 	hiddenMedianMax = 100
 )
 
-// searchWithoutClasses searches for the bug once without each class of faults.
+// searchWithoutClasses repeats the search for the bug once for each class of faults, with that
+// class removed from the plans, and records the results in row.
 func (t *Trial) searchWithoutClasses(ctx context.Context, h Hunt, row *Row) error {
 	_, median, _ := row.Seeds()
 	h.From = 1

@@ -35,7 +35,8 @@ func (f *coordinator) newWorkerPair() *workerPair {
 	return d
 }
 
-// otherProcs returns a GOMAXPROCS that differs from the given one. 0 means that of this process.
+// otherProcs returns a GOMAXPROCS that differs from the parameter processors, in which 0 stands for
+// the GOMAXPROCS of this process.
 func otherProcs(processors int) int {
 	if processors == 0 {
 		processors = runtime.GOMAXPROCS(0)

@@ -57,7 +57,8 @@ type Job struct {
 	Dir string
 	// Replay returns the command that runs a seed again.
 	Replay func(seed uint64) string
-	// Check returns the command that checks the history in a directory again. It may be nil.
+	// Check returns the command line that reruns the linearizability check on the history saved in
+	// dir. It may be nil.
 	Check func(dir string) string
 	// Version is the program's version, which is saved with each run.
 	Version string
@@ -149,7 +150,8 @@ func (f *coordinator) counts() Counts {
 	return f.summary.Counts
 }
 
-// abort stops the job because of an error of the fleet itself.
+// abort stops the job because of an error outside the simulation, such as a worker that cannot
+// start.
 func (f *coordinator) abort(err error) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
@@ -159,8 +161,9 @@ func (f *coordinator) abort(err error) {
 	f.stop()
 }
 
-// nextSeed returns the next seed to run. Seeds start in order and every started seed is awaited, so
-// the range that was run has no gaps.
+// nextSeed returns the next seed to run; ok is false once the job is cancelled or has reached its
+// limit on seeds or time. Seeds start in order and every started seed is awaited, so the range that
+// was run has no gaps.
 func (f *coordinator) nextSeed() (seed uint64, ok bool) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
@@ -223,7 +226,8 @@ func (f *coordinator) add(r Report) {
 	f.summary.add(r)
 }
 
-// recordFailure saves a failing run and reports it.
+// recordFailure adds a failing run to the summary and reports it. If the job still saves failures,
+// it first reruns the seed to save its trace.
 func (f *coordinator) recordFailure(d *workerPair, r Report) error {
 	found := Found{Seed: r.Seed, Failure: *r.Failure, Replay: f.job.Replay(r.Seed)}
 	found.Detail = ""
@@ -232,7 +236,7 @@ func (f *coordinator) recordFailure(d *workerPair, r Report) error {
 		found.Failure, err = f.saveRun(d, r, dir)
 		found.Dir = dir
 	}
-	// The failure is recorded even if saving it has failed.
+	// Add the failure to the summary even if its files could not be saved.
 	f.lock.Lock()
 	f.summary.Failures = append(f.summary.Failures, found)
 	f.lock.Unlock()
@@ -240,7 +244,8 @@ func (f *coordinator) recordFailure(d *workerPair, r Report) error {
 	return err
 }
 
-// failureDir returns the directory for a failing seed, or "" if it is not to be saved.
+// failureDir returns the directory in which to save a failing seed, and counts it toward
+// savedFailuresMax. It returns "" if the job has no directory or has saved that many failures.
 func (f *coordinator) failureDir(seed uint64) (string, error) {
 	f.lock.Lock()
 	defer f.lock.Unlock()

@@ -36,7 +36,8 @@ func ReadKept(dir string) (*Kept, error) {
 	return k, nil
 }
 
-// writeKept writes the result of the run.
+// writeKept saves the run's report, with its hashes and the program's version, as JSON in the run's
+// directory.
 func (r *Recording) writeKept(report Report) error {
 	if report.Failure != nil {
 		short := *report.Failure
@@ -60,10 +61,11 @@ func PlanHash(file []byte) string { return Hash(xxhash.Sum64(file)) }
 // AsideSuffix is appended to a directory's name for a run that must not overwrite another one.
 const AsideSuffix = "-again"
 
-// Folder returns the directory in which a run of the plan file may be saved. That is dir, unless
-// dir holds a failure of another plan or of another version of the program. Such a failure must not
-// be overwritten, because its seed could not reproduce it, so the result is dir+AsideSuffix, which
-// may be overwritten. another reports that dir holds a different plan.
+// Folder returns the directory in which to save a run of a plan, whose text is the parameter file.
+// That is dir, unless dir holds an unreadable result, or a failure of another plan or of another
+// version of the program. Such a failure must not be overwritten, because its seed could not
+// reproduce it, so the directory is then dir+AsideSuffix, which may be overwritten. The result
+// named another is true if dir holds a failure of a different plan.
 func Folder(dir string, file []byte, version string) (free string, another bool, err error) {
 	k, err := ReadKept(dir)
 	switch {
@@ -84,8 +86,9 @@ func Folder(dir string, file []byte, version string) (free string, another bool,
 	return dir, false, nil
 }
 
-// holdsFailure reports whether a directory holds a failing run. A run that killed its process left
-// only a stack, and a failure of determinism left two passing runs.
+// holdsFailure reports whether a directory holds a failing run. k is the result saved there, or
+// nil. Two failures do not show in k: a run that killed its process left only a stack trace, and a
+// failure of determinism left two passing runs.
 func holdsFailure(dir string, k *Kept) bool {
 	if k != nil && k.Report.Failure != nil {
 		return true

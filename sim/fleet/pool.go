@@ -17,9 +17,9 @@ type Pool struct {
 	size int
 }
 
-// NewPool returns a pool with that many workers, at least 1. A worker starts on first use, from the
-// unstarted command that worker returns; see Self. A run that takes longer than runTimeMax of real
-// time counts as hung; 0 means ten minutes.
+// NewPool returns a pool with that many workers, at least 1. Each worker process starts on first
+// use, from the unstarted command that the function worker returns; see Self. A run that takes
+// longer than runTimeMax of real time counts as hung; 0 means ten minutes.
 func NewPool(workers int, worker func() *exec.Cmd, runTimeMax time.Duration) *Pool {
 	if runTimeMax == 0 {
 		runTimeMax = runTimeMaxDefault
@@ -59,8 +59,8 @@ func (p *Pool) RunSeed(ctx context.Context, task Task) (Report, error) {
 	}
 }
 
-// Keep repeats a run in order to save it in the directory task.Keep. before is the report of the
-// first run, and Keep returns a Failure if the repeat differs from it.
+// Keep repeats a run in order to save it in the directory task.Keep. The parameter before is the
+// report of the first run. Keep returns a Failure if the repeat differs from that run.
 func (p *Pool) Keep(ctx context.Context, task Task, before Report) (*Failure, error) {
 	r, err := p.RunSeed(ctx, task)
 	if err != nil {

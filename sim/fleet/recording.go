@@ -43,12 +43,12 @@ type Recording struct {
 	Plan *plan.Plan
 	// File is the plan's original text. If it is empty, plan.Encode produces it.
 	File []byte
-	// Dir is created if necessary, and the files of an earlier run in it are replaced. If it is
-	// empty, nothing is saved.
+	// Dir is the directory in which the run is saved. It is created if necessary, and the files of
+	// an earlier run in it are replaced. If Dir is empty, nothing is saved.
 	Dir string
 	// Replay is the command that repeats the run.
 	Replay string
-	// Check is the command that checks the history again.
+	// Check is the command line that reruns the linearizability check on the saved history.
 	Check string
 	// Trace, if not nil, receives a copy of the trace.
 	Trace io.Writer
@@ -57,7 +57,7 @@ type Recording struct {
 	// Stop, if not nil, is polled and ends the run when it returns true. Of a stopped run only the
 	// plan and the trace are saved, unless it had already failed.
 	Stop func() bool
-	// Reseed changes the random numbers for the rest of the run.
+	// Reseed switches the run to other random numbers from a given simulated time on.
 	Reseed sim.Reseed
 	// Version is the program's version.
 	Version string

@@ -16,7 +16,8 @@ const (
 
 // Failure describes why a run failed.
 type Failure struct {
-	// Kind is the name of the failed check, or one of the constants above.
+	// Kind is the name of the failed check or, for a failure that is detected from outside the run,
+	// a constant such as Crash, Hang or Determinism.
 	Kind string `json:"kind"`
 	// Message says in one sentence what was violated.
 	Message string `json:"message"`
@@ -53,7 +54,7 @@ type Report struct {
 	Nanoseconds int64 `json:"nanoseconds"`
 	// Hits lists the injected faults in order of time, if the Task asks for them.
 	Hits []Hit `json:"hits,omitempty"`
-	// Twice is set by Run if it ran the seed twice.
+	// Twice is set if the function Run ran the seed a second time to check determinism.
 	Twice bool `json:"-"`
 	// Stopped is set if Recording.Stop ended the run.
 	Stopped bool `json:"-"`

@@ -105,7 +105,7 @@ func (s *Summary) sort() {
 	slices.SortFunc(s.Failures, func(a, b Found) int { return cmp.Compare(a.Seed, b.Seed) })
 }
 
-// Unreached returns the probes that no run reached.
+// Unreached returns the coverage probes that no run reached.
 func (s *Summary) Unreached() (all []sim.Probe) {
 	for _, p := range sim.Probes() {
 		if s.Probes[p.Name] == 0 {

@@ -21,7 +21,7 @@ type Task struct {
 	// Plan is the plan to run. If it is nil, Seed and Profile generate it; otherwise they are
 	// ignored.
 	Plan *plan.Plan `json:"plan,omitempty"`
-	// Reseed changes the random numbers for the rest of the run.
+	// Reseed switches the run to other random numbers from a given simulated time on.
 	Reseed sim.Reseed `json:"reseed,omitzero"`
 	// Hits asks for the time and the victim of each injected fault in Report.Hits, which costs some
 	// time.
@@ -33,7 +33,7 @@ type Task struct {
 	// with the run.
 	Replay  string `json:"replay,omitempty"`
 	Version string `json:"version,omitempty"`
-	// Check is the command that checks the saved history again.
+	// Check is the command line that reruns the linearizability check on the saved history.
 	Check string `json:"check,omitempty"`
 	// Note is a comment for the first line of the saved plan.
 	Note string `json:"note,omitempty"`
@@ -42,8 +42,8 @@ type Task struct {
 // Runner runs a task in the current process.
 type Runner func(Task) (Report, error)
 
-// RunSeed is the Runner that calls the simulator. It returns an error only if the run cannot be
-// saved.
+// RunSeed runs a task in the simulator, in the current process. It returns an error only if the run
+// cannot be saved.
 func RunSeed(task Task) (Report, error) {
 	p, err := task.resolvePlan()
 	if err != nil {

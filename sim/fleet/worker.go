@@ -139,7 +139,8 @@ func (w *workerProcess) readAnswers(out io.Reader) {
 // wait sends a task to the worker and returns its answer, or a Failure if the worker dies or hangs.
 func (p *workerSlot) wait(ctx context.Context, task Task) (answer, *Failure, error) {
 	w := p.process
-	// The error is ignored: a worker that died between two tasks is noticed below.
+	// The error is ignored: if the worker died between two tasks, the wait for its answer notices
+	// that.
 	_ = w.encoder.Encode(task)
 	limit := time.NewTimer(p.runTimeMax)
 	defer limit.Stop()

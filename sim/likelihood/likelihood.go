@@ -29,8 +29,9 @@ type Options struct {
 	// Tries is the number of runs for each point in time, at least 1. It determines the resolution
 	// of the failure rate.
 	Tries int
-	// Points is the number of evenly spaced times, at least 1. Refine is the number of additional
-	// times between neighbours whose rates differ.
+	// Points is the number of evenly spaced times at which the failure rate is measured, at
+	// least 1. Refine is the largest number of additional times, which are placed between
+	// neighbours whose rates differ.
 	Points, Refine int
 	// Progress, if not nil, is called after each run with the number of runs so far and their
 	// maximum.
@@ -54,7 +55,8 @@ type Curve struct {
 	Report fleet.Report
 	// End is the simulated time of the original failure. Runs that are reseeded later always fail.
 	End int64
-	// Points is sorted by time. The last point is at End, and needs no runs.
+	// Points holds the measured failure rates, sorted by time. The last point is at End, where
+	// every run fails, so it needs no runs.
 	Points []Point
 	// Interrupted is set if ctx was cancelled. Points then holds the finished points.
 	Interrupted bool

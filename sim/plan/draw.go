@@ -78,7 +78,7 @@ const (
 	second = Duration(1e9)
 )
 
-// duration draws uniformly from least to most.
+// duration draws a duration between the parameters least and most, uniformly.
 func (d *generator) duration(least, most Duration) Duration {
 	// Round to microseconds, which are easier to read in a plan file.
 	return Duration(d.Between(int64(least), int64(most))) / micro * micro

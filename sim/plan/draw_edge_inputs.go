@@ -27,8 +27,8 @@ func (d *generator) drawEdgeInputs() {
 	}
 	c.LeaderReads = s.Below(4) == 0
 	n.SessionWindow = pick(s, 0, c.Pipeline)
-	// If set, the limit on request bytes admits the largest write only when no other write is
-	// pending.
+	// Some plans get a limit on request bytes so tight that it admits the largest write only when
+	// no other write is pending.
 	n.RequestBytes = pick(s, 0, KeyBytesMax+min(ValueBytesMax, c.Padding+valueBytes))
 	n.Pending = pick(s, n.Pending, 1)
 }

@@ -36,7 +36,7 @@ const (
 	Replay Kind = "replay"
 	// Slow [Node, Latency] delays everything to and from Node.
 	Slow Kind = "slow"
-	// Clog [Node, Peer] holds messages back and delivers them together at the end.
+	// Clog [Node, Peer] holds messages back, and delivers them together when the fault ends.
 	Clog Kind = "clog"
 	// ClientCut [Node] cuts Node off from all clients.
 	ClientCut Kind = "client-cut"
@@ -190,8 +190,9 @@ func Moments() []Moment {
 	}
 }
 
-// Fault is a fault that begins at At and lasts For. If When is set, the fault is armed at At, waits
-// until that moment occurs at any node, and begins After later.
+// Fault is a fault to inject. The field At is its start, and For its duration. If the field When is
+// set, the fault is only armed at At: it waits for that event at any node, and then for the delay
+// in the field After.
 type Fault struct {
 	At     Duration `yaml:"at"`
 	When   Moment   `yaml:"when,omitempty"`
@@ -204,7 +205,7 @@ type Fault struct {
 	Client int      `yaml:"client,omitempty"`
 	// Message is a raft message type such as MsgAppResp; empty for all types.
 	Message string `yaml:"message,omitempty"`
-	// PPM is a share or a drift in parts per million.
+	// PPM is the share of messages that the fault hits, or a clock's drift, in parts per million.
 	PPM     int      `yaml:"ppm,omitempty"`
 	Latency Duration `yaml:"latency,omitempty"`
 	Period  Duration `yaml:"period,omitempty"`
@@ -212,12 +213,14 @@ type Fault struct {
 	// preallocate; empty for any except read. CrashAt also accepts OpRecovery and OpPersisted.
 	Op  string `yaml:"op,omitempty"`
 	Nth int    `yaml:"nth,omitempty"`
-	// Part is one of the Part constants; empty for any except PartEnd and PartTail.
+	// Part is the part of the data directory that the fault hits, as one of the Part constants. If
+	// it is empty, that may be any part except PartEnd and PartTail.
 	Part string `yaml:"part,omitempty"`
-	// Stays means that the fault is never healed, provided that the other nodes are a quorum. For
-	// is then ignored.
+	// Stays makes the fault permanent, provided that the other nodes are a quorum. The field For is
+	// then ignored.
 	Stays bool `yaml:"stays,omitempty"`
-	// Beyond injects the fault even if the cluster cannot survive the loss of the data.
+	// Beyond makes a Wipe or Rot fault happen even if the cluster cannot survive the loss of the
+	// node's data. Otherwise such a fault is skipped.
 	Beyond bool `yaml:"beyond,omitempty"`
 }
 
@@ -303,7 +306,7 @@ func (f *Fault) validate(p *Plan) error {
 	return fmt.Errorf("unknown fault %q", f.Do)
 }
 
-// validateTrigger checks When and After.
+// validateTrigger checks that the fields When and After fit each other and the fault's target.
 func (f *Fault) validateTrigger() error {
 	if f.When == "" {
 		return requires(f.After == 0 && f.Node != Itself && f.Node != Other,

@@ -44,11 +44,12 @@ type Plan struct {
 	Seed    uint64 `yaml:"seed"`
 	Profile string `yaml:"profile"`
 	// Nodes is the number of founding nodes, from 1 to NodesMax, which are numbered from 1. Spares
-	// are nodes that can be added later. They have the following numbers.
+	// is the number of nodes that can be added later, which are numbered from Nodes+1.
 	Nodes  int `yaml:"nodes"`
 	Spares int `yaml:"spares,omitempty"`
-	// Safety is the length of the phase with faults. After it at least a majority is healed, and
-	// the cluster must become quiescent within Liveness.
+	// Safety is the length of the phase with faults. At its end the faults are healed for at least
+	// a majority of the nodes, and Liveness is the time in which the cluster must then become
+	// quiescent.
 	Safety   Duration `yaml:"safety"`
 	Liveness Duration `yaml:"liveness"`
 
@@ -142,7 +143,8 @@ type Clients struct {
 	Deadline Duration `yaml:"deadline"` // the timeout of an operation with all its attempts
 	// Padding is the number of bytes added to values.
 	Padding int `yaml:"padding,omitempty"`
-	// PaddingEvery pads only every nth value; 0 pads all.
+	// PaddingEvery, if set to n, applies Padding only to every nth operation's value; 0 pads all
+	// values.
 	PaddingEvery int `yaml:"padding_every,omitempty"`
 	// Forward makes followers forward requests to the leader. Otherwise they refuse them, and the
 	// client retries at the leader.
@@ -150,8 +152,8 @@ type Clients struct {
 	// Doubling makes clients double an attempt's timeout after an unanswered attempt, as the Go
 	// client does. It is optional because plans that predate this rule must keep their behaviour.
 	Doubling bool `yaml:"doubling,omitempty"`
-	// Empty is the number of the operation that writes an empty value. Only one may, because values
-	// identify writes.
+	// Empty is the Operation.Number of the operation that writes an empty value. Only one operation
+	// may, because the checkers identify writes by their values.
 	Empty int `yaml:"empty,omitempty"`
 	// LeaderReads makes followers refuse linearizable reads.
 	LeaderReads bool `yaml:"leader_reads,omitempty"`
@@ -217,9 +219,9 @@ type Operation struct {
 	Do     Action   `yaml:"do"`
 	Key    string   `yaml:"key,omitempty"`
 	Node   int      `yaml:"node,omitempty"`
-	// Target pins all attempts to the Leader or the Deposed leader at the time of the call. If it
-	// is empty, the call goes to Node for actions that name a node to ask, and otherwise to the
-	// node that the client believes to lead.
+	// Target, if it is Leader or Deposed, sends all attempts to the node that has that role when
+	// the call begins. If Target is empty, an action that asks a particular node goes to the field
+	// Node, and any other to the node that the client believes to lead.
 	Target Target `yaml:"target,omitempty"`
 	// Number makes the written value unique. It does not change when other operations are removed.
 	Number int `yaml:"number"`

@@ -7,15 +7,16 @@ import "slices"
 // within one election timeout. at is the scenario's start, and election the election timeout.
 type scenario func(at, election Duration)
 
-// workloadWindow is a period in which a scenario wants the clients' operations.
+// workloadWindow is a period in which client operations are concentrated, so that they meet the
+// faults of a scenario.
 type workloadWindow struct {
 	at, length  Duration
 	node        int  // the node that gets the reads; 0 for the nodes that believe they lead
 	staleLeader bool // nearly all operations are reads at a leader that may be deposed
 }
 
-// drawScenarios gives half of the plans several scenarios (scripted sequences of faults), each a
-// repeat of one of two randomly chosen ones. Plans with lease reads get them more often, because
+// drawScenarios gives half of the plans scenarios (scripted sequences of faults). It picks two, and
+// adds one or the other two to six times. Plans with lease reads get scenarios more often, because
 // little else tests leader leases.
 func (d *generator) drawScenarios() {
 	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {

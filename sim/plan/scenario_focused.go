@@ -47,8 +47,8 @@ func (d *generator) addTriggeredFault(at, election Duration, moments ...Moment) 
 }
 
 // addMemberChange adds a membership change or a leader transfer. Because a node may refuse any
-// single attempt, it adds the operation repeatedly: the parameter times is the count, and apart is
-// the longest random gap between two attempts.
+// single attempt, it adds the operation repeatedly. The parameter times is the number of attempts,
+// and the parameter apart is the longest random gap between two.
 func (d *generator) addMemberChange(at Duration, do Action, node, times int, apart Duration) {
 	for range times {
 		d.memberChanges = append(d.memberChanges, Operation{At: at, Do: do, Node: node})

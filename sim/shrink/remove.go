@@ -26,7 +26,9 @@ func (s *shrinker) deltaDebug(l itemList) {
 	}
 }
 
-// removeBlocks tries once to remove each block of that size, and reports whether any was removed.
+// removeBlocks splits the plan's items, such as its faults, into blocks of the given size, and
+// tries once to remove each block. It keeps a removal if the plan still fails, and reports whether
+// it kept any.
 func (s *shrinker) removeBlocks(l itemList, size int) (gone bool) {
 	for at := 0; at < l.count(s.best); {
 		from := s.best
@@ -60,7 +62,8 @@ func (s *shrinker) removeFaults() {
 const (
 	// briefFaultMax is the duration below which a fault does little except shift random draws.
 	briefFaultMax = millisecond
-	// briefFaultSeeds multiplies the number of other seeds that are tried to remove such a fault.
+	// briefFaultSeeds multiplies the number of other seeds that are tried in order to remove a
+	// fault shorter than briefFaultMax.
 	briefFaultSeeds = 8
 )
 
@@ -92,7 +95,8 @@ func (s *shrinker) removeOperations() {
 	})
 }
 
-// removeClients first removes clients with their operations, and then merges clients.
+// removeClients tries to remove clients together with their operations, and then to remove clients
+// by giving their operations to another one.
 func (s *shrinker) removeClients() {
 	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return p.Clients.Count },
@@ -114,8 +118,8 @@ func (s *shrinker) removeClients() {
 	})
 }
 
-// withoutClient removes a client. Its operations and faults go to client other, or are dropped if
-// other is 0.
+// withoutClient returns a copy of the plan without a client. The parameter other is the client that
+// gets its operations and faults, or 0 to drop them.
 func withoutClient(p *plan.Plan, client, other int) *plan.Plan {
 	p = copyOf(p)
 	number := func(c int) int {
@@ -141,8 +145,8 @@ func withoutClient(p *plan.Plan, client, other int) *plan.Plan {
 	return p
 }
 
-// removeNodes first removes nodes with their faults, starting with the spares, and then merges
-// nodes.
+// removeNodes tries to remove nodes together with their faults, starting with the spares, and then
+// to remove nodes by moving their faults to another one.
 func (s *shrinker) removeNodes() {
 	without := func(other int) func(p *plan.Plan, from, to int) *plan.Plan {
 		return func(p *plan.Plan, from, to int) *plan.Plan {
@@ -157,8 +161,8 @@ func (s *shrinker) removeNodes() {
 	s.deltaDebug(itemList{count: func(p *plan.Plan) int { return p.Nodes + p.Spares - 1 }, without: without(1)})
 }
 
-// withoutNode removes a node and renumbers the later ones. Its faults and operations go to node
-// other, which must have a lower number, or are dropped if other is 0.
+// withoutNode returns a copy of the plan without a node, and with the later nodes renumbered. The
+// parameter other is a lower-numbered node that gets its faults and operations, or 0 to drop them.
 func withoutNode(p *plan.Plan, node, other int) *plan.Plan {
 	p = copyOf(p)
 	if node <= p.Nodes {

@@ -125,8 +125,9 @@ var steps = []struct {
 	{"rounder times", false, (*shrinker).roundTimes},
 }
 
-// round tries each way to shrink the plan once, and reports whether the plan has shrunk. seeds is
-// how many other seeds each candidate is also run under.
+// round tries each way to shrink the plan once, and reports whether the plan has shrunk and the
+// search may continue. seeds is how many other seeds each candidate is also run under. If it is not
+// 0, the ways that merely simplify are skipped.
 func (s *shrinker) round(seeds int) bool {
 	before := s.best
 	s.seeds = seeds
@@ -140,8 +141,8 @@ func (s *shrinker) round(seeds int) bool {
 	return s.best != before && !s.isExhausted()
 }
 
-// acceptFirstFailing makes the first candidate that still fails the new best plan. It returns that
-// candidate's index, or -1. Invalid candidates are skipped.
+// acceptFirstFailing runs candidate plans, and makes the first that still fails in the same way the
+// smallest plan so far. It returns that candidate's index, or -1. Invalid candidates are skipped.
 func (s *shrinker) acceptFirstFailing(candidates iter.Seq[*plan.Plan]) int {
 	if s.isExhausted() {
 		return -1
@@ -197,8 +198,8 @@ type candidate struct {
 	index int
 }
 
-// newCandidates yields the plans that are valid and not yet tried, each also under other seeds if
-// the round asks for that.
+// newCandidates yields the plans that are valid and not yet tried, each also under s.seeds other
+// seeds.
 func (s *shrinker) newCandidates(plans iter.Seq[*plan.Plan]) iter.Seq[candidate] {
 	return func(yield func(candidate) bool) {
 		given := map[uint64]bool{}
@@ -241,14 +242,15 @@ func keyOf(p *plan.Plan) uint64 {
 	return xxhash.Sum64(text)
 }
 
-// tryPlans accepts the first of the plans that still fails.
+// tryPlans runs the plans, and makes the first that still fails in the same way the smallest plan
+// so far.
 func (s *shrinker) tryPlans(plans ...*plan.Plan) {
 	s.acceptFirstFailing(slices.Values(plans))
 }
 
-// simplify visits the items 0 to count-1 of the best plan. For each item, simpler returns candidate
-// plans. The first candidate that still fails becomes the best plan, and the same item is tried
-// again.
+// simplify tries to simplify each item, such as a fault, of the smallest plan so far. The function
+// count returns the number of items, and the function simpler returns candidate plans for item i.
+// The first candidate that still fails becomes the smallest plan, and the same item is tried again.
 func (s *shrinker) simplify(count func(*plan.Plan) int, simpler func(p *plan.Plan, i int) []*plan.Plan) {
 	for at := 0; at < count(s.best); {
 		from := s.best

@@ -69,7 +69,8 @@ func optionalFieldResets[Part any](part func(*plan.Plan) any) (all []func(*plan.
 	return all
 }
 
-// resetOptions applies optionResets, first all at once and then one by one.
+// resetOptions tries to set the plan's options to benign values (optionResets), first all at once
+// and then one by one, as far as the plan still fails.
 func (s *shrinker) resetOptions() {
 	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
 		for _, set := range optionResets {
@@ -81,7 +82,8 @@ func (s *shrinker) resetOptions() {
 	})
 }
 
-// simplifyFaults gives each fault a fixed target, a shorter duration and smaller parameters.
+// simplifyFaults tries to give each fault a fixed target, a shorter duration and smaller
+// parameters, as far as the plan still fails.
 func (s *shrinker) simplifyFaults() {
 	hits := s.actualTargets()
 	s.simplify(func(p *plan.Plan) int { return len(p.Faults) }, func(p *plan.Plan, i int) (all []*plan.Plan) {
@@ -158,8 +160,8 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 	return all
 }
 
-// smallerValues returns up to three values to try instead of v, in ascending order: least, half of
-// v, and three quarters of v. None is below least.
+// smallerValues returns up to three values to try instead of v, in ascending order: the lower bound
+// (the parameter least), half of v, and three quarters of v. None is below that bound.
 func smallerValues(v, least int64) (all []int64) {
 	if v <= least {
 		return nil

@@ -33,7 +33,8 @@ const (
 	individualTimesMax = 100
 )
 
-// shortenTimes shortens the phase with faults, the phase for recovery, and the gaps between events.
+// shortenTimes tries to shorten the phase with faults, the phase for recovery, and the gaps between
+// faults and operations, as far as the plan still fails.
 func (s *shrinker) shortenTimes() {
 	s.simplify(func(*plan.Plan) int { return 2 }, func(p *plan.Plan, i int) (all []*plan.Plan) {
 		switch {
@@ -85,7 +86,8 @@ func eventTimes(p *plan.Plan) []plan.Duration {
 	return slices.Compact(all)
 }
 
-// gapBefore returns the time between all[i] and its predecessor.
+// gapBefore returns the time between all[i] and its predecessor, or since the start of the run if i
+// is 0.
 func gapBefore(all []plan.Duration, i int) plan.Duration {
 	if i == 0 {
 		return all[0]

@@ -58,7 +58,7 @@ type contradiction struct {
 	Operations []int  `json:"operations"`
 	// Card is the number of the contradiction's section in the linearizability report.
 	Card int `json:"card"`
-	// Left counts the contradiction's operations that are not on the page.
+	// Left counts the contradiction's operations that the timeline page omits.
 	Left int `json:"left"`
 }
 
@@ -182,7 +182,8 @@ func newHistoryIndex(h *history.History) historyIndex {
 	return r
 }
 
-// take removes and returns the event's index in the history, or -1 if it has none.
+// take returns the index in the history of the operation that an Invoke event starts, or -1 if
+// there is none. It returns each index only once.
 func (r historyIndex) take(e *trace.Event) int32 {
 	b := invocation{e.Client, e.At, e.Text}
 	list := r[b]

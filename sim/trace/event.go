@@ -27,14 +27,16 @@ const (
 	State // Node's term, vote or log indexes have changed
 	Apply // Node has applied entries, which results in the given state hash
 	Raft  // the raft library logs a line [Text]
-	// Snapshot: a snapshot is saved, sent, received or installed [Node, Peer, What: which].
+	// Snapshot: a snapshot is saved, sent, received or installed [Node, Peer, What: the name of
+	// that step].
 	Snapshot
 	Disk // an operation of Node's disk [What: which, Text: the file]
 	// Fault: a fault begins [Node: its victim, if any, What: its kind, Text: its duration].
 	Fault
 	Heal  // a fault ends [Node: its victim, if any, What: its kind]
 	Probe // a probe is reached [What: its name]
-	// Watch: a watcher, lock client or etcd client acts or gets a response [Node, What: which].
+	// Watch: a watcher, lock client or etcd client acts or gets a response [Node, What: the name of
+	// the action or response].
 	Watch
 	Fail // a check fails [What: the check, Text: the message]
 )

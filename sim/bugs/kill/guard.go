@@ -59,9 +59,9 @@ func runPlans(ctx context.Context, o *options, selected []bugs.Bug) (sights []bu
 // enough, because a shrunk plan may turn out to fail without the bug, too.
 const renewStarts = 3
 
-// renewPlans finds new regression plans for the selected bugs. If named is set, the user listed the
-// bugs, and each gets a new plan. Otherwise only bugs that their plan does not show get one, and a
-// plan that only needs another seed gets that seed.
+// renewPlans finds new regression plans for the selected bugs. If the parameter named is set, the
+// user listed the bugs, and each gets a new plan. Otherwise a bug gets one only if its plan does
+// not fail any more, and a plan that only needs another seed gets that seed.
 func renewPlans(ctx context.Context, o *options, selected []bugs.Bug, named bool) error {
 	t := o.trial
 	t.Plans = o.plansDir

@@ -10,8 +10,9 @@ import (
 	"github.com/lockstepdb/lockstep/sim/bugs"
 )
 
-// selectPart returns every nth bug, as the -part flag asks. With auto the part changes daily, so
-// that all bugs get their turn. The chosen part is printed.
+// selectPart returns the part of the bugs that the -part flag, given in the parameter which, asks
+// for. "k/n" selects every nth bug, starting with the kth. With "auto/n", k changes daily, so that
+// all bugs get their turn. The chosen part is printed.
 func selectPart(selected []bugs.Bug, which string) ([]bugs.Bug, error) {
 	if which == "" {
 		return selected, nil

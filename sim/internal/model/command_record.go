@@ -7,7 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// commandID identifies a command by its contents and by the node and epoch that proposed it.
+// commandID identifies a command by its contents, the node that proposed it, and that node's epoch
+// (the count of its starts).
 type commandID struct {
 	node, epoch       uint64
 	kind              kv.CommandKind
@@ -27,9 +28,9 @@ type CommandRecord struct {
 	results           []kv.Result
 }
 
-// Record returns the record of a command, and creates it if necessary. The commandID literal is
-// repeated on purpose: inside a map lookup the compiler converts the byte slices to strings without
-// allocating.
+// Record returns the CommandRecord of command c as proposed by a node in an epoch (the count of
+// that node's starts), and creates it if necessary. The commandID literal is repeated on purpose:
+// inside a map lookup the compiler converts the byte slices to strings without allocating.
 func (st *Store) Record(node, epoch uint64, c *kv.Command) *CommandRecord {
 	rest := encodeNewerFields(c)
 	f := st.records[commandID{
@@ -48,8 +49,9 @@ func (st *Store) Record(node, epoch uint64, c *kv.Command) *CommandRecord {
 	return f
 }
 
-// CheckRefusal records that a node refused the command, which promises that this proposal never
-// takes effect, and checks that against the log so far.
+// CheckRefusal records that a node refused the command, and thereby promised that this proposal
+// never takes effect. It describes the violation if the log so far holds the command too often for
+// that, and otherwise returns "".
 func (f *CommandRecord) CheckRefusal() (wrong string) {
 	f.refused++
 	if len(f.results)+f.refused > f.Proposed {
@@ -58,7 +60,8 @@ func (f *CommandRecord) CheckRefusal() (wrong string) {
 	return ""
 }
 
-// CheckResult checks that a node's result for the command is one that the model has produced.
+// CheckResult checks that a node's result for the command is one that the model has produced. It
+// describes the violation, or returns "".
 func (f *CommandRecord) CheckResult(result kv.Result) (wrong string) {
 	if slices.Contains(f.results, result) {
 		return ""

@@ -7,7 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Diff compares a state machine that has applied a log index with the model at that index.
+// Diff describes how state machine m, which has applied the log up to index, differs from the model
+// at that index. It returns "" if they agree.
 func (st *Store) Diff(m *kv.Machine, index uint64) string { return st.diff(m, index, false) }
 
 // DiffBackup is like Diff for a state machine that was restored from a backup, which has no MVCC
@@ -30,8 +31,8 @@ func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 			got.Revision, got.floor, got.keys, got.sessions, got.leases, want.Revision, want.floor, want.keys,
 			want.sessions, want.leases)
 	}
-	// Two values are correct, because a state machine that was restored from a snapshot lacks the
-	// changes of the compaction floor's own revision.
+	// Two values of OldestChange are correct, because a state machine that was restored from a
+	// snapshot lacks the changes of the oldest readable revision (want.floor) itself.
 	if oldest := max(want.floor, st.Settings.firstFloor+1); m.Version() > 1 && m.OldestChange() != oldest &&
 		m.OldestChange() != want.floor+1 {
 		return fmt.Sprintf("changes from revision %d on; by the log from %d", m.OldestChange(), oldest)
@@ -49,7 +50,8 @@ func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 	return ""
 }
 
-// DiffRange compares the result of a range over all keys with the model at the result's revision.
+// DiffRange describes how the result of reading all keys differs from the model at the result's
+// revision. It returns "" if they agree.
 func (st *Store) DiffRange(all *kv.RangeResult) string {
 	items := map[string]kv.Item{}
 	for i := range all.Items {
@@ -80,8 +82,9 @@ func itemText(exists bool, i kv.Item) string {
 		i.Value, i.ModRevision, i.CreateRevision, i.Version, i.Lease)
 }
 
-// Diff compares a change that a watcher received with this change, which has the given revision.
-// previous says whether the watcher asked for previous values.
+// Diff describes how got, a change that a watcher received, differs from want, the model's change
+// at that revision. It returns "" if they agree. The parameter previous says whether the watcher
+// asked for previous values.
 func (want *Change) Diff(revision uint64, got *kv.Change, previous bool) string {
 	same := got.ModRevision == revision && string(got.Key) == want.Key && got.Deleted == want.Deleted &&
 		string(got.Value) == want.Value

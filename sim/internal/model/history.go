@@ -12,7 +12,9 @@ type historySegment struct {
 	first, last     uint64 // the log time of its first and last batch
 }
 
-// historyBytesMax returns the current limit on the size of the MVCC history.
+// historyBytesMax returns the current limit on the size of the MVCC history, in bytes. With
+// HistorySpareBytes set, the limit depends on how much of the memory budget the keys and values
+// leave unused.
 func (st *Store) historyBytesMax() uint64 {
 	l := &st.Settings.Limits
 	if l.HistorySpareBytes == 0 || l.MemoryBytes == 0 || l.HistoryBytes == 0 {
@@ -49,8 +51,9 @@ func (s *Settings) compact(revision uint64) {
 	s.history = slices.DeleteFunc(s.history, func(part historySegment) bool { return part.revision <= revision })
 }
 
-// raiseFloor runs at the end of each batch. It adds the batch's writes to the MVCC history, and
-// compacts what exceeds the limits on size and age.
+// raiseFloor runs at the end of each log entry's batch of commands. It adds the batch's writes to
+// the MVCC history, and raises s.Floor, the oldest readable revision, by compacting what exceeds
+// the limits on size and age.
 func (st *Store) raiseFloor() {
 	s, state := &st.Settings, &st.Summaries[len(st.Summaries)-1]
 	bytesMax, age := st.historyBytesMax(), s.Limits.HistoryMillis

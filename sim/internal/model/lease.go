@@ -72,9 +72,9 @@ func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 	return l.ID
 }
 
-// releasePrivateLeases runs after each command that took effect. A private lease is one that a put
-// with a time to live created for its key. It becomes an ordinary lease if it is in named, the
-// leases that the command's puts gave explicitly, and is otherwise deleted once it has no keys.
+// releasePrivateLeases deletes the private leases that have no keys left. A private lease is one
+// that a put with a time to live created for its key. The parameter named lists the lease IDs that
+// the puts of the command just applied gave explicitly; those leases become ordinary ones and stay.
 func (st *Store) releasePrivateLeases(named ...uint64) {
 	st.Leases = slices.DeleteFunc(st.Leases, func(l *Lease) bool {
 		l.private = l.private && !slices.Contains(named, l.ID)

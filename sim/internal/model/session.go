@@ -57,9 +57,9 @@ func (st *Store) closeSession(c *kv.Command) kv.Result {
 	return st.result(kv.OK)
 }
 
-// writeInSession applies a write once, however often it is in the log. name identifies the command,
-// so that another command under the same sequence number is refused. The string describes a
-// violation, or is "".
+// writeInSession applies a write of a client session once, however often the write is in the log.
+// The parameter name identifies the command, so that another command under the same sequence number
+// is refused. The string result describes a violation, or is "".
 func (st *Store) writeInSession(name commandID, c *kv.Command) (kv.Result, string) {
 	window := uint64(st.options.SessionWindow)
 	s := st.touchSession(func(s *session) bool { return s.id == c.Session })
@@ -87,16 +87,18 @@ func (st *Store) writeInSession(name commandID, c *kv.Command) (kv.Result, strin
 	return result, wrong
 }
 
-// keyedRequest is a write that is remembered under its request key.
+// keyedRequest is a write that is remembered under its request key (idempotency key), so that
+// retries get the same result.
 type keyedRequest struct {
 	key    string
 	millis uint64
 	cachedResult
 }
 
-// writeWithRequestKey applies a write unless its request key (idempotency key) is known. A retry
-// gets the first result; name identifies the command, so that another command under the same key is
-// refused. The string describes a violation, or is "".
+// writeWithRequestKey applies a write unless its request key (idempotency key) is known, in which
+// case it returns the first attempt's result. The parameter name identifies the command, so that
+// another command under the same request key is refused. The string result describes a violation,
+// or is "".
 func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, string) {
 	name.node, name.epoch = 0, 0
 	s := &st.Settings

@@ -4,22 +4,25 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Settings is the state that version 2 of the command format adds: the limits, the log's time, the
-// request keys and the extent of the MVCC history.
+// Settings is the state that version 2 of the command format adds: the limits, the replicated
+// clock, the remembered request keys (idempotency keys) and the extent of the MVCC history.
 type Settings struct {
 	Version  int // of the command format; 0 before the first upgrade
 	Limits   kv.Limits
 	Millis   uint64 // log time: the sum of the batches' elapsed milliseconds
 	requests []keyedRequest
 
-	// the revision at the upgrade to version 2, where the history begins
+	// firstFloor is the revision at the upgrade to version 2 of the command format, where the MVCC
+	// history begins.
 	firstFloor uint64
 	Floor      uint64           // the oldest revision that can be read
 	history    []historySegment // the revisions above Floor, oldest first
 	replaced   uint64           // the bytes that the current batch has added to the history
 
-	// These flags record which rules of version 4 of the command format have affected the
-	// compaction floor. The simulator reports them as probes and clears them.
+	// These flags record which rules of version 4 of the command format have affected automatic
+	// compaction: revisions were kept past the age limit, were dropped for lack of memory, or the
+	// newest revision's changes were kept although they exceed a limit. The simulator reports the
+	// flags as coverage probes and clears them.
 	KeptPastAge, CutForMemory, KeptNewest bool
 
 	CompactRevision uint64 // the revision of the last Compact command
@@ -71,8 +74,9 @@ func (st *Store) applySetting(c *kv.Command) kv.Result {
 	return st.result(kv.OK)
 }
 
-// setLimits replaces the limits, except for the memory budget. Unless newer is set, it also keeps
-// those that version 3 of the command format added: Leases, LeaseMillisMin and ValueBytes.
+// setLimits replaces the store's limits by l, except for the memory budget. If the parameter newer
+// is false, it also leaves unchanged the limits that version 3 of the command format added: Leases,
+// LeaseMillisMin and ValueBytes.
 func (s *Settings) setLimits(l kv.Limits, newer bool) {
 	if !newer {
 		l.Leases, l.LeaseMillisMin, l.ValueBytes = s.Limits.Leases, s.Limits.LeaseMillisMin, s.Limits.ValueBytes

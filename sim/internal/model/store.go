@@ -58,7 +58,8 @@ type Change struct {
 	CommittedAt int64    // simulated time, which the caller of Apply sets
 }
 
-// Init resets the store, and preallocates for about that many commands.
+// Init resets the model. The parameter commands is the expected number of commands, for which it
+// preallocates.
 func (st *Store) Init(o kv.Options, commands int) {
 	*st = Store{
 		options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands),
@@ -107,7 +108,7 @@ func describeKind(k kv.CommandKind) string {
 		kv.SetMemory: "a change of the budget of memory"}[k]
 }
 
-// result returns a command's result with status s and the current revision.
+// result returns a kv.Result with status s and the store's current revision.
 func (st *Store) result(s kv.Status) kv.Result {
 	return kv.Result{Status: s, Revision: st.Summary().Revision}
 }
@@ -174,9 +175,10 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 	return result, wrong
 }
 
-// put gives a key the value and the lease of next, at the next revision. Clients write each value
-// once, so wrong reports a value that was written before, unless kept says that the put keeps the
-// key's current value.
+// put gives a key the value and the lease of next, at the next revision. h is the key's history.
+// Clients write each value once, so a value that was written before is a violation, which the
+// result wrong describes. The parameter kept exempts a put that asks to keep the key's current
+// value.
 func (st *Store) put(h *KeyHistory, key []byte, next kv.Item, kept bool) (item kv.Item, change Change, wrong string) {
 	old, value := h.last(), next.Value
 	item = kv.Item{
@@ -242,7 +244,8 @@ func (h *KeyHistory) last() (s KeyVersion) {
 	return s
 }
 
-// At returns the key's version after a log index was applied.
+// At returns the key's version after the log entry with that index was applied, or the zero value
+// if the key had not been written by then.
 func (h *KeyHistory) At(index uint64) (s KeyVersion) {
 	for i := len(h.Versions) - 1; i >= 0; i-- {
 		if h.Versions[i].index <= index {
@@ -263,7 +266,8 @@ func (st *Store) LastWriteBefore(key string, revision uint64) (last uint64, ther
 	return 0, false
 }
 
-// ForKey returns the part of a revision's change that concerns a key, or nil.
+// ForKey returns the change that c's revision made to a key: c itself or an element of c.More. It
+// returns nil if the revision did not change the key.
 func (c *Change) ForKey(key string) *Change {
 	if c.Key == key {
 		return c
