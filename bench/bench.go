@@ -41,10 +41,11 @@ type Model struct {
 	// Without stages the model is closed.
 	Stages   []load.Stage
 	Arrivals load.Arrivals
-	// InFlight is the maximum number of outstanding iterations in the open model.
+	// InFlight limits the outstanding iterations in the open model. An iteration is a short
+	// sequence of operations that one client executes in order.
 	InFlight int
-	// Workers is the concurrency of the closed model, and For its duration. Each worker sends one
-	// operation at a time.
+	// Workers is the number of concurrent workers in the closed model, each of which sends one
+	// operation at a time. The field For is that model's duration.
 	Workers int
 	For     time.Duration
 	// Warmup precedes the measurement and is not counted. The open model warms up at the first

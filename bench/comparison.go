@@ -65,7 +65,7 @@ func roundOrder(subjects, round int) []int {
 	return order
 }
 
-// Cell summarizes one figure of one subject over all of the subject's runs.
+// Cell summarizes one metric (Figure) of one store under test, over all of that store's runs.
 type Cell struct {
 	Values []float64 // one for each run that measured the figure
 	Median float64
@@ -75,13 +75,14 @@ type Cell struct {
 	Ratio, P float64
 }
 
-// Row holds one figure, with a cell for each subject.
+// Row holds one metric (Figure), with a cell for each store under test.
 type Row struct {
 	Figure Figure
 	Cells  []Cell
 }
 
-// Table returns a row for each figure that at least one run measured.
+// Table compares the stores under test. It returns a row for each metric in Figures that at least
+// one run measured.
 func Table(all []Summary) []Row { return buildTable(Figures, all) }
 
 func buildTable(figures []Figure, all []Summary) []Row {
@@ -95,7 +96,7 @@ func buildTable(figures []Figure, all []Summary) []Row {
 	return rows
 }
 
-// RowOf compares the subjects by one figure, with the first subject as the baseline.
+// RowOf compares the stores under test by the metric f, with the first store as the baseline.
 func RowOf(f Figure, all []Summary) Row {
 	cells := make([]Cell, len(all))
 	for i, s := range all {
@@ -114,5 +115,6 @@ func RowOf(f Figure, all []Summary) Row {
 	return Row{f, cells}
 }
 
-// Differs reports whether the difference from the first subject is statistically significant.
+// Differs reports whether the cell's values differ with statistical significance from those of the
+// baseline, the first store in the comparison.
 func (c *Cell) Differs() bool { return c.P < Significant }

@@ -49,7 +49,7 @@ const (
 // Failover takes the leader down during a run. The node is restarted two seconds later.
 type Failover struct {
 	Way Way // empty for no failover
-	// At counts from the end of the warm-up.
+	// At is when the leader is taken down, counted from the end of the warm-up.
 	At time.Duration
 }
 
@@ -98,7 +98,8 @@ func (f *failoverInjector) wrapClients(all []load.Client) []load.Client {
 	return wrapped
 }
 
-// run waits until the failover is due, takes the leader down, and restarts it.
+// run waits until the failover is due, takes the leader down, and restarts it. began is the start
+// of the benchmark run, from which the recorded times count.
 func (f *failoverInjector) run(ctx context.Context, began time.Time, warmup time.Duration) {
 	if !wait.For(ctx, warmup+f.At) {
 		return
@@ -137,8 +138,9 @@ type outageMeter struct {
 	end     time.Time // when the clients stop sending; zero if unknown
 }
 
-// setEnd sets the end of the load, or moves it earlier. Time after the end does not count as an
-// outage: no new write is sent then, so one slow write would look like one.
+// setEnd sets the time at which the load ends, unless an earlier end is already set. Time after the
+// end does not count as an outage: no new write is sent then, so a single slow write would look
+// like an outage.
 func (m *outageMeter) setEnd(end time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -15,7 +15,8 @@ type Figure struct {
 	Unit string
 	// Higher is true if higher values are better.
 	Higher bool
-	// Of returns the figure's value, or false if the run did not measure it.
+	// Of is the function that extracts this metric from a run's result. It returns false if the run
+	// did not measure the metric.
 	Of func(*Result) (float64, bool)
 }
 
@@ -59,9 +60,10 @@ var Figures = []Figure{
 	}},
 }
 
-// Primary returns the figure that decides a comparison; the other figures only explain it. In the
-// closed model that is the throughput. In the open model all subjects get the same rate, so it is
-// the p99 latency, in which failed and dropped operations count as infinitely slow.
+// Primary returns the metric by which stores are ranked under the load model m; the other metrics
+// only explain the result. In the closed model it is the throughput. In the open model all stores
+// get the same rate, so it is the p99 latency, in which failed and dropped operations count as
+// infinitely slow.
 func Primary(m *Model) Figure {
 	if len(m.Stages) == 0 {
 		return Figures[0]

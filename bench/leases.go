@@ -23,16 +23,19 @@ const expiryGrace = 5 * time.Second
 // Leased is the result of the lease benchmark: how keep-alives and mass expiry affect other
 // clients.
 type Leased struct {
-	// Alone holds the throughput of each round without leases, before and after. Beside holds that
-	// of each round during which leases were renewed.
+	// Alone holds the throughput of each round without leases, both before they were granted and
+	// after they expired. The field Beside holds the throughput of each round during which leases
+	// were being renewed.
 	Alone, Beside []float64
 	// Lost is the number of leases that expired although they were being renewed.
 	Lost int
-	// Rate is the operations per second of the open model during which the leases expired. Expiry
-	// holds the latencies of the operations that completed while they did.
+	// Rate is the constant load, in operations per second, under which the leases were left to
+	// expire. Expiry holds the latencies of the operations that completed while the leases were
+	// expiring.
 	Rate   float64
 	Expiry load.Latencies
-	// BeforeExpiry holds the latencies at the same rate before the first lease expired.
+	// BeforeExpiry holds the latencies under the constant load of the field Rate, before the first
+	// lease expired.
 	BeforeExpiry load.Latencies
 }
 
@@ -65,7 +68,8 @@ func (s *Subject) Leases(
 		return nil
 	}
 	// Earlier releases of Lockstep start keeping an MVCC history with their first lease. So one
-	// lease is granted first, and the rounds without leases pay for that history too.
+	// lease is granted at the outset, to make the rounds without leases bear the cost of that
+	// history too.
 	first, drop := context.WithCancel(ctx)
 	_, err = h.Hold(first, ttl, keys[:min(1, leases)], func(int) {})
 	drop()
@@ -103,8 +107,9 @@ func (s *Subject) Leases(
 			// the renewals stopped.
 			l.BeforeExpiry.Merge(r.Seconds[i].Latencies)
 		case i <= int(ttl.Seconds()) || r.Seconds[i].Latencies.Quantile(.99) > l.Expiry.Quantile(.99):
-			// A second of the run after the TTL has passed counts towards the expiry only if the
-			// store is still slow in it. Including fast seconds would dilute the tail latency.
+			// Once the TTL has passed, a one-second interval counts towards the expiry only if its
+			// p99 is above that of the expiry so far. Including fast intervals would dilute the
+			// tail latency.
 			l.Expiry.Merge(r.Seconds[i].Latencies)
 		}
 	}

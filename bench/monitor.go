@@ -42,7 +42,9 @@ type usageSample struct {
 	syncs              float64
 }
 
-// startMonitor starts a monitor. Resource usage is measured from the end of the warm-up.
+// startMonitor starts tracking the leader of s and measuring its resource usage from the end of the
+// warm-up. It also runs the failover, unless that is nil. r, which may be nil, records the leader
+// changes.
 func startMonitor(s Store, r *linearizability.Recorder, warmup time.Duration, failover *failoverInjector) *monitor {
 	m := &monitor{store: s, recorder: r, failover: failover, began: time.Now()}
 	m.result.Began = m.began
@@ -112,8 +114,8 @@ func (m *monitor) recordLeader(leader int) {
 // nodeName returns a node's name in histories.
 func nodeName(node int) string { return fmt.Sprintf("n%d", node) }
 
-// finish stops the monitor. It returns the observations, and the error of a failover that could not
-// be executed.
+// finish stops the monitor. It returns a Result with the leader changes, faults and resource usage,
+// and the error of a failover that could not be executed.
 func (m *monitor) finish() (*Result, error) {
 	m.cancelWarmup()
 	m.warming.Wait() // the baseline must be sampled first, even if a busy store delays it

@@ -46,7 +46,9 @@ func (s *Subject) Outages(
 	})
 }
 
-// measureRounds calls measure once per round, and waits after each until all nodes serve again.
+// measureRounds calls measure once per round and returns the durations that it measured. After each
+// round it passes the round's number and duration to report, unless that is nil, and waits until
+// all nodes serve again.
 func (s *Subject) measureRounds(ctx context.Context, rounds int, report func(int, time.Duration),
 	measure func(context.Context) (time.Duration, error)) (all []time.Duration, err error) {
 	for round := range rounds {
@@ -142,7 +144,8 @@ func (s *Subject) awaitFirstRead(ctx context.Context) error {
 	}
 }
 
-// readOnce reads the first key with a new client.
+// readOnce reads the first preloaded key with a new client. It returns an error if the read fails
+// or the key is missing.
 func (s *Subject) readOnce(ctx context.Context) error {
 	clients, err := s.Driver.Open(s.Store.Addresses(), 1, firstReadTimeout)
 	if err != nil {

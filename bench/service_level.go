@@ -28,22 +28,23 @@ type Standard string
 const (
 	Held   Standard = "held"
 	Missed Standard = "missed"
-	// Undecided means that the latency missed the level when measured from the intended send time,
-	// and met it when measured from the actual one. The load generator was late, so the store may
-	// sustain this rate.
+	// Undecided means that the latency missed the service level when measured from the intended
+	// send time, and met it when measured from the actual one. The load generator was late, so the
+	// store may be able to sustain the run's rate.
 	Undecided Standard = "undecided"
 )
 
 // Judgement is the result of checking a run against a Level.
 type Judgement struct {
 	Standard Standard
-	// Why explains why the level was not met. It is empty if it was.
+	// The field Why explains how the run missed the service level. It is empty if the run met it.
 	Why string
 	// Latencies are those of the kind of operation with the highest p99.
 	Latencies load.Latencies
 }
 
-// Judge checks a run against the level.
+// Judge checks whether a run met the service level l, and if not, whether the store or the load
+// generator was too slow.
 func (l Level) Judge(r *Result) Judgement {
 	due, sent := slowestKindLatencies(r)
 	j := Judgement{Standard: Held, Latencies: due}
@@ -59,7 +60,8 @@ func (l Level) Judge(r *Result) Judgement {
 	return j
 }
 
-// violation describes how the run missed the level, or returns "" if it met the level.
+// violation describes how the run missed the service level l, or returns "" if it met it. p99 is
+// the latency to compare with the limit.
 func (l Level) violation(r *Result, p99 time.Duration) string {
 	switch {
 	case r.Count(history.Done) == 0:

@@ -27,7 +27,7 @@ const (
 	// pollInterval is the time between polls while waiting for the store.
 	pollInterval = 50 * time.Millisecond
 	// firstPreloadClient is the client number of Preload's first writer in a history. The load
-	// generator's workers use the numbers from 1 up to it.
+	// generator's workers use the lower numbers, from 1.
 	firstPreloadClient = load.InFlightMax + 1
 )
 
@@ -44,7 +44,8 @@ type Options struct {
 	// Beside lists the subjects that are already connected for the same comparison. All get the
 	// same workload, but no two write the same value. Subjects of the same store share their keys.
 	Beside []*Subject
-	// Nap is load.Nap in real time, and nil in simulated time.
+	// Nap is the load generator's precise sleep. Set it to load.Nap, or to nil in tests with
+	// simulated time.
 	Nap func(time.Duration)
 	// Recorder records every operation for a linearizability check. It may be nil.
 	Recorder *linearizability.Recorder
@@ -144,8 +145,8 @@ func (s *Subject) Preload(ctx context.Context, progress func(done, of int)) erro
 	})
 }
 
-// writeWithRetry retries a put until it succeeds. A duplicate is harmless, since it writes the same
-// value.
+// writeWithRetry tries a put until it succeeds, at most preloadAttemptsMax times. A duplicate is
+// harmless, since it writes the same value.
 func writeWithRetry(ctx context.Context, c load.Client, o *workload.Operation) error {
 	var last error
 	for range preloadAttemptsMax {
@@ -193,7 +194,8 @@ func (s *Subject) Run(ctx context.Context, m Model, progress func(load.Progress)
 	return r, errors.Join(err, failed)
 }
 
-// setSchedule sets the open model's schedule in o, with a warm-up stage in front.
+// setSchedule sets o.Schedule to the stages of the open model m. It puts a warm-up stage in front,
+// unless m has no warm-up or starts at a rate of 0.
 func (s *Subject) setSchedule(o *load.Options, m Model) (err error) {
 	stages, first := m.Stages, m.Stages[0]
 	if first.From == 0 {

@@ -29,18 +29,20 @@ type Step struct {
 
 // Found is the result of a sweep.
 type Found struct {
-	// Rate is the highest rate that met the level, or 0 if none did.
+	// Rate is the highest rate, in operations per second, that met the service level, or 0 if none
+	// did.
 	Rate float64
-	// AtLeast is true if Rate is only a lower bound, because the load generator could not keep up
-	// with a higher rate.
+	// AtLeast is true if the field Rate is only a lower bound, because the load generator could not
+	// keep up with a higher rate.
 	AtLeast bool
 	Steps   []Step
 }
 
-// Sweep searches for the highest rate that meets a service level. It doubles the rate, starting at
-// from, until a rate fails, and then bisects. A failing rate is run a second time, so that a brief
-// disturbance of the machine does not end the search. report receives each step. progress and
-// report may be nil.
+// Sweep searches for the highest rate that meets the service level l. The parameter from is the
+// first rate, in operations per second. Sweep doubles or halves the rate until one rate has passed
+// and one has failed, and then bisects. A failing rate is run a second time, so that a brief
+// disturbance of the machine does not end the search. report receives each run's result. progress
+// and report may be nil.
 func Sweep(
 	ctx context.Context, s *Subject, m Model, from float64, l Level, progress func(rate float64, p load.Progress),
 	report func(Step),
@@ -72,9 +74,10 @@ func Sweep(
 	return f, err
 }
 
-// searchMaxRate returns the highest rate that meets the service level, as try reports it, assuming
-// that all lower rates pass too. It starts at the rate from. It stops early, with atLeast set, if
-// the load generator cannot keep up with a rate above a passing one.
+// searchMaxRate returns the highest rate that meets the service level, or 0 if none does. The
+// function try tests one rate, and the parameter from is the first rate to test. The search assumes
+// that all rates below a passing one pass too. It stops early, with atLeast set, if the load
+// generator cannot keep up with a rate above a passing one.
 func searchMaxRate(from float64, try func(rate float64) (Standard, error)) (good float64, atLeast bool, err error) {
 	bad := 0.
 	for rate, n := from, 0; n < sweepStepsMax && rate >= SweepLeast; n++ {

@@ -26,7 +26,8 @@ const (
 	serialBytes = 16
 )
 
-// openWatches opens one watch per range. done closes them and returns their first error.
+// openWatches opens one watch per range. seen receives the value of each put, with the index of the
+// watch that delivered it. The returned function closes the watches and returns their first error.
 func (s *Subject) openWatches(
 	ctx context.Context, ranges []driver.Range, seen func(watch int, value []byte),
 ) (done func() error, err error) {

@@ -49,7 +49,8 @@ func (h *httpClient) Close() error {
 	return nil
 }
 
-// Do sends the operation to the node that responded last.
+// Do sends the operation to the node that served the previous one. After a failure it switches to
+// the next node for later operations.
 func (h *httpClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	ctx, cancel := context.WithTimeout(ctx, h.timeout)
 	defer cancel()

@@ -29,8 +29,9 @@ type kvstoreClient struct {
 }
 
 func openKVStore(nodes []Address, timeout time.Duration) (Client, error) {
-	// These settings match Lockstep's Go client. Otherwise the throughput against the no-op server
-	// would not be an upper bound for that client.
+	// These settings match those of Lockstep's Go client. Otherwise that client could be faster
+	// against a real node than this one against the no-op server, whose throughput is meant as an
+	// upper bound.
 	connections, err := dial(nodes, grpc.WithStaticStreamWindowSize(4<<20), grpc.WithStaticConnWindowSize(16<<20),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			c, err := new(net.Dialer).DialContext(ctx, "tcp", address)

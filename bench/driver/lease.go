@@ -40,7 +40,8 @@ func grantAll(ctx context.Context, keys [][]byte, held func(int), grant func(i i
 	})
 }
 
-// Hold uses a separate client, whose keep-alives run in the background.
+// Hold implements Holder. It opens a separate client, which renews the leases in the background
+// until ctx is done.
 func (l lockstepClient) Hold(
 	ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int),
 ) (lost func() int, err error) {
@@ -68,7 +69,8 @@ func (l lockstepClient) Hold(
 	}, err
 }
 
-// Hold spreads the leases over the nodes, with one keep-alive stream per node.
+// Hold implements Holder. It spreads the leases over the nodes, with one keep-alive stream per
+// node.
 func (e *etcdClient) Hold(
 	ctx context.Context, ttl time.Duration, keys [][]byte, held func(leases int),
 ) (lost func() int, err error) {
@@ -142,7 +144,8 @@ func (k *etcdLeaseRenewer) sendKeepAlives(ctx context.Context, stream etcdpb.Lea
 	}
 }
 
-// takeDue returns the leases that are due, and requeues them for their next renewal.
+// takeDue returns the IDs of the leases that are due for a keep-alive, and requeues them for their
+// next one.
 func (k *etcdLeaseRenewer) takeDue(now time.Time) (due []int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

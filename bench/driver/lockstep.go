@@ -66,7 +66,8 @@ func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.A
 		r, err := t.Commit(ctx)
 		a.Revision = r.Revision
 		if err == nil && !r.Succeeded {
-			// The workload's transactions have an empty else branch, so this one did no work.
+			// The transaction's condition failed and its else branch is empty, so it did no work,
+			// and must not count as a success.
 			return load.Answer{Outcome: history.Refused, Err: errors.New("a transaction did not find what it expects")}
 		}
 		return store.Answered(a, err)

@@ -37,8 +37,8 @@ type tcpClient struct {
 	queue   []byte
 	waiting []chan error // one per unanswered frame, in order
 	err     error        // set when the connection has failed
-	// inFlightBytes were written and not yet echoed as a complete frame. The limit is largestFrame
-	// + windowBytes.
+	// inFlightBytes counts the bytes that were written and not yet echoed as a complete frame. It
+	// is limited to largestFrame + windowBytes.
 	inFlightBytes int
 	largestFrame  int       // in bytes
 	windowOpened  sync.Cond // signaled after an echo or a failure

@@ -10,7 +10,8 @@ import (
 type Pace struct {
 	// Delay is added to every response.
 	Delay time.Duration
-	// The server sends no response during the last Stall of each period of length Every.
+	// The server stalls periodically: the field Every is the period, and Stall is the time at the
+	// end of each period during which no response is sent.
 	Stall, Every time.Duration
 }
 

@@ -172,9 +172,9 @@ func (v *checker) reportLost(writes []event) {
 	}
 }
 
-// skipRelisted removes from due, the writes that the watch has yet to deliver, those that the
-// watcher learned of from the new list l instead. Those have a resourceVersion above position,
-// which the watch had reached, and up to the list's.
+// skipRelisted accounts for a watcher that lost its watch and listed the objects again. due holds
+// the writes that the watch has yet to deliver, and position is the resourceVersion that it had
+// reached. The writes above position that the new list l already reflects are removed from due.
 func (v *checker) skipRelisted(due map[string][]event, position int64, l *list) {
 	for name, writes := range due {
 		_, listed := l.objects[name]

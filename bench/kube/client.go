@@ -44,7 +44,8 @@ func statusOf(err error) int {
 }
 
 // retry calls f until it succeeds, fails with a permanent 4xx status, or retryTimeout has passed.
-// If repeated is true, an earlier attempt may have taken effect.
+// The result repeated reports whether f was called more than once, in which case an earlier attempt
+// may have taken effect.
 func retry(ctx context.Context, f func() error) (repeated bool, err error) {
 	for deadline := time.Now().Add(retryTimeout); ; repeated = true {
 		err = f()

@@ -127,7 +127,8 @@ func runWorkload(ctx context.Context, o options, c *launch.Cluster, n *nemesis, 
 					bytes = r.valueBytesMax
 				}
 				if kind != deleted || i%keepEvery != keepEvery-1 {
-					// check also cancels the other workers' writes, which may be retrying.
+					// The error goes to check instead of being returned, because check also cancels
+					// the other workers' writes, which may be retrying.
 					check(r.write(ctx, kind, fmt.Sprintf("round-%d-%d", round, i), bytes))
 				}
 				return nil

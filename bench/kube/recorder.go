@@ -129,7 +129,8 @@ func (r *recorder) watch(ctx context.Context) error {
 // drain waits until the watch has caught up with all writes. A timeout is not an error, because the
 // later check of the history reports the missing events.
 func (r *recorder) drain(ctx context.Context) error {
-	// Deletes have no known version, so a final create gives the version that the watch must reach.
+	// The response to a delete has no resourceVersion, so one last object is created to learn the
+	// version that the watch must reach.
 	if err := r.write(ctx, added, "last", valueBytes); err != nil {
 		return err
 	}

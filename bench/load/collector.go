@@ -12,7 +12,7 @@ import (
 const (
 	kinds    = int(workload.DeleteRange) + 1
 	outcomes = int(history.Refused) + 1
-	// errorsMax limits the distinct error messages that a shard keeps.
+	// errorsMax limits the distinct error messages that each shard of the collector counts.
 	errorsMax = 5
 )
 
@@ -23,8 +23,9 @@ type sample struct {
 	err              error
 	due, sent, ended time.Duration
 	measured         bool // its iteration was due after the warm-up
-	// first is set for the first operation of an iteration. Only for that one is sent minus due the
-	// load generator's own lag.
+	// first is set for the first operation of an iteration, a sequence that one worker executes in
+	// order. Only for that operation is the time between the fields due and sent a delay of the
+	// load generator's own.
 	first  bool
 	absent bool // a read that found nothing
 }
@@ -117,7 +118,8 @@ func (c *collector) record(s *shard, op *sample) {
 	}
 }
 
-// recordError counts an error by its message. The caller holds mu.
+// recordError counts an error by its message. A new message is ignored once there are errorsMax
+// distinct ones. The caller holds mu.
 func (s *shard) recordError(err error) {
 	text := "no reason given"
 	if err != nil {

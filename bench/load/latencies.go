@@ -11,8 +11,8 @@ const (
 	// latencyMax.
 	latencyUnit = time.Microsecond
 	latencyMax  = 100 * time.Second
-	// digits is the number of significant digits in a run's histograms, and perSecondDigits in
-	// those of each second.
+	// digits is the precision, in significant digits, of the latency histograms of a whole run.
+	// perSecondDigits is that of the histograms for each second.
 	digits, perSecondDigits = 3, 2
 )
 

@@ -58,7 +58,8 @@ type Options struct {
 	// timers are used, which suits simulated time.
 	Nap func(time.Duration)
 
-	// Workers is the concurrency of the closed model, and For its duration without the warm-up.
+	// Workers is the number of concurrent workers in the closed model. The field For is that
+	// model's duration, without the warm-up.
 	Workers int
 	For     time.Duration
 
@@ -69,7 +70,7 @@ type Options struct {
 // Progress is the state of a run in progress.
 type Progress struct {
 	After time.Duration // time since the start, including the warm-up
-	// Of is the total length of the run.
+	// The field Of is the total length of the run, including the warm-up.
 	Of      time.Duration
 	Rate    int // successful operations in the last full second
 	Failed  int // since the start

@@ -12,9 +12,9 @@ type Result struct {
 	// Operations has one entry for each combination of kind and outcome that occurred.
 	Operations []Operations
 	// Length is the measurement window: from the end of the warm-up until operations stop being
-	// started. Within counts the operations that succeeded within the window, whenever they were
-	// due. The window does not extend to the last response, so one late response does not lower the
-	// throughput.
+	// started. The field Within counts the operations that succeeded within the window, whenever
+	// they were due. The window does not extend to the last response, so one late response does not
+	// lower the throughput.
 	Length time.Duration
 	Within int
 	// Dropped counts the operations that were due but not sent, because too many were in flight.
@@ -37,11 +37,12 @@ type Operations struct {
 	Kind    history.Kind
 	Outcome history.Outcome
 	// Latencies are measured from the intended send time, which corrects for coordinated omission.
-	// Sent is measured from the actual send time. In the closed model both are the same.
+	// The field Sent holds the latencies from the actual send time. In the closed model both are
+	// the same.
 	Latencies, Sent Latencies
 }
 
-// result merges all shards.
+// result merges the samples that all workers have recorded into the run's Result.
 func (c *collector) result() *Result {
 	r := &Result{Warmup: c.warmup, Errors: map[string]int{}, Length: c.length - c.warmup}
 	var done, sent [kinds][outcomes]Latencies
@@ -86,7 +87,7 @@ func (r *Result) addSeconds(seconds []Second) {
 }
 
 // Of returns the latencies of the successful operations of one kind, or of all kinds if kind is 0.
-// The first result is measured from the intended send time, and sent from the actual one.
+// The first result is measured from the intended send time, and the second from the actual one.
 func (r *Result) Of(kind history.Kind) (latencies, sent Latencies) {
 	for _, o := range r.Operations {
 		if o.Outcome == history.Done && (kind == 0 || o.Kind == kind) {

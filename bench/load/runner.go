@@ -57,7 +57,7 @@ func (r *runner) runOpenModel(ctx context.Context) {
 	r.workers.Wait()
 }
 
-// sleepUntil waits until the given time since the start. It returns false if ctx is done.
+// sleepUntil waits until due, a time since the start of the run. It returns false if ctx is done.
 func (r *runner) sleepUntil(ctx context.Context, due time.Duration) bool {
 	for r.o.Nap != nil {
 		left := due - r.now()

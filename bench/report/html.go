@@ -142,7 +142,8 @@ func rowOf(r bench.Row) row {
 	return out
 }
 
-// Spread formats a cell's spread as a percentage, or returns "" if it has fewer than two runs.
+// Spread formats how much a cell's runs vary (half the interquartile range) as a percentage of
+// their median. It returns "" if there are fewer than two runs.
 func Spread(c bench.Cell) string {
 	if len(c.Values) < 2 {
 		return ""
@@ -150,8 +151,8 @@ func Spread(c bench.Cell) string {
 	return fmt.Sprintf("±%.0f%%", 100*c.Spread)
 }
 
-// Ratio formats a cell's ratio to the first subject. A leading ~ marks a difference that is not
-// statistically significant.
+// Ratio formats a cell's median as a multiple of that of the first store in the comparison. A
+// leading ~ marks a difference that is not statistically significant.
 func Ratio(c bench.Cell) string {
 	text := fmt.Sprintf("%.2f×", c.Ratio)
 	if !c.Differs() {

@@ -31,7 +31,7 @@ func Lines(r *bench.Result, m *bench.Model) (lines []Line) {
 	return lines
 }
 
-// speedFigures names the figures that Lines also shows.
+// speedFigures names the metrics of throughput and latency, as opposed to those of resource usage.
 var speedFigures = []string{"throughput", "p50", "p90", "p99", "p99.9", "max"}
 
 // Costs returns the rows of resource usage: CPU, memory, disk writes and fsyncs.

@@ -31,11 +31,12 @@ type Report struct {
 	// cluster, apart from no-op servers.
 	Connections, Nodes int
 	Standings          []bench.Summary
-	// Steps are the rates that a sweep tried. Standings then holds the run at the best rate.
+	// Steps are the runs of a search for the highest sustainable rate (a sweep), if there was one.
+	// The field Standings then holds the run at the best rate.
 	Steps []bench.Step
 	// Histories are the results of the linearizability checks, if any were requested.
 	Histories []History
-	// Cut explains why the results are partial. It is empty if they are complete.
+	// The field Cut explains why the results are partial. It is empty if they are complete.
 	Cut string
 }
 

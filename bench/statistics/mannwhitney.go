@@ -42,9 +42,10 @@ func rankValues(a, b []float64) (ranks []int, sumOfA int) {
 	return ranks, sumOfA
 }
 
-// exactPValue returns the exact p-value for a sample of n of the ranks whose rank sum is sum. Under
-// the null hypothesis all subsets of n ranks are equally likely, so the p-value is the fraction of
-// them whose sum is at least as far from the mean.
+// exactPValue returns the exact p-value of the U test. ranks holds the doubled ranks of both
+// samples, n is the size of one sample, and sum is the total of that sample's ranks. Under the null
+// hypothesis all subsets of n ranks are equally likely, so the p-value is the fraction of them
+// whose total is at least as far from the mean.
 func exactPValue(ranks []int, sum, n int) float64 {
 	total := 0
 	for _, r := range ranks {
@@ -74,8 +75,9 @@ func exactPValue(ranks []int, sum, n int) float64 {
 	return far / all
 }
 
-// approximatePValue returns the p-value for a sample of n of the ranks whose rank sum is sum. It
-// uses the normal approximation, corrected for ties and continuity.
+// approximatePValue returns the p-value of the U test by the normal approximation, corrected for
+// ties and continuity. ranks holds the doubled ranks of both samples, n is the size of one sample,
+// and sum is the total of that sample's ranks.
 func approximatePValue(ranks []int, sum, n int) float64 {
 	total := float64(len(ranks))
 	mean := float64(n) * (total + 1) / 2

@@ -60,8 +60,9 @@ func printTable(native, k6 []measurement) {
 		roundDuration(median(native, cpu)), roundDuration(median(k6, cpu)), median(k6, cpu)/median(native, cpu))
 }
 
-// maxDeviation returns the largest difference between the tools' latencies, relative to those of
-// `lockstep bench`.
+// maxDeviation returns the largest difference between the latencies that k6 and `lockstep bench`
+// (native) measured, as a fraction of the latter. It compares p50 and p99 of each kind of
+// operation.
 func maxDeviation(native, k6 []measurement) (apart float64) {
 	for _, kind := range kinds {
 		for _, i := range comparedPercentiles {
@@ -82,7 +83,7 @@ func latency(kind string, share int) func(measurement) float64 {
 
 func roundDuration(ns float64) time.Duration { return time.Duration(ns).Round(time.Microsecond) }
 
-// median returns the median of one value over the runs of a tool.
+// median returns the median over all runs of the value that the function `of` extracts from each.
 func median(all []measurement, of func(measurement) float64) float64 {
 	var values []float64
 	for _, m := range all {

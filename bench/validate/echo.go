@@ -16,7 +16,8 @@ type echoServer struct {
 	address string
 }
 
-// startEcho starts a server with the flags in pace, and waits until it listens.
+// startEcho starts a no-op HTTP server and waits until it listens. pace holds the flags that set
+// its delay or its stalls.
 func (s *settings) startEcho(ctx context.Context, pace ...string) (*echoServer, error) {
 	port, err := process.FreePorts(1)
 	if err != nil {

@@ -88,9 +88,10 @@ func (s *settings) run(ctx context.Context) (held bool, err error) {
 	return held && seen, err
 }
 
-// compareAll compares `lockstep bench` and k6 on the no-op server and on a Lockstep cluster. held
-// reports whether they agreed closely enough on the no-op server. The second comparison cannot
-// fail, because there each tool takes a different amount of CPU away from the store.
+// compareAll compares `lockstep bench` and k6, first on the no-op server and then on a Lockstep
+// cluster. The result held reports whether the tools agreed closely enough on the no-op server. A
+// difference on the cluster is only printed, because there each tool takes a different amount of
+// CPU away from the store.
 func (s *settings) compareAll(ctx context.Context) (held bool, err error) {
 	known, err := s.startEcho(ctx, "--delay", delay.String())
 	if err != nil {

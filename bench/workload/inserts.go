@@ -9,8 +9,9 @@ import (
 // YCSB's AcknowledgedCounterGenerator, except that YCSB counts failed inserts as written. Here the
 // next insert reuses the key of a failed one, so that no client reads a key that was never written.
 //
-// failed holds the keys that await another attempt. outOfOrder grows until the lowest unwritten key
-// is written, which may take several attempts.
+// The field failed holds the keys that await another attempt. The field outOfOrder holds the
+// written keys above the lowest unwritten one, and grows until that key is written, which may take
+// several attempts.
 type insertCounter struct {
 	// written is the number below which all keys exist. Reads choose among those keys.
 	written atomic.Uint64
@@ -27,7 +28,8 @@ func (n *insertCounter) init(keys int) {
 	n.written.Store(n.next)
 }
 
-// begin returns the key for a new insert.
+// begin returns the key number for a new insert: that of a failed insert if there is one, and
+// otherwise the next unused number.
 func (n *insertCounter) begin() uint64 {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -40,7 +42,8 @@ func (n *insertCounter) begin() uint64 {
 	return n.next - 1
 }
 
-// end records whether the insert of key succeeded.
+// end records the outcome of the insert of a key number; written says whether it succeeded. The
+// number of a failed insert is reused by a later one.
 func (n *insertCounter) end(key uint64, written bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -34,7 +34,8 @@ func (w *Workload) Source(seed uint64, number int) *Source {
 	}
 }
 
-// Next returns a random iteration, according to the shares of the mix.
+// Next returns a random iteration, a short sequence of operations. Its kind is drawn with the
+// probabilities of the workload's Mix.
 func (s *Source) Next() (i Iteration) {
 	m := &s.workload.mix
 	share := s.random.Float64()
@@ -83,7 +84,8 @@ func (s *Source) cycle(i *Iteration) {
 	i.add(Step{Kind: history.Delete, Key: key})
 }
 
-// chooseKeyRange returns the first of the given number of consecutive existing keys.
+// chooseKeyRange picks a random range of consecutive existing keys and returns the number of its
+// first key. keys is the length of the range.
 func (s *Source) chooseKeyRange(keys int) uint64 {
 	return min(s.chooseKey(), s.workload.inserts.written.Load()-uint64(keys))
 }

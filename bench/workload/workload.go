@@ -33,7 +33,8 @@ const (
 	// List reads a range of keys. NextPage reads the following range, at the same revision.
 	List = history.Transact + 1 + iota
 	NextPage
-	// Txn puts several keys, on a condition on the existence of the first key.
+	// Txn is a transaction that puts several keys if the first of them exists or, with
+	// Operation.New, if it does not.
 	Txn
 	// DeleteRange deletes a range of keys.
 	DeleteRange
@@ -86,12 +87,14 @@ type Iteration struct {
 // Mix gives the probability of each kind of iteration. The probabilities add up to 1.
 type Mix struct {
 	Name, Text string
-	// Read gets a key. Update puts an existing key, and Insert a new one. Modify gets a key and
-	// then puts it. Cycle puts a new key, gets it and deletes it.
+	// These are the probabilities of the single-key iterations. Read gets a key. Update puts an
+	// existing key, and Insert a new one. Modify gets a key and then puts it. Cycle puts a new key,
+	// gets it and deletes it.
 	Read, Update, Insert, Modify, Cycle float64
-	// List reads a range, and Pages three consecutive ranges. Txn compares a key and puts several.
-	// Clear puts several new keys in a transaction and then deletes their range. Each range or
-	// transaction has Span keys. If Varied is set, a List has from 1 to Span keys.
+	// These are the probabilities of the multi-key iterations. List reads a range, and Pages three
+	// consecutive ranges. Txn compares a key and puts several. Clear puts several new keys in a
+	// transaction and then deletes their range. The field Span is the number of keys in each range
+	// or transaction. If the field Varied is set, a List has from 1 to Span keys.
 	List, Pages, Txn, Clear float64
 	Span                    int
 	Varied                  bool
@@ -175,7 +178,8 @@ type Workload struct {
 	// cycled counts the temporary keys, which the iterations of Mix.Cycle and Mix.Clear put and
 	// delete again. They are numbered from cycleKeysBase.
 	cycled atomic.Uint64
-	// sources counts the sources of this workload and of its copies from Another.
+	// sources counts the Source values created by this workload and by the copies that the method
+	// Another made. Each Source uses its count to make its values unique.
 	sources *atomic.Uint64
 	filler  []byte
 }

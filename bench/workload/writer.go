@@ -10,8 +10,8 @@ import (
 const (
 	prefixBytesMax = 8
 	serialDigits   = 16
-	// fillerSpare is how many bytes longer than a value the random text is from which values are
-	// cut, so that they can start at different offsets in it.
+	// fillerSpare is the number of extra bytes in the random text that fills values. They let each
+	// value copy the text from a different offset.
 	fillerSpare = 4096
 	letters     = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 )
@@ -50,9 +50,10 @@ func (w *Workload) Writer(client int32) *Writer {
 	return writer
 }
 
-// Write returns the operation for a step, which is valid until the next call. A key is the prefix
-// and a zero-padded number. A value is its serial number in hexadecimal, followed by filler. Both
-// are text, because some stores accept nothing else.
+// Write formats a step as an operation, and sends nothing. The operation's buffers are valid until
+// the next call. A key is the workload's prefix and a zero-padded number. A value is a unique
+// serial number in hexadecimal, followed by random filler. Both are text, because some stores
+// accept nothing else.
 func (w *Writer) Write(s Step) Operation {
 	w.formatKey(w.key, s.Key)
 	o := Operation{Kind: s.Kind, Key: w.key, Client: w.client, Count: s.Count}

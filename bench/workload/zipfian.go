@@ -39,7 +39,8 @@ func zeta(from, to int, sum float64) float64 {
 	return sum
 }
 
-// rank maps a uniform random number in [0, 1) to a rank.
+// rank maps a uniform random number in [0, 1) to a Zipf-distributed popularity rank, where 0 is the
+// most popular item.
 func (z *zipfian) rank(uniform float64) uint64 {
 	share := uniform * z.zeta
 	switch {

@@ -60,8 +60,8 @@ func (c *canary) plantedBug() bugs.Bug {
 	return all[slices.IndexFunc(all, func(b bugs.Bug) bool { return b.Name == c.bug })]
 }
 
-// matchFinding returns the finding that the bug should cause. If there is none, it describes the
-// first finding and returns false.
+// matchFinding returns the finding, among those of a test run, that the planted bug is expected to
+// cause. If there is none, it returns a description of the first finding, and false.
 func (c *canary) matchFinding(findings []string) (text string, ok bool) {
 	for _, text := range findings {
 		if strings.Contains(text, c.wantFinding) {

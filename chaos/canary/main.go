@@ -54,8 +54,9 @@ func run(ctx context.Context) (code int, err error) {
 	return exitCode(rows)
 }
 
-// exitCode returns the command's exit code for the outcomes. A missed bug takes precedence over a
-// test that was not run.
+// exitCode returns the command's exit code for the outcomes, and an error that explains any code
+// but 0. A missed bug, or a failure of the binary without bugs, takes precedence over a test that
+// was not run.
 func exitCode(rows []outcome) (int, error) {
 	code, err := 0, error(nil)
 	for i := range rows {

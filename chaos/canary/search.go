@@ -93,8 +93,10 @@ func (s *searcher) searchAndControl(ctx context.Context, c *canary, binary, heal
 	return r
 }
 
-// search tries seeds until a run catches the bug or the time limit is reached. A run that is still
-// in progress then does not count.
+// search tests binary, which contains the planted bug of c, with consecutive seeds, and stores the
+// outcome in r. It stops when a run catches the bug, the test cannot run on this machine, errorsMax
+// runs were inconclusive, or the time limit is reached. A run that the time limit cuts short does
+// not count.
 func (s *searcher) search(ctx context.Context, c *canary, binary string, r *outcome) {
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(ctx, s.limit)

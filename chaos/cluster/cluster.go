@@ -207,19 +207,21 @@ func (c *Cluster) Addresses() []driver.Addresses {
 	return all
 }
 
-// Place returns a node's ID, addresses and directory.
+// Place returns the ID, addresses and directory of the node at position slot in the cluster,
+// from 1.
 func (c *Cluster) Place(slot int) driver.Place {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[slot-1].place
 }
 
-// Log returns the path of the file with the output of all of a node's processes.
+// Log returns the path of the file with the output of every process that has run as node number
+// slot.
 func (c *Cluster) Log(slot int) string {
 	return filepath.Join(c.o.Dir, fmt.Sprintf("node-%d.log", slot))
 }
 
-// PID returns a node's process ID, or 0 if the node is not running.
+// PID returns the process ID of node number slot, or 0 if the node is not running.
 func (c *Cluster) PID(slot int) int {
 	if p := c.runningProcess(slot); p != nil {
 		return p.PID
@@ -227,21 +229,21 @@ func (c *Cluster) PID(slot int) int {
 	return 0
 }
 
-// Starts returns how often a node has been started.
+// Starts returns how often node number slot has been started.
 func (c *Cluster) Starts(slot int) int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[slot-1].starts
 }
 
-// Paused reports whether a node is paused.
+// Paused reports whether node number slot is paused.
 func (c *Cluster) Paused(slot int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.nodes[slot-1].paused
 }
 
-// runningProcess returns a node's process, or nil if the node is not running.
+// runningProcess returns the process of node number slot, or nil if the node is not running.
 func (c *Cluster) runningProcess(slot int) *process.Process {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -257,8 +259,8 @@ func (c *Cluster) runningProcess(slot int) *process.Process {
 	}
 }
 
-// StartNode starts a node. It does nothing if the node is running or the cluster has been shut
-// down.
+// StartNode starts node number slot. It does nothing if the node is running or the cluster has been
+// shut down.
 func (c *Cluster) StartNode(slot int) error {
 	if c.Contained() {
 		// Starting a running container does nothing.
@@ -330,7 +332,8 @@ func (c *Cluster) monitorExit(n *node, p *process.Process) {
 	}
 }
 
-// signal sends a signal to a running node. exitExpected marks the node's exit as intended.
+// signal sends a signal to node number slot, which must be running, and returns its process. If
+// exitExpected is set, the node's exit is not reported as unexpected.
 func (c *Cluster) signal(slot int, s syscall.Signal, exitExpected bool) (*process.Process, error) {
 	p := c.runningProcess(slot)
 	if p == nil {
@@ -343,8 +346,8 @@ func (c *Cluster) signal(slot int, s syscall.Signal, exitExpected bool) (*proces
 	return p, p.Signal(s)
 }
 
-// Kill sends SIGKILL to a node and waits until it has exited. It does nothing if the node is not
-// running.
+// Kill sends SIGKILL to node number slot and waits until it has exited. It does nothing if the node
+// is not running.
 func (c *Cluster) Kill(slot int) {
 	if c.Contained() {
 		// The command fails if the container is not running, which is fine.
@@ -357,8 +360,8 @@ func (c *Cluster) Kill(slot int) {
 	}
 }
 
-// Stop sends SIGTERM to a node and returns how it exited. A node that exceeds stopTimeout is
-// killed, and Stop returns an error.
+// Stop sends SIGTERM to node number slot and returns how it exited. A node that takes longer than
+// stopTimeout is killed, and Stop returns an error.
 func (c *Cluster) Stop(slot int) (Ending, error) {
 	if c.Contained() {
 		return containers(c.o.Containers).stop(slot)
@@ -397,7 +400,7 @@ func (c *Cluster) ShiftClocks(slot int, by time.Duration) (moved time.Duration, 
 	return moved, err
 }
 
-// Pause suspends a node, as by SIGSTOP, until Resume.
+// Pause suspends node number slot, as by SIGSTOP, until Resume is called.
 func (c *Cluster) Pause(slot int) (err error) {
 	if c.Contained() {
 		_, err = containers(c.o.Containers).docker(slot, "pause")
@@ -410,7 +413,7 @@ func (c *Cluster) Pause(slot int) (err error) {
 	return err
 }
 
-// Resume continues a paused node.
+// Resume continues node number slot after Pause.
 func (c *Cluster) Resume(slot int) error {
 	c.setPaused(slot, false)
 	if c.Contained() {
@@ -437,7 +440,7 @@ func (c *Cluster) LimitFiles(slot int, bytes int64) error {
 	return limitFileSize(p.PID, uint64(bytes)) // -1 converts to RLIM_INFINITY
 }
 
-// AwaitEnd waits until a node has exited, and returns how it did.
+// AwaitEnd waits until node number slot has exited, and returns how it did.
 func (c *Cluster) AwaitEnd(ctx context.Context, slot int) (Ending, error) {
 	c.mu.Lock()
 	p := c.nodes[slot-1].process
@@ -450,15 +453,15 @@ func (c *Cluster) AwaitEnd(ctx context.Context, slot int) (Ending, error) {
 	}
 }
 
-// Expect allows a node to exit by itself if may is true, and forbids it otherwise. An allowed exit
-// is not reported to Options.Ended. The permission lasts until the node's next start.
+// Expect sets whether node number slot may exit by itself. If may is true, its exit is not reported
+// to Options.Ended as unexpected. The setting lasts until the node's next start.
 func (c *Cluster) Expect(slot int, may bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.nodes[slot-1].exitExpected = may
 }
 
-// Wipe deletes the data directory of a node that is not running.
+// Wipe deletes the data directory of node number slot, which must not be running.
 func (c *Cluster) Wipe(slot int) error {
 	if c.runningProcess(slot) != nil {
 		return fmt.Errorf("node %d runs", slot)
@@ -469,7 +472,8 @@ func (c *Cluster) Wipe(slot int) error {
 // ballastName is the file that fills a node's file system. It is next to the data directory.
 const ballastName = "ballast"
 
-// Fill creates a file on a node's tmpfs that is so large that only leave bytes remain free.
+// Fill creates a file on the tmpfs of node number slot, to use up its disk space. The parameter
+// leave is the number of bytes that remain free.
 func (c *Cluster) Fill(slot int, leave int64) error {
 	if c.o.Memory == 0 {
 		return driver.ErrUnsupported
@@ -525,7 +529,7 @@ func (c *Cluster) peersOf(n *node) []driver.Founder {
 	return all
 }
 
-// State queries one node's state.
+// State queries the state of node number slot.
 func (c *Cluster) State(ctx context.Context, slot int) (driver.State, error) {
 	ctx, cancel := context.WithTimeout(ctx, stateTimeout)
 	defer cancel()
@@ -554,8 +558,9 @@ func (c *Cluster) States(ctx context.Context) map[int]driver.State {
 	return all
 }
 
-// LeaderOf returns the key in all, a node's position in the cluster, of the leader with the highest
-// term. It returns 0 if no node claims leadership, or several do in that term.
+// LeaderOf returns the position in the cluster, from 1, of the leader with the highest Raft term.
+// all holds the nodes' states by position. It returns 0 if no node claims leadership, or if several
+// do in that term.
 func LeaderOf(all map[int]driver.State) int {
 	leader, term := 0, uint64(0)
 	for slot, s := range all {
@@ -569,8 +574,8 @@ func LeaderOf(all map[int]driver.State) int {
 	return leader
 }
 
-// Await polls the nodes' states until fits returns true or ctx is done. what names the condition in
-// the error.
+// Await polls the nodes' states until the function fits accepts them, and returns an error if ctx
+// is done first. The parameter what describes the awaited condition for that error.
 func (c *Cluster) Await(ctx context.Context, what string, fits func(map[int]driver.State) bool) error {
 	var seen map[int]driver.State // from the last poll that ctx did not cut short
 	for {

@@ -66,6 +66,6 @@ func (l *proxiedLinks) Close() error {
 	return l.Network.Close()
 }
 
-// Reboot does nothing, because the proxies already reset the connections that the node's peers
-// still hold.
+// Reboot does nothing: with proxies, the connections that a killed node's peers still hold are
+// reset anyway.
 func (l *proxiedLinks) Reboot(int) error { return nil }

@@ -64,7 +64,8 @@ func mountTmpfs(dir string, bytes int64) error {
 		unix.Mount("lockstep-chaos", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
 }
 
-// fillDisk creates a file so large that only leave bytes remain free on its file system.
+// fillDisk creates a file that uses up the space of its file system. The parameter leave is the
+// number of bytes that remain free.
 func fillDisk(name string, leave int64) error {
 	f, err := os.Create(name)
 	if err != nil {

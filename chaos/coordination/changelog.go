@@ -109,8 +109,8 @@ type changeLog struct {
 	deleted  map[string]deletion
 }
 
-// add appends a batch that arrived at the time now. It returns an error if the batch is out of
-// order or skips a revision.
+// add appends a batch of watch events that arrived at the time now. It returns an error if the
+// batch is out of order or skips a revision.
 func (c *changeLog) add(b batch, now time.Duration) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -149,8 +149,9 @@ func (c *changeLog) since(revision uint64) []event {
 	return c.events[sort.Search(len(c.events), func(i int) bool { return c.events[i].revision >= revision }):]
 }
 
-// isCompacted reports whether a watch failed with a legitimate compaction error: the store's
-// history really lacks next, the revision that the watch needs.
+// isCompacted reports whether err, with which a watch failed, is a legitimate compaction error.
+// next is the revision whose events the watch needs next, and the error must show that those were
+// really compacted away.
 func isCompacted(err error, next uint64) bool {
 	var refused *client.RefusedError
 	return errors.Is(err, client.ErrCompacted) && errors.As(err, &refused) && refused.OldestRevision >= next

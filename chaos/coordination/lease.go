@@ -15,7 +15,7 @@ const (
 	// ttlMin and ttlMax bound the TTL of the leases. ttlMax is shorter than a faults.LongPause, so
 	// that such a pause outlasts every lease.
 	ttlMin, ttlMax = time.Second, 4 * time.Second
-	// expirySlack is how long a lease may outlive its TTL.
+	// expirySlack is how long a lease may outlive its TTL before the check reports a late expiry.
 	expirySlack = time.Second
 )
 
@@ -43,8 +43,8 @@ func isLeaseNotFound(err error) bool {
 }
 
 // runLease grants a lease, attaches two keys, sends some keep-alives, revokes or abandons the
-// lease, and waits until its keys are gone. The keep-alives use once, a client without retries, so
-// that every attempt is recorded.
+// lease, and waits until its keys are gone. The keep-alives go through the client named `once`,
+// which does not retry, so that every attempt is recorded.
 func (l *Load) runLease(r *round, c, once *client.Client) {
 	ctx := l.working
 	ttl, keepAlives, revoke := r.duration(ttlMin, ttlMax), pick(r, 0, 1, 3, 10), r.Below(5) == 0
@@ -85,7 +85,8 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 			s.revoked = l.now()
 		}
 	} else if s.goneAt == 0 {
-		// Polling starts only when the TTL has passed. An earlier expiry shows in the change log.
+		// Polling for the lease's keys starts only when the TTL has passed. An earlier expiry is
+		// still detected, because the watch on all keys sees the deletes.
 		wait.For(ctx, s.sent+s.ttl-l.now())
 	}
 	pollUntil(ctx, func() bool {
@@ -103,7 +104,9 @@ func (l *Load) runLease(r *round, c, once *client.Client) {
 	})
 }
 
-// check verifies all leases and counts them.
+// check counts the leases in r, and records a violation for each lease whose keys did not expire
+// correctly. deleted holds the deletes that a watch saw, by key, and up the periods in which a
+// leader provably served.
 func (r *Leases) check(all []lease, deleted map[string]deletion, up uptime) {
 	for i := range all {
 		s := &all[i]

@@ -22,11 +22,12 @@ const (
 	locks          = 2
 	clientsPerLock = 3
 
-	// callTimeout bounds each call of a client, and openTimeout the opening of the change log's
-	// watch.
+	// callTimeout bounds each call of a client. openTimeout bounds the opening of the watch on all
+	// keys, which records every change to the store.
 	callTimeout = 3 * time.Second
 	openTimeout = time.Minute
-	// pollInterval is the time between polls, and between the rounds of a worker.
+	// pollInterval is the time between polls of a condition, and also a worker's pause before each
+	// new watch, lease or lock.
 	pollInterval = 100 * time.Millisecond
 )
 
@@ -48,8 +49,9 @@ type Load struct {
 	log     changeLog
 	clients []*client.Client
 
-	// Workers start new rounds until working is canceled. Watches may catch up until running is
-	// canceled, which also happens if the change log's watch fails.
+	// Workers start new watches, leases and locks until the context `working` is canceled. Open
+	// watches may catch up until the context `running` is canceled, which also happens if the watch
+	// on all keys fails.
 	working, running         context.Context
 	stopWorking, stopRunning context.CancelFunc
 	workers, logger          sync.WaitGroup
@@ -153,8 +155,9 @@ func pollUntil(ctx context.Context, holds func() bool) bool {
 }
 
 // Finish stops the load. Call it after the cluster has healed and the other clients have stopped.
-// It first waits until a lease has expired and each lock has been acquired again, which a short run
-// needs, and then until the watches have caught up. Each wait is bounded by timeout.
+// If leases and locks are in use, it first waits until a lease has expired and each lock has been
+// acquired again, because a short run would otherwise have too little to check. It then waits until
+// the watches have caught up. Each wait is bounded by timeout.
 func (l *Load) Finish(timeout time.Duration) {
 	defer l.stop()
 	l.withLock(func() { l.healed = l.now() })

@@ -23,8 +23,8 @@ const (
 	// guardedSuffix is appended to a lock's name to form the key that the lock protects.
 	guardedSuffix = "-guarded"
 	lockTTL       = 2 * time.Second
-	// staleWritesMax limits the writes of a holder whose keep-alives have stopped. It is enough to
-	// span several TTLs.
+	// staleWritesMax limits the writes that a lock's holder attempts after it has stopped renewing
+	// its lease. That many writes take several times the lease's TTL.
 	staleWritesMax = 100
 )
 
@@ -100,8 +100,9 @@ func (l *Load) runLockHolder(r *round, c *client.Client) {
 // cluster had healed.
 func (l *Load) locksAreLive() bool { return slices.Min(l.lastAcquireRequest[:]) > l.healed }
 
-// check verifies the fenced writes, and the locks' history against the linearizability checker's
-// lock model.
+// check verifies that each write that was conditional on holding a lock succeeded only while its
+// client held the lock, and that the acquisitions and releases are linearizable. It records the
+// violations in r.
 func (r *Locks) check(holds []lockHold, log *changeLog) {
 	r.Acquired = len(holds)
 	r.addViolation(verifyFence(holds, log))

@@ -28,8 +28,8 @@ type replay struct {
 	// uncertain holds the indexes of the operations that may have written without reporting that
 	// they created a revision, in order of invocation.
 	uncertain []int
-	// existedBy holds, for each revision, the time of the first response that showed this revision
-	// or a later one.
+	// existedBy holds, for each revision, a time by which that revision provably existed: when a
+	// client first got a response with this revision or a later one.
 	existedBy []int64
 
 	compared   int
@@ -66,7 +66,8 @@ func newReplay(h *history.History, events []event, offset uint64) *replay {
 	return p
 }
 
-// nativeRevision converts a revision of the history to the numbering of the events. It leaves 0
+// nativeRevision converts a revision that a client recorded in the history to Lockstep's own
+// numbering, which the watch events use. The two differ for clients of etcd's API. 0 is left
 // unchanged.
 func (p *replay) nativeRevision(revision uint64) uint64 { return revision - min(revision, p.offset) }
 
@@ -108,8 +109,9 @@ func branch(n *history.Nested, succeeded bool) []history.Step {
 	return n.Else
 }
 
-// run replays the change log and returns the first discrepancy. If final is set, the log must
-// contain every acknowledged write.
+// run replays the watched events, revision by revision, and returns an error for the first one that
+// no write in the history explains. final says that the watch reached the end of the test, so that
+// the events must also include every acknowledged write.
 func (p *replay) run(final bool) error {
 	for rest := p.events; len(rest) > 0; {
 		n := 1
@@ -132,14 +134,16 @@ func (p *replay) run(final bool) error {
 	return nil
 }
 
-// checkResults returns an error for the first result that contradicts the change log's state at the
-// result's revision. Call it after run has succeeded.
+// checkResults returns an error for the first result of a client's operation that contradicts the
+// store's state at the result's revision, according to the watched events. Call it after the method
+// run has succeeded.
 //
-// guess is only one of several possible assignments of uncertain writes to revisions. But all
-// candidates for a revision cause the same events, so every assignment yields the same states. Only
-// a candidate's own result depends on whether it was chosen, since it saw the state either before
-// or after the revision. Those results are therefore ignored, as are results beyond the end of the
-// log. Any remaining contradiction holds for every assignment.
+// The field guess assigns a revision to each write that took effect without reporting one, but it
+// is only one of several possible assignments. All candidate writes for a revision cause the same
+// events, so every assignment yields the same states. Only a candidate's own result depends on
+// whether it was chosen, since it saw the state either before or after the revision. Those results
+// are therefore ignored, as are results beyond the last watched revision. Any remaining
+// contradiction holds for every assignment.
 func (p *replay) checkResults() error {
 	h := *p.h
 	h.Operations = slices.Clone(h.Operations)
@@ -165,7 +169,9 @@ func sortByKey(events []event) []event {
 	return events
 }
 
-// matchRevision finds the write that caused the events of one revision.
+// matchRevision finds the write in the history that caused got, the watch events of one revision,
+// and returns an error if there is none. It skips the revisions that this package's own leases and
+// locks created.
 func (p *replay) matchRevision(got []event) error {
 	at := got[0].revision
 	if i, ok := p.acknowledged[at]; ok {
@@ -181,7 +187,8 @@ func (p *replay) matchRevision(got []event) error {
 		return nil // leases and locks have their own checks
 	}
 	reported := at + p.offset
-	// Try the newest writes first, because most writes take effect soon or never.
+	// Try the most recently invoked writes first, because a write of unknown outcome usually takes
+	// effect soon or never.
 	for _, i := range slices.Backward(p.uncertain) {
 		o := &p.h.Operations[i]
 		switch {
@@ -198,10 +205,11 @@ func (p *replay) matchRevision(got []event) error {
 	return nil
 }
 
-// assign matches a revision with a write that no other revision has, by an augmenting path of
-// bipartite matching, and reports whether it found one. tried holds the writes that the search has
-// visited. Values are unique, but deletes are indistinguishable, so an earlier revision may have
-// taken the delete that this one needs.
+// assign finds the write of unknown revision that created the given revision, stores it in p.guess,
+// and reports whether there is one. Each write can explain only one revision. Puts have unique
+// values, but deletes are indistinguishable, so an earlier revision may have taken the delete that
+// this one needs. assign then reassigns that revision, as an augmenting path does in bipartite
+// matching. tried holds the writes that the search has visited.
 func (p *replay) assign(revision uint64, tried map[int]bool) bool {
 	for _, i := range p.candidates[revision] {
 		if tried[i] {

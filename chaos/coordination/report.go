@@ -10,7 +10,7 @@ import (
 // violationsMax limits the violations that one check reports, because one bug tends to cause many.
 const violationsMax = 5
 
-// Report holds the results of the three checks.
+// Report holds the results of the checks of watches, leases and locks.
 type Report struct {
 	Watches Watches `json:"watches"`
 	Leases  Leases  `json:"leases"`
@@ -19,7 +19,8 @@ type Report struct {
 
 // Findings is the result of one check.
 type Findings struct {
-	// Verdict is "passed", "failed", "not checked" or "not run". Reason explains the last two.
+	// Verdict is "passed", "failed", "not checked" or "not run". The field Reason explains the last
+	// two.
 	Verdict    string   `json:"verdict"`
 	Reason     string   `json:"reason,omitempty"`
 	Violations []string `json:"violations,omitempty"`
@@ -94,15 +95,16 @@ func (r *Report) Rows() []Row {
 	return rows
 }
 
-// addViolation records violation, unless it is nil.
+// addViolation records violation, unless it is nil or violationsMax have already been recorded.
 func (f *Findings) addViolation(violation error) {
 	if violation != nil && len(f.Violations) < violationsMax {
 		f.Violations = append(f.Violations, violation.Error())
 	}
 }
 
-// requireEvidence makes the verdict "not checked", with the given reason, unless shown is true.
-// That prevents a vacuous pass.
+// requireEvidence prevents a vacuous pass. shown says whether the run produced the evidence that
+// the check needs. If it did not, the check counts as "not checked", and the text in the parameter
+// otherwise becomes the reason, unless there already is one.
 func (f *Findings) requireEvidence(shown bool, otherwise string) {
 	if !shown && f.Reason == "" {
 		f.Reason = otherwise

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// watchTimeMax limits how long a watch runs before it is verified and discarded. Most watches
-	// experience a few faults in that time.
+	// watchTimeMax limits how long a watch runs before its events are verified and it is discarded.
+	// That is long enough for most watches to live through a few faults.
 	watchTimeMax = 20 * time.Second
 	// pastRevisionsMax and futureRevisionsMax limit how far before or after the current revision a
 	// watch starts.
@@ -121,8 +121,8 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 
 	ctx, cancel := context.WithCancel(l.running)
 	var timer sync.WaitGroup
-	// A stalled watch must not pass, so the watch is canceled only after it has caught up with the
-	// change log.
+	// A stalled watch must not pass the check, so the watch is canceled only after it has caught up
+	// with the changes that the watch on all keys has recorded.
 	timer.Go(func() {
 		defer cancel()
 		select {
@@ -173,8 +173,9 @@ func (l *Load) runWatch(r *round, c *client.Client) {
 	}
 }
 
-// verify compares the watch's batches with a change log that covers all their revisions. ended is
-// the error with which the watch failed, if any.
+// verify returns an error unless the watch delivered exactly the events of log that match it, in
+// order. log must cover all revisions that the watch reached. ended is the error with which the
+// watch failed, if any; a failure without a legitimate cause is an error too.
 func (w *watch) verify(log *changeLog, ended error) error {
 	complete := max(w.since, 1) - 1
 	if w.since == 0 && len(w.batches) > 0 {

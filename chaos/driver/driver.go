@@ -20,8 +20,8 @@ var ErrUnsupported = errors.New("not supported here")
 // ErrBroken means that the driver itself failed, so the result says nothing about the store.
 var ErrBroken = errors.New("the driver failed")
 
-// Addresses are one node's addresses, each as host:port. A store with a single client address uses
-// HTTP for it, whatever its protocol.
+// Addresses are one node's addresses, each as host:port. A store with a single client address puts
+// it in the field HTTP, whatever its protocol.
 type Addresses struct {
 	HTTP, GRPC, Peer string
 	// Own is the HTTP address that the node advertises in redirects, if the harness did not
@@ -57,8 +57,8 @@ type Founder struct {
 type Claims struct {
 	Store     string
 	Revisions history.Revisions
-	// Conditions means conditional writes. Conditions on a key's revision are used only if the
-	// store's results carry revisions.
+	// Conditions means that the store supports conditional writes. Conditions on a key's revision
+	// are used only if the store's results carry revisions.
 	Conditions bool
 	Stale      bool // stale reads
 	// Transactions means range reads and multi-key transactions, through clients that implement
@@ -141,8 +141,9 @@ type Meter interface {
 // Replacer is implemented by the driver of a store that rejects a node that has lost its data, and
 // supports replacing it with a new member.
 type Replacer interface {
-	// Leave removes a member. Enter adds the node that runs at p and makes it a voter. Both retry
-	// until ctx is done.
+	// Leave removes the member with the given ID. Enter adds the running node that p describes, and
+	// makes it a voter. In both, all holds the addresses of the nodes to ask, and failures are
+	// retried until ctx is done.
 	Leave(ctx context.Context, id uint64, all []Addresses) error
 	Enter(ctx context.Context, p Place, all []Addresses) error
 	// Refusals returns the exit codes of a node that rejects its data directory or is rejected by

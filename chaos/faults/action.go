@@ -96,7 +96,8 @@ func (j *Injector) unsupportedReason(k plan.Kind) string {
 	return ""
 }
 
-// targetSlots returns the nodes that a fault targets, or nil if it targets no particular node.
+// targetSlots chooses the nodes that a fault targets and returns their numbers, from 1. It returns
+// nil if the fault targets no particular node.
 func (j *Injector) targetSlots(ctx context.Context, f *Fault) []int {
 	n := j.o.Cluster.Nodes()
 	switch f.Do {
@@ -114,7 +115,8 @@ func (j *Injector) targetSlots(ctx context.Context, f *Fault) []int {
 	return []int{j.resolveTarget(ctx, f.Node)}
 }
 
-// pickNodes returns count consecutive node numbers, starting at a random one.
+// pickNodes returns count consecutive node numbers. They start at a random node, and wrap around to
+// 1 after the last.
 func (j *Injector) pickNodes(count int) []int {
 	n := j.o.Cluster.Nodes()
 	first := j.randomBelow(n)

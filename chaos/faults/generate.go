@@ -12,8 +12,8 @@ const (
 	milli  = plan.Duration(1e6)
 	second = plan.Duration(1e9)
 
-	// quietLead is the fault-free start of a run, which serves as a baseline. quietTail is the
-	// fault-free end.
+	// quietLead is the time without faults at the start of a run, which serves as a baseline, and
+	// quietTail that at the end. Each is cut to at most a sixth of the run.
 	quietLead = 3 * second
 	quietTail = 3 * second
 	// replacementTime is roughly how long the replacement of a node takes.
@@ -166,8 +166,8 @@ func (g *generator) setParameters(f *Fault) {
 	case plan.DiskError:
 		f.Nth = 1
 	case ClockAhead, ClockBack:
-		// Keep the downtime short, so that leases that were granted before the shift are still
-		// alive after it.
+		// Keep the node's downtime short, so that leases that were granted before its clocks are
+		// shifted are still alive afterwards.
 		f.For = g.duration(0, second)
 		// The largest shift exceeds 2^32 ms, which would overflow a 32-bit count of milliseconds.
 		f.By = pick(g, 5*time.Second, time.Minute, time.Hour, 50*24*time.Hour)

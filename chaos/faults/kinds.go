@@ -13,33 +13,36 @@ import (
 // simulator also knows the names of Stop, Rolling, Wipe and Rot. In the comments, words such as
 // Node, Latency and Period are the fields of Fault that the kind uses, in addition to At and For.
 const (
-	// Minority kills the largest minority of the nodes at once.
+	// Minority kills as many nodes at once as can fail while a majority remains.
 	Minority plan.Kind = "crash-minority"
 	// Reboot simulates a power loss of Node: its peers are not notified, and its connections are
 	// forgotten.
 	Reboot plan.Kind = "reboot"
-	// Stop stops Node gracefully, and restarts it after For.
+	// Stop stops the target node gracefully, and restarts it after the duration Fault.For.
 	Stop plan.Kind = "stop"
 	// Rolling restarts one node after another, as in an upgrade.
 	Rolling plan.Kind = "rolling"
-	// Jitter adds a random delay of up to Latency to all traffic to and from Node.
+	// Jitter adds a random delay of up to Fault.Latency to all traffic to and from the target node.
 	Jitter plan.Kind = "jitter"
 	// Bandwidth throttles the connections of Node to BytesPerSecond.
 	Bandwidth plan.Kind = "bandwidth"
-	// Reset resets the connections of Node once per Period.
+	// Reset resets the target node's TCP connections once per Fault.Period.
 	Reset plan.Kind = "reset"
 	// HalfOpen closes the connections of Node for one side only, and makes new ones hang.
 	HalfOpen plan.Kind = "half-open"
-	// SlowClose delays by Latency the notification that a connection of Node has closed.
+	// SlowClose delays the notification that a connection of the target node has closed, by the
+	// duration Fault.Latency.
 	SlowClose plan.Kind = "slow-close"
 	// Wipe deletes the data of Node. The cluster must reject the node, which is then replaced.
 	Wipe plan.Kind = "wipe"
 	// Rot corrupts a byte in the files of Node while the node is down. The field Op selects the log
 	// or the snapshot.
 	Rot plan.Kind = "rot"
-	// ClockAhead kills Node, and restarts it with its monotonic and boot clocks ahead by By.
+	// ClockAhead kills the target node, and restarts it with its monotonic and boot clocks advanced
+	// by the duration Fault.By.
 	ClockAhead plan.Kind = "clock-ahead"
-	// ClockBack is like ClockAhead, but sets the clocks back, as far as they stay positive.
+	// ClockBack is like ClockAhead, but sets the clocks back. The shift is reduced if a clock would
+	// become negative.
 	ClockBack plan.Kind = "clock-back"
 	// LongPause pauses Node. In a generated plan it lasts longer than the TTL of any lease of the
 	// workload.
@@ -97,8 +100,8 @@ func Kinds() []plan.Kind {
 	return all
 }
 
-// Streams returns the kinds of faults that work on TCP streams, without access to packets. Proxies
-// support only those.
+// Streams returns the kinds of faults that TCP proxies support: all except packet loss, because a
+// proxy sees only byte streams.
 func Streams() []plan.Kind {
 	return slices.DeleteFunc(Kinds(), func(k plan.Kind) bool { return k == plan.Lose })
 }

@@ -21,7 +21,8 @@ type Options struct {
 	Plan    *Plan
 	Cluster *cluster.Cluster
 	Driver  driver.Driver
-	// Die crashes a client and replaces it with a new one.
+	// Die crashes the workload's client with the given number, from 1, and replaces it with a new
+	// one.
 	Die func(client int) error
 	// FullAt is the file size beyond which writes fail, to simulate a full disk for a node without
 	// its own file system. Reserve is the free space below which a node with its own file system
@@ -170,8 +171,9 @@ func (j *Injector) recordStart(i *Injected) {
 	j.o.Begun(i)
 }
 
-// healAndAwaitRecovery heals a fault's network conditions and records its outcome, given err, the
-// error of its injection. If no other fault is active, it then measures the recovery time.
+// healAndAwaitRecovery removes a fault's network conditions and records the fault's outcome in i.
+// err is the error of injecting the fault. If no other fault is active, it then measures how long
+// the cluster takes to recover.
 func (j *Injector) healAndAwaitRecovery(ctx context.Context, i *Injected, err error) {
 	j.mu.Lock()
 	delete(j.conditions, i)
@@ -234,9 +236,9 @@ func (j *Injector) trackOverlap() func() bool {
 	}
 }
 
-// blameStoreIfNoOverlap turns err into a violation of the store's guarantees if alone() reports
-// that no other fault overlapped this one. Otherwise it returns err unchanged, and the fault counts
-// as not run.
+// blameStoreIfNoOverlap turns err into a violation of the store's guarantees if ctx is not done and
+// the function alone reports that no other fault overlapped the caller's. Otherwise it returns err
+// unchanged, which is not held against the store.
 func (j *Injector) blameStoreIfNoOverlap(ctx context.Context, alone func() bool, err error) error {
 	if ctx.Err() == nil && alone() {
 		return violationf("no other fault lasted, and yet %v", err)
@@ -330,6 +332,6 @@ const (
 	// claimTimeout is how long a fault waits for another fault to release a process.
 	claimTimeout = 10 * time.Second
 	claimPause   = 20 * time.Millisecond
-	// leaderPollsMax limits the polls of findLeader.
+	// leaderPollsMax limits how often findLeader asks the nodes who is leader.
 	leaderPollsMax = 5
 )

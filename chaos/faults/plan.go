@@ -189,7 +189,8 @@ func (p *Plan) Sim() (*plan.Plan, int, error) {
 		}
 		alone := *s
 		alone.Operations, alone.Faults = nil, []plan.Fault{f.Fault}
-		// Validation fails if the simulator lacks the kind, or defines it with other fields.
+		// The simulator's validation rejects a fault whose kind it lacks, or for whose kind it
+		// expects other fields. Such a fault is omitted.
 		if alone.Validate() != nil {
 			left++
 			continue

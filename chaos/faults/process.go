@@ -15,8 +15,9 @@ import (
 )
 
 const (
-	// refuseTimeout is how long a node with lost or corrupted data is observed. Within it, a
-	// corrupted node must exit or serve, and a wiped node must not serve.
+	// refuseTimeout is how long a node is observed after a fault in its data or disk. Within that
+	// time, a node with corrupted data must exit or serve, and a node whose data was deleted must
+	// not serve.
 	refuseTimeout = 10 * time.Second
 	// replaceTimeout bounds the replacement of a node that has lost its data.
 	replaceTimeout = 60 * time.Second
@@ -27,7 +28,8 @@ const (
 	pollInterval     = 50 * time.Millisecond
 )
 
-// startAll restarts the given nodes. It continues after an error.
+// startAll starts the nodes with the given numbers, unless they are running. It continues after an
+// error.
 func (j *Injector) startAll(slots []int) error {
 	var err error
 	for _, slot := range slots {
@@ -61,8 +63,9 @@ func (j *Injector) crashLoop(ctx context.Context, i *Injected, slot int) error {
 	return nil
 }
 
-// reboot simulates a power loss. It cuts the node's links before the kill, because peers are
-// notified of a process's exit, but not of a machine's failure.
+// reboot simulates a power loss of node number slot, which it restarts after the fault's duration.
+// It cuts the node's links before the kill, because peers are notified of a process's exit, but not
+// of a machine's failure.
 func (j *Injector) reboot(ctx context.Context, i *Injected, slot int) error {
 	err := j.setConditions(i, j.networkConditions(i))
 	j.o.Cluster.Kill(slot)
@@ -84,9 +87,10 @@ func (j *Injector) pause(ctx context.Context, i *Injected) (err error) {
 	return nil
 }
 
-// stopNode stops a node gracefully. The node must exit in time, and with code 0 if the driver
-// claims an orderly shutdown; other stores may also die from the signal. stopNode first waits until
-// the node responds, because a newly started process has not yet installed its handler for SIGTERM.
+// stopNode stops node number slot with SIGTERM. The node must exit in time and with code 0; if the
+// driver does not claim an orderly shutdown, it may also die from the signal. stopNode first waits
+// until the node responds, because a newly started process has not yet installed its handler for
+// SIGTERM.
 func (j *Injector) stopNode(ctx context.Context, slot int) error {
 	wait, cancel := context.WithTimeout(ctx, stopReadyTimeout)
 	defer cancel()
@@ -139,8 +143,9 @@ func (j *Injector) rollingRestart(ctx context.Context, i *Injected) error {
 	return nil
 }
 
-// wipe deletes a node's data and restarts the node. The cluster must reject it under its old ID,
-// because it has forgotten its votes. The node is then replaced.
+// wipe deletes the data of node number slot and restarts the node. The node has then forgotten its
+// Raft votes, so the cluster must reject it under its old ID. wipe then replaces it with a new
+// member.
 func (j *Injector) wipe(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
@@ -221,8 +226,9 @@ func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error
 	return j.corruptFile(ctx, i, slot)
 }
 
-// corruptFile flips a byte in a file of a killed node. After the restart, the node must either
-// reject its directory or recover and serve.
+// corruptFile kills node number slot, inverts a byte in one of its files, and restarts it. The node
+// must either recover and serve, or reject its data directory, in which case it is replaced with a
+// new member.
 func (j *Injector) corruptFile(ctx context.Context, i *Injected, slot int) error {
 	c := j.o.Cluster
 	c.Kill(slot)
@@ -252,7 +258,8 @@ func (j *Injector) corruptFile(ctx context.Context, i *Injected, slot int) error
 	return j.replaceNode(ctx, slot)
 }
 
-// awaitExitOrReady waits up to refuseTimeout until a node has exited or serves.
+// awaitExitOrReady waits until node number slot has exited or serves. If it has exited, ended is
+// true and e says how. err is set if neither happens within refuseTimeout, or before ctx is done.
 func (j *Injector) awaitExitOrReady(ctx context.Context, slot int) (ended bool, e cluster.Ending, err error) {
 	ctx, cancel := context.WithTimeout(ctx, refuseTimeout)
 	defer cancel()
@@ -272,9 +279,9 @@ func (j *Injector) awaitExitOrReady(ctx context.Context, slot int) (ended bool, 
 	}
 }
 
-// injectDiskFault makes a node's writes fail. A node whose write fails may exit, and is then
-// restarted. If the driver claims an orderly shutdown, the node must not panic or die from a
-// signal.
+// injectDiskFault makes the disk writes of node number slot fail for the fault's duration. The node
+// may exit, and is then restarted. If the driver claims an orderly shutdown, the node must not
+// panic or die from a signal.
 func (j *Injector) injectDiskFault(ctx context.Context, i *Injected, slot int) error {
 	// Tell the cluster to expect an exit before the fault begins, because the node may exit while
 	// its disk is being filled.

@@ -126,7 +126,8 @@ func (n *Network) Place(p *driver.Place) error {
 	return n.connect(p.Slot, t.Run)
 }
 
-// Run calls f in a node's namespace, on a thread that exists until Close.
+// Run calls f in the network namespace of node number slot, on an OS thread that exists until
+// Close.
 func (n *Network) Run(slot int, f func() error) error {
 	n.mu.Lock()
 	t := n.nodes[slot]

@@ -22,9 +22,9 @@ func (l Link) Back() Link { return Link{From: l.To, To: l.From} }
 // on TCP streams, from which single bytes cannot be lost. The kernel operates on packets, and TCP
 // deals with their loss.
 type Condition struct {
-	// Cut blocks everything, including the close of a connection. When the cut heals, proxies reset
-	// each connection that had data to send, so that data is lost. With the kernel, TCP retransmits
-	// it.
+	// Cut blocks everything, including the close of a connection. When the cut heals, a network of
+	// proxies resets each connection that had data to send, so that data is lost. In a network of
+	// kernel namespaces, TCP retransmits the data.
 	Cut bool
 	// Hold blocks everything, and delivers all of it when the link heals.
 	Hold bool
@@ -38,11 +38,11 @@ type Condition struct {
 	// Delay is the added latency. Jitter adds a further uniformly random latency up to its value.
 	// Proxies never reorder bytes.
 	Delay, Jitter time.Duration
-	// BytesPerSecond throttles each connection in a proxy, or the entire link in the kernel. 0
-	// means no limit.
+	// BytesPerSecond limits the bandwidth: of each connection in a network of proxies, and of the
+	// entire link in a network of kernel namespaces. 0 means no limit.
 	BytesPerSecond int
-	// CloseDelay delays the notification that the other side has closed the connection. The kernel
-	// delays it until the link heals.
+	// CloseDelay delays the notification that the other side has closed the connection. A network
+	// of kernel namespaces ignores the duration, and delays the notification until the link heals.
 	CloseDelay time.Duration
 }
 

@@ -28,8 +28,8 @@ type connection struct {
 	link     network.Link // from client to server
 	up, down *gate
 	lostData atomic.Bool // data was ready to forward while a direction was cut
-	// halfOpen is set once a HalfOpen fault has reset the socket server. The socket client stays
-	// open until the fault heals.
+	// halfOpen is set once a HalfOpen fault has reset the socket to the server. The socket to the
+	// client stays open until the fault heals.
 	halfOpen atomic.Bool
 
 	done chan struct{} // closed by reset, or when both directions have finished
@@ -112,8 +112,9 @@ func (c *connection) reset() {
 	})
 }
 
-// enforceCondition watches the network faults of one direction, g, and resets the connection when
-// they require it. A HalfOpen fault resets only the socket to the server, until it heals.
+// enforceCondition watches g, the network faults of one direction, and resets the connection when
+// they require it. A HalfOpen fault first resets only the socket to the server; the socket to the
+// client is reset when the fault heals.
 func (c *connection) enforceCondition(g *gate) {
 	halved := false
 	for {

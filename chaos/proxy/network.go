@@ -104,8 +104,8 @@ func (n *Network) Connections() int {
 	return count
 }
 
-// Unidentified returns the number of peer connections that were reset because the connecting node
-// could not be identified.
+// Unidentified returns the number of connections to peer ports that were reset because the
+// connecting node could not be identified.
 func (n *Network) Unidentified() int {
 	n.mu.Lock()
 	defer n.mu.Unlock()

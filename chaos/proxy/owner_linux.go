@@ -36,8 +36,8 @@ func Owner(local, remote net.Addr, pids []int) int {
 	return 0
 }
 
-// diagWorks is set once diagInode has found a connection, which proves that the kernel has
-// sock_diag.
+// diagWorks is set once diagInode has found a connection, which proves that the kernel supports
+// socket lookups by netlink (sock_diag).
 var diagWorks atomic.Bool
 
 // inodeOf returns the socket inode of a connection. It reads /proc/net/tcp only if sock_diag is

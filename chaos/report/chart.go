@@ -147,8 +147,9 @@ func (d *drawing) faultExtent(i *faults.Injected) (x, width float64) {
 	return from, max(2, d.x(d.r.FaultsAt+i.To)-from)
 }
 
-// shadeFaults shades the background of the curves while any fault was active. Overlapping faults
-// share one shade, because stacked shades would hide the curves.
+// shadeFaults shades the background of the curves, between the y coordinates top and bottom,
+// wherever a fault was active. Overlapping faults share one shade, because stacked shades would
+// hide the curves.
 func (d *drawing) shadeFaults(top, bottom float64) {
 	type span struct{ from, to float64 }
 	var spans []span
@@ -182,8 +183,8 @@ func (d *drawing) visibleFaults() []*faults.Injected {
 // both (from, to).
 type band struct{ x, width, label, from, to float64 }
 
-// layOutBand returns the layout of a fault. A label near the end is moved left to fit within the
-// chart.
+// layOutBand returns the horizontal positions of a fault's bar and label. A label near the right
+// edge is moved left to fit within the chart.
 func (d *drawing) layOutBand(i *faults.Injected) band {
 	x, width := d.faultExtent(i)
 	long := float64(len(i.Text())) * letterWidth

@@ -70,7 +70,8 @@ const (
 	alarmBytesMax = 400
 )
 
-// checkLog fails the run if a node's log contains one of the driver's Alarms.
+// checkLog fails the run if the log of node number slot contains a message that indicates a bug, as
+// listed by the driver's method Alarms.
 func (r *run) checkLog(slot int) error {
 	f, err := os.Open(r.cluster.Log(slot))
 	if err != nil {
@@ -192,8 +193,9 @@ func countContended(h *history.History) int {
 				count++
 			}
 			if o.Return == history.Forever {
-				// Skip an operation that never returned. It would remain the one that returned
-				// last, and so hide the overlaps between all later operations.
+				// Skip an operation that never returned. Its return time is infinite, so it would
+				// stay in the variable last forever, and hide the overlaps between all later
+				// operations.
 				continue
 			}
 			if last == nil || o.Return > last.Return {
@@ -207,14 +209,16 @@ func countContended(h *history.History) int {
 	return count
 }
 
-// overlaps reports whether o was invoked while another client's operation, before, was outstanding.
-// An operation of unknown outcome is ignored: it stays outstanding permanently, which is no
-// evidence of contention.
+// overlaps reports whether the operation o was invoked while the operation `before` of another
+// client was outstanding. It is false if `before` is nil, or has an unknown outcome: such an
+// operation stays outstanding permanently, which is no evidence of contention.
 func overlaps(before, o *history.Operation) bool {
 	return before != nil && before.Client != o.Client && before.Return > o.Invoke && before.Return != history.Forever
 }
 
-// Checks returns the results of the checks other than that of the main history.
+// Checks returns the results of the additional checks: those of watches, leases and locks, and that
+// of the history in etcd's format, if it was written. The main linearizability check is not
+// included.
 func (r *Result) Checks() []coordination.Row {
 	rows := r.Coordination.Rows()
 	if c := r.EtcdCheck; c != nil {

@@ -50,7 +50,8 @@ func newLeakDetector() *leakDetector {
 	return &leakDetector{bySlot: map[int]*processSamples{}, peak: map[int]map[string]float64{}}
 }
 
-// add records a sample. If a node has restarted, its previous process is checked.
+// add records a sample of all nodes' metrics. If it shows that a node has restarted, the node's
+// previous process is checked for leaks.
 func (l *leakDetector) add(s Sample) {
 	for slot, values := range s.Nodes {
 		proc := l.bySlot[slot]
@@ -70,8 +71,9 @@ func (l *leakDetector) add(s Sample) {
 	}
 }
 
-// checkProcess checks a node's latest process for leaks and discards its samples. It compares the
-// medians of the first and the last quarter of the samples after the warm-up.
+// checkProcess checks the latest process of node number slot for leaks, unless it ran too briefly,
+// and discards its samples. It compares the medians of the first and the last quarter of the
+// samples after the warm-up.
 func (l *leakDetector) checkProcess(slot int) {
 	proc := l.bySlot[slot]
 	if proc == nil {

@@ -17,13 +17,15 @@ import (
 // samplesName is the file in a run's directory that has one metrics sample per line.
 const samplesName = "metrics.jsonl"
 
-// retainedMetrics are the series that are kept in memory for the report. The file has all series.
+// retainedMetrics are the metrics that are kept in memory for the report. The others are only
+// written to the run's file metrics.jsonl.
 var retainedMetrics = []string{
 	"go_goroutines", "process_open_fds", "process_resident_memory_bytes", startTimeMetric, "lockstep_log_bytes",
 	"lockstep_raft_applied_index",
 }
 
-// samplesMax limits the samples in memory. When it is reached, every second sample is dropped.
+// samplesMax limits the samples of the nodes' metrics that are kept in memory. When it is reached,
+// every other sample is dropped.
 const samplesMax = 4000
 
 // watchLeader records leader changes and reports progress until ctx is done.

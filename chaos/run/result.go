@@ -36,7 +36,7 @@ type Verdict uint8
 const (
 	// NotChecked means that the run was inconclusive.
 	NotChecked Verdict = iota
-	// Passed means that all claimed guarantees held.
+	// Passed means that the store kept all guarantees that its driver claims.
 	Passed
 	// Failed means that a guarantee was violated.
 	Failed

@@ -54,7 +54,8 @@ type Options struct {
 	// Clients is the number of concurrent clients, and Rate their total operations per second. Hot
 	// is the number of heavily contended keys, and Spread the number of other keys.
 	Clients, Rate, Hot, Spread int
-	// Coordination adds the workload of watches, leases and locks, if the driver claims them.
+	// Coordination adds the workload of watches, leases and locks. It is ignored if the store does
+	// not support those, or if the harness did not start the nodes.
 	Coordination bool
 	// Links is the network between the nodes. The default is TCP proxies on loopback.
 	Links cluster.Links
@@ -141,8 +142,7 @@ type run struct {
 	load     *workload.Load
 	injector *faults.Injector
 	monitors sync.WaitGroup
-	// leakDetector has no lock: only the goroutine of sampleMetrics uses it, until that has
-	// returned.
+	// leakDetector needs no lock: while sampleMetrics runs, no other goroutine uses it.
 	leakDetector *leakDetector
 	progressMu   sync.Mutex // serializes the calls of Options.Progress
 
@@ -309,7 +309,8 @@ func (r *run) endSpan(i *faults.Injected) {
 
 // awaitRecovery waits until all nodes serve and a write has been acknowledged since healed, the
 // time at which a fault ended. It returns the time of the recovery, or 0 if another fault began
-// first. Both times count from the start of the plan.
+// first. After healTimeout it returns the current time and an error. All times count from the start
+// of the fault plan.
 func (r *run) awaitRecovery(ctx context.Context, healed time.Duration) (time.Duration, error) {
 	limit, cancel := context.WithTimeout(ctx, healTimeout)
 	defer cancel()
@@ -351,7 +352,8 @@ func (r *run) awaitHealed(ctx context.Context) {
 	wait.For(ctx, settleTime)
 }
 
-// finalReads waits until all nodes have applied the same index, and then reads every key.
+// finalReads waits until all nodes have applied the same Raft index, and then reads every key on
+// which the workload attempted a write.
 func (r *run) finalReads(ctx context.Context) {
 	r.setPhase("verifying")
 	limit, cancel := context.WithTimeout(ctx, verifyTimeout)

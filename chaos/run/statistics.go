@@ -46,8 +46,8 @@ func (r *Result) Kinds() []Kind {
 	return all
 }
 
-// WorstRecovery returns the longest recovery time. A recovery that the next fault interrupted
-// counts with its lower bound.
+// WorstRecovery returns the longest time that the cluster took to recover from a fault. If the next
+// fault interrupted a recovery, the time until that interruption counts.
 func (r *Result) WorstRecovery() time.Duration {
 	worst := time.Duration(0)
 	for _, i := range r.Faults {
@@ -56,8 +56,8 @@ func (r *Result) WorstRecovery() time.Duration {
 	return worst
 }
 
-// assumedRecovery is how long after a fault the throughput is left out of the fault-free average
-// (Calm), if the fault's recovery time was not measured.
+// assumedRecovery stands in for a fault's recovery time if that was not measured. Result.Calm
+// leaves this much time after the fault out of the fault-free throughput.
 const assumedRecovery = time.Second
 
 // Calm returns the acknowledged operations per second while no fault was active and the cluster had

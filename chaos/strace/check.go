@@ -9,8 +9,9 @@ import (
 // both the start and the duration of a call.
 const clockSlack = 2
 
-// checkDurability verifies that a majority had synced each write before it was acknowledged. The
-// writes were sequential, and no other request gets the status 201, so the k-th 201 of any node
+// checkDurability verifies that a majority of the nodes had synced each write before it was
+// acknowledged, and describes the first write for which that is not so. The writes were sequential,
+// and no other request gets the HTTP status 201, so the k-th such response in time, over all nodes,
 // acknowledges the k-th key.
 func checkDurability(traces []trace) (finding string, err error) {
 	var answered []int64

@@ -105,8 +105,9 @@ func micros(seconds, fraction string) int64 {
 	return s*1_000_000 + f
 }
 
-// durableAt returns when a key's entry became durable on the node, or 0 if it never did. That is
-// the end of the first successful sync of the file that started after the write had finished.
+// durableAt returns when the Raft log entry that writes key became durable on the node, in
+// microseconds since the epoch, or 0 if it never did. That is the end of the first successful sync
+// of the log file that started after the entry was written.
 func (t *trace) durableAt(key string) int64 {
 	best := int64(0)
 	for _, w := range t.writes[key] {

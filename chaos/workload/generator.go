@@ -131,8 +131,8 @@ func (g *generator) condition(a plan.Action, key string) history.Condition {
 	return history.Condition{}
 }
 
-// rangeRead returns a read of the hot keys, of ten other keys, or of the next page of the previous
-// range at the same revision.
+// rangeRead returns a range read of the heavily contended ("hot") keys, of ten of the other keys,
+// or of the next page of the previous range read, at that read's revision.
 func (g *generator) rangeRead() operation {
 	o := operation{
 		Operation: history.Operation{Client: g.client, Kind: history.Transact, Key: history.SeveralKeys}, kind: "range",
@@ -235,7 +235,8 @@ func (g *generator) rememberNextPage(o *operation, r *history.Operation) {
 	}
 }
 
-// key returns a random key. Most are hot keys, among which lower numbers are more frequent.
+// key returns a random key. Most often it is one of the few heavily contended ("hot") keys, among
+// which lower numbers are more frequent.
 func (g *generator) key() string {
 	if g.Below(100) < hotPercent {
 		return fmt.Sprintf("%shot-%02d", g.prefix, g.Below(1+g.Below(g.hot)))
@@ -259,7 +260,8 @@ func (g *generator) value() history.Value {
 	return history.Of(text + strings.Repeat("-", pad))
 }
 
-// observe remembers the key's revision from a result, for later conditional writes.
+// observe remembers what later operations need from r, the result of o: the key's revision for
+// conditional writes, or where the next page of a range read starts.
 func (g *generator) observe(o *operation, r *history.Operation) {
 	if o.Kind == history.Transact {
 		g.rememberNextPage(o, r)

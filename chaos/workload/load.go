@@ -194,7 +194,7 @@ func (w *worker) do(o operation) {
 	w.connection.mu.Lock()
 	client, clientCtx := w.connection.client, w.connection.ctx
 	w.connection.mu.Unlock()
-	// Only a client's crash cancels the operation, and not the end of the load.
+	// Only a simulated crash of the client cancels the operation; stopping the load does not.
 	ctx, cancel := context.WithTimeout(context.Background(), operationTimeout)
 	defer cancel()
 	defer context.AfterFunc(clientCtx, func() {

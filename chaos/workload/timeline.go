@@ -77,8 +77,8 @@ func (c *Counts) add(o history.Outcome) {
 	}
 }
 
-// Bucket summarizes the operations that completed within one Step. Latencies covers only the
-// acknowledged ones.
+// Bucket summarizes the operations that completed within one interval of the length Step. The field
+// Latencies covers only the acknowledged operations.
 type Bucket struct {
 	Counts
 	Latencies Latencies
@@ -207,8 +207,8 @@ func (t *Timeline) LastWrite() time.Duration {
 	return t.lastWrite
 }
 
-// Since returns the merged statistics of the latest completed time buckets, of which it takes the
-// given number, and the duration of that many buckets.
+// Since returns the merged statistics of the most recent past, and the duration that they cover.
+// buckets is how many completed intervals of the length Step it looks back.
 func (t *Timeline) Since(buckets int) (sum Bucket, over time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -30,7 +30,7 @@ type cluster struct {
 	nodes []*node
 }
 
-// node has the clients that connect to one server alone.
+// node is one server, with clients that connect to no other server.
 type node struct {
 	address string
 	client  *clientv3.Client

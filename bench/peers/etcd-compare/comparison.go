@@ -137,8 +137,8 @@ func (c *comparison) statsOf(name string) *methodStats {
 }
 
 // compareEvents compares the watch events of both stores, after both have reported progress up to
-// the current revision. If etcd would send no progress notification, it waits for the events
-// instead.
+// the current revision. etcd sends no progress notification if no watch is open or one starts at a
+// future revision; compareEvents then waits until the events match, or a timeout passes.
 func (c *comparison) compareEvents(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, replyTimeout)
 	defer cancel()

@@ -73,8 +73,8 @@ func runExamples(ctx context.Context, o *options, p clusterPair, t *table) error
 	return nil
 }
 
-// linkExamples builds a package in the directory to, from symbolic links to the examples in from
-// and a file with the content setup.
+// linkExamples creates a Go package in the new directory `to`, and returns its files: symbolic
+// links to the example files in the directory `from`, and a test file with the content setup.
 func linkExamples(from, to string, setup []byte) (files []string, err error) {
 	files = []string{filepath.Join(to, "setup_test.go")}
 	examples, err := filepath.Glob(filepath.Join(from, "example*_test.go"))

@@ -294,8 +294,8 @@ func (r *generator) compare() *pb.Compare {
 	return c
 }
 
-// compaction returns a compaction that is sent only after all watches have caught up. Otherwise
-// timing would decide which watches it cancels.
+// compaction returns a compaction request that is sent only after all watches have caught up.
+// Otherwise timing would decide which watches the compaction cancels.
 func (r *generator) compaction() request {
 	q := &pb.CompactionRequest{Revision: max(r.someRevision(), 2), Physical: r.oneIn(2)}
 	return request{message: q, compareEventsFirst: true}
@@ -313,8 +313,8 @@ func (r *generator) watch() request {
 	if r.oneIn(2) {
 		q.StartRevision = pick(r, r.someRevision(), r.someRevision(), r.compacted)
 	}
-	// Choose a new ID or that of an open watch, but never that of a compacted watch, which etcd
-	// keeps reserved.
+	// Give the new watch an unused ID or that of an open watch, but never that of a watch canceled
+	// by a compaction, because etcd keeps such an ID reserved.
 	if r.oneIn(6) {
 		r.lastWatchID++
 		q.WatchId = pick(r, append(slices.Clone(r.watches), r.lastWatchID)...)

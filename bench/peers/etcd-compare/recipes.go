@@ -260,8 +260,8 @@ func (p recipeRunner) syncEndpoints() []any {
 	return []any{strings.Join(c.Endpoints(), ",") == strings.Join(p.Addresses("http://"), ",")}
 }
 
-// fragments makes two watches on one stream receive a revision that exceeds their client's maximum
-// message size.
+// fragments tests fragmented watch responses. It makes two watches on one stream receive a revision
+// that exceeds their client's maximum message size, and returns how many events each got.
 func (p recipeRunner) fragments() []any {
 	c := must(clientv3.New(clientv3.Config{Endpoints: p.Addresses(""), MaxCallRecvMsgSize: 5 << 19}))
 	defer c.Close()

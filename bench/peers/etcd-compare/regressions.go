@@ -21,7 +21,7 @@ func regressions() (all []request) {
 	for _, message := range []proto.Message{
 		// The empty store has a revision, and no revision is compacted.
 		readAt(1), readAt(2), streamedRange{&pb.RangeRequest{Key: a, Revision: 1}}, &pb.HashKVRequest{},
-		// A watch may have both filters.
+		// A watch may filter out both puts and deletes.
 		createRequest(&pb.WatchCreateRequest{
 			Key: a, Filters: []pb.WatchCreateRequest_FilterType{
 				pb.WatchCreateRequest_NOPUT, pb.WatchCreateRequest_NODELETE,
@@ -35,9 +35,9 @@ func regressions() (all []request) {
 		&pb.LeaseTimeToLiveRequest{ID: -1},
 		// The header of a RangeStream at an old revision has the store's current revision.
 		&pb.PutRequest{Key: a}, streamedRange{&pb.RangeRequest{Key: a, Revision: 2}},
-		// Revision 1, etcd's empty store, has no counterpart in Lockstep's own numbering. It and
-		// negative revisions count as compacted in transactions too. The response that cancels a
-		// compacted watch has no revision.
+		// After a compaction, a read within a transaction must fail as compacted at a negative
+		// revision, and also at revision 1, etcd's empty store, which has no counterpart in
+		// Lockstep's own numbering. The response that cancels a compacted watch has no revision.
 		&pb.CompactionRequest{Revision: 3}, readAt(1), readAt(-1),
 		createRequest(&pb.WatchCreateRequest{Key: a, StartRevision: 2}),
 		&pb.PutRequest{Key: a, Value: make([]byte, 3<<19+1)},
@@ -55,8 +55,9 @@ func regressions() (all []request) {
 	return append(all, largeRevision(3<<19-100)...)
 }
 
-// largeRevision returns requests that delete more data in one revision than a watch fragment holds.
-// With values of 1 MiB it is also more than Lockstep's store returns from a transaction.
+// largeRevision returns requests that put four values of valueBytes each, and then delete them in
+// one revision, whose events are too large for one fragment of a watch response. With values of 1
+// MiB, the deleted data is also more than Lockstep's store returns from a transaction.
 func largeRevision(valueBytes int) (all []request) {
 	for i := range byte(4) {
 		all = append(all, request{

@@ -17,7 +17,8 @@ type row struct {
 	names          []string
 }
 
-// add records a check with the given result, or as failed if err is not nil.
+// add records the result of the check with the given name, for a client such as etcdctl. If err is
+// not nil, it prints err and records the check as failed instead.
 func (t *table) add(client, name, result string, err error) {
 	if err != nil {
 		fmt.Printf("%s, %s: %v\n", client, name, err)

@@ -114,9 +114,10 @@ func (w *watchStream) record(id int64, format string, args ...any) {
 	w.events[id] = append(w.events[id], fmt.Sprintf(format, args...))
 }
 
-// advance records that a response for the watch id covers the revisions first to last. For Lockstep
-// it checks that the response neither splits a revision nor moves the watch backwards. A violation
-// is recorded as an event, and so shows as a difference from etcd.
+// advance records that a response for the watch with the given id covers the revisions first to
+// last. For Lockstep it checks that the response neither splits a revision nor moves the watch
+// backwards. A violation is recorded among the watch's events, and so shows as a difference from
+// etcd.
 func (w *watchStream) advance(id, first, last int64) {
 	switch open := w.open[id]; {
 	case !w.lockstep:

@@ -79,9 +79,9 @@ func (h *httpClient) Close() error {
 	return nil
 }
 
-// Do retries the operation until it has a result or ctx is done. at is the number of the node to
-// use, or 0 for any. A write that may have taken effect is retried only within a session; otherwise
-// its outcome is unknown.
+// Do retries the operation until it has a result, the store rejects it permanently, or ctx is done.
+// at is the number of the node to use, or 0 for any. A write that may have taken effect is retried
+// only within a session; otherwise its outcome is unknown.
 func (h *httpClient) Do(ctx context.Context, o history.Operation, at int) (history.Operation, error) {
 	var t sequenceNumber
 	if h.sessions && o.Kind != history.Get {

@@ -72,7 +72,8 @@ func (s *Store) Open(way string, all []driver.Addresses) (driver.Client, error) 
 	return Open(s.dialect, all, way == SessionWay), nil
 }
 
-// Open returns a client for a store with the given dialect, with or without a session.
+// Open returns a client for a store with the given dialect. all holds each node's addresses. If
+// session is set, the client writes within a session, so that the store deduplicates its retries.
 func Open(d Dialect, all []driver.Addresses, session bool) driver.Client {
 	return newHTTP(d, all, session)
 }

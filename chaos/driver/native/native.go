@@ -106,7 +106,8 @@ func (n *Native) Command(p driver.Place) (line, environ []string) {
 			f.ID, f.Public.Peer, f.Public.HTTP, f.Public.GRPC))
 	}
 	environ = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "LOCKSTEP_") })
-	// The limit is set as kv.data-bytes-max, because earlier releases lack memory-limit.
+	// The node's share of memory is set through the option kv.data-bytes-max, because earlier
+	// releases lack the option memory-limit.
 	if n.DataBytesShared > 0 {
 		share := n.DataBytesShared / int64(max(1, len(p.Founders)))
 		environ = append(environ, fmt.Sprint("LOCKSTEP_KV_DATA_BYTES_MAX=", share))
@@ -198,7 +199,8 @@ func (n *Native) Metrics(ctx context.Context, p driver.Place) (map[string]float6
 	return values, lines.Err()
 }
 
-// Leave removes a member.
+// Leave removes the member with the given ID from the cluster. all holds the addresses of the nodes
+// to ask.
 func (n *Native) Leave(ctx context.Context, id uint64, all []driver.Addresses) error {
 	return n.changeMembership(ctx, all, kvpb.MemberChange_MEMBER_CHANGE_REMOVE, &kvpb.Member{Node: id},
 		func(m *kvpb.MembersResponse) bool {

@@ -78,7 +78,7 @@ func StartEtcd(c *Config) (*Etcd, error) {
 }
 
 // Close stops the cluster. It panics if a node crashed, because the test may finish without reading
-// Err.
+// the channel that the method Err returns.
 func (e *Etcd) Close() {
 	defer close(e.errs)
 	e.Stop()
