@@ -12,7 +12,8 @@ import (
 type applyQueue struct {
 	messages []*raftpb.Message // MsgStorageApply, oldest first
 	next     int               // number of applied entries in messages[0]
-	// work is the work done in this Step, in the unit of Config.ApplyBytesMax.
+	// work is how much of its budget for applying entries (Config.ApplyBytesMax) the current Step
+	// has used.
 	work       uint64
 	term       uint64 // term of the last applied entry
 	ackedIndex uint64 // last index reported to raft as applied; <= machine.Applied
@@ -34,7 +35,8 @@ func (q *applyQueue) endStep(c *Config) { q.work = max(q.work, c.ApplyBytesMax) 
 func (q *applyQueue) hasWork() bool { return len(q.messages) > 0 && !q.blocked }
 
 // applyNext applies the remaining entries of the oldest MsgStorageApply, within the Step's budget.
-// It returns true if it reported something to raft, which may then have a new Ready.
+// It returns true if it reported applied entries or a membership change to raft, which may then
+// have a new Ready.
 func (n *Node) applyNext() bool {
 	q := &n.applies
 	// Apply nothing while a received snapshot is pending. Raft adopts a snapshot's membership as
@@ -79,8 +81,9 @@ func (n *Node) popApply() {
 	n.deliver(m.GetResponses())
 }
 
-// applyCommands applies an entry's batch of commands, within the Step's budget. It reports whether
-// the entry is complete.
+// applyCommands applies the commands of the log entry e, as far as the Step's budget
+// (Config.ApplyBytesMax) allows. It reports whether all are applied; if not, a later call
+// continues.
 func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	q := &n.applies
 	n.assertNextIndex(e)
@@ -94,9 +97,9 @@ func (n *Node) applyCommands(e *raftpb.Entry) (done bool) {
 	done, id, results := n.machine.Continue(int((n.config.ApplyBytesMax - q.work) / kv.KeyWork))
 	q.id, q.results = id, results
 	q.work += n.machine.Work() - before
-	// An entry that needed several Steps is the last one of this Step, even if it completes now. A
-	// snapshot can start only between two entries, and every Step of a busy node would otherwise
-	// end in the middle of an entry.
+	// If this entry needs several Steps, apply nothing after it in this Step, even if it has just
+	// completed. A snapshot can start only between two entries, and every Step of a busy node would
+	// otherwise end in the middle of an entry.
 	if q.paused || !done {
 		q.endStep(&n.config)
 	}
@@ -110,8 +113,9 @@ func (n *Node) assertNextIndex(e *raftpb.Entry) {
 	}
 }
 
-// finishEntry does the rest of applying an entry, after its commands: it updates the counters,
-// replies to the proposals, and applies a membership change.
+// finishEntry completes the application of the log entry e, whose commands are already applied. It
+// records the entry's term, counts the entry towards the next snapshot, replies to the proposals
+// that the entry decides, and applies e if it is a membership change.
 func (n *Node) finishEntry(e *raftpb.Entry) {
 	n.applies.term = e.GetTerm()
 	if n.role.State == Leader && e.GetTerm() == n.term {

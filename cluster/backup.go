@@ -17,8 +17,9 @@ type backupState struct {
 	frozenLast bool
 }
 
-// startBackupOrSnapshot starts a backup or a snapshot, if one is due. The machine can be frozen for
-// only one at a time. If both are due they alternate, so that neither starves.
+// startBackupOrSnapshot starts a backup or a snapshot, if one is due. The state machine can be
+// frozen for only one of them at a time. If both are due they alternate, so that neither starves. A
+// request for a backup that cannot start now is dropped; the driver repeats it.
 func (n *Node) startBackupOrSnapshot() {
 	if !n.backups.frozenLast {
 		n.startBackup()

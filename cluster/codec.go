@@ -25,7 +25,8 @@ type decoder struct{ wire.Reader }
 
 func decode(b []byte) *decoder { return &decoder{wire.Read(b)} }
 
-// end returns the first decoding error. Trailing bytes are an error, too.
+// end returns the first decoding error, or nil. Trailing bytes are an error, too. The argument what
+// names the decoded thing in the error, such as "message".
 func (d *decoder) end(what string) error {
 	if err := d.End(); err != nil {
 		return &DecodeError{what, err.Offset, err.Reason}

@@ -32,12 +32,13 @@ type Config struct {
 	// context; default 4. A late response to the earlier round is still used.
 	ReadRetryTicks int
 
-	// EntryBytesMax and EntryCommandsMax bound what is batched into one entry; a single command
-	// always fits. Defaults 1 MiB + 64 KiB and 4,096.
+	// EntryBytesMax and EntryCommandsMax bound the size and the number of the commands that are
+	// batched into one log entry; defaults 1 MiB + 64 KiB and 4,096. A single larger command gets
+	// an entry of its own.
 	EntryBytesMax    int
 	EntryCommandsMax int
-	// MessageBytesMax bounds the entries of one append message; default 1 MiB. A single entry
-	// always fits.
+	// MessageBytesMax bounds the total size of the log entries in one append message; default 1
+	// MiB. A single larger entry is still sent, alone.
 	MessageBytesMax uint64
 	// InflightMax and InflightBytesMax bound the unacknowledged append messages to one peer;
 	// defaults 64 and 16 MiB. High values defeat batching on a fast network.
@@ -46,8 +47,9 @@ type Config struct {
 	// UncommittedBytesMax bounds a leader's uncommitted entries; proposals above it are refused.
 	// Default 64 MiB.
 	UncommittedBytesMax uint64
-	// ApplyBytesMax bounds what one Step applies; default 2 MiB. It counts the bytes of entries and
-	// the machine's work (kv.Machine.Work), in which a key that is written is about 4 KiB.
+	// ApplyBytesMax bounds how much of the log one Step applies; default 2 MiB. It counts the bytes
+	// of the entries plus the state machine's CPU cost (kv.Machine.Work), in which writing one key
+	// counts as about 4 KiB.
 	ApplyBytesMax uint64
 	// PendingMax bounds the proposals without a reply and, separately, the reads; default 65,536
 	// each.
@@ -99,18 +101,19 @@ type Config struct {
 
 	// Machine holds the options of the state machine.
 	Machine kv.Options
-	// VersionMax is the newest batch version to which this node lets the cluster upgrade; default
-	// kv.BatchVersion.
+	// VersionMax is the newest version of the command format to which this node lets the cluster
+	// upgrade; default kv.BatchVersion.
 	VersionMax uint64
-	// Limits are the initial replicated limits, which the cluster adopts when it upgrades to state
-	// version 2. After that the limits in the state apply.
+	// Limits are the initial values of the replicated limits. The cluster adopts each limit when it
+	// upgrades to the version of the command format that introduced it. After that the value in the
+	// replicated state applies.
 	Limits kv.Limits
-	// FoundingVersion is the state version to which the cluster upgrades by itself, once all
-	// members support it; 0: none. It is set at every start of the nodes that bootstrapped the
-	// cluster empty.
+	// FoundingVersion is the version of the command format (kv.BatchVersion) to which the cluster
+	// upgrades without a client's request, once all members support it; 0: none. The driver sets it
+	// at every start of a node that bootstrapped the cluster without data.
 	FoundingVersion uint64
-	// FoundersVersion is the newest batch version that all founding nodes supported when the
-	// cluster formed; 0: not known.
+	// FoundersVersion is the newest version of the command format (kv.BatchVersion) that all
+	// founding nodes supported when the cluster formed; 0: not known.
 	FoundersVersion uint64
 	// MemoryBytes is this node's memory budget for data plus history; 0: not known. The leader
 	// replicates the smallest budget among all members as kv.Limits.MemoryBytes.
@@ -192,7 +195,8 @@ func (c *Config) validateBounds() error {
 	return nil
 }
 
-// raftConfig translates c into raft's configuration.
+// raftConfig translates c into raft's configuration. The argument applied is the index of the last
+// log entry that the state machine has applied.
 func (c *Config) raftConfig(storage raft.Storage, applied uint64) *raft.Config {
 	return &raft.Config{
 		ID:                        c.ID,

@@ -56,9 +56,9 @@ func (n *Node) probeDisk() {
 }
 
 // resignIfDiskHangs gives up leadership if this node's disk hangs and the other voters can commit
-// without it. Otherwise the node stays leader, because reads still work. After it steps down, the
-// next leader decides the fate of its pending proposals. This node cannot apply them, so it reports
-// them as Unknown at once.
+// without it. If they cannot, the node stays leader as long as it can serve reads. Once it is not
+// the leader, it reports its pending proposals as Unknown at once: the next leader may commit them,
+// but this node cannot apply them.
 func (n *Node) resignIfDiskHangs() {
 	if !n.isDiskHung() {
 		n.triedTransferees = n.triedTransferees[:0]

@@ -93,12 +93,12 @@ type Reply struct {
 	Outcome Outcome
 	Reason  Reason
 	Leader  uint64 // 0 when not known
-	// Index is, for a read that is Done, an index up to which the machine has applied the log. For
-	// a proposal it is the index of its entry.
+	// Index is a log index. For a read that is Done, the state machine has applied the log at least
+	// up to it. For a write, it is the index of the write's log entry.
 	Index  uint64
 	Result kv.Result // the result of a proposal that is Done
-	// Txn holds what a transaction read and replaced. It is nil for other commands, and if this
-	// node does not have the response.
+	// Txn is the response of a transaction: the keys that it read, and the previous values of those
+	// that it changed. It is nil for other commands, and if this node does not have the response.
 	Txn *kv.TxnResponse
 	// Behind lists, with ReasonMembersBehind, the members that must be upgraded before the request
 	// can be accepted.

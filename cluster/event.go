@@ -22,7 +22,8 @@ const (
 	EventRead
 	// EventChangeMember (ID, Change) requests a membership change.
 	EventChangeMember
-	// EventTransfer (ID, Peer) transfers leadership to the peer, or to the best voter if Peer is 0.
+	// EventTransfer (ID, Peer) transfers leadership to the peer, or to the most up-to-date active
+	// voter if Peer is 0.
 	EventTransfer
 	// EventSnapshotSaved (Index) says that the snapshot file of that index is durable. If it could
 	// not be written, Failed is set and Index is 0.
@@ -45,16 +46,19 @@ const (
 	// EventSnapshotUnreadable (Index) says that the snapshot file of that index is damaged or
 	// missing, or that the disk fails to read it.
 	EventSnapshotUnreadable
-	// EventSnapshotInstalled (Staged) delivers the machine that Effects.Install asked for.
+	// EventSnapshotInstalled (Staged) delivers the state machine that the driver has built from a
+	// received snapshot, as Effects.Install asked.
 	EventSnapshotInstalled
-	// EventMemberVersion (Peer, Index) reports the newest batch version that the peer supports. The
-	// field Index holds that version, not a log index.
+	// EventMemberVersion (Peer, Index) reports the newest version of the command format
+	// (kv.BatchVersion) that the peer supports. The field Index holds that version, not a log
+	// index.
 	EventMemberVersion
 	// EventGet (ID) is a linearizable read that will call only kv.Machine.Get, and therefore need
 	// not wait until a large range delete is completely applied.
 	EventGet
-	// EventBackup (ID) asks for Effects.Backup in this Step. The driver repeats it until it gets
-	// one.
+	// EventBackup (ID) asks the node to freeze its state for a backup, and to return it in
+	// Effects.Backup of the same Step. If the node cannot do that now, the driver repeats the
+	// event.
 	EventBackup
 	// EventBackupWritten says that the driver has stopped reading Effects.Backup, whether or not
 	// the backup is complete.

@@ -102,8 +102,8 @@ func DecodeEvent(b []byte) (Event, error) {
 	return e, nil
 }
 
-// appendCommand encodes a single command of batch version 1. It does not use kv.AppendBatch,
-// because the command has no batch id yet.
+// appendCommand encodes a single command with the fields of version 1 of the command format. It
+// does not use kv.AppendBatch, because the command has no kv.BatchID yet.
 func appendCommand(dst []byte, c *kv.Command) []byte {
 	dst = appendUvarints(dst,
 		uint64(c.Kind), uint64(c.Condition), c.ConditionRevision, c.Session, c.Sequence, c.Acknowledged,
@@ -113,9 +113,10 @@ func appendCommand(dst []byte, c *kv.Command) []byte {
 	return append(dst, c.Nonce[:]...)
 }
 
-// needsBatchEncoding reports whether a command is encoded as a batch without an id, because it has
-// fields beyond batch version 1. It is false for a command with an unknown kind or condition, which
-// no batch can hold: events carry what clients send, valid or not.
+// needsBatchEncoding reports whether AppendEvent must encode the command with kv.AppendBatch,
+// because it uses features that version 1 of the command format lacks. It is false for a command
+// with an unknown kind or condition, which kv.AppendBatch cannot encode: events carry what clients
+// send, valid or not.
 func needsBatchEncoding(c *kv.Command) bool {
 	return c.BatchVersion() > 1 && c.Kind <= kv.SetMemory && c.Condition <= kv.RevisionEquals
 }

@@ -22,17 +22,19 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 		return &kv.Command{Kind: kv.SetMemory, Limits: &kv.Limits{MemoryBytes: n.smallestMemory()}}
 	case n.diskLow && m.HistoryBytes() > diskLowHistoryBytes &&
 		(m.Limits().HistorySpareBytes > 0 || m.Compacted() == m.Revision()-1):
-		// Compact the history, because puts are refused until a smaller snapshot frees disk space.
-		// Without a compaction, deleted values would stay in every snapshot if the history does not
-		// expire by age, or if they belong to the newest revision.
+		// Compact the MVCC history, so that the next snapshot is smaller: puts are refused until
+		// such a snapshot frees disk space. Deleted values would otherwise stay in every snapshot
+		// in two cases: the history does not expire by age, or only the newest revision is left to
+		// compact.
 		return &kv.Command{Kind: kv.Compact, Revision: m.Revision()}
 	}
 	return nil
 }
 
-// smallestMemory returns the smallest budget for data plus history among the members. While a
-// member has not reported its budget, the result does not rise, because that member may be the
-// smallest.
+// smallestMemory returns the smallest Config.MemoryBytes (the memory budget for data plus history)
+// among the members, or 0 if none is known. A member that has not reported its budget counts with
+// the current replicated limit, so the result does not rise: that member may have the smallest
+// budget.
 func (n *Node) smallestMemory() (smallest uint64) {
 	for i := range n.members.Members {
 		bytes := n.memberMemory[n.members.Members[i].ID]
@@ -46,9 +48,10 @@ func (n *Node) smallestMemory() (smallest uint64) {
 	return smallest
 }
 
-// proposeLeaderCommand proposes the result of nextLeaderCommand, and reports whether it did. These
-// commands precede those of clients, and only one is in flight at a time. They wait for a pending
-// membership change, because its new member has not reported its version and memory yet.
+// proposeLeaderCommand proposes a command that the leader issues itself (see nextLeaderCommand),
+// and reports whether it did. Such commands precede those of clients, and only one is in flight at
+// a time. None is proposed while a membership change is pending, because a new member has not
+// reported its version and memory budget yet.
 func (n *Node) proposeLeaderCommand() bool {
 	p := &n.proposals
 	if n.role.State != Leader || n.applies.term != n.term || n.failed != nil ||

@@ -67,13 +67,17 @@ func (c *Config) leaderLeaseNanos() int64 {
 	return int64(c.ElectionTicks-2)*c.TickNanos - c.LeaseDriftNanos
 }
 
-// isValid reports whether reads that were received before now may be served locally. It is false
-// unless this Step has a fresh time, because the process may have been paused since the last one.
+// isValid reports whether the leader lease holds at the time now, so that reads that arrived before
+// then may be served locally. It is false unless this Step had an EventTick, because the process
+// may have been paused since an earlier one. It is also false if the monotonic and the wall clock
+// have drifted apart.
 func (l *leaderLease) isValid(now int64) bool {
 	return l.clockFresh && now < l.until && l.lastTick.driftSince(l.leaseStart) <= l.driftMax
 }
 
-// extend renews the leader lease from the start of a ReadIndex round that a quorum has confirmed.
+// extend renews the leader lease after a quorum has confirmed a ReadIndex round. The argument start
+// is the time at which that round began. It does nothing without Config.LeaseReads, or if a leader
+// transfer was attempted in term.
 func (l *leaderLease) extend(start int64, c *Config, term uint64) {
 	if c.LeaseReads && l.disabledTerm != term {
 		l.until, l.leaseStart = max(l.until, start+c.leaderLeaseNanos()), l.roundStart

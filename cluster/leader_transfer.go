@@ -8,8 +8,8 @@ import (
 // leaderTransfer is a transfer of leadership that is in progress.
 type leaderTransfer struct {
 	active bool // raft is transferring; nothing is proposed meanwhile
-	// waiting is true while no voter has responded yet. The transfer is then not active, and writes
-	// continue.
+	// waiting is true while the transfer waits for a heartbeat response from any voter that could
+	// take over. The field active is then false, and writes continue.
 	waiting  bool
 	cause    transferCause
 	id       uint64 // request id; 0 for transferDiskHangs
@@ -22,13 +22,15 @@ type transferCause uint8
 
 const (
 	transferRequested transferCause = iota
-	// transferRemoval means that this leader is to be removed, which only its successor may do.
+	// transferRemoval means that this leader was asked to remove itself from the cluster. Only its
+	// successor may propose that removal.
 	transferRemoval
 	transferDiskHangs // this leader's disk hangs; no request waits for the result
 )
 
-// onTransfer transfers leadership to a voter, or to the most up-to-date one if to is 0. The request
-// is Done once another node leads.
+// onTransfer handles the request with the given id to transfer leadership. The argument to is the
+// voter that should take over, or 0 for the most up-to-date one. The request is Done once another
+// node leads.
 func (n *Node) onTransfer(id, to uint64) {
 	if !n.isLeader() {
 		n.refuse(id, n.notLeaderReason())
@@ -150,9 +152,10 @@ func (n *Node) settleTransfer() {
 	n.reply(r)
 }
 
-// beginWaitingTransfer starts the waiting transfer if some voter has responded. It runs on each
-// tick instead of at the first response, because the first voter to respond may be far behind, and
-// the others respond within the same tick.
+// beginWaitingTransfer starts a leader transfer that was waiting for a responsive voter, if there
+// is one now, and reports whether it did. It runs on each tick instead of at the first heartbeat
+// response, because the first voter to respond may be far behind, and the others respond within the
+// same tick.
 func (n *Node) beginWaitingTransfer() bool {
 	if !n.isLeader() {
 		return false

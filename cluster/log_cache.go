@@ -21,8 +21,9 @@ type logCache struct {
 	entries            []*raftpb.Entry
 	bytes              uint64 // total size of the entries' data
 
-	// snapshot is the newest snapshot whose file is durable on this node, or zero. If it is older
-	// than offset, it cannot be sent to a follower.
+	// snapshot is the newest snapshot whose file is durable on this node, or zero. If its index is
+	// below the field offset, it cannot be sent to a follower, because the cache lacks the entries
+	// that follow it.
 	snapshot          SnapshotMark
 	snapshotConfState *raftpb.ConfState
 	confIndex         uint64 // index of the last applied membership change
@@ -55,9 +56,10 @@ func newLogCache(r *Recovered) (*logCache, error) {
 	return c, nil
 }
 
-// initOffset sets offset and offsetTerm, and returns the recovered entries that follow offset.
-// Entries at or below the snapshot are kept for followers that lag slightly. The first of those
-// becomes the offset, of which only the term is kept.
+// initOffset sets c.offset and c.offsetTerm, the index and term of the entry before the cache's
+// first one, and returns the recovered entries to cache. Entries that the snapshot covers are kept
+// for followers that lag slightly, provided that they lead up to the snapshot's index and term. The
+// oldest of those is not returned: it provides c.offset and c.offsetTerm.
 func (c *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 	c.offset, c.offsetTerm = r.Snapshot.Index, r.Snapshot.Term
 	entries := r.Entries

@@ -25,7 +25,8 @@ const (
 	tailEntryBytes = 512
 )
 
-// tailBounds limit the log cache. The tighter of the two bounds applies.
+// tailBounds limits the number and the total size of the log entries that are kept in memory. The
+// tighter of the two bounds applies.
 type tailBounds struct{ entries, bytes uint64 }
 
 // tail returns the bounds on the applied log entries that stay in memory, given the size of data
@@ -78,8 +79,10 @@ func (n *Node) trimLogCache() {
 	n.log.trim(applied, pinned.entries, pinned.bytes)
 }
 
-// canAcceptEntries reports whether a follower has memory for more entries. While it installs a
-// snapshot it applies nothing, so it cannot trim its cache. The leader resends dropped entries.
+// canAcceptEntries reports whether a follower has memory for more log entries. Normally
+// Config.MemoryLimit decides that. While the follower installs a snapshot it applies nothing, so it
+// cannot trim its log cache, and the size of that cache decides. The leader resends the entries
+// that a follower drops.
 func (n *Node) canAcceptEntries() bool {
 	if !n.isInstalling() {
 		return !n.overMemoryLimit()

@@ -43,10 +43,11 @@ func (t *logTime) takeMillis(now int64) (millis uint64) {
 	return uint64(passed)
 }
 
-// batchTime returns the time up to which an entry may advance log time, given the commands that
-// stay queued after it. The time is no later than their arrival, because otherwise a lease could
-// expire while its keep-alive waits in the queue. It is still after the arrival of the entry's own
-// keep-alives, so none of those is dated too early.
+// batchTime returns the time on this node's clock up to which the next log entry may advance the
+// replicated clock, by which leases expire. The argument remaining holds the commands that stay
+// queued after that entry. The result is no later than their arrival, because otherwise a lease
+// could expire while its keep-alive waits in the queue. Nor is it before the arrival of the entry's
+// own keep-alives, so none of those is dated too early.
 func (n *Node) batchTime(remaining []queuedProposal) int64 {
 	if len(remaining) > 0 {
 		return remaining[0].arrived
@@ -54,8 +55,9 @@ func (n *Node) batchTime(remaining []queuedProposal) int64 {
 	return n.clock.now
 }
 
-// logTimeNanos is how long a leader waits for a client's batch before it proposes an empty one to
-// advance log time. It is less than kv.ElapsedMillisMax, so that no time is dropped.
+// logTimeNanos is the longest that a leader waits for a client's write before it proposes an empty
+// batch to advance the replicated clock, by which leases expire. It is less than
+// kv.ElapsedMillisMax, the most that one batch can add to that clock, so that no time is dropped.
 const logTimeNanos = 1_000_000_000
 
 // logTimeNanosMin is the shortest time that a leader waits before it proposes an empty batch to
@@ -63,15 +65,18 @@ const logTimeNanos = 1_000_000_000
 // logTimeNanos.
 const logTimeNanosMin = 100_000_000
 
-// isSnapshotDue reports whether the elapsed time should be written to the log now. Time that a
-// leader has not written is lost when it is deposed, so a new leader waits no longer than it has
-// been leading. Otherwise no lease would expire while leaders change every second.
+// isDue reports whether the leader should now propose an empty batch that adds the elapsed time to
+// the replicated clock, by which leases expire. Time that a leader has not proposed is lost when it
+// is deposed, so a new leader waits no longer than it has been leading (but at least
+// logTimeNanosMin). Otherwise no lease would expire while leaders change every second.
 func (t *logTime) isDue(now int64) bool {
 	return now-t.loggedUntil >= min(max(t.loggedUntil-t.began, logTimeNanosMin), logTimeNanos)
 }
 
-// proposeTimeIfDue proposes an empty batch if leases or request keys wait to expire and no other
-// batch has advanced log time recently. Otherwise they would never expire in an idle cluster.
+// proposeTimeIfDue proposes an empty batch, which advances the replicated clock, if leases or
+// request keys (idempotency keys) exist and no other batch has advanced that clock recently.
+// Otherwise they would never expire in an idle cluster. It also proposes one if expired leases wait
+// to be removed.
 func (n *Node) proposeTimeIfDue() {
 	waits := n.machine.RequestKeys() > 0 || n.machine.LeaseCount() > 0
 	if waits && n.logTime.isDue(n.clock.now) || n.machine.LeasesDue() {
@@ -79,9 +84,10 @@ func (n *Node) proposeTimeIfDue() {
 	}
 }
 
-// proposeLeaseExpiry proposes an empty batch at once if the last entry left expired leases behind,
-// because one entry deletes at most kv.LeaseEndKeysMax keys. The leases are removed when the batch
-// is applied, by expireLeases in package kv.
+// proposeLeaseExpiry proposes an empty batch if expired leases still wait to be removed, and
+// reports whether it did. Applying any batch removes such leases (see expireLeases in package kv),
+// but deletes at most kv.LeaseEndKeysMax of their keys, so several may be needed. It tries only
+// once for each applied index.
 func (n *Node) proposeLeaseExpiry() bool {
 	if applied := n.machine.Applied(); n.machine.LeasesDue() && n.logTime.expiryIndex != applied {
 		n.logTime.expiryIndex = applied

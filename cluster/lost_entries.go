@@ -65,8 +65,8 @@ func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 type ackTracker struct {
 	// index is the highest index that this process has acknowledged in term.
 	term, index uint64
-	// claimed is the highest commit index that a heartbeat has carried while that was above the
-	// field index. A leader sends only commit indexes that it believes this node has acknowledged.
+	// claimed is the highest commit index that clampCommit has lowered in this term. A heartbeat
+	// carries only a commit index that the leader believes this node has acknowledged.
 	claimed uint64
 }
 
@@ -77,9 +77,11 @@ func (a *ackTracker) advanceTerm(term uint64) {
 	}
 }
 
-// clampCommit lowers a heartbeat's commit index to what this process has acknowledged. The response
-// then asks the leader for an append, which compares the logs. That either confirms the remaining
-// entries, or lets noteAcknowledgement detect the loss.
+// clampCommit returns the heartbeat m, or a copy with a lower commit index if m's is above both
+// this node's commit index and what it has acknowledged in this term since it started. The
+// heartbeat response then asks the leader for an append, which compares the two logs. That either
+// confirms the entries up to the original commit index, or lets noteAcknowledgement detect their
+// loss.
 func (n *Node) clampCommit(m *raftpb.Message) *raftpb.Message {
 	a := &n.acks
 	a.advanceTerm(m.GetTerm())
@@ -113,9 +115,10 @@ func (n *Node) onLogCheckRequest(m *raftpb.Message) {
 	}
 }
 
-// noteAcknowledgement inspects each append response that this node sends. Within a term, a leader's
-// log always contains what this node acknowledged to it. So rejecting an index that a heartbeat
-// claimed as acknowledged proves that entries were lost.
+// noteAcknowledgement inspects an append response that this node sends. If it accepts entries,
+// their index is recorded as acknowledged. If it rejects an index that, according to a heartbeat,
+// this node has acknowledged before, the node stops. Within a term a leader's log always contains
+// what was acknowledged to it, so such a rejection proves that this node has lost entries.
 func (n *Node) noteAcknowledgement(m *raftpb.Message) {
 	a := &n.acks
 	a.advanceTerm(m.GetTerm())

@@ -149,8 +149,9 @@ func (m *Membership) checkAdd(c *MemberChange, known bool) string {
 // MembersMax bounds the members of a cluster.
 const MembersMax = 64
 
-// Full returns why no member can be added, or "". Removed ids count against the limit too, because
-// every snapshot lists them.
+// Full returns why no member can be added, or "". The membership has at most MembersMax members,
+// and its encoding, which every snapshot holds, at most kv.ClusterBytesMax bytes. That encoding
+// includes the ids of removed members.
 func (m *Membership) Full() string {
 	if len(m.Members) >= MembersMax {
 		return fmt.Sprintf("the cluster has %d members, at most %d", len(m.Members), MembersMax)
@@ -262,8 +263,8 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 		return
 	}
 	if prop.Entries[0].GetType() != raftpb.EntryConfChangeV2 {
-		// Raft does not know yet that an earlier change is applied, and has replaced this one with
-		// an empty entry.
+		// Raft has replaced this membership change with an empty entry, because it does not know
+		// yet that the previous change is applied.
 		n.refuse(id, ReasonOverloaded)
 		return
 	}
@@ -311,10 +312,11 @@ func (n *Node) isRemovalFromEven(c *MemberChange) bool {
 	return c.Kind == Remove && !n.isLearner(c.Member.ID) && n.members.voters()%2 == 0
 }
 
-// mustBeDurableFirst reports whether an append message must wait until its entries are durable on
-// this leader. That applies to the first entries of a term if the number of voters is even. The
-// recipient may be a voter whose removal this node forgot in a power loss, and which must not
-// receive later entries; see isRemovalFromEven.
+// mustBeDurableFirst reports whether the append message m must wait until its entries are durable
+// on this leader. That applies if the number of voters is even and the leader has applied no entry
+// of its term yet. The recipient may then be a removed voter, whose removal this node does not know
+// to be committed after a power loss. Such a voter must not get a longer log than this node's, or
+// it would deny this node its vote; see isRemovalFromEven.
 func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	entries := len(m.GetEntries())
 	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() &&
@@ -365,7 +367,8 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 	n.settleChange(origin, valid)
 }
 
-// changeOrigin identifies the request that caused a membership change.
+// changeOrigin identifies the request that caused a membership change: the proposing node's id, its
+// Config.Epoch, and the proposal's sequence number.
 type changeOrigin struct{ node, epoch, sequence uint64 }
 
 // settleChange replies to the request for a membership change that was just applied, if this node

@@ -9,7 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// membershipVersion is the first number of an encoded membership.
+// membershipVersion is the version of a membership's encoding, which begins with this number.
 const membershipVersion = 1
 
 // AppendMembership encodes a membership and its ConfState for kv.Meta.Cluster: version, list of
@@ -64,8 +64,8 @@ func (m *Membership) encode(cs *raftpb.ConfState) []byte {
 const (
 	// memberBytesMin is the smallest encoded member: id, instance, learner, three empty addresses.
 	memberBytesMin = 1 + 16 + 1 + 3
-	// memberBytesMax is the most that a new member adds: the longest id and addresses, plus its id
-	// in the ConfState.
+	// memberBytesMax is the most bytes that a new member adds to an encoded membership: the longest
+	// id and addresses, plus its id in the ConfState.
 	memberBytesMax = 10 + 16 + 1 + 3*(2+AddressBytesMax) + 10
 )
 

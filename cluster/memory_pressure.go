@@ -20,7 +20,8 @@ type memoryReports struct {
 	fullUntil uint64            // expiry of the last report that a follower is near its limit
 }
 
-// nearMemoryLimit reports whether puts should pause for this node.
+// nearMemoryLimit reports whether this node's memory use is so close to Config.MemoryLimit that it
+// needs puts to pause.
 func (n *Node) nearMemoryLimit() bool { return n.memoryFull(0) }
 
 // overMemoryLimit reports whether this node has so little memory left that it must accept no more
@@ -44,8 +45,8 @@ func (n *Node) memoryFull(margin uint64) bool {
 	if transient+queued >= noticeable && held+queued+n.log.bytes+buffers >= most {
 		return true
 	}
-	// While a snapshot is being saved, also check what a restart would need: the store, and all
-	// entries since the last complete snapshot.
+	// While a snapshot is being saved, also check how much memory a restart would need: the data
+	// and history, plus all log entries since the last complete snapshot.
 	s := &n.snapshots
 	store := uint64(n.machine.DataBytes() + n.machine.HistoryBytes())
 	return s.saving != nil && s.since.bytes >= noticeable &&
@@ -60,7 +61,8 @@ func (n *Node) reportMemory(m *raftpb.Message) {
 	}
 }
 
-// noteMemory records the memory status in a follower's heartbeat response.
+// noteMemory records whether the follower that sent the heartbeat response m is near its memory
+// limit, which it signals with a nonzero RejectHint. The report is valid for an election timeout.
 func (n *Node) noteMemory(m *raftpb.Message) {
 	r, until := &n.memoryReports, n.clock.ticks+uint64(n.config.ElectionTicks)
 	switch {

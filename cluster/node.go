@@ -36,8 +36,8 @@ type Node struct {
 	transfer         leaderTransfer
 	triedTransferees []uint64 // transfer targets tried since the disk hung
 	logTime          logTime
-	// memberVersions holds the newest batch version that each peer supports. To keep the node
-	// deterministic, the map is never iterated.
+	// memberVersions holds, by node id, the newest version of the command format (kv.BatchVersion)
+	// that each peer supports. To keep the node deterministic, the map is never iterated.
 	memberVersions map[uint64]uint64
 	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
 	// is never iterated.
@@ -227,9 +227,9 @@ func (n *Node) onReady(rd raft.Ready) {
 		}
 	}
 	// Delay vote requests until the candidate's own vote is durable. Raft would send them earlier,
-	// since it does not count its own vote before then. But the others' votes may suffice. The node
-	// could then lead a term, forget that term in a crash, and lead it again, with different
-	// entries at the same index and term.
+	// and merely waits to count its own vote. But the others' votes may suffice. The node could
+	// then lead a term, forget that term in a crash, and lead it again, with different entries at
+	// the same index and term.
 	n.respondAfterAppends(late)
 	if rd.SoftState != nil || n.term != n.role.Term {
 		n.onRole(rd.SoftState)
@@ -262,9 +262,10 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 // not campaign: it may have the longest log and win, and the others would then wait for it.
 func (n *Node) canLead() bool { return !n.isDiskHung() && !n.isInstalling() }
 
-// canSkipCommitNotice reports whether an append message can be dropped because it carries only a
-// commit index while entries are in flight to the peer. A later message will carry the index too.
-// After a heartbeat response, such a message may be raft's check for lost entries, so it is sent.
+// canSkipCommitNotice reports whether the append message m can be dropped because it carries only a
+// commit index while entries are in flight to the peer. A later message will carry that index too.
+// The result is false if a heartbeat response arrived in this Step, because raft then uses an empty
+// append to find out whether the entries in flight were lost.
 func (n *Node) canSkipCommitNotice(m *raftpb.Message) (skip bool) {
 	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) > 0 || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {
 		return false
@@ -309,8 +310,9 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	n.settleTransfer()
 }
 
-// onLostLeadership refuses the proposals that are not in an entry yet. The others stay pending,
-// because the next leader may commit them.
+// onLostLeadership refuses the queued proposals, which are not in a log entry yet. Proposals that
+// are in the log stay pending, because the next leader may commit them. It also forgets which
+// followers need or install a snapshot.
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
 	n.snapshots.laggards, n.snapshots.installers = nil, nil
@@ -370,9 +372,11 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	}
 }
 
-// canAnswerReadIndex reports whether a peer's MsgReadIndex may be passed to raft. A follower would
-// forward it in the peer's name. A sole voter would answer at once, even before it has applied an
-// entry of its own term. In both cases the message is dropped, and the peer retries.
+// canAnswerReadIndex reports whether a peer's MsgReadIndex may be passed to raft. It is false on a
+// node that is not the leader, because raft would forward the message in the peer's name. It is
+// also false on a sole voter that has applied no entry of its own term, because raft would answer
+// at once, with a commit index that may be stale. The caller then drops the message, and the peer
+// retries.
 func (n *Node) canAnswerReadIndex() bool {
 	status := n.raw.BasicStatus()
 	if status.RaftState != raft.StateLeader {

@@ -7,21 +7,23 @@ import "slices"
 type Introduction struct {
 	Node     uint64
 	Instance Instance
-	// Target is the instance that the peer expects the listener to be, or zero if it does not know.
+	// Target is the Instance (the random id of a data directory) that the peer expects this node to
+	// have, or zero if the peer does not know it.
 	Target Instance
 }
 
 // PeerAdmission classifies a connecting peer, and so decides whether its messages are accepted.
 type PeerAdmission uint8
 
-// Only the messages of a KnownPeer or a Guest may be accepted.
+// These are the classes of a connecting peer. Only the messages of a KnownPeer or a Guest may be
+// accepted.
 const (
 	// Stranger is a peer about which nothing is known.
 	Stranger PeerAdmission = iota
 	// KnownPeer is a member.
 	KnownPeer
-	// Guest is not in this node's membership. But it knows this node's instance, which it can only
-	// have learned from a newer membership.
+	// Guest is a peer that is not in this node's membership, but knows this node's Instance (the
+	// random id of its data directory). It can only have learned that from a newer membership.
 	Guest
 	// Mistaken is a peer that expects this node's id with another Instance: it knows this node from
 	// an earlier data directory.
@@ -32,7 +34,8 @@ const (
 	Expelled
 )
 
-// PeerAdmission classifies a connecting peer by the membership. own is this node's instance.
+// PeerAdmission classifies a connecting peer by comparing the identity that it presents with the
+// membership. The argument own is the id of this node's data directory.
 func (m *Membership) PeerAdmission(own Instance, peer Introduction) PeerAdmission {
 	known, member := m.Find(peer.Node)
 	switch {

@@ -91,8 +91,8 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	}
 }
 
-// isLarge reports whether the command is so large that validating it takes one call of Node.Step,
-// and encoding it another.
+// isLarge reports whether the command alone exceeds the CPU cost allowed for a log entry. Such a
+// command is validated in one call of Node.Step, and may be encoded in the next.
 func (q *queuedProposal) isLarge() bool { return q.cost.Work() > entryWorkMax }
 
 // memory returns about how much memory the command holds while it is queued.
@@ -112,8 +112,8 @@ func (n *Node) admit(c *kv.Command, growth int64) Reason {
 	case c.Validate(&bounds) != nil:
 		return ReasonInvalid
 	case c.Txn != nil && n.machine.Version() == 1 && c.Txn.Validate(&bounds, int(n.config.Limits.TxnOperations)) != nil:
-		// Refuse the transaction now. Otherwise it would upgrade the state version, and only then
-		// be refused for its size.
+		// Refuse the oversized transaction before it is proposed. Otherwise it could make the
+		// cluster upgrade to a newer version, and only then be refused for its size.
 		return Reason(outcome.ReasonTxnTooLarge)
 	case len(n.outdatedMembers(c.BatchVersion())) > 0:
 		return ReasonMembersBehind
@@ -151,9 +151,9 @@ func (n *Node) sessionBytesMax() int64 {
 	return max(n.config.DataBytesMax/8, least)
 }
 
-// QueueLimit returns the queue limit that applies to a command, given the general limit.
-// Keep-alives and revocations get a quarter more: a lease must not expire because other clients
-// write too much, and a revocation frees resources.
+// QueueLimit returns the bound on a queue of requests that applies to the command c, given limit,
+// the bound for ordinary commands. Keep-alives and lease revocations get a quarter more: a lease
+// must not expire because other clients write too much, and a revocation frees resources.
 func QueueLimit(c *kv.Command, limit int) int {
 	if c != nil && (c.Kind == kv.KeepAlive || c.Kind == kv.RevokeLease) {
 		return limit + limit/4
@@ -187,9 +187,9 @@ func (n *Node) propose() bool {
 	}
 	if n.applies.term != n.term {
 		// Propose nothing before an entry of this term is applied. The log may hold this node's own
-		// removal, proposed by an earlier leader. The node steps down once it applies that entry,
-		// and entries that it had added would keep a member without them from being elected; see
-		// onChangeMember.
+		// removal, proposed by an earlier leader. The node steps down once it applies that removal.
+		// If it had added entries by then, it would deny its vote to a member that lacks them, and
+		// that member may need the vote; see onChangeMember.
 		return false
 	}
 	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
@@ -236,7 +236,8 @@ func (n *Node) canPropose() bool {
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
 }
 
-// These bound an entry, in addition to the bounds in Config. A single command always fits.
+// These bound a log entry, in addition to the bounds in Config. A single command that exceeds them
+// gets an entry of its own.
 const (
 	// entryWorkMax bounds the CPU cost of a log entry (in the unit of kv.Machine.Work) to that of
 	// about 4,000 commands or transaction operations, because an entry is encoded in a single Step,
@@ -248,13 +249,15 @@ const (
 	entryRangesMax = 8
 )
 
-// entrySize measures the prefix of the queue that goes into one entry.
+// entrySize holds the totals of the queued commands that go into one log entry: their number,
+// encoded bytes, CPU cost and range reads.
 type entrySize struct {
 	commands, bytes, work, ranges int
 	largeDelete                   bool // the last command is a large delete
 }
 
-// nextEntry returns how many of the queued commands fit into one entry, with their size.
+// nextEntry returns the number and the total size of the commands at the front of queue that fit
+// into one log entry. The first command always fits, and a large range delete ends the entry.
 func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 	for e.commands < min(len(queue), n.config.EntryCommandsMax) && !e.largeDelete {
 		q := &queue[e.commands]
@@ -484,8 +487,8 @@ func (n *Node) expireProposals() {
 // one pass.
 func (n *Node) onCancel(id uint64) { n.proposals.canceled = append(n.proposals.canceled, id) }
 
-// cancelRequests replies to the canceled requests: Unknown for a proposal that is in an entry, and
-// otherwise Refused.
+// cancelRequests replies to the requests that were canceled in this Step. A write that is already
+// in a log entry may still commit, so its outcome is Unknown. A queued write or a read is Refused.
 func (n *Node) cancelRequests() {
 	p := &n.proposals
 	if len(p.canceled) == 0 {

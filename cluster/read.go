@@ -58,9 +58,9 @@ func (n *Node) onRead(id uint64, get bool) {
 	}
 }
 
-// startReads starts one ReadIndex round for all waiting reads and the readiness check, unless a
-// round is in progress or the leader lease makes it unnecessary. It reports whether it started a
-// round.
+// startReads starts one ReadIndex round for all waiting reads and for the readiness check, unless a
+// round is in progress. A leader with a valid leader lease needs no round, and gives the reads its
+// commit index as their read index. The result is true if a round was started.
 func (n *Node) startReads() bool {
 	r := &n.reads
 	if len(r.waiting) == 0 && !n.needsReadinessCheck() || n.role.Leader == 0 || n.failed != nil {
@@ -68,8 +68,8 @@ func (n *Node) startReads() bool {
 	}
 	if n.role.State == Leader {
 		// A new leader does not know what its predecessors committed until it has applied an entry
-		// of its own term (thesis, section 6.4, step 1). Raft enforces that too, except in a
-		// cluster of one node, where it answers at once.
+		// of its own term (Ongaro's Raft thesis, section 6.4, step 1). Raft enforces that too,
+		// except in a cluster of one node, where it answers at once.
 		if n.applies.term != n.term {
 			return false
 		}

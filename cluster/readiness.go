@@ -16,14 +16,15 @@ package cluster
 // soon no leader is known, so no node is ready. A node that installs a snapshot is not ready until
 // it has caught up. Older releases, which run no such check, still answer those of other nodes.
 type readiness struct {
-	// started is true while a check is in progress, and hasIndex once the check has its read index.
+	// started is true while a readiness check is in progress. hasIndex is true once the leader has
+	// returned the read index for that check.
 	started, hasIndex bool
 	startedAt         uint64 // tick at which the current check began
 	round             uint64 // the first ReadIndex round of the current check
 	index             uint64 // the read index of the current check
-	// confirmed is true once any check has completed in time.
+	// confirmed is true once any readiness check has completed within its timeout.
 	confirmed bool
-	// confirmedAt is the tick at which the last readiness check began that completed in time.
+	// confirmedAt is the start tick of the last readiness check that completed within its timeout.
 	confirmedAt uint64
 }
 
@@ -66,7 +67,9 @@ func (n *Node) needsReadinessCheck() bool {
 	return !r.confirmed || n.clock.ticks-r.confirmedAt >= uint64(readyIntervalElections*n.config.ElectionTicks)
 }
 
-// confirmReady completes the readiness check once its read index is applied.
+// confirmReady ends the current readiness check once this node has applied the log up to the
+// check's read index. The check counts as passed only if it took at most readyTimeoutElections
+// election timeouts.
 func (n *Node) confirmReady() {
 	r := &n.readiness
 	if !r.hasIndex || n.isInstalling() || r.index > n.machine.Applied() {
@@ -78,7 +81,10 @@ func (n *Node) confirmReady() {
 	r.started, r.hasIndex = false, false
 }
 
-// isReady reports whether this node serves requests and keeps up; see readiness.
+// isReady reports whether this node serves requests and keeps up with the cluster. It must know a
+// leader and have applied an entry of the current term. A leader must also have at most readyLagMax
+// committed entries left to apply, and any other node must have recently passed a readiness check
+// (see the type readiness).
 func (n *Node) isReady() bool {
 	if n.failed != nil || n.isInstalling() || n.role.Leader == 0 || n.applies.term != n.term {
 		return false

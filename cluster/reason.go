@@ -7,8 +7,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// Outcome is how a request ended: Done, Refused or Unknown. None is ever reported instead of
-// another.
+// Outcome is how a request ended: Done, Refused (it has no effect and never will) or Unknown (it
+// may or may not take effect).
 type Outcome = outcome.Outcome
 
 const (
@@ -17,9 +17,9 @@ const (
 	Unknown = outcome.Unknown // it may have taken effect, or may still do so
 )
 
-// Reason is why an outcome is not Done, as nodes report it to each other. It makes finer
-// distinctions than clients need; Reply.Why translates it for them. From 18 on the numbers are
-// those of package outcome, so a new reason is defined only there, and converted:
+// Reason is why a request's outcome is not Done, as nodes report it to each other. It makes finer
+// distinctions than clients need; the method Reply.Why translates it for them. Values from 18 on
+// equal those of outcome.Reason, so a new reason is defined only in package outcome, and converted:
 // Reason(outcome.ReasonPermissionDenied).
 type Reason uint8
 
@@ -44,8 +44,8 @@ const (
 	ReasonStopping   // the node is stopping
 	ReasonCanceled   // the caller gave up before it was proposed
 	ReasonBehind     // the learner has not caught up; try again later
-	// ReasonQuorum means that the remaining responsive voters would be no quorum after a removal.
-	// Try again later.
+	// ReasonQuorum refuses the removal of a member, because too few of the remaining voters respond
+	// to form a quorum. The request may be retried later.
 	ReasonQuorum
 	// ReasonConnectionLost means that the connection broke over which a request was forwarded. The
 	// outcome is Unknown. Only drivers report it.
@@ -57,7 +57,8 @@ const (
 	ReasonMembersBehind = Reason(outcome.ReasonMembersBehind)
 )
 
-// nodeReasons describes the reasons below nodeReasonsEnd.
+// nodeReasons holds, for each Reason below nodeReasonsEnd, its text, the reason that clients see,
+// and its label in metrics.
 var nodeReasons = [nodeReasonsEnd]struct {
 	text   string
 	client outcome.Reason // reported to clients for a refusal

@@ -126,7 +126,8 @@ func DecodeRecord(b []byte) (Record, error) {
 	return r, nil
 }
 
-// These are the smallest encoded sizes of the elements of a record's lists.
+// These are the smallest encoded sizes of the elements of the lists in a Record. They bound the
+// element counts that DecodeRecord accepts.
 const (
 	appendBytesMin  = 8
 	messageBytesMin = 14
@@ -134,7 +135,8 @@ const (
 )
 
 // appendAppend encodes an Append: id, hard state (term, vote, commit), snapshot (index, term),
-// flags (1 sync, 2 lost), and the entries as in a message.
+// flags (1 for the field Sync, 2 for the field Lost), and the entries as AppendMessage encodes
+// them.
 func appendAppend(dst []byte, a *Append) []byte {
 	dst = appendUvarints(dst,
 		a.ID, a.HardState.Term, a.HardState.Vote, a.HardState.Commit, a.Snapshot.Index, a.Snapshot.Term,

@@ -16,7 +16,8 @@ type snapshotState struct {
 	// since counts the entries that were applied since the last snapshot.
 	since   snapshotTrigger
 	retryAt uint64 // tick before which no save is attempted, or 0
-	// urgentRetryAt replaces retryAt for a snapshot that a follower or the driver waits for.
+	// urgentRetryAt is the tick before which no save is attempted of a snapshot that a follower or
+	// the driver waits for. For such a snapshot it applies instead of retryAt.
 	urgentRetryAt uint64
 	failures      int // consecutive failed saves
 	// replaceAt is the earliest tick at which another unreadable snapshot file may be replaced by a
@@ -27,8 +28,8 @@ type snapshotState struct {
 	// snapshot.
 	installers []uint64
 	staged     *Staged // the snapshot of the MsgSnap that raft is processing
-	// install is the accepted snapshot whose machine is being built, or zero. Until that machine
-	// arrives, no entry is applied and no read is released.
+	// install identifies the received snapshot from which the driver is building a state machine,
+	// or is zero. Until that machine arrives, no entry is applied and no read is answered.
 	install SnapshotMark
 }
 
@@ -36,7 +37,8 @@ type snapshotState struct {
 type snapshotSave struct {
 	mark SnapshotMark
 	conf *raftpb.ConfState
-	// machine is the frozen machine. A received snapshot may have replaced it in the node since.
+	// machine is the state machine that was frozen for this snapshot. The node may since have
+	// switched to another one, built from a received snapshot.
 	machine *kv.Machine
 	// logBytes is the size of the log entries between the previous snapshot and this one.
 	logBytes uint64
@@ -57,19 +59,20 @@ func (t *snapshotTrigger) add(e *raftpb.Entry) {
 const (
 	snapshotEntriesDefault = 1_000_000
 	snapshotBytesDefault   = 256 << 20
-	// snapshotLogRatio is how many bytes of snapshots the defaults write for one byte of log. A
-	// smaller ratio would mean a longer log, which a restart reads into memory and applies.
+	// snapshotLogRatio delays a snapshot, under the default settings, until the log since the last
+	// one has at least 1/snapshotLogRatio of the new snapshot's size. A smaller ratio would mean a
+	// longer log, which a restart reads into memory and applies.
 	snapshotLogRatio = 2
 	// appendOverheadBytes is about what the log writes for an append besides its entries.
 	appendOverheadBytes = 64
 )
 
-// isSnapshotDue reports whether enough was applied to take another snapshot, whose size would be
-// stateBytes.
+// isSnapshotDue reports whether enough log entries were applied to take another snapshot, or the
+// last save failed. stateBytes is the size that the new snapshot would have.
 func (t *snapshotTrigger) isSnapshotDue(config *Config, stateBytes uint64) bool {
 	logBytes := t.bytes + t.entries*appendOverheadBytes
-	// A restart holds both the state and the log in memory, so an almost full store needs a shorter
-	// log.
+	// A restart holds both the state and the log in memory. So once the two take two thirds of the
+	// memory limit, don't wait for the log to grow in proportion to the state.
 	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
 	worthwhile := logBytes*snapshotLogRatio >= stateBytes || crowded
 	byEntries, byBytes := t.entries >= config.SnapshotEntries, t.bytes >= config.SnapshotBytes
@@ -108,8 +111,9 @@ func (n *Node) maybeStartSnapshot() {
 	s.since = snapshotTrigger{}
 }
 
-// onSnapshotSaved handles the driver's report that writing the snapshot at index has succeeded or
-// failed. On success it allows the log to be compacted up to that index.
+// onSnapshotSaved handles the driver's report that writing the snapshot at index has ended. If
+// failed is set, it schedules a retry, unless the save was aborted for a received snapshot.
+// Otherwise it allows the log to be compacted up to that index.
 func (n *Node) onSnapshotSaved(index uint64, failed bool) {
 	s := n.snapshots.saving
 	if s == nil || (!failed && index != s.mark.Index) {
@@ -149,8 +153,9 @@ func (n *Node) backOffSnapshots(ticks, urgentMax uint64) {
 	s.retryAt, s.urgentRetryAt = now+ticks, now+min(ticks, urgentMax)
 }
 
-// snapshotBackoffTicks returns the delay after a failed save. It starts short, because this node
-// may soon lead followers that need a snapshot, and doubles with each failure.
+// snapshotBackoffTicks returns how long to wait before retrying a snapshot that could not be saved.
+// The wait starts at one election timeout, because this node may soon lead followers that need a
+// snapshot, and doubles with each failure up to Config.SnapshotRetryTicks.
 func (n *Node) snapshotBackoffTicks() uint64 {
 	const doublingsMax = 16
 	return uint64(min(n.config.ElectionTicks<<min(n.snapshots.failures, doublingsMax), n.config.SnapshotRetryTicks))
@@ -168,9 +173,10 @@ func (n *Node) onSnapshotWanted(index uint64, spaceFreed bool) {
 	}
 }
 
-// onSnapshotUnreadable replaces the newest snapshot if its file cannot be read. Otherwise an idle
-// cluster, which takes no new snapshots, would keep trying to send it. If the disk cannot read any
-// file, this repeats once every SnapshotRetryTicks.
+// onSnapshotUnreadable handles the report that the snapshot file at index cannot be read. If that
+// is the newest snapshot, it requests a new one. Otherwise an idle cluster, which takes no
+// snapshots by itself, would keep trying to send the unreadable file. If the disk cannot read any
+// file, this repeats once every Config.SnapshotRetryTicks.
 func (n *Node) onSnapshotUnreadable(index uint64) {
 	s := &n.snapshots
 	if index == 0 || index != n.log.snapshot.Index {

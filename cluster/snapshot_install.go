@@ -12,13 +12,13 @@ import (
 //
 //  1. Its file is made durable and verified.
 //  2. Raft accepts it.
-//  3. Its mark is made durable in the log.
-//  4. The old machine is released, and the new one is built.
+//  3. Its index and term (its mark) are made durable in the log.
+//  4. The old state machine is released, and the new one is built.
 //  5. The entries after the snapshot are applied.
 //
 // Until the mark is durable the old state is still needed, because a crash would recover to it.
 // After that a crash recovers to the snapshot. During step 4 the node acknowledges entries and
-// votes, but it applies nothing, serves no read and does not campaign.
+// grants votes, but it applies nothing, serves no read and does not campaign.
 
 // isInstalling reports whether the machine of an accepted snapshot is being built. The old machine
 // then belongs to the driver.

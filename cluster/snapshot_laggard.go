@@ -16,7 +16,8 @@ type laggard struct {
 	activeAt uint64 // tick at which the follower was last active
 }
 
-// noteLaggard records that a snapshot is being sent to peer.
+// noteLaggard records that a snapshot is being sent to peer, so that the leader keeps the log
+// entries after that snapshot in memory until the peer has caught up.
 func (n *Node) noteLaggard(peer uint64) {
 	s := &n.snapshots
 	if !slices.ContainsFunc(s.laggards, func(l laggard) bool { return l.peer == peer }) {
@@ -24,10 +25,10 @@ func (n *Node) noteLaggard(peer uint64) {
 	}
 }
 
-// laggardTrimLimit updates the list of laggards, and returns the highest index, at most limit, up
-// to which the leader may trim its log cache without dropping entries that they need. A follower
-// stops being a laggard once it has all entries that the leader has applied, or after an election
-// timeout without a response.
+// laggardTrimLimit updates the list of laggards (followers that catch up from a snapshot), and
+// returns the highest log index, at most limit, up to which the leader may trim its log cache
+// without dropping entries that they need. A follower stops being a laggard once it has all entries
+// that the leader has applied, or after an election timeout without a response.
 func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 	if n.role.State != Leader {
 		return limit
@@ -57,7 +58,9 @@ func (n *Node) laggardTrimLimit(limit uint64) uint64 {
 		}
 		laggards = append(laggards, l)
 		if has < offset {
-			// Raft sends the newest snapshot next, provided that the log cache continues from it.
+			// The follower needs entries that the log cache has dropped. Raft will send it the
+			// newest snapshot, so keep the entries after that snapshot, if the cache still has
+			// them.
 			has = n.log.snapshot.Index
 		}
 		if has >= offset {

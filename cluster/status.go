@@ -24,15 +24,16 @@ type Status struct {
 	Ready        bool
 	DataBytesMax int64
 	DiskLow      bool
-	// AppendNanos is how long the oldest append has been waiting for the disk, or 0. DiskHangs is
-	// true if that is so long that the node avoids leadership, unless the other voters are no
-	// quorum without it.
+	// AppendNanos is how long the oldest write to the log has been waiting for the disk, or 0.
+	// DiskHangs is true if that wait has reached hangElections election timeouts. The node then
+	// does not campaign, and gives up leadership if the other voters form a quorum without it.
 	AppendNanos int64
 	DiskHangs   bool
 	// LeaseUntil is the time, on the clock of EventTick, until which the leader lease lets this
 	// node serve reads locally; 0 if it has no leader lease.
 	LeaseUntil int64
-	// Founding is true if the cluster is new and about to upgrade to Config.FoundingVersion.
+	// Founding is true if the cluster is newly bootstrapped and about to upgrade its command format
+	// to Config.FoundingVersion.
 	Founding bool
 }
 
@@ -109,8 +110,8 @@ func peerState(s tracker.StateType) string {
 // Marks holds a node's Raft term and vote, and its commit, applied and last log index.
 type Marks struct{ Term, Vote, Commit, Applied, Last uint64 }
 
-// Marks returns the node's progress, more cheaply than Status. Only the goroutine that calls Step
-// may call it.
+// Marks returns the node's term, vote and log indexes, more cheaply than Status. Only the goroutine
+// that calls Step may call it.
 func (n *Node) Marks() Marks {
 	return Marks{Term: n.term, Vote: n.vote, Commit: n.commit, Applied: n.machine.Applied(), Last: n.log.last()}
 }

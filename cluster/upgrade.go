@@ -13,7 +13,8 @@ import (
 // that it proposed an upgrade: until one is applied, every such entry begins with one, and all
 // except the first are no-ops.
 
-// onMemberVersion records the newest batch version that a peer supports.
+// onMemberVersion records the newest version of the command format (kv.BatchVersion) that a peer
+// supports.
 func (n *Node) onMemberVersion(peer, version uint64) {
 	if n.memberVersions == nil {
 		n.memberVersions = map[uint64]uint64{}
@@ -21,8 +22,8 @@ func (n *Node) onMemberVersion(peer, version uint64) {
 	n.memberVersions[peer] = version
 }
 
-// Applies returns the newest batch version that a member has reported to support, or 0 if it has
-// not reported.
+// Applies returns the newest version of the command format (kv.BatchVersion) that a member
+// supports, or 0 if the member has not reported it. For this node it returns Config.VersionMax.
 func (n *Node) Applies(member uint64) uint64 {
 	if member == n.config.ID {
 		return n.config.VersionMax
@@ -30,8 +31,9 @@ func (n *Node) Applies(member uint64) uint64 {
 	return n.memberVersions[member]
 }
 
-// outdatedMembers returns the members that are not known to support a batch version. It returns nil
-// if the state already has that version.
+// outdatedMembers returns the ids of the members that are not known to support the given version of
+// the command format (kv.BatchVersion). It returns nil if the cluster has already upgraded to that
+// version.
 func (n *Node) outdatedMembers(version uint64) (members []uint64) {
 	if version <= n.machine.Version() {
 		return nil
@@ -44,10 +46,11 @@ func (n *Node) outdatedMembers(version uint64) (members []uint64) {
 	return members
 }
 
-// refuseUpgrades rechecks the queued commands that would upgrade the state version. It refuses them
-// if a learner that does not support the version was added after they were queued. It returns true
-// if the queue must wait for a pending membership change, whose new member has not reported its
-// version yet.
+// refuseUpgrades rechecks the queued commands that need a newer version of the command format than
+// the cluster uses. It refuses those that some member does not support, which happens if a learner
+// was added after they were queued. If such commands are queued while a membership change is
+// pending, it refuses nothing and returns true: the queue must wait, because a new member has not
+// reported its version yet.
 func (n *Node) refuseUpgrades() (waits bool) {
 	if n.machine.Version() == kv.BatchVersion || n.upgradeFor(n.proposals.queue) == nil {
 		return false
@@ -83,9 +86,10 @@ func (n *Node) upgradeFor(queue []queuedProposal) *kv.Command {
 	return n.upgradeTo(wanted)
 }
 
-// upgradeTo returns the command that upgrades the state to a version. Only a new cluster gets
-// kv.Limits.HistorySpareBytes automatically, because nothing records whether an operator chose the
-// limits of an existing state.
+// upgradeTo returns the command that upgrades the replicated state to the given version. The
+// command carries the configured limits. HistorySpareBytes among them is set to 0 unless the
+// cluster is new, because nothing records whether an operator chose the limits of an existing
+// state.
 func (n *Node) upgradeTo(version uint64) *kv.Command {
 	limits := n.config.Limits
 	limits.MemoryBytes = n.smallestMemory()
@@ -106,9 +110,9 @@ func (n *Node) isFounding() bool {
 	if n.machine.Version() >= version {
 		return false
 	}
-	// A leader that has restarted since the cluster formed may not have heard from a founding node
-	// that is down. It relies on the version that all founding nodes reported when the cluster
-	// formed, so that the upgrade precedes every write.
+	// A leader that has restarted since the cluster formed may not know the version of a founding
+	// node that is down. As long as no key was written, it assumes Config.FoundersVersion for such
+	// a node, so that the upgrade still comes before the first write.
 	known := n.config.FoundersVersion >= version && n.machine.Revision() == 0
 	return !slices.ContainsFunc(n.outdatedMembers(version), func(id uint64) bool {
 		return !known || n.Applies(id) != 0

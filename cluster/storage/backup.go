@@ -27,8 +27,8 @@ func OpenBackup(fsys vfs.FS, name string) (*SnapshotReader, error) {
 // as a snapshot.
 type BackupWriter struct{ w *SnapshotWriter }
 
-// CreateBackup begins a backup file in the snapshot directory. Only one backup may be written at a
-// time.
+// CreateBackup begins a backup file in the snapshot directory, for the state at the log index and
+// term in mark. Only one backup may be written at a time.
 func (s *Store) CreateBackup(mark cluster.SnapshotMark) (BackupWriter, error) {
 	// The file is named like a temporary snapshot of term 0. No real snapshot has that term, and
 	// every release removes such a file at startup.
@@ -69,8 +69,9 @@ func (r *SnapshotReader) etcdSuffix() []byte {
 	return r.hash.Sum(padding)
 }
 
-// Restore creates a data directory as Create does, but with a snapshot and a log that begins after
-// that snapshot. The function write supplies the snapshot's chunks.
+// Restore creates a data directory as Create does, but with a snapshot, whose index and term are in
+// mark, and a log that begins after that snapshot. The function write supplies the snapshot's
+// chunks.
 //
 // As in Create, the identity file is written last, so an incomplete directory is never mistaken for
 // a node's. A crash during Restore can leave a snapshot without an identity file. Create and

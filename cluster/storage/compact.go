@@ -62,8 +62,8 @@ func (s *Store) logCompactionLimit(index uint64, tight bool) uint64 {
 }
 
 // oldestDroppable returns the oldest segment if none of its entries has an index above limit, and
-// nil otherwise. It never returns the segment being written, nor the last segment that recovery
-// would find.
+// nil otherwise. It also returns nil if that segment is being written, or if its successor still
+// has a temporary name, so that recovery would find no segment without it.
 func (s *Store) oldestDroppable(limit uint64) *segment {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -78,9 +78,9 @@ func (s *Store) untrackSegment(seg *segment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.segments = s.segments[1:]
-	// Compute the dropped index from this segment. The last entry in the next segment's checkpoint
-	// would be the wrong index, because a snapshot mark in the next segment may have invalidated
-	// that entry.
+	// Take the highest dropped log index from this segment, not from the next segment's checkpoint.
+	// The last entry that the checkpoint names may have been discarded since, if the next segment
+	// records a received snapshot.
 	index := min(seg.indexMax, s.durableState.last.index)
 	s.durableState.dropTo(index)
 	s.droppedIndex = max(s.droppedIndex, index)

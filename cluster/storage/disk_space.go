@@ -26,7 +26,9 @@ func newSpaceMonitor(o Options) spaceMonitor {
 	return spaceMonitor{reserve: reserve, margin: max(o.SegmentBytes, reserve/10)}
 }
 
-// observe records a measurement of the free bytes and updates low.
+// observe records a measurement of the free disk space in bytes, and updates s.low. Space becomes
+// low below s.reserve or after a full disk, and stays low until s.margin more than s.reserve is
+// free.
 func (s *spaceMonitor) observe(free int64) {
 	s.free = free
 	switch {
@@ -73,15 +75,16 @@ func (s *Store) Capacity() int64 {
 	return bytes
 }
 
-// snapshotGainDivisor sets the minimum gain of a snapshot that is taken to free disk space: beyond
-// its own size it must free at least size/snapshotGainDivisor. Otherwise a disk that stays low
-// would get one snapshot after another.
+// snapshotGainDivisor sets the minimum gain of a snapshot that is taken to free disk space: it must
+// free its own size plus at least 1/snapshotGainDivisor of that size. Otherwise a disk that stays
+// low on space would get one snapshot after another.
 const snapshotGainDivisor = 4
 
-// Tight reports whether disk space is low or soon will be. The store then removes spare segments
-// and whatever it keeps only in case the newest snapshot is damaged, so that overwriting keys does
-// not fill the disk. Writes that outrun a snapshot can still reach the reserve. Tight is safe for
-// concurrent use.
+// Tight reports whether free disk space is low or soon will be. The store then removes the spare
+// segment files, and the older snapshots and log entries that it keeps only in case the newest
+// snapshot is damaged, so that overwriting keys does not fill the disk. Free space can still fall
+// below Options.DiskReserveBytes if the log grows faster than a snapshot is written. Tight is safe
+// for concurrent use.
 func (s *Store) Tight() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -89,16 +92,17 @@ func (s *Store) Tight() bool {
 	return s.isTight(newest.bytes)
 }
 
-// isTight reports whether space is low, or a snapshot of size bytes will soon fit only by using the
-// reserve. The caller holds s.mu.
+// isTight reports whether free disk space is low or soon will be: writing a snapshot of size bytes
+// would leave less than the reserve (Options.DiskReserveBytes) plus twice s.space.margin. The
+// caller holds s.mu.
 func (s *Store) isTight(size int64) bool {
 	return s.space.low || s.space.free < s.space.reserve+2*s.space.margin+size
 }
 
-// SnapshotFreesSpace reports whether space is tight and a snapshot at index, of about size bytes,
-// would help: it fits (see MakeRoom), and the Compact after it frees more than it takes. While
-// space is not yet low, the snapshot must fit without using the reserve. The method is safe for
-// concurrent use.
+// SnapshotFreesSpace reports whether disk space is low or soon will be, and a snapshot at the log
+// index, of about size bytes, would help: it fits on the disk (see MakeRoom), and the Compact after
+// it frees clearly more than size. While space is not yet low, the snapshot must fit without using
+// Options.DiskReserveBytes. The method is safe for concurrent use.
 func (s *Store) SnapshotFreesSpace(index uint64, size int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -129,8 +133,9 @@ type Space struct {
 	Snapshot   uint64 // index of the newest snapshot; 0 if there is none
 }
 
-// Measure checks the free disk space. applied and size are the index and the estimated bytes of a
-// snapshot taken now. On an error the result rests on the previous measurement. Measure is safe for
+// Measure measures the free disk space, and reports whether it is low and whether a snapshot taken
+// now would free some. The argument applied is the log index of such a snapshot, and size its
+// estimated bytes. On an error the result rests on the previous measurement. Measure is safe for
 // concurrent use.
 func (s *Store) Measure(applied uint64, size int64) (Space, error) {
 	low, err := s.CheckSpace()
@@ -142,9 +147,10 @@ func (s *Store) Measure(applied uint64, size int64) (Space, error) {
 // ErrNoRoom is wrapped in the error of MakeRoom for a snapshot that does not fit on the disk.
 var ErrNoRoom = errors.New("has no room")
 
-// MakeRoom checks that a snapshot of about size bytes fits on the disk next to the log's next
-// segment. A snapshot that does not fit would fill the disk and then be removed. While space is
-// low, MakeRoom halves the prepared segment if that frees enough. It is safe for concurrent use.
+// MakeRoom returns an error that wraps ErrNoRoom if it finds that a snapshot of about size bytes
+// does not fit on the disk together with the log's next segment. Such a snapshot would fill the
+// disk and then be removed. While space is low, MakeRoom halves the preallocated file of the next
+// segment if that frees enough. It is safe for concurrent use.
 func (s *Store) MakeRoom(size int64) error {
 	s.prepareMu.Lock()
 	defer s.prepareMu.Unlock()

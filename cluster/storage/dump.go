@@ -89,8 +89,9 @@ func (d *dumper) printSegment(r *recovery, seq uint64) {
 	d.printFrames(newSegmentScanner(f, seg))
 }
 
-// printFrames prints a segment's frames up to its known end. If the end is not known, it prints all
-// intact frames and then checks the tail.
+// printFrames prints a segment's frames up to the end that the next segment records for it. If
+// there is no such record, it prints all intact frames, and then checks whether what follows them
+// is a torn write or corruption.
 func (d *dumper) printFrames(s *segmentScanner) {
 	visit := func(off int64, h frameHeader, rec decodedRecord) string {
 		d.printFrame(s.seg.seq, off, h, rec)
@@ -135,7 +136,8 @@ func (d *dumper) printFrame(seq uint64, off int64, h frameHeader, rec decodedRec
 	})
 }
 
-// printRecovery prints the result that Recover would have.
+// printRecovery runs the read-only steps of recovery. It prints the snapshot files, why any were
+// skipped, and the result that Recover would have.
 func (d *dumper) printRecovery(r *recovery) {
 	err := r.analyze()
 	for _, m := range r.snapshots {

@@ -109,8 +109,8 @@ type SnapshotError struct {
 	// First and Last are the indexes of the log's first and last entry. In an empty log, First is
 	// the index of the next entry.
 	First, Last uint64
-	// Mark is the index and term of the snapshot after which the log restarted, or zero if Compact
-	// shortened the log.
+	// Mark is the index and term of the last snapshot that replaced all entries of the log. It is
+	// zero if there was none, and only Compact has shortened the log.
 	Mark     cluster.SnapshotMark
 	Rejected []string // the skipped files, each with the reason
 }

@@ -149,8 +149,9 @@ func decodeFrameHeader(b []byte, seed uint32, offset, space int64) (h frameHeade
 	return h, ""
 }
 
-// record is the content of an append frame. Its parts take effect in this order: the snapshot mark,
-// the entries, the hard state. After each record the log's state is valid for Raft.
+// record is the content of an append frame. Its parts take effect in this order: mark (the index
+// and term of a received snapshot, which replaces all entries), the entries, the hard state. After
+// each record the log's state is valid for Raft.
 type record struct {
 	mark      cluster.SnapshotMark
 	hardState cluster.HardState

@@ -39,14 +39,15 @@ type Identity struct {
 	// bytes. They are fixed at creation, because replaying the log under other settings could give
 	// another state.
 	Settings string
-	// Restored identifies the backup's state from which Restore created the directory, in at most
-	// 128 bytes; otherwise it is empty. All founding nodes have the same value.
+	// Restored identifies the backup from which Restore created the directory, in at most 128
+	// bytes. It is empty for any other directory. All founding nodes have the same value.
 	Restored string
 	// Met lists the instances of the founding nodes that Store.Meet has recorded, sorted by node.
 	// It is kept after Store.Form.
 	Met []Met
-	// Formed is set once every founding node has recorded every other one, and Founding is the
-	// membership at that moment. Until then the node neither votes nor campaigns.
+	// Formed is set once every founding node has recorded the instance of every other one. Until
+	// then the node neither votes nor campaigns. The field Founding is the membership at that
+	// moment.
 	Formed   bool
 	Founding cluster.Membership
 }
@@ -58,8 +59,8 @@ type Met struct {
 	Instance cluster.Instance
 }
 
-// OtherInstanceError reports that a founding node presented another instance than before, which
-// means that its directory was lost or replaced.
+// OtherInstanceError reports that a founding node presented another instance (the random id of its
+// data directory) than before, which means that the directory was lost or replaced.
 type OtherInstanceError struct {
 	Node        uint64
 	Known, Seen cluster.Instance

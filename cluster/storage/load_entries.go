@@ -17,8 +17,9 @@ type entrySpan struct {
 }
 
 const (
-	// spanBytesMax bounds the bytes of frames in an entrySpan. Smaller spans take more memory, and
-	// larger ones make recovery read more entries that it does not need.
+	// spanBytesMax bounds the size of an entrySpan, a run of frames that recovery reads as a unit.
+	// Smaller spans take more memory, and larger ones make recovery read more entries that it does
+	// not need.
 	spanBytesMax = 1 << 20
 	// dataBlockBytes is the size of an allocation that the data of small entries shares. A single
 	// retained entry keeps that much memory alive.
@@ -54,8 +55,9 @@ func (s *entrySpans) add(n entrySpan) {
 	*s = append(list, n)
 }
 
-// firstToLoad returns the first log index to load, so that the frames with the entries from there
-// up to index take at most the given number of bytes. It returns index+1 if none of them fit.
+// firstToLoad returns the lowest log index from which the entries up to the argument index fit into
+// the given number of bytes, counting entire spans as stored on disk. It returns index+1 if no span
+// fits.
 func (s entrySpans) firstToLoad(index uint64, bytes int64) uint64 {
 	from := index + 1
 	for i := len(s) - 1; i >= 0; i-- {

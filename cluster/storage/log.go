@@ -26,8 +26,9 @@ type segmentWriter struct {
 	// path. From then on tempPath is empty.
 	tempPath string
 	state    logState // includes all frames in file and buf
-	// markUnsynced is set if the log has restarted after a received snapshot since the last sync.
-	// The entries of older segments stay valid until the frame that records the restart is durable.
+	// markUnsynced is set if, since the last sync, a frame has recorded that a received snapshot
+	// replaces all log entries. The entries of older segments stay valid until that frame is
+	// durable.
 	markUnsynced bool
 	buf          []byte // frames that are not written yet
 	written      int64  // the file offset at which buf will be written
@@ -43,7 +44,8 @@ func (l *segmentWriter) end() int64 { return l.written + int64(len(l.buf)) }
 // Append writes the appends to the log in order, as a group commit: one write for all of them and,
 // if any of them has Sync set, one fsync. After that fsync they and all earlier appends are
 // durable. A batch above 4 MiB, or one that does not fit into the current segment, takes several
-// writes. Append does not retain the entries. low is the latest result of CheckSpace.
+// writes. Append does not retain the entries. The result low is true if free disk space was low
+// when CheckSpace last measured it.
 //
 // Any error is permanent: the store refuses all further writes with it, and the next Recover may or
 // may not find the appends. Append panics on an append that would break the log's invariants (a
@@ -103,9 +105,9 @@ func (s *Store) bufferAppend(a *cluster.Append) error {
 	return s.splitRecord(r)
 }
 
-// splitRecord buffers a large record as frames of about framePayloadBytesTarget. Each frame has the
-// hard state, with its commit index capped at the frame's last entry, so that every prefix of the
-// frames is a valid state for Raft.
+// splitRecord buffers r, the contents of a large append, as several frames of about
+// framePayloadBytesTarget. Each frame has the hard state, with its commit index capped at the
+// frame's last entry, so that every prefix of the frames is a valid state for Raft.
 func (s *Store) splitRecord(r record) error {
 	for rest := r.entries; ; {
 		n, size := 0, int64(0)
@@ -301,9 +303,9 @@ func (s *Store) beginSegment(seq uint64, prev segmentLink, size int64) error {
 	return nil
 }
 
-// genesis returns the first checkpoint of a new directory: epoch 0 and no entries. A founding
-// node's log begins at cluster.FoundingIndex. If join is set, the node joins a running cluster, and
-// its log is empty until it receives a snapshot.
+// genesis returns the checkpoint for the first segment of a new data directory: epoch 0 and no
+// entries. A founding node's log begins at cluster.FoundingIndex. If join is set, the node joins a
+// running cluster, and its log is empty until it receives a snapshot.
 func genesis(join bool) checkpoint {
 	if join {
 		return checkpoint{}
@@ -318,8 +320,9 @@ func genesis(join bool) checkpoint {
 // is stored for it.
 var foundingPosition = position{cluster.FoundingIndex, cluster.FoundingTerm}
 
-// createGenesis writes the first segment of a new directory, which the first Recover supersedes.
-// The segment exists so that a lost log is never mistaken for a new one.
+// createGenesis writes the first segment of a new data directory, with only a header and the
+// checkpoint c. The first Recover supersedes it. The segment exists so that a lost log is never
+// mistaken for a new one.
 func createGenesis(fsys vfs.FS, dir string, id Identity, c checkpoint) error {
 	name := path.Join(dir, logDir, segmentName(1))
 	temp := name + tempSuffix

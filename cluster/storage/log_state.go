@@ -12,7 +12,8 @@ import (
 type logState struct {
 	epoch uint64
 	hard  cluster.HardState
-	// mark is the index and term of the last snapshot after which the log restarted, or zero.
+	// mark is the index and term of the last snapshot that replaced all entries of the log, or
+	// zero.
 	mark cluster.SnapshotMark
 	base position // the entry before the log's first entry
 	last position // the last entry; equal to base if the log is empty
@@ -84,7 +85,8 @@ func (s *logState) beginEntries(first uint64) (reason string) {
 	case first <= s.hard.Commit:
 		return fmt.Sprintf("entry %d replaces a committed one, commit is %d", first, s.hard.Commit)
 	case first <= s.base.index:
-		// This happens only in a compacted log: the overwritten entries were in a dropped segment.
+		// The new entries overwrite all entries that the log has, and some earlier ones. That
+		// happens only in a compacted log, where those earlier entries were in a dropped segment.
 		s.base, s.runs = position{index: first - 1}, nil
 	case first <= s.last.index:
 		s.truncateRuns(first)

@@ -46,7 +46,8 @@ type recovery struct {
 	// snapshots holds the index and term of every snapshot file, in ascending order.
 	snapshots []cluster.SnapshotMark
 	sizes     map[cluster.SnapshotMark]int64
-	// snapshot is the one that chooseSnapshot selected.
+	// snapshot is the index and term of the snapshot to recover from, or zero; chooseSnapshot sets
+	// it.
 	snapshot cluster.SnapshotMark
 	rejected []string
 }
@@ -81,9 +82,9 @@ func (r *recovery) listSegments() error {
 	return nil
 }
 
-// followLinks builds the chain of segments, by following each checkpoint's link to the previous
-// segment, starting at the newest one. Segments that a link skips were superseded by an earlier
-// recovery.
+// followLinks fills r.chain with the log's segments, oldest first. It starts at the newest segment,
+// and follows the link that each segment's checkpoint frame has to the previous one. Segments that
+// a link skips were superseded by an earlier recovery.
 func (r *recovery) followLinks() error {
 	newest := len(r.sequences) - 1
 	for i := newest; ; {
@@ -304,8 +305,9 @@ func (s *Store) Recover() (Recovered, error) {
 	}, nil
 }
 
-// resumeWriting removes temporary files, truncates a torn tail, and begins a new segment with the
-// next epoch. These are steps 8 to 11 of recovery in the package comment.
+// resumeWriting removes temporary files, truncates a torn write at the end of the log, and begins a
+// new segment with the next epoch (the number of this start of the node). These are steps 8 to 11
+// of recovery in the package comment.
 func (s *Store) resumeWriting(r *recovery) error {
 	if err := s.removeTemps(); err != nil {
 		return err
@@ -314,8 +316,8 @@ func (s *Store) resumeWriting(r *recovery) error {
 		return err
 	}
 	if len(r.snapshots) > 0 {
-		// The previous process may have exited because it could not make a snapshot's name durable.
-		// The log is about to rely on that name.
+		// Sync the snapshot directory. The previous process may have exited because it could not
+		// make a snapshot's name durable, and the log is about to rely on that name.
 		if err := syncDir(s.fs, path.Join(s.dir, snapshotDir)); err != nil {
 			return err
 		}
@@ -328,8 +330,8 @@ func (s *Store) resumeWriting(r *recovery) error {
 	prev := segmentLink{last.seq, r.tail.end}
 	s.segments = r.chain
 	if !r.lastHasContent {
-		// The new checkpoint holds all information of the last segment and supersedes it, so that
-		// restarts do not accumulate files.
+		// The last segment holds nothing that the new segment's checkpoint does not repeat. Link
+		// past it, so that it is removed and restarts do not accumulate files.
 		prev, s.segments = last.checkpoint.prev, r.chain[:len(r.chain)-1]
 	}
 	if err := s.beginSegment(r.sequences[len(r.sequences)-1]+1, prev, 0); err != nil {
@@ -353,9 +355,9 @@ func (s *Store) resumeWriting(r *recovery) error {
 	return nil
 }
 
-// repairTail truncates the torn tail of the last segment and makes the remaining frames durable. It
-// rewrites the bytes above the last recorded durable offset, because they may have been read from
-// pages that a failed fsync marked clean without writing them.
+// repairTail truncates the last segment after its last intact frame, and makes the remaining frames
+// durable. It rewrites the bytes from t.durable on, which no frame records as synced, because they
+// may have been read from pages that a failed fsync marked clean without writing them.
 func repairTail(fsys vfs.FS, seg *segment, t tornTail) error {
 	f, err := fsys.OpenReadWrite(seg.path)
 	if err != nil {

@@ -24,7 +24,7 @@ func (s *Store) Seal() error {
 }
 
 func (s *Store) seal() error {
-	// Sync first, so that the new frame's durable offset covers all earlier frames.
+	// Sync first, so that the frame that is written next records all earlier frames as durable.
 	if err := s.flushAndSync(true); err != nil {
 		return err
 	}

@@ -55,9 +55,11 @@ const (
 type checkpoint struct {
 	epoch uint64
 	hard  cluster.HardState
-	// mark is the index and term of the last snapshot after which the log restarted, or zero.
+	// mark is the index and term of the last snapshot that replaced all entries of the log, or
+	// zero.
 	mark cluster.SnapshotMark
-	// last is the log's last entry or, if the log is empty after a snapshot, that snapshot's.
+	// last is the index and term of the log's last entry or, if the log is empty after a snapshot,
+	// of that snapshot.
 	last position
 	prev segmentLink
 }

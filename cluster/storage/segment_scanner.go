@@ -78,7 +78,8 @@ type tornTail struct {
 	cutBytes int64 // bytes after end that look like the remains of a write
 }
 
-// scanClosed visits the frames of a segment whose successor links to it at end. All these frames
+// scanClosed visits the frames of a segment that is not the last one. The argument end is the
+// offset at which its frames end, as the next segment's checkpoint records it. All these frames
 // were durable, so any damage is corruption.
 func (s *segmentScanner) scanClosed(end int64, visit frameVisitor) error {
 	if s.buffer.size < end {
@@ -129,7 +130,8 @@ func (s *segmentScanner) checkTail(t *tornTail, reason string) error {
 			break
 		}
 		if le.Uint64(b) == 0 {
-			// Assume that no header begins with zeros: both its checksums would have to be 0.
+			// Skip 8 zero bytes. Assume that no frame header begins with them: both its checksums
+			// would have to be 0.
 			continue
 		}
 		if s.seg.flags&segmentRecycled == 0 {

@@ -104,8 +104,8 @@ func appendChunkHeader(buf []byte, length uint32, number uint64) []byte {
 
 func checksumChunk(b []byte, seed uint32) { le.PutUint32(b, crc32.Update(seed, castagnoli, b[4:])) }
 
-// mustHaveSnapshot panics if the log is about to restart after the snapshot m, but that snapshot
-// has no durable file. Such a log could not be recovered.
+// mustHaveSnapshot panics unless the snapshot m has a durable file. It is called before the log
+// records that m replaces all its entries: without the file, that log could not be recovered.
 func (s *Store) mustHaveSnapshot(m cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -181,8 +181,8 @@ func (s *Store) CreateSnapshot(mark cluster.SnapshotMark) (*SnapshotWriter, erro
 	return s.createSnapshot(mark, mark)
 }
 
-// createSnapshot begins a file that is named after mark, and whose header holds headerMark. The two
-// differ for a backup.
+// createSnapshot begins a snapshot file. The index and term in mark go into the file's name, and
+// those in headerMark into its header. The two differ only for a backup.
 func (s *Store) createSnapshot(mark, headerMark cluster.SnapshotMark) (*SnapshotWriter, error) {
 	if err := s.checkUsable(); err != nil {
 		return nil, err
@@ -282,7 +282,7 @@ func (w *SnapshotWriter) sync(sync func() error) error {
 // Commit makes the snapshot durable: it fsyncs the file, renames it, and fsyncs the directory. It
 // then removes older snapshots beyond SnapshotsKept. Only files from which the durable log
 // continues count towards that limit, so no file that the log may need is removed. After an error
-// the file is abandoned, and another one with the same mark may be created.
+// the file is abandoned, and another one with the same index and term may be created.
 func (w *SnapshotWriter) Commit() error {
 	if w.done {
 		return errors.New("storage: snapshot was committed or aborted before")
@@ -351,7 +351,8 @@ func (s *Store) trackSnapshot(added snapshotFile) (keep map[string]bool) {
 	return s.pruneSnapshots(added)
 }
 
-// dropSnapshots removes the snapshot files that are not kept while disk space is tight.
+// dropSnapshots removes the obsolete snapshot files (see pruneSnapshots). Compact calls it while
+// disk space is tight, when older snapshots are not kept as a fallback.
 func (s *Store) dropSnapshots() error {
 	s.publishMu.Lock()
 	defer s.publishMu.Unlock()
@@ -363,9 +364,9 @@ func (s *Store) dropSnapshots() error {
 
 // pruneSnapshots drops obsolete files from s.snapshots and returns the names of the files to keep.
 // The caller holds s.mu. It keeps:
-//   - the newest SnapshotsKept usable files, or only the newest one while disk space is tight;
-//   - the newest unacceptedKept of the files that are newer than those;
-//   - the held files and the added file.
+//   - the newest SnapshotsKept files from which the log continues, or only one if space is tight;
+//   - up to unacceptedKept newer files, which were received but are not recorded in the log yet;
+//   - the files that Hold protects, and the argument added, a file that was just written (or zero).
 func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
 	usable, kept := s.usableSnapshots(), s.options.SnapshotsKept
 	var newest cluster.SnapshotMark
@@ -382,7 +383,8 @@ func (s *Store) pruneSnapshots(added snapshotFile) (keep map[string]bool) {
 	}
 	retained = append(retained, unaccepted[max(0, len(unaccepted)-unacceptedKept):]...)
 	for _, f := range s.snapshots {
-		// Always keep the added file: the next Append may make the log restart after that snapshot.
+		// Always keep the file that was just written: it may be a received snapshot that the next
+		// Append records in the log.
 		if f == added || slices.Contains(s.held, f.mark) {
 			retained = insertSnapshot(retained, f)
 		}
@@ -419,16 +421,17 @@ func (s *Store) Held() int {
 	return len(s.held)
 }
 
-// Writes reports whether a snapshot with this mark is being written. While it is, CreateSnapshot
-// refuses the mark.
+// Writes reports whether the snapshot with the index and term in mark is being written. While it
+// is, CreateSnapshot refuses to create that snapshot again.
 func (s *Store) Writes(mark cluster.SnapshotMark) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Contains(s.writing, mark)
 }
 
-// releaseAllHolds undoes every call of Hold for a snapshot that an Append has recorded in the log.
-// From then on the file is kept because the log depends on it.
+// releaseAllHolds undoes every call of Hold, which protects a file from removal, for the snapshot
+// with the index and term in mark. It is called once an Append has recorded that snapshot in the
+// log. From then on the file is kept because the log depends on it.
 func (s *Store) releaseAllHolds(mark cluster.SnapshotMark) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -475,9 +478,9 @@ func (s *Store) removeSnapshots(keep map[string]bool) error {
 	return nil
 }
 
-// OpenSnapshot opens a snapshot file, which stays readable even if it is removed meanwhile. A zero
-// mark selects the newest snapshot from which the log continues. The error wraps fs.ErrNotExist if
-// there is no such file.
+// OpenSnapshot opens the snapshot file with the index and term in mark. The file stays readable
+// even if it is removed meanwhile. A zero mark selects the newest snapshot from which the log
+// continues. The error wraps fs.ErrNotExist if there is no such file.
 func (s *Store) OpenSnapshot(mark cluster.SnapshotMark) (*SnapshotReader, error) {
 	if s.closed.Load() {
 		return nil, ErrClosed
@@ -496,8 +499,8 @@ func (s *Store) OpenSnapshot(mark cluster.SnapshotMark) (*SnapshotReader, error)
 	return openSnapshot(s.fs, s.snapshotPath(mark), mark, s.owner.cluster)
 }
 
-// OpenBackedUp opens the snapshot with the given mark to serve as a backup. If that file was
-// already removed, it opens the newest snapshot.
+// OpenBackedUp opens the snapshot with the index and term in mark, to serve as a backup. If that
+// file was already removed, it opens the newest snapshot.
 func (s *Store) OpenBackedUp(mark cluster.SnapshotMark) (*SnapshotReader, error) {
 	r, err := s.OpenSnapshot(mark)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -524,7 +527,7 @@ type SnapshotReader struct {
 }
 
 // openSnapshot opens a snapshot file of a data directory, and verifies that its header has the
-// expected cluster and mark.
+// index and term in mark, and clusterHash as the hash of the cluster's name.
 func openSnapshot(fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHash uint64) (*SnapshotReader, error) {
 	r, found, err := openAnySnapshot(fsys, name)
 	switch {

@@ -34,9 +34,9 @@ type Options struct {
 	// SnapshotsKept is how many snapshots are kept; default 2. With 1, recovery has no fallback for
 	// a damaged snapshot.
 	SnapshotsKept int
-	// TailBytes bounds how much of the log that the snapshot already covers is also returned by
-	// Recover, for lagging followers. It counts bytes on disk; default 64 MiB. The disk may hold
-	// more.
+	// TailBytes bounds the log entries that Recover returns although the snapshot already covers
+	// them. They serve lagging followers. It counts bytes on disk; default 64 MiB. The disk may
+	// hold more such entries.
 	TailBytes int64
 }
 
@@ -92,8 +92,8 @@ type Store struct {
 	segments []*segment
 	next     *preallocatedFile // the file of the next segment; nil if not prepared
 	spares   []string          // paths of compacted segments for reuse, of SegmentBytes each
-	// droppedIndex is the highest log index that Compact has dropped since the last sync, or 0. The
-	// next sync applies it to the writer's state.
+	// droppedIndex is the highest log index that Compact has dropped since the last sync, or 0.
+	// Compact runs on another goroutine, so the next sync drops these entries from log.state.
 	droppedIndex uint64
 	space        spaceMonitor
 	// durableState is the log's state at the last sync. It decides which snapshot files are usable
@@ -205,9 +205,9 @@ func (s *Store) Identity() Identity {
 	return s.id
 }
 
-// Meet durably records the instance of a founding node. The first instance recorded for a node is
-// final: for any other, Meet returns an *OtherInstanceError and changes nothing. It is safe for
-// concurrent use, also with Recover and Append.
+// Meet durably records the instance (the random id of the data directory) of a founding node. The
+// first instance recorded for a node is final: for any other, Meet returns an *OtherInstanceError
+// and changes nothing. It is safe for concurrent use, also with Recover and Append.
 func (s *Store) Meet(node uint64, instance cluster.Instance) error {
 	if err := s.checkUsable(); err != nil {
 		return err
@@ -230,7 +230,8 @@ func (s *Store) setIdentity(id Identity) error {
 	return nil
 }
 
-// Form durably records the founding membership. It cannot be changed afterwards.
+// Form durably records that the cluster has formed, and its initial membership, founding. That
+// membership cannot be changed afterwards.
 func (s *Store) Form(founding cluster.Membership) error {
 	if err := s.checkUsable(); err != nil {
 		return err

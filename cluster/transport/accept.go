@@ -106,7 +106,8 @@ func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 	// Lift the byte limit for unverified peers before answering, because the answer allows the peer
 	// to send.
 	inboundOf(s.Context()).conn.verified.Store(true)
-	// Build the Hello again, to include what Verify has just recorded.
+	// Build this node's Hello again, to include the peer's instance, which Handler.Verify may just
+	// have recorded.
 	own = t.hello(theirs.Node)
 	return theirs, s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))})
 }

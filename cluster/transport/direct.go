@@ -45,7 +45,8 @@ type directStream struct {
 	writeMu sync.Mutex // never held while blocked on the network
 	out     []byte
 
-	// sent and received record whether there was such traffic since keepAlive last checked.
+	// sent and received are true if this side has sent a packet, or read from the connection, since
+	// keepAlive last checked.
 	sent, received atomic.Bool
 	closed         chan struct{}
 }

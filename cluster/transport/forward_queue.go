@@ -21,8 +21,8 @@ func (t *Transport) Forward(to uint64, c *Call) {
 	t.handler.Answered([]cluster.Reply{{ID: c.ID, Outcome: cluster.Refused, Reason: reason}})
 }
 
-// Withdraw cancels a forwarded call that has not been sent yet. If it returns true, the call
-// certainly has no effect and gets no reply.
+// Withdraw cancels the call with the given id that was forwarded to the node to, if it has not been
+// sent yet. If Withdraw returns true, the call certainly has no effect and gets no reply.
 func (t *Transport) Withdraw(to, id uint64) bool {
 	p := t.peer(to)
 	return p != nil && p.forward.queue.(*forwardQueue).withdraw(id)
@@ -54,7 +54,8 @@ func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
 	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), inFlight: map[uint64]struct{}{}}
 }
 
-// push queues the call, or returns the reason for refusing it.
+// push queues the call and returns ReasonNone. It refuses the call with ReasonNoLeader if the link
+// is down, and with ReasonOverloaded if the queue is full.
 func (c *forwardQueue) push(call *Call) cluster.Reason {
 	trace := appendTrace(nil, &call.Trace)
 	frame := appendCall(trace, call)
@@ -92,8 +93,9 @@ func (c *forwardQueue) withdraw(id uint64) bool {
 
 func (c *forwardQueue) wake() <-chan struct{} { return c.signal }
 
-// take marks calls as in flight before they are written, because a failed write may still have
-// reached the peer.
+// take dequeues calls up to about packetBytesTarget, appends their frames to dst, and also returns
+// their number. It marks them as in flight before they are written, because a failed write may
+// still have reached the peer.
 func (c *forwardQueue) take(dst []byte) ([]byte, int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -146,7 +148,8 @@ func (c *forwardQueue) onConnected(traces bool) {
 	c.mu.Unlock()
 }
 
-// onDisconnected answers all calls: queued calls as Refused, and calls in flight as Unknown.
+// onDisconnected answers all calls: queued calls as Refused, and calls in flight as Unknown. It
+// returns the number of refused calls, and never asks to report the peer as unreachable.
 func (c *forwardQueue) onDisconnected(bool) (dropped int, report bool) {
 	c.mu.Lock()
 	var replies []cluster.Reply

@@ -28,17 +28,20 @@ func (a *Answers) Answer(r cluster.Reply) {
 	}
 }
 
-// admit returns how many of n new calls fit within answersMax, and counts those as unanswered.
+// admit returns how many of n newly forwarded calls may be accepted without exceeding answersMax
+// unanswered calls on this stream, and counts those as unanswered.
 func (a *Answers) admit(n int) int {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	// Unsent refusals count too, so a.unanswered may exceed answersMax.
+	// a.unanswered may exceed answersMax, because it also counts refused calls until their replies
+	// are sent.
 	n = max(0, min(n, answersMax-a.unanswered))
 	a.unanswered += n
 	return n
 }
 
-// take returns the queued replies, and reuses spare as the new queue.
+// take removes and returns the queued replies. It reuses the array of spare, a slice that the
+// caller has finished with, as the new queue.
 func (a *Answers) take(spare []cluster.Reply) []cluster.Reply {
 	a.mu.Lock()
 	defer a.mu.Unlock()

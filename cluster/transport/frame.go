@@ -33,7 +33,8 @@ const (
 	frameChunk        // bytes of a snapshot
 	frameSnapshotEnd  // the number of chunks
 	frameSnapshotBusy // empty; the receiver is still working
-	// frameSnapshotResult is empty if the snapshot was accepted, and otherwise has the error.
+	// frameSnapshotResult has an empty payload if the snapshot was accepted, and otherwise the text
+	// of the error.
 	frameSnapshotResult
 	frameTrace // the Trace of the next Call; see acceptsTracesHeader
 )

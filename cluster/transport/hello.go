@@ -27,8 +27,9 @@ func (v Versions) String() string {
 	return fmt.Sprintf("versions %d to %d", v.Oldest, v.Newest)
 }
 
-// The versions that this release supports. A link uses the newest frames that both sides know. The
-// version of commands must be agreed by the entire cluster; see kv.BatchVersion.
+// These are the versions of frames and of commands that this release supports. A link uses the
+// newest frame version that both sides know. The entire cluster must agree on the version of
+// commands; see kv.BatchVersion.
 var (
 	frameVersions   = Versions{1, 1}
 	commandVersions = Versions{kv.BatchVersionOldest, kv.BatchVersion}
@@ -54,8 +55,8 @@ type Hello struct {
 	// Settings are the settings that affect the results of commands. They must be the same on all
 	// nodes.
 	Settings string
-	// Leases is the timing that the leader lease relies on, or empty without lease reads. It must
-	// be the same on all nodes.
+	// Leases describes the timing settings that the leader lease relies on, or is empty if leader
+	// leases are off (see cluster.Config.LeaseReads). It must be the same on all nodes.
 	Leases string
 	Formed bool // the sender has completed cluster formation and may vote
 	// Founding is a digest of the founding nodes and their addresses as the sender knows them, or 0
@@ -71,7 +72,8 @@ type Hello struct {
 	MemoryBytes uint64 // the sender's budget for data plus history; 0 in earlier releases
 }
 
-// Met is a founding node and the instance that was recorded for it.
+// Met is a founding node's id, and the instance (the random id of its data directory) that the
+// sender of a Hello has recorded for it.
 type Met struct {
 	Node     uint64
 	Instance cluster.Instance

@@ -104,7 +104,9 @@ func (c *inboundConn) addBuffered(n int64) int64 {
 	return c.bufferedBytes
 }
 
-// releaseBuffered resets the buffered bytes to 0. If closed is set, no later bytes are counted.
+// releaseBuffered resets this connection's count of buffered bytes to 0, and subtracts them from
+// the transport's total. If closed is set, the connection is closing, and no later bytes are
+// counted.
 func (c *inboundConn) releaseBuffered(closed bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

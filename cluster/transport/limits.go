@@ -30,8 +30,8 @@ const (
 	// receivingTotalMax limits the bytes of partly received packets on all accepted connections
 	// together. A connection that buffers at most packetBytesTarget is exempt.
 	receivingTotalMax = 256 << 20
-	// repliesBytesMax bounds a packet that the dialling side receives: answersMax of the largest
-	// replies, plus pongs.
+	// repliesBytesMax bounds the size of a packet that the dialling side receives. Such a packet
+	// holds pongs, or up to answersMax replies to forwarded requests.
 	repliesBytesMax = 8 << 20
 
 	handshakeTimeout = 2 * time.Second // covers dialling, both Hellos, and the fsync in between
@@ -50,11 +50,11 @@ const (
 	livenessProbeTimeout = 500 * time.Millisecond
 
 	directBufferBytes = 64 << 10
-	// directKeepalive is the keepalive interval of a direct stream, which sends at least once in
-	// any two intervals.
+	// directKeepalive is the keepalive interval of a direct (non-gRPC) stream. Each side sends at
+	// least one packet in any two consecutive intervals.
 	directKeepalive = 2 * time.Second
-	// directSilentMax is the number of intervals without received bytes that closes a direct
-	// stream.
+	// directSilentMax is the number of consecutive directKeepalive intervals without received bytes
+	// after which a direct stream is closed.
 	directSilentMax = 5
 	// unacknowledgedMax is the TCP user timeout: how long sent bytes may stay unacknowledged before
 	// the kernel closes the connection. It is above peerSilenceMax, since it also applies to a peer
@@ -69,9 +69,11 @@ const (
 
 	// snapshotSilenceMax is how long a snapshot transfer may make no progress.
 	snapshotSilenceMax = time.Duration(replica.TransferSilenceNanos)
-	// snapshotFinishMax is how long a receiver may be busy after the last chunk.
+	// snapshotFinishMax is how long the sender of a snapshot waits, after the last chunk, for a
+	// receiver that keeps reporting that it is busy.
 	snapshotFinishMax = time.Minute
-	// snapshotBusyInterval is how often a receiver reports that it is still busy.
+	// snapshotBusyInterval is how often the receiver of a snapshot tells the sender that it is
+	// still working, so that the sender does not time out.
 	snapshotBusyInterval = time.Second
 
 	windowBytes     = 4 << 20 // HTTP/2 window of bulk and snapshot connections

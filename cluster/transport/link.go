@@ -215,16 +215,16 @@ func (l *link) onConnectionEnd(connected bool, err error, stopping bool) {
 
 // logEnd logs why a connection ended or, if connected is false, could not be established:
 // immediately if the cause differs from the last one, and otherwise every refusalLogEvery. Only the
-// control link logs above debug level. An unreachable peer is a warning only after it has had time
-// to start.
+// control link logs above debug level. An unreachable peer is logged as a warning only after
+// peerSilenceMax, because it may still be starting.
 func (l *link) logEnd(connected bool, err error) {
 	now := time.Now()
 	if connected {
 		l.downSince = now
 	}
 	kind, level, refusal := "peer not reachable", slog.LevelInfo, (*Refusal)(nil)
-	// The rate limit compares only the texts of refusals. Other errors contain port numbers, which
-	// differ each time.
+	// Only a refusal's text is part of the key by which repeated log lines are suppressed. The
+	// texts of other errors contain port numbers, which differ each time.
 	why := ""
 	switch {
 	case errors.As(err, &refusal):
@@ -249,8 +249,9 @@ func (l *link) logEnd(connected bool, err error) {
 		"address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
 }
 
-// readLoop receives the pongs and replies that the peer sends back on this link's stream. Each pong
-// restarts the timer silence, which is nil on a link that does not ping.
+// readLoop receives the pongs and replies that the peer sends back on this link's stream. The
+// argument silence is the timer that fires when no pong arrives, and each pong restarts it. It is
+// nil on a link that does not ping.
 func (l *link) readLoop(s stream, silence *time.Timer) error {
 	for {
 		var p packet

@@ -12,20 +12,23 @@ import (
 type sendQueue interface {
 	// wake returns a channel of capacity 1 that signals the link's goroutine to send.
 	wake() <-chan struct{}
-	// take dequeues frames up to about packetBytesTarget, appends them to dst, and returns their
-	// number.
+	// take dequeues frames up to about packetBytesTarget and appends them to dst. It returns the
+	// extended slice and the number of frames.
 	take(dst []byte) ([]byte, int)
 	// receive handles a frame that the peer sent back on the link's stream.
 	receive(k frameKind, payload []byte) error
-	// deliverReceived passes on what receive has collected from one packet.
+	// deliverReceived passes the replies that the method receive has collected from one packet to
+	// the transport's Handler.
 	deliverReceived()
-	// onSent reports that all frames from take were written to the connection.
+	// onSent notifies the queue that all frames that the method take returned were written to the
+	// connection.
 	onSent()
-	// onConnected reports that the link is connected, and whether the peer accepts traces.
+	// onConnected notifies the queue that the link is connected. The argument traces is true if the
+	// peer accepts trace contexts with forwarded requests.
 	onConnected(traces bool)
-	// onDisconnected reports that the connection has ended or, if connected is false, could not be
-	// established. It returns the number of dropped items, and whether to report the peer as
-	// unreachable.
+	// onDisconnected notifies the queue that the connection has ended or, if connected is false,
+	// could not be established. It returns the number of queued items that it dropped, and whether
+	// to report the peer as unreachable.
 	onDisconnected(connected bool) (dropped int, report bool)
 }
 
@@ -49,7 +52,8 @@ func newMessageQueue(messagesMax, bytesMax int) *messageQueue {
 	return &messageQueue{messagesMax: messagesMax, bytesMax: bytesMax, signal: make(chan struct{}, 1)}
 }
 
-// push queues or drops the message. first is true for the first drop of an outage.
+// push queues the message, or drops it if the queue is full or the peer is unreachable. The result
+// first is true if this is the first drop of an outage, which the caller must report.
 func (q *messageQueue) push(m *raftpb.Message) (queued, first bool) {
 	size := cluster.MessageSize(m)
 	q.mu.Lock()
@@ -99,8 +103,9 @@ func (q *messageQueue) receive(frameKind, []byte) error { return errUnexpected }
 
 func (q *messageQueue) deliverReceived() {}
 
-// onSent ends an outage, the period for which dropped messages are reported only once, when the
-// queue is empty. A single message that gets through between two drops does not end it.
+// onSent is called after a packet was written. If the queue is now empty, it ends the current
+// outage, so that the next dropped message is reported again. A single message that gets through
+// between two drops does not end an outage.
 func (q *messageQueue) onSent() {
 	q.mu.Lock()
 	q.dropping = q.dropping && len(q.queued) > 0

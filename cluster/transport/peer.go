@@ -7,7 +7,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// peer holds the three long-lived links to one node.
+// peer holds the three long-lived links to one node: control (heartbeats and votes), bulk (log
+// entries) and forward (clients' requests).
 type peer struct {
 	id            uint64
 	route         route

@@ -17,7 +17,8 @@ const (
 	RefusedTarget                          // the address belongs to another node
 	RefusedInstance                        // the node has lost or replaced its data directory
 	RefusedRemoved                         // the node was removed from the cluster
-	// RefusedUnknown means that the node is no member, as far as the refusing node knows yet.
+	// RefusedUnknown means that the refused node is not in the refusing node's membership, which
+	// may be out of date.
 	RefusedUnknown
 	RefusedFounding    // the configured founding nodes differ
 	RefusedBusy        // temporary; try again
@@ -39,8 +40,9 @@ func (r *Refusal) Error() string {
 	return fmt.Sprintf("node %d is refused by node %d: %s", r.Node, r.By, r.Text)
 }
 
-// OtherInstance returns the refusal of a node that has lost its data directory. by is the node that
-// knows its earlier instance.
+// OtherInstance returns the refusal of a node that presents another instance (the random id of its
+// data directory) than before, and so has lost that directory. The argument by is the refusing
+// node.
 func OtherInstance(node, by uint64) *Refusal {
 	return &Refusal{Code: RefusedInstance, Node: node, By: by, Text: fmt.Sprintf(
 		"node %d came back with another instance, so its data-dir is not the directory that it had: "+

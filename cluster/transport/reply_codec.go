@@ -36,8 +36,9 @@ func appendReply(dst []byte, r *cluster.Reply) []byte {
 	return endFrame(appendReplyParts(dst, r), at)
 }
 
-// Flags of the optional parts of a reply. Only replies to commands of version 2 or later have such
-// parts, and a node that sent such a command can decode them.
+// These flags say which optional parts an encoded reply has. Only replies to commands of version 2
+// or later of the command format have such parts, and a node that sent such a command can decode
+// them.
 const (
 	replyTxn = 1 << iota
 	replyBehind

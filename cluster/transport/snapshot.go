@@ -111,8 +111,9 @@ func (s *snapshotSender) send(k frameKind, payload []byte) error {
 	return nil
 }
 
-// awaitResult waits for the receiver's result. If the receiver ended the stream early (sendErr is
-// io.EOF), the result states why.
+// awaitResult waits for the receiver's verdict on the snapshot, and returns nil if it was accepted.
+// sendErr is the error from sending the chunks, or nil. If it is io.EOF, the receiver ended the
+// stream early, and its verdict states why. Any other sendErr is returned at once.
 func (s *snapshotSender) awaitResult(sendErr error) error {
 	if sendErr != nil && !errors.Is(sendErr, io.EOF) {
 		return sendErr

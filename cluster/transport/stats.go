@@ -6,7 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// LinkKind is the kind of traffic that a connection carries; see the package comment.
+// LinkKind is the kind of traffic that a connection carries: small Raft messages, log entries,
+// forwarded requests or a snapshot.
 type LinkKind uint8
 
 const (

@@ -32,7 +32,8 @@ func (t *Transport) clientCredentials(node uint64) credentials.TransportCredenti
 // checkCertificate returns a Refusal if the peer's certificate does not name the node that its
 // Hello claims to be.
 func (t *Transport) checkCertificate(ctx context.Context, theirs *Hello) *Refusal {
-	// A Hello of another version has no decoded node, and checkHello refuses it.
+	// Without TLS there is nothing to check. In a Hello of another protocol version the node id is
+	// not decoded, and checkHello refuses that Hello anyway.
 	if t.keyring == nil || theirs.Version != ProtocolVersion {
 		return nil
 	}

@@ -64,7 +64,8 @@ const (
 	OpRead        OpKind = "read"
 )
 
-// Op describes a call to the hook before the call takes effect.
+// Op describes a file system operation. The hook (see SetHook) gets it before the operation takes
+// effect.
 type Op struct {
 	N    int // numbers the modifying calls, from 1; 0 for OpRead
 	Kind OpKind
@@ -195,7 +196,8 @@ func (m *Mem) Create(name string) (File, error) {
 	return &memFile{fs: m, node: node, name: name, writable: true}, nil
 }
 
-// change applies an unsynced change to the directory.
+// change adds, replaces or removes the given names in the directory, as one unsynced change that a
+// crash keeps or loses as a unit.
 func (d *memDir) change(sets ...dirEntry) {
 	for _, s := range sets {
 		d.set(d.names, s)

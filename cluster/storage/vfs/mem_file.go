@@ -101,8 +101,8 @@ func (f *memFile) ReadAt(p []byte, off int64) (int, error) {
 	return n, nil
 }
 
-// checkAccess rejects any use of a closed file, and a write to a read-only file. The caller holds
-// f.fs.mu.
+// checkAccess returns an error if the file is closed, or if write is set and the file is read-only.
+// op names the operation in the error. The caller holds f.fs.mu.
 func (f *memFile) checkAccess(op string, write bool) error {
 	if f.closed {
 		return &fs.PathError{Op: op, Path: f.name, Err: fs.ErrClosed}

@@ -28,9 +28,9 @@ const (
 // zeroFillBytes is the size of each write when space can only be reserved by writing zeros.
 const zeroFillBytes = 1 << 20
 
-// OS returns the operating system's file system. It opens files with O_CLOEXEC, and waits some
-// seconds if no file descriptor is free. When its MkdirAll returns, the names of all directories in
-// the path are durable.
+// OS returns the operating system's file system. It opens files with O_CLOEXEC, and retries for up
+// to 5 seconds while no file descriptor is free. When its MkdirAll returns, the names of all
+// directories in the path are durable.
 func OS() FS { return osFS{} }
 
 type osFS struct{}

@@ -18,11 +18,13 @@ const (
 
 var zeroPiece [zeroPieceBytes]byte
 
-// unwrittenRange is the part of a file that this handle has preallocated and that follows all its
-// writes.
+// unwrittenRange holds the offsets of the preallocated part of an open file that lies after
+// everything written to it so far.
 type unwrittenRange struct{ from, to int64 }
 
-// WriteAt writes b, and then zeros ahead of it as described at zeroAheadBytes.
+// WriteAt writes b at offset. If a small write reaches preallocated blocks that were never written,
+// it also writes zeros to about zeroAheadBytes after it, which makes the fsyncs of later writes
+// there faster.
 func (f *osFile) WriteAt(b []byte, offset int64) (int, error) {
 	n, err := f.File.WriteAt(b, offset)
 	u, end := &f.unwritten, offset+int64(len(b))
@@ -36,7 +38,8 @@ func (f *osFile) WriteAt(b []byte, offset int64) (int, error) {
 	for until := min(end-end%zeroPieceBytes+zeroAheadBytes, u.to); u.from < until; {
 		zeros, err := f.File.WriteAt(zeroPiece[:min(zeroPieceBytes-u.from%zeroPieceBytes, until-u.from)], u.from)
 		if err != nil {
-			// The zeros are optional. A real write to this range will report the error.
+			// Ignore the error and stop writing zeros, which are only an optimization. A later
+			// write of data to this range will report the error.
 			*u = unwrittenRange{}
 			break
 		}
