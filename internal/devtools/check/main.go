@@ -1,5 +1,6 @@
-// Command check is `make check`. It runs `lockstep check` on the histories of Lockstep's last runs
-// and on the checker's planted examples, prints a short verdict, and writes the reports' index.
+// Command check is `make check`. It runs `lockstep check` on the histories that `make sim` and
+// `make chaos` recorded last, and on example histories with known verdicts, which test the checker
+// itself. It prints a short verdict, and writes the index of the HTML reports.
 package main
 
 import (
@@ -54,7 +55,8 @@ func run(out io.Writer) (passed bool, err error) {
 	return len(o.problems()) == 0, nil
 }
 
-// history has the fields of docs/format/check-report.md that this command uses.
+// history is the result for one history in the output of `lockstep check --json`, with only the
+// fields that this command uses. docs/format/check-report.md describes the format.
 type history struct {
 	Verdict, Reason, Seed string
 	Operations, Checked   int
@@ -78,8 +80,8 @@ func (h *history) why() string {
 	return cmp.Or(sentence, reason)
 }
 
-// check runs `lockstep check` and parses its report. failure is its error message if it exits with
-// a code other than 0.
+// check runs `lockstep check` with args and parses its JSON report. The result `failure` is that
+// command's error message if it exits with a code other than 0.
 func check(args ...string) (histories []history, failure string, err error) {
 	var stdout, stderr bytes.Buffer
 	c := exec.Command(binary, append([]string{"check", "--json"}, args...)...)

@@ -33,7 +33,8 @@ type overview struct {
 	Examples examples
 }
 
-// ownRun is the verdict on the last run of the simulator or of chaos.
+// ownRun is the linearizability verdict on the history that `make sim` or `make chaos` recorded
+// last.
 type ownRun struct {
 	Kind    string // "sim" or "chaos"
 	Verdict string // empty if there was no run

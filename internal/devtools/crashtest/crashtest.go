@@ -21,7 +21,8 @@ const (
 	writeTimeout = 4 * time.Second
 	// retryDelay is the pause after a failed attempt.
 	retryDelay = 20 * time.Millisecond
-	// readers is the number of concurrent reads through one node.
+	// readers is the number of concurrent reads through each node when the written keys are
+	// verified.
 	readers = 16
 )
 
@@ -295,8 +296,9 @@ func (s *crashTest) readOne(ctx context.Context, store testcluster.Store, k int)
 	}
 }
 
-// check returns an error unless the recorded writes explain the result of reading key number k: its
-// value, and whether it was found.
+// check verifies the result of reading key number k, given as value and found. It returns an error
+// if an acknowledged write is lost, or if the value is neither the acknowledged one nor that of a
+// write with an unknown outcome.
 func (w keyWrites) check(k int, value string, found bool) error {
 	if !found {
 		if w.acknowledged != "" {

@@ -18,7 +18,8 @@ import (
 )
 
 const (
-	// fuzzTimeMin is the least time for one target. In less the workers would hardly have started.
+	// fuzzTimeMin is the shortest time for which a fuzz function is run. In a shorter time the
+	// fuzzer's worker processes would hardly have started.
 	fuzzTimeMin = 2 * time.Second
 	// fuzzWorkers is the number of parallel workers. More would make other tests time out on a
 	// small machine.
@@ -30,8 +31,8 @@ type target struct {
 	dir, name string
 }
 
-// fuzzOptions are the total time for fuzzing, and whether failing inputs are printed instead of
-// stored.
+// fuzzOptions configures fuzzing. budget is the total time for all fuzz functions. If the field
+// `printed` is set, failing inputs are printed instead of being stored in testdata.
 type fuzzOptions struct {
 	budget  time.Duration
 	printed bool
@@ -147,7 +148,8 @@ func fuzzTargets(root string) ([]target, error) {
 	return targets, err
 }
 
-// eachTestFile calls visit for each test file below root.
+// eachTestFile calls the function `visit` for each test file below root. It skips hidden
+// directories and those named testdata or tools.
 func eachTestFile(root string, visit func(name string) error) error {
 	return filepath.WalkDir(root, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {

@@ -40,8 +40,9 @@ var cpuBoundTests = map[string][]string{
 const extraParallelism = 2
 
 // commands are the packages whose tests mostly run their own binary as nodes, simulators and load
-// generators. The race detector makes them five times slower, so only `make search` uses it here.
-// The concurrent code in those binaries is tested with it in its own packages.
+// generators. The race detector makes them five times slower, so only `make search` tests them with
+// it. The concurrent code in those binaries gets the race detector in the tests of its own
+// packages.
 var commands = []string{"cmd/lockstep", "internal/e2e", "internal/devtools/crashtest", "sim/fleet"}
 
 // listPackages expands patterns such as ./... and sorts the slowest packages first.
@@ -77,8 +78,9 @@ func splitByRace(all []string) (raced, plain []string) {
 	return raced, plain
 }
 
-// cpuBoundOf finds, in the packages `raced` that get the race detector, the long single-goroutine
-// tests that run without it. It returns a -run pattern for those tests, and their packages.
+// cpuBoundOf selects the long single-goroutine tests that must run without the race detector,
+// although their packages, listed in `raced`, are otherwise tested with it. It returns a -run
+// pattern for those tests, and the packages that have any.
 func cpuBoundOf(raced []string) (pattern string, pkgs []string) {
 	var names []string
 	for _, pkg := range raced {

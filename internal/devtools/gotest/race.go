@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// useRace reports whether to pass -race. Unless mode is "on" or "off", a trial build decides, since
-// a C compiler may be installed and still not work.
+// useRace reports whether to pass -race to `go test`. Unless mode is "on" or "off", a trial build
+// decides, since the race detector may need a C compiler, and an installed one may still not work.
 func useRace(mode string) bool {
 	switch mode {
 	case "on":

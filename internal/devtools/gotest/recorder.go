@@ -60,8 +60,8 @@ func newRecorder(out io.Writer) *recorder {
 	return &recorder{out: out, output: map[key][]string{}}
 }
 
-// testAll runs `go test` with args. If race is "auto", it uses the race detector only for
-// concurrent packages, and if it is "on", for all.
+// testAll runs `go test` with args. The parameter `race` selects the packages that get the race
+// detector: all for "on", those that splitByRace selects for "auto", and otherwise none.
 func (r *recorder) testAll(race string, args []string) error {
 	// Linking without debug information takes two thirds of the time. Vet is off because `make
 	// lint` runs it, and more thoroughly.
@@ -138,7 +138,8 @@ func (r *recorder) test(args []string) error {
 	return nil
 }
 
-// follow records events until the input ends, and reports whether any of them was a failure.
+// follow reads the output of `go test -json` until it ends, and records each event. It reports
+// whether any test or build has failed.
 func (r *recorder) follow(in io.Reader) (failed bool) {
 	lines := bufio.NewReader(in)
 	for {

@@ -16,9 +16,9 @@ type seededPackage struct {
 	tests []string
 }
 
-// findSeededTests finds the randomized tests below root whose seeds package seeds controls. These
-// are the tests that call rapid.Check or seeds.First, directly or through other test functions, in
-// packages that import seeds.
+// findSeededTests finds the randomized tests below root that take their seed from the package
+// testutil/seeds. These are the tests that call rapid.Check or seeds.First, directly or through
+// other test functions, in packages that import testutil/seeds.
 func findSeededTests(root string) (all []seededPackage, err error) {
 	byDir := map[string][]*ast.File{}
 	err = eachTestFile(root, func(name string) error {

@@ -25,18 +25,20 @@ type Dialect struct {
 	Created bool
 	// Refusals means that a request that returned 503 had no effect and never will.
 	Refusals bool
-	// Revisions means that responses carry revisions as in docs/api.md, and conditions may name
-	// one.
+	// Revisions means that responses carry the store's and the key's revision in the headers
+	// Lockstep-Revision and ETag, and that a write can be conditional on the key's revision. See
+	// docs/api.md.
 	Revisions bool
 	// Stale means that `?consistency=stale` reads the node's local state.
 	Stale bool
-	// Sessions means that a write can be repeated within a session, and takes effect once.
+	// Sessions means that the store deduplicates writes: a write that a client retries within its
+	// session takes effect only once.
 	Sessions bool
 }
 
-// Read interprets the HTTP response to an operation. conditional says that the request had a
-// precondition, so that 412 means a failed condition. If the status does not show whether a write
-// took effect, the outcome is unknown.
+// Read converts the HTTP response to an operation into the operation's result. If `conditional` is
+// set, the request had a precondition, so the status 412 means a failed condition. If the status
+// does not show whether a write took effect, the outcome is unknown.
 func (d Dialect) Read(kind history.Kind, conditional bool, answer *http.Response, body []byte) Answer {
 	a := Answer{Outcome: history.Done}
 	if d.Revisions {
@@ -78,9 +80,9 @@ func (d Dialect) existed(status int) history.Existed {
 	return history.Yes
 }
 
-// failureOutcome returns the outcome for an HTTP status that carries no result. A 503 or 507 is
-// unknown, since a store that stops waiting may still apply the write later, unless d.Refusals
-// promises that such a request has no effect.
+// failureOutcome returns an operation's outcome for an HTTP status that carries no result. After a
+// 503 or 507 the outcome is unknown, since a store that stops waiting may still apply the write
+// later, unless d.Refusals promises that such a request has no effect.
 func (d Dialect) failureOutcome(status int) history.Outcome {
 	switch {
 	case status == http.StatusServiceUnavailable || status == http.StatusInsufficientStorage:

@@ -101,8 +101,9 @@ func (h *HTTP) exchange(r *http.Request) (*http.Response, []byte, error) {
 	return response, body, err
 }
 
-// transportOutcome returns the outcome for a transport error. Only a request that never had a
-// connection certainly had no effect.
+// transportOutcome returns an operation's outcome after a network error. `connected` reports
+// whether the request had obtained a connection. Only a request that never reached the server
+// certainly had no effect; for any other the outcome is unknown.
 func transportOutcome(connected bool, err error) history.Outcome {
 	var op *net.OpError
 	if !connected || errors.As(err, &op) && op.Op == "dial" || errors.Is(err, syscall.ECONNREFUSED) {

@@ -62,8 +62,9 @@ func existedOf(existed bool) history.Existed {
 	return history.No
 }
 
-// Answered completes an answer with the outcome that the Go client's error implies. An error that
-// is neither a failed condition nor a refusal leaves the outcome unknown.
+// Answered converts the result of a call of the Go client into an Answer. If err is nil, it returns
+// the given result with the outcome Done. Otherwise it builds the Answer from err: a failed
+// condition, a refusal or, for any other error, an unknown outcome.
 func Answered(a Answer, err error) Answer {
 	var condition *client.ConditionError
 	switch {

@@ -40,7 +40,8 @@ type Node struct {
 	Dir   string `json:"dir"`
 }
 
-// Event is a line of `up --json` after the first one.
+// Event is a change in the cluster, such as a new leader, as `lockstep up --json` prints it on each
+// line after the first.
 type Event struct {
 	Event  string `json:"event"`
 	Node   uint64 `json:"node"`
@@ -66,7 +67,8 @@ type Cluster struct {
 	changed chan struct{} // closed and replaced at every event
 }
 
-// Start runs `up` and waits until it is ready.
+// Start runs `lockstep up` and waits until the cluster is ready. It chooses free ports unless
+// o.Ports is set.
 func Start(ctx context.Context, o Options) (*Cluster, error) {
 	if o.Ports != (Ports{}) {
 		return start(ctx, o)
@@ -134,7 +136,8 @@ func (o *output) Write(b []byte) (int, error) {
 	}
 }
 
-// parseLine records one line of output. The caller holds c.mu.
+// parseLine records one line that `lockstep up --json` has printed: the first describes the nodes,
+// and each later one is an event. The caller holds c.mu.
 func (c *Cluster) parseLine(line []byte) {
 	if c.nodes == nil {
 		var first struct {
@@ -209,7 +212,8 @@ func (c *Cluster) Await(ctx context.Context, mark int, fits func(Event) bool) (E
 // Kill sends SIGKILL to a node.
 func (c *Cluster) Kill(id uint64) error { return c.Signal(id, syscall.SIGKILL) }
 
-// Signal sends a signal to a node, by the pid that up reported last.
+// Signal sends a signal to the node with the given id, at the process id that `lockstep up`
+// reported last.
 func (c *Cluster) Signal(id uint64, s syscall.Signal) error {
 	pid := c.Nodes()[id-1].PID
 	if pid == 0 { // pid 0 would signal this process's own group
@@ -218,10 +222,10 @@ func (c *Cluster) Signal(id uint64, s syscall.Signal) error {
 	return syscall.Kill(pid, s)
 }
 
-// PID returns the pid of `up` itself.
+// PID returns the process id of `lockstep up`, the parent of the nodes.
 func (c *Cluster) PID() int { return c.process.PID }
 
-// Stop shuts `up` down gracefully and returns its exit code.
+// Stop sends SIGTERM to `lockstep up`, waits until it has exited, and returns its exit code.
 func (c *Cluster) Stop(ctx context.Context) (int, error) {
 	_ = c.process.Signal(syscall.SIGTERM) // fails if it has exited already
 	select {
@@ -232,7 +236,7 @@ func (c *Cluster) Stop(ctx context.Context) (int, error) {
 	}
 }
 
-// KillUp sends SIGKILL to `up` itself and waits until it has exited.
+// KillUp sends SIGKILL to `lockstep up`, the parent of the nodes, and waits until it has exited.
 func (c *Cluster) KillUp() {
 	_ = c.process.Signal(syscall.SIGKILL) // fails if it has exited already
 	<-c.process.Exited()
@@ -250,7 +254,7 @@ func (c *Cluster) Close() {
 // Errors returns the last part of what `up` wrote to stderr.
 func (c *Cluster) Errors() string { return c.errs.String() }
 
-// tailBytesMax bounds what is kept of stderr.
+// tailBytesMax is how many bytes of the end of the stderr of `lockstep up` are kept.
 const tailBytesMax = 16 << 10
 
 // tailBuffer keeps the last tailBytesMax bytes that are written to it.

@@ -14,9 +14,10 @@ import (
 const (
 	// hexDigitsMax is the width to which etcdctl pads a lease id.
 	hexDigitsMax = 16
-	// hexDigitsMin is the minimum length of a hexadecimal lease id without 0x. The key of an etcd
-	// lock omits leading zeros, so two random ids in a million are shorter than this. A smaller
-	// minimum would accept mistakes such as "10d" and "1e3" as lease ids.
+	// hexDigitsMin is the minimum length of a hexadecimal lease id without 0x. Users also copy ids
+	// from the keys of etcd's locks, which omit leading zeros; only two random ids in a million are
+	// then shorter than this. A smaller minimum would accept mistakes such as "10d" and "1e3" as
+	// lease ids.
 	hexDigitsMin = 12
 )
 

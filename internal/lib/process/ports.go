@@ -15,10 +15,12 @@ const (
 	// ephemeral range, so that no outgoing connection takes the port of a node while it restarts.
 	portsLowest  = 12000
 	portsHighest = 32000
-	// claimOffset is added to a TCP port to get the UDP port that reserves it. The UDP port with
-	// the same number stays free, because `lockstep up` uses it as a lock.
+	// claimOffset is added to the number of a TCP port to get the UDP port that is bound to reserve
+	// it. The UDP port with the TCP port's own number must stay free, because `lockstep up` uses it
+	// as a lock.
 	claimOffset = portsHighest - portsLowest
-	// claimsMax bounds the sockets that reserve ports. The oldest reservation is released first.
+	// claimsMax limits the UDP sockets that are held open to reserve TCP ports. Beyond it the
+	// oldest reservation is released.
 	claimsMax = 512
 )
 
@@ -35,8 +37,9 @@ type portAllocator struct {
 
 var ownPorts = portAllocator{next: os.Getpid() * 64}
 
-// FreePorts reserves count consecutive free ports on loopback, and returns the first. No other call
-// gets them, in this process or in another.
+// FreePorts reserves `count` consecutive free TCP ports on loopback, and returns the first. No
+// other call, in this process or in another, gets them while the reservation lasts: until this
+// process exits, or has made claimsMax newer reservations.
 func FreePorts(count int) (first int, err error) { return ownPorts.take(count) }
 
 func (p *portAllocator) take(count int) (first int, err error) {

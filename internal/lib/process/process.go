@@ -34,11 +34,11 @@ type ExitStatus struct {
 	Err      error // why the exit status is unknown, or nil
 }
 
-// Start starts a command, which must have no ExtraFiles. The log may be nil, and is closed when the
-// process has exited. The caller sets the command's Stdout and Stderr.
+// Start starts the command c, which must have no ExtraFiles. The log may be nil, and is closed when
+// the process has exited. The caller sets the command's Stdout and Stderr.
 //
-// run must call its argument on an OS thread that outlives the child, as OnThread does, because
-// Linux kills the child when the thread that started it exits.
+// The function `run` must call its argument on an OS thread that outlives the child, as OnThread
+// does, because Linux kills the child when the thread that started it exits.
 func Start(c *exec.Cmd, log *Log, run func(f func() error) error) (*Process, error) {
 	theirs, ours, err := os.Pipe()
 	if err != nil {

@@ -75,8 +75,8 @@ type direction struct {
 	err     error
 }
 
-// call makes the read or write system call `transfer` on d's buffer, and stores the result in d. It
-// returns false if the call would block.
+// call makes the read or write system call `transfer` on the socket fd with d's buffer, and stores
+// the result in d. It returns false if the call would block.
 func (d *direction) call(transfer func(fd int, b []byte) (int, error), fd uintptr) bool {
 	for {
 		switch n, err := transfer(int(fd), d.b); err {

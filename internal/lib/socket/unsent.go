@@ -15,9 +15,9 @@ func LimitUnsent(c net.Conn, bytes int) {
 	}
 }
 
-// Draining returns ok if the kernel has unsent bytes for c. ago is then the time since c last sent
-// data or last received an acknowledgement, whichever is longer. It works only on Linux, for a
-// connection from Wrap.
+// Draining reports, in ok, whether the kernel has unsent bytes for c. If so, the result `ago` is
+// how long c has made no progress: the time since it last sent data or last received an
+// acknowledgement, whichever is longer. Draining works only on Linux, for a connection from Wrap.
 func Draining(c net.Conn) (ago time.Duration, ok bool) {
 	if s, wrapped := c.(*conn); wrapped {
 		_ = s.raw.Control(func(fd uintptr) { ago, ok = draining(int(fd)) })

@@ -104,10 +104,11 @@ func (r *Reader) Bounded(what string, bound uint64) uint64 {
 	return v
 }
 
-// Bool reads what AppendBool writes.
+// Bool reads a boolean, encoded as 0 or 1. Any other value is an error.
 func (r *Reader) Bool() bool { return r.Bounded("boolean", 1) == 1 }
 
-// Bytes reads what AppendBytes writes. The result aliases the input, and is nil if it is empty.
+// Bytes reads a byte string that is preceded by its length as a varint. The result aliases the
+// input, and is nil if it is empty.
 func (r *Reader) Bytes() []byte {
 	n := r.Number()
 	if n > uint64(len(r.rest)) {

@@ -24,8 +24,9 @@ func init() {
 
 func fresh() bool { return os.Getenv("FRESH_SEEDS") != "" }
 
-// First returns a test's first seed: FIRST_SEED if that is set, a random seed with FRESH_SEEDS, and
-// otherwise usual. It logs the command that repeats the test with that seed.
+// First returns the first seed of a randomized test. That is the environment variable FIRST_SEED if
+// it is set, a random seed if FRESH_SEEDS is set, and otherwise the parameter `usual`. It logs the
+// command that repeats the test with that seed.
 func First(t testing.TB, usual uint64) uint64 {
 	t.Helper()
 	first := usual

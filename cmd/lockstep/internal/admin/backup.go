@@ -104,7 +104,8 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 				meter.update("received", int64(done), int64(of))
 			}, options...)
 		}
-		// A stream cannot be rewound, so download retries only if no data has arrived yet.
+		// Bytes that were written to a pipe or device cannot be taken back. So this function
+		// retries a failed download only if no data has arrived yet.
 		download := func(w io.Writer) error {
 			return retryBackup(ctx, log, func() (bool, error) {
 				err := attempt(w)
@@ -145,8 +146,8 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 // backupRetryInterval is the pause between two attempts at a backup.
 const backupRetryInterval = 500 * time.Millisecond
 
-// retryBackup calls attempt, and calls it again as long as the cluster refuses the backup for a
-// temporary reason and attempt returns again = true.
+// retryBackup calls the function `attempt`, which tries to download a backup. It repeats the call
+// as long as the cluster refuses the backup for a temporary reason and the result `again` is true.
 func retryBackup(ctx context.Context, log *cli.OutageLog, attempt func() (again bool, err error)) error {
 	for {
 		again, err := attempt()

@@ -23,9 +23,10 @@ type backupResult struct {
 	Index uint64 `json:"index"`
 }
 
-// saveBackupFile stores what download writes in a new file. It writes to name.part, fsyncs and
-// verifies that file, and then renames it, so a file with the final name is always complete. It
-// never overwrites an existing backup.
+// saveBackupFile saves a backup in a new file; the function `download` writes the backup's bytes.
+// The bytes go to a temporary file with the suffix ".part", which is fsynced, verified and then
+// renamed, so a file with the final name is always complete. An existing backup is never
+// overwritten.
 func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (backupResult, error) {
 	if err := requireAbsent(fsys, name); err != nil {
 		return backupResult{}, err
@@ -50,7 +51,7 @@ func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (b
 	return saved, fsys.SyncDir(filepath.Dir(name))
 }
 
-// requireAbsent returns an error if the file name exists, or if its absence cannot be verified.
+// requireAbsent returns an error if the named file exists, or if its absence cannot be verified.
 func requireAbsent(fsys vfs.FS, name string) error {
 	f, err := fsys.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -69,7 +70,8 @@ func removeIfExists(fsys vfs.FS, part string) error {
 	return nil
 }
 
-// downloadAndVerify downloads a backup into the new file part, fsyncs it, and reads it back.
+// downloadAndVerify creates a temporary file at the path `part`, and lets the function `download`
+// write a backup into it. It then fsyncs the file, and reads it back to verify its checksums.
 func downloadAndVerify(fsys vfs.FS, part string, download func(io.Writer) error) (backupResult, error) {
 	f, err := fsys.Create(part)
 	if err != nil {
@@ -86,8 +88,8 @@ func downloadAndVerify(fsys vfs.FS, part string, download func(io.Writer) error)
 	return saved, exit.Wrap(exit.BadData, "it was not kept; try again", err)
 }
 
-// verifyBackup reads an entire backup, which verifies its checksums, so that an incomplete download
-// is never kept.
+// verifyBackup reads the entire backup at the path `part`, which verifies its checksums, so that an
+// incomplete download is never kept. It returns the backup's size and Raft log index.
 func verifyBackup(fsys vfs.FS, part string) (backupResult, error) {
 	r, err := storage.OpenBackup(fsys, part)
 	for err == nil {

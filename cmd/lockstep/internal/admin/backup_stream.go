@@ -14,8 +14,8 @@ import (
 // stdio is the file name that means stdin or stdout.
 const stdio = "-"
 
-// streamBackup copies what download writes to out, and verifies the backup at the same time. After
-// an error, the data written to out is incomplete or corrupt.
+// streamBackup sends a backup to out, and verifies its checksums at the same time. The function
+// `download` produces the backup's bytes. After an error, the data in out is incomplete or corrupt.
 func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, error) {
 	type result struct {
 		saved backupResult
@@ -38,8 +38,9 @@ func streamBackup(out io.Writer, download func(io.Writer) error) (backupResult, 
 	return r.saved, err
 }
 
-// pipeFS is a file system from which a backup can also be read through a pipe. Opening Name yields
-// In, and opening a named pipe or a device yields a sequential reader. Other files come from FS.
+// pipeFS is a file system from which a backup can also be read through a pipe. Opening the file
+// name in the field Name yields the reader in the field In, and opening a named pipe or a device
+// yields a sequential reader. All other files come from the embedded FS.
 type pipeFS struct {
 	vfs.FS
 	Name string

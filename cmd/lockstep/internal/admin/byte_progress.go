@@ -18,8 +18,9 @@ func newByteProgress(out io.Writer) byteProgress {
 	return byteProgress{progress.NewLine(out).Delay(progressDelay, progressDelay)}
 }
 
-// update shows that done bytes out of the total `of` are complete. A negative total means that it
-// is unknown. It may be called often, because progress.Line limits the rate of redrawing.
+// update shows that `done` bytes out of a total of `of` bytes are complete, labeled with the text
+// `phase`. A negative total means that the total is unknown. update may be called often, because
+// progress.Line limits the rate of redrawing.
 func (m byteProgress) update(phase string, done, of int64) {
 	if of < 0 { // the size of a pipe's content is unknown
 		m.Line.Show(phase, fmt.Sprintf("%s %s", phase, formatBytes(done)))

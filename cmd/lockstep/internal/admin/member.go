@@ -107,7 +107,8 @@ func normalizeAddresses(m *kvpb.Member) error {
 	return nil
 }
 
-// newMemberChange returns a subcommand that applies change to the node in its only argument.
+// newMemberChange returns a subcommand that requests the given membership change for the node whose
+// id is the subcommand's only argument. use, short and example are its help texts.
 func newMemberChange(use, short, example string, change kvpb.MemberChange) *cobra.Command {
 	c := &cobra.Command{
 		Use: use, Short: short, Example: example, Args: cli.Args(1, 1),

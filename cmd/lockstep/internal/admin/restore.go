@@ -109,8 +109,9 @@ type restoreResult struct {
 	DataBytes int64  `json:"data_bytes"`
 	Revision  uint64 `json:"revision"`
 	Index     uint64 `json:"index"`
-	// LongestKey is the length of the longest key in bytes. The new cluster's kv.key-bytes-max must
-	// be at least this, unless the backup has data version 4.
+	// LongestKey is the length of the backup's longest key, in bytes. The new cluster's setting
+	// kv.key-bytes-max must be at least this, unless the backup's data is in format version 4 or
+	// later, in which the store accepts keys of any supported length.
 	LongestKey int `json:"longest_key"`
 }
 

@@ -57,7 +57,8 @@ type nodeStatus struct {
 
 // clusterStatus is the result of `lockstep status`.
 type clusterStatus struct {
-	// Leader is the leader of the highest term for which any node knows a leader, or 0.
+	// Leader is the node id of the most recent leader that any node reports, or 0 if no node knows
+	// a leader.
 	Leader uint64       `json:"leader"`
 	Term   uint64       `json:"term"`
 	Nodes  []nodeStatus `json:"nodes"`
@@ -128,8 +129,9 @@ func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 	return nodes
 }
 
-// query fills in the status of the node at n.Endpoint, and returns the gRPC addresses of all
-// members that the node knows.
+// query asks the node at n.Endpoint for its status, and stores the response or the error in n. It
+// returns the gRPC addresses of all members that the node knows. security holds the credentials for
+// the connection.
 func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (members []string) {
 	conn, err := grpc.NewClient(n.Endpoint, security...)
 	if err != nil {

@@ -66,8 +66,9 @@ func yamlString(s string) string {
 	return "!!binary " + base64.StdEncoding.EncodeToString([]byte(s))
 }
 
-// appendAccessEntry appends an entry to an access list, in the file's own encoding. It changes the
-// file only if the list is valid both before and after.
+// appendAccessEntry appends `entry`, the YAML text that describes a token's holder, to the access
+// list in the given file, in that file's text encoding. It changes the file only if the list is
+// valid both before and after.
 func appendAccessEntry(file, entry string) error {
 	const remedy = "correct it, or name another file"
 	text, err := os.ReadFile(file)
@@ -97,8 +98,8 @@ func appendAccessEntry(file, entry string) error {
 // entryStart matches the dash that begins an entry of a YAML list, and captures its indentation.
 var entryStart = regexp.MustCompile(`(?m)^( *)-\s`)
 
-// matchLayout reformats entry with the indentation and line endings of the list to which it will be
-// appended.
+// matchLayout reformats `entry`, the YAML text of a new list item, with the indentation and line
+// endings of `list`, the YAML text to which it will be appended.
 func matchLayout(list, entry string) string {
 	indent, lineEnd := "", "\n"
 	if first := entryStart.FindStringSubmatch(list); first != nil {

@@ -68,9 +68,9 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 	return c
 }
 
-// transferLeadership transfers leadership to the node with the id `to`; 0 lets the leader choose.
-// If the address `only` is set and the node there is not the leader, transferLeadership changes
-// nothing and returns the current leader.
+// transferLeadership transfers leadership to the node with the id `to`; 0 lets the leader choose. A
+// non-empty `only` is the address of a node that must be the leader for the transfer to happen. If
+// that node is not the leader, the function changes nothing and returns the current leader.
 func transferLeadership(
 	ctx context.Context, cluster *client.Client, to uint64, only string,
 ) (*kvpb.TransferLeaderResponse, error) {

@@ -190,8 +190,9 @@ func (n *testbed) printMemory(all []memorySample) {
 	t.Flush()
 }
 
-// reportResults writes f to results.json, and prints it as JSON or by calling print. aborted is the
-// error that aborted the measurement, or nil.
+// reportResults writes the results f to results.json. With --json it also prints them as JSON, and
+// otherwise it calls the function `print` to print them as text. aborted is the error that aborted
+// the measurement, or nil.
 func (n *testbed) reportResults(f jsonResults, aborted error, print func()) error {
 	if aborted != nil {
 		f.Partial = abortReason(aborted)

@@ -28,7 +28,8 @@ const (
 // measured through several client protocols, they share the file, since each sees the writes of the
 // others.
 type historyFile struct {
-	// name lists the benchmark arguments that share the file, by their names in the report.
+	// name is the store's name in the report. If several client protocols measure the store, it
+	// lists all their names, separated by commas.
 	name     string
 	dir      string
 	file     *os.File

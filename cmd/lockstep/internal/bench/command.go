@@ -234,8 +234,8 @@ func completeSettings(c *cobra.Command, s *settings, words []string) (err error)
 	return errors.Join(applyRateFlags(c, s), validateBounds(s))
 }
 
-// validateMultiKeyWorkload refuses a workload with multi-key operations if a driver lacks them, or
-// if --check is set.
+// validateMultiKeyWorkload is called for a workload that has operations on several keys. It returns
+// an error if --check is set, or if the client of some store under test has no such operations.
 func validateMultiKeyWorkload(s *settings) error {
 	if s.Check {
 		return fmt.Errorf("--check: histories of `bench` have operations on single keys, "+
@@ -250,7 +250,8 @@ func validateMultiKeyWorkload(s *settings) error {
 	return nil
 }
 
-// applyRateFlags applies --stages or --rate, which make the load open-loop.
+// applyRateFlags sets the request rate from --stages or --rate. Either flag makes the load
+// open-loop: requests are sent on a schedule, without waiting for earlier responses.
 func applyRateFlags(c *cobra.Command, s *settings) (err error) {
 	if changed := c.Flags().Changed; changed("stages") {
 		if changed("rate") || changed("for") {

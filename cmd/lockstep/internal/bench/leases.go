@@ -23,7 +23,8 @@ type leaseResult struct {
 	WithLeases []float64 `json:"puts_with_leases"`
 	Lost       int       `json:"lost"`
 	// Rate is the puts per second at which the put latencies below were measured. ExpiryP50 and
-	// ExpiryP99 cover the time in which all leases expired, and BeforeP99 the time before.
+	// ExpiryP99 are latency percentiles of the puts made while the leases were expiring, and
+	// BeforeP99 of the puts made before that.
 	Rate      float64       `json:"rate"`
 	ExpiryP50 time.Duration `json:"expiry_p50_ns"`
 	ExpiryP99 time.Duration `json:"expiry_p99_ns"`

@@ -16,7 +16,8 @@ type opaqueDriver struct {
 
 var _ driver.Driver = (*opaqueDriver)(nil)
 
-// Claims names the store and claims no guarantees, since no check uses them.
+// Claims returns the store's name and promises no guarantees, since only the store's start command
+// is known, and the benchmark's linearizability check does not use these claims.
 func (p *opaqueDriver) Claims() driver.Claims { return driver.Claims{Store: p.name} }
 
 // Command returns the command line and environment of a node.
@@ -42,5 +43,6 @@ func (p *opaqueDriver) Open(string, []driver.Addresses) (driver.Client, error) {
 	return nil, driver.ErrUnsupported
 }
 
-// Alarms returns no log patterns, because the log format of the store is unknown.
+// Alarms returns the log messages that indicate a bug in a node. There are none, because the
+// store's log format is unknown.
 func (p *opaqueDriver) Alarms() []string { return nil }

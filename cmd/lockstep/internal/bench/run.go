@@ -27,8 +27,9 @@ const (
 // with the stores, and can spare memory more easily than CPU time.
 const generatorGCPercent = 400
 
-// withTestbed starts the stores under test, calls work, and stops them. The context of work is also
-// canceled if a node exits unexpectedly, because later measurements would be meaningless.
+// withTestbed starts the stores under test, calls the function `work`, and stops the stores. The
+// context passed to `work` is also canceled if a node exits unexpectedly, because later
+// measurements would be meaningless.
 func (s *settings) withTestbed(ctx context.Context, work func(context.Context, *testbed) error) (err error) {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(generatorGCPercent)
@@ -100,7 +101,8 @@ func runCompare(ctx context.Context, s settings) error {
 				n.showProgress(fmt.Sprintf("round %d of %d, %s", round+1, s.Rounds, subject.Name), p)
 			})
 		aborted := n.abortError(ctx, err)
-		// The first store is measured first, so without a run of it nothing was measured.
+		// The first store is always measured first. So if it has no completed run, no store has
+		// one, and there is nothing to report.
 		if len(all[0].Runs) == 0 {
 			return aborted
 		}
@@ -109,9 +111,10 @@ func runCompare(ctx context.Context, s settings) error {
 	})
 }
 
-// finish checks the histories, and writes and prints the reports. aborted is the error that cut the
-// measurement short, or nil, and missed describes a missed threshold, or is empty. finish returns
-// the most serious problem: aborted, then a failed check, then the missed threshold.
+// finish checks the recorded histories for linearizability, writes the reports, and prints the
+// results with the function `print`. `aborted` is the error that cut the measurement short, or nil.
+// `missed` describes a performance threshold that was missed, or is empty. finish returns the most
+// serious problem: the abort, then a failed check, then the missed threshold.
 //
 // The results of an aborted measurement are as valid as those of a shorter measurement, so they are
 // reported. They are marked as partial, and neither histories nor thresholds are checked.

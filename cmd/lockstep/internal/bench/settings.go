@@ -97,7 +97,8 @@ func (t *thresholds) checkRun(r *bench.Result) string {
 	return ""
 }
 
-// checkSweep describes why the rate that a sweep found is too low, or returns "".
+// checkSweep returns a message if `bench sweep` found no request rate that meets its service level
+// objective, or only a rate below t.ThroughputMin. Otherwise it returns "".
 func (t *thresholds) checkSweep(f bench.Found) string {
 	switch {
 	case f.Rate == 0:
@@ -109,8 +110,9 @@ func (t *thresholds) checkSweep(f bench.Found) string {
 	return ""
 }
 
-// checkComparison returns a message about the first store that is slower than all[0] by more than
-// t.SlowerMax, or "" if there is none.
+// checkComparison returns a message about the first store that is significantly slower than the
+// baseline, all[0], by more than the fraction t.SlowerMax. It returns "" if there is no such store,
+// or if SlowerMax is 0.
 func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string {
 	if t.SlowerMax == 0 {
 		return ""
@@ -131,8 +133,9 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 }
 
 // formatP99 formats the median of several runs' p99 latencies, given in nanoseconds. A failed or
-// dropped operation has the huge latency load.Never, and the median of two values can be half of
-// that. Both numbers exceed the longest possible run, which is how they are recognized.
+// dropped operation is recorded with the huge latency load.Never, so the median can be that value,
+// or half of it when two runs are averaged. Both exceed the longest possible run, so any median
+// above that length is printed as unbounded.
 func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
 		return "above any bound, with what failed or was dropped"

@@ -106,8 +106,8 @@ func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
 		d.PeerTransport = s.PeerTransport
 		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
 		if spec.Driver.Server == benchdriver.LockstepEtcd {
-			// native.Etcd needs a driver in Clients, but the benchmark never uses it, because it
-			// has its own clients.
+			// native.Etcd requires a value in its field Clients. The benchmark never uses that
+			// field, because it has its own clients.
 			return native.Etcd{Native: d, Clients: d}, s.Nodes, nil
 		}
 		return d, s.Nodes, nil
@@ -178,8 +178,9 @@ func (s *store) Processes() (pids []int) {
 	return pids
 }
 
-// Leader returns the number of the leading node, or 0 if it is unknown. It is always unknown if
-// this command did not start the store, or knows nothing about it but its start command.
+// Leader returns the leader's node number, from 1, or 0 if the leader is unknown. It is always
+// unknown for a store that this command did not start, and for one that only a start command
+// describes.
 func (s *store) Leader(ctx context.Context) int {
 	if _, silent := s.driver.(*opaqueDriver); silent || s.cluster == nil {
 		return 0
@@ -251,8 +252,8 @@ func (s *store) close() error {
 	return errors.Join(all...)
 }
 
-// storeSet holds the stores of a run. Arguments that name the same server and location share one
-// store, even if their client protocols differ.
+// storeSet holds the stores of a benchmark run. Command-line arguments that name the same kind of
+// server and the same binary or addresses share one store, even if their client protocols differ.
 type storeSet struct {
 	settings *settings
 	dir      string
@@ -260,8 +261,8 @@ type storeSet struct {
 	abort    context.CancelCauseFunc // called if a node exits unexpectedly
 }
 
-// getOrStart returns the store that spec names, and starts it if necessary. fresh reports that no
-// earlier call has returned that store.
+// getOrStart returns the store that the command-line argument spec names, and starts it if
+// necessary. The result `fresh` is true if no earlier call has returned that store.
 func (s *storeSet) getOrStart(ctx context.Context, spec *subjectSpec) (st *store, fresh bool, err error) {
 	key := string(spec.Driver.Server) + "@" + spec.Where
 	if st := s.all[key]; st != nil {

@@ -37,8 +37,9 @@ func (s *settings) openTestbed(ctx context.Context, abort context.CancelCauseFun
 	if err != nil {
 		return n, exit.Wrap(exit.Usage, "", err)
 	}
-	// The pattern has a wildcard because each store has its own subdirectory in its run's
-	// directory. rundir.New looks there for processes that earlier runs have left.
+	// rundir.New cleans up processes that earlier runs have left, in the directories that match its
+	// second argument. That is a wildcard because every earlier run has its own directory, with a
+	// subdirectory for each store.
 	if n.dir, err = rundir.New(s.Dir, filepath.Join(s.Dir, "*"), s.Errs); err != nil {
 		return n, err
 	}
@@ -69,9 +70,9 @@ func (s *settings) nodeCount() int {
 	return s.Nodes
 }
 
-// addSubject starts the store that spec names, connects to it with spec's client protocol, and
-// writes the initial keys. A store that an earlier spec has named is neither started nor filled
-// again.
+// addSubject starts the store that the command-line argument spec names, connects to it with spec's
+// client protocol, and writes the initial keys, unless the server stores nothing. A store that an
+// earlier argument has named is neither started nor filled again.
 func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 	n.line.Show(spec.Name, progress.Bar(0, 1)+" starting "+spec.Name)
 	st, fresh, err := n.stores.getOrStart(ctx, spec)

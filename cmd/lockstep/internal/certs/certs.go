@@ -96,8 +96,8 @@ func (o *Options) validate() error {
 	return nil
 }
 
-// keyPairExists reports whether the certificate or the key exists. If Lstat fails for another
-// reason than absence, the file counts as existing.
+// keyPairExists reports whether the certificate file or the private key file with the given base
+// name exists. If Lstat fails for another reason than absence, the file counts as existing.
 func (o *Options) keyPairExists(name string) bool {
 	for _, file := range o.keyPairFiles(name) {
 		if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) {
@@ -112,7 +112,8 @@ func (o *Options) keyPairFiles(name string) []string {
 	return []string{certificate, key}
 }
 
-// openOrCreateCA opens the directory's CA, or creates it. made has the CA's name if it is new.
+// openOrCreateCA opens the certificate authority (CA) in o.Dir, or creates it. The result `made`
+// holds the base name of the CA's files if they were created, and is nil otherwise.
 func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err error) {
 	if o.keyPairExists(caName) {
 		a, err = certificate.OpenAuthority(Files(o.Dir, caName))

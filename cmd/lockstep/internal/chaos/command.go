@@ -21,10 +21,11 @@ import (
 const (
 	defaultDuration = 2 * time.Minute
 	defaultNodes    = 3
-	// targetFaults is the default of --faults with --target. These faults need only proxies in
-	// front of the nodes.
+	// targetFaults is the default of --faults when --target names a running cluster. These faults
+	// need only proxies in front of the nodes. A leading minus excludes a kind of fault.
 	targetFaults = "connection,slow,-clog"
-	// containerFaults are added to targetFaults, the default of --faults, if --container is set.
+	// containerFaults are added to the default of --faults when --container names the Docker
+	// containers of a running cluster. A leading minus excludes a kind of fault.
 	containerFaults = "kill,-reboot,pause,stop"
 )
 
@@ -94,7 +95,8 @@ func addStoreFlags(c *cobra.Command, s *settings) {
 	input.Optional(f, "start-command", "target", "container")
 }
 
-// validateStoreFlags refuses contradictory combinations of the flags of addStoreFlags.
+// validateStoreFlags refuses contradictory combinations of the flags that select the store under
+// test, such as --target with --start-command.
 func validateStoreFlags(c *cobra.Command, s *settings) error {
 	changed := c.Flags().Changed
 	starts, targets := s.Start != "", len(s.Targets) > 0
@@ -178,8 +180,8 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	return parsePlanFlags(c, s)
 }
 
-// parsePlanFlags parses --faults, validates the other flags of addPlanFlags, and chooses a random
-// seed if none was given.
+// parsePlanFlags parses --faults, validates the other flags from which a fault plan is generated,
+// and chooses a random seed if none was given.
 func parsePlanFlags(c *cobra.Command, s *settings) error {
 	list, err := c.Flags().GetString("faults")
 	if len(s.Targets) > 0 && !c.Flags().Changed("faults") {

@@ -37,7 +37,8 @@ const driverEtcd = "etcd"
 // their driver programs.
 const peersDir = "peers"
 
-// newDriver returns the driver that --driver selects, configured for the plan.
+// newDriver returns the driver that --driver selects: the adapter that starts the store under test
+// and sends it requests. The fault plan p supplies the seed and settings for Lockstep's nodes.
 func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
 	nodes.PeerTransport = s.choosePeerTransport(p)
@@ -74,8 +75,9 @@ func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
 	return d, nil
 }
 
-// findDriverProgram returns the path of an external driver. --driver is either that path, or the
-// name of a program in peersDir.
+// findDriverProgram returns the path of the external program that adapts the store under test.
+// --driver is either that path, or a NAME for which `make peers` has built driver-NAME next to this
+// executable, in peersDir.
 func (s *settings) findDriverProgram() (string, error) {
 	if strings.ContainsRune(s.Driver, filepath.Separator) {
 		return s.Driver, nil
@@ -99,8 +101,8 @@ func (s *settings) findDriverProgram() (string, error) {
 // peerTransports are the values of --peer-transport.
 var peerTransports = []string{"grpc", "direct", native.MixedTransports}
 
-// choosePeerTransport returns --peer-transport or, by default, a transport derived from the plan's
-// seed, so that many runs cover all transports.
+// choosePeerTransport returns the protocol between the nodes: the value of --peer-transport or, by
+// default, one derived from the fault plan's seed, so that many runs cover all protocols.
 func (s *settings) choosePeerTransport(p *faults.Plan) string {
 	return cmp.Or(s.PeerTransport, peerTransports[p.Seed%uint64(len(peerTransports))])
 }

@@ -37,7 +37,8 @@ type settings struct {
 	Clients, Rate int
 	Coordination  bool // also run watchers, leases and locks
 	Network       networkKind
-	// PeerTransport is one of peerTransports. If it is empty, the plan's seed decides.
+	// PeerTransport is the value of --peer-transport, the protocol between the nodes. If it is
+	// empty, the fault plan's seed selects the protocol.
 	PeerTransport string
 	// DiskSize, unless 0, gives each node its own in-memory file system of that size.
 	DiskSize host.Size

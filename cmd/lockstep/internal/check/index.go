@@ -35,7 +35,8 @@ var verdictStyles = map[string]page.Standing{
 }
 
 // writeIndex writes index.html, which links to all HTML reports, if the reports go to a directory.
-// With knownAnswers violations are expected, so only a wrong verdict is marked as bad.
+// knownAnswers means that the checker itself is tested, on histories with known verdicts: an
+// expected violation is then shown as a success, and only a wrong verdict as a failure.
 func (o *reportWriter) writeIndex(all []fileResult, knownAnswers bool) error {
 	if o.dir == "" {
 		return nil

@@ -48,7 +48,8 @@ func newReportWriter(s *settings) (*reportWriter, error) {
 	return out, out.checkWritable()
 }
 
-// checkWritable creates the reports' directories, and opens each report file once.
+// checkWritable verifies in advance that the reports can be written. It creates their directories,
+// and opens and closes each report file, which creates the file if it is missing.
 func (o *reportWriter) checkWritable() error {
 	if o.dir != "" {
 		if err := os.MkdirAll(o.dir, 0o755); err != nil {

@@ -73,7 +73,9 @@ func historyNotes(c fileResult) []string {
 // keys are only counted.
 const undecidedPerReasonMax = 10
 
-// printKeys prints a row for each key. With --quiet it omits linearizable keys.
+// printKeys prints a table with the verdict for each key. With --quiet it omits linearizable keys.
+// Of the keys that are undecided for the same reason, it lists undecidedPerReasonMax and counts the
+// rest.
 func (s *settings) printKeys(h *history.History, r verdict.Result) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	header := false

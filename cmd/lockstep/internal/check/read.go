@@ -105,7 +105,8 @@ type readMonitor struct {
 
 func (s readMonitor) wrap(r io.Reader) io.Reader { return &monitoredReader{s, r} }
 
-// monitoredReader is a reader that a readMonitor has wrapped.
+// monitoredReader reads a history file, reports the bytes read to the progress meter, and fails
+// once the context is canceled.
 type monitoredReader struct {
 	readMonitor
 	r io.Reader

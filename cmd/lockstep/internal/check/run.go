@@ -79,8 +79,9 @@ func (s *settings) checkFile(ctx context.Context, name string, p *progressMeter)
 	return c
 }
 
-// releaseHistory drops the operations from a result unless a later report needs them. That bounds
-// the memory when many files are checked.
+// releaseHistory returns c without the linearization order of its keys, and without the history's
+// operations unless the JSON or JUnit report needs them. That bounds the memory when many files are
+// checked.
 func (c fileResult) releaseHistory(s *settings) fileResult {
 	if !s.JSON && s.JUnit == "" {
 		c.History = &history.History{Origin: c.History.Origin}

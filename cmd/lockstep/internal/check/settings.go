@@ -28,7 +28,7 @@ type settings struct {
 	HTML, JUnit  string // paths of the reports; "-" means Reports
 	JSON, Quiet  bool
 	KnownAnswers bool
-	// Command is the beginning of the command lines that repeat a check.
+	// Command is "lockstep check", the beginning of the printed command lines that repeat a check.
 	Command string
 
 	In        io.Reader

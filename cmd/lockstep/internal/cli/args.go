@@ -44,8 +44,9 @@ func ArgumentName(c *cobra.Command, i int) string {
 	return "an argument"
 }
 
-// SetArgs sets the command line of root. It also extends the argument validation of the selected
-// command with rejectMisparsedWords and warnOfNonUTF8, which need the raw words.
+// SetArgs sets the command line that root parses. It also adds two checks to the selected command's
+// argument validation, both of which need the unparsed words: rejectMisparsedWords, for words that
+// pflag would misread, and warnOfNonUTF8.
 func SetArgs(root *cobra.Command, line []string) {
 	root.SetArgs(line)
 	c, words, err := root.Find(line)
@@ -66,8 +67,9 @@ func SetArgs(root *cobra.Command, line []string) {
 }
 
 // rejectMisparsedWords refuses command lines that pflag would parse differently from what the user
-// meant. It needs the raw words, because pflag does not report which words were adjacent.
-// argumentsWrong reports that the positional arguments have failed validation.
+// meant. It needs the unparsed words, because pflag does not report which words were adjacent. If
+// argumentsWrong is set, the positional arguments have already failed validation, and a boolean
+// flag followed by a separate "true" or "false" is reported as the cause.
 func rejectMisparsedWords(c *cobra.Command, words []string, argumentsWrong bool) error {
 	position := 0 // the index of the next positional argument
 	for i := 0; i < len(words) && words[i] != "--"; i++ {

@@ -113,9 +113,9 @@ func readTokenFile(file string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, input.TokenBytesMax+1))
 }
 
-// Endpoints returns the nodes' addresses as host:port, from --endpoint, EndpointsVariable or the
-// default. It also returns the TLS configuration, because the scheme of an address can enable TLS,
-// as the TLS flags do.
+// Endpoints returns the nodes' addresses as host:port, from --endpoint, else from the environment
+// variable EndpointsVariable, else the default. It also returns the TLS configuration, or nil for
+// plain text, because an address's scheme such as https:// enables TLS just as the TLS flags do.
 func Endpoints(c *cobra.Command) ([]string, *tls.Config, error) {
 	texts, err := c.Flags().GetStringSlice("endpoint")
 	if err != nil {
@@ -165,8 +165,9 @@ func TimeoutContext(c *cobra.Command) (context.Context, context.CancelFunc, erro
 	return ctx, cancel, nil
 }
 
-// WithClient calls f with a client and a context that --timeout limits, and gives the error of f an
-// exit code. The adjust functions may change the client's configuration.
+// WithClient calls f with a client of the cluster and a context that --timeout limits, and gives
+// the error of f an exit code. Each function in `adjust` may change the client's configuration
+// before the client is created.
 func WithClient(c *cobra.Command, f func(context.Context, *client.Client) error,
 	adjust ...func(*client.Config)) error {
 	return WithLongLivedClient(c, func(_ context.Context, cl *client.Client) error {
@@ -200,8 +201,9 @@ func WithLongLivedClient(c *cobra.Command, f func(context.Context, *client.Clien
 	if err != nil {
 		return err
 	}
-	// Sessions stay enabled, although opening a session costs the first write a round trip. With a
-	// session, a response that is lost in a failover does not leave the write's outcome unknown.
+	// Client sessions, which make retried writes take effect once, stay enabled, although opening a
+	// session costs the first write a round trip. With a session, a response that is lost in a
+	// failover does not leave the write's outcome unknown.
 	o.RequestBytesMax = RequestBytesMax
 	for _, change := range adjust {
 		change(&o)

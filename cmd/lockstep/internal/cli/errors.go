@@ -26,8 +26,9 @@ func TrimErrorPrefix(err error) error {
 	return err
 }
 
-// ClientError gives an error of the Go client its exit code. It adds no hint, because the client's
-// messages already contain one. Other errors are returned unchanged.
+// ClientError attaches an exit code to an error of the Go client: a refusal, an unknown outcome or
+// a failed condition. It adds no hint, because the client's messages already contain one. Any other
+// error is returned unchanged.
 func ClientError(err error) error {
 	var refused *client.RefusedError
 	code := exit.Failure

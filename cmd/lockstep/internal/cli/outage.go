@@ -51,10 +51,12 @@ func NewOutageLog(c *cobra.Command) *OutageLog {
 	return &OutageLog{out: c.ErrOrStderr(), json: WantsJSON(c)}
 }
 
-// Attach configures a client to report its retries to the log.
+// Attach sets the callbacks in a client's configuration, so that the client reports its retries,
+// and the end of an outage, to l.
 func (l *OutageLog) Attach(o *client.Config) { o.OnRetry, o.OnResume = l.OnRetry, l.OnResume }
 
-// CancelAfter makes the log call cancel when a single outage has lasted for waitMax.
+// CancelAfter arranges for the function `cancel` to be called when a single outage has lasted for
+// waitMax.
 func (l *OutageLog) CancelAfter(waitMax time.Duration, cancel context.CancelCauseFunc) {
 	l.waitMax = waitMax
 	l.giveUpTimer = time.AfterFunc(time.Hour, func() {
@@ -98,8 +100,8 @@ func (l *OutageLog) OnResume() {
 	l.since, l.reported = time.Time{}, nil
 }
 
-// print writes e with --json, and otherwise text. It ignores write errors, because the command's
-// work does not depend on stderr.
+// print writes one line about an outage: e as JSON if --json is set, and otherwise the given text.
+// It ignores write errors, because the command's work does not depend on stderr.
 func (l *OutageLog) print(e outageEvent, text string) {
 	if l.json {
 		_ = json.NewEncoder(l.out).Encode(e)

@@ -59,7 +59,8 @@ func FlushOutput(streams ...io.Writer) {
 	}
 }
 
-// PrintResult prints a command's result: asJSON with --json, and otherwise the formatted text.
+// PrintResult prints a command's result. With --json it prints the value asJSON as one line of
+// JSON, and otherwise the text that format and args produce.
 func PrintResult(c *cobra.Command, asJSON any, format string, args ...any) error {
 	if WantsJSON(c) {
 		return PrintJSON(c, asJSON)

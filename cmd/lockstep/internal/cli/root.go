@@ -20,7 +20,8 @@ func ApplyRules(root *cobra.Command) {
 	applyFlagRules(root)
 }
 
-// applyFlagRules makes the flags of all commands follow the rules of package input.
+// applyFlagRules applies input.Apply to the flags of c and of all its subcommands, so that they
+// tolerate quotes around a value and refuse an empty value.
 func applyFlagRules(c *cobra.Command) {
 	input.Apply(c.PersistentFlags())
 	input.Apply(c.Flags())

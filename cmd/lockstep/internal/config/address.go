@@ -26,8 +26,9 @@ var defaultPorts = map[string]string{
 	"etcd-address": "2379",
 }
 
-// parseAddress normalizes the value of the address setting key to host:port. An empty value is left
-// for host.Config.Validate to check.
+// parseAddress normalizes `text`, the value of the address setting named by `key`, to host:port,
+// with that setting's default port if none is given. An empty value is left for
+// host.Config.Validate to check.
 func parseAddress(text, key string) (string, error) {
 	if text == "" {
 		return "", nil
@@ -39,7 +40,7 @@ func parseAddress(text, key string) (string, error) {
 // urlScheme matches an http or grpc scheme in an address, and captures the "s" that asks for TLS.
 var urlScheme = regexp.MustCompile(`(?i)(?:^|[^a-z])(?:http|grpc)(s?)://`)
 
-// checkSchemes refuses an address whose scheme contradicts the TLS settings.
+// checkSchemes refuses an address whose URL scheme, such as https://, contradicts the TLS settings.
 func (e Effective) checkSchemes() error {
 	for _, s := range Settings() {
 		for _, asked := range urlScheme.FindAllStringSubmatch(e.addresses[s.Key], -1) {

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-// joinedIDs is the parsed value of JoinedVariable. It maps the id that the configuration gives a
-// node (PLACE in the variable's syntax) to the id with which that node has joined the cluster.
+// joinedIDs is the parsed value of the environment variable LOCKSTEP_JOINED. It maps the id that
+// the configuration gives a node to the id with which that node has joined the cluster.
 type joinedIDs map[uint64]uint64
 
 // parseJoined parses a list such as "2=102,4=4". Each pair is a node's configured id and the id

@@ -71,7 +71,8 @@ func FormatPeer(p host.Peer) string {
 	return formatPeer(strconv.FormatUint(p.Node, 10), p)
 }
 
-// formatPeer is FormatPeer with the id as text, because an id from a file is not validated yet.
+// formatPeer formats a peer as a value of --peer. It takes the node id as text, because an id from
+// a configuration file is not validated yet.
 func formatPeer(id string, p host.Peer) string {
 	text := id + "=" + p.Peer
 	if p.HTTP != "" {
@@ -95,8 +96,9 @@ func peerMap(p host.Peer) map[string]any {
 	}
 }
 
-// parseTexts parses the values of a repeated flag, or the parts of a variable, into the value that
-// koanf merges.
+// parseTexts parses the texts given for one setting, such as the values of a repeated flag or the
+// comma-separated parts of an environment variable. The result has the form that koanf, the library
+// that merges the sources of settings, expects.
 func (s Setting) parseTexts(texts []string) (any, error) {
 	switch s.kind {
 	case listKind:

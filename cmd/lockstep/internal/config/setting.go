@@ -106,8 +106,9 @@ var enumKeys = []string{"peer-transport", "log.level", "log.format", "tls.client
 // versionPrefix matches the prefix in spellings such as "TLSv1.3", which other software uses.
 var versionPrefix = regexp.MustCompile(`(?i)^tls ?v?`)
 
-// parse converts the text of a scalar setting to the value that koanf merges. A number with leading
-// zeros is decimal and not octal, so that it means the same in a file, a variable and a flag.
+// parse converts the text of a single-valued setting to the form that koanf, the library that
+// merges the sources of settings, expects. A number with leading zeros is decimal and not octal, so
+// that it means the same in a file, an environment variable and a flag.
 func (s Setting) parse(text string) (any, error) {
 	switch {
 	case s.Key == "cluster":

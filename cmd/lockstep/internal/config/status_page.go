@@ -8,8 +8,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/statuspage"
 )
 
-// secretKeyPattern matches the last part of a key whose value must not be published. No current
-// setting holds a secret, at most the path of a secret. The pattern also protects future settings.
+// secretKeyPattern matches the last part of the name of a setting whose value must not be
+// published. No current setting holds a secret, at most the path of a secret. The pattern also
+// protects future settings.
 var secretKeyPattern = regexp.MustCompile(`(^|-)(key|secret|token|password|passphrase|credentials?|headers?)s?$`)
 
 const redactedText = "(hidden)"
@@ -28,7 +29,8 @@ func (e Effective) StatusPageSettings() []statuspage.Setting {
 	return out
 }
 
-// redactValue formats a value, but hides the value of a secret key and the credentials in a URL.
+// redactValue formats a setting's value for the status page. It hides the entire value if the
+// setting's name suggests a secret, and otherwise any credentials in a URL.
 func redactValue(r settingRow) string {
 	lines := r.lines()
 	if lines[0] == formatValue("") {

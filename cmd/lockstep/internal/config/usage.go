@@ -7,8 +7,9 @@ type Doc struct {
 	Range string // the allowed values; empty if the type implies them
 }
 
-// settingDocs documents every key; a test verifies that none is missing. The range of a number
-// comes from host.Range: it replaces a %s in Range, or all of an empty Range.
+// settingDocs documents every setting, by key; a test verifies that none is missing. A numeric
+// setting's allowed range comes from host.Range. That text replaces a %s in the field Range, or is
+// used alone if the field is empty.
 var settingDocs = map[string]Doc{
 	"cluster":  {"name of the cluster, the same on every node", "1..128 bytes"},
 	"node":     {"id of this node, as in peers", "from 1"},

@@ -62,8 +62,9 @@ func isBuiltin(v pflag.Value) bool {
 	return t.PkgPath() == reflect.TypeFor[pflag.Flag]().PkgPath()
 }
 
-// setLeniently sets a value of one of pflag's own types. If pflag refuses the text, it tries again
-// with the normalized text.
+// setLeniently sets v, a flag value of one of pflag's own types, and accepts more spellings than
+// pflag does, such as "yes" or a quoted duration. Leading zeros do not make an integer octal, and
+// NaN is refused.
 func setLeniently(v pflag.Value, text string) error {
 	switch v.Type() {
 	case "int", "int32", "int64", "uint", "uint32", "uint64":

@@ -4,7 +4,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// pathValue is a pflag.Value that is parsed by Path.
+// pathValue is the pflag.Value of a flag that holds a file path. It removes quotes and expands a
+// leading ~, with the function Path.
 type pathValue struct{ to *string }
 
 // PathVar defines a flag for the path of a file or directory.

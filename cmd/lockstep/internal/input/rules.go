@@ -42,8 +42,9 @@ func annotate(flags *pflag.FlagSet, key string, names []string) {
 	}
 }
 
-// Apply makes all flags follow the rules of this package. Call it after the last flag is defined,
-// and Finish after parsing.
+// Apply makes all flags in the set tolerate common variations in their values, such as quotes
+// around a number, and refuse an empty value unless AllowEmpty permits it. Call Apply after the
+// last flag is defined, and Finish after parsing.
 func Apply(flags *pflag.FlagSet) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		if _, applied := f.Value.(*strictValue); applied {
@@ -58,7 +59,8 @@ func Apply(flags *pflag.FlagSet) {
 	})
 }
 
-// Unwrap returns the value with which a flag was defined.
+// Unwrap returns a flag's original pflag.Value, without the validating wrapper that Apply puts
+// around it.
 func Unwrap(f *pflag.Flag) pflag.Value {
 	if c, ok := f.Value.(*strictValue); ok {
 		return c.Value
@@ -66,7 +68,8 @@ func Unwrap(f *pflag.Flag) pflag.Value {
 	return f.Value
 }
 
-// strictValue wraps the value of a flag, to enforce the rules of this package. Apply installs it.
+// strictValue is the wrapper that Apply puts around a flag's value. It parses the text leniently,
+// refuses an empty value, and detects a flag that is repeated with another value.
 type strictValue struct {
 	pflag.Value
 	flag       *pflag.Flag
@@ -112,8 +115,9 @@ func (c *strictValue) hasAnnotation(annotation string) bool {
 }
 
 // Finish completes the validation after all flags are parsed. It trims the elements of lists, and
-// refuses a string or list that is still empty. It warns if a path was taken literally, or if a
-// repeated flag overrode a path or a string.
+// refuses an empty string or list unless the flag allows that. It warns if an Optional flag is
+// empty, if a path was left unexpanded because it exists as written, or if a repeated flag overrode
+// a path or a string.
 func Finish(flags *pflag.FlagSet, warnings io.Writer) (err error) {
 	flags.Visit(func(f *pflag.Flag) {
 		c, ok := f.Value.(*strictValue)

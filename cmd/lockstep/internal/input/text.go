@@ -35,8 +35,9 @@ func Unquote(text string) string {
 var shellVariable = regexp.MustCompile(`\$(\{|[A-Za-z_])`)
 
 // Path parses the path of a file or directory: it removes quotes and expands a leading ~. Earlier
-// releases took every path literally. So if used reports that the literal path is in use, Path
-// returns that path unchanged; WasTakenLiterally detects this case.
+// releases took every path literally, so data may exist under the unexpanded text. If the function
+// `used` returns true for that text, Path returns it unchanged; WasTakenLiterally detects this
+// case.
 func Path(text string, used func(path string) bool) (string, error) {
 	path, err := expandPath(text)
 	if path != text && text != "" && used(text) {
@@ -69,8 +70,9 @@ func expandPath(text string) (string, error) {
 	return path, nil
 }
 
-// WasTakenLiterally reports whether path, a result of Path, was left unexpanded because the literal
-// path is in use. today is what the path would otherwise have been expanded to.
+// WasTakenLiterally reports whether path, a result of the function Path, was left unexpanded
+// because a file or directory is in use under that literal name. The result `today` is what the
+// path would otherwise have been expanded to, or the words "an error" if it cannot be expanded.
 func WasTakenLiterally(path string) (today string, literal bool) {
 	today, err := expandPath(path)
 	if err != nil {

@@ -56,9 +56,10 @@ func addBoundsFlags(c *cobra.Command) {
 	f.String("to", "", "leave out this key and those after it")
 }
 
-// parseBounds returns the values of --from and --to. If from is after to, it normally only warns,
-// because a script may compute an empty range. That is an error for a watch, which would never
-// print anything, and with --reverse, where the user has most likely swapped the bounds.
+// parseBounds returns the key range of --from and --to. If --from sorts after --to, the range is
+// empty. That normally causes only a warning, because a script may compute an empty range. It is an
+// error for a watch, which would never print anything, and with --reverse, where the user has most
+// likely swapped the bounds.
 func parseBounds(c *cobra.Command) (from, to []byte, err error) {
 	if from, err = decodeArgument(c, c.Flag("from").Value.String()); err == nil {
 		to, err = decodeArgument(c, c.Flag("to").Value.String())

@@ -35,15 +35,17 @@ type importInput struct {
 	Leased int // the number of entries skipped for having a lease
 
 	file *os.File
-	// These are the entries with the lowest key, the highest key, the longest key and the longest
-	// value. A cluster that accepts these four accepts all entries, because it limits only lengths,
-	// and a client's access is limited to one prefix. See checkAccepted.
+	// These are the key-value pairs of the input with the lowest key, the highest key, the longest
+	// key and the longest value. A cluster that accepts these four accepts all pairs, because it
+	// limits only lengths, and a client's access is limited to one prefix. checkAccepted tries them
+	// before the first write.
 	lowest, highest, longestKey, longestValue importEntry
 }
 
-// readImportEntries reads and validates all of r. It skips keys that had a lease unless dropLeases
-// is set, because a lock or a liveness key must not become permanent by accident. progress is
-// called with the number of entries read so far.
+// readImportEntries reads and validates all key-value pairs in r. It skips keys that had a lease,
+// because a lock or a liveness key must not become permanent by accident; if dropLeases is set, it
+// keeps those keys, without their lease. The function `progress` is called with the number of pairs
+// read so far.
 func readImportEntries(r io.Reader, dropLeases bool, progress func(entries int)) (_ *importInput, err error) {
 	file, err := os.CreateTemp("", "lockstep-import-")
 	if err != nil {
@@ -112,8 +114,8 @@ type listedKeyJSON struct {
 
 const formatHint = `expected what ` + "`lockstep kv list --json`" + ` writes, such as {"key":"YQ==","value":"Yg=="}`
 
-// decodeEntry decodes the next entry, and reports whether its key had a lease. It returns io.EOF
-// after the last entry.
+// decodeEntry decodes the next key-value pair of the input, and reports whether its key had a
+// lease. It returns io.EOF after the last pair.
 func decodeEntry(d *json.Decoder) (e importEntry, leased bool, err error) {
 	var l listedKeyJSON
 	var mistyped *json.UnmarshalTypeError

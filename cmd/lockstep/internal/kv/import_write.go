@@ -14,7 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 )
 
-// importOptions configures importInput.writeTo.
+// importOptions configures how `kv import` writes its keys to the cluster.
 type importOptions struct {
 	IfAbsent bool // keep the keys that exist
 	DryRun   bool // only report what would happen
@@ -47,12 +47,14 @@ const (
 	// drainTimeout is how long the writes in progress may continue after the context is canceled,
 	// so that their outcome is known.
 	drainTimeout = 2 * time.Second
-	// noTimeout is a distant deadline that overrides the client's timeout. The client then retries
-	// a write within its session, and so still learns whether the write has overwritten a key.
+	// noTimeout is a distant deadline that overrides the client's timeout. The client then keeps
+	// retrying a write in the same session, which applies it only once, and so still learns whether
+	// the write has overwritten a key.
 	noTimeout = 10 * 365 * 24 * time.Hour
 )
 
-// writeTo writes the entries to the cluster. The report is valid even if there is an error.
+// writeTo writes the key-value pairs of the input to the cluster. The returned counts are valid
+// even if there is an error.
 func (in *importInput) writeTo(ctx context.Context, c *client.Client, o importOptions) (importReport, error) {
 	r := importReport{Leased: in.Leased, Remaining: in.Keys}
 	if err := in.checkAccepted(ctx, c); err != nil {
@@ -82,8 +84,9 @@ func (in *importInput) writeTo(ctx context.Context, c *client.Client, o importOp
 	return r, nil
 }
 
-// checkAccepted finds out before the first write whether the cluster would refuse any entry because
-// of its size or the access list. It sends puts with a condition that never holds.
+// checkAccepted returns an error if the cluster would refuse any key-value pair of the input,
+// because of its size or the access list. It changes nothing: it sends the four most extreme pairs
+// as puts with a condition that never holds.
 func (in *importInput) checkAccepted(ctx context.Context, c *client.Client) error {
 	if in.Keys == 0 {
 		return nil
@@ -116,8 +119,8 @@ const (
 	keyKept
 )
 
-// writeBatch imports the entries of a batch concurrently, adds their outcomes to r, and returns the
-// first error.
+// writeBatch imports a batch of key-value pairs concurrently, adds their outcomes to the report r,
+// and returns the first error.
 func (o *importOptions) writeBatch(ctx context.Context, c *client.Client, batch []importEntry, r *importReport) error {
 	outcomes, errs := make([]importOutcome, len(batch)), make([]error, len(batch))
 	var all sync.WaitGroup
@@ -147,8 +150,10 @@ func (o *importOptions) writeBatch(ctx context.Context, c *client.Client, batch 
 	return first
 }
 
-// importKey imports one key. It does not write a key that already has the value, so that a repeated
-// import triggers no watcher. It tries the put before the get, because most imported keys are new.
+// importKey imports one key. It does not rewrite a key that already has the value and no lease, so
+// that a repeated import triggers no watcher. It first tries a put that succeeds only for an absent
+// key, and reads the key only if that fails, because most imported keys are new. A dry run only
+// reads.
 func (o *importOptions) importKey(ctx context.Context, c *client.Client, e importEntry) (importOutcome, error) {
 	if !o.DryRun {
 		_, err := c.Put(ctx, e.Key, e.Value, client.IfAbsent())

@@ -48,8 +48,9 @@ passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
 	return c
 }
 
-// keepAlive renews a lease every third of its time to live, or a single time if once is set. bound,
-// the value of --timeout, is how long a renewal is tried, unless the lease lasts longer.
+// keepAlive renews the lease with the given id every third of its time to live, or a single time if
+// `once` is set. A failing renewal is retried for the duration `bound` (the value of --timeout), or
+// until the lease expires if that is later.
 func keepAlive(
 	c *cobra.Command, ctx context.Context, cl *client.Client, id uint64, once bool, bound time.Duration,
 ) error {
@@ -77,8 +78,8 @@ func keepAlive(
 	}
 }
 
-// renewLease renews a lease. It keeps trying for the duration `bound`, or until the lease's expiry
-// time `expires` if that is later.
+// renewLease renews a lease and returns its time to live. It keeps trying for the duration `bound`,
+// or until the lease's expiry time `expires` if that is later.
 func renewLease(
 	ctx context.Context, cl *client.Client, id uint64, bound time.Duration, expires time.Time,
 ) (time.Duration, error) {

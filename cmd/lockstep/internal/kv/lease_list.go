@@ -100,7 +100,8 @@ func readLeases(ctx context.Context, cl *client.Client, listed []client.LeaseSta
 // leaseRowFormat has fixed column widths, so that rows can be printed before all leases are read.
 const leaseRowFormat = "%-19v  %-10v  %-10v  %-5v  %s\n"
 
-// printLeaseRow prints one lease, or only its id if its state was not read.
+// printLeaseRow prints one lease for `lease list`. A TTL of 0 means that the lease's details were
+// not read, and then only its id is printed.
 func printLeaseRow(c *cobra.Command, lease *client.LeaseState) (err error) {
 	switch known := lease.TTL != 0; {
 	case cli.WantsJSON(c) && known:

@@ -84,9 +84,9 @@ that the data leaves unused, up to --history-spare-bytes. If that is 0, the hist
 	return c
 }
 
-// changeLimits applies change to the cluster's limits, and returns the new limits. `before` holds
-// the current ones. It warns if the change, as a side effect, lowers how much otherwise unused
-// memory the MVCC history may occupy.
+// changeLimits sets the cluster's limits that are present in `change`, and returns all new limits.
+// `before` holds the current limits. The MVCC history may normally grow into spare memory; if the
+// change reduces that allowance as a side effect, a note is written to `warnings`.
 func changeLimits(
 	ctx context.Context, cl *client.Client, before, change *kvpb.Limits, warnings io.Writer,
 ) (*kvpb.Limits, error) {

@@ -137,8 +137,8 @@ type listItem struct {
 	Lease          string  `json:"lease,omitempty"`
 }
 
-// printList prints keys as they arrive. If an error follows some keys, its text states that the
-// list is incomplete.
+// printList prints key-value pairs as they arrive, or only their keys if keysOnly is set. If an
+// error occurs after some were printed, the returned error states that the list is incomplete.
 func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOnly bool) (err error) {
 	out := bufio.NewWriter(c.OutOrStdout())
 	p := listPrinter{formatBytes: bytesFormatter(c), keysOnly: keysOnly, out: out}

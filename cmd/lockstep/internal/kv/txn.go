@@ -90,8 +90,8 @@ func readTxn(c *cobra.Command, args []string) (*kvpb.Transaction, error) {
 			mismatch = errors.New("its keys and values look hexadecimal, but --hex " +
 				"decodes only an argument: pass it as one, or leave out --hex")
 		}
-		// A mismatch is only a warning for a read-only transaction, where the user may mean --hex
-		// only for the output.
+		// For a read-only transaction, text that does not match --hex causes only a warning,
+		// because the user may mean --hex only for the output.
 		if mismatch != nil && err == nil && isReadOnly(t) {
 			fmt.Fprintf(c.ErrOrStderr(), "warning: %s is read as plain text: %v\n", place, mismatch)
 		} else if mismatch != nil {
@@ -114,8 +114,9 @@ func isReadOnly(t *kvpb.Transaction) bool {
 		func(o *kvpb.TxnOperation) bool { return o.GetRange() == nil })
 }
 
-// resolveLeases resolves the ambiguous lease ids of a transaction with resolveLeaseID. The parser
-// has read them as decimal, but a hexadecimal id of etcdctl can also consist only of digits.
+// resolveLeases replaces each ambiguous lease id in the transaction t, which was parsed from
+// `text`, with the id that exists in the cluster. The parser has read the ids as decimal, but a
+// hexadecimal id of etcdctl can also consist only of digits.
 func resolveLeases(c *cobra.Command, t *kvpb.Transaction, text []byte) (err error) {
 	resolved := map[uint64]uint64{}
 	for _, lease := range leaseFields(t) {

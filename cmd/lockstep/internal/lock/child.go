@@ -16,7 +16,8 @@ type child struct {
 	pid       int
 	exited    chan syscall.WaitStatus
 	childless chan struct{} // closed when this process has no child left
-	// seen has the start times of the descendants that were last listed, by process id.
+	// seen maps the process id of each descendant in the last scan of the process table to its
+	// start time, which detects a reused id.
 	seen map[int]uint64
 }
 

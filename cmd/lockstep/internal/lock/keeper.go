@@ -60,8 +60,9 @@ func runWrapper() error {
 	// This process may later have to kill itself with SIGINT, so that the shell notices a Ctrl-C.
 	// That is impossible if the signal is ignored, or if this process is PID 1 of a container.
 	interruptible := !signal.Ignored(syscall.SIGINT) && os.Getpid() != 1
-	// A child inherits an ignored signal only if the parent does not catch it. So ignored signals
-	// are left alone here, and are caught only after the fork below.
+	// The child process must inherit the signals that are ignored, but catching a signal here would
+	// reset it to its default action in the child. So ignored signals are caught only after the
+	// fork below.
 	for _, s := range forwardedSignals {
 		if !signal.Ignored(s) {
 			signal.Notify(received, s)

@@ -49,7 +49,8 @@ type settings struct {
 	Command []string
 	// Report is called for each change in the state of the lock. It must not block.
 	Report func(event)
-	// Retry is called for each request to the cluster that fails while waiting for the lock.
+	// Retry is called each time the client retries a request. It reports the outage only while the
+	// lock is being waited for.
 	Retry func(client.Retry)
 	// Flush waits, for a bounded time, until the events passed to Report are written.
 	Flush func()
@@ -108,8 +109,9 @@ func releaseLost(held recipes.Held) {
 	}
 }
 
-// runCommand runs the user's command until all its processes have exited. holding is canceled when
-// the lock is lost, and revision is the fencing token.
+// runCommand runs the user's command until all its processes have exited. The context `holding` is
+// canceled when the lock is lost, and revision is the lock's fencing token. It returns the
+// command's exit code, and whether the lock was lost.
 func (s *settings) runCommand(
 	holding context.Context, revision uint64, signals *signalState,
 ) (code int, lost bool, err error) {

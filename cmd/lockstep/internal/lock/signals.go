@@ -109,9 +109,10 @@ func (s *signalState) waitForSignal(ctx context.Context) error {
 // jobControlSignals are the signals by which a terminal stops a process group.
 var jobControlSignals = []syscall.Signal{syscall.SIGTSTP, syscall.SIGTTIN, syscall.SIGTTOU}
 
-// aroundFork calls fork with the signal dispositions that the user's command should inherit.
-// Afterwards this process ignores job control signals such as Ctrl-Z, so that it keeps renewing the
-// lock. Before the fork they still stop it, so that a suspended job does not take the lock.
+// aroundFork calls the function `fork`, which starts the user's command, with the signal
+// dispositions that the command should inherit. Afterwards this process ignores job control signals
+// such as Ctrl-Z, so that it keeps renewing the lock. Before the fork they still stop it, so that a
+// suspended job does not take the lock.
 func (s *signalState) aroundFork(fork func() error) error {
 	for _, sig := range jobControlSignals {
 		if !s.ignored[sig] {
@@ -184,9 +185,10 @@ func (m *signalMatcher) add(a receivedSignal, now time.Time) (toGroup bool) {
 	return false
 }
 
-// expire removes the signals that arrived at only one of this process and its parent before their
-// deadline, and returns those that must be forwarded to the user's command. It omits the parent's
-// extra copy of a signal that was just sent to the whole process group, as timeout(1) does.
+// expire removes the unmatched signals whose deadline has passed. Each arrived at only this process
+// or only its parent, so it was not sent to the process group, and expire returns it for forwarding
+// to the user's command. The exception is the parent's extra copy of a signal that was just sent to
+// the group: timeout(1) signals both its child and the group.
 func (m *signalMatcher) expire(now time.Time) (toProcess []syscall.Signal) {
 	m.unmatched = slices.DeleteFunc(m.unmatched, func(u unmatchedSignal) bool {
 		if now.Before(u.due) {

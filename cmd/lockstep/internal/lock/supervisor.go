@@ -15,8 +15,8 @@ const (
 	// learn whether a signal was sent to the whole process group.
 	pollInterval = 25 * time.Millisecond
 	// settleTime is the delay between the exit of the user's command and the SIGTERM to its
-	// remaining processes. In that time a signal that has killed the command also reaches this
-	// process, and a daemon can detach itself.
+	// remaining processes. The delay lets a signal that has killed the command reach this process
+	// too, and lets a daemon that the command has started detach itself.
 	settleTime = keeperDelayMax
 	// lingerTime is how long a process may survive SIGKILL before the event "lingering" is
 	// reported.
@@ -35,19 +35,21 @@ type supervisor struct {
 	code   int // the command's exit code, once it has exited
 	lost   bool
 
-	// stopSignal is the last signal that asked the command to exit. It is 0 if none came, if it is
-	// too old to explain the exit, or if the loss of the lock began the termination.
+	// stopSignal is the last signal that asked the user's command to exit. It is 0 if none has
+	// arrived. It is reset to 0 if the command exits too long after the signal to have been ended
+	// by it, and if the loss of the lock starts the termination.
 	stopSignal   syscall.Signal
 	stopSignalAt time.Time
 
-	// termAt, killAt and lingerAt are the times at which the remaining processes get SIGTERM, get
-	// SIGKILL, and are reported. A zero time is not scheduled, or done. SIGKILL is repeated,
-	// because a process may fork while the process table is read.
+	// termAt, killAt and lingerAt are the times at which the command's remaining processes get
+	// SIGTERM, get SIGKILL, and are reported as having survived SIGKILL. A zero time means that the
+	// step is not scheduled or is done. SIGKILL is repeated, because a process may fork while the
+	// process table is read.
 	termAt, killAt, lingerAt time.Time
 }
 
-// run supervises the command until it and its descendants have exited. holding is canceled when the
-// lock is lost.
+// run supervises the user's command until it and its descendants have exited; daemons may outlive a
+// command that exits on its own. The context `holding` is canceled when the lock is lost.
 func (v *supervisor) run(holding context.Context) {
 	gone, childless, arrivals := holding.Done(), v.child.childless, v.signals.received
 	for {
@@ -170,14 +172,15 @@ func (v *supervisor) remainingProcesses() []processInfo {
 	return slices.DeleteFunc(all, func(p processInfo) bool { return p.session != session })
 }
 
-// terminate carries out the steps of scheduleTermination that are due at now: it sends SIGTERM or
-// SIGKILL to the remaining processes, or reports that they have survived SIGKILL.
+// terminate performs the steps of the termination that are due at the time `now`: it sends SIGTERM
+// or SIGKILL to the remaining processes of the user's command, or reports that they have survived
+// SIGKILL.
 func (v *supervisor) terminate(remaining []processInfo, now time.Time) {
 	if !v.termAt.IsZero() && !now.Before(v.termAt) {
 		v.termAt = time.Time{}
 		for _, p := range remaining {
-			// Skip a process that has received stopSignal: a second signal would interrupt its
-			// cleanup.
+			// Skip a process that has already received the signal that stops the user's command: a
+			// second signal would interrupt its cleanup.
 			if v.stopSignal == 0 || !v.inJob(p) || p.ignores(v.stopSignal) {
 				sendSignal(p, syscall.SIGTERM)
 			}

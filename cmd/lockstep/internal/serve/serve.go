@@ -112,8 +112,8 @@ func newHandler(format string, w io.Writer, level slog.Leveler) slog.Handler {
 	return slog.NewTextHandler(w, o)
 }
 
-// droppedLineFormatter returns a function that formats the warning about dropped log lines in the
-// log's format.
+// droppedLineFormatter returns a function that formats the warning about log lines that were
+// dropped because nothing read them. format is the log's format, "text" or "json".
 func droppedLineFormatter(format string) func(dropped uint64) []byte {
 	return func(dropped uint64) []byte {
 		var line bytes.Buffer

@@ -10,22 +10,24 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// analysisRunTimeout limits the wall-clock time of each run of an analysis. An analysis runs
-// thousands of variants of a plan, and some of them hang.
+// analysisRunTimeout limits the wall-clock time of each simulated run of `sim shrink` and `sim
+// likelihood`. They run thousands of variants of a failing run, and some variants hang.
 const analysisRunTimeout = time.Minute
 
-// analysis is the state that `sim shrink` and `sim likelihood` share. Both investigate one failure
-// by running many variants of its plan in worker processes.
+// analysis is the state that `sim shrink` and `sim likelihood` share. Both investigate one failing
+// simulation by running many variants of its plan (its faults and operations) in worker processes.
 type analysis struct {
 	*settings
 	plan *plan.Plan
 	file []byte // the plan as YAML
 	pool *fleet.Pool
-	// replay is the command line that runs the plan again.
+	// replay is the command line that repeats the failing simulation.
 	replay string
 }
 
-// startAnalysis loads the plan and creates the pool of workers. The caller must close the result.
+// startAnalysis prepares `sim shrink` or `sim likelihood`. It generates or reads the plan (faults
+// and operations) of the failing run, verifies that the results can be written, and creates the
+// pool of worker processes. The caller must close the result.
 func (s *settings) startAnalysis() (*analysis, error) {
 	r, err := s.newRecording()
 	if err != nil {
@@ -42,9 +44,9 @@ func (s *settings) startAnalysis() (*analysis, error) {
 
 func (s *analysis) close() { s.pool.Close() }
 
-// failureError returns the command's error when `sim shrink` or `sim likelihood` has no result.
-// passes means that the run to analyze did not fail. Otherwise the cause is an interruption, or
-// err.
+// failureError returns the command's error when `sim shrink` or `sim likelihood` has no result. If
+// `passes` is set, the reason is that the simulation to analyze did not fail. Otherwise it is an
+// interruption, or err.
 func (s *analysis) failureError(ctx context.Context, err error, passes bool) error {
 	switch {
 	case passes:
@@ -56,8 +58,8 @@ func (s *analysis) failureError(ctx context.Context, err error, passes bool) err
 	return exit.Wrap(exit.Failure, "", err)
 }
 
-// saveRun runs a plan again and saves its files in the directory l.Keep, even after an
-// interruption. It fails if the result differs from `before`, the report of the plan's earlier run.
+// saveRun simulates the plan p again and saves the run's files in the directory l.Keep, even if ctx
+// is canceled. It fails if the result differs from `before`, the report of an earlier run of p.
 func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Report, l fleet.Task) error {
 	l.Seed, l.Plan, l.Version, l.Check = p.Seed, p, buildVersion(), s.checkCommand(l.Keep)
 	parted, err := s.pool.Keep(context.WithoutCancel(ctx), l, *before)

@@ -17,8 +17,8 @@ import (
 )
 
 // configureAnalysisCommand adds to c the argument and flags that `sim shrink` and `sim likelihood`
-// share, and returns c. When c is executed, it validates those, calls check to validate the
-// subcommand's other flags, and then calls run.
+// share, and returns c. When c is executed, it validates those, calls the function `check` to
+// validate the subcommand's other flags, and then calls the function `run`.
 func configureAnalysisCommand(
 	c *cobra.Command, check func() error, run func(*cobra.Command, settings) error,
 ) *cobra.Command {

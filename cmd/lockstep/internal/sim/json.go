@@ -74,7 +74,7 @@ func (s *settings) writeSummaryJSON(sum *fleet.Summary) error {
 	return s.writeJSONValue(j)
 }
 
-// writeJSONValue writes v to the destination of --json, which checkWritable has verified.
+// writeJSONValue writes v as indented JSON to the file that --json names, or to stdout for "-".
 func (s *settings) writeJSONValue(v any) error {
 	text, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {

@@ -20,8 +20,8 @@ import (
 // likelihoodSettings holds the flags of `sim likelihood`.
 type likelihoodSettings struct{ Tries, Points, Refine int }
 
-// runLikelihood implements `sim likelihood`, which finds the moment of a run at which its failure
-// became certain.
+// runLikelihood implements `sim likelihood`. It estimates the probability of a run's failure at
+// several moments of the run, to find the moment at which the failure became certain.
 func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error {
 	a, err := s.startAnalysis()
 	if err != nil {
@@ -51,7 +51,8 @@ func runLikelihood(ctx context.Context, s settings, o likelihoodSettings) error 
 // became certain.
 const traceLinesMax = 20
 
-// reportCurve saves the run, prints the failure probability over time, and writes the HTML page.
+// reportCurve reports the result of `sim likelihood`. It simulates the failing run again to save
+// its files, prints the failure probability over simulated time, and writes the HTML page.
 func (a *analysis) reportCurve(ctx context.Context, c *likelihood.Curve) error {
 	dir := filepath.Join(a.Dir, a.runDirName())
 	if a.File == "" {

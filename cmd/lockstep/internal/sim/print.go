@@ -179,8 +179,9 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	}
 }
 
-// printPreservedPlan explains that the seed generates a different plan (description of a simulated
-// run) than when its failure was saved, and that the saved plan was not overwritten.
+// printPreservedPlan prints a note for a seed that has failed before, but generates other faults
+// and operations in this version or profile. The note says that the plan of the failed run was not
+// overwritten, and how to run it.
 func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
@@ -189,8 +190,9 @@ func (s *settings) printPreservedPlan() {
 		s.Seed, s.Command, quote.Word(kept))
 }
 
-// printComparisonWithSaved prints a note if this run differs from `before`, the saved run of the
-// same plan, in the program's version or in hash, the hash of the run's trace.
+// printComparisonWithSaved prints a note if this run has another program version or another trace
+// than `before`, the saved run with the same faults and operations. The parameter `hash` is the
+// hash of this run's trace.
 func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	out := s.resultOutput()
 	same := before.TraceHash == fleet.Hash(hash)

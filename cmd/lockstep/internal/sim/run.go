@@ -163,10 +163,11 @@ func (s *settings) runSingle(ctx context.Context) error {
 	return nil
 }
 
-// loadSavedRun returns what an earlier run of the same plan has saved, or nil. It looks in the
-// directory in which this run will be saved, or next to the plan's file. If this run would
-// overwrite a saved failure of another plan or program version, loadSavedRun changes r.Dir to avoid
-// that. The result `another` is true if the saved failure has another plan.
+// loadSavedRun returns the saved result of an earlier run with the same plan (faults and
+// operations) as r, or nil. It looks in the directory in which this run will be saved, or next to
+// the file of --plan. If this run would overwrite a saved failure with a different plan or program
+// version, it changes r.Dir to avoid that. The result `another` is true if that failure's plan is
+// different.
 func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool, err error) {
 	dir := filepath.Join(s.Dir, s.runDirName())
 	if s.File != "" && s.File != stdio {
@@ -186,8 +187,9 @@ func (s *settings) loadSavedRun(r *fleet.Recording) (k *fleet.Kept, another bool
 	return k, another, nil
 }
 
-// newRecording prepares a single simulated run. It generates the run's plan from the seed or reads
-// it from --plan, and chooses the directory in which the run is saved.
+// newRecording prepares a single simulated run. It generates the run's plan (its faults and
+// operations) from the seed or reads it from --plan, and chooses the directory in which the run is
+// saved.
 func (s *settings) newRecording() (*fleet.Recording, error) {
 	r := &fleet.Recording{Replay: s.replayCommand(s.Seed), Version: buildVersion(), Until: plan.Duration(s.Until)}
 	var err error
@@ -225,9 +227,9 @@ func (s *settings) runLabel() string {
 	return s.File
 }
 
-// runDirName returns the name of the directory below --out in which a single run is saved. A plan
-// from a file has its own directory, so that an edited plan does not overwrite the saved run of its
-// seed.
+// runDirName returns the name of the directory below --out in which a single run is saved: the
+// seed, or "plan" for a run from a --plan file. So running an edited file does not overwrite the
+// saved run of its seed.
 func (s *settings) runDirName() string {
 	if s.File != "" {
 		return "plan"
@@ -251,5 +253,6 @@ func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 	return p, file, nil
 }
 
-// lastRunDir returns the directory in which the last seed is saved if all seeds pass.
+// lastRunDir returns the directory that receives the files of the last seed's run if all seeds
+// pass.
 func (s *settings) lastRunDir() string { return filepath.Join(s.Dir, fleet.LastName) }

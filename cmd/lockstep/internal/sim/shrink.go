@@ -27,8 +27,8 @@ type shrinkSettings struct {
 	Seeds int // additional seeds to try for each reduced plan
 }
 
-// runShrink implements `sim shrink`. It searches for the smallest plan that fails in the same way
-// as the original plan, and saves it.
+// runShrink implements `sim shrink`. It reduces the plan (faults and operations) of a failing
+// simulation to the smallest one it can find that fails in the same way, and saves that plan.
 func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	a, err := s.startAnalysis()
 	if err != nil {
@@ -89,7 +89,8 @@ type shrunkJSON struct {
 	Dir     string   `json:"dir"`
 }
 
-// planSize summarizes the size of a plan.
+// planSize counts the faults, operations, clients and nodes of a simulated run, so that `sim
+// shrink` can show how much it has removed.
 type planSize struct {
 	Faults     int     `json:"faults"`
 	Operations int     `json:"operations"`
@@ -120,7 +121,8 @@ func formatTries(n int) string {
 	return human.Thousands(n) + " tries"
 }
 
-// shrunkNote returns the comment in the first line of the saved plan.
+// shrunkNote returns the comment for the first line of the YAML file that `sim shrink` saves. It
+// names the original run and the failure.
 func shrunkNote(a *analysis, r *shrink.Result) string {
 	return fmt.Sprintf("Shrunk from %s (%s): fails with %s: %s",
 		a.runLabel(), a.plan.Profile, r.Report.Failure.Kind, r.Report.Failure.Message)

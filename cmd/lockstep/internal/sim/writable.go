@@ -12,8 +12,8 @@ import (
 )
 
 // checkWritable verifies that the results can be written, before any time is spent on simulating.
-// It creates the directory of --out. It does not create the directory of the --json file, so that a
-// mistyped path is an error.
+// It creates the directory of --out, except with --until. It does not create the directory of the
+// --json file, so that a mistyped path is an error.
 func (s *settings) checkWritable() error {
 	if s.Until == 0 {
 		if err := os.MkdirAll(s.Dir, 0o755); err != nil {

@@ -76,9 +76,9 @@ func runUp(ctx context.Context, c *cobra.Command, o options) error {
 	return runCluster(ctx, o)
 }
 
-// clearUnsetFlags sets the options of all flags that the user has omitted to 0, so that the values
-// in cluster.json apply instead of the flags' defaults. It refuses an explicit 0, which would look
-// like an omitted flag.
+// clearUnsetFlags sets the node count and each port in w to 0 if the user has omitted its flag, so
+// that the value in cluster.json applies instead of the flag's default. It refuses an explicit 0,
+// which would look like an omitted flag.
 func clearUnsetFlags(c *cobra.Command, w *overrides) error {
 	for _, override := range []struct {
 		flag  string

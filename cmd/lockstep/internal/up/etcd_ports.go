@@ -15,14 +15,14 @@ import (
 const defaultEtcdPort = 2379
 
 const (
-	// etcdPortsStep is the distance between the port ranges that are tried, and etcdRangesMax is
-	// their number.
+	// etcdPortsStep is the distance between the port ranges that are tried for etcd's API, and
+	// etcdRangesMax is how many ranges are tried.
 	etcdPortsStep = nodesMax + 1
 	etcdRangesMax = 60
 )
 
-// withEtcd returns a copy of the plan in which the nodes serve etcd's API on consecutive ports from
-// first.
+// withEtcd returns a copy of p in which the nodes serve etcd's API on consecutive ports, beginning
+// with the port `first`.
 func (p clusterPlan) withEtcd(first int) clusterPlan {
 	p.Nodes = slices.Clone(p.Nodes)
 	for i := range p.Nodes {
@@ -31,8 +31,9 @@ func (p clusterPlan) withEtcd(first int) clusterPlan {
 	return p
 }
 
-// findEtcdPorts assigns the nodes the first free range of ports, starting at from. It reserves the
-// range against other runs of `up` until release is called.
+// findEtcdPorts returns a copy of p in which the nodes serve etcd's API on the first free range of
+// ports at or above the port `from`. It reserves the range against other runs of `lockstep up`
+// until the function `release` is called.
 //
 // The TCP ports cannot serve as the reservation, because they are free until the nodes have
 // started, and while a node is down. So the UDP port with the range's first number serves as a

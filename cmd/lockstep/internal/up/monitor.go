@@ -67,8 +67,8 @@ func (o observation) unreadyReason() string {
 	return "it is not caught up"
 }
 
-// monitor turns observations of the nodes into events. It has no clock and no goroutine: the caller
-// passes the time.
+// monitor turns the nodes' status responses and exits into the events that `lockstep up` prints,
+// such as a new leader. It has no clock and no goroutine: the caller passes the time.
 type monitor struct {
 	nodes              map[uint64]*nodeState
 	leader, term       uint64

@@ -173,7 +173,7 @@ const (
 	dataLimitVariable   = "LOCKSTEP_KV_DATA_BYTES_MAX"
 )
 
-// runningNodes returns a copy of the plan that has only the running nodes.
+// runningNodes returns a copy of p without the nodes whose process is not running.
 func (p clusterPlan) runningNodes() clusterPlan {
 	p.Nodes = slices.DeleteFunc(slices.Clone(p.Nodes), func(n plannedNode) bool { return n.PID == 0 })
 	return p

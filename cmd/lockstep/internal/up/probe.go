@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// probeInterval is the time between two status requests to a node, and so the usual delay of an
-	// event.
+	// probeInterval is the time between two status requests to a node. It is also the usual delay
+	// until `lockstep up` reports a change, such as a new leader.
 	probeInterval = 200 * time.Millisecond
 	// probeTimeout limits a status request. It can be short, because a node responds from memory.
 	probeTimeout = time.Second
@@ -24,7 +24,8 @@ type probeResult struct {
 	observation
 }
 
-// probeNode polls the status of a node, and sends each result to answers, until ctx is canceled.
+// probeNode polls the status of a node, and sends each result on the channel `answers`, until ctx
+// is canceled. security holds the credentials for the connection.
 func probeNode(ctx context.Context, n plannedNode, security []grpc.DialOption, answers chan<- probeResult) {
 	// Clip makes append copy `security`, which the goroutines of all nodes share.
 	conn, err := grpc.NewClient(n.GRPC, append(slices.Clip(security),

@@ -176,8 +176,8 @@ func (r *textReporter) formatExamples(p clusterPlan) string {
 	return b.String()
 }
 
-// endpointFlag returns the --endpoint flag for the examples, or "" if the nodes use the default
-// ports.
+// endpointFlag returns the --endpoint flag for the example commands that `lockstep up` prints, or
+// "" if the nodes use the default gRPC ports.
 func endpointFlag(p clusterPlan) string {
 	addresses := make([]string, len(p.Nodes))
 	for i, n := range p.Nodes {

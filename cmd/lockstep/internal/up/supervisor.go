@@ -20,7 +20,8 @@ const (
 	stopTimeoutMax = 15 * time.Second
 	// waitingMessageDelay is how long the start may take before the unready nodes are printed.
 	waitingMessageDelay = 2 * time.Second
-	// stragglerTimeout is how long the start waits for the other nodes once a leader is ready.
+	// stragglerTimeout is how long `lockstep up` waits for the other nodes, once a leader is ready,
+	// before it announces that the cluster is ready.
 	stragglerTimeout = 5 * time.Second
 )
 
@@ -231,8 +232,9 @@ func (s *supervisor) announceReady(leader uint64) error {
 	return s.directory.markFormed()
 }
 
-// handleExit schedules the restart of a node that has exited. A node that has failed permanently is
-// not restarted. Such a failure aborts the start if the other nodes cannot serve without that node.
+// handleExit reports that a node has exited, and schedules its restart, unless restarts are
+// disabled or its exit code shows that it would fail again. Such a permanent failure makes
+// handleExit return an error if the cluster is still starting and cannot serve without that node.
 func (s *supervisor) handleExit(e nodeExit) error {
 	delete(s.processes, e.id)
 	s.node(e.id).PID = 0
@@ -260,7 +262,7 @@ func (s *supervisor) handleExit(e nodeExit) error {
 }
 
 // canServe reports whether enough nodes are left that have not failed permanently. That is a
-// majority, or all nodes if the cluster has never formed.
+// majority, or all nodes if the cluster has never been ready, since its first start needs them all.
 func (s *supervisor) canServe() bool {
 	all := len(s.plan.Nodes)
 	left := all - len(s.givenUp)

@@ -30,8 +30,8 @@ func (p clusterPlan) scheme() string {
 	return "http"
 }
 
-// ensureCertificates generates the certificates of all nodes and a client, if TLS is on and they
-// don't exist yet.
+// ensureCertificates generates a certificate authority and the certificates of all nodes and a
+// client, if TLS is on and the authority's certificate does not exist yet.
 func (d directory) ensureCertificates() error {
 	dir := tlsDir(d.dir)
 	if !d.manifest.TLS {

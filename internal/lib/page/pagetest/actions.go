@@ -21,13 +21,13 @@ func evaluate[T any](b *Tab, expression string) T {
 	return value
 }
 
-// Number returns the value of an expression as a number.
+// Number evaluates a JavaScript expression in the page, and returns its value as a number.
 func (b *Tab) Number(expression string) float64 {
 	b.T.Helper()
 	return evaluate[float64](b, "Number("+expression+")")
 }
 
-// Text returns the value of an expression as text.
+// Text evaluates a JavaScript expression in the page, and returns its value as a string.
 func (b *Tab) Text(expression string) string {
 	b.T.Helper()
 	return evaluate[string](b, "String("+expression+")")

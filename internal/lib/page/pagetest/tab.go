@@ -133,7 +133,8 @@ func (b *Tab) Visit(t *testing.T, address string, s Screen, fragment string) {
 		if (!isReady()) await new Promise(go => { new MutationObserver(() => isReady() && go()).observe(document.body, {attributes: true}); if (isReady()) go(); })`)
 }
 
-// requireNoProblems fails the test if the page has had problems, and clears them.
+// requireNoProblems fails the test if the page has written to the console, thrown an exception or
+// made an unexpected request since the last call.
 func (b *Tab) requireNoProblems(t *testing.T) {
 	t.Helper()
 	b.mu.Lock()
@@ -143,8 +144,8 @@ func (b *Tab) requireNoProblems(t *testing.T) {
 	require.Empty(t, problems)
 }
 
-// Forgive clears the page's console errors and other problems, for a test that expects them. It
-// fails the test unless each of them contains text.
+// Forgive discards the page's recorded console errors, exceptions and unexpected requests, for a
+// test that expects them. It fails the test unless each of their messages contains the given text.
 func (b *Tab) Forgive(text string) {
 	b.T.Helper()
 	b.mu.Lock()
