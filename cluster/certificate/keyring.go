@@ -200,7 +200,8 @@ func verifyChain(
 	return until, err
 }
 
-// serverConfig returns a TLS server configuration that uses the keys k.
+// serverConfig returns a TLS server configuration with the certificate and authorities in k.
+// clients sets whether clients must present a certificate.
 func (s *Settings) serverConfig(k *loadedKeys, clients tls.ClientAuthType) *tls.Config {
 	return &tls.Config{MinVersion: s.VersionMin, Certificates: []tls.Certificate{k.certificate},
 		ClientCAs: k.authorities, ClientAuth: clients, SessionTicketsDisabled: true}
@@ -218,8 +219,9 @@ func (k *Keyring) ForClients() *tls.Config {
 	return k.reloadingConfig(func(now *loadedKeys) *tls.Config { return now.clients })
 }
 
-// reloadingConfig returns a TLS configuration that uses the most recently loaded keys for each
-// handshake.
+// reloadingConfig returns a TLS server configuration that follows reloads: for each handshake it
+// calls choose with the most recently loaded certificates, and uses the configuration that choose
+// returns.
 func (k *Keyring) reloadingConfig(choose func(*loadedKeys) *tls.Config) *tls.Config {
 	return &tls.Config{MinVersion: k.settings.VersionMin, SessionTicketsDisabled: true,
 		GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return choose(k.current.Load()), nil }}

@@ -70,7 +70,9 @@ func answerOfError(err error, sent bool, r *result) policy.Answer {
 	return a
 }
 
-// answerOfTransport converts an error that gRPC itself produced, without a reason from the node.
+// answerOfTransport converts an error that has no reason from the node into the retry policy's
+// Answer. `sent` is true if the request may have left the client. The outcome is then unknown,
+// unless the gRPC code shows that the node rejected the call without processing it.
 func answerOfTransport(err error, sent bool) policy.Answer {
 	denied, _ := deniedBy(err)
 	switch {

@@ -23,13 +23,13 @@ type call struct {
 	// the request as it is sent on the pipeline
 	operation operation
 	// wake wakes the call's goroutine; it has capacity 1. It is signalled when an attempt was
-	// answered (answered is then set), when an attempt is overdue, and when policy.Client.Ready has
-	// returned the parked operation.
+	// answered (the field answered is then set), when an attempt is overdue, and when the retry
+	// policy lets a queued call continue.
 	wake  chan struct{}
 	timer *time.Timer
 
-	// stream, id, carrier and offset locate the attempt that is pending on a pipeline stream. The
-	// stream's lock guards them.
+	// The fields stream, id, carrier and offset locate the attempt that is pending on a pipeline
+	// stream. The stream's lock guards them.
 	stream *stream
 	id     uint64
 	// carrier is the message that holds the operation. Its bytes may be accessed until the message
@@ -66,8 +66,9 @@ func (c *call) setAnswer(a policy.Answer, r result) {
 	c.answered.Store(true)
 }
 
-// noteFailure remembers the failed attempt's node and message for the final error. A node's own
-// message is more useful than a connection error, so a connection error never replaces it.
+// noteFailure remembers the failed attempt's node and message, for the error that the call may
+// return in the end. A node's own message is more useful than a connection error, so a connection
+// error never replaces it.
 func (c *call) noteFailure() {
 	reached := c.answer.Reason != policy.ReasonUnreachable
 	silent := c.result.message == "" && !(reached && c.answer.Outcome == policy.Refused)
@@ -128,8 +129,8 @@ func (c *call) signal() {
 	}
 }
 
-// retryLoop carries out the policy's decisions until the call is finished. It returns the last
-// decision, which has the outcome.
+// retryLoop carries out the retry policy's decisions until the call is finished. It returns the
+// last decision, which has the outcome. name is the operation's name for Config.OnRetry.
 func (c *Client) retryLoop(ctx context.Context, name string, req *call) policy.Decision {
 	d := c.start(ctx, req)
 	for d.Action != policy.Finish {
@@ -162,9 +163,9 @@ func (c *Client) start(ctx context.Context, req *call) policy.Decision {
 	return c.wakeReady(c.policy.Start(now, random, &req.op))
 }
 
-// wakeReady wakes the parked calls that can continue, for example because the call with the
-// decision d has finished and no longer counts against Config.MaxInFlight. It returns d. The caller
-// holds c.mu.
+// wakeReady wakes the queued calls that may now be sent, for example because another call has
+// finished and no longer counts against Config.MaxInFlight. It returns d unchanged, so that it can
+// wrap a call of the retry policy. The caller holds c.mu.
 func (c *Client) wakeReady(d policy.Decision) policy.Decision {
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		op.Owner.(*call).signal()
@@ -272,8 +273,9 @@ func (c *Client) attemptPipelined(ctx context.Context, n *node, req *call, d *po
 	return false
 }
 
-// pause waits for the backoff to pass (Wait) or until the policy lets a parked call continue
-// (Park), and returns the policy's next decision.
+// pause blocks a call between attempts: until its backoff is over if d.Action is Wait, or until the
+// retry policy takes it from its queue if d.Action is Park. It returns the policy's next decision,
+// which ends the call if the context has ended, the deadline has passed or the client is closed.
 func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) policy.Decision {
 	at := d.At
 	if d.Action != policy.Wait {
@@ -298,7 +300,8 @@ func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) polic
 	return c.wake(now, req)
 }
 
-// wake tells the policy that a waiting or parked call was woken, and returns the next decision.
+// wake tells the retry policy that a call's backoff or wait in a queue has ended, and returns the
+// policy's next decision.
 func (c *Client) wake(now int64, req *call) policy.Decision {
 	random := rand.Uint64()
 	c.mu.Lock()

@@ -36,7 +36,8 @@ type Client struct {
 	mu     sync.Mutex
 	policy *policy.Client
 	nodes  []*node // indexed by the node numbers of package policy
-	// numbers maps an address to its node number.
+	// numbers maps a node's address to its index in the field nodes, by which the retry policy
+	// knows the node.
 	numbers map[string]int
 	closed  bool
 }
@@ -242,7 +243,8 @@ func (c *Client) pin(req *call, address string) {
 	}
 }
 
-// pinIfSet calls pin unless address is empty, which means any node.
+// pinIfSet restricts all attempts of a call to the node at address. If address is empty, it does
+// nothing, and any node may be used.
 func (c *Client) pinIfSet(req *call, address string) {
 	if address != "" {
 		c.pin(req, address)

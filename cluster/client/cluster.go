@@ -60,7 +60,9 @@ func callUnary[R any](ctx context.Context, c *Client, name string, kind policy.K
 	return runUnary(ctx, c, name, req, options, invoke)
 }
 
-// callIdempotent is callUnary for a write that may safely take effect twice.
+// callIdempotent executes a unary write that needs no session because it may safely take effect
+// twice. Unlike callUnary, it repeats the write if the response is lost. name is the operation's
+// name in errors.
 func callIdempotent[R any](ctx context.Context, c *Client, name string, options []Option,
 	invoke func(context.Context, *node, *peer.Peer) (*R, error)) (*R, error) {
 	req := newCall(policy.Write)

@@ -61,15 +61,16 @@ type Config struct {
 	OnRetry  func(Retry)
 	OnResume func()
 
-	// DisableSessions sends writes without a session. A write whose response is lost then has an
-	// unknown outcome and is never sent again.
+	// DisableSessions sends writes without a session. A put, delete or transaction whose response
+	// is lost then has an unknown outcome and is never sent again, unless it has a RequestKey or is
+	// a read-only transaction.
 	DisableSessions bool
 	// Unary sends each operation as a separate gRPC call instead of through the node's pipeline
 	// stream. That is slower.
 	Unary bool
-	// MaxInFlight is how many operations may be in progress at once. Default 4,096. Up to
-	// WaitingMax further calls wait for a free slot until their deadline. Default 65,536. Calls
-	// beyond that are refused.
+	// MaxInFlight is how many operations may be in progress at once. Default 4,096. WaitingMax is
+	// how many further calls may wait, until their deadline, for an operation to finish. Default
+	// 65,536. Calls beyond that are refused.
 	MaxInFlight, WaitingMax int
 	// RequestBytesMax bounds the size of a key plus its value, and is checked before anything is
 	// sent. Default 1 MiB + 64 KiB. Raise it together with the cluster's limits. A message larger
@@ -126,8 +127,9 @@ func (c *Config) validate() error {
 }
 
 // ReadAddresses normalizes gRPC addresses as New does. It accepts surrounding blanks, a missing
-// port (9081) and a URL scheme. If a scheme asks for TLS and secured is nil, the returned
-// configuration trusts the system's certificate authorities.
+// port (9081) and a URL scheme. secured is the caller's TLS configuration, or nil, and is returned
+// with the addresses. If it is nil and a scheme asks for TLS, the returned configuration trusts the
+// system's certificate authorities. Schemes that contradict each other or secured are an error.
 func ReadAddresses(typed []string, secured *tls.Config) ([]string, *tls.Config, error) {
 	addresses := make([]string, 0, len(typed))
 	security := endpoint.Unsaid
@@ -164,7 +166,9 @@ func readAddress(text string) (string, endpoint.Security, error) {
 	return e.Address, e.Security, err
 }
 
-// policy returns the retry policy's configuration. nodes is the number of distinct addresses.
+// policy returns the retry policy's configuration. nodes is the number of distinct addresses, and
+// identity is a random number that distinguishes this client's requests to open a session from
+// those of others.
 func (c *Config) policy(nodes int, identity uint64) policy.Config {
 	return policy.Config{
 		Nodes: nodes, Sessions: !c.DisableSessions, Identity: identity,

@@ -17,8 +17,9 @@ func (c *Client) nodeByNumber(number int) *node {
 	return c.nodes[number]
 }
 
-// nodeNumber returns the policy's number for an address, and adds the node if it is new. It returns
-// false if the address is invalid or no more nodes can be added. The caller holds c.mu.
+// nodeNumber returns the index in c.nodes of the node with the address `text`, and adds the node if
+// it is new. It returns false if the address is invalid or no more nodes can be added. The caller
+// holds c.mu.
 func (c *Client) nodeNumber(text string) (int, bool) {
 	if number, ok := c.numbers[text]; ok {
 		return number, true

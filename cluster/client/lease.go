@@ -80,7 +80,8 @@ func (l *Lease) KeepAlive() { l.client.keeper.startKeepAlive(l) }
 // Lost returns a channel that is closed when the holder must assume that the lease has expired.
 // That happens one TTL, less a sixteenth for clock drift, after the last acknowledged keep-alive
 // was sent. The client decides this without any response from the cluster, and counts the time in
-// which the machine is suspended. The channel is also closed when the lease is revoked.
+// which the machine is suspended. The channel is also closed when Lease.Revoke is called, a
+// keep-alive finds that the lease does not exist, or the client is closed.
 func (l *Lease) Lost() <-chan struct{} { return l.lost }
 
 // Context returns a context for work that must stop with the lease. It is cancelled when the lease
@@ -97,8 +98,9 @@ func (l *Lease) Context(parent context.Context) (ctx context.Context, cancel con
 	return ctx, func() { end(context.Canceled) }
 }
 
-// Left returns for how long the lease can still be relied on, or 0 if it is lost. After the machine
-// resumes from a suspend, Left is correct at once, while Lost may be closed slightly later.
+// Left returns for how long the lease can still be relied on, or 0 if it is lost. After the
+// computer resumes from a suspend, this result is correct at once, while the channel of Lease.Lost
+// may be closed slightly later.
 func (l *Lease) Left() time.Duration { return l.client.keeper.timeLeft(l) }
 
 // Err returns why the lease is lost, or nil if it is not. The error wraps ErrLeaseLost.

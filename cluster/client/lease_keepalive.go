@@ -19,8 +19,9 @@ type keepAliveBatch struct {
 	leases []uint64
 	// decided is true, by index in leases, for a lease that was renewed or is known not to exist.
 	decided []bool
-	// done receives the final results, one for each lease. A result's id is an index in leases.
-	// sent is when the attempt began.
+	// done is called with the results of the leases that were renewed or found not to exist, once
+	// for each lease. A result's id is an index in the field leases. `sent` is when the attempt
+	// began, and node is the address that answered.
 	done func(sent int64, node string, results []result)
 }
 
@@ -38,7 +39,9 @@ func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
 	return c.run(ctx, "keep-alive", req)
 }
 
-// keepAliveError returns why a final result did not renew its lease, or nil if it did.
+// keepAliveError returns nil if the result of a keep-alive is a renewal, and otherwise the error
+// that the lease does not exist. The result must be one of these two. node is the address that
+// answered.
 func (r *result) keepAliveError(node string) error {
 	if r.code == 0 {
 		return nil
@@ -48,8 +51,8 @@ func (r *result) keepAliveError(node string) error {
 
 var keepAliveResponses = sync.Pool{New: func() any { return new(response) }}
 
-// attempt sends the keep-alives of all leases that have no final result yet to the node n on a new
-// stream, and receives their results.
+// attempt sends keep-alives to the node n on a new stream, and receives their results. It skips the
+// leases that an earlier attempt has renewed or found not to exist.
 func (r *keepAliveBatch) attempt(ctx context.Context, n *node, req *call, _ *policy.Decision) {
 	var sender sync.WaitGroup
 	defer sender.Wait()
@@ -99,8 +102,8 @@ func (r *keepAliveBatch) attempt(ctx context.Context, n *node, req *call, _ *pol
 	req.setAnswer(answerOfResult(&failed), failed)
 }
 
-// encode returns the messages with the keep-alives of the leases that have no final result yet, and
-// the number of those leases.
+// encode returns the messages with the keep-alives of the leases that were neither renewed nor
+// found missing so far, and the number of those leases.
 func (r *keepAliveBatch) encode() (messages []message, count int) {
 	for index, id := range r.leases {
 		if r.decided[index] {

@@ -47,7 +47,8 @@ func (k *leaseKeeper) init(c *Client) {
 	k.changed = make(chan struct{}, 1)
 }
 
-// now returns nanoseconds since an arbitrary origin, including the time of a suspend.
+// now returns nanoseconds since an arbitrary origin, including any time for which the computer was
+// suspended.
 func (k *leaseKeeper) now() int64 { return k.clock() }
 
 // clockWithSuspend returns a clock that keeps running while the machine is suspended. It falls back
@@ -93,8 +94,9 @@ func (k *leaseKeeper) schedule(l *Lease) {
 	k.queue.set(l, at)
 }
 
-// wake starts run if it is not running, or wakes run if a lease is due before run's next wake-up.
-// The caller holds k.mu.
+// wake starts the keeper's goroutine if there are leases and it is not running, or wakes it if a
+// lease is due before the goroutine's timer fires. If the client is closed, so that the goroutine
+// can't start, wake declares all leases lost. The caller holds k.mu.
 func (k *leaseKeeper) wake() {
 	switch l, at := k.queue.first(); {
 	case l == nil:
@@ -216,8 +218,9 @@ func (k *leaseKeeper) markAllLost() {
 	}
 }
 
-// renewBatch sends the keep-alives of several leases together. It retries until the last of the
-// leases would be lost.
+// renewBatch sends the keep-alives of the due leases together. It retries until the time at which
+// the last of them would be lost. It then reschedules each lease, or declares it lost if the store
+// no longer has it.
 func (k *leaseKeeper) renewBatch(due []*Lease) {
 	ids, first, last := make([]uint64, len(due)), int64(math.MaxInt64), int64(0)
 	k.mu.Lock()

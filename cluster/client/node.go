@@ -82,8 +82,9 @@ func newNode(c *Client, address string) (*node, error) {
 	return n, nil
 }
 
-// dialTarget returns the gRPC target and dial options for the node. An address with a scheme is
-// left to gRPC. Any other uses dnsResolver and an observedConn.
+// dialTarget returns the gRPC target and dial options for the node. gRPC resolves and dials an
+// address with a scheme, such as unix:/run/node, by itself. For any other address the options
+// install the client's own DNS resolver, and a dialer whose connections record their traffic.
 func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 	c, address := &n.client.config, n.address
 	options = SecurityOptions(c.TLS, c.Token)

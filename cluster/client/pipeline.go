@@ -85,7 +85,8 @@ func (s *stream) submit(req *call, o *operation) submitResult {
 	return submitted
 }
 
-// setTimer ensures that wakeOverdue is called no later than at. The caller holds s.mu.
+// setTimer ensures that the stream's timer, which wakes the calls whose attempts have timed out,
+// fires no later than `at`, a time of Client.now. The caller holds s.mu.
 func (s *stream) setTimer(at int64) {
 	if s.timerAt != 0 && s.timerAt <= at {
 		return
@@ -202,8 +203,8 @@ func (s *stream) sendQueued(wire grpc.ClientStream) bool {
 	return !failed
 }
 
-// markHanded records that from now on the message may have been sent. It returns false if the
-// stream has failed.
+// markHanded records that the message with the given number is about to be passed to gRPC, so that
+// its operations no longer count as unsent. It returns false if the stream has failed.
 func (s *stream) markHanded(number uint64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -240,8 +241,9 @@ func (s *stream) deliver(results []result) {
 	}
 }
 
-// withdraw stops waiting for a call's result. If the operation was not handed to gRPC yet, withdraw
-// cancels it in its message and returns true. A call that was answered meanwhile keeps its answer.
+// withdraw stops waiting for a call's result. If the message with the call's operation was not
+// passed to gRPC yet, withdraw marks the operation so that the server skips it, and returns true. A
+// call that was answered meanwhile keeps its answer.
 func (s *stream) withdraw(req *call) (unsent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

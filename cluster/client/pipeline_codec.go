@@ -104,15 +104,16 @@ type result struct {
 	oldestRevision                       uint64 // only from errors of unary calls
 }
 
-// field is one field of a protobuf message. name is its field number. number has the value of a
-// varint field, and bytes has the value of a length-delimited field.
+// field is one field of a protobuf message. Its member `name` is the protobuf field number,
+// `number` is the value of a varint field, and `bytes` is the value of a length-delimited field.
 type field struct {
 	name   protowire.Number
 	number uint64
 	bytes  []byte
 }
 
-// decodeFields calls visit for each field of a message. Fields of other wire types are skipped.
+// decodeFields calls visit for each varint and each length-delimited field of a protobuf message.
+// It skips fields of other wire types.
 func decodeFields(b []byte, visit func(field) error) error {
 	for len(b) > 0 {
 		name, kind, n := protowire.ConsumeTag(b)
@@ -144,7 +145,8 @@ func decodeFields(b []byte, visit func(field) error) error {
 	return nil
 }
 
-// decodeResults appends the results of an encoded PipelineResponse. They do not refer to b.
+// decodeResults decodes the PipelineResponse in b, and appends its results to the slice. The
+// results share no memory with b.
 func decodeResults(b []byte, results []result) ([]result, error) {
 	err := decodeFields(b, func(f field) error {
 		if f.name != 1 {

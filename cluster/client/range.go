@@ -73,7 +73,8 @@ func pageOf(r *kvpb.RangeResponse) Page {
 	return page
 }
 
-// keyValueOf converts a key that was read at the given revision.
+// keyValueOf converts a protobuf KeyValue into the client's type. revision is the store's revision
+// at which the key was read.
 func keyValueOf(item *kvpb.KeyValue, revision uint64) KeyValue {
 	return KeyValue{item.GetKey(), Item{Found: true, Value: item.GetValue(), Revision: revision,
 		CreateRevision: item.GetCreateRevision(), ModRevision: item.GetModRevision(), Version: item.GetVersion(),
@@ -152,7 +153,9 @@ func (l *pager) next(ctx context.Context) (Page, error) {
 	return l.advance(r), nil
 }
 
-// receive waits for the stream's next page until its connection has been silent for AttemptTimeout.
+// receive waits for the stream's next page. It cancels the stream after Config.AttemptTimeout,
+// which restarts whenever a large transfer on the connection makes progress. If ctx has no
+// deadline, it waits at most Config.Timeout in all.
 func (l *pager) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 	c := l.client
 	began, wait := c.now(), int64(c.config.AttemptTimeout)
@@ -195,8 +198,8 @@ func (l *pager) open(ctx, attempt context.Context, n *node, req *call) *kvpb.Ran
 	return r
 }
 
-// advance moves the request past a received page and returns the page. A nil response ends the
-// list.
+// advance changes the pager's request so that it asks for the keys after the received page r, at
+// the same revision, and returns that page. A nil r ends the list.
 func (l *pager) advance(r *kvpb.RangeResponse) Page {
 	if r == nil {
 		l.ended = true

@@ -115,9 +115,10 @@ func (t *arena) copy(text []byte) []byte {
 	return own
 }
 
-// eachField calls visit for each field of a protobuf message. bytes is nil for a varint, and not
-// nil for a length-delimited field. eachField returns false for malformed input, for any other wire
-// type, and if visit returns false.
+// eachField calls visit for each field of a protobuf message, with the field number (`name`) and
+// the value: `number` for a varint, for which `bytes` is nil, or a non-nil `bytes` for a
+// length-delimited field. eachField returns false for malformed input, for any other wire type, and
+// if visit returns false.
 func eachField(b []byte, visit func(name protowire.Number, number uint64, bytes []byte) bool) bool {
 	for len(b) > 0 {
 		name, kind, n := protowire.ConsumeTag(b)

@@ -23,7 +23,10 @@ func (r Retry) String() string {
 	return text
 }
 
-// reportAttempt reports the attempt that has just ended to the callbacks of Config.
+// reportAttempt calls Config.OnRetry if the attempt that has just ended failed and will be retried,
+// except after a redirect to the leader. It calls Config.OnResume for the first success after a
+// retry of any call. name is the operation's name, and next is the retry policy's decision after
+// the attempt.
 func (c *Client) reportAttempt(name string, req *call, next *policy.Decision) {
 	switch a := &req.answer; {
 	case next.Action == policy.Finish:

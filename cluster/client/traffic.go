@@ -31,8 +31,9 @@ type traffic struct {
 	probing atomic.Bool  // a goroutine is sending probes
 }
 
-// currentTraffic returns the node's traffic up to now. On a very slow link writes are seconds
-// apart, so it also asks the kernel whether the socket is draining.
+// currentTraffic returns when the node last answered a probe, and when a large transfer to or from
+// it last made progress. On a very slow link the writes of an upload are seconds apart, so it also
+// asks the kernel whether the socket's send buffer is draining.
 func (n *node) currentTraffic() policy.Traffic {
 	t := &n.traffic
 	seen := policy.Traffic{ProbedAt: t.probedAt.Load(), MovedAt: t.movedAt.Load()}
@@ -59,7 +60,8 @@ type transfer struct {
 	bytes int
 }
 
-// add counts bytes, and reports whether they complete transferBytesMin within transferWindow.
+// add counts bytes that were transferred at the time now. It returns true, and starts a new count,
+// once transferBytesMin bytes have been counted within transferWindow.
 func (t *transfer) add(now int64, bytes int) (moved bool) {
 	if now-t.since > int64(transferWindow) {
 		*t = transfer{since: now}
@@ -106,8 +108,9 @@ func (c *observedConn) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// probesPerAttempt is how often a node is probed within Config.AttemptTimeout. That makes two
-// probes within the shortest attempt, which is a keep-alive's with a quarter of that time.
+// probesPerAttempt is how many times within Config.AttemptTimeout the client asks a slow node for
+// its leader, to check that the node is alive. The shortest attempt, that of a keep-alive, gets a
+// quarter of that timeout and so has time for two such probes.
 const probesPerAttempt = 8
 
 // startProbes starts probing the node until stopProbes is called. A probe asks the node for its
@@ -126,9 +129,9 @@ func (n *node) startProbes() {
 			case <-c.closing:
 				return
 			}
-			// probing is cleared before probers is read. In the other order, a concurrent
-			// startProbes could see probing set and rely on this goroutine, which is about to
-			// return.
+			// The flag t.probing is cleared before the counter t.probers is read. In the other
+			// order, a concurrent startProbes could see the flag set and rely on this goroutine,
+			// which is about to return.
 			t.probing.Store(false)
 			if t.probers.Load() == 0 || t.probing.Swap(true) {
 				return

@@ -75,32 +75,35 @@ func Absent(key []byte) Compare { return Compare{c: &kvpb.Compare{Key: key}} }
 // Exists holds if the key exists.
 func Exists(key []byte) Compare { return CompareVersion(key, ">", 0) }
 
-// CompareValue holds if the key's value has the relation (=, !=, < or >) to the given value. It
-// never holds for a key that does not exist.
+// CompareValue returns a condition that holds if the key's value has the relation (=, !=, < or >)
+// to the given value. It never holds for a key that does not exist.
 func CompareValue(key []byte, relation string, value []byte) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_VALUE, Value: value}, relation)
 }
 
-// CompareModRevision holds if the key's mod revision has the relation to the given revision. A key
-// that does not exist has the mod revision 0.
+// CompareModRevision returns a condition that holds if the revision of the key's last write has the
+// relation (=, !=, < or >) to the given revision. A key that does not exist has the mod revision 0.
 func CompareModRevision(key []byte, relation string, revision uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_MOD_REVISION, Number: revision},
 		relation)
 }
 
-// CompareCreateRevision is like CompareModRevision, for the revision that created the key.
+// CompareCreateRevision returns a condition that holds if the revision that created the key has the
+// relation (=, !=, < or >) to the given revision. For a key that does not exist, 0 is compared.
 func CompareCreateRevision(key []byte, relation string, revision uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_CREATE_REVISION, Number: revision},
 		relation)
 }
 
-// CompareVersion is like CompareModRevision, for the number of writes since the key's creation.
+// CompareVersion returns a condition that holds if the number of writes since the key's creation
+// has the relation (=, !=, < or >) to version. For a key that does not exist, 0 is compared.
 func CompareVersion(key []byte, relation string, version uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_VERSION, Number: version},
 		relation)
 }
 
-// CompareLease is like CompareModRevision, for the id of the key's lease, or 0 if it has none.
+// CompareLease returns a condition that holds if the id of the key's lease has the relation (=, !=,
+// < or >) to the given id. For a key without a lease, 0 is compared.
 func CompareLease(key []byte, relation string, lease uint64) Compare {
 	return compare(&kvpb.Compare{Key: key, Target: kvpb.CompareTarget_COMPARE_TARGET_LEASE, Number: lease}, relation)
 }
@@ -153,7 +156,8 @@ func OpGet(key []byte) Op {
 	return Op{&kvpb.TxnOperation{Operation: &kvpb.TxnOperation_Range{Range: &kvpb.RangeRequest{Key: key}}}}
 }
 
-// OpList reads the keys that begin with prefix, as Range does. Stale and Node have no effect on it.
+// OpList returns an operation that reads the keys that begin with prefix, as Client.Range does. The
+// options Stale and Node have no effect on it.
 func OpList(prefix []byte, options ...RangeOption) Op {
 	q, _ := rangeRequest(prefix, options)
 	q.Consistency = 0
@@ -171,9 +175,9 @@ type TxnResult struct {
 	Changed uint64
 	// Results has one element for each operation that took effect.
 	Results []OpResult
-	// ReadsUnavailable is true if the transaction took effect as stated, but Results lacks some or
-	// all of its reads. Either the reads were too large, or an earlier attempt took effect and its
-	// reads can't be repeated.
+	// ReadsUnavailable is true if the other fields are valid, but the field Results lacks some or
+	// all of the transaction's reads. Either the reads were too large, or an earlier attempt took
+	// effect and its reads can't be repeated.
 	ReadsUnavailable bool
 }
 
@@ -281,7 +285,8 @@ func (c *Client) Compact(ctx context.Context, revision uint64, options ...Option
 	return r.GetOldestRevision(), err
 }
 
-// Limits returns the replicated limits on the history, on transactions and on request keys.
+// Limits returns the cluster-wide limits on the MVCC history, on transactions and on request keys
+// (idempotency keys).
 func (c *Client) Limits(ctx context.Context, options ...Option) (*kvpb.Limits, error) {
 	return c.limits(ctx, policy.Read, nil, options)
 }

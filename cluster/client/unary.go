@@ -22,9 +22,10 @@ const (
 // connection for the call, so without a peer nothing was sent.
 func (c *call) finishUnary(err error, p *peer.Peer) { c.finishAttempt(err, p.Addr != nil) }
 
-// finishAttempt sets the answer of an attempt; sent is true if the request may have been sent.
-// Streaming calls use it directly, with sent true once the stream is open. They must not use
-// grpc.Peer, because gRPC writes the peer from another goroutine when their context ends.
+// finishAttempt sets the call's answer from err, the gRPC error of an attempt or nil. `sent` is
+// true if the request may have been sent. Unary calls learn that from grpc.Peer; streaming calls
+// pass true once the stream is open. They must not use grpc.Peer, because gRPC writes the peer from
+// another goroutine when their context ends.
 func (c *call) finishAttempt(err error, sent bool) {
 	if err != nil {
 		var r result

@@ -216,7 +216,8 @@ func watchContextError(ctx context.Context) error {
 	return fmt.Errorf("lockstep: the watch has ended with its context: %w", context.Cause(ctx))
 }
 
-// pause waits before the next stream.
+// pause waits before the watch opens a new stream: not at all if the last stream made progress, and
+// otherwise for a random backoff. It returns an error if ctx ends first.
 func (w *watcher) pause(ctx context.Context) error {
 	config := &w.client.config
 	select {
@@ -275,11 +276,13 @@ func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) 
 	return r
 }
 
-// newChanges records a response, and returns its changes that were not delivered before.
+// newChanges advances the watch's position past the response r, and returns the changes in r that
+// no earlier stream has delivered.
 func (w *watcher) newChanges(r *kvpb.WatchResponse) WatchBatch {
-	// SeenRevision must be a revision that the cluster has really reached. Nodes of earlier
-	// releases, which send no instance id, report a future revision if the watch asked for one. So
-	// their revision counts only once it has reached the requested revision.
+	// SeenRevision, by which a node checks that a resumed watch is still on the same cluster, must
+	// be a revision that the cluster has really reached. Nodes of earlier releases, which send no
+	// instance id, report a future revision if the watch asked for one. So their revision counts
+	// only once it has reached the requested revision.
 	if q := w.request; q.Instance != "" || r.Revision >= q.Revision {
 		q.SeenRevision = max(q.SeenRevision, r.Revision)
 	}

@@ -16,8 +16,9 @@ var _ server.Backend = (*Host)(nil)
 // Submit passes requests to the node; see server.Backend.
 func (h *Host) Submit(requests ...*server.Request) { h.queue.submit(requests) }
 
-// Machine returns the state machine that serves reads. The machine is in the released state until
-// Run has recovered it, and while a received snapshot is being installed.
+// Machine returns the state machine that serves reads. Until Run has recovered the state, and while
+// a received snapshot is being installed, the state machine holds no data and its method Released
+// returns true.
 func (h *Host) Machine() *kv.Machine { return h.machine.Load() }
 
 // Status returns the node's status. It is at most a tick old, and shows a change of role or
@@ -27,8 +28,8 @@ func (h *Host) Status() cluster.Status { return *h.status.Load() }
 // Stopping returns a channel that is closed when a graceful stop begins.
 func (h *Host) Stopping() <-chan struct{} { return h.stopping }
 
-// Transfer transfers leadership to the node to, or to the best voter if to is 0. It returns once
-// the new leader is known. On failure the error is a *cluster.Rejection.
+// Transfer transfers leadership to the node with the id `to`, or to the best voter if `to` is 0. It
+// returns once the new leader is known. On failure the error is a *cluster.Rejection.
 func (h *Host) Transfer(ctx context.Context, to uint64) error {
 	r, err := h.submitAndWait(ctx, replica.Request{Kind: replica.Transfer, Peer: to})
 	if err != nil {
@@ -65,8 +66,8 @@ func (h *Host) ChangeMember(ctx context.Context, change cluster.MemberChange) er
 	return err
 }
 
-// reflectsChange reports whether the membership includes the change. The result stays true after
-// later changes, because ids are never reused.
+// reflectsChange reports whether the membership m shows that the change was made. The result stays
+// true after later changes, because node ids are never reused.
 func reflectsChange(m *cluster.Membership, change cluster.MemberChange) bool {
 	member, found := m.Find(change.Member.ID)
 	return slices.Contains(m.Removed, change.Member.ID) ||

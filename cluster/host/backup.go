@@ -36,17 +36,18 @@ func (b backupReader) Close() error {
 func (h *Host) endBackup() { h.queue.update((*replica.Inbox).BackupEnded) }
 
 // backupRequest connects a call of Host.Backup with the event loop, as the Owner field of its
-// replica.Request. The loop sends the response, which has the frozen state, on the channel answer.
-// It also stores the field save in Host.lastSave, so that installing a received snapshot aborts the
-// backup.
+// replica.Request. The loop sends the response, which has a point-in-time view of the state
+// machine, on the channel answer. It also stores the field save in Host.lastSave, so that
+// installing a received snapshot aborts the backup.
 type backupRequest struct {
 	answer chan replica.Response
 	save   saveJob
 }
 
-// Backup writes the state at index or later to a file, without the history, and opens that file.
-// The caller must close the result. Sending directly from memory would keep the state machine
-// frozen for as long as a slow client reads.
+// Backup writes the state as of the given log index or later to a file, without the MVCC history,
+// and opens that file. If writing fails, it opens the newest snapshot instead, if that is recent
+// enough. The caller must close the result. Sending directly from memory would keep the state
+// machine frozen for as long as a slow client reads.
 func (h *Host) Backup(ctx context.Context, index uint64) (server.Backup, error) {
 	owner := &backupRequest{make(chan replica.Response, 1), saveJob{done: make(chan struct{})}}
 	if reason := h.queue.admit(replica.Request{Kind: replica.Backup, Index: index, Owner: owner}); reason !=
@@ -84,7 +85,9 @@ func (h *Host) Backup(ctx context.Context, index uint64) (server.Backup, error) 
 	return nil, err
 }
 
-// writeBackup writes a frozen state to a temporary file and opens the file for reading.
+// writeBackup writes s, a point-in-time view of the state machine at the log index and term in
+// mark, to a temporary file, and opens the file for reading. It stops with an error if aborted
+// becomes true.
 func (h *Host) writeBackup(
 	mark cluster.SnapshotMark, s *kv.Snapshot, aborted *atomic.Bool,
 ) (*storage.SnapshotReader, error) {
@@ -102,9 +105,10 @@ func (h *Host) writeBackup(
 	return w.Finish()
 }
 
-// openSnapshotAsBackup is the fallback after writing a backup has failed with cause. It opens the
-// newest snapshot if that is at index or later. A snapshot includes the history, but needs no disk
-// space, and a node with a full disk may be the one whose data must be rescued.
+// openSnapshotAsBackup is the fallback after writing a backup has failed with the error cause. It
+// opens the newest snapshot if that is at the given log index or later. A snapshot is larger, since
+// it includes the MVCC history, but sending it needs no further disk space, and a node with a full
+// disk may be the one whose data must be rescued.
 func (h *Host) openSnapshotAsBackup(index uint64, cause error) (*storage.SnapshotReader, error) {
 	if h.ctx.Err() != nil {
 		return nil, &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonStopping}

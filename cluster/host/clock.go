@@ -54,8 +54,8 @@ func (c *clock) time(nanos int64) time.Time {
 	return c.origin.Add(time.Duration(nanos - c.suspended.Load()))
 }
 
-// refresh measures and returns how long the machine was suspended since the last call. Only the
-// event loop calls it.
+// refresh measures how long the computer was suspended since the last call, adds that to the clock,
+// and returns it. Only the event loop calls it.
 func (c *clock) refresh() time.Duration {
 	// Read the boot time clock first, so that a pause between the two readings makes a suspend look
 	// shorter, never longer.

@@ -20,8 +20,8 @@ type diskWorker struct {
 	store        *storage.Store
 	wake         chan struct{} // capacity 1
 	compactIndex atomic.Uint64 // index of a pending compaction; 0: none
-	// prepareFailed is set while the next segment can't be prepared. Appends then do not trigger a
-	// retry; the periodic check does.
+	// prepareFailed is set while the next log segment can't be preallocated. Appends then do not
+	// trigger a retry; the worker's periodic timer does.
 	prepareFailed atomic.Bool
 
 	mu     sync.Mutex
@@ -32,7 +32,8 @@ func newDiskWorker(h *Host, s *storage.Store) *diskWorker {
 	return &diskWorker{host: h, store: s, wake: make(chan struct{}, 1)}
 }
 
-// onAppend wakes the worker if an append has used up the prepared segment.
+// onAppend wakes the worker to preallocate another log segment if an append has taken the
+// preallocated one into use. It does not while preallocation is failing.
 func (d *diskWorker) onAppend() {
 	if !d.store.Prepared() && !d.prepareFailed.Load() {
 		d.signal()
@@ -53,7 +54,8 @@ func (d *diskWorker) signal() {
 	}
 }
 
-// run works until ctx ends or the store fails.
+// run preallocates log segments, compacts the log and checks the free disk space, periodically and
+// when woken, until ctx ends or the store fails.
 func (d *diskWorker) run(ctx context.Context) {
 	ticker := time.NewTicker(replica.DiskNanos)
 	defer ticker.Stop()
@@ -71,9 +73,9 @@ func (d *diskWorker) run(ctx context.Context) {
 	}
 }
 
-// prepareAndCompact prepares the next segment and runs a pending compaction. It prepares first,
-// since the log may need the segment at any moment, and again afterwards, since the log may have
-// used it meanwhile.
+// prepareAndCompact preallocates the next log segment, and compacts the log if that was requested.
+// It preallocates first, since the log may need the segment at any moment, and again after a
+// compaction, since the log may have used the segment meanwhile.
 func (d *diskWorker) prepareAndCompact() error {
 	if err := d.prepare(); err != nil {
 		return err

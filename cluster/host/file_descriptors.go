@@ -23,14 +23,16 @@ const (
 	// and the standard streams (8), and short-lived ones such as certificates, /proc and DNS
 	// queries (8).
 	reservedDescriptors = 40
-	// peerConnectionsEach counts the connections to each peer: three links and a snapshot transfer.
+	// peerConnectionsEach counts the connections to each peer: the transport's three permanent
+	// ones, and one for a snapshot transfer.
 	peerConnectionsEach = 4
 	// A node does not start unless its limit on open files allows at least this many client and
 	// admin connections.
 	clientConnectionsMin, adminConnectionsMin = 4, 4
 	adminConnectionsMax                       = 64
-	// Of the descriptors above the minimum, incoming and outgoing peer connections may each take
-	// 1/peersDivisor, and the admin address 1/adminDivisor.
+	// Of the file descriptors beyond those that a node needs to start, incoming and outgoing peer
+	// connections may each take 1/peersDivisor, and connections to the admin address
+	// 1/adminDivisor.
 	peersDivisor, adminDivisor = 8, 16
 )
 
@@ -55,8 +57,9 @@ func divideDescriptors(limit, nodes, clientsMax int) (descriptorBudget, error) {
 	return d, nil
 }
 
-// withEtcd returns the budget with the client connections divided among three listeners instead of
-// two. The third listener takes one descriptor itself.
+// withEtcd returns the budget for a node that also listens for etcd's clients: the client
+// connections are divided among three listeners instead of two (HTTP and gRPC). The third listener
+// takes one descriptor itself.
 func (d descriptorBudget) withEtcd() descriptorBudget {
 	d.clients = min(d.clients, (d.limit-reservedDescriptors-1-d.admin-2*d.peers)/3)
 	return d

@@ -14,23 +14,24 @@ import (
 )
 
 // formation bootstraps a new cluster: it waits until every founding node has recorded the instance
-// of every other one. The package comment explains why.
+// (the random id of the data directory) of every other one. The package comment explains why.
 type formation struct {
 	host *Host
 	id   *identity
 
 	mu sync.Mutex
-	// confirmed holds the nodes that reported the same complete list of instances as this node.
+	// confirmed holds the founding nodes whose handshake listed the same data directory ids
+	// (instances) for all founding nodes as this node has recorded.
 	confirmed map[uint64]bool
 	errors    map[uint64]string // why each other node is not confirmed yet
-	// metCounts holds, for each node, how many founding nodes it had recorded at its last
-	// handshake.
+	// metCounts holds, for each node, how many founding nodes' data directory ids that node had
+	// recorded at its last handshake.
 	metCounts map[uint64]int
 	// retries has a channel for each other founding node, which ends the backoff before the next
 	// handshake with it. The map never changes.
 	retries map[uint64]chan struct{}
-	// version is the newest version of commands that all confirmed nodes support. It is constant
-	// once all are confirmed.
+	// version is the newest version of the log's commands that this node and all nodes in the field
+	// confirmed support. It is constant once all founding nodes are confirmed.
 	version uint64
 
 	fatal chan error // capacity 1
@@ -82,7 +83,9 @@ func (f *formation) run(ctx context.Context) error {
 	return f.id.form()
 }
 
-// wait returns once all other founding nodes are confirmed, and periodically logs the missing ones.
+// wait returns nil once every other founding node has reported the same complete list of data
+// directory ids as this node, and periodically logs the nodes that have not. It returns an error if
+// ctx ends or a node permanently refuses this one.
 func (f *formation) wait(ctx context.Context) error {
 	progress := time.NewTicker(progressInterval)
 	defer progress.Stop()
@@ -110,7 +113,8 @@ func (f *formation) isComplete() bool {
 	return len(f.confirmed) == len(f.retries)
 }
 
-// describeMissing lists the unconfirmed nodes, each with the reason.
+// describeMissing lists, for the log, the founding nodes that have not yet agreed with this node in
+// a handshake, each with the reason.
 func (f *formation) describeMissing() string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -124,8 +128,9 @@ func (f *formation) describeMissing() string {
 	return strings.Join(out, "; ")
 }
 
-// meetFounder repeats the handshake with one founding node, with backoff, until that node is
-// confirmed.
+// meetFounder repeats the handshake with the founding node p, with backoff, until both nodes have
+// recorded the same data directory ids for all founding nodes, p permanently refuses this node, or
+// ctx ends.
 func (f *formation) meetFounder(ctx context.Context, p Peer) {
 	for wait := meetIntervalMin; ; wait = min(2*wait, meetIntervalMax) {
 		hello, err := f.host.transport.Meet(ctx, p.Node, p.Peer)
@@ -142,8 +147,9 @@ func (f *formation) meetFounder(ctx context.Context, p Peer) {
 	}
 }
 
-// recordHandshake records the result of a handshake. It returns true if no retry is needed: the
-// node is confirmed, or has permanently refused this node.
+// recordHandshake records the result of a handshake with a founding node. It returns true if no
+// retry is needed: that node has recorded the same data directory ids for all founding nodes as
+// this one, or has permanently refused this node.
 func (f *formation) recordHandshake(node uint64, hello transport.Hello, err error) bool {
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Node == f.id.own.Node &&
 		(r.Code == transport.RefusedInstance || r.Code == transport.RefusedRemoved) {
@@ -165,8 +171,8 @@ func (f *formation) recordHandshake(node uint64, hello transport.Hello, err erro
 	return agreed
 }
 
-// abort fails the formation, because the other nodes know an earlier instance of this node or have
-// removed its id.
+// abort ends the bootstrap of the cluster with the error r, because another node knows this node's
+// id with a different data directory, or as removed.
 func (f *formation) abort(r *transport.Refusal) {
 	select {
 	case f.fatal <- r:
@@ -174,9 +180,9 @@ func (f *formation) abort(r *transport.Refusal) {
 	}
 }
 
-// retryNow ends the backoff for the sender of h if that node has recorded more instances since its
-// last handshake. Retrying after every handshake would make two nodes trigger each other for as
-// long as they wait for a third.
+// retryNow ends the backoff before the next handshake with the sender of h, if the number of
+// founding nodes that the sender has recorded has changed since its last handshake. Retrying after
+// every handshake would make two nodes trigger each other for as long as they wait for a third.
 func (f *formation) retryNow(h transport.Hello) {
 	f.mu.Lock()
 	changed := f.metCounts[h.Node] != len(h.Met)
@@ -190,8 +196,8 @@ func (f *formation) retryNow(h transport.Hello) {
 	}
 }
 
-// meetSelf records this node's own instance, so that the lists of all founding nodes can be
-// compared directly.
+// meetSelf adds this node's own data directory id to the list that it keeps of the founding nodes'
+// ids, so that the lists of all founding nodes can be compared directly.
 func (i *identity) meetSelf() error {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -202,8 +208,8 @@ func (i *identity) meetSelf() error {
 	return nil
 }
 
-// agreesWith reports whether this node and the peer have recorded the same instances for all
-// founding nodes.
+// agreesWith reports whether this node has recorded the data directory ids (instances) of all
+// founding nodes, and the peer's handshake h lists the same ones.
 func (i *identity) agreesWith(h transport.Hello) bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()

@@ -137,7 +137,8 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	return h, nil
 }
 
-// open is the part of Open that needs the bound sockets.
+// open finishes the work of Open after the sockets are bound: it opens the data directory and
+// creates the Host's components.
 func open(c Config, d Dependencies, sec security, descriptors descriptorBudget, listeners Listeners) (*Host, error) {
 	h := newHost(c, d, listeners)
 	if h.clockErr != nil && c.Raft.LeaseReads {
@@ -254,8 +255,8 @@ func (h *Host) Addresses() (http, grpc, peer, admin string) {
 	return h.listeners.HTTP.Addr().String(), h.listeners.GRPC.Addr().String(), h.listeners.Peer.Addr().String(), admin
 }
 
-// Identity returns the data directory's identity. The membership change that adds this node must
-// name its instance.
+// Identity returns the data directory's identity. The membership change that adds this node to a
+// cluster must name the directory's random id, which is in the field Instance.
 func (h *Host) Identity() storage.Identity { return h.store.Identity() }
 
 // Now returns the host's monotonic time, in nanoseconds since Open. It includes the time for which

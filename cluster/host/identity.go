@@ -23,7 +23,7 @@ type identityStore interface {
 }
 
 // identity holds this node's own identity and what it knows about its peers. It builds this node's
-// Hello, and decides whether to accept a peer's.
+// handshake message (transport.Hello), and decides whether to accept a peer's.
 type identity struct {
 	own   storage.Identity // as of startup; only its immutable fields are used
 	place transport.Place  // this node's configured addresses; empty on most joined nodes
@@ -41,8 +41,9 @@ type identity struct {
 	// not in this node's membership yet.
 	guests        map[uint64]string
 	guestsChanged bool // a guest was added or moved since takeGuestsChanged
-	// membership is the node's current one. It is the founding membership before recovery, and
-	// empty before formation or until a joining node has received one.
+	// membership is the cluster's membership as this node currently knows it. Until recovery from
+	// the log it is that of the founding nodes. It is empty until a new cluster has formed, or
+	// until a joining node has received one.
 	membership cluster.Membership
 }
 
@@ -64,8 +65,8 @@ func newIdentity(r identityStore, peers []Peer) *identity {
 	return i
 }
 
-// readMet copies the founding nodes' instances that the store has recorded into i.met. The caller
-// holds i.mu or is the constructor.
+// readMet copies the founding nodes' data directory ids (instances), as far as the store has
+// recorded them, into i.met. The caller holds i.mu or is the constructor.
 func (i *identity) readMet() {
 	i.met = i.met[:0:0]
 	for _, m := range i.store.Identity().Met {
@@ -73,8 +74,8 @@ func (i *identity) readMet() {
 	}
 }
 
-// membershipOf builds the founding membership from the configured peers and their recorded
-// instances.
+// membershipOf builds the founding membership from the configured peers. met has the data directory
+// ids (instances) that were recorded for them in handshakes.
 func membershipOf(peers []Peer, met []transport.Met) cluster.Membership {
 	var m cluster.Membership
 	for _, p := range peers {
@@ -96,14 +97,15 @@ func foundingDigest(m cluster.Membership, restored string) uint64 {
 	for _, v := range m.Members {
 		fmt.Fprintf(h, "%d %q %q %q\n", v.ID, v.Peer, v.HTTP, v.GRPC)
 	}
-	// Without a restored state, the digest must equal that of releases without backups.
+	// The line is omitted for a cluster that was not restored, so that its digest equals the one
+	// that releases without backups compute.
 	if restored != "" {
 		fmt.Fprintf(h, "restored %s\n", restored)
 	}
 	return binary.BigEndian.Uint64(h.Sum(nil)) | 1
 }
 
-// hello returns this node's current Hello for the node target.
+// hello returns the handshake message that this node would now send to the node with the id target.
 func (i *identity) hello(target uint64) transport.Hello {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -125,7 +127,8 @@ func (i *identity) ownPlace() transport.Place {
 	return i.place
 }
 
-// instanceOf returns the instance of a node, or zero if it is not known. The caller holds i.mu.
+// instanceOf returns the id of a node's data directory (its instance), or zero if that is not
+// known. The caller holds i.mu.
 func (i *identity) instanceOf(node uint64) cluster.Instance {
 	if at := i.memberIndex(node); at >= 0 {
 		return i.membership.Members[at].Instance
@@ -141,16 +144,19 @@ func (i *identity) memberIndex(node uint64) int {
 	return slices.IndexFunc(i.membership.Members, func(m cluster.Member) bool { return m.ID == node })
 }
 
-// verify decides whether to accept a peer whose cluster and target are correct. During formation it
-// durably records the peer's instance before it returns nil.
+// verify returns nil if the peer that sent the handshake h may connect. It checks the id of the
+// peer's data directory (its instance), its list of founding nodes, and its membership. The
+// transport has already checked the cluster name and that h is addressed to this node. While a new
+// cluster forms, verify durably records the peer's instance before it returns nil.
 func (i *identity) verify(h transport.Hello) error {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	if h.Instance == (cluster.Instance{}) {
 		return i.refuse(&h, transport.RefusedInstance, "it names no instance")
 	}
-	// Check the instance before the digest: a node that has lost its directory may have been given
-	// other addresses too, and the lost directory is the error to report.
+	// Compare the id of the peer's data directory before the digest of the founding nodes: a node
+	// that has lost its directory may have been given other addresses too, and the lost directory
+	// is the error to report.
 	if known := i.instanceOf(h.Node); known != (cluster.Instance{}) && known != h.Instance {
 		return transport.OtherInstance(h.Node, i.own.Node)
 	}
@@ -166,7 +172,8 @@ func (i *identity) verify(h transport.Hello) error {
 	return i.verifyMember(&h)
 }
 
-// recordFounder durably records the instance of a founding node, or refuses the node.
+// recordFounder durably records the data directory id (instance) of the node that sent the
+// handshake h. It refuses a node that is not a founding node, or for which another id is recorded.
 func (i *identity) recordFounder(h *transport.Hello) error {
 	if !slices.ContainsFunc(i.founders, func(p Peer) bool { return p.Node == h.Node }) {
 		return i.refuse(h, transport.RefusedUnknown,
@@ -183,10 +190,11 @@ func (i *identity) recordFounder(h *transport.Hello) error {
 	return nil
 }
 
-// verifyMember checks a peer against the membership. It also accepts a non-member that knows this
-// node's instance, as a guest, since the instance can only come from a membership. A node whose
-// membership is outdated, or that joins and has none, needs this: its leader may have been added
-// while it was away.
+// verifyMember returns nil if the sender of the handshake h is a member and has the data directory
+// that the membership records for it. It also accepts a non-member that knows the id of this node's
+// data directory (a guest), since that id can only come from a membership. A node whose membership
+// is outdated, or that joins and has none, needs this: its leader may have been added while it was
+// away. A node without a membership also accepts its configured peers.
 func (i *identity) verifyMember(h *transport.Hello) error {
 	switch i.membership.PeerAdmission(i.own.Instance,
 		cluster.Introduction{Node: h.Node, Instance: h.Instance, Target: h.TargetInstance}) {
@@ -226,7 +234,8 @@ func (i *identity) addGuest(h *transport.Hello) {
 	i.guests[h.Node] = h.Address
 }
 
-// takeGuestsChanged reports whether a guest was added or has moved since the last call.
+// takeGuestsChanged reports whether, since the last call, a node that is not in this node's
+// membership yet (a guest) was accepted or has changed its address.
 func (i *identity) takeGuestsChanged() bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -243,8 +252,8 @@ func (i *identity) refuse(h *transport.Hello, code transport.RefusalCode, format
 	return &transport.Refusal{Code: code, Node: h.Node, By: i.own.Node, Text: fmt.Sprintf(format, args...)}
 }
 
-// setMembership updates the membership, and drops the guests that it lists as members or as
-// removed.
+// setMembership updates the membership. The nodes that m lists as members or as removed are dropped
+// from i.guests, which holds the accepted peers that are not members yet.
 func (i *identity) setMembership(m cluster.Membership) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -256,8 +265,9 @@ func (i *identity) setMembership(m cluster.Membership) {
 	}
 }
 
-// addresses returns the peers to dial: the guests and the members, or the configured peers while
-// there is no membership. A configured address takes precedence.
+// addresses returns the addresses of the peers to dial, by node id: the members, the accepted peers
+// that are not members yet (guests) and, while there is no membership, the configured peers. A
+// configured address takes precedence.
 func (i *identity) addresses() map[uint64]string {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -277,8 +287,9 @@ func (i *identity) addresses() map[uint64]string {
 	return out
 }
 
-// overrideAddresses replaces the members' addresses in m with the configured ones. moved takes
-// precedence over both: it holds the advertised addresses of the nodes that were reached elsewhere.
+// overrideAddresses replaces the members' addresses in m with those in this node's configuration.
+// The argument `moved` takes precedence over both: it holds the addresses that a node has
+// advertised itself, if it was reached at another address than expected.
 func (i *identity) overrideAddresses(m *cluster.Membership, moved map[uint64]transport.Place) {
 	for at := range m.Members {
 		for _, p := range i.founders {

@@ -25,8 +25,9 @@ type logWriter struct {
 	wake  chan struct{} // capacity 1
 
 	mu sync.Mutex
-	// appends is the next batch. cluster.Config.AppendsInflightMax bounds it on a leader, apart
-	// from appends without entries. On a follower, the leader's InflightMax does.
+	// appends is the batch for the next group commit. It needs no limit of its own. On a leader,
+	// cluster.Config.AppendsInflightMax bounds the appends that have log entries. On a follower,
+	// the leader's limit on messages in flight (InflightMax) bounds them.
 	appends []cluster.Append
 }
 
@@ -49,8 +50,9 @@ func (w *logWriter) enqueue(appends []cluster.Append, compact uint64) {
 	}
 }
 
-// run writes batches until ctx ends or a write fails. It seals the log on a graceful stop, and
-// after replica.SealNanos without a write.
+// run writes the queued appends to the log until ctx ends or a write fails. On a graceful stop, and
+// after replica.SealNanos without a write, it seals the log: it appends a frame that lets recovery
+// tell corruption of the last write from a torn write.
 func (w *logWriter) run(ctx context.Context) {
 	idle := time.NewTimer(replica.SealNanos)
 	defer idle.Stop()
@@ -81,8 +83,8 @@ func (w *logWriter) run(ctx context.Context) {
 	}
 }
 
-// seal makes corruption of the last write distinguishable from a torn write; see
-// storage.Store.Seal.
+// seal appends a frame which records that the log's last write is durable, so that recovery can
+// tell corruption of that write from a torn write. An error stops the host.
 func (w *logWriter) seal() {
 	if err := w.store.Seal(); err != nil {
 		w.host.fail(fmt.Errorf("sealing the log: %w", err))

@@ -84,7 +84,8 @@ func (l *loop) turn() {
 	}
 	l.batch = l.host.queue.take(l.batch, l.answered)
 	l.answered = 0
-	// Read the time after take, so that it is later than the arrival of every request in the batch.
+	// Read the time after emptying the inbox, so that it is later than the arrival of every request
+	// in the batch.
 	now, wall := l.readClocks(l.batch.Tick)
 	l.replica.Turn(now, wall, &l.batch)
 	for events := l.replica.Next(); events != nil; events = l.replica.Next() {
@@ -121,7 +122,8 @@ func (l *loop) readClocks(tick bool) (now, wall int64) {
 	return h.clock.nanos(t), t.UnixNano()
 }
 
-// Release allows the file of a received snapshot to be removed again; see storage.Store.Hold.
+// Release ends the protection from removal that the file of a received snapshot got on arrival.
+// mark has the snapshot's log index and term.
 func (l *loop) Release(mark cluster.SnapshotMark) { l.host.store.Release(mark) }
 
 // Serve switches reads and watches to another state machine.
@@ -130,7 +132,8 @@ func (l *loop) Serve(m *kv.Machine) {
 	l.host.watches.setMachine(m)
 }
 
-// Install starts building the state machine from a received snapshot.
+// Install starts building the state machine from the received snapshot whose log index and term are
+// in mark.
 func (l *loop) Install(mark cluster.SnapshotMark) { l.host.installSnapshot(mark) }
 
 // Append queues appends for the log writer. If compact is not 0, it also requests a compaction of
@@ -226,9 +229,10 @@ func (l *loop) Respond(r *replica.Response) {
 	}
 }
 
-// publishStatus updates the status that other goroutines read: if tick is set (a Raft tick is due),
-// after a change of role or membership, and otherwise at most every statusInterval. It also cancels
-// all watches if the node has been unready for too long.
+// publishStatus updates the status that other goroutines read. It does so if tick is set (a Raft
+// tick is due), if the role or membership has changed, or if statusInterval has passed since the
+// last update. It then also cancels all watches if the node has been unready for too long, and logs
+// when the disk starts or stops hanging.
 func (l *loop) publishStatus(now int64, tick bool) {
 	if !tick && l.statusAt != 0 && now-l.statusAt < int64(statusInterval) {
 		return

@@ -53,8 +53,9 @@ func machineOptions(c *Config) kv.Options {
 	}
 }
 
-// clusterLimits returns the limits that this node proposes if it is the leader when the cluster
-// first needs them.
+// clusterLimits returns the cluster-wide limits on the MVCC history, transactions, request keys,
+// leases and values that this node is configured with. The node proposes them if it is the leader
+// when the cluster first needs limits.
 func clusterLimits(c *Config) kv.Limits {
 	l := kv.Limits{
 		HistoryBytes: uint64(c.KV.HistoryBytes), HistoryMillis: uint64(time.Duration(c.KV.HistoryTime).Milliseconds()),
@@ -69,8 +70,8 @@ func clusterLimits(c *Config) kv.Limits {
 	return l
 }
 
-// memoryBudget returns the node's budget for data plus history, in bytes. disk is the capacity of
-// the disk.
+// memoryBudget returns how many bytes of data and MVCC history together this node can hold. disk is
+// the capacity of its disk in bytes.
 func memoryBudget(c *Config, disk int64) uint64 {
 	data := c.KV.DataBytesMax
 	if c.MemoryLimit > 0 {

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// peerEntriesMax bounds each list of a peerDirectory. The entry with the oldest handshake is
-	// evicted first.
+	// peerEntriesMax bounds how many members a peerDirectory remembers, and also how many nodes
+	// that wait to be added. The node with the oldest handshake is evicted first.
 	peerEntriesMax = 4 * cluster.MembersMax
 	// applicantSilenceMax is how long after its last handshake a node that waits to be added to the
 	// cluster (an applicant) is still reported. A running applicant connects every second.
@@ -34,8 +34,8 @@ type peerEntry struct {
 	lastSeen time.Time
 }
 
-// record stores the addresses from a member's handshake or, if member is false, from that of a node
-// that is not a member yet.
+// record stores the addresses from a peer's handshake. member is true if the peer was accepted, and
+// false if it was refused because it is not a member yet.
 func (d *peerDirectory) record(h *transport.Hello, member bool) {
 	if max(len(h.Address), len(h.HTTP), len(h.GRPC), len(h.Etcd)) > cluster.AddressBytesMax {
 		return

@@ -111,10 +111,11 @@ func (q *queue) update(put func(*replica.Inbox)) {
 	q.signal()
 }
 
-// updateAndTurn is like update, but runs one iteration of the event loop (a turn) on the caller's
-// goroutine if it can, because waking the loop's thread costs more than a small turn. The caller
-// must hold no lock, and should have nothing else to do. If client requests are waiting, the turn
-// is left to the loop, which is batching them in gather.
+// updateAndTurn calls put with the inbox, under the queue's lock, and then runs one iteration of
+// the event loop (a turn) on the caller's goroutine, because waking the loop's thread costs more
+// than a small turn. The caller must hold no lock, and should have nothing else to do. It only
+// wakes the loop if a turn is in progress, or if client requests are waiting, which the loop is
+// then batching.
 func (q *queue) updateAndTurn(put func(*replica.Inbox)) {
 	q.mu.Lock()
 	put(&q.inbox)
@@ -137,7 +138,8 @@ func (q *queue) receive(messages []*raftpb.Message) {
 	})
 }
 
-// answer queues the replies to forwarded requests.
+// answer queues, for the event loop, the leader's replies to the requests that this node has
+// forwarded.
 func (q *queue) answer(replies []cluster.Reply) {
 	q.update(func(i *replica.Inbox) {
 		for _, r := range replies {
@@ -159,13 +161,14 @@ func (q *queue) tick() {
 	}
 }
 
-// gather batches requests: it yields to other goroutines for as long as they add requests to the
-// inbox. Responses wake many clients at once, and the first of their next requests would otherwise
-// cost an entry, two messages and three fsyncs by itself. If no other goroutine is runnable, gather
-// costs almost nothing.
+// gather delays the event loop to batch requests: it calls yield, which lets other goroutines run,
+// for as long as they add requests to the inbox. Responses wake many clients at once, and the first
+// of their next requests would otherwise cost a log entry, two Raft messages and three fsyncs by
+// itself. If no other goroutine is runnable, gather costs almost nothing.
 //
-// It yields for at most gatherTimeMax plus one time slice. That bound is needed when all CPUs are
-// busy: each yield then lasts a time slice, in which another request always arrives.
+// It stops at gatherRequestsMax requests, and after at most gatherTimeMax plus one time slice. The
+// time limit is needed when all CPUs are busy: each yield then lasts a time slice, in which another
+// request always arrives.
 func (q *queue) gather(yield func()) {
 	for n, began := 0, time.Now(); ; {
 		now := readInbox(q, (*replica.Inbox).Requests)
@@ -177,8 +180,9 @@ func (q *queue) gather(yield func()) {
 	}
 }
 
-// take empties the inbox into a batch, reusing the memory of spare. answered is the number of
-// requests that were answered since the last take.
+// take removes all requests and events from the inbox and returns them as a batch. spare is an
+// earlier batch whose memory is reused. `answered` is the number of requests that were answered
+// since the last call.
 func (q *queue) take(spare replica.Batch, answered int) replica.Batch {
 	q.mu.Lock()
 	defer q.mu.Unlock()

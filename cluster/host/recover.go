@@ -19,7 +19,7 @@ import (
 )
 
 // DirectoryError reports that a data directory belongs to another node or cluster, or was created
-// with another value of join.
+// with another value of the setting "join".
 type DirectoryError struct {
 	Dir              string
 	Cluster          string // from the directory, like Node and Joined
@@ -97,7 +97,8 @@ func createStore(fsys vfs.FS, c *Config) error {
 	return storage.Create(fsys, c.DataDir, id)
 }
 
-// newDirectoryIdentity returns the identity for a new data directory, with a random instance.
+// newDirectoryIdentity returns the identity for a new data directory. Its field Instance is random,
+// which distinguishes the directory from any earlier one of the same node.
 func newDirectoryIdentity(c *Config) (storage.Identity, error) {
 	id := storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
 	_, err := rand.Read(id.Instance[:])
@@ -169,7 +170,8 @@ func (h *Host) recoverMachine(r *cluster.Recovered) (err error) {
 	return err
 }
 
-// bootstrap sets the founding membership, which is empty on a joining node.
+// bootstrap sets the membership and Raft's voters in r to the cluster's founding nodes, as the data
+// directory records them. On a joining node there are none.
 func (h *Host) bootstrap(r *cluster.Recovered) {
 	r.Membership = h.store.Identity().Founding
 	r.ConfState = &raftpb.ConfState{}

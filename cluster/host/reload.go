@@ -24,9 +24,9 @@ type fileStamp struct {
 	modified time.Time
 }
 
-// newFileWatcher returns a watcher of the files; what describes them in the log. It must be called
-// before the files are first read, so that no change is missed. The caller then sets the watcher's
-// load function.
+// newFileWatcher returns a watcher of the files. The argument `what` describes them in log lines,
+// such as "certificate". newFileWatcher must be called before the files are first read, so that no
+// change is missed. The caller then sets the watcher's load function.
 func newFileWatcher(what string, files ...string) *fileWatcher {
 	w := &fileWatcher{description: what, files: files}
 	w.lastLoaded = w.stamps()
@@ -47,8 +47,8 @@ func (w *fileWatcher) stamps() []fileStamp {
 }
 
 // poll reloads the files if they have changed and then stayed the same since the previous poll. It
-// waits because a certificate and its key are not replaced at the same moment. read reports whether
-// it tried to load them.
+// requires that because a certificate and its key are not replaced at the same moment. The result
+// `read` is true if poll tried to load the files.
 func (w *fileWatcher) poll() (read bool, err error) {
 	now := w.stamps()
 	stable := slices.Equal(now, w.lastSeen)

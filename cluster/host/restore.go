@@ -44,8 +44,8 @@ func (c Content) Warning(config Config) string {
 // ErrDirectoryUsed is returned by Restore for a directory that already belongs to a node.
 var ErrDirectoryUsed = errors.New("it is a node's already: name another data directory, or move this one away")
 
-// AgainError reports that Restore's argument again, the number of earlier restores, would make
-// revisions too large for JSON clients.
+// AgainError reports that the number of earlier restores given to Restore (the field Again) would
+// make revisions too large for JSON clients. The field Most is the highest number allowed.
 type AgainError struct{ Again, Most uint64 }
 
 func (e *AgainError) Error() string {
@@ -143,8 +143,9 @@ func readBackup(c *Config, fsys vfs.FS, file string, progress Progress) (*kv.Mac
 	return m, meta, nil
 }
 
-// writeState writes m as a snapshot with an empty membership. The old cluster's members do not
-// belong to the new cluster, whose members are known only after formation.
+// writeState writes the state machine m as a snapshot at the log index and term in mark, with an
+// empty membership. The old cluster's members do not belong to the new cluster, whose members are
+// known only once its founding nodes have met.
 func writeState(w *storage.SnapshotWriter, m *kv.Machine, mark cluster.SnapshotMark, progress Progress) error {
 	s := m.Freeze(kv.Meta{
 		Index: mark.Index, Term: mark.Term,

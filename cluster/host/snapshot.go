@@ -16,13 +16,14 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// saveJob tracks the goroutine that writes a snapshot or backup from the frozen state machine.
+// saveJob tracks the goroutine that writes a snapshot or backup from a point-in-time view of the
+// state machine.
 type saveJob struct {
 	aborted atomic.Bool
 	done    chan struct{}
 }
 
-// abort stops the job, and waits until it has stopped reading the frozen state.
+// abort stops the job, and waits until it has stopped reading from the state machine.
 func (s *saveJob) abort() {
 	s.aborted.Store(true)
 	<-s.done
@@ -30,8 +31,9 @@ func (s *saveJob) abort() {
 
 var errSaveAborted = errors.New("the snapshot was given up for a received one")
 
-// saveSnapshot writes the frozen state to a snapshot file on a new goroutine. The event loop calls
-// it, for one snapshot at a time.
+// saveSnapshot writes s, a point-in-time view of the state machine, to a snapshot file on a new
+// goroutine, and reports the result to the node. The event loop calls it, for one snapshot at a
+// time.
 func (h *Host) saveSnapshot(s *kv.Snapshot) {
 	job := &saveJob{done: make(chan struct{})}
 	h.lastSave = job
@@ -53,8 +55,8 @@ func (h *Host) saveSnapshot(s *kv.Snapshot) {
 			h.log.Error("snapshot not written", "index", mark.Index, "error", err.Error())
 			h.failIfStoreFailed()
 			h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
-			// Inform the disk policy last. It may ask for another snapshot at once, and the node
-			// must learn of this failure first.
+			// Inform replica.DiskPolicy only after the failure event is queued. The policy may ask
+			// for another snapshot at once, and the node must learn of this failure first.
 			h.disk.onSnapshotFailed(err, max(bytes, size))
 			return
 		}
@@ -81,8 +83,8 @@ func (h *Host) writeSnapshot(
 	return bytes, w.Commit()
 }
 
-// writeChunks passes each chunk of the frozen state s to write, and returns their total size. It
-// stops with an error if aborted becomes true or the host stops.
+// writeChunks encodes s, a point-in-time view of the state machine, passes each chunk to write, and
+// returns their total size. It stops with an error if aborted becomes true or the host stops.
 func (h *Host) writeChunks(
 	write func([]byte) error, s *kv.Snapshot, aborted *atomic.Bool,
 ) (bytes int64, err error) {
@@ -239,9 +241,10 @@ func (h *Host) receiveSnapshot(in *transport.SnapshotReceiver) (*cluster.Staged,
 	return &cluster.Staged{Meta: meta}, p.bytes, nil
 }
 
-// installSnapshot replaces the state machine with that of an accepted snapshot, on a new goroutine.
-// It releases the old state first, since there may not be enough memory for both. The event loop
-// calls it.
+// installSnapshot replaces the state machine, on a new goroutine, with that of the snapshot whose
+// log index and term are in mark. It does nothing if Raft has accepted a later snapshot meanwhile.
+// It frees the old state first, since there may not be enough memory for both. The event loop calls
+// it.
 func (h *Host) installSnapshot(mark cluster.SnapshotMark) {
 	old, saving := h.machine.Load(), h.lastSave
 	h.snapshotSlot.setAccepted(mark)

@@ -17,9 +17,10 @@ type snapshotSlot struct {
 	released chan struct{} // closed when the current transfer has ended
 }
 
-// acquire reserves the right to receive a snapshot from the leader of term, until end is called. A
-// transfer from an earlier leader is cancelled first. cancel must end the caller's own transfer
-// soon, in case a later leader sends a snapshot. ok is false if another transfer continues instead.
+// acquire reserves the right to receive a snapshot from the leader of term, until the returned
+// function `end` is called. A transfer from an earlier leader is cancelled first. The function
+// `cancel` is called if a later leader sends a snapshot, and must then end the caller's own
+// transfer soon. ok is false if another transfer continues instead.
 func (s *snapshotSlot) acquire(term uint64, cancel func()) (end func(), ok bool) {
 	timeout := time.After(replica.ResendNanos)
 	for {

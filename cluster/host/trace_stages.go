@@ -20,8 +20,9 @@ type stageTracker struct {
 	commit                       uint64
 }
 
-// onStep records the appends and the commit index after a step of the node. began is the start of
-// the step.
+// onStep records, for traces, when log entries were passed to the disk and when they were
+// committed. e and commit are the effects and the commit index after a step of the node, and
+// `began` is when that step started.
 func (s *stageTracker) onStep(e *cluster.Effects, commit uint64, began time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -54,7 +55,8 @@ func lastIndex(appends []cluster.Append) uint64 {
 	return 0
 }
 
-// finish completes the trace of a request with its stages. The event loop calls it.
+// finish ends the trace t of a request that got the response r, and adds the stages that the
+// request went through, such as "queue" or "replicate". The event loop calls it.
 func (s *stageTracker) finish(t *tracing.Request, r *replica.Response) {
 	now, taken := time.Now(), s.clock.time(r.Began)
 	if r.Began == 0 {

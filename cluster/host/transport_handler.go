@@ -24,15 +24,17 @@ func (p transportHandler) Hello(target uint64) transport.Hello {
 	h := p.identity.hello(target)
 	h.Etcd, h.MemoryBytes = p.etcdAddresses()[p.config.Node], p.memoryBytes
 	if m := p.Machine(); m != nil {
-		// Require the state's version of every peer. The handshake then refuses, with a clear
-		// error, any release that can't apply what is already in the log.
+		// Require every peer to support the version of commands that the state machine is at. The
+		// handshake then refuses, with a clear error, any release that can't apply what is already
+		// in the log.
 		h.Commands.Oldest = m.Version()
 	}
 	return h
 }
 
-// Verify decides whether to accept a peer, and records it during formation. It passes an accepted
-// peer's memory budget and version to the node.
+// Verify returns nil if the peer that sent the handshake h may connect, and logs a refusal. For an
+// accepted peer it records the addresses, and tells the node how much data the peer can hold and
+// which version of commands it supports.
 func (p transportHandler) Verify(h transport.Hello) error {
 	err := p.identity.verify(h)
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) {
@@ -56,8 +58,9 @@ func (p transportHandler) Verify(h transport.Hello) error {
 }
 
 // Refused stops this node if a peer has permanently refused it. That happens in two cases. Either
-// this node has no membership and is refused for its instance, which means that it has lost its
-// directory. Or it was removed from the cluster, which is final since ids are never reused.
+// this node has no membership and the peer knows it with another data directory, which means that
+// this node has lost its directory. Or it was removed from the cluster, which is final since ids
+// are never reused.
 func (p transportHandler) Refused(peer uint64, r *transport.Refusal) {
 	if r.Node != p.config.Node {
 		return
@@ -93,7 +96,8 @@ func (f *forwardedRequest) answer(r cluster.Reply) {
 	f.answers.Answer(r)
 }
 
-// forwardedDone is the Done callback of a forwarded write.
+// forwardedDone sends the reply to a forwarded write back to the node that forwarded it. It is the
+// Done callback of the write's server.Request.
 func forwardedDone(r *server.Request) { r.Caller.(*forwardedRequest).answer(r.Reply) }
 
 // requestKinds maps the transport's kinds of calls to the replica's kinds of requests.

@@ -108,8 +108,8 @@ func (w *watchDispatcher) run(ctx context.Context, stopping <-chan struct{}) {
 	}
 }
 
-// step lets the watch.Hub match a bounded amount of changes to watchers, and delivers the resulting
-// batches of events. more reports whether the hub has work left.
+// step lets the watch.Hub match a bounded number of changes to watchers, and delivers the resulting
+// batches of events. The result is true if the hub has work left.
 func (w *watchDispatcher) step() (more bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -139,7 +139,7 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 		}
 	}
 	// Even a watch from a given revision needs a linearizable read first: this node may not yet
-	// have applied the command that enables the history.
+	// have applied the command that turns on the MVCC history, from which watches are served.
 	if err := h.submitForWatch(ctx, replica.Request{Kind: replica.Read}); err != nil {
 		return nil, err
 	}
@@ -166,8 +166,9 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 	return created, nil
 }
 
-// checkResume refuses to resume a watch that began on another cluster. The caller must have done a
-// linearizable read.
+// checkResume returns an error if the watch that a client wants to resume began on another cluster.
+// The caller must have done a linearizable read, so that this node's membership and revision are
+// current.
 func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
 	check := func() error {
 		membership := &h.status.Load().Membership
@@ -238,7 +239,8 @@ func (w *watcher) Close() {
 	})
 }
 
-// updateHub runs update on the hub under the lock, and wakes the dispatcher if update returns true.
+// updateHub calls update with the watch.Hub, under the lock. If update returns true, the hub has
+// new work, and the dispatcher's goroutine is woken.
 func (w *watchDispatcher) updateHub(update func(*watch.Hub) (step bool)) {
 	w.mu.Lock()
 	step := update(w.hub)

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Limiter admits up to Lines log lines (at least one) in each period of length Every. It is safe
-// for concurrent use.
+// Limiter rate-limits log lines: in each period, whose length is the field Every, it admits as many
+// as the field Lines says, but at least one. It is safe for concurrent use.
 type Limiter struct {
 	Every time.Duration
 	Lines int
@@ -21,7 +21,8 @@ type Limiter struct {
 }
 
 // Admit reports whether a line may be written now and, if so, how many lines were suppressed since
-// the last admitted one. A line whose subject differs from the previous line's starts a new period.
+// the last admitted one. subject is any text that identifies what the line is about. If it differs
+// from the previous line's, a new period starts and the line is admitted.
 func (l *Limiter) Admit(now time.Time, subject string) (suppressed int, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

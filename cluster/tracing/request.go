@@ -29,8 +29,8 @@ type Stage struct {
 // Began returns when the request was submitted to the node.
 func (r *Request) Began() time.Time { return r.began }
 
-// Forward starts the span for forwarding the request to the leader, and returns the W3C headers to
-// send along.
+// Forward starts the span for forwarding the request to the leader, whose node id is peer. It
+// returns the W3C headers traceparent and tracestate to send along.
 func (r *Request) Forward(peer uint64) (parent, state string) {
 	if r.forward != nil { // a retry: a former leader refused the request
 		r.forward.End()
@@ -101,7 +101,7 @@ func endSpan(span trace.Span, failure string, end time.Time) {
 	span.End(trace.WithTimestamp(end))
 }
 
-// wallTime converts t to the wall clock as it was when the request began. Otherwise a change of the
-// system clock, since the node started or during the request, would shift the stages relative to
-// the request.
+// wallTime returns t as the wall-clock time at which the request began, plus the monotonic time
+// since then. Otherwise a change of the system clock, since the node started or during the request,
+// would shift the stages relative to the request.
 func (r *Request) wallTime(t time.Time) time.Time { return r.began.Add(t.Sub(r.began)) }

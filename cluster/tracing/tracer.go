@@ -152,8 +152,9 @@ func withRemoteTrace(ctx context.Context, parent, state string) context.Context 
 	return propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": parent, "tracestate": state})
 }
 
-// Begin starts the span of a client's request. parent and state are the request's W3C headers, and
-// may be empty. The caller must end the span in the returned context.
+// Begin starts the span of a client's request. parent and state are the request's W3C headers
+// traceparent and tracestate, and may be empty. The caller must end the span in the returned
+// context.
 func (t *Tracer) Begin(
 	ctx context.Context, parent, state, name string, options ...trace.SpanStartOption,
 ) context.Context {
@@ -161,8 +162,8 @@ func (t *Tracer) Begin(
 	return ctx
 }
 
-// Request returns the Request for the span that Begin put into ctx, or nil if that span is not
-// sampled.
+// Request returns a handle for adding stages to the span that Tracer.Begin put into ctx, or nil if
+// that span is not sampled.
 func (t *Tracer) Request(ctx context.Context) *Request {
 	span := trace.SpanFromContext(ctx)
 	if !span.IsRecording() {
@@ -176,8 +177,9 @@ func (t *Tracer) Root(name string, options ...trace.SpanStartOption) *Request {
 	return t.startRequest(context.Background(), name, options...)
 }
 
-// Forwarded starts the span of a request that another node forwarded, with the headers from that
-// node's Request.Forward. It returns nil if the request is not sampled or t is nil.
+// Forwarded starts the span of a write that another node forwarded. parent and state are the W3C
+// headers traceparent and tracestate that Request.Forward returned on that node. The result is nil
+// if t is nil, parent is empty or the write is not sampled.
 func (t *Tracer) Forwarded(parent, state string) *Request {
 	if t == nil || parent == "" {
 		return nil

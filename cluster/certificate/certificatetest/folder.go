@@ -48,8 +48,8 @@ func (f *Folder) must(err error) {
 // File returns the path of a file in the directory.
 func (f *Folder) File(name string) string { return filepath.Join(f.dir, name) }
 
-// Write stores an issued certificate and its key, replacing any files of that name. It fails the
-// test if err is not nil.
+// Write stores an issued certificate and its key as NAME.pem and NAME-key.pem, replacing any such
+// files. err is the error from issuing the certificate; if it is not nil, Write fails the test.
 func (f *Folder) Write(name string, i certificate.Issued, err error) {
 	f.t.Helper()
 	f.must(err)
@@ -57,7 +57,8 @@ func (f *Folder) Write(name string, i certificate.Issued, err error) {
 	f.must(os.WriteFile(f.File(name+"-key.pem"), i.Key, 0o600))
 }
 
-// Pair converts an issued certificate for crypto/tls, even one that a Keyring would reject.
+// Pair converts an issued certificate for crypto/tls, even one that a Keyring would reject. err is
+// the error from issuing the certificate; if it is not nil, Pair fails the test.
 func (f *Folder) Pair(i certificate.Issued, err error) tls.Certificate {
 	f.t.Helper()
 	f.must(err)

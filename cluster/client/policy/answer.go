@@ -6,8 +6,8 @@ import "github.com/lockstepdb/lockstep/cluster/outcome"
 type Answer struct {
 	Outcome Outcome
 	Reason  Reason // why the attempt failed; unset if Outcome is Done
-	// Hinted is true if the answer names Leader as the leader of Term. Term is 0 if the answer does
-	// not state it.
+	// Hinted is true if the answer has a leader hint: the field Leader is then the number of the
+	// node that leads in the Raft term Term. Term is 0 if the answer does not state it.
 	Hinted bool
 	Leader int
 	Term   uint64
@@ -68,9 +68,9 @@ func (op *Operation) acceptsAnswer(attempt uint32, a *Answer) bool {
 	if attempt == op.attempt && op.state == stateSent {
 		return true
 	}
-	// A late answer to an earlier attempt counts only if it is Done. Only an answer to Open carries
-	// a session id. That keeps a duplicated answer to Open from being taken for the answer to the
-	// write.
+	// A late answer to an earlier attempt counts only if it is Done. It must also have a session id
+	// exactly if the operation is opening the session, so that a duplicated answer to Open is not
+	// taken for the answer to the write.
 	return a.Outcome == Done && attempt >= op.firstAttempt && attempt <= op.attempt && (a.Session != 0) == op.opening &&
 		(op.state == stateSent || op.state == stateWaiting)
 }
@@ -127,8 +127,10 @@ func (c *Client) hasNoAttemptsLeft(op *Operation) bool {
 	return c.config.AttemptsMax > 0 && int(op.attempt) >= c.config.AttemptsMax
 }
 
-// retry sends the operation at once to the target node if that node was not tried since the last
-// backoff, and otherwise backs off.
+// retry makes the next attempt at once if the node to use was not tried since the last backoff. It
+// backs off instead if that node was tried, the operation is pinned to one node, or the answer's
+// reason calls for a backoff. It ends the operation if no attempts are left, or if the backoff
+// would last until the deadline.
 func (c *Client) retry(now int64, random uint64, op *Operation, a *Answer) Decision {
 	if c.hasNoAttemptsLeft(op) {
 		return c.stop(op, op.reasonOr(a.Reason))
@@ -146,7 +148,8 @@ func (c *Client) retry(now int64, random uint64, op *Operation, a *Answer) Decis
 }
 
 // backoff returns the delay before the next round of attempts: the delay that the node asked for,
-// plus a uniform random time up to a bound that doubles each round (full jitter).
+// plus a uniform random time up to a bound that doubles each round (full jitter). Each of the two
+// parts is at most Config.BackoffMax.
 func (c *Client) backoff(random uint64, op *Operation, a *Answer) int64 {
 	bound := c.config.BackoffMax
 	if op.round < 62 && c.config.BackoffMin <= bound>>op.round {

@@ -17,7 +17,8 @@ const promptFraction = 32
 // Traffic is what a client has observed on its connection to one node. It distinguishes a slow link
 // or a slow cluster from a node that is dead or frozen. A time of 0 means never.
 type Traffic struct {
-	// ProbedAt is when the node last answered a probe (see Decision.Probe), and knew a leader.
+	// ProbedAt is when the node last answered a probe, which asks it for the leader, and knew a
+	// leader. See Decision.Probe.
 	ProbedAt int64
 	// MovedAt is when a large transfer last made progress, in either direction. Small requests
 	// don't count, since the kernel of a frozen node accepts them.
@@ -57,7 +58,8 @@ func (c *Client) AttemptEnd(op *Operation, t Traffic) int64 {
 	return end
 }
 
-// doublings returns how often the current attempt's timeout may double.
+// doublings returns how many times the current attempt's timeout may be doubled: once for each
+// earlier attempt that timed out, and twice more for a large request, up to doublingsMax.
 func (op *Operation) doublings() uint8 {
 	if op.Bytes >= largeBytesMin && !op.opening {
 		return min(op.timeouts+2, doublingsMax)
@@ -72,8 +74,8 @@ func (c *Client) attemptTime(op *Operation) int64 {
 	return c.config.AttemptTime
 }
 
-// noteDuration records whether an attempt has timed out without an answer, or got a prompt answer.
-// AttemptEnd uses both.
+// noteDuration records that an attempt has timed out without an answer, or has succeeded so quickly
+// that the link can't be congested. AttemptEnd uses both facts to set later timeouts.
 func (c *Client) noteDuration(now int64, op *Operation, a *Answer) {
 	switch took := now - op.sentAt; {
 	case a.Reason == ReasonNoAnswer && took >= c.attemptTime(op):
@@ -83,9 +85,10 @@ func (c *Client) noteDuration(now int64, op *Operation, a *Answer) {
 	}
 }
 
-// KeepAliveAttemptTime returns the Operation.AttemptTime for the keep-alive of a lease that has the
-// time `left` until it is lost. usual is Config.AttemptTime. The result leaves time to try two more
-// nodes; otherwise a single frozen node would make the client lose a short lease.
+// KeepAliveAttemptTime returns the timeout of one attempt at a keep-alive, in nanoseconds. `left`
+// is the time until the lease is lost, and `usual` is Config.AttemptTime. The result is a third of
+// `left`, kept between usual/4 and `usual`. That leaves time to try two more nodes; otherwise a
+// single frozen node would make the client lose a short lease.
 func KeepAliveAttemptTime(left, usual int64) int64 {
 	return min(max(left/3, usual/4), usual)
 }

@@ -7,18 +7,19 @@ const (
 	// Nothing means that the event changed nothing, for example a late answer to an earlier
 	// attempt.
 	Nothing Action = iota
-	// Send asks the caller to send the operation to Node, with Session, Sequence and Acknowledged,
-	// and to call Answered with Attempt. If no answer has arrived by At, or by the later time that
-	// AttemptEnd returns then, call Answered with LostAnswer. Call Expired instead if the
+	// Send asks the caller to send the operation to the node Decision.Node, with the Decision's
+	// fields Session, Sequence and Acknowledged, and to pass the answer and Decision.Attempt to
+	// Client.Answered. If no answer has arrived by Decision.At, or by the later time that
+	// Client.AttemptEnd returns then, pass LostAnswer(). Call Client.Expired instead if the
 	// operation's deadline has passed.
 	Send
-	// Open is like Send, but the request opens a session with Nonce. The Answer must have the new
-	// Session and its Window.
+	// Open is like Send, but asks the caller to send a request that opens a session, with
+	// Decision.Nonce. A successful Answer must have the fields Session and Window set.
 	Open
-	// Wait asks the caller to wait until At, and then to call Wake.
+	// Wait asks the caller to sleep until the time Decision.At, and then to call Client.Wake.
 	Wait
-	// Park asks the caller to wait until Ready returns the operation, and then to call Wake. Call
-	// Expired if the deadline passes first.
+	// Park asks the caller to wait until Client.Ready returns the operation, and then to call
+	// Client.Wake. Call Client.Expired if the deadline passes first.
 	Park
 	// Finish ends the operation. The caller reports Outcome and Reason to its user.
 	Finish
@@ -31,8 +32,9 @@ type Decision struct {
 	Node    int
 	Attempt uint32 // with Finish: the number of attempts made
 	At      int64  // when a Wait ends or an attempt times out; 0 means never
-	// Probe asks the caller to poll the node for its leader during the attempt, and to report the
-	// responses in Traffic.ProbedAt.
+	// Probe asks the caller to poll the node for its leader during the attempt, which shows whether
+	// the node is slow or dead. The caller reports when the node last named a leader in
+	// Traffic.ProbedAt.
 	Probe bool
 
 	Session, Sequence, Acknowledged uint64
@@ -40,7 +42,7 @@ type Decision struct {
 
 	Outcome Outcome
 	Reason  Reason
-	// Late is true if the operation ran out of time. Reason is then what kept it from succeeding
-	// before the deadline.
+	// Late is true if the operation ran out of time. The field Reason then says what kept it from
+	// succeeding before the deadline.
 	Late bool
 }

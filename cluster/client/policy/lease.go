@@ -17,9 +17,9 @@ type Lease struct {
 	lost int64 // when the lease is lost without another keep-alive
 }
 
-// Renewed records at time now that a grant or keep-alive was acknowledged. sent is when the
-// acknowledged attempt was sent, not when its response arrived. A lost lease stays lost, since its
-// holder may already have acted on the loss.
+// Renewed records at time now that a grant or keep-alive was acknowledged, with a TTL of ttl
+// nanoseconds. `sent` is when the acknowledged attempt was sent, not when its response arrived. A
+// lost lease stays lost, since its holder may already have acted on the loss.
 func (l *Lease) Renewed(now, sent, ttl int64) {
 	if l.ttl > 0 && now >= l.lost {
 		return

@@ -55,8 +55,9 @@ type Operation struct {
 	// only if no attempt so far had an unknown outcome.
 	session, sequence uint64
 	attempt           uint32 // number of the last attempt, from 1
-	// firstAttempt is the first attempt that used the current session and sequence number, or that
-	// opened the session.
+	// firstAttempt is the number of the first attempt that used the current session and sequence
+	// number or, while the session is being opened, that tried to open it. Answers to earlier
+	// attempts are ignored.
 	firstAttempt uint32
 	lastNode     int // node of the last attempt
 	sentAt       int64
@@ -94,8 +95,8 @@ func (op *Operation) isFinished() bool { return op.state == stateIdle || op.stat
 // answer makes the outcome unknown. An attempt that only opens the session can't.
 func (op *Operation) mayWrite() bool { return op.Kind == Write && !op.opening }
 
-// isPinned reports whether the next attempt must go to Node. All operations share the session, so
-// an attempt that opens it goes to the usual target.
+// isPinned reports whether the next attempt must go to op.Node. An attempt that opens the session
+// is never pinned, because all operations share the session.
 func (op *Operation) isPinned() bool { return op.Pinned && !op.opening }
 
 // markUnknown records that an attempt at the write has an unknown outcome. The first reason is
@@ -114,7 +115,8 @@ func (op *Operation) markRefused(reason Reason) {
 	}
 }
 
-// reasonOr returns the reason of the last refusal, or other if there was none.
+// reasonOr returns the reason recorded for the operation's refused attempts, or the argument
+// `other` if no attempt was refused.
 func (op *Operation) reasonOr(other Reason) Reason {
 	if op.reason == ReasonNone {
 		return other

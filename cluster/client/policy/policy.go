@@ -46,8 +46,8 @@ import "fmt"
 // NodesMax bounds how many nodes a Client knows.
 const NodesMax = 64
 
-// WindowMax bounds the outstanding sequence numbers of a session, even if the store grants a larger
-// window.
+// WindowMax bounds how many sequence numbers of a session may be outstanding at once, even if the
+// store allows more.
 const WindowMax = 4096
 
 // NonceBytes is the length of the nonce that makes opening a session idempotent.
@@ -72,23 +72,24 @@ type Config struct {
 	// tried first.
 	Nodes int
 	// Sessions makes writes exactly-once. Without sessions a write with an unknown outcome is never
-	// sent again.
+	// sent again, unless it is Operation.Repeatable.
 	Sessions bool
-	// Identity is the first half of every session nonce. Draw it at random for each Client.
+	// Identity is the first half of the nonce that makes each request to open a session idempotent.
+	// Draw it at random for each Client.
 	Identity uint64
 	// BackoffMin and BackoffMax bound the delay after all nodes have been tried. The delay is drawn
 	// uniformly between 0 and a bound that starts at BackoffMin and doubles each round, up to
 	// BackoffMax. 0 < BackoffMin <= BackoffMax.
 	BackoffMin, BackoffMax int64
 	// AttemptTime is how long an attempt waits for its answer before another node is tried. It must
-	// be above 0. A write without a session waits until its deadline instead, since it cannot be
-	// sent again. See AttemptEnd.
+	// be above 0. A write that cannot be sent again (it has no session and is not
+	// Operation.Repeatable) waits until its deadline instead. See AttemptEnd.
 	AttemptTime int64
 	// AttemptsMax bounds the attempts of one operation, including those that open its session. With
 	// 0 only the deadline bounds them.
 	AttemptsMax int
 	// InFlightMax is how many operations may be in progress at once, at least 1. Further operations
-	// are parked.
+	// wait in a queue, unless they are Operation.Urgent.
 	InFlightMax int
 	// WaitingMax is how many operations may wait because InFlightMax others are in progress, at
 	// least 0. Further operations are refused.
@@ -113,8 +114,8 @@ func (c *Config) validate() error {
 	return nil
 }
 
-// Client is the state that all operations of one client share: the target node, the session and the
-// queues of parked operations.
+// Client is the state that all operations of one client share: the node to send to, the session,
+// and the queues of operations that can't be sent yet.
 type Client struct {
 	config  Config
 	target  target
@@ -122,16 +123,16 @@ type Client struct {
 	nonce   nonce
 	// opener is the operation that is opening the session, or nil. Other writes wait for it.
 	opener *Operation
-	// running counts the operations that hold one of the config.InFlightMax slots. Only urgent
-	// operations can raise it above that limit.
+	// running counts the operations in progress. It is at most config.InFlightMax, except that
+	// operations with the field Urgent may exceed that limit.
 	running int
 	waiting queue // operations that wait because config.InFlightMax are in progress
 	// needSequence holds the operations that count against config.InFlightMax already, and wait for
 	// the session to open or for a free sequence number.
 	needSequence queue
 	closed       bool
-	// promptSentAt has, for each node, when the last attempt with a prompt answer was sent: see
-	// promptFraction.
+	// promptSentAt has, for each node, the send time of the last attempt that succeeded quickly
+	// (within Config.AttemptTime/promptFraction), which shows that the link was not congested.
 	promptSentAt [NodesMax]int64
 }
 
@@ -203,7 +204,8 @@ func (c *Client) Ready() *Operation {
 	return nil
 }
 
-// Wake continues an operation that Ready has returned, or whose Wait is over.
+// Wake continues an operation that Ready has returned, or that has waited as long as a Decision
+// with the action Wait asked. For any other operation it does nothing.
 func (c *Client) Wake(now int64, random uint64, op *Operation) Decision {
 	if op.state != stateReady && op.state != stateWaiting {
 		return Decision{}
@@ -249,7 +251,10 @@ func (c *Client) Close() (session uint64) {
 	return session
 }
 
-// proceed makes the next attempt of an operation that has been admitted under Config.InFlightMax.
+// proceed returns the next step of an operation that already counts against Config.InFlightMax.
+// That is another attempt, unless the operation must wait for a sequence number, or must end
+// because the client is closed, the deadline has passed, or its session has expired after an
+// attempt with an unknown outcome.
 func (c *Client) proceed(now int64, random uint64, op *Operation) Decision {
 	if c.closed {
 		return c.stop(op, ReasonClosed)
@@ -309,7 +314,8 @@ func (c *Client) assignSequence(op *Operation) bool {
 	return true
 }
 
-// send starts an attempt at the target, or at the node to which the operation is pinned.
+// send records a new attempt, and returns the Decision that tells the caller to send it: to the
+// node that the client currently uses or, for a pinned operation, to op.Node.
 func (c *Client) send(now int64, op *Operation) Decision {
 	op.attempt++
 	op.state = stateSent

@@ -1,13 +1,15 @@
 package policy
 
-// queue is a FIFO list of parked operations. The links are in the operations, so that a cancelled
-// operation is removed in constant time and parking allocates nothing.
+// queue is a FIFO list of operations that wait until they may be sent. The links are in the
+// operations, so that a cancelled operation is removed in constant time and queueing allocates
+// nothing.
 type queue struct {
 	first, last *Operation
 	length      int
 }
 
-// park appends the operation to the queue.
+// park appends the operation to the queue, and returns the Decision that tells the caller to wait
+// until Client.Ready returns the operation.
 func park(q *queue, op *Operation) Decision {
 	op.state = stateParked
 	op.list, op.previous, op.next = q, q.last, nil

@@ -12,7 +12,8 @@ const (
 	Unknown = outcome.Unknown // the operation may or may not have taken effect, or may still
 )
 
-// Reason says why an attempt, or an operation, is not done. Package outcome explains the reasons.
+// Reason says why an attempt or an operation was refused, or why its outcome is unknown. Package
+// outcome explains the reasons.
 type Reason = outcome.Reason
 
 const (

@@ -6,10 +6,10 @@ import "encoding/binary"
 type session struct {
 	id     uint64
 	window uint64
-	// floor is the lowest sequence number that is not finished, and next is the next one to assign.
-	// Invariant: floor <= next <= floor+window. The numbers from floor up to next, exclusive, are
-	// outstanding or finished. floor itself is outstanding, or equals next. The store accepts a
-	// number n if n < floor+window.
+	// floor is the lowest sequence number whose write is not finished, or equals next if all are
+	// finished. next is the next number to assign. Writes with numbers between the two may finish
+	// in any order. Invariant: floor <= next <= floor+window, because the store accepts a number n
+	// only if n < floor+window.
 	floor, next uint64
 	finished    []bool // indexed by n%window, for floor <= n < next
 }

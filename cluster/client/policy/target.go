@@ -33,11 +33,12 @@ func (t *target) followHint(now int64, node int, term uint64, done bool) bool {
 	return true
 }
 
-// markAlive records that a node has responded.
+// markAlive resets a node's count of consecutive failures, after a successful attempt.
 func (t *target) markAlive(node int) { t.failures[node] = 0 }
 
-// markFailed records a node's failure and moves the target to the next node, unless the failure of
-// another operation has moved the target already.
+// markFailed records a node's failure, so that the client avoids the node for a while. If the
+// client is still using that node, it moves to the next one in round-robin order. The failure of
+// another operation may have moved it already.
 func (t *target) markFailed(now int64, node int) {
 	t.avoidUntil[node] = now + holdoffNanos<<t.failures[node]
 	t.failures[node] = min(t.failures[node]+1, holdoffDoublings)
@@ -66,5 +67,6 @@ func (c *Client) Locate(now int64) bool {
 	return true
 }
 
-// Located records the leader that the target has named.
+// Located makes the client send further attempts to leader, the node number that the query
+// requested by Locate has returned. It does nothing if that node has failed recently.
 func (c *Client) Located(now int64, leader int) { c.target.followHint(now, leader, 0, true) }

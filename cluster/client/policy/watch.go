@@ -31,7 +31,8 @@ func (w *Watch) Begin() uint64 {
 	return w.next
 }
 
-// Batch is the part of a watch response that Take needs.
+// Batch holds the revisions in one response of a watch stream, from which Watch.Take works out
+// which changes are duplicates.
 type Batch struct {
 	// Revision is the revision up to which all changes were sent. If More is set, the last change's
 	// revision continues in the next batch, and Revision is the revision before it.
@@ -50,8 +51,8 @@ func (w *Watch) Take(b Batch) (old int) {
 			w.next, w.delivered, w.seen = revision, 0, 0
 		}
 		if revision < w.next {
-			// The change is older than requested, which is the server's fault. It is delivered, so
-			// that the fault does not stay hidden.
+			// The change is older than the revision that the watch asked for, which is a bug in the
+			// server. The change is delivered anyway, so that the bug does not stay hidden.
 			continue
 		}
 		if w.seen++; w.seen <= w.delivered {

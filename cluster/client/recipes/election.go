@@ -43,8 +43,9 @@ func Leader(ctx context.Context, c *client.Client, name string) (client.KeyValue
 	return first, nil
 }
 
-// Observe reports the current leader as Leader does, and then each change. A leader that held
-// office only briefly may be skipped. The sequence ends with the context's error.
+// Observe yields the key of the election's current leader, in the form that the function Leader
+// returns, and then again after each change. A leader that held office only briefly may be skipped.
+// The sequence ends with the context's error, or with a permanent error.
 func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[client.KeyValue, error] {
 	return func(yield func(client.KeyValue, error) bool) {
 		ctx, cancel := context.WithCancel(ctx)

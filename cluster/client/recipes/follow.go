@@ -106,7 +106,8 @@ func (f *Copy) run(ctx context.Context) {
 	f.update(func() { f.err = err })
 }
 
-// load repeats read until it succeeds, the error is permanent or the context ends.
+// load replaces the copy's contents with the store's current keys. It retries until that succeeds,
+// the error is permanent or the context ends.
 func (f *Copy) load(ctx context.Context) error {
 	for {
 		if err := f.read(ctx); err == nil || ctx.Err() != nil || !isTemporary(err) {

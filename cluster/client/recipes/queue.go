@@ -59,7 +59,8 @@ func isQueueEntry(queue []byte, item *client.KeyValue) bool {
 		(name == fmt.Sprintf("%016x", item.Lease) || name == strconv.FormatUint(item.Lease, 16))
 }
 
-// newQueueEntry grants the lease for an entry that has not joined the queue yet.
+// newQueueEntry grants a lease and keeps it alive, for the client's key in the queue of the lock or
+// election `name`. The key is not written until join is called.
 func newQueueEntry(ctx context.Context, c *client.Client, name string, o Options) (*queueEntry, error) {
 	if name == "" {
 		return nil, errors.New("recipes: the name is empty: give one that all clients share")
@@ -73,7 +74,8 @@ func newQueueEntry(ctx context.Context, c *client.Client, name string, o Options
 	return &queueEntry{client: c, lease: lease, queue: queuePrefix(name), key: key}, nil
 }
 
-// join enters the queue at its end. After an error the key may exist.
+// join enters the lock's queue at its end, by putting the client's key with the given value, and
+// returns the keys in the queue. The client's key may exist even after an error.
 func (p *queueEntry) join(ctx context.Context, value []byte) (queueSnapshot, error) {
 	r, err := p.client.Txn().Then(
 		client.OpPut(p.key, value, client.WithLease(p.lease.ID())),
@@ -89,8 +91,8 @@ func (p *queueEntry) join(ctx context.Context, value []byte) (queueSnapshot, err
 	return queueSnapshot{r.Results[1].Items, r.Revision}, nil
 }
 
-// abandonTimeout bounds how long abandon waits. If that is too short, the entry disappears when its
-// lease expires.
+// abandonTimeout bounds the request by which a client leaves a lock's queue. If the request times
+// out, the client's key disappears when its lease expires.
 const abandonTimeout = time.Second
 
 // abandon leaves the queue by revoking the entry's lease. It works even if the caller's context has
@@ -112,8 +114,8 @@ func (p *queueEntry) readQueue(ctx context.Context) (l queueSnapshot, err error)
 	return l, nil
 }
 
-// predecessor returns the entry before p in the snapshot, or nil if p is the first. It returns an
-// error if p itself is no longer in the queue.
+// predecessor returns the key that is directly ahead of p's key in the queue l, or nil if p's key
+// is the first. It returns an error if p's key is no longer in the queue.
 func (p *queueEntry) predecessor(l queueSnapshot) (*client.KeyValue, error) {
 	var last *client.KeyValue
 	present := false
@@ -132,9 +134,9 @@ func (p *queueEntry) predecessor(l queueSnapshot) (*client.KeyValue, error) {
 	return last, nil
 }
 
-// waitFor waits until a key has changed after the given revision, or until the watch can't show
-// whether it has. A put counts as well as a delete, because it may have detached the key from its
-// lease.
+// waitFor waits until a key has changed after the given revision. It also returns nil if that can't
+// be known, because the revision was compacted or the cluster replaced. A put counts as well as a
+// delete, because it may have detached the key from its lease.
 func (p *queueEntry) waitFor(ctx context.Context, key []byte, revision uint64) error {
 	for _, err := range p.client.WatchKey(ctx, key, client.Since(revision+1)) {
 		if errors.Is(err, client.ErrCompacted) || errors.Is(err, client.ErrOtherCluster) {

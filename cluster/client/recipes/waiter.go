@@ -51,7 +51,8 @@ func (w *waiter) wait(parent context.Context) error {
 	}
 }
 
-// enter reads the queue, and joins it if the client has no entry.
+// enter returns the keys in the lock's queue. If the client is not known to be in the queue, it
+// first joins at the end, with a new lease.
 func (w *waiter) enter(ctx context.Context) (l queueSnapshot, err error) {
 	if w.queued {
 		if err := w.entry.lease.Err(); err != nil {
@@ -60,8 +61,9 @@ func (w *waiter) enter(ctx context.Context) (l queueSnapshot, err error) {
 		return w.entry.readQueue(ctx)
 	}
 	if w.entry != nil {
-		// The client's earlier entry is removed before a new one is made. No lease expires while
-		// the cluster has no leader, so that entry may still be in the queue.
+		// The client's earlier key is removed from the queue, by revoking its lease, before a new
+		// one is put. No lease expires while the cluster has no leader, so that key may still
+		// exist.
 		if err := w.entry.lease.Revoke(ctx); err != nil {
 			return l, err
 		}
@@ -74,7 +76,9 @@ func (w *waiter) enter(ctx context.Context) (l queueSnapshot, err error) {
 	return l, err
 }
 
-// reportWaiting calls the callbacks for a client that waits in the queue.
+// reportWaiting tells the caller of Lock that the client is waiting in the queue. It calls
+// Options.Retrying with nil if the last attempt had failed, and Options.Waiting with the lock's
+// holder the first time only.
 func (w *waiter) reportWaiting(ctx context.Context) error {
 	if w.waited {
 		w.setFailure(nil)
@@ -107,8 +111,9 @@ func (w *waiter) setFailure(err error) {
 func (w *waiter) giveUp(last error) error {
 	var unavailable error
 	if w.entry != nil {
-		// The client may have been waiting in a watch, which hides an outage. Then this request is
-		// the first to fail, and its error is the reason to report.
+		// The client may have been waiting in a watch, which reports no error during an outage.
+		// Revoking the lease is then the first request to fail, and its error is the reason to
+		// report.
 		unavailable = w.entry.abandon()
 	}
 	switch {

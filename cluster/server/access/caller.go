@@ -26,7 +26,8 @@ type Caller struct {
 // NewCaller returns a Caller for the credentials of a stream.
 func (l *List) NewCaller(c Credentials) *Caller { return &Caller{list: l, credentials: c} }
 
-// Grant returns the caller's current grant, or nil if it is not on the current list.
+// Grant returns the caller's permissions in the most recently loaded access list, or nil if the
+// caller is not on that list.
 func (c *Caller) Grant() *Grant {
 	if now := c.list.current.Load(); now != c.table {
 		c.table, c.grant = now, c.list.Of(c.credentials)

@@ -47,10 +47,12 @@ type Grant struct {
 	prefix []byte
 }
 
-// Allows reports whether the caller has at least the role need, regardless of its prefix.
+// Allows reports whether the caller's role is `need` or a higher one. It ignores the key prefix to
+// which the caller may be restricted.
 func (g *Grant) Allows(need Role) bool { return g.role >= need }
 
-// AllowsKey reports whether the caller has at least the role need for a key.
+// AllowsKey reports whether the caller's role is `need` or a higher one, and key begins with the
+// prefix that the caller may use.
 func (g *Grant) AllowsKey(need Role, key []byte) bool {
 	return g.role >= need && bytes.HasPrefix(key, g.prefix)
 }

@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Limits on the file.
+// Limits on the size and contents of the access list's file.
 const (
 	fileBytesMax = 4 << 20
 	entriesMax   = 10_000
@@ -43,20 +43,20 @@ type table struct {
 // reveals nothing about valid tokens.
 type digestPrefix [8]byte
 
-// tokenGrant is the entry of one token.
+// tokenGrant pairs the digest of a token with the permissions that the token gives.
 type tokenGrant struct {
 	digest digest
 	grant  *Grant
 }
 
-// entry is one caller in the file.
+// entry is one item of the access list's YAML file. It describes one caller and its permissions.
 type entry struct {
 	Name        string  `yaml:"name"`
 	Token       *digest `yaml:"token"`
 	Certificate string  `yaml:"certificate"`
 	Role        Role    `yaml:"role"`
-	// Prefix is a node because a string could not distinguish an absent field from one without a
-	// value.
+	// Prefix is a yaml.Node because a string could not distinguish an absent field from one without
+	// a value.
 	Prefix yaml.Node `yaml:"prefix"`
 }
 

@@ -6,9 +6,10 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// AllowsRange reports whether the caller has at least the role need for every possible key of a
-// range, as kv.Range defines it. A range is allowed entirely or not at all, because a client would
-// mistake a narrowed result for a complete one.
+// AllowsRange reports whether the caller's role is `need` or a higher one, and every possible key
+// from key up to end (exclusive) has the prefix that the caller may use. An empty end selects only
+// key, and "\x00" means no upper bound. A range is allowed entirely or not at all, because a client
+// would mistake a narrowed result for a complete one.
 func (g *Grant) AllowsRange(need Role, key, end []byte) bool {
 	switch {
 	case len(end) == 0:

@@ -35,8 +35,8 @@ func Hash(token string) string {
 // digest is the SHA-256 of a token.
 type digest [sha256.Size]byte
 
-// digestOf hashes a token. It copies the token to the stack, since converting it to bytes would
-// allocate.
+// digestOf returns the SHA-256 of a token, of which at most the first tokenBytesMax bytes count. It
+// copies the token to the stack, since converting it to bytes would allocate.
 func digestOf(token string) digest {
 	var b [tokenBytesMax]byte
 	return sha256.Sum256(b[:copy(b[:], token)])

@@ -139,7 +139,8 @@ func (p *plot) draw(name string, axis scale, all ...series) sparkline {
 	return c
 }
 
-// drawCurve draws one series on an axis from low to high.
+// drawCurve returns the line of one series, as an SVG path with the newest value as text. low and
+// high are the values at the bottom and top of the y axis.
 func (p *plot) drawCurve(s series, axis scale, low, high float64) curve {
 	c := curve{Name: s.name, Class: s.class, Newest: "–"}
 	var points []chart.Point
@@ -149,7 +150,7 @@ func (p *plot) drawCurve(s series, axis scale, low, high float64) curve {
 		if !math.IsNaN(v) {
 			c.Newest = axis.label(v)
 		}
-		// NaN if v is NaN
+		// If the sample has no value, v and y are NaN, which makes a gap in the curve.
 		y := chartMargin + (chartHeight-2*chartMargin)*(1-axis.normalize(v, low, high))
 		points = append(points, chart.Point{X: p.x(p.samples[i].At), Y: y})
 	}

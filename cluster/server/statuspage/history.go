@@ -8,11 +8,13 @@ import (
 )
 
 const (
-	// SampleInterval is how often the server should call Add.
+	// SampleInterval is how often the server should measure its load and pass the Sample to
+	// History.Add.
 	SampleInterval = 2 * time.Second
-	// LookInterval is how often the server should call Look. At each election timeout Raft clears
-	// which peers were recently active, and learns it again with the next heartbeat. A single
-	// observation could therefore show a healthy peer as silent.
+	// LookInterval is how often the server should call History.Look to record which peers are
+	// active. It is short because at each election timeout Raft forgets which peers were recently
+	// active, and learns it again with the next heartbeat. A single observation could therefore
+	// show a healthy peer as unresponsive.
 	LookInterval = 200 * time.Millisecond
 
 	samplesMax   = 300 // ten minutes
@@ -81,7 +83,9 @@ func (h *History) LeaderChanged(now time.Time, term, leader uint64) {
 	h.elections.add(e)
 }
 
-// Look records which peers are active. A new peer counts as active.
+// Look records the time now for each peer that Raft reports as recently active, so that the page
+// can show how long a peer has been unresponsive. A peer that is seen for the first time counts as
+// active.
 func (h *History) Look(now time.Time, peers []cluster.PeerStatus) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -14,7 +14,7 @@ type memberRow struct {
 	Learner bool
 	Role    string
 	State   string
-	// how long it has been unresponsive; 0 if it responds or that is unknown
+	// Silent is how long the member has been unresponsive, or 0 if it responds or that is unknown.
 	Silent     time.Duration
 	Log        string // the last log index on its disk, if known
 	Behind     string
@@ -22,8 +22,9 @@ type memberRow struct {
 	Page       string // its admin address, if known
 }
 
-// memberRows returns the members in the order of their ids. A follower knows only the addresses of
-// the others.
+// memberRows returns a table row for each member, in the order of their ids. Only the leader knows
+// the replication state of other members, so on a follower their rows have just roles and
+// addresses.
 func (r *Reading) memberRows(h *History) []memberRow {
 	peers := map[uint64]*cluster.PeerStatus{}
 	for i := range r.Status.Peers {

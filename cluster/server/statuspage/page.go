@@ -22,13 +22,14 @@ type Reading struct {
 	DataBytes int64
 	Leases    int // in the store
 	Watches   int // of this node's clients
-	// HistoryBytes and HistoryAge describe the store's MVCC history. HistoryAdvice tells an
-	// operator how to get the default limits on it, if the cluster has others.
+	// HistoryBytes and HistoryAge describe the store's MVCC history. If the cluster's limits on the
+	// history are not the defaults, HistoryAdvice tells an operator how to get the defaults.
 	HistoryBytes    int64
 	HistoryAge      time.Duration
 	HistoryAdvice   string
 	HistoryComplete bool // no revision has been compacted yet
-	// Pages has the known admin addresses of nodes, as host:port.
+	// Pages maps node ids to the admin addresses, as host:port, at which the nodes serve their
+	// status pages. It lacks the nodes whose admin address is not known.
 	Pages map[uint64]string
 	// Settings are the settings in effect, without secrets.
 	Settings []Setting

@@ -37,14 +37,15 @@ type Config struct {
 	AdminAddress string `koanf:"admin-address"` // default 127.0.0.1:16901
 	EtcdAddress  string `koanf:"etcd-address"`  // for etcd's clients; default none
 
-	// PeerTransport is the protocol between nodes: "grpc" (the default), or "direct", which takes
-	// less CPU time. A link is direct only if both of its nodes are configured for it.
+	// PeerTransport is the protocol between nodes: "grpc" (the default), or Lockstep's own protocol
+	// "direct", which takes less CPU time. Two nodes use "direct" only if both are configured for
+	// it.
 	PeerTransport string `koanf:"peer-transport"`
 
 	// Peers lists all founding nodes, including this one, with the addresses that others use to
 	// reach them. Every founding node must have the same list, and an empty list means a cluster of
-	// one. A joining node lists the nodes that it should contact. Later these addresses take
-	// precedence over those in the membership.
+	// one. A joining node lists the nodes that it should contact. If the cluster's membership has
+	// other addresses for a listed node, this node uses the ones listed here.
 	Peers []Peer `koanf:"peers"`
 
 	TLS     TLSConfig     `koanf:"tls"`
@@ -143,18 +144,19 @@ type KVConfig struct {
 	// cluster.
 	HistoryBytes Size     `koanf:"history-bytes"`
 	HistoryTime  Duration `koanf:"history-time"`
-	// HistoryFixed makes HistoryBytes and HistoryTime the only limits of the history, as before
-	// version 4 of the state. Otherwise the newest HistoryBytes are never compacted because of
-	// their age, and the history may grow into spare memory. WithinMemory sets it if HistoryBytes
-	// is not the default, or HistoryTime is below the default.
+	// HistoryFixed makes HistoryBytes and HistoryTime the only limits of the MVCC history, as they
+	// were before version 4 of the data format. If it is false, the newest changes, up to
+	// HistoryBytes of them, are kept however old they are, and the history may grow into spare
+	// memory. WithinMemory sets it if HistoryBytes is not the default, or HistoryTime is below the
+	// default.
 	HistoryFixed     bool     `koanf:"history-fixed"`
 	TxnOperationsMax int      `koanf:"txn-operations-max"`
 	RequestKeysMax   int      `koanf:"request-keys-max"`
 	RequestKeyTime   Duration `koanf:"request-key-time"`
 	LeasesMax        int      `koanf:"leases-max"`
 	LeaseTimeMin     Duration `koanf:"lease-time-min"`
-	// The Rebuild fields set when a sparse shard is rebuilt to free memory. 0 selects the default
-	// of kv.Options.
+	// The Rebuild fields set when a shard of the key-value map is rebuilt, to free the memory that
+	// deleted keys have left unused. 0 selects the default of kv.Options.
 	RebuildSparseRatio   float64 `koanf:"rebuild-sparse-ratio"`
 	RebuildOperationsMin int     `koanf:"rebuild-operations-min"`
 	RebuildDeletesMin    int     `koanf:"rebuild-deletes-min"`

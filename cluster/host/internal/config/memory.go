@@ -28,8 +28,8 @@ func MemoryLimit() (bytes int64, err error) {
 func (c Config) WithinMemory() (Config, map[string]string, error) {
 	defaults, why := Default(), map[string]string{}
 	derived := c.MemoryLimit > 0 && c.KV.HistoryBytes == min(defaults.KV.HistoryBytes, c.MemoryLimit/16)
-	// The operator chose kv.history-bytes, unless it has the default value or an earlier call
-	// derived it.
+	// The operator chose kv.history-bytes, unless it has the default value or an earlier call of
+	// WithinMemory has derived it from the memory limit.
 	chosen := c.KV.HistoryBytes != defaults.KV.HistoryBytes && !derived
 	if !c.KV.HistoryFixed && (chosen || c.KV.HistoryTime < defaults.KV.HistoryTime) {
 		c.KV.HistoryFixed, why["kv.history-fixed"] = true, "kv.history-bytes or kv.history-time is set"
@@ -54,7 +54,8 @@ func (c Config) WithinMemory() (Config, map[string]string, error) {
 	return c, why, nil
 }
 
-// memoryLimit is MemoryLimit, and also returns the source of the limit.
+// memoryLimit returns how many bytes this process may use, and for messages where that limit comes
+// from: the machine's memory, or the path of a cgroup's file.
 func memoryLimit() (bytes int64, source string, err error) {
 	root := os.DirFS("/")
 	total, err := machineMemory(root)

@@ -107,7 +107,8 @@ const peersMax = 64
 func (c *Config) validatePeers() error {
 	switch transport.Protocol(c.PeerTransport) {
 	case transport.GRPC, transport.Direct, "":
-		// The empty value comes from programs that were written before this setting existed.
+		// An empty peer-transport is accepted, because programs that were written before this
+		// setting existed leave it empty.
 	default:
 		return &ConfigError{"peer-transport", c.PeerTransport, "one of grpc, direct"}
 	}
