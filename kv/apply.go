@@ -14,13 +14,14 @@ type applyState struct {
 	results     []Result
 	paused      bool   // commands[next] is partly applied
 	commandHash uint64 // hash of the current command, if it can be retried
-	// expiredKeys counts the leases and keys that this entry has expired; see LeaseEndKeysMax.
+	// expiredKeys counts the leases that have expired with this log entry, plus their keys; see
+	// LeaseEndKeysMax.
 	expiredKeys int
 	leasesDue   bool // expired leases are left for the next entry to remove
 }
 
-// statusPaused is the status of a command that continues in the next step. Continue never returns
-// it to a caller.
+// statusPaused is the status of a command that has used up the work budget of one Continue call,
+// and resumes in the next. Continue never returns it to a caller.
 const statusPaused Status = math.MaxUint8
 
 // Apply applies the batch encoded in data as the log entry at index, and appends one Result for
@@ -111,7 +112,8 @@ func (m *Machine) Continue(keys int) (done bool, id BatchID, results []Result) {
 	return true, id, results
 }
 
-// continueCommand runs the next step of a paused transaction or lease revocation.
+// continueCommand resumes a transaction or lease revocation that an earlier Continue call left
+// unfinished.
 func (m *Machine) continueCommand(c *Command) Result {
 	if c.Kind == RevokeLease {
 		return m.continueRevoke()

@@ -73,8 +73,9 @@ func (m *Machine) writeInSession(c *Command, hash uint64) Result {
 	m.sessions.touch(entry)
 	s := &m.sessions.entries[entry]
 	window := uint64(m.options.SessionWindow)
-	// The acknowledged sequence number may jump by any amount. A node refuses many writes before
-	// they reach the log, and each of those has used up a sequence number.
+	// Accept any rise of c.Acknowledged, even beyond the sequence numbers that were applied. A node
+	// refuses many writes before they reach the log, and each of those has used up a sequence
+	// number.
 	s.floor = max(s.floor, c.Acknowledged)
 	switch {
 	case c.Sequence < s.floor:
@@ -101,7 +102,9 @@ func (m *Machine) writeDeduplicated(s *session, c *Command, hash uint64) Result 
 	return r
 }
 
-// replay answers a retry with the stored outcome of the earlier attempt.
+// replay answers a retry with known, the stored result of the earlier attempt. For a transaction it
+// also repeats the reads if this node responds to the client. For a put with a time to live, it
+// renews the key's lease.
 func (m *Machine) replay(c *Command, known *storedResult) Result {
 	m.replayed++
 	if c.Kind == Transaction && m.responses.wanted {
@@ -114,7 +117,8 @@ func (m *Machine) replay(c *Command, known *storedResult) Result {
 	return r
 }
 
-// recordOutcome stores a command's result under its session or request key, for retries.
+// recordOutcome stores a command's result under its session or request key, for retries. It stores
+// only the statuses OK and ConditionFailed, and nothing for a command that is itself a retry.
 func (m *Machine) recordOutcome(c *Command, r *Result) {
 	if !r.evaluated() || r.Replayed {
 		return
@@ -213,7 +217,8 @@ func (c *Command) holds(old *version) bool {
 	}
 }
 
-// resultWithKey returns a Result with the given status and the metadata of old, which may be nil.
+// resultWithKey returns a Result with the given status and the metadata of old, a version of the
+// command's key. old is nil for an absent key.
 func (m *Machine) resultWithKey(status Status, old *version) Result {
 	r := m.result(status)
 	if old != nil {

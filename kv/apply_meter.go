@@ -14,8 +14,9 @@ type meter struct {
 	limit uint64 // the current step ends when used reaches this value
 }
 
-// The unit of work is the time in which one byte of an entry is applied, about half a nanosecond.
-// The costs below were measured in a store of a million keys, where most accesses miss the cache.
+// Work is counted in units of about half a nanosecond, the time to apply one byte of a log entry.
+// The costs below were measured in a store of a million keys, where most accesses miss the CPU
+// cache.
 const (
 	// KeyWork is about the work of creating or deleting one short key; see Machine.Work.
 	KeyWork = 4 << 10
@@ -41,7 +42,7 @@ func (m *meter) allow(keys int) {
 	m.limit = m.used + min(uint64(max(keys, 1)), (math.MaxUint64-m.used)/KeyWork)*KeyWork
 }
 
-// endStep removes the limit that allow has set.
+// endStep removes the work limit that the method allow has set.
 func (m *meter) endStep() { m.limit = math.MaxUint64 }
 
 func (m *meter) charge(work int) { m.used += uint64(work) }
@@ -49,10 +50,12 @@ func (m *meter) charge(work int) { m.used += uint64(work) }
 // chargeSearch charges one search for key in an ordered structure.
 func (m *meter) chargeSearch(key []byte) { m.charge(searchWork + searchKeyWork*len(key)) }
 
-// exhausted reports whether the step should end at the next opportunity.
+// exhausted reports whether the work limit is reached, so that the caller should pause at the next
+// opportunity.
 func (m *meter) exhausted() bool { return m.used >= m.limit }
 
-// keysLeft returns about how many more keys the current step may write.
+// keysLeft returns about how many more keys may be written before the current work limit is
+// reached.
 func (m *meter) keysLeft() uint64 { return (m.limit - min(m.used, m.limit)) / KeyWork }
 
 // Work returns the writer's total work since the machine was created. KeyWork units take 1 to 2 µs.

@@ -13,8 +13,8 @@ type preview struct {
 	deleted  []keySpan
 }
 
-// previewLeasesMax bounds the work that beginPreview spends in one step to find out whether a lease
-// expires. The unit is the work of writing one key.
+// previewLeasesMax bounds the work that one call of beginPreview spends to find out whether a lease
+// expires with the current log entry. The unit is the work of writing one key.
 const previewLeasesMax = 256
 
 // beginPreview lets Get see the result of a paused range delete early (see preview). It does so
@@ -45,7 +45,8 @@ func (m *Machine) beginPreview() {
 	m.preview.Store(p)
 }
 
-// endPreview removes the preview once the entry is applied.
+// endPreview stops showing Get the early result of a range delete (see preview), once its log entry
+// is completely applied.
 func (m *Machine) endPreview() {
 	if m.preview.Load() != nil { // a needless store would invalidate the readers' cache line
 		m.preview.Store(nil)
@@ -55,7 +56,8 @@ func (m *Machine) endPreview() {
 // getPreviewed is like get, but sees the result of a large range delete that is still being
 // applied; see preview.
 func (m *Machine) getPreviewed(key []byte) (*version, uint64) {
-	// Load the preview first, so that get sees at least the revision before the preview's.
+	// Load the preview before reading the key. In the other order, get might return a version from
+	// before the state to which the preview's deletes apply.
 	p := m.preview.Load()
 	v, revision := m.get(key)
 	if p == nil || revision >= p.revision {

@@ -164,9 +164,9 @@ func (l *Limits) bodyBytes() (n int) {
 	return n
 }
 
-// message decodes a nested message, and calls field for each of its tags. what names its fields in
-// errors. fields is the highest known field number, and tags up to the value of repeated may occur
-// several times.
+// message decodes a nested message, and calls the function field for each of its tags. The
+// parameter what names the message's fields in errors, and fields is the highest known field
+// number. repeated is the highest tag that may occur several times; all lower tags may too.
 func (w *wireReader) message(what string, fields, repeated uint64, field func(tag uint64)) {
 	length := w.varint()
 	if length > uint64(len(w.data)-w.at) {
@@ -190,7 +190,8 @@ func (w *wireReader) message(what string, fields, repeated uint64, field func(ta
 	}
 }
 
-// flag reads a boolean field, which must be true because false is omitted.
+// flag reads a boolean field. Its value must be true, because the encoding omits a field that is
+// false.
 func (w *wireReader) flag() bool {
 	if w.nonzero() > 1 {
 		w.fail("a flag that is neither absent nor 1")

@@ -54,7 +54,7 @@ func (w *wireReader) nonzero() uint64 {
 }
 
 // boundedVarint reads a nonzero version or enum value. A value above highest comes from a newer
-// format, and results in a *VersionError.
+// format, and results in a *VersionError, in which the parameter what names the field.
 func (w *wireReader) boundedVarint(what string, highest uint64) uint64 {
 	value := w.nonzero()
 	if value > highest {
@@ -87,8 +87,9 @@ func (w *wireReader) tag(last *uint64, repeated uint64) uint64 {
 	return tag
 }
 
-// failUnknownTag records the error for an unexpected tag: a *VersionError if it is a valid tag with
-// a field number above highest, and otherwise a *DecodeError.
+// failUnknownTag records the error for an unexpected tag. highest is the highest known field
+// number: a valid tag above it results in a *VersionError, in which the parameter what names the
+// kind of field. Any other tag results in a *DecodeError.
 func (w *wireReader) failUnknownTag(what string, tag, highest uint64) {
 	if w.err != nil {
 		return

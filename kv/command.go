@@ -85,12 +85,14 @@ type Command struct {
 	KeyTTLMillis uint64
 }
 
-// SequenceMax is the highest sequence number. A full session window above it cannot overflow.
+// SequenceMax is the highest sequence number in a session. It is low enough that adding
+// Options.SessionWindow cannot overflow.
 const SequenceMax = math.MaxUint64 - SessionWindowLimit
 
-// BatchID identifies the commands of one log entry: the node that proposed them, the epoch of that
-// node's start, and the sequence number of the first command within the epoch. The other commands
-// have the following numbers. A node finds a pending request by this id, never by log index.
+// BatchID identifies the commands of one log entry: the node that proposed them, its epoch (which
+// differs for each start of that node), and the sequence number of the first command within the
+// epoch. The other commands have the following numbers. A node finds a pending request by this id,
+// never by log index.
 type BatchID struct {
 	Node, Epoch, Sequence uint64
 }

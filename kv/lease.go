@@ -34,10 +34,10 @@ func (m *Machine) Lease(id uint64) (Lease, bool) {
 		true
 }
 
-// LeaseKeys returns, in order, up to limit keys of a lease that sort above after. A nil after
-// starts at the first key, and a limit of 0 returns all. It reads in pages, because the writer
-// waits while a page is read. If the lease has many keys, a key that is attached or detached during
-// the call may therefore be missing. Safe for concurrent use.
+// LeaseKeys returns, in order, up to limit keys of a lease, starting above the key given as after,
+// or at the first key if that is nil. A limit of 0 returns all. It reads in pages, because the
+// writer waits while a page is read. If the lease has many keys, a key that is attached or detached
+// during the call may therefore be missing. Safe for concurrent use.
 func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) {
 	if limit <= 0 {
 		limit = math.MaxInt
@@ -77,8 +77,8 @@ func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byt
 	return keys
 }
 
-// LeaseBounds returns the first and the last key of a lease, or nil if it has no keys. Safe for
-// concurrent use.
+// LeaseBounds returns the first and the last key of a lease, or nil if it has no keys. found
+// reports whether the lease exists. Safe for concurrent use.
 func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 	l := &m.leases
 	l.mu.RLock()
@@ -91,9 +91,9 @@ func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 	return pages.key(k.first()), pages.key(k.last()), true
 }
 
-// LeaseIDs returns, in order, up to limit lease ids that are greater than after. A limit of 0
-// returns all. A lease that is granted or removed during the call may be missing. The call visits
-// all leases, whatever the limit. Safe for concurrent use.
+// LeaseIDs returns, in ascending order, up to limit lease ids, starting above the id given as
+// after. A limit of 0 returns all. A lease that is granted or removed during the call may be
+// missing. The call visits all leases, whatever the limit. Safe for concurrent use.
 func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
 	const slotsPerLock = 4096 // slots per lock acquisition, so that the writer never waits long
 	l := &m.leases

@@ -118,8 +118,8 @@ func (m *Machine) stepRevocation() (done bool) {
 }
 
 // expireLeases removes the leases that have expired by log time, the replicated clock, and deletes
-// their keys. It runs at the end of every entry, and stops at LeaseEndKeysMax. It returns false if
-// it had to pause for the next step.
+// their keys. It runs at the end of every log entry, and leaves the leases beyond LeaseEndKeysMax
+// to later entries. It returns false if it had to pause until the next Continue call.
 func (m *Machine) expireLeases() (done bool) {
 	l, a := &m.leases, &m.entry
 	for prefetched := 0; ; {
@@ -184,7 +184,8 @@ func (m *Machine) putKey(
 	return now
 }
 
-// deleteKey deletes an existing key for a client's command, and removes the key's private lease.
+// deleteKey deletes an existing key for a client's command. If the key has a private lease (from
+// KeyTTLMillis), that lease is removed too.
 func (m *Machine) deleteKey(at *keyLocation, revision uint64) {
 	old := at.live()
 	m.removeAt(at, revision)

@@ -19,9 +19,9 @@ func (l *leaseTable) findPrivate(id uint64) (slot uint32, private bool) {
 	return slot, found && l.records[slot].private
 }
 
-// grantPrivateLease grants the lease for a Put with KeyTTLMillis that replaces old, and returns its
-// id, or 0 if Limits.Leases is reached. A put that replaces a private lease succeeds even at the
-// limit, because it also removes a lease.
+// grantPrivateLease grants the lease for a Put with KeyTTLMillis, and returns its id, or 0 if
+// Limits.Leases is reached. old is the version that the put replaces, or nil. If old has such a
+// lease too, the grant succeeds even at the limit, because the put also removes that lease.
 func (m *Machine) grantPrivateLease(ttlMillis uint64, old *version) uint64 {
 	refresh := false
 	if old != nil {
@@ -33,8 +33,8 @@ func (m *Machine) grantPrivateLease(ttlMillis uint64, old *version) uint64 {
 	return m.addLease(leaseRecord{ttlMillis: ttlMillis, private: true}).id
 }
 
-// removePrivateLease removes the lease of a version that was replaced or deleted, if the lease is
-// private and the key has left it. old may be nil.
+// removePrivateLease removes the lease of old, a version that was replaced or deleted, if that
+// lease is private (from KeyTTLMillis) and has no key left. old may be nil.
 func (m *Machine) removePrivateLease(old *version) {
 	if old == nil {
 		return

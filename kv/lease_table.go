@@ -31,8 +31,9 @@ type leaseTable struct {
 	expired    uint64 // number of leases that have expired
 }
 
-// heapArity is 4, which halves the levels of a binary heap. A renewed lease sinks through all
-// levels, and each one is a cache miss.
+// heapArity is the number of children of a node in the lease expiry heap. Four halve the levels of
+// a binary heap. That matters because a renewed lease sinks through all levels, and each one is a
+// cache miss.
 const heapArity = 4
 
 // leaseRecord is the state of a lease without its keys, as snapshots store it. An id of 0 marks a
@@ -116,9 +117,10 @@ func (l *leaseTable) renew(slot uint32, endMillis uint64) {
 	l.mu.Unlock()
 }
 
-// fixHeap moves renewed leases down the heap until the top entry is up to date or expires after
-// millis. It returns false if it had to pause because the step's work budget is used up. Pausing is
-// needed because all leases may have been granted and renewed together.
+// fixHeap moves renewed leases down the expiry heap, until the top entry has its lease's real
+// expiry time or expires after log time millis. It returns false if it had to pause because the
+// work budget in m is used up. Pausing is needed because all leases may have been granted and
+// renewed together.
 func (l *leaseTable) fixHeap(millis uint64, m *meter) (done bool) {
 	for len(l.heap) > 0 && l.heap[0].millis <= millis {
 		end := l.records[l.heap[0].slot].expiryMillis
@@ -145,9 +147,9 @@ func (l *leaseTable) nextExpired(millis uint64) (slot uint32, due bool) {
 	return l.heap[0].slot, true
 }
 
-// peekExpiring fills due to its capacity, in order, with the first entries of the expiry heap that
-// expire at or before log time millis. The heap's top must be one of them. The leases may have been
-// renewed since their entries were made.
+// peekExpiring appends to the slice due, up to its capacity and in order, the first entries of the
+// expiry heap that expire at or before log time millis. The heap's top must be one of them. The
+// leases may have been renewed since their entries were made.
 func (l *leaseTable) peekExpiring(due []leaseExpiry, millis uint64) []leaseExpiry {
 	// places holds the heap positions that may be taken next, sorted by expiry.
 	places := make([]int, 1, prefetchLeases*heapArity+1)

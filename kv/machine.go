@@ -36,8 +36,8 @@ type Machine struct {
 	responses  txnResponses
 	entry      applyState
 	revocation revocation
-	// bounds validates commands. It is the options, with the larger bounds on keys and values that
-	// the replicated state allows.
+	// bounds is what commands are validated against: the configured options, with the larger bounds
+	// on keys and values that the replicated state allows.
 	bounds Options
 
 	maintenance maintenanceState

@@ -24,8 +24,9 @@ func (m *Machine) HeldBytes() (all, transient uint64) {
 	return all + m.snapshotPinnedBytes, transient + m.snapshotPinnedBytes
 }
 
-// catchUpKeysMax bounds the extra work, in keys, that one Maintain call does to keep up with the
-// writes since the last call. It is more than a node applies in one Continue call.
+// catchUpKeysMax bounds the extra trimming that one Maintain call does to keep up with the writes
+// since the last call. The unit is the work of writing one key. The bound is more than a node
+// applies in one Continue call.
 const catchUpKeysMax = 1024
 
 // Maintain does about the given number of steps of background work: it trims the history, rebuilds
@@ -51,8 +52,8 @@ func (m *Machine) Maintain(steps int) (more bool) {
 	return more
 }
 
-// clearFreedCells lets the garbage collector free the versions in up to steps freed cells that no
-// reader can see. It reports whether more may be left.
+// clearFreedCells lets the garbage collector free the tombstones of purged keys that no reader can
+// see; steps is the most keys to handle. It reports whether more may be left.
 func (s *store) clearFreedCells(steps int) (more bool) {
 	s.btree.mu.Lock()
 	oldest := s.btree.oldestView()

@@ -93,8 +93,8 @@ func (o Options) Validate() error {
 	return nil
 }
 
-// SessionBytesMax returns the worst-case memory of the session table, when every session keeps a
-// full window of results: 235 MB with the defaults. Sessions with fewer requests in flight take
+// SessionBytesMax returns the worst-case memory of the session table, when every session stores
+// SessionWindow results: 235 MB with the defaults. Sessions with fewer requests in flight take
 // less. A snapshot in progress may double the amount.
 func (o Options) SessionBytesMax() int {
 	o = o.WithDefaults()

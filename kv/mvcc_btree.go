@@ -91,8 +91,9 @@ func commonPrefix[A, B string | []byte](a A, b B) int {
 	return n
 }
 
-// abbreviate returns the eight bytes of key after the first skip, padded with zeros. If two
-// abbreviations differ, they compare like their keys.
+// abbreviate skips the given number of bytes of key, and returns the next eight as a big-endian
+// number, padded with zeros. For keys that agree in the skipped bytes, unequal results compare like
+// the keys.
 func abbreviate(key []byte, skip uint16) uint64 {
 	if len(key) >= int(skip)+8 {
 		return binary.BigEndian.Uint64(key[skip:])
@@ -160,9 +161,9 @@ func (l *leaf) remove(at int) {
 	l.n--
 }
 
-// setPrefixLen sets the length of the prefix that the leaf's keys share to common, and recomputes
-// their abbreviations (the eight bytes after the prefix). That reads all keys, so it is skipped if
-// the prefix has grown by fewer than four bytes.
+// setPrefixLen records that the leaf's keys share a prefix of the length given by common, and
+// recomputes their abbreviations (the eight bytes after the prefix). That reads all keys, so it
+// does nothing if the prefix has grown by fewer than four bytes.
 func (l *leaf) setPrefixLen(p cellPages, common int) {
 	if common >= int(l.prefixLen) && common < int(l.prefixLen)+4 {
 		return
@@ -267,7 +268,8 @@ func (t *btree) insert(key []byte, number uint32) {
 	c.keys++
 }
 
-// split splits the full child b.children[at], whose key bounds are f, before key is inserted.
+// split splits the full node b.children[at] in two, so that key can be inserted afterwards. f holds
+// the bounds of that node's keys.
 func (t *btree) split(b *branch, at int, key []byte, f fences) {
 	left := &b.children[at]
 	t.copyOnWrite(left)
@@ -365,8 +367,8 @@ func (t *btree) descend(key []byte, change int) *leaf {
 	return c.leaf
 }
 
-// merge merges b.children[at] with a neighbor if the result is at most three quarters full. It
-// reports whether it did.
+// merge merges b.children[at] with a neighbor if the result is at most three quarters full, and
+// reports whether it did. f holds the bounds of b's keys.
 func (t *btree) merge(b *branch, at int, f fences) bool {
 	const most = branchChildren * 3 / 4
 	switch {

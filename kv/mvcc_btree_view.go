@@ -17,11 +17,13 @@ type view struct {
 	pinnedRevision uint64 // the versions of this and later revisions are retained
 }
 
-// pinNothing is the pinned revision of a view that needs nothing from the history.
+// pinNothing is passed to openView instead of a revision, if the history need not keep compacted
+// versions for that view.
 const pinNothing = math.MaxUint64
 
-// openView returns a view for reading at a revision, or at the newest one if revision is 0. Until
-// closeView, the history keeps the versions that the read needs, up to retainedBytesMax.
+// openView returns a view of the B-tree for reading at a revision, or at the newest one if revision
+// is 0. Until closeView, the history keeps the versions that the read needs even if they are
+// compacted, up to retainedBytesMax. With the revision pinNothing it keeps none.
 func (s *store) openView(revision uint64) *view {
 	tree := &s.btree
 	tree.mu.Lock()
@@ -74,7 +76,7 @@ func (v *view) count(keys *keySpan, m *meter) uint64 {
 	return uint64(count - v.rank(keys.from, m))
 }
 
-// rank returns the number of live keys below key.
+// rank returns the number of live keys that sort before key, and charges the search to m.
 func (v *view) rank(key []byte, m *meter) int {
 	m.chargeSearch(key)
 	below := 0

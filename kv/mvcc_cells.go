@@ -51,9 +51,9 @@ func (c *cellPool) allocate(oldestView uint64) uint32 {
 	return c.next - 1
 }
 
-// clearFreed sets up to steps freed cells to nil, so that the garbage collector can free their
-// versions. It stops at a cell that an open B-tree view may still read; oldestView is the
-// generation of the oldest such view. It reports whether more may be left.
+// clearFreed sets freed cells to nil, so that the garbage collector can free their versions; steps
+// is the most cells to clear. It stops at a cell that an open B-tree view may still read;
+// oldestView is the generation of the oldest such view. It reports whether more may be left.
 func (c *cellPool) clearFreed(oldestView uint64, steps int) (more bool) {
 	for ; steps > 0; steps-- {
 		number := c.free.nextToClean(oldestView)

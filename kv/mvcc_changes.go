@@ -6,8 +6,8 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// ErrReleased is the error of a ChangeReader whose machine was released. The machine that replaces
-// it has the later changes.
+// ErrReleased is the error of a ChangeReader whose Machine was emptied by Machine.Release, to make
+// way for a snapshot. The Machine that replaces it has the later changes.
 var ErrReleased = errors.New("kv: the machine was released")
 
 // Change is one write to a key, as watchers see it. All watchers share it, so neither it nor its
@@ -44,9 +44,9 @@ type ChangeReader struct {
 // concurrent use.
 func (m *Machine) Changes(after uint64) (ChangeReader, error) { return m.changes(after, false) }
 
-// RetainedChanges is like Changes, but also accepts a value of after that is one below the
-// compaction floor, if this node still has the changes made at the floor (see OldestChange). One
-// node may have them while another with the same state does not.
+// RetainedChanges is like Changes, but can also start with the changes made at the compaction floor
+// itself (after = floor-1), if this node still has them; see OldestChange. One node may have them
+// while another with the same state does not.
 func (m *Machine) RetainedChanges(after uint64) (ChangeReader, error) { return m.changes(after, true) }
 
 // OldestChange returns the first revision of which this node has all changes. That is the
@@ -62,8 +62,8 @@ func (m *Machine) OldestChange() uint64 {
 func (m *Machine) changes(after uint64, retained bool) (ChangeReader, error) {
 	r := ChangeReader{machine: m, after: after, end: m.history.applied.Load().end}
 	r.next = m.history.search(after, r.end)
-	// Check the compaction floor after the search, which treats writes that were trimmed meanwhile
-	// as too old.
+	// Check the compaction floor after the search, not before: if writes are trimmed during the
+	// search, it silently skips them.
 	if m.Released() {
 		r.err = ErrReleased
 	} else if floor := m.compacted(); after < floor && (!retained || after+1 < m.OldestChange()) {
@@ -145,8 +145,9 @@ func (m *Machine) NextChanges() (r ChangeReader, revision uint64) {
 	return ChangeReader{machine: m, after: c.revision, next: c.end, end: c.end}, c.revision
 }
 
-// search returns the position of the first write after a revision, or end if there is none. It
-// gallops backwards from end, because most readers are near the end.
+// search returns the history position of the first write after a revision. It considers the
+// positions below end, and returns end if there is no such write. It searches backwards in doubling
+// steps, because most readers are near the end.
 func (h *history) search(revision, end uint64) uint64 {
 	isAfter := func(number uint64) bool {
 		now, _ := h.load(number)

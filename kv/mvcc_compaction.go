@@ -23,7 +23,8 @@ type historySegment struct {
 	firstMillis, lastMillis uint64 // log time of its first and its last batch
 }
 
-// segmentsMin is the least number of segments in a history that has reached its size or age limit.
+// segmentsMin sets the granularity of automatic compaction: a new historySegment starts once the
+// last one has reached 1/segmentsMin of the history's size limit or age limit.
 const segmentsMin = 128
 
 // Compacted returns the compaction floor: the oldest readable revision. Safe for concurrent use.
@@ -45,7 +46,8 @@ func (m *Machine) historyMillis() uint64 {
 	return m.logMillis - m.segments[0].firstMillis
 }
 
-// HistoryBytesMax returns the size above which the history is compacted at present. Safe for
+// HistoryBytesMax returns the size above which the history is compacted. With
+// Limits.HistorySpareBytes it depends on how much memory the live data leaves unused. Safe for
 // concurrent use.
 func (m *Machine) HistoryBytesMax() uint64 {
 	l := m.Limits()
@@ -60,8 +62,8 @@ func (l *Limits) historyBytesMax(dataBytes uint64) uint64 {
 	// A snapshot pins the history that existed when it began, and the live history may be replaced
 	// completely before the snapshot is written. So the history gets half of the unused memory.
 	spare := min(l.HistorySpareBytes, (l.MemoryBytes-min(l.MemoryBytes, dataBytes))/2)
-	// Even a full store keeps some history. HistoryBytes is capped, because it may have been chosen
-	// for a larger machine.
+	// Keep some history even if the data leaves no memory unused. HistoryBytes is capped at an
+	// eighth of the memory, because it may have been chosen for a larger server.
 	return max(spare, min(l.HistoryBytes, l.MemoryBytes/8))
 }
 
@@ -82,8 +84,8 @@ const floorBytesMax = 8 << 20
 // from the compacted revision. These writes are not part of the state or of snapshots.
 func (s *store) retainFloorWrites() bool {
 	floor := s.floor.Load()
-	// Clients watch from the revision of their last read. So the newest revision is kept whatever
-	// its size, unless a client has compacted it.
+	// Clients watch from the revision of their last read. So the writes of the newest revision are
+	// kept whatever their size, unless a client has compacted that revision.
 	newest := floor == s.revision.Load() && floor > s.requestedFloor.Load()
 	if !newest && s.retainedBytes > s.historyBytes+s.unsegmentedBytes+floorBytesMax {
 		s.incompleteFloor.Store(floor)
@@ -91,7 +93,8 @@ func (s *store) retainFloorWrites() bool {
 	return s.incompleteFloor.Load() < floor
 }
 
-// compact raises the compaction floor to a committed revision. The first call starts the history.
+// compact raises the compaction floor, the oldest readable revision, to a committed revision. It
+// never lowers the floor. The first call turns on the MVCC history, which state version 1 lacks.
 func (s *store) compact(revision uint64) {
 	if s.floor.Load() == noHistory {
 		s.unsegmentedBytes = 0
@@ -119,9 +122,10 @@ func (m *Machine) highestFloor() uint64 {
 	return revision
 }
 
-// autoCompact raises the compaction floor until the history is at most bytesMax large and millisMax
-// old. It first adds the writes of the batch that was applied at log time now to the history's
-// segments. If either limit is zero, no history is kept.
+// autoCompact adds the writes of the batch that was applied at log time now to the history's
+// segments. It then raises the compaction floor until the history has at most bytesMax bytes and is
+// at most millisMax old, but not above highestFloor. With Limits.HistorySpareBytes, the newest
+// Limits.HistoryBytes do not expire by age. If bytesMax or millisMax is zero, no history is kept.
 func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 	revision := m.revision.Load()
 	if bytesMax == 0 || millisMax == 0 {
@@ -150,9 +154,9 @@ func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 	m.compact(min(floor, m.highestFloor()))
 }
 
-// mergeSegments bounds the number of segments in a history that does not expire by age, where a
-// write every few seconds would add a segment each time. It merges the two adjacent segments with
-// the fewest bytes.
+// mergeSegments merges the two adjacent history segments with the fewest bytes, if there are more
+// than 2*segmentsMin. A history that does not expire by age needs this bound, since a write every
+// few seconds would add a segment each time.
 func (s *store) mergeSegments() {
 	if len(s.segments) <= 2*segmentsMin {
 		return
@@ -169,8 +173,8 @@ func (s *store) mergeSegments() {
 }
 
 // extendSegments adds the writes since its last call, up to revision, to the history's last
-// segment. It first starts a new segment if the last one holds bytesMax bytes, or is millisMax old
-// at log time now.
+// segment. It first starts a new segment if the last one holds bytesMax bytes or is millisMax old
+// at log time now, unless there are segmentsMax already.
 func (s *store) extendSegments(revision, now, bytesMax, millisMax uint64) {
 	last := len(s.segments) - 1
 	if newest := s.floor.Load(); last < 0 && revision == newest || last >= 0 && revision == s.segments[last].revision {

@@ -28,8 +28,8 @@ const (
 	defragShrinkFactor  = 3       // a full pass is due at a third of the peak size
 	defragGarbageFactor = 4       // repacking is due when a quarter of the packed bytes is garbage
 	defragGainBytesMin  = 4 << 20 // the least gain that justifies a pass
-	// defragStableCalls is for how many Maintain calls the store must have stopped shrinking. Data
-	// that is about to be deleted is not worth copying.
+	// defragStableCalls is the number of Maintain calls for which the store must not have shrunk
+	// before defragmentation starts. Data that is about to be deleted is not worth copying.
 	defragStableCalls = 32
 
 	packBlockBytes  = 32 << 10 // size of a shared block, which fills one Go heap span
@@ -60,9 +60,10 @@ func (d *defragmenter) beginIfDue(size int64) bool {
 // size returns the bytes of live data plus history.
 func (s *store) size() int64 { return s.dataBytes + int64(s.retainedBytes) }
 
-// defragment copies the versions of about steps keys into shared blocks, if a pass is due or in
-// progress. It reports whether the pass has more to do. It must not be called during a snapshot,
-// which would keep the originals alive.
+// defragment continues a defragmentation pass, or starts one if that is due. It visits about as
+// many keys as the parameter steps says, and copies their versions into shared blocks of memory. It
+// reports whether the pass has more to do. It must not be called during a snapshot, which would
+// keep the originals alive.
 func (s *store) defragment(steps int) (more bool) {
 	d := &s.defrag
 	if !d.active && !d.beginIfDue(s.size()) {

@@ -17,12 +17,12 @@ type history struct {
 	applied    atomic.Pointer[appliedWrites]
 }
 
-// appliedWrites marks the end of the writes of completely applied log entries, with the store's
-// revision at that point.
+// appliedWrites is how far ChangeReaders may read. end is the history position after the last write
+// of the last completely applied log entry, and revision is the store's revision at that point.
 type appliedWrites struct{ end, revision uint64 }
 
-// publish makes all writes so far visible to ChangeReaders. revision is at least that of the last
-// write.
+// publish makes all writes so far visible to ChangeReaders. revision is the store's revision, which
+// is at least that of the last write.
 func (h *history) publish(revision uint64) {
 	if c := h.applied.Load(); c == nil || *c != (appliedWrites{h.end, revision}) {
 		h.applied.Store(&appliedWrites{h.end, revision})
@@ -68,8 +68,8 @@ func (h *history) extend(old *historyBlocks) *historyBlocks {
 		skip := (h.begin - old.first) / blockWrites
 		next.first = old.first + skip*blockWrites
 		next.list, next.dropped = old.list[skip:], old.dropped+int(skip)
-		// Copy the list only once half of its array is dropped blocks. That amortizes the copy of
-		// up to 40,000 blocks.
+		// Dropped blocks stay in memory until the list is copied to a new array. The list may have
+		// 40,000 blocks, so copy it only once the dropped ones are half of the array.
 		if next.dropped >= len(next.list) {
 			next.list, next.dropped = slices.Clone(next.list), 0
 		}
@@ -133,8 +133,9 @@ func (w *historyWindow) predecessor(v *version) *version {
 	return w.blocks.list[at/blockWrites][at%blockWrites].replaced.Load()
 }
 
-// dropTrimmed frees the trimmed writes, including those that a snapshot had kept. It drops the
-// blocks that hold nothing else, and clears the rest.
+// dropTrimmed frees the writes that were trimmed from the history, including those that a snapshot
+// had kept in memory. It drops the blocks that hold only such writes, and sets the remaining
+// trimmed writes to nil.
 func (h *history) dropTrimmed() {
 	old := h.blocks.Load()
 	if old == nil {
@@ -150,8 +151,9 @@ func (h *history) dropTrimmed() {
 	h.blocks.Store(next)
 }
 
-// shrink drops the blocks of trimmed writes if those are the majority, instead of waiting for the
-// next extend. It must not be called during a snapshot.
+// shrink frees the history's blocks of trimmed writes if there are more than two blocks and most of
+// their writes are trimmed. Otherwise they are freed only when extend adds a block. It must not be
+// called during a snapshot.
 func (h *history) shrink() {
 	if b := h.blocks.Load(); b != nil && len(b.list) > 2 && h.begin-b.first > h.end-h.begin {
 		h.dropTrimmed()

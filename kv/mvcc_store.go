@@ -30,11 +30,12 @@ type store struct {
 	lostRevision atomic.Uint64
 
 	floor atomic.Uint64 // the oldest readable revision, or noHistory
-	// incompleteFloor is the latest compaction floor for which this node has dropped, or never had,
-	// writes made at exactly that revision; see retainFloorWrites. It is set before the first of
-	// those writes is trimmed.
+	// incompleteFloor is the latest compaction floor whose own writes (those made at exactly that
+	// revision) this node has dropped or never had. A watch cannot start at such a floor; see
+	// retainFloorWrites. It is set before the first of those writes is trimmed.
 	incompleteFloor atomic.Uint64
-	// requestedFloor is the revision of the last Compact command; see CompactedByRequest.
+	// requestedFloor is the revision of the last Compact command from a client; see
+	// CompactedByRequest.
 	requestedFloor atomic.Uint64
 	// The writes after watchRevision stay in memory for watchers, until the history's puts exceed
 	// watchBytesMax bytes; see RetainChanges.
@@ -66,8 +67,8 @@ type store struct {
 	options      Options
 }
 
-// retainedBytesMax bounds the history that is kept below the compaction floor for range reads in
-// progress. A read that would need more fails, and is retried if it asked for the newest revision.
+// retainedBytesMax bounds the bytes of compacted history that are kept for range reads in progress.
+// A read that would need more fails, and is retried if it asked for the newest revision.
 const retainedBytesMax = 64 << 20
 
 func (s *store) init(o Options) {
@@ -180,9 +181,10 @@ func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64
 	return now
 }
 
-// nextVersion creates the version that follows old, which is nil for a new key. It shares the
-// memory of old if the write keeps the value or deletes the key: such a command is small, and must
-// not allocate in proportion to the size of the item.
+// nextVersion creates the version that follows old, which is nil for a new key. If the write keeps
+// the value or deletes the key, it shares the memory of old, unless a copy would take at most
+// sharedBytesMin bytes. Such a command is small, and must not allocate in proportion to the size of
+// the item.
 func (s *store) nextVersion(h versionHeader, old *version, key, value []byte) *version {
 	s.meter.charge(versionWork)
 	if old != nil && len(key)+len(value) > sharedBytesMin && (h.deleted || old.hasValue(value)) {
@@ -250,7 +252,8 @@ func (s *store) create(at *keyLocation, now *version) {
 	s.shards[at.shard].insert(at.tag, at.cellID)
 }
 
-// insert allocates a cell for v and adds it to the B-tree. The caller holds the B-tree's lock.
+// insert allocates a cell, the pointer to a key's newest version, for the new key of v. It adds the
+// key to the B-tree, and sets at.cellID. The caller holds the B-tree's lock.
 func (s *store) insert(at *keyLocation, v *version) {
 	at.cellID = s.cells.allocate(s.btree.oldestView())
 	s.cells.at(at.cellID).Store(v)
@@ -314,9 +317,10 @@ func (s *store) commit(revision uint64) {
 	s.trimHistory(commitTrimMax)
 }
 
-// trimHistory frees up to the given number of the oldest writes. It stops at the first write that
-// is above the compaction floor, or that a range read or a watcher still needs. Trimming a delete
-// also purges the key's tombstone. It reports whether more writes can be trimmed.
+// trimHistory frees the oldest writes of the history, at most as many as the parameter writes says.
+// It stops at the first write that is above the compaction floor, or that a range read or a watcher
+// still needs and that fits their memory limits. Trimming a delete also purges the key's tombstone.
+// It reports whether more writes can be trimmed.
 func (s *store) trimHistory(writes int) (more bool) {
 	h := &s.history
 	for ; h.begin < h.end; writes-- {
@@ -399,8 +403,8 @@ func (s *store) get(key []byte) (*version, uint64) {
 	v := newest
 	for v.modRevision > revision {
 		if revision = s.revision.Load(); newest.modRevision <= revision {
-			// Return the version's own revision, not the store's: the key may have been written
-			// again at or before the store's revision.
+			// The newest version that was found has been committed meanwhile. Return it with its
+			// own revision, because by the store's revision the key may have been written again.
 			v, revision = newest, newest.modRevision
 			break
 		}

@@ -41,7 +41,8 @@ type sharedVersion struct {
 	leaseID uint64
 }
 
-// sharedBytesMin is the length of key and value up to which a copy is cheaper than a pointer.
+// sharedBytesMin is the total length of key and value up to which a new version copies them. Above
+// it, pointing to those of the previous version (a sharedVersion) is cheaper.
 const sharedBytesMin = 64
 
 // neverExisted is the predecessor of a key's first version: a tombstone at revision 0.
@@ -114,7 +115,8 @@ func (v *version) setHeader(h versionHeader, keyBytes, valueBytes int) {
 	}
 }
 
-// owner returns the version whose block holds the key and the value.
+// owner returns the version whose allocation holds v's key and value: v itself, unless v is a
+// sharedVersion.
 func (v *version) owner() *version {
 	if v.shared() {
 		return (*sharedVersion)(unsafe.Pointer(v)).owner
@@ -193,7 +195,8 @@ func (v *version) words() []uint64 {
 		(versionHeadBytes+v.keyBytes()+v.valueBytes()+7)/8+int(bit(v.numberAndValue&leasedFlag != 0)))
 }
 
-// packInto copies the version into dst, a part of a shared block with the length of v.words().
+// packInto copies the version into dst, and returns the copy. dst is part of a block of memory that
+// the defragmenter fills with many versions, and has the length of v.words().
 func (v *version) packInto(dst []uint64) *version {
 	copy(dst, v.words())
 	copied := (*version)(unsafe.Pointer(unsafe.SliceData(dst)))

@@ -38,9 +38,9 @@ type Range struct {
 
 // RangeResult holds the keys that a Range selected, all read at one revision.
 type RangeResult struct {
-	// Revision is the revision that was read. To get the next page of the same state, read at this
-	// revision with Key set to the last key plus "\x00", or with Reverse with End set to the last
-	// key.
+	// Revision is the revision that was read. To get the next page of the same state, read again at
+	// this revision, with Range.Key set to the last key plus "\x00". For a reverse range, set
+	// Range.End to the last key instead.
 	Revision uint64
 	Items    []KeyValue
 	// Count is the number of keys in the range, whatever the limits.

@@ -17,8 +17,8 @@ type scan struct {
 	view    *view
 	result  RangeResult
 
-	// undoEnd is the history position before which the writes are not yet undone in the key count;
-	// see undoChanges.
+	// undoEnd is where undoChanges continues. It walks the history backwards, and has already
+	// corrected the key count for the writes from this position on.
 	undoEnd  uint64
 	deletes  bool // a key of the range was deleted after the revision
 	counted  bool
@@ -35,7 +35,8 @@ type scan struct {
 // prefetcher.
 const prefetchKeys = 32
 
-// begin starts the scan of a range. The view must stay open until run has returned true.
+// begin starts a scan of r at the given revision, and charges its work to m. The B-tree view v must
+// stay open until run has returned true.
 func (c *scan) begin(v *view, r *Range, revision uint64, m *meter) {
 	*c = scan{request: *r, keys: r.span(), view: v, result: RangeResult{Revision: revision}}
 	if !c.keys.isEmpty() {
@@ -82,7 +83,8 @@ func (c *scan) undoChanges(h *history, m *meter) (done bool) {
 	return true
 }
 
-// seek positions the iterator at the first key, and allocates the items.
+// seek positions the iterator at the range's first key, or its last for a reverse scan, and
+// allocates the result's items.
 func (c *scan) seek(m *meter) {
 	r := &c.request
 	c.itemsMax = int(c.result.Count)
@@ -144,7 +146,8 @@ func (c *scan) fetch() bool {
 	return c.fetched > 0
 }
 
-// add appends a key to the result, unless that would exceed Range.BytesMax.
+// add appends a key to the result. It returns false instead if that would exceed Range.BytesMax,
+// except that the first item always fits.
 func (c *scan) add(v *version, m *meter) bool {
 	item := KeyValue{v.key(), v.item()}
 	if c.request.KeysOnly {
@@ -155,7 +158,8 @@ func (c *scan) add(v *version, m *meter) bool {
 		return false
 	}
 	if n := len(c.result.Items); n == cap(c.result.Items) {
-		// Grow once, extrapolating from the items so far. append would copy them repeatedly.
+		// Grow the slice to the number of items that will probably fit into BytesMax, estimated
+		// from the size of those so far. append would copy the items repeatedly.
 		fit := float64(c.request.BytesMax) / float64(c.bytes) * float64(n) * 1.125
 		more := int(min(max(fit, 2*float64(n)), float64(c.itemsMax))) - n
 		c.result.Items = slices.Grow(c.result.Items, more)

@@ -10,7 +10,7 @@ import (
 // hash distinguishes a retry from another command with the same sequence number or request key.
 type storedResult struct {
 	sequence uint64
-	// identifies the command; see Machine.commandHash
+	// commandHash identifies the command; see Machine.commandHash.
 	commandHash                                    uint64
 	revision, createRevision, modRevision, version uint64
 	status                                         Status // OK or ConditionFailed
@@ -26,7 +26,8 @@ type storedResult struct {
 // flags encodes the stored result's booleans as one byte, for snapshots and hashes.
 func (o *storedResult) flags() byte { return byte(bit(o.existed) | bit(o.txn)<<1 | bit(o.leased)<<2) }
 
-// setFlags is the inverse of flags. It returns false for an impossible combination.
+// setFlags sets the stored result's booleans from a byte that the method flags encoded. It returns
+// false for an impossible combination.
 func (o *storedResult) setFlags(flags byte) bool {
 	o.existed, o.txn, o.leased = flags&1 != 0, flags&2 != 0, flags&4 != 0
 	return flags <= 5
@@ -69,12 +70,14 @@ type session struct {
 	nonce [NonceBytes]byte
 	// floor is the lowest sequence number that is not acknowledged. It starts at 1 and never falls.
 	floor uint64
-	// ring holds each stored result at its sequence number modulo len(ring). The length is a power
-	// of two, and no more than Options.SessionWindow needs. An element counts as empty if its
-	// number is below floor or is not the one looked up, so raising floor needs no cleanup.
+	// ring is a ring buffer that holds each stored result at its sequence number modulo len(ring).
+	// The length is a power of two, and no more than Options.SessionWindow needs. An element counts
+	// as empty if its sequence number is acknowledged (below the field floor) or is not the one
+	// looked up, so an acknowledgement needs no cleanup.
 	ring []storedResult
-	// ringCapture is the number of snapshots started (sessionTable.captures) when ring was last
-	// copied or created. If that number has grown since, a snapshot may share the ring.
+	// ringCapture is the number of snapshots started (sessionTable.captures) when the session's
+	// buffer of stored results (ring) was last copied or created. If that number has grown since, a
+	// snapshot may share the buffer.
 	ringCapture uint64
 	// older and newer link the entries in LRU order, with -1 at both ends. In a free entry, newer
 	// is the next free one.
@@ -185,7 +188,7 @@ func (t *sessionTable) open(nonce [NonceBytes]byte, sessionsMax int) (id uint64,
 	return t.lastID, false
 }
 
-// add inserts a session as the most recently used one.
+// add inserts a session as the most recently used one, and returns its index in t.entries.
 func (t *sessionTable) add(s session) int32 {
 	entry := t.free
 	if entry >= 0 {

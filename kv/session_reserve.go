@@ -1,7 +1,7 @@
 package kv
 
-// ringLengthFree is how many results any session may keep without a reservation. That is 15 MB for
-// the default number of sessions.
+// ringLengthFree is how many stored results any session may keep without reserving memory through
+// ReserveResult. For the default number of sessions, that is 15 MB in total.
 const ringLengthFree = 64
 
 // ReserveResult is admission control for the node that proposes a command. It reserves memory for

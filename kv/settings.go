@@ -42,8 +42,9 @@ const LongKeysVersion = 4
 // longer keys and values than the configured Options. Safe for concurrent use.
 func (m *Machine) Bounds() Options { return m.options.extendedBy(m.Version(), m.Limits().ValueBytes) }
 
-// extendedBy returns the options with their bounds raised to what the replicated state allows:
-// longer keys from state version LongKeysVersion on, and values of valueBytes (Limits.ValueBytes).
+// extendedBy returns the options with their bounds raised to what the replicated state allows. Keys
+// may have KeyBytesLimit bytes if version is at least LongKeysVersion, and values may have
+// valueBytes, which is the state's Limits.ValueBytes.
 func (o Options) extendedBy(version, valueBytes uint64) Options {
 	o.ValueBytesMax = max(o.ValueBytesMax, int(valueBytes))
 	if version >= LongKeysVersion {
@@ -61,7 +62,8 @@ func (m *Machine) LogTime() uint64 { return m.settings.published.logMillis.Load(
 // must keep log time advancing while there are any. Safe for concurrent use.
 func (m *Machine) RequestKeys() int { return int(m.settings.published.requests.Load()) }
 
-// publish makes the settings visible to readers.
+// publish copies the settings to s.published, where other goroutines read them. requests is the
+// number of stored request keys (idempotency keys).
 func (s *settings) publish(requests uint64) {
 	p := &s.published
 	if p.requests.Load() != requests {
@@ -115,8 +117,8 @@ func (m *Machine) compactTo(revision uint64) Result {
 	case revision < m.Compacted():
 		return m.result(Compacted)
 	}
-	// A leader's own compaction for disk space has no batch id, and does not count as a client's
-	// request.
+	// A compaction that the leader proposes itself, to free disk space, has no batch id. Only a
+	// client's compaction counts for CompactedByRequest.
 	if m.entry.id.Node != 0 {
 		m.requestedFloor.Store(revision)
 	}

@@ -12,15 +12,16 @@ type Limits struct {
 	HistoryBytes, HistoryMillis uint64
 	// TxnOperations is the most compares and operations in a transaction, 1..TxnOperationsLimit.
 	TxnOperations uint64
-	// RequestKeys is the most request keys that are stored at a time, 0..RequestKeysLimit. Each is
-	// kept for RequestKeyMillis of log time. At the limit, new request keys are refused.
+	// RequestKeys is the most request keys (idempotency keys) that are stored at a time,
+	// 0..RequestKeysLimit. Each is kept for RequestKeyMillis of log time. At the limit, writes with
+	// a new request key are refused.
 	RequestKeys, RequestKeyMillis uint64
 	// Leases is the most leases at a time, 0..LeasesLimit; further grants are refused.
 	// LeaseMillisMin is the shortest time to live of a lease, 1..LeaseMillisMax.
 	Leases, LeaseMillisMin uint64
-	// ValueBytes is the maximum size of a value if it is above Options.ValueBytesMax, and is at
-	// most ValueBytesLimit. Like Leases and LeaseMillisMin it exists from state version 3 on.
-	// SetLimits leaves all three unchanged if LeaseMillisMin is 0.
+	// ValueBytes raises the maximum size of a value, if it is above Options.ValueBytesMax. It is at
+	// most ValueBytesLimit. Like Leases and LeaseMillisMin it exists from state version 3 on. A
+	// SetLimits command whose LeaseMillisMin is 0 leaves all three unchanged.
 	ValueBytes uint64
 
 	// HistorySpareBytes lets the history grow beyond HistoryBytes, up to this size, in memory that
@@ -128,7 +129,7 @@ func (l *Limits) addedIn(version uint64) []*uint64 {
 	return nil
 }
 
-// copyAddedIn copies the limits that a state version introduced.
+// copyAddedIn sets the limits that the given state version introduced to their values in from.
 func (l *Limits) copyAddedIn(from *Limits, version uint64) {
 	values := from.addedIn(version)
 	for i, limit := range l.addedIn(version) {

@@ -182,16 +182,18 @@ func (s *Snapshot) payloadBytes(kind chunkKind) int {
 	case leasesChunk:
 		return min(ChunkBytes, len(s.leases.records)*leaseRecordBytes)
 	case itemsChunk:
-		// The remaining data size is a generous estimate, because it counts more overhead for a key
-		// than an item's header takes. It can still reach 0 early: the items are the keys as of the
-		// compaction floor, which may be larger than the newest ones.
+		// Estimate the items that are left as the store's data size minus what is written. That is
+		// usually too much, because the data size counts more overhead for a key than an item's
+		// header takes. It can still reach 0 early: the items are the keys as of the compaction
+		// floor, which may be larger than the newest ones.
 		return int(min(ChunkBytes, s.dataBytes-min(s.dataBytes, s.itemBytes)+uint64(len(s.value))))
 	default:
 		return len(s.meta.Cluster) + ChunkBytes/1024
 	}
 }
 
-// appendPayload appends the payload of a chunk, keeping len(dst) at or below end.
+// appendPayload appends the payload of the next chunk, which is of the given kind. end is the
+// length that dst must not exceed.
 func (s *Snapshot) appendPayload(kind chunkKind, dst []byte, end int) []byte {
 	switch kind {
 	case headerChunk:
@@ -318,7 +320,8 @@ func appendItemHead(dst []byte, v *version) []byte {
 	return append(appendLease(dst, v), v.key()...)
 }
 
-// appendValue appends as much of s.value as fits, and sets s.value to nil if nothing is left.
+// appendValue appends as much of s.value, the unwritten rest of the current value, as keeps
+// len(dst) at or below end. It sets s.value to nil if nothing is left.
 func (s *Snapshot) appendValue(dst []byte, end int) []byte {
 	n := min(len(s.value), end-len(dst))
 	dst = append(dst, s.value[:n]...)

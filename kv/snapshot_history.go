@@ -22,8 +22,8 @@ import (
 const (
 	segmentBytes   = 4 * 8
 	writeHeadBytes = 2*4 + 8
-	// segmentsMax is the most segments in a history. It is reached only if the history limits
-	// change: otherwise a full history has far fewer.
+	// segmentsMax is the most segments (see historySegment) in a history. It is reached only if the
+	// history limits change: otherwise a full history has far fewer.
 	segmentsMax = 8 * segmentsMin
 
 	deletedLength = math.MaxUint32
@@ -37,7 +37,8 @@ type historyCapture struct {
 	segments []historySegment
 }
 
-// captureHistory captures the history for a snapshot. It copies the segments, but no writes.
+// captureHistory captures the MVCC history for a snapshot. It copies only the summaries
+// (historySegment), and shares the writes.
 func (s *store) captureHistory() historyCapture {
 	c := s.currentHistory()
 	c.segments = slices.Clone(c.segments)
@@ -59,8 +60,8 @@ func (s *store) currentHistory() historyCapture {
 	return c
 }
 
-// atFloor follows a version of the snapshot's revision back to the key's version at the compaction
-// floor. It returns nil if the key did not exist there.
+// atFloor takes v, a key's version at the snapshot's revision, and returns that key's version at
+// the compaction floor. It returns nil if the key did not exist then.
 func (c *historyCapture) atFloor(v *version) *version {
 	for v != nil && v.modRevision > c.floor {
 		v = c.predecessor(v)
@@ -90,8 +91,9 @@ func appendWriteHead(dst []byte, v *version) []byte {
 	return append(appendLease(dst, v), v.key()...)
 }
 
-// restoreHistory reads the history chunk and starts the history at its floor. It returns the reason
-// if the chunk is invalid, and otherwise "".
+// restoreHistory reads a snapshot's history chunk, and sets the store's revision to the compaction
+// floor in it, from where the writes are replayed. revision is the snapshot's revision, which the
+// history must not exceed. It returns the reason if the chunk is invalid, and otherwise "".
 func (s *store) restoreHistory(c *cursor, revision uint64) (why string) {
 	if n := len(c.rest()) - 8; n < 0 || n%segmentBytes != 0 || n/segmentBytes > segmentsMax {
 		return "history of another length"
@@ -148,7 +150,8 @@ func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why strin
 func (s *store) commitRestored() {
 	if s.restoringRevision != 0 {
 		s.commit(s.restoringRevision)
-		// Discard the byte count, which the restored segments already include.
+		// Reset unsegmentedBytes: the history segments read from the snapshot already count the
+		// replayed writes.
 		s.restoringRevision, s.unsegmentedBytes = 0, 0
 	}
 }

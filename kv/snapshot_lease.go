@@ -39,8 +39,8 @@ func (l *leaseTable) capture() leasesCapture {
 	return leasesCapture{l.seed, len(l.slots), slices.Clone(l.records)}
 }
 
-// sort orders the leases by id and drops the free slots. It runs on the snapshot's goroutine, so
-// that it does not delay the writer.
+// sort orders the captured leases by id, and drops the unused records, whose id is 0. It runs on
+// the snapshot's goroutine, so that it does not delay the writer.
 func (c *leasesCapture) sort() {
 	slices.SortFunc(c.records, func(a, b leaseRecord) int { return cmp.Compare(a.id, b.id) })
 	c.records = c.records[len(c.records)-c.count:]
@@ -50,7 +50,7 @@ func (c *leasesCapture) appendSettings(dst []byte, l *Limits) []byte {
 	return appendUint64s(dst, l.Leases, l.LeaseMillisMin, l.ValueBytes, c.seed, uint64(c.count))
 }
 
-// appendLeases appends the next leases, as long as len(dst) stays at or below end.
+// appendLeases encodes the next leases of the snapshot, as many as keep len(dst) at or below end.
 func (c *leasesCapture) appendLeases(dst []byte, end int) []byte {
 	n := min(len(c.records), (end-len(dst))/leaseRecordBytes)
 	for _, t := range c.records[:n] {
@@ -103,7 +103,7 @@ func (l *leaseTable) digest(d *digest) {
 	d.numbers(l.seed, uint64(len(l.slots)), sum)
 }
 
-// appendLease appends the lease of an item or write, if it has one.
+// appendLease appends the lease id of v to a snapshot's record of v, if v has a lease.
 func appendLease(dst []byte, v *version) []byte {
 	if lease := v.lease(); lease != 0 {
 		return binary.LittleEndian.AppendUint64(dst, lease)
@@ -113,8 +113,8 @@ func appendLease(dst []byte, v *version) []byte {
 
 func (v *version) leaseAndKeyBytes() int { return v.keyBytes() + 8*int(bit(v.lease() != 0)) }
 
-// keyLength returns the key length field of an item or write. Its highest bit is set if the key has
-// a lease.
+// keyLength returns the key length field that a snapshot stores for v. Its highest bit is set if
+// the key has a lease.
 func keyLength(v *version) uint32 {
 	length := uint32(v.keyBytes())
 	if v.lease() != 0 {

@@ -6,9 +6,10 @@ const (
 	// than a cluster writes in months, and 9,000 gaps fit into the integers that a float64
 	// represents exactly.
 	RestoreGap = 1_000_000_000_000
-	// gapsRevisionMax is the revision above which a restore may skip only one RestoreGap. JSON
-	// clients that read numbers as float64 lose digits above 2^53. Half of that range is reserved
-	// for later restores, which must remain possible whatever was skipped before.
+	// gapsRevisionMax is the highest revision that a restore may reach by skipping several
+	// RestoreGaps; beyond it, a restore skips only one. JSON clients that read numbers as float64
+	// lose digits above 2^53. Half of that range is reserved for later restores, which must remain
+	// possible whatever was skipped before.
 	gapsRevisionMax = 1 << 52
 )
 

@@ -138,7 +138,8 @@ func (r *Restorer) insert(item versionHeader, key, value []byte) error {
 	return nil
 }
 
-// floor returns the revision at which the snapshot's items were read.
+// floor returns the revision as of which the snapshot stores its keys: its compaction floor or, in
+// version 1, its own revision.
 func (r *Restorer) floor() uint64 {
 	if r.version == 1 {
 		return r.header.revision

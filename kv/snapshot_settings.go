@@ -51,7 +51,8 @@ func (s *settingsCapture) appendSettings(dst []byte) []byte {
 	)
 }
 
-// appendNumbered appends the nonzero limits of version 4, each with its field number.
+// appendNumbered encodes, for a snapshot, the nonzero limits that state version 4 introduced, each
+// with its field number.
 func (l *Limits) appendNumbered(dst []byte) []byte {
 	for i, limit := range l.addedIn(4) {
 		if *limit != 0 {
@@ -96,7 +97,7 @@ func (s *settingsCapture) appendRequests(dst []byte, end int) []byte {
 	return dst
 }
 
-// appendOutcome appends an outcome without its sequence number.
+// appendOutcome encodes a command's stored result for a snapshot, without its sequence number.
 func appendOutcome(dst []byte, o *storedResult) []byte {
 	dst = appendUint64s(dst, o.commandHash, o.revision, o.createRevision, o.modRevision, o.version)
 	return append(dst, byte(o.status), o.flags())

@@ -32,9 +32,9 @@ const (
 	chunkFramingPart = 1024
 )
 
-// encodedBytes returns what a write in the history adds to a snapshot of the newest keys: its own
-// header, and the version that it replaced. The arguments are the version that the write created,
-// and the replaced one.
+// encodedBytes returns how many bytes a write in the history adds to a snapshot, compared with a
+// snapshot of only the newest keys: the write's header, the version that it replaced (was) and, for
+// a delete, the key and an item's header. now is the version that the write created.
 func encodedBytes(now, was *version) uint64 {
 	bytes := writeHeadBytes
 	if !was.deleted() {

@@ -11,7 +11,8 @@ import (
 type snapshotVersions struct {
 	// revision is the revision at which the snapshot was frozen.
 	revision uint64
-	// floor is the snapshot's compaction floor. A key that was deleted above it is still needed.
+	// floor is the snapshot's compaction floor. The snapshot holds the keys as of that revision, so
+	// it still needs a key that was deleted later.
 	floor     uint64
 	pages     []atomic.Pointer[[cellsPerPage]cell] // by cell number; allocated on first use
 	scannedTo atomic.Pointer[version]              // the last key that the scan has read
@@ -44,8 +45,9 @@ func (sv *snapshotVersions) save(number uint32, old *version) {
 	sv.count.Add(1)
 }
 
-// take returns the cell's version at the snapshot's revision, and drops the saved one. The result
-// may be a tombstone, and is nil if the key had no version then.
+// take returns the version that the cell with the given number had at the snapshot's revision, and
+// forgets the copy that save kept, if any. The result may be a tombstone, and is nil if the key had
+// no version then.
 func (sv *snapshotVersions) take(p cellPages, number uint32) *version {
 	v := p.at(number).Load()
 	// If the key was overwritten since the snapshot began, use the version that save kept.

@@ -87,8 +87,8 @@ type TxnResponse struct {
 	ReadsUnavailable bool
 }
 
-// OpResponse is the response of one operation; the fields of other kinds are zero. When reads are
-// unavailable, Range or Previous is nil.
+// OpResponse is the response of one operation; the fields of other kinds are zero. The field Range
+// or Previous is nil if that read is missing; see TxnResponse.ReadsUnavailable.
 type OpResponse struct {
 	Kind     OpKind
 	Deleted  uint64       // OpDelete: the number of keys

@@ -34,7 +34,8 @@ type txnOp struct {
 	response *OpResponse
 }
 
-// applyTxn starts a transaction, and applies as much of it as the current step allows.
+// applyTxn starts a transaction, and applies it until it is done or the work budget of the current
+// Continue call is used up.
 func (m *Machine) applyTxn(t *Txn) Result {
 	m.txn.start(m.revision.Load()+1, m.responses.wanted)
 	return m.stepTxn(t)
@@ -77,8 +78,10 @@ func (m *Machine) stepTxn(t *Txn) Result {
 	return m.commitTxn()
 }
 
-// listOps flattens the operations that r.branch selects into r.ops, in order, and allocates their
-// responses. bit is the position of t in r.branch, and advances with each nested transaction.
+// listOps appends the operations of the branches that the compares selected to r.ops, in order and
+// with nested transactions flattened. It allocates their responses unless response is nil. *bit is
+// the index of the bit in r.branch that says whether t's compares held; it advances with each
+// nested transaction.
 func (r *txnState) listOps(t *Txn, response *TxnResponse, bit *uint) {
 	r.listed = true
 	ops, succeeded := t.branch(r.branch, bit)

@@ -20,8 +20,8 @@ type compareProgress struct {
 
 // evaluateBranches evaluates the compares of a transaction and of the nested transactions in the
 // selected branches. All of them see the state before the transaction. It returns false if it had
-// to pause; the next call follows the known branches back to that point. *bit is the index of the
-// bit in txnState.branch that records whether t's compares held.
+// to pause; the next call starts at the top again, and skips the compares that are already decided.
+// *bit is the index of the bit in txnState.branch that records whether t's compares held.
 func (m *Machine) evaluateBranches(t *Txn, bit *uint) (done bool) {
 	r := &m.txn
 	if *bit == r.compares.decided {
@@ -74,7 +74,10 @@ func (m *Machine) evaluateCompares(compares []Compare, at *compareProgress) (hol
 	return true, true
 }
 
-// compareRange reports whether a compare is true of every key in its range.
+// compareRange reports whether a compare is true of every key in its range. An empty range counts
+// as one absent key, and the compare fails once the transaction has visited more than
+// TxnCompareKeysMax keys. done is false if it had to pause; the next call then resumes at
+// at.resumeKey.
 func (m *Machine) compareRange(c *Compare, at *compareProgress) (holds, done bool) {
 	s, found := spanOf(c.Key, c.End), at.resumeKey != nil
 	if found {
@@ -95,7 +98,7 @@ func (m *Machine) compareRange(c *Compare, at *compareProgress) (holds, done boo
 }
 
 // evaluateCompare reports whether a compare holds for a key's version, which is nil for an absent
-// key. It charges the meter.
+// key. It counts the compared bytes of a value as work in m.meter.
 func (m *Machine) evaluateCompare(c *Compare, v *version) bool {
 	if c.Target == CompareValue && v != nil {
 		m.meter.charge(min(v.valueBytes(), len(c.Value)))

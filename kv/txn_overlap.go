@@ -42,8 +42,8 @@ func appendPutKeys(keys [][]byte, t *Txn) [][]byte {
 	return keys
 }
 
-// writeSet has two bits for each of the sorted keys: whether it may be put, and whether it may be
-// deleted.
+// writeSet has two bits for each key that a transaction puts, in sorted order: whether some
+// operations may put that key, and whether they may delete it.
 type writeSet []writeWord
 
 // writeWord holds the bits of 64 keys in a writeSet.
@@ -60,8 +60,9 @@ func (s writeSet) add(word int, w writeWord) (twice int) {
 	return -1
 }
 
-// writesOfTxn returns the union of the writes of both branches. twice is the index of a key that
-// one branch writes twice, or -1.
+// writesOfTxn returns the union of the writes of both branches. keys lists, sorted, all keys that
+// the outermost transaction puts. twice is the index in keys of a key that one branch writes twice,
+// or -1.
 func writesOfTxn(t *Txn, keys [][]byte) (either writeSet, twice int) {
 	words := (len(keys) + 63) / 64
 	both := make(writeSet, 2*words)
@@ -75,8 +76,8 @@ func writesOfTxn(t *Txn, keys [][]byte) (either writeSet, twice int) {
 	return either, -1
 }
 
-// addOps adds the operations of a branch. It returns the index of a key that is written twice, or
-// -1.
+// addOps adds the writes of a branch's operations to s. keys lists, sorted, all keys that the
+// outermost transaction puts. It returns the index in keys of a key that is written twice, or -1.
 func (s writeSet) addOps(ops []Op, keys [][]byte) (twice int) {
 	twice = -1
 	for i := 0; i < len(ops) && twice < 0; i++ {

@@ -16,8 +16,8 @@ func (m *Machine) readRange(asked *Range, revision uint64) (result *RangeResult,
 			r.response.ReadsUnavailable = true
 			return nil, true
 		}
-		// The view need not pin the history, because the compaction floor does not rise within a
-		// command.
+		// The history need not keep old versions for this view (pinNothing), because no compaction
+		// happens during a command.
 		bounded := r.limitToBudget(asked)
 		c.begin(m.openView(pinNothing), &bounded, revision, &m.meter)
 	}
@@ -65,8 +65,9 @@ func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *Rang
 	return &result
 }
 
-// addPrevious adds the version that a write replaces to the response, if the client asked for it
-// and the read budget allows.
+// addPrevious adds before, the version that op replaces, to op's response if the client asked for
+// it. If that exceeds the transaction's read budget (TxnReadBytesMax), it drops all of op's
+// previous values and sets ReadsUnavailable.
 func (r *txnState) addPrevious(op *txnOp, before *version) {
 	if r.response == nil || !op.PreviousValue || before == nil {
 		return
@@ -80,7 +81,7 @@ func (r *txnState) addPrevious(op *txnOp, before *version) {
 }
 
 // replayTxn starts to build the response for a retry of a transaction that has already taken
-// effect. It writes nothing.
+// effect; earlier is its stored result. It writes nothing.
 func (m *Machine) replayTxn(t *Txn, earlier Result) Result {
 	r := &m.txn
 	r.start(earlier.Revision, true)
@@ -103,7 +104,8 @@ func (m *Machine) replayOp(op *txnOp) (done bool) {
 	case op.Kind == OpRange && (!changed || !m.mayWrite(after, key, end)):
 		op.response.Range, done = m.readRange(op.Range, r.revision)
 	case !changed || op.Kind == OpPut && !op.PreviousValue:
-		// There is nothing to read: no key was deleted, or the previous value was not requested.
+		// There is nothing to read: the transaction changed no key, or the operation is a put that
+		// did not ask for the previous value.
 	case m.mayWrite(before, key, end):
 		r.response.ReadsUnavailable = true
 	case op.Kind == OpRange:

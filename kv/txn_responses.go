@@ -10,8 +10,8 @@ type txnResponses struct {
 	list        []*TxnResponse
 }
 
-// AnswerTxns makes Apply compute responses for the transactions that the given node proposed in the
-// given epoch. Writer only.
+// AnswerTxns makes Apply compute the responses of the transactions in batches whose BatchID has the
+// given node and epoch, which identify one run of the proposing node. Writer only.
 func (m *Machine) AnswerTxns(node, epoch uint64) { m.responses.node, m.responses.epoch = node, epoch }
 
 // TxnResponses returns one element for each command of the last applied batch. An element is nil

@@ -46,7 +46,8 @@ type TxnError struct {
 // Error implements the error interface.
 func (e *TxnError) Error() string { return e.asInvalid().Error() }
 
-// Place returns At as the APIs spell it, such as "success[2].transaction.compares[0].key".
+// Place returns the field At, the path of the invalid field, as the APIs spell it, such as
+// "success[2].transaction.compares[0].key".
 func (e *TxnError) Place() string { return apiName(e.At) }
 
 // Unwrap returns the error as an *InvalidError.
@@ -59,7 +60,8 @@ func (e *TxnError) asInvalid() *InvalidError {
 	return &InvalidError{"Txn." + e.At, e.Reason}
 }
 
-// prependPath prefixes e.At with the position of the transaction or operation within its parent.
+// prependPath prefixes e.At, the path of the invalid field, with place: the position of the
+// transaction or operation within its parent.
 func (e *TxnError) prependPath(place string) *TxnError {
 	if e.At != "" && e.At[0] != '[' {
 		place += "."

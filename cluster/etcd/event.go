@@ -54,8 +54,8 @@ func fragmentLength(changes []*kv.Change) int {
 	return len(changes)
 }
 
-// Events converts changes to etcd's events, with the previous values if previous is set. Keys and
-// values are shared, not copied.
+// Events converts changes to etcd's events. If previous is set, each event includes the key's
+// earlier value (PrevKv). Keys and values are shared, not copied.
 func Events(changes []*kv.Change, previous bool) []*mvccpb.Event {
 	all := make([]struct {
 		event mvccpb.Event

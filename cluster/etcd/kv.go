@@ -114,7 +114,8 @@ func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*respons
 			return o, response, nil
 		}
 	}
-	// The transaction has taken effect, and any other error would look like a refusal.
+	// The transaction has taken effect, but its reads cannot be recovered. A client would take any
+	// other error to mean that it had no effect.
 	return nil, nil, errOutcomeUnknown
 }
 
@@ -170,9 +171,9 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 // Compact makes older revisions unreadable. The physical flag is ignored, since there are no files
 // to rewrite.
 //
-// Compact refuses a revision only if a client has compacted it before. If the history's own limits
-// removed it, that is not the fault of a client such as kube-apiserver, which compacts on a
-// schedule.
+// Compact returns etcd's "compacted" error only for a negative revision, or one that a client has
+// compacted before. It succeeds for a revision that automatic compaction has removed, since that is
+// not the fault of a client such as kube-apiserver, which compacts on a schedule.
 func (s kvService) Compact(ctx context.Context, q *pb.CompactionRequest) (*pb.CompactionResponse, error) {
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err

@@ -150,7 +150,8 @@ func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveRe
 		reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
 		switch reason := reasonOf(err); {
 		case err == nil:
-			// the header has the renewal's revision: at a later one the lease may be gone
+			// The header has the revision at which the lease was renewed, because at a later one
+			// the lease may be gone.
 			return &pb.LeaseKeepAliveResponse{
 				Header: s.header(reply.Result.Revision), ID: id, TTL: ceilSeconds(reply.Result.TTLMillis),
 			}, nil
@@ -206,8 +207,8 @@ func (s leaseService) LeaseLeases(ctx context.Context, _ *pb.LeaseLeasesRequest)
 	return out, checkNotReleased(m)
 }
 
-// checkNotReleased fails if a snapshot has replaced m. A released machine is empty, so what was
-// read from it would wrongly show that leases have expired.
+// checkNotReleased fails if a snapshot has replaced the state machine m. That empties m, so what
+// was read from it would wrongly show that leases have expired.
 func checkNotReleased(m *kv.Machine) error {
 	if m.Released() {
 		return rpctypes.ErrGRPCNoLeader

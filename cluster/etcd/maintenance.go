@@ -52,7 +52,8 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 func (s *service) alarms() []*pb.AlarmMember {
 	own := s.node.Status()
 	m := s.node.Machine()
-	// The data never reaches the limit itself, since the put that would exceed it is refused.
+	// Raise the alarm a little below the data limit. The data never reaches the limit itself, since
+	// the put that would exceed it is refused.
 	margin := min(int64(m.ValueBytesMax()), own.DataBytesMax/16)
 	if own.DiskLow || own.DataBytesMax > 0 && m.DataBytes()+margin >= own.DataBytesMax {
 		return []*pb.AlarmMember{{MemberID: own.ID, Alarm: pb.AlarmType_NOSPACE}}

@@ -23,8 +23,8 @@ type Node interface {
 	// Linearize is a read barrier: it waits until this node has applied every write that was
 	// acknowledged before the call.
 	Linearize(context.Context) error
-	// LinearizeGet is Linearize for a following kv.Machine.Get, which need not wait for a large
-	// delete.
+	// LinearizeGet is the read barrier for a single-key read with kv.Machine.Get. Unlike Linearize,
+	// it need not wait until a large range delete is completely applied.
 	LinearizeGet(context.Context) error
 	// Propose replicates a command and waits for its result. bytes is the memory that its request
 	// holds.
@@ -33,8 +33,8 @@ type Node interface {
 	Range(*kv.Range) (kv.RangeResult, error)
 	// ReserveKeys waits until there is memory to read that many keys, and holds it until ctx ends.
 	ReserveKeys(ctx context.Context, keys int) error
-	// ReserveEvents waits until there is memory to send a large revision to a watcher. It returns
-	// nil if ctx ends first.
+	// ReserveEvents waits until it has reserved that many bytes of memory, for sending a large
+	// revision to a watcher. It returns the function that frees them, or nil if ctx ends first.
 	ReserveEvents(ctx context.Context, bytes int) (release func())
 	Machine() *kv.Machine
 	Status() cluster.Status
@@ -45,7 +45,8 @@ type Node interface {
 	Permit(ctx context.Context, message any) error
 	// Admit waits until the client's rate limit allows another message, and then calls Permit.
 	Admit(ctx context.Context, message any) error
-	// MayUse returns nil if the caller may read all keys of a lease or, with write, delete them.
+	// MayUse returns nil if the access list lets the client read all keys of a lease or, if write
+	// is set, delete them.
 	MayUse(ctx context.Context, lease uint64, write bool) error
 	Transfer(ctx context.Context, to uint64) error
 	ChangeMember(context.Context, cluster.MemberChange) error
@@ -76,7 +77,8 @@ type service struct {
 	node      Node
 	clusterID uint64 // a hash of the cluster's name
 
-	// acknowledgedRevision is the highest revision in a response to a write or a get; see catchUp.
+	// acknowledgedRevision is the highest revision that this node has returned to a client for a
+	// write or a single-key read. Serializable reads wait until it is applied; see catchUp.
 	acknowledgedRevision atomic.Uint64
 }
 
@@ -107,8 +109,8 @@ func (s *service) header(revision uint64) *pb.ResponseHeader {
 func (s *service) currentHeader() *pb.ResponseHeader { return s.header(s.node.Machine().Revision()) }
 
 // propose replicates a command; bytes is the memory that the client's request holds. It first
-// upgrades the cluster's data version if all members allow that, so that the writes of etcd's
-// clients have a history from the first one on.
+// upgrades the cluster's state to requiredDataVersion if all members allow that, so that even the
+// first write of an etcd client is recorded in the MVCC history.
 func (s *service) propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
 	if err := s.upgradeDataVersion(ctx); err != nil && reasonOf(err) != outcome.ReasonMembersBehind {
 		return cluster.Reply{}, err
@@ -140,13 +142,14 @@ func requiresLeader(ctx context.Context) bool {
 // revisions, leases, and values as large as etcd accepts.
 const requiredDataVersion = 3
 
-// upgradeDataVersion switches the cluster to requiredDataVersion when a client first needs it. That
-// is refused while a member runs too old a release.
+// upgradeDataVersion upgrades the replicated state to requiredDataVersion, unless it is there
+// already. The upgrade is refused while a member runs too old a release.
 func (s *service) upgradeDataVersion(ctx context.Context) error {
 	if s.node.Machine().Version() >= requiredDataVersion {
 		return nil
 	}
-	// Any command of that version triggers the switch. This keep-alive changes nothing else.
+	// Proposing any command that needs requiredDataVersion makes the leader upgrade the state. This
+	// keep-alive, for a lease that is not expected to exist, has no other purpose.
 	if _, err := s.node.Propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: kv.LeaseIDMax}, 0); err != nil &&
 		reasonOf(err) != outcome.ReasonLeaseNotFound {
 		return err

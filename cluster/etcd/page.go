@@ -25,8 +25,8 @@ type Page struct {
 // read. The page refers to the store's own keys and values, and copies none.
 func (p *Page) Retains() (keys int, revision uint64) { return cap(p.items), p.revision }
 
-// Split divides the response of Range into parts whose encodings, concatenated, are its own. A
-// part has at most bytesMax bytes of keys and values, or one key.
+// Split divides the response of Range into parts whose encodings, concatenated, equal the encoding
+// of p. A part has at most bytesMax bytes of keys and values, or one key.
 //
 // The parts take over the page's keys, and Append can encode each part only once: it drops the
 // keys, so that a slow client does not keep values in memory that it has already received.
@@ -101,8 +101,8 @@ func sizeItem(item *kv.KeyValue) int {
 		sizeNumber(item.Lease)
 }
 
-// All fields have numbers below 16, and therefore a tag of one byte. As in proto3, zeros and empty
-// strings are omitted.
+// The functions below size and encode protobuf fields. All of a Page's fields have numbers below
+// 16, and therefore a tag of one byte. As in proto3, zeros and empty strings are omitted.
 
 func sizeMessage(length int) int { return 1 + protowire.SizeBytes(length) }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// rangeOf converts a request to the range that the store reads. pageOf applies the options that the
-// store lacks.
+// rangeOf converts a request to the range that the store reads. The store cannot filter by revision
+// or sort by arbitrary fields, so pageOf does that afterwards.
 func rangeOf(q *pb.RangeRequest) kv.Range {
 	r := kv.Range{
 		Key: q.Key, End: q.RangeEnd, CountOnly: q.CountOnly,

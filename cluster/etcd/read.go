@@ -21,8 +21,9 @@ const (
 	// unreservedKeysMax is how many keys a transaction may read without reserving memory. It equals
 	// the largest page of Lockstep's own API.
 	unreservedKeysMax = 16 << 10
-	// unreservedRangeKeysMax is that bound for Range, whose reservation is exact and therefore
-	// cheap. A page of Kubernetes has 500 keys.
+	// unreservedRangeKeysMax is how many keys a Range call may read without reserving memory. It is
+	// low because a Range reserves only for the keys that it returns, which is cheap. Kubernetes
+	// lists in pages of 500 keys, which stay below it.
 	unreservedRangeKeysMax = 512
 	// catchUpTimeout bounds how long a serializable read waits for this node to apply the writes
 	// that it has acknowledged.
@@ -60,9 +61,10 @@ func (s *service) beginRead(ctx context.Context, serializable bool) error {
 	return s.node.Linearize(ctx)
 }
 
-// catchUp waits until this node has applied the writes that it has acknowledged. An etcd member
-// responds only after it has applied a write, and clients rely on reading their writes from it. A
-// Lockstep follower relays the leader's response, which may arrive a moment earlier.
+// catchUp waits, for at most catchUpTimeout, until this node has applied the writes that it has
+// acknowledged. An etcd member responds only after it has applied a write, and clients rely on
+// reading their writes from it. A Lockstep follower relays the leader's response, which may arrive
+// before the follower has applied the write.
 func (s *service) catchUp(ctx context.Context) {
 	acknowledged := s.acknowledgedRevision.Load()
 	if s.node.Machine().Revision() >= acknowledged {
@@ -71,14 +73,14 @@ func (s *service) catchUp(ctx context.Context) {
 	bounded, cancel := context.WithTimeout(ctx, catchUpTimeout)
 	defer cancel()
 	if s.node.Linearize(bounded) != nil && ctx.Err() == nil {
-		// The node has just lost its quorum. Serializable reads must work without one, so later
-		// ones do not wait for this revision.
+		// The read barrier failed, probably because the node has lost its quorum. Serializable
+		// reads must work without a quorum, so later reads do not wait for this revision.
 		s.acknowledgedRevision.CompareAndSwap(acknowledged, 0)
 	}
 }
 
-// readRange reads a range from the local store. It first reserves memory if the range has more than
-// unreserved keys.
+// readRange reads a range from the local store. The parameter unreserved is how many keys may be
+// read without reserving memory; for a larger result, readRange first waits for a reservation.
 func (s *service) readRange(ctx context.Context, r *kv.Range, unreserved int) (kv.RangeResult, error) {
 	keys, err := s.countKeysAbove(r, unreserved)
 	if keys > 0 {
@@ -169,8 +171,8 @@ func (s *service) readHeader(q *pb.RangeRequest, r *kv.RangeResult) *pb.Response
 	return s.header(r.Revision)
 }
 
-// checkRevision refuses etcd's revision 1, the empty store, once it is compacted. The store has no
-// number for that revision and cannot refuse it itself.
+// checkRevision refuses etcd's revision 1, the empty store, once it is compacted. The store cannot
+// refuse it itself: it would be the store's revision 0, which in a read means the newest revision.
 func (s *service) checkRevision(asked int64) error {
 	if asked == 1 && s.node.Machine().Compacted() > 0 {
 		return rpctypes.ErrGRPCCompacted
@@ -203,7 +205,8 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	q.SortTarget = pb.RangeRequest_KEY
 	rest := rangeOf(q)
 	limits := s.node.Machine().Limits()
-	// Without a history the revision may vanish between two parts, so all keys are read at once.
+	// Without a history, any write between two messages would make the revision unreadable, so all
+	// keys are read at once.
 	hasHistory := limits.HistoryBytes > 0 && limits.HistoryMillis > 0
 	last := Page{streamed: true}
 	for {
@@ -238,7 +241,8 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 }
 
 // messageLength returns how many of the items go into the next message of RangeStream, or the next
-// part of a Page.
+// part of a Page: at most streamKeysMax, with at most bytesMax bytes of keys and values. The first
+// item always fits.
 func messageLength(items []kv.KeyValue, bytesMax int) int {
 	bytes := 0
 	for i := range items {

@@ -28,9 +28,9 @@ func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 		case *pb.RequestOp_RequestRange:
 			r := rangeOf(o.RequestRange)
 			if asked := o.RequestRange.Revision; (asked == 1 || asked < 0) && floor > 1 {
-				// The store has no number for etcd's revision 1 or a negative one, which are
-				// compacted here. The store's own revision 1 is compacted too, and causes the same
-				// error.
+				// etcd's revision 1 (the empty store) and negative revisions count as compacted
+				// here, but a kv.Range cannot name them. Ask for the store's revision 1 instead,
+				// which is compacted too and so causes the right error.
 				r.Revision = 1
 			}
 			ops[i] = kv.Op{Kind: kv.OpRange, Range: &r}
@@ -99,7 +99,8 @@ func compareRevision(c *kv.Compare, revision int64) {
 // impossibleNumber is a revision, version or lease that no key has.
 const impossibleNumber = math.MaxUint64
 
-// compareNumber makes c compare with a signed number, although the store's numbers are unsigned.
+// compareNumber makes c compare with one of etcd's signed numbers. The store's numbers are
+// unsigned, so for a negative number c becomes a compare that is always true or always false.
 func compareNumber(c *kv.Compare, number int64) {
 	if number >= 0 {
 		c.Number = uint64(number)

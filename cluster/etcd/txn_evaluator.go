@@ -15,14 +15,15 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// txnKeysMax bounds the keys that all operations of an evaluated transaction read together.
+// txnKeysMax bounds the keys that all operations of one transaction read together in a
+// txnEvaluator.
 const txnKeysMax = 1 << 20
 
 var errTxnReadsTooMuch = status.Errorf(codes.ResourceExhausted,
 	"etcdserver: the transaction reads more than %d keys: read them in pages", txnKeysMax)
 
-// comparedKeysMax bounds the keys that all compares of an evaluated transaction read together. They
-// need no memory, but each of thousands of compares might scan the entire store.
+// comparedKeysMax bounds the keys that all compares of one transaction read together in a
+// txnEvaluator. Compares need no memory, but each of thousands might scan the entire store.
 const comparedKeysMax = 1 << 24
 
 var errTxnComparesTooMuch = status.Errorf(codes.ResourceExhausted,
@@ -45,8 +46,8 @@ type txnEvaluator struct {
 	reserved      bool     // memory for txnKeysMax keys is reserved
 }
 
-// isReadOnly reports whether neither branch writes. serializable is true if there is at least one
-// operation, and all operations are serializable ranges.
+// isReadOnly returns reads = true if neither branch of q writes. serializable is true if there is
+// at least one operation, and all operations are serializable ranges.
 func isReadOnly(q *pb.TxnRequest) (reads, serializable bool) {
 	serializable = len(q.GetSuccess())+len(q.GetFailure()) > 0
 	for _, branch := range [...][]*pb.RequestOp{q.GetSuccess(), q.GetFailure()} {
@@ -146,7 +147,8 @@ func (e *txnEvaluator) readVisible(r kv.Range) (kv.RangeResult, error) {
 // withoutWritten removes the keys that writes put or delete from items, which are in ascending
 // order. It uses binary search, since there may be thousands of writes and a million items.
 func withoutWritten(items []kv.KeyValue, writes []*kv.Op) []kv.KeyValue {
-	// ends[i] is the end of the longest run of written items that begins at i.
+	// A write covers consecutive items. ends[i] is the highest exclusive end index among the writes
+	// that begin at items[i].
 	ends := make([]int, len(items)+1)
 	for _, w := range writes {
 		first := sort.Search(len(items), func(i int) bool { return bytes.Compare(items[i].Key, w.Key) >= 0 })
@@ -176,8 +178,10 @@ func (e *txnEvaluator) readAt(r kv.Range, revision uint64) (kv.RangeResult, erro
 	return result, err
 }
 
-// reserveKeys waits for memory when a read first needs it, and then reserves enough for the entire
-// transaction. Transactions that held one reservation and waited for another could deadlock.
+// reserveKeys prepares the read of r. It fails if the transaction would read more than txnKeysMax
+// keys. When the transaction first exceeds unreservedKeysMax keys, it waits for memory for
+// txnKeysMax keys at once: transactions that held one reservation and waited for another could
+// deadlock.
 func (e *txnEvaluator) reserveKeys(r *kv.Range) error {
 	switch keys, err := e.countKeysAbove(r, unreservedKeysMax-e.keysRead); {
 	case e.keysRead+keys > txnKeysMax:

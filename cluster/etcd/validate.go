@@ -38,7 +38,8 @@ func validateDelete(q *pb.DeleteRangeRequest) error {
 }
 
 // operationsMax is etcd's limit on the compares of a transaction, and on the operations of each
-// branch. A nested transaction gets what its enclosing ones leave of the limit.
+// branch. For a nested transaction the limit is lower, by what its enclosing transactions have
+// used.
 const operationsMax = 128
 
 func validateTxn(q *pb.TxnRequest, budget int) error {

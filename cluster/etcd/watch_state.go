@@ -33,8 +33,8 @@ type WatchDriver interface {
 	Machine() *kv.Machine
 	Header(revision uint64) *pb.ResponseHeader
 	Send(*pb.WatchResponse)
-	// WithMemory calls send once there is memory for that many bytes of events, unless the stream
-	// ends first.
+	// WithMemory waits until it has reserved that many bytes of memory for events, and then calls
+	// send. It does not call send if the stream ends first.
 	WithMemory(bytes int, send func())
 	// Ready, Ask and Cancel correspond to the methods of watch.Hub: the watcher can take another
 	// batch, needs a progress report, or has ended.
@@ -53,9 +53,10 @@ type watcher struct {
 	startsAtCompacted bool // it starts at or before the compacted revision
 	awaited           bool // the pending progress request waits for this watcher
 
-	// A large revision arrives in several batches. Its changes are only measured, and read again
-	// from the history once the revision is complete. They cannot be sent as they arrive, even as
-	// fragments, because clientv3 drops any other response between two fragments.
+	// splitRevision is a revision that is too large for one batch, and arrives in several. Its
+	// changes are only measured (splitBytes), and read again from the history once the revision is
+	// complete. They cannot be sent as they arrive, even as fragments, because clientv3 drops any
+	// other response between two fragments.
 	splitRevision uint64 // 0 if there is none
 	splitBytes    int
 	changes       []*kv.Change // unsent changes after splitRevision
@@ -72,7 +73,8 @@ type progressBarrier struct {
 	ahead    []*watcher // watchers that hold back later events
 }
 
-// noWatcher is the watch id in a response that concerns all watchers, or a refused one.
+// noWatcher is the watch id in a progress response for all watchers of a stream, and in the refusal
+// to create a watcher.
 const noWatcher = -1
 
 // NewWatches returns the state of a new stream.
@@ -107,7 +109,8 @@ func (s *Watches) currentHeader() *pb.ResponseHeader {
 }
 
 // Begin adds a watcher that the node has started, and confirms it to the client. after is the
-// revision after which the watcher's events begin.
+// revision after which the watcher's events begin. The confirmation's header has that revision, or
+// the newest one if the request names a start revision.
 func (s *Watches) Begin(id int64, q *pb.WatchCreateRequest, after uint64) {
 	m := s.driver.Machine()
 	if q.StartRevision != 0 {
@@ -124,7 +127,7 @@ func (s *Watches) Cancel(id int64, why string) {
 }
 
 // Compacted ends a watcher whose changes are no longer in the history. Clients watch again from the
-// revision in the response, so it is the oldest one whose changes are still available.
+// response's CompactRevision, so that is the oldest revision whose changes are still available.
 func (s *Watches) Compacted(id int64) {
 	r := &pb.WatchResponse{
 		Header: s.currentHeader(), WatchId: id, Canceled: true,
@@ -143,7 +146,9 @@ func (s *Watches) endWatcher(r *pb.WatchResponse) {
 	}
 }
 
-// Take processes the next batch of an open watcher.
+// Take processes the next batch that the node delivers for an open watcher. It sends the batch's
+// events to the client, unless their revision continues in the next batch or a progress request
+// holds them back.
 func (s *Watches) Take(id int64, b *watch.Batch) {
 	w := s.open[id]
 	w.changes, w.revision = b.Changes, b.Revision
@@ -177,8 +182,9 @@ func (w *watcher) takeUpTo(revision uint64) []*kv.Change {
 
 func (w *watcher) hasEvents() bool { return w.splitRevision != 0 || len(w.changes) > 0 }
 
-// hasStarted reports whether the watcher's start revision has been reached. A progress response
-// before that would make its client resume too early.
+// hasStarted reports whether revision is at or after the watcher's start revision. After a progress
+// response with an earlier revision, a client that reconnects would resume before the start that it
+// asked for.
 func (w *watcher) hasStarted(revision uint64) bool {
 	return w.request.StartRevision <= etcdRevision(revision)
 }
@@ -209,8 +215,9 @@ func (s *Watches) deliver(w *watcher) {
 }
 
 // sendSplitRevision sends the revision that was too large for one batch (w.splitRevision), after
-// reading it again from the history. It returns false if the watcher ended instead. It holds memory
-// only while it sends, and so never while it waits for another watcher.
+// reading it again from the history. If that read fails, it ends the watcher and returns false. It
+// reserves memory for the events only while it sends them, and so never while it waits for another
+// watcher.
 func (s *Watches) sendSplitRevision(w *watcher) bool {
 	var err error
 	s.driver.WithMemory(w.splitBytes, func() {

@@ -36,7 +36,7 @@ type watchStream struct {
 	progressSent chan struct{} // closed when the pending progress request is answered; nil if none
 }
 
-// subscription is the node's side of one watcher.
+// subscription is one watcher's open watch on the node, from which its batches are read.
 type subscription struct {
 	watcher Watcher
 	cancel  context.CancelFunc
@@ -86,7 +86,8 @@ func (w *watchStream) receiveRequests() {
 	}
 }
 
-// withWatches calls do under the lock. Every use of w.watches must go through it.
+// withWatches calls do while it holds w.mu, and then wakes reportProgress if its progress response
+// has been sent. Every use of w.watches must go through it.
 func (w *watchStream) withWatches(do func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -157,7 +158,8 @@ func filtersAllEvents(q *pb.WatchCreateRequest) bool {
 func WatchRequest(q *pb.WatchCreateRequest) watch.Request {
 	r := watch.Request{Key: q.Key, End: q.RangeEnd, Previous: q.PrevKv, Progress: q.ProgressNotify}
 	r.NoPuts = slices.Contains(q.Filters, pb.WatchCreateRequest_NOPUT)
-	// The node refuses a watch that excludes both. Watches.Take drops the deletes instead.
+	// The node refuses a watch that filters out both puts and deletes. Such a watch asks for the
+	// deletes, and Watches.Take drops them.
 	r.NoDeletes = !r.NoPuts && slices.Contains(q.Filters, pb.WatchCreateRequest_NODELETE)
 	if q.StartRevision > 0 {
 		r.From = uint64(max(q.StartRevision-1, 1))
@@ -166,7 +168,8 @@ func WatchRequest(q *pb.WatchCreateRequest) watch.Request {
 	return r
 }
 
-// subscribe starts a watch on the node, and returns the revision after which its events begin.
+// subscribe starts a watch on the node, and returns the revision after which its events begin. It
+// first upgrades the cluster's state version if that is too old for etcd's API.
 func (w *watchStream) subscribe(ctx context.Context, q *pb.WatchCreateRequest) (Watcher, uint64, error) {
 	if err := w.upgradeDataVersion(ctx); err != nil {
 		return nil, 0, err
@@ -193,9 +196,10 @@ func isResumable(err error) bool {
 	return false
 }
 
-// interruptionError returns the error that ends a stream whose watches should resume elsewhere.
-// clientv3 cancels its watches on "no leader", so only a client that set require-leader gets that
-// error.
+// interruptionError returns the error that ends a stream whose watches should resume on another
+// node. That is etcd's "server stopped", or "no leader" if that is the cause and the client has set
+// require-leader. Other clients must not get "no leader", because clientv3 then cancels its
+// watches.
 func (w *watchStream) interruptionError(err error) error {
 	if reasonOf(err) == outcome.ReasonNoLeader && requiresLeader(w.ctx) {
 		return rpctypes.ErrGRPCNoLeader

@@ -7,8 +7,8 @@
 // is missing.
 package outcome
 
-// Outcome is how a request ended: Done, Refused or Unknown. None is ever reported instead of
-// another.
+// Outcome is how a request ended: Done, Refused or Unknown. Clients can rely on it: a request is
+// reported as Done or Refused only if that is certain.
 type Outcome uint8
 
 const (

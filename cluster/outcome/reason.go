@@ -168,7 +168,8 @@ var definitions = [...]Definition{
 	ReasonDamaged:     {Name: "damaged", Advice: "take the backup from another node"},
 }
 
-// Definition returns the reason's row of the table. Its Name is empty for an undefined reason.
+// Definition returns the reason's entry in the definitions table. The entry's Name is empty for an
+// undefined reason.
 func (r Reason) Definition() *Definition {
 	if int(r) < len(definitions) {
 		return &definitions[r]

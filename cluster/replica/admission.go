@@ -8,7 +8,8 @@ import (
 )
 
 // Admission checks a client's request before it enters the Inbox: whether it is valid, whether its
-// memory fits the budget, and whether this node may serve it. It is safe for concurrent use.
+// memory fits the budget for unanswered requests, and whether this node may serve it. It is safe
+// for concurrent use.
 type Admission struct {
 	bounds        kv.Options
 	followerReads bool
@@ -34,7 +35,8 @@ const (
 // any other method.
 func (a *Admission) AllowLongKeys(allowed func() bool) { a.longKeys = &allowed }
 
-// widestBounds returns the bounds with the longest key that the store may hold.
+// widestBounds returns the configured bounds, with KeyBytesMax raised to kv.KeyBytesLimit if the
+// store may hold such long keys; see AllowLongKeys.
 func (a *Admission) widestBounds() kv.Options {
 	o := a.bounds
 	if a.longKeys != nil && (*a.longKeys)() {
@@ -114,8 +116,9 @@ func (a *Admission) InvalidRange(r *kv.Range) string {
 	return ""
 }
 
-// Validate runs check with the bounds for keys that are read, compared or deleted. It tries the
-// configured bounds first, so that ordinary requests need not query the store.
+// Validate calls check with the configured bounds. If that fails and the store may hold longer keys
+// (see AllowLongKeys), it calls check again with the longer bound. That suits keys that are read,
+// compared or deleted, and ordinary requests need not query the store.
 func (a *Admission) Validate(check func(*kv.Options) error) error {
 	err := check(&a.bounds)
 	if err == nil {
@@ -157,7 +160,7 @@ func (b *Budget) Reserve(n int64) bool {
 	return true
 }
 
-// Take takes n bytes even if they exceed the limit.
+// Take counts n more bytes as used, even if that exceeds the limit.
 func (b *Budget) Take(n int64) { b.used.Add(n) }
 
 // Used returns the number of bytes that are taken.

@@ -6,13 +6,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 )
 
-// BackupsMax bounds the concurrent backups, whether they wait for the machine to be frozen, are
-// being written, or are being read. Further ones are refused.
+// BackupsMax bounds the concurrent backups, whether they wait for the state machine to be frozen,
+// are being written to a file, or are being read by a client. Further ones are refused.
 const BackupsMax = 2
 
-// requestBackup refuses the waiting backups whose Request.Owner is in canceled, and asks the node
-// to start the oldest remaining one whose Request.Index is applied. Turn calls it last, so that the
-// request is still open during the Step.
+// requestBackup refuses the waiting backups whose Request.Owner is in canceled, or all of them if
+// the node is stopping. It asks the node to start the oldest remaining backup whose Request.Index
+// is applied. Turn calls it last, so that nothing ends that request before the node's Step.
 func (r *Replica) requestBackup(canceled []any) {
 	applied, asked := r.node.Marks().Applied, false
 	r.backups = slices.DeleteFunc(r.backups, func(id uint64) bool {
@@ -33,7 +33,8 @@ func (r *Replica) requestBackup(canceled []any) {
 	})
 }
 
-// respondToBackup responds to a backup request with the frozen state.
+// respondToBackup responds to the backup request e.BackupID with e.Backup, the frozen state that
+// the node has captured for it.
 func (r *Replica) respondToBackup(e *cluster.Effects) {
 	meta := e.Backup.Meta()
 	done := cluster.Reply{Outcome: cluster.Done, Index: meta.Index}

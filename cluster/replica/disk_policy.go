@@ -27,12 +27,14 @@ type DiskPolicy struct {
 	retryBelowBytes int64
 }
 
-// Low reports whether the node was asked to refuse puts.
+// Low reports whether free disk space was low at the last measurement, so that the node was asked
+// to refuse puts.
 func (p *DiskPolicy) Low() bool { return p.low }
 
-// Observe processes a measurement of the disk, given the applied index and the approximate size of
-// a snapshot. It returns the events for the node, and the index up to which the driver should
-// compact the log now. If that is 0, the node's Effects.Compact applies.
+// Observe processes a measurement of the disk. applied is the node's applied log index, and size
+// the approximate bytes of a snapshot. It returns the events for the node, and the index up to
+// which the driver should compact the log now. If that index is 0, the driver compacts only as far
+// as the node's Effects.Compact says.
 func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (events []cluster.Event, compact uint64) {
 	if s.Low != p.low {
 		p.low = s.Low
@@ -52,10 +54,12 @@ func (p *DiskPolicy) Observe(s storage.Space, applied uint64, size int64) (event
 	return events, compact
 }
 
-// Unsaved records why a snapshot of about size bytes could not be written. The node must already
-// have been informed of the failure. If the snapshot was refused before it started, the attempt
-// cost nothing, and any snapshot may be retried at once. If it filled the disk, only a much smaller
-// one may, so that the node does not keep writing to a disk that other programs fill.
+// Unsaved records why a snapshot of about size bytes could not be written, which decides whether it
+// is retried without the node's backoff once there is space. The node must already have been
+// informed of the failure. If the snapshot was refused for lack of space before it started, the
+// attempt cost nothing, and any snapshot may be retried at once. If it filled the disk, only one
+// below half its size may, so that the node does not keep writing to a disk that other programs
+// fill.
 func (p *DiskPolicy) Unsaved(err error, size int64) {
 	switch {
 	case errors.Is(err, storage.ErrNoRoom):
@@ -67,8 +71,9 @@ func (p *DiskPolicy) Unsaved(err error, size int64) {
 	}
 }
 
-// takeRetry reports whether a snapshot of about size bytes, for which the disk now has space,
-// should be retried at once. It returns true at most once for each failure.
+// takeRetry reports whether a snapshot of about size bytes should be retried at once, without the
+// node's backoff, now that the disk has space for it. It returns true at most once for each failed
+// snapshot.
 func (p *DiskPolicy) takeRetry(size int64) bool {
 	if size >= p.retryBelowBytes {
 		return false

@@ -9,8 +9,8 @@ import (
 
 // Effects lists what the driver must do after a Step. Its slices are valid until the next Step.
 type Effects struct {
-	// Node holds the node's own effects, which CarryOut also carries out. It ignores Node.Replies:
-	// each has become a Response, or its request is being retried.
+	// Node holds the effects that cluster.Node.Step returned. CarryOut performs them too, except
+	// for Node.Replies: each reply has become a Response, or its request is being retried.
 	Node cluster.Effects
 	// Unused lists the received snapshots that the node did not accept, whose files the driver can
 	// release. The file of an accepted snapshot is kept until the log records that snapshot.
@@ -31,20 +31,21 @@ type Driver interface {
 	Release(cluster.SnapshotMark)
 	// Serve makes the driver serve reads from the given state machine from now on.
 	Serve(*kv.Machine)
-	// Install starts to build the machine of a received snapshot; see cluster.Effects. It aborts a
-	// snapshot that is being saved, and an earlier Install (see SnapshotReceiver).
+	// Install starts to build a state machine from a received snapshot; see cluster.Effects. It
+	// aborts a snapshot that is being saved, and an earlier Install (see SnapshotReceiver).
 	Install(cluster.SnapshotMark)
 	// OnRole reports a change of leader, term or state.
 	OnRole(cluster.Role)
 	// OnMembers reports a change of the membership.
 	OnMembers(*cluster.Membership)
-	// Append starts to write the appends to the log, and to compact the log up to the given index
-	// unless that is 0. The slice is valid only during the call.
+	// Append starts to write appends to the Raft log. Unless compact is 0, it also starts to
+	// compact the log up to that index. The slice is valid only during the call.
 	Append(appends []cluster.Append, compact uint64)
 	// Send sends messages to peers. The slice is valid only during the call.
 	Send([]*raftpb.Message)
-	// SendSnapshot streams the file that a MsgSnap refers to, and then sends the message. It
-	// reports the result without delay, as cluster.EventSnapshotSent.
+	// SendSnapshot streams the snapshot file that a MsgSnap refers to, and then sends the message.
+	// As soon as the transfer has succeeded or failed, the driver reports that as
+	// cluster.EventSnapshotSent.
 	SendSnapshot(*raftpb.Message)
 	// Forward sends a request to the leader. Forward and Respond must not keep their argument, but
 	// may keep what its fields point to.
@@ -57,10 +58,10 @@ type Driver interface {
 	Fail(error)
 }
 
-// CarryOut passes the effects to the driver in the required order. A new machine comes first,
-// because released reads are served from it. New members come before the messages to them. Messages
-// may be sent before the appends of the same Step are durable, because the node holds back those
-// that must wait.
+// CarryOut passes the effects to the driver in the required order. A new state machine comes first,
+// because the reads that this Step completes are served from it. New members come before the
+// messages to them. Messages may be sent before the log appends of the same Step are durable,
+// because the node holds back those that must wait.
 func (e *Effects) CarryOut(d Driver) {
 	n := &e.Node
 	for _, mark := range e.Unused {

@@ -56,8 +56,8 @@ func (r *Replica) mayWaitForLeader(e *openRequest) bool {
 	return r.leaderlessSince != 0 && r.now-r.leaderlessSince < r.config.ElectionNanos
 }
 
-// retry forwards a refused request at once, or queues it until there is a leader. It returns false
-// if the reply is final and becomes the response.
+// retry forwards a refused request again at once, or queues it until there is a leader to try. It
+// returns false if the request must not be retried, so that reply becomes its response.
 func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 	if !e.isRetriable(reply) || r.role.Leader == 0 && !r.mayWaitForLeader(e) {
 		return false
@@ -77,8 +77,9 @@ func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 	return true
 }
 
-// dispatchWaiting dispatches the waiting requests if there is a leader for them, and refuses those
-// that may not wait any longer. It returns false if it left some for the next turn.
+// dispatchWaiting dispatches the requests in r.waiting if there is a leader for them, and refuses
+// those that may not wait any longer. It returns false if it reached turnWorkMax and left some for
+// the next turn of the event loop.
 func (r *Replica) dispatchWaiting() (done bool) {
 	all, work := r.waiting, 0
 	r.waiting = r.waiting[:0]
@@ -120,11 +121,12 @@ func (r *Replica) dispatch(id uint64, e *openRequest) {
 	r.queueEvent(e.event(id))
 }
 
-// forward sends a request to the remote leader.
+// forward sends a request to the remote leader. It refuses the request instead if its deadline has
+// passed, or if the leader's release is too old for the command.
 func (r *Replica) forward(id uint64, e *openRequest) {
 	if e.Kind == Write && e.Command.BatchVersion() > max(1, r.node.Applies(r.role.Leader)) {
-		// An older release would close the connection on this command, and all other requests on it
-		// would have an unknown outcome.
+		// The leader runs an older release, which cannot decode this command and would close the
+		// connection. All other requests on that connection would then have an unknown outcome.
 		r.respond(id, e, cluster.Reply{
 			Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader},
 			Leader: r.role.Leader,

@@ -11,9 +11,10 @@ import (
 // messages are dropped, which raft tolerates like packet loss.
 const ReceivedBytesMax = 128 << 20
 
-// turnWorkMax bounds the requests of one turn of the event loop, in the unit of kv.Machine.Work:
-// 2,048 small ones, or two large transactions. The node checks each command, and a turn with all
-// the requests that the limits admit would delay ticks and heartbeats.
+// turnWorkMax bounds the requests that one turn of the event loop accepts, in the unit of
+// kv.Machine.Work. It is enough for 2,048 small requests or two large transactions. The node
+// validates each command, so taking all queued requests in one turn could delay ticks and
+// heartbeats.
 const turnWorkMax = 256 * kv.KeyWork
 
 // Batch is the input of one turn, that is, one iteration of the driver's event loop.
@@ -85,9 +86,9 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 }
 
 // Stop begins a graceful stop: the node transfers leadership if it leads, and open requests still
-// get their responses. owner is the Request.Owner that gets the transfer's response. The node has
-// drained once Unanswered returns 0. Later calls do nothing. The driver must keep new clients out
-// itself.
+// get their responses. now is the time on the clock of Replica.Turn, and owner is the Request.Owner
+// that gets the transfer's response. The node has drained once Unanswered returns 0. Later calls do
+// nothing. The driver must keep new clients out itself.
 func (i *Inbox) Stop(now int64, owner any) {
 	if i.reason != cluster.ReasonNone || i.batch.stop {
 		return
@@ -106,11 +107,12 @@ func (i *Inbox) GiveUp(owner any) {
 	}
 }
 
-// BackupEnded frees the slot of a backup. The driver calls it once for each admitted backup, when
-// the backup was refused or its file is closed.
+// BackupEnded stops counting a backup against BackupsMax. The driver calls it once for each
+// admitted backup, when the backup was refused or its file is closed.
 func (i *Inbox) BackupEnded() { i.backups-- }
 
-// Event queues an event for the node.
+// Event queues an event for the node. While the Inbox is not open it drops the event, unless that
+// is a peer's version or memory budget.
 func (i *Inbox) Event(e cluster.Event) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Events = append(i.batch.Events, e)
@@ -132,7 +134,8 @@ func (i *Inbox) keepHandshakeEvent(e cluster.Event) {
 	i.batch.Events = append(i.batch.Events, e)
 }
 
-// Receive queues a peer's message, or drops it if the queue is full.
+// Receive queues a peer's Raft message. It drops the message if the Inbox is not open, or if the
+// queued messages would exceed ReceivedBytesMax.
 func (i *Inbox) Receive(m *raftpb.Message) {
 	if i.reason != cluster.ReasonNone {
 		return // the node has not started, or has stopped
@@ -146,7 +149,7 @@ func (i *Inbox) Receive(m *raftpb.Message) {
 	i.batch.Events = append(i.batch.Events, cluster.Event{Kind: cluster.EventReceive, Message: m})
 }
 
-// Answer queues the reply to a Forward.
+// Answer queues the leader's reply to a forwarded request, unless the Inbox is not open.
 func (i *Inbox) Answer(r cluster.Reply) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Answers = append(i.batch.Answers, r)
@@ -184,7 +187,7 @@ func (i *Inbox) Take(spare Batch, answered int) Batch {
 	return out
 }
 
-// Requests returns the number of requests that wait for a turn.
+// Requests returns the number of queued requests, which wait for a turn of the event loop.
 func (i *Inbox) Requests() int { return len(i.batch.Requests) }
 
 // Unanswered returns the number of admitted requests without a response.

@@ -12,8 +12,9 @@ import (
 // A shorter deadline for all keep-alives would be simpler, but then no keep-alive would be
 // acknowledged while a working leader is slow.
 
-// abortStrandedKeepAlives ends the keep-alives that have lost their leader, as if their deadline
-// had passed. The outcome is unknown if they may be in a log.
+// abortStrandedKeepAlives ends keep-alive requests early, as if their deadline had passed. It ends
+// one that waits for a leader once it is an election timeout old, and one whose leader has changed
+// once it is half as old. The outcome is unknown if the keep-alive may be in a Raft log.
 func (r *Replica) abortStrandedKeepAlives() {
 	r.checkKeepAlives = false
 	for _, id := range r.requests.all() {

@@ -25,7 +25,8 @@ type Replica struct {
 	config Config
 	node   *cluster.Node
 
-	// These fields belong to the current turn.
+	// These fields belong to the current turn, that is, iteration of the event loop. now and wall
+	// are the monotonic and the wall clock that were passed to Turn.
 	now, wall int64
 	events    []cluster.Event // for the node; it has processed events[:nextEvent]
 	nextEvent int
@@ -36,14 +37,15 @@ type Replica struct {
 	role            cluster.Role
 	waiting         []uint64 // requests that wait for a leader; see forward.go
 	leaderlessSince int64    // when the last known leader was lost; 0 if there is one, or never was
-	// dispatchDue is true if dispatchWaiting must run: the role has changed, or its last call left
-	// requests for the next turn.
+	// dispatchDue is true if dispatchWaiting must run: the node's role has changed, or
+	// dispatchWaiting left requests for the next turn of the event loop.
 	dispatchDue bool
 	stopping    bool
 	snapshots   snapshotSender
 	backups     []uint64 // requests that wait for the machine to be frozen
 
-	// checkKeepAlives is set while a keep-alive may have lost its leader; see keepalive.go.
+	// checkKeepAlives is set while a keep-alive request may be waiting for a leader that has
+	// failed. The next tick then runs abortStrandedKeepAlives.
 	checkKeepAlives bool
 
 	effects Effects
@@ -71,8 +73,9 @@ func (r *Replica) Request(id uint64) *Request {
 }
 
 // Turn begins one iteration of the event loop, on the input b; call Step until Next returns nil.
-// now is a monotonic time that includes suspend, read after the batch's last request arrived, and
-// wall is the wall clock at that time. The caller may reuse the batch once Next returns nil.
+// now is a monotonic time in nanoseconds that keeps running while the computer is suspended. It
+// must be read after the batch's last request arrived. wall is the wall clock at the same moment.
+// The caller may reuse the batch once Next returns nil.
 func (r *Replica) Turn(now, wall int64, b *Batch) {
 	r.now, r.wall = now, wall
 	r.effects.reset()
@@ -143,8 +146,9 @@ func (r *Replica) accept(q *Request) {
 	}
 }
 
-// expireRequest ends a request whose deadline has passed. If a node has the request, it is canceled
-// there, and the reply to the cancellation becomes the response.
+// expireRequest ends a request whose deadline has passed. A backup, or a request that waits for a
+// leader, is refused at once. A forwarded request is withdrawn, and any other is canceled in the
+// local node; the result of that becomes the response.
 func (r *Replica) expireRequest(id uint64) {
 	e := r.requests.get(id)
 	switch {
@@ -235,14 +239,17 @@ func (r *Replica) respond(id uint64, e *openRequest, reply cluster.Reply) {
 	r.requests.release(id)
 }
 
-// finish emits the response to a request, without touching the table.
+// finish emits the response to a request. Unlike respond, it does not remove the request from
+// r.requests.
 func (r *Replica) finish(e *openRequest, reply cluster.Reply) {
 	r.effects.Responses = append(r.effects.Responses,
 		Response{Request: e.Request, Reply: reply, Began: e.began, Forwarded: e.forwarded})
 }
 
 // Abandon responds to all requests when the replica shuts down; rest is the result of Inbox.Close.
-// The outcome is unknown for any request that has reached a node and may have an effect.
+// A request whose reply is in rest gets that reply. Reads, backups, and requests that wait for a
+// leader or were still in the Inbox are refused. All others may still take effect, so their outcome
+// is unknown.
 func (r *Replica) Abandon(rest *Batch) []Response {
 	r.effects.reset()
 	for i := range rest.Answers {

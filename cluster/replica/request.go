@@ -11,7 +11,8 @@ type Kind uint8
 const (
 	// Write proposes Request.Command.
 	Write Kind = iota + 1
-	// Read is a linearizable read. Once it is Done, the driver reads from the machine.
+	// Read is a linearizable read. Once it is Done, the driver reads the keys from the local state
+	// machine.
 	Read
 	// ChangeMember proposes Request.Change.
 	ChangeMember
@@ -19,7 +20,8 @@ const (
 	Transfer
 	// HandOver is the leader transfer of a stopping node; see Inbox.Stop.
 	HandOver
-	// Backup requests this node's state at Index or later; see Response.Backup.
+	// Backup requests a copy of this node's state, once it has applied the log up to Request.Index;
+	// see Response.Backup.
 	Backup
 )
 
@@ -49,8 +51,8 @@ type Response struct {
 	Forwarded bool                 // the last attempt was forwarded to another node
 	Snapshot  cluster.SnapshotMark // index and term of the state in Backup
 	// Backup is the frozen state for a Backup request that is Done. The driver writes it to a file,
-	// aborts that on Install as it does for a snapshot, and in every case reports
-	// cluster.EventBackupWritten.
+	// and aborts the writing if Driver.Install is called. Whether it completes or not, the driver
+	// must report cluster.EventBackupWritten.
 	Backup *kv.Snapshot
 }
 
@@ -73,7 +75,7 @@ func (r Request) Received(now, timeout int64) Request {
 	return r
 }
 
-// event converts the request to an event for the node.
+// event converts the request to an event for the node, whose reply will carry the given id.
 func (r *Request) event(id uint64) cluster.Event {
 	switch r.Kind {
 	case Read:
@@ -97,7 +99,8 @@ func (r *Request) work() int {
 	return r.Command.Cost().Work()
 }
 
-// check returns the reason if every node would refuse the request, and otherwise ReasonNone.
+// check returns the reason to refuse a request that is invalid on every node, and otherwise
+// ReasonNone.
 func (r *Request) check() (reason cluster.Reason) {
 	// A new member must have an instance, the random id of its data directory. Without one, the
 	// node could lose its directory unnoticed and vote twice in a term.

@@ -22,7 +22,8 @@ type openRequest struct {
 // the slot, and the high 32 bits the slot's generation. The table grows to the peak number of open
 // requests, which the Inbox limits.
 type requestTable struct {
-	// fixed blocks, because growing one slice would copy megabytes
+	// blocks holds the requests in arrays of a fixed size, because growing one slice would copy
+	// megabytes.
 	blocks []*[tableBlock]openRequest
 	length uint32
 	free   []uint32
@@ -71,8 +72,9 @@ func (t *requestTable) release(id uint64) {
 	t.used--
 }
 
-// expired returns the requests whose deadline has passed and that are not canceled. The slice is
-// valid until the next call. It scans the table only if earliest has been reached.
+// expired returns the ids of the requests whose deadline has passed and that are not canceled. The
+// slice is valid until the next call. It scans the table only once now has reached t.earliest, the
+// lower bound of all deadlines.
 func (t *requestTable) expired(now int64) []uint64 {
 	t.expiredIDs = t.expiredIDs[:0]
 	if t.earliest == 0 || now < t.earliest {

@@ -9,7 +9,7 @@ type SnapshotReceiver struct {
 	installing cluster.SnapshotMark
 }
 
-// Place is the answer to a request to receive a snapshot, of which only one is received at a time.
+// Place is the result of SnapshotReceiver.Receive: whether the caller may receive a snapshot now.
 type Place uint8
 
 const (
@@ -19,7 +19,8 @@ const (
 )
 
 // Receive asks for permission to receive a snapshot from the leader of the given term; only one is
-// received at a time. A later leader preempts an earlier one, whose disk may be hung.
+// received at a time. If the transfer in progress is from an earlier term, Receive returns Yields
+// and the caller must abort that transfer, because the old leader's disk may be hung.
 func (r *SnapshotReceiver) Receive(term uint64) Place {
 	switch {
 	case r.term == 0:
@@ -37,6 +38,6 @@ func (r *SnapshotReceiver) Received() { r.term = 0 }
 // Install records which snapshot the node has accepted.
 func (r *SnapshotReceiver) Install(mark cluster.SnapshotMark) { r.installing = mark }
 
-// Installs reports whether a snapshot should still be installed. If the node has accepted a newer
-// one meanwhile, it should not, and its file may be gone.
+// Installs reports whether mark is the snapshot that the node accepted last. Any other snapshot
+// must not be installed, and its file may be gone.
 func (r *SnapshotReceiver) Installs(mark cluster.SnapshotMark) bool { return r.installing == mark }

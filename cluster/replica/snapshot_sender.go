@@ -47,8 +47,9 @@ type failedTransfer struct {
 	due  int64 // when to report it
 }
 
-// finish records the end of a transfer. It returns false if the transfer failed, so that the event
-// must be delayed.
+// finish records the end of a snapshot transfer, and reports whether its EventSnapshotSent, e,
+// should go to the node now. After a failure it returns false, and dueFailures reports that failure
+// ResendNanos later.
 func (s *snapshotSender) finish(now int64, e *cluster.Event) bool {
 	if i := slices.IndexFunc(s.active, func(t transfer) bool { return t.peer == e.Peer }); i >= 0 {
 		s.active = slices.Delete(s.active, i, i+1)
@@ -59,7 +60,8 @@ func (s *snapshotSender) finish(now int64, e *cluster.Event) bool {
 	return !e.Failed
 }
 
-// begin registers the transfer for a MsgSnap, or returns false if SendsMax transfers are active.
+// begin registers the transfer for a MsgSnap. If SendsMax transfers are active, it returns false
+// and queues a failure for dueFailures instead.
 func (s *snapshotSender) begin(now int64, m *raftpb.Message) bool {
 	if len(s.active) == SendsMax {
 		s.failed = append(s.failed, failedTransfer{m.GetTo(), now})

@@ -12,7 +12,7 @@ const (
 	// DiskNanos is the interval between two measurements of free disk space.
 	DiskNanos = 1_000_000_000
 	// ResendNanos is the delay before a failed snapshot transfer is retried. It also bounds how
-	// long an incoming snapshot waits for a preempted one to be aborted.
+	// long an incoming snapshot waits for the transfer from an earlier leader to be aborted.
 	ResendNanos = 500_000_000
 	// TransferSilenceNanos is the time without progress after which a snapshot transfer is aborted.
 	TransferSilenceNanos = 10_000_000_000

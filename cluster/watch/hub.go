@@ -14,8 +14,9 @@ type Options struct {
 	// BatchBytesMax bounds the size of a batch, counted as keys, values and a fixed overhead for
 	// each change; default 1 MiB. A single change always fits.
 	BatchBytesMax int
-	// RetainedBytesMax bounds how long the store retains compacted changes that the hub has not
-	// read yet: until this many bytes were put after them. Default 32 MiB.
+	// RetainedBytesMax bounds the memory for changes that are compacted, but that the hub has not
+	// read yet. The store keeps such a change until later puts total this many bytes. Default 32
+	// MiB.
 	RetainedBytesMax int
 }
 
@@ -88,11 +89,11 @@ const (
 	stepChanges = 2048
 	// stepWatchers bounds the queued watchers that one Step serves.
 	stepWatchers = 256
-	// retainWatchers amortizes updateRetention, which visits every watcher: with n watchers it runs
-	// once in n/retainWatchers Steps.
+	// retainWatchers amortizes updateRetention, which visits every watcher: with n watchers, it
+	// runs only once in every n/retainWatchers calls of Step.
 	retainWatchers = 64
-	// stalledReminders is the number of Remind calls after which a watcher that takes no batch
-	// counts as stalled, so that compacted changes are not retained for it.
+	// stalledReminders is the number of Remind calls after which a watcher that is not ready for a
+	// batch counts as stalled. The store then stops keeping compacted changes for that watcher.
 	stalledReminders = 2
 )
 
@@ -223,8 +224,8 @@ func (h *Hub) Remind() {
 	h.updateRetention()
 }
 
-// updateRetention lets the machine drop the changes that the shared reader has read, except those
-// that an unsynced watcher still needs.
+// updateRetention lets the state machine free the compacted changes that all synced watchers have
+// read, except those that an unsynced watcher still needs.
 func (h *Hub) updateRetention() {
 	if len(h.list) == 0 {
 		return
@@ -274,8 +275,9 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
 
-// readTip advances the shared reader, and sends the batches that are complete. It reports whether
-// more changes are waiting, and whether the reader has reached the end of the history.
+// readTip reads up to h.stepChanges changes with the reader that all synced watchers share (h.tip).
+// It sends their batches, except those whose last revision is only partly read. It reports whether
+// more changes may be waiting, and whether the reader has reached the end of the history.
 func (h *Hub) readTip() (more, end bool) {
 	n, last := 0, true
 	for ; n < h.stepChanges && h.tip.Next(); n++ {
@@ -297,7 +299,7 @@ func (h *Hub) readTip() (more, end bool) {
 		switch {
 		case w.canceled || w.behind || len(w.batch.changes) == 0:
 			// Nothing is left to send: the watcher is canceled, or its batch filled up and was sent
-			// already. In that case it fell behind, and may have caught up since.
+			// already. A watcher whose batch filled up became unsynced, but may be synced again.
 		case !last && w.batch.changes[len(w.batch.changes)-1].ModRevision == h.readRevision:
 			waiting = append(waiting, w)
 		default:
@@ -347,8 +349,9 @@ func withoutPrevious(c *kv.Change) *kv.Change {
 	return &kv.Change{KeyValue: c.KeyValue, Deleted: c.Deleted}
 }
 
-// resetTip moves the shared reader to the end of the history after compaction has overtaken it. The
-// synced watchers fall behind, and each finds out whether it has lost changes.
+// resetTip moves the reader that all synced watchers share (h.tip) to the end of the history, after
+// its next changes were compacted. A synced watcher that may want a skipped change becomes
+// unsynced; opening its own reader then shows whether it has lost changes.
 func (h *Hub) resetTip() {
 	tip, newest := h.machine.NextChanges()
 	for _, w := range h.list {
@@ -405,8 +408,8 @@ func (h *Hub) serveQueue(atEnd bool) {
 	}
 }
 
-// catchUp lets a watcher that is behind read up to the given number of changes, and returns the
-// unused part of that budget.
+// catchUp lets an unsynced watcher read from the history with its own reader. It reads at most the
+// given number of changes, and returns how many of that number it did not use.
 func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 	r := &w.reader
 	for ; changes > 0; changes-- {
@@ -440,8 +443,8 @@ func (h *Hub) catchUp(w *watcher, changes int) (left int) {
 func (h *Hub) finishCatchUp(w *watcher) {
 	switch err := w.reader.Err(); {
 	case isCompacted(err):
-		// Reopen the reader. That ends the watch, unless it is on a single key that has no
-		// compacted change.
+		// Reopen the reader. That ends the watch, unless it watches a single key that did not
+		// change in the compacted revisions.
 		h.markBehind(w, w.from)
 		return
 	case err != nil:

@@ -115,7 +115,8 @@ func (g *group) isBefore(other *group) bool {
 	return g.key < other.key || g.key == other.key && g.bounds.end < other.bounds.end
 }
 
-// update recomputes g.furthest from g's own range and its children.
+// update recomputes g.furthest, the highest range end in g's subtree, from g's own range and its
+// children.
 func (g *group) update() {
 	g.furthest = g.end
 	if g.left != nil {
@@ -143,7 +144,7 @@ func insert(root, g *group) *group {
 	return root
 }
 
-// split divides a treap into the groups before at and those after it.
+// split divides the treap at root in two: the groups that sort before the group at, and the others.
 func split(root, at *group) (before, after *group) {
 	switch {
 	case root == nil:

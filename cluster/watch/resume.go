@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// ErrOtherCluster refuses to resume a watch that began on another cluster, usually one that had
-// the same addresses and was deleted. Its revisions mean nothing here.
+// ErrOtherCluster is the error for resuming a watch that began on another cluster, usually one that
+// had the same addresses and was deleted. That cluster's revisions mean nothing here.
 var ErrOtherCluster = errors.New("this one was set up anew")
 
 // Source identifies the node that served a watch, and so its cluster. A cluster has no random id of
@@ -59,7 +59,8 @@ func (r Resume) Check(members []Source, removed []uint64, newest uint64) error {
 			ErrOtherCluster, r.Seen, newest)
 	}
 	// A cluster restored from a backup has new members, but continues the old one's revisions after
-	// a large gap. Its MVCC history decides whether the watch can continue.
+	// a large gap. Accept such a watch here: it ends later if the changes that it needs are not in
+	// the MVCC history.
 	restored := newest-r.Seen > kv.RestoreGap/2
 	known := slices.Contains(members, r.Source) || slices.Contains(removed, r.Source.Node)
 	if r.Source.Node == 0 || known || restored {

@@ -1,7 +1,7 @@
 package watch
 
-// unreadyElectionsMax is for how many election timeouts a node that is not ready keeps its
-// watchers.
+// unreadyElectionsMax is the number of election timeouts for which a node may lag or know no leader
+// before it ends its watches.
 const unreadyElectionsMax = 6
 
 // UnreadyTimeout decides when a node ends its watches because it has lagged, or known no leader,

@@ -13,8 +13,8 @@ type Request struct {
 	// From is the first revision whose changes are wanted; 0 means the next one. It may be a future
 	// revision.
 	From uint64
-	// AtFloor allows From to be the compacted revision itself, as etcd does, if this node has its
-	// changes; see kv.Machine.OldestChange.
+	// AtFloor allows From to be the compaction floor (the oldest readable revision) itself, as etcd
+	// does, if this node still has the changes made at it; see kv.Machine.OldestChange.
 	AtFloor bool
 	// Previous includes the key's previous state in each change.
 	Previous bool
@@ -23,7 +23,8 @@ type Request struct {
 	// Progress requests periodic batches without changes, so that the client of an idle range can
 	// resume from a recent revision.
 	Progress bool
-	// Resume is checked by the node before it subscribes the watcher.
+	// Resume describes the client's previous stream. The node uses it to refuse a watch that began
+	// on another cluster.
 	Resume Resume
 }
 
@@ -36,11 +37,12 @@ func Enabling(m *kv.Machine) *kv.Command {
 	return &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{}}
 }
 
-// Batch is one delivery to a watcher. The first batch comes at once and may be empty; its Revision
-// says where the watch starts.
+// Batch is one delivery to a watcher. The first batch comes at once and has no changes; its
+// Revision is the one after which the watch starts.
 type Batch struct {
 	// Revision is the revision up to which all wanted changes have been sent, including this batch.
-	// With More it is the revision before that of the last change.
+	// If the field More is set, the last change's revision is incomplete, and Revision is the one
+	// before it.
 	Revision uint64
 	Changes  []*kv.Change
 	More     bool // the last change's revision continues in the next batch

@@ -19,8 +19,8 @@ type watcher struct {
 	groupIndex int // position in group.watchers
 	listIndex  int // position in Hub.list
 
-	// from is the first wanted revision that was not sent completely. For a synced watcher it may
-	// be out of date, because it advances only when a batch is sent.
+	// The field from is the first revision that the watcher wants and has not been sent completely.
+	// For a synced watcher it may be out of date, because it advances only when a batch is sent.
 	from uint64
 	// sent is how many changes of the revision w.from were sent already. It is 0 for a synced
 	// watcher.
@@ -47,14 +47,14 @@ type watcher struct {
 type pendingBatch struct {
 	changes []*kv.Change
 	bytes   int
-	// begin is the index in changes at which the batch's last revision begins, and start is a
-	// reader at the same position in the history.
+	// The field begin is the index in changes at which the batch's last revision begins. The field
+	// start is a reader at the same position in the history.
 	begin int
 	start kv.ChangeReader
 }
 
-// openReader opens the reader of a watcher that is behind, at revision w.from. It sets w.compacted
-// if changes are missing.
+// openReader opens an unsynced watcher's own reader at revision w.from. It sets w.compacted if
+// changes that the watcher needs have been compacted.
 func (w *watcher) openReader(m *kv.Machine) {
 	var err error
 	w.batch, w.skip, w.readRevision = pendingBatch{}, w.sent, 0
@@ -66,12 +66,14 @@ func (w *watcher) openReader(m *kv.Machine) {
 	} else {
 		w.reader, err = m.Changes(w.from - 1)
 	}
-	// A client that compacts expects older watches to end, as they do in etcd.
+	// The watch of a single key may survive an automatic compaction (see openBelowFloor), but not
+	// one that a client requested: such a client expects older watches to end, as they do in etcd.
 	w.compacted = isCompacted(err) && (ended || len(w.request.End) > 0 || !w.openBelowFloor(m))
 }
 
-// openBelowFloor continues the watch of a single key below the compaction floor, if the key's
-// versions prove that no change is missed. It reports whether that is so.
+// openBelowFloor tries to open the reader of a single-key watch whose next revision, w.from, is
+// compacted. That works if the key did not change between w.from and the oldest readable revision,
+// so that no change is missed. It reports whether the watch can continue.
 func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
 	first, reader, err := m.KeyChanges(w.request.Key, w.from)
 	w.reader = reader
@@ -85,8 +87,8 @@ func (w *watcher) openBelowFloor(m *kv.Machine) (ok bool) {
 	return true
 }
 
-// needsRetention reports whether the watcher is behind and expected to read soon, so that its
-// changes must be retained.
+// needsRetention reports whether the store must keep the watcher's unread changes even if they are
+// compacted: the watcher is unsynced, has lost no change yet, and is not stalled.
 func (w *watcher) needsRetention() bool {
 	return w.behind && !w.compacted && w.reminders < stalledReminders
 }
@@ -104,8 +106,10 @@ func (w *watcher) wants(r *kv.ChangeReader) bool {
 	return !w.request.NoPuts
 }
 
-// add appends the reader's current change to the batch. If the change does not fit, add returns
-// true: the batch must be sent, and the watcher is behind.
+// add appends c, the current change of r, to the pending batch. If the batch is not empty and would
+// exceed bytesMax, add returns true instead: the batch must be sent, and the watcher is unsynced
+// and continues with a reader of its own. A partly added revision then moves to the next batch,
+// unless it is the batch's only one.
 func (w *watcher) add(r *kv.ChangeReader, c *kv.Change, bytesMax int) (full bool) {
 	b := &w.batch
 	size := changeBytes(c)

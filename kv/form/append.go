@@ -37,8 +37,8 @@ type Key struct {
 	Lease                                uint64 // 0: none
 }
 
-// AppendKey appends a key as a JSON object. keyOnly omits the value, and forceBase64 is as in
-// AppendBytes.
+// AppendKey appends a key as a JSON object. keyOnly omits the value. If forceBase64 is set, key and
+// value are written as base64 even if they are valid UTF-8.
 func AppendKey(b []byte, k *Key, keyOnly, forceBase64 bool) []byte {
 	b = AppendBytes(append(b, '{'), "key", k.Key, forceBase64)
 	if !keyOnly {
@@ -59,9 +59,10 @@ func AppendLease(b []byte, lease uint64) []byte {
 	return append(appendNumber(b, `,"lease":"`, lease), '"')
 }
 
-// AppendChange appends a watch event as a JSON object. previous is the key's earlier state, or nil
-// if that is unknown or the key did not exist. If forceBase64 is set, keys and values are written
-// as base64 even if they are valid UTF-8.
+// AppendChange appends a watch event for k as a JSON object: a delete if deleted is set, and
+// otherwise a put. previous is the key's earlier state, or nil if that is unknown or the key did
+// not exist. If forceBase64 is set, keys and values are written as base64 even if they are valid
+// UTF-8.
 func AppendChange(b []byte, k *Key, deleted bool, previous *Key, forceBase64 bool) []byte {
 	if deleted {
 		b = AppendBytes(append(b, '{'), "key", k.Key, forceBase64)

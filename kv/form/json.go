@@ -158,8 +158,9 @@ func (p *jsonParser) token() (json.Token, error) {
 	return token, nil
 }
 
-// loneSurrogate returns the offset of an escape in a valid JSON string that encoding/json replaces
-// by U+FFFD; -1: there is none.
+// loneSurrogate returns the offset of a \u escape for half of a UTF-16 surrogate pair without its
+// other half, or -1 if there is none. raw is a valid JSON string. encoding/json would silently
+// replace such an escape by U+FFFD.
 func loneSurrogate(raw []byte) int {
 	const escapeBytes = len(`\u0000`)
 	unit := func(at int) rune {
@@ -317,8 +318,9 @@ func (r *txnDecoder) operation(n *node) *kvpb.TxnOperation {
 	return o
 }
 
-// addRangeMembers registers the members that select keys: key, range_end and prefix. Call done
-// after eachMember, to turn a prefix into key and rangeEnd.
+// addRangeMembers adds to members the decoders of the JSON members that select keys: key, range_end
+// and prefix. n is the enclosing object, for the position of errors. Call done after eachMember, to
+// turn a prefix into *key and *rangeEnd.
 func (r *txnDecoder) addRangeMembers(members map[string]func(*node), n *node, key, rangeEnd *[]byte) (done func()) {
 	var prefix []byte
 	r.addBytesMembers(members, "key", key)
@@ -335,8 +337,8 @@ func (r *txnDecoder) addRangeMembers(members map[string]func(*node), n *node, ke
 	}
 }
 
-// addBytesMembers registers the members name and name_base64. If either is present, *to is set to a
-// non-nil slice.
+// addBytesMembers adds to members the decoders of two JSON members, one with the given name and one
+// with "_base64" appended. If either is present, *to is set to its bytes, never to nil.
 func (r *txnDecoder) addBytesMembers(members map[string]func(*node), name string, to *[]byte) {
 	members[name] = func(n *node) {
 		text, ok := n.value.(string)
@@ -404,7 +406,8 @@ func (r *txnDecoder) boolean(to *bool) func(*node) {
 	}
 }
 
-// readEnum looks a string up in from. names lists the valid strings for the error message.
+// readEnum returns the value that the map from has for the JSON string n, or records an error.
+// names lists the valid strings for the error message.
 func readEnum[T any](r *txnDecoder, n *node, from map[string]T, names string) T {
 	text, _ := n.value.(string)
 	value, ok := from[text]

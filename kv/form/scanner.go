@@ -74,7 +74,8 @@ func (s *scanner) nextStatement() bool {
 }
 
 // hasWord skips blanks, and reports whether the statement has another word. A carriage return
-// before a space is a blank: a variable that was read from a Windows file ends with one.
+// before a space counts as a blank, because a shell variable that was read from a Windows file ends
+// with a carriage return.
 func (s *scanner) hasWord() bool {
 	for ; s.at < len(s.text); s.at++ {
 		if c := s.text[s.at]; c != ' ' && c != '\t' && !strings.HasPrefix(s.text[s.at:], "\r ") {
@@ -154,8 +155,9 @@ func (s *scanner) quoted() (string, error) {
 	return text.String(), nil
 }
 
-// unquoted reads a word without quotes, in which every byte is literal, also the quotes in
-// O'Brien and {"a":1}. It refuses a word that was probably meant differently.
+// unquoted reads a word that does not begin with a quote. Every byte is literal, also the quotes in
+// O'Brien and {"a":1}. It refuses likely typing errors: an invisible character at either end, or a
+// typographic, escaped or misplaced opening quote.
 func (s *scanner) unquoted() (string, error) {
 	start := s.at
 	text := cutAtAny(s.text[start:], wordEnds)
@@ -167,7 +169,8 @@ func (s *scanner) unquoted() (string, error) {
 		return "", s.failInvisible(start)
 	case isInvisible(last):
 		return "", s.failInvisible(s.at - lastBytes)
-	// Without a second quote, the character is an apostrophe, as in ’90s.
+	// Refuse a word that begins with a typographic quote, if a second quote follows in the
+	// statement. Without one, the character is an apostrophe, as in ’90s.
 	case strings.ContainsRune(otherQuotes, first) &&
 		strings.ContainsAny(cutAtAny(s.text[start+firstBytes:], "\r\n;"), otherQuotes+`"'`):
 		return "", s.fail(start, `%c does not quote a word: use " or ', `+
@@ -183,7 +186,8 @@ func (s *scanner) unquoted() (string, error) {
 			continue
 		}
 		// Refuse a quote that opens within the word and closes later in the statement, as in
-		// name="a b". After a letter or a digit, the character is an apostrophe or a unit instead.
+		// name="a b". A quote after a letter or a digit is accepted, as an apostrophe or a unit
+		// such as 5".
 		i := strings.LastIndex(text, q)
 		previous, _ := utf8.DecodeLastRuneInString(text[:i])
 		if !unicode.IsLetter(previous) && !unicode.IsDigit(previous) &&

@@ -17,8 +17,9 @@ type textParser struct {
 // etcdctlCompare matches the beginning of a compare as `etcdctl txn` reads it.
 var etcdctlCompare = regexp.MustCompile(`^(c|create|m|mod|ver|version|val|value|lease)\(`)
 
-// parseText reads statements, which end with their line or a semicolon. The keywords if, then and
-// else begin a section, to which the statements up to the next keyword belong.
+// parseText parses a transaction in the text form. A statement ends with its line or a semicolon.
+// The keywords if, then and else begin a section, to which the statements up to the next keyword
+// belong. If hex is set, keys and values are hexadecimal.
 func parseText(input []byte, hex bool) (*kvpb.Transaction, error) {
 	p, t := &textParser{scanner{text: string(input)}, hex}, &kvpb.Transaction{}
 	var section word
@@ -257,8 +258,8 @@ func (p *textParser) deleteTarget() (key, rangeEnd []byte, err error) {
 	if w, err = p.word(`the prefix (or quotes around the key "prefix")`); err != nil {
 		return nil, nil, err
 	}
-	// '' is probably a script's '$PREFIX' with an unset variable. "" is the documented way to
-	// delete all keys.
+	// Refuse '' as the prefix: it is probably a script's '$PREFIX' with an unset variable. "" is
+	// the documented way to delete all keys.
 	if w.text == "" && w.quote == '\'' {
 		return nil, nil, p.fail(w.offset,
 			`the prefix is empty, which would delete all keys: if you mean that, write ""`)
