@@ -128,7 +128,8 @@ func newChecker(ctx context.Context, h *history.History, o Options) *checker {
 	return c
 }
 
-// tierEnabled reports whether Options.Tiers allows t to decide.
+// tierEnabled reports whether Options.Tiers allows the use of the checking algorithm t. An empty
+// list allows all.
 func (c *checker) tierEnabled(t verdict.Tier) bool {
 	return len(c.o.Tiers) == 0 || slices.Contains(c.o.Tiers, t)
 }

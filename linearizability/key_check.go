@@ -14,8 +14,8 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/zones"
 )
 
-// witnessFailed is the entry in keyCheck.tierFailures when the order of the revisions is not a
-// linearization.
+// witnessFailed is the reason that the user sees if sorting the operations by revision does not
+// give a linearization.
 const witnessFailed = "witness: the order of the revisions explains not every result"
 
 // keyCheck holds the state of the check of one partition (usually one key) while the checking
@@ -27,7 +27,8 @@ type keyCheck struct {
 	result verdict.KeyResult
 	// replay verifies that an order of p.Ops is a linearization.
 	replay func(order []int32) error
-	// tierFailures has, for each tier that could not decide, the reason.
+	// tierFailures has a message for each checking algorithm (tier) that was tried and reached no
+	// verdict, saying why.
 	tierFailures []string
 }
 
@@ -81,7 +82,8 @@ func (c *checker) hasTransactions(part history.Partition) bool {
 	})
 }
 
-// runTiers tries the enabled tiers, the cheapest first, until one decides.
+// runTiers tries the enabled checking algorithms (tiers) on the key, the cheapest first, until one
+// reaches a verdict.
 func (k *keyCheck) runTiers() {
 	k.replay = func(order []int32) error { return k.spec.Replay(k.p.Ops, order) }
 	switch {
@@ -93,7 +95,8 @@ func (k *keyCheck) runTiers() {
 	}
 }
 
-// reportNoTier records that none of the enabled tiers could decide.
+// reportNoTier records why the key is undecided: none of the enabled checking algorithms (tiers)
+// reached a verdict.
 func (k *keyCheck) reportNoTier() {
 	k.result.Reason = "none of the tiers that may decide could: " + strings.Join(k.tierFailures, "; ")
 }
@@ -119,7 +122,8 @@ func (k *keyCheck) tryWitness() bool {
 	return true
 }
 
-// tryZones runs the O(n log n) algorithm of package zones and reports whether it decided the key.
+// tryZones runs the O(n log n) algorithm of package zones and reports whether it reached a verdict
+// on the key.
 func (k *keyCheck) tryZones() bool {
 	found := zones.Check(k.spec, k.p.Ops, k.o.Certificates)
 	switch {
@@ -154,7 +158,7 @@ func (k *keyCheck) trySearch() bool {
 }
 
 // undecidedReason explains why a search ended without a verdict, and what the user can do about it.
-// zones is true if the zones tier supports this kind of operations.
+// The parameter zones is true if the algorithm of package zones supports this kind of operations.
 func (k *keyCheck) undecidedReason(found search.Result, zones bool) string {
 	if found.End == search.Stopped {
 		return fmt.Sprintf("the check was cancelled after %d steps of the search", found.Steps)
@@ -174,8 +178,9 @@ func (k *keyCheck) undecidedReason(found search.Result, zones bool) string {
 	return reason + ": " + advice
 }
 
-// advice lists the remedies that can help a search that ended for the given reason, and no others.
-// zones is true if the algorithm of package zones supports this kind of operations.
+// advice tells the user how to get a verdict after a search that gave up for the reason `end`. It
+// lists only remedies that can help. zones is true if the algorithm of package zones supports this
+// kind of operations.
 func (k *keyCheck) advice(end search.End, zones bool) string {
 	var all []string
 	if k.locks {
@@ -209,8 +214,9 @@ func (k *keyCheck) advice(end search.End, zones bool) string {
 	}
 }
 
-// accept records that the key is linearizable. If the caller asked for the order
-// (Options.Certificates), accept first verifies it by one more replay, and panics if that fails.
+// accept records that the algorithm `tier` found the key linearizable, with the linearization
+// `order`. If the caller asked for linearizations (Options.Certificates), accept verifies the order
+// by one more replay, and panics if that fails.
 func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Verdict, k.result.Tier = verdict.Linearizable, tier
 	if !k.o.Certificates {
@@ -223,10 +229,10 @@ func (k *keyCheck) accept(tier verdict.Tier, order []int32) {
 	k.result.Order = historyIndices(k.p, order)
 }
 
-// reject records a violation that the given tier found, and explains it, starting from the
-// operations in conflict, if any. If model.Prepare had to guess which write created some revision,
-// the lack of a linearization proves nothing: reject then leaves the key undecided and returns
-// false.
+// reject records a violation that the checking algorithm `tier` found, and explains it, starting
+// from the contradicting operations in `conflict`, if any. If model.Prepare had to guess which
+// write created some revision, the lack of a linearization proves nothing: reject then leaves the
+// key undecided and returns false.
 func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
 	if k.p.Guess != "" {
 		k.result.Reason = k.p.Guess
@@ -238,8 +244,8 @@ func (k *keyCheck) reject(tier verdict.Tier, conflict []int32) bool {
 	return true
 }
 
-// recordPartialOrders stores the longest partial linearizations, if the caller asked for
-// certificates.
+// recordPartialOrders stores the longest partial linearizations in the key's result, if the caller
+// asked for them (Options.Certificates).
 func (k *keyCheck) recordPartialOrders(partials [][]int32) {
 	if !k.o.Certificates {
 		return

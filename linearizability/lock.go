@@ -115,8 +115,9 @@ func (k *keyCheck) describeLockConflict(x int32, order []int32) *verdict.Contrad
 		if i == x || at >= first && (holder >= 0 || o.Kind == history.Release) {
 			break
 		}
-		// This tracks the lock's holder. The loop ends with the holder at position `first` or, if
-		// the lock is free there, with the next client to acquire it.
+		// This tracks the lock's holder along the linearization. The loop ends with the holder at
+		// position `first`. If the lock is free there and x is an acquire, it continues to the next
+		// client that acquires the lock.
 		if holder = -1; p.Kind == history.Acquire {
 			holder = i
 			if p.Revision != 0 && (highest < 0 || p.Revision > k.p.Ops[highest].Revision) {

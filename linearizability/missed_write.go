@@ -26,7 +26,8 @@ type newestRevisions struct {
 	byKey   map[string]int32
 }
 
-// firstMissedWrite returns the missedWrite whose transaction was invoked first, if there is any.
+// firstMissedWrite finds the earliest-invoked transaction whose revision is older than that of an
+// operation that had returned before its invocation. It returns false if there is none.
 func firstMissedWrite(ops []model.Op) (missedWrite, bool) {
 	var done, asked []int32
 	for i := range ops {
@@ -68,8 +69,9 @@ func (n *newestRevisions) add(ops []model.Op, i int32) {
 	}
 }
 
-// missedBy returns a completed operation that is newer than the result of ops[i]. It prefers a
-// write of a key that ops[i] read, which makes a clearer explanation than the store's revision.
+// missedBy looks, among the operations that returned before ops[i] was invoked, for one with a
+// newer revision than ops[i] saw, and returns false if there is none. It prefers a write of a key
+// that ops[i] read, which makes a clearer explanation than the store's revision.
 func (n *newestRevisions) missedBy(ops []model.Op, i int32) (missedWrite, bool) {
 	o := &ops[i]
 	for _, p := range readPairs(o) {
@@ -120,7 +122,8 @@ func readPairs(o *model.Op) []history.Pair {
 	return pairs
 }
 
-// explainMissedWrite describes m as a contradiction.
+// explainMissedWrite returns the counterexample for m: a result whose revision is older than that
+// of an operation that had returned before it was invoked.
 func (k *keyCheck) explainMissedWrite(m missedWrite) verdict.Contradiction {
 	o, w := &k.p.Ops[m.result], &k.p.Ops[m.missed]
 	why := verdict.Contradiction{

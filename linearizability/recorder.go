@@ -254,7 +254,8 @@ func (r *Recorder) Note(node, text string) {
 	}
 }
 
-// beginSpan records the start of a mark. The caller holds mu and has called waitForSpace.
+// beginSpan records that m, a fault or a node's leadership, starts now, and returns the handle that
+// ends it. The caller holds mu and has called waitForSpace.
 func (r *Recorder) beginSpan(m history.Mark) Span {
 	m.From, m.To = r.now(), history.Forever
 	r.marks++
@@ -265,8 +266,8 @@ func (r *Recorder) beginSpan(m history.Mark) Span {
 	return Span(r.marks)
 }
 
-// endSpan records the end of a mark, unless s is 0. The caller holds mu and has called
-// waitForSpace.
+// endSpan records that the fault or leadership s ends now. It does nothing if s is 0, and fails the
+// recording if s is not open. The caller holds mu and has called waitForSpace.
 func (r *Recorder) endSpan(s Span) {
 	if s == 0 {
 		return
@@ -299,8 +300,9 @@ func (r *Recorder) waitForSpace() error {
 // so that the file is ordered by time.
 func (r *Recorder) now() int64 { return int64(time.Since(r.start)) }
 
-// acceptEvent takes the results of an encoder such as history.AppendInvoke. It adopts the extended
-// buffer, or fails the recording and returns false.
+// acceptEvent takes the results of an encoder such as history.AppendInvoke. If err is nil, buf,
+// which is r.buf with one more line, becomes the buffer. Otherwise acceptEvent ends the recording
+// with err and returns false.
 func (r *Recorder) acceptEvent(buf []byte, err error) bool {
 	if err != nil {
 		r.failOnError(err)
@@ -421,8 +423,8 @@ func (r *Recorder) Close() error {
 	return r.Err()
 }
 
-// openCalls tracks the pending operations. Each takes a slot and frees it when it returns, so the
-// number of slots is the peak number of concurrent operations.
+// openCalls tracks the ids of the pending operations. Each occupies an element of the field slots
+// until it returns, so that slice grows only to the peak number of concurrent operations.
 type openCalls struct {
 	last  uint64   // id of the last operation
 	slots []uint64 // the ids of the pending operations; 0 marks an unused element

@@ -79,8 +79,9 @@ func isHistoricalRead(t *history.Transaction) bool {
 	return len(t.Then) == 1 && t.Then[0].Kind == history.Get && t.Then[0].Revision > 0
 }
 
-// runStoreTiers checks a partition of transactions against model.Store: first by the order of their
-// revisions (the witness tier), and then by search. The zones tier does not support transactions.
+// runStoreTiers checks a partition of transactions against model.Store: first by verifying the
+// order of their revisions, and then by search. The algorithm of package zones does not support
+// transactions.
 func (k *keyCheck) runStoreTiers() {
 	spec := model.StoreFor(k.p.Ops)
 	k.replay = func(order []int32) error { return spec.Replay(k.p.Ops, order) }
@@ -112,8 +113,9 @@ func (k *keyCheck) runStoreTiers() {
 	}
 }
 
-// explainStore explains a violation among transactions: by a missed write if the revisions show
-// one, and otherwise by the longest partial linearization.
+// explainStore explains a violation among transactions. It prefers a result whose revision is older
+// than that of an operation that returned before it was invoked. Otherwise it describes where the
+// longest of the partial linearizations in `partials` gets stuck.
 func (k *keyCheck) explainStore(partials [][]int32) verdict.Contradiction {
 	if m, ok := firstMissedWrite(k.p.Ops); ok {
 		return k.explainMissedWrite(m)

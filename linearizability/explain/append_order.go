@@ -70,7 +70,8 @@ func (k *explainer) decompose(x int32, data string, allowed []*refusedWrites) ([
 	return nil, impossible
 }
 
-// matchStart tries each possible start of the value: an absent key, the initial value, or a put.
+// matchStart reports whether the observed value a.data can be built by appends to some start: an
+// absent key, the initial value, or a put. It adds the writes that it uses to a.parts.
 func (a *decomposition) matchStart() bool {
 	if empty := (effect{history.Append, ""}); a.data == "" && a.unused[empty] > 0 {
 		a.parts = append(a.parts, a.componentOf(empty))
@@ -125,8 +126,8 @@ func (a *decomposition) tryWrite(e effect, next int) bool {
 	return false
 }
 
-// componentOf returns the component for effect e. It is marked as refused if only refused writes
-// have that effect.
+// componentOf returns the part of an observed value that a write with effect e contributes. If only
+// refused writes have that effect, the part refers to them.
 func (a *decomposition) componentOf(e effect) component {
 	if a.k.writes.byEffect[e] == nil {
 		return component{e, a.refused[e]}

@@ -127,8 +127,8 @@ func (k *explainer) explainSingleWithoutValue(x int32) *verdict.Contradiction {
 		k.describeResult(x)+", which nothing that happened to the key until then can explain", x)
 }
 
-// isNeverWritten reports whether no other put or append, except refused ones, was invoked before x
-// returned.
+// isNeverWritten reports whether the key can't have been written before operation x returned: no
+// other put or append, except refused ones, was invoked by then.
 func (k *explainer) isNeverWritten(x int32) bool {
 	first := k.firstPut()
 	return first < 0 || first == x || k.precedes(x, first)

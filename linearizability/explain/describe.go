@@ -74,8 +74,8 @@ func (k *explainer) describeResultOn(i int32, v history.Value) string {
 	return k.describeResult(i)
 }
 
-// describeLaterResult describes operation i and the value v that it observed, with the remark
-// "asked later" after the client's name.
+// describeLaterResult describes operation i and the value v that it observed, and notes that i was
+// invoked after the operation named before it: "get by client 3, asked later, returned v7".
 func (k *explainer) describeLaterResult(i int32, v history.Value) string {
 	asked := k.describeOperation(i)
 	return asked + ", asked later," + strings.TrimPrefix(k.describeResultOn(i, v), asked)

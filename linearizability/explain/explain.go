@@ -66,8 +66,9 @@ import (
 )
 
 // Key explains a violation on one key. p has all operations of the key. conflict is a set of
-// indices into p.Ops that a tier found contradictory, or nil if the tier only knows that the key is
-// not linearizable. h provides the names of clients, and the refused operations that p omits.
+// indices into p.Ops that a checking algorithm found contradictory, or nil if it only found that
+// the key is not linearizable. h provides the names of clients, and the refused operations that p
+// omits.
 //
 // The work is bounded by stepsMax and does not depend on the clock. At the bound, Key returns the
 // smallest set found so far. If the key is in fact linearizable, Key returns an Unorderable

@@ -142,8 +142,9 @@ func (k *explainer) observedOrigin(x int32, v history.Value) origin {
 	return k.originExcept(x, v, returnTime(k.ops[x]))
 }
 
-// isCompleteBefore reports whether all writes in `from` had returned before the operation `by` was
-// invoked. If there are no writes, it reports whether the value is the initial value.
+// isCompleteBefore reports whether all writes in `from`, the possible sources of a value, had
+// returned before the operation `by` was invoked. If there are no such writes, it reports whether
+// the value is the key's initial value.
 func (k *explainer) isCompleteBefore(from origin, by int32) bool {
 	if from.last < 0 {
 		return from.initial

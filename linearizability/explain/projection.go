@@ -22,9 +22,9 @@ type projection struct {
 	// presence is the latest return of an operation whose result depends on whether the key is
 	// present, or on whether it differs from some value.
 	presence int64
-	// prefixes holds the data of the present entries of `values`, sorted, if the key has appends.
-	// Appends can extend a prefix of such a value to that value, so every prefix must be
-	// distinguished, too.
+	// prefixes is set if the key has appends. It holds, sorted, the values that the operations
+	// mention, except Absent. Appends can extend a prefix of such a value to that value, so every
+	// prefix must be distinguished, too.
 	prefixes []string
 	appends  bool
 	contract bool
@@ -46,7 +46,8 @@ func newProjection(contract, appends bool) *projection {
 	}
 }
 
-// add extends the projection by an operation that is pending until the given time.
+// add records the values and revisions that operation o returned or compares with, so that the
+// projection keeps them distinct. `until` is the time up to which o is pending.
 func (l *projection) add(o model.Op, until int64) {
 	if o.Kind == history.Get && o.Outcome == history.Done || o.Outcome == history.ConditionFailed && o.HasObserved {
 		l.values[o.Observed] = max(until, l.valueUntil(o.Observed))
@@ -88,8 +89,8 @@ func observesPresence(o model.Op) bool {
 	return o.Existed != history.NotSaid
 }
 
-// finish sorts the prefixes and chooses the placeholder l.other. It must be called after the last
-// add.
+// finish sorts l.prefixes, and chooses l.other, the placeholder for all values that no operation of
+// the checked set mentions. It must be called after the last call of add.
 func (l *projection) finish() {
 	if l.appends {
 		for v := range l.values {
@@ -123,7 +124,8 @@ func (l *projection) revisionUntil(r uint64) int64 {
 	return never
 }
 
-// distinguishes reports whether an operation mentions v, or a value that appends can make of v.
+// distinguishes reports whether an operation of the checked set returned or compared with v, or
+// with a value that appends can make of v.
 func (l *projection) distinguishes(v history.Value) bool {
 	if _, ok := l.values[v]; ok || !l.appends {
 		return ok
@@ -142,7 +144,8 @@ func (l *projection) project(s model.State) model.State {
 	return s
 }
 
-// projectRevision maps a revision that no operation compares with to a placeholder.
+// projectRevision returns r if it is 0 or an operation of the checked set compares with it. It maps
+// any other revision to one placeholder, which is 0 if the set compares no revisions at all.
 func (l *projection) projectRevision(r uint64) uint64 {
 	if len(l.revisions) == 0 {
 		return 0

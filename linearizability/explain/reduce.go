@@ -17,8 +17,8 @@ const (
 	keyStepsMax = 1_500_000
 	// setStepsMax bounds one run of the checker in sweep.go over a candidate set of operations.
 	setStepsMax = 60_000
-	// windowStepsEach is added to the step budget, setStepsMax, for each operation in a candidate
-	// set that findWindow checks.
+	// windowStepsEach is the extra step budget, on top of setStepsMax, for each operation when
+	// findWindow checks whether a set of operations has a linearization.
 	windowStepsEach = 40
 	// searchStepsMax bounds one search over a prefix of the key's history.
 	searchStepsMax = 200_000
@@ -79,8 +79,9 @@ func (k *explainer) findMinimalSet(conflict []int32) ([]int32, bool) {
 	return k.findSetBySearch()
 }
 
-// withWriters returns the set together with the writes of the values that it observes, up to a
-// limit.
+// withWriters returns the set together with the writes of the values that it observes. It adds at
+// most exactOperationsMax writes for each value, and stops once the result has that many
+// operations.
 func (k *explainer) withWriters(set []int32) []int32 {
 	all := slices.Clone(set)
 	for _, i := range set {
@@ -100,10 +101,10 @@ func (k *explainer) isContradictory(set []int32) bool {
 	return got == impossible
 }
 
-// sweepSet decides whether a set of operations has a linearization, within budget steps. If it has
-// none, sweepSet also returns the operation at whose return the contradiction shows. With loose,
-// the set's operations of unknown outcome are weakened to free writes (see freeWrite), like the
-// writes outside the set.
+// sweepSet decides whether a set of operations has a linearization, in at most `budget` steps. If
+// it has none, sweepSet also returns the operation at whose return the contradiction shows. If
+// `loose` is set, the set's writes of unknown outcome are treated like the writes outside the set:
+// they may take effect any number of times, regardless of conditions (see freeWrite).
 func (k *explainer) sweepSet(set []int32, loose bool, budget int64) (feasibility, int32) {
 	if k.steps <= 0 {
 		return undecided, -1
@@ -126,8 +127,9 @@ func (k *explainer) sweepSet(set []int32, loose bool, budget int64) (feasibility
 
 // sweepOperations prepares a set of operations for the checker in sweep.go. It returns them, their
 // indices in k.ops, and the projection onto the values that they mention. It omits the operations
-// invoked after the time k.cut, and the reads that had not returned by then. With loose it also
-// omits the writes that had not returned by then, or whose outcome is unknown.
+// invoked after k.cut, the time at which the history stops being linearizable, and the reads that
+// had not returned by then. If `loose` is set, it also omits the writes that had not returned by
+// then, or whose outcome is unknown.
 func (k *explainer) sweepOperations(set []int32, loose bool) ([]sweepOperation, []int32, *projection) {
 	l := newProjection(k.spec.Contract, k.writes.appends)
 	members := make([]sweepOperation, 0, len(set))
@@ -162,8 +164,9 @@ func asUnknown(o model.Op) model.Op {
 	return o
 }
 
-// findCut sweeps over all operations to find the time at which the history stops being
-// linearizable. It sets k.cut and k.culprit, and reports whether it succeeded.
+// findCut checks all operations in the order of time, to find the time at which the history stops
+// being linearizable. It stores that time in k.cut and the operation that returned then in
+// k.culprit, and reports whether it found them.
 func (k *explainer) findCut() bool {
 	all := make([]int32, len(k.ops))
 	for i := range all {
@@ -234,7 +237,8 @@ func (k *explainer) returnedBeforeCut() []int32 {
 	return before
 }
 
-// zoneConflict returns the conflict that package zones finds, if that tier applies.
+// zoneConflict returns the contradicting operations that package zones finds, or nil if it finds
+// none or can't check this key.
 func (k *explainer) zoneConflict() []int32 {
 	r := zones.Check(k.spec, k.ops, false)
 	if !r.Applies || r.Linearizable {
@@ -243,9 +247,10 @@ func (k *explainer) zoneConflict() []int32 {
 	return validIndices(r.Conflict, len(k.ops))
 }
 
-// findSetBySearch is the fallback for keys with too much concurrency for a sweep. It finds k.cut,
-// the time at which the history stops being linearizable, by bisection with package search. Then it
-// removes as many operations as it can. The set may remain large.
+// findSetBySearch finds a set of operations without a linearization, for keys with too much
+// concurrency for the checker in sweep.go. It finds k.cut, the time at which the history stops
+// being linearizable, by bisection with package search. Then it removes as many operations as it
+// can. The set may remain large.
 func (k *explainer) findSetBySearch() ([]int32, bool) {
 	if len(k.ops) > searchOperationsMax {
 		return nil, false
@@ -334,8 +339,9 @@ func (k *explainer) rank(i int32) int {
 	return 2
 }
 
-// findSubsetOfSize returns the lexicographically first contradictory subset of order that has the
-// given size. It gives up when only reserve steps remain.
+// findSubsetOfSize returns the first subset of the operations in `order`, in lexicographic order of
+// positions, that has the given size and no linearization. It returns nil if there is none, or once
+// the budget k.steps has fallen to `reserve`.
 func (k *explainer) findSubsetOfSize(order []int32, size int, reserve int64) []int32 {
 	pick := make([]int, size)
 	for i := range pick {

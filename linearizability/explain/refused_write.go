@@ -70,7 +70,8 @@ func (k *explainer) describeOnlyWriters(r *refusedWrites, did string) string {
 	return fmt.Sprintf("only %ss %s that were refused or whose condition failed, the first by %s", name, did, first)
 }
 
-// name returns the noun for the writes: "put".
+// name returns the noun for this group of refused writes: "put", "append" or "delete", or "write"
+// if the group mixes kinds.
 func (r *refusedWrites) name() string {
 	if r.mixed {
 		return "write"

@@ -14,7 +14,8 @@ type staleRead struct {
 	read int32 // the operation that observed the old value
 	old  history.Value
 	from origin // the writes of the old value
-	// newer is an operation that precedes `read` in real time, and wrote or observed the new value.
+	// newer is an operation that wrote or observed the new value, and returned before the stale
+	// read was invoked.
 	newer int32
 	new   history.Value
 	// seen is an operation that observed the old value before `newer` was invoked, or -1. If the
@@ -69,14 +70,15 @@ func (k *explainer) newStaleRead(x, o int32) (staleRead, bool) {
 	return r, true
 }
 
-// isWrittenOnce reports whether a value has exactly one write and is not the initial value.
+// isWrittenOnce reports whether `from`, the possible sources of a value, is exactly one write and
+// not the key's initial value.
 func (k *explainer) isWrittenOnce(from origin) bool {
 	return len(from.writes) == 1 && !from.initial
 }
 
-// findOverwrite looks among all operations of the key for the overwrite that explains r best, and
-// sets r.newer to it. That is a delete if the key stayed deleted, and otherwise the first
-// acknowledged write of another value.
+// findOverwrite looks among all operations of the key for the write that replaced the old value
+// that the stale read r observed, and returns r with that write, if any, in r.newer. It picks a
+// delete if the key stayed deleted, and otherwise the first acknowledged write of another value.
 func (k *explainer) findOverwrite(r staleRead) staleRead {
 	first, lastDelete := int32(-1), int32(-1)
 	lastPut := int64(never)
@@ -109,7 +111,8 @@ func (k *explainer) findOverwrite(r staleRead) staleRead {
 	return r
 }
 
-// classifyStaleRead chooses the most specific anomaly that describes r.
+// classifyStaleRead explains the stale read r as the most specific anomaly that fits, such as a
+// resurrected delete or a lost update, and otherwise as a plain stale read.
 func (k *explainer) classifyStaleRead(r staleRead) *verdict.Contradiction {
 	if c := k.explainCASPair([]int32{r.newer, r.read}, r.newer, r.read); c != nil {
 		return c
@@ -184,8 +187,8 @@ func (k *explainer) explainLostUpdate(r staleRead) *verdict.Contradiction {
 	return k.newContradiction(verdict.LostUpdate, sentence, r.from.last, r.newer, r.read)
 }
 
-// isIgnored reports whether no operation observed the value of the acknowledged write r.newer,
-// although at least two should have.
+// isIgnored reports whether the acknowledged write r.newer appears lost: no operation observed its
+// value, although at least two should have.
 func (k *explainer) isIgnored(r staleRead) bool {
 	const missesMin = 2
 	misses := 0
@@ -208,7 +211,8 @@ func (k *explainer) isIgnored(r staleRead) bool {
 	return misses >= missesMin
 }
 
-// explainAlternation explains results that go from the old value to another value and back.
+// explainAlternation explains results that go from r.old, the value that the stale read observed,
+// to another value and back. It returns nil if there are no such results.
 func (k *explainer) explainAlternation(r staleRead) *verdict.Contradiction {
 	if !r.new.Present && k.isAcknowledged(r.newer) {
 		return nil
@@ -216,7 +220,9 @@ func (k *explainer) explainAlternation(r staleRead) *verdict.Contradiction {
 	old := func(v history.Value) bool { return v == r.old }
 	x1 := k.firstObserver(r.newer, old)
 	if x1 < 0 || k.firstObserver(x1, func(v history.Value) bool { return v != r.old }) < 0 {
-		// If r.newer is an observation and not a write, the alternation may begin before it.
+		// No alternation between the old value and another one follows r.newer. Look for an earlier
+		// one, but only if r.newer is not an acknowledged write, and the old value was written only
+		// once.
 		if k.isAcknowledged(r.newer) || !k.isWrittenOnce(r.from) {
 			return nil
 		}

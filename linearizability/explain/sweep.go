@@ -19,8 +19,8 @@ const (
 	impossible
 )
 
-// pendingMax bounds how many operations of a set may be pending at once. A set with more is
-// undecided.
+// pendingMax bounds how many operations may be pending at once in a set that is checked for
+// linearizability. With more, the check ends undecided.
 const pendingMax = 64
 
 // sweep checks a set of operations by processing its invocations and returns in the order of time.
@@ -38,7 +38,8 @@ type sweep struct {
 	pending uint64
 	// reads has bit i set if the operation slots[i] changes nothing.
 	reads uint64
-	// free holds the writes outside the set that may happen at the current time.
+	// free holds the writes outside the checked set of operations that may take effect at the
+	// sweep's current time, any number of times.
 	free    []freeWrite
 	configs []config
 	spare   []config
@@ -64,7 +65,8 @@ type event struct {
 	op    int32 // index of an operation, or of a free write
 }
 
-// phase is the type of an event, and orders events at the same time.
+// phase is the type of an event in the sweep over time, such as an invocation or a return. Events
+// at the same time are sorted by phase.
 type phase uint8
 
 const (
@@ -80,14 +82,15 @@ const (
 type sweepOperation struct {
 	op       model.Op
 	optional bool // the operation may take effect once or never
-	// until is the time after which an optional operation can no longer affect any result.
+	// until applies to an optional operation, one that may never take effect. It is the time after
+	// which its effect can no longer influence any result.
 	until int64
 	slot  int8
 }
 
-// run reports whether the operations in members have a linearization, given that the writes in
-// frees may happen any number of times. If not, it also returns the index of the operation whose
-// return completes the contradiction.
+// run reports whether the operations in members have a linearization, if each write in frees may
+// also take effect any number of times. If they have none, it also returns the index in members of
+// the operation at whose return no order remains possible.
 func (s *sweep) run(members []sweepOperation, frees []freeWrite) (feasibility, int) {
 	s.visited = map[config]struct{}{}
 	s.configs = append(s.configs[:0], config{state: s.projection.project(s.spec.Start())})
@@ -148,8 +151,8 @@ func schedule(members []sweepOperation, frees []freeWrite) []event {
 	return nil
 }
 
-// admit assigns a slot in s.slots to an operation that is being invoked. It returns false if no
-// slot is free.
+// admit adds m, which is being invoked, to the pending operations, at a free index of s.slots. It
+// returns false if pendingMax operations are pending already.
 func (s *sweep) admit(m *sweepOperation) bool {
 	slot := bits.TrailingZeros64(^s.pending)
 	if slot >= pendingMax {
@@ -167,8 +170,8 @@ func (s *sweep) admit(m *sweepOperation) bool {
 	return true
 }
 
-// complete removes m from the pending operations. Unless m is optional, only the configurations in
-// which it has taken effect remain.
+// complete handles the end of the pending operation m. Unless m.optional allows that m never takes
+// effect, it keeps only the configurations (possible states) in which m has taken effect.
 func (s *sweep) complete(m *sweepOperation) {
 	bit := uint64(1) << m.slot
 	if !m.optional {

@@ -16,9 +16,9 @@ func (k *explainer) formatValue(v history.Value) string {
 	return v.String()
 }
 
-// classifyUnambiguously is classify, but makes sure that different values do not print alike after
-// truncation. Which values a sentence mentions is known only after it is built, so it is built
-// twice if necessary.
+// classifyUnambiguously names and describes the anomaly in a contradictory set, and makes sure that
+// different values do not print alike after truncation. Which values the sentence mentions is known
+// only after it is built, so it is built twice if necessary.
 func (k *explainer) classifyUnambiguously(set []int32) verdict.Contradiction {
 	c := k.classify(set)
 	if k.texts = disambiguate(k.valuesIn(c.Operations)); len(k.texts) > 0 {
@@ -68,8 +68,8 @@ func disambiguate(values []history.Value) map[history.Value]string {
 	return texts
 }
 
-// textAroundDifference returns the beginning of data, and the part where data differs from the most
-// similar of the others.
+// textAroundDifference abbreviates data so that it still differs from the strings in `others`. It
+// keeps the beginning, and the part where data first differs from the most similar of them.
 func textAroundDifference(data string, others []string) string {
 	const headBytes, beforeBytes, tailBytes = 16, 4, 20
 	at := 0

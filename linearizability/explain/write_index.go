@@ -30,7 +30,7 @@ func effectLeaving(v history.Value) effect {
 	return effect{kind: history.Delete}
 }
 
-// writers lists a set of writes in two orders.
+// writers lists the same writes twice: sorted by invocation, and by return.
 type writers struct {
 	byInvoke []int32 // the earliest invocation first
 	byReturn []int32 // the latest return first
@@ -166,9 +166,10 @@ func (k *explainer) freeWrites(kept []int32, l *projection) []freeWrite {
 	return all
 }
 
-// freeRevision returns the placeholder revision for a write outside the checked set (a free write)
-// whose real revision no operation compares with. Under a revision contract it returns 0, so that
-// the write does not advance State.Seen, the newest known revision. That is the weaker constraint.
+// freeRevision returns the placeholder revision for a write outside the set of operations being
+// checked, if no operation in the set compares with its real revision. It is 0 (unknown) if the set
+// compares no revisions at all. It is also 0 under a revision contract, so that the write does not
+// advance State.Seen, the newest known revision, which would constrain later results.
 func (k *explainer) freeRevision(l *projection) uint64 {
 	if l.contract || len(l.revisions) == 0 {
 		return 0
@@ -176,8 +177,8 @@ func (k *explainer) freeRevision(l *projection) uint64 {
 	return otherRevision
 }
 
-// distinguishedEffects returns the effects of those writes whose values matter to the operations in
-// l, in a deterministic order.
+// distinguishedEffects returns the effects (kind and value) of those writes on the key that the
+// operations summarized in l can tell apart from other writes. The order is deterministic.
 func (k *explainer) distinguishedEffects(l *projection) []effect {
 	var found []effect
 	if k.writes.appends {
@@ -203,8 +204,8 @@ func (k *explainer) distinguishedEffects(l *projection) []effect {
 	return found
 }
 
-// firstOutside returns the first operation of list that is neither in the sorted set kept nor
-// skipped, or -1.
+// firstOutside returns the first operation of list that is not in the sorted set `kept`, and for
+// which skip (which may be nil) is false. It returns -1 if there is none.
 func firstOutside(list, kept []int32, skip func(int32) bool) int32 {
 	for _, i := range list {
 		if _, in := slices.BinarySearch(kept, i); !in && (skip == nil || !skip(i)) {

@@ -26,7 +26,7 @@ type Builder struct {
 	markByID map[uint64]int32 // maps the id of a mark to its index in marks
 }
 
-// builderChunk is the number of operations in a chunk.
+// builderChunk is the number of operations for which a Builder allocates memory at once.
 const builderChunk = 1 << 14
 
 // NewBuilder returns a Builder for an empty history.
@@ -132,8 +132,9 @@ func (b *Builder) Return(id uint64, o *Operation, at int64) error {
 	return nil
 }
 
-// Mark adds a mark. A mark that End will end later has To = Forever and an id that is unique among
-// the marks; 0 means no id. On error, which is a *RecordError, nothing is added.
+// Mark adds an annotated interval of time, such as a fault. If the method End is to end it later,
+// m.To must be Forever and id must be unique among the marks; 0 means no id. On error, which is a
+// *RecordError, nothing is added.
 func (b *Builder) Mark(id uint64, m Mark) error {
 	if err := checkMark(id, &m); err != nil {
 		return err
@@ -151,7 +152,8 @@ func (b *Builder) Mark(id uint64, m Mark) error {
 	return nil
 }
 
-// End ends the mark with this id. On error, which is a *RecordError, nothing is changed.
+// End sets the end of the annotated interval (see Builder.Mark) with this id to the time `at`. On
+// error, which is a *RecordError, nothing is changed.
 func (b *Builder) End(id uint64, at int64) error {
 	i, ok := b.markByID[id]
 	if !ok {

@@ -320,7 +320,8 @@ func checkTime(at int64) error {
 	return nil
 }
 
-// checkMark validates a mark.
+// checkMark validates an annotated interval of time, such as a fault. A nonzero id, by which a
+// later event ends the interval, is allowed only if m has no end yet.
 func checkMark(id uint64, m *Mark) error {
 	switch {
 	case m.Kind == 0 || int(m.Kind) >= len(markNames):

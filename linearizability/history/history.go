@@ -63,7 +63,7 @@ const (
 	Contract
 )
 
-// MarkKind is the type of a Mark.
+// MarkKind says what an annotated interval of time (Mark) stands for: a fault, a leader or a note.
 type MarkKind uint8
 
 const (

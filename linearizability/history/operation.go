@@ -91,7 +91,7 @@ const (
 type Existed uint8
 
 const (
-	// NotSaid: the result does not report it.
+	// NotSaid: the result does not report whether the key existed.
 	NotSaid Existed = iota
 	// No: the key was absent.
 	No
@@ -138,11 +138,13 @@ type Operation struct {
 
 	Invoke, Return int64
 
-	// Transaction is set for Transact only; Key is then a label for the group of keys.
+	// Transaction is set only if Kind is Transact. The field Key is then not a key, but a label for
+	// the group of keys that transactions access.
 	Transaction *Transaction
 }
 
-// SeveralKeys is the Operation.Key that Read gives to a Transact.
+// SeveralKeys is the label that the function Read puts in Operation.Key for a multi-key operation
+// (Transact).
 const SeveralKeys = "all keys"
 
 // Writes reports whether the operation changed the key, or may have.

@@ -118,8 +118,8 @@ func (d *decoder) readLine() ([]byte, error) {
 	return part, nil
 }
 
-// checkSchema checks that the line has all fields that form requires, and no unexpected ones.
-// `what` names the type of line in errors.
+// checkSchema checks that the line has all fields that the schema `form` requires, and no
+// unexpected ones. `what` names the type of line in errors.
 func (s *scanner) checkSchema(what string, form lineSchema) error {
 	if missing := form.required &^ s.present; missing != 0 {
 		return recordErrorf("%s without %s", what, missing)
@@ -393,8 +393,8 @@ func (s *scanner) result() (o Operation, err error) {
 }
 
 // ParseReturn parses a single line as AppendReturn writes it, outside a file. The fields "event"
-// and "at" are optional. call looks up the pending operation with an id. The returned operation has
-// only result fields, which have been validated against that invocation.
+// and "at" are optional. The callback `call` must return the pending operation with the given id.
+// The returned operation has only result fields, which have been validated against that invocation.
 func ParseReturn(line []byte, call func(id uint64) (Operation, bool)) (id uint64, result Operation, err error) {
 	var s scanner
 	if err := s.scan(line); err != nil {

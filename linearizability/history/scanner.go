@@ -196,7 +196,8 @@ func (s *scanner) scanValue(n *nameEntry) error {
 	return withFieldName(fields[n.field].name, err)
 }
 
-// scanLiteral scans the rest of one of the words. c is the first byte, which was already consumed.
+// scanLiteral scans the rest of a JSON literal, which must be one of `words`, such as "true" or
+// "null". c is its first byte, which was already consumed.
 func (s *scanner) scanLiteral(c byte, words ...string) error {
 	for _, word := range words {
 		if c != word[0] {
@@ -294,8 +295,9 @@ func (s *scanner) scanString() ([]byte, error) {
 	return nil, errTruncated
 }
 
-// invalidStringError returns the error for a string with control characters or invalid UTF-8.
-// Replacing the invalid bytes, as other parsers do, would change the value.
+// invalidStringError returns the error for a string with a control character, if `control` is set,
+// and otherwise for one with invalid UTF-8. Replacing the invalid bytes, as other parsers do, would
+// change the value.
 func invalidStringError(control bool) error {
 	if control {
 		return recordErrorf("a control character in a string, which must be escaped")

@@ -83,7 +83,7 @@ type Step struct {
 	Value string
 	// Lease is what a Put attaches the key to; 0 for none.
 	Lease int64
-	// Nested is the transaction of a Transact.
+	// Nested is the inner transaction, if the step's Kind is Transact.
 	Nested *Nested
 }
 
@@ -140,8 +140,9 @@ type Transaction struct {
 	Lease    int64     // of GrantLease and RevokeLease; 0: the client does not know it
 	Revision int64     // for the kind Compact: the oldest revision to keep
 
-	// Answered is true if the result below is known. An operation that is Done but not Answered is
-	// known from another source, such as the store's log, to have been executed.
+	// Answered is true if the transaction's result, in the following fields, is known. If it is
+	// false and the operation's outcome is Done, another source, such as the store's log, shows
+	// that the transaction was executed.
 	Answered bool
 	Failure  Failure
 	// Oldest is the oldest readable revision, if the failure is Compacted. 0: not reported.

@@ -14,7 +14,8 @@ var (
 )
 
 const (
-	// compactName is the field "kind" of a Compact. Other transactions have the kind "txn".
+	// compactName is the value of the JSON field "kind" for a compaction. All other multi-key
+	// operations have the kind "txn".
 	compactName = "compact"
 	// nestedMax bounds the nesting of transactions, so that no line can overflow the reader's
 	// stack.
@@ -44,7 +45,8 @@ func (s *scanner) scanList(f field, c byte) error {
 // errTxnInVersion1 rejects a multi-key operation in a file of version 1.
 var errTxnInVersion1 = recordErrorf("a txn or compact needs version 2 of the format: Origin.Transactions asks for it")
 
-// transaction returns the multi-key request in the current line.
+// transaction returns the multi-key request in the current line. kind is the line's field "kind":
+// "txn" or "compact".
 func (s *scanner) transaction(kind string) *Transaction {
 	if kind == compactName {
 		return &Transaction{Kind: Compact, Revision: int64(min(s.values[fieldOldest].number, math.MaxInt64))}
@@ -86,7 +88,7 @@ func (s *scanner) txnResult(asked *Transaction) (*Transaction, error) {
 	return t, nil
 }
 
-// Answer returns a copy of t with the result fields of answer.
+// Answer returns a copy of the request t, with its result fields taken from the parameter `answer`.
 func (t *Transaction) Answer(answer *Transaction) *Transaction {
 	w := *t
 	w.Answered, w.Failure, w.Oldest, w.Succeeded = answer.Answered, answer.Failure, answer.Oldest, answer.Succeeded
@@ -109,7 +111,8 @@ type member struct {
 	results  *[]StepResult
 }
 
-// scanObject scans an object after its opening brace. Bit i of the result is set if the object has
+// scanObject scans a JSON object after its opening brace. `members` lists the allowed members, and
+// depth is the level of nesting of transactions. Bit i of present is set if the object has
 // members[i].
 func (s *scanner) scanObject(depth int, members []member) (present uint, err error) {
 	c, err := s.next()
@@ -167,7 +170,8 @@ func withFieldName(name string, err error) error {
 	return err
 }
 
-// scanMemberValue scans the value of a member. packed means that the value is in base64.
+// scanMemberValue scans the value of the JSON member p. If `packed` is set, the value is in base64.
+// depth is the level of nesting of transactions.
 func (s *scanner) scanMemberValue(p *member, packed bool, depth int) error {
 	c, err := s.next()
 	if err != nil {
@@ -219,8 +223,8 @@ func (s *scanner) scanMemberValue(p *member, packed bool, depth int) error {
 	return scanListOf(s, c, p.results, (*scanner).scanStepResult, depth)
 }
 
-// intern converts the text of the named field to a string. Equal keys share their bytes, and so do
-// equal values.
+// intern converts text, from the JSON member `name`, to a string. If the scanner has interning
+// tables, equal keys share their bytes, and so do equal values.
 func (s *scanner) intern(name string, text []byte) string {
 	switch {
 	case s.keys == nil:

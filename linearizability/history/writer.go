@@ -129,8 +129,9 @@ func AppendReturn(dst []byte, id uint64, o *Operation, at int64) ([]byte, error)
 	return endLine(dst, line)
 }
 
-// AppendMark appends a mark. A mark that AppendEnd will end later has To = Forever and an id that
-// is unique among the marks of the file; 0 means no id.
+// AppendMark appends the line for an annotated interval of time, such as a fault. If AppendEnd is
+// to end it later, m.To must be Forever and id must be unique among the marks of the file; 0 means
+// no id.
 func AppendMark(dst []byte, id uint64, m *Mark) ([]byte, error) {
 	if err := checkMark(id, m); err != nil {
 		return dst, err
@@ -302,7 +303,8 @@ func (w *Writer) Return(id uint64, o *Operation, at int64) error {
 	return w.flushIfFull()
 }
 
-// Mark writes a mark: see AppendMark.
+// Mark writes an annotated interval of time, such as a fault. A nonzero id lets the method End end
+// it later: see AppendMark.
 func (w *Writer) Mark(id uint64, m Mark) error {
 	if w.err == nil {
 		w.buf, w.err = AppendMark(w.buf, id, &m)
@@ -310,7 +312,7 @@ func (w *Writer) Mark(id uint64, m Mark) error {
 	return w.flushIfFull()
 }
 
-// End writes the end of a mark that was written with an id.
+// End writes that the annotated interval (see Writer.Mark) with this id ended at the time `at`.
 func (w *Writer) End(id uint64, at int64) error {
 	if w.err == nil {
 		w.buf, w.err = AppendEnd(w.buf, id, at)
@@ -432,7 +434,8 @@ func (e *eventMerger) check(o *Operation) error {
 	return checkResult(o)
 }
 
-// writeUntil writes the returns before a time, and the marks that begin at or before it.
+// writeUntil writes the pending returns before the time `at`, and the annotations (Mark) that begin
+// at or before it.
 func (e *eventMerger) writeUntil(at int64) error {
 	for {
 		more, returns := e.marks < len(e.h.Marks) && e.h.Marks[e.marks].From <= at, e.Len() > 0

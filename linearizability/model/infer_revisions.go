@@ -109,9 +109,11 @@ func (p *Prepared) indexUnknownWrites() unknownWrites {
 	return w
 }
 
-// attributeRevision chooses the write that has the revision c. The choice is ambiguous if several
-// puts qualify, or if the revision may belong to an append (whose resulting value is unknown), to
-// the initial value, or to an acknowledged write that reports no revision.
+// attributeRevision chooses which write of unknown outcome in w created the observed revision c,
+// and stores the revision in that write's Op.Wrote. The choice is ambiguous if several puts
+// qualify, or if the revision may belong to an append (whose resulting value is unknown), to the
+// initial value, or to an acknowledged write that reports no revision. An ambiguous choice is made
+// only if a condition compares with the revision, and is then noted in p.Guess.
 func (p *Prepared) attributeRevision(c observedRevision, w unknownWrites, initial history.Value) {
 	ambiguous := w.unreportedSince <= c.deadline || len(w.appends) > 0 && p.Ops[w.appends[0]].Invoke <= c.deadline
 	candidates := w.puts

@@ -151,8 +151,9 @@ func (k Key) stepWrite(s State, o Op) (State, bool) {
 	return applyWrite(s, o), true
 }
 
-// applyBoundedWrite is applyWrite for a model with Key.Contract. If the write's revision is not
-// known, low becomes the lower bound of that revision (State.Low).
+// applyBoundedWrite returns the state after the write o, for a store with a revision contract
+// (Key.Contract). If the write's revision is not known, low becomes the lower bound of that
+// revision (State.Low).
 func applyBoundedWrite(s State, o Op, low uint64) State {
 	s = applyWrite(s, o)
 	s.Low, s.High = 0, 0

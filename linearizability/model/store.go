@@ -155,9 +155,9 @@ func (m Store) Step(s StoreState, o Op) (StoreState, bool) {
 		o.Revision == uint64(next.revision)
 }
 
-// execute returns the state after a transaction. With check, it fails if the recorded result
-// differs from the model's. Without check, it ignores the result, and a transaction that the store
-// would refuse has no effect.
+// execute returns the state after a transaction. If `check` is set, it returns false if the result
+// recorded in t differs from the model's. Otherwise it ignores that result, and a transaction that
+// the store would refuse has no effect.
 func (m Store) execute(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	switch t.Kind {
 	case history.Steps:
@@ -173,8 +173,8 @@ func (m Store) execute(s StoreState, t *history.Transaction, check bool) (StoreS
 }
 
 // grant creates a lease. It ignores a lease whose id the client did not learn, since no operation
-// can use that lease. Granting an existing lease changes nothing, and fails if check is set, which
-// means that the recorded result must match.
+// can use that lease. If `check` is set, the result in t is verified, so granting an existing lease
+// returns false. Otherwise that changes nothing.
 func (s StoreState) grant(t *history.Transaction, check bool) (StoreState, bool) {
 	if t.Lease == 0 {
 		return s, true
@@ -186,8 +186,9 @@ func (s StoreState) grant(t *history.Transaction, check bool) (StoreState, bool)
 	return s, true
 }
 
-// revoke removes a lease and deletes its keys, all at one revision. Revoking a missing lease
-// changes nothing, and fails if check is set, which means that the recorded result must match.
+// revoke removes a lease and deletes its keys, all at one revision. If `check` is set, the result
+// in t is verified, so revoking a missing lease returns false. Otherwise a missing lease changes
+// nothing.
 func (m Store) revoke(s StoreState, t *history.Transaction, check bool) (StoreState, bool) {
 	if !s.hasLease(t.Lease) {
 		return s, !check

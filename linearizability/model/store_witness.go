@@ -54,13 +54,14 @@ type witness struct {
 	// results do not show whether they changed keys.
 	maybeWriters map[int64][]int32
 	// timed holds the executed operations that have no revision, so that only real time orders
-	// them. They are sorted by deadline.
+	// them. They are sorted by the latest time at which they can have taken effect.
 	timed []timedOperation
 	// unplacedWrites holds the writes that may have created any revision or none, sorted by
 	// invocation.
 	unplacedWrites []int32
 
-	// writtenAt holds the pairs that results show as written at a revision without a known writer.
+	// writtenAt maps each revision whose writer is not known to the key-value pairs that results
+	// show with this mod revision.
 	writtenAt  map[int64][]history.Pair
 	revisionOf map[keyValue]int64 // the mod revision that results show for a value
 	// unchanged holds the revisions at which a key is known not to have been written, as ascending,
@@ -68,7 +69,8 @@ type witness struct {
 	unchanged map[string][]span
 }
 
-// timedOperation is an operation without a revision, and the time by which it must be linearized.
+// timedOperation is an operation whose result has no revision, with the latest time at which it can
+// have taken effect.
 type timedOperation struct {
 	operation int32
 	deadline  int64
@@ -85,7 +87,8 @@ type keyValue struct{ key, value string }
 type span struct{ after, to int64 }
 
 // buildIndexes sorts the operations into w.writer, w.readsAt, w.maybeWriters, w.timed and
-// w.unplacedWrites. It fails if two operations claim the same revision.
+// w.unplacedWrites. It returns false if two operations both report that they created the same
+// revision.
 func (w *witness) buildIndexes() bool {
 	w.writer, w.readsAt, w.maybeWriters = map[int64]int32{}, map[int64][]int32{}, map[int64][]int32{}
 	for n := range w.ops {
@@ -135,7 +138,8 @@ func changedKeys(t *history.Transaction) bool {
 	return false
 }
 
-// sortByTime sorts the indexes: timed by deadline, and readsAt and unplacedWrites by invocation.
+// sortByTime sorts w.timed by the latest time at which each operation can have taken effect, and
+// the lists in w.readsAt and w.unplacedWrites by invocation.
 func (w *witness) sortByTime() {
 	invoke := func(a, b int32) int { return cmp.Compare(w.ops[a].Invoke, w.ops[b].Invoke) }
 	for _, list := range w.readsAt {
@@ -164,8 +168,9 @@ func compactedRevision(t *history.Transaction) int64 {
 	return t.Revision
 }
 
-// tightenCompactionDeadlines moves the deadline of each compaction earlier, so that it precedes the
-// compactions to newer revisions and the operations that were refused because of it.
+// tightenCompactionDeadlines lowers the deadline of each compaction, the latest time at which it
+// can have taken effect. A compaction must precede the compactions to newer revisions, and the
+// operations that were refused because of it.
 func (w *witness) tightenCompactionDeadlines() {
 	var done []*timedOperation
 	for i := range w.timed {
@@ -194,8 +199,8 @@ func (w *witness) tightenCompactionDeadlines() {
 	}
 }
 
-// refusingCompaction returns the smallest revision such that a compaction to it makes the store
-// refuse t.
+// refusingCompaction returns the smallest revision R such that, after a compaction to R, the store
+// refuses t with the error "compacted".
 func refusingCompaction(t *history.Transaction) int64 {
 	if t.Kind == history.Compact {
 		return t.Revision
@@ -301,7 +306,8 @@ type partialOrder struct {
 	steps int // the remaining budget
 }
 
-// search builds the order revision by revision.
+// search builds a linearization one store revision at a time, and backtracks over the choice of
+// each revision's writer. It returns false if it finds none.
 func (w *witness) search() ([]int32, bool) {
 	t := &partialOrder{witness: w, used: make([]bool, len(w.ops)), steps: witnessStepsEach*len(w.ops) + witnessStepsMin}
 	t.position = position{state: w.store.Start(), latest: -1 << 63}
@@ -341,7 +347,7 @@ func (t *partialOrder) advance(choices []choice) []choice {
 	return choices
 }
 
-// backtrack undoes everything after a position.
+// backtrack truncates the linearization, and restores the model's state, to the earlier point `to`.
 func (t *partialOrder) backtrack(to position) {
 	for _, i := range t.order[to.placed:] {
 		t.used[i] = false
@@ -374,9 +380,9 @@ func (t *partialOrder) candidates(revision int64) []int32 {
 	return append(fit, elsewhere...)
 }
 
-// evidenceAgainst checks whether operation i can have created a revision. elsewhere is true if a
-// result shows one of its values at another revision. quiet is true if a key that it would
-// certainly have written is known to be unchanged at this revision.
+// evidenceAgainst looks for evidence that operation i did not create the given store revision. The
+// result `elsewhere` is true if a read shows a value of i at another revision. The result `quiet`
+// is true if a key that i would certainly have put is known to be unchanged at this revision.
 func (t *partialOrder) evidenceAgainst(i int32, revision int64) (elsewhere, quiet bool) {
 	tx := t.ops[i].Transaction
 	certain := len(tx.Compares) == 0
@@ -410,7 +416,8 @@ func (t *partialOrder) placeWriter(i int32, revision int64) bool {
 	return t.placeReads(revision)
 }
 
-// placeReads places the results that were evaluated at a revision.
+// placeReads appends to the linearization the remaining operations that were evaluated at the given
+// store revision. It returns false if one of them is not legal there.
 func (t *partialOrder) placeReads(revision int64) bool {
 	for _, i := range t.readsAt[revision] {
 		if !t.used[i] && !t.place(i) {
@@ -420,8 +427,9 @@ func (t *partialOrder) placeReads(revision int64) bool {
 	return true
 }
 
-// place appends operation i to the order. First it appends the operations without a revision
-// (witness.timed) whose deadline is before the invocation of i.
+// place appends operation i to the linearization, after all operations without a revision
+// (witness.timed) that must have taken effect before i was invoked. It returns false if any of them
+// is not legal there.
 func (t *partialOrder) place(i int32) bool {
 	for t.timedPlaced < len(t.timed) && t.timed[t.timedPlaced].deadline < t.ops[i].Invoke {
 		if !t.placeTimed() {
@@ -444,7 +452,8 @@ func (t *partialOrder) placeTimed() bool {
 	return t.push(i) && t.state.revision == revision
 }
 
-// push appends operation i, if real-time order and the model allow it.
+// push appends operation i to the linearization, if real-time order and the model allow it, and
+// reports whether it did.
 func (t *partialOrder) push(i int32) bool {
 	o := t.ops[i]
 	t.steps--
@@ -462,8 +471,9 @@ func (t *partialOrder) push(i int32) bool {
 	return true
 }
 
-// finish appends the remaining operations without a revision (see witness.timed), after the last
-// revision that a result reports.
+// finish appends to the linearization the remaining operations without a revision (witness.timed),
+// after the last revision that a result reports. It returns false if one of them is not legal
+// there.
 func (t *partialOrder) finish() bool {
 	for ; t.timedPlaced < len(t.timed); t.timedPlaced++ {
 		if i := t.timed[t.timedPlaced].operation; !t.used[i] && !t.push(i) {

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// formBytesMax bounds the size of one record. A longer record can't be an operation, and
-	// indicates a file of another kind.
+	// formBytesMax bounds the size of one event in an EDN file. A longer one can't be an operation,
+	// and indicates a file of another kind.
 	formBytesMax = 4 << 20
 	// nestingMax bounds the nesting of collections, and so the depth of the stack.
 	nestingMax = 100
@@ -78,7 +78,7 @@ func newScanner(r *bufio.Reader, line int) *scanner {
 	return s
 }
 
-// reset makes the scanner read another input.
+// reset makes the scanner read from r, whose first line has the number `line`.
 func (s *scanner) reset(r *bufio.Reader, line int) {
 	s.r, s.line, s.err, s.ch, s.used = r, line, nil, 0, 0
 	s.advance()
@@ -167,7 +167,8 @@ func (s *scanner) next(depth int) (f form, ok bool, err error) {
 	return f, err == nil, err
 }
 
-// scanCollection parses the items between a pair of brackets.
+// scanCollection parses the items up to the bracket `closing`, and returns f as a collection of
+// kind k with those items. depth is its level of nesting. The bool is false on error.
 func (s *scanner) scanCollection(f form, k formKind, closing rune, depth int) (form, bool, error) {
 	f.kind = k
 	base := len(s.pending)
@@ -218,10 +219,11 @@ func (s *scanner) checkCollection(f *form) error {
 }
 
 // pairwiseMax is the most items that checkDistinct compares pairwise. For the few keywords of a
-// record that is faster than a map.
+// Jepsen event, that is faster than a Go map.
 const pairwiseMax = 16
 
-// checkDistinct checks that items 0, step, 2*step and so on are distinct.
+// checkDistinct checks that items 0, step, 2*step and so on are distinct. step is 1 for the
+// elements of a set, and 2 for the keys of a map.
 func checkDistinct(items []form, step int) error {
 	if len(items) > pairwiseMax*step || !allScalars(items, step) {
 		return checkDistinctByText(items, step)
@@ -248,8 +250,8 @@ func allScalars(items []form, step int) bool {
 	return true
 }
 
-// checkDistinctByText checks that items 0, step, 2*step and so on are distinct, with a map of their
-// canonical texts. It is for many items, or nested ones.
+// checkDistinctByText checks that every step-th item, starting with the first, is unique among
+// those, with a map of their canonical texts. It is used if there are many items, or nested ones.
 func checkDistinctByText(items []form, step int) error {
 	seen := make(map[string]bool, len(items)/step)
 	for i := 0; i < len(items); i += step {
@@ -266,8 +268,9 @@ func duplicateError(f *form) error {
 	return failAt(f.line, "%s is there twice", quoteShort(f.canonical()))
 }
 
-// scanDispatch parses a form that begins with #: a set, a discarded form, a symbolic value or a
-// tagged form.
+// scanDispatch parses into f an EDN value that begins with #: a set, a discarded value (#_), a
+// symbolic value (##Inf) or a tagged value. depth is its level of nesting. The bool is false for a
+// discarded value and on error.
 func (s *scanner) scanDispatch(f form, depth int) (form, bool, error) {
 	s.advance()
 	switch {
@@ -307,7 +310,7 @@ func (s *scanner) scanRequired(depth int, after string) (form, error) {
 	}
 }
 
-// scanSymbolicValue parses ##Inf, ##-Inf or ##NaN.
+// scanSymbolicValue parses ##Inf, ##-Inf or ##NaN into f. The bool is false on error.
 func (s *scanner) scanSymbolicValue(f form) (form, bool, error) {
 	s.advance()
 	switch name := s.scanToken(); name {

@@ -58,8 +58,8 @@ func appendItems(b []byte, opening string, items []form, closing string) []byte 
 	return append(b, closing...)
 }
 
-// sortedTexts divides items into groups of step (2 for the entries of a map), and returns the texts
-// of the groups, sorted.
+// sortedTexts divides items into groups of `step` items (1 for a set, 2 for a map's keys and
+// values), and returns the texts of the groups, sorted.
 func sortedTexts(items []form, step int) []string {
 	var texts []string
 	for i := 0; i < len(items); i += step {

@@ -169,7 +169,8 @@ func (run *etcdRun) clientNumber(label string, number int32, renamed map[int32]i
 	return free
 }
 
-// history converts the run to a sorted history, with single-key operations if possible.
+// history converts the run to a sorted history, with single-key operations if possible. file names
+// the input. model is Options.Model, and must be "" or "kv".
 func (run *etcdRun) history(file, model string) (*history.History, error) {
 	if len(run.operations) == 0 {
 		return nil, &Error{File: file, Reason: "it holds no operation"}

@@ -96,8 +96,9 @@ type etcdValue struct {
 	Hash  uint32
 }
 
-// etcdValueBytesMax is the length from which a file has the hash of a value instead of the value.
-// Requests within a transaction are an exception: they have the value in full.
+// etcdValueBytesMax is the length from which etcd's operation files hold the hash of a value
+// instead of the value. Requests within a transaction are an exception: they have the value in
+// full.
 const etcdValueBytesMax = 20
 
 func etcdValueOf(value string) etcdValue {

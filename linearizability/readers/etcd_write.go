@@ -49,8 +49,9 @@ type etcdWriter struct {
 	h         *history.History
 	persisted map[int]uint64
 	end       int64 // later than all events; the return time for unknown outcomes
-	// stream is the current ClientId. A client has at most one pending operation, so the id changes
-	// after each unknown outcome.
+	// stream is the ClientId under which operations are being written. In etcd's format a client
+	// has at most one pending operation, so a new id is used after each operation of unknown
+	// outcome.
 	stream int64
 }
 

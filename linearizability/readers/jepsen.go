@@ -201,7 +201,8 @@ func isTuple(f *form) bool {
 	return isPair && (name == "MapEntry" || name == "Tuple" || name == "tuple" || name == "kv")
 }
 
-// split returns key and argument of an event.
+// split divides an event's :value into the key and the operation's argument. In a history of a
+// single register, the key is registerKey and the argument is the entire value.
 func (j *jepsenReader) split(e *event) (string, *form, error) {
 	if j.layout == layoutSingle {
 		if isTuple(&e.value) {
@@ -363,8 +364,9 @@ func (j *jepsenReader) completeFail(o *history.Operation, e *event) error {
 	return nil
 }
 
-// timedOut reports whether an event of type :fail has an indefinite error, which contradicts its
-// type. In logs the error takes the place of the value.
+// timedOut reports whether an event of type :fail has an error that leaves the outcome unknown,
+// which contradicts its type. It checks only Maelstrom's histories and the logs of porcupine's
+// tests, in which the error takes the place of the value.
 func (j *jepsenReader) timedOut(e *event) bool {
 	switch j.rules {
 	case logRules:

@@ -65,7 +65,7 @@ type recordReader struct {
 	closing rune // the bracket that closes the enclosing vector or list, or 0
 }
 
-// next returns the next form, or io.EOF.
+// next returns the EDN value of the file's next event, or io.EOF after the last.
 func (r *recordReader) next() (form, error) {
 	if !r.begun {
 		r.open()
@@ -81,7 +81,7 @@ func (r *recordReader) next() (form, error) {
 	}
 }
 
-// open enters the vector or list that may hold all records.
+// open consumes the opening bracket, if the file wraps all its events in one vector or list.
 func (r *recordReader) open() {
 	r.begun = true
 	r.s.skipSpace()
@@ -132,7 +132,9 @@ type eventClock struct {
 // timeMax bounds times, so that they stay clear of history.Forever.
 const timeMax = math.MaxInt64 / 2
 
-// tick returns the time of the next event. time and index are its :time and :index, or nil.
+// tick returns the time of the next event, which is always later than that of the previous one.
+// time and index are the event's :time and :index, or nil; without a :time, events are numbered
+// from 1. line is for errors.
 func (c *eventClock) tick(line int, time, index *form) (int64, error) {
 	if index != nil {
 		i, err := parseNumber(index, ":index")
@@ -159,7 +161,8 @@ func (c *eventClock) tick(line int, time, index *form) (int64, error) {
 	return c.last, err
 }
 
-// parseNumber parses an integer of at most timeMax in magnitude.
+// parseNumber parses f as an integer of at most timeMax in magnitude. name is the field's name, for
+// the error.
 func parseNumber(f *form, name string) (int64, error) {
 	n, err := strconv.ParseInt(f.text, 10, 64)
 	if f.kind != kindAtom || err != nil || n > timeMax || n < -timeMax {
@@ -168,8 +171,9 @@ func parseNumber(f *form, name string) (int64, error) {
 	return n, nil
 }
 
-// recordFields holds the entries of a record that the readers use. Clients add other keys, such as
-// :node or :exception, which do not affect the operation's meaning and are ignored.
+// recordFields holds the values in the EDN map of a Jepsen event that the readers use. Clients add
+// other keys, such as :node or :exception, which do not affect the operation's meaning and are
+// ignored.
 type recordFields struct {
 	process, phase, f, value, time, index, err, key *form
 }
@@ -210,7 +214,7 @@ func (r *recordFields) byName(name string) **form {
 	return nil
 }
 
-// parseEvent converts a record to an event, and assigns its time.
+// parseEvent converts f, one EDN map of a Jepsen history, to an event, and assigns its time.
 func (c *eventClock) parseEvent(f *form) (event, error) {
 	line := f.line
 	if f.kind == kindTagged && isRecordTag(f.text) {

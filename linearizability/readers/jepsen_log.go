@@ -46,8 +46,8 @@ func readLog(r *bufio.Reader, o Options) (*history.History, error) {
 	})
 }
 
-// readAll reads one event from each line. operation returns the part of a line that has the event,
-// or nil for a line that has none.
+// readAll passes one event from each line to j, and returns the history. The callback `operation`
+// returns the part of a line that has the event, or nil for a line that has none.
 func (l *logLines) readAll(
 	j *jepsenReader, o Options, operation func(line []byte) ([]byte, error),
 ) (*history.History, error) {
@@ -84,8 +84,8 @@ type logLines struct {
 	r    *bufio.Reader
 	long []byte // the current line, which may be longer than r's buffer
 	line int
-	// inError is true if the last event may have an error, whose message may continue on the next
-	// lines.
+	// inError is true if the last event may end with an error message, which can continue on the
+	// following lines.
 	inError bool
 	clock   eventClock
 	values  *scanner
@@ -145,7 +145,8 @@ func (l *logLines) parseEvent(line []byte) (event, error) {
 	return e, l.parseValue(&e, rest)
 }
 
-// parseWords parses the first three fields: process, type and function.
+// parseWords parses the first three fields of a log line into e: the process, the event's type p
+// (such as :invoke), and its function f (such as :read).
 func (l *logLines) parseWords(e *event, process, p, f string) error {
 	var forms [3]form
 	for i, field := range [...]string{process, p, f} {
@@ -160,7 +161,8 @@ func (l *logLines) parseWords(e *event, process, p, f string) error {
 	return e.setTypeAndFunction(&forms[1], &forms[2])
 }
 
-// parseValue parses the last field. For the nemesis that is arbitrary text.
+// parseValue parses s, the rest of a log line after the function, into the value of e. For an event
+// of the nemesis that is arbitrary text.
 func (l *logLines) parseValue(e *event, s string) error {
 	if e.nemesis {
 		if s != "nil" {
@@ -176,8 +178,8 @@ func (l *logLines) parseValue(e *event, s string) error {
 	return err
 }
 
-// parseForm parses a field that consists of one form. With errorFollows it ignores text after the
-// form, which is an error message in a log whose tabs were replaced by spaces.
+// parseForm parses s, a field of a log line, as one EDN value. If errorFollows is set, it ignores
+// text after the value, which is an error message in a log whose tabs were replaced by spaces.
 func (l *logLines) parseForm(s string, errorFollows bool) (form, error) {
 	l.literal.Reset(s)
 	if l.values == nil {

@@ -7,17 +7,19 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// markBytesMax bounds the text of a mark. A nemesis may return the state of the entire cluster.
+// markBytesMax bounds the text of a fault's annotation in the timeline (history.Mark). A nemesis
+// may return the state of the entire cluster.
 const markBytesMax = 200
 
-// nemesis converts the actions of Jepsen's nemesis to marks. Each action has two events of type
-// :info, its invocation and its completion. The mark of an action that starts a fault lasts until
-// the action that stops the fault has completed. The mark of any other action lasts from its
-// invocation to its completion.
+// nemesis converts the actions of Jepsen's nemesis to marks, the annotated intervals of a timeline.
+// Each action has two events of type :info, its invocation and its completion. The mark of an
+// action that starts a fault lasts until the action that stops the fault has completed. The mark of
+// any other action lasts from its invocation to its completion.
 type nemesis struct {
 	marks      []history.Mark
 	openFaults map[string]int // maps the action that stops a fault to the fault's mark
-	// The action whose completion is pending: its name, its mark, and whether it starts a fault.
+	// These fields describe the nemesis action whose completion is pending: its name, the index in
+	// the field marks of its interval in the timeline, and whether it starts a fault.
 	action  string
 	mark    int
 	opening bool
@@ -40,7 +42,8 @@ func stopAction(act string) (string, bool) {
 	return "", false
 }
 
-// addEvent processes an event of the nemesis.
+// addEvent records the invocation or completion of a nemesis action as the start or end of a fault
+// in the timeline. act is the event's :f, value its :value as text, and `at` its time.
 func (n *nemesis) addEvent(act, value string, at int64) {
 	if n.action == act {
 		n.complete(value, at)
@@ -62,7 +65,9 @@ func (n *nemesis) addEvent(act, value string, at int64) {
 	n.marks = append(n.marks, m)
 }
 
-// complete processes the completion of the pending action.
+// complete records that the pending nemesis action completed at the time `at`. If the action starts
+// a fault, the completion's :value (`value`), if any, goes into the fault's text. Otherwise the
+// action's interval in the timeline ends at `at`.
 func (n *nemesis) complete(value string, at int64) {
 	m := &n.marks[n.mark]
 	if n.opening && value != "" {

@@ -55,7 +55,7 @@ func (k *porcupineReader) addEvent(e *event) error {
 	return k.addCompletion(e, kind)
 }
 
-// addInvocation processes an invocation.
+// addInvocation adds a pending operation of the given kind for the :invoke event e.
 func (k *porcupineReader) addInvocation(e *event, kind history.Kind) error {
 	o := history.Operation{Kind: kind, Key: e.key.text}
 	switch {
@@ -67,7 +67,8 @@ func (k *porcupineReader) addInvocation(e *event, kind history.Kind) error {
 	return k.invoke(e, o)
 }
 
-// addCompletion processes a completion.
+// addCompletion records the event e (:ok, :fail or :info) as the outcome of its process's pending
+// operation, which must have the given kind and the same key.
 func (k *porcupineReader) addCompletion(e *event, kind history.Kind) error {
 	o, err := k.complete(e)
 	switch {

@@ -73,7 +73,8 @@ type keysByVerdict struct {
 	Undecided    int `json:"undecided"`
 }
 
-// keysByTier counts the keys of a history by the tier that decided them.
+// keysByTier counts the keys of a history by the checking algorithm (tier) that reached their
+// verdict.
 type keysByTier struct {
 	Witness int `json:"witness"`
 	Zones   int `json:"zones"`

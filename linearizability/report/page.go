@@ -167,7 +167,8 @@ func undecidedOf(c Checked) []undecidedKeys {
 	return list
 }
 
-// headline returns the verdict as a status, a word and a sentence.
+// headline returns the verdict for the top of the page: `standing` selects its style, `word` is a
+// short label such as "Violation", and `lead` is the explanatory text.
 func headline(c Checked) (standing page.Standing, word, lead string) {
 	n := c.counts()
 	switch v := c.verdict(); {
@@ -266,7 +267,8 @@ func facts(c Checked) []fact {
 	return list
 }
 
-// checkedFact counts the checked operations. Its hint lists the unchecked ones by reason.
+// checkedFact returns the item "Checked" of the page's summary: the number of checked operations,
+// with a hint that counts the unchecked ones by reason.
 func checkedFact(c Checked) fact {
 	f := fact{Name: "Checked", Value: human.Thousands(c.Result.Checked)}
 	var reasons []string
@@ -279,7 +281,8 @@ func checkedFact(c Checked) fact {
 	return f
 }
 
-// tierCounts counts the keys by the tier that decided them.
+// tierCounts returns, for the page's header, how many keys each checking algorithm (tier) reached a
+// verdict on.
 func tierCounts(c Checked) []fact {
 	n := c.counts()
 	var list []fact

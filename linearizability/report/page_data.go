@@ -76,7 +76,8 @@ type keyRecord struct {
 	OrdersLeft int           `json:"ordersLeft"`
 }
 
-// markRecord is a history.Mark with times relative to the page's start.
+// markRecord is an annotation of the timeline (history.Mark), with times relative to the page's
+// time 0.
 type markRecord struct {
 	Kind history.MarkKind `json:"kind"`
 	Node string           `json:"node"`
@@ -90,7 +91,8 @@ type cardRecord struct {
 	Key  int32 `json:"key"` // index into pageData.Keys, or -1
 	From int64 `json:"from"`
 	To   int64 `json:"to"`
-	// Operations lists the operations to draw. The first Focus of them contradict each other.
+	// Operations lists the operations to draw. Those that contradict each other come first, and the
+	// field Focus counts them.
 	Operations []int32 `json:"ops"`
 	Focus      int     `json:"focus"`
 	Left       int     `json:"left"`
@@ -190,7 +192,7 @@ func (r *pageDataBuilder) addCard(v violation, w window) {
 	r.Cards = append(r.Cards, x)
 }
 
-// addClients lists the clients of the chosen operations, sorted by number.
+// addClients lists the clients of the operations that the page shows (`chosen`), sorted by number.
 func (r *pageDataBuilder) addClients(chosen []int32) {
 	numbers := map[int32]bool{}
 	for _, i := range chosen {
@@ -308,7 +310,8 @@ func (r *pageDataBuilder) internText(s string) int32 {
 	return at
 }
 
-// addMarks embeds up to marksMax marks: faults first, then leaders, then notes.
+// addMarks adds up to marksMax annotations of the timeline (history.Mark) to the page's data:
+// faults first, then leaders, then notes.
 func (r *pageDataBuilder) addMarks() {
 	left := 0
 	for _, kind := range []history.MarkKind{history.Fault, history.Leader, history.Note} {

@@ -48,11 +48,12 @@ type window struct {
 	From, To int64 // nanoseconds as in history.Operation
 	// Operations lists the contradicting operations, and then those around them.
 	Operations []int32
-	// Left counts the operations on the same keys and within the window that are not shown.
+	// Left counts the operations on the same keys and in the same interval of time that the drawing
+	// omits.
 	Left int
 }
 
-// widen sets the window to the interval from..to plus a margin on either side.
+// widen sets the drawn interval of time to from..to, plus a margin on either side.
 func (w *window) widen(from, to, margin int64) {
 	w.From, w.To = since(from, margin), to
 	if to < history.Forever-margin {
@@ -60,7 +61,7 @@ func (w *window) widen(from, to, margin int64) {
 	}
 }
 
-// overlaps reports whether an operation may have been pending during the window.
+// overlaps reports whether an operation may have been pending between the times w.From and w.To.
 func (w *window) overlaps(o *history.Operation) bool { return o.Invoke <= w.To && o.Return >= w.From }
 
 // windowAround chooses what to draw around a contradiction: the nearest operations on the same
@@ -106,8 +107,8 @@ type neighbour struct {
 	distance int64
 }
 
-// neighbours returns the other operations on the keys of a contradiction within a window, the
-// nearest first.
+// neighbours returns the other operations on the keys of the contradiction x that overlap the
+// interval of time w, the nearest in time first. byKey maps each key to its operations.
 func neighbours(h *history.History, byKey map[string][]int32, x *verdict.Contradiction, w window) []neighbour {
 	var near []neighbour
 	seen := map[string]bool{}
@@ -247,7 +248,8 @@ func (e *excerpt) take(list []int32, most int) {
 	e.Operations = append(e.Operations, chosen...)
 }
 
-// takeClients adds one operation of each client that has none yet, until the page is half full.
+// takeClients adds to the excerpt one operation of each client that has none in it yet, until the
+// excerpt has half of operationsMax.
 func (e *excerpt) takeClients(h *history.History) {
 	first := map[int32]int32{}
 	for i := range h.Operations {
@@ -288,8 +290,8 @@ func splitMix64(i int32) uint64 {
 	return z ^ z>>31
 }
 
-// addNote adds a note that says how many operations and clients the page holds, and of which
-// groups.
+// addNote adds a sentence for the reader that says how many of the history's operations and clients
+// the page shows, and how many of each of the `groups` (operations by the verdict of their key).
 func (e *excerpt) addNote(h *history.History, groups []group) {
 	all, here := map[int32]bool{}, map[int32]bool{}
 	for i := range h.Operations {
@@ -313,7 +315,8 @@ func (e *excerpt) addNote(h *history.History, groups []group) {
 	e.Notes = append(e.Notes, text+". The others are in the file only.")
 }
 
-// describeGroups says how many operations of each group the page holds.
+// describeGroups says, for each group of operations whose keys have the same verdict, how many of
+// them the page shows.
 func (e *excerpt) describeGroups(groups []group) []string {
 	var parts []string
 	for _, g := range groups {

@@ -31,7 +31,8 @@ type orderRecord struct {
 	// Blocked lists the operations that real-time order allows after a partial linearization. One
 	// of them would have to come next.
 	Blocked []blockedOperation `json:"blocked,omitempty"`
-	// BlockedMore counts the operations that Blocked omits because it holds at most blockedMax.
+	// BlockedMore counts the candidates for the next operation that the field Blocked omits,
+	// because it holds at most blockedMax.
 	BlockedMore int `json:"more,omitempty"`
 }
 
@@ -98,8 +99,10 @@ func describePartialOrder(h *history.History, indices, placed []int32) orderReco
 	return result
 }
 
-// findBlocked fills in r.Blocked with the remaining operations that no other remaining operation
-// precedes in real time.
+// findBlocked fills in r.Blocked with the candidates for the next operation of a partial
+// linearization that ends in `state`: the operations of known outcome in `rest` that no other one
+// in `rest` precedes in real time. rest maps the remaining operations' indices in the history to
+// those in p.Ops.
 func (r *orderRecord) findBlocked(spec model.Key, state model.State, p model.Prepared, rest map[int32]int) {
 	first := history.Forever
 	for _, i := range rest {

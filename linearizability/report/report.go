@@ -130,7 +130,8 @@ func (c Checked) reason() string {
 	return ""
 }
 
-// keyCounts has the numbers of keys by verdict and by deciding tier. Each array sums to keys.
+// keyCounts counts the keys of a history by verdict, and by the algorithm (tier) that reached the
+// verdict. Each array sums to the field keys.
 type keyCounts struct {
 	keys     int
 	verdicts [verdict.Violation + 1]int

@@ -27,7 +27,8 @@ var units = []struct {
 	per  int64
 }{{"ns", 1}, {"µs", 1_000}, {"ms", 1_000_000}}
 
-// largestInUnit is the value from which the next larger unit is used.
+// largestInUnit is the number from which times are shown in the next larger unit, such as ms
+// instead of µs.
 const largestInUnit = 10_000
 
 // timeFormatFor returns the format for the times of ops, relative to the time `start`. If untimed
@@ -99,7 +100,8 @@ func (c timeFormat) number(t int64) string {
 	return text
 }
 
-// text formats a time with its unit, a position as "#4", and Forever as "never".
+// text formats a time with its unit, and history.Forever as "never". In a history without times, t
+// is a position in the recording, and is formatted as "#4".
 func (c timeFormat) text(t int64) string {
 	switch {
 	case t == history.Forever:

@@ -31,6 +31,6 @@ func (m *bitset) remove(i int32) {
 	}
 }
 
-// window returns the words between the full prefix and the empty suffix. The result is valid until
-// the set changes.
+// window returns the words of the bitset without the leading words that are all ones and the
+// trailing words that are zero. The result is valid until the set changes.
 func (m *bitset) window() []uint64 { return m.words[m.full:m.end] }

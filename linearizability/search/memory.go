@@ -39,5 +39,6 @@ func (m *Memory) acquire(budget Budget) End {
 	}
 }
 
-// release returns the token that acquire has taken, so that another search may grow.
+// release gives up the exclusive right to exceed a search's share of memory, which acquire has
+// taken, so that another search may grow.
 func (m *Memory) release() { <-m.token }

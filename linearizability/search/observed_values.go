@@ -137,7 +137,8 @@ type latestReturns struct {
 	first, second int64
 }
 
-// prefixLatestReturns returns the latestReturns of each prefix of order.
+// prefixLatestReturns returns a slice whose element n has the two latest return times among the
+// first n operations of `order`.
 func prefixLatestReturns(ops []model.Op, order []int32) []latestReturns {
 	all := make([]latestReturns, len(order)+1)
 	now := latestReturns{op: -1, first: never, second: never}

@@ -18,7 +18,8 @@ const (
 )
 
 // porcupineAccepts reports whether porcupine finds a linearization of a key's operations. It also
-// returns false if that exceeds the limits.
+// returns false if there are more than confirmOperationsMax operations, or if porcupine needs more
+// than confirmStepsMax steps.
 func porcupineAccepts(spec model.Key, ops []model.Op) bool {
 	if len(ops) > confirmOperationsMax {
 		return false

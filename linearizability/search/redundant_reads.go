@@ -38,8 +38,8 @@ func splitRedundantReads(spec model.Key, ops []model.Op, kept []int32) ([]int32,
 	}
 	anchorOf := map[int32]int32{}
 	for _, i := range kept {
-		// Handle each group once, at its first member, so that the order of the map does not
-		// matter.
+		// Handle each group of operations with the same value once, at its first member, so that
+		// Go's random order of map iteration does not matter.
 		v, ok := valueAfter(&ops[i])
 		if !ok || len(byValue[v]) < 2 || byValue[v][0] != i {
 			continue

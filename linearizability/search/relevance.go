@@ -10,9 +10,10 @@ import (
 // never is before every time.
 const never int64 = math.MinInt64
 
-// observers summarizes which effects of a write the operations of a key could observe, and until
-// when. Each time is the latest return of an operation that needs that effect in order to be legal
-// directly after the write.
+// observers summarizes which effects of a write (a value, a revision, the key's presence, any
+// change) the operations of a key could observe, and until when. For each effect it holds the
+// latest return time of an operation that needs that effect in order to be legal directly after the
+// write.
 type observers struct {
 	// value has, for each value, the latest return of an operation that needs the key to hold it.
 	value map[history.Value]int64
@@ -52,8 +53,9 @@ func relevantOperations(ops []model.Op) []int32 {
 		kept[i] = true
 		d.add(&ops[i])
 	}
-	// Iterate to a fixed point. Every round except the last keeps another operation, and chains of
-	// conditional writes of unknown outcome are short.
+	// Iterate to a fixed point: keeping a conditional write of unknown outcome can make another
+	// write observable. Every round except the last keeps another operation, and such chains are
+	// short.
 	for again := len(open) > 0; again; {
 		again = false
 		rest := open[:0]
@@ -76,7 +78,8 @@ func relevantOperations(ops []model.Op) []int32 {
 	return order
 }
 
-// add records what op could observe.
+// add records which effects of an earlier write (a value, a revision, the key's presence) op could
+// observe, and until when.
 func (d *observers) add(op *model.Op) {
 	if op.Kind == history.Append {
 		d.hasAppends = true

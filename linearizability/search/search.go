@@ -63,7 +63,8 @@ const (
 	StepsSpent
 	// DeadlinePassed: the search ran until Budget.Deadline.
 	DeadlinePassed
-	// MemorySpent: the cache exceeded the fixed memory limit of a search, which Budget can't raise.
+	// MemorySpent: the cache of visited configurations exceeded cacheBytesMax, a fixed limit that
+	// Budget can't raise.
 	MemorySpent
 	// Stopped: Budget.Stop was closed.
 	Stopped
@@ -81,12 +82,13 @@ type Result struct {
 	// for.
 	Order []int32
 	// Partial holds the longest partial linearizations, as indices into ops, if the verdict is
-	// Violation and orders were asked for: the longest first, at most partialsMax.
+	// Violation and the caller asked for them. It has at most partialsMax, the longest first.
 	Partial [][]int32
 }
 
 // Check decides whether the operations on one key are linearizable. ops must come from
-// model.Prepare, and are not modified. With orders, Check fills in Result.Order or Result.Partial.
+// model.Prepare, and are not modified. If `orders` is set, the result includes a linearization
+// (Order) or, for a violation that the search found, the longest partial ones (Partial).
 func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
 	if readsUnwrittenValue(spec, ops) {
 		return Result{Verdict: verdict.Violation}
@@ -101,7 +103,8 @@ func Check(spec model.Key, ops []model.Op, budget Budget, orders bool) Result {
 }
 
 // CheckStore decides whether a partition of transactions is linearizable. ops must come from
-// model.PrepareStore. With orders, it fills in Result.Order or Result.Partial.
+// model.PrepareStore. If `orders` is set, the result includes a linearization (Order) or, for a
+// violation, the longest partial ones (Partial).
 func CheckStore(ops []model.Op, budget Budget, orders bool) Result {
 	spec := storeSpecification{model.StoreFor(ops)}
 	return run(newSearcher[model.StoreState](spec, ops, allIndices(ops), budget), nil, orders)
@@ -115,9 +118,9 @@ func allIndices(ops []model.Op) []int32 {
 	return all
 }
 
-// run runs a search, verifies the linearization that it finds, and builds the Result. reads are the
-// redundant reads that were left out of the search, and are put back into the order. With orders,
-// it fills in Result.Order or Result.Partial.
+// run runs a search, verifies the linearization that it finds, and builds the Result. `reads` lists
+// the redundant reads that were left out of the search, and are put back into the order. If
+// `orders` is set, run fills in Result.Order or Result.Partial.
 func run[S any](m *searcher[S], reads []attachedRead, orders bool) Result {
 	end := m.run(nil)
 	result := Result{Steps: m.steps, End: m.end}

@@ -35,8 +35,9 @@ type call struct {
 	// mustBeObserved is true if it is illegal for this call to leave such a value: see
 	// writesThatMustBeObserved.
 	unobserved, mustBeObserved bool
-	// predecessor is 1 plus the number of an operation of unknown outcome that must be linearized
-	// first, or 0. See orderEqualUnknowns.
+	// predecessor is 1 plus the number of an equal, earlier operation of unknown outcome that must
+	// be linearized before this one, or 0 if there is none. orderEqualUnknowns sets it, to prune
+	// symmetric orders.
 	predecessor int32
 }
 
@@ -56,10 +57,11 @@ type config[S any] struct {
 	// operation must then read the state: see searcher.step.
 	afterUnknown bool
 
-	// These fields hold the set of linearized operations. For the operations of known outcome, full
-	// and known are copies of bitset.full and bitset.window. unknown is the bitset of the
-	// operations of unknown outcome, and is shared with the parent if it is equal. setHash is the
-	// hash of the entire set.
+	// These fields hold the set of linearized operations, as bitsets. For the operations of known
+	// outcome, the field full counts the leading words that are all ones, and the field known has
+	// the words from there to the last nonzero one. The field unknown has the operations of unknown
+	// outcome, and is shared with the parent configuration if equal. setHash is the hash of the
+	// entire set.
 	full           int32
 	known, unknown []uint64
 	setHash        uint64
@@ -90,7 +92,8 @@ type searcher[S any] struct {
 	bytes       int64      // memory used by the cached configurations
 	holdsMemory bool       // the search has acquired budget.Memory
 	deepest     *config[S] // the first of the longest partial linearizations so far
-	// chunk holds preallocated configurations: see newConfig.
+	// chunk holds search configurations that are allocated in bulk and not yet used. newConfig
+	// takes the first.
 	chunk []config[S]
 	words []uint64 // preallocated space for config.known
 }
@@ -174,8 +177,9 @@ func (m *searcher[S]) setOf(c *call) *bitset {
 	return &m.known
 }
 
-// visit adds p's last operation to the linearized set and caches p. If an equal configuration is
-// cached already, it does neither and returns false.
+// visit adds the last operation of the configuration p (a set of linearized operations and the
+// resulting state) to the current linearized set, and caches p. If an equal configuration is cached
+// already, it does neither and returns false.
 func (m *searcher[S]) visit(p *config[S]) bool {
 	set := m.setOf(p.call)
 	set.add(p.call.number)
@@ -231,8 +235,8 @@ func (m *searcher[S]) step(at *config[S], c *call) *config[S] {
 	return m.newConfig(at, c, state)
 }
 
-// chargeStep counts a step and reports whether the budget allows it. It blocks if the search needs
-// the shared memory while another search holds it.
+// chargeStep counts a step of the search and reports whether the budget allows it. It blocks if the
+// search has outgrown its share of Budget.Memory while another search holds the right to grow.
 func (m *searcher[S]) chargeStep() bool {
 	if m.steps >= m.budget.Steps {
 		m.end = StepsSpent

@@ -30,7 +30,8 @@ type keySpecification struct {
 	model.Key
 	observed observedValues
 	// mustBeObserved holds the writes whose value some operation must observe, because a read
-	// follows and nothing can overwrite the value in between.
+	// follows the write in real time and nothing can overwrite the value in between. It is keyed by
+	// index into the operations.
 	mustBeObserved map[int32]bool
 }
 
@@ -51,8 +52,9 @@ func (k *keySpecification) hash(s model.State) uint64 {
 	return (h^s.Revision*odd)*odd ^ s.Seen*odd
 }
 
-// isNoOp implements specification. It ignores State.Seen, because a larger value only makes fewer
-// operations legal.
+// isNoOp reports whether the two states are the same, so that the operation between them can be
+// omitted. It ignores State.Seen, the newest known revision, because a larger value only makes
+// fewer operations legal.
 func (k *keySpecification) isNoOp(before, after model.State) bool {
 	return before.Value == after.Value && before.Revision == after.Revision && before.Low == after.Low &&
 		before.High == after.High

@@ -20,8 +20,8 @@ const (
 )
 
 // timeline holds the events of all calls, sorted by time. The events of calls that are not yet
-// linearized are linked in three rings: invocations of known outcome, invocations of unknown
-// outcome, and returns.
+// linearized are linked in three circular lists: invocations of known outcome, invocations of
+// unknown outcome, and returns.
 type timeline []event
 
 // newTimeline sorts and links the events. At equal times invocations come before returns, so
@@ -91,7 +91,8 @@ func (t timeline) nextCandidate(invocation int32) int32 {
 	return next
 }
 
-// lift unlinks the events of a call when it is linearized.
+// lift removes a call's invocation and return from the lists of remaining events, when the call is
+// linearized.
 func (t timeline) lift(invocation int32) {
 	t.unlink(invocation)
 	if ret := t[invocation].returnEvent; ret != 0 {
@@ -99,7 +100,8 @@ func (t timeline) lift(invocation int32) {
 	}
 }
 
-// unlift undoes the most recent lift that is not yet undone.
+// unlift puts the invocation and return of a call back into the lists of remaining events, when the
+// search backtracks. It must undo the most recent call of lift that is not yet undone.
 func (t timeline) unlift(invocation int32) {
 	if ret := t[invocation].returnEvent; ret != 0 {
 		t.relink(ret)

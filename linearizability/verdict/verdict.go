@@ -55,8 +55,8 @@ func (v *Verdict) UnmarshalText(text []byte) error {
 type Tier uint8
 
 const (
-	// NoTier: no tier decided the key. The key is undecided, has nothing to check, or has a stale
-	// read that returned an impossible value.
+	// NoTier: none of the algorithms produced the key's verdict. The key is undecided, has nothing
+	// to check, or has a stale read that returned an impossible value.
 	NoTier Tier = iota
 	// Witness verifies the order that the store's revisions suggest (package witness).
 	Witness
@@ -99,7 +99,8 @@ const (
 	RevisionBackwards Kind = "revision-backwards"
 	// RevisionMismatch: a read reports another revision than that of the write that it observed.
 	RevisionMismatch Kind = "revision-mismatch"
-	// StaleReadImpossible: a stale read returned a value that the key had never held by then.
+	// StaleReadImpossible: a read that is allowed to be stale (Operation.Stale) returned a value
+	// that the key had never held by then.
 	StaleReadImpossible Kind = "impossible-stale-read"
 	// Unorderable: no linearization explains these results.
 	Unorderable Kind = "unorderable"
@@ -109,7 +110,8 @@ const (
 const (
 	// TornRange: a range read shows keys at different revisions.
 	TornRange Kind = "torn-range"
-	// MovedPage: a read at a past revision shows the state of another revision.
+	// MovedPage: a read at a past revision, such as a later page of a paginated range, shows the
+	// state of another revision.
 	MovedPage Kind = "moved-page"
 	// WrongRange: a range read returned keys outside the range, twice, or out of order.
 	WrongRange Kind = "wrong-range"

@@ -28,7 +28,8 @@ import (
 // Result is the result of Check.
 type Result struct {
 	Verdict verdict.Verdict
-	// Searched is true if the revisions alone did not decide, so that a search was needed.
+	// Searched is true if the revisions in the results were not enough for a verdict, so that the
+	// checker searched for the revisions of writes of unknown outcome.
 	Searched bool
 	// End says why the verdict is Undecided.
 	End   search.End
@@ -140,8 +141,8 @@ func (c *checker) applyGuess(guess map[int]uint64) bool {
 }
 
 // verifyPlacement replays the history once more on a new checker, with the writes of unknown
-// outcome at the revisions that the search chose, and panics if that fails. This replay never
-// backtracks, so it does not rely on the undo logic.
+// outcome at the revisions that were found for them (c.placed), and panics if that fails. This
+// replay never backtracks, so it does not rely on the undo logic.
 func (c *checker) verifyPlacement() {
 	again := newChecker(c.h, search.Budget{})
 	again.ignoreClaims, again.guesses = true, slices.Clone(c.placed)

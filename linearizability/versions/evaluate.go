@@ -40,8 +40,9 @@ type conflict struct {
 	result *history.StepResult
 	// compares are the comparisons whose outcome differs from the result.
 	compares []*history.Compare
-	// reported is the count in the result, or -1 if the flag More is wrong. If the reason is
-	// noWriter, reported is 1 if the result shows the key without its value, and otherwise 0.
+	// reported is the number of keys that the result reports, or -1 if its flag More is wrong. For
+	// the reason noWriter the field is a flag instead: 1 if the result shows the key without its
+	// value, and otherwise 0.
 	reported int64
 	actual   int64 // the count in the state
 	// An additional write can fix the conflict only at a revision in (low, high].
@@ -49,7 +50,8 @@ type conflict struct {
 	fix       fix
 }
 
-// fix is the kind of additional write that could resolve a conflict.
+// fix is the kind of write of unknown outcome that could resolve a mismatch between a result and
+// the replayed state.
 type fix uint8
 
 const (
@@ -82,8 +84,9 @@ type evaluation struct {
 	firstConflict *conflict
 }
 
-// fail records c as the evaluation's conflict, unless there is one already, and returns false. It
-// fills in the range of revisions at which a write of unknown outcome could fix the conflict.
+// fail records c, a mismatch between the result and the replayed state, unless the evaluation has
+// one already, and returns false. It fills in the range of revisions at which a write of unknown
+// outcome could fix the mismatch.
 func (e *evaluation) fail(c conflict) bool {
 	if e.firstConflict == nil {
 		c.op, c.at = e.op, e.at
@@ -124,8 +127,8 @@ func (c *checker) unchangedUntil(key int32, high uint64) uint64 {
 	return found.mod
 }
 
-// evaluate compares the result of an event with the state, and applies its writes. It returns the
-// conflict, or nil.
+// evaluate compares the recorded result of v's operation with the replayed state, and applies the
+// operation's writes. It returns the mismatch, or nil.
 func (c *checker) evaluate(v *event) *conflict {
 	o := &c.h.Operations[v.op]
 	e := evaluation{
@@ -169,7 +172,8 @@ func (c *checker) executeUnknown(op int32, at uint64) bool {
 	return e.wrote
 }
 
-// executeSingleKey executes an operation on one key.
+// executeSingleKey applies an operation on one key to the replayed state. It returns false if the
+// recorded result does not match.
 func (e *evaluation) executeSingleKey(o *history.Operation) bool {
 	key := e.space.numbers[o.Key]
 	found := &e.space.entries[key]
@@ -227,9 +231,10 @@ func (e *evaluation) checkValue(key int32, v history.Value, mod uint64) bool {
 	return e.checkPair(key, &pair, false)
 }
 
-// fixForVersion returns the kind of write that could make a key match a returned pair with the mod
-// revision `mod`. If the pair reports a revision (mod is not 0), no write can: an older version
-// can't come back, and the write of a newer version would already have been placed (see claim).
+// fixForVersion returns the kind of write of unknown outcome that could make the replayed key match
+// a returned pair with the mod revision `mod`. If mod is 0 (not reported), a put can. Otherwise no
+// write can: an older version can't come back, and the replay would already have applied the write
+// of a newer version (see the type claim).
 func fixForVersion(mod uint64) fix {
 	if mod == 0 {
 		return fixByPut
@@ -253,8 +258,8 @@ func (e *evaluation) checkPair(key int32, p *history.Pair, keyOnly bool) bool {
 		case created > found.create:
 			w = fixByDelete
 		case created > 0 && created < found.create:
-			// The key was created earlier than the state shows, so the write that created it is
-			// missing, too.
+			// The result's create revision is older than that in the replayed state, so the replay
+			// also lacks the write that created the key.
 			low = created - 1
 		}
 		return e.fail(conflict{conflictReason: wrongMetadata, lo: key, pair: *p, fix: w, low: low, high: found.mod - 1})
@@ -529,7 +534,8 @@ func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo,
 	full := s.Limit > 0 && int64(len(result.Pairs)) == s.Limit
 	switch {
 	case more && !full && (!result.More || len(result.Pairs) == 0):
-		// A page of a range may end before its limit if it sets More, but it must not be empty.
+		// A range read may return fewer keys than its limit if it sets the field More, but it must
+		// return at least one.
 		return e.failOnKey(s, result, at, nil)
 	case more != result.More && s.Kind == history.Get:
 		c := conflict{conflictReason: wrongCount, lo: lo, hi: hi, step: s, result: result, reported: -1, fix: fixByPut}
@@ -546,8 +552,9 @@ func (e *evaluation) checkPairs(s *history.Step, result *history.StepResult, lo,
 	return true
 }
 
-// failOnKey records a conflict on a key that is in only one of the result and the state. p is the
-// result's pair at that position.
+// failOnKey records a mismatch on a key that is in only one of the result of step s and the
+// replayed state, and returns false. p is the result's pair for the key, and is used only if the
+// state lacks the key.
 func (e *evaluation) failOnKey(s *history.Step, result *history.StepResult, key int32, p *history.Pair) bool {
 	if e.space.entries[key].present {
 		return e.fail(conflict{conflictReason: missingKey, lo: key, step: s, result: result, fix: fixByDelete})

@@ -95,7 +95,8 @@ func (c *checker) contradiction(kind verdict.Kind, sentence string, ops ...int32
 	return &verdict.Contradiction{Kind: kind, Operations: slices.Compact(ops), Sentence: sentence}
 }
 
-// explain converts a conflict into a contradiction with a sentence.
+// explain converts x, a mismatch between a result and the replayed state, into a counterexample
+// with a sentence for the user.
 func (c *checker) explain(x *conflict) *verdict.Contradiction {
 	kind, sentence, others := c.describeConflict(x)
 	if len(c.unknown) > 0 && x.fix != noFix {
@@ -104,8 +105,8 @@ func (c *checker) explain(x *conflict) *verdict.Contradiction {
 	return c.contradiction(kind, sentence, append(others, x.op)...)
 }
 
-// describeConflict returns the anomaly that x shows, a sentence, and the operations other than x.op
-// that the sentence mentions.
+// describeConflict explains x, a mismatch between a result and the replayed state. It returns the
+// anomaly, a sentence, and the operations other than x.op that the sentence mentions.
 func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) {
 	o, asked, found := &c.h.Operations[x.op], c.describeOperation(x.op), &x.found
 	name := ""
@@ -179,8 +180,9 @@ func (c *checker) describeConflict(x *conflict) (verdict.Kind, string, []int32) 
 // isHistorical reports whether a conflict is in a read of a past revision.
 func isHistorical(x *conflict) bool { return x.step != nil && x.step.Revision > 0 }
 
-// newerPair returns a pair of another key in x's result that is at least as new as the version that
-// the result missed, or nil. Such a pair shows that the range read is torn: it mixes two revisions.
+// newerPair looks for proof that a range read is torn, which means that it mixes two revisions. The
+// read in x missed a version of one key. newerPair returns a key-value pair of another key in the
+// same result that is at least as new as the missed version, or nil.
 func (c *checker) newerPair(x *conflict) *history.Pair {
 	if x.result == nil {
 		return nil

@@ -103,7 +103,8 @@ func (s *keyspace) updatePresence(key int32, was, is bool) {
 	}
 }
 
-// span returns the indices [lo, hi) of the keys in a range. An empty end means a single key.
+// span returns the indices [lo, hi) in s.names of the keys in the range [key, end). An empty end
+// means the single key `key`.
 func (s *keyspace) span(key, end string) (lo, hi int32) {
 	if end == "" {
 		n, ok := s.numbers[key]

@@ -23,8 +23,8 @@ type event struct {
 	result *history.StepResult
 }
 
-// position is the sort key of events and unknown writes: the write of a revision comes before the
-// reads at that revision.
+// position returns the event's sort key: by revision, with the write of a revision before the reads
+// at that revision.
 func (e *event) position() uint64 { return position(e.at, e.reads) }
 
 func position(revision uint64, reads bool) uint64 {
@@ -94,7 +94,8 @@ func changeOf(o *history.Operation) change {
 	return changesNothing
 }
 
-// changeOfSteps is changeOf for the steps that a transaction ran.
+// changeOfSteps returns whether the steps that a transaction ran changed any key, as far as their
+// results show.
 func changeOfSteps(ran []history.Step, results []history.StepResult) change {
 	most := changesNothing
 	for i := range ran {
@@ -180,8 +181,9 @@ func forEachPair(ran []history.Step, results []history.StepResult, f func(*histo
 	})
 }
 
-// prepare computes each operation's lower bound on its revision (see floor), and divides the
-// operations into c.events and c.unknown.
+// prepare computes the lower bound that real-time order sets on each operation's revision
+// (c.floors). It divides the operations into results to replay (c.events) and writes of unknown
+// revision (c.unknown).
 func (c *checker) prepare() {
 	ops := c.h.Operations
 	c.floors = computeFloors(ops)

@@ -16,20 +16,21 @@ type checker struct {
 
 	// floors holds each operation's lower bound on its revision, by index in h.Operations.
 	floors []floor
-	// events are the results to check, sorted by position. They end with a sentinel whose op is
-	// none, so that every unknownWrite has an event after it.
+	// events are the results to check, sorted by revision. They end with a sentinel without an
+	// operation, so that every write of unknown outcome has an event after it.
 	events       []event
 	unknown      []unknownWrite
 	unknownByKey unknownIndex
-	// claims are the revisions that results show as written but no known write has, ascending.
+	// claims are the key versions that results show at a mod revision that belongs to no
+	// acknowledged write, sorted by revision.
 	claims []claim
 	taken  revisionSet // the revisions of the known writes
 	// maybeTaken has the revisions of the operations that do not report whether they changed any
 	// key. Such an operation may or may not be the write of its revision.
 	maybeTaken revisionSet
 	space      *keyspace
-	// lastSeen is, for each key, the version that a result last showed, and at which store
-	// revision.
+	// lastSeen holds, for each key, the mod revision that a result last showed, and the store
+	// revision of that result.
 	lastSeen []observation
 	// lastAbsent is, for each key, the newest revision at which a result showed the key absent. A
 	// range read updates it only if the key's absence caused a conflict.
@@ -58,8 +59,8 @@ type checkpoint struct{ undo, placed int32 }
 // stepsPerBudgetCheck is the number of steps between two checks of the budget.
 const stepsPerBudgetCheck = 1024
 
-// replay replays the events from c.next on, and returns the first conflict. It returns nil if there
-// is none, or if the budget is spent.
+// replay applies the events from c.next on to the simulated store, and returns the first result
+// that does not match its state. It returns nil if all match, or if the budget is spent.
 func (c *checker) replay() *conflict {
 	for ; c.next < len(c.events); c.next++ {
 		if c.space.undoable {
@@ -86,15 +87,15 @@ func (c *checker) replay() *conflict {
 func (c *checker) countStep() {
 	c.steps++
 	if c.steps%stepsPerBudgetCheck == 0 {
-		// The first replay costs no more than reading the history, so budgetEnd counts only the
-		// steps beyond it.
+		// The first pass over the events costs no more than reading the history, so budgetEnd
+		// charges only the steps beyond that pass.
 		c.exhausted = c.exhausted || c.budgetEnd() != search.Finished
 	}
 }
 
-// countSteps counts work outside the replay, and checks the budget. countStep alone is not enough,
-// because an attempt to repair a conflict may fail at the same event as the previous attempt,
-// without replaying any event.
+// countSteps charges the budget for work outside the replay, and sets c.exhausted if a limit is
+// reached. The periodic check in countStep is not enough, because an attempt to fix a mismatch may
+// fail at the same event as the previous attempt, without replaying any event.
 func (c *checker) countSteps(steps int64) {
 	c.steps += steps
 	c.exhausted = c.exhausted || c.budgetEnd() != search.Finished
@@ -116,9 +117,10 @@ func (c *checker) budgetEnd() search.End {
 	return search.Finished
 }
 
-// placeWritesBefore applies the writes of unknown outcome that results require (c.claims) or the
-// search chose (c.guesses) between the previous event and `until`, a sort key as the function
-// position returns it. It returns the conflict, or nil.
+// placeWritesBefore applies the writes of unknown outcome that belong between the previous event
+// and `until`, a sort key from the function position. Those are the writes that some result proves
+// (c.claims) and those that the search is trying (c.guesses). It returns the first mismatch with
+// the replayed state, or nil.
 func (c *checker) placeWritesBefore(until uint64) *conflict {
 	if len(c.unknown) == 0 {
 		return nil
@@ -161,8 +163,8 @@ func (c *checker) placeWritesBefore(until uint64) *conflict {
 	}
 }
 
-// rewind undoes the replay from a revision on. The revision must not be later than that of the last
-// conflict.
+// rewind undoes all replayed events and writes at or after the given store revision. The replay
+// must have reached that revision, so it must not be later than that of the last mismatch.
 func (c *checker) rewind(revision uint64) {
 	at := position(revision, false)
 	c.next = sort.Search(min(c.next, len(c.events)-1), func(i int) bool { return c.events[i].position() >= at })

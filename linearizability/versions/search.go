@@ -21,11 +21,11 @@ type repair struct {
 	tried   int
 }
 
-// replayWithRepairs is the heuristic search. It replays the history. At each conflict it places a
-// write of unknown outcome that may fix the conflict, and replays from there. It returns nil if the
-// replay succeeds. Otherwise it returns the latest conflict that it reached, and leaves the state
-// as it was at that conflict. certain is true if no placement of the writes of unknown outcome can
-// fix the conflict.
+// replayWithRepairs is the heuristic search. It replays the history, and whenever a result does not
+// match the replayed state, it inserts a write of unknown outcome that may fix the mismatch, and
+// replays from there. It returns nil if the replay succeeds. Otherwise it returns the furthest
+// mismatch that it reached, and leaves the state as it was there. certain is true if no choice of
+// revisions for the writes of unknown outcome can fix that mismatch.
 func (c *checker) replayWithRepairs() (bad *conflict, certain bool) {
 	var repairs []repair
 	var best []placement
@@ -125,9 +125,11 @@ func (c *checker) nextFreeRevision(x uint64) uint64 {
 	}
 }
 
-// isUnfixable reports whether a conflict remains wherever the writes of unknown outcome are placed.
-// That is so if the state of its keys comes from known writes or is confirmed by results, and no
-// write of unknown outcome can have taken effect since.
+// isUnfixable reports whether the mismatch `bad` between a result and the replayed state remains,
+// whatever revisions the writes of unknown outcome get. That is so if too few of them can have
+// written a returned value, or if a result showed the key absent after the returned version. It is
+// also so if the state of the mismatching keys comes from acknowledged writes or is confirmed by
+// results, and no write of unknown outcome can have taken effect since.
 func (c *checker) isUnfixable(bad *conflict) bool {
 	if len(c.unknown) == 0 {
 		return true
@@ -137,7 +139,8 @@ func (c *checker) isUnfixable(bad *conflict) bool {
 	}
 	if c.maybeTaken.has(uint64(bad.pair.Revision)) || c.maybeTaken.has(bad.at) &&
 		slices.ContainsFunc(c.guesses, func(g placement) bool { return g.revision == bad.at }) {
-		// An operation that does not report whether it wrote may have created that revision.
+		// An operation whose result does not show whether it wrote may have created the revision in
+		// question, so the mismatch is not certain.
 		return false
 	}
 	if m := uint64(bad.pair.Revision); m != 0 && bad.hi == bad.lo+1 && m <= c.lastAbsent[bad.lo] &&
@@ -147,8 +150,9 @@ func (c *checker) isUnfixable(bad *conflict) bool {
 	if slices.ContainsFunc(c.guesses, func(g placement) bool {
 		return g.revision <= bad.at && c.mayWriteRange(c.unknown[g.write].op, bad.lo, bad.hi)
 	}) {
-		// A write that the search has placed affects the conflict's keys. Placed elsewhere it would
-		// leave another state, or free its revision for another write.
+		// The search has assigned a revision to a write of unknown outcome that affects the
+		// mismatching keys. At another revision that write would leave another state, or free its
+		// revision for another write, so the mismatch may be fixable.
 		return false
 	}
 	for k := bad.lo; k < bad.hi; k++ {
@@ -201,8 +205,8 @@ func (c *checker) countNeededWrites(bad *conflict) int {
 	return n
 }
 
-// mayHaveWritten reports whether c.unknown[i], a write of unknown outcome, may write the key and
-// value of bad.pair.
+// mayHaveWritten reports whether c.unknown[i], a write of unknown outcome, may write bad.pair, the
+// returned key and value that the replay can't explain.
 func (c *checker) mayHaveWritten(i int32, bad *conflict) bool {
 	found := false
 	c.forEachWrite(c.unknown[i].op, func(a possibleWrite) {
@@ -211,9 +215,9 @@ func (c *checker) mayHaveWritten(i int32, bad *conflict) bool {
 	return found
 }
 
-// searchExhaustively tries every write of unknown outcome at every free revision above `after`, and
-// reports whether some placement explains all results. It is complete: if it returns false within
-// the budget, the history is not linearizable.
+// searchExhaustively tries every write of unknown outcome at every revision above `after` that no
+// other write has, and reports whether some such assignment explains all results. It is complete:
+// if it returns false within the budget, the history is not linearizable.
 func (c *checker) searchExhaustively(after uint64) bool {
 	bad := c.replay()
 	if bad == nil {

@@ -28,7 +28,8 @@ type placement struct {
 
 func comparePlacements(a, b placement) int { return cmp.Compare(a.revision, b.revision) }
 
-// unknownIndex finds the unknown writes that may change a key, as indices into checker.unknown.
+// unknownIndex finds the writes of unknown outcome that may change a key, as indices into
+// checker.unknown.
 type unknownIndex struct {
 	puts         map[int32][]int32
 	deletes      map[int32][]int32
@@ -83,7 +84,8 @@ func (c *checker) indexUnknownWrites() {
 }
 
 // candidateWrites returns the writes of unknown outcome, as indices into c.unknown, that may change
-// a key in [lo, hi). w selects puts, deletes, both or neither.
+// a key with an index in [lo, hi). The parameter w says which kinds of writes count: puts, deletes,
+// both or neither.
 func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 	var found []int32
 	if w == noFix || len(c.unknown) == 0 {
@@ -122,8 +124,8 @@ func (c *checker) candidateWrites(lo, hi int32, w fix) []int32 {
 	return slices.Compact(found)
 }
 
-// collectClaims fills c.claims with the revisions that results show as written but no known write
-// has, sorted and without duplicates.
+// collectClaims fills c.claims with the key versions that results show at a mod revision that
+// belongs to no acknowledged write. The list is sorted and has no duplicates.
 func (c *checker) collectClaims() {
 	if len(c.unknown) == 0 {
 		return
@@ -176,9 +178,9 @@ func boolToInt(b bool) int {
 	return 0
 }
 
-// placeClaimed applies a write of unknown outcome that produces claims: the keys and values that
-// results show as written at one revision, which no known write has. It returns a conflict if no
-// write does.
+// placeClaimed finds and applies a write of unknown outcome that explains `claims`: the keys and
+// values that results show as written at one revision, which belongs to no acknowledged write. It
+// returns a conflict if no write fits.
 func (c *checker) placeClaimed(claims []claim) *conflict {
 	at := claims[0].revision
 	candidates := c.candidateWrites(claims[0].key, claims[0].key+1, fixByPut)
@@ -194,8 +196,9 @@ func (c *checker) placeClaimed(claims []claim) *conflict {
 	if c.maybeTaken.has(at) {
 		return nil // an operation that does not report whether it wrote may be the writer
 	}
-	// No write satisfies the claims in the current state. An earlier write of unknown outcome may
-	// still fix this conflict, by making a candidate's condition true.
+	// In the current state, no write of unknown outcome produces the keys and values that results
+	// show at this revision. Placing another such write earlier may still help, by making a
+	// candidate's condition true.
 	x := &claims[0]
 	return &conflict{
 		conflictReason: noWriter, op: x.by, at: at, lo: x.key, hi: x.key + 1, found: c.space.entries[x.key],

@@ -9,16 +9,17 @@ import (
 )
 
 // Contract checks the guarantees that a store gives for its revisions across all keys: see
-// history.Contract. It returns at most violationsMax violations, each as small as possible, in the
-// order in which they were completed. For a history without a contract it returns nil.
+// history.Contract. It returns at most violationsMax violations, each as small as possible, sorted
+// by when their last operation returned. For a history without a contract it returns nil.
 //
 // Contract is sound: it allows each operation of unknown outcome to have had no revision, or any
 // one revision that no known write has and that is newer than every result that returned before the
 // operation was invoked.
 //
-// Contract is not complete. Within one key, the tiers find the remaining violations. Across keys
-// some are not looked for: two writes of unknown outcome on two keys for which only one revision is
-// free may pass, and so may a delete that does not report whether it changed anything.
+// Contract is not complete. Within one key, the linearizability check of that key finds the
+// remaining violations. Across keys some are not looked for: two writes of unknown outcome on two
+// keys for which only one revision is free may pass, and so may a delete that does not report
+// whether it changed anything.
 func Contract(h *history.History) []verdict.Contradiction {
 	if h.Origin.Revisions != history.Contract {
 		return nil
@@ -40,7 +41,7 @@ type contractChecker struct {
 	// writes are the writes that certainly took effect, by ascending revision. After
 	// checkUniqueRevisions there is one for each revision.
 	writes []knownWrite
-	// claims are the revisions that results observed and that no entry of `writes` has.
+	// claims are the mod revisions that results observed but no acknowledged write reports.
 	claims []claim
 	violations
 }

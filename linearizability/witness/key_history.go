@@ -12,8 +12,8 @@ import (
 // then on. Revision 0 is the initial state.
 type version struct {
 	revision uint64
-	// by is the write or, for an inferred version, the first operation whose result observed the
-	// version.
+	// by is the write that created this version. If that write is only inferred from results, it is
+	// the first operation whose result observed the version.
 	by int32
 	// writer is, for an inferred version, the only write of unknown outcome that can have created
 	// it. Otherwise it is none.
@@ -32,7 +32,8 @@ type version struct {
 }
 
 // claim is evidence, from the result of the operation `by`, that the key was written at a revision.
-// Its fields mean the same as the fields of version.
+// It may also have the written value, and the newest store revision at which that version was still
+// observed (the field seen).
 type claim struct {
 	revision uint64
 	by       int32
@@ -69,8 +70,8 @@ func (l *contractChecker) checkKey(part history.Partition) {
 	}
 }
 
-// addWrites creates the versions of the acknowledged writes, and collects the writes of unknown
-// revision.
+// addWrites adds a version of the key to t.versions for each acknowledged write that reports its
+// revision, and collects the writes of unknown revision in t.unknown.
 func (t *keyHistory) addWrites() {
 	for _, i := range t.ops {
 		o := &t.Operations[i]
@@ -92,7 +93,8 @@ func (t *keyHistory) addWrites() {
 	t.versions = slices.CompactFunc(t.versions, func(a, b version) bool { return a.revision == b.revision })
 }
 
-// compareVersions orders by revision, and then puts writes that certainly took effect first.
+// compareVersions sorts versions of a key by revision. At equal revisions, a write that certainly
+// took effect comes before a delete that may have found nothing.
 func compareVersions(a, b version) int {
 	switch {
 	case a.revision != b.revision:
@@ -163,7 +165,9 @@ func (t *keyHistory) observedRevision(i int32) (claim, bool) {
 	return claim{revision: o.Condition.Revision, by: i, seen: o.Revision - 1, seenBy: i}, true
 }
 
-// readRevision is observedRevision for a get or a write whose condition failed.
+// readRevision returns the key's mod revision that operation i, a get or a write whose condition
+// failed, observed. It returns false if the result has none, or if it contradicts itself, which
+// readRevision reports as a violation.
 func (t *keyHistory) readRevision(i int32) (claim, bool) {
 	o := &t.Operations[i]
 	known := o.Kind == history.Get || o.HasObserved
@@ -242,8 +246,9 @@ func (t *keyHistory) mergeClaims() {
 	t.claims = kept
 }
 
-// addClaims matches each observed revision that no acknowledged write has (t.claims) with a write
-// of unknown outcome that may have created it, and adds the matched revisions to t.versions.
+// addClaims handles the mod revisions of the key that results observed but no acknowledged write
+// reports (t.claims). It matches each with a write of unknown outcome that may have created it, and
+// adds the matched revisions to t.versions.
 func (t *keyHistory) addClaims() {
 	if len(t.claims) == 0 {
 		return

@@ -26,8 +26,8 @@ type precondition struct {
 	kind     preconditionKind
 	revision uint64
 	value    history.Value
-	// revealedBy is the operation whose result shows op's revision, if op's outcome is unknown.
-	// Otherwise it is none.
+	// revealedBy is set if the outcome of the write `op` is unknown: it is the operation whose
+	// result shows that write's revision. Otherwise it is the constant none.
 	revealedBy int32
 }
 
@@ -163,8 +163,9 @@ func (t *keyHistory) checkClaimedWrites() {
 	}
 }
 
-// checkPrecondition reports a violation if the key's newest known version is not the state d that a
-// result requires, and no write of unknown revision can have followed that version.
+// checkPrecondition reports a violation if d, the state of the key that a result requires, does not
+// match the key's newest known version at the revision d.at, and no write of unknown revision can
+// explain the difference.
 func (t *keyHistory) checkPrecondition(d precondition) {
 	if d.kind == wantAnything || t.isReported(d.op) {
 		return
@@ -254,8 +255,8 @@ func (t *keyHistory) isDoubleCAS(op int32, p version) bool {
 	return !p.inferred && a.Kind != history.Always && a == b
 }
 
-// neighboursMax bounds how many versions are examined to classify one violation, so that checking a
-// thoroughly broken store is as fast as checking a correct one.
+// neighboursMax bounds how many versions of a key are examined to classify one violation, so that
+// checking a thoroughly broken store is as fast as checking a correct one.
 const neighboursMax = 1000
 
 // heldRecently reports whether v is the key's initial value, or the value of one of the

@@ -23,13 +23,14 @@ type replayer struct {
 	// latest is the latest invocation among the operations in `order`. Real-time order forbids
 	// appending an operation that returned before it.
 	latest int64
-	// earliestReturn caches the result of the method deadline for each position. It is built on
-	// first use.
+	// earliestReturn holds, for each position of the planned order, the earliest return time among
+	// the operations from there on. The method deadline builds it on first use.
 	earliestReturn []int64
 	probes         int // the remaining budget of insertions to try
 }
 
-// run replays the planned order against the model. If it returns true, w.order is a linearization.
+// run replays the order that the revisions suggest against the model, and inserts the operations
+// that it gives no position. If run returns true, w.order is a linearization.
 func (w *replayer) run() bool {
 	w.order = make([]int32, 0, len(w.slots)+len(w.floating))
 	for at := range w.slots {
@@ -54,13 +55,15 @@ func (w *replayer) appendSlot(at int) bool {
 	if w.step(i) || w.appendAfterUnknown(at) {
 		return true
 	}
-	// The planned operation is illegal here. A write of unknown outcome can be skipped, since it
-	// may have had no effect. If a later result depends on it, that result fails.
+	// The planned operation is illegal here. If it is a write of unknown outcome, it can be
+	// skipped, since it may have had no effect. If a later result depends on that write, the replay
+	// fails at that result.
 	o := w.ops[i]
 	return o.Outcome == history.Unknown && o.Wrote != 0
 }
 
-// addFloating adds operation i to w.floating, the operations that have no position in the plan.
+// addFloating adds operation i to w.floating, the operations that the revisions give no position in
+// the order, and keeps that list sorted by invocation.
 func (w *replayer) addFloating(i int32) {
 	n, _ := slices.BinarySearchFunc(w.floating, i, func(a, b int32) int {
 		return compareTimes(w.ops[a].Invoke, w.ops[b].Invoke, a, b)

@@ -16,9 +16,8 @@ type unknownWrites struct {
 	byValue map[string]uint64
 }
 
-// writeSet holds writes of unknown revision, each with its floor: the revision that real-time order
-// requires the write to exceed. The elements reuse the type floor, but here `by` is the write
-// itself.
+// writeSet holds writes of unknown revision. Each element has the write's index (floor.by), and the
+// revision that real-time order requires the write to exceed (floor.revision).
 type writeSet struct {
 	writes []floor
 	// low is the lowest of the revisions that the writes must exceed. The write with this bound can
@@ -140,9 +139,9 @@ func (m *matching) mayBeInitialOrAppend(c claim) bool {
 	return ok && low < c.revision
 }
 
-// reportUnmatched reports a violation: a result (c) shows a value at a revision, and no write of
-// unknown revision is left that can have put it there. writes are the puts of that value, and taken
-// the earlier observations that were matched with them.
+// reportUnmatched reports a violation: the observation c shows a value at a revision, and no write
+// of unknown revision is left that can have put it there. `writes` lists the puts of that value,
+// and `taken` the earlier observations that were matched with them.
 func (m *matching) reportUnmatched(c claim, taken []claim, writes []floor) {
 	if len(taken) > 0 {
 		also := []int32{}
@@ -193,8 +192,9 @@ func (m *matching) soleWriter(c claim) int32 {
 	return m.writes[c.value.Data][0].by
 }
 
-// removeMatched removes the puts of a value from m.unknown if each of them is matched with a
-// revision that a result observed. Such puts can't have had any other revision.
+// removeMatched removes from m.unknown, the writes of unknown revision, all puts of a value if each
+// of those puts is matched with a revision that a result observed. Such puts can't have had any
+// other revision.
 func (m *matching) removeMatched() {
 	rest := writeSet{}
 	for _, f := range m.unknown.puts.writes {

@@ -68,9 +68,9 @@ func (b *violations) suppress(op int32) {
 	b.reported[op] = true
 }
 
-// markBlamed marks op as the source of a revision that a later operation fell below, and reports
-// whether it was marked already. One revision that is wrongly too high makes all later ones look
-// stale, and a single report is enough.
+// markBlamed records that a violation was attributed to op, whose revision is newer than that of an
+// operation invoked after op returned. It reports whether op was marked already. One revision that
+// is wrongly too high makes all later ones look stale, and a single report is enough.
 func (b *violations) markBlamed(op int32) bool {
 	was := b.blamed[op]
 	b.blamed[op] = true

@@ -47,7 +47,7 @@ func Key(spec model.Key, ops []model.Op) (order []int32, ok bool) {
 	return nil, false
 }
 
-// orderingRule is a way to derive an order from revisions.
+// orderingRule is a way to derive a candidate linearization from the revisions in the results.
 type orderingRule uint8
 
 const (
@@ -55,7 +55,7 @@ const (
 	byRevision orderingRule = iota
 	// byWrite uses revisions only to find the write that a result observed. It orders the results
 	// between two writes by invocation, which respects real-time order among them. Results without
-	// any revision get no fixed position.
+	// any revision are inserted later, wherever they are legal.
 	byWrite
 )
 
@@ -73,14 +73,16 @@ type slot struct {
 // plan is a candidate order that is not yet verified.
 type plan struct {
 	slots []slot
-	// floating holds the operations with a result but no fixed position, sorted by invocation.
+	// floating holds the operations that have a result, but whose revisions give them no position
+	// in the order. They are sorted by invocation.
 	floating []int32
 	// unobserved holds the operations of unknown outcome that no result is known to have observed.
 	// Those with the most restrictive conditions come first: see specificity.
 	unobserved []int32
 }
 
-// revisionMax is the largest revision that fits into slot.rank.
+// revisionMax is the largest revision that fits into the sort key slot.rank, which is twice the
+// revision plus a flag bit.
 const revisionMax = 1<<63 - 1
 
 // buildPlan sorts the operations into a candidate order by their revisions, and lists apart those
@@ -132,9 +134,9 @@ func (r orderingRule) positionOf(o model.Op) (revision, after uint64, fixed bool
 	return 0, 1, r == byRevision // a result without a revision sorts before all writes
 }
 
-// specificity ranks an operation of unknown outcome by how few states it can take effect in.
-// Specific operations are used first, which saves the unconditional ones for positions where
-// nothing else works.
+// specificity ranks a write of unknown outcome by how restrictive its condition is: 0 for none, 1
+// for presence or absence, 2 for a value or revision. The replay tries restrictive writes first,
+// which saves the unconditional ones for positions where nothing else works.
 func specificity(o model.Op) int {
 	switch o.Condition.Kind {
 	case history.Always:
@@ -145,8 +147,8 @@ func specificity(o model.Op) int {
 	return 2
 }
 
-// groupByWrite gives all results between two writes the same primary sort key (slot.rank), so that
-// they are sorted by invocation.
+// groupByWrite gives all results between two consecutive writes the same primary sort key
+// (slot.rank), so that they are then sorted by invocation instead of revision.
 func (p *plan) groupByWrite() {
 	rank := uint64(1)
 	for i := range p.slots {

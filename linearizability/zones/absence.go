@@ -24,8 +24,8 @@ type absenceIndex struct {
 
 func (a *absenceIndex) add(c int32) { a.sources = append(a.sources, c) }
 
-// sortSources sorts a.sources, the clusters in which the key is absent, by invocation. It adds the
-// cluster of the initial value if the key starts absent.
+// sortSources sorts a.sources, the deletes that can explain why an operation found the key absent,
+// by invocation. If the key starts absent, it adds the initial state as the first source.
 func (a *absenceIndex) sortSources(k *keyCheck) {
 	if k.clusters[initial].absent {
 		a.sources = append(a.sources, initial)
@@ -50,8 +50,8 @@ func (a *absenceIndex) countBefore(ret int64) int {
 	return sort.Search(len(a.invoked), func(i int) bool { return a.invoked[i] > ret })
 }
 
-// lookBackMax bounds how many deletes guessSource considers, so that guessing takes linear time
-// overall.
+// lookBackMax bounds how many deletes guessSource considers as the cause of one observed absence,
+// so that guessing takes linear time overall.
 const lookBackMax = 32
 
 // guessSource picks the source (a delete, or the initial absence) whose absence operation i most
@@ -83,8 +83,9 @@ func (a *absenceIndex) guessSource(k *keyCheck, i int32, by preference) int32 {
 	return doubtful
 }
 
-// newestSource returns the cluster of the delete with the highest revision that operation i may
-// have observed, or none if revisions do not identify one.
+// newestSource returns the delete with the highest revision whose effect operation i may have
+// observed, as an index into k.clusters. It returns the constant none if revisions do not identify
+// one.
 func (a *absenceIndex) newestSource(k *keyCheck, i int32) int32 {
 	o := &k.ops[i]
 	seen := o.Revision

@@ -5,9 +5,10 @@ import (
 	"slices"
 )
 
-// block is a chain of clusters that conditional writes force to follow each other directly, from
-// first to last. Its zone is the interval from f, the earliest return among its operations, to s,
-// the latest invocation. The letters are those of Gibbons and Korach, for finish and start.
+// block is a chain of clusters (each a write with its readers) that conditional writes force to
+// follow each other directly, from the cluster `first` to the cluster `last`. Its zone is the
+// interval from f, the earliest return among its operations, to s, the latest invocation. The
+// letters are those of Gibbons and Korach, for finish and start.
 type block struct {
 	f, s        int64
 	first, last int32

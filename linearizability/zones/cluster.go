@@ -37,9 +37,10 @@ func (c *cluster) extendZone(i int32, e *entry) {
 	}
 }
 
-// findConflict adds the included operations to their clusters, chains the clusters into blocks, and
-// looks for two blocks that must each precede the other. It returns a conflict, or nil. Ambiguous
-// observations are left out. That only removes constraints, so any conflict is real.
+// findConflict groups each write with its readers (a cluster), chains the clusters that conditional
+// writes link (a block), and looks for two blocks that must each precede the other. It returns
+// operations that contradict each other, or nil. It ignores what a read observed if several writes
+// could have produced it. That only removes constraints, so any conflict is real.
 func (k *keyCheck) findConflict() []int32 {
 	if k.contradiction != nil {
 		return k.contradiction
@@ -86,8 +87,9 @@ func (k *keyCheck) include(i int32, e *entry) []int32 {
 	return k.observe(i, e)
 }
 
-// observe adds operation i, which e describes, to the cluster of the write that it observed
-// (e.reads). It returns the contradicting operations, or nil.
+// observe adds operation i, which e describes, to the readers of the write that it observed (the
+// cluster e.reads). If i also writes, it chains i directly after that write. It returns operations
+// that contradict each other, or nil.
 func (k *keyCheck) observe(i int32, e *entry) []int32 {
 	c := &k.clusters[e.reads]
 	if c.writer != none && c.observer == none && k.entries[c.writer].unknown {
@@ -104,8 +106,9 @@ func (k *keyCheck) observe(i int32, e *entry) []int32 {
 	return nil
 }
 
-// link chains the cluster of a conditional write after the cluster whose value the write found. It
-// returns a conflict if another write follows that cluster already.
+// link records that the conditional write of the cluster `after` found the value of the cluster
+// `before`, and so directly follows it. A cluster is a write with its readers. If another write
+// found that value too, link returns the contradicting operations, and otherwise nil.
 func (k *keyCheck) link(before, after int32) []int32 {
 	if rival := k.clusters[before].next; rival != none {
 		conflict := append(k.observerChain(k.clusters[rival].writer), k.observerChain(k.clusters[after].writer)...)

@@ -13,8 +13,8 @@ type chainPosition struct {
 // begins at the cluster `first`: operations of the two closest clusters (each a write with its
 // readers) that violate real-time order, and the writes that link them.
 func (k *keyCheck) chainConflict(first int32) []int32 {
-	// descent is a monotonic stack: it holds the clusters so far whose latest invocation s is later
-	// than that of every following cluster.
+	// descent is a monotonic stack. Of the chain's clusters (each a write with its readers) visited
+	// so far, it holds those whose latest invocation is later than that of every following cluster.
 	var descent []chainPosition
 	from, to, nearest := none, none, len(k.clusters)
 	for c, at := first, 0; c != none; c, at = k.clusters[c].next, at+1 {
@@ -31,7 +31,8 @@ func (k *keyCheck) chainConflict(first int32) []int32 {
 	return append(k.chainWriters(from, to), k.clusters[from].last, k.clusters[to].first)
 }
 
-// chainWriters returns the writes from one cluster of a chain to a later one, both included.
+// chainWriters returns the writes along a chain of conditional writes, from the cluster (a write
+// with its readers) `from` to the later cluster `to`, both included.
 func (k *keyCheck) chainWriters(from, to int32) []int32 {
 	var writers []int32
 	for c := from; ; c = k.clusters[c].next {
@@ -44,9 +45,10 @@ func (k *keyCheck) chainWriters(from, to int32) []int32 {
 	}
 }
 
-// blockConflict returns a small conflict between two blocks: an operation of a that precedes one of
-// b, an operation of b that precedes one of a, and the writes that chain the two operations within
-// each block. Only a may be the initial block.
+// blockConflict returns a few contradicting operations for two blocks (chains of writes with their
+// readers) that must each precede the other: an operation of a that precedes one of b, an operation
+// of b that precedes one of a, and the writes that chain the two operations within each block. Only
+// a may be the block of the initial value.
 func (k *keyCheck) blockConflict(a, b block) []int32 {
 	mine := k.closestEvidence(a, b.f, b.s)
 	f, s := earliest, k.entries[mine.last].invoke
@@ -107,7 +109,9 @@ func (k *keyCheck) pickOperations(early, late int32, f, s int64) (first, last in
 	return first, last
 }
 
-// evidenceOperations returns the two operations of g and the writes that chain them.
+// evidenceOperations lists the operations in g, which is one chain of writes' part of a conflict:
+// g.first, g.last, the writes that link them, and any results needed to prove that a write of
+// unknown outcome took effect.
 func (k *keyCheck) evidenceOperations(g evidence) []int32 {
 	held := append(k.chainWriters(g.from, g.to), g.last)
 	if g.first != none {

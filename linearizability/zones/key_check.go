@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// The reasons why this tier does not apply to a key.
+// These are the messages that say why the zones algorithm can't check a key.
 const (
 	whyTransaction = "a transaction spans several keys"
 	whyAppend      = "appends write values that depend on the order"
@@ -32,22 +32,24 @@ const (
 	unreported            // the result does not report what it found
 )
 
-// whyUnsupported maps those special values of entry.reads that keep an operation from being ordered
-// to the text for Result.Why.
+// whyUnsupported maps the special values of entry.reads that mark an operation as unsupported by
+// this algorithm to the explanation for the user (Result.Why).
 var whyUnsupported = map[int32]string{
 	duplicateValue: whyDuplicate, unknownRevision: whyRevision, unreported: whyUnreported,
 }
 
-// initial is the cluster of the initial value. Its writer is imaginary and precedes everything.
+// initial is the index of the cluster (a write with its readers) of the key's initial value. Its
+// writer is imaginary and precedes everything.
 const initial int32 = 0
 
 // entry is what the zones algorithm needs to know about an operation.
 type entry struct {
 	invoke, ret int64
-	// reads is the cluster whose value the operation observed, or a negative constant such as none
-	// or ambiguous.
+	// reads identifies the write whose value the operation observed, as an index into
+	// keyCheck.clusters, or is a negative constant such as none or ambiguous.
 	reads int32
-	// writes is the cluster that the operation creates, or none if it writes nothing.
+	// writes is the index in keyCheck.clusters of the cluster (a write with its readers) that this
+	// operation starts, or the constant none if it writes nothing.
 	writes int32
 	// unknown marks an unknown outcome. Such an operation takes part in the check only if its value
 	// was observed.
@@ -62,7 +64,8 @@ type keyCheck struct {
 	ops      []model.Op
 	entries  []entry
 	clusters []cluster
-	// blocks has the initial block, and then the others, sorted by their earliest return f.
+	// blocks has the chains of writes that conditional writes link, with their readers. The chain
+	// of the initial value comes first, and then the others, sorted by earliest return.
 	blocks []block
 
 	byValue map[string]int32 // the cluster of each value; the first if there are several
@@ -71,28 +74,31 @@ type keyCheck struct {
 	byRevision map[uint64]int32
 	absences   absenceIndex
 
-	// queue holds the writes of unknown outcome that a result observed, and that findConflict has
-	// yet to add to their clusters.
+	// queue holds the writes of unknown outcome that must have taken effect, because a result
+	// observed them, and that findConflict has yet to include in the check.
 	queue []int32
 
-	// contradiction is a conflict that newKeyCheck has found while it resolved the reads, or nil.
+	// contradiction lists operations that newKeyCheck already found to contradict each other while
+	// it matched reads with writes. It is nil if there are none.
 	contradiction []int32
 	// guesses are the results that could have observed any of several writes. Each has the cluster
 	// of the likeliest write, or none if it found the key absent: guessSource chooses that delete
 	// later.
 	guesses []observation
-	// guessed is true if findConflict ignored what some operation observed, because several writes
-	// could have produced it.
+	// guessed is true if the check ignored what some operation observed, because several writes
+	// could have produced it. The lack of a conflict then proves nothing.
 	guessed bool
 	// needsSchedule is true if some write in the check must find the key present, so that the order
 	// of the other writes matters: see "Presence" in the package comment.
 	needsSchedule bool
-	// unsupported is set if findConflict had to ignore what some operation observed, and says why.
-	// The key can then be rejected but not accepted.
+	// unsupported says why the check had to ignore what some operation observed, and is empty
+	// otherwise. If it is set, a conflict still proves a violation, but the lack of one proves
+	// nothing.
 	unsupported string
 }
 
-// observation is an operation and the cluster that it may have observed.
+// observation is an operation, and the index of the cluster (a write with its readers) whose value
+// it may have observed.
 type observation struct{ op, cluster int32 }
 
 // newKeyCheck determines the cluster (a write with its readers) that each operation creates, and
@@ -117,8 +123,8 @@ func newKeyCheck(spec model.Key, ops []model.Op) (*keyCheck, string) {
 	return k, ""
 }
 
-// addOperation records the times of operation i and creates the cluster that it writes. It returns
-// the reason if this tier does not apply.
+// addOperation records the times of operation i and, if it writes, creates its cluster (a write
+// with its readers). It returns "", or the reason why the zones algorithm can't check this key.
 func (k *keyCheck) addOperation(i int32) string {
 	o, e := &k.ops[i], &k.entries[i]
 	*e = entry{invoke: o.Invoke, ret: o.Return, reads: none, writes: none, unknown: o.Outcome == history.Unknown}
@@ -149,7 +155,8 @@ func (k *keyCheck) addOperation(i int32) string {
 	return ""
 }
 
-// whyNotApplicable returns the reason why this tier can't handle an operation, or "".
+// whyNotApplicable returns the reason why the zones algorithm can't check a key that has operation
+// o, or "" if o is supported.
 func whyNotApplicable(o *model.Op) string {
 	reads := o.Kind == history.Get || o.Outcome == history.ConditionFailed
 	switch {
@@ -230,8 +237,8 @@ func (k *keyCheck) resolveValue(i int32, value string) {
 	}
 }
 
-// addGuess records that operation i could have observed several writes. c is the cluster of the
-// likeliest, or none if that is chosen later.
+// addGuess records that operation i could have observed several writes. c is the likeliest of them,
+// as an index into k.clusters, or the constant none if that is chosen later.
 func (k *keyCheck) addGuess(i, c int32) {
 	k.entries[i].reads = ambiguous
 	k.guesses = append(k.guesses, observation{i, c})
@@ -252,7 +259,8 @@ func (k *keyCheck) resolveAbsent(i int32) {
 	}
 }
 
-// clusterOfRevision returns the cluster of the put with this revision, or none if it is not known.
+// clusterOfRevision returns the index in k.clusters of the put with this revision, or the constant
+// none if no put, or more than one, is known to have it.
 func (k *keyCheck) clusterOfRevision(revision uint64) int32 {
 	if k.byRevision == nil {
 		k.indexRevisions()
@@ -302,8 +310,8 @@ func (k *keyCheck) applyGuesses(by preference) {
 		}
 	}
 	for _, g := range k.guesses {
-		// The loop above has set `next` only to mark a cluster as taken. findConflict creates the
-		// real links.
+		// The loop above has set the field `next` only to note that a conditional write already
+		// follows the observed write. findConflict creates the real links.
 		k.clusters[k.entries[g.op].reads].next = none
 	}
 }

@@ -23,8 +23,8 @@ const (
 	wantAbsent                    // absent
 	wantPresent                   // present, with any value
 	wantRevision                  // present, written at this revision
-	// wantHinted: the result reports only the revision that it found. That revision is binding only
-	// under a revision contract (history.Contract), and is otherwise a hint.
+	// wantHinted: the result reports only the key's mod revision, and not its value. That revision
+	// is binding only under a revision contract (history.Contract), and is otherwise a hint.
 	wantHinted
 	wantUnreported // the result does not report what it found
 	wantNever      // no state is consistent with the result
@@ -93,7 +93,8 @@ func preconditionOfFailure(o *model.Op) precondition {
 	return precondition{kind: wantUnreported}
 }
 
-// withExisted adds to w what the result of a write reports about whether the key existed.
+// withExisted returns w, the state that a write requires of the key, narrowed by e, its result's
+// report of whether the key existed.
 func (w precondition) withExisted(e history.Existed) precondition {
 	switch {
 	case e == history.NotSaid:

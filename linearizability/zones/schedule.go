@@ -10,10 +10,11 @@ import (
 type preference uint8
 
 const (
-	// byZone is the greedy rule of the package comment: by kind of block, then by earliest return.
+	// byZone is the greedy rule of the package comment. It picks the next block (a chain of writes
+	// with their readers) by its blockKind, and then by earliest return.
 	byZone preference = iota
-	// byRevision takes the block with the oldest revision, as a revision contract
-	// (history.Contract) requires.
+	// byRevision picks as the next block (a chain of writes with their readers) that with the
+	// oldest revision, as a revision contract (history.Contract) requires.
 	byRevision
 )
 
@@ -46,13 +47,17 @@ type schedule struct {
 	absent  bool // the key is absent after the blocks placed so far
 
 	byS []int32 // blocks, sorted by latest invocation s
-	// released counts the blocks at the start of byS that have been queued as ready.
+	// released counts the leading elements of byS (the blocks, sorted by latest invocation) that
+	// have been added to the heaps in the field ready.
 	released int
-	// first and second are the two remaining blocks with the earliest returns f.
+	// first and second are the indices of the two blocks (chains of writes with their readers) with
+	// the earliest returns, among those not yet in the linearization.
 	first, second  int
 	placed, queued []bool // by block
 	ranks          []uint64
-	// ready holds, by blockKind, the blocks that no other remaining block must precede.
+	// ready holds the blocks (chains of writes with their readers) that may come next in the
+	// linearization, because no other remaining block must precede them. It has one heap for each
+	// blockKind.
 	ready [4]heap
 
 	// unobserved holds the unused puts of unknown outcome that no operation observed, sorted by
@@ -82,8 +87,9 @@ func (k *keyCheck) kindOf(b block) blockKind {
 	return n
 }
 
-// rankBlocks computes each block's priority among the blocks that are ready to be placed, and sorts
-// s.byS by latest invocation.
+// rankBlocks sets s.ranks, which decides which block (a chain of writes with their readers) is
+// placed first if several may come next: the lowest rank. It also fills s.byS with all blocks but
+// the initial one, sorted by their latest invocation.
 func (s *schedule) rankBlocks() {
 	k := s.key
 	s.ranks = make([]uint64, len(k.blocks))
@@ -102,7 +108,8 @@ func (s *schedule) rankBlocks() {
 	})
 }
 
-// oldestRevision returns the oldest revision in a block, or the largest uint64 if it has none.
+// oldestRevision returns the oldest revision that the writes of block b or their readers report, or
+// the largest uint64 if they report none.
 func (s *schedule) oldestRevision(b block) uint64 {
 	oldest := uint64(1<<64 - 1)
 	for c := b.first; c != none; c = s.key.clusters[c].next {
@@ -118,7 +125,8 @@ func (s *schedule) oldestRevision(b block) uint64 {
 	return oldest
 }
 
-// run places all blocks, and reports whether that was possible.
+// run builds a linearization in s.order by appending one block (a chain of writes with their
+// readers) at a time. It returns false if it gets stuck.
 func (s *schedule) run() bool {
 	s.place(0)
 	s.first, s.second = 1, 2
@@ -126,8 +134,9 @@ func (s *schedule) run() bool {
 		s.enqueueReady()
 		if b := s.popReady(); b >= 0 {
 			if s.absent && s.key.clusters[s.key.blocks[b].first].needsPresent {
-				// Only byRevision chooses a block that needs a value while the key is absent. If no
-				// unobserved put can provide the value, the caller's replay rejects the order.
+				// The block (a chain of writes) needs the key present, but the key is absent; only
+				// the rule byRevision picks such a block. Insert a put of unknown outcome that no
+				// operation observed. If there is none, the caller's replay rejects the order.
 				s.placeUnobserved()
 			}
 			s.place(b)
@@ -139,8 +148,8 @@ func (s *schedule) run() bool {
 	return true
 }
 
-// enqueueReady queues the blocks that have become ready: no other remaining block must precede
-// them.
+// enqueueReady adds to s.ready the blocks (chains of writes with their readers) that may come next
+// in the linearization, because no other remaining block must precede them in real time.
 func (s *schedule) enqueueReady() {
 	blocks := s.key.blocks
 	for s.placed[s.first] {
@@ -171,7 +180,8 @@ func (s *schedule) enqueue(b int32) {
 	s.ready[n].push(b, s.ranks)
 }
 
-// popReady removes and returns the ready block to place next, or -1 if none can be placed.
+// popReady removes and returns the block (a chain of writes with their readers) to append to the
+// linearization next, among those that no remaining block must precede. It returns -1 if none fits.
 func (s *schedule) popReady() int32 {
 	wanted := [...]blockKind{updateBlock, deleteBlock, clearBlock, putBlock}
 	from := wanted[:]
@@ -186,8 +196,9 @@ func (s *schedule) popReady() int32 {
 	return -1
 }
 
-// placeUnobserved places an unobserved put of unknown outcome, to make the key present for the next
-// block. It returns false if none was invoked early enough.
+// placeUnobserved makes the key present by appending to the linearization a put of unknown outcome
+// whose value no operation observed. It returns false if no such put was invoked by the earliest
+// return among the remaining operations.
 func (s *schedule) placeUnobserved() bool {
 	if len(s.unobserved) == 0 || s.key.entries[s.unobserved[0]].invoke > s.key.blocks[s.first].f {
 		return false
@@ -197,7 +208,8 @@ func (s *schedule) placeUnobserved() bool {
 	return true
 }
 
-// place appends a block's operations to the order: each writer, then its readers.
+// place appends the operations of block b, a chain of writes, to the linearization: each write, and
+// then the reads of its value.
 func (s *schedule) place(b int32) {
 	s.placed[b] = true
 	k := s.key
@@ -227,15 +239,17 @@ func (k *keyCheck) unobservedPuts() []int32 {
 	return spares
 }
 
-// clusterLists holds a list of operations for each cluster: of(c) is list[ends[c]:ends[c+1]].
+// clusterLists holds a list of operations for each cluster (a write with its readers). The list of
+// cluster c is list[ends[c]:ends[c+1]].
 type clusterLists struct {
 	list, ends []int32
 }
 
 func (g clusterLists) of(c int32) []int32 { return g.list[g.ends[c]:g.ends[c+1]] }
 
-// readersByCluster lists the readers of each cluster by invocation or, with byRevision, by revision
-// and then invocation.
+// readersByCluster lists, for each write (cluster), the read-only operations that observed its
+// value. Each list is sorted by invocation or, if `by` is byRevision, by revision and then
+// invocation.
 func (k *keyCheck) readersByCluster(by preference) clusterLists {
 	g := clusterLists{ends: make([]int32, len(k.clusters)+2)}
 	reads := func(e *entry) bool { return e.writes == none && e.reads >= 0 }

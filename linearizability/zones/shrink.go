@@ -9,13 +9,14 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
 
-// shrinkStepsMax bounds the work of removing single operations, in operations visited.
+// shrinkStepsMax bounds the work of minimizing a set of contradicting operations by removing them
+// one at a time. The unit is operations visited.
 const shrinkStepsMax = 20_000_000
 
-// shrink returns a small conflict for a key whose schedule failed: the blocks can be ordered, but
-// not so that every write that needs a present key finds one. No pair of blocks shows such a
-// conflict. So shrink bisects for the shortest time window that still conflicts, and then removes
-// single operations.
+// shrink returns a few contradicting operations for a key whose writes can be ordered in real time,
+// but not so that every write that needs the key present finds it present. No pair of blocks
+// (chains of writes with their readers) shows such a conflict. So shrink bisects for the shortest
+// interval of time that still conflicts, and then removes single operations.
 func (k *keyCheck) shrink() []int32 {
 	s := newShrinker(k)
 	by := s.definite
@@ -109,8 +110,9 @@ func newShrinker(k *keyCheck) *shrinker {
 	return s
 }
 
-// isConflict reports whether the kept operations, together with the weakened others, have no
-// linearization.
+// isConflict reports whether the operations in kept are shown to have no linearization. Of the
+// key's other operations, it drops the reads, and replaces each write by its less constraining form
+// in s.weakened.
 func (s *shrinker) isConflict(kept []int32) bool {
 	clear(s.kept)
 	for _, i := range kept {

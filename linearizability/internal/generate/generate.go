@@ -211,7 +211,8 @@ func byPoint(plan []interval) []int32 {
 	return order
 }
 
-// generateOperation chooses an operation, applies it and fills in its result.
+// generateOperation fills in o with a random request at the times in i, applies it to the simulated
+// store unless it is refused or lost, and fills in its result.
 func (s *store) generateOperation(o *history.Operation, i interval) {
 	k := &s.keys[s.random.IntN(len(s.keys))]
 	*o = history.Operation{Client: i.client, Key: k.name, Invoke: i.invoke, Return: i.ret, Outcome: history.Done}
@@ -254,7 +255,8 @@ func (s *store) chooseRequest(o *history.Operation, k *key) {
 	case compareValue, compareDelete:
 		o.Condition = history.Condition{Kind: history.ValueEquals, Value: s.expectedValue(k)}
 	case compareRevision:
-		// Clients know no other revisions than those in results.
+		// A client can compare only with a revision that some result has reported, so use the key's
+		// last reported revision or, sometimes, the one before.
 		o.Condition = history.Condition{Kind: history.RevisionEquals, Revision: k.reported}
 		if s.random.Float64() < 0.3 {
 			o.Condition.Revision = k.reportedBefore
