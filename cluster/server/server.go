@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -133,16 +134,14 @@ func (s *Server) withTLS(l net.Listener) net.Listener {
 
 // serve runs an accept loop on its own goroutine, and sends its error to s.failed.
 func (s *Server) serve(name string, accept func() error) {
-	s.serving.Add(1)
-	go func() {
-		defer s.serving.Done()
+	s.serving.Go(func() {
 		err := accept()
 		if err == nil || errors.Is(err, http.ErrServerClosed) || errors.Is(err, grpc.ErrServerStopped) ||
 			s.service.IsDraining() {
 			return
 		}
 		s.failed <- fmt.Errorf("server: %s: %w", name, err)
-	}()
+	})
 }
 
 // Failed returns a channel that receives the error of a listener that fails before Stop.
@@ -159,14 +158,9 @@ func (s *Server) Stop(ctx context.Context) error {
 	stopping.Go(func() { stopGRPC(ctx, s.etcd) })
 	err := stopHTTP(ctx, s.http)
 	stopping.Wait()
-	if adminErr := stopHTTP(ctx, s.admin); err == nil {
-		err = adminErr
-	}
+	adminErr := stopHTTP(ctx, s.admin)
 	s.serving.Wait()
-	if err == nil {
-		err = ctx.Err()
-	}
-	return err
+	return cmp.Or(err, adminErr, ctx.Err())
 }
 
 func stopHTTP(ctx context.Context, h *http.Server) error {
@@ -181,15 +175,7 @@ func stopGRPC(ctx context.Context, g *grpc.Server) {
 	if g == nil {
 		return
 	}
-	drained := make(chan struct{})
-	go func() {
-		g.GracefulStop()
-		close(drained)
-	}()
-	select {
-	case <-drained:
-	case <-ctx.Done():
-		g.Stop()
-		<-drained
-	}
+	cancel := context.AfterFunc(ctx, g.Stop) // which also ends GracefulStop
+	defer cancel()
+	g.GracefulStop()
 }

@@ -1,6 +1,7 @@
 package statuspage
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -49,22 +50,23 @@ type Election struct {
 // History holds the recent past of a node in bounded memory. It is safe for concurrent use.
 type History struct {
 	mu           sync.Mutex
-	samples      ring[Sample]
-	elections    ring[Election]
+	samples      []Sample // oldest first, as are the elections
+	elections    []Election
 	leaderLostAt time.Time            // zero while a leader is known, and before the first one
 	lastHeard    map[uint64]time.Time // on a leader: when each peer was last seen active
 }
 
 // NewHistory returns an empty History.
-func NewHistory() *History {
-	return &History{samples: newRing[Sample](samplesMax), elections: newRing[Election](electionsMax)}
-}
+func NewHistory() *History { return new(History) }
+
+// newest returns the last n values, or all if there are fewer.
+func newest[T any](values []T, n int) []T { return values[max(0, len(values)-n):] }
 
 // Add records a sample.
 func (h *History) Add(s Sample) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.samples.add(s)
+	h.samples = newest(append(h.samples, s), samplesMax)
 }
 
 // LeaderChanged records a new leader, or with leader 0 that this node knows none.
@@ -80,7 +82,7 @@ func (h *History) LeaderChanged(now time.Time, term, leader uint64) {
 		e.Vote = now.Sub(h.leaderLostAt)
 	}
 	h.leaderLostAt = time.Time{}
-	h.elections.add(e)
+	h.elections = newest(append(h.elections, e), electionsMax)
 }
 
 // Look records the time now for each peer that Raft reports as recently active, so that the page
@@ -115,5 +117,5 @@ func (h *History) silence(now time.Time, peer uint64) time.Duration {
 func (h *History) snapshot() ([]Sample, []Election) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.samples.list(), h.elections.list()
+	return slices.Clone(h.samples), slices.Clone(h.elections)
 }

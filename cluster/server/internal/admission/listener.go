@@ -53,13 +53,11 @@ func (l *Listener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if l.count.Add(1) > l.max {
-			if !l.evictIdle(time.Now()) {
-				l.count.Add(-1)
-				l.refused.Inc()
-				c.Close()
-				continue
-			}
+		if l.count.Add(1) > l.max && !l.evictIdle(time.Now()) {
+			l.count.Add(-1)
+			l.refused.Inc()
+			c.Close()
+			continue
 		}
 		l.open.Inc()
 		kept := &Connection{Conn: socket.Wrap(c), listener: l, client: ClientOf(nil, RemoteAddress(c.RemoteAddr()))}

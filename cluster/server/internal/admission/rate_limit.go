@@ -55,7 +55,7 @@ const clientsMax = 65536
 // visits all buckets.
 const sweepInterval = time.Second
 
-// RateLimiter has a token bucket for each recent client. A nil RateLimiter allows everything.
+// RateLimiter has a token bucket for each recent client.
 type RateLimiter struct {
 	limit rate.Limit
 	burst int
@@ -83,7 +83,7 @@ func (r *RateLimiter) newBucket() *rate.Limiter { return rate.NewLimiter(r.limit
 
 // Allow takes one of the client's tokens, and returns false if there is none.
 func (r *RateLimiter) Allow(c client, now time.Time) bool {
-	return r == nil || r.bucketOf(c, now).AllowN(now, 1)
+	return r.bucketOf(c, now).AllowN(now, 1)
 }
 
 // Wait blocks until it can take one of the client's tokens. It returns false if ctx ends first.

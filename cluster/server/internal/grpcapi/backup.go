@@ -2,6 +2,7 @@ package grpcapi
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"io"
 
@@ -27,17 +28,17 @@ func (c clusterService) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamin
 	default:
 		return s.fail(ctx, failConsistency)
 	}
+	return s.sendBackup(ctx, index, stream.Send)
+}
+
+// sendBackup streams the raw bytes of a snapshot file that includes the log index, and verifies
+// each chunk before it sends it. The first message also has the file's size.
+func (s *Server) sendBackup(ctx context.Context, index uint64, send func(*kvpb.BackupResponse) error) error {
 	file, err := s.Backend.Backup(ctx, index)
 	if err != nil {
 		return s.rejectionError(ctx, err, "")
 	}
 	defer file.Close()
-	return sendFile(file, stream.Send)
-}
-
-// sendFile streams the raw bytes of a snapshot file, and verifies each chunk before it sends it.
-// The first message also has the file's size.
-func sendFile(file service.Backup, send func(*kvpb.BackupResponse) error) error {
 	r := &kvpb.BackupResponse{Data: bytes.Clone(file.Raw()), TotalBytes: uint64(file.Bytes())}
 	for {
 		if err := send(r); err != nil {

@@ -361,12 +361,10 @@ func (s *Server) receiveUnary(ctx context.Context, message any, receive func(any
 	// been sent the refusal.
 	if err = cmp.Or(c.finishReceiving(), err); err != nil {
 		c.claim.Close()
-		err = c.translateError(err)
-		s.recordCall(ctx, c.method, c.began, err)
-	} else {
-		c.conn.client.BeginRequest()
+		return c.conclude(c.began, err)
 	}
-	return err
+	c.conn.client.BeginRequest()
+	return nil
 }
 
 // budgetedStream is a stream whose messages count against the memory budgets for arriving requests

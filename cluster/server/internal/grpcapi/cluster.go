@@ -18,16 +18,15 @@ type clusterService struct {
 
 func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.StatusResponse, error) {
 	s := c.s
-	st := s.Backend.Status()
-	stats := s.Backend.Machine().Stats()
+	st, m := s.Backend.Status(), s.Backend.Machine()
+	stats := m.Stats()
 	watchers, _ := s.Watches.Stats()
-	r := &kvpb.StatusResponse{Cluster: s.Cluster, Node: st.ID, Role: service.RoleName(st.Role.State),
+	r := &kvpb.StatusResponse{Cluster: s.Cluster, Node: st.ID, Role: st.Role.State.String(),
 		Term: st.Role.Term, Leader: st.Role.Leader, FirstIndex: st.FirstIndex, LastIndex: st.LastIndex,
 		CommitIndex: st.Commit, AppliedIndex: st.Applied, SnapshotIndex: st.Snapshot, Revision: stats.Revision,
 		Keys: uint64(stats.Keys), DataBytes: uint64(stats.DataBytes), DataBytesMax: uint64(st.DataBytesMax),
 		Sessions: uint64(stats.Sessions), Version: s.Version, Ready: s.UnreadyReason() == "", Epoch: st.Epoch,
-		Leases: uint64(s.Backend.Machine().LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings}
-	m := s.Backend.Machine()
+		Leases: uint64(m.LeaseCount()), Watchers: uint64(watchers), Warnings: s.Warnings}
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
@@ -40,9 +39,8 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 
 func membersOf(m cluster.Membership) []*kvpb.Member {
 	out := make([]*kvpb.Member, 0, len(m.Members))
-	for i := range m.Members {
-		one := &m.Members[i]
-		out = append(out, &kvpb.Member{Node: one.ID, Instance: append([]byte(nil), one.Instance[:]...),
+	for _, one := range m.Members {
+		out = append(out, &kvpb.Member{Node: one.ID, Instance: one.Instance[:],
 			PeerAddress: one.Peer, HttpAddress: one.HTTP, GrpcAddress: one.GRPC, Learner: one.Learner})
 	}
 	return out

@@ -86,9 +86,8 @@ func (s *Server) rejectionError(ctx context.Context, err error, conflict string)
 // codeIndex returns the gRPC code of an error for metrics. Codes that gRPC does not define count as
 // UNKNOWN.
 func codeIndex(err error) int {
-	c := uint32(status.Code(err))
-	if c > uint32(codes.Unauthenticated) {
-		return int(service.GRPCCodeOther)
+	if c := status.Code(err); c <= codes.Unauthenticated {
+		return int(c)
 	}
-	return int(c)
+	return int(codes.Unknown)
 }

@@ -118,12 +118,7 @@ func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint6
 	if err != nil {
 		return err
 	}
-	file, err := n.s.Backend.Backup(ctx, index)
-	if err != nil {
-		return n.s.rejectionError(ctx, err, "")
-	}
-	defer file.Close()
-	return sendFile(file, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })
+	return n.s.sendBackup(ctx, index, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })
 }
 
 func (n etcdNode) Machine() *kv.Machine   { return n.s.Backend.Machine() }

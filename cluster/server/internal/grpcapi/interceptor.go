@@ -1,6 +1,7 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
 	"runtime/debug"
 	"time"
@@ -19,7 +20,6 @@ func (s *Server) interceptUnary(
 ) (r any, err error) {
 	start := time.Now()
 	c := callOf(ctx)
-	k := c.method
 	s.Metrics.Inflight[c.transport].Inc()
 	defer func() {
 		if v := recover(); v != nil {
@@ -28,8 +28,7 @@ func (s *Server) interceptUnary(
 		c.claim.Close()
 		c.finishSending()
 		s.Metrics.Inflight[c.transport].Dec()
-		err = c.translateError(err)
-		s.recordCall(ctx, k, start, err)
+		err = c.conclude(start, err)
 		c.conn.client.EndRequest()
 	}()
 	if err := s.authorizeKeys(ctx, q); err != nil {
@@ -53,17 +52,19 @@ func (s *Server) panicError(ctx context.Context, v any) error {
 	return status.Error(codes.Internal, "a defect in the server; the outcome is unknown")
 }
 
-// recordCall counts and logs one call or stream.
-func (s *Server) recordCall(ctx context.Context, k service.Method, start time.Time, err error) {
-	t, took := callOf(ctx).transport, time.Since(start)
-	s.Metrics.CountRequests(t, k, codeIndex(err), 1)
+// conclude counts and logs a call or stream that has ended, and returns err in the form of its API.
+func (c *callState) conclude(start time.Time, err error) error {
+	err = c.translateError(err)
+	s, t, k, took := c.s, c.transport, c.method, time.Since(start)
+	s.Metrics.CountRequest(t, k, codeIndex(err))
 	if !k.IsLongLived() { // the lifetime of a stream is not a latency
 		s.Metrics.ObserveDuration(t, k, took)
 	}
 	if s.Log.IsDebugEnabled() {
-		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(ctx)), "transport", t.String(),
+		s.Log.Logger.Debug("request", "request", s.Log.RequestID(requestID(c)), "transport", t.String(),
 			"method", k.String(), "code", status.Code(err).String(), "took", took)
 	}
+	return err
 }
 
 // ReauthorizeInterval is how often a supervised stream, such as a backup, is checked against the
@@ -90,14 +91,10 @@ func (s *Server) interceptStream(
 			err = s.superviseStream(impl, counted, handle)
 		}
 	}
-	if refusal := c.finishReceiving(); refusal != nil {
-		err = refusal
-	}
+	err = cmp.Or(c.finishReceiving(), err)
 	c.claim.Close()
 	c.finishSending()
-	err = c.translateError(err)
-	s.recordCall(ctx, c.method, start, err)
-	return err
+	return c.conclude(start, err)
 }
 
 // superviseStream runs a handler that would otherwise continue for as long as its client wishes,

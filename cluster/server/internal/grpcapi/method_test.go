@@ -17,10 +17,10 @@ func TestCardinality(t *testing.T) {
 	m, err := service.NewMetrics(prometheus.NewRegistry())
 	require.NoError(t, err)
 	for status := range 1000 {
-		m.CountRequests(service.OverHTTP, service.MethodGet, service.HTTPCodeIndex(status), 1)
+		m.CountRequest(service.OverHTTP, service.MethodGet, service.HTTPCodeIndex(status))
 	}
 	for code := range 100 {
-		m.CountRequests(service.OverGRPC, service.MethodGet, codeIndex(status.Error(codes.Code(code), "x")), 1)
+		m.CountRequest(service.OverGRPC, service.MethodGet, codeIndex(status.Error(codes.Code(code), "x")))
 	}
 	series := make(chan prometheus.Metric, 1000)
 	m.Requests.Collect(series)

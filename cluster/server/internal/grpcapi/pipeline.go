@@ -107,10 +107,10 @@ func (k kvService) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest
 
 func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]) error {
 	ctx := stream.Context()
-	p := &pipeline{s: s, stream: stream, ctx: ctx, refused: callOf(ctx).refused, caller: s.newCaller(ctx),
+	c := callOf(ctx)
+	p := &pipeline{s: s, stream: stream, ctx: ctx, refused: c.refused, caller: s.newCaller(ctx),
 		from: peerAddress(ctx), requestID: requestID(ctx), wake: make(chan struct{}, 1),
 		capacityFreed: make(chan struct{}, 1), readerDone: make(chan struct{})}
-	c := callOf(ctx)
 	p.backlog.Init(s.Leaving, c.sender(), c.conn)
 	defer p.close()
 	go p.readLoop()

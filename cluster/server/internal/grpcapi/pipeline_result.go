@@ -99,7 +99,7 @@ func (b *responseBatch) add(o *operation) error {
 	if o.accepted {
 		b.accepted++
 	}
-	s.Metrics.CountRequests(service.OverPipeline, o.method, code, 1)
+	s.Metrics.CountRequest(service.OverPipeline, o.method, code)
 	s.Metrics.ObserveDuration(service.OverPipeline, o.method, b.now.Sub(o.start))
 	return nil
 }

@@ -23,13 +23,13 @@ func (s *Server) unaryInterceptor() grpc.UnaryServerInterceptor {
 		return s.interceptUnary
 	}
 	return func(ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler) (any, error) {
-		k := service.MethodOf(info.FullMethod)
-		if !k.IsTraced() {
+		call := callOf(ctx)
+		if !call.method.IsTraced() {
 			return s.interceptUnary(ctx, q, info, handle)
 		}
 		ctx = s.Tracer.Begin(ctx, strings.Join(metadata.ValueFromIncomingContext(ctx, "traceparent"), ","),
-			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), k.String(),
-			service.SpanOptions[transportOf(info.FullMethod)]...)
+			strings.Join(metadata.ValueFromIncomingContext(ctx, "tracestate"), ","), call.method.String(),
+			service.SpanOptions[call.transport]...)
 		span := trace.SpanFromContext(ctx)
 		defer span.End()
 		r, err := s.interceptUnary(ctx, q, info, handle)

@@ -12,9 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
-	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
@@ -62,14 +60,6 @@ func writeBody(w http.ResponseWriter, contentType []string, body []byte) {
 	w.Write(body)
 }
 
-func writeJSON(w http.ResponseWriter, v any) {
-	body, err := json.MarshalIndent(v, "", "  ")
-	if err != nil {
-		panic(err) // v has only strings and numbers, so this can't happen
-	}
-	writeBody(w, jsonType, append(body, '\n'))
-}
-
 // RaftDocument is the body of /raft.
 type RaftDocument struct {
 	Cluster  string           `json:"cluster"`
@@ -112,23 +102,19 @@ type peerDocument struct {
 
 func (s *Server) serveRaft(w http.ResponseWriter, _ *http.Request) {
 	st := s.Backend.Status()
-	d := RaftDocument{Cluster: s.Cluster, Node: st.ID, Epoch: st.Epoch, Role: service.RoleName(st.Role.State),
+	d := RaftDocument{Cluster: s.Cluster, Node: st.ID, Epoch: st.Epoch, Role: st.Role.State.String(),
 		Term: st.Role.Term, Leader: st.Role.Leader, Ready: s.UnreadyReason() == "", First: st.FirstIndex,
 		Last: st.LastIndex, Commit: st.Commit, Applied: st.Applied, Snapshot: st.Snapshot, Pending: st.Pending,
-		Reads: st.Reads, DiskLow: st.DiskLow, Members: memberDocuments(st.Membership),
+		Reads: st.Reads, DiskLow: st.DiskLow, Members: []memberDocument{},
 		Removed: append([]uint64{}, st.Membership.Removed...), Peers: []peerDocument{}}
+	for _, m := range st.Membership.Members {
+		d.Members = append(d.Members, memberDocument{m.ID, m.Learner, m.Peer, m.HTTP, m.GRPC})
+	}
 	for _, p := range st.Peers {
 		d.Peers = append(d.Peers, peerDocument{p.ID, p.State, p.Match, p.Next, p.Learner})
 	}
-	writeJSON(w, d)
-}
-
-func memberDocuments(m cluster.Membership) []memberDocument {
-	out := []memberDocument{}
-	for _, one := range m.Members {
-		out = append(out, memberDocument{one.ID, one.Learner, one.Peer, one.HTTP, one.GRPC})
-	}
-	return out
+	body, _ := json.MarshalIndent(d, "", "  ") // strings and numbers always have an encoding
+	writeBody(w, jsonType, append(body, '\n'))
 }
 
 func (s *Server) getLogLevel(w http.ResponseWriter, _ *http.Request) {

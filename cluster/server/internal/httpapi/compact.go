@@ -1,10 +1,9 @@
 package httpapi
 
 var compactParameters = map[string]func(revision *uint64, value string) error{
-	"revision": func(revision *uint64, v string) error {
-		n, ok := parseUint(v)
-		*revision = n
-		return requirePositive(n, ok)
+	"revision": func(revision *uint64, v string) (err error) {
+		*revision, err = parsePositive(v)
+		return err
 	},
 }
 

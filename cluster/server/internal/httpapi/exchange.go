@@ -95,7 +95,7 @@ func (x *exchange) finish() {
 	m.Inflight[service.OverHTTP].Dec()
 	took := time.Since(x.start)
 	x.annotateSpan()
-	m.CountRequests(service.OverHTTP, x.Method, service.HTTPCodeIndex(x.status), 1)
+	m.CountRequest(service.OverHTTP, x.Method, service.HTTPCodeIndex(x.status))
 	if !x.Method.IsLongLived() {
 		m.ObserveDuration(service.OverHTTP, x.Method, took)
 	}

@@ -2,6 +2,8 @@ package httpapi
 
 import (
 	"errors"
+	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -51,45 +53,22 @@ func AppendKey(dst []byte, escaped string) ([]byte, error) {
 		if len(escaped) < i+3 {
 			return dst, errKeyEscape
 		}
-		high, low := unhex(escaped[i+1]), unhex(escaped[i+2])
-		if high|low > 15 {
+		c, err := strconv.ParseUint(escaped[i+1:i+3], 16, 8)
+		if err != nil {
 			return dst, errKeyEscape
 		}
-		dst = append(dst, high<<4|low)
-		escaped = escaped[i+3:]
+		dst, escaped = append(dst, byte(c)), escaped[i+3:]
 	}
-}
-
-// unhex returns the value of a hexadecimal digit, or 0xff for any other byte.
-func unhex(c byte) byte {
-	switch {
-	case '0' <= c && c <= '9':
-		return c - '0'
-	case 'a' <= c && c <= 'f':
-		return c - 'a' + 10
-	case 'A' <= c && c <= 'F':
-		return c - 'A' + 10
-	}
-	return 0xff
 }
 
 // EscapeKey implements server.EscapeKey: it encodes a key as one path segment that no client, proxy
 // or redirect will normalize.
 func EscapeKey(key []byte) string {
-	const hex = "0123456789ABCDEF"
-	dots := string(key) == "." || string(key) == ".."
-	var b strings.Builder
-	b.Grow(len(key))
-	for _, c := range key {
-		if service.IsUnreserved(c) && !(dots && c == '.') {
-			b.WriteByte(c)
-			continue
-		}
-		b.WriteByte('%')
-		b.WriteByte(hex[c>>4])
-		b.WriteByte(hex[c&15])
+	if string(key) == "." || string(key) == ".." {
+		return strings.Repeat("%2E", len(key))
 	}
-	return b.String()
+	// url.PathEscape would leave some reserved characters, such as + and :, as they are.
+	return strings.ReplaceAll(url.QueryEscape(string(key)), "+", "%20")
 }
 
 // RedirectPath returns the path for a Location header that leads to the same key. That is the
@@ -120,7 +99,7 @@ func IsRedirectSafe(path string) bool {
 		}
 	}
 	for segment := range strings.SplitSeq(path, "/") {
-		switch strings.ToLower(strings.ReplaceAll(strings.ToLower(segment), "%2e", ".")) {
+		switch strings.ReplaceAll(strings.ToLower(segment), "%2e", ".") {
 		case ".", "..":
 			return false
 		}

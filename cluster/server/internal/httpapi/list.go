@@ -34,10 +34,9 @@ var rangeParameters = map[string]func(q *rangeQuery, value string) error{
 		q.skip, err = parseCount(v)
 		return err
 	},
-	"revision": func(q *rangeQuery, v string) error {
-		n, ok := parseUint(v)
-		q.r.Revision = n
-		return requirePositive(n, ok)
+	"revision": func(q *rangeQuery, v string) (err error) {
+		q.r.Revision, err = parsePositive(v)
+		return err
 	},
 	"order": func(q *rangeQuery, v string) (err error) {
 		q.r.Reverse, err = parseChoice(v, "ascending", "descending")

@@ -70,7 +70,7 @@ func (x *exchange) serveHealthz() {
 	st := x.s.Backend.Status()
 	reason := x.s.UnreadyReason()
 	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID,
-		service.RoleName(st.Role.State), st.Role.Term, st.Role.Leader, x.s.Version})
+		st.Role.State.String(), st.Role.Term, st.Role.Leader, x.s.Version})
 	body = append(body, '\n')
 	if reason != "" {
 		x.writeNotReady(jsonType, body)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,7 +42,7 @@ func parseTags(values []string) (tagList, error) {
 			return tagList{}, err
 		}
 	}
-	if t.wildcard && len(t.list) > 0 || len(values) > 0 && !t.wildcard && len(t.list) == 0 {
+	if t.wildcard && len(t.list) > 0 || len(values) > 0 && t.isEmpty() {
 		return tagList{}, errTags
 	}
 	return t, nil
@@ -94,22 +95,12 @@ func cutTag(v string) (one entityTag, rest string, err error) {
 
 // matches is HTTP's strong comparison, in which a weak tag matches nothing.
 func (t *tagList) matches(revision uint64) bool {
-	for _, one := range t.list {
-		if !one.weak && one.revision == revision {
-			return true
-		}
-	}
-	return t.wildcard
+	return t.wildcard || slices.Contains(t.list, entityTag{revision: revision})
 }
 
 // matchesWeakly is HTTP's weak comparison, which ignores whether a tag is weak.
 func (t *tagList) matchesWeakly(revision uint64) bool {
-	for _, one := range t.list {
-		if one.revision == revision {
-			return true
-		}
-	}
-	return t.wildcard
+	return t.matches(revision) || slices.Contains(t.list, entityTag{weak: true, revision: revision})
 }
 
 func (t *tagList) isEmpty() bool { return !t.wildcard && len(t.list) == 0 }

@@ -94,12 +94,12 @@ func isQuoted(text string) bool {
 
 var errNumber = errors.New("must be a decimal number from 1")
 
-// requirePositive checks the results of parseUint, and refuses 0.
-func requirePositive(n uint64, ok bool) error {
-	if !ok || n == 0 {
-		return errNumber
+// parsePositive is parseUint for a parameter that must not be 0.
+func parsePositive(text string) (uint64, error) {
+	if n, _ := parseUint(text); n > 0 {
+		return n, nil
 	}
-	return nil
+	return 0, errNumber
 }
 
 // parseCount parses a positive number of keys.
@@ -122,11 +122,8 @@ func parseChoice(value, first, second string) (bool, error) {
 // parseUint parses a number in this API's form: decimal digits without a sign or a leading zero. It
 // returns 0 and false for anything else.
 func parseUint(v string) (uint64, bool) {
-	if v == "" || len(v) > 1 && v[0] == '0' || v[0] < '0' || v[0] > '9' {
-		return 0, false
-	}
 	n, err := strconv.ParseUint(v, 10, 64)
-	if err != nil {
+	if err != nil || len(v) > 1 && v[0] == '0' {
 		return 0, false
 	}
 	return n, true

@@ -69,12 +69,11 @@ func parseNonce(values []string, nonce *[kv.NonceBytes]byte) error {
 		rand.Read(nonce[:]) // never fails
 		return nil
 	}
-	if len(values) != 1 || len(values[0]) != hex.EncodedLen(kv.NonceBytes) {
+	b, err := hex.DecodeString(values[0])
+	if len(values) > 1 || err != nil || len(b) != kv.NonceBytes {
 		return errNonce
 	}
-	if _, err := hex.Decode(nonce[:], []byte(values[0])); err != nil {
-		return errNonce
-	}
+	copy(nonce[:], b)
 	return nil
 }
 

@@ -29,10 +29,9 @@ var watchParameters = map[string]func(q *watchQuery, value string) error{
 	"prefix": func(*watchQuery, string) error { return nil },
 	"from":   func(*watchQuery, string) error { return nil },
 	"to":     func(*watchQuery, string) error { return nil },
-	"revision": func(q *watchQuery, v string) error {
-		n, ok := parseUint(v)
-		q.r.From = n
-		return requirePositive(n, ok)
+	"revision": func(q *watchQuery, v string) (err error) {
+		q.r.From, err = parsePositive(v)
+		return err
 	},
 	"instance": func(q *watchQuery, v string) error {
 		var ok bool

@@ -213,13 +213,8 @@ func (s *Service) LeaderHint(leader uint64) *kvpb.LeaderHint {
 	if leader == 0 || leader == s.NodeID && s.IsStopping() {
 		return nil
 	}
-	h := &kvpb.LeaderHint{Node: leader, Term: status.Role.Term}
-	for i := range status.Membership.Members {
-		if m := &status.Membership.Members[i]; m.ID == leader {
-			h.GrpcAddress, h.HttpAddress = m.GRPC, m.HTTP
-		}
-	}
-	return h
+	m, _ := status.Membership.Find(leader)
+	return &kvpb.LeaderHint{Node: leader, Term: status.Role.Term, GrpcAddress: m.GRPC, HttpAddress: m.HTTP}
 }
 
 // NeedsLeaderHint reports whether the client may do better by asking the leader.

@@ -52,7 +52,7 @@ func isValidRequestID(id string) bool {
 		return false
 	}
 	for i := 0; i < len(id); i++ {
-		if c := id[i]; !IsUnreserved(c) && c != ':' && c != '/' && c != '+' && c != '=' && c != '@' && c != ',' {
+		if c := id[i]; !IsUnreserved(c) && strings.IndexByte(":/+=@,", c) < 0 {
 			return false
 		}
 	}

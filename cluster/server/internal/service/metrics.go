@@ -9,7 +9,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
 	"google.golang.org/genproto/googleapis/rpc/code"
-	"google.golang.org/grpc/codes"
 )
 
 // HTTPCodes are the values of the code label for HTTP. Any other status counts as "other".
@@ -18,9 +17,6 @@ var HTTPCodes = [...]string{"200", "201", "204", "304", "307", "400", "401", "40
 
 // CodeCount is greater than every gRPC code and every index of HTTPCodes.
 const CodeCount = 32
-
-// GRPCCodeOther is the label for codes that gRPC does not define.
-const GRPCCodeOther = uint32(codes.Unknown)
 
 // Metrics are the server's Prometheus metrics. On the hot path a series is found by array index
 // instead of by labels, and created at its first use.
@@ -127,8 +123,8 @@ func CodeName(t Transport, c int) string {
 	return code.Code(c).String()
 }
 
-// CountRequests counts n answered operations. code is an index of HTTPCodes or a gRPC code.
-func (m *Metrics) CountRequests(t Transport, k Method, code int, n int) {
+// CountRequest counts an answered operation. code is an index of HTTPCodes or a gRPC code.
+func (m *Metrics) CountRequest(t Transport, k Method, code int) {
 	p := &m.counters[t][k][code]
 	c := p.Load()
 	if c == nil {
@@ -136,7 +132,7 @@ func (m *Metrics) CountRequests(t Transport, k Method, code int, n int) {
 		c = &made
 		p.Store(c)
 	}
-	(*c).Add(float64(n))
+	(*c).Inc()
 }
 
 // ObserveDuration records the latency of an operation.

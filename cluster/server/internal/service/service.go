@@ -5,7 +5,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/kv"
@@ -105,23 +104,6 @@ func (s *Service) UnreadyReason() string {
 	default:
 		return "catching up"
 	}
-}
-
-// RoleName returns a node's Raft role as the APIs report it.
-func RoleName(s cluster.State) string {
-	switch s {
-	case cluster.Follower:
-		return "follower"
-	case cluster.Candidate:
-		return "candidate"
-	case cluster.PreCandidate:
-		return "pre-candidate"
-	case cluster.Leader:
-		return "leader"
-	case cluster.Learner:
-		return "learner"
-	}
-	return "unknown"
 }
 
 // MayHoldLongKeys reports whether the store may hold keys of up to kv.KeyBytesLimit. A node that is

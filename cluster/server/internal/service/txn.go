@@ -35,11 +35,6 @@ func SetRequestKey(values []string, command *kv.Command) (detail string) {
 	return ""
 }
 
-func (s *Service) txnOperationsMax() uint64 {
-	// the limit is 0 until the state has limits
-	return cmp.Or(s.Backend.Machine().Limits().TxnOperations, kv.TxnOperationsLimit)
-}
-
 // TxnTooLarge returns the failure for a transaction whose decoding was aborted, because it exceeds
 // the highest possible limit.
 func (s *Service) TxnTooLarge() *Failure {
@@ -51,7 +46,8 @@ func (s *Service) TxnTooLarge() *Failure {
 
 // ValidateTxn returns nil if a transaction's command may be proposed.
 func (s *Service) ValidateTxn(command *kv.Command) *Failure {
-	limit := s.txnOperationsMax()
+	// the limit is 0 until the state has limits
+	limit := cmp.Or(s.Backend.Machine().Limits().TxnOperations, kv.TxnOperationsLimit)
 	var txnErr *kv.TxnError
 	err := s.Admission.Validate(func(o *kv.Options) error { return command.Txn.Validate(o, int(limit)) })
 	switch {
