@@ -43,7 +43,8 @@ type txnEvaluator struct {
 	writes        []*kv.Op // the puts and deletes evaluated so far
 	keysRead      int      // by operations, so far
 	keysCompared  int      // by compares, so far
-	reserved      bool     // memory for txnKeysMax keys is reserved
+	operations    int      // in the branches that were chosen so far
+	reserved      bool     // the memory for all reads is reserved
 }
 
 // isReadOnly returns reads = true if neither branch of q writes. serializable is true if there is
@@ -78,6 +79,7 @@ func (e *txnEvaluator) evaluateTxn(t *kv.Txn) (*kv.TxnResponse, error) {
 		}
 	}
 	out.Ops = make([]kv.OpResponse, len(ops))
+	e.operations += len(ops)
 	for i := range ops {
 		if err := e.evaluateOp(&ops[i], &out.Ops[i]); err != nil {
 			return nil, err
@@ -190,7 +192,8 @@ func (e *txnEvaluator) reserveKeys(r *kv.Range) error {
 		return err
 	}
 	e.reserved = true
-	return e.node.ReserveKeys(e.ctx, txnKeysMax)
+	// No operation reads more keys than the store has.
+	return e.node.ReserveKeys(e.ctx, min(txnKeysMax, e.operations*e.node.Machine().Stats().Keys))
 }
 
 // rangeContains reports whether key is in the range from first to end, as kv.Range defines it.

@@ -105,10 +105,11 @@ func TestAnEvaluationFindsTheResponseOfTheStore(t *testing.T) {
 // reservingNode counts reservations.
 type reservingNode struct {
 	storeNode
-	reservations int
+	reservations, keys int
 }
 
-func (n *reservingNode) ReserveKeys(context.Context, int) error {
+func (n *reservingNode) ReserveKeys(_ context.Context, keys int) error {
+	n.keys = keys
 	n.reservations++
 	return nil
 }
@@ -130,6 +131,7 @@ func TestAnEvaluationReservesMemoryOnce(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, n.reservations, "three ranges of %d keys", limit)
 	}
+	require.Equal(t, 3*keys, n.keys, "a small store needs no large reservation")
 }
 
 // manyKeys returns the evaluation of a store with keys from k000000 on.

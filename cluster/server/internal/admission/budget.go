@@ -55,6 +55,17 @@ func (b *Budget) Usage() Usage {
 	return u
 }
 
+// SharedBytes returns the Size.Shared of the reservations with the given Size.Key, or 0 if there is
+// none. It spares a watcher from measuring changes that another one has measured.
+func (b *Budget) SharedBytes(key uint64) int64 {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if s := b.shares[key]; s != nil {
+		return s.bytes
+	}
+	return 0
+}
+
 // Stop makes the budget evict every client that is below the minimum transfer rate, even if no
 // claim waits for memory, so that slow clients don't delay a graceful stop.
 func (b *Budget) Stop() {

@@ -40,18 +40,34 @@ type ledger struct {
 	charged int64
 	classes [len(classBytesMax) + 1]sizeClass
 	shares  map[uint64]*share // by Size.Key
+	links   map[any]*link     // by connection; those that had timed claims at the last advance
 
 	granted, evicted []*Claim // decisions that the caller has not taken yet
 }
 
-// rateMin is the rate in bytes per second below which a claim may be evicted while others wait. The
-// transfers of one connection share its link, and so each needs only its share of this rate.
+// rateMin is the rate in bytes per second below which a claim may be evicted while others wait.
 const rateMin = 128 << 10
 
-// siblingDelay is how much longer a claim may be silent for each other transfer on its connection,
-// while that connection moves bytes. gRPC sends one frame of 16 KiB for each stream in rotation, so
-// this covers links down to 16 KiB/s.
-const siblingDelay = time.Second
+// link is the progress of a connection, whose transfers share its bandwidth. gRPC sends one frame
+// of each stream in rotation, so a stream can be slow or silent although its client reads at full
+// speed. Such a stream is excused as long as the connection itself keeps up.
+type link struct {
+	pace
+	transfers int   // timed claims, at the last advance
+	bytes     int64 // moved by all of them
+}
+
+// turnBytes is how much a connection may move for each of its transfers before one that got nothing
+// counts as skipped, which means that its client does not read it. It is four frames of gRPC.
+const turnBytes = 64 << 10
+
+// pace records whether a client moves bytes, and whether it keeps up with rateMin.
+type pace struct {
+	movedAt time.Duration // when the client last sent or read a byte
+	// lateAt is when the client will be more than ledger.grace behind rateMin, unless it transfers
+	// more bytes.
+	lateAt time.Duration
+}
 
 // SmallBytesMax is the size up to which a request or response never waits for a Budget. The limits
 // on connections and streams bound the total memory of such small messages.
@@ -98,6 +114,7 @@ var keySeed = maphash.MakeSeed()
 
 // share is memory that several claims refer to.
 type share struct {
+	bytes   int64
 	claims  int
 	encoded func() []byte // see Claim.EncodeShared
 }
@@ -115,13 +132,10 @@ type account struct {
 
 	// timed is true while the client is expected to send or read, and can be evicted for being
 	// slow.
-	timed   bool
-	movedAt time.Duration // when the client last sent or read a byte
-	// lateAt is when the client will be more than ledger.grace behind rateMin, unless it transfers
-	// more bytes.
-	lateAt time.Duration
-	// siblings is the number of other transfers on the claim's connection at the last advance.
-	siblings int
+	timed bool
+	pace
+	// servedUntil is the value of link.bytes up to which the claim has had its turns.
+	servedUntil int64
 
 	evictions int
 	// stalled is true if the last eviction was because the client transferred no byte for
@@ -170,7 +184,7 @@ func (l *ledger) grant(c *Claim) {
 	l.classes[c.class].reserved += c.size.total()
 	if key := c.size.Key; key != 0 {
 		if l.shares[key] == nil {
-			l.shares[key] = new(share)
+			l.shares[key] = &share{bytes: c.size.Shared}
 		}
 		l.shares[key].claims++
 	}
@@ -193,7 +207,12 @@ func (l *ledger) unreserve(c *Claim) {
 	c.size, c.queued = Size{}, nil
 }
 
-func (l *ledger) restartClock(c *Claim) { c.movedAt, c.lateAt = l.now, l.now+l.grace }
+func (l *ledger) restartClock(c *Claim) {
+	c.pace, c.servedUntil = pace{l.now, l.now + l.grace}, 0
+	if k := l.links[c.connection]; k != nil {
+		c.servedUntil = k.bytes
+	}
+}
 
 // progress records that the client has sent or read bytes. timed says whether it is expected to
 // transfer more. A client can get at most l.grace ahead of rateMin, or a burst into a socket's
@@ -203,9 +222,18 @@ func (l *ledger) progress(c *Claim, bytes int, timed bool) {
 	if !c.timed {
 		l.restartClock(c)
 	}
-	if c.timed = timed; bytes > 0 {
-		c.movedAt = l.now
-		c.lateAt = min(c.lateAt+time.Duration(bytes*(1+c.siblings))*time.Second/rateMin, l.now+l.grace)
+	if c.timed = timed; bytes <= 0 {
+		return
+	}
+	credit := func(p *pace) {
+		*p = pace{l.now, min(p.lateAt+time.Duration(bytes)*time.Second/rateMin, l.now+l.grace)}
+	}
+	credit(&c.pace)
+	if k := l.links[c.connection]; k != nil {
+		credit(&k.pace)
+		k.bytes += int64(bytes)
+		// A quarter of an equal share is enough, since the frames of streams differ in size.
+		c.servedUntil = min(c.servedUntil+4*int64(bytes*k.transfers), k.bytes)
 	}
 }
 
@@ -285,13 +313,16 @@ func (l *ledger) evict(c *Claim, stalled bool) {
 // advance moves the ledger's time forward by d, and evicts the claims of clients that are expected
 // to send or read but are too slow:
 //
-//   - A claim whose client has transferred no byte for l.timeout is evicted, unless it may just be
-//     waiting for its turn on a busy connection: see siblingDelay.
+//   - A claim whose client has transferred no byte for l.timeout is evicted.
 //   - While claims wait for memory, those furthest behind rateMin are evicted, until their
 //     reservations add up to the bytes waited for. Size classes below the smallest waiting one are
 //     exempt, since a class never needs their memory. So is a connection to which all waiting
 //     claims belong: its link is the bottleneck, and evictions would not help.
 //   - If stopping is set (the server is stopping), all claims that are behind rateMin are evicted.
+//   - If Resize has raised the reservations far beyond the limit, claims are evicted as if others
+//     waited for the excess.
+//
+// A claim that only waits for its turn on a connection that keeps up is not too slow: see link.
 func (l *ledger) advance(d time.Duration, stopping bool) {
 	l.now += d
 	var wanted int64
@@ -306,23 +337,39 @@ func (l *ledger) advance(d time.Duration, stopping bool) {
 		}
 	}
 	transfers := l.slowestFirst(func(c *Claim) bool { return c.timed && c.queued == nil })
-	count, movedAt := map[any]int{}, map[any]time.Duration{} // by connection
+	l.updateLinks(transfers)
+	// One reservation in each size class may be beyond the limit anyway.
+	excess, largest := -l.Limit-2*classBytesMax[len(classBytesMax)-1], int64(0)
 	for _, c := range transfers {
-		count[c.connection]++
-		movedAt[c.connection] = max(movedAt[c.connection], c.movedAt)
-	}
-	isStalled := func(c *Claim) bool {
-		return l.now-movedAt[c.connection] > l.timeout ||
-			l.now-c.movedAt > l.timeout+time.Duration(c.siblings)*siblingDelay
+		excess, largest = excess+c.size.Own, max(largest, c.size.Own)
 	}
 	for _, c := range transfers {
-		if c.siblings = count[c.connection] - 1; l.now <= c.lateAt && !isStalled(c) {
-			continue
-		}
-		if isStalled(c) || stopping || wanted > 0 && c.size.total() > 0 && c.class >= waiter.class &&
-			!(oneConnection && c.connection == waiter.connection) {
-			wanted -= l.cost(c)
-			l.evict(c, isStalled(c))
+		k := l.links[c.connection]
+		isSkipped := k.bytes-c.servedUntil > int64(k.transfers)*turnBytes
+		isStalled := l.now-c.movedAt > l.timeout && (isSkipped || l.now-k.movedAt > l.timeout)
+		isLate := l.now > c.lateAt && (isSkipped || l.now > k.lateAt || stopping)
+		isWanted := wanted > 0 && c.size.total() > 0 && c.class >= waiter.class &&
+			!(oneConnection && c.connection == waiter.connection)
+		if isStalled || isLate && (stopping || isWanted || excess > largest && c.size.Own > SmallBytesMax) {
+			wanted, excess = wanted-l.cost(c), excess-c.size.Own
+			l.evict(c, isStalled)
 		}
 	}
+}
+
+// updateLinks keeps the links of the given timed claims, and counts their transfers. A new link
+// starts with the pace of its fastest claim, which is the last one.
+func (l *ledger) updateLinks(transfers []*Claim) {
+	links := map[any]*link{}
+	for _, c := range slices.Backward(transfers) {
+		old := l.links[c.connection]
+		if links[c.connection] == nil {
+			links[c.connection] = &link{pace: c.pace}
+			if old != nil {
+				links[c.connection] = &link{pace: old.pace, bytes: old.bytes}
+			}
+		}
+		links[c.connection].transfers++
+	}
+	l.links = links
 }

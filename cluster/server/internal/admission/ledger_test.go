@@ -116,16 +116,15 @@ func (b *Budget) transfersOn(connection any, n int, bytes int64) (all []*testHol
 	return all
 }
 
+// The streams of a connection take turns, also if one rotation is longer than the grace period.
 func TestTheMinimumRateIsThatOfAConnection(t *testing.T) {
-	b := manualBudget(20 << 20)
-	all := b.transfersOn(1, 10, 1<<20)
+	b := manualBudget(200 << 20)
+	all := b.transfersOn(1, 100, 1<<20)
 	require.True(t, b.transfer(1<<20).waiting)
 	read, unread := all[1:], all[0]
-	for range 100 {
+	for i := range 5 * len(read) {
 		b.elapse(100 * time.Millisecond)
-		for _, h := range read {
-			h.Progress(rateMin/10/len(read)+1, 0, true)
-		}
+		read[i%len(read)].Progress(16<<10, 0, true)
 	}
 	require.Positive(t, unread.evicted)
 	for _, h := range read {
@@ -133,11 +132,45 @@ func TestTheMinimumRateIsThatOfAConnection(t *testing.T) {
 	}
 }
 
+func TestIdleStreamsDoNotExcuseASlowConnection(t *testing.T) {
+	b := manualBudget(32 << 20)
+	b.transfersOn(1, 1000, 5<<10)
+	large := b.transfersOn(1, 1, 8<<20)[0]
+	require.True(t, b.transfer(8<<20).waiting)
+	for range 3 {
+		large.Progress(1<<10, 0, true)
+		b.elapse(time.Second)
+	}
+	require.Equal(t, 1, large.evicted)
+}
+
+// Ranges whose revision is compacted grow without waiting. Slow ones must not pile up.
+func TestSlowClaimsThatGrewBeyondTheLimitAreEvicted(t *testing.T) {
+	b := manualBudget(64 << 20)
+	var all []*testHolder
+	for i := range 40 {
+		h := b.transfer(1 << 20)
+		h.Resize(Size{Own: 20 << 20})
+		all = append(all, h)
+		for _, h := range all {
+			h.Progress(1, 0, true)
+		}
+		b.elapse(testGrace + 1)
+		all = slices.DeleteFunc(all, func(h *testHolder) bool {
+			if h.evicted > 0 {
+				h.Close()
+			}
+			return h.evicted > 0
+		})
+		require.Len(t, all, min(i+1, 4))
+	}
+}
+
 func TestStreamsMayWaitForTheirTurnOnASlowLink(t *testing.T) {
 	b := manualBudget(1 << 30)
 	all, dead := b.transfersOn(1, 500, 100<<10), b.transfersOn(2, 500, 100<<10)
 	read, unread := all[1:], all[0]
-	for second := range 2 * len(read) { // one frame a second, in rotation
+	for second := range 5 * len(read) { // one frame a second, in rotation
 		b.elapse(time.Second)
 		read[second%len(read)].Progress(16<<10, 0, true)
 		require.Equal(t, second >= 30, dead[0].evicted > 0, "a silent connection has only the timeout")

@@ -166,14 +166,22 @@ type watchEncoder struct {
 // in the same form share the lines. send returns false if the client is gone or evicted.
 func (l *watchEncoder) send(batch *watch.Batch) bool {
 	var size admission.Size
+	valueBytes := 0
 	for _, c := range batch.Changes {
-		size.Shared += int64(objectBytesMax + keyBytesMax(c.Key, c.Value, l.q.base64))
 		withPrevious := l.q.r.Previous && c.Previous != nil
-		if withPrevious {
-			size.Shared += int64(keyBytesMax(c.Key, c.Previous.Value, l.q.base64))
-		}
 		size.AddChange([...]bool{l.isEventStream, l.q.base64, batch.More}, c.ModRevision, c.Key, withPrevious)
-		l.x.bytesOut += len(c.Value)
+		valueBytes += len(c.Value)
+	}
+	if l.x.bytesOut += valueBytes; valueBytes > admission.SmallBytesMax {
+		size.Shared = l.x.s.Leaving.SharedBytes(size.Key)
+	}
+	if size.Shared == 0 {
+		for _, c := range batch.Changes {
+			size.Shared += int64(objectBytesMax + keyBytesMax(c.Key, c.Value, l.q.base64))
+			if l.q.r.Previous && c.Previous != nil {
+				size.Shared += int64(keyBytesMax(c.Key, c.Previous.Value, l.q.base64))
+			}
+		}
 	}
 	claim := l.x.claim() // also for a small batch, so that a stopping server can evict its client
 	if size.Shared <= admission.SmallBytesMax {
