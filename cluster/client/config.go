@@ -39,8 +39,8 @@ type Config struct {
 	// long, the client stays with a hung node for longer.
 	//
 	// While a large transfer on the connection makes progress, the timeout keeps restarting. It
-	// doubles after each unanswered attempt if the node is alive. A write without a session waits
-	// until its deadline instead, since it cannot be sent again.
+	// doubles after each unanswered attempt if the node is alive. A write that cannot be sent
+	// again, because it has neither a session nor a request key, waits until its deadline instead.
 	AttemptTimeout time.Duration
 	// ConnectTimeout is how long a call waits for a connection to a node before it tries another
 	// node. Default 500 ms. Connecting continues in the background for the next attempt, so distant
