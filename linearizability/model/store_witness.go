@@ -402,8 +402,9 @@ func (t *partialOrder) evidenceAgainst(i int32, revision int64) (elsewhere, quie
 	return elsewhere, quiet
 }
 
-// placeWriter appends operation i to the order as the write of a revision, followed by the results
-// at that revision. It returns false if that contradicts the model, real-time order or a result.
+// placeWriter appends operation i to the linearization as the write that creates the given
+// revision, and then appends the other operations that were evaluated at that revision. It returns
+// false if that contradicts the model, real-time order, or a key-value pair that a client saw.
 func (t *partialOrder) placeWriter(i int32, revision int64) bool {
 	if !t.place(i) || t.state.revision != revision {
 		return false

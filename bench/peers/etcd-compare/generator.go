@@ -304,8 +304,8 @@ func (r *generator) compaction() request {
 // watch returns a request that creates or cancels a watch.
 func (r *generator) watch() request {
 	if len(r.watches) >= watchesMax || len(r.watches) > 0 && r.oneIn(4) {
-		// The events are compared first, because a cancel discards pending ones.
-		return request{cancelRequest(pick(r, r.watches...)), true}
+		// Compare the pending watch events before the cancel request, which would discard them.
+		return request{message: cancelRequest(pick(r, r.watches...)), compareEventsFirst: true}
 	}
 	q := &pb.WatchCreateRequest{
 		Key: r.key(), RangeEnd: r.rangeEnd(), PrevKv: r.oneIn(2), Fragment: r.oneIn(3), ProgressNotify: r.oneIn(8),

@@ -36,9 +36,9 @@ type Dialect struct {
 	Sessions bool
 }
 
-// Read converts the HTTP response to an operation into the operation's result. If `conditional` is
-// set, the request had a precondition, so the status 412 means a failed condition. If the status
-// does not show whether a write took effect, the outcome is unknown.
+// Read derives an operation's result from its HTTP response. If `conditional` is set, the request
+// had a precondition, so the status 412 means a failed condition. If the status does not show
+// whether a write took effect, the outcome is unknown.
 func (d Dialect) Read(kind history.Kind, conditional bool, answer *http.Response, body []byte) Answer {
 	a := Answer{Outcome: history.Done}
 	if d.Revisions {
