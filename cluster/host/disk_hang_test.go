@@ -118,11 +118,19 @@ func TestAnotherNodeLeadsWhenTheDiskHangs(t *testing.T) {
 func TestAFailureEndsTheNodeThoughTheDiskHangs(t *testing.T) {
 	g, gates := hangingGroup(t, 1)
 	m := g.leader()
+	// Status is up to a tick old. After a slow put it still shows that put's append, which must not
+	// be taken for the next one: a write that is not in the log yet is refused, not unknown.
+	gates[m.id].Lock()
+	time.AfterFunc(250*time.Millisecond, gates[m.id].Unlock)
 	m.mustPut("k", "v")
+	applied := m.host.Machine().Applied()
 	gates[m.id].Lock()
 	defer gates[m.id].Unlock()
 	reply := m.submitAsync()
-	eventually(t, "a write is in progress", func() bool { return m.host.Status().AppendNanos > 0 })
+	eventually(t, "the write is being appended", func() bool {
+		s := m.host.Status()
+		return s.Applied >= applied && s.Pending > 0 && s.AppendNanos > 0
+	})
 	m.host.fail(errDisk) // as a snapshot does that can't be written
 	require.Equal(t, cluster.Unknown, (<-reply).Outcome)
 	err := m.awaitExit()
