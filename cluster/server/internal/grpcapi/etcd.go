@@ -1,7 +1,6 @@
 package grpcapi
 
 import (
-	"net"
 	"slices"
 	"strings"
 
@@ -10,49 +9,8 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/status"
 )
-
-// etcdStreamsFactor times Options.StreamsMax streams may be open on a connection to etcd's port.
-// etcd has no limit, and some clients, such as jetcd, open a stream for each watch. At the limit
-// all their other calls wait.
-const etcdStreamsFactor = 16
-
-// NewEtcdServer returns the server of etcd's API. It shares the limits and the access list with
-// Lockstep's own API.
-func (s *Server) NewEtcdServer() *grpc.Server {
-	g := s.newGRPCServer(etcdStreamsFactor*s.StreamsMax, grpc.StreamInterceptor(s.interceptEtcdStream),
-		grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
-			name, _ := grpc.MethodFromServerStream(stream)
-			return etcd.Unimplemented(name)
-		}))
-	etcd.Register(g, etcdNode{s}, s.Cluster, func(d *grpc.ServiceDesc) *grpc.ServiceDesc {
-		out := s.withAuth(d)
-		out.Methods = slices.DeleteFunc(out.Methods, func(m grpc.MethodDesc) bool {
-			return service.MethodOf("/"+d.ServiceName+"/"+m.MethodName) == service.MethodOther
-		})
-		return out
-	})
-	g.RegisterService(s.withAuth(&healthpb.Health_ServiceDesc), healthService{s: s})
-	return g
-}
-
-// ServeEtcd serves g on l, but accepts connections only after the node has first become ready, as
-// etcd does. clientv3 balances its requests over all nodes that complete a handshake, and does not
-// retry a refused write on another node. So while one node of three recovers, a third of the writes
-// would fail.
-func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
-	s.readiness.subscribe()
-	for ready, changed := s.readiness.check(); !ready && !s.IsDraining(); ready, changed = s.readiness.check() {
-		select {
-		case <-changed:
-		case <-s.Draining:
-		}
-	}
-	s.readiness.unsubscribe()
-	return g.Serve(l) // after Stop, Serve only closes the listener
-}
 
 // transportOf returns the API that a gRPC method belongs to.
 func transportOf(fullMethod string) service.Transport {
