@@ -35,6 +35,8 @@ type Metrics struct {
 	ConnectionsCut     prometheus.Counter
 	listedKeys         prometheus.Counter
 	watchChanges       prometheus.Counter
+	// Etcd has the series of etcd's port. NewMetrics does not register them.
+	Etcd *EtcdMetrics
 
 	counters   [transportCount][methodCount][CodeCount]atomic.Pointer[prometheus.Counter]
 	histograms [transportCount][methodCount]atomic.Pointer[prometheus.Observer]
@@ -46,6 +48,7 @@ var durationBuckets = []float64{.0001, .00025, .0005, .001, .0025, .005, .01, .0
 // NewMetrics creates the metrics, and registers them unless r is nil.
 func NewMetrics(r prometheus.Registerer) (*Metrics, error) {
 	m := &Metrics{
+		Etcd: newEtcdMetrics(),
 		Requests: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "lockstep_requests_total",
 			Help: "Operations answered; the code is an HTTP status or a gRPC code."},
 			[]string{"transport", "method", "code"}),

@@ -36,6 +36,9 @@ type Options struct {
 	// Without one, /metrics is not served.
 	Registerer prometheus.Registerer
 	Gatherer   prometheus.Gatherer
+	// EtcdRegistry is the source of /metrics on etcd's port, whose series have etcd's names. The
+	// server adds its own to it. If nil, that page has only the server's series.
+	EtcdRegistry *prometheus.Registry
 
 	// TLS secures the addresses for HTTP, gRPC and etcd's API; nil means plain text. The admin
 	// address is always plain text.

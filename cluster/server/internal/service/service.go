@@ -56,7 +56,7 @@ func New(o Options) (*Service, error) {
 		err = cmp.Or(o.Registerer.Register(&s.Watches), o.Registerer.Register(
 			admission.Collector{"arriving": s.Arriving, "anonymous": s.Anonymous, "leaving": s.Leaving}))
 	}
-	return s, err
+	return s, cmp.Or(err, s.registerEtcdMetrics())
 }
 
 // Drain begins a graceful stop: the server reports that it is not ready, and all watches end. It
