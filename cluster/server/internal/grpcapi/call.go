@@ -37,6 +37,8 @@ type callState struct {
 	grant     *access.Grant // set by authorizeCall
 	complete  atomic.Bool   // all of the call has arrived in one frame
 
+	etcdMetrics *service.EtcdMethodMetrics // nil for a call of another API
+
 	next receivedMessage // the message that the handler is receiving
 	out  *sender         // nil until it is needed
 
@@ -105,6 +107,7 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 	c := &callState{
 		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k, transport: transportOf(info.FullMethodName),
 		began: time.Now(), headers: info.Header, awaiting: true,
+		etcdMetrics: s.Metrics.Etcd.Method(k, info.FullMethodName),
 	}
 	budget := s.Arriving
 	if k.IsPublic() {
@@ -267,6 +270,7 @@ var errRefused = errors.New("refused")
 // beginHandler authorizes the call by its headers, before any of its message is awaited. If
 // watchesRefused is set, the handler ends by itself when c.refused is closed.
 func (c *callState) beginHandler(ctx context.Context, watchesRefused bool) error {
+	c.etcdMetrics.CountStarted()
 	if service.CountHeaders(c.headers) > c.s.HeadersMax {
 		return status.Errorf(codes.ResourceExhausted, "more than %d fields of metadata", c.s.HeadersMax)
 	}

@@ -52,6 +52,7 @@ func (c *callState) receiveMessage(receive func(any) error, message any) (int, e
 		return 0, err
 	}
 	defer buffer.Free()
+	c.etcdMetrics.CountReceived(buffer.Len())
 	if err == nil {
 		err = c.decode(buffer.ReadOnlyData(), message.(protobuf.Message))
 	}

@@ -31,6 +31,7 @@ func (s *Server) NewEtcdServer() *grpc.Server {
 		return out
 	})
 	g.RegisterService(s.withAuth(&healthpb.Health_ServiceDesc), healthService{s: s})
+	s.AddEtcdMetrics(g)
 	return g
 }
 

@@ -56,7 +56,9 @@ func (s *Server) panicError(ctx context.Context, v any) error {
 func (c *callState) conclude(start time.Time, err error) error {
 	err = c.translateError(err)
 	s, t, k, took := c.s, c.transport, c.method, time.Since(start)
-	s.Metrics.CountRequest(t, k, codeIndex(err))
+	code := codeIndex(err)
+	s.Metrics.CountRequest(t, k, code)
+	c.etcdMetrics.CountHandled(codes.Code(code), took)
 	if !k.IsLongLived() { // the lifetime of a stream is not a latency
 		s.Metrics.ObserveDuration(t, k, took)
 	}

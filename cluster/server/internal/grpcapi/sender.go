@@ -159,7 +159,9 @@ func (c *callState) measure(message any) int {
 	if n := etcd.ValueBytes(message); n > 0 {
 		c.s.Metrics.SentBytes[service.OverEtcd].Add(float64(n))
 	}
-	return encodedSize(message, protobuf.MarshalOptions{})
+	size := encodedSize(message, protobuf.MarshalOptions{})
+	c.etcdMetrics.CountSent(size)
+	return size
 }
 
 // encode reserves memory for a message whose encoding has size bytes, and encodes it. From then on
