@@ -1,6 +1,10 @@
 package etcd
 
-import pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+import (
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"github.com/lockstepdb/lockstep/cluster/internal/lockpb"
+)
 
 // Uses calls visit for every key or range that a request may read or write, in both branches of a
 // transaction. It returns false for a message of a type that names no keys.
@@ -32,6 +36,21 @@ func Uses(message any, visit func(write bool, key, end []byte)) bool {
 				}
 			}
 		}
+	case *lockpb.LockRequest:
+		key, end := queueRange(q.GetName())
+		visit(true, key, end)
+	case *lockpb.CampaignRequest:
+		key, end := queueRange(q.GetName())
+		visit(true, key, end)
+	case *lockpb.LeaderRequest:
+		key, end := queueRange(q.GetName())
+		visit(false, key, end)
+	case *lockpb.UnlockRequest:
+		visit(true, q.GetKey(), nil)
+	case *lockpb.ProclaimRequest:
+		visit(true, q.GetLeader().GetKey(), nil)
+	case *lockpb.ResignRequest:
+		visit(true, q.GetLeader().GetKey(), nil)
 	default:
 		return false
 	}

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/internal/lockpb"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
@@ -95,6 +96,8 @@ func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.Ser
 	to.RegisterService(each(&pb.Cluster_ServiceDesc), clusterService{service: s})
 	to.RegisterService(each(&pb.Maintenance_ServiceDesc), maintenanceService{service: s})
 	to.RegisterService(each(&pb.Auth_ServiceDesc), authService{service: s})
+	to.RegisterService(each(&lockpb.Lock_ServiceDesc), lockService{service: s})
+	to.RegisterService(each(&lockpb.Election_ServiceDesc), electionService{service: s})
 }
 
 // header returns a response header that identifies this node and carries a store revision.

@@ -9,7 +9,8 @@
 // compiler's version as "(unknown)", because protoc is not involved.
 //
 // The descriptors name the files lockstep/DIRECTORY/NAME. Protobuf's global registry rejects two
-// files with the same name, and etcd's API also has a kv.proto.
+// files with the same name, and etcd's API also has a kv.proto. The code of an internal
+// package does not use that registry at all, so its messages may have the same names as etcd's.
 package main
 
 import (
@@ -22,6 +23,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"strings"
 
 	"github.com/bufbuild/protocompile"
 	"google.golang.org/protobuf/proto"
@@ -122,6 +124,14 @@ func appendAfterImports(
 	return append(dst, protodesc.ToFileDescriptorProto(f))
 }
 
+// privateRegistries edits the output of protoc-gen-go, which has no option for this, so that a file
+// and its messages are added to registries of their own.
+var privateRegistries = strings.NewReplacer(
+	"\tprotoimpl \"", "\tprotoregistry \"google.golang.org/protobuf/reflect/protoregistry\"\n\tprotoimpl \"",
+	"protoimpl.TypeBuilder{\n", "protoimpl.TypeBuilder{\n\t\tTypeRegistry: new(protoregistry.Types),\n",
+	"protoimpl.DescBuilder{\n", "protoimpl.DescBuilder{\n\t\t\tFileRegistry:  new(protoregistry.Files),\n",
+)
+
 // run runs a generator by protoc's plugin protocol, with the request on stdin and the response on
 // stdout, and writes its files to out.
 func run(plugin string, request *pluginpb.CodeGeneratorRequest, out string) error {
@@ -144,7 +154,11 @@ func run(plugin string, request *pluginpb.CodeGeneratorRequest, out string) erro
 		return errors.New(response.GetError())
 	}
 	for _, f := range response.File {
-		if err := os.WriteFile(filepath.Join(out, path.Base(f.GetName())), []byte(f.GetContent()), 0o644); err != nil {
+		code := f.GetContent()
+		if strings.Contains(f.GetName(), "/internal/") && strings.Contains(code, "protoimpl.TypeBuilder{") {
+			code = privateRegistries.Replace(code)
+		}
+		if err := os.WriteFile(filepath.Join(out, path.Base(f.GetName())), []byte(code), 0o644); err != nil {
 			return err
 		}
 	}

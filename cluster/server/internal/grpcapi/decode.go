@@ -73,7 +73,8 @@ func (c *callState) decode(b []byte, message protobuf.Message) error {
 	case size > s.MessageBytesMax:
 		return status.Errorf(codes.ResourceExhausted,
 			"the message has %d bytes after decompression, and may have %d", size, s.MessageBytesMax)
-	case c.method.IsLongLived() && c.method != service.MethodPipeline && size > s.streamMessageBytesMax():
+	case c.method.IsLongLived() && c.method != service.MethodPipeline && c.method != service.MethodCampaign &&
+		size > s.streamMessageBytesMax():
 		return s.fail(c, service.Invalid(messageTooLong(s.streamMessageBytesMax())))
 	}
 	most := decodedBytesMax

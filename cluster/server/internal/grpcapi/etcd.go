@@ -2,7 +2,6 @@ package grpcapi
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -13,12 +12,7 @@ import (
 )
 
 // transportOf returns the API that a gRPC method belongs to.
-func transportOf(fullMethod string) service.Transport {
-	if strings.HasPrefix(fullMethod, service.EtcdPrefix) {
-		return service.OverEtcd
-	}
-	return service.OverGRPC
-}
+func transportOf(fullMethod string) service.Transport { return service.TransportOf(fullMethod) }
 
 // interceptEtcdStream is interceptStream with etcd's require-leader check.
 func (s *Server) interceptEtcdStream(

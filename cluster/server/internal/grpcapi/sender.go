@@ -172,7 +172,7 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 	// a refused stream would only open it again.
 	var timeout time.Duration
 	refusal := service.FailUnknown
-	if c.method == service.MethodGet || c.method == service.MethodRange {
+	if c.method == service.MethodGet || c.method == service.MethodRange || c.method == service.MethodElectionLeader {
 		timeout, refusal = c.s.RequestTimeout, service.BudgetFull(c.s.Leaving)
 	}
 	if size > math.MaxInt32 && timeout > 0 {

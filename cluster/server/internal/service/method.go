@@ -37,6 +37,13 @@ const (
 	MethodPipeline // the stream itself; its operations count under OverPipeline
 	MethodWatches  // etcd's stream, which carries any number of watches
 	MethodAuthenticate
+	MethodLock
+	MethodUnlock
+	MethodCampaign
+	MethodProclaim
+	MethodElectionLeader
+	MethodObserve
+	MethodResign
 	MethodHealth
 	MethodReflection
 	MethodPage // HTTP probes and documentation
@@ -92,6 +99,15 @@ var methods = [methodCount]struct {
 	MethodPipeline:     {"pipeline", access.Read, longLived, "KV/Pipeline", ""},
 	MethodWatches:      {"watches", access.Read, longLived, "", "Watch/Watch"},
 	MethodAuthenticate: {"authenticate", public, 0, "", "Auth/Authenticate Auth/AuthStatus"},
+
+	MethodLock:           {"lock", access.Write, longLived, "", "/v3lockpb.Lock/Lock"},
+	MethodUnlock:         {"unlock", access.Write, traced, "", "/v3lockpb.Lock/Unlock"},
+	MethodCampaign:       {"campaign", access.Write, longLived, "", "/v3electionpb.Election/Campaign"},
+	MethodProclaim:       {"proclaim", access.Write, traced, "", "/v3electionpb.Election/Proclaim"},
+	MethodElectionLeader: {"election_leader", access.Read, traced, "", "/v3electionpb.Election/Leader"},
+	MethodObserve:        {"observe", access.Read, longLived, "", "/v3electionpb.Election/Observe"},
+	MethodResign:         {"resign", access.Write, traced, "", "/v3electionpb.Election/Resign"},
+
 	MethodHealth: {"health", public, longLived,
 		"/grpc.health.v1.Health/Check /grpc.health.v1.Health/List /grpc.health.v1.Health/Watch", ""},
 	MethodReflection: {"reflection", public, longLived, "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo " +
@@ -116,8 +132,17 @@ func (m Method) ReadsFirst() bool { return methods[m].flags&readsFirst != 0 }
 // IsTraced reports whether a unary gRPC call gets a span.
 func (m Method) IsTraced() bool { return methods[m].flags&traced != 0 }
 
-// EtcdPrefix begins the full name of each method of etcd's API.
+// EtcdPrefix begins the full names of etcd's methods, except those of Lock and Election.
 const EtcdPrefix = "/etcdserverpb."
+
+// TransportOf returns the API that a full gRPC method name belongs to: OverEtcd or OverGRPC.
+func TransportOf(fullName string) Transport {
+	if strings.HasPrefix(fullName, EtcdPrefix) || strings.HasPrefix(fullName, "/v3lockpb.") ||
+		strings.HasPrefix(fullName, "/v3electionpb.") {
+		return OverEtcd
+	}
+	return OverGRPC
+}
 
 var methodsByGRPCName = func() map[string]Method {
 	all := map[string]Method{}
@@ -129,7 +154,10 @@ var methodsByGRPCName = func() map[string]Method {
 			all[name] = Method(m)
 		}
 		for name := range strings.FieldsSeq(row.etcd) {
-			all[EtcdPrefix+name] = Method(m)
+			if name[0] != '/' {
+				name = EtcdPrefix + name
+			}
+			all[name] = Method(m)
 		}
 	}
 	return all

@@ -1,0 +1,241 @@
+package etcd
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// A lock or an election is a queue of keys, the same as in clientv3's package concurrency: each
+// participant writes NAME/LEASE, and the key with the lowest create revision holds the lock. A node
+// keeps no other state, so a waiter can continue on any node.
+
+const (
+	// defaultLeaseSeconds is the TTL of the lease that is granted for a request without one.
+	defaultLeaseSeconds = 60
+	// retryTimeout is how long a waiter repeats a step that fails during an election or an
+	// overload, and retryInterval is the pause between its attempts.
+	retryTimeout  = 3 * time.Second
+	retryInterval = 100 * time.Millisecond
+	// queueKeyBytes is the memory that reading a queue needs for each key.
+	queueKeyBytes = 128
+)
+
+// errSessionExpired is etcd's error for a waiter whose key was deleted.
+var errSessionExpired = status.Error(codes.Unknown, "mutex: session is expired")
+
+// requestReleaser is a Node that counts a request's memory until its handler returns.
+type requestReleaser interface {
+	// ReleaseRequest stops that early, for a handler that has dropped its request and will wait.
+	ReleaseRequest(context.Context)
+}
+
+// queueRange returns the range of the keys of a lock or an election.
+func queueRange(name []byte) (key, end []byte) {
+	key = fmt.Appendf(nil, "%s/", name)
+	return key, kv.PrefixEnd(key)
+}
+
+// waiter is a call of Lock or Campaign that has written its key.
+type waiter struct {
+	*service
+	name, key []byte
+	lease     int64
+	anonymous bool   // the lease was granted for this call, so a retry cannot reuse the key
+	existed   bool   // an earlier call has created the key
+	written   uint64 // the store's revision of this call's write
+	created   uint64 // the key's create revision; set by wait
+}
+
+// leaseOrDefault returns the lease that a request names, or grants one if that is 0.
+func (s *service) leaseOrDefault(ctx context.Context, lease int64) (int64, error) {
+	if lease != 0 {
+		return lease, nil
+	}
+	r, err := leaseService{service: s}.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: defaultLeaseSeconds})
+	return r.GetID(), err
+}
+
+// enqueue writes the key of a lease into a queue. A key that exists keeps its place, and also its
+// value if keepValue is set.
+//
+// Unlike etcd, enqueue writes an existing key again. That prevents an earlier call, which the
+// client has abandoned, from deleting the key after this call has reported the lock; see dequeue.
+func (s *service) enqueue(ctx context.Context, name []byte, lease int64, value []byte,
+	keepValue bool) (*waiter, error) {
+	w := &waiter{service: s, name: name, anonymous: lease == 0}
+	var err error
+	if w.lease, err = s.leaseOrDefault(ctx, lease); err != nil {
+		return nil, err
+	}
+	if w.lease < 0 {
+		return nil, rpctypes.ErrGRPCLeaseNotFound
+	}
+	w.key = fmt.Appendf(nil, "%s/%x", name, w.lease)
+	put := kv.Op{Kind: kv.OpPut, Key: w.key, Value: value, Lease: uint64(w.lease)}
+	command := &kv.Command{Kind: kv.Put, Key: put.Key, Value: put.Value, Lease: put.Lease}
+	if keepValue {
+		rewrite := put
+		rewrite.KeepValue = true
+		command = &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+			Compares: []kv.Compare{{Key: w.key, Target: kv.CompareCreateRevision, Relation: kv.Equal}},
+			Then:     []kv.Op{put}, Else: []kv.Op{rewrite},
+		}}
+	}
+	// The outcome is needed even if the client cancels, since the key must then be removed.
+	reply, err := s.propose(context.WithoutCancel(ctx), command, len(w.key)+len(value))
+	w.written, w.existed = reply.Result.Revision, reply.Result.Existed || keepValue && reply.Result.Branch == 0
+	return w, err
+}
+
+// wait returns a revision at which the waiter's key is the first of its queue. If it fails, it
+// removes the key, unless the fault is this node's and the client can continue on another.
+func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
+	if n, ok := w.node.(requestReleaser); ok {
+		n.ReleaseRequest(ctx)
+	}
+	detached := context.WithoutCancel(ctx)
+	predecessor, revision, err := w.findPredecessor(detached)
+	if predecessor == nil && w.existed {
+		// The lease may have held the lock before this call, so the key must stay in any case.
+		return revision, err
+	}
+	for predecessor != nil && err == nil {
+		deletes := watch.Request{Key: predecessor, From: revision + 1, NoPuts: true}
+		if err = w.follow(ctx, deletes, func(*kv.Change, uint64) bool { return false }); err == nil {
+			predecessor, revision, err = w.findPredecessor(ctx)
+		}
+	}
+	if ctx.Err() != nil {
+		err = status.FromContextError(ctx.Err()).Err()
+	}
+	if err != nil && err != errSessionExpired && (w.anonymous || !isUnavailable(err)) {
+		w.dequeue(detached)
+	}
+	return revision, err
+}
+
+// findPredecessor returns the key directly before the waiter's in the queue, or nil if there is
+// none, and the revision at which it read that.
+func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint64, err error) {
+	queue, err := w.readQueue(ctx, w.name)
+	if err != nil {
+		return nil, 0, err
+	}
+	var own, predecessor *kv.KeyValue
+	for i := range queue.Items {
+		if bytes.Equal(queue.Items[i].Key, w.key) {
+			own = &queue.Items[i]
+		}
+	}
+	if own == nil || own.CreateRevision > w.written {
+		return nil, 0, errSessionExpired
+	}
+	w.created = own.CreateRevision
+	for i := range queue.Items {
+		if k := &queue.Items[i]; k.CreateRevision < w.created &&
+			(predecessor == nil || k.CreateRevision > predecessor.CreateRevision) {
+			predecessor = k
+		}
+	}
+	if predecessor != nil {
+		key = bytes.Clone(predecessor.Key) // the store's key would keep its value in memory
+	}
+	return key, queue.Revision, nil
+}
+
+// dequeue deletes the waiter's key, unless a later call has written it. If that fails, the key
+// stays until its lease expires.
+func (w *waiter) dequeue(ctx context.Context) {
+	_ = w.retry(ctx, func() error {
+		_, err := w.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+			Compares: []kv.Compare{{Key: w.key, Target: kv.CompareModRevision, Relation: kv.Equal, Number: w.written}},
+			Then:     []kv.Op{{Kind: kv.OpDelete, Key: w.key}},
+		}}, len(w.key))
+		return err
+	})
+}
+
+// readQueue reads all keys of a lock or an election linearizably. It checks the access list again,
+// which may have changed during a wait. Unlike readRange it holds no reservation afterwards.
+func (s *service) readQueue(ctx context.Context, name []byte) (queue kv.RangeResult, err error) {
+	var r kv.Range
+	r.Key, r.End = queueRange(name)
+	if err := s.node.Permit(ctx, &pb.RangeRequest{Key: r.Key, RangeEnd: r.End}); err != nil {
+		return queue, err
+	}
+	err = s.retry(ctx, func() error {
+		if err := s.node.Linearize(ctx); err != nil {
+			return err
+		}
+		keys, err := s.countKeysAbove(&r, streamKeysMax)
+		if err != nil {
+			return err
+		}
+		if keys > 0 {
+			release := s.node.ReserveEvents(ctx, keys*queueKeyBytes)
+			if release == nil {
+				return status.FromContextError(context.Canceled).Err()
+			}
+			defer release()
+		}
+		queue, err = s.node.Range(&r)
+		return err
+	})
+	return queue, err
+}
+
+// follow calls visit with each change of a watch and the revision of its batch, until visit returns
+// false. It also returns nil if changes have been compacted: the caller must read the keys again.
+func (s *service) follow(ctx context.Context, r watch.Request, visit func(*kv.Change, uint64) bool) error {
+	var changes Watcher
+	err := s.retry(ctx, func() (err error) {
+		changes, err = s.node.Watch(ctx, r)
+		return err
+	})
+	if err == nil {
+		defer changes.Close()
+	}
+	for err == nil {
+		var batch *watch.Batch
+		if batch, err = changes.Next(); err != nil {
+			break
+		}
+		for _, c := range batch.Changes {
+			if !visit(c, batch.Revision) {
+				return nil
+			}
+		}
+	}
+	if reasonOf(err) == outcome.ReasonCompacted {
+		return nil
+	}
+	return err
+}
+
+// retry repeats an idempotent step for up to retryTimeout, while its failure may be temporary.
+func (s *service) retry(ctx context.Context, step func() error) error {
+	for began := time.Now(); ; {
+		err := step()
+		if !isResumable(err) || time.Since(began) > retryTimeout {
+			return err
+		}
+		select {
+		case <-time.After(retryInterval):
+		case <-ctx.Done():
+			return status.FromContextError(ctx.Err()).Err()
+		case <-s.node.Draining():
+			return rpctypes.ErrGRPCStopped
+		}
+	}
+}

@@ -1,0 +1,6 @@
+// Package lockpb has the messages of etcd's Lock and Election services. etcd defines them in its
+// server module, which Lockstep does not import.
+//
+// They have the same full names as etcd's. So they are not in protobuf's global registry, where a
+// program that links both would panic. `make generate` writes the code.
+package lockpb

@@ -1,0 +1,7 @@
+package grpcapi
+
+import "context"
+
+// ReleaseRequest frees a call's claim on the budget for arriving requests. etcd's Lock and Campaign
+// call it before they wait.
+func (etcdNode) ReleaseRequest(ctx context.Context) { callOf(ctx).claim.Close() }
