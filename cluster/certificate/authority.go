@@ -1,6 +1,7 @@
 package certificate
 
 import (
+	"bytes"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
@@ -18,8 +19,7 @@ import (
 // slightly slow accept it.
 const clockSkewMargin = 5 * time.Minute
 
-// Authority is a certificate authority (CA) for development and tests. Its key is stored next to
-// the nodes' keys, which is unsuitable for production.
+// Authority is a certificate authority (CA) whose key is available to sign certificates.
 type Authority struct{ pair tls.Certificate }
 
 // Issued is a certificate and its key, both in PEM form.
@@ -38,9 +38,17 @@ func NewAuthority(name string, validity time.Duration) (*Authority, Issued, erro
 	return &Authority{pair}, issued, err
 }
 
-// OpenAuthority reads a CA from its certificate file and key file.
+// OpenAuthority reads a CA from its certificate file and key file. It refuses a certificate
+// whose signatures no peer would accept.
 func OpenAuthority(file, keyFile string) (*Authority, error) {
 	pair, err := readPair(file, keyFile)
+	switch c := pair.Leaf; {
+	case err != nil:
+	case c.Version == 3 && !c.IsCA: // earlier versions have no such field
+		err = &FileError{file, fmt.Errorf("it is the certificate of %q, which is no authority", c.Subject)}
+	case time.Now().After(c.NotAfter):
+		err = &FileError{file, fmt.Errorf("it expired on %s", c.NotAfter.Format(time.DateOnly))}
+	}
 	return &Authority{pair}, err
 }
 
@@ -68,7 +76,8 @@ func (a *Authority) Client(name string, validity time.Duration) (Issued, error) 
 }
 
 // sign generates a key and issues a certificate for it. If issuer is nil, the certificate is
-// self-signed.
+// self-signed. An intermediate issuer's certificates follow the new one, for peers that trust only
+// the root.
 func sign(template *x509.Certificate, issuer *Authority, validity time.Duration) (Issued, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -85,9 +94,12 @@ func sign(template *x509.Certificate, issuer *Authority, validity time.Duration)
 	if err != nil {
 		return Issued{}, err
 	}
+	chain := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
+	if !bytes.Equal(parent.RawIssuer, parent.RawSubject) {
+		for _, der := range issuer.pair.Certificate {
+			chain = append(chain, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})...)
+		}
+	}
 	secret, err := x509.MarshalPKCS8PrivateKey(key)
-	return Issued{
-		Certificate: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
-		Key:         pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: secret}),
-	}, err
+	return Issued{Certificate: chain, Key: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: secret})}, err
 }

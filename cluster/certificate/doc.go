@@ -2,7 +2,7 @@
 // without a restart.
 //
 // A node opens a Keyring on its PEM files and takes the TLS configurations of its sockets from it.
-// Keyring.Load reads the files again. An Authority issues certificates for development and tests.
+// Keyring.Load reads the files again. An Authority issues certificates.
 //
 // # Node names
 //

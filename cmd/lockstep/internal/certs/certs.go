@@ -1,8 +1,9 @@
-// Package certs generates TLS certificates for development. It implements `lockstep certs`, and
-// `lockstep up --tls` calls Generate.
+// Package certs generates TLS certificates. It implements `lockstep certs`, and `lockstep up --tls`
+// calls Generate.
 //
 // The directory holds a certificate authority (CA) in ca.pem and ca-key.pem, and NAME.pem and
 // NAME-key.pem for each node and client. An existing CA is reused, and no file is ever overwritten.
+// If Options names a CA elsewhere, the directory gets no files of a CA.
 package certs
 
 import (
@@ -31,6 +32,8 @@ type Options struct {
 	Clients  []string
 	Hosts    []string // DNS host names and IP addresses that clients use for the nodes
 	Validity time.Duration
+	// CA and CAKey are the files of an existing CA. If they are empty, the CA is in Dir.
+	CA, CAKey string
 }
 
 // NodeName returns the base name of a node's files.
@@ -53,6 +56,9 @@ func Generate(o Options) ([]string, error) {
 	signer, made, err := o.openOrCreateCA()
 	if err != nil {
 		return made, err
+	}
+	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
+		return made, exit.Wrap(exit.Failure, "choose another --dir", err)
 	}
 	for _, id := range o.Nodes {
 		issued, err := signer.Node(o.Cluster, id, o.Hosts, o.Validity)
@@ -112,9 +118,14 @@ func (o *Options) keyPairFiles(name string) []string {
 	return []string{certificate, key}
 }
 
-// openOrCreateCA opens the certificate authority (CA) in o.Dir, or creates it. The result `made`
+// openOrCreateCA opens the certificate authority (CA), or creates one in o.Dir. The result `made`
 // holds the base name of the CA's files if they were created, and is nil otherwise.
 func (o *Options) openOrCreateCA() (a *certificate.Authority, made []string, err error) {
+	if o.CA != "" {
+		a, err = certificate.OpenAuthority(o.CA, o.CAKey)
+		return a, nil, exit.Wrap(exit.Usage,
+			"pass the authority's certificate as --ca and its unencrypted key as --ca-key, both in PEM form", err)
+	}
 	if o.keyPairExists(caName) {
 		a, err = certificate.OpenAuthority(Files(o.Dir, caName))
 		return a, nil, exit.Wrap(exit.BadData, "restore it, or choose another --dir", err)

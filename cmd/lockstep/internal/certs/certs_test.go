@@ -1,7 +1,13 @@
 package certs
 
 import (
+	"cmp"
+	"crypto/rand"
+	"crypto/rsa"
 	"crypto/tls"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/pem"
 	"os"
 	"testing"
 	"time"
@@ -37,6 +43,54 @@ func TestNodesTakeWhatIsMade(t *testing.T) {
 		s, err := os.Stat(key)
 		require.NoError(t, err)
 		require.Equal(t, os.FileMode(0o600), s.Mode().Perm())
+	}
+}
+
+// writeAuthority writes a CA with an RSA key, as kubeadm does. With a nil parent it is a root.
+func writeAuthority(t *testing.T, c, parent *x509.Certificate, key *rsa.PrivateKey) (file, keyFile string) {
+	c.BasicConstraintsValid = true
+	der, err := x509.CreateCertificate(rand.Reader, c, cmp.Or(parent, c), key.Public(), key)
+	require.NoError(t, err)
+	file, keyFile = Files(t.TempDir(), "authority")
+	require.NoError(t, os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600))
+	require.NoError(t, os.WriteFile(keyFile,
+		pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}), 0o600))
+	return file, keyFile
+}
+
+func TestAnExistingAuthoritySigns(t *testing.T) {
+	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	require.NoError(t, err)
+	template := func(name string, isCA bool, validity time.Duration) *x509.Certificate {
+		return &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: isCA, NotAfter: time.Now().Add(validity)}
+	}
+	root := template("root", true, time.Hour)
+	trusted, _ := writeAuthority(t, root, nil, key)
+	for _, c := range []struct {
+		signer  *x509.Certificate
+		refusal string
+	}{
+		{root, ""},
+		{template("intermediate", true, time.Hour), ""},
+		{template("server", false, time.Hour), "no authority"},
+		{template("old", true, -time.Hour), "expired"},
+	} {
+		o := options(t.TempDir() + "/certs")
+		o.CA, o.CAKey = writeAuthority(t, c.signer, root, key)
+		made, err := Generate(o)
+		if c.refusal != "" {
+			require.ErrorContains(t, err, c.refusal)
+			require.Equal(t, exit.Usage, exit.CodeOf(err))
+			require.NoDirExists(t, o.Dir)
+			continue
+		}
+		require.NoError(t, err)
+		require.Equal(t, []string{"node-1", "node-2", "alice"}, made)
+		file, keyFile := Files(o.Dir, NodeName(1))
+		_, err = certificate.Open(certificate.Settings{
+			Cluster: "c", Node: 1, Certificate: file, Key: keyFile, Authorities: trusted, VersionMin: tls.VersionTLS13,
+		})
+		require.NoError(t, err, c.signer.Subject)
 	}
 }
 

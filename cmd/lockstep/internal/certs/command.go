@@ -1,6 +1,7 @@
 package certs
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -26,17 +27,18 @@ func NewCommand() *cobra.Command {
 	var days int
 	c := &cobra.Command{
 		Use:   "certs",
-		Short: "Make certificates for development",
+		Short: "Make certificates for nodes and clients",
 		Args:  cli.Args(0, 0),
 		Long: `Make an authority and the certificates of three nodes and a client, as PEM files in a directory. With --node or --client only these are
 made, by the authority that is already there. Existing files are never overwritten.
 
-The authority's key is in the same directory: anyone who can read it can act as any node. In production use your own authority, and
-give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
+The authority's key is in the same directory: anyone who can read it can act as any node. In production use your own authority:
+sign with it by --ca and --ca-key, or let it give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 		Example: `  lockstep certs
   lockstep certs --cluster prod --host db.example.org,10.0.0.1
   lockstep certs --node 4
-  lockstep certs --client backup`,
+  lockstep certs --client backup
+  lockstep certs --ca etcd/ca.crt --ca-key etcd/ca.key --cluster prod --node 1 --host 10.0.0.1`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := completeOptions(c, &o, nodes, days); err != nil {
 				return err
@@ -50,6 +52,8 @@ give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 	}
 	f := c.Flags()
 	input.PathVar(f, &o.Dir, "dir", "./certs", "directory of the certificates")
+	input.PathVar(f, &o.CA, "ca", "", "certificate of an existing authority that signs, instead of one in --dir")
+	input.PathVar(f, &o.CAKey, "ca-key", "", "private key of that authority; it is not copied")
 	f.StringVar(&o.Cluster, "cluster", o.Cluster, "name of the cluster that the nodes belong to")
 	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes, by comma or repeated")
 	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
@@ -65,6 +69,9 @@ give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
 func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error {
 	if days < 1 || days > daysMax {
 		return cli.Usagef(c, "--days %d is not from 1 to %d", days, daysMax)
+	}
+	if (o.CA == "") != (o.CAKey == "") {
+		return cli.Usagef(c, "--ca and --ca-key belong together: pass both")
 	}
 	o.Validity = time.Duration(days) * 24 * time.Hour
 	for i, text := range o.Hosts {
@@ -95,7 +102,7 @@ func completeOptions(c *cobra.Command, o *Options, nodes []uint, days int) error
 func formatNextSteps(o Options, made []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "made in %s: %s\n", o.Dir, strings.Join(made, ", "))
-	ca := quote.Word(CAFile(o.Dir))
+	ca := quote.Word(cmp.Or(o.CA, CAFile(o.Dir)))
 	if len(o.Nodes) > 0 {
 		id := o.Nodes[0]
 		fmt.Fprintf(&b,
@@ -108,8 +115,12 @@ func formatNextSteps(o Options, made []string) string {
 	}
 	certificate, _ := Files(o.Dir, client)
 	if _, err := os.Stat(certificate); err != nil {
-		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs --dir %s --client %s\n",
-			cli.ProgramName(), quote.Word(o.Dir), client)
+		flags := "--dir " + quote.Word(o.Dir)
+		if o.CA != "" {
+			flags += " --ca " + ca + " --ca-key " + quote.Word(o.CAKey)
+		}
+		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs %s --client %s\n",
+			cli.ProgramName(), flags, client)
 	}
 	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n",
 		cli.ProgramName(), ca, keyPairFlags(o.Dir, client))
