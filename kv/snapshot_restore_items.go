@@ -94,13 +94,21 @@ func (r *Restorer) addItem(c *cursor) error {
 }
 
 func (r *Restorer) checkItem(item *versionHeader) string {
+	why := item.check(r.floor())
+	if why == "" && r.version == 1 && r.items >= r.header.keys {
+		return "more keys than in the header"
+	}
+	return why
+}
+
+// check returns the reason if a store at the given revision cannot have a key with these numbers,
+// and otherwise "".
+func (item *versionHeader) check(revision uint64) string {
 	switch {
-	case item.createRevision == 0 || item.createRevision > item.modRevision || item.modRevision > r.floor():
+	case item.createRevision == 0 || item.createRevision > item.modRevision || item.modRevision > revision:
 		return "impossible revisions"
 	case item.version == 0 || item.version-1 > item.modRevision-item.createRevision || item.version > versionMax:
 		return "impossible version"
-	case r.version == 1 && r.items >= r.header.keys:
-		return "more keys than in the header"
 	}
 	return ""
 }

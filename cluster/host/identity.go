@@ -163,8 +163,8 @@ func (i *identity) verify(h transport.Hello) error {
 	if h.Founding != 0 && i.foundingDigest != 0 && h.Founding != i.foundingDigest {
 		return i.refuse(&h, transport.RefusedFounding, "its list of founding nodes and their addresses is not that "+
 			"of node %d, or one was not restored from the other's backup: "+
-			"configure the same list on both, and restore the same file with the same --again on all nodes, or none",
-			i.own.Node)
+			"configure the same list on both, and restore the same file with the same --again on all nodes, or none "+
+			"(a file of etcd also with the same kv settings)", i.own.Node)
 	}
 	if !i.formed {
 		return i.recordFounder(&h)

@@ -62,6 +62,14 @@ func ReadBackup(c Config, fsys vfs.FS, file string, progress Progress) (Content,
 	return contentOf(m), nil
 }
 
+// LoadBackup reads and verifies an entire backup, and returns its state.
+func LoadBackup(fsys vfs.FS, file string, progress Progress) (*kv.Machine, error) {
+	var c Config
+	c.KV.KeyBytesMax = kv.KeyBytesLimit // so that a range may begin at any key
+	m, _, err := readBackup(&c, fsys, file, progress)
+	return m, err
+}
+
 func contentOf(m *kv.Machine) Content {
 	s := m.Stats()
 	return Content{Index: m.Applied(), Revision: s.Revision, Keys: s.Keys, Sessions: s.Sessions, DataBytes: s.DataBytes,
@@ -87,6 +95,13 @@ func checkKeys(m *kv.Machine) error {
 // The argument again is the number of clusters that were restored earlier from backups of the same
 // cluster, so it is 0 the first time. It gives each restored cluster its own range of revisions.
 func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress) (Content, error) {
+	load := func() (*kv.Machine, kv.Meta, error) { return readBackup(&c, fsys, file, progress) }
+	return restore(c, fsys, load, again, progress)
+}
+
+// restore creates the data directory of a founding node with the state that load returns.
+func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), again uint64,
+	progress Progress) (Content, error) {
 	if c.Join {
 		return Content{}, &ConfigError{
 			Field: "join", Value: c.Join, Text: "restore the founding nodes; one that joins gets its state from them",
@@ -98,7 +113,7 @@ func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress
 	case !errors.Is(err, fs.ErrNotExist):
 		return Content{}, fmt.Errorf("data directory %s: %w", c.DataDir, err)
 	}
-	m, meta, err := readBackup(&c, fsys, file, progress)
+	m, meta, err := load()
 	if err != nil {
 		return Content{}, err
 	}

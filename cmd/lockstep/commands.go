@@ -50,7 +50,8 @@ before arguments that begin with a dash, and --flag=false to switch a flag off.`
 		certs.NewCommand(), admin.NewTokenCommand(), config.NewCommand())
 	addGroup("Read and write:", kv.NewCommand(), kv.NewLeaseCommand(), lock.NewCommand())
 	addGroup("Look at a cluster and change it:", admin.NewStatusCommand(), admin.NewMemberCommand(),
-		admin.NewTransferLeaderCommand(), admin.NewBackupCommand(), admin.NewRestoreCommand(), admin.NewWALCommand())
+		admin.NewTransferLeaderCommand(), admin.NewBackupCommand(), admin.NewRestoreCommand(),
+		admin.NewExportCommand(), admin.NewWALCommand())
 	addGroup("Test and study:", check.NewCommand(), sim.NewCommand(), chaos.NewCommand(), bench.NewCommand())
 	const about = "About:"
 	addGroup(about, build.NewVersionCommand())

@@ -5,8 +5,8 @@
 // commands.go has the list of commands. Each command is implemented, with its flags and help, in a
 // package below internal:
 //   - kv has `kv` and `lease`.
-//   - admin has `status`, `member`, `transfer-leader`, `backup`, `restore`, `wal`, `token` and
-//     `healthcheck`.
+//   - admin has `status`, `member`, `transfer-leader`, `backup`, `restore`, `export`, `wal`,
+//     `token` and `healthcheck`. Package etcddb reads and writes etcd's files for it.
 //   - up has `up` and `down`, and build has `version`.
 //   - bench, certs, chaos, check, config, lock, serve and sim each have the command of that name.
 //

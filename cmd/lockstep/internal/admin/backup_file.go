@@ -24,31 +24,46 @@ type backupResult struct {
 }
 
 // saveBackupFile saves a backup in a new file; the function `download` writes the backup's bytes.
-// The bytes go to a temporary file with the suffix ".part", which is fsynced, verified and then
-// renamed, so a file with the final name is always complete. An existing backup is never
-// overwritten.
-func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (backupResult, error) {
-	if err := requireAbsent(fsys, name); err != nil {
+// The file gets its name only after it was fsynced and verified.
+func saveBackupFile(fsys vfs.FS, name string, download func(io.Writer) error) (saved backupResult, err error) {
+	err = createAtomically(fsys, name, func(part string) (err error) {
+		saved, err = downloadAndVerify(fsys, part, download)
+		return err
+	})
+	if err != nil {
 		return backupResult{}, err
+	}
+	saved.File = name
+	return saved, nil
+}
+
+// createAtomically lets the function `create` make and fsync a temporary file with the suffix
+// ".part", and then renames it, so a file with the final name is always complete. An existing file
+// is never overwritten.
+func createAtomically(fsys vfs.FS, name string, create func(part string) error) error {
+	if err := requireAbsent(fsys, name); err != nil {
+		return err
 	}
 	part := name + partSuffix
 	if isStream(part) {
-		return backupResult{}, exit.New(exit.Failure, "name another file",
+		return exit.New(exit.Failure, "name another file",
 			"%s is a pipe or a device, and a file of that name is needed for a moment", part)
 	}
-	// A backup that was killed may have left its temporary file.
-	if err := fsys.Remove(part); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return backupResult{}, err
+	// A command that was killed may have left its temporary file.
+	if err := removeIfExists(fsys, part); err != nil {
+		return err
 	}
-	saved, err := downloadAndVerify(fsys, part, download)
+	err := create(part)
+	if err == nil {
+		err = requireAbsent(fsys, name) // the file may have appeared meanwhile
+	}
 	if err == nil {
 		err = fsys.Rename(part, name)
 	}
 	if err != nil {
-		return backupResult{}, errors.Join(err, removeIfExists(fsys, part))
+		return errors.Join(err, removeIfExists(fsys, part))
 	}
-	saved.File = name
-	return saved, fsys.SyncDir(filepath.Dir(name))
+	return fsys.SyncDir(filepath.Dir(name))
 }
 
 // requireAbsent returns an error if the named file exists, or if its absence cannot be verified.

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/etcddb"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
 	"github.com/lockstepdb/lockstep/kv"
@@ -24,7 +25,7 @@ func NewRestoreCommand() *cobra.Command {
 	)
 	c := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Make a node of a new cluster from a backup",
+		Short: "Make a node of a new cluster from a backup, or from etcd's data",
 		Args:  cli.Args(1, 1),
 		Long: `Make the data directory of a founding node with the keys and sessions of a backup. Nothing that exists is changed.
 
@@ -34,21 +35,25 @@ were restored from different files, or not at all, refuse each other.
 If you already restored backups of the same cluster, trial restores included, pass their number on every node: --again 1 for the second.
 Then no revision or session that a client remembers from one of them can match another in this one.
 
-With --check the file is only verified, which needs as much memory as the data. For "-" standard input is read.`,
+FILE may also be a snapshot of etcd 3.4 to 3.7, or the data directory or database of a stopped member. Keys keep their values, revisions,
+versions and leases, and the store's revision jumps, so that every client lists again. Users, roles and the history are left behind.
+What does not fit the settings is refused before anything is written.
+
+With --check the file is only verified, which needs as much memory as the data. For "-" standard input is read; etcd's data is then
+copied to $TMPDIR first.`,
 		Example: `  lockstep restore monday.lockstep --check
   gunzip -c monday.lockstep.gz | lockstep restore - --check
   lockstep restore monday.lockstep --config lockstep.yaml
-  lockstep restore monday.lockstep --config lockstep.yaml --again 1`,
+  lockstep restore monday.lockstep --config lockstep.yaml --again 1
+  lockstep restore etcd-snapshot.db --config lockstep.yaml
+  lockstep restore /var/lib/etcd --check`,
 		RunE: func(c *cobra.Command, args []string) error {
 			if check && again > 0 {
 				return cli.Usagef(c, "--check makes nothing: leave --again")
 			}
 			load := config.ValidFromCommand
-			work := func(c host.Config, fsys vfs.FS, file string, p host.Progress) (host.Content, error) {
-				return host.Restore(c, fsys, file, again, p)
-			}
 			if check {
-				load, work = config.FromCommand, host.ReadBackup
+				load = config.FromCommand
 			}
 			e, err := load(c)
 			if err != nil {
@@ -58,17 +63,13 @@ With --check the file is only verified, which needs as much memory as the data. 
 			if err != nil {
 				return err
 			}
-			file := args[0]
-			if file == stdio || file == "/dev/stdin" {
-				if cli.IsTerminal(c.InOrStdin()) {
-					return cli.Usagef(c, "standard input is a terminal: send a backup through it, "+
-						"as in `lockstep restore - < FILE`, or name a file")
-				}
-				file = "standard input"
+			file, fsys, err := inputFile(c, args[0])
+			if err != nil {
+				return err
 			}
 			meter := newByteProgress(c.ErrOrStderr())
-			content, err := work(at.Config, pipeFS{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()},
-				file, meter.update)
+			r := restoration{config: at.Config, check: check, again: again, progress: meter.update}
+			content, etcd, err := r.run(fsys, file)
 			meter.Clear()
 			if err != nil {
 				return classifyRestoreError(err)
@@ -76,13 +77,36 @@ With --check the file is only verified, which needs as much memory as the data. 
 			if warning := content.Warning(at.Config); warning != "" {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
-			return printRestoreResult(c, args[0], e, at.Config.DataDir, content, check)
+			if etcd != nil {
+				printWarnings(c, etcd.Warnings)
+			}
+			return printRestoreResult(c, args[0], e, at.Config.DataDir, content, etcd, check)
 		},
 	}
 	config.AddFlags(c.Flags())
 	c.Flags().BoolVar(&check, "check", false, "only read the backup and report whether it is complete")
 	c.Flags().Uint64Var(&again, "again", 0, "how many clusters were already restored from backups of the same cluster")
 	return c
+}
+
+// inputFile returns the name for messages of the file that an argument names, and a file system
+// from which it can be opened. The argument may name standard input.
+func inputFile(c *cobra.Command, argument string) (name string, fsys pipeFS, err error) {
+	fsys = pipeFS{FS: vfs.OS(), Name: "standard input", In: c.InOrStdin()}
+	if argument != stdio && argument != "/dev/stdin" {
+		return argument, fsys, nil
+	}
+	if cli.IsTerminal(c.InOrStdin()) {
+		return "", fsys, cli.Usagef(c, "standard input is a terminal: send a backup through it, "+
+			"as in `%s - < FILE`, or name a file", c.CommandPath())
+	}
+	return fsys.Name, fsys, nil
+}
+
+func printWarnings(c *cobra.Command, warnings []string) {
+	for _, warning := range warnings {
+		fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
+	}
 }
 
 // classifyRestoreError gives an error of a restore its exit code and hint.
@@ -113,13 +137,15 @@ type restoreResult struct {
 	// kv.key-bytes-max must be at least this, unless the backup's data is in format version 4 or
 	// later, in which the store accepts keys of any supported length.
 	LongestKey int `json:"longest_key"`
+	// Etcd is present if the file was one of etcd.
+	Etcd *etcddb.ImportReport `json:"etcd,omitempty"`
 }
 
 func printRestoreResult(c *cobra.Command, file string, e config.Effective, absoluteDir string,
-	content host.Content, check bool) error {
+	content host.Content, etcd *etcddb.ImportReport, check bool) error {
 	r := restoreResult{
 		file, e.Config.DataDir, content.Keys, content.Sessions, content.DataBytes, content.Revision, content.Index,
-		content.LongestKey,
+		content.LongestKey, etcd,
 	}
 	if check {
 		r.Dir = ""
@@ -130,9 +156,14 @@ func printRestoreResult(c *cobra.Command, file string, e config.Effective, absol
 			r.LongestKey, most)
 	}
 	if !check {
-		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\n"+
-			"Restore every founding node in the same way, then start them all.\n",
+		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\n",
 			e.Config.Node, e.Config.Cluster, absoluteDir, r.Keys, r.Sessions, r.Revision)
+	}
+	if etcd != nil {
+		text += describeImport(etcd, content, check)
+	}
+	if !check {
+		text += "Restore every founding node in the same way, then start them all.\n"
 	}
 	return cli.PrintResult(c, r, "%s", text)
 }

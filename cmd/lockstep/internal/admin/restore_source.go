@@ -1,0 +1,139 @@
+package admin
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/etcddb"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+)
+
+// restoration is one run of `lockstep restore`.
+type restoration struct {
+	config   host.Config
+	check    bool
+	again    uint64
+	progress host.Progress
+}
+
+// run restores or checks a backup or a file of etcd. The report is nil for a backup.
+func (r restoration) run(fsys pipeFS, name string) (content host.Content, _ *etcddb.ImportReport, err error) {
+	if name != fsys.Name {
+		name = etcddb.Locate(name)
+	}
+	f, err := fsys.Open(name)
+	if err != nil {
+		return content, nil, err
+	}
+	defer f.Close()
+	if !isEtcdFile(f) {
+		// A pipe cannot be opened twice.
+		opened := openedFS{fsys, name, f}
+		if r.check {
+			content, err = host.ReadBackup(r.config, opened, name, r.progress)
+		} else {
+			content, err = host.Restore(r.config, opened, name, r.again, r.progress)
+		}
+		return content, nil, err
+	}
+	var file *os.File
+	if pipe, ok := f.(*pipeFile); ok {
+		file, err = r.spool(pipe.reader)
+	} else {
+		file, err = os.Open(name)
+	}
+	if err != nil {
+		return content, nil, err
+	}
+	defer file.Close()
+	source, err := etcddb.Open(file, name, r.progress)
+	if err != nil {
+		return content, nil, err
+	}
+	if r.check {
+		content, err = host.CheckImport(r.config, source)
+	} else {
+		content, err = host.Import(r.config, fsys, source, r.again, r.progress)
+	}
+	return content, source.Report(), err
+}
+
+// isEtcdFile reports whether f begins like a snapshot or database of etcd. It consumes nothing of a
+// pipe. It ignores errors, because the next read returns them again.
+func isEtcdFile(f vfs.File) bool {
+	head := make([]byte, etcddb.HeadBytes)
+	if pipe, ok := f.(*pipeFile); ok {
+		head, _ = pipe.reader.Peek(len(head))
+	} else {
+		n, _ := f.ReadAt(head, 0)
+		head = head[:n]
+	}
+	return etcddb.Recognize(head)
+}
+
+// openedFS is a file system in which one file is open already, and is closed by its owner.
+type openedFS struct {
+	vfs.FS
+	name string
+	file vfs.File
+}
+
+func (s openedFS) Open(name string) (vfs.File, error) {
+	if name != s.name {
+		return s.FS.Open(name)
+	}
+	return borrowedFile{s.file}, nil
+}
+
+type borrowedFile struct{ vfs.File }
+
+func (borrowedFile) Close() error { return nil }
+
+// spool copies a pipe into a temporary file, because a database is not read sequentially. The file
+// is unlinked first, so that no copy of the data outlives the process.
+func (r restoration) spool(in io.Reader) (*os.File, error) {
+	const hint = "etcd's data is copied to a temporary file first: set TMPDIR to a directory with room, or name a file"
+	f, err := os.CreateTemp("", "lockstep-restore-")
+	if err != nil {
+		return nil, exit.Wrap(exit.Failure, hint, err)
+	}
+	err = os.Remove(f.Name())
+	for done := int64(0); err == nil; {
+		var n int64
+		n, err = io.CopyN(f, in, pipeBufferBytes)
+		done += n
+		r.progress("received", done, -1)
+	}
+	if !errors.Is(err, io.EOF) {
+		return nil, exit.Wrap(exit.Failure, hint, errors.Join(err, f.Close()))
+	}
+	return f, nil
+}
+
+// describeImport returns the lines that follow the result of a restore from a file of etcd.
+func describeImport(r *etcddb.ImportReport, content host.Content, check bool) string {
+	kind := "Database of a member"
+	if r.Snapshot {
+		kind = "Snapshot"
+	}
+	text := fmt.Sprintf("%s of etcd%s at its revision %d, with %s", kind, prefixed(" ", r.Version), r.Revision,
+		human.Count(r.Leases, "lease"))
+	if !check {
+		text += fmt.Sprintf("; etcd's clients continue at revision %d", content.Revision+1)
+	}
+	return text + fmt.Sprintf(".\nNot imported: the history (%s), %s, %s.\n",
+		human.Count(r.HistoryRecords, "record"), human.Count(r.Users, "user"), human.Count(r.Roles, "role"))
+}
+
+// prefixed returns prefix and text, or "" if text is empty.
+func prefixed(prefix, text string) string {
+	if text == "" {
+		return ""
+	}
+	return prefix + text
+}
