@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"cmp"
 	"math"
 	"slices"
 )
@@ -95,25 +96,53 @@ func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 // after. A limit of 0 returns all. A lease that is granted or removed during the call may be
 // missing. The call visits all leases, whatever the limit. Safe for concurrent use.
 func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
-	const slotsPerLock = 4096 // slots per lock acquisition, so that the writer never waits long
-	l := &m.leases
-	for from, more := 0, true; more; from += slotsPerLock {
-		l.mu.RLock()
-		end := min(from+slotsPerLock, len(l.records))
-		for slot := from; slot < end; slot++ {
-			if id := l.records[slot].id; id > after {
-				ids = append(ids, id)
-			}
+	m.leases.visit(func(r *leaseRecord) {
+		if r.id > after {
+			ids = append(ids, r.id)
 		}
-		more = end < len(l.records)
-		l.mu.RUnlock()
-	}
+	})
 	slices.Sort(ids)
 	ids = slices.Compact(ids) // a lease may have been removed and granted again
 	if limit > 0 && len(ids) > limit {
 		ids = slices.Clone(ids[:limit])
 	}
 	return ids
+}
+
+// LeaseIDsByExpiry returns the ids of all leases, beginning with the one that expires first. A
+// lease that is granted or removed during the call may be missing. Safe for concurrent use.
+func (m *Machine) LeaseIDsByExpiry() []uint64 {
+	type entry struct{ id, expiryMillis, position uint64 }
+	var all []entry
+	m.leases.visit(func(r *leaseRecord) { all = append(all, entry{r.id, r.expiryMillis, uint64(len(all))}) })
+	// A lease may have been removed and granted again during the visit.
+	slices.SortFunc(all, func(a, b entry) int { return cmp.Compare(a.id, b.id) })
+	all = slices.CompactFunc(all, func(a, b entry) bool { return a.id == b.id })
+	// Within a millisecond the order is that of the slots, which is usually that of the grants.
+	slices.SortFunc(all, func(a, b entry) int {
+		return cmp.Or(cmp.Compare(a.expiryMillis, b.expiryMillis), cmp.Compare(a.position, b.position))
+	})
+	ids := make([]uint64, len(all))
+	for i := range all {
+		ids[i] = all[i].id
+	}
+	return ids
+}
+
+// visit calls each for every lease, in the order of the slots, while it holds the read lock.
+func (l *leaseTable) visit(each func(*leaseRecord)) {
+	const slotsPerLock = 4096 // slots per lock acquisition, so that the writer never waits long
+	for from, more := 0, true; more; from += slotsPerLock {
+		l.mu.RLock()
+		end := min(from+slotsPerLock, len(l.records))
+		for slot := from; slot < end; slot++ {
+			if r := &l.records[slot]; r.id != 0 {
+				each(r)
+			}
+		}
+		more = end < len(l.records)
+		l.mu.RUnlock()
+	}
 }
 
 // LeaseCount returns the number of leases. While there are any, the leader must keep log time

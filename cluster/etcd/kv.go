@@ -148,17 +148,30 @@ func (s kvService) evaluateReadOnly(
 
 // Txn runs the success or the failure branch of a transaction, depending on its compares.
 func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, error) {
-	err := validateTxn(q, operationsMax)
+	err := validateTxn(q, s.operationsMax())
 	if err != nil {
 		return nil, err
+	}
+	reads, serializable := isReadOnly(q)
+	readsEmptyStore := hasRangeAt(q, precedesStore)
+	if readsEmptyStore { // this node may not have applied the first compaction yet
+		if err := s.beginRead(ctx, serializable); err != nil {
+			return nil, err
+		}
 	}
 	var o *responseBuilder
 	var response *kv.TxnResponse
 	t := txnOf(q, s.node.Machine().Compacted())
-	if reads, serializable := isReadOnly(q); reads {
+	if reads {
 		o, response, err = s.evaluateReadOnly(ctx, t, serializable, proto.Size(q))
 	} else {
 		o, response, err = s.applyTxn(ctx, t, proto.Size(q))
+	}
+	if readsEmptyStore && Error(err) == rpctypes.ErrGRPCFutureRev {
+		newest := etcdRevision(s.node.Machine().Revision())
+		if !hasRangeAt(q, func(revision int64) bool { return revision > newest }) {
+			err = rpctypes.ErrGRPCCompacted // the store has refused unreachableRevision
+		}
 	}
 	if err != nil {
 		return nil, err

@@ -194,14 +194,14 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context,
 	return out, checkNotReleased(m)
 }
 
-// LeaseLeases lists all leases.
+// LeaseLeases lists all leases. As in etcd, the one that expires first comes first.
 func (s leaseService) LeaseLeases(ctx context.Context, _ *pb.LeaseLeasesRequest) (*pb.LeaseLeasesResponse, error) {
 	if err := s.node.Linearize(ctx); err != nil {
 		return nil, err
 	}
 	out := &pb.LeaseLeasesResponse{Header: s.currentHeader()}
 	m := s.node.Machine()
-	for _, id := range m.LeaseIDs(0, 0) {
+	for _, id := range m.LeaseIDsByExpiry() {
 		out.Leases = append(out.Leases, &pb.LeaseStatus{ID: int64(id)})
 	}
 	return out, checkNotReleased(m)

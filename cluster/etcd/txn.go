@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"math"
+	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
@@ -21,17 +22,37 @@ func txnOf(q *pb.TxnRequest, floor uint64) *kv.Txn {
 	return t
 }
 
+// precedesStore reports whether a range in a transaction asks for etcd's revision 1, the empty
+// store, or for a negative one. After any compaction the transaction must fail as compacted if it
+// reaches that range, but a kv.Range cannot name such a revision.
+func precedesStore(revision int64) bool { return revision == 1 || revision < 0 }
+
+// unreachableRevision makes the store refuse a range while it has no compacted revision to ask for.
+const unreachableRevision = math.MaxInt64
+
+// hasRangeAt reports whether q has a range, in any branch, whose revision satisfies match.
+func hasRangeAt(q *pb.TxnRequest, match func(revision int64) bool) bool {
+	has := func(op *pb.RequestOp) bool {
+		if r := op.GetRequestRange(); r != nil {
+			return match(r.Revision)
+		}
+		return op.GetRequestTxn() != nil && hasRangeAt(op.GetRequestTxn(), match)
+	}
+	return slices.ContainsFunc(q.GetSuccess(), has) || slices.ContainsFunc(q.GetFailure(), has)
+}
+
 func opsOf(branch []*pb.RequestOp, floor uint64) []kv.Op {
 	ops := make([]kv.Op, len(branch))
 	for i, op := range branch {
 		switch o := op.Request.(type) {
 		case *pb.RequestOp_RequestRange:
 			r := rangeOf(o.RequestRange)
-			if asked := o.RequestRange.Revision; (asked == 1 || asked < 0) && floor > 1 {
-				// etcd's revision 1 (the empty store) and negative revisions count as compacted
-				// here, but a kv.Range cannot name them. Ask for the store's revision 1 instead,
-				// which is compacted too and so causes the right error.
-				r.Revision = 1
+			switch {
+			case !precedesStore(o.RequestRange.Revision) || floor == 0:
+			case floor > 1:
+				r.Revision = 1 // it is compacted too, and so causes the right error
+			default:
+				r.Revision = unreachableRevision // kvService.Txn corrects the error
 			}
 			ops[i] = kv.Op{Kind: kv.OpRange, Range: &r}
 		case *pb.RequestOp_RequestPut:

@@ -37,10 +37,23 @@ func validateDelete(q *pb.DeleteRangeRequest) error {
 	return nil
 }
 
-// operationsMax is etcd's limit on the compares of a transaction, and on the operations of each
-// branch. For a nested transaction the limit is lower, by what its enclosing transactions have
-// used.
-const operationsMax = 128
+// defaultOperationsMax is the default of etcd's --max-txn-ops. It limits the compares of a
+// transaction, and the operations of each branch. For a nested transaction the limit is lower, by
+// what its enclosing transactions have used.
+const defaultOperationsMax = 128
+
+// TxnLimiter is an optional interface of a Node that sets etcd's --max-txn-ops, which is otherwise
+// 128. The limit decides only what this node admits, so it may differ between nodes.
+type TxnLimiter interface {
+	TxnOperationsMax() int
+}
+
+func (s *service) operationsMax() int {
+	if l, ok := s.node.(TxnLimiter); ok {
+		return l.TxnOperationsMax()
+	}
+	return defaultOperationsMax
+}
 
 func validateTxn(q *pb.TxnRequest, budget int) error {
 	if budget -= max(len(q.GetCompare()), len(q.GetSuccess()), len(q.GetFailure())); budget < 0 {

@@ -116,7 +116,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		Limits: clusterLimits(c), PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
 		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(),
 		Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
-		Warnings: config.SecurityWarnings(c),
+		Warnings: config.SecurityWarnings(c), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
 	}
 }
 

@@ -53,6 +53,7 @@ func (q *queue) close(reason cluster.Reason) replica.Batch {
 func toReplicaRequest(r *server.Request) replica.Request {
 	q := replica.Request{
 		Kind: replica.Write, Stays: r.NoForward, Get: r.Get, Command: &r.Command, Deadline: r.DeadlineNanos, Owner: r,
+		WaitForLeader: r.WaitForLeader,
 	}
 	if r.Kind == server.Read {
 		q.Kind, q.Stays, q.Command = replica.Read, false, nil

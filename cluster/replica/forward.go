@@ -46,11 +46,11 @@ func (r *Replica) hasRemoteLeader() bool {
 }
 
 // mayWaitForLeader reports whether a request should keep waiting while no leader is known. A
-// request that has been forwarded before waits until its deadline. Any other request, and every
-// request on a stopping node, waits only until the leader has been unknown for ElectionNanos. A
-// partitioned node must fail fast, so that clients try another node.
+// request that has been forwarded before, or has WaitForLeader, waits until its deadline. Any other
+// request, and every request on a stopping node, waits only until the leader has been unknown for
+// ElectionNanos. A partitioned node must fail fast, so that clients try another node.
 func (r *Replica) mayWaitForLeader(e *openRequest) bool {
-	if e.peer != 0 && !r.stopping {
+	if (e.peer != 0 || e.WaitForLeader) && !r.stopping {
 		return true
 	}
 	return r.leaderlessSince != 0 && r.now-r.leaderlessSince < r.config.ElectionNanos

@@ -192,6 +192,7 @@ func (g *group) Ask(t *rapid.T) {
 		}).Draw(t, "kind"),
 	}
 	r.Stays = rapid.IntRange(0, 4).Draw(t, "stays") == 0 && r.Kind != replica.Read
+	r.WaitForLeader = rapid.Bool().Draw(t, "waits for a leader")
 	r.Deadline = m.now + int64(rapid.SampledFrom([]int{-1, 1, tick / 2, 3 * tick, 50 * tick}).Draw(t, "deadline"))
 	g.submit(m, r)
 }

@@ -31,13 +31,16 @@ type Request struct {
 	Kind Kind
 	// Stays prevents forwarding: this node handles the request itself, or refuses it if that needs
 	// the leader.
-	Stays    bool
-	Get      bool // a Read that only gets single keys; see cluster.EventGet
-	Command  *kv.Command
-	Change   *cluster.MemberChange
-	Peer     uint64
-	Index    uint64
-	Deadline int64 // on the clock that is passed to Turn; 0: none
+	Stays bool
+	// WaitForLeader makes the request wait until its deadline while no leader is known, unless the
+	// node stops. Without it, a node that has had no leader for Config.ElectionNanos refuses it.
+	WaitForLeader bool
+	Get           bool // a Read that only gets single keys; see cluster.EventGet
+	Command       *kv.Command
+	Change        *cluster.MemberChange
+	Peer          uint64
+	Index         uint64
+	Deadline      int64 // on the clock that is passed to Turn; 0: none
 	// Owner tells the driver where to deliver the Response. It should be a pointer, because any
 	// other value costs an allocation.
 	Owner any

@@ -73,6 +73,7 @@ func Bounds(c *Config) []Bound {
 		newBound("server.connections-max", s.ConnectionsMax, 1, 1<<20),
 		newBound("server.streams-max", s.StreamsMax, 1, 1<<20),
 		newBound("server.watchers-max", s.WatchersMax, 1, 1<<24),
+		newBound("server.etcd-txn-operations-max", s.EtcdTxnOperationsMax, 0, kv.TxnOperationsLimit),
 		newBound("server.rate-max", s.RateMax, 0, 1<<30),
 		newBound("server.rate-burst", s.RateBurst, 0, 1<<30),
 		newBound("server.header-timeout", s.HeaderTimeout, Duration(10*time.Millisecond), Duration(10*time.Minute)),

@@ -186,6 +186,9 @@ type ServerConfig struct {
 	ConnectionsMax int `koanf:"connections-max"` // for each listener for clients
 	StreamsMax     int `koanf:"streams-max"`     // concurrent calls on a gRPC connection
 	WatchersMax    int `koanf:"watchers-max"`    // concurrent watches on this node
+	// EtcdTxnOperationsMax is etcd's --max-txn-ops: the most compares of a transaction on etcd's
+	// port, and the most operations in each branch. It may differ between nodes. 0 means 128.
+	EtcdTxnOperationsMax int `koanf:"etcd-txn-operations-max"`
 	// RateMax limits the operations per second of each client. 0 means no limit.
 	RateMax       int      `koanf:"rate-max"`
 	RateBurst     int      `koanf:"rate-burst"` // operations at once; 0: rate-max
@@ -238,7 +241,7 @@ func Default() Config {
 			FollowerReads: true, StopTimeout: replica.StopNanos, ConnectionsMax: api.ConnectionsMax,
 			StreamsMax: api.StreamsMax, WatchersMax: watch.Options{}.WithDefaults().WatchersMax,
 			HeaderTimeout: Duration(api.ReadHeaderTimeout), BodyTimeout: Duration(api.BodyTimeout),
-			IdleTimeout: Duration(api.IdleTimeout),
+			IdleTimeout: Duration(api.IdleTimeout), EtcdTxnOperationsMax: api.EtcdTxnOperationsMax,
 		},
 		Tracing: TracingConfig{SampleRatio: 0.01},
 	}

@@ -144,5 +144,5 @@ func (s *Server) deny(c *callState, g *access.Grant, f *service.Failure) error {
 
 // origin describes the call, with the grant g, for package service.
 func (c *callState) origin(g *access.Grant) service.Origin {
-	return service.Origin{Transport: c.transport, Method: c.method, Grant: g}
+	return service.Origin{Transport: c.transport, Method: c.method, Grant: g, WaitForLeader: c.waitsForLeader()}
 }

@@ -24,13 +24,16 @@ type etcdNode struct{ s *Server }
 // Linearize works on followers even without Options.FollowerReads, since etcd's clients follow no
 // redirect.
 func (n etcdNode) Linearize(ctx context.Context) error {
-	_, err := n.s.readBarrier(ctx, callOf(ctx).method)
-	return err
+	return n.linearize(ctx, callOf(ctx).method)
 }
 
 func (n etcdNode) LinearizeGet(ctx context.Context) error {
-	_, err := n.s.readBarrier(ctx, service.MethodGet)
-	return err
+	return n.linearize(ctx, service.MethodGet)
+}
+
+func (n etcdNode) linearize(ctx context.Context, m service.Method) error {
+	_, f := n.s.ReadBarrierFor(ctx, service.Origin{Method: m, WaitForLeader: callOf(ctx).waitsForLeader()})
+	return n.s.failOrContext(ctx, f)
 }
 
 func (n etcdNode) Propose(ctx context.Context, c *kv.Command, bytes int) (cluster.Reply, error) {
@@ -65,7 +68,12 @@ func (s *Server) validateEtcdCommand(c *kv.Command) error {
 	return s.Admission.Validate(func(o *kv.Options) error {
 		bounds := *o
 		bounds.ValueBytesMax = max(bounds.ValueBytesMax, s.Backend.Machine().ValueBytesMax())
-		return c.Validate(&bounds)
+		err := c.Validate(&bounds)
+		// The store would refuse too many operations as well, but without saying why.
+		if most := s.Backend.Machine().Limits().TxnOperations; most != 0 && err == nil && c.Txn != nil {
+			err = c.Txn.Validate(&bounds, int(most))
+		}
+		return err
 	})
 }
 
@@ -120,6 +128,9 @@ func (n etcdNode) Backup(ctx context.Context, send func(part []byte, total uint6
 	}
 	return n.s.sendBackup(ctx, index, func(r *kvpb.BackupResponse) error { return send(r.Data, r.TotalBytes) })
 }
+
+// TxnOperationsMax implements etcd.TxnLimiter.
+func (n etcdNode) TxnOperationsMax() int { return n.s.EtcdTxnOperationsMax }
 
 func (n etcdNode) Machine() *kv.Machine   { return n.s.Backend.Machine() }
 func (n etcdNode) Status() cluster.Status { return n.s.Backend.Status() }

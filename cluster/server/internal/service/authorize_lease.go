@@ -78,7 +78,7 @@ func (l *LeaseCheck) Authorize(ctx context.Context, o Origin, c *kv.Command) *Fa
 		defer cancel()
 	}
 	if !l.barrierDone {
-		_, l.failure = s.ReadBarrier(ctx, MethodGetLease)
+		_, l.failure = s.ReadBarrierFor(ctx, Origin{Method: MethodGetLease, WaitForLeader: o.WaitForLeader})
 		l.barrierDone = true
 	}
 	switch {

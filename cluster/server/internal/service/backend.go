@@ -30,6 +30,9 @@ type Request struct {
 	DeadlineNanos int64
 	// NoForward makes a follower refuse a Write with ReasonNotLeader instead of forwarding it.
 	NoForward bool
+	// WaitForLeader makes a node without a leader hold the request until there is one, or until the
+	// deadline. Without it, the node waits only for an election that has just begun.
+	WaitForLeader bool
 	// Get marks a Read after which the caller reads only single keys, not ranges. Such a Read need
 	// not wait until a large range delete has been applied completely.
 	Get bool

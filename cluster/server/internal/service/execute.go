@@ -24,7 +24,7 @@ func (s *Service) Execute(ctx context.Context, o Origin, c *Call, bytes int) (cl
 		c.Release()
 		return cluster.Reply{Outcome: cluster.Refused}, f
 	}
-	c.Kind, c.NoForward = Write, s.RedirectsWrites(o.Transport)
+	c.Kind, c.NoForward, c.WaitForLeader = Write, s.RedirectsWrites(o.Transport), o.WaitForLeader
 	reply := c.submit(ctx)
 	f = FailureOf(&reply)
 	// A result does not carry the oldest readable revision, so this node's is reported. It may lag
@@ -67,8 +67,13 @@ func (s *Service) RedirectsWrites(t Transport) bool {
 // linearizable afterwards. m is the read that follows: that of one key need not wait for a large
 // delete. ReadBarrier also works on followers that Options.FollowerReads excludes; see Linearize.
 func (s *Service) ReadBarrier(ctx context.Context, m Method) (index uint64, f *Failure) {
+	return s.ReadBarrierFor(ctx, Origin{Method: m})
+}
+
+// ReadBarrierFor is ReadBarrier for o.Method, and also follows o.WaitForLeader.
+func (s *Service) ReadBarrierFor(ctx context.Context, o Origin) (index uint64, f *Failure) {
 	c := s.NewCall()
-	c.Kind, c.Get = Read, m == MethodGet || m == MethodHead
+	c.Kind, c.Get, c.WaitForLeader = Read, o.Method == MethodGet || o.Method == MethodHead, o.WaitForLeader
 	reply := c.submit(ctx)
 	return reply.Index, ReadFailure(&reply).WithLeader(reply.Leader)
 }

@@ -110,6 +110,9 @@ type Options struct {
 	// etcd's port allows 16 times as many. HTTP/2 announces the limit, so clients wait. Streams
 	// beyond it are refused.
 	StreamsMax int
+	// EtcdTxnOperationsMax is etcd's --max-txn-ops: it bounds the compares of a transaction on
+	// etcd's port, and the operations of each branch. Default 128. Limits.TxnOperations applies too.
+	EtcdTxnOperationsMax int
 	// RateMax bounds the operations per second of one client, identified by its name on the access
 	// list or else by its address. Default 0, which means no limit. Operations above it get 429 or
 	// RESOURCE_EXHAUSTED. RateBurst is the size of the token bucket; default RateMax.
@@ -189,6 +192,7 @@ func (o Options) WithDefaults() Options {
 	o.ConnectionsMax = cmp.Or(o.ConnectionsMax, 8192)
 	o.AdminConnectionsMax = cmp.Or(o.AdminConnectionsMax, 64)
 	o.StreamsMax = cmp.Or(o.StreamsMax, 1024)
+	o.EtcdTxnOperationsMax = cmp.Or(o.EtcdTxnOperationsMax, 128)
 	o.ReadHeaderTimeout = cmp.Or(o.ReadHeaderTimeout, 5*time.Second)
 	o.BodyTimeout = cmp.Or(o.BodyTimeout, 30*time.Second)
 	o.IdleTimeout = cmp.Or(o.IdleTimeout, 2*time.Minute)
@@ -223,6 +227,7 @@ func ValidateOptions(o *Options) error {
 		{"ConnectionsMax", int64(o.ConnectionsMax), 1},
 		{"AdminConnectionsMax", int64(o.AdminConnectionsMax), 1},
 		{"StreamsMax", int64(o.StreamsMax), 1},
+		{"EtcdTxnOperationsMax", int64(o.EtcdTxnOperationsMax), 1},
 		{"RequestTimeout", int64(o.RequestTimeout), int64(time.Millisecond)},
 		{"ReadHeaderTimeout", int64(o.ReadHeaderTimeout), int64(time.Millisecond)},
 		{"BodyTimeout", int64(o.BodyTimeout), int64(time.Millisecond)},

@@ -42,4 +42,6 @@ type Origin struct {
 	Method    Method
 	Grant     *access.Grant // nil without an access list, and for a caller who is not on it
 	RequestID string        // may be empty, except on HTTP
+	// WaitForLeader becomes Request.WaitForLeader of the operation's writes and read barriers.
+	WaitForLeader bool
 }

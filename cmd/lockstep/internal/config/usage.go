@@ -97,7 +97,9 @@ var settingDocs = map[string]Doc{
 		"fewer if the process may open few files. More replace unused ones, or are closed at once", ""},
 	"server.streams-max": {"concurrent calls and streams of one gRPC connection; 16 times as many on etcd's port",
 		""},
-	"server.watchers-max":   {"watches that this node serves at a time; more are refused", ""},
+	"server.watchers-max": {"watches that this node serves at a time; more are refused", ""},
+	"server.etcd-txn-operations-max": {"etcd's --max-txn-ops: compares, and operations of each branch, in a transaction " +
+		"on etcd's port; kv.txn-operations-max also bounds their sum if it writes", "%s; 0 is 128"},
 	"server.rate-max":       {"operations a second of one client, by its name on the access list or by address; 0 is no bound", ""},
 	"server.rate-burst":     {"operations that one client may send at once within server.rate-max; 0 is as many", ""},
 	"server.header-timeout": {"longest time in which a request's headers may arrive", ""},
