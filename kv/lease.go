@@ -44,7 +44,11 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 		limit = math.MaxInt
 	}
 	for {
-		page := m.leases.keysAfter(id, after, min(leaseKeysPage, limit-len(keys)))
+		var from []byte
+		if after != nil {
+			from = keyAfter(after)
+		}
+		page := m.leases.keysFrom(id, from, min(leaseKeysPage, limit-len(keys)))
 		if keys = append(keys, page...); len(page) < leaseKeysPage || len(keys) == limit {
 			return keys
 		}
@@ -52,10 +56,19 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 	}
 }
 
+// LeaseKeyFrom returns the first key of a lease that is not below from, or nil if there is none.
+// Safe for concurrent use.
+func (m *Machine) LeaseKeyFrom(id uint64, from []byte) []byte {
+	if keys := m.leases.keysFrom(id, from, 1); len(keys) > 0 {
+		return keys[0]
+	}
+	return nil
+}
+
 // leaseKeysPage is the number of keys that LeaseKeys reads while it holds the lease table's lock.
 const leaseKeysPage = 1024
 
-func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byte) {
+func (l *leaseTable) keysFrom(id uint64, from []byte, limit int) (keys [][]byte) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	slot, found := l.slots[id]
@@ -65,8 +78,8 @@ func (l *leaseTable) keysAfter(id uint64, after []byte, limit int) (keys [][]byt
 	k, pages := l.keys[slot], l.cells.load()
 	k.expand() // modifies only the copy k
 	part, at := 0, 0
-	if after != nil {
-		part, at = k.search(pages, keyAfter(after))
+	if from != nil {
+		part, at = k.search(pages, from)
 	}
 	for ; part < len(k.parts); part, at = part+1, 0 {
 		for _, number := range k.parts[part][at:] {

@@ -15,8 +15,8 @@ type authService struct {
 	*service
 }
 
-// Authenticate logs a client in. The password must be a token from the node's access list, and is
-// returned as the auth token for later calls.
+// Authenticate logs a client in. The password must be a token from the node's access list. The
+// response has another token for later calls.
 func (s authService) Authenticate(ctx context.Context, q *pb.AuthenticateRequest) (*pb.AuthenticateResponse, error) {
 	if err := s.node.Admit(ctx, q); err != nil { // guessed passwords count against the rate limit
 		return nil, err

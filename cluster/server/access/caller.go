@@ -4,10 +4,17 @@ package access
 type Credentials struct {
 	Token       string
 	Certificate string // the common name of a verified certificate
+	// AcceptLogin lets Token also be a login token; see List.Login. Only etcd's API sets it.
+	AcceptLogin bool
 }
 
 // Of returns the grant for credentials, or nil if they are not on the list.
 func (l *List) Of(c Credentials) *Grant {
+	if c.AcceptLogin {
+		if g := l.current.Load().lookUpLogin(c.Token); g != nil {
+			return g
+		}
+	}
 	if c.Token != "" {
 		return l.Bearer(c.Token)
 	}

@@ -3,6 +3,7 @@ package access
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -42,17 +43,21 @@ func (r Role) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 
 // Grant holds the permissions of one caller. It is immutable.
 type Grant struct {
-	Name   string
-	role   Role
-	prefix []byte
+	Name     string
+	role     Role
+	prefixes [][]byte // at least one; the empty prefix allows all keys
+	compact  bool
 }
 
-// Allows reports whether the caller's role is `need` or a higher one. It ignores the key prefix to
+// Allows reports whether the caller's role is `need` or a higher one. It ignores the prefixes to
 // which the caller may be restricted.
 func (g *Grant) Allows(need Role) bool { return g.role >= need }
 
-// AllowsKey reports whether the caller's role is `need` or a higher one, and key begins with the
+// AllowsKey reports whether the caller's role is `need` or a higher one, and key begins with a
 // prefix that the caller may use.
 func (g *Grant) AllowsKey(need Role, key []byte) bool {
-	return g.role >= need && bytes.HasPrefix(key, g.prefix)
+	return g.role >= need && slices.ContainsFunc(g.prefixes, func(p []byte) bool { return bytes.HasPrefix(key, p) })
 }
+
+// AllowsCompact reports whether the caller may compact the history, which is that of all keys.
+func (g *Grant) AllowsCompact() bool { return g.compact || g.AllowsKey(Admin, nil) }

@@ -18,6 +18,7 @@ import (
 const (
 	fileBytesMax = 4 << 20
 	entriesMax   = 10_000
+	prefixesMax  = 64 // of one entry
 )
 
 // List is an access list that can be reloaded. Its methods are safe for concurrent use, except that
@@ -36,6 +37,7 @@ type List struct {
 type table struct {
 	tokens       map[digestPrefix][]tokenGrant
 	certificates map[string]*Grant
+	logins       map[loginID]loginGrant
 }
 
 // digestPrefix is the map key for a token's digest. The complete digest is then compared in
@@ -55,21 +57,47 @@ type entry struct {
 	Token       *digest `yaml:"token"`
 	Certificate string  `yaml:"certificate"`
 	Role        Role    `yaml:"role"`
-	// Prefix is a yaml.Node because a string could not distinguish an absent field from one without
-	// a value.
-	Prefix yaml.Node `yaml:"prefix"`
+	// Prefix is one prefix or a list of them. It is a yaml.Node also because a string could not
+	// distinguish an absent field from one without a value.
+	Prefix  yaml.Node `yaml:"prefix"`
+	Compact bool      `yaml:"compact"`
 }
 
-// prefix returns the prefix of the keys that the caller may use.
-func (e *entry) prefix() (p string, err error) {
-	switch {
-	case e.Prefix.IsZero():
-		return "", nil
-	case e.Prefix.ShortTag() == "!!null":
-		return "", errors.New(`its prefix has no value: leave the field out, or write "", to allow all keys`)
+// prefixes returns the prefixes of the keys that the caller may use. The empty prefix allows all
+// keys.
+func (e *entry) prefixes() ([][]byte, error) {
+	var all []string
+	switch e.Prefix.ShortTag() {
+	case "!!null":
+		if !e.Prefix.IsZero() {
+			return nil, errors.New(`its prefix has no value: leave the field out, or write "", to allow all keys`)
+		}
+		all = []string{""}
+	case "!!seq":
+		var items []*string // the decoder would drop an item without a value from a []string
+		if err := e.Prefix.Decode(&items); err != nil {
+			return nil, err
+		}
+		if len(items) == 0 || len(items) > prefixesMax {
+			return nil, fmt.Errorf("it has %d prefixes: list from 1 to %d", len(items), prefixesMax)
+		}
+		for _, p := range items {
+			if p == nil || *p == "" {
+				return nil, errors.New("one of its prefixes is empty: remove that, or the field to allow all keys")
+			}
+			all = append(all, *p)
+		}
+	default:
+		all = make([]string, 1)
+		if err := e.Prefix.Decode(&all[0]); err != nil {
+			return nil, err
+		}
 	}
-	err = e.Prefix.Decode(&p)
-	return p, err
+	prefixes := make([][]byte, len(all))
+	for i, p := range all {
+		prefixes[i] = []byte(p)
+	}
+	return prefixes, nil
 }
 
 // Open loads the access list in a file.
@@ -148,7 +176,8 @@ func parseTable(text []byte) (*table, error) {
 	if len(entries) > entriesMax {
 		return nil, fmt.Errorf("it has %d entries, and %d is the most", len(entries), entriesMax)
 	}
-	t := &table{tokens: map[digestPrefix][]tokenGrant{}, certificates: map[string]*Grant{}}
+	t := &table{tokens: map[digestPrefix][]tokenGrant{}, certificates: map[string]*Grant{},
+		logins: map[loginID]loginGrant{}}
 	for i := range entries {
 		if err := t.add(&entries[i]); err != nil {
 			return nil, fmt.Errorf("entry %d (%q): %w", i+1, entries[i].Name, err)
@@ -158,8 +187,8 @@ func parseTable(text []byte) (*table, error) {
 }
 
 func (t *table) add(e *entry) error {
-	prefix, err := e.prefix()
-	grant := &Grant{Name: e.Name, role: e.Role, prefix: []byte(prefix)}
+	prefixes, err := e.prefixes()
+	grant := &Grant{Name: e.Name, role: e.Role, prefixes: prefixes, compact: e.Compact}
 	switch {
 	case err != nil:
 		return err
@@ -174,6 +203,8 @@ func (t *table) add(e *entry) error {
 	case e.Token != nil:
 		s := digestPrefix(e.Token[:])
 		t.tokens[s] = append(t.tokens[s], tokenGrant{*e.Token, grant})
+		id, key := loginKey(*e.Token)
+		t.logins[id] = loginGrant{key, tokenGrant{*e.Token, grant}}
 	default:
 		t.certificates[e.Certificate] = grant
 	}

@@ -1,7 +1,6 @@
 package access
 
 import (
-	"bytes"
 	"strings"
 	"testing"
 
@@ -30,7 +29,7 @@ func TestNoRangeReachesOutsideOfThePrefix(t *testing.T) {
 	// so that one lies between any two bounds that leave room
 	keys := words(3, "\x00", "\x01", "\x02", "\xfe", "\xff")
 	for _, prefix := range bounds {
-		g := &Grant{role: Read, prefix: []byte(prefix)}
+		g := &Grant{role: Read, prefixes: [][]byte{[]byte(prefix)}}
 		for _, key := range bounds[1:] {
 			for _, end := range bounds {
 				outside := !strings.HasPrefix(key, prefix)
@@ -47,6 +46,6 @@ func TestNoRangeReachesOutsideOfThePrefix(t *testing.T) {
 			}
 		}
 	}
-	require.False(t, (&Grant{role: Read}).AllowsRange(Write, []byte("a"), []byte("b")))
-	require.False(t, (&Grant{role: Read, prefix: bytes.Repeat([]byte{'a'}, 3)}).AllowsRange(Read, []byte{0}, []byte{0}))
+	require.False(t, (&Grant{role: Read, prefixes: [][]byte{nil}}).AllowsRange(Write, []byte("a"), []byte("b")))
+	require.False(t, (&Grant{role: Read, prefixes: [][]byte{[]byte("aaa")}}).AllowsRange(Read, []byte{0}, []byte{0}))
 }

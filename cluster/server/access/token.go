@@ -26,17 +26,18 @@ func NewToken() string {
 	return tokenPrefix + base64.RawURLEncoding.EncodeToString(random)
 }
 
-// Hash returns a token's hash in the form that the access list stores.
+// Hash returns a token's hash in the form that the access list stores. A node accepts no token of
+// more than 256 bytes.
 func Hash(token string) string {
-	d := digestOf(token)
+	d := sha256.Sum256([]byte(token))
 	return hashPrefix + hex.EncodeToString(d[:])
 }
 
 // digest is the SHA-256 of a token.
 type digest [sha256.Size]byte
 
-// digestOf returns the SHA-256 of a token, of which at most the first tokenBytesMax bytes count. It
-// copies the token to the stack, since converting it to bytes would allocate.
+// digestOf returns the SHA-256 of a token of at most tokenBytesMax bytes. It copies the token to
+// the stack, since converting it to bytes would allocate.
 func digestOf(token string) digest {
 	var b [tokenBytesMax]byte
 	return sha256.Sum256(b[:copy(b[:], token)])

@@ -45,8 +45,12 @@ func authorizeMessage(g *access.Grant, k service.Method, message any) *service.F
 	return f
 }
 
-// credentialsOf returns the token and the certificate name of a call.
+// credentialsOf returns the token and the certificate name of a call. The token in "authorization"
+// may lack "Bearer", as it does with etcd's JSON clients.
 func credentialsOf(ctx context.Context) (c access.Credentials) {
+	if call := callOf(ctx); call != nil {
+		c.AcceptLogin = call.transport == service.OverEtcd
+	}
 	if values := metadata.ValueFromIncomingContext(ctx, "authorization"); len(values) > 0 {
 		c.Token = service.BearerToken(values[0])
 	} else if values := metadata.ValueFromIncomingContext(ctx, rpctypes.TokenFieldNameGRPC); len(values) > 0 {

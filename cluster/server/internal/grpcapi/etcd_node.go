@@ -199,15 +199,17 @@ func (n etcdNode) ChangeMember(ctx context.Context, c cluster.MemberChange) erro
 	return n.s.rejectionError(ctx, n.s.Backend.ChangeMember(bounded, c), "")
 }
 
-// Authenticate accepts a token of the access list as the password, and ignores the name.
+// Authenticate accepts a token of the access list as the password, and ignores the name. It returns
+// a login token, since clients log their tokens, and a password need not fit into a header.
 func (n etcdNode) Authenticate(_, password string) (string, error) {
-	switch {
-	case n.s.Access == nil:
+	if n.s.Access == nil {
 		return "", rpctypes.ErrGRPCAuthNotEnabled
-	case n.s.Access.Bearer(password) == nil:
+	}
+	token, ok := n.s.Access.Login(password)
+	if !ok {
 		return "", rpctypes.ErrGRPCAuthFailed
 	}
-	return password, nil
+	return token, nil
 }
 
 func (n etcdNode) Address(node uint64) string {

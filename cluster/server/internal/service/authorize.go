@@ -18,6 +18,8 @@ func Authorize(g *access.Grant, k Method, key []byte) *Failure {
 	switch {
 	case g == nil:
 		return FailUnauthenticated
+	case k == MethodCompact && g.AllowsCompact():
+		return nil
 	case methods[k].flags&allKeys != 0 && !g.AllowsKey(methods[k].role, nil):
 		// only a grant without a prefix allows the nil key
 		return FailPermissionDenied

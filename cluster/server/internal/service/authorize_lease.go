@@ -19,14 +19,15 @@ var failForeignLease = FailPermissionDenied.WithDetail("the lease has keys that 
 // MayUseKeys reports whether a caller has the role need for all keys of a lease, according to the
 // local state machine.
 func (s *Service) MayUseKeys(g *access.Grant, need access.Role, lease uint64) bool {
-	first, last, _ := s.Backend.Machine().LeaseBounds(lease)
-	return s.Access == nil || allowsKeysBetween(g, need, first, last)
-}
-
-// allowsKeysBetween checks only the first and the last key. That is enough because a grant is one
-// prefix, and every key between two keys with that prefix has it too.
-func allowsKeysBetween(g *access.Grant, need access.Role, first, last []byte) bool {
-	return first == nil || g != nil && g.AllowsKey(need, first) && g.AllowsKey(need, last)
+	if s.Access == nil {
+		return true
+	}
+	m := s.Backend.Machine()
+	next := func(from []byte) []byte { return m.LeaseKeyFrom(lease, from) }
+	if g == nil {
+		return next(nil) == nil
+	}
+	return g.AllowsKeys(need, next)
 }
 
 // UsesLease reports whether a command renews, revokes or may attach a key to a lease for which
@@ -60,9 +61,9 @@ func (s *Service) NeedsLeaseCheck(g *access.Grant, c *kv.Command) bool {
 		return false
 	}
 	return UsesLease(c, func(lease uint64) bool {
-		first, last, found := s.Backend.Machine().LeaseBounds(lease)
+		first, _, found := s.Backend.Machine().LeaseBounds(lease)
 		return !found || c.Kind == kv.RevokeLease || first == nil && c.Kind != kv.KeepAlive ||
-			!allowsKeysBetween(g, access.Write, first, last)
+			!s.MayUseKeys(g, access.Write, lease)
 	})
 }
 

@@ -1,0 +1,99 @@
+package host
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+
+	"github.com/lockstepdb/lockstep/cluster/server/access"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// startWithAPIServerEntry starts nodes whose access list has the token "root" for an admin, and
+// "kübe" with what Kubernetes' API server needs.
+func startWithAPIServerEntry(t *testing.T, nodes int) *group {
+	file := filepath.Join(t.TempDir(), "access.yaml")
+	require.NoError(t, os.WriteFile(file, fmt.Appendf(nil, `
+- {name: root, token: %q, role: admin}
+- {name: kube, token: %q, role: write, prefix: [/registry/, compact_rev_key], compact: true}`,
+		access.Hash("root"), access.Hash("kübe")), 0o600))
+	return newGroup(t, nodes, func(c *Config) { c.Server.AccessFile = file }).withEtcd().start()
+}
+
+func (c etcdClient) logIn(t *testing.T, password string) (token string, ctx context.Context) {
+	login, err := c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "any", Password: password})
+	require.NoError(t, err)
+	return login.Token, metadata.AppendToOutgoingContext(t.Context(), rpctypes.TokenFieldNameGRPC, login.Token)
+}
+
+func TestEtcdLoginTokensWorkOnEveryNodeAndOnlyOnEtcdsPort(t *testing.T) {
+	g := startWithAPIServerEntry(t, 2)
+	token, _ := g.leader().etcd().logIn(t, "kübe")
+	other := g.follower()
+	c, read := other.etcd(), &pb.RangeRequest{Key: []byte("/registry/k"), Serializable: true}
+	for _, header := range [][]string{
+		{"token", token}, {"authorization", token}, {"authorization", "Bearer " + token},
+		{"token", "root"}, {"authorization", "root"},
+	} {
+		_, err := c.Range(metadata.AppendToOutgoingContext(t.Context(), header...), read)
+		require.NoError(t, err, header)
+	}
+	_, err := c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "kube", Password: token})
+	require.ErrorIs(t, err, rpctypes.ErrGRPCAuthFailed)
+
+	conn, err := grpc.NewClient(other.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	require.NoError(t, err)
+	defer conn.Close()
+	_, err = kvpb.NewKVClient(conn).Get(metadata.AppendToOutgoingContext(t.Context(), "token", token),
+		&kvpb.GetRequest{Key: read.Key})
+	require.Equal(t, codes.Unauthenticated, status.Code(err))
+	get, err := http.NewRequestWithContext(t.Context(), "GET", "http://"+other.config.HTTPAddress+"/v1/k", nil)
+	require.NoError(t, err)
+	get.Header.Set("Authorization", "Bearer "+token)
+	response, err := http.DefaultClient.Do(get)
+	require.NoError(t, err)
+	response.Body.Close()
+	require.Equal(t, http.StatusUnauthorized, response.StatusCode)
+}
+
+func TestTheAPIServerOfKubernetesIsNoAdmin(t *testing.T) {
+	c := startWithAPIServerEntry(t, 1).leader().etcd()
+	_, kube := c.logIn(t, "kübe")
+	_, root := c.logIn(t, "root")
+	errorOf := func(_ any, err error) error { return err }
+	put := func(ctx context.Context, key string) error {
+		return errorOf(c.Put(ctx, &pb.PutRequest{Key: []byte(key), Lease: 1}))
+	}
+	require.NoError(t, errorOf(c.LeaseGrant(kube, &pb.LeaseGrantRequest{ID: 1, TTL: 600})))
+	require.NoError(t, put(kube, "compact_rev_key"))
+	require.NoError(t, put(kube, "/registry/clusterroles/"+strings.Repeat("x", 1100)))
+	require.NoError(t, put(kube, "/registry/events/a"))
+	require.NoError(t, errorOf(c.Compact(kube, &pb.CompactionRequest{Revision: 3})))
+	require.NoError(t, errorOf(c.Status(kube, &pb.StatusRequest{})))
+
+	require.NoError(t, put(root, "between")) // the lease's first and last key are still allowed
+	for name, err := range map[string]error{
+		"another key":     put(kube, "other"),
+		"a foreign lease": put(kube, "/registry/events/b"),
+		"its revocation":  errorOf(c.LeaseRevoke(kube, &pb.LeaseRevokeRequest{ID: 1})),
+		"a range across": errorOf(c.Range(kube,
+			&pb.RangeRequest{Key: []byte("/registry/"), RangeEnd: []byte("compact_rev_key0")})),
+		"a snapshot": errorOf(receiveAll[pb.SnapshotResponse](c.Snapshot(kube, &pb.SnapshotRequest{}))),
+		"members":    errorOf(c.MemberRemove(kube, &pb.MemberRemoveRequest{ID: 2})),
+	} {
+		require.ErrorIs(t, err, rpctypes.ErrGRPCPermissionDenied, name)
+	}
+}
