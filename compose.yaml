@@ -4,7 +4,9 @@
 #   make image && docker compose up -d      the image is built with this machine's Go
 #   docker compose up -d --build            or within Docker
 #
-# docs/deployment.md says more. Followers name the leader by the addresses in LOCKSTEP_PEERS, which are this machine's: clients in
+# deploy/compose/etcd.yaml adds etcd's API. docs/deployment.md says more.
+#
+# Followers name the leader by the addresses in LOCKSTEP_PEERS, which are this machine's: clients in
 # containers of their own need names that they can reach there.
 
 x-node: &node

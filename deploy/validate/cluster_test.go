@@ -127,7 +127,11 @@ func checkNetwork(t *testing.T, n *networking.NetworkPolicy, set *apps.StatefulS
 			open[port(t, set, p.Port.String())] = len(rule.From) == 0
 		}
 	}
-	require.Equal(t, map[int32]bool{8081: true, 9081: true, 16801: false, 16901: false}, open)
+	want := map[int32]bool{8081: true, 9081: true, 16801: false, 16901: false}
+	if variable(set, "LOCKSTEP_ETCD_ADDRESS") != "" {
+		want[2379] = true
+	}
+	require.Equal(t, want, open)
 }
 
 // checkJoined wants the ids of the nodes that joined where the pods take them from.

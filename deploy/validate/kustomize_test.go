@@ -13,7 +13,12 @@ import (
 
 func kustomize(t *testing.T, dir string) objects {
 	t.Helper()
-	all, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), "../kubernetes/"+dir)
+	return kustomizeAt(t, "../kubernetes/"+dir)
+}
+
+func kustomizeAt(t *testing.T, path string) objects {
+	t.Helper()
+	all, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), path)
 	require.NoError(t, err)
 	text, err := all.AsYaml()
 	require.NoError(t, err)

@@ -11,8 +11,9 @@ joined: 0
 # See docs/deployment.md.
 replaced: {}
 
-# The chart refuses an upgrade that would remove nodes, disable their TLS, or restart nodes while
-# another is down. Its error message gives the number to set here to confirm that one upgrade.
+# The chart refuses an upgrade that would remove nodes, disable their TLS or etcd's API, or restart
+# nodes while another is down. Its error message gives the number to set here to confirm that one
+# upgrade.
 confirm: 0
 
 image:
@@ -31,6 +32,11 @@ settings:
   # tls.key: /secrets/certificates/tls.key
   # tls.ca: /secrets/certificates/ca.crt
   # tls.client-certificates: required
+
+# Serve etcd's API on port 2379 of both services, with the same TLS and access list as HTTP and
+# gRPC.
+etcd:
+  enabled: false
 
 # Secrets to mount, each at /secrets/NAME, for settings that name files, such as certificates.
 secrets: []
@@ -59,6 +65,10 @@ serviceMonitor:
   enabled: false
   interval: 15s
   labels: {} # the labels by which your Prometheus selects these objects
+  # Also scrape etcd's port, as the job etcd-RELEASE, for etcd's own alerts and dashboard.
+  etcd:
+    enabled: false
+    tlsConfig: {} # of the ServiceMonitor's endpoint; required if the nodes use TLS
 prometheusRule:
   enabled: false
   labels: {}

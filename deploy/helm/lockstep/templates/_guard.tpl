@@ -1,9 +1,9 @@
 {{/*
-Fails an upgrade that would remove nodes, disable their TLS, or lose the quorum, unless it is
-confirmed. The usual cause is an upgrade with --set but without --reset-then-reuse-values, which
-discards all values that were set before. The confirmation is the release's revision number, so it
-is valid for one upgrade only. The guard does nothing in `helm template`, where `lookup` finds no
-objects.
+Fails an upgrade that would remove nodes, disable their TLS or etcd's API, or lose the quorum,
+unless it is confirmed. The usual cause is an upgrade with --set but without
+--reset-then-reuse-values, which discards all values that were set before. The confirmation is the
+release's revision number, so it is valid for one upgrade only. The guard does nothing in
+`helm template`, where `lookup` finds no objects.
 */}}
 {{- define "lockstep.guard" -}}
 {{- $name := include "lockstep.name" . -}}
@@ -20,6 +20,11 @@ objects.
     {{- if eq .name "lockstep" -}}
       {{- $image = .image -}}
       {{- range .env -}}{{- $_ := set $env .name (dig "value" "" .) -}}{{- end -}}
+      {{- range .ports -}}
+        {{- if and (eq .name "etcd") (not (include "lockstep.etcd" $)) -}}
+          {{- $problems = append $problems "the nodes serve etcd's API and would no longer" -}}
+        {{- end -}}
+      {{- end -}}
     {{- end -}}
   {{- end -}}
   {{- $then := dict -}}

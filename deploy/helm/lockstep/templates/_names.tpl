@@ -25,6 +25,17 @@ app.kubernetes.io/instance: {{ include "lockstep.name" . }}
 {{ eq (include "lockstep.name" .) "lockstep" | ternary "lockstep" (printf "lockstep-%s" (include "lockstep.name" .)) }}
 {{- end }}
 
+{{/* "true" if the nodes serve etcd's API, otherwise empty. An upgrade from an earlier chart with
+--reuse-values has no value named etcd. */}}
+{{- define "lockstep.etcd" -}}
+{{- if dig "etcd" "enabled" false .Values.AsMap -}}
+{{- if hasKey (.Values.settings | default dict) "etcd-address" -}}
+{{- fail "etcd.enabled sets etcd-address: remove that from settings" -}}
+{{- end -}}
+true
+{{- end -}}
+{{- end }}
+
 {{/* A value as a string. Helm parses numbers in a values file as floats, which would print as 2e+06
 from a million up. */}}
 {{- define "lockstep.text" -}}
@@ -78,4 +89,9 @@ from a million up. */}}
 # The value comes from a ConfigMap, because a change to the pod template would restart all nodes.
 - name: LOCKSTEP_JOINED
   valueFrom: {configMapKeyRef: {name: {{ include "lockstep.name" . }}-nodes, key: joined, optional: true}}
+{{- if include "lockstep.etcd" . }}
+# A member's client URL has this port and the host of its gRPC address, which is the pod's DNS name.
+- name: LOCKSTEP_ETCD_ADDRESS
+  value: 0.0.0.0:2379
+{{- end }}
 {{- end }}

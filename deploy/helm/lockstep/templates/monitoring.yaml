@@ -18,6 +18,20 @@ spec:
       # Each release gets its own job, because the alerts treat a job as one cluster.
       relabelings:
         - {targetLabel: job, replacement: {{ include "lockstep.job" . }}}
+    {{- if dig "etcd" "enabled" false .Values.serviceMonitor }}
+    {{- if not (include "lockstep.etcd" .) }}{{ fail "serviceMonitor.etcd.enabled needs etcd.enabled" }}{{ end }}
+    - port: etcd
+      interval: {{ .Values.serviceMonitor.interval }}
+      {{- if get (.Values.settings | default dict) "tls.certificate" }}
+      scheme: https
+      {{- $tls := dig "etcd" "tlsConfig" dict .Values.serviceMonitor }}
+      {{- if not $tls }}{{ fail "the nodes use TLS: set serviceMonitor.etcd.tlsConfig, as in docs/deployment.md" }}{{ end }}
+      tlsConfig: {{- toYaml $tls | nindent 8 }}
+      {{- end }}
+      # etcd's alerts select the jobs that contain "etcd", and ours those that begin with "lockstep".
+      relabelings:
+        - {targetLabel: job, replacement: etcd-{{ include "lockstep.name" . }}}
+    {{- end }}
 {{- end }}
 {{- if .Values.prometheusRule.enabled }}
 ---

@@ -11,7 +11,7 @@ spec:
     matchLabels: {{- include "lockstep.labels" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: http}, {port: grpc}]
+    - ports: [{port: http}, {port: grpc}{{ if include "lockstep.etcd" . }}, {port: etcd}{{ end }}]
     - ports: [{port: peer}]
       from:
         - podSelector:

@@ -10,6 +10,9 @@ spec:
   ports:
     - {name: http, port: 8081, targetPort: http}
     - {name: grpc, port: 9081, targetPort: grpc}
+    {{- if include "lockstep.etcd" . }}
+    - {name: etcd, port: 2379, targetPort: etcd}
+    {{- end }}
 ---
 # A headless service that gives each node its own DNS name, for peers, for clients that are
 # redirected to the leader, and for Prometheus.
@@ -30,3 +33,6 @@ spec:
     - {name: grpc, port: 9081, targetPort: grpc}
     - {name: peer, port: 16801, targetPort: peer}
     - {name: admin, port: 16901, targetPort: admin}
+    {{- if include "lockstep.etcd" . }}
+    - {name: etcd, port: 2379, targetPort: etcd}
+    {{- end }}

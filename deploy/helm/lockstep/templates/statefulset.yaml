@@ -76,6 +76,9 @@ spec:
             - {name: grpc, containerPort: 9081}
             - {name: peer, containerPort: 16801}
             - {name: admin, containerPort: 16901}
+            {{- if include "lockstep.etcd" . }}
+            - {name: etcd, containerPort: 2379}
+            {{- end }}
           # The probes run `lockstep healthcheck` instead of the kubelet's HTTP probe. The command
           # has the node's settings, so it uses TLS and presents a certificate if the node requires
           # that.
