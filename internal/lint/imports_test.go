@@ -129,7 +129,10 @@ var importRules = []importRule{
 		"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...",
 		"internal/lib/socket", "internal/lib/wire", "kv", "kv/kvpb",
 	}},
-	{"cluster/etcd", true, []string{"cluster", "cluster/outcome", "cluster/watch", "kv", "kv/kvpb"}},
+	{"cluster/internal/lockpb", true, nil},
+	{"cluster/etcd", true, []string{
+		"cluster", "cluster/internal/lockpb", "cluster/outcome", "cluster/watch", "kv", "kv/kvpb",
+	}},
 	{"cluster/server", false, []string{"cluster/server/..."}},
 	{"cluster/server/access", true, []string{"internal/lib/textfile", "kv"}},
 	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
