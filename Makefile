@@ -18,7 +18,7 @@ BUILD   := github.com/lockstepdb/lockstep/cmd/lockstep/internal/build
 LDFLAGS := -X $(BUILD).version=$(VERSION) -X $(BUILD).commit=$(COMMIT)
 
 TOOLS     := $(CURDIR)/bin/tools
-PROTOS    := kv/kvpb bench/driver/kvstorepb
+PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -24,7 +25,8 @@ type maintenanceService struct {
 // use newer features.
 const Version = "3.7.4"
 
-const storageVersion = "3.7.0"
+// MinorVersion is Version as etcd reports that of its cluster and its storage.
+const MinorVersion = "3.7.0"
 
 func memberName(id uint64) string { return "node-" + strconv.FormatUint(id, 10) }
 
@@ -32,7 +34,7 @@ func memberName(id uint64) string { return "node-" + strconv.FormatUint(id, 10) 
 func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*pb.StatusResponse, error) {
 	s.catchUp(ctx)
 	own, size := s.node.Status(), max(1, s.node.Machine().DataBytes()) // clients divide by the size
-	out := &pb.StatusResponse{Header: s.currentHeader(), Version: Version, StorageVersion: storageVersion,
+	out := &pb.StatusResponse{Header: s.currentHeader(), Version: Version, StorageVersion: MinorVersion,
 		Leader: own.Role.Leader, RaftIndex: own.Commit, RaftTerm: own.Role.Term, RaftAppliedIndex: own.Applied,
 		DbSize: size, DbSizeInUse: size, DbSizeQuota: own.DataBytesMax, DowngradeInfo: &pb.DowngradeInfo{}}
 	for i := range own.Membership.Members {
@@ -47,15 +49,17 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 	return out, nil
 }
 
-// alarms returns NOSPACE while puts are refused because the disk or the data limit is full. Unlike
-// in etcd, the alarm clears by itself.
-func (s *service) alarms() []*pb.AlarmMember {
-	own := s.node.Status()
-	m := s.node.Machine()
+// HasNoSpace reports whether a node has the alarm NOSPACE: puts are refused because the disk or the
+// data limit is full. Unlike in etcd, the alarm clears by itself.
+func HasNoSpace(own *cluster.Status, m *kv.Machine) bool {
 	// Raise the alarm a little below the data limit. The data never reaches the limit itself, since
 	// the put that would exceed it is refused.
 	margin := min(int64(m.ValueBytesMax()), own.DataBytesMax/16)
-	if own.DiskLow || own.DataBytesMax > 0 && m.DataBytes()+margin >= own.DataBytesMax {
+	return own.DiskLow || own.DataBytesMax > 0 && m.DataBytes()+margin >= own.DataBytesMax
+}
+
+func (s *service) alarms() []*pb.AlarmMember {
+	if own := s.node.Status(); HasNoSpace(&own, s.node.Machine()) {
 		return []*pb.AlarmMember{{MemberID: own.ID, Alarm: pb.AlarmType_NOSPACE}}
 	}
 	return nil

@@ -39,8 +39,11 @@ func (p *Page) Split(bytesMax int) []*Page {
 	return append(parts, &Page{more: p.more, count: p.count})
 }
 
-// message converts the page to a protobuf message, for use inside a transaction's response.
-func (p *Page) message() *pb.RangeResponse {
+// Message converts the page to a protobuf message. Like Append, it drops the keys of a part.
+func (p *Page) Message() *pb.RangeResponse {
+	if p.part {
+		defer clear(p.items)
+	}
 	return &pb.RangeResponse{Header: p.header, Kvs: keyValues(p.items), Count: int64(p.count), More: p.more}
 }
 

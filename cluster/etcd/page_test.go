@@ -31,9 +31,9 @@ func TestAPageIsEncodedAsByProtobuf(t *testing.T) {
 				},
 			})
 		}
-		var message proto.Message = p.message()
+		var message proto.Message = p.Message()
 		if p.streamed {
-			message = &pb.RangeStreamResponse{RangeResponse: p.message()}
+			message = &pb.RangeStreamResponse{RangeResponse: p.Message()}
 		}
 		want, err := proto.Marshal(message)
 		require.NoError(t, err)

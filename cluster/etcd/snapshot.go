@@ -22,7 +22,7 @@ func (s maintenanceService) Snapshot(
 		hash.Write(blob)
 		remaining -= min(remaining, uint64(len(blob)))
 		return stream.Send(&pb.SnapshotResponse{
-			Header: s.currentHeader(), RemainingBytes: remaining, Blob: blob, Version: storageVersion,
+			Header: s.currentHeader(), RemainingBytes: remaining, Blob: blob, Version: MinorVersion,
 		})
 	}
 	err := s.node.Backup(stream.Context(), func(part []byte, total uint64) error {

@@ -173,7 +173,7 @@ func (o *responseBuilder) txn(q *pb.TxnRequest, t *kv.TxnResponse) *pb.TxnRespon
 func (o *responseBuilder) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 	switch q := q.Request.(type) {
 	case *pb.RequestOp_RequestRange:
-		response := pageOf(q.RequestRange, r.Range).message()
+		response := pageOf(q.RequestRange, r.Range).Message()
 		response.Header = o.header()
 		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponseRange{ResponseRange: response}}
 	case *pb.RequestOp_RequestPut:

@@ -13,8 +13,10 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/etcdhttp"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/portmux"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"google.golang.org/grpc"
 )
@@ -28,7 +30,11 @@ type Server struct {
 	http  *http.Server
 	admin *http.Server
 	grpc  *grpc.Server // created by Start, since its constructor starts goroutines
-	etcd  *grpc.Server // the same for etcd's API; nil if that is not served
+
+	// These are nil unless etcd's API is served.
+	etcdPort *portmux.Mux
+	etcd     *grpc.Server
+	etcdHTTP *http.Server
 
 	stopOnce sync.Once
 	serving  sync.WaitGroup // the goroutines that accept connections
@@ -67,7 +73,7 @@ func New(o Options) (*Server, error) {
 	}
 	return &Server{
 		service: core, httpAPI: httpAPI, grpcAPI: grpcapi.New(core),
-		http: httpAPI.NewPublicServer(), admin: httpAPI.NewAdminServer(), failed: make(chan error, 4),
+		http: httpAPI.NewPublicServer(), admin: httpAPI.NewAdminServer(), failed: make(chan error, 6),
 	}, nil
 }
 
@@ -98,9 +104,12 @@ func (s *Server) Start(l Listeners) error {
 	grpcListener := s.limitConnections("grpc", l.GRPC, o.ConnectionsMax, o.BodyTimeout)
 	s.grpc = s.grpcAPI.NewNativeServer()
 	if l.Etcd != nil {
-		etcdListener := s.limitConnections("etcd", l.Etcd, o.ConnectionsMax, o.BodyTimeout)
-		s.etcd = s.grpcAPI.NewEtcdServer()
-		s.serve("etcd", func() error { return s.grpcAPI.ServeEtcd(s.etcd, etcdListener) })
+		port := portmux.New(s.limitConnections("etcd", l.Etcd, o.ConnectionsMax, o.BodyTimeout), o.TLS,
+			o.ReadHeaderTimeout)
+		s.etcdPort, s.etcd, s.etcdHTTP = port, s.grpcAPI.NewEtcdServer(), etcdhttp.NewServer(s.grpcAPI)
+		s.serve("etcd", port.Serve)
+		s.serve("etcd", func() error { return s.grpcAPI.ServeEtcd(s.etcd, port.GRPC) })
+		s.serve("etcd", func() error { return s.etcdHTTP.Serve(port.HTTP) })
 	}
 	s.serve("http", func() error { return s.http.Serve(httpListener) })
 	s.serve("grpc", func() error { return s.grpc.Serve(grpcListener) })
@@ -155,7 +164,11 @@ func (s *Server) Stop(ctx context.Context) error {
 	s.stopOnce.Do(s.service.Drain)
 	var stopping sync.WaitGroup
 	stopping.Go(func() { stopGRPC(ctx, s.grpc) })
-	stopping.Go(func() { stopGRPC(ctx, s.etcd) })
+	if s.etcdPort != nil {
+		s.etcdPort.Close()
+		stopping.Go(func() { stopGRPC(ctx, s.etcd) })
+		stopping.Go(func() { stopHTTP(ctx, s.etcdHTTP) }) // its error is that of ctx
+	}
 	err := stopHTTP(ctx, s.http)
 	stopping.Wait()
 	adminErr := stopHTTP(ctx, s.admin)

@@ -3,7 +3,6 @@ package admission
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"net"
 	"net/http"
@@ -122,6 +121,8 @@ type Connection struct {
 
 	activeRequests atomic.Int64 // complete requests without a response, and streams in use
 	idleSince      atomic.Int64 // when the last request ended, in Unix nanoseconds
+
+	writer atomic.Pointer[Claim] // gets the progress of writes, during Transfer.WriteChunk
 }
 
 // BeginRequest records that a request has arrived completely. The connection is not idle until
@@ -141,8 +142,8 @@ type connectionKey struct{}
 
 // WithConnection is the ConnContext of an http.Server on a Listener. It makes ConnectionOf work.
 func WithConnection(ctx context.Context, c net.Conn) context.Context {
-	if secured, ok := c.(*tls.Conn); ok {
-		c = secured.NetConn()
+	if wrapper, ok := c.(interface{ NetConn() net.Conn }); ok { // such as *tls.Conn
+		c = wrapper.NetConn()
 	}
 	return context.WithValue(ctx, connectionKey{}, c)
 }
@@ -163,7 +164,22 @@ var noConnection Connection
 const writeTicks = 4
 
 // Write fails if the client takes no byte for Listener.WriteTimeout.
-func (c *Connection) Write(b []byte) (int, error) {
+func (c *Connection) Write(b []byte) (written int, err error) {
+	claim := c.writer.Load()
+	if claim == nil {
+		return c.write(b)
+	}
+	for n := 0; err == nil && written < len(b); written += n {
+		if !claim.Progress(0, 0, true) {
+			return written, os.ErrDeadlineExceeded
+		}
+		n, err = c.write(b[written:min(len(b), written+writeBytesMax)])
+		claim.Progress(n, 0, true)
+	}
+	return written, err
+}
+
+func (c *Connection) write(b []byte) (int, error) {
 	tick := c.listener.WriteTimeout / writeTicks
 	if tick == 0 {
 		return c.Conn.Write(b)

@@ -28,7 +28,8 @@ import (
 type callState struct {
 	context.Context
 	s         *Server
-	conn      *frameConn
+	conn      *frameConn   // nil if the call came through the gateway
+	gateway   *GatewayCall // nil unless it did
 	stream    uint32
 	method    service.Method
 	transport service.Transport // OverGRPC or OverEtcd

@@ -73,8 +73,7 @@ func (c *callState) decode(b []byte, message protobuf.Message) error {
 	case size > s.MessageBytesMax:
 		return status.Errorf(codes.ResourceExhausted,
 			"the message has %d bytes after decompression, and may have %d", size, s.MessageBytesMax)
-	case c.method.IsLongLived() && c.method != service.MethodPipeline && c.method != service.MethodCampaign &&
-		size > s.streamMessageBytesMax():
+	case c.hasShortMessages() && size > s.streamMessageBytesMax():
 		return s.fail(c, service.Invalid(messageTooLong(s.streamMessageBytesMax())))
 	}
 	most := decodedBytesMax
@@ -126,6 +125,11 @@ func (c *callState) reserveDecoded(bytes int) error {
 		return c.s.failOrContext(c, service.BudgetFull(c.s.Arriving))
 	}
 	return nil
+}
+
+// hasShortMessages reports whether streamMessageBytesMax bounds the call's messages.
+func (c *callState) hasShortMessages() bool {
+	return c.method.IsLongLived() && c.method != service.MethodPipeline && c.method != service.MethodCampaign
 }
 
 // streamMessageBytesMax returns the size limit of a request on a long-lived stream other than a

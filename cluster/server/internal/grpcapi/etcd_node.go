@@ -87,7 +87,7 @@ func (n etcdNode) Range(r *kv.Range) (kv.RangeResult, error) {
 }
 
 func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
-	c, bytes := callOf(ctx), int64(keys)*pageKeyBytes+2*pooledBytesMax
+	c, bytes := callOf(ctx), int64(keys)*PageKeyBytes+2*pooledBytesMax
 	// it reads many keys at once only if the store has no history
 	if c.method == service.MethodList {
 		bytes = n.s.LookupBytes(keys)
@@ -101,7 +101,7 @@ func (n etcdNode) ReserveKeys(ctx context.Context, keys int) error {
 // ReserveEvents waits without a timeout, since a refused watcher would only reconnect and ask for
 // the same events.
 func (n etcdNode) ReserveEvents(ctx context.Context, bytes int) (release func()) {
-	claim := &callOf(ctx).sender().claim
+	claim := callOf(ctx).leaving()
 	if !claim.Pin(ctx, int64(bytes), 0) {
 		return nil
 	}

@@ -23,12 +23,12 @@ func (s *Server) NewEtcdServer() *grpc.Server {
 			name, _ := grpc.MethodFromServerStream(stream)
 			return etcd.Unimplemented(name)
 		}))
-	etcd.Register(g, etcdNode{s}, s.Cluster, func(d *grpc.ServiceDesc) *grpc.ServiceDesc {
-		out := s.withAuth(d)
-		out.Methods = slices.DeleteFunc(out.Methods, func(m grpc.MethodDesc) bool {
+	etcd.Register(gatewayRegistrar{s, g}, etcdNode{s}, s.Cluster, func(d *grpc.ServiceDesc) *grpc.ServiceDesc {
+		served := *d
+		served.Methods = slices.DeleteFunc(slices.Clone(d.Methods), func(m grpc.MethodDesc) bool {
 			return service.MethodOf("/"+d.ServiceName+"/"+m.MethodName) == service.MethodOther
 		})
-		return out
+		return &served
 	})
 	g.RegisterService(s.withAuth(&healthpb.Health_ServiceDesc), healthService{s: s})
 	s.AddEtcdMetrics(g)
@@ -48,5 +48,6 @@ func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
 		}
 	}
 	s.readiness.unsubscribe()
+	s.wasReady.Store(!s.IsDraining())
 	return g.Serve(l) // after Stop, Serve only closes the listener
 }

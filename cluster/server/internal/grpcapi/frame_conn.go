@@ -2,6 +2,7 @@ package grpcapi
 
 import (
 	"bufio"
+	"crypto/tls"
 	"encoding/binary"
 	"errors"
 	"net"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/portmux"
 	"golang.org/x/net/http2"
 	"google.golang.org/grpc/credentials"
 )
@@ -101,9 +103,18 @@ type frameAuthInfo struct {
 	conn *frameConn
 }
 
-func (c frameCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	conn, info, err := c.TransportCredentials.ServerHandshake(raw)
-	if err != nil {
+// authInfoOf returns gRPC's form of a connection's state of TLS, which is nil without TLS.
+func authInfoOf(state *tls.ConnectionState) credentials.AuthInfo {
+	if state == nil {
+		return nil
+	}
+	return credentials.TLSInfo{State: *state}
+}
+
+func (c frameCredentials) ServerHandshake(raw net.Conn) (conn net.Conn, info credentials.AuthInfo, err error) {
+	if shared, ok := raw.(*portmux.Conn); ok { // etcd's port has ended TLS already
+		conn, info, raw = shared, authInfoOf(shared.TLS), shared.NetConn()
+	} else if conn, info, err = c.TransportCredentials.ServerHandshake(raw); err != nil {
 		return nil, nil, err
 	}
 	f := &frameConn{

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// interceptUnary wraps every unary handler, after its message has been received. It authorizes the
-// message's keys, records metrics and the debug log, and turns a panic into INTERNAL.
+// interceptUnary wraps every unary handler, after its message has been received. It records metrics
+// and the debug log, and turns a panic into INTERNAL.
 func (s *Server) interceptUnary(
 	ctx context.Context, q any, info *grpc.UnaryServerInfo, handle grpc.UnaryHandler,
 ) (r any, err error) {
@@ -31,19 +31,26 @@ func (s *Server) interceptUnary(
 		err = c.conclude(start, err)
 		c.conn.client.EndRequest()
 	}()
-	if err := s.authorizeKeys(ctx, q); err != nil {
-		return nil, err
-	}
-	if c.transport == service.OverEtcd {
-		if err := s.checkLeader(c); err != nil {
-			return nil, err
-		}
-	}
-	if r, err = handle(ctx, q); err != nil {
+	if r, err = s.handleUnary(ctx, q, info, handle); err != nil {
 		return nil, err
 	}
 	c.claim.Close() // free the request's memory before the response waits for its own
 	return c.prepareResponse(r)
+}
+
+// handleUnary runs a unary handler, if the caller may use the keys of its message.
+func (s *Server) handleUnary(
+	ctx context.Context, q any, _ *grpc.UnaryServerInfo, handle grpc.UnaryHandler,
+) (any, error) {
+	if err := s.authorizeKeys(ctx, q); err != nil {
+		return nil, err
+	}
+	if c := callOf(ctx); c.transport == service.OverEtcd {
+		if err := s.checkLeader(c); err != nil {
+			return nil, err
+		}
+	}
+	return handle(ctx, q)
 }
 
 // panicError logs a panic and returns the error for the client. The call may have taken effect.
@@ -80,18 +87,14 @@ func (s *Server) interceptStream(
 ) (err error) {
 	start, ctx := time.Now(), stream.Context()
 	c := callOf(ctx)
-	// Watches and etcd's long-lived streams end when their context does. Pipelines and
-	// superviseStream end when c.refused is closed.
-	withContext := c.method == service.MethodWatch || c.mayPause() && c.transport == service.OverEtcd
-	if err = c.beginHandler(ctx, !withContext); err == nil {
+	if c.gateway != nil { // Invoke does the rest
+		return s.handleStream(impl, stream, handle)
+	}
+	if err = c.beginHandler(ctx, !c.endsWithContext()); err == nil {
 		c.sender() // create it now, since the handler may send from any goroutine
 		counted := &budgetedStream{ServerStream: stream, call: c}
 		defer counted.end()
-		if withContext || c.mayPause() { // these handlers end by themselves when the server stops
-			err = s.handleWithRecovery(impl, counted, handle)
-		} else {
-			err = s.superviseStream(impl, counted, handle)
-		}
+		err = s.handleStream(impl, counted, handle)
 	}
 	err = cmp.Or(c.finishReceiving(), err)
 	c.claim.Close()
@@ -99,13 +102,30 @@ func (s *Server) interceptStream(
 	return c.conclude(start, err)
 }
 
+// endsWithContext reports whether the stream's handler ends when its context does, as those of
+// watches and of etcd's long-lived streams do. Pipelines and superviseStream end when c.refused is
+// closed.
+func (c *callState) endsWithContext() bool {
+	return c.method == service.MethodWatch || c.mayPause() && c.transport == service.OverEtcd
+}
+
+// handleStream runs a stream's handler until it returns, or the server stops.
+func (s *Server) handleStream(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) error {
+	if c := callOf(stream.Context()); c.endsWithContext() || c.mayPause() { // these end by themselves
+		return s.handleWithRecovery(impl, stream, handle)
+	}
+	return s.superviseStream(impl, stream, handle)
+}
+
 // superviseStream runs a handler that would otherwise continue for as long as its client wishes,
 // and ends the stream in three cases:
 //   - The server stops. A watch of health is exempt, since it reports the stop and then ends.
 //   - The client leaves a message unfinished for too long.
 //   - The caller loses the required role.
-func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.StreamHandler) error {
-	k, ctx := stream.call.method, stream.Context()
+func (s *Server) superviseStream(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) error {
+	ctx := stream.Context()
+	c := callOf(ctx)
+	k := c.method
 	ended := make(chan error, 1)
 	go func() { ended <- s.handleWithRecovery(impl, stream, handle) }()
 	draining := s.Draining
@@ -123,11 +143,11 @@ func (s *Server) superviseStream(impl any, stream *budgetedStream, handle grpc.S
 			return err
 		case <-draining:
 			return statusError(service.FailStopping, nil)
-		case <-stream.call.refused:
+		case <-c.refused:
 			return errRefused
 		case <-reauthorize.C:
 			if f := service.Authorize(caller.Grant(), k, nil); f != nil {
-				return s.deny(stream.call, caller.Grant(), f.WithDetail("the access list has changed"))
+				return s.deny(c, caller.Grant(), f.WithDetail("the access list has changed"))
 			}
 		}
 	}

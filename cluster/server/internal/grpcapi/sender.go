@@ -37,9 +37,9 @@ type sender struct {
 	pageRevision uint64
 }
 
-// pageKeyBytes is the memory that a range of etcd's API needs for each key: a kv.KeyValue, and its
+// PageKeyBytes is the memory that a range of etcd's API needs for each key: a kv.KeyValue, and its
 // share of a lazyBuffer.
-const pageKeyBytes = 128
+const PageKeyBytes = 128
 
 // unclaimedBytesMax is how many unsent bytes of small messages a stream may have outside the
 // budget. It is below the 64 KiB at which gRPC blocks a send, so a send blocks only when the budget
@@ -103,9 +103,17 @@ func (s *sender) countSent(bytes int) {
 	}
 }
 
+// leaving returns the call's claim on the budget for responses.
+func (c *callState) leaving() *admission.Claim {
+	if c.gateway != nil {
+		return c.gateway.Leaving
+	}
+	return &c.sender().claim
+}
+
 // pin reserves bytes of the budget for responses until the call ends. It returns false if they are
 // not granted within Options.RequestTimeout.
-func (c *callState) pin(bytes int64) bool { return c.sender().claim.Pin(c, bytes, c.s.RequestTimeout) }
+func (c *callState) pin(bytes int64) bool { return c.leaving().Pin(c, bytes, c.s.RequestTimeout) }
 
 // finishSending is called when the handler returns. From then on the client can be evicted for
 // reading the unsent rest too slowly, so that a client that does not read can't keep the stream
@@ -185,7 +193,7 @@ func (s *sender) encode(message any, size int) (encoded mem.BufferSlice, err err
 		var keys, largest int
 		keys, revision = page.Retains()
 		encoded, largest = encodeLazily(page)
-		pageBytes = int64(keys*pageKeyBytes + min(size, 2*largest)) // a frame may span two parts
+		pageBytes = int64(keys*PageKeyBytes + min(size, 2*largest)) // a frame may span two parts
 		memory.Own = pageBytes
 	}
 	if !c.method.IsLongLived() {

@@ -1,6 +1,7 @@
 package grpcapi
 
 import (
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -17,11 +18,15 @@ import (
 type Server struct {
 	*service.Service
 	readiness readinessMonitor
+
+	// For Invoke.
+	etcdHandlers map[string]func(gatewayStream) error // by full method name
+	wasReady     atomic.Bool                          // ServeEtcd has begun to accept connections
 }
 
 // New returns the gRPC APIs of a service.
 func New(core *service.Service) *Server {
-	s := &Server{Service: core}
+	s := &Server{Service: core, etcdHandlers: map[string]func(gatewayStream) error{}}
 	s.readiness.isReady = func() bool { return s.UnreadyReason() == "" }
 	return s
 }

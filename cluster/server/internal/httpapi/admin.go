@@ -154,16 +154,15 @@ func (s *Server) guardAdmin(admin http.Handler) http.Handler {
 			return
 		}
 		until := time.Now().Add(s.BodyTimeout)
-		setReadDeadline(w, until)
-		enableEarlyResponse(w)
+		admission.SetReadDeadline(w, until)
+		admission.RespondBeforeBody(w, r)
 		w.Header().Set("Connection", "close")
 		s.serveAdmin(w, r, admin)
-		drainBody(w, r, until)
+		admission.DrainBody(w, r, until)
 	})
 }
 
-// serveAdmin refuses DNS rebinding and cross-origin requests (see cross_origin.go), and passes
-// other requests to admin.
+// serveAdmin refuses DNS rebinding and cross-origin requests, and passes other requests to admin.
 func (s *Server) serveAdmin(w http.ResponseWriter, r *http.Request, admin http.Handler) {
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	switch {
@@ -171,7 +170,7 @@ func (s *Server) serveAdmin(w http.ResponseWriter, r *http.Request, admin http.H
 		http.Error(w,
 			fmt.Sprintf("%q is none of this address's names: use 127.0.0.1 or localhost, or name the host in admin-address",
 				r.Host), http.StatusForbidden)
-	case !s.isOriginAllowed(r):
+	case !s.IsOriginAllowed(r):
 		http.Error(w, "a web page sent this, and its origin is not in server.cors-origins", http.StatusForbidden)
 	default:
 		admin.ServeHTTP(w, r)

@@ -48,11 +48,11 @@ type exchange struct {
 	// connection is nil until the request has been received completely. From then on the connection
 	// counts as busy.
 	connection    *admission.Connection
-	isEventStream bool      // the request is for a watch as server-sent events
-	status        int       // 0 until the response's header is written
-	bytesIn       int       // bytes of keys and values, for metrics
-	bytesOut      int       // bytes of values, for metrics
-	download      *transfer // nil until the response needs a part of the budget
+	isEventStream bool                // the request is for a watch as server-sent events
+	status        int                 // 0 until the response's header is written
+	bytesIn       int                 // bytes of keys and values, for metrics
+	bytesOut      int                 // bytes of values, for metrics
+	download      *admission.Transfer // nil until the response needs a part of the budget
 }
 
 // serveHTTP serves one request of the public address. It uses no http.ServeMux, which would clean
@@ -109,7 +109,7 @@ func (x *exchange) finish() {
 	if x.connection != nil {
 		x.connection.EndRequest()
 	} else if !abort {
-		abort = !drainBody(x.w, x.r, x.start.Add(x.s.BodyTimeout))
+		abort = !admission.DrainBody(x.w, x.r, x.start.Add(x.s.BodyTimeout))
 	}
 	if abort {
 		panic(http.ErrAbortHandler)
@@ -135,7 +135,7 @@ func (x *exchange) writeHeader(status int) {
 	x.status = status
 	x.extendWriteDeadline()
 	if x.hasUnreadBody() {
-		x.respondBeforeBody()
+		admission.RespondBeforeBody(x.w, x.r)
 	}
 	x.w.WriteHeader(status)
 }

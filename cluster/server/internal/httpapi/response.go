@@ -2,47 +2,16 @@ package httpapi
 
 import (
 	"net/http"
-	"slices"
-	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// writeBytesMax is how much of a response is written at a time, and so how often its progress is
-// seen.
-const writeBytesMax = 64 << 10
-
-// transfer is a request's body or a response, with its claim on a budget. While the claim is timed
-// the socket has no deadline: that would also count the time in which the node itself is paused.
-type transfer struct {
-	admission.Claim
-	setDeadline func(time.Time) error // of the transfer's direction
-	stalled     atomic.Bool           // the client was evicted for Options.BodyTimeout
-}
-
-// Evict interrupts the transfer by a deadline in the past. HTTP/1.1 can end a request or response
-// only with its connection.
-func (t *transfer) Evict(stalled, again bool) {
-	if !again {
-		t.stalled.Store(stalled)
-	}
-	t.setDeadline(time.Unix(1, 0))
-}
-
-// newTransfer returns a transfer on the budget b. setDeadline sets the read deadline for a request,
-// and the write deadline for a response.
-func (x *exchange) newTransfer(b *admission.Budget, setDeadline func(time.Time) error) *transfer {
-	t := &transfer{setDeadline: setDeadline}
-	t.Init(b, t, admission.ConnectionOf(x.r))
-	return t
-}
-
 // claim returns the response's claim, which it creates at the first call.
-func (x *exchange) claim() *transfer {
+func (x *exchange) claim() *admission.Transfer {
 	if x.download == nil {
-		x.download = x.newTransfer(x.s.Leaving, http.NewResponseController(x.w).SetWriteDeadline)
+		x.download = admission.NewDownload(x.s.Leaving, x.w, x.r)
 	}
 	return x.download
 }
@@ -70,17 +39,8 @@ func (x *exchange) send(b []byte) bool {
 	}
 	t := x.claim()
 	defer t.Release(0)
-	t.setDeadline(time.Time{}) // this may undo an eviction, which Progress then reports
-	written := 0
-	for chunk := range slices.Chunk(b, writeBytesMax) {
-		if !t.Progress(written, 0, true) {
-			t.setDeadline(time.Unix(1, 0))
-			return false
-		}
-		if _, err := x.w.Write(chunk); err != nil {
-			return false
-		}
-		written = len(chunk)
+	if !t.Write(x.w, b) {
+		return false
 	}
 	defer x.extendWriteDeadline() // for what net/http writes after the handler
 	return x.Method != service.MethodWatch || http.NewResponseController(x.w).Flush() == nil

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"strings"
 
@@ -86,7 +87,8 @@ func (x *exchange) dispatch() {
 		x.writeProblem(problemHeaders, fmt.Sprintf("A request has at most %d headers.", x.s.HeadersMax))
 		return
 	}
-	if x.handleCORS() {
+	if x.s.AddCORSHeaders(x.w.Header(), x.r) {
+		x.writeHeader(http.StatusNoContent)
 		return
 	}
 	if detail := x.explainIgnoredHeader(); detail != "" {

@@ -27,7 +27,7 @@ type Call struct {
 
 	// Upload is the reservation of a large HTTP body, or nil. It lasts until Release, so that the
 	// node gets no more large writes at a time than it accepts.
-	Upload *admission.Claim
+	Upload *admission.Transfer
 }
 
 // The states of a call. It leaves callWaiting once, by compare-and-swap, which decides who releases

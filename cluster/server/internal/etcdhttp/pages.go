@@ -1,0 +1,136 @@
+package etcdhttp
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+)
+
+// newPages returns the handlers of all paths outside the gateway. As in etcd, they need no token.
+func (s *server) newPages() *http.ServeMux {
+	mux := http.NewServeMux()
+	mux.Handle("GET /metrics", s.EtcdMetricsHandler())
+	mux.HandleFunc("GET /version", serveVersion)
+	mux.HandleFunc("GET /health", s.serveHealth)
+	serializable, linearizable := check{"serializable_read", s.whyNoLocalRead}, check{"linearizable_read", s.whyNoRead}
+	// A node that is loading a snapshot has no local state, and is alive.
+	handleChecks(mux, "/livez", check{serializable.name, func(context.Context) string { return "" }})
+	handleChecks(mux, "/readyz", serializable, linearizable)
+	return mux
+}
+
+func (x *exchange) servePage() {
+	if _, pattern := x.s.pages.Handler(x.r); pattern == "" {
+		x.refuse(http.StatusNotFound, "Not Found: etcd's port serves POST below /v3/, "+
+			"and GET of /version, /health, /livez, /readyz and /metrics")
+		return
+	}
+	if !x.isReceived {
+		admission.RespondBeforeBody(x.w, x.r)
+	}
+	x.limitWriteTime()
+	x.s.pages.ServeHTTP(x.w, x.r)
+}
+
+func writeJSON(w http.ResponseWriter, httpStatus int, document any) {
+	body, _ := json.Marshal(document) // strings always have an encoding
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(httpStatus)
+	w.Write(body)
+}
+
+func serveVersion(w http.ResponseWriter, _ *http.Request) {
+	writeJSON(w, http.StatusOK, struct {
+		Server  string `json:"etcdserver"`
+		Cluster string `json:"etcdcluster"`
+		Storage string `json:"storage"`
+	}{etcd.Version, etcd.MinorVersion, etcd.MinorVersion})
+}
+
+// serveHealth reports, with etcd's reasons, whether the node has no alarm and serves a read.
+func (s *server) serveHealth(w http.ResponseWriter, r *http.Request) {
+	query, own, reason := r.URL.Query(), s.Backend.Status(), ""
+	whyNoRead, needsLeader := s.whyNoRead, true
+	if query.Get("serializable") == "true" {
+		whyNoRead, needsLeader = s.whyNoLocalRead, false
+	}
+	if etcd.HasNoSpace(&own, s.Backend.Machine()) && !slices.Contains(query["exclude"], "NOSPACE") {
+		reason = "ALARM NOSPACE"
+	} else if needsLeader && own.Role.Leader == 0 {
+		reason = "RAFT NO LEADER"
+	} else if why := whyNoRead(r.Context()); why != "" {
+		reason = "RANGE ERROR:" + why
+	}
+	httpStatus := http.StatusOK
+	if reason != "" {
+		httpStatus = http.StatusServiceUnavailable
+	}
+	writeJSON(w, httpStatus, map[string]string{"health": fmt.Sprint(reason == ""), "reason": reason})
+}
+
+// whyNoLocalRead returns why the node's own state can't be read, or "" if it can.
+func (s *server) whyNoLocalRead(context.Context) string {
+	if _, _, _, f := s.Get([]byte{0}); f != nil {
+		return f.Title
+	}
+	return ""
+}
+
+// whyNoRead returns why the node serves no linearizable read, or "" if it has just served one.
+func (s *server) whyNoRead(ctx context.Context) string {
+	if why := s.UnreadyReason(); why != "" {
+		return why
+	}
+	if _, f := s.ReadBarrier(ctx, service.MethodGet); f != nil {
+		return f.Title
+	}
+	return ""
+}
+
+// check is a part of a probe. run returns why it fails, or "".
+type check struct {
+	name string
+	run  func(context.Context) string
+}
+
+// handleChecks serves a probe in the form of Kubernetes' components: all checks at path, and each
+// alone below it. The query may have "verbose", and "exclude" with the name of a check.
+func handleChecks(mux *http.ServeMux, path string, all ...check) {
+	handle := func(path string, checks ...check) {
+		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
+			var report strings.Builder
+			query, passed := r.URL.Query(), true
+			for _, c := range checks {
+				if slices.Contains(query["exclude"], c.name) {
+					continue
+				}
+				if why := c.run(r.Context()); why != "" {
+					passed = false
+					fmt.Fprintf(&report, "[-]%s failed: %s\n", c.name, why)
+				} else {
+					fmt.Fprintf(&report, "[+]%s ok\n", c.name)
+				}
+			}
+			switch {
+			case !passed:
+				http.Error(w, report.String(), http.StatusServiceUnavailable)
+			case query.Has("verbose"):
+				io.WriteString(w, report.String()+"ok\n")
+			default:
+				io.WriteString(w, "ok\n")
+			}
+		})
+	}
+	handle(path, all...)
+	for _, c := range all {
+		handle(path+"/"+c.name, c)
+	}
+}

@@ -1,0 +1,96 @@
+package etcdhttp
+
+import (
+	"context"
+	"encoding/base64"
+	"net/http"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
+	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+)
+
+// errNotSent ends a call whose client is gone or evicted.
+var errNotSent = status.Error(codes.Canceled, "the client does not read the response")
+
+// Send implements grpcapi.GatewayMessages.
+func (x *exchange) Send(ctx context.Context, message any, size int) (err error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.isEnded || x.isBroken {
+		return errNotSent
+	}
+	defer x.download.Release(0)
+	if x.route.sendsStream {
+		err = x.sendResult(ctx, message.(proto.Message), size)
+	} else {
+		err = x.sendResponse(ctx, message, size)
+	}
+	x.isBroken = err == errNotSent
+	return err
+}
+
+// eventBytesMax bounds the names, numbers and punctuation of an event in JSON, and those of the
+// rest of a stream's message.
+const eventBytesMax = 400
+
+// sendResult sends a message of a stream as a line. That must be a single chunk of HTTP/1.1, since
+// some clients, such as etcd3gw, parse each chunk.
+func (x *exchange) sendResult(ctx context.Context, message proto.Message, size int) error {
+	watch, _ := message.(*pb.WatchResponse)
+	bytesMax := base64.StdEncoding.EncodedLen(size) + (1+len(watch.GetEvents()))*eventBytesMax
+	if !x.download.Reserve(ctx, admission.Size{Own: int64(bytesMax)}, 0) {
+		return x.s.StatusOf(ctx, service.FailUnknown)
+	}
+	e := encoder{b: append(make([]byte, 0, bytesMax), `{"result":`...)}
+	e.message(message.ProtoReflect())
+	x.writeHeader(http.StatusOK)
+	if !x.download.WriteChunk(x.w, append(e.b, "}\n"...)) {
+		return errNotSent
+	}
+	return nil
+}
+
+// sendResponse sends the only message of a call, and encodes it while it leaves. It reserves what
+// the message keeps in memory, as for gRPC.
+func (x *exchange) sendResponse(ctx context.Context, message any, size int) error {
+	x.ReleaseRequest() // before the response waits for its own memory
+	page, isPage := message.(*etcd.Page)
+	memory, revision := admission.Size{Own: int64(size)}, uint64(0)
+	// Only a read gives up waiting for memory. A write has taken effect already.
+	timeout, refusal := time.Duration(0), service.FailUnknown
+	if isPage {
+		var keys int
+		keys, revision = page.Retains()
+		memory.Own = int64(keys*grpcapi.PageKeyBytes + min(size, 2*flushBytes))
+		timeout, refusal = x.s.RequestTimeout, service.BudgetFull(x.s.Leaving)
+	}
+	if x.download.EndPin(memory); !x.download.Reserve(ctx, memory, timeout) {
+		return x.s.StatusOf(ctx, refusal)
+	}
+	x.writeHeader(http.StatusOK)
+	unsent := int64(size)
+	e := encoder{flush: func(b []byte) bool {
+		// Once their revision is compacted, the page may be all that keeps its values alive.
+		unsent -= int64(base64.StdEncoding.DecodedLen(len(b)))
+		if isPage && unsent > 0 && x.s.Backend.Machine().Compacted() > revision {
+			x.download.Resize(admission.Size{Own: memory.Own + unsent})
+		}
+		return x.download.Write(x.w, b)
+	}}
+	if isPage {
+		e.page(page)
+	} else {
+		e.message(message.(proto.Message).ProtoReflect())
+	}
+	if e.failed || !e.flush(e.b) {
+		return errNotSent
+	}
+	return nil
+}
