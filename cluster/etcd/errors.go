@@ -93,8 +93,15 @@ func Invalid(err error) error {
 func Unimplemented(fullMethod string) error {
 	advice := "Lockstep does not have this method"
 	switch {
+	case fullMethod == "/etcdserverpb.Auth/AuthEnable":
+		advice = "Lockstep checks clients if it has an access list: create one with `lockstep token NAME --role admin " +
+			"--file FILE`, and restart each node with --server-access-file FILE"
+	case fullMethod == "/etcdserverpb.Auth/AuthDisable":
+		advice = "Lockstep checks clients if it has an access list: restart each node without server.access-file"
 	case strings.HasPrefix(fullMethod, "/etcdserverpb.Auth/"):
-		advice = "Lockstep has an access list instead of users and roles: see server.access-file and `lockstep token`"
+		advice = "Lockstep has an access list instead of users and roles: read or edit the file in " +
+			"server.access-file on each node. `lockstep token NAME --role write --prefix PREFIX --file FILE` " +
+			"adds a caller, and prints its password"
 	case fullMethod == "/etcdserverpb.Maintenance/Downgrade":
 		advice = "Lockstep has no downgrade to a version of etcd"
 	case strings.HasPrefix(fullMethod, "/lockstep."):

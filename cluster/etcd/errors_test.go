@@ -19,3 +19,12 @@ func TestAnUnknownOutcomeHasNoCodeThatClientsRetry(t *testing.T) {
 	require.NotContains(t, []codes.Code{codes.DeadlineExceeded, codes.Canceled, codes.Unavailable}, status.Code(sent))
 	require.Equal(t, rpctypes.ErrTimeout, rpctypes.Error(sent), "what callers of clientv3 get")
 }
+
+func TestUsersAndRolesAreRefusedWithWhatToDo(t *testing.T) {
+	for method, advice := range map[string]string{
+		"AuthEnable": "with --server-access-file", "AuthDisable": "without server.access-file",
+		"UserAdd": "lockstep token NAME", "RoleList": "read or edit the file",
+	} {
+		require.ErrorContains(t, Unimplemented("/etcdserverpb.Auth/"+method), advice)
+	}
+}

@@ -50,6 +50,9 @@ type ExpiredError = config.ExpiredError
 // Default returns a Config with every default. The caller must set Node and DataDir.
 func Default() Config { return config.Default() }
 
+// SecurityWarnings returns the warnings that a node with this configuration logs when it starts.
+func SecurityWarnings(c *Config) []string { return config.SecurityWarnings(c) }
+
 // Range returns the allowed values of a numeric setting for documentation, such as "1..100". For
 // other keys it returns "".
 func Range(key string) string { return config.Range(key) }

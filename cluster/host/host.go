@@ -162,6 +162,7 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h := &Host{
 		config: c, log: d.Logger, fs: d.FS, listeners: listeners, recorder: d.Recorder,
 		stopping: make(chan struct{}), done: make(chan struct{}),
+		peerDirectory: peerDirectory{changed: make(chan struct{}, 1)},
 	}
 	if h.log == nil {
 		h.log = slog.New(slog.DiscardHandler)
@@ -280,6 +281,7 @@ func (h *Host) Run(ctx context.Context) error {
 // serve starts the servers and the node, and blocks until the node stops or fails.
 func (h *Host) serve() error {
 	h.goroutines.Go(func() { h.runReloader(h.ctx) })
+	h.startEtcdAddresses()
 	h.goroutines.Go(func() {
 		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers,
 			h.metrics.peerConnections, h.metrics.peersRefused)); err != nil {

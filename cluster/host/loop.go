@@ -203,6 +203,7 @@ func (l *loop) OnRole(r cluster.Role) {
 // OnMembers updates the transport's peers after a membership change.
 func (l *loop) OnMembers(m *cluster.Membership) {
 	l.host.identity.setMembership(*m)
+	l.host.peerDirectory.forget(m.Removed)
 	l.host.updatePeers()
 	l.statusAt = 0
 	l.host.log.Info("membership changed", "members", len(m.Members), "removed", len(m.Removed))

@@ -21,10 +21,12 @@ const (
 // peerDirectory implements server.PeerDirectory: it keeps the addresses from other nodes'
 // handshakes that etcd's API needs. An applicant is a node that was refused because it is not a
 // member yet. The addresses are not stored in the membership, which would need a new format; every
-// member learns them anyway, since all members connect to each other.
+// member learns them anyway, since all members connect to each other. See also etcd_addresses.go.
 type peerDirectory struct {
 	mu                  sync.Mutex
 	members, applicants []peerEntry // ordered by last handshake, newest last
+	// changed has capacity 1, and signals that the members' entries may have changed.
+	changed chan struct{}
 }
 
 // peerEntry is what one node advertised in its last handshake.
@@ -45,6 +47,7 @@ func (d *peerDirectory) record(h *transport.Hello, member bool) {
 	list := &d.applicants
 	if member {
 		list = &d.members
+		d.signal()
 	}
 	others := slices.DeleteFunc(*list, func(known peerEntry) bool { return known.ID == h.Node })
 	*list = append(others[max(0, len(others)+1-peerEntriesMax):],
@@ -52,6 +55,41 @@ func (d *peerDirectory) record(h *transport.Hello, member bool) {
 			cluster.Member{ID: h.Node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC},
 			h.Etcd, time.Now(),
 		})
+}
+
+func (d *peerDirectory) signal() {
+	select {
+	case d.changed <- struct{}{}:
+	default:
+	}
+}
+
+// restore adds the members' addresses for etcd's clients that were saved before a restart.
+func (d *peerDirectory) restore(addresses map[uint64]string) {
+	for node, address := range addresses {
+		d.record(&transport.Hello{Node: node, Etcd: address}, true)
+	}
+}
+
+// forget drops the entries of removed members.
+func (d *peerDirectory) forget(removed []uint64) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.members = slices.DeleteFunc(d.members, func(known peerEntry) bool { return slices.Contains(removed, known.ID) })
+	d.signal()
+}
+
+// etcdAddresses returns the address of each member that advertised one for etcd's clients.
+func (d *peerDirectory) etcdAddresses() map[uint64]string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	addresses := map[uint64]string{}
+	for _, known := range d.members {
+		if known.etcd != "" {
+			addresses[known.ID] = known.etcd
+		}
+	}
+	return addresses
 }
 
 // EtcdAddress returns the address that a member advertised for etcd's clients, or "".

@@ -1,8 +1,10 @@
 package config
 
 import (
+	"fmt"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/spf13/cobra"
@@ -39,6 +41,9 @@ func newPrintCommand() *cobra.Command {
 			}
 			if err := write(c.OutOrStdout()); err != nil {
 				return err
+			}
+			for _, warning := range host.SecurityWarnings(&e.Config) {
+				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
 			return exit.Wrap(exit.Usage, "a node would not start", e.Validate())
 		},
