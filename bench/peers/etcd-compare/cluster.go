@@ -35,6 +35,9 @@ type node struct {
 	address string
 	client  *clientv3.Client
 	conn    *grpc.ClientConn // a raw connection, without clientv3's retries
+	// gateway is nil unless the random requests go through the JSON gateway.
+	gateway  grpc.ClientConnInterface
+	lockstep bool
 }
 
 // withPair starts both clusters, calls use, and stops them.
@@ -70,7 +73,7 @@ func (c *cluster) start(ctx context.Context, nodes int) (err error) {
 		return fmt.Errorf("%w\n%s", err, c.logs())
 	}
 	for _, address := range c.Addresses("") {
-		n := &node{address: address}
+		n := &node{address: address, lockstep: !c.Etcd}
 		if n.client, err = connect(address); err != nil {
 			return err
 		}

@@ -37,16 +37,29 @@ type comparison struct {
 // methodStats counts the requests of one gRPC method.
 type methodStats struct{ sent, refused, different int }
 
+// gatewayShare is by how much the part that uses the JSON gateway divides --requests.
+const gatewayShare = 4
+
+// runGatewayRequests is runRequests through the JSON gateways of both stores.
+func runGatewayRequests(ctx context.Context, o *options, p clusterPair, t *table) error {
+	for _, n := range slices.Concat(p.etcd.nodes, p.lockstep.nodes) {
+		n.gateway = gateway{n.address, n.lockstep}
+	}
+	own := *o
+	own.requests = (o.requests + gatewayShare - 1) / gatewayShare
+	return runRequests(ctx, &own, p, t)
+}
+
 // runRequests runs the differential test with random requests, and adds its results to the table.
 func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err error) {
 	nodes := len(p.lockstep.nodes)
 	c := &comparison{clusterPair: p, current: p.lockstep.nodes[0], watchNode: p.lockstep.follower(ctx),
 		route: rand.New(rand.NewPCG(o.seed, 0)), generator: newGenerator(o.seed, uint64(nodes)), shown: o.shown,
 		methods: map[string]*methodStats{}}
-	if c.theirs, err = newWatchStream(ctx, p.etcd.nodes[0], false); err != nil {
+	if c.theirs, err = newWatchStream(ctx, p.etcd.nodes[0]); err != nil {
 		return err
 	}
-	if c.ours, err = newWatchStream(ctx, c.watchNode, true); err != nil {
+	if c.ours, err = newWatchStream(ctx, c.watchNode); err != nil {
 		return err
 	}
 	began, printed := time.Now(), time.Now()
@@ -71,7 +84,11 @@ func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err 
 		if k.different > 0 {
 			differs = errors.New("answers differ")
 		}
-		t.add("random requests", name, "same responses, errors and events as etcd", differs)
+		if c.current.gateway == nil {
+			t.add("random requests", name, "same responses, errors and events as etcd", differs)
+		} else if gatewayRoutes[name] != nil || differs != nil {
+			t.add("random requests as JSON", name, "same status codes and JSON as etcd", differs)
+		}
 	}
 	w.Flush()
 	fmt.Printf("seed %d, cluster of %d: %d requests and %d events compared, %d differences\n",
@@ -82,6 +99,9 @@ func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err 
 // step sends the next request to both stores and compares the replies.
 func (c *comparison) step(ctx context.Context) error {
 	q := c.generator.request()
+	if streamed, ok := q.message.(streamedRange); ok && c.current.gateway != nil {
+		q.message = streamed.RangeRequest // the gateway has no RangeStream
+	}
 	if q.compareEventsFirst {
 		c.compareEvents(ctx)
 	}
@@ -96,6 +116,10 @@ func (c *comparison) step(ctx context.Context) error {
 		return fmt.Errorf("etcd does not answer: %s", a)
 	}
 	c.generator.observe(q.message, a)
+	if _, ok := q.message.(contended); ok { // it writes even if it fails
+		now := send(ctx, c.etcd.nodes[0], c.theirs, &pb.RangeRequest{Key: []byte("a")})
+		c.generator.observe(nil, now)
+	}
 	k := c.statsOf(methodName(q.message))
 	c.sent++
 	k.sent++

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	electionpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3election/v3electionpb"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -27,10 +28,11 @@ type generator struct {
 	revision, compacted int64 // as reported by etcd
 	// watches holds the IDs of the open watches.
 	watches     []int64
-	starts      map[int64]int64 // start revision, by watch ID
-	lastWatchID int64           // the last watch ID that the client chose
-	queue       []request       // requests to send before the next random one
-	readsOnly   bool            // the transaction being generated has only reads
+	starts      map[int64]int64       // start revision, by watch ID
+	lastWatchID int64                 // the last watch ID that the client chose
+	queue       []request             // requests to send before the next random one
+	readsOnly   bool                  // the transaction being generated has only reads
+	leader      *electionpb.LeaderKey // of the last successful Campaign
 }
 
 // request is a generated message. If compareEventsFirst is set, the pending watch events must be
@@ -43,7 +45,7 @@ type request struct {
 func newGenerator(seed, stream uint64) *generator {
 	return &generator{
 		random: rand.New(rand.NewPCG(seed, stream)), revision: 1, lastWatchID: 1 << 40, starts: map[int64]int64{},
-		queue: regressions(),
+		queue: append(regressions(), lockRegressions()...),
 	}
 }
 
@@ -53,6 +55,9 @@ func (r *generator) observe(message proto.Message, a reply) {
 		return
 	}
 	r.revision = max(r.revision, a.response.GetHeader().GetRevision())
+	if won, ok := a.response.(*electionpb.CampaignResponse); ok {
+		r.leader = won.Leader
+	}
 	switch q := message.(type) {
 	case *pb.CompactionRequest:
 		r.compacted = q.Revision
@@ -110,6 +115,8 @@ func (r *generator) request() request {
 		return request{message: q}
 	case n < 620:
 		return request{message: r.deleteRange()}
+	case n < 650:
+		return request{message: r.lockRequest()}
 	case n < 880:
 		r.readsOnly = r.oneIn(4)
 		return request{message: r.txn(1)}

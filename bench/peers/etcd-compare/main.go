@@ -2,8 +2,8 @@
 // on loopback.
 //
 // It runs each command of etcdctl and the recipes of clientv3. Then it sends the same random
-// requests to etcd and to Lockstep, first with one node and then with three. It prints the table of
-// docs/etcd.md, and exits with code 1 if it finds a difference.
+// requests to etcd and to Lockstep, with one node, with three, and through the JSON gateway. It
+// prints the table of docs/etcd.md, and exits with code 1 if it finds a difference.
 //
 // Like driver-etcd, these checks share no client code with Lockstep. With --only speed it runs a
 // benchmark instead, using package bench.
@@ -39,6 +39,7 @@ type part struct {
 
 var parts = []part{
 	{"etcdctl", 3, runCommands}, {"recipes", 3, runRecipes}, {"one", 1, runRequests}, {"three", 3, runRequests},
+	{"gateway", 3, runGatewayRequests},
 }
 
 func main() {
@@ -48,13 +49,13 @@ func main() {
 	flag.StringVar(&o.lockstep, "lockstep", "bin/lockstep", "the binary of Lockstep")
 	flag.StringVar(&o.docs, "docs", "", "a page that must hold the table")
 	flag.StringVar(&o.module, "module", "bench/peers", "the Go module in which clientv3's examples are built")
-	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes, "+
-		"or examples or speed, which run in no other way")
+	flag.StringVar(&o.only, "only", "", "run one part: etcdctl, recipes, random requests to one or three nodes "+
+		"or through the gateway, or examples or speed, which run in no other way")
 	flag.Uint64Var(&o.seed, "seed", 1, "what the random requests are made from")
-	flag.DurationVar(&o.duration, "for", 30*time.Second, "how long to send them to one node, and to three")
+	flag.DurationVar(&o.duration, "for", 30*time.Second, "how long to send them in each part")
 	flag.DurationVar(&o.turn, "turn", 1500*time.Millisecond,
 		"with --only speed: how long a store is measured at a time")
-	flag.IntVar(&o.requests, "requests", 0, "stop after this many; 0 is no bound")
+	flag.IntVar(&o.requests, "requests", 0, "stop after this many, or a quarter of that through the gateway; 0 is no bound")
 	flag.IntVar(&o.differences, "differences", 1,
 		"stop after this many differences; those after the first may follow from it")
 	flag.IntVar(&o.shown, "show", 25, "how many requests before a difference are printed")
@@ -77,7 +78,7 @@ func run(ctx context.Context, o *options) error {
 		chosen = []part{{o.only, 3, runExamples}}
 	}
 	if len(chosen) == 0 {
-		return fmt.Errorf("--only %s: use etcdctl, recipes, examples, speed, one or three", o.only)
+		return fmt.Errorf("--only %s: use etcdctl, recipes, examples, speed, one, three or gateway", o.only)
 	}
 	var t table
 	for _, part := range chosen {

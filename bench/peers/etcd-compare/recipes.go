@@ -26,6 +26,8 @@ var recipes = []struct {
 }{
 	{"mutex", recipeRunner.mutex, "[30 mutex: Locked by another session]"},
 	{"election", recipeRunner.election, "[first proclaimed second election: no leader]"},
+	{"mutex with the Lock service", recipeRunner.mixedMutex, "[30 60 true mutex: Locked by another session]"},
+	{"election with the Election service", recipeRunner.mixedElection, "[first second proclaimed third]"},
 	{"STM", recipeRunner.stm, "[90 -90]"},
 	{"expiry of a session", recipeRunner.expiry, "[true -1]"},
 	{"keep-alives", recipeRunner.keepAlive, "[1]"},

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	electionpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3election/v3electionpb"
+	lockpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3lock/v3lockpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -40,8 +42,11 @@ func (a reply) String() string { return cmp.Or(a.failure, fmt.Sprint(a.response)
 type streamedRange struct{ *pb.RangeRequest }
 
 func methodName(message proto.Message) string {
-	if _, ok := message.(streamedRange); ok {
+	switch message.(type) {
+	case streamedRange:
 		return "RangeStream"
+	case observed:
+		return "Observe"
 	}
 	return strings.Replace(strings.TrimSuffix(string(proto.MessageName(message).Name()), "Request"),
 		"Compaction", "Compact", 1)
@@ -49,7 +54,7 @@ func methodName(message proto.Message) string {
 
 // send sends a request without retries and returns the normalized reply.
 func send(ctx context.Context, n *node, w *watchStream, message proto.Message) reply {
-	r, err := call(ctx, n.conn, w, message)
+	r, err := call(ctx, n, w, message)
 	if err != nil {
 		code := status.Code(err)
 		return reply{
@@ -75,11 +80,27 @@ func send(ctx context.Context, n *node, w *watchStream, message proto.Message) r
 	return a
 }
 
-func call(ctx context.Context, c *grpc.ClientConn, w *watchStream, message proto.Message) (response, error) {
-	kv, lease := pb.NewKVClient(c), pb.NewLeaseClient(c)
+func call(ctx context.Context, n *node, w *watchStream, message proto.Message) (response, error) {
+	c := cmp.Or[grpc.ClientConnInterface](n.gateway, n.conn)
+	kv, lease, election := pb.NewKVClient(c), pb.NewLeaseClient(c), electionpb.NewElectionClient(c)
 	switch q := message.(type) {
 	case *pb.WatchRequest:
+		if n.gateway != nil {
+			return w.requestWithGateway(ctx, q)
+		}
 		return w.request(ctx, q)
+	case contended:
+		return n.acquire(ctx, c, q)
+	case observed:
+		return n.observe(ctx, c, q)
+	case *lockpb.UnlockRequest:
+		return lockpb.NewLockClient(c).Unlock(ctx, q)
+	case *electionpb.ProclaimRequest:
+		return election.Proclaim(ctx, q)
+	case *electionpb.LeaderRequest:
+		return election.Leader(ctx, q)
+	case *electionpb.ResignRequest:
+		return election.Resign(ctx, q)
 	case streamedRange:
 		return rangeStream(ctx, kv, q.RangeRequest)
 	case *pb.RangeRequest:

@@ -11,6 +11,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/grpc"
 )
 
 // etcdWatchSyncTime is how long etcd may take to serve watches that start in the past. Its loop for
@@ -24,13 +25,17 @@ type watchStream struct {
 	lockstep bool
 	replies  chan *pb.WatchResponse // to create and cancel requests
 
+	gateway           grpc.ClientConnInterface // see gateway_watch.go; may be nil
+	closeGatewayWatch map[int64]context.CancelFunc
+
 	mu        sync.Mutex
 	creating  *pb.WatchCreateRequest
 	open      map[int64]*watch
 	events    map[int64][]string
-	progress  int64   // revision of the last progress notification for the stream
-	compacted []int64 // IDs of etcd's watches that a compaction canceled
-	failed    error   // valid once replies is closed
+	recorded  map[int64]int // the number of events, including those compared already
+	progress  int64         // revision of the last progress notification for the stream
+	compacted []int64       // IDs of etcd's watches that a compaction canceled
+	failed    error         // valid once replies is closed
 }
 
 type watch struct {
@@ -38,14 +43,15 @@ type watch struct {
 	resumeAfter int64 // a client would resume the watch after this revision
 }
 
-func newWatchStream(ctx context.Context, at *node, lockstep bool) (*watchStream, error) {
+func newWatchStream(ctx context.Context, at *node) (*watchStream, error) {
 	stream, err := pb.NewWatchClient(at.conn).Watch(ctx)
 	if err != nil {
 		return nil, err
 	}
 	w := &watchStream{
-		stream: stream, lockstep: lockstep, replies: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{},
-		events: map[int64][]string{},
+		stream: stream, lockstep: at.lockstep, replies: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{},
+		events: map[int64][]string{}, recorded: map[int64]int{},
+		gateway: at.gateway, closeGatewayWatch: map[int64]context.CancelFunc{},
 	}
 	go func() {
 		for w.failed == nil {
@@ -84,8 +90,7 @@ func (w *watchStream) receive() error {
 		if !w.lockstep {
 			w.compacted = append(w.compacted, id)
 		}
-		w.record(id, "compacted at %d, canceled %t %q, header %d",
-			r.CompactRevision, r.Canceled, r.CancelReason, revision)
+		w.recordCompacted(id, r)
 		delete(w.open, id)
 	case r.Canceled:
 		delete(w.open, id)
@@ -103,15 +108,25 @@ func (w *watchStream) receive() error {
 		if open := w.open[id]; revision < last || fragmented && open != nil && !open.request.Fragment {
 			w.record(id, "events up to %d with header %d, fragments %t", last, revision, fragmented)
 		}
-		for _, e := range r.Events {
-			w.record(id, "%v %s, before %s", e.Type, describe(e.Kv), describe(e.PrevKv))
-		}
+		w.recordEvents(id, r)
 	}
 	return nil
 }
 
 func (w *watchStream) record(id int64, format string, args ...any) {
 	w.events[id] = append(w.events[id], fmt.Sprintf(format, args...))
+	w.recorded[id]++
+}
+
+func (w *watchStream) recordEvents(id int64, r *pb.WatchResponse) {
+	for _, e := range r.Events {
+		w.record(id, "%v %s, before %s", e.Type, describe(e.Kv), describe(e.PrevKv))
+	}
+}
+
+func (w *watchStream) recordCompacted(id int64, r *pb.WatchResponse) {
+	w.record(id, "compacted at %d, canceled %t %q, header %d",
+		r.CompactRevision, r.Canceled, r.CancelReason, r.Header.GetRevision())
 }
 
 // advance records that a response for the watch with the given id covers the revisions first to
@@ -206,6 +221,8 @@ func (w *watchStream) drainEvents(into map[int64][]string) {
 // first difference, and are equal if there is none.
 func awaitEqualEvents(ctx context.Context, etcd, lockstep *watchStream,
 	complete bool) (events int, ofEtcd, ofLockstep string) {
+	etcd.awaitGatewayEvents(ctx)
+	lockstep.awaitGatewayEvents(ctx)
 	a, b := map[int64][]string{}, map[int64][]string{}
 	for lockstep.drainEvents(b); ; time.Sleep(etcdWatchSyncTime / 10) {
 		if etcd.drainEvents(a); !complete {
