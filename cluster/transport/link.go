@@ -33,6 +33,8 @@ type link struct {
 	direct *directStream // the current stream, if its protocol is Direct
 	buffer []byte
 
+	pingTimes pingTimes
+
 	address       string           // where the peer was last reached
 	downSince     time.Time        // when the link went down; zero while it is connected
 	endLogLimiter loglimit.Limiter // limits the log lines of logEnd
@@ -121,6 +123,7 @@ func (l *link) runConnection(parent context.Context) (connected bool, err error)
 	defer cancel()
 	read := make(chan error, 1)
 	silence := l.startPongTimer()
+	l.pingTimes.reset()
 	reading.Go(func() {
 		read <- l.readLoop(conn.stream, silence)
 		cancel()
@@ -268,6 +271,7 @@ func (l *link) readLoop(s stream, silence *time.Timer) error {
 			case k == framePong && silence != nil:
 				silence.Reset(peerSilenceMax)
 				l.peer.drift.observe(payload, l.peer.t.now())
+				l.reportRoundTrip()
 			default:
 				if err := l.queue.receive(k, payload); err != nil {
 					return err

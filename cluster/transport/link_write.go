@@ -43,6 +43,7 @@ func (l *link) writeLoop(ctx context.Context, s stream) (err error) {
 		case <-ctx.Done():
 			err = ctx.Err()
 		case <-pings:
+			l.pingTimes.onPing(l.peer.t.now())
 			err = send(appendFrame(nil, framePing, nil))
 		case <-l.queue.wake():
 			l.sendMu.Lock()

@@ -61,6 +61,8 @@ type Options struct {
 	Keyring *certificate.Keyring
 	// Protocol is this node's preference for its long-lived links. The default is GRPC.
 	Protocol Protocol
+	// OnRoundTrip, if set, receives the time in which a peer answered a ping. It must not block.
+	OnRoundTrip func(peer uint64, took time.Duration)
 }
 
 // Transport connects a node with its peers.
@@ -78,6 +80,8 @@ type Transport struct {
 	bufferedBytes atomic.Int64
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
+
+	onRoundTrip func(peer uint64, took time.Duration) // may be nil
 
 	began      time.Time
 	ctx        context.Context // cancelled by Close
@@ -99,7 +103,7 @@ func New(o Options) *Transport {
 		badCertLogLimiter: loglimit.Limiter{Every: refusalLogEvery}, node: o.Node, handler: o.Handler, log: o.Logger,
 		keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel, direct: o.Protocol == Direct,
 		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
-		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{},
+		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, onRoundTrip: o.OnRoundTrip,
 	}
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),
