@@ -195,7 +195,8 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	h.identity.leaseTiming = leaderLeaseTiming(&h.config)
 	h.formation = newFormation(h)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log,
-		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport)})
+		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport),
+		OnRoundTrip: h.metrics.etcd.observeRoundTrip})
 	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
 	if err := h.startTracing(d.Version); err != nil {
 		return err

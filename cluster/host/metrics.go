@@ -24,6 +24,7 @@ var (
 // read at scrape time are in pollingCollector.
 type metrics struct {
 	host *Host
+	etcd etcdMetrics
 
 	stepDuration                               prometheus.Histogram
 	writeDuration, readDuration                prometheus.Histogram
@@ -57,7 +58,7 @@ func newCounterVec(name, help string, labels ...string) *prometheus.CounterVec {
 
 func newMetrics(h *Host) *metrics {
 	m := &metrics{
-		host: h,
+		host: h, etcd: newEtcdMetrics(),
 		stepDuration: newHistogram("loop_step_duration_seconds",
 			"Time of one step of the node, without disk and network.", secondsBuckets),
 		writeDuration: newHistogram("write_duration_seconds", "Time from a write's arrival at the node to its result.",
@@ -100,11 +101,12 @@ func newMetrics(h *Host) *metrics {
 
 // register registers all metrics, including those of the Go runtime and the process.
 func (m *metrics) register(r prometheus.Registerer, version string) error {
+	m.etcd.register(m.host)
 	for _, c := range []prometheus.Collector{
 		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded,
 		m.leaderChanges, m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration,
-		m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused, pollingCollector{m.host},
-		buildMetric(version), collectors.NewGoCollector(),
+		m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused,
+		pollingCollector{m.host, pollMetrics}, buildMetric(version), collectors.NewGoCollector(),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	} {
 		if err := r.Register(c); err != nil {
@@ -133,7 +135,10 @@ func buildMetric(version string) prometheus.Collector {
 
 func seconds(nanos int64) float64 { return float64(nanos) / 1e9 }
 
-func (m *metrics) observeSync(d time.Duration) { m.syncDuration.Observe(d.Seconds()) }
+func (m *metrics) observeSync(d time.Duration) {
+	m.syncDuration.Observe(d.Seconds())
+	m.etcd.syncDuration.Observe(d.Seconds())
+}
 
 func (m *metrics) observeAppend(appends []cluster.Append, nanos int64) {
 	entries, bytes := 0, 0
@@ -167,6 +172,7 @@ func (m *metrics) observeResponse(r *replica.Response, now int64) {
 	// write of keys, so neither counts as a rejection.
 	if !done && r.Kind != replica.HandOver && r.Kind != replica.Backup {
 		m.countRejection(&r.Reply)
+		m.etcd.observeFailure(r)
 	}
 }
 

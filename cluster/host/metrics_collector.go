@@ -11,27 +11,30 @@ import (
 
 // pollingCollector is the prometheus.Collector for the gauges and counters that are read from the
 // node, the log, the transport and the state machine at the time of a scrape.
-type pollingCollector struct{ host *Host }
+type pollingCollector struct {
+	host *Host
+	// poll returns all metrics with their current values, including those that have no sample.
+	poll func(*Host) []*polledMetric
+}
 
 // Describe implements prometheus.Collector.
 func (c pollingCollector) Describe(out chan<- *prometheus.Desc) {
-	for _, m := range c.poll() {
+	for _, m := range c.poll(c.host) {
 		out <- m.desc
 	}
 }
 
 // Collect implements prometheus.Collector.
 func (c pollingCollector) Collect(out chan<- prometheus.Metric) {
-	for _, m := range c.poll() {
+	for _, m := range c.poll(c.host) {
 		for _, sample := range m.samples {
 			out <- sample
 		}
 	}
 }
 
-// poll returns all metrics with their current values, including the metrics that have no sample.
-func (c pollingCollector) poll() []*polledMetric {
-	h := c.host
+// pollMetrics returns the polled metrics of the admin address.
+func pollMetrics(h *Host) []*polledMetric {
 	s := h.status.Load()
 	return slices.Concat(raftMetrics(h, s), logMetrics(h, s), peerMetrics(h, s), linkMetrics(h.transport.Stats()),
 		kvMetrics(h), securityMetrics(h), traceMetrics(h))

@@ -117,6 +117,7 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(),
 		Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
 		Warnings: config.SecurityWarnings(c), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
+		EtcdRegistry: h.metrics.etcd.registry,
 	}
 }
 

@@ -55,7 +55,7 @@ func (s *Server) handleUnary(
 
 // panicError logs a panic and returns the error for the client. The call may have taken effect.
 func (s *Server) panicError(ctx context.Context, v any) error {
-	s.Log.Panic(s.Log.RequestID(requestID(ctx)), service.OverGRPC, callOf(ctx).method, v, debug.Stack())
+	s.Log.Panic(s.Log.RequestID(requestID(ctx)), callOf(ctx).transport, callOf(ctx).method, v, debug.Stack())
 	return status.Error(codes.Internal, "a defect in the server; the outcome is unknown")
 }
 
@@ -65,7 +65,7 @@ func (c *callState) conclude(start time.Time, err error) error {
 	s, t, k, took := c.s, c.transport, c.method, time.Since(start)
 	code := codeIndex(err)
 	s.Metrics.CountRequest(t, k, code)
-	c.etcdMetrics.CountHandled(codes.Code(code), took)
+	c.etcdMetrics.CountHandled(c.handledCode(codes.Code(code), took), took)
 	if !k.IsLongLived() { // the lifetime of a stream is not a latency
 		s.Metrics.ObserveDuration(t, k, took)
 	}

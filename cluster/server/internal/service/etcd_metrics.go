@@ -2,6 +2,7 @@ package service
 
 import (
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -13,9 +14,10 @@ import (
 // EtcdMetrics counts the calls of etcd's API under the names and labels that etcd uses. Lockstep's
 // own metrics can't supply these, since one Method may cover several of etcd's methods.
 type EtcdMetrics struct {
-	started, handled         *prometheus.CounterVec
-	durations                *prometheus.HistogramVec
-	receivedBytes, sentBytes prometheus.Counter
+	started, handled              *prometheus.CounterVec
+	durations                     *prometheus.HistogramVec
+	receivedBytes, sentBytes      prometheus.Counter
+	serverVersion, clusterVersion *prometheus.GaugeVec
 
 	methods [methodCount][]*EtcdMethodMetrics
 }
@@ -29,9 +31,9 @@ type EtcdMethodMetrics struct {
 	duration prometheus.Observer // nil if the client decides how long a call lasts
 }
 
-// EtcdLatencyBuckets has a bound at 0.15 s, above which etcd's alerts call a request or a round
-// trip slow. Without it, interpolation would turn 0.11 s into almost 0.25 s.
-var EtcdLatencyBuckets = []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .15, .25, .5, 1, 2.5, 5, 10}
+// etcdDurationBuckets has a bound at 0.15 s, above which etcd's alerts call a request slow.
+// Without it, interpolation would turn 0.11 s into almost 0.25 s.
+var etcdDurationBuckets = []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .15, .25, .5, 1, 2.5, 5, 10}
 
 func newEtcdMetrics() *EtcdMetrics {
 	labels := []string{"grpc_type", "grpc_service", "grpc_method"}
@@ -42,14 +44,24 @@ func newEtcdMetrics() *EtcdMetrics {
 			Help: "Calls and streams of etcd's API that have ended."}, append(labels, "grpc_code")),
 		durations: prometheus.NewHistogramVec(prometheus.HistogramOpts{Name: "grpc_server_handling_seconds",
 			Help:    "Time from a call's arrival to its answer. Streams, hashes and waits for a lock are left out.",
-			Buckets: EtcdLatencyBuckets}, labels),
+			Buckets: etcdDurationBuckets}, labels),
 		receivedBytes: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "etcd_network_client_grpc_received_bytes_total", Help: "Bytes of messages from clients of etcd's API.",
 		}),
 		sentBytes: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "etcd_network_client_grpc_sent_bytes_total", Help: "Bytes of messages to clients of etcd's API.",
 		}),
+		serverVersion: prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "etcd_server_version",
+			Help: "Always 1; the label is the release of etcd whose API the node serves."}, []string{"server_version"}),
+		clusterVersion: prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "etcd_cluster_version",
+			Help: "Always 1; the label is that release without its last number."}, []string{"cluster_version"}),
 	}
+}
+
+// SetVersion records the release of etcd whose API is served, such as "3.7.4".
+func (m *EtcdMetrics) SetVersion(version string) {
+	m.serverVersion.WithLabelValues(version).Set(1)
+	m.clusterVersion.WithLabelValues(version[:strings.LastIndexByte(version, '.')]).Set(1)
 }
 
 // AddMethod creates all series of a method with the value 0, so that rate() sees the first failure.
@@ -136,7 +148,15 @@ func (s *Service) registerEtcdMetrics() error {
 		s.EtcdRegistry = prometheus.NewRegistry()
 	}
 	m := s.Metrics.Etcd
-	for _, c := range []prometheus.Collector{m.started, m.handled, m.durations, m.receivedBytes, m.sentBytes} {
+	watchers := prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "etcd_debugging_mvcc_watcher_total", Help: "Open watches of clients, on all ports.",
+	}, func() float64 {
+		open, _ := s.Watches.Stats()
+		return float64(open)
+	})
+	for _, c := range []prometheus.Collector{
+		m.started, m.handled, m.durations, m.receivedBytes, m.sentBytes, m.serverVersion, m.clusterVersion, watchers,
+	} {
 		if err := s.EtcdRegistry.Register(c); err != nil {
 			return err
 		}
