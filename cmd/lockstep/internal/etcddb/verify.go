@@ -145,7 +145,8 @@ type pageVerifier struct {
 	boltMeta
 	seen     bitset
 	done     int64
-	buffers  [depthMax][]byte // by depth
+	buffers  [depthMax][]byte   // by depth
+	rest     [elementBytes]byte // for endsAt
 	progress Progress
 }
 
@@ -183,7 +184,13 @@ func (v *pageVerifier) verifyTree(id uint64, depth int, ofBuckets bool) error {
 			return err
 		}
 	}
-	if !isPacked(page, pages*v.pageBytes, ofBuckets) {
+	end, ok := packedBytes(page, pages*v.pageBytes, ofBuckets)
+	if ok {
+		if ok, err = v.endsAt(id, page, end, pages*v.pageBytes); err != nil {
+			return err
+		}
+	}
+	if !ok {
 		return fmt.Errorf("the elements of page %d are impossible", id)
 	}
 	for i := range elementCount(page) {
@@ -207,11 +214,25 @@ func (v *pageVerifier) verifyBucket(value []byte, depth int) error {
 	}
 	if len(value) >= bucketHeaderBytes+pageHeaderBytes && native.Uint64(value) == 0 {
 		page := value[bucketHeaderBytes:]
-		if native.Uint16(page[8:]) == leafPage && isPacked(page, uint64(len(page)), false) {
+		end, ok := packedBytes(page, uint64(len(page)), false)
+		if ok && end == uint64(len(page)) && native.Uint16(page[8:]) == leafPage {
 			return nil
 		}
 	}
 	return errors.New("a bucket is malformed")
+}
+
+// endsAt reports whether zeros follow the offset end in a page of the given size, of which the first
+// bytes were read already. bbolt fills the rest of a page with zeros, so anything else means that
+// the last value was shortened, or that the count was cleared.
+func (v *pageVerifier) endsAt(id uint64, page []byte, end, size uint64) (bool, error) {
+	rest := v.rest[:min(elementBytes, size-end)]
+	if end+uint64(len(rest)) <= uint64(len(page)) {
+		copy(rest, page[end:])
+	} else if _, err := v.file.ReadAt(rest, int64(id*v.pageBytes+end)); err != nil {
+		return false, err
+	}
+	return len(bytes.TrimLeft(rest, "\x00")) == 0, nil
 }
 
 // read returns the first n bytes of a page. They are valid until the next read at that depth.
@@ -228,33 +249,30 @@ func elementCount(page []byte) uint64 { return uint64(native.Uint16(page[10:])) 
 
 func elementOffset(i uint64) uint64 { return pageHeaderBytes + i*elementBytes }
 
-// isPacked reports whether a page is a branch or leaf whose keys and values follow its elements
-// without a gap, within size bytes. That exposes any change of its count. page holds at least the
-// elements, if they fit into size.
-func isPacked(page []byte, size uint64, ofBuckets bool) bool {
+// packedBytes returns how many bytes of a page are used. ok is true if the page is a branch or leaf
+// whose keys and values follow its elements without a gap, within size bytes; that exposes a
+// changed count. page holds at least the elements, if they fit into size.
+func packedBytes(page []byte, size uint64, ofBuckets bool) (end uint64, ok bool) {
 	kind, count := native.Uint16(page[8:]), elementCount(page)
-	end := elementOffset(count)
-	if kind != branchPage && kind != leafPage || end > size {
-		return false
-	}
-	if count == 0 { // the root of an empty bucket; bbolt fills the rest of a page with zeros
-		return kind == leafPage && len(bytes.TrimLeft(page[end:], "\x00")) == 0
+	end = elementOffset(count)
+	if kind != leafPage && (kind != branchPage || count == 0) || end > size {
+		return 0, false
 	}
 	for i := range count {
 		element, valueBytes := page[elementOffset(i):], uint32(0)
 		if kind == leafPage {
 			if flags := native.Uint32(element); flags > bucketFlag || (flags == bucketFlag) != ofBuckets {
-				return false
+				return 0, false
 			}
 			element, valueBytes = element[4:], native.Uint32(element[12:])
 		}
 		keyBytes := native.Uint32(element[4:])
 		if elementOffset(i)+uint64(native.Uint32(element)) != end || keyBytes == 0 {
-			return false
+			return 0, false
 		}
 		end += uint64(keyBytes) + uint64(valueBytes)
 	}
-	return end <= size
+	return end, end <= size
 }
 
 type bitset []uint64
