@@ -242,6 +242,7 @@ func TestTheStepsOfThePage(t *testing.T) {
 		w.mu.Unlock()
 		do()
 		o.eventually(what+": all pods are ready", o.settled)
+		o.checkClientURLs(what)
 		// a write that begins now is done
 		for deadline := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) {
 			w.mu.Lock()
@@ -255,6 +256,7 @@ func TestTheStepsOfThePage(t *testing.T) {
 			require.True(t, time.Now().Before(deadline), "%s: writes are not done any more", what)
 		}
 	}
+	during("Serve etcd's API", func() { o.follow("Serve etcd's API") })
 	during("Upgrade", func() { o.follow("Upgrade") })
 	during("Drain", func() { o.follow("Drain a machine") })
 	during("Add", func() { o.follow("Add a node") })
