@@ -21,9 +21,10 @@ const help = `Usage: etcdapps [flags]
 
 Runs programs that were written for etcd, each on its own cluster of three nodes:
 
-  etcd3gw  the tests of this Python client of the JSON gateway; a skipped test is a failure
-  vault    two Vaults; the store's leader is killed, then the active Vault
-  patroni  two Patronis with PostgreSQL; the store's leader is killed, then also the primary
+  etcd3gw        the tests of this Python client of the JSON gateway; a skipped test is a failure
+  vault          two Vaults; the store's leader is killed, then the active Vault
+  patroni        two Patronis with PostgreSQL; the store's leader is killed, then also the primary
+  patroni-login  the same with an access list, and with Patroni's use_proxies
 
 Exit codes: 0 passed, 1 a scenario failed, 2 bad flags, a missing program or an interrupt.
 
@@ -37,7 +38,9 @@ type scenario struct {
 	run     func(context.Context, *testbed) (figures string, err error)
 }
 
-var scenarios = []scenario{etcd3gwScenario, vaultScenario, patroniScenario}
+var scenarios = []scenario{
+	etcd3gwScenario, vaultScenario, patroniScenario("patroni", false), patroniScenario("patroni-login", true),
+}
 
 type result struct {
 	Name    string `json:"name"`
@@ -68,7 +71,7 @@ func main() {
 func parseFlags(args []string) (o options, err error) {
 	flags := flag.NewFlagSet("etcdapps", flag.ExitOnError)
 	flags.Usage = func() { fmt.Fprint(flags.Output(), help); flags.PrintDefaults() }
-	only := flags.String("only", "etcd3gw,vault,patroni", "the scenarios to run, separated by commas")
+	only := flags.String("only", "etcd3gw,vault,patroni,patroni-login", "the scenarios to run, separated by commas")
 	flags.StringVar(&o.store, "store", "lockstep", "lockstep, or etcd as a control (make peers builds it)")
 	flags.StringVar(&o.bin, "bin", "bin", "directory with lockstep and peers/etcd; its vault/bin is searched like PATH")
 	flags.StringVar(&o.dir, "dir", os.TempDir(), "where directories for data and logs are made; kept after a failure")
@@ -147,7 +150,7 @@ func run(args []string) (passed bool, err error) {
 		case r.Passed:
 			_, err = fmt.Printf("ok    %s %s on %s: %s\n", r.Name, r.Version, r.Store, r.Detail)
 		default:
-			_, err = fmt.Printf("FAIL  %s %s on %s: %s; see %s\n", r.Name, r.Version, r.Store, r.Detail, r.Logs)
+			_, err = fmt.Printf("FAIL  %s %s on %s: %s; logs are in %s\n", r.Name, r.Version, r.Store, r.Detail, r.Logs)
 		}
 		if err != nil {
 			return false, err

@@ -18,11 +18,13 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
-var patroniScenario = scenario{
-	name:    "patroni",
-	version: []string{"sh", "-c", "patroni --version && postgres --version && psql --version"},
-	install: "sudo apt-get install patroni python3-etcd postgresql",
-	run:     runPatroni,
+func patroniScenario(name string, login bool) scenario {
+	return scenario{
+		name:    name,
+		version: []string{"sh", "-c", "patroni --version && postgres --version && psql --version"},
+		install: "sudo apt-get install patroni python3-etcd postgresql",
+		run:     func(ctx context.Context, b *testbed) (string, error) { return runPatroni(ctx, b, login) },
+	}
 }
 
 const (
@@ -36,7 +38,7 @@ const (
 const patroniConfiguration = `scope: demo
 name: %[1]s
 restapi: {listen: %[2]q, connect_address: %[2]q}
-etcd3: {hosts: %[3]q, username: patroni, password: %[4]q}
+etcd3: {hosts: %[3]q%[4]s}
 watchdog: {mode: "off"}
 bootstrap:
   dcs: {}
@@ -60,16 +62,21 @@ type patroni struct {
 
 // runPatroni kills the store's leader, which must not disturb the primary. Then it kills the
 // primary together with the next leader, and the replica must take over with all rows.
-func runPatroni(ctx context.Context, b *testbed) (string, error) {
-	ctx, password, err := startStoreWithLogin(ctx, b)
+func runPatroni(ctx context.Context, b *testbed, login bool) (_ string, err error) {
+	var settings string
+	if login {
+		if ctx, settings, err = requireLogin(ctx, b); err != nil {
+			return "", err
+		}
+	}
+	if err := b.store.Start(ctx, nodes); err != nil {
+		return "", err
+	}
+	primary, err := startPatroni(ctx, b, "primary", settings)
 	if err != nil {
 		return "", err
 	}
-	primary, err := startPatroni(ctx, b, "primary", password)
-	if err != nil {
-		return "", err
-	}
-	replica, err := startPatroni(ctx, b, "replica", password)
+	replica, err := startPatroni(ctx, b, "replica", settings)
 	if err != nil {
 		return "", err
 	}
@@ -118,28 +125,31 @@ func runPatroni(ctx context.Context, b *testbed) (string, error) {
 		versionNumber.FindString(version), failover.Seconds(), rows), nil
 }
 
-// startStoreWithLogin starts Lockstep with an access list that limits Patroni to its own keys. It
-// returns a context with which the testbed may call the nodes, and Patroni's password. etcd runs
-// without authentication.
-func startStoreWithLogin(ctx context.Context, b *testbed) (_ context.Context, password string, err error) {
-	if !b.store.Etcd {
-		file := filepath.Join(b.dir, "access.yaml")
-		own, err := output(ctx, b.store.Binary, "token", "testbed", "--role", "read", "--file", file)
-		if err == nil {
-			password, err = output(ctx, b.store.Binary, "token", "patroni", "--role", "write", "--prefix", "/service/",
-				"--file", file)
-		}
-		if err != nil {
-			return nil, "", err
-		}
-		b.store.Flags = []string{"--server-access-file", file}
-		ctx = metadata.AppendToOutgoingContext(ctx, "token", own)
+// requireLogin gives Lockstep an access list that limits Patroni to its own keys. It returns a
+// context with which the testbed may call the nodes, and Patroni's settings for the login. etcd
+// stays without authentication.
+func requireLogin(ctx context.Context, b *testbed) (_ context.Context, settings string, err error) {
+	// Patroni 3.0 asks for the member list before it logs in, which etcd 3.7 refuses as well. With
+	// use_proxies it keeps to the configured hosts.
+	settings = ", use_proxies: true"
+	if b.store.Etcd {
+		return ctx, settings, nil
 	}
-	return ctx, password, b.store.Start(ctx, nodes)
+	file := filepath.Join(b.dir, "access.yaml")
+	b.store.Flags = []string{"--server-access-file", file}
+	own, err := output(ctx, b.store.Binary, "token", "testbed", "--role", "read", "--file", file)
+	if err != nil {
+		return nil, "", err
+	}
+	password, err := output(ctx, b.store.Binary, "token", "patroni", "--role", "write", "--prefix", "/service/",
+		"--file", file)
+	settings += fmt.Sprintf(", username: patroni, password: %q", password)
+	return metadata.AppendToOutgoingContext(ctx, "token", own), settings, err
 }
 
-// startPatroni starts a member and waits until it has the role "primary" or "replica".
-func startPatroni(ctx context.Context, b *testbed, role, password string) (*patroni, error) {
+// startPatroni starts a member and waits until it has the role "primary" or "replica". The settings
+// are added to its section etcd3.
+func startPatroni(ctx context.Context, b *testbed, role, settings string) (*patroni, error) {
 	b.progress("starting the %s", role)
 	port, err := process.FreePorts(2)
 	if err != nil {
@@ -157,12 +167,15 @@ func startPatroni(ctx context.Context, b *testbed, role, password string) (*patr
 	}
 	p := &patroni{api: process.Loopback(port), postgres: process.Loopback(port + 1), data: filepath.Join(home, "data")}
 	if p.Server, err = b.start(role+".yaml", fmt.Sprintf(patroniConfiguration, role, p.api,
-		strings.Join(b.store.Addresses(""), ","), password, p.postgres, p.data, filepath.Join(home, "pgpass")),
+		strings.Join(b.store.Addresses(""), ","), settings, p.postgres, p.data, filepath.Join(home, "pgpass")),
 		command...); err != nil {
 		return nil, err
 	}
 	b.cleanups = append(b.cleanups, p.kill)
-	return p, awaitOK(ctx, p.Server, "http://"+p.api+"/"+role)
+	if err := awaitOK(ctx, p.Server, "http://"+p.api+"/"+role); err != nil {
+		return nil, fmt.Errorf("the %s did not start: %w", role, err)
+	}
+	return p, nil
 }
 
 // query runs SQL and returns the rows of the result, with "|" between columns.
