@@ -177,7 +177,9 @@ func (s leaseService) LeaseTimeToLive(ctx context.Context,
 	if !found {
 		return out, checkNotReleased(m)
 	}
-	out.TTL, out.GrantedTTL = int64(lease.RemainingMillis/1000), ceilSeconds(lease.TTLMillis)
+	// Some time has passed since the grant, even if the log's time has not moved yet.
+	remaining := min(lease.RemainingMillis, lease.TTLMillis-1)
+	out.TTL, out.GrantedTTL = int64(remaining/1000), ceilSeconds(lease.TTLMillis)
 	if q.Keys {
 		if err := s.node.MayUse(ctx, uint64(q.ID), false); err != nil {
 			return nil, err

@@ -135,7 +135,7 @@ func (s *service) hash(ctx context.Context, revision uint64) (uint32, error) {
 		h.Write(one.Value)
 		return true
 	})
-	return h.Sum32(), err
+	return max(h.Sum32(), 1), err // clients take 0, the CRC of an empty store, for a missing hash
 }
 
 // MoveLeader transfers leadership to another voter. As in etcd, only the leader accepts the call.

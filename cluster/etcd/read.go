@@ -202,16 +202,15 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	if err := s.checkRevision(q.Revision); err != nil {
 		return err
 	}
-	q.SortTarget = pb.RangeRequest_KEY
 	rest := rangeOf(q)
 	limits := s.node.Machine().Limits()
 	// Without a history, any write between two messages would make the revision unreadable, so all
-	// keys are read at once.
-	hasHistory := limits.HistoryBytes > 0 && limits.HistoryMillis > 0
+	// keys are read at once. So they are for a sort target, which applies even without an order.
+	inParts := limits.HistoryBytes > 0 && limits.HistoryMillis > 0 && q.SortTarget == pb.RangeRequest_KEY
 	last := Page{streamed: true}
 	for {
 		part := rest
-		if hasHistory && (part.Limit == 0 || part.Limit > streamKeysMax) {
+		if inParts && (part.Limit == 0 || part.Limit > streamKeysMax) {
 			part.Limit = streamKeysMax
 		}
 		result, err := s.readRange(ctx, &part, streamKeysMax)
@@ -222,10 +221,11 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 			last.header, last.count, rest.Revision = s.readHeader(q, &result), result.Count, result.Revision
 		}
 		complete := !result.More || len(result.Items) == rest.Limit
-		for items := pageOf(q, &result).items; complete || len(items) > 0; {
+		page := pageOf(q, &result)
+		for items := page.items; complete || len(items) > 0; {
 			n := messageLength(items, streamBytesMax)
 			if complete && n == len(items) {
-				last.items, last.more = items, result.More
+				last.items, last.more = items, page.more
 				return stream.SendMsg(&last)
 			}
 			if err := stream.SendMsg(&Page{items: items[:n], streamed: true}); err != nil {
