@@ -195,6 +195,9 @@ server:
   # Watches that this node serves at a time; more are refused (1..16,777,216). Default: 100000.
   watchers-max: 100000
 
+  # Compares, and operations of each branch, in a transaction on etcd's port, like etcd's --max-txn-ops; if it writes, kv.txn-operations-max also bounds their sum (0..4,096; 0 is 128). Default: 128.
+  etcd-txn-operations-max: 128
+
   # Operations a second of one client, by its name on the access list or by address; 0 is no bound (0..1,073,741,824). Default: 0.
   rate-max: 0
 

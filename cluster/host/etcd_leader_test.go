@@ -34,6 +34,8 @@ func withoutQuorum(t *testing.T, change func(*Config)) (*group, etcdClient) {
 	g.members[1].kill()
 	eventually(t, "the leader is lost", func() bool { return g.members[0].host.Status().Role.Leader == 0 })
 	require.Equal(t, cluster.ReasonNoLeader, g.members[0].put("k", "").Reason)
+	// An answered request counts against server.pending-max until the event loop's next turn.
+	eventually(t, "no request is open", func() bool { return g.members[0].host.queue.unanswered() == 0 })
 	return g, c
 }
 

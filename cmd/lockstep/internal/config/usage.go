@@ -98,8 +98,8 @@ var settingDocs = map[string]Doc{
 	"server.streams-max": {"concurrent calls and streams of one gRPC connection; 16 times as many on etcd's port",
 		""},
 	"server.watchers-max": {"watches that this node serves at a time; more are refused", ""},
-	"server.etcd-txn-operations-max": {"etcd's --max-txn-ops: compares, and operations of each branch, in a transaction " +
-		"on etcd's port; kv.txn-operations-max also bounds their sum if it writes", "%s; 0 is 128"},
+	"server.etcd-txn-operations-max": {"compares, and operations of each branch, in a transaction on etcd's port, " +
+		"like etcd's --max-txn-ops; if it writes, kv.txn-operations-max also bounds their sum", "%s; 0 is 128"},
 	"server.rate-max":       {"operations a second of one client, by its name on the access list or by address; 0 is no bound", ""},
 	"server.rate-burst":     {"operations that one client may send at once within server.rate-max; 0 is as many", ""},
 	"server.header-timeout": {"longest time in which a request's headers may arrive", ""},
