@@ -9,7 +9,9 @@ import (
 )
 
 func TestFailuresAndPanicsOfEtcdCallsNameTheirTransport(t *testing.T) {
-	_, g := startWithEtcd(t, nil)
+	l := Listeners{HTTP: listen(t), GRPC: listen(t), Etcd: listen(t)} // the status page would read the machine
+	g := startOn(t, nil, l)
+	g.grpcAddr = l.Etcd.Addr().String()
 	client, read := etcdpb.NewKVClient(g.dial()), &etcdpb.RangeRequest{Key: []byte("k")}
 	machine := g.node.machine
 	g.node.machine = nil

@@ -111,7 +111,8 @@ type Options struct {
 	// beyond it are refused.
 	StreamsMax int
 	// EtcdTxnOperationsMax is etcd's --max-txn-ops: it bounds the compares of a transaction on
-	// etcd's port, and the operations of each branch. Default 128. Limits.TxnOperations applies too.
+	// etcd's port, and the operations of each branch. Default 128. Limits.TxnOperations
+	// applies too.
 	EtcdTxnOperationsMax int
 	// RateMax bounds the operations per second of one client, identified by its name on the access
 	// list or else by its address. Default 0, which means no limit. Operations above it get 429 or
