@@ -101,12 +101,12 @@ chaos-canary: ## plant bugs and verify that chaos finds each within 5 minutes, a
 	@$(GO) build -o bin/chaos-canary ./chaos/canary
 	@bin/chaos-canary $(ARGS)
 
-peers: ## build etcd and its driver into bin/peers, for `make bench` and `lockstep chaos --driver etcd`; a few minutes the first time
+peers: ## build etcd, etcdctl, etcdutl and the driver of etcd into bin/peers, for `make bench` and `lockstep chaos --driver etcd`; a few minutes the first time
 	@mkdir -p bin/peers
-	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/etcd go.etcd.io/etcd/server/v3 && $(GO) build -trimpath -o ../../bin/peers/ ./driver-etcd
+	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/etcd go.etcd.io/etcd/server/v3 && $(GO) build -trimpath -o ../../bin/peers/ ./driver-etcd go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
 
 etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3's recipes, and random requests to one node and to three (ARGS="--only three --seed 7 --for 1h")
-	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare go.etcd.io/etcd/etcdctl/v3
+	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
 
 kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); builds kube-apiserver first

@@ -17,7 +17,7 @@ import (
 // newPages returns the handlers of all paths outside the gateway. As in etcd, they need no token.
 func (s *server) newPages() *http.ServeMux {
 	mux := http.NewServeMux()
-	mux.Handle("GET /metrics", s.EtcdMetricsHandler())
+	mux.Handle("GET /metrics", s.withinBudget(s.EtcdMetricsHandler()))
 	mux.HandleFunc("GET /version", serveVersion)
 	mux.HandleFunc("GET /health", s.serveHealth)
 	serializable, linearizable := check{"serializable_read", s.whyNoLocalRead}, check{"linearizable_read", s.whyNoRead}
@@ -38,6 +38,35 @@ func (x *exchange) servePage() {
 	}
 	x.limitWriteTime()
 	x.s.pages.ServeHTTP(x.w, x.r)
+}
+
+// metricsPageBytes estimates the memory of the gathered series while they are sent.
+const metricsPageBytes = 1 << 20
+
+// withinBudget runs the handler of the metrics within the budget for calls without a token.
+func (s *server) withinBudget(h http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		download := admission.NewDownload(s.Anonymous, w, r)
+		defer download.Close()
+		if !download.Reserve(r.Context(), admission.Size{Own: metricsPageBytes}, s.RequestTimeout) {
+			http.Error(w, "too many clients are reading this page", http.StatusServiceUnavailable)
+			return
+		}
+		h.ServeHTTP(timedWriter{w, download}, r)
+	})
+}
+
+// timedWriter is a response whose client can be evicted for reading too slowly.
+type timedWriter struct {
+	http.ResponseWriter
+	download *admission.Transfer
+}
+
+func (w timedWriter) Write(b []byte) (int, error) {
+	if !w.download.Write(w.ResponseWriter, b) {
+		return 0, errNotSent
+	}
+	return len(b), nil
 }
 
 func writeJSON(w http.ResponseWriter, httpStatus int, document any) {
