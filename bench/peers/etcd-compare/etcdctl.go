@@ -24,7 +24,6 @@ const (
 	works   = "works as with etcd"
 	differs = "works, [in its own way](#operations)"
 	refused = "refused, with what to do instead"
-	fails   = "fails: it reads etcd's metrics"
 	notRun  = "not run: a benchmark of a minute, or no request"
 )
 
@@ -85,6 +84,7 @@ var commands = append([]command{
 		`id=$(etcdctl endpoint status | cut -d, -f2); ETCDCTL_ENDPOINTS=$ALL etcdctl move-leader $id; etcdctl get x; etcdctl endpoint status`,
 		`Leadership transferred.*, true, false`},
 	{"auth status", works, `etcdctl auth status`, `Status: false`},
+	{"check datascale", works, `etcdctl check datascale | tail -n 1`, `PASS: Approximate system memory used`},
 	{"defrag", differs, `etcdctl defrag --cluster`, `(Finished defragmenting.*){3}`},
 	{"snapshot save", differs,
 		`etcdctl snapshot save s.db && cat s.db | "$LOCKSTEP" restore --check - && "$LOCKSTEP" restore s.db --node 1 --data-dir restored && echo done`,
@@ -95,7 +95,6 @@ var commands = append([]command{
 		`4 promoted(.*is healthy){4}`},
 	{"member remove", differs, `etcdctl member remove 4; etcdctl member remove 4`, `4 removed.*member not found`},
 	{"member update", refused, `etcdctl member update 1 --peer-urls http://$JOINER`, `reports a new address itself`},
-	{"check datascale", fails, `etcdctl check datascale`, `FAIL: Could not read process_resident_memory_bytes`},
 	{"check perf", notRun, "", ""}, {"version", notRun, "", ""}, {"completion", notRun, "", ""},
 }, slices.Concat(
 	refusals("downgrade", "no downgrade", "validate 3.6", "enable 3.6", "cancel"),
