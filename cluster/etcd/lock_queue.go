@@ -125,8 +125,9 @@ func (w *waiter) wait(ctx context.Context) (revision uint64, err error) {
 	return revision, err
 }
 
-// findPredecessor returns the key directly before the waiter's in the queue, or nil if there is
-// none, and the revision at which it read that.
+// findPredecessor returns the key directly before the waiter's in the queue, and the revision at
+// which it read that. A nil key without an error means that the waiter holds the lock, for
+// which findPredecessor may have called rewrite.
 func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint64, err error) {
 	queue, err := w.readQueue(ctx, w.name)
 	if err != nil {
@@ -149,9 +150,26 @@ func (w *waiter) findPredecessor(ctx context.Context) (key []byte, revision uint
 		}
 	}
 	if predecessor != nil {
-		key = bytes.Clone(predecessor.Key) // the store's key would keep its value in memory
+		// The store's own key would keep its value in memory.
+		return bytes.Clone(predecessor.Key), queue.Revision, nil
 	}
-	return key, queue.Revision, nil
+	if own.ModRevision != w.written {
+		err = w.rewrite(ctx)
+	}
+	return nil, queue.Revision, err
+}
+
+// rewrite makes this call the last one that has written the key. Before it reports the lock, that
+// disables a dequeue that another call with the same lease may have proposed.
+func (w *waiter) rewrite(ctx context.Context) error {
+	reply, err := w.propose(context.WithoutCancel(ctx), &kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
+		Compares: []kv.Compare{{Key: w.key, Target: kv.CompareCreateRevision, Relation: kv.Equal, Number: w.created}},
+		Then:     []kv.Op{{Kind: kv.OpPut, Key: w.key, KeepValue: true, KeepLease: true}},
+	}}, len(w.key))
+	if err == nil && reply.Result.Branch == 0 {
+		return errSessionExpired
+	}
+	return err
 }
 
 // dequeue deletes the waiter's key, unless a later call has written it. If that fails, the key

@@ -155,6 +155,21 @@ func TestAbandonedLockCallDoesNotDeleteTheKeyOfItsRetry(t *testing.T) {
 	require.Empty(t, third)
 }
 
+// The abandoned call may also be the later one to write. Its delete compares the mod revision, and
+// may arrive at any time.
+func TestLockIsReportedOnlyByTheLastCallThatWroteTheKey(t *testing.T) {
+	c, ctx := lockHeldByLease1(t, nil), t.Context()
+	second := c.waitForLock(ctx, 2)
+	other, err := c.Put(ctx, &pb.PutRequest{Key: lockKey(2), Lease: 2})
+	require.NoError(t, err)
+	c.unlock(ctx, 1)
+	require.NoError(t, <-second)
+	got, err := c.Range(ctx, &pb.RangeRequest{Key: lockKey(2)})
+	require.NoError(t, err)
+	require.Greater(t, got.Kvs[0].ModRevision, other.Header.Revision)
+	require.EqualValues(t, 2, got.Kvs[0].Lease)
+}
+
 func TestWaiterWithoutItsLeaseNeverWins(t *testing.T) {
 	c, ctx := lockHeldByLease1(t, nil), t.Context()
 	results := []<-chan error{c.waitForLock(ctx, 2), c.inBackground(func() error {

@@ -108,7 +108,8 @@ func (n *node) acquire(ctx context.Context, c grpc.ClientConnInterface, q conten
 	// Lockstep writes a key again that exists already, and etcd does not. So it must not exist.
 	prefix := string(q.GetName()) + "/"
 	key := fmt.Sprintf("%s%x", prefix, q.GetLease())
-	before, err := n.client.Txn(ctx).Then(clientv3.OpDelete(key), clientv3.OpGet(prefix, clientv3.WithPrefix())).Commit()
+	before, err := n.client.Txn(ctx).
+		Then(clientv3.OpDelete(key), clientv3.OpGet(prefix, clientv3.WithPrefix())).Commit()
 	if err != nil {
 		return nil, err
 	}

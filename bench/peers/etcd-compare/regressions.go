@@ -38,6 +38,7 @@ func regressions() (all []request) {
 		// After a compaction, a read within a transaction must fail as compacted at a negative
 		// revision, and also at revision 1, etcd's empty store, which has no counterpart in
 		// Lockstep's own numbering. The response that cancels a compacted watch has no revision.
+		&pb.CompactionRequest{Revision: 2}, readAt(1), readAt(-1),
 		&pb.CompactionRequest{Revision: 3}, readAt(1), readAt(-1),
 		createRequest(&pb.WatchCreateRequest{Key: a, StartRevision: 2}),
 		&pb.PutRequest{Key: a, Value: make([]byte, 3<<19+1)},
