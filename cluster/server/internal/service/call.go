@@ -41,6 +41,10 @@ const (
 // pooledBufferBytesMax bounds the buffer that a pooled call keeps. A larger one is dropped.
 const pooledBufferBytesMax = 64 << 10
 
+// waitingCallBytes is what a call that waits for a leader counts against Options.InflightBytesMax
+// besides its keys and values: its stack, its stream and its headers.
+const waitingCallBytes = 16 << 10
+
 // ReplyGrace is how long the server waits for a reply after the request's deadline, since the node
 // checks deadlines only at ticks. It elapses only if the node hangs.
 const ReplyGrace = time.Second
@@ -94,6 +98,10 @@ func (c *Call) Release() {
 // plus ReplyGrace. Without a reply the outcome is unknown. The caller must not use c afterwards.
 func (c *Call) submit(ctx context.Context) cluster.Reply {
 	s := c.Service
+	if c.WaitForLeader && s.Backend.Status().Role.Leader == 0 {
+		// Calls pile up during an outage. One that does not fit fails fast, as in the other APIs.
+		c.WaitForLeader = c.Reserve(waitingCallBytes) == nil
+	}
 	timeout := s.EffectiveTimeout(ctx)
 	c.DeadlineNanos = s.Backend.Now() + int64(timeout)
 	if s.Tracer != nil {
