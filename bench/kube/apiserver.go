@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/rsa"
@@ -23,10 +24,11 @@ import (
 type apiServer struct {
 	launch.Server
 	client
+	certificate string // the file that clients must trust
 }
 
-// startAPIServer starts a kube-apiserver on the cluster and waits until it is ready.
-func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...string) (*apiServer, error) {
+// startAPIServer starts a kube-apiserver on the store at the URLs, and waits until it is ready.
+func startAPIServer(ctx context.Context, o options, endpoints []string, flags ...string) (*apiServer, error) {
 	port, err := process.FreePorts(1)
 	if err != nil {
 		return nil, err
@@ -35,8 +37,9 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 	if err != nil {
 		return nil, err
 	}
-	s := &apiServer{client: client{url: "https://" + process.Loopback(port), token: rand.Text()}}
 	dir := filepath.Join(o.dir, "apiserver-on-"+o.store)
+	s := &apiServer{client: client{url: "https://" + process.Loopback(port), token: rand.Text()},
+		certificate: filepath.Join(dir, "apiserver.crt")}
 	keyFile, tokenFile := filepath.Join(dir, "service-accounts.key"), filepath.Join(dir, "tokens.csv")
 	if err := errors.Join(
 		os.Mkdir(dir, 0o700),
@@ -46,9 +49,10 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 	); err != nil {
 		return nil, err
 	}
-	s.Server = launch.Server{Path: filepath.Join(o.bin, "kube", "kube-apiserver"), Log: dir + ".log",
+	programs := cmp.Or(o.kubernetes, filepath.Join(o.bin, "kube"))
+	s.Server = launch.Server{Path: filepath.Join(programs, "kube-apiserver"), Log: dir + ".log",
 		Args: append([]string{
-			"--etcd-servers", strings.Join(c.Addresses("http://"), ","),
+			"--etcd-servers", strings.Join(endpoints, ","),
 			"--bind-address", "127.0.0.1", "--secure-port", strconv.Itoa(port), "--cert-dir", dir,
 			// The endpoint reconciler is disabled, because it rejects loopback addresses.
 			"--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none",
@@ -56,13 +60,13 @@ func startAPIServer(ctx context.Context, o options, c *launch.Cluster, flags ...
 			"--service-account-issuer", s.url, "--service-account-key-file", keyFile,
 			"--service-account-signing-key-file", keyFile,
 		}, flags...)}
-	logProgress("starting kube-apiserver on %d nodes of %s", len(c.Nodes), o.store)
+	logProgress("starting kube-apiserver on %d nodes of %s", len(endpoints), o.store)
 	if err := s.Start(); err != nil {
 		return nil, err
 	}
 	err = s.AwaitReady(ctx, func(ctx context.Context) error {
 		// The certificate is read on each poll, because the server generates it at startup.
-		certificate, err := os.ReadFile(filepath.Join(dir, "apiserver.crt"))
+		certificate, err := os.ReadFile(s.certificate)
 		if err != nil {
 			return err
 		}

@@ -47,7 +47,7 @@ func runFaults(ctx context.Context, o options) (_ result, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Kill()) }()
-	api, err := startAPIServer(ctx, o, c, "--watch-cache-sizes", podTemplates.name+"#0",
+	api, err := startAPIServer(ctx, o, c.Addresses("http://"), "--watch-cache-sizes", podTemplates.name+"#0",
 		"--etcd-compaction-interval", "20s")
 	if err != nil {
 		return nil, err

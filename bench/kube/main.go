@@ -20,6 +20,7 @@ import (
 const help = `Usage: kube COMMAND [flags]
 
   faults   write, list and watch through a kube-apiserver while nodes are killed, and verify every version (make kube)
+  move     move a running control plane from etcd to Lockstep and back, and run kubeadm's preflight (make etcd-apps)
   rate     measure objects created per second on Lockstep and on etcd, in turns (make kube-bench)
   storage  run Kubernetes' storage tests against Lockstep and against etcd (make kube-storage)
   serve    run a cluster until stdin is closed; each storage test does this
@@ -30,6 +31,7 @@ Pass --help to a command for its flags. Exit codes: 0 passed, 1 a check failed, 
 // options holds the flags of all commands.
 type options struct {
 	bin, dir, store, run       string
+	kubernetes                 string // the directory of Kubernetes' programs
 	json                       bool
 	objects, workers, rounds   int
 	nodes                      int
@@ -74,6 +76,10 @@ func parseFlags(name string, args []string) (c command, o options, err error) {
 		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")
 		flags.DurationVar(&o.duration, "for", o.duration,
 			"time after which no round begins, once each kind of kill has happened")
+	case "move":
+		c = runMove
+		flags.StringVar(&o.kubernetes, "kubernetes", "", "directory with kube-apiserver, kube-controller-manager, "+
+			"kube-scheduler, kubeadm and kubectl; by default they are found on PATH, or installed with micromamba")
 	case "rate":
 		c = runRate
 		flags.IntVar(&o.workers, "workers", o.workers, "concurrent writers")

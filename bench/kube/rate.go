@@ -51,7 +51,7 @@ func runRate(ctx context.Context, o options) (_ result, err error) {
 			return nil, err
 		}
 		defer func() { err = errors.Join(err, s.cluster.Kill()) }()
-		if s.api, err = startAPIServer(ctx, o, s.cluster); err != nil {
+		if s.api, err = startAPIServer(ctx, o, s.cluster.Addresses("http://")); err != nil {
 			return nil, err
 		}
 		defer func() { err = errors.Join(err, s.api.Kill()) }()

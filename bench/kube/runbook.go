@@ -1,0 +1,252 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
+)
+
+const machines = 3
+
+// etcdCertificates creates an authority and certificates like kubeadm's: RSA, and without a URI.
+const etcdCertificates = `
+mkdir -p $PKI && cd $PKI
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=etcd-ca -keyout ca.key -out ca.crt
+sign() {
+  openssl req -new -newkey rsa:2048 -nodes -subj /CN=$2 -keyout $1.key |
+    openssl x509 -req -sha256 -CA ca.crt -CAkey ca.key -CAcreateserial -out $1.crt -extfile <(printf "$3")
+}
+sign server etcd 'extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=IP:127.0.0.1'
+sign healthcheck-client kube-etcd-healthcheck-client extendedKeyUsage=clientAuth
+sign ../apiserver-etcd-client kube-apiserver-etcd-client extendedKeyUsage=clientAuth`
+
+// etcdCommand starts a member of the cluster from which the page moves.
+const etcdCommand = `etcd --name etcd-$ID --data-dir /var/lib/etcd --log-level warn \
+  --listen-client-urls https://$IP:2379 --advertise-client-urls https://$IP:2379 \
+  --listen-peer-urls https://$IP:2380 --initial-advertise-peer-urls https://$IP:2380 \
+  --initial-cluster etcd-1=https://10.0.0.1:2380,etcd-2=https://10.0.0.2:2380,etcd-3=https://10.0.0.3:2380 \
+  --client-cert-auth --trusted-ca-file $PKI/ca.crt --cert-file $PKI/server.crt --key-file $PKI/server.key \
+  --peer-client-cert-auth --peer-trusted-ca-file $PKI/ca.crt \
+  --peer-cert-file $PKI/server.crt --peer-key-file $PKI/server.key`
+
+var (
+	// blockPattern matches a paragraph and the indented commands that follow it.
+	blockPattern = regexp.MustCompile(`(?m)^(\S.*)\n\n((?:    .*\n)+)`)
+	// addressPattern matches an IP address, or the variable for one, with an optional port.
+	addressPattern = regexp.MustCompile(`(\$IP|\b\d+\.\d+\.\d+\.\d+)(?::(\d+))?`)
+	// pagePorts are the ports that each machine has in the page.
+	pagePorts = []string{"2379", "2380", "8081", "9081", "16901"}
+)
+
+// runbook runs the commands of docs/moving-from-etcd.md. Each machine of the page is a directory
+// and some free ports on loopback.
+type runbook struct {
+	dir       string
+	path      string            // the value of PATH
+	firstPort int               // of those that replace pagePorts
+	variables string            // the page's first commands, which precede all others
+	steps     map[string]string // the other commands, by the paragraph that introduces them
+	followed  map[string]bool   // the keys of steps that have run
+	servers   []*launch.Server  // of the store that runs now
+}
+
+// newRunbook reads the page. The commands find their programs in the directories bins first.
+func newRunbook(page, dir string, bins ...string) (*runbook, error) {
+	text, err := os.ReadFile(page)
+	if err != nil {
+		return nil, err
+	}
+	r := &runbook{dir: dir, steps: map[string]string{}, followed: map[string]bool{},
+		path: strings.Join(append(bins, os.Getenv("PATH")), string(os.PathListSeparator))}
+	for i, m := range blockPattern.FindAllStringSubmatch(string(text), -1) {
+		if commands := strings.ReplaceAll("\n"+m[2], "\n    ", "\n"); i == 0 {
+			r.variables = commands
+		} else {
+			r.steps[m[1]] = commands
+		}
+	}
+	for id := 1; id <= machines; id++ {
+		if err := os.MkdirAll(r.file(id, "var/lib"), 0o700); err != nil {
+			return nil, err
+		}
+	}
+	r.firstPort, err = process.FreePorts(machines * len(pagePorts))
+	return r, err
+}
+
+// file returns the path of a file of a machine.
+func (r *runbook) file(id int, name string) string {
+	return filepath.Join(r.dir, "machine-"+strconv.Itoa(id), name)
+}
+
+// localize replaces the page's addresses with those on loopback. id is the machine that uses them.
+func (r *runbook) localize(id int, text string) string {
+	return addressPattern.ReplaceAllStringFunc(text, func(address string) string {
+		host, port, hasPort := strings.Cut(address, ":")
+		if !hasPort {
+			return "127.0.0.1"
+		}
+		owner := id
+		if n, err := strconv.Atoi(strings.TrimPrefix(host, "10.0.0.")); err == nil {
+			owner = n
+		}
+		index := slices.Index(pagePorts, port)
+		if index < 0 || owner > machines {
+			return "not-in-pagePorts/" + port
+		}
+		return process.Loopback(r.firstPort + (owner-1)*len(pagePorts) + index)
+	})
+}
+
+// endpoints returns the clients' URLs, which are the same for both stores.
+func (r *runbook) endpoints() (all []string) {
+	for id := 1; id <= machines; id++ {
+		all = append(all, r.localize(id, "https://$IP:2379"))
+	}
+	return all
+}
+
+// bashArgs returns the arguments with which bash runs commands on a machine. Absolute paths become
+// relative to the machine's directory, and the caller's settings of both stores are removed.
+func (r *runbook) bashArgs(id int, commands string) []string {
+	script := strings.NewReplacer("ID=1 ", fmt.Sprintf("ID=%d ", id), "/etc/", "./etc/", "/var/", "./var/").
+		Replace(r.localize(id, r.variables+commands))
+	const prelude = `cd "$1"; PATH=$2; unset ${!ETCD@} ${!LOCKSTEP_@}; export no_proxy='*'`
+	return []string{"-euo", "pipefail", "-c", prelude + script, "bash", r.file(id, ""), r.path}
+}
+
+// run runs commands on a machine, and returns their standard output.
+func (r *runbook) run(ctx context.Context, id int, commands string) (string, error) {
+	out, err := output(exec.CommandContext(ctx, "bash", r.bashArgs(id, commands)...))
+	if err != nil {
+		err = fmt.Errorf("on machine %d: %s\n%w", id, commands, err)
+	}
+	return out, err
+}
+
+// output runs a command and returns its standard output. An error contains all that it printed.
+func output(c *exec.Cmd) (string, error) {
+	var stderr bytes.Buffer
+	c.Stderr = &stderr
+	out, err := c.Output()
+	if err != nil {
+		err = fmt.Errorf("%s: %w", filepath.Base(c.Path), err)
+		if printed := strings.TrimSpace(string(out) + stderr.String()); printed != "" {
+			err = fmt.Errorf("%w\n%s", err, printed)
+		}
+	}
+	return string(out), err
+}
+
+// follow runs the steps whose paragraphs begin with the given texts: on every machine if the
+// paragraph says so, and otherwise on the first. A step that ends with "lockstep serve" is complete
+// when the cluster serves.
+func (r *runbook) follow(ctx context.Context, beginnings ...string) error {
+	paragraphs := slices.Collect(maps.Keys(r.steps))
+	for _, beginning := range beginnings {
+		i := slices.IndexFunc(paragraphs, func(p string) bool { return strings.HasPrefix(p, beginning) })
+		if i < 0 {
+			return fmt.Errorf("the page has no commands after %q", beginning)
+		}
+		paragraph := paragraphs[i]
+		r.followed[paragraph] = true
+		commands, flags, serves := strings.Cut(r.steps[paragraph], "lockstep serve")
+		for id := 1; id == 1 || id <= machines && strings.Contains(paragraph, "every machine"); id++ {
+			if _, err := r.run(ctx, id, commands); err != nil {
+				return err
+			}
+		}
+		if serves {
+			if err := r.startStore(ctx, "lockstep serve"+flags); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// startStore starts a server on every machine, and waits until each serves.
+func (r *runbook) startStore(ctx context.Context, command string) error {
+	for id := 1; id <= machines; id++ {
+		s := &launch.Server{Path: "bash", Args: r.bashArgs(id, "exec "+command), Log: r.file(id, "store.log")}
+		if err := s.Start(); err != nil {
+			return err
+		}
+		r.servers = append(r.servers, s)
+	}
+	for i, s := range r.servers {
+		if err := s.AwaitReady(ctx, func(ctx context.Context) error {
+			_, err := r.run(ctx, i+1, "etcdctl get health --dial-timeout 1s --command-timeout 1s")
+			return err
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stopStore kills the servers. It returns an error if one had exited before.
+func (r *runbook) stopStore() (err error) {
+	for _, s := range r.servers {
+		err = errors.Join(err, s.Kill())
+	}
+	r.servers = nil
+	return err
+}
+
+// copyToAll copies a file or directory from the first machine to the others.
+func (r *runbook) copyToAll(ctx context.Context, name string) error {
+	_, err := r.run(ctx, 1, "for other in ../machine-[2-9]; do cp -R "+name+" $other; done")
+	return err
+}
+
+// prepare starts etcd with mutual TLS, and follows the section "Prepare".
+func (r *runbook) prepare(ctx context.Context) error {
+	return inOrder(
+		func() error { _, err := r.run(ctx, 1, etcdCertificates); return err },
+		func() error { return r.copyToAll(ctx, "etc") },
+		func() error { return r.startStore(ctx, etcdCommand) },
+		func() error { return r.follow(ctx, "**Certificates", "**Access list", "**Settings") })
+}
+
+// moveIn follows the sections "Cut over" and "Monitor". The caller stops and starts the writers.
+func (r *runbook) moveIn(ctx context.Context) error {
+	return inOrder(
+		func() error { return r.follow(ctx, "**2. Save a snapshot") },
+		r.stopStore,
+		func() error { return r.copyToAll(ctx, "etcd.db") },
+		func() error { return r.follow(ctx, "**4. Restore and start", "**5. Verify", "Port 2379 serves") })
+}
+
+// moveBack follows the section "The way back". The caller stops and starts the writers.
+func (r *runbook) moveBack(ctx context.Context) error {
+	return inOrder(
+		func() error { return r.follow(ctx, "**2. Export a backup") },
+		r.stopStore,
+		func() error { return r.copyToAll(ctx, "back.db") },
+		func() error { return r.follow(ctx, "**4. Restore etcd") },
+		func() error { return r.startStore(ctx, etcdCommand) },
+		func() error { return r.follow(ctx, "**5. Verify") })
+}
+
+// inOrder calls the functions until one fails.
+func inOrder(steps ...func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
