@@ -1,0 +1,8 @@
+//go:build tools
+
+package main
+
+// These imports keep what etcd's tests need in go.mod and go.sum, through `go mod tidy`.
+import (
+	_ "go.etcd.io/etcd/tests/v3/framework/integration"
+)
