@@ -24,7 +24,7 @@ Runs programs that were written for etcd, each on its own cluster of three nodes
   etcd3gw        the tests of this Python client of the JSON gateway; a skipped test is a failure
   vault          two Vaults; the store's leader is killed, then the active Vault
   patroni        two Patronis with PostgreSQL; the store's leader is killed, then also the primary
-  patroni-login  the same with an access list, and with Patroni's use_proxies
+  patroni-login  the same with Patroni's use_proxies and, except on etcd, an access list
 
 Exit codes: 0 passed, 1 a scenario failed, 2 bad flags, a missing program or an interrupt.
 
