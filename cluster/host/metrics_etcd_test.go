@@ -3,6 +3,8 @@ package host
 import (
 	"context"
 	"fmt"
+	"io"
+	"net/http"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -12,6 +14,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
@@ -51,7 +54,8 @@ func TestEtcdMetricsCountCalls(t *testing.T) {
 	m := newGroup(t, 1, nil).withEtcd().start().leader()
 	c, ctx := m.etcd(), t.Context()
 	var received, sent int
-	for _, key := range []string{"a", "b", "b"} {
+	for i, key := range []string{"a", "b", "b"} {
+		ctx := metadata.AppendToOutgoingContext(ctx, "client-api-version", []string{"3.5", "3.7", "UserList"}[i])
 		q := &pb.PutRequest{Key: []byte(key), Value: []byte("value")}
 		r, err := c.Put(ctx, q)
 		require.NoError(t, err)
@@ -83,17 +87,19 @@ func TestEtcdMetricsCountCalls(t *testing.T) {
 		"grpc_server_started_total Lock v3lockpb.Lock unary":                    0,
 		"grpc_server_started_total Observe v3electionpb.Election server_stream": 0,
 
-		"etcd_debugging_mvcc_keys_total":          3,
-		"etcd_debugging_mvcc_current_revision":    st.Header.Revision,
-		"etcd_debugging_mvcc_compact_revision":    3,
-		"etcd_mvcc_db_total_size_in_bytes":        st.DbSize,
-		"etcd_mvcc_db_total_size_in_use_in_bytes": st.DbSizeInUse,
-		"etcd_server_quota_backend_bytes":         st.DbSizeQuota,
-		"etcd_server_proposals_failed_total":      0,
-		"etcd_server_leader_changes_seen_total":   1,
-		"etcd_server_id 1":                        1,
-		"etcd_server_version " + st.Version:       1,
-		"etcd_cluster_version 3.7":                1,
+		"etcd_server_client_requests_total 3.7 unary":     1,
+		"etcd_server_client_requests_total unknown unary": 4,
+		"etcd_debugging_mvcc_keys_total":                  3,
+		"etcd_debugging_mvcc_current_revision":            st.Header.Revision,
+		"etcd_debugging_mvcc_compact_revision":            3,
+		"etcd_mvcc_db_total_size_in_bytes":                st.DbSize,
+		"etcd_mvcc_db_total_size_in_use_in_bytes":         st.DbSizeInUse,
+		"etcd_server_quota_backend_bytes":                 st.DbSizeQuota,
+		"etcd_server_proposals_failed_total":              0,
+		"etcd_server_leader_changes_seen_total":           1,
+		"etcd_server_id 1":                                1,
+		"etcd_server_version " + st.Version:               1,
+		"etcd_cluster_version 3.7":                        1,
 	} {
 		require.Contains(t, got, name)
 		require.Equal(t, float64(want), got[name], name)
@@ -123,6 +129,21 @@ func TestEtcdMetricsCountCalls(t *testing.T) {
 	m.awaitEtcdSeries("grpc_server_handled_total Canceled Watch etcdserverpb.Watch bidi_stream", 1)
 	m.awaitEtcdSeries("grpc_server_handled_total Canceled LeaseKeepAlive etcdserverpb.Lease bidi_stream", 1)
 	m.awaitEtcdSeries("etcd_debugging_mvcc_watcher_total", 0)
+	m.awaitEtcdSeries("etcd_server_client_requests_total unknown stream", 2)
+
+	port := "http://" + m.host.listeners.Etcd.Addr().String()
+	r, err := http.Post(port+"/v3/kv/put", "application/json", strings.NewReader(`{"key": "YQ=="}`))
+	require.NoError(t, err)
+	r.Body.Close()
+	m.awaitEtcdSeries("grpc_server_handled_total OK Put etcdserverpb.KV unary", 4)
+	r, err = http.Get(port + "/metrics")
+	require.NoError(t, err)
+	defer r.Body.Close()
+	page, err := io.ReadAll(r.Body)
+	require.NoError(t, err)
+	require.Contains(t, string(page), "\netcd_server_has_leader 1\n")
+	require.Contains(t, string(page),
+		`grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"} 4`)
 }
 
 func TestEtcdMetricsShowTheLossOfAQuorum(t *testing.T) {

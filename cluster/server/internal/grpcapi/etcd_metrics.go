@@ -1,12 +1,14 @@
 package grpcapi
 
 import (
+	"errors"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 )
 
 // AddEtcdMetrics creates the series of each method of etcd's API that g serves. Health checks are
@@ -22,15 +24,23 @@ func (s *Server) AddEtcdMetrics(g *grpc.Server) {
 	}
 }
 
-// handledCode returns the code under which etcd's series count a call that has ended with code
+// errConnectionClosed equals gRPC's error for a send to a client that has disconnected. The send
+// may fail before the call's context ends.
+var errConnectionClosed = status.Error(codes.Unavailable, "transport is closing")
+
+// handledCode returns the code under which etcd's series count a call that has ended with err
 // after the time took. If the client gave up first, the handler's error is only an effect of that,
 // such as a failed send, and etcd's alerts must not take it for the node's fault. They should see
 // a call that the node did not answer within the client's deadline.
-func (c *callState) handledCode(code codes.Code, took time.Duration) codes.Code {
+func (c *callState) handledCode(err error, took time.Duration) codes.Code {
+	code := status.Code(err)
 	switch code {
 	case codes.Canceled, codes.DeadlineExceeded, codes.Unknown, codes.Unavailable:
 	default:
 		return code
+	}
+	if errors.Is(err, errConnectionClosed) {
+		return codes.Canceled
 	}
 	// A refusal also ends the context. The call receives nothing more, so c.refusal is final.
 	if c.Err() == nil || c.refusal != nil {

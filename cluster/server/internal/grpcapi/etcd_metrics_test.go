@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 )
 
 func TestHandledCodeSeparatesTheClientsChoiceFromTheNodesFault(t *testing.T) {
@@ -35,16 +36,20 @@ func TestHandledCodeSeparatesTheClientsChoiceFromTheNodesFault(t *testing.T) {
 		{"refused", &callState{Context: ended(took), refusal: service.FailDeadline},
 			codes.Unavailable, codes.Unavailable},
 	} {
-		require.Equal(t, test.want, test.call.handledCode(test.code, took), test.name)
+		require.Equal(t, test.want, test.call.handledCode(status.Error(test.code, ""), took), test.name)
 	}
+	closing := status.Error(codes.Unavailable, "transport is closing")
+	require.Equal(t, codes.Canceled, (&callState{Context: t.Context()}).handledCode(closing, took))
 }
 
-func TestCountingACallOfEtcdAllocatesNothing(t *testing.T) {
+// countingOfAPut returns a function that does all that etcd's series add to a call.
+func countingOfAPut(t testing.TB) func() {
 	m, err := service.NewMetrics(nil)
 	require.NoError(t, err)
 	m.Etcd.AddMethod("etcdserverpb.KV", grpc.MethodInfo{Name: "Put"})
 	require.Nil(t, m.Etcd.Method(service.MethodPut, "/lockstep.kv.v1.KV/Put"))
-	require.Zero(t, testing.AllocsPerRun(100, func() {
+	headers := map[string][]string{"client-api-version": {"3.7"}}
+	return func() {
 		one := m.Etcd.Method(service.MethodPut, "/etcdserverpb.KV/Put")
 		if one == nil {
 			t.Fatal("the method has no series")
@@ -52,6 +57,18 @@ func TestCountingACallOfEtcdAllocatesNothing(t *testing.T) {
 		one.CountStarted()
 		one.CountReceived(100)
 		one.CountSent(30)
+		one.CountClientVersion(headers)
 		one.CountHandled(codes.OK, time.Millisecond)
-	}))
+	}
+}
+
+func TestCountingACallOfEtcdAllocatesNothing(t *testing.T) {
+	require.Zero(t, testing.AllocsPerRun(100, countingOfAPut(t)))
+}
+
+func BenchmarkCountingACallOfEtcd(b *testing.B) {
+	count := countingOfAPut(b)
+	for b.Loop() {
+		count()
+	}
 }

@@ -63,9 +63,11 @@ func (s *Server) panicError(ctx context.Context, v any) error {
 func (c *callState) conclude(start time.Time, err error) error {
 	err = c.translateError(err)
 	s, t, k, took := c.s, c.transport, c.method, time.Since(start)
-	code := codeIndex(err)
-	s.Metrics.CountRequest(t, k, code)
-	c.etcdMetrics.CountHandled(c.handledCode(codes.Code(code), took), took)
+	s.Metrics.CountRequest(t, k, codeIndex(err))
+	if m := c.etcdMetrics; m != nil {
+		m.CountHandled(c.handledCode(err, took), took)
+		m.CountClientVersion(c.headers)
+	}
 	if !k.IsLongLived() { // the lifetime of a stream is not a latency
 		s.Metrics.ObserveDuration(t, k, took)
 	}

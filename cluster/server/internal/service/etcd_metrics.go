@@ -2,6 +2,7 @@ package service
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,22 +19,27 @@ type EtcdMetrics struct {
 	durations                     *prometheus.HistogramVec
 	receivedBytes, sentBytes      prometheus.Counter
 	serverVersion, clusterVersion *prometheus.GaugeVec
+	byClientVersion               *prometheus.CounterVec
 
 	methods [methodCount][]*EtcdMethodMetrics
 }
 
 // EtcdMethodMetrics holds the series of one method of etcd's API. A nil one counts nothing.
 type EtcdMethodMetrics struct {
-	all      *EtcdMetrics
-	fullName string
-	started  prometheus.Counter
-	handled  [codes.Unauthenticated + 1]prometheus.Counter
-	duration prometheus.Observer // nil if the client decides how long a call lasts
+	all             *EtcdMetrics
+	fullName        string
+	started         prometheus.Counter
+	handled         [codes.Unauthenticated + 1]prometheus.Counter
+	byClientVersion [len(clientVersions)]prometheus.Counter
+	duration        prometheus.Observer // nil if the client decides how long a call lasts
 }
 
 // etcdDurationBuckets has a bound at 0.15 s, above which etcd's alerts call a request slow.
 // Without it, interpolation would turn 0.11 s into almost 0.25 s.
 var etcdDurationBuckets = []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .15, .25, .5, 1, 2.5, 5, 10}
+
+// clientVersions are the values of the label client_api_version. In etcd a client can create any.
+var clientVersions = [...]string{"unknown", "3.4", "3.5", "3.6", "3.7"}
 
 func newEtcdMetrics() *EtcdMetrics {
 	labels := []string{"grpc_type", "grpc_service", "grpc_method"}
@@ -55,6 +61,9 @@ func newEtcdMetrics() *EtcdMetrics {
 			Help: "Always 1; the label is the release of etcd whose API the node serves."}, []string{"server_version"}),
 		clusterVersion: prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "etcd_cluster_version",
 			Help: "Always 1; the label is that release without its last number."}, []string{"cluster_version"}),
+		byClientVersion: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "etcd_server_client_requests_total",
+			Help: "Calls that have ended (unary, stream), by the client's release: 3.4 to 3.7, or else unknown."},
+			[]string{"type", "client_api_version"}),
 	}
 }
 
@@ -67,7 +76,7 @@ func (m *EtcdMetrics) SetVersion(version string) {
 // AddMethod creates all series of a method with the value 0, so that rate() sees the first failure.
 // It must not be called while the server serves.
 func (m *EtcdMetrics) AddMethod(service string, info grpc.MethodInfo) {
-	kind := "unary"
+	kind, shape := "", "stream"
 	switch {
 	case info.IsClientStream && info.IsServerStream:
 		kind = "bidi_stream"
@@ -75,12 +84,17 @@ func (m *EtcdMetrics) AddMethod(service string, info grpc.MethodInfo) {
 		kind = "client_stream"
 	case info.IsServerStream:
 		kind = "server_stream"
+	default:
+		kind, shape = "unary", "unary"
 	}
 	one := &EtcdMethodMetrics{
 		all: m, fullName: "/" + service + "/" + info.Name, started: m.started.WithLabelValues(kind, service, info.Name),
 	}
 	for code := range one.handled {
 		one.handled[code] = m.handled.WithLabelValues(kind, service, info.Name, codes.Code(code).String())
+	}
+	for i, version := range clientVersions {
+		one.byClientVersion[i] = m.byClientVersion.WithLabelValues(shape, version)
 	}
 	k := MethodOf(one.fullName)
 	if !k.IsLongLived() {
@@ -122,6 +136,18 @@ func (m *EtcdMethodMetrics) CountHandled(code codes.Code, took time.Duration) {
 	}
 }
 
+// CountClientVersion counts a call by the release that clientv3 names in the call's headers.
+func (m *EtcdMethodMetrics) CountClientVersion(headers map[string][]string) {
+	if m == nil {
+		return
+	}
+	version := 0
+	if named := headers["client-api-version"]; len(named) > 0 {
+		version = max(0, slices.Index(clientVersions[:], named[0]))
+	}
+	m.byClientVersion[version].Inc()
+}
+
 // CountReceived counts the bytes of a message from the client.
 func (m *EtcdMethodMetrics) CountReceived(bytes int) {
 	if m != nil {
@@ -155,7 +181,8 @@ func (s *Service) registerEtcdMetrics() error {
 		return float64(open)
 	})
 	for _, c := range []prometheus.Collector{
-		m.started, m.handled, m.durations, m.receivedBytes, m.sentBytes, m.serverVersion, m.clusterVersion, watchers,
+		m.started, m.handled, m.durations, m.receivedBytes, m.sentBytes, m.serverVersion, m.clusterVersion,
+		m.byClientVersion, watchers,
 	} {
 		if err := s.EtcdRegistry.Register(c); err != nil {
 			return err
