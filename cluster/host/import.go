@@ -1,6 +1,7 @@
 package host
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
@@ -62,7 +63,11 @@ func loadImport(configured Config, source ImportSource) (*kv.Machine, error) {
 	// on this machine's memory.
 	limits := clusterLimits(&c)
 	limits.HistoryBytes = uint64(configured.KV.HistoryBytes)
-	importer, err := source.Load(machineOptions(&c), limits)
+	options := machineOptions(&c)
+	if err := errors.Join(options.Validate(), limits.Validate()); err != nil {
+		return nil, err
+	}
+	importer, err := source.Load(options, limits)
 	if err != nil {
 		return nil, err
 	}

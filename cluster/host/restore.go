@@ -78,7 +78,11 @@ func contentOf(m *kv.Machine) Content {
 
 // checkKeys refuses a backup that has a key longer than requests may contain.
 func checkKeys(m *kv.Machine) error {
-	if longest, most := m.LongestKey(), m.Bounds().KeyBytesMax; longest > most {
+	most := m.Bounds().KeyBytesMax
+	if most == kv.KeyBytesLimit {
+		return nil // LongestKey would visit all keys
+	}
+	if longest := m.LongestKey(); longest > most {
 		return &ConfigError{
 			Field: "kv.key-bytes-max", Value: most, Text: fmt.Sprintf("the backup has a key of %d bytes, "+
 				"which could be neither read nor deleted: set it to %d or more, the same on every node",

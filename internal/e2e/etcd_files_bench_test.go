@@ -24,7 +24,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-var etcdFileMiB = flag.Int("etcd-file-mib", 64, "the size of the keys and values in BenchmarkEtcdFiles")
+var etcdFileMiB = flag.Int("etcd-file-mib", 64, "the data in BenchmarkEtcdFiles, with its history")
 
 // BenchmarkEtcdFiles measures `restore` of a snapshot of etcd, and `export etcd` of the result. It
 // reports their wall and CPU time, and their peak resident memory, which includes mapped pages.
@@ -38,9 +38,9 @@ func BenchmarkEtcdFiles(b *testing.B) {
 		b.Run(shape.name, func(b *testing.B) {
 			dir := b.TempDir()
 			snapshot, data := filepath.Join(dir, "snapshot.db"), filepath.Join(dir, "data")
-			keys := *etcdFileMiB << 20 / (benchKeyBytes + shape.valueBytes) / shape.writes
+			keyBytes := benchKeyBytes + shape.valueBytes + kv.ItemOverheadBytes // as the data limit counts
+			keys := *etcdFileMiB << 20 / keyBytes / shape.writes
 			writeEtcdSnapshot(b, snapshot, keys, shape.writes, shape.valueBytes)
-			b.ReportMetric(float64(keys*(benchKeyBytes+shape.valueBytes+kv.ItemOverheadBytes))/(1<<20), "data-MiB")
 			for b.Loop() {
 				measureCommand(b, keys, "restore", snapshot, "--node", "1", "--data-dir", data)
 				// A backup has the format of a snapshot file.
@@ -49,6 +49,7 @@ func BenchmarkEtcdFiles(b *testing.B) {
 				measureCommand(b, keys, "export", "etcd", backups[0], filepath.Join(data, "exported.db"))
 				require.NoError(b, os.RemoveAll(data))
 			}
+			b.ReportMetric(float64(keys*keyBytes)/(1<<20), "data-MiB")
 		})
 	}
 }
