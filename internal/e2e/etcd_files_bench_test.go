@@ -38,7 +38,7 @@ func BenchmarkEtcdFiles(b *testing.B) {
 		b.Run(shape.name, func(b *testing.B) {
 			dir := b.TempDir()
 			snapshot, data := filepath.Join(dir, "snapshot.db"), filepath.Join(dir, "data")
-			keyBytes := benchKeyBytes + shape.valueBytes + kv.ItemOverheadBytes // as the data limit counts
+			keyBytes := benchKeyBytes + shape.valueBytes + kv.ItemOverheadBytes
 			keys := *etcdFileMiB << 20 / keyBytes / shape.writes
 			writeEtcdSnapshot(b, snapshot, keys, shape.writes, shape.valueBytes)
 			for b.Loop() {

@@ -144,7 +144,15 @@ var importRules = []importRule{
 			"internal/lib/textfile",
 		}, belowTheAPIs...)},
 	{"cluster/server/internal/grpcapi", true,
-		append([]string{"cluster/server/internal/service", "cluster/etcd"}, belowTheAPIs...)},
+		append([]string{
+			"cluster/server/internal/service", "cluster/server/internal/portmux", "cluster/etcd",
+		}, belowTheAPIs...)},
+	{"cluster/server/internal/portmux", true, nil},
+	{"cluster/server/internal/etcdhttp", true,
+		append([]string{
+			"cluster/server/internal/service", "cluster/server/internal/grpcapi", "cluster/server/internal/portmux",
+			"cluster/etcd", "kv/form",
+		}, belowTheAPIs...)},
 	{"cluster/client/policy", true, []string{"cluster/outcome"}},
 	{"cluster/client", true, []string{
 		"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile",

@@ -123,7 +123,9 @@ func describeImport(r *etcddb.ImportReport, content host.Content, check bool) st
 	}
 	text := fmt.Sprintf("%s of etcd%s at its revision %d, with %s", kind, prefixed(" ", r.Version), r.Revision,
 		human.Count(r.Leases, "lease"))
-	if !check {
+	if check {
+		text += "; etcd counts revisions one higher than Lockstep"
+	} else {
 		text += fmt.Sprintf("; etcd's clients continue at revision %d", content.Revision+1)
 	}
 	return text + fmt.Sprintf(".\nNot imported: the history (%s), %s, %s.\n",

@@ -132,7 +132,8 @@ func keysByRevision(m *kv.Machine, progress Progress) (keys []keyAt, largest kv.
 }
 
 // writeBuckets fills an empty database, and returns its size.
-func writeBuckets(db *bbolt.DB, m *kv.Machine, keys []keyAt, compacted int64, progress Progress) (size int64, err error) {
+func writeBuckets(db *bbolt.DB, m *kv.Machine, keys []keyAt, compacted int64,
+	progress Progress) (size int64, err error) {
 	err = db.Update(func(tx *bbolt.Tx) error {
 		for _, name := range allBuckets {
 			if _, err := tx.CreateBucket([]byte(name)); err != nil {

@@ -116,8 +116,8 @@ func (s *Source) Load(o kv.Options, limits kv.Limits) (*kv.Importer, error) {
 }
 
 // loadLeases adds the leases that Lockstep can hold. For each lease of the file, the result has the
-// reason why it does not fit, or "". Leaving such a lease out is harmless unless it has keys: to its
-// holder it has expired.
+// reason why it does not fit, or "". Leaving such a lease out is harmless unless it has keys: to
+// its holder it has expired.
 func (s *Source) loadLeases(importer *kv.Importer) (unfit map[int64]string, err error) {
 	unfit = make(map[int64]string, len(s.leases))
 	var example int64
@@ -129,14 +129,14 @@ func (s *Source) loadLeases(importer *kv.Importer) (unfit map[int64]string, err 
 			unfit[l.id], example = fmt.Sprintf("whose TTL of %d seconds is above ten years", l.ttl), l.id
 		default:
 			unfit[l.id] = ""
-			// As after a restart of etcd, a lease has its entire TTL left unless it was checkpointed.
+			// As after a restart of etcd, a lease has its entire TTL unless it was checkpointed.
 			ttl := uint64(max(l.ttl, 1))
 			remaining := ttl
 			if l.remainingTTL > 0 {
 				remaining = min(ttl, uint64(l.remainingTTL))
 			}
-			err := importer.AddLease(kv.Lease{ID: uint64(l.id), TTLMillis: ttl * 1000, RemainingMillis: remaining * 1000})
-			if err != nil {
+			converted := kv.Lease{ID: uint64(l.id), TTLMillis: ttl * 1000, RemainingMillis: remaining * 1000}
+			if err := importer.AddLease(converted); err != nil {
 				return nil, fmt.Errorf("lease %x: %w", l.id, err)
 			}
 			s.report.Leases++

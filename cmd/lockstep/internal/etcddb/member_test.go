@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// logFrame returns a frame of etcd's write-ahead log with a put, or with a new leader's empty entry.
+// logFrame returns a frame of etcd's write-ahead log with a put, or with an empty entry.
 func logFrame(index uint64, put bool) []byte {
 	entry := &raftpb.Entry{Index: &index}
 	if put {
@@ -52,7 +52,9 @@ func TestWritesThatAreOnlyInTheLog(t *testing.T) {
 		"damaged":    {logs: map[uint64][]byte{0: frames(garbage, behind)}, warning: "was not checked"},
 		"no log":     {warning: "was not checked"},
 		"several files": {
-			logs:    map[uint64][]byte{0: frames(garbage, garbage), 4: frames(applied, logFrame(6, true)), 7: logFrame(7, true)},
+			logs: map[uint64][]byte{
+				0: frames(garbage, garbage), 4: frames(applied, logFrame(6, true)), 7: logFrame(7, true),
+			},
 			refusal: "lacks 2 writes",
 		},
 	} {

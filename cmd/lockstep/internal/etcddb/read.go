@@ -155,7 +155,8 @@ func (s *Source) readMetadata() error {
 				s.hasTerm = true
 			case entry == [2]string{metaBucket, consistentIndexKey} && len(value) == 8:
 				s.appliedIndex = binary.BigEndian.Uint64(value)
-			case entry == [2]string{metaBucket, scheduledCompactKey}, entry == [2]string{metaBucket, finishedCompactKey}:
+			case entry == [2]string{metaBucket, scheduledCompactKey},
+				entry == [2]string{metaBucket, finishedCompactKey}:
 				mark, _, err := parseRevision(value)
 				s.compacted = max(s.compacted, mark.main)
 				return err
@@ -177,7 +178,8 @@ func (s *Source) readLeases() error {
 	return s.each(leaseBucket, func(key, value []byte) error {
 		var l lease
 		fields := l.fields()
-		if decode(value, fields[:]) != nil || len(key) != 8 || int64(binary.BigEndian.Uint64(key)) != l.id || l.id == 0 {
+		err := decode(value, fields[:])
+		if err != nil || len(key) != 8 || int64(binary.BigEndian.Uint64(key)) != l.id || l.id == 0 {
 			return fmt.Errorf("lease %.8x is malformed", key)
 		}
 		if len(s.leases) == kv.LeasesLimit {

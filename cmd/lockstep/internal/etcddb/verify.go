@@ -17,7 +17,7 @@ import (
 // cycles too, on a goroutine whose faults cannot be recovered. So the page tree is verified here,
 // with ordinary reads, before bbolt sees the file. Numbers have the machine's byte order.
 //
-//	page     id u64 | flags u16 | count u16 | overflow pages u32 | elements | their keys and values
+//	page     id u64 | flags u16 | count u16 | overflow pages u32 | elements | keys and values
 //	meta     magic u32 | version u32 | page size u32 | flags u32 | root page u64 | sequence u64 |
 //	         freelist u64 | pages u64 | transaction u64 | FNV-1a of the preceding fields u64
 //	branch   element: offset of the key u32 | key length u32 | child page u64
@@ -222,7 +222,7 @@ func (v *pageVerifier) verifyBucket(value []byte, depth int) error {
 	return errors.New("a bucket is malformed")
 }
 
-// endsAt reports whether zeros follow the offset end in a page of the given size, of which the first
+// endsAt reports whether zeros follow the offset end in a page of the given size, whose first
 // bytes were read already. bbolt fills the rest of a page with zeros, so anything else means that
 // the last value was shortened, or that the count was cleared.
 func (v *pageVerifier) endsAt(id uint64, page []byte, end, size uint64) (bool, error) {

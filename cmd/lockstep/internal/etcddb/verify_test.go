@@ -76,7 +76,7 @@ func TestDamagedPages(t *testing.T) {
 		}, "out of order"},
 		"huge count":      {func(_, _, l []byte) { native.PutUint16(l[10:], math.MaxUint16) }, "elements"},
 		"no count":        {func(_, _, l []byte) { native.PutUint16(l[10:], 0) }, "elements"},
-		"lower count":     {func(_, b, _ []byte) { native.PutUint16(b[10:], uint16(elementCount(b)-1)) }, "elements"},
+		"lower count":     {func(_, _, l []byte) { native.PutUint16(l[10:], 1) }, "elements"},
 		"huge overflow":   {func(_, _, l []byte) { native.PutUint32(l[12:], math.MaxUint32) }, "header"},
 		"zeroed page":     {func(_, _, l []byte) { clear(l) }, "header"},
 		"first meta":      {func(f, _, _ []byte) { f[pageHeaderBytes+48]++ }, "meta page"},
@@ -88,7 +88,7 @@ func TestDamagedPages(t *testing.T) {
 			file := bytes.Clone(sound)
 			c.damage(file, findPage(t, file, branchPage, 3), findPage(t, file, leafPage, 2))
 			requireDamaged(t, writeFile(t, filepath.Join(dir, "db"), file), c.reason)
-			// etcd hashes what its disk returns, so a snapshot of a damaged member has a right hash.
+			// etcd hashes what it reads, so the snapshot of a damaged member has a right hash.
 			requireDamaged(t, writeFile(t, filepath.Join(dir, "db"), withHash(file)), c.reason)
 		})
 	}
@@ -96,10 +96,10 @@ func TestDamagedPages(t *testing.T) {
 
 func TestDamagedContent(t *testing.T) {
 	at := revisionKey(3, 0)
-	record := func(item *mvccpb.KeyValue) func(*database) {
+	record := func(create, mod, version int64) func(*database) {
+		item := &mvccpb.KeyValue{Key: []byte("b"), CreateRevision: create, ModRevision: mod, Version: version}
 		return func(d *database) { d.buckets["key"][at] = marshal(item) }
 	}
-	key := []byte("b")
 	for reason, damage := range map[string]func(*database){
 		`no bucket "lease"`: func(d *database) { delete(d.buckets, "lease") },
 		"before revision 4 is missing": func(d *database) {
@@ -110,9 +110,9 @@ func TestDamagedContent(t *testing.T) {
 		"revision is malformed":        func(d *database) { d.buckets["key"]["x"] = nil },
 		"encoding is malformed":        func(d *database) { d.buckets["key"][at] = []byte{7 << 3, 1} },
 		"lease 0000000000000001":       func(d *database) { d.buckets["lease"][string(bigEndian(1))] = []byte{1 << 3, 2} },
-		"revision 3 is impossible":     record(&mvccpb.KeyValue{Key: key, CreateRevision: 2, ModRevision: 2, Version: 1}),
-		"b: impossible version":        record(&mvccpb.KeyValue{Key: key, CreateRevision: 3, ModRevision: 3, Version: 2}),
-		"b: impossible revisions":      record(&mvccpb.KeyValue{Key: key, ModRevision: 3, Version: 1}),
+		"revision 3 is impossible":     record(2, 2, 1),
+		"b: impossible version":        record(3, 3, 2),
+		"b: impossible revisions":      record(0, 3, 1),
 		"impossible revision 9223":     func(d *database) { d.revision = math.MaxInt64; d.compact(false) },
 	} {
 		d := newDatabase().next().put("a", nil, 0).next().put("b", nil, 0).put("c", nil, 0).next().put("d", nil, 0)
