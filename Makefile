@@ -22,7 +22,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat kube kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat etcd-suite etcd-apps kube kube-move kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
 
 help: ## list the targets
 	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -57,6 +57,7 @@ lint: tools vuln ## run gofmt, go vet, staticcheck, govulncheck
 	cd tools && $(GO) vet ./...
 	cd bench/peers && $(GO) vet ./...
 	cd bench/kube/etcdshim && $(GO) vet ./...
+	cd bench/etcdsuite && $(GO) vet . ./testenv
 	$(TOOLS)/staticcheck ./...
 
 vuln: tools ## look for known vulnerabilities in the dependencies; needs the network
@@ -108,6 +109,18 @@ peers: ## build etcd, etcdctl, etcdutl and the driver of etcd into bin/peers, fo
 etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3's recipes, and random requests to one node and to three (ARGS="--only three --seed 7 --for 1h")
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
+
+etcd-suite: build ## run etcd's own integration tests against real nodes, in about 6 minutes (ARGS="--run TestWatch")
+	cd bench/etcdsuite && $(GO) test . && $(GO) build -trimpath -o ../../bin/etcd-suite .
+	@cd bench/etcdsuite && ../../bin/etcd-suite $(ARGS)
+
+etcd-apps: build ## run Patroni, Vault and etcd3gw's tests on nodes that are killed, in 4 minutes; without ARGS also kube-move (ARGS="--only patroni")
+	$(GO) build -trimpath -o bin/etcdapps ./bench/etcdapps
+	@bin/etcdapps $(ARGS)
+	$(if $(ARGS),,@$(MAKE) kube-move)
+
+kube-move: kube-runner peers ## move a running Kubernetes control plane from etcd to Lockstep and back, and run kubeadm's preflight, in 2 minutes (ARGS="--kubernetes DIR")
+	@bin/kube/kube move $(ARGS)
 
 kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); builds kube-apiserver first
 	@bin/kube/kube faults $(ARGS)

@@ -29,7 +29,6 @@ import (
 type gatewayClient struct {
 	*testServer // its grpcAddr is etcd's port
 	client      *http.Client
-	url         string
 	security    []grpc.DialOption
 }
 
@@ -47,7 +46,7 @@ func overEachProtocol(t *testing.T, asAlice bool, change func(*Options), test fu
 					change(o)
 				}
 			})
-			g := &gatewayClient{testServer: etcd, client: &http.Client{Transport: transport}, url: etcd.URL(etcd.grpcAddr)}
+			g := &gatewayClient{testServer: etcd, client: &http.Client{Transport: transport}}
 			t.Cleanup(transport.CloseIdleConnections)
 			if protocol != "plain" {
 				transport.HTTP2 = &http.HTTP2Config{MaxReceiveBufferPerStream: 64 * kib}
@@ -65,7 +64,7 @@ func overEachProtocol(t *testing.T, asAlice bool, change func(*Options), test fu
 // open sends a request, whose line is such as "POST /v3/watch". headers are names and values.
 func (g *gatewayClient) open(line, body string, headers ...string) *http.Response {
 	method, path, _ := strings.Cut(line, " ")
-	q, err := http.NewRequestWithContext(background(g.t), method, g.url+path, strings.NewReader(body))
+	q, err := http.NewRequestWithContext(background(g.t), method, g.URL(g.grpcAddr)+path, strings.NewReader(body))
 	require.NoError(g.t, err)
 	for i := 0; i < len(headers); i += 2 {
 		q.Header.Set(headers[i], headers[i+1])
@@ -296,7 +295,8 @@ func TestGatewayClientsThatStopLoseTheirRequests(t *testing.T) {
 		}
 		unreadRange := g.open("POST /v3/kv/range", `{"key":"aw==","range_end":"bA=="}`)
 		rest, more := io.Pipe()
-		unfinished, err := g.client.Post(g.url+"/v3/kv/put", "", io.MultiReader(strings.NewReader(`{"key":`), rest))
+		unfinished, err := g.client.Post(g.URL(g.grpcAddr)+"/v3/kv/put", "",
+			io.MultiReader(strings.NewReader(`{"key":`), rest))
 		require.NoError(t, err)
 		more.Close()
 		unfinished.Body.Close()

@@ -65,7 +65,8 @@ func (x *exchange) Open(l grpcapi.MessageLimits) *service.Failure {
 		if !x.body.Upload.Reserve(x.r.Context(), size, x.s.RequestTimeout) {
 			return service.BudgetFull(l.Budget)
 		}
-	case x.route.sendsStream: // as in gRPC, no budget counts a stream's requests once they have arrived
+	case x.route.sendsStream:
+		// As in gRPC, no budget counts a stream's requests once they have arrived.
 		x.body.Bytes = bytes.Clone(x.body.Bytes) // the buffer of a chunked body may be much larger
 		x.ReleaseRequest()
 	}

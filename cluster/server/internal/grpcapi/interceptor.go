@@ -113,7 +113,8 @@ func (c *callState) endsWithContext() bool {
 
 // handleStream runs a stream's handler until it returns, or the server stops.
 func (s *Server) handleStream(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) error {
-	if c := callOf(stream.Context()); c.endsWithContext() || c.mayPause() { // these end by themselves
+	c := callOf(stream.Context())
+	if c.endsWithContext() || c.mayPause() { // these handlers end by themselves
 		return s.handleWithRecovery(impl, stream, handle)
 	}
 	return s.superviseStream(impl, stream, handle)
