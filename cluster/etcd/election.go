@@ -6,6 +6,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -55,14 +56,20 @@ func (s electionService) Proclaim(ctx context.Context, q *lockpb.ProclaimRequest
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.applyIfLeader(ctx, q.Leader, &pb.RequestOp{Request: &pb.RequestOp_RequestPut{
-		RequestPut: &pb.PutRequest{Key: q.Leader.Key, Value: q.Value, Lease: lease},
-	}})
+	var put []*pb.RequestOp
+	if lease > 0 { // the store refuses a transaction that names a negative lease
+		put = append(put, &pb.RequestOp{Request: &pb.RequestOp_RequestPut{
+			RequestPut: &pb.PutRequest{Key: q.Leader.Key, Value: q.Value, Lease: lease},
+		}})
+	}
+	r, err := s.applyIfLeader(ctx, q.Leader, put...)
 	switch {
 	case err != nil:
 		return nil, err
 	case !r.Succeeded:
 		return nil, errElectionNotLeader
+	case lease < 0:
+		return nil, lockError(rpctypes.ErrGRPCLeaseNotFound)
 	}
 	return &lockpb.ProclaimResponse{Header: r.Header}, nil
 }
@@ -81,14 +88,14 @@ func (s electionService) Resign(ctx context.Context, q *lockpb.ResignRequest) (*
 	return &lockpb.ResignResponse{Header: r.Header}, nil
 }
 
-// applyIfLeader applies an operation if the leader's key has the given create revision.
+// applyIfLeader applies operations if the leader's key has the given create revision.
 func (s electionService) applyIfLeader(ctx context.Context, l *lockpb.LeaderKey,
-	op *pb.RequestOp) (*pb.TxnResponse, error) {
+	ops ...*pb.RequestOp) (*pb.TxnResponse, error) {
 	r, err := kvService{service: s.service}.Txn(ctx, &pb.TxnRequest{
 		Compare: []*pb.Compare{
 			{Key: l.Key, Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: l.Rev}},
 		},
-		Success: []*pb.RequestOp{op},
+		Success: ops,
 	})
 	return r, lockError(err)
 }

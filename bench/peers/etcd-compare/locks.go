@@ -83,6 +83,8 @@ func lockRegressions() (all []request) {
 	name := []byte("b")
 	for _, message := range []proto.Message{
 		&electionpb.ProclaimRequest{}, &electionpb.ResignRequest{}, &lockpb.UnlockRequest{},
+		&electionpb.ProclaimRequest{Leader: &electionpb.LeaderKey{Key: name, Lease: -1}},
+		&electionpb.ProclaimRequest{Leader: &electionpb.LeaderKey{Key: name, Rev: 1, Lease: -1}},
 		&electionpb.LeaderRequest{Name: name}, contended{&lockpb.LockRequest{Name: name, Lease: 26}, cancelCall},
 		&pb.LeaseGrantRequest{ID: 26, TTL: leaseSeconds}, &pb.LeaseGrantRequest{ID: 27, TTL: leaseSeconds},
 		observed{&electionpb.LeaderRequest{Name: name}, true},
