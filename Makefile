@@ -106,7 +106,7 @@ peers: ## build etcd, etcdctl, etcdutl and the driver of etcd into bin/peers, fo
 	@mkdir -p bin/peers
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/etcd go.etcd.io/etcd/server/v3 && $(GO) build -trimpath -o ../../bin/peers/ ./driver-etcd go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
 
-etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3's recipes, and random requests to one node and to three (ARGS="--only three --seed 7 --for 1h")
+etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3's recipes, and random requests to one node, to three, and as JSON (ARGS="--only three --seed 7 --for 1h")
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
 
