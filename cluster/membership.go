@@ -293,7 +293,8 @@ func (n *Node) hasQuorumWithout(removed uint64) bool {
 			return
 		}
 		voters++
-		if pr.RecentActive || id == n.config.ID {
+		// A peer whose link has broken is still recently active, but raft probes it.
+		if pr.RecentActive && pr.State != tracker.StateProbe || id == n.config.ID {
 			active++
 		}
 	})

@@ -9,7 +9,8 @@ import (
 )
 
 func TestFailuresAndPanicsOfEtcdCallsNameTheirTransport(t *testing.T) {
-	l := Listeners{HTTP: listen(t), GRPC: listen(t), Etcd: listen(t)} // the status page would read the machine
+	// There is no admin address, since its status page would read the missing machine too.
+	l := Listeners{HTTP: listen(t), GRPC: listen(t), Etcd: listen(t)}
 	g := startOn(t, nil, l)
 	g.grpcAddr = l.Etcd.Addr().String()
 	client, read := etcdpb.NewKVClient(g.dial()), &etcdpb.RangeRequest{Key: []byte("k")}
