@@ -23,6 +23,9 @@ const (
 	condaVersion = "1.34.3" // of Kubernetes
 	// podsPerStep is how many replicas the Deployment gains on each store.
 	podsPerStep = 10
+	// scheduleTimeout covers two backoffs of the controllers' informers, of up to a minute each:
+	// one before they watch again, and one before they list. The rest is for a busy machine.
+	scheduleTimeout = 4 * time.Minute
 )
 
 //go:embed workload.yaml
@@ -202,14 +205,17 @@ func (p *controlPlane) scale(ctx context.Context) error {
 	if _, err := p.kubectl(ctx, "scale", "deployment", "web", "--replicas", strconv.Itoa(p.replicas)); err != nil {
 		return err
 	}
-	return p.controllers[0].AwaitReady(ctx, func(ctx context.Context) error {
+	for deadline := time.Now().Add(scheduleTimeout); wait.For(ctx, retryPause); {
 		var pods struct{ Items []struct{} }
 		err := p.api.call(ctx, http.MethodGet, namespacePath+"/pods?fieldSelector=spec.nodeName!=", nil, &pods)
-		if err == nil && len(pods.Items) != p.replicas {
-			err = fmt.Errorf("%d of %d pods are scheduled", len(pods.Items), p.replicas)
+		if err != nil || len(pods.Items) == p.replicas {
+			return err
 		}
-		return err
-	})
+		if time.Now().After(deadline) {
+			return fmt.Errorf("%d of %d pods are scheduled after %v", len(pods.Items), p.replicas, scheduleTimeout)
+		}
+	}
+	return ctx.Err()
 }
 
 // objects returns a line with the name, uid and resourceVersion of each object. It leaves out the
