@@ -115,6 +115,13 @@ func classifyRestoreError(err error) error {
 	if errors.As(err, &again) {
 		return exit.Wrap(exit.Usage, "", err)
 	}
+	var (
+		option *kv.OptionError
+		limit  *kv.InvalidError
+	)
+	if errors.As(err, &option) || errors.As(err, &limit) { // --check has not validated the settings
+		return exit.Wrap(exit.Usage, "`lockstep config print` names the setting", err)
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return exit.Wrap(exit.BadData, "name a file that `lockstep backup` wrote", err)
 	}
