@@ -12,7 +12,7 @@
 # Differences that a client can see.
 
 - outcome: failed
-  reason: A watch response has at most 1 MiB of whole revisions; the tests expect ten revisions of 1 MiB in one.
+  reason: A watch response ends with the revision that fills 1 MiB; the tests expect ten revisions of 1 MiB in one.
   tests:
     - clientv3/watch/watch_fragment_test.go
 
@@ -100,9 +100,8 @@
     - metrics_test.go:TestMetricDbSizeBoot
 
 - outcome: left out
-  reason: The leader's limit on data applies; the tests lower that of one node, which may or may not become leader.
+  reason: The leader's limit on data applies; the test lowers that of one node, which may or may not become leader.
   tests:
-    - v3_alarm_test.go:TestV3StorageQuotaApply
     - v3_grpc_test.go:TestV3StorageQuotaAPI
 
 - outcome: failed
@@ -139,7 +138,6 @@
   tests:
     - clientv3/cluster_test.go:TestMemberAdd
     - clientv3/cluster_test.go:TestMemberAddForLearner
-    - clientv3/cluster_test.go:TestMemberAddUpdateWrongURLs
     - clientv3/cluster_test.go:TestMemberPromote
     - clientv3/cluster_test.go:TestMemberUpdateLearner
     - clientv3/kv_test.go:TestBalancerSupportLearner
@@ -157,6 +155,11 @@
     - cluster_test.go:TestRestartRemoved
     - v3_leadership_test.go:TestMoveLeaderToLearnerError
     - v3_leadership_test.go:TestTransferLeadershipWithLearner
+
+- outcome: left out
+  reason: It expects bad member URLs to be refused, and would pass only because its calls are refused with good ones too.
+  tests:
+    - clientv3/cluster_test.go:TestMemberAddUpdateWrongURLs
 
 - outcome: left out
   reason: MemberUpdate is refused, since a node reports a new address itself.
@@ -182,6 +185,7 @@
     - member_test.go:TestRemoveMember
     - v3_alarm_test.go:TestV3CorruptAlarm
     - v3_alarm_test.go:TestV3CorruptAlarmWithLeaseCorrupted
+    - v3_alarm_test.go:TestV3StorageQuotaApply
     - v3_grpc_test.go:TestV3AdditionalGRPCOptions
     - v3_leadership_test.go:TestFirstCommitNotification
     - v3_leadership_test.go:TestMoveLeader
