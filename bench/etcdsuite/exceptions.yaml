@@ -47,19 +47,16 @@
     - v3_grpc_test.go:TestV3RangeStreamCount/unlimited_exhausts_with_running_count
 
 - outcome: varies
-  reason: A new leader does not extend leases; the test passes only if the change of leader costs the lease under 2 s.
+  reason: A new leader does not extend leases; the tests expect it to, and pass only if little log time has elapsed.
   tests:
+    - v3_lease_test.go:TestV3LeasePromote
     - v3_lease_test.go:TestV3LeaseCheckpoint/Checkpointing_disabled,_lease_TTL_is_reset
 
 - outcome: varies
-  reason: A write that was forwarded to a leader that dies gets "request timed out"; the test accepts only etcd's longer text.
+  reason: A request that was already forwarded to a leader that dies gets "request timed out"; the tests expect another text.
   tests:
     - clientv3/lease/lease_test.go:TestV3LeaseFailureOverlap
-
-- outcome: varies
-  reason: A leader counts killed voters as alive for up to an election timeout, and meanwhile lets a needed one be removed.
-  tests:
-    - cluster_test.go:TestRejectUnhealthyRemove
+    - v3_lease_test.go:TestV3LeaseKeepAliveForwardingCatchError/catches_NoLeader_error_without_WithRequireLeader
 
 - outcome: failed
   reason: Lease IDs are positive.
@@ -90,7 +87,6 @@
 - outcome: failed
   reason: They read a series that is absent, since etcd's alerts and dashboard don't use it (docs/metrics.md).
   tests:
-    - clientv3/kv_test.go:TestKVPutWithRequireLeader # etcd_server_client_requests_total, after the expected error
     - metrics_test.go:TestMetricsHealth # etcd_server_health_failures
     - metrics_test.go:TestMetricsRangeDurationSeconds # etcd_server_range_duration_seconds
 
