@@ -7,7 +7,6 @@ import (
 )
 
 // Raft counts a peer as recently active for up to an election timeout after its link has broken.
-// Found by etcd's TestRejectUnhealthyRemove.
 func TestARemovalDoesNotCountOnUnreachableVoters(t *testing.T) {
 	s := newScenario(t, 5, nil)
 	s.campaign(1)

@@ -116,6 +116,7 @@ func (k *etcdCall) submit(r *request) (cluster.Reply, error) {
 		return cluster.Reply{}, apiError(policy.ReasonStopping)
 	}
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
+	q.WaitForLeader = k.method != "LeaseKeepAlive" // as without the require-leader flag
 	p.admit(r, q)
 	if !k.yield(struct{}{}) {
 		k.abandoned = true
