@@ -105,6 +105,7 @@ func TestThroughPipes(t *testing.T) {
 	}
 	err := read(strings.NewReader("\x1f\x8b\x08"))
 	require.ErrorContains(t, err, "gunzip")
+	require.ErrorContains(t, read(strings.NewReader("PK\x03\x04")), "unzip")
 	zipped := filepath.Join(t.TempDir(), "b.gz")
 	require.NoError(t, os.WriteFile(zipped, []byte("\x1f\x8b\x08"), 0o600))
 	_, err = pipeFS{FS: vfs.OS()}.Open(zipped)

@@ -47,26 +47,30 @@ type pipeFS struct {
 	In   io.Reader
 }
 
-// gzipMagic is the first two bytes of a gzip file.
-const gzipMagic = "\x1f\x8b"
+// compressions are the formats in which backups are often kept, by the first two bytes of a file.
+// k3s and RKE2 compress etcd's snapshots with zip.
+var compressions = map[string]struct{ name, command string }{
+	"\x1f\x8b": {"gzip", "gunzip -c"},
+	"PK":       {"zip", "unzip -p"},
+}
 
-// Open opens a backup for reading. It refuses a gzip file with an error that explains how to
+// Open opens a backup for reading. It refuses a compressed file with an error that explains how to
 // decompress it.
 func (s pipeFS) Open(name string) (vfs.File, error) {
 	f, err := s.open(name)
 	if err != nil {
 		return nil, err
 	}
-	head := make([]byte, len(gzipMagic))
+	head := make([]byte, 2)
 	if in, ok := f.(*pipeFile); ok {
 		// The error of Peek is ignored, because the next read returns it again.
 		head, _ = in.reader.Peek(len(head))
 	} else if _, err := f.ReadAt(head, 0); err != nil {
 		return f, nil // the caller's first read gets the same error
 	}
-	if string(head) == gzipMagic {
-		err := exit.New(exit.BadData, "decompress it: gunzip -c FILE | lockstep restore -",
-			"%s is compressed with gzip", name)
+	if c, found := compressions[string(head)]; found {
+		err := exit.New(exit.BadData, "decompress it, or name - and pipe the output of `"+c.command+" FILE`",
+			"%s is compressed with %s", name, c.name)
 		return nil, errors.Join(err, f.Close())
 	}
 	return f, nil

@@ -32,14 +32,14 @@ Keys keep their values, revisions, versions and leases. The store's revision jum
 again. Leases begin their time to live anew, as after a restart of etcd. Sessions, request keys and limits are left behind. A warning
 names each flag of etcd whose default is too small for the data.
 
-FILE appears under its name only when it is complete. No file is overwritten. The command needs as much memory as the data. With - for
-BACKUP standard input is read.`,
+FILE appears under its name only when it is complete, and is never overwritten. Until then it is FILE.part, which replaces one that an
+interrupted export left. The command needs about twice as much memory as the data. With - for BACKUP standard input is read.`,
 		Example: `  lockstep export etcd monday.lockstep monday.db
   lockstep backup - | lockstep export etcd - now.db`,
 		RunE: func(c *cobra.Command, args []string) error {
 			report, err := exportEtcd(c, args[0], args[1])
 			if err != nil {
-				return classifyRestoreError(err)
+				return classifyRestoreError(err, backupHint)
 			}
 			printWarnings(c, report.Warnings)
 			return cli.PrintResult(c, report, "%s: %s, keys %d, leases %d; etcd continues at revision %d\n"+
@@ -71,8 +71,7 @@ func exportEtcd(c *cobra.Command, backup, name string) (report etcddb.ExportRepo
 	}
 	defer in.Close()
 	if isEtcdFile(in) {
-		return report, exit.New(exit.BadData, "name a file that `lockstep backup` wrote",
-			"%s is a file of etcd already", backup)
+		return report, exit.New(exit.BadData, backupHint, "%s is a file of etcd already", backup)
 	}
 	if part, err := os.Stat(name + partSuffix); err == nil {
 		if same, err := os.Stat(backup); err == nil && os.SameFile(part, same) {
@@ -93,8 +92,25 @@ func exportEtcd(c *cobra.Command, backup, name string) (report etcddb.ExportRepo
 		if err == nil {
 			report, err = etcddb.Export(out, m, meter.update)
 		}
+		if err == nil {
+			err = requireUnreplaced(out)
+		}
 		return errors.Join(err, out.Close())
 	})
 	report.File = name
 	return report, err
+}
+
+// requireUnreplaced returns an error if the name of f is now that of another file. A second export
+// to the same FILE replaces the temporary file, and its incomplete one must not be renamed.
+func requireUnreplaced(f *os.File) error {
+	written, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	if found, err := os.Stat(f.Name()); err != nil || !os.SameFile(written, found) {
+		return exit.New(exit.Failure, "run one export at a time, or name another file",
+			"%s was replaced or removed while it was written", f.Name())
+	}
+	return nil
 }

@@ -72,7 +72,7 @@ copied to $TMPDIR first.`,
 			content, etcd, err := r.run(fsys, file)
 			meter.Clear()
 			if err != nil {
-				return classifyRestoreError(err)
+				return classifyRestoreError(err, backupHint+", a snapshot of etcd, or a directory with member/snap/db")
 			}
 			if warning := content.Warning(at.Config); warning != "" {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
@@ -109,8 +109,11 @@ func printWarnings(c *cobra.Command, warnings []string) {
 	}
 }
 
-// classifyRestoreError gives an error of a restore its exit code and hint.
-func classifyRestoreError(err error) error {
+const backupHint = "name a file that `lockstep backup` wrote"
+
+// classifyRestoreError gives an error of a restore its exit code and hint. inputHint is the one for
+// an input that is absent or a directory.
+func classifyRestoreError(err error, inputHint string) error {
 	var again *host.AgainError
 	if errors.As(err, &again) {
 		return exit.Wrap(exit.Usage, "", err)
@@ -123,10 +126,10 @@ func classifyRestoreError(err error) error {
 		return exit.Wrap(exit.Usage, "`lockstep config print` names the setting", err)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
-		return exit.Wrap(exit.BadData, "name a file that `lockstep backup` wrote", err)
+		return exit.Wrap(exit.BadData, inputHint, err)
 	}
 	if errors.Is(err, syscall.EISDIR) {
-		return exit.Wrap(exit.Failure, "name a file that `lockstep backup` wrote", err)
+		return exit.Wrap(exit.Failure, inputHint, err)
 	}
 	return serve.ClassifyError(err)
 }
@@ -157,14 +160,17 @@ func printRestoreResult(c *cobra.Command, file string, e config.Effective, absol
 	if check {
 		r.Dir = ""
 	}
-	text := fmt.Sprintf("%s is complete: keys %d, sessions %d, revision %d\n", file, r.Keys, r.Sessions, r.Revision)
+	counts := fmt.Sprintf("keys %d, sessions %d, revision %d", r.Keys, r.Sessions, r.Revision)
+	if etcd != nil { // describeImport has the revision, as etcd counts
+		counts = fmt.Sprintf("keys %d, leases %d", r.Keys, etcd.Leases)
+	}
+	text := fmt.Sprintf("%s is complete: %s\n", file, counts)
 	if most := e.Config.KV.KeyBytesMax; check && r.LongestKey > most && content.Version < kv.LongKeysVersion {
 		text += fmt.Sprintf("Its longest key has %d bytes, and kv.key-bytes-max is %d: raise it before you restore.\n",
 			r.LongestKey, most)
 	}
 	if !check {
-		text = fmt.Sprintf("node %d of cluster %s made in %s: keys %d, sessions %d, revision %d\n",
-			e.Config.Node, e.Config.Cluster, absoluteDir, r.Keys, r.Sessions, r.Revision)
+		text = fmt.Sprintf("node %d of cluster %s made in %s: %s\n", e.Config.Node, e.Config.Cluster, absoluteDir, counts)
 	}
 	if etcd != nil {
 		text += describeImport(etcd, content, check)

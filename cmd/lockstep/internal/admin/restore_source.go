@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
@@ -121,21 +122,14 @@ func describeImport(r *etcddb.ImportReport, content host.Content, check bool) st
 	if r.Snapshot {
 		kind = "Snapshot"
 	}
-	text := fmt.Sprintf("%s of etcd%s at its revision %d, with %s", kind, prefixed(" ", r.Version), r.Revision,
-		human.Count(r.Leases, "lease"))
-	if check {
-		text += "; etcd counts revisions one higher than Lockstep"
-	} else {
+	text := fmt.Sprintf("%s of %s at its revision %d", kind, strings.TrimSpace("etcd "+r.Version), r.Revision)
+	if !check {
 		text += fmt.Sprintf("; etcd's clients continue at revision %d", content.Revision+1)
 	}
-	return text + fmt.Sprintf(".\nNot imported: the history (%s), %s, %s.\n",
+	text += fmt.Sprintf(".\nNot imported: the history (%s), %s, %s",
 		human.Count(r.HistoryRecords, "record"), human.Count(r.Users, "user"), human.Count(r.Roles, "role"))
-}
-
-// prefixed returns prefix and text, or "" if text is empty.
-func prefixed(prefix, text string) string {
-	if text == "" {
-		return ""
+	if r.Version == "3.4" || r.Version == "3.5" { // later releases have no such API
+		text += ", any keys of the v2 API"
 	}
-	return prefix + text
+	return text + ".\n"
 }

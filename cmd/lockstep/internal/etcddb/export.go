@@ -134,19 +134,6 @@ func keysByRevision(m *kv.Machine, progress Progress) (keys []keyAt, largest kv.
 // writeBuckets fills an empty database, and returns its size.
 func writeBuckets(db *bbolt.DB, m *kv.Machine, keys []keyAt, compacted int64,
 	progress Progress) (size int64, err error) {
-	err = db.Update(func(tx *bbolt.Tx) error {
-		for _, name := range allBuckets {
-			if _, err := tx.CreateBucket([]byte(name)); err != nil {
-				return err
-			}
-		}
-		meta, mark := tx.Bucket([]byte(metaBucket)), revision{main: compacted}.append(nil)
-		return errors.Join(meta.Put([]byte(scheduledCompactKey), mark), meta.Put([]byte(finishedCompactKey), mark))
-	})
-	if err != nil {
-		return 0, err
-	}
-
 	// A lease gets no remaining time. Unless checkpoints are enabled, etcd never clears that field,
 	// and every keep-alive would extend the lease by only that much.
 	ids := m.LeaseIDs(0, 0)
@@ -184,6 +171,21 @@ func writeBuckets(db *bbolt.DB, m *kv.Machine, keys []keyAt, compacted int64,
 	if err != nil {
 		return 0, err
 	}
+
+	// The other buckets come last, so that an interrupted export does not pass for a member's
+	// database.
+	err = db.Update(func(tx *bbolt.Tx) error {
+		for _, name := range allBuckets {
+			if _, err := tx.CreateBucketIfNotExists([]byte(name)); err != nil {
+				return err
+			}
+		}
+		meta, mark := tx.Bucket([]byte(metaBucket)), revision{main: compacted}.append(nil)
+		return errors.Join(meta.Put([]byte(scheduledCompactKey), mark), meta.Put([]byte(finishedCompactKey), mark))
+	})
+	if err != nil {
+		return 0, err
+	}
 	err = db.View(func(tx *bbolt.Tx) error { size = tx.Size(); return nil })
 	return size, err
 }
@@ -194,7 +196,10 @@ func appendAll(db *bbolt.DB, bucket string, count int, entry func(i int, key, va
 	var key, values []byte // bbolt copies a key, but needs a value until the commit
 	for i := 0; i < count; {
 		err := db.Update(func(tx *bbolt.Tx) error {
-			b := tx.Bucket([]byte(bucket))
+			b, err := tx.CreateBucketIfNotExists([]byte(bucket))
+			if err != nil {
+				return err
+			}
 			b.FillPercent = 1
 			for values = values[:0]; i < count && len(values) < transactionBytesMax; i++ {
 				start := len(values)

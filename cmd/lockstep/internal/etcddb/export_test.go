@@ -97,6 +97,23 @@ func TestEveryVersionIsExported(t *testing.T) {
 	}
 }
 
+func TestAnInterruptedExportIsNoDatabase(t *testing.T) {
+	value := make([]byte, transactionBytesMax)
+	m, _, err := load(newDatabase().next().put("a", value, 0).put("b", value, 0).snapshot(t))
+	require.NoError(t, err)
+	f, err := os.Create(filepath.Join(t.TempDir(), "db"))
+	require.NoError(t, err)
+	defer f.Close()
+	var interrupted []byte // the file before its last key
+	_, err = Export(f, m, func(phase string, _, _ int64) {
+		if phase == "written" {
+			interrupted, _ = os.ReadFile(f.Name())
+		}
+	})
+	require.NoError(t, err)
+	requireDamaged(t, writeFile(t, f.Name()+".part", interrupted), `no bucket "meta"`)
+}
+
 func TestWarningsAboutTheDefaultsOfEtcd(t *testing.T) {
 	small := kv.KeyValue{Key: []byte("a"), Item: kv.Item{Value: make([]byte, 1<<20)}}
 	require.Empty(t, etcdDefaultsWarnings(1<<30, small))

@@ -3,8 +3,10 @@ package etcddb
 import (
 	"bufio"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,12 +21,17 @@ import (
 )
 
 // Locate returns the path of the database if name is a member's data directory, or one of the
-// directories between the two. Otherwise it returns name.
+// directories between the two. Otherwise it returns name. A path that cannot be examined, as for
+// lack of permission, is returned too, so that opening it reports the reason.
 func Locate(name string) string {
+	if found, err := os.Stat(name); err != nil || !found.IsDir() {
+		return name
+	}
 	for _, below := range []string{"member/snap/db", "snap/db", "db"} {
 		// The paths are not cleaned, so that they cannot name anything outside a directory.
 		path := strings.TrimSuffix(name, "/") + "/" + below
-		if found, err := os.Stat(path); err == nil && found.Mode().IsRegular() {
+		found, err := os.Stat(path)
+		if err == nil && found.Mode().IsRegular() || err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return path
 		}
 	}

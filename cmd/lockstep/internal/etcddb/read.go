@@ -29,6 +29,7 @@ type Source struct {
 	compacted    int64
 	appliedIndex uint64 // of etcd's Raft log
 	hasTerm      bool
+	afterGap     int64 // the last revision that does not follow the one before it, or 0
 	leases       []lease
 	// live marks the records of the bucket "key" that are the current version of a key, by their
 	// position.
@@ -55,7 +56,7 @@ func Open(f *os.File, name string, progress Progress) (*Source, error) {
 	if s.report.Snapshot, err = verifyFile(f, opened.Size(), progress); err != nil {
 		return nil, s.damaged(err)
 	}
-	for _, step := range []func() error{s.readMetadata, s.readLeases, s.findLiveRecords, s.checkMember} {
+	for _, step := range []func() error{s.readMetadata, s.readLeases, s.findLiveRecords, s.checkGap, s.checkMember} {
 		if err := step(); err != nil {
 			return nil, s.damaged(err)
 		}
@@ -191,8 +192,8 @@ func (s *Source) readLeases() error {
 	})
 }
 
-// eachRecord visits the records of the bucket "key", oldest first, with their position. It verifies
-// that no write after the last compaction is missing. A record without a key is the mark that
+// eachRecord visits the records of the bucket "key", oldest first, with their position. It notes a
+// gap in the revisions after the last compaction. A record without a key is the mark that
 // `etcdutl snapshot restore --bump-revision` leaves.
 func (s *Source) eachRecord(phase string, visit func(position uint64, r *record, tombstone bool) error) error {
 	var (
@@ -209,11 +210,12 @@ func (s *Source) eachRecord(phase string, visit func(position uint64, r *record,
 		}
 		r = record{}
 		follows := at == revision{last.main, last.sub + 1} || at == revision{main: max(last.main, s.compacted) + 1}
+		if at.main > s.compacted && !follows {
+			s.afterGap = at.main
+		}
 		switch err := decode(value, fields[:]); {
 		case err != nil:
 			return fmt.Errorf("the record of revision %d: %w", at.main, err)
-		case at.main > s.compacted && !follows:
-			return fmt.Errorf("a write before revision %d is missing", at.main)
 		case len(value) > 0 && (len(r.key) == 0 || !tombstone && r.modRevision != at.main),
 			tombstone && r.version != 0:
 			return fmt.Errorf("the record of revision %d is impossible", at.main)
@@ -256,4 +258,19 @@ func (s *Source) findLiveRecords() error {
 	}
 	s.report.HistoryRecords = records - len(keys)
 	return err
+}
+
+// checkGap reports a gap in the revisions. It may be a lost write, but `etcdctl migrate` leaves
+// gaps too: it gives each key of the v2 API its index as revision. Only a snapshot's hash shows
+// that the file has what etcd served.
+func (s *Source) checkGap() error {
+	const gap = "a write before revision %d is missing, unless the keys came from `etcdctl migrate`"
+	switch {
+	case s.afterGap == 0:
+	case s.report.Snapshot:
+		s.warn(gap+": check that a snapshot of another member has the same keys", s.afterGap)
+	default:
+		return exit.New(exit.BadData, "restore a file from `etcdctl snapshot save`", "%s: "+gap, s.name, s.afterGap)
+	}
+	return nil
 }

@@ -101,23 +101,39 @@ func TestDamagedContent(t *testing.T) {
 		return func(d *database) { d.buckets["key"][at] = marshal(item) }
 	}
 	for reason, damage := range map[string]func(*database){
-		`no bucket "lease"`: func(d *database) { delete(d.buckets, "lease") },
-		"before revision 4 is missing": func(d *database) {
-			delete(d.buckets["key"], revisionKey(3, 0))
-			delete(d.buckets["key"], revisionKey(3, 1))
-		},
-		"before revision 3 is missing": func(d *database) { delete(d.buckets["key"], at) },
-		"revision is malformed":        func(d *database) { d.buckets["key"]["x"] = nil },
-		"encoding is malformed":        func(d *database) { d.buckets["key"][at] = []byte{7 << 3, 1} },
-		"lease 0000000000000001":       func(d *database) { d.buckets["lease"][string(bigEndian(1))] = []byte{1 << 3, 2} },
-		"revision 3 is impossible":     record(2, 2, 1),
-		"b: impossible version":        record(3, 3, 2),
-		"b: impossible revisions":      record(0, 3, 1),
-		"impossible revision 9223":     func(d *database) { d.revision = math.MaxInt64; d.compact(false) },
+		`no bucket "lease"`:        func(d *database) { delete(d.buckets, "lease") },
+		"revision is malformed":    func(d *database) { d.buckets["key"]["x"] = nil },
+		"encoding is malformed":    func(d *database) { d.buckets["key"][at] = []byte{7 << 3, 1} },
+		"lease 0000000000000001":   func(d *database) { d.buckets["lease"][string(bigEndian(1))] = []byte{1 << 3, 2} },
+		"revision 3 is impossible": record(2, 2, 1),
+		"b: impossible version":    record(3, 3, 2),
+		"b: impossible revisions":  record(0, 3, 1),
+		"impossible revision 9223": func(d *database) { d.revision = math.MaxInt64; d.compact(false) },
 	} {
 		d := newDatabase().next().put("a", nil, 0).next().put("b", nil, 0).put("c", nil, 0).next().put("d", nil, 0)
 		damage(d)
 		requireDamaged(t, d.snapshot(t), reason)
+	}
+}
+
+// `etcdctl migrate` leaves gaps in a sound database.
+func TestAGapInTheRevisionsIsRefusedOnlyWithoutAHash(t *testing.T) {
+	for reason, missing := range map[string][]string{
+		"before revision 3 is missing": {"b"}, "before revision 4 is missing": {"b", "c"},
+	} {
+		d := newDatabase().next().put("a", nil, 0).next().put("b", nil, 0).put("c", nil, 0).next().put("d", nil, 0)
+		for sub, key := range missing {
+			delete(d.buckets["key"], revisionKey(3, int64(sub)))
+			delete(d.keys, key)
+		}
+		dir := t.TempDir()
+		requireDamaged(t, writeFile(t, filepath.Join(dir, "db"), d.bytes(t, dir, testPageBytes)), reason)
+
+		m, report, err := load(d.snapshot(t))
+		require.NoError(t, err)
+		requireSameKeys(t, d.keys, keysOf(t, m))
+		require.Len(t, report.Warnings, 1)
+		require.Contains(t, report.Warnings[0], reason)
 	}
 }
 
