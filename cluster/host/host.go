@@ -196,7 +196,7 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	h.formation = newFormation(h)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log,
 		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport),
-		OnRoundTrip: h.metrics.etcd.observeRoundTrip})
+		RoundTrips: &h.metrics.etcd})
 	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
 	if err := h.startTracing(d.Version); err != nil {
 		return err

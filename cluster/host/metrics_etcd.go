@@ -51,7 +51,8 @@ func (m *etcdMetrics) register(h *Host) {
 // etcdMemberID returns a node's id as etcd writes it in labels.
 func etcdMemberID(node uint64) string { return strconv.FormatUint(node, 16) }
 
-func (m *etcdMetrics) observeRoundTrip(peer uint64, took time.Duration) {
+// ObserveRoundTrip implements transport.RoundTripObserver.
+func (m *etcdMetrics) ObserveRoundTrip(peer uint64, took time.Duration) {
 	m.roundTrips.WithLabelValues(etcdMemberID(peer)).Observe(took.Seconds())
 }
 

@@ -5,6 +5,11 @@ import (
 	"time"
 )
 
+// RoundTripObserver receives the time in which a peer answered a ping. It must not block.
+type RoundTripObserver interface {
+	ObserveRoundTrip(peer uint64, took time.Duration)
+}
+
 // pingsTimedMax bounds the unanswered pings whose times are kept. They span 8 s.
 const pingsTimedMax = 16
 
@@ -42,10 +47,10 @@ func (p *pingTimes) onPong(now time.Duration) (time.Duration, bool) {
 	return now - p.sentAt[oldest%pingsTimedMax], true
 }
 
-// reportRoundTrip passes the round-trip time that a pong completes to Options.OnRoundTrip.
+// reportRoundTrip passes the round-trip time that a pong completes to Options.RoundTrips.
 func (l *link) reportRoundTrip() {
 	t := l.peer.t
-	if took, ok := l.pingTimes.onPong(t.now()); ok && t.onRoundTrip != nil {
-		t.onRoundTrip(l.peer.id, took)
+	if took, ok := l.pingTimes.onPong(t.now()); ok && t.roundTrips != nil {
+		t.roundTrips.ObserveRoundTrip(l.peer.id, took)
 	}
 }

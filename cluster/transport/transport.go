@@ -60,9 +60,8 @@ type Options struct {
 	// Keyring provides mutual TLS for all links and authenticates the peers. nil means plain text.
 	Keyring *certificate.Keyring
 	// Protocol is this node's preference for its long-lived links. The default is GRPC.
-	Protocol Protocol
-	// OnRoundTrip, if set, receives the time in which a peer answered a ping. It must not block.
-	OnRoundTrip func(peer uint64, took time.Duration)
+	Protocol   Protocol
+	RoundTrips RoundTripObserver // may be nil
 }
 
 // Transport connects a node with its peers.
@@ -81,7 +80,7 @@ type Transport struct {
 
 	snapshotSilenceMax, snapshotFinishMax time.Duration
 
-	onRoundTrip func(peer uint64, took time.Duration) // may be nil
+	roundTrips RoundTripObserver // may be nil
 
 	began      time.Time
 	ctx        context.Context // cancelled by Close
@@ -103,7 +102,7 @@ func New(o Options) *Transport {
 		badCertLogLimiter: loglimit.Limiter{Every: refusalLogEvery}, node: o.Node, handler: o.Handler, log: o.Logger,
 		keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel, direct: o.Protocol == Direct,
 		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
-		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, onRoundTrip: o.OnRoundTrip,
+		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, roundTrips: o.RoundTrips,
 	}
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),
