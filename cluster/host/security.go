@@ -40,6 +40,13 @@ func openSecurity(c *Config) (s security, err error) {
 	return s, nil
 }
 
+// CheckSecurityFiles returns the error with which a node would refuse its certificates or its
+// access file.
+func CheckSecurityFiles(c *Config) error {
+	_, err := openSecurity(c)
+	return err
+}
+
 // clientTLSConfig returns the TLS configuration of the listeners for clients, or nil for plain
 // text.
 func (s *security) clientTLSConfig() *tls.Config {

@@ -42,6 +42,11 @@ func (r restoration) run(fsys pipeFS, name string) (content host.Content, _ *etc
 		}
 		return content, nil, err
 	}
+	// After an interrupted restore the operator empties the directory, which must not be etcd's.
+	if _, err := os.Stat(r.config.DataDir + "/member/snap"); err == nil {
+		return content, nil, exit.New(exit.Usage, "set data-dir to a new directory", "%s is a data directory of etcd",
+			r.config.DataDir)
+	}
 	var file *os.File
 	if pipe, ok := f.(*pipeFile); ok {
 		file, err = r.spool(pipe.reader)

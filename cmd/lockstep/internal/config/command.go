@@ -23,6 +23,7 @@ func NewCommand() *cobra.Command {
 }
 
 func newPrintCommand() *cobra.Command {
+	var openFiles bool
 	c := &cobra.Command{
 		Use:   "print",
 		Short: "Print the settings in effect and where each came from",
@@ -45,10 +46,14 @@ func newPrintCommand() *cobra.Command {
 			for _, warning := range host.SecurityWarnings(&e.Config) {
 				fmt.Fprintln(c.ErrOrStderr(), "warning:", warning)
 			}
-			return exit.Wrap(exit.Usage, "a node would not start", e.Validate())
+			if err = e.Validate(); err == nil && openFiles {
+				err = host.CheckSecurityFiles(&e.Config)
+			}
+			return exit.Wrap(exit.Usage, "a node would not start", err)
 		},
 	}
 	AddFlags(c.Flags())
+	c.Flags().BoolVar(&openFiles, "open-files", false, "also check the certificates and the access file, as a node would")
 	return c
 }
 

@@ -1,6 +1,8 @@
 package config
 
 import (
+	"fmt"
+	"io"
 	"strings"
 	"testing"
 
@@ -19,5 +21,20 @@ func TestPrintWarnsThatTLSAloneAdmitsEveryClient(t *testing.T) {
 		require.NoError(t, c.Execute())
 		require.Equal(t, warns, strings.Contains(errs.String(), "warning: TLS is on, but"), errs.String())
 		require.NotContains(t, out.String(), "TLS is on")
+	}
+}
+
+// An operator who moves from etcd must find a wrong path before etcd is stopped.
+func TestPrintOpensFilesOnRequest(t *testing.T) {
+	for _, open := range []bool{false, true} {
+		c := newPrintCommand()
+		c.SetOut(io.Discard)
+		c.SetErr(io.Discard)
+		c.SetArgs([]string{"--node=1", "--data-dir=d", "--server-access-file=absent", fmt.Sprint("--open-files=", open)})
+		if open {
+			require.ErrorContains(t, c.Execute(), "server.access-file")
+		} else {
+			require.NoError(t, c.Execute())
+		}
 	}
 }
