@@ -336,3 +336,31 @@ func TestAGatewayWatcherThatKeepsReadingIsNotCutOff(t *testing.T) {
 		return err == nil
 	})
 }
+
+// Java's HttpClient has one connection to a server, and fails at its limit on streams.
+func TestOneConnectionOfHTTP2CarriesManyWatches(t *testing.T) {
+	f := certificatetest.New(t)
+	_, g := startWithEtcd(t, func(o *Options) { o.TLS = f.Keyring("demo", 1).ForClients() })
+	transport := &http.Transport{ForceAttemptHTTP2: true, TLSClientConfig: f.ToServers()}
+	conn, err := transport.NewClientConn(background(t), "https", g.grpcAddr)
+	require.NoError(t, err)
+	defer conn.Close()
+	client := &gatewayClient{testServer: g, client: &http.Client{Transport: conn}}
+	for range 100 {
+		require.Positive(t, conn.Available())
+		require.Equal(t, "HTTP/2.0", client.open("POST /v3/watch", `{"create_request":{"key":"aw=="}}`).Proto)
+	}
+}
+
+// Browsers connect ahead of their requests, and Go keeps the connection of a canceled one.
+func TestAnUnusedConnectionOfHTTP2IsNotTakenForGRPC(t *testing.T) {
+	f := certificatetest.New(t)
+	_, g := startWithEtcd(t, func(o *Options) {
+		o.TLS, o.ReadHeaderTimeout = f.Keyring("demo", 1).ForClients(), time.Second
+	})
+	transport := &http.Transport{ForceAttemptHTTP2: true, TLSClientConfig: f.ToServers()}
+	conn, err := transport.NewClientConn(background(t), "https", g.grpcAddr)
+	require.NoError(t, err)
+	defer conn.Close()
+	eventually(t, "the client is told to open another", func() bool { return conn.Err() != nil })
+}

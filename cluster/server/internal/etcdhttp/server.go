@@ -15,10 +15,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// streamsMax bounds the requests on one connection of HTTP/2. The connection's window covers all of
-// theirs, so that a body that waits for memory does not hold up another.
-const streamsMax = 32
-
 type server struct {
 	*grpcapi.Server
 	pages *http.ServeMux
@@ -41,9 +37,12 @@ func NewServer(api *grpcapi.Server) *http.Server {
 		ErrorLog:          slog.NewLogLogger(s.Logger.Handler(), slog.LevelDebug),
 		Protocols:         new(http.Protocols),
 		HTTP2: &http.HTTP2Config{
-			MaxConcurrentStreams: streamsMax, MaxReadFrameSize: 16 << 10,
-			MaxReceiveBufferPerStream:     admission.StreamWindowBytes,
-			MaxReceiveBufferPerConnection: streamsMax * admission.StreamWindowBytes,
+			// At this limit some clients, such as Java's, fail instead of opening a connection.
+			MaxConcurrentStreams: s.StreamsMax, MaxReadFrameSize: 16 << 10,
+			MaxReceiveBufferPerStream: admission.StreamWindowBytes,
+			// It covers the windows of all streams, so that a body that waits for memory does not
+			// hold up another.
+			MaxReceiveBufferPerConnection: min(s.StreamsMax, 16<<10) * admission.StreamWindowBytes,
 		},
 	}
 	h.Protocols.SetHTTP1(true)

@@ -22,8 +22,8 @@ const (
 )
 
 // identifyByFirstRequest reads an HTTP/2 connection up to the headers of its first request, which
-// the chosen server then reads again. A client that sends none in time is taken for gRPC's, since
-// only those connect before they have a request. gRPC's server also deals with malformed frames.
+// the chosen server then reads again. A client that sends none in time is told to connect again:
+// both kinds may connect before they have a request, and the wrong server would refuse all of them.
 func (m *Mux) identifyByFirstRequest(c *Conn) (*Listener, error) {
 	var seen bytes.Buffer
 	c.in = io.MultiReader(&seen, c.Conn)
@@ -33,7 +33,8 @@ func (m *Mux) identifyByFirstRequest(c *Conn) (*Listener, error) {
 	framer.ReadMetaHeaders, framer.MaxHeaderListSize = hpack.NewDecoder(headerTableBytes, nil), peekBytesMax
 	// gRPC's clients send no request before they have the server's SETTINGS, and take those as the
 	// sign that it is ready.
-	if m.GRPC.isServed.Load() {
+	isServed := m.GRPC.isServed.Load()
+	if isServed {
 		if err := framer.WriteSettings(); err != nil {
 			return nil, err
 		}
@@ -45,12 +46,15 @@ func (m *Mux) identifyByFirstRequest(c *Conn) (*Listener, error) {
 		frame, err = framer.ReadFrame()
 		if request, ok := frame.(*http2.MetaHeadersFrame); ok && err == nil {
 			if slices.ContainsFunc(request.Fields, isGRPCContentType) {
-				break
+				return m.GRPC, nil
 			}
 			return m.HTTP, nil
 		}
 	}
-	return m.GRPC, nil
+	if isServed { // a request that is on its way is then sent again
+		framer.WriteGoAway(0, http2.ErrCodeNo, nil)
+	}
+	return nil, err
 }
 
 func isGRPCContentType(f hpack.HeaderField) bool {
