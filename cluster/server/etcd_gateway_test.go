@@ -364,3 +364,30 @@ func TestAnUnusedConnectionOfHTTP2IsNotTakenForGRPC(t *testing.T) {
 	defer conn.Close()
 	eventually(t, "the client is told to open another", func() bool { return conn.Err() != nil })
 }
+
+// With a copy for each, 480 watchers that did not read delayed the others by 40 seconds.
+func TestGatewayWatchersShareTheMemoryOfAnEvent(t *testing.T) {
+	const watchers, size = 8, 1 << 20
+	overEachProtocol(t, false, func(o *Options) { o.BodyTimeout = time.Hour }, func(t *testing.T, g *gatewayClient) {
+		var streams []*bufio.Reader
+		for i := range watchers {
+			body := fmt.Sprintf(`{"create_request":{"key":"aw==","watch_id":%d}}`, 1+i%2)
+			streams = append(streams, bufio.NewReader(g.open("POST /v3/watch", body).Body))
+			_, err := streams[i].ReadString('\n')
+			require.NoError(t, err)
+		}
+		g.node.write("k", strings.Repeat("v", size))
+		for _, stream := range streams {
+			_, err := stream.Peek(1)
+			require.NoError(t, err)
+		}
+		require.Less(t, g.Leaving.Usage().Bytes, int64(3*size), "one copy in base64 for each id")
+		for i, stream := range streams {
+			line, err := stream.ReadString('\n')
+			require.NoError(t, err)
+			require.Contains(t, line[:kib], fmt.Sprintf(`"watch_id":"%d"`, 1+i%2))
+			require.True(t, strings.Contains(line, toBase64(strings.Repeat("v", size))))
+		}
+		g.requireNothingHeld()
+	})
+}

@@ -45,16 +45,37 @@ const eventBytesMax = 400
 func (x *exchange) sendResult(ctx context.Context, message proto.Message, size int) error {
 	watch, _ := message.(*pb.WatchResponse)
 	bytesMax := base64.StdEncoding.EncodedLen(size) + (1+len(watch.GetEvents()))*eventBytesMax
-	if !x.download.Reserve(ctx, admission.Size{Own: int64(bytesMax)}, 0) {
+	if !x.download.Reserve(ctx, lineMemory(watch, int64(bytesMax)), 0) {
 		return x.s.StatusOf(ctx, service.FailUnknown)
 	}
-	e := encoder{b: append(make([]byte, 0, bytesMax), `{"result":`...)}
-	e.message(message.ProtoReflect())
+	line := x.download.EncodeShared(func() []byte {
+		e := encoder{b: append(make([]byte, 0, bytesMax), `{"result":`...)}
+		e.message(message.ProtoReflect())
+		return append(e.b, "}\n"...)
+	})
 	x.writeHeader(http.StatusOK)
-	if !x.download.WriteChunk(x.w, append(e.b, "}\n"...)) {
+	if !x.download.WriteChunk(x.w, line) {
 		return errNotSent
 	}
 	return nil
+}
+
+// lineMemory returns the reservation for a line of a stream. watch is nil unless that is a watch.
+// Watchers that send the same line share it, so that one that stalls holds up no other.
+func lineMemory(watch *pb.WatchResponse, bytes int64) admission.Size {
+	if len(watch.GetEvents()) == 0 {
+		return admission.Size{Own: bytes}
+	}
+	var rest any = struct { // what else differs between responses with events
+		id, revision int64
+		term         uint64
+		fragment     bool
+	}{watch.WatchId, watch.Header.GetRevision(), watch.Header.GetRaftTerm(), watch.Fragment}
+	memory := admission.Size{Shared: bytes}
+	for _, e := range watch.Events {
+		memory.AddChange(rest, uint64(e.Kv.ModRevision), e.Kv.Key, e.PrevKv != nil)
+	}
+	return memory
 }
 
 // sendResponse sends the only message of a call, and encodes it while it leaves. It reserves what

@@ -106,7 +106,7 @@ type Options struct {
 	ConnectionsMax int
 	// AdminConnectionsMax bounds the connections to the admin address. Default 64.
 	AdminConnectionsMax int
-	// StreamsMax bounds the concurrent calls and streams of one gRPC connection. Default 1,024;
+	// StreamsMax bounds the concurrent calls and streams of one connection. Default 1,024; gRPC on
 	// etcd's port allows 16 times as many. HTTP/2 announces the limit, so clients wait. Streams
 	// beyond it are refused.
 	StreamsMax int
