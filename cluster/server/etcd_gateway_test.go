@@ -362,7 +362,7 @@ func TestAnUnusedConnectionOfHTTP2IsNotTakenForGRPC(t *testing.T) {
 	conn, err := transport.NewClientConn(background(t), "https", g.grpcAddr)
 	require.NoError(t, err)
 	defer conn.Close()
-	eventually(t, "the client is told to open another", func() bool { return conn.Err() != nil })
+	eventually(t, "the connection ends", func() bool { return conn.Err() != nil })
 }
 
 // With a copy for each, 480 watchers that did not read delayed the others by 40 seconds.

@@ -22,7 +22,7 @@ const (
 )
 
 // identifyByFirstRequest reads an HTTP/2 connection up to the headers of its first request, which
-// the chosen server then reads again. A client that sends none in time is told to connect again:
+// the chosen server then reads again. A client that sends none in time loses its connection:
 // both kinds may connect before they have a request, and the wrong server would refuse all of them.
 func (m *Mux) identifyByFirstRequest(c *Conn) (*Listener, error) {
 	var seen bytes.Buffer
