@@ -69,6 +69,21 @@ func TestEtcdLoginTokensWorkOnEveryNodeAndOnlyOnEtcdsPort(t *testing.T) {
 	require.Equal(t, http.StatusUnauthorized, response.StatusCode)
 }
 
+func TestALoginReturnsThePasswordWhileAMemberKnowsNoLoginTokens(t *testing.T) {
+	g := startWithAPIServerEntry(t, 2)
+	m, other := g.leader(), g.follower()
+	c, hello := m.etcd(), transportHandler{other.host}.Hello(m.config.Node)
+	other.kill()
+	for _, accepts := range []bool{false, true} { // a downgrade, and an upgrade
+		hello.AcceptsLogins = accepts
+		eventually(t, "the token suits the member", func() bool { // its last ping may still be verified
+			require.NoError(t, transportHandler{m.host}.Verify(hello))
+			token, _ := c.logIn(t, "root")
+			return accepts == (token != "root")
+		})
+	}
+}
+
 func TestTheAPIServerOfKubernetesIsNoAdmin(t *testing.T) {
 	c := startWithAPIServerEntry(t, 1).leader().etcd()
 	_, kube := c.logIn(t, "kübe")

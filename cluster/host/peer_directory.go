@@ -32,8 +32,9 @@ type peerDirectory struct {
 // peerEntry is what one node advertised in its last handshake.
 type peerEntry struct {
 	cluster.Member
-	etcd     string
-	lastSeen time.Time
+	etcd          string
+	acceptsLogins bool
+	lastSeen      time.Time
 }
 
 // record stores the addresses from a peer's handshake. member is true if the peer was accepted, and
@@ -53,7 +54,7 @@ func (d *peerDirectory) record(h *transport.Hello, member bool) {
 	*list = append(others[max(0, len(others)+1-peerEntriesMax):],
 		peerEntry{
 			cluster.Member{ID: h.Node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC},
-			h.Etcd, time.Now(),
+			h.Etcd, h.AcceptsLogins, time.Now(),
 		})
 }
 
@@ -67,7 +68,7 @@ func (d *peerDirectory) signal() {
 // restore adds the members' addresses for etcd's clients that were saved before a restart.
 func (d *peerDirectory) restore(addresses map[uint64]string) {
 	for node, address := range addresses {
-		d.record(&transport.Hello{Node: node, Etcd: address}, true)
+		d.record(&transport.Hello{Node: node, Etcd: address, AcceptsLogins: true}, true) // until it connects
 	}
 }
 
@@ -102,6 +103,13 @@ func (d *peerDirectory) EtcdAddress(node uint64) string {
 		}
 	}
 	return ""
+}
+
+// RefusesLogins reports whether a member serves etcd's API with a release that has no login tokens.
+func (d *peerDirectory) RefusesLogins() bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.ContainsFunc(d.members, func(known peerEntry) bool { return known.etcd != "" && !known.acceptsLogins })
 }
 
 // Applicant returns the node that recently tried to connect from peerAddress and is not a member.

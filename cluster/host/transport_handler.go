@@ -22,7 +22,7 @@ var _ transport.Handler = transportHandler{}
 // Hello returns this node's handshake message.
 func (p transportHandler) Hello(target uint64) transport.Hello {
 	h := p.identity.hello(target)
-	h.Etcd, h.MemoryBytes = p.etcdAddresses()[p.config.Node], p.memoryBytes
+	h.Etcd, h.MemoryBytes, h.AcceptsLogins = p.etcdAddresses()[p.config.Node], p.memoryBytes, true
 	if m := p.Machine(); m != nil {
 		// Require every peer to support the version of commands that the state machine is at. The
 		// handshake then refuses, with a clear error, any release that can't apply what is already

@@ -70,6 +70,9 @@ type Hello struct {
 	Etcd       string // the sender's address for etcd's clients; may lack a host
 
 	MemoryBytes uint64 // the sender's budget for data plus history; 0 in earlier releases
+	// AcceptsLogins is true if the sender accepts the login tokens of etcd's API. Earlier releases
+	// accept only the password.
+	AcceptsLogins bool
 }
 
 // Met is a founding node's id, and the instance (the random id of its data directory) that the
@@ -103,7 +106,8 @@ func appendHello(dst []byte, h *Hello) []byte {
 		dst = append(dst, m.Instance[:]...)
 	}
 	dst = wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
-	return binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
+	dst = binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
+	return wire.AppendBool(dst, h.AcceptsLogins)
 }
 
 // decodeHello decodes a Hello. If it has another protocol version, only Version is set.
@@ -134,6 +138,9 @@ func decodeHello(b []byte) (Hello, error) {
 	}
 	if len(c.Rest()) > 0 {
 		h.MemoryBytes = c.Number()
+	}
+	if len(c.Rest()) > 0 {
+		h.AcceptsLogins = c.Bool()
 	}
 	if c.Failed() { // trailing bytes are fine: a later release may add fields
 		return Hello{}, &ProtocolError{Text: "the handshake's first frame can't be understood"}
