@@ -39,7 +39,7 @@ func withoutQuorum(t *testing.T, change func(*Config)) (*group, etcdClient) {
 	return g, c
 }
 
-// startWaiting sends a put and a read, and returns once the node holds both.
+// startWaiting sends a put and a transaction that reads, and returns once the node holds both.
 func (m *member) startWaiting(c etcdClient) <-chan error {
 	results := make(chan error, 2)
 	go func() {
@@ -47,7 +47,7 @@ func (m *member) startWaiting(c etcdClient) <-chan error {
 		results <- err
 	}()
 	go func() {
-		_, err := c.Range(m.t.Context(), &pb.RangeRequest{Key: []byte("first")})
+		_, err := c.Txn(m.t.Context(), &pb.TxnRequest{Compare: []*pb.Compare{{Key: []byte("first")}}})
 		results <- err
 	}()
 	eventually(m.t, "both wait", func() bool {
@@ -98,6 +98,30 @@ func TestEtcdRequestsWaitForALeader(t *testing.T) {
 		})
 		require.Contains(t, g.members[0].logs.String(), "transport=etcd method=put reason=NO_LEADER")
 	})
+}
+
+// If these waited, a node that is cut off would hold a third of a client's reads.
+func TestCallsThatClientv3RepeatsDoNotWaitForALeader(t *testing.T) {
+	_, c := withoutQuorum(t, withoutRequestTimeout)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+	defer cancel()
+	errorOf := func(_ any, err error) error { return err }
+	began := time.Now()
+	calls := map[string]error{
+		"get":     errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("k")})),
+		"range":   errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("a"), RangeEnd: []byte("z")})),
+		"members": errorOf(c.MemberList(ctx, &pb.MemberListRequest{Linearizable: true})),
+		"grant":   errorOf(c.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 5})),
+		"revoke":  errorOf(c.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: 1})),
+		"ttl":     errorOf(c.LeaseTimeToLive(ctx, &pb.LeaseTimeToLiveRequest{ID: 1})),
+		"leases":  errorOf(c.LeaseLeases(ctx, &pb.LeaseLeasesRequest{})),
+	}
+	for name, err := range calls {
+		require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader, name)
+	}
+	// Load can only add to this time.
+	require.GreaterOrEqual(t, 100*time.Since(began)/time.Duration(len(calls)), 10*time.Second,
+		"clientv3's 100 attempts must outlast an outage")
 }
 
 func TestEtcdStreamsThatRequireALeader(t *testing.T) {

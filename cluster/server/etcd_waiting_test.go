@@ -13,8 +13,8 @@ import (
 // 70,000 waiting calls took a node beyond a memory limit of 512 MiB.
 func TestCallsThatWaitForALeaderCountAgainstTheMemoryOfRequests(t *testing.T) {
 	_, g := startWithEtcd(t, func(o *Options) { o.ValueBytesMax, o.InflightBytesMax = 1<<10, 64<<10 })
-	client, read := etcdpb.NewKVClient(g.dial()), &etcdpb.RangeRequest{Key: []byte("k")}
-	_, err := client.Range(t.Context(), read)
+	client, read := etcdpb.NewKVClient(g.dial()), &etcdpb.TxnRequest{}
+	_, err := client.Txn(t.Context(), read)
 	require.NoError(t, err)
 	waiting := 0
 	g.node.answerBy(func(r *Request) (cluster.Reply, bool) {
@@ -28,7 +28,7 @@ func TestCallsThatWaitForALeaderCountAgainstTheMemoryOfRequests(t *testing.T) {
 	var calls sync.WaitGroup
 	for range 10 {
 		calls.Go(func() {
-			_, err := client.Range(t.Context(), read)
+			_, err := client.Txn(t.Context(), read)
 			assert.NoError(t, err)
 		})
 	}

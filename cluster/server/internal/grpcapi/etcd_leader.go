@@ -4,17 +4,33 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 )
 
 // This file decides what a call of etcd's API does on a node without a leader. With etcd's
-// require-leader flag it fails, and without the flag it waits.
+// require-leader flag it fails. Without the flag it waits, unless clientv3 repeats it elsewhere.
 
 // leaderlessStreamMax is how long a stream with the require-leader flag outlives the leader. It is
 // longer than a new call waits, because clientv3 cancels all watches of a stream that ends.
 const leaderlessStreamMax = 2 * time.Second
+
+// noLeaderDelay delays the refusal of a call that clientv3 repeats. clientv3 gives up after 100
+// attempts, which would otherwise take less than 3 s, and so not outlast a short outage.
+const noLeaderDelay = 100 * time.Millisecond
+
+// isRepeated reports whether clientv3 repeats the unary call on its next endpoint after
+// UNAVAILABLE. It repeats no put, delete or transaction, not even one that only reads.
+func (c *callState) isRepeated() bool {
+	switch c.method {
+	case service.MethodRange, service.MethodMembers, service.MethodGrantLease, service.MethodRevokeLease,
+		service.MethodGetLease, service.MethodListLeases:
+		return true
+	}
+	return false
+}
 
 // requiresLeader reports whether the client has set etcd's require-leader flag.
 func (c *callState) requiresLeader() bool {
@@ -22,11 +38,23 @@ func (c *callState) requiresLeader() bool {
 }
 
 // waitsForLeader reports whether the call's writes and reads wait for a leader until their timeout.
-// They do so for etcd's clients, which don't repeat a refused write. Watches and keep-alives fail
-// instead, since clients resume those on another node.
+// Those of etcd's clients do, except for watches, keep-alives and repeated calls: if only this node
+// is cut off, a refusal takes them to another node.
 func (c *callState) waitsForLeader() bool {
 	return c.transport == service.OverEtcd && c.method != service.MethodWatches &&
-		c.method != service.MethodKeepAlive && !c.requiresLeader()
+		c.method != service.MethodKeepAlive && !c.isRepeated() && !c.requiresLeader()
+}
+
+// delayRefusal waits for noLeaderDelay if err refuses a repeated call for want of a leader.
+func (c *callState) delayRefusal(err error) {
+	if err == nil || !c.isRepeated() || etcd.Error(err) != rpctypes.ErrGRPCNoLeader {
+		return
+	}
+	select {
+	case <-time.After(noLeaderDelay):
+	case <-c.Done():
+	case <-c.s.Draining:
+	}
 }
 
 // checkLeader refuses a call with the require-leader flag if this node knows no leader.

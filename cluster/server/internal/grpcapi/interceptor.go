@@ -45,12 +45,16 @@ func (s *Server) handleUnary(
 	if err := s.authorizeKeys(ctx, q); err != nil {
 		return nil, err
 	}
-	if c := callOf(ctx); c.transport == service.OverEtcd {
-		if err := s.checkLeader(c); err != nil {
-			return nil, err
-		}
+	c := callOf(ctx)
+	if c.transport != service.OverEtcd {
+		return handle(ctx, q)
 	}
-	return handle(ctx, q)
+	if err := s.checkLeader(c); err != nil {
+		return nil, err
+	}
+	r, err := handle(ctx, q)
+	c.delayRefusal(err)
+	return r, err
 }
 
 // panicError logs a panic and returns the error for the client. The call may have taken effect.
