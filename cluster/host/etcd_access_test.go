@@ -76,7 +76,7 @@ func TestALoginReturnsThePasswordWhileAMemberKnowsNoLoginTokens(t *testing.T) {
 	other.kill()
 	for _, accepts := range []bool{false, true} { // a downgrade, and an upgrade
 		hello.AcceptsLogins = accepts
-		eventually(t, "the token suits the member", func() bool { // its last ping may still be verified
+		eventually(t, "the token suits the member", func() bool { // its last ping may come late
 			require.NoError(t, transportHandler{m.host}.Verify(hello))
 			token, _ := c.logIn(t, "root")
 			return accepts == (token != "root")

@@ -65,10 +65,11 @@ func (d *peerDirectory) signal() {
 	}
 }
 
-// restore adds the members' addresses for etcd's clients that were saved before a restart.
+// restore adds the addresses for etcd's clients that were saved before a restart. Until a
+// member connects, it is assumed to accept login tokens.
 func (d *peerDirectory) restore(addresses map[uint64]string) {
 	for node, address := range addresses {
-		d.record(&transport.Hello{Node: node, Etcd: address, AcceptsLogins: true}, true) // until it connects
+		d.record(&transport.Hello{Node: node, Etcd: address, AcceptsLogins: true}, true)
 	}
 }
 

@@ -209,8 +209,8 @@ func (n etcdNode) Authenticate(_, password string) (string, error) {
 	if !ok {
 		return "", rpctypes.ErrGRPCAuthFailed
 	}
-	// clientv3 logs in on one node and opens its stream on the next. If that is of an earlier release
-	// and refuses the token, the client ends all its watches.
+	// clientv3 logs in on one node and opens its stream on the next. If that is of an earlier
+	// release and refuses the token, the client ends all its watches.
 	if peers, ok := n.s.Acquaintances.(interface{ RefusesLogins() bool }); ok && peers.RefusesLogins() {
 		return password, nil
 	}
