@@ -391,3 +391,23 @@ func TestGatewayWatchersShareTheMemoryOfAnEvent(t *testing.T) {
 		g.requireNothingHeld()
 	})
 }
+
+// One connection of HTTP/2 carries a thousand requests, so even small unfinished ones must count.
+func TestUnfinishedRequestsOfHTTP2AreCounted(t *testing.T) {
+	overEachProtocol(t, false, func(o *Options) { o.BodyTimeout = time.Hour }, func(t *testing.T, g *gatewayClient) {
+		if g.open("GET /livez", "").ProtoMajor != 2 {
+			return
+		}
+		body := putJSON("k", "v")
+		rest, more := io.Pipe()
+		defer more.Close()
+		q, err := http.NewRequestWithContext(background(t), "POST", g.URL(g.grpcAddr)+"/v3/kv/put", rest)
+		require.NoError(t, err)
+		q.ContentLength = int64(len(body))
+		go g.client.Do(q)
+		eventually(t, "it counts", func() bool { return g.Arriving.Usage().Bytes >= 16*kib })
+		io.WriteString(more, body)
+		more.Close()
+		g.requireNothingHeld()
+	})
+}

@@ -92,8 +92,8 @@ var ErrEvicted = errors.New("evicted from the budget for arriving requests")
 // Body reads the body of an HTTP request within a budget.
 type Body struct {
 	Bytes []byte // what has been read; Read reuses its memory
-	// Upload is nil unless the body was announced as large, or without a length. The caller closes
-	// it when the request's memory is free.
+	// Upload is the body's claim, or nil if it needed none. The caller closes it when the request's
+	// memory is free.
 	Upload *Transfer
 }
 
@@ -109,8 +109,9 @@ type BodyLimits struct {
 // the body ended early or paused for too long.
 //
 // The first SmallBytesMax bytes need no reservation, so that a small request never waits, and a
-// client that only announces a large one holds nothing. A body that is announced as small has a
-// deadline instead of a claim, which spares it the budget's lock.
+// client that only announces a large one holds nothing. A body of HTTP/1.1 that is announced as
+// small has a deadline instead of a claim, which spares it the budget's lock; the limit on
+// connections bounds those.
 func (b *Body) Read(w http.ResponseWriter, r *http.Request, l BodyLimits) (err error) {
 	from, size := r.Body, int(r.ContentLength)
 	switch b.Bytes = b.Bytes[:0]; {
@@ -122,11 +123,11 @@ func (b *Body) Read(w http.ResponseWriter, r *http.Request, l BodyLimits) (err e
 		from = http.MaxBytesReader(w, from, int64(l.BytesMax))
 		size = l.BytesMax + 1 // one more, to see the end, or that the body is too long
 	}
-	if size <= SmallBytesMax {
+	if size <= SmallBytesMax && r.ProtoMajor == 1 {
 		err = b.readUpTo(w, from, size, l.Timeout)
 	} else {
 		b.Upload = NewUpload(l.Budget, w, r)
-		err = b.readLarge(w, r, from, size, l)
+		err = b.readClaimed(w, r, from, size, l)
 	}
 	if err != nil && err != io.EOF { // a body that is shorter than announced has another error
 		return err
@@ -137,23 +138,24 @@ func (b *Body) Read(w http.ResponseWriter, r *http.Request, l BodyLimits) (err e
 	return nil
 }
 
-func (b *Body) readLarge(w http.ResponseWriter, r *http.Request, from io.Reader, size int, l BodyLimits) error {
+func (b *Body) readClaimed(w http.ResponseWriter, r *http.Request, from io.Reader, size int, l BodyLimits) error {
 	t := b.Upload
 	SetReadDeadline(w, time.Time{}) // a server that embeds the handler may have a deadline
-	err := b.readUpTo(w, from, SmallBytesMax, 0)
-	if err == nil {
-		var buffered int64
-		if r.ProtoMajor == 2 {
-			buffered = int64(min(size, StreamWindowBytes))
-		}
-		t.Release(buffered) // the clock starts anew with the reservation
+	var streamBytes int64 // what an unfinished stream of HTTP/2 holds besides b.Bytes
+	if r.ProtoMajor == 2 {
+		streamBytes = int64(streamOverheadBytes + min(size, StreamWindowBytes))
+		t.Progress(0, streamBytes, true)
+	}
+	err := b.readUpTo(w, from, min(size, SmallBytesMax), 0)
+	if err == nil && size > SmallBytesMax {
+		t.Release(streamBytes) // the clock starts anew with the reservation
 		if !t.Reserve(r.Context(), Size{Own: int64(l.Copies * size)}, 0) {
 			return ErrEvicted
 		}
 		err = b.readUpTo(w, from, size, 0)
 	}
 	switch {
-	case t.Progress(0, 0, false):
+	case t.Progress(0, -streamBytes, false):
 		return err
 	case t.stalled.Load():
 		return os.ErrDeadlineExceeded
@@ -161,9 +163,13 @@ func (b *Body) readLarge(w http.ResponseWriter, r *http.Request, from io.Reader,
 	return ErrEvicted
 }
 
-// StreamWindowBytes is how much of a body a client of HTTP/2 may send before it is read. A server
-// that serves HTTP/2 must set this window.
-const StreamWindowBytes = 64 << 10
+const (
+	// StreamWindowBytes is how much of a body a client of HTTP/2 may send before it is read. A
+	// server that serves HTTP/2 must set this window.
+	StreamWindowBytes = 64 << 10
+	// streamOverheadBytes estimates the stack and the headers of a stream.
+	streamOverheadBytes = 16 << 10
+)
 
 // readUpTo reads until the buffer has size bytes, or from fails or ends.
 func (b *Body) readUpTo(w http.ResponseWriter, from io.Reader, size int, timeout time.Duration) (err error) {

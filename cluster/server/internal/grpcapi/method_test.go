@@ -33,7 +33,9 @@ func TestCardinality(t *testing.T) {
 
 // A method without a row in the table would be served without a check of the caller's role.
 func TestEveryRegisteredMethodIsInTheTable(t *testing.T) {
-	s := New(&service.Service{Options: service.Options{}.WithDefaults()})
+	m, err := service.NewMetrics(nil)
+	require.NoError(t, err)
+	s := New(&service.Service{Options: service.Options{}.WithDefaults(), Metrics: m})
 	for _, g := range []*grpc.Server{s.NewNativeServer(), s.NewEtcdServer()} {
 		for name, info := range g.GetServiceInfo() {
 			for _, m := range info.Methods {
