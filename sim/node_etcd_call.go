@@ -116,7 +116,7 @@ func (k *etcdCall) submit(r *request) (cluster.Reply, error) {
 		return cluster.Reply{}, apiError(policy.ReasonStopping)
 	}
 	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
-	q.WaitForLeader = k.method != "LeaseKeepAlive" // more calls than in the server
+	q.WaitForLeader = k.method == "Txn" || k.method == "Compact" // clientv3 repeats the others
 	p.admit(r, q)
 	if !k.yield(struct{}{}) {
 		k.abandoned = true
