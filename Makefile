@@ -110,7 +110,7 @@ etcd-compat: build peers ## compare with etcd in two minutes: etcdctl, clientv3'
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
 	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
 
-etcd-suite: build ## run etcd's own integration tests against real nodes, in about 6 minutes (ARGS="--run TestWatch")
+etcd-suite: build ## run etcd's own integration tests against real nodes, in about 5 minutes (ARGS="--run TestWatch")
 	cd bench/etcdsuite && $(GO) test . && $(GO) build -trimpath -o ../../bin/etcd-suite .
 	@cd bench/etcdsuite && ../../bin/etcd-suite $(ARGS)
 
@@ -119,7 +119,7 @@ etcd-apps: build ## run Patroni, Vault and etcd3gw's tests on nodes that are kil
 	@bin/etcdapps $(ARGS)
 	$(if $(ARGS),,@$(MAKE) kube-move)
 
-kube-move: kube-runner peers ## move a running Kubernetes control plane from etcd to Lockstep and back, and run kubeadm's preflight, in 2 minutes (ARGS="--kubernetes DIR")
+kube-move: kube-runner peers ## move a running Kubernetes control plane from etcd to Lockstep and back, and run kubeadm's preflight, in a minute (ARGS="--kubernetes DIR")
 	@bin/kube/kube move $(ARGS)
 
 kube: kube-runner kube-apiserver ## run a kube-apiserver on three nodes that are killed, and verify every object and watch event, in 2 minutes (ARGS="--for 10m"); builds kube-apiserver first

@@ -179,7 +179,8 @@ func TestEtcdsProbes(t *testing.T) {
 	})
 }
 
-// A node that starts without a quorum must pass its liveness probe, and serve no stale keys.
+// A node that starts without a quorum must pass its liveness probe, and serve no stale keys. Once it
+// has reported that it is ready, it serves.
 func TestOnlyProbesAreServedBeforeTheNodeWasReady(t *testing.T) {
 	notReady := func(o *Options) { o.Backend.(*fakeNode).set(func(s *cluster.Status) { s.Ready = false }) }
 	overEachProtocol(t, false, notReady, func(t *testing.T, g *gatewayClient) {
@@ -189,6 +190,8 @@ func TestOnlyProbesAreServedBeforeTheNodeWasReady(t *testing.T) {
 		conn := g.dial(g.security...)
 		conn.Connect()
 		g.node.set(func(s *cluster.Status) { s.Ready = true })
+		require.Equal(t, "200 ok", g.call("GET /readyz", ""))
+		g.node.set(func(s *cluster.Status) { s.Ready = false }) // sooner than readiness is polled
 		require.Regexp(t, `^200 `, g.call("POST /v3/kv/range", stale))
 		_, err := etcdpb.NewKVClient(conn).Range(background(t), &etcdpb.RangeRequest{Key: []byte("a")})
 		require.NoError(t, err)

@@ -141,7 +141,7 @@ func (b *Body) Read(w http.ResponseWriter, r *http.Request, l BodyLimits) (err e
 func (b *Body) readClaimed(w http.ResponseWriter, r *http.Request, from io.Reader, size int, l BodyLimits) error {
 	t := b.Upload
 	SetReadDeadline(w, time.Time{}) // a server that embeds the handler may have a deadline
-	var streamBytes int64 // what an unfinished stream of HTTP/2 holds besides b.Bytes
+	var streamBytes int64           // what an unfinished stream of HTTP/2 holds besides b.Bytes
 	if r.ProtoMajor == 2 {
 		streamBytes = int64(streamOverheadBytes + min(size, StreamWindowBytes))
 		t.Progress(0, streamBytes, true)

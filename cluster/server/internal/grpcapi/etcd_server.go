@@ -40,14 +40,11 @@ func (s *Server) NewEtcdServer() *grpc.Server {
 // retry a refused write on another node. So while one node of three recovers, a third of the writes
 // would fail.
 func (s *Server) ServeEtcd(g *grpc.Server, l net.Listener) error {
-	s.readiness.subscribe()
-	for ready, changed := s.readiness.check(); !ready && !s.IsDraining(); ready, changed = s.readiness.check() {
-		select {
-		case <-changed:
-		case <-s.Draining:
-		}
+	s.readiness.subscribe() // its polling closes s.WasReady, unless a client asks first
+	select {
+	case <-s.WasReady:
+	case <-s.Draining:
 	}
 	s.readiness.unsubscribe()
-	s.wasReady.Store(!s.IsDraining())
 	return g.Serve(l) // after Stop, Serve only closes the listener
 }

@@ -65,9 +65,12 @@ func (s *Server) Invoke(ctx context.Context, g GatewayCall) error {
 	if k == service.MethodOther {
 		return etcd.Unimplemented(g.FullMethod)
 	}
-	// Calls by gRPC don't get this far before the node was ready: see ServeEtcd.
-	if !s.wasReady.Load() && s.UnreadyReason() != "" {
-		return rpctypes.ErrGRPCNoLeader
+	select {
+	case <-s.WasReady:
+	default: // calls by gRPC don't get this far: see ServeEtcd
+		if s.UnreadyReason() != "" {
+			return rpctypes.ErrGRPCNoLeader
+		}
 	}
 	from := &peer.Peer{Addr: g.Peer, AuthInfo: frameAuthInfo{AuthInfo: authInfoOf(g.TLS)}}
 	ctx, cancel := context.WithCancel(ctx)

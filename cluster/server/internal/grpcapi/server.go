@@ -1,7 +1,6 @@
 package grpcapi
 
 import (
-	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -18,10 +17,8 @@ import (
 type Server struct {
 	*service.Service
 	readiness readinessMonitor
-
-	// For Invoke.
-	etcdHandlers map[string]func(gatewayStream) error // by full method name
-	wasReady     atomic.Bool                          // ServeEtcd has begun to accept connections
+	// etcdHandlers are the handlers for Invoke, by full method name.
+	etcdHandlers map[string]func(gatewayStream) error
 }
 
 // New returns the gRPC APIs of a service.

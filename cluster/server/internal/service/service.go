@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"sync"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/replica"
@@ -21,6 +22,10 @@ type Service struct {
 	RateLimiter *admission.RateLimiter // nil without Options.RateMax
 	Watches     WatchRegistry
 	Draining    chan struct{} // closed by Drain
+	// WasReady is closed when UnreadyReason first finds the node ready, so before any client can
+	// learn of that.
+	WasReady  chan struct{}
+	readyOnce sync.Once
 
 	// Arriving bounds the memory of requests that are not complete, and Leaving that of responses
 	// and events. Anonymous is like Arriving, for gRPC's calls that need no token, such as health
@@ -39,6 +44,7 @@ func New(o Options) (*Service, error) {
 	bounds := kv.Options{KeyBytesMax: o.KeyBytesMax, ValueBytesMax: o.ValueBytesMax}
 	s := &Service{
 		Options: o, NodeID: o.Backend.Status().ID, Metrics: m, Draining: make(chan struct{}),
+		WasReady:    make(chan struct{}),
 		Admission:   replica.NewAdmission(bounds, o.InflightBytesMax, o.FollowerReads),
 		RateLimiter: admission.NewRateLimiter(o.RateMax, o.RateBurst),
 	}
@@ -98,6 +104,7 @@ func (s *Service) UnreadyReason() string {
 	st := s.Backend.Status()
 	switch {
 	case st.Ready:
+		s.readyOnce.Do(func() { close(s.WasReady) })
 		return ""
 	case st.Role.Leader == 0:
 		return "no leader known"
