@@ -179,8 +179,8 @@ func TestEtcdsProbes(t *testing.T) {
 	})
 }
 
-// A node that starts without a quorum must pass its liveness probe, and serve no stale keys. Once it
-// has reported that it is ready, it serves.
+// A node that starts without a quorum must pass its liveness probe, and serve no stale keys. Once
+// it has reported that it is ready, it serves.
 func TestOnlyProbesAreServedBeforeTheNodeWasReady(t *testing.T) {
 	notReady := func(o *Options) { o.Backend.(*fakeNode).set(func(s *cluster.Status) { s.Ready = false }) }
 	overEachProtocol(t, false, notReady, func(t *testing.T, g *gatewayClient) {
