@@ -15,4 +15,7 @@
 //     Raft log.
 //   - Watches (watch_stream.go, watch_state.go). Many share one stream, and one response reports
 //     the progress of all.
+//
+// The Lock and Election services (lock.go, election.go, lock_queue.go) are the exception: a call
+// writes a key, and then watches the keys before it.
 package etcd

@@ -12,7 +12,7 @@ import (
 const sectorBytes = 512
 
 // Snapshot sends a Lockstep backup, padded with zeros and followed by its hash. `lockstep restore`
-// can read the result; etcdutl cannot.
+// can read the result; etcdutl can after `lockstep export etcd`.
 func (s maintenanceService) Snapshot(
 	_ *pb.SnapshotRequest, stream grpc.ServerStreamingServer[pb.SnapshotResponse],
 ) error {

@@ -29,6 +29,8 @@
 //     methods, access checks, failures, watches and metrics.
 //   - httpapi is the HTTP API and the admin address.
 //   - grpcapi is the gRPC API, including pipelines, and the adapter for package etcd.
+//   - portmux divides the connections of etcd's port between gRPC and HTTP. etcdhttp serves that
+//     HTTP: the JSON gateway, the probes and the metrics.
 //   - admission limits connections, request rates and the memory that clients can hold.
 //   - apidoc is the OpenAPI document.
 package server
