@@ -2,10 +2,14 @@ package server
 
 import (
 	"testing"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
 	"github.com/stretchr/testify/require"
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials"
 )
 
 func TestFailuresAndPanicsOfEtcdCallsNameTheirTransport(t *testing.T) {
@@ -26,4 +30,15 @@ func TestFailuresAndPanicsOfEtcdCallsNameTheirTransport(t *testing.T) {
 	require.Error(t, err)
 	require.Regexp(t, `request failed.* transport=etcd`, g.logged.String())
 	require.NotContains(t, g.logged.String(), "transport=grpc")
+}
+
+// After a move from etcd, a client that is missing from the access list must be easy to find.
+func TestADenialNamesTheUnlistedCertificate(t *testing.T) {
+	f := certificatetest.New(t)
+	_, g := startWithEtcd(t, func(o *Options) { o.TLS, o.Access = f.Keyring("demo", 1).ForClients(), newAccessList(t) })
+	bob := credentials.NewTLS(f.ToServers(f.Pair(f.Client("bob", time.Hour))))
+	client := etcdpb.NewKVClient(g.dial(grpc.WithTransportCredentials(bob)))
+	_, err := client.Range(t.Context(), &etcdpb.RangeRequest{Key: []byte("k")})
+	require.Error(t, err)
+	require.Regexp(t, `request denied.* certificate=bob`, g.logged.String())
 }

@@ -81,10 +81,13 @@ func (s *Server) authorizeCall(ctx context.Context, c *callState) error {
 	if s.IsUnrestricted() || c.method.IsPublic() {
 		return nil
 	}
+	o := c.origin(nil)
 	if s.Access != nil {
-		c.grant = s.Access.Of(credentialsOf(ctx))
+		presented := credentialsOf(ctx)
+		c.grant = s.Access.Of(presented)
+		o.Grant, o.Certificate = c.grant, presented.Certificate
 	}
-	return s.fail(ctx, s.Admit(c.origin(c.grant), peerAddress(ctx), nil, time.Now()))
+	return s.fail(ctx, s.Admit(o, peerAddress(ctx), nil, time.Now()))
 }
 
 // authorizeKeys checks the keys in a message of a call that passed authorizeCall. If the call began

@@ -22,7 +22,8 @@ func (x *exchange) authorize(key []byte) bool {
 		return true
 	}
 	if x.s.Access != nil {
-		x.Grant = x.s.Access.Of(CredentialsOf(x.r))
+		presented := CredentialsOf(x.r)
+		x.Grant, x.Certificate = x.s.Access.Of(presented), presented.Certificate
 	}
 	from, _ := netip.ParseAddrPort(x.r.RemoteAddr) // zero for a request without a connection
 	f := x.s.Admit(x.Origin, from.Addr(), key, x.start)

@@ -100,6 +100,9 @@ func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
 			caller = o.Grant.Name
 		}
 		args := []any{"transport", o.Transport.String(), "method", o.Method.String(), "caller", caller}
+		if o.Grant == nil && o.Certificate != "" { // the operator may have forgotten its entry
+			args = append(args, "certificate", o.Certificate)
+		}
 		if o.RequestID != "" {
 			args = append(args, "request", o.RequestID)
 		}

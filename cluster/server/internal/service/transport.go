@@ -41,7 +41,9 @@ type Origin struct {
 	Transport Transport
 	Method    Method
 	Grant     *access.Grant // nil without an access list, and for a caller who is not on it
-	RequestID string        // may be empty, except on HTTP
+	// Certificate is the common name that the caller presented, if any. It is set only for Admit.
+	Certificate string
+	RequestID   string // may be empty, except on HTTP
 	// WaitForLeader becomes Request.WaitForLeader of the operation's writes and read barriers.
 	WaitForLeader bool
 }

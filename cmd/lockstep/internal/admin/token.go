@@ -41,6 +41,10 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 			if file == "-" {
 				return cli.Usagef(c, "--file - is no file: the list is read and then extended, so name one")
 			}
+			if strings.Contains(prefix, ",") {
+				fmt.Fprintf(c.ErrOrStderr(), "warning: %q is one prefix; for several, write them as a list in the file\n",
+					prefix)
+			}
 			token := access.NewToken()
 			entry := fmt.Sprintf("- name: %s\n  token: %s\n  role: %s\n  prefix: %s\n",
 				yamlString(args[0]), access.Hash(token), role, yamlString(prefix))

@@ -105,8 +105,8 @@ func (s *Source) Load(o kv.Options, limits kv.Limits) (*kv.Importer, error) {
 	}
 	if uint64(longestValue) > limits.ValueBytes {
 		return nil, &host.ConfigError{Field: "kv.value-bytes-max", Value: host.Size(o.ValueBytesMax), Text: fmt.Sprintf(
-			"the value of %s has %d bytes: set it to that or more, the same on every node",
-			keyName(longestKey), longestValue)}
+			"the value of %s has %d bytes, and etcd's API may write %d: set it to the value's size or more, "+
+				"the same on every node", keyName(longestKey), longestValue, limits.ValueBytes)}
 	}
 	if orphans > 0 {
 		s.warn("imported without a lease, because etcd no longer has it: %s, such as %s; as in etcd, these never expire",
