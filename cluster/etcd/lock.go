@@ -42,7 +42,7 @@ func (s lockService) Unlock(ctx context.Context, q *lockpb.UnlockRequest) (*lock
 
 // lockError returns the error of the Lock and Election services for a failed write. etcd's keep the
 // text of the KV service's error, but report every code as UNKNOWN. That is matched for faults of
-// the request. Other errors keep their codes, since those tell clients to retry or to log in.
+// the request. Other errors keep their codes, which make clients retry or log in.
 func lockError(err error) error {
 	switch known := Error(err); known {
 	case rpctypes.ErrGRPCEmptyKey, rpctypes.ErrGRPCLeaseNotFound, rpctypes.ErrGRPCRequestTooLarge:

@@ -225,7 +225,7 @@ func TestLockWaitersOutliveTheirLeaderAndKeepTheirPlace(t *testing.T) {
 	require.ErrorIs(t, <-second, rpctypes.ErrGRPCStopped)
 	g.leader()
 	second = follower.waitForLock(ctx, 2)
-	time.Sleep(requestTimeout - time.Since(began))
+	time.Sleep(requestTimeout - time.Since(began)) // the wait must outlast that timeout
 	follower.unlock(ctx, 1)
 	require.NoError(t, <-second)
 	require.Empty(t, third)

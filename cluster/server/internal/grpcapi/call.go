@@ -106,8 +106,8 @@ func (s *Server) openCall(ctx context.Context, info *tap.Info) (context.Context,
 	}
 	f := p.AuthInfo.(frameAuthInfo).conn
 	c := &callState{
-		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k, transport: transportOf(info.FullMethodName),
-		began: time.Now(), headers: info.Header, awaiting: true,
+		Context: ctx, s: s, conn: f, stream: f.lastOpened, method: k,
+		transport: service.TransportOf(info.FullMethodName), began: time.Now(), headers: info.Header, awaiting: true,
 		etcdMetrics: s.Metrics.Etcd.Method(k, info.FullMethodName),
 	}
 	budget := s.Arriving

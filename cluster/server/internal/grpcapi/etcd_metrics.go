@@ -17,7 +17,7 @@ func (s *Server) AddEtcdMetrics(g *grpc.Server) {
 	s.Metrics.Etcd.SetVersion(etcd.Version)
 	for name, info := range g.GetServiceInfo() {
 		for _, m := range info.Methods {
-			if transportOf("/"+name+"/"+m.Name) == service.OverEtcd {
+			if service.TransportOf("/"+name+"/"+m.Name) == service.OverEtcd {
 				s.Metrics.Etcd.AddMethod(name, m)
 			}
 		}

@@ -41,7 +41,7 @@ const (
 	// file.
 	depthMax = 64
 
-	// hashAlignment tells a snapshot from a member's database: both are multiples of this size,
+	// hashAlignment separates a snapshot from a member's database: both are multiples of this size,
 	// except for the SHA-256 at the end of a snapshot.
 	hashAlignment = 512
 )

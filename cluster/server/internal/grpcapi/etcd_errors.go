@@ -8,9 +8,6 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// transportOf returns the API that a gRPC method belongs to.
-func transportOf(fullMethod string) service.Transport { return service.TransportOf(fullMethod) }
-
 // translateError converts an error to etcd's form if the call came through etcd's API.
 func (c *callState) translateError(err error) error {
 	if err == nil || c.transport != service.OverEtcd {
