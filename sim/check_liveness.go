@@ -171,9 +171,9 @@ func (w *World) pendingWork() string {
 	if !w.checkLeasesExpire() {
 		return "a lease has not ended yet"
 	}
-	for _, c := range w.watchers {
-		if c.isBehind() {
-			return fmt.Sprintf("watcher %d lacks changes from revision %d on", c.number, c.next)
+	for _, c := range w.actors {
+		if work := c.pendingWork(); work != "" {
+			return work
 		}
 	}
 	return ""

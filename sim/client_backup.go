@@ -37,7 +37,7 @@ func (w *World) startBackup(o *plan.Operation) {
 		return
 	}
 	b := &backup{node: p.number, incarnation: p.incarnation}
-	b.submit(p, &request{kind: kindRead, backup: b})
+	b.submit(p, &request{kind: kindRead, sender: b})
 }
 
 // submit gives a request of the backup to the node.
@@ -72,7 +72,7 @@ func (b *backup) handleResponse(p *process, r *replica.Response) {
 func onBackupRequest(w *World, ev *event) {
 	b := ev.arg.(*backup)
 	if p := w.process(b.node); p.isRunning(b.incarnation) {
-		b.submit(p, &request{kind: kindBackup, backup: b})
+		b.submit(p, &request{kind: kindBackup, sender: b})
 	}
 }
 

@@ -40,6 +40,23 @@ var objectKeys = []string{"object/a", "object/b", "object/c"}
 
 const objectKeysEnd = "object0"
 
+func (w *World) addEtcdClients() {
+	for i := 1; i <= w.plan.Clients.Controllers; i++ {
+		w.actors = append(w.actors, newController(w, i))
+	}
+}
+
+func (c *controller) start() { c.scheduleNextCall() }
+func (c *controller) reseed(seed uint64) {
+	c.random = plan.NewStream(seed, "controller", uint64(c.number))
+}
+func (c *controller) pendingWork() string { return "" }
+
+func (c *controller) finish() {
+	c.endCall()
+	c.checkRefusals()
+}
+
 func newController(w *World, number int) *controller {
 	return &controller{
 		w: w, number: number, random: plan.NewStream(w.plan.Seed, "controller", uint64(number)),

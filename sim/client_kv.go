@@ -60,6 +60,20 @@ type call struct {
 // isObsolete reports whether the call has finished, or its client has crashed since it began.
 func (k *call) isObsolete() bool { return k.done || k.incarnation != k.client.incarnation }
 
+func (w *World) addClients() {
+	for i := 1; i <= w.plan.Clients.Count; i++ {
+		c := newClient(w, i)
+		w.clients, w.actors = append(w.clients, c), append(w.actors, c)
+	}
+}
+
+// The plan's operations drive a client, and World.pendingWork waits for them.
+func (c *client) start()              {}
+func (c *client) pendingWork() string { return "" }
+func (c *client) finish()             {}
+
+func (c *client) reseed(seed uint64) { c.random = plan.NewStream(seed, "client", uint64(c.number)) }
+
 func newClient(w *World, number int) *client {
 	c := &client{
 		w: w, number: number, random: plan.NewStream(w.plan.Seed, "client", uint64(number)), seen: map[string]uint64{},
@@ -102,11 +116,11 @@ func onOperationDue(w *World, ev *event) {
 		c.waiting = append(c.waiting, int(ev.a))
 		return
 	}
-	c.start(int(ev.a))
+	c.beginOperation(int(ev.a))
 }
 
-// start begins the call for the plan's operation with that index.
-func (c *client) start(number int) { c.begin(&call{plan: &c.w.plan.Operations[number]}) }
+// beginOperation begins the call for the plan's operation with that index.
+func (c *client) beginOperation(number int) { c.begin(&call{plan: &c.w.plan.Operations[number]}) }
 
 // begin records the invocation of k and starts its first attempt. k.plan must be set.
 func (c *client) begin(k *call) {
@@ -171,7 +185,7 @@ func (c *client) execute(k *call, d policy.Decision, a *answer) {
 	case policy.Wait:
 		c.w.at(d.At, onBackoffEnd, c.incarnation, 0, k)
 	case policy.Finish:
-		c.finish(k, &d, a)
+		c.endCall(k, &d, a)
 	}
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		next := op.Owner.(*call)
@@ -363,8 +377,8 @@ func onCallDeadline(w *World, ev *event) {
 	k.client.execute(k, k.client.policy.Expired(w.now, &k.op, false), nil)
 }
 
-// finish records the outcome of a call and starts the next page or the next waiting call.
-func (c *client) finish(k *call, d *policy.Decision, a *answer) {
+// endCall records the outcome of a call and starts the next page or the next waiting call.
+func (c *client) endCall(k *call, d *policy.Decision, a *answer) {
 	k.done = true
 	c.inFlight--
 	c.w.history.recordReturn(c.w.now, k, d, a)
@@ -385,7 +399,7 @@ func (c *client) finish(k *call, d *policy.Decision, a *answer) {
 	if len(c.waiting) > 0 {
 		next := c.waiting[0]
 		c.waiting = c.waiting[1:]
-		c.start(next)
+		c.beginOperation(next)
 	}
 }
 
@@ -414,6 +428,6 @@ func (c *client) crash() {
 	for len(c.waiting) > 0 && c.inFlight < c.w.plan.Clients.Pipeline {
 		next := c.waiting[0]
 		c.waiting = c.waiting[1:]
-		c.start(next)
+		c.beginOperation(next)
 	}
 }

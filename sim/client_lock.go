@@ -61,6 +61,25 @@ type lockAttempt struct {
 	node   int
 }
 
+func (w *World) addLockClients() {
+	w.resources = map[string]fencedResource{}
+	for i := 1; i <= w.plan.Clients.Holders; i++ {
+		h := newLockClient(w, i)
+		w.lockClients, w.actors = append(w.lockClients, h), append(w.actors, h)
+	}
+}
+
+func (h *lockClient) start() {
+	h.w.after(h.random.Between(0, 3_000_000_000), onGrantLease, uint64(h.number), h.generation, nil)
+	if h.w.plan.Clients.TTLKeys {
+		h.w.after(h.random.Between(0, 3_000_000_000), onWriteTTLKey, uint64(h.number), 0, nil)
+	}
+}
+
+func (h *lockClient) reseed(seed uint64)  { h.random = plan.NewStream(seed, "holder", uint64(h.number)) }
+func (h *lockClient) pendingWork() string { return "" }
+func (h *lockClient) finish()             {}
+
 func newLockClient(w *World, number int) *lockClient {
 	h := &lockClient{w: w, number: number, random: plan.NewStream(w.plan.Seed, "holder", uint64(number))}
 	var err error
@@ -296,7 +315,7 @@ func onLockAttemptArrival(w *World, ev *event) {
 	case p.suspended > 0:
 		w.after(50_000_000, onLockAttemptArrival, ev.a, 1, attempt)
 	default:
-		r := &request{kind: kindWrite, command: attempt.command, lockAttempt: attempt}
+		r := &request{kind: kindWrite, command: attempt.command, sender: attempt}
 		q := r.toReplica()
 		q.Stays, q.Deadline = !w.plan.Clients.Forward, p.clock.now(w.now)+int64(w.plan.Clients.Attempt)
 		p.admit(r, q)

@@ -70,6 +70,28 @@ type watchStream struct {
 	belowFloor bool        // the watch starts below the compaction floor and has had no batch yet
 }
 
+func (w *World) addWatchers() {
+	for i := 1; i <= w.plan.Clients.Watchers+w.plan.Clients.EtcdWatchers; i++ {
+		c := newWatcher(w, i)
+		w.watchers, w.actors = append(w.watchers, c), append(w.actors, c)
+	}
+}
+
+func (c *watcher) start() {
+	c.w.after(c.random.Between(0, 3_000_000_000), onWatchBegin, uint64(c.number), c.generation, nil)
+}
+
+func (c *watcher) reseed(seed uint64) { c.random = plan.NewStream(seed, "watcher", uint64(c.number)) }
+
+func (c *watcher) pendingWork() string {
+	if c.isBehind() {
+		return fmt.Sprintf("watcher %d lacks changes from revision %d on", c.number, c.next)
+	}
+	return ""
+}
+
+func (c *watcher) finish() {}
+
 func newWatcher(w *World, number int) *watcher {
 	c := &watcher{w: w, number: number, random: plan.NewStream(w.plan.Seed, "watcher", uint64(number))}
 	c.config = policy.Config{

@@ -14,7 +14,7 @@ import (
 // The checks detect a wrong, repeated or missing change, half a revision, and progress that comes
 // early or goes back.
 func TestWatchersCheckWhatTheyGet(t *testing.T) {
-	w := &World{}
+	w := &World{probeCounts: make([]int, len(probes))}
 	w.checks.model.Summaries = []model.Summary{{Revision: 3}}
 	w.checks.model.Changes = []model.Change{
 		{Key: "a", Value: "1"},

@@ -30,6 +30,12 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 	case plan.Replay:
 		n.replayPPM += fault.PPM
 		return func() { n.replayPPM -= fault.PPM }
+	case plan.Cancel:
+		n.cancelPPM += fault.PPM
+		return func() { n.cancelPPM -= fault.PPM }
+	case plan.BreakForward:
+		n.breakForwardPPM += fault.PPM
+		return func() { n.breakForwardPPM -= fault.PPM }
 	case plan.Slow:
 		n.slow[p.number] += int64(fault.Latency)
 		return func() { n.slow[p.number] -= int64(fault.Latency) }

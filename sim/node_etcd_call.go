@@ -132,23 +132,23 @@ func (k *etcdCall) submit(r *request) (cluster.Reply, error) {
 }
 
 // handleResponse resumes the handler after a short delay, in which the node may apply more entries.
-func (k *etcdCall) handleResponse(q *replica.Response) {
+func (k *etcdCall) handleResponse(_ *process, q *replica.Response) {
 	k.reply = q.Reply
 	k.p.w.after(k.p.random.Between(0, 1_000_000), onEtcdResume, 0, 0, k)
 }
 
 func (k *etcdCall) Linearize(context.Context) error {
-	_, err := k.submit(&request{kind: kindRead, etcd: k})
+	_, err := k.submit(&request{kind: kindRead, sender: k})
 	return err
 }
 
 func (k *etcdCall) LinearizeGet(context.Context) error {
-	_, err := k.submit(&request{kind: kindRead, get: true, etcd: k})
+	_, err := k.submit(&request{kind: kindRead, get: true, sender: k})
 	return err
 }
 
 func (k *etcdCall) Propose(_ context.Context, c *kv.Command, _ int) (cluster.Reply, error) {
-	return k.submit(&request{kind: kindWrite, command: *c, etcd: k})
+	return k.submit(&request{kind: kindWrite, command: *c, sender: k})
 }
 
 func (k *etcdCall) Range(r *kv.Range) (kv.RangeResult, error) {

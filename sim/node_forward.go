@@ -92,10 +92,10 @@ func (p *process) acceptForwarded(h *forwardedRequest) {
 	p.admit(r, q)
 }
 
-// replyToForwarder sends the reply to a forwarded request. While faults are being injected, the
-// connection sometimes breaks instead.
+// replyToForwarder sends the reply to a forwarded request. A BreakForward fault may break the
+// connection instead.
 func (p *process) replyToForwarder(h *forwardedRequest, e cluster.Reply) {
-	if !p.w.healed && p.w.network.links[h.to][h.from].Below(16) == 0 {
+	if p.w.network.links[h.to][h.from].Hit(p.w.network.breakForwardPPM) {
 		e = lostConnection
 	}
 	p.w.after(p.w.network.latency(h.to, h.from), onForwardReply, 0, 0, &forwardReply{h, e})

@@ -8,22 +8,19 @@ import (
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// request is a request at a process. At most one of call, forwarded, backup, lockAttempt, etcd and
-// stream is set, and identifies the sender. None is set if the process itself asks.
+// request is a request at a process. At most one of call, forwarded and sender is set. None is set
+// if the process itself asks.
 type request struct {
-	get         bool  // a read of one key
-	call        *call // an attempt of a client's call
-	forwarded   *forwardedRequest
-	backup      *backup
-	lockAttempt *lockAttempt
-	etcd        *etcdCall
-	stream      *watchStream // a watch that is being set up
-	attempt     uint32
-	node        int // the client's index of the node, from 0
-	command     kv.Command
-	list        *kv.Range             // the range to read, or nil
-	change      *cluster.MemberChange // a pointer, because few requests have one
-	kind        requestKind
+	get       bool  // a read of one key
+	call      *call // an attempt of a client's call
+	forwarded *forwardedRequest
+	sender    sender
+	attempt   uint32
+	node      int // the client's index of the node, from 0
+	command   kv.Command
+	list      *kv.Range             // the range to read, or nil
+	change    *cluster.MemberChange // a pointer, because few requests have one
+	kind      requestKind
 	// peer is the target of a leader transfer.
 	peer uint64
 	step int    // the value of World.nodeSteps when the node received the read
@@ -32,6 +29,11 @@ type request struct {
 	committed uint64
 	responded bool
 	bytes     int64 // reserved in the admission control
+}
+
+// sender takes the response to its request. It is called in the middle of a step.
+type sender interface {
+	handleResponse(*process, *replica.Response)
 }
 
 // requestKind is what a request asks of a node.
@@ -102,7 +104,7 @@ const cancelMax = 300_000_000
 func (p *process) drawDeadline(r *request) int64 {
 	after := int64(p.w.plan.Clients.Attempt)
 	early := p.random.Between(0, cancelMax)
-	if p.random.Below(8) == 0 && !r.call.isFinalCheck {
+	if p.random.Hit(p.w.network.cancelPPM) {
 		after = min(after, early)
 	}
 	p.after(p.clock.worldDuration(after), onRequestDeadline, r)
@@ -217,17 +219,8 @@ func (p *process) Respond(q *replica.Response) {
 	case r.forwarded != nil:
 		p.replyToForwarder(r.forwarded, *e)
 		return
-	case r.backup != nil:
-		r.backup.handleResponse(p, q)
-		return
-	case r.lockAttempt != nil:
-		r.lockAttempt.handleResponse(p, q)
-		return
-	case r.etcd != nil:
-		r.etcd.handleResponse(q)
-		return
-	case r.stream != nil:
-		r.stream.handleResponse(p, q)
+	case r.sender != nil:
+		r.sender.handleResponse(p, q)
 		return
 	case r.call == nil: // the process's own request
 		return

@@ -45,10 +45,10 @@ func onWatchRequest(w *World, ev *event) {
 	default:
 		s.nodeIncarnation, s.committedAtRequest = p.incarnation, w.checks.model.Summary().Revision
 		if c := watch.Enabling(p.machine); c != nil {
-			s.prepare(p, &request{kind: kindWrite, command: *c, stream: s})
+			s.prepare(p, &request{kind: kindWrite, command: *c, sender: s})
 			return
 		}
-		s.prepare(p, &request{kind: kindRead, stream: s})
+		s.prepare(p, &request{kind: kindRead, sender: s})
 	}
 }
 
@@ -81,12 +81,12 @@ func (s *watchStream) handleResponse(p *process, q *replica.Response) {
 // watch hub.
 func onWatchPrepared(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
-	switch {
+	switch s := r.sender.(*watchStream); {
 	case !p.isRunning(ev.b):
 	case r.kind == kindWrite:
-		r.stream.prepare(p, &request{kind: kindRead, stream: r.stream})
+		s.prepare(p, &request{kind: kindRead, sender: s})
 	default:
-		p.subscribe(r.stream)
+		p.subscribe(s)
 	}
 }
 

@@ -3,7 +3,6 @@ package sim
 import (
 	"crypto/rand"
 	"fmt"
-	"io"
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -60,7 +59,7 @@ type World struct {
 	clients     []*client
 	watchers    []*watcher
 	lockClients []*lockClient
-	controllers []*controller
+	actors      []actor                   // all clients
 	resources   map[string]fencedResource // by lock
 	// quiescentTerm is the term of the last committed entry when the run began to wait only for
 	// leases to expire.
@@ -73,6 +72,7 @@ type World struct {
 	finalChecks    finalChecks
 	observer       probeObserver
 	efficiency     efficiencyChecker
+	promptness     promptnessChecker
 	protocol       protocolChecker
 	availability   availabilityChecker
 	eventLog       eventLog
@@ -86,9 +86,9 @@ type World struct {
 	nudges int
 
 	failure     *Failure
-	probeCounts [probeCount]int // by probe
-	healed      bool            // the phase with faults is over
-	finished    bool            // the run is over
+	probeCounts []int // by probe
+	healed      bool  // the phase with faults is over
+	finished    bool  // the run is over
 }
 
 // runMu serializes runs, because they share crypto/rand.Reader and cachedBuffers.
@@ -107,30 +107,6 @@ func (r *jitterReader) Read(b []byte) (int, error) {
 
 // eventsMax bounds the events of a run. A run with more is stuck in a loop.
 const eventsMax = 50_000_000
-
-// Options controls a run. The zero value runs the plan to its end without a trace.
-type Options struct {
-	// Trace receives a line of text for each trace event. Events receives the event itself, which
-	// is valid only during the call. Both may be nil, and neither changes the run.
-	Trace  io.Writer
-	Events func(*trace.Event)
-	// Until ends the run at that simulated time, in nanoseconds; 0 means no limit.
-	Until int64
-	// Stop is polled periodically, and ends the run when it returns true. It may be nil.
-	Stop func() bool
-	// Reseed switches the run to other random numbers from a given simulated time on.
-	Reseed Reseed
-	// Lost, if not nil, is called with the partial result when the code under test panics. The
-	// panic then continues.
-	Lost func(Result)
-}
-
-// Reseed derives all random streams from another seed at a given time. The run is identical up to
-// that time and diverges afterwards. The plan does not change.
-type Reseed struct {
-	At   int64  // nanoseconds of simulated time
-	Seed uint64 // 0 disables reseeding
-}
 
 // Run simulates p until it completes or a check fails. p must be valid. Concurrent calls run one at
 // a time, because Run replaces crypto/rand.Reader to make the nodes' randomness repeatable.
@@ -165,31 +141,25 @@ func Run(p *plan.Plan, o Options) Result {
 }
 
 func newWorld(p *plan.Plan, o Options) *World {
-	w := &World{plan: p}
+	w := &World{plan: p, probeCounts: make([]int, len(probes))}
 	w.eventLog.init(&o)
 	w.network.init(w)
 	w.checks.init(w)
 	w.observer.init(w)
 	w.efficiency.init(w)
 	w.protocol.init(w)
+	w.promptness.init(w)
 	w.faults.init(w)
 	for i := 1; i <= p.Nodes+p.Spares; i++ {
 		w.processes = append(w.processes, newProcess(w, uint64(i)))
 	}
 	w.history.init(p)
-	for i := 1; i <= p.Clients.Count; i++ {
-		w.clients = append(w.clients, newClient(w, i))
-	}
-	for i := 1; i <= p.Clients.Watchers+p.Clients.EtcdWatchers; i++ {
-		w.watchers = append(w.watchers, newWatcher(w, i))
-	}
-	w.resources = map[string]fencedResource{}
-	for i := 1; i <= p.Clients.Holders; i++ {
-		w.lockClients = append(w.lockClients, newLockClient(w, i))
-	}
-	for i := 1; i <= p.Clients.Controllers; i++ {
-		w.controllers = append(w.controllers, newController(w, i))
-	}
+	w.addClients()
+	w.addWatchers()
+	w.addLockClients()
+	w.addCommandClients()
+	w.addEtcdClients()
+	w.addUserClients(&o)
 	return w
 }
 
@@ -200,17 +170,8 @@ func (w *World) start() {
 	for _, p := range w.processes {
 		p.after(p.random.Between(0, 50_000_000), onStart, nil)
 	}
-	for _, c := range w.watchers {
-		w.after(c.random.Between(0, 3_000_000_000), onWatchBegin, uint64(c.number), c.generation, nil)
-	}
-	for _, h := range w.lockClients {
-		w.after(h.random.Between(0, 3_000_000_000), onGrantLease, uint64(h.number), h.generation, nil)
-		if w.plan.Clients.TTLKeys {
-			w.after(h.random.Between(0, 3_000_000_000), onWriteTTLKey, uint64(h.number), 0, nil)
-		}
-	}
-	for _, c := range w.controllers {
-		c.scheduleNextCall()
+	for _, c := range w.actors {
+		c.start()
 	}
 	w.faults.schedule()
 	for i := range w.plan.Operations {
@@ -285,17 +246,8 @@ func onReseed(w *World, ev *event) {
 	for _, p := range w.processes {
 		p.random, p.raftRandom = plan.NewStream(ev.a, "process", p.number), plan.NewStream(ev.a, "raft", p.number)
 	}
-	for _, c := range w.clients {
-		c.random = plan.NewStream(ev.a, "client", uint64(c.number))
-	}
-	for _, c := range w.watchers {
-		c.random = plan.NewStream(ev.a, "watcher", uint64(c.number))
-	}
-	for _, h := range w.lockClients {
-		h.random = plan.NewStream(ev.a, "holder", uint64(h.number))
-	}
-	for _, c := range w.controllers {
-		c.random = plan.NewStream(ev.a, "controller", uint64(c.number))
+	for _, c := range w.actors {
+		c.reseed(ev.a)
 	}
 }
 
@@ -304,9 +256,8 @@ func (w *World) process(number uint64) *process { return w.processes[number-1] }
 // finish runs the checks of the final state and of the history, and returns the run's result.
 func (w *World) finish() Result {
 	w.history.h.Sort()
-	for _, c := range w.controllers {
-		c.endCall()
-		c.checkRefusals()
+	for _, c := range w.actors {
+		c.finish()
 	}
 	if w.failure == nil && w.healed && w.isQuiescent() {
 		w.checks.checkFinalState()

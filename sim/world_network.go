@@ -21,12 +21,14 @@ type network struct {
 	// cut counts the faults that drop all messages on a link.
 	cut [][]int
 	// clogged counts the faults that hold messages back.
-	clogged        [][]int
-	cloggedPackets []*packet
-	slow           []int64 // extra latency by process number, in nanoseconds
-	losses         []lossRule
-	duplicatePPM   int // added to the plan's rate
-	replayPPM      int
+	clogged         [][]int
+	cloggedPackets  []*packet
+	slow            []int64 // extra latency by process number, in nanoseconds
+	losses          []lossRule
+	duplicatePPM    int // added to the plan's rate
+	replayPPM       int
+	cancelPPM       int // the share of requests whose callers give up early
+	breakForwardPPM int // the share of replies to forwarded requests that are lost
 	// replaysUntil is when the last replayed message arrives. Replayed messages of a former leader
 	// keep its followers from campaigning.
 	replaysUntil int64

@@ -51,7 +51,7 @@ type RaftEdit struct {
 func Bank() []Bug {
 	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(),
 		raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(),
-		etcdBugs(), pastBugs())
+		etcdBugs(), pastBugs(), commandBugs(), limitBugs(), costBugs(), peerBugs())
 }
 
 // Find returns the bugs with the given names in the order of Bank, or all bugs if names is empty.

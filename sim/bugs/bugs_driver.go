@@ -16,7 +16,7 @@ func driverBugs() []Bug {
 	return p.members.PeerAdmission(p.instance, of)
 `},
 				// In production, package host checks the directory before it starts a node on it.
-				{"sim/node_process.go", `	if founding != nil && !p.join {
+				{"sim/node_start.go", `	if founding != nil && !p.join {
 		id.Formed, id.Founding = true, *founding
 	}
 `, `	if !p.join {

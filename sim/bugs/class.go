@@ -31,7 +31,8 @@ var classOf = map[plan.Kind]Class{
 	plan.CrashAt: Process, plan.DiskSlow: Disk, plan.DiskHang: Disk, plan.DiskError: Disk, plan.DiskFull: Disk,
 	plan.DiskLow: Disk, plan.DiskFluctuates: Disk, plan.NoDescriptors: Disk, plan.SnapshotRots: Disk, plan.Wipe: Disk,
 	plan.Rot: Disk, plan.SwapDisks: Disk, plan.ShortWrite: Disk, plan.Drift: Clock, plan.ClockJump: Clock,
-	plan.ClientCut: Clients, plan.ClientDies: Clients,
+	plan.ClientCut: Clients, plan.ClientDies: Clients, plan.Cancel: Clients, plan.BreakForward: Network,
+	plan.Upgrade: Process,
 }
 
 // removeFrom removes all faults of the class from a plan.

@@ -42,9 +42,17 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.drawWatchers()
 	d.drawLockClients()
 	d.drawEtcdClients()
+	d.drawCommandClients()
 	d.drawFoundingVersion()
+	d.drawReleases()
+	d.drawKnobs()
+	d.drawCost()
 	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
 	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0
+	if profile != "quiet" {
+		d.drawRequestFaults()
+	}
+	sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 	d.p.Liveness += d.p.catchUpTime()
 	return d.p, d.p.Validate()
 }
@@ -261,7 +269,6 @@ const faultsPerPlan = 50
 func (d *generator) drawFaults() {
 	if d.focused = d.Below(5) < 2; d.focused {
 		d.drawFocusedPlan()
-		sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
 		return
 	}
 	bag := swarmBag(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1},
@@ -283,7 +290,18 @@ func (d *generator) drawFaults() {
 	d.drawLostWrites()
 	d.drawPermanentFaults()
 	d.drawResourceFaults()
-	sort.SliceStable(d.p.Faults, func(i, j int) bool { return d.p.Faults[i].At < d.p.Faults[j].At })
+}
+
+// drawRequestFaults makes callers give up early, and breaks the connections of forwarded requests,
+// each in three of four plans and for the entire phase with faults.
+func (d *generator) drawRequestFaults() {
+	s := d.fork("request faults")
+	if s.Below(4) > 0 {
+		d.p.Faults = append(d.p.Faults, Fault{For: d.p.Safety, Do: Cancel, PPM: 125_000})
+	}
+	if s.Below(4) > 0 {
+		d.p.Faults = append(d.p.Faults, Fault{For: d.p.Safety, Do: BreakForward, PPM: 62_500})
+	}
 }
 
 // addTrigger makes a fault wait for a random Moment, such as an election, instead of starting at

@@ -40,6 +40,11 @@ const (
 	Clog Kind = "clog"
 	// ClientCut [Node] cuts Node off from all clients.
 	ClientCut Kind = "client-cut"
+	// Cancel [PPM] makes the callers of a share of requests give up within 300 ms.
+	Cancel Kind = "cancel"
+	// BreakForward [PPM] breaks the connection in place of a share of the leader's replies to
+	// forwarded requests.
+	BreakForward Kind = "break-forward"
 
 	// Faults of processes.
 
@@ -54,6 +59,8 @@ const (
 	Stop Kind = "stop"
 	// Rolling restarts the nodes one by one, each when the previous one is ready.
 	Rolling Kind = "rolling"
+	// Upgrade [Node] stops Node gracefully, and starts the newest release in its place after For.
+	Upgrade Kind = "upgrade"
 	// Pause [Node] pauses the process while its clock keeps running.
 	Pause Kind = "pause"
 	// Busy [Node] starves the goroutine that steps the node of CPU time. Disk, network and
@@ -121,9 +128,9 @@ const (
 // Kinds returns all kinds of faults, in the order in which reports list them.
 func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
-		Crash, CrashAll, Storm, Stop, Rolling, Pause, Busy, Suspend, Freeze, CrashAt, ClientDies, DiskSlow, DiskHang,
-		DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors, SnapshotRots, Wipe, Rot, SwapDisks,
-		Drift, ClockJump}
+		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
+		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
+		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -257,7 +264,7 @@ func (f *Fault) validate(p *Plan) error {
 	case Partition:
 		return requires(len(f.Groups) > 0, "groups")
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
-		SnapshotRots, ClientCut, Clog, Wipe:
+		SnapshotRots, ClientCut, Clog, Wipe, Upgrade:
 		return f.validateTarget(p)
 	case DiskFull:
 		if err := requires(f.Nth >= 0, "nth from 0 on"); err != nil {
@@ -286,7 +293,7 @@ func (f *Fault) validate(p *Plan) error {
 			return err
 		}
 		return f.validateTarget(p)
-	case Lose, Duplicate, Replay:
+	case Lose, Duplicate, Replay, Cancel, BreakForward:
 		if f.Do == Lose && f.Node != "" {
 			if err := f.validateTarget(p); err != nil {
 				return err

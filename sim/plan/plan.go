@@ -16,10 +16,10 @@ package plan
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -53,61 +53,17 @@ type Plan struct {
 	Safety   Duration `yaml:"safety"`
 	Liveness Duration `yaml:"liveness"`
 
-	Node    Node    `yaml:"node"`
-	Network Network `yaml:"network"`
-	Disk    Disk    `yaml:"disk"`
-	Clients Clients `yaml:"clients"`
+	Node     Node     `yaml:"node"`
+	Network  Network  `yaml:"network"`
+	Disk     Disk     `yaml:"disk"`
+	Cost     Cost     `yaml:"cost,omitempty"`
+	Releases Releases `yaml:"releases,omitempty"`
+	Clients  Clients  `yaml:"clients"`
+	Etcd     Etcd     `yaml:"etcd,omitempty"`
+	User     User     `yaml:"user,omitempty"`
 
 	Faults     []Fault     `yaml:"faults"`
 	Operations []Operation `yaml:"operations"`
-}
-
-// Node holds the options of all nodes. A zero field selects the node's default.
-type Node struct {
-	Tick           Duration `yaml:"tick"`
-	ElectionTicks  int      `yaml:"election_ticks"`
-	HeartbeatTicks int      `yaml:"heartbeat_ticks"`
-	RequestTicks   int      `yaml:"request_ticks"`
-	EntryBytes     int      `yaml:"entry_bytes,omitempty"`
-	EntryCommands  int      `yaml:"entry_commands,omitempty"`
-	MessageBytes   int      `yaml:"message_bytes,omitempty"`
-	Inflight       int      `yaml:"inflight,omitempty"`
-	// InflightBytes limits the bytes of a leader's unacknowledged messages to a follower. It is
-	// raised to at least MessageBytes.
-	InflightBytes   int `yaml:"inflight_bytes,omitempty"`
-	ApplyBytes      int `yaml:"apply_bytes,omitempty"`
-	AppendsInflight int `yaml:"appends_inflight,omitempty"`
-	// Pending is the limit on unanswered proposals, and separately on reads.
-	Pending int `yaml:"pending,omitempty"`
-	// Uncommitted limits the bytes of a leader's uncommitted entries.
-	Uncommitted    int `yaml:"uncommitted_bytes,omitempty"`
-	ReadRetryTicks int `yaml:"read_retry_ticks,omitempty"`
-	MaintainSteps  int `yaml:"maintain_steps,omitempty"`
-	// DataBytes is the data size above which puts are refused.
-	DataBytes       int `yaml:"data_bytes,omitempty"`
-	SnapshotEntries int `yaml:"snapshot_entries"`
-	SnapshotBytes   int `yaml:"snapshot_bytes,omitempty"`
-	TailEntries     int `yaml:"tail_entries"`
-	SegmentBytes    int `yaml:"segment_bytes"`
-	SessionsMax     int `yaml:"sessions_max,omitempty"`
-	SessionWindow   int `yaml:"session_window,omitempty"` // 0 means 64
-	// RequestBytes limits the bytes of all unanswered writes; 0 means no limit.
-	RequestBytes int  `yaml:"request_bytes,omitempty"`
-	LeaseReads   bool `yaml:"lease_reads,omitempty"`
-	HistoryBytes int  `yaml:"history_bytes,omitempty"` // the size limit of the MVCC history
-	// HistoryTime is how long old revisions stay readable.
-	HistoryTime Duration `yaml:"history_time,omitempty"`
-	// RequestKeys is how many request keys (idempotency keys of writes) the store remembers.
-	RequestKeys int `yaml:"request_keys,omitempty"`
-	// FoundingVersion is the version of the command format that the cluster upgrades to on its own.
-	// 0 means none, as in a cluster that an earlier release founded.
-	FoundingVersion int `yaml:"founding_version,omitempty"`
-	// HistorySpareBytes is the size up to which the MVCC history may grow in memory that the data
-	// leaves unused. It applies to a cluster that is founded with version 4 of the command format.
-	HistorySpareBytes int `yaml:"history_spare_bytes,omitempty"`
-	// MemoryBytes is the smallest memory budget for data and MVCC history. Each start of a node
-	// gets one to three times as much. With 0 the nodes report no budget.
-	MemoryBytes int `yaml:"memory_bytes,omitempty"`
 }
 
 // Network describes every link in the absence of faults. PPM fields are in parts per million.
@@ -129,105 +85,6 @@ type Network struct {
 type Disk struct {
 	SyncMin Duration `yaml:"sync_min"`
 	SyncMax Duration `yaml:"sync_max"`
-}
-
-// Clients describes the workload's clients.
-type Clients struct {
-	Count int `yaml:"count"`
-	// Pipeline is how many operations one client may have in progress.
-	Pipeline int `yaml:"pipeline"`
-	// Sessions makes writes exactly-once. Without sessions, a write with an unknown outcome is
-	// never retried.
-	Sessions bool     `yaml:"sessions"`
-	Attempt  Duration `yaml:"attempt"`  // the timeout of one attempt
-	Deadline Duration `yaml:"deadline"` // the timeout of an operation with all its attempts
-	// Padding is the number of bytes added to values.
-	Padding int `yaml:"padding,omitempty"`
-	// PaddingEvery, if set to n, applies Padding only to every nth operation's value; 0 pads all
-	// values.
-	PaddingEvery int `yaml:"padding_every,omitempty"`
-	// Forward makes followers forward requests to the leader. Otherwise they refuse them, and the
-	// client retries at the leader.
-	Forward bool `yaml:"forward,omitempty"`
-	// Doubling makes clients double an attempt's timeout after an unanswered attempt, as the Go
-	// client does. It is optional because plans that predate this rule must keep their behaviour.
-	Doubling bool `yaml:"doubling,omitempty"`
-	// Empty is the Operation.Number of the operation that writes an empty value. Only one operation
-	// may, because the checkers identify writes by their values.
-	Empty int `yaml:"empty,omitempty"`
-	// LeaderReads makes followers refuse linearizable reads.
-	LeaderReads bool `yaml:"leader_reads,omitempty"`
-	// Watchers is the number of additional clients that watch one range after another.
-	Watchers int `yaml:"watchers,omitempty"`
-	// Holders is the number of additional clients that take locks under leases.
-	Holders int `yaml:"holders,omitempty"`
-	// TTLKeys makes the lock clients (Holders) also refresh and delete keys that have a time to
-	// live.
-	TTLKeys bool `yaml:"ttl_keys,omitempty"`
-	// Controllers is the number of additional clients that read and write through etcd's API as
-	// Kubernetes does. EtcdWatchers is the number that watch as etcd's clients do.
-	Controllers  int `yaml:"controllers,omitempty"`
-	EtcdWatchers int `yaml:"etcd_watchers,omitempty"`
-}
-
-// Action is the type of an operation.
-type Action string
-
-// The actions. Each written value is unique: "v" followed by the operation's number.
-const (
-	Get         Action = "get"
-	GetFollower Action = "get-at"    // a linearizable get at Operation.Node, whatever its role
-	GetStale    Action = "get-stale" // a get of the local state of Operation.Node
-	Put         Action = "put"
-	PutAbsent   Action = "put-if-absent"
-	PutPresent  Action = "put-if-present"
-	Swap        Action = "swap" // a put if the key still has the revision that this client saw last
-	Delete      Action = "delete"
-	DeleteSwap  Action = "delete-swap" // a delete under the same condition
-	List        Action = "list"        // reads all keys, with options that depend on Number
-	// Txn writes the key and a second key that is paired with it, if the key is unchanged since the
-	// client last saw it, and reads all keys.
-	Txn       Action = "txn"
-	Clear     Action = "clear"   // deletes the key and the second key that Txn pairs with it
-	Pages     Action = "pages"   // reads all keys in pages, each at the first page's revision
-	Past      Action = "past"    // reads all keys at a revision that this client saw earlier
-	Compact   Action = "compact" // compacts up to a revision that this client saw earlier
-	Again     Action = "again"   // repeats the latest write with a request key, of any client
-	AddMember Action = "add"     // adds Operation.Node as a learner
-	Promote   Action = "promote" // makes Operation.Node a voter
-	Remove    Action = "remove"  // removes Operation.Node
-	// Transfer transfers leadership to Operation.Node; 0 lets the leader choose.
-	Transfer Action = "transfer"
-	// Backup makes an operator back up Operation.Node. The client is not involved.
-	Backup Action = "backup"
-)
-
-// isRead reports whether the action only reads.
-func (a Action) isRead() bool {
-	return a == Get || a == GetFollower || a == GetStale || a == List || a == Pages || a == Past
-}
-
-// isWrite reports whether the action writes keys.
-func (a Action) isWrite() bool {
-	return slices.Contains([]Action{Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear}, a)
-}
-
-// Operation is one call of a client. It starts at At, or later if the client's pipeline is full.
-type Operation struct {
-	At     Duration `yaml:"at"`
-	Client int      `yaml:"client"` // numbered from 1
-	Do     Action   `yaml:"do"`
-	Key    string   `yaml:"key,omitempty"`
-	Node   int      `yaml:"node,omitempty"`
-	// Target, if it is Leader or Deposed, sends all attempts to the node that has that role when
-	// the call begins. If Target is empty, an action that asks a particular node goes to the field
-	// Node, and any other to the node that the client believes to lead.
-	Target Target `yaml:"target,omitempty"`
-	// Number makes the written value unique. It does not change when other operations are removed.
-	Number int `yaml:"number"`
-	// Keyed deduplicates a write by its own request key (an idempotency key) instead of by a
-	// sequence number in the client's session.
-	Keyed bool `yaml:"keyed,omitempty"`
 }
 
 // Encode returns the plan as a YAML file.
@@ -284,24 +141,12 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: %d nodes; 1 to %d", p.Nodes, NodesMax)
 	case p.Spares < 0 || p.Spares > SparesMax:
 		return fmt.Errorf("plan: %d spares; 0 to %d", p.Spares, SparesMax)
-	case p.Clients.Count < 1 || p.Clients.Count > ClientsMax:
-		return fmt.Errorf("plan: %d clients; 1 to %d", p.Clients.Count, ClientsMax)
-	case p.Clients.Pipeline < 1 || p.Clients.Pipeline > 16:
-		return fmt.Errorf("plan: a pipeline of %d; 1 to 16", p.Clients.Pipeline)
-	case p.Clients.Watchers < 0 || p.Clients.Watchers > WatchersMax:
-		return fmt.Errorf("plan: %d watchers; up to %d", p.Clients.Watchers, WatchersMax)
-	case p.Clients.Holders < 0 || p.Clients.Holders > HoldersMax:
-		return fmt.Errorf("plan: %d holders; up to %d", p.Clients.Holders, HoldersMax)
-	case p.Clients.Controllers < 0 || p.Clients.Controllers > ClientsMax:
-		return fmt.Errorf("plan: %d controllers; up to %d", p.Clients.Controllers, ClientsMax)
-	case p.Clients.EtcdWatchers < 0 || p.Clients.EtcdWatchers > WatchersMax:
-		return fmt.Errorf("plan: %d etcd_watchers; up to %d", p.Clients.EtcdWatchers, WatchersMax)
-	case p.Clients.PaddingEvery < 0:
-		return fmt.Errorf("plan: padding for every %dth value; at least 0", p.Clients.PaddingEvery)
-	case p.Clients.Padding < 0 || p.Clients.Padding > PaddingMax:
-		return fmt.Errorf("plan: a padding of %d bytes; up to %d", p.Clients.Padding, PaddingMax)
-	case p.Clients.Attempt <= 0 || p.Clients.Deadline <= 0:
-		return errors.New("plan: clients need an attempt and a deadline above 0")
+	}
+	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
+		p.User.validate()); err != nil {
+		return fmt.Errorf("plan: %w", err)
+	}
+	switch {
 	case p.Safety < 0 || p.Safety > DurationMax || p.Liveness <= 0 || p.Liveness > DurationMax:
 		return fmt.Errorf("plan: safety %v and liveness %v; up to %v", p.Safety, p.Liveness, DurationMax)
 	case len(p.Operations) > OperationsMax || len(p.Faults) > FaultsMax:
@@ -332,33 +177,6 @@ func (p *Plan) Validate() error {
 		}
 	}
 	return p.validateNumbers()
-}
-
-func (p *Plan) validateOperation(o *Operation) error {
-	if o.Client < 1 || o.Client > p.Clients.Count || o.At < 0 || o.Number < 1 {
-		return fmt.Errorf("client %d, at %v, number %d", o.Client, o.At, o.Number)
-	}
-	if o.Target != "" && o.Target != Leader && o.Target != Deposed {
-		return fmt.Errorf("target %q; %s, %s or none", o.Target, Leader, Deposed)
-	}
-	if o.Keyed && !o.Do.isWrite() {
-		return fmt.Errorf("%s has no use for keyed; writes have", o.Do)
-	}
-	switch o.Do {
-	case List, Past, Compact, Again:
-		return nil
-	case Pages:
-		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
-	case Get, Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear:
-		return requires(o.Key != "", "a key")
-	case GetFollower, GetStale:
-		return requires(o.Key != "" && (o.Target != "" || p.isNode(o.Node)), "a key, and a node or a target")
-	case AddMember, Promote, Remove, Backup:
-		return requires(p.isNode(o.Node), "a node")
-	case Transfer:
-		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
-	}
-	return fmt.Errorf("unknown action %q", o.Do)
 }
 
 func (p *Plan) isNode(n int) bool { return n >= 1 && n <= p.Nodes+p.Spares }

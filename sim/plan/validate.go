@@ -22,34 +22,6 @@ var Messages = []string{
 	"MsgPreVoteResp", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp", "MsgSnap",
 }
 
-// validate returns an error for the first option that a node would reject.
-func (n *Node) validate() error {
-	switch {
-	case n.Tick < tickMin:
-		return fmt.Errorf("a tick of %v; at least %v", n.Tick, tickMin)
-	case n.HeartbeatTicks < 1:
-		return fmt.Errorf("heartbeat_ticks %d; at least 1", n.HeartbeatTicks)
-	case n.ElectionTicks < electionTicksMin || n.ElectionTicks <= n.HeartbeatTicks:
-		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks",
-			n.ElectionTicks, electionTicksMin)
-	case n.SnapshotEntries < 1 || n.TailEntries < 1:
-		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1", n.SnapshotEntries, n.TailEntries)
-	case n.FoundingVersion < 0 || n.FoundingVersion > FoundingVersionMax:
-		return fmt.Errorf("founding_version %d; 0 to %d", n.FoundingVersion, FoundingVersionMax)
-	case n.SegmentBytes < segmentBytesMin:
-		return fmt.Errorf("segment_bytes %d; at least %d", n.SegmentBytes, segmentBytesMin)
-	}
-	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes,
-		n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted, n.ReadRetryTicks, n.MaintainSteps, n.DataBytes,
-		n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime),
-		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes} {
-		if v < 0 {
-			return fmt.Errorf("an option of %d; none is below 0", v)
-		}
-	}
-	return nil
-}
-
 // validateNumbers checks that operation numbers are unique, because they make the written values
 // unique.
 func (p *Plan) validateNumbers() error {
@@ -97,6 +69,7 @@ var kindFields = map[Kind]string{
 	DiskHang: "node", DiskError: "node op nth", ShortWrite: "node nth", DiskFull: "node nth", DiskLow: "node",
 	DiskFluctuates: "node period", NoDescriptors: "node", SnapshotRots: "node", Rolling: "", Wipe: "node beyond",
 	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
+	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node",
 }
 
 // validateUnusedFields rejects a field that the fault's kind ignores, because the plan's author

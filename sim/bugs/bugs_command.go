@@ -1,0 +1,3 @@
+package bugs
+
+func commandBugs() []Bug { return nil }

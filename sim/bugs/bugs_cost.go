@@ -1,0 +1,3 @@
+package bugs
+
+func costBugs() []Bug { return nil }

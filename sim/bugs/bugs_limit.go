@@ -1,0 +1,3 @@
+package bugs
+
+func limitBugs() []Bug { return nil }

@@ -1,0 +1,3 @@
+package bugs
+
+func peerBugs() []Bug { return nil }

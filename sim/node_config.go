@@ -1,0 +1,47 @@
+package sim
+
+import (
+	"cmp"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+func (w *World) machineOptions() kv.Options {
+	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax,
+		SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64), KeyBytesMax: plan.KeyBytesMax,
+		ValueBytesMax: plan.ValueBytesMax}
+}
+
+func (p *process) config(epoch uint64) cluster.Config {
+	c := configOf(&p.w.plan.Node)
+	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLogger{p}
+	c.MemoryBytes, c.MemoryLimit = p.memoryBytes(), 2*p.memoryBytes()
+	return c
+}
+
+// memoryBytes returns the process's memory budget for data and MVCC history. It varies by node and
+// by start.
+func (p *process) memoryBytes() uint64 {
+	return uint64(p.w.plan.Node.MemoryBytes) * (1 + (p.number+p.incarnation)%3)
+}
+
+// configOf returns the configuration that all nodes share.
+func configOf(o *plan.Node) cluster.Config {
+	limits := kv.DefaultLimits()
+	limits.HistoryBytes = cmp.Or(uint64(o.HistoryBytes), limits.HistoryBytes)
+	limits.HistoryMillis = cmp.Or(uint64(o.HistoryTime/1e6), limits.HistoryMillis)
+	limits.RequestKeys = cmp.Or(uint64(o.RequestKeys), limits.RequestKeys)
+	limits.HistorySpareBytes = uint64(o.HistorySpareBytes)
+	return cluster.Config{
+		Limits: limits, FoundingVersion: uint64(o.FoundingVersion),
+		TickNanos: int64(o.Tick), ElectionTicks: o.ElectionTicks, HeartbeatTicks: o.HeartbeatTicks,
+		RequestTicks: o.RequestTicks, EntryBytesMax: o.EntryBytes, EntryCommandsMax: o.EntryCommands,
+		MessageBytesMax: uint64(o.MessageBytes), InflightMax: o.Inflight, InflightBytesMax: uint64(o.InflightBytes),
+		ApplyBytesMax: uint64(o.ApplyBytes), AppendsInflightMax: o.AppendsInflight, PendingMax: o.Pending,
+		UncommittedBytesMax: uint64(o.Uncommitted), ReadRetryTicks: o.ReadRetryTicks, MaintainSteps: o.MaintainSteps,
+		DataBytesMax: int64(o.DataBytes), SnapshotEntries: uint64(o.SnapshotEntries),
+		SnapshotBytes: uint64(o.SnapshotBytes), TailEntries: uint64(o.TailEntries), LeaseReads: o.LeaseReads,
+	}
+}

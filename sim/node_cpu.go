@@ -1,0 +1,4 @@
+package sim
+
+// cpu is the processor of a simulated machine.
+type cpu struct{}

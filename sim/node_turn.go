@@ -1,0 +1,83 @@
+package sim
+
+import "github.com/lockstepdb/lockstep/cluster"
+
+// onTick gives the node a tick, and schedules the next one by the process's clock.
+func onTick(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.isRunning(ev.b) {
+		return
+	}
+	w.reschedule(ev, p.clock.worldDuration(int64(w.plan.Node.Tick)))
+	p.inbox.Tick()
+	p.wake(0)
+}
+
+// enqueue adds an event to the replica's inbox, and schedules the handling of the inbox.
+func (p *process) enqueue(e cluster.Event) {
+	p.inbox.Event(e)
+	p.wake(p.random.Between(0, 20_000))
+}
+
+// wake schedules the handling of everything in the replica's inbox. The parameter after is the
+// delay in nanoseconds. It does nothing if that is already scheduled, or if a Pause or Busy fault
+// holds the node up.
+func (p *process) wake(after int64) {
+	if p.waking || p.paused > 0 || p.busyNode > 0 {
+		return
+	}
+	p.waking = true
+	p.after(after, onTurn, nil)
+}
+
+// onTurn runs one turn of the replica: it steps the node with everything in the inbox.
+func onTurn(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.isRunning(ev.b) {
+		return
+	}
+	p.waking = false
+	if p.paused > 0 || p.busyNode > 0 {
+		return
+	}
+	p.checkStoreHealthy()
+	p.batch = p.inbox.Take(p.batch, p.answered)
+	p.answered = 0
+	p.replica.Turn(p.clock.now(w.now), p.clock.wall(w.now), &p.batch)
+	for events := p.replica.Next(); events != nil; events = p.replica.Next() {
+		if !p.step(events) {
+			return
+		}
+	}
+	if p.replica.More() {
+		// Sometimes delay the turn that continues the remaining work, because correctness must not
+		// depend on its timing.
+		p.wake(p.random.Between(0, 1)*p.random.Between(0, 100_000_000) + 1000)
+	}
+}
+
+// step steps the replica, runs the checkers, and carries out the effects. It returns false if the
+// process died.
+func (p *process) step(events []cluster.Event) bool {
+	w := p.w
+	p.recordRequests(events)
+	w.jitter.current = p.raftRandom
+	effects := p.replica.Step()
+	w.jitter.current = nil
+	w.nodeSteps++
+	if err := effects.Node.Fatal; err != nil { // the process exits without carrying out any effect
+		if !p.stopForLostWrite(err) {
+			w.fail("fatal", "n%d can't continue: %v", p.number, err)
+		}
+		return false
+	}
+	w.checks.checkStep(p, &effects.Node)
+	w.efficiency.checkStep(p, events, &effects.Node)
+	w.protocol.checkStep(p, events, &effects.Node)
+	w.observer.observeStep(p, events, &effects.Node)
+	p.emitStep(events, effects)
+	effects.CarryOut(p)
+	p.checkReplies(effects.Node.Replies)
+	p.serveWatchers()
+	return true
+}

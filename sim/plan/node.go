@@ -1,0 +1,79 @@
+package plan
+
+import "fmt"
+
+// Node holds the options of all nodes. A zero field selects the node's default.
+type Node struct {
+	Tick           Duration `yaml:"tick"`
+	ElectionTicks  int      `yaml:"election_ticks"`
+	HeartbeatTicks int      `yaml:"heartbeat_ticks"`
+	RequestTicks   int      `yaml:"request_ticks"`
+	EntryBytes     int      `yaml:"entry_bytes,omitempty"`
+	EntryCommands  int      `yaml:"entry_commands,omitempty"`
+	MessageBytes   int      `yaml:"message_bytes,omitempty"`
+	Inflight       int      `yaml:"inflight,omitempty"`
+	// InflightBytes limits the bytes of a leader's unacknowledged messages to a follower. It is
+	// raised to at least MessageBytes.
+	InflightBytes   int `yaml:"inflight_bytes,omitempty"`
+	ApplyBytes      int `yaml:"apply_bytes,omitempty"`
+	AppendsInflight int `yaml:"appends_inflight,omitempty"`
+	// Pending is the limit on unanswered proposals, and separately on reads.
+	Pending int `yaml:"pending,omitempty"`
+	// Uncommitted limits the bytes of a leader's uncommitted entries.
+	Uncommitted    int `yaml:"uncommitted_bytes,omitempty"`
+	ReadRetryTicks int `yaml:"read_retry_ticks,omitempty"`
+	MaintainSteps  int `yaml:"maintain_steps,omitempty"`
+	// DataBytes is the data size above which puts are refused.
+	DataBytes       int `yaml:"data_bytes,omitempty"`
+	SnapshotEntries int `yaml:"snapshot_entries"`
+	SnapshotBytes   int `yaml:"snapshot_bytes,omitempty"`
+	TailEntries     int `yaml:"tail_entries"`
+	SegmentBytes    int `yaml:"segment_bytes"`
+	SessionsMax     int `yaml:"sessions_max,omitempty"`
+	SessionWindow   int `yaml:"session_window,omitempty"` // 0 means 64
+	// RequestBytes limits the bytes of all unanswered writes; 0 means no limit.
+	RequestBytes int  `yaml:"request_bytes,omitempty"`
+	LeaseReads   bool `yaml:"lease_reads,omitempty"`
+	HistoryBytes int  `yaml:"history_bytes,omitempty"` // the size limit of the MVCC history
+	// HistoryTime is how long old revisions stay readable.
+	HistoryTime Duration `yaml:"history_time,omitempty"`
+	// RequestKeys is how many request keys (idempotency keys of writes) the store remembers.
+	RequestKeys int `yaml:"request_keys,omitempty"`
+	// FoundingVersion is the version of the command format that the cluster upgrades to on its own.
+	// 0 means none, as in a cluster that an earlier release founded.
+	FoundingVersion int `yaml:"founding_version,omitempty"`
+	// HistorySpareBytes is the size up to which the MVCC history may grow in memory that the data
+	// leaves unused. It applies to a cluster that is founded with version 4 of the command format.
+	HistorySpareBytes int `yaml:"history_spare_bytes,omitempty"`
+	// MemoryBytes is the smallest memory budget for data and MVCC history. Each start of a node
+	// gets one to three times as much. With 0 the nodes report no budget.
+	MemoryBytes int `yaml:"memory_bytes,omitempty"`
+}
+
+// validate returns an error for the first option that a node would reject.
+func (n *Node) validate() error {
+	switch {
+	case n.Tick < tickMin:
+		return fmt.Errorf("a tick of %v; at least %v", n.Tick, tickMin)
+	case n.HeartbeatTicks < 1:
+		return fmt.Errorf("heartbeat_ticks %d; at least 1", n.HeartbeatTicks)
+	case n.ElectionTicks < electionTicksMin || n.ElectionTicks <= n.HeartbeatTicks:
+		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks",
+			n.ElectionTicks, electionTicksMin)
+	case n.SnapshotEntries < 1 || n.TailEntries < 1:
+		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1", n.SnapshotEntries, n.TailEntries)
+	case n.FoundingVersion < 0 || n.FoundingVersion > FoundingVersionMax:
+		return fmt.Errorf("founding_version %d; 0 to %d", n.FoundingVersion, FoundingVersionMax)
+	case n.SegmentBytes < segmentBytesMin:
+		return fmt.Errorf("segment_bytes %d; at least %d", n.SegmentBytes, segmentBytesMin)
+	}
+	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes,
+		n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted, n.ReadRetryTicks, n.MaintainSteps, n.DataBytes,
+		n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime),
+		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes} {
+		if v < 0 {
+			return fmt.Errorf("an option of %d; none is below 0", v)
+		}
+	}
+	return nil
+}

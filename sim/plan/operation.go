@@ -1,0 +1,93 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Action is the type of an operation.
+type Action string
+
+// The actions. Each written value is unique: "v" followed by the operation's number.
+const (
+	Get         Action = "get"
+	GetFollower Action = "get-at"    // a linearizable get at Operation.Node, whatever its role
+	GetStale    Action = "get-stale" // a get of the local state of Operation.Node
+	Put         Action = "put"
+	PutAbsent   Action = "put-if-absent"
+	PutPresent  Action = "put-if-present"
+	Swap        Action = "swap" // a put if the key still has the revision that this client saw last
+	Delete      Action = "delete"
+	DeleteSwap  Action = "delete-swap" // a delete under the same condition
+	List        Action = "list"        // reads all keys, with options that depend on Number
+	// Txn writes the key and a second key that is paired with it, if the key is unchanged since the
+	// client last saw it, and reads all keys.
+	Txn       Action = "txn"
+	Clear     Action = "clear"   // deletes the key and the second key that Txn pairs with it
+	Pages     Action = "pages"   // reads all keys in pages, each at the first page's revision
+	Past      Action = "past"    // reads all keys at a revision that this client saw earlier
+	Compact   Action = "compact" // compacts up to a revision that this client saw earlier
+	Again     Action = "again"   // repeats the latest write with a request key, of any client
+	AddMember Action = "add"     // adds Operation.Node as a learner
+	Promote   Action = "promote" // makes Operation.Node a voter
+	Remove    Action = "remove"  // removes Operation.Node
+	// Transfer transfers leadership to Operation.Node; 0 lets the leader choose.
+	Transfer Action = "transfer"
+	// Backup makes an operator back up Operation.Node. The client is not involved.
+	Backup Action = "backup"
+)
+
+// isRead reports whether the action only reads.
+func (a Action) isRead() bool {
+	return a == Get || a == GetFollower || a == GetStale || a == List || a == Pages || a == Past
+}
+
+// isWrite reports whether the action writes keys.
+func (a Action) isWrite() bool {
+	return slices.Contains([]Action{Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear}, a)
+}
+
+// Operation is one call of a client. It starts at At, or later if the client's pipeline is full.
+type Operation struct {
+	At     Duration `yaml:"at"`
+	Client int      `yaml:"client"` // numbered from 1
+	Do     Action   `yaml:"do"`
+	Key    string   `yaml:"key,omitempty"`
+	Node   int      `yaml:"node,omitempty"`
+	// Target, if it is Leader or Deposed, sends all attempts to the node that has that role when
+	// the call begins. If Target is empty, an action that asks a particular node goes to the field
+	// Node, and any other to the node that the client believes to lead.
+	Target Target `yaml:"target,omitempty"`
+	// Number makes the written value unique. It does not change when other operations are removed.
+	Number int `yaml:"number"`
+	// Keyed deduplicates a write by its own request key (an idempotency key) instead of by a
+	// sequence number in the client's session.
+	Keyed bool `yaml:"keyed,omitempty"`
+}
+
+func (p *Plan) validateOperation(o *Operation) error {
+	if o.Client < 1 || o.Client > p.Clients.Count || o.At < 0 || o.Number < 1 {
+		return fmt.Errorf("client %d, at %v, number %d", o.Client, o.At, o.Number)
+	}
+	if o.Target != "" && o.Target != Leader && o.Target != Deposed {
+		return fmt.Errorf("target %q; %s, %s or none", o.Target, Leader, Deposed)
+	}
+	if o.Keyed && !o.Do.isWrite() {
+		return fmt.Errorf("%s has no use for keyed; writes have", o.Do)
+	}
+	switch o.Do {
+	case List, Past, Compact, Again:
+		return nil
+	case Pages:
+		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
+	case Get, Put, PutAbsent, PutPresent, Swap, Delete, DeleteSwap, Txn, Clear:
+		return requires(o.Key != "", "a key")
+	case GetFollower, GetStale:
+		return requires(o.Key != "" && (o.Target != "" || p.isNode(o.Node)), "a key, and a node or a target")
+	case AddMember, Promote, Remove, Backup:
+		return requires(p.isNode(o.Node), "a node")
+	case Transfer:
+		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
+	}
+	return fmt.Errorf("unknown action %q", o.Do)
+}
