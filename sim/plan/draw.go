@@ -16,7 +16,7 @@ var Profiles = []string{"standard", "production", "quiet", "etcd"}
 //
 // The profiles are:
 //
-//   - standard: usually five nodes, otherwise one to seven; one minute; ticks of 100 ms
+//   - standard: usually five nodes, otherwise one to seven; mostly 10 to 25 s; ticks of 100 ms
 //   - production: the same faults with a node's default timings
 //   - quiet: no faults
 //   - etcd: like standard, with clients of etcd's API in every plan instead of one in six
@@ -98,7 +98,12 @@ func (d *generator) drawCluster(tick Duration) {
 	p := d.p
 	p.Nodes = pick(d, 5, 5, 5, 5, 5, 3, 3, 3, 1, 2, 4, 6, 7)
 	p.Spares = pick(d, 0, 0, 1, 2)
-	p.Safety, p.Liveness = 60*second, 30*second
+	// Most bugs show early in a run, so many short runs with different options find them sooner
+	// than few long ones. Some runs are long, for damage that adds up.
+	p.Safety, p.Liveness = Duration(10+d.Below(16))*second, 30*second
+	if d.Below(16) == 0 {
+		p.Safety = 60 * second
+	}
 	p.Node = Node{
 		Tick: tick, ElectionTicks: pick(d, 10, 10, 10, 5, 3), HeartbeatTicks: pick(d, 1, 1, 2),
 		RequestTicks: pick(d, 20, 50, 100), EntryBytes: pick(d, 0, 0, 200, 2000), EntryCommands: pick(d, 0, 0, 1, 3),
@@ -131,8 +136,7 @@ func (d *generator) drawCluster(tick Duration) {
 }
 
 // useNodeDefaults selects a node's default timings and its default limits on messages and entries.
-// Snapshots and segments stay small, because at their defaults a run of a minute would never reach
-// a new one.
+// Snapshots and segments stay small, because at their defaults a run would never reach a new one.
 func (d *generator) useNodeDefaults() {
 	n := &d.p.Node
 	n.HeartbeatTicks, n.RequestTicks = 1, 0
@@ -163,7 +167,7 @@ func swarmBag[T any](d *generator, all []weight[T]) []T {
 	return bag
 }
 
-const operationsPerPlan = 400
+const operationsPerSecond = 9
 
 // drawOperations draws the clients' operations. They use few keys, so that they conflict.
 func (d *generator) drawOperations() {
@@ -173,7 +177,7 @@ func (d *generator) drawOperations() {
 	})
 	bag = append(bag, Put, Get, Put, Get)
 	keys, when := pick(d, 1, 2, 4, 8), d.drawArrivals()
-	for i := 1; i <= int(operationsPerPlan*d.p.Safety/(60*second)); i++ {
+	for i := 1; i <= int(operationsPerSecond*d.p.Safety/second); i++ {
 		o := Operation{At: when(), Client: 1 + d.Below(d.p.Clients.Count), Do: bag[d.Below(len(bag))], Number: i}
 		o.Key = fmt.Sprintf("k%d", 1+d.Below(keys))
 		if o.Do == GetFollower || o.Do == GetStale {
@@ -204,7 +208,7 @@ func (d *generator) drawArrivals() func() Duration {
 	if d.Below(2) == 0 {
 		return func() Duration { return d.duration(0, d.p.Safety) }
 	}
-	bursts := make([]Duration, pick(d, 5, 15, 40))
+	bursts := make([]Duration, pick(d, 2, 6, 15))
 	for i := range bursts {
 		bursts[i] = d.duration(0, d.p.Safety-second)
 	}
@@ -223,17 +227,17 @@ func (d *generator) drawMemberChanges() {
 		return
 	}
 	for i := 1; i <= d.p.Spares; i++ {
-		spare, at := d.p.Nodes+i, d.duration(0, 40*second)
+		spare, at := d.p.Nodes+i, d.duration(0, d.p.Safety*2/3)
 		d.addMemberOperation(at, AddMember, spare)
 		for range d.Below(4) {
-			d.addMemberOperation(at+d.duration(0, 10*second), Promote, spare)
+			d.addMemberOperation(at+d.duration(0, d.p.Safety/4), Promote, spare)
 		}
 		if d.Below(2) == 0 {
-			d.addMemberOperation(at+d.duration(5*second, 15*second), Remove, spare)
+			d.addMemberOperation(at+d.duration(d.p.Safety/8, d.p.Safety/3), Remove, spare)
 		}
 	}
 	if d.p.Nodes >= 4 && d.Below(3) == 0 {
-		d.addMemberOperation(d.duration(10*second, 50*second), Remove, 1+d.Below(d.p.Nodes))
+		d.addMemberOperation(d.duration(d.p.Safety/6, d.p.Safety*5/6), Remove, 1+d.Below(d.p.Nodes))
 	}
 	for range d.Below(6) {
 		d.addMemberOperation(d.duration(0, d.p.Safety), Transfer, d.Below(d.p.Nodes+1))
@@ -245,11 +249,11 @@ func (d *generator) drawMemberChanges() {
 func (d *generator) replaceLostNodes() {
 	for i := range min(len(d.lostDisks), d.p.Spares) {
 		f, spare := &d.lostDisks[i], d.p.Nodes+d.p.Spares-i
-		at := f.At + f.For + d.duration(0, 5*second)
+		at := f.At + f.For + d.duration(0, 2*second)
 		d.addMemberOperation(at, Remove, f.Node.Node())
-		d.addMemberOperation(at+d.duration(0, 5*second), AddMember, spare)
+		d.addMemberOperation(at+d.duration(0, 2*second), AddMember, spare)
 		for range 3 {
-			d.addMemberOperation(at+d.duration(5*second, 15*second), Promote, spare)
+			d.addMemberOperation(at+d.duration(2*second, 6*second), Promote, spare)
 		}
 	}
 }
@@ -261,8 +265,6 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 	d.p.Operations = append(d.p.Operations,
 		Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
-
-const faultsPerPlan = 50
 
 // drawFaults draws the faults: in two of five plans scripted scenarios that all test one area, such
 // as snapshots, and otherwise a random mix.
@@ -276,7 +278,8 @@ func (d *generator) drawFaults() {
 		{Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1},
 		{DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1},
 		{SwapDisks, 1}, {Drift, 2}, {ClockJump, d.weightUnlessLeaseReads(2)}})
-	for range d.Below(faultsPerPlan) + faultsPerPlan/4 {
+	seconds := int(d.p.Safety / second)
+	for range seconds/4 + d.Below(seconds) {
 		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: bag[d.Below(len(bag))]}
 		d.drawFaultFields(&f)
 		if f.Node != Rising && d.Below(6) == 0 {
@@ -367,7 +370,7 @@ func (d *generator) drawPermanentFaults() {
 	}
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
 		d.p.Faults = append(d.p.Faults, Fault{
-			At: d.duration(d.p.Safety-10*second, d.p.Safety-milli), Do: pick(d, Crash, Isolate, DiskHang),
+			At: d.duration(d.p.Safety*3/4, d.p.Safety-milli), Do: pick(d, Crash, Isolate, DiskHang),
 			Node: d.drawTarget(), Stays: true,
 		})
 	}

@@ -16,7 +16,7 @@ type workloadWindow struct {
 }
 
 // drawScenarios gives half of the plans scenarios (scripted sequences of faults). It picks two, and
-// adds one or the other two to six times. Plans with lease reads get scenarios more often, because
+// adds one or the other about once in five seconds. Plans with lease reads get scenarios more often, because
 // little else tests leader leases.
 func (d *generator) drawScenarios() {
 	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
@@ -30,8 +30,8 @@ func (d *generator) drawScenarios() {
 		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
 	}
 	election := d.electionTimeout()
-	for range 2 + d.Below(5) {
-		pick(d, a, b)(d.duration(3*second, d.p.Safety-10*second), election)
+	for range 1 + d.Below(int(d.p.Safety/(5*second))) {
+		pick(d, a, b)(d.duration(2*second, d.p.Safety*2/3), election)
 	}
 	d.p.Clients.Count, d.p.Clients.Pipeline = pick(d, 8, 16), pick(d, 2, 4, 8)
 }
@@ -42,6 +42,10 @@ func (d *generator) addFault(f Fault) {
 	f.At = max(0, min(f.At, d.p.Safety-second))
 	d.p.Faults = append(d.p.Faults, f)
 }
+
+// extendSafety makes the phase with faults last at least until end, for a scenario that shows
+// nothing if it is cut short.
+func (d *generator) extendSafety(end Duration) { d.p.Safety = max(d.p.Safety, end) }
 
 // addWindow asks that the clients' operations be concentrated in a period. node is the node that
 // gets the reads, or 0 for the nodes that believe they lead.
@@ -100,6 +104,8 @@ func (d *generator) leaseUnderDrift(at, election Duration) {
 // election timeout.
 func (d *generator) lateHeartbeatAcks(at, election Duration) {
 	length := d.duration(8*election, 14*election)
+	at += length
+	d.extendSafety(at + 3*election)
 	d.removeFaults(at-length-2*election, at+2*election)
 	for step := range 3 + Duration(d.Below(2)) {
 		d.addFault(Fault{
@@ -133,6 +139,7 @@ func (d *generator) repeatedCrashes(at, election Duration) {
 // another leader. The parameter election is the election timeout.
 func (d *generator) hungLeaderDisk(at, election Duration) {
 	length := 14 * election
+	d.extendSafety(at + length)
 	d.removeFaults(at-election, at+length)
 	d.addFault(Fault{At: at, For: length, Do: DiskHang, Node: Leader})
 	d.addWindow(at, length, 0)

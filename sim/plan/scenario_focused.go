@@ -16,10 +16,8 @@ func (d *generator) drawFocusedPlan() {
 	}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
-	for at := 2*second + d.duration(0, apart); ; at += apart + d.duration(0, apart) {
-		if at > d.p.Safety-5*second {
-			return
-		}
+	last := d.p.Safety - 4*second
+	for at := 2*second + d.duration(0, second); at <= last; at += apart + d.duration(0, apart/2) {
 		pick(d, scenarios...)(at, election)
 	}
 }
@@ -155,11 +153,6 @@ func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	if d.Below(4) == 0 {
 		return []scenario{d.hungLeaderWithLaggingFollower}, 18 * d.electionTimeout()
 	}
-	if d.Below(2) == 0 {
-		// Shorten the run, so that the damage of a faulty snapshot remains. A later snapshot would
-		// repair it.
-		d.p.Safety = d.duration(10*second, 20*second)
-	}
 	return []scenario{d.laggingFollower}, 4 * second
 }
 
@@ -223,6 +216,7 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 // snapshot. The parameter election is the election timeout.
 func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
 	hangs := at + d.duration(election, 3*election)
+	d.extendSafety(hangs + 14*election)
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
 		d.addFault(Fault{
 			At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower,

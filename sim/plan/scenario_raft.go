@@ -97,6 +97,7 @@ func (d *generator) overlappingMemberChanges(at, election Duration) {
 // other fault. The majority must serve on its own. The parameter election is the election timeout.
 func (d *generator) minorityDown(at, election Duration) {
 	length := quietElections * election
+	d.extendSafety(at + length)
 	d.removeFaults(at, at+length)
 	d.addFault(Fault{
 		At: at - d.duration(election, 3*election), For: d.duration(election, 4*election),
@@ -120,6 +121,7 @@ const quietElections = 16
 // the election timeout.
 func (d *generator) stableLeader(at, election Duration) {
 	length := quietElections * election
+	d.extendSafety(at + length)
 	d.removeFaults(at-election, at+length)
 	d.addWindow(at, length, 0)
 }
