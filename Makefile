@@ -22,7 +22,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat etcd-suite etcd-apps kube kube-move kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-cover sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat etcd-suite etcd-apps kube kube-move kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
 
 help: ## list the targets
 	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -87,6 +87,9 @@ check: build ## check the histories of the last `make sim` and `make chaos`, and
 
 sim: build ## run simulated clusters under faults, for a minute on all cores (ARGS="--seeds 100 --from 4000"); reports in reports/sim
 	@bin/lockstep sim $(ARGS)
+
+sim-cover: ## measure which statements of the node 1,000 seeds execute, and fail below the floors (ARGS="-list kv": list the others, with the reasons)
+	@$(GO) run ./internal/devtools/simcover $(ARGS)
 
 sim-bugs: ## plant each known bug, and verify that its regression plan still shows it (ARGS=-renew: find new plans; ARGS=-count: count the seeds until it is found)
 	@$(GO) run ./sim/bugs/kill $(ARGS)
