@@ -15,12 +15,20 @@ type request struct {
 	call      *call // an attempt of a client's call
 	forwarded *forwardedRequest
 	sender    sender
-	attempt   uint32
-	node      int // the client's index of the node, from 0
-	command   kv.Command
-	list      *kv.Range             // the range to read, or nil
-	change    *cluster.MemberChange // a pointer, because few requests have one
-	kind      requestKind
+	// origin is, for a forwarded request, the request at the node that forwarded it.
+	origin *request
+	// number identifies the request in the trace. A forwarded request has its origin's number.
+	number uint64
+	// admittedAt is the node that admitted the request. It is set only if the trace has a reader.
+	admittedAt uint64
+	// canceled is set if a Cancel fault has shortened the request's deadline.
+	canceled bool
+	attempt  uint32
+	node     int // the client's index of the node, from 0
+	command  kv.Command
+	list     *kv.Range             // the range to read, or nil
+	change   *cluster.MemberChange // a pointer, because few requests have one
+	kind     requestKind
 	// peer is the target of a leader transfer.
 	peer uint64
 	step int    // the value of World.nodeSteps when the node received the read
@@ -34,6 +42,13 @@ type request struct {
 // sender takes the response to its request. It is called in the middle of a step.
 type sender interface {
 	handleResponse(*process, *replica.Response)
+}
+
+// caller is a sender that tells the trace whose request it sends.
+type caller interface {
+	// caller returns the client's number from World.addTraceClient, and the client's own number for
+	// the operation, or 0.
+	caller() (client int, operation uint64)
 }
 
 // requestKind is what a request asks of a node.
@@ -104,8 +119,8 @@ const cancelMax = 300_000_000
 func (p *process) drawDeadline(r *request) int64 {
 	after := int64(p.w.plan.Clients.Attempt)
 	early := p.random.Between(0, cancelMax)
-	if p.random.Hit(p.w.network.cancelPPM) {
-		after = min(after, early)
+	if p.random.Hit(p.w.network.cancelPPM) && early < after {
+		after, r.canceled = early, true
 	}
 	p.after(p.clock.worldDuration(after), onRequestDeadline, r)
 	return p.clock.now(p.w.now) + after
@@ -129,7 +144,9 @@ var replicaKinds = [...]replica.Kind{
 // queues any other request.
 func (p *process) handleRequest(r *request) {
 	if reason := p.checkAdmission(r); reason != cluster.ReasonNone {
-		p.w.respond(p, r, answerTo(r, &cluster.Reply{Outcome: cluster.Refused, Reason: reason, Leader: p.role.Leader}))
+		refusal := cluster.Reply{Outcome: cluster.Refused, Reason: reason, Leader: p.role.Leader}
+		p.emitReply(r, &refusal)
+		p.w.respond(p, r, answerTo(r, &refusal))
 		return
 	}
 	if r.kind == kindStaleRead {
@@ -154,6 +171,10 @@ func (p *process) admit(r *request, q replica.Request) {
 	if r.kind == kindRead {
 		r.committed = p.w.checks.commitIndex()
 	}
+	if r.forwarded != nil && r.origin == nil {
+		r.origin = r.forwarded.request.Owner.(*request)
+	}
+	p.emitAdmit(r, &q)
 	reason := p.inbox.Admit(q)
 	if reason == cluster.ReasonNone {
 		p.wake(p.random.Between(0, 20_000))
@@ -215,6 +236,7 @@ func (p *process) Respond(q *replica.Response) {
 	p.answered++
 	r.responded = true
 	p.admission.Bytes().Release(r.bytes)
+	p.emitReply(r, e)
 	switch {
 	case r.forwarded != nil:
 		p.replyToForwarder(r.forwarded, *e)
@@ -225,10 +247,6 @@ func (p *process) Respond(q *replica.Response) {
 	case r.call == nil: // the process's own request
 		return
 	}
-	p.w.emit(trace.Event{
-		Kind: trace.Reply, Node: p.number, Client: r.call.client.number, What: e.Outcome.String(),
-		Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt), e.Result.Revision},
-	})
 	if e.Outcome == cluster.Done && r.kind == kindRead {
 		p.w.checks.checkReadIndex(p, r, e.Index)
 		if e.Index > p.node.Machine().Applied() {

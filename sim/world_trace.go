@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"io"
 
 	"github.com/lockstepdb/lockstep/sim/trace"
@@ -14,6 +15,11 @@ type eventLog struct {
 	// event is the copy that reader sees. Passing a pointer to emit's parameter would allocate for
 	// each event, even without a reader.
 	event trace.Event
+	// clients counts the clients that addTraceClient has numbered, and requests the requests that
+	// have a number.
+	clients  int
+	requests uint64
+	steps    stepTracer
 }
 
 func (t *eventLog) init(o *Options) {
@@ -45,6 +51,24 @@ func (w *World) emit(e trace.Event) {
 	if w.isTraced() {
 		w.eventLog.event = e
 		w.eventLog.reader(&w.eventLog.event)
+	}
+}
+
+// addTraceClient returns the number by which the trace refers to a client other than the plan's
+// key-value clients, and records its name, such as "lock client 2". The timeline gives it a lane.
+// The client may emit trace.Invoke and trace.Return with operation numbers of its own.
+func (w *World) addTraceClient(name string) int {
+	w.eventLog.clients++
+	number := w.plan.Clients.Count + w.eventLog.clients
+	w.emit(trace.Event{Kind: trace.Client, Client: number, What: name})
+	return number
+}
+
+// emitLog records a line that a client logs. The line is not hashed, and is formatted only if the
+// trace has a reader.
+func (w *World) emitLog(client int, format string, args ...any) {
+	if w.isTraced() {
+		w.emit(trace.Event{Kind: trace.Log, Client: client, Text: fmt.Sprintf(format, args...)})
 	}
 }
 

@@ -52,7 +52,7 @@ type packKind struct {
 // writes, which mean nothing to a reader and do not compress.
 func packedKinds() []packKind {
 	list := []packKind{{Fields: []string{}}}
-	for k := trace.Send; k <= trace.Fail; k++ {
+	for k := trace.Send; k <= trace.KindMax; k++ {
 		p := packKind{Name: k.String(), Fields: []string{}}
 		for i, f := range k.Fields() {
 			if k == trace.Disk && f == "hash" {

@@ -17,7 +17,7 @@ const (
 	Lose
 	Invoke  // Client starts a call [What: the action, Text: the key]
 	Request // an attempt of a call reaches Node [Client]
-	Reply   // Node answers an attempt [Client, What: the outcome]
+	Reply   // Node answers a request [Client, What: the outcome, Text: the reason]
 	Return  // Client learns the outcome [What: the outcome, Text: the reason]
 	Start   // Node has recovered and runs
 	Crash   // Node loses power [Text: why]
@@ -39,6 +39,25 @@ const (
 	// the action or response].
 	Watch
 	Fail // a check fails [What: the check, Text: the message]
+	// Client: a client that is not one of the plan's key-value clients gets its number [Client,
+	// What: its name].
+	Client
+	Log // Client logs a line [Text]
+	// Slow: Node is occupied for a noticeable time [What: by what, Text: details].
+	Slow
+	// Admit: Node queues a request for its replica [Client, What: the kind of request, Text: its
+	// contents, Peer: the node that forwarded it].
+	Admit
+	// Forward: a request is forwarded [Client, What: "sent", "withdrawn" or "answered" if Node
+	// forwards it to Peer, and "replied" if Peer forwarded it to Node, Text: outcome and reason].
+	Forward
+	Expire // the deadline of a request passes at Node [Client]
+	// Entry: Node is the first to append a log entry. There is one event for each command in the
+	// entry [Client, Text: the command or the change of members].
+	Entry
+
+	// KindMax is the highest kind.
+	KindMax = Entry
 )
 
 // NumbersMax is the length of Event.Numbers.
@@ -71,7 +90,7 @@ var kinds = [...]kindSpec{
 	Lose:     {"lose", messageFields},
 	Invoke:   {"invoke", []string{"operation"}},
 	Request:  {"request", []string{"operation", "attempt"}},
-	Reply:    {"reply", []string{"operation", "attempt", "revision"}},
+	Reply:    {"reply", []string{"operation", "attempt", "revision", "request", "index"}},
 	Return:   {"return", []string{"operation", "revision", "hash"}},
 	Start:    {"start", []string{"epoch", "term", "commit", "snapshot", "entries"}},
 	Crash:    {"crash", nil},
@@ -87,6 +106,13 @@ var kinds = [...]kindSpec{
 	Probe:    {"probe", nil},
 	Fail:     {"fail", nil},
 	Watch:    {"watch", []string{"watcher", "revision", "changes"}},
+	Client:   {"client", nil},
+	Log:      {"log", nil},
+	Slow:     {"slow", []string{"duration", "work"}},
+	Admit:    {"admit", []string{"operation", "attempt", "request", "timeout"}},
+	Forward:  {"forward", []string{"operation", "attempt", "request", "timeout", "index"}},
+	Expire:   {"expire", []string{"operation", "attempt", "request"}},
+	Entry:    {"entry", []string{"operation", "attempt", "request", "index", "term"}},
 }
 
 // String returns the kind's name as it appears in a trace.
@@ -97,7 +123,8 @@ func (k Kind) String() string {
 	return "unknown"
 }
 
-// Fields returns the names of the kind's numbers, in order. There are at most NumbersMax.
+// Fields returns the names of the kind's numbers, in order. There are at most NumbersMax. The
+// numbers "duration" and "timeout" are in nanoseconds.
 func (k Kind) Fields() []string {
 	if int(k) < len(kinds) {
 		return kinds[k].fields

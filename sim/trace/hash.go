@@ -12,11 +12,14 @@ import (
 // no events.
 type Hash struct{ state uint64 }
 
-// Add adds an event to the hash. Raft's log lines are skipped, because they are produced only when
-// someone reads the trace. Of the other texts only file names and keys are hashed, since the rest
-// follows from the event's numeric fields.
+// unhashed is the set of kinds that a run produces only when its trace has a reader.
+const unhashed = 1<<Raft | 1<<Log | 1<<Admit | 1<<Forward | 1<<Expire | 1<<Entry
+
+// Add adds an event to the hash. It skips the kinds that are produced only when the trace has a
+// reader: Raft, Log, Admit, Forward, Expire and Entry. Of the other events' texts only file names
+// and keys are hashed, since the rest follows from the numeric fields.
 func (h *Hash) Add(e *Event) {
-	if e.Kind == Raft {
+	if uint64(unhashed)>>e.Kind&1 != 0 {
 		return
 	}
 	h.addWord(uint64(e.At))

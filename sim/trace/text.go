@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"time"
 )
 
 // Write writes an event as one line: the simulated time in milliseconds, the kind, the node, and
@@ -49,20 +50,22 @@ func (e *Event) appendRest(b []byte) []byte {
 		b = append(append(b, ' '), e.Text...)
 	}
 	for i, field := range e.Kind.Fields() {
-		if e.isShown(field, e.Numbers[i]) {
-			b = fmt.Appendf(b, " %s %d", field, e.Numbers[i])
+		switch n := e.Numbers[i]; {
+		case n == 0, field == "hash": // not worth printing
+		case field == "duration", field == "timeout":
+			b = fmt.Appendf(b, " %s %v", field, time.Duration(n).Round(time.Microsecond))
+		default:
+			b = fmt.Appendf(b, " %s %d", field, n)
 		}
 	}
 	return b
 }
 
-// isShown reports whether a number is worth printing. Zeros and hashes are not.
-func (e *Event) isShown(field string, n uint64) bool { return n != 0 && field != "hash" }
-
 // peerPreposition returns the word that relates the event's node to its peer.
 func (e *Event) peerPreposition() string {
 	switch {
-	case e.Kind == Receive, e.Kind == Snapshot && e.What != "send":
+	case e.Kind == Receive, e.Kind == Admit, e.Kind == Snapshot && e.What != "send",
+		e.Kind == Forward && (e.What == "answered" || e.What == "withdrawn"):
 		return "from"
 	case e.Kind == Role:
 		return "under"

@@ -11,14 +11,14 @@ import (
 
 func TestEveryKindHasANameAndRoomForItsNumbers(t *testing.T) {
 	seen := map[string]bool{}
-	for k := Send; k <= Fail; k++ {
+	for k := Send; k <= KindMax; k++ {
 		require.NotEmpty(t, k.String())
 		require.False(t, seen[k.String()], k)
 		seen[k.String()] = true
 		require.LessOrEqual(t, len(k.Fields()), NumbersMax)
 	}
-	require.Equal(t, "unknown", (Fail + 1).String())
-	require.Empty(t, (Fail + 1).Fields())
+	require.Equal(t, "unknown", (KindMax + 1).String())
+	require.Empty(t, (KindMax + 1).Fields())
 }
 
 func TestLines(t *testing.T) {
@@ -98,7 +98,7 @@ func TestTheLegendIsComplete(t *testing.T) {
 	_, legend, ok := strings.Cut(string(guide), "## Read a trace")
 	require.True(t, ok)
 	legend, _, _ = strings.Cut(legend, "\n## ")
-	for k := Send; k <= Fail; k++ {
+	for k := Send; k <= KindMax; k++ {
 		require.Contains(t, legend, "`"+k.String()+"`")
 		for _, f := range k.Fields() {
 			require.Contains(t, legend, "`"+f+"`", k)
