@@ -17,10 +17,9 @@ type request struct {
 	sender    sender
 	// origin is, for a forwarded request, the request at the node that forwarded it.
 	origin *request
-	// number identifies the request in the trace. A forwarded request has its origin's number.
-	number uint64
-	// admittedAt is the node that admitted the request. It is set only if the trace has a reader.
-	admittedAt uint64
+	// number identifies the request in the trace, and admittedAt is the node that admitted it. They
+	// are set only if the trace has a reader.
+	number, admittedAt uint64
 	// canceled is set if a Cancel fault has shortened the request's deadline.
 	canceled bool
 	attempt  uint32

@@ -175,7 +175,7 @@ func (p *process) requestEvent(kind trace.Kind, r *request) trace.Event {
 	if r.origin != nil {
 		r = r.origin
 	}
-	if r.number == 0 {
+	if r.number == 0 && p.w.isTraced() {
 		p.w.eventLog.requests++
 		r.number = p.w.eventLog.requests
 	}
@@ -190,10 +190,10 @@ func (p *process) requestEvent(kind trace.Kind, r *request) trace.Event {
 
 // emitAdmit records that a request is given to the replica, with the time until its deadline.
 func (p *process) emitAdmit(r *request, q *replica.Request) {
-	e := p.requestEvent(trace.Admit, r) // requests have the same numbers in an untraced run
 	if !p.w.isTraced() {
 		return
 	}
+	e := p.requestEvent(trace.Admit, r)
 	e.What, e.Text = describeRequest(r)
 	if r.origin != nil {
 		e.Peer = r.origin.admittedAt
@@ -228,7 +228,7 @@ func (p *process) emitReply(r *request, reply *cluster.Reply) {
 	}
 	e := p.requestEvent(trace.Reply, r)
 	e.What = reply.Outcome.String()
-	e.Numbers[2], e.Numbers[3], e.Numbers[4] = reply.Result.Revision, e.Numbers[2], reply.Index
+	e.Numbers[2], e.Numbers[3], e.Numbers[4] = reply.Result.Revision, reply.Index, e.Numbers[2]
 	if p.w.isTraced() {
 		e.Text = describeReason(reply)
 	}

@@ -115,10 +115,13 @@ func describeCommand(c *kv.Command) string {
 	default:
 		fmt.Fprintf(&b, "command of kind %d", c.Kind)
 	}
-	if c.Condition == kv.RevisionEquals {
-		fmt.Fprintf(&b, " if at revision %d", c.ConditionRevision)
-	} else if c.Condition != 0 {
+	switch c.Condition {
+	case kv.MustNotExist:
 		b.WriteString(" if absent")
+	case kv.MustExist:
+		b.WriteString(" if present")
+	case kv.RevisionEquals:
+		fmt.Fprintf(&b, " if at revision %d", c.ConditionRevision)
 	}
 	if c.Lease != 0 {
 		fmt.Fprintf(&b, ", lease %d", c.Lease)

@@ -90,7 +90,7 @@ var kinds = [...]kindSpec{
 	Lose:     {"lose", messageFields},
 	Invoke:   {"invoke", []string{"operation"}},
 	Request:  {"request", []string{"operation", "attempt"}},
-	Reply:    {"reply", []string{"operation", "attempt", "revision", "request", "index"}},
+	Reply:    {"reply", []string{"operation", "attempt", "revision", "index", "request"}},
 	Return:   {"return", []string{"operation", "revision", "hash"}},
 	Start:    {"start", []string{"epoch", "term", "commit", "snapshot", "entries"}},
 	Crash:    {"crash", nil},

@@ -28,7 +28,11 @@ func (h *Hash) Add(e *Event) {
 	if e.Kind == Disk || e.Kind == Invoke {
 		h.addText(e.Text)
 	}
-	for _, n := range e.Numbers[:len(e.Kind.Fields())] {
+	numbers := e.Numbers[:len(e.Kind.Fields())]
+	if e.Kind == Reply { // its last number, the request's, is assigned only for a reader
+		numbers = numbers[:len(numbers)-1]
+	}
+	for _, n := range numbers {
 		h.addWord(n)
 	}
 }
