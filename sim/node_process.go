@@ -278,3 +278,6 @@ func (p *process) exit(err error) {
 func (p *process) isReady() bool {
 	return p.up && p.shutdown == nil && p.node.Status().Ready
 }
+
+// isAlive reports whether the process exists: its node runs, or it is still founding the cluster.
+func (p *process) isAlive() bool { return p.up }

@@ -1,0 +1,4 @@
+package sim
+
+// foundingChecker verifies the founding of the cluster.
+type foundingChecker struct{}
