@@ -2,7 +2,6 @@ package sim
 
 import (
 	"errors"
-	"io"
 	"io/fs"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -50,30 +49,6 @@ func (c *safetyChecker) checkSnapshotRestore(l *process, m *kv.Machine) {
 	if err != nil || restored.StateHash() != want {
 		c.w.fail("restore", "a snapshot of n%d at index %d holds another state than it was taken from (%v)",
 			l.number, m.Applied(), err)
-	}
-}
-
-// checkRestore builds a state machine from the backup and compares it with the reference model.
-func (b *backup) checkRestore(w *World) {
-	machine, meta, err := cluster.RestoreMachine(w.machineOptions(), func() ([]byte, error) {
-		if len(b.chunks) == 0 {
-			return nil, io.EOF
-		}
-		next := b.chunks[0]
-		b.chunks = b.chunks[1:]
-		return next, nil
-	})
-	switch {
-	case err != nil:
-		w.fail("backup", "a backup of n%d can't be restored: %v", b.node, err)
-	case meta.Index < b.index:
-		w.fail("backup", "a backup of n%d is of index %d, and all up to %d was acknowledged before it was asked for",
-			b.node, meta.Index, b.index)
-	default:
-		if wrong := w.checks.model.DiffBackup(machine, meta.Index); wrong != "" {
-			w.fail("backup", "a backup of n%d at index %d: %s", b.node, meta.Index, wrong)
-		}
-		w.probe(probeBackupRestored)
 	}
 }
 

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bytes"
 	"errors"
 	"io"
 
@@ -14,8 +13,7 @@ import (
 
 // backup is an operator's backup of a node. It follows the steps of packages server and host: a
 // linearizable read returns an index, and the state at that index or a later one is written to a
-// file and read back. The simulator then restores the backup, which must hold the state at its
-// index, without the MVCC history.
+// file and read back. If the file can't be written, the newest snapshot may take its place.
 type backup struct {
 	node, incarnation uint64
 	index             uint64 // the read index, which the backup must include
@@ -24,8 +22,15 @@ type backup struct {
 	machine           *kv.Machine  // the state machine that the backup is taken of
 	writer            *storage.BackupWriter
 	reader            *storage.SnapshotReader
-	chunks            [][]byte
+	isSnapshot        bool   // the reader reads a snapshot of the node
+	file              []byte // what the operator has received
+	random            *plan.Stream
 }
+
+var (
+	probeBackupCanceled   = newProbe("backup canceled", "an operator gave up before the backup had begun")
+	probeSnapshotAsBackup = newRareProbe("snapshot sent as backup", "the backup's own file could not be written")
+)
 
 // startBackup begins the backup that an operation of the plan asks for, if the node is running.
 func (w *World) startBackup(o *plan.Operation) {
@@ -37,6 +42,7 @@ func (w *World) startBackup(o *plan.Operation) {
 		return
 	}
 	b := &backup{node: p.number, incarnation: p.incarnation}
+	b.random = plan.NewStream(w.plan.Seed, "backup", uint64(o.Number))
 	b.submit(p, &request{kind: kindRead, sender: b})
 }
 
@@ -50,6 +56,8 @@ func (b *backup) submit(p *process, r *request) {
 // handleResponse continues the backup after the replica's response.
 func (b *backup) handleResponse(p *process, r *replica.Response) {
 	switch {
+	case r.Reply.Reason == cluster.ReasonCanceled:
+		p.w.probe(probeBackupCanceled)
 	case r.Reply.Outcome != cluster.Done:
 		p.w.probe(probeBackupRefused)
 	case r.Kind == replica.Read:
@@ -68,11 +76,15 @@ func (b *backup) handleResponse(p *process, r *replica.Response) {
 	}
 }
 
-// onBackupRequest asks the node for the snapshot to back up.
+// onBackupRequest asks the node for the snapshot to back up. Under a Cancel fault the operator may
+// give up at once.
 func onBackupRequest(w *World, ev *event) {
 	b := ev.arg.(*backup)
 	if p := w.process(b.node); p.isRunning(b.incarnation) {
-		b.submit(p, &request{kind: kindBackup, sender: b})
+		r := &request{kind: kindBackup, sender: b}
+		if b.submit(p, r); b.random.Hit(w.network.cancelPPM) {
+			p.inbox.GiveUp(r)
+		}
 	}
 }
 
@@ -98,6 +110,14 @@ func onBackupChunk(w *World, ev *event) {
 	if b.frozen != nil && (err != nil || b.reader != nil) {
 		b.frozen = nil
 		p.enqueue(cluster.Event{Kind: cluster.EventBackupWritten})
+		if isInjected(err) && p.store.Stats().SnapshotIndex >= max(b.index, 1) {
+			w.probe(probeSnapshotAsBackup)
+			b.isSnapshot = true
+			b.reader, err = p.store.OpenBackedUp(cluster.SnapshotMark{})
+		}
+		if err == nil {
+			b.file = append(b.file, b.reader.Raw()...)
+		}
 	}
 	if err == nil {
 		w.reschedule(ev, p.chunkTime())
@@ -138,12 +158,9 @@ func (b *backup) writeChunk(p *process) (err error) {
 	return err
 }
 
-// readChunk reads the next chunk of the backup file into b.chunks. It returns io.EOF at the end of
-// the file.
+// readChunk sends the next chunk of the file to the operator. It returns io.EOF after the last one.
 func (b *backup) readChunk(*process) error {
-	chunk, err := b.reader.Next()
-	if err == nil {
-		b.chunks = append(b.chunks, bytes.Clone(chunk))
-	}
+	_, err := b.reader.Next()
+	b.file = append(b.file, b.reader.Raw()...)
 	return err
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -10,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// corruption is a damaged byte in a process's directory (bit rot). Its part determines what the
-// next start must do:
+// corruption is a damaged byte in a process's directory (bit rot), or the loss of a file from that
+// byte on. Its part determines what the next start must do:
 //   - PartLog, PartIdentity: refuse to start, and name the damaged place.
 //   - PartTail: cut the byte off the log.
 //   - PartSnapshot: skip the file, if another snapshot or the complete log can replace it.
@@ -25,10 +26,15 @@ type corruption struct {
 	// header that holds the byte.
 	segment uint64
 	from    int64
+	// mayEnd is set if recovery can prove that the file must not end at off. mayVanish is set if it
+	// can prove that the file must exist.
+	mayEnd, mayVanish bool
 }
 
-// corrupt powers a process off and flips bits in its directory, and reports whether it corrupted a
-// byte. It does not handle PartTail, which needs an unsynced write and therefore uses a diskTrap.
+var probeFileCut = newProbe("file cut short", "a stopped node's file lost its end, or vanished")
+
+// corrupt powers a process off and damages a file of its directory, and reports whether it found
+// one. It does not handle PartTail, which needs an unsynced write and therefore uses a diskTrap.
 func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
 	if !p.isIntact() {
 		return false
@@ -42,8 +48,36 @@ func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
 		return f.corruptLastFrame(fault, p)
 	}
 	r := f.pickByte(fault.Part, p)
-	p.corrupt(r, 1+f.random().Below(255))
-	return r != nil // without a file of that kind, the fault was only a crash
+	switch {
+	case r == nil:
+		return false // without a file of that kind, the fault was only a crash
+	case r.mayEnd && f.random().Below(3) == 0:
+		p.cutFile(r, r.mayVanish && f.random().Below(2) == 0)
+	default:
+		p.corrupt(r, 1+f.random().Below(255))
+	}
+	return true
+}
+
+// cutFile ends a file before the byte that r names, or removes it, and records the corruption.
+func (p *process) cutFile(r *corruption, remove bool) {
+	m := p.disk.mem
+	m.SetHook(nil)
+	defer p.disk.mount(m)
+	b, err := m.ReadFile(r.name)
+	switch {
+	case err != nil:
+	case remove:
+		r.off, r.from = 0, 0
+		err = errors.Join(m.Remove(r.name), m.SyncDir(path.Dir(r.name)))
+	default:
+		err = m.WriteFile(r.name, b[:r.off])
+	}
+	if err != nil {
+		panic(err) // cannot happen: the file is durable, and no fault hook is set
+	}
+	p.corruption, p.dataLost = r, true
+	p.w.probe(probeFileCut)
 }
 
 // corruptLiveSnapshot flips bits in the newest snapshot of a running process. The node notices when
@@ -133,8 +167,17 @@ func (f *faultInjector) pickLogByte(p *process) *corruption {
 	if len(c) == 0 {
 		return nil
 	}
-	s := &c[f.random().Below(len(c))]
-	return s.corruptionAt(plan.PartLog, f.random().Between(0, s.provenEnd-1))
+	at := f.random().Below(len(c))
+	r := c[at].corruptionAt(plan.PartLog, f.pickOffset(c[at].provenEnd))
+	r.mayEnd, r.mayVanish = at < len(c)-1, at > 0
+	return r
+}
+
+// pickOffset picks one of the first size bytes of a file. It prefers the headers, which are short
+// and have the most rules.
+func (f *faultInjector) pickOffset(size int64) int64 {
+	limits := []int64{16, 128, size, size}
+	return f.random().Between(0, min(size, limits[f.random().Below(len(limits))])-1)
 }
 
 func (s *segmentLayout) corruptionAt(part string, off int64) *corruption {
@@ -175,7 +218,7 @@ func (f *faultInjector) pickFileByte(part string, p *process, name string) *corr
 	if err != nil || len(b) == 0 {
 		return nil
 	}
-	return &corruption{part: part, name: name, off: int64(f.random().Below(len(b)))}
+	return &corruption{part: part, name: name, off: f.pickOffset(int64(len(b))), mayEnd: true}
 }
 
 // These maps hold, by part of the directory, the coverage probes for an injected corruption and for

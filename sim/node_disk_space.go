@@ -12,8 +12,8 @@ import (
 // diskReserve is the free disk space, in bytes, below which a node refuses puts.
 const diskReserve = 256 << 10
 
-// volume is the file system that a process's store uses. It injects low disk space and a lack of
-// file descriptors.
+// volume is the file system that a process's store uses. It injects low disk space, a lack of
+// file descriptors, and errors in reading the file system's metadata.
 type volume struct {
 	*vfs.Mem
 	p *process
@@ -36,18 +36,54 @@ func (v volume) Create(name string) (vfs.File, error) {
 	return v.Mem.Create(name)
 }
 
-func (v volume) Open(name string) (vfs.File, error) {
-	if err := v.descriptorError("open", name); err != nil {
-		return nil, err
-	}
-	return v.Mem.Open(name)
-}
+func (v volume) Open(name string) (vfs.File, error) { return v.open(name, v.Mem.Open) }
 
 func (v volume) OpenReadWrite(name string) (vfs.File, error) {
+	return v.open(name, v.Mem.OpenReadWrite)
+}
+
+func (v volume) open(name string, open func(string) (vfs.File, error)) (vfs.File, error) {
 	if err := v.descriptorError("open", name); err != nil {
 		return nil, err
 	}
-	return v.Mem.OpenReadWrite(name)
+	if err := v.metadataError(name); err != nil {
+		return nil, err
+	}
+	f, err := open(name)
+	if err == nil && v.p.disk.recovering {
+		f = volumeFile{f, v, name}
+	}
+	return f, err
+}
+
+func (v volume) List(dir string) ([]string, error) {
+	if err := v.metadataError(dir); err != nil {
+		return nil, err
+	}
+	return v.Mem.List(dir)
+}
+
+// volumeFile is a file whose size may be unreadable.
+type volumeFile struct {
+	vfs.File
+	volume volume
+	name   string
+}
+
+func (f volumeFile) Size() (int64, error) {
+	if err := f.volume.metadataError(f.name); err != nil {
+		return 0, err
+	}
+	return f.File.Size()
+}
+
+// metadataError counts an access to a file's metadata as a read, which a fault may fail. It does so
+// only during recovery: afterwards the kernel has the metadata in its cache.
+func (v volume) metadataError(name string) error {
+	if !v.p.disk.recovering {
+		return nil
+	}
+	return v.p.disk.fireReadTraps(vfs.Op{Kind: vfs.OpRead, Name: name})
 }
 
 func (v volume) descriptorError(op, name string) error {

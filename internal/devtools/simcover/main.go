@@ -3,7 +3,8 @@
 //
 // It prints a row for each package that has a file in sim/testdata/uncovered, and exits with code 1
 // if a seed fails or a package is below the floor in its file. The file also says why the remaining
-// statements are not executed; see goal.go for its format.
+// statements are not executed; see goal.go for its format. Files named deprecated*.go are not
+// counted: they keep old exported names for other programs, and no node runs them.
 package main
 
 import (

@@ -22,6 +22,7 @@ const (
 type report struct {
 	*goal
 	statements, executed int
+	deprecated           int                    // statements that are not counted, because no node runs them
 	remaining            map[string][]remainder // by reason
 }
 
@@ -53,6 +54,10 @@ func newReport(g *goal, blocks []block) (*report, error) {
 	for _, b := range blocks {
 		file := path.Base(b.file)
 		if path.Dir(b.file) != g.dir || b.statements == 0 || sources[file] == nil {
+			continue
+		}
+		if strings.HasPrefix(file, "deprecated") {
+			r.deprecated += b.statements
 			continue
 		}
 		if r.statements += b.statements; b.executed {
@@ -92,10 +97,10 @@ func (r *report) printRemaining(out io.Writer) {
 
 func printTable(out io.Writer, reports []*report) {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "package\tstatements\texecuted\tfloor\tremaining\twithout a reason")
+	fmt.Fprintln(w, "package\tstatements\texecuted\tfloor\tremaining\twithout a reason\tdeprecated, not counted")
 	for _, r := range reports {
-		fmt.Fprintf(w, "%s\t%d\t%.1f%%\t%g%%\t%d\t%d\n",
-			r.dir, r.statements, r.percent(), r.floor, r.statements-r.executed, r.count(noReason))
+		fmt.Fprintf(w, "%s\t%d\t%.1f%%\t%g%%\t%d\t%d\t%d\n",
+			r.dir, r.statements, r.percent(), r.floor, r.statements-r.executed, r.count(noReason), r.deprecated)
 	}
 	w.Flush()
 }
