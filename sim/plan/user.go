@@ -1,6 +1,115 @@
 package plan
 
-// User describes the clients that run a user's functions.
-type User struct{}
+import (
+	"errors"
+	"fmt"
+	"slices"
+)
 
-func (u *User) validate() error { return nil }
+// User describes the clients that run a user's functions. Only the user's test, which has those
+// functions, can run such a plan: see package simtest.
+type User struct {
+	// Test is the name of that test.
+	Test string `yaml:"test,omitempty"`
+	// Clients holds the clients' names. Fault.Client of a user's fault is an index in it, from 1.
+	Clients []string `yaml:"clients,omitempty,flow"`
+}
+
+// The faults of a user's clients. They are not among Kinds, because no profile draws them.
+//
+// With Nth 0 such a fault begins at Fault.At. Otherwise it waits from then on for the client's Nth
+// preemption point: the moment before or after it sends a request, or after it has read the clock
+// or the state of a lease. A user's code takes no simulated time, so no fault at a fixed time could
+// separate a check from the action that relies on it.
+const (
+	// UserPause [Client, Nth] stops the client with its keep-alives, while its clock keeps running.
+	UserPause Kind = "user-pause"
+	// UserCrash [Client, Nth] kills the client, and starts its function again after For.
+	UserCrash Kind = "user-crash"
+	// UserCut [Client, Nth] cuts the client off from all nodes. Of the requests that it sends
+	// meanwhile, half arrive when the fault ends.
+	UserCut Kind = "user-cut"
+)
+
+// IsUser reports whether the kind is a fault of a user's client.
+func (k Kind) IsUser() bool { return k == UserPause || k == UserCrash || k == UserCut }
+
+func (u *User) validate() error {
+	if len(u.Clients) > ClientsMax {
+		return fmt.Errorf("user: %d clients; up to %d", len(u.Clients), ClientsMax)
+	}
+	for i, name := range u.Clients {
+		if name == "" {
+			return errors.New("user: a client has no name")
+		}
+		if slices.Contains(u.Clients[:i], name) {
+			return fmt.Errorf("user: two clients have the name %q", name)
+		}
+	}
+	return nil
+}
+
+// validateUser checks the fields of a fault of a user's client.
+func (f *Fault) validateUser(p *Plan) error {
+	return requires(f.Client >= 1 && f.Client <= len(p.User.Clients) && f.Nth >= 0 && f.When == "",
+		"a client: its position in user.clients, from 1; nth from 0 on; and no when")
+}
+
+// DrawUser generates the plan in which a user's clients run: a cluster with a node's default limits
+// and no other workload, and faults during the time safety. A Nodes of 0 draws the number of nodes.
+// No fault destroys data or lasts beyond that time, so the clients can always finish.
+func DrawUser(seed uint64, u User, nodes int, safety Duration) (*Plan, error) {
+	p := &Plan{Version: Version, Seed: seed, Profile: "user", User: u, Safety: safety, Liveness: DurationMax}
+	d := &generator{Stream: NewStream(seed, "user plan", 0), p: p}
+	if p.Nodes = pick(d, 3, 3, 3, 5); nodes != 0 {
+		p.Nodes = nodes
+	}
+	p.Node = Node{
+		Tick: 100 * milli, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 50, FoundingVersion: FoundingVersionMax,
+		SnapshotEntries: pick(d, 50, 1000), TailEntries: pick(d, 10, 1000), SegmentBytes: 64 << 10,
+		LeaseReads: d.Below(3) == 0,
+	}
+	if d.Below(4) == 0 { // a watch that was interrupted finds its revision compacted
+		p.Node.HistoryTime = 2 * second
+	}
+	p.Network = Network{LatencyMin: 200 * micro, LatencyMax: pick(d, milli, 5*milli, 20*milli), Ordered: true}
+	p.Disk = Disk{SyncMin: 100 * micro, SyncMax: pick(d, 2*milli, 10*milli)}
+	p.Clients = Clients{
+		Count: 1, Pipeline: 1, Sessions: true, Attempt: 2 * second, Deadline: 10 * second, Forward: d.Below(4) > 0,
+	}
+	if err := p.Validate(); err != nil {
+		return nil, err
+	}
+	d.drawUserFaults()
+	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return int(min(1, max(-1, a.At-b.At))) })
+	return p, p.Validate()
+}
+
+// drawUserFaults draws up to one fault of the cluster, and up to one of a user's client, for every
+// two seconds. A fault lasts for up to the entire phase, so that a longer phase tests longer TTLs.
+func (d *generator) drawUserFaults() {
+	p := d.p
+	most := min(1+int(p.Safety/(2*second)), FaultsMax/2)
+	draw := func(bag []Kind) Fault {
+		longest := pick(d, 100*milli, second, p.Safety/4, p.Safety/2, p.Safety)
+		return Fault{At: d.duration(0, p.Safety), For: d.duration(0, longest), Do: pick(d, bag...)}
+	}
+	cluster := swarmBag(d, []weight[Kind]{
+		{Partition, 3}, {Isolate, 3}, {OneWay, 1}, {Deaf, 1}, {Flap, 1}, {Lose, 1}, {Slow, 2}, {Clog, 1},
+		{ClientCut, 2}, {Crash, 4}, {CrashAll, 1}, {Stop, 1}, {Pause, 3}, {Suspend, 1}, {DiskSlow, 1}, {DiskHang, 1},
+	})
+	for range d.Below(most + 1) {
+		f := draw(cluster)
+		d.drawFaultFields(&f)
+		p.Faults = append(p.Faults, f)
+	}
+	if len(p.User.Clients) == 0 {
+		return
+	}
+	clients := swarmBag(d, []weight[Kind]{{UserPause, 2}, {UserCrash, 1}, {UserCut, 1}})
+	for range d.Below(most + 1) {
+		f := draw(clients)
+		f.Client, f.Nth = 1+d.Below(len(p.User.Clients)), d.Below(pick(d, 1, 4, 16, 16))
+		p.Faults = append(p.Faults, f)
+	}
+}
