@@ -20,7 +20,7 @@ func (n *Node) nextLeaderCommand() *kv.Command {
 		return nil
 	case n.smallestMemory() != m.Limits().MemoryBytes:
 		return &kv.Command{Kind: kv.SetMemory, Limits: &kv.Limits{MemoryBytes: n.smallestMemory()}}
-	case n.diskLow && m.HistoryBytes() > diskLowHistoryBytes &&
+	case n.diskLow && m.HistoryBytes() > int64(n.knobs.DiskLowHistoryBytes.Or(diskLowHistoryBytes)) &&
 		(m.Limits().HistorySpareBytes > 0 || m.Compacted() == m.Revision()-1):
 		// Compact the MVCC history, so that the next snapshot is smaller: puts are refused until
 		// such a snapshot frees disk space. Deleted values would otherwise stay in every snapshot

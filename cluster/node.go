@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -13,6 +14,7 @@ import (
 // out. It is not safe for concurrent use, but other goroutines may read from its Machine.
 type Node struct {
 	config  Config
+	knobs   knobs.Set // those of Config.Machine
 	raw     *raft.RawNode
 	log     *logCache
 	machine *kv.Machine
@@ -82,6 +84,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	}
 	log.snapshot = saved
 	n := &Node{config: c, log: log, machine: r.Machine, members: r.Membership.clone(), conf: log.confState}
+	n.knobs = c.Machine.Knobs.Value()
 	n.term, n.vote, n.commit = log.hardState.Term, log.hardState.Vote, log.hardState.Commit
 	n.appends.written = log.hardState
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index

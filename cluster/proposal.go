@@ -86,14 +86,16 @@ func (n *Node) onPropose(id uint64, c *kv.Command) {
 	p.queue = append(p.queue, q)
 	p.queuedBytes += q.memory()
 	p.growth += q.growth
-	if q.isLarge() {
+	if n.isLarge(&q) {
 		n.applies.endStep(&n.config)
 	}
 }
 
 // isLarge reports whether the command alone exceeds the CPU cost allowed for a log entry. Such a
 // command is validated in one call of Node.Step, and may be encoded in the next.
-func (q *queuedProposal) isLarge() bool { return q.cost.Work() > entryWorkMax }
+func (n *Node) isLarge(q *queuedProposal) bool {
+	return q.cost.Work() > n.knobs.EntryWork.Or(entryWorkMax)
+}
 
 // memory returns about how much memory the command holds while it is queued.
 func (q *queuedProposal) memory() int { return max(q.bytes, q.cost.Bytes) }
@@ -195,14 +197,14 @@ func (n *Node) propose() bool {
 	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
 		return false
 	}
-	if p.queue[0].isLarge() && n.applies.work > 0 && !waited {
+	if n.isLarge(&p.queue[0]) && n.applies.work > 0 && !waited {
 		p.deferLarge, n.effects.More = true, true
 		return false
 	}
 	prop := &raftpb.Message{Type: raftpb.MsgProp.Enum(), From: new(n.config.ID)}
 	taken, bytes, work, first, since := 0, 0, 0, p.next, n.logTime
 	for taken < len(p.queue) && bytes < int(n.config.MessageBytesMax) &&
-		work < entryWorkMax && !n.largeDeletePending() {
+		work < n.knobs.EntryWork.Or(entryWorkMax) && !n.largeDeletePending() {
 		e := n.nextEntry(p.queue[taken:])
 		commands, rest := p.queue[taken:taken+e.commands], p.queue[taken+e.commands:]
 		prop.Entries = append(prop.Entries, n.encodeEntry(commands, e.bytes, n.batchTime(rest)))
@@ -266,7 +268,7 @@ func (n *Node) nextEntry(queue []queuedProposal) (e entrySize) {
 			work: e.work + q.cost.Work(), ranges: e.ranges + q.cost.Ranges,
 		}
 		if e.commands > 0 && (with.bytes > n.config.EntryBytesMax ||
-			with.work > entryWorkMax || with.ranges > entryRangesMax) {
+			with.work > n.knobs.EntryWork.Or(entryWorkMax) || with.ranges > n.knobs.EntryRanges.Or(entryRangesMax)) {
 			break
 		}
 		before := n.machine.Work()

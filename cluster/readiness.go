@@ -90,7 +90,7 @@ func (n *Node) isReady() bool {
 		return false
 	}
 	if n.role.State == Leader {
-		return n.commit-n.machine.Applied() <= readyLagMax
+		return n.commit-n.machine.Applied() <= uint64(n.knobs.ReadyLagEntries.Or(readyLagMax))
 	}
 	r := &n.readiness
 	return r.confirmed && n.clock.ticks-

@@ -29,7 +29,7 @@ func (m *Machine) beginPreview() {
 	if slices.ContainsFunc(t.ops, func(op txnOp) bool { return op.Kind == OpPut }) {
 		return
 	}
-	m.meter.allow(previewLeasesMax)
+	m.meter.allow(m.knobs.PreviewLeases.Or(previewLeasesMax))
 	if !m.leases.fixHeap(m.logMillis, &m.meter) {
 		return // the next step tries again
 	}

@@ -43,13 +43,13 @@ func (m *Machine) LeaseKeys(id uint64, after []byte, limit int) (keys [][]byte) 
 	if limit <= 0 {
 		limit = math.MaxInt
 	}
-	for {
+	for pageKeys := m.knobs.LeasePageKeys.Or(leaseKeysPage); ; {
 		var from []byte
 		if after != nil {
 			from = keyAfter(after)
 		}
-		page := m.leases.keysFrom(id, from, min(leaseKeysPage, limit-len(keys)))
-		if keys = append(keys, page...); len(page) < leaseKeysPage || len(keys) == limit {
+		page := m.leases.keysFrom(id, from, min(pageKeys, limit-len(keys)))
+		if keys = append(keys, page...); len(page) < pageKeys || len(keys) == limit {
 			return keys
 		}
 		after = page[len(page)-1]

@@ -132,7 +132,7 @@ func (m *Machine) expireLeases() (done bool) {
 				return true
 			}
 			weight := 1 + l.keys[slot].count
-			if a.expiredKeys > 0 && a.expiredKeys+weight > LeaseEndKeysMax {
+			if a.expiredKeys > 0 && a.expiredKeys+weight > m.knobs.LeaseEndKeys.Or(LeaseEndKeysMax) {
 				a.leasesDue = true
 				return true
 			}

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 	"sync"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // leaseTable holds all leases with their attached keys. A lease keeps the same slot until it is
@@ -14,7 +16,8 @@ import (
 // An up-to-date top entry therefore belongs to the lease that expires first, with ties going to the
 // lowest id. So the order of expiry depends only on the replicated state.
 type leaseTable struct {
-	cells *cellPool
+	cells    *cellPool
+	partKeys knobs.Knob
 
 	mu sync.RWMutex // the writer locks it to modify the table, but not to read it
 	// slots maps a lease id to its slot: the lease's index in records, keys and heapIndex.
@@ -226,7 +229,7 @@ func (l *leaseTable) moveKey(key []byte, number uint32, from, to uint64) {
 	}
 	if to != 0 {
 		if slot, found := l.slots[to]; found {
-			l.keys[slot].insert(pages, key, number)
+			l.keys[slot].insert(pages, key, number, l.partKeys.Or(leasePartMax))
 		} else {
 			l.orphanKeys++
 		}
@@ -267,7 +270,7 @@ func (k *leaseKeys) search(p cellPages, key []byte) (part, at int) {
 	return part - 1, at
 }
 
-func (k *leaseKeys) insert(p cellPages, key []byte, number uint32) {
+func (k *leaseKeys) insert(p cellPages, key []byte, number uint32, partMax int) {
 	if k.count++; k.count == 1 {
 		k.singleKey = number
 		return
@@ -276,10 +279,10 @@ func (k *leaseKeys) insert(p cellPages, key []byte, number uint32) {
 	part, at := k.search(p, key)
 	numbers := slices.Insert(k.parts[part], at, number)
 	k.parts[part] = numbers
-	if len(numbers) > leasePartMax {
-		half := leasePartMax / 2
-		if at == leasePartMax {
-			half = leasePartMax // keys that arrive in ascending order leave full parts
+	if len(numbers) > partMax {
+		half := partMax / 2
+		if at == partMax {
+			half = partMax // keys that arrive in ascending order leave full parts
 		}
 		k.parts[part] = numbers[:half]
 		k.parts = slices.Insert(k.parts, part+1, slices.Clone(numbers[half:]))

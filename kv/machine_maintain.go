@@ -39,7 +39,8 @@ const catchUpKeysMax = 1024
 func (m *Machine) Maintain(steps int) (more bool) {
 	steps = max(steps, 1)
 	since := &m.maintenance
-	m.meter.allow(steps + int(min((m.meter.used-since.work)/KeyWork, catchUpKeysMax)))
+	catchUp := min((m.meter.used-since.work)/KeyWork, uint64(m.knobs.CatchUpKeys.Or(catchUpKeysMax)))
+	m.meter.allow(steps + int(catchUp))
 	since.backlog = m.trimHistory(steps + int(m.history.end-since.writes))
 	more = since.backlog || m.clearFreedCells(steps)
 	m.meter.endStep()

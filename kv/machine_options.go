@@ -1,5 +1,7 @@
 package kv
 
+import "github.com/lockstepdb/lockstep/internal/lib/knobs"
+
 // These are the highest values that the options may have. A snapshot is validated against these
 // bounds instead of the configured options, so that lowering an option does not make existing data
 // unreadable.
@@ -42,6 +44,8 @@ type Options struct {
 	RebuildSparseRatio   float64
 	RebuildOperationsMin int
 	RebuildDeletesMin    int
+	// Knobs lowers internal limits, for the simulator. It is nil in production.
+	Knobs *knobs.Set
 }
 
 // WithDefaults returns the options with zero fields replaced by their defaults.

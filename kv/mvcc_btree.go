@@ -6,6 +6,8 @@ import (
 	"math"
 	"math/bits"
 	"sync"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // btree is the ordered index: a copy-on-write B+ tree of cell numbers, sorted by key. It changes
@@ -18,7 +20,8 @@ import (
 // A reader opens a view, which is the tree at that moment. From then on the writer copies a node
 // before it first modifies it, so that neither waits for the other.
 type btree struct {
-	cells *cellPool
+	cells                    *cellPool
+	leafKeys, branchChildren knobs.Knob
 
 	// mu is held by the writer for each change, and by readers only to open or close a view.
 	mu         sync.Mutex
@@ -216,11 +219,19 @@ func (c *child) size() int {
 	return c.branch.n
 }
 
-func (c *child) isFull() bool {
+func (t *btree) isFull(c *child) bool {
 	if c.leaf != nil {
-		return c.leaf.n == leafKeys
+		return int(c.leaf.n) == t.leafKeys.Or(leafKeys)
 	}
-	return c.branch.n == branchChildren
+	return c.branch.n == t.branchChildren.Or(branchChildren)
+}
+
+// quarter returns the size of a node like c that is about a quarter full.
+func (t *btree) quarter(c *child) int {
+	if c.leaf != nil {
+		return (t.leafKeys.Or(leafKeys) + 2) / 4
+	}
+	return t.branchChildren.Or(branchChildren) / 4
 }
 
 // copyOnWrite replaces the node with a copy if an open view shares it. The caller holds t.mu.
@@ -246,7 +257,7 @@ func (t *btree) insert(key []byte, number uint32) {
 	if t.root == (child{}) {
 		t.root.leaf = &leaf{generation: t.generation}
 	}
-	if t.root.isFull() {
+	if t.isFull(&t.root) {
 		t.root = child{
 			branch: &branch{generation: t.generation, n: 1, children: [branchChildren]child{t.root}}, keys: t.root.keys,
 		}
@@ -256,7 +267,7 @@ func (t *btree) insert(key []byte, number uint32) {
 	for t.copyOnWrite(c); c.branch != nil; t.copyOnWrite(c) {
 		b, outer := c.branch, f
 		at := b.search(key, &f)
-		if b.children[at].isFull() { // split on the way down, so that a parent is never full
+		if t.isFull(&b.children[at]) { // split on the way down, so that a parent is never full
 			t.split(b, at, key, f)
 			f = outer
 			at = b.search(key, &f)
@@ -273,19 +284,19 @@ func (t *btree) insert(key []byte, number uint32) {
 func (t *btree) split(b *branch, at int, key []byte, f fences) {
 	left := &b.children[at]
 	t.copyOnWrite(left)
-	right := child{}
+	right, size := child{}, left.size()
 	var separator string
 	if l := left.leaf; l != nil {
-		pages, from := t.cells.load(), leafKeys/2
-		if last := pages.key(l.cellIDs[leafKeys-1]); bytes.Compare(last, key) < 0 {
+		pages, from := t.cells.load(), size/2
+		if last := pages.key(l.cellIDs[size-1]); bytes.Compare(last, key) < 0 {
 			// The key goes at the end. Keep the left leaf full, since keys often arrive in order.
-			from, separator = leafKeys, string(key[:commonPrefix(last, key)+1])
+			from, separator = size, string(key[:commonPrefix(last, key)+1])
 		} else {
 			first := pages.key(l.cellIDs[from])
 			separator = string(first[:commonPrefix(pages.key(l.cellIDs[from-1]), first)+1])
 		}
 		r := &leaf{
-			generation: t.generation, prefixLen: l.prefixLen, n: uint16(leafKeys - from),
+			generation: t.generation, prefixLen: l.prefixLen, n: uint16(size - from),
 			tombstones: l.tombstones >> from,
 		}
 		copy(r.abbrevs[:], l.abbrevs[from:])
@@ -297,13 +308,13 @@ func (t *btree) split(b *branch, at int, key []byte, f fences) {
 		r.setPrefixLen(pages, upper.commonPrefixLen())
 		right.leaf = r
 	} else {
-		from := branchChildren / 2
+		from := size / 2
 		l := left.branch
-		if l.separators[branchChildren-1] <= string(key) {
-			from = branchChildren - 1
+		if l.separators[size-1] <= string(key) {
+			from = size - 1
 		}
 		separator = l.separators[from]
-		r := &branch{generation: t.generation, n: branchChildren - from}
+		r := &branch{generation: t.generation, n: size - from}
 		copy(r.separators[1:], l.separators[from+1:])
 		copy(r.children[:], l.children[from:])
 		clear(l.separators[from:])
@@ -357,7 +368,7 @@ func (t *btree) descend(key []byte, change int) *leaf {
 		c.keys += change
 		b, outer := c.branch, f
 		at := b.search(key, &f)
-		if b.children[at].size() <= branchChildren/4 && t.merge(b, at, outer) {
+		if b.children[at].size() <= t.quarter(&b.children[at]) && t.merge(b, at, outer) {
 			f = outer
 			at = b.search(key, &f)
 		}
@@ -370,7 +381,7 @@ func (t *btree) descend(key []byte, change int) *leaf {
 // merge merges b.children[at] with a neighbor if the result is at most three quarters full, and
 // reports whether it did. f holds the bounds of b's keys.
 func (t *btree) merge(b *branch, at int, f fences) bool {
-	const most = branchChildren * 3 / 4
+	most := 3 * t.quarter(&b.children[at])
 	switch {
 	case at+1 < b.n && b.children[at].size()+b.children[at+1].size() <= most:
 	case at > 0 && b.children[at-1].size()+b.children[at].size() <= most:

@@ -1,6 +1,10 @@
 package kv
 
-import "sync/atomic"
+import (
+	"sync/atomic"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+)
 
 // cell points to the newest version of one key, which may be a tombstone. The hash table and the
 // B-tree refer to a cell by its number. An overwrite therefore changes only this pointer, and the
@@ -67,9 +71,12 @@ func (c *cellPool) clearFreed(oldestView uint64, steps int) (more bool) {
 
 // freeList is a FIFO queue of freed cell numbers, at 4 bytes each.
 type freeList struct {
-	blocks  []*freeBlock // only the first and the last may be partly filled
-	cleaned int          // number of leading blocks whose cells are all cleared
+	blocks     []*freeBlock // only the first and the last may be partly filled
+	cleaned    int          // number of leading blocks whose cells are all cleared
+	blockCells knobs.Knob
 }
+
+const freeBlockCells = 1016 // a block takes 4 KiB
 
 // freeBlock is one block of a freeList.
 type freeBlock struct {
@@ -77,12 +84,12 @@ type freeBlock struct {
 	// set to nil.
 	from, cleaned, to int
 	generation        uint64 // B-tree generation in which the last number was freed
-	numbers           [1016]uint32
+	numbers           [freeBlockCells]uint32
 }
 
 func (q *freeList) push(number uint32, generation uint64) {
 	last := len(q.blocks) - 1
-	if last < 0 || q.blocks[last].to == len(q.blocks[last].numbers) {
+	if last < 0 || q.blocks[last].to == q.blockCells.Or(freeBlockCells) {
 		q.blocks = append(q.blocks, new(freeBlock))
 		last++
 	}
@@ -122,7 +129,7 @@ func (q *freeList) nextToClean(oldestView uint64) uint32 {
 			b.cleaned++
 			return b.numbers[b.cleaned-1]
 		}
-		if b.to < len(b.numbers) {
+		if b.to < q.blockCells.Or(freeBlockCells) {
 			return 0 // the block is still being filled
 		}
 	}

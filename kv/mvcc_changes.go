@@ -118,7 +118,7 @@ func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeRe
 	shard.mu.RUnlock()
 
 	floor, next := m.compacted(), uint64(0)
-	for n := 0; v != nil && v.modRevision > floor && n < KeyVersionsMax; n++ {
+	for n := 0; v != nil && v.modRevision > floor && n < m.knobs.KeyVersions.Or(KeyVersionsMax); n++ {
 		next, v = v.modRevision, m.history.predecessor(v)
 	}
 	if next != 0 {

@@ -87,7 +87,8 @@ func (s *store) retainFloorWrites() bool {
 	// Clients watch from the revision of their last read. So the writes of the newest revision are
 	// kept whatever their size, unless a client has compacted that revision.
 	newest := floor == s.revision.Load() && floor > s.requestedFloor.Load()
-	if !newest && s.retainedBytes > s.historyBytes+s.unsegmentedBytes+floorBytesMax {
+	bytesMax := uint64(s.knobs.FloorBytes.Or(floorBytesMax))
+	if !newest && s.retainedBytes > s.historyBytes+s.unsegmentedBytes+bytesMax {
 		s.incompleteFloor.Store(floor)
 	}
 	return s.incompleteFloor.Load() < floor
@@ -135,7 +136,8 @@ func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 	}
 	// The + 1 keeps a segment's size and age limits above 0, so that the segments stay few even if
 	// log time stands still.
-	m.extendSegments(revision, now, bytesMax/segmentsMin+1, millisMax/segmentsMin+1)
+	segments := uint64(m.knobs.HistorySegments.Or(segmentsMin))
+	m.extendSegments(revision, now, bytesMax/segments+1, millisMax/segments+1)
 	ageless := uint64(0) // this many of the newest bytes never expire by age
 	if m.limits.HistorySpareBytes > 0 {
 		ageless = m.limits.HistoryBytes
@@ -158,7 +160,7 @@ func (m *Machine) autoCompact(bytesMax, millisMax, now uint64) {
 // than 2*segmentsMin. A history that does not expire by age needs this bound, since a write every
 // few seconds would add a segment each time.
 func (s *store) mergeSegments() {
-	if len(s.segments) <= 2*segmentsMin {
+	if len(s.segments) <= 2*s.knobs.HistorySegments.Or(segmentsMin) {
 		return
 	}
 	pair := func(i int) uint64 { return s.segments[i].bytes + s.segments[i+1].bytes }

@@ -1,5 +1,7 @@
 package kv
 
+import "github.com/lockstepdb/lockstep/internal/lib/knobs"
+
 // defragmenter returns memory to the heap after most of the data was deleted. Go's garbage
 // collector does not move objects, so the few remaining versions and leaves keep most heap spans in
 // use. Copying each into an allocation of its own would not help, because the allocator first fills
@@ -41,13 +43,14 @@ const (
 
 // beginIfDue starts a defragmentation pass if one is due for a store of size bytes, and reports
 // whether it did.
-func (d *defragmenter) beginIfDue(size int64) bool {
-	shrunk := size <= d.peak/defragShrinkFactor && d.peak-size >= defragGainBytesMin
-	if !shrunk && d.garbage < max(d.packed/defragGarbageFactor, defragGainBytesMin) || size < d.lowest {
+func (d *defragmenter) beginIfDue(size int64, k *knobs.Set) bool {
+	gainMin := int64(k.DefragGainBytes.Or(defragGainBytesMin))
+	shrunk := size <= d.peak/defragShrinkFactor && d.peak-size >= gainMin
+	if !shrunk && d.garbage < max(d.packed/defragGarbageFactor, gainMin) || size < d.lowest {
 		d.lowest, d.stableCalls = size, 0
 		return false
 	}
-	if d.stableCalls++; d.stableCalls < defragStableCalls {
+	if d.stableCalls++; d.stableCalls < k.DefragStableCalls.Or(defragStableCalls) {
 		return false
 	}
 	*d = defragmenter{active: true, all: shrunk, peak: d.peak}
@@ -66,7 +69,7 @@ func (s *store) size() int64 { return s.dataBytes + int64(s.retainedBytes) }
 // keep the originals alive.
 func (s *store) defragment(steps int) (more bool) {
 	d := &s.defrag
-	if !d.active && !d.beginIfDue(s.size()) {
+	if !d.active && !d.beginIfDue(s.size(), &s.knobs) {
 		return false
 	}
 	for d.active && steps > 0 {

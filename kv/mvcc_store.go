@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // store is the MVCC storage of all keys. One goroutine writes at a revision that readers do not see
@@ -65,6 +66,7 @@ type store struct {
 	defrag       defragmenter
 	meter        meter
 	options      Options
+	knobs        knobs.Set
 }
 
 // retainedBytesMax bounds the bytes of compacted history that are kept for range reads in progress.
@@ -72,11 +74,13 @@ type store struct {
 const retainedBytesMax = 64 << 20
 
 func (s *store) init(o Options) {
-	s.options, s.meter = o, unlimited()
+	s.options, s.knobs, s.meter = o, o.Knobs.Value(), unlimited()
 	s.shards = make([]shard, o.Shards)
 	s.mask = uint64(o.Shards - 1)
 	s.btree.cells, s.btree.generation = &s.cells, 1
-	s.leases.cells = &s.cells
+	s.btree.leafKeys, s.btree.branchChildren = s.knobs.LeafKeys, s.knobs.BranchChildren
+	s.cells.free.blockCells = s.knobs.FreeBlockCells
+	s.leases.cells, s.leases.partKeys = &s.cells, s.knobs.LeasePartKeys
 	s.pinnedRevision.Store(math.MaxUint64)
 	s.watchRevision.Store(math.MaxUint64)
 	s.floor.Store(noHistory)
@@ -187,7 +191,7 @@ func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64
 // the item.
 func (s *store) nextVersion(h versionHeader, old *version, key, value []byte) *version {
 	s.meter.charge(versionWork)
-	if old != nil && len(key)+len(value) > sharedBytesMin && (h.deleted || old.hasValue(value)) {
+	if old != nil && len(key)+len(value) > s.knobs.SharedBytes.Or(sharedBytesMin) && (h.deleted || old.hasValue(value)) {
 		return old.share(h)
 	}
 	s.meter.charge(len(key) + len(value))
@@ -314,7 +318,7 @@ const commitTrimMax = 16
 func (s *store) commit(revision uint64) {
 	s.revision.Store(revision)
 	s.defrag.peak = max(s.defrag.peak, s.size())
-	s.trimHistory(commitTrimMax)
+	s.trimHistory(s.knobs.CommitTrimWrites.Or(commitTrimMax))
 }
 
 // trimHistory frees the oldest writes of the history, at most as many as the parameter writes says.

@@ -134,7 +134,8 @@ func (m *Machine) advanceLogTime(millis uint64, commands int) {
 	}
 	m.logMillis += millis
 	before := m.requests.count()
-	m.requests.expire(m.logMillis, m.limits.RequestKeyMillis, requestsExpireMin+2*commands)
+	limit := m.knobs.RequestKeysExpired.Or(requestsExpireMin) + 2*commands
+	m.requests.expire(m.logMillis, m.limits.RequestKeyMillis, limit)
 	m.meter.charge(int(before-m.requests.count()) * findWork)
 }
 

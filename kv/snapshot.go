@@ -52,6 +52,7 @@ func (m *Machine) freeze(meta Meta, withHistory bool) *Snapshot {
 		revision: m.revision.Load(), keys: uint64(m.keys), dataBytes: uint64(m.dataBytes),
 		view: m.openView(pinNothing), versions: newSnapshotVersions(&m.store, history.floor), history: history,
 		chunkKinds: chunkOrder[m.version], version: uint32(m.version), estimate: m.snapshotBytes(withHistory),
+		chunkBytes: m.knobs.SnapshotChunkBytes.Or(ChunkBytes),
 	}
 	if m.version > 1 {
 		s.settings = m.captureSettings()
@@ -92,6 +93,7 @@ type Snapshot struct {
 	settings                  settingsCapture // from version 2 on
 	leases                    leasesCapture   // from version 3 on
 	version                   uint32
+	chunkBytes                int // the payload of a full chunk
 	// estimate is the result of Bytes.
 	estimate int64
 	thawed   atomic.Bool
@@ -130,8 +132,11 @@ func (s *Snapshot) Next(dst []byte) (chunk []byte, done bool) {
 		panic("kv: snapshot read past its last chunk")
 	}
 	frame, kind := len(dst), s.chunkKinds[0]
-	dst = slices.Grow(dst, s.payloadBytes(kind)+frameBytes)[:frame+frameBytes]
-	dst = s.appendPayload(kind, dst, len(dst)+ChunkBytes)
+	dst = slices.Grow(dst, min(s.payloadBytes(kind), s.chunkBytes)+frameBytes)[:frame+frameBytes]
+	if dst = s.appendPayload(kind, dst, len(dst)+s.chunkBytes); len(dst) == frame+frameBytes {
+		// A knob has made the chunk too small for the next record.
+		dst = s.appendPayload(kind, dst, len(dst)+ChunkBytes)
+	}
 	sealChunk(dst[frame:], s.chunks, kind)
 	s.chunks++
 	s.bytes += uint64(len(dst) - start)
@@ -178,9 +183,9 @@ func (s *Snapshot) hasMore(kind chunkKind) bool {
 func (s *Snapshot) payloadBytes(kind chunkKind) int {
 	switch kind {
 	case sessionsChunk:
-		return min(ChunkBytes, s.sessions.count*(sessionHeadSize+outcomeSize))
+		return s.sessions.count * (sessionHeadSize + outcomeSize)
 	case leasesChunk:
-		return min(ChunkBytes, len(s.leases.records)*leaseRecordBytes)
+		return len(s.leases.records) * leaseRecordBytes
 	case itemsChunk:
 		// Estimate the items that are left as the store's data size minus what is written. That is
 		// usually too much, because the data size counts more overhead for a key than an item's

@@ -119,7 +119,7 @@ func (r *Restorer) readValue(c *cursor, item versionHeader, key []byte, valueByt
 	if valueBytes <= len(c.rest()) {
 		return r.insert(item, key, c.take(valueBytes))
 	}
-	if len(c.data) < frameBytes+ChunkBytes {
+	if len(c.data) < frameBytes+r.machine.knobs.SnapshotChunkBytes.Or(ChunkBytes) {
 		return r.errorAt(c.at, "value continues in the next chunk, but this one is not full")
 	}
 	part := c.take(len(c.rest()))

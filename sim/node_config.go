@@ -4,19 +4,44 @@ import (
 	"cmp"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
+// machineOptions returns the options of a state machine that belongs to no node.
 func (w *World) machineOptions() kv.Options {
 	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax,
 		SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64), KeyBytesMax: plan.KeyBytesMax,
-		ValueBytesMax: plan.ValueBytesMax}
+		ValueBytesMax: plan.ValueBytesMax, Knobs: &w.plan.Node.Knobs}
+}
+
+// machineOptions returns the options of the state machine for this start of the process.
+func (p *process) machineOptions() kv.Options {
+	o := p.w.machineOptions()
+	o.Knobs = p.knobs()
+	return o
+}
+
+// knobs returns the knobs for this start of the process.
+func (p *process) knobs() *knobs.Set {
+	n := &p.w.plan.Node
+	if n.KnobsDiffer && (p.number+p.incarnation)%3 == 0 {
+		return new(n.SharedKnobs())
+	}
+	return &n.Knobs
+}
+
+func (p *process) storageOptions() storage.Options {
+	return storage.Options{
+		SegmentBytes: int64(p.w.plan.Node.SegmentBytes), DiskReserveBytes: diskReserve, Knobs: *p.knobs(),
+	}
 }
 
 func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
-	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.w.machineOptions(), raftLogger{p}
+	c.ID, c.Epoch, c.Machine, c.Logger = p.number, epoch, p.machineOptions(), raftLogger{p}
 	c.MemoryBytes, c.MemoryLimit = p.memoryBytes(), 2*p.memoryBytes()
 	return c
 }

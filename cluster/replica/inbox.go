@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -43,6 +44,9 @@ func (b *Batch) reset() {
 // Inbox is the bounded queue of input for the next turn of the event loop. It refuses requests
 // until Open is called. It is not safe for concurrent use.
 type Inbox struct {
+	// Knobs lowers internal limits, for the simulator. It is zero in production.
+	Knobs knobs.Set
+
 	batch   Batch
 	backups int // backups that were admitted and have not ended; at most BackupsMax
 	open    int // requests without a response; see Admit for the bound
@@ -141,7 +145,7 @@ func (i *Inbox) Receive(m *raftpb.Message) {
 		return // the node has not started, or has stopped
 	}
 	size := cluster.MessageSize(m)
-	if i.batch.bytes+size > ReceivedBytesMax && i.batch.bytes > 0 {
+	if i.batch.bytes+size > i.Knobs.ReceivedBytes.Or(ReceivedBytesMax) && i.batch.bytes > 0 {
 		i.dropped++
 		return
 	}
@@ -178,7 +182,7 @@ func (i *Inbox) Take(spare Batch, answered int) Batch {
 	i.batch = spare
 	i.open -= answered
 	n := 0
-	for work := 0; n < len(out.Requests) && work < turnWorkMax; n++ {
+	for work := 0; n < len(out.Requests) && work < i.Knobs.TurnWork.Or(turnWorkMax); n++ {
 		work += out.Requests[n].work()
 	}
 	if out.more = n < len(out.Requests); out.more {

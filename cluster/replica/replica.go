@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // StepEventsMax is the most events that one Step of the node processes.
@@ -24,6 +25,7 @@ type Config struct {
 type Replica struct {
 	config Config
 	node   *cluster.Node
+	knobs  knobs.Set // those of the node's state machine
 
 	// These fields belong to the current turn, that is, iteration of the event loop. now and wall
 	// are the monotonic and the wall clock that were passed to Turn.
@@ -52,7 +54,9 @@ type Replica struct {
 }
 
 // New returns a Replica for n, whose Step must not have been called yet.
-func New(c Config, n *cluster.Node) *Replica { return &Replica{config: c, node: n} }
+func New(c Config, n *cluster.Node) *Replica {
+	return &Replica{config: c, node: n, knobs: n.Machine().Options().Knobs.Value()}
+}
 
 // Node returns the node, for inspection between two Steps. Only the replica may call its Step.
 func (r *Replica) Node() *cluster.Node { return r.node }
@@ -125,7 +129,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 // queueEvent queues an event for the node. It makes sure that the events of each Step begin with an
 // EventTick.
 func (r *Replica) queueEvent(e cluster.Event) {
-	if len(r.events)%StepEventsMax == 0 && e.Kind != cluster.EventTick {
+	if len(r.events)%r.knobs.StepEvents.Or(StepEventsMax) == 0 && e.Kind != cluster.EventTick {
 		r.events = append(r.events, cluster.Event{Kind: cluster.EventTick, Now: r.now, Wall: r.wall})
 	}
 	r.events = append(r.events, e)
@@ -171,7 +175,7 @@ func (r *Replica) Next() []cluster.Event {
 	if r.nextEvent == len(r.events) {
 		return nil
 	}
-	return r.events[r.nextEvent:min(r.nextEvent+StepEventsMax, len(r.events))]
+	return r.events[r.nextEvent:min(r.nextEvent+r.knobs.StepEvents.Or(StepEventsMax), len(r.events))]
 }
 
 // Step passes the events from Next to the node, and returns the effects to carry out.

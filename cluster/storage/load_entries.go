@@ -34,8 +34,8 @@ type entrySpans []entrySpan
 func (s *entrySpans) reset() { *s = nil }
 
 // add records n, the location of a frame with new log entries, and forgets the earlier entries that
-// those overwrite.
-func (s *entrySpans) add(n entrySpan) {
+// those overwrite. A span grows up to bytesMax.
+func (s *entrySpans) add(n entrySpan, bytesMax int) {
 	list := *s
 	replaced := false
 	for len(list) > 0 && list[len(list)-1].first >= n.first {
@@ -47,7 +47,7 @@ func (s *entrySpans) add(n entrySpan) {
 			top.last, replaced = n.first-1, true
 		}
 		top.truncated = top.truncated || replaced
-		if !top.truncated && top.seg == n.seg && n.end-top.from <= spanBytesMax {
+		if !top.truncated && top.seg == n.seg && n.end-top.from <= int64(bytesMax) {
 			top.end, top.last = n.end, n.last
 			return
 		}

@@ -99,23 +99,24 @@ func (s *Store) bufferAppend(a *cluster.Append) error {
 		s.mustHaveSnapshot(r.mark)
 	}
 	// The common case is a single frame, of which a crash keeps all or nothing.
-	if r.payloadBytes() <= framePayloadBytesTarget {
+	target := int64(s.options.Knobs.FrameBytes.Or(framePayloadBytesTarget))
+	if r.payloadBytes() <= target {
 		return s.bufferRecord(r)
 	}
-	return s.splitRecord(r)
+	return s.splitRecord(r, target)
 }
 
-// splitRecord buffers r, the contents of a large append, as several frames of about
-// framePayloadBytesTarget. Each frame has the hard state, with its commit index capped at the
+// splitRecord buffers r, the contents of a large append, as several frames of about target
+// bytes. Each frame has the hard state, with its commit index capped at the
 // frame's last entry, so that every prefix of the frames is a valid state for Raft.
-func (s *Store) splitRecord(r record) error {
+func (s *Store) splitRecord(r record, target int64) error {
 	for rest := r.entries; ; {
 		n, size := 0, int64(0)
-		for n < len(rest) && (n == 0 || size+entryBytes(rest[n]) <= framePayloadBytesTarget) {
+		for n < len(rest) && (n == 0 || size+entryBytes(rest[n]) <= target) {
 			size += entryBytes(rest[n])
 			n++
 		}
-		part := record{mark: r.mark, hardState: r.hardState, entries: rest[:n]}
+		part := record{mark: r.mark, hardState: r.hardState, entries: rest[:n], lost: r.lost}
 		if n < len(rest) {
 			part.hardState.Commit = min(part.hardState.Commit, rest[n-1].GetIndex())
 		}
@@ -145,7 +146,7 @@ func (s *Store) bufferRecord(r record) error {
 	}
 	l.applyRecord(r)
 	s.encodeRecord(r)
-	if len(l.buf) >= writeBytesMax {
+	if len(l.buf) >= s.options.Knobs.LogWriteBytes.Or(writeBytesMax) {
 		return s.flush()
 	}
 	return nil

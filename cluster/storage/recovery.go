@@ -192,7 +192,8 @@ func (r *recovery) applyFrame(i int, off int64, h frameHeader, d decodedRecord) 
 	}
 	if d.count != 0 {
 		last := d.first + d.count - 1
-		r.spans.add(entrySpan{seg: i, from: off, end: off + h.bytes(), first: d.first, last: last})
+		span := entrySpan{seg: i, from: off, end: off + h.bytes(), first: d.first, last: last}
+		r.spans.add(span, r.options.Knobs.LogSpanBytes.Or(spanBytesMax))
 		r.chain[i].indexMax = max(r.chain[i].indexMax, last)
 		r.lastHasContent = true
 	}

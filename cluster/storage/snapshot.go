@@ -249,7 +249,7 @@ func (w *SnapshotWriter) Write(chunk []byte) error {
 	if err := w.flush(); err != nil {
 		return err
 	}
-	if w.off-w.synced < snapshotSyncBytes {
+	if w.off-w.synced < int64(w.s.options.Knobs.SnapshotSyncBytes.Or(snapshotSyncBytes)) {
 		return nil
 	}
 	return w.sync(w.file.SyncData)

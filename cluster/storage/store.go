@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // The names of the files and subdirectories in a data directory.
@@ -38,6 +39,8 @@ type Options struct {
 	// them. They serve lagging followers. It counts bytes on disk; default 64 MiB. The disk may
 	// hold more such entries.
 	TailBytes int64
+	// Knobs lowers internal limits, for the simulator. It is zero in production.
+	Knobs knobs.Set
 }
 
 // WithDefaults returns o with zero fields replaced by their defaults.

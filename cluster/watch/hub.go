@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -76,7 +77,7 @@ type Hub struct {
 	queue    []*watcher // watchers that serveQueue must serve individually
 	sends    []Send
 
-	stepChanges int
+	knobs knobs.Set // those of the machine
 }
 
 // ProgressNanos is the interval between two calls of Remind. An idle watcher with Request.Progress
@@ -106,7 +107,7 @@ type Send struct {
 
 // New returns a Hub without watchers.
 func New(o Options) *Hub {
-	return &Hub{options: o.WithDefaults(), watchers: map[uint64]*watcher{}, stepChanges: stepChanges}
+	return &Hub{options: o.WithDefaults(), watchers: map[uint64]*watcher{}}
 }
 
 // Len returns the number of watchers.
@@ -115,7 +116,7 @@ func (h *Hub) Len() int { return len(h.list) }
 // Serve makes the hub read changes from the state machine m. Existing watchers continue at their
 // revisions.
 func (h *Hub) Serve(m *kv.Machine) {
-	h.machine = m
+	h.machine, h.knobs = m, m.Options().Knobs.Value()
 	if len(h.list) == 0 {
 		return // the next Subscribe positions the shared reader
 	}
@@ -269,18 +270,18 @@ func (h *Hub) Step() (sends []Send, more bool) {
 	}
 	more, end := h.readTip()
 	h.serveQueue(end)
-	if h.steps++; h.steps*retainWatchers >= len(h.list) {
+	if h.steps++; h.steps*h.knobs.HubRetainWatchers.Or(retainWatchers) >= len(h.list) {
 		h.updateRetention()
 	}
 	return h.sends, more || len(h.queue) > 0 && !h.machine.Released()
 }
 
-// readTip reads up to h.stepChanges changes with the reader that all synced watchers share (h.tip).
+// readTip reads up to stepChanges changes with the reader that all synced watchers share (h.tip).
 // It sends their batches, except those whose last revision is only partly read. It reports whether
 // more changes may be waiting, and whether the reader has reached the end of the history.
 func (h *Hub) readTip() (more, end bool) {
-	n, last := 0, true
-	for ; n < h.stepChanges && h.tip.Next(); n++ {
+	n, most, last := 0, h.knobs.HubStepChanges.Or(stepChanges), true
+	for ; n < most && h.tip.Next(); n++ {
 		h.readRevision = max(h.readRevision, h.tip.Revision())
 		h.dispatchChange()
 		if last = h.tip.Last(); last {
@@ -309,7 +310,7 @@ func (h *Hub) readTip() (more, end bool) {
 	}
 	clear(h.building[len(waiting):])
 	h.building = waiting
-	return n == h.stepChanges, n < h.stepChanges
+	return n == most, n < most
 }
 
 // dispatchChange adds the shared reader's current change to the batches of the watchers of its key.
@@ -382,8 +383,8 @@ func (h *Hub) markBehind(w *watcher, from uint64) {
 // progress notification. A progress notification waits until the shared reader has reached the end
 // of the history (atEnd).
 func (h *Hub) serveQueue(atEnd bool) {
-	changes := h.stepChanges
-	for n := min(stepWatchers, len(h.queue)); n > 0 && changes > 0; n-- {
+	changes := h.knobs.HubStepChanges.Or(stepChanges)
+	for n := min(h.knobs.HubStepWatchers.Or(stepWatchers), len(h.queue)); n > 0 && changes > 0; n-- {
 		w := h.queue[0]
 		h.queue[0] = nil
 		h.queue = h.queue[1:]

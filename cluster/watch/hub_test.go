@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -38,7 +39,7 @@ type client struct {
 }
 
 func newHubFixture(t require.TestingT, o Options) *hubFixture {
-	m, err := kv.New(kv.Options{Shards: 1})
+	m, err := kv.New(kv.Options{Shards: 1, Knobs: &knobs.Set{}})
 	require.NoError(t, err)
 	w := &hubFixture{t: t, m: m, hub: New(o)}
 	limits := kv.DefaultLimits()
@@ -241,7 +242,8 @@ func TestWatchersAgainstThePlainList(t *testing.T) {
 			BatchBytesMax:    rapid.SampledFrom([]int{1, 350, 1000, 1 << 20}).Draw(t, "batch bytes"),
 			RetainedBytesMax: rapid.SampledFrom([]int{1, 1, 1000, 0}).Draw(t, "retained bytes"),
 		})
-		w.hub.stepChanges = rapid.SampledFrom([]int{1, 3, 1000}).Draw(t, "changes of a step")
+		w.m.Options().Knobs.HubStepChanges = rapid.SampledFrom([]knobs.Knob{1, 3, 0}).Draw(t, "changes of a step")
+		w.hub.Serve(w.m)
 		write := func(t *rapid.T) {
 			for range rapid.IntRange(1, 10).Draw(t, "transactions") {
 				txn := &kv.Txn{}

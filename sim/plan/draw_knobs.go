@@ -1,3 +1,41 @@
 package plan
 
-func (d *generator) drawKnobs() {}
+import (
+	"math/bits"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+)
+
+var allKnobs = knobs.All()
+
+// SharedKnobs returns only those knobs that must be equal on all nodes.
+func (n *Node) SharedKnobs() (shared knobs.Set) {
+	for _, k := range allKnobs {
+		if k.Shared {
+			*k.In(&shared) = *k.In(&n.Knobs)
+		}
+	}
+	return shared
+}
+
+// drawKnobs lowers internal limits in half of the plans: a quarter, half or three quarters of the
+// knobs. The production profile keeps production's values.
+func (d *generator) drawKnobs() {
+	s, n := d.fork("knobs"), &d.p.Node
+	if d.p.Profile == "production" || s.Below(2) == 0 {
+		return
+	}
+	quarters := 1 + s.Below(3)
+	n.KnobsDiffer = s.Below(2) == 0
+	for _, k := range allKnobs {
+		if k.Shared && k.Name != "snapshot_chunk_bytes" {
+			continue // the reference model does not read it yet
+		}
+		// A stream for each knob, so that a new knob leaves the others' values as they are.
+		if s := d.fork(k.Name); s.Below(4) < quarters {
+			// Each order of magnitude is about as likely as the others.
+			most := max(k.Least, k.Most>>s.Below(bits.Len(uint(k.Most/k.Least))))
+			*k.In(&n.Knobs) = knobs.Knob(s.Between(int64(max(k.Least, most/2)), int64(most)))
+		}
+	}
+}

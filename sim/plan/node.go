@@ -1,6 +1,10 @@
 package plan
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+)
 
 // Node holds the options of all nodes. A zero field selects the node's default.
 type Node struct {
@@ -48,6 +52,11 @@ type Node struct {
 	// MemoryBytes is the smallest memory budget for data and MVCC history. Each start of a node
 	// gets one to three times as much. With 0 the nodes report no budget.
 	MemoryBytes int `yaml:"memory_bytes,omitempty"`
+
+	// Knobs lowers internal limits and batch sizes. With KnobsDiffer, every third start of a node
+	// uses only those that must be equal on all nodes.
+	Knobs       knobs.Set `yaml:"knobs,omitempty"`
+	KnobsDiffer bool      `yaml:"knobs_differ,omitempty"`
 }
 
 // validate returns an error for the first option that a node would reject.
@@ -73,6 +82,11 @@ func (n *Node) validate() error {
 		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes} {
 		if v < 0 {
 			return fmt.Errorf("an option of %d; none is below 0", v)
+		}
+	}
+	for _, k := range allKnobs {
+		if v := *k.In(&n.Knobs); v != 0 && v < k.Least {
+			return fmt.Errorf("knobs: %s %d; at least %d, or 0 for production's value", k.Name, v, k.Least)
 		}
 	}
 	return nil
