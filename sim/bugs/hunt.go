@@ -34,6 +34,8 @@ type Catch struct {
 	Found bool   `json:"found"`
 	Seeds uint64 `json:"seeds"` // how many seeds ran, including the failing one
 	Seed  uint64 `json:"seed,omitempty"`
+	// CPU is the CPU time of those runs.
+	CPU time.Duration `json:"cpu"`
 	// Kind is the name of the check that failed, and Message its message.
 	Kind    string `json:"kind,omitempty"`
 	Message string `json:"message,omitempty"`
@@ -53,6 +55,7 @@ func (h *Hunt) run(ctx context.Context, pool *fleet.Pool) (Catch, error) {
 		if err != nil {
 			return c, err
 		}
+		c.CPU += r.CPU
 		if r.Failure == nil && h.Twice {
 			if first == nil {
 				first = &r

@@ -2,22 +2,26 @@ package bugs
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"time"
 
+	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/shrink"
 )
 
 const (
-	// shrinkFor limits the time for shrinking a plan. Most of the reduction happens within seconds.
-	shrinkFor = 30 * time.Second
+	// DefaultShrinkCPU is the default of Trial.ShrinkCPU. Most of the reduction happens early.
+	DefaultShrinkCPU = 3 * time.Second
+	// shrinkSeeds is how many other seeds each reduced plan gets once nothing else helps.
+	shrinkSeeds = 3
 	// livenessMin is ample time for a correct store to become quiescent after a small plan.
 	livenessMin = plan.Duration(time.Minute)
 )
@@ -29,25 +33,9 @@ func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error 
 	if t.Plans == "" || b.Twice || !c.Found {
 		return nil
 	}
-	dir, err := os.MkdirTemp("", "lockstep-shrunk-")
+	p, err := t.shrinkSeed(ctx, v, c.Seed)
 	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	seed := strconv.FormatUint(c.Seed, 10)
-	shrink := exec.CommandContext(ctx, v.Binary, "sim", "shrink", seed, "--profile", t.Profile,
-		"--workers", strconv.Itoa(t.Workers), "--for", shrinkFor.String(), "--out", dir)
-	shrink.Env = append(shrink.Environ(), v.Env...)
-	if out, err := shrink.CombinedOutput(); err != nil {
-		return fmt.Errorf("shrink seed %d: %w\n%s", c.Seed, err, out)
-	}
-	text, err := os.ReadFile(filepath.Join(dir, seed+"-shrunk", "plan.yaml"))
-	if err != nil {
-		return err
-	}
-	p, err := plan.Decode(text)
-	if err != nil {
-		return err
+		return fmt.Errorf("shrink seed %d: %w", c.Seed, err)
 	}
 	// The shrunk plan may leave little time for recovery, because with the bug the run fails before
 	// that. Without the bug, the cluster needs the time to become quiescent.
@@ -55,10 +43,40 @@ func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error 
 	if err := t.checkPlan(ctx, v, p); err != nil {
 		return fmt.Errorf("seed %d: %w", c.Seed, err)
 	}
-	if text, err = b.regressionFile(p, c); err != nil {
+	text, err := b.regressionFile(p, c)
+	if err != nil {
 		return err
 	}
 	return os.WriteFile(filepath.Join(t.Plans, b.Name+".yaml"), text, 0o644)
+}
+
+// shrinkSeed returns the smallest plan that it finds within t.ShrinkCPU and that fails like the
+// seed. The limit is on CPU time, so a busy machine gets equally small plans.
+func (t *Trial) shrinkSeed(ctx context.Context, v Victim, seed uint64) (*plan.Plan, error) {
+	p, err := plan.Draw(seed, t.Profile)
+	if err != nil {
+		return nil, err
+	}
+	h := Hunt{Binary: v.Binary, Env: v.Env}
+	pool := fleet.NewPool(t.Workers, h.worker, runTimeMax)
+	defer pool.Close()
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	left := cmp.Or(t.ShrinkCPU, DefaultShrinkCPU)
+	stream := func(ctx context.Context, tasks iter.Seq[fleet.Task]) iter.Seq2[fleet.Report, error] {
+		return func(yield func(fleet.Report, error) bool) {
+			for r, err := range pool.Stream(ctx, tasks) {
+				if left -= r.CPU; left <= 0 {
+					stop()
+				}
+				if !yield(r, err) {
+					return
+				}
+			}
+		}
+	}
+	r, err := shrink.Shrink(limited, p, stream, shrink.Options{Seeds: shrinkSeeds})
+	return r.Plan, cmp.Or(ctx.Err(), err)
 }
 
 // checkPlan returns an error unless the plan fails with the bug and passes without it.
@@ -123,7 +141,7 @@ func (t *Trial) Renew(ctx context.Context, b Bug, starts int) (missing, err erro
 	for i := range starts {
 		h := Hunt{
 			Binary: v.Binary, Env: v.Env, Workers: t.Workers, Profile: t.Profile, SeedsMax: t.SeedsMax,
-			From: 1 + uint64(i)*startSpacing, Twice: b.Twice,
+			From: t.firstSeed(i), Twice: b.Twice,
 		}
 		c, err := h.Run(ctx)
 		if err != nil {

@@ -6,18 +6,20 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"time"
 
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 
-// Trial measures how many seeds the simulator needs to find a bug.
+// Trial measures how much CPU time and how many seeds the simulator needs to find a bug.
 type Trial struct {
 	Workers  int    // the number of processes
 	Profile  string // from plan.Profiles
 	SeedsMax uint64 // the limit for one search
 	Starts   int    // the number of searches, each with its own range of seeds; at least 1
-	// Median stops the searches as soon as the median number of seeds to find the bug is known,
-	// which takes a fraction of the time.
+	From     uint64 // the first seed of the first search; 0 means 1
+	// Median stops the searches as soon as the median CPU time to find the bug is known, which
+	// takes a fraction of the time.
 	Median bool
 	// Classes repeats the search once for each class of faults, with that class removed, to learn
 	// which faults the bug needs.
@@ -27,6 +29,8 @@ type Trial struct {
 	// Plans is the directory that receives a shrunk plan for each bug. If it is empty, no plans are
 	// written.
 	Plans string
+	// ShrinkCPU limits the CPU time for shrinking one plan; 0 means DefaultShrinkCPU.
+	ShrinkCPU time.Duration
 }
 
 // startSpacing is the distance between the first seeds of two searches for a bug. No search runs
@@ -39,8 +43,8 @@ type Row struct {
 	Title   string  `json:"title"`
 	Seldom  bool    `json:"seldom,omitempty"`
 	Catches []Catch `json:"catches"` // one for each search
-	// Median is set if the searches for the bug were stopped early, so that only their median
-	// number of seeds is meaningful.
+	// Median is set if the searches for the bug were stopped early, so that only the search with
+	// the median CPU time is meaningful.
 	Median bool `json:"median,omitempty"`
 	// Survives lists the classes of faults that the bug needs: without such a class it was not
 	// found, even in several times the seeds that it normally takes. The field Untold is set if
@@ -69,7 +73,8 @@ func (r *Row) Found() bool {
 }
 
 // Seeds returns the minimum, median and maximum number of seeds of the searches. An unsuccessful
-// search counts with the seeds that it ran.
+// search counts with the seeds that it ran. With Median, the median is the number of seeds of the
+// search that has the median CPU time.
 func (r *Row) Seeds() (least, median, most uint64) {
 	all := make([]uint64, 0, len(r.Catches))
 	for _, c := range r.Catches {
@@ -79,7 +84,24 @@ func (r *Row) Seeds() (least, median, most uint64) {
 		return 0, 0, 0
 	}
 	slices.Sort(all)
-	return all[0], all[len(all)/2], all[len(all)-1]
+	if median = all[len(all)/2]; r.Median {
+		median = r.medianCatch().Seeds
+	}
+	return all[0], median, all[len(all)-1]
+}
+
+// CPU returns the median CPU time of the searches. An unsuccessful search counts with the time that
+// it used.
+func (r *Row) CPU() time.Duration { return r.medianCatch().CPU }
+
+// medianCatch returns the search with the median CPU time, or the zero value if there is none.
+func (r *Row) medianCatch() Catch {
+	if len(r.Catches) == 0 {
+		return Catch{}
+	}
+	return slices.SortedFunc(slices.Values(r.Catches), func(a, b Catch) int {
+		return cmp.Or(cmp.Compare(a.CPU, b.CPU), cmp.Compare(a.Seeds, b.Seeds))
+	})[len(r.Catches)/2]
 }
 
 // Kinds returns the checks that found the bug, the most frequent first.
@@ -152,10 +174,10 @@ func (t *Trial) search(ctx context.Context, h Hunt) (catches []Catch, err error)
 		return h.run(ctx, pool)
 	}
 	if t.Median {
-		return t.searchRoundRobin(hunt)
+		return t.searchMedian(hunt)
 	}
-	for i := range uint64(t.Starts) {
-		c, err := hunt(1+i*startSpacing, t.SeedsMax)
+	for i := range t.Starts {
+		c, err := hunt(t.firstSeed(i), t.SeedsMax)
 		if err != nil {
 			return nil, err
 		}
@@ -164,26 +186,41 @@ func (t *Trial) search(ctx context.Context, h Hunt) (catches []Catch, err error)
 	return catches, nil
 }
 
-// searchRoundRobin advances the searches for a bug in turn, by one seed per worker, until more than
-// half have found the bug. No search then runs many more seeds than the median. The function hunt
-// runs the given range of seeds.
-func (t *Trial) searchRoundRobin(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, error) {
-	row := Row{Median: true, Catches: make([]Catch, t.Starts)}
-	for done := uint64(0); done < t.SeedsMax && !row.Found(); done += uint64(t.Workers) {
-		for i := range row.Catches {
-			if row.Catches[i].Found {
-				continue
+// searchMedian runs the searches for a bug until their median CPU time is known. It always advances
+// the search that has used the least CPU time, so none uses much more than the median. The function
+// hunt runs the given range of seeds.
+func (t *Trial) searchMedian(hunt func(from, seeds uint64) (Catch, error)) ([]Catch, error) {
+	catches := make([]Catch, t.Starts)
+	for {
+		next := -1
+		for i, c := range catches {
+			if !c.Found && c.Seeds < t.SeedsMax && (next < 0 || c.CPU < catches[next].CPU) {
+				next = i
 			}
-			c, err := hunt(1+uint64(i)*startSpacing+done, min(uint64(t.Workers), t.SeedsMax-done))
-			if err != nil {
-				return nil, err
-			}
-			c.Seeds += done
-			row.Catches[i] = c
 		}
+		if next < 0 {
+			return catches, nil
+		}
+		before, faster := catches[next], 0
+		for _, c := range catches {
+			if c.Found && c.CPU <= before.CPU {
+				faster++
+			}
+		}
+		if 2*faster > len(catches) {
+			return catches, nil
+		}
+		c, err := hunt(t.firstSeed(next)+before.Seeds, min(uint64(t.Workers), t.SeedsMax-before.Seeds))
+		if err != nil {
+			return nil, err
+		}
+		c.Seeds, c.CPU = c.Seeds+before.Seeds, c.CPU+before.CPU
+		catches[next] = c
 	}
-	return row.Catches, nil
 }
+
+// firstSeed returns the first seed of search i, counted from 0.
+func (t *Trial) firstSeed(i int) uint64 { return max(1, t.From) + uint64(i)*startSpacing }
 
 // A bug counts as hidden without a class of faults if it is not found in hiddenFactor times its
 // median number of seeds, or in hiddenSeedsMin seeds if that is more.
@@ -199,7 +236,7 @@ const (
 // class removed from the plans, and records the results in row.
 func (t *Trial) searchWithoutClasses(ctx context.Context, h Hunt, row *Row) error {
 	_, median, _ := row.Seeds()
-	h.From = 1
+	h.From = t.firstSeed(0)
 	h.SeedsMax = min(max(hiddenFactor*median, hiddenSeedsMin), t.SeedsMax)
 	for _, class := range Classes() {
 		h.Without = class

@@ -3,6 +3,7 @@ package fleet
 import (
 	"fmt"
 	"strings"
+	"time"
 )
 
 // The kinds of failures that are detected from outside a run. Package sim defines the others.
@@ -52,6 +53,9 @@ type Report struct {
 	Probes     map[string]int `json:"probes,omitempty"`
 	// Nanoseconds is the real time that the run took.
 	Nanoseconds int64 `json:"nanoseconds"`
+	// CPU is the user and system time that a worker spent on the run. It is 0 if the run had no
+	// worker, or if the worker died.
+	CPU time.Duration `json:"cpu,omitempty"`
 	// Hits lists the injected faults in order of time, if the Task asks for them.
 	Hits []Hit `json:"hits,omitempty"`
 	// Twice is set if the function Run ran the seed a second time to check determinism.

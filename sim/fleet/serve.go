@@ -84,7 +84,9 @@ func readTasks(in io.Reader, tasks chan<- Task, failed <-chan error) error {
 
 func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
 	for task := range tasks {
+		before := cpuTime()
 		r, err := runner(task)
+		r.CPU = cpuTime() - before
 		a := answer{Report: r}
 		if err != nil {
 			a.Error = err.Error()
@@ -94,6 +96,13 @@ func answerAll(tasks <-chan Task, w *json.Encoder, runner Runner) error {
 		}
 	}
 	return nil
+}
+
+// cpuTime returns the user and system time of this process.
+func cpuTime() time.Duration {
+	var u syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // fails only for invalid arguments
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
 // heapCheckEvery is how often a worker compares its heap with heapBytesMax. The heap cannot grow

@@ -84,17 +84,18 @@ func renewPlans(ctx context.Context, o *options, selected []bugs.Bug, named bool
 		selected = left
 	}
 	missing := 0
-	for _, b := range selected {
-		missed, err := t.Renew(ctx, b, renewStarts)
-		if err != nil {
-			return err
-		}
+	renew := func(t *bugs.Trial, ctx context.Context, b bugs.Bug) (missed, err error) {
+		return t.Renew(ctx, b, renewStarts)
+	}
+	if err := forEachBug(ctx, t, selected, renew, func(i int, missed error) {
 		if missed != nil {
 			missing++
-			fmt.Printf("no new plan for %s: %v\n", b.Name, missed)
-			continue
+			fmt.Printf("no new plan for %s: %v\n", selected[i].Name, missed)
+			return
 		}
-		fmt.Printf("a new plan in %s/%s.yaml\n", t.Plans, b.Name)
+		fmt.Printf("a new plan in %s/%s.yaml\n", t.Plans, selected[i].Name)
+	}); err != nil {
+		return err
 	}
 	if missing > 0 {
 		return fmt.Errorf("%d bugs have no new plan", missing)

@@ -2,8 +2,8 @@
 // module's root: `make sim-bugs`, or `go run ./sim/bugs/kill`.
 //
 // By default it runs each bug's regression plan, and exits with code 1 if a plan does not show its
-// bug. With -count, or any flag that implies it, it counts the seeds until the simulator finds each
-// bug, and exits with code 1 if one is not found.
+// bug. With -count, or any flag that implies it, it measures the CPU time and the seeds until the
+// simulator finds each bug, and exits with code 1 if one is not found.
 //
 // Arguments restrict it to the bugs with those names.
 package main
@@ -39,6 +39,8 @@ type options struct {
 	file         string
 	markdown     bool
 	bands        bool
+	readme       string
+	baseline     bugs.Baseline
 	trial        bugs.Trial
 }
 
@@ -52,26 +54,41 @@ func parseFlags() (options, error) {
 	flag.IntVar(&t.Workers, "workers", 2, "processes that run seeds")
 	flag.StringVar(&t.Profile, "profile", plan.Profiles[0], "what plans are drawn from")
 	flag.Uint64Var(&t.SeedsMax, "seeds-max", 2000, "give a hunt up after this many seeds")
-	flag.BoolVar(&o.count, "count", false, "count the seeds until each bug is found; so do the flags below")
+	flag.Uint64Var(&t.From, "from", 1, "the first seed of a bug's first hunt; each further hunt starts a million later")
+	flag.DurationVar(&t.ShrinkCPU, "shrink-cpu", bugs.DefaultShrinkCPU, "the most CPU time for shrinking one plan")
+	flag.BoolVar(&o.count, "count", false,
+		"measure the CPU time and the seeds until each bug is found; so do the flags below")
 	flag.IntVar(&t.Starts, "starts", 3, "hunts for each bug, each from seeds of its own")
 	flag.BoolVar(&t.Median, "median", false,
-		"end each hunt as soon as it can't change the median of all hunts for that bug")
+		"end each hunt as soon as it can't change the median CPU time of all hunts for that bug")
 	flag.BoolVar(&t.Classes, "classes", true, "look also without each class of faults")
 	flag.StringVar(&t.Plans, "plans", "", "write the smallest plan that shows each bug to this directory")
 	flag.StringVar(&o.file, "json", "", "write the result to a file, as JSON")
 	flag.BoolVar(&o.markdown, "markdown", false, "print a table in Markdown")
 	flag.BoolVar(&o.bands, "bands", false, "print a short table in Markdown: which bugs take how many seeds")
+	flag.StringVar(&o.readme, "readme", "", "write the method and the figures to this Markdown file")
+	flag.Func("baseline", "with -readme, compare the total with this file of an earlier -json",
+		func(name string) (err error) {
+			o.baseline, err = readBaseline(name)
+			return err
+		})
 	flag.Parse()
 	flag.Visit(func(f *flag.Flag) {
 		switch f.Name {
-		case "starts", "median", "classes", "plans", "json", "markdown", "bands":
+		case "starts", "median", "classes", "plans", "json", "markdown", "bands", "readme", "baseline":
 			o.count = true
-		case "seeds-max", "profile":
+		case "seeds-max", "profile", "from":
 			o.count = o.count || !o.renew
 		}
 	})
 	if t.Workers < 1 || t.Starts < 1 || t.SeedsMax < 1 {
 		return o, errors.New("-workers, -starts and -seeds-max are at least 1")
+	}
+	if t.ShrinkCPU <= 0 {
+		return o, errors.New("-shrink-cpu is a time above 0, such as 3s")
+	}
+	if o.baseline.Name != "" && o.readme == "" {
+		return o, errors.New("-baseline has no effect without -readme")
 	}
 	if o.count && o.renew {
 		return o, errors.New("-renew does not count: leave the flags away that belong to -count")
@@ -98,6 +115,10 @@ func run(ctx context.Context) error {
 	defer os.RemoveAll(dir)
 	fmt.Fprintf(os.Stderr, "building a binary with %d bugs\n", len(selected))
 	if o.trial.Woven, err = bugs.BuildMutants(ctx, selected, dir); err != nil {
+		return err
+	}
+	// With further CPUs, a worker's garbage collector would use time that depends on the machine.
+	if err := os.Setenv("GOMAXPROCS", "1"); err != nil {
 		return err
 	}
 	switch {

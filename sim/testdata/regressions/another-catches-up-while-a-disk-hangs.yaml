@@ -34,6 +34,7 @@ clients:
   deadline: 5s
   padding: 50
 faults:
+  - {at: 0s, for: 49.272s, do: cancel, ppm: 125000}
   - {at: 45.57185s, for: 4.2s, do: disk-hang, node: leader}
 operations:
   - {at: 33.691205s, client: 15, do: delete, key: k4, number: 185}

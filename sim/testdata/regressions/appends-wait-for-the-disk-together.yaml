@@ -28,6 +28,7 @@ clients:
   attempt: 2s
   deadline: 5s
 faults:
+  - {at: 0s, for: 21.718s, do: cancel, ppm: 125000}
   - {at: 4s, for: 33ms, do: one-way, node: "2"}
   - {at: 4.1s, for: 268ms, do: pause, node: "4"}
   - {at: 8.88s, for: 36ms, do: stop, node: "2"}

@@ -39,6 +39,8 @@ clients:
   forward: true
   watchers: 8
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
   - {at: 2.300354s, when: logs-change, after: 8.985ms, for: 1.050399s, do: crash, node: other}
   - {at: 2.567508s, when: votes, after: 87.667ms, for: 433.168ms, do: one-way, node: leader}
   - {at: 7.256686s, for: 74.677ms, do: wipe, node: "3"}

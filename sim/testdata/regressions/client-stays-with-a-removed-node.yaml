@@ -28,7 +28,8 @@ clients:
   attempt: 2s
   deadline: 5s
   watchers: 3
-faults: []
+faults:
+  - {at: 0s, for: 1.872s, do: cancel, ppm: 125000}
 operations:
   - {at: 1s, client: 1, do: remove, node: 2, number: 1}
   - {at: 1s, client: 1, do: add, node: 3, number: 2}

@@ -42,6 +42,7 @@ clients:
   controllers: 1
   etcd_watchers: 3
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
   - {at: 3.179426s, for: 5.962107s, do: crash-at, node: leader, op: syncdir, nth: 1}
   - {at: 3.969147s, for: 935.011ms, do: pause, node: leader}
   - {at: 5.763171s, for: 1.848732s, do: disk-slow, node: "3", latency: 175.239ms}

@@ -1,5 +1,5 @@
 # Once showed: a check took a node for stuck that applied one entry over many steps.
-# Shrunk from /tmp/p/s3/2089868920/plan.yaml (etcd): fails with applied: n1 has applied 35, and nothing keeps it from applying up to 36
+# Shrunk from seed 2089868920 (etcd): fails with applied: n1 has applied 35, and nothing keeps it from applying up to 36
 # A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
 version: 1
 seed: 2089868920
@@ -36,6 +36,7 @@ clients:
   controllers: 4
   etcd_watchers: 1
 faults:
+  - {at: 0s, for: 19.718s, do: cancel, ppm: 125000}
   - {at: 4.686253s, for: 3.748ms, do: crash, node: "1"}
   - {at: 6.747056s, for: 289ms, do: disk-hang, node: "1"}
   - {at: 16.537968s, for: 2.13s, do: disk-slow, node: "1", latency: 305.739ms}

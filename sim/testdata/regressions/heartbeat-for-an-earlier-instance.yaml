@@ -33,6 +33,7 @@ clients:
   attempt: 500ms
   deadline: 5s
 faults:
+  - {at: 0s, for: 25.1s, do: cancel, ppm: 125000}
   - {at: 1.9s, do: rot, node: "4", part: identity}
   - {at: 16.5s, for: 6.429372s, do: ring}
   - {at: 20.6s, do: clock-jump, node: "1", latency: 14.205ms}

@@ -40,6 +40,8 @@ clients:
   padding_every: 2
   forward: true
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
   - {at: 0s, for: 60s, do: drift, node: "1", ppm: 20000}
   - {at: 0s, for: 60s, do: drift, node: "2", ppm: 60000}
   - {at: 0s, for: 60s, do: drift, node: "3", ppm: 20000}

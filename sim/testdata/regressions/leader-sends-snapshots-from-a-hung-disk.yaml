@@ -29,6 +29,7 @@ clients:
   attempt: 2s
   deadline: 10s
 faults:
+  - {at: 0s, for: 56.061s, do: cancel, ppm: 125000}
   - {at: 908.254ms, for: 9.272s, do: rot, node: leader, part: snapshot}
   - {at: 1.58s, for: 554.992ms, do: clog, node: "1"}
   - {at: 9.32s, for: 3.990014s, do: partition, groups: [[1, 3, 4, 5], [2]]}

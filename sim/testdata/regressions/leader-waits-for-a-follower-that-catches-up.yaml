@@ -30,6 +30,7 @@ clients:
   attempt: 500ms
   deadline: 10s
 faults:
+  - {at: 0s, for: 16.001s, do: cancel, ppm: 125000}
   - {at: 8.7s, for: 843ms, do: one-way, node: "2"}
 operations:
   - {at: 0s, client: 2, do: get, key: k1, target: deposed, number: 1}

@@ -38,6 +38,7 @@ clients:
   controllers: 1
   etcd_watchers: 1
 faults:
+  - {at: 0s, for: 52.01s, do: cancel, ppm: 125000}
   - {at: 0s, for: 60s, do: drift, node: "1", ppm: 60000}
   - {at: 0s, for: 60s, do: drift, node: "2", ppm: 60000}
   - {at: 0s, for: 60s, do: drift, node: "3", ppm: 60000}

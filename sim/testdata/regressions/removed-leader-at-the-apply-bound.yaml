@@ -43,6 +43,8 @@ clients:
   forward: true
   holders: 5
 faults:
+  - {at: 0s, for: 11.763s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 11.763s, do: break-forward, ppm: 62500}
   - {at: 9.6091s, when: logs-change, after: 29.003ms, for: 476.126ms, do: crash, node: itself}
 operations:
   - {at: 3.162196s, client: 1, do: add, node: 5, number: 401}

@@ -10,6 +10,7 @@ network: {latency_min: 50us, latency_max: 1ms}
 disk: {sync_min: 100us, sync_max: 20ms}
 clients: {count: 4, pipeline: 4, sessions: false, attempt: 2s, deadline: 10s}
 faults:
+  - {at: 0s, for: 4s, do: cancel, ppm: 125000}
   - {at: 3s, when: applies-change, for: 1s, do: crash, node: leader}
 operations:
   - {at: 3001ms, client: 1, do: put, key: k1, number: 1}

@@ -1,5 +1,5 @@
 # Once showed: the simulator's reader of disks misplaced entries that replace those of a segment that is gone.
-# Shrunk from /tmp/p/s1/2836992223/plan.yaml (standard): fails with durability: n1 has applied entry 208, which is not on its disk
+# Shrunk from seed 2836992223 (standard): fails with durability: n1 has applied entry 208, which is not on its disk
 # A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
 version: 1
 seed: 2836992223
@@ -42,6 +42,8 @@ clients:
   padding_every: 2
   forward: true
 faults:
+  - {at: 0s, for: 33.974s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 33.974s, do: break-forward, ppm: 62500}
   - {at: 3.926511s, for: 709.811ms, do: isolate, node: leader}
   - {at: 3.997243s, when: stands, after: 1.988ms, for: 148.21ms, do: client-dies, client: 5}
   - {at: 4.528649s, for: 2.806291s, do: crash, node: "3"}

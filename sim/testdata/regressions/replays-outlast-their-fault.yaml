@@ -1,5 +1,5 @@
 # Once showed: a check took nodes for undisturbed while replayed messages of a former leader still arrived.
-# Shrunk from /tmp/p/s3/2089869175/plan.yaml (etcd): fails with service: no node has taken a write for 5.1 s, though 2 nodes are a quorum and nothing disturbs them
+# Shrunk from seed 2089869175 (etcd): fails with service: no node has taken a write for 5.1 s, though 2 nodes are a quorum and nothing disturbs them
 # A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
 version: 1
 seed: 2089869175
@@ -38,6 +38,7 @@ clients:
   controllers: 2
   etcd_watchers: 1
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
   - {at: 3.141538s, for: 2.012411s, do: freeze, node: leader}
   - {at: 3.756085s, when: leads, for: 2.471537s, do: replay, ppm: 200000}
   - {at: 6.822086s, for: 1.058044s, do: isolate, node: leader}

@@ -1,5 +1,5 @@
 # Once showed: a second transfer reported a damaged snapshot after it was replaced, and the leader gave up the new one for 200 ticks.
-# Shrunk from /tmp/p/s1/2836992099/plan.yaml (standard): fails with service: n4 has applied 0, and 8 was committed 4.0 s ago, since when nothing disturbs it
+# Shrunk from seed 2836992099 (standard): fails with service: n4 has applied 0, and 8 was committed 4.0 s ago, since when nothing disturbs it
 # A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
 version: 1
 seed: 2836992099

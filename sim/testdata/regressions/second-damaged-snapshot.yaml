@@ -37,6 +37,7 @@ clients:
   controllers: 2
   etcd_watchers: 1
 faults:
+  - {at: 0s, for: 39.101s, do: cancel, ppm: 125000}
   - {at: 2.36745s, for: 6.32221s, do: disk-error, node: leader, op: syncdir, nth: 1}
   - {at: 6.361788s, for: 5.803482s, do: crash-at, node: leader, op: create, nth: 1}
   - {at: 12.476989s, for: 23.148ms, do: clock-jump, node: any, latency: 64.811ms}

@@ -1,5 +1,5 @@
 # Once showed: a check took a snapshot for leaked whose mark waits for a disk that hangs permanently.
-# Shrunk from /tmp/p/s2/2647585942/plan.yaml (etcd): fails with bounds: n3 still holds 1 received snapshots at the end; only 2 can be held, and then it takes no other
+# Shrunk from seed 2647585942 (etcd): fails with bounds: n3 still holds 1 received snapshots at the end; only 2 can be held, and then it takes no other
 # A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
 version: 1
 seed: 2647585942
@@ -42,6 +42,8 @@ clients:
   controllers: 4
   etcd_watchers: 3
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
   - {at: 688.28ms, for: 1.900905s, do: disk-hang, node: leader}
   - {at: 1.044339s, for: 96.438ms, do: crash, node: "6"}
   - {at: 1.643638s, when: takes-snapshot, after: 3.736ms, for: 1.799131s, do: deaf, node: itself}

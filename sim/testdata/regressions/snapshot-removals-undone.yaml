@@ -40,6 +40,8 @@ clients:
   controllers: 2
   etcd_watchers: 3
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
   - {at: 4.302552s, when: compacts, after: 60.946ms, for: 1.751812s, do: isolate, node: other}
   - {at: 5.145467s, when: compacts, after: 8.84ms, for: 239.23ms, do: crash, node: other}
   - {at: 5.566381s, when: saves-snapshot, after: 95.065ms, for: 622.495ms, do: pause, node: leader}

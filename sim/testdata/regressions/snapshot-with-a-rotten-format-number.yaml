@@ -35,6 +35,8 @@ clients:
   deadline: 5s
   forward: true
 faults:
+  - {at: 0s, for: 46.837s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 46.837s, do: break-forward, ppm: 62500}
   - {at: 0s, for: 45s, do: drift, node: "1", ppm: 60000}
   - {at: 0s, for: 45s, do: drift, node: "2", ppm: 60000}
   - {at: 0s, for: 45s, do: drift, node: "3", ppm: 60000}

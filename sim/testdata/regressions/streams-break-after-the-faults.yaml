@@ -1,5 +1,5 @@
 # Once showed: watchers' streams kept breaking after the faults had ended, so that the run never came to rest.
-# Shrunk from /tmp/p/s2/2647586069/plan.yaml (etcd): fails with liveness: watcher 1 lacks changes from revision 157 on, 33.8 s after all faults ended
+# Shrunk from seed 2647586069 (etcd): fails with liveness: watcher 1 lacks changes from revision 157 on, 33.8 s after all faults ended
 # A simulated run. Start it with `lockstep sim --plan FILE`; edit it at will.
 version: 1
 seed: 2647586069
@@ -43,6 +43,8 @@ clients:
   controllers: 1
   etcd_watchers: 3
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
   - {at: 2.042526s, for: 778.956ms, do: one-way, node: leader}
   - {at: 2.8482s, for: 818.009ms, do: pause, node: leader}
   - {at: 4.59043s, for: 1.515948s, do: disk-slow, node: "1", latency: 14.158ms}

@@ -43,6 +43,8 @@ clients:
   controllers: 1
   etcd_watchers: 1
 faults:
+  - {at: 0s, for: 60s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 60s, do: break-forward, ppm: 62500}
   - {at: 5.093597s, when: commits-change, after: 447.574ms, for: 517.804ms, do: crash, node: leader}
   - {at: 5.276657s, when: logs-change, after: 62.535ms, for: 991.793ms, do: busy, node: itself}
   - {at: 13.720151s, when: logs-change, after: 4.125ms, for: 439.755ms, do: one-way, node: itself}

@@ -37,6 +37,8 @@ clients:
   padding: 1000
   forward: true
 faults:
+  - {at: 0s, for: 47.874s, do: cancel, ppm: 125000}
+  - {at: 0s, for: 47.874s, do: break-forward, ppm: 62500}
   - {at: 7.960142s, for: 5.202351s, do: replay, ppm: 200000}
   - {at: 22.210431s, for: 2.59441s, do: pause, node: any}
   - {at: 23.51209s, for: 310.44ms, do: pause, node: "2"}
