@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
@@ -54,26 +53,6 @@ func (f *coordinator) stopWorkers(d *workerPair) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
 	f.summary.CPU += d.main.cpu + d.other.cpu
-}
-
-// locateDivergence repeats a nondeterministic seed with a trace, and adds the first differing line
-// to the failure. The first trace is in the run's directory, and the second goes into its
-// subdirectory AgainName.
-func (f *coordinator) locateDivergence(d *workerPair, task Task, failure *Failure) error {
-	again := task
-	again.Keep = filepath.Join(task.Keep, AgainName)
-	for range divergenceTries {
-		if _, err := d.main.run(f.ctx, again); err != nil {
-			return err
-		}
-		line, at, err := diffTraceFiles(filepath.Join(task.Keep, TraceName), filepath.Join(again.Keep, TraceName))
-		if err != nil || line != "" {
-			failure.Message, failure.At = failure.Message+"; "+line, at
-			return err
-		}
-	}
-	failure.Message += "; repeated, their traces are alike"
-	return nil
 }
 
 // diffTraceFiles describes the first line in which two traces differ, and returns its simulated

@@ -4,7 +4,7 @@
 // Start with Run. It starts workers, which are processes of the same binary that call Serve, gives
 // them one seed after another, and sums up their reports. A Pool runs arbitrary tasks on workers.
 // RunSeed runs one seed in the current process, and a Recording also saves its plan, trace, history
-// and reports.
+// and reports. A Simulator does the same with a run function of the caller's.
 //
 // Each worker is a process, because a simulation replaces its process's source of randomness, and
 // because the code under test may crash, loop forever or exhaust memory. The death of a worker
@@ -52,6 +52,8 @@ type Job struct {
 	For     time.Duration
 	Profile string // a name from plan.Profiles
 	Workers int    // the number of processes, at least 1
+	// FailFast stops the job from starting seeds after the first failure. Seeds in progress finish.
+	FailFast bool
 	// Dir receives a directory for each failure or, if there is none, one for the last seed. If Dir
 	// is empty, nothing is saved.
 	Dir string
@@ -161,14 +163,15 @@ func (f *coordinator) abort(err error) {
 	f.stop()
 }
 
-// nextSeed returns the next seed to run; ok is false once the job is cancelled or has reached its
-// limit on seeds or time. Seeds start in order and every started seed is awaited, so the range that
-// was run has no gaps.
+// nextSeed returns the next seed to run; ok is false once the job is cancelled, has reached its
+// limit on seeds or time, or must fail fast. Seeds start in order and every started seed is
+// awaited, so the range that was run has no gaps.
 func (f *coordinator) nextSeed() (seed uint64, ok bool) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
 	late := !f.deadline.IsZero() && !time.Now().Before(f.deadline) && f.seedsStarted > 0
-	if late || f.ctx.Err() != nil || f.job.Seeds > 0 && f.seedsStarted == f.job.Seeds {
+	failed := f.job.FailFast && f.summary.Counts.Failures > 0
+	if late || failed || f.ctx.Err() != nil || f.job.Seeds > 0 && f.seedsStarted == f.job.Seeds {
 		return 0, false
 	}
 	f.seedsStarted++
@@ -288,7 +291,7 @@ func (f *coordinator) saveRun(d *workerPair, first Report, dir string) (Failure,
 		}
 	}
 	if err == nil && failure.Kind == Determinism {
-		err = f.locateDivergence(d, task, &failure)
+		err = locateDivergence(func(t Task) (Report, error) { return d.main.run(f.ctx, t) }, task, &failure)
 	}
 	failure.Detail = ""
 	return failure, err

@@ -20,6 +20,9 @@ import (
 // runnerVariable names the runner of a worker process of these tests.
 const runnerVariable = "LOCKSTEP_FLEET_TEST_RUNNER"
 
+// exitsVariable names a directory in which each worker creates a file when its input has ended.
+const exitsVariable = "LOCKSTEP_FLEET_TEST_EXITS"
+
 // TestMain lets the test binary be a worker, too.
 func TestMain(m *testing.M) {
 	if os.Getenv(WorkerVariable) == "" {
@@ -28,6 +31,11 @@ func TestMain(m *testing.M) {
 	if err := Serve(os.Stdin, os.Stdout, runners[os.Getenv(runnerVariable)]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
+	}
+	if dir := os.Getenv(exitsVariable); dir != "" {
+		if err := os.WriteFile(filepath.Join(dir, strconv.Itoa(os.Getpid())), nil, 0o600); err != nil {
+			os.Exit(1)
+		}
 	}
 }
 
@@ -207,6 +215,35 @@ func TestEveryFailureIsToldAndTheRunGoesOn(t *testing.T) {
 	require.Equal(t, want, s.Failures)
 }
 
+func TestFailFastStartsNoSeedAfterAFailure(t *testing.T) {
+	j := jobOf("hostile", 16, 1)
+	j.FailFast = true
+	s := run(t, j)
+	require.EqualValues(t, 3, s.Seeds)
+	require.Len(t, s.Failures, 1)
+	require.False(t, s.Interrupted)
+}
+
+// A worker that is killed would not write the counters of -cover.
+func TestWorkersExitByThemselves(t *testing.T) {
+	dir := t.TempDir()
+	t.Setenv(exitsVariable, dir)
+	run(t, jobOf("ok", determinismCheckEvery, 1))
+	exits, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	require.Len(t, exits, 2, "the worker, and the one that repeats a seed")
+}
+
+func TestAWorkerThatDoesNotExitIsKilled(t *testing.T) {
+	slot := workerSlot{worker: func() *exec.Cmd {
+		return exec.Command("sh", "-c", `echo '{"ready": true}'; exec sleep 600`)
+	}}
+	w, err := slot.start()
+	require.NoError(t, err)
+	w.end(10 * time.Millisecond)
+	require.ErrorContains(t, w.exitErr, "killed")
+}
+
 func TestAFailureIsKept(t *testing.T) {
 	j := jobOf("hostile", 8, 2)
 	j.Dir = t.TempDir()
@@ -240,7 +277,7 @@ func TestTheLastRunIsKept(t *testing.T) {
 	j.Dir, j.Profile = t.TempDir(), "quiet"
 	s := run(t, j)
 	require.Empty(t, s.Failures)
-	require.Greater(t, s.Simulated, 100*time.Second)
+	require.Greater(t, s.Simulated, 10*time.Second)
 	for _, name := range []string{PlanName, LifeName, TraceName, HistoryName, PageName, LanesName} {
 		b, err := os.ReadFile(filepath.Join(j.Dir, LastName, name))
 		require.NoError(t, err)

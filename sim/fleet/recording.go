@@ -63,6 +63,8 @@ type Recording struct {
 	Version string
 	// Note is a comment for the first line of the plan, if File is empty.
 	Note string
+	// Simulator runs the plan; nil means sim.Run.
+	Simulator Simulator
 }
 
 // Run runs the plan in this process. The plan is written before the run starts and the trace as it
@@ -77,7 +79,7 @@ func (r *Recording) Run() (Report, error) {
 		}
 	}
 	if r.Dir == "" {
-		result, _ := simulate(r.Plan, o)
+		result, _ := r.Simulator.simulate(r.Plan, o)
 		result.Stopped = stopped
 		return result, nil
 	}
@@ -95,7 +97,7 @@ func (r *Recording) Run() (Report, error) {
 	}
 	var events timeline.Collector
 	o.Events = events.Add
-	result, h := simulate(r.Plan, o)
+	result, h := r.Simulator.simulate(r.Plan, o)
 	if result.Stopped = stopped; stopped && result.Failure == nil {
 		return result, t.close()
 	}

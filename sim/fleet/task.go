@@ -44,7 +44,10 @@ type Runner func(Task) (Report, error)
 
 // RunSeed runs a task in the simulator, in the current process. It returns an error only if the run
 // cannot be saved.
-func RunSeed(task Task) (Report, error) {
+func RunSeed(task Task) (Report, error) { return Simulator(nil).RunSeed(task) }
+
+// RunSeed is like the function RunSeed, but runs the plan with s.
+func (s Simulator) RunSeed(task Task) (Report, error) {
 	p, err := task.resolvePlan()
 	if err != nil {
 		return Report{Seed: task.Seed, Failure: &Failure{Kind: BadPlan, Message: err.Error()}}, nil
@@ -52,7 +55,7 @@ func RunSeed(task Task) (Report, error) {
 	if task.Keep != "" {
 		return (&Recording{
 			Plan: p, Dir: task.Keep, Replay: task.Replay, Version: task.Version, Note: task.Note, Check: task.Check,
-			Reseed: task.Reseed,
+			Reseed: task.Reseed, Simulator: s,
 		}).Run()
 	}
 	o := sim.Options{Reseed: task.Reseed}
@@ -64,7 +67,7 @@ func RunSeed(task Task) (Report, error) {
 			}
 		}
 	}
-	r, _ := simulate(p, o)
+	r, _ := s.simulate(p, o)
 	r.Hits = hits
 	return r, nil
 }
@@ -78,7 +81,7 @@ func (task *Task) resolvePlan() (*plan.Plan, error) {
 }
 
 // simulate runs a plan, and converts a panic into a failure of the run.
-func simulate(p *plan.Plan, o sim.Options) (r Report, h *history.History) {
+func (s Simulator) simulate(p *plan.Plan, o sim.Options) (r Report, h *history.History) {
 	started := time.Now()
 	var lost sim.Result
 	o.Lost = func(r sim.Result) { lost = r }
@@ -90,7 +93,10 @@ func simulate(p *plan.Plan, o sim.Options) (r Report, h *history.History) {
 		}
 		r.Seed, r.Nanoseconds = p.Seed, time.Since(started).Nanoseconds()
 	}()
-	result := sim.Run(p, o)
+	if s == nil {
+		s = sim.Run
+	}
+	result := s(p, o)
 	return reportOf(&result), result.History
 }
 

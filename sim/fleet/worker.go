@@ -78,10 +78,10 @@ func (p *workerSlot) run(ctx context.Context, task Task) (Report, error) {
 	return a.Report, nil
 }
 
-// stop kills the worker, if there is one.
+// stop ends the worker, if there is one.
 func (p *workerSlot) stop() {
 	if p.process != nil {
-		p.process.kill()
+		p.process.end(exitTimeMax)
 		p.cpu += p.process.cpu()
 		p.process = nil
 	}
@@ -191,14 +191,23 @@ func (w *workerProcess) dumpStacks() string {
 	return w.stderr.String()
 }
 
+// exitTimeMax is how long a worker may take to exit after its input has ended.
+const exitTimeMax = 10 * time.Second
+
 // kill kills the process and waits for it. It may be called more than once.
-func (w *workerProcess) kill() {
+func (w *workerProcess) kill() { w.end(0) }
+
+// end closes the process's input, which makes it exit, and waits for it. It kills a process that
+// still runs after the time grace. Only a process that exits by itself writes the counters of a
+// binary that was built with -cover. end may be called more than once.
+func (w *workerProcess) end(grace time.Duration) {
 	if w.exitErr != nil {
 		return
 	}
 	w.in.Close()
-	// The process may have exited already. It has nothing to clean up.
-	_ = w.command.Process.Kill()
+	// The error is ignored, because the process may have exited already.
+	limit := time.AfterFunc(grace, func() { _ = w.command.Process.Kill() })
+	defer limit.Stop()
 	for range w.answers {
 	}
 	w.exitErr = w.command.Wait()

@@ -33,7 +33,7 @@ be repeated, event for event.
 
 Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. The first two failures are printed, with
 --verbose all. Each comes with the command that replays it, and a directory with its plan, trace, history and report. If nothing fails,
-the last seed is kept in DIR/last.
+the last seed is kept in DIR/last. --fail-fast stops at the first failure.
 
 --seed runs one seed in this process and keeps it in DIR/SEED. --plan runs a plan from a file and keeps it in DIR/plan;
 ` + "`lockstep sim plan`" + ` prints plans, which you may edit.
@@ -43,6 +43,7 @@ One seed in 16 runs twice, in two processes, and both runs must be the same.
 Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --json can't be written; 65 a plan can't be read.`,
 		Example: `  lockstep sim
   lockstep sim --seeds 100 --from 4000 --json out.json
+  lockstep sim --for 10m --fail-fast
   lockstep sim --seed 17 --trace --until 12.5s
   lockstep sim plan 17 > plan.yaml; lockstep sim --plan plan.yaml`,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -70,6 +71,7 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 	input.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
 	f.Var(&s.Until, "until", "stop at this simulated time and keep nothing (with --seed or --plan)")
+	f.BoolVar(&s.FailFast, "fail-fast", false, "stop at the first failure; seeds in progress still finish")
 	f.BoolVar(&s.RequireProbes, "require-probes", false,
 		"fail if an event that must happen in some runs happened in none")
 	f.BoolVarP(&s.Verbose, "verbose", "v", false,
@@ -86,7 +88,7 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	if changed("seed") && changed("plan") {
 		return cli.Usagef(c, "--seed and --plan exclude each other")
 	}
-	for _, name := range []string{"for", "seeds", "from", "workers", "require-probes", "verbose"} {
+	for _, name := range []string{"for", "seeds", "from", "workers", "fail-fast", "require-probes", "verbose"} {
 		if s.Single && changed(name) {
 			return cli.Usagef(c, "--%s is for many seeds: leave it, or --seed and --plan", name)
 		}

@@ -40,8 +40,8 @@ func (s *settings) runSeeds(ctx context.Context) error {
 	sum, err := fleet.Run(ctx, fleet.Job{
 		From: s.From, Seeds: s.Seeds, For: s.For, Profile: s.Profile, Workers: s.Workers, Dir: s.Dir,
 		Replay: s.replayCommand, Check: s.checkCommand, Version: buildVersion(), Worker: workerCommand,
-		Progress: p.show,
-		Failed:   s.failurePrinter(p.Clear),
+		FailFast: s.FailFast, Progress: p.show,
+		Failed: s.failurePrinter(p.Clear),
 	})
 	p.Clear()
 	s.printSummary(sum)

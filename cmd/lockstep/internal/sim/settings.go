@@ -27,6 +27,8 @@ type settings struct {
 	Seeds, From uint64
 	For         time.Duration
 	Workers     int
+	// FailFast starts no seed after the first failure.
+	FailFast bool
 	// RequireProbes makes the command fail if no run reached some probe. A probe marks a situation
 	// in the code that the simulation should cover.
 	RequireProbes bool
