@@ -16,7 +16,7 @@ func TestFinalRequests(t *testing.T) {
 	require.GreaterOrEqual(t, w.finalChecks.sent, 1+7+3, "a key, each kind of write, and each member")
 	require.Nil(t, r.Failure)
 
-	k := &call{plan: &w.finalChecks.operations[0], isFinalCheck: true, unknown: true}
+	k := &call{plan: &w.finalChecks.operations[0], isFinalCheck: true, rpc: rpc{unknown: true}}
 	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Refused, Reason: policy.ReasonSessionExpired}, nil)
 	w.checkFinalRequest(k, &policy.Decision{Outcome: policy.Unknown, Reason: policy.ReasonNoAnswer},
 		&answer{Answer: policy.Answer{Reason: policy.ReasonSessionExpired}})

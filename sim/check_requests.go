@@ -28,14 +28,14 @@ func checkValidation(v *response) string {
 	invalid := v.a.Outcome == policy.Refused && v.a.Reason == policy.ReasonInvalid
 	// A request to open a session is never oversized, even if the call's write is. Its answer may
 	// arrive late, when the call has moved on to that write.
-	oversized := v.r.call.isOversized() && v.r.command.Kind != kv.OpenSession
+	oversized := v.r.call.invalid && v.r.command.Kind != kv.OpenSession
 	switch {
 	case oversized && v.a.Outcome == policy.Done:
 		return "takes an operation whose key or value is too long"
 	case invalid && !oversized:
 		return "refuses a valid operation as invalid"
 	case invalid:
-		v.r.call.client.w.probe(probeInvalid)
+		v.r.call.caller.w.probe(probeInvalid)
 	}
 	return ""
 }
@@ -68,9 +68,12 @@ func (p *process) checkReplies(replies []cluster.Reply) {
 	}
 }
 
-// checkRangeError verifies that a range read failed only because its revision was compacted, and
-// returns the answer for the client.
+// checkRangeError verifies that a range read failed only because its revision was compacted or is
+// yet to come, and returns the answer for the client.
 func (p *process) checkRangeError(l *kv.Range, err error) answer {
+	if now := p.machine.Revision(); l.Revision > now && errors.As(err, new(*kv.FutureRevisionError)) {
+		return answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonFutureRevision}, at: now}
+	}
 	var gone *kv.CompactedError
 	floor := p.w.checks.model.Settings.Floor
 	if !errors.As(err, &gone) || l.Revision == 0 || l.Revision >= floor || gone.Oldest > floor {

@@ -9,7 +9,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/linearizability/history"
-	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -94,7 +93,7 @@ func TestEveryCheckCanFail(t *testing.T) {
 			commitEntry(w, c, entry(2, 2))
 			p := w.processes[0]
 			r := &request{
-				call: &call{client: w.clients[0], plan: &plan.Operation{Number: 1}}, kind: kindRead,
+				call: &rpc{caller: &w.clients[0].rpcClient, number: 1}, kind: kindRead,
 				command: *put("k", ""),
 			}
 			p.handleRequest(r)
@@ -226,10 +225,7 @@ func TestEveryCheckCanFail(t *testing.T) {
 			})
 		}},
 		{"session", func(w *World, c *safetyChecker) {
-			k := &call{
-				client: w.clients[0], incarnation: w.clients[0].incarnation, plan: &plan.Operation{Number: 1},
-				effective: &plan.Operation{Number: 1},
-			}
+			k := &rpc{caller: &w.clients[0].rpcClient, incarnation: w.clients[0].incarnation, number: 1}
 			told := answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonSequenceAcknowledged}}
 			onAnswer(w, &event{arg: &response{&request{call: k}, told}})
 		}},

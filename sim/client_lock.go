@@ -16,10 +16,8 @@ import (
 // the real client's policy.Lease. Finally it releases the lock, revokes the lease, or crashes. Plan
 // files and failure messages call a lockClient a "holder".
 type lockClient struct {
-	w      *World
-	number int
-	random *plan.Stream
-	policy *policy.Client
+	rpcClient
+	number int // among the lock clients
 
 	generation  uint64 // increases with each lease; cancels older events and answers
 	lease       uint64 // 0 until a lease is granted
@@ -43,24 +41,6 @@ type fencedResource struct {
 	writer int
 }
 
-// lockCall is a command of a lockClient in progress, across all its attempts.
-type lockCall struct {
-	client     *lockClient
-	generation uint64
-	op         policy.Operation
-	command    kv.Command
-	finished   bool
-	done       func(d *policy.Decision, a *answer, sent int64)
-}
-
-// lockAttempt is one attempt of a lockCall.
-type lockAttempt struct {
-	*lockCall
-	number uint32
-	sent   int64
-	node   int
-}
-
 func (w *World) addLockClients() {
 	w.resources = map[string]fencedResource{}
 	for i := 1; i <= w.plan.Clients.Holders; i++ {
@@ -81,15 +61,10 @@ func (h *lockClient) pendingWork() string { return "" }
 func (h *lockClient) finish()             {}
 
 func newLockClient(w *World, number int) *lockClient {
-	h := &lockClient{w: w, number: number, random: plan.NewStream(w.plan.Seed, "holder", uint64(number))}
-	var err error
-	h.policy, err = policy.New(policy.Config{
-		Nodes: w.plan.Nodes + w.plan.Spares, BackoffMin: 10_000_000, BackoffMax: 500_000_000,
-		AttemptTime: int64(w.plan.Clients.Attempt), InFlightMax: 1 << 10,
-	})
-	if err != nil {
-		panic(err)
-	}
+	h := &lockClient{rpcClient: rpcClient{w: w}, number: number}
+	h.rpcClient.number = w.addTraceClient(fmt.Sprintf("lock client %d", number))
+	h.reseed(w.plan.Seed)
+	h.reset(false, 1<<10)
 	return h
 }
 
@@ -115,7 +90,7 @@ func onGrantLease(w *World, ev *event) {
 	h.lease, h.leasePolicy, h.crashed, h.revoking, h.fence = 0, policy.Lease{}, false, false, 0
 	h.lock = fmt.Sprintf("lock%d", 1+h.random.Below(locksCount))
 	ttl := h.random.Between(1000, leaseTTLMillisMax)
-	h.submit(kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl)}, true,
+	h.submit(kv.Command{Kind: kv.GrantLease, TTLMillis: uint64(ttl)},
 		func(d *policy.Decision, a *answer, sent int64) {
 			if d.Outcome != policy.Done {
 				h.restart(2_000_000_000)
@@ -153,7 +128,7 @@ func onRenewLease(w *World, ev *event) {
 		h.restart(1_000_000_000)
 		return
 	}
-	h.submit(kv.Command{Kind: kv.KeepAlive, Lease: h.lease}, true, func(d *policy.Decision, a *answer, sent int64) {
+	h.submit(kv.Command{Kind: kv.KeepAlive, Lease: h.lease}, func(d *policy.Decision, a *answer, sent int64) {
 		if d.Outcome == policy.Done {
 			h.leasePolicy.Renewed(w.now, sent, int64(a.result.TTLMillis)*1_000_000)
 		}
@@ -174,7 +149,7 @@ func onAcquireLock(w *World, ev *event) {
 	h.submit(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{
 		Compares: []kv.Compare{{Key: key, Target: kv.CompareCreateRevision}},
 		Then:     []kv.Op{{Kind: kv.OpPut, Key: key, Value: value, Lease: h.lease}},
-	}}, false, func(d *policy.Decision, a *answer, _ int64) {
+	}}, func(d *policy.Decision, a *answer, _ int64) {
 		switch {
 		case d.Outcome == policy.Done && a.result.Branch&1 != 0:
 			h.checkAcquired(a.result.Revision)
@@ -217,12 +192,12 @@ func onReleaseLock(w *World, ev *event) {
 		h.crash()
 	case 1:
 		h.revoking = true
-		h.submit(kv.Command{Kind: kv.RevokeLease, Lease: h.lease}, true,
+		h.submit(kv.Command{Kind: kv.RevokeLease, Lease: h.lease},
 			func(*policy.Decision, *answer, int64) { h.restart(1_000_000_000) })
 	default: // delete the lock's key, and keep the lease
 		h.submit(kv.Command{
 			Kind: kv.Delete, Key: []byte(h.lock), Condition: kv.RevisionEquals, ConditionRevision: fence,
-		}, false, func(d *policy.Decision, a *answer, _ int64) {
+		}, func(d *policy.Decision, a *answer, _ int64) {
 			if d.Outcome != policy.Done {
 				h.crash()
 				return
@@ -244,99 +219,22 @@ func (h *lockClient) crash() {
 	}, 0, 0, nil)
 }
 
-// submit runs a command under the retry policy. It calls done with the outcome, the answer, and the
-// time at which the answered attempt was sent. Set repeatable if the command does no harm when it
-// takes effect twice.
-func (h *lockClient) submit(c kv.Command, repeatable bool, done func(d *policy.Decision, a *answer, sent int64)) {
-	k := &lockCall{client: h, generation: h.generation, command: c, done: done}
-	k.op = policy.Operation{
-		Kind: policy.Write, Sessionless: true, Repeatable: repeatable,
-		Deadline: h.w.now + int64(h.w.plan.Clients.Deadline), Owner: k,
-	}
-	h.w.at(k.op.Deadline, func(*World, *event) {
-		if !k.finished {
-			k.execute(h.policy.Expired(h.w.now, &k.op, false), nil, 0)
-		}
-	}, 0, 0, nil)
-	k.execute(h.policy.Start(h.w.now, h.random.Next(), &k.op), nil, 0)
-}
-
-// execute carries out a decision of the retry policy. a is the answer that led to the decision, or
-// nil, and sent is the send time of the answered attempt.
-func (k *lockCall) execute(d policy.Decision, a *answer, sent int64) {
-	h := k.client
-	w := h.w
-	switch d.Action {
-	case policy.Send:
-		attempt := &lockAttempt{k, d.Attempt, w.now, d.Node}
-		p := w.process(uint64(d.Node + 1))
-		if w.network.cut[0][p.number] == 0 {
-			w.after(p.clientLatency(h.random), onLockAttemptArrival, p.number, 0, attempt)
-		}
-		if d.At > 0 && d.At < k.op.Deadline {
-			w.at(d.At, func(*World, *event) { attempt.deliverAnswer(&answer{Answer: policy.LostAnswer()}) }, 0, 0, nil)
-		}
-	case policy.Wait:
-		w.at(d.At, func(*World, *event) {
-			if !k.finished {
-				k.execute(h.policy.Wake(w.now, h.random.Next(), &k.op), nil, 0)
-			}
-		}, 0, 0, nil)
-	case policy.Finish:
-		k.finished = true
-		if h.generation == k.generation {
-			k.done(&d, a, sent)
+// submit runs a command. Unless the client has given up its lease by then, it calls done with the
+// outcome, the answer, and the time at which the answered attempt was sent.
+func (h *lockClient) submit(c kv.Command, done func(d *policy.Decision, a *answer, sent int64)) {
+	k, generation := newWrite(&c, nil), h.generation
+	k.done = func(d *policy.Decision, a *answer) {
+		if h.generation == generation {
+			done(d, a, k.sent)
 		}
 	}
+	h.call(k)
 }
 
-// deliverAnswer passes the answer to an attempt to the retry policy.
-func (t *lockAttempt) deliverAnswer(a *answer) {
-	if h := t.client; !t.finished {
-		t.execute(h.policy.Answered(h.w.now, h.random.Next(), &t.op, t.number, a.Answer), a, t.sent)
-	}
-}
-
-// onLockAttemptArrival delivers a lock client's request to process ev.a, unless the link is cut or
-// the process is down or stopping. ev.b is 1 if the request has waited for a suspended machine to
-// wake up.
-func onLockAttemptArrival(w *World, ev *event) {
-	p, attempt := w.process(ev.a), ev.arg.(*lockAttempt)
-	switch {
-	case w.network.cut[0][p.number] > 0:
-	case !p.up, p.shutdown != nil:
-		if attempt.client.random.Below(2) == 0 {
-			a := policy.UnsentAnswer()
-			if ev.b > 0 {
-				a = policy.LostAnswer()
-			}
-			attempt.respond(p, &answer{Answer: a})
-		}
-	case p.suspended > 0:
-		w.after(50_000_000, onLockAttemptArrival, ev.a, 1, attempt)
-	default:
-		r := &request{kind: kindWrite, command: attempt.command, sender: attempt}
-		q := r.toReplica()
-		q.Stays, q.Deadline = !w.plan.Clients.Forward, p.clock.now(w.now)+int64(w.plan.Clients.Attempt)
-		p.admit(r, q)
-	}
-}
-
-// handleResponse sends the replica's response back to the client.
-func (t *lockAttempt) handleResponse(p *process, q *replica.Response) {
-	a := answerTo(q.Owner.(*request), &q.Reply)
-	if q.Reply.Outcome == cluster.Unknown {
-		a.Outcome = policy.Unknown
-		early := q.Reply.Reason == cluster.ReasonExpired && p.clock.now(p.w.now) < q.Deadline
-		if early && t.command.Kind == kv.KeepAlive {
-			p.w.probe(probeKeepAliveGivenUp)
-		}
-	}
-	t.respond(p, &a)
-}
-
-func (t *lockAttempt) respond(p *process, a *answer) {
-	if w := p.w; w.network.cut[p.number][0] == 0 {
-		w.after(p.clientLatency(t.client.random), func(*World, *event) { t.deliverAnswer(a) }, 0, 0, nil)
+// observeKeepAlive notes if a node gives up a client's keep-alive before its deadline.
+func (p *process) observeKeepAlive(q *replica.Response) {
+	if q.Reply.Outcome == cluster.Unknown && q.Owner.(*request).command.Kind == kv.KeepAlive &&
+		q.Reply.Reason == cluster.ReasonExpired && p.clock.now(p.w.now) < q.Deadline {
+		p.w.probe(probeKeepAliveGivenUp)
 	}
 }

@@ -30,7 +30,7 @@ func onWriteTTLKey(w *World, ev *event) {
 	default:
 		c.Value, c.KeyTTLMillis = value, uint64(h.random.Between(1000, leaseTTLMillisMax))
 	}
-	h.submit(c, true, func(d *policy.Decision, a *answer, _ int64) {
+	h.submit(c, func(d *policy.Decision, a *answer, _ int64) {
 		switch {
 		case d.Outcome != policy.Done || a.result.Lease == 0:
 		case a.result.Replayed:

@@ -21,6 +21,9 @@ func (p *process) checkAdmission(r *request) cluster.Reason {
 	switch r.kind {
 	case kindRead, kindStaleRead:
 		if r.list != nil {
+			if p.admission.InvalidRange(r.list) != "" {
+				return cluster.ReasonInvalid
+			}
 			break
 		}
 		if p.admission.InvalidKey(c.Key) != "" {

@@ -11,8 +11,8 @@ import (
 // request is a request at a process. At most one of call, forwarded and sender is set. None is set
 // if the process itself asks.
 type request struct {
-	get       bool  // a read of one key
-	call      *call // an attempt of a client's call
+	get       bool // a read of one key
+	call      *rpc // an attempt of a client's RPC
 	forwarded *forwardedRequest
 	sender    sender
 	// origin is, for a forwarded request, the request at the node that forwarded it.
@@ -23,7 +23,8 @@ type request struct {
 	// canceled is set if a Cancel fault has shortened the request's deadline.
 	canceled bool
 	attempt  uint32
-	node     int // the client's index of the node, from 0
+	node     int   // the client's index of the node, from 0
+	sent     int64 // when the client sent the attempt
 	command  kv.Command
 	list     *kv.Range             // the range to read, or nil
 	change   *cluster.MemberChange // a pointer, because few requests have one
@@ -78,8 +79,8 @@ type answer struct {
 func onRequestArrival(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
 	w.emit(trace.Event{
-		Kind: trace.Request, Node: p.number, Client: r.call.client.number,
-		Numbers: numbers{uint64(r.call.plan.Number), uint64(r.attempt)},
+		Kind: trace.Request, Node: p.number, Client: r.call.caller.number,
+		Numbers: numbers{uint64(r.call.number), uint64(r.attempt)},
 	})
 	switch {
 	case w.network.cut[0][p.number] > 0:
@@ -246,6 +247,7 @@ func (p *process) Respond(q *replica.Response) {
 	case r.call == nil: // the process's own request
 		return
 	}
+	p.observeKeepAlive(q)
 	if e.Outcome == cluster.Done && r.kind == kindRead {
 		p.w.checks.checkReadIndex(p, r, e.Index)
 		if e.Index > p.node.Machine().Applied() {
@@ -286,7 +288,7 @@ func answerTo(r *request, e *cluster.Reply) answer {
 		a.Outcome = policy.Refused
 	}
 	if r.command.Kind == kv.OpenSession {
-		a.Session, a.Window = e.Result.Session, uint64(r.call.client.w.machineOptions().SessionWindow)
+		a.Session, a.Window = e.Result.Session, uint64(r.call.caller.w.machineOptions().SessionWindow)
 	}
 	return a
 }
