@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
 var probeDumpOfDamage = newProbe("damaged directory dumped",
@@ -23,13 +24,21 @@ func (p *process) dumpDirectory() string {
 	}
 	p.disk.mem.SetHook(nil) // the node's faults don't hit the operator
 	defer p.disk.mount(p.disk.mem)
+	return predictRecovery(p.disk.mem)
+}
+
+// predictRecovery returns the last line of a directory's dump.
+func predictRecovery(disk *vfs.Mem) string {
 	var text bytes.Buffer
-	if err := storage.Dump(p.disk.mem, dataDir, &text, storage.DumpOptions{DataBytes: 1}); err != nil {
-		return "refused: " + err.Error()
+	if err := storage.Dump(disk, dataDir, &text, storage.DumpOptions{DataBytes: 1}); err != nil {
+		return refusalOf(err)
 	}
 	_, prediction, _ := bytes.Cut(text.Bytes(), []byte("\nrecovery: "))
 	return strings.TrimSpace(string(prediction))
 }
+
+// refusalOf returns how a dump predicts a recovery that fails with err.
+func refusalOf(err error) string { return "refused: " + err.Error() }
 
 // checkDump verifies that a dump has predicted a recovery, which ended with r or err. Operators
 // decide by the dump whether a directory can be saved.
@@ -42,7 +51,7 @@ func (p *process) checkDump(prediction string, r *cluster.Recovered, err error) 
 		want = fmt.Sprintf("term %d vote %d commit %d; snapshot %d/%d;",
 			r.HardState.Term, r.HardState.Vote, r.HardState.Commit, r.Snapshot.Index, r.Snapshot.Term)
 	case p.corruption != nil && p.corruption.explains(err):
-		want = "refused: " + err.Error()
+		want = refusalOf(err)
 		p.w.probe(probeDumpOfDamage)
 	}
 	if !strings.Contains(prediction, want) {

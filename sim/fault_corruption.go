@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -29,9 +29,8 @@ type corruption struct {
 	// mayEnd is set if recovery can prove that the file must not end at off. mayVanish is set if it
 	// can prove that the file must exist.
 	mayEnd, mayVanish bool
+	cut               bool // the file ends at off, or is gone
 }
-
-var probeFileCut = newProbe("file cut short", "a stopped node's file lost its end, or vanished")
 
 // corrupt powers a process off and damages a file of its directory, and reports whether it found
 // one. It does not handle PartTail, which needs an unsynced write and therefore uses a diskTrap.
@@ -47,37 +46,49 @@ func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
 	if fault.Part == plan.PartEnd {
 		return f.corruptLastFrame(fault, p)
 	}
-	r := f.pickByte(fault.Part, p)
-	switch {
-	case r == nil:
+	r := pickByte(p.disk.mem, fault.Part, f.random())
+	if r == nil {
 		return false // without a file of that kind, the fault was only a crash
-	case r.mayEnd && f.random().Below(3) == 0:
-		p.cutFile(r, r.mayVanish && f.random().Below(2) == 0)
-	default:
-		p.corrupt(r, 1+f.random().Below(255))
 	}
+	p.disk.mem.SetHook(nil)
+	r.inflict(p.disk.mem, f.random())
+	p.disk.mount(p.disk.mem)
+	p.recordCorruption(r)
 	return true
 }
 
-// cutFile ends a file before the byte that r names, or removes it, and records the corruption.
-func (p *process) cutFile(r *corruption, remove bool) {
-	m := p.disk.mem
-	m.SetHook(nil)
-	defer p.disk.mount(m)
+// inflict damages a durable file. It flips bits in the byte that r names, or ends the file before
+// that byte, or removes the file.
+func (r *corruption) inflict(m *vfs.Mem, random *plan.Stream) {
+	if r.cut = r.mayEnd && random.Below(3) == 0; !r.cut {
+		r.flipBits(m, 1+random.Below(255))
+		return
+	}
 	b, err := m.ReadFile(r.name)
 	switch {
 	case err != nil:
-	case remove:
+	case r.mayVanish && random.Below(2) == 0:
 		r.off, r.from = 0, 0
 		err = errors.Join(m.Remove(r.name), m.SyncDir(path.Dir(r.name)))
 	default:
 		err = m.WriteFile(r.name, b[:r.off])
 	}
 	if err != nil {
-		panic(err) // cannot happen: the file is durable, and no fault hook is set
+		panic(err) // cannot happen: the file exists, and no fault hook is set
 	}
-	p.corruption, p.dataLost = r, true
-	p.w.probe(probeFileCut)
+}
+
+// String describes the damage in a clause.
+func (r *corruption) String() string {
+	if r.cut {
+		return fmt.Sprintf("%s was lost from byte %d on", r.name, r.off)
+	}
+	return fmt.Sprintf("byte %d of %s had rotted", r.off, r.name)
+}
+
+// isAvoidedBy reports whether a recovery from that snapshot does not need the damaged file.
+func (r *corruption) isAvoidedBy(snapshot cluster.SnapshotMark) bool {
+	return r.part == plan.PartSnapshot && path.Base(r.name) != snapshotFile(snapshot)
 }
 
 // corruptLiveSnapshot flips bits in the newest snapshot of a running process. The node notices when
@@ -86,17 +97,15 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 	if !p.up || !p.isIntact() || !f.w.canLose(p) {
 		return false
 	}
-	names := slices.DeleteFunc(p.disk.mem.DurableNames(nil, snapshotDir), func(name string) bool {
-		return !strings.HasSuffix(name, ".snap")
-	})
+	names := snapshotFiles(p.disk.mem)
 	if len(names) == 0 {
 		return false
 	}
-	r := f.pickFileByte(plan.PartSnapshot, p, path.Join(snapshotDir, names[len(names)-1]))
+	r := pickFileByte(p.disk.mem, plan.PartSnapshot, names[len(names)-1], f.random())
 	if r == nil {
 		return false
 	}
-	p.flipBits(r, 1+f.random().Below(255))
+	r.flipBits(p.disk.mem, 1+f.random().Below(255))
 	p.corruption = r
 	p.snapshotCorruptions++
 	p.w.probe(probeCorruptSnapshot)
@@ -118,7 +127,11 @@ func (p *process) corrupt(r *corruption, mask int) {
 	if r == nil {
 		return
 	}
-	p.flipBits(r, mask)
+	r.flipBits(p.disk.mem, mask)
+	p.recordCorruption(r)
+}
+
+func (p *process) recordCorruption(r *corruption) {
 	p.corruption = r
 	p.dataLost = r.part != plan.PartTail
 	if !p.dataLost {
@@ -129,10 +142,10 @@ func (p *process) corrupt(r *corruption, mask int) {
 }
 
 // flipBits flips the bits of mask in the byte that r names. A second call undoes the first.
-func (p *process) flipBits(r *corruption, mask int) {
+func (r *corruption) flipBits(m *vfs.Mem, mask int) {
 	for bit := range uint(8) {
 		if mask>>bit&1 == 1 {
-			if err := p.disk.mem.FlipBit(r.name, r.off, bit); err != nil {
+			if err := m.FlipBit(r.name, r.off, bit); err != nil {
 				panic(err)
 			}
 		}
@@ -148,36 +161,40 @@ func (p *process) corruptTail() {
 
 // pickByte picks a byte in a part of the directory, or in a random part for "". It returns nil if
 // the node has no such file.
-func (f *faultInjector) pickByte(part string, p *process) *corruption {
+func pickByte(m *vfs.Mem, part string, random *plan.Stream) *corruption {
+	if part == "" {
+		part = []string{plan.PartLog, plan.PartLog, plan.PartSnapshot, plan.PartIdentity}[random.Below(4)]
+	}
 	switch part {
 	case plan.PartLog:
-		return f.pickLogByte(p)
-	case plan.PartSnapshot:
-		return f.pickSnapshotByte(p)
+		return pickLogByte(m, random)
 	case plan.PartIdentity:
-		return f.pickFileByte(part, p, path.Join(dataDir, "IDENTITY"))
+		return pickFileByte(m, part, path.Join(dataDir, "IDENTITY"), random)
 	}
-	return f.pickByte([]string{plan.PartLog, plan.PartSnapshot, plan.PartIdentity}[f.random().Below(3)], p)
+	if names := snapshotFiles(m); len(names) > 0 {
+		return pickFileByte(m, part, names[random.Below(len(names))], random)
+	}
+	return nil
 }
 
 // pickLogByte picks a byte of the log whose corruption can be distinguished from a torn write. That
 // excludes the last synced write, in which no store could tell corruption from tearing.
-func (f *faultInjector) pickLogByte(p *process) *corruption {
-	c := readLogLayout(p.disk.mem)
+func pickLogByte(m *vfs.Mem, random *plan.Stream) *corruption {
+	c := readLogLayout(m)
 	if len(c) == 0 {
 		return nil
 	}
-	at := f.random().Below(len(c))
-	r := c[at].corruptionAt(plan.PartLog, f.pickOffset(c[at].provenEnd))
+	at := random.Below(len(c))
+	r := c[at].corruptionAt(plan.PartLog, pickOffset(c[at].provenEnd, random))
 	r.mayEnd, r.mayVanish = at < len(c)-1, at > 0
 	return r
 }
 
 // pickOffset picks one of the first size bytes of a file. It prefers the headers, which are short
 // and have the most rules.
-func (f *faultInjector) pickOffset(size int64) int64 {
+func pickOffset(size int64, random *plan.Stream) int64 {
 	limits := []int64{16, 128, size, size}
-	return f.random().Between(0, min(size, limits[f.random().Below(len(limits))])-1)
+	return random.Between(0, min(size, limits[random.Below(len(limits))])-1)
 }
 
 func (s *segmentLayout) corruptionAt(part string, off int64) *corruption {
@@ -198,27 +215,24 @@ func (p *process) pickTailByte() *corruption {
 	return s.corruptionAt(plan.PartTail, p.random.Between(p.disk.synced.off, s.end-1))
 }
 
-func (f *faultInjector) pickSnapshotByte(p *process) *corruption {
-	var names []string
-	for _, name := range p.disk.mem.DurableNames(nil, snapshotDir) {
+// snapshotFiles returns the paths of the durable snapshots, oldest first.
+func snapshotFiles(m *vfs.Mem) (names []string) {
+	for _, name := range m.DurableNames(nil, snapshotDir) {
 		if strings.HasSuffix(name, ".snap") {
 			names = append(names, path.Join(snapshotDir, name))
 		}
 	}
-	if len(names) == 0 {
-		return nil
-	}
-	return f.pickFileByte(plan.PartSnapshot, p, names[f.random().Below(len(names))])
+	return names
 }
 
 // pickFileByte picks a random byte of a file to corrupt, or returns nil if the file is missing or
 // empty. part is the plan.Part constant for that file.
-func (f *faultInjector) pickFileByte(part string, p *process, name string) *corruption {
-	b, err := p.disk.mem.ReadFile(name)
+func pickFileByte(m *vfs.Mem, part, name string, random *plan.Stream) *corruption {
+	b, err := m.ReadFile(name)
 	if err != nil || len(b) == 0 {
 		return nil
 	}
-	return &corruption{part: part, name: name, off: f.pickOffset(int64(len(b))), mayEnd: true}
+	return &corruption{part: part, name: name, off: pickOffset(int64(len(b)), random), mayEnd: true}
 }
 
 // These maps hold, by part of the directory, the coverage probes for an injected corruption and for

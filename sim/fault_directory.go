@@ -17,7 +17,7 @@ func (p *process) isIntact() bool {
 // powerOff cuts the power, also of a process that has exited, so that everything left on its disk
 // is durable.
 func (p *process) powerOff() {
-	if p.up {
+	if p.isAlive() {
 		p.crash("power lost")
 		return
 	}

@@ -34,13 +34,13 @@ func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
 	before := p.durable
 	before.entries = slices.Clone(before.entries)
 	mask := 1 + f.random().Below(255)
-	p.flipBits(r, mask)
+	r.flipBits(p.disk.mem, mask)
 	p.durable.reset()
 	p.readDurable()
 	p.lostWrite = p.durable.lastLostEntry(&before)
 	if !p.sealed && !fault.Beyond && !f.w.toleratesLostWrite(p, &before) {
 		p.lostWrite = nil
-		p.flipBits(r, mask)
+		r.flipBits(p.disk.mem, mask)
 		p.durable.reset()
 		p.readDurable()
 		return false

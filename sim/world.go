@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"crypto/rand"
 	"fmt"
 	"sync"
 
@@ -75,6 +74,8 @@ type World struct {
 	promptness     promptnessChecker
 	protocol       protocolChecker
 	availability   availabilityChecker
+	founding       foundingChecker
+	releases       releaseOperator
 	eventLog       eventLog
 	history        historyRecorder
 	jitter         jitterReader
@@ -115,9 +116,7 @@ func Run(p *plan.Plan, o Options) Result {
 	defer runMu.Unlock()
 	w := newWorld(p, o)
 	w.takeBuffers()
-	before := rand.Reader
-	rand.Reader = &w.jitter
-	defer func() { rand.Reader = before }()
+	defer w.useJitter()()
 	w.start()
 	if o.Reseed.Seed != 0 {
 		w.at(o.Reseed.At, onReseed, o.Reseed.Seed, 0, nil)
@@ -261,6 +260,7 @@ func (w *World) finish() Result {
 	}
 	if w.failure == nil && w.healed && w.isQuiescent() {
 		w.checks.checkFinalState()
+		w.checkDamageIsNoticed()
 	}
 	if w.failure == nil {
 		w.checkLinearizability()

@@ -113,16 +113,16 @@ var belowTheAPIs = []string{
 // importRules are the design's layers. A directory without a rule fails the test, so that a new
 // package gets one.
 var importRules = []importRule{
-	{"kv", false, []string{"kv/kvpb"}},
+	{"kv", false, []string{"internal/lib/knobs", "kv/kvpb"}},
 	{"kv/kvpb", true, nil},
 	{"kv/form", true, []string{"internal/lib/ids", "internal/lib/textfile", "kv/kvpb"}},
-	{"cluster", false, []string{"cluster/outcome", "internal/lib/wire", "kv", "kv/kvpb"}},
+	{"cluster", false, []string{"cluster/outcome", "internal/lib/knobs", "internal/lib/wire", "kv", "kv/kvpb"}},
 	{"cluster/outcome", true, nil},
-	{"cluster/replica", false, []string{"cluster", "cluster/storage", "kv"}},
+	{"cluster/replica", false, []string{"cluster", "cluster/storage", "internal/lib/knobs", "kv"}},
 	{"cluster/loglimit", true, nil},
-	{"cluster/watch", false, []string{"kv"}},
+	{"cluster/watch", false, []string{"internal/lib/knobs", "kv"}},
 	{"cluster/storage/vfs", true, nil},
-	{"cluster/storage", true, []string{"cluster", "cluster/storage/vfs", "kv"}},
+	{"cluster/storage", true, []string{"cluster", "cluster/storage/vfs", "internal/lib/knobs", "kv"}},
 	{"cluster/certificate", true, []string{"cluster/certificate", "internal/lib/textfile"}},
 	{"cluster/tracing", true, nil},
 	{"cluster/transport", true, []string{
@@ -131,7 +131,8 @@ var importRules = []importRule{
 	}},
 	{"cluster/internal/lockpb", true, nil},
 	{"cluster/etcd", true, []string{
-		"cluster", "cluster/internal/lockpb", "cluster/outcome", "cluster/watch", "kv", "kv/kvpb",
+		"cluster", "cluster/internal/lockpb", "cluster/outcome", "cluster/watch", "internal/lib/knobs", "kv",
+		"kv/kvpb",
 	}},
 	{"cluster/server", false, []string{"cluster/server/..."}},
 	{"cluster/server/access", true, []string{"internal/lib/textfile", "kv"}},

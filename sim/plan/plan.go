@@ -57,6 +57,7 @@ type Plan struct {
 	Network  Network  `yaml:"network"`
 	Disk     Disk     `yaml:"disk"`
 	Cost     Cost     `yaml:"cost,omitempty"`
+	Peers    Peers    `yaml:"peers,omitempty"`
 	Releases Releases `yaml:"releases,omitempty"`
 	Clients  Clients  `yaml:"clients"`
 	Etcd     Etcd     `yaml:"etcd,omitempty"`
@@ -143,7 +144,7 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: %d spares; 0 to %d", p.Spares, SparesMax)
 	}
 	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
-		p.User.validate()); err != nil {
+		p.Peers.validate(), p.User.validate()); err != nil {
 		return fmt.Errorf("plan: %w", err)
 	}
 	switch {
