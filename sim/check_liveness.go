@@ -125,6 +125,9 @@ func (w *World) isQuiescent() bool { return w.pendingWork() == "" }
 
 // pendingWork describes what keeps the cluster from being quiescent, or returns "".
 func (w *World) pendingWork() string {
+	if w.hasUserClients() {
+		return "a user's clients end the run themselves"
+	}
 	if w.operationsDue < len(w.plan.Operations) {
 		return "not every operation has begun"
 	}

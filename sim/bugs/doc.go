@@ -1,6 +1,6 @@
 // Package bugs is mutation testing for the simulator. It plants known bugs, one at a time, and
-// either verifies that each bug's regression plan still fails (Guard) or measures the CPU time until
-// a seed fails (Trial).
+// either verifies that each bug's regression plan still fails (Guard) or measures the CPU time
+// until a seed fails (Trial).
 //
 // Start with Bank, which lists the bugs. BuildMutants builds one lockstep binary in which an
 // environment variable activates any one of them, and Hunt runs seeds on such a binary. Command

@@ -293,6 +293,7 @@ func (d *generator) drawFaults() {
 	d.drawLostWrites()
 	d.drawPermanentFaults()
 	d.drawResourceFaults()
+	d.drawRecoveryErrors()
 }
 
 // drawRequestFaults makes callers give up early, and breaks the connections of forwarded requests,

@@ -16,8 +16,8 @@ type workloadWindow struct {
 }
 
 // drawScenarios gives half of the plans scenarios (scripted sequences of faults). It picks two, and
-// adds one or the other about once in five seconds. Plans with lease reads get scenarios more often, because
-// little else tests leader leases.
+// adds one or the other about once in five seconds. Plans with lease reads get scenarios more
+// often, because little else tests leader leases.
 func (d *generator) drawScenarios() {
 	if d.Below(2) == 0 && (!d.p.Node.LeaseReads || d.Below(2) == 0) {
 		return
