@@ -169,9 +169,9 @@ func (c *comparison) compareEvents(ctx context.Context) {
 	k, reports := c.statsOf("WatchProgress"), c.generator.allStarted()
 	k.sent++
 	if reports {
-		if err := errors.Join(c.watchNode.sync(ctx), c.theirs.awaitProgress(ctx, c.generator.revision),
-			c.ours.awaitProgress(ctx, c.generator.revision)); err != nil {
-			c.reportDifference(k, fmt.Sprint("progress at ", c.generator.revision), err.Error())
+		if err := errors.Join(c.watchNode.sync(ctx), c.theirs.awaitProgress(ctx, c.generator.Revision),
+			c.ours.awaitProgress(ctx, c.generator.Revision)); err != nil {
+			c.reportDifference(k, fmt.Sprint("progress at ", c.generator.Revision), err.Error())
 		}
 	} else {
 		k.refused++

@@ -52,11 +52,11 @@ type observed struct {
 func (r *generator) lockRequest() proto.Message {
 	name, lease := []byte(pick(r, "a", "a", "b", "a/1", "", "\xff")), pick(r, int64(-1), 1, 2, 3, 26, 26, 27, 27)
 	leader := proto.CloneOf(r.leader)
-	if leader != nil && r.oneIn(3) {
-		leader.Key, leader.Rev = pick(r, leader.Key, r.key()), pick(r, leader.Rev, 0, r.someRevision())
+	if leader != nil && r.OneIn(3) {
+		leader.Key, leader.Rev = pick(r, leader.Key, r.Key()), pick(r, leader.Rev, 0, r.SomeRevision())
 		leader.Lease = lease
 	}
-	switch n := r.random.IntN(20); {
+	switch n := r.Random.Below(20); {
 	case n < 5:
 		action := pick(r, unlockOthers, unlockOthers, cancelCall, revokeLease)
 		if action == revokeLease && lease > 0 {
@@ -64,18 +64,18 @@ func (r *generator) lockRequest() proto.Message {
 		}
 		return contended{&lockpb.LockRequest{Name: name, Lease: lease}, action}
 	case n < 10: // no revokeLease, after which etcd reports the candidate as elected
-		q := &electionpb.CampaignRequest{Name: name, Lease: lease, Value: r.value()}
+		q := &electionpb.CampaignRequest{Name: name, Lease: lease, Value: r.Value()}
 		return contended{q, pick(r, unlockOthers, unlockOthers, cancelCall)}
 	case n < 12:
-		return &lockpb.UnlockRequest{Key: r.key()}
+		return &lockpb.UnlockRequest{Key: r.Key()}
 	case n < 15:
-		return &electionpb.ProclaimRequest{Leader: leader, Value: r.value()}
+		return &electionpb.ProclaimRequest{Leader: leader, Value: r.Value()}
 	case n < 16:
 		return &electionpb.ResignRequest{Leader: leader}
 	case n < 19:
 		return &electionpb.LeaderRequest{Name: name}
 	}
-	return observed{&electionpb.LeaderRequest{Name: name}, r.oneIn(2)}
+	return observed{&electionpb.LeaderRequest{Name: name}, r.OneIn(2)}
 }
 
 // lockRegressions returns fixed requests that call each method, and end a wait in each way.
