@@ -38,7 +38,7 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		if want == nil {
 			return fmt.Sprintf("%s comes, and no change was due", model.ChangeText(change))
 		}
-		if wrong := want.Diff(c.next, change, c.request.Previous && !s.lacksPrevious(change)); wrong != "" {
+		if wrong := want.Diff(c.next, change, c.request.Previous); wrong != "" {
 			return wrong
 		}
 		c.delivered++

@@ -8,7 +8,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
 // watcher is a client that watches one random range after another, starting at past, future or
@@ -31,8 +30,7 @@ type watcher struct {
 	watchPolicy policy.Watch
 	// resume lets a node check that the watch resumes on the same cluster.
 	resume  watch.Resume
-	etcd    *pb.WatchCreateRequest // the next request of an etcd watcher; nil for a native one
-	op      policy.Operation       // the operation that opens a stream
+	op      policy.Operation // the operation that opens a stream
 	opening bool
 	// openings counts the watcher's operations to open a stream, so that late answers to an earlier
 	// operation are ignored.
@@ -56,7 +54,6 @@ type watchStream struct {
 	nodeIncarnation uint64
 	number          uint64 // its ID in the node's hub; 0 if it is not subscribed
 	request         watch.Request
-	etcd            *etcdWatch // nil for the native API
 	attempt         uint32
 	// opening identifies the watcher's operation that requested the stream: it is the value of
 	// watcher.openings at that time.
@@ -71,7 +68,7 @@ type watchStream struct {
 }
 
 func (w *World) addWatchers() {
-	for i := 1; i <= w.plan.Clients.Watchers+w.plan.Clients.EtcdWatchers; i++ {
+	for i := 1; i <= w.plan.Clients.Watchers; i++ {
 		c := newWatcher(w, i)
 		w.watchers, w.actors = append(w.watchers, c), append(w.actors, c)
 	}
@@ -125,9 +122,6 @@ func onWatchBegin(w *World, ev *event) {
 	c.generation++
 	c.active, c.request = true, c.drawRequest()
 	c.watchPolicy, c.next, c.delivered, c.caughtUpTo = policy.NewWatch(c.request.From), c.request.From, 0, 0
-	if c.number > w.plan.Clients.Watchers {
-		c.etcd = etcdRequest(&c.request)
-	}
 	c.emit("begin", 0, c.request.From, 0)
 	c.open()
 	w.after(c.random.Between(0, 30_000_000_000), onWatchEnd, ev.a, c.generation, nil)
@@ -223,11 +217,7 @@ func (c *watcher) sendAttempt(d *policy.Decision) {
 	s := &watchStream{
 		watcher: c, generation: c.generation, node: p, request: c.request, attempt: d.Attempt, opening: c.openings,
 	}
-	if c.etcd != nil {
-		c.resumeAsEtcd(s)
-	} else {
-		s.request.From, s.request.Resume = c.watchPolicy.Begin(), c.resume
-	}
+	s.request.From, s.request.Resume = c.watchPolicy.Begin(), c.resume
 	if c.w.network.cut[0][p.number] == 0 {
 		c.w.after(p.clientLatency(c.random), onWatchRequest, p.number, 0, s)
 	}
@@ -277,9 +267,6 @@ func (s *watchStream) reconnect() {
 	}
 	c.emit("break", s.node.number, c.next, c.delivered)
 	c.w.probe(probeWatchResumed)
-	if c.etcd != nil {
-		c.w.probe(probeEtcdResumed)
-	}
 	c.stream = nil
 	c.policy.Left(c.w.now, int(s.node.number)-1)
 	c.scheduleReopen()
@@ -309,11 +296,7 @@ func onBatchArrival(w *World, ev *event) {
 		c.checkCompacted(s, b)
 		return
 	}
-	take := c.checkBatch
-	if c.etcd != nil {
-		take = c.checkEtcdBatch
-	}
-	if wrong := take(s, b, ev.a == 0); wrong != "" {
+	if wrong := c.checkBatch(s, b, ev.a == 0); wrong != "" {
 		w.fail("watch", "watcher %d of %s, from revision %d, by n%d: %s",
 			c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return

@@ -12,8 +12,7 @@ import (
 // host does around it.
 type watchServer struct {
 	hub     *watch.Hub // nil until the first watch of this incarnation
-	open    map[uint64]*watchStream
-	etcd    *etcdStream
+	open    map[uint64]batchReceiver
 	count   uint64
 	random  *plan.Stream
 	retains bool // the hub's limit on retained changes exceeds what a run writes
@@ -21,6 +20,9 @@ type watchServer struct {
 	// unready decides when the streams are closed because the node has not been ready for too long.
 	unready watch.UnreadyTimeout
 }
+
+// batchReceiver takes the batches of one watcher of a node's hub.
+type batchReceiver interface{ send(*watch.Batch) }
 
 // delivery is a batch of changes on its way to a watcher.
 type delivery struct {
@@ -98,24 +100,34 @@ func (s *watchStream) reply(a policy.Answer) {
 	}
 }
 
-// subscribe registers a stream with the node's watch hub, which it creates on first use.
-func (p *process) subscribe(s *watchStream) {
+// subscribeToHub registers a watcher with the node's watch hub, which it creates on first use.
+func (p *process) subscribeToHub(r watch.Request, to batchReceiver) (id uint64, err error) {
 	h := &p.watchServer
-	if s.broken {
-		return
-	}
 	if h.hub == nil {
 		h.random = plan.NewStream(p.w.plan.Seed+p.incarnation, "hub", p.number)
 		o := watch.Options{BatchBytesMax: []int{0, 0, 1, 300}[h.random.Below(4)]}
 		if h.retains = o.BatchBytesMax == 0; !h.retains {
 			o.RetainedBytesMax = o.BatchBytesMax
 		}
-		h.hub, h.open = watch.New(o), map[uint64]*watchStream{}
+		h.hub, h.open = watch.New(o), map[uint64]batchReceiver{}
 		h.unready.ElectionNanos = 2 * p.w.electionTimeout()
 		h.hub.Serve(p.machine)
 		p.after(watch.ProgressNanos, onProgressTimer, nil)
 	}
 	h.count++
+	if err := h.hub.Subscribe(h.count, r); err != nil {
+		return 0, err
+	}
+	h.open[h.count] = to
+	p.serveWatchers()
+	return h.count, nil
+}
+
+// subscribe registers a stream with the node's watch hub.
+func (p *process) subscribe(s *watchStream) {
+	if s.broken {
+		return
+	}
 	// The resume check detects a client that has switched clusters. A run has only one cluster, so
 	// the check must pass despite any lag or membership change.
 	membership := p.node.Status().Membership
@@ -125,19 +137,17 @@ func (p *process) subscribe(s *watchStream) {
 	}
 	err := s.request.Resume.Check(members, membership.Removed, p.machine.Revision())
 	if err == nil {
-		err = h.hub.Subscribe(h.count, s.request)
+		s.number, err = p.subscribeToHub(s.request, s)
 	}
 	if err != nil {
 		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v",
 			p.number, s.watcher.subject(), s.request.From, err)
 		return
 	}
-	s.number, s.machine = h.count, p.machine
+	s.machine = p.machine
 	s.source = watch.Source{Node: p.number, Instance: p.instance}
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()
-	h.open[s.number] = s
 	p.after(keepAliveNanos, onStreamKeepAlive, s)
-	p.serveWatchers()
 }
 
 // serveWatchers schedules a step of the node's watch hub, which sends changes to watchers, unless
@@ -187,10 +197,6 @@ func (s *watchStream) send(b *watch.Batch) {
 		s.node.w.probe(probeWatchBelowFloor)
 	}
 	s.belowFloor = false
-	if s.etcd != nil {
-		s.sendAsEtcd(b)
-		return
-	}
 	if b.Compacted != 0 {
 		if p := s.node; p.watchServer.retains && s.lastArrival != 0 && s.machine == p.machine {
 			p.w.fail("watch", "n%d ends the watch of %s, which has begun and takes its batches, at floor %d",
@@ -240,7 +246,7 @@ func onStreamReady(w *World, ev *event) {
 		return
 	}
 	p.watchServer.hub.Ready(s.number)
-	if s.etcd == nil && p.watchServer.random.Below(30) == 0 {
+	if p.watchServer.random.Below(30) == 0 {
 		p.watchServer.hub.Ask(s.number)
 	}
 	p.serveWatchers()
@@ -260,7 +266,7 @@ func onProgressTimer(w *World, ev *event) {
 // drop breaks a stream. Its client notices after a delay.
 func (s *watchStream) drop() {
 	s.broken = true
-	s.unsubscribe()
+	s.leaveHub()
 	s.node.w.after(s.watcher.random.Between(0, keepAliveNanos), onStreamLost, 0, 0, s)
 }
 
@@ -290,16 +296,6 @@ func onStreamKeepAlive(w *World, ev *event) {
 // close ends a stream.
 func (s *watchStream) close() {
 	s.broken = true
-	s.unsubscribe()
-}
-
-// unsubscribe removes a watch stream from the node's watch hub, by way of its etcd stream if it has
-// one.
-func (s *watchStream) unsubscribe() {
-	if s.etcd != nil && s.etcd.stream != nil {
-		s.etcd.cancel()
-		return
-	}
 	s.leaveHub()
 }
 
