@@ -1,4 +1,4 @@
-package shrink
+package shrink_test
 
 import (
 	"os/exec"
@@ -7,6 +7,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/sim/bugs"
 	"github.com/lockstepdb/lockstep/sim/fleet"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/shrink"
 	"github.com/stretchr/testify/require"
 )
 
@@ -29,9 +31,10 @@ func TestAPlantedBugShrinks(t *testing.T) {
 
 	for seed := uint64(1); ; seed++ {
 		require.Less(t, seed, uint64(50), "no seed fails")
-		p := drawPlan(t, seed)
-		r, err := Shrink(t.Context(), p, pool.Stream, Options{Seeds: 5, Tries: 3000})
-		if err == ErrPasses {
+		p, err := plan.Draw(seed, "standard")
+		require.NoError(t, err)
+		r, err := shrink.Shrink(t.Context(), p, pool.Stream, shrink.Options{Seeds: 5, Tries: 3000})
+		if err == shrink.ErrPasses {
 			continue
 		}
 		require.NoError(t, err)

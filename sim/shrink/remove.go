@@ -52,7 +52,7 @@ func (s *shrinker) removeFaults() {
 	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return len(p.Faults) },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
-			p = copyOf(p)
+			p = deepCopy(p)
 			p.Faults = slices.Delete(p.Faults, from, to)
 			return p
 		},
@@ -88,7 +88,7 @@ func (s *shrinker) removeOperations() {
 	s.deltaDebug(itemList{
 		count: func(p *plan.Plan) int { return len(p.Operations) },
 		without: func(p *plan.Plan, from, to int) *plan.Plan {
-			p = copyOf(p)
+			p = deepCopy(p)
 			p.Operations = slices.Delete(p.Operations, from, to)
 			return p
 		},
@@ -121,7 +121,7 @@ func (s *shrinker) removeClients() {
 // withoutClient returns a copy of the plan without a client. The parameter other is the client that
 // gets its operations and faults, or 0 to drop them.
 func withoutClient(p *plan.Plan, client, other int) *plan.Plan {
-	p = copyOf(p)
+	p = deepCopy(p)
 	number := func(c int) int {
 		if c == client {
 			c = other
@@ -164,7 +164,7 @@ func (s *shrinker) removeNodes() {
 // withoutNode returns a copy of the plan without a node, and with the later nodes renumbered. The
 // parameter other is a lower-numbered node that gets its faults and operations, or 0 to drop them.
 func withoutNode(p *plan.Plan, node, other int) *plan.Plan {
-	p = copyOf(p)
+	p = deepCopy(p)
 	if node <= p.Nodes {
 		p.Nodes--
 	} else {
@@ -206,17 +206,4 @@ func withoutNode(p *plan.Plan, node, other int) *plan.Plan {
 		return f.Node == plan.Number(gone) || f.Peer == plan.Number(gone)
 	})
 	return p
-}
-
-// copyOf returns a deep copy of p.
-func copyOf(p *plan.Plan) *plan.Plan {
-	c := *p
-	c.Operations, c.Faults = slices.Clone(p.Operations), slices.Clone(p.Faults)
-	for i := range c.Faults {
-		c.Faults[i].Groups = slices.Clone(c.Faults[i].Groups)
-		for g := range c.Faults[i].Groups {
-			c.Faults[i].Groups[g] = slices.Clone(c.Faults[i].Groups[g])
-		}
-	}
-	return &c
 }

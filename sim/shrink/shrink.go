@@ -58,7 +58,7 @@ type Result struct {
 // Shrink returns the smallest failing plan that it finds. If ctx is cancelled, it returns the
 // smallest one so far. The error is ErrPasses or an error from stream.
 func Shrink(ctx context.Context, p *plan.Plan, stream Lives, o Options) (Result, error) {
-	s := &shrinker{ctx: ctx, stream: stream, o: o, best: copyOf(p), tried: map[uint64]bool{}}
+	s := &shrinker{ctx: ctx, stream: stream, o: o, best: deepCopy(p), tried: map[uint64]bool{}}
 	s.key = keyOf(p)
 	first, err := s.runBest()
 	if err != nil {
@@ -119,6 +119,7 @@ var steps = []struct {
 	{"clients", true, (*shrinker).removeClients},
 	{"nodes", true, (*shrinker).removeNodes},
 	{"options", true, (*shrinker).resetOptions},
+	{"lower counts", false, (*shrinker).lowerCounts},
 	{"simpler faults", false, (*shrinker).simplifyFaults},
 	{"simpler operations", false, (*shrinker).simplifyOperations},
 	{"shorter times", false, (*shrinker).shortenTimes},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -16,32 +17,29 @@ const (
 
 // modifiedCopy returns a modified copy of a plan.
 func modifiedCopy(p *plan.Plan, change func(*plan.Plan)) *plan.Plan {
-	p = copyOf(p)
+	p = deepCopy(p)
 	change(p)
 	return p
 }
 
-// optionResets holds a function for each option that is irrelevant to most failures. Each sets its
-// option to a benign value.
-var optionResets = append([]func(*plan.Plan){
-	func(p *plan.Plan) { p.Network.LossPPM = 0 },
-	func(p *plan.Plan) { p.Network.DuplicatePPM = 0 },
-	func(p *plan.Plan) { p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0 },
+// optionResets holds a function for each option whose benign value is not its zero value.
+var optionResets = []func(*plan.Plan){
+	func(p *plan.Plan) { p.Network.Ordered = true },
 	func(p *plan.Plan) { p.Network.LatencyMin, p.Network.LatencyMax = millisecond, millisecond },
 	func(p *plan.Plan) { p.Disk.SyncMin, p.Disk.SyncMax = millisecond, millisecond },
 	func(p *plan.Plan) { p.Clients.Pipeline = 1 },
-	func(p *plan.Plan) { p.Clients.Watchers = min(p.Clients.Watchers, 1) },
-	func(p *plan.Plan) { p.Clients.Holders = min(p.Clients.Holders, 1) },
-	func(p *plan.Plan) { p.Clients.TTLKeys = false },
-	func(p *plan.Plan) { p.Clients.Controllers = min(p.Clients.Controllers, 1) },
-	func(p *plan.Plan) { p.Clients.EtcdWatchers = min(p.Clients.EtcdWatchers, 1) },
 	func(p *plan.Plan) { p.Node.HeartbeatTicks = 1 },
 	func(p *plan.Plan) { p.Node.RequestTicks = 50 },
 	func(p *plan.Plan) { p.Node.SnapshotEntries = 1000 },
 	func(p *plan.Plan) { p.Node.TailEntries = 1000 },
 	func(p *plan.Plan) { p.Node.SegmentBytes = 64 << 10 },
-}, append(optionalFieldResets[plan.Node](func(p *plan.Plan) any { return &p.Node }),
-	optionalFieldResets[plan.Clients](func(p *plan.Plan) any { return &p.Clients })...)...)
+}
+
+// optionsOf returns the nonzero values of a plan, except for those that other steps shrink, and the
+// names of a user's clients, which must match the user's code.
+func optionsOf(p *plan.Plan) []field[plan.Plan] {
+	return fieldsOf(p, "faults", "operations", "spares", "network.ordered", "user")
+}
 
 // lowerThresholds makes snapshots, compactions and new segments more frequent, so that fewer
 // operations are needed to trigger them. resetOptions reverts this where it does not matter.
@@ -57,29 +55,54 @@ func (s *shrinker) lowerThresholds() {
 	})
 }
 
-// optionalFieldResets returns a function for each optional field in a part of the plan, which
-// resets the field to its default.
-func optionalFieldResets[Part any](part func(*plan.Plan) any) (all []func(*plan.Plan)) {
-	t := reflect.TypeFor[Part]()
-	for i := range t.NumField() {
-		if strings.HasSuffix(t.Field(i).Tag.Get("yaml"), ",omitempty") {
-			all = append(all, func(p *plan.Plan) { reflect.ValueOf(part(p)).Elem().Field(i).SetZero() })
-		}
-	}
-	return all
-}
-
-// resetOptions tries to set the plan's options to benign values (optionResets), first all at once
-// and then one by one, as far as the plan still fails.
+// resetOptions tries to remove the plan's optional fields and to set its other options to benign
+// values (optionResets), first all at once and then one by one, as far as the plan still fails.
 func (s *shrinker) resetOptions() {
 	s.tryPlans(modifiedCopy(s.best, func(p *plan.Plan) {
+		for _, f := range slices.Backward(optionsOf(p)) { // parts before what holds them
+			if f.optional {
+				f.edit(p, reflect.Value.SetZero)
+			}
+		}
 		for _, set := range optionResets {
 			set(p)
 		}
 	}))
+	s.simplify(func(p *plan.Plan) int { return len(optionsOf(p)) }, func(p *plan.Plan, i int) []*plan.Plan {
+		return optionsOf(p)[i].removals(p)
+	})
 	s.simplify(func(*plan.Plan) int { return len(optionResets) }, func(p *plan.Plan, i int) []*plan.Plan {
 		return []*plan.Plan{modifiedCopy(p, optionResets[i])}
 	})
+}
+
+// notCounts lists the parts and fields of a plan whose numbers are limits, versions or references.
+// A lower value is not simpler there, and may make a correct cluster fail.
+var notCounts = []string{"node", "cost", "releases", "clients.empty"}
+
+// lowerCounts tries to lower the optional counts and shares, such as the number of watchers, as far
+// as the plan still fails. A number whose name ends in "every" is the inverse of a share.
+func (s *shrinker) lowerCounts() {
+	s.simplify(func(p *plan.Plan) int { return len(optionsOf(p)) }, func(p *plan.Plan, i int) []*plan.Plan {
+		f := optionsOf(p)[i]
+		part, _, _ := strings.Cut(f.path, ".")
+		if slices.Contains(notCounts, part) || slices.Contains(notCounts, f.path) ||
+			strings.HasSuffix(f.path, "every") {
+			return nil
+		}
+		return f.lowered(p)
+	})
+}
+
+// withoutOptionalFields returns the copies of a fault or operation that lack one optional field,
+// other than those in keep.
+func withoutOptionalFields[T any](item T, keep ...string) (all []T) {
+	for _, f := range fieldsOf(&item, keep...) {
+		for _, c := range f.removals(&item) {
+			all = append(all, *c)
+		}
+	}
+	return all
 }
 
 // simplifyFaults tries to give each fault a fixed target, a shorter duration and smaller
@@ -141,10 +164,13 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 	case plan.Lose:
 		with(func(g *plan.Fault) { g.PPM = 1_000_000 }) // removes the randomness
 	}
-	with(func(g *plan.Fault) { g.Stays = false })
-	with(func(g *plan.Fault) { g.Beyond = false })
+	// Without these fields a fault would hit more, or at random.
+	all = append(all, withoutOptionalFields(f, "node", "peer", "groups", "message", "op", "part", "when", "after")...)
 	for _, v := range smallerValues(int64(f.For), 0) {
 		with(func(g *plan.Fault) { g.For = truncateToMillis(v) })
+	}
+	for _, v := range smallerValues(int64(f.For), int64(millisecond)) { // the same end, a later start
+		with(func(g *plan.Fault) { g.At, g.For = f.At+f.For-truncateToMillis(v), truncateToMillis(v) })
 	}
 	for _, v := range smallerValues(int64(f.Latency), int64(millisecond)) {
 		with(func(g *plan.Fault) { g.Latency = truncateToMillis(v) })
@@ -192,7 +218,9 @@ func (s *shrinker) simplifyOperations() {
 		}
 	}))
 	s.simplify(func(p *plan.Plan) int { return len(p.Operations) }, func(p *plan.Plan, i int) (all []*plan.Plan) {
-		for _, o := range []plan.Operation{withFirstKey(p.Operations[i]), withoutCondition(p.Operations[i])} {
+		o := p.Operations[i]
+		simpler := []plan.Operation{withFirstKey(o), withoutCondition(o)}
+		for _, o := range append(simpler, withoutOptionalFields(o, "key", "node")...) {
 			all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Operations[i] = o }))
 		}
 		return all

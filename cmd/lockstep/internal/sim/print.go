@@ -174,8 +174,16 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond),
 		human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))
 	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), formatCounts(sum.Faults))
+	printBackgroundFaults(out, "  ", r.Plan)
 	if r.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", r.Dir)
+	}
+}
+
+// printBackgroundFaults prints what disturbs a run besides the plan's list of faults, if anything.
+func printBackgroundFaults(out io.Writer, indent string, p *plan.Plan) {
+	if all := p.BackgroundFaults(); len(all) > 0 {
+		fmt.Fprintf(out, "%sbackground faults: %s\n", indent, strings.Join(all, ", "))
 	}
 }
 

@@ -216,13 +216,16 @@ func (s *settings) newRecording() (*fleet.Recording, error) {
 	return r, err
 }
 
+// stdinLabel names a plan from stdin in messages.
+const stdinLabel = "standard input"
+
 // runLabel returns the name of a single run in messages.
 func (s *settings) runLabel() string {
 	switch s.File {
 	case "":
 		return fmt.Sprintf("seed %d", s.Seed)
 	case stdio:
-		return "standard input"
+		return stdinLabel
 	}
 	return s.File
 }
@@ -249,6 +252,16 @@ func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 	p, err := plan.Decode(file)
 	if err != nil {
 		return nil, nil, exit.Wrap(exit.BadData, "", fmt.Errorf("%s: %w", name, textfile.ExplainYAML(file, err)))
+	}
+	if len(p.User.Clients) > 0 {
+		if name == stdinLabel {
+			name = "FILE"
+		} else if abs, err := filepath.Abs(name); err == nil { // a test runs in its package's directory
+			name = abs
+		}
+		return nil, nil, exit.New(exit.BadData,
+			fmt.Sprintf("run `SIMTEST_PLAN=%s go test -run %s`", quote.Word(name), quote.Word(p.User.Test)),
+			"the plan needs the clients of the Go test %s", human.Clean(p.User.Test))
 	}
 	return p, file, nil
 }

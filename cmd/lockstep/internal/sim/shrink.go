@@ -98,15 +98,20 @@ type planSize struct {
 	Nodes      int     `json:"nodes"`
 	Spares     int     `json:"spares"`
 	Safety     float64 `json:"safety_seconds"`
+	// Background lists what disturbs the run besides Faults; see plan.Plan.BackgroundFaults.
+	Background []string `json:"background_faults"`
 }
 
 func measurePlan(p *plan.Plan) planSize {
-	return planSize{len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9}
+	return planSize{
+		len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9,
+		append([]string{}, p.BackgroundFaults()...),
+	}
 }
 
 func (z planSize) String() string {
-	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults, "fault"), human.Count(z.Operations, "operation"),
-		human.Count(z.Clients, "client"), human.Count(z.Nodes+z.Spares, "node"))
+	return fmt.Sprintf("%s, %s, %s, %s", human.Count(z.Faults+len(z.Background), "fault"),
+		human.Count(z.Operations, "operation"), human.Count(z.Clients, "client"), human.Count(z.Nodes+z.Spares, "node"))
 }
 
 func formatShrinkProgress(g shrink.Progress, after, length time.Duration) string {
@@ -139,6 +144,7 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	row := func(name string, before, after any) { fmt.Fprintf(t, "%s\t%v\t%v\t\n", name, before, after) }
 	row("", "before", "after")
 	row("faults", from.Faults, to.Faults)
+	row("background faults", len(from.Background), len(to.Background))
 	row("operations", from.Operations, to.Operations)
 	row("clients", from.Clients, to.Clients)
 	row("nodes", from.Nodes, to.Nodes)
@@ -148,6 +154,7 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
 		fmt.Fprintf(a.Out, "\n%s\n", strings.Join(lines, "\n"))
 	}
+	printBackgroundFaults(a.Out, "", r.Plan)
 	fmt.Fprintf(a.Out, "\nwhat is left fails: %s\n  %s%s\n\n",
 		r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
 	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))

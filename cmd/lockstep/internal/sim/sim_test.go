@@ -165,7 +165,7 @@ func TestProgressOfShrinking(t *testing.T) {
 	p, err := plan.Draw(1, "quiet")
 	require.NoError(t, err)
 	p.Nodes, p.Spares, p.Clients.Count, p.Operations, p.Faults = 3, 1, 1, p.Operations[:2], nil
-	require.Equal(t, "[####............] 30s 1,234 tries: 0 faults, 2 operations, 1 client, 4 nodes; trying faults",
+	require.Equal(t, "[####............] 30s 1,234 tries: 1 fault, 2 operations, 1 client, 4 nodes; trying faults",
 		formatShrinkProgress(shrink.Progress{Plan: p, Tries: 1234, Step: "faults"}, 30*time.Second, 2*time.Minute))
 	p.Faults = []plan.Fault{{Do: plan.Crash, Node: "1"}}
 	require.Equal(t, []string{"faults:", `  - {at: 0s, do: crash, node: "1"}`}, faultLines(p))
