@@ -12,6 +12,9 @@ import "math"
 type meter struct {
 	used  uint64
 	limit uint64 // the current step ends when used reaches this value
+	// visits counts the keys that iterators have fetched from the B-tree. It decides nothing, and so
+	// shows whether their callers have charged for them.
+	visits uint64
 }
 
 // Work is counted in units of about half a nanosecond, the time to apply one byte of a log entry.
@@ -61,3 +64,7 @@ func (m *meter) keysLeft() uint64 { return (m.limit - min(m.used, m.limit)) / Ke
 // Work returns the writer's total work since the machine was created. KeyWork units take 1 to 2 µs.
 // The count is not part of the replicated state. Writer only.
 func (m *Machine) Work() uint64 { return m.meter.used }
+
+// Visits returns how many keys, deleted ones included, the writer has fetched from the B-tree since
+// the machine was created. It is counted independently of Work. Writer only.
+func (m *Machine) Visits() uint64 { return m.meter.visits }

@@ -153,7 +153,7 @@ func (it *iterator) descend(c *child, last bool) {
 
 // fetch appends the newest versions of the next keys (the previous keys if reverse is set) until
 // versions is at its capacity, and loads them into the CPU cache together.
-func (it *iterator) fetch(versions []*version, reverse bool) []*version {
+func (it *iterator) fetch(versions []*version, reverse bool, m *meter) []*version {
 	for len(versions) < cap(versions) {
 		var number uint32
 		if reverse {
@@ -166,6 +166,7 @@ func (it *iterator) fetch(versions []*version, reverse bool) []*version {
 		}
 		versions = append(versions, it.view.pages.at(number).Load())
 	}
+	m.visits += uint64(len(versions))
 	loadIntoCache(versions)
 	return versions
 }

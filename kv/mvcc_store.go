@@ -133,7 +133,7 @@ func (s *store) ascend(from, end []byte, visit func(*version) bool) {
 	it.seek(from, &s.meter)
 	var buffer [prefetchKeys]*version
 	for most := 2; ; most = min(2*most, prefetchKeys) { // start small: most ranges are short
-		some := it.fetch(buffer[:0:most], false)
+		some := it.fetch(buffer[:0:most], false, &s.meter)
 		for _, v := range some {
 			s.meter.charge(visitWork + v.keyBytes())
 			if end != nil && bytes.Compare(v.key(), end) >= 0 || !visit(v) {

@@ -115,7 +115,7 @@ func (c *scan) seek(m *meter) {
 // collect adds keys to the result. It compares no key with the range's end: it stops at itemsMax,
 // which is at most the number of keys in the range. It returns false if it had to pause.
 func (c *scan) collect(s *store, m *meter) (done bool) {
-	for len(c.result.Items) < c.itemsMax && (c.next < c.fetched || c.fetch()) {
+	for len(c.result.Items) < c.itemsMax && (c.next < c.fetched || c.fetch(m)) {
 		v := c.prefetched[c.next]
 		m.charge(visitWork)
 		switch {
@@ -140,9 +140,9 @@ func (c *scan) collect(s *store, m *meter) (done bool) {
 }
 
 // fetch loads the newest versions of the next keys. It returns false after the last key.
-func (c *scan) fetch() bool {
+func (c *scan) fetch(m *meter) bool {
 	most := min(prefetchKeys, c.itemsMax-len(c.result.Items))
-	c.next, c.fetched = 0, len(c.iter.fetch(c.prefetched[:0:most], c.request.Reverse))
+	c.next, c.fetched = 0, len(c.iter.fetch(c.prefetched[:0:most], c.request.Reverse, m))
 	return c.fetched > 0
 }
 

@@ -83,8 +83,8 @@ func (s *availabilityChecker) isApplyingBacklog(w *World, healthy []*process) bo
 }
 
 // healthyQuorum returns the healthy members. It returns nil unless they are a quorum in every
-// membership that one of them uses, and all active faults are clock drifts, rolling restarts or
-// isolations of single nodes.
+// membership that one of them uses, and each active fault leaves the members connected and fast,
+// except for a node that is isolated or a follower that is slow.
 func (w *World) healthyQuorum() []*process {
 	if w.now < w.network.replaysUntil {
 		return nil
@@ -98,8 +98,14 @@ func (w *World) healthyQuorum() []*process {
 	var isolated [plan.NodesMax + plan.SparesMax + 1]bool
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
-		case plan.Drift, plan.Rolling:
+		case plan.Drift, plan.Rolling, plan.Cancel, plan.BreakForward, plan.Late:
 		case plan.Isolate:
+			isolated[w.faults.victims[i]] = true
+		case plan.Starve, plan.Narrow, plan.DiskSlow:
+			// A slow leader slows all others. Any other slow node must not.
+			if w.process(w.faults.victims[i]).role.State == cluster.Leader {
+				return nil
+			}
 			isolated[w.faults.victims[i]] = true
 		default: // onStallCheck covers hanging disks
 			return nil
@@ -197,7 +203,7 @@ func (w *World) isHealthyExcept(p *process) bool {
 	}
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
-		case plan.Drift:
+		case plan.Drift, plan.Cancel, plan.BreakForward, plan.Late:
 		case plan.DiskHang:
 			if w.faults.victims[i] != p.number {
 				return false

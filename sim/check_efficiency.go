@@ -2,12 +2,13 @@ package sim
 
 import (
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// efficiencyChecker detects wasted replication: entries resent without a loss, needless snapshots,
-// and log probing that goes back one entry at a time. None of these violates safety, and the
-// cluster still makes progress, so no other checker sees them.
+// efficiencyChecker detects waste: entries resent without a loss, needless snapshots, log probing
+// that goes back one entry at a time, and work or disk space that a node does not account for. None
+// of these violates safety, and the cluster still makes progress, so no other checker sees them.
 type efficiencyChecker struct {
 	w     *World
 	peers [][]replicationState // by leader and follower, by process number
@@ -65,6 +66,28 @@ func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effect
 		case raftpb.MsgReadIndexResp:
 			e.checkReadIndexResponse(p, m)
 		}
+	}
+}
+
+// visitsAhead is more keys than the B-tree's iterators fetch in advance and in vain in one step.
+const visitsAhead = 64
+
+// checkVisits verifies that a step has fetched no more keys from the B-tree than its budget pays
+// for. An iterator fetches up to twice the keys that its caller needs.
+func (e *efficiencyChecker) checkVisits(p *process, visits uint64) {
+	keys := max(1, e.w.checks.bounds.config.ApplyBytesMax/kv.KeyWork)
+	if most := 2*keys*visitsPerKey + visitsAhead; visits > most {
+		e.w.fail("economy", "n%d visits %d keys in one step, which delays its heartbeats; its budget allows %d",
+			p.number, visits, most)
+	}
+}
+
+// checkSnapshotSize verifies that a snapshot is no larger than the estimate by which the node
+// decides whether it fits on the disk, and whether it would free space.
+func (e *efficiencyChecker) checkSnapshotSize(p *process, job *snapshotSave) {
+	if job.written > job.planned {
+		e.w.fail("economy", "n%d has written a snapshot of %d bytes, and plans its disk space for one of %d",
+			p.number, job.written, job.planned)
 	}
 }
 

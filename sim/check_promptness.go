@@ -1,6 +1,359 @@
 package sim
 
-// promptnessChecker verifies that a cluster serves promptly while no fault is active.
-type promptnessChecker struct{ w *World }
+import (
+	"slices"
+	"sort"
 
-func (c *promptnessChecker) init(w *World) { c.w = w }
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+var (
+	probePromptResponse = newProbe("prompt response", "a request was answered in time while no fault was active")
+	probePromptHandOver = newProbe("prompt hand-over", "leadership was transferred in time while no fault was active")
+)
+
+// promptnessChecker verifies that a calm cluster serves promptly: it answers each request and
+// completes each leader transfer within a few round trips, and holds no election.
+//
+// A cluster is calm once no fault has been active for two election timeouts, and a quorum and all
+// other running members follow one leader and keep up with it. The bounds follow from the plan's
+// latencies. They grow by a round of replication for each log entry that a request may have to wait
+// for, and by the delays that the plan allows in a calm cluster: steps that take time, and Late
+// faults. All times are in nanoseconds.
+type promptnessChecker struct {
+	w *World
+	// hop is the longest time from one node's step to the step that handles its message. round is
+	// the longest time to replicate one entry, which may wait for a write in progress.
+	hop, round int64
+	heartbeat  int64 // the longest interval between heartbeats: a tick is up to one tick late
+	stepMax    int64 // the longest time that a step may take
+	// forbidsElections is set if the plan's timings leave no reason for an election.
+	forbidsElections bool
+
+	faults    int    // the active faults that disturb the cluster
+	disturbed int64  // when the effects of the last disturbance ended
+	polled    uint64 // the commit index at the leader's previous tick
+
+	calm         bool
+	term         uint64
+	serving      []*process // the running members
+	incarnations uint64     // their sum over all processes; it changes with each start and exit
+	// arrivals holds, by process number-1, a mark for each turn in which requests arrived.
+	arrivals [][]promptnessMark
+	handOver *handOver
+
+	// allowed is the sum of all delays so far that extend the bounds. The last of them ends at
+	// delayedUntil, and those that add up to allowedBefore had ended before the others began.
+	allowed, allowedBefore, delayedUntil int64
+}
+
+// promptnessMark is the state of a calm cluster when something began to wait.
+type promptnessMark struct {
+	at, clock int64  // the true time, and the node's
+	allowed   int64  // the sum of the allowed delays that were over
+	applied   uint64 // the highest index that all serving members had applied
+}
+
+// handOver is a leader transfer in a calm cluster.
+type handOver struct {
+	promptnessMark
+	from *process
+	wait int64 // how long the leader may take to choose its successor, while it continues to serve
+}
+
+const (
+	// wakeNanos is an upper bound on the time that a process takes to wake up.
+	wakeNanos = 100_000
+	// requestHops is the most hops of a request that waits for no entry: a follower's read waits
+	// for the ReadIndex round in progress and then for its own, and each has four.
+	requestHops = 8
+	// handOverRounds is how many rounds a leader transfer takes once the successor has all entries:
+	// its own vote must be durable, then the others' votes, and then its first entry.
+	handOverRounds = 3
+	// stepSlackKeys allows, in the work of writing one key, for what a step does beyond its budget:
+	// it completes one operation, and prepares a log entry.
+	stepSlackKeys = 1024
+	// stepTrafficMax is more events, and more KiB, than a step handles in a calm cluster.
+	stepTrafficMax = 256
+)
+
+func (c *promptnessChecker) init(w *World) {
+	p, config := w.plan, &w.checks.bounds.config
+	c.w, c.arrivals = w, make([][]promptnessMark, p.Nodes+p.Spares)
+	c.hop = int64(p.Network.LatencyMax) + wakeNanos
+	c.round = 2*c.hop + 2*int64(p.Disk.SyncMax)
+	c.heartbeat = int64(p.Node.HeartbeatTicks+1) * int64(p.Node.Tick)
+	// Freeing what a step has replaced may take twice the work of the step itself.
+	longest := stepWork{
+		metered: 3*config.ApplyBytesMax + uint64(config.MaintainSteps+stepSlackKeys)*kv.KeyWork,
+		events:  stepTrafficMax, bytes: stepTrafficMax << 10,
+	}
+	c.stepMax = longest.nanos(&p.Cost)
+	late := int64(0)
+	for i := range p.Faults {
+		if p.Faults[i].Do == plan.Late {
+			late = max(late, int64(p.Faults[i].Latency))
+		}
+	}
+	// A follower's first tick may come at once, and be a tick late itself.
+	c.forbidsElections = c.heartbeat+2*(c.round+c.stepMax+late) < w.electionTimeout()-2*int64(p.Node.Tick)
+}
+
+// disturbs reports whether a kind of fault ends a calm. The others affect only the requests that
+// they hit, cause delays that are allowed for, or are an operator's graceful actions.
+func disturbs(kind plan.Kind) bool {
+	switch kind {
+	case plan.Cancel, plan.BreakForward, plan.Late, plan.ClientDies, plan.Stop, plan.Rolling, plan.Upgrade:
+		return false
+	}
+	return true
+}
+
+// noteFault records that a fault begins or ends. active is the change in the number of active
+// faults.
+func (c *promptnessChecker) noteFault(f *plan.Fault, active int) {
+	if !disturbs(f.Do) {
+		return
+	}
+	c.faults += active
+	lingers := int64(f.Latency)
+	if f.Do == plan.Suspend || f.Do == plan.Freeze {
+		lingers = retransmitMax
+	}
+	c.disturb(lingers)
+}
+
+// disturb ends the calm. lingers is for how long the cause may still have direct effects.
+func (c *promptnessChecker) disturb(lingers int64) {
+	c.calm, c.disturbed = false, max(c.disturbed, c.w.now+lingers)
+}
+
+// allow extends the bounds of all that waits between now and until by a delay.
+func (c *promptnessChecker) allow(delay, until int64) {
+	if c.w.now > c.delayedUntil {
+		c.allowedBefore = c.allowed
+	}
+	c.allowed, c.delayedUntil = c.allowed+delay, max(c.delayedUntil, until)
+}
+
+// allowStep allows for a step that takes time, as far as a step may.
+func (c *promptnessChecker) allowStep(nanos, until int64) { c.allow(min(nanos, c.stepMax), until) }
+
+func (c *promptnessChecker) sumIncarnations() (sum uint64) {
+	for _, p := range c.w.processes {
+		sum += p.incarnation
+	}
+	return sum
+}
+
+// isCalm reports whether the cluster is calm. After a process has started or exited, it is calm
+// again as soon as its members keep up.
+func (c *promptnessChecker) isCalm() bool {
+	c.calm = c.calm && c.incarnations == c.sumIncarnations()
+	return c.calm
+}
+
+// poll finds out, at a tick of the leader l, whether the cluster has become calm.
+func (c *promptnessChecker) poll(l *process) {
+	w, committed := c.w, c.polled
+	c.polled = w.checks.commitIndex()
+	settle := 2*(w.electionTimeout()+c.round) + int64(w.checks.bounds.config.ReadRetryTicks)*int64(w.plan.Node.Tick)
+	if c.faults > 0 || w.now < max(c.disturbed, w.network.replaysUntil)+settle || !w.acceptsWrites() {
+		return
+	}
+	c.serving = c.serving[:0]
+	voters, running := 0, 0
+	for i := range l.members.Members {
+		m := &l.members.Members[i]
+		p := w.process(m.ID)
+		if !m.Learner {
+			voters++
+		}
+		if !p.up || p.instance != m.Instance {
+			continue
+		}
+		if p.role.Term != l.role.Term || p.role.Leader != l.number || p.node.Marks().Applied < committed ||
+			p.shutdown != nil {
+			return
+		}
+		if c.serving = append(c.serving, p); !m.Learner {
+			running++
+		}
+	}
+	if 2*running <= voters {
+		return
+	}
+	status := l.node.Status()
+	for _, p := range c.serving {
+		probed := func(s cluster.PeerStatus) bool { return s.ID == p.number && s.State != "replicate" }
+		if slices.ContainsFunc(status.Peers, probed) || !p.isReady() {
+			return
+		}
+	}
+	c.calm, c.term, c.incarnations, c.handOver = true, l.role.Term, c.sumIncarnations(), nil
+	for i := range c.arrivals {
+		c.arrivals[i] = c.arrivals[i][:0]
+	}
+}
+
+// mark returns the current state, for something that begins to wait at process p.
+func (c *promptnessChecker) mark(p *process) promptnessMark {
+	m := promptnessMark{at: c.w.now, clock: p.clock.now(c.w.now), allowed: c.allowed, applied: p.node.Marks().Applied}
+	if c.w.now <= c.delayedUntil {
+		m.allowed = c.allowedBefore
+	}
+	for _, q := range c.serving {
+		m.applied = min(m.applied, q.node.Marks().Applied)
+	}
+	return m
+}
+
+// extension returns how much longer than in an idle cluster something may have waited since a mark.
+func (c *promptnessChecker) extension(since *promptnessMark) int64 {
+	last := since.applied
+	for _, p := range c.serving {
+		last = max(last, p.node.Marks().Last)
+	}
+	return int64(last-since.applied)*c.round + c.allowed - since.allowed
+}
+
+// noteTurn is called at the start of each turn of a process, whose input is in p.batch.
+func (c *promptnessChecker) noteTurn(p *process) {
+	if !c.isCalm() && p.batch.Tick && p.role.State == cluster.Leader {
+		c.poll(p)
+	}
+	if c.calm && len(p.batch.Requests) > 0 && slices.Contains(c.serving, p) {
+		c.arrivals[p.number-1] = append(c.arrivals[p.number-1], c.mark(p))
+	}
+}
+
+// checkStep is called after each step of a process, before its effects are carried out.
+func (c *promptnessChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
+	c.noteDisturbances(p, events, &effects.Node)
+	if !c.calm {
+		return
+	}
+	if c.handOver != nil {
+		c.checkHandOver()
+	}
+	if len(effects.Responses) > 0 {
+		marks := c.arrivals[p.number-1]
+		for i := range effects.Responses {
+			r := &effects.Responses[i]
+			at := sort.Search(len(marks), func(i int) bool { return marks[i].clock >= r.Began })
+			if at < len(marks) && marks[at].clock == r.Began {
+				c.checkResponse(p, r, &marks[at])
+			}
+		}
+	}
+}
+
+// noteDisturbances looks in a step for what ends a calm or allows a delay, and for an election.
+func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event, e *cluster.Effects) {
+	for i := range events {
+		switch events[i].Kind {
+		case cluster.EventTransfer:
+			c.noteTransfer(p, events[i].Peer)
+		case cluster.EventChangeMember, cluster.EventSnapshotInstalled:
+			c.disturb(0)
+		}
+	}
+	if e.Members != nil {
+		c.disturb(0)
+	}
+	for _, m := range e.Messages {
+		switch {
+		case m.GetType() == raftpb.MsgSnap && c.calm:
+			c.calm = false // the follower no longer keeps up, because the plan keeps few entries
+		case m.GetType() == raftpb.MsgAppResp && m.GetReject():
+			// An append has overtaken another. The leader may send again only at its next heartbeat.
+			c.allow(c.heartbeat+2*c.round, c.w.now+c.heartbeat+2*c.round)
+		}
+	}
+	r := e.Role
+	switch {
+	case r == nil:
+	case !c.calm:
+		if r.State != cluster.Follower && r.State != cluster.Learner || p.role.State == cluster.Leader {
+			c.disturb(0)
+		}
+	case !slices.Contains(c.serving, p):
+	case c.handOver != nil && r.Term == c.term+1 && r.State != cluster.PreCandidate:
+	case c.forbidsElections:
+		c.w.fail("promptness", "n%d was %v in term %d and becomes %v in term %d, though no fault is active",
+			p.number, p.role.State, p.role.Term, r.State, r.Term)
+	default:
+		c.disturb(0)
+	}
+}
+
+// noteTransfer records that process p is asked to transfer leadership to a peer, or to any if that
+// is 0. A stopping process asks itself.
+func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
+	if p.role.State != cluster.Leader {
+		if c.handOver != nil && c.calm {
+			c.disturb(0) // the successor may be stopping, or about to get this request
+		}
+		return
+	}
+	voters, isVoter := 0, to == 0
+	for _, m := range p.members.Members {
+		if q := c.w.process(m.ID); q != p && !m.Learner {
+			voters, isVoter = voters+1, isVoter || m.ID == to
+			c.calm = c.calm && q.shutdown == nil && slices.Contains(c.serving, q)
+		}
+	}
+	switch {
+	case voters == 0 || !isVoter: // the leader stays
+	case !c.calm || c.handOver != nil:
+		c.disturb(c.w.electionTimeout())
+	default:
+		c.handOver = &handOver{promptnessMark: c.mark(p), from: p}
+		if to == 0 { // the leader may have to hear from its followers first
+			c.handOver.wait = c.heartbeat + int64(c.w.plan.Node.Tick) + c.round
+		}
+		c.allow(handOverRounds*c.round, c.w.now)
+	}
+}
+
+// checkHandOver verifies that the leader transfer in progress is not overdue, and notices its end.
+func (c *promptnessChecker) checkHandOver() {
+	w, h := c.w, c.handOver
+	c.delayedUntil = max(c.delayedUntil, w.now+c.round)
+	l := w.leader()
+	lags := func(p *process) bool { return p.role.Leader != l.number }
+	if l != nil && l.role.Term > c.term && w.acceptsWrites() && !slices.ContainsFunc(c.serving, lags) {
+		c.term, c.handOver = l.role.Term, nil
+		w.probe(probePromptHandOver)
+		return
+	}
+	if most := h.wait + c.extension(&h.promptnessMark); w.now-h.at > most {
+		w.fail("promptness", "n%d began to transfer its leadership %v ago, and no successor serves yet, "+
+			"though no fault is active; it may take %v", h.from.number, plan.Duration(w.now-h.at), plan.Duration(most))
+	}
+}
+
+// checkResponse verifies that a response is in time, whatever its outcome. A caller that gives up
+// or a connection that breaks only makes it come sooner.
+func (c *promptnessChecker) checkResponse(p *process, r *replica.Response, since *promptnessMark) {
+	if r.Kind != replica.Read && r.Kind != replica.Write {
+		return
+	}
+	c.w.probe(probePromptResponse)
+	most, took := requestHops*c.hop, c.w.now-since.at
+	if r.Forwarded {
+		most += forwardQueueTimeMax
+	}
+	if most += c.extension(since); took > most {
+		what := "read"
+		if r.Kind == replica.Write {
+			what = "write"
+		}
+		c.w.fail("promptness", "n%d answers a %s after %v (%s), though no fault is active; it may take %v",
+			p.number, what, plan.Duration(took), r.Reply.Outcome, plan.Duration(most))
+	}
+}

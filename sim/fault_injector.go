@@ -23,6 +23,7 @@ type faultInjector struct {
 	undo      map[int]func()
 	victims   map[int]uint64   // the process that each fault hit
 	permanent map[int]*process // the victims of faults that are never healed
+	late      []*plan.Fault    // the active Late faults
 }
 
 func (f *faultInjector) init(w *World) {
@@ -115,13 +116,20 @@ func (f *faultInjector) begin(i int, p *process) {
 		f.makePermanent(i, fault, p)
 	}
 	if undo == nil {
+		f.w.promptness.noteFault(fault, 0)
 		return
 	}
+	f.w.promptness.noteFault(fault, 1)
 	f.undo[i] = undo
 	if f.permanent[i] != nil {
 		return
 	}
 	f.w.after(int64(fault.For), onFaultEnd, uint64(i), 0, nil)
+}
+
+// endOf returns when a fault that begins now is healed.
+func (f *faultInjector) endOf(fault *plan.Fault) int64 {
+	return min(f.w.now+int64(fault.For), int64(f.w.plan.Safety))
 }
 
 // record adds an injected fault to the trace and the history.
@@ -148,6 +156,7 @@ func (f *faultInjector) heal(i int) {
 	if undo := f.undo[i]; undo != nil {
 		delete(f.undo, i)
 		undo()
+		f.w.promptness.noteFault(&f.w.plan.Faults[i], -1)
 		f.w.emit(trace.Event{
 			Kind: trace.Heal, Node: f.victims[i], What: string(f.w.plan.Faults[i].Do), Numbers: numbers{uint64(i)},
 		})

@@ -13,7 +13,7 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 	case plan.Partition:
 		return n.partition(groupsOf(fault.Groups, len(f.w.processes)))
 	case plan.Ring:
-		return n.ring()
+		return n.ring(f.random())
 	case plan.Isolate:
 		return n.isolate(p.number)
 	case plan.OneWay:
@@ -39,6 +39,9 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 	case plan.Slow:
 		n.slow[p.number] += int64(fault.Latency)
 		return func() { n.slow[p.number] -= int64(fault.Latency) }
+	case plan.Narrow:
+		liftOut, liftIn := n.outbound[p.number].add(f.w, fault), n.inbound[p.number].add(f.w, fault)
+		return func() { liftOut(); liftIn() }
 	case plan.Clog:
 		return n.clog(p.number, uint64(fault.Peer.Node()))
 	case plan.ClientCut:
@@ -119,9 +122,15 @@ func (n *network) partition(of []int) func() {
 }
 
 // ring arranges the founding nodes in a circle, and leaves each one connected to just enough
-// neighbours for a majority.
-func (n *network) ring() func() {
+// neighbours for a majority. Among three nodes all are neighbours, so the circle is opened at a
+// random place.
+func (n *network) ring(random *plan.Stream) func() {
 	count := n.w.plan.Nodes
+	if count <= 3 {
+		a := 1 + random.Below(count)
+		b := 1 + a%count
+		return n.block(func(from, to int) bool { return from == a && to == b || from == b && to == a })
+	}
 	reach := (count/2 + 1) / 2
 	return n.block(func(from, to int) bool {
 		d := (from - to + count) % count

@@ -1,6 +1,10 @@
 package sim
 
-import "github.com/lockstepdb/lockstep/sim/plan"
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
 
 // retransmitMax is the longest delay, in nanoseconds, between a suspended machine's wake-up and the
 // arrival of the messages that were sent to it meanwhile. The delay models senders that retransmit
@@ -71,8 +75,17 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 		}
 		return undo
 	case plan.DiskSlow:
+		lift := p.disk.throughput.add(f.w, fault)
 		p.disk.extraLatency += int64(fault.Latency)
-		return func() { p.disk.extraLatency -= int64(fault.Latency) }
+		return func() {
+			p.disk.extraLatency -= int64(fault.Latency)
+			lift()
+		}
+	case plan.Starve:
+		return p.starve(fault)
+	case plan.Late:
+		f.late = append(f.late, fault)
+		return func() { f.late = slices.DeleteFunc(f.late, func(other *plan.Fault) bool { return other == fault }) }
 	case plan.DiskFull:
 		return p.disk.fill(fault.Nth)
 	case plan.DiskLow:
@@ -94,6 +107,19 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 		p.wake(0)
 	}
 	return nil
+}
+
+// drawLateness draws by how many nanoseconds the active Late faults delay a wake-up of the process.
+func (p *process) drawLateness() (late int64) {
+	for _, fault := range p.w.faults.late {
+		if p.random.Hit(fault.PPM) {
+			late = max(late, p.random.Between(0, int64(fault.Latency)))
+		}
+	}
+	if late > 0 {
+		p.w.promptness.allow(late, p.w.now+late)
+	}
+	return late
 }
 
 // driftMax returns the largest drift of a clock, in parts per million. With leader leases or lock

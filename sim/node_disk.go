@@ -32,6 +32,7 @@ type disk struct {
 	catchUp      catchUpTracker
 	// extraLatency is added to each sync and snapshot chunk, in nanoseconds.
 	extraLatency   int64
+	throughput     throttles // for the log and snapshots together
 	traps          []*diskTrap
 	callsLeft      int  // operations until the power is lost; negative for no limit
 	recovering     bool // the process is recovering from this disk
@@ -55,6 +56,12 @@ func (d *disk) mount(m *vfs.Mem) {
 	if d.fluctuating == 0 {
 		m.SetCapacity(0) // m may come from another process's disk
 	}
+}
+
+// slowness returns how many nanoseconds the active DiskSlow faults add to a write of that many
+// bytes.
+func (d *disk) slowness(bytes int) int64 {
+	return d.extraLatency + d.throughput.enqueue(d.p.w.now, bytes)
 }
 
 // restorePower lets operations succeed again after a power loss.

@@ -13,14 +13,17 @@ func (p *process) startWrite() {
 	p.writing, p.queued = p.queued, nil
 	p.sealed = false
 	d := &p.w.plan.Disk
-	latency := int64(1000)
+	latency, bytes, sync := int64(1000), 0, false
 	for i := range p.writing {
-		if p.writing[i].Sync {
-			latency = p.random.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.extraLatency
-			break
+		sync = sync || p.writing[i].Sync
+		for _, e := range p.writing[i].Entries {
+			bytes += len(e.GetData()) + entryOverheadBytes
 		}
 	}
-	p.after(latency, onWriteDone, nil)
+	if sync {
+		latency = p.random.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.slowness(bytes)
+	}
+	p.after(p.cpuWait()+latency, onWriteDone, nil)
 }
 
 // isWriting reports whether a write to the log is in progress.
@@ -96,17 +99,9 @@ func (p *process) seal() bool {
 	return true
 }
 
-// persistReportDelayMax is how late a node may learn that an append is durable, in nanoseconds. In
-// production the node's goroutine may be busy.
-const persistReportDelayMax = 30_000_000
-
-// reportPersisted notifies the node that an append is durable, usually without delay.
+// reportPersisted notifies the node that an append is durable.
 func (p *process) reportPersisted(id uint64) {
-	late := p.random.Between(0, persistReportDelayMax)
-	if p.random.Below(4) > 0 {
-		late = 0
-	}
-	p.persistReportAt = max(p.persistReportAt, p.w.now+late) // reports stay in order
+	p.persistReportAt = max(p.persistReportAt, p.w.now+p.drawLateness()) // reports stay in order
 	p.w.at(p.persistReportAt, onPersisted, p.number, p.incarnation, id)
 }
 

@@ -19,6 +19,9 @@ type snapshotSave struct {
 	writer   *storage.SnapshotWriter
 	mark     cluster.SnapshotMark
 	size     int64 // an estimate, in bytes
+	// planned is the estimate when the state was frozen, and written the bytes so far.
+	planned, written int64
+	chunkBytes       int // of the latest chunk
 }
 
 // Save starts writing a snapshot.
@@ -26,9 +29,10 @@ func (p *process) Save(s *kv.Snapshot) {
 	meta := s.Meta()
 	job := &snapshotSave{
 		snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term},
+		planned: replica.SnapshotBytes(p.machine),
 	}
 	p.emitSnapshot("save", 0, job.mark)
-	p.after(p.chunkTime(), onSaveChunk, job)
+	p.after(p.cpuWait()+p.chunkTime(0), onSaveChunk, job)
 }
 
 // emitSnapshot records a trace event about a snapshot.
@@ -38,8 +42,10 @@ func (p *process) emitSnapshot(what string, peer uint64, mark cluster.SnapshotMa
 	})
 }
 
-// chunkTime draws how long the disk takes for one chunk of a snapshot, in nanoseconds.
-func (p *process) chunkTime() int64 { return p.random.Between(1000, 5_000_000) + p.disk.extraLatency }
+// chunkTime draws how long the disk takes for a chunk of a snapshot, in nanoseconds.
+func (p *process) chunkTime(bytes int) int64 {
+	return p.random.Between(1000, 5_000_000) + p.disk.slowness(bytes)
+}
 
 // onSaveChunk writes the next chunk of a snapshot.
 func onSaveChunk(w *World, ev *event) {
@@ -72,11 +78,12 @@ func onSaveChunk(w *World, ev *event) {
 		}
 	case done:
 		p.clearSnapshotCorruption(job.mark)
+		w.efficiency.checkSnapshotSize(p, job)
 		p.emitSnapshot("saved", 0, job.mark)
 		w.probe(probeSnapshotSaved)
 		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: job.mark.Index})
 	default:
-		w.reschedule(ev, p.chunkTime())
+		w.reschedule(ev, p.chunkTime(job.chunkBytes))
 	}
 }
 
@@ -94,7 +101,7 @@ func (p *process) saveChunk(job *snapshotSave) (done bool, err error) {
 		return false, errStateReleased
 	}
 	chunk, last := job.snapshot.Next(p.chunk[:0])
-	p.chunk = chunk
+	p.chunk, job.chunkBytes, job.written = chunk, len(chunk), job.written+int64(len(chunk))
 	if err := job.writer.Write(chunk); err != nil {
 		job.writer.Abort()
 		return false, err
@@ -127,6 +134,7 @@ type snapshotTransfer struct {
 	reader        *storage.SnapshotReader
 	writer        *storage.SnapshotWriter
 	stalledSince  int64 // since when either disk hangs; 0 if none does
+	chunkBytes    int   // of the latest chunk
 	replaced      bool  // a later leader's transfer has displaced this one
 	isDuplicate   bool  // the network made this copy, and the sender's node gets no report of it
 }
@@ -182,11 +190,12 @@ func onTransferChunk(w *World, ev *event) {
 		job.report(w, true)
 	case done:
 		// The response may be lost although the entire snapshot has arrived.
-		lost := w.network.links[job.to][job.from].Below(8) == 0
+		lost := w.network.links[job.to][job.from].Hit(w.network.breakForwardPPM)
 		job.report(w, lost || w.network.cut[job.to][job.from] > 0)
 		job.duplicate(w)
 	default:
-		w.reschedule(ev, w.network.latency(job.from, job.to))
+		disk := w.process(job.to).disk.throughput.enqueue(w.now, job.chunkBytes)
+		w.reschedule(ev, max(disk, w.network.transmit(job.from, job.to, job.chunkBytes)))
 	}
 }
 
@@ -278,6 +287,7 @@ func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 		j.reportUnreadable(from, err)
 		return false, err
 	}
+	j.chunkBytes = len(chunk)
 	return false, j.writer.Write(chunk)
 }
 
@@ -361,7 +371,7 @@ func (p *process) Install(mark cluster.SnapshotMark) {
 	p.machine.Release()
 	p.incoming.Install(mark)
 	p.emitSnapshot("install", 0, mark)
-	p.after(p.chunkTime(), onInstall, mark)
+	p.after(p.chunkTime(0), onInstall, mark)
 }
 
 // onInstall builds the state machine from a received snapshot.

@@ -9,6 +9,9 @@ func onTick(w *World, ev *event) {
 		return
 	}
 	w.reschedule(ev, p.clock.worldDuration(int64(w.plan.Node.Tick)))
+	if w.now < p.cpu.busyUntil {
+		w.probe(probeStepDelaysTick)
+	}
 	p.inbox.Tick()
 	p.wake(0)
 }
@@ -20,20 +23,24 @@ func (p *process) enqueue(e cluster.Event) {
 }
 
 // wake schedules the handling of everything in the replica's inbox. The parameter after is the
-// delay in nanoseconds. It does nothing if that is already scheduled, or if a Pause or Busy fault
-// holds the node up.
+// delay in nanoseconds, unless the CPU is free only later. It does nothing if that is already
+// scheduled, or if a Pause or Busy fault holds the node up.
 func (p *process) wake(after int64) {
 	if p.waking || p.paused > 0 || p.busyNode > 0 {
 		return
 	}
 	p.waking = true
-	p.after(after, onTurn, nil)
+	p.after(p.cpu.finish(p.w.now+after, 0)-p.w.now, onTurn, nil)
 }
 
 // onTurn runs one turn of the replica: it steps the node with everything in the inbox.
 func onTurn(w *World, ev *event) {
 	p := w.process(ev.a)
 	if !p.isRunning(ev.b) {
+		return
+	}
+	if wait := p.cpuWait(); wait > 0 { // a further step or a fault came after the wake-up
+		w.reschedule(ev, wait)
 		return
 	}
 	p.waking = false
@@ -43,6 +50,7 @@ func onTurn(w *World, ev *event) {
 	p.checkStoreHealthy()
 	p.batch = p.inbox.Take(p.batch, p.answered)
 	p.answered = 0
+	w.promptness.noteTurn(p)
 	p.replica.Turn(p.clock.now(w.now), p.clock.wall(w.now), &p.batch)
 	for events := p.replica.Next(); events != nil; events = p.replica.Next() {
 		if !p.step(events) {
@@ -50,9 +58,7 @@ func onTurn(w *World, ev *event) {
 		}
 	}
 	if p.replica.More() {
-		// Sometimes delay the turn that continues the remaining work, because correctness must not
-		// depend on its timing.
-		p.wake(p.random.Between(0, 1)*p.random.Between(0, 100_000_000) + 1000)
+		p.wake(p.drawLateness() + 1000)
 	}
 }
 
@@ -62,7 +68,10 @@ func (p *process) step(events []cluster.Event) bool {
 	w := p.w
 	p.recordRequests(events)
 	w.jitter.current = p.raftRandom
+	machine := p.node.Machine()
+	metered, visits := machine.Work(), machine.Visits()
 	effects := p.replica.Step()
+	work := stepWork{metered: machine.Work() - metered, visits: machine.Visits() - visits}
 	w.jitter.current = nil
 	w.nodeSteps++
 	if err := effects.Node.Fatal; err != nil { // the process exits without carrying out any effect
@@ -71,7 +80,14 @@ func (p *process) step(events []cluster.Event) bool {
 		}
 		return false
 	}
+	if w.plan.Cost.Event+w.plan.Cost.KiB > 0 {
+		work.countTraffic(events, &effects.Node)
+	}
+	p.spend(&work)
 	w.checks.checkStep(p, &effects.Node)
+	p.checkMemory()
+	w.efficiency.checkVisits(p, work.visits)
+	w.promptness.checkStep(p, events, effects)
 	w.efficiency.checkStep(p, events, &effects.Node)
 	w.protocol.checkStep(p, events, &effects.Node)
 	w.observer.observeStep(p, events, &effects.Node)

@@ -21,14 +21,16 @@ type network struct {
 	// cut counts the faults that drop all messages on a link.
 	cut [][]int
 	// clogged counts the faults that hold messages back.
-	clogged         [][]int
-	cloggedPackets  []*packet
-	slow            []int64 // extra latency by process number, in nanoseconds
-	losses          []lossRule
-	duplicatePPM    int // added to the plan's rate
-	replayPPM       int
-	cancelPPM       int // the share of requests whose callers give up early
-	breakForwardPPM int // the share of replies to forwarded requests that are lost
+	clogged        [][]int
+	cloggedPackets []*packet
+	slow           []int64 // extra latency by process number, in nanoseconds
+	// outbound and inbound hold the Narrow faults, by process number.
+	outbound, inbound []throttles
+	losses            []lossRule
+	duplicatePPM      int // added to the plan's rate
+	replayPPM         int
+	cancelPPM         int // the share of requests whose callers give up early
+	breakForwardPPM   int // the share of replies to forwarded requests that are lost
 	// replaysUntil is when the last replayed message arrives. Replayed messages of a former leader
 	// keep its followers from campaigning.
 	replaysUntil int64
@@ -70,7 +72,7 @@ func (n *network) init(w *World) {
 	for i := range n.cut {
 		n.cut[i], n.clogged[i] = make([]int, count), make([]int, count)
 	}
-	n.slow = make([]int64, count)
+	n.slow, n.outbound, n.inbound = make([]int64, count), make([]throttles, count), make([]throttles, count)
 }
 
 // seed gives each link a random stream. count is the number of endpoints: the processes, plus one
@@ -89,7 +91,7 @@ func (n *network) seed(seed uint64, count int) {
 const replayMax = 10_000_000_000
 
 // latency draws the delay, in nanoseconds, of a message between two processes. Number 0 stands for
-// the clients.
+// the clients. The message leaves when its sender's CPU is free.
 func (n *network) latency(from, to uint64) int64 {
 	p := &n.w.plan.Network
 	random := n.links[from][to]
@@ -97,20 +99,40 @@ func (n *network) latency(from, to uint64) int64 {
 	late, hit := random.Between(0, int64(p.ReorderMax)), random.Hit(p.ReorderPPM)
 	if hit {
 		d += late
+		n.w.promptness.disturb(late)
+	}
+	if from != 0 {
+		d += n.w.process(from).cpuWait()
 	}
 	return d
+}
+
+var probeLinkQueue = newProbe("narrow link", "data had to wait for a link of low throughput")
+
+// frameBytes is about what the protocols below add to a message.
+const frameBytes = 64
+
+// transmit draws the delay, in nanoseconds, of that many bytes from one process to another. It is
+// the latency plus the wait in the queues of narrow links.
+func (n *network) transmit(from, to uint64, bytes int) int64 {
+	wait := n.outbound[from].enqueue(n.w.now, bytes+frameBytes)
+	wait = max(wait, n.inbound[to].enqueue(n.w.now, bytes+frameBytes))
+	if wait > 0 {
+		n.w.probe(probeLinkQueue)
+	}
+	return wait + n.latency(from, to)
 }
 
 // clientLatency draws, from a client's own random stream, the delay between that client and p.
 func (p *process) clientLatency(random *plan.Stream) int64 {
 	n := &p.w.plan.Network
-	return random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + p.w.network.slow[p.number]
+	return random.Between(int64(n.LatencyMin), int64(n.LatencyMax)) + p.w.network.slow[p.number] + p.cpuWait()
 }
 
 // arrival draws the arrival time of a peer message. If the plan asks for it, the link preserves
 // order, as a connection does.
-func (n *network) arrival(from, to uint64) int64 {
-	at := n.w.now + n.latency(from, to)
+func (n *network) arrival(from, to uint64, bytes int) int64 {
+	at := n.w.now + n.transmit(from, to, bytes)
 	if n.w.plan.Network.Ordered {
 		at = max(at, n.lastArrival[from][to])
 		n.lastArrival[from][to] = at
@@ -132,6 +154,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	n.w.emitMessage(trace.Send, k.from, k.to, k, m)
 	if n.drawLoss(k) {
 		n.w.emitMessage(trace.Lose, k.from, k.to, k, m)
+		n.w.promptness.disturb(unreachableDelayMax)
 		from.reportUnreachable(k.to)
 		n.recycle(k)
 		return
@@ -228,7 +251,7 @@ func (n *network) dispatch(k *packet) {
 		n.cloggedPackets = append(n.cloggedPackets, k)
 		return
 	}
-	n.w.at(n.arrival(k.from, k.to), onPacketArrival, k.to, 0, k)
+	n.w.at(n.arrival(k.from, k.to, len(k.bytes)), onPacketArrival, k.to, 0, k)
 }
 
 // releaseClogged sends the packets that were held back, unless a fault still holds back their link.
@@ -276,7 +299,11 @@ func (p *process) receive(k *packet) {
 	}
 	p.w.emitMessage(trace.Receive, k.to, k.from, k, m)
 	p.handshake(k.from)
-	p.enqueue(cluster.Event{Kind: cluster.EventReceive, Message: m})
+	dropped := p.inbox.Dropped()
+	if p.inbox.Receive(m); p.inbox.Dropped() > dropped {
+		p.w.promptness.disturb(0)
+	}
+	p.wake(p.random.Between(0, 20_000))
 }
 
 // decode returns a separate message for each copy of the packet, because raft keeps and modifies

@@ -32,7 +32,7 @@ var classOf = map[plan.Kind]Class{
 	plan.DiskLow: Disk, plan.DiskFluctuates: Disk, plan.NoDescriptors: Disk, plan.SnapshotRots: Disk, plan.Wipe: Disk,
 	plan.Rot: Disk, plan.SwapDisks: Disk, plan.ShortWrite: Disk, plan.Drift: Clock, plan.ClockJump: Clock,
 	plan.ClientCut: Clients, plan.ClientDies: Clients, plan.Cancel: Clients, plan.BreakForward: Network,
-	plan.Upgrade: Process,
+	plan.Upgrade: Process, plan.Narrow: Network, plan.Starve: Process, plan.Late: Process,
 }
 
 // removeFrom removes all faults of the class from a plan.

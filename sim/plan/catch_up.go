@@ -2,8 +2,8 @@ package plan
 
 // catchUpTime returns how much longer than usual a healed cluster may need to become quiescent
 // under the plan's limits. With small messages and few in flight, a member needs many round trips
-// to get the entire log, and it may apply only a few entries at a time. The result is 0 for a
-// node's defaults.
+// to get the entire log, and applying it takes time at the plan's prices. The result is 0 for a
+// node's defaults if work is free.
 //
 // The result is twice the mean catch-up time, because a lost message costs more than its round
 // trip.
@@ -12,9 +12,7 @@ func (p *Plan) catchUpTime() Duration {
 	if n.MessageBytes > 0 && n.Inflight > 0 {
 		all += Duration(p.expectedEntries()/entriesWithin(n.MessageBytes)/n.Inflight) * p.roundTrip()
 	}
-	if n.ApplyBytes > 0 {
-		all += Duration(p.expectedEntries()/entriesWithin(n.ApplyBytes)) * applyPause
-	}
+	all += Duration(p.expectedEntries()) * entryPrices * (p.Cost.Key + p.Cost.Event)
 	return 2 * all
 }
 
@@ -28,8 +26,8 @@ const (
 	// entriesPerOperation bounds the entries that an operation causes, including retries. The
 	// observed value is 4.6.
 	entriesPerOperation = 5
-	// applyPause is the mean delay before the simulator resumes a node that has more to apply.
-	applyPause = 25 * milli
+	// entryPrices is about how many keys and events an entry costs a node that catches up.
+	entryPrices = 4
 )
 
 // expectedEntries estimates the length of the log.

@@ -17,7 +17,7 @@ func (d *generator) drawResourceFaults() {
 	}
 	for range 1 + s.Below(4) {
 		f := Fault{
-			At: s.duration(0, d.p.Safety-second), For: s.duration(second, 20*second),
+			At: s.duration(0, d.p.Safety-second), For: s.duration(second, d.p.Safety/2),
 			Do: pick(s, DiskFluctuates, DiskFluctuates, NoDescriptors, SnapshotRots), Node: s.drawTarget(),
 		}
 		switch f.Do {
@@ -36,7 +36,7 @@ func (d *generator) drawResourceFaults() {
 // rollingUpgrade replaces all faults by rolling restarts. The cluster must then serve throughout.
 func (d *generator) rollingUpgrade() {
 	d.p.Faults = nil
-	for at := d.duration(second, 10*second); at < d.p.Safety-10*second; at += d.duration(20*second, 40*second) {
+	for at := d.duration(second, 3*second); at < d.p.Safety-5*second; at += d.duration(20*second, 40*second) {
 		d.p.Faults = append(d.p.Faults, Fault{At: at, For: 20 * second, Do: Rolling})
 	}
 }

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -23,7 +24,7 @@ const (
 	// Deaf [Node, Peer] drops what Node gets from Peer, or from all nodes if Peer is empty.
 	Deaf Kind = "deaf"
 	// Ring lets each node reach only its nearest neighbours in a circle, so that each sees a
-	// different majority. With up to three nodes it cuts nothing.
+	// different majority. With two or three nodes it cuts one link.
 	Ring Kind = "ring"
 	// Flap [Node, Period] isolates and reconnects Node repeatedly.
 	Flap Kind = "flap"
@@ -36,14 +37,17 @@ const (
 	Replay Kind = "replay"
 	// Slow [Node, Latency] delays everything to and from Node.
 	Slow Kind = "slow"
+	// Narrow [Node, Rate] limits what Node sends to its peers, and separately what it receives from
+	// them. Messages, snapshots and forwarded requests wait in one queue.
+	Narrow Kind = "narrow"
 	// Clog [Node, Peer] holds messages back, and delivers them together when the fault ends.
 	Clog Kind = "clog"
 	// ClientCut [Node] cuts Node off from all clients.
 	ClientCut Kind = "client-cut"
 	// Cancel [PPM] makes the callers of a share of requests give up within 300 ms.
 	Cancel Kind = "cancel"
-	// BreakForward [PPM] breaks the connection in place of a share of the leader's replies to
-	// forwarded requests.
+	// BreakForward [PPM] breaks the connection instead of a share of the replies to forwarded
+	// requests and to snapshots.
 	BreakForward Kind = "break-forward"
 
 	// Faults of processes.
@@ -66,6 +70,12 @@ const (
 	// Busy [Node] starves the goroutine that steps the node of CPU time. Disk, network and
 	// snapshots continue, so one step sees events that rarely coincide.
 	Busy Kind = "busy"
+	// Starve [Node, PPM, Period] lets the process run only for a share of each period, as a cgroup
+	// or a busy hypervisor does.
+	Starve Kind = "starve"
+	// Late [PPM, Latency] delays a share of the wake-ups within all nodes by up to Latency: the
+	// report that a write is durable, and the turn that continues unfinished work.
+	Late Kind = "late"
 	// Suspend [Node] puts the machine to sleep. The process and the ordinary monotonic clock stop,
 	// while the wall clock and the clock that counts suspended time continue. Messages sent to the
 	// machine meanwhile arrive after it wakes up.
@@ -83,7 +93,8 @@ const (
 
 	// Faults of disks.
 
-	// DiskSlow [Node, Latency] delays each fsync of the log and each chunk of a snapshot.
+	// DiskSlow [Node, Latency, Rate] delays each fsync of the log and each chunk of a snapshot by
+	// Latency, and limits their common throughput to Rate. One of the two is enough.
 	DiskSlow Kind = "disk-slow"
 	// DiskHang [Node, Stays] blocks all disk operations; they complete when the fault ends.
 	DiskHang Kind = "disk-hang"
@@ -130,7 +141,7 @@ func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
-		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump}
+		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -212,10 +223,12 @@ type Fault struct {
 	Client int      `yaml:"client,omitempty"`
 	// Message is a raft message type such as MsgAppResp; empty for all types.
 	Message string `yaml:"message,omitempty"`
-	// PPM is the share of messages that the fault hits, or a clock's drift, in parts per million.
+	// PPM is the share of messages that the fault hits, the share of the CPU that it leaves, or a
+	// clock's drift, in parts per million.
 	PPM     int      `yaml:"ppm,omitempty"`
 	Latency Duration `yaml:"latency,omitempty"`
 	Period  Duration `yaml:"period,omitempty"`
+	Rate    int      `yaml:"rate,omitempty"` // in bytes per second
 	// Op is a disk operation: read, write, sync, create, rename, syncdir, remove, truncate or
 	// preallocate; empty for any except read. CrashAt also accepts OpRecovery and OpPersisted.
 	Op  string `yaml:"op,omitempty"`
@@ -283,11 +296,19 @@ func (f *Fault) validate(p *Plan) error {
 			return err
 		}
 		return f.validateTarget(p)
-	case Slow, DiskSlow:
-		if err := requires(f.Latency > 0, "a latency"); err != nil {
-			return err
-		}
-		return f.validateTarget(p)
+	case Slow:
+		return cmp.Or(requires(f.Latency > 0, "a latency"), f.validateTarget(p))
+	case DiskSlow:
+		return cmp.Or(requires(f.Latency >= 0 && f.Rate >= 0 && (f.Latency > 0 || f.Rate > 0),
+			"a latency, or a rate in bytes per second"), f.validateTarget(p))
+	case Narrow:
+		return cmp.Or(requires(f.Rate > 0, "a rate in bytes per second"), f.validateTarget(p))
+	case Starve:
+		return cmp.Or(requires(f.PPM > 0 && f.PPM < 1_000_000 && f.Period >= periodMin && f.Period <= DurationMax,
+			"ppm from 1 to 999999, and a period from 1ms on"), f.validateTarget(p))
+	case Late:
+		return requires(f.PPM > 0 && f.PPM <= 1_000_000 && f.Latency > 0 && f.Latency <= DurationMax,
+			"ppm from 1 to 1000000, and a latency")
 	case CrashAt, DiskError, ShortWrite:
 		if err := requires(f.Nth > 0 && f.hasKnownOp(), "nth, and an operation that there is"); err != nil {
 			return err

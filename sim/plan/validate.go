@@ -65,11 +65,12 @@ var kindFields = map[Kind]string{
 	Partition: "groups", Isolate: "node", OneWay: "node peer", Deaf: "node peer", Ring: "", Flap: "node period",
 	Lose: "ppm message node peer", Duplicate: "ppm", Replay: "ppm", Slow: "node latency", Clog: "node peer",
 	ClientCut: "node", Crash: "node", CrashAll: "", Storm: "node period", Stop: "node", Pause: "node", Busy: "node",
-	Suspend: "node", Freeze: "node", CrashAt: "node op nth", ClientDies: "client", DiskSlow: "node latency",
+	Suspend: "node", Freeze: "node", CrashAt: "node op nth", ClientDies: "client", DiskSlow: "node latency rate",
 	DiskHang: "node", DiskError: "node op nth", ShortWrite: "node nth", DiskFull: "node nth", DiskLow: "node",
 	DiskFluctuates: "node period", NoDescriptors: "node", SnapshotRots: "node", Rolling: "", Wipe: "node beyond",
 	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
-	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node",
+	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node", Narrow: "node rate", Starve: "node ppm period",
+	Late: "ppm latency",
 }
 
 // validateUnusedFields rejects a field that the fault's kind ignores, because the plan's author
@@ -82,7 +83,7 @@ func (f *Fault) validateUnusedFields() error {
 	}{
 		{"node", f.Node != ""}, {"peer", f.Peer != ""}, {"groups", len(f.Groups) > 0}, {"client", f.Client != 0},
 		{"message", f.Message != ""}, {"ppm", f.PPM != 0}, {"latency", f.Latency != 0}, {"period", f.Period != 0},
-		{"op", f.Op != ""}, {"nth", f.Nth != 0}, {"part", f.Part != ""}, {"beyond", f.Beyond},
+		{"op", f.Op != ""}, {"nth", f.Nth != 0}, {"part", f.Part != ""}, {"beyond", f.Beyond}, {"rate", f.Rate != 0},
 	} {
 		if given.set && !slices.Contains(takes, given.name) {
 			if len(takes) == 0 {
