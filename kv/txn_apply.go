@@ -21,10 +21,11 @@ type txnState struct {
 	changed uint64
 
 	// Only the node that responds to the client uses the remaining fields; see txn_read.go.
-	response   *TxnResponse // nil on other nodes
-	readBudget int          // bytes left of TxnReadBytesMax
-	scan       scan         // the paused range read, if its view is not nil
-	replayed   Result       // for a retry, the earlier result; only the reads are repeated
+	response     *TxnResponse // nil on other nodes
+	readBytesMax int          // see TxnReadBytesMax
+	readBudget   int          // bytes left of readBytesMax
+	scan         scan         // the paused range read, if its view is not nil
+	replayed     Result       // for a retry, the earlier result; only the reads are repeated
 }
 
 // txnOp is a put, delete or range operation that the compares selected. response is nil unless this
@@ -37,12 +38,13 @@ type txnOp struct {
 // applyTxn starts a transaction, and applies it until it is done or the work budget of the current
 // Continue call is used up.
 func (m *Machine) applyTxn(t *Txn) Result {
-	m.txn.start(m.revision.Load()+1, m.responses.wanted)
+	m.startTxn(m.revision.Load()+1, m.responses.wanted)
 	return m.stepTxn(t)
 }
 
-func (r *txnState) start(revision uint64, answer bool) {
-	*r = txnState{ops: r.ops[:0], revision: revision, readBudget: TxnReadBytesMax}
+func (m *Machine) startTxn(revision uint64, answer bool) {
+	r, budget := &m.txn, m.knobs.TxnReadBytes.Or(TxnReadBytesMax)
+	*r = txnState{ops: r.ops[:0], revision: revision, readBudget: budget, readBytesMax: budget}
 	if answer {
 		r.response = &TxnResponse{}
 	}
@@ -111,7 +113,7 @@ func (r *txnState) listOps(t *Txn, response *TxnResponse, bit *uint) {
 // first write, so that nothing needs to be rolled back.
 func (m *Machine) checkOps() Status {
 	r := &m.txn
-	if r.compares.keys > TxnCompareKeysMax {
+	if r.compares.keys > m.knobs.TxnCompareKeys.Or(TxnCompareKeysMax) {
 		return Invalid
 	}
 	for i := range r.ops {
@@ -192,7 +194,7 @@ func (m *Machine) removeRange(op *txnOp) (done bool) {
 	}
 	var buffer [deleteBatchKeys]*version
 	for more := !s.isEmpty(); more; {
-		some, most := buffer[:0], min(deleteBatchKeys, m.meter.keysLeft())
+		some, most := buffer[:0], min(uint64(m.knobs.DeleteBatchKeys.Or(deleteBatchKeys)), m.meter.keysLeft())
 		more = false
 		m.ascend(s.from, s.end, func(v *version) bool {
 			some = append(some, v)

@@ -84,10 +84,11 @@ func (m *Machine) compareRange(c *Compare, at *compareProgress) (holds, done boo
 		s.from, at.resumeKey = at.resumeKey, nil
 	}
 	holds = true
+	keysMax := m.knobs.TxnCompareKeys.Or(TxnCompareKeysMax)
 	if !s.isEmpty() {
 		m.ascend(s.from, s.end, func(v *version) bool {
 			at.keys++
-			found, holds = true, m.evaluateCompare(c, v) && at.keys <= TxnCompareKeysMax
+			found, holds = true, m.evaluateCompare(c, v) && at.keys <= keysMax
 			if holds && m.meter.exhausted() {
 				at.resumeKey = keyAfter(v.key())
 			}

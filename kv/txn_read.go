@@ -52,7 +52,7 @@ func (r *txnState) chargeBudget(asked, bounded *Range, result RangeResult) *Rang
 		r.readBudget -= len(result.Items[i].Key) + len(result.Items[i].Value) + ItemOverheadBytes
 	}
 	// A range returns its first item whatever the size, so the result may be too large to send.
-	if r.readBudget < -TxnReadBytesMax/2 {
+	if r.readBudget < -r.readBytesMax/2 {
 		r.response.ReadsUnavailable = true
 		return nil
 	}
@@ -84,7 +84,7 @@ func (r *txnState) addPrevious(op *txnOp, before *version) {
 // effect; earlier is its stored result. It writes nothing.
 func (m *Machine) replayTxn(t *Txn, earlier Result) Result {
 	r := &m.txn
-	r.start(earlier.Revision, true)
+	m.startTxn(earlier.Revision, true)
 	r.branch, r.replayed = earlier.Branch, earlier
 	r.listOps(t, r.response, new(uint))
 	return m.stepTxn(t)

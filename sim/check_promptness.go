@@ -107,10 +107,11 @@ func (c *promptnessChecker) init(w *World) {
 // they hit, cause delays that are allowed for, or are an operator's graceful actions.
 func disturbs(kind plan.Kind) bool {
 	switch kind {
-	case plan.Cancel, plan.BreakForward, plan.Late, plan.ClientDies, plan.Stop, plan.Rolling, plan.Upgrade:
+	case plan.Cancel, plan.BreakForward, plan.Late, plan.ClientDies, plan.Stop, plan.Rolling, plan.Upgrade,
+		plan.Downgrade:
 		return false
 	}
-	return true
+	return !kind.IsUser()
 }
 
 // noteFault records that a fault begins or ends. active is the change in the number of active

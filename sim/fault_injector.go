@@ -63,6 +63,9 @@ func onFaultDue(w *World, ev *event) {
 		return
 	}
 	switch {
+	case f.Do.IsUser():
+		w.armUserFault(int(ev.a))
+		return
 	case f.Node == plan.Rising:
 		w.faults.awaitingCandidate = append(w.faults.awaitingCandidate, int(ev.a))
 		return

@@ -58,6 +58,8 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 		p.beginShutdown(int64(fault.For))
 	case plan.Upgrade:
 		p.upgrade(int64(fault.For))
+	case plan.Downgrade:
+		p.downgrade(int64(fault.For))
 	case plan.Pause:
 		return p.pause(&p.paused)
 	case plan.Busy:
@@ -133,7 +135,7 @@ func (f *faultInjector) driftMax() int64 {
 
 // crash cuts a process's power and restarts it after down nanoseconds.
 func (w *World) crash(p *process, down int64) {
-	if !p.up {
+	if !p.isAlive() {
 		return
 	}
 	p.crash("power lost")

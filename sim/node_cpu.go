@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
 var probeStepDelaysTick = newProbe("step delays a tick", "a node's tick had to wait for the end of a step")
@@ -102,5 +103,13 @@ func (p *process) spend(work *stepWork) {
 	if nanos := work.nanos(&p.w.plan.Cost); nanos > 0 {
 		p.cpu.busyUntil = p.cpu.finish(p.w.now, nanos)
 		p.w.promptness.allowStep(nanos, p.cpu.busyUntil)
+		if took := p.cpu.busyUntil - p.w.now; took >= tracedStepMin {
+			p.w.emit(trace.Event{
+				Kind: trace.Slow, Node: p.number, What: "step", Numbers: numbers{uint64(took), work.metered},
+			})
+		}
 	}
 }
+
+// tracedStepMin is the duration, in nanoseconds, from which a step appears in the trace.
+const tracedStepMin = 2_000_000

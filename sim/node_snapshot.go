@@ -21,7 +21,6 @@ type snapshotSave struct {
 	size     int64 // an estimate, in bytes
 	// planned is the estimate when the state was frozen, and written the bytes so far.
 	planned, written int64
-	chunkBytes       int // of the latest chunk
 }
 
 // Save starts writing a snapshot.
@@ -32,7 +31,7 @@ func (p *process) Save(s *kv.Snapshot) {
 		planned: replica.SnapshotBytes(p.machine),
 	}
 	p.emitSnapshot("save", 0, job.mark)
-	p.after(p.cpuWait()+p.chunkTime(0), onSaveChunk, job)
+	p.after(p.cpuWait()+p.chunkTime(), onSaveChunk, job)
 }
 
 // emitSnapshot records a trace event about a snapshot.
@@ -42,10 +41,8 @@ func (p *process) emitSnapshot(what string, peer uint64, mark cluster.SnapshotMa
 	})
 }
 
-// chunkTime draws how long the disk takes for a chunk of a snapshot, in nanoseconds.
-func (p *process) chunkTime(bytes int) int64 {
-	return p.random.Between(1000, 5_000_000) + p.disk.slowness(bytes)
-}
+// chunkTime draws how long the disk takes for one chunk of a snapshot, in nanoseconds.
+func (p *process) chunkTime() int64 { return p.random.Between(1000, 5_000_000) + p.disk.slowness(0) }
 
 // onSaveChunk writes the next chunk of a snapshot.
 func onSaveChunk(w *World, ev *event) {
@@ -83,7 +80,7 @@ func onSaveChunk(w *World, ev *event) {
 		w.probe(probeSnapshotSaved)
 		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Index: job.mark.Index})
 	default:
-		w.reschedule(ev, p.chunkTime(job.chunkBytes))
+		w.reschedule(ev, p.chunkTime())
 	}
 }
 
@@ -101,7 +98,8 @@ func (p *process) saveChunk(job *snapshotSave) (done bool, err error) {
 		return false, errStateReleased
 	}
 	chunk, last := job.snapshot.Next(p.chunk[:0])
-	p.chunk, job.chunkBytes, job.written = chunk, len(chunk), job.written+int64(len(chunk))
+	p.chunk, job.written = chunk, job.written+int64(len(chunk))
+	p.disk.throughput.enqueue(p.w.now, len(chunk))
 	if err := job.writer.Write(chunk); err != nil {
 		job.writer.Abort()
 		return false, err
@@ -371,7 +369,7 @@ func (p *process) Install(mark cluster.SnapshotMark) {
 	p.machine.Release()
 	p.incoming.Install(mark)
 	p.emitSnapshot("install", 0, mark)
-	p.after(p.chunkTime(0), onInstall, mark)
+	p.after(p.chunkTime(), onInstall, mark)
 }
 
 // onInstall builds the state machine from a received snapshot.

@@ -74,6 +74,7 @@ func (p *process) step(events []cluster.Event) bool {
 	work := stepWork{metered: machine.Work() - metered, visits: machine.Visits() - visits}
 	w.jitter.current = nil
 	w.nodeSteps++
+	p.emitStep(events, effects)
 	if err := effects.Node.Fatal; err != nil { // the process exits without carrying out any effect
 		if !p.stopForLostWrite(err) {
 			w.fail("fatal", "n%d can't continue: %v", p.number, err)
@@ -91,7 +92,6 @@ func (p *process) step(events []cluster.Event) bool {
 	w.efficiency.checkStep(p, events, &effects.Node)
 	w.protocol.checkStep(p, events, &effects.Node)
 	w.observer.observeStep(p, events, &effects.Node)
-	p.emitStep(events, effects)
 	effects.CarryOut(p)
 	p.checkReplies(effects.Node.Replies)
 	p.serveWatchers()

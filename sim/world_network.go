@@ -109,14 +109,14 @@ func (n *network) latency(from, to uint64) int64 {
 
 var probeLinkQueue = newProbe("narrow link", "data had to wait for a link of low throughput")
 
-// frameBytes is about what the protocols below add to a message.
-const frameBytes = 64
+// packetHeaderBytes is about what the protocols below add to a message.
+const packetHeaderBytes = 64
 
 // transmit draws the delay, in nanoseconds, of that many bytes from one process to another. It is
 // the latency plus the wait in the queues of narrow links.
 func (n *network) transmit(from, to uint64, bytes int) int64 {
-	wait := n.outbound[from].enqueue(n.w.now, bytes+frameBytes)
-	wait = max(wait, n.inbound[to].enqueue(n.w.now, bytes+frameBytes))
+	wait := n.outbound[from].enqueue(n.w.now, bytes+packetHeaderBytes)
+	wait = max(wait, n.inbound[to].enqueue(n.w.now, bytes+packetHeaderBytes))
 	if wait > 0 {
 		n.w.probe(probeLinkQueue)
 	}

@@ -65,6 +65,9 @@ const (
 	Rolling Kind = "rolling"
 	// Upgrade [Node] stops Node gracefully, and starts the newest release in its place after For.
 	Upgrade Kind = "upgrade"
+	// Downgrade [Node] is like Upgrade for the release in Plan.Releases. Node keeps its release if a
+	// switch to a newer format version has been proposed.
+	Downgrade Kind = "downgrade"
 	// Pause [Node] pauses the process while its clock keeps running.
 	Pause Kind = "pause"
 	// Busy [Node] starves the goroutine that steps the node of CPU time. Disk, network and
@@ -141,7 +144,7 @@ func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
-		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late}
+		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -277,7 +280,7 @@ func (f *Fault) validate(p *Plan) error {
 	case Partition:
 		return requires(len(f.Groups) > 0, "groups")
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
-		SnapshotRots, ClientCut, Clog, Wipe, Upgrade:
+		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade:
 		return f.validateTarget(p)
 	case DiskFull:
 		if err := requires(f.Nth >= 0, "nth from 0 on"); err != nil {
@@ -328,6 +331,8 @@ func (f *Fault) validate(p *Plan) error {
 		return f.validateTarget(p)
 	case ClientDies:
 		return requires(f.Client >= 1 && f.Client <= p.Clients.Count, "a client")
+	case UserPause, UserCrash, UserCut:
+		return f.validateUser(p)
 	case CrashAll, Rolling, Ring:
 		return nil
 	}

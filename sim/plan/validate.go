@@ -70,7 +70,7 @@ var kindFields = map[Kind]string{
 	DiskFluctuates: "node period", NoDescriptors: "node", SnapshotRots: "node", Rolling: "", Wipe: "node beyond",
 	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
 	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node", Narrow: "node rate", Starve: "node ppm period",
-	Late: "ppm latency",
+	Late: "ppm latency", Downgrade: "node", UserPause: "client nth", UserCrash: "client nth", UserCut: "client nth",
 }
 
 // validateUnusedFields rejects a field that the fault's kind ignores, because the plan's author
