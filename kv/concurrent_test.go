@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/rand"
+	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -56,10 +57,12 @@ func TestReadersBesideTheWriter(t *testing.T) {
 	var stop atomic.Bool
 	var readers sync.WaitGroup
 	seen := make([][]observedRead, raceReaders)
+	progress := make(chan struct{})
 	for i := range raceReaders {
-		readers.Go(func() { seen[i] = readUntil(m, int64(i), &stop) })
+		readers.Go(func() { seen[i] = readUntil(m, int64(i), &stop, progress) })
 	}
-	history, rounds := writeRacing(t, m)
+	go func() { readers.Wait(); close(progress) }()
+	history, rounds := writeRacing(t, m, progress)
 	stop.Store(true)
 	readers.Wait()
 
@@ -73,7 +76,9 @@ func TestReadersBesideTheWriter(t *testing.T) {
 	require.Greater(t, total, 1000)
 }
 
-func readUntil(m *Machine, seed int64, stop *atomic.Bool) []observedRead {
+// readUntil reads random keys. After every hundred it lets a writer that waits for progress
+// continue.
+func readUntil(m *Machine, seed int64, stop *atomic.Bool, progress chan<- struct{}) []observedRead {
 	random := rand.New(rand.NewSource(seed))
 	var reads []observedRead
 	for !stop.Load() && len(reads) < raceReadsMax {
@@ -85,19 +90,28 @@ func readUntil(m *Machine, seed int64, stop *atomic.Bool) []observedRead {
 		reads = append(reads, r)
 		if len(reads)%100 == 0 {
 			m.Stats()
+			select {
+			case progress <- struct{}{}:
+				runtime.Gosched()
+			default:
+			}
 		}
 	}
 	return reads
 }
 
 // writeRacing applies random writes while readers run. It returns each key's changes, and how many
-// snapshots were read completely meanwhile.
-func writeRacing(t *testing.T, m *Machine) (history [raceKeys][]recordedWrite, rounds int) {
+// snapshots were read completely meanwhile. It waits for the readers' progress every few batches,
+// since on one CPU they might otherwise not run at all.
+func writeRacing(t *testing.T, m *Machine, progress <-chan struct{}) (history [raceKeys][]recordedWrite, rounds int) {
 	random := rand.New(rand.NewSource(99))
 	var encoded chan [][]byte
 	var frozenHash uint64
 	value := uint64(0)
 	for batch := range raceBatches {
+		if batch%50 == 0 {
+			<-progress
+		}
 		var commands []*Command
 		deletes := batch/100%2 == 1
 		for range random.Intn(64) {

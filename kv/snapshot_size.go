@@ -22,14 +22,15 @@ func (m *Machine) snapshotBytes(withHistory bool) int64 {
 		// of m.historyBytes, so that is used as a cap.
 		bytes += int64(min(m.encodedBytes, 2*m.historyBytes))
 	}
-	return bytes + bytes/chunkFramingPart
+	chunks := bytes / int64(m.knobs.SnapshotChunkBytes.Or(chunkBytesMin))
+	return bytes + chunks*chunkFramingBytes
 }
 
 const (
 	leaseIDBytes = 8
-	// The framing of chunks, including that of the snapshot file, adds less than
-	// 1/chunkFramingPart.
-	chunkFramingPart = 1024
+	// The framing of chunks, including that of the snapshot file, adds less than chunkFramingBytes
+	// to every chunkBytesMin.
+	chunkFramingBytes, chunkBytesMin = 32, 32 << 10
 )
 
 // encodedBytes returns how many bytes a write in the history adds to a snapshot, compared with a

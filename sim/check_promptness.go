@@ -310,14 +310,14 @@ func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
 	}
 	switch {
 	case voters == 0 || !isVoter: // the leader stays
-	case !c.calm || c.handOver != nil:
+	case !c.calm || c.handOver != nil || c.w.plan.Node.LeaseReads:
 		c.disturb(c.w.electionTimeout())
 	default:
 		c.handOver = &handOver{promptnessMark: c.mark(p), from: p}
 		if to == 0 { // the leader may have to hear from its followers first
 			c.handOver.wait = c.heartbeat + int64(c.w.plan.Node.Tick) + c.round
 		}
-		c.allow(handOverRounds*c.round, c.w.now)
+		c.allow(handOverRounds*c.round+c.heartbeat, c.w.now)
 	}
 }
 
