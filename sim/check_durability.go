@@ -33,6 +33,11 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 			}
 		}
 	}
+	// An entry that survives in memory after it was overwritten on disk does harm only if the node
+	// campaigns before a leader has overwritten that entry too.
+	if s.Last != v.last() && len(v.entries) > 0 && p.node.Queues().Appends == 0 {
+		c.w.fail("log", "the log of n%d ends at %d in its memory, and at %d on its disk", p.number, s.Last, v.last())
+	}
 	if s.Applied > v.applied {
 		if h := v.at(s.Applied); h != nil && !d.contains(s.Applied, h.id) {
 			c.w.fail("durability", "n%d has applied entry %d, which is not on its disk", p.number, s.Applied)

@@ -16,7 +16,7 @@ var Profiles = []string{"standard", "production", "quiet", "etcd"}
 //
 // The profiles are:
 //
-//   - standard: usually five nodes, otherwise one to seven; mostly 10 to 25 s; ticks of 100 ms
+//   - standard: one to seven nodes, usually three; mostly 10 to 25 s; ticks of 100 ms
 //   - production: the same faults with a node's default timings
 //   - quiet: no faults
 //   - etcd: like standard, with clients of etcd's API in every plan instead of one in six
@@ -96,16 +96,16 @@ func (d *generator) duration(least, most Duration) Duration {
 // clients.
 func (d *generator) drawCluster(tick Duration) {
 	p := d.p
-	p.Nodes = pick(d, 5, 5, 5, 5, 5, 3, 3, 3, 1, 2, 4, 6, 7)
-	p.Spares = pick(d, 0, 0, 1, 2)
+	p.Nodes = pick(d, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 1, 2, 4, 4, pick(d, 6, 7))
+	p.Spares = pick(d, 0, 0, 0, 1, 1, 2)
 	// Most bugs show early in a run, so many short runs with different options find them sooner
 	// than few long ones. Some runs are long, for damage that adds up.
-	p.Safety, p.Liveness = Duration(10+d.Below(16))*second, 30*second
-	if d.Below(16) == 0 {
+	p.Safety, p.Liveness = Duration(10+d.Below(pick(d, 4, 8, 16)))*second, 30*second
+	if d.Below(32) == 0 {
 		p.Safety = 60 * second
 	}
 	p.Node = Node{
-		Tick: tick, ElectionTicks: pick(d, 10, 10, 10, 5, 3), HeartbeatTicks: pick(d, 1, 1, 2),
+		Tick: tick, ElectionTicks: pick(d, 10, 10, 5, 5, 5, 3), HeartbeatTicks: pick(d, 1, 1, 2),
 		RequestTicks: pick(d, 20, 50, 100), EntryBytes: pick(d, 0, 0, 200, 2000), EntryCommands: pick(d, 0, 0, 1, 3),
 		MessageBytes: pick(d, 0, 0, 1, 300), Inflight: pick(d, 0, 0, 1, 2, 8), ApplyBytes: pick(d, 0, 0, 1, 300),
 		AppendsInflight: pick(d, 0, 0, 1, 2), Pending: pick(d, 0, 0, 0, 2, 5), Uncommitted: pick(d, 0, 0, 0, 500, 5000),
@@ -116,6 +116,9 @@ func (d *generator) drawCluster(tick Duration) {
 	}
 	if d.Below(8) == 0 {
 		p.Node.EntryCommands, p.Node.MessageBytes, p.Node.Inflight = 1, 1, 1 // one entry at a time
+	}
+	if p.Node.ElectionTicks == 10 {
+		p.Node.HeartbeatTicks = pick(d, 1, 2, 3) // heartbeats of an idle cluster cost time and find little
 	}
 	d.drawInflightBytes()
 	p.Network = Network{LatencyMin: pick(d, 50*micro, 500*micro), LatencyMax: pick(d, 1*milli, 5*milli, 20*milli)}
@@ -266,10 +269,10 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 		Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
 
-// drawFaults draws the faults: in two of five plans scripted scenarios that all test one area, such
+// drawFaults draws the faults: in half of the plans scripted scenarios that all test one area, such
 // as snapshots, and otherwise a random mix.
 func (d *generator) drawFaults() {
-	if d.focused = d.Below(5) < 2; d.focused {
+	if d.focused = d.Below(2) == 0; d.focused {
 		d.drawFocusedPlan()
 		return
 	}
@@ -278,8 +281,8 @@ func (d *generator) drawFaults() {
 		{Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1},
 		{DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1},
 		{SwapDisks, 1}, {Drift, 2}, {ClockJump, d.weightUnlessLeaseReads(2)}})
-	seconds := int(d.p.Safety / second)
-	for range seconds/4 + d.Below(seconds) {
+	elections := int(d.p.Safety / max(d.electionTimeout(), second/2))
+	for range elections/4 + d.Below(elections) {
 		f := Fault{At: d.duration(0, d.p.Safety-second), For: d.drawFaultDuration(), Do: bag[d.Below(len(bag))]}
 		d.drawFaultFields(&f)
 		if f.Node != Rising && d.Below(6) == 0 {
@@ -291,7 +294,7 @@ func (d *generator) drawFaults() {
 	d.drawClockDrift()
 	d.drawDiskLosses()
 	d.drawLostWrites()
-	d.drawPermanentFaults()
+	d.drawEnding()
 	d.drawResourceFaults()
 	d.drawRecoveryErrors()
 }
@@ -364,19 +367,6 @@ func (d *generator) drawLostWrites() {
 // shutdownTime is roughly the longest time that a graceful stop takes.
 const shutdownTime = 3 * second
 
-// drawPermanentFaults adds, to one plan in three, faults that are not healed when all others are.
-func (d *generator) drawPermanentFaults() {
-	if d.Below(3) > 0 {
-		return
-	}
-	for range 1 + d.Below((d.p.Nodes+1)/2) {
-		d.p.Faults = append(d.p.Faults, Fault{
-			At: d.duration(d.p.Safety*3/4, d.p.Safety-milli), Do: pick(d, Crash, Isolate, DiskHang),
-			Node: d.drawTarget(), Stays: true,
-		})
-	}
-}
-
 // weightUnlessLeaseReads returns the weight (times) with which a kind of fault is drawn, or 0 if
 // the plan uses lease reads. It is for faults that leader leases cannot tolerate.
 func (d *generator) weightUnlessLeaseReads(times int) int {
@@ -389,7 +379,8 @@ func (d *generator) weightUnlessLeaseReads(times int) int {
 // drawFaultDuration draws how long a fault lasts: mostly a short time, sometimes longer than an
 // election.
 func (d *generator) drawFaultDuration() Duration {
-	return d.duration(0, pick(d, 100*milli, second, 3*second, 3*second, 10*second))
+	election := d.electionTimeout()
+	return d.duration(0, pick(d, election/10, election, 3*election, 3*election, 10*election))
 }
 
 var lossMessageTypes = []string{

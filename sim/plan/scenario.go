@@ -13,6 +13,7 @@ type workloadWindow struct {
 	at, length  Duration
 	node        int  // the node that gets the reads; 0 for the nodes that believe they lead
 	staleLeader bool // nearly all operations are reads at a leader that may be deposed
+	writes      bool // nearly all operations are writes at a leader that may be deposed
 }
 
 // drawScenarios gives half of the plans scenarios (scripted sequences of faults). It picks two, and
@@ -24,7 +25,8 @@ func (d *generator) drawScenarios() {
 	}
 	all := []scenario{d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures,
 		d.slowReader, d.repeatedCrashes, d.hungLeaderDisk, d.slowDiskFailover, d.minorityWithSlowDisk,
-		d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader}
+		d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader,
+		d.strandedEntries, d.failedTransfer, d.lateAnswers}
 	a, b := pick(d, all...), pick(d, all...)
 	if d.p.Node.LeaseReads && d.Below(4) > 0 {
 		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
@@ -39,7 +41,7 @@ func (d *generator) drawScenarios() {
 // addFault adds a scenario's fault, and moves its start into the safety phase, the part of a run in
 // which faults are injected.
 func (d *generator) addFault(f Fault) {
-	f.At = max(0, min(f.At, d.p.Safety-second))
+	f.At = max(0, min(f.At, d.p.Safety-milli))
 	d.p.Faults = append(d.p.Faults, f)
 }
 
@@ -61,6 +63,27 @@ func (d *generator) unnoticedTransfer(at, election Duration) {
 		At: at + d.duration(-30*milli, 30*milli), For: d.duration(election/2, 3*election),
 		Do: pick(d, Deaf, Deaf, Isolate, OneWay), Node: Leader,
 	})
+	d.addWindow(at-election/2, 2*election, 0)
+}
+
+// failedTransfer transfers leadership, and disturbs the successor and the voters in the middle of
+// the election. The parameter election is the election timeout.
+func (d *generator) failedTransfer(at, election Duration) {
+	d.transfers = append(d.transfers, at)
+	f := Fault{
+		At: at, When: pick(d, HandsOver, Stands, Stands, Votes), For: d.duration(election, 3*election),
+		After: d.duration(0, pick(d, 0, d.p.roundTrip())), Do: pick(d, Crash, Isolate, Deaf, Pause), Node: Other,
+	}
+	if f.When == Stands {
+		f.Node = Itself
+	}
+	d.addFault(f)
+	if d.Below(2) == 0 {
+		d.addFault(Fault{
+			At: at, When: Votes, For: d.duration(election, 2*election), Do: pick(d, Pause, Busy, Suspend),
+			Node: pick(d, Itself, Follower),
+		})
+	}
 	d.addWindow(at-election/2, 2*election, 0)
 }
 
@@ -209,6 +232,10 @@ func (d *generator) placeInWindow(o *Operation) {
 	switch {
 	case s.staleLeader && d.Below(8) > 0:
 		o.Do, o.Node, o.Target = GetFollower, 0, Deposed
+	case s.writes && d.Below(8) > 0:
+		if o.Node, o.Target = 0, Deposed; o.Do.isRead() {
+			o.Do = Put
+		}
 	case !o.Do.isRead():
 		o.Target = pick(d, "", Leader)
 	case s.node > 0 && d.Below(4) > 0:

@@ -11,15 +11,17 @@ import "slices"
 // and the least time between two of them.
 func (d *generator) drawFocusedPlan() {
 	themes := []func() (scenarios []scenario, apart Duration){
-		d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.leaderLeaseReads,
-		d.leaderLeaseReads, d.logOverwrites, d.crashRecovery, d.rapidElections,
+		d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.snapshotCatchUp,
+		d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.logOverwrites, d.crashRecovery, d.rapidElections,
+		d.impatientClients,
 	}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
-	last := d.p.Safety - 4*second
-	for at := 2*second + d.duration(0, second); at <= last; at += apart + d.duration(0, apart/2) {
+	last := d.p.Safety - 3*election
+	for at := 2*election + d.duration(0, election); at <= last; at += apart + d.duration(0, apart/2) {
 		pick(d, scenarios...)(at, election)
 	}
+	d.drawEnding()
 }
 
 // electionTimeout returns the least time that a follower waits before it campaigns.
@@ -33,7 +35,7 @@ func (d *generator) electionTimeout() Duration {
 func (d *generator) addTriggeredFault(at, election Duration, moments ...Moment) {
 	f := Fault{At: at, When: pick(d, moments...), For: d.duration(0, pick(d, election/4, election, 3*election))}
 	f.After = d.duration(0, pick(d, 0, milli, 20*milli, 100*milli, election))
-	f.Do = pick(d, Crash, Crash, Crash, Crash, Isolate, OneWay, Deaf, Pause, Busy, CrashAt, DiskSlow)
+	f.Do = pick(d, Crash, Crash, Crash, Crash, Stop, Isolate, OneWay, Deaf, Pause, Busy, CrashAt, DiskSlow)
 	f.Node = pick(d, Itself, Itself, Other, Leader, Follower)
 	switch f.Do {
 	case CrashAt:
@@ -79,7 +81,7 @@ func (d *generator) membershipChurn() ([]scenario, Duration) {
 			in = append(in, next)
 			next++
 		}
-	}}, 3*d.electionTimeout() + second
+	}}, 4 * d.electionTimeout()
 }
 
 // useManyClients adds enough clients that writes are waiting when the next leader is elected.
@@ -148,12 +150,11 @@ func (d *generator) wipeDuringRemoval(at Duration, node int) {
 // the transfer. It returns the scenarios to repeat and the least time between two of them.
 func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	n := &d.p.Node
-	d.p.Nodes = pick(d, 3, 3, 2, 5)
-	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 5, 20), pick(d, 1, 1, 10), pick(d, 1<<10, 4<<10)
-	if d.Below(4) == 0 {
-		return []scenario{d.hungLeaderWithLaggingFollower}, 18 * d.electionTimeout()
-	}
-	return []scenario{d.laggingFollower}, 4 * second
+	d.p.Nodes = pick(d, 3, 3, 3, 2, 5)
+	// With many entries between snapshots, a leader saves one only when a follower needs it.
+	n.SnapshotEntries, n.TailEntries = pick(d, 5, 5, 20, 1000), pick(d, 1, 1, 10)
+	n.SegmentBytes = pick(d, 1<<10, 4<<10)
+	return []scenario{d.laggingFollower}, 5 * d.electionTimeout()
 }
 
 // laggingFollower cuts a node off during writes, and disturbs the snapshots that follow. The
@@ -191,7 +192,7 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 		slow := f
 		slow.Do, slow.For, slow.Latency = DiskSlow, 5*election, d.duration(2*election, 5*election)
 		d.addFault(slow)
-		f.When, f.Do, f.Node, f.For = TakesSnapshot, pick(d, Isolate, Crash, Deaf), Leader,
+		f.When, f.Do, f.Node, f.For = TakesSnapshot, pick(d, Isolate, Crash, Stop, Stop), Leader,
 			d.duration(3*election, 6*election)
 	case 5: // late responses cause a resend before the node has handled the first copy
 		slow := f
@@ -212,32 +213,19 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 	d.addFault(f)
 }
 
-// hungLeaderWithLaggingFollower hangs the leader's disk just as a follower returns that needs a
-// snapshot. The parameter election is the election timeout.
-func (d *generator) hungLeaderWithLaggingFollower(at, election Duration) {
-	hangs := at + d.duration(election, 3*election)
-	d.extendSafety(hangs + 14*election)
-	for range 1 + d.Below((d.p.Nodes+1)/2) {
-		d.addFault(Fault{
-			At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower,
-		})
-	}
-	d.addFault(Fault{At: hangs, For: 14 * election, Do: DiskHang, Node: Leader})
-	d.addWindow(at, hangs-at, 0)
-}
-
 // leaderLeaseReads sets up a plan that tests reads under a leader lease. It returns the scenarios
 // to repeat and the least time between two of them.
 func (d *generator) leaderLeaseReads() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 3, 3, 3, 5, 2), 0
-	d.p.Node.LeaseReads, d.p.Node.ElectionTicks = true, pick(d, 10, 10, 5)
+	d.p.Node.LeaseReads, d.p.Node.ElectionTicks = true, pick(d, 10, 5, 5)
 	d.useManyClients()
-	if d.Below(4) == 0 {
+	if d.Below(6) == 0 {
 		return []scenario{d.lateHeartbeatAcks}, 16 * d.electionTimeout()
 	}
 	return []scenario{
-		pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.disruptiveCandidate, d.nodeInLaterTerm, d.pausedLeader),
-	}, 6 * d.electionTimeout()
+		pick(d, d.leaseUnderDrift, d.disruptiveCandidate, d.failedTransfer, d.nodeInLaterTerm, d.pausedLeader),
+		pick(d, d.disruptiveCandidate, d.failedTransfer, d.pausedLeader),
+	}, 4 * d.electionTimeout()
 }
 
 // disruptiveCandidate makes a node campaign that does not hear the leader, while other nodes
@@ -287,31 +275,19 @@ func (d *generator) crashRecovery() ([]scenario, Duration) {
 			d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
 			at += d.duration(0, election)
 		}
-	}}, 5 * second
-}
-
-// logOverwrites sets up a plan in which successive leaders overwrite entries that other nodes have
-// written or are about to write. It returns the scenarios to repeat and the least time between two
-// of them.
-func (d *generator) logOverwrites() ([]scenario, Duration) {
-	d.p.Nodes = pick(d, 3, 3, 4, 5)
-	d.useManyClients()
-	return []scenario{
-		d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader,
-		d.overlappingMemberChanges,
-	}, 6*d.electionTimeout() + second
+	}}, 6 * d.electionTimeout()
 }
 
 // rapidElections sets up a plan in which leaders follow each other closely. It returns the
 // scenarios to repeat and the least time between two of them.
 func (d *generator) rapidElections() ([]scenario, Duration) {
-	d.p.Nodes = pick(d, 3, 4, 5)
-	return []scenario{d.leaderFailures, d.unnoticedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
+	d.p.Nodes = pick(d, 3, 3, 4, 5)
+	return []scenario{d.leaderFailures, d.unnoticedTransfer, d.failedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
 		for range 2 + d.Below(4) {
 			d.addTriggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
 			at += d.duration(0, election)
 		}
 		d.addFault(Fault{At: at, For: election, Do: pick(d, Crash, Isolate, Pause), Node: Leader})
 		d.addWindow(at-election, 3*election, 0)
-	}}, 5 * second
+	}}, 4 * d.electionTimeout()
 }

@@ -1,0 +1,54 @@
+package plan
+
+// The scenarios in this file make logs diverge: nodes hold entries of different terms at the same
+// indexes, which later leaders overwrite.
+
+// logOverwrites sets up a plan in which successive leaders overwrite entries that other nodes have
+// written or are about to write. It returns the scenarios to repeat and the least time between two
+// of them.
+func (d *generator) logOverwrites() ([]scenario, Duration) {
+	d.p.Nodes = pick(d, 3, 3, 3, 3, 4, 5)
+	d.useManyClients()
+	// With a short tail, a node that returns would mostly get a snapshot instead of entries.
+	d.p.Node.TailEntries = pick(d, d.p.Node.TailEntries, 1000)
+	if d.Below(3) > 0 {
+		return []scenario{d.strandedEntries}, 2 * d.electionTimeout()
+	}
+	d.p.Nodes = pick(d, 3, 4, 5, 5)
+	return []scenario{
+		d.minorityWithSlowDisk, d.minorityWithSlowDisk, d.slowDiskFailover, d.returningLeader,
+		d.overlappingMemberChanges,
+	}, 5 * d.electionTimeout()
+}
+
+// strandedEntries cuts off a leader while it takes writes, so that it holds entries that no other
+// node has. Its successor may be cut off too, before or just after its first entry has reached a
+// follower. When the first leader returns, a node may restart while the entries are overwritten.
+// The parameter election is the election timeout.
+func (d *generator) strandedEntries(at, election Duration) {
+	away := d.duration(3*election/2, 3*election)
+	d.addFault(Fault{At: at, For: away, Do: pick(d, Isolate, Isolate, OneWay), Node: Leader})
+	d.windows = append(d.windows, workloadWindow{
+		at: at - d.duration(0, 30*milli), length: pick(d, election/8, election/2), writes: true,
+	})
+	if d.Below(3) == 0 { // the entries are still being written when they are overwritten
+		d.addFault(Fault{
+			At: at - d.duration(0, 30*milli), For: away, Do: DiskSlow, Node: Leader,
+			Latency: d.duration(away/4, away+election),
+		})
+	}
+	if d.Below(3) == 0 {
+		d.addFault(Fault{
+			At: at, When: Leads, After: d.duration(0, pick(d, 0, d.p.roundTrip(), election/2)),
+			For: d.duration(election/2, 3*election), Do: pick(d, Isolate, OneWay, Crash), Node: Itself,
+		})
+	}
+	if d.Below(3) == 0 {
+		d.addFault(Fault{
+			At: at + away + d.duration(0, election/2), For: d.duration(0, election/2), Do: pick(d, Crash, CrashAll),
+		})
+		if f := &d.p.Faults[len(d.p.Faults)-1]; f.Do == Crash {
+			f.Node = pick(d, Follower, Follower, Leader)
+		}
+	}
+}

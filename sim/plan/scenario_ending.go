@@ -1,0 +1,71 @@
+package plan
+
+// The scenarios in this file end the phase with faults, and leave some faults unhealed. That is the
+// cheapest test of progress without a node: a correct cluster becomes quiescent at once, which ends
+// the run, and no later fault helps a cluster that is stuck.
+
+// drawEnding adds a scenario with permanent faults to half of the plans.
+func (d *generator) drawEnding() {
+	if d.Below(2) == 0 {
+		return
+	}
+	election := d.electionTimeout()
+	pick(d, d.minorityLost, d.minorityLost, d.leaderLost, d.leaderLost, d.successorLost, d.leaderDiskLost)(
+		max(0, d.p.Safety-3*election), election)
+}
+
+// minorityLost takes any nodes away, some of them at a moment of an election. The parameter
+// election is the election timeout.
+func (d *generator) minorityLost(at, election Duration) {
+	for range 1 + d.Below((d.p.Nodes+1)/2) {
+		f := Fault{
+			At: at + d.duration(0, 2*election), Do: pick(d, Crash, Isolate, DiskHang), Node: d.drawTarget(), Stays: true,
+		}
+		if f.Node == Rising {
+			d.addFault(Fault{At: at, For: 2 * election, Do: pick(d, Isolate, Crash), Node: Leader})
+			f.At, f.When, f.Node = at, pick(d, Campaigns, Stands, Votes, Leads), Itself
+		}
+		d.addFault(f)
+	}
+}
+
+// leaderLost takes the leader away during writes, together with as many followers as the cluster
+// tolerates. The remaining nodes need every vote, and their logs and terms may differ. The
+// parameter election is the election timeout.
+func (d *generator) leaderLost(at, election Duration) {
+	if d.Below(2) == 0 {
+		d.addFault(Fault{
+			At: at - d.duration(0, 2*election), For: d.duration(election, 3*election),
+			Do: pick(d, Isolate, Deaf, OneWay), Node: pick(d, Follower, Leader),
+		})
+	}
+	at += d.duration(0, 2*election)
+	d.addFault(Fault{At: at, Do: pick(d, Crash, Isolate), Node: Leader, Stays: true})
+	for range (d.p.Nodes-1)/2 - 1 {
+		d.addFault(Fault{At: at, Do: Crash, Node: Follower, Stays: true})
+	}
+	d.addWindow(at-election/4, election/4, 0)
+}
+
+// successorLost takes a node away while leadership is being transferred to it. The parameter
+// election is the election timeout.
+func (d *generator) successorLost(at, election Duration) {
+	n := 1 + d.Below(d.p.Nodes)
+	at += election
+	d.addMemberChange(at, Transfer, n, 1, 0)
+	d.addFault(Fault{At: at + d.duration(-election/4, d.p.roundTrip()), Do: pick(d, Crash, Isolate), Node: Number(n), Stays: true})
+	d.addWindow(at-election/4, election/2, 0)
+}
+
+// leaderDiskLost hangs the leader's disk during writes, just as followers return that have missed
+// many of them. The parameter election is the election timeout.
+func (d *generator) leaderDiskLost(at, election Duration) {
+	hangs := at + d.duration(election/2, 2*election)
+	for range d.Below((d.p.Nodes + 3) / 2) {
+		d.addFault(Fault{
+			At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower,
+		})
+	}
+	d.addFault(Fault{At: hangs, Do: DiskHang, Node: Leader, Stays: true})
+	d.addWindow(at, hangs-at+election/4, 0)
+}
