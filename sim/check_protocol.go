@@ -185,8 +185,8 @@ func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []
 // learned of a later term or restarted.
 func (c *protocolChecker) mustWithholdVote(b *nodeState, m *raftpb.Message) bool {
 	elections := int64(c.w.plan.Node.ElectionTicks)
-	return c.w.plan.Node.LeaseReads && (b.restarted && b.ticks < elections ||
-		b.ticks-b.heartbeatAckedAt < elections && len(m.GetContext()) == 0)
+	return c.w.plan.Node.LeaseReads && len(m.GetContext()) == 0 &&
+		(b.restarted && b.ticks < elections || b.ticks-b.heartbeatAckedAt < elections)
 }
 
 // isPeerExit reports whether the event says that a peer's process has exited, which a refused
