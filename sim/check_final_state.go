@@ -76,6 +76,8 @@ func (c *safetyChecker) isDeletedLater(o *history.Operation) bool {
 func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 	fresh, err := kv.New(kv.Options{
 		Shards: 1, SessionsMax: m.Options().SessionsMax, SessionWindow: m.Options().SessionWindow,
+		KeyBytesMax: m.Options().KeyBytesMax, ValueBytesMax: m.Options().ValueBytesMax,
+		Knobs: new(c.w.plan.Node.SharedKnobs()),
 	})
 	if err != nil {
 		panic(err) // cannot happen: every node uses these options

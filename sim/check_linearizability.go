@@ -81,8 +81,10 @@ func (w *World) mayHaveDeleted(o *history.Operation, revision uint64) bool {
 	case o.Kind == history.Transact: // it must have deleted every key in its range
 		s := &o.Transaction.Then[0]
 		for _, name := range r.KeyNames {
-			if _, there := r.LastWriteBefore(name, revision); there && s.Key <= name && name < s.End &&
-				c.ForKey(name) == nil {
+			if name < s.Key || name >= s.End {
+				continue
+			}
+			if _, there := r.LastWriteBefore(name, revision); there && c.ForKey(name) == nil {
 				return false
 			}
 		}

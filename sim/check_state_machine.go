@@ -1,8 +1,11 @@
 package sim
 
 import (
+	"fmt"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
@@ -27,21 +30,29 @@ func (c *safetyChecker) checkApply(p *process, v *logView, s *cluster.Marks) {
 	}
 }
 
-// checkPartialApply verifies that a transaction is not visible before it is complete: it reads all
-// keys of a state machine that has applied part of an entry, and compares them with the reference
-// model.
+// fewKeys is the number of keys up to which the checks compare all of them after every step.
+const fewKeys = 64
+
+// checkPartialApply verifies that a transaction is not visible before it is complete: it reads a
+// state machine that has applied part of an entry, and compares the result with the reference
+// model. Of many keys it counts all, and reads those from the first key of the next revision on.
 func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
-	all, err := m.Range(&kv.Range{Key: []byte{0}, End: []byte{0}})
+	r := &kv.Range{Key: []byte{0}, End: []byte{0}, Limit: fewKeys}
+	if next := m.Revision(); len(c.model.Keys) > fewKeys && next < uint64(len(c.model.Changes)) {
+		r.Key = []byte(c.model.Changes[next].Key)
+	}
+	got, err := m.Range(r)
 	if err != nil || m.Released() {
 		return
 	}
-	if wrong := c.model.DiffRange(&all); wrong != "" {
+	if wrong := c.model.DiffRange(r, &got); wrong != "" {
 		c.w.fail("replay", "n%d has applied a part of the entry after %d: %s", p.number, m.Applied(), wrong)
 	}
 }
 
 // checkState verifies that state machine m, which has applied the log up to index, equals that of
-// every other node at the same index, and the reference model.
+// every other node at the same index, and the reference model. Of many keys it compares with the
+// model only those written since the previous index that was compared. checkFinalState compares all.
 func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
 	hash := c.view(p).hasher.Hash(m)
 	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hash}})
@@ -53,7 +64,17 @@ func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
 		c.w.fail("state", "n%d holds another state at index %d than another node held there", p.number, index)
 	}
 	c.hashes[index] = hash
-	if wrong := c.model.Diff(m, index); wrong != "" {
+	wrong := ""
+	if len(c.model.Keys) <= fewKeys {
+		wrong = c.model.Diff(m, index)
+	} else {
+		from := index - 1
+		for from > 0 && c.hashes[from] == 0 {
+			from--
+		}
+		wrong = c.model.DiffSince(m, from, index)
+	}
+	if wrong != "" {
 		c.w.fail("replay", "n%d has applied index %d: %s", p.number, index, wrong)
 	}
 }
@@ -68,7 +89,9 @@ func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
 	wrong := ""
 	switch e.Outcome {
 	case cluster.Done:
-		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result)
+		if wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result, e.Txn); wrong != "" {
+			wrong = fmt.Sprintf("n%d answers %s at index %d: %s", p.number, model.Text(&r.command), e.Index, wrong)
+		}
 	case cluster.Refused:
 		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckRefusal()
 	}

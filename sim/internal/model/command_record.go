@@ -2,7 +2,6 @@ package model
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -25,7 +24,14 @@ type commandID struct {
 type CommandRecord struct {
 	id                commandID
 	Proposed, refused int
-	results           []kv.Result
+	results           []application
+}
+
+// application is what one occurrence of a command in the log resulted in.
+type application struct {
+	result   kv.Result
+	response *txnResponse // nil unless the command is a transaction that has taken effect
+	floor    uint64       // the oldest readable revision at that time
 }
 
 // Record returns the CommandRecord of command c as proposed by a node in an epoch (the count of
@@ -60,17 +66,29 @@ func (f *CommandRecord) CheckRefusal() (wrong string) {
 	return ""
 }
 
-// CheckResult checks that a node's result for the command is one that the model has produced. It
-// describes the violation, or returns "".
-func (f *CommandRecord) CheckResult(result kv.Result) (wrong string) {
-	if slices.Contains(f.results, result) {
-		return ""
-	}
+// CheckResult checks that a node's result for the command, and its response if the command is a
+// transaction, are ones that the model has produced. It describes the violation, or returns "".
+func (f *CommandRecord) CheckResult(result kv.Result, response *kv.TxnResponse) (wrong string) {
 	if len(f.results) == 0 {
-		return fmt.Sprintf("n%d tells a result for a command on %q that is not in the log", f.id.node, f.id.key)
+		return "the command is not in the log"
 	}
-	return fmt.Sprintf("n%d answers a command on %q with %+v; by the log it is %+v",
-		f.id.node, f.id.key, result, f.results[len(f.results)-1])
+	for _, a := range f.results {
+		switch {
+		case a.result != result:
+			continue
+		case a.response != nil:
+			wrong = a.response.diff(response, result.Replayed, a.floor)
+		case response != nil:
+			wrong = differs("the response", response, (*kv.TxnResponse)(nil))
+		}
+		if wrong == "" {
+			return ""
+		}
+	}
+	if wrong == "" {
+		wrong = differs("the result", result, f.results[len(f.results)-1].result)
+	}
+	return wrong
 }
 
 // encodeNewerFields encodes the fields that were added after version 1 of the command format. It

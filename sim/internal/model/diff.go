@@ -2,22 +2,45 @@ package model
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/kv"
 )
 
 // Diff describes how state machine m, which has applied the log up to index, differs from the model
 // at that index. It returns "" if they agree.
-func (st *Store) Diff(m *kv.Machine, index uint64) string { return st.diff(m, index, false) }
+func (st *Store) Diff(m *kv.Machine, index uint64) string {
+	return cmp.Or(st.diffSummary(m, index, false), diffKeys(m, index, st.sorted))
+}
 
 // DiffBackup is like Diff for a state machine that was restored from a backup, which has no MVCC
 // history.
-func (st *Store) DiffBackup(m *kv.Machine, index uint64) string { return st.diff(m, index, true) }
+func (st *Store) DiffBackup(m *kv.Machine, index uint64) string {
+	return cmp.Or(st.diffSummary(m, index, true), diffKeys(m, index, st.sorted))
+}
 
-// diff describes how a state machine that has applied a log index differs from the model at that
-// index, or returns "". If backup is set, the state machine must have no MVCC history.
-func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
+// DiffSince is like Diff, but of the keys it compares only those that were written after the log
+// index from.
+func (st *Store) DiffSince(m *kv.Machine, from, index uint64) string {
+	if wrong := st.diffSummary(m, index, false); wrong != "" {
+		return wrong
+	}
+	var written []*KeyHistory
+	for _, c := range st.Changes[st.Summaries[min(from, index)].Revision:st.Summaries[index].Revision] {
+		written = append(written, st.Keys[c.Key])
+		for i := range c.More {
+			written = append(written, st.Keys[c.More[i].Key])
+		}
+	}
+	return diffKeys(m, index, written)
+}
+
+// diffSummary describes how the figures of a state machine that has applied a log index differ from
+// the model at that index, or returns "". If backup is set, the state machine must have no MVCC
+// history.
+func (st *Store) diffSummary(m *kv.Machine, index uint64, backup bool) string {
 	if index > st.Applied() {
 		return fmt.Sprintf("index %d is applied, and no node has committed it", index)
 	}
@@ -25,11 +48,9 @@ func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 	if backup {
 		want.floor = want.Revision
 	}
-	if got := (Summary{stats.Revision, m.Compacted(), stats.Keys, stats.Sessions, leaseDigestOf(m)}); got != want {
-		return fmt.Sprintf(
-			"revision %d, readable from %d, %d keys, %d sessions, leases with mark %x; by the log it is %d, %d, %d, %d, %x",
-			got.Revision, got.floor, got.keys, got.sessions, got.leases, want.Revision, want.floor, want.keys,
-			want.sessions, want.leases)
+	got := Summary{stats.Revision, m.Compacted(), stats.Keys, stats.Sessions, m.DataBytes(), leaseDigestOf(m)}
+	if got != want {
+		return fmt.Sprintf("%s; by the log it is %s", got.text(), want.text())
 	}
 	// Two values of OldestChange are correct, because a state machine that was restored from a
 	// snapshot lacks the changes of the oldest readable revision (want.floor) itself.
@@ -37,48 +58,116 @@ func (st *Store) diff(m *kv.Machine, index uint64, backup bool) string {
 		m.OldestChange() != want.floor+1 {
 		return fmt.Sprintf("changes from revision %d on; by the log from %d", m.OldestChange(), oldest)
 	}
-	for _, name := range st.KeyNames {
-		want := st.Keys[name].At(index)
-		got, _, found := m.Get([]byte(name))
-		if found != want.Exists || !bytes.Equal(got.Value, want.Item.Value) ||
-			got.CreateRevision != want.Item.CreateRevision || got.ModRevision != want.Item.ModRevision ||
-			got.Version != want.Item.Version || got.Lease != want.Item.Lease {
+	return ""
+}
+
+func (s Summary) text() string {
+	return fmt.Sprintf("revision %d, readable from %d, %d keys of %d bytes, %d sessions, leases with digest %x",
+		s.Revision, s.floor, s.keys, s.dataBytes, s.sessions, s.leases)
+}
+
+// diffKeys describes the first of the keys in which m differs from the model at a log index.
+func diffKeys(m *kv.Machine, index uint64, keys []*KeyHistory) string {
+	for _, h := range keys {
+		want := h.At(index)
+		if got, _, found := m.Get(h.key); found != want.Exists || !sameItem(got, want.Item) {
 			return fmt.Sprintf("%s is %s; by the log it is %s",
-				name, itemText(found, got), itemText(want.Exists, want.Item))
+				h.name, itemText(found, got), itemText(want.Exists, want.Item))
 		}
 	}
 	return ""
 }
 
-// DiffRange describes how the result of reading all keys differs from the model at the result's
-// revision. It returns "" if they agree.
-func (st *Store) DiffRange(all *kv.RangeResult) string {
-	items := map[string]kv.Item{}
-	for i := range all.Items {
-		items[string(all.Items[i].Key)] = all.Items[i].Item
+// DiffGet describes how the result of reading a key at a revision differs from the model, or
+// returns "".
+func (st *Store) DiffGet(key []byte, revision uint64, got kv.Item, found bool) string {
+	var want KeyVersion
+	if h := st.Keys[string(key)]; h != nil {
+		want = h.AtRevision(revision)
 	}
-	for _, name := range st.KeyNames {
-		var want KeyVersion
-		for _, s := range st.Keys[name].Versions {
-			if s.Revision <= all.Revision {
-				want = s
-			}
-		}
-		got, found := items[name]
-		if found != want.Exists || got.ModRevision != want.Item.ModRevision ||
-			!bytes.Equal(got.Value, want.Item.Value) {
-			return fmt.Sprintf("at revision %d %s is %s; by the log it is %s",
-				all.Revision, name, itemText(found, got), itemText(want.Exists, want.Item))
-		}
+	if found != want.Exists || !sameItem(got, want.Item) {
+		return fmt.Sprintf("at revision %d %s is %s; by the log it is %s",
+			revision, Text(key), itemText(found, got), itemText(want.Exists, want.Item))
 	}
 	return ""
+}
+
+// DiffRange describes how the result of reading r differs from the model, or returns "". If r names
+// no revision, the result's counts.
+func (st *Store) DiffRange(r *kv.Range, got *kv.RangeResult) string {
+	if want := st.Range(r, cmp.Or(r.Revision, got.Revision)); !sameRange(got, want) {
+		return differs("the range "+Text(r), got, want)
+	}
+	return ""
+}
+
+// DiffLeases describes how the lists of leases and of their keys in m, which has applied the log up
+// to index, differ from the model. It returns "" if they agree. It reads the lists in pages of the
+// given size, or at once if that is 0. Diff compares the leases themselves.
+func (st *Store) DiffLeases(m *kv.Machine, index uint64, page int) string {
+	all, byExpiry := m.LeaseIDs(0, 0), m.LeaseIDsByExpiry()
+	var paged []uint64
+	for ids := m.LeaseIDs(0, page); len(ids) > 0 && len(paged) <= len(all); ids = m.LeaseIDs(ids[len(ids)-1], page) {
+		paged = append(paged, ids...)
+	}
+	if !slices.Equal(paged, all) || !slices.Equal(slices.Sorted(slices.Values(byExpiry)), all) {
+		return fmt.Sprintf("the leases are %v, in pages of %d %v, and by expiry %v", all, page, paged, byExpiry)
+	}
+	// The last ID is that of no lease.
+	for _, id := range append(all, kv.LeaseIDMax+1) {
+		var got, want [][]byte
+		for _, h := range st.attachedKeys(id, index) {
+			want = append(want, h.key)
+		}
+		for keys := m.LeaseKeys(id, nil, page); len(keys) > 0 && len(got) <= len(want); {
+			got = append(got, keys...)
+			keys = m.LeaseKeys(id, keys[len(keys)-1], page)
+		}
+		if !slices.EqualFunc(got, want, bytes.Equal) {
+			return differs(fmt.Sprintf("the list of the keys of lease %d in pages of %d", id, page), got, want)
+		}
+		first, last, _ := m.LeaseBounds(id)
+		bounds, wantBounds := [][]byte{first, m.LeaseKeyFrom(id, first), last}, make([][]byte, 3)
+		if len(want) > 0 {
+			wantBounds = [][]byte{want[0], want[0], want[len(want)-1]}
+		}
+		if !slices.EqualFunc(bounds, wantBounds, bytes.Equal) {
+			return differs(fmt.Sprintf("the first key, twice, and the last key of lease %d", id), bounds, wantBounds)
+		}
+	}
+	remaining := func(id uint64) uint64 {
+		l, _ := m.Lease(id)
+		return l.RemainingMillis
+	}
+	if !slices.IsSortedFunc(byExpiry, func(a, b uint64) int { return cmp.Compare(remaining(a), remaining(b)) }) {
+		return fmt.Sprintf("the leases %v are not in the order of their expiry", byExpiry)
+	}
+	return ""
+}
+
+func sameItem(a, b kv.Item) bool {
+	return bytes.Equal(a.Value, b.Value) && a.CreateRevision == b.CreateRevision && a.ModRevision == b.ModRevision &&
+		a.Version == b.Version && a.Lease == b.Lease
+}
+
+func sameItems(a, b []kv.KeyValue) bool {
+	return slices.EqualFunc(a, b, func(a, b kv.KeyValue) bool {
+		return bytes.Equal(a.Key, b.Key) && sameItem(a.Item, b.Item)
+	})
+}
+
+func sameRange(a, b *kv.RangeResult) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Revision == b.Revision && a.Count == b.Count && a.More == b.More && sameItems(a.Items, b.Items)
 }
 
 func itemText(exists bool, i kv.Item) string {
 	if !exists {
 		return "absent"
 	}
-	return fmt.Sprintf("%s (revision %d, created at %d, version %d, lease %d)",
+	return fmt.Sprintf("%.40s (revision %d, created at %d, version %d, lease %d)",
 		i.Value, i.ModRevision, i.CreateRevision, i.Version, i.Lease)
 }
 

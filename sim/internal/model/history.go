@@ -20,20 +20,15 @@ func (st *Store) historyBytesMax() uint64 {
 	if l.HistorySpareBytes == 0 || l.MemoryBytes == 0 || l.HistoryBytes == 0 {
 		return l.HistoryBytes
 	}
-	unused := int64(l.MemoryBytes)
-	for _, name := range st.KeyNames {
-		if key := st.Keys[name].last(); key.Exists {
-			unused -= int64(len(name) + len(key.Item.Value) + 96)
-		}
-	}
+	unused := int64(l.MemoryBytes) - st.dataBytes
 	return max(min(l.HistorySpareBytes, uint64(max(0, unused))/2), min(l.HistoryBytes, l.MemoryBytes/8))
 }
 
 // mergeSegments joins the two adjacent revision ranges (segments) of the MVCC history with the
-// fewest bytes, if there are more than 256 and HistorySpareBytes is set. The newest segment is
+// fewest bytes, if there are more than most and HistorySpareBytes is set. The newest segment is
 // never joined.
-func (s *Settings) mergeSegments() {
-	if s.Limits.HistorySpareBytes == 0 || len(s.history) <= 256 {
+func (s *Settings) mergeSegments(most int) {
+	if s.Limits.HistorySpareBytes == 0 || len(s.history) <= most {
 		return
 	}
 	var pairs []uint64
@@ -57,7 +52,7 @@ func (s *Settings) compact(revision uint64) {
 func (st *Store) raiseFloor() {
 	s, state := &st.Settings, &st.Summaries[len(st.Summaries)-1]
 	bytesMax, age := st.historyBytesMax(), s.Limits.HistoryMillis
-	newest := s.Floor
+	newest, parts := s.Floor, uint64(st.knobs.HistorySegments.Or(128))
 	if n := len(s.history); n > 0 {
 		newest = s.history[n-1].revision
 	}
@@ -66,7 +61,7 @@ func (st *Store) raiseFloor() {
 		s.compact(state.Revision)
 	case state.Revision > newest:
 		n := len(s.history)
-		if n == 0 || s.history[n-1].bytes > bytesMax/128 || s.Millis-s.history[n-1].first > age/128 {
+		if n == 0 || s.history[n-1].bytes > bytesMax/parts || s.Millis-s.history[n-1].first > age/parts {
 			s.history = append(s.history, historySegment{first: s.Millis})
 			n++
 		}
@@ -75,7 +70,7 @@ func (st *Store) raiseFloor() {
 		last.bytes += s.replaced
 	}
 	s.replaced = 0
-	s.mergeSegments()
+	s.mergeSegments(2 * int(parts))
 	for len(s.history) > 0 {
 		oldest, bytes := s.history[0], uint64(0)
 		for _, part := range s.history {

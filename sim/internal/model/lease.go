@@ -13,6 +13,7 @@ import (
 // the elapsed time in each batch.
 type Lease struct {
 	ID, TTL, Expiry uint64
+	keys            int  // the number of attached keys
 	private         bool // granted by a put with a time to live, and not named by a put since
 }
 
@@ -78,7 +79,7 @@ func (st *Store) grantPrivate(h *KeyHistory, ttl uint64) uint64 {
 func (st *Store) releasePrivateLeases(named ...uint64) {
 	st.Leases = slices.DeleteFunc(st.Leases, func(l *Lease) bool {
 		l.private = l.private && !slices.Contains(named, l.ID)
-		return l.private && len(st.attachedKeys(l)) == 0
+		return l.private && l.keys == 0
 	})
 }
 
@@ -90,23 +91,29 @@ func hashOf(numbers ...uint64) uint64 {
 	return xxhash.Sum64(b)
 }
 
-// attachedKeys returns the keys of a lease, sorted.
-func (st *Store) attachedKeys(l *Lease) (names []string) {
-	for _, name := range st.KeyNames {
-		if now := st.Keys[name].last(); now.Exists && now.Item.Lease == l.ID {
-			names = append(names, name)
+// attach adds to the number of keys of the lease with that ID, if it exists.
+func (st *Store) attach(id uint64, keys int) {
+	if l := st.Lease(id); l != nil {
+		l.keys += keys
+	}
+}
+
+// attachedKeys returns the keys that a lease has at a log index, sorted.
+func (st *Store) attachedKeys(id, index uint64) (keys []*KeyHistory) {
+	for _, h := range st.sorted {
+		if h.At(index).Item.Lease == id {
+			keys = append(keys, h)
 		}
 	}
-	slices.Sort(names)
-	return names
+	return keys
 }
 
 // revokeLease deletes a lease and, in one revision, its keys. It returns the number of keys.
 func (st *Store) revokeLease(l *Lease) uint64 {
 	st.Leases = slices.DeleteFunc(st.Leases, func(other *Lease) bool { return other == l })
 	var changes []Change
-	for _, name := range st.attachedKeys(l) {
-		changes = append(changes, st.remove(st.Keys[name], name))
+	for _, h := range st.attachedKeys(l.ID, st.Applied()) {
+		changes = append(changes, st.remove(h))
 	}
 	if len(changes) > 0 {
 		changes[0].More = changes[1:]
@@ -122,8 +129,8 @@ func (st *Store) expireLeases() {
 		return cmp.Or(cmp.Compare(a.Expiry, b.Expiry), cmp.Compare(a.ID, b.ID))
 	})
 	for count := 0; len(st.Leases) > 0 && st.Leases[0].Expiry <= st.Settings.Millis; {
-		weight := 1 + len(st.attachedKeys(st.Leases[0]))
-		if count > 0 && count+weight > 4096 {
+		weight := 1 + st.Leases[0].keys
+		if count > 0 && count+weight > st.knobs.LeaseEndKeys.Or(4096) {
 			break
 		}
 		count += weight
@@ -135,7 +142,7 @@ func (st *Store) expireLeases() {
 // leaseDigest returns a digest of all leases, or 0 if there are none.
 func (st *Store) leaseDigest() (digest uint64) {
 	for _, l := range st.Leases {
-		digest += hashOf(l.ID, l.TTL, l.Expiry-min(l.Expiry, st.Settings.Millis), uint64(len(st.attachedKeys(l))))
+		digest += hashOf(l.ID, l.TTL, l.Expiry-min(l.Expiry, st.Settings.Millis), uint64(l.keys))
 	}
 	return digest
 }

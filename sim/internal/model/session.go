@@ -15,8 +15,9 @@ type session struct {
 
 // cachedResult is the result of a command's first application, which its retries get.
 type cachedResult struct {
-	command commandID
-	result  kv.Result
+	command  commandID
+	result   kv.Result
+	response *txnResponse
 }
 
 // touchSession finds a session and marks it as the most recently used. It returns nil if none
@@ -78,11 +79,11 @@ func (st *Store) writeInSession(name commandID, c *kv.Command) (kv.Result, strin
 		if known.command != name {
 			return st.result(kv.SequenceReused), ""
 		}
-		return st.replayResult(known.result), ""
+		return st.replayResult(known), ""
 	}
 	result, wrong := st.write(c)
 	if result.Status <= kv.ConditionFailed {
-		s.results[c.Sequence] = cachedResult{name, result}
+		s.results[c.Sequence] = cachedResult{name, result, st.response}
 	}
 	return result, wrong
 }
@@ -108,7 +109,7 @@ func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, 
 		case known.command != name:
 			return st.result(kv.RequestKeyReused), ""
 		default:
-			return st.replayResult(known.result), ""
+			return st.replayResult(known.cachedResult), ""
 		}
 	}
 	if uint64(len(s.requests)) >= s.Limits.RequestKeys {
@@ -116,14 +117,17 @@ func (st *Store) writeWithRequestKey(name commandID, c *kv.Command) (kv.Result, 
 	}
 	result, wrong := st.write(c)
 	if result.Status <= kv.ConditionFailed {
-		s.requests = append(s.requests, keyedRequest{string(c.RequestKey), s.Millis, cachedResult{name, result}})
+		known := cachedResult{name, result, st.response}
+		s.requests = append(s.requests, keyedRequest{string(c.RequestKey), s.Millis, known})
 	}
 	return result, wrong
 }
 
 // replayResult returns the first attempt's result for a retry. If that attempt was a put with a
 // time to live, it renews the lease that the put created.
-func (st *Store) replayResult(first kv.Result) kv.Result {
+func (st *Store) replayResult(known cachedResult) kv.Result {
+	first := known.result
+	st.response = known.response
 	if l := st.Lease(first.Lease); l != nil && l.private {
 		l.Expiry = st.Settings.Millis + l.TTL
 	}

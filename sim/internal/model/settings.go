@@ -36,7 +36,7 @@ func (st *Store) advanceTime(b *kv.Batch) {
 		return
 	}
 	s.Millis += b.ElapsedMillis
-	for n := 1024 + 2*len(b.Commands); n > 0 && len(s.requests) > 0 &&
+	for n := st.knobs.RequestKeysExpired.Or(1024) + 2*len(b.Commands); n > 0 && len(s.requests) > 0 &&
 		s.requests[0].millis+s.Limits.RequestKeyMillis <= s.Millis; n-- {
 		s.requests = s.requests[1:]
 	}

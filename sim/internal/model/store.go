@@ -3,7 +3,9 @@ package model
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -11,9 +13,12 @@ import (
 // description of the violation, or "" if there is none.
 type Store struct {
 	options   kv.Options
+	knobs     knobs.Set
 	Summaries []Summary // by log index
 	Keys      map[string]*KeyHistory
-	KeyNames  []string // all keys ever written, in the order of their first use
+	KeyNames  []string      // all keys ever written, in the order of their first use
+	sorted    []*KeyHistory // the values of Keys, in the order of the keys
+	dataBytes int64         // the size of the existing keys, as kv.Machine.DataBytes counts it
 	// sessions is ordered by use, the least recently used first.
 	sessions []*session
 	opened   uint64 // the number of sessions opened so far
@@ -22,23 +27,34 @@ type Store struct {
 	// WrittenAt holds the log index at which each value was written. Clients write each value once,
 	// so a second write means that a command was applied twice.
 	WrittenAt map[string]uint64
-	Changes   []Change // by revision-1
+	// RepeatedValues lists the prefixes of the keys to which clients may write a value repeatedly.
+	// WrittenAt ignores those keys, and the empty value.
+	RepeatedValues []string
+	Changes        []Change // by revision-1
 	// records tracks each command that an incarnation of a node was asked to propose.
 	records   map[commandID]*CommandRecord
 	Settings  Settings
 	Leases    []*Lease // added by version 3 of the command format
 	leaseSeed uint64   // generates lease IDs
+	// response belongs to the command that is being applied, if that is a transaction that takes or
+	// took effect.
+	response *txnResponse
 }
 
 // Summary describes a state without its keys' contents.
 type Summary struct {
 	Revision, floor uint64
 	keys, sessions  int
+	dataBytes       int64
 	leases          uint64 // see leaseDigest
 }
 
 // KeyHistory holds all versions of a key, oldest first.
-type KeyHistory struct{ Versions []KeyVersion }
+type KeyHistory struct {
+	name     string
+	key      []byte // name as bytes, which the results of ranges share
+	Versions []KeyVersion
+}
 
 // KeyVersion is the state of a key after one write or delete.
 type KeyVersion struct {
@@ -62,8 +78,8 @@ type Change struct {
 // preallocates.
 func (st *Store) Init(o kv.Options, commands int) {
 	*st = Store{
-		options: o.WithDefaults(), Keys: map[string]*KeyHistory{}, WrittenAt: make(map[string]uint64, commands),
-		records: make(map[commandID]*CommandRecord, commands),
+		options: o.WithDefaults(), knobs: o.Knobs.Value(), Keys: map[string]*KeyHistory{},
+		WrittenAt: make(map[string]uint64, commands), records: make(map[commandID]*CommandRecord, commands),
 	}
 	// A new cluster's log holds no commands up to and including cluster.FoundingIndex.
 	st.Summaries = make([]Summary, 2, 512)
@@ -83,8 +99,9 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 	for i := range b.Commands {
 		c := &b.Commands[i]
 		f := st.Record(b.ID.Node, b.ID.Epoch, c)
+		st.response = nil
 		result, broken := st.applyCommand(f, c)
-		f.results = append(f.results, result)
+		f.results = append(f.results, application{result, st.response, st.Settings.Floor})
 		switch {
 		case broken != "":
 			wrong = broken
@@ -96,7 +113,8 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 	}
 	st.expireLeases()
 	st.raiseFloor()
-	st.Summaries[len(st.Summaries)-1].sessions = len(st.sessions)
+	state := &st.Summaries[len(st.Summaries)-1]
+	state.sessions, state.dataBytes = len(st.sessions), st.dataBytes
 	return wrong
 }
 
@@ -154,7 +172,7 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 	case c.Kind == kv.Delete && !old.Exists:
 		return result, ""
 	case c.Kind == kv.Delete:
-		result.Revision = st.commitRevision(st.remove(h, string(c.Key)))
+		result.Revision = st.commitRevision(st.remove(h))
 		st.releasePrivateLeases()
 		return result, ""
 	}
@@ -168,7 +186,7 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 		}
 		result.Lease = next.Lease
 	}
-	item, change, wrong := st.put(h, c.Key, next, c.KeepValue)
+	item, change, wrong := st.put(h, next, c.KeepValue)
 	result.Revision = st.commitRevision(change)
 	st.releasePrivateLeases(c.Lease)
 	result.CreateRevision, result.ModRevision, result.Version = item.CreateRevision, item.ModRevision, item.Version
@@ -179,45 +197,57 @@ func (st *Store) write(c *kv.Command) (result kv.Result, wrong string) {
 // Clients write each value once, so a value that was written before is a violation, which the
 // result wrong describes. The parameter kept exempts a put that asks to keep the key's current
 // value.
-func (st *Store) put(h *KeyHistory, key []byte, next kv.Item, kept bool) (item kv.Item, change Change, wrong string) {
-	old, value := h.last(), next.Value
+func (st *Store) put(h *KeyHistory, next kv.Item, kept bool) (item kv.Item, change Change, wrong string) {
+	old, value := h.last(), string(next.Value)
 	item = kv.Item{
-		Value: slices.Clone(value), CreateRevision: old.Item.CreateRevision, ModRevision: st.Summary().Revision + 1,
-		Version: old.Item.Version + 1, Lease: next.Lease,
+		Value: slices.Clone(next.Value), CreateRevision: old.Item.CreateRevision,
+		ModRevision: st.Summary().Revision + 1, Version: old.Item.Version + 1, Lease: next.Lease,
 	}
 	if !old.Exists {
 		item.CreateRevision = item.ModRevision
 	}
-	st.appendVersion(h, string(key), KeyVersion{Exists: true, Item: item})
-	if before, ok := st.WrittenAt[string(value)]; ok && !kept {
-		wrong = fmt.Sprintf("%s was written to %s at index %d and again at index %d", value, key, before, st.Applied())
+	st.appendVersion(h, KeyVersion{Exists: true, Item: item})
+	repeats := func(prefix string) bool { return strings.HasPrefix(h.name, prefix) }
+	if value != "" && !slices.ContainsFunc(st.RepeatedValues, repeats) {
+		if before, ok := st.WrittenAt[value]; ok && !kept {
+			wrong = fmt.Sprintf("%s was written to %s at index %d and again at index %d",
+				value, h.name, before, st.Applied())
+		}
+		st.WrittenAt[value] = st.Applied()
 	}
-	st.WrittenAt[string(value)] = st.Applied()
-	return item, Change{Key: string(key), Value: string(value), Existed: old.Exists, Previous: old.Item}, wrong
+	return item, Change{Key: h.name, Value: value, Existed: old.Exists, Previous: old.Item}, wrong
 }
 
-func (st *Store) remove(h *KeyHistory, key string) Change {
+func (st *Store) remove(h *KeyHistory) Change {
 	old := h.last()
-	st.appendVersion(h, key, KeyVersion{})
-	return Change{Key: key, Deleted: true, Existed: old.Exists, Previous: old.Item}
+	st.appendVersion(h, KeyVersion{})
+	return Change{Key: h.name, Deleted: true, Existed: old.Exists, Previous: old.Item}
 }
 
+// key returns the history of a key, and creates an empty one if necessary.
 func (st *Store) key(name string) *KeyHistory {
 	h := st.Keys[name]
 	if h == nil {
-		h = &KeyHistory{}
+		h = &KeyHistory{name: name, key: []byte(name)}
 		st.Keys[name] = h
 		st.KeyNames = append(st.KeyNames, name)
+		st.sorted = slices.Insert(st.sorted, len(st.sorted)-len(st.histories(h.key, []byte{0})), h)
 	}
 	return h
 }
 
 // appendVersion adds a version to a key, at the next revision.
-func (st *Store) appendVersion(h *KeyHistory, key string, next KeyVersion) {
+func (st *Store) appendVersion(h *KeyHistory, next KeyVersion) {
 	state := &st.Summaries[len(st.Summaries)-1]
 	st.Settings.replaced += kv.ItemOverheadBytes
 	if old := h.last(); old.Exists {
-		st.Settings.replaced += uint64(len(key) + len(old.Item.Value))
+		st.Settings.replaced += uint64(len(h.name) + len(old.Item.Value))
+		st.dataBytes -= int64(len(h.name) + len(old.Item.Value) + kv.ItemOverheadBytes)
+		st.attach(old.Item.Lease, -1)
+	}
+	if next.Exists {
+		st.dataBytes += int64(len(h.name) + len(next.Item.Value) + kv.ItemOverheadBytes)
+		st.attach(next.Item.Lease, 1)
 	}
 	switch was := h.last().Exists; {
 	case next.Exists && !was:

@@ -21,6 +21,7 @@ func TestTheModelAgreesWithTheMachine(t *testing.T) {
 		require.NoError(t, err)
 		var r Store
 		r.Init(o, 0)
+		m.AnswerTxns(1, 1)
 		wrote, entries := 0, rapid.Uint64Range(1, 30).Draw(t, "entries")
 		for index := uint64(2); index < 2+entries; index++ {
 			var commands []*kv.Command
@@ -38,11 +39,12 @@ func TestTheModelAgreesWithTheMachine(t *testing.T) {
 			require.NoError(t, err)
 			r.Apply(&b)
 			for i, c := range commands {
-				require.Empty(t, r.Record(1, 1, c).CheckResult(results[i]))
+				require.Empty(t, r.Record(1, 1, c).CheckResult(results[i], m.TxnResponses()[i]))
 				seen[results[i].Status]++
 				changed += int(results[i].Changed)
 			}
 			require.Empty(t, r.Diff(m, index))
+			require.Empty(t, r.DiffLeases(m, index, int(index%3)))
 			require.Len(t, r.Changes, int(m.Revision()))
 		}
 	})
@@ -87,6 +89,7 @@ func TestModelExpiresPrivateLeasesLikeTheMachine(t *testing.T) {
 		require.NoError(t, err)
 		var r Store
 		r.Init(m.Options(), 0)
+		m.AnswerTxns(1, 1)
 		limits := kv.FoundingLimits()
 		limits.Leases = 3
 		key := func() []byte { return []byte(rapid.SampledFrom([]string{"a", "b", "c", "d"}).Draw(t, "key")) }
@@ -101,7 +104,7 @@ func TestModelExpiresPrivateLeasesLikeTheMachine(t *testing.T) {
 			_, results, err := m.Apply(index, data, nil)
 			require.NoError(t, err)
 			r.Apply(&b)
-			require.Empty(t, r.Record(1, 1, c).CheckResult(results[0]))
+			require.Empty(t, r.Record(1, 1, c).CheckResult(results[0], m.TxnResponses()[0]))
 			require.Empty(t, r.Diff(m, index))
 
 			value := fmt.Append(nil, index)
@@ -228,10 +231,10 @@ func drawTxn(t *rapid.T, depth int, key, end, value func() []byte) *kv.Txn {
 			op := kv.Op{Kind: kv.OpKind(rapid.IntRange(1, 4).Draw(t, "operation"))}
 			switch {
 			case op.Kind == kv.OpPut:
-				op.Key = key()
+				op.Key, op.PreviousValue = key(), rapid.Bool().Draw(t, "previous")
 				op.Value, op.Lease, op.KeepValue, op.KeepLease = drawKept(t, value)
 			case op.Kind == kv.OpDelete:
-				op.Key, op.End = key(), end()
+				op.Key, op.End, op.PreviousValue = key(), end(), rapid.Bool().Draw(t, "previous")
 			case op.Kind == kv.OpTxn && depth > 0:
 				op.Txn = drawTxn(t, depth-1, key, end, value)
 			default:

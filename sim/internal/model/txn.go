@@ -8,85 +8,143 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// applyTxn applies a transaction. It evaluates all compares first, and then applies the chosen
-// operations in order.
+// txnOp is a put, delete or range of a branch that a transaction takes, and its response.
+type txnOp struct {
+	*kv.Op
+	response *kv.OpResponse
+}
+
+// txnPlan is what the compares of a transaction and of its nested ones have selected.
+type txnPlan struct {
+	ops       []txnOp
+	responses []*kv.TxnResponse // one for each transaction that was reached, in order
+	branch    uint64            // bit i is responses[i].Succeeded
+	compared  int               // the keys that compares of ranges have visited
+}
+
+// applyTxn applies a transaction, and stores its response in st.response. It evaluates all compares
+// first, and then applies the chosen operations in order.
 func (st *Store) applyTxn(t *kv.Txn) (result kv.Result, wrong string) {
-	result = st.result(kv.OK)
-	ops, _ := st.chooseBranches(t, &result.Branch, 0)
-	for _, op := range ops {
-		if op.Kind == kv.OpPut {
-			if _, status := st.resolvePut(st.key(string(op.Key)), nil, op.Lease, op.KeepValue,
-				op.KeepLease); status != kv.OK {
-				return st.result(status), ""
-			}
-		}
-		switch {
-		case op.Kind != kv.OpRange || op.Range.Revision == 0:
-		case op.Range.Revision > result.Revision:
-			return st.result(kv.FutureRevision), ""
-		case op.Range.Revision < st.Settings.Floor:
-			return st.result(kv.Compacted), ""
-		}
+	before := st.Summary().Revision
+	response := &txnResponse{readBytesMax: st.knobs.TxnReadBytes.Or(4 << 20), oldest: before}
+	var p txnPlan
+	st.chooseBranches(t, &response.TxnResponse, &p)
+	if status := st.checkOps(&p); status != kv.OK {
+		return st.result(status), ""
 	}
 	var changes []Change
 	var named []uint64
-	for _, op := range ops {
+	for _, op := range p.ops {
+		if op.PreviousValue {
+			op.response.Previous = st.Range(&kv.Range{Key: op.Key, End: op.End}, before+1).Items
+			response.readBytes += itemBytes(op.response.Previous)
+		}
 		switch op.Kind {
 		case kv.OpPut:
 			named = append(named, op.Lease)
-			next, _ := st.resolvePut(st.key(string(op.Key)), op.Value, op.Lease, op.KeepValue, op.KeepLease)
-			_, change, duplicate := st.put(st.key(string(op.Key)), op.Key, next, op.KeepValue)
-			changes = append(changes, change)
-			if duplicate != "" {
-				wrong = duplicate
-			}
+			h := st.key(string(op.Key))
+			next, _ := st.resolvePut(h, op.Value, op.Lease, op.KeepValue, op.KeepLease)
+			_, change, duplicate := st.put(h, next, op.KeepValue)
+			changes, wrong = append(changes, change), cmp.Or(duplicate, wrong)
 		case kv.OpDelete:
-			for _, name := range st.keysInRange(op.Key, op.End) {
-				changes = append(changes, st.remove(st.Keys[name], name))
+			for _, h := range st.histories(op.Key, op.End) {
+				if h.last().Exists {
+					changes = append(changes, st.remove(h))
+					op.response.Deleted++
+				}
 			}
+		case kv.OpRange:
+			revision := cmp.Or(op.Range.Revision, before+1)
+			r := st.Range(op.Range, revision)
+			op.response.Range, response.oldest = r, min(response.oldest, revision)
+			if r.More && op.Range.BytesMax > 0 {
+				// A node must read the item that exceeds BytesMax to know that the result ends.
+				longer := *op.Range
+				longer.Limit, longer.BytesMax = len(r.Items)+1, 0
+				r = st.Range(&longer, revision)
+			}
+			response.readBytes += itemBytes(r.Items)
 		}
 	}
 	st.releasePrivateLeases(named...)
-	if result.Changed = uint64(len(changes)); len(changes) > 0 {
+	result = kv.Result{Revision: before, Branch: p.branch, Changed: uint64(len(changes))}
+	if len(changes) > 0 {
 		changes[0].More = slices.Clone(changes[1:])
 		result.Revision = st.commitRevision(changes[0])
+		response.intermediate = readsIntermediate(p.ops)
 	}
+	for _, r := range p.responses {
+		r.Revision = result.Revision
+	}
+	for _, op := range p.ops {
+		if op.Kind == kv.OpRange && op.Range.Revision == 0 {
+			op.response.Range.Revision = result.Revision
+		}
+	}
+	st.response = response
 	return result, wrong
 }
 
-// chooseBranches returns the operations of the branches that a transaction and its nested ones
-// take. It records each choice as one bit of *branch, starting at position bit, and returns the
-// next unused position.
-func (st *Store) chooseBranches(t *kv.Txn, branch *uint64, bit int) (ops []*kv.Op, next int) {
-	taken := t.Then
-	if st.comparesHold(t.Compares) {
-		*branch |= 1 << bit
-	} else {
-		taken = t.Else
+// checkOps returns the status with which a transaction is refused before it writes, or kv.OK.
+func (st *Store) checkOps(p *txnPlan) kv.Status {
+	if p.compared > st.knobs.TxnCompareKeys.Or(50_000) {
+		return kv.Invalid
 	}
-	bit++
-	for i := range taken {
-		if taken[i].Kind != kv.OpTxn {
-			ops = append(ops, &taken[i])
-			continue
+	for _, op := range p.ops {
+		switch {
+		case op.Kind == kv.OpPut:
+			_, status := st.resolvePut(st.key(string(op.Key)), nil, op.Lease, op.KeepValue, op.KeepLease)
+			if status != kv.OK {
+				return status
+			}
+		case op.Kind != kv.OpRange || op.Range.Revision == 0:
+		case op.Range.Revision > st.Summary().Revision:
+			return kv.FutureRevision
+		case op.Range.Revision < st.Settings.Floor:
+			return kv.Compacted
 		}
-		var nested []*kv.Op
-		nested, bit = st.chooseBranches(taken[i].Txn, branch, bit)
-		ops = append(ops, nested...)
 	}
-	return ops, bit
+	return kv.OK
 }
 
-// comparesHold reports whether every compare holds for every key in its range.
-func (st *Store) comparesHold(compares []kv.Compare) bool {
+// chooseBranches evaluates the compares of a transaction and of the nested ones that it reaches. It
+// adds what they select to p, and gives the response one element for each selected operation.
+func (st *Store) chooseBranches(t *kv.Txn, response *kv.TxnResponse, p *txnPlan) {
+	taken := t.Else
+	if response.Succeeded = st.comparesHold(t.Compares, &p.compared); response.Succeeded {
+		taken = t.Then
+		p.branch |= 1 << len(p.responses)
+	}
+	p.responses = append(p.responses, response)
+	response.Ops = make([]kv.OpResponse, len(taken))
+	for i := range taken {
+		op := txnOp{&taken[i], &response.Ops[i]}
+		if op.response.Kind = op.Kind; op.Kind == kv.OpTxn {
+			op.response.Txn = &kv.TxnResponse{}
+			st.chooseBranches(op.Txn, op.response.Txn, p)
+		} else {
+			p.ops = append(p.ops, op)
+		}
+	}
+}
+
+// comparesHold reports whether every compare holds for every key in its range. It stops at the
+// first key that fails one, and adds the keys of ranges up to there to *compared.
+func (st *Store) comparesHold(compares []kv.Compare, compared *int) bool {
 	for _, c := range compares {
-		names := st.keysInRange(c.Key, c.End)
-		for _, name := range names {
-			if !compareHolds(&c, st.Keys[name].last().Item) {
+		empty := true
+		for _, h := range st.histories(c.Key, c.End) {
+			if !h.last().Exists {
+				continue
+			}
+			if empty = false; len(c.End) > 0 {
+				*compared++
+			}
+			if !compareHolds(&c, h.last().Item) {
 				return false
 			}
 		}
-		if len(names) == 0 && (c.Target == kv.CompareValue || !compareHolds(&c, kv.Item{})) {
+		if empty && (c.Target == kv.CompareValue || !compareHolds(&c, kv.Item{})) {
 			return false
 		}
 	}
@@ -109,19 +167,4 @@ func compareHolds(c *kv.Compare, i kv.Item) bool {
 	}
 	return c.Relation == kv.Equal && order == 0 || c.Relation == kv.NotEqual && order != 0 ||
 		c.Relation == kv.Less && order < 0 || c.Relation == kv.Greater && order > 0
-}
-
-// keysInRange returns the existing keys of a range.
-func (st *Store) keysInRange(key, end []byte) (names []string) {
-	from, to := string(key), string(end)
-	for _, name := range st.KeyNames {
-		within := name == from
-		if to != "" {
-			within = name >= from && (to == "\x00" || name < to)
-		}
-		if within && st.Keys[name].last().Exists {
-			names = append(names, name)
-		}
-	}
-	return names
 }
