@@ -1,10 +1,12 @@
 package sim
 
 import (
+	"math"
 	"slices"
 	"sort"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -13,11 +15,13 @@ import (
 
 var (
 	probePromptResponse = newProbe("prompt response", "a request was answered in time while no fault was active")
+	probePromptCall     = newProbe("prompt call", "a client's call was done in time while no fault was active")
 	probePromptHandOver = newProbe("prompt hand-over", "leadership was transferred in time while no fault was active")
 )
 
-// promptnessChecker verifies that a calm cluster serves promptly: it answers each request and
-// completes each leader transfer within a few round trips, and holds no election.
+// promptnessChecker verifies that a calm cluster serves promptly: a node answers each request, a
+// client completes each call, and a leader hands over within a few round trips; and there is no
+// election.
 //
 // A cluster is calm once no fault has been active for two election timeouts, and a quorum and all
 // other running members follow one leader and keep up with it. The bounds follow from the plan's
@@ -39,11 +43,12 @@ type promptnessChecker struct {
 	polled    uint64 // the commit index at the leader's previous tick
 
 	calm         bool
+	since        int64
 	term         uint64
 	serving      []*process // the running members
 	incarnations uint64     // their sum over all processes; it changes with each start and exit
-	// arrivals holds, by process number-1, a mark for each turn in which requests arrived.
-	arrivals [][]promptnessMark
+	// arrivals holds those of this calm, by process number-1.
+	arrivals [][]arrival
 	handOver *handOver
 
 	// allowed is the sum of all delays so far that extend the bounds. The last of them ends at
@@ -53,9 +58,15 @@ type promptnessChecker struct {
 
 // promptnessMark is the state of a calm cluster when something began to wait.
 type promptnessMark struct {
-	at, clock int64  // the true time, and the node's
-	allowed   int64  // the sum of the allowed delays that were over
-	applied   uint64 // the highest index that all serving members had applied
+	at      int64
+	allowed int64  // the sum of the allowed delays that were over
+	applied uint64 // the highest index that all serving members had applied
+}
+
+// arrival is a turn of a node in which requests arrived.
+type arrival struct {
+	promptnessMark
+	clock int64 // the node's time
 }
 
 // handOver is a leader transfer in a calm cluster.
@@ -83,7 +94,7 @@ const (
 
 func (c *promptnessChecker) init(w *World) {
 	p, config := w.plan, &w.checks.bounds.config
-	c.w, c.arrivals = w, make([][]promptnessMark, p.Nodes+p.Spares)
+	c.w, c.arrivals = w, make([][]arrival, p.Nodes+p.Spares)
 	c.hop = int64(p.Network.LatencyMax) + wakeNanos
 	c.round = 2*c.hop + 2*int64(p.Disk.SyncMax)
 	c.heartbeat = int64(p.Node.HeartbeatTicks+1) * int64(p.Node.Tick)
@@ -195,15 +206,15 @@ func (c *promptnessChecker) poll(l *process) {
 			return
 		}
 	}
-	c.calm, c.term, c.incarnations, c.handOver = true, l.role.Term, c.sumIncarnations(), nil
+	c.calm, c.since, c.term, c.incarnations, c.handOver = true, w.now, l.role.Term, c.sumIncarnations(), nil
 	for i := range c.arrivals {
 		c.arrivals[i] = c.arrivals[i][:0]
 	}
 }
 
-// mark returns the current state, for something that begins to wait at process p.
-func (c *promptnessChecker) mark(p *process) promptnessMark {
-	m := promptnessMark{at: c.w.now, clock: p.clock.now(c.w.now), allowed: c.allowed, applied: p.node.Marks().Applied}
+// mark returns the current state, for something that begins to wait.
+func (c *promptnessChecker) mark() promptnessMark {
+	m := promptnessMark{at: c.w.now, allowed: c.allowed, applied: math.MaxUint64}
 	if c.w.now <= c.delayedUntil {
 		m.allowed = c.allowedBefore
 	}
@@ -228,7 +239,7 @@ func (c *promptnessChecker) noteTurn(p *process) {
 		c.poll(p)
 	}
 	if c.calm && len(p.batch.Requests) > 0 && slices.Contains(c.serving, p) {
-		c.arrivals[p.number-1] = append(c.arrivals[p.number-1], c.mark(p))
+		c.arrivals[p.number-1] = append(c.arrivals[p.number-1], arrival{c.mark(), p.clock.now(c.w.now)})
 	}
 }
 
@@ -247,7 +258,7 @@ func (c *promptnessChecker) checkStep(p *process, events []cluster.Event, effect
 			r := &effects.Responses[i]
 			at := sort.Search(len(marks), func(i int) bool { return marks[i].clock >= r.Began })
 			if at < len(marks) && marks[at].clock == r.Began {
-				c.checkResponse(p, r, &marks[at])
+				c.checkResponse(p, r, &marks[at].promptnessMark)
 			}
 		}
 	}
@@ -313,7 +324,7 @@ func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
 	case !c.calm || c.handOver != nil || c.w.plan.Node.LeaseReads:
 		c.disturb(c.w.electionTimeout())
 	default:
-		c.handOver = &handOver{promptnessMark: c.mark(p), from: p}
+		c.handOver = &handOver{promptnessMark: c.mark(), from: p}
 		if to == 0 { // the leader may have to hear from its followers first
 			c.handOver.wait = c.heartbeat + int64(c.w.plan.Node.Tick) + c.round
 		}
@@ -356,5 +367,47 @@ func (c *promptnessChecker) checkResponse(p *process, r *replica.Response, since
 		}
 		c.w.fail("promptness", "n%d answers a %s after %v (%s), though no fault is active; it may take %v",
 			p.number, what, plan.Duration(took), r.Reply.Outcome, plan.Duration(most))
+	}
+}
+
+// beginCall returns the mark from which a client's call is timed. It is zero unless the cluster is
+// calm.
+func (c *promptnessChecker) beginCall(k *rpc) promptnessMark {
+	if !c.isCalm() || k.kind != kindRead && k.kind != kindStaleRead && k.kind != kindWrite {
+		return promptnessMark{}
+	}
+	return c.mark()
+}
+
+// checkCall verifies, at each decision of a client's retry policy, that the call is in time. a is
+// the answer that led to the decision, or nil. A call is excused once it has had to wait for another
+// call, or an attempt has failed: its caller gave up, its connection broke, a limit was reached, or
+// its node is down. A redirection to the leader is no excuse.
+func (c *promptnessChecker) checkCall(k *rpc, d *policy.Decision, a *answer) {
+	if k.began.at == 0 || k.began.at < c.since || !c.isCalm() {
+		return
+	}
+	sends := d.Action == policy.Send || d.Action == policy.Open
+	switch {
+	case a == nil && k.attempt == 0 && sends:
+	case a != nil && a.Outcome == policy.Done && (sends || d.Action == policy.Finish):
+	case a != nil && a.Reason == policy.ReasonNotLeader && k.attempt == 1 && a.Hinted && c.handOver == nil &&
+		c.w.process(uint64(a.Leader+1)) == c.w.leader():
+	default:
+		k.began = promptnessMark{}
+		return
+	}
+	if d.Action == policy.Wait {
+		c.w.fail("promptness", "client %d waits before it follows a redirection to the leader in operation %d",
+			k.caller.number, k.number)
+	}
+	if d.Action != policy.Finish {
+		return
+	}
+	c.w.probe(probePromptCall)
+	most := int64(k.attempt)*((2+requestHops)*c.hop+forwardQueueTimeMax) + c.extension(&k.began)
+	if took := c.w.now - k.began.at; took > most {
+		c.w.fail("promptness", "operation %d of client %d takes %v, though no fault is active; it may take %v",
+			k.number, k.caller.number, plan.Duration(took), plan.Duration(most))
 	}
 }
