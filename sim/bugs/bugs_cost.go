@@ -1,3 +1,62 @@
 package bugs
 
-func costBugs() []Bug { return nil }
+// costBugs are bugs that break no guarantee of safety: they waste time, memory or disk space.
+func costBugs() []Bug {
+	return []Bug{
+		{
+			Name:  "kept-value-copied",
+			Title: "a put that keeps the value copies it, so that small requests make a node run out of memory",
+			Edits: []Edit{{"kv/lease_apply.go", `		value = at.newest.value()
+`, `		value = append([]byte(nil), at.newest.value()...)
+`}},
+		},
+		{
+			Name:  "compared-keys-free",
+			Title: "the keys that a compare visits do not count towards the work of a step",
+			Edits: []Edit{{"kv/txn_compare.go", `			at.keys++
+`, `			at.keys++
+			m.meter.charge(-visitWork - v.keyBytes())
+`}},
+		},
+		{
+			Name:  "deleted-keys-free",
+			Title: "a range in a transaction visits every deleted key on its way, and is charged only for the live ones",
+			Edits: []Edit{{"kv/range_scan.go", `view: c.view, skipDeleted: !c.deletes}`, `view: c.view}`},
+				{"kv/range_scan.go", `		m.charge(visitWork)
+		switch {
+`, `		m.charge(visitWork * int(bit(v == nil || !v.deleted())))
+		switch {
+`}},
+		},
+		{
+			Name:  "snapshot-size-without-history",
+			Title: "disk space is planned for a snapshot of the live keys, although it holds the history too",
+			Edits: []Edit{{"cluster/replica/disk_policy.go", `return m.SnapshotBytes() + snapshotExtraBytes`,
+				`return m.DataBytes() + snapshotExtraBytes`}},
+		},
+		{
+			Name:  "apply-waits-for-tick",
+			Title: "a node with entries left to apply asks for no further step, and continues at the next tick",
+			Edits: []Edit{{"cluster/node.go", ` || n.applies.hasWork() {
+		n.effects.More = true`, ` {
+		n.effects.More = true`}},
+		},
+		{
+			Name:  "commit-waits-for-heartbeat",
+			Title: "a follower learns of a commit only from the next heartbeat, for which its reads wait",
+			Edits: []Edit{{"cluster/node.go", ` || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {`,
+				` || n.gotHeartbeatResp {`}},
+		},
+		{
+			Name:  "waiting-requests-wait-for-tick",
+			Title: "requests that wait for a leader are dispatched at the next tick, not when it is known",
+			Edits: []Edit{{"cluster/replica/replica.go", `r.role, r.dispatchDue, r.checkKeepAlives = role, true, true`,
+				`r.role, r.checkKeepAlives = role, true`}},
+		},
+		{
+			Name:  "hand-over-waits-for-timeout",
+			Title: "with leader leases the followers deny the successor their votes, so a transfer ends by a timeout",
+			Edits: []Edit{{"cluster/leader_lease.go", ` || string(m.GetContext()) == campaignTransfer`, ``}},
+		},
+	}
+}
