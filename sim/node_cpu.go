@@ -31,7 +31,10 @@ func (q *cpuQuota) finish(start, work int64) int64 {
 	}
 	phase := (start - q.from) % q.period
 	total := min(phase, q.runs) + work
-	periods := min(total/q.runs, (q.until-start)/q.period+2) // more would end after q.until, too
+	periods := total / q.runs
+	if periods > (q.until-start)/q.period+1 {
+		return q.until + work
+	}
 	return min(start-phase+periods*q.period+total%q.runs, q.until+work)
 }
 
