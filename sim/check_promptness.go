@@ -226,7 +226,7 @@ func (c *promptnessChecker) mark() promptnessMark {
 func (c *promptnessChecker) extension(since *promptnessMark) int64 {
 	last := since.applied
 	for _, p := range c.serving {
-		last = max(last, p.node.Marks().Last)
+		last = max(last, c.w.checks.view(p).last())
 	}
 	return int64(last-since.applied)*c.round + c.allowed - since.allowed
 }
@@ -294,7 +294,7 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 	case !slices.Contains(c.serving, p):
 	case c.handOver != nil && r.Term == c.term+1 && r.State != cluster.PreCandidate:
 	case c.forbidsElections:
-		c.w.fail("promptness", "n%d was %v in term %d and becomes %v in term %d, though no fault is active",
+		c.w.fail("promptness", "n%d was %v in term %d and becomes %v in term %d, though the cluster is calm",
 			p.number, p.role.State, p.role.Term, r.State, r.Term)
 	default:
 		c.disturb(0)
@@ -343,7 +343,7 @@ func (c *promptnessChecker) checkHandOver() {
 	}
 	if most := h.wait + c.extension(&h.promptnessMark); w.now-h.at > most {
 		w.fail("promptness", "n%d began to transfer its leadership %v ago, and no successor serves yet, "+
-			"though no fault is active; it may take %v", h.from.number, plan.Duration(w.now-h.at), plan.Duration(most))
+			"though the cluster is calm; it may take %v", h.from.number, plan.Duration(w.now-h.at), plan.Duration(most))
 	}
 }
 
@@ -363,7 +363,7 @@ func (c *promptnessChecker) checkResponse(p *process, r *replica.Response, since
 		if r.Kind == replica.Write {
 			what = "write"
 		}
-		c.w.fail("promptness", "n%d answers a %s after %v (%s), though no fault is active; it may take %v",
+		c.w.fail("promptness", "n%d answers a %s after %v (%s), though the cluster is calm; it may take %v",
 			p.number, what, plan.Duration(took), r.Reply.Outcome, plan.Duration(most))
 	}
 }
