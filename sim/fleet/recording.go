@@ -29,7 +29,9 @@ const (
 	// MomentName is the page that shows when a failure became inevitable. Package likelihood
 	// produces it, and it is deleted with the run's other files.
 	MomentName = "likelihood.html"
-	StackName  = "stack.txt" // only after a panic or a crash
+	// RelatedName holds the lines of the trace that concern what a failure names.
+	RelatedName = "related.txt"
+	StackName   = "stack.txt" // only after a panic or a crash
 	// LastName is the directory for the last seed of a job without failures.
 	LastName  = "last"
 	AgainName = "again" // holds a differing run of the same seed, if there is one
@@ -113,7 +115,9 @@ func (r *Recording) prepare() error {
 	if err := os.MkdirAll(r.Dir, 0o755); err != nil {
 		return err
 	}
-	for _, name := range []string{LifeName, TraceName, HistoryName, PageName, LanesName, MomentName, StackName} {
+	for _, name := range []string{
+		LifeName, TraceName, HistoryName, PageName, LanesName, MomentName, RelatedName, StackName,
+	} {
 		if err := os.Remove(filepath.Join(r.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -161,6 +165,9 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	}
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
+		if err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) }); err != nil {
+			return err
+		}
 	}
 	return r.writeFile(LanesName, func(w io.Writer) error { return timeline.Write(w, &in) })
 }

@@ -28,6 +28,7 @@ type Collector struct {
 type stateKey struct {
 	kind   trace.Kind // the first of the kinds that replace each other
 	number uint64     // of a node, a fault or an operation
+	client int
 }
 
 // sequencedEvent is an event with its position in the run.
@@ -67,17 +68,19 @@ func (c *Collector) evict(e *trace.Event) {
 	case trace.Start, trace.Crash, trace.Exit:
 		// Only the event that started or ended the process is replaced. The node's last role and
 		// log position stay carried, because they are still worth showing after a crash.
-		c.carried[stateKey{trace.Start, e.Node}] = sequencedEvent{place, *e}
+		c.carried[stateKey{trace.Start, e.Node, 0}] = sequencedEvent{place, *e}
 	case trace.Role, trace.State, trace.Apply:
-		c.carried[stateKey{e.Kind, e.Node}] = sequencedEvent{place, *e}
+		c.carried[stateKey{e.Kind, e.Node, 0}] = sequencedEvent{place, *e}
+	case trace.Client:
+		c.carried[stateKey{trace.Client, 0, e.Client}] = sequencedEvent{place, *e}
 	case trace.Fault:
-		c.carried[stateKey{trace.Fault, e.Number("number")}] = sequencedEvent{place, *e}
+		c.carried[stateKey{trace.Fault, e.Number("number"), 0}] = sequencedEvent{place, *e}
 	case trace.Heal:
-		delete(c.carried, stateKey{trace.Fault, e.Number("number")})
+		delete(c.carried, stateKey{trace.Fault, e.Number("number"), 0})
 	case trace.Invoke:
-		c.carried[stateKey{trace.Invoke, e.Number("operation")}] = sequencedEvent{place, *e}
+		c.carried[stateKey{trace.Invoke, e.Number("operation"), e.Client}] = sequencedEvent{place, *e}
 	case trace.Return:
-		delete(c.carried, stateKey{trace.Invoke, e.Number("operation")})
+		delete(c.carried, stateKey{trace.Invoke, e.Number("operation"), e.Client})
 	}
 }
 

@@ -13,8 +13,10 @@ import (
 type fault struct {
 	Kind string `json:"kind"`
 	Node uint64 `json:"node"` // 0 if the fault has no single victim
-	From int    `json:"from"` // the index of the event that begins it
-	To   int    `json:"to"`   // the index of the event that ends it, or -1
+	// Client is the victim of a fault of a user's client, or 0.
+	Client int `json:"client"`
+	From   int `json:"from"` // the index of the event that begins it
+	To     int `json:"to"`   // the index of the event that ends it, or -1
 	// Until is the end in nanoseconds of a fault that no event ends; 0 means the end of the run.
 	Until int64  `json:"until"`
 	Says  string `json:"says"`
@@ -41,7 +43,7 @@ func faultsOf(in *Input) []fault {
 }
 
 func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
-	f := fault{Kind: clean(e.What), Node: e.Node, From: i, To: -1, Says: clean(e.Text)}
+	f := fault{Kind: clean(e.What), Node: e.Node, Client: e.Client, From: i, To: -1, Says: clean(e.Text)}
 	n := e.Number("number")
 	if n >= uint64(len(p.Faults)) || string(p.Faults[n].Do) != e.What {
 		return f
@@ -71,7 +73,7 @@ func describe(f *plan.Fault) string {
 	if f.Peer != "" {
 		say("towards %s", nodeName(f.Peer))
 	}
-	if f.Client != 0 {
+	if f.Client != 0 && !f.Do.IsUser() {
 		say("client %d", f.Client)
 	}
 	switch {
@@ -88,7 +90,7 @@ func describe(f *plan.Fault) string {
 	if f.Period != 0 {
 		say("every %v or so", f.Period)
 	}
-	if f.Nth != 0 {
+	if f.Nth != 0 && !f.Do.IsUser() {
 		say("at %s %d from then on", operationName(f.Op), f.Nth)
 	}
 	if f.For != 0 {

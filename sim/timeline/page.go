@@ -16,6 +16,8 @@ import (
 // linearizabilityCheck is the Kind of a failure that the linearizability checker found.
 const linearizabilityCheck = "linearizability"
 
+var errNoPlan = errors.New("timeline: no plan")
+
 var (
 	//go:embed page/page.html
 	pageHTML string
@@ -27,7 +29,7 @@ var (
 	pages = page.New(page.Source{HTML: pageHTML, Style: pageCSS, Scripts: scripts,
 		Parts: []string{
 			"unpack", "time", "run", "state", "format", "filters", "lanes", "view", "painter", "arrows", "marks",
-			"gestures", "inspector", "list", "legend", "start",
+			"requests", "gestures", "inspector", "list", "legend", "start",
 		}})
 )
 
@@ -48,7 +50,7 @@ type fact struct{ Name, Value string }
 // Write writes the timeline of a run as an HTML page.
 func Write(w io.Writer, in *Input) error {
 	if in.Plan == nil {
-		return errors.New("timeline: no plan")
+		return errNoPlan
 	}
 	r, c := recordOf(in)
 	data, err := pack(r, c)
@@ -92,6 +94,9 @@ func factsOf(in *Input, r *record) []fact {
 	}
 	if spares := r.Nodes - r.Founders; spares > 0 {
 		list[0].Value += " + " + strconv.Itoa(spares)
+	}
+	if n := len(r.Background); n > 0 {
+		list[len(list)-1].Value += fmt.Sprintf(" + %d in the background", n)
 	}
 	if in.TraceHash != "" {
 		list = append(list, fact{"Trace hash", clean(in.TraceHash)})

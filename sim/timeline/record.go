@@ -15,6 +15,9 @@ type record struct {
 	Nodes              int             `json:"nodes"` // spares included
 	Founders           int             `json:"founders"`
 	Clients            int             `json:"clients"`
+	ClientNames        map[int]string  `json:"clientNames"` // of those that have a name
+	Background         []string        `json:"background"`  // the plan's background faults
+	Related            related         `json:"related"`
 	Safety             int64           `json:"safety"` // nanoseconds
 	Count              int             `json:"count"`  // of events
 	Missing            uint64          `json:"missing"`
@@ -69,10 +72,23 @@ func recordOf(in *Input) (*record, *columns) {
 	for i := range in.Events {
 		c.add(&in.Events[i])
 	}
+	r := summaryOf(in)
+	r.Kinds, r.Strings, r.Big, r.TextsSkipped = c.kinds, c.strings.list, c.big, c.strings.skipped
+	return r, c
+}
+
+// summaryOf returns the part of the page's data that does not depend on how events are encoded.
+func summaryOf(in *Input) *record {
 	r := &record{
 		Title: clean(in.Title), Nodes: in.Plan.Nodes + in.Plan.Spares, Founders: in.Plan.Nodes,
-		Clients: in.Plan.Clients.Count, Safety: int64(in.Plan.Safety), Count: len(in.Events), Missing: in.Missing,
-		Kinds: c.kinds, Report: relativeLink(in.Report),
+		Clients: in.Plan.Clients.Count, ClientNames: map[int]string{}, Safety: int64(in.Plan.Safety),
+		Count: len(in.Events), Missing: in.Missing, Report: relativeLink(in.Report),
+		Background: append([]string{}, in.Plan.BackgroundFaults()...),
+	}
+	for i := range in.Events {
+		if e := &in.Events[i]; e.Kind == trace.Client && e.Client > 0 && e.Client <= clientsMax {
+			r.Clients, r.ClientNames[e.Client] = max(r.Clients, e.Client), clean(e.What)
+		}
 	}
 	calls := callsOf(in)
 	r.Operations, r.Contradictions = calls.list, contradictionsOf(in.Verdict, calls.indexes)
@@ -81,9 +97,12 @@ func recordOf(in *Input) (*record, *columns) {
 	}
 	r.Faults = faultsOf(in)
 	r.Failure = failureOf(in)
-	r.Strings, r.Big, r.TextsSkipped = c.strings.list, c.big, c.strings.skipped
-	return r, c
+	r.Related = relatedTo(in, r)
+	return r
 }
+
+// clientsMax bounds the lanes of clients. It is far above what a plan allows.
+const clientsMax = 1000
 
 // relativeLink returns link if it is a relative path, and "" otherwise.
 func relativeLink(link string) string {
@@ -116,7 +135,7 @@ type calls struct {
 // callsOf builds the operations from the events, and adds their details from the history.
 func callsOf(in *Input) calls {
 	c := calls{list: []operation{}, indexes: map[int32]int{}}
-	open, recorded := map[uint64]int{}, newHistoryIndex(in.History)
+	open, recorded := map[operationID]int{}, newHistoryIndex(in.History)
 	for i := range in.Events {
 		switch e := &in.Events[i]; e.Kind {
 		case trace.Invoke:
@@ -128,12 +147,12 @@ func callsOf(in *Input) calls {
 				o.addHistoryDetails(&in.History.Operations[h])
 				c.indexes[h] = len(c.list)
 			}
-			open[o.Number] = len(c.list)
+			open[operationOf(e)] = len(c.list)
 			c.list = append(c.list, o)
 		case trace.Return:
-			if p, ok := open[e.Number("operation")]; ok {
+			if p, ok := open[operationOf(e)]; ok {
 				c.list[p].finish(i, e)
-				delete(open, e.Number("operation"))
+				delete(open, operationOf(e))
 			}
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"strconv"
-	"time"
 )
 
 // Write writes an event as one line: the simulated time in milliseconds, the kind, the node, and
@@ -53,7 +52,7 @@ func (e *Event) appendRest(b []byte) []byte {
 		switch n := e.Numbers[i]; {
 		case n == 0, field == "hash": // not worth printing
 		case field == "duration", field == "timeout":
-			b = fmt.Appendf(b, " %s %v", field, time.Duration(n).Round(time.Microsecond))
+			b = fmt.Appendf(b, " %s %sms", field, strconv.FormatFloat(float64(n/1000)/1000, 'f', -1, 64))
 		default:
 			b = fmt.Appendf(b, " %s %d", field, n)
 		}

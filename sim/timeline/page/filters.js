@@ -1,7 +1,7 @@
 // The event filters and their controls.
 
-const GROUPS = [["Messages", ["send", "receive", "lose"]], ["Calls", ["invoke", "return"]], ["Requests", ["request", "reply"]], ["Starts", ["start", "crash", "exit"]],
-  ["Roles", ["role"]], ["State", ["state", "apply"]], ["Disk", ["disk"]], ["Snapshots", ["snapshot"]], ["Raft", ["raft"]], ["Faults", ["fault", "heal"]], ["Probes", ["probe"]], ["Watches", ["watch"]]];
+const GROUPS = [["Messages", ["send", "receive", "lose"]], ["Calls", ["invoke", "return", "client", "log"]], ["Requests", ["request", "reply", "admit", "forward", "expire"]], ["Entries", ["entry"]], ["Starts", ["start", "crash", "exit"]],
+  ["Roles", ["role"]], ["State", ["state", "apply", "slow"]], ["Disk", ["disk"]], ["Snapshots", ["snapshot"]], ["Raft", ["raft"]], ["Faults", ["fault", "heal"]], ["Probes", ["probe"]], ["Watches", ["watch"]]];
 const HINTS = {Starts: "start, crash, exit", State: "term, vote, commit, applied, last index"};
 const KEYS_MAX = 300; // entries in the list of keys
 
@@ -29,7 +29,7 @@ class Filters {
     const numbered = (most, name) => Array.from({length: most}, (_, i) => [i + 1, name(i + 1)]);
     this.selects = [
       pick("by-type", "type", "all messages", [[BEATS, BEATS], ...types], String), pick("by-node", "node", "all nodes", numbered(record.nodes, nodeName), Number),
-      pick("by-client", "client", "all clients", numbered(record.clients, clientName), Number), pick("by-key", "key", "all keys", shown.map(key => [key, key]), String)];
+      pick("by-client", "client", "all clients", numbered(record.clients, clientTitle), Number), pick("by-key", "key", "all keys", shown.map(key => [key, key]), String)];
     if (keys.length > shown.length) this.selects[3].append(el("option", {disabled: true}, `${amount(keys.length - shown.length)} more: search for them`));
     this.search = el("input", {type: "search", id: "search", placeholder: "find: n2 vote", "aria-label": "Find events that hold all these words", oninput: event => { this.text = event.target.value; this.apply(); }});
     this.chips = GROUPS.map(([name, names]) => this.chip(name, names));
@@ -50,6 +50,11 @@ class Filters {
   only(names) {
     const alone = this.kinds[K[names[0]]] && GROUPS.every(([, others]) => others === names || others[0] === names[0] || !this.kinds[K[others[0]]]);
     for (const [, others] of GROUPS) for (const k of kindsOf(others)) this.kinds[k] = alone || others[0] === names[0];
+    this.apply();
+  }
+
+  hideBeats() {
+    this.type = this.selects[0].value = BEATS;
     this.apply();
   }
 

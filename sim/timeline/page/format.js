@@ -1,9 +1,13 @@
 // Formats events as text.
 
 const nodeName = number => "n" + number, clientName = number => "c" + number;
+const clientTitle = number => record.clientNames[number] ? `${clientName(number)} (${record.clientNames[number]})` : clientName(number);
 const where = i => node[i] ? nodeName(node[i]) : client[i] ? clientName(client[i]) : "the world";
-const toward = i => kind[i] === K.receive || kind[i] === K.snapshot && whatOf(i) !== "send" ? "from" : kind[i] === K.role ? "under" : "to";
+const toward = i => kind[i] === K.receive || kind[i] === K.admit || kind[i] === K.snapshot && whatOf(i) !== "send" ||
+  kind[i] === K.forward && (whatOf(i) === "answered" || whatOf(i) === "withdrawn") ? "from" : kind[i] === K.role ? "under" : "to";
 const nameOf = i => kind[i] === K.disk ? whatOf(i) : kind[i] === K.fail ? "FAIL" : record.kinds[kind[i]].name;
+
+const isTime = field => field === "duration" || field === "timeout", millis = t => Math.floor(t / 1000) / 1000 + "ms";
 
 // restOf formats everything except time, kind and node, as the trace does.
 function restOf(i) {
@@ -14,7 +18,7 @@ function restOf(i) {
   if (textOf(i)) words.push(textOf(i));
   record.kinds[kind[i]].fields.forEach((field, f) => {
     const value = numbers[first[i] + f];
-    if (value !== 0 && field !== "hash") words.push(field + " " + plainOf(value));
+    if (value !== 0 && field !== "hash") words.push(field + " " + (isTime(field) ? millis(value) : plainOf(value)));
   });
   return words.join(" ");
 }
@@ -22,7 +26,7 @@ const says = i => nameOf(i) + " " + (node[i] ? nodeName(node[i]) + " " : "") + r
 
 const callOf = o => o.call ? o.call + (o.key ? " " + o.key : "") : o.action + (o.key ? " " + o.key : "");
 const resultOf = o => o.call && o.outcome !== "unknown" ? o.result : o.outcome + (o.result && o.result !== "unknown" ? ": " + o.result : "");
-const faultName = f => f.kind + (f.node ? " " + nodeName(f.node) : "");
+const faultName = f => f.kind + (f.node ? " " + nodeName(f.node) : f.client ? " " + clientTitle(f.client) : "");
 
 // familyOf groups message types by purpose.
 const FAMILIES = [["vote", /Vote|TimeoutNow/], ["snapshot", /Snap/], ["beat", /Heartbeat/], ["read", /Read/], ["response", /AppResp/], ["append", /App/]];

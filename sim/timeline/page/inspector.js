@@ -17,7 +17,7 @@ class Inspector {
     this.event = el("section", {id: "event", "aria-live": "polite", "aria-label": "Event"});
     this.state = el("section", {id: "state", "aria-label": "State of each node after this event"});
     this.around = el("section", {id: "around", "aria-label": "Faults and calls under way"});
-    put(host, this.steps(), this.event, this.state, this.around, this.contradictions());
+    put(host, this.steps(), this.related(), this.event, this.state, this.around, this.contradictions());
   }
 
   steps() {
@@ -26,6 +26,15 @@ class Inspector {
       step("«", "First event", "First event that passes the filters (Home)", "first", () => v.toEdge(-1)), step("‹", "Event before", "Event before (←)", "back", () => v.step(-1)),
       step("›", "Next event", "Next event (→)", "next", () => v.step(1)), step("»", "Last event", "Last event that passes the filters (End)", "last", () => v.toEdge(1)),
       failed >= 0 && button("Violation", () => v.toFailure(), {id: "to-failure", class: "bad", title: "What must not happen (v)"}), this.goTo, this.place);
+  }
+
+  // related lists the events that concern what the failure names, scrolled to the latest.
+  related() {
+    const events = related.events.filter(i => i !== failed);
+    if (!events.length) return null;
+    const list = el("ol", {}, events.map(i => el("li", {"data-event": i}, el("span", {class: "soft"}, (at[i] / 1e9).toFixed(4)), button(says(i), () => this.v.look(i), {class: "plain"}))));
+    requestAnimationFrame(() => { list.scrollTop = list.scrollHeight; });
+    return el("section", {id: "related", "aria-label": "Related events"}, el("h3", {}, el("i", {"data-role": "related"}), plural(events.length, "event") + " related to the failure"), list);
   }
 
   // go jumps to a time or to an event's number.
@@ -54,9 +63,9 @@ class Inspector {
     const rows = [["at", stamp(at[i])]];
     if (node[i]) rows.push(["node", nodeName(node[i])]);
     if (peer[i]) rows.push([kind[i] === K.role ? "leader" : toward(i), nodeName(peer[i])]);
-    if (client[i]) rows.push(["client", clientName(client[i])]);
+    if (client[i]) rows.push(["client", clientTitle(client[i])]);
     if (whatOf(i) && kind[i] !== K.disk && kind[i] !== K.fail) rows.push([kind[i] === K.role ? "role" : "what", whatOf(i)]);
-    record.kinds[kind[i]].fields.forEach((field, f) => rows.push([field, bigOf(numbers[first[i] + f])]));
+    record.kinds[kind[i]].fields.forEach((field, f) => rows.push([field, (isTime(field) ? rough : bigOf)(numbers[first[i] + f])]));
     if (textOf(i)) rows.push([kind[i] === K.disk ? "file" : "text", textOf(i)]);
     const o = operations[operationOf[i]], f = faults.find(f => f.from === i || f.to === i);
     if (f && f.says) rows.push(["fault", f.says]);
@@ -69,6 +78,7 @@ class Inspector {
     const {v} = this, list = [], m = messages.find(m => m.send === i || m.arrive === i);
     if (m && kind[i] !== K.receive) list.push(m.arrive >= 0 ? this.link(`arrives after ${rough(at[m.arrive] - at[m.send])}`, m.arrive) : el("span", {class: "soft"}, fateOf(m)));
     if (m && kind[i] === K.receive) list.push(this.link(`sent ${rough(at[i] - at[m.send])} before`, m.send));
+    if (!m && partner[i] >= 0 && kind[i] !== K.lose) list.push(this.link(partner[i] > i ? `arrives after ${rough(at[partner[i]] - at[i])}` : `sent ${rough(at[i] - at[partner[i]])} before`, partner[i]));
     if (o && o.invoke !== i) list.push(this.link("invoke", o.invoke));
     if (o && o.return >= 0 && o.return !== i) list.push(this.link("return", o.return));
     if (o) for (const pin of o.pins) list.push(record.report ? el("a", {href: record.report + "#violation-" + record.contradictions[pin.contradiction].card}, `number ${pin.number} of violation ${record.contradictions[pin.contradiction].card} in the report`)
@@ -105,8 +115,9 @@ class Inspector {
     const active = faultsAfter(i), open = operations.filter(o => o.invoke <= i && (o.return < 0 || i < o.return)), flying = this.flying(i);
     const left = open.length - CALLS_MAX;
     put(this.around, 
-      el("h3", {}, active.length ? plural(active.length, "fault") + " active" : "No fault active"),
+      el("h3", {}, active.length ? plural(active.length, "fault") + " active" : record.background.length ? "Only background faults active" : "No fault active"),
       active.length ? el("ul", {id: "active"}, active.map(f => el("li", {}, button(faultName(f), () => this.v.look(f.from), {class: "plain fault", title: "Go to its beginning"}), " ", el("span", {class: "soft"}, f.says)))) : null,
+      record.background.length ? el("p", {id: "background"}, "Throughout the run: ", el("span", {class: "soft"}, record.background.join(", "))) : null,
       el("h3", {}, `${plural(open.length, "call")} open, ${plural(flying, "message")} under way`),
       el("ul", {id: "open"}, open.slice(-CALLS_MAX).map(o => el("li", {}, button(clientName(o.client) + " " + callOf(o), () => this.v.toOperation(o), {class: "plain"}), " ", el("span", {class: "soft"}, o.return < 0 ? "never returns" : `since ${rough(at[i] - o.from)}`))),
         left > 0 && el("li", {class: "soft"}, amount(left) + " older")));

@@ -1,14 +1,20 @@
 // The layout of the lanes of nodes and clients, from top to bottom.
 
 const NODE_LEAST = 44, NODE_MOST = 78, ROW_LEAST = 9, ROW_MOST = 14, CLIENT_GAP = 3;
+const LOG_HIGH = 13; // the row for the lines that a client logs
 const FAULTS_HIGH = 62, FAULT_LEAST = 4, FAULT_MOST = 12;
 const BAR = 14, TERM = 3, BAR_TOP = 6; // a node's bar: its role, and below it its term
 const DISK_TOP = BAR_TOP + BAR + TERM + 3, DISK = 9;
 
 class Lanes {
   constructor() {
-    this.clients = Array.from({length: record.clients}, (_, i) => ({client: i + 1, rows: []}));
+    this.clients = Array.from({length: record.clients}, (_, i) => ({client: i + 1, rows: [], top: 0, used: [], places: new Map()}));
     for (const o of [...operations].sort((a, b) => a.from - b.from || a.place - b.place)) if (this.clients[o.client - 1]) this.assignRow(this.clients[o.client - 1].rows, o);
+    // Clients without events get no lane, and those that the failure concerns come first.
+    const rank = new Uint8Array(record.clients + 1);
+    for (let i = 0; i < count; i++) if (client[i] && client[i] <= record.clients && kind[i] !== K.client) rank[client[i]] = Math.max(rank[client[i]], 1 + isRelated[i]);
+    this.shown = this.clients.filter(c => rank[c.client]).sort((a, b) => rank[b.client] - rank[a.client]);
+    for (const i of ofKind[K.log]) if (this.clients[client[i] - 1]) this.clients[client[i] - 1].logs = true;
     this.packFaults();
   }
 
@@ -53,12 +59,12 @@ class Lanes {
   // layOut distributes the lanes over a height for a time range, and returns their total height.
   // The lanes of nodes do not move.
   layOut(high, from, to) {
-    const rows = this.clients.reduce((sum, c) => sum + this.use(c, from, to), 0), gaps = this.clients.length * CLIENT_GAP + 8;
+    const rows = this.shown.reduce((sum, c) => sum + this.use(c, from, to), 0), gaps = this.shown.length * CLIENT_GAP + 8;
     this.rowHigh = Math.max(ROW_LEAST, Math.min(ROW_MOST, Math.floor((high - gaps - record.nodes * NODE_LEAST) / rows)));
-    this.nodeHigh = Math.max(NODE_LEAST, Math.min(NODE_MOST, Math.floor((high - gaps - this.clients.length * 2 * ROW_MOST) / record.nodes)));
+    this.nodeHigh = Math.max(NODE_LEAST, Math.min(NODE_MOST, Math.floor((high - gaps - this.shown.length * 2 * ROW_MOST) / record.nodes)));
     this.clientsTop = record.nodes * this.nodeHigh + 4;
     let top = this.clientsTop + 2;
-    for (const c of this.clients) {
+    for (const c of this.shown) {
       c.top = top;
       top += this.clientHigh(c) + CLIENT_GAP;
     }
@@ -67,15 +73,15 @@ class Lanes {
 
   nodeTop(n) { return (n - 1) * this.nodeHigh; }
   clientTop(c) { return this.clients[c - 1] ? this.clients[c - 1].top : 0; }
-  rowTop(o) { return this.clientTop(o.client) + (this.clients[o.client - 1].places.get(o.row) || 0) * this.rowHigh; }
-  clientHigh(c) { return Math.max(Math.max(c.used.length, 1) * this.rowHigh, 12); }
+  rowTop(o) { return this.clientTop(o.client) + (this.clients[o.client - 1]?.places.get(o.row) || 0) * this.rowHigh; }
+  clientHigh(c) { return Math.max(Math.max(c.used.length, 1) * this.rowHigh, 12) + (c.logs ? LOG_HIGH : 0); }
   // anchor returns where messages between two nodes touch the bar of the first.
   anchor(n, other) { return this.nodeTop(n) + (other > n ? BAR_TOP + BAR + TERM : BAR_TOP); }
   // of returns the node or client at a height.
   of(y) {
     if (y < 0) return {};
     if (y < this.clientsTop) return {node: Math.min(record.nodes, Math.floor(y / this.nodeHigh) + 1)};
-    const c = this.clients.findLast(c => c.top <= y);
+    const c = this.shown.findLast(c => c.top <= y);
     return c ? {client: c.client} : {};
   }
 }

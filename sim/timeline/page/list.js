@@ -26,7 +26,7 @@ class List {
 
   row(i) {
     const isHere = i === this.v.current, move = rough(at[i] - (this.v.current >= 0 ? at[this.v.current] : 0));
-    return el("tr", {class: isHere ? "here" : kind[i] === K.fail ? "bad" : null, "aria-current": isHere ? "true" : null, "data-event": i, onclick: () => this.v.look(i)},
+    return el("tr", {class: isHere ? "here" : kind[i] === K.fail ? "bad" : isRelated[i] ? "related" : null, "aria-current": isHere ? "true" : null, "data-event": i, onclick: () => this.v.look(i)},
       el("td", {class: "num"}, (at[i] / 1e6).toFixed(6)), el("td", {class: "num soft"}, isHere ? "" : (at[i] >= at[this.v.current] ? "+" : "") + move),
       el("td", {class: "kind", "data-kind": record.kinds[kind[i]].name}, nameOf(i)), el("td", {}, node[i] ? nodeName(node[i]) : "-"), el("td", {class: "rest"}, restOf(i)));
   }

@@ -14,7 +14,7 @@ class Painter {
   // readColours reads the colours from the style sheet.
   readColours() {
     this.paint = paintOf(["ground", "surface", "sunken", "ink", "soft", "rule", "line", "accent", "focus", "bad", "good", "open", "fault", "read", "write", "write-ink", "delete", "dead",
-      "leader", "follower", "candidate", "pre-candidate", "learner", "down", "exited", "leader-ink", "follower-ink", "append", "response", "vote", "beat", "snapshot", "other", "disk", "sync", "disk-other", "sans", "mono"]);
+      "leader", "follower", "candidate", "pre-candidate", "learner", "down", "exited", "leader-ink", "follower-ink", "append", "response", "vote", "beat", "snapshot", "other", "disk", "sync", "disk-other", "forward", "related", "sans", "mono"]);
     this.terms = Object.values(paintOf([1, 2, 3, 4, 5, 6].map(i => "term-" + i)));
     this.forget();
   }
@@ -76,9 +76,11 @@ class Painter {
     this.range = [placeAt(v.from), placeAt(v.to + 1)];
     this.drawBehind(g);
     for (let n = 1; n <= record.nodes; n++) this.drawNode(g, n);
+    this.clip(g, () => new Requests(this).highlight(g));
     this.drawClients(g);
     const drawn = new Arrows(this).draw(g);
     new Marks(this).draw(g);
+    new Requests(this).draw(g);
     this.clip(g, () => { for (let n = 1; n <= record.nodes; n++) for (const span of this.spansOf(n)) this.nameSpan(g, span, v.lanes.nodeTop(n) + BAR_TOP); });
     return drawn;
   }
@@ -143,6 +145,8 @@ class Painter {
     }
     g.globalAlpha = 1;
     this.paintDensity(g, wide);
+    g.fillStyle = paint.related;
+    for (const i of related.events) g.fillRect(x(at[i]) - 1, OVERVIEW - 11, 2.5, 11);
     if (failed >= 0) {
       g.fillStyle = paint.bad;
       g.fillRect(x(at[failed]) - 1, 0, 2.5, OVERVIEW);
@@ -238,8 +242,9 @@ class Painter {
       for (const f of faults) {
         if (f.at > v.to || f.end < v.from || !v.filters.passes[f.from]) continue;
         const a = v.x(f.at), b = Math.max(a + 1, v.x(Math.min(f.end, v.to)));
-        g.globalAlpha = f.node ? .16 : .045;
+        g.globalAlpha = f.node || f.client ? .16 : .045;
         if (f.node) g.fillRect(a, lanes.nodeTop(f.node), b - a, lanes.nodeHigh);
+        else if (lanes.clients[f.client - 1]) g.fillRect(a, lanes.clientTop(f.client) - 2, b - a, lanes.clientHigh(lanes.clients[f.client - 1]) + 3);
         else g.fillRect(a, 0, b - a, lanes.clientsTop);
       }
       g.globalAlpha = 1;
@@ -322,8 +327,10 @@ class Painter {
 
   drawClients(g) {
     const {v, paint} = this;
-    for (const c of v.lanes.clients) {
+    for (const c of v.lanes.shown) {
+      const name = record.clientNames[c.client], left = 12 + clientName(c.client).length * 7.5;
       this.text(g, clientName(c.client), 8, c.top + 11, paint.ink, "600 12px " + paint.sans);
+      if (name) this.inside(g, name, left, c.top + 11, v.gutter() - left, paint.soft, "10.5px " + paint.sans);
       g.fillStyle = paint.rule;
       g.fillRect(v.gutter(), c.top + v.lanes.clientHigh(c) + 1, v.width(), .6);
       this.clip(g, () => c.used.forEach((row, r) => this.drawRow(g, row.ops, c.top + r * v.lanes.rowHigh)));

@@ -56,12 +56,31 @@ const operationOf = new Int32Array(count).fill(-1);
   const open = new Map();
   let next = 0;
   for (let i = 0; i < count; i++) {
-    if (kind[i] === K.invoke) open.set(numberOf(i, "operation"), next++);
-    if (kind[i] >= K.invoke && kind[i] <= K.return) operationOf[i] = open.get(numberOf(i, "operation")) ?? -1;
+    if (!places[kind[i]].has("operation")) continue;
+    const id = client[i] + " " + numberOf(i, "operation");
+    if (kind[i] === K.invoke) open.set(id, next++);
+    operationOf[i] = open.get(id) ?? -1;
   }
 }
 operations.forEach((o, p) => Object.assign(o, {place: p, from: at[o.invoke], to: o.return < 0 ? Infinity : at[o.return], pins: []}));
 record.contradictions.forEach((c, n) => c.operations.forEach((p, m) => operations[p].pins.push({contradiction: n, number: m + 1})));
+
+// Forwards: the request on its way to the leader, and the reply on its way back.
+const forwards = (() => {
+  const under = new Map(), list = [];
+  for (let i = 0; i < count; i++) {
+    if (kind[i] !== K.forward && kind[i] !== K.admit) continue;
+    const request = numberOf(i, "request"), way = kind[i] === K.admit ? "sent" : whatOf(i) === "answered" ? "replied" : "";
+    if (!way && whatOf(i) !== "withdrawn") under.set([request, whatOf(i), node[i], peer[i]].join(), list[list.push({send: i, arrive: -1}) - 1]);
+    const f = way && under.get([request, way, peer[i], node[i]].join());
+    if (f && f.arrive < 0 && (way === "sent" || textOf(i) === textOf(f.send))) [f.arrive, partner[i], partner[f.send]] = [i, f.send, i];
+  }
+  return list;
+})();
+
+// The events that concern what the failure names.
+const related = record.related, isRelated = new Uint8Array(count);
+for (const i of related.events) isRelated[i] = 1;
 
 const faults = record.faults;
 faults.forEach((f, n) => Object.assign(f, {number: n, at: at[f.from], end: f.to >= 0 ? at[f.to] : f.until > 0 ? f.until : Infinity}));

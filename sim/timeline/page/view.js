@@ -3,10 +3,13 @@
 const VIEW_LEAST = 1000; // nanoseconds; no view is shorter
 const OPENING = 4e9, AROUND = 1.2e9; // the initial view: the start, or the time around the failure
 
+const FOCUS_LEAST = 5e6; // the shortest view of the events that a failure names
+const GUTTER = Object.keys(record.clientNames).length ? 120 : 74; // pixels for the names of the lanes
+
 class View {
   constructor(host) {
     Object.assign(this, {current: -1, queued: false, frames: 0, wide: 0, scrolled: 0, listeners: []});
-    this.pad = end * .008;
+    this.pad = Math.max(end * .008, (related.to - related.from) * .2);
     Object.assign(this, {from: 0, to: Math.min(OPENING, end)});
     this.filters = new Filters(() => this.refilter());
     this.lanes = new Lanes();
@@ -48,7 +51,7 @@ class View {
   }
 
   // Geometry, as of the last drawing.
-  gutter() { return 74; }
+  gutter() { return GUTTER; }
   width() { return Math.max(this.wide - this.gutter() - 8, 50); }
   right() { return this.gutter() + this.width(); }
   x(t) { return this.gutter() + (t - this.from) / (this.to - this.from) * this.width(); }
@@ -113,7 +116,9 @@ class View {
   toTime(t) { this.look(Math.min(placeAt(t), count - 1), true); }
   toFailure() {
     if (failed >= 0) {
-      this.show(at[failed] - AROUND * .8, at[failed] + AROUND * .2);
+      const length = Math.max(related.to - related.from, FOCUS_LEAST);
+      if (related.to > related.from) this.show(related.to - length * 1.08, related.to + length * .2);
+      else this.show(at[failed] - AROUND * .8, at[failed] + AROUND * .2);
       this.look(failed);
     }
   }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -161,6 +162,7 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	what := s.runLabel()
 	for _, f := range sum.Failures {
 		printFailure(out, what, f)
+		printRelated(out, f.Dir)
 		return
 	}
 	verdict := "passed"
@@ -177,6 +179,30 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	printBackgroundFaults(out, "  ", r.Plan)
 	if r.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", r.Dir)
+	}
+}
+
+// relatedShownMax limits the lines that printRelated prints.
+const relatedShownMax = 20
+
+// printRelated prints the last lines of the trace that concern the failure that is saved in dir. It
+// prints nothing if there is no such file, or if it holds only the failure's own line.
+func printRelated(out io.Writer, dir string) {
+	if dir == "" {
+		return
+	}
+	text, _ := os.ReadFile(filepath.Join(dir, fleet.RelatedName))
+	lines := slices.Collect(strings.Lines(string(text)))
+	if len(lines) < 2 {
+		return
+	}
+	fmt.Fprint(out, "\nrelated events")
+	if len(lines) > relatedShownMax {
+		fmt.Fprintf(out, ", the last %d of %d in %s", relatedShownMax, len(lines), fleet.RelatedName)
+	}
+	fmt.Fprintln(out, ":")
+	for _, line := range lines[max(0, len(lines)-relatedShownMax):] {
+		fmt.Fprintln(out, human.Clean(strings.TrimSuffix(line, "\n")))
 	}
 }
 

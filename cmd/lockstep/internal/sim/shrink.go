@@ -59,6 +59,7 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	if replaced {
 		fmt.Fprintln(s.Out, "  it replaces the plan that was kept there before")
 	}
+	printRelated(s.Out, dir)
 	if s.JSON != "" {
 		if err := s.writeJSONValue(shrunkJSON{
 			buildVersion(), r.First.Seed, r.First.Failure.Kind, r.First.Failure.Message, r.Report.Failure.Message,

@@ -1,0 +1,122 @@
+// Draws what happens to requests at the nodes (forwards, entries, expired deadlines), slow steps,
+// the lines that clients log, and the highlights of the events that a failure names.
+
+const FORWARDS_MAX = 200; // arrows in view; with more, only the related ones are drawn
+const LABEL_MAX = 44;     // characters
+
+class Requests {
+  constructor(painter) { Object.assign(this, {p: painter, v: painter.v, paint: painter.paint}); }
+
+  draw(g) {
+    const {v} = this, [from, past] = this.p.range, {passes} = v.filters, labels = [];
+    this.p.clip(g, () => {
+      this.drawForwards(g);
+      for (const i of ofKind[K.slow]) if (i < past && passes[i]) this.slow(g, i);
+      const covered = new Map(); // by lane and kind: the last pixel drawn
+      for (let i = from; i < past; i++) {
+        const act = kind[i] === K.entry ? this.entry : kind[i] === K.expire ? this.expire : kind[i] === K.log ? this.log : null;
+        const x = v.x(at[i]), y = act && this.middle(i), key = y + " " + kind[i];
+        if (!act || !passes[i] || y < 0 || covered.get(key) === Math.floor(x) && !isRelated[i]) continue;
+        covered.set(key, Math.floor(x));
+        labels.push({i, x, y, text: act.call(this, g, i, x, y)});
+        this.p.hits.push({x0: x - 4, x1: x + 4, y0: y - 4, y1: y + 4, i});
+      }
+      this.drawLabels(g, labels);
+    });
+  }
+
+  // middle returns the height at which an event is marked, or -1 if it has no lane.
+  middle(i) {
+    const {lanes} = this.v, c = lanes.clients[client[i] - 1], o = operations[operationOf[i]];
+    if (node[i] > record.nodes || !node[i] && !c) return -1;
+    if (node[i]) return lanes.nodeTop(node[i]) + (kind[i] === K.entry || kind[i] === K.expire ? DISK_TOP + DISK + 5 : BAR_TOP + BAR / 2);
+    return kind[i] === K.log ? c.top + lanes.clientHigh(c) - LOG_HIGH / 2 : (o ? lanes.rowTop(o) : c.top) + lanes.rowHigh / 2;
+  }
+
+  entry(g, i, x, y) {
+    g.fillStyle = this.paint.append;
+    g.fillRect(x - 2.5, y - 2.5, 5, 5);
+    return numberOf(i, "index") + ": " + textOf(i);
+  }
+
+  expire(g, i, x, y) {
+    g.fillStyle = this.paint.open;
+    g.beginPath();
+    for (const [a, b] of [[-3.5, -4], [3.5, -4], [-3.5, 4], [3.5, 4]]) g.lineTo(x + a, y + b);
+    g.fill();
+    return "deadline" + (client[i] ? " of " + clientName(client[i]) : "");
+  }
+
+  log(g, i, x, y) {
+    g.fillStyle = this.paint.ink;
+    g.fillRect(x - 1, y - 5, 2, 10);
+    return textOf(i);
+  }
+
+  slow(g, i) {
+    const {v} = this, until = at[i] + numberOf(i, "duration");
+    if (until < v.from || !node[i] || node[i] > record.nodes) return;
+    const a = Math.max(v.x(at[i]), v.gutter() - 2), b = Math.min(Math.max(v.x(until), a + 1), v.right() + 2), top = v.lanes.nodeTop(node[i]) + BAR_TOP - 4;
+    g.fillStyle = this.paint.open;
+    g.fillRect(a, top, b - a, 4);
+    this.p.hits.push({x0: a - 1, x1: b + 1, y0: top - 1, y1: top + 5, i});
+  }
+
+  // drawLabels writes the labels that have room, those of related events first. A label that would
+  // leave the view goes to the left of its mark.
+  drawLabels(g, labels) {
+    const {paint} = this, taken = new Map(); // by height: the spans that have a label
+    g.font = "10px " + paint.mono;
+    for (const {i, x, y, text} of labels.sort((a, b) => isRelated[b.i] - isRelated[a.i] || (isRelated[a.i] ? b.i - a.i : a.i - b.i))) {
+      const short = text.length > LABEL_MAX ? text.slice(0, LABEL_MAX - 1) + "…" : text, wide = short.length * 6.1, spans = taken.get(y) || [];
+      if (!isRelated[i] && kind[i] !== K.log && this.v.grain() > 1e6) continue;
+      const left = [x + 6, x - 6 - wide].find(a => a >= this.v.gutter() && a + wide <= this.v.right() && spans.every(([from, to]) => a > to + 8 || a + wide + 8 < from));
+      if (left === undefined) continue;
+      taken.set(y, [...spans, [left, left + wide]]);
+      g.fillStyle = paint.surface;
+      g.globalAlpha = .8;
+      g.fillRect(left - 1, y - 5.5, wide + 2, 11);
+      g.globalAlpha = 1;
+      this.p.text(g, short, left, y + 3.5, isRelated[i] || kind[i] === K.log ? paint.ink : paint.soft, "10px " + paint.mono);
+    }
+  }
+
+  drawForwards(g) {
+    const {v, paint} = this, arrows = new Arrows(this.p);
+    const inView = forwards.filter(f => at[f.send] <= v.to && at[Math.max(f.send, f.arrive)] >= v.from && v.filters.passes[f.send] && Math.max(node[f.send], peer[f.send]) <= record.nodes);
+    for (const f of inView.length > FORWARDS_MAX ? inView.filter(f => isRelated[f.send]) : inView) {
+      const [x1, y1, x2, y2] = arrows.ends(f);
+      g.strokeStyle = paint.forward;
+      g.lineWidth = isRelated[f.send] ? 2 : 1;
+      g.beginPath();
+      g.moveTo(x1, y1);
+      g.lineTo(x2, y2);
+      g.stroke();
+      if (f.arrive >= 0) arrows.arrowHead(g, x1, y1, x2, y2, g.lineWidth);
+      else arrows.cross(g, x2, y2, paint.forward);
+      this.p.hits.push({line: [x1, y1, x2, y2], i: f.send});
+    }
+  }
+
+  // highlight draws a halo for each related event, and one around each of their calls.
+  highlight(g) {
+    const {v} = this, calls = new Set();
+    g.fillStyle = this.paint.related;
+    g.globalAlpha = .75;
+    for (const i of related.events) {
+      const x = v.x(at[i]), y = this.middle(i);
+      if (operationOf[i] >= 0) calls.add(operations[operationOf[i]]);
+      if (y < 0 || at[i] < v.from || at[i] > v.to) continue;
+      g.beginPath();
+      g.arc(x, y, 8, 0, 7);
+      g.fill();
+      this.p.hits.push({x0: x - 6, x1: x + 6, y0: y - 6, y1: y + 6, i});
+    }
+    for (const o of calls) {
+      if (o.from > v.to || o.shown < v.from || o.client > record.clients) continue;
+      const a = Math.max(v.x(o.from), 0), b = Math.min(v.x(Math.min(o.shown, end)), v.wide);
+      g.fillRect(a - 3, v.lanes.rowTop(o) - 2.5, b - a + 6, v.lanes.rowHigh + 2);
+    }
+    g.globalAlpha = 1;
+  }
+}

@@ -1,0 +1,240 @@
+package timeline
+
+import (
+	"io"
+	"maps"
+	"slices"
+	"sort"
+
+	"github.com/lockstepdb/lockstep/sim/trace"
+)
+
+const (
+	// relatedMax bounds the events that are related to a failure. The latest ones are kept.
+	relatedMax = 200
+	// recentMax is how many of the latest events of a named client or watcher are related, and how
+	// many requests of the failing step.
+	recentMax = 4
+	// The page opens on the last run of related events that has no gap above focusGapMax and is no
+	// longer than focusMax, in nanoseconds.
+	focusGapMax, focusMax = 1e9, 4e9
+)
+
+// related lists the events that concern what a failure names.
+type related struct {
+	// Events holds their indexes in order.
+	Events []int `json:"events"`
+	// From and To are the times between which the page opens. Both are 0 if the failure names
+	// nothing but nodes and terms.
+	From int64 `json:"from"`
+	To   int64 `json:"to"`
+}
+
+// operationID identifies an operation in a trace.
+type operationID struct {
+	client int
+	number uint64
+}
+
+func operationOf(e *trace.Event) operationID { return operationID{e.Client, e.Number("operation")} }
+
+// relator finds the events that are related to a failure.
+type relator struct {
+	in *Input
+	names
+	// subjects holds the events of the entries, requests and times that the failure names, and
+	// context the events that brought the named nodes into their state.
+	subjects, context map[int]bool
+	requests          map[uint64]bool
+	calls             map[operationID]bool
+}
+
+// relatedTo returns the events that are related to the run's failure. r holds the operations and
+// the contradictions.
+func relatedTo(in *Input, r *record) related {
+	x := relator{
+		in: in, subjects: map[int]bool{}, context: map[int]bool{}, requests: map[uint64]bool{},
+		calls: map[operationID]bool{},
+	}
+	if f := in.Failure; f != nil && f.Kind != linearizabilityCheck {
+		x.names = namesIn(f, clientsByName(in.Events))
+		x.findRequests()
+		x.findRecent()
+		x.findProgress()
+	} else if len(r.Contradictions) > 0 {
+		for _, p := range r.Contradictions[0].Operations {
+			x.calls[operationID{r.Operations[p].Client, r.Operations[p].Number}] = true
+		}
+	}
+	for i := range in.Events {
+		if e := &in.Events[i]; x.requests[e.Number("request")] || x.calls[operationOf(e)] {
+			x.subjects[i] = true
+		}
+	}
+	result := x.focus()
+	maps.Copy(x.context, x.subjects)
+	all := slices.Sorted(maps.Keys(x.context))
+	result.Events = append([]int{}, all[max(0, len(all)-relatedMax):]...)
+	return result
+}
+
+// clientsByName returns the numbers of the clients that have a name.
+func clientsByName(events []trace.Event) map[string]int {
+	all := map[string]int{}
+	for i := range events {
+		if e := &events[i]; e.Kind == trace.Client && e.What != "" {
+			all[e.What] = e.Client
+		}
+	}
+	return all
+}
+
+// follow relates an event, and all events of its request and operation.
+func (x *relator) follow(i int) {
+	e := &x.in.Events[i]
+	x.subjects[i] = true
+	if n := e.Number("request"); n != 0 {
+		x.requests[n] = true
+	}
+	if id := operationOf(e); id.number != 0 {
+		x.calls[id] = true
+	}
+}
+
+// findRequests relates the named entries, operations and times, and the writes that created the
+// named revisions.
+func (x *relator) findRequests() {
+	events := x.in.Events
+	writes, created := map[uint64]bool{}, map[uint64]bool{}
+	for i := range events {
+		switch e := &events[i]; e.Kind {
+		case trace.Entry:
+			writes[e.Number("request")] = true
+			if slices.Contains(x.indexes, e.Number("index")) {
+				x.follow(i)
+			}
+		case trace.Snapshot:
+			if slices.Contains(x.indexes, e.Number("index")) && x.concerns(e) {
+				x.follow(i)
+			}
+		case trace.Reply:
+			// Later replies with this revision are those of writes that changed nothing.
+			n := e.Number("revision")
+			if slices.Contains(x.revisions, n) && writes[e.Number("request")] && !created[n] {
+				created[n] = true
+				x.follow(i)
+			}
+		case trace.Invoke:
+			if slices.Contains(x.operations, e.Number("operation")) &&
+				(len(x.clients) == 0 || slices.Contains(x.clients, uint64(e.Client))) {
+				x.follow(i)
+			}
+		}
+	}
+	for _, t := range x.times {
+		if i := sort.Search(len(events), func(i int) bool { return events[i].At >= t }); i < len(events) {
+			x.subjects[i] = true
+		}
+	}
+}
+
+// concerns reports whether an event is one of a named node, or the failure names no node.
+func (x *relator) concerns(e *trace.Event) bool {
+	return len(x.nodes) == 0 || slices.Contains(x.nodes, e.Node)
+}
+
+// findRecent relates the requests of the failing step, the latest events of the named clients and
+// watchers, and the latest changes of the named nodes.
+func (x *relator) findRecent() {
+	type group struct {
+		kind   trace.Kind
+		number uint64
+	}
+	seen := map[group]int{}
+	isRecent := func(g group, most int) bool { seen[g]++; return seen[g] <= most }
+	for i := len(x.in.Events) - 1; i >= 0; i-- {
+		switch e := &x.in.Events[i]; {
+		case e.At == x.in.Failure.At && e.Number("request") != 0 && x.concerns(e) &&
+			isRecent(group{trace.Fail, 0}, recentMax),
+			slices.Contains(x.clients, uint64(e.Client)) && len(x.operations) == 0 &&
+				(e.Kind == trace.Invoke || e.Kind == trace.Log || e.Kind == trace.Fault) &&
+				isRecent(group{e.Kind, uint64(e.Client)}, recentMax),
+			e.Kind == trace.Watch && slices.Contains(x.watchers, e.Number("watcher")) &&
+				isRecent(group{trace.Watch, e.Number("watcher")}, recentMax):
+			x.follow(i)
+		case e.Kind == trace.Fail:
+			x.context[i] = true
+		case !slices.Contains(x.nodes, e.Node):
+		case e.Kind == trace.Role && slices.Contains(x.terms, e.Number("term")):
+			seen[group{e.Kind, e.Node}]++
+			x.context[i] = true
+		case slices.Contains(nodeChanges, e.Kind) && isRecent(group{e.Kind, e.Node}, 1):
+			x.context[i] = true
+		}
+	}
+}
+
+// nodeChanges are the kinds of events of which a named node's latest one is related.
+var nodeChanges = []trace.Kind{trace.Start, trace.Crash, trace.Exit, trace.Role, trace.Fault, trace.Slow}
+
+// findProgress relates the moments at which a named node last appended, committed and applied a
+// named entry.
+func (x *relator) findProgress() {
+	type step struct {
+		node, index uint64
+		field       string
+	}
+	latest, before := map[step]int{}, map[uint64]*trace.Event{}
+	for i := range x.in.Events {
+		e := &x.in.Events[i]
+		if e.Kind != trace.State || !slices.Contains(x.nodes, e.Node) {
+			continue
+		}
+		for _, index := range x.indexes {
+			for _, field := range []string{"last", "commit", "applied"} {
+				if b := before[e.Node]; b != nil && b.Number(field) < index && index <= e.Number(field) {
+					latest[step{e.Node, index, field}] = i
+				}
+			}
+		}
+		before[e.Node] = e
+	}
+	for _, i := range latest {
+		x.subjects[i] = true
+	}
+}
+
+// focus returns the times between which the page opens.
+func (x *relator) focus() (r related) {
+	all, events := slices.Sorted(maps.Keys(x.subjects)), x.in.Events
+	if len(all) == 0 {
+		return r
+	}
+	r.To = events[all[len(all)-1]].At
+	if f := x.in.Failure; f != nil && f.Kind != linearizabilityCheck {
+		r.To = f.At
+	}
+	r.From = r.To
+	for _, i := range slices.Backward(all) {
+		if at := events[i].At; r.From-at <= focusGapMax && r.To-at <= focusMax {
+			r.From = min(r.From, at)
+		}
+	}
+	r.From = slices.Min(append([]int64{r.From}, x.times...))
+	return r
+}
+
+// WriteRelated writes the lines of the trace that concern what the run's failure names: its log
+// entries, the requests in them, its operations, and the latest changes of its nodes. The page
+// highlights the same events.
+func WriteRelated(w io.Writer, in *Input) error {
+	if in.Plan == nil {
+		return errNoPlan
+	}
+	for _, i := range summaryOf(in).Related.Events {
+		if err := trace.Write(w, &in.Events[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
