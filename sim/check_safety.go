@@ -324,7 +324,7 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 	}
 	before, changes := c.model.Evicted, len(c.model.Changes)
 	if wrong := c.model.Apply(&b); wrong != "" {
-		c.w.fail("exactly once", "%s", wrong)
+		c.w.fail("exactly once", "entry %d: %s", index, wrong)
 	}
 	for i := range c.model.Changes[changes:] {
 		c.model.Changes[changes+i].CommittedAt = c.w.now

@@ -165,7 +165,8 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	}
 	if f := result.Failure; f != nil {
 		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
-		if err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) }); err != nil {
+		err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) })
+		if err != nil {
 			return err
 		}
 	}

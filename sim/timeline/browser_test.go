@@ -112,6 +112,7 @@ func TestTimelineInABrowser(t *testing.T) {
 	}{
 		{"a run that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, run) }},
 		{"a failure opens where it happened", pageFailed},
+		{"a failure opens on what it names", pageRelated},
 		{"the page says what the trace says", func(t *testing.T, b tab) { pageTrace(t, b, run) }},
 		{"the state of each node", func(t *testing.T, b tab) { pageState(t, b, run) }},
 		{"steps", func(t *testing.T, b tab) { pageSteps(t, b, run) }},
@@ -164,9 +165,29 @@ func pageFailed(t *testing.T, b tab) {
 	require.Equal(t, 15_000, b.attribute("current"))
 }
 
+func pageRelated(t *testing.T, b tab) {
+	in := forwardedWrite("n1 holds another state at index 7")
+	in.Plan.Network.LossPPM = 1000
+	b.open(t, in, pagetest.Laptop, "")
+	require.InDelta(t, 5e9, b.attribute("from"), 5e6)
+	require.Less(t, b.length(), int(50e6))
+	require.Equal(t, len(in.Events)-1, b.attribute("passing"), "all except the heartbeat")
+	require.Contains(t, b.Text(`document.querySelector("#related").textContent`), "entry n1 c3 put k1=a")
+	require.Contains(t, b.Text(`document.querySelector("#around").textContent`), "network loss 0.1%")
+	require.NotContains(t, b.Text(`document.body.innerText`), "No fault")
+	b.Frame(`[...document.querySelectorAll("#related button")].find(b => b.textContent.startsWith("forward")).click()`)
+	require.Contains(t, b.Text(`document.querySelector("#event").textContent`), "c3 (alice)")
+	b.Press(canvas, "p")
+	require.Equal(t, trace.Admit, in.Events[b.attribute("current")].Kind, "the forward arrives")
+	for i := range in.Events {
+		b.goTo(i)
+		require.Equal(t, line(t, &in.Events[i]), strings.Join(strings.Fields(b.row()), " "))
+	}
+}
+
 func pageTrace(t *testing.T, b tab, run *Input) {
 	b.open(t, run, pagetest.Laptop, "")
-	for kind := trace.Send; kind <= trace.Fail; kind++ {
+	for kind := trace.Send; kind <= trace.KindMax; kind++ {
 		told := 0
 		for i := range run.Events {
 			if e := &run.Events[i]; e.Kind == kind && told < 2 && i%3 == 0 {
@@ -248,10 +269,10 @@ func isMessage(e *trace.Event) bool {
 func pageFilters(t *testing.T, b tab, run *Input) {
 	b.open(t, run, pagetest.Laptop, "")
 	all := len(run.Events)
-	keys := map[uint64]string{}
+	keys := map[operationID]string{}
 	for i := range run.Events {
 		if e := &run.Events[i]; e.Kind == trace.Invoke {
-			keys[e.Number("operation")] = e.Text
+			keys[operationOf(e)] = e.Text
 		}
 	}
 	require.Equal(t, all, b.attribute("passing"))
@@ -275,7 +296,7 @@ func pageFilters(t *testing.T, b tab, run *Input) {
 	check("client", func(e *trace.Event) bool { return e.Client == 3 })
 	b.Choose("#by-key", "k1")
 	check("key", func(e *trace.Event) bool {
-		return (e.Kind >= trace.Invoke && e.Kind <= trace.Return) && keys[e.Number("operation")] == "k1"
+		return keys[operationOf(e)] == "k1"
 	})
 	b.Choose("#search", "n2 MSGVOTE")
 	check("words", func(e *trace.Event) bool {

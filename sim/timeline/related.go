@@ -15,6 +15,8 @@ const (
 	// recentMax is how many of the latest events of a named client or watcher are related, and how
 	// many requests of the failing step.
 	recentMax = 4
+	// lastEventsMax is how many events of its nodes are related to a failure that names nothing else.
+	lastEventsMax = 8
 	// The page opens on the last run of related events that has no gap above focusGapMax and is no
 	// longer than focusMax, in nanoseconds.
 	focusGapMax, focusMax = 1e9, 4e9
@@ -25,7 +27,7 @@ type related struct {
 	// Events holds their indexes in order.
 	Events []int `json:"events"`
 	// From and To are the times between which the page opens. Both are 0 if the failure names
-	// nothing but nodes and terms.
+	// nothing.
 	From int64 `json:"from"`
 	To   int64 `json:"to"`
 }
@@ -43,10 +45,13 @@ type relator struct {
 	in *Input
 	names
 	// subjects holds the events of the entries, requests and times that the failure names, and
-	// context the events that brought the named nodes into their state.
+	// context the events that brought the named nodes into their state, and the other attempts of
+	// the requests' operations.
 	subjects, context map[int]bool
 	requests          map[uint64]bool
-	calls             map[operationID]bool
+	// calls holds the related operations: true for one that is named, false for one of which only a
+	// request is.
+	calls map[operationID]bool
 }
 
 // relatedTo returns the events that are related to the run's failure. r holds the operations and
@@ -66,10 +71,9 @@ func relatedTo(in *Input, r *record) related {
 			x.calls[operationID{r.Operations[p].Client, r.Operations[p].Number}] = true
 		}
 	}
-	for i := range in.Events {
-		if e := &in.Events[i]; x.requests[e.Number("request")] || x.calls[operationOf(e)] {
-			x.subjects[i] = true
-		}
+	x.findAttempts()
+	if in.Failure != nil && len(x.subjects) == 0 {
+		x.findLastEvents()
 	}
 	result := x.focus()
 	maps.Copy(x.context, x.subjects)
@@ -97,7 +101,7 @@ func (x *relator) follow(i int) {
 		x.requests[n] = true
 	}
 	if id := operationOf(e); id.number != 0 {
-		x.calls[id] = true
+		x.calls[id] = x.calls[id] || e.Kind == trace.Invoke
 	}
 }
 
@@ -155,7 +159,7 @@ func (x *relator) findRecent() {
 	for i := len(x.in.Events) - 1; i >= 0; i-- {
 		switch e := &x.in.Events[i]; {
 		case e.At == x.in.Failure.At && e.Number("request") != 0 && x.concerns(e) &&
-			isRecent(group{trace.Fail, 0}, recentMax),
+			(e.Kind != trace.Entry || len(x.indexes) == 0) && isRecent(group{trace.Fail, 0}, recentMax),
 			slices.Contains(x.clients, uint64(e.Client)) && len(x.operations) == 0 &&
 				(e.Kind == trace.Invoke || e.Kind == trace.Log || e.Kind == trace.Fault) &&
 				isRecent(group{e.Kind, uint64(e.Client)}, recentMax),
@@ -201,6 +205,31 @@ func (x *relator) findProgress() {
 	}
 	for _, i := range latest {
 		x.subjects[i] = true
+	}
+}
+
+// findAttempts relates the events of the related requests and operations. It leaves out arrivals,
+// which the events of admission repeat, and the details of attempts that are not related.
+func (x *relator) findAttempts() {
+	for i := range x.in.Events {
+		e := &x.in.Events[i]
+		named, ok := x.calls[operationOf(e)]
+		switch {
+		case e.Kind == trace.Request:
+		case named || x.requests[e.Number("request")]:
+			x.subjects[i] = true
+		case ok && e.Kind != trace.Admit && e.Kind != trace.Forward:
+			x.context[i] = true
+		}
+	}
+}
+
+// findLastEvents relates the last events of the named nodes.
+func (x *relator) findLastEvents() {
+	for i := len(x.in.Events) - 1; i >= 0 && len(x.subjects) < lastEventsMax; i-- {
+		if e := &x.in.Events[i]; e.Kind != trace.Raft && slices.Contains(x.nodes, e.Node) {
+			x.subjects[i] = true
+		}
 	}
 }
 

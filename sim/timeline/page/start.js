@@ -28,7 +28,7 @@ function start() {
   document.getElementById("legend-open").addEventListener("click", openLegend);
   const goFailure = document.getElementById("go-failure");
   if (goFailure) goFailure.addEventListener("click", () => view.toFailure());
-  if (related.to > related.from) view.filters.hideBeats();
+  if (related.to > related.from && !related.events.some(i => familyOf(whatOf(i)) === "beat")) view.filters.hideBeats();
   if (!follow(view)) isOfHistory() ? view.toContradiction(record.contradictions.find(x => x.operations.length)) : failed >= 0 ? view.toFailure() : view.look(0);
   addEventListener("hashchange", () => follow(view));
   new ResizeObserver(() => { view.list.draw(); view.draw(); }).observe(view.scroller);
