@@ -33,7 +33,9 @@ type tailBounds struct{ entries, bytes uint64 }
 // plus history. The first result normally applies. The second, wider one applies to the entries
 // that follow a snapshot that is being saved, or that a follower is catching up from (see laggard).
 func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
-	entries, bytes := cmp.Or(c.TailEntries, tailEntriesDefault), cmp.Or(c.TailBytes, tailBytesDefault)
+	k := c.Machine.Knobs.Value()
+	entries := cmp.Or(c.TailEntries, uint64(k.TailEntries.Or(tailEntriesDefault)))
+	bytes := cmp.Or(c.TailBytes, uint64(k.TailBytes.Or(tailBytesDefault)))
 	part := storeBytes / tailStorePart
 	usual = tailBounds{entries, max(bytes/smallTailPart, min(bytes, part))}
 	pinned = tailBounds{pinnedTailFactor * entries, pinnedTailFactor * bytes}

@@ -217,7 +217,7 @@ func (n *Node) propose() bool {
 	if !n.submit(prop, taken, first) {
 		n.logTime, p.largeDelete = since, proposedBatch{}
 	}
-	p.reuseEncodeBuffer()
+	p.reuseEncodeBuffer(n.knobs.EncodeBufferBytes.Or(encodedKeptMax))
 	n.effects.More = n.effects.More || len(p.queue) > 0 && len(p.inflight) < n.config.AppendsInflightMax &&
 		n.appends.withEntries+1 < n.config.AppendsInflightMax
 	return true
@@ -317,9 +317,9 @@ func (n *Node) encodeEntry(queue []queuedProposal, bytes int, until int64) *raft
 
 // reuseEncodeBuffer keeps the encoding buffer for the next proposal, unless it has grown unusually
 // large.
-func (p *proposalQueue) reuseEncodeBuffer() {
+func (p *proposalQueue) reuseEncodeBuffer(bytesMax int) {
 	p.encoded = p.encoded[:0]
-	if cap(p.encoded) > encodedKeptMax {
+	if cap(p.encoded) > bytesMax {
 		p.encoded = nil
 	}
 }

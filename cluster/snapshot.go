@@ -76,11 +76,12 @@ func (t *snapshotTrigger) isSnapshotDue(config *Config, stateBytes uint64) bool 
 	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
 	worthwhile := logBytes*snapshotLogRatio >= stateBytes || crowded
 	byEntries, byBytes := t.entries >= config.SnapshotEntries, t.bytes >= config.SnapshotBytes
+	k := config.Machine.Knobs.Value()
 	if config.SnapshotEntries == 0 {
-		byEntries = worthwhile && t.entries >= snapshotEntriesDefault
+		byEntries = worthwhile && t.entries >= uint64(k.SnapshotEntries.Or(snapshotEntriesDefault))
 	}
 	if config.SnapshotBytes == 0 {
-		byBytes = worthwhile && logBytes >= config.fitMemory(snapshotBytesDefault)
+		byBytes = worthwhile && logBytes >= config.fitMemory(uint64(k.SnapshotBytes.Or(snapshotBytesDefault)))
 	}
 	return byEntries || byBytes || t.saveFailed
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -47,6 +48,7 @@ const votesWaitingMax = 64
 const (
 	pinnedTail      = 8
 	pinnedTailBytes = 4 * 512
+	defaultTail     = 10_000
 )
 
 // entryOverheadBytes is the size that a node's limits count for each log entry in addition to the
@@ -104,7 +106,8 @@ func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster
 // number, needed is the number of unapplied entries, which are always allowed, and data is the
 // state machine's size in bytes.
 func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
-	if most := max(needed, pinnedTail*int(b.config.TailEntries), data/pinnedTailBytes); held > most {
+	tail := cmp.Or(int(b.config.TailEntries), p.knobs().TailEntries.Or(defaultTail))
+	if most := max(needed, pinnedTail*tail, data/pinnedTailBytes); held > most {
 		b.w.fail("bounds", "n%d keeps %d entries in memory; up to %d", p.number, held, most)
 	}
 }

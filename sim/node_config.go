@@ -14,7 +14,8 @@ import (
 func (w *World) machineOptions() kv.Options {
 	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax,
 		SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64), KeyBytesMax: plan.KeyBytesMax,
-		ValueBytesMax: plan.ValueBytesMax, Knobs: &w.plan.Node.Knobs}
+		ValueBytesMax: plan.ValueBytesMax, Knobs: &w.plan.Node.Knobs,
+		RebuildOperationsMin: w.plan.Node.RebuildDeletes, RebuildDeletesMin: w.plan.Node.RebuildDeletes}
 }
 
 // machineOptions returns the options of the state machine for this start of the process.
@@ -58,6 +59,7 @@ func configOf(o *plan.Node) cluster.Config {
 	limits.HistoryBytes = cmp.Or(uint64(o.HistoryBytes), limits.HistoryBytes)
 	limits.HistoryMillis = cmp.Or(uint64(o.HistoryTime/1e6), limits.HistoryMillis)
 	limits.RequestKeys = cmp.Or(uint64(o.RequestKeys), limits.RequestKeys)
+	limits.RequestKeyMillis = cmp.Or(uint64(o.RequestKeyTime/1e6), limits.RequestKeyMillis)
 	limits.HistorySpareBytes = uint64(o.HistorySpareBytes)
 	return cluster.Config{
 		Limits: limits, FoundingVersion: uint64(o.FoundingVersion),

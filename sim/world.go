@@ -156,6 +156,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.addClients()
 	w.addWatchers()
 	w.addLockClients()
+	w.addBulkClient()
 	w.addCommandClients()
 	w.addEtcdClients()
 	w.addUserClients(&o)

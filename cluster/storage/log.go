@@ -9,14 +9,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-const (
-	// writeBytesMax is the buffer size at which frames are written. A larger batch takes several
-	// writes.
-	writeBytesMax = 4 << 20
-	// bufferKeepBytes is the largest buffer that is kept between calls, so that a single large
-	// write does not hold its memory permanently.
-	bufferKeepBytes = 2 * writeBytesMax
-)
+// writeBytesMax is the buffer size at which frames are written. A larger batch takes several writes.
+const writeBytesMax = 4 << 20
 
 // segmentWriter is the state of the goroutine that appends to the log.
 type segmentWriter struct {
@@ -80,7 +74,8 @@ func (s *Store) flushAndSync(sync bool) error {
 	if err := s.flush(); err != nil {
 		return err
 	}
-	if cap(s.log.buf) > bufferKeepBytes {
+	// Drop a large buffer, so that a single large write does not hold its memory permanently.
+	if cap(s.log.buf) > 2*s.options.Knobs.LogWriteBytes.Or(writeBytesMax) {
 		s.log.buf = nil
 	}
 	if !sync {

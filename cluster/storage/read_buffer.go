@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // readAheadBytes is how much a readBuffer reads at once.
@@ -12,11 +13,12 @@ const readAheadBytes = 1 << 20
 // readBuffer reads a file with read-ahead through one buffer, so that a scan needs few system calls
 // and no allocation for each frame.
 type readBuffer struct {
-	file vfs.File
-	name string
-	size int64
-	buf  []byte
-	off  int64 // the file offset of buf
+	file      vfs.File
+	name      string
+	size      int64
+	buf       []byte
+	off       int64 // the file offset of buf
+	readAhead knobs.Knob
 }
 
 // bytesAt returns n bytes at off, or fewer at the end of the file. They are valid until the next
@@ -27,7 +29,7 @@ func (b *readBuffer) bytesAt(off int64, n int64) ([]byte, error) {
 		return nil, nil
 	}
 	if off < b.off || off+n > b.off+int64(len(b.buf)) {
-		if err := b.fill(off, max(n, min(readAheadBytes, b.size-off))); err != nil {
+		if err := b.fill(off, max(n, min(int64(b.readAhead.Or(readAheadBytes)), b.size-off))); err != nil {
 			return nil, err
 		}
 	}
@@ -39,7 +41,8 @@ func (b *readBuffer) bytesAt(off int64, n int64) ([]byte, error) {
 }
 
 func (b *readBuffer) fill(off, n int64) error {
-	if int64(cap(b.buf)) < n || cap(b.buf) > 4*readAheadBytes && n <= readAheadBytes {
+	usual := b.readAhead.Or(readAheadBytes)
+	if int64(cap(b.buf)) < n || cap(b.buf) > 4*usual && n <= int64(usual) {
 		b.buf = make([]byte, n)
 	}
 	b.buf, b.off = b.buf[:n], off

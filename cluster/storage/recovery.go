@@ -156,7 +156,9 @@ func (r *recovery) replaySegment(i int) error {
 // newScanner returns a scanner for seg. It reuses the buffer of the previous scanner, which must be
 // finished.
 func (r *recovery) newScanner(f vfs.File, seg *segment) *segmentScanner {
-	r.buffer = readBuffer{file: f, name: seg.path, size: seg.bytes, buf: r.buffer.buf[:0]}
+	r.buffer = readBuffer{
+		file: f, name: seg.path, size: seg.bytes, buf: r.buffer.buf[:0], readAhead: r.options.Knobs.LogReadBytes,
+	}
 	return &segmentScanner{seg: seg, buffer: &r.buffer}
 }
 

@@ -14,6 +14,6 @@ func (d *generator) drawFoundingVersion() {
 	d.p.Clients.TTLKeys = d.p.Clients.Holders > 0
 	n.HistorySpareBytes, n.MemoryBytes = pick(s, 0, 10_000, 1<<30, 1<<30), pick(s, 4000, 40_000, 1<<30)
 	if n.HistoryTime == 0 && s.Below(2) == 0 {
-		n.HistoryBytes, n.HistoryTime = 2000, 5*second
+		n.HistoryBytes, n.HistoryTime = 2000, 2*second
 	}
 }

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
@@ -19,10 +20,11 @@ func (n *Node) SharedKnobs() (shared knobs.Set) {
 }
 
 // drawKnobs lowers internal limits in half of the plans: a quarter, half or three quarters of the
-// knobs. The production profile keeps production's values.
+// knobs. Of those plans, one in three also gets a few dozen keys. The production profile keeps
+// production's values.
 func (d *generator) drawKnobs() {
 	s, n := d.fork("knobs"), &d.p.Node
-	if d.p.Profile == "production" || s.Below(2) == 0 {
+	if d.p.Profile == "production" || d.drawIdle() || d.drawLargeStore() || s.Below(2) == 0 {
 		return
 	}
 	quarters := 1 + s.Below(3)
@@ -37,5 +39,22 @@ func (d *generator) drawKnobs() {
 			most := max(k.Least, k.Most>>s.Below(bits.Len(uint(k.Most/k.Least))))
 			*k.In(&n.Knobs) = knobs.Knob(s.Between(int64(max(k.Least, most/2)), int64(most)))
 		}
+	}
+	// The defaults of these options grow with the store, and apply only if the options are 0.
+	if n.Knobs.SnapshotEntries != 0 && !d.focused {
+		n.SnapshotEntries = 0
+	}
+	if n.Knobs.TailEntries != 0 && !d.focused {
+		n.TailEntries = 0
+	}
+	n.RebuildDeletes = pick(s, 0, 1, 4)
+	if s.Below(3) > 0 {
+		return
+	}
+	s.drawSmallBulk()
+	// Operations with a request key rely on it for the entire run.
+	keyed := d.p.Clients.TTLKeys || slices.ContainsFunc(d.p.Operations, func(o Operation) bool { return o.Keyed })
+	if !keyed {
+		n.RequestKeyTime = pick(s, 100*milli, second, 3*second)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // Node holds the options of all nodes. A zero field selects the node's default.
@@ -52,6 +53,14 @@ type Node struct {
 	// MemoryBytes is the smallest memory budget for data and MVCC history. Each start of a node
 	// gets one to three times as much. With 0 the nodes report no budget.
 	MemoryBytes int `yaml:"memory_bytes,omitempty"`
+	// RequestKeyTime is how long the store remembers a request key.
+	RequestKeyTime Duration `yaml:"request_key_time,omitempty"`
+	// RebuildDeletes is the number of writes and of deletes after which a sparse hash table shrinks.
+	RebuildDeletes int `yaml:"rebuild_deletes,omitempty"`
+	// These fields are the limits of a node's watches; see watch.Options.
+	WatchersMax        int `yaml:"watchers_max,omitempty"`
+	WatchBatchBytes    int `yaml:"watch_batch_bytes,omitempty"`
+	WatchRetainedBytes int `yaml:"watch_retained_bytes,omitempty"`
 
 	// Knobs lowers internal limits and batch sizes. With KnobsDiffer, every third start of a node
 	// uses only those that must be equal on all nodes.
@@ -69,8 +78,12 @@ func (n *Node) validate() error {
 	case n.ElectionTicks < electionTicksMin || n.ElectionTicks <= n.HeartbeatTicks:
 		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks",
 			n.ElectionTicks, electionTicksMin)
-	case n.SnapshotEntries < 1 || n.TailEntries < 1:
-		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1", n.SnapshotEntries, n.TailEntries)
+	case n.RebuildDeletes > kv.RebuildMinLimit || n.RequestKeyTime/milli > kv.LimitMillisMax:
+		return fmt.Errorf("rebuild_deletes %d and request_key_time %v; up to %d and 10 years",
+			n.RebuildDeletes, n.RequestKeyTime, kv.RebuildMinLimit)
+	case n.SnapshotEntries < 1 && n.Knobs.SnapshotEntries == 0 || n.TailEntries < 1 && n.Knobs.TailEntries == 0:
+		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1, or 0 with the knob of that name",
+			n.SnapshotEntries, n.TailEntries)
 	case n.FoundingVersion < 0 || n.FoundingVersion > FoundingVersionMax:
 		return fmt.Errorf("founding_version %d; 0 to %d", n.FoundingVersion, FoundingVersionMax)
 	case n.SegmentBytes < segmentBytesMin:
@@ -79,7 +92,8 @@ func (n *Node) validate() error {
 	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes,
 		n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted, n.ReadRetryTicks, n.MaintainSteps, n.DataBytes,
 		n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime),
-		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes} {
+		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes, int(n.RequestKeyTime), n.RebuildDeletes, n.WatchersMax,
+		n.WatchBatchBytes, n.WatchRetainedBytes, n.SnapshotEntries, n.TailEntries} {
 		if v < 0 {
 			return fmt.Errorf("an option of %d; none is below 0", v)
 		}

@@ -60,6 +60,9 @@ type Plan struct {
 	Peers    Peers    `yaml:"peers,omitempty"`
 	Releases Releases `yaml:"releases,omitempty"`
 	Clients  Clients  `yaml:"clients"`
+	Watches  Watches  `yaml:"watches,omitempty"`
+	Bulk     Bulk     `yaml:"bulk,omitempty"`
+	Idle     Idle     `yaml:"idle,omitempty"`
 	Etcd     Etcd     `yaml:"etcd,omitempty"`
 	User     User     `yaml:"user,omitempty"`
 
@@ -144,7 +147,7 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: %d spares; 0 to %d", p.Spares, SparesMax)
 	}
 	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
-		p.Peers.validate(), p.User.validate()); err != nil {
+		p.Peers.validate(), p.Watches.validate(), p.Bulk.validate(), p.Idle.validate(), p.User.validate()); err != nil {
 		return fmt.Errorf("plan: %w", err)
 	}
 	switch {

@@ -71,6 +71,11 @@ type Set struct {
 	EntryRanges         Knob `yaml:"entry_ranges,omitempty" range:"1-2"`
 	DiskLowHistoryBytes Knob `yaml:"disk_low_history_bytes,omitempty" range:"1-1024"`
 	ReadyLagEntries     Knob `yaml:"ready_lag_entries,omitempty" range:"4-32"`
+	EncodeBufferBytes   Knob `yaml:"encode_buffer_bytes,omitempty" range:"1-256"`
+	SnapshotEntries     Knob `yaml:"snapshot_entries,omitempty" range:"8-64"`
+	SnapshotBytes       Knob `yaml:"snapshot_bytes,omitempty" range:"4096-32768"`
+	TailEntries         Knob `yaml:"tail_entries,omitempty" range:"1-64"`
+	TailBytes           Knob `yaml:"tail_bytes,omitempty" range:"4096-65536"`
 	StepEvents          Knob `yaml:"step_events,omitempty" range:"2-8"`
 	TurnWork            Knob `yaml:"turn_work,omitempty" range:"1-4096"`
 	ReceivedBytes       Knob `yaml:"received_bytes,omitempty" range:"1024-16384"`
@@ -83,6 +88,7 @@ type Set struct {
 	// The data directory.
 	FrameBytes        Knob `yaml:"frame_bytes,omitempty" range:"1-1024"`
 	LogWriteBytes     Knob `yaml:"log_write_bytes,omitempty" range:"1-1024"`
+	LogReadBytes      Knob `yaml:"log_read_bytes,omitempty" range:"16-1024"`
 	LogSpanBytes      Knob `yaml:"log_span_bytes,omitempty" range:"1-1024"`
 	SnapshotSyncBytes Knob `yaml:"snapshot_sync_bytes,omitempty" range:"1024-8192"`
 }
