@@ -17,6 +17,8 @@ type boundsChecker struct {
 	config        cluster.Config // with defaults filled in
 	logs          []logGrowth    // by process number-1
 	entryBytesMax int            // the size of the largest committed entry so far
+	// historySetAt is the index of the last entry that compacted the MVCC history or set its limits.
+	historySetAt uint64
 }
 
 // logGrowth records how large a process's log was at its last four compactions, the newest last, so
@@ -143,6 +145,11 @@ func (b *boundsChecker) checkMessageSize(p *process, m *raftpb.Message) {
 func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.Entry) {
 	n, bytes := len(batch.Commands), len(e.GetData())
 	b.entryBytesMax = max(b.entryBytesMax, bytes)
+	for i := range batch.Commands {
+		if k := batch.Commands[i].Kind; k == kv.Compact || k == kv.SetLimits || k == kv.Upgrade {
+			b.historySetAt = index
+		}
+	}
 	// An Upgrade command does not count toward the limits: the node inserts it before the first
 	// command that needs the newer format.
 	if n > 0 && batch.Commands[0].Kind == kv.Upgrade {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
@@ -41,7 +42,7 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		if wrong := want.Diff(c.next, change, c.request.Previous); wrong != "" {
 			return wrong
 		}
-		c.delivered++
+		c.passed++
 	}
 	if b.More {
 		c.w.probe(probeWatchRevisionSplit)
@@ -55,7 +56,7 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 			b.Revision, want.Key, c.next)
 	}
 	if b.Revision >= c.next {
-		c.next, c.delivered = b.Revision+1, 0
+		c.next, c.passed = b.Revision+1, 0
 	}
 	return ""
 }
@@ -77,20 +78,15 @@ func (c *watcher) checkCompacted(s *watchStream, b *watch.Batch) {
 // that hold no such change.
 func (c *watcher) nextExpected(revision uint64) *model.Change {
 	all := c.w.checks.model.Changes
-	for ; c.next <= min(revision, uint64(len(all))); c.next, c.delivered = c.next+1, 0 {
-		first, n := &all[c.next-1], 0
-		for i := -1; i < len(first.More); i++ {
+	for ; c.next <= min(revision, uint64(len(all))); c.next, c.passed = c.next+1, 0 {
+		for first := &all[c.next-1]; c.passed <= len(first.More); c.passed++ {
 			change := first
-			if i >= 0 {
-				change = &first.More[i]
+			if c.passed > 0 {
+				change = &first.More[c.passed-1]
 			}
-			if !c.matches(change) {
-				continue
-			}
-			if n == c.delivered {
+			if c.matches(change) {
 				return change
 			}
-			n++
 		}
 	}
 	return nil
@@ -119,25 +115,55 @@ func (c *watcher) isBehind() bool {
 	if c.caughtUpTo >= newest {
 		return false
 	}
-	before, had := c.next, c.delivered
+	before, had := c.next, c.passed
 	missing := c.nextExpected(newest) != nil
-	c.next, c.delivered = before, had
+	c.next, c.passed = before, had
 	if !missing {
 		c.caughtUpTo = newest
 	}
 	return missing
 }
 
-// isResumable reports whether a watch that was closed as compacted could have continued. The
-// parameter end is the batch that closed it. The reference model proves that it could if the watch
-// is on a single existing key that has not changed since end.Revision, and no client has compacted
-// beyond that revision.
-func (s *watchStream) isResumable(end *watch.Batch) bool {
-	r := s.node.w.checks.model
-	key := r.Keys[string(s.request.Key)]
-	if len(s.request.End) > 0 || key == nil || end.Revision < r.Settings.CompactRevision {
-		return false
+// checkEnd verifies that a node may end a watch as compacted with the batch end. It states the
+// guarantees without the reference model's rules for compaction, which could share a mistake with
+// the product's. It returns the reason why the watch must continue, or "".
+func (s *watchStream) checkEnd(end *watch.Batch) (wrong string) {
+	w, m, from := s.node.w, &s.node.w.checks.model, end.Revision+1
+	if s.served && !s.stalled && s.machine == s.node.machine && w.plan.Node.WatchRetainedBytes == 0 {
+		return "it has begun and takes its batches"
 	}
-	now := key.At(r.Applied())
-	return now.Exists && now.Item.ModRevision <= end.Revision
+	if key := m.Keys[string(s.request.Key)]; key != nil && len(s.request.End) == 0 && from > m.Settings.CompactRevision {
+		if now := key.At(m.Applied()); now.Exists && now.Item.ModRevision < from {
+			return "the key is unchanged"
+		}
+	}
+	// The remaining guarantees need version 4 of the command format, and hold for what was written
+	// after the last command that compacted or set a limit.
+	l := &m.Settings.Limits
+	if m.Settings.Version < 4 || l.HistoryBytes == 0 || l.HistoryMillis == 0 ||
+		from <= m.Summaries[w.checks.bounds.historySetAt].Revision {
+		return ""
+	}
+	if from >= s.node.machine.Revision() {
+		return "that is the revision that a read returns, so that reading again does not help"
+	}
+	const ample = 1 << 30 // more than a run writes
+	if l.HistorySpareBytes < ample || w.plan.Node.MemoryBytes < ample {
+		return ""
+	}
+	if bytes := replacedBytes(m.Changes[from-1:]); bytes < l.HistoryBytes {
+		return fmt.Sprintf("only %d bytes were replaced since, and the newest %d never expire", bytes, l.HistoryBytes)
+	}
+	return ""
+}
+
+// replacedBytes returns what the changes of some revisions count toward kv.Limits.HistoryBytes.
+func replacedBytes(changes []model.Change) (bytes uint64) {
+	for i := range changes {
+		c := &changes[i]
+		if bytes += kv.ItemOverheadBytes + replacedBytes(c.More); c.Existed {
+			bytes += uint64(len(c.Key) + len(c.Previous.Value))
+		}
+	}
+	return bytes
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -37,11 +38,14 @@ type watcher struct {
 	openings uint64
 	stream   *watchStream // the open stream, or nil
 
-	// next is the revision that the watcher expects, and delivered how many of that revision's
-	// matching changes it has received. For a watch from the current revision, next is 0 until the
+	// foreign means that the watch claims to resume one of another cluster, so nodes must refuse it.
+	foreign bool
+
+	// next is the revision that the watcher expects, and passed how many of that revision's changes
+	// it has received or does not want. For a watch from the current revision, next is 0 until the
 	// first batch.
-	next      uint64
-	delivered int
+	next   uint64
+	passed int
 	// caughtUpTo caches a result of isBehind: no matching change is missing up to this revision.
 	caughtUpTo uint64
 }
@@ -61,10 +65,21 @@ type watchStream struct {
 	committedAtRequest uint64 // the committed revision when the request reached the node
 	lastArrival        int64  // when the latest batch arrives; a stream preserves order
 	broken             bool
-	source             watch.Source // the node's identity when the watch began
+	source             string // the node's identity when the watch began, as the client gets it
+	// receiver, if not nil, replaces the watcher as the client's end of the stream.
+	receiver streamReceiver
 
 	machine    *kv.Machine // the node's state machine when the watch began
 	belowFloor bool        // the watch starts below the compaction floor and has had no batch yet
+	served     bool        // the node had the watch's first changes when it began, or has sent a batch
+	stalled    bool        // the client was slow for so long that the node need not keep its changes
+}
+
+// streamReceiver is the client's end of a watch stream that is not a watcher's.
+type streamReceiver interface {
+	refused(policy.Answer)
+	received(*watch.Batch)
+	lost()
 }
 
 func (w *World) addWatchers() {
@@ -106,7 +121,7 @@ func (w *World) watcher(number uint64) *watcher { return w.watchers[number-1] }
 
 // emit records a trace event of the watcher, named by the parameter what. The parameter changes is
 // the number of key changes in a received batch or, when a stream breaks, the number already
-// received of that revision.
+// passed of that revision.
 func (c *watcher) emit(what string, node, revision uint64, changes int) {
 	c.w.emit(trace.Event{
 		Kind: trace.Watch, Node: node, What: what, Numbers: numbers{uint64(c.number), revision, uint64(changes)},
@@ -120,11 +135,17 @@ func onWatchBegin(w *World, ev *event) {
 		return
 	}
 	c.generation++
-	c.active, c.request = true, c.drawRequest()
-	c.watchPolicy, c.next, c.delivered, c.caughtUpTo = policy.NewWatch(c.request.From), c.request.From, 0, 0
+	c.request = c.drawRequest()
+	c.foreign = c.request.Resume != watch.Resume{}
+	c.active = !c.foreign
+	c.watchPolicy, c.next, c.passed, c.caughtUpTo = policy.NewWatch(c.request.From), c.request.From, 0, 0
 	c.emit("begin", 0, c.request.From, 0)
 	c.open()
-	w.after(c.random.Between(0, 30_000_000_000), onWatchEnd, ev.a, c.generation, nil)
+	end := w.now + c.random.Between(0, min(30_000_000_000, int64(w.plan.Safety)/2))
+	if left := w.plan.Idle.Left(plan.Duration(end)); left > 0 {
+		end += int64(left) + c.random.Between(0, int64(w.plan.Safety-w.plan.Idle.For))
+	}
+	w.at(end, onWatchEnd, ev.a, c.generation, nil)
 }
 
 // onWatchEnd cancels a watch, so that the watcher starts another one.
@@ -157,9 +178,17 @@ func (c *watcher) drawRequest() watch.Request {
 			}
 		}
 	}
+	if keys := c.w.plan.Bulk.Keys; keys > 0 && c.random.Below(3) > 0 {
+		from, to := drawBulkRange(c.random, keys)
+		r.Key, r.End = plan.BulkKey(from), [...][]byte{nil, plan.BulkKey(to), plan.BulkKey(to), {0}}[c.random.Below(4)]
+	}
 	newest := int(c.w.checks.model.Summary().Revision)
-	switch c.random.Below(8) {
+	switch c.random.Below(11) {
 	case 0, 1:
+	case 8, 9: // as a client that has just read
+		r.From = uint64(newest)
+	case 10:
+		r.From = c.w.checks.model.Settings.Floor
 	case 2:
 		r.From = uint64(newest + 1 + c.random.Below(30))
 	case 3, 4:
@@ -169,6 +198,13 @@ func (c *watcher) drawRequest() watch.Request {
 	}
 	r.Previous, r.Progress = c.random.Below(2) == 0, c.random.Below(2) == 0
 	r.NoPuts, r.NoDeletes = c.random.Below(8) == 0, c.random.Below(8) == 0
+	r.AtFloor = c.random.Below(3) == 0
+	switch c.random.Below(64) {
+	case 0:
+		r.Resume.Source = watch.Source{Node: plan.NodesMax + plan.SparesMax + 1, Instance: [16]byte{1}}
+	case 1:
+		r.Resume.Seen = 1 << 32
+	}
 	return r
 }
 
@@ -196,11 +232,14 @@ func (c *watcher) execute(d policy.Decision, s *watchStream) {
 		c.w.at(d.At, onWatchBackoffEnd, uint64(c.number), c.generation, nil)
 	case policy.Finish:
 		c.opening = false
-		if d.Outcome == policy.Done {
+		switch {
+		case d.Outcome == policy.Done:
 			c.stream = s
-			return
+		case c.foreign:
+			c.restart()
+		default:
+			c.scheduleReopen()
 		}
-		c.scheduleReopen()
 	}
 }
 
@@ -217,7 +256,7 @@ func (c *watcher) sendAttempt(d *policy.Decision) {
 	s := &watchStream{
 		watcher: c, generation: c.generation, node: p, request: c.request, attempt: d.Attempt, opening: c.openings,
 	}
-	s.request.From, s.request.Resume = c.watchPolicy.Begin(), c.resume
+	s.request.From, s.request.Resume = c.watchPolicy.Begin(), cmp.Or(c.request.Resume, c.resume)
 	if c.w.network.cut[0][p.number] == 0 {
 		c.w.after(p.clientLatency(c.random), onWatchRequest, p.number, 0, s)
 	}
@@ -233,6 +272,10 @@ func onWatchAttemptTimeout(w *World, ev *event) {
 
 // deliverAnswer passes the answer to a request for a stream to the retry policy.
 func (s *watchStream) deliverAnswer(a policy.Answer) {
+	if s.receiver != nil {
+		s.receiver.refused(a)
+		return
+	}
 	c := s.watcher
 	if c.generation != s.generation || c.stream != nil || c.openings != s.opening {
 		return
@@ -262,10 +305,14 @@ func (c *watcher) scheduleReopen() {
 func (s *watchStream) reconnect() {
 	c := s.watcher
 	s.close()
+	if s.receiver != nil {
+		s.receiver.lost()
+		return
+	}
 	if c.stream != s {
 		return
 	}
-	c.emit("break", s.node.number, c.next, c.delivered)
+	c.emit("break", s.node.number, c.next, c.passed)
 	c.w.probe(probeWatchResumed)
 	c.stream = nil
 	c.policy.Left(c.w.now, int(s.node.number)-1)
@@ -281,6 +328,10 @@ func onBatchArrival(w *World, ev *event) {
 	if s.broken || c.generation != s.generation {
 		return
 	}
+	if s.receiver != nil {
+		s.receiver.received(b)
+		return
+	}
 	if ev.a == 0 { // the first batch answers the request for the stream
 		s.deliverAnswer(policy.Answer{Outcome: policy.Done})
 	}
@@ -288,7 +339,7 @@ func onBatchArrival(w *World, ev *event) {
 		s.close() // the attempt has timed out
 		return
 	}
-	if c.resume.Source = s.source; b.Revision >= s.request.From {
+	if c.resume.Source, _ = watch.ParseSource(s.source); b.Revision >= s.request.From {
 		c.resume.Seen = b.Revision
 	}
 	c.emit("batch", s.node.number, b.Revision, len(b.Changes))
@@ -301,8 +352,7 @@ func onBatchArrival(w *World, ev *event) {
 			c.number, c.subject(), c.request.From, s.node.number, wrong)
 		return
 	}
-	// Break a stream now and then. This is a fault, so it stops once all faults are healed.
-	if c.random.Below(40) == 0 && !w.healed {
+	if c.random.Hit(w.plan.Watches.BreakPPM) && !w.healed {
 		s.reconnect()
 	}
 }

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"errors"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/replica"
@@ -15,7 +17,6 @@ type watchServer struct {
 	open    map[uint64]batchReceiver
 	count   uint64
 	random  *plan.Stream
-	retains bool // the hub's limit on retained changes exceeds what a run writes
 	serving bool // a step of the hub is scheduled
 	// unready decides when the streams are closed because the node has not been ready for too long.
 	unready watch.UnreadyTimeout
@@ -105,10 +106,7 @@ func (p *process) subscribeToHub(r watch.Request, to batchReceiver) (id uint64, 
 	h := &p.watchServer
 	if h.hub == nil {
 		h.random = plan.NewStream(p.w.plan.Seed+p.incarnation, "hub", p.number)
-		o := watch.Options{BatchBytesMax: []int{0, 0, 1, 300}[h.random.Below(4)]}
-		if h.retains = o.BatchBytesMax == 0; !h.retains {
-			o.RetainedBytesMax = o.BatchBytesMax
-		}
+		o := watch.Options{BatchBytesMax: p.w.plan.Node.WatchBatchBytes, RetainedBytesMax: p.w.plan.Node.WatchRetainedBytes}
 		h.hub, h.open = watch.New(o), map[uint64]batchReceiver{}
 		h.unready.ElectionNanos = 2 * p.w.electionTimeout()
 		h.hub.Serve(p.machine)
@@ -128,24 +126,36 @@ func (p *process) subscribe(s *watchStream) {
 	if s.broken {
 		return
 	}
-	// The resume check detects a client that has switched clusters. A run has only one cluster, so
-	// the check must pass despite any lag or membership change.
+	// The resume check detects a client that has switched clusters. It must accept all others,
+	// despite any lag or membership change.
 	membership := p.node.Status().Membership
 	var members []watch.Source
 	for _, m := range membership.Members {
 		members = append(members, watch.Source{Node: m.ID, Instance: m.Instance})
 	}
 	err := s.request.Resume.Check(members, membership.Removed, p.machine.Revision())
+	if s.watcher.foreign && !errors.Is(err, watch.ErrOtherCluster) {
+		p.w.fail("watch", "n%d resumes a watch that began on another cluster, at %q and revision %d",
+			p.number, s.request.Resume.Source, s.request.Resume.Seen)
+		return
+	}
 	if err == nil {
 		s.number, err = p.subscribeToHub(s.request, s)
 	}
-	if err != nil {
+	switch {
+	case err == nil:
+	case s.watcher.foreign, s.receiver != nil:
+		s.reply(policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonInvalid})
+		return
+	default:
 		p.w.fail("watch", "n%d refuses a watch of %s from revision %d: %v",
 			p.number, s.watcher.subject(), s.request.From, err)
 		return
 	}
 	s.machine = p.machine
-	s.source = watch.Source{Node: p.number, Instance: p.instance}
+	s.source = watch.Source{Node: p.number, Instance: p.instance}.String()
+	s.served = s.request.From == 0 || s.request.From > p.machine.Compacted() ||
+		s.request.AtFloor && s.request.From >= p.machine.OldestChange()
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()
 	p.after(keepAliveNanos, onStreamKeepAlive, s)
 }
@@ -190,20 +200,16 @@ func onHubStep(w *World, ev *event) {
 // send checks a batch of changes from the node's watch hub, and sends it to the watcher. The hub
 // sends the next batch when the stream is ready again, which is soon unless the client is slow.
 func (s *watchStream) send(b *watch.Batch) {
-	if b.Compacted != 0 && s.isResumable(b) {
-		s.node.w.fail("watch", "n%d ends the watch of %s after revision %d, though the key is unchanged",
-			s.node.number, s.watcher.subject(), b.Revision)
-	} else if b.Compacted == 0 && s.belowFloor {
-		s.node.w.probe(probeWatchBelowFloor)
-	}
-	s.belowFloor = false
 	if b.Compacted != 0 {
-		if p := s.node; p.watchServer.retains && s.lastArrival != 0 && s.machine == p.machine {
-			p.w.fail("watch", "n%d ends the watch of %s, which has begun and takes its batches, at floor %d",
-				p.number, s.watcher.subject(), b.Compacted)
+		if wrong := s.checkEnd(b); wrong != "" {
+			s.node.w.fail("watch", "n%d ends the watch of %s as compacted before revision %d, though %s",
+				s.node.number, s.watcher.subject(), b.Revision+1, wrong)
 		}
 		s.leaveHub()
+	} else if s.belowFloor {
+		s.node.w.probe(probeWatchBelowFloor)
 	}
+	s.served, s.belowFloor = true, false
 	if s.transmit(b); !s.broken {
 		s.scheduleReady()
 	}
@@ -231,9 +237,11 @@ func (s *watchStream) transmit(b *watch.Batch) {
 func (s *watchStream) scheduleReady() {
 	p, w := s.node, s.node.w
 	delay := p.watchServer.random.Between(0, 100_000)
-	// Make the client slow now and then. This is a fault, so it stops once all faults are healed.
-	if p.watchServer.random.Below(20) == 0 && !w.healed {
-		delay = p.watchServer.random.Between(0, 3_000_000_000)
+	if r := p.watchServer.random; r.Hit(w.plan.Watches.SlowPPM) && !w.healed {
+		if delay = r.Between(0, 3_000_000_000); r.Below(8) == 0 {
+			delay *= 5
+		}
+		s.stalled = s.stalled || delay > 3_000_000_000
 	}
 	p.after(delay, onStreamReady, s)
 }
@@ -290,7 +298,7 @@ func onStreamKeepAlive(w *World, ev *event) {
 		s.drop()
 		return
 	}
-	w.reschedule(ev, keepAliveNanos)
+	w.reschedule(ev, max(keepAliveNanos, int64(w.plan.Node.Tick)))
 }
 
 // close ends a stream.

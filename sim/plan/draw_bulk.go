@@ -1,6 +1,7 @@
 package plan
 
-import "github.com/lockstepdb/lockstep/kv"
+// keyWork is what writing a key counts toward Node.ApplyBytes. It equals kv.KeyWork.
+const keyWork = 4 << 10
 
 // drawLargeStore gives one plan in 40 thousands of keys, some with large values, and reports whether
 // it did. Such a plan reaches the limits without knobs. Its steps, batches and intervals between
@@ -28,7 +29,7 @@ func (d *generator) drawSmallBulk() {
 	p.Bulk = Bulk{Keys: pick(d, 8, 20, 20, 50), ValueBytes: pick(d, 0, 0, 100, 1000), LargeEvery: 5, Rounds: pick(d, 10, 25)}
 	n.DataBytes = 0
 	if n.ApplyBytes > 0 { // a transaction takes up to about eight steps
-		n.ApplyBytes = p.Bulk.Keys * kv.KeyWork / 8
+		n.ApplyBytes = p.Bulk.Keys * keyWork / 8
 	}
 	if p.Clients.Watchers == 0 && d.Below(2) == 0 {
 		d.addWatchers()

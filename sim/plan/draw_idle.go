@@ -1,16 +1,13 @@
 package plan
 
-import (
-	"slices"
-
-	"github.com/lockstepdb/lockstep/kv"
-)
+import "slices"
 
 const minute = 60 * second
 
-// idleTick is the longest tick at which the replicated clock keeps up with real time. An idle hour
+// idleTick is the longest tick at which the replicated clock keeps up with real time
+// (kv.ElapsedMillisMax). An idle hour
 // then takes as many heartbeats as three minutes at the usual 100 ms.
-const idleTick = kv.ElapsedMillisMax * milli
+const idleTick = 2 * second
 
 // drawIdle replaces one standard plan in 80 by one with a busy minute, a long idle time, and two
 // more busy minutes that begin with restarts. The limits in time are production's: 2 minutes for
@@ -43,8 +40,7 @@ func (d *generator) drawIdle() bool {
 		Operations: operations[:min(len(operations), 40)],
 	}
 	if p.Node.FoundingVersion == 4 {
-		limits := kv.FoundingLimits()
-		p.Node.HistoryTime, p.Node.HistorySpareBytes = Duration(limits.HistoryMillis)*milli, int(limits.HistorySpareBytes)
+		p.Node.HistoryTime, p.Node.HistorySpareBytes = 15*minute, 1<<30 // as kv.FoundingLimits
 		p.Node.HistoryBytes, p.Node.MemoryBytes = pick(s, 0, 1000), 1<<30
 	}
 	for i := range p.Operations {

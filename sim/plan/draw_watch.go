@@ -11,7 +11,8 @@ const (
 // Watches describes what disturbs the watchers during the phase with faults. Each field is a share of
 // the batches of changes, in parts per million.
 type Watches struct {
-	// SlowPPM is the share after which a watcher takes no other batch for up to 3 s.
+	// SlowPPM is the share after which a watcher takes no other batch for up to 3 s, and in one of
+	// eight cases for up to 15 s.
 	SlowPPM int `yaml:"slow_ppm,omitempty"`
 	// BreakPPM is the share after which the watcher's stream breaks.
 	BreakPPM int `yaml:"break_ppm,omitempty"`
@@ -36,8 +37,7 @@ func (d *generator) addWatchers() {
 	n := &d.p.Node
 	d.p.Clients.Watchers = pick(d, 1, 3, 3, 8)
 	n.HistoryBytes, n.HistoryTime = pick(d, 0, 0, 500, 2000, 20_000), pick(d, 0, 0, 2*second, 5*second)
-	n.WatchBatchBytes, n.WatchersMax = pick(d, 0, 0, 1, 300), pick(d, 0, 0, 0, 0, 0, 8)
-	n.WatchRetainedBytes = pick(d, 0, 0, 1, 300)
+	n.WatchBatchBytes, n.WatchRetainedBytes = pick(d, 0, 0, 1, 300), pick(d, 0, 0, 1, 300)
 	if d.p.Profile != "quiet" {
 		d.p.Watches = Watches{SlowPPM: pick(d, 0, 50_000, 50_000), BreakPPM: pick(d, 0, 25_000, 100_000)}
 	}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
-	"github.com/lockstepdb/lockstep/kv"
 )
 
 // Node holds the options of all nodes. A zero field selects the node's default.
@@ -58,7 +57,6 @@ type Node struct {
 	// RebuildDeletes is the number of writes and of deletes after which a sparse hash table shrinks.
 	RebuildDeletes int `yaml:"rebuild_deletes,omitempty"`
 	// These fields are the limits of a node's watches; see watch.Options.
-	WatchersMax        int `yaml:"watchers_max,omitempty"`
 	WatchBatchBytes    int `yaml:"watch_batch_bytes,omitempty"`
 	WatchRetainedBytes int `yaml:"watch_retained_bytes,omitempty"`
 
@@ -78,9 +76,9 @@ func (n *Node) validate() error {
 	case n.ElectionTicks < electionTicksMin || n.ElectionTicks <= n.HeartbeatTicks:
 		return fmt.Errorf("election_ticks %d; at least %d, and more than heartbeat_ticks",
 			n.ElectionTicks, electionTicksMin)
-	case n.RebuildDeletes > kv.RebuildMinLimit || n.RequestKeyTime/milli > kv.LimitMillisMax:
-		return fmt.Errorf("rebuild_deletes %d and request_key_time %v; up to %d and 10 years",
-			n.RebuildDeletes, n.RequestKeyTime, kv.RebuildMinLimit)
+	case n.RebuildDeletes > BulkKeysMax || n.RequestKeyTime > DurationMax:
+		return fmt.Errorf("rebuild_deletes %d and request_key_time %v; up to %d and %v",
+			n.RebuildDeletes, n.RequestKeyTime, BulkKeysMax, DurationMax)
 	case n.SnapshotEntries < 1 && n.Knobs.SnapshotEntries == 0 || n.TailEntries < 1 && n.Knobs.TailEntries == 0:
 		return fmt.Errorf("snapshot_entries %d and tail_entries %d; at least 1, or 0 with the knob of that name",
 			n.SnapshotEntries, n.TailEntries)
@@ -92,7 +90,7 @@ func (n *Node) validate() error {
 	for _, v := range []int{n.RequestTicks, n.EntryBytes, n.EntryCommands, n.MessageBytes, n.Inflight, n.InflightBytes,
 		n.ApplyBytes, n.AppendsInflight, n.Pending, n.Uncommitted, n.ReadRetryTicks, n.MaintainSteps, n.DataBytes,
 		n.SnapshotBytes, n.SessionsMax, n.SessionWindow, n.RequestBytes, n.HistoryBytes, int(n.HistoryTime),
-		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes, int(n.RequestKeyTime), n.RebuildDeletes, n.WatchersMax,
+		n.RequestKeys, n.HistorySpareBytes, n.MemoryBytes, int(n.RequestKeyTime), n.RebuildDeletes,
 		n.WatchBatchBytes, n.WatchRetainedBytes, n.SnapshotEntries, n.TailEntries} {
 		if v < 0 {
 			return fmt.Errorf("an option of %d; none is below 0", v)
