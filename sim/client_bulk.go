@@ -94,10 +94,10 @@ func drawBulkRange(r *plan.Stream, keys int) (from, to int) {
 func (c *bulkClient) runRound(r *plan.Stream) {
 	from, to := drawBulkRange(r, c.w.plan.Bulk.Keys)
 	key, end := plan.BulkKey(from), plan.BulkKey(to)
-	switch r.Below(10) {
+	switch r.Below(12) {
 	case 0, 1, 2:
 		c.put(r, from, to, kv.Op{})
-	case 3, 4:
+	case 3, 4, 8:
 		c.writeTxn(r, []kv.Op{{Kind: kv.OpDelete, Key: key, End: end}}, func(bool) {})
 	case 5, 6:
 		c.putWithLease(r, from, to)
@@ -105,6 +105,8 @@ func (c *bulkClient) runRound(r *plan.Stream) {
 		if len(c.keyed) > 0 {
 			c.repeat(c.keyed[r.Below(len(c.keyed))])
 		}
+	case 9:
+		c.w.checks.checkImport(c.w.processes[r.Below(len(c.w.processes))], r)
 	default:
 		c.list(&kv.Range{Key: key, End: end, Limit: 1 + (to-from)/(1+r.Below(6)), Reverse: r.Below(3) == 0}, r)
 	}
@@ -207,6 +209,9 @@ func (c *bulkClient) list(page *kv.Range, r *plan.Stream) {
 	c.call(newRange(kindRead, page, func(d *policy.Decision, a *answer) {
 		if d.Outcome != policy.Done {
 			return
+		}
+		if wrong := c.w.checks.model.DiffRange(page, a.list); wrong != "" {
+			c.w.fail("range", "client %d: %s", c.number, wrong)
 		}
 		if a.list.Count > 1000 {
 			c.w.probe(probeThousandsOfKeys)
