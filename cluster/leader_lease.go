@@ -20,7 +20,7 @@ import "go.etcd.io/raft/v3/raftpb"
 //     leader's.
 //   - A follower that restarts forgets that it answered. With LeaseReads it therefore grants no
 //     vote for an election timeout after a restart (restartHoldOff).
-//   - A leader transfer bypasses the hold-off, so there is no leader lease in a term in which a
+//   - A leader transfer bypasses both hold-offs, so there is no leader lease in a term in which a
 //     transfer was attempted. A membership change may move the quorum, so it invalidates the leader
 //     lease.
 //
@@ -99,10 +99,7 @@ const campaignTransfer = "CampaignTransfer"
 // mayVote reports whether the vote request m may be passed to raft, or must be dropped to protect a
 // leader lease. ticks is the node's current tick count.
 func (l *leaderLease) mayVote(m *raftpb.Message, ticks uint64) bool {
-	if l.restartHoldOff {
-		return false
-	}
-	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
+	return !l.restartHoldOff && ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
 }
 
 // onHeartbeat makes this node withhold its vote for an election timeout after a heartbeat, if

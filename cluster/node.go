@@ -345,7 +345,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	case raftpb.MsgVote, raftpb.MsgPreVote:
 		take = n.leaderLease.mayVote(m, n.clock.ticks)
 	case raftpb.MsgTimeoutNow:
-		take = !n.leaderLease.restartHoldOff && n.canLead()
+		take = n.canLead()
 		if take && n.applies.blocked {
 			take, n.timeoutNow = false, m
 		}

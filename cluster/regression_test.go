@@ -412,21 +412,16 @@ func TestNoOldChangeIsMadeToTheMembersOfASnapshot(t *testing.T) {
 	require.Contains(t, s.nodes[3].node.raw.Status().Config.Voters.IDs(), uint64(4))
 }
 
-// TestATransferThatWaitsKeepsARestartedNodesSilence: while a change of members waits for the disk,
-// a transfer is kept for later. It must not get around the rule that with leases on a restarted
-// node does not campaign for an election timeout.
-func TestATransferThatWaitsKeepsARestartedNodesSilence(t *testing.T) {
-	for _, silent := range []bool{false, true} {
-		s := newScenario(t, 3, nil)
-		s.campaign(1)
-		n := s.nodes[2].node
-		n.applies.blocked, n.leaderLease.restartHoldOff = true, silent
-		term := n.Marks().Term
-		s.step(2, Event{
-			Kind: EventReceive, Message: &raftpb.Message{
-				Type: raftpb.MsgTimeoutNow.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: &term,
-			},
-		})
-		require.Equal(t, !silent, n.role.State == Candidate, "silent: %v", silent)
+// In a rolling restart the leader stops just after the others have restarted. If they ignored its
+// transfer because of leader leases, writes would pause for an election timeout.
+func TestRestartedNodesTakePartInATransfer(t *testing.T) {
+	s := newScenario(t, 3, func(c *Config) { c.LeaseReads = true })
+	s.campaign(1)
+	s.settleAll()
+	for id := range uint64(3) {
+		s.nodes[id+1].node.leaderLease.restartHoldOff = true
 	}
+	s.step(1, Event{Kind: EventTransfer, ID: 1, Peer: 2})
+	s.settleAll()
+	require.Equal(t, Leader, s.nodes[2].node.role.State)
 }
