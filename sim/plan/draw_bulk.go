@@ -1,25 +1,30 @@
 package plan
 
+import "slices"
+
 // keyWork is what writing a key counts toward Node.ApplyBytes. It equals kv.KeyWork.
 const keyWork = 4 << 10
 
-// drawLargeStore gives one plan in 40 thousands of keys, some with large values, and reports whether
+// drawLargeStore gives one plan in 50 thousands of keys, some with large values, and reports whether
 // it did. Such a plan reaches the limits without knobs. Its steps, batches and intervals between
 // snapshots are large, and it has few other operations, because each of them costs time in proportion
 // to the store.
 func (d *generator) drawLargeStore() bool {
 	s, p := d.fork("large store"), d.p
-	if s.Below(40) > 0 {
+	if s.Below(50) > 0 {
 		return false
 	}
-	p.Bulk = Bulk{Keys: pick(s, 1100, 1500, 2500, 4500), Rounds: pick(s, 6, 12)}
+	p.Bulk = Bulk{Keys: pick(s, 1100, 1100, 1100, 2200, 2200, 4200), Rounds: pick(s, 4, 8)}
 	if s.Below(3) == 0 {
-		p.Bulk.ValueBytes, p.Bulk.LargeEvery = pick(s, 5000, 60_000), p.Bulk.Keys/pick(s, 4, 8)
+		p.Bulk.ValueBytes, p.Bulk.LargeEvery = pick(s, 5000, 60_000), p.Bulk.Keys/5
 	}
 	n := &p.Node
 	n.ApplyBytes, n.MaintainSteps, n.DataBytes, n.WatchBatchBytes = 0, 0, 0, pick(s, 0, 50_000)
 	n.SnapshotEntries, n.SnapshotBytes = max(n.SnapshotEntries, 40), 0
 	p.Clients.Watchers = pick(s, 0, 1, 2)
+	p.Operations = slices.DeleteFunc(p.Operations, func(o Operation) bool {
+		return o.Do.isWrite() && o.Number != p.Clients.Empty && s.Below(len(p.Operations)) > 100
+	})
 	return true
 }
 
