@@ -32,9 +32,17 @@ func (h *lockClient) checkAcquired(fence uint64) {
 // still relies on it.
 func (w *World) checkNoEarlyExpiry() {
 	for _, h := range w.lockClients {
-		if h.lease != 0 && !h.revoking && w.now < h.leasePolicy.LostAt() && w.checks.model.Lease(h.lease) == nil {
-			w.fail("lease", "lease %d of holder %d ends %.3f s too early",
-				h.lease, h.number, float64(h.leasePolicy.LostAt()-w.now)/1e9)
+		relies := h.leasePolicy.LostAt() - w.now
+		if h.lease == 0 || h.revoking || relies <= 0 {
+			continue
+		}
+		l := w.checks.model.Lease(h.lease)
+		if l == nil {
+			w.fail("lease", "lease %d of holder %d ends %.3f s too early", h.lease, h.number, float64(relies)/1e9)
+		} else if left := (int64(l.Expiry) - int64(w.checks.model.Settings.Millis)) * 1_000_000; left < relies {
+			// The next keep-alive would usually hide this, but the client must not depend on it.
+			w.fail("lease", "lease %d has %.3f s left, and holder %d relies on it for %.3f s",
+				h.lease, float64(left)/1e9, h.number, float64(relies)/1e9)
 		}
 	}
 }

@@ -75,7 +75,7 @@ func onOperationDue(w *World, ev *event) {
 		}
 		return
 	}
-	if o.Do == plan.Again && w.lastKeyedCall == nil {
+	if o.Do == plan.Command || o.Do == plan.Again && w.lastKeyedCall == nil { // see commandClient.start
 		return
 	}
 	if c.inFlight >= w.plan.Clients.Pipeline {
@@ -129,7 +129,11 @@ func (c *client) begin(k *call) {
 	}
 	c.inFlight++
 	c.w.history.recordInvoke(c.w.now, k)
-	k.number, k.what, k.subject, k.invalid, k.done = k.plan.Number, string(k.plan.Do), o.Key, k.isOversized(), k.end
+	k.number, k.what, k.subject, k.done = k.plan.Number, string(k.plan.Do), o.Key, k.end
+	if k.isOversized() {
+		// From version 4 of the command format on, only puts of long keys are invalid.
+		k.invalid, k.unchecked = k.value != nil, k.value == nil
+	}
 	k.fillRequest(&k.rpc)
 	c.call(&k.rpc)
 }

@@ -170,7 +170,7 @@ func onUseLock(w *World, ev *event) {
 	}
 	lock, fence := h.lock, h.fence
 	late := h.random.Between(0, 20_000_000)
-	if h.random.Below(8) == 0 {
+	if h.random.Below(8) == 0 && w.plan.Clients.HolderFailures {
 		late = h.random.Between(0, 10_000_000_000)
 	}
 	w.after(late, func(*World, *event) { h.checkFence(lock, fence) }, 0, 0, nil)
@@ -187,10 +187,10 @@ func onReleaseLock(w *World, ev *event) {
 	number, generation := ev.a, ev.b
 	fence := h.fence
 	h.fence = 0
-	switch h.random.Below(3) {
-	case 0:
+	switch way := h.random.Below(3); {
+	case way == 0 && w.plan.Clients.HolderFailures:
 		h.crash()
-	case 1:
+	case way == 1:
 		h.revoking = true
 		h.submit(kv.Command{Kind: kv.RevokeLease, Lease: h.lease},
 			func(*policy.Decision, *answer, int64) { h.restart(1_000_000_000) })

@@ -1,8 +1,12 @@
 package sim
 
 import (
+	"errors"
+
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // newAdmission returns the admission control of a process, which is the real server's.
@@ -12,6 +16,12 @@ func (w *World) newAdmission() *replica.Admission {
 		bytes = 1 << 40
 	}
 	return replica.NewAdmission(w.machineOptions(), bytes, !w.plan.Clients.LeaderReads)
+}
+
+// mayHoldLongKeys reports whether the store may have keys above the configured bound. As in the
+// real server, a node that is not ready leaves the decision to the leader.
+func (p *process) mayHoldLongKeys() bool {
+	return p.machine.Version() >= kv.LongKeysVersion || p.role.Leader == 0
 }
 
 // checkAdmission returns why a client's request is refused before it reaches the replica, or
@@ -33,6 +43,13 @@ func (p *process) checkAdmission(r *request) cluster.Reason {
 			return cluster.ReasonNotLeader
 		}
 	case kindWrite:
+		if limit := int(p.machine.Limits().TxnOperations); c.Txn != nil && limit > 0 {
+			var e *kv.TxnError
+			err := p.admission.Validate(func(o *kv.Options) error { return c.Txn.Validate(o, limit) })
+			if errors.As(err, &e) && e.Rule == kv.TxnOperations {
+				return cluster.Reason(outcome.ReasonTxnTooLarge)
+			}
+		}
 		if p.admission.InvalidCommand(c, uint32(c.Condition)) != "" {
 			return cluster.ReasonInvalid
 		}

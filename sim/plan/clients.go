@@ -35,6 +35,9 @@ type Clients struct {
 	Watchers int `yaml:"watchers,omitempty"`
 	// Holders is the number of additional clients that take locks under leases.
 	Holders int `yaml:"holders,omitempty"`
+	// HolderFailures makes the lock clients (Holders) sometimes crash instead of releasing a lock, and
+	// use a fencing token seconds late.
+	HolderFailures bool `yaml:"holder_failures,omitempty"`
 	// TTLKeys makes the lock clients (Holders) also refresh and delete keys that have a time to
 	// live.
 	TTLKeys bool `yaml:"ttl_keys,omitempty"`
@@ -42,6 +45,8 @@ type Clients struct {
 	// Kubernetes does. EtcdWatchers is the number that watch as etcd's clients do.
 	Controllers  int `yaml:"controllers,omitempty"`
 	EtcdWatchers int `yaml:"etcd_watchers,omitempty"`
+	// Commands is the grammar of the operations with the action Command.
+	Commands Commands `yaml:"commands,omitempty"`
 }
 
 func (c *Clients) validate() error {
@@ -65,5 +70,5 @@ func (c *Clients) validate() error {
 	case c.Attempt <= 0 || c.Deadline <= 0:
 		return errors.New("clients need an attempt and a deadline above 0")
 	}
-	return nil
+	return c.Commands.validate()
 }

@@ -30,9 +30,6 @@ func (d *generator) drawKnobs() {
 	quarters := 1 + s.Below(3)
 	n.KnobsDiffer = s.Below(2) == 0
 	for _, k := range allKnobs {
-		if k.Name == "txn_compare_keys" || k.Name == "txn_read_bytes" {
-			continue // kv does not read it yet
-		}
 		// A stream for each knob, so that a new knob leaves the others' values as they are.
 		if s := d.fork(k.Name); s.Below(4) < quarters {
 			// Each order of magnitude is about as likely as the others.

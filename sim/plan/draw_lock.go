@@ -9,6 +9,6 @@ func (d *generator) drawLockClients() {
 	if s.Below(5) > 0 {
 		return
 	}
-	d.p.Clients.Holders = pick(s, 1, 3, 5)
+	d.p.Clients.Holders, d.p.Clients.HolderFailures = pick(s, 1, 3, 5), true
 	d.p.Faults = slices.DeleteFunc(d.p.Faults, func(f Fault) bool { return f.Do == ClockJump })
 }

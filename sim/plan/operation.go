@@ -35,6 +35,9 @@ const (
 	Transfer Action = "transfer"
 	// Backup makes an operator back up Operation.Node. The client is not involved.
 	Backup Action = "backup"
+	// Command makes a separate client send a request of the form Operation.Form, at once. Its keys
+	// are not those of the other actions, and it is not part of the history.
+	Command Action = "command"
 )
 
 // isRead reports whether the action only reads.
@@ -63,6 +66,9 @@ type Operation struct {
 	// Keyed deduplicates a write by its own request key (an idempotency key) instead of by a
 	// sequence number in the client's session.
 	Keyed bool `yaml:"keyed,omitempty"`
+	// Form and Seed determine the request of the action Command.
+	Form Form `yaml:"form,omitempty"`
+	Seed int  `yaml:"seed,omitempty"`
 }
 
 func (p *Plan) validateOperation(o *Operation) error {
@@ -75,7 +81,12 @@ func (p *Plan) validateOperation(o *Operation) error {
 	if o.Keyed && !o.Do.isWrite() {
 		return fmt.Errorf("%s has no use for keyed; writes have", o.Do)
 	}
+	if o.Do != Command && (o.Form != "" || o.Seed != 0) {
+		return fmt.Errorf("%s has no use for form and seed; %s has", o.Do, Command)
+	}
 	switch o.Do {
+	case Command:
+		return o.Form.validate()
 	case List, Past, Compact, Again:
 		return nil
 	case Pages:
