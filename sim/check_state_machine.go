@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"fmt"
-
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/internal/model"
@@ -89,14 +87,12 @@ func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
 	wrong := ""
 	switch e.Outcome {
 	case cluster.Done:
-		if wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result, e.Txn); wrong != "" {
-			wrong = fmt.Sprintf("n%d answers %s at index %d: %s", p.number, model.Text(&r.command), e.Index, wrong)
-		}
+		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result, e.Txn)
 	case cluster.Refused:
 		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckRefusal()
 	}
 	if wrong != "" {
-		c.w.fail("answer", "%s", wrong)
+		c.w.fail("answer", "n%d answers %s: %s", p.number, model.Text(&r.command), wrong)
 	}
 }
 

@@ -163,7 +163,7 @@ func (g *grammar) lease() uint64 {
 }
 
 // ttlMillis returns a time to live, which may be below the store's minimum.
-func (g *grammar) ttlMillis() uint64 { return oneOf[uint64](g, 1, 1000, 1000, 2000, 3000) }
+func (g *grammar) ttlMillis() uint64 { return oneOf[uint64](g, 1, 1000, 2000, 4000, 4000) }
 
 // put returns a put with its options. Most of those that need an existing key or lease have one.
 func (g *grammar) put() kv.Op {

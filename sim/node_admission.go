@@ -10,6 +10,12 @@ import (
 )
 
 // newAdmission returns the admission control of a process, which is the real server's.
+func (p *process) newAdmission() *replica.Admission {
+	a := p.w.newAdmission()
+	a.AllowLongKeys(p.mayHoldLongKeys)
+	return a
+}
+
 func (w *World) newAdmission() *replica.Admission {
 	bytes := int64(w.plan.Node.RequestBytes)
 	if bytes == 0 {

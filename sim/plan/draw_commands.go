@@ -27,7 +27,7 @@ func (d *generator) drawCommands() {
 	}
 	always := []Form{PutForm, PutForm, PutForm, TxnForm, TxnForm, TxnForm}
 	if c.Leases {
-		always = append(always, GrantForm, GrantForm)
+		always = append(always, GrantForm, GrantForm, RevokeForm)
 	}
 	if c.Leases || c.PrivateLeases {
 		forms = append(forms, []weight[Form]{{GrantForm, 1}, {KeepAliveForm, 2}, {RevokeForm, 1}, {LeasesForm, 3}}...)
@@ -43,6 +43,9 @@ func (d *generator) drawCommands() {
 	// The commands fall into a part of the run, so that leases and request keys outlive several.
 	length := min(d.p.Safety, pick(d, 3*second, 8*second, 20*second))
 	from := d.duration(0, d.p.Safety-length)
+	if c.Leases {
+		d.addCommands(from, 2, GrantForm)
+	}
 	for left := pick(d, 60, 120); left > 0; {
 		count := pick(d, 1, 1, 1, 2, 6)
 		d.addCommands(from+d.duration(0, length), count, bag...)

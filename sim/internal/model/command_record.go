@@ -1,8 +1,6 @@
 package model
 
 import (
-	"fmt"
-
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -60,10 +58,16 @@ func (st *Store) Record(node, epoch uint64, c *kv.Command) *CommandRecord {
 // that, and otherwise returns "".
 func (f *CommandRecord) CheckRefusal() (wrong string) {
 	f.refused++
-	if len(f.results)+f.refused > f.Proposed {
-		return fmt.Sprintf("n%d refuses a command on %q, which is in the log", f.id.node, f.id.key)
+	if f.isInLogTooOften() {
+		return "the node refuses it, and it is in the log"
 	}
 	return ""
+}
+
+// isInLogTooOften reports whether the log holds the command more often than it was proposed and not
+// refused. Upgrade commands are exempt, because nodes also propose them without being asked.
+func (f *CommandRecord) isInLogTooOften() bool {
+	return len(f.results)+f.refused > f.Proposed && f.id.kind != kv.Upgrade
 }
 
 // CheckResult checks that a node's result for the command, and its response if the command is a

@@ -105,10 +105,9 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 		switch {
 		case broken != "":
 			wrong = broken
-		case len(f.results)+f.refused > f.Proposed && c.Kind != kv.Upgrade && b.ID.Node != 0:
-			// Upgrade commands are exempt, because nodes propose them without being asked.
-			wrong = fmt.Sprintf("n%d was given %s %s %d times, refused it %d times, and it is in the log %d times",
-				f.id.node, describeKind(c.Kind), c.Key, f.Proposed, f.refused, len(f.results))
+		case f.isInLogTooOften() && b.ID.Node != 0:
+			wrong = fmt.Sprintf("n%d was given %s %d times, refused it %d times, and it is in the log %d times",
+				f.id.node, Text(c), f.Proposed, f.refused, len(f.results))
 		}
 	}
 	st.expireLeases()
@@ -116,14 +115,6 @@ func (st *Store) Apply(b *kv.Batch) (wrong string) {
 	state := &st.Summaries[len(st.Summaries)-1]
 	state.sessions, state.dataBytes = len(st.sessions), st.dataBytes
 	return wrong
-}
-
-func describeKind(k kv.CommandKind) string {
-	return [...]string{kv.Put: "a put of", kv.Delete: "a delete of", kv.OpenSession: "the opening of a session",
-		kv.CloseSession: "the closing of a session", kv.Transaction: "a transaction", kv.Compact: "a compaction",
-		kv.Upgrade: "an upgrade", kv.SetLimits: "a change of the limits", kv.GrantLease: "a grant of a lease",
-		kv.KeepAlive: "a keep-alive of a lease", kv.RevokeLease: "a revocation of a lease",
-		kv.SetMemory: "a change of the budget of memory"}[k]
 }
 
 // result returns a kv.Result with status s and the store's current revision.
