@@ -42,10 +42,11 @@ func costBugs() []Bug {
 		n.effects.More = true`}},
 		},
 		{
-			Name:  "commit-waits-for-heartbeat",
-			Title: "a follower learns of a commit only from the next heartbeat, for which its reads wait",
-			Edits: []Edit{{"cluster/node.go", ` || m.GetIndex() <= m.GetCommit() || n.gotHeartbeatResp {`,
-				` || n.gotHeartbeatResp {`}},
+			Name:  "proposal-waits-for-next-step",
+			Title: "a new entry is neither written nor sent until some other event steps the node",
+			Edits: []Edit{{"cluster/node.go", `	if n.startReads() || proposed {
+`, `	if n.startReads() || proposed && len(n.proposals.queue) > 0 {
+`}},
 		},
 		{
 			Name:  "waiting-requests-wait-for-tick",
