@@ -319,7 +319,7 @@ func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
 	}
 	switch {
 	case voters == 0 || !isVoter: // the leader stays
-	case !c.calm || c.handOver != nil || c.w.plan.Node.LeaseReads:
+	case !c.calm || c.handOver != nil:
 		c.disturb(c.w.electionTimeout())
 	default:
 		c.handOver = &handOver{promptnessMark: c.mark(), from: p}

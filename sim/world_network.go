@@ -31,8 +31,8 @@ type network struct {
 	replayPPM         int
 	cancelPPM         int // the share of requests whose callers give up early
 	breakForwardPPM   int // the share of replies to forwarded requests that are lost
-	// replaysUntil is when the last replayed message arrives. Replayed messages of a former leader
-	// keep its followers from campaigning.
+	// replaysUntil is when the last message arrives that is replayed, or that a leader sent over a
+	// narrow link. Such messages of a former leader keep its followers from campaigning.
 	replaysUntil int64
 	sent         uint64 // the number of messages so far
 	free         []*packet
@@ -251,7 +251,11 @@ func (n *network) dispatch(k *packet) {
 		n.cloggedPackets = append(n.cloggedPackets, k)
 		return
 	}
-	n.w.at(n.arrival(k.from, k.to, len(k.bytes)), onPacketArrival, k.to, 0, k)
+	at := n.arrival(k.from, k.to, len(k.bytes))
+	if len(n.outbound[k.from]) > 0 && (k.kind == raftpb.MsgHeartbeat || k.kind == raftpb.MsgApp) {
+		n.replaysUntil = max(n.replaysUntil, at)
+	}
+	n.w.at(at, onPacketArrival, k.to, 0, k)
 }
 
 // releaseClogged sends the packets that were held back, unless a fault still holds back their link.

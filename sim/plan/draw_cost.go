@@ -1,10 +1,20 @@
 package plan
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
-// drawCost draws the price of work, the faults that make a node slow, and a stretch without faults.
+// drawCost draws the price of work, heavy load, the faults that make a node slow, and a stretch
+// without faults.
 func (d *generator) drawCost() {
+	if d.p.Idle.For > 0 {
+		return
+	}
 	d.fork("prices").drawPrices()
+	if d.p.Profile != "production" {
+		d.fork("heavy load").drawHeavyLoad()
+	}
 	if d.p.Profile == "quiet" {
 		return
 	}
@@ -27,6 +37,38 @@ func (d *generator) drawPrices() {
 	d.p.Cost.Key = pick(d, 2*micro, 20*micro, 200*micro)
 	d.p.Cost.Event = pick(d, 2*micro, 20*micro, 100*micro)
 	d.p.Cost.KiB = pick(d, micro, 20*micro)
+}
+
+// drawHeavyLoad adds, to one plan in twenty, bursts of small commands that are expensive to apply,
+// because the store has many keys or large values. The nodes then have a memory limit that is a few
+// times what all clients send.
+func (d *generator) drawHeavyLoad() {
+	p, n := d.p, &d.p.Node
+	if d.Below(20) > 0 || p.Bulk.Keys > 0 {
+		return
+	}
+	// The commands of a burst are admitted, and share an entry.
+	n.EntryBytes, n.EntryCommands, n.Pending, n.Uncommitted, n.RequestBytes, n.DataBytes = 0, 0, 0, 0, 0, 0
+	n.Knobs.EntryWork, n.Knobs.TxnCompareKeys = 0, 0
+	n.HistoryBytes, n.HistoryTime, n.HistorySpareBytes, n.MemoryBytes = 128<<10, 0, 0, 0
+	n.ApplyBytes, p.Cost.MemoryBytes = pick(d, 8, 64)*keyWork, 4<<20
+	p.Clients.Commands.Operations = 16
+	p.Clients.Watchers, p.Clients.EtcdWatchers = 0, 0 // each would receive every value that is kept
+	if p.Bulk = (Bulk{Keys: 300, Rounds: 2}); d.Below(2) == 0 {
+		p.Bulk = Bulk{Keys: 12, ValueBytes: 8 << 10, Rounds: 2}
+	}
+	loaded := min(3*n.Tick*Duration(n.ElectionTicks), p.Safety)
+	at := d.duration(loaded, (loaded+p.Safety)/2)
+	forms := []Form{KeepValues, CompareAll, DeleteMost, FirstKey}
+	for i, first := 0, pick(d, 0, 0, 1); i < len(forms); i++ {
+		form, count := forms[(first+i)%len(forms)], pick(d, 8, 32)
+		if form == KeepValues && p.Bulk.ValueBytes > 0 {
+			count = 96
+		}
+		d.addCommands(at, count, form)
+		at = min(at+d.duration(0, (p.Safety-loaded)/4), p.Safety)
+	}
+	slices.SortStableFunc(p.Operations, func(a, b Operation) int { return cmp.Compare(a.At, b.At) })
 }
 
 // drawSlowNodes adds starved CPUs, narrow links and disks of low throughput to a third of the
