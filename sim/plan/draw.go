@@ -133,7 +133,7 @@ func (d *generator) drawCluster(tick Duration) {
 	p.Disk = Disk{SyncMin: 100 * micro, SyncMax: pick(d, 2*milli, 10*milli, 40*milli)}
 	p.Clients = Clients{
 		Count: pick(d, 3, 5, 8), Pipeline: pick(d, 1, 1, 2, 4, 8), Padding: pick(d, 0, 0, 0, 0, 50, 1000),
-		Sessions: d.Below(4) > 0, Attempt: pick(d, 500*milli, 2*second),
+		Sessions: d.Below(3) > 0, Attempt: pick(d, 500*milli, 2*second),
 		Deadline: pick(d, 2*second, 5*second, 10*second), PaddingEvery: pick(d, 0, 2, 3),
 	}
 }
@@ -176,10 +176,11 @@ const operationsPerSecond = 9
 func (d *generator) drawOperations() {
 	bag := swarmBag(d, []weight[Action]{
 		{Put, 6}, {Get, 5}, {GetFollower, 3}, {GetStale, 1}, {Swap, 3}, {PutAbsent, 1}, {PutPresent, 1}, {Delete, 2},
-		{DeleteSwap, 1}, {List, 2}, {Txn, 2}, {Clear, 1},
+		{DeleteSwap, 1}, {List, 3}, {Txn, 3}, {Clear, 2},
 	})
 	bag = append(bag, Put, Get, Put, Get)
 	keys, when := pick(d, 1, 2, 4, 8), d.drawArrivals()
+	chase := d.Below(2) == 0
 	for i := 1; i <= int(operationsPerSecond*d.p.Safety/second); i++ {
 		o := Operation{At: when(), Client: 1 + d.Below(d.p.Clients.Count), Do: bag[d.Below(len(bag))], Number: i}
 		o.Key = fmt.Sprintf("k%d", 1+d.Below(keys))
@@ -188,6 +189,9 @@ func (d *generator) drawOperations() {
 		}
 		if len(d.windows) > 0 && (d.Below(4) > 0 || d.focused) {
 			d.placeInWindow(&o)
+		}
+		if chase && i > 1 {
+			d.chaseWrite(&o, &d.p.Operations[len(d.p.Operations)-1])
 		}
 		d.p.Operations = append(d.p.Operations, o)
 	}
@@ -203,6 +207,15 @@ func (d *generator) drawOperations() {
 	}
 	d.replaceLostNodes()
 	sort.SliceStable(d.p.Operations, func(i, j int) bool { return d.p.Operations[i].At < d.p.Operations[j].At })
+}
+
+// chaseWrite moves o, if it is a read and the operation before is a write, to that write's key and
+// to the time in which the nodes commit and apply the write. Only then can a read see too little or
+// too much.
+func (d *generator) chaseWrite(o, before *Operation) {
+	if o.Do.isRead() && o.Target == "" && before.Do.isWrite() {
+		o.Key, o.At = before.Key, min(d.p.Safety, before.At+d.duration(0, 2*d.p.roundTrip()+2*applyPause))
+	}
 }
 
 // drawArrivals returns a function that draws the times of operations, either uniformly or in

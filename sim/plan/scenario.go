@@ -26,7 +26,7 @@ func (d *generator) drawScenarios() {
 	all := []scenario{d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures,
 		d.slowReader, d.repeatedCrashes, d.hungLeaderDisk, d.slowDiskFailover, d.minorityWithSlowDisk,
 		d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader,
-		d.strandedEntries, d.failedTransfer, d.lateAnswers}
+		d.strandedEntries, d.failedTransfer, d.lateAnswers, d.restartUnderLoad, d.slowFollower}
 	a, b := pick(d, all...), pick(d, all...)
 	if d.p.Node.LeaseReads && d.Below(4) > 0 {
 		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
@@ -53,6 +53,12 @@ func (d *generator) extendSafety(end Duration) { d.p.Safety = max(d.p.Safety, en
 // gets the reads, or 0 for the nodes that believe they lead.
 func (d *generator) addWindow(at, length Duration, node int) {
 	d.windows = append(d.windows, workloadWindow{at: at, length: length, node: node})
+}
+
+// addWrites is like addWindow, but nearly all operations in the period are writes. They go to the
+// oldest leader, which may be deposed.
+func (d *generator) addWrites(at, length Duration) {
+	d.windows = append(d.windows, workloadWindow{at: at, length: length, writes: true})
 }
 
 // unnoticedTransfer transfers leadership while the leader is cut off in one or both directions, so
@@ -173,9 +179,11 @@ func (d *generator) hungLeaderDisk(at, election Duration) {
 // timeout.
 func (d *generator) pausedLeader(at, election Duration) {
 	length := d.duration(election/2, 3*election)
-	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Pause, Suspend, Freeze), Node: Leader})
+	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Suspend, Freeze), Node: Leader})
 	d.addFault(Fault{At: at, For: length + d.duration(0, election), Do: pick(d, Isolate, Deaf), Node: Leader})
-	d.addWindow(at-election/4, length+election/2, 0)
+	d.windows = append(d.windows, workloadWindow{
+		at: at - election/2, length: length + election, staleLeader: d.Below(2) == 0,
+	})
 }
 
 // campaignDuringRestarts makes one node miss the leader's messages while its peers restart. The

@@ -7,15 +7,15 @@ package plan
 // wait. It returns the scenarios to repeat and the least time between two of them.
 func (d *generator) impatientClients() ([]scenario, Duration) {
 	c := &d.p.Clients
-	d.p.Nodes, d.p.Spares = pick(d, 1, 2, 3, 3), 0
+	d.p.Nodes, d.p.Spares = pick(d, 1, 1, 2, 3, 3), 0
 	d.useManyClients()
-	c.Sessions, c.Attempt = d.Below(3) > 0, 500*milli
+	c.Sessions, c.Attempt = d.Below(2) > 0, 500*milli
 	d.p.Node.SessionsMax = pick(d, 0, 3)
-	return []scenario{d.lateAnswers}, 2 * second
+	return []scenario{d.lateAnswers, d.lateAnswers, d.restartUnderLoad}, 3 * second / 2
 }
 
 // lateAnswers delays a node's requests, writes or answers by about the time for which a client
-// waits, and may then restart the node.
+// waits.
 func (d *generator) lateAnswers(at, _ Duration) {
 	wait := d.p.Clients.Attempt
 	f := Fault{
@@ -26,8 +26,16 @@ func (d *generator) lateAnswers(at, _ Duration) {
 		f.Latency = d.duration(wait/2, 3*wait)
 	}
 	d.addFault(f)
-	if d.Below(4) == 0 {
-		d.addFault(Fault{At: at + d.duration(0, f.For), For: d.duration(0, wait), Do: Crash, Node: Leader})
-	}
 	d.addWindow(at-wait/8, f.For+wait/2, 0)
+}
+
+// restartUnderLoad restarts a leader whose disk is slow, so that requests are open when it stops,
+// and others arrive while it catches up. The parameter election is the election timeout.
+func (d *generator) restartUnderLoad(at, election Duration) {
+	d.addFault(Fault{
+		At: at - election/2, For: 4 * election, Do: DiskSlow, Node: Leader, Latency: d.duration(milli, election/2),
+	})
+	d.addFault(Fault{At: at, For: d.duration(0, election/4), Do: pick(d, Crash, Crash, Stop), Node: Leader})
+	d.addWindow(at-election/2, election/2, 0)
+	d.addWindow(at, 3*election, 0)
 }

@@ -11,7 +11,7 @@ func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.useManyClients()
 	// With a short tail, a node that returns would mostly get a snapshot instead of entries.
 	d.p.Node.TailEntries = pick(d, d.p.Node.TailEntries, 1000)
-	if d.Below(3) > 0 {
+	if d.Below(2) == 0 {
 		return []scenario{d.strandedEntries}, 2 * d.electionTimeout()
 	}
 	d.p.Nodes = pick(d, 3, 4, 5, 5)
@@ -21,20 +21,18 @@ func (d *generator) logOverwrites() ([]scenario, Duration) {
 	}, 5 * d.electionTimeout()
 }
 
-// strandedEntries cuts off a leader while it takes writes, so that it holds entries that no other
-// node has. Its successor may be cut off too, before or just after its first entry has reached a
+// strandedEntries cuts off a leader while it takes writes, so that it holds entries that it cannot
+// commit. Its successor may be cut off too, before or just after its first entry has reached a
 // follower. When the first leader returns, a node may restart while the entries are overwritten.
 // The parameter election is the election timeout.
 func (d *generator) strandedEntries(at, election Duration) {
 	away := d.duration(3*election/2, 3*election)
-	d.addFault(Fault{At: at, For: away, Do: pick(d, Isolate, Isolate, OneWay), Node: Leader})
-	d.windows = append(d.windows, workloadWindow{
-		at: at - d.duration(0, 30*milli), length: pick(d, election/8, election/2), writes: true,
-	})
+	d.addFault(Fault{At: at, For: away, Do: pick(d, Isolate, Isolate, OneWay, Deaf), Node: Leader})
+	early := d.duration(0, election/4) // the writes of this time reach the followers
+	d.addWrites(at-early, early+pick(d, election/8, election/2))
 	if d.Below(3) == 0 { // the entries are still being written when they are overwritten
 		d.addFault(Fault{
-			At: at - d.duration(0, 30*milli), For: away, Do: DiskSlow, Node: Leader,
-			Latency: d.duration(away/4, away+election),
+			At: at - early, For: election, Do: DiskSlow, Node: Leader, Latency: away + d.duration(0, election),
 		})
 	}
 	if d.Below(3) == 0 {

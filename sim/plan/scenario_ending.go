@@ -61,11 +61,12 @@ func (d *generator) successorLost(at, election Duration) {
 // many of them. The parameter election is the election timeout.
 func (d *generator) leaderDiskLost(at, election Duration) {
 	hangs := at + d.duration(election/2, 2*election)
-	for range d.Below((d.p.Nodes + 3) / 2) {
+	for range 1 + d.Below((d.p.Nodes+1)/2) {
 		d.addFault(Fault{
 			At: at, For: hangs - at + d.duration(0, election/2), Do: pick(d, Isolate, Deaf), Node: Follower,
 		})
 	}
+	d.p.Node.TailEntries = pick(d, d.p.Node.TailEntries, 1) // the followers then need a snapshot
 	d.addFault(Fault{At: hangs, Do: DiskHang, Node: Leader, Stays: true})
-	d.addWindow(at, hangs-at+election/4, 0)
+	d.addWrites(at, hangs-at+election/4)
 }

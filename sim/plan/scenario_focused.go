@@ -62,6 +62,8 @@ func (d *generator) addMemberChange(at Duration, do Action, node, times int, apa
 func (d *generator) membershipChurn() ([]scenario, Duration) {
 	d.p.Nodes, d.p.Spares = pick(d, 2, 2, 2, 3, 4), pick(d, 1, 2, 3)
 	d.useManyClients()
+	// A node that applies slowly knows of a committed change long before it follows that change.
+	d.p.Node.ApplyBytes = pick(d, d.p.Node.ApplyBytes, 1)
 	in, next := []int{1, 2, 3, 4}[:d.p.Nodes], d.p.Nodes+1
 	return []scenario{func(at, election Duration) {
 		d.disturbMemberChange(at, election)
@@ -97,7 +99,7 @@ func (d *generator) disturbMemberChange(at, election Duration) {
 			AppliesChange, Leads, HandsOver, Votes)
 	}
 	if d.Below(3) > 0 { // writes arrive together with the change
-		d.addWindow(at-20*milli, pick(d, 100*milli, 300*milli, 3*election), 0)
+		d.addWindow(at-pick(d, 20*milli, 100*milli), pick(d, 100*milli, 300*milli, 3*election), 0)
 	}
 	if d.Below(4) == 0 {
 		d.addMemberChange(at+d.duration(-election, election), Transfer, 0, 1, 0)
@@ -144,73 +146,6 @@ func (d *generator) wipeDuringRemoval(at Duration, node int) {
 		At: at, When: pick(d, LogsChange, CommitsChange), For: d.duration(0, tick), Do: Wipe, Node: Number(node),
 	})
 	d.addFault(Fault{At: at, When: CommitsChange, For: d.duration(tick, 3*tick), Do: Busy, Node: Itself})
-}
-
-// snapshotCatchUp sets up a plan in which followers lag until they need a snapshot, and faults hit
-// the transfer. It returns the scenarios to repeat and the least time between two of them.
-func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
-	n := &d.p.Node
-	d.p.Nodes = pick(d, 3, 3, 3, 2, 5)
-	// With many entries between snapshots, a leader saves one only when a follower needs it.
-	n.SnapshotEntries, n.TailEntries = pick(d, 5, 5, 20, 1000), pick(d, 1, 1, 10)
-	n.SegmentBytes = pick(d, 1<<10, 4<<10)
-	return []scenario{d.laggingFollower}, 5 * d.electionTimeout()
-}
-
-// laggingFollower cuts a node off during writes, and disturbs the snapshots that follow. The
-// parameter election is the election timeout.
-func (d *generator) laggingFollower(at, election Duration) {
-	length := d.duration(election, 3*election)
-	late := pick(d, Follower, Number(1+d.Below(d.p.Nodes)))
-	d.addFault(Fault{At: at, For: length, Do: pick(d, Crash, Isolate, Isolate, Deaf), Node: late})
-	d.addWindow(at, length, 0)
-	for range 1 + d.Below(3) {
-		d.disturbSnapshot(at+d.duration(0, length), election)
-	}
-}
-
-// disturbSnapshot adds a fault to the next snapshot: a write fails partway or at the end, the
-// snapshot arrives twice, or one of the two sides fails. The parameter election is the election
-// timeout.
-func (d *generator) disturbSnapshot(at, election Duration) {
-	f := Fault{
-		At: at, When: pick(d, SendsSnapshot, SendsSnapshot, SavesSnapshot), For: d.duration(0, 3*election), Node: Other,
-	}
-	if f.When == SavesSnapshot {
-		f.Node = Itself
-	}
-	switch d.Below(7) {
-	case 0:
-		d.addTriggeredFault(at, election, SendsSnapshot, SendsSnapshot, TakesSnapshot, SavesSnapshot, Compacts)
-		return
-	case 1: // the response is lost before the follower's log records the snapshot
-		slow := f
-		slow.Do, slow.For, slow.Latency = DiskSlow, 3*election, d.duration(election/8, election)
-		d.addFault(slow)
-		f.Do, f.For = OneWay, d.duration(0, election/2)
-	case 4: // the leader changes before the follower's log records the snapshot
-		slow := f
-		slow.Do, slow.For, slow.Latency = DiskSlow, 5*election, d.duration(2*election, 5*election)
-		d.addFault(slow)
-		f.When, f.Do, f.Node, f.For = TakesSnapshot, pick(d, Isolate, Crash, Stop, Stop), Leader,
-			d.duration(3*election, 6*election)
-	case 5: // late responses cause a resend before the node has handled the first copy
-		slow := f
-		slow.Do, slow.For, slow.Latency = Slow, 6*election, d.duration(milli, election/4)
-		d.addFault(slow)
-		f.Do, f.For, f.After = Busy, d.duration(election, 6*election), d.duration(0, election)
-	case 6: // the network duplicates the snapshot
-		d.addFault(Fault{At: at, When: f.When, For: election, Do: Duplicate, PPM: 800_000})
-		f.Do = Busy
-	case 2:
-		f.Do, f.Nth = DiskFull, 1+d.Below(pick(d, 4, 8))
-	default:
-		f.Do, f.Nth = pick(d, DiskError, ShortWrite), 1+d.Below(pick(d, 4, 8))
-		if f.Do == DiskError {
-			f.Op = pick(d, "", "write", "sync", "create", "rename", "syncdir")
-		}
-	}
-	d.addFault(f)
 }
 
 // leaderLeaseReads sets up a plan that tests reads under a leader lease. It returns the scenarios
@@ -270,12 +205,14 @@ func (d *generator) nodeInLaterTerm(at, election Duration) {
 func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n := &d.p.Node
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
-	return []scenario{d.repeatedCrashes, func(at, election Duration) {
+	d.p.Nodes = pick(d, d.p.Nodes, 1, 2, 3)
+	d.drawLostWrites()
+	return []scenario{d.repeatedCrashes, d.restartUnderLoad, func(at, election Duration) {
 		for range 2 + d.Below(4) {
 			d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
 			at += d.duration(0, election)
 		}
-	}}, 6 * d.electionTimeout()
+	}}, 4 * d.electionTimeout()
 }
 
 // rapidElections sets up a plan in which leaders follow each other closely. It returns the
