@@ -134,7 +134,7 @@ func (d *generator) drawCluster(tick Duration) {
 	p.Clients = Clients{
 		Count: pick(d, 3, 5, 8), Pipeline: pick(d, 1, 1, 2, 4, 8), Padding: pick(d, 0, 0, 0, 0, 50, 1000),
 		Sessions: d.Below(3) > 0, Attempt: pick(d, 500*milli, 2*second),
-		Deadline: pick(d, 2*second, 5*second, 10*second), PaddingEvery: pick(d, 0, 2, 3),
+		Deadline: pick(d, 2*second, 3*second, 3*second, 6*second), PaddingEvery: pick(d, 0, 2, 3),
 	}
 }
 
@@ -214,7 +214,7 @@ func (d *generator) drawOperations() {
 // too much.
 func (d *generator) chaseWrite(o, before *Operation) {
 	if o.Do.isRead() && o.Target == "" && before.Do.isWrite() {
-		o.Key, o.At = before.Key, min(d.p.Safety, before.At+d.duration(0, 2*d.p.roundTrip()+2*applyPause))
+		o.Key, o.At = before.Key, min(d.p.Safety, before.At+d.duration(0, 2*d.p.roundTrip()+50*milli))
 	}
 }
 
