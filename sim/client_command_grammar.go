@@ -256,17 +256,17 @@ func (g *grammar) txn(depth int, earlier []kv.Op) (t *kv.Txn, writes []kv.Op) {
 
 // branch returns the operations of one branch. Its other parameters and results are those of txn.
 func (g *grammar) branch(depth int, writes []kv.Op) (ops, _ []kv.Op) {
-	// Nested transactions are short, so that the number of transactions stays within its bound.
-	for range g.Below(1 + min(g.Operations, 1<<(2*depth+1))) {
+	// Nested transactions are shorter.
+	for range g.Below(1 + min(g.Operations, 1<<(2*depth+2))) {
 		op := kv.Op{Kind: kv.OpRange, Range: g.keyRange()}
 		var write kv.Op
-		switch choice := g.Below(8); {
+		switch choice := g.Below(9); {
 		case choice < 3:
 			write = g.put()
-		case choice < 4:
+		case choice < 5:
 			write = kv.Op{Kind: kv.OpDelete}
 			write.Key, write.End = g.span(true)
-		case choice < 5 && g.Nesting && depth > 0 && g.txns < kv.TxnCountMax/4:
+		case choice < 6 && g.Nesting && depth > 0 && g.txns < kv.TxnCountMax/4:
 			g.txns++
 			op = kv.Op{Kind: kv.OpTxn}
 			op.Txn, writes = g.txn(depth-1, writes)

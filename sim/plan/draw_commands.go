@@ -15,7 +15,7 @@ func (d *generator) drawCommandClients() {
 func (d *generator) drawCommands() {
 	often, half := func() bool { return d.Below(4) > 0 }, func() bool { return d.Below(2) == 0 }
 	c := Commands{
-		Keys: pick(d, 2, 4, 8, 24), Operations: pick(d, 2, 4, 8), ValueBytes: pick(d, 0, 0, 100, 1000),
+		Keys: pick(d, 2, 4, 4, 8, 24), Operations: pick(d, 3, 6, 12), ValueBytes: pick(d, 0, 0, 100, 1000),
 		Conditions: often(), Ranges: often(), RangeOptions: often(), Past: half(), Nesting: half(), Previous: often(),
 		Keep: half(), Leases: half(), PrivateLeases: half(), RequestKeys: often(), Sequences: half(), EdgeKeys: half(),
 		BulkKeys: half(),
@@ -32,6 +32,9 @@ func (d *generator) drawCommands() {
 	if c.Leases || c.PrivateLeases {
 		forms = append(forms, []weight[Form]{{GrantForm, 1}, {KeepAliveForm, 2}, {RevokeForm, 1}, {LeasesForm, 3}}...)
 	}
+	if c.RequestKeys || c.Sequences {
+		always = append(always, RepeatForm, RepeatForm)
+	}
 	if c.Sequences {
 		always, forms = append(always, OpenForm), append(forms, weight[Form]{CloseForm, 1})
 	}
@@ -45,6 +48,9 @@ func (d *generator) drawCommands() {
 	from := d.duration(0, d.p.Safety-length)
 	if c.Leases {
 		d.addCommands(from, 2, GrantForm)
+	}
+	if c.Sequences {
+		d.addCommands(from, 1, OpenForm)
 	}
 	for left := pick(d, 60, 120); left > 0; {
 		count := pick(d, 1, 1, 1, 2, 6)
