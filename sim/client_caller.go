@@ -51,6 +51,7 @@ type rpc struct {
 	caller      *rpcClient
 	incarnation uint64
 	finished    bool
+	began       promptnessMark
 	attempt     uint32 // the number of the latest attempt
 	probed      uint64 // the node that the latest attempt probes for liveness, or 0
 	opening     bool   // the latest attempt opens a session
@@ -95,6 +96,7 @@ func (c *rpcClient) call(k *rpc) {
 	c.w.emit(trace.Event{
 		Kind: trace.Invoke, Client: c.number, What: k.what, Text: k.subject, Numbers: numbers{uint64(k.number)},
 	})
+	k.began = c.w.promptness.beginCall(k)
 	c.w.at(k.op.Deadline, onCallDeadline, 0, 0, k)
 	c.execute(k, c.policy.Start(c.w.now, c.random.Next(), &k.op), nil)
 }
@@ -102,6 +104,7 @@ func (c *rpcClient) call(k *rpc) {
 // execute carries out a decision of the retry policy for k, and then resumes the RPCs that the
 // policy has unblocked. a is the answer that led to the decision, or nil.
 func (c *rpcClient) execute(k *rpc, d policy.Decision, a *answer) {
+	c.w.promptness.checkCall(k, &d, a)
 	switch d.Action {
 	case policy.Send, policy.Open:
 		c.send(k, &d)

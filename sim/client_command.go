@@ -13,7 +13,7 @@ var (
 	probeCommandInvalid = newProbe("invalid command refused", "a node refuses a command that breaks a rule of validation")
 	probeReadsLeftOut   = newProbe("reads left out", "a response to a transaction lacks reads, and says so")
 	probeReadsRepeated  = newProbe("reads repeated", "the retry of a transaction that wrote returns all its reads")
-	probeLeaseKeys      = newProbe("lease with several keys revoked", "a revocation deletes more than one key")
+	probeLeaseKeys      = newRareProbe("lease with several keys revoked", "a revocation deletes more than one key")
 )
 
 // commandClient runs the plan's operations with the action plan.Command. It draws each request from

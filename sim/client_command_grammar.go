@@ -44,7 +44,7 @@ func newGrammar(c *commandClient, o *plan.Operation) *grammar {
 	m := &c.w.checks.model
 	g := &grammar{
 		Stream: plan.NewStream(uint64(o.Seed), "command", 0), Commands: c.w.plan.Clients.Commands, client: c, model: m,
-		number: o.Seed, newest: m.Summary().Revision,
+		number: o.Seed, bulk: c.w.plan.Bulk.Keys, newest: m.Summary().Revision,
 	}
 	g.Keys, g.Operations = cmp.Or(g.Keys, 1), cmp.Or(g.Operations, 2)
 	g.BulkKeys = g.BulkKeys && g.bulk > 0
