@@ -208,7 +208,7 @@ func (p *process) emitAdmit(r *request, q *replica.Request) {
 	p.w.emit(e)
 }
 
-// emitForward records a step in the life of a forwarded request. reply may be nil.
+// emitForward records what happens to a forwarded request. reply may be nil.
 func (p *process) emitForward(what string, r *request, peer uint64, timeout int64, reply *cluster.Reply) {
 	e := p.requestEvent(trace.Forward, r)
 	e.What, e.Peer, e.Numbers[3] = what, peer, uint64(timeout)

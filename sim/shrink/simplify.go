@@ -165,7 +165,8 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 		with(func(g *plan.Fault) { g.PPM = 1_000_000 }) // removes the randomness
 	}
 	// Without these fields a fault would hit more, or at random.
-	all = append(all, withoutOptionalFields(f, "node", "peer", "groups", "message", "op", "part", "when", "after")...)
+	aims := []string{"node", "peer", "groups", "message", "op", "part", "when", "after"}
+	all = append(all, withoutOptionalFields(f, aims...)...)
 	for _, v := range smallerValues(int64(f.For), 0) {
 		with(func(g *plan.Fault) { g.For = truncateToMillis(v) })
 	}

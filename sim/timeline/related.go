@@ -15,7 +15,7 @@ const (
 	// recentMax is how many of the latest events of a named client or watcher are related, and how
 	// many requests of the failing step.
 	recentMax = 4
-	// lastEventsMax is how many events of its nodes are related to a failure that names nothing else.
+	// lastEventsMax is how many events are related to a failure that names only nodes.
 	lastEventsMax = 8
 	// The page opens on the last run of related events that has no gap above focusGapMax and is no
 	// longer than focusMax, in nanoseconds.
@@ -224,10 +224,12 @@ func (x *relator) findAttempts() {
 	}
 }
 
-// findLastEvents relates the last events of the named nodes.
+// findLastEvents relates the last events of the named nodes. A panic names none, and interrupts
+// whatever happened last.
 func (x *relator) findLastEvents() {
+	panicked := x.in.Failure.Kind == "panic"
 	for i := len(x.in.Events) - 1; i >= 0 && len(x.subjects) < lastEventsMax; i-- {
-		if e := &x.in.Events[i]; e.Kind != trace.Raft && slices.Contains(x.nodes, e.Node) {
+		if e := &x.in.Events[i]; e.Kind != trace.Raft && (panicked || slices.Contains(x.nodes, e.Node)) {
 			x.subjects[i] = true
 		}
 	}

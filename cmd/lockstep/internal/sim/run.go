@@ -256,7 +256,7 @@ func decodePlan(name string, file []byte) (*plan.Plan, []byte, error) {
 	if len(p.User.Clients) > 0 {
 		if name == stdinLabel {
 			name = "FILE"
-		} else if abs, err := filepath.Abs(name); err == nil { // a test runs in its package's directory
+		} else if abs, err := filepath.Abs(name); err == nil { // go test changes the directory
 			name = abs
 		}
 		return nil, nil, exit.New(exit.BadData,
