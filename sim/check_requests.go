@@ -68,6 +68,31 @@ func (p *process) checkReplies(replies []cluster.Reply) {
 	}
 }
 
+// checkForwardedWrite verifies that a forwarded write which reaches the leader p has not been
+// refused to its client.
+func (p *process) checkForwardedWrite(r *request) {
+	if r.origin == nil || r.kind != kindWrite {
+		return
+	}
+	if r.origin.heldBy = p.number; r.origin.refused {
+		p.w.fail("refusal", "n%d gets a forwarded write that its sender has refused", p.number)
+	}
+}
+
+// checkRefusedWrite verifies that a node refuses a write that it has forwarded only after the
+// leader has refused it. Otherwise the write may still take effect. The clients' history seldom
+// shows this mistake, because by then most clients have stopped waiting for the answer.
+func (p *process) checkRefusedWrite(r *request, reply *cluster.Reply) {
+	switch r.refused = reply.Outcome == cluster.Refused; {
+	case !r.refused:
+	case r.origin != nil:
+		r.origin.heldBy = 0
+	case r.heldBy != 0:
+		p.w.fail("refusal", "n%d refuses a write (%v) that it has forwarded to n%d, which has not refused it",
+			p.number, reply.Reason, r.heldBy)
+	}
+}
+
 // checkRangeError verifies that a range read failed only because its revision was compacted or is
 // yet to come, and returns the answer for the client.
 func (p *process) checkRangeError(l *kv.Range, err error) answer {

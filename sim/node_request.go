@@ -36,7 +36,10 @@ type request struct {
 	// committed is the highest index that any node had committed when the read was admitted.
 	committed uint64
 	responded bool
-	bytes     int64 // reserved in the admission control
+	refused   bool
+	// heldBy is the leader that has received the forwarded write and has not refused it, or 0.
+	heldBy uint64
+	bytes  int64 // reserved in the admission control
 }
 
 // sender takes the response to its request. It is called in the middle of a step.
@@ -175,6 +178,7 @@ func (p *process) admit(r *request, q replica.Request) {
 		r.origin = r.forwarded.request.Owner.(*request)
 	}
 	p.emitAdmit(r, &q)
+	p.checkForwardedWrite(r)
 	reason := p.inbox.Admit(q)
 	if reason == cluster.ReasonNone {
 		p.wake(p.random.Between(0, 20_000))
@@ -237,6 +241,7 @@ func (p *process) Respond(q *replica.Response) {
 	r.responded = true
 	p.admission.Bytes().Release(r.bytes)
 	p.emitReply(r, e)
+	p.checkRefusedWrite(r, e)
 	switch {
 	case r.forwarded != nil:
 		p.replyToForwarder(r.forwarded, *e)

@@ -101,7 +101,7 @@ func describeCommand(c *kv.Command) string {
 	case kv.Compact:
 		fmt.Fprintf(&b, "compact at %d", c.Revision)
 	case kv.Upgrade:
-		fmt.Fprintf(&b, "upgrade to version %d", c.Version)
+		fmt.Fprintf(&b, "upgrade to version %d", max(c.Version, 2))
 	case kv.SetLimits:
 		b.WriteString("set limits")
 	case kv.SetMemory:

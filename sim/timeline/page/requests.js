@@ -8,7 +8,7 @@ class Requests {
   constructor(painter) { Object.assign(this, {p: painter, v: painter.v, paint: painter.paint}); }
 
   draw(g) {
-    const {v} = this, [from, past] = this.p.range, {passes} = v.filters, labels = [];
+    const {v} = this, [from, past] = this.p.range, {passes} = v.filters, marks = [];
     this.p.clip(g, () => {
       this.drawForwards(g);
       for (const i of ofKind[K.slow]) if (i < past && passes[i]) this.slow(g, i);
@@ -18,10 +18,11 @@ class Requests {
         const x = v.x(at[i]), y = act && this.middle(i), key = y + " " + kind[i];
         if (!act || !passes[i] || y < 0 || covered.get(key) === Math.floor(x) && !isRelated[i]) continue;
         covered.set(key, Math.floor(x));
-        labels.push({i, x, y, text: act.call(this, g, i, x, y)});
+        marks.push({i, x, y, act});
         this.p.hits.push({x0: x - 4, x1: x + 4, y0: y - 4, y1: y + 4, i});
       }
-      this.drawLabels(g, labels);
+      this.drawLabels(g, marks);
+      for (const {act, i, x, y} of marks) act.call(this, g, i, x, y);
     });
   }
 
@@ -33,10 +34,11 @@ class Requests {
     return kind[i] === K.log ? c.top + lanes.clientHigh(c) - LOG_HIGH / 2 : (o ? lanes.rowTop(o) : c.top) + lanes.rowHigh / 2;
   }
 
+  label(i) { return kind[i] === K.entry ? numberOf(i, "index") + ": " + textOf(i) : kind[i] === K.log ? textOf(i) : "deadline" + (client[i] ? " of " + clientName(client[i]) : ""); }
+
   entry(g, i, x, y) {
     g.fillStyle = this.paint.append;
     g.fillRect(x - 2.5, y - 2.5, 5, 5);
-    return numberOf(i, "index") + ": " + textOf(i);
   }
 
   expire(g, i, x, y) {
@@ -44,13 +46,11 @@ class Requests {
     g.beginPath();
     for (const [a, b] of [[-3.5, -4], [3.5, -4], [-3.5, 4], [3.5, 4]]) g.lineTo(x + a, y + b);
     g.fill();
-    return "deadline" + (client[i] ? " of " + clientName(client[i]) : "");
   }
 
   log(g, i, x, y) {
     g.fillStyle = this.paint.ink;
     g.fillRect(x - 1, y - 5, 2, 10);
-    return textOf(i);
   }
 
   slow(g, i) {
@@ -64,11 +64,11 @@ class Requests {
 
   // drawLabels writes the labels that have room, those of related events first. A label that would
   // leave the view goes to the left of its mark.
-  drawLabels(g, labels) {
+  drawLabels(g, marks) {
     const {paint} = this, taken = new Map(); // by height: the spans that have a label
     g.font = "10px " + paint.mono;
-    for (const {i, x, y, text} of labels.sort((a, b) => isRelated[b.i] - isRelated[a.i] || (isRelated[a.i] ? b.i - a.i : a.i - b.i))) {
-      const short = text.length > LABEL_MAX ? text.slice(0, LABEL_MAX - 1) + "…" : text, wide = short.length * 6.1, spans = taken.get(y) || [];
+    for (const {i, x, y} of marks.sort((a, b) => isRelated[b.i] - isRelated[a.i] || (isRelated[a.i] ? b.i - a.i : a.i - b.i))) {
+      const text = this.label(i), short = text.length > LABEL_MAX ? text.slice(0, LABEL_MAX - 1) + "…" : text, wide = short.length * 6.1, spans = taken.get(y) || [];
       if (!isRelated[i] && kind[i] !== K.log && this.v.grain() > 1e6) continue;
       const left = [x + 6, x - 6 - wide].find(a => a >= this.v.gutter() && a + wide <= this.v.right() && spans.every(([from, to]) => a > to + 8 || a + wide + 8 < from));
       if (left === undefined) continue;
