@@ -45,7 +45,7 @@ const (
 // whether it did.
 func (d *defragmenter) beginIfDue(size int64, k *knobs.Set) bool {
 	gainMin := int64(k.DefragGainBytes.Or(defragGainBytesMin))
-	shrunk := size <= d.peak/defragShrinkFactor && d.peak-size >= gainMin
+	shrunk := size <= d.peak/int64(k.DefragShrinkFactor.Or(defragShrinkFactor)) && d.peak-size >= gainMin
 	if !shrunk && d.garbage < max(d.packed/defragGarbageFactor, gainMin) || size < d.lowest {
 		d.lowest, d.stableCalls = size, 0
 		return false

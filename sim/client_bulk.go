@@ -46,7 +46,13 @@ func (w *World) addBulkClient() {
 }
 
 func (c *bulkClient) reseed(seed uint64) { c.random = plan.NewStream(seed, "bulk", 0) }
-func (c *bulkClient) finish()            {}
+
+// finish uses the client's many keys, leases and request keys for a check of snapshots.
+func (c *bulkClient) finish() {
+	if c.w.failure == nil && c.w.healed && c.w.plan.Bulk.Keys < 1000 {
+		c.w.checks.checkDamagedSnapshots(c.random)
+	}
+}
 
 func (c *bulkClient) pendingWork() string {
 	if c.unfinished > 0 {
@@ -108,6 +114,9 @@ func (c *bulkClient) runRound(r *plan.Stream) {
 	case 9:
 		c.w.checks.checkImport(c.w.processes[r.Below(len(c.w.processes))], r)
 	default:
+		if to == c.w.plan.Bulk.Keys {
+			end = []byte{0} // and all later keys
+		}
 		c.list(&kv.Range{Key: key, End: end, Limit: 1 + (to-from)/(1+r.Below(6)), Reverse: r.Below(3) == 0}, r)
 	}
 }

@@ -5,13 +5,13 @@ import "slices"
 // keyWork is what writing a key counts toward Node.ApplyBytes. It equals kv.KeyWork.
 const keyWork = 4 << 10
 
-// drawLargeStore gives one plan in 50 thousands of keys, some with large values, and reports whether
+// drawLargeStore gives one plan in 64 thousands of keys, some with large values, and reports whether
 // it did. Such a plan reaches the limits without knobs. Its steps, batches and intervals between
 // snapshots are large, and it has few other operations, because each of them costs time in proportion
 // to the store.
 func (d *generator) drawLargeStore() bool {
 	s, p := d.fork("large store"), d.p
-	if s.Below(50) > 0 {
+	if s.Below(64) > 0 {
 		return false
 	}
 	p.Bulk = Bulk{Keys: pick(s, 1100, 1100, 1100, 2200, 2200, 4200), Rounds: pick(s, 4, 8)}
@@ -38,5 +38,8 @@ func (d *generator) drawSmallBulk() {
 	}
 	if p.Clients.Watchers == 0 && d.Below(2) == 0 {
 		d.addWatchers()
+	}
+	if d.Below(2) == 0 { // the store frees, merges and defragments only what has left the history
+		n.HistoryBytes = pick(d, 500, 2000)
 	}
 }

@@ -9,12 +9,12 @@ const minute = 60 * second
 // many as three minutes at the usual 100 ms.
 const idleTick = second
 
-// drawIdle replaces one standard plan in 100 by one with a busy minute, a long idle time, and two
+// drawIdle replaces one standard plan in 128 by one with a busy minute, a long idle time, and two
 // more busy minutes that begin with restarts. The limits in time are production's: 2 minutes for
 // request keys, and 10 or 15 for the MVCC history. It reports whether it replaced the plan.
 func (d *generator) drawIdle() bool {
 	s, p := d.fork("idle"), d.p
-	if p.Profile != "standard" || s.Below(100) > 0 {
+	if p.Profile != "standard" || s.Below(128) > 0 {
 		return false
 	}
 	operations := slices.DeleteFunc(p.Operations, func(o Operation) bool {

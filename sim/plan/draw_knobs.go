@@ -20,14 +20,17 @@ func (n *Node) SharedKnobs() (shared knobs.Set) {
 }
 
 // drawKnobs lowers internal limits in half of the plans: a quarter, half or three quarters of the
-// knobs. Of those plans, one in three also gets a few dozen keys. The production profile keeps
+// knobs. Of those plans, one in four also gets a few dozen keys. The production profile keeps
 // production's values.
 func (d *generator) drawKnobs() {
 	s, n := d.fork("knobs"), &d.p.Node
 	if d.p.Profile == "production" || d.drawIdle() || d.drawLargeStore() || s.Below(2) == 0 {
 		return
 	}
-	quarters := 1 + s.Below(3)
+	quarters, bulk := 1+s.Below(3), s.Below(4) == 0
+	if bulk {
+		quarters = 3
+	}
 	n.KnobsDiffer = s.Below(2) == 0
 	for _, k := range allKnobs {
 		// A stream for each knob, so that a new knob leaves the others' values as they are.
@@ -45,7 +48,7 @@ func (d *generator) drawKnobs() {
 		n.TailEntries = 0
 	}
 	n.RebuildDeletes = pick(s, 0, 1, 4)
-	if s.Below(3) > 0 {
+	if !bulk {
 		return
 	}
 	s.drawSmallBulk()

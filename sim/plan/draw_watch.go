@@ -39,6 +39,6 @@ func (d *generator) addWatchers() {
 	n.HistoryBytes, n.HistoryTime = pick(d, 0, 0, 500, 2000, 20_000), pick(d, 0, 0, 2*second, 5*second)
 	n.WatchBatchBytes, n.WatchRetainedBytes = pick(d, 0, 0, 1, 300), pick(d, 0, 0, 1, 300)
 	if d.p.Profile != "quiet" {
-		d.p.Watches = Watches{SlowPPM: pick(d, 0, 50_000, 50_000), BreakPPM: pick(d, 0, 25_000, 100_000)}
+		d.p.Watches = Watches{SlowPPM: pick(d, 0, 50_000, 50_000, 300_000), BreakPPM: pick(d, 0, 25_000, 100_000)}
 	}
 }

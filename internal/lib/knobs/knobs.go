@@ -60,6 +60,7 @@ type Set struct {
 	FloorBytes         Knob `yaml:"floor_bytes,omitempty" range:"1-1024"`
 	KeyVersions        Knob `yaml:"key_versions,omitempty" range:"1-8"`
 	DefragGainBytes    Knob `yaml:"defrag_gain_bytes,omitempty" range:"1-256"`
+	DefragShrinkFactor Knob `yaml:"defrag_shrink_factor,omitempty" range:"1-1"`
 	DefragStableCalls  Knob `yaml:"defrag_stable_calls,omitempty" range:"1-4"`
 	LeasePartKeys      Knob `yaml:"lease_part_keys,omitempty" range:"2-4"`
 	LeasePageKeys      Knob `yaml:"lease_page_keys,omitempty" range:"1-4"`
