@@ -3,85 +3,141 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
 
-// etcdObject is a key as etcd's clients see it. The zero value is an absent key.
-type etcdObject struct {
-	key, value                 string
-	created, modified, version int64
+// Package etcdmodel checks the results of etcd's API. This file tells it about each call, and holds
+// the checks that apply to all methods.
+
+func (k *etcdCall) fail(format string, args ...any) {
+	k.client.w.fail("etcd", "%s of %s (c%d, operation %d), by n%d: %s", k.method, k.client.name, k.client.traceID,
+		k.number, k.server.p.number, fmt.Sprintf(format, args...))
 }
 
-// committedRevision returns the store's revision after the committed log, in etcd's numbering.
-func (c *controller) committedRevision() int64 { return int64(c.w.checks.model.Summary().Revision) + 1 }
+// beginChecks records the state in which a call arrives at a server.
+func (k *etcdCall) beginChecks(s *etcdServer) {
+	checks := &s.p.w.checks
+	k.History, k.Acknowledged, k.barrierFailures = k.client.history, s.acknowledged, s.barrierFailures
+	k.Begin()
+	var commands []kv.Command
+	decoded := len(checks.committed)
+	k.Log = func() []kv.Command {
+		for ; decoded < len(checks.committed); decoded++ {
+			if e := checks.committed[decoded].entry; holdsCommands(e) {
+				b, _ := kv.DecodeBatch(e.GetData()) // recordCommit has checked that it decodes
+				commands = append(commands, b.Commands...)
+			}
+		}
+		return commands
+	}
+}
 
-// objectAt returns a key's state at a revision in etcd's numbering, according to the reference
-// model.
-func (c *controller) objectAt(key string, revision int64) etcdObject {
-	if h := c.w.checks.model.Keys[key]; h != nil {
-		for _, s := range slices.Backward(h.Versions) {
-			switch {
-			case int64(s.Revision) >= revision:
-			case s.Exists:
-				return etcdObject{
-					key, string(s.Item.Value), int64(s.Item.CreateRevision) + 1, int64(s.Item.ModRevision) + 1,
-					int64(s.Item.Version),
-				}
-			default:
-				return etcdObject{}
+// updateChecks must precede the check of a response.
+func (k *etcdCall) updateChecks() {
+	if k.server.barrierFailures != k.barrierFailures {
+		k.Acknowledged = 0
+	}
+}
+
+// checkReturn verifies the result of a call whose handler has returned. The function check does so
+// for the call's method.
+func (k *etcdCall) checkReturn(err error, check func(*etcdCall, error) string) (wrong string) {
+	k.updateChecks()
+	// A handler finds out by itself that its node stops or installs a snapshot, and that a
+	// transaction exceeds a limit that the plan has lowered.
+	code, limits := status.Code(err), &k.server.knobs
+	k.Disturbed = k.Disturbed || code == codes.Unavailable || code == codes.ResourceExhausted &&
+		limits.EtcdTxnKeys+limits.EtcdComparedKeys > 0 && strings.Contains(err.Error(), "the transaction")
+	if etcdmodel.IsUnknown(err) {
+		k.client.w.probe(probeEtcdUnknown)
+	}
+	if k.denied && err == nil {
+		return "it succeeds, although the access list has denied it"
+	}
+	for _, revision := range k.Wrote {
+		for _, e := range k.Events([]byte{0}, []byte{0}, revision) {
+			if !k.mayAccess(e.Kv.Key, true) {
+				return fmt.Sprintf("it writes %q, which the access list does not learn of", e.Kv.Key)
 			}
 		}
 	}
-	return etcdObject{}
+	return check(k, err)
 }
 
-// checkRange describes how a response differs from the reference model at a revision, or returns
-// "". It also updates the controller's known mod revisions.
-func (c *controller) checkRange(q *pb.RangeRequest, r *pb.RangeResponse, revision int64) string {
-	var want, got []etcdObject
-	for _, key := range objectKeys {
-		if key == string(q.Key) || key > string(q.Key) && key < string(q.RangeEnd) {
-			o := c.objectAt(key, revision)
-			if c.known[key] = o.modified; o.modified != 0 {
-				want = append(want, o)
-			}
-		}
-	}
-	count := int64(len(want))
-	more := q.Limit > 0 && count > q.Limit
-	if more {
-		want = want[:q.Limit]
-	}
-	for _, v := range r.GetKvs() {
-		got = append(got, etcdObject{string(v.Key), string(v.Value), v.CreateRevision, v.ModRevision, v.Version})
-	}
-	if !slices.Equal(got, want) || r.GetCount() != count || r.GetMore() != more {
-		return fmt.Sprintf("at revision %d it reads %+v of %d (more: %t); by the log it is %+v of %d",
-			revision, got, r.GetCount(), r.GetMore(), want, count)
+// checkExcused verifies that a fault explains the error of a call that cannot fail otherwise.
+func (k *etcdCall) checkExcused(err error) (wrong string) {
+	if !k.Excuses(err) {
+		return fmt.Sprintf("it ends with the error %v", err)
 	}
 	return ""
 }
 
-// checkRefusals verifies, at the end of a run, that no write took effect that was reported to the
-// controller as refused.
-func (c *controller) checkRefusals() {
-	for _, value := range c.refused {
-		if index, ok := c.w.checks.model.WrittenAt[value]; ok {
-			c.w.fail("etcd", "the write of %s by controller %d was reported as refused, and took effect at index %d",
-				value, c.number, index)
+// keyAccess is a range that a request may read or write.
+type keyAccess struct {
+	write    bool
+	key, end []byte
+}
+
+// recordDeclaredKeys records the ranges for which a real server would consult its access list.
+func (k *etcdCall) recordDeclaredKeys(request any) {
+	k.namesKeys = etcd.Uses(request, func(write bool, key, end []byte) {
+		k.declared = append(k.declared, keyAccess{write, key, end})
+	})
+}
+
+func (k *etcdCall) mayAccess(key []byte, write bool) bool {
+	return !k.namesKeys || slices.ContainsFunc(k.declared, func(a keyAccess) bool {
+		return (a.write || !write) && etcdmodel.Contains(a.key, a.end, string(key))
+	})
+}
+
+// checkKeysSent verifies that a response has only keys that the access list was asked about, and
+// that the metrics count the bytes of its values as valueBytes.
+func (k *etcdCall) checkKeysSent(response any, valueBytes int) {
+	eachKeyValue(response, func(v *mvccpb.KeyValue) {
+		if valueBytes -= len(v.Value); !k.mayAccess(v.Key, false) {
+			k.fail("it returns %q, which the access list does not learn of", v.Key)
 		}
+	})
+	if valueBytes != 0 {
+		k.fail("the metrics miscount the values of %s by %d bytes", etcdmodel.Describe(response), valueBytes)
 	}
 }
 
-// isRefusal reports whether an etcd client may conclude from err that its write has no effect. Some
-// clients retry after any UNAVAILABLE.
-func isRefusal(err error) bool {
-	return status.Code(err) == codes.Unavailable ||
-		slices.Contains([]error{
-			rpctypes.ErrGRPCNotLeader, rpctypes.ErrGRPCRequestTooManyRequests, rpctypes.ErrGRPCNoSpace,
-		}, err)
+// eachKeyValue calls visit for each key in a response of the KV or the Watch service.
+func eachKeyValue(response any, visit func(*mvccpb.KeyValue)) {
+	var all []*mvccpb.KeyValue
+	switch r := response.(type) {
+	case *pb.RangeResponse:
+		all = r.GetKvs()
+	case *pb.PutResponse:
+		all = append(all, r.GetPrevKv())
+	case *pb.DeleteRangeResponse:
+		all = r.GetPrevKvs()
+	case *pb.WatchResponse:
+		for _, e := range r.Events {
+			all = append(all, e.Kv, e.PrevKv)
+		}
+	case *pb.TxnResponse:
+		for _, op := range r.GetResponses() {
+			for _, part := range []any{
+				op.GetResponseRange(), op.GetResponsePut(), op.GetResponseDeleteRange(), op.GetResponseTxn(),
+			} {
+				eachKeyValue(part, visit)
+			}
+		}
+	}
+	for _, v := range all {
+		if v != nil {
+			visit(v)
+		}
+	}
 }

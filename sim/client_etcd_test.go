@@ -7,11 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/mvccpb"
-
-	"github.com/lockstepdb/lockstep/kv"
-	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
 // Handlers run as coroutines: they must neither change a run nor outlive it.
@@ -38,24 +33,4 @@ func TestEtcdClientsAreDeterministic(t *testing.T) {
 func countCoroutines() int {
 	stacks := make([]byte, 4<<20)
 	return bytes.Count(stacks[:runtime.Stack(stacks, true)], []byte("created by iter.Pull"))
-}
-
-func TestControllersCheckWhatTheyRead(t *testing.T) {
-	c := &controller{w: &World{}, known: map[string]int64{}}
-	c.w.checks.model.Keys = map[string]*model.KeyHistory{objectKeys[0]: {Versions: []model.KeyVersion{
-		{Revision: 1, Exists: true, Item: kv.Item{Value: []byte("v"), CreateRevision: 1, ModRevision: 1, Version: 1}},
-		{Revision: 2},
-	}}}
-	q := &pb.RangeRequest{Key: []byte(objectKeys[0])}
-	r := &pb.RangeResponse{
-		Count: 1, Kvs: []*mvccpb.KeyValue{
-			{Key: q.Key, Value: []byte("v"), CreateRevision: 2, ModRevision: 2, Version: 1},
-		},
-	}
-	require.Empty(t, c.checkRange(q, r, 2))
-	require.NotEmpty(t, c.checkRange(q, r, 1), "not written yet")
-	require.NotEmpty(t, c.checkRange(q, r, 3), "deleted")
-	require.NotEmpty(t, c.checkRange(q, &pb.RangeResponse{}, 2), "missing")
-	r.Kvs[0].ModRevision = 1
-	require.NotEmpty(t, c.checkRange(q, r, 2), "the store's own number")
 }

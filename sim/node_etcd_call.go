@@ -2,179 +2,214 @@ package sim
 
 import (
 	"context"
-	"errors"
+	"encoding/json"
+	"io"
 	"iter"
 	"slices"
-	"strings"
 
-	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
-	"github.com/lockstepdb/lockstep/cluster/replica"
-	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 )
 
-// etcdCall is a call of etcd's KV or lease service at a process. The real handler of package etcd
-// serves it, and etcdCall is that handler's etcd.Node. A handler blocks while the replica works, so
-// it runs as a coroutine: handler and simulator alternate, and the Go scheduler decides nothing.
+// etcdCall is a call of etcd's API, unary or streaming, that the real handler of package etcd
+// serves. A handler blocks, and may start goroutines. Each of those runs as a coroutine: handler
+// and simulator alternate, and the Go scheduler decides nothing.
 type etcdCall struct {
-	etcd.Node // nil: these services use only the methods in this file
+	grpc.ServerStream // nil: the handlers use only the methods in this file
+	etcdmodel.Call    // what the checks know about the call
 
-	p           *process
-	incarnation uint64
-	method      string
-	service     any
-	methods     []grpc.MethodDesc
-	resume      func() (struct{}, bool)
-	stop        func()
-	yield       func(struct{}) bool
-	reply       cluster.Reply
-	// abandoned is set when the client has stopped waiting. The handler then runs to its end, and
-	// all its further requests fail. It keeps reading from the field node, which holds the node at
-	// the time of the call, even if the process has restarted.
-	abandoned bool
-	node      *cluster.Node
+	client *etcdClient
+	number uint64 // in the trace
+	method string
+	server *etcdServer // nil until the call has arrived
+	ctx    context.Context
+	cancel context.CancelFunc
+	tasks  []*etcdTask
+
+	requests []any // that the handler has not received yet
+	// sendsMore is set while the client may append to requests.
+	sendsMore bool
+	// onResponse gets each response as a client would decode it. onReturn gets the call's error,
+	// which is errConnectionLost if the handler has not returned.
+	onResponse func(any)
+	onReturn   func(error)
+	returned   bool
+
+	declared        []keyAccess // the keys by which the access list would judge the request
+	namesKeys       bool        // the request is of a type that declares keys
+	barrierFailures int         // of the server, when the call arrived
+	denied          bool        // the node has denied the handler access
+	writeFailed     bool        // a proposal was refused, or has an unknown outcome
 }
 
-// serveEtcd starts a call of an etcd method at the process. When the handler returns, response is
-// filled in and done gets the error. The caller must call the result's stop function when the
-// client stops waiting.
-func (p *process) serveEtcd(method string, request, response proto.Message, done func(error)) *etcdCall {
-	k := &etcdCall{p: p, incarnation: p.incarnation, node: p.node, method: method}
-	etcd.Register(k, k, "sim", func(d *grpc.ServiceDesc) *grpc.ServiceDesc { return d })
-	k.resume, k.stop = iter.Pull(func(yield func(struct{}) bool) {
-		k.yield = yield
-		done(k.handle(request, response))
+// etcdTask is one goroutine of a handler.
+type etcdTask struct {
+	resume func() (struct{}, bool)
+	stop   func()
+	yield  func(struct{}) bool
+	poll   func() bool // true if the task can continue
+}
+
+// taskKilled is the panic that unwinds a task whose process has exited, or whose run is over.
+type taskKilled struct{}
+
+func (k *etcdCall) caller() (client int, operation uint64) { return k.client.traceID, k.number }
+
+// startTask adds a goroutine to the call. It begins when the running one blocks.
+func (k *etcdCall) startTask(f func()) {
+	t := &etcdTask{poll: func() bool { return true }}
+	t.resume, t.stop = iter.Pull(func(yield func(struct{}) bool) {
+		defer func() {
+			if r := recover(); r != nil && r != (taskKilled{}) {
+				panic(r)
+			}
+		}()
+		t.yield = yield
+		f()
 	})
-	p.w.after(0, onEtcdResume, 0, 0, k)
-	return k
+	k.tasks = append(k.tasks, t)
 }
 
-// RegisterService implements grpc.ServiceRegistrar. It keeps the handlers of the call's service.
-func (k *etcdCall) RegisterService(d *grpc.ServiceDesc, service any) {
-	wanted := &pb.KV_ServiceDesc
-	if strings.HasPrefix(k.method, "Lease") {
-		wanted = &pb.Lease_ServiceDesc
+// wake lets the call's tasks continue after a delay.
+func (k *etcdCall) wake(delay int64) { k.client.w.after(delay, onEtcdWake, 0, 0, k) }
+
+// onEtcdWake runs the tasks of a call, in the order of their creation, until all are blocked.
+func onEtcdWake(w *World, ev *event) {
+	k := ev.arg.(*etcdCall)
+	s := k.server
+	switch {
+	case s == nil || len(k.tasks) == 0 || !s.isRunning():
+		return
+	case s.p.paused > 0:
+		w.reschedule(ev, pausePollNanos)
+		return
 	}
-	if d.ServiceName == wanted.ServiceName {
-		k.service, k.methods = service, d.Methods
+	for i := 0; i < len(k.tasks); i++ {
+		if t := k.tasks[i]; t.poll() {
+			s.call, s.task = k, t
+			if _, blocked := t.resume(); !blocked {
+				k.tasks = slices.Delete(k.tasks, i, i+1)
+			}
+			i = -1
+		}
 	}
 }
 
-// renewer is the method of the lease service that handles one keep-alive. The simulator calls it
-// directly, because it has no gRPC streams.
-type renewer interface {
-	Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error)
+// abandon is the client's cancellation of the call. The handler runs to its end.
+func (k *etcdCall) abandon() {
+	k.Disturbed = true
+	k.cancel()
+	k.wake(0)
 }
 
-func (k *etcdCall) invoke(request proto.Message) (any, error) {
-	if q, ok := request.(*pb.LeaseKeepAliveRequest); ok {
-		return k.service.(renewer).Renew(context.Background(), q.ID)
+// kill ends the call's tasks where they are.
+func (k *etcdCall) kill() {
+	for _, t := range k.tasks {
+		t.stop()
 	}
-	m := k.methods[slices.IndexFunc(k.methods, func(m grpc.MethodDesc) bool { return m.MethodName == k.method })]
-	return m.Handler(k.service, context.Background(), func(to any) error {
-		proto.Merge(to.(proto.Message), request)
-		return nil
-	}, nil)
+	k.tasks = nil
+	k.end(errConnectionLost)
 }
 
-// handle runs the server's handler for the call's etcd method, and fills in the response as a
-// client would decode it.
-func (k *etcdCall) handle(request, response proto.Message) error {
-	out, err := k.invoke(request)
-	if err != nil {
-		return etcd.Error(err)
+// end reports the call's error, once, and cancels its context as gRPC does.
+func (k *etcdCall) end(err error) {
+	if !k.returned {
+		k.returned = true
+		k.onReturn(err)
+		k.cancel()
 	}
-	if page, ok := out.(*etcd.Page); ok {
-		return proto.Unmarshal(page.Append(nil), response)
+}
+
+// handle runs the handler of the call's method.
+func (k *etcdCall) handle() {
+	err := etcd.Error(k.server.handlers[k.method](k))
+	if _, isStatus := status.FromError(err); !isStatus {
+		err = status.FromContextError(err).Err()
 	}
-	proto.Merge(response, out.(proto.Message))
+	k.end(err)
+}
+
+func (k *etcdCall) Context() context.Context { return k.ctx }
+
+// RecvMsg waits for the client's next request.
+func (k *etcdCall) RecvMsg(to any) error {
+	k.server.Await(func() bool { return len(k.requests) > 0 || !k.sendsMore || k.ctx.Err() != nil })
+	switch {
+	case k.ctx.Err() != nil:
+		return k.ctx.Err()
+	case len(k.requests) == 0:
+		return io.EOF
+	}
+	if m, ok := k.requests[0].(proto.Message); ok {
+		proto.Merge(to.(proto.Message), m)
+	} else {
+		convertAsJSON(k.requests[0], to)
+	}
+	k.requests = k.requests[1:]
+	k.recordDeclaredKeys(to)
 	return nil
 }
 
-// onEtcdResume resumes the coroutine that handles an etcd call, until it waits for the replica
-// again or returns.
-func onEtcdResume(w *World, ev *event) {
-	switch k := ev.arg.(*etcdCall); {
-	case k.p.incarnation != k.incarnation:
-	case k.p.paused > 0:
-		w.reschedule(ev, pausePollNanos)
-	default:
-		k.resume()
+// SendMsg passes a response to the client.
+func (k *etcdCall) SendMsg(sent any) error {
+	if k.method != "Watch" { // its handler holds a mutex here
+		k.server.maybeStall()
 	}
-}
-
-// submit gives a request to the replica and suspends the handler until the reply arrives.
-func (k *etcdCall) submit(r *request) (cluster.Reply, error) {
-	p, q := k.p, r.toReplica()
-	if p.shutdown != nil || k.abandoned {
-		return cluster.Reply{}, apiError(policy.ReasonStopping)
+	if err := k.ctx.Err(); err != nil {
+		return err
 	}
-	q.Deadline = p.clock.now(p.w.now) + int64(p.w.plan.Clients.Attempt)
-	q.WaitForLeader = k.method == "Txn" || k.method == "Compact" // clientv3 repeats the others
-	p.admit(r, q)
-	if !k.yield(struct{}{}) {
-		k.abandoned = true
-		return cluster.Reply{}, context.Canceled
+	k.deliver(sent)
+	return nil
+}
+
+// deliver decodes a response, and gives it to the client.
+func (k *etcdCall) deliver(sent any) {
+	response, valueBytes := sent, etcd.ValueBytes(sent)
+	switch r := sent.(type) {
+	case *etcd.Page:
+		response = k.decodePage(r)
+	case proto.Message:
+		if r.ProtoReflect().Descriptor().ParentFile().Package() != "etcdserverpb" {
+			response = new(etcdmodel.LockMessage)
+			convertAsJSON(r, response)
+		}
 	}
-	switch a := answerTo(r, &k.reply); a.Outcome {
-	case policy.Unknown:
-		return cluster.Reply{}, apiError(policy.ReasonOutcomeUnknown)
-	case policy.Refused:
-		return cluster.Reply{}, apiError(a.Reason)
+	k.checkKeysSent(response, valueBytes)
+	k.onResponse(response)
+}
+
+// decodePage encodes a page as the server's codec does, and decodes it. The codec splits a large
+// response of Range, which here depends on the knob for the size of a message.
+func (k *etcdCall) decodePage(page *etcd.Page) *pb.RangeResponse {
+	r, parts, size := &pb.RangeStreamResponse{RangeResponse: &pb.RangeResponse{}}, []*etcd.Page{page}, page.Size()
+	var into proto.Message = r
+	if k.method == "Range" {
+		if into = r.RangeResponse; k.server.knobs.EtcdStreamBytes > 0 {
+			parts = page.Split(int(k.server.knobs.EtcdStreamBytes))
+		}
 	}
-	return k.reply, nil
-}
-
-// handleResponse resumes the handler after a short delay, in which the node may apply more entries.
-func (k *etcdCall) handleResponse(_ *process, q *replica.Response) {
-	k.reply = q.Reply
-	k.p.w.after(k.p.random.Between(0, 1_000_000), onEtcdResume, 0, 0, k)
-}
-
-func (k *etcdCall) Linearize(context.Context) error {
-	_, err := k.submit(&request{kind: kindRead, sender: k})
-	return err
-}
-
-func (k *etcdCall) LinearizeGet(context.Context) error {
-	_, err := k.submit(&request{kind: kindRead, get: true, sender: k})
-	return err
-}
-
-func (k *etcdCall) Propose(_ context.Context, c *kv.Command, _ int) (cluster.Reply, error) {
-	return k.submit(&request{kind: kindWrite, command: *c, sender: k})
-}
-
-func (k *etcdCall) Range(r *kv.Range) (kv.RangeResult, error) {
-	result, err := k.Machine().Range(r)
-	var gone *kv.CompactedError
-	switch {
-	case k.Machine().Released(): // a received snapshot is being installed
-		err = apiError(policy.ReasonNoLeader)
-	case errors.As(err, &gone):
-		err = apiError(policy.ReasonCompacted)
+	encoded := make([]byte, 0, size)
+	for _, part := range parts {
+		encoded = part.Append(encoded)
 	}
-	return result, err
+	if err := proto.Unmarshal(encoded, into); err != nil || len(encoded) != size {
+		k.fail("a page of %d bytes is encoded in %d, and decodes with the error %v", size, len(encoded), err)
+	}
+	return r.RangeResponse
 }
 
-// MayUse allows everything, because the simulator has no access list.
-func (k *etcdCall) MayUse(context.Context, uint64, bool) error { return nil }
-
-func (k *etcdCall) Machine() *kv.Machine   { return k.node.Machine() }
-func (k *etcdCall) Status() cluster.Status { return k.node.Status() }
-
-// apiError returns the gRPC error with which the native API reports a reason.
-func apiError(r policy.Reason) error {
-	s, err := status.New(r.Definition().Code,
-		r.Definition().Title).WithDetails(&errdetails.ErrorInfo{Reason: strings.ToUpper(r.Label())})
+// convertAsJSON copies the fields of the same names between a message of the Lock or the Election
+// service and an etcdmodel.LockMessage.
+func convertAsJSON(from, to any) {
+	text, err := json.Marshal(from)
+	if err == nil {
+		err = json.Unmarshal(text, to)
+	}
 	if err != nil {
 		panic(err)
 	}
-	return s.Err()
 }

@@ -18,4 +18,6 @@
 //
 // The Lock and Election services (lock.go, election.go, lock_queue.go) are the exception: a call
 // writes a key, and then watches the keys before it.
+//
+// The simulator runs all handlers, so their goroutines, timers and waits go through scheduler.go.
 package etcd

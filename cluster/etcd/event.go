@@ -44,10 +44,10 @@ func changesAt(m *kv.Machine, wanted watch.Request, revision uint64) (changes []
 }
 
 // fragmentLength returns how many of the changes go into the next fragment.
-func fragmentLength(changes []*kv.Change) int {
+func fragmentLength(changes []*kv.Change, bytesMax int) int {
 	bytes := 0
 	for i, c := range changes {
-		if bytes += changeBytes(c); bytes > fragmentBytesMax && i > 0 {
+		if bytes += changeBytes(c); bytes > bytesMax && i > 0 {
 			return i
 		}
 	}

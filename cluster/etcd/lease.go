@@ -85,29 +85,28 @@ func (s leaseService) LeaseKeepAlive(
 ) error {
 	ctx, cancel := context.WithCancelCause(stream.Context())
 	defer cancel(nil)
-	renewals := make(chan *renewal, renewalsMax)
+	renewals := make(chan *renewal, s.knobs.EtcdRenewals.Or(renewalsMax))
 	var ended error // why receiving stopped; valid once renewals is closed
-	go func() {
+	s.start(func() {
 		ended = s.receiveKeepAlives(ctx, cancel, stream, renewals)
 		close(renewals)
-	}()
+	})
 	for {
-		select {
-		case r, open := <-renewals:
-			if !open {
-				return ended
-			}
-			if <-r.done; r.err != nil {
-				if cause := context.Cause(ctx); isUnavailable(cause) {
-					return cause
-				}
-				return r.err
-			}
-			if err := stream.Send(r.response); err != nil {
-				return err
-			}
-		case <-s.node.Draining():
+		r, open, draining := receive(s.service, renewals, s.node.Draining())
+		switch {
+		case draining:
 			return rpctypes.ErrGRPCStopped
+		case !open:
+			return ended
+		}
+		if receive(s.service, r.done, nil); r.err != nil {
+			if cause := context.Cause(ctx); isUnavailable(cause) {
+				return cause
+			}
+			return r.err
+		}
+		if err := stream.Send(r.response); err != nil {
+			return err
 		}
 	}
 }
@@ -130,22 +129,20 @@ func (s leaseService) receiveKeepAlives(ctx context.Context, cancel context.Canc
 			return err
 		}
 		r := &renewal{done: make(chan struct{})}
-		select {
-		case renewals <- r:
-		case <-ctx.Done():
+		if !s.enqueueRenewal(renewals, r, ctx.Done()) {
 			return ctx.Err()
 		}
-		go func() {
-			if r.response, r.err = s.Renew(ctx, q.ID); isUnavailable(r.err) {
+		s.start(func() {
+			if r.response, r.err = s.renew(ctx, q.ID); isUnavailable(r.err) {
 				cancel(r.err)
 			}
 			close(r.done)
-		}()
+		})
 	}
 }
 
-// Renew executes one keep-alive. It is exported for the simulator, which calls it without a stream.
-func (s leaseService) Renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
+// renew executes one keep-alive.
+func (s leaseService) renew(ctx context.Context, id int64) (*pb.LeaseKeepAliveResponse, error) {
 	if id > 0 {
 		reply, err := s.propose(ctx, &kv.Command{Kind: kv.KeepAlive, Lease: uint64(id)}, 0)
 		switch reason := reasonOf(err); {

@@ -62,7 +62,8 @@ func (s *service) leaseOrDefault(ctx context.Context, lease int64) (int64, error
 	if lease != 0 {
 		return lease, nil
 	}
-	r, err := leaseService{service: s}.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: defaultLeaseSeconds})
+	ttl := int64(s.knobs.EtcdLockSeconds.Or(defaultLeaseSeconds))
+	r, err := leaseService{service: s}.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: ttl})
 	return r.GetID(), err
 }
 
@@ -196,7 +197,7 @@ func (s *service) readQueue(ctx context.Context, name []byte) (queue kv.RangeRes
 		if err := s.node.Linearize(ctx); err != nil {
 			return err
 		}
-		keys, err := s.countKeysAbove(&r, streamKeysMax)
+		keys, err := s.countKeysAbove(&r, s.knobs.EtcdUnreservedKeys.Or(streamKeysMax))
 		if err != nil {
 			return err
 		}
@@ -243,16 +244,18 @@ func (s *service) follow(ctx context.Context, r watch.Request, visit func(*kv.Ch
 
 // retry repeats an idempotent step for up to retryTimeout, while its failure may be temporary.
 func (s *service) retry(ctx context.Context, step func() error) error {
-	for began := time.Now(); ; {
+	for began := s.now(); ; {
 		err := step()
-		if !isResumable(err) || time.Since(began) > retryTimeout {
+		if !isResumable(err) || s.now().Sub(began) > retryTimeout {
 			return err
 		}
-		select {
-		case <-time.After(retryInterval):
-		case <-ctx.Done():
+		pause, cancel := s.withTimeout(ctx, retryInterval)
+		_, _, draining := receive(s, pause.Done(), s.node.Draining())
+		cancel()
+		switch {
+		case ctx.Err() != nil:
 			return status.FromContextError(ctx.Err()).Err()
-		case <-s.node.Draining():
+		case draining:
 			return rpctypes.ErrGRPCStopped
 		}
 	}

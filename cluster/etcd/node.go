@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/internal/lockpb"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -77,6 +78,9 @@ type Watcher interface {
 type service struct {
 	node      Node
 	clusterID uint64 // a hash of the cluster's name
+	// simulated is nil, and knobs is zero, except in the simulator.
+	simulated simulatedNode
+	knobs     knobs.Set
 
 	// acknowledgedRevision is the highest revision that this node has returned to a client for a
 	// write or a single-key read. Serializable reads wait until it is applied; see catchUp.
@@ -90,6 +94,9 @@ func Register(to grpc.ServiceRegistrar, n Node, name string, each func(*grpc.Ser
 	h := fnv.New64a()
 	h.Write([]byte(name))
 	s := &service{node: n, clusterID: h.Sum64()}
+	if simulated, ok := n.(simulatedNode); ok {
+		s.simulated, s.knobs = simulated, simulated.Knobs()
+	}
 	to.RegisterService(each(kvServiceDesc()), kvService{service: s})
 	to.RegisterService(each(&pb.Watch_ServiceDesc), watchService{service: s})
 	to.RegisterService(each(&pb.Lease_ServiceDesc), leaseService{service: s})

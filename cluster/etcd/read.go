@@ -70,7 +70,7 @@ func (s *service) catchUp(ctx context.Context) {
 	if s.node.Machine().Revision() >= acknowledged {
 		return
 	}
-	bounded, cancel := context.WithTimeout(ctx, catchUpTimeout)
+	bounded, cancel := s.withTimeout(ctx, catchUpTimeout)
 	defer cancel()
 	if s.node.Linearize(bounded) != nil && ctx.Err() == nil {
 		// The read barrier failed, probably because the node has lost its quorum. Serializable
@@ -137,7 +137,7 @@ func (s *service) readRequested(ctx context.Context, q *pb.RangeRequest) (kv.Ran
 	if err := s.checkRevision(q.Revision); err != nil {
 		return kv.RangeResult{}, err
 	}
-	return s.readRange(ctx, &r, unreservedRangeKeysMax)
+	return s.readRange(ctx, &r, s.knobs.EtcdUnreservedKeys.Or(unreservedRangeKeysMax))
 }
 
 // getKey is the fast path for one key, which needs no view of the ordered index. ok is false if the
@@ -207,13 +207,13 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 	// Without a history, any write between two messages would make the revision unreadable, so all
 	// keys are read at once. So they are for a sort target, which applies even without an order.
 	inParts := limits.HistoryBytes > 0 && limits.HistoryMillis > 0 && q.SortTarget == pb.RangeRequest_KEY
-	last := Page{streamed: true}
+	last, keysMax := Page{streamed: true}, s.knobs.EtcdStreamKeys.Or(streamKeysMax)
 	for {
 		part := rest
-		if inParts && (part.Limit == 0 || part.Limit > streamKeysMax) {
-			part.Limit = streamKeysMax
+		if inParts && (part.Limit == 0 || part.Limit > keysMax) {
+			part.Limit = keysMax
 		}
-		result, err := s.readRange(ctx, &part, streamKeysMax)
+		result, err := s.readRange(ctx, &part, keysMax)
 		if err != nil {
 			return err
 		}
@@ -223,7 +223,7 @@ func (s kvService) RangeStream(q *pb.RangeRequest, stream grpc.ServerStreamingSe
 		complete := !result.More || len(result.Items) == rest.Limit
 		page := pageOf(q, &result)
 		for items := page.items; complete || len(items) > 0; {
-			n := messageLength(items, streamBytesMax)
+			n := messageLength(items, s.knobs.EtcdStreamBytes.Or(streamBytesMax))
 			if complete && n == len(items) {
 				last.items, last.more = items, page.more
 				return stream.SendMsg(&last)
@@ -256,7 +256,7 @@ func messageLength(items []kv.KeyValue, bytesMax int) int {
 // scan calls visit for each key of a range until it returns false, and reads the keys in parts.
 // Here r.Revision 0 means the empty store, not the newest revision.
 func (s *service) scan(ctx context.Context, r kv.Range, visit func(*kv.KeyValue) bool) error {
-	r.Limit = streamKeysMax
+	r.Limit = s.knobs.EtcdStreamKeys.Or(streamKeysMax)
 	for r.Revision > 0 {
 		if err := ctx.Err(); err != nil {
 			return status.FromContextError(err).Err()

@@ -185,8 +185,8 @@ func (e *txnEvaluator) readAt(r kv.Range, revision uint64) (kv.RangeResult, erro
 // txnKeysMax keys at once: transactions that held one reservation and waited for another could
 // deadlock.
 func (e *txnEvaluator) reserveKeys(r *kv.Range) error {
-	switch keys, err := e.countKeysAbove(r, unreservedKeysMax-e.keysRead); {
-	case e.keysRead+keys > txnKeysMax:
+	switch keys, err := e.countKeysAbove(r, e.knobs.EtcdUnreservedKeys.Or(unreservedKeysMax)-e.keysRead); {
+	case e.keysRead+keys > e.knobs.EtcdTxnKeys.Or(txnKeysMax):
 		return errTxnReadsTooMuch
 	case keys == 0 || e.reserved:
 		return err
@@ -208,12 +208,13 @@ func rangeContains(first, end, key []byte) bool {
 // transaction.
 func (e *txnEvaluator) compare(c *kv.Compare) (bool, error) {
 	all := c.Target != kv.CompareValue && satisfies(&kv.Item{}, c) // the result for an empty range
+	keysMax := e.knobs.EtcdComparedKeys.Or(comparedKeysMax)
 	err := e.scan(e.ctx, kv.Range{Key: c.Key, End: c.End, Revision: e.before}, func(found *kv.KeyValue) bool {
 		all = satisfies(&found.Item, c)
 		e.keysCompared++
-		return all && e.keysCompared <= comparedKeysMax
+		return all && e.keysCompared <= keysMax
 	})
-	if e.keysCompared > comparedKeysMax {
+	if e.keysCompared > keysMax {
 		return false, errTxnComparesTooMuch
 	}
 	return all, err

@@ -10,13 +10,13 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
 // Watches is the state machine that decides what one watch stream sends for all its watchers. It
-// has no clock or goroutine, so that both the gRPC service and the simulator can drive it. While
-// Waits is true, the driver must hold back the client's requests, but still deliver batches and the
-// ends of watchers.
+// has no clock or goroutine. While Waits is true, the driver must hold back the client's requests,
+// but still deliver batches and the ends of watchers.
 //
 // After a broken connection, a client resumes from the header of the last response without events.
 // So the revision in such a header must be exact: a later one would lose events, and an earlier one
@@ -26,6 +26,8 @@ type Watches struct {
 	nextID  int64
 	open    map[int64]*watcher
 	barrier *progressBarrier // nil unless a progress request is pending
+
+	fragmentBytes knobs.Knob
 }
 
 // WatchDriver performs the effects that Watches decides on. Its methods must not call Watches.
@@ -242,7 +244,7 @@ func (s *Watches) sendEvents(w *watcher, changes []*kv.Change, revision uint64) 
 	for len(changes) > 0 {
 		n := len(changes)
 		if w.request.Fragment {
-			n = fragmentLength(changes)
+			n = fragmentLength(changes, s.fragmentBytes.Or(fragmentBytesMax))
 		}
 		events := Events(changes[:n], w.request.PrevKv)
 		for i := 0; w.startsAtCompacted && i < n && events[i].Kv.ModRevision == w.request.StartRevision; i++ {

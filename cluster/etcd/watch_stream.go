@@ -52,16 +52,15 @@ func (s watchService) Watch(stream grpc.BidiStreamingServer[pb.WatchRequest, pb.
 	defer fail(nil)
 	w := &watchStream{service: s.service, ctx: ctx, fail: fail, stream: stream, open: map[int64]*subscription{}}
 	w.watches = NewWatches(w)
-	go w.receiveRequests()
-	select {
-	case <-ctx.Done():
-		if stream.Context().Err() != nil {
-			return rpctypes.ErrGRPCWatchCanceled
-		}
-		return context.Cause(ctx)
-	case <-s.node.Draining():
+	w.watches.fragmentBytes = s.knobs.EtcdFragmentBytes
+	s.start(w.receiveRequests)
+	switch _, _, draining := receive(s.service, ctx.Done(), s.node.Draining()); {
+	case draining:
 		return rpctypes.ErrGRPCStopped
+	case stream.Context().Err() != nil:
+		return rpctypes.ErrGRPCWatchCanceled
 	}
+	return context.Cause(ctx)
 }
 
 func (w *watchStream) receiveRequests() {
@@ -137,7 +136,7 @@ func (w *watchStream) create(q *pb.WatchCreateRequest) {
 		if err != nil {
 			w.watches.Compacted(id)
 		} else {
-			go w.forwardBatches(id, one)
+			w.start(func() { w.forwardBatches(id, one) })
 		}
 	})
 }
@@ -211,12 +210,7 @@ func (w *watchStream) interruptionError(err error) error {
 func (w *watchStream) forwardBatches(id int64, one *subscription) {
 	defer one.watcher.Close()
 	for {
-		select {
-		case _, open := <-one.ready:
-			if !open {
-				return
-			}
-		case <-w.ctx.Done():
+		if _, open, _ := receive(w.service, one.ready, w.ctx.Done()); !open {
 			return
 		}
 		batch, err := one.watcher.Next()
@@ -247,10 +241,7 @@ func (w *watchStream) reportProgress() {
 		w.progressSent = answered
 		w.watches.RequestProgress()
 	})
-	select {
-	case <-answered:
-	case <-w.ctx.Done():
-	}
+	receive(w.service, answered, w.ctx.Done())
 }
 
 // These methods implement WatchDriver. They run inside withWatches.

@@ -86,6 +86,16 @@ type Set struct {
 	HubStepWatchers   Knob `yaml:"hub_step_watchers,omitempty" range:"1-2"`
 	HubRetainWatchers Knob `yaml:"hub_retain_watchers,omitempty" range:"1-2"`
 
+	// etcd's API.
+	EtcdStreamKeys     Knob `yaml:"etcd_stream_keys,omitempty" range:"1-4"`
+	EtcdStreamBytes    Knob `yaml:"etcd_stream_bytes,omitempty" range:"1-128"`
+	EtcdUnreservedKeys Knob `yaml:"etcd_unreserved_keys,omitempty" range:"1-4"`
+	EtcdTxnKeys        Knob `yaml:"etcd_txn_keys,omitempty" range:"4-32"`
+	EtcdComparedKeys   Knob `yaml:"etcd_compared_keys,omitempty" range:"2-16"`
+	EtcdRenewals       Knob `yaml:"etcd_renewals,omitempty" range:"1-2"`
+	EtcdFragmentBytes  Knob `yaml:"etcd_fragment_bytes,omitempty" range:"1-512"`
+	EtcdLockSeconds    Knob `yaml:"etcd_lock_seconds,omitempty" range:"2-4"`
+
 	// The data directory.
 	FrameBytes        Knob `yaml:"frame_bytes,omitempty" range:"1-1024"`
 	LogWriteBytes     Knob `yaml:"log_write_bytes,omitempty" range:"1-1024"`

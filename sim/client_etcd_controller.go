@@ -1,0 +1,226 @@
+package sim
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
+	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
+)
+
+// controller is a client of etcd's API that makes one call at a time, each at a random node, and
+// never repeats a write. It draws from the parts of the grammar that the plan names, and from the
+// pattern of Kubernetes: writes that compare the mod revision last seen, and lists in pages.
+type controller struct {
+	*etcdClient
+	isFirst bool
+	page    *pb.RangeRequest     // the request for the next page of a list, or nil
+	held    *etcdmodel.LeaderKey // the key with which it last got a lock, until it releases that
+	waiting *etcdCall            // the last call of Lock or Campaign
+}
+
+func (c *controller) start() {
+	if c.isFirst && c.w.plan.Etcd.Admin {
+		c.scheduleMemberChanges()
+	}
+	c.afterPause(c.next)
+}
+
+// next makes the next call.
+func (c *controller) next() {
+	e, g := &c.w.plan.Etcd, &c.draw
+	for {
+		switch n := c.random.Below(64); {
+		case c.page != nil:
+			c.list(c.page)
+		case c.held != nil && n < 32:
+			c.useHeldLock()
+		case n < 8:
+			c.actAsKubernetes()
+		case n == 8 && g.OneIn(2):
+			c.call("Compact", g.Compaction(), nil)
+		case n < 9:
+			continue
+		case n < 14 && e.Reads:
+			c.call("Range", g.Range(), nil)
+		case n >= 14 && n < 17 && e.Reads:
+			c.call("RangeStream", etcdmodel.StreamedRange{RangeRequest: g.StreamedRange()}, nil)
+		case n >= 17 && n < 24 && e.Writes:
+			c.put()
+		case n >= 24 && n < 26 && e.Writes:
+			c.call("DeleteRange", g.DeleteRange(), nil)
+		case n >= 26 && n < 38 && e.Txns:
+			c.call("Txn", g.Txn(), nil)
+		case n >= 38 && n < 46 && e.Leases:
+			c.useLease()
+		case n >= 46 && n < 60 && e.Locks:
+			c.useLocks()
+		case n >= 60 && e.Admin:
+			c.administer()
+		default:
+			continue
+		}
+		return
+	}
+}
+
+// call sends a request of the KV or the Lease service, and verifies the result. If the call
+// succeeds, then is called with the response, unless it is nil.
+func (c *controller) call(method string, q any, then func(response any)) {
+	var response any
+	c.sendAndContinue(&etcdCall{method: method, requests: []any{q}}, q, func(r any) {
+		if response == nil {
+			response = r
+		} else { // a further message of RangeStream
+			proto.Merge(response.(proto.Message), r.(proto.Message))
+		}
+	}, func(k *etcdCall, err error) string {
+		wrong := k.Check(q, response, err)
+		if err == nil && then != nil && wrong == "" {
+			then(response)
+		}
+		return wrong
+	})
+}
+
+// sendAndContinue sends a call to a random node, and makes the next one when that has returned or
+// the controller has given up on it.
+func (c *controller) sendAndContinue(k *etcdCall, q any, receive func(any), check func(*etcdCall, error) string) {
+	continued := false
+	resume := func() {
+		if !continued {
+			continued = true
+			c.afterPause(c.next)
+		}
+	}
+	c.sendChecked(c.anyProcess(), k, q, receive, check, resume)
+	patience := 2 * int64(c.w.plan.Clients.Attempt)
+	if k == c.waiting || k.method == "Observe" {
+		patience = c.random.Between(0, 4_000_000_000)
+	}
+	if c.random.Hit(c.w.network.cancelPPM) {
+		patience = c.random.Between(0, cancelMax) >> c.random.Below(8)
+	}
+	c.w.after(patience, func(w *World, _ *event) {
+		if !k.returned && (k != c.waiting || !w.healed) {
+			k.abandon()
+			resume()
+		}
+	}, 0, 0, nil)
+}
+
+// sendChecked sends a call with the request q. receive gets each response. When the handler returns,
+// check describes what is wrong with the result, or returns "". ended is called in any case.
+func (c *controller) sendChecked(
+	p *process, k *etcdCall, q any, receive func(any), check func(*etcdCall, error) string, ended func(),
+) {
+	var last any
+	k.onResponse = func(r any) {
+		last = r
+		eachKeyValue(r, func(v *mvccpb.KeyValue) { c.draw.Modified[string(v.Key)] = v.ModRevision })
+		receive(r)
+	}
+	k.onReturn = func(err error) {
+		if k.emitReturn(last, err); err != errConnectionLost {
+			if wrong := k.checkReturn(err, check); wrong != "" {
+				k.fail("%s; the request is %s", wrong, etcdmodel.Describe(q))
+			}
+		}
+		ended()
+	}
+	c.send(context.Background(), p, k)
+	if c.w.isTraced() {
+		c.w.emitLog(c.traceID, "%s at n%d: %s", k.method, p.number, etcdmodel.Describe(q))
+	}
+}
+
+func (c *controller) put() {
+	q := c.draw.Put()
+	if limit := c.w.checks.model.Settings.Limits.ValueBytes; c.draw.OneIn(500) && limit < etcdmodel.TooLargeBytes {
+		q.Value = make([]byte, etcdmodel.TooLargeBytes)
+	}
+	c.call("Put", q, nil)
+}
+
+// useLease makes a call of the Lease service. Keep-alives go in a stream of several.
+func (c *controller) useLease() {
+	q := c.draw.Lease()
+	first, streamed := q.(*pb.LeaseKeepAliveRequest)
+	if !streamed {
+		c.call(strings.TrimSuffix(string(proto.MessageName(q).Name()), "Request"), q, nil)
+		return
+	}
+	k := &etcdCall{method: "LeaseKeepAlive", requests: []any{first}}
+	for range c.random.Below(6) {
+		k.requests = append(k.requests,
+			&pb.LeaseKeepAliveRequest{ID: etcdLeaseBase + c.random.Between(1, etcdrequest.Leases)})
+	}
+	unanswered := slices.Clone(k.requests)
+	c.sendAndContinue(k, slices.Clone(k.requests), func(r any) {
+		k.updateChecks()
+		if wrong := k.Check(unanswered[0], r, nil); wrong != "" {
+			k.fail("%s; the request is %s", wrong, etcdmodel.Describe(unanswered[0]))
+		}
+		unanswered = unanswered[1:]
+	}, func(_ *etcdCall, err error) string {
+		if err == nil && len(unanswered) > 0 {
+			return "the stream ends before all keep-alives have a response"
+		} else if err == nil {
+			return ""
+		}
+		return k.Check(first, nil, err)
+	})
+}
+
+// actAsKubernetes lists objects, reads one if it has changed, or changes one if it has not.
+func (c *controller) actAsKubernetes() {
+	key := []byte(etcdPrefix + etcdrequest.Pick(&c.draw, "a", "b", "c"))
+	get, expected := &pb.RangeRequest{Key: key}, c.draw.Modified[string(key)]
+	q := &pb.TxnRequest{
+		Compare: []*pb.Compare{
+			{Key: key, Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{ModRevision: expected}},
+		},
+		Failure: []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: get}}},
+	}
+	switch n := c.random.Below(20); {
+	case n < 3:
+		c.list(&pb.RangeRequest{Key: []byte(etcdPrefix), RangeEnd: []byte("object0"), Limit: int64(n * n)})
+		return
+	case n < 5:
+		c.list(get)
+		return
+	case n < 9:
+	case n < 11 && expected != 0:
+		remove := &pb.DeleteRangeRequest{Key: key}
+		q.Success = []*pb.RequestOp{{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: remove}}}
+	default:
+		put := &pb.PutRequest{Key: key, Value: c.draw.Value()}
+		q.Success = []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: put}}}
+	}
+	c.call("Txn", q, func(response any) {
+		r := response.(*pb.TxnResponse)
+		if c.draw.Modified[string(key)] = c.history.Get(string(key), r.Header.Revision).GetModRevision(); !r.Succeeded {
+			c.w.probe(probeEtcdConflict)
+		}
+	})
+}
+
+// list reads one page of keys. If more remain, the next call reads on at the same revision.
+func (c *controller) list(q *pb.RangeRequest) {
+	c.page = nil
+	c.call("Range", q, func(response any) {
+		if r := response.(*pb.RangeResponse); r.More {
+			c.page = &pb.RangeRequest{
+				Key: append(slices.Clone(r.Kvs[len(r.Kvs)-1].Key), 0), RangeEnd: q.RangeEnd, Limit: 2 * q.Limit,
+				Revision: q.Revision,
+			}
+			if q.Revision == 0 {
+				c.page.Revision = r.Header.Revision
+			}
+		}
+	})
+}

@@ -1,0 +1,139 @@
+package sim
+
+import (
+	"fmt"
+
+	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
+	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+// This file holds a controller's calls of the Lock and the Election service. Both use the same
+// queues, and the controllers share a few leases, so that calls with one lease overlap.
+
+var (
+	probeEtcdLockAfterWait = newProbe("etcd: lock after a wait",
+		"a call of etcd's Lock or Campaign succeeded after the keys before its own were deleted")
+	probeEtcdLockWithdrawn = newProbe("etcd: waiter withdrawn",
+		"a call of etcd's Lock or Campaign failed, and deleted its key")
+)
+
+func (c *controller) useLocks() {
+	g := &c.draw
+	q := &etcdmodel.LockMessage{
+		Name: []byte(etcdrequest.Pick(g, "object-a", "object-a", "object-a", "object-b")), Value: g.Value(),
+		Lease: etcdLeaseBase + c.random.Between(1, 4),
+	}
+	switch n := c.random.Below(20); {
+	case n < 2:
+		c.callLock("Leader", q, func(k *etcdCall, r *etcdmodel.LockMessage, err error) string {
+			return k.CheckLeader(q, r, err)
+		})
+	case n < 4:
+		c.observe(q)
+	case n < 5: // a leader key that is missing, out of date or made up
+		key := etcdrequest.Pick(g, fmt.Appendf(nil, "%s/%x", q.Name, q.Lease), g.Key())
+		q.Leader = etcdrequest.Pick(g, nil, &etcdmodel.LeaderKey{Key: key, Rev: g.SomeRevision(), Lease: q.Lease},
+			&etcdmodel.LeaderKey{Key: g.Key(), Lease: etcdrequest.Pick(g, q.Lease, 0, -1)})
+		q.Key = key
+		c.writeLock(etcdrequest.Pick(g, "Proclaim", "Proclaim", "Resign", "Unlock"), q)
+	case n < 7:
+		q.Lease = etcdrequest.Pick(g, int64(0), 0, 0, -1)
+		fallthrough
+	case n < 8 || c.w.checks.model.Lease(uint64(q.Lease)) != nil:
+		c.acquire(etcdrequest.Pick(g, "Lock", "Campaign"), q)
+	default:
+		c.call("LeaseGrant", &pb.LeaseGrantRequest{ID: q.Lease, TTL: c.random.Between(2, 6)}, nil)
+	}
+}
+
+// useHeldLock proclaims a value, or releases the lock. Now and then the controller forgets the lock
+// instead, which then ends with its lease.
+func (c *controller) useHeldLock() {
+	q := &etcdmodel.LockMessage{Key: c.held.Key, Leader: c.held, Value: c.draw.Value()}
+	method := etcdrequest.Pick(&c.draw, "Proclaim", "Proclaim", "Resign", "Unlock")
+	if method != "Proclaim" || c.draw.OneIn(4) {
+		c.held = nil
+	}
+	c.writeLock(method, q)
+}
+
+func (c *controller) writeLock(method string, q *etcdmodel.LockMessage) {
+	c.callLock(method, q, func(k *etcdCall, r *etcdmodel.LockMessage, err error) string {
+		return k.CheckLockWrite(method, q, r, err)
+	})
+}
+
+// callLock makes a unary call. check gets the response, or the error.
+func (c *controller) callLock(
+	method string, q *etcdmodel.LockMessage, check func(*etcdCall, *etcdmodel.LockMessage, error) string,
+) {
+	var response *etcdmodel.LockMessage
+	k := &etcdCall{method: method, requests: []any{q}}
+	if method == "Lock" || method == "Campaign" {
+		c.waiting = k
+	}
+	c.sendAndContinue(k, q, func(r any) { response = r.(*etcdmodel.LockMessage) },
+		func(k *etcdCall, err error) string { return check(k, response, err) })
+}
+
+func (c *controller) acquire(method string, q *etcdmodel.LockMessage) {
+	c.callLock(method, q, func(k *etcdCall, r *etcdmodel.LockMessage, err error) string {
+		own := k.QueueKey()
+		if wrong := k.CheckAcquire(q, r, method == "Campaign", err); wrong != "" || own == nil {
+			return wrong
+		}
+		if err == nil {
+			c.held = &etcdmodel.LeaderKey{Name: q.Name, Key: own.Key, Rev: own.CreateRevision, Lease: own.Lease}
+			c.acquired[own.CreateRevision] = true
+			if k.Waited(q.Name) {
+				c.w.probe(probeEtcdLockAfterWait)
+			}
+		}
+		if k.Withdrew() {
+			c.withdrawn[own.CreateRevision] = true
+			c.w.probe(probeEtcdLockWithdrawn)
+		}
+		return c.checkKeyAfterWait(k, q, own, err)
+	})
+}
+
+// checkKeyAfterWait verifies what becomes of the key of a call of Lock or Campaign; see
+// docs/locks.md. own is that key as the call wrote it.
+func (c *controller) checkKeyAfterWait(k *etcdCall, q *etcdmodel.LockMessage, own *mvccpb.KeyValue, err error) string {
+	mayContinue := status.Code(err) == codes.Unavailable && q.Lease != 0
+	switch now := c.history.Get(string(own.Key), c.history.Revision()); {
+	case c.acquired[own.CreateRevision] && c.withdrawn[own.CreateRevision]:
+		return fmt.Sprintf("one call gets the lock with %s, and another call that fails deletes that key", own.Key)
+	case mayContinue && k.Withdrew():
+		return "the client may continue on another node, and has lost its place in the queue"
+	case err != nil && !mayContinue && !k.writeFailed && own.Version == 1 && now.GetModRevision() == own.ModRevision:
+		return fmt.Sprintf("it fails with %q, and leaves %s in the queue", status.Convert(err).Message(), own.Key)
+	}
+	return ""
+}
+
+// observe follows the leaders of an election until the controller gives up.
+func (c *controller) observe(q *etcdmodel.LockMessage) {
+	var last *mvccpb.KeyValue
+	k := &etcdCall{method: "Observe", requests: []any{q}}
+	c.sendAndContinue(k, q, func(response any) {
+		r := response.(*etcdmodel.LockMessage)
+		if wrong := k.CheckObserved(q, r, last); wrong != "" {
+			k.fail("%s", wrong)
+		}
+		last = r.Kv
+	}, func(_ *etcdCall, err error) string { return k.checkExcused(err) })
+}
+
+// pendingWork reports a call that waits for a lock although all leases have expired. Such a call is
+// not abandoned once the faults are over, so that a waiter that is never woken fails the run.
+func (c *controller) pendingWork() string {
+	if k := c.waiting; k != nil && !k.returned {
+		return fmt.Sprintf("%s still waits in %s, operation %d", c.name, k.method, k.number)
+	}
+	return ""
+}

@@ -1,0 +1,254 @@
+package sim
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
+	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
+	"github.com/lockstepdb/lockstep/sim/trace"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/protobuf/proto"
+)
+
+// etcdWatcher is a client with one stream of etcd's Watch service. It creates watches with any
+// options, cancels them and asks for progress. When the stream ends, it resumes its watches on
+// another one as clientv3 does.
+type etcdWatcher struct {
+	*etcdClient
+	watches []*etcdWatch // all that it wants
+	stream  *etcdWatchStream
+}
+
+// etcdWatch is a watch across streams.
+type etcdWatch struct {
+	// resume is the request for the next stream.
+	resume *pb.WatchCreateRequest
+	// The other fields concern the current stream.
+	etcdmodel.Watch
+	id          int64
+	isOpen      bool
+	requestedAt int64 // the newest revision when the request was sent
+}
+
+// etcdWatchStream is the client's side of a stream.
+type etcdWatchStream struct {
+	*etcdCall
+	requiresLeader bool
+	creating       []*etcdWatch      // whose requests have no response yet, in order
+	used, canceled []int64           // the IDs that the stream's watches had, and that it has canceled
+	fragments      *pb.WatchResponse // the first fragments of a response, merged, or nil
+}
+
+// etcdWatchesMax bounds the watches of a client.
+const etcdWatchesMax = 4
+
+var probeEtcdFragments = newRareProbe("etcd: fragments", "a response of etcd's Watch came in fragments")
+
+func (c *etcdWatcher) start() { c.afterPause(c.next) }
+
+// next sends the next request. Watches live longer than calls, so most turns pass without one.
+func (c *etcdWatcher) next() {
+	defer c.afterPause(c.next)
+	s, n := c.stream, c.random.Below(40)
+	switch {
+	case len(c.watches) < etcdWatchesMax && (n < 8 || len(c.watches) == 0) && (s == nil || s.sendsMore):
+		w := &etcdWatch{resume: c.drawRequest()}
+		c.watches = append(c.watches, w)
+		c.create(w)
+	case s == nil || len(c.watches) == 0 && s.sendsMore:
+	case n == 8 || !s.sendsMore && n < 20:
+		s.abandon()
+	case !s.sendsMore:
+	case n == 9 && c.draw.OneIn(4):
+		s.sendsMore = false
+		s.wake(0)
+	case n >= 10 && n < 13:
+		id := c.watches[c.random.Below(len(c.watches))].id
+		s.canceled = append(s.canceled, id)
+		c.request(&pb.WatchRequest{
+			RequestUnion: &pb.WatchRequest_CancelRequest{CancelRequest: &pb.WatchCancelRequest{WatchId: id}},
+		})
+	case n >= 32:
+		c.request(&pb.WatchRequest{
+			RequestUnion: &pb.WatchRequest_ProgressRequest{ProgressRequest: &pb.WatchProgressRequest{}},
+		})
+	}
+}
+
+// drawRequest draws a watch. Half of them are on the keys that the plan's clients write.
+func (c *etcdWatcher) drawRequest() *pb.WatchCreateRequest {
+	q := c.draw.Watch([]int64{1, 2, 7})
+	if o := c.w.plan.Operations; len(o) > 0 && c.draw.OneIn(2) {
+		q.Key, q.RangeEnd = nil, []byte{0}
+		if key := o[c.random.Below(len(o))].Key; key != "" && len(key) < 64 && c.draw.OneIn(2) {
+			q.Key, q.RangeEnd = []byte(key), etcdrequest.Pick(&c.draw, nil, []byte(allKeysEnd))
+		}
+	}
+	q.ProgressNotify = q.ProgressNotify || c.draw.OneIn(4)
+	return q
+}
+
+// create asks for a watch on the stream, which it opens if there is none.
+func (c *etcdWatcher) create(w *etcdWatch) {
+	if c.stream == nil {
+		c.connect()
+		return
+	}
+	w.Watch = etcdmodel.Watch{History: c.history, Request: proto.CloneOf(w.resume)}
+	w.requestedAt, c.stream.creating = c.history.Revision(), append(c.stream.creating, w)
+	c.request(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: w.Request}})
+}
+
+func (c *etcdWatcher) request(q *pb.WatchRequest) {
+	s := c.stream
+	s.requests = append(s.requests, q)
+	s.wake(int64(c.w.plan.Network.LatencyMin))
+	if c.w.isTraced() {
+		c.w.emitLog(c.traceID, "requests %s", etcdmodel.Describe(q))
+	}
+}
+
+// connect opens a stream at a random node, and asks for all watches.
+func (c *etcdWatcher) connect() {
+	ctx := context.Background()
+	s := &etcdWatchStream{etcdCall: &etcdCall{method: "Watch", sendsMore: true}, requiresLeader: c.draw.OneIn(2)}
+	if s.requiresLeader {
+		ctx = metadata.NewIncomingContext(ctx,
+			metadata.Pairs(rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader))
+	}
+	s.onResponse = func(response any) {
+		r := response.(*pb.WatchResponse)
+		c.emitResponse(r)
+		if wrong := c.receive(s, r); wrong != "" {
+			c.w.fail("watch", "%s, by n%d, watch %d: %s", c.name, s.server.p.number, r.WatchId, wrong)
+		}
+	}
+	s.onReturn = func(err error) { c.handleEnd(s, err) }
+	c.stream = s
+	c.send(ctx, c.anyProcess(), s.etcdCall)
+	for _, w := range c.watches {
+		c.create(w)
+	}
+}
+
+func (c *etcdWatcher) emitResponse(r *pb.WatchResponse) {
+	c.w.emit(trace.Event{
+		Kind: trace.Watch, Node: c.stream.server.p.number, Client: c.traceID, What: "etcd batch",
+		Numbers: numbers{uint64(r.WatchId + 1), uint64(r.Header.Revision), uint64(len(r.Events))},
+	})
+}
+
+// handleEnd verifies that a stream ends with an error after which clientv3 resumes its watches,
+// unless the client has asked for another, and opens the next stream after a backoff.
+func (c *etcdWatcher) handleEnd(s *etcdWatchStream, err error) {
+	s.emitReturn(nil, err)
+	if s.ctx.Err() == nil && err != errConnectionLost && err != rpctypes.ErrGRPCStopped &&
+		(err != rpctypes.ErrGRPCNoLeader || !s.requiresLeader) {
+		s.fail("the stream ends with the error %v", err)
+	}
+	c.stream = nil
+	for _, w := range c.watches {
+		if w.isOpen {
+			c.w.probe(probeEtcdResumed)
+		}
+		w.isOpen = false
+	}
+	c.w.after(c.random.Between(10_000_000, 500_000_000), func(*World, *event) {
+		if c.stream == nil && len(c.watches) > 0 {
+			c.connect()
+		}
+	}, 0, 0, nil)
+}
+
+// receive verifies a response, and notes where clientv3 would resume after it.
+func (c *etcdWatcher) receive(s *etcdWatchStream, r *pb.WatchResponse) (wrong string) {
+	if r.Created && s.fragments == nil {
+		return c.receiveCreated(s, r)
+	}
+	var events []*mvccpb.Event
+	if s.fragments != nil {
+		if r.WatchId != s.fragments.WatchId || len(r.Events) == 0 {
+			return "another response comes between two fragments"
+		}
+		c.w.probe(probeEtcdFragments)
+		events, s.fragments = s.fragments.Events, nil
+	}
+	events = append(events, r.Events...)
+	found := r.WatchId == -1
+	for _, w := range slices.Clone(c.watches) {
+		if !w.isOpen || r.WatchId != -1 && r.WatchId != w.id {
+			continue
+		}
+		switch found = true; {
+		case r.Fragment && !w.Request.Fragment:
+			wrong = "a fragment comes, which was not asked for"
+		case r.Fragment:
+			s.fragments = &pb.WatchResponse{WatchId: w.id, Events: events}
+		case r.CompactRevision != 0:
+			c.w.probe(probeWatchCompacted)
+			wrong = w.CheckCompacted(r.CompactRevision)
+		case r.Canceled && !slices.Contains(s.canceled, w.id) && (r.CancelReason == "" || !s.Disturbed):
+			wrong = fmt.Sprintf("the watch is canceled without a cause: %q", r.CancelReason)
+		case !r.Canceled:
+			wrong = w.Check(r.Header.Revision, events)
+			w.resume.StartRevision = w.Next
+		}
+		if wrong != "" {
+			return fmt.Sprintf("%s; the request is %s", wrong, etcdmodel.Describe(w.Request))
+		} else if r.Canceled {
+			c.forget(w)
+		}
+	}
+	if !found {
+		return "a response comes for a watch that is not open"
+	}
+	return ""
+}
+
+// receiveCreated verifies the response to the oldest request for a watch.
+func (c *etcdWatcher) receiveCreated(s *etcdWatchStream, r *pb.WatchResponse) (wrong string) {
+	w := s.creating[0]
+	s.creating = s.creating[1:]
+	q, header := w.Request, r.Header.Revision
+	invalid := q.StartRevision < 0 ||
+		len(q.RangeEnd) > 0 && string(q.RangeEnd) != "\x00" && bytes.Compare(q.Key, q.RangeEnd) >= 0
+	switch {
+	case r.Canceled && (invalid || s.Disturbed || q.WatchId != 0 && slices.Contains(s.used, q.WatchId)):
+		c.forget(w)
+		return ""
+	case r.Canceled, invalid, q.WatchId != 0 && r.WatchId != q.WatchId,
+		slices.ContainsFunc(c.watches, func(o *etcdWatch) bool { return o.isOpen && o.id == r.WatchId }),
+		header > c.history.Revision(), header < w.requestedAt && q.StartRevision == 0:
+		return fmt.Sprintf("the request %s, sent at revision %d, gets the response %s",
+			etcdmodel.Describe(q), w.requestedAt, etcdmodel.Describe(r))
+	}
+	w.id, w.isOpen, w.Next, s.used = r.WatchId, true, q.StartRevision, append(s.used, r.WatchId)
+	if q.StartRevision == 0 {
+		// clientv3 resumes at the header's revision, not at the next one. If the stream breaks
+		// here, the client therefore receives that revision's events.
+		w.Next, w.resume.StartRevision = header+1, header
+	}
+	return ""
+}
+
+func (c *etcdWatcher) forget(w *etcdWatch) {
+	c.watches = slices.DeleteFunc(c.watches, func(other *etcdWatch) bool { return other == w })
+}
+
+func (c *etcdWatcher) pendingWork() string {
+	for _, w := range c.watches {
+		if !w.isOpen {
+			return c.name + " waits for a watch to be created"
+		}
+		if at := w.Lacks(c.history.Revision()); at != 0 {
+			return fmt.Sprintf("%s lacks the changes of etcd's revision %d", c.name, at)
+		}
+	}
+	return ""
+}

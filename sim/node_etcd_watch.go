@@ -1,0 +1,92 @@
+package sim
+
+import (
+	"context"
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cluster/etcd"
+	"github.com/lockstepdb/lockstep/cluster/watch"
+)
+
+// etcdHubWatcher is a handler's watcher in the node's hub. It implements etcd.Watcher as packages
+// host and server do.
+type etcdHubWatcher struct {
+	call       *etcdCall
+	ctx        context.Context
+	id, from   uint64
+	batch      *watch.Batch // that Next has not returned yet
+	needsReady bool         // Next has returned a batch, and the hub does not know that yet
+	unready    bool         // the node has ended the watch, since it has not been ready for long
+}
+
+func (s *etcdServer) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, error) {
+	if c := watch.Enabling(s.Machine()); c != nil {
+		if _, err := s.submit(ctx, &request{kind: kindWrite, command: *c}); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.Linearize(ctx); err != nil {
+		return nil, err
+	}
+	h := &etcdHubWatcher{call: s.call, ctx: ctx, from: r.From}
+	var err error
+	if h.id, err = s.p.subscribeToHub(r, h); err != nil {
+		return nil, s.disturb(policy.ReasonWatchersFull)
+	}
+	s.watchers = append(s.watchers, h)
+	return h, nil
+}
+
+func (h *etcdHubWatcher) send(b *watch.Batch) {
+	h.batch = b
+	h.call.wake(0)
+}
+
+func (h *etcdHubWatcher) Next() (*watch.Batch, error) {
+	s := h.call.server
+	if h.needsReady {
+		s.maybeStall()
+		s.p.watchServer.hub.Ready(h.id)
+		s.p.serveWatchers()
+	}
+	s.Await(func() bool { return h.batch != nil || h.unready || h.ctx.Err() != nil })
+	b := h.batch
+	h.batch, h.needsReady = nil, true
+	switch {
+	case h.ctx.Err() != nil:
+		return nil, context.Canceled
+	case b == nil:
+		return nil, s.disturb(policy.ReasonNoLeader)
+	case b.Compacted != 0:
+		return nil, apiError(policy.ReasonCompacted)
+	case len(b.Changes) == 0 && b.Revision < h.from: // a watch that starts in the future
+		b.Revision = min(b.Revision, s.Machine().Revision())
+		return b, s.Permit(h.ctx, nil) // the client may have lost its access
+	}
+	return b, nil
+}
+
+func (h *etcdHubWatcher) Progress() {
+	p := h.call.server.p
+	p.watchServer.hub.Ask(h.id)
+	p.serveWatchers()
+}
+
+func (h *etcdHubWatcher) Close() {
+	if s := h.call.server; s.isRunning() {
+		s.p.watchServer.hub.Cancel(h.id)
+		delete(s.p.watchServer.open, h.id)
+		s.watchers = slices.DeleteFunc(s.watchers, func(other *etcdHubWatcher) bool { return other == h })
+	}
+}
+
+// endWatchesIfUnready ends the watches of a node that has lagged or had no leader for too long.
+func (s *etcdServer) endWatchesIfUnready() {
+	if p := s.p; len(s.watchers) > 0 && p.watchServer.unready.Over(p.clock.now(p.w.now), s.node.Status().Ready) {
+		for _, h := range s.watchers {
+			h.unready = true
+			h.call.wake(0)
+		}
+	}
+}
