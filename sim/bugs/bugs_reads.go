@@ -72,9 +72,7 @@ func readBugs() []Bug {
 			Name:  "vote-without-patience",
 			Title: "a node that answered a heartbeat gives its vote to another before a lease that counts on it has ended",
 			Edits: []Edit{{"cluster/leader_lease.go",
-				`	return ticks >= l.voteHoldOff || string(m.GetContext()) == campaignTransfer
-`, `	return true
-`}},
+				` && ticks >= l.voteHoldOff ||`, ` ||`}},
 		},
 		{
 			Name:  "vote-after-restart",
