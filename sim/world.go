@@ -159,6 +159,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.addBulkClient()
 	w.addCommandClients()
 	w.addEtcdClients()
+	w.addInvalidChangeClient()
 	w.addUserClients(&o)
 	return w
 }

@@ -65,6 +65,8 @@ type Plan struct {
 	Idle     Idle     `yaml:"idle,omitempty"`
 	Etcd     Etcd     `yaml:"etcd,omitempty"`
 	User     User     `yaml:"user,omitempty"`
+	// InvalidChanges is how many malformed changes of members an operator asks for.
+	InvalidChanges int `yaml:"invalid_changes,omitempty"`
 
 	Faults     []Fault     `yaml:"faults"`
 	Operations []Operation `yaml:"operations"`
@@ -151,6 +153,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: %w", err)
 	}
 	switch {
+	case p.InvalidChanges < 0 || p.InvalidChanges > ClientsMax:
+		return fmt.Errorf("plan: %d invalid_changes; up to %d", p.InvalidChanges, ClientsMax)
 	case p.Safety < 0 || p.Safety > DurationMax || p.Liveness <= 0 || p.Liveness > DurationMax:
 		return fmt.Errorf("plan: safety %v and liveness %v; up to %v", p.Safety, p.Liveness, DurationMax)
 	case len(p.Operations) > OperationsMax || len(p.Faults) > FaultsMax:
