@@ -61,7 +61,6 @@ type Host struct {
 
 	store     *storage.Store
 	identity  *identity
-	formation *formation
 	transport *transport.Transport
 	server    *server.Server
 	queue     *queue
@@ -191,9 +190,7 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	h.machine.Store(machine)
 	id := h.store.Identity()
 	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: id.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
-	h.identity = newIdentity(h.store, h.config.Peers)
-	h.identity.leaseTiming = leaderLeaseTiming(&h.config)
-	h.formation = newFormation(h)
+	h.identity = newIdentity(h)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log,
 		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport),
 		RoundTrips: &h.metrics.etcd})
@@ -339,7 +336,7 @@ func (h *Host) startNode() error {
 		case <-forming.Done():
 		}
 	})
-	if err := h.formation.run(forming); err != nil {
+	if err := h.form(forming); err != nil {
 		return err
 	}
 	// Recover on another goroutine, so that a stop does not wait for a long recovery or a hanging

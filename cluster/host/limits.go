@@ -8,10 +8,6 @@ const (
 	gatherRequestsMax = 1024
 	gatherTimeMax     = 500 * time.Microsecond // the longest wait for more requests
 
-	// meetIntervalMin and meetIntervalMax bound the backoff between handshakes with a founding node
-	// that is not ready.
-	meetIntervalMin  = 50 * time.Millisecond
-	meetIntervalMax  = 500 * time.Millisecond
 	progressInterval = 2 * time.Second // between log lines about the progress of a slow operation
 	// reloadInterval is how often the certificate and access files are checked. A change takes
 	// effect after one to two intervals.

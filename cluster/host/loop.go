@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
-	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -154,26 +154,14 @@ func (l *loop) Save(s *kv.Snapshot) { l.host.saveSnapshot(s) }
 // Fail stops the host with err.
 func (l *loop) Fail(err error) { l.host.fail(err) }
 
-// callKinds maps the replica's kinds of requests to the transport's.
-var callKinds = [...]transport.CallKind{
-	replica.Write: transport.CallWrite, replica.ChangeMember: transport.CallChangeMember,
-	replica.Transfer: transport.CallTransfer,
-}
-
 // Forward sends a request to the leader.
 func (l *loop) Forward(f *replica.Forward) {
-	r := &f.Request
-	c := &transport.Call{
-		ID: f.ID, Kind: callKinds[r.Kind], Timeout: time.Duration(f.Timeout), Command: r.Command, Peer: r.Peer,
-	}
-	if r.Change != nil {
-		c.Change = *r.Change
-	}
-	if q, ok := r.Owner.(*server.Request); ok && q.Trace != nil {
+	c := peering.NewCall(f)
+	if q, ok := f.Request.Owner.(*server.Request); ok && q.Trace != nil {
 		c.Trace.Parent, c.Trace.State = q.Trace.Forward(f.To)
 	}
 	l.host.metrics.forwarded.Inc()
-	l.host.transport.Forward(f.To, c)
+	l.host.transport.Forward(f.To, &c)
 }
 
 // Withdraw cancels a forwarded request if it was not sent yet, and reports the result to the

@@ -15,40 +15,17 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
 // DirectoryError reports that a data directory belongs to another node or cluster, or was created
 // with another value of the setting "join".
-type DirectoryError struct {
-	Dir              string
-	Cluster          string // from the directory, like Node and Joined
-	Node             uint64
-	WantedCluster    string // from the configuration, like WantedNode and WantJoin
-	WantedNode       uint64
-	Joined, WantJoin bool
-}
-
-func (e *DirectoryError) Error() string {
-	if e.Cluster == e.WantedCluster && e.Node == e.WantedNode {
-		return fmt.Sprintf("directory %s was made with join=%v but the configuration has join=%v: "+
-			"restore the original value, or use another directory", e.Dir, e.Joined, e.WantJoin)
-	}
-	return fmt.Sprintf("directory %s belongs to node %d of cluster %q, not to node %d of cluster %q: "+
-		"name another directory, or correct node and cluster",
-		e.Dir, e.Node, e.Cluster, e.WantedNode, e.WantedCluster)
-}
+type DirectoryError = peering.DirectoryError
 
 // SettingsError reports that a data directory was created with other values of the settings that
 // affect the results of commands.
-type SettingsError struct{ Dir, Made, Configured string }
-
-func (e *SettingsError) Error() string {
-	return fmt.Sprintf(
-		"directory %s was made with %q, but the configuration has %q: these settings are fixed when a cluster is made, "+
-			"since replaying the log must give the same state; restore the original values", e.Dir,
-		e.Made, e.Configured)
-}
+type SettingsError = peering.SettingsError
 
 // openStore opens the node's data directory, and creates it first if needed. It does not touch a
 // directory of another node.
@@ -62,11 +39,10 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 		}
 	case err != nil:
 		return nil, false, fmt.Errorf("data directory %s: %w", c.DataDir, err)
-	case id.Cluster == c.Cluster && id.Node == c.Node && id.Join == c.Join && id.Settings != fixedSettings(c):
-		return nil, false, &SettingsError{Dir: c.DataDir, Made: id.Settings, Configured: fixedSettings(c)}
-	case id.Cluster != c.Cluster || id.Node != c.Node || id.Join != c.Join:
-		return nil, false, &DirectoryError{Dir: c.DataDir, Cluster: id.Cluster, Node: id.Node, WantedCluster: c.Cluster,
-			WantedNode: c.Node, Joined: id.Join, WantJoin: c.Join}
+	default:
+		if err := peering.CheckDirectory(c.DataDir, id, configuredIdentity(c)); err != nil {
+			return nil, false, err
+		}
 	}
 	o := storage.Options{
 		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve),
@@ -97,10 +73,15 @@ func createStore(fsys vfs.FS, c *Config) error {
 	return storage.Create(fsys, c.DataDir, id)
 }
 
+// configuredIdentity returns the fields of a directory's identity that the configuration decides.
+func configuredIdentity(c *Config) storage.Identity {
+	return storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
+}
+
 // newDirectoryIdentity returns the identity for a new data directory. Its field Instance is random,
 // which distinguishes the directory from any earlier one of the same node.
 func newDirectoryIdentity(c *Config) (storage.Identity, error) {
-	id := storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
+	id := configuredIdentity(c)
 	_, err := rand.Read(id.Instance[:])
 	return id, err
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
-	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
 )
@@ -21,14 +20,8 @@ var _ transport.Handler = transportHandler{}
 
 // Hello returns this node's handshake message.
 func (p transportHandler) Hello(target uint64) transport.Hello {
-	h := p.identity.hello(target)
-	h.Etcd, h.MemoryBytes, h.AcceptsLogins = p.etcdAddresses()[p.config.Node], p.memoryBytes, true
-	if m := p.Machine(); m != nil {
-		// Require every peer to support the version of commands that the state machine is at. The
-		// handshake then refuses, with a clear error, any release that can't apply what is already
-		// in the log.
-		h.Commands.Oldest = m.Version()
-	}
+	h := p.identity.hello(target, p.Machine().Version())
+	h.Etcd = p.etcdAddresses()[p.config.Node]
 	return h
 }
 
@@ -36,7 +29,7 @@ func (p transportHandler) Hello(target uint64) transport.Hello {
 // accepted peer it records the addresses, and tells the node how much data the peer can hold and
 // which version of commands it supports.
 func (p transportHandler) Verify(h transport.Hello) error {
-	err := p.identity.verify(h)
+	peersChanged, err := p.identity.verify(&h)
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) {
 		p.refusals.log(r)
 		if r.Code == transport.RefusedUnknown {
@@ -45,10 +38,10 @@ func (p transportHandler) Verify(h transport.Hello) error {
 	}
 	if err == nil {
 		p.peerDirectory.record(&h, true)
-		p.formation.retryNow(h)
-		p.queue.pushEvent(cluster.Event{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes})
-		p.queue.pushEvent(cluster.Event{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest})
-		if p.identity.takeGuestsChanged() {
+		for _, e := range h.Reports() {
+			p.queue.pushEvent(e)
+		}
+		if peersChanged {
 			// Update the peers on another goroutine, because updatePeers may close a link that is
 			// waiting for this call to return.
 			p.goroutines.Go(p.updatePeers)
@@ -57,16 +50,9 @@ func (p transportHandler) Verify(h transport.Hello) error {
 	return err
 }
 
-// Refused stops this node if a peer has permanently refused it. That happens in two cases. Either
-// this node has no membership and the peer knows it with another data directory, which means that
-// this node has lost its directory. Or it was removed from the cluster, which is final since ids
-// are never reused.
-func (p transportHandler) Refused(peer uint64, r *transport.Refusal) {
-	if r.Node != p.config.Node {
-		return
-	}
-	lost := r.Code == transport.RefusedInstance && len(p.Status().Membership.Members) == 0
-	if lost || r.Code == transport.RefusedRemoved {
+// Refused stops this node if a peer has permanently refused it.
+func (p transportHandler) Refused(_ uint64, r *transport.Refusal) {
+	if p.identity.isFatal(r) {
 		p.fail(r)
 	}
 }
@@ -100,20 +86,13 @@ func (f *forwardedRequest) answer(r cluster.Reply) {
 // Done callback of the write's server.Request.
 func forwardedDone(r *server.Request) { r.Caller.(*forwardedRequest).answer(r.Reply) }
 
-// requestKinds maps the transport's kinds of calls to the replica's kinds of requests.
-var requestKinds = [...]replica.Kind{
-	transport.CallWrite: replica.Write, transport.CallChangeMember: replica.ChangeMember,
-	transport.CallTransfer: replica.Transfer,
-}
-
 // Forwarded submits the requests that another node has forwarded.
 func (p transportHandler) Forwarded(_ uint64, calls []transport.Call, answers *transport.Answers) {
 	requests := make([]*server.Request, 0, len(calls))
 	for i := range calls {
 		c := &calls[i]
 		f := &forwardedRequest{id: c.ID, answers: answers}
-		r := replica.Request{Kind: requestKinds[c.Kind], Change: &c.Change, Peer: c.Peer}.Received(p.Now(),
-			int64(c.Timeout))
+		r := c.Request(p.Now())
 		if c.Kind != transport.CallWrite {
 			p.queue.call(r, f.answer)
 			continue

@@ -2,7 +2,6 @@ package transport
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -14,9 +13,14 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 const serviceName = "lockstep.transport.v1.Peer"
+
+// acceptsTracesHeader is the gRPC header with which an acceptor announces that it understands
+// trace frames. Earlier releases would treat them as a protocol error.
+const acceptsTracesHeader = "lockstep-takes-traces"
 
 // serviceDesc describes the gRPC service for peers. It is written by hand, because each method is
 // just a bidirectional stream of packets.
@@ -81,24 +85,21 @@ func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 	if err != nil {
 		return Hello{}, err
 	}
-	theirs, err := readHello(p.frames)
+	theirs, err := peering.ReadHello(p.frames)
 	if err != nil {
 		return Hello{}, err
 	}
-	own := t.hello(theirs.Node)
+	var answer []byte
 	refusal := t.checkCertificate(s.Context(), &theirs)
-	if refusal == nil {
-		refusal = checkHello(&own, &theirs)
-	}
-	if refusal == nil {
-		if err := t.verifyPeer(theirs); err != nil {
-			refusal = err.(*Refusal)
-		}
+	if refusal != nil {
+		answer = refusal.Packet()
+	} else {
+		answer, refusal = peering.Accept(handshaker{t}, &theirs)
 	}
 	if refusal != nil {
 		t.log.Debug("refused a peer", "peer", theirs.Node, "address", remoteAddress(s.Context()),
 			"error", refusal.Error())
-		if err := s.SendMsg(&packet{appendFrame(nil, frameRefusal, appendRefusal(nil, refusal))}); err != nil {
+		if err := s.SendMsg(&packet{answer}); err != nil {
 			return Hello{}, err
 		}
 		return Hello{}, refusal
@@ -106,10 +107,7 @@ func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 	// Lift the byte limit for unverified peers before answering, because the answer allows the peer
 	// to send.
 	inboundOf(s.Context()).conn.verified.Store(true)
-	// Build this node's Hello again, to include the peer's instance, which Handler.Verify may just
-	// have recorded.
-	own = t.hello(theirs.Node)
-	return theirs, s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))})
+	return theirs, s.SendMsg(&packet{answer})
 }
 
 // receiveWithin is RecvMsg with a timeout and cancellation. After either, the caller must return
@@ -163,11 +161,10 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 			t.handler.Receive(from, messages)
 		}
 		if pings > 0 {
-			if refusal := (*Refusal)(nil); errors.As(t.handler.Verify(theirs), &refusal) &&
-				refusal.Code == RefusedRemoved {
+			if refusal := peering.EndsLink(handshaker{t}, theirs); refusal != nil {
 				return refusal
 			}
-			if err := s.SendMsg(&packet{appendFrame(nil, framePong, encodePongTime(t.now()))}); err != nil {
+			if err := s.SendMsg(&packet{peering.AppendFrame(nil, peering.FramePong, encodePongTime(t.now()))}); err != nil {
 				return err
 			}
 		}
@@ -176,26 +173,26 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 
 // decodeMessages decodes the Raft messages of one packet and counts its pings.
 func (t *Transport) decodeMessages(from uint64, b []byte) (out []*raftpb.Message, pings int, err error) {
-	f := frameReader{b: b, peer: from}
-	for f.more() {
-		k, payload, err := f.next()
+	f := peering.FrameReader{Packet: b, Peer: from}
+	for f.More() {
+		k, payload, err := f.Next()
 		if err != nil {
 			return nil, 0, err
 		}
 		switch k {
-		case framePing:
+		case peering.FramePing:
 			pings++
-		case frameMessage:
+		case peering.FrameMessage:
 			m, err := cluster.DecodeMessage(payload)
 			if err != nil {
 				return nil, 0, err
 			}
 			if err := t.validateMessage(from, m); err != nil {
-				return nil, 0, f.protocolError(err.Error())
+				return nil, 0, f.Violation(err.Error())
 			}
 			out = append(out, m)
 		default:
-			return nil, 0, f.unexpectedFrame(k)
+			return nil, 0, f.Unexpected(k)
 		}
 	}
 	return out, pings, nil

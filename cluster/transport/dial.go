@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/keepalive"
 
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // Meet performs the handshake with the node at address, closes the connection, and returns the
@@ -33,7 +34,7 @@ func (t *Transport) Meet(ctx context.Context, node uint64, address string) (Hell
 type connection struct {
 	stream
 	io.Closer
-	traces   bool // the peer understands frameTrace
+	traces   bool // the peer understands peering.FrameTrace
 	protocol Protocol
 }
 
@@ -126,59 +127,13 @@ var errHandshakeTimeout = fmt.Errorf("transport: no answer to the handshake with
 // sendHandshake is the dialler's half of the handshake: it sends this node's Hello and verifies the
 // peer's.
 func (t *Transport) sendHandshake(s stream, node uint64) (Hello, error) {
-	own := t.hello(node)
-	if err := s.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &own))}); err != nil &&
-		!errors.Is(err, io.EOF) {
+	own, greeting := peering.Greet(handshaker{t}, node)
+	if err := s.SendMsg(&packet{greeting}); err != nil && !errors.Is(err, io.EOF) {
 		return Hello{}, err
 	}
 	var p packet
 	if err := s.RecvMsg(&p); err != nil {
 		return Hello{}, err
 	}
-	theirs, err := readHello(p.frames)
-	if err != nil {
-		return Hello{}, err
-	}
-	if theirs.Version == ProtocolVersion && theirs.Node != node {
-		return Hello{}, &Refusal{Code: RefusedTarget, Node: theirs.Node, By: t.node,
-			Text: fmt.Sprintf("it answers at the address of node %d: check the peers' addresses", node)}
-	}
-	if r := checkHello(&own, &theirs); r != nil {
-		return Hello{}, r
-	}
-	return theirs, t.verifyPeer(theirs)
-}
-
-// readHello decodes the peer's first frame, which is a Hello or a Refusal. A Refusal is returned as
-// the error.
-func readHello(b []byte) (Hello, error) {
-	f := frameReader{b: b}
-	k, payload, err := f.next()
-	switch {
-	case err != nil:
-		return Hello{}, err
-	case len(payload) > helloBytesMax:
-		return Hello{}, f.protocolError("the handshake's first frame is too large")
-	case k == frameHello:
-		return decodeHello(payload)
-	case k == frameRefusal:
-		r, err := decodeRefusal(payload)
-		if err != nil {
-			return Hello{}, err
-		}
-		return Hello{}, r
-	}
-	return Hello{}, f.unexpectedFrame(k)
-}
-
-// verifyPeer calls Handler.Verify and converts any error to a *Refusal.
-func (t *Transport) verifyPeer(theirs Hello) error {
-	err := t.handler.Verify(theirs)
-	if err == nil {
-		return nil
-	}
-	if r := (*Refusal)(nil); errors.As(err, &r) {
-		return r
-	}
-	return &Refusal{Code: RefusedFailed, Node: theirs.Node, By: t.node, Text: err.Error()}
+	return peering.Conclude(handshaker{t}, &own, p.frames)
 }

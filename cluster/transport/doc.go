@@ -20,7 +20,7 @@
 // TCP queue, so an append of many megabytes would delay the next heartbeat.
 //
 // A stream carries packets. A packet is a sequence of frames, each with a kind, a length and a
-// payload (frame.go). Everything that is queued on a link is batched into one packet, up to
+// payload. Everything that is queued on a link is batched into one packet, up to
 // packetBytesTarget. By default each packet is a gRPC message. If both nodes are configured for the
 // protocol Direct, their long-lived links write the same packets straight to the connection
 // (direct.go). Both protocols use the same port, and the first bytes select one (preface.go).
@@ -59,7 +59,7 @@
 //   - Outgoing: peer.go, route.go, link.go, link_write.go, dial.go, message_queue.go,
 //     forward_queue.go, commit_notice.go.
 //   - Incoming: accept.go, inbound_conn.go, forward_server.go.
-//   - Wire formats: frame.go, hello.go, refusal.go, call.go, reply_codec.go, txn_reply.go,
-//     trace.go.
+//   - messages.go names the messages of the protocol. Their wire formats, the rules of the
+//     handshake and those of forwarded requests are in internal/peering, which the simulator runs.
 //   - snapshot.go has both sides of a snapshot transfer, and limits.go all bounds and timeouts.
 package transport

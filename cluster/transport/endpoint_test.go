@@ -22,7 +22,7 @@ import (
 const testTimeout = time.Minute
 
 // eventually polls until the condition holds.
-func eventually(t *testing.T, what string, condition func() bool) {
+func eventually(t testing.TB, what string, condition func() bool) {
 	t.Helper()
 	deadline := time.Now().Add(testTimeout)
 	for !condition() {
@@ -35,7 +35,7 @@ func eventually(t *testing.T, what string, condition func() bool) {
 
 // endpoint is a transport with a handler that records all calls.
 type endpoint struct {
-	t        *testing.T
+	t        testing.TB
 	id       uint64
 	instance cluster.Instance
 	cluster  string
@@ -60,19 +60,19 @@ func instanceOf(id uint64) (i cluster.Instance) {
 }
 
 // newEndpoint serves on a free port until the test ends.
-func newEndpoint(t *testing.T, id uint64) *endpoint {
+func newEndpoint(t testing.TB, id uint64) *endpoint {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	return newEndpointAt(t, id, l)
 }
 
-func newEndpointAt(t *testing.T, id uint64, l net.Listener) *endpoint {
+func newEndpointAt(t testing.TB, id uint64, l net.Listener) *endpoint {
 	return newEndpointOf(t, l, Options{Node: id, Logger: slog.New(slog.DiscardHandler)})
 }
 
 // newEndpointOf creates a transport with the given options, and returns the endpoint that is its
 // handler.
-func newEndpointOf(t *testing.T, l net.Listener, o Options) *endpoint {
+func newEndpointOf(t testing.TB, l net.Listener, o Options) *endpoint {
 	id := o.Node
 	e := &endpoint{t: t, id: id, instance: instanceOf(id), cluster: "c", address: l.Addr().String(),
 		known: map[uint64]cluster.Instance{}, unreachable: map[uint64]int{}}
@@ -213,7 +213,7 @@ func (e *endpoint) stats(peer uint64, k LinkKind) PeerStats {
 	return PeerStats{}
 }
 
-func awaitLinks(t *testing.T, endpoints ...*endpoint) {
+func awaitLinks(t testing.TB, endpoints ...*endpoint) {
 	for _, e := range endpoints {
 		for _, o := range endpoints {
 			for _, k := range []LinkKind{Control, Bulk, Forward} {

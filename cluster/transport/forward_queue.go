@@ -1,10 +1,10 @@
 package transport
 
 import (
-	"slices"
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // Forward encodes the call and queues it for the peer, without blocking or retaining c. The reply
@@ -28,93 +28,58 @@ func (t *Transport) Withdraw(to, id uint64) bool {
 	return p != nil && p.forward.queue.(*forwardQueue).withdraw(id)
 }
 
-// queuedCall is an encoded call, preceded by its trace frame if it has one.
-type queuedCall struct {
-	id    uint64
-	frame []byte
-}
-
-// forwardQueue is the sendQueue of the forward link. It queues forwarded requests and tracks those
-// that await a reply.
+// forwardQueue is the sendQueue of the forward link: a peering.ForwardQueue for concurrent use.
 type forwardQueue struct {
 	answered func([]cluster.Reply)
 	signal   chan struct{}
 
-	mu       sync.Mutex
-	open     bool // the link is connected; otherwise calls are refused immediately
-	traces   bool // the peer accepts trace frames
-	queued   []queuedCall
-	bytes    int
-	inFlight map[uint64]struct{} // ids of the calls that were sent and are not answered
+	mu    sync.Mutex
+	calls peering.ForwardQueue
 
 	replies []cluster.Reply // used only by receive and deliverReceived
 }
 
 func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
-	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), inFlight: map[uint64]struct{}{}}
+	return &forwardQueue{
+		answered: answered, signal: make(chan struct{}, 1),
+		calls: peering.NewForwardQueue(peering.DefaultForwardLimits()),
+	}
 }
 
-// push queues the call and returns ReasonNone. It refuses the call with ReasonNoLeader if the link
-// is down, and with ReasonOverloaded if the queue is full.
+// push queues the call and returns ReasonNone, or returns the reason to refuse it.
 func (c *forwardQueue) push(call *Call) cluster.Reason {
-	trace := appendTrace(nil, &call.Trace)
-	frame := appendCall(trace, call)
+	encoded := peering.EncodeCall(call)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.traces {
-		frame = frame[len(trace):]
+	reason := c.calls.Push(encoded)
+	if reason == cluster.ReasonNone {
+		select {
+		case c.signal <- struct{}{}:
+		default:
+		}
 	}
-	switch {
-	case !c.open:
-		return cluster.ReasonNoLeader
-	case len(c.queued)+len(c.inFlight) >= forwardCallsMax, c.bytes+len(frame) > forwardBytesMax:
-		return cluster.ReasonOverloaded
-	}
-	c.queued = append(c.queued, queuedCall{id: call.ID, frame: frame})
-	c.bytes += len(frame)
-	select {
-	case c.signal <- struct{}{}:
-	default:
-	}
-	return cluster.ReasonNone
+	return reason
 }
 
 func (c *forwardQueue) withdraw(id uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.queued, func(q queuedCall) bool { return q.id == id })
-	if i < 0 {
-		return false
-	}
-	c.bytes -= len(c.queued[i].frame)
-	c.queued = slices.Delete(c.queued, i, i+1)
-	return true
+	return c.calls.Withdraw(id)
 }
 
 func (c *forwardQueue) wake() <-chan struct{} { return c.signal }
 
-// take dequeues calls up to about packetBytesTarget, appends their frames to dst, and also returns
-// their number. It marks them as in flight before they are written, because a failed write may
-// still have reached the peer.
 func (c *forwardQueue) take(dst []byte) ([]byte, int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	n := 0
-	for n < len(c.queued) && (n == 0 || len(dst)+len(c.queued[n].frame) <= packetBytesTarget) {
-		dst = append(dst, c.queued[n].frame...)
-		c.bytes -= len(c.queued[n].frame)
-		c.inFlight[c.queued[n].id] = struct{}{}
-		n++
-	}
-	c.queued = slices.Delete(c.queued, 0, n)
-	return dst, n
+	return c.calls.Take(dst)
 }
 
-func (c *forwardQueue) receive(k frameKind, payload []byte) error {
-	if k != frameAnswer {
+func (c *forwardQueue) receive(k peering.FrameKind, payload []byte) error {
+	if k != peering.FrameAnswer {
 		return errUnexpected
 	}
-	r, err := decodeReply(payload)
+	r, err := peering.DecodeReply(payload)
 	if err != nil {
 		return err
 	}
@@ -122,17 +87,9 @@ func (c *forwardQueue) receive(k frameKind, payload []byte) error {
 	return nil
 }
 
-// deliverReceived passes the received replies to the handler, except those for calls that are not
-// in flight.
 func (c *forwardQueue) deliverReceived() {
 	c.mu.Lock()
-	known := c.replies[:0]
-	for _, r := range c.replies {
-		if _, ok := c.inFlight[r.ID]; ok {
-			delete(c.inFlight, r.ID)
-			known = append(known, r)
-		}
-	}
+	known := c.calls.Settle(c.replies)
 	c.mu.Unlock()
 	if len(known) > 0 {
 		c.answered(known)
@@ -144,24 +101,15 @@ func (c *forwardQueue) onSent() {}
 
 func (c *forwardQueue) onConnected(traces bool) {
 	c.mu.Lock()
-	c.open, c.traces = true, traces
+	c.calls.Connect(peering.Features{Traces: traces})
 	c.mu.Unlock()
 }
 
-// onDisconnected answers all calls: queued calls as Refused, and calls in flight as Unknown. It
-// returns the number of refused calls, and never asks to report the peer as unreachable.
+// onDisconnected answers all calls. It returns the number of unsent ones, and never asks to report
+// the peer as unreachable.
 func (c *forwardQueue) onDisconnected(bool) (dropped int, report bool) {
 	c.mu.Lock()
-	var replies []cluster.Reply
-	for _, q := range c.queued {
-		replies = append(replies, cluster.Reply{ID: q.id, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
-	}
-	dropped = len(c.queued)
-	for id := range c.inFlight {
-		replies = append(replies, cluster.Reply{ID: id, Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost})
-	}
-	clear(c.inFlight)
-	c.open, c.queued, c.bytes = false, nil, 0
+	replies, dropped := c.calls.Disconnect()
 	c.mu.Unlock()
 	if len(replies) > 0 {
 		c.answered(replies)

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // Answers sends the replies to the calls that a peer forwarded on one stream. Its methods never
@@ -11,50 +12,47 @@ import (
 type Answers struct {
 	signal chan struct{}
 
-	mu         sync.Mutex
-	unanswered int // calls whose reply is not sent yet
-	replies    []cluster.Reply
+	mu    sync.Mutex
+	queue peering.AnswerQueue
 }
 
 // Answer queues the reply to one call. Reply.ID must be the Call.ID. If the stream has ended, the
 // reply is dropped.
 func (a *Answers) Answer(r cluster.Reply) {
 	a.mu.Lock()
-	a.replies = append(a.replies, r)
+	a.queue.Answer(r)
 	a.mu.Unlock()
+	a.wake()
+}
+
+func (a *Answers) wake() {
 	select {
 	case a.signal <- struct{}{}:
 	default:
 	}
 }
 
-// admit returns how many of n newly forwarded calls may be accepted without exceeding answersMax
-// unanswered calls on this stream, and counts those as unanswered.
-func (a *Answers) admit(n int) int {
+// admit returns the newly forwarded calls that the stream's limit allows, and refuses the others.
+func (a *Answers) admit(calls []Call) []Call {
 	a.mu.Lock()
-	defer a.mu.Unlock()
-	// a.unanswered may exceed answersMax, because it also counts refused calls until their replies
-	// are sent.
-	n = max(0, min(n, answersMax-a.unanswered))
-	a.unanswered += n
-	return n
+	admitted := a.queue.Admit(calls)
+	a.mu.Unlock()
+	if len(admitted) < len(calls) {
+		a.wake()
+	}
+	return admitted
 }
 
-// take removes and returns the queued replies. It reuses the array of spare, a slice that the
-// caller has finished with, as the new queue.
 func (a *Answers) take(spare []cluster.Reply) []cluster.Reply {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	out := a.replies
-	a.replies = spare[:0]
-	a.unanswered -= len(out)
-	return out
+	return a.queue.Take(spare)
 }
 
 // acceptForwards receives forwarded calls and passes them to the handler until the stream ends. A
 // second goroutine sends the replies.
 func (t *Transport) acceptForwards(from uint64, s stream) error {
-	a := &Answers{signal: make(chan struct{}, 1)}
+	a := &Answers{signal: make(chan struct{}, 1), queue: peering.NewAnswerQueue(peering.DefaultForwardLimits())}
 	ended := make(chan struct{})
 	var sending sync.WaitGroup
 	sending.Go(func() { a.sendLoop(s, ended) })
@@ -65,26 +63,14 @@ func (t *Transport) acceptForwards(from uint64, s stream) error {
 		if err := s.RecvMsg(&p); err != nil {
 			return err
 		}
-		calls, err := decodeCalls(from, p.frames)
+		calls, err := peering.DecodeCalls(from, p.frames)
 		if err != nil {
 			t.log.Error("peer broke the protocol", "peer", from, "link", Forward.String(), "error", err.Error())
 			return err
 		}
 		t.countReceived(from, Forward, len(calls), len(p.frames))
-		n := a.admit(len(calls))
-		for _, c := range calls[n:] {
-			a.refuseOverloaded(c.ID)
-		}
-		t.handler.Forwarded(from, calls[:n], a)
+		t.handler.Forwarded(from, a.admit(calls), a)
 	}
-}
-
-// refuseOverloaded answers a call that was not admitted with ReasonOverloaded.
-func (a *Answers) refuseOverloaded(id uint64) {
-	a.mu.Lock()
-	a.unanswered++ // Answers.take subtracts every reply, including this one
-	a.mu.Unlock()
-	a.Answer(cluster.Reply{ID: id, Outcome: cluster.Refused, Reason: cluster.ReasonOverloaded})
 }
 
 // sendLoop sends the queued replies in packets until the stream ends.
@@ -100,16 +86,11 @@ func (a *Answers) sendLoop(s stream, ended <-chan struct{}) {
 		case <-a.signal:
 		}
 		replies = a.take(replies)
-		buffer = buffer[:0]
-		for i := range replies {
-			buffer = appendReply(buffer, &replies[i])
-			if len(buffer) < packetBytesTarget && i < len(replies)-1 {
-				continue
-			}
+		for rest := replies; len(rest) > 0; {
+			buffer, rest = peering.PackReplies(buffer[:0], rest, packetBytesTarget)
 			if err := s.SendMsg(&packet{buffer}); err != nil {
 				return
 			}
-			buffer = buffer[:0]
 		}
 		buffer = reusableBuffer(buffer)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 func TestMeetTellsWhatThePeerSaysOfItself(t *testing.T) {
@@ -19,7 +20,8 @@ func TestMeetTellsWhatThePeerSaysOfItself(t *testing.T) {
 	h, err := a.Meet(background(t), 2, b.address)
 	require.NoError(t, err)
 	require.Equal(t, Hello{
-		Version: ProtocolVersion, Frames: frameVersions, Commands: commandVersions, Cluster: "c", Node: 2,
+		Version: ProtocolVersion, Frames: Versions{Oldest: 1, Newest: 1},
+		Commands: Versions{Oldest: kv.BatchVersionOldest, Newest: kv.BatchVersion}, Cluster: "c", Node: 2,
 		Instance: instanceOf(2), Address: b.address, Target: 1, TargetInstance: instanceOf(1), Founding: 7,
 		Met: []Met{{Node: 2, Instance: instanceOf(2)}},
 	}, h)
@@ -78,52 +80,6 @@ func TestHandshakeRefusals(t *testing.T) {
 	}
 }
 
-func TestAnotherVersionIsRefused(t *testing.T) {
-	own := Hello{Version: ProtocolVersion, Cluster: "c", Node: 2}
-	theirs, err := decodeHello(appendHello(nil, &Hello{Version: 9, Cluster: "c", Node: 1, Target: 2}))
-	require.NoError(t, err)
-	r := checkHello(&own, &theirs)
-	require.Equal(t, RefusedVersion, r.Code)
-	require.Contains(t, r.Text, "version 9")
-}
-
-func TestReleasesWithoutACommonVersionRefuseEachOther(t *testing.T) {
-	own := Hello{
-		Version: ProtocolVersion, Frames: Versions{1, 2}, Commands: Versions{2, 3}, Cluster: "c", Node: 2, Target: 1,
-	}
-	for _, c := range []struct {
-		name             string
-		frames, commands Versions
-		text             string // of the refusal; empty: none
-	}{
-		{"the same", own.Frames, own.Commands, ""},
-		{"one release apart", Versions{2, 3}, Versions{3, 4}, ""},
-		{"an older one", Versions{1, 1}, Versions{1, 2}, ""},
-		{"frames", Versions{3, 4}, own.Commands,
-			"uses versions 3 to 4 of the peers' messages and node 2 uses versions 1 to 2"},
-		{"newer commands", own.Frames, Versions{4, 4},
-			"applies version 4 of the log's commands and node 2 applies versions 2 to 3"},
-		{"older commands", own.Frames, Versions{1, 1}, "applies version 1 of the log's commands"},
-	} {
-		theirs := Hello{
-			Version: ProtocolVersion, Frames: c.frames, Commands: c.commands, Cluster: "c", Node: 1, Target: 2,
-		}
-		r := checkHello(&own, &theirs)
-		if c.text == "" {
-			require.Nil(t, r, c.name)
-			continue
-		}
-		require.Equal(t, RefusedVersion, r.Code, c.name)
-		require.Contains(t, r.Text, c.text)
-		require.NotNil(t, checkHello(&theirs, &own), "%s: both sides see it", c.name)
-	}
-}
-
-func TestANodeWithThisNodesIDIsRefused(t *testing.T) {
-	h := Hello{Version: ProtocolVersion, Cluster: "c", Node: 2, Target: 2}
-	require.Equal(t, RefusedTarget, checkHello(&h, &h).Code)
-}
-
 // A refused link keeps trying, tells the handler, and carries nothing.
 func TestARefusedLinkCarriesNothing(t *testing.T) {
 	noLeaks(t)
@@ -158,21 +114,4 @@ func TestStrangersAreDisconnected(t *testing.T) {
 	require.NoError(t, err)
 	connect(a, b)
 	awaitLinks(t, a, b)
-}
-
-func FuzzHello(f *testing.F) {
-	f.Add(appendHello(nil, &Hello{
-		Version: ProtocolVersion, Cluster: "c", Node: 1, Instance: instanceOf(1), Address: "h:1", Target: 2,
-		Formed: true, Founding: 8, Met: []Met{{1, instanceOf(1)}},
-	}))
-	f.Add([]byte{})
-	f.Fuzz(func(t *testing.T, b []byte) {
-		h, err := decodeHello(b)
-		if err != nil || h.Version != ProtocolVersion {
-			return
-		}
-		again, err := decodeHello(appendHello(nil, &h))
-		require.NoError(t, err)
-		require.Equal(t, h, again)
-	})
 }

@@ -17,6 +17,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // An unverified peer can't make a node buffer more than a handshake, neither with a client's
@@ -31,7 +32,7 @@ func TestStrangersSendNoLargeMessages(t *testing.T) {
 	stream, err := conn.NewStream(background(t), streamDesc(Control), methodName(Control),
 		grpc.ForceCodecV2(rawCodec{}), grpc.MaxCallSendMsgSize(FrameBytesMax))
 	require.NoError(t, err)
-	err = stream.SendMsg(&packet{appendFrame(nil, frameHello, make([]byte, 8<<20))})
+	err = stream.SendMsg(&packet{peering.AppendFrame(nil, peering.FrameHello, make([]byte, 8<<20))})
 	if err == nil || err == io.EOF {
 		err = stream.RecvMsg(&packet{})
 	}

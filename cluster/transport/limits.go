@@ -4,34 +4,32 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // Limits of queues, packets and waits. Bytes are counted as encoded, to within a few percent.
+// The limits of forwarded requests are peering.DefaultForwardLimits.
 const (
 	controlMessagesMax = 4096    // queued for one peer
 	controlBytesMax    = 4 << 20 // queued for one peer; ReadIndex messages carry small contexts
 	bulkMessagesMax    = 4096    // queued for one peer; above cluster.Config.InflightMax
 	bulkBytesMax       = 64 << 20
-	forwardCallsMax    = 65536 // queued or unanswered, for one peer
-	forwardBytesMax    = 64 << 20
-	answersMax         = 65536 // unanswered calls on one incoming stream
 
-	packetBytesTarget = 1 << 20 // size of a packet, unless a single frame is larger
+	packetBytesTarget = peering.PacketBytesTarget // size of a packet, unless a single frame is larger
 	// FrameBytesMax is the size of the largest packet that is accepted. A single Raft entry or
 	// snapshot chunk must fit into it.
 	FrameBytesMax = 64 << 20
-	helloBytesMax = 64 << 10
 
 	// unverifiedBytesMax limits all bytes of an accepted connection, including HTTP/2 framing,
 	// until the handshake has verified its node.
-	unverifiedBytesMax = 2 * helloBytesMax
+	unverifiedBytesMax = 2 * peering.HelloBytesMax
 	// receivingBytesMax limits the bytes of partly received packets on one accepted connection.
 	receivingBytesMax = FrameBytesMax + 2*windowBytes
 	// receivingTotalMax limits the bytes of partly received packets on all accepted connections
 	// together. A connection that buffers at most packetBytesTarget is exempt.
 	receivingTotalMax = 256 << 20
 	// repliesBytesMax bounds the size of a packet that the dialling side receives. Such a packet
-	// holds pongs, or up to answersMax replies to forwarded requests.
+	// holds pongs, or replies to forwarded requests.
 	repliesBytesMax = 8 << 20
 
 	handshakeTimeout = 2 * time.Second // covers dialling, both Hellos, and the fsync in between

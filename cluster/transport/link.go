@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 var errUnexpected = errors.New("transport: this frame does not come down this link")
@@ -261,14 +262,14 @@ func (l *link) readLoop(s stream, silence *time.Timer) error {
 		if err := s.RecvMsg(&p); err != nil {
 			return err
 		}
-		f := frameReader{b: p.frames, peer: l.peer.id}
+		f := peering.FrameReader{Packet: p.frames, Peer: l.peer.id}
 		n := 0
-		for ; f.more(); n++ {
-			k, payload, err := f.next()
+		for ; f.More(); n++ {
+			k, payload, err := f.Next()
 			switch {
 			case err != nil:
 				return err
-			case k == framePong && silence != nil:
+			case k == peering.FramePong && silence != nil:
 				silence.Reset(peerSilenceMax)
 				l.peer.drift.observe(payload, l.peer.t.now())
 				l.reportRoundTrip()

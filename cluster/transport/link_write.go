@@ -3,6 +3,8 @@ package transport
 import (
 	"context"
 	"time"
+
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // flush starts sending the link's queued Raft messages, and never blocks. If they are small and a
@@ -44,7 +46,7 @@ func (l *link) writeLoop(ctx context.Context, s stream) (err error) {
 			err = ctx.Err()
 		case <-pings:
 			l.pingTimes.onPing(l.peer.t.now())
-			err = send(appendFrame(nil, framePing, nil))
+			err = send(peering.AppendFrame(nil, peering.FramePing, nil))
 		case <-l.queue.wake():
 			l.sendMu.Lock()
 			for sent := true; sent; {

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // sendQueue is the bounded queue of a link: a messageQueue or a forwardQueue.
@@ -16,7 +17,7 @@ type sendQueue interface {
 	// extended slice and the number of frames.
 	take(dst []byte) ([]byte, int)
 	// receive handles a frame that the peer sent back on the link's stream.
-	receive(k frameKind, payload []byte) error
+	receive(k peering.FrameKind, payload []byte) error
 	// deliverReceived passes the replies that the method receive has collected from one packet to
 	// the transport's Handler.
 	deliverReceived()
@@ -92,14 +93,14 @@ func (q *messageQueue) take(dst []byte) ([]byte, int) {
 	q.mu.Unlock()
 	for i, m := range q.batch {
 		var at int
-		dst, at = beginFrame(dst, frameMessage)
-		dst = endFrame(cluster.AppendMessage(dst, m), at)
+		dst, at = peering.BeginFrame(dst, peering.FrameMessage)
+		dst = peering.EndFrame(cluster.AppendMessage(dst, m), at)
 		q.batch[i] = nil
 	}
 	return dst, n
 }
 
-func (q *messageQueue) receive(frameKind, []byte) error { return errUnexpected }
+func (q *messageQueue) receive(peering.FrameKind, []byte) error { return errUnexpected }
 
 func (q *messageQueue) deliverReceived() {}
 

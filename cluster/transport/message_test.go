@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 	"github.com/stretchr/testify/require"
 
@@ -186,17 +187,17 @@ func TestMessagesInAnothersNameAreRefused(t *testing.T) {
 }
 
 func FuzzFrames(f *testing.F) {
-	f.Add(appendFrame(appendFrame(nil, framePing, nil), frameChunk, []byte("abc")))
+	f.Add(peering.AppendFrame(peering.AppendFrame(nil, peering.FramePing, nil), peering.FrameChunk, []byte("abc")))
 	f.Add([]byte{3, 255, 255, 255, 255})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var again []byte
-		w := frameReader{b: b}
-		for w.more() {
-			k, payload, err := w.next()
+		w := peering.FrameReader{Packet: b}
+		for w.More() {
+			k, payload, err := w.Next()
 			if err != nil {
 				return
 			}
-			again = appendFrame(again, k, payload)
+			again = peering.AppendFrame(again, k, payload)
 		}
 		require.Equal(t, len(b), len(again))
 		require.Equal(t, string(b), string(again))

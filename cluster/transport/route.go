@@ -5,6 +5,8 @@ import (
 	"net/netip"
 	"slices"
 	"sync"
+
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // Place holds a node's addresses, each as host:port. HTTP and GRPC are for clients, and are empty
@@ -95,7 +97,7 @@ func isLoopbackAddress(address string) bool {
 func (t *Transport) recordAdvertised(h *Hello) {
 	place := Place{Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC}
 	t.mu.Lock()
-	if _, known := t.advertised[h.Node]; known || len(t.advertised) < metMax {
+	if _, known := t.advertised[h.Node]; known || len(t.advertised) < peering.MetMax {
 		t.advertised[h.Node] = place
 	}
 	p := t.peers[h.Node]

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // SnapshotHeader is the first frame of a snapshot transfer.
@@ -83,25 +84,25 @@ type snapshotSender struct {
 }
 
 func (t *Transport) streamSnapshot(sender *snapshotSender, h SnapshotHeader, next func() ([]byte, error)) error {
-	if err := sender.send(frameSnapshot, appendSnapshotHeader(nil, &h)); err != nil {
+	if err := sender.send(peering.FrameSnapshot, appendSnapshotHeader(nil, &h)); err != nil {
 		return sender.awaitResult(err)
 	}
 	for n := uint64(0); ; n++ {
 		chunk, err := next()
 		if errors.Is(err, io.EOF) {
-			return sender.awaitResult(sender.send(frameSnapshotEnd, binary.AppendUvarint(nil, n)))
+			return sender.awaitResult(sender.send(peering.FrameSnapshotEnd, binary.AppendUvarint(nil, n)))
 		}
 		if err != nil {
 			return err
 		}
-		if err := sender.send(frameChunk, chunk); err != nil {
+		if err := sender.send(peering.FrameChunk, chunk); err != nil {
 			return sender.awaitResult(err)
 		}
 	}
 }
 
-func (s *snapshotSender) send(k frameKind, payload []byte) error {
-	s.buffer = appendFrame(s.buffer[:0], k, payload)
+func (s *snapshotSender) send(k peering.FrameKind, payload []byte) error {
+	s.buffer = peering.AppendFrame(s.buffer[:0], k, payload)
 	if err := s.stream.SendMsg(&packet{s.buffer}); err != nil {
 		return err
 	}
@@ -124,22 +125,22 @@ func (s *snapshotSender) awaitResult(sendErr error) error {
 		if err := s.stream.RecvMsg(&p); err != nil {
 			return err
 		}
-		f := frameReader{b: p.frames}
-		k, payload, err := f.next()
+		f := peering.FrameReader{Packet: p.frames}
+		k, payload, err := f.Next()
 		switch {
 		case err != nil:
 			return err
-		case k == frameSnapshotBusy:
+		case k == peering.FrameSnapshotBusy:
 			if time.Since(sent) > s.finishMax {
 				return errSnapshotUnfinished
 			}
 			s.silence.Reset(s.silenceMax)
-		case k == frameSnapshotResult && len(payload) == 0:
+		case k == peering.FrameSnapshotResult && len(payload) == 0:
 			return nil
-		case k == frameSnapshotResult:
+		case k == peering.FrameSnapshotResult:
 			return &SnapshotRejectedError{Text: string(payload)}
 		default:
-			return f.unexpectedFrame(k)
+			return f.Unexpected(k)
 		}
 	}
 }
@@ -200,19 +201,19 @@ func (r *SnapshotReceiver) Next() ([]byte, error) {
 		return nil, err
 	}
 	r.t.countReceived(r.From, Snapshot, 1, len(p.frames))
-	f := frameReader{b: p.frames, peer: r.From}
-	k, payload, err := f.next()
+	f := peering.FrameReader{Packet: p.frames, Peer: r.From}
+	k, payload, err := f.Next()
 	switch {
 	case err != nil:
 		return nil, err
-	case k == frameChunk:
+	case k == peering.FrameChunk:
 		r.chunks++
 		return payload, nil
-	case k != frameSnapshotEnd:
-		return nil, f.unexpectedFrame(k)
+	case k != peering.FrameSnapshotEnd:
+		return nil, f.Unexpected(k)
 	}
 	if c := wire.Read(payload); c.Number() != r.chunks || c.End() != nil {
-		return nil, f.protocolError(fmt.Sprintf(
+		return nil, f.Violation(fmt.Sprintf(
 			"a snapshot ended after %d chunks, which is not what its sender counted", r.chunks))
 	}
 	r.ended = true
@@ -233,7 +234,7 @@ func (t *Transport) acceptSnapshot(from uint64, s stream) error {
 	if err != nil {
 		text = err.Error()
 	}
-	if err := s.SendMsg(&packet{appendFrame(nil, frameSnapshotResult, []byte(text))}); err != nil {
+	if err := s.SendMsg(&packet{peering.AppendFrame(nil, peering.FrameSnapshotResult, []byte(text))}); err != nil {
 		return err
 	}
 	return nil
@@ -245,13 +246,13 @@ func (t *Transport) newSnapshotReceiver(from uint64, s stream) (*SnapshotReceive
 	if err != nil {
 		return nil, err
 	}
-	f := frameReader{b: p.frames, peer: from}
-	k, payload, err := f.next()
+	f := peering.FrameReader{Packet: p.frames, Peer: from}
+	k, payload, err := f.Next()
 	if err != nil {
 		return nil, err
 	}
-	if k != frameSnapshot {
-		return nil, f.unexpectedFrame(k)
+	if k != peering.FrameSnapshot {
+		return nil, f.Unexpected(k)
 	}
 	h, err := decodeSnapshotHeader(payload)
 	if err != nil {
@@ -259,12 +260,12 @@ func (t *Transport) newSnapshotReceiver(from uint64, s stream) (*SnapshotReceive
 	}
 	m := h.Message
 	if m.GetFrom() != from || m.GetTo() != t.node || m.GetType() != raftpb.MsgSnap || h.Mark().Index == 0 {
-		return nil, f.protocolError("a snapshot whose message is not the sender's MsgSnap for this node")
+		return nil, f.Violation("a snapshot whose message is not the sender's MsgSnap for this node")
 	}
 	return &SnapshotReceiver{From: from, SnapshotHeader: h, t: t, stream: s, cancelled: make(chan struct{})}, nil
 }
 
-// reportBusy periodically sends frameSnapshotBusy, so that the sender does not time out, until stop
+// reportBusy periodically sends peering.FrameSnapshotBusy, so that the sender does not time out, until stop
 // is called.
 func (t *Transport) reportBusy(s stream) (stop func()) {
 	done := make(chan struct{})
@@ -279,7 +280,7 @@ func (t *Transport) reportBusy(s stream) (stop func()) {
 			case <-s.Context().Done():
 				return
 			case <-ticker.C:
-				if s.SendMsg(&packet{appendFrame(nil, frameSnapshotBusy, nil)}) != nil {
+				if s.SendMsg(&packet{peering.AppendFrame(nil, peering.FrameSnapshotBusy, nil)}) != nil {
 					return
 				}
 			}

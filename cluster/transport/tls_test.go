@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // logBuffer is a log destination that is safe for concurrent use.
@@ -94,10 +95,10 @@ func TestClientsAreNoPeers(t *testing.T) {
 		grpc.ForceCodecV2(rawCodec{}))
 	require.NoError(t, err)
 	hello := Hello{Version: ProtocolVersion, Cluster: "c", Node: 1, Instance: instanceOf(1), Target: 2}
-	require.NoError(t, stream.SendMsg(&packet{appendFrame(nil, frameHello, appendHello(nil, &hello))}))
+	require.NoError(t, stream.SendMsg(&packet{hello.Packet()}))
 	var p packet
 	require.NoError(t, stream.RecvMsg(&p))
-	_, err = readHello(p.frames)
+	_, err = peering.ReadHello(p.frames)
 	require.Equal(t, RefusedCertificate, refusalOf(t, err).Code)
 	require.Contains(t, log.String(), "alice")
 }

@@ -191,10 +191,14 @@ func (t *Transport) peer(id uint64) *peer {
 	return t.peers[id]
 }
 
-// hello returns the handler's Hello for target, completed with the fields that the transport sets.
-func (t *Transport) hello(target uint64) Hello {
-	h := t.handler.Hello(target)
-	h.Version, h.Frames, h.Node, h.Target = ProtocolVersion, frameVersions, t.node, target
-	h.Commands = Versions{max(h.Commands.Oldest, commandVersions.Oldest), commandVersions.Newest}
+// handshaker is the transport's peering.Endpoint.
+type handshaker struct{ t *Transport }
+
+// Hello returns the handler's Hello for target, completed with the fields that the transport sets.
+func (e handshaker) Hello(target uint64) Hello {
+	h := e.t.handler.Hello(target)
+	h.Complete(e.t.node, target)
 	return h
 }
+
+func (e handshaker) Verify(peer Hello) error { return e.t.handler.Verify(peer) }

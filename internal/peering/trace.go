@@ -1,4 +1,4 @@
-package transport
+package peering
 
 import (
 	"errors"
@@ -6,21 +6,17 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
-// Trace is the trace context of a Call: the W3C headers traceparent and tracestate. The transport
+// Trace is the trace context of a Call: the W3C headers traceparent and tracestate. This package
 // does not interpret them.
 type Trace struct{ Parent, State string }
-
-// acceptsTracesHeader is the gRPC header with which an acceptor announces that it understands
-// frameTrace. Earlier releases would treat that frame as a protocol error.
-const acceptsTracesHeader = "lockstep-takes-traces"
 
 // appendTrace appends a trace frame, or nothing if t is empty.
 func appendTrace(dst []byte, t *Trace) []byte {
 	if t.Parent == "" {
 		return dst
 	}
-	dst, at := beginFrame(dst, frameTrace)
-	return endFrame(wire.AppendBytes(wire.AppendBytes(dst, t.Parent), t.State), at)
+	dst, at := BeginFrame(dst, FrameTrace)
+	return EndFrame(wire.AppendBytes(wire.AppendBytes(dst, t.Parent), t.State), at)
 }
 
 func decodeTrace(b []byte) (Trace, error) {

@@ -1,4 +1,4 @@
-package transport
+package peering
 
 import (
 	"encoding/binary"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -32,8 +33,35 @@ type Call struct {
 	Trace   Trace // zero if not traced; not sent to a release without tracing
 }
 
+// callKinds maps the replica's kinds of requests to kinds of calls, and requestKinds maps them back.
+var (
+	callKinds = [...]CallKind{
+		replica.Write: CallWrite, replica.ChangeMember: CallChangeMember, replica.Transfer: CallTransfer,
+	}
+	requestKinds = [...]replica.Kind{
+		CallWrite: replica.Write, CallChangeMember: replica.ChangeMember, CallTransfer: replica.Transfer,
+	}
+)
+
+// NewCall returns the call that carries a replica's request to the leader.
+func NewCall(f *replica.Forward) Call {
+	r := &f.Request
+	c := Call{ID: f.ID, Kind: callKinds[r.Kind], Timeout: time.Duration(f.Timeout), Command: r.Command, Peer: r.Peer}
+	if r.Change != nil {
+		c.Change = *r.Change
+	}
+	return c
+}
+
+// Request returns a received call as a request for the replica, whose clock shows now. The request
+// points into c.
+func (c *Call) Request(now int64) replica.Request {
+	r := replica.Request{Kind: requestKinds[c.Kind], Command: c.Command, Change: &c.Change, Peer: c.Peer}
+	return r.Received(now, int64(c.Timeout))
+}
+
 func appendCall(dst []byte, c *Call) []byte {
-	dst, at := beginFrame(dst, frameCall)
+	dst, at := BeginFrame(dst, FrameCall)
 	dst = binary.AppendUvarint(dst, c.ID)
 	dst = append(dst, byte(c.Kind))
 	dst = binary.AppendUvarint(dst, uint64(max(c.Timeout, 0)))
@@ -47,30 +75,31 @@ func appendCall(dst []byte, c *Call) []byte {
 	default:
 		panic(fmt.Sprintf("transport: unknown call kind %d", c.Kind))
 	}
-	return endFrame(dst, at)
+	return EndFrame(dst, at)
 }
 
-func decodeCalls(from uint64, b []byte) ([]Call, error) {
-	f := frameReader{b: b, peer: from}
+// DecodeCalls decodes a packet of calls that the node from has forwarded.
+func DecodeCalls(from uint64, b []byte) ([]Call, error) {
+	f := FrameReader{Packet: b, Peer: from}
 	var out []Call
 	var trace Trace // belongs to the next call
-	for f.more() {
-		k, payload, err := f.next()
+	for f.More() {
+		k, payload, err := f.Next()
 		if err != nil {
 			return nil, err
 		}
-		if k == frameTrace {
+		if k == FrameTrace {
 			if trace, err = decodeTrace(payload); err != nil {
-				return nil, f.protocolError(err.Error())
+				return nil, f.Violation(err.Error())
 			}
 			continue
 		}
-		if k != frameCall {
-			return nil, f.unexpectedFrame(k)
+		if k != FrameCall {
+			return nil, f.Unexpected(k)
 		}
 		c, err := decodeCall(payload)
 		if err != nil {
-			return nil, f.protocolError(err.Error())
+			return nil, f.Violation(err.Error())
 		}
 		c.Trace, trace = trace, Trace{}
 		out = append(out, c)

@@ -1,4 +1,4 @@
-package transport
+package peering
 
 import (
 	"encoding/binary"
@@ -50,6 +50,9 @@ func OtherInstance(node, by uint64) *Refusal {
 			"if the directory is lost, remove the member and add it under a new id (or, "+
 			"when the cluster has never served, clear the directories of all founding nodes)", node)}
 }
+
+// Packet returns the packet that carries r.
+func (r *Refusal) Packet() []byte { return AppendFrame(nil, FrameRefusal, appendRefusal(nil, r)) }
 
 func appendRefusal(dst []byte, r *Refusal) []byte {
 	dst = append(dst, byte(r.Code))

@@ -1,4 +1,4 @@
-package transport
+package peering
 
 import (
 	"encoding/binary"
@@ -15,7 +15,7 @@ const (
 )
 
 func appendReply(dst []byte, r *cluster.Reply) []byte {
-	dst, at := beginFrame(dst, frameAnswer)
+	dst, at := BeginFrame(dst, FrameAnswer)
 	dst = binary.AppendUvarint(dst, r.ID)
 	dst = append(dst, byte(r.Outcome), byte(r.Reason))
 	dst = binary.AppendUvarint(dst, r.Leader)
@@ -33,7 +33,7 @@ func appendReply(dst []byte, r *cluster.Reply) []byte {
 	} {
 		dst = binary.AppendUvarint(dst, v)
 	}
-	return endFrame(appendReplyParts(dst, r), at)
+	return EndFrame(appendReplyParts(dst, r), at)
 }
 
 // These flags say which optional parts an encoded reply has. Only replies to commands of version 2
@@ -88,7 +88,8 @@ func readReplyParts(c *wire.Reader, r *cluster.Reply) {
 	}
 }
 
-func decodeReply(b []byte) (cluster.Reply, error) {
+// DecodeReply decodes the payload of a FrameAnswer. The result aliases it.
+func DecodeReply(b []byte) (cluster.Reply, error) {
 	c := wire.Read(b)
 	r := cluster.Reply{ID: c.Number(), Outcome: cluster.Outcome(c.Byte()), Reason: cluster.Reason(c.Byte()),
 		Leader: c.Number(), Index: c.Number()}

@@ -1,4 +1,4 @@
-package transport
+package peering
 
 import (
 	"encoding/binary"
@@ -82,7 +82,31 @@ type Met struct {
 	Instance cluster.Instance
 }
 
-const metMax = 1024 // the most founding nodes in a Hello
+// MetMax is the most founding nodes in a Hello.
+const MetMax = 1024
+
+// Complete sets the fields that follow from the release and the link: the versions, the sender's
+// node and the target. It keeps a higher Commands.Oldest.
+func (h *Hello) Complete(node, target uint64) {
+	h.Version, h.Frames, h.Node, h.Target = ProtocolVersion, frameVersions, node, target
+	h.Commands = Versions{max(h.Commands.Oldest, commandVersions.Oldest), commandVersions.Newest}
+}
+
+// Reports returns the events that inform a node of an accepted peer's memory budget, and of the
+// newest version of commands that it supports.
+func (h *Hello) Reports() [2]cluster.Event {
+	return [...]cluster.Event{
+		{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes},
+		{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest},
+	}
+}
+
+// Packet returns the packet that carries h.
+func (h *Hello) Packet() []byte {
+	const usualBytes = 512
+	b, at := BeginFrame(make([]byte, 0, usualBytes), FrameHello)
+	return EndFrame(appendHello(b, h), at)
+}
 
 func appendHello(dst []byte, h *Hello) []byte {
 	dst = binary.AppendUvarint(dst, h.Version)
@@ -124,7 +148,7 @@ func decodeHello(b []byte) (Hello, error) {
 	h.Settings, h.Leases = string(c.Bytes()), string(c.Bytes())
 	h.Formed, h.Founding = c.Bool(), c.Number()
 	n := c.Number()
-	if n > metMax {
+	if n > MetMax {
 		c.Fail("too many founding nodes")
 	}
 	for i := uint64(0); i < n && !c.Failed(); i++ {

@@ -1,4 +1,4 @@
-package transport
+package peering
 
 import (
 	"testing"
@@ -32,12 +32,12 @@ func transactionReply() cluster.Reply {
 
 func TestWhatATransactionReadGoesBackToItsClientsNode(t *testing.T) {
 	want := transactionReply()
-	encoded := appendReply(nil, &want)[frameHeaderBytes:]
-	got, err := decodeReply(encoded)
+	encoded := appendReply(nil, &want)[FrameHeaderBytes:]
+	got, err := DecodeReply(encoded)
 	require.NoError(t, err)
 	require.Equal(t, want, got)
 	for cut := range encoded {
-		if r, err := decodeReply(encoded[:cut]); err == nil {
+		if r, err := DecodeReply(encoded[:cut]); err == nil {
 			require.Nil(t, r.Txn, "cut at %d: it ends where the reply to another command does", cut)
 		}
 	}
@@ -49,6 +49,6 @@ func TestRepliesNestAsDeepAsTransactions(t *testing.T) {
 	for range kv.TxnDepthMax + 1 {
 		response = &kv.TxnResponse{Ops: []kv.OpResponse{{Kind: kv.OpTxn, Txn: response}}}
 	}
-	_, err := decodeReply(appendReply(nil, &cluster.Reply{Outcome: cluster.Done, Txn: response})[frameHeaderBytes:])
+	_, err := DecodeReply(appendReply(nil, &cluster.Reply{Outcome: cluster.Done, Txn: response})[FrameHeaderBytes:])
 	require.Error(t, err)
 }

@@ -1,0 +1,172 @@
+package peering
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// MeetIntervalMinNanos and MeetIntervalMaxNanos bound the backoff between two handshakes with a
+// founding node. It doubles after each.
+const (
+	MeetIntervalMinNanos = 50_000_000
+	MeetIntervalMaxNanos = 500_000_000
+)
+
+// Formation bootstraps a new cluster: it waits until every founding node has recorded the instance
+// (the random id of the data directory) of every other one.
+//
+// The driver calls Begin. It then repeats the handshake with each of Others until Record returns
+// true, passes the Hello of every accepted peer to Observe, and calls Advance until that returns
+// true or an error.
+type Formation struct {
+	id     *Identity
+	others []founder
+	// version is the newest version of the log's commands that this node and all confirmed ones
+	// support.
+	version uint64
+	// peerFormed is set once a node that has formed has listed the same instances as this one.
+	peerFormed bool
+	refusal    *Refusal // the refusal that stops this node, or nil
+}
+
+// founder is what a Formation knows of another founding node.
+type founder struct {
+	cluster.Member
+	// confirmed is set once the node has listed the same instances for all founding nodes as this
+	// node has recorded.
+	confirmed bool
+	err       error // why the last handshake with it failed, or nil
+	metCount  int   // how many instances it had recorded at its last handshake
+}
+
+// NewFormation returns the Formation of a node. It has nothing to do if id.IsFormed.
+func NewFormation(id *Identity) *Formation {
+	f := &Formation{id: id, version: kv.BatchVersion}
+	for _, p := range id.config.Peers {
+		if p.ID != id.own.Node {
+			f.others = append(f.others, founder{Member: p})
+		}
+	}
+	return f
+}
+
+// Others returns the other founding nodes.
+func (f *Formation) Others() (others []cluster.Member) {
+	for i := range f.others {
+		others = append(others, f.others[i].Member)
+	}
+	return others
+}
+
+// Begin records this node's own instance among those of the founding nodes, so that the lists of
+// all founding nodes can be compared directly.
+func (f *Formation) Begin() error { return f.id.meet(f.id.own.Node, f.id.own.Instance) }
+
+// Record takes the result of a handshake that this node began with one of Others. It returns true
+// if no retry is needed: that node has recorded the same instances as this one, or has permanently
+// refused this one.
+func (f *Formation) Record(node uint64, theirs *Hello, err error) (done bool) {
+	if r := AsRefusal(err); r != nil && f.id.IsFatal(r) {
+		f.refusal = r
+		return true
+	}
+	other := f.find(node)
+	other.err = err
+	if err == nil && f.agreesWith(theirs) {
+		other.confirmed = true
+		f.version = min(f.version, theirs.Commands.Newest)
+	}
+	return other.confirmed
+}
+
+// Observe takes the Hello of an accepted peer, whichever side has dialled. It returns true if the
+// backoff before the next handshake with that peer should end, because the peer has recorded
+// further instances. Retrying after every handshake would make two nodes trigger each other for as
+// long as they wait for a third.
+func (f *Formation) Observe(theirs *Hello) (retryNow bool) {
+	other := f.find(theirs.Node)
+	if other == nil {
+		return false
+	}
+	f.peerFormed = f.peerFormed || theirs.Formed && f.agreesWith(theirs)
+	retryNow, other.metCount = other.metCount != len(theirs.Met), len(theirs.Met)
+	return retryNow
+}
+
+func (f *Formation) find(node uint64) *founder {
+	if at := slices.IndexFunc(f.others, func(o founder) bool { return o.ID == node }); at >= 0 {
+		return &f.others[at]
+	}
+	return nil
+}
+
+// agreesWith reports whether this node has recorded the instances of all founding nodes, and the
+// peer's Hello lists the same ones.
+func (f *Formation) agreesWith(h *Hello) bool {
+	return len(f.id.met) == len(f.id.config.Peers) && slices.Equal(f.id.met, h.Met)
+}
+
+// Advance durably records that the cluster has formed, if it has, and reports whether it did. An
+// error stops the node: a peer has permanently refused it, or its disk has failed.
+func (f *Formation) Advance() (formed bool, err error) {
+	if f.refusal != nil {
+		return false, f.refusal
+	}
+	// The store takes no write after one has failed, so waiting longer could not help.
+	if err := f.id.store.Err(); err != nil {
+		return false, err
+	}
+	// A node that has formed has confirmed all founding nodes, and so vouches for those that this
+	// node can't reach. They may be gone permanently, while the cluster needs this node's vote.
+	vouched := false
+	for i := range f.others {
+		switch other := &f.others[i]; {
+		case other.confirmed:
+		case other.err != nil && f.peerFormed:
+			vouched = true
+		default:
+			return false, nil
+		}
+	}
+	if err := f.recordVersions(vouched); err != nil {
+		return false, err
+	}
+	if err := f.id.form(); err != nil {
+		return false, err
+	}
+	return true, nil
+}
+
+// recordVersions stores the values of cluster.Config.FoundingVersion and FoundersVersion. The
+// second is unknown if another node has vouched for some founding nodes.
+func (f *Formation) recordVersions(vouched bool) error {
+	// A restored cluster keeps the version of its backup, because restoring a backup is the way to
+	// downgrade to an earlier release.
+	if f.id.own.Restored != "" || f.id.config.FoundingVersion == 0 {
+		return nil
+	}
+	if err := f.id.store.SetFoundingVersion(f.id.config.FoundingVersion); err != nil || vouched {
+		return err
+	}
+	return f.id.store.SetFoundersVersion(f.version)
+}
+
+// Missing lists the founding nodes that have not yet agreed with this node in a handshake, each
+// with the reason.
+func (f *Formation) Missing() string {
+	var out []string
+	for _, other := range f.others {
+		switch {
+		case other.confirmed:
+		case other.err != nil:
+			out = append(out, fmt.Sprintf("node %d (%v)", other.ID, other.err))
+		default:
+			out = append(out, fmt.Sprintf("node %d (it has not met all others yet)", other.ID))
+		}
+	}
+	return strings.Join(out, "; ")
+}
