@@ -1,4 +1,116 @@
 package sim
 
-// foundingChecker verifies the founding of the cluster.
-type foundingChecker struct{}
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/peering"
+)
+
+var (
+	probeFounded = newProbe("cluster founded by handshakes",
+		"nodes with new directories recorded each other, and formed")
+	probeFoundingRefused = newRareProbe("founding refused",
+		"a directory was lost during the founding, and no operator cleared the others")
+	probeFoundedAgain = newRareProbe("cluster founded again",
+		"all founding nodes lost their directories, which looks like a first start")
+)
+
+// foundingChecker verifies the guarantees of "Formation" in package host.
+type foundingChecker struct {
+	w *World
+	// members is the founding membership of the first node that has formed, or empty before that.
+	members []cluster.Member
+	// tookPart holds, by process number-1, the instance with which the node has had a membership.
+	tookPart []cluster.Instance
+}
+
+func (c *foundingChecker) isFounded() bool { return len(c.members) > 0 }
+
+// checkFormed verifies the founding membership m of a node that is about to start. It returns false
+// if the run ends.
+func (c *foundingChecker) checkFormed(p *process, m cluster.Membership) bool {
+	w := c.w
+	switch {
+	case !c.isFounded():
+		c.members = m.Members
+		w.budget.updateMembers(m, 0)
+		w.probe(probeFounded)
+		c.checkAllRecorded(p)
+	case slices.Equal(m.Members, c.members):
+	case slices.EqualFunc(m.Members, c.members, func(a, b cluster.Member) bool {
+		return a.Instance != b.Instance && w.process(b.ID).instance != b.Instance
+	}):
+		// No founding node can know of the first cluster. Its data is gone, so the checkers have
+		// nothing left to compare.
+		w.probe(probeFoundedAgain)
+		w.finished = true
+	default:
+		w.fail("founding", "n%d has formed with other directories of the founding nodes than an earlier node", p.number)
+	}
+	return w.failure == nil && !w.finished
+}
+
+// checkAllRecorded verifies, when the first node has formed, that the directory of each founding
+// node lists the instances of all. Otherwise it would accept a node that has lost its directory.
+func (c *foundingChecker) checkAllRecorded(formed *process) {
+	for _, m := range c.members {
+		if q := c.w.process(m.ID); q.instance == m.Instance && !q.swapped && !slices.EqualFunc(q.recordedFounders(),
+			c.members, func(a storage.Met, b cluster.Member) bool { return a.Instance == b.Instance }) {
+			c.w.fail("founding", "n%d has formed, and n%d has not recorded all founding nodes", formed.number, m.ID)
+		}
+	}
+}
+
+// recordedFounders reads from the directory which founding nodes the process has recorded.
+func (p *process) recordedFounders() []storage.Met {
+	p.disk.mem.SetHook(nil)
+	defer p.disk.mem.SetHook(p.disk.intercept)
+	id, _ := storage.Inspect(p.disk.mem, dataDir) // without a directory, it has recorded none
+	return id.Met
+}
+
+// checkTakesPart verifies that a node has a membership under its number with only one directory.
+// Raft relies on the votes and entries that an earlier one has promised to keep.
+func (c *foundingChecker) checkTakesPart(p *process) {
+	earlier := &c.tookPart[p.number-1]
+	switch {
+	case len(p.members.Members) == 0:
+	case *earlier == cluster.Instance{}:
+		*earlier = p.instance
+	case *earlier != p.instance:
+		c.w.fail("identity", "n%d takes part with a new directory, under the number of one that did", p.number)
+	}
+}
+
+// checkRefusal verifies that a node exits after a refusal only if it was removed, or has lost a
+// directory.
+func (c *foundingChecker) checkRefusal(p *process, r *peering.Refusal) {
+	if len(p.wiped) == 0 && !slices.Contains(c.w.budget.latest.Removed, p.number) {
+		c.w.fail("identity", "n%d has its first directory and was not removed, and exits: %v", p.number, r)
+	}
+}
+
+// onFoundingCheck verifies, after the faults have ended, that the cluster is founded. That is
+// impossible only if a founding node has recorded a directory that was then lost; the run ends in
+// that case. Once one node has formed, the liveness check demands the others.
+func onFoundingCheck(w *World, ev *event) {
+	if w.founding.isFounded() {
+		return
+	}
+	for _, p := range w.processes[:w.plan.Nodes] {
+		for _, met := range p.recordedFounders() {
+			if w.process(met.Node).instance != met.Instance {
+				w.probe(probeFoundingRefused)
+				w.finished = true
+				return
+			}
+		}
+	}
+	if waited := w.now - int64(w.plan.Safety); waited+handshakeRetryNanos >= int64(w.plan.Liveness) {
+		w.fail("founding", "the cluster is not founded, %.1f s after all faults ended", float64(waited)/1e9)
+		return
+	}
+	w.reschedule(ev, handshakeRetryNanos)
+}

@@ -36,9 +36,9 @@ func (w *World) canLose(without *process) bool {
 }
 
 // isMember reports whether the process still acts as member m: it has the same directory,
-// undamaged, and no permanent fault.
+// undamaged, no permanent fault, and a release that can apply the log.
 func (p *process) isMember(m *cluster.Member) bool {
-	return p.instance == m.Instance && !p.dataLost && p.permanentFault == ""
+	return p.instance == m.Instance && !p.dataLost && p.permanentFault == "" && !p.isOutdated()
 }
 
 // hasSafeQuorum reports whether the voters of m that still have their data are a quorum, and those

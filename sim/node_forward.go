@@ -1,135 +1,304 @@
 package sim
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
+
+// This file is the wire for forwarded requests. The queues at both ends and the codecs are those of
+// production; see package peering.
+
+var (
+	probeForwardUnsent = newProbe("forwarded request withdrawn unsent",
+		"a request's deadline passed before it left the follower")
+	probeForwardBroken = newProbe("connection broke under forwarded requests",
+		"a follower could not learn the outcome of what it had sent")
+	probeForwardOverloaded = newProbe("forwarded request over a limit",
+		"a follower or the leader had too many forwarded requests")
+)
+
+// forwardConn is a connection on which one process forwards requests to another.
+type forwardConn struct {
+	from, to       *process
+	toIncarnation  uint64
+	calls, replies pipe
+	answers        peering.AnswerQueue
+	// sending and answering are set while the next write of either end is scheduled.
+	sending, answering bool
+	closed             bool                         // the forwarding process has closed its end
+	requests           map[uint64]*forwardedRequest // by id, until they are answered
+}
+
+// pipe is one direction of a connection. It delivers packets in order.
+type pipe struct {
+	packets      [][]byte // a nil packet breaks the connection
+	lastArrival  int64
+	stalledSince int64 // since when the first packet has been held up, or 0
+}
 
 // forwardedRequest is a request that a follower has forwarded to the leader.
 type forwardedRequest struct {
-	from, to    uint64
-	id          uint64 // assigned by the sender
-	incarnation uint64 // of the sender
-	timeout     int64
-	request     replica.Request
-	sent        bool // the request has left, and may arrive
-	finished    bool // the sender has its reply, or has withdrawn the request
+	conn    *forwardConn
+	id      uint64
+	origin  *request
+	arrived bool
+	reply   cluster.Reply // as the leader gave it
 }
 
-// lostConnection is the reply that a sender gets when the connection breaks while it waits.
-var lostConnection = cluster.Reply{Outcome: cluster.Unknown, Reason: cluster.ReasonConnectionLost}
-
-// forwardQueueTimeMax is how long a forwarded request may wait for its connection, and
-// linkSilenceMax how long a sender may take to notice a dead connection, in nanoseconds.
+// The timing of a connection, in nanoseconds: how long a queued request may wait for the writing
+// goroutine, how often a packet that is held up is retransmitted, and the silence after which the
+// transport closes the connection.
 const (
 	forwardQueueTimeMax = 2_000_000
-	linkSilenceMax      = 2_000_000_000
+	retransmitEvery     = 20_000_000
+	linkSilenceMax      = 3_000_000_000
 )
+
+// tracedCall is the trace context of the calls from every second process.
+var tracedCall = peering.Trace{Parent: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01", State: "sim=1"}
 
 // Forward sends a request to the leader.
 func (p *process) Forward(f *replica.Forward) {
-	h := &forwardedRequest{
-		from: p.number, to: f.To, id: f.ID, incarnation: p.incarnation, timeout: f.Timeout, request: f.Request,
-	}
-	p.forwarded[f.ID] = h
 	p.w.probe(probeForwarded)
-	p.w.after(p.w.network.links[h.from][h.to].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, h)
+	call, l := peering.NewCall(f), &p.links[f.To-1]
+	if p.number%2 == 0 {
+		call.Trace = tracedCall
+	}
+	if l.forward == nil {
+		p.openForwardConn(p.w.process(f.To))
+	}
+	if reason := l.calls.Push(peering.EncodeCall(&call)); reason != cluster.ReasonNone {
+		p.takeReplies(cluster.Reply{ID: f.ID, Outcome: cluster.Refused, Reason: reason})
+		return
+	}
+	c := l.forward
+	c.requests[f.ID] = &forwardedRequest{conn: c, id: f.ID, origin: f.Request.Owner.(*request)}
+	if !c.sending {
+		c.sending = true
+		p.w.after(p.w.network.links[p.number][f.To].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)
+	}
+}
+
+// openForwardConn connects the link to q, if that is possible. The transport would have done so in
+// the background.
+func (p *process) openForwardConn(q *process) {
+	l := &p.links[q.number-1]
+	l.calls = peering.NewForwardQueue(p.knobs())
+	if !p.canReach(q) || !p.connect(q) {
+		return
+	}
+	l.calls.Connect(peering.Features{Traces: true})
+	l.forward = &forwardConn{
+		from: p, to: q, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
+		requests: map[uint64]*forwardedRequest{},
+	}
 }
 
 // Withdraw cancels a forwarded request, and reports to the replica whether it was still unsent.
 func (p *process) Withdraw(w replica.Withdrawal) {
-	h := p.forwarded[w.ID]
-	unsent := h != nil && !h.sent && !h.finished
-	if h != nil {
-		h.finished = true
-		delete(p.forwarded, w.ID)
+	l := &p.links[w.To-1]
+	unsent := l.calls.Withdraw(w.ID)
+	if unsent {
+		p.w.probe(probeForwardUnsent)
+		l.forward.checkUnsent(w.ID)
 	}
 	p.inbox.Withdrawn(w, unsent)
 	p.wake(0)
 }
 
-// onForwardSend sends a follower's forwarded request to the leader. If the link is cut or the
-// leader is down, the request is refused instead.
+// onForwardSend writes the queued calls. The write blocks while the connection is held up.
 func onForwardSend(w *World, ev *event) {
-	h := ev.arg.(*forwardedRequest)
-	from := w.process(h.from)
+	c := ev.arg.(*forwardConn)
 	switch {
-	case h.finished || !from.isRunning(h.incarnation):
-	case w.network.cut[h.from][h.to] > 0 || !w.process(h.to).up:
-		h.deliverReply(w, cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
+	case c.closed:
+	case c.calls.stalledSince != 0 || c.from.paused > 0:
+		w.reschedule(ev, retransmitEvery)
 	default:
-		h.sent = true
-		w.after(w.network.latency(h.from, h.to), onForwardArrival, 0, 0, h)
+		c.sending = false
+		calls := &c.from.links[c.to.number-1].calls
+		for packet, n := calls.Take(nil); n > 0; packet, n = calls.Take(nil) {
+			w.at(c.calls.write(c.from, c.to, packet), onCallsArrival, 0, 0, c)
+		}
 	}
 }
 
-// onForwardArrival delivers a forwarded request to the leader, possibly after the sender has given
-// up. If the leader is unreachable or rejects the sender, the sender later sees a broken connection
-// instead.
-func onForwardArrival(w *World, ev *event) {
-	h := ev.arg.(*forwardedRequest)
-	to := w.process(h.to)
-	switch {
-	case w.network.cut[h.from][h.to] > 0 || !to.up || !to.acceptsPeer(w.process(h.from).introduction(h.to)):
-		w.after(w.network.links[h.to][h.from].Between(0, linkSilenceMax), onForwardBroken, 0, 0, h)
-	case to.paused > 0:
-		w.reschedule(ev, pausePollNanos)
-	default:
-		to.acceptForwarded(h)
+// write adds a packet to the pipe, and returns when it arrives.
+func (t *pipe) write(from, to *process, packet []byte) (arrival int64) {
+	t.packets = append(t.packets, packet)
+	t.lastArrival = max(t.lastArrival, from.w.now+from.w.network.latency(from.number, to.number))
+	return t.lastArrival
+}
+
+// read removes the first packet of one of the connection's pipes. If a fault holds the packet up,
+// read repeats ev later, and closes the connection after linkSilenceMax.
+func (c *forwardConn) read(t *pipe, from, to *process, ev *event) (packet []byte, ok bool) {
+	w := from.w
+	if !w.network.isBlocked(from, to) && (to.paused == 0 || !to.isAlive()) {
+		packet, t.stalledSince = t.packets[0], 0
+		t.packets = slices.Delete(t.packets, 0, 1)
+		return packet, true
+	}
+	if t.stalledSince == 0 {
+		t.stalledSince = w.now
+	}
+	if w.now-t.stalledSince >= linkSilenceMax {
+		c.close()
+	}
+	// What waits in the socket of a paused process is read even after the other end has closed.
+	if !c.closed || w.network.cut[from.number][to.number] == 0 {
+		w.reschedule(ev, retransmitEvery)
+	}
+	return nil, false
+}
+
+// onCallsArrival delivers a packet of calls to the leader, possibly after the sender has given up.
+func onCallsArrival(w *World, ev *event) {
+	c := ev.arg.(*forwardConn)
+	packet, ok := c.read(&c.calls, c.from, c.to, ev)
+	if !ok || !c.to.isAlive() || c.to.incarnation != c.toIncarnation {
+		return
+	}
+	calls, err := peering.DecodeCalls(c.from.number, packet)
+	if err != nil {
+		w.fail("codec", "a request that n%d forwards does not decode: %v", c.from.number, err)
+		return
+	}
+	for i := range calls {
+		if !c.checkArrival(&calls[i]) || !c.to.checkCallReadable(c.from, &calls[i]) {
+			c.close()
+			return
+		}
+	}
+	admitted := c.answers.Admit(calls)
+	for i := range admitted {
+		c.to.acceptForwarded(c.requests[admitted[i].ID], &admitted[i])
+	}
+	if len(admitted) < len(calls) {
+		c.wakeAnswerer()
 	}
 }
 
-// acceptForwarded admits a forwarded request. It copies the request's data, as a real connection
-// would.
-func (p *process) acceptForwarded(h *forwardedRequest) {
-	r := &request{forwarded: h, peer: h.request.Peer}
-	asked := h.request.Owner.(*request)
-	r.kind, r.command = asked.kind, asked.command
-	if asked.change != nil {
-		r.change = new(*asked.change)
+// acceptForwarded admits a forwarded request.
+func (p *process) acceptForwarded(h *forwardedRequest, call *peering.Call) {
+	q := call.Request(p.clock.now(p.w.now))
+	r := &request{forwarded: h, origin: h.origin, kind: h.origin.kind, peer: q.Peer}
+	if r.kind == kindMemberChange {
+		r.change = q.Change
 	}
-	q := r.toReplica().Received(p.clock.now(p.w.now), h.timeout)
+	if q.Command != nil {
+		r.command = *q.Command
+	}
+	q.Owner = r
 	p.admit(r, q)
 }
 
-// replyToForwarder sends the reply to a forwarded request. A BreakForward fault may break the
-// connection instead.
+// replyToForwarder queues the reply to a forwarded request.
 func (p *process) replyToForwarder(h *forwardedRequest, e cluster.Reply) {
-	if p.w.network.links[h.to][h.from].Hit(p.w.network.breakForwardPPM) {
-		e = lostConnection
-	}
-	p.w.after(p.w.network.latency(h.to, h.from), onForwardReply, 0, 0, &forwardReply{h, e})
-}
-
-// forwardReply is the reply to a forwarded request in flight.
-type forwardReply struct {
-	request *forwardedRequest
-	cluster.Reply
-}
-
-func onForwardReply(w *World, ev *event) {
-	r := ev.arg.(*forwardReply)
-	if w.network.cut[r.request.to][r.request.from] > 0 {
-		w.after(w.network.links[r.request.to][r.request.from].Between(0, linkSilenceMax), onForwardBroken,
-			0, 0, r.request)
-		return
-	}
-	r.request.deliverReply(w, r.Reply)
-}
-
-// onForwardBroken tells the follower that forwarded a request that its connection to the leader is
-// dead, so that the outcome is unknown.
-func onForwardBroken(w *World, ev *event) { ev.arg.(*forwardedRequest).deliverReply(w, lostConnection) }
-
-// deliverReply gives the follower that forwarded the request its reply, at most once.
-func (h *forwardedRequest) deliverReply(w *World, e cluster.Reply) {
-	from := w.process(h.from)
-	if h.finished || !from.isRunning(h.incarnation) {
-		return
-	}
-	h.finished = true
-	delete(from.forwarded, h.id)
 	e.ID = h.id
-	from.inbox.Answer(e)
-	from.wake(from.random.Between(0, 20_000))
+	h.reply = e
+	h.conn.answers.Answer(e)
+	h.conn.wakeAnswerer()
+}
+
+func (c *forwardConn) wakeAnswerer() {
+	if !c.answering {
+		c.answering = true
+		c.to.w.after(0, onRepliesSend, 0, 0, c)
+	}
+}
+
+// onRepliesSend writes the queued replies. A BreakForward fault may break the connection instead.
+func onRepliesSend(w *World, ev *event) {
+	c := ev.arg.(*forwardConn)
+	c.answering = false
+	for replies := c.answers.Take(nil); len(replies) > 0 && !c.closed; {
+		var packet []byte
+		packet, replies = c.answers.Pack(make([]byte, 0, 64), replies)
+		if w.network.links[c.to.number][c.from.number].Hit(w.network.breakForwardPPM) {
+			packet = nil
+		}
+		w.at(c.replies.write(c.to, c.from, packet), onRepliesArrival, 0, 0, c)
+	}
+}
+
+// onRepliesArrival delivers a packet of replies to the process that forwarded their requests.
+func onRepliesArrival(w *World, ev *event) {
+	c := ev.arg.(*forwardConn)
+	if c.closed {
+		return
+	}
+	packet, ok := c.read(&c.replies, c.to, c.from, ev)
+	if !ok {
+		return
+	}
+	if packet == nil {
+		c.close()
+		return
+	}
+	var replies []cluster.Reply
+	for f := (peering.FrameReader{Packet: packet}); f.More(); {
+		_, payload, frameErr := f.Next()
+		reply, err := peering.DecodeReply(payload)
+		if err := cmp.Or(frameErr, err); err != nil {
+			w.fail("codec", "a reply of n%d to a forwarded request does not decode: %v", c.to.number, err)
+			return
+		}
+		replies = append(replies, reply)
+		c.checkReply(&replies[len(replies)-1])
+	}
+	c.from.takeReplies(c.from.links[c.to.number-1].calls.Settle(replies)...)
+}
+
+// takeReplies passes the replies to forwarded requests to the replica.
+func (p *process) takeReplies(replies ...cluster.Reply) {
+	for i := range replies {
+		if replies[i].Reason == cluster.ReasonOverloaded && replies[i].Leader == 0 {
+			p.w.probe(probeForwardOverloaded)
+		}
+		p.inbox.Answer(replies[i])
+	}
+	if len(replies) > 0 {
+		p.wake(p.random.Between(0, 20_000))
+	}
+}
+
+// close closes the forwarding process's end of the connection, which answers its open calls.
+func (c *forwardConn) close() {
+	if c.closed {
+		return
+	}
+	l := &c.from.links[c.to.number-1]
+	c.closed, l.forward = true, nil
+	replies, unsent := l.calls.Disconnect()
+	if len(replies) > unsent {
+		c.from.w.probe(probeForwardBroken)
+	}
+	for i := range replies {
+		if replies[i].Outcome == cluster.Refused {
+			c.checkUnsent(replies[i].ID)
+		}
+	}
+	c.from.takeReplies(replies...)
+}
+
+// onForwardReset sends the end of a connection to the forwarding process, after the last replies.
+func onForwardReset(w *World, ev *event) {
+	c := ev.arg.(*forwardConn)
+	w.at(c.replies.write(c.to, c.from, nil), onRepliesArrival, 0, 0, c)
+}
+
+// endForwardConns ends the connections from and to a process that exits.
+func (p *process) endForwardConns() {
+	for i, q := range p.w.processes {
+		if c := p.links[i].forward; c != nil {
+			c.closed = true
+		}
+		if c := q.links[p.number-1].forward; c != nil {
+			p.w.after(0, onForwardReset, 0, 0, c)
+		}
+	}
 }

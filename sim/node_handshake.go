@@ -5,112 +5,254 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/cluster/storage"
-	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
-// This file simulates package host's handshake between peers, and its handling of a directory that
-// is empty or belongs to another node. See "Formation" in that package.
+// This file connects running nodes. The verdicts are those of production; see package peering. A
+// handshake between them takes no time, because it writes nothing to disk. It happens when either
+// process has started or its peers have changed, and at the latest when a message needs the link.
 
-// errUnformed means that a founding node has a new directory. Such a node takes part in nothing
-// until all other founding nodes have shaken hands with it.
-var errUnformed = errors.New("the directory is new, and its cluster was founded long ago")
+var probeRemovedNodeExit = newProbe("removed node refused by its peers",
+	"a node learned of its removal from a handshake, and exited")
 
-// directoryError means that a node was started on another node's directory.
-type directoryError struct{ found, want uint64 }
+// errUnformed and directoryError are used by check_recovery.go.
+var errUnformed = errors.New("the directory is new")
 
-func (e *directoryError) Error() string {
-	return fmt.Sprintf("the directory belongs to node %d, and not to node %d", e.found, e.want)
+type directoryError = peering.DirectoryError
+
+// link is the state of a process's connections with one peer.
+type link struct {
+	dials bool // the peer is among peering.Identity.Addresses
+	// incarnation is the peer's at the last handshake that this process began, or 0. connected is
+	// set if that handshake succeeded.
+	incarnation uint64
+	connected   bool
+	accepted    *peering.Hello // the peer's, from the last handshake that it began; nil if refused
+
+	calls   peering.ForwardQueue
+	forward *forwardConn // nil while there is no connection for forwarded requests
 }
 
-// checkIdentity returns an error if the process may not use a directory with that identity.
-func (p *process) checkIdentity(id storage.Identity) error {
-	switch {
-	case id.Node != p.number:
-		return &directoryError{found: id.Node, want: p.number}
-	case !id.Formed && !id.Join:
-		return errUnformed
+// Hello implements peering.Endpoint.
+func (p *process) Hello(target uint64) peering.Hello {
+	stateVersion := uint64(1)
+	if p.up {
+		stateVersion = p.machine.Version()
+	}
+	h := p.identity.Hello(target, stateVersion)
+	h.Complete(p.number, target)
+	p.limitToRelease(&h)
+	return h
+}
+
+// Verify implements peering.Endpoint, as package host does.
+func (p *process) Verify(h peering.Hello) error {
+	if err := p.identity.Verify(&h); err != nil {
+		return err
+	}
+	if p.formation != nil {
+		p.formation.observe(&h)
+	}
+	for _, e := range h.Reports() {
+		p.inbox.Event(e)
+	}
+	if p.up {
+		p.wake(p.random.Between(0, 20_000))
+	}
+	if p.identity.TakeGuestsChanged() {
+		p.updatePeers()
 	}
 	return nil
 }
 
-// peerAdmission decides from a peer's handshake whether the process accepts or rejects the peer, by
-// the same rule as a real server.
-func (p *process) peerAdmission(of cluster.Introduction) cluster.PeerAdmission {
-	return p.members.PeerAdmission(p.instance, of)
+// answerHandshake is the acceptor's half of a handshake. It returns the peer's Hello if it accepts
+// the peer.
+func (p *process) answerHandshake(greeting []byte) (answer []byte, accepted *peering.Hello) {
+	theirs, err := peering.ReadHello(greeting)
+	if err != nil {
+		p.w.fail("codec", "n%d can't decode a handshake: %v", p.number, err)
+		return nil, nil
+	}
+	answer, refusal := peering.Accept(p, &theirs)
+	if refusal != nil {
+		return answer, nil
+	}
+	return answer, &theirs
 }
 
-// acceptsPeer reports whether the process accepts messages from a peer.
-func (p *process) acceptsPeer(of cluster.Introduction) bool {
-	switch p.peerAdmission(of) {
-	case cluster.KnownPeer, cluster.Guest:
-		return true
-	case cluster.Expelled:
-		p.w.probe(probeRemovedPeerRejected)
+// connect reports whether the process has a link to q. It shakes hands, unless it has done so since
+// anything changed that the verdict depends on.
+func (p *process) connect(q *process) bool {
+	l := &p.links[q.number-1]
+	if !l.dials || !q.isAlive() {
 		return false
-	case cluster.Stranger:
-		// A joining node without a membership accepts the founding nodes, which are its configured
-		// peers.
-		return len(p.members.Members) == 0 && int(of.Node) <= p.w.plan.Nodes
+	}
+	if l.incarnation == q.incarnation {
+		return l.connected
+	}
+	own, greeting := peering.Greet(p, q.number)
+	answer, accepted := q.answerHandshake(greeting)
+	_, err := peering.Conclude(p, &own, answer)
+	l.incarnation, l.connected = q.incarnation, err == nil
+	if err == nil {
+		q.links[p.number-1].accepted = accepted
+		return true
+	}
+	q.links[p.number-1].accepted = nil
+	switch r := peering.AsRefusal(err); {
+	case r == nil:
+		p.w.fail("codec", "n%d can't decode the answer to its handshake: %v", p.number, err)
+	case p.identity.IsFatal(r):
+		p.after(p.w.network.latency(q.number, p.number), onFatalRefusal, r)
+	case r.Code == peering.RefusedVersion:
+		p.w.probe(probeReleaseRefused)
 	}
 	return false
 }
 
-// introduction returns what the process sends to a peer in the handshake.
-func (p *process) introduction(to uint64) cluster.Introduction {
-	known, _ := p.members.Find(to)
-	return cluster.Introduction{Node: p.number, Instance: p.instance, Target: known.Instance}
+// isBlocked reports whether a fault drops or holds back what one process sends to another.
+func (n *network) isBlocked(from, to *process) bool {
+	return n.cut[from.number][to.number] > 0 || n.clogged[from.number][to.number] > 0
 }
 
-// rejectsPeer reports whether p permanently rejects q, because q was removed or has lost its
-// directory.
-func (p *process) rejectsPeer(q *process) bool {
-	s := p.peerAdmission(q.introduction(p.number))
-	return s == cluster.Replaced || s == cluster.Expelled
+// canReach reports whether the faults allow a handshake between two processes.
+func (p *process) canReach(q *process) bool {
+	return !p.w.network.isBlocked(p, q) && !p.w.network.isBlocked(q, p) && p.paused == 0 && q.paused == 0
 }
 
-// handshake passes a peer's memory budget and format version to the node, once for each start of
-// either process.
-func (p *process) handshake(peer uint64) {
-	if incarnation := p.w.process(peer).incarnation; p.handshakes[peer-1] != incarnation {
-		p.handshakes[peer-1] = incarnation
-		if bytes := p.w.process(peer).memoryBytes(); bytes > 0 {
-			p.enqueue(cluster.Event{Kind: cluster.EventMemberMemory, Peer: peer, Index: bytes})
+// updatePeers makes the process dial the peers that its identity names, and no others.
+func (p *process) updatePeers() {
+	addresses := p.identity.Addresses()
+	for i, q := range p.w.processes {
+		l := &p.links[i]
+		if _, l.dials = addresses[q.number]; !l.dials {
+			l.incarnation = 0
+			if l.forward != nil {
+				l.forward.close()
+			}
 		}
-		p.enqueue(cluster.Event{Kind: cluster.EventMemberVersion, Peer: peer, Index: kv.BatchVersion})
+		// The transport repeats refused handshakes. Only now may their verdict differ.
+		for _, l := range [...]*link{l, &q.links[p.number-1]} {
+			if !l.connected {
+				l.incarnation = 0
+			}
+		}
+	}
+	p.scheduleHandshakes()
+}
+
+func (p *process) scheduleHandshakes() {
+	if !p.handshakesDue {
+		p.handshakesDue = true
+		p.after(int64(p.w.plan.Network.LatencyMax), onHandshakeRetry, nil)
 	}
 }
 
-// handshakeRetryNanos is how often a node without a membership shakes hands with the founding
-// nodes.
+// handshakeRetryNanos is how often a process dials a peer that it can't reach, and how often it
+// verifies a connected peer again.
 const handshakeRetryNanos = 500_000_000
 
-// onHandshakeRetry makes a process without a membership shake hands with each reachable founding
-// node, and exit if one rejects it. The simulator leaves out the case that all founding nodes have
-// new directories and found a new cluster: the data is gone then, and nothing is left to check.
+// onHandshakeRetry connects a process with its peers in both directions. It repeats itself while a
+// fault prevents that.
 func onHandshakeRetry(w *World, ev *event) {
 	p := w.process(ev.a)
-	if p.incarnation != ev.b || len(p.members.Members) > 0 {
+	if p.incarnation != ev.b {
 		return
 	}
-	for _, q := range w.processes[:w.plan.Nodes] {
-		if q != p && q.up && q.paused == 0 && w.network.cut[p.number][q.number] == 0 &&
-			w.network.cut[q.number][p.number] == 0 && q.rejectsPeer(p) {
-			p.exitRejected(q)
-			return
+	p.handshakesDue = false
+	again := false
+	for _, q := range w.processes {
+		for _, pair := range [...][2]*process{{p, q}, {q, p}} {
+			from, to := pair[0], pair[1]
+			switch l := &from.links[to.number-1]; {
+			case !l.dials || !to.isAlive() || l.incarnation == to.incarnation:
+			case from.canReach(to):
+				from.connect(to)
+			default:
+				again = true
+			}
 		}
 	}
-	w.reschedule(ev, handshakeRetryNanos)
+	if again && !p.handshakesDue {
+		p.handshakesDue = true
+		w.reschedule(ev, handshakeRetryNanos)
+	}
 }
 
-// exitRejected stops a process permanently because a peer has rejected it.
-func (p *process) exitRejected(by *process) {
+// introduction names the directory from which the process sends a message to a peer. It is zero if
+// the process has no link to that peer, because the transport then drops the message.
+func (p *process) introduction(to uint64) cluster.Introduction {
+	if !p.links[to-1].dials {
+		return cluster.Introduction{}
+	}
+	return cluster.Introduction{Node: p.number, Instance: p.instance}
+}
+
+// acceptsPeer reports whether the process takes messages from a peer, because it has accepted a
+// handshake from that directory. The messages may be older than the handshake.
+func (p *process) acceptsPeer(of cluster.Introduction) bool {
+	if of.Node == 0 {
+		return false
+	}
+	if q := p.w.process(of.Node); q.instance == of.Instance {
+		q.connect(p)
+	}
+	accepted := p.links[of.Node-1].accepted
+	return accepted != nil && accepted.Instance == of.Instance
+}
+
+// handshake is called by world_network.go.
+func (p *process) handshake(uint64) {}
+
+// onPing verifies the connected peers again, as the transport does at each ping, and ends the links
+// of those that were removed.
+func onPing(w *World, ev *event) {
+	p := w.process(ev.a)
+	if !p.isRunning(ev.b) {
+		return
+	}
+	for _, node := range p.members.Removed {
+		l, q := &p.links[node-1], w.process(node)
+		if l.accepted == nil || peering.EndsLink(p, *l.accepted) == nil {
+			continue
+		}
+		w.probe(probeRemovedPeerRejected)
+		theirs := &q.links[p.number-1]
+		l.accepted, theirs.incarnation = nil, 0
+		if theirs.forward != nil {
+			w.after(0, onForwardReset, 0, 0, theirs.forward)
+		}
+		p.scheduleHandshakes()
+	}
+}
+
+// onFatalRefusal stops a process that a peer has refused permanently.
+func onFatalRefusal(w *World, ev *event) {
+	p := w.process(ev.a)
+	if p.incarnation != ev.b {
+		return
+	}
+	if p.paused > 0 {
+		w.reschedule(ev, pausePollNanos)
+		return
+	}
+	p.exitRefused(ev.arg.(*peering.Refusal))
+}
+
+// exitRefused stops a process because a peer has refused it permanently.
+func (p *process) exitRefused(r *peering.Refusal) {
+	p.w.founding.checkRefusal(p, r)
 	p.w.emit(trace.Event{
-		Kind: trace.Exit, Node: p.number, Peer: by.number,
-		Text: fmt.Sprintf("refused by n%d: it has lost its directory, or was removed", by.number),
+		Kind: trace.Exit, Node: p.number, Peer: r.By,
+		Text: fmt.Sprintf("refused by n%d: it has lost its directory, or was removed", r.By),
 	})
-	p.w.probe(probeRejectedByPeers)
+	if r.Code == peering.RefusedRemoved && p.members.Members != nil {
+		p.w.probe(probeRemovedNodeExit)
+		p.dataLost = true // members that don't know of its removal yet can't count on its vote
+	} else {
+		p.w.probe(probeRejectedByPeers)
+	}
 	p.closeStore()
 	p.halt()
 }

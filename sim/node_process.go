@@ -2,10 +2,12 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
@@ -66,11 +68,17 @@ type process struct {
 	// lastMarks holds the node's term, vote and log indexes as the trace last reported them.
 	lastMarks cluster.Marks
 
-	admission  *replica.Admission
-	handshakes []uint64 // by node number-1: the peer's incarnation at the last handshake
-	inbox      replica.Inbox
-	batch      replica.Batch
-	answered   int // responses since the last turn began
+	release   release
+	identity  *peering.Identity
+	formation *formation // nil unless the process is founding the cluster
+	links     []link     // by process number-1
+	// handshakesDue is set while onHandshakeRetry is scheduled.
+	handshakesDue bool
+
+	admission *replica.Admission
+	inbox     replica.Inbox
+	batch     replica.Batch
+	answered  int // responses since the last turn began
 	// waking is set while the handling of the replica's inbox (onTurn) is scheduled.
 	waking bool
 	// persistReportAt is when the node learns of the latest durable append.
@@ -88,7 +96,6 @@ type process struct {
 	// requests holds the requests that the node has received and not answered. The checkers use it,
 	// independently of the node's own lists.
 	requests    map[uint64]*request
-	forwarded   map[uint64]*forwardedRequest // forwarded requests without a reply
 	watchServer watchServer
 	receiving   *snapshotTransfer // the snapshot being received, or nil
 	incoming    replica.SnapshotReceiver
@@ -101,6 +108,11 @@ func newProcess(w *World, number uint64) *process {
 		raftRandom: plan.NewStream(w.plan.Seed, "raft", number),
 	}
 	p.join = int(number) > w.plan.Nodes
+	p.links = make([]link, w.plan.Nodes+w.plan.Spares)
+	p.release = release{version: kv.BatchVersion, next: kv.BatchVersion}
+	if r := &w.plan.Releases; slices.Contains(r.Nodes, int(number)) {
+		p.release = release{version: uint64(r.Older), next: uint64(r.Older)}
+	}
 	p.disk.init(p)
 	p.clock.base = p.random.Between(0, 1_000_000_000_000)
 	p.newInstance()
@@ -150,6 +162,7 @@ func (p *process) Release(mark cluster.SnapshotMark) {
 // Serve switches reads and watches to another state machine.
 func (p *process) Serve(m *kv.Machine) {
 	p.machine = m
+	p.checkStateReadable(m)
 	if p.watchServer.hub != nil {
 		p.watchServer.hub.Serve(m)
 	}
@@ -159,11 +172,20 @@ func (p *process) Serve(m *kv.Machine) {
 func (p *process) OnMembers(m *cluster.Membership) {
 	p.members = *m
 	p.w.budget.updateMembers(p.members, p.node.Marks().Applied)
+	p.w.founding.checkTakesPart(p)
+	p.identity.SetMembership(*m)
+	p.updatePeers()
+	if len(m.Removed) > 0 {
+		p.after(p.random.Between(0, handshakeRetryNanos), onPing, nil)
+	}
 }
 
 // Append queues writes to the Raft log and starts them if the disk is idle. Unless compact is 0, it
 // also schedules the compaction of the log up to that index.
 func (p *process) Append(appends []cluster.Append, compact uint64) {
+	for i := range appends {
+		p.checkEntriesReadable(appends[i].Entries)
+	}
 	p.queued = append(p.queued, appends...)
 	p.compactLog(compact)
 	p.startWrite()
@@ -221,6 +243,9 @@ func (p *process) halt() {
 	p.queued, p.writing, p.compacting, p.preparing, p.prepareFailed = nil, nil, 0, false, false
 	p.incoming, p.diskPolicy, p.refusesPuts = replica.SnapshotReceiver{}, replica.DiskPolicy{}, false
 	p.breakConnections()
+	p.endForwardConns()
+	clear(p.links)
+	p.identity, p.formation, p.handshakesDue = nil, nil, false
 	p.replica, p.node, p.store, p.machine, p.watchServer = nil, nil, nil, nil, watchServer{}
 	p.refuseConnections()
 	p.w.observer.observeExit()
@@ -280,4 +305,4 @@ func (p *process) isReady() bool {
 }
 
 // isAlive reports whether the process exists: its node runs, or it is still founding the cluster.
-func (p *process) isAlive() bool { return p.up }
+func (p *process) isAlive() bool { return p.up || p.formation != nil }

@@ -174,9 +174,6 @@ func (p *process) admit(r *request, q replica.Request) {
 	if r.kind == kindRead {
 		r.committed = p.w.checks.commitIndex()
 	}
-	if r.forwarded != nil && r.origin == nil {
-		r.origin = r.forwarded.request.Owner.(*request)
-	}
 	p.emitAdmit(r, &q)
 	p.checkForwardedWrite(r)
 	reason := p.inbox.Admit(q)
@@ -319,14 +316,11 @@ func (p *process) breakConnections() {
 		return
 	}
 	for _, q := range p.closeReplica() {
-		switch r := q.Owner.(*request); {
-		case r.forwarded != nil:
-			p.replyToForwarder(r.forwarded, lostConnection)
-		case r.call != nil && p.random.Below(2) == 0:
+		if r := q.Owner.(*request); r.call != nil && p.random.Below(2) == 0 {
 			p.w.respond(p, r, answer{Answer: policy.LostAnswer()})
 		}
 	}
-	p.requests, p.forwarded = nil, nil
+	p.requests = nil
 }
 
 // closeReplica shuts the replica down and returns a response for each open request. The caller

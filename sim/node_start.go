@@ -2,11 +2,14 @@ package sim
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
@@ -18,73 +21,147 @@ const (
 	snapshotDir = dataDir + "/snapshots"
 )
 
-// identitySettings is a placeholder in each directory's identity file. In production that field
-// records the configuration that affects the results of commands.
-const identitySettings = "simulated"
+// clusterName is the name in each directory's identity file, and identitySettings a placeholder for
+// the configuration that affects the results of commands.
+const (
+	clusterName      = "sim"
+	identitySettings = "simulated"
+)
 
-// bootstrap creates all directories. Those of the founding nodes are created as if their handshakes
-// were complete.
+// bootstrap prepares the founding. Unless the plan leaves that to the nodes, it creates all
+// directories, and those of the founding nodes as if their handshakes were complete.
 func (w *World) bootstrap() {
-	var members []cluster.Member
-	for _, p := range w.processes[:w.plan.Nodes] {
-		members = append(members, p.member())
+	w.founding = foundingChecker{w: w, tookPart: make([]cluster.Instance, len(w.processes))}
+	if w.releases.w = w; w.plan.Releases.Older > 0 {
+		w.actors = append(w.actors, &w.releases)
 	}
-	founding, _ := cluster.Founding(members)
+	for i, s := range w.plan.Peers.Strays {
+		if s.Node <= len(w.processes) {
+			w.at(int64(s.At), onStrayDue, uint64(i), 0, nil)
+		}
+	}
+	if w.plan.Peers.Found {
+		for _, p := range w.processes {
+			p.needsDirectory = true
+		}
+		w.at(int64(w.plan.Safety)+1, onFoundingCheck, 0, 0, nil)
+		return
+	}
+	for _, p := range w.processes[:w.plan.Nodes] {
+		w.founding.members = append(w.founding.members, p.member())
+	}
+	founding, _ := cluster.Founding(w.founding.members)
 	w.budget.updateMembers(founding, 0)
 	for _, p := range w.processes {
-		if err := p.createDirectory(&founding); err != nil {
+		id := p.newIdentity()
+		if !p.join {
+			id.Formed, id.Founding, p.members = true, founding, founding
+			w.founding.checkTakesPart(p)
+		}
+		if err := storage.Create(p.disk.mem, dataDir, id); err != nil {
 			panic(err)
 		}
-		if !p.join {
-			p.members = founding
-		}
 	}
 }
+
+// addresses holds each process's id and addresses, by number. Every third has IPv6 addresses.
+var addresses = func() (all [plan.NodesMax + plan.SparesMax + 1]cluster.Member) {
+	for n := range all {
+		host := fmt.Sprintf("n%d", n)
+		if n%3 == 0 {
+			host = fmt.Sprintf("[fd00::%d]", n)
+		}
+		all[n] = cluster.Member{ID: uint64(n), Peer: host + ":1", HTTP: host + ":2", GRPC: host + ":3"}
+	}
+	return all
+}()
 
 func (p *process) member() cluster.Member {
-	return cluster.Member{ID: p.number, Instance: p.instance}
+	m := addresses[p.number]
+	m.Instance = p.instance
+	return m
 }
 
-// createDirectory creates the data directory. founding is the cluster's initial membership, or nil
-// if the cluster was founded without this directory.
-func (p *process) createDirectory(founding *cluster.Membership) error {
-	id := storage.Identity{
-		Cluster: "sim", Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings,
+// newIdentity returns the identity of a new directory.
+func (p *process) newIdentity() storage.Identity {
+	return storage.Identity{
+		Cluster: clusterName, Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings,
 	}
-	if founding != nil && !p.join {
-		id.Formed, id.Founding = true, *founding
+}
+
+// peeringConfig returns the configuration of the process's handshakes.
+func (p *process) peeringConfig() peering.Config {
+	c := peering.Config{Peers: slices.Clip(addresses[1 : p.w.plan.Nodes+1]), MemoryBytes: p.memoryBytes()}
+	if !p.runsOlderRelease() {
+		c.FoundingVersion = uint64(p.w.plan.Node.FoundingVersion)
 	}
-	return storage.Create(p.disk.mem, dataDir, id)
+	return c
 }
 
 // onStart starts a process, unless it is running or has crashed permanently.
 func onStart(w *World, ev *event) {
 	p := w.process(ev.a)
-	if p.up || p.incarnation != ev.b || p.permanentFault == plan.Crash || p.deferIfDiskHangs(ev) {
+	if p.isAlive() || p.incarnation != ev.b || p.permanentFault == plan.Crash || p.deferIfDiskHangs(ev) {
 		return
 	}
 	p.start()
 }
 
-// start recovers the node from its data directory and runs it, as a new incarnation of the process.
+// start begins a new incarnation of the process. It opens the data directory, and runs the node
+// unless the cluster has to be founded first.
 func (p *process) start() {
 	p.incarnation++
 	p.lastMarks = cluster.Marks{}
+	p.installRelease()
 	p.disk.restorePower()
+	prediction := p.dumpDirectory()
 	p.disk.recovering = true
-	recovered, epoch, err := p.recover()
+	err := p.open()
 	p.disk.recovering = false
-	if p.disk.powerLost {
+	if err != nil {
+		p.checkDump(prediction, nil, err)
+	}
+	if !p.surviveStart(err) {
+		return
+	}
+	p.identity = peering.NewIdentity(p.store, p.peeringConfig())
+	// The inbox holds more requests than the node's own limit, so that runs also reach the node's
+	// limit.
+	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0
+	if p.identity.IsFormed() {
+		p.startNode(prediction)
+	} else {
+		p.beginFormation()
+	}
+}
+
+// surviveStart handles the error of a step of the start, and reports whether the process continues.
+func (p *process) surviveStart(err error) bool {
+	switch {
+	case p.disk.powerLost:
 		p.w.probe(probeRecoveryPower)
 		p.crashAndRestart("power lost during recovery")
-		return
-	}
-	if err != nil {
+	case err != nil:
 		p.handleStartError(err)
+	default:
+		return true
+	}
+	return false
+}
+
+// startNode recovers the node from the open store, and runs it. prediction is the result of
+// dumpDirectory.
+func (p *process) startNode(prediction string) {
+	p.disk.recovering = true
+	recovered, config, err := p.recover()
+	p.disk.recovering = false
+	p.checkDump(prediction, &recovered, err)
+	if !p.surviveStart(err) || !p.join && !p.w.founding.checkFormed(p, p.store.Identity().Founding) {
 		return
 	}
+	epoch := config.Epoch
 	p.w.jitter.current = p.raftRandom
-	node, err := cluster.New(p.config(epoch), recovered)
+	node, err := cluster.New(config, recovered)
 	p.w.jitter.current = nil
 	if err != nil {
 		p.w.fail("start", "n%d can't start from what it recovered: %v", p.number, err)
@@ -101,15 +178,15 @@ func (p *process) start() {
 		node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
 	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
 	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * p.w.electionTimeout()}, node)
-	// The inbox holds more requests than the node's own limit, so that runs also reach the node's
-	// limit.
-	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0
-	p.handshakes = make([]uint64, len(p.w.processes))
+	p.inbox.Knobs = *p.knobs()
 	p.inbox.Open()
 	p.admission = p.w.newAdmission()
-	p.requests, p.forwarded = map[uint64]*request{}, map[uint64]*forwardedRequest{}
+	p.requests = map[uint64]*request{}
 	p.epoch = epoch
 	p.w.checks.checkRecovery(p, &recovered)
+	p.w.founding.checkTakesPart(p)
+	p.checkStateReadable(recovered.Machine)
+	p.checkEntriesReadable(recovered.Entries)
 	p.w.observer.observeStart(p, &recovered)
 	p.w.efficiency.resetNode(p)
 	p.w.protocol.resetNode(p, &recovered)
@@ -119,32 +196,45 @@ func (p *process) start() {
 	p.emitState()
 	p.after(p.clock.worldDuration(p.random.Between(0, int64(p.w.plan.Node.Tick))), onTick, nil)
 	p.wake(0)
-	p.after(handshakeRetryNanos, onHandshakeRetry, nil)
+	p.identity.SetMembership(recovered.Membership)
+	p.updatePeers()
 	p.after(0, onDiskCheck, nil)
 }
 
-// recover opens the store and reads the node's state from it. epoch counts the node's starts,
-// including this one.
-func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
-	if p.needsDirectory {
-		if err := p.createDirectory(nil); err != nil && !errors.Is(err, fs.ErrExist) {
-			return r, 0, err
-		}
-		p.needsDirectory = false
+// open opens the data directory, and creates it first if it is new or was wiped.
+func (p *process) open() error {
+	id, err := storage.Inspect(p.disk.mem, dataDir)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && p.needsDirectory:
+		err = storage.Create(p.disk.mem, dataDir, p.newIdentity())
+	case err == nil:
+		err = peering.CheckDirectory(dataDir, id, p.newIdentity())
 	}
-	s, err := storage.Open(volume{p.disk.mem, p}, dataDir,
-		storage.Options{SegmentBytes: int64(p.w.plan.Node.SegmentBytes), DiskReserveBytes: diskReserve})
 	if err != nil {
-		return r, 0, err
+		return err
 	}
-	p.store = s
-	if err := p.checkIdentity(s.Identity()); err != nil {
-		return r, 0, err
-	}
+	p.needsDirectory = false
+	p.dataLost = p.dataLost && p.w.founding.isFounded() // before that, there was nothing to lose
+	p.store, err = storage.Open(volume{p.disk.mem, p}, dataDir, p.storageOptions())
+	return err
+}
+
+// recover reads the node's state from the store, and returns it with the node's configuration.
+func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
+	s := p.store
 	read, err := s.Recover()
 	if err != nil {
-		return r, 0, err
+		return r, c, err
 	}
+	if c = p.config(read.Epoch); p.w.plan.Peers.Found {
+		if c.FoundingVersion, err = s.FoundingVersion(); err != nil {
+			return r, c, err
+		}
+		if c.FoundersVersion, err = s.FoundersVersion(); err != nil {
+			return r, c, err
+		}
+	}
+	p.configureRelease(&c)
 	if read.TailCutBytes > 0 {
 		p.w.probe(probeTornTail)
 	}
@@ -154,18 +244,18 @@ func (p *process) recover() (r cluster.Recovered, epoch uint64, err error) {
 	if read.Snapshot.Index != 0 {
 		var meta kv.Meta
 		if r.Machine, meta, err = p.restore(read.Snapshot); err != nil {
-			return r, 0, err
+			return r, c, err
 		}
 		p.w.probe(probeSnapshotStart)
 		r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
-		return r, read.Epoch, err
+		return r, c, err
 	}
 	r.Membership, r.ConfState = s.Identity().Founding, &raftpb.ConfState{}
 	for _, m := range r.Membership.Members {
 		r.ConfState.Voters = append(r.ConfState.Voters, m.ID)
 	}
-	r.Machine, err = kv.New(p.w.machineOptions())
-	return r, read.Epoch, err
+	r.Machine, err = kv.New(p.machineOptions())
+	return r, c, err
 }
 
 // restore builds a state machine from a snapshot file.
@@ -175,5 +265,5 @@ func (p *process) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, erro
 		return nil, kv.Meta{}, err
 	}
 	defer r.Close()
-	return cluster.RestoreMachine(p.w.machineOptions(), r.Next)
+	return cluster.RestoreMachine(p.machineOptions(), r.Next)
 }

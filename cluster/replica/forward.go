@@ -84,7 +84,7 @@ func (r *Replica) dispatchWaiting() (done bool) {
 	all, work := r.waiting, 0
 	r.waiting = r.waiting[:0]
 	for i, id := range all {
-		if work >= turnWorkMax {
+		if work >= r.knobs.TurnWork.Or(turnWorkMax) {
 			r.waiting = append(r.waiting, all[i:]...)
 			return false
 		}

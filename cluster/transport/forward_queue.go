@@ -40,10 +40,7 @@ type forwardQueue struct {
 }
 
 func newForwardQueue(answered func([]cluster.Reply)) *forwardQueue {
-	return &forwardQueue{
-		answered: answered, signal: make(chan struct{}, 1),
-		calls: peering.NewForwardQueue(peering.DefaultForwardLimits()),
-	}
+	return &forwardQueue{answered: answered, signal: make(chan struct{}, 1), calls: peering.NewForwardQueue(nil)}
 }
 
 // push queues the call and returns ReasonNone, or returns the reason to refuse it.

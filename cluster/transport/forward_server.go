@@ -52,7 +52,7 @@ func (a *Answers) take(spare []cluster.Reply) []cluster.Reply {
 // acceptForwards receives forwarded calls and passes them to the handler until the stream ends. A
 // second goroutine sends the replies.
 func (t *Transport) acceptForwards(from uint64, s stream) error {
-	a := &Answers{signal: make(chan struct{}, 1), queue: peering.NewAnswerQueue(peering.DefaultForwardLimits())}
+	a := &Answers{signal: make(chan struct{}, 1), queue: peering.NewAnswerQueue(nil)}
 	ended := make(chan struct{})
 	var sending sync.WaitGroup
 	sending.Go(func() { a.sendLoop(s, ended) })
@@ -87,7 +87,7 @@ func (a *Answers) sendLoop(s stream, ended <-chan struct{}) {
 		}
 		replies = a.take(replies)
 		for rest := replies; len(rest) > 0; {
-			buffer, rest = peering.PackReplies(buffer[:0], rest, packetBytesTarget)
+			buffer, rest = a.queue.Pack(buffer[:0], rest)
 			if err := s.SendMsg(&packet{buffer}); err != nil {
 				return
 			}

@@ -8,7 +8,7 @@ import (
 )
 
 // Limits of queues, packets and waits. Bytes are counted as encoded, to within a few percent.
-// The limits of forwarded requests are peering.DefaultForwardLimits.
+// The limits of forwarded requests are in package peering.
 const (
 	controlMessagesMax = 4096    // queued for one peer
 	controlBytesMax    = 4 << 20 // queued for one peer; ReadIndex messages carry small contexts

@@ -1,19 +1,27 @@
 package peering
 
-import "github.com/lockstepdb/lockstep/cluster"
+import (
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+)
 
 // AnswerQueue bounds the requests that a peer has forwarded on one connection, and queues their
 // replies.
 type AnswerQueue struct {
-	callsMax int
+	callsMax, packetBytes int
 	// unanswered counts the calls whose reply is not sent yet. That includes refused calls, so it
 	// may exceed callsMax.
 	unanswered int
 	replies    []cluster.Reply
 }
 
-// NewAnswerQueue returns the queue of a new connection.
-func NewAnswerQueue(limits ForwardLimits) AnswerQueue { return AnswerQueue{callsMax: limits.Accepted} }
+// NewAnswerQueue returns the queue of a new connection. k is nil in production.
+func NewAnswerQueue(k *knobs.Set) AnswerQueue {
+	set := k.Value()
+	return AnswerQueue{
+		callsMax: set.AcceptedCalls.Or(acceptedCallsMax), packetBytes: set.ForwardPacketBytes.Or(PacketBytesTarget),
+	}
+}
 
 // Admit returns the first of the newly received calls, as many as the limit allows. The driver must
 // pass a reply to each of them to Answer. Admit queues a refusal for each of the others.
@@ -38,10 +46,10 @@ func (q *AnswerQueue) Take(spare []cluster.Reply) []cluster.Reply {
 	return out
 }
 
-// PackReplies appends replies to dst until it has packetBytes, and returns it with the replies that
-// are left for further packets.
-func PackReplies(dst []byte, replies []cluster.Reply, packetBytes int) (packet []byte, rest []cluster.Reply) {
-	for len(replies) > 0 && len(dst) < packetBytes {
+// Pack appends the replies for one packet to dst, and also returns those that are left. It reads only
+// the queue's limits, so a driver need not hold its lock.
+func (q *AnswerQueue) Pack(dst []byte, replies []cluster.Reply) (packet []byte, rest []cluster.Reply) {
+	for len(replies) > 0 && len(dst) < q.packetBytes {
 		dst, replies = appendReply(dst, &replies[0]), replies[1:]
 	}
 	return dst, replies

@@ -12,7 +12,7 @@
 //
 //	NewCall, EncodeCall, ForwardQueue.Push and Take    the forwarding node sends it
 //	DecodeCalls, AnswerQueue.Admit, Call.Request       the leader accepts it
-//	AnswerQueue.Answer and Take, PackReplies           the leader replies
+//	AnswerQueue.Answer, Take and Pack                  the leader replies
 //	DecodeReply, ForwardQueue.Settle                   the forwarding node gets the reply
 //
 // # Handshakes

@@ -5,30 +5,18 @@ import (
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
-// The default ForwardLimits.
+// The limits of the requests that one node forwards to another.
 const (
-	ForwardCallsMax   = 65536
-	ForwardBytesMax   = 64 << 20
-	AcceptedCallsMax  = 65536
-	PacketBytesTarget = 1 << 20
+	forwardCallsMax  = 65536    // queued or unanswered at the sender
+	forwardBytesMax  = 64 << 20 // of the queued calls, as encoded, unless there is only one
+	acceptedCallsMax = 65536    // unanswered at the receiver, on one connection
 )
 
-// ForwardLimits bounds the requests that one node forwards to another.
-type ForwardLimits struct {
-	Calls       int // queued or unanswered at the sender
-	Bytes       int // of the queued calls, as encoded
-	Accepted    int // unanswered at the receiver, on one connection
-	PacketBytes int // the size of a packet, unless a single frame is larger
-}
-
-// DefaultForwardLimits returns the limits of a production node.
-func DefaultForwardLimits() ForwardLimits {
-	return ForwardLimits{
-		Calls: ForwardCallsMax, Bytes: ForwardBytesMax, Accepted: AcceptedCallsMax, PacketBytes: PacketBytesTarget,
-	}
-}
+// PacketBytesTarget is the size of a packet, unless a single frame is larger.
+const PacketBytesTarget = 1 << 20
 
 // Features lists the optional frames that the receiver of forwarded requests has announced for a
 // connection. An earlier release treats any other as a violation of the protocol.
@@ -60,7 +48,8 @@ type queuedCall struct {
 // reply. Each call that Push accepts is withdrawn, or gets exactly one reply from Settle or
 // Disconnect.
 type ForwardQueue struct {
-	limits   ForwardLimits
+	callsMax, bytesMax, packetBytes int
+
 	open     bool // the link is connected; otherwise calls are refused immediately
 	features Features
 	queued   []queuedCall
@@ -68,9 +57,13 @@ type ForwardQueue struct {
 	inFlight map[uint64]struct{} // ids of the calls that were sent and are not answered
 }
 
-// NewForwardQueue returns a queue whose link is not connected.
-func NewForwardQueue(limits ForwardLimits) ForwardQueue {
-	return ForwardQueue{limits: limits, inFlight: map[uint64]struct{}{}}
+// NewForwardQueue returns a queue whose link is not connected. k is nil in production.
+func NewForwardQueue(k *knobs.Set) ForwardQueue {
+	set := k.Value()
+	return ForwardQueue{
+		callsMax: set.ForwardCalls.Or(forwardCallsMax), bytesMax: set.ForwardBytes.Or(forwardBytesMax),
+		packetBytes: set.ForwardPacketBytes.Or(PacketBytesTarget), inFlight: map[uint64]struct{}{},
+	}
 }
 
 // Connect records that the link's handshake has succeeded.
@@ -86,16 +79,13 @@ func (q *ForwardQueue) Push(c EncodedCall) cluster.Reason {
 	switch {
 	case !q.open:
 		return cluster.ReasonNoLeader
-	case q.Len() >= q.limits.Calls, q.bytes+len(frames) > q.limits.Bytes:
+	case len(q.queued)+len(q.inFlight) >= q.callsMax, q.bytes > 0 && q.bytes+len(frames) > q.bytesMax:
 		return cluster.ReasonOverloaded
 	}
 	q.queued = append(q.queued, queuedCall{id: c.id, frames: frames})
 	q.bytes += len(frames)
 	return cluster.ReasonNone
 }
-
-// Len returns the number of calls that are queued or await a reply.
-func (q *ForwardQueue) Len() int { return len(q.queued) + len(q.inFlight) }
 
 // Withdraw drops a call that has not been sent. If it returns true, the call certainly has no
 // effect and gets no reply. A call that was sent still gets its reply.
@@ -114,7 +104,7 @@ func (q *ForwardQueue) Withdraw(id uint64) (unsent bool) {
 // have reached the peer.
 func (q *ForwardQueue) Take(dst []byte) ([]byte, int) {
 	n := 0
-	for n < len(q.queued) && (n == 0 || len(dst)+len(q.queued[n].frames) <= q.limits.PacketBytes) {
+	for n < len(q.queued) && (n == 0 || len(dst)+len(q.queued[n].frames) <= q.packetBytes) {
 		dst = append(dst, q.queued[n].frames...)
 		q.bytes -= len(q.queued[n].frames)
 		q.inFlight[q.queued[n].id] = struct{}{}

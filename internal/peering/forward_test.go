@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -14,7 +15,7 @@ func put(key, value string) *kv.Command {
 }
 
 func connectedQueue(f Features) *ForwardQueue {
-	q := NewForwardQueue(DefaultForwardLimits())
+	q := NewForwardQueue(nil)
 	q.Connect(f)
 	return &q
 }
@@ -48,7 +49,7 @@ func TestACallGetsOneReply(t *testing.T) {
 	q.Take(nil)
 	q.Push(transfer(2))
 	require.Equal(t, []cluster.Reply{{ID: 1}}, q.Settle([]cluster.Reply{{ID: 2}, {ID: 1}, {ID: 1}, {ID: 9}}))
-	require.Equal(t, 1, q.Len())
+	require.True(t, q.Withdraw(2))
 }
 
 // A node of a release without traces announces nothing: it must get the very bytes that it got
@@ -73,12 +74,12 @@ func TestATraceGoesOnlyToWhoTakesIt(t *testing.T) {
 
 func TestForwardedRequestsAreBounded(t *testing.T) {
 	q := connectedQueue(Features{})
-	for id := range uint64(ForwardCallsMax) {
+	for id := range uint64(forwardCallsMax) {
 		require.Equal(t, cluster.ReasonNone, q.Push(transfer(id)))
 	}
 	require.Equal(t, cluster.ReasonOverloaded, q.Push(transfer(1<<40)))
 
-	a := NewAnswerQueue(ForwardLimits{Accepted: 2})
+	a := NewAnswerQueue(&knobs.Set{AcceptedCalls: 2})
 	require.Len(t, a.Admit([]Call{{ID: 1}, {ID: 2}, {ID: 3}}), 2)
 	require.Empty(t, a.Admit([]Call{{ID: 4}}))
 	a.Answer(cluster.Reply{ID: 1})

@@ -1,3 +1,58 @@
 package plan
 
-func (d *generator) drawReleases() {}
+import "slices"
+
+// drawReleases draws the founding and the releases of the nodes. Package chaos changes the nodes of
+// a production plan and has one release, so that profile gets neither.
+func (d *generator) drawReleases() {
+	if d.p.Profile == "production" || d.p.Profile == "quiet" {
+		return
+	}
+	if s := d.fork("peers"); s.Below(4) == 0 {
+		s.drawFounding()
+	}
+	if s := d.fork("releases"); s.Below(6) == 0 {
+		s.drawRollingUpgrade()
+	}
+}
+
+// drawRollingUpgrade lets some or all nodes start with an older release, and upgrades them one by
+// one. Requests for the switch arrive all the time, and just after each change of a release or of
+// the members.
+func (d *generator) drawRollingUpgrade() {
+	p, r := d.p, &d.p.Releases
+	r.Older = pick(d, 1, 2, 3, 3)
+	askAfter := func(at Duration) {
+		r.Switches = append(r.Switches, at+d.duration(0, pick(d, 2*milli, 20*milli, 500*milli)))
+	}
+	change := func(do Kind, node int, at Duration) {
+		f := Fault{At: at, For: d.duration(0, pick(d, 100*milli, second)), Do: do, Node: Number(node)}
+		p.Faults = append(p.Faults, f)
+		askAfter(f.At + f.For)
+	}
+	// With a share of 0 only spares are old, and may be added before, during or after the switch.
+	share, end := pick(d, 0, 1, 2, 4), d.duration(p.Safety/4, p.Safety*3/4)
+	for n := 1; n <= p.Nodes+p.Spares; n++ {
+		if n > p.Nodes && d.Below(4) > 0 || n <= p.Nodes && d.Below(4) < share {
+			r.Nodes = append(r.Nodes, n)
+			if d.Below(8) > 0 && (n <= p.Nodes || d.Below(2) == 0) {
+				change(Upgrade, n, d.duration(0, end))
+			}
+		}
+	}
+	for range d.Below(3) {
+		n, at := 1+d.Below(p.Nodes), d.duration(0, end)
+		change(Downgrade, n, at)
+		change(Upgrade, n, at+d.duration(second, 4*second))
+	}
+	for i := range p.Operations {
+		if o := &p.Operations[i]; o.Do == AddMember || o.Do == Remove {
+			askAfter(o.At)
+			askAfter(o.At + p.Network.LatencyMax)
+		}
+	}
+	for range d.Below(8) {
+		askAfter(d.duration(end/2, p.Safety))
+	}
+	slices.Sort(r.Switches)
+}

@@ -1,25 +1,52 @@
 package plan
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
-// Peers describes how the nodes found their cluster, and the limits of their links.
+// Peers describes how the nodes find each other.
 type Peers struct {
-	// Found makes the founding nodes start without directories, and found the cluster by handshakes.
+	// Found makes the nodes start without directories, and found the cluster by handshakes.
 	// Otherwise they start as if they had done so.
-	Found bool `yaml:"found,omitempty"`
-	// ForwardCalls limits the queued and unanswered requests that a node forwards to one peer, and
-	// ForwardBytes the bytes of the queued ones. A zero field selects the node's default.
-	ForwardCalls int `yaml:"forward_calls,omitempty"`
-	ForwardBytes int `yaml:"forward_bytes,omitempty"`
-	// AcceptedCalls limits the unanswered requests that a node accepts from one peer.
-	AcceptedCalls int `yaml:"accepted_calls,omitempty"`
-	// PacketBytes is the size up to which forwarded requests, or their replies, share a packet.
-	PacketBytes int `yaml:"packet_bytes,omitempty"`
+	Found  bool    `yaml:"found,omitempty"`
+	Strays []Stray `yaml:"strays,omitempty,flow"`
+}
+
+// Stray is a misconfigured process from outside the cluster, which dials Node at the time At.
+type Stray struct {
+	At    Duration `yaml:"at"`
+	Node  int      `yaml:"node"`
+	Wrong Mistake  `yaml:"wrong"`
+}
+
+// Mistake is what is wrong with a Stray.
+type Mistake string
+
+// The mistakes of a Stray.
+const (
+	NotAdded      Mistake = "not-added" // it joins, and no operator has added it
+	WrongCluster  Mistake = "cluster"   // it has another cluster's name
+	WrongSettings Mistake = "settings"  // it has other settings of the state machine
+	WrongLeases   Mistake = "leases"    // it has another timing of lease reads
+	WrongFounders Mistake = "founders"  // it has another list of founding nodes
+	WrongAddress  Mistake = "address"   // it expects another node at the address of Node
+	WrongID       Mistake = "id"        // it has the id of Node
+	WrongProtocol Mistake = "protocol"  // it runs a later release with another handshake
+	WrongFrames   Mistake = "frames"    // it runs a later release with other messages
+)
+
+var mistakes = []Mistake{
+	NotAdded, WrongCluster, WrongSettings, WrongLeases, WrongFounders, WrongAddress, WrongID, WrongProtocol,
+	WrongFrames,
 }
 
 func (p *Peers) validate() error {
-	if least := min(p.ForwardCalls, p.ForwardBytes, p.AcceptedCalls, p.PacketBytes); least < 0 {
-		return fmt.Errorf("peers: a limit of %d; none is below 0", least)
+	for _, s := range p.Strays {
+		if s.At < 0 || s.At > DurationMax || s.Node < 1 || !slices.Contains(mistakes, s.Wrong) {
+			return fmt.Errorf("peers: a stray at %v, to node %d, with the mistake %q; it needs a time from 0 on, "+
+				"a node, and one of %v", s.At, s.Node, s.Wrong, mistakes)
+		}
 	}
 	return nil
 }

@@ -81,6 +81,12 @@ type Set struct {
 	TurnWork            Knob `yaml:"turn_work,omitempty" range:"1-4096"`
 	ReceivedBytes       Knob `yaml:"received_bytes,omitempty" range:"1024-16384"`
 
+	// Forwarded requests.
+	ForwardCalls       Knob `yaml:"forward_calls,omitempty" range:"2-16"`
+	ForwardBytes       Knob `yaml:"forward_bytes,omitempty" range:"32-2048"`
+	AcceptedCalls      Knob `yaml:"accepted_calls,omitempty" range:"2-16"`
+	ForwardPacketBytes Knob `yaml:"forward_packet_bytes,omitempty" range:"1-256"`
+
 	// The watch hub.
 	HubStepChanges    Knob `yaml:"hub_step_changes,omitempty" range:"1-8"`
 	HubStepWatchers   Knob `yaml:"hub_step_watchers,omitempty" range:"1-2"`
