@@ -63,8 +63,11 @@ func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 		return false
 	}
 	e.refusal = refusal{node: r.config.Node, term: r.role.Term, at: r.now}
-	if e.forwarded {
+	switch {
+	case e.forwarded:
 		e.refusal.node = e.peer
+	case reply.Reason == cluster.ReasonNoLeader:
+		e.refusal.node = 0 // if this node wins the election in progress, it need not wait
 	}
 	e.forwarded = false
 	if e.Kind != Read && r.hasRemoteLeader() && e.refusal.nextLeader(r.now, r.role) != 0 {
@@ -72,6 +75,7 @@ func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 		return true
 	}
 	e.waiting = true
+	r.dispatchDue = r.dispatchDue || e.refusal.nextLeader(r.now, r.role) != 0
 	r.checkKeepAlives = r.checkKeepAlives || e.isKeepAlive()
 	r.waiting = append(r.waiting, reply.ID)
 	return true
