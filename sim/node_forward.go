@@ -72,6 +72,9 @@ func (p *process) Forward(f *replica.Forward) {
 		p.openForwardConn(p.w.process(f.To))
 	}
 	if reason := l.calls.Push(peering.EncodeCall(&call)); reason != cluster.ReasonNone {
+		if reason == cluster.ReasonOverloaded {
+			p.w.probe(probeForwardOverloaded)
+		}
 		p.takeReplies(cluster.Reply{ID: f.ID, Outcome: cluster.Refused, Reason: reason})
 		return
 	}
@@ -129,7 +132,7 @@ func onForwardSend(w *World, ev *event) {
 // write adds a packet to the pipe, and returns when it arrives.
 func (t *pipe) write(from, to *process, packet []byte) (arrival int64) {
 	t.packets = append(t.packets, packet)
-	t.lastArrival = max(t.lastArrival, from.w.now+from.w.network.latency(from.number, to.number))
+	t.lastArrival = max(t.lastArrival, from.w.now+from.w.network.transmit(from.number, to.number, len(packet)))
 	return t.lastArrival
 }
 
@@ -178,6 +181,7 @@ func onCallsArrival(w *World, ev *event) {
 		c.to.acceptForwarded(c.requests[admitted[i].ID], &admitted[i])
 	}
 	if len(admitted) < len(calls) {
+		w.probe(probeForwardOverloaded)
 		c.wakeAnswerer()
 	}
 }
@@ -256,9 +260,6 @@ func onRepliesArrival(w *World, ev *event) {
 // takeReplies passes the replies to forwarded requests to the replica.
 func (p *process) takeReplies(replies ...cluster.Reply) {
 	for i := range replies {
-		if replies[i].Reason == cluster.ReasonOverloaded && replies[i].Leader == 0 {
-			p.w.probe(probeForwardOverloaded)
-		}
 		p.inbox.Answer(replies[i])
 	}
 	if len(replies) > 0 {

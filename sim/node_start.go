@@ -180,7 +180,7 @@ func (p *process) startNode(prediction string) {
 	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * p.w.electionTimeout()}, node)
 	p.inbox.Knobs = *p.knobs()
 	p.inbox.Open()
-	p.admission = p.w.newAdmission()
+	p.admission = p.newAdmission()
 	p.requests = map[uint64]*request{}
 	p.epoch = epoch
 	p.w.checks.checkRecovery(p, &recovered)
