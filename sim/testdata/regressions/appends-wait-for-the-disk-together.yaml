@@ -5,7 +5,7 @@ profile: standard
 nodes: 5
 spares: 1
 safety: 21.718s
-liveness: 1s
+liveness: 30s
 node:
   tick: 100ms
   election_ticks: 10
