@@ -113,6 +113,7 @@ var steps = []struct {
 	try    func(*shrinker)
 }{
 	{"what comes after the failure", false, (*shrinker).truncateAfterFailure},
+	{"parts of the plan", false, (*shrinker).removeParts},
 	{"faults", true, (*shrinker).removeFaults},
 	{"faults that hardly last", true, (*shrinker).removeBriefFaults},
 	{"operations", true, (*shrinker).removeOperations},

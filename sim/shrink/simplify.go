@@ -55,6 +55,17 @@ func (s *shrinker) lowerThresholds() {
 	})
 }
 
+// removeParts tries to remove entire optional parts of the plan, such as a workload. That makes the
+// runs of all later candidates cheaper.
+func (s *shrinker) removeParts() {
+	s.simplify(func(p *plan.Plan) int { return len(optionsOf(p)) }, func(p *plan.Plan, i int) []*plan.Plan {
+		if f := optionsOf(p)[i]; f.value.Kind() == reflect.Struct {
+			return f.removals(p)
+		}
+		return nil
+	})
+}
+
 // resetOptions tries to remove the plan's optional fields and to set its other options to benign
 // values (optionResets), first all at once and then one by one, as far as the plan still fails.
 func (s *shrinker) resetOptions() {
@@ -78,7 +89,7 @@ func (s *shrinker) resetOptions() {
 
 // notCounts lists the parts and fields of a plan whose numbers are limits, versions or references.
 // A lower value is not simpler there, and may make a correct cluster fail.
-var notCounts = []string{"node", "cost", "releases", "clients.empty"}
+var notCounts = []string{"node", "cost", "peers", "releases", "clients.empty"}
 
 // lowerCounts tries to lower the optional counts and shares, such as the number of watchers, as far
 // as the plan still fails. A number whose name ends in "every" is the inverse of a share.

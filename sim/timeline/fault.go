@@ -50,11 +50,8 @@ func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 	}
 	planned := &p.Faults[n]
 	f.Says = clean(describe(planned))
-	switch planned.Do { // no trace event marks the end of these kinds of faults
-	case plan.Crash, plan.CrashAll:
+	if !planned.Stays { // for the kinds of faults whose end no event marks, such as a crash
 		f.Until = e.At + max(int64(planned.For), 1)
-	case plan.ClientDies:
-		f.Until = e.At + 1
 	}
 	return f
 }

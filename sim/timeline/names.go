@@ -21,7 +21,7 @@ var (
 	indexPattern = regexp.MustCompile(`; up to \d+|term \d+ back to \d+|\b(?:at|to|after) \d+\.\d|` +
 		`\b(?:entry|entries|index|applied|commit|above|after|at|to) (\d+)\b|, and (\d+) was committed`)
 	termPattern      = regexp.MustCompile(`\bterm (\d+)\b`)
-	revisionPattern  = regexp.MustCompile(`\brevision (\d+)\b`)
+	revisionPattern  = regexp.MustCompile(`from revision \d+|\brevision (\d+)\b`)
 	operationPattern = regexp.MustCompile(`\b(?:operation|number) (\d+)\b`)
 	clientPattern    = regexp.MustCompile(`\b(?:client |c)(\d+)\b`)
 	watcherPattern   = regexp.MustCompile(`\bwatcher (\d+)\b`)

@@ -205,6 +205,11 @@ func newHistoryIndex(h *history.History) historyIndex {
 // there is none. It returns each index only once.
 func (r historyIndex) take(e *trace.Event) int32 {
 	b := invocation{e.Client, e.At, e.Text}
+	// A transaction or a range has no single key in the history.
+	several := invocation{e.Client, e.At, history.SeveralKeys}
+	if len(r[several]) > 0 && (len(r[b]) == 0 || r[several][0] < r[b][0]) {
+		b = several
+	}
 	list := r[b]
 	if len(list) == 0 {
 		return -1

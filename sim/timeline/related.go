@@ -209,14 +209,26 @@ func (x *relator) findProgress() {
 }
 
 // findAttempts relates the events of the related requests and operations. It leaves out arrivals,
-// which the events of admission repeat, and the details of attempts that are not related.
+// which the events of admission repeat, attempts that were merely refused and then repeated, and
+// the details of attempts that are not related.
 func (x *relator) findAttempts() {
+	refused, logged, last := map[uint64]bool{}, map[uint64]bool{}, map[operationID]uint64{}
+	for i := range x.in.Events {
+		switch e := &x.in.Events[i]; e.Kind {
+		case trace.Reply:
+			refused[e.Number("request")], last[operationOf(e)] = e.What == "refused", e.Number("request")
+		case trace.Entry:
+			logged[e.Number("request")] = true
+		}
+	}
 	for i := range x.in.Events {
 		e := &x.in.Events[i]
 		named, ok := x.calls[operationOf(e)]
-		switch {
-		case e.Kind == trace.Request:
-		case named || x.requests[e.Number("request")]:
+		switch n := e.Number("request"); {
+		case x.requests[n]:
+			x.subjects[i] = true
+		case e.Kind == trace.Request, n != 0 && refused[n] && !logged[n] && n != last[operationOf(e)]:
+		case named:
 			x.subjects[i] = true
 		case ok && e.Kind != trace.Admit && e.Kind != trace.Forward:
 			x.context[i] = true

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
@@ -16,12 +18,12 @@ func TestWhatAMessageNames(t *testing.T) {
 		"n2 releases a read at index 82, and 131 was committed before it was asked": {
 			nodes: list{2}, indexes: list{82, 131},
 		},
-		"n1 went from term 4 back to 3":                   {nodes: list{1}, terms: list{4}},
-		"entry 9 holds 5 commands in 70 bytes; up to 4":   {indexes: list{9}},
-		"client 3 gets it for operation 17 at 1.5 s":      {clients: list{3}, operations: list{17}, times: []int64{1.5e9}},
-		"lock client 2 and c4 read at revision 8":         {clients: list{70, 4}, revisions: list{8}},
-		"watcher 2 has had nothing for 3.0 s, though":     {watchers: list{2}, times: []int64{7e9}},
-		"entry 99999999999999999999999 of an1 is corrupt": {},
+		"n1 went from term 4 back to 3":                          {nodes: list{1}, terms: list{4}},
+		"entry 9 holds 5 commands in 70 bytes; up to 4":          {indexes: list{9}},
+		"client 3 gets it for operation 17 at 1.5 s":             {clients: list{3}, operations: list{17}, times: []int64{1.5e9}},
+		"lock client 2 and c4, from revision 1, lack revision 8": {clients: list{70, 4}, revisions: list{8}},
+		"watcher 2 has had nothing for 3.0 s, though":            {watchers: list{2}, times: []int64{7e9}},
+		"entry 99999999999999999999999 of an1 is corrupt":        {},
 	} {
 		require.Equal(t, want, namesIn(&Failure{Message: message, At: 10e9}, map[string]int{"lock client 2": 70}), message)
 	}
@@ -65,6 +67,31 @@ func TestWhatIsRelated(t *testing.T) {
 	} {
 		require.Equal(t, want, summaryOf(forwardedWrite(message)).Related, message)
 	}
+}
+
+func TestARepeatedRefusalIsNotRelated(t *testing.T) {
+	in := forwardedWrite("alice lost operation 1")
+	refusal := func(request uint64) trace.Event {
+		return trace.Event{
+			At: 4002e6, Kind: trace.Reply, Node: 2, Client: 3, What: "refused",
+			Numbers: [trace.NumbersMax]uint64{1, 1, 0, 0, request},
+		}
+	}
+	in.Events[4] = refusal(10)
+	require.Subset(t, summaryOf(in).Related.Events, []int{3, 4}, "the last answer")
+	in.Events[9] = refusal(11)
+	require.Equal(t, []int{2, 5, 6, 7, 8, 9, 15}, summaryOf(in).Related.Events)
+}
+
+func TestTheOperationsOfAContradictionAreRelated(t *testing.T) {
+	in := forwardedWrite("alice")
+	in.Failure.Kind = linearizabilityCheck
+	in.History = &history.History{Operations: []history.Operation{{
+		Client: 1, Kind: history.Transact, Key: history.SeveralKeys, Transaction: &history.Transaction{},
+		Invoke: 5004e6,
+	}}}
+	in.Verdict = &verdict.Result{Contradictions: []verdict.Contradiction{{Operations: []int32{0}}}}
+	require.Equal(t, related{[]int{9, 10, 11}, 5004e6, 5006e6}, summaryOf(in).Related)
 }
 
 func TestRelatedEventsAreWrittenAsInTheTrace(t *testing.T) {

@@ -213,7 +213,7 @@ func TestFaultsEndWhenTheyHealOrTheirTimeIsOver(t *testing.T) {
 	require.Equal(t, []fault{
 		{Kind: "crash", Node: 2, From: 0, To: -1, Until: 75, Says: "for 70ns"},
 		{Kind: "lose", From: 1, To: 3, Says: "30% of MsgAppResp, for 10s"},
-		{Kind: "partition", From: 2, To: -1, Says: "n1 n2 | n3, for 100ns"},
+		{Kind: "partition", From: 2, To: -1, Until: 107, Says: "n1 n2 | n3, for 100ns"},
 		{Kind: "unheard-of", From: 5, To: -1, Says: "for ever"},
 	}, faultsOf(in))
 }

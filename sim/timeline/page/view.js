@@ -4,7 +4,7 @@ const VIEW_LEAST = 1000; // nanoseconds; no view is shorter
 const OPENING = 4e9, AROUND = 1.2e9; // the initial view: the start, or the time around the failure
 
 const FOCUS_LEAST = 5e6; // the shortest view of the events that a failure names
-const GUTTER = Object.keys(record.clientNames).length ? 120 : 74; // pixels for the names of the lanes
+const GUTTER = Object.keys(record.clientNames).length ? 136 : 74; // pixels for the names of the lanes
 
 class View {
   constructor(host) {
