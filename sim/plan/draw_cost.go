@@ -51,7 +51,7 @@ func (d *generator) drawHeavyLoad() {
 	n.EntryBytes, n.EntryCommands, n.Pending, n.Uncommitted, n.RequestBytes, n.DataBytes = 0, 0, 0, 0, 0, 0
 	n.Knobs.EntryWork, n.Knobs.TxnCompareKeys = 0, 0
 	n.HistoryBytes, n.HistoryTime, n.HistorySpareBytes, n.MemoryBytes = 128<<10, 0, 0, 0
-	n.ApplyBytes, p.Cost.MemoryBytes = pick(d, 8, 64)*keyWork, 4<<20
+	n.ApplyBytes, p.Cost.MemoryBytes = pick(d, 8, 64)*keyWork, 2<<20
 	p.Clients.Commands.Operations = 16
 	p.Clients.Watchers, p.Clients.EtcdWatchers = 0, 0 // each would receive every value that is kept
 	if p.Bulk = (Bulk{Keys: 300, Rounds: 2}); d.Below(2) == 0 {
