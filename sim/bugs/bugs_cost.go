@@ -55,6 +55,13 @@ func costBugs() []Bug {
 				`r.role, r.checkKeepAlives = role, true`}},
 		},
 		{
+			Name:  "restarted-node-ignores-transfer",
+			Title: "with leader leases a node that has just restarted ignores a transfer, so writes pause until it expires",
+			Edits: []Edit{{"cluster/node.go", `		take = n.canLead()
+`, `		take = n.canLead() && !n.leaderLease.restartHoldOff
+`}},
+		},
+		{
 			Name:  "hand-over-waits-for-timeout",
 			Title: "with leader leases the followers deny the successor their votes, so a transfer ends by a timeout",
 			Edits: []Edit{{"cluster/leader_lease.go", ` || string(m.GetContext()) == campaignTransfer`, ``}},
