@@ -2,12 +2,12 @@ package client
 
 import (
 	"context"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 	"google.golang.org/grpc/status"
 )
 
@@ -149,15 +149,12 @@ func (c *Client) retryLoop(ctx context.Context, name string, req *call) policy.D
 // Config.Timeout from now if the context has none.
 func (c *Client) start(ctx context.Context, req *call) policy.Decision {
 	now := c.now()
-	req.op.Deadline = now + int64(c.config.Timeout)
-	if deadline, ok := ctx.Deadline(); ok {
-		req.op.Deadline = now + int64(time.Until(deadline))
-	}
+	req.op.Deadline = now + int64(c.timeLeft(ctx))
 	if err := ctx.Err(); err != nil {
 		req.cause = err
 		return policy.Decision{Action: policy.Finish, Outcome: policy.Refused, Reason: policy.ReasonDeadline}
 	}
-	random := rand.Uint64()
+	random := c.random()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.wakeReady(c.policy.Start(now, random, &req.op))
@@ -178,7 +175,7 @@ func (c *Client) attempt(ctx context.Context, req *call, d *policy.Decision) pol
 	n := c.nodeByNumber(d.Node)
 	req.node = n.address
 	req.answered.Store(false)
-	if d.Probe {
+	if d.Probe && c.config.process == nil {
 		n.startProbes()
 		defer n.stopProbes()
 	}
@@ -216,6 +213,10 @@ func (c *Client) unaryInvocation(req *call, action policy.Action) invocation {
 
 // attemptUnary runs an invocation, and cancels it when the attempt times out.
 func (c *Client) attemptUnary(ctx context.Context, invoke invocation, n *node, req *call, d *policy.Decision) {
+	if c.config.process != nil {
+		c.attemptSimulated(ctx, invoke, n, req, *d)
+		return
+	}
 	ctx, cancel := context.WithDeadline(ctx, c.origin.Add(time.Duration(req.op.Deadline)))
 	defer cancel()
 	if d.At < req.op.Deadline {
@@ -281,13 +282,7 @@ func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) polic
 	if d.Action != policy.Wait {
 		at = req.op.Deadline
 	}
-	req.timer.Reset(time.Duration(at - c.now()))
-	select {
-	case <-req.wake:
-	case <-req.timer.C:
-	case <-ctx.Done():
-		return c.giveUp(ctx, req, true)
-	case <-c.closing:
+	if !c.sleep(ctx, req, time.Duration(at-c.now())) {
 		return c.giveUp(ctx, req, true)
 	}
 	now := c.now()
@@ -300,10 +295,30 @@ func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) polic
 	return c.wake(now, req)
 }
 
+// sleep blocks a call for the time d, or until it is signalled. It returns false if the context has
+// ended or the client is closed.
+func (c *Client) sleep(ctx context.Context, req *call, d time.Duration) bool {
+	if p := c.config.process; p != nil {
+		ended := func() bool { return ctx.Err() != nil || simhook.Poll(c.closing) }
+		simhook.SleepUnless(p, d, func() bool { return ended() || simhook.Poll(req.wake) })
+		return !ended()
+	}
+	req.timer.Reset(d)
+	select {
+	case <-req.wake:
+	case <-req.timer.C:
+	case <-ctx.Done():
+		return false
+	case <-c.closing:
+		return false
+	}
+	return true
+}
+
 // wake tells the retry policy that a call's backoff or wait in a queue has ended, and returns the
 // policy's next decision.
 func (c *Client) wake(now int64, req *call) policy.Decision {
-	random := rand.Uint64()
+	random := c.random()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	d := c.policy.Wake(now, random, &req.op)
@@ -325,7 +340,7 @@ func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) policy.Deci
 
 // submitAnswer passes the attempt's answer to the policy and returns the next decision.
 func (c *Client) submitAnswer(ctx context.Context, req *call, attempt uint32) policy.Decision {
-	now, random := c.now(), rand.Uint64()
+	now, random := c.now(), c.random()
 	a := &req.answer
 	if a.Reason == policy.ReasonNoAnswer && (ctx.Err() != nil || now >= req.op.Deadline) {
 		return c.giveUp(ctx, req, false)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -50,7 +51,11 @@ func New(config Config) (*Client, error) {
 		return nil, err
 	}
 	var identity [8]byte
-	_, _ = rand.Read(identity[:]) // never fails
+	if p := config.process; p != nil {
+		binary.BigEndian.PutUint64(identity[:], p.Random())
+	} else {
+		_, _ = rand.Read(identity[:]) // never fails
+	}
 	c := &Client{config: config, origin: time.Now(), closing: make(chan struct{}), numbers: map[string]int{}}
 	c.context, c.cancel = context.WithCancel(context.Background())
 	c.keeper.init(c)
@@ -84,7 +89,12 @@ func (c *Client) addAddress(address string) error {
 }
 
 // now returns the time for the policy: monotonic nanoseconds since New.
-func (c *Client) now() int64 { return int64(time.Since(c.origin)) }
+func (c *Client) now() int64 {
+	if p := c.config.process; p != nil {
+		return p.Now()
+	}
+	return int64(time.Since(c.origin))
+}
 
 // spawn runs f in a goroutine for which Close waits. It returns false, without running f, if the
 // client is closed.
@@ -92,9 +102,18 @@ func (c *Client) spawn(f func()) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.closed {
-		c.running.Go(f)
+		c.goroutine(f)
 	}
 	return !c.closed
+}
+
+// goroutine runs f in a goroutine. Close waits for it, except in the simulator.
+func (c *Client) goroutine(f func()) {
+	if p := c.config.process; p != nil {
+		p.Go(f)
+		return
+	}
+	c.running.Go(f)
 }
 
 // Close shuts the client down. Calls in progress fail: with a RefusedError if they had no effect,
@@ -132,7 +151,7 @@ func (c *Client) Close() error {
 // closeSession asks the store to close a session. Errors are ignored, since the store evicts old
 // sessions by itself.
 func closeSession(n *node, session uint64) {
-	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
+	ctx, cancel := simhook.WithTimeout(n.client.config.process, context.Background(), closeTimeout)
 	defer cancel()
 	_, _ = kvpb.NewKVClient(n.conn).CloseSession(ctx, &kvpb.CloseSessionRequest{Session: session})
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 	"google.golang.org/grpc/resolver"
 )
 
@@ -80,6 +81,8 @@ type Config struct {
 	lookup    lookupHost    // nil: the system's resolver; tests replace it
 	clock     func() int64  // for leases; nil: the system's clock
 	watchHold time.Duration // 0: watchHoldMax
+	// process is nil except in the simulator: see simulated.go.
+	process simhook.Process
 }
 
 func (c *Config) applyDefaults() {

@@ -57,7 +57,7 @@ func (c *Client) resolve(address string) string {
 // with a follower permanently, since a follower forwards writes instead of refusing them. The
 // caller holds c.mu.
 func (c *Client) locateLeader(n *node) {
-	if c.closed {
+	if c.closed || c.config.process != nil {
 		return
 	}
 	c.running.Add(1)

@@ -4,7 +4,7 @@
 // [Client.Put] and [Client.Delete] are all that most programs need; [IfAbsent], [IfExists] and
 // [IfRevision] make a write conditional. [Client.Watch] reports changes, and [Client.Grant] creates
 // a lease, whose keys are deleted when the program stops renewing it. Package recipes has locks and
-// elections.
+// elections, and package portable is for code that also runs in the simulator.
 //
 // # Calls
 //
@@ -41,4 +41,5 @@
 //	pipeline*.go, unary.go           the two ways to send an operation
 //	node.go, discovery.go, resolver.go, tls.go   connections, and finding the leader
 //	lease_*.go                       keep-alives
+//	simulated.go                     what differs when package simtest runs the client
 package client

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/peer"
@@ -88,6 +89,10 @@ func (l *Lease) Lost() <-chan struct{} { return l.lost }
 // is lost, with Err as its cause. Call cancel when the work is done.
 func (l *Lease) Context(parent context.Context) (ctx context.Context, cancel context.CancelFunc) {
 	ctx, end := context.WithCancelCause(parent)
+	if p := l.client.config.process; p != nil {
+		p.When(func() bool { return simhook.Poll(l.lost) || ctx.Err() != nil }, func() { end(l.client.keeper.err(l)) })
+		return ctx, func() { end(context.Canceled) }
+	}
 	go func() {
 		select {
 		case <-l.lost:
@@ -101,10 +106,16 @@ func (l *Lease) Context(parent context.Context) (ctx context.Context, cancel con
 // Left returns for how long the lease can still be relied on, or 0 if it is lost. After the
 // computer resumes from a suspend, this result is correct at once, while the channel of Lease.Lost
 // may be closed slightly later.
-func (l *Lease) Left() time.Duration { return l.client.keeper.timeLeft(l) }
+func (l *Lease) Left() time.Duration {
+	defer l.client.preempt()
+	return l.client.keeper.timeLeft(l)
+}
 
 // Err returns why the lease is lost, or nil if it is not. The error wraps ErrLeaseLost.
-func (l *Lease) Err() error { return l.client.keeper.err(l) }
+func (l *Lease) Err() error {
+	defer l.client.preempt()
+	return l.client.keeper.err(l)
+}
 
 // Revoke revokes the lease and deletes its keys in one revision. It is not an error if the lease
 // has expired already. Keep-alives stop even if Revoke fails, so the lease then expires.
@@ -143,11 +154,7 @@ func (c *Client) revoke(ctx context.Context, lease uint64, existed bool, options
 func (c *Client) Renew(ctx context.Context, lease uint64) (time.Duration, error) {
 	var ttl time.Duration
 	var failed error
-	left := c.config.Timeout
-	if deadline, ok := ctx.Deadline(); ok {
-		left = time.Until(deadline)
-	}
-	err := c.renew(ctx, []uint64{lease}, left, func(_ int64, node string, results []result) {
+	err := c.renew(ctx, []uint64{lease}, c.timeLeft(ctx), func(_ int64, node string, results []result) {
 		for _, r := range results {
 			ttl, failed = time.Duration(r.ttlMillis)*time.Millisecond, r.keepAliveError(node)
 		}

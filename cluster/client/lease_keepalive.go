@@ -36,6 +36,9 @@ func (c *Client) renew(ctx context.Context, leases []uint64, left time.Duration,
 	req.op.Sessionless, req.op.Repeatable, req.op.Urgent = true, true, true
 	req.op.AttemptTime = policy.KeepAliveAttemptTime(int64(left), int64(c.config.AttemptTimeout))
 	req.invoke = r.attempt
+	if c.config.process != nil {
+		req.invoke = r.attemptSimulated
+	}
 	return c.run(ctx, "keep-alive", req)
 }
 

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -9,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 )
 
 const (
@@ -153,26 +153,36 @@ func (k *leaseKeeper) err(l *Lease) error {
 func (k *leaseKeeper) run() {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
-	for {
-		select {
-		case <-timer.C:
-		case <-k.changed:
-		case <-k.client.closing:
-			k.mu.Lock()
-			defer k.mu.Unlock()
-			k.running = false
-			k.markAllLost()
-			return
-		}
-		due, wait, more := k.takeDue(k.now())
+	for wait := time.Duration(0); k.sleep(timer, wait); {
+		due, next, more := k.takeDue(k.now())
 		if !more {
 			return
 		}
 		if len(due) > 0 {
-			k.client.running.Go(func() { k.renewBatch(due) })
+			k.client.goroutine(func() { k.renewBatch(due) })
 		}
-		timer.Reset(wait)
+		wait = next
 	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.running = false
+	k.markAllLost()
+}
+
+// sleep blocks for the time d, or until wake is called. It returns false if the client is closed.
+func (k *leaseKeeper) sleep(timer *time.Timer, d time.Duration) bool {
+	if p := k.client.config.process; p != nil {
+		simhook.SleepUnless(p, d, func() bool { return simhook.Poll(k.client.closing) || simhook.Poll(k.changed) })
+		return !simhook.Poll(k.client.closing)
+	}
+	timer.Reset(d)
+	select {
+	case <-timer.C:
+	case <-k.changed:
+	case <-k.client.closing:
+		return false
+	}
+	return true
 }
 
 // takeDue declares overdue leases lost, and returns the leases to renew now and the time until the
@@ -228,7 +238,7 @@ func (k *leaseKeeper) renewBatch(due []*Lease) {
 		ids[i], first, last = l.id, min(first, l.policy.LostAt()), max(last, l.policy.LostAt())
 	}
 	k.mu.Unlock()
-	ctx, cancel := context.WithTimeout(k.client.context, time.Duration(last-k.now()))
+	ctx, cancel := simhook.WithTimeout(k.client.config.process, k.client.context, time.Duration(last-k.now()))
 	defer cancel()
 	err := k.client.renew(ctx, ids, time.Duration(first-k.now()), func(sent int64, node string, results []result) {
 		k.mu.Lock()

@@ -49,7 +49,8 @@ const (
 type node struct {
 	client  *Client
 	address string
-	conn    *grpc.ClientConn
+	conn    grpc.ClientConnInterface
+	channel *grpc.ClientConn // the same connection; nil in the simulator
 	traffic traffic
 
 	mu     sync.Mutex
@@ -59,6 +60,10 @@ type node struct {
 
 func newNode(c *Client, address string) (*node, error) {
 	n := &node{client: c, address: address}
+	if p := c.config.process; p != nil {
+		n.conn = p.Conn(address)
+		return n, nil
+	}
 	target, options := n.dialTarget()
 	conn, err := grpc.NewClient(target, append(options,
 		grpc.WithConnectParams(grpc.ConnectParams{
@@ -78,7 +83,7 @@ func newNode(c *Client, address string) (*node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n.conn = conn
+	n.conn, n.channel = conn, conn
 	return n, nil
 }
 
@@ -107,15 +112,15 @@ func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 // afterwards. It also returns nil if connecting has failed, since the next call on the connection
 // reports the cause.
 func (n *node) awaitConnection(ctx context.Context) error {
-	state := n.conn.GetState()
+	state := n.channel.GetState()
 	if state == connectivity.Ready {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, n.client.config.ConnectTimeout)
 	defer cancel()
-	for ; state == connectivity.Idle || state == connectivity.Connecting; state = n.conn.GetState() {
-		n.conn.Connect() // no effect while already connecting
-		if !n.conn.WaitForStateChange(ctx, state) {
+	for ; state == connectivity.Idle || state == connectivity.Connecting; state = n.channel.GetState() {
+		n.channel.Connect() // no effect while already connecting
+		if !n.channel.WaitForStateChange(ctx, state) {
 			return status.Errorf(codes.Unavailable, "no connection to %s within %v",
 				n.address, n.client.config.ConnectTimeout)
 		}
@@ -175,4 +180,9 @@ func (n *node) closeStream() {
 	}
 }
 
-func (n *node) close() error { return n.conn.Close() }
+func (n *node) close() error {
+	if n.channel == nil {
+		return nil
+	}
+	return n.channel.Close()
+}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/peer"
@@ -105,7 +106,7 @@ func (c *Client) List(ctx context.Context, prefix []byte, options ...RangeOption
 				yield(KeyValue{}, err)
 				return
 			}
-			hold := time.AfterFunc(listHoldMax, l.cancel)
+			hold := c.afterFunc(listHoldMax, l.cancel)
 			for _, item := range page.Items {
 				if !yield(item, nil) {
 					hold.Stop()
@@ -174,7 +175,7 @@ func (l *pager) receive(ctx context.Context) (*kvpb.RangeResponse, error) {
 // ctx. The context `attempt` bounds only the wait for the first page.
 func (l *pager) open(ctx, attempt context.Context, n *node, req *call) *kvpb.RangeResponse {
 	ctx, l.cancel = context.WithCancel(ctx)
-	stop := context.AfterFunc(attempt, l.cancel)
+	stop := simhook.AfterFunc(l.client.config.process, attempt, l.cancel)
 	var r *kvpb.RangeResponse
 	stream, err := kvpb.NewKVClient(n.conn).List(ctx, l.request, withPageCodec)
 	if err == nil {

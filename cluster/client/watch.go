@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 	"iter"
-	"math/rand/v2"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 )
@@ -116,7 +116,7 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 	if c.watches.Load() < watchesMax {
 		first, err = w.open(ctx)
 	}
-	w.hold = time.AfterFunc(c.config.watchHold, w.cancel)
+	w.hold = c.afterFunc(c.config.watchHold, w.cancel)
 	return func(yield func(WatchBatch, error) bool) {
 		defer func() { w.cancel() }()
 		for {
@@ -130,7 +130,7 @@ func (c *Client) WatchBatches(ctx context.Context, prefix []byte, options ...Wat
 				return
 			}
 			batch := w.newChanges(r)
-			w.hold = time.AfterFunc(c.config.watchHold, w.cancel)
+			w.hold = c.afterFunc(c.config.watchHold, w.cancel)
 			if !yield(batch, nil) {
 				w.hold.Stop()
 				return
@@ -152,7 +152,7 @@ type watcher struct {
 	// cancel ends the current stream. The next stream resumes the watch.
 	cancel context.CancelFunc
 	// hold ends the stream if the caller takes longer than watchHoldMax to process a batch.
-	hold      *time.Timer
+	hold      simhook.Timer
 	revisions []uint64 // scratch space for newChanges
 }
 
@@ -220,13 +220,11 @@ func watchContextError(ctx context.Context) error {
 // otherwise for a random backoff. It returns an error if ctx ends first.
 func (w *watcher) pause(ctx context.Context) error {
 	config := &w.client.config
-	select {
-	case <-time.After(
-		time.Duration(w.position.Ended(rand.Uint64(), int64(config.BackoffMin), int64(config.BackoffMax)))):
-		return nil
-	case <-ctx.Done():
+	backoff := w.position.Ended(w.client.random(), int64(config.BackoffMin), int64(config.BackoffMax))
+	if simhook.Sleep(config.process, ctx, time.Duration(backoff)) != nil {
 		return watchContextError(ctx)
 	}
+	return nil
 }
 
 // open begins a stream and returns its first response, within Config.Timeout.
@@ -239,7 +237,7 @@ func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 		w.node = d.Node
 		r = w.attemptOpen(ctx, attempt, n, req)
 	}
-	limited, cancel := context.WithTimeout(ctx, w.client.config.Timeout)
+	limited, cancel := simhook.WithTimeout(w.client.config.process, ctx, w.client.config.Timeout)
 	defer cancel()
 	if err := w.client.run(limited, "watch", req); err != nil {
 		if ctx.Err() != nil {
@@ -255,9 +253,9 @@ func (w *watcher) open(ctx context.Context) (r *kvpb.WatchResponse, err error) {
 // response.
 func (w *watcher) attemptOpen(ctx, attempt context.Context, n *node, req *call) *kvpb.WatchResponse {
 	w.context, w.cancel = context.WithCancel(ctx)
-	stop := context.AfterFunc(attempt, w.cancel)
+	stop := simhook.AfterFunc(w.client.config.process, attempt, w.cancel)
 	w.client.watches.Add(1)
-	context.AfterFunc(w.context, func() { w.client.watches.Add(-1) })
+	simhook.AfterFunc(w.client.config.process, w.context, func() { w.client.watches.Add(-1) })
 	w.request.Revision = w.position.Begin()
 	var r *kvpb.WatchResponse
 	stream, err := kvpb.NewKVClient(n.conn).Watch(w.context, w.request)

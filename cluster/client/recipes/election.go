@@ -6,6 +6,7 @@ import (
 	"iter"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/portable"
 )
 
 // Leadership is held by the winner of an election. Release resigns.
@@ -75,7 +76,7 @@ func Observe(ctx context.Context, c *client.Client, name string) iter.Seq2[clien
 					return
 				}
 			}
-			<-changed
+			_, _, _ = portable.Receive(context.WithoutCancel(ctx), portable.New(c), changed)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/portable"
 )
 
 // Copy is an in-memory cache of the keys with a prefix, which a watch keeps up to date. Reads need
@@ -33,7 +34,7 @@ func Follow(ctx context.Context, c *client.Client, prefix []byte) (*Copy, error)
 	if err := f.load(ctx); err != nil {
 		return nil, err
 	}
-	go f.run(ctx)
+	portable.New(c).Go(func() { f.run(ctx) })
 	return f, nil
 }
 
@@ -86,10 +87,8 @@ func (f *Copy) Wait(ctx context.Context, revision uint64) error {
 		if f.Revision() >= revision {
 			return nil
 		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return ctx.Err()
+		if _, _, err := portable.Receive(ctx, portable.New(f.client), changed); err != nil {
+			return err
 		}
 	}
 }
@@ -113,7 +112,7 @@ func (f *Copy) load(ctx context.Context) error {
 		if err := f.read(ctx); err == nil || ctx.Err() != nil || !isTemporary(err) {
 			return err
 		}
-		pause(ctx)
+		pause(ctx, f.client)
 	}
 }
 

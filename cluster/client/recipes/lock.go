@@ -39,7 +39,7 @@ func (e *HeldError) Is(target error) bool { return target == ErrHeld }
 // client has the lock, and otherwise the error of the request that failed.
 func Lock(ctx context.Context, c *client.Client, name string, o Options) (Held, error) {
 	w := waiter{client: c, name: name, options: o}
-	requests, cancel := withoutDeadline(ctx)
+	requests, cancel := withoutDeadline(ctx, c)
 	defer cancel()
 	for {
 		err := w.wait(requests)
@@ -53,7 +53,7 @@ func Lock(ctx context.Context, c *client.Client, name string, o Options) (Held, 
 			return Held{}, err
 		}
 		w.setFailure(err)
-		pause(ctx)
+		pause(ctx, c)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/portable"
 )
 
 // defaultTTL is the default of Options.TTL. It is long enough for a lock to survive a Raft
@@ -98,7 +99,7 @@ const abandonTimeout = time.Second
 // abandon leaves the queue by revoking the entry's lease. It works even if the caller's context has
 // ended.
 func (p *queueEntry) abandon() error {
-	ctx, cancel := context.WithTimeout(context.Background(), abandonTimeout)
+	ctx, cancel := portable.New(p.client).WithTimeout(context.Background(), abandonTimeout)
 	defer cancel()
 	return p.lease.Revoke(ctx)
 }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cluster/client/portable"
+	"github.com/lockstepdb/lockstep/internal/simhook"
 )
 
 // retryDelay is the pause between a temporary error and the next attempt.
@@ -24,21 +26,16 @@ func isTemporary(err error) bool {
 		refused.Reason == policy.ReasonLeaseNotFound || refused.Reason == policy.ReasonCompacted)
 }
 
-func pause(ctx context.Context) {
-	select {
-	case <-time.After(retryDelay):
-	case <-ctx.Done():
-	}
-}
+func pause(ctx context.Context, c *client.Client) { _ = portable.New(c).Sleep(ctx, retryDelay) }
 
 // withoutDeadline returns a context that ends with ctx but has no deadline. Config.Timeout then
 // bounds each request, so that an outage is reported before the caller's time is over.
-func withoutDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
+func withoutDeadline(ctx context.Context, c *client.Client) (context.Context, context.CancelFunc) {
 	if _, has := ctx.Deadline(); !has || ctx.Err() != nil {
 		return ctx, func() {}
 	}
 	inner, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	stop := context.AfterFunc(ctx, cancel)
+	stop := simhook.AfterFunc(simhook.ProcessOf(c), ctx, cancel)
 	return inner, func() { stop(); cancel() }
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/portable"
 )
 
 // waiter is the state of one call of Lock, over all its attempts.
@@ -130,7 +131,7 @@ func (w *waiter) giveUp(last error) error {
 // currentHolder returns a *HeldError with the current holder, which may have changed since the
 // client began to wait.
 func (w *waiter) currentHolder() error {
-	ctx, cancel := context.WithTimeout(context.Background(), abandonTimeout)
+	ctx, cancel := portable.New(w.client).WithTimeout(context.Background(), abandonTimeout)
 	defer cancel()
 	holder, _ := Leader(ctx, w.client, w.name) // without a holder the error says "another client"
 	return &HeldError{w.name, holder}

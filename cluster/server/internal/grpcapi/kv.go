@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/access"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/metadata"
@@ -153,7 +154,7 @@ func (k kvService) Limits(ctx context.Context, q *kvpb.LimitsRequest) (*kvpb.Lim
 func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnResponse, error) {
 	s := k.s
 	command := kv.Command{
-		Kind: kv.Transaction, Txn: service.TxnOf(q.Transaction), Session: q.Session, Sequence: q.Sequence,
+		Kind: kv.Transaction, Txn: kvconvert.TxnOf(q.Transaction), Session: q.Session, Sequence: q.Sequence,
 		Acknowledged: q.Acknowledged,
 	}
 	if f := service.Invalid(setRequestKey(ctx, &command)); f != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
@@ -12,7 +13,7 @@ import (
 // beginRange validates a request, and waits for the consistency that it asks for.
 func (s *Server) beginRange(ctx context.Context, q *kvpb.RangeRequest) (kv.Range, error) {
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(len(q.Key) + len(q.RangeEnd)))
-	r := service.RangeOf(q)
+	r := kvconvert.RangeOf(q)
 	if detail := s.Admission.InvalidRange(&r); detail != "" {
 		return r, s.fail(ctx, service.Invalid(detail))
 	}
@@ -76,5 +77,5 @@ func (s *Server) rangeResponse(r *kv.RangeResult) *kvpb.RangeResponse {
 		bytes += len(r.Items[i].Value)
 	}
 	s.Metrics.SentBytes[service.OverGRPC].Add(float64(bytes))
-	return &kvpb.RangeResponse{Revision: r.Revision, Items: service.KeyValues(r.Items), Count: r.Count, More: r.More}
+	return &kvpb.RangeResponse{Revision: r.Revision, Items: kvconvert.KeyValues(r.Items), Count: r.Count, More: r.More}
 }

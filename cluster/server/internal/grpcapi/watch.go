@@ -3,6 +3,7 @@ package grpcapi
 import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/cluster/watch"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
@@ -53,10 +54,10 @@ func (s *Server) watchResponse(b *watch.Batch, previous bool) *kvpb.WatchRespons
 	r.Changes = make([]*kvpb.Change, len(b.Changes))
 	for i, c := range b.Changes {
 		bytes += len(c.Value)
-		service.FillKeyValue(&items[i], &c.KeyValue)
+		kvconvert.FillKeyValue(&items[i], &c.KeyValue)
 		all[i].Item, all[i].Deleted = &items[i], c.Deleted
 		if previous && c.Previous != nil {
-			all[i].Previous = service.KeyValues([]kv.KeyValue{*c.Previous})[0]
+			all[i].Previous = kvconvert.KeyValues([]kv.KeyValue{*c.Previous})[0]
 		}
 		r.Changes[i] = &all[i]
 	}

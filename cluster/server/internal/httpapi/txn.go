@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -51,7 +52,7 @@ func (x *exchange) parseTxn(c *service.Call) *kvpb.Transaction {
 // executeTxn validates, authorizes and executes a transaction. It takes ownership of c, and returns
 // false if it has responded.
 func (x *exchange) executeTxn(c *service.Call, t *kvpb.Transaction) (reply cluster.Reply, ok bool) {
-	c.Command.Kind, c.Command.Txn = kv.Transaction, service.TxnOf(t)
+	c.Command.Kind, c.Command.Txn = kv.Transaction, kvconvert.TxnOf(t)
 	f := x.s.ValidateTxn(&c.Command)
 	if f == nil && x.s.Access != nil {
 		f = x.s.Log.Denied(x.Origin, service.AuthorizeTxn(x.Grant, t))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	protobuf "google.golang.org/protobuf/proto"
@@ -69,7 +70,7 @@ func (s *Service) ValidateTxn(command *kv.Command) *Failure {
 func (s *Service) TxnResponse(reply *cluster.Reply) *kvpb.TxnResponse {
 	r := &reply.Result
 	if reply.Txn != nil {
-		response := responseOf(reply.Txn)
+		response := kvconvert.TxnResponse(reply.Txn)
 		response.Changed = r.Changed
 		if protobuf.Size(response) <= txnResponseBytesMax {
 			return response

@@ -1,4 +1,6 @@
-package service
+// Package kvconvert converts between the messages of the native API and the store's types. The server
+// and the simulator share it.
+package kvconvert
 
 import (
 	"math"
@@ -78,7 +80,8 @@ func opsOf(all []*kvpb.TxnOperation) []kv.Op {
 	return out
 }
 
-func responseOf(t *kv.TxnResponse) *kvpb.TxnResponse {
+// TxnResponse converts what a transaction has read. Keys and values are shared, not copied.
+func TxnResponse(t *kv.TxnResponse) *kvpb.TxnResponse {
 	out := &kvpb.TxnResponse{Succeeded: t.Succeeded, Revision: t.Revision, ReadsUnavailable: t.ReadsUnavailable}
 	for i := range t.Ops {
 		out.Results = append(out.Results, resultOf(&t.Ops[i]))
@@ -104,7 +107,7 @@ func resultOf(o *kv.OpResponse) *kvpb.TxnResult {
 		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Range{Range: &kvpb.RangeResponse{Revision: o.Range.Revision,
 			Items: KeyValues(o.Range.Items), Count: o.Range.Count, More: o.Range.More}}}
 	case o.Txn != nil:
-		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Transaction{Transaction: responseOf(o.Txn)}}
+		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Transaction{Transaction: TxnResponse(o.Txn)}}
 	}
 	return &kvpb.TxnResult{} // the operation's result is unavailable
 }
