@@ -1,16 +1,272 @@
 package sim
 
-import "crypto/rand"
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"unicode"
 
-func (w *World) addUserClients(*Options) {}
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/sim/internal/usercode"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
+)
 
-func (w *World) armUserFault(int) {}
+// userClients runs the functions of a user's test as clients; see package simtest. They end the run
+// themselves: after the faults all clients other than services return, then the final check runs,
+// and then the services are cancelled and return.
+type userClients struct {
+	userScheduler
+	clients []*userClient // as in the plan, and then the final check if there is one
+	final   *userClient   // nil until it starts
+	// stopping is set once the services' contexts are cancelled.
+	stopping bool
+}
+
+// userClient is one of a user's clients, over all its starts.
+type userClient struct {
+	usercode.Client
+	// rpcs sends single attempts. The real client, in the user's goroutine, decides on retries.
+	rpcs       rpcClient
+	userRandom *plan.Stream
+	process    *userProcess // nil while the client is down, and after it has returned
+	returned   bool
+	// paused and cut count the active faults of these kinds.
+	paused, cut int
+	armed       []armedFault
+	// delayed holds the requests that arrive when the client is no longer cut off.
+	delayed []func()
+}
+
+// armedFault is a fault that waits for a preemption point of its client.
+type armedFault struct{ index, pointsLeft int }
 
 func (w *World) hasUserClients() bool { return len(w.plan.User.Clients) > 0 }
 
-// useJitter makes crypto/rand.Reader return the nodes' random numbers until restore is called.
-func (w *World) useJitter() (restore func()) {
-	before := rand.Reader
-	rand.Reader = &w.jitter
-	return func() { rand.Reader = before }
+func (w *World) addUserClients(o *Options) {
+	if !w.hasUserClients() {
+		return
+	}
+	if o.User == nil {
+		w.fail("plan", "the plan needs the clients of the Go test %s: run it with SIMTEST_PLAN=FILE go test",
+			w.plan.User.Test)
+		return
+	}
+	u := &userClients{}
+	u.init(w, o.User)
+	for _, c := range o.User.Clients {
+		u.add(c)
+	}
+	w.actors = append(w.actors, u)
+}
+
+func (u *userClients) add(code usercode.Client) *userClient {
+	w := u.w
+	c := &userClient{Client: code, rpcs: rpcClient{w: w, number: w.addTraceClient(code.Name)}}
+	c.reseed(w.plan.Seed)
+	var err error
+	c.rpcs.policy, err = policy.New(policy.Config{
+		Nodes: len(w.processes), BackoffMin: 1, BackoffMax: 1, AttemptTime: int64(plan.DurationMax), AttemptsMax: 1,
+		InFlightMax: userCallsMax,
+	})
+	if err != nil {
+		panic(err) // cannot happen with a valid plan
+	}
+	u.clients = append(u.clients, c)
+	return c
+}
+
+// reseed derives the client's streams from its name, so that other clients can be added or removed.
+func (c *userClient) reseed(seed uint64) {
+	c.rpcs.random, c.userRandom = plan.NewStream(seed, "user "+c.Name, 0), plan.NewStream(seed, "user "+c.Name, 1)
+}
+
+func (u *userClients) reseed(seed uint64) {
+	u.random = plan.NewStream(seed, "user scheduler", 0)
+	for _, c := range u.clients {
+		c.reseed(seed)
+	}
+}
+
+// userStartMax is the time within which the clients start, in nanoseconds.
+const userStartMax = 100_000_000
+
+func (u *userClients) start() {
+	w := u.w
+	for _, c := range u.clients {
+		w.after(c.rpcs.random.Between(0, userStartMax), func(*World, *event) { u.startProcess(c) }, 0, 0, nil)
+	}
+	w.at(int64(w.plan.Safety)+1, func(*World, *event) { u.advance() }, 0, 0, nil)
+	w.at(int64(w.plan.Safety)+int64(u.test.FinishWithin), func(*World, *event) { u.failUnfinished() }, 0, 0, nil)
+}
+
+func (u *userClients) pendingWork() string { return "" }
+
+// startProcess calls a client's function in a new process.
+func (u *userClients) startProcess(c *userClient) {
+	p := &userProcess{u: u, client: c}
+	p.rand = rand.New(p)
+	ctx, cancel := context.WithCancel(context.Background())
+	c.process, p.cancel = p, cancel
+	p.main = u.spawn(p, func() {
+		err := c.Run(ctx, p)
+		var message string
+		if err != nil {
+			message = err.Error() // the user's code, so it runs before enter
+		}
+		u.enter()
+		defer u.mu.Unlock()
+		switch {
+		case err == nil, u.stopping:
+		case c == u.final:
+			u.fail("final", "the final check fails: %s", message)
+		default:
+			u.fail("error", "%s returns an error: %s", c.Name, message)
+		}
+		c.returned = true
+		u.kill(c)
+		u.w.after(0, func(*World, *event) { u.advance() }, 0, 0, nil)
+	})
+	u.wake()
+}
+
+// kill ends a client's process. Its goroutines stay parked until the run is over, because a real
+// process runs no deferred functions when it is killed.
+func (u *userClients) kill(c *userClient) {
+	p := c.process
+	c.process = nil
+	for _, s := range p.watches {
+		s.stream.close()
+	}
+	u.tasks = slices.DeleteFunc(u.tasks, func(t *userTask) bool { return t.process == p })
+}
+
+// advance takes the next step towards the end of the run, if the faults are over.
+func (u *userClients) advance() {
+	if !u.w.healed || len(u.awaited()) > 0 {
+		return
+	}
+	switch {
+	case u.final == nil && u.test.Final != nil:
+		u.final = u.add(usercode.Client{Name: "final check", Run: u.test.Final})
+		u.startProcess(u.final)
+	case !u.stopping:
+		u.stopping = true
+		for _, c := range u.clients {
+			if c.process != nil {
+				c.process.cancel()
+			} else {
+				c.returned = true // a service that has not started yet
+			}
+		}
+		u.wake()
+		u.advance()
+	default:
+		u.w.finished = true
+	}
+}
+
+// awaited returns the clients that must return before the run can take its next step.
+func (u *userClients) awaited() []*userClient {
+	return slices.DeleteFunc(slices.Clone(u.clients), func(c *userClient) bool {
+		return c.returned || c.Service && !u.stopping
+	})
+}
+
+// failUnfinished fails the run because its time is over.
+func (u *userClients) failUnfinished() {
+	for _, c := range u.awaited() {
+		place, advice := "", "if it is meant to run until it is cancelled, add it with Service"
+		if c.process != nil {
+			place = c.process.main.stack.Place()
+		}
+		if c.Service {
+			advice = "a service must return when its context is cancelled"
+		} else if c == u.final {
+			advice = "Options.FinishWithin sets that time"
+		}
+		u.fail("unfinished", "%s still runs%s, %v after the faults ended; %s", c.Name, place, u.test.FinishWithin, advice)
+	}
+}
+
+// signatureBytes is how much of a failure's message distinguishes it from other failures.
+const signatureBytes = 60
+
+// fail fails the run because of the user's code. The shrinker preserves the class and the words of
+// the message, but neither its numbers nor the names of clients.
+func (u *userScheduler) fail(class, format string, args ...any) {
+	if u.w.failure != nil {
+		return
+	}
+	message := strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")
+	u.w.fail("user", "%s", message)
+	words := slices.DeleteFunc(strings.FieldsFunc(message, isSeparator), func(word string) bool {
+		return strings.ContainsFunc(word, unicode.IsDigit) || slices.ContainsFunc(u.w.plan.User.Clients,
+			func(name string) bool { return slices.Contains(strings.FieldsFunc(name, isSeparator), word) })
+	})
+	u.w.failure.Contradiction = fmt.Sprintf("%s: %.*s", class, signatureBytes, strings.Join(words, " "))
+}
+
+func isSeparator(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+
+// armUserFault begins the plan's fault i of a user's client, or lets it wait for a preemption point.
+func (w *World) armUserFault(i int) {
+	for _, a := range w.actors {
+		if u, ok := a.(*userClients); ok {
+			f := &w.plan.Faults[i]
+			if c := u.clients[f.Client-1]; f.Nth > 0 {
+				c.armed = append(c.armed, armedFault{i, f.Nth})
+			} else {
+				u.inject(c, i)
+			}
+		}
+	}
+}
+
+// passPreemptionPoint begins the faults that have waited for this preemption point of a client.
+func (u *userClients) passPreemptionPoint(c *userClient) {
+	waiting := c.armed[:0]
+	for _, a := range c.armed {
+		if a.pointsLeft--; a.pointsLeft > 0 {
+			waiting = append(waiting, a)
+		} else if !u.w.healed {
+			u.inject(c, a.index)
+		}
+	}
+	c.armed = waiting
+}
+
+// inject begins the plan's fault i, unless its client is not running.
+func (u *userClients) inject(c *userClient, i int) {
+	w, f := u.w, &u.w.plan.Faults[i]
+	if c.process == nil {
+		return
+	}
+	switch f.Do {
+	case plan.UserPause:
+		c.paused++
+		w.faults.undo[i] = func() { c.paused--; u.wake() }
+	case plan.UserCrash:
+		u.kill(c)
+		w.faults.undo[i] = func() { u.startProcess(c) }
+	case plan.UserCut:
+		c.cut++
+		w.faults.undo[i] = func() {
+			if c.cut--; c.cut == 0 {
+				for _, send := range c.delayed {
+					send()
+				}
+				c.delayed = nil
+				u.wake()
+			}
+		}
+	}
+	w.faults.countInjected(f.Do)
+	w.emit(trace.Event{
+		Kind: trace.Fault, Client: c.rpcs.number, What: string(f.Do), Text: "for " + f.For.String(),
+		Numbers: numbers{uint64(i)},
+	})
+	w.after(int64(f.For), onFaultEnd, uint64(i), 0, nil)
 }

@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"crypto/rand"
 	"io"
 
+	"github.com/lockstepdb/lockstep/sim/internal/usercode"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
@@ -21,6 +23,8 @@ type Options struct {
 	// Lost, if not nil, is called with the partial result when the code under test panics. The
 	// panic then continues.
 	Lost func(Result)
+	// User is the code of the clients that plan.User names. Only package simtest can provide it.
+	User *usercode.Test
 }
 
 // Reseed derives all random streams from another seed at a given time. The run is identical up to
@@ -28,4 +32,15 @@ type Options struct {
 type Reseed struct {
 	At   int64  // nanoseconds of simulated time
 	Seed uint64 // 0 disables reseeding
+}
+
+// useJitter makes crypto/rand.Reader return the nodes' random numbers until restore is called. In a
+// user's test binary it does so only for the simulator's goroutine.
+func (w *World) useJitter() (restore func()) {
+	before := rand.Reader
+	if shared, ok := before.(*usercode.RandReader); ok {
+		return shared.Divert(&w.jitter)
+	}
+	rand.Reader = &w.jitter
+	return func() { rand.Reader = before }
 }

@@ -1,0 +1,261 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cespare/xxhash/v2"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
+	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/protoadapt"
+)
+
+// userConn is the connection of a user's client to a node. It takes the gRPC calls of the real
+// client, and does to them what the server's handlers do.
+type userConn struct {
+	*userProcess
+	node int // from 0; -1 if no node has the address
+}
+
+func (p *userProcess) Addresses() (all []string) {
+	for i := range p.u.w.plan.Nodes {
+		all = append(all, simhook.Address(i+1))
+	}
+	return all
+}
+
+func (p *userProcess) Conn(address string) grpc.ClientConnInterface {
+	return &userConn{p, slices.Index(p.Addresses(), address)}
+}
+
+// The errors of a request without an answer from a node.
+var (
+	errUserUnreachable = status.Error(codes.Unavailable, "connection refused")
+	errUserNoAnswer    = status.Error(codes.Unavailable, "no answer")
+)
+
+// Invoke makes one attempt of a call, and waits for its answer or the end of the context.
+func (c *userConn) Invoke(ctx context.Context, method string, request, reply any, options ...grpc.CallOption) error {
+	var a *answer
+	finished := false
+	k, response := userRPC(ctx, proto.Clone(request.(proto.Message)), func(_ *policy.Decision, got *answer) {
+		a, finished = got, true
+		c.u.wake()
+	})
+	if k == nil {
+		c.Misuse("calls " + path.Base(method) + ", which the simulator does not offer")
+	}
+	deadline, _ := simhook.Deadline(c, ctx)
+	if c.node < 0 {
+		return errUserUnreachable
+	}
+	c.enter()
+	defer c.u.mu.Unlock()
+	c.record(strings.TrimSpace(k.what+" "+k.subject), hashOf(request.(proto.Message)))
+	// The request leaves even if a pause here outlasts its deadline, as one in a socket's buffer does.
+	patience := deadline - c.u.w.now
+	c.preempt()
+	c.transmit(k.what, func() {
+		k.unchecked, k.op.Pinned, k.op.Node, k.op.Deadline = true, true, c.node, c.u.w.now+max(1, patience)
+		c.client.rpcs.call(k)
+	})
+	c.preempt()
+	answered := func() bool { return finished && c.client.cut == 0 }
+	c.u.block(func() bool { return answered() || ctx.Err() != nil })
+	if answered() && a != nil && a.Reason == policy.ReasonUnreachable {
+		return errUserUnreachable
+	}
+	for _, o := range options {
+		if p, ok := o.(grpc.PeerCallOption); ok { // by which the client knows that the request was sent
+			p.PeerAddr.Addr = &net.TCPAddr{}
+		}
+	}
+	switch {
+	case !answered() || a == nil:
+		return errUserNoAnswer
+	case a.Outcome == policy.Done:
+		proto.Merge(reply.(proto.Message), response(a)) // copies the store's memory
+	case k.command.Kind == kv.KeepAlive && a.Reason == policy.ReasonLeaseNotFound:
+		reply.(*kvpb.KeepAliveResponse).Code = uint32(codes.NotFound)
+	default:
+		return userError(a.Answer, a.at)
+	}
+	return nil
+}
+
+func hashOf(m proto.Message) uint64 {
+	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(m) // the real client would report an error
+	return xxhash.Sum64(b)
+}
+
+// transmit sends a request, unless the client is cut off. The request is then lost, or is sent when
+// the fault ends, even if its caller has given up.
+func (c *userConn) transmit(what string, send func()) {
+	switch client := c.client; {
+	case client.cut == 0:
+		send()
+	case client.rpcs.random.Below(2) == 0:
+		c.u.w.emitLog(client.rpcs.number, "(cut off: %s is delayed)", what)
+		client.delayed = append(client.delayed, send)
+	default:
+		c.u.w.emitLog(client.rpcs.number, "(cut off: %s is lost)", what)
+	}
+}
+
+// userError converts an answer other than Done to the error that a server returns. oldest is the
+// oldest readable revision, if the reason is a compaction.
+func userError(a policy.Answer, oldest uint64) error {
+	if a.Reason == policy.ReasonNoAnswer || a.Reason == policy.ReasonUnreachable {
+		return errUserNoAnswer
+	}
+	code, info := codes.Unavailable, &errdetails.ErrorInfo{Domain: "lockstep", Reason: kvpb.Reason(a.Reason).String()}
+	if a.Outcome == policy.Unknown {
+		code = codes.Aborted
+	}
+	if a.Reason == policy.ReasonCompacted {
+		info.Metadata = map[string]string{"oldest_revision": strconv.FormatUint(oldest, 10)}
+	}
+	details := []protoadapt.MessageV1{info}
+	if a.Hinted {
+		details = append(details, &kvpb.LeaderHint{GrpcAddress: simhook.Address(a.Leader + 1)})
+	}
+	s, err := status.New(code, "").WithDetails(details...)
+	if err != nil {
+		return err
+	}
+	return s.Err()
+}
+
+// userPageBytes is the size of a page of a range, as on a node with default options.
+const userPageBytes = 1 << 20
+
+// userRPC converts a request of the native API. response converts the answer if that is Done. k is
+// nil if the request is not simulated.
+func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decision, *answer)) (
+	k *rpc, response func(*answer) proto.Message,
+) {
+	var c kv.Command
+	subject := ""
+	switch q := request.(type) {
+	case *kvpb.GetRequest:
+		return newGet(readKind(q.Consistency), q.Key, done), func(a *answer) proto.Message {
+			return &kvpb.GetResponse{
+				Revision: a.at, Found: a.found, Value: a.item.Value, CreateRevision: a.item.CreateRevision,
+				ModRevision: a.item.ModRevision, Version: a.item.Version, Lease: a.item.Lease,
+			}
+		}
+	case *kvpb.RangeRequest:
+		r := kvconvert.RangeOf(q)
+		r.BytesMax = userPageBytes
+		return newRange(readKind(q.Consistency), &r, done), func(a *answer) proto.Message {
+			return &kvpb.RangeResponse{
+				Revision: a.list.Revision, Items: kvconvert.KeyValues(a.list.Items), Count: a.list.Count, More: a.list.More,
+			}
+		}
+	case *kvpb.PutRequest:
+		c = kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Lease: q.Lease}
+		subject, response = fmt.Sprintf("%.40s = %.40q", q.Key, q.Value), putResponse
+	case *kvpb.PutWithTTLRequest:
+		c = kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, KeyTTLMillis: q.TtlMillis}
+		subject, response = fmt.Sprintf("%.40s = %.40q", q.Key, q.Value), putResponse
+	case *kvpb.DeleteRequest:
+		c, subject = kv.Command{Kind: kv.Delete, Key: q.Key}, fmt.Sprintf("%.40s", q.Key)
+		response = func(a *answer) proto.Message {
+			r := &a.result
+			return &kvpb.DeleteResponse{
+				Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
+				ModRevision: r.ModRevision,
+			}
+		}
+	case *kvpb.TxnRequest:
+		c, response = kv.Command{Kind: kv.Transaction, Txn: kvconvert.TxnOf(q.Transaction)}, txnResponse
+		if len(c.Txn.Then) > 0 {
+			subject = fmt.Sprintf("%.40s", c.Txn.Then[0].Key)
+		}
+	case *kvpb.CompactRequest:
+		c = kv.Command{Kind: kv.Compact, Revision: q.Revision}
+		response = func(a *answer) proto.Message { return &kvpb.CompactResponse{OldestRevision: a.result.ModRevision} }
+	case *kvpb.OpenSessionRequest:
+		c = kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(q.Nonce)}
+		response = func(a *answer) proto.Message { return &kvpb.OpenSessionResponse{Session: a.Session, Window: a.Window} }
+	case *kvpb.CloseSessionRequest:
+		c = kv.Command{Kind: kv.CloseSession, Session: q.Session}
+		response = func(*answer) proto.Message { return &kvpb.CloseSessionResponse{} }
+	case *kvpb.GrantLeaseRequest:
+		c = kv.Command{Kind: kv.GrantLease, TTLMillis: q.TtlMillis}
+		response = func(a *answer) proto.Message {
+			return &kvpb.GrantLeaseResponse{Lease: a.result.Lease, TtlMillis: a.result.TTLMillis}
+		}
+	case *kvpb.KeepAliveRequest:
+		c = kv.Command{Kind: kv.KeepAlive, Lease: q.Lease}
+		response = func(a *answer) proto.Message { return &kvpb.KeepAliveResponse{TtlMillis: a.result.TTLMillis} }
+	case *kvpb.RevokeLeaseRequest:
+		c = kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}
+		response = func(*answer) proto.Message { return &kvpb.RevokeLeaseResponse{} }
+	default:
+		return nil, nil
+	}
+	if q, ok := request.(sessionRequest); ok {
+		c.Session, c.Sequence, c.Acknowledged = q.GetSession(), q.GetSequence(), q.GetAcknowledged()
+	}
+	if q, ok := request.(conditionalRequest); ok {
+		c.Condition, c.ConditionRevision = kv.Condition(q.GetCondition()), q.GetConditionRevision()
+	}
+	if headers, _ := metadata.FromOutgoingContext(ctx); len(headers["lockstep-request-key"]) > 0 {
+		c.RequestKey = []byte(headers["lockstep-request-key"][0])
+	}
+	k = newWrite(&c, done)
+	k.subject = subject
+	return k, response
+}
+
+// sessionRequest is a write that may belong to a session.
+type sessionRequest interface {
+	GetSession() uint64
+	GetSequence() uint64
+	GetAcknowledged() uint64
+}
+
+// conditionalRequest is a put or a delete.
+type conditionalRequest interface {
+	GetCondition() kvpb.Condition
+	GetConditionRevision() uint64
+}
+
+func readKind(c kvpb.Consistency) requestKind {
+	if c == kvpb.Consistency_CONSISTENCY_STALE {
+		return kindStaleRead
+	}
+	return kindRead
+}
+
+func putResponse(a *answer) proto.Message {
+	r := &a.result
+	return &kvpb.PutResponse{
+		Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
+		CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version, Lease: r.Lease,
+	}
+}
+
+func txnResponse(a *answer) proto.Message {
+	r := &kvpb.TxnResponse{Succeeded: a.result.Branch&1 != 0, Revision: a.result.Revision, ReadsUnavailable: true}
+	if a.txn != nil {
+		r = kvconvert.TxnResponse(a.txn)
+	}
+	r.Changed = a.result.Changed
+	return r
+}

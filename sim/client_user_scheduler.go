@@ -1,0 +1,465 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/sim/internal/usercode"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// userScheduler runs the goroutines of a user's clients as coroutines: one at a time, while the event
+// loop waits, in an order that the seed decides.
+//
+// They are real goroutines with a hand-over by channels, not those of iter.Pull, because the code is
+// not trusted to follow the rules. The event loop can abandon one that blocks or spins, and survives
+// one that calls runtime.Goexit.
+type userScheduler struct {
+	w      *World
+	test   *usercode.Test
+	random *plan.Stream
+	now    atomic.Int64 // a copy of World.now for the user's goroutines
+
+	// mu guards the World and the following fields. The event loop holds it, except while it waits
+	// for a task. So a goroutine that the simulator does not know can't corrupt the run.
+	mu      sync.Mutex
+	running *userTask
+	over    bool // no task may continue
+	// yielded tells the event loop that the running task waits or has ended. Its capacity is 1.
+	yielded  chan struct{}
+	watchdog *time.Ticker
+
+	tasks    []*userTask // those of running processes
+	all      []*userTask // also those of killed processes
+	triggers []*userTimer
+	waking   bool // onUserWake is scheduled
+	checking bool // the running task checks the invariants
+	// calls counts the user's calls of the simulator, and callsBefore those before the current time.
+	calls, callsBefore int
+}
+
+// userTask is a goroutine of a user's client.
+type userTask struct {
+	process   *userProcess
+	goroutine atomic.Uint64
+	ready     func() bool
+	stack     usercode.Stack // where it waits
+	resume    chan struct{}  // closed when the run is over
+	exited    chan struct{}
+}
+
+// Bounds on a user's code.
+const (
+	userCallsMax        = 5_000_000 // calls of the simulator in a run; a request makes about ten
+	userInstantCallsMax = 200_000   // such calls without simulated time passing
+	// watchdogTicks is the number of ticks in Test.Watchdog. Counting ticks instead of measuring time
+	// tolerates a process that was stopped, as by a debugger.
+	watchdogTicks = 100
+)
+
+func (u *userScheduler) init(w *World, t *usercode.Test) {
+	u.w, u.test, u.random = w, t, plan.NewStream(w.plan.Seed, "user scheduler", 0)
+	u.yielded, u.watchdog = make(chan struct{}, 1), time.NewTicker(max(1, t.Watchdog/watchdogTicks))
+	u.mu.Lock()
+	t.Now = u.now.Load
+	t.Fail = func(message string) {
+		u.mu.Lock()
+		defer u.mu.Unlock()
+		if !u.over {
+			u.fail("assertion", "%s: %s", u.actor(), message)
+			u.abort()
+		}
+	}
+}
+
+// actor names the code that is running.
+func (u *userScheduler) actor() string {
+	if u.checking {
+		return "an invariant"
+	}
+	return u.running.process.client.Name
+}
+
+// wake schedules a search for tasks that can continue. They never run in the middle of an event.
+func (u *userScheduler) wake() {
+	if !u.waking {
+		u.waking = true
+		u.w.after(0, onUserWake, 0, 0, u)
+	}
+}
+
+// onUserWake runs tasks until all of them wait.
+func onUserWake(w *World, ev *event) {
+	u := ev.arg.(*userScheduler)
+	if u.now.Swap(w.now) != w.now {
+		u.callsBefore = u.calls
+	}
+	for w.failure == nil {
+		u.fireTriggers()
+		t := u.nextTask()
+		if t == nil {
+			break
+		}
+		u.run(t)
+	}
+	u.waking = false
+}
+
+// fireTriggers calls the functions of Process.When whose conditions hold, which may fulfil others.
+func (u *userScheduler) fireTriggers() {
+	for before := -1; before != len(u.triggers); {
+		before = len(u.triggers)
+		u.triggers = slices.DeleteFunc(u.triggers, func(t *userTimer) bool {
+			if t.process.isAlive() && !t.done.Load() && t.ready() && t.Stop() {
+				t.f()
+			}
+			return !t.process.isAlive() || t.done.Load()
+		})
+	}
+}
+
+// nextTask returns a random task that can continue, or nil.
+func (u *userScheduler) nextTask() *userTask {
+	first := u.random.Below(len(u.tasks))
+	for i := range u.tasks {
+		t := u.tasks[(first+i)%len(u.tasks)]
+		if t.process.client.paused == 0 && (t.ready == nil || t.ready()) {
+			return t
+		}
+	}
+	return nil
+}
+
+// run lets a task run until it waits or ends.
+func (u *userScheduler) run(t *userTask) {
+	u.running = t
+	u.mu.Unlock()
+	t.resume <- struct{}{}
+	yielded := u.await(u.yielded)
+	u.mu.Lock()
+	switch {
+	case yielded:
+	case u.running == t && !u.over:
+		u.failStuck(t, u.actor())
+	default: // it has yielded just now
+		<-u.yielded
+	}
+}
+
+// await receives from a channel, and returns false if the watchdog's time passes first.
+func (u *userScheduler) await(c <-chan struct{}) bool {
+	for range watchdogTicks {
+		select {
+		case <-c:
+			return true
+		case <-u.watchdog.C:
+		}
+	}
+	return false
+}
+
+// failStuck fails the run because a task neither waits in the simulator nor ends.
+func (u *userScheduler) failStuck(t *userTask, who string) {
+	stack, state, place := usercode.Inspect(t.goroutine.Load())
+	what := fmt.Sprintf("is blocked (%s)%s, outside the simulator, which runs one goroutine at a time; "+
+		"wait only with Sleep, Receive and Send of package portable, and hold no mutex during a call", state, place)
+	if state == "running" || state == "runnable" {
+		what = fmt.Sprintf("has computed for %v of real time%s, during which no simulated time passes; "+
+			"a loop that waits must call Sleep", u.test.Watchdog, place)
+	}
+	u.fail("misuse", "%s %s", who, what)
+	u.test.Stack, u.test.Misused, u.over = stack, true, true
+}
+
+// abort ends all tasks at their next call, and lets the event loop continue. The caller holds mu and
+// is not the event loop.
+func (u *userScheduler) abort() {
+	if !u.over && u.running != nil {
+		u.yielded <- struct{}{}
+	}
+	u.over = true
+}
+
+// misuse fails the run because the calling code breaks a rule, and ends its goroutine. The caller
+// holds mu, and has deferred its release.
+func (u *userScheduler) misuse(who, what string) {
+	var s usercode.Stack
+	s.Record()
+	u.fail("misuse", "%s%s %s", who, s.Place(), what)
+	u.test.Misused = true
+	u.abort()
+	runtime.Goexit()
+}
+
+// foreignGoroutine is the advice for a call from a goroutine that the scheduler did not start.
+const foreignGoroutine = "calls a simulated client; start it with the Go method of portable.Client, not with go"
+
+// enter begins a call of the simulator from the user's code: it locks mu. It ends the goroutine
+// instead if the run is over.
+func (u *userScheduler) enter() {
+	u.mu.Lock()
+	entered := false
+	defer func() {
+		if !entered {
+			u.mu.Unlock()
+		}
+	}()
+	u.calls++
+	switch {
+	case u.over:
+		runtime.Goexit()
+	case u.running == nil:
+		u.misuse("a goroutine", foreignGoroutine)
+	case u.checking:
+		u.misuse("an invariant", "calls a client; it may only read the test's variables, so use Finally or a Service")
+	case u.calls-u.callsBefore > userInstantCallsMax:
+		u.misuse(u.actor(), "makes calls endlessly while no simulated time passes; "+
+			"a loop that waits or retries must call Sleep, and end with its context")
+	case u.calls > userCallsMax:
+		u.misuse(u.actor(), "makes too many calls for one run; sleep longer, or lower Options.Duration")
+	}
+	entered = true
+}
+
+// spawn creates a task that will call f.
+func (u *userScheduler) spawn(p *userProcess, f func()) *userTask {
+	t := &userTask{process: p, resume: make(chan struct{}), exited: make(chan struct{})}
+	u.tasks, u.all = append(u.tasks, t), append(u.all, t)
+	go func() {
+		defer close(t.exited)
+		t.goroutine.Store(usercode.Goroutine())
+		if _, ok := <-t.resume; !ok {
+			return
+		}
+		returned := false
+		defer func() { u.exit(t, returned, recover()) }()
+		f()
+		u.enter()
+		defer u.mu.Unlock()
+		u.checkInvariant()
+		returned = true
+	}()
+	return t
+}
+
+// exit ends the running task, which has returned, panicked or called runtime.Goexit.
+func (u *userScheduler) exit(t *userTask, returned bool, panicked any) {
+	var s usercode.Stack
+	s.Record()
+	value := fmt.Sprint(panicked)
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	switch {
+	case u.over:
+		return
+	case panicked != nil:
+		u.fail("panic", "%s panics%s: %s", u.actor(), s.Place(), value)
+		u.test.Stack = string(debug.Stack())
+	case !returned:
+		u.fail("misuse", "%s ends its goroutine%s, as t.Fatal does; "+
+			"return an error, or pass the simtest.Sim to assertions instead of t", u.actor(), s.Place())
+		u.test.Misused = true
+	}
+	is := func(o *userTask) bool { return o == t }
+	u.tasks, u.all = slices.DeleteFunc(u.tasks, is), slices.DeleteFunc(u.all, is)
+	u.running = nil
+	u.yielded <- struct{}{}
+}
+
+// unlocked calls f without holding mu, and then ends the goroutine if the run is over. The caller
+// holds mu, and has deferred its release.
+func (u *userScheduler) unlocked(f func()) {
+	func() {
+		u.mu.Unlock()
+		defer u.mu.Lock()
+		f()
+	}()
+	if u.over {
+		runtime.Goexit()
+	}
+}
+
+// checkInvariant calls the user's invariants. It runs in a task, so the watchdog covers them.
+func (u *userScheduler) checkInvariant() {
+	if u.test.Invariant == nil {
+		return
+	}
+	var message string
+	var err error
+	u.checking = true
+	u.unlocked(func() {
+		if err = u.test.Invariant(); err != nil {
+			message = err.Error()
+		}
+	})
+	u.checking = false
+	if err != nil {
+		u.fail("invariant", "an invariant fails: %s", message)
+	}
+}
+
+// block parks the running task until ready returns true and its process may run. The caller holds
+// mu, and has deferred its release.
+func (u *userScheduler) block(ready func() bool) {
+	t := u.running
+	if t.goroutine.Load() != usercode.Goroutine() {
+		u.misuse("a goroutine", foreignGoroutine)
+	}
+	u.checkInvariant()
+	t.ready = ready
+	t.stack.Record()
+	u.running = nil
+	u.yielded <- struct{}{}
+	u.unlocked(func() { <-t.resume })
+}
+
+// finish ends the remaining goroutines, one after another, since they run their deferred functions.
+func (u *userScheduler) finish() {
+	defer u.watchdog.Stop()
+	all := u.all
+	u.over = true
+	u.mu.Unlock()
+	for _, t := range all {
+		close(t.resume)
+		if u.test.Misused || u.await(t.exited) {
+			continue
+		}
+		u.mu.Lock()
+		u.failStuck(t, "a deferred function of "+t.process.client.Name)
+		u.mu.Unlock()
+	}
+}
+
+// userProcess is one start of a user's client. It implements simhook.Process.
+type userProcess struct {
+	u       *userClients
+	client  *userClient
+	main    *userTask
+	cancel  context.CancelFunc // of the context of the client's function
+	rand    *rand.Rand
+	watches []*userWatch
+}
+
+func (p *userProcess) isAlive() bool { return p.client.process == p }
+
+// enter begins a call of one of the process's methods: it locks userScheduler.mu.
+func (p *userProcess) enter() {
+	u := p.u
+	u.enter()
+	if u.running.process == p {
+		return
+	}
+	defer u.mu.Unlock()
+	if u.running.goroutine.Load() != usercode.Goroutine() {
+		u.misuse("a goroutine", foreignGoroutine)
+	}
+	u.misuse(u.actor(), "uses a client, lease or watch of another process; each start of a function has its own")
+}
+
+// record adds a call to those that a second run must repeat.
+func (p *userProcess) record(what string, hash uint64) {
+	c := usercode.Call{At: p.u.w.now, Client: p.client.Name, What: what, Hash: hash}
+	c.Stack.Record()
+	p.u.test.Calls = append(p.u.test.Calls, c)
+}
+
+func (p *userProcess) Now() int64       { return p.u.now.Load() }
+func (p *userProcess) Rand() *rand.Rand { return p.rand }
+
+func (p *userProcess) Random() uint64 {
+	p.enter()
+	defer p.u.mu.Unlock()
+	return p.client.rpcs.random.Next()
+}
+
+// Uint64 makes the process the source of its Rand.
+func (p *userProcess) Uint64() uint64 {
+	p.enter()
+	defer p.u.mu.Unlock()
+	return p.client.userRandom.Next()
+}
+
+func (p *userProcess) Go(f func()) {
+	p.enter()
+	defer p.u.mu.Unlock()
+	p.u.spawn(p, f)
+}
+
+func (p *userProcess) Wait(ready func() bool) {
+	p.enter()
+	defer p.u.mu.Unlock()
+	p.u.block(ready)
+}
+
+func (p *userProcess) Preempt() {
+	p.enter()
+	defer p.u.mu.Unlock()
+	p.preempt()
+}
+
+// preempt is Preempt for a caller that has entered.
+func (p *userProcess) preempt() {
+	if p.u.passPreemptionPoint(p.client); p.client.paused > 0 || !p.isAlive() {
+		p.u.block(nil)
+	}
+}
+
+func (p *userProcess) Log(line string) {
+	p.enter()
+	defer p.u.mu.Unlock()
+	p.record("log "+line, 0)
+	p.u.w.emitLog(p.client.rpcs.number, "%s", line)
+}
+
+func (p *userProcess) Misuse(what string) {
+	p.enter()
+	defer p.u.mu.Unlock()
+	p.u.misuse(p.client.Name, what)
+}
+
+// userTimer is a pending call of Process.After or Process.When.
+type userTimer struct {
+	process *userProcess
+	ready   func() bool
+	f       func()
+	done    atomic.Bool
+}
+
+func (t *userTimer) Stop() bool { return t.done.CompareAndSwap(false, true) }
+
+func (p *userProcess) After(delay time.Duration, f func()) simhook.Timer {
+	p.enter()
+	defer p.u.mu.Unlock()
+	p.record("sleep or timeout", uint64(delay))
+	t := &userTimer{process: p, f: f}
+	if delay <= 0 { // without an event, so that userInstantCallsMax ends a loop quickly
+		t.ready = func() bool { return true }
+		p.u.triggers = append(p.u.triggers, t)
+	} else if delay < time.Duration(plan.DurationMax) { // a later one can't be reached, and might overflow
+		p.u.w.after(int64(delay), onUserTimer, 0, 0, t)
+	}
+	return t
+}
+
+func onUserTimer(_ *World, ev *event) {
+	if t := ev.arg.(*userTimer); t.process.isAlive() && t.Stop() {
+		t.f()
+		t.process.u.wake()
+	}
+}
+
+func (p *userProcess) When(ready func() bool, f func()) simhook.Timer {
+	p.enter()
+	defer p.u.mu.Unlock()
+	t := &userTimer{process: p, ready: ready, f: f}
+	p.u.triggers = append(p.u.triggers, t)
+	return t
+}
