@@ -52,7 +52,8 @@ var (
 func (c *userConn) Invoke(ctx context.Context, method string, request, reply any, options ...grpc.CallOption) error {
 	var a *answer
 	finished := false
-	k, response := userRPC(ctx, proto.Clone(request.(proto.Message)), func(_ *policy.Decision, got *answer) {
+	q := proto.Clone(request.(proto.Message))
+	k, response := userRPC(ctx, q, func(_ *policy.Decision, got *answer) {
 		a, finished = got, true
 		c.u.wake()
 	})
@@ -65,7 +66,14 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 	}
 	c.enter()
 	defer c.u.mu.Unlock()
-	c.record(strings.TrimSpace(k.what+" "+k.subject), hashOf(request.(proto.Message)))
+	c.record(strings.TrimSpace(k.what+" "+k.subject), hashOf(q))
+	compact, toNewest := q.(*kvpb.CompactRequest)
+	if toNewest = toNewest && compact.Revision == 0; toNewest {
+		if compact.Revision = c.u.w.checks.model.Summary().Revision; compact.Revision == 0 {
+			return nil
+		}
+		k.command.Revision = compact.Revision
+	}
 	// The request leaves even if a pause here outlasts its deadline, as one in a socket's buffer does.
 	patience := deadline - c.u.w.now
 	c.preempt()
@@ -87,7 +95,7 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 	switch {
 	case !answered() || a == nil:
 		return errUserNoAnswer
-	case a.Outcome == policy.Done:
+	case a.Outcome == policy.Done, toNewest && a.Reason == policy.ReasonCompacted:
 		proto.Merge(reply.(proto.Message), response(a)) // copies the store's memory
 	case k.command.Kind == kv.KeepAlive && a.Reason == policy.ReasonLeaseNotFound:
 		reply.(*kvpb.KeepAliveResponse).Code = uint32(codes.NotFound)
@@ -188,7 +196,7 @@ func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decis
 		}
 	case *kvpb.CompactRequest:
 		c = kv.Command{Kind: kv.Compact, Revision: q.Revision}
-		response = func(a *answer) proto.Message { return &kvpb.CompactResponse{OldestRevision: a.result.ModRevision} }
+		response = func(a *answer) proto.Message { return &kvpb.CompactResponse{OldestRevision: q.Revision} }
 	case *kvpb.OpenSessionRequest:
 		c = kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(q.Nonce)}
 		response = func(a *answer) proto.Message { return &kvpb.OpenSessionResponse{Session: a.Session, Window: a.Window} }

@@ -322,19 +322,22 @@ func (u *userScheduler) block(ready func() bool) {
 }
 
 // finish ends the remaining goroutines, one after another, since they run their deferred functions.
+// After a misuse they stay parked, because one that the scheduler does not control may be running.
 func (u *userScheduler) finish() {
 	defer u.watchdog.Stop()
-	all := u.all
+	defer u.mu.Unlock()
 	u.over = true
-	u.mu.Unlock()
-	for _, t := range all {
+	if i := slices.Index(u.all, u.running); i > 0 { // an assertion has failed, and its task is still running
+		u.all[0], u.all[i] = u.all[i], u.all[0]
+	}
+	for i := 0; i < len(u.all) && !u.test.Misused; i++ {
+		t := u.all[i]
 		close(t.resume)
-		if u.test.Misused || u.await(t.exited) {
-			continue
-		}
-		u.mu.Lock()
-		u.failStuck(t, "a deferred function of "+t.process.client.Name)
 		u.mu.Unlock()
+		exited := u.await(t.exited)
+		if u.mu.Lock(); !exited {
+			u.failStuck(t, "a deferred function of "+t.process.client.Name)
+		}
 	}
 }
 

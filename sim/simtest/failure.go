@@ -1,0 +1,159 @@
+package simtest
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/sim/fleet"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+// Failure describes a failing seed, after it was shrunk.
+type Failure struct {
+	Seed uint64
+	// Message says what failed, and At when in simulated time.
+	Message string
+	At      time.Duration
+	// Faults describes the faults that remain in the shrunk plan. It is nil if the run was not shrunk,
+	// because the code is not deterministic or breaks a rule of the simulator.
+	Faults []string
+	// Dir holds plan.yaml and, if the run was shrunk, trace.txt and timeline.html.
+	Dir string
+
+	faultsBefore  int
+	logged        []string
+	stack         string
+	file          string // the one to open
+	replay, debug string
+}
+
+// userCheck is the kind of all failures that the user's code causes during a run.
+const userCheck = "user"
+
+// The most faults and log lines that a Failure prints.
+const (
+	faultsShown = 8
+	loggedShown = 6
+)
+
+func (s *search) newFailure(p *plan.Plan, dir string, cause *fleet.Failure) *Failure {
+	f := &Failure{
+		Seed: p.Seed, Message: cause.Message, At: time.Duration(cause.At), Faults: []string{}, Dir: dir,
+		faultsBefore: len(p.Faults), stack: cmp.Or(s.last.Stack, cause.Detail),
+		replay: s.replayCommand(dir, false), debug: s.replayCommand(dir, true),
+	}
+	if cause.Kind != userCheck && cause.Kind != fleet.Determinism {
+		f.Message = fmt.Sprintf("Lockstep's own check %q failed, which is not a bug of your code; "+
+			"please report it with the saved files: %s", cause.Kind, cause.Message)
+	}
+	for i := range p.Faults {
+		f.Faults = append(f.Faults, describeFault(p, &p.Faults[i]))
+	}
+	for i := range s.last.Calls {
+		c := &s.last.Calls[i]
+		if line, ok := strings.CutPrefix(c.What, "log "); ok {
+			f.logged = append(f.logged, fmt.Sprintf("%s  %s: %s", seconds(time.Duration(c.At)), c.Client, line))
+		}
+	}
+	f.logged = f.logged[max(0, len(f.logged)-loggedShown):]
+	return f
+}
+
+// String returns the text that Run prints.
+func (f *Failure) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "seed %d failed after %s: %s\n", f.Seed, seconds(f.At), f.Message)
+	if f.Faults != nil {
+		fmt.Fprintf(&b, "faults that remain: %d of %d\n", len(f.Faults), f.faultsBefore)
+	}
+	for _, line := range f.Faults[:min(len(f.Faults), faultsShown)] {
+		fmt.Fprintf(&b, "  %s\n", line)
+	}
+	if len(f.logged) > 0 {
+		fmt.Fprintf(&b, "last log lines:\n  %s\n", strings.Join(f.logged, "\n  "))
+	}
+	fmt.Fprintf(&b, "see:    %s", filepath.Join(f.Dir, f.file))
+	if f.replay != "" {
+		fmt.Fprintf(&b, "\nreplay: %s\ndebug:  %s", f.replay, f.debug)
+	}
+	if f.stack != "" {
+		fmt.Fprintf(&b, "\n%s", f.stack)
+	}
+	return b.String()
+}
+
+func seconds(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) }
+
+// describeFault returns one line on a fault. The plan has the details.
+func describeFault(p *plan.Plan, f *plan.Fault) string {
+	what, when := string(f.Do), "at"
+	switch {
+	case f.Do.IsUser():
+		what = p.User.Clients[f.Client-1] + map[plan.Kind]string{
+			plan.UserPause: " is paused", plan.UserCrash: " crashes and is down", plan.UserCut: " is cut off",
+		}[f.Do]
+		if f.Nth > 0 {
+			when = "at a call after"
+		}
+	case f.Node.Node() > 0:
+		what += fmt.Sprintf(" (n%d)", f.Node.Node())
+	case f.Node != "":
+		what += fmt.Sprintf(" (%s)", f.Node)
+	}
+	// The end of the phase heals all faults.
+	lasts := max(0, min(f.For, p.Safety-f.At))
+	return fmt.Sprintf("%s for up to %s, %s %s", what, seconds(time.Duration(lasts)), when, seconds(time.Duration(f.At)))
+}
+
+// replayCommand returns the shell command that runs the plan in dir, or "" outside a Go test.
+func (s *search) replayCommand(dir string, debugger bool) string {
+	if s.test == "" {
+		return ""
+	}
+	parts := strings.Split(s.test, "/")
+	for i := range parts {
+		parts[i] = "^" + regexp.QuoteMeta(parts[i]) + "$"
+	}
+	file, pattern := filepath.Join(dir, fleet.PlanName), quote(strings.Join(parts, "/"))
+	command := "go test -run " + pattern
+	if debugger {
+		command = "dlv test -- -test.run " + pattern
+	}
+	if relative, err := filepath.Rel(packageDir, file); err == nil && filepath.IsLocal(relative) {
+		file = relative
+	}
+	return fmt.Sprintf("cd %s && SIMTEST_PLAN=%s %s", quote(packageDir), quote(file), command)
+}
+
+// packageDir is the directory in which go test starts a test: that of its package.
+var packageDir, _ = os.Getwd()
+
+// needsQuotes matches the characters that may mean something to a shell.
+var needsQuotes = regexp.MustCompile(`[^\w./-]`)
+
+// quote returns a word for a POSIX shell.
+func quote(word string) string {
+	if !needsQuotes.MatchString(word) {
+		return word
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// fileName returns a relative path for a test's name.
+func fileName(test string) string {
+	return strings.ReplaceAll(needsQuotes.ReplaceAllString(test, "_"), "..", "__")
+}
+
+// encode returns a plan's file, whose first line says how to run it.
+func (s *search) encode(p *plan.Plan, dir string) ([]byte, error) {
+	text, err := plan.Encode(p)
+	_, rest, _ := bytes.Cut(text, []byte("\n")) // a comment on lockstep sim
+	how := cmp.Or(s.replayCommand(dir, false), "pass this file as simtest.Options.Plan")
+	return append(fmt.Appendf(nil, "# A simulated run of a Go test's clients. Replay: %s\n", how), rest...), err
+}
