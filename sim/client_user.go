@@ -41,7 +41,11 @@ type userClient struct {
 }
 
 // armedFault is a fault that waits for a preemption point of its client.
-type armedFault struct{ index, pointsLeft int }
+type armedFault struct {
+	index int
+	left  int // in units of 1/plan.UserRepeats points
+	seen  map[usercode.Stack]bool
+}
 
 func (w *World) hasUserClients() bool { return len(w.plan.User.Clients) > 0 }
 
@@ -217,7 +221,7 @@ func (w *World) armUserFault(i int) {
 		if u, ok := a.(*userClients); ok {
 			f := &w.plan.Faults[i]
 			if c := u.clients[f.Client-1]; f.Nth > 0 {
-				c.armed = append(c.armed, armedFault{i, f.Nth})
+				c.armed = append(c.armed, armedFault{i, f.Nth * plan.UserRepeats, map[usercode.Stack]bool{}})
 			} else {
 				u.inject(c, i)
 			}
@@ -227,9 +231,18 @@ func (w *World) armUserFault(i int) {
 
 // passPreemptionPoint begins the faults that have waited for this preemption point of a client.
 func (u *userClients) passPreemptionPoint(c *userClient) {
+	if len(c.armed) == 0 {
+		return
+	}
+	var point usercode.Stack
+	point.Record()
 	waiting := c.armed[:0]
 	for _, a := range c.armed {
-		if a.pointsLeft--; a.pointsLeft > 0 {
+		if a.left--; !a.seen[point] {
+			a.seen[point] = true
+			a.left -= plan.UserRepeats - 1
+		}
+		if a.left > 0 {
 			waiting = append(waiting, a)
 		} else if !u.w.healed {
 			u.inject(c, a.index)

@@ -50,6 +50,7 @@ type userScheduler struct {
 type userTask struct {
 	process   *userProcess
 	goroutine atomic.Uint64
+	root      uintptr // see Stack.Root
 	ready     func() bool
 	stack     usercode.Stack // where it waits
 	resume    chan struct{}  // closed when the run is over
@@ -239,6 +240,8 @@ func (u *userScheduler) spawn(p *userProcess, f func()) *userTask {
 		if _, ok := <-t.resume; !ok {
 			return
 		}
+		t.stack.Record()
+		t.root = t.stack.Root()
 		returned := false
 		defer func() { u.exit(t, returned, recover()) }()
 		f()
@@ -310,12 +313,12 @@ func (u *userScheduler) checkInvariant() {
 // mu, and has deferred its release.
 func (u *userScheduler) block(ready func() bool) {
 	t := u.running
-	if t.goroutine.Load() != usercode.Goroutine() {
+	// Only the running task can be here with the root of a task. That is cheaper to get than its id.
+	if t.stack.Record(); t.stack.Root() != t.root && t.goroutine.Load() != usercode.Goroutine() {
 		u.misuse("a goroutine", foreignGoroutine)
 	}
 	u.checkInvariant()
 	t.ready = ready
-	t.stack.Record()
 	u.running = nil
 	u.yielded <- struct{}{}
 	u.unlocked(func() { <-t.resume })

@@ -31,6 +31,10 @@ const (
 	UserCut Kind = "user-cut"
 )
 
+// UserRepeats is how often a client must pass a preemption point again, with the same stack, for that
+// to count as one more point. Otherwise a loop that polls would attract nearly all faults.
+const UserRepeats = 8
+
 // IsUser reports whether the kind is a fault of a user's client.
 func (k Kind) IsUser() bool { return k == UserPause || k == UserCrash || k == UserCut }
 
@@ -51,8 +55,9 @@ func (u *User) validate() error {
 
 // validateUser checks the fields of a fault of a user's client.
 func (f *Fault) validateUser(p *Plan) error {
-	return requires(f.Client >= 1 && f.Client <= len(p.User.Clients) && f.Nth >= 0 && f.When == "",
-		"a client: its position in user.clients, from 1; nth from 0 on; and no when")
+	return requires(f.Client >= 1 && f.Client <= len(p.User.Clients) && f.Nth >= 0 && f.Nth <= 1e6 &&
+		f.When == "",
+		"a client: its position in user.clients, from 1; nth from 0 to 1000000; and no when")
 }
 
 // DrawUser generates the plan in which a user's clients run: a cluster with a node's default limits
@@ -107,9 +112,10 @@ func (d *generator) drawUserFaults() {
 		return
 	}
 	clients := swarmBag(d, []weight[Kind]{{UserPause, 2}, {UserCrash, 1}, {UserCut, 1}})
-	for range d.Below(most + 1) {
+	for range (most + d.Below(most+1)) / 2 {
 		f := draw(clients)
-		f.Client, f.Nth = 1+d.Below(len(p.User.Clients)), d.Below(pick(d, 1, 4, 16, 16))
+		f.At, f.For = f.At*3/4/micro*micro, max(f.For, d.duration(0, p.Safety/4))
+		f.Client, f.Nth = 1+d.Below(len(p.User.Clients)), d.Below(pick(d, 1, 8, 16, 16, 32))
 		p.Faults = append(p.Faults, f)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"time"
 
@@ -39,9 +40,9 @@ type search struct {
 const (
 	// The first seeds, and some of the later ones, run twice to check determinism.
 	twiceFirst, twiceEvery = 4, 8
-	// shrinkTries bounds the runs that shrink a failure. It is not a time, so that the result is the
+	// shrinkRuns bounds the runs that shrink a failure. It is not a time, so that the result is the
 	// same on every machine. shrinkSeeds is shrink.Options.Seeds.
-	shrinkTries, shrinkSeeds = 300, 2
+	shrinkRuns, shrinkSeeds = 100, 2
 )
 
 func newSearch(test string, o Options, setup func(*Sim)) (s *search, err error) {
@@ -195,19 +196,29 @@ func (s *search) try(p *plan.Plan) (*Failure, error) {
 
 // shrink returns the smallest plan that fails like p.
 func (s *search) shrink(p *plan.Plan) (*plan.Plan, error) {
-	misused := false
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	runs := 0
 	simulator := fleet.Simulator(func(candidate *plan.Plan, o sim.Options) sim.Result {
-		// An older format refuses some calls, and Options.FinishWithin replaces the plan's liveness.
-		if misused || candidate.Node.FoundingVersion != p.Node.FoundingVersion || candidate.Liveness != p.Liveness {
+		// The cluster's options explain nothing to a user, and an older format would refuse some calls.
+		if !reflect.DeepEqual(optionsOf(candidate), optionsOf(p)) {
 			return sim.Result{}
 		}
 		result := s.simulate(candidate, o)
-		misused = s.last.Misused
+		if runs++; runs == shrinkRuns || s.last.Misused {
+			stop()
+		}
 		return result
 	})
-	r, err := shrink.Shrink(context.Background(), p, simulator.Stream,
-		shrink.Options{Tries: shrinkTries, Seeds: shrinkSeeds})
+	r, err := shrink.Shrink(ctx, p, simulator.Stream, shrink.Options{Seeds: shrinkSeeds})
 	return r.Plan, cmp.Or(s.err, err)
+}
+
+// optionsOf returns a plan without the parts that shrink may change.
+func optionsOf(p *plan.Plan) plan.Plan {
+	o := *p
+	o.Seed, o.Nodes, o.Safety, o.Faults, o.Operations = 0, 0, 0, nil, nil
+	return o
 }
 
 // save runs a plan and saves all files of the run. It returns nil if the run passes.

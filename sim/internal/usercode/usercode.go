@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -63,10 +64,20 @@ type Call struct {
 }
 
 // Stack holds the program counters of a goroutine's innermost frames.
-type Stack [24]uintptr
+type Stack [40]uintptr
 
 // Record stores the stack of the calling goroutine.
 func (s *Stack) Record() { clear(s[runtime.Callers(2, s[:]):]) }
+
+// Root returns the address of the function with which the goroutine began, or 0 if the stack is too
+// deep.
+func (s *Stack) Root() uintptr {
+	end := slices.Index(s[:], 0)
+	if end < 2 {
+		return 0
+	}
+	return runtime.FuncForPC(s[end-2] - 1).Entry() // s[end-1] is in runtime.goexit
+}
 
 // module is the prefix of the functions of Lockstep's packages.
 const module = "github.com/lockstepdb/lockstep/"

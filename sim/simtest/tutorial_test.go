@@ -1,0 +1,81 @@
+package simtest_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// tutorialFiles returns the Go files that the tutorial's page shows, by name.
+func tutorialFiles(t *testing.T) map[string]string {
+	page, err := os.ReadFile("../../docs/simulator-your-client.md")
+	require.NoError(t, err)
+	files := map[string]string{}
+	for _, m := range regexp.MustCompile("(?s)`(\\w+\\.go)`[^\n`]*:\n\n```go\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
+		files[m[1]] = m[2]
+	}
+	return files
+}
+
+func TestTheTutorialShowsItsCode(t *testing.T) {
+	names, err := filepath.Glob("tutorial/*.go")
+	require.NoError(t, err)
+	files := map[string]string{}
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		// The repository's copy of the failing test has a build tag.
+		files[filepath.Base(name)] = strings.TrimPrefix(string(text), "//go:build fails\n\n")
+	}
+	require.Equal(t, files, tutorialFiles(t))
+}
+
+func goCommand(t *testing.T, dir string, args ...string) (string, error) {
+	c := exec.CommandContext(t.Context(), "go", args...)
+	c.Dir, c.Env = dir, append(os.Environ(), "GOPROXY=off", "GOWORK=off")
+	out, err := c.CombinedOutput()
+	return string(out), err
+}
+
+func TestTheTutorialWorksInAnotherModule(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it compiles another module")
+	}
+	root, err := filepath.Abs("../..")
+	require.NoError(t, err)
+	dir, files := t.TempDir(), tutorialFiles(t)
+	for _, name := range []string{"go.mod", "go.sum"} { // the same versions, so that nothing is downloaded
+		text, err := os.ReadFile(filepath.Join(root, name))
+		require.NoError(t, err)
+		files[name] = string(text)
+	}
+	for name, text := range files {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
+	}
+	const lockstep = "github.com/lockstepdb/lockstep"
+	out, err := goCommand(t, dir, "mod", "edit", "-module=example.com/invoices", "-require="+lockstep+"@v0.0.0",
+		"-replace="+lockstep+"="+root)
+	require.NoError(t, err, out)
+
+	out, err = goCommand(t, dir, "list", "-deps", ".")
+	require.NoError(t, err, out)
+	require.NotRegexp(t, `(?m)^(testing|`+lockstep+`/sim.*)$`, out, "the program links the simulator")
+
+	out, err = goCommand(t, dir, "test", "-v", "-timeout=10m")
+	require.Error(t, err, out)
+	require.Contains(t, out, "--- PASS: TestFenced")
+	require.Contains(t, out, "--- FAIL: TestUnfenced")
+	failure := regexp.MustCompile(`failed after .* number \d+ already belongs to \w+`).FindString(out)
+	require.NotEmpty(t, failure, out)
+	require.FileExists(t, regexp.MustCompile(`see: +(.*)`).FindStringSubmatch(out)[1])
+
+	replay := exec.CommandContext(t.Context(), "sh", "-c", regexp.MustCompile(`replay: (.*)`).FindStringSubmatch(out)[1])
+	replay.Env = append(os.Environ(), "GOPROXY=off", "GOWORK=off")
+	again, _ := replay.CombinedOutput()
+	require.Contains(t, string(again), failure)
+}

@@ -1,0 +1,156 @@
+package simtest_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/portable"
+	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/sim/simtest"
+	"github.com/stretchr/testify/require"
+)
+
+// mirror is a controller that keeps a key actual/X for each key wanted/X. If gap is set, it has the
+// usual bug: its watch does not begin at the revision of its list.
+func mirror(gap bool) function {
+	reconcile := func(ctx context.Context, c *portable.Client, item client.KeyValue) error {
+		// The compare keeps a late write from replacing a newer one.
+		_, err := c.Txn().If(client.CompareModRevision(item.Key, "=", item.ModRevision)).
+			Then(client.OpPut(append([]byte("actual"), item.Key[len("wanted"):]...), item.Value)).Commit(ctx)
+		return err
+	}
+	listAndWatch := func(ctx context.Context, c *portable.Client) error {
+		page, err := c.Range(ctx, []byte("wanted/"))
+		for i := 0; err == nil && i < len(page.Items); i++ {
+			err = reconcile(ctx, c, page.Items[i])
+		}
+		if err != nil {
+			return err
+		}
+		since := page.Revision + 1
+		if gap {
+			since = 0
+		}
+		for change, err := range c.Watch(ctx, []byte("wanted/"), client.Since(since)) {
+			if err == nil {
+				err = reconcile(ctx, c, change.KeyValue)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return func(ctx context.Context, c *portable.Client) error {
+		for c.Sleep(ctx, 100*time.Millisecond) == nil {
+			c.Logf("starting over: %v", listAndWatch(ctx, c))
+		}
+		return nil
+	}
+}
+
+func mirrored(gap bool) func(*simtest.Sim) {
+	return func(s *simtest.Sim) {
+		s.Service("controller", mirror(gap))
+		s.Client("writer", func(ctx context.Context, c *portable.Client) error {
+			for range 12 {
+				_, _ = c.Put(ctx, fmt.Append(nil, "wanted/", c.Rand().IntN(8)), fmt.Append(nil, c.Rand().IntN(100)))
+				_ = c.Sleep(ctx, time.Duration(c.Rand().IntN(1000))*time.Millisecond)
+			}
+			return nil
+		})
+		s.Finally(func(ctx context.Context, c *portable.Client) error {
+			_ = c.Sleep(ctx, 10*time.Second)
+			r, err := c.Txn().Then(client.OpList([]byte("wanted/")), client.OpList([]byte("actual/"))).Commit(ctx)
+			require.NoError(s, err)
+			wanted, actual := r.Results[0].Items, r.Results[1].Items
+			for i := range wanted {
+				if i >= len(actual) || string(wanted[i].Value) != string(actual[i].Value) {
+					return fmt.Errorf("%s is not mirrored", wanted[i].Key)
+				}
+			}
+			return nil
+		})
+	}
+}
+
+func TestAControllerWithAWatch(t *testing.T) {
+	o := simtest.Options{Duration: 10 * time.Second, Dir: t.TempDir()}
+	require.Contains(t, mustFail(t, o, mirrored(true)).Message, "is not mirrored")
+	o.Seeds = 20
+	simtest.Run(t, o, mirrored(false))
+}
+
+// The real recipes keep their guarantees: terms rise, no two leaders rely on their leases at once, and
+// an observer learns of the last leader.
+func TestTheElectionOfPackageRecipes(t *testing.T) {
+	simtest.Run(t, simtest.Options{Seeds: 20, Duration: 12 * time.Second, Dir: t.TempDir()}, func(s *simtest.Sim) {
+		var written uint64
+		observed := ""
+		for _, name := range []string{"a", "b", "c"} {
+			s.Client(name, func(ctx context.Context, c *portable.Client) error {
+				for range 3 {
+					wait, cancel := c.WithTimeout(ctx, 5*time.Second)
+					l, err := recipes.Campaign(wait, c.Client, "leader", recipes.Options{TTL: 2 * time.Second})
+					if cancel(); err != nil {
+						require.ErrorIs(s, err, context.DeadlineExceeded)
+						continue
+					}
+					work, cancel := l.Context(ctx)
+					_ = c.Sleep(work, time.Second)
+					r, err := c.Txn().If(l.Holds()).Then(client.OpPut(key, fmt.Append(nil, l.Revision()))).Commit(ctx)
+					if cancel(); err == nil && r.Succeeded && !r.ReadsUnavailable && r.Results[0].Previous != nil {
+						_, _ = fmt.Sscan(string(r.Results[0].Previous.Value), &written)
+						require.Less(s, written, l.Revision())
+					}
+					_ = l.Release()
+				}
+				return nil
+			})
+		}
+		s.Service("observer", func(ctx context.Context, c *portable.Client) error {
+			for leader, err := range recipes.Observe(ctx, c.Client, "leader") {
+				if err != nil {
+					return err
+				}
+				observed = string(leader.Value)
+			}
+			return errors.New("the observation has ended")
+		})
+		s.Finally(func(ctx context.Context, c *portable.Client) error {
+			_, err := recipes.Campaign(ctx, c.Client, "leader", recipes.Options{Value: []byte("last")})
+			for err == nil && observed != "last" {
+				err = c.Sleep(ctx, 100*time.Millisecond)
+			}
+			return err
+		})
+	})
+}
+
+// A resource outside the cluster is changed directly after a check of the lease. Only a pause between
+// these two lines shows the bug.
+func TestAPauseSeparatesACheckFromTheNextLine(t *testing.T) {
+	f := mustFail(t, simtest.Options{Seeds: 500, Nodes: 1, Duration: 8 * time.Second, Dir: t.TempDir()}, func(s *simtest.Sim) {
+		var highest uint64
+		for _, name := range []string{"a", "b"} {
+			s.Service(name, func(ctx context.Context, c *portable.Client) error {
+				for {
+					lock, err := recipes.Lock(ctx, c.Client, "lock", recipes.Options{TTL: time.Second})
+					if err != nil {
+						return err
+					}
+					for lock.Err() == nil && ctx.Err() == nil {
+						require.GreaterOrEqual(s, lock.Revision(), highest)
+						highest = lock.Revision()
+						_ = c.Sleep(ctx, 100*time.Millisecond)
+					}
+				}
+			})
+		}
+	})
+	require.Contains(t, fmt.Sprint(f.Faults), "is paused")
+}
