@@ -21,8 +21,8 @@ type userClients struct {
 	userScheduler
 	clients []*userClient // as in the plan, and then the final check if there is one
 	final   *userClient   // nil until it starts
-	// stopping is set once the services' contexts are cancelled.
-	stopping bool
+	// started is set once every client has started, and stopping once the services are cancelled.
+	started, stopping bool
 }
 
 // userClient is one of a user's clients, over all its starts.
@@ -97,13 +97,25 @@ func (u *userClients) reseed(seed uint64) {
 // userStartMax is the time within which the clients start, in nanoseconds.
 const userStartMax = 100_000_000
 
-func (u *userClients) start() {
-	w := u.w
+// onUserStart starts the clients once the founding of the cluster is complete. Until then it would
+// refuse watches and leases permanently, which no client of a running cluster has to expect.
+func onUserStart(w *World, ev *event) {
+	if w.checks.model.Settings.Version < w.plan.Node.FoundingVersion {
+		w.reschedule(ev, userStartMax)
+		return
+	}
+	u := ev.arg.(*userClients)
 	for _, c := range u.clients {
 		w.after(c.rpcs.random.Between(0, userStartMax), func(*World, *event) { u.startProcess(c) }, 0, 0, nil)
 	}
-	w.at(int64(w.plan.Safety)+1, func(*World, *event) { u.advance() }, 0, 0, nil)
-	w.at(int64(w.plan.Safety)+int64(u.test.FinishWithin), func(*World, *event) { u.failUnfinished() }, 0, 0, nil)
+	w.after(userStartMax+1, func(*World, *event) { u.started = true; u.advance() }, 0, 0, nil)
+	end := max(w.now+userStartMax, int64(w.plan.Safety)) + int64(u.test.FinishWithin)
+	w.at(end, func(*World, *event) { u.failUnfinished() }, 0, 0, nil)
+}
+
+func (u *userClients) start() {
+	u.w.after(0, onUserStart, 0, 0, u)
+	u.w.at(int64(u.w.plan.Safety)+1, func(*World, *event) { u.advance() }, 0, 0, nil)
 }
 
 func (u *userClients) pendingWork() string { return "" }
@@ -149,7 +161,7 @@ func (u *userClients) kill(c *userClient) {
 
 // advance takes the next step towards the end of the run, if the faults are over.
 func (u *userClients) advance() {
-	if !u.w.healed || len(u.awaited()) > 0 {
+	if !u.started || !u.w.healed || len(u.awaited()) > 0 {
 		return
 	}
 	switch {
@@ -161,8 +173,6 @@ func (u *userClients) advance() {
 		for _, c := range u.clients {
 			if c.process != nil {
 				c.process.cancel()
-			} else {
-				c.returned = true // a service that has not started yet
 			}
 		}
 		u.wake()

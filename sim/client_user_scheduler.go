@@ -75,7 +75,9 @@ func (u *userScheduler) init(w *World, t *usercode.Test) {
 		u.mu.Lock()
 		defer u.mu.Unlock()
 		if !u.over {
-			u.fail("assertion", "%s: %s", u.actor(), message)
+			var s usercode.Stack
+			s.Record()
+			u.fail("assertion", "%s%s: %s", u.actor(), s.Place(), message)
 			u.abort()
 		}
 	}
@@ -83,8 +85,11 @@ func (u *userScheduler) init(w *World, t *usercode.Test) {
 
 // actor names the code that is running.
 func (u *userScheduler) actor() string {
-	if u.checking {
+	switch {
+	case u.checking:
 		return "an invariant"
+	case u.running == nil:
+		return "a goroutine"
 	}
 	return u.running.process.client.Name
 }

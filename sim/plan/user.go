@@ -95,9 +95,10 @@ func DrawUser(seed uint64, u User, nodes int, safety Duration) (*Plan, error) {
 func (d *generator) drawUserFaults() {
 	p := d.p
 	most := min(1+int(p.Safety/(2*second)), FaultsMax/2)
+	first := min(2*second, p.Safety/4) // the cluster is founded by then
 	draw := func(bag []Kind) Fault {
 		longest := pick(d, 100*milli, second, p.Safety/4, p.Safety/2, p.Safety)
-		return Fault{At: d.duration(0, p.Safety), For: d.duration(0, longest), Do: pick(d, bag...)}
+		return Fault{At: d.duration(first, p.Safety), For: d.duration(0, longest), Do: pick(d, bag...)}
 	}
 	cluster := swarmBag(d, []weight[Kind]{
 		{Partition, 3}, {Isolate, 3}, {OneWay, 1}, {Deaf, 1}, {Flap, 1}, {Lose, 1}, {Slow, 2}, {Clog, 1},
@@ -114,7 +115,7 @@ func (d *generator) drawUserFaults() {
 	clients := swarmBag(d, []weight[Kind]{{UserPause, 2}, {UserCrash, 1}, {UserCut, 1}})
 	for range (most + d.Below(most+1)) / 2 {
 		f := draw(clients)
-		f.At, f.For = f.At*3/4/micro*micro, max(f.For, d.duration(0, p.Safety/4))
+		f.At, f.For = d.duration(first, p.Safety*3/4), max(f.For, d.duration(0, p.Safety/4))
 		f.Client, f.Nth = 1+d.Below(len(p.User.Clients)), d.Below(pick(d, 1, 8, 16, 16, 32))
 		p.Faults = append(p.Faults, f)
 	}

@@ -73,17 +73,17 @@ func TestWhatFailsASeedIsShrunkAndSaved(t *testing.T) {
 			})
 			s.Invariant(func() error { return map[int]error{2: errors.New("two")}[n] })
 		},
-		`^alice: Error Trace: .*Not equal: expected: 1 actual : 2`: func(s *simtest.Sim) {
+		`^alice` + here + `: Not equal: expected: 1 actual : 2`: func(s *simtest.Sim) {
 			s.Client("alice", func(context.Context, *portable.Client) error { require.Equal(s, 1, 2); return nil })
 		},
-		`^final check: .*Should be true`: func(s *simtest.Sim) {
+		`^final check` + here + `: Should be true`: func(s *simtest.Sim) {
 			s.Client("alice", idle)
 			s.Finally(func(ctx context.Context, c *portable.Client) error {
 				assert.True(s, false)
 				return c.Sleep(ctx, time.Second)
 			})
 		},
-		`^alice: clients and checks can be added only by the setup`: func(s *simtest.Sim) {
+		`^alice` + here + `: clients and checks can be added only by the setup`: func(s *simtest.Sim) {
 			s.Client("alice", func(context.Context, *portable.Client) error { s.Client("bob", idle); return nil })
 		},
 	} {

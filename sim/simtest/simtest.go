@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
@@ -110,9 +111,12 @@ func (s *Sim) Now() time.Time {
 	return simhook.Epoch.Add(time.Duration(s.test.Now()))
 }
 
+// testifyTrace matches the stack in a message of testify. The failure names the user's line anyway.
+var testifyTrace = regexp.MustCompile(`(?s)^\s*Error Trace:.*?\sError:`)
+
 // Errorf fails the seed with a message. The calling goroutine ends at its next call of a client.
 func (s *Sim) Errorf(format string, args ...any) {
-	message := fmt.Sprintf(format, args...)
+	message := testifyTrace.ReplaceAllString(fmt.Sprintf(format, args...), "")
 	if s.test.Fail != nil {
 		s.test.Fail(message)
 	} else if s.err == nil {
