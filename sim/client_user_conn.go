@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/simhook"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -60,7 +61,7 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 	if k == nil {
 		c.Misuse("calls " + path.Base(method) + ", which the simulator does not offer")
 	}
-	deadline, _ := simhook.Deadline(c, ctx)
+	deadline, hasDeadline := simhook.Deadline(c, ctx)
 	if c.node < 0 {
 		return errUserUnreachable
 	}
@@ -76,6 +77,9 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 	}
 	// The request leaves even if a pause here outlasts its deadline, as one in a socket's buffer does.
 	patience := deadline - c.u.w.now
+	if !hasDeadline { // the page of a list, whose attempt ends by cancellation
+		patience = int64(plan.DurationMax)
+	}
 	c.preempt()
 	c.transmit(k.what, func() {
 		k.unchecked, k.op.Pinned, k.op.Node, k.op.Deadline = true, true, c.node, c.u.w.now+max(1, patience)
