@@ -201,7 +201,8 @@ func (u *userClients) failUnfinished() {
 		} else if c == u.final {
 			advice = "Options.FinishWithin sets that time"
 		}
-		u.fail("unfinished", "%s still runs%s, %v after the faults ended; %s", c.Name, place, u.test.FinishWithin, advice)
+		u.fail("unfinished", "%s still runs%s, %v after the faults ended; %s",
+			c.Name, place, u.test.FinishWithin, advice)
 	}
 }
 
@@ -225,7 +226,8 @@ func (u *userScheduler) fail(class, format string, args ...any) {
 
 func isSeparator(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
-// armUserFault begins the plan's fault i of a user's client, or lets it wait for a preemption point.
+// armUserFault begins the plan's fault i of a user's client, or lets it wait for a preemption
+// point.
 func (w *World) armUserFault(i int) {
 	for _, a := range w.actors {
 		if u, ok := a.(*userClients); ok {

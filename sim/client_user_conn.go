@@ -75,7 +75,8 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 		}
 		k.command.Revision = compact.Revision
 	}
-	// The request leaves even if a pause here outlasts its deadline, as one in a socket's buffer does.
+	// The request leaves even if a pause here outlasts its deadline, as one in a socket's buffer
+	// does.
 	patience := deadline - c.u.w.now
 	if !hasDeadline { // the page of a list, whose attempt ends by cancellation
 		patience = int64(plan.DurationMax)
@@ -175,7 +176,8 @@ func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decis
 		r.BytesMax = userPageBytes
 		return newRange(readKind(q.Consistency), &r, done), func(a *answer) proto.Message {
 			return &kvpb.RangeResponse{
-				Revision: a.list.Revision, Items: kvconvert.KeyValues(a.list.Items), Count: a.list.Count, More: a.list.More,
+				Revision: a.list.Revision, Items: kvconvert.KeyValues(a.list.Items), Count: a.list.Count,
+				More: a.list.More,
 			}
 		}
 	case *kvpb.PutRequest:
@@ -203,7 +205,9 @@ func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decis
 		response = func(a *answer) proto.Message { return &kvpb.CompactResponse{OldestRevision: q.Revision} }
 	case *kvpb.OpenSessionRequest:
 		c = kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(q.Nonce)}
-		response = func(a *answer) proto.Message { return &kvpb.OpenSessionResponse{Session: a.Session, Window: a.Window} }
+		response = func(a *answer) proto.Message {
+			return &kvpb.OpenSessionResponse{Session: a.Session, Window: a.Window}
+		}
 	case *kvpb.CloseSessionRequest:
 		c = kv.Command{Kind: kv.CloseSession, Session: q.Session}
 		response = func(*answer) proto.Message { return &kvpb.CloseSessionResponse{} }

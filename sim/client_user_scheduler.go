@@ -16,12 +16,12 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// userScheduler runs the goroutines of a user's clients as coroutines: one at a time, while the event
-// loop waits, in an order that the seed decides.
+// userScheduler runs the goroutines of a user's clients as coroutines: one at a time, while the
+// event loop waits, in an order that the seed decides.
 //
-// They are real goroutines with a hand-over by channels, not those of iter.Pull, because the code is
-// not trusted to follow the rules. The event loop can abandon one that blocks or spins, and survives
-// one that calls runtime.Goexit.
+// They are real goroutines with a hand-over by channels, not those of iter.Pull, because the code
+// is not trusted to follow the rules. The event loop can abandon one that blocks or spins, and
+// survives one that calls runtime.Goexit.
 type userScheduler struct {
 	w      *World
 	test   *usercode.Test
@@ -42,7 +42,8 @@ type userScheduler struct {
 	triggers []*userTimer
 	waking   bool // onUserWake is scheduled
 	checking bool // the running task checks the invariants
-	// calls counts the user's calls of the simulator, and callsBefore those before the current time.
+	// calls counts the user's calls of the simulator, and callsBefore those before the current
+	// time.
 	calls, callsBefore int
 }
 
@@ -61,8 +62,8 @@ type userTask struct {
 const (
 	userCallsMax        = 5_000_000 // calls of the simulator in a run; a request makes about ten
 	userInstantCallsMax = 200_000   // such calls without simulated time passing
-	// watchdogTicks is the number of ticks in Test.Watchdog. Counting ticks instead of measuring time
-	// tolerates a process that was stopped, as by a debugger.
+	// watchdogTicks is the number of ticks in Test.Watchdog. Counting ticks instead of measuring
+	// time tolerates a process that was stopped, as by a debugger.
 	watchdogTicks = 100
 )
 
@@ -185,8 +186,8 @@ func (u *userScheduler) failStuck(t *userTask, who string) {
 	u.test.Stack, u.test.Misused, u.over = stack, true, true
 }
 
-// abort ends all tasks at their next call, and lets the event loop continue. The caller holds mu and
-// is not the event loop.
+// abort ends all tasks at their next call, and lets the event loop continue. The caller holds mu
+// and is not the event loop.
 func (u *userScheduler) abort() {
 	if !u.over && u.running != nil {
 		u.yielded <- struct{}{}
@@ -318,7 +319,8 @@ func (u *userScheduler) checkInvariant() {
 // mu, and has deferred its release.
 func (u *userScheduler) block(ready func() bool) {
 	t := u.running
-	// Only the running task can be here with the root of a task. That is cheaper to get than its id.
+	// Only the running task can be here with the root of a task. That is cheaper to get than its
+	// id.
 	if t.stack.Record(); t.stack.Root() != t.root && t.goroutine.Load() != usercode.Goroutine() {
 		u.misuse("a goroutine", foreignGoroutine)
 	}

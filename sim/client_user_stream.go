@@ -104,7 +104,8 @@ func (s *userWatch) SendMsg(request any) error {
 func (s *userWatch) answered(a policy.Answer) {
 	if s.operation != 0 {
 		s.conn.u.w.emit(trace.Event{
-			Kind: trace.Return, Client: s.conn.client.rpcs.number, What: a.Outcome.String(), Numbers: numbers{s.operation},
+			Kind: trace.Return, Client: s.conn.client.rpcs.number, What: a.Outcome.String(),
+			Numbers: numbers{s.operation},
 		})
 	}
 	s.operation = 0

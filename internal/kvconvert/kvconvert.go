@@ -1,5 +1,5 @@
-// Package kvconvert converts between the messages of the native API and the store's types. The server
-// and the simulator share it.
+// Package kvconvert converts between the messages of the native API and the store's types. The
+// server and the simulator share it.
 package kvconvert
 
 import (

@@ -31,8 +31,8 @@ const (
 	UserCut Kind = "user-cut"
 )
 
-// UserRepeats is how often a client must pass a preemption point again, with the same stack, for that
-// to count as one more point. Otherwise a loop that polls would attract nearly all faults.
+// UserRepeats is how often a client must pass a preemption point again, with the same stack, for
+// that to count as one more point. Otherwise a loop that polls would attract nearly all faults.
 const UserRepeats = 8
 
 // IsUser reports whether the kind is a fault of a user's client.

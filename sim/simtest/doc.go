@@ -1,31 +1,31 @@
 // Package simtest tests your own code against a failing Lockstep cluster, in an ordinary go test.
 //
 // Write a lock, a queue or a controller as a function of a [portable.Client], and pass it to [Run].
-// Each seed starts a cluster of real nodes in simulated time, and runs your functions as its clients
-// with the real Go client. Nodes crash and the network splits. Your clients are paused, killed,
-// restarted and cut off. When one of your checks fails, Run reduces the faults to those that matter,
-// saves a trace and a timeline, and prints the command that replays the run.
+// Each seed starts a cluster of real nodes in simulated time, and runs your functions as its
+// clients with the real Go client. Nodes crash and the network splits. Your clients are paused,
+// killed, restarted and cut off. When one of your checks fails, Run reduces the faults to those
+// that matter, saves a trace and a timeline, and prints the command that replays the run.
 //
 // The tutorial is docs/simulator-your-client.md.
 //
 // # A run
 //
-//  1. The setup function adds clients and checks to a [Sim]. It is called again for every run, so it
-//     must create all variables that they share.
+//  1. The setup function adds clients and checks to a [Sim]. It is called again for every run, so
+//     it must create all variables that they share.
 //  2. Faults happen for Options.Duration. Your code takes no simulated time, except where it waits.
 //  3. All faults end, and crashed clients start again. Every [Sim.Client] must return.
 //  4. The [Sim.Finally] checks run.
 //  5. The context of every [Sim.Service] is cancelled, and it must return.
 //
-// A seed fails if a function returns an error, panics or does not return in time, or if an invariant
-// or an assertion on the Sim fails.
+// A seed fails if a function returns an error, panics or does not return in time, or if an
+// invariant or an assertion on the Sim fails.
 //
 // # Rules
 //
-// Only one goroutine runs at a time, so the clients and checks may share variables without locks. In
-// return your code must wait, read the time and draw random numbers only through package portable,
-// and must not depend on the order of a map. A goroutine that blocks elsewhere is reported with its
-// line. Some seeds run twice, and the first call that differs is reported.
+// Only one goroutine runs at a time, so the clients and checks may share variables without locks.
+// In return your code must wait, read the time and draw random numbers only through package
+// portable, and must not depend on the order of a map. A goroutine that blocks elsewhere is
+// reported with its line. Some seeds run twice, and the first call that differs is reported.
 //
 // # Environment
 //
@@ -35,6 +35,7 @@
 //	SIMTEST_FOR=10m        run seeds for this real time, from a random one that is printed
 //	SIMTEST_PLAN=FILE      run a saved plan exactly once, as under a debugger
 //
-// Importing this package wraps crypto/rand.Reader, from which the simulated nodes draw their election
-// timeouts. All other goroutines still get real random numbers. Runs of parallel tests take turns.
+// Importing this package wraps crypto/rand.Reader, from which the simulated nodes draw their
+// election timeouts. All other goroutines still get real random numbers. Runs of parallel tests
+// take turns.
 package simtest

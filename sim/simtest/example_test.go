@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/simtest"
 )
 
-// Two clients increment a counter without a condition, and the final check finds a lost update. In a
-// test, call simtest.Run(t, simtest.Options{}, setup) instead of Find.
+// Two clients increment a counter without a condition, and the final check finds a lost update. In
+// a test, call simtest.Run(t, simtest.Options{}, setup) instead of Find.
 func Example() {
 	read := func(ctx context.Context, c *portable.Client) (int, error) {
 		item, err := c.Get(ctx, []byte("counter"))

@@ -20,13 +20,14 @@ type Failure struct {
 	// Message says what failed, and At when in simulated time.
 	Message string
 	At      time.Duration
-	// Faults describes the faults that remain in the shrunk plan. It is nil if the run was not shrunk,
-	// because the code is not deterministic or breaks a rule of the simulator.
+	// Faults describes the faults that remain in the shrunk plan. It is nil if the run was not
+	// shrunk, because the code is not deterministic or breaks a rule of the simulator.
 	Faults []string
 	// Dir holds plan.yaml and, if the run was shrunk, trace.txt and timeline.html.
 	Dir string
 
 	faultsBefore  int
+	nodes         int
 	logged        []string
 	stack         string
 	file          string // the one to open
@@ -45,7 +46,7 @@ const (
 func (s *search) newFailure(p *plan.Plan, dir string, cause *fleet.Failure) *Failure {
 	f := &Failure{
 		Seed: p.Seed, Message: cause.Message, At: time.Duration(cause.At), Faults: []string{}, Dir: dir,
-		faultsBefore: len(p.Faults), stack: cmp.Or(s.last.Stack, cause.Detail),
+		faultsBefore: len(p.Faults), nodes: p.Nodes, stack: cmp.Or(s.last.Stack, cause.Detail),
 		replay: s.replayCommand(dir, false), debug: s.replayCommand(dir, true),
 	}
 	if cause.Kind != userCheck && cause.Kind != fleet.Determinism {
@@ -70,7 +71,7 @@ func (f *Failure) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "seed %d failed after %s: %s\n", f.Seed, seconds(f.At), f.Message)
 	if f.Faults != nil {
-		fmt.Fprintf(&b, "faults that remain: %d of %d\n", len(f.Faults), f.faultsBefore)
+		fmt.Fprintf(&b, "faults that remain: %d of %d; nodes: %d\n", len(f.Faults), f.faultsBefore, f.nodes)
 	}
 	for _, line := range f.Faults[:min(len(f.Faults), faultsShown)] {
 		fmt.Fprintf(&b, "  %s\n", line)
@@ -108,7 +109,8 @@ func describeFault(p *plan.Plan, f *plan.Fault) string {
 	}
 	// The end of the phase heals all faults.
 	lasts := max(0, min(f.For, p.Safety-f.At))
-	return fmt.Sprintf("%s for up to %s, %s %s", what, seconds(time.Duration(lasts)), when, seconds(time.Duration(f.At)))
+	return fmt.Sprintf("%s for up to %s, %s %s",
+		what, seconds(time.Duration(lasts)), when, seconds(time.Duration(f.At)))
 }
 
 // replayCommand returns the shell command that runs the plan in dir, or "" outside a Go test.

@@ -29,7 +29,9 @@ var key = []byte("key")
 
 // brief returns the options of short runs.
 func brief(t *testing.T) simtest.Options {
-	return simtest.Options{Seeds: 4, Nodes: 1, Duration: 100 * time.Millisecond, FinishWithin: 5 * time.Second, Dir: t.TempDir()}
+	return simtest.Options{
+		Seeds: 4, Nodes: 1, Duration: 100 * time.Millisecond, FinishWithin: 5 * time.Second, Dir: t.TempDir(),
+	}
 }
 
 func one(f function) func(*simtest.Sim) { return func(s *simtest.Sim) { s.Client("alice", f) } }
@@ -149,7 +151,9 @@ func TestMisuseIsReportedWithItsLine(t *testing.T) {
 		{`^alice` + here + ` calls Members, which the simulator does not offer`, false,
 			one(func(ctx context.Context, c *portable.Client) error { _, err := c.Members(ctx); return err })},
 		{`^alice` + here + ` sends to a channel without a buffer`, false,
-			one(func(ctx context.Context, c *portable.Client) error { return portable.Send(ctx, c, make(chan int), 1) })},
+			one(func(ctx context.Context, c *portable.Client) error {
+				return portable.Send(ctx, c, make(chan int), 1)
+			})},
 		{`^alice ends its goroutine` + here + `, as t.Fatal does`, false,
 			one(func(context.Context, *portable.Client) error { runtime.Goexit(); return nil })},
 		{`^an invariant` + here + ` calls a client`, false, func(s *simtest.Sim) {
@@ -203,17 +207,20 @@ func TestCodeThatIsNotDeterministicIsReported(t *testing.T) {
 			return nil
 		}),
 	} {
-		require.Regexp(t, "^the code is not deterministic: .*alice calls `put key = .*`"+here, mustFail(t, brief(t), one(f)).Message, name)
+		require.Regexp(t, "^the code is not deterministic: .*alice calls `put key = .*`"+here,
+			mustFail(t, brief(t), one(f)).Message, name)
 	}
 	fails := false
 	f := mustFail(t, brief(t), one(func(context.Context, *portable.Client) error {
 		fails = !fails
 		return map[bool]error{true: errors.New("sometimes")}[fails]
 	}))
-	require.Contains(t, f.Message, `the same calls, but one fails with "alice returns an error: sometimes", and the other passes`)
+	require.Contains(t, f.Message,
+		`the same calls, but one fails with "alice returns an error: sometimes", and the other passes`)
 }
 
-// Each seed of the runs is compared with its repetition, while other goroutines read random numbers.
+// Each seed of the runs is compared with its repetition, while other goroutines read random
+// numbers.
 func TestParallelTestsAndRealRandomNumbersDisturbNoRun(t *testing.T) {
 	for i := range 3 {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
@@ -294,7 +301,8 @@ func TestASavedPlanIsReplayedAndBecomesARegressionTest(t *testing.T) {
 	}
 	o := simtest.Options{Duration: 4 * time.Second, Nodes: 1, Dir: t.TempDir()}
 	text := record(t, o, forgetful)
-	require.Regexp(t, `faults that remain: 1 of \d+\n  alice crashes and is down for .*\nlast log lines:\n.* alice: <b>again</b>\n`, text)
+	require.Regexp(t, `faults that remain: 1 of \d+; nodes: 1\n  alice crashes and is down for .*\nlast log lines:\n.* alice: <b>again</b>\n`,
+		text)
 	require.Contains(t, text, `/plan.yaml go test -run '^TestX$/^a_\(b\)$'`)
 	files, _ := filepath.Glob(filepath.Join(o.Dir, "seed-*", "plan.yaml"))
 	require.Len(t, files, 1)
@@ -305,7 +313,8 @@ func TestASavedPlanIsReplayedAndBecomesARegressionTest(t *testing.T) {
 	regression := simtest.Options{Plan: files[0], Seeds: 3, Dir: t.TempDir()}
 	require.Contains(t, record(t, regression, forgetful), "started twice")
 	require.Contains(t, record(t, regression, one(idle)), "3 seeds from 1 on passed")
-	require.Contains(t, record(t, regression, func(s *simtest.Sim) { s.Client("bob", idle) }), `for the clients ["alice"]`)
+	require.Contains(t, record(t, regression, func(s *simtest.Sim) { s.Client("bob", idle) }),
+		`for the clients ["alice"]`)
 
 	file, err := os.ReadFile(files[0])
 	require.NoError(t, err)

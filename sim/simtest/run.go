@@ -39,9 +39,9 @@ func Run(t testing.TB, o Options, setup func(*Sim)) {
 	}
 }
 
-// Find is Run without a test: it returns the first failure, or nil if all seeds pass. Use it to show
-// that your checks notice a bug. The error is a mistake in the arguments, or says why the failing run
-// can't be saved. Find ignores the environment.
+// Find is Run without a test: it returns the first failure, or nil if all seeds pass. Use it to
+// show that your checks notice a bug. The error is a mistake in the arguments, or says why the
+// failing run can't be saved. Find ignores the environment.
 func Find(o Options, setup func(*Sim)) (*Failure, error) {
 	s, err := newSearch("", o, setup)
 	if err != nil {

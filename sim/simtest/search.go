@@ -143,8 +143,9 @@ func (s *search) simulate(p *plan.Plan, o sim.Options) sim.Result {
 	result := sim.Run(p, o)
 	if s.testFailed() && !run.test.Misused {
 		run.test.Misused = true
-		result.Failure = &sim.Failure{Kind: userCheck, At: result.Simulated, Message: "the run has failed the Go test " +
-			"directly, so it can't be shrunk; return an error, or pass the simtest.Sim to assertions instead of t"}
+		result.Failure = &sim.Failure{Kind: userCheck, At: result.Simulated,
+			Message: "the run has failed the Go test directly, so it can't be shrunk; " +
+				"return an error, or pass the simtest.Sim to assertions instead of t"}
 	}
 	return result
 }
@@ -200,7 +201,8 @@ func (s *search) shrink(p *plan.Plan) (*plan.Plan, error) {
 	defer stop()
 	runs := 0
 	simulator := fleet.Simulator(func(candidate *plan.Plan, o sim.Options) sim.Result {
-		// The cluster's options explain nothing to a user, and an older format would refuse some calls.
+		// The cluster's options explain nothing to a user, and an older format would refuse some
+		// calls.
 		if !reflect.DeepEqual(optionsOf(candidate), optionsOf(p)) {
 			return sim.Result{}
 		}

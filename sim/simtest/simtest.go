@@ -20,11 +20,11 @@ type Options struct {
 	// Seeds is the number of seeds to run; default 100. They count up from FirstSeed; default 1.
 	Seeds     int
 	FirstSeed uint64
-	// Duration is the simulated time during which faults happen; default 20 s. A single fault may last
-	// that long, so it should be at least twice the longest TTL or timeout in your code.
+	// Duration is the simulated time during which faults happen; default 20 s. A single fault may
+	// last that long, so it should be at least twice the longest TTL or timeout in your code.
 	Duration time.Duration
-	// FinishWithin is the simulated time after the faults in which all functions must return; default
-	// one minute.
+	// FinishWithin is the simulated time after the faults in which all functions must return;
+	// default one minute.
 	FinishWithin time.Duration
 	// Nodes is the size of the cluster, up to 7. By default each seed draws 3 or 5.
 	Nodes int
@@ -35,15 +35,16 @@ type Options struct {
 	// under its own seed, and then under the other seeds, since a change of the code shifts the
 	// random numbers. The plan replaces Duration and Nodes.
 	Plan string
-	// Dir is the directory below which a failing run is saved; default reports/sim/ and the test's name.
+	// Dir is the directory below which a failing run is saved; default reports/sim/ and the test's
+	// name.
 	Dir string
 	// Watchdog is the real time for which your code may compute or block without waiting in the
 	// simulator; default 5 s.
 	Watchdog time.Duration
 }
 
-// Sim is one simulated run. A setup function adds the clients and checks to it. While the run lasts,
-// it can replace a *testing.T in assertions, such as those of testify.
+// Sim is one simulated run. A setup function adds the clients and checks to it. While the run
+// lasts, it can replace a *testing.T in assertions, such as those of testify.
 type Sim struct {
 	config     client.Config
 	test       usercode.Test
@@ -53,8 +54,8 @@ type Sim struct {
 	err        error // the first mistake of the setup function
 }
 
-// Client adds a simulated process that calls f, and fails the seed if f returns an error or does not
-// return within Options.FinishWithin after the faults. The name must be unique.
+// Client adds a simulated process that calls f, and fails the seed if f returns an error or does
+// not return within Options.FinishWithin after the faults. The name must be unique.
 //
 // When the process crashes, f stops without running its deferred functions, and is later called
 // again with a new client. So what f declares is the process's memory, and what the setup function
@@ -63,8 +64,8 @@ func (s *Sim) Client(name string, f func(ctx context.Context, c *portable.Client
 	s.add(name, false, f)
 }
 
-// Service is like Client for a function that runs until its context is cancelled, such as a worker or
-// a controller. That happens after the final checks. The error that it returns then is ignored.
+// Service is like Client for a function that runs until its context is cancelled, such as a worker
+// or a controller. That happens after the final checks. The error that it returns then is ignored.
 func (s *Sim) Service(name string, f func(ctx context.Context, c *portable.Client) error) {
 	s.add(name, true, f)
 }
@@ -83,9 +84,9 @@ func (s *Sim) Invariant(check func() error) {
 	}
 }
 
-// Finally adds a check that runs after the faults, when every Client has returned. It gets a client of
-// its own, which suffers no faults. Services still run, so the check may wait for them to catch up.
-// Several checks run in the order in which they were added.
+// Finally adds a check that runs after the faults, when every Client has returned. It gets a client
+// of its own, which suffers no faults. Services still run, so the check may wait for them to catch
+// up. Several checks run in the order in which they were added.
 func (s *Sim) Finally(check func(ctx context.Context, c *portable.Client) error) {
 	if s.mayAdd(check == nil) {
 		s.finals = append(s.finals, check)

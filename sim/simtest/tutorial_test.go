@@ -16,7 +16,8 @@ func tutorialFiles(t *testing.T) map[string]string {
 	page, err := os.ReadFile("../../docs/simulator-your-client.md")
 	require.NoError(t, err)
 	files := map[string]string{}
-	for _, m := range regexp.MustCompile("(?s)`(\\w+\\.go)`[^\n`]*:\n\n```go\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
+	block := regexp.MustCompile("(?s)`(\\w+\\.go)`:\n\n```go\n(.*?)```")
+	for _, m := range block.FindAllStringSubmatch(string(page), -1) {
 		files[m[1]] = m[2]
 	}
 	return files
@@ -74,7 +75,8 @@ func TestTheTutorialWorksInAnotherModule(t *testing.T) {
 	require.NotEmpty(t, failure, out)
 	require.FileExists(t, regexp.MustCompile(`see: +(.*)`).FindStringSubmatch(out)[1])
 
-	replay := exec.CommandContext(t.Context(), "sh", "-c", regexp.MustCompile(`replay: (.*)`).FindStringSubmatch(out)[1])
+	command := regexp.MustCompile(`replay: (.*)`).FindStringSubmatch(out)[1]
+	replay := exec.CommandContext(t.Context(), "sh", "-c", command)
 	replay.Env = append(os.Environ(), "GOPROXY=off", "GOWORK=off")
 	again, _ := replay.CombinedOutput()
 	require.Contains(t, string(again), failure)

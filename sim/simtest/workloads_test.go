@@ -85,8 +85,8 @@ func TestAControllerWithAWatch(t *testing.T) {
 	simtest.Run(t, o, mirrored(false))
 }
 
-// The real recipes keep their guarantees: terms rise, no two leaders rely on their leases at once, and
-// an observer learns of the last leader.
+// The real recipes keep their guarantees: terms rise, no two leaders rely on their leases at once,
+// and an observer learns of the last leader.
 func TestTheElectionOfPackageRecipes(t *testing.T) {
 	simtest.Run(t, simtest.Options{Seeds: 20, Duration: 12 * time.Second, Dir: t.TempDir()}, func(s *simtest.Sim) {
 		var written uint64
@@ -131,10 +131,11 @@ func TestTheElectionOfPackageRecipes(t *testing.T) {
 	})
 }
 
-// A resource outside the cluster is changed directly after a check of the lease. Only a pause between
-// these two lines shows the bug.
+// A resource outside the cluster is changed directly after a check of the lease. Only a pause
+// between these two lines shows the bug.
 func TestAPauseSeparatesACheckFromTheNextLine(t *testing.T) {
-	f := mustFail(t, simtest.Options{Seeds: 500, Nodes: 1, Duration: 8 * time.Second, Dir: t.TempDir()}, func(s *simtest.Sim) {
+	o := simtest.Options{Seeds: 500, Nodes: 1, Duration: 8 * time.Second, Dir: t.TempDir()}
+	f := mustFail(t, o, func(s *simtest.Sim) {
 		var highest uint64
 		for _, name := range []string{"a", "b"} {
 			s.Service(name, func(ctx context.Context, c *portable.Client) error {

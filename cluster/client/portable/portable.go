@@ -17,7 +17,8 @@
 //	a mutex that is held in a call   Send and Receive on a channel with capacity 1
 //	range over a map                 slices.Sorted(maps.Keys(m))
 //
-// Code that uses only a *client.Client runs unchanged in the simulator, and so does package recipes.
+// Code that uses only a *client.Client runs unchanged in the simulator, and so does package
+// recipes.
 package portable
 
 import (
@@ -31,9 +32,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/simhook"
 )
 
-// Client is a client of a real or a simulated cluster, with the clock, the goroutines and the random
-// numbers of the same world. It is safe for concurrent use by goroutines that Go or Parallel started,
-// and outside the simulator by any goroutines.
+// Client is a client of a real or a simulated cluster, with the clock, the goroutines and the
+// random numbers of the same world. It is safe for concurrent use by goroutines that Go or Parallel
+// started, and outside the simulator by any goroutines.
 type Client struct {
 	*client.Client
 	process simhook.Process // nil outside the simulator
@@ -70,8 +71,8 @@ func (globalSource) Uint64() uint64 { return rand.Uint64() }
 
 var globalRand = rand.New(globalSource{})
 
-// Rand returns a generator of random numbers that are not fit for secrets. In the simulator the seed
-// decides them, and they differ between clients and between the starts of a client.
+// Rand returns a generator of random numbers that are not fit for secrets. In the simulator the
+// seed decides them, and they differ between clients and between the starts of a client.
 func (c *Client) Rand() *rand.Rand {
 	if c.process == nil {
 		return globalRand
@@ -100,8 +101,8 @@ func (c *Client) Go(f func()) {
 	c.process.Go(f)
 }
 
-// Parallel runs the functions concurrently, waits for all of them, and returns the first error. That
-// error also cancels the context of the others.
+// Parallel runs the functions concurrently, waits for all of them, and returns the first error.
+// That error also cancels the context of the others.
 func (c *Client) Parallel(ctx context.Context, functions ...func(context.Context) error) (first error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)

@@ -56,8 +56,8 @@ type diversion struct {
 	to        io.Reader
 }
 
-// InstallRandReader replaces crypto/rand.Reader permanently. It must be called from an init function:
-// a later write of that variable would race with the goroutines that read it.
+// InstallRandReader replaces crypto/rand.Reader permanently. It must be called from an init
+// function: a later write of that variable would race with the goroutines that read it.
 func InstallRandReader() { rand.Reader = &RandReader{real: rand.Reader} }
 
 // Divert makes the calling goroutine read from another reader, until restore is called.

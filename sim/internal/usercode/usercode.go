@@ -29,7 +29,8 @@ type Test struct {
 
 	// The simulator sets the following fields when the run begins.
 
-	// Now returns the simulated nanoseconds. Fail fails the run, and may be called by any goroutine.
+	// Now returns the simulated nanoseconds. Fail fails the run, and may be called by any
+	// goroutine.
 	Now  func() int64
 	Fail func(message string)
 
