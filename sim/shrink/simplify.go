@@ -55,11 +55,25 @@ func (s *shrinker) lowerThresholds() {
 	})
 }
 
+// simplifyOptions is like simplify for the values that optionsOf returns.
+func (s *shrinker) simplifyOptions(simpler func(field[plan.Plan], *plan.Plan) []*plan.Plan) {
+	var listed *plan.Plan
+	var options []field[plan.Plan]
+	list := func(p *plan.Plan) []field[plan.Plan] {
+		if p != listed {
+			listed, options = p, optionsOf(p)
+		}
+		return options
+	}
+	s.simplify(func(p *plan.Plan) int { return len(list(p)) },
+		func(p *plan.Plan, i int) []*plan.Plan { return simpler(list(p)[i], p) })
+}
+
 // removeParts tries to remove entire optional parts of the plan, such as a workload. That makes the
 // runs of all later candidates cheaper.
 func (s *shrinker) removeParts() {
-	s.simplify(func(p *plan.Plan) int { return len(optionsOf(p)) }, func(p *plan.Plan, i int) []*plan.Plan {
-		if f := optionsOf(p)[i]; f.value.Kind() == reflect.Struct {
+	s.simplifyOptions(func(f field[plan.Plan], p *plan.Plan) []*plan.Plan {
+		if f.value.Kind() == reflect.Struct {
 			return f.removals(p)
 		}
 		return nil
@@ -79,9 +93,7 @@ func (s *shrinker) resetOptions() {
 			set(p)
 		}
 	}))
-	s.simplify(func(p *plan.Plan) int { return len(optionsOf(p)) }, func(p *plan.Plan, i int) []*plan.Plan {
-		return optionsOf(p)[i].removals(p)
-	})
+	s.simplifyOptions(field[plan.Plan].removals)
 	s.simplify(func(*plan.Plan) int { return len(optionResets) }, func(p *plan.Plan, i int) []*plan.Plan {
 		return []*plan.Plan{modifiedCopy(p, optionResets[i])}
 	})
@@ -94,8 +106,7 @@ var notCounts = []string{"node", "cost", "peers", "releases", "clients.empty"}
 // lowerCounts tries to lower the optional counts and shares, such as the number of watchers, as far
 // as the plan still fails. A number whose name ends in "every" is the inverse of a share.
 func (s *shrinker) lowerCounts() {
-	s.simplify(func(p *plan.Plan) int { return len(optionsOf(p)) }, func(p *plan.Plan, i int) []*plan.Plan {
-		f := optionsOf(p)[i]
+	s.simplifyOptions(func(f field[plan.Plan], p *plan.Plan) []*plan.Plan {
 		part, _, _ := strings.Cut(f.path, ".")
 		if slices.Contains(notCounts, part) || slices.Contains(notCounts, f.path) ||
 			strings.HasSuffix(f.path, "every") {

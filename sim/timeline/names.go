@@ -6,7 +6,7 @@ import (
 )
 
 // names holds what the message of a failure names. It is read from the message's text, so that it
-// needs no cooperation from a check, and works for a user's own checks too.
+// needs no cooperation from a check.
 type names struct {
 	nodes, indexes, terms, revisions, operations, clients, watchers []uint64
 	// times holds simulated times in nanoseconds.

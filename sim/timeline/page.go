@@ -13,8 +13,12 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// linearizabilityCheck is the Kind of a failure that the linearizability checker found.
-const linearizabilityCheck = "linearizability"
+// The Kind of a failure that the linearizability checker found, and of one that a user's code
+// reported.
+const (
+	linearizabilityCheck = "linearizability"
+	userCheck            = "user"
+)
 
 var errNoPlan = errors.New("timeline: no plan")
 

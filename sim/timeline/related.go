@@ -15,11 +15,11 @@ const (
 	// recentMax is how many of the latest events of a named client or watcher are related, and how
 	// many requests of the failing step.
 	recentMax = 4
-	// lastEventsMax is how many events are related to a failure that names only nodes.
+	// lastEventsMax is how many events are related to a failure that names at most nodes.
 	lastEventsMax = 8
 	// The page opens on the last run of related events that has no gap above focusGapMax and is no
 	// longer than focusMax, in nanoseconds.
-	focusGapMax, focusMax = 1e9, 4e9
+	focusGapMax, focusMax = 1e9, 5e9
 )
 
 // related lists the events that concern what a failure names.
@@ -61,7 +61,9 @@ func relatedTo(in *Input, r *record) related {
 		in: in, subjects: map[int]bool{}, context: map[int]bool{}, requests: map[uint64]bool{},
 		calls: map[operationID]bool{},
 	}
-	if f := in.Failure; f != nil && f.Kind != linearizabilityCheck {
+	if f := in.Failure; f != nil && f.Kind == userCheck {
+		x.findUserEvents()
+	} else if f != nil && f.Kind != linearizabilityCheck {
 		x.names = namesIn(f, clientsByName(in.Events))
 		x.findRequests()
 		x.findRecent()
@@ -205,6 +207,27 @@ func (x *relator) findProgress() {
 	}
 	for _, i := range latest {
 		x.subjects[i] = true
+	}
+}
+
+// findUserEvents relates the last lines that the clients have logged, and their last faults. It
+// is used instead of the names in the message, which is in a user's own words. The page opens at
+// the beginning of the last fault.
+func (x *relator) findUserEvents() {
+	seen := map[trace.Kind]int{}
+	for i := len(x.in.Events) - 1; i >= 0; i-- {
+		e := &x.in.Events[i]
+		if e.Client == 0 && e.Kind != trace.Fail {
+			continue
+		}
+		switch seen[e.Kind]++; {
+		case e.Kind == trace.Log && seen[e.Kind] <= lastEventsMax:
+			x.subjects[i] = true
+		case e.Kind == trace.Fault && seen[e.Kind] == 1:
+			x.subjects[i], x.times = true, []int64{max(e.At, x.in.Failure.At-focusMax)}
+		case e.Kind == trace.Fail, (e.Kind == trace.Fault || e.Kind == trace.Heal) && seen[e.Kind] <= recentMax:
+			x.context[i] = true
+		}
 	}
 }
 

@@ -69,6 +69,13 @@ func TestWhatIsRelated(t *testing.T) {
 	}
 }
 
+func TestAUsersMessageIsNotParsed(t *testing.T) {
+	in := forwardedWrite("number 1 at index 7")
+	in.Failure.Kind = userCheck
+	in.Events[4] = trace.Event{At: 4002e6, Kind: trace.Fault, Client: 3, What: "user-pause"}
+	require.Equal(t, related{[]int{4, 12, 15}, 4002e6, 5020e6}, summaryOf(in).Related)
+}
+
 func TestARepeatedRefusalIsNotRelated(t *testing.T) {
 	in := forwardedWrite("alice lost operation 1")
 	refusal := func(request uint64) trace.Event {
