@@ -38,9 +38,6 @@ type watcher struct {
 	openings uint64
 	stream   *watchStream // the open stream, or nil
 
-	// foreign means that the watch claims to resume one of another cluster, so nodes must refuse it.
-	foreign bool
-
 	// next is the revision that the watcher expects, and passed how many of that revision's changes
 	// it has received or does not want. For a watch from the current revision, next is 0 until the
 	// first batch.
@@ -64,6 +61,7 @@ type watchStream struct {
 	opening            uint64
 	committedAtRequest uint64 // the committed revision when the request reached the node
 	lastArrival        int64  // when the latest batch arrives; a stream preserves order
+	foreign            bool   // see watcher.isForeign
 	broken             bool
 	source             string // the node's identity when the watch began, as the client gets it
 	// receiver, if not nil, replaces the watcher as the client's end of the stream.
@@ -136,8 +134,7 @@ func onWatchBegin(w *World, ev *event) {
 	}
 	c.generation++
 	c.request = c.drawRequest()
-	c.foreign = c.request.Resume != watch.Resume{}
-	c.active = !c.foreign
+	c.active = !c.isForeign()
 	c.watchPolicy, c.next, c.passed, c.caughtUpTo = policy.NewWatch(c.request.From), c.request.From, 0, 0
 	c.emit("begin", 0, c.request.From, 0)
 	c.open()
@@ -208,6 +205,10 @@ func (c *watcher) drawRequest() watch.Request {
 	return r
 }
 
+// isForeign reports whether the watch claims to resume one of another cluster, so that nodes must
+// refuse it.
+func (c *watcher) isForeign() bool { return c.request.Resume != watch.Resume{} }
+
 // open requests a stream that resumes where the last one ended.
 func (c *watcher) open() {
 	c.op, c.opening = policy.Operation{Kind: policy.Read, Owner: c}, true
@@ -235,7 +236,7 @@ func (c *watcher) execute(d policy.Decision, s *watchStream) {
 		switch {
 		case d.Outcome == policy.Done:
 			c.stream = s
-		case c.foreign:
+		case c.isForeign():
 			c.restart()
 		default:
 			c.scheduleReopen()
@@ -255,6 +256,7 @@ func (c *watcher) sendAttempt(d *policy.Decision) {
 	p := c.w.process(uint64(d.Node + 1))
 	s := &watchStream{
 		watcher: c, generation: c.generation, node: p, request: c.request, attempt: d.Attempt, opening: c.openings,
+		foreign: c.isForeign(),
 	}
 	s.request.From, s.request.Resume = c.watchPolicy.Begin(), cmp.Or(c.request.Resume, c.resume)
 	if c.w.network.cut[0][p.number] == 0 {

@@ -46,6 +46,8 @@ func TestWatchersCheckWhatTheyGet(t *testing.T) {
 			`"a" = "1" at revision 1 comes, and "a" = "2" at revision 2 was due`},
 		{3, []watch.Batch{{Revision: 3, Changes: []*kv.Change{a2}}},
 			`"a" = "2" at revision 2 comes, and the delete of "a" at revision 3 was due`},
+		{2, []watch.Batch{{Revision: 1, Changes: []*kv.Change{a2}}},
+			"a part of revision 2 comes, and nothing says that it continues"},
 		{3, []watch.Batch{{Revision: 3}}, "everything up to revision 3 is there, but not a of revision 3"},
 		{9, []watch.Batch{{Revision: 8}, {Revision: 8, Changes: []*kv.Change{gone}}},
 			`the delete of "a" at revision 3 comes, and no change was due`},

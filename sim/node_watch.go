@@ -134,7 +134,7 @@ func (p *process) subscribe(s *watchStream) {
 		members = append(members, watch.Source{Node: m.ID, Instance: m.Instance})
 	}
 	err := s.request.Resume.Check(members, membership.Removed, p.machine.Revision())
-	if s.watcher.foreign && !errors.Is(err, watch.ErrOtherCluster) {
+	if s.foreign && !errors.Is(err, watch.ErrOtherCluster) {
 		p.w.fail("watch", "n%d resumes a watch that began on another cluster, at %q and revision %d",
 			p.number, s.request.Resume.Source, s.request.Resume.Seen)
 		return
@@ -144,7 +144,7 @@ func (p *process) subscribe(s *watchStream) {
 	}
 	switch {
 	case err == nil:
-	case s.watcher.foreign, s.receiver != nil:
+	case s.foreign, s.receiver != nil:
 		s.reply(policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonInvalid})
 		return
 	default:
