@@ -1,14 +1,14 @@
 # With the bug lost-disk-accepted of sim/bugs (a node that lost its disk is taken for the one that it was, and votes with an empty log)
-# this life fails the check "panic".
+# this run fails the check "founding".
 version: 1
-seed: 13
+seed: 17
 profile: standard
 nodes: 3
-safety: 2.083s
+safety: 0s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 10
+  election_ticks: 5
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
@@ -26,7 +26,7 @@ clients:
   pipeline: 1
   sessions: true
   attempt: 500ms
-  deadline: 10s
+  deadline: 3s
 faults:
-  - {at: 2s, do: wipe, node: "1"}
+  - {at: 0s, do: wipe, node: "1"}
 operations: []
