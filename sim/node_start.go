@@ -44,6 +44,8 @@ func (w *World) bootstrap() {
 		for _, p := range w.processes {
 			p.needsDirectory = true
 		}
+		// Until a node has formed, the members have no instances, and no process counts as one.
+		w.budget.updateMembers(cluster.Membership{Members: slices.Clip(addresses[1 : w.plan.Nodes+1])}, 0)
 		w.at(int64(w.plan.Safety)+1, onFoundingCheck, 0, 0, nil)
 		return
 	}
