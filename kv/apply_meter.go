@@ -12,8 +12,8 @@ import "math"
 type meter struct {
 	used  uint64
 	limit uint64 // the current step ends when used reaches this value
-	// visits counts the keys that iterators have fetched from the B-tree. It decides nothing, and so
-	// shows whether their callers have charged for them.
+	// visits counts the keys that iterators have fetched from the B-tree. It decides nothing, and
+	// so shows whether their callers have charged for them.
 	visits uint64
 }
 

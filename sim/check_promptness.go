@@ -280,7 +280,8 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 		case m.GetType() == raftpb.MsgSnap && c.calm:
 			c.calm = false // the follower no longer keeps up, because the plan keeps few entries
 		case m.GetType() == raftpb.MsgAppResp && m.GetReject():
-			// An append has overtaken another. The leader may send again only at its next heartbeat.
+			// An append has overtaken another. The leader may send again only at its next
+			// heartbeat.
 			c.allow(c.heartbeat+2*c.round, c.w.now+c.heartbeat+2*c.round)
 		}
 	}
@@ -326,7 +327,7 @@ func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
 		if to == 0 { // the leader may have to hear from its followers first
 			c.handOver.wait = c.heartbeat + int64(c.w.plan.Node.Tick) + c.round
 		}
-		c.allow(handOverRounds*c.round+c.heartbeat, c.w.now)
+		c.allow(handOverRounds*c.round, c.w.now)
 	}
 }
 

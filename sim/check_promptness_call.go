@@ -17,9 +17,9 @@ func (c *promptnessChecker) beginCall(k *rpc) promptnessMark {
 }
 
 // checkCall verifies, at each decision of a client's retry policy, that the call is in time. a is
-// the answer that led to the decision, or nil. A call is excused once it has had to wait for another
-// call, or an attempt has failed: its caller gave up, its connection broke, a limit was reached, or
-// its node is down. A redirection to the leader is no excuse.
+// the answer that led to the decision, or nil. A call is excused once it has had to wait for
+// another call, or an attempt has failed: its caller gave up, its connection broke, a limit was
+// reached, or its node is down. A redirection to the leader is no excuse.
 func (c *promptnessChecker) checkCall(k *rpc, d *policy.Decision, a *answer) {
 	if k.began.at == 0 || k.began.at < c.since || !c.isCalm() {
 		return

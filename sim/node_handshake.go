@@ -202,9 +202,6 @@ func (p *process) acceptsPeer(of cluster.Introduction) bool {
 	return accepted != nil && accepted.Instance == of.Instance
 }
 
-// handshake is called by world_network.go.
-func (p *process) handshake(uint64) {}
-
 // onPing verifies the connected peers again, as the transport does at each ping, and ends the links
 // of those that were removed.
 func onPing(w *World, ev *event) {

@@ -302,7 +302,6 @@ func (p *process) receive(k *packet) {
 		return
 	}
 	p.w.emitMessage(trace.Receive, k.to, k.from, k, m)
-	p.handshake(k.from)
 	dropped := p.inbox.Dropped()
 	if p.inbox.Receive(m); p.inbox.Dropped() > dropped {
 		p.w.promptness.disturb(0)

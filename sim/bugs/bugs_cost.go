@@ -55,6 +55,13 @@ func costBugs() []Bug {
 				`r.role, r.checkKeepAlives = role, true`}},
 		},
 		{
+			Name:  "write-to-winner-waits",
+			Title: "a write that reaches the winner of an election just before it wins waits for a timer",
+			Edits: []Edit{{"cluster/replica/forward.go", `	case reply.Reason == cluster.ReasonNoLeader:
+`, `	case reply.Reason == cluster.ReasonNone:
+`}},
+		},
+		{
 			Name:  "restarted-node-ignores-transfer",
 			Title: "with leader leases a node that has just restarted ignores a transfer, so writes pause until it expires",
 			Edits: []Edit{{"cluster/node.go", `		take = n.canLead()

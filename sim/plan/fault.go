@@ -65,8 +65,8 @@ const (
 	Rolling Kind = "rolling"
 	// Upgrade [Node] stops Node gracefully, and starts the newest release in its place after For.
 	Upgrade Kind = "upgrade"
-	// Downgrade [Node] is like Upgrade for the release in Plan.Releases. Node keeps its release if a
-	// switch to a newer format version has been proposed.
+	// Downgrade [Node] is like Upgrade for the release in Plan.Releases. Node keeps its release if
+	// a switch to a newer format version has been proposed.
 	Downgrade Kind = "downgrade"
 	// Pause [Node] pauses the process while its clock keeps running.
 	Pause Kind = "pause"
