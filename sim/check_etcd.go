@@ -88,9 +88,10 @@ type keyAccess struct {
 
 // recordDeclaredKeys records the ranges for which a real server would consult its access list.
 func (k *etcdCall) recordDeclaredKeys(request any) {
-	k.namesKeys = etcd.Uses(request, func(write bool, key, end []byte) {
+	namesKeys := etcd.Uses(request, func(write bool, key, end []byte) {
 		k.declared = append(k.declared, keyAccess{write, key, end})
 	})
+	k.namesKeys = k.namesKeys || namesKeys
 }
 
 func (k *etcdCall) mayAccess(key []byte, write bool) bool {

@@ -28,14 +28,15 @@ type etcdClient struct {
 type etcdShared struct {
 	history etcdmodel.History
 	servers []*etcdServer // of all incarnations that had a call
-	// acquired and withdrawn hold the create revisions of the keys with which a call has got a lock,
-	// and of those that a failed call has deleted.
+	// acquired and withdrawn hold the create revisions of the keys with which a call has got a
+	// lock, and of those that a failed call has deleted.
 	acquired, withdrawn map[int64]bool
 }
 
 // The keys and the lease IDs of etcd's clients are used by no other client.
 const (
 	etcdPrefix    = "object/"
+	etcdPrefixEnd = "object0"
 	etcdLeaseBase = 0xe7cd00
 )
 

@@ -55,10 +55,10 @@ func (c *controller) administer() {
 	case 9:
 		urls := []string{peerURL(noSuchNode), peerURL(c.anyProcess().number), "http://no-port"}
 		n := c.random.Below(len(urls))
-		q = &pb.MemberAddRequest{PeerURLs: urls[n:min(len(urls), n+1+c.random.Below(2))], IsLearner: n == 0}
+		q = &pb.MemberAddRequest{PeerURLs: urls[n:min(len(urls), n+1+c.random.Below(2))], IsLearner: n == 0 && g.OneIn(2)}
 	default:
-		voter := c.w.budget.latest.Members[c.random.Below(len(c.w.budget.latest.Members))]
-		if voter.Learner {
+		voter, isMember := c.w.budget.latest.Find(c.anyProcess().number)
+		if !isMember || voter.Learner {
 			voter.ID = noSuchNode
 		}
 		q = etcdrequest.Pick[proto.Message](g, &pb.MemberRemoveRequest{ID: noSuchNode}, &pb.MemberUpdateRequest{},
@@ -111,8 +111,8 @@ func (c *controller) adminCall(q proto.Message) (*etcdCall, func(any), func(*etc
 	}
 }
 
-// isRightAdminResult reports whether a response or an error agrees with the cluster's state. before
-// is the newest membership when the call was sent.
+// isRightAdminResult reports whether a response or an error agrees with the cluster's state.
+// before is the newest membership when the call was sent.
 func (k *etcdCall) isRightAdminResult(request, response any, err error, before *cluster.Membership) bool {
 	w, own := k.client.w, k.server.node.Status()
 	now, hasAccessList := &w.budget.latest, w.plan.Etcd.RefusalPPM > 0
@@ -130,7 +130,8 @@ func (k *etcdCall) isRightAdminResult(request, response any, err error, before *
 		if q.Action == pb.AlarmRequest_GET && q.Alarm != pb.AlarmType_CORRUPT {
 			return err == nil && k.isRightAlarm(&own, len(r.Alarms) > 0)
 		}
-		return len(r.GetAlarms()) == 0 && (status.Code(err) == codes.Unimplemented) == (q.Action == pb.AlarmRequest_ACTIVATE)
+		return len(r.GetAlarms()) == 0 &&
+			(status.Code(err) == codes.Unimplemented) == (q.Action == pb.AlarmRequest_ACTIVATE)
 	case *pb.AuthStatusRequest:
 		return err == nil && response.(*pb.AuthStatusResponse).Enabled == hasAccessList
 	case *pb.AuthenticateRequest:
@@ -147,7 +148,8 @@ func (k *etcdCall) isRightAdminResult(request, response any, err error, before *
 			(!q.Linearizable || listed(now) || !slices.Equal(before.Members, now.Members))
 	case *pb.MemberAddRequest:
 		if err != nil { // every refusal of a valid request has the code FAILED_PRECONDITION
-			return (status.Code(err) == codes.InvalidArgument) == (len(q.PeerURLs) > 1 || q.PeerURLs[0] == "http://no-port")
+			return (status.Code(err) == codes.InvalidArgument) ==
+				(len(q.PeerURLs) > 1 || q.PeerURLs[0] == "http://no-port")
 		}
 		w.probe(probeEtcdMemberChange)
 		added := response.(*pb.MemberAddResponse).Member
@@ -162,7 +164,8 @@ func (k *etcdCall) isRightAdminResult(request, response any, err error, before *
 		return status.Code(err) == codes.Unimplemented
 	case *pb.MoveLeaderRequest:
 		target, isMember := own.Membership.Find(q.TargetID)
-		return err == nil && q.TargetID != noSuchNode || err == rpctypes.ErrGRPCNotLeader && own.Role.Leader != own.ID ||
+		return err == nil && q.TargetID != noSuchNode ||
+			err == rpctypes.ErrGRPCNotLeader && own.Role.Leader != own.ID ||
 			err == rpctypes.ErrGRPCBadLeaderTransferee && (!isMember || target.Learner)
 	}
 	return err == nil

@@ -18,9 +18,12 @@ import (
 type controller struct {
 	*etcdClient
 	isFirst bool
-	page    *pb.RangeRequest     // the request for the next page of a list, or nil
-	held    *etcdmodel.LeaderKey // the key with which it last got a lock, until it releases that
-	waiting *etcdCall            // the last call of Lock or Campaign
+	node    *process // of the last call
+	// readsBack is set while the next call is to read the last call's write from the same node.
+	readsBack bool
+	page      *pb.RangeRequest     // the request for the next page of a list, or nil
+	held      *etcdmodel.LeaderKey // the key with which it last got a lock, until it releases that
+	waiting   *etcdCall            // the last call of Lock or Campaign
 }
 
 func (c *controller) start() {
@@ -35,6 +38,9 @@ func (c *controller) next() {
 	e, g := &c.w.plan.Etcd, &c.draw
 	for {
 		switch n := c.random.Below(64); {
+		case c.readsBack:
+			c.call("Range", c.widen(&pb.RangeRequest{Key: g.Key(), Serializable: true}), nil)
+			c.readsBack = false
 		case c.page != nil:
 			c.list(c.page)
 		case c.held != nil && n < 32:
@@ -46,9 +52,9 @@ func (c *controller) next() {
 		case n < 9:
 			continue
 		case n < 14 && e.Reads:
-			c.call("Range", g.Range(), nil)
+			c.call("Range", c.widen(g.Range()), nil)
 		case n >= 14 && n < 17 && e.Reads:
-			c.call("RangeStream", etcdmodel.StreamedRange{RangeRequest: g.StreamedRange()}, nil)
+			c.call("RangeStream", etcdmodel.StreamedRange{RangeRequest: c.widen(g.StreamedRange())}, nil)
 		case n >= 17 && n < 24 && e.Writes:
 			c.put()
 		case n >= 24 && n < 26 && e.Writes:
@@ -94,10 +100,18 @@ func (c *controller) sendAndContinue(k *etcdCall, q any, receive func(any), chec
 	resume := func() {
 		if !continued {
 			continued = true
-			c.afterPause(c.next)
+			c.readsBack = len(k.Wrote) > 0 && c.w.plan.Etcd.Reads && !c.w.healed && c.draw.OneIn(3)
+			if c.readsBack {
+				c.next()
+			} else {
+				c.afterPause(c.next)
+			}
 		}
 	}
-	c.sendChecked(c.anyProcess(), k, q, receive, check, resume)
+	if c.node == nil || !c.readsBack {
+		c.node = c.anyProcess()
+	}
+	c.sendChecked(c.node, k, q, receive, check, resume)
 	patience := 2 * int64(c.w.plan.Clients.Attempt)
 	if k == c.waiting || k.method == "Observe" {
 		patience = c.random.Between(0, 4_000_000_000)
@@ -113,8 +127,8 @@ func (c *controller) sendAndContinue(k *etcdCall, q any, receive func(any), chec
 	}, 0, 0, nil)
 }
 
-// sendChecked sends a call with the request q. receive gets each response. When the handler returns,
-// check describes what is wrong with the result, or returns "". ended is called in any case.
+// sendChecked sends a call with the request q. receive gets each response. When the handler
+// returns, check describes what is wrong with the result, or returns "". ended is always called.
 func (c *controller) sendChecked(
 	p *process, k *etcdCall, q any, receive func(any), check func(*etcdCall, error) string, ended func(),
 ) {
@@ -136,6 +150,14 @@ func (c *controller) sendChecked(
 	if c.w.isTraced() {
 		c.w.emitLog(c.traceID, "%s at n%d: %s", k.method, p.number, etcdmodel.Describe(q))
 	}
+}
+
+// widen extends every second range over the keys of the plan's clients, which change all the time.
+func (c *controller) widen(q *pb.RangeRequest) *pb.RangeRequest {
+	if c.draw.OneIn(2) {
+		q.Key, q.RangeEnd = []byte(allKeys), []byte(etcdPrefixEnd)
+	}
+	return q
 }
 
 func (c *controller) put() {
@@ -188,7 +210,7 @@ func (c *controller) actAsKubernetes() {
 	}
 	switch n := c.random.Below(20); {
 	case n < 3:
-		c.list(&pb.RangeRequest{Key: []byte(etcdPrefix), RangeEnd: []byte("object0"), Limit: int64(n * n)})
+		c.list(&pb.RangeRequest{Key: []byte(etcdPrefix), RangeEnd: []byte(etcdPrefixEnd), Limit: int64(n * n)})
 		return
 	case n < 5:
 		c.list(get)

@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -114,6 +116,16 @@ func (c *controller) checkKeyAfterWait(k *etcdCall, q *etcdmodel.LockMessage, ow
 		return fmt.Sprintf("it fails with %q, and leaves %s in the queue", status.Convert(err).Message(), own.Key)
 	}
 	return ""
+}
+
+// checkAwaitedKey verifies that a waiter for a lock does not watch for a delete that precedes its
+// watch. Otherwise a lost wake-up would show only if no fault or timeout ended the wait.
+func (k *etcdCall) checkAwaitedKey(r *watch.Request) {
+	from := cmp.Or(r.From, k.server.Machine().Revision()+1)
+	// In etcd's numbering, from is the last revision before the watch.
+	if (k.method == "Lock" || k.method == "Campaign") && k.Get(string(r.Key), int64(from)) == nil {
+		k.fail("it waits for a delete of %s after revision %d, where that key is gone already", r.Key, from)
+	}
 }
 
 // observe follows the leaders of an election until the controller gives up.

@@ -41,7 +41,7 @@ type etcdWatchStream struct {
 	*etcdCall
 	requiresLeader bool
 	creating       []*etcdWatch      // whose requests have no response yet, in order
-	used, canceled []int64           // the IDs that the stream's watches had, and that it has canceled
+	used, canceled []int64           // the IDs that watches had, and those that were canceled
 	fragments      *pb.WatchResponse // the first fragments of a response, merged, or nil
 }
 

@@ -316,7 +316,10 @@ func (s *etcdServer) ReserveEvents(ctx context.Context, _ int) (release func()) 
 	return func() {}
 }
 
-func (s *etcdServer) Admit(ctx context.Context, q any) error { return s.Permit(ctx, q) }
+func (s *etcdServer) Admit(ctx context.Context, q any) error {
+	s.call.recordDeclaredKeys(q)
+	return s.Permit(ctx, q)
+}
 
 func (s *etcdServer) Permit(context.Context, any) error {
 	return s.maybeRefuse(policy.ReasonPermissionDenied)

@@ -39,7 +39,7 @@ type etcdCall struct {
 	onReturn   func(error)
 	returned   bool
 
-	declared        []keyAccess // the keys by which the access list would judge the request
+	declared        []keyAccess // the ranges that the access list would check
 	namesKeys       bool        // the request is of a type that declares keys
 	barrierFailures int         // of the server, when the call arrived
 	denied          bool        // the node has denied the handler access

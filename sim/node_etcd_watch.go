@@ -29,6 +29,7 @@ func (s *etcdServer) Watch(ctx context.Context, r watch.Request) (etcd.Watcher, 
 	if err := s.Linearize(ctx); err != nil {
 		return nil, err
 	}
+	s.call.checkAwaitedKey(&r)
 	h := &etcdHubWatcher{call: s.call, ctx: ctx, from: r.From}
 	var err error
 	if h.id, err = s.p.subscribeToHub(r, h); err != nil {

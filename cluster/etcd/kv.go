@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -42,9 +43,6 @@ func (s kvService) Put(ctx context.Context, q *pb.PutRequest) (*pb.PutResponse, 
 	if err != nil {
 		return nil, s.putError(ctx, q, err)
 	}
-	if reply.Result.Status == kv.ConditionFailed { // ignore_value or ignore_lease on an absent key
-		return nil, s.putError(ctx, q, rpctypes.ErrGRPCKeyNotFound)
-	}
 	return &pb.PutResponse{Header: s.header(reply.Result.Revision)}, nil
 }
 
@@ -52,8 +50,9 @@ func (s kvService) Put(ctx context.Context, q *pb.PutRequest) (*pb.PutResponse, 
 // reports the missing lease, whereas the store reports the missing key.
 func (s *service) putError(ctx context.Context, q *pb.PutRequest, err error) error {
 	if q.Lease != 0 && Error(err) == rpctypes.ErrGRPCKeyNotFound && s.node.Linearize(ctx) == nil {
-		if _, found := s.node.Machine().Lease(uint64(q.Lease)); !found {
-			return rpctypes.ErrGRPCLeaseNotFound
+		m := s.node.Machine()
+		if _, found := m.Lease(uint64(q.Lease)); !found {
+			return cmp.Or(checkNotReleased(m), rpctypes.ErrGRPCLeaseNotFound)
 		}
 	}
 	return err
@@ -98,11 +97,8 @@ func (s kvService) applyOp(ctx context.Context, op kv.Op, bytes int) (*responseB
 // reply lacks what the transaction read, applyTxn reads that from the MVCC history.
 func (s kvService) applyTxn(ctx context.Context, t *kv.Txn, bytes int) (*responseBuilder, *kv.TxnResponse, error) {
 	reply, err := s.propose(ctx, &kv.Command{Kind: kv.Transaction, Txn: t}, bytes)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, nil, err
-	case reply.Result.Status == kv.ConditionFailed:
-		return nil, nil, rpctypes.ErrGRPCKeyNotFound
 	}
 	o := &responseBuilder{after: reply.Result.Revision, txnChanged: reply.Result.Changed > 0}
 	if reply.Txn != nil && !reply.Txn.ReadsUnavailable {
@@ -161,13 +157,14 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	}
 	var o *responseBuilder
 	var response *kv.TxnResponse
-	t := txnOf(q, s.node.Machine().Compacted())
+	floor := s.node.Machine().Compacted()
+	t := txnOf(q, floor)
 	if reads {
 		o, response, err = s.evaluateReadOnly(ctx, t, serializable, proto.Size(q))
 	} else {
 		o, response, err = s.applyTxn(ctx, t, proto.Size(q))
 	}
-	if readsEmptyStore && Error(err) == rpctypes.ErrGRPCFutureRev {
+	if readsEmptyStore && floor == 1 && Error(err) == rpctypes.ErrGRPCFutureRev {
 		newest := etcdRevision(s.node.Machine().Revision())
 		if !hasRangeAt(q, func(revision int64) bool { return revision > newest }) {
 			err = rpctypes.ErrGRPCCompacted // the store has refused unreachableRevision

@@ -180,10 +180,8 @@ func (o *responseBuilder) op(q *pb.RequestOp, r *kv.OpResponse) *pb.ResponseOp {
 		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponsePut{ResponsePut: o.put(r)}}
 	case *pb.RequestOp_RequestDeleteRange:
 		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponseDeleteRange{ResponseDeleteRange: o.delete(r)}}
-	case *pb.RequestOp_RequestTxn:
-		return &pb.ResponseOp{Response: &pb.ResponseOp_ResponseTxn{ResponseTxn: o.txn(q.RequestTxn, r.Txn)}}
 	}
-	return &pb.ResponseOp{}
+	return &pb.ResponseOp{Response: &pb.ResponseOp_ResponseTxn{ResponseTxn: o.txn(q.GetRequestTxn(), r.Txn)}}
 }
 
 func (o *responseBuilder) put(r *kv.OpResponse) *pb.PutResponse {

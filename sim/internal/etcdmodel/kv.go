@@ -54,7 +54,8 @@ func (c *Call) checkKV(request, response any, err error) string {
 	header := response.(interface{ GetHeader() *pb.ResponseHeader }).GetHeader()
 	proto.Merge(want.(interface{ GetHeader() *pb.ResponseHeader }).GetHeader(), header)
 	if !proto.Equal(want, response.(proto.Message)) {
-		return fmt.Sprintf("the response is %s; at revision %d etcd's is %s", Describe(response), e.base, Describe(want))
+		return fmt.Sprintf("the response is %s; at revision %d etcd's is %s",
+			Describe(response), e.base, Describe(want))
 	}
 	return ""
 }
@@ -110,6 +111,11 @@ func (e *evaluation) execute(request any) proto.Message {
 	}
 	r := e.txn(request.(*pb.TxnRequest))
 	r.Header = e.header()
+	// While revision 2 is the oldest, Lockstep may confuse these two errors.
+	if (e.start.compacted <= 2 || e.serializable) && e.Compacted() >= 2 &&
+		(e.permits(rpctypes.ErrGRPCCompacted) || e.permits(rpctypes.ErrGRPCFutureRev)) {
+		e.permitted = append([]error{rpctypes.ErrGRPCCompacted, rpctypes.ErrGRPCFutureRev}, e.permitted...)
+	}
 	return r
 }
 

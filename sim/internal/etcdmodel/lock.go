@@ -49,7 +49,9 @@ func (h History) holder(name []byte, revision int64) *mvccpb.KeyValue {
 	if len(queue) == 0 {
 		return nil
 	}
-	return slices.MinFunc(queue, func(a, b *mvccpb.KeyValue) int { return cmp.Compare(a.CreateRevision, b.CreateRevision) })
+	return slices.MinFunc(queue, func(a, b *mvccpb.KeyValue) int {
+		return cmp.Compare(a.CreateRevision, b.CreateRevision)
+	})
 }
 
 // during reports whether a condition holds at any revision from the given one on.
@@ -89,7 +91,8 @@ func (c *Call) CheckAcquire(q, r *LockMessage, campaign bool, err error) string 
 	switch {
 	case own == nil:
 		return "it succeeds, and has written no key"
-	case !campaign && (!bytes.Equal(r.Key, own.Key) || r.Header.Revision < own.ModRevision || !holds(r.Header.Revision)):
+	case !campaign && (!bytes.Equal(r.Key, own.Key) || r.Header.Revision < own.ModRevision ||
+		!holds(r.Header.Revision)):
 		return fmt.Sprintf("%q gets the lock at revision %d, where the oldest key is %s",
 			r.Key, r.Header.Revision, Describe(c.holder(q.Name, r.Header.Revision)))
 	case campaign && (!bytes.Equal(r.Leader.Key, own.Key) || r.Leader.Rev != own.CreateRevision ||
@@ -99,7 +102,7 @@ func (c *Call) CheckAcquire(q, r *LockMessage, campaign bool, err error) string 
 	return c.CheckHeader(r, false)
 }
 
-// checkQueueKey verifies the key that a waiter has written. Lock keeps the value of an existing key.
+// checkQueueKey verifies the key that a waiter has written. Lock keeps an existing value.
 func (c *Call) checkQueueKey(q *LockMessage, own *mvccpb.KeyValue, campaign bool) string {
 	if own == nil {
 		return ""

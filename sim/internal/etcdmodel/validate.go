@@ -74,7 +74,8 @@ func (v *validation) checkTxn(q *pb.TxnRequest, budget, depth int) (all []write)
 			writes := v.checkOp(op, budget, depth)
 			for _, a := range writes {
 				v.require(rpctypes.ErrGRPCDuplicateKey, slices.ContainsFunc(earlier, func(b write) bool {
-					return a.put && Contains(b.key, b.end, string(a.key)) || b.put && Contains(a.key, a.end, string(b.key))
+					return a.put && Contains(b.key, b.end, string(a.key)) ||
+						b.put && Contains(a.key, a.end, string(b.key))
 				}))
 			}
 			earlier = append(earlier, writes...)

@@ -88,7 +88,7 @@ func (w *Watch) Check(header int64, events []*mvccpb.Event) string {
 // which it tells the client to watch again.
 func (w *Watch) CheckCompacted(oldest int64) string {
 	if w.Next > w.Compacted() || oldest <= w.Next || oldest > w.Compacted()+1 {
-		return fmt.Sprintf("the watch needs revision %d, and is told that %d is the oldest; by the log it is %d",
+		return fmt.Sprintf("the watch needs revision %d, and the response has %d as the oldest; by the log it is %d",
 			w.Next, oldest, w.Compacted())
 	}
 	return ""
