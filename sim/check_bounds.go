@@ -146,7 +146,7 @@ func (b *boundsChecker) checkBatchSize(index uint64, batch *kv.Batch, e *raftpb.
 	n, bytes := len(batch.Commands), len(e.GetData())
 	b.entryBytesMax = max(b.entryBytesMax, bytes)
 	for i := range batch.Commands {
-		if k := batch.Commands[i].Kind; k == kv.Compact || k == kv.SetLimits || k == kv.Upgrade {
+		if k := batch.Commands[i].Kind; k == kv.Compact || k == kv.SetLimits || k == kv.SetMemory || k == kv.Upgrade {
 			b.historySetAt = index
 		}
 	}

@@ -151,7 +151,7 @@ func (s *watchStream) checkEnd(end *watch.Batch) (wrong string) {
 		return "that is the revision that a read returns, so that reading again does not help"
 	}
 	const ample = 1 << 30 // more than a run writes
-	if l.HistorySpareBytes < ample || w.plan.Node.MemoryBytes < ample {
+	if l.HistorySpareBytes < ample || l.MemoryBytes < ample {
 		return ""
 	}
 	if bytes := replacedBytes(m.Changes[from-1:]); bytes < l.HistoryBytes {

@@ -71,8 +71,9 @@ func limitBugs() []Bug {
 		},
 		{
 			Name:  "value-across-chunks",
-			Title: "the second value that continues in a snapshot's next chunk is appended to the first",
-			Edits: []Edit{{"kv/snapshot_restore_items.go", `append(r.partialData[:0], key...)`, `append(r.partialData, key...)`}},
+			Title: "a restore keeps the start of a value in its chunk, whose buffer is reused for the rest",
+			Edits: []Edit{{"kv/snapshot_restore_items.go",
+				`append(append(r.partialData[:0], key...), part...)`, `c.data[c.at-len(part)-len(key):]`}},
 		},
 		{
 			Name:  "hub-sends-half-a-revision",
