@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// drawCommandClients adds commands from a random subset of the complete grammar to one plan in six.
+// drawCommandClients adds commands from a random subset of the complete grammar to one plan in ten.
 func (d *generator) drawCommandClients() {
-	if s := d.fork("commands"); s.Below(6) == 0 {
+	if s := d.fork("commands"); s.Below(10) == 0 {
 		s.drawCommands()
 	}
 }

@@ -104,5 +104,6 @@ func encodeNewerFields(c *kv.Command) string {
 	only := kv.Command{Kind: c.Kind, RequestKey: c.RequestKey, Txn: c.Txn, Revision: c.Revision, Limits: c.Limits,
 		Lease: c.Lease, TTLMillis: c.TTLMillis, KeepValue: c.KeepValue, KeepLease: c.KeepLease, Version: c.Version,
 		KeyTTLMillis: c.KeyTTLMillis}
-	return string(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{&only}))
+	buffer := make([]byte, 0, kv.BatchHeaderBytesMax+only.Size())
+	return string(kv.AppendBatch(buffer, kv.BatchID{}, []*kv.Command{&only}))
 }
