@@ -50,7 +50,8 @@ func (c *safetyChecker) checkPartialApply(p *process, m *kv.Machine) {
 
 // checkState verifies that state machine m, which has applied the log up to index, equals that of
 // every other node at the same index, and the reference model. Of many keys it compares with the
-// model only those written since the previous index that was compared. checkFinalState compares all.
+// model only those written since the previous index that was compared. checkFinalState compares
+// all.
 func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
 	hash := c.view(p).hasher.Hash(m)
 	c.w.emit(trace.Event{Kind: trace.Apply, Node: p.number, Numbers: numbers{index, hash}})

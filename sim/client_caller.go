@@ -24,7 +24,8 @@ type rpcClient struct {
 
 // rpc is one request of a client, across all its attempts. The fields up to done are its arguments.
 type rpc struct {
-	// number, what and subject identify the RPC in the trace. rpcClient.call replaces a number of 0.
+	// number, what and subject identify the RPC in the trace. rpcClient.call replaces a number of
+	// 0.
 	number        int
 	what, subject string
 

@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	probeCommandInvalid = newProbe("invalid command refused", "a node refuses a command that breaks a rule of validation")
+	probeCommandInvalid = newProbe("invalid command refused", "a node refuses a deliberately invalid request")
 	probeReadsLeftOut   = newProbe("reads left out", "a response to a transaction lacks reads, and says so")
 	probeReadsRepeated  = newProbe("reads repeated", "the retry of a transaction that wrote returns all its reads")
 	probeLeaseKeys      = newRareProbe("lease with several keys revoked", "a revocation deletes more than one key")
@@ -160,9 +160,9 @@ func requestText(k *rpc) string {
 	return "get " + model.Text(k.command.Key)
 }
 
-// checkLeaseLists reads the lists of leases and of their keys at a node, in pages of the given size,
-// and compares them with the reference model. It does nothing if the node is down or within an
-// entry.
+// checkLeaseLists reads the lists of leases and of their keys at a node, in pages of the given
+// size, and compares them with the reference model. It does nothing if the node is down or within
+// an entry.
 func (c *commandClient) checkLeaseLists(p *process, page int) {
 	if !p.up || p.machine.Released() || p.machine.Applying() {
 		return

@@ -25,8 +25,8 @@ const (
 )
 
 // grammar draws one request of a commandClient. The request is valid by construction, independently
-// of the validation in package kv. The grammar takes revisions, values and leases from the reference
-// model, so that conditions are close to holding.
+// of the validation in package kv. The grammar takes revisions, values and leases from the
+// reference model, so that conditions are close to holding.
 type grammar struct {
 	*plan.Stream
 	plan.Commands
@@ -145,8 +145,8 @@ func (g *grammar) value(key []byte) []byte {
 	return v
 }
 
-// lease returns the ID of a lease of this client, usually one that exists. That includes the private
-// leases of its keys.
+// lease returns the ID of a lease of this client, usually one that exists. That includes the
+// private leases of its keys.
 func (g *grammar) lease() uint64 {
 	ids := slices.Clone(g.client.leases)
 	for i := range uint64(leaseCount) {
@@ -294,14 +294,13 @@ func (g *grammar) largeTxn() *kv.Txn {
 			t.Then = append(t.Then, kv.Op{Kind: kv.OpTxn, Txn: &kv.Txn{Compares: []kv.Compare{g.compare()}}})
 		}
 	case 2: // more keys than the validation has in one word of its bit sets
-		t.Then = []kv.Op{{Kind: kv.OpDelete, Key: commandKey(70), End: commandKey(200)}}
+		t.Else = []kv.Op{{Kind: kv.OpDelete, Key: commandKey(70), End: commandKey(200)}}
 		for i := range 70 {
-			t.Then = append(t.Then, kv.Op{Kind: kv.OpPut, Key: commandKey(i)})
-			t.Else = append(t.Else, kv.Op{Kind: kv.OpPut, Key: commandKey(70 + i)})
+			t.Else = append(t.Else, kv.Op{Kind: kv.OpPut, Key: commandKey(i)})
 		}
 	default:
-		most := int(g.limits().TxnOperations)
-		t.Else = slices.Repeat([]kv.Op{{Kind: kv.OpDelete, Key: g.key()}}, min(most-g.Below(2), kv.TxnOperationsLimit-1))
+		count := min(int(g.limits().TxnOperations)-g.Below(2), kv.TxnOperationsLimit-1)
+		t.Else = slices.Repeat([]kv.Op{{Kind: kv.OpDelete, Key: []byte(lastPrefix)}}, count)
 	}
 	return t
 }
@@ -332,9 +331,8 @@ func (g *grammar) wideTxn(form plan.Form) *kv.Txn {
 	case plan.FirstKey:
 		t.Then = []kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: prefix, End: end, Limit: 1}}}
 	case plan.DeleteMost:
-		t.Then = []kv.Op{
-			{Kind: kv.OpDelete, Key: prefix, End: keyAt(max(0, keys-1-g.Below(3))), PreviousValue: g.oneIn(2, g.Previous)},
-		}
+		end = keyAt(max(0, keys-1-g.Below(3)))
+		t.Then = []kv.Op{{Kind: kv.OpDelete, Key: prefix, End: end, PreviousValue: g.oneIn(2, g.Previous)}}
 	}
 	return t
 }
@@ -409,7 +407,8 @@ func (g *grammar) write(form plan.Form) *kv.Command {
 	case plan.PutForm:
 		op := g.put()
 		c = &kv.Command{
-			Kind: kv.Put, Key: op.Key, Value: op.Value, Lease: op.Lease, KeepValue: op.KeepValue, KeepLease: op.KeepLease,
+			Kind: kv.Put, Key: op.Key, Value: op.Value, Lease: op.Lease,
+			KeepValue: op.KeepValue, KeepLease: op.KeepLease,
 		}
 		if ttl := g.ttlMillis(); g.oneIn(3, g.PrivateLeases) {
 			c.KeyTTLMillis, c.Lease, c.KeepLease = ttl, 0, false

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -48,7 +47,9 @@ func TestCommandClientChecksItsAnswers(t *testing.T) {
 	g, key := newGrammar(c, &plan.Operation{}), []byte("c/000")
 	g.newest = 3
 	done := policy.Answer{Outcome: policy.Done}
-	refused := func(r policy.Reason) *answer { return &answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: r}} }
+	refused := func(r policy.Reason) *answer {
+		return &answer{Answer: policy.Answer{Outcome: policy.Refused, Reason: r}}
+	}
 	put, invalid := newWrite(&kv.Command{Kind: kv.Put, Key: key}, nil), newWrite(&kv.Command{Kind: kv.Put}, nil)
 	invalid.invalid = true
 	list := newRange(kindRead, &kv.Range{Key: key, Revision: 3}, nil)
@@ -68,6 +69,6 @@ func TestCommandClientChecksItsAnswers(t *testing.T) {
 			`get "c/000": at revision 0 "c/000" is v (revision 0, created at 0, version 0, lease 0); ` +
 				`by the log it is absent`},
 	} {
-		require.Equal(t, test.want, fmt.Sprintf("%s: %s", requestText(test.k), c.describeWrongAnswer(test.k, test.a, g)))
+		require.Equal(t, test.want, requestText(test.k)+": "+c.describeWrongAnswer(test.k, test.a, g))
 	}
 }

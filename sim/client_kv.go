@@ -75,7 +75,8 @@ func onOperationDue(w *World, ev *event) {
 		}
 		return
 	}
-	if o.Do == plan.Command || o.Do == plan.Again && w.lastKeyedCall == nil { // see commandClient.start
+	// The commandClient schedules its own operations.
+	if o.Do == plan.Command || o.Do == plan.Again && w.lastKeyedCall == nil {
 		return
 	}
 	if c.inFlight >= w.plan.Clients.Pipeline {

@@ -11,17 +11,14 @@ import (
 
 // newAdmission returns the admission control of a process, which is the real server's.
 func (p *process) newAdmission() *replica.Admission {
-	a := p.w.newAdmission()
-	a.AllowLongKeys(p.mayHoldLongKeys)
-	return a
-}
-
-func (w *World) newAdmission() *replica.Admission {
+	w := p.w
 	bytes := int64(w.plan.Node.RequestBytes)
 	if bytes == 0 {
 		bytes = 1 << 40
 	}
-	return replica.NewAdmission(w.machineOptions(), bytes, !w.plan.Clients.LeaderReads)
+	a := replica.NewAdmission(w.machineOptions(), bytes, !w.plan.Clients.LeaderReads)
+	a.AllowLongKeys(p.mayHoldLongKeys)
+	return a
 }
 
 // mayHoldLongKeys reports whether the store may have keys above the configured bound. As in the

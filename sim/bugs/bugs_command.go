@@ -1,18 +1,18 @@
 package bugs
 
-// commandBugs returns bugs in code that only the complete grammar of commands reaches.
+// commandBugs returns bugs in code that plain puts, gets and transactions do not reach.
 func commandBugs() []Bug {
 	return []Bug{
 		{
 			Name:  "previous-value-left-out",
-			Title: "after a range has overdrawn a transaction's read budget, previous values are left out without notice",
+			Title: "after a range has overdrawn the read budget, a transaction silently omits previous values",
 			Edits: []Edit{{"kv/txn_read.go", `	if r.response == nil || !op.PreviousValue || before == nil {
 `, `	if r.response == nil || !op.PreviousValue || before == nil || op.response.Previous == nil && r.readBudget < 0 {
 `}},
 		},
 		{
 			Name:  "retry-reads-intermediate-state",
-			Title: "the retry of a transaction repeats a read without the writes that came before it in the transaction",
+			Title: "the retry of a transaction repeats a read without the transaction's earlier writes",
 			Edits: []Edit{{"kv/txn_read.go", `	case m.mayWrite(before, key, end):
 `, `	case op.Kind != OpRange && m.mayWrite(before, key, end):
 `}},
@@ -27,7 +27,8 @@ func commandBugs() []Bug {
 		{
 			Name:  "absent-key-differs-in-value",
 			Title: "a compare of values takes an absent key for one with an empty value",
-			Edits: []Edit{{"kv/txn_compare.go", `		return v != nil && c.Relation.holds(bytes.Compare(v.value(), c.Value))
+			Edits: []Edit{{"kv/txn_compare.go",
+				`		return v != nil && c.Relation.holds(bytes.Compare(v.value(), c.Value))
 `, `		if v == nil {
 			return c.Relation.holds(bytes.Compare(nil, c.Value))
 		}

@@ -35,8 +35,8 @@ type Clients struct {
 	Watchers int `yaml:"watchers,omitempty"`
 	// Holders is the number of additional clients that take locks under leases.
 	Holders int `yaml:"holders,omitempty"`
-	// HolderFailures makes the lock clients (Holders) sometimes crash instead of releasing a lock, and
-	// use a fencing token seconds late.
+	// HolderFailures makes the lock clients (Holders) sometimes crash instead of releasing a lock,
+	// and use a fencing token seconds late.
 	HolderFailures bool `yaml:"holder_failures,omitempty"`
 	// TTLKeys makes the lock clients (Holders) also refresh and delete keys that have a time to
 	// live.

@@ -65,8 +65,8 @@ type Commands struct {
 	Leases        bool `yaml:"leases,omitempty"`         // puts and compares name leases
 	PrivateLeases bool `yaml:"private_leases,omitempty"` // puts have a time to live
 	RequestKeys   bool `yaml:"request_keys,omitempty"`
-	// Sequences makes writes choose their own sequence numbers, also wrong ones, in the sessions that
-	// OpenForm has opened.
+	// Sequences makes writes choose their own sequence numbers, also wrong ones, in the sessions
+	// that OpenForm has opened.
 	Sequences bool `yaml:"sequences,omitempty"`
 	EdgeKeys  bool `yaml:"edge_keys,omitempty"` // the highest keys, and long ones
 	BulkKeys  bool `yaml:"bulk_keys,omitempty"` // the keys of Bulk

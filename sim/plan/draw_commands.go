@@ -57,8 +57,8 @@ func (d *generator) drawCommands() {
 		d.addCommands(from+d.duration(0, length), count, bag...)
 		left -= count
 	}
-	if d.Below(4) == 0 {
-		d.addCommands(from+d.duration(0, length), 1, LargeTxnForm)
+	if d.Below(6) == 0 {
+		d.addCommands(from+length, 1, LargeTxnForm)
 	}
 	slices.SortStableFunc(d.p.Operations, func(a, b Operation) int { return cmp.Compare(a.At, b.At) })
 }
