@@ -152,7 +152,9 @@ func (g *grammar) lease() uint64 {
 	for i := range uint64(leaseCount) {
 		ids = append(ids, firstLease+i)
 	}
-	ids = append(ids, g.current(commandKey(g.Below(g.Keys))).Item.Lease)
+	for range 3 {
+		ids = append(ids, g.current(commandKey(g.Below(g.Keys))).Item.Lease)
+	}
 	if !g.oneIn(8, true) {
 		ids = slices.DeleteFunc(ids, func(id uint64) bool { return g.model.Lease(id) == nil })
 	}
@@ -170,7 +172,7 @@ func (g *grammar) put() kv.Op {
 	op := kv.Op{Kind: kv.OpPut, Key: g.key()}
 	op.Value = g.value(op.Key)
 	reckless := g.oneIn(8, true)
-	if id := g.lease(); g.oneIn(2, g.Leases) && (reckless || g.model.Lease(id) != nil) {
+	if id := g.lease(); g.oneIn(2, g.Leases || g.PrivateLeases) && (reckless || g.model.Lease(id) != nil) {
 		op.Lease = id
 	}
 	keeps := g.Keep && (reckless || g.current(op.Key).Exists)

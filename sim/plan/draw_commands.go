@@ -23,7 +23,7 @@ func (d *generator) drawCommands() {
 	d.p.Clients.Commands = c
 	forms := []weight[Form]{
 		{PutForm, 6}, {DeleteForm, 2}, {TxnForm, 8}, {GetForm, 1}, {RangeForm, 3}, {RepeatForm, 4}, {CompactForm, 1},
-		{InvalidForm, 4}, {KeepValues, 1}, {CompareAll, 1}, {FirstKey, 1}, {DeleteMost, 1},
+		{InvalidForm, 1}, {KeepValues, 1}, {CompareAll, 1}, {FirstKey, 1}, {DeleteMost, 1},
 	}
 	always := []Form{PutForm, PutForm, PutForm, TxnForm, TxnForm, TxnForm}
 	if c.Leases {
@@ -57,6 +57,8 @@ func (d *generator) drawCommands() {
 		d.addCommands(from+d.duration(0, length), count, bag...)
 		left -= count
 	}
+	// Invalid requests are many and cheap: none gets past a node's admission control.
+	d.addCommands(from+d.duration(0, length), 24, InvalidForm)
 	if d.Below(6) == 0 {
 		d.addCommands(from+length, 1, LargeTxnForm)
 	}
