@@ -232,6 +232,11 @@ func (c *rpcClient) end(k *rpc, d policy.Decision, a *answer) {
 	}
 	if a != nil {
 		e.Numbers[1], e.Numbers[2] = max(a.at, a.result.Revision), xxhash.Sum64(a.item.Value)
+		if a.result.Status == kv.ConditionFailed {
+			e.Text = "condition failed"
+		} else if d.Outcome == policy.Done && k.command.Kind == kv.Transaction && a.result.Branch&1 == 0 {
+			e.Text = "compares failed"
+		}
 	}
 	c.w.emit(e)
 	k.done(&d, a)
