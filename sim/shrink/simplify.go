@@ -192,7 +192,8 @@ func simplerThan(f plan.Fault) (all []plan.Fault) {
 	for _, v := range smallerValues(int64(f.For), 0) {
 		with(func(g *plan.Fault) { g.For = truncateToMillis(v) })
 	}
-	for _, v := range smallerValues(int64(f.For), int64(millisecond)) { // the same end, a later start
+	// Start later, and end at the same time.
+	for _, v := range smallerValues(int64(f.For), int64(millisecond)) {
 		with(func(g *plan.Fault) { g.At, g.For = f.At+f.For-truncateToMillis(v), truncateToMillis(v) })
 	}
 	for _, v := range smallerValues(int64(f.Latency), int64(millisecond)) {
