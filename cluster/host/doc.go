@@ -47,7 +47,8 @@
 // Raft requires a node to remember its votes. A node that has lost its data directory must
 // therefore not vote under its old id, but it looks exactly like a node that starts for the first
 // time. To distinguish the two, each directory has a random id, its instance. The founding nodes,
-// which are those in the initial configuration, bootstrap the cluster as follows (formation.go):
+// which are those in the initial configuration, bootstrap the cluster as follows (formation.go
+// drives the rules of internal/peering):
 //
 //   - In a handshake between founding nodes, each durably records the other's instance before it
 //     answers (storage.Store.Meet). The first instance seen for a node id is final, and any other
@@ -57,13 +58,15 @@
 //     founding node has reported the same list. It then records the founding membership
 //     (storage.Store.Form). Until then it neither campaigns nor votes, since its Raft node does not
 //     exist yet.
+//   - A node that has formed vouches for a founding node that can't be reached, if it reports the
+//     same list. So the remaining nodes form even if that one is lost or removed meanwhile.
 //
 // This is safe: a node that ever voted was formed, so all founding nodes had durably recorded its
 // instance, so all refuse it if it returns with another one. Formed nodes agree on all instances,
-// since each saw that all others had recorded the same list, and records never change. A node that
-// loses its directory before the cluster has formed is refused as well. In that case nothing was
+// since the first saw that all others had recorded the same list, and records never change. A node
+// that loses its directory before any node has formed is refused as well. In that case nothing was
 // ever served, so the operator can clear the directories of all founding nodes. A cluster of one
-// node forms immediately.
+// node forms immediately. If all founding nodes lose their directories, they found a new cluster.
 //
 // # Guarantees
 //
@@ -77,15 +80,29 @@
 // # Outside the simulator
 //
 // Package sim runs the same replica, node and log, and uses the same replica.Admission, DiskPolicy
-// and SnapshotReceiver. No code in this package decides the result of a request. What a client sees
-// also depends on the following behaviour, which the simulator does not run. Each item names a test
-// that covers it.
+// and SnapshotReceiver. It also runs internal/peering: the queues and codecs of forwarded requests,
+// the verdicts on handshakes and directories, and the formation. No code in this package decides
+// the result of a request. What a client sees also depends on the following behaviour, which the
+// simulator does not run. Each item names a test that covers it.
 //
 // In this package:
 //
 //   - The clock includes suspends of the machine: TestTheClockCountsSuspend.
 //   - A caller that stops waiting gets an unknown outcome: TestWhoStopsWaitingLearnsNoOutcome.
 //   - A watch starts at the right revision, and ends with the node: TestWatchersThroughFailures.
+//   - A formation runs over real sockets: TestTheClusterFormsOnlyWithAllFoundingNodes.
+//
+// In package transport:
+//
+//   - A broken connection reaches the queue: TestARequestWhoseStreamBreaksIsUnknown.
+//   - A link is dialled again after it ends: TestLinksComeBack, TestASilentPeerIsDialledAgain.
+//   - A peer is found at the address that it advertises: TestAPeerThatMovedIsFound.
+//   - A certificate must name its node: TestNodesProveWhoTheyAre.
+//   - Raft messages are queued within bounds, and heartbeats overtake appends:
+//     TestQueuesAreBounded, TestAFloodOfAppendsDoesNotDelayHeartbeats.
+//   - A message in another node's name ends its link: TestMessagesInAnothersNameAreRefused.
+//   - A snapshot's stream ends on both sides: TestASnapshotThatBreaksMidwayFailsOnBothSides.
+//   - Partly received packets are bounded: TestAllConnectionsAreBoundedTogether.
 //
 // In package server:
 //

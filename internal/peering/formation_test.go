@@ -1,0 +1,98 @@
+package peering
+
+import (
+	"errors"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// node is one of three founding nodes, with a new directory.
+type node struct {
+	*Formation
+	disk *vfs.Mem
+}
+
+func newNode(t *testing.T, id uint64) node {
+	disk := vfs.NewMem()
+	require.NoError(t, storage.Create(disk, "/d",
+		storage.Identity{Cluster: "c", Node: id, Instance: cluster.Instance{byte(id)}}))
+	store, err := storage.Open(disk, "/d", storage.Options{})
+	require.NoError(t, err)
+	t.Cleanup(func() { store.Close() })
+	c := Config{Peers: []cluster.Member{{ID: 1}, {ID: 2}, {ID: 3}}, FoundingVersion: kv.BatchVersion}
+	n := node{NewFormation(NewIdentity(store, c)), disk}
+	require.NoError(t, n.Begin())
+	return n
+}
+
+func (n node) Hello(target uint64) Hello {
+	h := n.id.Hello(target, 1)
+	h.Complete(n.id.own.Node, target)
+	return h
+}
+
+func (n node) Verify(h Hello) error {
+	err := n.id.Verify(&h)
+	if err == nil {
+		n.Observe(&h)
+	}
+	return err
+}
+
+// meet makes n dial the others, one after another.
+func (n node) meet(others ...node) {
+	for _, other := range others {
+		own, _ := Greet(n, other.id.own.Node)
+		answer, _ := Accept(other, &own)
+		theirs, err := Conclude(n, &own, answer)
+		n.Record(own.Target, &theirs, err)
+	}
+}
+
+func (n node) requireFormed(t *testing.T, want bool) {
+	t.Helper()
+	formed, err := n.Advance()
+	require.NoError(t, err)
+	require.Equal(t, want, formed, n.Missing())
+}
+
+func TestAFormedNodeVouchesForOneThatIsGone(t *testing.T) {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	a.meet(b, c)
+	b.meet(c)
+	a.requireFormed(t, false)
+	a.meet(b, c)
+
+	// The second node restarts and forgets who has confirmed it, and the third is lost.
+	b.Formation = NewFormation(b.id)
+	b.meet(a)
+	b.Record(3, nil, errors.New("no route"))
+	b.requireFormed(t, false)
+	require.Equal(t, "node 3 (no route)", b.Missing())
+
+	a.requireFormed(t, true)
+	b.meet(a)
+	b.requireFormed(t, true)
+	require.Equal(t, a.id.store.Identity().Founding, b.id.store.Identity().Founding)
+	for n, want := range map[node]uint64{a: kv.BatchVersion, b: 0} {
+		version, err := n.id.store.FoundersVersion()
+		require.NoError(t, err)
+		require.Equal(t, want, version, "a node knows the founders' version only from themselves")
+	}
+}
+
+func TestAFailedDiskEndsTheFormation(t *testing.T) {
+	a, b := newNode(t, 1), newNode(t, 2)
+	b.disk.SetHook(func(vfs.Op) error { return syscall.EIO })
+	a.meet(b)
+	a.requireFormed(t, false)
+	_, err := b.Advance()
+	require.ErrorIs(t, err, syscall.EIO)
+}
