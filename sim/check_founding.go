@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
@@ -69,6 +71,14 @@ func (p *process) recordedFounders() []storage.Met {
 	defer p.disk.mem.SetHook(p.disk.intercept)
 	id, _ := storage.Inspect(p.disk.mem, dataDir) // without a directory, it has recorded none
 	return id.Met
+}
+
+// checkNamesMissing verifies that a node that keeps waiting for a founding node names it in its log.
+// The operator has nothing else to go by.
+func (c *foundingChecker) checkNamesMissing(p, awaited *process, logged string) {
+	if !strings.Contains(logged, fmt.Sprintf("node %d (", awaited.number)) {
+		c.w.fail("founding", "n%d waits for n%d, and logs that it waits for %q", p.number, awaited.number, logged)
+	}
 }
 
 // checkTakesPart verifies that a node has a membership under its number with only one directory.

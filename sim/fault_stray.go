@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
 var probeStrayRefused = newProbe("misconfigured process refused",
@@ -61,11 +62,15 @@ func onStrayDue(w *World, ev *event) {
 		id.Node, want = p.number, peering.RefusedTarget
 	case plan.WrongProtocol, plan.WrongFrames:
 		want = peering.RefusedVersion
+	case plan.NoInstance:
+		id.Instance, want = cluster.Instance{}, peering.RefusedInstance
 	case plan.WrongFounders:
 		id.Join, c.Peers = false, append(c.Peers, cluster.Member{ID: strayNode})
-		if !p.join { // a node that has joined knows no founding nodes
-			want = peering.RefusedFounding
-		}
+	case plan.WrongBackup:
+		id.Join, id.Restored = false, "a backup"
+	}
+	if !id.Join && !p.join { // a node that has joined knows no founding nodes
+		want = peering.RefusedFounding
 	}
 	disk := vfs.NewMem()
 	defer disk.Discard()
@@ -79,10 +84,36 @@ func onStrayDue(w *World, ev *event) {
 	defer store.Close()
 	s := &stray{peering.NewIdentity(store, c), id.Node, o.Wrong}
 	own, greeting := peering.Greet(s, target)
+	if o.Wrong == plan.Garbage {
+		p.receiveGarbage(greeting, plan.NewStream(w.plan.Seed, "stray", uint64(o.At)))
+		return
+	}
 	answer, _ := p.answerHandshake(greeting)
 	_, err = peering.Conclude(s, &own, answer)
 	if r := peering.AsRefusal(err); r == nil || r.Code != want || r.By != p.number {
-		w.fail("handshake", "n%d does not refuse a process with the mistake %q for that reason: %v", p.number, o.Wrong, err)
+		w.fail("handshake", "n%d does not refuse a process with the mistake %q for that reason: %v",
+			p.number, o.Wrong, err)
 	}
 	w.probe(probeStrayRefused)
+}
+
+// receiveGarbage damages a stray's greeting. The process must refuse it or drop the connection.
+func (p *process) receiveGarbage(greeting []byte, random *plan.Stream) {
+	payload := greeting[peering.FrameHeaderBytes:]
+	switch random.Below(4) {
+	case 0:
+		greeting = greeting[:random.Below(1+random.Below(4*peering.FrameHeaderBytes))]
+	case 1:
+		greeting[0] = byte(random.Below(int(peering.FrameTrace)))
+	case 2:
+		greeting = peering.AppendFrame(nil, peering.FrameHello, payload[:random.Below(len(payload))])
+	case 3:
+		_, _ = random.Read(payload[1+random.Below(len(payload)-1):])
+	}
+	theirs, err := peering.ReadHello(greeting)
+	if err != nil {
+		p.w.emit(trace.Event{Kind: trace.Lose, Peer: p.number, What: "handshake", Text: err.Error()})
+	} else if _, refusal := peering.Accept(p, &theirs); refusal == nil {
+		p.w.fail("handshake", "n%d accepts a damaged handshake from outside the cluster", p.number)
+	}
 }

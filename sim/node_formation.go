@@ -125,8 +125,12 @@ func onGreetingAnswered(w *World, ev *event) {
 	if !f.surviveHandshake() {
 		return
 	}
+	done := f.Record(m.to.number, &theirs, err)
+	if !done && m.wait == peering.MeetIntervalMaxNanos {
+		w.founding.checkNamesMissing(p, m.to, f.Missing())
+	}
 	switch {
-	case f.Record(m.to.number, &theirs, err):
+	case done:
 	case m.hurry:
 		m.hurry = false
 		f.meetAfter(m, p.identityWriteTime())

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/peering"
@@ -240,10 +239,7 @@ func onFatalRefusal(w *World, ev *event) {
 // exitRefused stops a process because a peer has refused it permanently.
 func (p *process) exitRefused(r *peering.Refusal) {
 	p.w.founding.checkRefusal(p, r)
-	p.w.emit(trace.Event{
-		Kind: trace.Exit, Node: p.number, Peer: r.By,
-		Text: fmt.Sprintf("refused by n%d: it has lost its directory, or was removed", r.By),
-	})
+	p.w.emit(trace.Event{Kind: trace.Exit, Node: p.number, Peer: r.By, Text: r.Error()})
 	if r.Code == peering.RefusedRemoved && p.members.Members != nil {
 		p.w.probe(probeRemovedNodeExit)
 		p.dataLost = true // members that don't know of its removal yet can't count on its vote

@@ -40,7 +40,8 @@ func (d *generator) drawFounding() {
 	}
 	for range d.Below(3) {
 		p.Peers.Strays = append(p.Peers.Strays, Stray{
-			At: d.duration(0, pick(d, span, p.Safety)), Node: 1 + d.Below(p.Nodes+p.Spares), Wrong: pick(d, mistakes...),
+			At: d.duration(0, pick(d, span, p.Safety)), Node: 1 + d.Below(p.Nodes+p.Spares),
+			Wrong: pick(d, Garbage, pick(d, mistakes...), pick(d, mistakes...)),
 		})
 	}
 }

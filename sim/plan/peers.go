@@ -25,20 +25,23 @@ type Mistake string
 
 // The mistakes of a Stray.
 const (
-	NotAdded      Mistake = "not-added" // it joins, and no operator has added it
-	WrongCluster  Mistake = "cluster"   // it has another cluster's name
-	WrongSettings Mistake = "settings"  // it has other settings of the state machine
-	WrongLeases   Mistake = "leases"    // it has another timing of lease reads
-	WrongFounders Mistake = "founders"  // it has another list of founding nodes
-	WrongAddress  Mistake = "address"   // it expects another node at the address of Node
-	WrongID       Mistake = "id"        // it has the id of Node
-	WrongProtocol Mistake = "protocol"  // it runs a later release with another handshake
-	WrongFrames   Mistake = "frames"    // it runs a later release with other messages
+	NotAdded      Mistake = "not-added"   // it joins, and no operator has added it
+	WrongCluster  Mistake = "cluster"     // it has another cluster's name
+	WrongSettings Mistake = "settings"    // it has other settings of the state machine
+	WrongLeases   Mistake = "leases"      // it has another timing of lease reads
+	WrongFounders Mistake = "founders"    // it has another list of founding nodes
+	WrongAddress  Mistake = "address"     // it expects another node at the address of Node
+	WrongID       Mistake = "id"          // it has the id of Node
+	WrongProtocol Mistake = "protocol"    // it runs a later release with another handshake
+	WrongFrames   Mistake = "frames"      // it runs a later release with other messages
+	WrongBackup   Mistake = "backup"      // it founds the cluster from a backup, unlike the others
+	NoInstance    Mistake = "no-instance" // it does not name its data directory
+	Garbage       Mistake = "garbage"     // its handshake is damaged or cut off
 )
 
 var mistakes = []Mistake{
 	NotAdded, WrongCluster, WrongSettings, WrongLeases, WrongFounders, WrongAddress, WrongID, WrongProtocol,
-	WrongFrames,
+	WrongFrames, WrongBackup, NoInstance, Garbage,
 }
 
 func (p *Peers) validate() error {
