@@ -21,11 +21,11 @@ func (d *generator) drawCost() {
 	if !d.focused {
 		d.fork("slow nodes").drawSlowNodes()
 	}
-	d.fork("calm").drawCalmStretch()
 	if s := d.fork("late"); s.Below(4) > 0 {
 		d.p.Faults = append(d.p.Faults,
 			Fault{For: d.p.Safety, Do: Late, PPM: 250_000, Latency: pick(s, 30*milli, 30*milli, 100*milli)})
 	}
+	d.fork("calm").drawCalmStretch()
 }
 
 // drawPrices makes work take time in half of the plans: about as long as on a real machine, or up
@@ -109,20 +109,28 @@ func (d *generator) drawCalmStretch() {
 	for i := range p.Operations {
 		number = max(number, p.Operations[i].Number)
 	}
+	add := func(at Duration, do Action, key string, node int) {
+		number++
+		p.Operations = append(p.Operations, Operation{
+			At: min(at, p.Safety), Client: 1 + d.Below(p.Clients.Count), Do: do, Key: key, Node: node, Number: number,
+		})
+	}
 	election := p.Node.Tick * Duration(p.Node.ElectionTicks)
 	for at := from + d.duration(4*election, 6*election); at < p.Safety; at += d.duration(election/2, 3*election) {
+		for range 4 { // a hand-over is too short for the other operations to meet it
+			add(at+d.duration(0, 2*p.roundTrip()), Put, "k1", 0)
+			add(at+d.duration(0, 2*p.roundTrip()), GetFollower, "k1", 1+d.Below(p.Nodes))
+		}
 		switch d.Below(6) {
 		case 0:
 			p.Faults = append(p.Faults, Fault{At: at, For: p.Safety - at, Do: Rolling})
-			return
+			at = p.Safety
 		case 1, 2:
 			p.Faults = append(p.Faults,
 				Fault{At: at, For: d.duration(0, election/2), Do: Stop, Node: pick(d, Leader, Leader, Follower)})
 		default:
-			number++
-			p.Operations = append(p.Operations, Operation{
-				At: at, Client: 1 + d.Below(p.Clients.Count), Do: Transfer, Node: d.Below(p.Nodes + 1), Number: number,
-			})
+			add(at, Transfer, "", d.Below(p.Nodes+1))
 		}
 	}
+	slices.SortStableFunc(p.Operations, func(a, b Operation) int { return cmp.Compare(a.At, b.At) })
 }
