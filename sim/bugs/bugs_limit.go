@@ -76,6 +76,22 @@ func limitBugs() []Bug {
 				`append(append(r.partialData[:0], key...), part...)`, `c.data[c.at-len(part)-len(key):]`}},
 		},
 		{
+			Name:  "snapshot-checksum-ignored",
+			Title: "a restore trusts the chunks' checksums, and ignores that of the complete snapshot",
+			Edits: []Edit{{"kv/snapshot_restore.go",
+				`return r.errorAt(c.at, "checksum of the complete snapshot is wrong")`, `return nil`}},
+		},
+		{
+			Name:  "import-renews-leases",
+			Title: "an imported lease gets its entire time to live again",
+			Edits: []Edit{{"kv/import.go", `expiryMillis: l.RemainingMillis`, `expiryMillis: l.TTLMillis`}},
+		},
+		{
+			Name:  "watch-resumes-on-another-cluster",
+			Title: "a node resumes a watch that has seen revisions that its cluster has not reached",
+			Edits: []Edit{{"cluster/watch/resume.go", `if r.Seen > newest {`, `if r.Seen > newest && r.Source.Node != 0 {`}},
+		},
+		{
 			Name:  "hub-sends-half-a-revision",
 			Title: "the hub sends what it has at the end of a step, in the middle of a revision",
 			Edits: []Edit{{"cluster/watch/hub.go", `		case !last && w.batch`, `		case !last && n == 0 && w.batch`}},
