@@ -191,7 +191,8 @@ func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64
 // the item.
 func (s *store) nextVersion(h versionHeader, old *version, key, value []byte) *version {
 	s.meter.charge(versionWork)
-	if old != nil && len(key)+len(value) > s.knobs.SharedBytes.Or(sharedBytesMin) && (h.deleted || old.hasValue(value)) {
+	large := len(key)+len(value) > s.knobs.SharedBytes.Or(sharedBytesMin)
+	if old != nil && large && (h.deleted || old.hasValue(value)) {
 		return old.share(h)
 	}
 	s.meter.charge(len(key) + len(value))

@@ -17,7 +17,8 @@ type boundsChecker struct {
 	config        cluster.Config // with defaults filled in
 	logs          []logGrowth    // by process number-1
 	entryBytesMax int            // the size of the largest committed entry so far
-	// historySetAt is the index of the last entry that compacted the MVCC history or set its limits.
+	// historySetAt is the index of the last entry that compacted the MVCC history or set its
+	// limits.
 	historySetAt uint64
 }
 

@@ -15,7 +15,8 @@ func (c *safetyChecker) checkImport(p *process, random *plan.Stream) {
 		return
 	}
 	if err := c.importFrom(p.machine, random); err != nil {
-		c.w.fail("restore", "an import of the keys and leases of n%d at index %d: %v", p.number, p.machine.Applied(), err)
+		c.w.fail("restore", "an import of the keys and leases of n%d at index %d: %v",
+			p.number, p.machine.Applied(), err)
 	}
 }
 

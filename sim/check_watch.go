@@ -52,7 +52,8 @@ func (c *watcher) checkBatch(s *watchStream, b *watch.Batch, first bool) (wrong 
 		return ""
 	}
 	if n := len(b.Changes); n > 0 && b.Changes[n-1].ModRevision > b.Revision {
-		return fmt.Sprintf("a part of revision %d comes, and nothing says that it continues", b.Changes[n-1].ModRevision)
+		return fmt.Sprintf("a part of revision %d comes, and nothing says that it continues",
+			b.Changes[n-1].ModRevision)
 	}
 	if want := c.nextExpected(b.Revision); want != nil {
 		return fmt.Sprintf("everything up to revision %d is there, but not %s of revision %d",
@@ -135,7 +136,8 @@ func (s *watchStream) checkEnd(end *watch.Batch) (wrong string) {
 	if s.served && !s.stalled && s.machine == s.node.machine && w.plan.Node.WatchRetainedBytes == 0 {
 		return "it has begun and takes its batches"
 	}
-	if key := m.Keys[string(s.request.Key)]; key != nil && len(s.request.End) == 0 && from > m.Settings.CompactRevision {
+	key := m.Keys[string(s.request.Key)]
+	if key != nil && len(s.request.End) == 0 && from > m.Settings.CompactRevision {
 		if now := key.At(m.Applied()); now.Exists && now.Item.ModRevision < from {
 			return "the key is unchanged"
 		}

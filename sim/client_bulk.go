@@ -10,8 +10,8 @@ import (
 )
 
 // bulkClient loads the keys of plan.Bulk, and then overwrites, leases, deletes and lists ranges of
-// them. It assumes nothing about their contents, so other clients may change them too. The reference
-// model checks its results.
+// them. It assumes nothing about their contents, so other clients may change them too. The
+// reference model checks its results.
 type bulkClient struct {
 	rpcClient
 	writes int        // makes values and request keys unique
@@ -31,8 +31,9 @@ type bulkTxn struct {
 var (
 	probeThousandsOfKeys   = newRareProbe("thousands of keys", "a client listed a range of more than a thousand keys")
 	probeLeaseOfManyKeys   = newProbe("lease of many keys", "a range of keys was attached to one lease")
-	probeRequestKeyExpired = newProbe("request key expired", "a write took effect again after its request key's lifetime")
-	probeIdleLease         = newRareProbe("lease kept while idle", "a lease was renewed for more than ten minutes")
+	probeRequestKeyExpired = newProbe("request key expired",
+		"a write took effect again after its request key's lifetime")
+	probeIdleLease = newRareProbe("lease kept while idle", "a lease was renewed for more than ten minutes")
 )
 
 func (w *World) addBulkClient() {
@@ -61,8 +62,9 @@ func (c *bulkClient) pendingWork() string {
 	return ""
 }
 
-// start schedules the load for when there is usually a leader, and the rounds for random times after
-// that. Each round has a random stream of its own, so that fewer rounds leave the others as they are.
+// start schedules the load for when there is usually a leader, and the rounds for random times
+// after that. Each round has a random stream of its own, so that fewer rounds leave the others as
+// they are.
 func (c *bulkClient) start() {
 	p, w := c.w.plan, c.w
 	from := 2 * w.electionTimeout()
@@ -161,8 +163,8 @@ func (c *bulkClient) put(r *plan.Stream, from, to int, template kv.Op) {
 // bulkTxnBytesMax is the size of values at which a transaction of puts ends.
 const bulkTxnBytesMax = 512 << 10
 
-// putWithLease attaches the keys [from, to) to up to three new leases, which then expire together or
-// are revoked.
+// putWithLease attaches the keys [from, to) to up to three new leases, which then expire together
+// or are revoked.
 func (c *bulkClient) putWithLease(r *plan.Stream, from, to int) {
 	ttl, leases := r.Between(1000, 3000), min(1+r.Below(3), to-from)
 	for i := range leases {
@@ -171,7 +173,8 @@ func (c *bulkClient) putWithLease(r *plan.Stream, from, to int) {
 				return
 			}
 			lease := a.result.Lease
-			c.put(r, from+(to-from)*i/leases, from+(to-from)*(i+1)/leases, kv.Op{Lease: lease, KeepValue: r.Below(4) == 0})
+			template := kv.Op{Lease: lease, KeepValue: r.Below(4) == 0}
+			c.put(r, from+(to-from)*i/leases, from+(to-from)*(i+1)/leases, template)
 			if r.Below(3) == 0 {
 				c.at(c.w.now+r.Between(0, ttl*1_000_000), func() {
 					c.write(&kv.Command{Kind: kv.RevokeLease, Lease: lease}, func(*policy.Decision, *answer) {})
@@ -181,8 +184,8 @@ func (c *bulkClient) putWithLease(r *plan.Stream, from, to int) {
 	}
 }
 
-// writeTxn sends a transaction, usually with a request key, so that it is retried. It calls done with
-// whether the transaction was acknowledged.
+// writeTxn sends a transaction, usually with a request key, so that it is retried. It calls done
+// with whether the transaction was acknowledged.
 func (c *bulkClient) writeTxn(r *plan.Stream, ops []kv.Op, done func(ok bool)) {
 	command := kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{Then: ops}}
 	if c.writes++; r.Below(4) > 0 {
@@ -196,8 +199,8 @@ func (c *bulkClient) writeTxn(r *plan.Stream, ops []kv.Op, done func(ok bool)) {
 	})
 }
 
-// repeat sends an acknowledged transaction again. It gets its first result until its request key has
-// expired, and then takes effect again.
+// repeat sends an acknowledged transaction again. It gets its first result until its request key
+// has expired, and then takes effect again.
 func (c *bulkClient) repeat(t *bulkTxn) {
 	c.write(&t.command, func(d *policy.Decision, a *answer) {
 		if d.Outcome == policy.Done && a.result.Revision != t.revision {

@@ -106,7 +106,8 @@ func (p *process) subscribeToHub(r watch.Request, to batchReceiver) (id uint64, 
 	h := &p.watchServer
 	if h.hub == nil {
 		h.random = plan.NewStream(p.w.plan.Seed+p.incarnation, "hub", p.number)
-		o := watch.Options{BatchBytesMax: p.w.plan.Node.WatchBatchBytes, RetainedBytesMax: p.w.plan.Node.WatchRetainedBytes}
+		n := &p.w.plan.Node
+		o := watch.Options{BatchBytesMax: n.WatchBatchBytes, RetainedBytesMax: n.WatchRetainedBytes}
 		h.hub, h.open = watch.New(o), map[uint64]batchReceiver{}
 		h.unready.ElectionNanos = 2 * p.w.electionTimeout()
 		h.hub.Serve(p.machine)

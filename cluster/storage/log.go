@@ -9,7 +9,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// writeBytesMax is the buffer size at which frames are written. A larger batch takes several writes.
+// writeBytesMax is the buffer size at which frames are written. A larger batch takes several
+// writes.
 const writeBytesMax = 4 << 20
 
 // segmentWriter is the state of the goroutine that appends to the log.

@@ -4,8 +4,8 @@ package bugs
 // step or a chunk that ends in the middle of something.
 func limitBugs() []Bug {
 	return []Bug{
-		// Earlier releases had the next three, and also floor-ends-connected-watches. Their reference
-		// model shared the rules for the history, so the edits change it too.
+		// Earlier releases had the next three, and also floor-ends-connected-watches. Their
+		// reference model shared the rules for the history, so the edits change it too.
 		{
 			Name:  "unchanged-key-cannot-resume",
 			Title: "a watch of one key can't resume after the history has passed it, though the key is unchanged",
@@ -89,12 +89,14 @@ func limitBugs() []Bug {
 		{
 			Name:  "watch-resumes-on-another-cluster",
 			Title: "a node resumes a watch that has seen revisions that its cluster has not reached",
-			Edits: []Edit{{"cluster/watch/resume.go", `if r.Seen > newest {`, `if r.Seen > newest && r.Source.Node != 0 {`}},
+			Edits: []Edit{{"cluster/watch/resume.go",
+				`if r.Seen > newest {`, `if r.Seen > newest && r.Source.Node != 0 {`}},
 		},
 		{
 			Name:  "hub-sends-half-a-revision",
 			Title: "the hub sends what it has at the end of a step, in the middle of a revision",
-			Edits: []Edit{{"cluster/watch/hub.go", `		case !last && w.batch`, `		case !last && n == 0 && w.batch`}},
+			Edits: []Edit{{"cluster/watch/hub.go",
+				`		case !last && w.batch`, `		case !last && n == 0 && w.batch`}},
 		},
 	}
 }

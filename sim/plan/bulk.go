@@ -7,8 +7,8 @@ import "fmt"
 type Bulk struct {
 	// Keys is the number of keys, BulkKey(0) to BulkKey(Keys-1). With 0 there is no such client.
 	Keys int `yaml:"keys,omitempty"`
-	// ValueBytes is the size of every LargeEvery'th value, or of all if that is 0. The others have a
-	// few bytes.
+	// ValueBytes is the size of every LargeEvery'th value, or of all if that is 0. The others have
+	// a few bytes.
 	ValueBytes int `yaml:"value_bytes,omitempty"`
 	LargeEvery int `yaml:"large_every,omitempty"`
 	// Rounds is the number of ranges that the client changes or lists after it has loaded the keys.

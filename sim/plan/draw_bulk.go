@@ -5,10 +5,10 @@ import "slices"
 // keyWork is what writing a key counts toward Node.ApplyBytes. It equals kv.KeyWork.
 const keyWork = 4 << 10
 
-// drawLargeStore gives one plan in 64 thousands of keys, some with large values, and reports whether
-// it did. Such a plan reaches the limits without knobs. Its steps, batches and intervals between
-// snapshots are large, and it has few other operations, because each of them costs time in proportion
-// to the store.
+// drawLargeStore gives one plan in 64 thousands of keys, some with large values, and reports
+// whether it did. Such a plan reaches the limits without knobs. Its steps, batches and intervals
+// between snapshots are large, and it has few other operations, because each of them costs time in
+// proportion to the store.
 func (d *generator) drawLargeStore() bool {
 	s, p := d.fork("large store"), d.p
 	if s.Below(64) > 0 {
@@ -31,7 +31,9 @@ func (d *generator) drawLargeStore() bool {
 // drawSmallBulk adds a few dozen keys, which are many for a node with lowered knobs.
 func (d *generator) drawSmallBulk() {
 	p, n := d.p, &d.p.Node
-	p.Bulk = Bulk{Keys: pick(d, 8, 20, 20, 50), ValueBytes: pick(d, 0, 0, 100, 1000), LargeEvery: 5, Rounds: pick(d, 10, 25)}
+	p.Bulk = Bulk{
+		Keys: pick(d, 8, 20, 20, 50), ValueBytes: pick(d, 0, 0, 100, 1000), LargeEvery: 5, Rounds: pick(d, 10, 25),
+	}
 	n.DataBytes = 0
 	if n.ApplyBytes > 0 { // a transaction takes up to about eight steps
 		n.ApplyBytes = p.Bulk.Keys * keyWork / 8

@@ -34,7 +34,8 @@ func (d *generator) drawIdle() bool {
 		},
 		Network: Network{LatencyMin: p.Network.LatencyMin, LatencyMax: p.Network.LatencyMax, Ordered: true},
 		Clients: Clients{
-			Count: p.Clients.Count, Pipeline: 1, Sessions: true, Attempt: 10 * second, Deadline: 30 * second, Watchers: 4,
+			Count: p.Clients.Count, Pipeline: 1, Sessions: true, Attempt: 10 * second, Deadline: 30 * second,
+			Watchers: 4,
 		},
 		Bulk:       Bulk{Keys: 20, Rounds: 30},
 		Operations: operations[:min(len(operations), 40)],

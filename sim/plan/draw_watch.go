@@ -8,8 +8,8 @@ const (
 	HoldersMax  = 64
 )
 
-// Watches describes what disturbs the watchers during the phase with faults. Each field is a share of
-// the batches of changes, in parts per million.
+// Watches describes what disturbs the watchers during the phase with faults. Each field is a share
+// of the batches of changes, in parts per million.
 type Watches struct {
 	// SlowPPM is the share after which a watcher takes no other batch for up to 3 s, and in one of
 	// eight cases for up to 15 s.

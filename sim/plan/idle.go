@@ -8,7 +8,8 @@ type Idle struct {
 	At  Duration `yaml:"at,omitempty"`
 	For Duration `yaml:"for,omitempty"`
 	// Lease is the time to live of a lease that the Bulk client renews during the entire phase; 0
-	// for none. The replicated clock runs in an idle cluster only while a lease or request key exists.
+	// for none. The replicated clock runs in an idle cluster only while a lease or request key
+	// exists.
 	Lease Duration `yaml:"lease,omitempty"`
 }
 

@@ -54,7 +54,8 @@ type Node struct {
 	MemoryBytes int `yaml:"memory_bytes,omitempty"`
 	// RequestKeyTime is how long the store remembers a request key.
 	RequestKeyTime Duration `yaml:"request_key_time,omitempty"`
-	// RebuildDeletes is the number of writes and of deletes after which a sparse hash table shrinks.
+	// RebuildDeletes is the number of writes and of deletes after which a sparse hash table
+	// shrinks.
 	RebuildDeletes int `yaml:"rebuild_deletes,omitempty"`
 	// These fields are the limits of a node's watches; see watch.Options.
 	WatchBatchBytes    int `yaml:"watch_batch_bytes,omitempty"`
