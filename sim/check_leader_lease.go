@@ -76,7 +76,13 @@ func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cl
 			t.transferTerm = m.GetTerm()
 		}
 	}
-	// No promise binds the voters in the election of a successor, and the offer may arrive late.
+	c.checkTransferEndsLease(p, t, now)
+}
+
+// checkTransferEndsLease verifies that a leader has no leader lease in a term in which it has
+// offered leadership to another node. No promise binds the voters in the election of a successor,
+// and the offer may arrive at any later time. now is the leader's clock reading.
+func (c *protocolChecker) checkTransferEndsLease(p *process, t *leaseState, now int64) {
 	if t.transferTerm == p.role.Term && t.until > now {
 		c.w.fail("lease", "n%d has a lease in term %d, in which it has offered leadership to another node",
 			p.number, p.role.Term)

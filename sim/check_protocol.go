@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -30,8 +31,12 @@ type nodeState struct {
 	// votableTerm is, by peer, the highest term in which the peer requested a vote that the node
 	// was allowed to grant.
 	votableTerm []uint64
-	commit      uint64 // the commit index before this step
-	diskHeardAt int64  // when its disk last completed a write or was idle
+	// upToDateTerm is, by peer, the highest term in which the peer requested a vote with a log that
+	// may have been as up to date as the node's.
+	upToDateTerm []uint64
+	settled      bool   // after the previous step, the node had nothing left to write
+	commit       uint64 // the commit index before this step
+	diskHeardAt  int64  // when its disk last completed a write or was idle
 	// heartbeatAckedAt is the node's tick count when it last answered a heartbeat that may extend a
 	// leader lease.
 	heartbeatAckedAt int64
@@ -60,8 +65,9 @@ func (c *protocolChecker) resetNode(p *process, r *cluster.Recovered) {
 	n := len(c.w.processes) + 1
 	c.nodes[p.number-1] = nodeState{lastTickAt: -1, leaderHeardAt: -never,
 		peerHeardAt: slices.Repeat([]int64{-never}, n), votableTerm: make([]uint64, n), commit: p.node.Marks().Commit,
-		heartbeatAckedAt: -never, restarted: r.Restarted && c.w.plan.Node.LeaseReads,
-		lease: leaseState{ackedAt: slices.Repeat([]int64{-never}, n)}}
+		upToDateTerm: make([]uint64, n), heartbeatAckedAt: -never,
+		restarted: r.Restarted && c.w.plan.Node.LeaseReads,
+		lease:     leaseState{ackedAt: slices.Repeat([]int64{-never}, n)}}
 }
 
 // hangElections is the number of election timeouts without a response from its disk after which a
@@ -126,6 +132,7 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 				p.number, heard, voters, elections)
 		}
 	}
+	c.checkElectionRestriction(p, b, events, e)
 	c.checkTermExchange(p, b, events, e)
 	c.checkLeaderLease(p, b, events, e)
 	c.recordContact(p, b, events)
@@ -178,6 +185,34 @@ func (c *protocolChecker) recordVoteRequests(p *process, b *nodeState, events []
 			b.votableTerm[m.GetFrom()] = max(b.votableTerm[m.GetFrom()], m.GetTerm())
 		}
 	}
+}
+
+// checkElectionRestriction verifies that a node votes only for a candidate whose log is at least as
+// up to date as its own. A wrong vote loses data only if the candidate wins and the entries that it
+// lacks are committed. A request is not held against the node if its log is changing, because the
+// checker then does not know which log the node compared.
+func (c *protocolChecker) checkElectionRestriction(p *process, b *nodeState, events []cluster.Event,
+	e *cluster.Effects) {
+	for i := range events {
+		m := events[i].Message
+		if events[i].Kind != cluster.EventReceive || m.GetType() != raftpb.MsgVote && m.GetType() != raftpb.MsgPreVote {
+			continue
+		}
+		v := c.w.checks.view(p)
+		last := v.at(v.last())
+		if !b.settled || countWithEntries(e.Appends) > 0 || last == nil ||
+			cmp.Or(cmp.Compare(m.GetLogTerm(), last.id.term), cmp.Compare(m.GetIndex(), v.last())) >= 0 {
+			b.upToDateTerm[m.GetFrom()] = max(b.upToDateTerm[m.GetFrom()], m.GetTerm())
+		}
+	}
+	for _, m := range e.Messages {
+		if (m.GetType() == raftpb.MsgVoteResp || m.GetType() == raftpb.MsgPreVoteResp) && !m.GetReject() &&
+			m.GetTerm() > b.upToDateTerm[m.GetTo()] {
+			c.w.fail("vote", "n%d gives n%d its vote for term %d, though its own log is more up to date",
+				p.number, m.GetTo(), m.GetTerm())
+		}
+	}
+	b.settled = !e.More && p.node.Queues().Appends == 0
 }
 
 // mustWithholdVote reports whether a leader lease forbids the node to grant vote request m. For one

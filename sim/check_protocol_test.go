@@ -76,6 +76,21 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.stepWithMessage(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0),
 				received(message(raftpb.MsgVote, 5, f.number, last.Term+1, last.Last)))
 		}},
+		{"vote", "more up to date", func(w *World, l, f *process, last cluster.Marks) {
+			f.role.Leader, w.protocol.nodes[f.number-1].heartbeatAckedAt = 0, -never
+			w.plan.Node.LeaseReads = false
+			request := message(raftpb.MsgVote, 5, f.number, last.Term+1, last.Last-1)
+			request.LogTerm = &last.Term
+			w.stepWithMessage(f, message(raftpb.MsgVoteResp, f.number, 5, last.Term+1, 0), received(request))
+		}},
+		{"lease", "offered leadership", func(w *World, l, f *process, last cluster.Marks) {
+			w.plan.Node.LeaseReads = true
+			w.protocol.checkTransferEndsLease(l, &leaseState{until: 2, transferTerm: last.Term}, 1)
+		}},
+		{"log", "in its memory", func(w *World, l, f *process, last cluster.Marks) {
+			last.Last++
+			w.checks.checkStepDurable(f, w.checks.view(f), &cluster.Effects{}, &last)
+		}},
 		{"lease", "promised", func(w *World, l, f *process, last cluster.Marks) {
 			w.plan.Node.LeaseReads = true
 			// As if the leadership had just begun, and no peer had responded.

@@ -7,17 +7,15 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // handleStartError handles a process's failure to start. After an injected I/O error it retries the
-// start, and a founding node with a new directory shakes hands with its peers instead. A refusal to
-// start that a swapped or damaged disk explains is accepted. Any other error fails the run.
+// start. A refusal to start that a swapped or damaged disk explains is accepted. Any other error
+// fails the run.
 func (p *process) handleStartError(err error) {
 	switch {
-	case errors.Is(err, errUnformed):
-		p.exit(err)
-		p.after(0, onHandshakeRetry, nil)
 	case isInjected(err):
 		p.w.probe(probeRecoveryError)
 		p.exit(err)
@@ -38,7 +36,7 @@ func (p *process) handleStartError(err error) {
 // checkSwapRefusal verifies that a start on another node's directory or log failed with an error
 // about the directory's owner, and then lets the process exit.
 func (p *process) checkSwapRefusal(err error) {
-	var directory *directoryError
+	var directory *peering.DirectoryError
 	var owner *storage.IdentityError
 	if !errors.As(err, &directory) && !errors.As(err, &owner) {
 		p.w.fail("start", "n%d refuses another node's directory for a wrong reason: %v", p.number, err)

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"errors"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/peering"
@@ -14,11 +13,6 @@ import (
 
 var probeRemovedNodeExit = newProbe("removed node refused by its peers",
 	"a node learned of its removal from a handshake, and exited")
-
-// errUnformed and directoryError are used by check_recovery.go.
-var errUnformed = errors.New("the directory is new")
-
-type directoryError = peering.DirectoryError
 
 // link is the state of a process's connections with one peer.
 type link struct {

@@ -39,6 +39,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.drawPastReadsAndRequestKeys()
 	d.drawEdgeInputs()
 	d.drawBackups()
+	d.drawInvalidChanges()
 	d.drawWatchers()
 	d.drawLockClients()
 	d.drawEtcdClients()
@@ -101,7 +102,7 @@ func (d *generator) drawCluster(tick Duration) {
 	// Most bugs show early in a run, so many short runs with different options find them sooner
 	// than few long ones. Some runs are long, for damage that adds up.
 	p.Safety, p.Liveness = Duration(10+d.Below(pick(d, 4, 8, 16)))*second, 30*second
-	if d.Below(32) == 0 {
+	if d.Below(64) == 0 {
 		p.Safety = 60 * second
 	}
 	p.Node = Node{
@@ -292,7 +293,7 @@ func (d *generator) drawFaults() {
 	bag := swarmBag(d, []weight[Kind]{{Partition, 4}, {Isolate, 4}, {OneWay, 3}, {Deaf, 3}, {Ring, 1}, {Flap, 1},
 		{Lose, 3}, {Duplicate, 2}, {Replay, 2}, {Slow, 2}, {Clog, 2}, {ClientCut, 2}, {Crash, 6}, {CrashAll, 1},
 		{Storm, 1}, {Stop, 2}, {Pause, 4}, {Busy, 2}, {Suspend, 2}, {Freeze, 1}, {CrashAt, 5}, {ClientDies, 1},
-		{DiskSlow, 2}, {DiskHang, 1}, {DiskError, 2}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1},
+		{DiskSlow, 2}, {DiskHang, 1}, {DiskError, 3}, {DiskFull, 1}, {DiskLow, 1}, {ShortWrite, 1}, {Rot, 1},
 		{SwapDisks, 1}, {Drift, 2}, {ClockJump, d.weightUnlessLeaseReads(2)}})
 	elections := int(d.p.Safety / max(d.electionTimeout(), second/2))
 	for range elections/4 + d.Below(elections) {
@@ -433,8 +434,8 @@ func (d *generator) drawFaultFields(f *Fault) {
 			OpPersisted, OpRecovery, OpRecovery), 1+d.Below(pick(d, 1, 4, 12))
 		f.For += 5 * second
 	case DiskError:
-		f.Op, f.Nth = pick(d, "", "read", "write", "sync", "create", "rename", "syncdir", "remove"), 1+
-			d.Below(pick(d, 1, 1, 4, 12))
+		f.Op, f.Nth = pick(d, "", "read", "write", "sync", "sync", "create", "rename", "syncdir", "remove"),
+			1+d.Below(pick(d, 1, 1, 4, 12))
 		f.For += 5 * second
 	case ShortWrite:
 		f.Nth = 1 + d.Below(pick(d, 1, 4, 20))

@@ -26,7 +26,8 @@ func (d *generator) drawScenarios() {
 	all := []scenario{d.unnoticedTransfer, d.deposedLeader, d.pausedLeader, d.campaignDuringRestarts, d.leaderFailures,
 		d.slowReader, d.repeatedCrashes, d.hungLeaderDisk, d.slowDiskFailover, d.minorityWithSlowDisk,
 		d.returningLeader, d.overlappingMemberChanges, d.minorityDown, d.stableLeader,
-		d.strandedEntries, d.failedTransfer, d.lateAnswers, d.restartUnderLoad, d.slowFollower}
+		d.strandedEntries, d.failedTransfer, d.lateAnswers, d.restartUnderLoad, d.slowFollower,
+		d.repeatedDiskErrors}
 	a, b := pick(d, all...), pick(d, all...)
 	if d.p.Node.LeaseReads && d.Below(4) > 0 {
 		a = pick(d, d.leaseUnderDrift, d.lateHeartbeatAcks)
@@ -164,6 +165,21 @@ func (d *generator) repeatedCrashes(at, election Duration) {
 	}
 }
 
+// repeatedDiskErrors fails one disk operation after another while clients write, and cuts the power
+// soon after some of the errors. A node that ignores an error then loses data. The parameter
+// election is the election timeout.
+func (d *generator) repeatedDiskErrors(at, election Duration) {
+	d.addWindow(at, 4*election, 0)
+	for range 1 + d.Below(4) {
+		f := Fault{At: at + d.duration(0, 3*election), Do: pick(d, DiskError, DiskError, DiskError, ShortWrite)}
+		d.drawFaultFields(&f)
+		d.addFault(f)
+		if d.Below(3) == 0 {
+			d.addFault(Fault{At: f.At + d.duration(0, election), For: d.duration(0, election), Do: Crash, Node: f.Node})
+		}
+	}
+}
+
 // hungLeaderDisk hangs the leader's disk without any other fault. Writes must continue under
 // another leader. The parameter election is the election timeout.
 func (d *generator) hungLeaderDisk(at, election Duration) {
@@ -245,7 +261,7 @@ func (d *generator) placeInWindow(o *Operation) {
 			o.Do = Put
 		}
 	case !o.Do.isRead():
-		o.Target = pick(d, "", Leader)
+		o.Target = pick(d, "", "", Leader)
 	case s.node > 0 && d.Below(4) > 0:
 		o.Do, o.Node = GetFollower, s.node
 	case s.node == 0 && d.Below(3) > 0:

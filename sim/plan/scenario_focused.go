@@ -12,8 +12,8 @@ import "slices"
 func (d *generator) drawFocusedPlan() {
 	themes := []func() (scenarios []scenario, apart Duration){
 		d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.snapshotCatchUp,
-		d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.logOverwrites, d.crashRecovery, d.rapidElections,
-		d.impatientClients,
+		d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.logOverwrites, d.crashRecovery, d.crashRecovery,
+		d.rapidElections, d.impatientClients, d.impatientClients,
 	}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
@@ -100,6 +100,17 @@ func (d *generator) disturbMemberChange(at, election Duration) {
 	}
 	if d.Below(3) > 0 { // writes arrive together with the change
 		d.addWindow(at-pick(d, 20*milli, 100*milli), pick(d, 100*milli, 300*milli, 3*election), 0)
+	}
+	if d.Below(4) == 0 { // the leader is lost while a follower waits for its disk to follow the change
+		slow := Fault{
+			At: at - 10*milli, When: pick(d, LogsChange, CommitsChange), For: election, Do: DiskSlow, Node: Other,
+			Latency: d.duration(election, 3*election),
+		}
+		d.addFault(slow)
+		d.addFault(Fault{
+			At: slow.At, When: CommitsChange, After: d.duration(0, election/2), For: d.duration(election, 3*election),
+			Do: pick(d, Crash, Isolate), Node: Itself,
+		})
 	}
 	if d.Below(4) == 0 {
 		d.addMemberChange(at+d.duration(-election, election), Transfer, 0, 1, 0)
@@ -207,7 +218,7 @@ func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
 	d.p.Nodes = pick(d, d.p.Nodes, 1, 2, 3)
 	d.drawLostWrites()
-	return []scenario{d.repeatedCrashes, d.restartUnderLoad, func(at, election Duration) {
+	return []scenario{d.repeatedCrashes, d.repeatedDiskErrors, d.restartUnderLoad, func(at, election Duration) {
 		for range 2 + d.Below(4) {
 			d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
 			at += d.duration(0, election)
