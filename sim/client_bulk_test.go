@@ -8,8 +8,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-// requireProbes runs the standard plans that match until they have reached all the probes.
-func requireProbes(t *testing.T, matches func(*plan.Plan) bool, wanted ...probe) {
+// runUntilProbes runs the standard plans that match until they have reached all the probes.
+func runUntilProbes(t *testing.T, matches func(*plan.Plan) bool, wanted ...probe) {
 	t.Helper()
 	missing := map[string]bool{}
 	for _, p := range wanted {
@@ -32,12 +32,12 @@ func requireProbes(t *testing.T, matches func(*plan.Plan) bool, wanted ...probe)
 }
 
 func TestLargePlansHoldThousandsOfKeys(t *testing.T) {
-	requireProbes(t, func(p *plan.Plan) bool { return p.Bulk.Keys > 1000 }, probeThousandsOfKeys)
+	runUntilProbes(t, func(p *plan.Plan) bool { return p.Bulk.Keys > 1000 }, probeThousandsOfKeys)
 }
 
 // In an idle plan, request keys and the history expire at production's limits.
 func TestIdlePlansOutlastTheDefaultLimits(t *testing.T) {
-	requireProbes(t, func(p *plan.Plan) bool {
+	runUntilProbes(t, func(p *plan.Plan) bool {
 		return p.Idle.Lease > 0 && p.Node.RequestKeyTime == 0 && p.Node.HistoryTime == 0 && p.Node.HistoryBytes == 0
 	}, probeIdleLease, probeRequestKeyExpired, probeWatchCompacted)
 }
