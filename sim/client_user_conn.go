@@ -93,7 +93,8 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 		return errUserUnreachable
 	}
 	for _, o := range options {
-		if p, ok := o.(grpc.PeerCallOption); ok { // by which the client knows that the request was sent
+		if p, ok := o.(grpc.PeerCallOption); ok {
+			// The client learns from the peer that the request was sent.
 			p.PeerAddr.Addr = &net.TCPAddr{}
 		}
 	}
@@ -111,7 +112,8 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 }
 
 func hashOf(m proto.Message) uint64 {
-	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(m) // the real client would report an error
+	// The real client would report an error.
+	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 	return xxhash.Sum64(b)
 }
 

@@ -150,7 +150,8 @@ func (u *userScheduler) run(t *userTask) {
 	u.running = t
 	u.mu.Unlock()
 	t.resume <- struct{}{}
-	yielded := u.await(u.yielded)
+	// A time.Sleep is reported early, because one in a loop would only make the test endlessly slow.
+	yielded := u.await(u.yielded, 2) || !isSleeping(t) && u.await(u.yielded, watchdogTicks-2)
 	u.mu.Lock()
 	switch {
 	case yielded:
@@ -161,9 +162,14 @@ func (u *userScheduler) run(t *userTask) {
 	}
 }
 
-// await receives from a channel, and returns false if the watchdog's time passes first.
-func (u *userScheduler) await(c <-chan struct{}) bool {
-	for range watchdogTicks {
+func isSleeping(t *userTask) bool {
+	_, state, _ := usercode.Inspect(t.goroutine.Load())
+	return state == "sleep"
+}
+
+// await receives from a channel, and returns false if the watchdog's ticks pass first.
+func (u *userScheduler) await(c <-chan struct{}, ticks int) bool {
+	for range ticks {
 		select {
 		case <-c:
 			return true
@@ -337,14 +343,15 @@ func (u *userScheduler) finish() {
 	defer u.watchdog.Stop()
 	defer u.mu.Unlock()
 	u.over = true
-	if i := slices.Index(u.all, u.running); i > 0 { // an assertion has failed, and its task is still running
+	if i := slices.Index(u.all, u.running); i > 0 {
+		// An assertion has failed, and its task is still running.
 		u.all[0], u.all[i] = u.all[i], u.all[0]
 	}
 	for i := 0; i < len(u.all) && !u.test.Misused; i++ {
 		t := u.all[i]
 		close(t.resume)
 		u.mu.Unlock()
-		exited := u.await(t.exited)
+		exited := u.await(t.exited, watchdogTicks)
 		if u.mu.Lock(); !exited {
 			u.failStuck(t, "a deferred function of "+t.process.client.Name)
 		}
@@ -456,7 +463,8 @@ func (p *userProcess) After(delay time.Duration, f func()) simhook.Timer {
 	if delay <= 0 { // without an event, so that userInstantCallsMax ends a loop quickly
 		t.ready = func() bool { return true }
 		p.u.triggers = append(p.u.triggers, t)
-	} else if delay < time.Duration(plan.DurationMax) { // a later one can't be reached, and might overflow
+	} else if delay < time.Duration(plan.DurationMax) {
+		// A later time can't be reached, and might overflow.
 		p.u.w.after(int64(delay), onUserTimer, 0, 0, t)
 	}
 	return t

@@ -90,14 +90,24 @@ func DrawUser(seed uint64, u User, nodes int, safety Duration) (*Plan, error) {
 	return p, p.Validate()
 }
 
+// userFaultScale is the longest duration of most faults of a user's plan.
+const userFaultScale = 20 * second
+
 // drawUserFaults draws up to one fault of the cluster, and up to one of a user's client, for every
 // two seconds. A fault lasts for up to the entire phase, so that a longer phase tests longer TTLs.
 func (d *generator) drawUserFaults() {
 	p := d.p
 	most := min(1+int(p.Safety/(2*second)), FaultsMax/2)
 	first := min(2*second, p.Safety/4) // the cluster is founded by then
+	// Few faults of a long phase are long, since they would leave the cluster no time to work.
+	scale := func() Duration {
+		if d.duration(0, p.Safety) < userFaultScale {
+			return p.Safety
+		}
+		return userFaultScale
+	}
 	draw := func(bag []Kind) Fault {
-		longest := pick(d, 100*milli, second, p.Safety/4, p.Safety/2, p.Safety)
+		longest := pick(d, 100*milli, second, scale()/4, scale()/2, scale())
 		return Fault{At: d.duration(first, p.Safety), For: d.duration(0, longest), Do: pick(d, bag...)}
 	}
 	cluster := swarmBag(d, []weight[Kind]{
@@ -115,7 +125,7 @@ func (d *generator) drawUserFaults() {
 	clients := swarmBag(d, []weight[Kind]{{UserPause, 2}, {UserCrash, 1}, {UserCut, 1}})
 	for range (most + d.Below(most+1)) / 2 {
 		f := draw(clients)
-		f.At, f.For = d.duration(first, p.Safety*3/4), max(f.For, d.duration(0, p.Safety/4))
+		f.At, f.For = d.duration(first, p.Safety*3/4), max(f.For, d.duration(0, scale()/4))
 		f.Client, f.Nth = 1+d.Below(len(p.User.Clients)), d.Below(pick(d, 1, 8, 16, 16, 32))
 		p.Faults = append(p.Faults, f)
 	}

@@ -27,7 +27,8 @@ func Example() {
 			s.Client(name, func(ctx context.Context, c *portable.Client) error {
 				n, err := read(ctx, c)
 				if err == nil {
-					_, err = c.Put(ctx, []byte("counter"), []byte(strconv.Itoa(n+1))) // needs client.IfRevision
+					// This put needs client.IfRevision.
+					_, err = c.Put(ctx, []byte("counter"), []byte(strconv.Itoa(n+1)))
 				}
 				if err == nil {
 					acknowledged++

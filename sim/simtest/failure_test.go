@@ -118,6 +118,10 @@ func TestMisuseIsReportedWithItsLine(t *testing.T) {
 			}
 			return c.Parallel(ctx, hold, hold)
 		})},
+		{`^alice is blocked \(sleep\)` + here, false, one(func(context.Context, *portable.Client) error {
+			time.Sleep(time.Hour)
+			return nil
+		})},
 		{`^a deferred function of alice is blocked`, true, one(func(ctx context.Context, c *portable.Client) error {
 			c.Go(func() {
 				defer func() { <-release }()

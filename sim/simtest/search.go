@@ -252,6 +252,9 @@ func (s *search) save(p *plan.Plan, dir string) (*Failure, error) {
 func (s *search) savePlan(p *plan.Plan, dir string, cause *fleet.Failure) (*Failure, error) {
 	f := s.newFailure(p, dir, cause)
 	f.file, f.Faults, f.logged = fleet.PlanName, nil, nil
+	for _, name := range []string{fleet.LanesName, fleet.TraceName} {
+		_ = os.Remove(filepath.Join(dir, name)) // of an earlier failure, if there was one
+	}
 	text, err := s.encode(p, dir)
 	if err == nil {
 		err = cmp.Or(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, fleet.PlanName), text, 0o644))

@@ -50,7 +50,8 @@ func TestTheTutorialWorksInAnotherModule(t *testing.T) {
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	dir, files := t.TempDir(), tutorialFiles(t)
-	for _, name := range []string{"go.mod", "go.sum"} { // the same versions, so that nothing is downloaded
+	for _, name := range []string{"go.mod", "go.sum"} {
+		// With the same versions, nothing is downloaded.
 		text, err := os.ReadFile(filepath.Join(root, name))
 		require.NoError(t, err)
 		files[name] = string(text)

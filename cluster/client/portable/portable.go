@@ -158,7 +158,8 @@ func Send[T any](ctx context.Context, c *Client, channel chan<- T, value T) (err
 		c.process.Misuse("sends to a channel without a buffer; give it a capacity of at least 1")
 	}
 	simhook.Deadline(c.process, ctx)
-	var closed any // the panic of a send to a closed channel, which belongs to the caller's goroutine
+	// A send to a closed channel panics, and that belongs to the caller's goroutine.
+	var closed any
 	c.process.Wait(func() (ready bool) {
 		defer func() {
 			if closed = recover(); closed != nil {

@@ -20,7 +20,7 @@ func Goroutine() uint64 {
 }
 
 // stacksBytesMax bounds the dump of all goroutines in which Inspect searches.
-const stacksBytesMax = 16 << 20
+const stacksBytesMax = 4 << 20
 
 // Inspect returns the stack of another goroutine, its state, such as "chan receive", and the
 // innermost line of the user's code, in the form of Stack.Place.
