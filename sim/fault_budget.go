@@ -46,6 +46,8 @@ func (p *process) isMember(m *cluster.Member) bool {
 // process to count as lost, or nil.
 func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 	voters, left, behind := 0, 0, 0
+	// A founding node that has not formed yet needs all others, or one that has formed.
+	canForm := !w.plan.Peers.Found
 	last := len(w.checks.committed) - 1
 	for i := range m.Members {
 		if m.Members[i].Learner {
@@ -56,6 +58,7 @@ func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 		if p == without || !p.isMember(&m.Members[i]) {
 			continue
 		}
+		canForm = canForm || w.founding.tookPart[p.number-1] == p.instance
 		if p.lostWrite == nil { // a node with a lost write still votes, but may have to stop
 			left++
 		}
@@ -64,5 +67,5 @@ func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 		}
 	}
 	quorum := voters/2 + 1
-	return left >= quorum && behind < quorum
+	return canForm && left >= quorum && behind < quorum
 }
