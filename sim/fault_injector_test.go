@@ -188,7 +188,8 @@ func TestRotInTheIdentityIsRefused(t *testing.T) {
 func TestRotInTheTailIsCut(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
 		return smallPlan(seed, 3, 0, plan.Fault{
-			At: plan.Duration(1+seed%9) * second, For: 9 * second, Do: plan.Rot, Part: plan.PartTail, Node: plan.Follower,
+			At: plan.Duration(1+seed%9) * second, For: 9 * second, Do: plan.Rot, Part: plan.PartTail,
+			Node: plan.Follower,
 		})
 	}, "rot in the tail", "rotten tail cut on recovery")
 }
