@@ -150,7 +150,8 @@ func (u *userScheduler) run(t *userTask) {
 	u.running = t
 	u.mu.Unlock()
 	t.resume <- struct{}{}
-	// A time.Sleep is reported early, because one in a loop would only make the test endlessly slow.
+	// A time.Sleep is reported early, because one in a loop would only make the test endlessly
+	// slow.
 	yielded := u.await(u.yielded, 2) || !isSleeping(t) && u.await(u.yielded, watchdogTicks-2)
 	u.mu.Lock()
 	switch {
