@@ -55,7 +55,8 @@ func (c *controller) administer() {
 	case 9:
 		urls := []string{peerURL(noSuchNode), peerURL(c.anyProcess().number), "http://no-port"}
 		n := c.random.Below(len(urls))
-		q = &pb.MemberAddRequest{PeerURLs: urls[n:min(len(urls), n+1+c.random.Below(2))], IsLearner: n == 0 && g.OneIn(2)}
+		urls = urls[n:min(len(urls), n+1+c.random.Below(2))]
+		q = &pb.MemberAddRequest{PeerURLs: urls, IsLearner: n == 0 && g.OneIn(2)}
 	default:
 		voter, isMember := c.w.budget.latest.Find(c.anyProcess().number)
 		if !isMember || voter.Learner {

@@ -60,7 +60,7 @@ func (c *controller) next() {
 		case n >= 24 && n < 26 && e.Writes:
 			c.call("DeleteRange", g.DeleteRange(), nil)
 		case n >= 26 && n < 38 && e.Txns:
-			c.call("Txn", g.Txn(), nil)
+			c.transact()
 		case n >= 38 && n < 46 && e.Leases:
 			c.useLease()
 		case n >= 46 && n < 60 && e.Locks:
@@ -158,6 +158,19 @@ func (c *controller) widen(q *pb.RangeRequest) *pb.RangeRequest {
 		q.Key, q.RangeEnd = []byte(allKeys), []byte(etcdPrefixEnd)
 	}
 	return q
+}
+
+func (c *controller) transact() {
+	q := c.draw.Txn()
+	for _, op := range slices.Concat(q.Success, q.Failure) {
+		if r := op.GetRequestRange(); r != nil {
+			c.widen(r)
+		}
+	}
+	if len(q.Compare) > 0 && c.draw.OneIn(4) {
+		q.Compare[0].Key, q.Compare[0].RangeEnd = []byte(allKeys), []byte(etcdPrefixEnd)
+	}
+	c.call("Txn", q, nil)
 }
 
 func (c *controller) put() {

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // Handlers run as coroutines: they must neither change a run nor outlive it.
@@ -14,7 +16,10 @@ func TestEtcdClientsAreDeterministic(t *testing.T) {
 	before, conflicts := countCoroutines(), 0
 	for seed := uint64(1); seed <= 3; seed++ {
 		p := draw(t, seed, "etcd")
-		p.Clients.Controllers = 8
+		p.Clients.Controllers, p.Etcd = 8, plan.Etcd{
+			Reads: true, Writes: true, Txns: true, Leases: true, Locks: true, Admin: true, Pause: 500e6,
+			StallPPM: 20_000, RefusalPPM: 20_000,
+		}
 		a, b := Run(p, Options{Until: 10e9}), Run(p, Options{Until: 10e9})
 		require.Nil(t, a.Failure, "seed %d", seed)
 		require.Equal(t, a.TraceHash, b.TraceHash, "seed %d", seed)

@@ -62,11 +62,11 @@ func etcdBugs() []Bug {
 				`s.noteAcknowledged(0)`}},
 		},
 		{
-			Name:  "etcd-progress-overtakes",
-			Title: "a progress request is answered before every watch has sent its events",
+			Name:  "etcd-fragment-unmarked",
+			Title: "the fragments of a watch response are not marked, so that each seems complete",
 			Edits: []Edit{{"cluster/etcd/watch_state.go",
-				`if b != nil && w.revision < b.revision {`,
-				`if b != nil && w.revision == 0 {`}},
+				`Fragment: n < len(changes),`,
+				`Fragment: false,`}},
 		},
 		{
 			Name:  "etcd-lock-jumps-queue",

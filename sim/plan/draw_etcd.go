@@ -17,7 +17,11 @@ func (d *generator) drawEtcdClients() {
 	// Together the controllers send up to 4, 8 or 16 requests a second.
 	e.Pause = Duration(c.Controllers) * pick(s, second, 500*milli, 250*milli)
 	if k := &d.p.Node.Knobs; d.p.Profile != "production" && s.Below(2) == 0 {
-		k.EtcdStreamKeys, k.EtcdUnreservedKeys, k.EtcdFragmentBytes = 2, 2, 200 // small enough to matter
+		// These limits matter only here, so drawKnobs alone would lower them too rarely.
+		k.EtcdStreamKeys, k.EtcdUnreservedKeys, k.EtcdFragmentBytes = 2, 2, 200
+		if e.Txns {
+			k.TxnReadBytes = 256
+		}
 	}
 	if d.p.Profile != "quiet" {
 		e.StallPPM, e.RefusalPPM = pick(s, 0, 20_000, 100_000), pick(s, 0, 0, 100_000)

@@ -1,31 +1,33 @@
 # With the bug etcd-txn-reads-locally of sim/bugs (a transaction that only reads is evaluated without asking a quorum)
 # this run fails the check "etcd".
 version: 1
-seed: 41
-profile: standard
-nodes: 3
-safety: 2.949s
+seed: 1
+profile: etcd
+nodes: 1
+spares: 1
+safety: 5.584s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 10
+  election_ticks: 3
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
 network:
-  latency_min: 500us
-  latency_max: 20ms
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
 disk:
   sync_min: 1ms
   sync_max: 1ms
 clients:
   count: 1
   pipeline: 1
-  sessions: true
+  sessions: false
   attempt: 2s
-  deadline: 10s
-  controllers: 4
+  deadline: 3s
+  controllers: 2
 faults: []
 operations: []
