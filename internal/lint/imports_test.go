@@ -107,7 +107,8 @@ type importRule struct {
 // grpcapi never import each other.
 var belowTheAPIs = []string{
 	"cluster", "cluster/loglimit", "cluster/outcome", "cluster/replica", "cluster/tracing", "cluster/watch",
-	"cluster/server/access", "cluster/server/internal/admission", "cluster/server/statuspage", "kv", "kv/kvpb",
+	"cluster/server/access", "cluster/server/internal/admission", "cluster/server/statuspage", "internal/kvconvert",
+	"kv", "kv/kvpb",
 }
 
 // importRules are the design's layers. A directory without a rule fails the test, so that a new
@@ -127,8 +128,13 @@ var importRules = []importRule{
 	{"cluster/tracing", true, nil},
 	{"cluster/transport", true, []string{
 		"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...",
-		"internal/lib/socket", "internal/lib/wire", "kv", "kv/kvpb",
+		"internal/lib/socket", "internal/lib/wire", "internal/peering", "kv", "kv/kvpb",
 	}},
+	{"internal/peering", true, []string{
+		"cluster", "cluster/replica", "cluster/storage", "internal/lib/knobs", "internal/lib/wire", "kv",
+	}},
+	{"internal/kvconvert", true, []string{"kv", "kv/kvpb"}},
+	{"internal/simhook", true, nil},
 	{"cluster/internal/lockpb", true, nil},
 	{"cluster/etcd", true, []string{
 		"cluster", "cluster/internal/lockpb", "cluster/outcome", "cluster/watch", "internal/lib/knobs", "kv",
@@ -157,12 +163,13 @@ var importRules = []importRule{
 	{"cluster/client/policy", true, []string{"cluster/outcome"}},
 	{"cluster/client", true, []string{
 		"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile",
+		"internal/simhook",
 	}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/..."}},
 	{"cluster/host", true, []string{
 		"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...",
 		"cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...",
-		"cluster/server/...", "cluster/watch", "kv", "kv/kvpb",
+		"cluster/server/...", "cluster/watch", "internal/peering", "kv", "kv/kvpb",
 	}},
 	{"cluster/host/internal/config", false,
 		[]string{"cluster", "cluster/certificate", "cluster/replica", "cluster/server",
@@ -176,11 +183,14 @@ var importRules = []importRule{
 	{"internal/devtools", true, []string{
 		"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history",
 	}},
-	{"sim/internal/model", true, []string{"kv"}},
-	{"sim/plan", true, []string{"sim/plan/..."}},
+	{"sim/internal/model", true, []string{"internal/lib/knobs", "kv"}},
+	{"sim/internal/etcdmodel", true, []string{"kv", "sim/internal/model"}},
+	{"sim/plan", true, []string{"internal/lib/knobs", "sim/plan/..."}},
+	{"sim/simtest", true, []string{"cluster/client/...", "internal/lib/...", "internal/simhook", "sim/..."}},
 	{"sim", true, []string{
-		"cluster", "cluster/etcd", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv", "kv/kvpb",
-		"cluster/client/policy", "sim/...", "linearizability/...", "internal/lib/...",
+		"cluster", "cluster/etcd", "cluster/outcome", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv",
+		"kv/kvpb", "cluster/client/policy", "sim/...", "linearizability/...", "internal/kvconvert", "internal/lib/...",
+		"internal/peering", "internal/simhook",
 	}},
 	{"chaos", true, []string{
 		"cluster/client/...", "sim/plan/...", "linearizability/...", "chaos/...", "internal/harness/...",
