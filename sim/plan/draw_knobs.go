@@ -20,14 +20,14 @@ func (n *Node) SharedKnobs() (shared knobs.Set) {
 }
 
 // drawKnobs lowers internal limits in half of the plans: a quarter, half or three quarters of the
-// knobs. Of those plans, one in four also gets a few dozen keys. The production profile keeps
+// knobs. Of those plans, one in six also gets a few dozen keys. The production profile keeps
 // production's values.
 func (d *generator) drawKnobs() {
 	s, n := d.fork("knobs"), &d.p.Node
 	if d.p.Profile == "production" || d.drawIdle() || d.drawLargeStore() || s.Below(2) == 0 {
 		return
 	}
-	quarters, bulk := 1+s.Below(3), s.Below(4) == 0
+	quarters, bulk := 1+s.Below(3), s.Below(6) == 0
 	if bulk {
 		quarters = 3
 	}
