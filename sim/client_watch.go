@@ -69,8 +69,8 @@ type watchStream struct {
 
 	machine    *kv.Machine // the node's state machine when the watch began
 	belowFloor bool        // the watch starts below the compaction floor and has had no batch yet
-	served     bool        // the node had the watch's first changes when it began, or has sent a batch
-	stalled    bool        // the client was slow for so long that the node need not keep its changes
+	served     bool        // the node had the watch's first changes, or has sent a batch
+	stalled    bool        // the client was so slow that the node need not keep its changes
 }
 
 // streamReceiver is the client's end of a watch stream that is not a watcher's.
