@@ -69,6 +69,7 @@ type generator struct {
 	transfers     []Duration
 	memberChanges []Operation // without client and number
 	focused       bool        // the plan's scenarios all test one area; see drawFocusedPlan
+	ending        scenario    // the scenario that ends the phase with faults; see drawEnding
 }
 
 // fork returns a generator for the same plan with its own random stream. Each optional feature is
@@ -283,10 +284,10 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 		Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
 
-// drawFaults draws the faults: in half of the plans scripted scenarios that all test one area, such
+// drawFaults draws the faults: in five of nine plans scripted scenarios that all test one area, such
 // as snapshots, and otherwise a random mix.
 func (d *generator) drawFaults() {
-	if d.focused = d.Below(2) == 0; d.focused {
+	if d.focused = d.Below(9) < 5; d.focused {
 		d.drawFocusedPlan()
 		return
 	}

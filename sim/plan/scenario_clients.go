@@ -11,7 +11,11 @@ func (d *generator) impatientClients() ([]scenario, Duration) {
 	d.useManyClients()
 	c.Sessions, c.Attempt = d.Below(2) > 0, 500*milli
 	d.p.Node.SessionsMax = pick(d, 0, 3)
-	return []scenario{d.lateAnswers, d.lateAnswers, d.restartUnderLoad}, 3 * second / 2
+	if c.Sessions {
+		return []scenario{d.lateAnswers, d.lateAnswers, d.lateAnswers, d.restartUnderLoad}, 3 * second / 2
+	}
+	// Without a session, a client waits for a write until its deadline or a broken connection.
+	return []scenario{d.lateAnswers, d.restartUnderLoad, d.restartUnderLoad}, 4 * d.electionTimeout()
 }
 
 // lateAnswers delays a node's requests, writes or answers by about the time for which a client

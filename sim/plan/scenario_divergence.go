@@ -30,7 +30,7 @@ func (d *generator) strandedEntries(at, election Duration) {
 	d.addFault(Fault{At: at, For: away, Do: pick(d, Isolate, Isolate, OneWay, Deaf), Node: Leader})
 	early := d.duration(0, election/4) // the writes of this time reach the followers
 	d.addWrites(at-early, early+pick(d, election/8, election/2))
-	if d.Below(3) == 0 { // the entries are still being written when they are overwritten
+	if d.Below(2) == 0 { // the entries are still being written when they are overwritten
 		d.addFault(Fault{
 			At: at - early, For: election, Do: DiskSlow, Node: Leader, Latency: away + d.duration(0, election),
 		})

@@ -4,14 +4,16 @@ package plan
 // cheapest test of progress without a node: a correct cluster becomes quiescent at once, which ends
 // the run, and no later fault helps a cluster that is stuck.
 
-// drawEnding adds a scenario with permanent faults to half of the plans.
+// drawEnding adds a scenario with permanent faults to half of the plans, and to each plan whose
+// theme has chosen one.
 func (d *generator) drawEnding() {
-	if d.Below(2) == 0 {
-		return
+	if d.ending == nil && d.Below(2) == 0 {
+		d.ending = pick(d, d.minorityLost, d.minorityLost, d.leaderLost, d.leaderLost, d.successorLost,
+			d.leaderDiskLost)
 	}
-	election := d.electionTimeout()
-	pick(d, d.minorityLost, d.minorityLost, d.leaderLost, d.leaderLost, d.successorLost, d.leaderDiskLost)(
-		max(0, d.p.Safety-3*election), election)
+	if election := d.electionTimeout(); d.ending != nil {
+		d.ending(max(0, d.p.Safety-3*election), election)
+	}
 }
 
 // minorityLost takes any nodes away, some of them at a moment of an election. The parameter

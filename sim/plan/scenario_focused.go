@@ -11,9 +11,14 @@ import "slices"
 // and the least time between two of them.
 func (d *generator) drawFocusedPlan() {
 	themes := []func() (scenarios []scenario, apart Duration){
-		d.membershipChurn, d.membershipChurn, d.snapshotCatchUp, d.snapshotCatchUp, d.snapshotCatchUp,
-		d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.logOverwrites, d.crashRecovery, d.crashRecovery,
-		d.rapidElections, d.impatientClients, d.impatientClients,
+		d.snapshotCatchUp, d.snapshotCatchUp, d.snapshotCatchUp, d.snapshotCatchUp, d.membershipChurn,
+		d.membershipChurn, d.leaderLeaseReads, d.leaderLeaseReads, d.logOverwrites, d.logOverwrites, d.logOverwrites,
+		d.crashRecovery, d.crashRecovery, d.impatientClients, d.impatientClients, d.rapidElections,
+	}
+	// Scenarios take several election timeouts, so short timeouts allow more of them.
+	if n := &d.p.Node; n.ElectionTicks > 5 && d.Below(2) == 0 {
+		n.ElectionTicks = 5
+		n.HeartbeatTicks = min(n.HeartbeatTicks, 2)
 	}
 	scenarios, apart := themes[d.Below(len(themes))]()
 	election := d.electionTimeout()
@@ -101,7 +106,7 @@ func (d *generator) disturbMemberChange(at, election Duration) {
 	if d.Below(3) > 0 { // writes arrive together with the change
 		d.addWindow(at-pick(d, 20*milli, 100*milli), pick(d, 100*milli, 300*milli, 3*election), 0)
 	}
-	if d.Below(4) == 0 { // the leader is lost while a follower waits for its disk to follow the change
+	if d.Below(2) == 0 { // the leader is lost while a follower waits for its disk to follow the change
 		slow := Fault{
 			At: at - 10*milli, When: pick(d, LogsChange, CommitsChange), For: election, Do: DiskSlow, Node: Other,
 			Latency: d.duration(election, 3*election),

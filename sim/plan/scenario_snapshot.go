@@ -11,8 +11,11 @@ func (d *generator) snapshotCatchUp() ([]scenario, Duration) {
 	n.SnapshotEntries, n.TailEntries = pick(d, 5, 5, 20, 1000), pick(d, 1, 1, 4, 8)
 	n.SegmentBytes = pick(d, 1<<10, 4<<10)
 	d.p.Clients.Attempt = 2 * second // so that requests outlast a change of leader
-	return []scenario{d.laggingFollower, pick(d, d.laggingFollower, d.slowFollower, d.laggingLeader)},
-		4 * d.electionTimeout()
+	if d.Below(3) == 0 {
+		d.ending = d.leaderDiskLost
+	}
+	return []scenario{d.laggingFollower, d.slowFollower, pick(d, d.laggingFollower, d.laggingLeader)},
+		3 * d.electionTimeout()
 }
 
 // laggingFollower cuts a node off during writes, and disturbs the snapshots that follow. The
@@ -22,7 +25,7 @@ func (d *generator) laggingFollower(at, election Duration) {
 	d.addFault(Fault{At: at, For: length, Do: pick(d, Crash, Isolate, Isolate, Deaf), Node: Follower})
 	d.addWrites(at, length)
 	for range 1 + d.Below(2) {
-		d.disturbSnapshot(at+d.duration(0, length), election)
+		d.disturbSnapshot(at+length, election)
 	}
 }
 
@@ -78,13 +81,27 @@ func (d *generator) disturbSnapshot(at, election Duration) {
 		d.addFault(Fault{At: at, When: f.When, For: election, Do: Duplicate, PPM: 800_000})
 		f.Do = Busy
 	default:
-		f.Do, f.Nth = pick(d, DiskFull, DiskFull, DiskError, ShortWrite), 1+d.Below(pick(d, 2, 4, 8))
-		if f.Do == DiskError {
-			f.Op = pick(d, "", "write", "sync", "create", "rename", "syncdir")
-		}
-		if d.Below(2) == 0 {
-			f.When, f.Node = SavesSnapshot, Itself
-		}
+		d.failSnapshotWrites(f)
+		return
 	}
 	d.addFault(f)
+}
+
+// failSnapshotWrites fails several attempts in a row to receive or save a snapshot, each at another
+// disk operation. f holds the time and the trigger of the first fault.
+func (d *generator) failSnapshotWrites(f Fault) {
+	if d.Below(3) == 0 {
+		f.When, f.Node = SavesSnapshot, Itself
+	}
+	if f.Do = pick(d, DiskFull, DiskFull, DiskFull, DiskError, ShortWrite); f.Do == DiskError {
+		f.Op = pick(d, "", "write", "sync", "create", "rename", "syncdir")
+	}
+	f.For = 2 * d.p.Node.Tick // the leader tries again after a heartbeat
+	for range 1 + d.Below(6) {
+		if f.Nth = 1; f.Op == "" || f.Op == "write" {
+			f.Nth += d.Below(12) // a small snapshot takes about ten writes
+		}
+		d.addFault(f)
+		f.At += f.For
+	}
 }
