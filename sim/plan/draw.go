@@ -197,6 +197,7 @@ func (d *generator) drawOperations() {
 		}
 		d.p.Operations = append(d.p.Operations, o)
 	}
+	d.addStrandedWrites(keys)
 	if !d.focused {
 		d.drawMemberChanges()
 	}
@@ -305,6 +306,7 @@ func (d *generator) drawFaults() {
 		}
 		d.p.Faults = append(d.p.Faults, f)
 	}
+	d.drawLeaderCuts()
 	d.drawScenarios()
 	d.drawClockDrift()
 	d.drawDiskLosses()

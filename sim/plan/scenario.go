@@ -180,6 +180,16 @@ func (d *generator) repeatedDiskErrors(at, election Duration) {
 	}
 }
 
+// damagedRestart restarts a node with damage that it can repair itself: in the unsynced tail of its
+// log, in the last frame, or in a snapshot. The parameter election is the election timeout.
+func (d *generator) damagedRestart(at, election Duration) {
+	d.addWindow(at-election/2, 2*election, 0)
+	d.addFault(Fault{
+		At: at + d.duration(0, election), For: d.duration(election/2, 2*election), Do: Rot,
+		Part: pick(d, PartTail, PartTail, PartEnd, PartSnapshot), Node: pick(d, Leader, Follower),
+	})
+}
+
 // hungLeaderDisk hangs the leader's disk without any other fault. Writes must continue under
 // another leader. The parameter election is the election timeout.
 func (d *generator) hungLeaderDisk(at, election Duration) {

@@ -1,5 +1,7 @@
 package plan
 
+import "fmt"
+
 // The scenarios in this file make logs diverge: nodes hold entries of different terms at the same
 // indexes, which later leaders overwrite.
 
@@ -10,9 +12,9 @@ func (d *generator) logOverwrites() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 3, 3, 3, 4, 5)
 	d.useManyClients()
 	// With a short tail, a node that returns would mostly get a snapshot instead of entries.
-	d.p.Node.TailEntries = pick(d, d.p.Node.TailEntries, 1000)
+	d.p.Node.TailEntries = pick(d, d.p.Node.TailEntries, 1000, 1000)
 	if d.Below(2) == 0 {
-		return []scenario{d.strandedEntries}, 2 * d.electionTimeout()
+		return []scenario{d.strandedEntries}, 5 * d.electionTimeout() / 2
 	}
 	d.p.Nodes = pick(d, 3, 4, 5, 5)
 	return []scenario{
@@ -47,6 +49,37 @@ func (d *generator) strandedEntries(at, election Duration) {
 		})
 		if f := &d.p.Faults[len(d.p.Faults)-1]; f.Do == Crash {
 			f.Node = pick(d, Follower, Follower, Leader)
+		}
+	}
+}
+
+// drawLeaderCuts adds to a random mix of faults up to about one cut-off leader in eight election
+// timeouts. Each is cut off for long enough that the others elect a successor.
+func (d *generator) drawLeaderCuts() {
+	election := d.electionTimeout()
+	for range d.Below(int(d.p.Safety/(8*election)) + 2) {
+		d.addFault(Fault{
+			At: d.duration(2*election, d.p.Safety), For: d.duration(2*election, 3*election),
+			Do: pick(d, Isolate, OneWay), Node: Leader,
+		})
+	}
+}
+
+// addStrandedWrites sends a few writes to each leader that a fault has just cut off. They cost
+// little, because they are never replicated, and they make the leader's log diverge from its
+// successor's. keys is the number of keys in use.
+func (d *generator) addStrandedWrites(keys int) {
+	election := d.electionTimeout()
+	for _, f := range d.p.Faults {
+		if f.Node != Leader || f.When != "" || f.Peer != "" || f.For < election ||
+			f.Do != Isolate && f.Do != OneWay && f.Do != Clog {
+			continue
+		}
+		for range 1 + d.Below(4) {
+			d.p.Operations = append(d.p.Operations, Operation{
+				At: min(d.p.Safety, f.At+d.duration(0, election/2)), Client: 1 + d.Below(d.p.Clients.Count), Do: Put,
+				Key: fmt.Sprintf("k%d", 1+d.Below(keys)), Target: Deposed, Number: len(d.p.Operations) + 1,
+			})
 		}
 	}
 }

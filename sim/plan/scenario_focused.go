@@ -223,7 +223,7 @@ func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
 	d.p.Nodes = pick(d, d.p.Nodes, 1, 2, 3)
 	d.drawLostWrites()
-	return []scenario{d.repeatedCrashes, d.repeatedDiskErrors, d.restartUnderLoad, func(at, election Duration) {
+	return []scenario{d.repeatedCrashes, d.repeatedDiskErrors, d.damagedRestart, d.restartUnderLoad, func(at, election Duration) {
 		for range 2 + d.Below(4) {
 			d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
 			at += d.duration(0, election)
