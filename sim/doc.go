@@ -1,14 +1,15 @@
 // Package sim is a deterministic simulator. It runs an entire cluster and its clients in one
-// goroutine under a virtual clock, injects faults, and checks invariants after every step.
+// event loop under a virtual clock, injects faults, and checks invariants after every step.
 //
 // Start with plan.Draw, which derives a plan from a seed, and Run. A run has a safety phase, in
 // which faults are injected, and a liveness phase, in which the healed cluster must become
 // quiescent and serve requests.
 //
-// The nodes run the production code of packages cluster, replica, storage, watch and kv. The
-// network, the disks, the clocks and the goroutines of package host are simulated. Nothing reads a
-// real clock or a global source of randomness, or depends on the order of a map, so a plan gives
-// the same run, event for event, on every machine.
+// The nodes run the production code of packages cluster, replica, storage, watch, kv, peering and
+// etcd. The network, the disks, the processors, the clocks and the goroutines of package host are
+// simulated. Nothing reads a real clock or a global source of randomness, or depends on the order
+// of a map, so a plan gives the same run, event for event, on every machine. Code that blocks, such
+// as etcd's handlers and a user's functions, takes turns with the event loop.
 //
 // Only one run is active in a process at a time. The raft library draws its election jitter from
 // crypto/rand.Reader, which Run replaces by the random stream of the node that is being stepped.
@@ -17,10 +18,11 @@
 //
 //   - world*: the event loop and its queue, the phases of a run, the network, the trace, probes.
 //   - node_*: a simulated server process with its disk, clock, requests, snapshots and watches.
-//   - client_*: the workloads: key-value operations, watches, locks, etcd's API, backups.
+//   - client_*: the workloads: key-value operations, random commands, bulk loads, watches, locks,
+//     etcd's API, backups, and a user's functions (package simtest).
 //   - fault_*: the fault injector, the faults, and the budget for permanent damage.
 //   - check_*: the checkers, one file for each group of guarantees. docs/design.md maps the check
 //     names in failures to these files.
 //
-// The checkers compare the nodes with the reference model in sim/internal/model.
+// The checkers compare the nodes with the reference models in sim/internal.
 package sim
