@@ -73,8 +73,8 @@ func (p *process) recordedFounders() []storage.Met {
 	return id.Met
 }
 
-// checkNamesMissing verifies that a node that keeps waiting for a founding node names it in its log.
-// The operator has nothing else to go by.
+// checkNamesMissing verifies that a node that keeps waiting for a founding node names it in its
+// log. The operator has nothing else to go by.
 func (c *foundingChecker) checkNamesMissing(p, awaited *process, logged string) {
 	if !strings.Contains(logged, fmt.Sprintf("node %d (", awaited.number)) {
 		c.w.fail("founding", "n%d waits for n%d, and logs that it waits for %q", p.number, awaited.number, logged)

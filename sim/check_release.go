@@ -93,8 +93,8 @@ func (p *process) checkStateReadable(m *kv.Machine) {
 	}
 }
 
-// checkCallReadable reports whether the process can decode a forwarded call. Otherwise it closes the
-// connection, and with it all other calls. A peer may cause that only just after a downgrade.
+// checkCallReadable reports whether the process can decode a forwarded call. Otherwise it closes
+// the connection, and with it all other calls. A peer may cause that only just after a downgrade.
 func (p *process) checkCallReadable(from *process, c *peering.Call) bool {
 	if c.Command == nil || c.Command.BatchVersion() <= p.release.version {
 		return true

@@ -1,7 +1,6 @@
 package sim
 
 import (
-
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/sim/trace"

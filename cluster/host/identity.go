@@ -29,7 +29,8 @@ func newIdentity(h *Host) *identity {
 	for _, p := range h.config.Peers {
 		c.Peers = append(c.Peers, cluster.Member{ID: p.Node, Peer: p.Peer, HTTP: p.HTTP, GRPC: p.GRPC})
 	}
-	i := &identity{founders: h.config.Peers, retries: map[uint64]chan struct{}{}, rules: peering.NewIdentity(h.store, c)}
+	i := &identity{founders: h.config.Peers, retries: map[uint64]chan struct{}{}}
+	i.rules = peering.NewIdentity(h.store, c)
 	i.formation = peering.NewFormation(i.rules)
 	for _, other := range i.formation.Others() {
 		i.retries[other.ID] = make(chan struct{}, 1)

@@ -164,7 +164,8 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 			if refusal := peering.EndsLink(handshaker{t}, theirs); refusal != nil {
 				return refusal
 			}
-			if err := s.SendMsg(&packet{peering.AppendFrame(nil, peering.FramePong, encodePongTime(t.now()))}); err != nil {
+			pong := peering.AppendFrame(nil, peering.FramePong, encodePongTime(t.now()))
+			if err := s.SendMsg(&packet{pong}); err != nil {
 				return err
 			}
 		}

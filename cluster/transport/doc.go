@@ -20,10 +20,10 @@
 // TCP queue, so an append of many megabytes would delay the next heartbeat.
 //
 // A stream carries packets. A packet is a sequence of frames, each with a kind, a length and a
-// payload. Everything that is queued on a link is batched into one packet, up to
-// packetBytesTarget. By default each packet is a gRPC message. If both nodes are configured for the
-// protocol Direct, their long-lived links write the same packets straight to the connection
-// (direct.go). Both protocols use the same port, and the first bytes select one (preface.go).
+// payload. Everything that is queued on a link is batched into one packet, up to packetBytesTarget.
+// By default each packet is a gRPC message. If both nodes are configured for the protocol Direct,
+// their long-lived links write the same packets straight to the connection (direct.go). Both
+// protocols use the same port, and the first bytes select one (preface.go).
 //
 // # Handshake
 //

@@ -15,7 +15,7 @@ const (
 	bulkMessagesMax    = 4096    // queued for one peer; above cluster.Config.InflightMax
 	bulkBytesMax       = 64 << 20
 
-	packetBytesTarget = peering.PacketBytesTarget // size of a packet, unless a single frame is larger
+	packetBytesTarget = peering.PacketBytesTarget
 	// FrameBytesMax is the size of the largest packet that is accepted. A single Raft entry or
 	// snapshot chunk must fit into it.
 	FrameBytesMax = 64 << 20

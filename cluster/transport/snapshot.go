@@ -265,7 +265,7 @@ func (t *Transport) newSnapshotReceiver(from uint64, s stream) (*SnapshotReceive
 	return &SnapshotReceiver{From: from, SnapshotHeader: h, t: t, stream: s, cancelled: make(chan struct{})}, nil
 }
 
-// reportBusy periodically sends peering.FrameSnapshotBusy, so that the sender does not time out, until stop
+// reportBusy periodically sends FrameSnapshotBusy, so that the sender does not time out, until stop
 // is called.
 func (t *Transport) reportBusy(s stream) (stop func()) {
 	done := make(chan struct{})

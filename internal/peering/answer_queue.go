@@ -46,8 +46,8 @@ func (q *AnswerQueue) Take(spare []cluster.Reply) []cluster.Reply {
 	return out
 }
 
-// Pack appends the replies for one packet to dst, and also returns those that are left. It reads only
-// the queue's limits, so a driver need not hold its lock.
+// Pack appends the replies for one packet to dst, and also returns those that are left. It reads
+// only the queue's limits, so a driver need not hold its lock.
 func (q *AnswerQueue) Pack(dst []byte, replies []cluster.Reply) (packet []byte, rest []cluster.Reply) {
 	for len(replies) > 0 && len(dst) < q.packetBytes {
 		dst, replies = appendReply(dst, &replies[0]), replies[1:]

@@ -33,7 +33,7 @@ type Call struct {
 	Trace   Trace // zero if not traced; not sent to a release without tracing
 }
 
-// callKinds maps the replica's kinds of requests to kinds of calls, and requestKinds maps them back.
+// callKinds maps the replica's kinds of requests to those of calls, and requestKinds the reverse.
 var (
 	callKinds = [...]CallKind{
 		replica.Write: CallWrite, replica.ChangeMember: CallChangeMember, replica.Transfer: CallTransfer,

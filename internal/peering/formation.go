@@ -92,6 +92,7 @@ func (f *Formation) Observe(theirs *Hello) (retryNow bool) {
 	if other == nil {
 		return false
 	}
+	other.err = nil // it is running, so an earlier failure proves nothing
 	f.peerFormed = f.peerFormed || theirs.Formed && f.agreesWith(theirs)
 	retryNow, other.metCount = other.metCount != len(theirs.Met), len(theirs.Met)
 	return retryNow

@@ -183,11 +183,11 @@ func (i *Identity) recordFounder(h *Hello) error {
 	return i.meet(h.Node, h.Instance)
 }
 
-// verifyMember returns nil if the sender of the handshake h is a member, whose instance Verify
-// has already compared. It also accepts a non-member that knows the id of this node's
-// data directory (a guest), since that id can only come from a membership. A node whose membership
-// is outdated, or that joins and has none, needs this: its leader may have been added while it was
-// away. A node without a membership also accepts its configured peers.
+// verifyMember returns nil if the sender of the handshake h is a member, whose instance Verify has
+// already compared. It also accepts a non-member that knows the id of this node's data directory (a
+// guest), since that id can only come from a membership. A node whose membership is outdated, or
+// that joins and has none, needs this: its leader may have been added while it was away. A node
+// without a membership also accepts its configured peers.
 func (i *Identity) verifyMember(h *Hello) error {
 	switch i.membership.PeerAdmission(i.own.Instance,
 		cluster.Introduction{Node: h.Node, Instance: h.Instance, Target: h.TargetInstance}) {

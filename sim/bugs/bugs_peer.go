@@ -42,8 +42,8 @@ func forwardBugs() []Bug {
 	}
 }
 
-// foundingBugs are bugs in handshakes and in the founding of a cluster. The last two are faults that
-// earlier releases have.
+// foundingBugs are bugs in handshakes and in the founding of a cluster. The last two are faults
+// that earlier releases have.
 func foundingBugs() []Bug {
 	return []Bug{
 		{

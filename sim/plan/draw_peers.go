@@ -24,8 +24,8 @@ func (d *generator) drawFounding() {
 		}
 		add(f)
 	}
-	// A directory that is lost during the founding usually prevents it, until an operator clears the
-	// directories of all founding nodes.
+	// A directory that is lost during the founding usually prevents it, until an operator clears
+	// the directories of all founding nodes.
 	if d.Below(4) == 0 {
 		at, node := d.duration(0, 2*span), founder()
 		add(Fault{At: at, For: d.duration(0, span), Do: Wipe, Node: node, Beyond: true})

@@ -17,7 +17,7 @@ func (d *generator) drawReleases() {
 }
 
 // drawRollingUpgrade lets some or all nodes start with an older release, and upgrades them one by
-// one. Requests for the switch arrive all the time, and just after each change of a release or of
+// one. Requests for the switch arrive at random times, and just after changes of a release or of
 // the members.
 func (d *generator) drawRollingUpgrade() {
 	p, r := d.p, &d.p.Releases
