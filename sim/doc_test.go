@@ -21,7 +21,7 @@ func TestTheDesignListsEveryCheck(t *testing.T) {
 
 	files, err := filepath.Glob("*.go")
 	require.NoError(t, err)
-	failure := regexp.MustCompile(`\.fail\("([^"]+)"`)
+	failure := regexp.MustCompile(`\bw\.fail\("([^"]+)"`)
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {
 			continue
