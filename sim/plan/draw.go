@@ -285,8 +285,8 @@ func (d *generator) addMemberOperation(at Duration, do Action, node int) {
 		Operation{At: at, Client: 1 + d.Below(d.p.Clients.Count), Do: do, Node: node, Number: len(d.p.Operations) + 1})
 }
 
-// drawFaults draws the faults: in five of nine plans scripted scenarios that all test one area, such
-// as snapshots, and otherwise a random mix.
+// drawFaults draws the faults: in five of nine plans scripted scenarios that all test one area,
+// such as snapshots, and otherwise a random mix.
 func (d *generator) drawFaults() {
 	if d.focused = d.Below(9) < 5; d.focused {
 		d.drawFocusedPlan()

@@ -170,6 +170,9 @@ func (d *generator) repeatedCrashes(at, election Duration) {
 // election is the election timeout.
 func (d *generator) repeatedDiskErrors(at, election Duration) {
 	d.addWindow(at, 4*election, 0)
+	if d.Below(3) == 0 { // other programs fill and empty the disk meanwhile
+		d.addFault(Fault{At: at, For: 4 * election, Do: DiskFluctuates, Node: Any, Period: election / 4})
+	}
 	for range 1 + d.Below(4) {
 		f := Fault{At: at + d.duration(0, 3*election), Do: pick(d, DiskError, DiskError, DiskError, ShortWrite)}
 		d.drawFaultFields(&f)

@@ -21,7 +21,8 @@ func (d *generator) drawEnding() {
 func (d *generator) minorityLost(at, election Duration) {
 	for range 1 + d.Below((d.p.Nodes+1)/2) {
 		f := Fault{
-			At: at + d.duration(0, 2*election), Do: pick(d, Crash, Isolate, DiskHang), Node: d.drawTarget(), Stays: true,
+			At: at + d.duration(0, 2*election), Do: pick(d, Crash, Isolate, DiskHang), Node: d.drawTarget(),
+			Stays: true,
 		}
 		if f.Node == Rising {
 			d.addFault(Fault{At: at, For: 2 * election, Do: pick(d, Isolate, Crash), Node: Leader})
@@ -55,7 +56,9 @@ func (d *generator) successorLost(at, election Duration) {
 	n := 1 + d.Below(d.p.Nodes)
 	at += election
 	d.addMemberChange(at, Transfer, n, 1, 0)
-	d.addFault(Fault{At: at + d.duration(-election/4, d.p.roundTrip()), Do: pick(d, Crash, Isolate), Node: Number(n), Stays: true})
+	d.addFault(Fault{
+		At: at + d.duration(-election/4, d.p.roundTrip()), Do: pick(d, Crash, Isolate), Node: Number(n), Stays: true,
+	})
 	d.addWindow(at-election/4, election/2, 0)
 }
 

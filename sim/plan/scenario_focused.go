@@ -223,24 +223,36 @@ func (d *generator) crashRecovery() ([]scenario, Duration) {
 	n.SnapshotEntries, n.TailEntries, n.SegmentBytes = pick(d, 5, 20), pick(d, 1, 10), 1<<10
 	d.p.Nodes = pick(d, d.p.Nodes, 1, 2, 3)
 	d.drawLostWrites()
-	return []scenario{d.repeatedCrashes, d.repeatedDiskErrors, d.damagedRestart, d.restartUnderLoad, func(at, election Duration) {
-		for range 2 + d.Below(4) {
-			d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
-			at += d.duration(0, election)
-		}
-	}}, 4 * d.electionTimeout()
+	return []scenario{
+		d.repeatedCrashes, d.repeatedDiskErrors, d.damagedRestart, d.restartUnderLoad, d.disturbedDiskWork,
+	}, 4 * d.electionTimeout()
+}
+
+// disturbedDiskWork injects faults just as nodes start, vote, compact their logs or handle
+// snapshots. The parameter election is the election timeout.
+func (d *generator) disturbedDiskWork(at, election Duration) {
+	for range 2 + d.Below(4) {
+		d.addTriggeredFault(at, election, Starts, Starts, Compacts, SavesSnapshot, TakesSnapshot, Votes)
+		at += d.duration(0, election)
+	}
 }
 
 // rapidElections sets up a plan in which leaders follow each other closely. It returns the
 // scenarios to repeat and the least time between two of them.
 func (d *generator) rapidElections() ([]scenario, Duration) {
 	d.p.Nodes = pick(d, 3, 3, 4, 5)
-	return []scenario{d.leaderFailures, d.unnoticedTransfer, d.failedTransfer, d.campaignDuringRestarts, func(at, election Duration) {
-		for range 2 + d.Below(4) {
-			d.addTriggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
-			at += d.duration(0, election)
-		}
-		d.addFault(Fault{At: at, For: election, Do: pick(d, Crash, Isolate, Pause), Node: Leader})
-		d.addWindow(at-election, 3*election, 0)
-	}}, 4 * d.electionTimeout()
+	return []scenario{
+		d.leaderFailures, d.unnoticedTransfer, d.failedTransfer, d.campaignDuringRestarts, d.disturbedElection,
+	}, 4 * d.electionTimeout()
+}
+
+// disturbedElection takes the leader away, and injects faults at the moments of the election that
+// follows. The parameter election is the election timeout.
+func (d *generator) disturbedElection(at, election Duration) {
+	for range 2 + d.Below(4) {
+		d.addTriggeredFault(at, election, Votes, Stands, Leads, Leads, HandsOver, Campaigns)
+		at += d.duration(0, election)
+	}
+	d.addFault(Fault{At: at, For: election, Do: pick(d, Crash, Isolate, Pause), Node: Leader})
+	d.addWindow(at-election, 3*election, 0)
 }
