@@ -5,6 +5,10 @@ import "github.com/lockstepdb/lockstep/cluster"
 // This file forwards requests to the leader, and retries those that a node refused only because it
 // is not the leader. A refusal proves that the request had no effect, so the next leader may safely
 // execute it. An unknown outcome, as after a lost connection, is final.
+//
+// Retries cannot spin. A request is retried at once only if the leader or the term differs from
+// that of its last refusal, and otherwise after ForwardRetryNanos. A node that knows another leader
+// forwards writes and refuses no read for its role, so each immediate retry needs a new role.
 
 // ForwardRetryNanos is the delay before a request is retried at the same leader that refused it.
 // The connection may have been down briefly, or a leader transfer may have failed.
@@ -66,8 +70,10 @@ func (r *Replica) retry(reply *cluster.Reply, e *openRequest) bool {
 	switch {
 	case e.forwarded:
 		e.refusal.node = e.peer
-	case reply.Reason == cluster.ReasonNoLeader:
-		e.refusal.node = 0 // if this node wins the election in progress, it need not wait
+	case reply.Leader == 0:
+		// This node knew no leader, so if it wins the election in progress, the request need not
+		// wait. The reason does not show that: a new leader also refuses with ReasonNoLeader.
+		e.refusal.node = 0
 	}
 	e.forwarded = false
 	if e.Kind != Read && r.hasRemoteLeader() && e.refusal.nextLeader(r.now, r.role) != 0 {

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3/raftpb"
 	"pgregory.net/rapid"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -35,5 +36,37 @@ func TestAWriteDuringATransferWaitsForNoTick(t *testing.T) {
 		}
 		require.NotNil(t, write.reply)
 		require.Equal(t, cluster.Done, write.reply.Outcome)
+	})
+}
+
+// A new leader refuses a membership change with ReasonNoLeader until it has applied an entry of its
+// term. That needs a quorum's disks, so retrying at once would keep the event loop busy meanwhile.
+func TestANewLeaderDoesNotSpinOnAMembershipChange(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		g := newLeaseGroup(t)
+		old := g.members[g.members[0].replica.Role().Leader-1]
+		next := g.members[old.id%3]
+		g.submit(old, replica.Request{Kind: replica.Transfer, Peer: next.id})
+		for round := 0; next.replica.Role().State != cluster.Leader; round++ {
+			require.Less(t, round, 40, "the transfer does not end")
+			g.deliver(false)
+			for _, m := range g.members {
+				m.persist()
+				m.turn()
+			}
+		}
+		g.submit(next, replica.Request{Kind: replica.ChangeMember, Change: &cluster.MemberChange{
+			Kind: cluster.AddLearner, Member: cluster.Member{ID: 4, Instance: cluster.Instance{4}, Peer: "node-4:1"},
+		}})
+		change := g.requests[len(g.requests)-1]
+		for range 10 {
+			next.turn()
+		}
+		require.Nil(t, change.reply)
+		require.False(t, next.replica.More(), "nothing can happen before the followers answer")
+
+		g.run(election, func(m *raftpb.Message) bool { return m.GetTo() == 4 }, func() {})
+		require.NotNil(t, change.reply)
+		require.Equal(t, cluster.Done, change.reply.Outcome)
 	})
 }

@@ -39,8 +39,8 @@ type Replica struct {
 	role            cluster.Role
 	waiting         []uint64 // requests that wait for a leader; see forward.go
 	leaderlessSince int64    // when the last known leader was lost; 0 if there is one, or never was
-	// dispatchDue is true if dispatchWaiting must run: the node's role has changed, or
-	// dispatchWaiting left requests for the next turn of the event loop.
+	// dispatchDue is true if dispatchWaiting must run: the node's role has changed, a refused
+	// request has a leader to try, or dispatchWaiting left requests for the next turn.
 	dispatchDue bool
 	stopping    bool
 	snapshots   snapshotSender

@@ -57,7 +57,7 @@ func costBugs() []Bug {
 		{
 			Name:  "write-to-winner-waits",
 			Title: "a write that reaches the winner of an election just before it wins waits for a timer",
-			Edits: []Edit{{"cluster/replica/forward.go", `	case reply.Reason == cluster.ReasonNoLeader:
+			Edits: []Edit{{"cluster/replica/forward.go", `	case reply.Leader == 0:
 `, `	case reply.Reason == cluster.ReasonNone:
 `}},
 		},
