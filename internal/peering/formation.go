@@ -39,8 +39,11 @@ type founder struct {
 	// confirmed is set once the node has listed the same instances for all founding nodes as this
 	// node has recorded.
 	confirmed bool
-	err       error // why the last handshake with it failed, or nil
-	metCount  int   // how many instances it had recorded at its last handshake
+	err       error // why the last handshake that this node began with it failed, or nil
+	// unreachable is set if that handshake failed, and none has succeeded since in either
+	// direction.
+	unreachable bool
+	metCount    int // how many instances it had recorded at its last handshake
 }
 
 // NewFormation returns the Formation of a node. It has nothing to do if id.IsFormed.
@@ -75,7 +78,7 @@ func (f *Formation) Record(node uint64, theirs *Hello, err error) (done bool) {
 		return true
 	}
 	other := f.find(node)
-	other.err = err
+	other.err, other.unreachable = err, err != nil
 	if err == nil && f.agreesWith(theirs) {
 		other.confirmed = true
 		f.version = min(f.version, theirs.Commands.Newest)
@@ -92,7 +95,8 @@ func (f *Formation) Observe(theirs *Hello) (retryNow bool) {
 	if other == nil {
 		return false
 	}
-	other.err = nil // it is running, so an earlier failure proves nothing
+	// Missing keeps the error, since the peer may be reachable in only one direction.
+	other.unreachable = false
 	f.peerFormed = f.peerFormed || theirs.Formed && f.agreesWith(theirs)
 	retryNow, other.metCount = other.metCount != len(theirs.Met), len(theirs.Met)
 	return retryNow
@@ -121,13 +125,14 @@ func (f *Formation) Advance() (formed bool, err error) {
 	if err := f.id.store.Err(); err != nil {
 		return false, err
 	}
-	// A node that has formed has confirmed all founding nodes, and so vouches for those that this
-	// node can't reach. They may be gone permanently, while the cluster needs this node's vote.
+	// A node that has formed proves that all founding nodes have recorded its list, and so vouches
+	// for those that this node can't reach. They may be gone permanently, while the cluster needs
+	// this node's vote. The others are still awaited, only to learn their versions.
 	vouched := false
 	for i := range f.others {
 		switch other := &f.others[i]; {
 		case other.confirmed:
-		case other.err != nil && f.peerFormed:
+		case other.unreachable && f.peerFormed:
 			vouched = true
 		default:
 			return false, nil

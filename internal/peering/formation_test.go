@@ -96,3 +96,27 @@ func TestAFailedDiskEndsTheFormation(t *testing.T) {
 	_, err := b.Advance()
 	require.ErrorIs(t, err, syscall.EIO)
 }
+
+// A firewall or a wrong address may block only one direction. The log must then keep the error.
+func TestAPeerThatOnlyDialsIsReportedWithItsError(t *testing.T) {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	c.meet(a, b)
+	b.meet(a)
+	a.meet(b)
+	a.Record(3, nil, errors.New("no route"))
+	c.meet(a)
+	require.Equal(t, "node 3 (no route)", a.Missing())
+}
+
+// A node that was only late must report its version itself, or the cluster could not rely on it.
+func TestNoNodeIsVouchedForAfterItWasHeard(t *testing.T) {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	b.Record(3, nil, errors.New("not started yet"))
+	c.meet(a, b)
+	a.meet(b, c)
+	a.requireFormed(t, true)
+	b.meet(a)
+	b.requireFormed(t, false)
+	b.meet(c)
+	b.requireFormed(t, true)
+}
