@@ -102,9 +102,9 @@ func (s *Store) bufferAppend(a *cluster.Append) error {
 	return s.splitRecord(r, target)
 }
 
-// splitRecord buffers r, the contents of a large append, as several frames of about target
-// bytes. Each frame has the hard state, with its commit index capped at the
-// frame's last entry, so that every prefix of the frames is a valid state for Raft.
+// splitRecord buffers r, the contents of a large append, as several frames of about target bytes.
+// Each frame has the hard state, with its commit index capped at the frame's last entry, so that
+// every prefix of the frames is a valid state for Raft.
 func (s *Store) splitRecord(r record, target int64) error {
 	for rest := r.entries; ; {
 		n, size := 0, int64(0)

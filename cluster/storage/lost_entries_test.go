@@ -26,3 +26,19 @@ func TestALogThatLacksAcknowledgedEntriesIsRefused(t *testing.T) {
 		require.NoError(t, s.Close())
 	}
 }
+
+// An append that takes several frames must record the loss, too.
+func TestALossIsRecordedByALargeAppend(t *testing.T) {
+	fsys, options := newDir(t), tinyOptions()
+	options.Knobs.FrameBytes = 1
+	s, _ := start(t, fsys, options)
+	put(t, s, cluster.Append{
+		HardState: cluster.HardState{Term: 1, Commit: 8}, Entries: entryRun(1, 5, 1), Lost: true, Sync: true,
+	})
+	require.NoError(t, s.Close())
+	s, err := Open(fsys, testDir, options)
+	require.NoError(t, err)
+	defer s.Close()
+	_, err = s.Recover()
+	require.ErrorContains(t, err, "the log ends at entry 5, but the node had acknowledged all entries up to 8")
+}
