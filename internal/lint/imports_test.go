@@ -295,8 +295,12 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 // pure are the packages whose results depend on their inputs alone.
 var pure = []string{
 	"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy",
-	"cluster/storage", "sim/plan",
+	"cluster/storage", "internal/kvconvert", "internal/lib/knobs", "internal/peering", "sim/plan",
 }
+
+// durationOnly is the pure package that may import time, for the type Duration alone: its
+// Call.Timeout has that type, and is a field of the exported transport.Call.
+const durationOnly = "internal/peering"
 
 // forbidden are imports that bring a clock, the outside world, cancellation, randomness or a log
 // into a pure package.
@@ -320,11 +324,26 @@ func TestTheCoreIsPure(t *testing.T) {
 			continue
 		}
 		for _, i := range p.imports {
+			if dir == durationOnly && i.name == "time" {
+				continue
+			}
 			root, _, _ := strings.Cut(i.name, "/")
 			if slices.Contains(forbidden, i.name) || root == "net" || root == "os" {
 				t.Errorf("%s: %s is pure and may not import %s", i.pos, dir, i.name)
 			}
 		}
+	}
+	for name, f := range packages[durationOnly].files {
+		alias := importedAs(f, "time")
+		require.NotEqual(t, ".", alias, "%s: time must not be imported by dot", name)
+		ast.Inspect(f, func(n ast.Node) bool {
+			if s, ok := n.(*ast.SelectorExpr); ok && s.Sel.Name != "Duration" {
+				if x, ok := s.X.(*ast.Ident); ok && x.Name == alias {
+					t.Errorf("%s: %s is pure and may not use time.%s", name, durationOnly, s.Sel.Name)
+				}
+			}
+			return true
+		})
 	}
 }
 
