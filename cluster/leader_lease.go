@@ -20,9 +20,18 @@ import "go.etcd.io/raft/v3/raftpb"
 //     leader's.
 //   - A follower that restarts forgets that it answered. With LeaseReads it therefore grants no
 //     vote for an election timeout after a restart (restartHoldOff).
-//   - A leader transfer bypasses both hold-offs, so there is no leader lease in a term in which a
-//     transfer was attempted. A membership change may move the quorum, so it invalidates the leader
-//     lease.
+//   - A membership change may move the quorum, so it invalidates the leader lease.
+//
+// A leader transfer bypasses both hold-offs: the transferee campaigns at once, and voters answer
+// it, even if they have just restarted. However late the MsgTimeoutNow of a term T arrives, it
+// causes one such campaign, for the term T+1. That breaks no leader lease:
+//
+//   - The leader of T gave up its leader lease for the rest of T before it sent the message.
+//   - The leader leases of earlier terms had ended when the leader of T was elected.
+//   - The leader of a term after T has the durable votes of a quorum in that term. So the
+//     transferee, unless it is that leader, can no longer win T+1 or commit in it.
+//
+// None of this depends on what a voter remembers of heartbeats, so a restart does not affect it.
 //
 // TickNanos and ElectionTicks must be the same on all nodes.
 //
@@ -35,7 +44,7 @@ type leaderLease struct {
 	// requests arrived.
 	clockFresh   bool
 	disabledTerm uint64 // a leader transfer was attempted in this term
-	// restartHoldOff is true while a node that has just restarted must grant no vote.
+	// restartHoldOff is true while a node that has just restarted votes only in a leader transfer.
 	restartHoldOff bool
 	voteHoldOff    uint64 // grant no vote before this tick: a heartbeat was answered
 

@@ -164,6 +164,9 @@ func (s kvService) Txn(ctx context.Context, q *pb.TxnRequest) (*pb.TxnResponse, 
 	} else {
 		o, response, err = s.applyTxn(ctx, t, proto.Size(q))
 	}
+	// Only with this floor has txnOf used unreachableRevision. With any other, the client's own
+	// revision was in the future, even if the store has reached it by now. If q names both kinds of
+	// revision, either error may result. In both cases the transaction had no effect.
 	if readsEmptyStore && floor == 1 && Error(err) == rpctypes.ErrGRPCFutureRev {
 		newest := etcdRevision(s.node.Machine().Revision())
 		if !hasRangeAt(q, func(revision int64) bool { return revision > newest }) {

@@ -58,15 +58,25 @@
 //     founding node has reported the same list. It then records the founding membership
 //     (storage.Store.Form). Until then it neither campaigns nor votes, since its Raft node does not
 //     exist yet.
-//   - A node that has formed vouches for a founding node that can't be reached, if it reports the
-//     same list. So the remaining nodes form even if that one is lost or removed meanwhile.
+//   - Once a formed node has reported the same list, a node no longer waits for the founding nodes
+//     that it can't reach: the formed node vouches for them. So the remaining nodes form even if
+//     one is lost or removed meanwhile.
 //
-// This is safe: a node that ever voted was formed, so all founding nodes had durably recorded its
-// instance, so all refuse it if it returns with another one. Formed nodes agree on all instances,
-// since the first saw that all others had recorded the same list, and records never change. A node
-// that loses its directory before any node has formed is refused as well. In that case nothing was
-// ever served, so the operator can clear the directories of all founding nodes. A cluster of one
-// node forms immediately. If all founding nodes lose their directories, they found a new cluster.
+// This is safe, because a node forms with a list only after every directory in that list has
+// durably recorded the same list. The first node to form heard that from each of them. A later one
+// heard it too, or relies on a node that formed earlier with that list; records never change. So:
+//
+//   - Formed nodes that accept each other agree on all instances.
+//   - A node that ever voted was formed, so all founding nodes refuse it if it returns with another
+//     instance. No node vouches for the new instance either, since no formed node lists it.
+//
+// A vouched node has not reported which version of commands it supports. So the node that formed
+// without it records no cluster.Config.FoundersVersion, and as leader waits for that report.
+//
+// A node that loses its directory before any node has formed is refused as well. In that case
+// nothing was ever served, so the operator can clear the directories of all founding nodes. A
+// cluster of one node forms immediately. If all founding nodes lose their directories, they found a
+// new cluster.
 //
 // # Guarantees
 //
