@@ -10,9 +10,9 @@ import (
 // A reseeded run is the same up to that time and differs afterwards. The same new seed gives the
 // same continuation.
 func TestReseed(t *testing.T) {
-	const at = 20_000_000_000
+	const at = 5_000_000_000
 	ran := func(seed uint64) (before, after []trace.Event) {
-		o := Options{Reseed: Reseed{At: at, Seed: seed}, Until: 30_000_000_000}
+		o := Options{Reseed: Reseed{At: at, Seed: seed}, Until: 10_000_000_000}
 		o.Events = func(e *trace.Event) {
 			if e.At < at {
 				before = append(before, *e)

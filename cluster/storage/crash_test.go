@@ -153,11 +153,11 @@ func (c *crasher) recover() {
 			c.fuse = 1 + c.choose(12)
 		}
 		c.armPowerLoss()
+		var r Recovered
 		s, err := Open(c.fs, testDir, c.o)
-		if err != nil {
-			c.fail("open: %v", err)
+		if err == nil {
+			r, err = s.Recover()
 		}
-		r, err := s.Recover()
 		if err == nil {
 			c.store = s
 			c.armPowerLoss()

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"syscall"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -55,4 +56,30 @@ func TestMeetKeepsTheFirstInstance(t *testing.T) {
 	id, err := Inspect(fsys.Crash(func(int) int { return 0 }), testDir)
 	require.NoError(t, err)
 	require.Equal(t, want, id.Met)
+}
+
+// A process may exit after it has renamed the identity's file, and before that is durable. The next
+// one reports the new identity to its peers.
+func TestOpenMakesTheIdentityDurable(t *testing.T) {
+	fsys := foundingDir(t)
+	s, err := Open(fsys, testDir, tinyOptions())
+	require.NoError(t, err)
+	fsys.SetHook(func(op vfs.Op) error {
+		if op.Kind == vfs.OpSyncDir {
+			return syscall.EIO
+		}
+		return nil
+	})
+	require.ErrorIs(t, s.Meet(2, cluster.Instance{2}), syscall.EIO)
+	require.NoError(t, s.Close())
+	_, err = Open(fsys, testDir, tinyOptions())
+	require.ErrorIs(t, err, syscall.EIO)
+
+	fsys.SetHook(nil)
+	s, err = Open(fsys, testDir, tinyOptions())
+	require.NoError(t, err)
+	require.Len(t, s.Identity().Met, 1)
+	id, err := Inspect(fsys.Crash(func(int) int { return 0 }), testDir)
+	require.NoError(t, err)
+	require.Equal(t, s.Identity().Met, id.Met)
 }

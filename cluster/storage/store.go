@@ -179,7 +179,7 @@ func removeIncompleteCreate(fsys vfs.FS, dir string) error {
 }
 
 // Open locks a data directory, reads its identity, and checks its format version. It changes only
-// the lock file.
+// the lock file. The identity that it has read is durable.
 func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
 	o, err := o.validated()
 	if err != nil {
@@ -194,6 +194,11 @@ func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
 		return nil, err
 	}
 	id, err := readIdentity(fsys, dir)
+	if err == nil {
+		// The last process may have exited between renaming the identity's file and syncing the
+		// directory. Peers rely on what this node reports of it, so no power loss may undo it.
+		err = syncDir(fsys, dir)
+	}
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
 	}

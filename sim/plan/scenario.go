@@ -208,7 +208,7 @@ func (d *generator) hungLeaderDisk(at, election Duration) {
 // timeout.
 func (d *generator) pausedLeader(at, election Duration) {
 	length := d.duration(election/2, 3*election)
-	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Suspend, Freeze), Node: Leader})
+	d.addFault(Fault{At: at, For: length, Do: pick(d, Pause, Suspend, Freeze, Freeze), Node: Leader})
 	d.addFault(Fault{At: at, For: length + d.duration(0, election), Do: pick(d, Isolate, Deaf), Node: Leader})
 	d.windows = append(d.windows, workloadWindow{
 		at: at - election/2, length: length + election, staleLeader: d.Below(2) == 0,
