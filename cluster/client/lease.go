@@ -111,7 +111,8 @@ func (l *Lease) Left() time.Duration {
 	return l.client.keeper.timeLeft(l)
 }
 
-// Err returns why the lease is lost, or nil if it is not. The error wraps ErrLeaseLost.
+// Err returns why the lease is lost, or nil if it is not. The error wraps ErrLeaseLost. Like
+// Lease.Left, it is correct at once after a pause of the process or a suspend.
 func (l *Lease) Err() error {
 	defer l.client.preempt()
 	return l.client.keeper.err(l)

@@ -139,9 +139,15 @@ func (k *leaseKeeper) timeLeft(l *Lease) time.Duration {
 	return max(0, time.Duration(l.policy.LostAt()-now))
 }
 
+// err returns why a lease is lost, or nil. It reads the clock itself, because after a pause of the
+// process the caller may run before the keeper's goroutine does.
 func (k *leaseKeeper) err(l *Lease) error {
+	now := k.now()
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	if !l.isLost && now >= l.policy.LostAt() {
+		k.markLostLocked(l, l.lossReason())
+	}
 	if !l.isLost {
 		return nil
 	}

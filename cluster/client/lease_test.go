@@ -138,6 +138,12 @@ func TestALeaseIsLostByASuspend(t *testing.T) {
 	clock.ahead.Store(int64(time.Hour))
 	require.Zero(t, l.Left(), "at once")
 	<-l.Lost()
+
+	l, err = c.Grant(ctx, 10*time.Minute)
+	require.NoError(t, err)
+	clock.ahead.Store(int64(2 * time.Hour))
+	require.ErrorIs(t, l.Err(), ErrLeaseLost, "at once")
+	require.True(t, isLost(l))
 }
 
 func TestALeaseThatTheStoreHasEndedIsLost(t *testing.T) {
