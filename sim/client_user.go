@@ -40,10 +40,14 @@ type userClient struct {
 	delayed []func()
 }
 
+// userRepeats is how often a client must pass a preemption point again, with the same stack, for
+// that to count as one more point. Otherwise a loop that polls would attract nearly all faults.
+const userRepeats = 8
+
 // armedFault is a fault that waits for a preemption point of its client.
 type armedFault struct {
 	index int
-	left  int // in units of 1/plan.UserRepeats points
+	left  int // in units of 1/userRepeats points
 	seen  map[usercode.Stack]bool
 }
 
@@ -53,14 +57,14 @@ func (w *World) addUserClients(o *Options) {
 	if !w.hasUserClients() {
 		return
 	}
-	if o.User == nil {
+	if o.user == nil {
 		w.fail("plan", "the plan needs the clients of the Go test %s: run it with SIMTEST_PLAN=FILE go test",
 			w.plan.User.Test)
 		return
 	}
 	u := &userClients{}
-	u.init(w, o.User)
-	for _, c := range o.User.Clients {
+	u.init(w, o.user)
+	for _, c := range o.user.Clients {
 		u.add(c)
 	}
 	w.actors = append(w.actors, u)
@@ -95,7 +99,7 @@ func (u *userClients) reseed(seed uint64) {
 }
 
 // userStartMax is the time within which the clients start, in nanoseconds.
-const userStartMax = 100_000_000
+const userStartMax = 10_000_000
 
 // onUserStart starts the clients once the founding of the cluster is complete. Until then it would
 // refuse watches and leases permanently, which no client of a running cluster has to expect.
@@ -114,7 +118,7 @@ func onUserStart(w *World, ev *event) {
 }
 
 func (u *userClients) start() {
-	u.w.after(0, onUserStart, 0, 0, u)
+	u.w.at(int64(u.w.plan.User.Start), onUserStart, 0, 0, u)
 	u.w.at(int64(u.w.plan.Safety)+1, func(*World, *event) { u.advance() }, 0, 0, nil)
 }
 
@@ -134,12 +138,18 @@ func (u *userClients) startProcess(c *userClient) {
 		}
 		u.enter()
 		defer u.mu.Unlock()
-		switch {
-		case err == nil, u.stopping:
-		case c == u.final:
-			u.fail("final", "the final check fails: %s", message)
-		default:
-			u.fail("error", "%s returns an error: %s", c.Name, message)
+		if err != nil && !u.stopping {
+			if place := p.main.stack.Place(); place != "" {
+				u.test.Waited = c.Name + " last waited" + place
+			}
+			if c == u.final {
+				u.fail("final", "the final check fails: %s", message)
+			} else {
+				u.fail("error", "%s returns an error: %s", c.Name, message)
+			}
+		}
+		if !c.Service && c != u.final {
+			u.test.Returned = u.w.now
 		}
 		c.returned = true
 		u.kill(c)
@@ -165,6 +175,8 @@ func (u *userClients) advance() {
 		return
 	}
 	switch {
+	case u.final == nil && u.test.Final != nil && !u.w.hasSettledLeader():
+		u.w.after(userStartMax, func(*World, *event) { u.advance() }, 0, 0, nil)
 	case u.final == nil && u.test.Final != nil:
 		u.final = u.add(usercode.Client{Name: "final check", Run: u.test.Final})
 		u.startProcess(u.final)
@@ -180,6 +192,15 @@ func (u *userClients) advance() {
 	default:
 		u.w.finished = true
 	}
+}
+
+// hasSettledLeader reports whether all nodes run and follow one leader. The final check waits for
+// that, so that an election after the faults can't fail its calls.
+func (w *World) hasSettledLeader() bool {
+	l := w.leader()
+	return l != nil && !slices.ContainsFunc(w.processes, func(p *process) bool {
+		return !p.up || p.role.Term != l.role.Term || p.role.Leader != l.number
+	})
 }
 
 // awaited returns the clients that must return before the run can take its next step.
@@ -204,6 +225,8 @@ func (u *userClients) failUnfinished() {
 		u.fail("unfinished", "%s still runs%s, %v after the faults ended; %s",
 			c.Name, place, u.test.FinishWithin, advice)
 	}
+	u.fail("unfinished", "the final check has not begun %v after the faults ended, since the cluster is still "+
+		"electing a leader; Options.FinishWithin sets that time", u.test.FinishWithin)
 }
 
 // signatureBytes is how much of a failure's message distinguishes it from other failures.
@@ -233,9 +256,9 @@ func (w *World) armUserFault(i int) {
 		if u, ok := a.(*userClients); ok {
 			f := &w.plan.Faults[i]
 			if c := u.clients[f.Client-1]; f.Nth > 0 {
-				c.armed = append(c.armed, armedFault{i, f.Nth * plan.UserRepeats, map[usercode.Stack]bool{}})
+				c.armed = append(c.armed, armedFault{i, f.Nth * userRepeats, map[usercode.Stack]bool{}})
 			} else {
-				u.inject(c, i)
+				u.inject(c, i, &usercode.Stack{})
 			}
 		}
 	}
@@ -252,23 +275,28 @@ func (u *userClients) passPreemptionPoint(c *userClient) {
 	for _, a := range c.armed {
 		if a.left--; !a.seen[point] {
 			a.seen[point] = true
-			a.left -= plan.UserRepeats - 1
+			a.left -= userRepeats - 1
 		}
 		if a.left > 0 {
 			waiting = append(waiting, a)
 		} else if !u.w.healed {
-			u.inject(c, a.index)
+			u.inject(c, a.index, &point)
 		}
 	}
 	c.armed = waiting
 }
 
-// inject begins the plan's fault i, unless its client is not running.
-func (u *userClients) inject(c *userClient, i int) {
+// inject begins the plan's fault i, unless its client is not running. point is the stack of the
+// preemption point, if there is one.
+func (u *userClients) inject(c *userClient, i int, point *usercode.Stack) {
 	w, f := u.w, &u.w.plan.Faults[i]
 	if c.process == nil {
 		return
 	}
+	if point.Place() == "" { // a fixed time, or a keep-alive
+		point = &c.process.main.stack
+	}
+	u.test.Faults[i] = usercode.Call{At: w.now, Stack: *point}
 	switch f.Do {
 	case plan.UserPause:
 		c.paused++
@@ -290,8 +318,8 @@ func (u *userClients) inject(c *userClient, i int) {
 	}
 	w.faults.countInjected(f.Do)
 	w.emit(trace.Event{
-		Kind: trace.Fault, Client: c.rpcs.number, What: string(f.Do), Text: "for " + f.For.String(),
-		Numbers: numbers{uint64(i)},
+		Kind: trace.Fault, Client: c.rpcs.number, What: string(f.Do), Numbers: numbers{uint64(i)},
+		Text: "for " + f.For.String() + point.Place(),
 	})
 	w.after(int64(f.For), onFaultEnd, uint64(i), 0, nil)
 }

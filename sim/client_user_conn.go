@@ -106,9 +106,24 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 	case k.command.Kind == kv.KeepAlive && a.Reason == policy.ReasonLeaseNotFound:
 		reply.(*kvpb.KeepAliveResponse).Code = uint32(codes.NotFound)
 	default:
-		return userError(a.Answer, a.at)
+		return userError(a.Answer, a.at, c.whyInvalid(k, a))
 	}
 	return nil
+}
+
+// whyInvalid returns the server's message if the answer says that the request is invalid.
+func (c *userConn) whyInvalid(k *rpc, a *answer) string {
+	p := c.u.w.processes[c.node]
+	const prefix = "The operation is not valid: "
+	switch {
+	case a.Reason != policy.ReasonInvalid || !p.up:
+		return ""
+	case k.list != nil:
+		return prefix + p.admission.InvalidRange(k.list)
+	case k.kind != kindWrite:
+		return prefix + p.admission.InvalidKey(k.command.Key)
+	}
+	return prefix + p.admission.InvalidCommand(&k.command, uint32(k.command.Condition))
 }
 
 func hashOf(m proto.Message) uint64 {
@@ -133,7 +148,7 @@ func (c *userConn) transmit(what string, send func()) {
 
 // userError converts an answer other than Done to the error that a server returns. oldest is the
 // oldest readable revision, if the reason is a compaction.
-func userError(a policy.Answer, oldest uint64) error {
+func userError(a policy.Answer, oldest uint64, message string) error {
 	if a.Reason == policy.ReasonNoAnswer || a.Reason == policy.ReasonUnreachable {
 		return errUserNoAnswer
 	}
@@ -148,7 +163,7 @@ func userError(a policy.Answer, oldest uint64) error {
 	if a.Hinted {
 		details = append(details, &kvpb.LeaderHint{GrpcAddress: simhook.Address(a.Leader + 1)})
 	}
-	s, err := status.New(code, "").WithDetails(details...)
+	s, err := status.New(code, message).WithDetails(details...)
 	if err != nil {
 		return err
 	}

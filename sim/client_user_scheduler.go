@@ -71,7 +71,7 @@ func (u *userScheduler) init(w *World, t *usercode.Test) {
 	u.w, u.test, u.random = w, t, plan.NewStream(w.plan.Seed, "user scheduler", 0)
 	u.yielded, u.watchdog = make(chan struct{}, 1), time.NewTicker(max(1, t.Watchdog/watchdogTicks))
 	u.mu.Lock()
-	t.Now = u.now.Load
+	t.Now, t.Faults = u.now.Load, map[int]usercode.Call{}
 	t.Fail = func(message string) {
 		u.mu.Lock()
 		defer u.mu.Unlock()

@@ -103,17 +103,21 @@ func (s *userWatch) SendMsg(request any) error {
 // answered records the outcome of the request for the stream, unless it has one.
 func (s *userWatch) answered(a policy.Answer) {
 	if s.operation != 0 {
-		s.conn.u.w.emit(trace.Event{
+		e := trace.Event{
 			Kind: trace.Return, Client: s.conn.client.rpcs.number, What: a.Outcome.String(),
 			Numbers: numbers{s.operation},
-		})
+		}
+		if a.Reason != policy.ReasonNone {
+			e.Text = a.Reason.String()
+		}
+		s.conn.u.w.emit(e)
 	}
 	s.operation = 0
 	s.conn.u.wake()
 }
 
 func (s *userWatch) refused(a policy.Answer) {
-	s.err = userError(a, 0)
+	s.err = userError(a, 0, "")
 	s.answered(a)
 }
 
@@ -123,7 +127,7 @@ func (s *userWatch) received(b *watch.Batch) {
 	s.answered(policy.Answer{Outcome: policy.Done})
 	if b.Compacted != 0 {
 		s.stream.close()
-		s.err = userError(policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonCompacted}, b.Compacted)
+		s.err = userError(policy.Answer{Outcome: policy.Refused, Reason: policy.ReasonCompacted}, b.Compacted, "")
 		return
 	}
 	s.batches = append(s.batches, b)

@@ -12,6 +12,9 @@ import (
 
 // machineOptions returns the options of a state machine that belongs to no node.
 func (w *World) machineOptions() kv.Options {
+	if w.hasUserClients() { // with the limits of a real node
+		return kv.Options{Shards: 4, Knobs: &w.plan.Node.Knobs}
+	}
 	return kv.Options{Shards: 4, SessionsMax: w.plan.Node.SessionsMax,
 		SessionWindow: cmp.Or(w.plan.Node.SessionWindow, 64), KeyBytesMax: plan.KeyBytesMax,
 		ValueBytesMax: plan.ValueBytesMax, Knobs: &w.plan.Node.Knobs,

@@ -23,9 +23,11 @@ type Options struct {
 	// Lost, if not nil, is called with the partial result when the code under test panics. The
 	// panic then continues.
 	Lost func(Result)
-	// User is the code of the clients that plan.User names. Only package simtest can provide it.
-	User *usercode.Test
+
+	user *usercode.Test // the code of the clients that plan.User names
 }
+
+func init() { usercode.Attach = func(options any, t *usercode.Test) { options.(*Options).user = t } }
 
 // Reseed derives all random streams from another seed at a given time. The run is identical up to
 // that time and diverges afterwards. The plan does not change.

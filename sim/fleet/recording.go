@@ -143,6 +143,27 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	if h == nil {
 		return nil
 	}
+	in := timeline.Input{
+		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
+		History: h, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
+	}
+	if len(r.Plan.User.Clients) == 0 { // the calls of a user's clients are in no history
+		if err := r.writeHistory(h, &in); err != nil {
+			return err
+		}
+	}
+	if f := result.Failure; f != nil {
+		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
+		err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) })
+		if err != nil {
+			return err
+		}
+	}
+	return r.writeFile(LanesName, func(w io.Writer) error { return timeline.Write(w, &in) })
+}
+
+// writeHistory writes the history and its linearizability report, and adds them to a timeline.
+func (r *Recording) writeHistory(h *history.History, in *timeline.Input) error {
 	h.Origin.Command = r.Replay
 	var b bytes.Buffer
 	if err := history.Write(&b, h); err != nil {
@@ -155,22 +176,8 @@ func (r *Recording) writeReports(h *history.History, result *Report, events *tim
 	checked := report.Checked{History: h, Command: r.Check}
 	checked.Result = linearizability.Check(context.Background(), h,
 		linearizability.Options{Workers: 1, Certificates: true, Steps: sim.SearchSteps})
-	if err := r.writeFile(PageName, func(w io.Writer) error { return report.HTML(w, checked) }); err != nil {
-		return err
-	}
-	in := timeline.Input{
-		Title: fmt.Sprintf("seed %d", r.Plan.Seed), Plan: r.Plan, Events: events.Events(), Missing: events.Missing(),
-		History: h, Verdict: &checked.Result, Replay: r.Replay, Version: r.Version, TraceHash: Hash(result.TraceHash),
-		Report: PageName,
-	}
-	if f := result.Failure; f != nil {
-		in.Failure = &timeline.Failure{Kind: f.Kind, Message: f.Message, At: f.At}
-		err := r.writeFile(RelatedName, func(w io.Writer) error { return timeline.WriteRelated(w, &in) })
-		if err != nil {
-			return err
-		}
-	}
-	return r.writeFile(LanesName, func(w io.Writer) error { return timeline.Write(w, &in) })
+	in.Verdict, in.Report = &checked.Result, PageName
+	return r.writeFile(PageName, func(w io.Writer) error { return report.HTML(w, checked) })
 }
 
 // writeFile writes a file in the run's directory.

@@ -13,6 +13,8 @@ type User struct {
 	Test string `yaml:"test,omitempty"`
 	// Clients holds the clients' names. Fault.Client of a user's fault is an index in it, from 1.
 	Clients []string `yaml:"clients,omitempty,flow"`
+	// Start is when the clients start. They wait longer if the cluster is not founded by then.
+	Start Duration `yaml:"start,omitempty"`
 }
 
 // The faults of a user's clients. They are not among Kinds, because no profile draws them.
@@ -31,16 +33,15 @@ const (
 	UserCut Kind = "user-cut"
 )
 
-// UserRepeats is how often a client must pass a preemption point again, with the same stack, for
-// that to count as one more point. Otherwise a loop that polls would attract nearly all faults.
-const UserRepeats = 8
-
 // IsUser reports whether the kind is a fault of a user's client.
 func (k Kind) IsUser() bool { return k == UserPause || k == UserCrash || k == UserCut }
 
 func (u *User) validate() error {
 	if len(u.Clients) > ClientsMax {
 		return fmt.Errorf("user: %d clients; up to %d", len(u.Clients), ClientsMax)
+	}
+	if u.Start < 0 || u.Start > DurationMax {
+		return fmt.Errorf("user: start %v; 0 to %v", u.Start, DurationMax)
 	}
 	for i, name := range u.Clients {
 		if name == "" {
@@ -60,14 +61,34 @@ func (f *Fault) validateUser(p *Plan) error {
 		"a client: its position in user.clients, from 1; nth from 0 to 1000000; and no when")
 }
 
+// UserOptions are the arguments of DrawUser.
+type UserOptions struct {
+	// Test and Clients are those of User.
+	Test    string
+	Clients []string
+	// Nodes is the size of the cluster; 0 draws it.
+	Nodes int
+	// Duration is the time from the clients' start in which faults happen.
+	Duration Duration
+	// Busy is the time in which the clients finish their work if nothing fails, or 0 if that is not
+	// known. Half of the faults begin within it. Otherwise few would ever meet short work.
+	Busy Duration
+}
+
+// userStart is User.Start in drawn plans. Nearly every cluster is founded by then.
+const userStart = 2500 * milli
+
 // DrawUser generates the plan in which a user's clients run: a cluster with a node's default limits
-// and no other workload, and faults during the time safety. A Nodes of 0 draws the number of nodes.
-// No fault destroys data or lasts beyond that time, so the clients can always finish.
-func DrawUser(seed uint64, u User, nodes int, safety Duration) (*Plan, error) {
-	p := &Plan{Version: Version, Seed: seed, Profile: "user", User: u, Safety: safety, Liveness: DurationMax}
+// and no other workload. No fault destroys data or outlasts the safety phase, so the clients can
+// always finish.
+func DrawUser(seed uint64, o UserOptions) (*Plan, error) {
+	p := &Plan{
+		Version: Version, Seed: seed, Profile: "user", Safety: userStart + o.Duration, Liveness: DurationMax,
+		User: User{Test: o.Test, Clients: o.Clients, Start: userStart},
+	}
 	d := &generator{Stream: NewStream(seed, "user plan", 0), p: p}
-	if p.Nodes = pick(d, 3, 3, 3, 5); nodes != 0 {
-		p.Nodes = nodes
+	if p.Nodes = pick(d, 3, 3, 3, 5); o.Nodes != 0 {
+		p.Nodes = o.Nodes
 	}
 	p.Node = Node{
 		Tick: 100 * milli, ElectionTicks: 10, HeartbeatTicks: 1, RequestTicks: 50, FoundingVersion: FoundingVersionMax,
@@ -85,7 +106,7 @@ func DrawUser(seed uint64, u User, nodes int, safety Duration) (*Plan, error) {
 	if err := p.Validate(); err != nil {
 		return nil, err
 	}
-	d.drawUserFaults()
+	d.drawUserFaults(&o)
 	slices.SortStableFunc(p.Faults, func(a, b Fault) int { return int(min(1, max(-1, a.At-b.At))) })
 	return p, p.Validate()
 }
@@ -95,20 +116,25 @@ const userFaultScale = 20 * second
 
 // drawUserFaults draws up to one fault of the cluster, and up to one of a user's client, for every
 // two seconds. A fault lasts for up to the entire phase, so that a longer phase tests longer TTLs.
-func (d *generator) drawUserFaults() {
+func (d *generator) drawUserFaults(o *UserOptions) {
 	p := d.p
-	most := min(1+int(p.Safety/(2*second)), FaultsMax/2)
-	first := min(2*second, p.Safety/4) // the cluster is founded by then
+	most := min(1+int(o.Duration/(2*second)), FaultsMax/2)
+	begin := func(within Duration) Duration {
+		if o.Busy > 0 && d.Below(2) == 0 {
+			within = min(within, o.Busy)
+		}
+		return userStart + d.duration(0, within)
+	}
 	// Few faults of a long phase are long, since they would leave the cluster no time to work.
 	scale := func() Duration {
-		if d.duration(0, p.Safety) < userFaultScale {
-			return p.Safety
+		if d.duration(0, o.Duration) < userFaultScale {
+			return o.Duration
 		}
 		return userFaultScale
 	}
 	draw := func(bag []Kind) Fault {
 		longest := pick(d, 100*milli, second, scale()/4, scale()/2, scale())
-		return Fault{At: d.duration(first, p.Safety), For: d.duration(0, longest), Do: pick(d, bag...)}
+		return Fault{At: begin(o.Duration), For: d.duration(0, longest), Do: pick(d, bag...)}
 	}
 	cluster := swarmBag(d, []weight[Kind]{
 		{Partition, 3}, {Isolate, 3}, {OneWay, 1}, {Deaf, 1}, {Flap, 1}, {Lose, 1}, {Slow, 2}, {Clog, 1},
@@ -125,7 +151,7 @@ func (d *generator) drawUserFaults() {
 	clients := swarmBag(d, []weight[Kind]{{UserPause, 2}, {UserCrash, 1}, {UserCut, 1}})
 	for range (most + d.Below(most+1)) / 2 {
 		f := draw(clients)
-		f.At, f.For = d.duration(first, p.Safety*3/4), max(f.For, d.duration(0, scale()/4))
+		f.At, f.For = begin(o.Duration*3/4), max(f.For, d.duration(0, scale()/4))
 		f.Client, f.Nth = 1+d.Below(len(p.User.Clients)), d.Below(pick(d, 1, 8, 16, 16, 32))
 		p.Faults = append(p.Faults, f)
 	}

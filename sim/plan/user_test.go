@@ -8,15 +8,18 @@ import (
 )
 
 func TestAUsersPlansHaveEveryFaultOfAClientAndCanBeSaved(t *testing.T) {
-	user, kinds := plan.User{Test: "TestLock", Clients: []string{"alice", "b: [c]"}}, map[plan.Kind]bool{}
+	kinds := map[plan.Kind]bool{}
 	for seed := range uint64(40) {
-		p, err := plan.DrawUser(seed, user, int(seed%8), []plan.Duration{0, 1e6, 20e9, 600e9}[seed%4])
+		p, err := plan.DrawUser(seed, plan.UserOptions{
+			Test: "TestLock", Clients: []string{"alice", "b: [c]"}, Nodes: int(seed % 8),
+			Duration: []plan.Duration{0, 1e6, 20e9, 600e9}[seed%4], Busy: plan.Duration(seed%3) * 1e9,
+		})
 		require.NoError(t, err)
 		text, err := plan.Encode(p)
 		require.NoError(t, err)
 		again, err := plan.Decode(text)
 		require.NoError(t, err)
-		require.Equal(t, user, again.User)
+		require.Equal(t, p.User, again.User)
 		require.Len(t, again.Faults, len(p.Faults))
 		for _, f := range p.Faults {
 			kinds[f.Do] = true
@@ -26,7 +29,7 @@ func TestAUsersPlansHaveEveryFaultOfAClientAndCanBeSaved(t *testing.T) {
 }
 
 func TestAFaultOfAUsersClientNeedsThatClient(t *testing.T) {
-	p, err := plan.DrawUser(1, plan.User{Clients: []string{"alice"}}, 3, 1e9)
+	p, err := plan.DrawUser(1, plan.UserOptions{Clients: []string{"alice"}})
 	require.NoError(t, err)
 	p.Faults = []plan.Fault{{Do: plan.UserPause, Client: 2}}
 	require.ErrorContains(t, p.Validate(), "its position in user.clients")

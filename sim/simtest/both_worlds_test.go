@@ -41,6 +41,11 @@ func tour(ctx context.Context, c *portable.Client) (results []string, err error)
 	note(c.Put(ctx, b, []byte("3"), client.RequestKey("once")))
 	note(c.Put(ctx, nil, nil))
 	note(c.Get(ctx, nil))
+	_, err = c.Put(ctx, []byte("large"), make([]byte, 1<<20+1))
+	if refused, ok := errors.AsType[*client.RefusedError](err); ok {
+		note(refused.Message, err)
+	}
+	note(c.Put(ctx, []byte("large"), make([]byte, 1<<20), client.IfExists()))
 	note(c.Put(ctx, a, nil, client.WithLease(12345)))
 	note(c.Range(ctx, prefix, client.Limit(1), client.Reverse()))
 	note(c.Range(ctx, prefix, client.AtRevision(1)))
@@ -122,11 +127,11 @@ func tour(ctx context.Context, c *portable.Client) (results []string, err error)
 	return results, nil
 }
 
-// withoutFaults returns the options for runs of one client in which nothing fails.
-func withoutFaults(t *testing.T) simtest.Options {
-	p, err := plan.DrawUser(1, plan.User{Clients: []string{"alice"}}, 3, 0)
+// savedPlan returns the options for runs of one client with only these faults.
+func savedPlan(t *testing.T, faults ...plan.Fault) simtest.Options {
+	p, err := plan.DrawUser(1, plan.UserOptions{Clients: []string{"alice"}, Nodes: 3, Duration: 1e9})
 	require.NoError(t, err)
-	p.Faults, p.Node.HistoryTime = nil, 0
+	p.Faults, p.Node.HistoryTime = faults, 0
 	text, err := plan.Encode(p)
 	require.NoError(t, err)
 	o := simtest.Options{Seeds: 2, Dir: t.TempDir(), Plan: filepath.Join(t.TempDir(), "plan.yaml")}
@@ -136,7 +141,7 @@ func withoutFaults(t *testing.T) simtest.Options {
 
 func TestAFunctionHasTheSameResultsInBothWorlds(t *testing.T) {
 	var simulated []string
-	simtest.Run(t, withoutFaults(t), one(func(ctx context.Context, c *portable.Client) (err error) {
+	simtest.Run(t, savedPlan(t), one(func(ctx context.Context, c *portable.Client) (err error) {
 		simulated, err = tour(ctx, c)
 		return err
 	}))
@@ -161,7 +166,7 @@ func TestAFunctionHasTheSameResultsInBothWorlds(t *testing.T) {
 }
 
 func TestAListHasSeveralPages(t *testing.T) {
-	simtest.Run(t, withoutFaults(t), func(s *simtest.Sim) {
+	simtest.Run(t, savedPlan(t), func(s *simtest.Sim) {
 		s.Client("alice", func(ctx context.Context, c *portable.Client) error {
 			for i := range 40 {
 				_, err := c.Put(ctx, []byte{byte(i)}, make([]byte, 60_000))

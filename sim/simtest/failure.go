@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -29,7 +30,7 @@ type Failure struct {
 	faultsBefore  int
 	nodes         int
 	logged        []string
-	stack         string
+	waited, stack string
 	file          string // the one to open
 	replay, debug string
 }
@@ -47,14 +48,14 @@ func (s *search) newFailure(p *plan.Plan, dir string, cause *fleet.Failure) *Fai
 	f := &Failure{
 		Seed: p.Seed, Message: cause.Message, At: time.Duration(cause.At), Faults: []string{}, Dir: dir,
 		faultsBefore: len(p.Faults), nodes: p.Nodes, stack: cmp.Or(s.last.Stack, cause.Detail),
-		replay: s.replayCommand(dir, false), debug: s.replayCommand(dir, true),
+		waited: s.last.Waited, replay: s.replayCommand(dir, false), debug: s.replayCommand(dir, true),
 	}
 	if cause.Kind != userCheck && cause.Kind != fleet.Determinism {
 		f.Message = fmt.Sprintf("Lockstep's own check %q failed, which is not a bug of your code; "+
 			"please report it with the saved files: %s", cause.Kind, cause.Message)
 	}
 	for i := range p.Faults {
-		f.Faults = append(f.Faults, describeFault(p, &p.Faults[i]))
+		f.Faults = append(f.Faults, s.describeFault(p, i))
 	}
 	for i := range s.last.Calls {
 		c := &s.last.Calls[i]
@@ -70,11 +71,17 @@ func (s *search) newFailure(p *plan.Plan, dir string, cause *fleet.Failure) *Fai
 func (f *Failure) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "seed %d failed after %s: %s\n", f.Seed, seconds(f.At), f.Message)
+	if f.waited != "" {
+		fmt.Fprintln(&b, f.waited)
+	}
 	if f.Faults != nil {
 		fmt.Fprintf(&b, "faults that remain: %d of %d; nodes: %d\n", len(f.Faults), f.faultsBefore, f.nodes)
 	}
 	for _, line := range f.Faults[:min(len(f.Faults), faultsShown)] {
 		fmt.Fprintf(&b, "  %s\n", line)
+	}
+	if more := len(f.Faults) - faultsShown; more > 0 {
+		fmt.Fprintf(&b, "  and %d more\n", more)
 	}
 	if len(f.logged) > 0 {
 		fmt.Fprintf(&b, "last log lines:\n  %s\n", strings.Join(f.logged, "\n  "))
@@ -91,26 +98,31 @@ func (f *Failure) String() string {
 
 func seconds(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) }
 
-// describeFault returns one line on a fault. The plan has the details.
-func describeFault(p *plan.Plan, f *plan.Fault) string {
-	what, when := string(f.Do), "at"
+// describeFault returns one line on fault i of the latest run's plan, which has the details.
+func (s *search) describeFault(p *plan.Plan, i int) string {
+	f := &p.Faults[i]
+	what, at, place := string(f.Do), f.At, ""
 	switch {
 	case f.Do.IsUser():
-		what = p.User.Clients[f.Client-1] + map[plan.Kind]string{
+		name := p.User.Clients[f.Client-1]
+		began, ok := s.last.Faults[i]
+		if !ok {
+			return fmt.Sprintf("%s of %s, which has not begun", f.Do, name)
+		}
+		at, place = plan.Duration(began.At), began.Stack.Place()
+		what = name + map[plan.Kind]string{
 			plan.UserPause: " is paused", plan.UserCrash: " crashes and is down", plan.UserCut: " is cut off",
 		}[f.Do]
-		if f.Nth > 0 {
-			when = "at a call after"
-		}
 	case f.Node.Node() > 0:
 		what += fmt.Sprintf(" (n%d)", f.Node.Node())
 	case f.Node != "":
 		what += fmt.Sprintf(" (%s)", f.Node)
 	}
 	// The end of the phase heals all faults.
-	lasts := max(0, min(f.For, p.Safety-f.At))
-	return fmt.Sprintf("%s for up to %s, %s %s",
-		what, seconds(time.Duration(lasts)), when, seconds(time.Duration(f.At)))
+	if lasts := min(f.For, p.Safety-at); time.Duration(lasts) >= time.Millisecond {
+		what += " for " + seconds(time.Duration(lasts))
+	}
+	return fmt.Sprintf("%s  %s%s", seconds(time.Duration(at)), what, place)
 }
 
 // replayCommand returns the shell command that runs the plan in dir, or "" outside a Go test.
@@ -123,14 +135,30 @@ func (s *search) replayCommand(dir string, debugger bool) string {
 		parts[i] = "^" + regexp.QuoteMeta(parts[i]) + "$"
 	}
 	file, pattern := filepath.Join(dir, fleet.PlanName), quote(strings.Join(parts, "/"))
-	command := "go test -run " + pattern
+	goFlags, dlvFlags := "", ""
+	if tags := buildTags(); tags != "" {
+		goFlags, dlvFlags = " -tags "+quote(tags), " --build-flags="+quote("-tags "+tags)
+	}
+	command := "go test" + goFlags + " -run " + pattern
 	if debugger {
-		command = "dlv test -- -test.run " + pattern
+		command = "dlv test" + dlvFlags + " -- -test.run " + pattern
 	}
 	if relative, err := filepath.Rel(packageDir, file); err == nil && filepath.IsLocal(relative) {
 		file = relative
 	}
 	return fmt.Sprintf("cd %s && SIMTEST_PLAN=%s %s", quote(packageDir), quote(file), command)
+}
+
+// buildTags returns the tags with which the test was built. Without them it may not exist.
+func buildTags() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, s := range info.Settings {
+			if s.Key == "-tags" {
+				return s.Value
+			}
+		}
+	}
+	return ""
 }
 
 // packageDir is the directory in which go test starts a test: that of its package.

@@ -96,6 +96,14 @@ func TestWhatFailsASeedIsShrunkAndSaved(t *testing.T) {
 	}
 }
 
+func TestAnErrorIsReportedWithTheLineOfTheLastCall(t *testing.T) {
+	f := mustFail(t, brief(t), one(func(ctx context.Context, c *portable.Client) error {
+		_, err := c.Put(ctx, nil, nil)
+		return err
+	}))
+	require.Regexp(t, `^seed 0 failed .*\nalice last waited`+here, f.String())
+}
+
 func TestMisuseIsReportedWithItsLine(t *testing.T) {
 	var stop atomic.Bool
 	release := make(chan struct{})
@@ -267,7 +275,8 @@ func TestMistakesInTheArgumentsAreErrors(t *testing.T) {
 	find("give its unit", simtest.Options{Duration: 20}, one(idle))
 	find("no such file", simtest.Options{Plan: filepath.Join(o.Dir, "absent")}, one(idle))
 	o.Dir = filepath.Join(os.DevNull, "dir")
-	find("set Options.Dir", o, one(func(context.Context, *portable.Client) error { return errors.New("x") }))
+	find("failed: alice returns an error: x; the run can't be saved, so set Options.Dir", o,
+		one(func(context.Context, *portable.Client) error { return errors.New("x") }))
 }
 
 // recorder is a test that records its messages.
@@ -305,8 +314,8 @@ func TestASavedPlanIsReplayedAndBecomesARegressionTest(t *testing.T) {
 	}
 	o := simtest.Options{Duration: 4 * time.Second, Nodes: 1, Dir: t.TempDir()}
 	text := record(t, o, forgetful)
-	require.Regexp(t, `faults that remain: 1 of \d+; nodes: 1\n  alice crashes and is down for .*\nlast log lines:\n.* alice: <b>again</b>\n`,
-		text)
+	require.Regexp(t, `faults that remain: 1 of \d+; nodes: 1\n  [\d.]+ s  alice crashes and is down.*`+here+
+		`\nlast log lines:\n.* alice: <b>again</b>\n`, text)
 	require.Contains(t, text, `/plan.yaml go test -run '^TestX$/^a_\(b\)$'`)
 	files, _ := filepath.Glob(filepath.Join(o.Dir, "seed-*", "plan.yaml"))
 	require.Len(t, files, 1)
@@ -347,7 +356,7 @@ func TestTheEnvironmentChoosesTheSeeds(t *testing.T) {
 func TestFailingTheGoTestDirectlyStopsAtThatSeed(t *testing.T) {
 	r := &recorder{TB: t}
 	simtest.Run(r, brief(t), one(func(context.Context, *portable.Client) error { r.failed = true; return nil }))
-	require.Regexp(t, "^seed 1 failed .* failed the Go test directly", r.text)
+	require.Regexp(t, "^seed 0 failed .* failed the Go test directly", r.text)
 }
 
 func TestARunLeavesNoGoroutine(t *testing.T) {

@@ -24,6 +24,7 @@ type search struct {
 	o     Options
 	setup func(*Sim)
 	plan  *plan.Plan // the plan that replaces the drawn ones, or nil
+	draw  plan.UserOptions
 	// replay means that the plan runs exactly once.
 	replay bool
 	until  time.Time // if not zero, no seed begins after it
@@ -42,11 +43,11 @@ const (
 	twiceFirst, twiceEvery = 4, 8
 	// shrinkRuns bounds the runs that shrink a failure. It is not a time, so that the result is the
 	// same on every machine. shrinkSeeds is shrink.Options.Seeds.
-	shrinkRuns, shrinkSeeds = 100, 2
+	shrinkRuns, shrinkSeeds = 200, 2
 )
 
 func newSearch(test string, o Options, setup func(*Sim)) (s *search, err error) {
-	const day = time.Duration(plan.DurationMax)
+	const timeMax = time.Duration(plan.DurationMax) / 2
 	switch {
 	case setup == nil:
 		return nil, errors.New("simtest: the setup function is nil")
@@ -54,8 +55,8 @@ func newSearch(test string, o Options, setup func(*Sim)) (s *search, err error) 
 		return nil, errors.New("simtest: Seeds, Duration, FinishWithin and Watchdog must not be negative")
 	case o.Nodes < 0, o.Nodes > plan.NodesMax:
 		return nil, fmt.Errorf("simtest: Options.Nodes is %d; give 1 to %d", o.Nodes, plan.NodesMax)
-	case o.Duration >= day, o.FinishWithin >= day:
-		return nil, errors.New("simtest: Duration and FinishWithin must be less than 24 hours")
+	case o.Duration > timeMax, o.FinishWithin > timeMax:
+		return nil, fmt.Errorf("simtest: Duration and FinishWithin must be at most %v", timeMax)
 	case o.Duration > 0 && o.Duration < time.Millisecond, o.FinishWithin > 0 && o.FinishWithin < time.Millisecond,
 		o.Watchdog > 0 && o.Watchdog < time.Millisecond:
 		return nil, errors.New("simtest: a time in Options is below a millisecond; give its unit, as in 20 * time.Second")
@@ -95,16 +96,13 @@ func (s *search) run() (*Failure, error) {
 	if s.replay {
 		return s.save(s.plan, s.dir("replay"))
 	}
-	user := plan.User{Test: s.test}
 	if s.plan == nil {
-		first, err := newSim(&s.o, s.setup)
-		if err != nil {
-			return nil, err
+		if f, err := s.prepare(); f != nil || err != nil {
+			return f, err
 		}
-		user.Clients = first.names()
 	}
 	for ; s.passed < s.o.Seeds && (s.until.IsZero() || s.passed == 0 || time.Now().Before(s.until)); s.passed++ {
-		p, err := s.nextPlan(user)
+		p, err := s.nextPlan()
 		if err != nil {
 			return nil, fmt.Errorf("simtest: %w", err)
 		}
@@ -115,11 +113,36 @@ func (s *search) run() (*Failure, error) {
 	return nil, nil
 }
 
+// prepare decides how the plans are drawn. If there is a Sim.Client, it runs seed 0, which has no
+// faults, to learn how long the work takes.
+func (s *search) prepare() (*Failure, error) {
+	first, err := newSim(&s.o, s.setup)
+	if err != nil {
+		return nil, err
+	}
+	s.draw = plan.UserOptions{
+		Test: s.test, Clients: first.names(), Nodes: s.o.Nodes, Duration: plan.Duration(s.o.Duration),
+	}
+	if !slices.ContainsFunc(first.test.Clients, func(c usercode.Client) bool { return !c.Service }) {
+		return nil, nil
+	}
+	p, err := plan.DrawUser(0, s.draw)
+	if err != nil {
+		return nil, fmt.Errorf("simtest: %w", err)
+	}
+	p.Faults = nil
+	if f, err := s.try(p); f != nil || err != nil {
+		return f, err
+	}
+	s.draw.Busy, s.simulated = plan.Duration(s.last.Returned)-p.User.Start, 0
+	return nil, nil
+}
+
 // nextPlan returns the plan of the next seed.
-func (s *search) nextPlan(user plan.User) (*plan.Plan, error) {
+func (s *search) nextPlan() (*plan.Plan, error) {
 	seed := s.o.FirstSeed + uint64(s.passed)
 	if s.plan == nil {
-		return plan.DrawUser(seed, user, s.o.Nodes, plan.Duration(s.o.Duration))
+		return plan.DrawUser(seed, s.draw)
 	}
 	p := *s.plan
 	if p.User.Test = s.test; s.passed > 0 {
@@ -139,7 +162,8 @@ func (s *search) simulate(p *plan.Plan, o sim.Options) sim.Result {
 		s.err = err
 		return sim.Result{}
 	}
-	s.last, o.User = &run.test, &run.test
+	s.last = &run.test
+	usercode.Attach(&o, s.last)
 	result := sim.Run(p, o)
 	if s.testFailed() && !run.test.Misused {
 		run.test.Misused = true
@@ -235,23 +259,31 @@ func (s *search) save(p *plan.Plan, dir string) (*Failure, error) {
 		return nil, s.err
 	}
 	if err != nil {
-		err = fmt.Errorf("simtest: the run of seed %d can't be saved, so set Options.Dir: %w", p.Seed, err)
+		r.Dir = "" // the run may not even have begun
+		report, _ = r.Run()
+		return nil, notSaved(p, report.Failure, err)
 	}
 	if report.Failure == nil {
-		return nil, err
+		return nil, nil
 	}
 	f := s.newFailure(p, dir, report.Failure)
 	f.file = fleet.LanesName
-	if err != nil {
-		return nil, fmt.Errorf("%w; it failed: %s", err, f.Message)
-	}
 	return f, nil
+}
+
+// notSaved returns the error for a run that can't be saved. cause is nil if the run passes.
+func notSaved(p *plan.Plan, cause *fleet.Failure, err error) error {
+	outcome := "passed"
+	if cause != nil {
+		outcome = "failed: " + cause.Message
+	}
+	return fmt.Errorf("simtest: seed %d %s; the run can't be saved, so set Options.Dir: %w", p.Seed, outcome, err)
 }
 
 // savePlan saves only the plan of a failure that can't be run again.
 func (s *search) savePlan(p *plan.Plan, dir string, cause *fleet.Failure) (*Failure, error) {
 	f := s.newFailure(p, dir, cause)
-	f.file, f.Faults, f.logged = fleet.PlanName, nil, nil
+	f.file, f.Faults, f.logged, f.waited = fleet.PlanName, nil, nil, ""
 	for _, name := range []string{fleet.LanesName, fleet.TraceName} {
 		_ = os.Remove(filepath.Join(dir, name)) // of an earlier failure, if there was one
 	}
@@ -260,8 +292,7 @@ func (s *search) savePlan(p *plan.Plan, dir string, cause *fleet.Failure) (*Fail
 		err = cmp.Or(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, fleet.PlanName), text, 0o644))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("simtest: the plan of seed %d can't be saved, so set Options.Dir: %w; it failed: %s",
-			p.Seed, err, f.Message)
+		return nil, notSaved(p, cause, err)
 	}
 	return f, nil
 }

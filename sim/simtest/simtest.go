@@ -18,10 +18,13 @@ func init() { usercode.InstallRandReader() }
 // Options configures a test. The zero value selects the defaults.
 type Options struct {
 	// Seeds is the number of seeds to run; default 100. They count up from FirstSeed; default 1.
+	// If there is a Sim.Client, seed 0 runs before them. It has no faults, and shows how long the
+	// work takes, so that the other seeds can aim faults at it.
 	Seeds     int
 	FirstSeed uint64
 	// Duration is the simulated time during which faults happen; default 20 s. A single fault may
-	// last that long, so it should be at least twice the longest TTL or timeout in your code.
+	// last that long, so it should be at least twice the longest TTL or timeout in your code,
+	// including Config.Timeout.
 	Duration time.Duration
 	// FinishWithin is the simulated time after the faults in which all functions must return;
 	// default one minute.
@@ -84,9 +87,9 @@ func (s *Sim) Invariant(check func() error) {
 	}
 }
 
-// Finally adds a check that runs after the faults, when every Client has returned. It gets a client
-// of its own, which suffers no faults. Services still run, so the check may wait for them to catch
-// up. Several checks run in the order in which they were added.
+// Finally adds a check that runs after the faults, when every Client has returned and the cluster
+// has a leader. It gets a client of its own, which suffers no faults. Services still run, so the
+// check may wait for them to catch up. Several checks run in the order in which they were added.
 func (s *Sim) Finally(check func(ctx context.Context, c *portable.Client) error) {
 	if s.mayAdd(check == nil) {
 		s.finals = append(s.finals, check)

@@ -56,6 +56,8 @@ func TestTheTutorialWorksInAnotherModule(t *testing.T) {
 		require.NoError(t, err)
 		files[name] = string(text)
 	}
+	// The command that replays this test must have its tag.
+	files["unfenced_test.go"] = "//go:build fails\n\n" + files["unfenced_test.go"]
 	for name, text := range files {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 	}
@@ -68,10 +70,11 @@ func TestTheTutorialWorksInAnotherModule(t *testing.T) {
 	require.NoError(t, err, out)
 	require.NotRegexp(t, `(?m)^(testing|`+lockstep+`/sim.*)$`, out, "the program links the simulator")
 
-	out, err = goCommand(t, dir, "test", "-v", "-timeout=10m")
+	// The repository's copy of the tutorial runs the tests that pass, and they take longer.
+	out, err = goCommand(t, dir, "test", "-tags=fails", "-run=TestUnfenced", "-timeout=10m")
 	require.Error(t, err, out)
-	require.Contains(t, out, "--- PASS: TestFenced")
 	require.Contains(t, out, "--- FAIL: TestUnfenced")
+	require.Regexp(t, `is (paused|cut off) for .* at \w+\.go:\d+`, out)
 	failure := regexp.MustCompile(`failed after .* number \d+ already belongs to \w+`).FindString(out)
 	require.NotEmpty(t, failure, out)
 	require.FileExists(t, regexp.MustCompile(`see: +(.*)`).FindStringSubmatch(out)[1])

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/portable"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/simtest"
 	"github.com/stretchr/testify/require"
 )
@@ -131,6 +132,41 @@ func TestTheElectionOfPackageRecipes(t *testing.T) {
 	})
 }
 
+// The work takes a hundredth of the time of the faults. They must meet it nevertheless, and in all
+// three ways.
+func TestFaultsMeetShortWork(t *testing.T) {
+	var crashed, delayed, failed bool
+	o := simtest.Options{Seeds: 30, Dir: t.TempDir(), Config: client.Config{Timeout: time.Second}}
+	simtest.Run(t, o, func(s *simtest.Sim) {
+		starts := 0
+		s.Client("alice", func(ctx context.Context, c *portable.Client) error {
+			starts++
+			crashed = crashed || starts > 1
+			for range 10 {
+				began := s.Now()
+				_, err := c.Put(ctx, key, nil)
+				delayed = delayed || s.Now().Sub(began) > 2*o.Config.Timeout // only by a pause
+				failed = failed || errors.Is(err, client.ErrUnknown)
+			}
+			return nil
+		})
+	})
+	require.Equal(t, []bool{true, true, true}, []bool{crashed, delayed, failed})
+}
+
+// The faults end while the cluster has no leader, and an election takes longer than the timeout.
+func TestTheFinalCheckNeedsNoRetries(t *testing.T) {
+	o := savedPlan(t, plan.Fault{At: 3400e6, For: 1e9, Do: plan.CrashAll})
+	o.Config.Timeout = 500 * time.Millisecond
+	simtest.Run(t, o, func(s *simtest.Sim) {
+		s.Client("alice", idle)
+		s.Finally(func(ctx context.Context, c *portable.Client) error {
+			_, err := c.Put(ctx, key, nil)
+			return err
+		})
+	})
+}
+
 // A resource outside the cluster is changed directly after a check of the lease. Only a pause
 // between these two lines shows the bug.
 func TestAPauseSeparatesACheckFromTheNextLine(t *testing.T) {
@@ -153,5 +189,5 @@ func TestAPauseSeparatesACheckFromTheNextLine(t *testing.T) {
 			})
 		}
 	})
-	require.Contains(t, fmt.Sprint(f.Faults), "is paused")
+	require.Regexp(t, `is paused for .* at workloads_test\.go:\d+`, fmt.Sprint(f.Faults))
 }

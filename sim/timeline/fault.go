@@ -49,7 +49,9 @@ func faultOf(p *plan.Plan, e *trace.Event, i int) fault {
 		return f
 	}
 	planned := &p.Faults[n]
-	f.Says = clean(describe(planned))
+	if !planned.Do.IsUser() { // whose event has the line of the user's code
+		f.Says = clean(describe(planned))
+	}
 	if !planned.Stays { // for the kinds of faults whose end no event marks, such as a crash
 		f.Until = e.At + max(int64(planned.For), 1)
 	}
@@ -70,7 +72,7 @@ func describe(f *plan.Fault) string {
 	if f.Peer != "" {
 		say("towards %s", nodeName(f.Peer))
 	}
-	if f.Client != 0 && !f.Do.IsUser() {
+	if f.Client != 0 {
 		say("client %d", f.Client)
 	}
 	switch {
@@ -87,7 +89,7 @@ func describe(f *plan.Fault) string {
 	if f.Period != 0 {
 		say("every %v or so", f.Period)
 	}
-	if f.Nth != 0 && !f.Do.IsUser() {
+	if f.Nth != 0 {
 		say("at %s %d from then on", operationName(f.Op), f.Nth)
 	}
 	if f.For != 0 {

@@ -73,6 +73,9 @@ func viewOf(in *Input, r *record) view {
 	}
 	if f := r.Failure; f != nil {
 		v.Standing, v.Word, v.Message, v.At = page.Bad, f.Kind, f.Message, seconds(f.At)
+		if f.Kind == userCheck {
+			v.Word = "your test"
+		}
 	}
 	if in.Failure == nil && in.Verdict != nil && in.Verdict.Verdict == verdict.Violation {
 		v.Standing, v.Word, v.Message = page.Bad, linearizabilityCheck,
@@ -95,6 +98,9 @@ func factsOf(in *Input, r *record) []fact {
 		{"Nodes", strconv.Itoa(r.Founders)}, {"Clients", strconv.Itoa(r.Clients)}, {"Simulated", seconds(end)},
 		{"Trace events", human.Thousands(r.Count)}, {"Operations", human.Thousands(len(r.Operations))},
 		{"Faults", human.Thousands(len(r.Faults))},
+	}
+	if n := len(in.Plan.User.Clients); n > 0 {
+		list[1].Value = strconv.Itoa(n)
 	}
 	if spares := r.Nodes - r.Founders; spares > 0 {
 		list[0].Value += " + " + strconv.Itoa(spares)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
@@ -74,6 +75,12 @@ func TestAUsersMessageIsNotParsed(t *testing.T) {
 	in.Failure.Kind = userCheck
 	in.Events[4] = trace.Event{At: 4002e6, Kind: trace.Fault, Client: 3, What: "user-pause"}
 	require.Equal(t, related{[]int{4, 12, 15}, 4002e6, 5020e6}, summaryOf(in).Related)
+}
+
+func TestAFaultOfAUsersClientShowsItsLine(t *testing.T) {
+	p := &plan.Plan{Faults: []plan.Fault{{Do: plan.UserPause, Client: 1, Nth: 3, For: 2e9}}}
+	e := trace.Event{Kind: trace.Fault, Client: 2, What: "user-pause", Text: "for 2s at lock.go:7"}
+	require.Equal(t, e.Text, faultOf(p, &e, 0).Says)
 }
 
 func TestARepeatedRefusalIsNotRelated(t *testing.T) {

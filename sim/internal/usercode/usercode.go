@@ -37,12 +37,21 @@ type Test struct {
 	// The simulator sets the following fields during the run.
 
 	Calls []Call
+	// Faults holds when and where the faults of clients began, by their index in the plan.
+	Faults map[int]Call
+	// Returned is when the last client other than a service returned.
+	Returned int64
+	// Waited says where the function that has returned an error waited last.
+	Waited string
 	// Stack is that of the goroutine that has panicked or is stuck.
 	Stack string
 	// Misused is set if the code broke a rule of the simulator. It must not run again, because it
 	// may have left a goroutine running or failed the Go test.
 	Misused bool
 }
+
+// Attach makes a *sim.Options run a test. Package sim sets it, to keep it out of its own API.
+var Attach func(options any, t *Test)
 
 // Client is the code of a simulated process. Run is called at each start.
 type Client struct {

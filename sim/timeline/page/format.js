@@ -10,9 +10,9 @@ const nameOf = i => kind[i] === K.disk ? whatOf(i) : kind[i] === K.fail ? "FAIL"
 const isTime = field => field === "duration" || field === "timeout", millis = t => Math.floor(t / 1000) / 1000 + "ms";
 
 // restOf formats everything except time, kind and node, as the trace does.
-function restOf(i) {
+function restOf(i, nameClient = clientName) {
   const words = [];
-  if (client[i]) words.push(clientName(client[i]));
+  if (client[i]) words.push(nameClient(client[i]));
   if (whatOf(i) && kind[i] !== K.disk) words.push(whatOf(i));
   if (peer[i]) words.push(toward(i), nodeName(peer[i]));
   if (textOf(i)) words.push(textOf(i));
@@ -22,7 +22,7 @@ function restOf(i) {
   });
   return words.join(" ");
 }
-const says = i => nameOf(i) + " " + (node[i] ? nodeName(node[i]) + " " : "") + restOf(i);
+const says = i => nameOf(i) + " " + (node[i] ? nodeName(node[i]) + " " : "") + restOf(i, clientTitle);
 
 const callOf = o => o.call ? o.call + (o.key ? " " + o.key : "") : o.action + (o.key ? " " + o.key : "");
 const resultOf = o => o.call && o.outcome !== "unknown" ? o.result : o.outcome + (o.result && o.result !== "unknown" ? ": " + o.result : "");
