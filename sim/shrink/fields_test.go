@@ -67,6 +67,15 @@ func TestCountsAreLoweredAndLimitsAreNot(t *testing.T) {
 	require.Equal(t, []string{"network loss 0.05%"}, r.Plan.BackgroundFaults())
 }
 
+func TestNoCandidateHasAnOrderedLinkThatDelaysMessages(t *testing.T) {
+	p := drawPlan(t, 1)
+	p.Network.Ordered, p.Network.ReorderPPM, p.Network.ReorderMax = false, 200_000, second
+	r, err := Shrink(t.Context(), p, fake(1, failing(func(p *plan.Plan) bool { return p.Network.ReorderPPM > 0 })),
+		Options{})
+	require.NoError(t, err)
+	require.False(t, r.Plan.Network.Ordered)
+}
+
 // A fault that lasts for the entire run and hits a share of the requests is narrowed to the one
 // request that matters.
 func TestAFaultIsNarrowedInTimeAndShare(t *testing.T) {

@@ -24,7 +24,8 @@ func modifiedCopy(p *plan.Plan, change func(*plan.Plan)) *plan.Plan {
 
 // optionResets holds a function for each option whose benign value is not its zero value.
 var optionResets = []func(*plan.Plan){
-	func(p *plan.Plan) { p.Network.Ordered = true },
+	// On an ordered link a late message would delay all later ones, which is no milder.
+	func(p *plan.Plan) { p.Network.Ordered, p.Network.ReorderPPM, p.Network.ReorderMax = true, 0, 0 },
 	func(p *plan.Plan) { p.Network.LatencyMin, p.Network.LatencyMax = millisecond, millisecond },
 	func(p *plan.Plan) { p.Disk.SyncMin, p.Disk.SyncMax = millisecond, millisecond },
 	func(p *plan.Plan) { p.Clients.Pipeline = 1 },

@@ -40,7 +40,10 @@ func (s *shrinker) shortenTimes() {
 		switch {
 		case i == 0:
 			for _, v := range smallerValues(int64(p.Safety), 0) {
-				all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Safety = truncateToMillis(v) }))
+				all = append(all, modifiedCopy(p, func(p *plan.Plan) {
+					p.Safety = truncateToMillis(v)
+					p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool { return f.At > p.Safety })
+				}))
 			}
 		case s.signature.Kind != "liveness":
 			// The liveness phase is not shortened for a liveness failure, because a correct cluster
