@@ -11,6 +11,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
+	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/internal/simhook"
 	"github.com/lockstepdb/lockstep/kv"
@@ -114,7 +115,7 @@ func (c *userConn) Invoke(ctx context.Context, method string, request, reply any
 // whyInvalid returns the server's message if the answer says that the request is invalid.
 func (c *userConn) whyInvalid(k *rpc, a *answer) string {
 	p := c.u.w.processes[c.node]
-	const prefix = "The operation is not valid: "
+	prefix := outcome.ReasonInvalid.Definition().Title + ": "
 	switch {
 	case a.Reason != policy.ReasonInvalid || !p.up:
 		return ""

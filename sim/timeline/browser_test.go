@@ -172,7 +172,7 @@ func pageRelated(t *testing.T, b tab) {
 	require.InDelta(t, 5e9, b.attribute("from"), 5e6)
 	require.Less(t, b.length(), int(50e6))
 	require.Equal(t, len(in.Events)-1, b.attribute("passing"), "all except the heartbeat")
-	require.Contains(t, b.Text(`document.querySelector("#related").textContent`), "entry n1 c3 put k1=a")
+	require.Contains(t, b.Text(`document.querySelector("#related").textContent`), "entry n1 c3 (alice) put k1=a")
 	require.Contains(t, b.Text(`document.querySelector("#around").textContent`), "network loss 0.1%")
 	require.NotContains(t, b.Text(`document.body.innerText`), "No fault")
 	b.Frame(`[...document.querySelectorAll("#related button")].find(b => b.textContent.startsWith("forward")).click()`)
