@@ -13,7 +13,7 @@ func (d *generator) drawResourceFaults() {
 	}
 	if s.Below(4) == 0 { // long values in a long log and a short history: a snapshot frees much space
 		d.p.Clients.Padding, d.p.Clients.PaddingEvery, d.p.Node.SnapshotEntries, d.p.Node.SnapshotBytes =
-			1000, 0, 1000, 0
+			8000, 0, 1000, 0
 		d.p.Node.SegmentBytes, d.p.Node.HistoryBytes = min(d.p.Node.SegmentBytes, 4<<10), 500
 		d.p.Faults = append(d.p.Faults, Fault{
 			At: d.p.Safety / 2, For: d.p.Safety / 2, Do: DiskFluctuates, Node: s.drawTarget(), Period: second,
