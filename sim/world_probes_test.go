@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,20 +17,26 @@ func TestProbesHaveNamesOfTheirOwn(t *testing.T) {
 	}
 }
 
-// probeSeeds is how many standard seeds reach all probes, with a margin: 150 were enough when this
-// was measured.
-const probeSeeds = 250
+// probeSeeds is how many standard seeds reach all probes, with a margin: the rarest is reached by
+// about one seed in 150.
+const probeSeeds = 1200
 
 // A probe that the standard plans never reach means that some situation is not tested. Fewer runs
 // reach most probes.
 func TestEveryProbeIsReached(t *testing.T) {
-	most := seedCount(probeSeeds)
-	reached := runSeeds(t, "standard", 1, most, Options{})
 	missing := []string{}
 	for _, p := range Probes() {
-		if reached[p.Name] == 0 && !p.Seldom {
+		if !p.Seldom {
 			missing = append(missing, p.Name)
 		}
+	}
+	most := seedCount(probeSeeds)
+	if most < probeSeeds {
+		most /= 4 // enough for most probes
+	}
+	for seed := uint64(1); seed <= most && len(missing) > 0; seed++ {
+		reached := runSeeds(t, "standard", seed, seed, Options{})
+		missing = slices.DeleteFunc(missing, func(name string) bool { return reached[name] > 0 })
 	}
 	if most < probeSeeds {
 		require.LessOrEqual(t, len(missing), len(Probes())/2, "%d runs did not reach %q", most, missing)

@@ -120,7 +120,7 @@ func (d *generator) drawCluster(tick Duration) {
 		p.Node.EntryCommands, p.Node.MessageBytes, p.Node.Inflight = 1, 1, 1 // one entry at a time
 	}
 	if p.Node.ElectionTicks == 10 {
-		p.Node.HeartbeatTicks = pick(d, 1, 2, 3) // heartbeats of an idle cluster cost time and find little
+		p.Node.HeartbeatTicks = pick(d, 1, 2, 3) // idle heartbeats cost time and find little
 	}
 	d.drawInflightBytes()
 	p.Network = Network{LatencyMin: pick(d, 50*micro, 500*micro), LatencyMax: pick(d, 1*milli, 5*milli, 20*milli)}

@@ -11,7 +11,7 @@ func (d *generator) drawResourceFaults() {
 	if s.Below(4) > 0 {
 		return
 	}
-	if s.Below(4) == 0 { // long values in a long log and a short history: a snapshot frees much space
+	if s.Below(4) == 0 { // a long log and a short history, so that a snapshot frees much space
 		d.p.Clients.Padding, d.p.Clients.PaddingEvery, d.p.Node.SnapshotEntries, d.p.Node.SnapshotBytes =
 			8000, 0, 1000, 0
 		d.p.Node.SegmentBytes, d.p.Node.HistoryBytes = min(d.p.Node.SegmentBytes, 4<<10), 500

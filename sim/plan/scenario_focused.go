@@ -106,7 +106,7 @@ func (d *generator) disturbMemberChange(at, election Duration) {
 	if d.Below(3) > 0 { // writes arrive together with the change
 		d.addWindow(at-pick(d, 20*milli, 100*milli), pick(d, 100*milli, 300*milli, 3*election), 0)
 	}
-	if d.Below(2) == 0 { // the leader is lost while a follower waits for its disk to follow the change
+	if d.Below(2) == 0 { // the leader is lost while a follower is still writing the change
 		slow := Fault{
 			At: at - 10*milli, When: pick(d, LogsChange, CommitsChange), For: election, Do: DiskSlow, Node: Other,
 			Latency: d.duration(election, 3*election),
