@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/kv"
+	"go.etcd.io/raft/v3/raftpb"
 )
 
 // These flags say which optional parts follow in an encoded event.
@@ -138,4 +139,14 @@ func (d *decoder) command() *kv.Command {
 	}
 	d.Fill(c.Nonce[:])
 	return c
+}
+
+// embeddedMessage reads a length-prefixed peer message.
+func (d *decoder) embeddedMessage() *raftpb.Message {
+	m := decode(d.Bytes())
+	out := m.message()
+	if err := m.End(); err != nil {
+		d.Fail("a message " + err.Error())
+	}
+	return out
 }

@@ -161,13 +161,3 @@ func (d *decoder) entries() []*raftpb.Entry {
 	}
 	return list
 }
-
-// embeddedMessage reads a length-prefixed peer message.
-func (d *decoder) embeddedMessage() *raftpb.Message {
-	m := decode(d.Bytes())
-	out := m.message()
-	if err := m.End(); err != nil {
-		d.Fail("a message " + err.Error())
-	}
-	return out
-}

@@ -98,7 +98,7 @@ func (w *World) healthyQuorum() []*process {
 	var isolated [plan.NodesMax + plan.SparesMax + 1]bool
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
-		case plan.Drift, plan.Rolling, plan.Cancel, plan.BreakForward, plan.Late:
+		case plan.Drift, plan.Rolling, plan.Cancel, plan.BreakForward, plan.Late, plan.Garble:
 		case plan.Isolate:
 			isolated[w.faults.victims[i]] = true
 		case plan.Starve, plan.Narrow, plan.DiskSlow:
@@ -203,7 +203,7 @@ func (w *World) isHealthyExcept(p *process) bool {
 	}
 	for i := range w.faults.undo {
 		switch w.plan.Faults[i].Do {
-		case plan.Drift, plan.Cancel, plan.BreakForward, plan.Late:
+		case plan.Drift, plan.Cancel, plan.BreakForward, plan.Late, plan.Garble:
 		case plan.DiskHang:
 			if w.faults.victims[i] != p.number {
 				return false

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
@@ -10,24 +11,26 @@ import (
 // costs the cluster a node, and therefore has to be rare.
 func (w *World) checkDamageIsNoticed() {
 	random := plan.NewStream(w.plan.Seed, "damage", 0)
+	if random.Below(4) == 0 {
+		w.checkDamagedStart(random)
+	}
 	p := w.processes[random.Below(len(w.processes))]
 	if !p.up || !p.isIntact() {
 		return
 	}
 	disk := p.disk.mem.Crash(random.Below)
 	defer disk.Discard()
+	if random.Below(4) == 0 {
+		p.checkMisplacedFiles(disk, random)
+		return
+	}
 	r := pickByte(disk, "", random)
 	if r == nil {
 		return
 	}
 	r.inflict(disk, random)
 	prediction := predictRecovery(disk)
-	var recovered storage.Recovered
-	s, err := storage.Open(disk, dataDir, storage.Options{SegmentBytes: int64(w.plan.Node.SegmentBytes)})
-	if err == nil {
-		defer s.Close()
-		recovered, err = s.Recover()
-	}
+	recovered, err := w.recoverCopy(disk)
 	switch {
 	case err == nil && !r.isAvoidedBy(recovered.Snapshot):
 		w.fail("rot", "a copy of n%d's directory is recovered, though %v", p.number, r)
@@ -36,4 +39,21 @@ func (w *World) checkDamageIsNoticed() {
 	case err != nil && prediction != refusalOf(err):
 		w.fail("dump", "the dump of a copy of n%d predicts %q, and its recovery fails: %v", p.number, prediction, err)
 	}
+}
+
+// recoverCopy opens and recovers the copy of a directory. In between it verifies the capacity, from
+// which a server derives its memory budget: all of the disk, except for the identity file.
+func (w *World) recoverCopy(disk *vfs.Mem) (storage.Recovered, error) {
+	const diskBytes = 1 << 40
+	disk.SetCapacity(diskBytes)
+	s, err := storage.Open(disk, dataDir, storage.Options{SegmentBytes: int64(w.plan.Node.SegmentBytes)})
+	if err != nil {
+		return storage.Recovered{}, err
+	}
+	defer s.Close()
+	const identityBytesMax = 16 << 10 // with a temporary copy
+	if c := s.Capacity(); c > diskBytes || c < diskBytes-identityBytesMax {
+		w.fail("disk", "a store that is alone on a disk of %d bytes has a capacity of %d", diskBytes, c)
+	}
+	return s.Recover()
 }

@@ -117,7 +117,7 @@ func (c *promptnessChecker) init(w *World) {
 func disturbs(kind plan.Kind) bool {
 	switch kind {
 	case plan.Cancel, plan.BreakForward, plan.Late, plan.ClientDies, plan.Stop, plan.Rolling, plan.Upgrade,
-		plan.Downgrade:
+		plan.Downgrade, plan.Garble:
 		return false
 	}
 	return !kind.IsUser()

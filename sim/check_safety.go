@@ -23,6 +23,8 @@ type safetyChecker struct {
 	model     model.Store
 	views     []logView // by process number-1
 	bounds    boundsChecker
+	// reasonsChecked is set for each cluster.Reason that checkReason has seen.
+	reasonsChecked [256]bool
 }
 
 // logPosition identifies a log entry by its index and term.

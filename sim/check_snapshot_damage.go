@@ -5,8 +5,10 @@ import (
 	"encoding/binary"
 	"errors"
 	"hash/crc32"
+	"io"
 	"slices"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -122,16 +124,18 @@ func damageByte(b []byte, r *plan.Stream) {
 
 // restoreBytes restores a snapshot from a stream of its chunks, and returns the first error.
 func (w *World) restoreBytes(file []byte) error {
-	r, err := kv.NewRestorer(w.machineOptions())
-	for number := uint64(0); err == nil && len(file) > 0; number++ {
-		var length int
-		if length, err = kv.ChunkLength(number, file); err == nil {
-			length = min(length, len(file))
-			err, file = r.Add(file[:length]), file[length:]
+	number := uint64(0)
+	_, _, err := cluster.RestoreMachine(w.machineOptions(), func() (chunk []byte, err error) {
+		if len(file) == 0 {
+			return nil, io.EOF
 		}
-	}
-	if err == nil {
-		_, _, err = r.Finish()
-	}
+		length, err := kv.ChunkLength(number, file)
+		if err != nil {
+			return nil, err
+		}
+		length = min(length, len(file))
+		chunk, file, number = file[:length], file[length:], number+1
+		return chunk, nil
+	})
 	return err
 }

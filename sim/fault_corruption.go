@@ -11,6 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
+const identityFile = dataDir + "/IDENTITY"
+
 // corruption is a damaged byte in a process's directory (bit rot), or the loss of a file from that
 // byte on. Its part determines what the next start must do:
 //   - PartLog, PartIdentity: refuse to start, and name the damaged place.
@@ -169,7 +171,7 @@ func pickByte(m *vfs.Mem, part string, random *plan.Stream) *corruption {
 	case plan.PartLog:
 		return pickLogByte(m, random)
 	case plan.PartIdentity:
-		return pickFileByte(m, part, path.Join(dataDir, "IDENTITY"), random)
+		return pickFileByte(m, part, identityFile, random)
 	}
 	if names := snapshotFiles(m); len(names) > 0 {
 		return pickFileByte(m, part, names[random.Below(len(names))], random)

@@ -30,6 +30,9 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 	case plan.Replay:
 		n.replayPPM += fault.PPM
 		return func() { n.replayPPM -= fault.PPM }
+	case plan.Garble:
+		n.garblePPM, n.garbleRandom = n.garblePPM+fault.PPM, f.random()
+		return func() { n.garblePPM -= fault.PPM }
 	case plan.Cancel:
 		n.cancelPPM += fault.PPM
 		return func() { n.cancelPPM -= fault.PPM }

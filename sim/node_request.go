@@ -239,6 +239,7 @@ func (p *process) Respond(q *replica.Response) {
 	p.admission.Bytes().Release(r.bytes)
 	p.emitReply(r, e)
 	p.checkRefusedWrite(r, e)
+	p.checkReason(e)
 	switch {
 	case r.forwarded != nil:
 		p.replyToForwarder(r.forwarded, *e)

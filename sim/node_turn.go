@@ -74,6 +74,9 @@ func (p *process) step(events []cluster.Event) bool {
 	work := stepWork{metered: machine.Work() - metered, visits: machine.Visits() - visits}
 	w.jitter.current = nil
 	w.nodeSteps++
+	if w.network.garbleRandom != nil {
+		events = p.checkGarbledIgnored(events, &effects.Node)
+	}
 	p.emitStep(events, effects)
 	if err := effects.Node.Fatal; err != nil { // the process exits without carrying out any effect
 		if !p.stopForLostWrite(err) {

@@ -29,8 +29,10 @@ type network struct {
 	losses            []lossRule
 	duplicatePPM      int // added to the plan's rate
 	replayPPM         int
-	cancelPPM         int // the share of requests whose callers give up early
-	breakForwardPPM   int // the share of replies to forwarded requests that are lost
+	garblePPM         int
+	garbleRandom      *plan.Stream // of the latest Garble fault; nil if there was none
+	cancelPPM         int          // the share of requests whose callers give up early
+	breakForwardPPM   int          // the share of replies to forwarded requests that are lost
 	// replaysUntil is when the last message arrives that is replayed, or that a leader sent over a
 	// narrow link. Such messages of a former leader keep its followers from campaigning.
 	replaysUntil int64
@@ -296,6 +298,9 @@ func (w *World) emitUndelivered(k *packet, why string) {
 
 // receive decodes a packet and queues its message for the node.
 func (p *process) receive(k *packet) {
+	if n := &p.w.network; n.garblePPM > 0 && n.garbleRandom.Hit(n.garblePPM) {
+		p.receiveGarbled(k, n.garbleRandom)
+	}
 	m, err := k.decode()
 	if err != nil {
 		p.w.fail("codec", "a message of n%d does not decode: %v", k.from, err)

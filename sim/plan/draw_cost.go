@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// drawCost draws the price of work, heavy load, the faults that make a node slow, and a stretch
-// without faults.
+// drawCost draws the price of work, heavy load, the faults that make a node slow, some rare ones,
+// and a stretch without faults.
 func (d *generator) drawCost() {
 	if d.p.Idle.For > 0 {
 		return
@@ -25,6 +25,7 @@ func (d *generator) drawCost() {
 		d.p.Faults = append(d.p.Faults,
 			Fault{For: d.p.Safety, Do: Late, PPM: 250_000, Latency: pick(s, 30*milli, 30*milli, 100*milli)})
 	}
+	d.drawRareFaults()
 	d.fork("calm").drawCalmStretch()
 }
 

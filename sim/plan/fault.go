@@ -35,6 +35,9 @@ const (
 	Duplicate Kind = "duplicate"
 	// Replay [PPM] delivers a share of messages again, up to 10 s later.
 	Replay Kind = "replay"
+	// Garble [PPM] precedes a share of messages by a copy that no correct node would send: with an
+	// invalid field, of an unknown type or version, or cut off.
+	Garble Kind = "garble"
 	// Slow [Node, Latency] delays everything to and from Node.
 	Slow Kind = "slow"
 	// Narrow [Node, Rate] limits what Node sends to its peers, and separately what it receives from
@@ -144,7 +147,7 @@ func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
-		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade}
+		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade, Garble}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -317,7 +320,7 @@ func (f *Fault) validate(p *Plan) error {
 			return err
 		}
 		return f.validateTarget(p)
-	case Lose, Duplicate, Replay, Cancel, BreakForward:
+	case Lose, Duplicate, Replay, Garble, Cancel, BreakForward:
 		if f.Do == Lose && f.Node != "" {
 			if err := f.validateTarget(p); err != nil {
 				return err

@@ -63,7 +63,7 @@ func (f *Fault) validateReferences(p *Plan) error {
 // validated separately.
 var kindFields = map[Kind]string{
 	Partition: "groups", Isolate: "node", OneWay: "node peer", Deaf: "node peer", Ring: "", Flap: "node period",
-	Lose: "ppm message node peer", Duplicate: "ppm", Replay: "ppm", Slow: "node latency", Clog: "node peer",
+	Lose: "ppm message node peer", Duplicate: "ppm", Replay: "ppm", Garble: "ppm", Slow: "node latency", Clog: "node peer",
 	ClientCut: "node", Crash: "node", CrashAll: "", Storm: "node period", Stop: "node", Pause: "node", Busy: "node",
 	Suspend: "node", Freeze: "node", CrashAt: "node op nth", ClientDies: "client", DiskSlow: "node latency rate",
 	DiskHang: "node", DiskError: "node op nth", ShortWrite: "node nth", DiskFull: "node nth", DiskLow: "node",
