@@ -93,7 +93,7 @@ func (n *Node) resignIfDiskHangs() {
 // voters when the hung append began. A voter that needs a snapshot cannot acknowledge it, and is
 // presumed healthy, because this node cannot write a snapshot for it.
 func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
-	last, voters, healthy := n.lastIndex(), 0, 0
+	last, voters, healthy := n.lastAppended(), 0, 0
 	first, _ := n.log.FirstIndex()
 	// Raft visits the peers by ascending id, so the choice is deterministic.
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
@@ -111,16 +111,6 @@ func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 		}
 	})
 	return to, 2*healthy > voters
-}
-
-// lastIndex returns the index of a leader's last entry, durable or not.
-func (n *Node) lastIndex() uint64 {
-	for i := len(n.appends.pending) - 1; i >= 0; i-- {
-		if e := n.appends.pending[i].entries; len(e) > 0 {
-			return e[len(e)-1].GetIndex()
-		}
-	}
-	return n.log.last()
 }
 
 // stepDown turns a leader into a follower without a leader, in the same term. Raft has no call for
