@@ -20,7 +20,10 @@ func TestAnAnswerToAGarbledMessageFails(t *testing.T) {
 }
 
 func TestARefusalWithoutAReasonInWordsFails(t *testing.T) {
-	for reason, fails := range map[cluster.Reason]bool{cluster.ReasonNone: true, 17: true, cluster.ReasonExpired: false} {
+	const unassigned = 17
+	for reason, fails := range map[cluster.Reason]bool{
+		cluster.ReasonNone: true, unassigned: true, cluster.ReasonExpired: false,
+	} {
 		w, _ := startedWorld(t)
 		w.processes[0].checkReason(&cluster.Reply{Outcome: cluster.Refused, Reason: reason})
 		require.Equal(t, fails, w.failure != nil, "reason %d", reason)

@@ -32,8 +32,8 @@ func (w *World) checkDamagedStart(random *plan.Stream) {
 	}
 	last := log[min(at+1, len(log)-1)]
 	r := cluster.Recovered{
-		HardState: cluster.HardState{Term: last.GetTerm(), Commit: last.GetIndex()}, Membership: members, ConfState: conf,
-		Entries: log[:min(at+2, len(log))],
+		HardState:  cluster.HardState{Term: last.GetTerm(), Commit: last.GetIndex()},
+		Membership: members, ConfState: conf, Entries: log[:min(at+2, len(log))],
 	}
 	e := proto.CloneOf(log[at])
 	log[at] = e
@@ -65,7 +65,8 @@ func (w *World) checkDamagedMembership(encoded []byte, random *plan.Stream) {
 	_, want, _ := cluster.DecodeMembership(encoded)
 	for range 8 {
 		b := slices.Clone(encoded)
-		damageByte(b[:[]int{3, len(b)}[random.Below(2)]], random) // often the version, count or first id
+		// Half of the time, damage the version, the count or the first id.
+		damageByte(b[:[]int{3, len(b)}[random.Below(2)]], random)
 		members, conf, err := cluster.DecodeMembership(b)
 		if err == nil {
 			_, err = w.runAlone(cluster.Recovered{Membership: members, ConfState: conf}, random)

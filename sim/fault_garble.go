@@ -72,7 +72,7 @@ func garbleField(m *raftpb.Message, random *plan.Stream) {
 }
 
 // checkGarbledIgnored verifies that the garbled messages among a step's events had no effect. It
-// returns the other events, so that all other checkers judge the step as if those had never come.
+// returns the other events, so that all other checkers see the step as if those had never come.
 func (p *process) checkGarbledIgnored(events []cluster.Event, effects *cluster.Effects) []cluster.Event {
 	isGarbled := func(m *raftpb.Message) bool { return m.GetTerm() == garbledTerm }
 	holdsGarbled := func(e cluster.Event) bool { return isGarbled(e.Message) }

@@ -26,9 +26,10 @@ func (d *generator) drawRareFaults() {
 		hang.Node = Leader
 		add(hang)
 		add(Fault{At: hang.At, For: hang.For, Do: Lose, Message: "MsgTimeoutNow", PPM: 1_000_000})
-	case n > 7 && n < 11 && p.Cost.MemoryBytes+p.Node.MemoryBytes+p.Node.RequestBytes == 0:
-		// The disk fills up with a log that a snapshot would free. The limits on memory are drawn
-		// for shorter values, so plans that have one are left out.
+	case (n == 8 || n == 9) && p.Cost.MemoryBytes == 0:
+		// The disk fills with a log that a snapshot would free. The limits were drawn for shorter
+		// values.
+		p.Node.MemoryBytes, p.Node.RequestBytes, p.Node.DataBytes = 0, 0, 0
 		p.Clients.Padding, p.Clients.PaddingEvery, p.Node.SnapshotEntries, p.Node.SnapshotBytes = 8000, 0, 1000, 0
 		add(Fault{At: p.Safety / 3, For: p.Safety, Do: DiskFluctuates, Node: Leader, Period: second})
 	}
