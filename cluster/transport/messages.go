@@ -5,6 +5,9 @@ import "github.com/lockstepdb/lockstep/internal/peering"
 // ProtocolVersion is the version of the handshake. A peer with another version is refused.
 const ProtocolVersion = peering.ProtocolVersion
 
+// The messages of the protocol. Their fields are documented with their definitions:
+//
+//	go doc github.com/lockstepdb/lockstep/internal/peering.Hello
 type (
 	// Hello is the handshake message, with which a node introduces itself.
 	Hello = peering.Hello
