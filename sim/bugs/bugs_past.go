@@ -38,21 +38,6 @@ func pastBugs() []Bug {
 `}},
 		},
 		{
-			Name: "heartbeat-for-another",
-			// The bug needs a rare coincidence. The leader must apply the node's removal and send
-			// it a heartbeat in the same step, because only then does the leader's handshake name
-			// no instance. The node must be running again by then, with an empty directory and no
-			// members, or it would reject an unknown peer. The node then panics.
-			//
-			// The first edit is harmless on its own, because a heartbeat's commit index counts only
-			// up to what the process has acknowledged. The second edit removes that protection from
-			// a node without members.
-			Title: "a node that lost its directory believes a heartbeat that was meant for what it had been",
-			Edits: []Edit{{"cluster/node.go", `		if take = m.GetCommit() <= n.log.last(); take {
-`, `		if take = len(n.members.Members) == 0 || m.GetCommit() <= n.log.last(); take {
-`}, {"cluster/lost_entries.go", `if m.GetTerm() < a.term || m.GetCommit()`, `if len(n.members.Members) == 0 || m.GetTerm() < a.term || m.GetCommit()`}},
-		},
-		{
 			Name:  "failed-disk-outlived",
 			Title: "a node whose disk failed while it wrote a snapshot keeps running, and can never take another",
 			// In production, package host checks the store after a failed snapshot.

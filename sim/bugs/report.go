@@ -80,7 +80,7 @@ This command wrote the page, on %s:
 |---|---|---|
 `
 
-const reportFoot = "\n`reply-by-index`, `reply-of-another-start` and `heartbeat-for-another` are harmless by " +
+const reportFoot = "\n`reply-by-index` and `reply-of-another-start` are harmless by " +
 	"themselves, since a second rule prevents the harm. Each is planted together with the loss of that rule; " +
 	"their comments in `bugs_*.go` have the reasons.\n"
 
