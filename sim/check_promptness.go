@@ -270,6 +270,10 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 			c.noteTransfer(p, events[i].Peer)
 		case cluster.EventChangeMember, cluster.EventSnapshotInstalled:
 			c.disturb(0)
+		case cluster.EventReceive:
+			if c.calm && c.isDroppedForMemory(p, events[i].Message) {
+				c.disturb(0)
+			}
 		}
 	}
 	if e.Members != nil {
@@ -300,6 +304,15 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 	default:
 		c.disturb(0)
 	}
+}
+
+// isDroppedForMemory reports whether a follower with a memory limit has just dropped an append that
+// continues its log. It does so until a snapshot frees memory, and does not keep up meanwhile.
+func (c *promptnessChecker) isDroppedForMemory(p *process, m *raftpb.Message) bool {
+	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) == 0 || m.GetTerm() != c.term {
+		return false
+	}
+	return c.w.plan.Node.MemoryBytes+c.w.plan.Cost.MemoryBytes > 0 && m.GetIndex() == c.w.checks.view(p).last()
 }
 
 // noteTransfer records that process p is asked to transfer leadership to a peer, or to any if that

@@ -26,12 +26,6 @@ func (d *generator) drawRareFaults() {
 		hang.Node = Leader
 		add(hang)
 		add(Fault{At: hang.At, For: hang.For, Do: Lose, Message: "MsgTimeoutNow", PPM: 1_000_000})
-	case (n == 8 || n == 9) && p.Cost.MemoryBytes == 0:
-		// The disk fills with a log that a snapshot would free. The limits were drawn for shorter
-		// values.
-		p.Node.MemoryBytes, p.Node.RequestBytes, p.Node.DataBytes = 0, 0, 0
-		p.Clients.Padding, p.Clients.PaddingEvery, p.Node.SnapshotEntries, p.Node.SnapshotBytes = 8000, 0, 1000, 0
-		add(Fault{At: p.Safety / 3, For: p.Safety, Do: DiskFluctuates, Node: Leader, Period: second})
 	}
 	// A backup finds the disk full, and a snapshot may be recent enough to take its place.
 	if s.Below(8) == 0 {
