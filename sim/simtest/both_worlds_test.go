@@ -122,7 +122,7 @@ func tour(ctx context.Context, c *portable.Client) (results []string, err error)
 			}
 		}
 	}))
-	note(c.Rand().IntN(1), c.Close())
+	note(c.Rand().IntN(9) < 9, c.Close())
 	note(c.Get(ctx, a))
 	return results, nil
 }

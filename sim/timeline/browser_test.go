@@ -288,7 +288,7 @@ func pageFilters(t *testing.T, b tab, run *Input) {
 	check("only roles", func(e *trace.Event) bool { return e.Kind == trace.Role })
 	b.Choose("#by-type", "MsgPreVote")
 	check("type", func(e *trace.Event) bool { return !isMessage(e) || e.What == "MsgPreVote" })
-	b.Choose("#by-type", "without heartbeats")
+	b.Choose("#by-type", "no heartbeats")
 	check("no heartbeats", func(e *trace.Event) bool { return !isMessage(e) || !strings.Contains(e.What, "Heartbeat") })
 	b.Choose("#by-node", "2")
 	check("node", func(e *trace.Event) bool { return e.Node == 2 || e.Peer == 2 })

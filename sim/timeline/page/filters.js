@@ -6,7 +6,7 @@ const HINTS = {Starts: "start, crash, exit", State: "term, vote, commit, applied
 const KEYS_MAX = 300; // entries in the list of keys
 
 const kindsOf = names => names.map(name => K[name]);
-const BEATS = "without heartbeats";
+const BEATS = "no heartbeats";
 
 class Filters {
   // changed is called when the set of matching events changes.
