@@ -2,18 +2,28 @@ package sim
 
 import (
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
 // efficiencyChecker detects waste: entries resent without a loss, needless snapshots, log probing
-// that goes back one entry at a time, and work or disk space that a node does not account for. None
-// of these violates safety, and the cluster still makes progress, so no other checker sees them.
+// that goes back one entry at a time, retries without a pause, and work or disk space that a node
+// does not account for. None of these violates safety, and the cluster still makes progress, so no
+// other checker sees them.
 type efficiencyChecker struct {
 	w     *World
 	peers [][]replicationState // by leader and follower, by process number
 	// readIndexRequests counts the unanswered requests, by process number and request context.
 	readIndexRequests []map[string]int
+	refusals          []recentRefusals // by process number
+}
+
+// recentRefusals counts how often a node has refused each request, in its current role and within
+// replica.ForwardRetryNanos.
+type recentRefusals struct {
+	since  int64          // by the node's clock
+	counts map[uint64]int // by request id
 }
 
 // replicationState tracks what a leader has sent to one follower in one term.
@@ -35,8 +45,10 @@ type replicationState struct {
 func (e *efficiencyChecker) init(w *World) {
 	n := w.plan.Nodes + w.plan.Spares + 1
 	e.w, e.peers, e.readIndexRequests = w, make([][]replicationState, n), make([]map[string]int, n)
+	e.refusals = make([]recentRefusals, n)
 	for i := range e.peers {
 		e.peers[i], e.readIndexRequests[i] = make([]replicationState, n), map[string]int{}
+		e.refusals[i].counts = map[uint64]int{}
 	}
 }
 
@@ -44,6 +56,7 @@ func (e *efficiencyChecker) init(w *World) {
 func (e *efficiencyChecker) resetNode(p *process) {
 	clear(e.peers[p.number])
 	clear(e.readIndexRequests[p.number])
+	clear(e.refusals[p.number].counts)
 }
 
 // checkStep verifies that the messages that a node sends in a step are not wasteful, given the
@@ -65,6 +78,34 @@ func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effect
 			e.checkSnapshotNeeded(p, m, events)
 		case raftpb.MsgReadIndexResp:
 			e.checkReadIndexResponse(p, m)
+		}
+	}
+	e.checkRetries(p, effects)
+}
+
+// refusalsMax is how often a node may refuse one request in one role within
+// replica.ForwardRetryNanos: in the step that changes the role, and at the retry for the new role.
+const refusalsMax = 2
+
+// checkRetries verifies that a replica pauses before it gives its node a refused request again,
+// unless the node's role has changed.
+func (e *efficiencyChecker) checkRetries(p *process, effects *cluster.Effects) {
+	recent := &e.refusals[p.number]
+	if effects.Role != nil {
+		clear(recent.counts)
+	}
+	for i := range effects.Replies {
+		reply := &effects.Replies[i]
+		if reply.Outcome != cluster.Refused {
+			continue
+		}
+		if now := p.clock.now(e.w.now); len(recent.counts) == 0 || now-recent.since >= replica.ForwardRetryNanos {
+			recent.since = now
+			clear(recent.counts)
+		}
+		if recent.counts[reply.ID]++; recent.counts[reply.ID] > refusalsMax {
+			e.w.fail("economy", "n%d retries request %d without a pause, and refuses it each time: %v",
+				p.number, reply.ID, reply.Reason)
 		}
 	}
 }

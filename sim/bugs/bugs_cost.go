@@ -62,6 +62,13 @@ func costBugs() []Bug {
 `}},
 		},
 		{
+			Name:  "new-leader-spins",
+			Title: "a new leader retries a membership change in every turn, until it has applied an entry of its term",
+			Edits: []Edit{{"cluster/replica/forward.go", `	case reply.Leader == 0:
+`, `	case reply.Reason == cluster.ReasonNoLeader:
+`}},
+		},
+		{
 			Name:  "restarted-node-ignores-transfer",
 			Title: "with leader leases a node that has just restarted ignores a transfer, so writes pause until it expires",
 			Edits: []Edit{{"cluster/node.go", `		take = n.canLead()
