@@ -1,7 +1,7 @@
 # With the bug commit-beyond-match of sim/bugs (a heartbeat tells a follower a commit index beyond what its log is known to share)
 # this life fails the check "panic".
 version: 1
-seed: 11
+seed: 15
 profile: standard
 nodes: 3
 safety: 12ms

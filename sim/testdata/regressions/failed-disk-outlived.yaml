@@ -1,7 +1,7 @@
 # With the bug failed-disk-outlived of sim/bugs (a node whose disk failed while it wrote a snapshot keeps running, and can never take another)
 # this run fails the check "disk".
 version: 1
-seed: 2
+seed: 3
 profile: standard
 nodes: 1
 safety: 547ms

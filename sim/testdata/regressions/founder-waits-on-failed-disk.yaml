@@ -1,10 +1,10 @@
 # With the bug founder-waits-on-failed-disk of sim/bugs (a node whose disk failed while it recorded a founding node neither forms nor exits)
 # this run fails the check "founding".
 version: 1
-seed: 1000023
+seed: 194
 profile: standard
-nodes: 2
-safety: 54ms
+nodes: 3
+safety: 49ms
 liveness: 60s
 node:
   tick: 100ms
@@ -26,9 +26,9 @@ peers:
 clients:
   count: 1
   pipeline: 1
-  sessions: true
-  attempt: 500ms
-  deadline: 3s
+  sessions: false
+  attempt: 2s
+  deadline: 2s
 faults:
-  - {at: 49ms, for: 5ms, do: disk-error, node: "1", op: syncdir, nth: 4}
+  - {at: 39ms, for: 3ms, do: disk-error, node: "3", op: syncdir, nth: 5}
 operations: []

@@ -1,7 +1,7 @@
 # With the bug hold-leaked of sim/bugs (the file of a snapshot that arrived twice and was taken once is held permanently, and no other is received any more)
 # this run fails the check "bounds".
 version: 1
-seed: 5
+seed: 103
 profile: standard
 nodes: 3
 safety: 44.88191s

@@ -1,7 +1,7 @@
 # With the bug private-lease-restored-as-ordinary of sim/bugs (a node that starts from a snapshot keeps leases that the others remove)
 # this run fails the check "state".
 version: 1
-seed: 15
+seed: 27
 profile: standard
 nodes: 2
 safety: 13.590476s

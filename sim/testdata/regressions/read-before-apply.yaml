@@ -1,37 +1,36 @@
 # With the bug read-before-apply of sim/bugs (a read is released when its index is committed, not when it is applied)
-# this life fails the check "read".
+# this run fails the check "read".
 version: 1
 seed: 3
 profile: standard
-nodes: 3
+nodes: 2
+spares: 1
 safety: 0s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 10
-  heartbeat_ticks: 2
+  election_ticks: 5
+  heartbeat_ticks: 1
   request_ticks: 50
-  pending: 2
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
+  founding_version: 4
 network:
   latency_min: 1ms
   latency_max: 1ms
+  ordered: true
 disk:
   sync_min: 100us
-  sync_max: 2ms
+  sync_max: 40ms
 clients:
-  count: 2
-  pipeline: 4
-  sessions: true
+  count: 1
+  pipeline: 1
+  sessions: false
   attempt: 2s
-  deadline: 5s
+  deadline: 3s
+  forward: true
 faults: []
 operations:
-  - {at: 27s, client: 1, do: delete, key: k1, number: 1}
-  - {at: 27.6s, client: 1, do: delete, key: k1, number: 2}
-  - {at: 27.65s, client: 2, do: get, key: k1, number: 3}
-  - {at: 27.65s, client: 2, do: get, key: k1, number: 4}
-  - {at: 27.65s, client: 2, do: get, key: k1, number: 5}
-  - {at: 27.65s, client: 2, do: put, key: k1, number: 6}
+  - {at: 100ms, client: 1, do: add, node: 3, number: 1}
+  - {at: 200ms, client: 1, do: get, key: k1, number: 2}

@@ -1,41 +1,40 @@
 # With the bug read-in-new-term of sim/bugs (a new leader answers reads before it has applied an entry of its own term)
-# this life fails the check "read".
+# this run fails the check "read".
 version: 1
-seed: 6
+seed: 1
 profile: standard
 nodes: 1
-spares: 1
-safety: 4.304s
+spares: 2
+safety: 1.707005s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 5
+  election_ticks: 10
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
   tail_entries: 1000
   segment_bytes: 65536
 network:
-  latency_min: 500us
+  latency_min: 1ms
   latency_max: 1ms
-  reorder_ppm: 10000
-  reorder_max: 5ms
+  ordered: true
 disk:
-  sync_min: 100us
-  sync_max: 2ms
+  sync_min: 1ms
+  sync_max: 1ms
 clients:
-  count: 5
+  count: 1
   pipeline: 1
   sessions: true
-  attempt: 2s
-  deadline: 5s
+  attempt: 500ms
+  deadline: 2s
 faults:
-  - {at: 2.535041s, for: 476ms, do: crash-at, node: leader, op: recovery, nth: 1}
+  - {at: 1.62s, do: crash, node: "1"}
 operations:
-  - {at: 1s, client: 3, do: put, key: k1, number: 1}
-  - {at: 1s, client: 5, do: delete, key: k1, number: 2}
-  - {at: 2s, client: 5, do: get, key: k1, number: 3}
-  - {at: 2s, client: 4, do: delete, key: k1, number: 4}
-  - {at: 2s, client: 2, do: put, key: k1, number: 5}
-  - {at: 2s, client: 5, do: get, key: k1, number: 6}
-  - {at: 2.73s, client: 1, do: get, key: k1, number: 7}
+  - {at: 1.89s, client: 1, do: command, number: 1, form: delete-most}
+  - {at: 1.984s, client: 1, do: command, number: 2, form: grant}
+  - {at: 2.021847s, client: 1, do: command, number: 3, form: get}
+  - {at: 2.072s, client: 1, do: command, number: 4, form: get}
+  - {at: 2.46s, client: 1, do: command, number: 5, form: invalid}
+  - {at: 2.46s, client: 1, do: command, number: 6, form: invalid}
+  - {at: 2.68s, client: 1, do: command, number: 7, form: txn}

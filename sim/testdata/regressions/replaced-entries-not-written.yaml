@@ -1,7 +1,7 @@
 # With the bug replaced-entries-not-written of sim/bugs (entries that replace others which are being written are not written)
 # this run fails the check "committed".
 version: 1
-seed: 36
+seed: 55
 profile: standard
 nodes: 5
 spares: 1

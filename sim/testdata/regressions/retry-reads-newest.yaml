@@ -1,10 +1,10 @@
 # With the bug retry-reads-newest of sim/bugs (the response to a repeated transaction shows keys as they are now)
-# this run fails the check "linearizability".
+# this run fails the check "answer".
 version: 1
-seed: 15
+seed: 4
 profile: standard
 nodes: 1
-safety: 2.234s
+safety: 0s
 liveness: 60s
 node:
   tick: 100ms
@@ -15,21 +15,20 @@ node:
   tail_entries: 1000
   segment_bytes: 65536
 network:
-  latency_min: 500us
+  latency_min: 1ms
   latency_max: 1ms
+  ordered: true
 disk:
-  sync_min: 100us
-  sync_max: 40ms
+  sync_min: 1ms
+  sync_max: 1ms
 clients:
-  count: 2
+  count: 1
   pipeline: 1
   sessions: true
   attempt: 2s
-  deadline: 5s
-  watchers: 1
+  deadline: 6s
 faults: []
 operations:
-  - {at: 2.1s, client: 1, do: backup, node: 1, number: 1}
-  - {at: 2.1s, client: 1, do: backup, node: 1, number: 2}
-  - {at: 2.2s, client: 2, do: txn, key: k1, number: 3}
-  - {at: 2.2s, client: 1, do: put, key: k1, number: 4}
+  - {at: 100ms, client: 1, do: clear, key: k1, number: 1, keyed: true}
+  - {at: 700ms, client: 1, do: put, key: k1, number: 2}
+  - {at: 700ms, client: 1, do: again, number: 3}

@@ -1,36 +1,35 @@
 # With the bug snapshot-name-not-durable of sim/bugs (the directory is not synced after a snapshot gets its name)
-# this life fails the check "start".
+# this run fails the check "start".
 version: 1
-seed: 65
+seed: 1
 profile: standard
-nodes: 3
-safety: 6.501s
+nodes: 1
+safety: 3.001s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 10
-  heartbeat_ticks: 2
+  election_ticks: 3
+  heartbeat_ticks: 1
   request_ticks: 50
-  inflight: 1
   snapshot_entries: 1000
-  tail_entries: 1
-  segment_bytes: 65536
+  snapshot_bytes: 500
+  tail_entries: 1000
+  segment_bytes: 1024
 network:
   latency_min: 1ms
   latency_max: 1ms
-  reorder_ppm: 200000
-  reorder_max: 5ms
+  ordered: true
 disk:
   sync_min: 1ms
   sync_max: 1ms
 clients:
   count: 1
   pipeline: 1
-  sessions: true
+  sessions: false
   attempt: 2s
-  deadline: 5s
+  deadline: 3s
+  controllers: 2
+  etcd_watchers: 1
 faults:
-  - {at: 6.5s, do: crash, node: "3"}
-operations:
-  - {at: 6.3s, client: 1, do: delete, key: k1, number: 1}
-  - {at: 6.3s, client: 1, do: put, key: k1, number: 2}
+  - {at: 3s, do: crash, node: "1"}
+operations: []

@@ -1,7 +1,7 @@
 # With the bug time-from-before-the-switch of sim/bugs (the first leases also lose the time that passed before the state had any)
 # this run fails the check "lease".
 version: 1
-seed: 181
+seed: 184
 profile: standard
 nodes: 3
 safety: 2.542s
