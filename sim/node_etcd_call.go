@@ -4,8 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"iter"
-	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
@@ -16,8 +14,7 @@ import (
 )
 
 // etcdCall is a call of etcd's API, unary or streaming, that the real handler of package etcd
-// serves. A handler blocks, and may start goroutines. Each of those runs as a coroutine: handler
-// and simulator alternate, and the Go scheduler decides nothing.
+// serves. A handler blocks, and may start goroutines; see etcdTask.
 type etcdCall struct {
 	grpc.ServerStream // nil: the handlers use only the methods in this file
 	etcdmodel.Call    // what the checks know about the call
@@ -46,58 +43,7 @@ type etcdCall struct {
 	writeFailed     bool        // a proposal was refused, or has an unknown outcome
 }
 
-// etcdTask is one goroutine of a handler.
-type etcdTask struct {
-	resume func() (struct{}, bool)
-	stop   func()
-	yield  func(struct{}) bool
-	poll   func() bool // true if the task can continue
-}
-
-// taskKilled is the panic that unwinds a task whose process has exited, or whose run is over.
-type taskKilled struct{}
-
 func (k *etcdCall) caller() (client int, operation uint64) { return k.client.traceID, k.number }
-
-// startTask adds a goroutine to the call. It begins when the running one blocks.
-func (k *etcdCall) startTask(f func()) {
-	t := &etcdTask{poll: func() bool { return true }}
-	t.resume, t.stop = iter.Pull(func(yield func(struct{}) bool) {
-		defer func() {
-			if r := recover(); r != nil && r != (taskKilled{}) {
-				panic(r)
-			}
-		}()
-		t.yield = yield
-		f()
-	})
-	k.tasks = append(k.tasks, t)
-}
-
-// wake lets the call's tasks continue after a delay.
-func (k *etcdCall) wake(delay int64) { k.client.w.after(delay, onEtcdWake, 0, 0, k) }
-
-// onEtcdWake runs the tasks of a call, in the order of their creation, until all are blocked.
-func onEtcdWake(w *World, ev *event) {
-	k := ev.arg.(*etcdCall)
-	s := k.server
-	switch {
-	case s == nil || len(k.tasks) == 0 || !s.isRunning():
-		return
-	case s.p.paused > 0:
-		w.reschedule(ev, pausePollNanos)
-		return
-	}
-	for i := 0; i < len(k.tasks); i++ {
-		if t := k.tasks[i]; t.poll() {
-			s.call, s.task = k, t
-			if _, blocked := t.resume(); !blocked {
-				k.tasks = slices.Delete(k.tasks, i, i+1)
-			}
-			i = -1
-		}
-	}
-}
 
 // abandon is the client's cancellation of the call. The handler runs to its end.
 func (k *etcdCall) abandon() {

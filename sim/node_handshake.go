@@ -103,11 +103,6 @@ func (p *process) connect(q *process) bool {
 	return false
 }
 
-// isBlocked reports whether a fault drops or holds back what one process sends to another.
-func (n *network) isBlocked(from, to *process) bool {
-	return n.cut[from.number][to.number] > 0 || n.clogged[from.number][to.number] > 0
-}
-
 // canReach reports whether the faults allow a handshake between two processes.
 func (p *process) canReach(q *process) bool {
 	return !p.w.network.isBlocked(p, q) && !p.w.network.isBlocked(q, p) && p.paused == 0 && q.paused == 0

@@ -327,3 +327,8 @@ func (k *packet) decode() (*raftpb.Message, error) {
 	}
 	return m, err
 }
+
+// isBlocked reports whether a fault drops or holds back what one process sends to another.
+func (n *network) isBlocked(from, to *process) bool {
+	return n.cut[from.number][to.number] > 0 || n.clogged[from.number][to.number] > 0
+}

@@ -1,0 +1,86 @@
+package sim
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
+)
+
+// This file runs the goroutines of etcd's handlers as coroutines: handler and simulator alternate,
+// and the Go scheduler decides nothing. Unlike userScheduler, it relies on the code to wait only
+// through Await, and so needs no lock and no watchdog.
+
+// etcdTask is one goroutine of a handler.
+type etcdTask struct {
+	resume func() (struct{}, bool)
+	stop   func()
+	yield  func(struct{}) bool
+	poll   func() bool // true if the task can continue
+}
+
+// taskKilled is the panic that unwinds a task whose process has exited, or whose run is over.
+type taskKilled struct{}
+
+// startTask adds a goroutine to the call. It begins when the running one blocks.
+func (k *etcdCall) startTask(f func()) {
+	t := &etcdTask{poll: func() bool { return true }}
+	t.resume, t.stop = iter.Pull(func(yield func(struct{}) bool) {
+		defer func() {
+			if r := recover(); r != nil && r != (taskKilled{}) {
+				panic(r)
+			}
+		}()
+		t.yield = yield
+		f()
+	})
+	k.tasks = append(k.tasks, t)
+}
+
+// wake lets the call's tasks continue after a delay.
+func (k *etcdCall) wake(delay int64) { k.client.w.after(delay, onEtcdWake, 0, 0, k) }
+
+// onEtcdWake runs the tasks of a call, in the order of their creation, until all are blocked.
+func onEtcdWake(w *World, ev *event) {
+	k := ev.arg.(*etcdCall)
+	s := k.server
+	switch {
+	case s == nil || len(k.tasks) == 0 || !s.isRunning():
+		return
+	case s.p.paused > 0:
+		w.reschedule(ev, pausePollNanos)
+		return
+	}
+	for i := 0; i < len(k.tasks); i++ {
+		if t := k.tasks[i]; t.poll() {
+			s.call, s.task = k, t
+			if _, blocked := t.resume(); !blocked {
+				k.tasks = slices.Delete(k.tasks, i, i+1)
+			}
+			i = -1
+		}
+	}
+}
+
+// These methods schedule the handlers; see simulatedNode in package etcd.
+
+func (s *etcdServer) Go(f func())      { s.call.startTask(f) }
+func (s *etcdServer) Now() time.Time   { return time.Unix(0, s.p.clock.now(s.p.w.now)) }
+func (s *etcdServer) Knobs() knobs.Set { return s.knobs }
+
+func (s *etcdServer) Await(poll func() bool) {
+	if t := s.task; !poll() {
+		if t.poll = poll; !t.yield(struct{}{}) {
+			panic(taskKilled{})
+		}
+	}
+}
+
+func (s *etcdServer) WithTimeout(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
+	k := s.call
+	ctx, cancel := context.WithCancel(ctx)
+	s.p.after(s.p.clock.worldDuration(int64(d)), func(*World, *event) { cancel(); k.wake(0) }, nil)
+	return ctx, cancel
+}
