@@ -42,7 +42,7 @@ func (w *World) addBulkClient() {
 	}
 	c := &bulkClient{rpcClient: rpcClient{w: w, number: w.addTraceClient("bulk client")}}
 	c.reseed(w.plan.Seed)
-	c.reset(false, 1<<10)
+	c.reset(false, inFlightUnlimited)
 	w.actors = append(w.actors, c)
 }
 
@@ -81,11 +81,11 @@ func (c *bulkClient) start() {
 
 // at calls f at a simulated time, unless the phase with faults is over by then.
 func (c *bulkClient) at(at int64, f func()) {
-	c.w.at(max(at, c.w.now), func(w *World, _ *event) {
-		if !w.healed {
+	c.w.atFunc(max(at, c.w.now), func() {
+		if !c.w.healed {
 			f()
 		}
-	}, 0, 0, nil)
+	})
 }
 
 // drawBulkRange returns the numbers [from, to) of a random range of the keys of plan.Bulk. It

@@ -41,10 +41,6 @@ const (
 func remember[T any](list []T, v T) []T { return append(list[max(0, len(list)+1-rememberedMax):], v) }
 
 func (w *World) addCommandClients() {
-	w.checks.model.RepeatedValues = []string{commandPrefix, lastPrefix, plan.BulkPrefix}
-	if w.hasUserClients() {
-		w.checks.model.RepeatedValues = []string{""}
-	}
 	if !slices.ContainsFunc(w.plan.Operations, func(o plan.Operation) bool { return o.Do == plan.Command }) {
 		return
 	}
@@ -58,7 +54,7 @@ func (w *World) addCommandClients() {
 func (c *commandClient) start() {
 	for i := range c.w.plan.Operations {
 		if o := &c.w.plan.Operations[i]; o.Do == plan.Command {
-			c.w.at(int64(o.At), func(*World, *event) { c.begin(o) }, 0, 0, nil)
+			c.w.atFunc(int64(o.At), func() { c.begin(o) })
 		}
 	}
 }

@@ -79,12 +79,12 @@ func (c *etcdClient) finish() {
 // Half of the requests follow at once, so that they overlap with what the last one has left behind.
 func (c *etcdClient) afterPause(next func()) {
 	longest := cmp.Or(int64(c.w.plan.Etcd.Pause), 3_000_000_000)
-	c.w.after(c.random.Between(0, 1)*c.random.Between(0, longest), func(w *World, _ *event) {
-		if !w.healed {
+	c.w.afterFunc(c.random.Between(0, 1)*c.random.Between(0, longest), func() {
+		if !c.w.healed {
 			c.draw.Revision, c.draw.Compacted = c.history.Revision(), c.history.Compacted()
 			next()
 		}
-	}, 0, 0, nil)
+	})
 }
 
 func (c *etcdClient) anyProcess() *process { return c.w.processes[c.random.Below(len(c.w.processes))] }
@@ -96,7 +96,7 @@ func (c *etcdClient) send(ctx context.Context, p *process, k *etcdCall) {
 	k.client, k.number = c, c.calls
 	k.ctx, k.cancel = context.WithCancel(ctx)
 	w.emit(trace.Event{Kind: trace.Invoke, Client: c.traceID, What: k.method, Numbers: numbers{k.number}})
-	w.after(p.clientLatency(c.random), func(*World, *event) {
+	w.afterFunc(p.clientLatency(c.random), func() {
 		if !p.up || p.shutdown != nil || w.network.cut[0][p.number] > 0 {
 			k.end(errConnectionLost)
 			return
@@ -104,7 +104,7 @@ func (c *etcdClient) send(ctx context.Context, p *process, k *etcdCall) {
 		s := c.serverOf(p)
 		k.beginChecks(s)
 		s.serve(k)
-	}, 0, 0, nil)
+	})
 }
 
 // serverOf returns etcd's port of a running process.

@@ -89,12 +89,12 @@ func (c *controller) scheduleMemberChanges() {
 		default:
 			continue
 		}
-		c.w.at(int64(o.At), func(w *World, _ *event) {
-			if l := w.leader(); l != nil && !w.healed {
+		c.w.atFunc(int64(o.At), func() {
+			if l := c.w.leader(); l != nil && !c.w.healed {
 				k, receive, check := c.adminCall(q)
 				c.sendChecked(l, k, q, receive, check, func() {})
 			}
-		}, 0, 0, nil)
+		})
 	}
 }
 

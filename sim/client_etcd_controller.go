@@ -119,12 +119,12 @@ func (c *controller) sendAndContinue(k *etcdCall, q any, receive func(any), chec
 	if c.random.Hit(c.w.network.cancelPPM) {
 		patience = c.random.Between(0, cancelMax) >> c.random.Below(8)
 	}
-	c.w.after(patience, func(w *World, _ *event) {
-		if !k.returned && (k != c.waiting || !w.healed) {
+	c.w.afterFunc(patience, func() {
+		if !k.returned && (k != c.waiting || !c.w.healed) {
 			k.abandon()
 			resume()
 		}
-	}, 0, 0, nil)
+	})
 }
 
 // sendChecked sends a call with the request q. receive gets each response. When the handler

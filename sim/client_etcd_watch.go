@@ -159,11 +159,11 @@ func (c *etcdWatcher) handleEnd(s *etcdWatchStream, err error) {
 		}
 		w.isOpen = false
 	}
-	c.w.after(c.random.Between(10_000_000, 500_000_000), func(*World, *event) {
+	c.w.afterFunc(c.random.Between(10_000_000, 500_000_000), func() {
 		if c.stream == nil && len(c.watches) > 0 {
 			c.connect()
 		}
-	}, 0, 0, nil)
+	})
 }
 
 // receive verifies a response, and notes where clientv3 would resume after it.

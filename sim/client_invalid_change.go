@@ -25,7 +25,7 @@ func (w *World) addInvalidChangeClient() {
 
 func (c *invalidChangeClient) start() {
 	for range c.w.plan.InvalidChanges {
-		c.w.at(c.random.Between(0, int64(c.w.plan.Safety)), func(*World, *event) { c.ask() }, 0, 0, nil)
+		c.w.atFunc(c.random.Between(0, int64(c.w.plan.Safety)), c.ask)
 	}
 }
 

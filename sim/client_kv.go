@@ -135,23 +135,20 @@ func (c *client) begin(k *call) {
 		// From version 4 of the command format on, only puts of long keys are invalid.
 		k.invalid, k.unchecked = k.value != nil, k.value == nil
 	}
-	k.fillRequest(&k.rpc)
+	k.fillRequest()
 	c.call(&k.rpc)
 }
 
 // fillRequest sets the kind and the arguments of the call's request.
-func (k *call) fillRequest(r *rpc) {
-	o := k.effective
+func (k *call) fillRequest() {
+	r, o := &k.rpc, k.effective
 	r.command = kv.Command{Key: k.key}
 	switch o.Do {
-	case plan.Get, plan.GetFollower:
+	case plan.Get, plan.GetFollower, plan.List, plan.Past, plan.Pages:
 		r.kind = kindRead
 		return
 	case plan.GetStale:
 		r.kind = kindStaleRead
-		return
-	case plan.List, plan.Past, plan.Pages:
-		r.kind = kindRead
 		return
 	case plan.Compact:
 		r.kind, r.command = kindWrite, kv.Command{Kind: kv.Compact, Revision: k.expected}

@@ -64,7 +64,7 @@ func newLockClient(w *World, number int) *lockClient {
 	h := &lockClient{rpcClient: rpcClient{w: w}, number: number}
 	h.rpcClient.number = w.addTraceClient(fmt.Sprintf("lock client %d", number))
 	h.reseed(w.plan.Seed)
-	h.reset(false, 1<<10)
+	h.reset(false, inFlightUnlimited)
 	return h
 }
 
@@ -173,7 +173,7 @@ func onUseLock(w *World, ev *event) {
 	if h.random.Below(8) == 0 && w.plan.Clients.HolderFailures {
 		late = h.random.Between(0, 10_000_000_000)
 	}
-	w.after(late, func(*World, *event) { h.checkFence(lock, fence) }, 0, 0, nil)
+	w.afterFunc(late, func() { h.checkFence(lock, fence) })
 	w.after(h.random.Between(50_000_000, 1_000_000_000), onUseLock, uint64(h.number), ev.b, nil)
 }
 
@@ -212,11 +212,11 @@ func onReleaseLock(w *World, ev *event) {
 func (h *lockClient) crash() {
 	h.crashed, h.fence = true, 0
 	generation := h.generation
-	h.w.at(max(h.w.now, h.leasePolicy.LostAt()), func(*World, *event) {
+	h.w.atFunc(max(h.w.now, h.leasePolicy.LostAt()), func() {
 		if h.generation == generation {
 			h.restart(2_000_000_000)
 		}
-	}, 0, 0, nil)
+	})
 }
 
 // submit runs a command. Unless the client has given up its lease by then, it calls done with the

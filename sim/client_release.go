@@ -22,6 +22,12 @@ type releaseOperator struct {
 	dataFull bool // the plan's limit on data has refused the request
 }
 
+func (w *World) addReleaseOperator() {
+	if w.releases.w = w; w.plan.Releases.Older > 0 {
+		w.actors = append(w.actors, &w.releases)
+	}
+}
+
 func (o *releaseOperator) start() {
 	o.reseed(o.w.plan.Seed)
 	for _, at := range o.w.plan.Releases.Switches {

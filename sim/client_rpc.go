@@ -63,6 +63,9 @@ type rpc struct {
 // isObsolete reports whether the RPC has finished, or its client has crashed since it began.
 func (k *rpc) isObsolete() bool { return k.finished || k.incarnation != k.caller.incarnation }
 
+// inFlightUnlimited is more RPCs than a client has in progress, so that none waits for another.
+const inFlightUnlimited = 1 << 10
+
 // reset gives the client a new identity and no RPCs, like a process that has just started. It may
 // have inFlight RPCs in progress, and as many more waiting.
 func (c *rpcClient) reset(sessions bool, inFlight int) {
@@ -226,10 +229,7 @@ func onCallDeadline(w *World, ev *event) {
 func (c *rpcClient) end(k *rpc, d policy.Decision, a *answer) {
 	k.finished = true
 	c.unfinished--
-	e := trace.Event{Kind: trace.Return, Client: c.number, What: d.Outcome.String(), Numbers: numbers{uint64(k.number)}}
-	if d.Reason != policy.ReasonNone {
-		e.Text = d.Reason.String()
-	}
+	e := c.returnEvent(uint64(k.number), d.Outcome, d.Reason)
 	if a != nil {
 		e.Numbers[1], e.Numbers[2] = max(a.at, a.result.Revision), xxhash.Sum64(a.item.Value)
 		if a.result.Status == kv.ConditionFailed {
@@ -242,22 +242,20 @@ func (c *rpcClient) end(k *rpc, d policy.Decision, a *answer) {
 	k.done(&d, a)
 }
 
-// commandNames are the names of the kinds of commands in the trace.
-var commandNames = [...]string{
-	kv.Put: "put", kv.Delete: "delete", kv.OpenSession: "open-session", kv.CloseSession: "close-session",
-	kv.Transaction: "txn", kv.Compact: "compact", kv.Upgrade: "upgrade", kv.SetLimits: "set-limits",
-	kv.GrantLease: "grant-lease", kv.KeepAlive: "keep-alive", kv.RevokeLease: "revoke-lease",
-	kv.SetMemory: "set-memory",
+// returnEvent returns the trace event for the outcome of one of the client's operations.
+func (c *rpcClient) returnEvent(operation uint64, outcome policy.Outcome, reason policy.Reason) trace.Event {
+	e := trace.Event{Kind: trace.Return, Client: c.number, What: outcome.String(), Numbers: numbers{operation}}
+	if reason != policy.ReasonNone {
+		e.Text = reason.String()
+	}
+	return e
 }
 
 // newWrite returns the RPC for a command. A put, delete or transaction uses the client's session,
 // if the client has sessions and the command has neither a session nor a request key. A command is
 // sent again after an unknown outcome if that can do no harm.
 func newWrite(c *kv.Command, done func(*policy.Decision, *answer)) *rpc {
-	k := &rpc{what: "command", subject: string(c.Key), kind: kindWrite, command: *c, done: done}
-	if int(c.Kind) < len(commandNames) && c.Kind != 0 {
-		k.what = commandNames[c.Kind]
-	}
+	k := &rpc{what: commandName(c.Kind), subject: string(c.Key), kind: kindWrite, command: *c, done: done}
 	changesKeys := c.Kind == kv.Put || c.Kind == kv.Delete || c.Kind == kv.Transaction
 	k.op.Repeatable = !changesKeys || c.Session != 0 || len(c.RequestKey) > 0
 	k.op.Sessionless = k.op.Repeatable

@@ -110,16 +110,16 @@ func onUserStart(w *World, ev *event) {
 	}
 	u := ev.arg.(*userClients)
 	for _, c := range u.clients {
-		w.after(c.rpcs.random.Between(0, userStartMax), func(*World, *event) { u.startProcess(c) }, 0, 0, nil)
+		w.afterFunc(c.rpcs.random.Between(0, userStartMax), func() { u.startProcess(c) })
 	}
-	w.after(userStartMax+1, func(*World, *event) { u.started = true; u.advance() }, 0, 0, nil)
+	w.afterFunc(userStartMax+1, func() { u.started = true; u.advance() })
 	end := max(w.now+userStartMax, int64(w.plan.Safety)) + int64(u.test.FinishWithin)
-	w.at(end, func(*World, *event) { u.failUnfinished() }, 0, 0, nil)
+	w.atFunc(end, u.failUnfinished)
 }
 
 func (u *userClients) start() {
 	u.w.at(int64(u.w.plan.User.Start), onUserStart, 0, 0, u)
-	u.w.at(int64(u.w.plan.Safety)+1, func(*World, *event) { u.advance() }, 0, 0, nil)
+	u.w.atFunc(int64(u.w.plan.Safety)+1, u.advance)
 }
 
 func (u *userClients) pendingWork() string { return "" }
@@ -153,7 +153,7 @@ func (u *userClients) startProcess(c *userClient) {
 		}
 		c.returned = true
 		u.kill(c)
-		u.w.after(0, func(*World, *event) { u.advance() }, 0, 0, nil)
+		u.w.afterFunc(0, u.advance)
 	})
 	u.wake()
 }
@@ -176,7 +176,7 @@ func (u *userClients) advance() {
 	}
 	switch {
 	case u.final == nil && u.test.Final != nil && !u.w.hasSettledLeader():
-		u.w.after(userStartMax, func(*World, *event) { u.advance() }, 0, 0, nil)
+		u.w.afterFunc(userStartMax, u.advance)
 	case u.final == nil && u.test.Final != nil:
 		u.final = u.add(usercode.Client{Name: "final check", Run: u.test.Final})
 		u.startProcess(u.final)

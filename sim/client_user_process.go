@@ -34,7 +34,7 @@ func (p *userProcess) enter() {
 	if u.running.goroutine.Load() != usercode.Goroutine() {
 		u.misuse("a goroutine", foreignGoroutine)
 	}
-	u.misuse(u.actor(), "uses a client, lease or watch of another process; each start of a function has its own")
+	u.misuse(u.runningName(), "uses a client, lease or watch of another process; each start of a function has its own")
 }
 
 // record adds a call to those that a second run must repeat.

@@ -75,14 +75,14 @@ func (u *userScheduler) init(w *World, t *usercode.Test) {
 		if !u.over {
 			var s usercode.Stack
 			s.Record()
-			u.fail("assertion", "%s%s: %s", u.actor(), s.Place(), message)
+			u.fail("assertion", "%s%s: %s", u.runningName(), s.Place(), message)
 			u.abort()
 		}
 	}
 }
 
-// actor names the code that is running.
-func (u *userScheduler) actor() string {
+// runningName names the code that is running.
+func (u *userScheduler) runningName() string {
 	switch {
 	case u.checking:
 		return "an invariant"
@@ -154,7 +154,7 @@ func (u *userScheduler) run(t *userTask) {
 	switch {
 	case yielded:
 	case u.running == t && !u.over:
-		u.failStuck(t, u.actor())
+		u.failStuck(t, u.runningName())
 	default: // it has yielded just now
 		<-u.yielded
 	}
@@ -232,10 +232,10 @@ func (u *userScheduler) enter() {
 	case u.checking:
 		u.misuse("an invariant", "calls a client; it may only read the test's variables, so use Finally or a Service")
 	case u.calls-u.callsBefore > userInstantCallsMax:
-		u.misuse(u.actor(), "makes calls endlessly while no simulated time passes; "+
+		u.misuse(u.runningName(), "makes calls endlessly while no simulated time passes; "+
 			"a loop that waits or retries must call Sleep, and end with its context")
 	case u.calls > userCallsMax:
-		u.misuse(u.actor(), "makes too many calls for one run; sleep longer, or lower Options.Duration")
+		u.misuse(u.runningName(), "makes too many calls for one run; sleep longer, or lower Options.Duration")
 	}
 	entered = true
 }
@@ -274,11 +274,11 @@ func (u *userScheduler) exit(t *userTask, returned bool, panicked any) {
 	case u.over:
 		return
 	case panicked != nil:
-		u.fail("panic", "%s panics%s: %s", u.actor(), s.Place(), value)
+		u.fail("panic", "%s panics%s: %s", u.runningName(), s.Place(), value)
 		u.test.Stack = string(debug.Stack())
 	case !returned:
 		u.fail("misuse", "%s ends its goroutine%s, as t.Fatal does; "+
-			"return an error, or pass the simtest.Sim to assertions instead of t", u.actor(), s.Place())
+			"return an error, or pass the simtest.Sim to assertions instead of t", u.runningName(), s.Place())
 		u.test.Misused = true
 	}
 	is := func(o *userTask) bool { return o == t }

@@ -103,14 +103,7 @@ func (s *userWatch) SendMsg(request any) error {
 // answered records the outcome of the request for the stream, unless it has one.
 func (s *userWatch) answered(a policy.Answer) {
 	if s.operation != 0 {
-		e := trace.Event{
-			Kind: trace.Return, Client: s.conn.client.rpcs.number, What: a.Outcome.String(),
-			Numbers: numbers{s.operation},
-		}
-		if a.Reason != policy.ReasonNone {
-			e.Text = a.Reason.String()
-		}
-		s.conn.u.w.emit(e)
+		s.conn.u.w.emit(s.conn.client.rpcs.returnEvent(s.operation, a.Outcome, a.Reason))
 	}
 	s.operation = 0
 	s.conn.u.wake()

@@ -36,10 +36,10 @@ func (f *faultInjector) suspend(p *process) (undo func()) {
 	return func() {
 		wake()
 		p.suspended--
-		f.w.after(random.Between(0, retransmitMax), func(*World, *event) {
+		f.w.afterFunc(random.Between(0, retransmitMax), func() {
 			arrive()
 			n.releaseClogged()
-		}, 0, 0, nil)
+		})
 	}
 }
 

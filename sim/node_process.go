@@ -52,8 +52,7 @@ type process struct {
 	// sealed is set if the log still ends with a seal, the record that proves that the last write
 	// was synced.
 	sealed bool
-	// sealAt is when the idle log gets a seal, the record that proves that the last write was
-	// synced; 0 if none is scheduled.
+	// sealAt is when the idle log gets a seal; 0 if none is scheduled.
 	sealAt         int64
 	lostWrite      *lostWrite       // an acknowledged entry that a fault destroyed, or nil
 	wiped          []wipedDirectory // the process's earlier directories

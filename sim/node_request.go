@@ -47,8 +47,8 @@ type sender interface {
 	handleResponse(*process, *replica.Response)
 }
 
-// caller is a sender that tells the trace whose request it sends.
-type caller interface {
+// tracedSender is a sender that tells the trace whose request it sends.
+type tracedSender interface {
 	// caller returns the client's number from World.addTraceClient, and the client's own number for
 	// the operation, or 0.
 	caller() (client int, operation uint64)

@@ -32,14 +32,6 @@ const (
 // directories, and those of the founding nodes as if their handshakes were complete.
 func (w *World) bootstrap() {
 	w.founding = foundingChecker{w: w, tookPart: make([]cluster.Instance, len(w.processes))}
-	if w.releases.w = w; w.plan.Releases.Older > 0 {
-		w.actors = append(w.actors, &w.releases)
-	}
-	for i, s := range w.plan.Peers.Strays {
-		if s.Node <= len(w.processes) {
-			w.at(int64(s.At), onStrayDue, uint64(i), 0, nil)
-		}
-	}
 	if w.plan.Peers.Found {
 		for _, p := range w.processes {
 			p.needsDirectory = true

@@ -182,7 +182,7 @@ func (p *process) requestEvent(kind trace.Kind, r *request) trace.Event {
 	e := trace.Event{Kind: kind, Node: p.number, Numbers: numbers{0, uint64(r.attempt), r.number}}
 	if r.call != nil {
 		e.Client, e.Numbers[0] = r.call.caller.number, uint64(r.call.number)
-	} else if c, ok := r.sender.(caller); ok {
+	} else if c, ok := r.sender.(tracedSender); ok {
 		e.Client, e.Numbers[0] = c.caller()
 	}
 	return e

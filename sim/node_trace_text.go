@@ -84,6 +84,22 @@ func describeReason(r *cluster.Reply) string {
 	return ""
 }
 
+// commandNames are the names of the kinds of commands in the trace.
+var commandNames = [...]string{
+	kv.Put: "put", kv.Delete: "delete", kv.OpenSession: "open-session", kv.CloseSession: "close-session",
+	kv.Transaction: "txn", kv.Compact: "compact", kv.Upgrade: "upgrade", kv.SetLimits: "set-limits",
+	kv.GrantLease: "grant-lease", kv.KeepAlive: "keep-alive", kv.RevokeLease: "revoke-lease",
+	kv.SetMemory: "set-memory",
+}
+
+// commandName returns the name of a kind of command, also of an invalid one.
+func commandName(kind kv.CommandKind) string {
+	if kind == 0 || int(kind) >= len(commandNames) {
+		return "command"
+	}
+	return commandNames[kind]
+}
+
 // describeCommand formats a command with its keys.
 func describeCommand(c *kv.Command) string {
 	var b strings.Builder
@@ -94,26 +110,12 @@ func describeCommand(c *kv.Command) string {
 		b.WriteString("delete " + describeBytes(c.Key))
 	case kv.Transaction:
 		b.WriteString(describeTxn(c.Txn))
-	case kv.OpenSession:
-		b.WriteString("open session")
-	case kv.CloseSession:
-		b.WriteString("close session")
 	case kv.Compact:
 		fmt.Fprintf(&b, "compact at %d", c.Revision)
 	case kv.Upgrade:
 		fmt.Fprintf(&b, "upgrade to version %d", max(c.Version, 2))
-	case kv.SetLimits:
-		b.WriteString("set limits")
-	case kv.SetMemory:
-		b.WriteString("set memory")
-	case kv.GrantLease:
-		b.WriteString("grant lease")
-	case kv.KeepAlive:
-		b.WriteString("keep alive")
-	case kv.RevokeLease:
-		b.WriteString("revoke lease")
 	default:
-		fmt.Fprintf(&b, "command of kind %d", c.Kind)
+		b.WriteString(commandName(c.Kind))
 	}
 	switch c.Condition {
 	case kv.MustNotExist:

@@ -97,7 +97,7 @@ func onWatchPrepared(w *World, ev *event) {
 func (s *watchStream) reply(a policy.Answer) {
 	w := s.node.w
 	if w.network.cut[s.node.number][0] == 0 {
-		w.after(s.node.clientLatency(s.watcher.random), func(*World, *event) { s.deliverAnswer(a) }, 0, 0, nil)
+		w.afterFunc(s.node.clientLatency(s.watcher.random), func() { s.deliverAnswer(a) })
 	}
 }
 

@@ -144,6 +144,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.eventLog.init(&o)
 	w.network.init(w)
 	w.checks.init(w)
+	w.checks.model.RepeatedValues = w.repeatedValuePrefixes()
 	w.observer.init(w)
 	w.efficiency.init(w)
 	w.protocol.init(w)
@@ -161,12 +162,22 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.addEtcdClients()
 	w.addInvalidChangeClient()
 	w.addUserClients(&o)
+	w.addReleaseOperator()
 	return w
+}
+
+// repeatedValuePrefixes returns the prefixes of the keys to which clients may write a value twice.
+func (w *World) repeatedValuePrefixes() []string {
+	if w.hasUserClients() {
+		return []string{""}
+	}
+	return []string{commandPrefix, lastPrefix, plan.BulkPrefix}
 }
 
 // start founds the cluster, and schedules the starts of the processes, the clients, the faults and
 // the operations.
 func (w *World) start() {
+	w.scheduleStrays()
 	w.bootstrap()
 	for _, p := range w.processes {
 		p.after(p.random.Between(0, 50_000_000), onStart, nil)
@@ -221,6 +232,14 @@ func (w *World) at(at int64, handler func(*World, *event), a, b uint64, arg any)
 func (w *World) after(delay int64, handler func(*World, *event), a, b uint64, arg any) {
 	w.at(w.now+delay, handler, a, b, arg)
 }
+
+// atFunc schedules a call of f at a simulated time. A closure allocates, so frequent events use at.
+func (w *World) atFunc(at int64, f func()) { w.at(at, onFunc, 0, 0, f) }
+
+// afterFunc schedules a call of f in delay nanoseconds.
+func (w *World) afterFunc(delay int64, f func()) { w.atFunc(w.now+delay, f) }
+
+func onFunc(_ *World, ev *event) { ev.arg.(func())() }
 
 // reschedule repeats an event after a delay.
 func (w *World) reschedule(ev *event, delay int64) {
