@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/lockstepdb/lockstep/internal/lib/etcdrequest"
 	"github.com/lockstepdb/lockstep/sim/internal/etcdmodel"
@@ -27,7 +28,7 @@ type etcdClient struct {
 // etcdShared is the state that all clients of etcd's API share.
 type etcdShared struct {
 	history etcdmodel.History
-	servers []*etcdServer // of all incarnations that had a call
+	servers []*etcdServer // those that run, or still have calls
 	// acquired and withdrawn hold the create revisions of the keys with which a call has got a
 	// lock, and of those that a failed call has deleted.
 	acquired, withdrawn map[int64]bool
@@ -114,6 +115,8 @@ func (c *etcdClient) serverOf(p *process) *etcdServer {
 			return s
 		}
 	}
+	// A server holds its node's entire state, so those of earlier incarnations must go.
+	c.servers = slices.DeleteFunc(c.servers, func(s *etcdServer) bool { return !s.isRunning() && len(s.calls) == 0 })
 	s := newEtcdServer(p)
 	c.servers = append(c.servers, s)
 	return s

@@ -20,6 +20,7 @@ type request struct {
 	// number identifies the request in the trace, and admittedAt is the node that admitted it. They
 	// are set only if the trace has a reader.
 	number, admittedAt uint64
+	expiryTraced       bool // the trace has reported that the deadline has passed
 	// canceled is set if a Cancel fault has shortened the request's deadline.
 	canceled bool
 	attempt  uint32

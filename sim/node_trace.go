@@ -18,7 +18,6 @@ type stepTracer struct {
 	// proposed holds, by node, the latest writes that were proposed and are in no entry yet.
 	proposed map[uint64][]*request
 	appended map[tracedEntry]bool
-	expired  map[*request]bool
 	// answersAt is the value of World.events at the latest step. The later steps of a turn must not
 	// report its answers again.
 	answersAt uint64
@@ -48,7 +47,7 @@ func (p *process) emitStep(events []cluster.Event, effects *replica.Effects) {
 		t := &p.w.eventLog.steps
 		if t.forwards == nil {
 			t.forwards, t.proposed = map[forwardID]tracedForward{}, map[uint64][]*request{}
-			t.appended, t.expired = map[tracedEntry]bool{}, map[*request]bool{}
+			t.appended = map[tracedEntry]bool{}
 		}
 		t.emitInputs(p, events)
 		t.emitEffects(p, effects)
@@ -75,7 +74,7 @@ func (t *stepTracer) emitInputs(p *process, events []cluster.Event) {
 			list := append(t.proposed[p.number], r)
 			t.proposed[p.number] = list[max(0, len(list)-proposedMax):]
 		case events[i].Kind == cluster.EventCancel:
-			t.emitExpiry(p, r)
+			p.emitExpiry(r)
 		}
 	}
 }
@@ -99,22 +98,22 @@ func (t *stepTracer) emitEffects(p *process, effects *replica.Effects) {
 	}
 	for _, w := range effects.Withdrawals {
 		if f, ok := t.forwards[forwardID{p.number, p.incarnation, w.ID}]; ok {
-			t.emitExpiry(p, f.request)
+			p.emitExpiry(f.request)
 			p.emitForward("withdrawn", f.request, w.To, 0, nil)
 		}
 	}
 	for i := range effects.Responses {
 		q := &effects.Responses[i]
 		if q.Reply.Outcome != cluster.Done && q.Deadline != 0 && q.Deadline <= p.clock.now(p.w.now) {
-			t.emitExpiry(p, q.Owner.(*request))
+			p.emitExpiry(q.Owner.(*request))
 		}
 	}
 }
 
 // emitExpiry records, once, that a request's deadline has passed.
-func (t *stepTracer) emitExpiry(p *process, r *request) {
-	if !t.expired[r] {
-		t.expired[r] = true
+func (p *process) emitExpiry(r *request) {
+	if !r.expiryTraced {
+		r.expiryTraced = true
 		p.w.emit(p.requestEvent(trace.Expire, r))
 	}
 }
