@@ -115,7 +115,9 @@ func describeCommand(c *kv.Command) string {
 	case kv.Upgrade:
 		fmt.Fprintf(&b, "upgrade to version %d", max(c.Version, 2))
 	default:
-		b.WriteString(commandName(c.Kind))
+		if b.WriteString(commandName(c.Kind)); b.String() == "command" {
+			fmt.Fprintf(&b, " of kind %d", c.Kind)
+		}
 	}
 	switch c.Condition {
 	case kv.MustNotExist:
