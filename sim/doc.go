@@ -7,9 +7,10 @@
 //
 // The nodes run the production code of packages cluster, replica, storage, watch, kv, peering and
 // etcd. The network, the disks, the processors, the clocks and the goroutines of package host are
-// simulated. Nothing reads a real clock or a global source of randomness, or depends on the order
-// of a map, so a plan gives the same run, event for event, on every machine. Code that blocks, such
-// as etcd's handlers and a user's functions, takes turns with the event loop.
+// simulated. No event depends on a real clock, a global source of randomness or the order of a map,
+// so a plan gives the same run, event for event, on every machine. Code that blocks takes turns
+// with the event loop: etcd's handlers (node_etcd_scheduler.go) and a user's functions
+// (client_user_scheduler.go). Only the watchdog for the latter reads the real time.
 //
 // Only one run is active in a process at a time. The raft library draws its election jitter from
 // crypto/rand.Reader, which Run replaces by the random stream of the node that is being stepped.
@@ -17,9 +18,11 @@
 // The prefix of a file's name gives its group:
 //
 //   - world*: the event loop and its queue, the phases of a run, the network, the trace, probes.
-//   - node_*: a simulated server process with its disk, clock, requests, snapshots and watches.
+//   - node_*: a simulated server process with its disk, clock, requests, snapshots, watches,
+//     connections to its peers, and etcd's port.
 //   - client_*: the workloads: key-value operations, random commands, bulk loads, watches, locks,
-//     etcd's API, backups, and a user's functions (package simtest).
+//     etcd's API, backups, upgrades, and a user's functions (package simtest). client_rpc.go sends
+//     and retries their requests to Lockstep's own API.
 //   - fault_*: the fault injector, the faults, and the budget for permanent damage.
 //   - check_*: the checkers, one file for each group of guarantees. docs/design.md maps the check
 //     names in failures to these files.
