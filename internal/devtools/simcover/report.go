@@ -22,7 +22,7 @@ const (
 type report struct {
 	*goal
 	statements, executed int
-	deprecated           int                    // statements that are not counted, because no node runs them
+	deprecated           int                    // not counted, because no node runs them
 	remaining            map[string][]remainder // by reason
 }
 
