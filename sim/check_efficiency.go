@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"cmp"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/kv"
@@ -17,6 +19,7 @@ type efficiencyChecker struct {
 	// readIndexRequests counts the unanswered requests, by process number and request context.
 	readIndexRequests []map[string]int
 	refusals          []recentRefusals // by process number
+	disks             []diskWork       // by process number
 }
 
 // recentRefusals counts how often a node has refused each request, in its current role and within
@@ -45,7 +48,7 @@ type replicationState struct {
 func (e *efficiencyChecker) init(w *World) {
 	n := w.plan.Nodes + w.plan.Spares + 1
 	e.w, e.peers, e.readIndexRequests = w, make([][]replicationState, n), make([]map[string]int, n)
-	e.refusals = make([]recentRefusals, n)
+	e.refusals, e.disks = make([]recentRefusals, n), make([]diskWork, n)
 	for i := range e.peers {
 		e.peers[i], e.readIndexRequests[i] = make([]replicationState, n), map[string]int{}
 		e.refusals[i].counts = map[uint64]int{}
@@ -57,6 +60,7 @@ func (e *efficiencyChecker) resetNode(p *process) {
 	clear(e.peers[p.number])
 	clear(e.readIndexRequests[p.number])
 	clear(e.refusals[p.number].counts)
+	e.disks[p.number] = diskWork{}
 }
 
 // checkStep verifies that the messages that a node sends in a step are not wasteful, given the
@@ -81,6 +85,8 @@ func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effect
 		}
 	}
 	e.checkRetries(p, effects)
+	e.checkLogWrites(p, effects.Appends)
+	e.checkSnapshotDue(p, events, effects)
 }
 
 // refusalsMax is how often a node may refuse one request in one role within
@@ -108,6 +114,79 @@ func (e *efficiencyChecker) checkRetries(p *process, effects *cluster.Effects) {
 				p.number, reply.ID, reply.Reason)
 		}
 	}
+}
+
+// diskWork is what a node has last given its disk to do, since it started.
+type diskWork struct {
+	hardState cluster.HardState // of the last append
+	// snapshotIndex is the index of the last snapshot that the node began, or 0. snapshotWanted is
+	// set if a follower, the driver or a failed save may have called for another since.
+	snapshotIndex  uint64
+	snapshotWanted bool
+}
+
+// checkLogWrites verifies that a node spends an fsync on nothing but a new commit index only if
+// that commits a membership change.
+func (e *efficiencyChecker) checkLogWrites(p *process, appends []cluster.Append) {
+	last := &e.disks[p.number].hardState
+	for i := range appends {
+		a, before := &appends[i], *last
+		*last = a.HardState
+		if len(a.Entries) > 0 || a.Snapshot.Index != 0 || a.Lost ||
+			last.Term != before.Term || last.Vote != before.Vote || last.Commit <= before.Commit {
+			continue
+		}
+		needed := false
+		for _, c := range e.committedBetween(before.Commit, last.Commit) {
+			needed = needed || c.entry.GetType() == raftpb.EntryConfChangeV2
+		}
+		if !needed {
+			e.w.fail("economy", "n%d syncs its log only to record the commit of index %d, which changes no member",
+				p.number, last.Commit)
+		}
+	}
+}
+
+// committedBetween returns the committed entries whose indexes are in (from, to].
+func (e *efficiencyChecker) committedBetween(from, to uint64) []committedEntry {
+	all := e.w.checks.committed
+	return all[min(from+1, uint64(len(all))):min(to+1, uint64(len(all)))]
+}
+
+// Lower bounds of the log between two snapshots under a node's defaults, and an upper bound of what
+// a node counts for each entry besides its data.
+const (
+	defaultSnapshotEntries = 1_000_000
+	defaultSnapshotBytes   = 32 << 20
+	entryOnDiskBytes       = entryOverheadBytes + 64
+)
+
+// checkSnapshotDue verifies that a node begins a snapshot only after the configured number or size
+// of log entries, unless a follower or the driver may need one.
+func (e *efficiencyChecker) checkSnapshotDue(p *process, events []cluster.Event, effects *cluster.Effects) {
+	wanted := p.role.State == cluster.Leader || effects.Role != nil
+	for i := range events {
+		kind := events[i].Kind
+		wanted = wanted || kind == cluster.EventSnapshotWanted || kind == cluster.EventSnapshotUnreadable ||
+			kind == cluster.EventSnapshotSaved && events[i].Failed
+	}
+	d := &e.disks[p.number]
+	if d.snapshotWanted = d.snapshotWanted || wanted; effects.Snapshot == nil {
+		return
+	}
+	index := effects.Snapshot.Meta().Index
+	if d.snapshotIndex != 0 && !d.snapshotWanted {
+		since, bytes, n := e.committedBetween(d.snapshotIndex, index), 0, &e.w.plan.Node
+		for i := range since {
+			bytes += len(since[i].entry.GetData()) + entryOnDiskBytes
+		}
+		if len(since) < cmp.Or(n.SnapshotEntries, n.Knobs.SnapshotEntries.Or(defaultSnapshotEntries)) &&
+			bytes < cmp.Or(n.SnapshotBytes, n.Knobs.SnapshotBytes.Or(defaultSnapshotBytes)) {
+			e.w.fail("economy", "n%d begins a snapshot at index %d, only %d entries and %d bytes after its last one",
+				p.number, index, len(since), bytes)
+		}
+	}
+	d.snapshotIndex, d.snapshotWanted = index, wanted
 }
 
 // visitsAhead is more keys than the B-tree's iterators fetch in advance and in vain in one step.

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/sim/internal/model"
 )
 
 // checkUnsent verifies that a call which its queue reports as unsent has not reached the leader. It
@@ -43,7 +44,8 @@ func (c *forwardConn) checkReply(got *cluster.Reply) {
 	if want := &h.reply; got.Outcome != want.Outcome || got.Reason != want.Reason || got.Leader != want.Leader ||
 		got.Index != want.Index || got.Result != want.Result || !slices.Equal(got.Behind, want.Behind) ||
 		!isSameTxnResponse(got.Txn, want.Txn) {
-		c.from.w.fail("forward", "n%d gets the reply %+v, and n%d has given %+v", c.from.number, *got, c.to.number, *want)
+		c.from.w.fail("forward", "n%d gets another reply than n%d has given: %s instead of %s",
+			c.from.number, c.to.number, model.Text(got), model.Text(want))
 	}
 }
 

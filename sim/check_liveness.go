@@ -109,6 +109,11 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 		w.after(int64(w.plan.Liveness)+finalCheckTime, onLivenessPhaseEnd, asked, 0, nil)
 		return
 	}
+	// The lease of plan.Idle may outlast the phase. checkLeasesExpire bounds how long it stays.
+	if due := int64(w.plan.Safety + 2*w.plan.Idle.Lease); w.now < due && w.pendingWork() == leaseLeft {
+		w.at(due+int64(w.plan.Liveness), onLivenessPhaseEnd, ev.a, 0, nil)
+		return
+	}
 	w.finished = true
 	switch {
 	case w.isQuiescent():
@@ -122,6 +127,9 @@ func onLivenessPhaseEnd(w *World, ev *event) {
 // isQuiescent reports whether the cluster has nothing left to do: every call has finished, all
 // members have applied the same log, all leases have expired, and all watchers are up to date.
 func (w *World) isQuiescent() bool { return w.pendingWork() == "" }
+
+// leaseLeft is the pending work of a cluster that waits for a lease to expire.
+const leaseLeft = "a lease has not ended yet"
 
 // pendingWork describes what keeps the cluster from being quiescent, or returns "".
 func (w *World) pendingWork() string {
@@ -156,23 +164,24 @@ func (w *World) pendingWork() string {
 			continue
 		}
 		if !p.up {
-			return "a member is down"
+			return fmt.Sprintf("n%d is down", p.number)
 		}
-		if p.node.Marks().Applied != s.Applied {
-			return "a member lags"
+		if applied := p.node.Marks().Applied; applied != s.Applied {
+			return fmt.Sprintf("n%d lags: it has applied index %d, and the leader n%d index %d",
+				p.number, applied, l.number, s.Applied)
 		}
 		// A member with another term or leader may be about to depose the leader.
 		if p.role.Term != l.role.Term || p.role.Leader != l.number {
-			return "a member does not follow the leader"
+			return fmt.Sprintf("n%d does not follow the leader n%d", p.number, l.number)
 		}
 	}
 	for _, p := range w.processes {
 		if p.up && p.openRequests() > 0 {
-			return "a node still holds a request for which no client waits"
+			return fmt.Sprintf("n%d still holds a request for which no client waits", p.number)
 		}
 	}
 	if !w.checkLeasesExpire() {
-		return "a lease has not ended yet"
+		return leaseLeft
 	}
 	for _, c := range w.actors {
 		if work := c.pendingWork(); work != "" {

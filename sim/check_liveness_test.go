@@ -33,3 +33,11 @@ func TestMessagesOfPlansAreRafts(t *testing.T) {
 		require.Contains(t, raftpb.MessageType_value, name)
 	}
 }
+
+func TestARunWaitsForALeaseThatOutlastsTheLivenessPhase(t *testing.T) {
+	p := smallPlan(1, 5, 0)
+	p.Bulk.Keys, p.Idle.Lease = 1, 2*p.Liveness
+	w, r := runPlan(t, p)
+	require.Nil(t, r.Failure)
+	require.Greater(t, w.now, int64(p.Idle.Lease))
+}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
@@ -201,6 +202,26 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		}},
 		{"economy", "snapshot", func(w *World, l, f *process, last cluster.Marks) {
 			w.stepWithMessage(l, message(raftpb.MsgSnap, l.number, f.number, last.Term, 0))
+		}},
+		{"economy", "syncs its log only", func(w *World, l, f *process, last cluster.Marks) {
+			state := cluster.HardState{Term: last.Term + 1, Commit: last.Commit - 1}
+			w.efficiency.checkLogWrites(f, []cluster.Append{{HardState: state}})
+			require.Nil(t, w.failure)
+			state.Commit++
+			w.efficiency.checkLogWrites(f, []cluster.Append{{HardState: state}})
+		}},
+		{"economy", "after its last one", func(w *World, l, f *process, last cluster.Marks) {
+			w.efficiency.disks[f.number] = diskWork{snapshotIndex: last.Applied - 1}
+			frozen := f.node.Machine().Freeze(kv.Meta{Index: last.Applied, Term: last.Term})
+			w.efficiency.checkSnapshotDue(f, nil, &cluster.Effects{Snapshot: frozen})
+		}},
+		// An address in the message would make the seed's second run differ from its first.
+		{"forward", "Txn:{Revision:7}", func(w *World, l, f *process, last cluster.Marks) {
+			c := &forwardConn{from: f, to: l, requests: map[uint64]*forwardedRequest{1: {}}}
+			c.checkReply(&cluster.Reply{ID: 1, Txn: &kv.TxnResponse{Revision: 7}})
+		}},
+		{"answer", "answers wrongly: ", func(w *World, l, f *process, last cluster.Marks) {
+			w.checks.checkReply(l, &request{command: *put("never proposed", "")}, &cluster.Reply{Outcome: cluster.Done})
 		}},
 		{"economy", "question", func(w *World, l, f *process, last cluster.Marks) {
 			question := &raftpb.Entry{Data: []byte("a question")}

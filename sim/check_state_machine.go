@@ -93,7 +93,7 @@ func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
 		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckRefusal()
 	}
 	if wrong != "" {
-		c.w.fail("answer", "n%d answers %s: %s", p.number, model.Text(&r.command), wrong)
+		c.w.fail("answer", "n%d answers wrongly: %s; the command is %s", p.number, wrong, model.Text(&r.command))
 	}
 }
 

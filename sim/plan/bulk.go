@@ -21,7 +21,7 @@ const BulkPrefix = "bulk/"
 // The limits of a valid Bulk.
 const (
 	BulkKeysMax  = 99_999
-	BulkBytesMax = 256 << 20 // of all values
+	bulkBytesMax = 256 << 20 // of all values
 )
 
 // BulkKey returns key number i of Bulk. The keys sort by their numbers.
@@ -36,8 +36,8 @@ func (b *Bulk) validate() error {
 	case b.LargeEvery < 0 || b.Rounds < 0 || b.Rounds > OperationsMax:
 		return fmt.Errorf("bulk: large_every %d and rounds %d; at least 0, and up to %d rounds",
 			b.LargeEvery, b.Rounds, OperationsMax)
-	case b.Keys/max(1, b.LargeEvery)*b.ValueBytes > BulkBytesMax:
-		return fmt.Errorf("bulk: the values total more than %d bytes; lower keys or value_bytes", BulkBytesMax)
+	case b.Keys/max(1, b.LargeEvery)*b.ValueBytes > bulkBytesMax:
+		return fmt.Errorf("bulk: the values total more than %d bytes; lower keys or value_bytes", bulkBytesMax)
 	}
 	return nil
 }

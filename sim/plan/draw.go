@@ -16,7 +16,7 @@ var Profiles = []string{"standard", "production", "quiet", "etcd"}
 //
 // The profiles are:
 //
-//   - standard: one to seven nodes, usually three; mostly 10 to 25 s; ticks of 100 ms
+//   - standard: one to seven nodes, most often three; mostly 10 to 25 s; ticks of 100 ms
 //   - production: the same faults with a node's default timings
 //   - quiet: no faults
 //   - etcd: like standard, with clients of etcd's API in every plan instead of one in six

@@ -41,6 +41,10 @@ func (d *generator) drawSmallBulk() {
 	if p.Clients.Watchers == 0 && d.Below(2) == 0 {
 		d.addWatchers()
 	}
+	// Enough ranges on one node for a tree of them to have several levels.
+	if p.Clients.Watchers > 0 && d.fork("many watchers").Below(3) == 0 {
+		p.Clients.Watchers = 24
+	}
 	if d.Below(2) == 0 { // the store frees, merges and defragments only what has left the history
 		n.HistoryBytes = pick(d, 500, 2000)
 	}

@@ -41,8 +41,17 @@ func (d Duration) String() string {
 	return whole + unit.name
 }
 
-// ParseDuration parses what String writes: a decimal number followed by s, ms, us or ns.
+// ParseDuration parses what String writes: a decimal number followed by s, ms, us or ns. It also
+// accepts whole minutes and hours, as 5m and 1h.
 func ParseDuration(s string) (Duration, error) {
+	if n, err := strconv.ParseUint(s[:max(len(s), 1)-1], 10, 16); err == nil {
+		switch d := Duration(n); {
+		case strings.HasSuffix(s, "m") && d*minute <= DurationMax:
+			return d * minute, nil
+		case strings.HasSuffix(s, "h") && d*60*minute <= DurationMax:
+			return d * 60 * minute, nil
+		}
+	}
 	number := strings.TrimRight(s, "munsµ")
 	for _, u := range units {
 		if s[len(number):] != u.name && (u.name != "us" || s[len(number):] != "µs") {
@@ -66,7 +75,7 @@ func ParseDuration(s string) (Duration, error) {
 		}
 		return Duration(nanos), nil
 	}
-	return 0, fmt.Errorf("%q is no time: write it like 1.5s or 20ms", s)
+	return 0, fmt.Errorf("%q is no time: write it like 1.5s or 20ms, from 0s to 24h", s)
 }
 
 // MarshalYAML writes "1.5s".

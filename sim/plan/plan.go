@@ -10,8 +10,9 @@
 // its own Stream, derived from Plan.Seed, so that removing one fault does not change the random
 // numbers of the others.
 //
-// plan.go, fault.go and validate.go define the format. The draw*.go files generate plans, and the
-// scenario*.go files hold the fault scenarios that they choose from.
+// plan.go defines the format, with a file for each of its parts, such as fault.go, operation.go and
+// node.go. The draw*.go files generate plans, and the scenario*.go files hold the fault scenarios
+// that they choose from.
 package plan
 
 import (

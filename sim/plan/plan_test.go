@@ -18,7 +18,12 @@ func TestDurations(t *testing.T) {
 		require.Equal(t, want, got)
 		require.Equal(t, text, want.String())
 	}
-	for _, bad := range []string{"", "s", "1", "1h", "1.5", "-1s", "1..5s", "1.0000000001s", "99999999999s", "1.xs"} {
+	for text, want := range map[string]Duration{"5m": 300 * second, "24h": DurationMax} {
+		got, err := ParseDuration(text)
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+	}
+	for _, bad := range []string{"", "s", "1", "25h", "1.5", "-1s", "1..5s", "1.0000000001s", "99999999999s", "1.xs"} {
 		_, err := ParseDuration(bad)
 		require.ErrorContains(t, err, "is no time", bad)
 	}

@@ -158,7 +158,7 @@ func TestWhatIsNeededIsLeft(t *testing.T) {
 			require.Equal(t, p.Clients.Pipeline, r.Plan.Clients.Pipeline)
 		}
 		require.Zero(t, r.Plan.Safety)
-		require.Equal(t, livenessMin, r.Plan.Liveness)
+		require.Equal(t, p.Liveness, r.Plan.Liveness, "a correct cluster needs the time")
 		for i, o := range r.Plan.Operations {
 			require.Equal(t, i+1, o.Number)
 			require.Equal(t, "k1", o.Key)
@@ -348,4 +348,13 @@ func TestANodeLess(t *testing.T) {
 		{Do: plan.Crash, Node: plan.Leader},
 	}, c.Faults)
 	require.Equal(t, 1, c.Operations[0].Node)
+}
+
+func TestReleasesAndStraysFollowTheirNodes(t *testing.T) {
+	p := withoutNode(&plan.Plan{
+		Nodes: 3, Releases: plan.Releases{Older: 1, Nodes: []int{2, 3}},
+		Peers: plan.Peers{Strays: []plan.Stray{{Node: 2}, {Node: 3}}},
+	}, 2, 0)
+	require.Equal(t, []int{2}, p.Releases.Nodes)
+	require.Equal(t, []plan.Stray{{Node: 2}}, p.Peers.Strays)
 }

@@ -25,32 +25,21 @@ func (s *shrinker) truncateAfterFailure() {
 const (
 	// gapMin is the gap that is left between two events that need no delay.
 	gapMin = 100 * millisecond
-	// livenessMin is the shortest time that a shrunk plan gives the cluster to recover after its
-	// faults are healed.
-	livenessMin = second
 	// individualTimesMax limits how many times are adjusted one by one. A plan with more is too
 	// long to read anyway.
 	individualTimesMax = 100
 )
 
-// shortenTimes tries to shorten the phase with faults, the phase for recovery, and the gaps between
-// faults and operations, as far as the plan still fails.
+// shortenTimes tries to shorten the phase with faults and the gaps between faults and operations,
+// as far as the plan still fails. It keeps the time for recovery: with less, the plan would still
+// fail after the bug is fixed.
 func (s *shrinker) shortenTimes() {
-	s.simplify(func(*plan.Plan) int { return 2 }, func(p *plan.Plan, i int) (all []*plan.Plan) {
-		switch {
-		case i == 0:
-			for _, v := range smallerValues(int64(p.Safety), 0) {
-				all = append(all, modifiedCopy(p, func(p *plan.Plan) {
-					p.Safety = truncateToMillis(v)
-					p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool { return f.At > p.Safety })
-				}))
-			}
-		case s.signature.Kind != "liveness":
-			// The liveness phase is not shortened for a liveness failure, because a correct cluster
-			// also fails in too short a phase.
-			for _, v := range smallerValues(int64(p.Liveness), int64(livenessMin)) {
-				all = append(all, modifiedCopy(p, func(p *plan.Plan) { p.Liveness = truncateToMillis(v) }))
-			}
+	s.simplify(func(*plan.Plan) int { return 1 }, func(p *plan.Plan, _ int) (all []*plan.Plan) {
+		for _, v := range smallerValues(int64(p.Safety), 0) {
+			all = append(all, modifiedCopy(p, func(p *plan.Plan) {
+				p.Safety = truncateToMillis(v)
+				p.Faults = slices.DeleteFunc(p.Faults, func(f plan.Fault) bool { return f.At > p.Safety })
+			}))
 		}
 		return all
 	})

@@ -101,12 +101,15 @@ type planSize struct {
 	Safety     float64 `json:"safety_seconds"`
 	// Background lists what disturbs the run besides Faults; see plan.Plan.BackgroundFaults.
 	Background []string `json:"background_faults"`
+	// OtherClients counts the clients that draw their own requests, which are not in Operations.
+	OtherClients int `json:"other_clients"`
 }
 
 func measurePlan(p *plan.Plan) planSize {
 	return planSize{
 		len(p.Faults), len(p.Operations), p.Clients.Count, p.Nodes, p.Spares, float64(p.Safety) / 1e9,
 		append([]string{}, p.BackgroundFaults()...),
+		p.Clients.Watchers + p.Clients.Holders + p.Clients.Controllers + p.Clients.EtcdWatchers + min(p.Bulk.Keys, 1),
 	}
 }
 
@@ -148,6 +151,9 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	row("background faults", len(from.Background), len(to.Background))
 	row("operations", from.Operations, to.Operations)
 	row("clients", from.Clients, to.Clients)
+	if from.OtherClients > 0 {
+		row("other clients", from.OtherClients, to.OtherClients)
+	}
 	row("nodes", from.Nodes, to.Nodes)
 	row("spares", from.Spares, to.Spares)
 	row("safety phase", a.plan.Safety, r.Plan.Safety)

@@ -275,3 +275,8 @@ func TestNumbers(t *testing.T) {
 	require.Equal(t, "1 seed", human.Count(1, "seed"))
 	require.Equal(t, "'a b'", quote.Word("a b"))
 }
+
+func TestAPlansSizeCountsTheClientsThatDrawTheirOwnRequests(t *testing.T) {
+	p := &plan.Plan{Clients: plan.Clients{Count: 1, Controllers: 4, Watchers: 2}, Bulk: plan.Bulk{Keys: 20}}
+	require.Equal(t, 7, measurePlan(p).OtherClients)
+}
