@@ -77,7 +77,7 @@ func (c *safetyChecker) checkLogReplay(l *process, m *kv.Machine) {
 	fresh, err := kv.New(kv.Options{
 		Shards: 1, SessionsMax: m.Options().SessionsMax, SessionWindow: m.Options().SessionWindow,
 		KeyBytesMax: m.Options().KeyBytesMax, ValueBytesMax: m.Options().ValueBytesMax,
-		Knobs: new(c.w.plan.Node.SharedKnobs()),
+		Knobs: new(c.w.plan.Node.Knobs.Shared()),
 	})
 	if err != nil {
 		panic(err) // cannot happen: every node uses these options

@@ -38,12 +38,10 @@ func (s *stray) Hello(target uint64) peering.Hello {
 // Verify implements peering.Endpoint.
 func (s *stray) Verify(h peering.Hello) error { return s.Identity.Verify(&h) }
 
-// scheduleStrays schedules the plan's stray processes, except those whose node was shrunk away.
+// scheduleStrays schedules the plan's stray processes.
 func (w *World) scheduleStrays() {
 	for i, s := range w.plan.Peers.Strays {
-		if s.Node <= len(w.processes) {
-			w.at(int64(s.At), onStrayDue, uint64(i), 0, nil)
-		}
+		w.at(int64(s.At), onStrayDue, uint64(i), 0, nil)
 	}
 }
 

@@ -32,7 +32,7 @@ func (p *process) machineOptions() kv.Options {
 func (p *process) knobs() *knobs.Set {
 	n := &p.w.plan.Node
 	if n.KnobsDiffer && (p.number+p.incarnation)%3 == 0 {
-		return new(n.SharedKnobs())
+		return new(n.Knobs.Shared())
 	}
 	return &n.Knobs
 }

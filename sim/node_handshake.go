@@ -103,6 +103,14 @@ func (p *process) connect(q *process) bool {
 	return false
 }
 
+// isAcceptedBy reports whether a handshake on a new connection to q succeeds.
+func (p *process) isAcceptedBy(q *process) bool {
+	own, greeting := peering.Greet(p, q.number)
+	answer, _ := q.answerHandshake(greeting)
+	_, err := peering.Conclude(p, &own, answer)
+	return err == nil
+}
+
 // canReach reports whether the faults allow a handshake between two processes.
 func (p *process) canReach(q *process) bool {
 	return !p.w.network.isBlocked(p, q) && !p.w.network.isBlocked(q, p) && p.paused == 0 && q.paused == 0

@@ -300,7 +300,9 @@ func (j *snapshotTransfer) reportUnreadable(from *process, err error) {
 // receiver, the parameter to, takes one snapshot at a time, so either a transfer in progress is
 // aborted or this one fails.
 func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
-	if !to.acceptsPeer(from.introduction(j.to)) {
+	// A snapshot has its own connection. Only for an older release can the verdict on its handshake
+	// differ from that on the link's, because the sender may have applied the switch since.
+	if !to.acceptsPeer(from.introduction(j.to)) || to.runsOlderRelease() && !from.isAcceptedBy(to) {
 		return errTransferBroken
 	}
 	place := to.incoming.Receive(j.message.GetTerm())

@@ -37,8 +37,7 @@ func (t *Trial) savePlan(ctx context.Context, b *Bug, v Victim, c *Catch) error 
 	if err != nil {
 		return fmt.Errorf("shrink seed %d: %w", c.Seed, err)
 	}
-	// The shrunk plan may leave little time for recovery, because with the bug the run fails before
-	// that. Without the bug, the cluster needs the time to become quiescent.
+	// Without the bug the run continues, and the cluster needs time to become quiescent.
 	p.Liveness = max(p.Liveness, livenessMin)
 	if err := t.checkPlan(ctx, v, p); err != nil {
 		return fmt.Errorf("seed %d: %w", c.Seed, err)

@@ -45,8 +45,12 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.drawEtcdClients()
 	d.drawCommandClients()
 	d.drawFoundingVersion()
-	d.drawReleases()
-	d.drawKnobs()
+	if profile == "standard" || profile == "etcd" { // chaos changes the nodes of a production plan
+		d.drawPeersAndReleases()
+	}
+	if profile != "production" && !d.drawIdle() && !d.drawLargeStore() {
+		d.drawKnobs()
+	}
 	d.drawCost()
 	d.p.Clients.Forward = NewStream(seed, "forward", 0).Below(2) == 0
 	d.p.Clients.Doubling = NewStream(seed, "doubling", 0).Below(2) == 0

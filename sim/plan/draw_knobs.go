@@ -9,22 +9,11 @@ import (
 
 var allKnobs = knobs.All()
 
-// SharedKnobs returns only those knobs that must be equal on all nodes.
-func (n *Node) SharedKnobs() (shared knobs.Set) {
-	for _, k := range allKnobs {
-		if k.Shared {
-			*k.In(&shared) = *k.In(&n.Knobs)
-		}
-	}
-	return shared
-}
-
 // drawKnobs lowers internal limits in half of the plans: a quarter, half or three quarters of the
-// knobs. Of those plans, one in six also gets a few dozen keys. The production profile keeps
-// production's values.
+// knobs. Of those plans, one in six also gets a few dozen keys.
 func (d *generator) drawKnobs() {
 	s, n := d.fork("knobs"), &d.p.Node
-	if d.p.Profile == "production" || d.drawIdle() || d.drawLargeStore() || s.Below(2) == 0 {
+	if s.Below(2) == 0 {
 		return
 	}
 	quarters, bulk := 1+s.Below(3), s.Below(6) == 0

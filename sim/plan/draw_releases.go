@@ -2,12 +2,8 @@ package plan
 
 import "slices"
 
-// drawReleases draws the founding and the releases of the nodes. Package chaos changes the nodes of
-// a production plan and has one release, so that profile gets neither.
-func (d *generator) drawReleases() {
-	if d.p.Profile == "production" || d.p.Profile == "quiet" {
-		return
-	}
+// drawPeersAndReleases draws the founding and the releases of the nodes.
+func (d *generator) drawPeersAndReleases() {
 	if s := d.fork("peers"); s.Below(4) == 0 {
 		s.drawFounding()
 	}

@@ -44,11 +44,11 @@ var mistakes = []Mistake{
 	WrongFrames, WrongBackup, NoInstance, Garbage,
 }
 
-func (p *Peers) validate() error {
+func (p *Peers) validate(plan *Plan) error {
 	for _, s := range p.Strays {
-		if s.At < 0 || s.At > DurationMax || s.Node < 1 || !slices.Contains(mistakes, s.Wrong) {
+		if s.At < 0 || s.At > DurationMax || !plan.isNode(s.Node) || !slices.Contains(mistakes, s.Wrong) {
 			return fmt.Errorf("peers: a stray at %v, to node %d, with the mistake %q; it needs a time from 0 on, "+
-				"a node, and one of %v", s.At, s.Node, s.Wrong, mistakes)
+				"a node of the plan, and one of %v", s.At, s.Node, s.Wrong, mistakes)
 		}
 	}
 	return nil

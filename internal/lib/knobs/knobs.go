@@ -24,7 +24,9 @@ package knobs
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
+	"sync"
 )
 
 // Knob is the lowered value of one limit. 0 leaves the limit as it is.
@@ -118,6 +120,16 @@ func (s *Set) Value() Set {
 	return *s
 }
 
+// Shared returns only those knobs that must be equal on all nodes.
+func (s *Set) Shared() (shared Set) {
+	for _, k := range all() {
+		if k.Shared {
+			*k.In(&shared) = *k.In(s)
+		}
+	}
+	return shared
+}
+
 // Info describes a knob.
 type Info struct {
 	Name        string // as in a plan
@@ -132,7 +144,11 @@ func (i Info) In(s *Set) *Knob {
 }
 
 // All describes every knob, in the order of Set's fields.
-func All() []Info {
+func All() []Info { return slices.Clone(all()) }
+
+var all = sync.OnceValue(describe)
+
+func describe() []Info {
 	t := reflect.TypeFor[Set]()
 	all := make([]Info, t.NumField())
 	for n := range all {
