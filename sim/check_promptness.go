@@ -46,8 +46,12 @@ type promptnessChecker struct {
 	serving      []*process // the running members
 	incarnations uint64     // their sum over all processes; it changes with each start and exit
 	// arrivals holds those of this calm, by process number-1.
-	arrivals [][]arrival
-	handOver *handOver
+	arrivals     [][]arrival
+	handOver     *handOver
+	handedOver   int64 // when the last hand-over ended
+	diskReported int64 // when a node last learned whether its disk is low
+
+	open []openRequestChecker // by process number-1
 
 	// allowed is the sum of all delays so far that extend the bounds. The last of them ends at
 	// delayedUntil, and those that add up to allowedBefore had ended before the others began.
@@ -93,6 +97,7 @@ const (
 func (c *promptnessChecker) init(w *World) {
 	p, config := w.plan, &w.checks.bounds.config
 	c.w, c.arrivals = w, make([][]arrival, p.Nodes+p.Spares)
+	c.open = make([]openRequestChecker, len(c.arrivals))
 	c.hop = int64(p.Network.LatencyMax) + wakeNanos
 	c.round = 2*c.hop + 2*int64(p.Disk.SyncMax)
 	c.heartbeat = int64(p.Node.HeartbeatTicks+1) * int64(p.Node.Tick)
@@ -233,6 +238,7 @@ func (c *promptnessChecker) extension(since *promptnessMark) int64 {
 
 // noteTurn is called at the start of each turn of a process, whose input is in p.batch.
 func (c *promptnessChecker) noteTurn(p *process) {
+	c.open[p.number-1].checkTurn(p)
 	if !c.isCalm() && p.batch.Tick && p.role.State == cluster.Leader {
 		c.poll(p)
 	}
@@ -243,6 +249,7 @@ func (c *promptnessChecker) noteTurn(p *process) {
 
 // checkStep is called after each step of a process, before its effects are carried out.
 func (c *promptnessChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
+	c.open[p.number-1].checkStep(p, events, effects)
 	c.noteDisturbances(p, events, &effects.Node)
 	if !c.calm {
 		return
@@ -270,6 +277,8 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 			c.noteTransfer(p, events[i].Peer)
 		case cluster.EventChangeMember, cluster.EventSnapshotInstalled:
 			c.disturb(0)
+		case cluster.EventDiskReserve:
+			c.diskReported = c.w.now
 		case cluster.EventReceive:
 			if c.calm && c.isDroppedForMemory(p, events[i].Message) {
 				c.disturb(0)
@@ -351,7 +360,7 @@ func (c *promptnessChecker) checkHandOver() {
 	l := w.leader()
 	lags := func(p *process) bool { return p.role.Leader != l.number }
 	if l != nil && l.role.Term > c.term && w.acceptsWrites() && !slices.ContainsFunc(c.serving, lags) {
-		c.term, c.handOver = l.role.Term, nil
+		c.term, c.handOver, c.handedOver = l.role.Term, nil, w.now
 		w.probe(probePromptHandOver)
 		return
 	}
@@ -361,8 +370,8 @@ func (c *promptnessChecker) checkHandOver() {
 	}
 }
 
-// checkResponse verifies that a response is in time, whatever its outcome. A caller that gives up
-// or a connection that breaks only makes it come sooner.
+// checkResponse verifies that a response is in time, and that its outcome is explained. A caller
+// that gives up or a connection that breaks only makes it come sooner.
 func (c *promptnessChecker) checkResponse(p *process, r *replica.Response, since *promptnessMark) {
 	if r.Kind != replica.Read && r.Kind != replica.Write {
 		return
@@ -373,11 +382,8 @@ func (c *promptnessChecker) checkResponse(p *process, r *replica.Response, since
 		most += forwardQueueTimeMax
 	}
 	if most += c.extension(since); took > most {
-		what := "read"
-		if r.Kind == replica.Write {
-			what = "write"
-		}
 		c.w.fail("promptness", "n%d answers a %s after %v (%s), though the cluster is calm; it may take %v",
-			p.number, what, plan.Duration(took), r.Reply.Outcome, plan.Duration(most))
+			p.number, kindName(r), plan.Duration(took), r.Reply.Outcome, plan.Duration(most))
 	}
+	c.checkOutcome(p, r, since)
 }

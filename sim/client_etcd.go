@@ -124,6 +124,9 @@ func (c *etcdClient) serverOf(p *process) *etcdServer {
 
 // emitReturn records the end of a call in the trace.
 func (k *etcdCall) emitReturn(response any, err error) {
+	if k.client.w.failure != nil {
+		return // the end of a failed run aborts the open calls, though no connection broke
+	}
 	e := trace.Event{
 		Kind: trace.Return, Client: k.client.traceID, What: "done",
 		Numbers: numbers{k.number, uint64(etcdmodel.RevisionOf(response))},

@@ -54,3 +54,6 @@ func (q *AnswerQueue) Pack(dst []byte, replies []cluster.Reply) (packet []byte, 
 	}
 	return dst, replies
 }
+
+// Unanswered returns the number of calls that count against the queue's limit.
+func (q *AnswerQueue) Unanswered() int { return q.unanswered }

@@ -141,3 +141,7 @@ func (q *ForwardQueue) Disconnect() (replies []cluster.Reply, unsent int) {
 	q.open, q.queued, q.bytes = false, nil, 0
 	return replies, unsent
 }
+
+// Usage returns what counts against the queue's limits: the calls that are queued or in flight, and
+// the bytes of the queued ones.
+func (q *ForwardQueue) Usage() (calls, bytes int) { return len(q.queued) + len(q.inFlight), q.bytes }

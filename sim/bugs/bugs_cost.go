@@ -62,6 +62,17 @@ func costBugs() []Bug {
 `}},
 		},
 		{
+			Name:  "read-refused-during-round",
+			Title: "a node refuses a read as overloaded while another waits for its read index",
+			Edits: []Edit{{"cluster/read.go", `	case n.role.Leader == 0:
+		n.refuse(id, ReasonNoLeader)
+`, `	case n.role.Leader == 0:
+		n.refuse(id, ReasonNoLeader)
+	case len(n.reads.round.reads) > 0:
+		n.refuse(id, ReasonOverloaded)
+`}},
+		},
+		{
 			Name:  "new-leader-spins",
 			Title: "a new leader retries a membership change in every turn, until it has applied an entry of its term",
 			Edits: []Edit{{"cluster/replica/forward.go", `	case reply.Leader == 0:

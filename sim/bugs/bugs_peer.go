@@ -33,6 +33,17 @@ func forwardBugs() []Bug {
 `, ``}},
 		},
 		{
+			Name:  "withdrawn-forward-keeps-bytes",
+			Title: "the bytes of a withdrawn request stay counted, so that an empty queue is overloaded in the end",
+			Edits: []Edit{{"internal/peering/forward_queue.go", `	q.bytes -= len(q.queued[i].frames)
+`, ``}},
+		},
+		{
+			Name:  "waiting-request-dropped",
+			Title: "a turn that reaches its limit of work drops a waiting request, which then waits for its deadline",
+			Edits: []Edit{{"cluster/replica/forward.go", `all[i:]...`, `all[i+1:]...`}},
+		},
+		{
 			Name:  "forwarded-reply-without-lease",
 			Title: "the reply to a forwarded request lacks the lease and its time to live",
 			Edits: []Edit{{"internal/peering/reply_codec.go", `	if r.Result.Lease != 0 || r.Result.TTLMillis != 0 {
