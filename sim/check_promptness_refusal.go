@@ -21,12 +21,12 @@ func (c *promptnessChecker) checkOutcome(p *process, r *replica.Response, since 
 // isExplained reports whether the plan explains why a request is refused, or its outcome unknown.
 func (c *promptnessChecker) isExplained(p *process, r *replica.Response, since *promptnessMark) bool {
 	if r.Deadline != 0 && r.Deadline <= p.clock.now(c.w.now) {
-		return true // the caller has given up; checkResponse judges whether that took too long
+		return true // the caller has given up; checkResponse limits how long that took
 	}
 	w, write := c.w, r.Kind == replica.Write
 	switch r.Reply.Reason {
 	case cluster.ReasonInvalid, cluster.Reason(outcome.ReasonTxnTooLarge), cluster.ReasonMembersBehind:
-		return write // these depend on the command, and its client judges them
+		return write // these depend on the command, and its client checks them
 	case cluster.ReasonDataFull:
 		return write && w.plan.Node.DataBytes > 0
 	case cluster.ReasonDiskFull:
