@@ -158,6 +158,13 @@ func (c *promptnessChecker) allow(delay, until int64) {
 // allowStep allows for a step that takes time, as far as a step may.
 func (c *promptnessChecker) allowStep(nanos, until int64) { c.allow(min(nanos, c.stepMax), until) }
 
+// allowRetryPause allows for requests that were still unsent when their connection broke. They are
+// forwarded again at the first tick after a pause, and a tick is up to one tick late.
+func (c *promptnessChecker) allowRetryPause() {
+	pause := replica.ForwardRetryNanos + 2*int64(c.w.plan.Node.Tick)
+	c.allow(pause, c.w.now+pause)
+}
+
 func (c *promptnessChecker) sumIncarnations() (sum uint64) {
 	for _, p := range c.w.processes {
 		sum += p.incarnation

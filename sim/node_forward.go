@@ -283,6 +283,9 @@ func (c *forwardConn) close() {
 	if len(replies) > unsent {
 		c.from.w.probe(probeForwardBroken)
 	}
+	if unsent > 0 {
+		c.from.w.promptness.allowRetryPause()
+	}
 	for i := range replies {
 		if replies[i].Outcome == cluster.Refused {
 			c.checkUnsent(replies[i].ID)
