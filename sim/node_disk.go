@@ -99,8 +99,10 @@ func (d *disk) crash() {
 	d.mount(d.mem.Crash(d.p.random.Below))
 	d.probeCrashDamage(d.mem.Fate())
 	d.powerLost, d.callsLeft = false, -1
-	d.p.durable.reset()
-	d.p.readDurable()
+	if !d.p.swapped { // otherwise the log is another node's, and the process's own is unchanged
+		d.p.durable.reset()
+		d.p.readDurable()
+	}
 	if d.corruptOnCrash {
 		d.corruptOnCrash = false
 		d.p.corruptTail()
