@@ -150,7 +150,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("plan: %d spares; 0 to %d", p.Spares, SparesMax)
 	}
 	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
-		p.Peers.validate(p), p.Watches.validate(), p.Bulk.validate(), p.Idle.validate(), p.User.validate()); err != nil {
+		p.Peers.validate(p), p.Watches.validate(), p.Bulk.validate(), p.Idle.validate(),
+		p.User.validate()); err != nil {
 		return fmt.Errorf("plan: %w", err)
 	}
 	switch {
