@@ -66,8 +66,8 @@ func TestTheStoreTakesWhatValidationLetsThrough(t *testing.T) {
 			})
 		}
 	}
-	require.Len(t, tried, reflect.TypeFor[kv.Options]().NumField()+1,
-		"beside kv.data-bytes-max: an option of the store has no setting")
+	// kv.data-bytes-max is no option of the store, and the option Knobs is only for the simulator.
+	require.Len(t, tried, reflect.TypeFor[kv.Options]().NumField(), "an option of the store has no setting")
 }
 
 // Settings that behave the same are recorded as the same text.
