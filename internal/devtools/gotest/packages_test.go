@@ -19,6 +19,9 @@ func TestSequentialPackagesStartNoGoroutines(t *testing.T) {
 		require.NoError(t, err)
 		require.NotEmpty(t, names, "%s is no package", pkg)
 		for _, name := range names {
+			if pkg == "sim" && filepath.Base(name) == "client_user_scheduler.go" {
+				continue // only the tests of sim/simtest run it, and they have the race detector
+			}
 			f, err := parser.ParseFile(files, name, nil, parser.SkipObjectResolution)
 			require.NoError(t, err)
 			ast.Inspect(f, func(n ast.Node) bool {
