@@ -332,6 +332,10 @@ func (g *grammar) wideTxn(form plan.Form) *kv.Txn {
 		t.Then = []kv.Op{g.put()}
 	case plan.FirstKey:
 		t.Then = []kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: prefix, End: end, Limit: 1}}}
+	case plan.ListAndSwap:
+		put := g.put()
+		put.PreviousValue = true
+		t.Then = []kv.Op{{Kind: kv.OpRange, Range: &kv.Range{Key: prefix, End: end, Limit: g.Below(4)}}, put}
 	case plan.DeleteMost:
 		end = keyAt(max(0, keys-1-g.Below(3)))
 		t.Then = []kv.Op{{Kind: kv.OpDelete, Key: prefix, End: end, PreviousValue: g.oneIn(2, g.Previous)}}

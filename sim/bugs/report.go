@@ -82,7 +82,8 @@ This command wrote the page, on %s:
 
 const reportFoot = "\n`reply-by-index` and `reply-of-another-start` are harmless by " +
 	"themselves, since a second rule prevents the harm. Each is planted together with the loss of that rule; " +
-	"their comments in `bugs_*.go` have the reasons.\n"
+	"their comments in `bugs_*.go` have the reasons.\n\n" +
+	"`-baseline` is optional. It names the `-json` file of the same searches on another commit.\n"
 
 // compareTotals returns a sentence with the total CPU time of the bugs that are both in rows and in
 // the baseline, or "" if there are none.

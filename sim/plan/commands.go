@@ -33,17 +33,18 @@ const (
 	LargeTxnForm  Form = "large-txn" // a transaction at a bound on its depth or size
 
 	// These forms are transactions on all keys of Bulk, or without those on all keys of Commands.
-	KeepValues Form = "keep-values" // puts existing keys and keeps their values
-	CompareAll Form = "compare-all" // compares all keys and puts one
-	FirstKey   Form = "first-key"   // reads the first key
-	DeleteMost Form = "delete-most" // deletes all keys except the last few
+	KeepValues  Form = "keep-values"   // puts existing keys and keeps their values
+	CompareAll  Form = "compare-all"   // compares all keys and puts one
+	FirstKey    Form = "first-key"     // reads the first key
+	DeleteMost  Form = "delete-most"   // deletes all keys except the last few
+	ListAndSwap Form = "list-and-swap" // reads keys, then replaces one and asks for its previous value
 )
 
 // Forms lists all forms.
 var Forms = []Form{
 	PutForm, DeleteForm, TxnForm, GetForm, RangeForm, RepeatForm, GrantForm, KeepAliveForm, RevokeForm, LeasesForm,
 	OpenForm, CloseForm, CompactForm, LimitsForm, MemoryForm, UpgradeForm, InvalidForm, LargeTxnForm, KeepValues,
-	CompareAll, FirstKey, DeleteMost,
+	CompareAll, FirstKey, DeleteMost, ListAndSwap,
 }
 
 // Commands selects the optional parts of the grammar that operations with the action Command use.

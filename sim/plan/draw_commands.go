@@ -3,6 +3,8 @@ package plan
 import (
 	"cmp"
 	"slices"
+
+	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 )
 
 // drawCommandClients adds commands from a random subset of the complete grammar to one plan in ten.
@@ -20,12 +22,21 @@ func (d *generator) drawCommands() {
 		Keep: half(), Leases: half(), PrivateLeases: half(), RequestKeys: often(), Sequences: half(), EdgeKeys: half(),
 		BulkKeys: half(),
 	}
+	// The budget of a transaction's reads is tested at its edge: one large value, or two, exceed it
+	// slightly. Other keys then matter little, so there are few.
+	if s := d.fork("read budget"); d.p.Profile != "production" && s.Below(2) == 0 {
+		c.ValueBytes, c.Keys, c.Previous = 400, min(c.Keys, 4), true
+		d.p.Node.Knobs.TxnReadBytes = pick[knobs.Knob](s, 400, 400, 450, 800)
+	}
 	d.p.Clients.Commands = c
 	forms := []weight[Form]{
 		{PutForm, 6}, {DeleteForm, 2}, {TxnForm, 8}, {GetForm, 1}, {RangeForm, 3}, {RepeatForm, 4}, {CompactForm, 1},
 		{InvalidForm, 1}, {KeepValues, 1}, {CompareAll, 1}, {FirstKey, 1}, {DeleteMost, 1},
 	}
 	always := []Form{PutForm, PutForm, PutForm, TxnForm, TxnForm, TxnForm}
+	if c.Previous {
+		always = append(always, ListAndSwap, ListAndSwap)
+	}
 	if c.Leases {
 		always = append(always, GrantForm, GrantForm, RevokeForm)
 	}
