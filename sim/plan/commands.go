@@ -37,7 +37,7 @@ const (
 	CompareAll  Form = "compare-all"   // compares all keys and puts one
 	FirstKey    Form = "first-key"     // reads the first key
 	DeleteMost  Form = "delete-most"   // deletes all keys except the last few
-	ListAndSwap Form = "list-and-swap" // reads keys, then replaces one and asks for its previous value
+	ListAndSwap Form = "list-and-swap" // reads keys, and puts one with its previous value
 )
 
 // Forms lists all forms.
