@@ -43,6 +43,8 @@ type replicationState struct {
 	// and stepsBack how often that index has fallen.
 	rejected  uint64
 	stepsBack int
+	// The leader's entries in (durable, appended] were waiting for its disk when probing ended.
+	durable, appended uint64
 }
 
 func (e *efficiencyChecker) init(w *World) {
@@ -258,6 +260,7 @@ func (e *efficiencyChecker) checkAppendResponse(p *process, s *replicationState,
 		s.rejected, s.stepsBack = 0, 0
 		if m.GetIndex() >= s.match && s.probing {
 			s.probing, s.sent, s.replicatingStep = false, 0, e.w.nodeSteps
+			s.durable, s.appended = p.node.Marks().Last, e.w.checks.view(p).last()
 		}
 		s.match = max(s.match, m.GetIndex())
 	case s.rejected == 0 || m.GetIndex() < s.rejected:
@@ -307,6 +310,12 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 	// arrive meanwhile can make the leader queue the same entries again, or earlier ones, and all
 	// these messages are then sent in one step.
 	waited := s.sentStep == e.w.nodeSteps && wrote
+	// A probe may wait there until after probing has ended. Raft has then forgotten it, and sends
+	// its entries in their turn.
+	last := m.GetIndex() + uint64(len(m.GetEntries()))
+	if wrote && s.durable < last && last <= s.appended {
+		return
+	}
 	if !s.probing && s.sent != 0 && first <= s.sent && !waited {
 		e.w.fail("economy", "n%d sends n%d entry %d again, and nothing says that it was lost",
 			p.number, m.GetTo(), first)
@@ -314,7 +323,7 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 	// Do not record the message in the step in which probing ended: the leader may have created it
 	// before the response that ended the probing.
 	if s.replicatingStep != e.w.nodeSteps {
-		s.sent, s.sentStep = m.GetIndex()+uint64(len(m.GetEntries())), e.w.nodeSteps
+		s.sent, s.sentStep = last, e.w.nodeSteps
 	}
 }
 
