@@ -85,9 +85,13 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 	if b.lastTickAt < 0 {
 		b.lastTickAt = events[0].Now // the first step counts no tick
 	}
+	// A step handles its tick first, so a leader may resign in the step in which its hung disk
+	// finally responds.
+	hungAtTick := false
 	if missed := (events[0].Now - b.lastTickAt) / int64(c.w.plan.Node.Tick); missed > 0 {
 		b.lastTickAt += missed * int64(c.w.plan.Node.Tick)
 		b.ticks++
+		hungAtTick = b.ticks-b.diskHeardAt >= hangElections*elections
 		if p.role.State == cluster.Leader && !e.More {
 			c.checkCommitProgress(p)
 		}
@@ -126,7 +130,7 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		}
 	}
 	if r := e.Role; r != nil && r.State != cluster.Leader && r.Term == p.role.Term && p.role.State == cluster.Leader &&
-		e.Members == nil && b.ticks-b.diskHeardAt < hangElections*elections {
+		e.Members == nil && !hungAtTick && b.ticks-b.diskHeardAt < hangElections*elections {
 		if heard, voters := c.countActiveVoters(p, b, elections); 2*heard > voters {
 			c.w.fail("patience", "n%d resigns, though it has heard %d of %d voters within %d ticks",
 				p.number, heard, voters, elections)
