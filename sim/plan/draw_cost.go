@@ -53,6 +53,9 @@ func (d *generator) drawHeavyLoad() {
 	n.Knobs.EntryWork, n.Knobs.TxnCompareKeys = 0, 0
 	n.HistoryBytes, n.HistoryTime, n.HistorySpareBytes, n.MemoryBytes = 128<<10, 0, 0, 0
 	n.ApplyBytes, p.Cost.MemoryBytes = pick(d, 8, 64)*keyWork, 2<<20
+	// Each attempt of a write may add its value to the log. The plan's snapshot and tail settings
+	// let a node hold a thousand entries, so more padding would exceed the memory limit.
+	p.Clients.Padding = min(p.Clients.Padding, 1000)
 	p.Clients.Commands.Operations = 16
 	p.Clients.Watchers, p.Clients.EtcdWatchers = 0, 0 // each would receive every value that is kept
 	if p.Bulk = (Bulk{Keys: 300, Rounds: 2}); d.Below(2) == 0 {
