@@ -102,7 +102,8 @@
 //  8. Remove the temporary files whose names this package generates.
 //  9. In the last segment, rewrite the bytes above the last recorded durable offset, truncate the
 //     tail, and sync. A failed fsync in an earlier process may have left these bytes in the page
-//     cache, readable and marked clean, but not on disk.
+//     cache, readable and marked clean, but not on disk. Likewise sync the directories of the log
+//     and the snapshots.
 //  10. Begin a new segment, whose checkpoint has the next epoch and links to the end found in
 //     step 4. Write it under a temporary name, sync it, rename it, and sync the directory. This
 //     rename makes the truncation and the epoch durable together. After a crash before it, steps 1

@@ -318,9 +318,12 @@ func (s *Store) resumeWriting(r *recovery) error {
 	if err := repairTail(s.fs, r.chain[len(r.chain)-1], r.tail); err != nil {
 		return err
 	}
+	// The previous process may have exited before the name of its last segment or snapshot was
+	// durable, and the new segment is about to rely on those names.
+	if err := syncDir(s.fs, path.Join(s.dir, logDir)); err != nil {
+		return err
+	}
 	if len(r.snapshots) > 0 {
-		// Sync the snapshot directory. The previous process may have exited because it could not
-		// make a snapshot's name durable, and the log is about to rely on that name.
 		if err := syncDir(s.fs, path.Join(s.dir, snapshotDir)); err != nil {
 			return err
 		}

@@ -3,6 +3,9 @@ package storage
 import (
 	"fmt"
 	"io"
+	"math/rand/v2"
+	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -181,4 +184,40 @@ func TestCompactDropsSegmentsAndRecyclesThem(t *testing.T) {
 	// the fallback to snapshot 140 is kept
 	require.LessOrEqual(t, r.Entries[0].GetIndex(), uint64(141))
 	require.Equal(t, uint64(200), r.Entries[len(r.Entries)-1].GetIndex())
+}
+
+// A process may exit after it has renamed a new segment, and before that is durable. The next one
+// reads that segment and links to it. No power loss during its recovery may leave a hole.
+func TestRecoveryMakesTheLastSegmentsNameDurable(t *testing.T) {
+	for ops, recovered := 0, false; !recovered; ops++ {
+		for seed := range uint64(8) {
+			fsys := newDir(t)
+			s, _ := start(t, fsys, tinyOptions())
+			put(t, s, synced(entryRun(1, 1, 1)))
+			fsys.SetHook(func(op vfs.Op) error {
+				if op.Kind == vfs.OpSyncDir {
+					return syscall.EIO
+				}
+				return nil
+			})
+			large := entry(2, 1, strings.Repeat("x", 1<<10))
+			_, err := s.Append([]cluster.Append{synced([]*raftpb.Entry{large})})
+			require.ErrorIs(t, err, syscall.EIO)
+			require.NoError(t, s.Close())
+
+			left := ops
+			fsys.SetHook(func(vfs.Op) error {
+				if left--; left < 0 {
+					return syscall.EIO
+				}
+				return nil
+			})
+			if s, err := Open(fsys, testDir, tinyOptions()); err == nil {
+				_, err = s.Recover()
+				recovered = err == nil
+			}
+			_, r := start(t, fsys.Crash(rand.New(rand.NewPCG(seed, 0)).IntN), tinyOptions())
+			require.NotEmpty(t, r.Entries)
+		}
+	}
 }
