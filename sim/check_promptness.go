@@ -325,7 +325,7 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 // isDroppedForMemory reports whether a follower with a memory limit has just dropped an append that
 // continues its log. It does so until a snapshot frees memory, and does not keep up meanwhile.
 func (c *promptnessChecker) isDroppedForMemory(p *process, m *raftpb.Message) bool {
-	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) == 0 || m.GetTerm() != c.term {
+	if m.GetType() != raftpb.MsgApp || len(m.GetEntries()) == 0 || m.GetTerm() < c.term {
 		return false
 	}
 	return c.w.plan.Node.MemoryBytes+c.w.plan.Cost.MemoryBytes > 0 && m.GetIndex() == c.w.checks.view(p).last()
