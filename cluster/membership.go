@@ -231,7 +231,8 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	case n.applies.term != n.term: // the leader has just been elected
 		n.refuse(id, ReasonNoLeader)
 		return
-	case p.confChangeTerm == n.term || len(p.queue)+p.open >= n.config.PendingMax:
+	case p.confChangeTerm == n.term || n.machine.Applied() < p.confChangeFrom ||
+		len(p.queue)+p.open >= n.config.PendingMax:
 		n.refuse(id, ReasonOverloaded)
 		return
 	case c.Validate() != nil:
@@ -264,7 +265,9 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	}
 	if prop.Entries[0].GetType() != raftpb.EntryConfChangeV2 {
 		// Raft has replaced this membership change with an empty entry, because it does not know
-		// yet that the previous change is applied.
+		// yet that the previous change is applied. While the disk hangs, each retry would add
+		// another such entry.
+		p.confChangeFrom = n.machine.Applied() + 1
 		n.refuse(id, ReasonOverloaded)
 		return
 	}

@@ -57,6 +57,9 @@ type proposalQueue struct {
 	// growth is the most bytes that all queued and pending commands can add to the stored data.
 	growth         int64
 	confChangeTerm uint64 // term in which a membership change is pending, or 0
+	// confChangeFrom is the applied index from which a membership change may be proposed again,
+	// after raft has replaced one with an empty entry.
+	confChangeFrom uint64
 	// leaderCommandTerm is the term in which a command that the leader issued itself (see
 	// nextLeaderCommand) is pending, or 0.
 	leaderCommandTerm uint64

@@ -101,7 +101,9 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 		}
 	}
 	v.commit, v.applied, v.term = 0, r.Snapshot.Index, r.HardState.Term
-	c.checkAckedEntries(p, v, max(r.Snapshot.Index, v.last()), ackedChain)
+	if v.ackedIndex > cluster.FoundingIndex || p.join { // no entry is stored for the founding index
+		c.checkAckedEntries(p, v, max(r.Snapshot.Index, v.last()), ackedChain)
+	}
 	if r.Snapshot.Index > cluster.FoundingIndex {
 		c.checkState(p, r.Machine, r.Snapshot.Index)
 	}
