@@ -14,7 +14,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// Package etcdmodel checks the results of etcd's API. This file tells it about each call, and holds
+// This file passes each call of etcd's API to package etcdmodel, which checks its result, and holds
 // the checks that apply to all methods.
 
 func (k *etcdCall) fail(format string, args ...any) {

@@ -30,7 +30,7 @@ type userScheduler struct {
 	mu      sync.Mutex
 	running *userTask
 	over    bool // no task may continue
-	// yielded tells the event loop that the running task waits or has ended. Its capacity is 1.
+	// yielded signals the event loop that the running task waits or has ended. Its capacity is 1.
 	yielded  chan struct{}
 	watchdog *time.Ticker
 

@@ -82,7 +82,7 @@ func (s *etcdServer) serve(k *etcdCall) {
 }
 
 // onEtcdServerCheck repeats while a server has calls. It ends them if the process has exited or
-// their connections are cut, and tells them of a graceful stop. ev.a counts the repetitions.
+// their connections are cut, and notifies them of a graceful stop. ev.a counts the repetitions.
 func onEtcdServerCheck(w *World, ev *event) {
 	s := ev.arg.(*etcdServer)
 	p := s.p

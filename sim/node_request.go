@@ -48,7 +48,7 @@ type sender interface {
 	handleResponse(*process, *replica.Response)
 }
 
-// tracedSender is a sender that tells the trace whose request it sends.
+// tracedSender is a sender that names its client in the trace.
 type tracedSender interface {
 	// caller returns the client's number from World.addTraceClient, and the client's own number for
 	// the operation, or 0.

@@ -197,7 +197,7 @@ func describeConfChange(e *raftpb.Entry) string {
 }
 
 // isSameCommand reports whether a command that was decoded from the log is the one that a request
-// proposed. It compares what tells the commands of the simulated clients apart.
+// proposed. It compares the fields that distinguish the simulated clients' commands.
 func isSameCommand(a, b *kv.Command) bool {
 	return a.Kind == b.Kind && a.Session == b.Session && a.Sequence == b.Sequence && a.Nonce == b.Nonce &&
 		a.Lease == b.Lease && bytes.Equal(a.Key, b.Key) && bytes.Equal(a.Value, b.Value) &&

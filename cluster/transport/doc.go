@@ -59,7 +59,7 @@
 //   - Outgoing: peer.go, route.go, link.go, link_write.go, dial.go, message_queue.go,
 //     forward_queue.go, commit_notice.go.
 //   - Incoming: accept.go, inbound_conn.go, forward_server.go.
-//   - messages.go names the messages of the protocol. Their wire formats, the rules of the
+//   - peering_aliases.go names the protocol's messages. Their wire formats, the rules of the
 //     handshake and those of forwarded requests are in internal/peering, which the simulator runs.
 //   - snapshot.go has both sides of a snapshot transfer, and limits.go all bounds and timeouts.
 package transport

@@ -146,7 +146,7 @@ func TestAFunctionHasTheSameResultsInBothWorlds(t *testing.T) {
 		return err
 	}))
 	if testing.Short() {
-		t.Skip("the comparison builds lockstep and starts a cluster")
+		t.Skip("-short: the comparison builds lockstep and starts a cluster")
 	}
 	binary, err := testcluster.Build(t.TempDir())
 	require.NoError(t, err)

@@ -127,7 +127,7 @@ func TestMisuseIsReportedWithItsLine(t *testing.T) {
 			return c.Parallel(ctx, hold, hold)
 		})},
 		{`^alice is blocked \(sleep\)` + here, false, one(func(context.Context, *portable.Client) error {
-			time.Sleep(time.Hour)
+			time.Sleep(time.Hour) // the misuse under test
 			return nil
 		})},
 		{`^a deferred function of alice is blocked`, true, one(func(ctx context.Context, c *portable.Client) error {
@@ -242,7 +242,7 @@ func TestParallelTestsAndRealRandomNumbersDisturbNoRun(t *testing.T) {
 			reader.Go(func() {
 				for !stop.Load() {
 					_ = cryptorand.Text()
-					time.Sleep(50 * time.Microsecond)
+					time.Sleep(50 * time.Microsecond) // leaves the CPU to the simulator
 				}
 			})
 			defer reader.Wait()

@@ -45,7 +45,7 @@ func goCommand(t *testing.T, dir string, args ...string) (string, error) {
 
 func TestTheTutorialWorksInAnotherModule(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it compiles another module")
+		t.Skip("-short: the test compiles another module")
 	}
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)

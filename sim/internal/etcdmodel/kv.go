@@ -102,7 +102,7 @@ func (e *evaluation) execute(request any) proto.Message {
 		}
 		return e.read(q)
 	case *pb.PutRequest:
-		// etcd looks for the lease first. Lockstep needs a second read to tell that it is missing.
+		// etcd looks for the lease first. Lockstep needs a second read to learn that it is missing.
 		e.add(rpctypes.ErrGRPCKeyNotFound, e.Disturbed && e.lacksKey(q), false)
 		e.checkLeaseExists(&e.failures, q.Lease)
 		return e.put(q)

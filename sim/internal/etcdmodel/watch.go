@@ -85,7 +85,7 @@ func (w *Watch) Check(header int64, events []*mvccpb.Event) string {
 }
 
 // CheckCompacted verifies the response that ends a watch as compacted. oldest is the revision from
-// which it tells the client to watch again.
+// which it asks the client to watch again.
 func (w *Watch) CheckCompacted(oldest int64) string {
 	if w.Next > w.Compacted() || oldest <= w.Next || oldest > w.Compacted()+1 {
 		return fmt.Sprintf("the watch needs revision %d, and the response has %d as the oldest; by the log it is %d",
