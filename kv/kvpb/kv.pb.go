@@ -479,6 +479,120 @@ func (OperationKind) EnumDescriptor() ([]byte, []int) {
 	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{5}
 }
 
+type SlowCause int32
+
+const (
+	SlowCause_SLOW_CAUSE_UNSPECIFIED SlowCause = 0
+	// Syncs of the log take long.
+	SlowCause_SLOW_CAUSE_DISK SlowCause = 1
+	// The process gets too little CPU time, or pauses.
+	SlowCause_SLOW_CAUSE_CPU SlowCause = 2
+	// Round trips to the other nodes take long.
+	SlowCause_SLOW_CAUSE_LINK SlowCause = 3
+)
+
+// Enum value maps for SlowCause.
+var (
+	SlowCause_name = map[int32]string{
+		0: "SLOW_CAUSE_UNSPECIFIED",
+		1: "SLOW_CAUSE_DISK",
+		2: "SLOW_CAUSE_CPU",
+		3: "SLOW_CAUSE_LINK",
+	}
+	SlowCause_value = map[string]int32{
+		"SLOW_CAUSE_UNSPECIFIED": 0,
+		"SLOW_CAUSE_DISK":        1,
+		"SLOW_CAUSE_CPU":         2,
+		"SLOW_CAUSE_LINK":        3,
+	}
+)
+
+func (x SlowCause) Enum() *SlowCause {
+	p := new(SlowCause)
+	*p = x
+	return p
+}
+
+func (x SlowCause) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (SlowCause) Descriptor() protoreflect.EnumDescriptor {
+	return file_lockstep_kv_kvpb_kv_proto_enumTypes[6].Descriptor()
+}
+
+func (SlowCause) Type() protoreflect.EnumType {
+	return &file_lockstep_kv_kvpb_kv_proto_enumTypes[6]
+}
+
+func (x SlowCause) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use SlowCause.Descriptor instead.
+func (SlowCause) EnumDescriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{6}
+}
+
+type ReplacementState int32
+
+const (
+	ReplacementState_REPLACEMENT_STATE_UNSPECIFIED ReplacementState = 0
+	// An operator has asked for the replacement, and the leader waits for the node to start.
+	ReplacementState_REPLACEMENT_STATE_WAITING ReplacementState = 1
+	// The leader sends a snapshot to the node. Other nodes report CATCHING_UP instead.
+	ReplacementState_REPLACEMENT_STATE_SNAPSHOT ReplacementState = 2
+	// The node is a learner, and receives the log.
+	ReplacementState_REPLACEMENT_STATE_CATCHING_UP ReplacementState = 3
+	// The old instance is removed, and the leader is about to make the new one a voter.
+	ReplacementState_REPLACEMENT_STATE_PROMOTING ReplacementState = 4
+)
+
+// Enum value maps for ReplacementState.
+var (
+	ReplacementState_name = map[int32]string{
+		0: "REPLACEMENT_STATE_UNSPECIFIED",
+		1: "REPLACEMENT_STATE_WAITING",
+		2: "REPLACEMENT_STATE_SNAPSHOT",
+		3: "REPLACEMENT_STATE_CATCHING_UP",
+		4: "REPLACEMENT_STATE_PROMOTING",
+	}
+	ReplacementState_value = map[string]int32{
+		"REPLACEMENT_STATE_UNSPECIFIED": 0,
+		"REPLACEMENT_STATE_WAITING":     1,
+		"REPLACEMENT_STATE_SNAPSHOT":    2,
+		"REPLACEMENT_STATE_CATCHING_UP": 3,
+		"REPLACEMENT_STATE_PROMOTING":   4,
+	}
+)
+
+func (x ReplacementState) Enum() *ReplacementState {
+	p := new(ReplacementState)
+	*p = x
+	return p
+}
+
+func (x ReplacementState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ReplacementState) Descriptor() protoreflect.EnumDescriptor {
+	return file_lockstep_kv_kvpb_kv_proto_enumTypes[7].Descriptor()
+}
+
+func (ReplacementState) Type() protoreflect.EnumType {
+	return &file_lockstep_kv_kvpb_kv_proto_enumTypes[7]
+}
+
+func (x ReplacementState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ReplacementState.Descriptor instead.
+func (ReplacementState) EnumDescriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{7}
+}
+
 type MemberChange int32
 
 const (
@@ -486,6 +600,9 @@ const (
 	MemberChange_MEMBER_CHANGE_ADD_LEARNER MemberChange = 1
 	MemberChange_MEMBER_CHANGE_PROMOTE     MemberChange = 2
 	MemberChange_MEMBER_CHANGE_REMOVE      MemberChange = 3
+	// Marks a member whose data directory is lost. The leader replaces it once the node starts.
+	// The call may be repeated, and switches the data to format version 4.
+	MemberChange_MEMBER_CHANGE_REPLACE MemberChange = 4
 )
 
 // Enum value maps for MemberChange.
@@ -495,12 +612,14 @@ var (
 		1: "MEMBER_CHANGE_ADD_LEARNER",
 		2: "MEMBER_CHANGE_PROMOTE",
 		3: "MEMBER_CHANGE_REMOVE",
+		4: "MEMBER_CHANGE_REPLACE",
 	}
 	MemberChange_value = map[string]int32{
 		"MEMBER_CHANGE_UNSPECIFIED": 0,
 		"MEMBER_CHANGE_ADD_LEARNER": 1,
 		"MEMBER_CHANGE_PROMOTE":     2,
 		"MEMBER_CHANGE_REMOVE":      3,
+		"MEMBER_CHANGE_REPLACE":     4,
 	}
 )
 
@@ -515,11 +634,11 @@ func (x MemberChange) String() string {
 }
 
 func (MemberChange) Descriptor() protoreflect.EnumDescriptor {
-	return file_lockstep_kv_kvpb_kv_proto_enumTypes[6].Descriptor()
+	return file_lockstep_kv_kvpb_kv_proto_enumTypes[8].Descriptor()
 }
 
 func (MemberChange) Type() protoreflect.EnumType {
-	return &file_lockstep_kv_kvpb_kv_proto_enumTypes[6]
+	return &file_lockstep_kv_kvpb_kv_proto_enumTypes[8]
 }
 
 func (x MemberChange) Number() protoreflect.EnumNumber {
@@ -528,7 +647,7 @@ func (x MemberChange) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MemberChange.Descriptor instead.
 func (MemberChange) EnumDescriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{6}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{8}
 }
 
 type GetRequest struct {
@@ -4129,8 +4248,13 @@ type StatusResponse struct {
 	HistoryAdvice string `protobuf:"bytes,27,opt,name=history_advice,json=historyAdvice,proto3" json:"history_advice,omitempty"`
 	// No revision has left the history yet.
 	HistoryComplete bool `protobuf:"varint,28,opt,name=history_complete,json=historyComplete,proto3" json:"history_complete,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The nodes that this node considers slow, possibly including itself.
+	SlowNodes []*SlowNode `protobuf:"bytes,29,rep,name=slow_nodes,json=slowNodes,proto3" json:"slow_nodes,omitempty"`
+	// Set if this node cannot use its data directory and waits to be replaced: why, and what an
+	// operator can do, as text for people.
+	Waiting       string `protobuf:"bytes,30,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StatusResponse) Reset() {
@@ -4359,6 +4483,89 @@ func (x *StatusResponse) GetHistoryComplete() bool {
 	return false
 }
 
+func (x *StatusResponse) GetSlowNodes() []*SlowNode {
+	if x != nil {
+		return x.SlowNodes
+	}
+	return nil
+}
+
+func (x *StatusResponse) GetWaiting() string {
+	if x != nil {
+		return x.Waiting
+	}
+	return ""
+}
+
+type SlowNode struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Node  uint64                 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
+	Cause SlowCause              `protobuf:"varint,2,opt,name=cause,proto3,enum=lockstep.kv.v1.SlowCause" json:"cause,omitempty"`
+	// The duration that was measured on the slow node, and the usual one on the other nodes.
+	Nanos         uint64 `protobuf:"varint,3,opt,name=nanos,proto3" json:"nanos,omitempty"`
+	UsualNanos    uint64 `protobuf:"varint,4,opt,name=usual_nanos,json=usualNanos,proto3" json:"usual_nanos,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SlowNode) Reset() {
+	*x = SlowNode{}
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SlowNode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SlowNode) ProtoMessage() {}
+
+func (x *SlowNode) ProtoReflect() protoreflect.Message {
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SlowNode.ProtoReflect.Descriptor instead.
+func (*SlowNode) Descriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{49}
+}
+
+func (x *SlowNode) GetNode() uint64 {
+	if x != nil {
+		return x.Node
+	}
+	return 0
+}
+
+func (x *SlowNode) GetCause() SlowCause {
+	if x != nil {
+		return x.Cause
+	}
+	return SlowCause_SLOW_CAUSE_UNSPECIFIED
+}
+
+func (x *SlowNode) GetNanos() uint64 {
+	if x != nil {
+		return x.Nanos
+	}
+	return 0
+}
+
+func (x *SlowNode) GetUsualNanos() uint64 {
+	if x != nil {
+		return x.UsualNanos
+	}
+	return 0
+}
+
 type PeerProgress struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Node          uint64                 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
@@ -4373,7 +4580,7 @@ type PeerProgress struct {
 
 func (x *PeerProgress) Reset() {
 	*x = PeerProgress{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4385,7 +4592,7 @@ func (x *PeerProgress) String() string {
 func (*PeerProgress) ProtoMessage() {}
 
 func (x *PeerProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4398,7 +4605,7 @@ func (x *PeerProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerProgress.ProtoReflect.Descriptor instead.
 func (*PeerProgress) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{49}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *PeerProgress) GetNode() uint64 {
@@ -4451,7 +4658,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4463,7 +4670,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4476,20 +4683,30 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{50}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{51}
 }
 
 type MembersResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Members       []*Member              `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
-	Leader        uint64                 `protobuf:"varint,2,opt,name=leader,proto3" json:"leader,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// One for each node, also during its replacement.
+	Members []*Member `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
+	Leader  uint64    `protobuf:"varint,2,opt,name=leader,proto3" json:"leader,omitempty"`
+	// The node that responds. 0: it runs an earlier release, which sets none of the fields below
+	// and cannot replace members.
+	Node uint64 `protobuf:"varint,3,opt,name=node,proto3" json:"node,omitempty"`
+	// The nodes that were removed permanently.
+	Removed []uint64 `protobuf:"varint,4,rep,packed,name=removed,proto3" json:"removed,omitempty"`
+	// The nodes that are not members and have recently tried to connect to the responding node.
+	Joining []*JoiningNode `protobuf:"bytes,5,rep,name=joining,proto3" json:"joining,omitempty"`
+	// The format version of the replicated data.
+	DataVersion   uint64 `protobuf:"varint,6,opt,name=data_version,json=dataVersion,proto3" json:"data_version,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4501,7 +4718,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4514,7 +4731,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{51}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -4531,22 +4748,110 @@ func (x *MembersResponse) GetLeader() uint64 {
 	return 0
 }
 
+func (x *MembersResponse) GetNode() uint64 {
+	if x != nil {
+		return x.Node
+	}
+	return 0
+}
+
+func (x *MembersResponse) GetRemoved() []uint64 {
+	if x != nil {
+		return x.Removed
+	}
+	return nil
+}
+
+func (x *MembersResponse) GetJoining() []*JoiningNode {
+	if x != nil {
+		return x.Joining
+	}
+	return nil
+}
+
+func (x *MembersResponse) GetDataVersion() uint64 {
+	if x != nil {
+		return x.DataVersion
+	}
+	return 0
+}
+
+// JoiningNode is a process that waits to be added to the cluster.
+type JoiningNode struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// As the process presents itself. Its addresses may be empty or unusable.
+	Member *Member `protobuf:"bytes,1,opt,name=member,proto3" json:"member,omitempty"`
+	// The time since it last tried to connect. A running node tries about once a second.
+	SilentMillis  uint64 `protobuf:"varint,2,opt,name=silent_millis,json=silentMillis,proto3" json:"silent_millis,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *JoiningNode) Reset() {
+	*x = JoiningNode{}
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *JoiningNode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*JoiningNode) ProtoMessage() {}
+
+func (x *JoiningNode) ProtoReflect() protoreflect.Message {
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use JoiningNode.ProtoReflect.Descriptor instead.
+func (*JoiningNode) Descriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{53}
+}
+
+func (x *JoiningNode) GetMember() *Member {
+	if x != nil {
+		return x.Member
+	}
+	return nil
+}
+
+func (x *JoiningNode) GetSilentMillis() uint64 {
+	if x != nil {
+		return x.SilentMillis
+	}
+	return 0
+}
+
 type Member struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Node  uint64                 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
 	// 16 random bytes, generated when the node's data directory was created.
-	Instance      []byte `protobuf:"bytes,2,opt,name=instance,proto3" json:"instance,omitempty"`
-	PeerAddress   string `protobuf:"bytes,3,opt,name=peer_address,json=peerAddress,proto3" json:"peer_address,omitempty"`
-	HttpAddress   string `protobuf:"bytes,4,opt,name=http_address,json=httpAddress,proto3" json:"http_address,omitempty"`
-	GrpcAddress   string `protobuf:"bytes,5,opt,name=grpc_address,json=grpcAddress,proto3" json:"grpc_address,omitempty"`
-	Learner       bool   `protobuf:"varint,6,opt,name=learner,proto3" json:"learner,omitempty"`
+	Instance    []byte `protobuf:"bytes,2,opt,name=instance,proto3" json:"instance,omitempty"`
+	PeerAddress string `protobuf:"bytes,3,opt,name=peer_address,json=peerAddress,proto3" json:"peer_address,omitempty"`
+	HttpAddress string `protobuf:"bytes,4,opt,name=http_address,json=httpAddress,proto3" json:"http_address,omitempty"`
+	GrpcAddress string `protobuf:"bytes,5,opt,name=grpc_address,json=grpcAddress,proto3" json:"grpc_address,omitempty"`
+	Learner     bool   `protobuf:"varint,6,opt,name=learner,proto3" json:"learner,omitempty"`
+	// Set while the node is being replaced. Ignored in requests.
+	Replacement *Replacement `protobuf:"bytes,7,opt,name=replacement,proto3" json:"replacement,omitempty"`
+	// The instance is not the node's first: it replaces, or has replaced, another. Ignored in
+	// requests.
+	Successor     bool `protobuf:"varint,8,opt,name=successor,proto3" json:"successor,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4558,7 +4863,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4571,7 +4876,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{52}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Member) GetNode() uint64 {
@@ -4616,6 +4921,82 @@ func (x *Member) GetLearner() bool {
 	return false
 }
 
+func (x *Member) GetReplacement() *Replacement {
+	if x != nil {
+		return x.Replacement
+	}
+	return nil
+}
+
+func (x *Member) GetSuccessor() bool {
+	if x != nil {
+		return x.Successor
+	}
+	return false
+}
+
+type Replacement struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	State ReplacementState       `protobuf:"varint,1,opt,name=state,proto3,enum=lockstep.kv.v1.ReplacementState" json:"state,omitempty"`
+	// The last entry that the node has, and the last that is committed. Set only by the leader,
+	// and not in the state WAITING.
+	MatchIndex    uint64 `protobuf:"varint,2,opt,name=match_index,json=matchIndex,proto3" json:"match_index,omitempty"`
+	CommitIndex   uint64 `protobuf:"varint,3,opt,name=commit_index,json=commitIndex,proto3" json:"commit_index,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Replacement) Reset() {
+	*x = Replacement{}
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Replacement) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Replacement) ProtoMessage() {}
+
+func (x *Replacement) ProtoReflect() protoreflect.Message {
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
+func (*Replacement) Descriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{55}
+}
+
+func (x *Replacement) GetState() ReplacementState {
+	if x != nil {
+		return x.State
+	}
+	return ReplacementState_REPLACEMENT_STATE_UNSPECIFIED
+}
+
+func (x *Replacement) GetMatchIndex() uint64 {
+	if x != nil {
+		return x.MatchIndex
+	}
+	return 0
+}
+
+func (x *Replacement) GetCommitIndex() uint64 {
+	if x != nil {
+		return x.CommitIndex
+	}
+	return 0
+}
+
 type TransferLeaderRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// 0: the leader chooses the most up-to-date voter.
@@ -4626,7 +5007,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4638,7 +5019,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4651,7 +5032,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{53}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *TransferLeaderRequest) GetNode() uint64 {
@@ -4671,7 +5052,7 @@ type TransferLeaderResponse struct {
 
 func (x *TransferLeaderResponse) Reset() {
 	*x = TransferLeaderResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4683,7 +5064,7 @@ func (x *TransferLeaderResponse) String() string {
 func (*TransferLeaderResponse) ProtoMessage() {}
 
 func (x *TransferLeaderResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4696,7 +5077,7 @@ func (x *TransferLeaderResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeaderResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{54}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *TransferLeaderResponse) GetLeader() uint64 {
@@ -4716,7 +5097,7 @@ func (x *TransferLeaderResponse) GetTerm() uint64 {
 type ChangeMemberRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Change MemberChange           `protobuf:"varint,1,opt,name=change,proto3,enum=lockstep.kv.v1.MemberChange" json:"change,omitempty"`
-	// Promote and remove need only the node.
+	// Promote, remove and replace need only the node.
 	Member        *Member `protobuf:"bytes,2,opt,name=member,proto3" json:"member,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4724,7 +5105,7 @@ type ChangeMemberRequest struct {
 
 func (x *ChangeMemberRequest) Reset() {
 	*x = ChangeMemberRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4736,7 +5117,7 @@ func (x *ChangeMemberRequest) String() string {
 func (*ChangeMemberRequest) ProtoMessage() {}
 
 func (x *ChangeMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4749,7 +5130,7 @@ func (x *ChangeMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeMemberRequest.ProtoReflect.Descriptor instead.
 func (*ChangeMemberRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{55}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *ChangeMemberRequest) GetChange() MemberChange {
@@ -4775,7 +5156,7 @@ type ChangeMemberResponse struct {
 
 func (x *ChangeMemberResponse) Reset() {
 	*x = ChangeMemberResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4787,7 +5168,7 @@ func (x *ChangeMemberResponse) String() string {
 func (*ChangeMemberResponse) ProtoMessage() {}
 
 func (x *ChangeMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4800,7 +5181,7 @@ func (x *ChangeMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeMemberResponse.ProtoReflect.Descriptor instead.
 func (*ChangeMemberResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{56}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ChangeMemberResponse) GetMembers() []*Member {
@@ -4821,7 +5202,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4833,7 +5214,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4846,7 +5227,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{57}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *BackupRequest) GetConsistency() Consistency {
@@ -4868,7 +5249,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4880,7 +5261,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4893,7 +5274,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{58}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -5195,7 +5576,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\xf5\x06\n" +
+	"\rStatusRequest\"\xc8\a\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5228,7 +5609,16 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x11history_bytes_max\x18\x19 \x01(\x04R\x0fhistoryBytesMax\x12%\n" +
 	"\x0ehistory_millis\x18\x1a \x01(\x04R\rhistoryMillis\x12%\n" +
 	"\x0ehistory_advice\x18\x1b \x01(\tR\rhistoryAdvice\x12)\n" +
-	"\x10history_complete\x18\x1c \x01(\bR\x0fhistoryComplete\"\xa1\x01\n" +
+	"\x10history_complete\x18\x1c \x01(\bR\x0fhistoryComplete\x127\n" +
+	"\n" +
+	"slow_nodes\x18\x1d \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\x12\x18\n" +
+	"\awaiting\x18\x1e \x01(\tR\awaiting\"\x86\x01\n" +
+	"\bSlowNode\x12\x12\n" +
+	"\x04node\x18\x01 \x01(\x04R\x04node\x12/\n" +
+	"\x05cause\x18\x02 \x01(\x0e2\x19.lockstep.kv.v1.SlowCauseR\x05cause\x12\x14\n" +
+	"\x05nanos\x18\x03 \x01(\x04R\x05nanos\x12\x1f\n" +
+	"\vusual_nanos\x18\x04 \x01(\x04R\n" +
+	"usualNanos\"\xa1\x01\n" +
 	"\fPeerProgress\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x14\n" +
@@ -5236,17 +5626,31 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04next\x18\x04 \x01(\x04R\x04next\x12#\n" +
 	"\rrecent_active\x18\x05 \x01(\bR\frecentActive\x12\x18\n" +
 	"\alearner\x18\x06 \x01(\bR\alearner\"\x10\n" +
-	"\x0eMembersRequest\"[\n" +
+	"\x0eMembersRequest\"\xe3\x01\n" +
 	"\x0fMembersResponse\x120\n" +
 	"\amembers\x18\x01 \x03(\v2\x16.lockstep.kv.v1.MemberR\amembers\x12\x16\n" +
-	"\x06leader\x18\x02 \x01(\x04R\x06leader\"\xbb\x01\n" +
+	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12\x12\n" +
+	"\x04node\x18\x03 \x01(\x04R\x04node\x12\x18\n" +
+	"\aremoved\x18\x04 \x03(\x04R\aremoved\x125\n" +
+	"\ajoining\x18\x05 \x03(\v2\x1b.lockstep.kv.v1.JoiningNodeR\ajoining\x12!\n" +
+	"\fdata_version\x18\x06 \x01(\x04R\vdataVersion\"b\n" +
+	"\vJoiningNode\x12.\n" +
+	"\x06member\x18\x01 \x01(\v2\x16.lockstep.kv.v1.MemberR\x06member\x12#\n" +
+	"\rsilent_millis\x18\x02 \x01(\x04R\fsilentMillis\"\x98\x02\n" +
 	"\x06Member\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\x12\x1a\n" +
 	"\binstance\x18\x02 \x01(\fR\binstance\x12!\n" +
 	"\fpeer_address\x18\x03 \x01(\tR\vpeerAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\x12!\n" +
 	"\fgrpc_address\x18\x05 \x01(\tR\vgrpcAddress\x12\x18\n" +
-	"\alearner\x18\x06 \x01(\bR\alearner\"+\n" +
+	"\alearner\x18\x06 \x01(\bR\alearner\x12=\n" +
+	"\vreplacement\x18\a \x01(\v2\x1b.lockstep.kv.v1.ReplacementR\vreplacement\x12\x1c\n" +
+	"\tsuccessor\x18\b \x01(\bR\tsuccessor\"\x89\x01\n" +
+	"\vReplacement\x126\n" +
+	"\x05state\x18\x01 \x01(\x0e2 .lockstep.kv.v1.ReplacementStateR\x05state\x12\x1f\n" +
+	"\vmatch_index\x18\x02 \x01(\x04R\n" +
+	"matchIndex\x12!\n" +
+	"\fcommit_index\x18\x03 \x01(\x04R\vcommitIndex\"+\n" +
 	"\x15TransferLeaderRequest\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\"D\n" +
 	"\x16TransferLeaderResponse\x12\x16\n" +
@@ -5324,12 +5728,24 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x15OPERATION_KIND_DELETE\x10\x03\x12\x1f\n" +
 	"\x1bOPERATION_KIND_OPEN_SESSION\x10\x04\x12 \n" +
 	"\x1cOPERATION_KIND_CLOSE_SESSION\x10\x05\x12\x1d\n" +
-	"\x19OPERATION_KIND_KEEP_ALIVE\x10\x06*\x81\x01\n" +
+	"\x19OPERATION_KIND_KEEP_ALIVE\x10\x06*e\n" +
+	"\tSlowCause\x12\x1a\n" +
+	"\x16SLOW_CAUSE_UNSPECIFIED\x10\x00\x12\x13\n" +
+	"\x0fSLOW_CAUSE_DISK\x10\x01\x12\x12\n" +
+	"\x0eSLOW_CAUSE_CPU\x10\x02\x12\x13\n" +
+	"\x0fSLOW_CAUSE_LINK\x10\x03*\xb8\x01\n" +
+	"\x10ReplacementState\x12!\n" +
+	"\x1dREPLACEMENT_STATE_UNSPECIFIED\x10\x00\x12\x1d\n" +
+	"\x19REPLACEMENT_STATE_WAITING\x10\x01\x12\x1e\n" +
+	"\x1aREPLACEMENT_STATE_SNAPSHOT\x10\x02\x12!\n" +
+	"\x1dREPLACEMENT_STATE_CATCHING_UP\x10\x03\x12\x1f\n" +
+	"\x1bREPLACEMENT_STATE_PROMOTING\x10\x04*\x9c\x01\n" +
 	"\fMemberChange\x12\x1d\n" +
 	"\x19MEMBER_CHANGE_UNSPECIFIED\x10\x00\x12\x1d\n" +
 	"\x19MEMBER_CHANGE_ADD_LEARNER\x10\x01\x12\x19\n" +
 	"\x15MEMBER_CHANGE_PROMOTE\x10\x02\x12\x18\n" +
-	"\x14MEMBER_CHANGE_REMOVE\x10\x032\xfd\x06\n" +
+	"\x14MEMBER_CHANGE_REMOVE\x10\x03\x12\x19\n" +
+	"\x15MEMBER_CHANGE_REPLACE\x10\x042\xfd\x06\n" +
 	"\x02KV\x12>\n" +
 	"\x03Get\x12\x1a.lockstep.kv.v1.GetRequest\x1a\x1b.lockstep.kv.v1.GetResponse\x12>\n" +
 	"\x03Put\x12\x1a.lockstep.kv.v1.PutRequest\x1a\x1b.lockstep.kv.v1.PutResponse\x12G\n" +
@@ -5370,8 +5786,8 @@ func file_lockstep_kv_kvpb_kv_proto_rawDescGZIP() []byte {
 	return file_lockstep_kv_kvpb_kv_proto_rawDescData
 }
 
-var file_lockstep_kv_kvpb_kv_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_lockstep_kv_kvpb_kv_proto_msgTypes = make([]protoimpl.MessageInfo, 59)
+var file_lockstep_kv_kvpb_kv_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
+var file_lockstep_kv_kvpb_kv_proto_msgTypes = make([]protoimpl.MessageInfo, 62)
 var file_lockstep_kv_kvpb_kv_proto_goTypes = []any{
 	(Consistency)(0),               // 0: lockstep.kv.v1.Consistency
 	(Condition)(0),                 // 1: lockstep.kv.v1.Condition
@@ -5379,164 +5795,175 @@ var file_lockstep_kv_kvpb_kv_proto_goTypes = []any{
 	(CompareTarget)(0),             // 3: lockstep.kv.v1.CompareTarget
 	(CompareRelation)(0),           // 4: lockstep.kv.v1.CompareRelation
 	(OperationKind)(0),             // 5: lockstep.kv.v1.OperationKind
-	(MemberChange)(0),              // 6: lockstep.kv.v1.MemberChange
-	(*GetRequest)(nil),             // 7: lockstep.kv.v1.GetRequest
-	(*GetResponse)(nil),            // 8: lockstep.kv.v1.GetResponse
-	(*KeyValue)(nil),               // 9: lockstep.kv.v1.KeyValue
-	(*RangeRequest)(nil),           // 10: lockstep.kv.v1.RangeRequest
-	(*RangeResponse)(nil),          // 11: lockstep.kv.v1.RangeResponse
-	(*Compare)(nil),                // 12: lockstep.kv.v1.Compare
-	(*Transaction)(nil),            // 13: lockstep.kv.v1.Transaction
-	(*TxnOperation)(nil),           // 14: lockstep.kv.v1.TxnOperation
-	(*TxnPut)(nil),                 // 15: lockstep.kv.v1.TxnPut
-	(*TxnDelete)(nil),              // 16: lockstep.kv.v1.TxnDelete
-	(*TxnRequest)(nil),             // 17: lockstep.kv.v1.TxnRequest
-	(*TxnResponse)(nil),            // 18: lockstep.kv.v1.TxnResponse
-	(*TxnResult)(nil),              // 19: lockstep.kv.v1.TxnResult
-	(*TxnPutResult)(nil),           // 20: lockstep.kv.v1.TxnPutResult
-	(*TxnDeleteResult)(nil),        // 21: lockstep.kv.v1.TxnDeleteResult
-	(*CompactRequest)(nil),         // 22: lockstep.kv.v1.CompactRequest
-	(*CompactResponse)(nil),        // 23: lockstep.kv.v1.CompactResponse
-	(*Limits)(nil),                 // 24: lockstep.kv.v1.Limits
-	(*LimitsRequest)(nil),          // 25: lockstep.kv.v1.LimitsRequest
-	(*LimitsResponse)(nil),         // 26: lockstep.kv.v1.LimitsResponse
-	(*WatchRequest)(nil),           // 27: lockstep.kv.v1.WatchRequest
-	(*WatchResponse)(nil),          // 28: lockstep.kv.v1.WatchResponse
-	(*Change)(nil),                 // 29: lockstep.kv.v1.Change
-	(*GrantLeaseRequest)(nil),      // 30: lockstep.kv.v1.GrantLeaseRequest
-	(*GrantLeaseResponse)(nil),     // 31: lockstep.kv.v1.GrantLeaseResponse
-	(*KeepAliveRequest)(nil),       // 32: lockstep.kv.v1.KeepAliveRequest
-	(*KeepAliveResponse)(nil),      // 33: lockstep.kv.v1.KeepAliveResponse
-	(*RevokeLeaseRequest)(nil),     // 34: lockstep.kv.v1.RevokeLeaseRequest
-	(*RevokeLeaseResponse)(nil),    // 35: lockstep.kv.v1.RevokeLeaseResponse
-	(*GetLeaseRequest)(nil),        // 36: lockstep.kv.v1.GetLeaseRequest
-	(*GetLeaseResponse)(nil),       // 37: lockstep.kv.v1.GetLeaseResponse
-	(*ListLeasesRequest)(nil),      // 38: lockstep.kv.v1.ListLeasesRequest
-	(*ListLeasesResponse)(nil),     // 39: lockstep.kv.v1.ListLeasesResponse
-	(*PutRequest)(nil),             // 40: lockstep.kv.v1.PutRequest
-	(*PutWithTTLRequest)(nil),      // 41: lockstep.kv.v1.PutWithTTLRequest
-	(*PutResponse)(nil),            // 42: lockstep.kv.v1.PutResponse
-	(*DeleteRequest)(nil),          // 43: lockstep.kv.v1.DeleteRequest
-	(*DeleteResponse)(nil),         // 44: lockstep.kv.v1.DeleteResponse
-	(*OpenSessionRequest)(nil),     // 45: lockstep.kv.v1.OpenSessionRequest
-	(*OpenSessionResponse)(nil),    // 46: lockstep.kv.v1.OpenSessionResponse
-	(*CloseSessionRequest)(nil),    // 47: lockstep.kv.v1.CloseSessionRequest
-	(*CloseSessionResponse)(nil),   // 48: lockstep.kv.v1.CloseSessionResponse
-	(*PipelineRequest)(nil),        // 49: lockstep.kv.v1.PipelineRequest
-	(*PipelineResponse)(nil),       // 50: lockstep.kv.v1.PipelineResponse
-	(*Operation)(nil),              // 51: lockstep.kv.v1.Operation
-	(*OperationResult)(nil),        // 52: lockstep.kv.v1.OperationResult
-	(*LeaderHint)(nil),             // 53: lockstep.kv.v1.LeaderHint
-	(*StatusRequest)(nil),          // 54: lockstep.kv.v1.StatusRequest
-	(*StatusResponse)(nil),         // 55: lockstep.kv.v1.StatusResponse
-	(*PeerProgress)(nil),           // 56: lockstep.kv.v1.PeerProgress
-	(*MembersRequest)(nil),         // 57: lockstep.kv.v1.MembersRequest
-	(*MembersResponse)(nil),        // 58: lockstep.kv.v1.MembersResponse
-	(*Member)(nil),                 // 59: lockstep.kv.v1.Member
-	(*TransferLeaderRequest)(nil),  // 60: lockstep.kv.v1.TransferLeaderRequest
-	(*TransferLeaderResponse)(nil), // 61: lockstep.kv.v1.TransferLeaderResponse
-	(*ChangeMemberRequest)(nil),    // 62: lockstep.kv.v1.ChangeMemberRequest
-	(*ChangeMemberResponse)(nil),   // 63: lockstep.kv.v1.ChangeMemberResponse
-	(*BackupRequest)(nil),          // 64: lockstep.kv.v1.BackupRequest
-	(*BackupResponse)(nil),         // 65: lockstep.kv.v1.BackupResponse
+	(SlowCause)(0),                 // 6: lockstep.kv.v1.SlowCause
+	(ReplacementState)(0),          // 7: lockstep.kv.v1.ReplacementState
+	(MemberChange)(0),              // 8: lockstep.kv.v1.MemberChange
+	(*GetRequest)(nil),             // 9: lockstep.kv.v1.GetRequest
+	(*GetResponse)(nil),            // 10: lockstep.kv.v1.GetResponse
+	(*KeyValue)(nil),               // 11: lockstep.kv.v1.KeyValue
+	(*RangeRequest)(nil),           // 12: lockstep.kv.v1.RangeRequest
+	(*RangeResponse)(nil),          // 13: lockstep.kv.v1.RangeResponse
+	(*Compare)(nil),                // 14: lockstep.kv.v1.Compare
+	(*Transaction)(nil),            // 15: lockstep.kv.v1.Transaction
+	(*TxnOperation)(nil),           // 16: lockstep.kv.v1.TxnOperation
+	(*TxnPut)(nil),                 // 17: lockstep.kv.v1.TxnPut
+	(*TxnDelete)(nil),              // 18: lockstep.kv.v1.TxnDelete
+	(*TxnRequest)(nil),             // 19: lockstep.kv.v1.TxnRequest
+	(*TxnResponse)(nil),            // 20: lockstep.kv.v1.TxnResponse
+	(*TxnResult)(nil),              // 21: lockstep.kv.v1.TxnResult
+	(*TxnPutResult)(nil),           // 22: lockstep.kv.v1.TxnPutResult
+	(*TxnDeleteResult)(nil),        // 23: lockstep.kv.v1.TxnDeleteResult
+	(*CompactRequest)(nil),         // 24: lockstep.kv.v1.CompactRequest
+	(*CompactResponse)(nil),        // 25: lockstep.kv.v1.CompactResponse
+	(*Limits)(nil),                 // 26: lockstep.kv.v1.Limits
+	(*LimitsRequest)(nil),          // 27: lockstep.kv.v1.LimitsRequest
+	(*LimitsResponse)(nil),         // 28: lockstep.kv.v1.LimitsResponse
+	(*WatchRequest)(nil),           // 29: lockstep.kv.v1.WatchRequest
+	(*WatchResponse)(nil),          // 30: lockstep.kv.v1.WatchResponse
+	(*Change)(nil),                 // 31: lockstep.kv.v1.Change
+	(*GrantLeaseRequest)(nil),      // 32: lockstep.kv.v1.GrantLeaseRequest
+	(*GrantLeaseResponse)(nil),     // 33: lockstep.kv.v1.GrantLeaseResponse
+	(*KeepAliveRequest)(nil),       // 34: lockstep.kv.v1.KeepAliveRequest
+	(*KeepAliveResponse)(nil),      // 35: lockstep.kv.v1.KeepAliveResponse
+	(*RevokeLeaseRequest)(nil),     // 36: lockstep.kv.v1.RevokeLeaseRequest
+	(*RevokeLeaseResponse)(nil),    // 37: lockstep.kv.v1.RevokeLeaseResponse
+	(*GetLeaseRequest)(nil),        // 38: lockstep.kv.v1.GetLeaseRequest
+	(*GetLeaseResponse)(nil),       // 39: lockstep.kv.v1.GetLeaseResponse
+	(*ListLeasesRequest)(nil),      // 40: lockstep.kv.v1.ListLeasesRequest
+	(*ListLeasesResponse)(nil),     // 41: lockstep.kv.v1.ListLeasesResponse
+	(*PutRequest)(nil),             // 42: lockstep.kv.v1.PutRequest
+	(*PutWithTTLRequest)(nil),      // 43: lockstep.kv.v1.PutWithTTLRequest
+	(*PutResponse)(nil),            // 44: lockstep.kv.v1.PutResponse
+	(*DeleteRequest)(nil),          // 45: lockstep.kv.v1.DeleteRequest
+	(*DeleteResponse)(nil),         // 46: lockstep.kv.v1.DeleteResponse
+	(*OpenSessionRequest)(nil),     // 47: lockstep.kv.v1.OpenSessionRequest
+	(*OpenSessionResponse)(nil),    // 48: lockstep.kv.v1.OpenSessionResponse
+	(*CloseSessionRequest)(nil),    // 49: lockstep.kv.v1.CloseSessionRequest
+	(*CloseSessionResponse)(nil),   // 50: lockstep.kv.v1.CloseSessionResponse
+	(*PipelineRequest)(nil),        // 51: lockstep.kv.v1.PipelineRequest
+	(*PipelineResponse)(nil),       // 52: lockstep.kv.v1.PipelineResponse
+	(*Operation)(nil),              // 53: lockstep.kv.v1.Operation
+	(*OperationResult)(nil),        // 54: lockstep.kv.v1.OperationResult
+	(*LeaderHint)(nil),             // 55: lockstep.kv.v1.LeaderHint
+	(*StatusRequest)(nil),          // 56: lockstep.kv.v1.StatusRequest
+	(*StatusResponse)(nil),         // 57: lockstep.kv.v1.StatusResponse
+	(*SlowNode)(nil),               // 58: lockstep.kv.v1.SlowNode
+	(*PeerProgress)(nil),           // 59: lockstep.kv.v1.PeerProgress
+	(*MembersRequest)(nil),         // 60: lockstep.kv.v1.MembersRequest
+	(*MembersResponse)(nil),        // 61: lockstep.kv.v1.MembersResponse
+	(*JoiningNode)(nil),            // 62: lockstep.kv.v1.JoiningNode
+	(*Member)(nil),                 // 63: lockstep.kv.v1.Member
+	(*Replacement)(nil),            // 64: lockstep.kv.v1.Replacement
+	(*TransferLeaderRequest)(nil),  // 65: lockstep.kv.v1.TransferLeaderRequest
+	(*TransferLeaderResponse)(nil), // 66: lockstep.kv.v1.TransferLeaderResponse
+	(*ChangeMemberRequest)(nil),    // 67: lockstep.kv.v1.ChangeMemberRequest
+	(*ChangeMemberResponse)(nil),   // 68: lockstep.kv.v1.ChangeMemberResponse
+	(*BackupRequest)(nil),          // 69: lockstep.kv.v1.BackupRequest
+	(*BackupResponse)(nil),         // 70: lockstep.kv.v1.BackupResponse
 }
 var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	0,  // 0: lockstep.kv.v1.GetRequest.consistency:type_name -> lockstep.kv.v1.Consistency
 	0,  // 1: lockstep.kv.v1.RangeRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	9,  // 2: lockstep.kv.v1.RangeResponse.items:type_name -> lockstep.kv.v1.KeyValue
+	11, // 2: lockstep.kv.v1.RangeResponse.items:type_name -> lockstep.kv.v1.KeyValue
 	3,  // 3: lockstep.kv.v1.Compare.target:type_name -> lockstep.kv.v1.CompareTarget
 	4,  // 4: lockstep.kv.v1.Compare.relation:type_name -> lockstep.kv.v1.CompareRelation
-	12, // 5: lockstep.kv.v1.Transaction.compares:type_name -> lockstep.kv.v1.Compare
-	14, // 6: lockstep.kv.v1.Transaction.success:type_name -> lockstep.kv.v1.TxnOperation
-	14, // 7: lockstep.kv.v1.Transaction.failure:type_name -> lockstep.kv.v1.TxnOperation
-	15, // 8: lockstep.kv.v1.TxnOperation.put:type_name -> lockstep.kv.v1.TxnPut
-	16, // 9: lockstep.kv.v1.TxnOperation.delete:type_name -> lockstep.kv.v1.TxnDelete
-	10, // 10: lockstep.kv.v1.TxnOperation.range:type_name -> lockstep.kv.v1.RangeRequest
-	13, // 11: lockstep.kv.v1.TxnOperation.transaction:type_name -> lockstep.kv.v1.Transaction
-	13, // 12: lockstep.kv.v1.TxnRequest.transaction:type_name -> lockstep.kv.v1.Transaction
-	19, // 13: lockstep.kv.v1.TxnResponse.results:type_name -> lockstep.kv.v1.TxnResult
-	20, // 14: lockstep.kv.v1.TxnResult.put:type_name -> lockstep.kv.v1.TxnPutResult
-	21, // 15: lockstep.kv.v1.TxnResult.delete:type_name -> lockstep.kv.v1.TxnDeleteResult
-	11, // 16: lockstep.kv.v1.TxnResult.range:type_name -> lockstep.kv.v1.RangeResponse
-	18, // 17: lockstep.kv.v1.TxnResult.transaction:type_name -> lockstep.kv.v1.TxnResponse
-	9,  // 18: lockstep.kv.v1.TxnPutResult.previous:type_name -> lockstep.kv.v1.KeyValue
-	9,  // 19: lockstep.kv.v1.TxnDeleteResult.previous:type_name -> lockstep.kv.v1.KeyValue
-	24, // 20: lockstep.kv.v1.LimitsRequest.change:type_name -> lockstep.kv.v1.Limits
-	24, // 21: lockstep.kv.v1.LimitsResponse.limits:type_name -> lockstep.kv.v1.Limits
-	29, // 22: lockstep.kv.v1.WatchResponse.changes:type_name -> lockstep.kv.v1.Change
-	9,  // 23: lockstep.kv.v1.Change.item:type_name -> lockstep.kv.v1.KeyValue
-	9,  // 24: lockstep.kv.v1.Change.previous:type_name -> lockstep.kv.v1.KeyValue
+	14, // 5: lockstep.kv.v1.Transaction.compares:type_name -> lockstep.kv.v1.Compare
+	16, // 6: lockstep.kv.v1.Transaction.success:type_name -> lockstep.kv.v1.TxnOperation
+	16, // 7: lockstep.kv.v1.Transaction.failure:type_name -> lockstep.kv.v1.TxnOperation
+	17, // 8: lockstep.kv.v1.TxnOperation.put:type_name -> lockstep.kv.v1.TxnPut
+	18, // 9: lockstep.kv.v1.TxnOperation.delete:type_name -> lockstep.kv.v1.TxnDelete
+	12, // 10: lockstep.kv.v1.TxnOperation.range:type_name -> lockstep.kv.v1.RangeRequest
+	15, // 11: lockstep.kv.v1.TxnOperation.transaction:type_name -> lockstep.kv.v1.Transaction
+	15, // 12: lockstep.kv.v1.TxnRequest.transaction:type_name -> lockstep.kv.v1.Transaction
+	21, // 13: lockstep.kv.v1.TxnResponse.results:type_name -> lockstep.kv.v1.TxnResult
+	22, // 14: lockstep.kv.v1.TxnResult.put:type_name -> lockstep.kv.v1.TxnPutResult
+	23, // 15: lockstep.kv.v1.TxnResult.delete:type_name -> lockstep.kv.v1.TxnDeleteResult
+	13, // 16: lockstep.kv.v1.TxnResult.range:type_name -> lockstep.kv.v1.RangeResponse
+	20, // 17: lockstep.kv.v1.TxnResult.transaction:type_name -> lockstep.kv.v1.TxnResponse
+	11, // 18: lockstep.kv.v1.TxnPutResult.previous:type_name -> lockstep.kv.v1.KeyValue
+	11, // 19: lockstep.kv.v1.TxnDeleteResult.previous:type_name -> lockstep.kv.v1.KeyValue
+	26, // 20: lockstep.kv.v1.LimitsRequest.change:type_name -> lockstep.kv.v1.Limits
+	26, // 21: lockstep.kv.v1.LimitsResponse.limits:type_name -> lockstep.kv.v1.Limits
+	31, // 22: lockstep.kv.v1.WatchResponse.changes:type_name -> lockstep.kv.v1.Change
+	11, // 23: lockstep.kv.v1.Change.item:type_name -> lockstep.kv.v1.KeyValue
+	11, // 24: lockstep.kv.v1.Change.previous:type_name -> lockstep.kv.v1.KeyValue
 	2,  // 25: lockstep.kv.v1.KeepAliveResponse.reason:type_name -> lockstep.kv.v1.Reason
-	53, // 26: lockstep.kv.v1.KeepAliveResponse.leader:type_name -> lockstep.kv.v1.LeaderHint
+	55, // 26: lockstep.kv.v1.KeepAliveResponse.leader:type_name -> lockstep.kv.v1.LeaderHint
 	0,  // 27: lockstep.kv.v1.GetLeaseRequest.consistency:type_name -> lockstep.kv.v1.Consistency
 	0,  // 28: lockstep.kv.v1.ListLeasesRequest.consistency:type_name -> lockstep.kv.v1.Consistency
 	1,  // 29: lockstep.kv.v1.PutRequest.condition:type_name -> lockstep.kv.v1.Condition
 	1,  // 30: lockstep.kv.v1.PutWithTTLRequest.condition:type_name -> lockstep.kv.v1.Condition
 	1,  // 31: lockstep.kv.v1.DeleteRequest.condition:type_name -> lockstep.kv.v1.Condition
-	51, // 32: lockstep.kv.v1.PipelineRequest.operations:type_name -> lockstep.kv.v1.Operation
-	52, // 33: lockstep.kv.v1.PipelineResponse.results:type_name -> lockstep.kv.v1.OperationResult
+	53, // 32: lockstep.kv.v1.PipelineRequest.operations:type_name -> lockstep.kv.v1.Operation
+	54, // 33: lockstep.kv.v1.PipelineResponse.results:type_name -> lockstep.kv.v1.OperationResult
 	5,  // 34: lockstep.kv.v1.Operation.kind:type_name -> lockstep.kv.v1.OperationKind
 	1,  // 35: lockstep.kv.v1.Operation.condition:type_name -> lockstep.kv.v1.Condition
 	0,  // 36: lockstep.kv.v1.Operation.consistency:type_name -> lockstep.kv.v1.Consistency
 	2,  // 37: lockstep.kv.v1.OperationResult.reason:type_name -> lockstep.kv.v1.Reason
-	53, // 38: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
-	56, // 39: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
-	59, // 40: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
-	6,  // 41: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
-	59, // 42: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
-	59, // 43: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
-	0,  // 44: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	7,  // 45: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
-	40, // 46: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
-	43, // 47: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
-	45, // 48: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
-	47, // 49: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
-	49, // 50: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
-	10, // 51: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
-	10, // 52: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
-	17, // 53: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
-	22, // 54: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
-	25, // 55: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
-	27, // 56: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
-	30, // 57: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
-	32, // 58: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
-	34, // 59: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
-	36, // 60: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
-	38, // 61: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
-	41, // 62: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
-	54, // 63: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
-	57, // 64: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
-	60, // 65: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
-	62, // 66: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
-	64, // 67: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
-	8,  // 68: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
-	42, // 69: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
-	44, // 70: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
-	46, // 71: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
-	48, // 72: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
-	50, // 73: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
-	11, // 74: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
-	11, // 75: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
-	18, // 76: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
-	23, // 77: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
-	26, // 78: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
-	28, // 79: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
-	31, // 80: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
-	33, // 81: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
-	35, // 82: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
-	37, // 83: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
-	39, // 84: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
-	42, // 85: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
-	55, // 86: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
-	58, // 87: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
-	61, // 88: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
-	63, // 89: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
-	65, // 90: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
-	68, // [68:91] is the sub-list for method output_type
-	45, // [45:68] is the sub-list for method input_type
-	45, // [45:45] is the sub-list for extension type_name
-	45, // [45:45] is the sub-list for extension extendee
-	0,  // [0:45] is the sub-list for field type_name
+	55, // 38: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
+	59, // 39: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
+	58, // 40: lockstep.kv.v1.StatusResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
+	6,  // 41: lockstep.kv.v1.SlowNode.cause:type_name -> lockstep.kv.v1.SlowCause
+	63, // 42: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
+	62, // 43: lockstep.kv.v1.MembersResponse.joining:type_name -> lockstep.kv.v1.JoiningNode
+	63, // 44: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
+	64, // 45: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
+	7,  // 46: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
+	8,  // 47: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
+	63, // 48: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
+	63, // 49: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
+	0,  // 50: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
+	9,  // 51: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
+	42, // 52: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
+	45, // 53: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
+	47, // 54: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
+	49, // 55: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
+	51, // 56: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
+	12, // 57: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
+	12, // 58: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
+	19, // 59: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
+	24, // 60: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
+	27, // 61: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
+	29, // 62: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
+	32, // 63: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
+	34, // 64: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
+	36, // 65: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
+	38, // 66: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
+	40, // 67: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
+	43, // 68: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
+	56, // 69: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
+	60, // 70: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
+	65, // 71: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
+	67, // 72: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
+	69, // 73: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
+	10, // 74: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
+	44, // 75: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
+	46, // 76: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
+	48, // 77: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
+	50, // 78: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
+	52, // 79: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
+	13, // 80: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
+	13, // 81: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
+	20, // 82: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
+	25, // 83: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
+	28, // 84: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
+	30, // 85: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
+	33, // 86: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
+	35, // 87: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
+	37, // 88: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
+	39, // 89: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
+	41, // 90: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
+	44, // 91: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
+	57, // 92: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
+	61, // 93: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
+	66, // 94: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
+	68, // 95: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
+	70, // 96: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
+	74, // [74:97] is the sub-list for method output_type
+	51, // [51:74] is the sub-list for method input_type
+	51, // [51:51] is the sub-list for extension type_name
+	51, // [51:51] is the sub-list for extension extendee
+	0,  // [0:51] is the sub-list for field type_name
 }
 
 func init() { file_lockstep_kv_kvpb_kv_proto_init() }
@@ -5562,8 +5989,8 @@ func file_lockstep_kv_kvpb_kv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_kv_kvpb_kv_proto_rawDesc), len(file_lockstep_kv_kvpb_kv_proto_rawDesc)),
-			NumEnums:      7,
-			NumMessages:   59,
+			NumEnums:      9,
+			NumMessages:   62,
 			NumExtensions: 0,
 			NumServices:   4,
 		},

@@ -1014,7 +1014,8 @@ type ClusterClient interface {
 	Members(ctx context.Context, in *MembersRequest, opts ...grpc.CallOption) (*MembersResponse, error)
 	// TransferLeader asks the leader to transfer leadership, and returns once another node leads.
 	TransferLeader(ctx context.Context, in *TransferLeaderRequest, opts ...grpc.CallOption) (*TransferLeaderResponse, error)
-	// ChangeMember adds a learner, promotes it to a voter, or removes a member.
+	// ChangeMember adds a learner, promotes it to a voter, removes a member, or starts the
+	// replacement of one.
 	ChangeMember(ctx context.Context, in *ChangeMemberRequest, opts ...grpc.CallOption) (*ChangeMemberResponse, error)
 	// Backup streams the state of the node that is asked, as a file that `lockstep restore`
 	// reads.
@@ -1098,7 +1099,8 @@ type ClusterServer interface {
 	Members(context.Context, *MembersRequest) (*MembersResponse, error)
 	// TransferLeader asks the leader to transfer leadership, and returns once another node leads.
 	TransferLeader(context.Context, *TransferLeaderRequest) (*TransferLeaderResponse, error)
-	// ChangeMember adds a learner, promotes it to a voter, or removes a member.
+	// ChangeMember adds a learner, promotes it to a voter, removes a member, or starts the
+	// replacement of one.
 	ChangeMember(context.Context, *ChangeMemberRequest) (*ChangeMemberResponse, error)
 	// Backup streams the state of the node that is asked, as a file that `lockstep restore`
 	// reads.
