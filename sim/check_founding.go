@@ -97,7 +97,7 @@ func (c *foundingChecker) checkTakesPart(p *process) {
 // checkRefusal verifies that a node exits after a refusal only if it was removed, or has lost a
 // directory.
 func (c *foundingChecker) checkRefusal(p *process, r *peering.Refusal) {
-	if len(p.wiped) == 0 && !slices.Contains(c.w.budget.latest.Removed, p.number) {
+	if len(p.wiped) == 0 && !slices.Contains(c.w.budget.latest.Removed, p.id) {
 		c.w.fail("identity", "n%d has its first directory and was not removed, and exits: %v", p.number, r)
 	}
 }

@@ -63,7 +63,7 @@ func (w *World) finalRequests() (all []plan.Operation) {
 	}
 	for _, m := range w.leader().members.Members {
 		if w.process(m.ID).isMember(&m) && !w.plan.Clients.LeaderReads {
-			ask(plan.GetFollower, keys[0], int(m.ID))
+			ask(plan.GetFollower, keys[0], int(w.numberOf(m.ID)))
 		}
 	}
 	return all
@@ -171,7 +171,7 @@ func (w *World) pendingWork() string {
 				p.number, applied, l.number, s.Applied)
 		}
 		// A member with another term or leader may be about to depose the leader.
-		if p.role.Term != l.role.Term || p.role.Leader != l.number {
+		if p.role.Term != l.role.Term || p.role.Leader != l.id {
 			return fmt.Sprintf("n%d does not follow the leader n%d", p.number, l.number)
 		}
 	}

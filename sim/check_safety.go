@@ -206,10 +206,10 @@ func (c *safetyChecker) checkElection(p *process, v *logView, r *cluster.Role) {
 		return
 	}
 	other, ok := c.leaders[r.Term]
-	if ok && other != p.number {
+	if ok && other != p.id {
 		c.w.fail("two leaders", "n%d and n%d both lead in term %d", other, p.number, r.Term)
 	}
-	c.leaders[r.Term] = p.number
+	c.leaders[r.Term] = p.id
 	if !ok {
 		c.checkLeaderCompleteness(p, v, r.Term)
 		c.checkLeaderLeaseOverlap(p, r.Term)

@@ -199,7 +199,7 @@ func (u *userClients) advance() {
 func (w *World) hasSettledLeader() bool {
 	l := w.leader()
 	return l != nil && !slices.ContainsFunc(w.processes, func(p *process) bool {
-		return !p.up || p.role.Term != l.role.Term || p.role.Leader != l.number
+		return !p.up || p.role.Term != l.role.Term || p.role.Leader != l.id
 	})
 }
 

@@ -55,7 +55,7 @@ func onStrayDue(w *World, ev *event) {
 	}
 	id := storage.Identity{Cluster: clusterName, Node: strayNode, Instance: cluster.Instance{1}, Join: true,
 		Settings: identitySettings}
-	c, target, want := p.peeringConfig(), p.number, peering.RefusedUnknown
+	c, target, want := p.peeringConfig(), p.id, peering.RefusedUnknown
 	switch o.Wrong {
 	case plan.WrongCluster:
 		id.Cluster, want = "other", peering.RefusedCluster
@@ -66,7 +66,7 @@ func onStrayDue(w *World, ev *event) {
 	case plan.WrongAddress:
 		target, want = strayNode+1, peering.RefusedTarget
 	case plan.WrongID:
-		id.Node, want = p.number, peering.RefusedTarget
+		id.Node, want = p.id, peering.RefusedTarget
 	case plan.WrongProtocol, plan.WrongFrames:
 		want = peering.RefusedVersion
 	case plan.NoInstance:
@@ -97,7 +97,7 @@ func onStrayDue(w *World, ev *event) {
 	}
 	answer, _ := p.answerHandshake(greeting)
 	_, err = peering.Conclude(s, &own, answer)
-	if r := peering.AsRefusal(err); r == nil || r.Code != want || r.By != p.number {
+	if r := peering.AsRefusal(err); r == nil || r.Code != want || r.By != p.id {
 		w.fail("handshake", "n%d does not refuse a process with the mistake %q for that reason: %v",
 			p.number, o.Wrong, err)
 	}

@@ -30,8 +30,8 @@ func (f *faultInjector) trigger(p *process, m plan.Moment, other uint64) {
 // the peer involved in the triggering event at p, or 0, and is the first choice. The second is a
 // random running non-leader besides p, and the last is p. fault is the fault's index in the plan.
 func (f *faultInjector) pickOtherNode(p *process, other uint64, fault int) uint64 {
-	if other >= 1 && other <= uint64(len(f.w.processes)) {
-		return other
+	if q := f.w.process(other); q != nil {
+		return q.number
 	}
 	leader := f.w.leader()
 	var choice []uint64

@@ -85,7 +85,7 @@ func (s *etcdServer) submit(ctx context.Context, r *request) (cluster.Reply, err
 		k.Disturbed = true
 		return cluster.Reply{Outcome: cluster.Unknown}, status.FromContextError(ctx.Err()).Err()
 	}
-	switch a := answerTo(r, sent.reply); {
+	switch a := s.p.w.answerTo(r, sent.reply); {
 	case a.Outcome == policy.Done:
 		return *sent.reply, nil
 	case a.Outcome == policy.Unknown:

@@ -24,6 +24,7 @@ var (
 // forwardConn is a connection on which one process forwards requests to another.
 type forwardConn struct {
 	from, to       *process
+	fromID         uint64
 	toIncarnation  uint64
 	calls, replies pipe
 	answers        peering.AnswerQueue
@@ -65,12 +66,17 @@ var tracedCall = peering.Trace{Parent: "00-4bf92f3577b34da6a3ce929d0e0e4736-00f0
 // Forward sends a request to the leader.
 func (p *process) Forward(f *replica.Forward) {
 	p.w.probe(probeForwarded)
-	call, l := peering.NewCall(f), &p.links[f.To-1]
+	q := p.w.process(f.To)
+	call, l := peering.NewCall(f), &p.links[q.number-1]
+	if q.id != f.To { // no connection leads to a directory that is gone
+		p.takeReplies(cluster.Reply{ID: f.ID, Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader})
+		return
+	}
 	if p.number%2 == 0 {
 		call.Trace = tracedCall
 	}
 	if l.forward == nil {
-		p.openForwardConn(p.w.process(f.To))
+		p.openForwardConn(q)
 	}
 	if reason := l.calls.Push(peering.EncodeCall(&call)); reason != cluster.ReasonNone {
 		if reason == cluster.ReasonOverloaded {
@@ -83,7 +89,7 @@ func (p *process) Forward(f *replica.Forward) {
 	c.requests[f.ID] = &forwardedRequest{conn: c, id: f.ID, origin: f.Request.Owner.(*request)}
 	if !c.sending {
 		c.sending = true
-		p.w.after(p.w.network.links[p.number][f.To].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)
+		p.w.after(p.w.network.links[p.number][q.number].Between(0, forwardQueueTimeMax), onForwardSend, 0, 0, c)
 	}
 }
 
@@ -97,14 +103,14 @@ func (p *process) openForwardConn(q *process) {
 	}
 	l.calls.Connect(peering.Features{Traces: true})
 	l.forward = &forwardConn{
-		from: p, to: q, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
+		from: p, to: q, fromID: p.id, toIncarnation: q.incarnation, answers: peering.NewAnswerQueue(q.knobs()),
 		requests: map[uint64]*forwardedRequest{},
 	}
 }
 
 // Withdraw cancels a forwarded request, and reports to the replica whether it was still unsent.
 func (p *process) Withdraw(w replica.Withdrawal) {
-	l := &p.links[w.To-1]
+	l := &p.links[p.w.numberOf(w.To)-1]
 	unsent := l.calls.Withdraw(w.ID)
 	if unsent {
 		p.w.probe(probeForwardUnsent)
@@ -167,7 +173,7 @@ func onCallsArrival(w *World, ev *event) {
 	if !ok || !c.to.isAlive() || c.to.incarnation != c.toIncarnation {
 		return
 	}
-	calls, err := peering.DecodeCalls(c.from.number, packet)
+	calls, err := peering.DecodeCalls(c.fromID, packet)
 	if err != nil {
 		w.fail("codec", "a request that n%d forwards does not decode: %v", c.from.number, err)
 		return

@@ -15,7 +15,7 @@ var probeRemovedNodeExit = newProbe("removed node refused by its peers",
 
 // link is the state of a process's connections with one peer.
 type link struct {
-	dials bool // the peer is among peering.Identity.Addresses
+	dials bool // the id of the peer's directory is among peering.Identity.Addresses
 	// incarnation is the peer's at the last handshake that this process began, or 0. connected is
 	// set if that handshake succeeded.
 	incarnation uint64
@@ -33,7 +33,7 @@ func (p *process) Hello(target uint64) peering.Hello {
 		stateVersion = p.machine.Version()
 	}
 	h := p.identity.Hello(target, stateVersion)
-	h.Complete(p.number, target)
+	h.Complete(p.id, target)
 	p.limitToRelease(&h)
 	return h
 }
@@ -83,7 +83,7 @@ func (p *process) connect(q *process) bool {
 	if l.incarnation == q.incarnation {
 		return l.connected
 	}
-	own, greeting := peering.Greet(p, q.number)
+	own, greeting := peering.Greet(p, q.id)
 	answer, accepted := q.answerHandshake(greeting)
 	_, err := peering.Conclude(p, &own, answer)
 	l.incarnation, l.connected = q.incarnation, err == nil
@@ -105,7 +105,7 @@ func (p *process) connect(q *process) bool {
 
 // isAcceptedBy reports whether a handshake on a new connection to q succeeds.
 func (p *process) isAcceptedBy(q *process) bool {
-	own, greeting := peering.Greet(p, q.number)
+	own, greeting := peering.Greet(p, q.id)
 	answer, _ := q.answerHandshake(greeting)
 	_, err := peering.Conclude(p, &own, answer)
 	return err == nil
@@ -121,7 +121,7 @@ func (p *process) updatePeers() {
 	addresses := p.identity.Addresses()
 	for i, q := range p.w.processes {
 		l := &p.links[i]
-		if _, l.dials = addresses[q.number]; !l.dials {
+		if _, l.dials = addresses[q.id]; !l.dials {
 			l.incarnation = 0
 			if l.forward != nil {
 				l.forward.close()
@@ -178,10 +178,10 @@ func onHandshakeRetry(w *World, ev *event) {
 // introduction names the directory from which the process sends a message to a peer. It is zero if
 // the process has no link to that peer, because the transport then drops the message.
 func (p *process) introduction(to uint64) cluster.Introduction {
-	if !p.links[to-1].dials {
+	if q := p.w.process(to); q.id != to || !p.links[q.number-1].dials {
 		return cluster.Introduction{}
 	}
-	return cluster.Introduction{Node: p.number, Instance: p.instance}
+	return cluster.Introduction{Node: p.id, Instance: p.instance}
 }
 
 // acceptsPeer reports whether the process takes messages from a peer, because it has accepted a
@@ -190,10 +190,11 @@ func (p *process) acceptsPeer(of cluster.Introduction) bool {
 	if of.Node == 0 {
 		return false
 	}
-	if q := p.w.process(of.Node); q.instance == of.Instance {
+	q := p.w.process(of.Node)
+	if q.instance == of.Instance {
 		q.connect(p)
 	}
-	accepted := p.links[of.Node-1].accepted
+	accepted := p.links[q.number-1].accepted
 	return accepted != nil && accepted.Instance == of.Instance
 }
 
@@ -205,7 +206,8 @@ func onPing(w *World, ev *event) {
 		return
 	}
 	for _, node := range p.members.Removed {
-		l, q := &p.links[node-1], w.process(node)
+		q := w.process(node)
+		l := &p.links[q.number-1]
 		if l.accepted == nil || peering.EndsLink(p, *l.accepted) == nil {
 			continue
 		}

@@ -18,8 +18,12 @@ import (
 // package host does in production. It recovers, runs the replica's turns (a turn handles everything
 // that waits in the inbox), writes its log one batch at a time, and crashes or exits.
 type process struct {
-	w        *World
-	number   uint64
+	w *World
+	// number is the process's place in World.processes. The plan, the network and the trace use it.
+	number uint64
+	// id is the raft id of the current directory, which messages and memberships use. It equals the
+	// number until the node is replaced.
+	id       uint64
 	instance cluster.Instance
 	// join is set for a node that joins the cluster after its founding (a spare).
 	join bool
@@ -103,7 +107,7 @@ type process struct {
 
 func newProcess(w *World, number uint64) *process {
 	p := &process{
-		w: w, number: number, random: plan.NewStream(w.plan.Seed, "process", number),
+		w: w, number: number, id: number, random: plan.NewStream(w.plan.Seed, "process", number),
 		raftRandom: plan.NewStream(w.plan.Seed, "raft", number),
 	}
 	p.join = int(number) > w.plan.Nodes

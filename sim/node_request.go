@@ -150,7 +150,7 @@ func (p *process) handleRequest(r *request) {
 	if reason := p.checkAdmission(r); reason != cluster.ReasonNone {
 		refusal := cluster.Reply{Outcome: cluster.Refused, Reason: reason, Leader: p.role.Leader}
 		p.emitReply(r, &refusal)
-		p.w.respond(p, r, answerTo(r, &refusal))
+		p.w.respond(p, r, p.w.answerTo(r, &refusal))
 		return
 	}
 	if r.kind == kindStaleRead {
@@ -260,7 +260,7 @@ func (p *process) Respond(q *replica.Response) {
 		p.after(p.random.Between(0, 100_000), onReadReleased, r)
 		return
 	}
-	p.w.respond(p, r, answerTo(r, e))
+	p.w.respond(p, r, p.w.answerTo(r, e))
 }
 
 // onReadReleased performs a linearizable read after the node has confirmed that its state is recent
@@ -279,10 +279,10 @@ func onReadReleased(w *World, ev *event) {
 }
 
 // answerTo converts a node's reply to a client's answer, as the real servers do.
-func answerTo(r *request, e *cluster.Reply) answer {
+func (w *World) answerTo(r *request, e *cluster.Reply) answer {
 	a := answer{result: e.Result, txn: e.Txn}
 	if e.Leader != 0 {
-		a.Hinted, a.Leader = true, int(e.Leader)-1
+		a.Hinted, a.Leader = true, int(w.numberOf(e.Leader))-1
 	}
 	a.Outcome, a.Reason = e.Outcome, e.Why()
 	if e.Outcome != policy.Done {
@@ -292,7 +292,7 @@ func answerTo(r *request, e *cluster.Reply) answer {
 		a.Outcome = policy.Refused
 	}
 	if r.command.Kind == kv.OpenSession {
-		a.Session, a.Window = e.Result.Session, uint64(r.call.caller.w.machineOptions().SessionWindow)
+		a.Session, a.Window = e.Result.Session, uint64(w.machineOptions().SessionWindow)
 	}
 	return a
 }

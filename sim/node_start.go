@@ -79,7 +79,7 @@ func (p *process) member() cluster.Member {
 // newIdentity returns the identity of a new directory.
 func (p *process) newIdentity() storage.Identity {
 	return storage.Identity{
-		Cluster: clusterName, Node: p.number, Instance: p.instance, Join: p.join, Settings: identitySettings,
+		Cluster: clusterName, Node: p.id, Instance: p.instance, Join: p.join, Settings: identitySettings,
 	}
 }
 
@@ -171,7 +171,7 @@ func (p *process) startNode(prediction string) {
 	p.node, p.machine, p.members, p.role =
 		node, recovered.Machine, recovered.Membership, cluster.Role{Term: recovered.HardState.Term}
 	p.up, p.paused, p.busyNode, p.suspended, p.waking, p.sealed, p.sealAt = true, 0, 0, 0, false, false, 0
-	p.replica = replica.New(replica.Config{Node: p.number, ElectionNanos: 2 * p.w.electionTimeout()}, node)
+	p.replica = replica.New(replica.Config{Node: p.id, ElectionNanos: 2 * p.w.electionTimeout()}, node)
 	p.inbox.Knobs = *p.knobs()
 	p.inbox.Open()
 	p.admission = p.newAdmission()

@@ -154,7 +154,7 @@ func (p *process) subscribe(s *watchStream) {
 		return
 	}
 	s.machine = p.machine
-	s.source = watch.Source{Node: p.number, Instance: p.instance}.String()
+	s.source = watch.Source{Node: p.id, Instance: p.instance}.String()
 	s.served = s.request.From == 0 || s.request.From > p.machine.Compacted() ||
 		s.request.AtFloor && s.request.From >= p.machine.OldestChange()
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()

@@ -54,6 +54,7 @@ type World struct {
 	stop    func() bool // Options.Stop
 
 	processes   []*process
+	successors  []successor
 	network     network
 	clients     []*client
 	watchers    []*watcher
@@ -254,7 +255,7 @@ func (w *World) electionTimeout() int64 {
 // fail ends the run with a failure of the named check. Only the first failure is kept.
 func (w *World) fail(kind, format string, args ...any) {
 	if w.failure == nil {
-		w.failure = &Failure{Kind: kind, Message: fmt.Sprintf(format, args...), At: w.now}
+		w.failure = &Failure{Kind: kind, Message: w.nameSuccessors(fmt.Sprintf(format, args...)), At: w.now}
 		w.emit(trace.Event{Kind: trace.Fail, What: kind, Text: w.failure.Message})
 	}
 }
@@ -270,8 +271,6 @@ func onReseed(w *World, ev *event) {
 		c.reseed(ev.a)
 	}
 }
-
-func (w *World) process(number uint64) *process { return w.processes[number-1] }
 
 // finish runs the checks of the final state and of the history, and returns the run's result.
 func (w *World) finish() Result {

@@ -47,6 +47,11 @@ func (w *World) isTraced() bool { return w.eventLog.reader != nil }
 // emit records a trace event at the current time.
 func (w *World) emit(e trace.Event) {
 	e.At = w.now
+	if len(w.successors) > 0 { // the trace has a lane for each process, not for each id
+		if e.Peer = w.numberOf(e.Peer); w.isTraced() {
+			e.Text = w.nameSuccessors(e.Text)
+		}
+	}
 	w.eventLog.hash.Add(&e)
 	if w.isTraced() {
 		w.eventLog.event = e
