@@ -601,7 +601,8 @@ const (
 	MemberChange_MEMBER_CHANGE_PROMOTE     MemberChange = 2
 	MemberChange_MEMBER_CHANGE_REMOVE      MemberChange = 3
 	// Marks a member whose data directory is lost. The leader replaces it once the node starts.
-	// The call may be repeated, and switches the data to format version 4.
+	// The call may be repeated, and switches the data to format version 4. It is refused with
+	// LEARNER_BEHIND until the leader has not heard from the member for some seconds.
 	MemberChange_MEMBER_CHANGE_REPLACE MemberChange = 4
 )
 
@@ -4699,7 +4700,9 @@ type MembersResponse struct {
 	// The nodes that are not members and have recently tried to connect to the responding node.
 	Joining []*JoiningNode `protobuf:"bytes,5,rep,name=joining,proto3" json:"joining,omitempty"`
 	// The format version of the replicated data.
-	DataVersion   uint64 `protobuf:"varint,6,opt,name=data_version,json=dataVersion,proto3" json:"data_version,omitempty"`
+	DataVersion uint64 `protobuf:"varint,6,opt,name=data_version,json=dataVersion,proto3" json:"data_version,omitempty"`
+	// The last entry that the responding node has applied. It orders the responses of all nodes.
+	AppliedIndex  uint64 `protobuf:"varint,7,opt,name=applied_index,json=appliedIndex,proto3" json:"applied_index,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4772,6 +4775,13 @@ func (x *MembersResponse) GetJoining() []*JoiningNode {
 func (x *MembersResponse) GetDataVersion() uint64 {
 	if x != nil {
 		return x.DataVersion
+	}
+	return 0
+}
+
+func (x *MembersResponse) GetAppliedIndex() uint64 {
+	if x != nil {
+		return x.AppliedIndex
 	}
 	return 0
 }
@@ -4940,8 +4950,10 @@ type Replacement struct {
 	State ReplacementState       `protobuf:"varint,1,opt,name=state,proto3,enum=lockstep.kv.v1.ReplacementState" json:"state,omitempty"`
 	// The last entry that the node has, and the last that is committed. Set only by the leader,
 	// and not in the state WAITING.
-	MatchIndex    uint64 `protobuf:"varint,2,opt,name=match_index,json=matchIndex,proto3" json:"match_index,omitempty"`
-	CommitIndex   uint64 `protobuf:"varint,3,opt,name=commit_index,json=commitIndex,proto3" json:"commit_index,omitempty"`
+	MatchIndex  uint64 `protobuf:"varint,2,opt,name=match_index,json=matchIndex,proto3" json:"match_index,omitempty"`
+	CommitIndex uint64 `protobuf:"varint,3,opt,name=commit_index,json=commitIndex,proto3" json:"commit_index,omitempty"`
+	// The instance that is being replaced. Empty in the state PROMOTING.
+	OldInstance   []byte `protobuf:"bytes,4,opt,name=old_instance,json=oldInstance,proto3" json:"old_instance,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4995,6 +5007,13 @@ func (x *Replacement) GetCommitIndex() uint64 {
 		return x.CommitIndex
 	}
 	return 0
+}
+
+func (x *Replacement) GetOldInstance() []byte {
+	if x != nil {
+		return x.OldInstance
+	}
+	return nil
 }
 
 type TransferLeaderRequest struct {
@@ -5148,8 +5167,10 @@ func (x *ChangeMemberRequest) GetMember() *Member {
 }
 
 type ChangeMemberResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Members       []*Member              `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Members []*Member              `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
+	// As in MembersResponse.
+	AppliedIndex  uint64 `protobuf:"varint,2,opt,name=applied_index,json=appliedIndex,proto3" json:"applied_index,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5189,6 +5210,13 @@ func (x *ChangeMemberResponse) GetMembers() []*Member {
 		return x.Members
 	}
 	return nil
+}
+
+func (x *ChangeMemberResponse) GetAppliedIndex() uint64 {
+	if x != nil {
+		return x.AppliedIndex
+	}
+	return 0
 }
 
 type BackupRequest struct {
@@ -5626,14 +5654,15 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04next\x18\x04 \x01(\x04R\x04next\x12#\n" +
 	"\rrecent_active\x18\x05 \x01(\bR\frecentActive\x12\x18\n" +
 	"\alearner\x18\x06 \x01(\bR\alearner\"\x10\n" +
-	"\x0eMembersRequest\"\xe3\x01\n" +
+	"\x0eMembersRequest\"\x88\x02\n" +
 	"\x0fMembersResponse\x120\n" +
 	"\amembers\x18\x01 \x03(\v2\x16.lockstep.kv.v1.MemberR\amembers\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12\x12\n" +
 	"\x04node\x18\x03 \x01(\x04R\x04node\x12\x18\n" +
 	"\aremoved\x18\x04 \x03(\x04R\aremoved\x125\n" +
 	"\ajoining\x18\x05 \x03(\v2\x1b.lockstep.kv.v1.JoiningNodeR\ajoining\x12!\n" +
-	"\fdata_version\x18\x06 \x01(\x04R\vdataVersion\"b\n" +
+	"\fdata_version\x18\x06 \x01(\x04R\vdataVersion\x12#\n" +
+	"\rapplied_index\x18\a \x01(\x04R\fappliedIndex\"b\n" +
 	"\vJoiningNode\x12.\n" +
 	"\x06member\x18\x01 \x01(\v2\x16.lockstep.kv.v1.MemberR\x06member\x12#\n" +
 	"\rsilent_millis\x18\x02 \x01(\x04R\fsilentMillis\"\x98\x02\n" +
@@ -5645,12 +5674,13 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\fgrpc_address\x18\x05 \x01(\tR\vgrpcAddress\x12\x18\n" +
 	"\alearner\x18\x06 \x01(\bR\alearner\x12=\n" +
 	"\vreplacement\x18\a \x01(\v2\x1b.lockstep.kv.v1.ReplacementR\vreplacement\x12\x1c\n" +
-	"\tsuccessor\x18\b \x01(\bR\tsuccessor\"\x89\x01\n" +
+	"\tsuccessor\x18\b \x01(\bR\tsuccessor\"\xac\x01\n" +
 	"\vReplacement\x126\n" +
 	"\x05state\x18\x01 \x01(\x0e2 .lockstep.kv.v1.ReplacementStateR\x05state\x12\x1f\n" +
 	"\vmatch_index\x18\x02 \x01(\x04R\n" +
 	"matchIndex\x12!\n" +
-	"\fcommit_index\x18\x03 \x01(\x04R\vcommitIndex\"+\n" +
+	"\fcommit_index\x18\x03 \x01(\x04R\vcommitIndex\x12!\n" +
+	"\fold_instance\x18\x04 \x01(\fR\voldInstance\"+\n" +
 	"\x15TransferLeaderRequest\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\"D\n" +
 	"\x16TransferLeaderResponse\x12\x16\n" +
@@ -5658,9 +5688,10 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\"{\n" +
 	"\x13ChangeMemberRequest\x124\n" +
 	"\x06change\x18\x01 \x01(\x0e2\x1c.lockstep.kv.v1.MemberChangeR\x06change\x12.\n" +
-	"\x06member\x18\x02 \x01(\v2\x16.lockstep.kv.v1.MemberR\x06member\"H\n" +
+	"\x06member\x18\x02 \x01(\v2\x16.lockstep.kv.v1.MemberR\x06member\"m\n" +
 	"\x14ChangeMemberResponse\x120\n" +
-	"\amembers\x18\x01 \x03(\v2\x16.lockstep.kv.v1.MemberR\amembers\"N\n" +
+	"\amembers\x18\x01 \x03(\v2\x16.lockstep.kv.v1.MemberR\amembers\x12#\n" +
+	"\rapplied_index\x18\x02 \x01(\x04R\fappliedIndex\"N\n" +
 	"\rBackupRequest\x12=\n" +
 	"\vconsistency\x18\x01 \x01(\x0e2\x1b.lockstep.kv.v1.ConsistencyR\vconsistency\"E\n" +
 	"\x0eBackupResponse\x12\x12\n" +

@@ -69,6 +69,9 @@ type Options struct {
 	Settings []statuspage.Setting
 	// Warnings about the configuration appear in Status and on the status page. Default none.
 	Warnings []string
+	// Waiting returns why the node cannot use its data directory and waits to be replaced, or "".
+	// Default nil: it never waits.
+	Waiting func() string
 
 	// RequestTimeout bounds how long an operation waits for its outcome. A gRPC client's earlier
 	// deadline takes precedence. Default 10 s. If it is too short, slow writes are reported as

@@ -107,10 +107,18 @@ func (s *Service) UnreadyReason() string {
 		s.readyOnce.Do(func() { close(s.WasReady) })
 		return ""
 	case st.Role.Leader == 0:
-		return "no leader known"
+		return cmp.Or(s.WaitReason(), "no leader known")
 	default:
 		return "catching up"
 	}
+}
+
+// WaitReason returns the result of Options.Waiting, or "".
+func (s *Service) WaitReason() string {
+	if s.Waiting == nil {
+		return ""
+	}
+	return s.Waiting()
 }
 
 // MayHoldLongKeys reports whether the store may hold keys of up to kv.KeyBytesLimit. A node that is
