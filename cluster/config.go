@@ -96,6 +96,9 @@ type Config struct {
 	LeaseReads      bool
 	LeaseDriftNanos int64
 
+	// IgnoreSlowNodes keeps leadership where it is, even if the leader is slow.
+	IgnoreSlowNodes bool
+
 	// Logger receives raft's log lines; nil discards them. It does not affect behavior.
 	Logger raft.Logger
 

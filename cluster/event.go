@@ -66,6 +66,11 @@ const (
 	// EventMemberMemory (Peer, Index) reports the peer's memory budget, its Config.MemoryBytes. The
 	// field Index holds those bytes, not a log index.
 	EventMemberMemory
+	// EventMemberFeatures (Peer, Index) reports the peer's Features, in the field Index.
+	EventMemberFeatures
+	// EventApplicant (Applicant) says that this node has dialled a member's address, and that an
+	// applicant has answered there. The driver repeats it for as long as that is so.
+	EventApplicant
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.
@@ -87,6 +92,8 @@ type Event struct {
 	Message *raftpb.Message // owned by the node from now on
 	Staged  *Staged         // the snapshot of a MsgSnap, or the installed machine
 	Change  *MemberChange
+
+	Applicant *Applicant
 }
 
 // Staged is a received snapshot whose file is durable and verified. Machine is usually nil: the

@@ -59,13 +59,15 @@ func (n *Node) proposeLeaderCommand() bool {
 		return false
 	}
 	c := n.nextLeaderCommand()
-	if c == nil || !n.canPropose() {
+	return c != nil && n.proposeOwnCommand(c)
+}
+
+// proposeOwnCommand proposes a command that no request waits for, and reports whether it did.
+func (n *Node) proposeOwnCommand(c *kv.Command) bool {
+	if !n.canPropose() || !n.proposeEntry(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{c})) {
 		return false
 	}
-	if !n.proposeEntry(kv.AppendBatch(nil, kv.BatchID{}, []*kv.Command{c})) {
-		return false
-	}
-	p.leaderCommandTerm = n.term
+	n.proposals.leaderCommandTerm = n.term
 	if n.machine.Version() == 1 {
 		// Time that passed before the upgrade to state version 2 must not advance log time, the
 		// replicated clock.

@@ -40,7 +40,7 @@ func (n *Node) onTransfer(id, to uint64) {
 		n.refuse(id, ReasonTransferring)
 		return
 	}
-	if to == n.config.ID {
+	if to = n.members.idOf(to); to == n.config.ID {
 		n.reply(Reply{ID: id, Outcome: Done, Leader: to})
 		return
 	}

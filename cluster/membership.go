@@ -26,6 +26,15 @@ type Member struct {
 	// Peer, HTTP and GRPC are host:port addresses. Other nodes connect to Peer, and clients to the
 	// other two.
 	Peer, HTTP, GRPC string
+
+	// The remaining fields record a replacement, and are zero otherwise. Only the node sets them.
+
+	// Lost is true if the member waits for a successor, or has one that is catching up.
+	Lost bool
+	// Predecessor is the id of the member that this learner replaces, until that one is removed.
+	Predecessor uint64
+	// BecomesVoter is true if this learner replaces a voter, so that the leader will promote it.
+	BecomesVoter bool
 }
 
 // Membership lists the members of the cluster by ascending id. It is part of every snapshot.
@@ -97,9 +106,17 @@ const (
 	AddLearner ChangeKind = iota + 1
 	Promote
 	Remove
+	// Replace marks a member as lost, so that the leader accepts a successor for it. It is refused
+	// with ReasonBehind while the leader hears from that member.
+	Replace
+
+	// Only the leader itself proposes the following changes; see replacement.go.
+	addSuccessor
+	cancelReplace
 )
 
-// MemberChange adds, promotes or removes one member. Promote and Remove need only Member.ID.
+// MemberChange adds, promotes, removes or replaces one member. Only AddLearner needs more than
+// Member.ID, which in a request is the node's number.
 type MemberChange struct {
 	Kind   ChangeKind
 	Member Member
@@ -112,7 +129,7 @@ func (m *Membership) check(c *MemberChange) string {
 	case AddLearner:
 		return m.checkAdd(c, known)
 	case Promote:
-		if !known || !member.Learner {
+		if !known || !member.Learner || member.Lost || member.Predecessor != 0 {
 			return fmt.Sprintf("node %d is no learner", c.Member.ID)
 		}
 	case Remove:
@@ -122,6 +139,12 @@ func (m *Membership) check(c *MemberChange) string {
 		if !member.Learner && m.voters() == 1 {
 			return fmt.Sprintf("node %d is the last voter", c.Member.ID)
 		}
+	case Replace, cancelReplace:
+		if !known || member.Predecessor != 0 || NodeNumber(member.ID) > ReplaceableNumberMax {
+			return fmt.Sprintf("node %d can't be replaced", c.Member.ID)
+		}
+	case addSuccessor:
+		return m.checkSuccessor(c, known)
 	default:
 		return fmt.Sprintf("unknown change %d", c.Kind)
 	}
@@ -156,8 +179,9 @@ func (m *Membership) Full() string {
 	if len(m.Members) >= MembersMax {
 		return fmt.Sprintf("the cluster has %d members, at most %d", len(m.Members), MembersMax)
 	}
-	// Reserve space for a member with the longest fields. Promotions and removals need no more.
-	if size := len(m.encode(m.confState())) + memberBytesMax; size > kv.ClusterBytesMax {
+	// Reserve space for a member with the longest fields, and for the marks of replacements.
+	// Promotions and removals need no more.
+	if size := len(m.encode(m.confState())) + memberBytesMax + MembersMax; size > kv.ClusterBytesMax {
 		return fmt.Sprintf("the cluster has removed %d members, more than it can remember with another one",
 			len(m.Removed))
 	}
@@ -175,17 +199,30 @@ func (m *Membership) voters() int {
 	return n
 }
 
+// position returns the place in m.Members at which the member with the given id is or belongs.
+func (m *Membership) position(id uint64) int {
+	return sort.Search(len(m.Members), func(i int) bool { return m.Members[i].ID >= id })
+}
+
 // apply applies a change that check has accepted.
 func (m *Membership) apply(c *MemberChange) {
-	at := sort.Search(len(m.Members), func(i int) bool { return m.Members[i].ID >= c.Member.ID })
+	at := m.position(c.Member.ID)
 	switch c.Kind {
 	case AddLearner:
 		member := c.Member
 		member.Learner = true
 		m.Members = slices.Insert(m.Members, at, member)
+	case addSuccessor:
+		successor := m.markPredecessor(c.Member.ID, c.Member.Instance)
+		m.Members = slices.Insert(m.Members, at, successor)
 	case Promote:
-		m.Members[at].Learner = false
+		m.Members[at].Learner, m.Members[at].BecomesVoter = false, false
+	case Replace, cancelReplace:
+		m.Members[at].Lost = c.Kind == Replace
 	case Remove:
+		if successor, ok := m.FindSuccessor(c.Member.ID); ok {
+			m.Members[m.position(successor.ID)].Predecessor = 0
+		}
 		m.Members = slices.Delete(m.Members, at, at+1)
 		m.Removed = append(m.Removed, c.Member.ID)
 		slices.Sort(m.Removed)
@@ -195,15 +232,17 @@ func (m *Membership) apply(c *MemberChange) {
 // confChange converts the change to raft's representation. context holds the request's origin and
 // the encoded MemberChange.
 func (c *MemberChange) confChange(context []byte) *raftpb.ConfChangeV2 {
-	kind := raftpb.ConfChangeAddLearnerNode
+	kind, id := raftpb.ConfChangeAddLearnerNode, c.Member.ID
 	switch c.Kind {
+	case Replace, cancelReplace:
+		kind, id = raftpb.ConfChangeUpdateNode, 0 // raft's configuration stays as it is
 	case Promote:
 		kind = raftpb.ConfChangeAddNode
 	case Remove:
 		kind = raftpb.ConfChangeRemoveNode
 	}
 	return &raftpb.ConfChangeV2{
-		Changes: []*raftpb.ConfChangeSingle{{Type: kind.Enum(), NodeId: new(c.Member.ID)}},
+		Changes: []*raftpb.ConfChangeSingle{{Type: kind.Enum(), NodeId: new(id)}},
 		Context: context,
 	}
 }
@@ -219,26 +258,26 @@ func (n *Node) isLearner(id uint64) bool {
 // A leader that is asked to remove itself transfers leadership instead, and leaves the change to
 // its successor. If it committed its own removal and only one voter remained, that voter would need
 // the old leader's vote to learn that the removal is committed.
-func (n *Node) onChangeMember(id uint64, c *MemberChange) {
+func (n *Node) onChangeMember(id uint64, requested *MemberChange) {
 	p := &n.proposals
-	switch {
-	case !n.isLeader():
-		n.refuse(id, n.notLeaderReason())
+	c := &MemberChange{Kind: requested.Kind, Member: requested.Member}
+	if c.Kind != AddLearner {
+		c.Member.ID = n.members.idOf(c.Member.ID)
+	}
+	member, _ := n.members.Find(c.Member.ID)
+	successor, hasSuccessor := n.members.FindSuccessor(member.ID)
+	switch reason := n.whyNoChange(); {
+	case reason != ReasonNone:
+		n.refuse(id, reason)
 		return
-	case n.transfer.active:
-		n.refuse(id, ReasonTransferring)
-		return
-	case n.applies.term != n.term: // the leader has just been elected
-		n.refuse(id, ReasonNoLeader)
-		return
-	case p.confChangeTerm == n.term || n.machine.Applied() < p.confChangeFrom ||
-		len(p.queue)+p.open >= n.config.PendingMax:
+	case len(p.queue)+p.open >= n.config.PendingMax:
 		n.refuse(id, ReasonOverloaded)
 		return
 	case c.Validate() != nil:
 		n.refuse(id, ReasonInvalid)
 		return
-	case n.members.check(c) != "" || c.Kind == AddLearner && n.members.Full() != "":
+	case c.Kind > Replace || n.members.check(c) != "" ||
+		(c.Kind == AddLearner || c.Kind == Replace && !member.IsBeingReplaced()) && n.members.Full() != "":
 		n.refuse(id, ReasonMembership)
 		return
 	case c.Kind == Promote && !n.canPromoteLearner(c.Member.ID):
@@ -250,8 +289,44 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 	case c.Kind == Remove && c.Member.ID == n.config.ID:
 		n.transferLeadership(id, 0, transferRemoval)
 		return
+	case c.Kind == Remove && hasSuccessor:
+		// The successor would inherit the number. Remove it first, and let the client repeat.
+		n.proposeChange(&MemberChange{Kind: Remove, Member: Member{ID: successor.ID}}, changeOrigin{})
+		n.refuse(id, ReasonOverloaded)
+		return
+	case c.Kind == Replace && !n.admitReplace(id, member):
+		return
 	}
-	context := appendUvarints(nil, n.config.ID, n.config.Epoch, p.next)
+	if !n.proposeChange(c, changeOrigin{n.config.ID, n.config.Epoch, p.next}) {
+		n.refuse(id, ReasonOverloaded)
+		return
+	}
+	p.batches = append(p.batches, proposedBatch{term: n.term, first: p.next, last: p.next})
+	p.pending = append(p.pending, pendingProposal{id: id, deadline: n.deadline()})
+	p.next++
+	p.open++
+}
+
+// whyNoChange returns why this node can't propose a membership change now, or ReasonNone.
+func (n *Node) whyNoChange() Reason {
+	switch p := &n.proposals; {
+	case !n.isLeader():
+		return n.notLeaderReason()
+	case n.transfer.active:
+		return ReasonTransferring
+	case n.applies.term != n.term: // the leader has just been elected
+		return ReasonNoLeader
+	case p.confChangeTerm == n.term || n.machine.Applied() < p.confChangeFrom:
+		return ReasonOverloaded
+	}
+	return ReasonNone
+}
+
+// proposeChange proposes a membership change, and reports whether raft accepted it. The origin is
+// zero if no request waits for the change.
+func (n *Node) proposeChange(c *MemberChange, o changeOrigin) bool {
+	p := &n.proposals
+	context := appendUvarints(nil, o.node, o.epoch, o.sequence)
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(c.confChange(AppendMemberChange(context, c)))
 	if err != nil {
 		panic(err) // marshalling a ConfChangeV2 cannot fail
@@ -260,22 +335,17 @@ func (n *Node) onChangeMember(id uint64, c *MemberChange) {
 		{Type: raftpb.EntryConfChangeV2.Enum(), Data: data},
 	}}
 	if n.raw.Step(prop) != nil {
-		n.refuse(id, ReasonOverloaded)
-		return
+		return false
 	}
 	if prop.Entries[0].GetType() != raftpb.EntryConfChangeV2 {
 		// Raft has replaced this membership change with an empty entry, because it does not know
 		// yet that the previous change is applied. While the disk hangs, each retry would add
 		// another such entry.
 		p.confChangeFrom = n.machine.Applied() + 1
-		n.refuse(id, ReasonOverloaded)
-		return
+		return false
 	}
 	p.confChangeTerm, p.confChangeBlocks = n.term, n.isRemovalFromEven(c)
-	p.batches = append(p.batches, proposedBatch{term: n.term, first: p.next, last: p.next})
-	p.pending = append(p.pending, pendingProposal{id: id, deadline: n.deadline()})
-	p.next++
-	p.open++
+	return true
 }
 
 // canPromoteLearner reports whether a learner follows the log closely enough to become a voter. A

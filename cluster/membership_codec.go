@@ -9,25 +9,35 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// membershipVersion is the version of a membership's encoding, which begins with this number.
-const membershipVersion = 1
+// A membership's encoding begins with its version. The second is used only while a replacement is
+// in progress, and so only in a state of ReplacementVersion.
+const (
+	membershipVersion          = 1
+	membershipVersionWithMarks = 2
+)
 
 // AppendMembership encodes a membership and its ConfState for kv.Meta.Cluster: version, list of
-// members (id, 16 bytes of instance, learner, three addresses), removed ids, ConfState.
+// members (id, 16 bytes of instance, learner, three addresses), removed ids, ConfState, and in
+// version 2 the members' marks.
 func AppendMembership(dst []byte, m Membership, cs *raftpb.ConfState) []byte {
-	dst = binary.AppendUvarint(dst, membershipVersion)
-	dst = appendMembers(dst, &m)
-	return appendConfState(dst, cs)
+	if !m.hasReplacements() {
+		return appendConfState(appendMembers(append(dst, membershipVersion), &m), cs)
+	}
+	return appendMarks(appendConfState(appendMembers(append(dst, membershipVersionWithMarks), &m), cs), &m)
 }
 
 // DecodeMembership is the inverse of AppendMembership. The error is a *DecodeError.
 func DecodeMembership(b []byte) (Membership, *raftpb.ConfState, error) {
 	d := decode(b)
-	if v := d.Number(); !d.Failed() && v != membershipVersion {
+	version := d.Number()
+	if !d.Failed() && version != membershipVersion && version != membershipVersionWithMarks {
 		d.Fail("unknown version")
 	}
 	m := d.members()
 	cs := d.confState()
+	if version == membershipVersionWithMarks {
+		d.marks(&m)
+	}
 	if err := d.end("membership"); err != nil {
 		return Membership{}, nil, err
 	}
@@ -124,7 +134,7 @@ func AppendMemberChange(dst []byte, c *MemberChange) []byte {
 }
 
 func (d *decoder) change() MemberChange {
-	return MemberChange{Kind: ChangeKind(d.Bounded("change", uint64(Remove))), Member: d.member()}
+	return MemberChange{Kind: ChangeKind(d.Bounded("change", uint64(cancelReplace))), Member: d.member()}
 }
 
 // DecodeMemberChange is the inverse of AppendMemberChange. It also accepts kinds from later

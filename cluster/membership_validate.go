@@ -10,8 +10,8 @@ const (
 	// AddressBytesMax bounds a member's address: the longest host name with its trailing dot (RFC
 	// 1035, section 2.3.4, without the bytes that only the wire format has), a colon and a port.
 	AddressBytesMax = 254 + 1 + 5
-	// NodeIDMax bounds the id of a new member. Peers drop messages from higher ids, and raft
-	// reserves the highest ids for itself.
+	// NodeIDMax bounds the id of a new member. Higher ids are those of successors, or reserved by
+	// raft, and peers drop the messages of all others.
 	NodeIDMax = indexMax
 )
 

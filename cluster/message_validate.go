@@ -12,8 +12,8 @@ const indexMax = 1 << 62
 // node. A message that passed the transport's checksums and the decoder may still come from a
 // faulty or newer release, and raft would trust it.
 func isValidMessage(m *raftpb.Message, self uint64) bool {
-	if m.GetTo() != self || m.GetFrom() == self || m.GetFrom() == 0 || m.GetFrom() > indexMax ||
-		m.GetIndex() > indexMax || m.GetTerm() > indexMax {
+	if m.GetTo() != self || m.GetFrom() == self || m.GetFrom() == 0 || m.GetIndex() > indexMax ||
+		m.GetFrom() > indexMax && !IsSuccessor(m.GetFrom()) || m.GetTerm() > indexMax {
 		return false
 	}
 	switch m.GetType() {

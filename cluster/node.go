@@ -44,6 +44,9 @@ type Node struct {
 	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
 	// is never iterated.
 	memberMemory map[uint64]uint64
+	// memberFeatures holds what each peer has stated in its last handshake. It is never iterated.
+	memberFeatures map[uint64]Features
+	replacements   replacements
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
 	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
@@ -89,7 +92,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.appends.written = log.hardState
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
-	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
+	n.memberMemory, n.memberFeatures = map[uint64]uint64{c.ID: c.MemoryBytes}, map[uint64]Features{}
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 	n.leaderLease.driftMax = c.LeaseDriftNanos
 	n.role = Role{Term: n.term}
@@ -169,6 +172,10 @@ func (n *Node) handle(e *Event) {
 		n.onMemberVersion(e.Peer, e.Index)
 	case EventMemberMemory:
 		n.memberMemory[e.Peer] = e.Index
+	case EventMemberFeatures:
+		n.memberFeatures[e.Peer] = Features(e.Index)
+	case EventApplicant:
+		n.onApplicant(e.Applicant)
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
@@ -315,10 +322,11 @@ func (n *Node) onRole(soft *raft.SoftState) {
 
 // onLostLeadership refuses the queued proposals, which are not in a log entry yet. Proposals that
 // are in the log stay pending, because the next leader may commit them. It also forgets which
-// followers need or install a snapshot.
+// followers need or install a snapshot, and the applicants.
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
 	n.snapshots.laggards, n.snapshots.installers = nil, nil
+	n.replacements = replacements{}
 }
 
 func stateOf(s raft.StateType) State {

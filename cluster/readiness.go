@@ -14,7 +14,8 @@ package cluster
 //
 // So a single node is ready once it has elected itself. Without a quorum no check completes and
 // soon no leader is known, so no node is ready. A node that installs a snapshot is not ready until
-// it has caught up. Older releases, which run no such check, still answer those of other nodes.
+// it has caught up, and a successor not until it has taken its predecessor's place, so that a
+// rollout waits for it. Older releases, which run no such check, still answer those of other nodes.
 type readiness struct {
 	// started is true while a readiness check is in progress. hasIndex is true once the leader has
 	// returned the read index for that check.
@@ -91,6 +92,9 @@ func (n *Node) isReady() bool {
 	}
 	if n.role.State == Leader {
 		return n.commit-n.machine.Applied() <= uint64(n.knobs.ReadyLagEntries.Or(readyLagMax))
+	}
+	if own, _ := n.members.Find(n.config.ID); own.isUnfinishedSuccessor() {
+		return false
 	}
 	r := &n.readiness
 	return r.confirmed && n.clock.ticks-

@@ -35,7 +35,27 @@ type Status struct {
 	// Founding is true if the cluster is newly bootstrapped and about to upgrade its command format
 	// to Config.FoundingVersion.
 	Founding bool
+	// Slow lists the nodes that are slow as far as this node knows, by id.
+	Slow []SlowNode
 }
+
+// SlowNode is a node that is clearly slower than the others.
+type SlowNode struct {
+	ID    uint64
+	Cause SlowCause
+	// Nanos is a high percentile of the duration that Cause names, and UsualNanos the same on the
+	// other nodes.
+	Nanos, UsualNanos int64
+}
+
+// SlowCause says what is slow about a node.
+type SlowCause uint8
+
+const (
+	SlowDisk SlowCause = iota + 1 // its syncs take long
+	SlowCPU                       // its ticks come late
+	SlowLink                      // its round trips to the other nodes take long
+)
 
 // PeerStatus is a leader's view of a peer.
 type PeerStatus struct {

@@ -43,4 +43,5 @@ func (n *Node) onTick(now, wall int64) {
 	n.probeDisk()
 	n.resignIfDiskHangs()
 	n.proposeTimeIfDue()
+	n.advanceReplacements()
 }

@@ -49,7 +49,7 @@ func (c *invalidChangeClient) ask() {
 	m := &change.Member
 	switch n := c.random.Below(8); n {
 	case 0:
-		change.Kind = cluster.Remove + 1
+		change.Kind = cluster.Replace + 1
 	case 1:
 		m.ID = 0
 	case 2:

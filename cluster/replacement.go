@@ -1,0 +1,220 @@
+package cluster
+
+import "slices"
+
+// A node that has lost its state returns under its number, as a successor with a new id. The leader
+// takes these steps, each an ordinary change of members:
+//
+//  1. Replace marks the member as lost, at an operator's request. An applicant that asks by itself
+//     needs no such mark.
+//  2. addSuccessor adds the applicant as a learner, once the member has been silent for a while.
+//  3. Remove removes the member, once the learner has caught up.
+//  4. Promote gives the learner the member's vote, if it had one.
+//
+// The membership is the entire record of progress, so a later leader continues. If the member's
+// directory returns before step 3, the leader removes the learner and the mark.
+//
+// No acknowledged write is lost, because every step is committed by a quorum of the other voters,
+// and such a quorum holds all earlier entries.
+
+// ReplacementVersion is the version of the replicated state (kv.BatchVersion) that a replacement
+// needs.
+const ReplacementVersion = 4
+
+const (
+	// silenceElections is for how many election timeouts the leader must itself observe a member's
+	// silence, while an applicant answers at its address, before it adds that applicant.
+	silenceElections = 4
+	// applicantExpiryNanos is how long an applicant counts after the driver last reached it.
+	applicantExpiryNanos = 5_000_000_000
+	// After supersededFree successors in a row were superseded, each further one doubles the wait,
+	// at most supersededDoublingsMax times. A node in a crash loop would otherwise fill the list of
+	// removed ids within hours.
+	supersededFree         = 4
+	supersededDoublingsMax = 10
+)
+
+// Applicant is a process that has no usable directory, and offers to succeed the member with its
+// number.
+type Applicant struct {
+	ID       uint64 // from SuccessorID
+	Instance Instance
+	// Automatic is true if the applicant needs no operator's request.
+	Automatic bool
+}
+
+// replacements is what a leader knows about applicants. It is reset when leadership ends.
+type replacements struct {
+	applicants []application // at most one for each member
+	superseded int           // successors that were superseded since one last caught up
+}
+
+// application is an applicant that the leader has reached at its member's address.
+type application struct {
+	Applicant
+	reachedAt   int64  // clock.now of the last EventApplicant
+	silentSince uint64 // tick since which no member with the applicant's number has responded
+}
+
+// onApplicant records an applicant. It supersedes an earlier one with the same number.
+func (n *Node) onApplicant(a *Applicant) {
+	number := NodeNumber(a.ID)
+	if _, member := n.members.FindNode(number); !member || !n.isLeader() {
+		return
+	}
+	known := n.findApplication(number)
+	if known == nil {
+		r := &n.replacements
+		r.applicants = append(r.applicants, application{silentSince: n.clock.ticks})
+		known = &r.applicants[len(r.applicants)-1]
+	}
+	known.Applicant, known.reachedAt = *a, n.clock.now
+}
+
+func (n *Node) findApplication(number uint64) *application {
+	for i := range n.replacements.applicants {
+		if a := &n.replacements.applicants[i]; NodeNumber(a.ID) == number {
+			return a
+		}
+	}
+	return nil
+}
+
+// advanceReplacements runs on each tick, and proposes the next step of a replacement if one is due.
+func (n *Node) advanceReplacements() {
+	if n.role.State != Leader {
+		return
+	}
+	n.updateApplications()
+	if !n.members.hasReplacements() && len(n.replacements.applicants) == 0 || n.whyNoChange() != ReasonNone {
+		return
+	}
+	change, due := n.nextStepOfSuccessors()
+	if !due {
+		change, due = n.nextStepOfApplicants()
+	}
+	if due {
+		n.proposeChange(&change, changeOrigin{})
+	}
+}
+
+// updateApplications drops the applicants that were added or are gone, and restarts the wait of
+// those whose member responds.
+func (n *Node) updateApplications() {
+	r := &n.replacements
+	r.applicants = slices.DeleteFunc(r.applicants, func(a application) bool {
+		return n.members.HasUsed(a.ID) || n.clock.now-a.reachedAt > applicantExpiryNanos
+	})
+	for i := range r.applicants {
+		for _, member := range n.members.Members {
+			if NodeNumber(member.ID) == NodeNumber(r.applicants[i].ID) && n.isResponding(member.ID) {
+				r.applicants[i].silentSince = n.clock.ticks
+			}
+		}
+	}
+}
+
+// nextStepOfSuccessors returns the change that continues or cancels a replacement that has begun.
+func (n *Node) nextStepOfSuccessors() (MemberChange, bool) {
+	// Promote first, so that the cluster is short of at most one voter.
+	for _, member := range n.members.Members {
+		if member.BecomesVoter && member.Predecessor == 0 && !member.Lost && n.hasCaughtUp(member.ID) {
+			return MemberChange{Kind: Promote, Member: Member{ID: member.ID}}, true
+		}
+	}
+	for _, member := range n.members.Members {
+		if !member.Lost {
+			continue
+		}
+		successor, added := n.members.FindSuccessor(member.ID)
+		switch returned := n.hasAcknowledgedMembership(member.ID); {
+		case returned && added:
+			return MemberChange{Kind: Remove, Member: Member{ID: successor.ID}}, true
+		case returned:
+			return MemberChange{Kind: cancelReplace, Member: Member{ID: member.ID}}, true
+		case added && n.hasCaughtUp(successor.ID) && !n.isResponding(member.ID) && n.hasQuorumWithout(member.ID):
+			n.replacements.superseded = 0
+			return MemberChange{Kind: Remove, Member: Member{ID: member.ID}}, true
+		}
+	}
+	return MemberChange{}, false
+}
+
+// nextStepOfApplicants returns the change that adds an applicant, or that first removes the silent
+// successor that it supersedes.
+func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
+	r := &n.replacements
+	// An automatic replacement never switches the version, since that would prevent a downgrade.
+	if n.machine.Version() < ReplacementVersion {
+		return MemberChange{}, false
+	}
+	wait := uint64(silenceElections*n.config.ElectionTicks) <<
+		min(max(r.superseded-supersededFree, 0), supersededDoublingsMax)
+	for _, a := range r.applicants {
+		member, found := n.members.FindNode(NodeNumber(a.ID))
+		if !found || !a.Automatic && !member.IsBeingReplaced() || n.clock.ticks-a.silentSince < wait {
+			continue
+		}
+		if earlier, added := n.members.FindSuccessor(member.ID); added {
+			r.superseded++
+			return MemberChange{Kind: Remove, Member: Member{ID: earlier.ID}}, true
+		}
+		if n.members.Full() == "" {
+			return MemberChange{Kind: addSuccessor, Member: Member{ID: a.ID, Instance: a.Instance}}, true
+		}
+	}
+	return MemberChange{}, false
+}
+
+// isResponding reports whether a member is this leader, or has responded to it recently.
+func (n *Node) isResponding(member uint64) bool {
+	pr, _ := n.progressOf(member)
+	return pr.RecentActive || member == n.config.ID
+}
+
+// hasAcknowledgedMembership reports whether a member has made the last change of members durable.
+// For a member that such a change has marked as lost, that proves that its directory is back.
+func (n *Node) hasAcknowledgedMembership(member uint64) bool {
+	pr, _ := n.progressOf(member)
+	return n.isResponding(member) && pr.Match >= max(n.log.confIndex, 1)
+}
+
+// hasCaughtUp reports whether a successor could vote and serve now.
+func (n *Node) hasCaughtUp(successor uint64) bool {
+	return n.canPromoteLearner(successor) && n.hasAcknowledgedMembership(successor) && !n.isPeerInstalling(successor)
+}
+
+// admitReplace reports whether the request with the given id may mark a member as lost now. If not,
+// it has replied to the request.
+func (n *Node) admitReplace(id uint64, member Member) bool {
+	switch {
+	case member.IsBeingReplaced():
+		n.reply(Reply{ID: id, Outcome: Done, Leader: n.role.Leader})
+	case n.isResponding(member.ID):
+		n.refuse(id, ReasonBehind)
+	case !n.hasQuorumWithout(member.ID):
+		n.refuse(id, ReasonQuorum)
+	case n.machine.Version() < ReplacementVersion:
+		n.upgradeForReplace(id, member.ID)
+	default:
+		return true
+	}
+	return false
+}
+
+// upgradeForReplace proposes the switch to ReplacementVersion, and refuses the request with the
+// given id so that it is repeated afterwards. The switch does not wait for the report of the lost
+// member, or of any other whose address an applicant has taken: applicants know the version.
+func (n *Node) upgradeForReplace(id, lost uint64) {
+	behind := slices.DeleteFunc(n.outdatedMembers(ReplacementVersion), func(member uint64) bool {
+		return member == lost || n.findApplication(NodeNumber(member)) != nil && !n.isResponding(member)
+	})
+	if len(behind) > 0 {
+		n.reply(Reply{ID: id, Outcome: Refused, Reason: ReasonMembersBehind, Leader: n.role.Leader, Behind: behind})
+		return
+	}
+	if n.proposals.leaderCommandTerm != n.term {
+		n.proposeOwnCommand(n.upgradeTo(ReplacementVersion))
+	}
+	n.refuse(id, ReasonOverloaded)
+}
