@@ -21,6 +21,9 @@ data-dir: ./data/node-1
 # Join a running cluster as a learner instead of founding one. Default: false.
 join: false
 
+# If the data directory is absent or damaged, ask the cluster to replace this node, and wait instead of exiting when that needs an operator. Default: false.
+auto-replace: false
+
 # Allow plain text on other than loopback addresses; with TLS only the admin address uses it. Default: false.
 insecure: false
 
@@ -89,6 +92,9 @@ raft:
 
   # How far two clocks may drift apart within an election timeout; 0 is an eighth of it (up to three quarters of the election timeout). Default: 0s.
   lease-drift: 0s
+
+  # Move leadership away from a node whose disk, CPU or links are much slower than those of the others. Default: true.
+  avoid-slow-nodes: true
 
   # Entries applied since the last snapshot that start the next; 0: a million, or more for a large store (from 0). Default: 0.
   snapshot-entries: 0

@@ -2,7 +2,8 @@ package storage
 
 import (
 	"bytes"
-	"errors"
+	"fmt"
+	"hash/crc32"
 	"io/fs"
 	"path"
 	"strings"
@@ -245,11 +246,6 @@ func TestDamageInOlderSegmentsIsCorruption(t *testing.T) {
 		require.NoError(t, changed.FlipBit(names[2], off, uint(off)))
 		err := recoverError(t, changed, tinyOptions())
 		var damage *CorruptionError
-		var format *FormatError
-		if errors.As(err, &format) {
-			require.True(t, off >= 8 && off < 12)
-			continue
-		}
 		if err == nil {
 			// Only what no segment counts as its own: the rest behind the end.
 			require.Greater(t, off, size-100)
@@ -310,13 +306,14 @@ func TestForeignAndNewerFilesAreRefusedByName(t *testing.T) {
 		require.Equal(t, field, other.Field)
 		require.Equal(t, name, other.File)
 	}
-	edit(t, fsys, name, func(b []byte) []byte { b[8]++; return b })
+	edit(t, fsys, name, func(b []byte) []byte { b[8]++; b[64]++; return b })
 	var format *FormatError
 	require.ErrorAs(t, recoverError(t, fsys, largeSegmentOptions()), &format)
 	require.Equal(t, FormatError{File: name, Version: 2, Supported: 1}, *format)
 
 	edit(t, fsys, path.Join(testDir, identityName), func(b []byte) []byte {
-		return bytes.Replace(b, []byte("identity 1"), []byte("identity 2"), 1)
+		b = bytes.Replace(b[:bytes.Index(b, []byte("crc32c"))], []byte("identity 1"), []byte("identity 2"), 1)
+		return fmt.Appendf(b, "crc32c %08x\n", crc32.Checksum(b, castagnoli))
 	})
 	require.ErrorAs(t, recoverError(t, fsys, largeSegmentOptions()), &format)
 	require.Equal(t, path.Join(testDir, identityName), format.File)

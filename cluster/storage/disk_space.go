@@ -7,6 +7,8 @@ import (
 	"math"
 	"path"
 	"syscall"
+
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
 // spaceMonitor decides whether free disk space is low, with hysteresis. It is the only place that
@@ -62,10 +64,15 @@ func (s *Store) Capacity() int64 {
 	if err != nil {
 		return math.MaxInt64
 	}
-	for _, dir := range []string{path.Join(s.dir, logDir), path.Join(s.dir, snapshotDir)} {
-		names, _ := s.fs.List(dir) // Recover reports an unreadable directory
+	return bytes + usedBytes(s.fs, s.dir)
+}
+
+// usedBytes returns the size of the readable files in a data directory's log and snapshots.
+func usedBytes(fsys vfs.FS, dataDir string) (bytes int64) {
+	for _, dir := range []string{path.Join(dataDir, logDir), path.Join(dataDir, snapshotDir)} {
+		names, _ := fsys.List(dir) // Recover reports an unreadable directory
 		for _, name := range names {
-			if f, err := s.fs.Open(path.Join(dir, name)); err == nil {
+			if f, err := fsys.Open(path.Join(dir, name)); err == nil {
 				size, _ := f.Size()
 				bytes += size
 				f.Close()

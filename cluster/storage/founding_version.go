@@ -6,6 +6,8 @@ import (
 	"path"
 	"strconv"
 	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
 // foundedPrefix begins the name of an empty marker file, such as FOUNDED-4. The file records that
@@ -32,15 +34,19 @@ func (s *Store) SetFoundersVersion(version uint64) error {
 }
 
 func (s *Store) writeVersionMarker(prefix string, version uint64) error {
-	name := path.Join(s.dir, prefix+strconv.FormatUint(version, 10))
-	f, err := s.fs.Create(name)
+	return createMarker(s.fs, path.Join(s.dir, prefix+strconv.FormatUint(version, 10)))
+}
+
+// createMarker durably creates an empty file, unless it exists.
+func createMarker(fsys vfs.FS, name string) error {
+	f, err := fsys.Create(name)
 	if err == nil {
 		err = errors.Join(f.Sync(), f.Close())
 	}
 	if err != nil && !errors.Is(err, fs.ErrExist) {
 		return &FailedError{Op: "create", File: name, Err: err}
 	}
-	return syncDir(s.fs, s.dir)
+	return syncDir(fsys, path.Dir(name))
 }
 
 // FoundingVersion returns what SetFoundingVersion recorded, or 0 if it was never called.

@@ -137,10 +137,12 @@ func decodeIdentity(file string, b []byte) (Identity, error) {
 	if !ok {
 		return damaged("not an identity file")
 	}
-	if v, err := strconv.ParseUint(version, 10, 32); err == nil && v > identityFormat {
+	id, err := parseIdentity(strings.Split(strings.TrimSuffix(string(b), "\n"), "\n")[1:])
+	// The file is of a newer format unless its checksum proves that only the version has changed.
+	if v, notNumber := strconv.ParseUint(version, 10, 32); notNumber == nil && v > identityFormat &&
+		(err != nil || !bytes.HasSuffix(encodeIdentity(id), b[len(first):])) {
 		return Identity{}, &FormatError{File: file, Version: uint32(v), Supported: identityFormat}
 	}
-	id, err := parseIdentity(strings.Split(strings.TrimSuffix(string(b), "\n"), "\n")[1:])
 	if err != nil {
 		return damaged(err.Error())
 	}
@@ -274,7 +276,14 @@ func readIdentity(fsys vfs.FS, dir string) (Identity, error) {
 
 // writeIdentity replaces the identity file atomically: a crash leaves the old or the new file.
 func writeIdentity(fsys vfs.FS, dir string, id Identity) error {
-	name := path.Join(dir, identityName)
+	return replaceFile(fsys, path.Join(dir, identityName), func(f vfs.File) error {
+		_, err := f.WriteAt(encodeIdentity(id), 0)
+		return err
+	})
+}
+
+// replaceFile durably and atomically creates or replaces a file, whose contents write supplies.
+func replaceFile(fsys vfs.FS, name string, write func(vfs.File) error) error {
 	temp := name + tempSuffix
 	if err := fsys.Remove(temp); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return &FailedError{Op: "remove", File: temp, Err: err}
@@ -283,8 +292,7 @@ func writeIdentity(fsys vfs.FS, dir string, id Identity) error {
 	if err != nil {
 		return &FailedError{Op: "create", File: temp, Err: err}
 	}
-	_, err = f.WriteAt(encodeIdentity(id), 0)
-	return syncAndRename(fsys, f, err, temp, name)
+	return syncAndRename(fsys, f, write(f), temp, name)
 }
 
 // syncAndRename fsyncs and closes a temporary file, and durably renames it. err is the result of

@@ -126,8 +126,7 @@ func (s *logState) setHardState(h cluster.HardState) (reason string) {
 	case h.Commit < old.Commit:
 		return fmt.Sprintf("commit goes back from %d to %d", old.Commit, h.Commit)
 	case h.Commit > s.last.index:
-		return fmt.Sprintf("the log ends at entry %d, but the node had acknowledged all entries up to %d",
-			s.last.index, h.Commit)
+		return fmt.Sprintf("the log ends at entry %d, %s %d", s.last.index, lostEntriesReason, h.Commit)
 	}
 	s.hard = h
 	return ""

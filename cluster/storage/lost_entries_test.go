@@ -22,6 +22,8 @@ func TestALogThatLacksAcknowledgedEntriesIsRefused(t *testing.T) {
 		_, err = s.Recover()
 		var damage *CorruptionError
 		require.ErrorAs(t, err, &damage)
+		require.True(t, IsLostEntries(err))
+		require.False(t, IsDamage(err))
 		require.ErrorContains(t, err, "the log ends at entry 5, but the node had acknowledged all entries up to 8")
 		require.NoError(t, s.Close())
 	}

@@ -141,8 +141,7 @@ func decodeSegmentHeader(file string, seq uint64, b []byte) (segmentHeader, erro
 	if string(b[:8]) != segmentMagic {
 		return damaged(0, "not a log segment")
 	}
-	// Check the version before the checksum, because a newer format may have another layout.
-	if v := le.Uint32(b[8:]); v > segmentFormat {
+	if v := le.Uint32(b[8:]); isNewerFormat(b[:68], segmentFormat) {
 		return segmentHeader{}, &FormatError{File: file, Version: v, Supported: segmentFormat}
 	}
 	h := segmentHeader{

@@ -571,7 +571,7 @@ func (r *SnapshotReader) readHeader() (clusterHash uint64, err error) {
 	if string(b[:8]) != snapshotMagic {
 		return 0, r.corruptionAt(0, "not a snapshot file")
 	}
-	if v := le.Uint32(b[8:]); v > snapshotFormat {
+	if v := le.Uint32(b[8:]); isNewerFormat(b[:44], snapshotFormat) {
 		return 0, &FormatError{File: r.name, Version: v, Supported: snapshotFormat}
 	}
 	clusterHash = le.Uint64(b[16:])

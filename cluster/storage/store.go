@@ -125,8 +125,8 @@ func create(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
 		return err
 	}
 	for _, d := range []string{path.Join(dir, logDir), path.Join(dir, snapshotDir)} {
-		if err := fsys.MkdirAll(d); err != nil {
-			return &FailedError{Op: "create", File: d, Err: err}
+		if err := makeDir(fsys, d); err != nil {
+			return err
 		}
 	}
 	lock, err := fsys.Lock(path.Join(dir, lockName))
@@ -144,6 +144,9 @@ func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func() error) e
 	if !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+	if err := checkMissingIdentity(fsys, dir, id); err != nil {
+		return err
+	}
 	if err := removeIncompleteCreate(fsys, dir); err != nil {
 		return err
 	}
@@ -155,8 +158,12 @@ func createLocked(fsys vfs.FS, dir string, id Identity, writeLog func() error) e
 }
 
 // removeIncompleteCreate removes the files that an interrupted Create left. It fails if the log or
-// snapshot directory holds any other file.
+// snapshot directory holds any other file, except for one that SetAside has left there.
 func removeIncompleteCreate(fsys vfs.FS, dir string) error {
+	replaced, err := IsMarkedLost(fsys, dir)
+	if err != nil {
+		return err
+	}
 	unexpectedFile := func(d, name string) error {
 		return fmt.Errorf("storage: %s holds %s but no %s: %w", dir, path.Join(d, name), identityName, fs.ErrExist)
 	}
@@ -166,6 +173,9 @@ func removeIncompleteCreate(fsys vfs.FS, dir string) error {
 			return err
 		}
 		for _, name := range names {
+			if replaced && !isOwnFile(d, name) {
+				continue
+			}
 			full := path.Join(dir, d, name)
 			if !isOwnTempFile(d, name) && (d != logDir || !isGenesis(fsys, full, name)) {
 				return unexpectedFile(d, name)

@@ -24,8 +24,7 @@ type Mem struct {
 	lastLookup pathLookup
 }
 
-// pathLookup caches the directory and base name of a path. Directories are never removed, so it
-// never becomes stale.
+// pathLookup caches the directory and base name of a path. Removing a directory clears it.
 type pathLookup struct {
 	name, leaf string
 	dir        *memDir
@@ -40,7 +39,14 @@ type memDir struct {
 }
 
 // dirChange is an unsynced change to a directory. A crash keeps all of its entries or none.
-type dirChange struct{ entries []dirEntry }
+type dirChange struct {
+	entries []dirEntry
+	move    *move // set in both halves of a rename between directories
+}
+
+// move is a rename between two directories. A crash keeps both halves or neither, and both once
+// either directory has been synced.
+type move struct{ synced bool }
 
 // dirEntry binds a name to an inode. A nil inode removes the name.
 type dirEntry struct {
@@ -202,7 +208,7 @@ func (d *memDir) change(sets ...dirEntry) {
 	for _, s := range sets {
 		d.set(d.names, s)
 	}
-	d.pending = append(d.pending, dirChange{sets})
+	d.pending = append(d.pending, dirChange{entries: sets})
 }
 
 func (*memDir) set(names map[string]*inode, s dirEntry) {
@@ -242,12 +248,13 @@ func (m *Mem) find(op, name string) (*inode, error) {
 	return node, nil
 }
 
-// Rename implements FS, but only within one directory, which is all that package storage needs.
+// Rename implements FS, for files.
 func (m *Mem) Rename(from, to string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if path.Dir(path.Clean(from)) != path.Dir(path.Clean(to)) {
-		return &fs.PathError{Op: "rename", Path: to, Err: syscall.EXDEV}
+	target, targetLeaf, err := m.lookupDir("rename", to)
+	if err != nil {
+		return err
 	}
 	node, err := m.find("rename", from)
 	if err != nil {
@@ -257,15 +264,26 @@ func (m *Mem) Rename(from, to string) error {
 		return err
 	}
 	d, leaf, _ := m.lookupDir("rename", from)
-	d.change(dirEntry{leaf, nil}, dirEntry{path.Base(to), node})
+	if d == target {
+		d.change(dirEntry{leaf, nil}, dirEntry{targetLeaf, node})
+		return nil
+	}
+	node.unshare() // so that makeDurable, which sees one directory, does not recycle its memory
+	d.change(dirEntry{leaf, nil})
+	target.change(dirEntry{targetLeaf, node})
+	both := new(move)
+	d.pending[len(d.pending)-1].move, target.pending[len(target.pending)-1].move = both, both
 	return nil
 }
 
-// Remove implements FS.
+// Remove implements FS. The removal of an empty directory is durable immediately.
 func (m *Mem) Remove(name string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, err := m.find("remove", name); err != nil {
+		if dir := path.Clean(name); m.dirs[dir] != nil {
+			return m.removeDir(dir)
+		}
 		return err
 	}
 	if err := m.runHook(Op{Kind: OpRemove, Name: name}); err != nil {
@@ -273,6 +291,22 @@ func (m *Mem) Remove(name string) error {
 	}
 	d, leaf, _ := m.lookupDir("remove", name)
 	d.change(dirEntry{leaf, nil})
+	return nil
+}
+
+func (m *Mem) removeDir(dir string) error {
+	empty := len(m.dirs[dir].names) == 0
+	for other := range m.dirs {
+		empty = empty && path.Dir(other) != dir
+	}
+	if !empty {
+		return &fs.PathError{Op: "remove", Path: dir, Err: syscall.ENOTEMPTY}
+	}
+	if err := m.runHook(Op{Kind: OpRemove, Name: dir}); err != nil {
+		return err
+	}
+	delete(m.dirs, dir)
+	m.lastLookup = pathLookup{}
 	return nil
 }
 
@@ -324,6 +358,9 @@ func (m *Mem) SyncDir(dir string) error {
 func (d *memDir) makeDurable() {
 	var touched []*inode
 	for _, c := range d.pending {
+		if c.move != nil {
+			c.move.synced = true
+		}
 		for _, s := range c.entries {
 			touched = append(touched, d.durable[s.name], s.node)
 			d.set(d.durable, s)

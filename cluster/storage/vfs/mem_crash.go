@@ -33,8 +33,9 @@ func (m *Mem) Crash(choose func(n int) int) *Mem {
 	after := NewMem()
 	after.capacity = m.capacity
 	moved := map[*inode]*inode{}
+	keptMoves := map[*move]bool{}
 	for _, dir := range m.sortedDirs() {
-		after.dirs[dir] = m.dirs[dir].crash(choose, moved, &after.fate)
+		after.dirs[dir] = m.dirs[dir].crash(choose, moved, keptMoves, &after.fate)
 	}
 	return after
 }
@@ -49,14 +50,22 @@ func (m *Mem) sortedDirs() []string {
 
 // crash returns the directory after a power loss. It first decides which names survive, and then
 // the contents of those files, by calling choose as described at Mem.Crash. moved maps each old
-// inode to its result, so that a file with two names crashes only once. fate counts the losses.
-func (d *memDir) crash(choose func(int) int, moved map[*inode]*inode, fate *Fate) *memDir {
+// inode to its result, so that a file with two names crashes only once. keptMoves likewise has the
+// result of each rename between directories. fate counts the losses.
+func (d *memDir) crash(choose func(int) int, moved map[*inode]*inode, keptMoves map[*move]bool, fate *Fate) *memDir {
 	names := map[string]*inode{}
 	for name, node := range d.durable {
 		names[name] = node
 	}
 	for _, c := range d.pending {
-		if choose(2) == 0 {
+		kept, decided := keptMoves[c.move]
+		if !decided {
+			kept = c.move != nil && c.move.synced || choose(2) != 0
+		}
+		if c.move != nil {
+			keptMoves[c.move] = kept
+		}
+		if !kept {
 			fate.NamesLost++
 			continue
 		}

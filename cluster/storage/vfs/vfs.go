@@ -15,7 +15,8 @@
 //
 //   - A successful sync covers all writes that began before it. After a failed sync, all writes
 //     since the last successful one are permanently in doubt, even if a later sync succeeds.
-//   - Rename replaces its target atomically: a crash leaves the old or the new file.
+//   - Rename replaces its target atomically: a crash leaves the old or the new file. A file that
+//     moves to another directory is in one of the two after a crash.
 //   - A write that does not extend a file changes no byte outside its range, even if it is torn.
 //   - Rewriting a range with the bytes that it already holds cannot damage them.
 package vfs
@@ -38,6 +39,7 @@ type FS interface {
 	OpenReadWrite(name string) (File, error)
 	// Rename renames a file, and replaces the target if it exists.
 	Rename(from, to string) error
+	// Remove removes a file or an empty directory.
 	Remove(name string) error
 	// List returns the names in a directory, sorted.
 	List(dir string) ([]string, error)

@@ -23,6 +23,9 @@ type Config struct {
 	Node    uint64 `koanf:"node"`     // this node's id, from 1
 	DataDir string `koanf:"data-dir"` // required
 	Join    bool   `koanf:"join"`     // join a running cluster instead of founding one
+	// AutoReplace lets a node whose data directory is absent or damaged ask the cluster to replace
+	// it, and makes it wait instead of failing if that needs an operator. Only Serve uses it.
+	AutoReplace bool `koanf:"auto-replace"`
 	// Insecure allows plain text on addresses other than loopback. With TLS it matters only for the
 	// admin address, which is always plain text.
 	Insecure bool `koanf:"insecure"`
@@ -106,6 +109,9 @@ type RaftConfig struct {
 	// within an election timeout.
 	LeaseReads bool     `koanf:"lease-reads"`
 	LeaseDrift Duration `koanf:"lease-drift"` // 0: an eighth of the election timeout
+	// IgnoreSlowNodes is the negation of the setting raft.avoid-slow-nodes, so that its zero value
+	// is the default: a slow leader hands over to a faster node.
+	IgnoreSlowNodes bool `koanf:"avoid-slow-nodes" negated:"true"`
 	// SnapshotEntries and SnapshotBytes start a snapshot once that many entries, or bytes of
 	// entries, were applied since the last one. 0 selects a value that grows with the store; see
 	// cluster.Config.

@@ -166,7 +166,7 @@ func merge(layers []layer) (Effective, error) {
 	return e, err
 }
 
-// fieldByKey returns the field of c that a key such as raft.tick names.
+// fieldByKey returns the value in c of the setting that a key such as raft.tick names.
 func fieldByKey(c host.Config, key string) reflect.Value {
 	v := reflect.ValueOf(c)
 	for _, name := range strings.Split(key, ".") {
@@ -177,7 +177,11 @@ func fieldByKey(c host.Config, key string) reflect.Value {
 
 func fieldByTag(v reflect.Value, tag string) reflect.Value {
 	for i := range v.NumField() {
-		if v.Type().Field(i).Tag.Get("koanf") == tag {
+		switch f := v.Type().Field(i); {
+		case f.Tag.Get("koanf") != tag:
+		case isNegated(f):
+			return reflect.ValueOf(!v.Field(i).Bool())
+		default:
 			return v.Field(i)
 		}
 	}

@@ -332,3 +332,14 @@ func FuzzFile(f *testing.F) {
 		require.NoError(t, err)
 	})
 }
+
+func TestNegatedSetting(t *testing.T) {
+	const key = "raft.avoid-slow-nodes"
+	for ignore, args := range map[bool][]string{true: {"--raft-avoid-slow-nodes=false"}, false: {"--raft-avoid-slow-nodes"}} {
+		e, err := Load(flagSet(t, args...), nil)
+		require.NoError(t, err)
+		require.Equal(t, ignore, e.Config.Raft.IgnoreSlowNodes)
+		require.Equal(t, !ignore, printableValue(fieldByKey(e.Config, key)))
+	}
+	require.Equal(t, "true", defaultTexts()[key])
+}

@@ -23,6 +23,8 @@ type Setting struct {
 	Doc
 	kind settingKind
 	typ  reflect.Type
+	// negated is set if the boolean field of host.Config holds the opposite of the setting.
+	negated bool
 }
 
 // settingKind says whether a setting is a single value, a list of strings or a list of peers.
@@ -51,10 +53,16 @@ func appendSettings(dst []Setting, prefix string, t reflect.Type) []Setting {
 			dst = appendSettings(dst, prefix+tag+".", f.Type)
 			continue
 		}
-		dst = append(dst, newSetting(prefix+tag, f.Type))
+		s := newSetting(prefix+tag, f.Type)
+		s.negated = isNegated(f)
+		dst = append(dst, s)
 	}
 	return dst
 }
+
+// isNegated reports whether a field holds the opposite of its setting, which makes the field's zero
+// value stand for a setting that is true by default.
+func isNegated(f reflect.StructField) bool { return f.Tag.Get("negated") != "" }
 
 func newSetting(key string, t reflect.Type) Setting {
 	s := Setting{
@@ -141,6 +149,9 @@ func (s Setting) parse(text string) (any, error) {
 	v, err := parseNumber(s.typ, text)
 	if err != nil {
 		return nil, fmt.Errorf("%q is not %s", text, describeType(s.typ))
+	}
+	if s.negated {
+		return !v.(bool), nil
 	}
 	return v, nil
 }

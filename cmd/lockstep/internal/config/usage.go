@@ -15,6 +15,8 @@ var settingDocs = map[string]Doc{
 	"node":     {"id of this node, as in peers", "from 1"},
 	"data-dir": {"directory of the log and the snapshots; only this node may ever use it", ""},
 	"join":     {"join a running cluster as a learner instead of founding one", ""},
+	"auto-replace": {"if the data directory is absent or damaged, ask the cluster to replace this node, " +
+		"and wait instead of exiting when that needs an operator", ""},
 	"insecure": {"allow plain text on other than loopback addresses; with TLS only the admin address uses it", ""},
 
 	"memory-limit": {"memory that this node may use, from which the limits on data, " +
@@ -49,6 +51,8 @@ var settingDocs = map[string]Doc{
 		"needs clocks that drift less than lease-drift", ""},
 	"raft.lease-drift": {"how far two clocks may drift apart within an election timeout; 0 is an eighth of it",
 		"up to three quarters of the election timeout"},
+	"raft.avoid-slow-nodes": {"move leadership away from a node whose disk, CPU or links are much slower " +
+		"than those of the others", ""},
 	"raft.snapshot-entries": {"entries applied since the last snapshot that start the next; 0: a million, or more for a large store", ""},
 	"raft.snapshot-bytes": {"bytes of entries since the last snapshot that start the next; 0: " +
 		"half the size of a snapshot, but at least 256MiB (less on small machines)", ""},

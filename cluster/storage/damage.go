@@ -1,0 +1,74 @@
+package storage
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+)
+
+// IsDamage reports whether err, from Inspect, Create, Open or Recover, proves that the directory's
+// files are damaged or incomplete. It reports false for an I/O error, a newer format, another
+// node's files, and whenever IsLostEntries reports true.
+func IsDamage(err error) bool {
+	var corruption *CorruptionError
+	var snapshot *SnapshotError
+	return errors.As(err, &corruption) && !IsLostEntries(err) || errors.As(err, &snapshot)
+}
+
+// lostEntriesReason is part of the reason for which recovery refuses a log that ends before its
+// commit index.
+const lostEntriesReason = "but the node had acknowledged all entries up to"
+
+// IsLostEntries reports whether Recover has refused the log because the node had recorded a
+// *cluster.LostEntriesError in it. The files are intact, but older than what the node acknowledged.
+func IsLostEntries(err error) bool {
+	var corruption *CorruptionError
+	return errors.As(err, &corruption) && strings.Contains(corruption.Reason, lostEntriesReason)
+}
+
+// isNewerFormat reports whether a header, which has its version at offset 8 and ends with its
+// checksum, is of a format after the supported one. A newer format may have another layout, so a
+// wrong checksum proves nothing. But one that is right for the supported version proves damage.
+func isNewerFormat(header []byte, supported uint32) bool {
+	if le.Uint32(header[8:]) <= supported {
+		return false
+	}
+	covered := slices.Clone(header[:len(header)-4])
+	le.PutUint32(covered[8:], supported)
+	return crc32.Checksum(covered, castagnoli) != le.Uint32(header[len(covered):])
+}
+
+// missingIdentityError reports a log from which a node has run, in a directory without an identity
+// file. It is damage, and also the reason why Create refuses the directory.
+type missingIdentityError struct{ *CorruptionError }
+
+func (e missingIdentityError) Unwrap() []error { return []error{e.CorruptionError, fs.ErrExist} }
+
+// checkMissingIdentity returns an error if a directory without an identity file must have had one,
+// for the node of id. That excludes what an interrupted Create or Restore leaves.
+func checkMissingIdentity(fsys vfs.FS, dir string, id Identity) error {
+	r := &recovery{fs: fsys, dir: dir}
+	if r.listSegments() != nil {
+		return nil
+	}
+	newest := r.sequences[len(r.sequences)-1]
+	if _, interrupted, _ := nextReplacedDir(fsys, dir); newest == 1 && !interrupted {
+		return nil // every start begins a new segment
+	}
+	seg, err := peekSegment(fsys, dir, newest)
+	switch {
+	case err != nil && !IsDamage(err):
+		return err
+	case err == nil && (seg.owner.cluster != id.owner().cluster || uint32(seg.owner.node) != uint32(id.Node)):
+		return fmt.Errorf("%w: %w", seg.owner.check(seg.path, id.owner()), fs.ErrExist)
+	}
+	return missingIdentityError{&CorruptionError{
+		File: path.Join(dir, identityName), Reason: "the file is missing, but the directory holds a log",
+	}}
+}
