@@ -7,11 +7,25 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
+// A node does not wait for its own disk to apply an entry. An entry is committed once it is durable
+// on a quorum, and this node need not be part of that quorum. So a node with a slow disk serves
+// reads and watches as promptly as the others. Three things do wait for the disk:
+//
+//   - Acknowledgements and votes, including those that a node sends to itself.
+//   - Applying a membership change; see ensureCommitDurable.
+//   - Writing a snapshot; see saveSnapshotIfDurable.
+//
+// A crash may therefore remove entries that the node had applied. It gets them again from the
+// leader, and serves no linearizable read before it has caught up.
+
 // pendingAppend is a log write that is not durable yet, with the messages that must wait for it.
 type pendingAppend struct {
 	id        uint64
 	hardState HardState
 	entries   []*raftpb.Entry
+	// last is the index up to which the log is durable once this append is, if it has entries. It
+	// excludes the entries that a later append replaces.
+	last      uint64
 	snapshot  *raftpb.Snapshot
 	staged    *Staged // the received state that belongs to snapshot
 	responses []*raftpb.Message
@@ -43,6 +57,10 @@ func (n *Node) onStorageAppend(m *raftpb.Message) {
 		hs = HardState{Term: m.GetTerm(), Vote: m.GetVote(), Commit: m.GetCommit()}
 		n.term, n.vote, n.commit = hs.Term, hs.Vote, hs.Commit
 	}
+	if n.appends.snapshots == 0 && raft.IsEmptySnap(m.GetSnapshot()) {
+		n.log.append(p.entries)
+		p.responses = n.reportStable(p.responses)
+	}
 	voted := hs.Term != n.appends.written.Term || hs.Vote != n.appends.written.Vote
 	if !voted && len(p.entries) == 0 && raft.IsEmptySnap(m.GetSnapshot()) {
 		n.respondAfterAppends(p.responses)
@@ -55,6 +73,18 @@ func (n *Node) onStorageAppend(m *raftpb.Message) {
 		p.staged = n.takeStaged(p.snapshot)
 	}
 	n.startAppend(p)
+}
+
+// reportStable takes raft's own MsgStorageAppendResp, which is always last, out of responses and
+// delivers it at once. It returns the other responses. To raft, that message means only that it can
+// read the entries from the log cache, and hand them out once they are committed.
+func (n *Node) reportStable(responses []*raftpb.Message) []*raftpb.Message {
+	last := len(responses) - 1
+	if last < 0 || responses[last].GetType() != raftpb.MsgStorageAppendResp {
+		return responses
+	}
+	n.stepRaft(responses[last])
+	return responses[:last]
 }
 
 // ensureCommitDurable reports whether the durable commit index has reached index, so that the node
@@ -82,6 +112,8 @@ func (n *Node) startAppend(p pendingAppend) {
 	}
 	if len(p.entries) > 0 {
 		n.appends.withEntries++
+		p.last = p.entries[len(p.entries)-1].GetIndex()
+		n.discountReplaced(p.entries[0].GetIndex())
 	}
 	n.appends.written = p.hardState
 	if len(n.appends.pending) == 0 {
@@ -89,6 +121,20 @@ func (n *Node) startAppend(p pendingAppend) {
 	}
 	n.appends.pending = append(n.appends.pending, p)
 	n.effects.Appends = append(n.effects.Appends, out)
+}
+
+// discountReplaced is called for an append whose entries begin at the index first. Any entries that
+// it replaces no longer count as durable, now or when their own append completes.
+func (n *Node) discountReplaced(first uint64) {
+	n.log.durable = min(n.log.durable, first-1)
+	for i := len(n.appends.pending) - 1; i >= 0; i-- {
+		if p := &n.appends.pending[i]; len(p.entries) > 0 {
+			if p.last < first {
+				return
+			}
+			p.last = first - 1
+		}
+	}
 }
 
 // respondAfterAppends sends the responses once all appends so far are durable.
@@ -100,8 +146,32 @@ func (n *Node) respondAfterAppends(responses []*raftpb.Message) {
 	case n.isDiskHung():
 		n.appends.pending[last].addUniqueResponses(responses)
 	default:
-		n.appends.pending[last].responses = append(n.appends.pending[last].responses, responses...)
+		for _, m := range responses {
+			n.appends.pending[last].responses = addResponse(n.appends.pending[last].responses, m)
+		}
 	}
+}
+
+// addResponse appends m to messages. Of two consecutive acknowledgements to the same leader it
+// keeps only the higher one, which implies the other. Otherwise a slow sync would release thousands
+// at once.
+func addResponse(messages []*raftpb.Message, m *raftpb.Message) []*raftpb.Message {
+	if len(messages) == 0 {
+		return append(messages, m)
+	}
+	last := &messages[len(messages)-1]
+	if !isAcknowledgement(m) || !isAcknowledgement(*last) ||
+		m.GetTo() != (*last).GetTo() || m.GetTerm() != (*last).GetTerm() {
+		return append(messages, m)
+	}
+	if m.GetIndex() > (*last).GetIndex() {
+		*last = m
+	}
+	return messages
+}
+
+func isAcknowledgement(m *raftpb.Message) bool {
+	return m.GetType() == raftpb.MsgAppResp && !m.GetReject()
 }
 
 // onPersisted handles the driver's report that all appends up to id are durable.
@@ -111,7 +181,7 @@ func (n *Node) onPersisted(id uint64) {
 	}
 	done := 0
 	for done < len(n.appends.pending) && n.appends.pending[done].id <= id {
-		n.finishAppend(&n.appends.pending[done])
+		n.finishAppend(&n.appends.pending[done], n.appends.pending[done+1:])
 		done++
 	}
 	if done > 0 {
@@ -122,9 +192,8 @@ func (n *Node) onPersisted(id uint64) {
 	n.appends.pending = n.appends.pending[:rest]
 }
 
-// finishAppend handles a durable append. It updates the log cache before it delivers the responses,
-// because raft reads the cache as soon as it has them.
-func (n *Node) finishAppend(p *pendingAppend) {
+// finishAppend handles the durable append p. later holds the pending appends after it.
+func (n *Node) finishAppend(p *pendingAppend, later []pendingAppend) {
 	if p.lost {
 		n.fail(n.lostEntries)
 		return
@@ -133,9 +202,15 @@ func (n *Node) finishAppend(p *pendingAppend) {
 	if p.snapshot != nil {
 		n.installSnapshot(p)
 		n.appends.snapshots--
+		// The entries that follow the snapshot could not enter the log cache until now. Raft reads
+		// them there as soon as it has the responses.
+		n.log.append(p.entries)
+		for i := 0; i < len(later) && later[i].snapshot == nil; i++ {
+			n.log.append(later[i].entries)
+		}
 	}
 	if len(p.entries) > 0 {
-		n.log.append(p.entries)
+		n.log.durable = p.last
 		n.appends.withEntries--
 	}
 	n.deliver(p.responses)
@@ -151,7 +226,7 @@ func (n *Node) deliver(messages []*raftpb.Message) {
 		if m.GetType() == raftpb.MsgAppResp {
 			n.noteAcknowledgement(m)
 		}
-		n.effects.Messages = append(n.effects.Messages, m)
+		n.effects.Messages = addResponse(n.effects.Messages, m)
 	}
 }
 

@@ -24,9 +24,8 @@ func (n *Node) startBackupOrSnapshot() {
 	if !n.backups.frozenLast {
 		n.startBackup()
 	}
-	if n.maybeStartSnapshot(); n.effects.Snapshot != nil {
-		n.backups.frozenLast = false
-	}
+	n.maybeStartSnapshot()
+	n.saveSnapshotIfDurable()
 	n.startBackup()
 	n.backups.wanted = false
 }

@@ -127,7 +127,7 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 			require.Equal(t, Refused, s.replies[queued].Outcome, "it had not left the node")
 			s.advanceTicks(1)
 			for _, id := range written {
-				require.Equal(t, Unknown, s.replies[id].Outcome, "it may have taken effect")
+				require.Equal(t, Done, s.replies[id].Outcome, "the other voters have it")
 			}
 			s.advanceTicks(100)
 			require.Equal(t, lead, s.leader(1), "it follows, and disturbs nobody")
@@ -197,7 +197,6 @@ func TestALeaderWithASlowDiskStays(t *testing.T) {
 	for range 10 {
 		writes := []uint64{s.write(1), s.write(1)}
 		for _, id := range writes {
-			require.NotContains(t, s.replies, id)
 			s.advanceTicks(hangTicks - 1)
 			s.persistFirst(1, 1)
 			s.exchange()

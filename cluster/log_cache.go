@@ -7,19 +7,20 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// logCache implements raft.Storage with the newest durable log entries, held in memory. An entry
-// enters the cache once its append is reported durable. The cache never reads the disk, so a Step
-// never waits for I/O.
+// logCache implements raft.Storage with the newest log entries, held in memory. An entry enters the
+// cache when its append starts or, if it follows a received snapshot, once that snapshot is
+// durable. The cache never reads the disk, so a Step never waits for I/O.
 //
 // Invariant: entries[i] has index offset+1+i; offset is 0 or the index of an applied entry;
 // offsetTerm is its term.
 type logCache struct {
-	hardState HardState
+	hardState HardState         // as of the last durable append
 	confState *raftpb.ConfState // membership at startup; raft reads it once
 
 	offset, offsetTerm uint64
 	entries            []*raftpb.Entry
 	bytes              uint64 // total size of the entries' data
+	durable            uint64 // the entries up to this index are on this node's disk
 
 	// snapshot is the newest snapshot whose file is durable on this node, or zero. If its index is
 	// below the field offset, it cannot be sent to a follower, because the cache lacks the entries
@@ -47,6 +48,7 @@ func newLogCache(r *Recovered) (*logCache, error) {
 		}
 	}
 	c.append(entries)
+	c.durable = c.lastCached()
 	// A snapshot holds committed entries only, whatever commit index was written last.
 	c.hardState.Commit = max(c.hardState.Commit, r.Snapshot.Index)
 	if c.hardState.Commit > c.last() {
@@ -78,16 +80,20 @@ func (c *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 	return entries
 }
 
-func (c *logCache) last() uint64 { return c.offset + uint64(len(c.entries)) }
+// last returns the index of the last durable entry. The applied index may be higher.
+func (c *logCache) last() uint64 { return c.durable }
 
-// append adds durable entries. They replace any cached entries from the first one's index on.
+// lastCached returns the index of the last entry, whether or not it is durable.
+func (c *logCache) lastCached() uint64 { return c.offset + uint64(len(c.entries)) }
+
+// append adds entries. They replace any cached entries from the first one's index on.
 func (c *logCache) append(entries []*raftpb.Entry) {
 	if len(entries) == 0 {
 		return
 	}
 	first := entries[0].GetIndex()
-	if first <= c.offset || first > c.last()+1 {
-		panic(fmt.Sprintf("cluster: append of entry %d to a tail that holds (%d, %d]", first, c.offset, c.last()))
+	if first <= c.offset || first > c.lastCached()+1 {
+		panic(fmt.Sprintf("cluster: append of entry %d to a tail that holds (%d, %d]", first, c.offset, c.lastCached()))
 	}
 	kept := first - c.offset - 1
 	for _, e := range c.entries[kept:] {
@@ -103,6 +109,7 @@ func (c *logCache) append(entries []*raftpb.Entry) {
 func (c *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
 	c.offset, c.offsetTerm, c.entries, c.bytes = mark.Index, mark.Term, nil, 0
 	c.snapshot, c.snapshotConfState, c.confIndex = mark, cs, mark.Index
+	c.durable = mark.Index
 }
 
 // exceeds reports whether the cache holds more than entriesMax entries or bytesMax bytes.
@@ -141,7 +148,7 @@ func (c *logCache) Entries(lo, hi, maxSize uint64) ([]*raftpb.Entry, error) {
 	if lo <= c.offset {
 		return nil, raft.ErrCompacted
 	}
-	if hi > c.last()+1 {
+	if hi > c.lastCached()+1 {
 		return nil, raft.ErrUnavailable
 	}
 	entries := c.entries[lo-c.offset-1 : hi-c.offset-1]
@@ -167,14 +174,14 @@ func (c *logCache) Term(i uint64) (uint64, error) {
 		return 0, raft.ErrCompacted
 	case i == c.offset:
 		return c.offsetTerm, nil
-	case i > c.last():
+	case i > c.lastCached():
 		return 0, raft.ErrUnavailable
 	}
 	return c.entries[i-c.offset-1].GetTerm(), nil
 }
 
 // LastIndex implements raft.Storage.
-func (c *logCache) LastIndex() (uint64, error) { return c.last(), nil }
+func (c *logCache) LastIndex() (uint64, error) { return c.lastCached(), nil }
 
 // FirstIndex implements raft.Storage.
 func (c *logCache) FirstIndex() (uint64, error) { return c.offset + 1, nil }

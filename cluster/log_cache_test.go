@@ -65,16 +65,16 @@ func TestTailAgainstMemoryStorage(t *testing.T) {
 		require.NoError(t, err)
 		oracle := raft.NewMemoryStorage()
 		for range rapid.IntRange(1, 20).Draw(t, "steps") {
-			first := rapid.Uint64Range(cache.offset+1, cache.last()+1).Draw(t, "first")
+			first := rapid.Uint64Range(cache.offset+1, cache.lastCached()+1).Draw(t, "first")
 			entries := testEntries(rapid.Uint64Range(1, 5).Draw(t, "term"), first,
 				first+rapid.Uint64Range(0, 4).Draw(t, "more"))
 			cache.append(entries)
 			require.NoError(t, oracle.Append(entries))
-			cache.trim(rapid.Uint64Range(0, cache.last()).Draw(t, "applied"),
+			cache.trim(rapid.Uint64Range(0, cache.lastCached()).Draw(t, "applied"),
 				rapid.Uint64Range(0, 8).Draw(t, "entries"), 1<<20)
 			require.EqualValues(t, 8*len(cache.entries), cache.bytes)
 			last, _ := oracle.LastIndex()
-			require.Equal(t, last, cache.last())
+			require.Equal(t, last, cache.lastCached())
 			for i := cache.offset + 1; i <= last; i++ {
 				want, _ := oracle.Term(i)
 				got, err := cache.Term(i)

@@ -64,15 +64,15 @@ func (n *Node) tailBounds() (usual, pinned tailBounds) {
 	return n.config.tail(uint64(n.machine.DataBytes() + n.machine.HistoryBytes()))
 }
 
-// trimLogCache bounds the entries in memory. A trimmed entry is applied, and stays on disk until a
-// snapshot covers it. Raft must also know that the entry is applied, because before it campaigns it
-// scans the unapplied entries for membership changes.
+// trimLogCache bounds the entries in memory. A trimmed entry is applied and durable, and stays on
+// disk until a snapshot covers it. Raft must also know that the entry is applied, because before it
+// campaigns it scans the unapplied entries for membership changes.
 func (n *Node) trimLogCache() {
 	usual, pinned := n.tailBounds()
 	if !n.log.exceeds(usual.entries, usual.bytes) {
 		return
 	}
-	applied := n.applies.ackedIndex
+	applied := min(n.applies.ackedIndex, n.log.durable)
 	unneeded := n.laggardTrimLimit(applied)
 	if n.snapshots.saving != nil {
 		unneeded = min(unneeded, n.snapshots.saving.mark.Index)

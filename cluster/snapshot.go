@@ -33,7 +33,7 @@ type snapshotState struct {
 	install SnapshotMark
 }
 
-// snapshotSave is a snapshot whose file is being written.
+// snapshotSave is a snapshot whose file is being written, or is about to be.
 type snapshotSave struct {
 	mark SnapshotMark
 	conf *raftpb.ConfState
@@ -42,6 +42,8 @@ type snapshotSave struct {
 	machine *kv.Machine
 	// logBytes is the size of the log entries between the previous snapshot and this one.
 	logBytes uint64
+	// waiting is the frozen state until the driver gets it; see saveSnapshotIfDurable.
+	waiting *kv.Snapshot
 }
 
 // snapshotTrigger counts the entries that were applied since the last snapshot, to decide when the
@@ -108,8 +110,18 @@ func (n *Node) maybeStartSnapshot() {
 	}
 	n.log.snapshotWanted = false
 	s.saving = &snapshotSave{mark: mark, conf: n.conf, machine: n.machine, logBytes: s.since.bytes}
-	n.effects.Snapshot = frozen
+	s.saving.waiting = frozen
 	s.since = snapshotTrigger{}
+	n.backups.frozenLast = false
+}
+
+// saveSnapshotIfDurable passes a frozen state to the driver once this node's log is durable up to
+// its index. Recovery uses only a snapshot from which the log continues, so one that is ahead of
+// the log could not replace the entries before it.
+func (n *Node) saveSnapshotIfDurable() {
+	if s := n.snapshots.saving; s != nil && s.waiting != nil && s.mark.Index <= n.log.durable {
+		n.effects.Snapshot, s.waiting = s.waiting, nil
+	}
 }
 
 // onSnapshotSaved handles the driver's report that writing the snapshot at index has ended. If

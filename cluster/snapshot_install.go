@@ -33,6 +33,9 @@ func (n *Node) installSnapshot(p *pendingAppend) {
 		return
 	}
 	n.dropApplies()
+	if s := n.snapshots.saving; s != nil && s.waiting != nil {
+		n.snapshots.saving = nil // the driver never got it, and is about to release its machine
+	}
 	mark := markOf(p.snapshot)
 	n.members, n.conf = members, conf
 	n.log.resetTo(mark, conf)

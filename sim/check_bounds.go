@@ -68,11 +68,12 @@ func (b *boundsChecker) checkStep(p *process, v *logView, e *cluster.Effects, s 
 		b.w.fail("bounds", "n%d has %d appends waiting for its disk; up to %d", p.number, q.Appends, most)
 	}
 	// The limit on log entries in memory is checked only when applying has caught up. Raft learns
-	// of applied entries only when the entire batch that it handed out is applied, and the rest of
-	// the batch may be waiting for the disk.
+	// of applied entries only when the entire batch that it handed out is applied, and a membership
+	// change in the batch may be waiting for the disk.
 	if !e.More && s.Applied == s.Commit {
 		m := p.node.Machine()
-		b.checkTail(p, q.Tail, int(s.Last)-int(s.Applied), int(m.DataBytes()+m.HistoryBytes()))
+		needed := int(max(v.last(), s.Last) - min(s.Applied, s.Last))
+		b.checkTail(p, q.Tail, needed, int(m.DataBytes()+m.HistoryBytes()))
 	}
 	if e.Compact > 0 {
 		b.recordCompaction(p, s.Last, e.Compact)
@@ -106,8 +107,8 @@ func (b *boundsChecker) checkRequests(p *process, e *cluster.Effects, q *cluster
 }
 
 // checkTail verifies the limit on the log entries in a node's memory. The parameter held is their
-// number, needed is the number of unapplied entries, which are always allowed, and data is the
-// state machine's size in bytes.
+// number, needed is the number of entries that are not applied or not durable, which are always
+// allowed, and data is the state machine's size in bytes.
 func (b *boundsChecker) checkTail(p *process, held, needed, data int) {
 	tail := cmp.Or(int(b.config.TailEntries), p.knobs().TailEntries.Or(defaultTail))
 	if most := max(needed, pinnedTail*tail, data/pinnedTailBytes); held > most {

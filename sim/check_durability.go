@@ -11,8 +11,15 @@ import (
 // harm only if the power fails at the right moment and other nodes fail too, so these checks fail
 // on the action itself.
 
-// checkStepDurable verifies that the votes, acknowledgements and applied entries of a step are
-// durable. v.applied must still have its value from before the step.
+var (
+	probeAppliedUnsynced = newProbe("applied before sync", "a node applied an entry that was not on its own disk yet")
+	probeAppliedLost     = newProbe("applied entry lost", "a node restarted without an entry that it had applied")
+)
+
+// checkStepDurable verifies that the votes, acknowledgements and snapshots of a step rest on what
+// is durable on the node's disk. An applied entry need only be committed, and checkQuorumDurable
+// has verified that it is then durable on a quorum. v.applied must still have its value from before
+// the step.
 func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effects, s *cluster.Marks) {
 	d := &p.durable
 	if p.lostWrite != nil {
@@ -38,9 +45,15 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 	if s.Last != v.last() && len(v.entries) > 0 && p.node.Queues().Appends == 0 {
 		c.w.fail("log", "the log of n%d ends at %d in its memory, and at %d on its disk", p.number, s.Last, v.last())
 	}
+	if e.Snapshot != nil {
+		i := e.Snapshot.Meta().Index
+		if h := v.at(i); h != nil && !d.contains(i, h.id) {
+			c.w.fail("durability", "n%d saves a snapshot at entry %d, which is not on its disk", p.number, i)
+		}
+	}
 	if s.Applied > v.applied {
 		if h := v.at(s.Applied); h != nil && !d.contains(s.Applied, h.id) {
-			c.w.fail("durability", "n%d has applied entry %d, which is not on its disk", p.number, s.Applied)
+			c.w.probe(probeAppliedUnsynced)
 		}
 		if i := c.w.protocol.lastMemberChange(p, v.applied, s.Applied); e.Members != nil &&
 			i > max(d.commit, d.snapshotIndex) {
@@ -99,6 +112,9 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 			c.w.fail("log", "n%d came back with an entry %d of term %d that no node ever appended",
 				p.number, e.GetIndex(), e.GetTerm())
 		}
+	}
+	if v.applied > max(r.Snapshot.Index, v.last()) {
+		c.w.probe(probeAppliedLost)
 	}
 	v.commit, v.applied, v.term = 0, r.Snapshot.Index, r.HardState.Term
 	if v.ackedIndex > cluster.FoundingIndex || p.join { // no entry is stored for the founding index

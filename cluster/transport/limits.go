@@ -10,10 +10,14 @@ import (
 // Limits of queues, packets and waits. Bytes are counted as encoded, to within a few percent.
 // The limits of forwarded requests are in package peering.
 const (
-	controlMessagesMax = 4096    // queued for one peer
-	controlBytesMax    = 4 << 20 // queued for one peer; ReadIndex messages carry small contexts
-	bulkMessagesMax    = 4096    // queued for one peer; above cluster.Config.InflightMax
-	bulkBytesMax       = 64 << 20
+	controlMessagesMax = 4096     // queued for one peer
+	controlBytesMax    = 4 << 20  // queued for one peer; ReadIndex messages carry small contexts
+	bulkMessagesMax    = 4096     // queued for one peer; small appends are merged
+	bulkBytesMax       = 64 << 20 // above cluster.Config.InflightBytesMax
+	// Once mergeBacklogMin messages are queued for a peer, consecutive appends are merged into
+	// messages of up to mergedBytesMax.
+	mergeBacklogMin = 64
+	mergedBytesMax  = 16 << 10
 
 	packetBytesTarget = peering.PacketBytesTarget
 	// FrameBytesMax is the size of the largest packet that is accepted. A single Raft entry or

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"slices"
 	"sync"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -59,6 +60,9 @@ func (q *messageQueue) push(m *raftpb.Message) (queued, first bool) {
 	size := cluster.MessageSize(m)
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	if q.bytes+size <= q.bytesMax && q.mergeAppend(m, size) {
+		return true, false
+	}
 	full := len(q.queued) >= q.messagesMax || (len(q.queued) > 0 && q.bytes+size > q.bytesMax)
 	if q.unreachable || full {
 		first, q.dropping = !q.dropping, true
@@ -67,6 +71,25 @@ func (q *messageQueue) push(m *raftpb.Message) (queued, first bool) {
 	q.queued = append(q.queued, m)
 	q.bytes += size
 	return true, false
+}
+
+// mergeAppend adds m, which has the given size, to the last queued message, and reports whether it
+// did. It does so only if the queue has a backlog and both are small, consecutive appends. A leader
+// may have thousands of appends in flight, and a slow link carries them better in few messages.
+func (q *messageQueue) mergeAppend(m *raftpb.Message, size int) bool {
+	if len(q.queued) < mergeBacklogMin || m.GetType() != raftpb.MsgApp {
+		return false
+	}
+	last := q.queued[len(q.queued)-1]
+	before := cluster.MessageSize(last)
+	if last.GetType() != raftpb.MsgApp || last.GetTerm() != m.GetTerm() || before+size > mergedBytesMax ||
+		last.GetIndex()+uint64(len(last.GetEntries())) != m.GetIndex() {
+		return false
+	}
+	// Raft shares the array of the entries between the messages to all peers.
+	last.Entries, last.Commit = slices.Concat(last.GetEntries(), m.GetEntries()), m.Commit
+	q.bytes += cluster.MessageSize(last) - before
+	return true
 }
 
 func (q *messageQueue) queuedBytes() int {

@@ -95,7 +95,7 @@ func logBugs() []Bug {
 		{
 			Name:  "tail-trimmed-too-far",
 			Title: "entries leave memory once they are committed, though they are not applied",
-			Edits: []Edit{{"cluster/log_retention.go", `applied := n.applies.ackedIndex`, `applied := n.commit`}},
+			Edits: []Edit{{"cluster/log_retention.go", `min(n.applies.ackedIndex, `, `min(n.commit, `}},
 		},
 		{
 			Name:  "applied-index-kept",
