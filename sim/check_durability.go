@@ -33,7 +33,7 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 		case raftpb.MsgVoteResp:
 			c.checkVoteDurable(p, m.GetTerm(), m.GetTo())
 		case raftpb.MsgVote:
-			c.checkVoteDurable(p, m.GetTerm(), p.number)
+			c.checkVoteDurable(p, m.GetTerm(), p.id)
 		case raftpb.MsgAppResp:
 			if h := v.at(m.GetIndex()); h != nil && m.GetTerm() >= s.Term && !d.contains(m.GetIndex(), h.id) {
 				c.w.fail("durability", "n%d acknowledges entry %d, which is not on its disk", p.number, m.GetIndex())

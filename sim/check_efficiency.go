@@ -15,7 +15,7 @@ import (
 // other checker sees them.
 type efficiencyChecker struct {
 	w     *World
-	peers [][]replicationState // by leader and follower, by process number
+	peers []map[uint64]*replicationState // by the leader's process number and the follower's raft id
 	// readIndexRequests counts the unanswered requests, by process number and request context.
 	readIndexRequests []map[string]int
 	refusals          []recentRefusals // by process number
@@ -49,10 +49,10 @@ type replicationState struct {
 
 func (e *efficiencyChecker) init(w *World) {
 	n := w.plan.Nodes + w.plan.Spares + 1
-	e.w, e.peers, e.readIndexRequests = w, make([][]replicationState, n), make([]map[string]int, n)
+	e.w, e.peers, e.readIndexRequests = w, make([]map[uint64]*replicationState, n), make([]map[string]int, n)
 	e.refusals, e.disks = make([]recentRefusals, n), make([]diskWork, n)
 	for i := range e.peers {
-		e.peers[i], e.readIndexRequests[i] = make([]replicationState, n), map[string]int{}
+		e.peers[i], e.readIndexRequests[i] = map[uint64]*replicationState{}, map[string]int{}
 		e.refusals[i].counts = map[uint64]int{}
 	}
 }
@@ -213,13 +213,13 @@ func (e *efficiencyChecker) checkSnapshotSize(p *process, job *snapshotSave) {
 	}
 }
 
-// peerState returns the state of the replication from leader p to a peer in a term, or nil for an
-// unknown peer.
+// peerState returns the state of the replication from leader p to a peer in a term.
 func (e *efficiencyChecker) peerState(p *process, peer, term uint64) *replicationState {
-	if peer >= uint64(len(e.peers)) {
-		return nil
+	s := e.peers[p.number][peer]
+	if s == nil {
+		s = new(replicationState)
+		e.peers[p.number][peer] = s
 	}
-	s := &e.peers[p.number][peer]
 	if s.term != term {
 		*s = replicationState{term: term, probing: true}
 	}
@@ -229,9 +229,7 @@ func (e *efficiencyChecker) peerState(p *process, peer, term uint64) *replicatio
 func (e *efficiencyChecker) recordEvent(p *process, input *cluster.Event, term uint64) {
 	switch input.Kind {
 	case cluster.EventUnreachable, cluster.EventSnapshotSent:
-		if s := e.peerState(p, input.Peer, term); s != nil {
-			s.probing = true
-		}
+		e.peerState(p, input.Peer, term).probing = true
 	case cluster.EventReceive:
 		m := input.Message
 		switch {
@@ -239,15 +237,11 @@ func (e *efficiencyChecker) recordEvent(p *process, input *cluster.Event, term u
 			e.readIndexRequests[p.number][string(m.GetEntries()[0].GetData())]++
 		case m.GetType() == raftpb.MsgHeartbeatResp && m.GetIndex() > 0:
 			// A restarted follower asks the leader to probe its log.
-			if s := e.peerState(p, m.GetFrom(), term); s != nil {
-				s.probing = true
-			}
+			e.peerState(p, m.GetFrom(), term).probing = true
 		case m.GetType() == raftpb.MsgAppResp && m.GetTerm() == term && p.role.State == cluster.Leader:
 			// Responses are tracked only for a leader: a response that arrives before the node
 			// leads answers an append of an earlier term.
-			if s := e.peerState(p, m.GetFrom(), term); s != nil {
-				e.checkAppendResponse(p, s, m)
-			}
+			e.checkAppendResponse(p, e.peerState(p, m.GetFrom(), term), m)
 		}
 	}
 }
@@ -296,7 +290,7 @@ func (e *efficiencyChecker) countTerms(p *process) (n int) {
 // became durable in this step.
 func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint64, wrote bool) {
 	s := e.peerState(p, m.GetTo(), term)
-	if s == nil || m.GetTerm() != term {
+	if m.GetTerm() != term {
 		return
 	}
 	first := m.GetIndex() + 1
@@ -330,9 +324,7 @@ func (e *efficiencyChecker) checkAppend(p *process, m *raftpb.Message, term uint
 // checkSnapshotNeeded verifies that no snapshot is sent to a follower that could catch up from the
 // log.
 func (e *efficiencyChecker) checkSnapshotNeeded(p *process, m *raftpb.Message, events []cluster.Event) {
-	if s := e.peerState(p, m.GetTo(), m.GetTerm()); s != nil {
-		s.probing = true
-	}
+	e.peerState(p, m.GetTo(), m.GetTerm()).probing = true
 	for i := range events {
 		if events[i].Kind == cluster.EventReceive && events[i].Message.GetFrom() == m.GetTo() &&
 			events[i].Message.GetType() == raftpb.MsgAppResp {

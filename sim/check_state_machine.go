@@ -80,7 +80,7 @@ func (c *safetyChecker) checkState(p *process, m *kv.Machine, index uint64) {
 
 // recordProposal counts a command that a node is asked to propose.
 func (c *safetyChecker) recordProposal(p *process, r *request) {
-	c.model.Record(p.number, p.epoch, &r.command).Proposed++
+	c.model.Record(p.id, p.epoch, &r.command).Proposed++
 }
 
 // checkReply compares a node's reply to a write with the reference model.
@@ -88,9 +88,9 @@ func (c *safetyChecker) checkReply(p *process, r *request, e *cluster.Reply) {
 	wrong := ""
 	switch e.Outcome {
 	case cluster.Done:
-		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckResult(e.Result, e.Txn)
+		wrong = c.model.Record(p.id, p.epoch, &r.command).CheckResult(e.Result, e.Txn)
 	case cluster.Refused:
-		wrong = c.model.Record(p.number, p.epoch, &r.command).CheckRefusal()
+		wrong = c.model.Record(p.id, p.epoch, &r.command).CheckRefusal()
 	}
 	if wrong != "" {
 		c.w.fail("answer", "n%d answers wrongly: %s; the command is %s", p.number, wrong, model.Text(&r.command))

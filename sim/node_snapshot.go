@@ -126,7 +126,7 @@ func (p *process) surviveStoreError() bool {
 type snapshotTransfer struct {
 	message       *raftpb.Message
 	mark          cluster.SnapshotMark
-	from, to      uint64
+	from, to      uint64 // process numbers
 	incarnation   uint64 // of the sender
 	toIncarnation uint64 // of the receiver
 	reader        *storage.SnapshotReader
@@ -141,7 +141,7 @@ type snapshotTransfer struct {
 func (p *process) SendSnapshot(m *raftpb.Message) {
 	meta := m.GetSnapshot().GetMetadata()
 	job := &snapshotTransfer{
-		message: m, from: p.number, to: m.GetTo(), incarnation: p.incarnation,
+		message: m, from: p.number, to: p.w.numberOf(m.GetTo()), incarnation: p.incarnation,
 		mark: cluster.SnapshotMark{Index: meta.GetIndex(), Term: meta.GetTerm()},
 	}
 	p.emitSnapshot("send", job.to, job.mark)
@@ -244,7 +244,7 @@ func (j *snapshotTransfer) report(w *World, failed bool) {
 	if !from.isRunning(j.incarnation) || j.isDuplicate {
 		return
 	}
-	from.enqueue(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: j.to, Failed: failed})
+	from.enqueue(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: j.message.GetTo(), Failed: failed})
 }
 
 // abort ends the receiver's side of the transfer.
@@ -302,7 +302,7 @@ func (j *snapshotTransfer) reportUnreadable(from *process, err error) {
 func (j *snapshotTransfer) openReceiver(to, from *process) (err error) {
 	// A snapshot has its own connection. Only for an older release can the verdict on its handshake
 	// differ from that on the link's, because the sender may have applied the switch since.
-	if !to.acceptsPeer(from.introduction(j.to)) || to.runsOlderRelease() && !from.isAcceptedBy(to) {
+	if !to.acceptsPeer(from.introduction(j.message.GetTo())) || to.runsOlderRelease() && !from.isAcceptedBy(to) {
 		return errTransferBroken
 	}
 	place := to.incoming.Receive(j.message.GetTerm())
