@@ -113,7 +113,7 @@ func (w *World) healthyQuorum() []*process {
 	}
 	isHealthy := func(m *cluster.Member) bool {
 		p := w.process(m.ID)
-		return p.up && p.shutdown == nil && p.paused == 0 && !isolated[m.ID] && p.isMember(m) && p.lostWrite == nil
+		return p.up && p.shutdown == nil && p.paused == 0 && !isolated[p.number] && p.isMember(m) && p.lostWrite == nil
 	}
 	healthy := make([]*process, 0, len(w.budget.latest.Members)+1)
 	for i := range w.budget.latest.Members {
@@ -237,7 +237,7 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 		}
 		voters++
 		q := w.process(m.ID)
-		if q == except || !q.up {
+		if q == except || !q.up || q.id != m.ID {
 			continue
 		}
 		last := q.node.Marks().Last

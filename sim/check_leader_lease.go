@@ -19,9 +19,9 @@ type heartbeatRound struct {
 // computes how long its leader lease may last.
 type leaseState struct {
 	rounds []heartbeatRound
-	// ackedAt holds, by process number, when the leader sent the last round of heartbeats that the
-	// peer acknowledged.
-	ackedAt     []int64
+	// ackedAt holds, by raft id, when the leader sent the last round of heartbeats that the peer
+	// acknowledged.
+	ackedAt     map[uint64]int64
 	until       int64 // the end of the leader lease after the previous step
 	frozenNanos int64 // the clock's frozenNanos when the leader lease was last extended
 	// transferTerm is the last term in which the leader offered leadership to another node.
@@ -45,12 +45,14 @@ func (c *protocolChecker) checkLeaderLease(p *process, b *nodeState, events []cl
 	if until := p.node.LeaseUntil(); until > t.until && e.Role == nil && e.Members == nil {
 		var since []int64
 		for _, m := range p.members.Members {
-			switch {
+			switch at, acked := t.ackedAt[m.ID]; {
 			case m.Learner:
-			case m.ID == p.number:
+			case m.ID == p.id:
 				since = append(since, now)
+			case acked:
+				since = append(since, at)
 			default:
-				since = append(since, t.ackedAt[m.ID])
+				since = append(since, -never)
 			}
 		}
 		slices.Sort(since)

@@ -198,7 +198,7 @@ func (c *promptnessChecker) poll(l *process) {
 		if !p.up || p.instance != m.Instance {
 			continue
 		}
-		if p.role.Term != l.role.Term || p.role.Leader != l.number || p.node.Marks().Applied < committed ||
+		if p.role.Term != l.role.Term || p.role.Leader != l.id || p.node.Marks().Applied < committed ||
 			p.shutdown != nil {
 			return
 		}
@@ -211,7 +211,7 @@ func (c *promptnessChecker) poll(l *process) {
 	}
 	status := l.node.Status()
 	for _, p := range c.serving {
-		probed := func(s cluster.PeerStatus) bool { return s.ID == p.number && s.State != "replicate" }
+		probed := func(s cluster.PeerStatus) bool { return s.ID == p.id && s.State != "replicate" }
 		if slices.ContainsFunc(status.Peers, probed) || !p.isReady() {
 			return
 		}
@@ -344,7 +344,7 @@ func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
 	for _, m := range p.members.Members {
 		if q := c.w.process(m.ID); q != p && !m.Learner {
 			voters, isVoter = voters+1, isVoter || m.ID == to
-			c.calm = c.calm && q.shutdown == nil && slices.Contains(c.serving, q)
+			c.calm = c.calm && q.id == m.ID && q.shutdown == nil && slices.Contains(c.serving, q)
 		}
 	}
 	switch {
@@ -365,7 +365,7 @@ func (c *promptnessChecker) checkHandOver() {
 	w, h := c.w, c.handOver
 	c.delayedUntil = max(c.delayedUntil, w.now+c.round)
 	l := w.leader()
-	lags := func(p *process) bool { return p.role.Leader != l.number }
+	lags := func(p *process) bool { return p.role.Leader != l.id }
 	if l != nil && l.role.Term > c.term && w.acceptsWrites() && !slices.ContainsFunc(c.serving, lags) {
 		c.term, c.handOver, c.handedOver = l.role.Term, nil, w.now
 		w.probe(probePromptHandOver)

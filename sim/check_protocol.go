@@ -23,17 +23,17 @@ type protocolChecker struct {
 type nodeState struct {
 	lastTickAt, ticks int64 // the node's clock at its last tick, and the tick count
 	leaderHeardAt     int64 // the last heartbeat from the leader of its term
-	// peerHeardAt holds, by process number, the node's tick count when each peer last responded.
-	peerHeardAt []int64
+	// peerHeardAt holds, by raft id, the node's tick count when each peer last responded.
+	peerHeardAt map[uint64]int64
 	// leaderSince is the node's tick count at the start of its leadership, or at the last
 	// membership change if that is later.
 	leaderSince int64
 	// votableTerm is, by peer, the highest term in which the peer requested a vote that the node
 	// was allowed to grant.
-	votableTerm []uint64
+	votableTerm map[uint64]uint64
 	// upToDateTerm is, by peer, the highest term in which the peer requested a vote with a log that
 	// may have been as up to date as the node's.
-	upToDateTerm []uint64
+	upToDateTerm map[uint64]uint64
 	settled      bool   // after the previous step, the node had nothing left to write
 	commit       uint64 // the commit index before this step
 	diskHeardAt  int64  // when its disk last completed a write or was idle
@@ -62,12 +62,11 @@ func (c *protocolChecker) init(w *World) {
 // resetNode resets what the checker tracks of a process that has just started. r is what the
 // process recovered from its disk.
 func (c *protocolChecker) resetNode(p *process, r *cluster.Recovered) {
-	n := len(c.w.processes) + 1
 	c.nodes[p.number-1] = nodeState{lastTickAt: -1, leaderHeardAt: -never,
-		peerHeardAt: slices.Repeat([]int64{-never}, n), votableTerm: make([]uint64, n), commit: p.node.Marks().Commit,
-		upToDateTerm: make([]uint64, n), heartbeatAckedAt: -never,
+		peerHeardAt: map[uint64]int64{}, votableTerm: map[uint64]uint64{}, commit: p.node.Marks().Commit,
+		upToDateTerm: map[uint64]uint64{}, heartbeatAckedAt: -never,
 		restarted: r.Restarted && c.w.plan.Node.LeaseReads,
-		lease:     leaseState{ackedAt: slices.Repeat([]int64{-never}, n)}}
+		lease:     leaseState{ackedAt: map[uint64]int64{}}}
 }
 
 // hangElections is the number of election timeouts without a response from its disk after which a
@@ -274,7 +273,7 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 				}
 				continue
 			}
-			if c.removesMember(p, entry, p.number) {
+			if c.removesMember(p, entry, p.id) {
 				c.w.fail("members", "n%d leads, and proposes its own removal at %d: who is left may need its vote",
 					p.number, entry.GetIndex())
 			}
@@ -303,7 +302,7 @@ func (c *protocolChecker) countActiveVoters(p *process, b *nodeState, within int
 			continue
 		}
 		voters++
-		if m.ID == p.number || b.ticks-b.peerHeardAt[m.ID] < within {
+		if at, ok := b.peerHeardAt[m.ID]; m.ID == p.id || ok && b.ticks-at < within {
 			heard++
 		}
 	}
@@ -356,7 +355,7 @@ func (c *protocolChecker) checkAppendAfterRemoval(p *process, index uint64) {
 		return
 	}
 	change := c.w.checks.view(p).at(i).entry
-	if c.removesMember(p, change, p.number) {
+	if c.removesMember(p, change, p.id) {
 		c.w.fail("members", "n%d adds entry %d to the log behind its own removal at %d", p.number, index, i)
 	}
 	count := countVoters(&p.members)
@@ -425,7 +424,7 @@ func (c *protocolChecker) checkCommitProgress(p *process) {
 	}
 	var acknowledged []uint64
 	for _, m := range status.Membership.Members {
-		if m.ID == p.number && !m.Learner {
+		if m.ID == p.id && !m.Learner {
 			acknowledged = append(acknowledged, s.Last)
 		}
 	}

@@ -71,8 +71,8 @@ func (t *stepTracer) emitInputs(p *process, events []cluster.Event) {
 		switch r := p.requests[events[i].ID]; {
 		case r == nil:
 		case events[i].Kind == cluster.EventPropose:
-			list := append(t.proposed[p.number], r)
-			t.proposed[p.number] = list[max(0, len(list)-proposedMax):]
+			list := append(t.proposed[p.id], r)
+			t.proposed[p.id] = list[max(0, len(list)-proposedMax):]
 		case events[i].Kind == cluster.EventCancel:
 			p.emitExpiry(r)
 		}
@@ -239,7 +239,8 @@ func (p *process) emitState() {
 	if m := p.node.Marks(); m != p.lastMarks {
 		p.lastMarks = m
 		p.w.emit(trace.Event{
-			Kind: trace.State, Node: p.number, Numbers: numbers{m.Term, m.Vote, m.Commit, m.Applied, m.Last},
+			Kind: trace.State, Node: p.number,
+			Numbers: numbers{m.Term, p.w.numberOf(m.Vote), m.Commit, m.Applied, m.Last},
 		})
 	}
 }

@@ -57,7 +57,8 @@ func (l *lossRule) matches(k *packet) bool {
 // packet is a peer message in flight. Its bytes stay unchanged until its last copy has arrived, so
 // it can be delivered more than once.
 type packet struct {
-	from, to uint64
+	from, to uint64 // process numbers
+	toID     uint64
 	sender   cluster.Introduction
 	kind     raftpb.MessageType
 	number   uint64 // unique within a run
@@ -144,10 +145,10 @@ func (n *network) arrival(from, to uint64, bytes int) int64 {
 
 // send sends a peer message, which may be dropped, duplicated or replayed later.
 func (n *network) send(from *process, m *raftpb.Message) {
-	if to := m.GetTo(); to < 1 || int(to) > len(n.w.processes) {
+	if n.w.process(m.GetTo()) == nil {
 		return
 	}
-	if m.GetFrom() != from.number {
+	if m.GetFrom() != from.id {
 		n.w.fail("sender", "n%d sends a %s in the name of n%d: its peers would break the connection",
 			from.number, messageNames[m.GetType()], m.GetFrom())
 		return
@@ -157,7 +158,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	if n.drawLoss(k) {
 		n.w.emitMessage(trace.Lose, k.from, k.to, k, m)
 		n.w.promptness.disturb(unreachableDelayMax)
-		from.reportUnreachable(k.to)
+		from.reportUnreachable(k.toID)
 		n.recycle(k)
 		return
 	}
@@ -180,7 +181,7 @@ const unreachableDelayMax = 50_000_000
 // reportUnreachable notifies the node that a message to a peer was lost, as a broken connection
 // would.
 func (p *process) reportUnreachable(peer uint64) {
-	p.after(p.w.network.links[p.number][peer].Between(0, unreachableDelayMax), onUnreachable, peer)
+	p.after(p.w.network.links[p.number][p.w.numberOf(peer)].Between(0, unreachableDelayMax), onUnreachable, peer)
 }
 
 // refuseConnections notifies some peers that the process has exited, as a refused connection would.
@@ -188,7 +189,7 @@ func (p *process) reportUnreachable(peer uint64) {
 func (p *process) refuseConnections() {
 	for _, q := range p.w.processes {
 		if q != p && q.up && p.random.Below(2) == 0 && p.w.network.cut[p.number][q.number] == 0 {
-			q.after(p.w.network.latency(p.number, q.number), onConnectionRefused, p.number)
+			q.after(p.w.network.latency(p.number, q.number), onConnectionRefused, p.id)
 		}
 	}
 }
@@ -219,8 +220,8 @@ func (n *network) pack(from *process, m *raftpb.Message) *packet {
 	n.sent++
 	bytes := cluster.AppendMessage(slices.Grow(k.bytes[:0], cluster.MessageSize(m)), m)
 	*k = packet{
-		from: from.number, to: m.GetTo(), sender: from.introduction(m.GetTo()), kind: m.GetType(), number: n.sent,
-		bytes: bytes, hash: xxhash.Sum64(bytes),
+		from: from.number, to: n.w.numberOf(m.GetTo()), toID: m.GetTo(), sender: from.introduction(m.GetTo()),
+		kind: m.GetType(), number: n.sent, bytes: bytes, hash: xxhash.Sum64(bytes),
 	}
 	return k
 }
@@ -280,7 +281,7 @@ func onPacketArrival(w *World, ev *event) {
 		w.emitUndelivered(k, "to a node that is down")
 	case w.network.cut[k.from][k.to] > 0:
 		w.emitUndelivered(k, "on a link that was cut")
-	case !p.acceptsPeer(k.sender):
+	case p.id != k.toID || !p.acceptsPeer(k.sender):
 		w.emitUndelivered(k, "to a node that does not take it")
 	default:
 		p.receive(k)
