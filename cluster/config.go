@@ -41,7 +41,8 @@ type Config struct {
 	// MiB. A single larger entry is still sent, alone.
 	MessageBytesMax uint64
 	// InflightMax and InflightBytesMax bound the unacknowledged append messages to one peer;
-	// defaults 64 and 16 MiB. High values defeat batching on a fast network.
+	// defaults 32,768 and 16 MiB. A follower acknowledges only after its sync, so one with a slow
+	// disk stays current only if these cover the writes of two syncs.
 	InflightMax      int
 	InflightBytesMax uint64
 	// UncommittedBytesMax bounds a leader's uncommitted entries; proposals above it are refused.
@@ -138,7 +139,7 @@ func (c Config) WithDefaults() Config {
 	c.EntryBytesMax = cmp.Or(c.EntryBytesMax, 1<<20+64<<10)
 	c.EntryCommandsMax = cmp.Or(c.EntryCommandsMax, 4096)
 	c.MessageBytesMax = cmp.Or(c.MessageBytesMax, 1<<20)
-	c.InflightMax = cmp.Or(c.InflightMax, 64)
+	c.InflightMax = cmp.Or(c.InflightMax, 32768)
 	c.InflightBytesMax = cmp.Or(c.InflightBytesMax, 16<<20)
 	c.UncommittedBytesMax = cmp.Or(c.UncommittedBytesMax, 64<<20)
 	c.ApplyBytesMax = cmp.Or(c.ApplyBytesMax, 2<<20)

@@ -66,8 +66,6 @@ const (
 	// EventMemberMemory (Peer, Index) reports the peer's memory budget, its Config.MemoryBytes. The
 	// field Index holds those bytes, not a log index.
 	EventMemberMemory
-	// EventMemberFeatures (Peer, Index) reports the peer's Features, in the field Index.
-	EventMemberFeatures
 	// EventApplicant (Applicant) says that this node has dialled a member's address, and that an
 	// applicant has answered there. The driver repeats it for as long as that is so.
 	EventApplicant

@@ -44,9 +44,7 @@ type Node struct {
 	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
 	// is never iterated.
 	memberMemory map[uint64]uint64
-	// memberFeatures holds what each peer has stated in its last handshake. It is never iterated.
-	memberFeatures map[uint64]Features
-	replacements   replacements
+	replacements replacements
 
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
 	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
@@ -92,7 +90,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	n.appends.written = log.hardState
 	n.applies.term, n.applies.ackedIndex = r.Snapshot.Term, r.Snapshot.Index
 	n.proposals.next = 1
-	n.memberMemory, n.memberFeatures = map[uint64]uint64{c.ID: c.MemoryBytes}, map[uint64]Features{}
+	n.memberMemory = map[uint64]uint64{c.ID: c.MemoryBytes}
 	n.leaderLease.restartHoldOff = c.LeaseReads && r.Restarted
 	n.leaderLease.driftMax = c.LeaseDriftNanos
 	n.role = Role{Term: n.term}
@@ -172,8 +170,6 @@ func (n *Node) handle(e *Event) {
 		n.onMemberVersion(e.Peer, e.Index)
 	case EventMemberMemory:
 		n.memberMemory[e.Peer] = e.Index
-	case EventMemberFeatures:
-		n.memberFeatures[e.Peer] = Features(e.Index)
 	case EventApplicant:
 		n.onApplicant(e.Applicant)
 	default:

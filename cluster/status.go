@@ -37,6 +37,8 @@ type Status struct {
 	Founding bool
 	// Slow lists the nodes that are slow as far as this node knows, by id.
 	Slow []SlowNode
+	// Replacements lists the nodes that are being replaced or have been. Only ByNumber sets it.
+	Replacements []ReplacementStatus
 }
 
 // SlowNode is a node that is clearly slower than the others.
