@@ -52,6 +52,10 @@ type Options struct {
 	// Ended is called when a node's process exits unexpectedly. It runs on its own goroutine, for
 	// which Shut waits. It may be nil.
 	Ended func(c *Cluster, slot int, e Ending)
+	// PrepareThread, unless nil, is called once for each node before its first start, on the OS
+	// thread that starts only that node's processes, which inherit the thread's kernel state. Direct
+	// has no such threads.
+	PrepareThread func(slot int) error
 }
 
 // Cluster is a set of running nodes. Its methods are safe for concurrent use, but two calls for the
@@ -112,6 +116,11 @@ func (c *Cluster) prepare() error {
 		n := &node{place: driver.Place{Slot: slot, ID: uint64(slot), Dir: filepath.Join(dir, "store")}}
 		if err := c.links.Place(&n.place); err != nil {
 			return err
+		}
+		if _, oneThread := c.links.(directLinks); c.o.PrepareThread != nil && !oneThread {
+			if err := c.links.Run(slot, func() error { return c.o.PrepareThread(slot) }); err != nil {
+				return err
+			}
 		}
 		c.nodes = append(c.nodes, n)
 		if c.o.Memory > 0 {

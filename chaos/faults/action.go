@@ -3,6 +3,7 @@ package faults
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -16,7 +17,8 @@ import (
 // isProcessFault reports whether a kind of fault needs exclusive control of its nodes' processes.
 func isProcessFault(k plan.Kind) bool {
 	return slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot, plan.Pause, Stop,
-		Rolling, Wipe, Rot, plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll}, k)
+		Rolling, Wipe, Rot, plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll,
+		plan.Starve}, k)
 }
 
 // prepare determines the nodes that a fault targets, and takes exclusive control of their processes
@@ -30,6 +32,9 @@ func (j *Injector) prepare(ctx context.Context, i *Injected) (notRun string) {
 	}
 	if reason := j.unsupportedReason(i.Fault.Do); reason != "" {
 		return reason
+	}
+	if i.Fault.Do == plan.DiskSlow && i.Fault.Latency == 0 {
+		return "only the simulator limits the rate of a disk"
 	}
 	i.Slots = j.targetSlots(ctx, &i.Fault)
 	for _, slot := range i.Slots {
@@ -63,7 +68,12 @@ func (i *Injected) slot() int {
 // networkConditions returns the link conditions that a fault causes. They are empty if the fault
 // does not affect the network.
 func (j *Injector) networkConditions(i *Injected) network.Weather {
-	return networkConditions(&i.Fault, i.slot(), j.o.Cluster.Nodes())
+	w := networkConditions(&i.Fault, i.slot(), j.o.Cluster.Nodes())
+	for k := 1; k < i.Fault.Count && k < len(i.Slots); k++ {
+		// A link between two targets has the fault once.
+		maps.Copy(w, networkConditions(&i.Fault, i.Slots[k], j.o.Cluster.Nodes()))
+	}
+	return w
 }
 
 // isPeerFault reports whether a kind of fault affects only the traffic between nodes.
@@ -82,10 +92,12 @@ func (j *Injector) unsupportedReason(k plan.Kind) string {
 	}, k):
 	case j.o.Cluster.Contained() && isProcessFault(k):
 		return "it can't be done to a container"
-	case j.o.Cluster.Foreign() && isProcessFault(k):
+	case j.o.Cluster.Foreign() && (isProcessFault(k) || isSyncFault(k)):
 		return "the harness did not start the nodes"
 	case j.o.Cluster.Foreign() && isPeerFault(k):
 		return "no proxies lie between nodes that the harness did not start"
+	case isSyncFault(k):
+		return j.o.Disks.unsupportedReason()
 	case isClockFault(k) && timens.Available() != nil:
 		return timens.Available().Error()
 	case k == Wipe && !replaces:
@@ -112,7 +124,17 @@ func (j *Injector) targetSlots(ctx context.Context, f *Fault) []int {
 	case Minority:
 		return j.pickNodes((n - 1) / 2)
 	}
-	return []int{j.resolveTarget(ctx, f.Node)}
+	slots := []int{j.resolveTarget(ctx, f.Node)}
+	spared := 0
+	if f.Count > 1 && f.Node == plan.Follower {
+		spared = j.findLeader(ctx)
+	}
+	for k := 1; k < n && len(slots) < f.Count; k++ {
+		if next := 1 + (slots[0]-1+k)%n; next != spared {
+			slots = append(slots, next)
+		}
+	}
+	return slots
 }
 
 // pickNodes returns count consecutive node numbers. They start at a random node, and wrap around to
@@ -131,6 +153,14 @@ func (j *Injector) pickNodes(count int) []int {
 // It heals early if ctx is done. Kinds without a case of their own are network faults, whose link
 // conditions stay constant until the caller removes them.
 func (j *Injector) execute(ctx context.Context, i *Injected) error {
+	if i.Fault.Every > 0 {
+		return j.repeat(ctx, i)
+	}
+	return j.executeOnce(ctx, i)
+}
+
+// executeOnce is execute for a fault that does not repeat, or for one repetition.
+func (j *Injector) executeOnce(ctx context.Context, i *Injected) error {
 	slot := i.slot()
 	switch i.Fault.Do {
 	case plan.Crash, Minority, plan.CrashAll:
@@ -151,6 +181,10 @@ func (j *Injector) execute(ctx context.Context, i *Injected) error {
 		return j.destroyData(ctx, i, slot)
 	case plan.DiskError, plan.DiskFull, plan.DiskLow:
 		return j.injectDiskFault(ctx, i, slot)
+	case plan.DiskSlow, plan.DiskHang:
+		return j.delaySyncs(ctx, i)
+	case plan.Starve:
+		return j.starve(ctx, i)
 	case plan.ClientDies:
 		return j.o.Die(i.Fault.Client)
 	case plan.Flap:

@@ -8,5 +8,6 @@
 //
 // kinds.go lists the kinds of faults, generate.go generates plans, and nemesis.go schedules the
 // faults. action.go dispatches each fault to process.go (kills, pauses, disk faults and data loss),
-// network.go (partitions, loss and delay) or clock.go (clock skew).
+// network.go (partitions, loss and delay), slow_node.go (slow syncs and starvation) or clock.go
+// (clock skew).
 package faults

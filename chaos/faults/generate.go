@@ -157,6 +157,10 @@ func (g *generator) setParameters(f *Fault) {
 		f.Period = g.duration(100*milli, 1500*milli)
 	case plan.Slow, Jitter:
 		f.Latency = g.duration(5*milli, pick(g, 50*milli, 300*milli))
+	case plan.DiskSlow:
+		f.Latency = pick(g, 30*milli, 300*milli, second)
+	case plan.Starve:
+		f.PPM, f.Period = pick(g, 50_000, 200_000, 500_000), pick(g, 20*milli, 100*milli, 500*milli)
 	case SlowClose:
 		f.Latency = g.duration(second, 3*second)
 	case Bandwidth:

@@ -62,6 +62,15 @@ type Fault struct {
 	BytesPerSecond int    `yaml:"bytes_per_second,omitempty"`
 	// By is the size of a clock shift. It may exceed the length of the plan.
 	By time.Duration `yaml:"by,omitempty"`
+	// Count is the number of nodes that the fault hits, if it is more than one: Node and the nodes
+	// with the next numbers, but not the leader if Node is a follower.
+	Count int `yaml:"count,omitempty"`
+	// Every and Lasts make the fault come and go: during For, it is injected once per Every, on the
+	// same nodes, for the duration Lasts.
+	Every time.Duration `yaml:"every,omitempty"`
+	Lasts time.Duration `yaml:"lasts,omitempty"`
+	// BothWays makes a loss of packets also hit those that Node receives.
+	BothWays bool `yaml:"both_ways,omitempty"`
 }
 
 // The values of Fault.How, which says what happens to connections over a cut link.
@@ -86,6 +95,7 @@ var Groups = []Group{
 	{"slow", []plan.Kind{plan.Slow, plan.Clog, Jitter, Bandwidth}},
 	{"connection", []plan.Kind{plan.ClientCut, plan.ClientDies, Reset, HalfOpen, SlowClose}},
 	{"disk", []plan.Kind{plan.DiskError, plan.DiskFull, plan.DiskLow}},
+	{"slow-node", []plan.Kind{plan.DiskSlow, plan.DiskHang, plan.Starve}},
 	{"wipe", []plan.Kind{Wipe}},
 	{"rot", []plan.Kind{Rot}},
 	{"clock", []plan.Kind{ClockAhead, ClockBack, LongPause, PauseAll}},

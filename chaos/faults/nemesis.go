@@ -21,6 +21,8 @@ type Options struct {
 	Plan    *Plan
 	Cluster *cluster.Cluster
 	Driver  driver.Driver
+	// Disks must have prepared the cluster's threads. If it is nil, no sync can be delayed.
+	Disks *Disks
 	// Die crashes the workload's client with the given number, from 1, and replaces it with a new
 	// one.
 	Die func(client int) error
@@ -56,6 +58,8 @@ type Injected struct {
 	Recovery time.Duration
 	// AtLeast is a lower bound on the recovery time, if the next fault began before the recovery.
 	AtLeast time.Duration
+
+	syncsDelayed int
 }
 
 // Text describes the fault in words, for reports.
@@ -69,12 +73,16 @@ func (i *Injected) Text() string {
 		text  string
 	}{
 		{i.Fault.Peer != "", "to " + string(i.Fault.Peer)},
-		{i.Fault.PPM > 0, fmt.Sprintf("%g %% of packets", float64(i.Fault.PPM)/1e4)},
+		{i.Fault.Count > 1, fmt.Sprintf("(%d nodes)", i.Fault.Count)},
+		{i.Fault.Do == plan.Starve, fmt.Sprintf("to %g %% of the time", float64(i.Fault.PPM)/1e4)},
+		{i.Fault.PPM > 0 && i.Fault.Do != plan.Starve, fmt.Sprintf("%g %% of packets", float64(i.Fault.PPM)/1e4)},
 		{len(i.Fault.Groups) > 0, fmt.Sprint(i.Fault.Groups)},
 		{i.Fault.Latency > 0, i.Fault.Latency.String()},
 		{i.Fault.By > 0, "by " + i.Fault.By.String()},
 		{i.Fault.Period > 0, "every " + i.Fault.Period.String()},
 		{i.Fault.BytesPerSecond > 0, fmt.Sprintf("%d B/s", i.Fault.BytesPerSecond)},
+		{i.Fault.BothWays, "both ways"},
+		{i.Fault.Every > 0, fmt.Sprintf("for %v in every %v", i.Fault.Lasts, i.Fault.Every)},
 		{i.Fault.Do == Rot, i.Fault.Op},
 		{i.Fault.How == Refuse, "by reset"},
 	} {

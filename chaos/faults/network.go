@@ -83,9 +83,15 @@ func dropPackets(w network.Weather, f *Fault, slot, n int) {
 		}
 		return
 	}
-	forEachPeer(slot, n, f.Peer, func(peer int) { w.Add(network.Link{From: slot, To: peer}, c) })
+	lose := func(peer int) {
+		w.Add(network.Link{From: slot, To: peer}, c)
+		if f.BothWays {
+			w.Add(network.Link{From: peer, To: slot}, c)
+		}
+	}
+	forEachPeer(slot, n, f.Peer, lose)
 	if f.Peer.Node() == 0 {
-		w.Add(network.Link{From: slot, To: network.Clients}, c)
+		lose(network.Clients)
 	}
 }
 

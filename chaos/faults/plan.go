@@ -117,6 +117,14 @@ func (f *Fault) validate(p *Plan) error {
 		if f.Latency <= 0 {
 			return errors.New("needs a latency")
 		}
+	case plan.DiskSlow:
+		if f.Latency < 0 || f.Latency == 0 && f.Rate <= 0 {
+			return errors.New("needs a latency")
+		}
+	case plan.Starve:
+		if f.PPM < 1 || f.PPM > 999_999 || f.Period < milli {
+			return errors.New("needs ppm from 1 to 999999, and a period from 1ms on")
+		}
 	case ClockAhead, ClockBack:
 		if f.By < time.Second {
 			return errors.New("needs by, 1s or more")
@@ -144,7 +152,39 @@ func (f *Fault) validate(p *Plan) error {
 	if f.How != "" && f.How != Drop && f.How != Refuse {
 		return fmt.Errorf("how %q: use %s or %s", f.How, Drop, Refuse)
 	}
+	if err := f.validateExtent(p); err != nil {
+		return err
+	}
 	return f.validateTarget(p)
+}
+
+// extensibleKinds are the kinds of faults that can hit several nodes, and that can come and go.
+var extensibleKinds = []plan.Kind{
+	plan.Pause, plan.Starve, plan.DiskSlow, plan.DiskHang, plan.Slow, Jitter, Bandwidth, plan.Lose,
+}
+
+// isExtended reports whether the fault has a field that changes where or when it applies, and that
+// the simulator lacks.
+func (f *Fault) isExtended() bool { return f.Count != 0 || f.Every != 0 || f.Lasts != 0 || f.BothWays }
+
+// validateExtent checks the fields of isExtended.
+func (f *Fault) validateExtent(p *Plan) error {
+	nodes := p.Nodes
+	if f.Node == plan.Follower {
+		nodes--
+	}
+	switch {
+	case !f.isExtended():
+	case f.BothWays && f.Do != plan.Lose:
+		return fmt.Errorf("both_ways is only for %s", plan.Lose)
+	case !slices.Contains(extensibleKinds, f.Do):
+		return fmt.Errorf("count, every and lasts are only for %v", extensibleKinds)
+	case f.Count < 0 || f.Count > nodes:
+		return fmt.Errorf("count %d: use 1 to %d", f.Count, nodes)
+	case (f.Every != 0 || f.Lasts != 0) && (f.Lasts < time.Millisecond || f.Lasts >= f.Every):
+		return errors.New("needs both lasts, from 1ms on, and a longer every")
+	}
+	return nil
 }
 
 // validateTarget checks the fault's target node.
@@ -191,7 +231,7 @@ func (p *Plan) Sim() (*plan.Plan, int, error) {
 		alone.Operations, alone.Faults = nil, []plan.Fault{f.Fault}
 		// The simulator's validation rejects a fault whose kind it lacks, or for whose kind it
 		// expects other fields. Such a fault is omitted.
-		if alone.Validate() != nil {
+		if alone.Validate() != nil || f.isExtended() {
 			left++
 			continue
 		}

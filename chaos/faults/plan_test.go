@@ -97,6 +97,13 @@ func TestPlansThatAreWrongSaySo(t *testing.T) {
 		head + "faults:\n- {at: 1s, do: clock-back}\n":              "needs by",
 		head + "faults:\n- {at: 1s, do: slow}\n":                    "a latency",
 		head + "faults:\n- {at: 1s, do: bandwidth}\n":               "bytes_per_second",
+		head + "faults:\n- {at: 1s, do: disk-slow}\n":               "a latency",
+		head + "faults:\n- {at: 1s, do: starve, ppm: 5}\n":          "a period",
+		head + "faults:\n- {at: 1s, do: crash, count: 2}\n":         "only for",
+		head + "faults:\n- {do: pause, node: follower, count: 3}\n": "1 to 2",
+		head + "faults:\n- {at: 1s, do: pause, every: 5s}\n":        "lasts",
+		head + "faults:\n- {do: pause, every: 1s, lasts: 1s}\n":     "a longer every",
+		head + "faults:\n- {at: 1s, do: pause, both_ways: true}\n":  "only for lose",
 		head + "faults:\n- {at: 1s, do: lose}\n":                    "ppm",
 		head + "faults:\n- {at: 1s, do: partition}\n":               "groups",
 		head + "faults:\n- {at: 1s, do: client-dies}\n":             "a client",
@@ -183,6 +190,8 @@ func TestWhatIsLost(t *testing.T) {
 	require.ElementsMatch(t, []network.Link{{From: 2, To: 0}, {From: 2, To: 1}, {From: 2, To: 3}},
 		lost(plan.Fault{Node: "2"}, 2))
 	require.Equal(t, []network.Link{{From: 2, To: 3}}, lost(plan.Fault{Node: "2", Peer: "3"}, 2))
+	both := &Fault{Fault: plan.Fault{Do: plan.Lose, PPM: 5}, BothWays: true}
+	require.Len(t, networkConditions(both, 2, 3), 2*3, "to and from two peers and the clients")
 }
 
 // In a ring each node reaches two neighbours. Of three nodes, only the middle one reaches both

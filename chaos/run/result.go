@@ -50,6 +50,7 @@ type Result struct {
 	Options Options
 	Began   time.Time
 	Load    workload.Summary
+	Timings []workload.Timing // only with Options.OpenWay
 	Faults  []*faults.Injected
 	Leaders []Span
 	Samples []Sample

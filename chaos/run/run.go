@@ -54,6 +54,9 @@ type Options struct {
 	// Clients is the number of concurrent clients, and Rate their total operations per second. Hot
 	// is the number of heavily contended keys, and Spread the number of other keys.
 	Clients, Rate, Hot, Spread int
+	// OpenWay, unless empty, selects the open model with clients of this protocol, which measures
+	// Result.Slowdown.
+	OpenWay string
 	// Coordination adds the workload of watches, leases and locks. It is ignored if the store does
 	// not support those, or if the harness did not start the nodes.
 	Coordination bool
@@ -92,7 +95,7 @@ const HistoryName = "history.jsonl"
 func Run(ctx context.Context, o Options) (*Result, error) {
 	r := &run{
 		o: o, result: &Result{Options: o, Began: time.Now()}, timeline: workload.NewTimeline(),
-		leakDetector: newLeakDetector(),
+		leakDetector: newLeakDetector(), disks: faults.NewDisks(o.Plan),
 	}
 	r.result.Coordination = coordination.Skipped("the cluster did not serve")
 	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
@@ -141,6 +144,7 @@ type run struct {
 	cluster  *cluster.Cluster
 	load     *workload.Load
 	injector *faults.Injector
+	disks    *faults.Disks
 	monitors sync.WaitGroup
 	// leakDetector needs no lock: while sampleMetrics runs, no other goroutine uses it.
 	leakDetector *leakDetector
@@ -176,6 +180,7 @@ func (r *run) runCluster(ctx context.Context) (err error) {
 	r.cluster, err = cluster.Start(cluster.Options{
 		Driver: r.o.Driver, Nodes: r.o.Plan.Nodes, Dir: r.o.Dir, Memory: r.o.Memory, Links: r.o.Links,
 		Targets: r.o.Targets, Containers: r.o.Containers, Ended: r.handleUnexpectedExit,
+		PrepareThread: r.disks.PrepareThread,
 	})
 	if err != nil {
 		return err
@@ -231,7 +236,7 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	r.timeline = workload.NewTimeline()
 	r.load, err = workload.Start(workload.Options{Driver: r.o.Driver, Addresses: r.cluster.Addresses(),
 		Recorder: r.recorder, Timeline: r.timeline, Seed: r.o.Plan.Seed, Clients: r.o.Clients, Rate: r.o.Rate,
-		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix()})
+		Hot: r.o.Hot, Spread: r.o.Spread, Prefix: r.keyPrefix(), OpenWay: r.o.OpenWay})
 	if err != nil {
 		r.finishCoordination()
 		return err
@@ -243,7 +248,7 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	r.awaitHealed(ctx)
 	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
 	r.load.Stop()
-	r.result.Load = r.timeline.Summary()
+	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
 	r.finishCoordination()
 	if ctx.Err() == nil {
 		r.finalReads(ctx)
@@ -270,7 +275,7 @@ func (r *run) runNemesis(ctx context.Context) {
 	r.began = r.timeline.Now()
 	r.spans = map[*faults.Injected]linearizability.Span{}
 	r.injector = faults.NewInjector(faults.Options{Plan: r.o.Plan, Cluster: r.cluster, Driver: r.o.Driver,
-		Die: r.load.Die, FullAt: r.o.FullAt, Reserve: r.o.Reserve, Begun: r.beginSpan, Ended: r.endSpan,
+		Disks: r.disks, Die: r.load.Die, FullAt: r.o.FullAt, Reserve: r.o.Reserve, Begun: r.beginSpan, Ended: r.endSpan,
 		Recovered: r.awaitRecovery, Now: func() time.Duration { return r.timeline.Now() - r.began }})
 	r.result.FaultsAt = r.began
 	r.mu.Unlock()

@@ -41,6 +41,9 @@ type Options struct {
 	// the prefix of all keys.
 	Hot, Spread int
 	Prefix      string
+	// OpenWay, unless empty, selects the open model, with clients of this protocol: operations are
+	// sent at Rate however long earlier ones take, and Clients is ignored. See Load.Timings.
+	OpenWay string
 }
 
 // Load is a running workload.
@@ -54,6 +57,7 @@ type Load struct {
 	mu         sync.Mutex
 	keys       map[string]struct{} // the keys on which a write was attempted
 	firstError error               // the error that Trouble returns
+	timings    []Timing
 }
 
 // connection is a driver.Client that several workers share. Load.Die replaces it, to simulate a
@@ -71,6 +75,13 @@ type connection struct {
 func Start(o Options) (*Load, error) {
 	l := &Load{o: o, keys: map[string]struct{}{}}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
+	if o.OpenWay != "" {
+		if err := l.startOpen(); err != nil {
+			l.Stop()
+			return nil, err
+		}
+		return l, nil
+	}
 	ways := o.Driver.Ways()
 	count := max(len(ways), (o.Clients+workersPerConnection-1)/workersPerConnection)
 	for i := range count {
@@ -178,7 +189,9 @@ func (w *worker) run() {
 		if !wait.For(w.load.ctx, time.Until(next)) {
 			return
 		}
-		w.do(w.next())
+		o := w.next()
+		r := w.load.do(w.connection, w.connection.way, o, operationTimeout)
+		w.observe(&o, &r)
 		next = next.Add(interval)
 		if now := time.Now(); next.Before(now) {
 			next = now
@@ -186,34 +199,35 @@ func (w *worker) run() {
 	}
 }
 
-// do invokes one operation and records it. Stopping the load does not cancel it.
-func (w *worker) do(o operation) {
+// do invokes one operation, records it, and returns its result. label names the client in the
+// statistics.
+func (l *Load) do(c *connection, label string, o operation, timeout time.Duration) history.Operation {
 	for _, key := range o.writtenKeys() {
-		w.load.trackKey(key)
+		l.trackKey(key)
 	}
-	w.connection.mu.Lock()
-	client, clientCtx := w.connection.client, w.connection.ctx
-	w.connection.mu.Unlock()
+	c.mu.Lock()
+	client, clientCtx := c.client, c.ctx
+	c.mu.Unlock()
 	// Only a simulated crash of the client cancels the operation; stopping the load does not.
-	ctx, cancel := context.WithTimeout(context.Background(), operationTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	defer context.AfterFunc(clientCtx, func() {
-		if w.load.ctx.Err() == nil {
+		if l.ctx.Err() == nil {
 			cancel()
 		}
 	})()
 	if o.Writes() {
-		w.load.o.Timeline.sendingWrite()
+		l.o.Timeline.sendingWrite()
 	}
 	began := time.Now()
-	call := w.load.o.Recorder.Invoke(o.Operation)
+	call := l.o.Recorder.Invoke(o.Operation)
 	do := client.Do
 	if o.Kind == history.Transact {
 		do = client.(driver.Transactor).Transact
 	}
 	r, err := do(ctx, o.Operation, o.at)
-	w.load.recordError(err)
-	_ = w.load.o.Recorder.Return(call, r) // the recorder's error is sticky, and fails the run later
-	w.load.o.Timeline.observe(o.kind, w.connection.way, o.Writes(), r.Outcome, time.Since(began))
-	w.observe(&o, &r)
+	l.recordError(err)
+	_ = l.o.Recorder.Return(call, r) // the recorder's error is sticky, and fails the run later
+	l.o.Timeline.observe(o.kind, label, o.Writes(), r.Outcome, time.Since(began))
+	return r
 }

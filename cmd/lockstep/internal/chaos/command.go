@@ -67,6 +67,8 @@ concurrent); 3 a recovery took longer than --recovery-max.`,
 	f := c.Flags()
 	input.PathVar(f, &s.File, "plan", "", "inject the faults in this file (-: from stdin)")
 	f.IntVar(&s.Rate, "rate", defaultRate, "operations per second of all clients together")
+	f.BoolVar(&s.Open, "open", false, fmt.Sprintf("measure latency before and during the first fault: send only puts "+
+		"and gets, at --rate (default %d) however long they take, to each node and to all", defaultOpenRate))
 	f.BoolVar(&s.Coordination, "coordination", true, "also run and verify watchers, leases and locks")
 	f.DurationVar(&s.RecoveryMax, "recovery-max", 0, "exit with code 3 if a recovery takes longer; 0: no limit")
 	f.TextVar(&s.DiskSize, "disk-size", host.Size(0), "give each node a file system of its own in memory, "+
@@ -168,7 +170,15 @@ func completeSettings(c *cobra.Command, s *settings) error {
 			return cli.Usagef(c, "the plan already decides --%s: omit one of them", name)
 		}
 	}
+	if s.Open && !changed("rate") {
+		s.Rate = defaultOpenRate
+	}
+	if s.Open && !changed("coordination") {
+		s.Coordination = false
+	}
 	switch {
+	case s.Open && changed("clients"):
+		return cli.Usagef(c, "--open has as many clients as --rate needs: omit --clients")
 	case s.Rate < 1 || s.Rate > 1_000_000:
 		return cli.Usagef(c, "--rate %d is not from 1 to 1000000", s.Rate)
 	case s.RecoveryMax < 0:

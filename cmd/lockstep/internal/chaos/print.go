@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -35,6 +36,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("unavailable", "longest window without an acknowledged write: %v, at %.1f s",
 		roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
 	row("recovery", "%s", formatRecovery(r))
+	row("leader changes", "%d", r.LeaderChanges())
 	row("contended", "%s operations overlapped another one on their key", human.Thousands(r.Contended))
 	if most := formatPeakUsage(r); most != "" {
 		row("nodes held", "%s", most)
@@ -48,6 +50,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	t.Flush()
 	s.printOperations(r)
 	s.printFaults(r)
+	s.printSlowdown(r.Slowdown())
 	fmt.Fprintf(s.Out, "\n%s\n", formatVerdict(r))
 	fmt.Fprintf(s.Out, "see %s; the same faults again: %s\n", dir, r.Options.Command)
 }
@@ -98,6 +101,19 @@ func (s *settings) printFaults(r *run.Result) {
 			text += fmt.Sprintf("  %d not run: %s", l.NotRun, l.Why)
 		}
 		fmt.Fprintf(t, "  %s\t%d\t%s\n", l.Kind, l.Injected, text)
+	}
+	t.Flush()
+}
+
+// printSlowdown prints the latencies of a run with --open. It prints nothing for nil.
+func (s *settings) printSlowdown(d *run.Slowdown) {
+	if d == nil {
+		return
+	}
+	fmt.Fprintf(s.Out, "\n%s\n", d.Title())
+	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
+	for _, cells := range d.Table() {
+		fmt.Fprintf(t, "  %s\n", strings.Join(cells, "\t"))
 	}
 	t.Flush()
 }
@@ -157,6 +173,8 @@ type summaryJSON struct {
 	Faults         []run.Kind                 `json:"faults"`
 	Usage          []run.Usage                `json:"usage"`
 	EtcdVerdict    string                     `json:"etcd_format_verdict,omitempty"`
+	LeaderChanges  int                        `json:"leader_changes"`
+	Slowdown       *run.Slowdown              `json:"slowdown,omitempty"`
 	coordination.Report
 }
 
@@ -176,7 +194,7 @@ func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
 		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended,
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
-		EtcdVerdict: etcd, Report: r.Coordination}
+		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(), Report: r.Coordination}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {

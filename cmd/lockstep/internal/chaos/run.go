@@ -6,9 +6,11 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
@@ -125,10 +127,16 @@ func (s *settings) writePlans(p *faults.Plan, dir string) error {
 }
 
 func (s *settings) runOptions(d driver.Driver, p *faults.Plan, dir string, show *progress.Line) run.Options {
+	way := ""
+	if s.Open {
+		if way = d.Ways()[0]; slices.Contains(d.Ways(), native.Stream) {
+			way = native.Stream // the default of the Go client
+		}
+	}
 	return run.Options{Driver: d, Plan: p, Dir: dir, Targets: s.Targets, Containers: s.Containers,
 		Command: s.replayCommand(dir), Clients: s.Clients, Rate: s.Rate, Hot: hotKeys, Spread: spreadKeys,
-		Coordination: s.Coordination,
-		Memory:       int64(s.DiskSize), FullAt: segmentBytes - 1, Reserve: diskReserve,
+		Coordination: s.Coordination, OpenWay: way,
+		Memory: int64(s.DiskSize), FullAt: segmentBytes - 1, Reserve: diskReserve,
 		Progress: func(p run.Progress) { show.Show(p.Phase, formatProgress(p)) }}
 }
 
@@ -141,11 +149,14 @@ func (s *settings) replayCommand(dir string) string {
 	if s.Clients != defaultClients {
 		text += fmt.Sprintf(" --clients %d", s.Clients)
 	}
-	if s.Rate != defaultRate {
+	if s.Open {
+		text += " --open"
+	}
+	if s.Rate != defaultRate || s.Open {
 		text += fmt.Sprintf(" --rate %d", s.Rate)
 	}
-	if !s.Coordination {
-		text += " --coordination=false"
+	if s.Coordination == s.Open { // not the default
+		text += fmt.Sprintf(" --coordination=%v", s.Coordination)
 	}
 	if s.DiskSize > 0 {
 		text += fmt.Sprintf(" --disk-size %v", s.DiskSize)

@@ -13,8 +13,9 @@ import (
 
 // The defaults of --clients and --rate.
 const (
-	defaultClients = 96
-	defaultRate    = 2000
+	defaultClients  = 96
+	defaultRate     = 2000
+	defaultOpenRate = 300 // with --open
 )
 
 // settings holds the flags of `lockstep chaos`.
@@ -35,6 +36,7 @@ type settings struct {
 	Containers []string
 	// Clients is the number of concurrent clients, and Rate their total operations per second.
 	Clients, Rate int
+	Open          bool // the open model, which measures how a fault slows clients down
 	Coordination  bool // also run watchers, leases and locks
 	Network       networkKind
 	// PeerTransport is the value of --peer-transport, the protocol between the nodes. If it is
