@@ -70,10 +70,10 @@ func (n *Node) needsReadinessCheck() bool {
 
 // confirmReady ends the current readiness check once this node has applied the log up to the
 // check's read index. The check counts as passed only if it took at most readyTimeoutElections
-// election timeouts.
+// election timeouts. A node whose disk hangs still applies entries, but completes no check.
 func (n *Node) confirmReady() {
 	r := &n.readiness
-	if !r.hasIndex || n.isInstalling() || r.index > n.machine.Applied() {
+	if !r.hasIndex || n.isInstalling() || n.isDiskHung() || r.index > n.machine.Applied() {
 		return
 	}
 	if n.clock.ticks-r.startedAt <= uint64(readyTimeoutElections*n.config.ElectionTicks) {

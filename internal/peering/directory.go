@@ -1,15 +1,55 @@
 package peering
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
+
+// PrepareDirectory creates the data directory dir with the identity want if there is none, and
+// otherwise verifies that the node may use it. It returns a *LostDirectoryError if the node would
+// found a cluster although storage.MarkLost has marked the directory.
+func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created bool, err error) {
+	found, err := storage.Inspect(fsys, dir)
+	absent := errors.Is(err, fs.ErrNotExist)
+	switch {
+	case absent:
+		found = want
+	case err != nil:
+		return false, fmt.Errorf("data directory %s: %w", dir, err)
+	}
+	if err := CheckDirectory(dir, found, want); err != nil {
+		return false, err
+	}
+	if !found.Formed && !found.Join && found.Restored == "" {
+		switch lost, err := storage.IsMarkedLost(fsys, dir); {
+		case err != nil:
+			return false, fmt.Errorf("data directory %s: %w", dir, err)
+		case lost:
+			return false, &LostDirectoryError{Dir: dir, Node: want.Node}
+		}
+	}
+	if !absent {
+		return false, nil
+	}
+	if err := storage.Create(fsys, dir, want); err != nil {
+		return false, fmt.Errorf("making the data directory %s: %w", dir, err)
+	}
+	return true, nil
+}
 
 // CheckDirectory returns an error if a node may not use the data directory dir, which has the
 // identity found. want is the identity that the node would give a new directory; its instance does
 // not matter.
 func CheckDirectory(dir string, found, want storage.Identity) error {
+	if found.Node != want.Node && cluster.IsSuccessor(found.Node) {
+		// A successor has joined, whatever the node's first directory did.
+		found.Node, found.Join = cluster.NodeNumber(found.Node), want.Join
+	}
 	switch {
 	case found.Cluster != want.Cluster || found.Node != want.Node || found.Join != want.Join:
 		return &DirectoryError{Dir: dir, Cluster: found.Cluster, Node: found.Node, Joined: found.Join,

@@ -23,7 +23,12 @@
 //
 // # Founding
 //
-// CheckDirectory decides whether a node may use a data directory. If the directory is new and the
+// PrepareDirectory decides whether a node may use a data directory. If the directory is new and the
 // node does not join, a Formation founds the cluster with the other founding nodes. "Formation" in
 // package cluster/host explains the protocol.
+//
+// # Replacement
+//
+// Classify decides whether the error that stopped a node calls for a replacement. If so, an
+// Applicant waits until the cluster has added it as the node's successor.
 package peering

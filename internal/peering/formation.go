@@ -16,6 +16,11 @@ const (
 	MeetIntervalMaxNanos = 500_000_000
 )
 
+// FoundingWaitNanos is how long a node with the setting auto-replace listens before it founds a
+// cluster. If all founding nodes have lost their directories, a member that joined later dials them
+// in that time, and so reveals that the cluster exists.
+const FoundingWaitNanos = 1_500_000_000
+
 // Formation bootstraps a new cluster: it waits until every founding node has recorded the instance
 // (the random id of the data directory) of every other one.
 //

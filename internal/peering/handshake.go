@@ -3,6 +3,8 @@ package peering
 import (
 	"errors"
 	"fmt"
+
+	"github.com/lockstepdb/lockstep/cluster"
 )
 
 // HelloBytesMax bounds the payload of a handshake's frame.
@@ -19,16 +21,22 @@ type Endpoint interface {
 // Greet begins a handshake. It returns the dialler's Hello for the node target, and the packet that
 // carries it.
 func Greet(e Endpoint, target uint64) (own Hello, packet []byte) {
-	own = e.Hello(target)
+	if own = e.Hello(target); own.Application != ApplicationNone {
+		own.Application = ApplicationInquiry
+	}
 	return own, own.Packet()
 }
 
 // Accept is the acceptor's half of a handshake. It returns the packet to answer with, which carries
-// the refusal if there is one. During the founding of a cluster it returns only after the peer was
-// durably recorded.
+// the refusal if there is one, except for RefusedApplicant. During the founding of a cluster it
+// returns only after the peer was durably recorded.
 func Accept(e Endpoint, theirs *Hello) (packet []byte, r *Refusal) {
 	own := e.Hello(theirs.Node)
-	if r := verify(e, &own, theirs); r != nil {
+	switch r := verify(e, &own, theirs); {
+	case r == nil:
+	case r.Code == RefusedApplicant:
+		return own.Packet(), r
+	default:
 		return r.Packet(), r
 	}
 	// Build the Hello again, to include the peer's instance, which Verify may just have recorded.
@@ -43,9 +51,16 @@ func Conclude(e Endpoint, own *Hello, answer []byte) (Hello, error) {
 	if err != nil {
 		return Hello{}, err
 	}
-	if theirs.Version == ProtocolVersion && theirs.Node != own.Target {
+	number := cluster.NodeNumber(own.Target)
+	switch {
+	case theirs.Version != ProtocolVersion || theirs.Node == own.Target:
+	case cluster.NodeNumber(theirs.Node) != number:
 		return Hello{}, &Refusal{Code: RefusedTarget, Node: theirs.Node, By: own.Node,
-			Text: fmt.Sprintf("it answers at the address of node %d: check the peers' addresses", own.Target)}
+			Text: fmt.Sprintf("it answers at the address of node %d: check the peers' addresses", number)}
+	case own.Application == ApplicationNone && theirs.Application == ApplicationNone:
+		// This node knows only the number. It learns the id when the successor dials it.
+		return Hello{}, &Refusal{Code: RefusedTarget, Node: theirs.Node, By: own.Node,
+			Text: "it was replaced, and has not dialled this node yet"}
 	}
 	if r := verify(e, own, &theirs); r != nil {
 		return Hello{}, r

@@ -45,11 +45,13 @@ type Hello struct {
 	// version of the node's replicated state), that is kept.
 	Commands Versions
 	Cluster  string
-	Node     uint64 // the sender
+	Node     uint64 // the sender's id
 	Instance cluster.Instance
 	Address  string // the sender's address for peers, host:port; may be empty
 
-	Target         uint64           // the node that the sender expects to reach
+	// Target is the id of the node that the sender expects to reach. A sender that has no
+	// membership knows only its number.
+	Target         uint64
 	TargetInstance cluster.Instance // the target's instance as the sender knows it; zero if unknown
 
 	// Settings are the settings that affect the results of commands. They must be the same on all
@@ -73,6 +75,48 @@ type Hello struct {
 	// AcceptsLogins is true if the sender accepts the login tokens of etcd's API. Earlier releases
 	// accept only the password.
 	AcceptsLogins bool
+
+	// The remaining fields are zero in earlier releases.
+	Application Application
+	TargetState TargetState
+}
+
+// Application says whether the sender of a Hello is an Applicant. The numbers are part of the
+// protocol.
+type Application uint8
+
+const (
+	ApplicationNone Application = iota
+	// ApplicationInquiry is in an applicant's greeting. It only asks for Hello.TargetState, since a
+	// process must answer at the member's address to be taken for that member.
+	ApplicationInquiry
+	ApplicationOnRequest // the applicant needs an operator's request
+	ApplicationAutomatic // the applicant needs none
+)
+
+// TargetState is what the membership of a Hello's sender says about the target's number. The
+// numbers are part of the protocol.
+type TargetState uint8
+
+const (
+	TargetUnknown      TargetState = iota // no member has had the number
+	TargetNoMembership                    // the sender has no membership
+	TargetMember                          // a member has the number
+	TargetLost                            // that member is being replaced
+	TargetRemoved                         // the number was removed, which is final
+	TargetIDUsed                          // a former member had the successor's id that was named
+)
+
+// Applicant returns the event that informs a node of the applicant that has sent h as its answer to
+// that node's greeting. The result is false for any other Hello.
+func (h *Hello) Applicant() (cluster.Event, bool) {
+	if h.Application != ApplicationOnRequest && h.Application != ApplicationAutomatic ||
+		h.Node != cluster.SuccessorID(cluster.NodeNumber(h.Node), h.Instance) {
+		return cluster.Event{}, false
+	}
+	return cluster.Event{Kind: cluster.EventApplicant, Applicant: &cluster.Applicant{
+		ID: h.Node, Instance: h.Instance, Automatic: h.Application == ApplicationAutomatic,
+	}}, true
 }
 
 // Met is a founding node's id, and the instance (the random id of its data directory) that the
@@ -131,7 +175,7 @@ func appendHello(dst []byte, h *Hello) []byte {
 	}
 	dst = wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
 	dst = binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
-	return wire.AppendBool(dst, h.AcceptsLogins)
+	return append(wire.AppendBool(dst, h.AcceptsLogins), byte(h.Application), byte(h.TargetState))
 }
 
 // decodeHello decodes a Hello. If it has another protocol version, only Version is set.
@@ -166,6 +210,9 @@ func decodeHello(b []byte) (Hello, error) {
 	if len(c.Rest()) > 0 {
 		h.AcceptsLogins = c.Bool()
 	}
+	if len(c.Rest()) > 0 {
+		h.Application, h.TargetState = Application(c.Byte()), TargetState(c.Byte())
+	}
 	if c.Failed() { // trailing bytes are fine: a later release may add fields
 		return Hello{}, &ProtocolError{Text: "the handshake's first frame can't be understood"}
 	}
@@ -178,36 +225,42 @@ func checkHello(own, theirs *Hello) *Refusal {
 	refuse := func(code RefusalCode, format string, args ...any) *Refusal {
 		return &Refusal{Code: code, Node: theirs.Node, By: own.Node, Text: fmt.Sprintf(format, args...)}
 	}
+	number := cluster.NodeNumber(own.Node)
 	switch {
 	case theirs.Version != ProtocolVersion:
 		return refuse(RefusedVersion,
 			"it uses version %d of the peer protocol and node %d uses version %d: run adjacent releases",
-			theirs.Version, own.Node, uint64(ProtocolVersion))
+			theirs.Version, number, uint64(ProtocolVersion))
 	case !theirs.Frames.overlaps(own.Frames):
 		return refuse(RefusedVersion, "it uses %v of the peers' messages and node %d uses %v: run adjacent releases",
-			theirs.Frames, own.Node, own.Frames)
+			theirs.Frames, number, own.Frames)
 	case !theirs.Commands.overlaps(own.Commands):
 		return refuse(RefusedVersion, "it applies %v of the log's commands and node %d applies %v, "+
 			"which would give different data: run adjacent releases",
-			theirs.Commands, own.Node, own.Commands)
+			theirs.Commands, number, own.Commands)
 	case theirs.Cluster != own.Cluster:
 		return refuse(RefusedCluster, "it belongs to cluster %q and node %d belongs to cluster %q: "+
 			"check the cluster's name and the peers' addresses",
-			theirs.Cluster, own.Node, own.Cluster)
-	case theirs.Target != own.Node:
+			theirs.Cluster, number, own.Cluster)
+	case cluster.NodeNumber(theirs.Target) != number:
 		return refuse(RefusedTarget, "it looks for node %d and found node %d: check the peers' addresses",
-			theirs.Target, own.Node)
-	case theirs.Node == own.Node:
-		return refuse(RefusedTarget, "it has this node's own id %d: give each node an id of its own", own.Node)
+			cluster.NodeNumber(theirs.Target), number)
+	case cluster.NodeNumber(theirs.Node) == number:
+		return refuse(RefusedTarget, "it has this node's own id %d: give each node an id of its own", number)
 	case theirs.Settings != own.Settings:
 		return refuse(RefusedSettings, "its settings are %q and those of node %d are %q: "+
 			"these settings change how commands are applied; they must be identical on all nodes",
-			theirs.Settings, own.Node, own.Settings)
+			theirs.Settings, number, own.Settings)
 	case theirs.Leases != own.Leases:
 		return refuse(RefusedSettings, "its timing of lease reads is %q and that of node %d is %q: "+
 			"lease reads rely on it, stop all nodes and configure the same on each",
-			theirs.Leases, own.Node, own.Leases)
-	case theirs.TargetInstance != (cluster.Instance{}) && theirs.TargetInstance != own.Instance:
+			theirs.Leases, number, own.Leases)
+	case own.Application != ApplicationNone || theirs.Application != ApplicationNone:
+	case theirs.TargetInstance == (cluster.Instance{}) || theirs.TargetInstance == own.Instance:
+	case cluster.IsSuccessor(own.Node):
+		// The peer's membership is outdated, or still holds the predecessor.
+		return refuse(RefusedTarget, "it looks for another directory of node %d, which was replaced", number)
+	default:
 		return OtherInstance(own.Node, theirs.Node)
 	}
 	return nil

@@ -44,6 +44,7 @@ type Identity struct {
 	// the log it is that of the founding nodes. It is empty until a new cluster has formed, or
 	// until a joining node has received one.
 	membership cluster.Membership
+	recovered  bool // SetMembership was called
 }
 
 // NewIdentity returns the Identity of the node that has opened the store.
@@ -132,7 +133,32 @@ func (i *Identity) Hello(target, stateVersion uint64) Hello {
 		Address: self.Peer, HTTP: self.HTTP, GRPC: self.GRPC, Settings: i.own.Settings, Leases: i.config.Leases,
 		TargetInstance: i.instanceOf(target), Formed: i.formed && !i.own.Join, Founding: i.foundingDigest,
 		Met: slices.Clip(i.met), MemoryBytes: i.config.MemoryBytes, AcceptsLogins: true,
+		TargetState: i.stateOf(target),
 	}
+}
+
+// stateOf returns what this node's membership says about the number of a node.
+func (i *Identity) stateOf(node uint64) TargetState {
+	number := cluster.NodeNumber(node)
+	switch member, found := i.membership.FindNode(number); {
+	case i.isEmpty():
+		return TargetNoMembership
+	case !found && slices.Contains(i.membership.Removed, number):
+		return TargetRemoved
+	case !found:
+		return TargetUnknown
+	case cluster.IsSuccessor(node) && slices.Contains(i.membership.Removed, node):
+		return TargetIDUsed
+	case member.IsBeingReplaced():
+		return TargetLost
+	}
+	return TargetMember
+}
+
+// isEmpty reports whether the directory is known to hold no membership, so that this node has never
+// voted or acknowledged an entry with it.
+func (i *Identity) isEmpty() bool {
+	return len(i.membership.Members) == 0 && (i.recovered || !i.formed)
 }
 
 // instanceOf returns the id of a node's data directory (its instance), or zero if that is not
@@ -155,6 +181,9 @@ func (i *Identity) Verify(h *Hello) error {
 	if h.Instance == (cluster.Instance{}) {
 		return i.refuse(h, RefusedInstance, "it names no instance")
 	}
+	if h.Application != ApplicationNone {
+		return refuseApplicant(h.Node, i.own.Node)
+	}
 	// Compare the id of the peer's data directory before the digest of the founding nodes: a node
 	// that has lost its directory may have been given other addresses too, and the lost directory
 	// is the error to report.
@@ -165,7 +194,7 @@ func (i *Identity) Verify(h *Hello) error {
 		return i.refuse(h, RefusedFounding, "its list of founding nodes and their addresses is not that "+
 			"of node %d, or one was not restored from the other's backup: "+
 			"configure the same list on both, and restore the same file with the same --again on all nodes, or none "+
-			"(a file of etcd also with the same kv settings)", i.own.Node)
+			"(a file of etcd also with the same kv settings)", i.number())
 	}
 	if !i.formed {
 		return i.recordFounder(h)
@@ -176,9 +205,9 @@ func (i *Identity) Verify(h *Hello) error {
 // recordFounder durably records the data directory id (instance) of the node that sent the
 // handshake h. It refuses a node that is not a founding node.
 func (i *Identity) recordFounder(h *Hello) error {
-	if i.configured(h.Node).ID == 0 {
+	if i.configured(h.Node).ID != h.Node {
 		return i.refuse(h, RefusedUnknown,
-			"it is not among the founding nodes that node %d is configured with", i.own.Node)
+			"it is not among the founding nodes that node %d is configured with", i.number())
 	}
 	return i.meet(h.Node, h.Instance)
 }
@@ -197,13 +226,17 @@ func (i *Identity) verifyMember(h *Hello) error {
 		i.addGuest(h)
 		return nil
 	case cluster.Expelled:
+		if number := cluster.NodeNumber(h.Node); i.stateOf(number) != TargetRemoved {
+			return i.refuse(h, RefusedRemoved, "its directory is not the one that node %d has in the cluster now: "+
+				"if another process runs that node, stop this one; otherwise run `lockstep member replace %[1]d`", number)
+		}
 		return i.refuse(h, RefusedRemoved,
 			"it was removed from the cluster; add it under a new id with an empty directory")
 	}
 	if len(i.membership.Members) == 0 && i.configured(h.Node).ID != 0 {
 		return nil
 	}
-	return i.refuse(h, RefusedUnknown, "it is not a member as far as node %d knows: add it first", i.own.Node)
+	return i.refuse(h, RefusedUnknown, "it is not a member as far as node %d knows: add it first", i.number())
 }
 
 // guestsMax bounds the number of guests: nodes that know this node as a member, but are not in its
@@ -231,9 +264,11 @@ func (i *Identity) TakeGuestsChanged() bool {
 	return changed
 }
 
-// configured returns a node's entry in Config.Peers, or zero.
+func (i *Identity) number() uint64 { return cluster.NodeNumber(i.own.Node) }
+
+// configured returns the entry in Config.Peers for the node with the given id, or zero.
 func (i *Identity) configured(node uint64) cluster.Member {
-	member, _ := (&cluster.Membership{Members: i.config.Peers}).Find(node)
+	member, _ := (&cluster.Membership{Members: i.config.Peers}).FindNode(cluster.NodeNumber(node))
 	return member
 }
 
@@ -242,7 +277,7 @@ func (i *Identity) configured(node uint64) cluster.Member {
 // this node has lost its directory. Or it was removed from the cluster, which is final since ids
 // are never reused.
 func (i *Identity) IsFatal(r *Refusal) bool {
-	lost := r.Code == RefusedInstance && len(i.membership.Members) == 0
+	lost := r.Code == RefusedInstance && i.isEmpty()
 	return r.Node == i.own.Node && (lost || r.Code == RefusedRemoved)
 }
 
@@ -253,7 +288,7 @@ func (i *Identity) refuse(h *Hello, code RefusalCode, format string, args ...any
 // SetMembership updates the membership. The nodes that m lists as members or as removed are dropped
 // from i.guests, which holds the accepted peers that are not members yet.
 func (i *Identity) SetMembership(m cluster.Membership) {
-	i.membership = m
+	i.membership, i.recovered = m, true
 	for node := range i.guests {
 		if _, member := m.Find(node); member || slices.Contains(m.Removed, node) {
 			delete(i.guests, node)
@@ -273,10 +308,16 @@ func (i *Identity) Addresses() map[uint64]string {
 		out[m.ID] = m.Peer
 	}
 	for _, p := range i.config.Peers {
-		if _, member := out[p.ID]; member || len(i.membership.Members) == 0 {
+		known := false
+		for id := range out {
+			if cluster.NodeNumber(id) == p.ID {
+				out[id], known = p.Peer, true
+			}
+		}
+		if !known && len(i.membership.Members) == 0 {
 			out[p.ID] = p.Peer
 		}
 	}
-	delete(out, i.own.Node)
+	maps.DeleteFunc(out, func(id uint64, _ string) bool { return cluster.NodeNumber(id) == i.number() })
 	return out
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 )
 
@@ -25,30 +26,32 @@ const (
 	RefusedFailed      // the refusing node had an internal error
 	RefusedSettings    // settings that must be the same on all nodes differ
 	RefusedCertificate // the certificate names another node
+	// RefusedApplicant ends a handshake in which one side is an Applicant. It is never sent.
+	RefusedApplicant
 )
 
 // Refusal reports that one node has refused another in the handshake. Both sides get it as the
 // handshake's error.
 type Refusal struct {
 	Code RefusalCode
-	Node uint64 // the node at fault, such as one that lost its directory
-	By   uint64 // the node that refused
+	Node uint64 // id of the node at fault, such as one that lost its directory
+	By   uint64 // id of the node that refused
 	Text string // the reason, and what to do
 }
 
 func (r *Refusal) Error() string {
-	return fmt.Sprintf("node %d is refused by node %d: %s", r.Node, r.By, r.Text)
+	return fmt.Sprintf("node %d is refused by node %d: %s",
+		cluster.NodeNumber(r.Node), cluster.NodeNumber(r.By), r.Text)
 }
 
 // OtherInstance returns the refusal of a node that presents another instance (the random id of its
 // data directory) than before, and so has lost that directory. The argument by is the refusing
 // node.
 func OtherInstance(node, by uint64) *Refusal {
+	number := cluster.NodeNumber(node)
 	return &Refusal{Code: RefusedInstance, Node: node, By: by, Text: fmt.Sprintf(
-		"node %d came back with another instance, so its data-dir is not the directory that it had: "+
-			"if that is a mistake, start it with the right one; "+
-			"if the directory is lost, remove the member and add it under a new id (or, "+
-			"when the cluster has never served, clear the directories of all founding nodes)", node)}
+		"node %d came back with another instance, so its data-dir is not the directory that it had: %s",
+		number, lostDirectoryAdvice(number))}
 }
 
 // Packet returns the packet that carries r.

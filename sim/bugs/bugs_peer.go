@@ -61,7 +61,7 @@ func foundingBugs() []Bug {
 			Name:  "lost-disk-accepted",
 			Title: "a node that lost its disk is taken for the one that it was, and votes with an empty log",
 			Edits: []Edit{
-				{"internal/peering/hello.go", `	case theirs.TargetInstance != (cluster.Instance{}) && theirs.TargetInstance != own.Instance:
+				{"internal/peering/hello.go", `	default:
 		return OtherInstance(own.Node, theirs.Node)
 `, ``},
 				{"internal/peering/identity.go", `		return OtherInstance(h.Node, i.own.Node)

@@ -1,0 +1,180 @@
+package peering
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+)
+
+// InquiryIntervalNanos is the pause between two rounds of an Applicant.
+const InquiryIntervalNanos = 500_000_000
+
+// reportRoundsMax is for how many rounds an Applicant believes what a peer has reported. A member
+// that it is not configured with dials it about once a second.
+const reportRoundsMax = 10
+
+var (
+	// ErrNotRequested ends an application that needs an operator's request, if no member knows one.
+	ErrNotRequested = errors.New("no replacement was requested")
+	// ErrNumberRemoved ends the application of a node that was removed from the cluster.
+	ErrNumberRemoved = errors.New("the node was removed from the cluster")
+	// ErrIDUsed ends an application whose random id an earlier successor had. The driver begins a
+	// new one, with another instance.
+	ErrIDUsed = errors.New("an earlier successor had the same id")
+)
+
+// Applicant is a node without a usable directory that offers to succeed itself; see replacement.go
+// in package cluster for the leader's side. It touches no file: the directory may be the only good
+// copy until a quorum of the others has agreed.
+//
+// The driver answers handshakes with the Applicant's Hello and Verify, as an Endpoint. In each
+// round it also begins one with each of Peers, ignores the errors, and then calls EndRound. Once
+// IsAgreed, it calls storage.SetAside, creates the directory with Identity, and starts the node.
+//
+// The instance exists only in memory until then, and is never used for a second directory. After a
+// crash the node applies with a new one, which supersedes the first.
+type Applicant struct {
+	config Config
+	own    storage.Identity
+	cause  Cause
+	// waits is the setting auto-replace: the node waits even if no replacement was requested.
+	waits bool
+
+	round   int
+	reports []peerReport // by ascending number; at most cluster.MembersMax
+	agreed  bool
+}
+
+// peerReport is what a peer has stated in its last handshake with an Applicant.
+type peerReport struct {
+	number   uint64
+	round    int
+	state    TargetState
+	versions Versions // of commands
+	applies  bool     // the peer is an applicant, too
+	empty    bool     // the peer has no membership
+}
+
+// NewApplicant returns the applicant of a node that can't use its directory because of cause. want
+// is the identity that the node would give a new directory, with a new random instance. autoReplace
+// is the setting of that name. The node's number must be at most cluster.ReplaceableNumberMax.
+func NewApplicant(c Config, want storage.Identity, cause Cause, autoReplace bool) *Applicant {
+	want.Node, want.Join = cluster.SuccessorID(want.Node, want.Instance), true
+	return &Applicant{config: c, own: want, cause: cause, waits: autoReplace}
+}
+
+// Identity returns the identity of the successor's directory. Its field Node is the successor's id.
+func (a *Applicant) Identity() storage.Identity { return a.own }
+
+// Peers returns the nodes to greet in each round.
+func (a *Applicant) Peers() []cluster.Member {
+	return slices.DeleteFunc(slices.Clone(a.config.Peers), func(p cluster.Member) bool { return p.ID == a.number() })
+}
+
+func (a *Applicant) number() uint64 { return cluster.NodeNumber(a.own.Node) }
+
+func (a *Applicant) isAutomatic() bool { return a.waits && a.cause != CauseOutdated }
+
+// Hello returns the applicant's handshake message, before Hello.Complete.
+func (a *Applicant) Hello() Hello {
+	h := Hello{
+		Cluster: a.own.Cluster, Node: a.own.Node, Instance: a.own.Instance, Settings: a.own.Settings,
+		Leases: a.config.Leases, Application: ApplicationOnRequest,
+	}
+	if a.isAutomatic() {
+		h.Application = ApplicationAutomatic
+	}
+	return h
+}
+
+// Verify records what a peer's Hello reports. It always returns a refusal, since an applicant has
+// no links.
+func (a *Applicant) Verify(h *Hello) error {
+	// A peer learns an instance only from a membership that it has applied, and so is committed.
+	a.agreed = a.agreed || h.Target == a.own.Node && h.TargetInstance == a.own.Instance
+	r := peerReport{
+		number: cluster.NodeNumber(h.Node), round: a.round, state: h.TargetState, versions: h.Commands,
+		applies: h.Application != ApplicationNone, empty: h.TargetState == TargetNoMembership,
+	}
+	at, known := slices.BinarySearchFunc(a.reports, r.number,
+		func(r peerReport, number uint64) int { return cmp.Compare(r.number, number) })
+	if known {
+		a.reports[at] = r
+	} else if len(a.reports) < cluster.MembersMax {
+		a.reports = slices.Insert(a.reports, at, r)
+	}
+	return refuseApplicant(a.own.Node, h.Node)
+}
+
+// IsAgreed reports whether the cluster has added this applicant as a member.
+func (a *Applicant) IsAgreed() bool { return a.agreed }
+
+// EndRound returns ErrNumberRemoved, ErrIDUsed or ErrNotRequested if the application has failed,
+// and otherwise nil.
+func (a *Applicant) EndRound() error {
+	a.round++
+	a.reports = slices.DeleteFunc(a.reports, func(r peerReport) bool { return a.round-r.round > reportRoundsMax })
+	switch {
+	case a.agreed:
+	case a.isReported(TargetRemoved):
+		return ErrNumberRemoved
+	case a.isReported(TargetIDUsed):
+		return ErrIDUsed
+	case !a.waits && !a.isReported(TargetLost):
+		return ErrNotRequested
+	}
+	return nil
+}
+
+func (a *Applicant) isReported(s TargetState) bool {
+	return slices.ContainsFunc(a.reports, func(r peerReport) bool { return r.state == s })
+}
+
+// Waiting returns what the applicant waits for, and what an operator can do about it.
+func (a *Applicant) Waiting() string {
+	var members, lost, older []string
+	switched := false
+	for _, r := range a.reports {
+		name := fmt.Sprintf("node %d", r.number)
+		switch {
+		case r.versions.Newest < cluster.ReplacementVersion:
+			older = append(older, name)
+		case r.applies || r.empty:
+			lost = append(lost, name)
+		default:
+			members, switched = append(members, name), switched || r.versions.Oldest >= cluster.ReplacementVersion
+		}
+	}
+	const rescue = `if a majority has lost its state, see "A lost majority" in docs/operations.md`
+	command := fmt.Sprintf("run `lockstep member replace %d`", a.number())
+	switch requested := a.isReported(TargetLost); {
+	case len(older) > 0:
+		return fmt.Sprintf("the release of %s can't replace a node under its number: upgrade, and then %s; "+
+			"or run `lockstep member remove %d`, and add a node with a new id",
+			strings.Join(older, ", "), command, a.number())
+	case len(lost) > 0 && len(members) <= len(lost)+1:
+		return fmt.Sprintf("the state of %s is lost, too, and only a quorum of the others can replace a node: %s",
+			strings.Join(lost, ", "), rescue)
+	case len(members) == 0:
+		return "no member answers, and only a quorum of the others can replace a node: start them; " + rescue
+	case !requested && !a.isAutomatic():
+		return "this directory may hold the only copy of a write, so only an operator replaces it: " + command
+	case !requested && !switched:
+		return fmt.Sprintf("a replacement needs version %d of the cluster's state, which ends the way back to the "+
+			"previous release: to switch and replace, %s", cluster.ReplacementVersion, command)
+	}
+	return fmt.Sprintf("it waits for the leader, which must reach it at the member's address (%s answered); %s",
+		strings.Join(members, ", "), rescue)
+}
+
+// refuseApplicant returns the refusal that ends a handshake with an applicant. It is not sent: both
+// sides send their Hello.
+func refuseApplicant(applicant, by uint64) *Refusal {
+	return &Refusal{Code: RefusedApplicant, Node: applicant, By: by,
+		Text: "it has no usable directory, and waits to be replaced"}
+}

@@ -1,0 +1,147 @@
+package peering
+
+import (
+	"fmt"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+)
+
+// applicant is an Applicant for node 3, as an Endpoint.
+type applicant struct{ *Applicant }
+
+func newApplicant(cause Cause, autoReplace bool) applicant {
+	want := storage.Identity{Cluster: "c", Node: 3, Instance: cluster.Instance{9}}
+	return applicant{NewApplicant(Config{}, want, cause, autoReplace)}
+}
+
+func (a applicant) Hello(target uint64) Hello {
+	h := a.Applicant.Hello()
+	h.Complete(a.own.Node, target)
+	return h
+}
+
+func (a applicant) Verify(h Hello) error { return a.Applicant.Verify(&h) }
+
+// shakeHands returns the Hellos that the two sides have sent, and the dialler's error.
+func shakeHands(t *testing.T, from, to Endpoint, target uint64) (greeting, answer Hello, err error) {
+	own, packet := Greet(from, target)
+	greeting, err = ReadHello(packet)
+	require.NoError(t, err)
+	packet, _ = Accept(to, &greeting)
+	answer, _ = ReadHello(packet)
+	_, err = Conclude(from, &own, packet)
+	return greeting, answer, err
+}
+
+// newMember returns node 1 of a cluster in which the given members follow nodes 1 and 2.
+func newMember(t *testing.T, removed []uint64, others ...cluster.Member) node {
+	n := newNode(t, 1)
+	n.id.formed = true
+	n.id.SetMembership(cluster.Membership{Removed: removed, Members: append([]cluster.Member{
+		{ID: 1, Instance: cluster.Instance{1}}, {ID: 2, Instance: cluster.Instance{2}},
+	}, others...)})
+	return n
+}
+
+var (
+	third     = cluster.Member{ID: 3, Instance: cluster.Instance{3}}
+	lostThird = cluster.Member{ID: 3, Instance: cluster.Instance{3}, Lost: true}
+	successor = cluster.Member{ID: cluster.SuccessorID(3, cluster.Instance{9}), Instance: cluster.Instance{9}}
+)
+
+func TestOnlyAnAnswerAtTheMembersAddressIsAnApplication(t *testing.T) {
+	for cause, automatic := range map[Cause]bool{CauseAbsent: true, CauseDamaged: true, CauseOutdated: false} {
+		member, a := newMember(t, nil, third), newApplicant(cause, true)
+		greeting, _, err := shakeHands(t, a, member, 1)
+		require.Equal(t, RefusedApplicant, AsRefusal(err).Code)
+		_, applies := greeting.Applicant()
+		require.False(t, applies)
+
+		_, answer, err := shakeHands(t, member, a, 3)
+		require.Equal(t, RefusedApplicant, AsRefusal(err).Code)
+		event, _ := answer.Applicant()
+		want := cluster.Applicant{ID: successor.ID, Instance: successor.Instance, Automatic: automatic}
+		require.Equal(t, &want, event.Applicant)
+		require.NoError(t, a.EndRound())
+		require.False(t, a.IsAgreed())
+	}
+}
+
+func TestTheVerdictOfAnApplicantWithoutTheSetting(t *testing.T) {
+	for name, c := range map[string]struct {
+		member node
+		want   error
+		agreed bool
+	}{
+		"not requested": {member: newMember(t, nil, third), want: ErrNotRequested},
+		"requested":     {member: newMember(t, nil, lostThird)},
+		"removed":       {member: newMember(t, []uint64{3}), want: ErrNumberRemoved},
+		"id was used":   {member: newMember(t, []uint64{successor.ID}, lostThird), want: ErrIDUsed},
+		"added":         {member: newMember(t, []uint64{3}, successor), agreed: true},
+	} {
+		a := newApplicant(CauseDamaged, false)
+		_, _, _ = shakeHands(t, a, c.member, 1)
+		require.Equal(t, c.want, a.EndRound(), name)
+		require.Equal(t, c.agreed, a.IsAgreed(), name)
+	}
+}
+
+func TestARequestIsForgottenIfNoPeerRepeatsIt(t *testing.T) {
+	a := newApplicant(CauseDamaged, false)
+	_, _, _ = shakeHands(t, a, newMember(t, nil, lostThird), 1)
+	for range reportRoundsMax {
+		require.NoError(t, a.EndRound())
+	}
+	require.Equal(t, ErrNotRequested, a.EndRound())
+	require.Contains(t, a.Waiting(), "no member answers")
+}
+
+func TestANewDirectoryOfAReplacedNodeIsAbsent(t *testing.T) {
+	member := newMember(t, []uint64{3}, successor)
+	wiped := newNode(t, 3)
+	wiped.id.foundingDigest = member.id.foundingDigest
+	_, _, asDialler := shakeHands(t, wiped, member, 1)
+	_, _, asAcceptor := shakeHands(t, member, wiped, successor.ID)
+	require.True(t, wiped.id.IsFatal(AsRefusal(asDialler)))
+	require.Equal(t, CauseAbsent, Classify(asDialler, wiped.id))
+	require.False(t, member.id.IsFatal(AsRefusal(asAcceptor)))
+
+	wiped.id.own.Restored = "backup"
+	require.Equal(t, CauseOutdated, Classify(asDialler, wiped.id))
+	wiped.id.own.Restored, wiped.id.formed = "", true
+	require.Equal(t, CauseOutdated, Classify(asDialler, wiped.id), "a directory is not empty before its recovery")
+}
+
+func TestWhatCallsForAReplacement(t *testing.T) {
+	for err, want := range map[error]Cause{
+		&LostDirectoryError{}:                     CauseAbsent,
+		&storage.CorruptionError{}:                CauseDamaged,
+		&cluster.LostEntriesError{}:               CauseOutdated,
+		&storage.IdentityError{}:                  CauseOutdated,
+		&storage.FormatError{}:                    CauseNone,
+		&storage.FailedError{Err: syscall.EIO}:    CauseNone,
+		&storage.FailedError{Err: syscall.ENOSPC}: CauseNone,
+		&DirectoryError{}:                         CauseNone,
+		&SettingsError{}:                          CauseNone,
+	} {
+		require.Equal(t, want, Classify(fmt.Errorf("wrapped: %w", err), nil), "%T", err)
+	}
+}
+
+func TestAMarkedDirectoryNeverFounds(t *testing.T) {
+	disk, want := vfs.NewMem(), storage.Identity{Cluster: "c", Node: 3, Instance: cluster.Instance{3}}
+	require.NoError(t, storage.MarkLost(disk, "/d"))
+	_, err := PrepareDirectory(disk, "/d", want)
+	require.Equal(t, CauseAbsent, Classify(err, nil))
+
+	require.NoError(t, storage.Create(disk, "/d", newApplicant(CauseAbsent, true).Identity()))
+	created, err := PrepareDirectory(disk, "/d", want)
+	require.NoError(t, err, "a successor starts with its predecessor's configuration")
+	require.False(t, created)
+}
