@@ -30,6 +30,7 @@ type disk struct {
 	waiting      []event // the events that wait for the hang to end
 	stalledSince int64   // since when this hang alone has kept the cluster from taking writes
 	catchUp      catchUpTracker
+	writeBegan   int64 // when the last write to the log began
 	// extraLatency is added to each sync and snapshot chunk, in nanoseconds.
 	extraLatency   int64
 	throughput     throttles // for the log and snapshots together

@@ -23,6 +23,7 @@ func (p *process) startWrite() {
 	if sync {
 		latency = p.random.Between(int64(d.SyncMin), int64(d.SyncMax)) + p.disk.slowness(bytes)
 	}
+	p.disk.writeBegan = p.w.now + p.cpuWait()
 	p.after(p.cpuWait()+latency, onWriteDone, nil)
 }
 
@@ -102,12 +103,13 @@ func (p *process) seal() bool {
 // reportPersisted notifies the node that an append is durable.
 func (p *process) reportPersisted(id uint64) {
 	p.persistReportAt = max(p.persistReportAt, p.w.now+p.drawLateness()) // reports stay in order
-	p.w.at(p.persistReportAt, onPersisted, p.number, p.incarnation, id)
+	report := cluster.Event{Kind: cluster.EventPersisted, ID: id, Index: uint64(max(0, p.w.now-p.disk.writeBegan))}
+	p.w.at(p.persistReportAt, onPersisted, p.number, p.incarnation, report)
 }
 
 func onPersisted(w *World, ev *event) {
 	if p := w.process(ev.a); p.isRunning(ev.b) {
-		p.enqueue(cluster.Event{Kind: cluster.EventPersisted, ID: ev.arg.(uint64)})
+		p.enqueue(ev.arg.(cluster.Event))
 	}
 }
 

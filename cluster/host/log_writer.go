@@ -27,7 +27,7 @@ type logWriter struct {
 	mu sync.Mutex
 	// appends is the batch for the next group commit. It needs no limit of its own. On a leader,
 	// cluster.Config.AppendsInflightMax bounds the appends that have log entries. On a follower,
-	// the leader's limit on messages in flight (InflightMax) bounds them.
+	// the leader's limits on messages in flight (InflightMax, InflightBytesMax) bound them.
 	appends []cluster.Append
 }
 
@@ -104,9 +104,10 @@ func (w *logWriter) groupCommit(appends []cluster.Append) error {
 	if s := w.host.stages; s != nil {
 		s.onPersisted(appends)
 	}
-	w.host.metrics.observeAppend(appends, w.host.Now()-began)
+	took := w.host.Now() - began
+	w.host.metrics.observeAppend(appends, took)
 	w.host.disk.onAppend()
-	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
+	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID, Index: uint64(took)}
 	// If more appends are waiting, only wake the event loop instead of running its next iteration
 	// on this goroutine, so that the next write starts at once.
 	if len(w.wake) > 0 {

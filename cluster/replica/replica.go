@@ -35,6 +35,7 @@ type Replica struct {
 	more      bool // the node wants another Step
 	backlog   bool // requests were left for the next turn
 
+	tickedAt        int64 // when the last turn with Batch.Tick began
 	requests        requestTable
 	role            cluster.Role
 	waiting         []uint64 // requests that wait for a leader; see forward.go
@@ -86,6 +87,14 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	clear(r.events)
 	r.events, r.nextEvent = r.events[:0], 0
 	r.stopping, r.backlog = r.stopping || b.stop, b.more
+	if b.Tick {
+		tick := cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall}
+		if r.tickedAt != 0 {
+			tick.Index = uint64(max(0, now-r.tickedAt))
+		}
+		r.tickedAt = now
+		r.queueEvent(tick)
+	}
 	for _, e := range r.snapshots.dueFailures(now) {
 		r.queueEvent(e)
 	}
