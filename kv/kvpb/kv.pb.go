@@ -4702,7 +4702,9 @@ type MembersResponse struct {
 	// The format version of the replicated data.
 	DataVersion uint64 `protobuf:"varint,6,opt,name=data_version,json=dataVersion,proto3" json:"data_version,omitempty"`
 	// The last entry that the responding node has applied. It orders the responses of all nodes.
-	AppliedIndex  uint64 `protobuf:"varint,7,opt,name=applied_index,json=appliedIndex,proto3" json:"applied_index,omitempty"`
+	AppliedIndex uint64 `protobuf:"varint,7,opt,name=applied_index,json=appliedIndex,proto3" json:"applied_index,omitempty"`
+	// As in StatusResponse.
+	SlowNodes     []*SlowNode `protobuf:"bytes,8,rep,name=slow_nodes,json=slowNodes,proto3" json:"slow_nodes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4784,6 +4786,13 @@ func (x *MembersResponse) GetAppliedIndex() uint64 {
 		return x.AppliedIndex
 	}
 	return 0
+}
+
+func (x *MembersResponse) GetSlowNodes() []*SlowNode {
+	if x != nil {
+		return x.SlowNodes
+	}
+	return nil
 }
 
 // JoiningNode is a process that waits to be added to the cluster.
@@ -5654,7 +5663,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04next\x18\x04 \x01(\x04R\x04next\x12#\n" +
 	"\rrecent_active\x18\x05 \x01(\bR\frecentActive\x12\x18\n" +
 	"\alearner\x18\x06 \x01(\bR\alearner\"\x10\n" +
-	"\x0eMembersRequest\"\x88\x02\n" +
+	"\x0eMembersRequest\"\xc1\x02\n" +
 	"\x0fMembersResponse\x120\n" +
 	"\amembers\x18\x01 \x03(\v2\x16.lockstep.kv.v1.MemberR\amembers\x12\x16\n" +
 	"\x06leader\x18\x02 \x01(\x04R\x06leader\x12\x12\n" +
@@ -5662,7 +5671,9 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\aremoved\x18\x04 \x03(\x04R\aremoved\x125\n" +
 	"\ajoining\x18\x05 \x03(\v2\x1b.lockstep.kv.v1.JoiningNodeR\ajoining\x12!\n" +
 	"\fdata_version\x18\x06 \x01(\x04R\vdataVersion\x12#\n" +
-	"\rapplied_index\x18\a \x01(\x04R\fappliedIndex\"b\n" +
+	"\rapplied_index\x18\a \x01(\x04R\fappliedIndex\x127\n" +
+	"\n" +
+	"slow_nodes\x18\b \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\"b\n" +
 	"\vJoiningNode\x12.\n" +
 	"\x06member\x18\x01 \x01(\v2\x16.lockstep.kv.v1.MemberR\x06member\x12#\n" +
 	"\rsilent_millis\x18\x02 \x01(\x04R\fsilentMillis\"\x98\x02\n" +
@@ -5937,64 +5948,65 @@ var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	6,  // 41: lockstep.kv.v1.SlowNode.cause:type_name -> lockstep.kv.v1.SlowCause
 	63, // 42: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
 	62, // 43: lockstep.kv.v1.MembersResponse.joining:type_name -> lockstep.kv.v1.JoiningNode
-	63, // 44: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
-	64, // 45: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
-	7,  // 46: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
-	8,  // 47: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
-	63, // 48: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
-	63, // 49: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
-	0,  // 50: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	9,  // 51: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
-	42, // 52: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
-	45, // 53: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
-	47, // 54: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
-	49, // 55: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
-	51, // 56: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
-	12, // 57: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
-	12, // 58: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
-	19, // 59: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
-	24, // 60: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
-	27, // 61: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
-	29, // 62: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
-	32, // 63: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
-	34, // 64: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
-	36, // 65: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
-	38, // 66: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
-	40, // 67: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
-	43, // 68: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
-	56, // 69: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
-	60, // 70: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
-	65, // 71: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
-	67, // 72: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
-	69, // 73: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
-	10, // 74: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
-	44, // 75: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
-	46, // 76: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
-	48, // 77: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
-	50, // 78: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
-	52, // 79: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
-	13, // 80: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
-	13, // 81: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
-	20, // 82: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
-	25, // 83: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
-	28, // 84: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
-	30, // 85: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
-	33, // 86: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
-	35, // 87: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
-	37, // 88: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
-	39, // 89: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
-	41, // 90: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
-	44, // 91: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
-	57, // 92: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
-	61, // 93: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
-	66, // 94: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
-	68, // 95: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
-	70, // 96: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
-	74, // [74:97] is the sub-list for method output_type
-	51, // [51:74] is the sub-list for method input_type
-	51, // [51:51] is the sub-list for extension type_name
-	51, // [51:51] is the sub-list for extension extendee
-	0,  // [0:51] is the sub-list for field type_name
+	58, // 44: lockstep.kv.v1.MembersResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
+	63, // 45: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
+	64, // 46: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
+	7,  // 47: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
+	8,  // 48: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
+	63, // 49: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
+	63, // 50: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
+	0,  // 51: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
+	9,  // 52: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
+	42, // 53: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
+	45, // 54: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
+	47, // 55: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
+	49, // 56: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
+	51, // 57: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
+	12, // 58: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
+	12, // 59: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
+	19, // 60: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
+	24, // 61: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
+	27, // 62: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
+	29, // 63: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
+	32, // 64: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
+	34, // 65: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
+	36, // 66: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
+	38, // 67: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
+	40, // 68: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
+	43, // 69: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
+	56, // 70: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
+	60, // 71: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
+	65, // 72: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
+	67, // 73: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
+	69, // 74: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
+	10, // 75: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
+	44, // 76: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
+	46, // 77: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
+	48, // 78: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
+	50, // 79: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
+	52, // 80: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
+	13, // 81: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
+	13, // 82: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
+	20, // 83: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
+	25, // 84: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
+	28, // 85: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
+	30, // 86: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
+	33, // 87: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
+	35, // 88: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
+	37, // 89: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
+	39, // 90: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
+	41, // 91: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
+	44, // 92: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
+	57, // 93: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
+	61, // 94: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
+	66, // 95: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
+	68, // 96: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
+	70, // 97: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
+	75, // [75:98] is the sub-list for method output_type
+	52, // [52:75] is the sub-list for method input_type
+	52, // [52:52] is the sub-list for extension type_name
+	52, // [52:52] is the sub-list for extension extendee
+	0,  // [0:52] is the sub-list for field type_name
 }
 
 func init() { file_lockstep_kv_kvpb_kv_proto_init() }
