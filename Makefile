@@ -22,7 +22,7 @@ PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
 .DEFAULT_GOAL := help
-.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-cover sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-steps bench-compare bench-validate deploy-check failover etcd-compat etcd-suite etcd-apps kube kube-move kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
+.PHONY: help up down build image binary run lint fmt test test-quick cover fuzz generate verify clean tools check search sim sim-cover sim-bugs chaos soak chaos-canary peers k6 bench bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate deploy-check failover etcd-compat etcd-suite etcd-apps kube kube-move kube-bench kube-storage kube-runner kube-apiserver vuln generated cross no-replace api-compat
 
 help: ## list the targets
 	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -154,6 +154,10 @@ bench-etcd: build ## measure ranges, transactions, watches and leases next to et
 bench-clientv3: build peers ## measure gets, puts and transactions through etcd's Go client, next to etcd, in under 4 minutes (ARGS="--turn 3s")
 	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
 	@bin/peers/etcd-compare --only speed $(ARGS)
+
+bench-slow: build peers ## measure what a slow disk, CPU or link costs clients, next to etcd, in 15 minutes (ARGS="--rows sync-1s --stores lockstep"); reports in reports/bench-slow
+	$(GO) build -trimpath -o bin/slowbench ./chaos/slowbench
+	@bin/slowbench $(ARGS)
 
 bench-steps: ## send the most expensive legal commands to a node with a million keys; prints the longest step and the peak of memory, in 2 minutes
 	$(GO) test ./cluster/replica -run '^$$' -bench ExpensiveCommands -benchtime 1x $(ARGS)

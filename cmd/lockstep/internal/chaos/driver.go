@@ -40,7 +40,7 @@ const peersDir = "peers"
 // newDriver returns the driver that --driver selects: the adapter that starts the store under test
 // and sends it requests. The fault plan p supplies the seed and settings for Lockstep's nodes.
 func (s *settings) newDriver(p *faults.Plan) (driver.Driver, error) {
-	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), nodeFlags(p))
+	nodes := native.New(s.Binary, fmt.Sprintf("chaos-%d", p.Seed), s.nodeFlags(p))
 	nodes.PeerTransport = s.choosePeerTransport(p)
 	nodes.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
 	switch s.Driver {
@@ -108,10 +108,13 @@ func (s *settings) choosePeerTransport(p *faults.Plan) string {
 }
 
 // nodeFlags returns the additional flags with which Lockstep's nodes are started.
-func nodeFlags(p *faults.Plan) []string {
+func (s *settings) nodeFlags(p *faults.Plan) []string {
 	flags := []string{"--storage-segment-bytes", strconv.Itoa(segmentBytes),
 		"--raft-snapshot-entries", strconv.Itoa(snapshotEntries), "--raft-tail-entries", strconv.Itoa(tailEntries),
 		"--storage-disk-reserve", strconv.Itoa(diskReserve)}
+	if s.Open { // latency is measured with the default segments and snapshots
+		flags = []string{"--storage-disk-reserve", strconv.Itoa(diskReserve)}
+	}
 	if p.Node.LeaseReads {
 		flags = append(flags, "--raft-lease-reads")
 	}

@@ -35,11 +35,12 @@ const (
 
 // runChaos performs one chaos run. Its error carries the exit code.
 func runChaos(ctx context.Context, s settings) error {
-	p, err := s.loadPlan()
-	if err != nil {
+	// This comes first, because it starts the program again, and a plan on stdin can be read once.
+	if err := s.Network.enterNamespace(); err != nil {
 		return err
 	}
-	if err := s.Network.enterNamespace(); err != nil {
+	p, err := s.loadPlan()
+	if err != nil {
 		return err
 	}
 	d, err := s.newDriver(p)
