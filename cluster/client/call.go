@@ -49,6 +49,8 @@ type call struct {
 	// invoke makes an attempt as a separate gRPC call. It is nil for operations that use the
 	// pipeline.
 	invoke invocation
+	// someKey is a key of a transaction or a range, for compareNodes.
+	someKey []byte
 	// requestKey, if set, deduplicates the write instead of the client's session.
 	requestKey string
 	node       string // address of the last attempt
@@ -358,8 +360,9 @@ func (c *Client) submitAnswer(ctx context.Context, req *call, attempt uint32) po
 		d = c.policy.Expired(now, &req.op, true) // the next attempt is not made
 	}
 	d = c.wakeReady(d)
-	if a.Outcome == policy.Done && !req.op.Pinned && c.policy.Locate(now) {
-		c.locateLeader(c.nodes[c.policy.Target()])
+	if a.Outcome == policy.Done && !req.op.Pinned {
+		c.locate(now)
+		c.compareNodes(now, req)
 	}
 	return d
 }

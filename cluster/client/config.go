@@ -18,7 +18,7 @@ import (
 // Config configures a Client. Only Addresses is required; zero values select the defaults.
 type Config struct {
 	// Addresses are the gRPC addresses of 1 to 64 nodes, each as host:port. The port may be omitted
-	// if it is 9081. One reachable node is enough, since it reports the leader's address. More
+	// if it is 9081. One reachable node is enough, since it reports the others' addresses. More
 	// addresses let the client start while some nodes are down. The first address is tried first.
 	// Names are resolved again when a connection breaks.
 	Addresses []string

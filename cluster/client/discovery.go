@@ -2,13 +2,18 @@ package client
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// locateTimeout bounds the request by which locateLeader asks a node for the leader.
+// locateTimeout bounds the request by which locate asks a node for the leader.
 const locateTimeout = time.Second
+
+// alternativesMax bounds how many other nodes locate asks if the client's node is slow.
+const alternativesMax = 3
 
 // nodeByNumber returns the node that the policy knows by the given number.
 func (c *Client) nodeByNumber(number int) *node {
@@ -53,37 +58,60 @@ func (c *Client) resolve(address string) string {
 	return c.config.Resolve(address)
 }
 
-// locateLeader asks a node in the background which node leads. Without it the client would stay
-// with a follower permanently, since a follower forwards writes instead of refusing them. The
-// caller holds c.mu.
-func (c *Client) locateLeader(n *node) {
-	if c.closed || c.config.process != nil {
+// locate asks the client's node in the background which node leads and which are slow, if the retry
+// policy says that it is time. Without it the client would stay with a follower permanently, since
+// a follower forwards writes instead of refusing them. The caller holds c.mu.
+func (c *Client) locate(now int64) {
+	if !c.policy.Locate(now) || c.config.process != nil {
 		return
 	}
-	c.running.Add(1)
-	go func() {
-		defer c.running.Done()
-		ctx, cancel := context.WithTimeout(c.context, locateTimeout)
-		defer cancel()
-		members, err := kvpb.NewClusterClient(n.conn).Members(ctx, &kvpb.MembersRequest{})
-		if err != nil {
-			return // regular calls will notice if the node has failed
+	number := c.policy.Target()
+	c.running.Go(func() {
+		for asked, ok := 0, true; ok && asked <= alternativesMax; asked++ {
+			c.askForMembers(number)
+			c.mu.Lock()
+			number, ok = c.policy.Alternative(c.now())
+			c.mu.Unlock()
 		}
-		c.noteLeader(members)
-	}()
+	})
 }
 
-// noteLeader passes the leader that a Members response names to the retry policy.
-func (c *Client) noteLeader(members *kvpb.MembersResponse) {
-	for _, m := range members.Members {
-		if m.Node != members.Leader || m.GrpcAddress == "" {
-			continue
-		}
-		address, now := c.resolve(m.GrpcAddress), c.now()
-		c.mu.Lock()
-		if leader, ok := c.nodeNumber(address); ok && !c.closed {
-			c.policy.Located(now, leader)
-		}
-		c.mu.Unlock()
+// askForMembers asks a node for the members, and passes its response to the retry policy.
+func (c *Client) askForMembers(number int) {
+	ctx, cancel := context.WithTimeout(c.context, locateTimeout)
+	defer cancel()
+	r, err := kvpb.NewClusterClient(c.nodeByNumber(number).conn).Members(ctx, &kvpb.MembersRequest{})
+	if err != nil {
+		return // regular calls will notice if the node has failed
 	}
+	addresses := map[uint64]string{} // of the voters, by node
+	for _, m := range r.Members {
+		if !m.Learner && m.GrpcAddress != "" {
+			addresses[m.Node] = c.resolve(m.GrpcAddress)
+		}
+	}
+	// A client with an address for each voter adds only the leader's. It may know the nodes by
+	// other names, and would lose time on addresses that it can't reach whenever a node fails.
+	learnAll := len(c.config.Addresses) < len(addresses)
+	report := policy.Report{From: number, Leader: -1}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, m := range r.Members {
+		slow := slices.ContainsFunc(r.SlowNodes, func(s *kvpb.SlowNode) bool { return s.Node == m.Node })
+		if slow && m.Node == r.Node {
+			report.Slow |= 1 << number // whichever address the client knows the node by
+		}
+		address, voter := addresses[m.Node]
+		known, ok := c.numbers[address]
+		if voter && (learnAll || m.Node == r.Leader) {
+			known, ok = c.nodeNumber(address)
+		}
+		if ok && slow {
+			report.Slow |= 1 << known
+		}
+		if ok && m.Node == r.Leader {
+			report.Leader = known
+		}
+	}
+	c.policy.Reported(c.now(), report)
 }

@@ -78,6 +78,8 @@ type fakeNode struct {
 	address string
 	server  *grpc.Server
 	serves  atomic.Int64 // operations that came
+	delay   atomic.Int64 // nanoseconds that each operation takes in addition on this node
+	slow    atomic.Bool  // Members reports the node as slow
 }
 
 func newFakeCluster(t testing.TB, nodes int) *fakeCluster {
@@ -161,7 +163,7 @@ func (n *fakeNode) restart(t testing.TB) { n.start(t, insecure.NewCredentials())
 func (n *fakeNode) handle(o *kvpb.Operation) (r *kvpb.OperationResult, broken bool) {
 	f := n.cluster
 	n.serves.Add(1)
-	time.Sleep(time.Duration(f.delay.Load()))
+	time.Sleep(time.Duration(f.delay.Load() + n.delay.Load()))
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	what := none
@@ -482,9 +484,12 @@ func (n *fakeNode) Members(context.Context, *kvpb.MembersRequest) (*kvpb.Members
 	f.asked.Add(1)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	r := &kvpb.MembersResponse{Leader: uint64(f.leader + 1)}
+	r := &kvpb.MembersResponse{Leader: uint64(f.leader + 1), Node: uint64(n.number + 1)}
 	for i, one := range f.nodes {
 		r.Members = append(r.Members, &kvpb.Member{Node: uint64(i + 1), GrpcAddress: one.address})
+		if one.slow.Load() {
+			r.SlowNodes = append(r.SlowNodes, &kvpb.SlowNode{Node: uint64(i + 1)})
+		}
 	}
 	return r, nil
 }

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"math"
 	"net"
 	"strings"
@@ -52,20 +53,23 @@ type node struct {
 	conn    grpc.ClientConnInterface
 	channel *grpc.ClientConn // the same connection; nil in the simulator
 	traffic traffic
+	// twin is the same node with a second connection, for comparisons; nil before the first one.
+	// Client.mu guards it.
+	twin *node
 
 	mu     sync.Mutex
 	stream *stream // nil before the first operation and after a failure
 	closed bool
 }
 
-func newNode(c *Client, address string) (*node, error) {
+func newNode(c *Client, address string, extra ...grpc.DialOption) (*node, error) {
 	n := &node{client: c, address: address}
 	if p := c.config.process; p != nil {
 		n.conn = p.Conn(address)
 		return n, nil
 	}
 	target, options := n.dialTarget()
-	conn, err := grpc.NewClient(target, append(options,
+	conn, err := grpc.NewClient(target, append(append(options, extra...),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff: backoff.Config{
 				BaseDelay: reconnectMin, Multiplier: 1.6, Jitter: 0.2, MaxDelay: reconnectMax,
@@ -112,18 +116,26 @@ func (n *node) dialTarget() (target string, options []grpc.DialOption) {
 // afterwards. It also returns nil if connecting has failed, since the next call on the connection
 // reports the cause.
 func (n *node) awaitConnection(ctx context.Context) error {
-	state := n.channel.GetState()
-	if state == connectivity.Ready {
+	if n.channel.GetState() == connectivity.Ready {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, n.client.config.ConnectTimeout)
 	defer cancel()
-	for ; state == connectivity.Idle || state == connectivity.Connecting; state = n.channel.GetState() {
+	if n.awaitConnectionUntil(ctx) != nil {
+		return status.Errorf(codes.Unavailable, "no connection to %s within %v",
+			n.address, n.client.config.ConnectTimeout)
+	}
+	return nil
+}
+
+// awaitConnectionUntil is awaitConnection with no other limit than the context.
+func (n *node) awaitConnectionUntil(ctx context.Context) error {
+	for state := n.channel.GetState(); state == connectivity.Idle || state == connectivity.Connecting; {
 		n.channel.Connect() // no effect while already connecting
 		if !n.channel.WaitForStateChange(ctx, state) {
-			return status.Errorf(codes.Unavailable, "no connection to %s within %v",
-				n.address, n.client.config.ConnectTimeout)
+			return ctx.Err()
 		}
+		state = n.channel.GetState()
 	}
 	return nil
 }
@@ -183,6 +195,9 @@ func (n *node) closeStream() {
 func (n *node) close() error {
 	if n.channel == nil {
 		return nil
+	}
+	if n.twin != nil {
+		return errors.Join(n.twin.close(), n.channel.Close())
 	}
 	return n.channel.Close()
 }

@@ -50,6 +50,7 @@ func (c *Client) Range(ctx context.Context, prefix []byte, options ...RangeOptio
 	req := newCall(policy.Read)
 	defer req.release()
 	c.pinIfSet(req, address)
+	req.someKey = q.Key
 	var r *kvpb.RangeResponse
 	req.invoke = func(ctx context.Context, n *node, req *call, _ *policy.Decision) {
 		var p peer.Peer

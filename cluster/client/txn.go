@@ -250,7 +250,7 @@ func (c *Client) Transact(ctx context.Context, t *kvpb.Transaction, options ...W
 		req.op.Sessionless, req.op.Repeatable = true, true
 	}
 	t = proto.CloneOf(t) // an attempt may outlive the call
-	req.op.Bytes = proto.Size(t)
+	req.op.Bytes, req.someKey = proto.Size(t), firstKey(t)
 	var r *kvpb.TxnResponse
 	req.invoke = func(ctx context.Context, n *node, req *call, d *policy.Decision) {
 		var p peer.Peer

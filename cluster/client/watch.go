@@ -17,6 +17,9 @@ import (
 // stream that is not read fills the buffers on its path, and the node would end it.
 const watchHoldMax = 10 * time.Second
 
+// watchCheckInterval is how often a watch that receives changes checks whether its node is slow.
+const watchCheckInterval = 2 * time.Second
+
 // watchesMax bounds the watches of a client. They share a connection with the client's other calls,
 // and by default a node accepts 1,024 streams per connection. Beyond that all calls would block.
 const watchesMax = 1000
@@ -154,6 +157,7 @@ type watcher struct {
 	// hold ends the stream if the caller takes longer than watchHoldMax to process a batch.
 	hold      simhook.Timer
 	revisions []uint64 // scratch space for newChanges
+	checkAt   int64    // when leaveSlowNode next consults the retry policy
 }
 
 // next returns the next response. It reopens the stream, on another node if necessary, until the
@@ -171,6 +175,7 @@ func (w *watcher) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 		} else {
 			r, err := w.stream.Recv()
 			if err == nil {
+				w.leaveSlowNode(r)
 				return r, nil
 			}
 			w.stream = nil
@@ -187,6 +192,25 @@ func (w *watcher) next(ctx context.Context) (*kvpb.WatchResponse, error) {
 		if err := w.pause(ctx); err != nil {
 			return nil, err
 		}
+	}
+}
+
+// leaveSlowNode ends the stream after the response r if its node is slow and the client knows a
+// better one. A watch that receives no changes causes no requests.
+func (w *watcher) leaveSlowNode(r *kvpb.WatchResponse) {
+	c := w.client
+	if len(r.Changes) == 0 || r.More || w.address != "" || c.now() < w.checkAt {
+		return
+	}
+	now := c.now()
+	w.checkAt = now + int64(watchCheckInterval)
+	c.mu.Lock()
+	move := c.policy.Watched(now, w.node)
+	c.locate(now)
+	c.mu.Unlock()
+	if move {
+		w.cancel()
+		w.stream = nil
 	}
 }
 

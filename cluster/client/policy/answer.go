@@ -43,6 +43,9 @@ func (c *Client) Answered(now int64, random uint64, op *Operation, attempt uint3
 		return Decision{}
 	}
 	c.noteDuration(now, op, &a)
+	if a.Outcome == Done && op.lastNode == c.target.node && !op.Pinned {
+		c.noteLatency(now - op.sentAt)
+	}
 	hinted := a.Hinted && !op.isPinned() && c.target.followHint(now, a.Leader, a.Term, a.Outcome == Done)
 	if a.Outcome == Done {
 		c.target.markAlive(op.lastNode)

@@ -29,6 +29,11 @@
 // The guarantees rest on two assumptions. A connection delivers each message at most once. A node
 // that forwards a session's write more than once reports a refusal of a later copy as unknown.
 //
+// # Slow nodes
+//
+// After an operation was done, call [Client.Locate] and [Client.Compare]. They ask for queries in
+// the background, by which the client follows the leader and leaves a slow node.
+//
 // # Sequence numbers
 //
 // Each write takes the session's next sequence number and keeps it until the write is finished. No
@@ -62,9 +67,12 @@ const (
 	holdoffDoublings = 6
 )
 
-// locateNanos is the interval at which the client asks its current node which node leads: see
-// Client.Locate.
-const locateNanos = 5_000_000_000
+// locateNanos is the interval at which the client asks its current node which node leads and which
+// are slow: see Client.Locate. locateSoonNanos is the interval while operations are slow.
+const (
+	locateNanos     = 5_000_000_000
+	locateSoonNanos = 1_000_000_000
+)
 
 // Config configures a Client. Times are in nanoseconds.
 type Config struct {
@@ -134,6 +142,7 @@ type Client struct {
 	// promptSentAt has, for each node, the send time of the last attempt that succeeded quickly
 	// (within Config.AttemptTime/promptFraction), which shows that the link was not congested.
 	promptSentAt [NodesMax]int64
+	comparison   comparison
 }
 
 // New returns a client that has sent nothing yet, or an error that names the invalid setting.
@@ -141,7 +150,7 @@ func New(config Config) (*Client, error) {
 	if err := config.validate(); err != nil {
 		return nil, err
 	}
-	return &Client{config: config, target: target{nodes: config.Nodes}}, nil
+	return &Client{config: config, target: target{nodes: config.Nodes, leader: -1}}, nil
 }
 
 // AddNode adds a node and returns its number. It returns false if NodesMax nodes are known.
