@@ -53,8 +53,8 @@ type Options struct {
 	// which Shut waits. It may be nil.
 	Ended func(c *Cluster, slot int, e Ending)
 	// PrepareThread, unless nil, is called once for each node before its first start, on the OS
-	// thread that starts only that node's processes, which inherit the thread's kernel state. Direct
-	// has no such threads.
+	// thread that starts only that node's processes, which inherit the thread's kernel state.
+	// Direct has no such threads.
 	PrepareThread func(slot int) error
 }
 

@@ -97,7 +97,8 @@ func (j *Injector) starve(ctx context.Context, i *Injected) error {
 	return errors.Join(errs...)
 }
 
-// repeat injects a fault for Fault.Lasts at the start of each Fault.Every, always on the same nodes.
+// repeat injects a fault for Fault.Lasts at the start of each Fault.Every, always on the same
+// nodes.
 func (j *Injector) repeat(ctx context.Context, i *Injected) error {
 	once := &Injected{Fault: i.Fault, Slots: i.Slots}
 	defer func() { i.Note = once.Note }()

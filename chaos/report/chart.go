@@ -42,11 +42,12 @@ type drawing struct {
 }
 
 // timeline draws throughput, latency, faults, leaders and write outages over a shared time axis.
-func timeline(r *run.Result) template.HTML {
+// s may be nil.
+func timeline(r *run.Result, s *run.Slowdown) template.HTML {
 	d := &drawing{r: r, length: max(r.Length, workload.Step), y: 18}
 	top := d.y
 	d.drawThroughput()
-	d.drawLatency()
+	d.drawLatency(s)
 	d.shadeFaults(top, d.y-plotGap)
 	d.drawFaults()
 	d.drawLeaders()
@@ -118,7 +119,7 @@ func (d *drawing) drawThroughput() {
 	d.y += plotHeight + plotGap
 }
 
-func (d *drawing) drawLatency() {
+func (d *drawing) drawLatency(s *run.Slowdown) {
 	buckets, step := downsample(d.buckets())
 	d.Text("title", chartLeft, d.y-6, "start", "latency of acknowledged operations")
 	place := func(t time.Duration) float64 {
@@ -136,6 +137,13 @@ func (d *drawing) drawLatency() {
 	}
 	for class, q := range map[string]float64{"p50": .5, "p99": .99} {
 		d.drawCurve(class, buckets, step, func(b *workload.Bucket) float64 { return place(b.Latencies.Quantile(q)) })
+	}
+	if s != nil {
+		var points []chart.Point
+		for k, p99 := range d.r.OthersP99(s.Nodes) {
+			points = append(points, chart.Point{X: d.x(time.Duration(k)*time.Second + time.Second/2), Y: place(p99)})
+		}
+		fmt.Fprintf(d, `<path class="curve others" d="%s"/>`, chart.Path(points, ""))
 	}
 	d.y += plotHeight + plotGap
 }

@@ -49,6 +49,7 @@ type view struct {
 	FaultsLeft                           int
 	Operations                           []operationRow
 	Nodes                                []nodeRow
+	Slowdown                             *run.Slowdown
 }
 
 type fact struct{ Name, Value string }
@@ -81,19 +82,28 @@ var verdictStyles = map[run.Verdict]page.Standing{
 }
 
 func viewOf(r *run.Result) view {
+	slowdown := r.Slowdown()
 	p := view{
 		Standing: verdictStyles[r.Verdict()], Verdict: r.Verdict().String(),
 		Began: r.Began.Format("2006-01-02 15:04:05"), Command: r.Options.Command, Seed: r.Options.Plan.Seed,
-		Failures: r.Failures, Unchecked: r.Unchecked, Facts: factsOf(r), Checks: r.Checks(), Chart: timeline(r),
-		Operations: operationsOf(r), Nodes: nodesOf(r),
+		Failures: r.Failures, Unchecked: r.Unchecked, Facts: factsOf(r), Checks: r.Checks(),
+		Chart:      timeline(r, slowdown),
+		Operations: operationsOf(r), Nodes: nodesOf(r), Slowdown: slowdown,
 		Legend: []legend{
 			{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"},
 			{"fault", "a fault"}, {"none", "no acknowledged write"},
 		},
 	}
+	if slowdown != nil {
+		p.Legend = slices.Insert(p.Legend, 4, legend{"others", "p99 of the other nodes' clients"})
+	}
+	clients := r.Options.Clients
+	if r.Options.OpenWay != "" {
+		clients = r.Options.Plan.Nodes + 1
+	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
 	p.Lead = fmt.Sprintf("%s of %s on %s, under %s. The history is %s.",
-		human.Count(r.Load.Total.All(), "operation"), human.Count(r.Options.Clients, "client"),
+		human.Count(r.Load.Total.All(), "operation"), human.Count(clients, "client"),
 		human.Count(r.Options.Plan.Nodes, "node"), human.Count(len(injectedFaults(r)), "fault"), r.Check.Verdict)
 	for _, i := range r.Faults[:min(len(r.Faults), faultsMax)] {
 		p.Faults = append(p.Faults, rowOf(r, i))

@@ -79,7 +79,7 @@ func TestEachVerdictHasItsLook(t *testing.T) {
 // The chart is well-formed and of bounded size, also for a run without operations or faults.
 func TestTheChart(t *testing.T) {
 	for _, buckets := range []int{0, 1, 40, 7200} {
-		text := string(timeline(result(buckets)))
+		text := string(timeline(result(buckets), nil))
 		d := xml.NewDecoder(strings.NewReader(text))
 		for {
 			_, err := d.Token()

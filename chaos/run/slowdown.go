@@ -14,8 +14,8 @@ const (
 	// warmUp is the time at the start of the load that does not count as healthy, since clients
 	// connect during it.
 	warmUp = time.Second
-	// adaptTime is how long a store may take to work around a slow node. A fault that is shorter than
-	// twice that leaves it half of its duration.
+	// adaptTime is how long a store may take to work around a slow node. A fault that is shorter
+	// than twice that leaves it half of its duration.
 	adaptTime = 10 * time.Second
 	// goalMargin is what a p99 may exceed twice the healthy one by.
 	goalMargin = 10 * time.Millisecond
@@ -46,8 +46,8 @@ type Slowdown struct {
 	Nodes []int  `json:"nodes"`
 	// After is the time from the fault's start to the start of the measurement.
 	After time.Duration `json:"after_ns"`
-	// Healthy covers all clients. Others are the clients that are pinned to nodes without the fault,
-	// Own those pinned to a node with it, and AllNodes the client that was given all nodes.
+	// Healthy covers all clients. Others are the clients that are pinned to nodes without the
+	// fault, Own those pinned to a node with it, and AllNodes the client that was given all nodes.
 	Healthy  P99            `json:"healthy"`
 	Others   ClientSlowdown `json:"other_nodes"`
 	Own      ClientSlowdown `json:"slow_nodes"`
@@ -84,6 +84,23 @@ func (r *Result) Slowdown() *Slowdown {
 	s.Own = measure(func(node int) bool { return slices.Contains(i.Slots, node) })
 	s.AllNodes = measure(func(node int) bool { return node == 0 })
 	return s
+}
+
+// OthersP99 returns, for each second of the load, the p99 of the clients that are pinned to other
+// nodes than those given: that of writes or of reads, whichever is higher.
+func (r *Result) OthersP99(slow []int) []time.Duration {
+	seconds := make([][]workload.Timing, r.Length/time.Second)
+	for _, t := range r.Timings {
+		if k := int(t.At / time.Second); k < len(seconds) && t.Node > 0 && !slices.Contains(slow, t.Node) {
+			seconds[k] = append(seconds[k], t)
+		}
+	}
+	var all []time.Duration
+	for _, timings := range seconds {
+		p := percentiles(timings, 0, r.Length)
+		all = append(all, max(p.Write, p.Read))
+	}
+	return all
 }
 
 // Title says what the Table shows.

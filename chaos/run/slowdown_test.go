@@ -40,6 +40,9 @@ func TestSlowdown(t *testing.T) {
 	require.Equal(t, ClientSlowdown{P99: P99{2 * ms, 13 * ms, 3000}}, d.Own)
 	require.Equal(t, ClientSlowdown{P99{14 * ms, 12 * ms, 3000}, true, true, 0}, d.AllNodes)
 	require.Equal(t, []string{"of the slow nodes", "3,000", "2.0 ms", "13.0 ms", "missed", "never"}, d.Table()[3])
+	r.Length = 32 * s
+	require.Equal(t, []time.Duration{2 * ms, 300 * ms, 300 * ms, 300 * ms, 300 * ms, 2 * ms},
+		r.OthersP99(d.Nodes)[4:10])
 
 	r.Faults[1].Slots = []int{1, 2, 3}
 	require.False(t, r.Slowdown().Others.Met, "no operation is no success")

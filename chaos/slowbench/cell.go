@@ -105,6 +105,10 @@ func (c *cell) plan(healthy, slow time.Duration) *faults.Plan {
 	return p
 }
 
+// healthyMax is the highest healthy p99 of a valid result. A higher one would make the goal
+// trivial.
+const healthyMax = 50 * time.Millisecond
+
 // problemName is the file in a cell's directory that says why its newest run has no summary.
 const problemName = "problem.txt"
 
@@ -114,7 +118,7 @@ func (c *cell) load(out string) bool {
 		c.Problem = string(text)
 		return true
 	}
-	dir, _ := filepath.EvalSymlinks(filepath.Join(out, c.name(), "last")) // the read reports an error
+	dir, _ := filepath.EvalSymlinks(filepath.Join(out, c.name(), "last")) // "" if it is absent
 	text, err := os.ReadFile(filepath.Join(dir, "summary.json"))
 	if dir == "" || err != nil {
 		return false
@@ -137,6 +141,8 @@ func (c *cell) load(out string) bool {
 		c.Met = s.LeaderChanges <= *c.row.ChangesMax
 	case d == nil:
 		c.Problem = "the run measured no latencies"
+	case max(d.Healthy.Write, d.Healthy.Read) > healthyMax:
+		c.Problem = fmt.Sprintf("the machine was busy: the healthy p99 is above %v; try a lower --parallel", healthyMax)
 	default:
 		c.Met = d.Others.Met && d.AllNodes.Met && (d.Own.Met || !c.row.Own)
 	}

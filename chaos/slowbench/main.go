@@ -122,9 +122,9 @@ func parseFlags(args []string, cells []*cell, help io.Writer) (*options, []*cell
 		}
 		f.StringSliceVar(&x.chosen, x.flag, nil, x.what+": some of "+strings.Join(x.known, ", ")+" (default: all)")
 	}
-	f.DurationVar(&o.healthy, "healthy", 7*time.Second, "how long the load runs before the fault")
-	f.DurationVar(&o.slow, "for", 25*time.Second, "how long the fault lasts; twice that where leader changes are counted")
-	f.IntVar(&o.parallel, "parallel", 4, "clusters that run at once")
+	f.DurationVar(&o.healthy, "healthy", 6*time.Second, "how long the load runs before the fault")
+	f.DurationVar(&o.slow, "for", 20*time.Second, "how long the fault lasts; twice that where leader changes are counted")
+	f.IntVar(&o.parallel, "parallel", 3, "clusters that run at once")
 	f.BoolVar(&o.noRun, "no-run", false, "only print the results that exist")
 	f.BoolVar(&o.json, "json", false, "print JSON")
 	f.BoolVar(&o.markdown, "markdown", false, "print the tables of docs/performance.md")

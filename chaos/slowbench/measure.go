@@ -20,7 +20,7 @@ import (
 )
 
 // overhead is roughly what a run takes in addition to its plan, to start, verify and check.
-const overhead = 7 * time.Second
+const overhead = 6 * time.Second
 
 // batches groups the cells that run at once. They begin together and are equally long, so that the
 // start and the check of one, which take much CPU time, do not fall into another's measurement.
@@ -80,7 +80,7 @@ func (o *options) runChaos(ctx context.Context, c *cell) error {
 	}
 	args := []string{"chaos", "--open", "--json", "--plan", file, "--driver", c.Store, "--out", dir}
 	if c.Store == lockstep {
-		args = append(args, "--peer-transport", "grpc") // the default of a node; chaos would let the seed decide
+		args = append(args, "--peer-transport", "grpc") // the default of a node
 	}
 	var out, errs bytes.Buffer
 	command := exec.Command(o.binary, slices.Concat(args, o.chaosFlags, c.row.Flags)...)

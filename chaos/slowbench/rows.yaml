@@ -13,9 +13,9 @@
 - {name: all-slow, title: all have syncs of 300 ms, changes_max: 0, fault: {do: disk-slow, latency: 300ms, count: 3}}
 - {name: all-apart, title: all are 50 ms apart, changes_max: 0, fault: {do: slow, latency: 50ms, count: 3}}
 - name: comes-and-goes
-  title: the first leader has syncs of 300 ms for 8 s in 16
+  title: the first leader has syncs of 300 ms for 10 s in 15
   changes_max: 2
-  fault: {do: disk-slow, latency: 300ms, every: 16s, lasts: 8s}
+  fault: {do: disk-slow, latency: 300ms, every: 15s, lasts: 10s}
 # alone: it takes all CPU time, so no other run is next to it.
 - name: saturated
   title: saturating load

@@ -152,7 +152,8 @@ func printProblems(w io.Writer, cells []*cell) {
 	for _, c := range cells {
 		if c.Problem != "" {
 			fmt.Fprintf(w, "%s: %s\n", c.name(), human.Clean(c.Problem))
-		} else {
+		}
+		if c.Verdict == run.Passed.String() {
 			passed++
 		}
 	}

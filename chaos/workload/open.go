@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// OpenTimeout is how long an operation of the open model may take. One that fails counts as if it
-	// had taken that long.
+	// OpenTimeout is how long an operation of the open model may take. One that fails counts as if
+	// it had taken that long.
 	OpenTimeout = 5 * time.Second
 	// openInFlightMax limits the outstanding operations on one connection. Further ones fail.
 	openInFlightMax = 1000

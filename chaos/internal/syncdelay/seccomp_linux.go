@@ -42,7 +42,7 @@ func Intercept() (*Disk, error) {
 	d := &Disk{}
 	go func() {
 		defer listener.Close()
-		_ = raw.Read(func(fd uintptr) bool { return d.receive(fd, raw) }) // nothing else closes the listener
+		_ = raw.Read(func(fd uintptr) bool { return d.receive(fd, raw) }) // fails only if closed
 	}()
 	return d, nil
 }
@@ -77,7 +77,8 @@ func installFilter() (int, error) {
 	// With SPEC_ALLOW the process runs as fast as one without a filter.
 	const flags = unix.SECCOMP_FILTER_FLAG_NEW_LISTENER | unix.SECCOMP_FILTER_FLAG_SPEC_ALLOW
 	var errno syscall.Errno
-	// With WAIT_KILLABLE_RECV (Linux 5.19) only a fatal signal interrupts a sync, as on a real disk.
+	// With WAIT_KILLABLE_RECV (Linux 5.19) only a fatal signal interrupts a sync, as on a real
+	// disk.
 	for _, more := range []uintptr{unix.SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV, 0} {
 		var fd uintptr
 		fd, _, errno = unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, flags|more,

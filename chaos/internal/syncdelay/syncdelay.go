@@ -16,8 +16,8 @@ type Disk struct {
 	mu      sync.Mutex
 	latency time.Duration // the sum over the active calls of Slow
 	hangs   int           // the active calls of Hang
-	// held continues the syncs that wait for the end of all hangs. Each blocks a thread of the node,
-	// which bounds their number.
+	// held continues the syncs that wait for the end of all hangs. Each blocks a thread of the
+	// node, which bounds their number.
 	held    []func()
 	delayed int
 }

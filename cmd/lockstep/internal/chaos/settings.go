@@ -15,7 +15,7 @@ import (
 const (
 	defaultClients  = 96
 	defaultRate     = 2000
-	defaultOpenRate = 300 // with --open
+	defaultOpenRate = 200 // with --open
 )
 
 // settings holds the flags of `lockstep chaos`.

@@ -1,0 +1,113 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/stretchr/testify/require"
+)
+
+// The complete table has valid plans, and takes at most 15 minutes.
+func TestTheTableFits(t *testing.T) {
+	cells, err := allCells()
+	require.NoError(t, err)
+	o, selected, err := parseFlags(nil, cells, io.Discard)
+	require.NoError(t, err)
+	require.Len(t, selected, len(cells))
+	for _, c := range cells {
+		require.NoError(t, c.plan(o.healthy, o.slow).Validate(), c.name())
+	}
+	total := time.Duration(0)
+	for _, b := range o.batches(cells) {
+		total += o.length(b[0])
+		for _, c := range b {
+			require.True(t, len(b) == 1 || !c.row.Alone, c.name())
+		}
+	}
+	require.LessOrEqual(t, total, 15*time.Minute)
+}
+
+func TestSloppyFlags(t *testing.T) {
+	for args, want := range map[string]string{
+		"--rows slow": "use some of sync-30ms", "--rows=": "select nothing", "--nodes 4": "3, 5", "delay": "--rows",
+		"--rows saturated --nodes 5": "select nothing", "--for 0s": "1s or more", "--json --markdown": "not both",
+		"--no-run --out " + t.TempDir(): "no results",
+	} {
+		code, err := execute(t.Context(), strings.Fields(args), io.Discard, io.Discard)
+		require.ErrorContains(t, err, want, args)
+		require.NotZero(t, code)
+	}
+}
+
+// The newest result of each cell decides about the table and the exit code.
+func TestVerdicts(t *testing.T) {
+	fast, slow := run.ClientSlowdown{Met: true}, run.ClientSlowdown{P99: run.P99{Write: 1234 * time.Millisecond}}
+	ownMisses := &run.Slowdown{Others: fast, Own: slow, AllNodes: fast}
+	busy := &run.Slowdown{Healthy: run.P99{Read: time.Second}, Others: fast, Own: fast, AllNodes: fast}
+	for _, test := range []struct {
+		row     string
+		summary summary
+		code    int
+		shows   string
+	}{
+		{"delay", summary{Verdict: "passed", Slowdown: ownMisses}, 0, "| 1,234 / 0.0 |"},
+		{"sync-1s", summary{Verdict: "passed", Slowdown: ownMisses}, exitMissed, "| **1,234 / 0.0** |"},
+		{"delay", summary{Verdict: "passed", Slowdown: busy}, exitUndecided, "busy"},
+		{"delay", summary{Verdict: "failed", Slowdown: ownMisses}, exitFailed, "0 of 1 run"},
+		{"saturated", summary{Verdict: "passed", LeaderChanges: 1, Seconds: 9}, 0, "| 1 in 9 s | - |"},
+		{"saturated", summary{Verdict: "passed", LeaderChanges: 2, Seconds: 9}, exitMissed, "**2 in 9 s**"},
+	} {
+		out := t.TempDir()
+		dir := filepath.Join(out, test.row+"-leader-3-lockstep", "last")
+		text, err := json.Marshal(test.summary)
+		require.NoError(t, err)
+		require.NoError(t, os.MkdirAll(dir, 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "summary.json"), text, 0o644))
+		var table strings.Builder
+		code, _ := execute(t.Context(), []string{"--no-run", "--markdown", "--out", out, "--rows", test.row,
+			"--roles", "leader", "--nodes", "3", "--stores", lockstep}, &table, io.Discard)
+		require.Equal(t, test.code, code, table.String())
+		require.Contains(t, table.String(), test.shows)
+	}
+}
+
+// Real runs give figures for each group of clients. A busy machine may miss any goal.
+func TestRealRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it runs clusters of real processes: left out by -short")
+	}
+	dir := t.TempDir()
+	binary := filepath.Join(dir, "lockstep")
+	built, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary, "../../cmd/lockstep").CombinedOutput()
+	require.NoError(t, err, "%s", built)
+	var out bytes.Buffer
+	code, err := execute(t.Context(), []string{"--binary", binary, "--out", dir, "--json", "--healthy", "1s",
+		"--for", "2s", "--rows", "disk-pause,starve", "--roles", "follower", "--nodes", "5", "--stores", lockstep,
+		"--", "--rate", "100"}, &out, io.Discard)
+	require.NotEqual(t, exitFailed, code, "%v: %s", err, &out)
+	var cells []cell
+	require.NoError(t, json.Unmarshal(out.Bytes(), &cells))
+	require.Len(t, cells, 2)
+	for _, c := range cells {
+		if strings.Contains(c.Problem, "delaying syncs needs") {
+			t.Log(c.Problem)
+			continue
+		}
+		require.NotNil(t, c.Slowdown, c.Problem)
+		require.Len(t, c.Slowdown.Nodes, 2)
+		for _, clients := range []run.ClientSlowdown{c.Slowdown.Others, c.Slowdown.Own, c.Slowdown.AllNodes} {
+			require.Positive(t, clients.Operations, c.Row)
+		}
+		page, err := os.ReadFile(c.Page)
+		require.NoError(t, err)
+		require.Contains(t, string(page), "of the slow nodes")
+	}
+}
