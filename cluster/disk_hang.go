@@ -10,13 +10,13 @@ import (
 )
 
 // A disk may hang, so that an append neither completes nor fails. Raft does not notice, because
-// heartbeats need no disk. But a leader applies only entries that are durable on its own disk, so
-// it would acknowledge no write. If the other voters form a quorum without it, such a leader
-// transfers leadership, and does not campaign until its disk responds.
+// heartbeats need no disk. But a leader proposes nothing while its appends are pending, so it would
+// acknowledge no write. If the other voters form a quorum without it, such a leader transfers
+// leadership, and does not campaign until its disk responds. Unlike a slow leader (slow_leader.go),
+// it needs no reports and observes no pause, because any other leader is better.
 
 const (
 	// hangElections is the number of election timeouts after which a pending append counts as hung.
-	// A slow disk that responds sooner has no effect on leadership.
 	hangElections = 3
 	// hangTransfersMax bounds the leader transfers that a leader with a hung disk attempts. Each
 	// takes up to an election timeout, and a voter that does not take over may have a hung disk
@@ -38,12 +38,20 @@ func (n *Node) isDiskHung() bool {
 	return n.appendTicks() >= hangElections*uint64(n.config.ElectionTicks)
 }
 
-// probeDisk tests the disk by rewriting the unchanged hard state, if this node is a leader that is
-// sending a snapshot and has written nothing for an election timeout. If the disk hangs, followers
-// would wait for the snapshot indefinitely. And if every commit needs those followers, no other
-// write would reveal the hang.
+// probeDisk tests the disk by rewriting the unchanged hard state, unless a write is in progress or
+// the node has no hard state yet.
 func (n *Node) probeDisk() {
-	if !n.isLeader() || len(n.appends.pending) > 0 || n.clock.ticks-n.appends.since < uint64(n.config.ElectionTicks) {
+	if len(n.appends.pending) == 0 && n.appends.written.Term != 0 {
+		n.startAppend(pendingAppend{hardState: n.appends.written})
+	}
+}
+
+// probeDiskDuringSnapshot tests the disk if this node is a leader that is sending a snapshot and
+// has written nothing for an election timeout. If the disk hangs, followers would wait for the
+// snapshot indefinitely. And if every commit needs those followers, no other write would reveal the
+// hang.
+func (n *Node) probeDiskDuringSnapshot() {
+	if !n.isLeader() || n.clock.ticks-n.appends.since < uint64(n.config.ElectionTicks) {
 		return
 	}
 	sends := false
@@ -51,14 +59,14 @@ func (n *Node) probeDisk() {
 		sends = sends || pr.State == tracker.StateSnapshot && pr.RecentActive
 	})
 	if sends {
-		n.startAppend(pendingAppend{hardState: n.appends.written})
+		n.probeDisk()
 	}
 }
 
 // resignIfDiskHangs gives up leadership if this node's disk hangs and the other voters can commit
 // without it. If they cannot, the node stays leader as long as it can serve reads. Once it is not
 // the leader, it reports its pending proposals as Unknown at once: the next leader may commit them,
-// but this node cannot apply them.
+// but this node may stop receiving entries.
 func (n *Node) resignIfDiskHangs() {
 	if !n.isDiskHung() {
 		n.triedTransferees = n.triedTransferees[:0]
@@ -80,14 +88,15 @@ func (n *Node) resignIfDiskHangs() {
 	case !quorate:
 	case to != 0 && len(n.triedTransferees) < hangTransfersMax:
 		n.triedTransferees = append(n.triedTransferees, to)
-		n.beginTransfer(leaderTransfer{cause: transferDiskHangs, to: to})
+		hung := SlowNode{ID: n.config.ID, Cause: SlowDisk, Nanos: int64(n.appendTicks()) * n.config.TickNanos}
+		n.handOver(HandOver{To: to, Slow: hung})
 	case len(n.triedTransferees) > 0:
 		n.stepDown()
 	}
 }
 
 // pickHealthyVoter returns the first voter that could take over now and was not tried before, or 0.
-// quorate reports whether the other voters with working disks form a quorum.
+// Slow voters come last. quorate reports whether the other voters with working disks form a quorum.
 //
 // A voter's disk works if the voter has acknowledged this node's entire log, which was sent to all
 // voters when the hung append began. A voter that needs a snapshot cannot acknowledge it, and is
@@ -106,7 +115,8 @@ func (n *Node) pickHealthyVoter() (to uint64, quorate bool) {
 			return
 		}
 		healthy++
-		if to == 0 && current && !n.isPeerInstalling(id) && !slices.Contains(n.triedTransferees, id) {
+		better := to == 0 || n.isSlow(to) && !n.isSlow(id)
+		if better && current && !n.isPeerInstalling(id) && !slices.Contains(n.triedTransferees, id) {
 			to = id
 		}
 	})

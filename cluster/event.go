@@ -10,11 +10,14 @@ import (
 type EventKind uint8
 
 const (
-	// EventTick (Now, Wall) reports the current time, which drives all timers.
+	// EventTick (Now, Wall, Index) reports the current time, which drives all timers. If the
+	// driver's timer has fired, which is due every Config.TickNanos, Index holds the nanoseconds
+	// since it last did. Otherwise it is 0.
 	EventTick EventKind = iota + 1
 	// EventReceive (Message, and Staged for a MsgSnap) delivers a peer's message.
 	EventReceive
-	// EventPersisted (ID) says that the append with that id, and all earlier ones, are durable.
+	// EventPersisted (ID, Index) says that the append with that id, and all earlier ones, are
+	// durable. Index holds the nanoseconds that the write and its sync took.
 	EventPersisted
 	// EventPropose (ID, Command) is a client's write.
 	EventPropose

@@ -9,9 +9,9 @@ const campaignStaggerTicks = 2
 // onPeerExited handles the exit of a peer's process, which the driver detects by its closed port.
 // If that peer was the leader, its followers do not wait for the election timeout. They forget the
 // leader, because with raft's check-quorum a follower that has a leader grants no vote. Then they
-// campaign one after the other, in the order of their ids. A false report costs at most one
-// election. With LeaseReads this does nothing, because the followers have promised to wait for the
-// leader lease.
+// campaign one after the other, in the order of their ids, except that slow nodes come last. A
+// false report costs at most one election. With LeaseReads this does nothing, because the followers
+// have promised to wait for the leader lease.
 func (n *Node) onPeerExited(peer uint64) {
 	voters := n.conf.GetVoters()
 	if n.config.LeaseReads || n.role.State != Follower || n.role.Leader != peer ||
@@ -19,9 +19,9 @@ func (n *Node) onPeerExited(peer uint64) {
 		return
 	}
 	_ = n.raw.ForgetLeader()
-	before := uint64(0)
+	before, slow := uint64(0), n.isSlow(n.config.ID)
 	for _, id := range voters {
-		if id < n.config.ID && id != peer {
+		if id != peer && (slow && !n.isSlow(id) || slow == n.isSlow(id) && id < n.config.ID) {
 			before++
 		}
 	}

@@ -112,7 +112,7 @@ func (s *interactionEnv) run(d *datadriven.TestData) {
 func testConfig(id uint64) Config {
 	return Config{
 		ID: id, Epoch: 1, TickNanos: 1000, ElectionTicks: 5, HeartbeatTicks: 1, RequestTicks: 20, ReadRetryTicks: 2,
-		AppendsInflightMax: 2, Machine: kv.Options{Shards: 4},
+		AppendsInflightMax: 2, Machine: kv.Options{Shards: 4}, IgnoreSlowNodes: true,
 	}
 }
 

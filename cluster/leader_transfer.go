@@ -12,7 +12,7 @@ type leaderTransfer struct {
 	// take over. The field active is then false, and writes continue.
 	waiting  bool
 	cause    transferCause
-	id       uint64 // request id; 0 for transferDiskHangs
+	id       uint64 // request id; 0 for transferSlow
 	to       uint64
 	deadline uint64 // in ticks
 }
@@ -25,7 +25,7 @@ const (
 	// transferRemoval means that this leader was asked to remove itself from the cluster. Only its
 	// successor may propose that removal.
 	transferRemoval
-	transferDiskHangs // this leader's disk hangs; no request waits for the result
+	transferSlow // this leader is slow, or its disk hangs; no request waits for the result
 )
 
 // onTransfer handles the request with the given id to transfer leadership. The argument to is the
@@ -100,18 +100,36 @@ func (n *Node) handleTimeoutNow() {
 // the most up-to-date active one. to is 0 if there is none now, and eligible reports whether there
 // may be one later.
 func (n *Node) pickTransferee(wanted uint64) (to uint64, eligible bool) {
-	match := uint64(0)
+	// A slow voter is chosen only if no other one keeps up. It is not enough to prefer the others,
+	// because raft may have just forgotten that they are active.
+	avoidSlow := false
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
 			return
 		}
 		eligible = true
+		avoidSlow = avoidSlow || n.health.reportOf(id) != nil && n.canTakeOver(id, pr)
+	})
+	if wanted != 0 && eligible {
+		return wanted, true
+	}
+	return n.mostCurrentVoter(func(id uint64, pr tracker.Progress) bool {
+		return eligible && pr.RecentActive && !(avoidSlow && n.isSlow(id))
+	}), eligible
+}
+
+// mostCurrentVoter returns the other voter with the longest log among those that are acceptable and
+// install no snapshot, or 0.
+func (n *Node) mostCurrentVoter(acceptable func(id uint64, pr tracker.Progress) bool) (to uint64) {
+	match := uint64(0)
+	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
-		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
+		if id != n.config.ID && kind != raft.ProgressTypeLearner && (to == 0 || pr.Match > match) &&
+			!n.isPeerInstalling(id) && acceptable(id, pr) {
 			to, match = id, pr.Match
 		}
 	})
-	return to, eligible
+	return to
 }
 
 // settleTransfer ends a transfer, and replies to its request, once the outcome is known.
@@ -140,7 +158,7 @@ func (n *Node) settleTransfer() {
 	}
 	t.active, t.waiting = false, false
 	switch t.cause {
-	case transferDiskHangs:
+	case transferSlow:
 		return
 	case transferRemoval: // the request was to remove this leader, which it did not propose
 		r.Reason = ReasonTransferring

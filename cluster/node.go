@@ -37,6 +37,7 @@ type Node struct {
 	backups          backupState
 	transfer         leaderTransfer
 	triedTransferees []uint64 // transfer targets tried since the disk hung
+	health           health
 	logTime          logTime
 	// memberVersions holds, by node id, the newest version of the command format (kv.BatchVersion)
 	// that each peer supports. To keep the node deterministic, the map is never iterated.
@@ -117,6 +118,9 @@ func (n *Node) Step(events ...Event) Effects {
 		n.handle(&events[i])
 	}
 	n.processQueues()
+	if n.role.State == Leader {
+		n.timeCommit()
+	}
 	if n.lostEntries != nil {
 		// This node has lost entries that it had acknowledged, so it must send no vote or
 		// acknowledgement.
@@ -130,14 +134,20 @@ func (n *Node) Step(events ...Event) Effects {
 func (n *Node) handle(e *Event) {
 	switch e.Kind {
 	case EventTick:
+		if e.Index != 0 {
+			n.noteTimer(int64(e.Index))
+		}
 		n.onTick(e.Now, e.Wall)
 	case EventReceive:
 		n.onReceive(e.Message, e.Staged)
 	case EventPersisted:
+		n.noteSync(int64(e.Index))
 		n.onPersisted(e.ID)
 	case EventPropose:
+		n.health.idleIntervals = 0
 		n.onPropose(e.ID, e.Command)
 	case EventRead, EventGet:
+		n.health.idleIntervals = 0
 		n.onRead(e.ID, e.Kind == EventGet)
 	case EventChangeMember:
 		n.onChangeMember(e.ID, e.Change)
@@ -251,7 +261,7 @@ func (n *Node) onOutgoing(m *raftpb.Message) {
 		n.noteLaggard(m.GetTo())
 	}
 	n.shortenProbe(m)
-	if m.GetType() == raftpb.MsgPreVote && !n.canLead() || n.canSkipCommitNotice(m) {
+	if m.GetType() == raftpb.MsgPreVote && (!n.canLead() || n.defersCampaign()) || n.canSkipCommitNotice(m) {
 		return
 	}
 	if m.GetType() == raftpb.MsgHeartbeatResp {
@@ -305,6 +315,9 @@ func (n *Node) onRole(soft *raft.SoftState) {
 	if next.Term != n.role.Term {
 		n.campaignAt = 0 // another candidate has started, and may have this node's vote
 	}
+	if n.role.Leader != 0 && next.Leader == 0 {
+		n.health.leaderLostAt = n.clock.ticks
+	}
 	led := n.role.State == Leader
 	n.role = next
 	n.effects.Role = &Role{State: next.State, Term: next.Term, Leader: next.Leader}
@@ -318,11 +331,12 @@ func (n *Node) onRole(soft *raft.SoftState) {
 
 // onLostLeadership refuses the queued proposals, which are not in a log entry yet. Proposals that
 // are in the log stay pending, because the next leader may commit them. It also forgets which
-// followers need or install a snapshot, and the applicants.
+// followers need or install a snapshot, the applicants, and how long commits took.
 func (n *Node) onLostLeadership() {
 	n.refuseQueued(n.notLeaderReason())
 	n.snapshots.laggards, n.snapshots.installers = nil, nil
 	n.replacements = replacements{}
+	n.health.commits, n.health.timedIndex = delayWindow{}, 0
 }
 
 func stateOf(s raft.StateType) State {
@@ -373,6 +387,9 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 		take = n.canAnswerReadIndex()
 	case raftpb.MsgSnap:
 		take = n.stageSnapshot(m, staged)
+	case MsgHealth:
+		take = false
+		n.onHealthMessage(m)
 	}
 	if take {
 		n.stepRaft(m)

@@ -37,6 +37,13 @@ type Status struct {
 	Founding bool
 	// Slow lists the nodes that are slow as far as this node knows, by id.
 	Slow []SlowNode
+	// HandOvers counts the leader transfers that this process has begun because it was slow or its
+	// disk hung. LastHandOver is the latest.
+	HandOvers    uint64
+	LastHandOver HandOver
+	// HandOverPauseNanos is for how much longer a slow leader stays, because the cluster's last
+	// hand-over has not proved useful.
+	HandOverPauseNanos int64
 	// Replacements lists the nodes that are being replaced or have been. Only ByNumber sets it.
 	Replacements []ReplacementStatus
 }
@@ -92,7 +99,11 @@ func (n *Node) Status() Status {
 		Snapshot: n.log.snapshot.Index, Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
 		Ready: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
-		Founding: n.isFounding(),
+		Founding: n.isFounding(), HandOvers: n.health.handOvers, LastHandOver: n.health.lastHandOver,
+		HandOverPauseNanos: n.health.pause.leftNanos,
+	}
+	for _, verdict := range n.health.slow {
+		s.Slow = append(s.Slow, verdict.SlowNode)
 	}
 	if n.role.State == Leader {
 		s.Peers, s.LeaseUntil = n.peers(), n.leaderLease.until
@@ -162,7 +173,7 @@ func (n *Node) Queues() Queues {
 		Proposals: n.proposals.open + len(n.proposals.queue), Reads: n.reads.count(), Appends: len(n.appends.pending),
 		Tail: len(n.log.entries),
 	}
-	if t := &n.transfer; t.waiting || t.active && t.cause != transferDiskHangs {
+	if t := &n.transfer; t.waiting || t.active && t.cause != transferSlow {
 		q.Transfers = 1
 	}
 	return q

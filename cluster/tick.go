@@ -40,8 +40,9 @@ func (n *Node) onTick(now, wall int64) {
 	n.expireReads()
 	n.retryReads()
 	n.settleTransfer()
-	n.probeDisk()
+	n.probeDiskDuringSnapshot()
 	n.resignIfDiskHangs()
+	n.checkHealth()
 	n.proposeTimeIfDue()
 	n.advanceReplacements()
 }

@@ -46,8 +46,15 @@ func (p *process) storageOptions() storage.Options {
 func (p *process) config(epoch uint64) cluster.Config {
 	c := configOf(&p.w.plan.Node)
 	c.ID, c.Epoch, c.Machine, c.Logger = p.id, epoch, p.machineOptions(), raftLogger{p}
+	c.IgnoreSlowNodes = !p.avoidsSlowNodes()
 	c.MemoryBytes, c.MemoryLimit = p.memoryBytes(), cmp.Or(2*p.memoryBytes(), uint64(p.w.plan.Cost.MemoryBytes))
 	return c
+}
+
+// avoidsSlowNodes reports whether the process measures and reports its delays. Older releases do
+// not.
+func (p *process) avoidsSlowNodes() bool {
+	return p.w.plan.Node.AvoidSlowNodes && !p.runsOlderRelease()
 }
 
 // memoryBytes returns the process's memory budget for data and MVCC history. It varies by node and

@@ -32,7 +32,7 @@ func HostBugs() []Bug {
 	time.Sleep(50 * time.Millisecond)
 `},
 				{"cluster/host/log_writer.go", `	w.host.disk.onAppend()
-	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID}
+	persisted := cluster.Event{Kind: cluster.EventPersisted, ID: appends[len(appends)-1].ID, Index: uint64(took)}
 	// If more appends are waiting, only wake the event loop instead of running its next iteration
 	// on this goroutine, so that the next write starts at once.
 	if len(w.wake) > 0 {

@@ -135,22 +135,16 @@ func proposalBugs() []Bug {
 			Twice: true,
 			Edits: []Edit{{"cluster/leader_transfer.go",
 				`	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
-		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
-			return
-		}
-		eligible = true
 		// Raft visits peers in the order of their ids, so the lowest id wins a tie.
-		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
+		if id != n.config.ID && kind != raft.ProgressTypeLearner && (to == 0 || pr.Match > match) &&
+			!n.isPeerInstalling(id) && acceptable(id, pr) {
 			to, match = id, pr.Match
 		}
 	})
 `, `	var all map[uint64]tracker.Progress = n.raw.Status().Progress
 	for id, pr := range all {
-		if id == n.config.ID || pr.IsLearner || (wanted != 0 && id != wanted) {
-			continue
-		}
-		eligible = true
-		if wanted != 0 || pr.RecentActive && !n.isPeerInstalling(id) && (to == 0 || pr.Match > match) {
+		if id != n.config.ID && !pr.IsLearner && (to == 0 || pr.Match > match) &&
+			!n.isPeerInstalling(id) && acceptable(id, pr) {
 			to, match = id, pr.Match
 		}
 	}

@@ -39,6 +39,8 @@ type Node struct {
 	RequestBytes int  `yaml:"request_bytes,omitempty"`
 	LeaseReads   bool `yaml:"lease_reads,omitempty"`
 	HistoryBytes int  `yaml:"history_bytes,omitempty"` // the size limit of the MVCC history
+	// AvoidSlowNodes lets a slow leader hand over, as a real node does by default.
+	AvoidSlowNodes bool `yaml:"avoid_slow_nodes,omitempty"`
 	// HistoryTime is how long old revisions stay readable.
 	HistoryTime Duration `yaml:"history_time,omitempty"`
 	// RequestKeys is how many request keys (idempotency keys of writes) the store remembers.

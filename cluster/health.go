@@ -1,0 +1,263 @@
+package cluster
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// Every node measures its syncs, the lateness of its ticks, and its round trips to all members, and
+// reports them to all members once in each interval (see delay_window.go). A leader alone could not
+// distinguish its own slow link from equal distances. From the reports, every node decides which
+// nodes are slow (slow_node.go), and a leader whether to hand over (slow_leader.go).
+//
+// While the cluster serves requests, round trips are measured at every tick, because packet loss
+// delays only a few of them. An idle cluster sends only the reports, and syncs once a minute.
+
+const (
+	// reportIntervals is the age at which a report is discarded.
+	reportIntervals = 4
+	// diskProbeNanos is the longest time for which a node does not measure its disk.
+	diskProbeNanos = 60e9
+)
+
+// health holds what a node measures, and what it concludes.
+type health struct {
+	intervalStart int64 // on the node's clock
+	disk, cpu     delayWindow
+	syncedAt      int64 // when the last sync ended
+	peers         []peerHealth
+	own           *healthReport // the last one
+	// idleIntervals counts the intervals since the last request of a client.
+	idleIntervals int
+	commit        uint64 // the commit index when the last interval ended
+
+	// commits holds how long a leader's entries take to commit, with or without its own disk. One
+	// entry at a time is timed: that of timedIndex, if it is not 0.
+	commits    delayWindow
+	timedIndex uint64
+	timedSince int64
+
+	slow         []slowVerdict // by id
+	pause        handOverPause
+	handOvers    uint64
+	lastHandOver HandOver
+	leaderLostAt uint64 // in ticks
+}
+
+// peerHealth is what a node knows of another member.
+type peerHealth struct {
+	id         uint64
+	roundTrips delayWindow
+	report     *healthReport // nil if there is no recent one
+	reportAge  int           // in intervals
+	lastSent   healthTime    // of the peer's newest message
+	// echo is the time in the peer's oldest message that was not echoed yet, less the time of its
+	// arrival. Of messages that arrive together, the oldest has had the longest delay.
+	echo healthTime
+}
+
+// slowVerdict is a node that counts as slow, until it has not been slow for a window.
+type slowVerdict struct {
+	SlowNode
+	intervalsLeft int
+}
+
+// intervalNanos returns the length of a delayWindow's intervals.
+func (c *Config) intervalNanos() int64 { return int64(c.ElectionTicks) * c.TickNanos }
+
+func (h *health) peer(id uint64) *peerHealth {
+	for i := range h.peers {
+		if h.peers[i].id == id {
+			return &h.peers[i]
+		}
+	}
+	return nil
+}
+
+// reportOf returns a peer's recent report, or nil.
+func (h *health) reportOf(id uint64) *healthReport {
+	if p := h.peer(id); p != nil {
+		return p.report
+	}
+	return nil
+}
+
+// isSlow reports whether the member with that id counts as slow.
+func (n *Node) isSlow(id uint64) bool {
+	return slices.ContainsFunc(n.health.slow, func(s slowVerdict) bool { return s.ID == id })
+}
+
+// noteSync records how long a write to the log took.
+func (n *Node) noteSync(nanos int64) {
+	n.health.disk.observe(nanos, n.config.intervalNanos())
+	n.health.syncedAt = n.clock.now
+}
+
+// noteTimer records the time between two ticks of the driver's timer.
+func (n *Node) noteTimer(nanos int64) {
+	n.health.cpu.observe(nanos-n.config.TickNanos, n.config.intervalNanos())
+}
+
+// timeCommit measures, at the end of a leader's Step, how long entries take to commit.
+func (n *Node) timeCommit() {
+	h := &n.health
+	if h.timedIndex != 0 && n.commit >= h.timedIndex {
+		h.commits.observe(n.clock.now-h.timedSince, n.config.intervalNanos())
+		h.timedIndex = 0
+	}
+	if h.timedIndex == 0 && len(n.effects.Appends) > 0 && len(n.effects.Appends[0].Entries) > 0 {
+		h.timedIndex, h.timedSince = n.effects.Appends[0].Entries[0].GetIndex(), n.clock.now
+	}
+}
+
+// onHealthMessage handles a peer's MsgHealth.
+func (n *Node) onHealthMessage(m *raftpb.Message) {
+	p := n.health.peer(m.GetFrom())
+	h, err := decodeHealthMessage(m.GetContext())
+	if p == nil || err != nil || h.sent.epoch == p.lastSent.epoch && h.sent.nanos <= p.lastSent.nanos {
+		return // a duplicate would look like a long round trip
+	}
+	if p.lastSent = h.sent; p.echo.epoch != h.sent.epoch {
+		p.echo = healthTime{h.sent.epoch, h.sent.nanos - n.clock.now}
+	}
+	if h.echo.epoch == n.config.Epoch {
+		p.roundTrips.observe(n.clock.now-h.echo.nanos, n.config.intervalNanos())
+	}
+	if h.report != nil {
+		p.report, p.reportAge = h.report, 0
+		n.health.pause.merge(h.report.pause)
+	}
+}
+
+// checkHealth runs at each tick. It sends this node's health messages and, at the end of an
+// interval, acts on what it knows.
+func (n *Node) checkHealth() {
+	if n.config.IgnoreSlowNodes {
+		return
+	}
+	h := &n.health
+	if h.own == nil {
+		h.intervalStart, h.syncedAt, h.idleIntervals = n.clock.last, n.clock.now, windowIntervals
+	}
+	var report *healthReport
+	if elapsed := n.clock.last - h.intervalStart; elapsed >= n.config.intervalNanos() || h.own == nil {
+		h.intervalStart, h.pause.leftNanos = n.clock.last, max(0, h.pause.leftNanos-elapsed)
+		n.endInterval()
+		v := n.healthView()
+		n.updateSlowNodes(v)
+		h.pause.endIfProven(v, n.config.intervalNanos())
+		n.handOverIfSlow(v)
+		h.commit, h.own.pause, report = n.commit, h.pause, h.own
+	}
+	busy := h.own.busy ||
+		slices.ContainsFunc(h.peers, func(p peerHealth) bool { return p.report != nil && p.report.busy })
+	for i := range h.peers {
+		if p := &h.peers[i]; report != nil || busy && p.report != nil {
+			n.sendHealth(p, report)
+		}
+	}
+}
+
+// endInterval advances all windows, and makes this node's report.
+func (n *Node) endInterval() {
+	h := &n.health
+	if ticks := n.appendTicks(); ticks > 1 { // a sync that takes long counts before it ends
+		h.disk.observe(int64(ticks-1)*n.config.TickNanos, n.config.intervalNanos())
+	}
+	h.disk.endInterval()
+	h.cpu.endInterval()
+	h.commits.endInterval()
+	h.idleIntervals = min(h.idleIntervals+1, windowIntervals)
+	h.own = &healthReport{
+		busy: h.idleIntervals < windowIntervals, disk: h.disk.summary(), cpu: h.cpu.summary(),
+		fit: n.canLead() && !n.diskLow && !n.nearMemoryLimit() && n.commit <= n.machine.Applied()+readyLagMax,
+	}
+	h.peers = slices.DeleteFunc(h.peers, func(p peerHealth) bool {
+		_, member := n.members.Find(p.id)
+		return !member
+	})
+	for i := range n.members.Members {
+		id := n.members.Members[i].ID
+		if id == n.config.ID {
+			continue
+		}
+		if h.peer(id) == nil {
+			h.peers = append(h.peers, peerHealth{id: id})
+		}
+		p := h.peer(id)
+		if p.reportAge++; p.reportAge > reportIntervals {
+			p.report = nil
+		}
+		p.roundTrips.endInterval()
+		h.own.links = append(h.own.links, linkReport{id, p.roundTrips.summary()})
+	}
+	if n.needsDiskSample() {
+		n.probeDisk()
+	}
+}
+
+// needsDiskSample reports whether this node should sync only to measure its disk. It does so
+// rarely, except for the few intervals that it takes to confirm a change, or to show that the disk
+// is faster than that of a slow node.
+func (n *Node) needsDiskSample() bool {
+	h, t := &n.health, threshold{frequency: often}
+	if len(h.peers) == 0 || n.diskLow || n.isInstalling() || n.clock.now-h.syncedAt < n.config.intervalNanos()/2 {
+		return false
+	}
+	if n.clock.now-h.syncedAt >= diskProbeNanos || h.disk.count < windowIntervalsMin && len(h.slow) > 0 {
+		return true
+	}
+	known := h.disk.longest[:max(1, h.disk.count)]
+	slower := t.exceeds(known[0], slices.Min(known[:min(len(known), lastingIntervals+1)]))
+	return slower || t.exceeds(slices.Max(h.disk.longest[:recentIntervals]), known[0])
+}
+
+func (n *Node) healthView() healthView {
+	v := make(healthView, len(n.members.Members))
+	for i := range v {
+		m := &n.members.Members[i]
+		v[i] = memberHealth{id: m.ID, voter: !m.Learner, report: n.health.own}
+		if m.ID != n.config.ID {
+			v[i].report = n.health.reportOf(m.ID)
+		}
+	}
+	return v
+}
+
+// updateSlowNodes updates the list of slow nodes. A node keeps its cause while that still shows at
+// some frequency.
+func (n *Node) updateSlowNodes(v healthView) {
+	var all []slowVerdict
+	for i := range v {
+		var verdict slowVerdict
+		if at := slices.IndexFunc(n.health.slow, func(s slowVerdict) bool { return s.ID == v[i].id }); at >= 0 {
+			verdict = n.health.slow[at]
+			verdict.intervalsLeft--
+		}
+		for f := range frequencies {
+			t := threshold{frequency: f, lenient: verdict.intervalsLeft > 0}
+			s, slow := v.slowness(&v[i], t)
+			if !slow && v[i].id == n.config.ID {
+				s, slow = n.diskBehindQuorum(v, t)
+			}
+			if slow && (s.Cause == verdict.Cause || verdict.intervalsLeft <= windowIntervals/4) {
+				verdict = slowVerdict{s, windowIntervals}
+				break
+			}
+		}
+		if verdict.intervalsLeft > 0 {
+			all = append(all, verdict)
+		}
+	}
+	n.health.slow = all
+}
+
+func (n *Node) sendHealth(p *peerHealth, report *healthReport) {
+	h := healthMessage{sent: healthTime{n.config.Epoch, n.clock.now}, report: report}
+	if p.echo.epoch != 0 {
+		h.echo, p.echo = healthTime{p.echo.epoch, p.echo.nanos + n.clock.now}, healthTime{}
+	}
+	n.effects.Messages = append(n.effects.Messages,
+		&raftpb.Message{Type: MsgHealth.Enum(), From: new(n.config.ID), To: new(p.id), Context: h.encode()})
+}

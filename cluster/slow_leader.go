@@ -1,0 +1,140 @@
+package cluster
+
+import "go.etcd.io/raft/v3/tracker"
+
+// A slow leader slows every client, so it hands leadership to a voter that would be clearly faster.
+//
+// A leader that its load saturates looks the same, but its successor will be just as slow. The
+// difference shows afterwards: a node that is slow by itself is still slow as a follower. So every
+// hand-over starts a long pause, which ends as soon as the old leader proves to be slow as a
+// follower. The pause belongs to the cluster: every node repeats it in its reports.
+
+const (
+	// handOverPauseNanos is the pause for each hand-over in a row that has not proved useful.
+	handOverPauseNanos = 30 * 60 * 1_000_000_000
+	// unprovenMax is the most such hand-overs in a row; see handOverPause.allows.
+	unprovenMax = 2
+	// proofIntervals is for how long after a hand-over the old leader can prove to be slow. It
+	// covers a window of new samples, and then the gap between two pauses of a process.
+	proofIntervals = windowIntervals + 12
+)
+
+// HandOver is a leader transfer that a leader began because it was slow, or its disk hung.
+type HandOver struct {
+	To   uint64
+	Slow SlowNode // the leader
+}
+
+// handOverPause is the pause after the cluster's latest hand-over.
+type handOverPause struct {
+	number    uint64 // counts the hand-overs, so that the latest pause prevails
+	from      uint64 // the old leader
+	cause     SlowCause
+	unproven  uint64 // the hand-overs in a row that have not proved useful
+	leftNanos int64  // 0 once the pause is over
+}
+
+// begin starts the pause after a hand-over by the slow leader s.
+func (p *handOverPause) begin(s SlowNode) {
+	if p.leftNanos == 0 {
+		p.unproven = 0
+	}
+	p.number, p.from, p.cause, p.unproven = p.number+1, s.ID, s.Cause, p.unproven+1
+	p.leftNanos = int64(p.unproven) * handOverPauseNanos
+}
+
+// merge adopts what a peer knows of the pause.
+func (p *handOverPause) merge(peer handOverPause) {
+	if peer.number > p.number || peer.number == p.number && peer.leftNanos < p.leftNanos {
+		*p = peer
+	}
+}
+
+// allows reports whether a leader may hand over for a delay of that cause and frequency. Load
+// burdens a leader's CPU and links more than a follower's, but not its disk. So if this hand-over
+// or the last one is for a disk, the two are probably unrelated, and the pause allows one more for
+// a delay that is there most of the time.
+func (p *handOverPause) allows(cause SlowCause, f frequency) bool {
+	return p.leftNanos == 0 || p.unproven < unprovenMax && f == mostly && (cause == SlowDisk || p.cause == SlowDisk)
+}
+
+// endIfProven ends the pause if the old leader has been slow in several intervals since the
+// hand-over.
+func (p *handOverPause) endIfProven(v healthView, intervalNanos int64) {
+	since := int((int64(p.unproven)*handOverPauseNanos - p.leftNanos) / intervalNanos)
+	old := v.find(p.from)
+	if p.leftNanos == 0 || since > proofIntervals || old == nil {
+		return
+	}
+	for f := range frequencies {
+		earlier := max(0, windowIntervals-since) // the window's intervals from before the hand-over
+		if _, slow := v.slowness(old, threshold{frequency: f}); slow && f.intervals()-earlier >= sometimes.intervals() {
+			p.leftNanos = 0
+		}
+	}
+}
+
+// handOverIfSlow begins a leader transfer if this leader is slow, another voter would be clearly
+// faster, and the pause allows it.
+func (n *Node) handOverIfSlow(v healthView) {
+	self := v.find(n.config.ID)
+	if !n.isLeader() || n.transfer.active || n.transfer.waiting || n.isDiskHung() || self == nil {
+		return
+	}
+	eligible := func(id uint64) bool {
+		pr, _ := n.progressOf(id)
+		return n.canTakeOver(id, pr)
+	}
+	for f := range frequencies {
+		t, to := threshold{frequency: f}, uint64(0)
+		s, slow := v.slowness(self, t)
+		if slow {
+			to = v.fasterLeader(self, t, eligible)
+		}
+		if to == 0 {
+			if s, slow = n.diskBehindQuorum(v, t); slow {
+				to = n.mostCurrentVoter(n.canTakeOver)
+			}
+		}
+		if to != 0 && n.health.pause.allows(s.Cause, f) {
+			n.health.pause.begin(s)
+			n.handOver(HandOver{To: to, Slow: s})
+			return
+		}
+	}
+}
+
+// canTakeOver reports whether a voter with the progress pr keeps up, and is neither slow nor unfit
+// to lead as far as this leader knows.
+func (n *Node) canTakeOver(id uint64, pr tracker.Progress) bool {
+	report := n.health.reportOf(id)
+	return pr.State == tracker.StateReplicate && pr.Match >= n.health.commit && !n.isSlow(id) &&
+		(report == nil || report.fit)
+}
+
+// diskBehindQuorum reports whether this leader's syncs take clearly longer than the other voters
+// need to commit an entry without it. That is all that a leader can know if voters send no reports,
+// as those of earlier releases do.
+func (n *Node) diskBehindQuorum(v healthView, t threshold) (s SlowNode, slow bool) {
+	if v.isComplete() {
+		return s, false
+	}
+	s = SlowNode{
+		ID: n.config.ID, Cause: SlowDisk,
+		Nanos: n.health.own.disk[t.frequency].atLeast, UsualNanos: n.health.commits.summary()[t.frequency].atMost,
+	}
+	return s, t.exceeds(s.Nanos, s.UsualNanos)
+}
+
+// handOver begins a leader transfer for which no request waits.
+func (n *Node) handOver(h HandOver) {
+	n.health.handOvers, n.health.lastHandOver = n.health.handOvers+1, h
+	n.beginTransfer(leaderTransfer{cause: transferSlow, to: h.To})
+}
+
+// defersCampaign reports whether this node lets the other voters campaign first, because it is
+// slow. It does so for one election timeout after it has lost its leader.
+func (n *Node) defersCampaign() bool {
+	return n.isSlow(n.config.ID) && (n.role.Leader != 0 ||
+		n.clock.ticks-n.health.leaderLostAt < uint64(n.config.ElectionTicks))
+}
