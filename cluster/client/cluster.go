@@ -41,14 +41,20 @@ func (c *Client) TransferLeader(ctx context.Context, to uint64,
 // ChangeMember adds a learner, promotes a learner to a voter, or removes a member. The request is
 // not repeated if its response is lost. The outcome is then unknown; call Members to find out
 // whether the change took effect.
+//
+// MEMBER_CHANGE_REPLACE marks a member whose data directory is lost, and is repeated. Members shows
+// the progress of the replacement.
 func (c *Client) ChangeMember(
 	ctx context.Context, change kvpb.MemberChange, member *kvpb.Member, options ...Option,
 ) (*kvpb.ChangeMemberResponse, error) {
 	request := &kvpb.ChangeMemberRequest{Change: change, Member: member}
-	return callUnary(ctx, c, "member change", policy.Write, options,
-		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
-			return kvpb.NewClusterClient(n.conn).ChangeMember(ctx, request, grpc.Peer(p))
-		})
+	invoke := func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ChangeMemberResponse, error) {
+		return kvpb.NewClusterClient(n.conn).ChangeMember(ctx, request, grpc.Peer(p))
+	}
+	if change == kvpb.MemberChange_MEMBER_CHANGE_REPLACE {
+		return callIdempotent(ctx, c, "member change", options, invoke)
+	}
+	return callUnary(ctx, c, "member change", policy.Write, options, invoke)
 }
 
 // callUnary executes a unary call that needs no session, with the usual retries. A write is not

@@ -21,8 +21,8 @@ func (h *Host) Submit(requests ...*server.Request) { h.queue.submit(requests) }
 // returns true.
 func (h *Host) Machine() *kv.Machine { return h.machine.Load() }
 
-// Status returns the node's status. It is at most a tick old, and shows a change of role or
-// membership immediately.
+// Status returns the node's status, with node numbers; see cluster.Status.ByNumber. It is at most a
+// tick old, and shows a change of role or membership immediately.
 func (h *Host) Status() cluster.Status { return *h.status.Load() }
 
 // Stopping returns a channel that is closed when a graceful stop begins.
@@ -59,19 +59,27 @@ func (h *Host) awaitStatus(ctx context.Context, condition func(*cluster.Status) 
 // ChangeMember changes the membership, and waits until this node's status shows the change.
 func (h *Host) ChangeMember(ctx context.Context, change cluster.MemberChange) error {
 	_, err := h.submitAndWait(ctx, replica.Request{Kind: replica.ChangeMember, Change: &change})
-	// Do not wait for a change to this node itself: it may never learn of its own removal.
-	if err == nil && change.Member.ID != h.config.Node {
+	switch {
+	case err != nil:
+	case change.Member.ID == h.config.Node: // this node may never learn of its own removal
+	case change.Kind == cluster.Replace:
+		// The leader may take the mark back at any time, so wait for its entry instead.
+		if r, err := h.submitAndWait(ctx, replica.Request{Kind: replica.Read}); err == nil {
+			h.awaitStatus(ctx, func(s *cluster.Status) bool { return s.Applied >= r.Index })
+		}
+	default:
 		h.awaitStatus(ctx, func(s *cluster.Status) bool { return reflectsChange(&s.Membership, change) })
 	}
 	return err
 }
 
 // reflectsChange reports whether the membership m shows that the change was made. The result stays
-// true after later changes, because node ids are never reused.
+// true after later changes, because a removed number is never reused. The exception is a promoted
+// node that is being replaced: it is shown as a learner that becomes a voter.
 func reflectsChange(m *cluster.Membership, change cluster.MemberChange) bool {
 	member, found := m.Find(change.Member.ID)
 	return slices.Contains(m.Removed, change.Member.ID) ||
-		change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || !member.Learner)
+		change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || !member.Learner || member.BecomesVoter)
 }
 
 // submitAndWait passes a request to the event loop and waits for the reply. If ctx ends first, the
@@ -84,6 +92,7 @@ func (h *Host) submitAndWait(ctx context.Context, q replica.Request) (cluster.Re
 	h.queue.call(q, func(r cluster.Reply) { answer <- r })
 	select {
 	case r := <-answer:
+		r.UseNumbers()
 		if r.Outcome == cluster.Done {
 			return r, nil
 		}

@@ -2,7 +2,9 @@ package host
 
 import (
 	"context"
+	"fmt"
 	"runtime"
+	"slices"
 	"sync"
 	"time"
 
@@ -11,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
@@ -158,7 +161,7 @@ func (l *loop) Fail(err error) { l.host.fail(err) }
 func (l *loop) Forward(f *replica.Forward) {
 	c := peering.NewCall(f)
 	if q, ok := f.Request.Owner.(*server.Request); ok && q.Trace != nil {
-		c.Trace.Parent, c.Trace.State = q.Trace.Forward(f.To)
+		c.Trace.Parent, c.Trace.State = q.Trace.Forward(cluster.NodeNumber(f.To))
 	}
 	l.host.metrics.forwarded.Inc()
 	l.host.transport.Forward(f.To, &c)
@@ -176,25 +179,34 @@ func (l *loop) OnRole(r cluster.Role) {
 	before := l.role
 	l.role = r
 	l.statusAt = 0
+	leader := cluster.NodeNumber(r.Leader)
 	switch {
 	case r.Leader == before.Leader && r.Term == before.Term:
 	case r.Leader != 0:
 		l.host.metrics.leaderChanges.Inc()
-		l.host.server.LeaderChanged(r.Term, r.Leader)
-		l.host.log.Info("leader elected", "leader", r.Leader, "term", r.Term)
+		l.host.server.LeaderChanged(r.Term, leader)
+		l.host.log.Info("leader elected", "leader", leader, "term", r.Term)
 	case before.Leader != 0:
 		l.host.server.LeaderChanged(r.Term, 0)
-		l.host.log.Warn("leader lost", "leader", before.Leader, "term", r.Term)
+		l.host.log.Warn("leader lost", "leader", cluster.NodeNumber(before.Leader), "term", r.Term)
 	}
 }
 
 // OnMembers updates the transport's peers after a membership change.
 func (l *loop) OnMembers(m *cluster.Membership) {
 	l.host.identity.setMembership(*m)
-	l.host.peerDirectory.forget(m.Removed)
+	removed := m.RemovedNodes()
+	l.host.peerDirectory.forget(removed)
 	l.host.updatePeers()
 	l.statusAt = 0
-	l.host.log.Info("membership changed", "members", len(m.Members), "removed", len(m.Removed))
+	shown := cluster.Status{Membership: *m}.ByNumber()
+	fields := []any{"members", len(shown.Membership.Members), "removed", len(removed)}
+	for _, r := range shown.Replacements {
+		if r.State.InProgress() {
+			fields = append(fields, fmt.Sprint("replacing-", r.Node), r.State.String())
+		}
+	}
+	l.host.log.Info("membership changed", fields...)
 }
 
 // Respond delivers a response to the caller that submitted the request.
@@ -207,6 +219,9 @@ func (l *loop) Respond(r *replica.Response) {
 			l.host.stages.finish(owner.Trace, r)
 		}
 		owner.Reply = r.Reply
+		if _, forwarded := owner.Caller.(*forwardedRequest); !forwarded {
+			owner.Reply.UseNumbers()
+		}
 		owner.Done(owner)
 	case *func(cluster.Reply):
 		(*owner)(r.Reply)
@@ -227,10 +242,19 @@ func (l *loop) publishStatus(now int64, tick bool) {
 		return
 	}
 	l.statusAt = now
-	s := l.replica.Node().Status()
+	byID := l.replica.Node().Status()
+	s := byID.ByNumber()
 	s.Cluster = l.host.config.Cluster
-	l.host.identity.overrideAddresses(&s.Membership, l.host.transport.Moved())
+	moved := map[uint64]transport.Place{}
+	for id, place := range l.host.transport.Moved() {
+		// A predecessor's place must not hide that of its successor.
+		if _, replaced := byID.Membership.FindSuccessor(id); !replaced && !slices.Contains(byID.Membership.Removed, id) {
+			moved[cluster.NodeNumber(id)] = place
+		}
+	}
+	l.host.identity.overrideAddresses(&s.Membership, moved)
 	l.host.status.Store(&s)
+	l.host.watches.membership.Store(new(byID.Membership))
 	if l.unready.Over(now, s.Ready) {
 		l.host.watches.cancelAllUnready()
 	}

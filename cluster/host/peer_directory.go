@@ -1,6 +1,7 @@
 package host
 
 import (
+	"iter"
 	"slices"
 	"sync"
 	"time"
@@ -13,18 +14,19 @@ const (
 	// peerEntriesMax bounds how many members a peerDirectory remembers, and also how many nodes
 	// that wait to be added. The node with the oldest handshake is evicted first.
 	peerEntriesMax = 4 * cluster.MembersMax
-	// applicantSilenceMax is how long after its last handshake a node that waits to be added to the
-	// cluster (an applicant) is still reported. A running applicant connects every second.
-	applicantSilenceMax = 10 * time.Second
+	// joiningSilenceMax is how long after its last handshake a node that waits to be added to the
+	// cluster is still reported. A running one connects every second.
+	joiningSilenceMax = 10 * time.Second
 )
 
 // peerDirectory implements server.PeerDirectory: it keeps the addresses from other nodes'
-// handshakes that etcd's API needs. An applicant is a node that was refused because it is not a
-// member yet. The addresses are not stored in the membership, which would need a new format; every
-// member learns them anyway, since all members connect to each other. See also etcd_addresses.go.
+// handshakes that the APIs need, by node number. A joining node is one that was refused because it
+// is not a member yet. The addresses are not stored in the membership, which would need a new
+// format; every member learns them anyway, since all members connect to each other. See also
+// etcd_addresses.go.
 type peerDirectory struct {
-	mu                  sync.Mutex
-	members, applicants []peerEntry // ordered by last handshake, newest last
+	mu               sync.Mutex
+	members, joining []peerEntry // ordered by last handshake, newest last
 	// changed has capacity 1, and signals that the members' entries may have changed.
 	changed chan struct{}
 }
@@ -40,20 +42,26 @@ type peerEntry struct {
 // record stores the addresses from a peer's handshake. member is true if the peer was accepted, and
 // false if it was refused because it is not a member yet.
 func (d *peerDirectory) record(h *transport.Hello, member bool) {
-	if max(len(h.Address), len(h.HTTP), len(h.GRPC), len(h.Etcd)) > cluster.AddressBytesMax {
+	if max(len(h.Address), len(h.HTTP), len(h.GRPC), len(h.Etcd)) > cluster.AddressBytesMax ||
+		!member && cluster.IsSuccessor(h.Node) { // only the leader adds a successor
 		return
 	}
+	node := cluster.NodeNumber(h.Node)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	list := &d.applicants
+	list := &d.joining
 	if member {
 		list = &d.members
 		d.signal()
 	}
-	others := slices.DeleteFunc(*list, func(known peerEntry) bool { return known.ID == h.Node })
+	// Several processes may claim a number that no member has. Keep them all, so that none is added
+	// by chance.
+	others := slices.DeleteFunc(*list, func(known peerEntry) bool {
+		return known.ID == node && (member || known.Instance == h.Instance && known.Peer == h.Address)
+	})
 	*list = append(others[max(0, len(others)+1-peerEntriesMax):],
 		peerEntry{
-			cluster.Member{ID: h.Node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC},
+			cluster.Member{ID: node, Instance: h.Instance, Peer: h.Address, HTTP: h.HTTP, GRPC: h.GRPC},
 			h.Etcd, h.AcceptsLogins, time.Now(),
 		})
 }
@@ -73,7 +81,7 @@ func (d *peerDirectory) restore(addresses map[uint64]string) {
 	}
 }
 
-// forget drops the entries of removed members.
+// forget drops the entries of the nodes with the given numbers.
 func (d *peerDirectory) forget(removed []uint64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -117,11 +125,29 @@ func (d *peerDirectory) RefusesLogins() bool {
 func (d *peerDirectory) Applicant(peerAddress string) (cluster.Member, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	for _, known := range slices.Backward(d.applicants) {
+	for _, known := range slices.Backward(d.joining) {
 		if known.Peer == peerAddress && known.HTTP != "" && known.GRPC != "" &&
-			time.Since(known.lastSeen) < applicantSilenceMax {
+			time.Since(known.lastSeen) < joiningSilenceMax {
 			return known.Member, true
 		}
 	}
 	return cluster.Member{}, false
+}
+
+// Joining returns the processes that recently tried to connect and were not members, each with the
+// time since its last attempt.
+func (d *peerDirectory) Joining() iter.Seq2[cluster.Member, time.Duration] {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.joining = slices.DeleteFunc(d.joining, func(known peerEntry) bool {
+		return time.Since(known.lastSeen) >= joiningSilenceMax
+	})
+	joining := slices.Clone(d.joining)
+	return func(yield func(cluster.Member, time.Duration) bool) {
+		for _, known := range joining {
+			if !yield(known.Member, time.Since(known.lastSeen)) {
+				return
+			}
+		}
+	}
 }

@@ -21,6 +21,9 @@ type watchDispatcher struct {
 	wake        chan struct{} // capacity 1
 	hasWatchers atomic.Bool   // without watchers the event loop need not wake the dispatcher
 	revision    uint64        // the last revision that onApplied saw; only the event loop uses it
+	// membership has raft's ids, and so also the instances that Host.Status omits during and after
+	// a replacement. It is nil until the event loop starts.
+	membership atomic.Pointer[cluster.Membership]
 
 	mu       sync.Mutex
 	hub      *watch.Hub
@@ -171,12 +174,12 @@ func (h *Host) Watch(ctx context.Context, r watch.Request) (server.Watcher, erro
 // current.
 func (h *Host) checkResume(ctx context.Context, r watch.Resume) error {
 	check := func() error {
-		membership := &h.status.Load().Membership
+		membership := h.watches.membership.Load()
 		members := make([]watch.Source, len(membership.Members))
 		for i, m := range membership.Members {
-			members[i] = watch.Source{Node: m.ID, Instance: m.Instance}
+			members[i] = watch.Source{Node: cluster.NodeNumber(m.ID), Instance: m.Instance}
 		}
-		return r.Check(members, membership.Removed, h.Machine().Revision())
+		return r.Check(members, cluster.NodeNumbers(membership.Removed), h.Machine().Revision())
 	}
 	if check() == nil {
 		return nil

@@ -16,8 +16,8 @@ import (
 var ErrOtherCluster = errors.New("this one was set up anew")
 
 // Source identifies the node that served a watch, and so its cluster. A cluster has no random id of
-// its own, but it never reuses a node id, and each node's data directory has a random id, its
-// instance.
+// its own, but each node's data directory has one, its instance, and the cluster remembers which
+// nodes have had an earlier instance.
 type Source struct {
 	Node     uint64   // 0: unknown
 	Instance [16]byte // the random id of the node's data directory; a cluster.Instance
@@ -51,8 +51,8 @@ type Resume struct {
 }
 
 // Check returns ErrOtherCluster if the watch cannot have begun on this cluster, given the cluster's
-// members, the ids of its removed nodes, and its newest revision. The caller must get these after a
-// linearizable read, or a lagging node would look like a new cluster.
+// members, the nodes of which an instance was removed or replaced, and its newest revision. The
+// caller must get these after a linearizable read, or a lagging node would look like a new cluster.
 func (r Resume) Check(members []Source, removed []uint64, newest uint64) error {
 	if r.Seen > newest {
 		return fmt.Errorf("%w: the watch had reached revision %d, and the store is at revision %d",

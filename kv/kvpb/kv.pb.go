@@ -602,7 +602,7 @@ const (
 	MemberChange_MEMBER_CHANGE_REMOVE      MemberChange = 3
 	// Marks a member whose data directory is lost. The leader replaces it once the node starts.
 	// The call may be repeated, and switches the data to format version 4. It is refused with
-	// LEARNER_BEHIND until the leader has not heard from the member for some seconds.
+	// LEARNER_BEHIND until the leader no longer hears from the member.
 	MemberChange_MEMBER_CHANGE_REPLACE MemberChange = 4
 )
 
@@ -4861,8 +4861,8 @@ type Member struct {
 	Learner     bool   `protobuf:"varint,6,opt,name=learner,proto3" json:"learner,omitempty"`
 	// Set while the node is being replaced. Ignored in requests.
 	Replacement *Replacement `protobuf:"bytes,7,opt,name=replacement,proto3" json:"replacement,omitempty"`
-	// The instance is not the node's first: it replaces, or has replaced, another. Ignored in
-	// requests.
+	// The instance is not the node's first: it replaces, or has replaced, another. It may be false
+	// in the state WAITING. Ignored in requests.
 	Successor     bool `protobuf:"varint,8,opt,name=successor,proto3" json:"successor,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1223,3 +1223,26 @@ components:
         term: { type: integer, format: int64 }
         leader: { type: integer, format: int64, description: "0: none known" }
         version: { type: string }
+        slow_nodes:
+          description: The nodes that this node considers slow. Absent if there are none.
+          type: array
+          items: { $ref: "#/components/schemas/SlowNode" }
+        replacements:
+          description: The nodes that are being replaced. Absent if there are none.
+          type: array
+          items: { $ref: "#/components/schemas/Replacement" }
+        waiting: { type: string, description: why this node cannot use its data directory and waits to be replaced }
+    SlowNode:
+      type: object
+      required: [node, cause, nanos, usual_nanos]
+      properties:
+        node: { type: integer, format: int64 }
+        cause: { type: string, enum: [disk, cpu, link] }
+        nanos: { type: integer, format: int64, description: "how long its syncs, pauses or round trips take" }
+        usual_nanos: { type: integer, format: int64, description: the same on the other nodes }
+    Replacement:
+      type: object
+      required: [node, state]
+      properties:
+        node: { type: integer, format: int64 }
+        state: { type: string, enum: [waiting, snapshot, catching_up, promoting] }

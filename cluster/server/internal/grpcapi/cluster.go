@@ -1,9 +1,14 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"iter"
 	"slices"
+	"time"
+	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
@@ -30,7 +35,7 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 	r.DataVersion, r.HistoryAdvice, r.HistoryComplete = m.Version(), s.HistoryAdvice(), service.IsHistoryComplete(m)
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
-	r.Waiting = s.WaitReason()
+	r.Waiting, r.SlowNodes = s.WaitReason(), service.SlowNodes(&st)
 	for _, p := range st.Peers {
 		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,
 			RecentActive: p.RecentActive, Learner: p.Learner})
@@ -38,18 +43,59 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 	return r, nil
 }
 
-func membersOf(m cluster.Membership) []*kvpb.Member {
-	out := make([]*kvpb.Member, 0, len(m.Members))
-	for _, one := range m.Members {
-		out = append(out, &kvpb.Member{Node: one.ID, Instance: one.Instance[:],
-			PeerAddress: one.Peer, HttpAddress: one.HTTP, GrpcAddress: one.GRPC, Learner: one.Learner})
+func membersOf(st *cluster.Status) []*kvpb.Member {
+	out := make([]*kvpb.Member, 0, len(st.Membership.Members))
+	for _, m := range st.Membership.Members {
+		one, r := memberMessage(m), st.Replacement(m.ID)
+		one.Successor = m.Predecessor != 0 || m.BecomesVoter || r.State == cluster.ReplacementComplete
+		if r.State.InProgress() {
+			one.Replacement = replacementMessage(st, r)
+		}
+		out = append(out, one)
 	}
 	return out
 }
 
+func memberMessage(m cluster.Member) *kvpb.Member {
+	return &kvpb.Member{Node: m.ID, Instance: m.Instance[:], PeerAddress: m.Peer, HttpAddress: m.HTTP,
+		GrpcAddress: m.GRPC, Learner: m.Learner}
+}
+
+// replacementMessage converts a replacement in progress, whose states have the same numbers in the
+// API.
+func replacementMessage(st *cluster.Status, r cluster.ReplacementStatus) *kvpb.Replacement {
+	out := &kvpb.Replacement{State: kvpb.ReplacementState(r.State)}
+	if r.Old != (cluster.Instance{}) {
+		out.OldInstance = r.Old[:]
+	}
+	for _, p := range st.Peers {
+		if p.ID == r.Node && r.State != cluster.ReplacementWaiting {
+			out.MatchIndex, out.CommitIndex = p.Match, st.Commit
+		}
+	}
+	return out
+}
+
+// joiningLister is an optional method of Options.Acquaintances.
+type joiningLister interface {
+	Joining() iter.Seq2[cluster.Member, time.Duration]
+}
+
 func (c clusterService) Members(context.Context, *kvpb.MembersRequest) (*kvpb.MembersResponse, error) {
 	st := c.s.Backend.Status()
-	return &kvpb.MembersResponse{Members: membersOf(st.Membership), Leader: st.Role.Leader}, nil
+	r := &kvpb.MembersResponse{Members: membersOf(&st), Leader: st.Role.Leader, Node: st.ID,
+		Removed: st.Membership.Removed, DataVersion: c.s.Backend.Machine().Version(), AppliedIndex: st.Applied,
+		SlowNodes: service.SlowNodes(&st)}
+	if peers, ok := c.s.Acquaintances.(joiningLister); ok {
+		for m, silence := range peers.Joining() {
+			// A peer's addresses are arbitrary bytes, and the response must be valid UTF-8.
+			if _, added := st.Membership.Find(m.ID); !added && utf8.ValidString(m.Peer+" "+m.HTTP+" "+m.GRPC) {
+				r.Joining = append(r.Joining,
+					&kvpb.JoiningNode{Member: memberMessage(m), SilentMillis: uint64(silence.Milliseconds())})
+			}
+		}
+	}
+	return r, nil
 }
 
 func (c clusterService) TransferLeader(ctx context.Context,
@@ -75,11 +121,29 @@ func (c clusterService) ChangeMember(ctx context.Context,
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.s.RequestTimeout)
 	defer cancel()
-	if err := c.s.Backend.ChangeMember(ctx, change); err != nil {
-		return nil, c.s.rejectionError(ctx, err,
-			c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner))
+	err := c.s.Backend.ChangeMember(ctx, change)
+	if err == nil {
+		st := c.s.Backend.Status()
+		return &kvpb.ChangeMemberResponse{Members: membersOf(&st), AppliedIndex: st.Applied}, nil
 	}
-	return &kvpb.ChangeMemberResponse{Members: membersOf(c.s.Backend.Status().Membership)}, nil
+	conflict := c.explainMembershipConflict(change.Member.ID, change.Kind != cluster.AddLearner)
+	if change.Kind == cluster.Replace {
+		if r, ok := errors.AsType[*cluster.Rejection](err); ok && r.Reason == cluster.ReasonBehind {
+			return nil, c.s.fail(ctx, service.FailMemberResponds.WithLeader(r.Leader))
+		}
+		conflict = cmp.Or(conflict, c.explainReplaceConflict(change.Member.ID))
+	}
+	return nil, c.s.rejectionError(ctx, err, conflict)
+}
+
+// explainReplaceConflict returns why the leader may have refused to replace a member.
+func (c clusterService) explainReplaceConflict(node uint64) string {
+	const byHand = "remove the member, and add a node with an unused id and an empty directory"
+	if node > cluster.ReplaceableNumberMax {
+		return fmt.Sprintf("only a node with an id up to %d keeps it; %s", uint64(cluster.ReplaceableNumberMax), byHand)
+	}
+	st := c.s.Backend.Status()
+	return cmp.Or(st.Membership.Full(), "the leader runs an earlier release; upgrade it, or "+byHand)
 }
 
 // explainMembershipConflict returns why a request about a node conflicts with the membership that
@@ -89,12 +153,14 @@ func (c clusterService) explainMembershipConflict(node uint64, wanted bool) stri
 	st := c.s.Backend.Status()
 	_, member := st.Membership.Find(node)
 	switch {
+	case slices.Contains(st.Membership.Removed, node) && !wanted:
+		return fmt.Sprintf("node id %d was removed, and ids are not used again", node)
 	case wanted && !member:
 		return fmt.Sprintf("no such member: node %d, as far as node %d knows", node, st.ID)
 	case !wanted && member:
 		return fmt.Sprintf("node %d is a member already", node)
-	case slices.Contains(st.Membership.Removed, node):
-		return fmt.Sprintf("node id %d was removed, and ids are not used again", node)
+	case st.Replacement(node).State.InProgress():
+		return fmt.Sprintf("node %d is being replaced", node)
 	case !wanted:
 		return st.Membership.Full()
 	}
@@ -123,6 +189,8 @@ func parseMemberChange(q *kvpb.ChangeMemberRequest) (c cluster.MemberChange, det
 		c.Kind = cluster.Promote
 	case kvpb.MemberChange_MEMBER_CHANGE_REMOVE:
 		c.Kind = cluster.Remove
+	case kvpb.MemberChange_MEMBER_CHANGE_REPLACE:
+		c.Kind = cluster.Replace
 	default:
 		return c, "unknown change"
 	}

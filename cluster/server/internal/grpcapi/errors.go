@@ -75,7 +75,7 @@ func (s *Server) rejectionError(ctx context.Context, err error, conflict string)
 	}
 	f := service.FailUnknown
 	if r.Outcome == cluster.Refused {
-		f = service.RefusalFor(r.Reason)
+		f = service.FailureOf(&cluster.Reply{Outcome: r.Outcome, Reason: r.Reason, Behind: r.Behind})
 	}
 	if f == service.FailMembership {
 		f = f.WithDetail(conflict)

@@ -80,6 +80,7 @@ type RaftDocument struct {
 	Members  []memberDocument `json:"members"`
 	Removed  []uint64         `json:"removed"`
 	Peers    []peerDocument   `json:"peers"`
+	troubleDocument
 }
 
 // memberDocument is a member in a RaftDocument.
@@ -106,7 +107,8 @@ func (s *Server) serveRaft(w http.ResponseWriter, _ *http.Request) {
 		Term: st.Role.Term, Leader: st.Role.Leader, Ready: s.UnreadyReason() == "", First: st.FirstIndex,
 		Last: st.LastIndex, Commit: st.Commit, Applied: st.Applied, Snapshot: st.Snapshot, Pending: st.Pending,
 		Reads: st.Reads, DiskLow: st.DiskLow, Members: []memberDocument{},
-		Removed: append([]uint64{}, st.Membership.Removed...), Peers: []peerDocument{}}
+		Removed: append([]uint64{}, st.Membership.Removed...), Peers: []peerDocument{},
+		troubleDocument: s.describeTrouble(&st)}
 	for _, m := range st.Membership.Members {
 		d.Members = append(d.Members, memberDocument{m.ID, m.Learner, m.Peer, m.HTTP, m.GRPC})
 	}

@@ -64,13 +64,14 @@ type healthDocument struct {
 	Term    uint64 `json:"term"`
 	Leader  uint64 `json:"leader"`
 	Version string `json:"version"`
+	troubleDocument
 }
 
 func (x *exchange) serveHealthz() {
 	st := x.s.Backend.Status()
 	reason := x.s.UnreadyReason()
 	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID,
-		st.Role.State.String(), st.Role.Term, st.Role.Leader, x.s.Version})
+		st.Role.State.String(), st.Role.Term, st.Role.Leader, x.s.Version, x.s.describeTrouble(&st)})
 	body = append(body, '\n')
 	if reason != "" {
 		x.writeNotReady(jsonType, body)

@@ -133,6 +133,11 @@ var (
 	// failNoState is returned for a read while the state machine is incomplete.
 	failNoState = FailNoLeader.WithDetail("This node has no state at the moment: it is starting, " +
 		"or installing a snapshot. Another node can answer.")
+	// FailMemberResponds refuses to replace a member. The member may just have stopped, so a retry
+	// can succeed.
+	FailMemberResponds = &Failure{Reason: kvpb.Reason_REASON_LEARNER_BEHIND, Code: codes.Unavailable, Status: 503,
+		Slug: "learner-behind", Title: "The leader still hears from the member that is to be replaced",
+		Effect: EffectNone, RetryAfter: time.Second}
 	// FailRateLimited refuses a client above Options.RateMax. The rate is at least one a second, so
 	// a retry after a second finds a token.
 	FailRateLimited = &Failure{Reason: kvpb.Reason_REASON_OVERLOADED, Code: codes.ResourceExhausted, Status: 429,
