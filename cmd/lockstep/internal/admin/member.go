@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"fmt"
@@ -8,9 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
@@ -25,11 +24,11 @@ func parseNodeID(c *cobra.Command, text string) (uint64, error) {
 func NewMemberCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "member",
-		Short: "List, add, promote and remove members",
+		Short: "List, add, replace, promote and remove members",
 		Args:  cli.NoUnknownCommand,
 		RunE:  cli.ShowHelp,
 	}
-	c.AddCommand(newMemberList(), newMemberAdd(),
+	c.AddCommand(newMemberList(), newMemberAdd(), newMemberReplace(),
 		newMemberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4",
 			kvpb.MemberChange_MEMBER_CHANGE_PROMOTE),
 		newMemberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3",
@@ -55,56 +54,6 @@ func newMemberList() *cobra.Command {
 	}
 	cli.AddClientFlags(c, 3*time.Second)
 	return c
-}
-
-func newMemberAdd() *cobra.Command {
-	m := &kvpb.Member{}
-	var instance string
-	c := &cobra.Command{
-		Use:   "add NODE",
-		Short: "Add a learner",
-		Args:  cli.Args(1, 1),
-		Long: `Add a node as a learner, which receives the log but has no vote. Its id must never have been used before.
-
-Start the node first, with --join: its log has the instance id of its directory.`,
-		Example: "  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
-		RunE: func(c *cobra.Command, args []string) error {
-			bytes, err := hex.DecodeString(input.Unquote(instance))
-			if err != nil || len(bytes) != 16 {
-				return cli.Usagef(c, "--instance %q is not 32 hexadecimal digits", instance)
-			}
-			m.Instance, m.Learner = bytes, true
-			if err := normalizeAddresses(m); err != nil {
-				return cli.Usage(c, err)
-			}
-			return changeMember(c, kvpb.MemberChange_MEMBER_CHANGE_ADD_LEARNER, args[0], m)
-		},
-	}
-	c.Flags().StringVar(&instance, "instance", "", "the directory's instance id, 32 hexadecimal digits")
-	c.Flags().StringVar(&m.PeerAddress, "peer", "", "where other nodes connect, host:port")
-	c.Flags().StringVar(&m.HttpAddress, "http", "", "where HTTP clients connect, host:port")
-	c.Flags().StringVar(&m.GrpcAddress, "grpc", "", "where gRPC clients connect, host:port")
-	cli.AddClientFlags(c, 10*time.Second)
-	return c
-}
-
-// normalizeAddresses rewrites the addresses of a new member as host:port, with the default port
-// where the user gave none.
-func normalizeAddresses(m *kvpb.Member) error {
-	for _, a := range []struct {
-		flag, port string
-		address    *string
-	}{{"peer", "16801", &m.PeerAddress}, {"http", "8081", &m.HttpAddress}, {"grpc", "9081", &m.GrpcAddress}} {
-		if *a.address == "" {
-			continue
-		}
-		e, err := endpoint.Parse(*a.address, a.port)
-		if err != nil {
-			return fmt.Errorf("--%s %q: %w", a.flag, *a.address, err)
-		}
-		*a.address = e.Address
-	}
-	return nil
 }
 
 // newMemberChange returns a subcommand that requests the given membership change for the node whose
@@ -145,14 +94,18 @@ type memberJSON struct {
 	HTTP     string `json:"http"`
 	GRPC     string `json:"grpc"`
 	Learner  bool   `json:"learner"`
+	// Replacement is the state of the node's replacement, while one is in progress.
+	Replacement string `json:"replacement,omitempty"`
 }
 
 func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 	members := make([]memberJSON, len(all))
+	replacing := false
 	for i, m := range all {
+		replacing = replacing || m.GetReplacement() != nil
 		members[i] = memberJSON{
 			m.GetNode(), hex.EncodeToString(m.GetInstance()), m.GetPeerAddress(), m.GetHttpAddress(),
-			m.GetGrpcAddress(), m.GetLearner(),
+			m.GetGrpcAddress(), m.GetLearner(), replacementState(m),
 		}
 	}
 	if cli.WantsJSON(c) {
@@ -162,7 +115,14 @@ func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 		}{members, leader})
 	}
 	t := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE\tPART\tPEER\tHTTP\tGRPC\tINSTANCE")
+	endRow := func(replacement string) {
+		if replacing {
+			fmt.Fprint(t, "\t", cmp.Or(replacement, "-"))
+		}
+		fmt.Fprintln(t)
+	}
+	fmt.Fprint(t, "NODE\tPART\tPEER\tHTTP\tGRPC\tINSTANCE")
+	endRow("REPLACEMENT")
 	for _, m := range members {
 		part := "voter"
 		switch {
@@ -171,7 +131,8 @@ func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 		case m.Node == leader:
 			part = "leader"
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%s\t%s\t%s\n", m.Node, part, m.Peer, m.HTTP, m.GRPC, m.Instance)
+		fmt.Fprintf(t, "%d\t%s\t%s\t%s\t%s\t%s", m.Node, part, m.Peer, m.HTTP, m.GRPC, m.Instance)
+		endRow(m.Replacement)
 	}
 	return t.Flush()
 }
