@@ -89,6 +89,42 @@ func (e *efficiencyChecker) checkStep(p *process, events []cluster.Event, effect
 	e.checkRetries(p, effects)
 	e.checkLogWrites(p, effects.Appends)
 	e.checkSnapshotDue(p, events, effects)
+	e.checkAppliesPromptly(p, effects)
+	e.checkAcknowledgements(p, effects.Messages)
+}
+
+// checkAppliesPromptly verifies that a node's reads and watches do not wait for its own disk: a
+// step leaves no committed entry unapplied, unless it has used up its budget, or a membership
+// change or a received snapshot is in the way.
+func (e *efficiencyChecker) checkAppliesPromptly(p *process, effects *cluster.Effects) {
+	d, s := &e.disks[p.number], p.node.Marks()
+	for i := range effects.Appends {
+		d.installing = d.installing || effects.Appends[i].Snapshot.Index != 0
+	}
+	if d.installing {
+		d.installing = p.node.Queues().Appends > 0 || effects.Install.Index != 0 || p.node.Machine().Released()
+		return
+	}
+	if s.Applied == s.Commit || effects.More {
+		return
+	}
+	if next := e.w.checks.view(p).at(s.Applied + 1); next != nil && next.entry.GetType() == raftpb.EntryNormal {
+		e.w.fail("promptness", "n%d knows that entry %d is committed and does not apply it, so its reads wait",
+			p.number, s.Applied+1)
+	}
+}
+
+// checkAcknowledgements verifies that a node sends no acknowledgement that the next message makes
+// redundant. A slow sync would otherwise release one for each append and heartbeat meanwhile.
+func (e *efficiencyChecker) checkAcknowledgements(p *process, messages []*raftpb.Message) {
+	for i := 1; i < len(messages); i++ {
+		a, b := messages[i-1], messages[i]
+		if a.GetType() == raftpb.MsgAppResp && b.GetType() == raftpb.MsgAppResp && !a.GetReject() && !b.GetReject() &&
+			a.GetTo() == b.GetTo() && a.GetTerm() == b.GetTerm() {
+			e.w.fail("economy", "n%d acknowledges entry %d and entry %d in two messages at once",
+				p.number, a.GetIndex(), b.GetIndex())
+		}
+	}
 }
 
 // refusalsMax is how often a node may refuse one request in one role within
@@ -125,6 +161,9 @@ type diskWork struct {
 	// set if a follower, the driver or a failed save may have called for another since.
 	snapshotIndex  uint64
 	snapshotWanted bool
+	// installing is set from the append of a received snapshot until the node has installed it and
+	// has nothing left to write.
+	installing bool
 }
 
 // checkLogWrites verifies that a node spends an fsync on nothing but a new commit index only if

@@ -49,7 +49,8 @@ type RaftEdit struct {
 
 // Bank returns all planted bugs for the simulator, in the order in which reports list them.
 func Bank() []Bug {
-	return slices.Concat(persistenceBugs(), logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(),
+	return slices.Concat(persistenceBugs(), earlyApplyBugs(),
+		logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(),
 		raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(),
 		etcdBugs(), pastBugs(), commandBugs(), limitBugs(), costBugs(), peerBugs())
 }

@@ -1,0 +1,57 @@
+package cluster
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestAFollowerServesReadsBeforeItsOwnSync(t *testing.T) {
+	s := newHangScenario(t, 3)
+	follower := s.nodes[3].node
+	durable := follower.Marks().Last
+	s.hangs[3] = true
+	for range 200 {
+		require.Equal(t, Done, s.replies[s.write(1)].Outcome)
+	}
+	s.readAt(3, 1000)
+	s.exchange()
+	require.Equal(t, Done, s.replies[1000].Outcome)
+	require.Equal(t, durable+200, s.replies[1000].Index)
+	pr, _ := s.nodes[1].node.progressOf(3)
+	require.Equal(t, durable, pr.Match, "it acknowledges nothing")
+	for _, p := range follower.appends.pending {
+		require.Len(t, p.responses, 1)
+	}
+	s.persistFirst(3, len(s.nodes[3].appends))
+	require.Len(t, s.network, 1, "one acknowledgement for all")
+	require.Equal(t, durable+200, s.network[0].GetIndex())
+}
+
+func TestASnapshotWaitsForTheLog(t *testing.T) {
+	s := newHangScenario(t, 3)
+	s.hangs[3] = true
+	s.write(1)
+	a := s.nodes[3]
+	applied := a.node.Marks().Applied
+	require.Nil(t, a.node.Step(Event{Kind: EventSnapshotWanted, Index: applied}).Snapshot)
+	s.write(1)
+	require.Nil(t, a.snapshot)
+	s.persistFirst(3, 1)
+	require.Equal(t, applied, a.snapshot.Meta().Index)
+}
+
+func TestAFollowerWhoseDiskHangsBecomesUnready(t *testing.T) {
+	s := newHangScenario(t, 3)
+	s.advanceTicks(electionTicks)
+	follower := s.nodes[3].node
+	require.True(t, follower.isReady())
+	s.hangs[3] = true
+	s.write(1)
+	s.advanceTicks(hangTicks + (readyIntervalElections+readyTimeoutElections)*electionTicks)
+	require.Equal(t, s.nodes[1].node.Marks().Applied, follower.Marks().Applied)
+	require.False(t, follower.isReady())
+	clear(s.hangs)
+	s.advanceTicks(electionTicks)
+	require.True(t, follower.isReady())
+}
