@@ -45,8 +45,14 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 	if s.Last != v.last() && len(v.entries) > 0 && p.node.Queues().Appends == 0 {
 		c.w.fail("log", "the log of n%d ends at %d in its memory, and at %d on its disk", p.number, s.Last, v.last())
 	}
+	if h := v.at(s.Last); h != nil && !d.contains(s.Last, h.id) {
+		c.w.fail("durability", "n%d counts entry %d as durable, which is not on its disk", p.number, s.Last)
+	}
 	if e.Snapshot != nil {
 		i := e.Snapshot.Meta().Index
+		if e.Install.Index != 0 {
+			c.w.fail("snapshot", "n%d saves a snapshot at entry %d of a state that it has released", p.number, i)
+		}
 		if h := v.at(i); h != nil && !d.contains(i, h.id) {
 			c.w.fail("durability", "n%d saves a snapshot at entry %d, which is not on its disk", p.number, i)
 		}
