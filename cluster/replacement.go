@@ -1,6 +1,11 @@
 package cluster
 
-import "slices"
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/tracker"
+)
 
 // A node that has lost its state returns under its number, as a successor with a new id. The leader
 // takes these steps, each an ordinary change of members:
@@ -23,7 +28,7 @@ const ReplacementVersion = 4
 
 const (
 	// silenceElections is for how many election timeouts the leader must itself observe a member's
-	// silence, while an applicant answers at its address, before it adds that applicant.
+	// silence before it adds an applicant.
 	silenceElections = 4
 	// applicantExpiryNanos is how long an applicant counts after the driver last reached it.
 	applicantExpiryNanos = 5_000_000_000
@@ -43,8 +48,12 @@ type Applicant struct {
 	Automatic bool
 }
 
-// replacements is what a leader knows about applicants. It is reset when leadership ends.
+// replacements is what a leader knows about applicants and silent members. It is reset when
+// leadership ends.
 type replacements struct {
+	// heardAt holds the last tick at which raft counted a member as active, or else the first tick
+	// at which this leader saw it. It is never iterated.
+	heardAt    map[uint64]uint64
 	applicants []application // at most one for each member
 	superseded int           // successors that were superseded since one last caught up
 }
@@ -52,8 +61,7 @@ type replacements struct {
 // application is an applicant that the leader has reached at its member's address.
 type application struct {
 	Applicant
-	reachedAt   int64  // clock.now of the last EventApplicant
-	silentSince uint64 // tick since which no member with the applicant's number has responded
+	reachedAt int64 // clock.now of the last EventApplicant
 }
 
 // onApplicant records an applicant. It supersedes an earlier one with the same number.
@@ -65,7 +73,7 @@ func (n *Node) onApplicant(a *Applicant) {
 	known := n.findApplication(number)
 	if known == nil {
 		r := &n.replacements
-		r.applicants = append(r.applicants, application{silentSince: n.clock.ticks})
+		r.applicants = append(r.applicants, application{})
 		known = &r.applicants[len(r.applicants)-1]
 	}
 	known.Applicant, known.reachedAt = *a, n.clock.now
@@ -85,8 +93,12 @@ func (n *Node) advanceReplacements() {
 	if n.role.State != Leader {
 		return
 	}
-	n.updateApplications()
-	if !n.members.hasReplacements() && len(n.replacements.applicants) == 0 || n.whyNoChange() != ReasonNone {
+	n.noteActiveMembers()
+	r := &n.replacements
+	r.applicants = slices.DeleteFunc(r.applicants, func(a application) bool {
+		return n.members.HasUsed(a.ID) || n.clock.now-a.reachedAt > applicantExpiryNanos
+	})
+	if !n.members.hasReplacements() && len(r.applicants) == 0 || n.whyNoChange() != ReasonNone {
 		return
 	}
 	change, due := n.nextStepOfSuccessors()
@@ -98,20 +110,27 @@ func (n *Node) advanceReplacements() {
 	}
 }
 
-// updateApplications drops the applicants that were added or are gone, and restarts the wait of
-// those whose member responds.
-func (n *Node) updateApplications() {
+// noteActiveMembers records which members raft counts as active. Raft itself forgets that every
+// election timeout.
+func (n *Node) noteActiveMembers() {
 	r := &n.replacements
-	r.applicants = slices.DeleteFunc(r.applicants, func(a application) bool {
-		return n.members.HasUsed(a.ID) || n.clock.now-a.reachedAt > applicantExpiryNanos
-	})
-	for i := range r.applicants {
-		for _, member := range n.members.Members {
-			if NodeNumber(member.ID) == NodeNumber(r.applicants[i].ID) && n.isResponding(member.ID) {
-				r.applicants[i].silentSince = n.clock.ticks
-			}
-		}
+	if r.heardAt == nil {
+		r.heardAt = map[uint64]uint64{}
 	}
+	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
+		if _, seen := r.heardAt[id]; pr.RecentActive || !seen {
+			r.heardAt[id] = n.clock.ticks
+		}
+	})
+}
+
+// silentTicks returns for how long this leader has observed that a member does not respond.
+func (n *Node) silentTicks(member uint64) uint64 {
+	at, seen := n.replacements.heardAt[member]
+	if pr, _ := n.progressOf(member); pr.RecentActive || !seen || member == n.config.ID {
+		return 0
+	}
+	return n.clock.ticks - at
 }
 
 // nextStepOfSuccessors returns the change that continues or cancels a replacement that has begun.
@@ -152,10 +171,13 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 		min(max(r.superseded-supersededFree, 0), supersededDoublingsMax)
 	for _, a := range r.applicants {
 		member, found := n.members.FindNode(NodeNumber(a.ID))
-		if !found || !a.Automatic && !member.IsBeingReplaced() || n.clock.ticks-a.silentSince < wait {
+		if !found || !a.Automatic && !member.IsBeingReplaced() || n.silentTicks(member.ID) < wait {
 			continue
 		}
 		if earlier, added := n.members.FindSuccessor(member.ID); added {
+			if n.silentTicks(earlier.ID) < wait {
+				continue
+			}
 			r.superseded++
 			return MemberChange{Kind: Remove, Member: Member{ID: earlier.ID}}, true
 		}
@@ -166,17 +188,16 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 	return MemberChange{}, false
 }
 
-// isResponding reports whether a member is this leader, or has responded to it recently.
+// isResponding reports whether a member may have responded within the last election timeout.
 func (n *Node) isResponding(member uint64) bool {
-	pr, _ := n.progressOf(member)
-	return pr.RecentActive || member == n.config.ID
+	return n.silentTicks(member) < uint64(n.config.ElectionTicks)
 }
 
 // hasAcknowledgedMembership reports whether a member has made the last change of members durable.
 // For a member that such a change has marked as lost, that proves that its directory is back.
 func (n *Node) hasAcknowledgedMembership(member uint64) bool {
 	pr, _ := n.progressOf(member)
-	return n.isResponding(member) && pr.Match >= max(n.log.confIndex, 1)
+	return pr.RecentActive && pr.Match >= max(n.log.confIndex, 1)
 }
 
 // hasCaughtUp reports whether a successor could vote and serve now.

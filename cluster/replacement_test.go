@@ -143,7 +143,10 @@ func TestAMemberThatRespondsIsNotReplaced(t *testing.T) {
 	s.start(3)
 	s.run(3 * silenceElections)
 	require.Equal(t, []uint64{1, 2, 3}, s.memberIDs())
-	require.Equal(t, ReasonBehind, s.request(Replace, 3).Reason)
+	for range 2 * electionTicks {
+		s.tickOnce(1) // at one of these raft forgets who has responded
+		require.Equal(t, ReasonBehind, s.request(Replace, 3).Reason)
+	}
 	require.Equal(t, ReasonBehind, s.request(Replace, 1).Reason)
 	require.Equal(t, ReasonMembership, s.request(Replace, 4).Reason)
 	require.Equal(t, ReasonMembership, s.request(cancelReplace, 3).Reason)

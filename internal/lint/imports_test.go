@@ -131,7 +131,7 @@ var importRules = []importRule{
 		"internal/lib/socket", "internal/lib/wire", "internal/peering", "kv", "kv/kvpb",
 	}},
 	{"internal/peering", true, []string{
-		"cluster", "cluster/replica", "cluster/storage", "internal/lib/knobs", "internal/lib/wire", "kv",
+		"cluster", "cluster/replica", "cluster/storage", "cluster/storage/vfs", "internal/lib/knobs", "internal/lib/wire", "kv",
 	}},
 	{"internal/kvconvert", true, []string{"kv", "kv/kvpb"}},
 	{"internal/simhook", true, nil},

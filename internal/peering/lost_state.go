@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/kv"
 )
 
 // Cause says why a node needs a replacement.
@@ -19,8 +20,8 @@ const (
 	CauseAbsent
 	// CauseDamaged means that the directory is proven to be damaged.
 	CauseDamaged
-	// CauseOutdated means that the directory has state, but not the member's current one. It may be
-	// the only good copy, so only an operator's request replaces it.
+	// CauseOutdated means that the directory has state, but none that the member can continue from.
+	// It may be the only good copy, so only an operator's request replaces it.
 	CauseOutdated
 )
 
@@ -39,6 +40,9 @@ func Classify(err error, id *Identity) Cause {
 		return CauseDamaged
 	case refusal != nil, is[*cluster.LostEntriesError](err), storage.IsLostEntries(err),
 		is[*storage.IdentityError](err):
+		return CauseOutdated
+	case (is[*kv.SnapshotError](err) || is[*cluster.DecodeError](err)) && !is[*kv.VersionError](err):
+		// The checksums are valid, so a later release may have written these contents.
 		return CauseOutdated
 	}
 	return CauseNone
