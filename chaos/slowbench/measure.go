@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,7 +58,7 @@ func (o *options) measure(ctx context.Context, cells []*cell, progress io.Writer
 		fmt.Fprintf(progress, "[%d/%d] about %v left: %s\n", k+1, len(batches), left.Round(time.Second),
 			strings.Join(names, " "))
 		running.Wait()
-		if err := errors.Join(errs...); err != nil || ctx.Err() != nil {
+		if err := cmp.Or(errs...); err != nil || ctx.Err() != nil {
 			return err
 		}
 		left -= o.length(b[0])
@@ -90,9 +91,13 @@ func (o *options) runChaos(ctx context.Context, c *cell) error {
 		return fmt.Errorf("%w; run `make build`, or pass --binary", err)
 	}
 	defer context.AfterFunc(ctx, func() { _ = p.Signal(syscall.SIGTERM) })() // it may have exited
-	if p.Wait(); bytes.Contains(out.Bytes(), []byte(`"verdict"`)) {
+	exit := p.Wait()
+	if bytes.Contains(out.Bytes(), []byte(`"verdict"`)) {
 		return nil
 	}
 	lines := strings.Split(strings.TrimSpace(errs.String()+out.String()), "\n")
+	if exit.Code == exitUsage && len(c.row.Flags) == 0 { // it would be the same for every row
+		return errors.New(lines[len(lines)-1])
+	}
 	return os.WriteFile(filepath.Join(dir, problemName), []byte("not run: "+lines[len(lines)-1]), 0o644)
 }
