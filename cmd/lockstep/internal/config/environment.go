@@ -10,7 +10,12 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 )
 
-const environmentPrefix = "LOCKSTEP_"
+const (
+	environmentPrefix = "LOCKSTEP_"
+	// optionalPrefix marks a variable that is ignored if this release lacks its setting, as in
+	// OPTIONAL_LOCKSTEP_AUTO_REPLACE. With it, one manifest can serve several releases.
+	optionalPrefix = "OPTIONAL_"
+)
 
 // These environment variables have the prefix of a node's settings, but are not settings.
 const (
@@ -57,12 +62,14 @@ func loadEnvironment(settings []Setting, environ []string) (layer, error) {
 	sort.Strings(sorted) // makes the first error deterministic
 	for _, pair := range sorted {
 		name, value, _ := strings.Cut(pair, "=")
-		if !strings.HasPrefix(name, environmentPrefix) || input.Unquote(value) == "" ||
+		plain, optional := strings.CutPrefix(name, optionalPrefix)
+		if !strings.HasPrefix(plain, environmentPrefix) || input.Unquote(value) == "" ||
 			slices.Contains(nonSettingVariables, name) {
 			continue
 		}
-		s, known := findSetting(settings, name, byEnv)
+		s, known := findSetting(settings, plain, byEnv)
 		switch {
+		case optional && (!known || input.Unquote(lookupVariable(environ, plain)) != ""):
 		case known:
 			if err := l.set(s, Origin{Environment, name}, s.splitList(value)); err != nil {
 				return layer{}, err
