@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -27,6 +28,10 @@ type diskWorker struct {
 	mu     sync.Mutex
 	policy replica.DiskPolicy
 }
+
+// errDirectoryGone stops a node whose files were deleted or moved. It could still write to its open
+// segment, and so would acknowledge writes that no restart can read.
+var errDirectoryGone = errors.New("it was deleted or moved while the node ran")
 
 func newDiskWorker(h *Host, s *storage.Store) *diskWorker {
 	return &diskWorker{host: h, store: s, wake: make(chan struct{}, 1)}
@@ -55,7 +60,7 @@ func (d *diskWorker) signal() {
 }
 
 // run preallocates log segments, compacts the log and checks the free disk space, periodically and
-// when woken, until ctx ends or the store fails.
+// when woken, until ctx ends, the store fails or its directory is gone.
 func (d *diskWorker) run(ctx context.Context) {
 	ticker := time.NewTicker(replica.DiskNanos)
 	defer ticker.Stop()
@@ -68,6 +73,9 @@ func (d *diskWorker) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-ticker.C:
+			if dir := d.host.config.DataDir; isDirectoryGone(d.host.fs, dir) {
+				d.host.fail(fmt.Errorf("data directory %s: %w", dir, errDirectoryGone))
+			}
 		case <-d.wake:
 		}
 	}

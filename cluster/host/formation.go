@@ -29,6 +29,9 @@ func (h *Host) form(ctx context.Context) error {
 	defer progress.Stop()
 	check := time.NewTicker(drainInterval)
 	defer check.Stop()
+	if h.config.AutoReplace && h.Identity().Restored == "" {
+		check.Reset(peering.FoundingWaitNanos)
+	}
 	for !formed && err == nil {
 		select {
 		case <-ctx.Done():
@@ -39,6 +42,7 @@ func (h *Host) form(ctx context.Context) error {
 			i.mu.Unlock()
 			h.log.Info("waiting for founding nodes", "for", missing)
 		case <-check.C:
+			check.Reset(drainInterval)
 			i.mu.Lock()
 			formed, err = i.formation.Advance()
 			i.mu.Unlock()
@@ -63,6 +67,9 @@ func (h *Host) meetFounder(ctx context.Context, other cluster.Member) {
 	i := h.identity
 	for wait := time.Duration(peering.MeetIntervalMinNanos); ; wait = min(2*wait, peering.MeetIntervalMaxNanos) {
 		hello, err := h.transport.Meet(ctx, other.ID, other.Peer)
+		if r := peering.AsRefusal(err); r != nil {
+			transportHandler{h}.Refused(other.ID, r)
+		}
 		i.mu.Lock()
 		done := i.formation.Record(other.ID, &hello, err)
 		i.mu.Unlock()

@@ -59,6 +59,8 @@ type Host struct {
 	descriptors descriptorBudget
 	memoryBytes uint64 // the budget for data plus history
 
+	// applicant is set, and store and identity are nil, while Serve waits for a replacement.
+	applicant *applicant
 	store     *storage.Store
 	identity  *identity
 	transport *transport.Transport
@@ -75,7 +77,9 @@ type Host struct {
 	status  atomic.Pointer[cluster.Status]
 	running atomic.Bool // the event loop has started
 
-	refusals *refusalLog
+	refusals   *refusalLog
+	lostPeers  lostPeers
+	registered registrations
 
 	peerDirectory peerDirectory
 
@@ -96,12 +100,17 @@ type Host struct {
 // errStopped is the cause with which Host.ctx is cancelled in a normal stop.
 var errStopped = errors.New("stopped")
 
+var errRunTwice = errors.New("host: Run was called before")
+
 // ErrAborted is returned by Run after Abort.
 var ErrAborted = errors.New("host: aborted")
 
 // Open validates c, binds the sockets, and opens the data directory, which it creates if needed. If
 // Open fails, it has changed nothing except that it may have created the directory.
-func Open(c Config, d Dependencies) (*Host, error) {
+func Open(c Config, d Dependencies) (*Host, error) { return openHost(c, d, nil) }
+
+// openHost is Open. If a is not nil, the Host runs that applicant, and has no data directory.
+func openHost(c Config, d Dependencies, a *applicant) (*Host, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
 	}
@@ -128,8 +137,9 @@ func Open(c Config, d Dependencies) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, err := open(c, d, sec, descriptors, listeners)
-	if err != nil {
+	h := newHost(c, d, listeners)
+	h.security, h.descriptors, h.applicant = sec, descriptors, a
+	if err := h.open(d); err != nil {
 		listeners.close()
 		return nil, err
 	}
@@ -138,22 +148,32 @@ func Open(c Config, d Dependencies) (*Host, error) {
 
 // open finishes the work of Open after the sockets are bound: it opens the data directory and
 // creates the Host's components.
-func open(c Config, d Dependencies, sec security, descriptors descriptorBudget, listeners Listeners) (*Host, error) {
-	h := newHost(c, d, listeners)
-	if h.clockErr != nil && c.Raft.LeaseReads {
-		return nil, fmt.Errorf("raft.lease-reads needs a clock that counts suspend: %w", h.clockErr)
+func (h *Host) open(d Dependencies) (err error) {
+	if h.clockErr != nil && h.config.Raft.LeaseReads {
+		return fmt.Errorf("raft.lease-reads needs a clock that counts suspend: %w", h.clockErr)
 	}
-	h.security, h.descriptors = sec, descriptors
-	store, created, err := openStore(timedFS{h.fs, h.metrics.observeSync}, &h.config)
+	created := false
+	if h.applicant != nil {
+		err = h.applicant.begin(h)
+	} else if h.store, created, err = openStore(timedFS{h.fs, h.metrics.observeSync}, &h.config); err == nil {
+		h.memoryBytes = memoryBudget(&h.config, h.store.Capacity())
+		h.identity = newIdentity(h)
+	}
 	if err != nil {
-		return nil, err
+		return h.withRecoveryAdvice(err)
 	}
-	h.store, h.memoryBytes = store, memoryBudget(&h.config, store.Capacity())
 	if err := h.initComponents(d, created); err != nil {
 		h.flushTraces()
-		return nil, errors.Join(err, store.Close())
+		return errors.Join(err, h.closeStore())
 	}
-	return h, nil
+	return nil
+}
+
+func (h *Host) closeStore() error {
+	if h.store == nil {
+		return nil
+	}
+	return h.store.Close()
 }
 
 // newHost creates the parts of a Host that need no data directory.
@@ -176,6 +196,7 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h.watches = newWatchDispatcher(c.Server.WatchersMax)
 	h.metrics = newMetrics(h)
 	h.refusals = &refusalLog{host: h, peers: map[uint64]*loglimit.Limiter{}}
+	h.lostPeers.numbers = map[uint64]bool{}
 	return h
 }
 
@@ -188,10 +209,13 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	}
 	machine.Release() // so that the machine is not mistaken for an empty store
 	h.machine.Store(machine)
-	id := h.store.Identity()
-	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: id.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
-	h.identity = newIdentity(h)
-	h.transport = transport.New(transport.Options{Node: id.Node, Handler: transportHandler{h}, Logger: h.log,
+	id := h.Identity()
+	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: h.config.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
+	var handler transport.Handler = transportHandler{h}
+	if h.applicant != nil {
+		handler = applicantHandler{transportHandler{h}}
+	}
+	h.transport = transport.New(transport.Options{Node: id.Node, Handler: handler, Logger: h.log,
 		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport),
 		RoundTrips: &h.metrics.etcd})
 	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
@@ -202,7 +226,8 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	if registry == nil {
 		registry = prometheus.NewRegistry()
 	}
-	if err := h.metrics.register(registry, d.Version); err != nil {
+	h.registered.Registerer = registry
+	if err := h.metrics.register(&h.registered, d.Version); err != nil {
 		return err
 	}
 	if created {
@@ -255,8 +280,14 @@ func (h *Host) Addresses() (http, grpc, peer, admin string) {
 }
 
 // Identity returns the data directory's identity. The membership change that adds this node to a
-// cluster must name the directory's random id, which is in the field Instance.
-func (h *Host) Identity() storage.Identity { return h.store.Identity() }
+// cluster must name the directory's random id, which is in the field Instance. While Serve
+// waits for a replacement, it is the identity that the new directory will have.
+func (h *Host) Identity() storage.Identity {
+	if h.applicant != nil {
+		return h.applicant.rules.Identity()
+	}
+	return h.store.Identity()
+}
 
 // Now returns the host's monotonic time, in nanoseconds since Open. It includes the time for which
 // the machine was suspended.
@@ -268,7 +299,7 @@ func (h *Host) Now() int64 { return h.clock.now() }
 // disk.
 func (h *Host) Run(ctx context.Context) error {
 	if h.started.Swap(true) {
-		return errors.New("host: Run was called before")
+		return errRunTwice
 	}
 	defer close(h.done)
 	defer context.AfterFunc(ctx, h.beginStop)()
@@ -279,7 +310,9 @@ func (h *Host) Run(ctx context.Context) error {
 // serve starts the servers and the node, and blocks until the node stops or fails.
 func (h *Host) serve() error {
 	h.goroutines.Go(func() { h.runReloader(h.ctx) })
-	h.startEtcdAddresses()
+	if h.applicant == nil {
+		h.startEtcdAddresses()
+	}
 	h.goroutines.Go(func() {
 		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers,
 			h.metrics.peerConnections, h.metrics.peersRefused)); err != nil {
@@ -291,18 +324,23 @@ func (h *Host) serve() error {
 	}); err != nil {
 		return err
 	}
-	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(),
-		"peer", h.listeners.Peer.Addr().String())
-	for _, warning := range config.SecurityWarnings(&h.config) {
-		h.log.Warn(warning)
-	}
-	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,
-		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers,
-		"admin-connections-max", h.descriptors.admin)
-	if err := h.startNode(); err != nil {
-		if (isClosed(h.stopping) || h.ctx.Err() != nil) && errors.Is(err, context.Canceled) {
-			return nil // Host.close returns the cause
+	starting, cancel := context.WithCancel(h.ctx)
+	defer cancel()
+	h.goroutines.Go(func() {
+		select {
+		case <-h.stopping:
+			cancel()
+		case <-starting.Done():
 		}
+	})
+	start := h.startNode
+	if h.applicant != nil {
+		start = h.apply
+	}
+	switch err := start(starting); {
+	case starting.Err() != nil && errors.Is(err, context.Canceled):
+		return nil // Host.close returns the cause
+	case err != nil || h.applicant != nil:
 		return err
 	}
 	select {
@@ -326,16 +364,15 @@ func isClosed(c <-chan struct{}) bool {
 }
 
 // startNode forms the cluster, recovers the node, and starts the event loop and its workers.
-func (h *Host) startNode() error {
-	forming, cancel := context.WithCancel(h.ctx)
-	defer cancel()
-	h.goroutines.Go(func() {
-		select {
-		case <-h.stopping:
-			cancel()
-		case <-forming.Done():
-		}
-	})
+func (h *Host) startNode(forming context.Context) error {
+	h.log.Info("listening", "http", h.listeners.HTTP.Addr().String(), "grpc", h.listeners.GRPC.Addr().String(),
+		"peer", h.listeners.Peer.Addr().String())
+	for _, warning := range config.SecurityWarnings(&h.config) {
+		h.log.Warn(warning)
+	}
+	h.log.Info("open files are limited", "limit", h.descriptors.limit, "http-connections-max", h.descriptors.clients,
+		"grpc-connections-max", h.descriptors.clients, "peer-connections-max", h.descriptors.peers,
+		"admin-connections-max", h.descriptors.admin)
 	if err := h.form(forming); err != nil {
 		return err
 	}
@@ -358,7 +395,7 @@ func (h *Host) startNode() error {
 	}
 	election := 2 * int64(h.config.Raft.Tick) * int64(h.config.Raft.ElectionTicks)
 	l := &loop{
-		host: h, replica: replica.New(replica.Config{Node: h.config.Node, ElectionNanos: election}, node),
+		host: h, replica: replica.New(replica.Config{Node: h.Identity().Node, ElectionNanos: election}, node),
 		recorder: h.recorder,
 	}
 	l.unready.ElectionNanos = election
@@ -370,6 +407,7 @@ func (h *Host) startNode() error {
 	h.goroutines.Go(func() { l.run(h.ctx) })
 	h.goroutines.Go(func() { h.watches.run(h.ctx, h.stopping) })
 	h.goroutines.Go(func() { h.disk.run(h.ctx) })
+	h.goroutines.Go(func() { h.reportLostMajority(h.ctx) })
 	h.goroutines.Go(h.runTicker)
 	h.updatePeers()
 	return nil
@@ -442,7 +480,9 @@ func (h *Host) close() error {
 	if cause := context.Cause(h.ctx); !errors.Is(cause, errStopped) {
 		return errors.Join(cause, err)
 	}
-	h.log.Info("stopped")
+	if h.applicant == nil || isClosed(h.stopping) {
+		h.log.Info("stopped")
+	}
 	return err
 }
 
@@ -456,7 +496,7 @@ func (h *Host) waitAndClose() error {
 	h.goroutines.Wait()
 	h.flushTraces()
 	h.listeners.close()
-	return h.store.Close()
+	return h.closeStore()
 }
 
 // fail logs err and stops the host. Run returns the first such error.

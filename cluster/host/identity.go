@@ -22,15 +22,19 @@ type identity struct {
 	formation *peering.Formation
 }
 
-func newIdentity(h *Host) *identity {
+func peeringConfig(h *Host) peering.Config {
 	c := peering.Config{
 		Leases: leaderLeaseTiming(&h.config), MemoryBytes: h.memoryBytes, FoundingVersion: kv.BatchVersion,
 	}
 	for _, p := range h.config.Peers {
 		c.Peers = append(c.Peers, cluster.Member{ID: p.Node, Peer: p.Peer, HTTP: p.HTTP, GRPC: p.GRPC})
 	}
+	return c
+}
+
+func newIdentity(h *Host) *identity {
 	i := &identity{founders: h.config.Peers, retries: map[uint64]chan struct{}{}}
-	i.rules = peering.NewIdentity(h.store, c)
+	i.rules = peering.NewIdentity(h.store, peeringConfig(h))
 	i.formation = peering.NewFormation(i.rules)
 	for _, other := range i.formation.Others() {
 		i.retries[other.ID] = make(chan struct{}, 1)
@@ -67,6 +71,12 @@ func (i *identity) isFatal(r *transport.Refusal) bool {
 	return i.rules.IsFatal(r)
 }
 
+func (i *identity) classify(err error) peering.Cause {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return peering.Classify(err, i.rules)
+}
+
 func (i *identity) setMembership(m cluster.Membership) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -85,7 +95,7 @@ func (i *identity) addresses() map[uint64]string {
 func (i *identity) overrideAddresses(m *cluster.Membership, moved map[uint64]transport.Place) {
 	for at := range m.Members {
 		for _, p := range i.founders {
-			if p.Node != m.Members[at].ID {
+			if p.Node != cluster.NodeNumber(m.Members[at].ID) {
 				continue
 			}
 			m.Members[at].Peer = p.Peer

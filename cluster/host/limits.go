@@ -18,6 +18,11 @@ const (
 	// closeTimeout is how long a stopping node waits for its goroutines. Only a hanging disk takes
 	// longer.
 	closeTimeout = 10 * time.Second
+	// waitingLogEvery is the interval at which a node repeats why it can't continue by itself.
+	waitingLogEvery = 30 * time.Second
+	// rebindTimeMax is how long Serve tries to get its ports back for the next Host.
+	rebindTimeMax  = 10 * time.Second
+	rebindInterval = 10 * time.Millisecond
 	// statusPollInterval is how often awaitStatus checks the status.
 	statusPollInterval = 2 * time.Millisecond
 )

@@ -29,7 +29,7 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 	c := &h.config
 	tick := int64(c.Raft.Tick)
 	return cluster.Config{
-		ID: c.Node, Epoch: epoch,
+		ID: h.Identity().Node, Epoch: epoch,
 		TickNanos: tick, ElectionTicks: c.Raft.ElectionTicks, HeartbeatTicks: c.Raft.HeartbeatTicks,
 		// The host enforces the deadlines of requests. The node's own timeout is a later backstop.
 		RequestTicks:    int(2*int64(c.Server.RequestTimeout)/tick) + 1,
@@ -38,8 +38,9 @@ func (h *Host) nodeConfig(epoch uint64) cluster.Config {
 		TailEntries: c.Raft.TailEntries, TailBytes: uint64(c.Raft.TailBytes),
 		DataBytesMax: int64(c.KV.DataBytesMax),
 		LeaseReads:   c.Raft.LeaseReads, LeaseDriftNanos: int64(c.Raft.LeaseDrift),
-		Logger:  raftLogger{h.log},
-		Machine: machineOptions(c), Limits: clusterLimits(c),
+		IgnoreSlowNodes: c.Raft.IgnoreSlowNodes,
+		Logger:          raftLogger{h.log},
+		Machine:         machineOptions(c), Limits: clusterLimits(c),
 		MemoryBytes: h.memoryBytes, MemoryLimit: uint64(c.MemoryLimit),
 	}
 }
@@ -105,7 +106,8 @@ func leaderLeaseTiming(c *Config) string {
 func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) server.Options {
 	c := &h.config
 	return server.Options{
-		Backend: h, Logger: h.log, LogLevel: d.LogLevel, Registerer: registry, Gatherer: registry, Tracer: h.tracer,
+		Backend: h, Logger: h.log, LogLevel: d.LogLevel, Registerer: &h.registered, Gatherer: registry,
+		Tracer: h.tracer, Waiting: h.waitReason,
 		Cluster: c.Cluster, Version: d.Version, TLS: h.security.clientTLSConfig(), Access: h.security.access,
 		RequestTimeout: time.Duration(c.Server.RequestTimeout), Writes: c.Server.Writes,
 		FollowerReads: c.Server.FollowerReads, CORSOrigins: c.Server.CORSOrigins, ConnectionsMax: h.descriptors.clients,

@@ -3,9 +3,7 @@ package host
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"time"
 
@@ -27,22 +25,19 @@ type DirectoryError = peering.DirectoryError
 // affect the results of commands.
 type SettingsError = peering.SettingsError
 
+// LostDirectoryError reports that a founding node's data directory holds no state, although the node
+// is known to have been part of a cluster.
+type LostDirectoryError = peering.LostDirectoryError
+
 // openStore opens the node's data directory, and creates it first if needed. It does not touch a
 // directory of another node.
 func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err error) {
-	id, err := storage.Inspect(fsys, c.DataDir)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		created = true
-		if err := createStore(fsys, c); err != nil {
-			return nil, false, fmt.Errorf("making the data directory %s: %w", c.DataDir, err)
-		}
-	case err != nil:
-		return nil, false, fmt.Errorf("data directory %s: %w", c.DataDir, err)
-	default:
-		if err := peering.CheckDirectory(c.DataDir, id, configuredIdentity(c)); err != nil {
-			return nil, false, err
-		}
+	want, err := newDirectoryIdentity(c)
+	if err == nil {
+		created, err = peering.PrepareDirectory(fsys, c.DataDir, want)
+	}
+	if err != nil {
+		return nil, false, err
 	}
 	o := storage.Options{
 		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve),
@@ -65,23 +60,10 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 	return s, created, nil
 }
 
-func createStore(fsys vfs.FS, c *Config) error {
-	id, err := newDirectoryIdentity(c)
-	if err != nil {
-		return err
-	}
-	return storage.Create(fsys, c.DataDir, id)
-}
-
-// configuredIdentity returns the fields of a directory's identity that the configuration decides.
-func configuredIdentity(c *Config) storage.Identity {
-	return storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
-}
-
 // newDirectoryIdentity returns the identity for a new data directory. Its field Instance is random,
 // which distinguishes the directory from any earlier one of the same node.
 func newDirectoryIdentity(c *Config) (storage.Identity, error) {
-	id := configuredIdentity(c)
+	id := storage.Identity{Cluster: c.Cluster, Node: c.Node, Join: c.Join, Settings: fixedSettings(c)}
 	_, err := rand.Read(id.Instance[:])
 	return id, err
 }
@@ -97,7 +79,7 @@ func (h *Host) recover() (*cluster.Node, error) {
 		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
 	}
 	if err := h.recoverMachine(&r); err != nil {
-		return nil, fmt.Errorf("recovering %s: %w", h.config.DataDir, err)
+		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
 	for _, text := range read.SnapshotsRejected {
 		h.log.Warn("snapshot passed over", "reason", text)
@@ -117,18 +99,14 @@ func (h *Host) recover() (*cluster.Node, error) {
 	return cluster.New(c, r)
 }
 
-// withRecoveryAdvice adds instructions for the operator to an error about a corrupt or incomplete
-// log.
+// withRecoveryAdvice adds instructions for the operator to an error about files that a replacement
+// would make unnecessary.
 func (h *Host) withRecoveryAdvice(err error) error {
-	var damage *storage.CorruptionError
-	var gap *storage.SnapshotError
-	if !errors.As(err, &damage) && !errors.As(err, &gap) {
+	if cause := peering.Classify(err, nil); cause == peering.CauseNone || cause == peering.CauseAbsent {
 		return err
 	}
 	return fmt.Errorf("%w. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
-		"run `lockstep member remove %d`, "+
-		"then add a new node with a new id and an empty directory. If the cluster has no other node, restore a backup",
-		err, h.config.Node)
+		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup", err, h.config.Node)
 }
 
 // recoverMachine loads the state machine and membership from the snapshot, or creates an empty

@@ -111,7 +111,13 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 			Field: "join", Value: c.Join, Text: "restore the founding nodes; one that joins gets its state from them",
 		}
 	}
-	switch _, err := storage.Inspect(fsys, c.DataDir); {
+	found, err := storage.Inspect(fsys, c.DataDir)
+	// A founding node that comes back without its state creates an empty directory before it learns
+	// of the loss. That directory has never run Raft.
+	lost, _ := storage.IsMarkedLost(fsys, c.DataDir)
+	unused := err == nil && lost && !found.Formed && !found.Join
+	switch {
+	case unused:
 	case err == nil:
 		return Content{}, fmt.Errorf("data directory %s: %w", c.DataDir, ErrDirectoryUsed)
 	case !errors.Is(err, fs.ErrNotExist):
@@ -128,6 +134,11 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 		return Content{}, &AgainError{again, most}
 	}
 	m.SkipAhead(1 + again)
+	if unused {
+		if _, err := storage.SetAside(fsys, c.DataDir); err != nil {
+			return Content{}, fmt.Errorf("data directory %s: %w", c.DataDir, err)
+		}
+	}
 	id, err := newDirectoryIdentity(&c)
 	if err != nil {
 		return Content{}, err

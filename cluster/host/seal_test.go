@@ -35,7 +35,7 @@ func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
 			require.ErrorAs(t, err, &damage)
 			require.NotZero(t, damage.Offset)
 			require.ErrorContains(t, err, damage.File)
-			require.ErrorContains(t, err, "`lockstep member remove 1`")
+			require.ErrorContains(t, err, "`lockstep member replace 1`")
 		})
 	}
 }

@@ -129,7 +129,8 @@ func (p *transferProgress) add(n int) {
 	p.bytes += int64(n)
 	if now := time.Now(); now.Sub(p.last) >= progressInterval {
 		p.last = now
-		p.host.log.Info(p.text, "peer", p.peer, "index", p.index, "bytes", p.bytes, "of-bytes", p.total)
+		p.host.log.Info(p.text, "peer", cluster.NodeNumber(p.peer), "index", p.index,
+			"bytes", p.bytes, "of-bytes", p.total)
 	}
 }
 
@@ -145,9 +146,11 @@ func (h *Host) sendSnapshot(m *raftpb.Message) {
 		}
 		h.metrics.observeTransfer("out", err)
 		if err != nil {
-			h.log.Warn("snapshot not sent", "peer", m.GetTo(), "index", header.Mark().Index, "error", err.Error())
+			h.log.Warn("snapshot not sent", "peer", cluster.NodeNumber(m.GetTo()), "index", header.Mark().Index,
+				"error", err.Error())
 		} else {
-			h.log.Info("snapshot sent", "peer", m.GetTo(), "index", header.Mark().Index, "bytes", bytes,
+			h.log.Info("snapshot sent", "peer", cluster.NodeNumber(m.GetTo()), "index", header.Mark().Index,
+				"bytes", bytes,
 				"took", time.Since(began).Round(time.Millisecond))
 		}
 		h.queue.pushEvent(cluster.Event{Kind: cluster.EventSnapshotSent, Peer: m.GetTo(), Failed: err != nil})
@@ -200,14 +203,16 @@ func (p transportHandler) Snapshot(in *transport.SnapshotReceiver) error {
 	staged, bytes, err := p.receiveSnapshot(in)
 	p.metrics.observeTransfer("in", err)
 	if err != nil {
-		p.log.Warn("snapshot not received", "peer", in.From, "index", in.Mark().Index, "error", err.Error())
+		p.log.Warn("snapshot not received", "peer", cluster.NodeNumber(in.From), "index", in.Mark().Index,
+			"error", err.Error())
 		p.failIfStoreFailed()
 		return err
 	}
 	if !p.store.Hold(in.Mark()) {
 		return errTransferBusy // earlier snapshots are still waiting for a slow log
 	}
-	p.log.Info("snapshot received", "peer", in.From, "index", in.Mark().Index, "bytes", bytes,
+	p.log.Info("snapshot received", "peer", cluster.NodeNumber(in.From), "index", in.Mark().Index,
+		"bytes", bytes,
 		"took", time.Since(began).Round(time.Millisecond))
 	p.queue.pushEvent(cluster.Event{Kind: cluster.EventReceive, Message: in.Message, Staged: staged})
 	return nil

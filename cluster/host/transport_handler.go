@@ -1,7 +1,6 @@
 package host
 
 import (
-	"errors"
 	"sync"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // transportHandler implements transport.Handler for a Host.
@@ -27,10 +27,17 @@ func (p transportHandler) Hello(target uint64) transport.Hello {
 
 // Verify returns nil if the peer that sent the handshake h may connect, and logs a refusal. For an
 // accepted peer it records the addresses, and tells the node how much data the peer can hold and
-// which version of commands it supports.
+// which version of commands it supports. It also tells the node of an applicant that has answered.
 func (p transportHandler) Verify(h transport.Hello) error {
 	peersChanged, err := p.identity.verify(&h)
-	if r := (*transport.Refusal)(nil); errors.As(err, &r) {
+	r := peering.AsRefusal(err)
+	if r != nil || err == nil {
+		p.lostPeers.observe(&h, r)
+	}
+	if e, applies := h.Applicant(); applies && r != nil && r.Code == transport.RefusedApplicant {
+		p.queue.pushEvent(e)
+	}
+	if r != nil && r.Code != transport.RefusedApplicant {
 		p.refusals.log(r)
 		if r.Code == transport.RefusedUnknown {
 			p.peerDirectory.record(&h, false)
@@ -52,7 +59,7 @@ func (p transportHandler) Verify(h transport.Hello) error {
 
 // Refused stops this node if a peer has permanently refused it.
 func (p transportHandler) Refused(_ uint64, r *transport.Refusal) {
-	if p.identity.isFatal(r) {
+	if p.identity.isFatal(r) && p.ctx.Err() == nil {
 		p.fail(r)
 	}
 }
@@ -132,7 +139,7 @@ func (l *refusalLog) log(r *transport.Refusal) {
 		l.peers[r.Node] = limit
 	}
 	if _, ok := limit.Admit(time.Now(), r.Text); ok {
-		l.host.log.Error("refused a peer", "peer", r.Node, "error", r.Error())
+		l.host.log.Error("refused a peer", "peer", cluster.NodeNumber(r.Node), "error", r.Error())
 	}
 }
 

@@ -62,7 +62,7 @@ func SetAside(fsys vfs.FS, dir string) (kept string, err error) {
 	if err := MarkLost(fsys, dir); err != nil {
 		return "", err
 	}
-	lock, err := fsys.Lock(path.Join(dir, lockName))
+	lock, err := Lock(fsys, dir)
 	if err != nil {
 		return "", err
 	}

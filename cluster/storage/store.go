@@ -112,6 +112,9 @@ type Store struct {
 // fs.ErrNotExist if there is no identity file.
 func Inspect(fs vfs.FS, dir string) (Identity, error) { return readIdentity(fs, dir) }
 
+// Lock takes a data directory's lock without opening the directory, which may be damaged.
+func Lock(fsys vfs.FS, dir string) (io.Closer, error) { return fsys.Lock(path.Join(dir, lockName)) }
+
 // Create durably creates a data directory for id. It returns an error that wraps fs.ErrExist if the
 // directory already has an identity file, or has a log or snapshots without one. After a crash
 // during Create it can be called again.
@@ -129,7 +132,7 @@ func create(fsys vfs.FS, dir string, id Identity, writeLog func() error) error {
 			return err
 		}
 	}
-	lock, err := fsys.Lock(path.Join(dir, lockName))
+	lock, err := Lock(fsys, dir)
 	if err != nil {
 		return err
 	}
@@ -199,7 +202,7 @@ func Open(fsys vfs.FS, dir string, o Options) (*Store, error) {
 	if _, err := readIdentity(fsys, dir); err != nil {
 		return nil, err
 	}
-	lock, err := fsys.Lock(path.Join(dir, lockName))
+	lock, err := Lock(fsys, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -347,8 +350,11 @@ type Stats struct {
 	FreeBytes     int64 // at the last CheckSpace
 }
 
-// Stats returns the current figures. It is safe for concurrent use.
+// Stats returns the current figures, which are zero for a nil Store. It is safe for concurrent use.
 func (s *Store) Stats() Stats {
+	if s == nil {
+		return Stats{}
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	st := s.stats

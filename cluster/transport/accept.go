@@ -97,8 +97,12 @@ func (t *Transport) acceptHandshake(s stream) (Hello, error) {
 		answer, refusal = peering.Accept(handshaker{t}, &theirs)
 	}
 	if refusal != nil {
-		t.log.Debug("refused a peer", "peer", theirs.Node, "address", remoteAddress(s.Context()),
+		t.log.Debug("refused a peer", "peer", cluster.NodeNumber(theirs.Node), "address", remoteAddress(s.Context()),
 			"error", refusal.Error())
+		if refusal.Node == t.node {
+			// Only after the answer, since the handler may stop the node.
+			defer t.handler.Refused(theirs.Node, refusal)
+		}
 		if err := s.SendMsg(&packet{answer}); err != nil {
 			return Hello{}, err
 		}
@@ -153,7 +157,8 @@ func (t *Transport) acceptMessages(theirs Hello, k LinkKind, s stream) error {
 		}
 		messages, pings, err := t.decodeMessages(from, p.frames)
 		if err != nil {
-			t.log.Error("peer broke the protocol", "peer", from, "link", k.String(), "error", err.Error())
+			t.log.Error("peer broke the protocol", "peer", cluster.NodeNumber(from), "link", k.String(),
+				"error", err.Error())
 			return err
 		}
 		t.countReceived(from, k, len(messages)+pings, len(p.frames))

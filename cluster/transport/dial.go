@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/keepalive"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
@@ -64,7 +65,8 @@ func (t *Transport) dialGRPC(ctx context.Context, node uint64, address string,
 	k LinkKind) (*grpc.ClientConn, grpc.ClientStream, Hello, error) {
 	conn, err := grpc.NewClient("passthrough:///"+address, t.dialOptions(node, k)...)
 	if err != nil {
-		return nil, nil, Hello{}, fmt.Errorf("transport: address %q of node %d: %w", address, node, err)
+		return nil, nil, Hello{}, fmt.Errorf("transport: address %q of node %d: %w", address,
+			cluster.NodeNumber(node), err)
 	}
 	stream, hello, err := t.openStream(ctx, conn, node, k)
 	if err != nil {

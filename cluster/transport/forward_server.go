@@ -65,7 +65,8 @@ func (t *Transport) acceptForwards(from uint64, s stream) error {
 		}
 		calls, err := peering.DecodeCalls(from, p.frames)
 		if err != nil {
-			t.log.Error("peer broke the protocol", "peer", from, "link", Forward.String(), "error", err.Error())
+			t.log.Error("peer broke the protocol", "peer", cluster.NodeNumber(from), "link", Forward.String(),
+				"error", err.Error())
 			return err
 		}
 		t.countReceived(from, Forward, len(calls), len(p.frames))

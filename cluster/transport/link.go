@@ -188,14 +188,15 @@ func (l *link) onConnected(conn connection) {
 	l.queue.onConnected(conn.traces)
 	l.downSince = time.Time{}
 	l.endLogLimiter.Reset()
-	l.peer.t.log.Debug("peer connected", "peer", l.peer.id, "link", l.kind.String(), "address", l.address,
+	l.peer.t.log.Debug("peer connected", "peer", l.peer.number, "link", l.kind.String(), "address", l.address,
 		"transport", conn.protocol)
 	if l.peer.t.direct && conn.protocol != Direct && l.kind == Bulk {
 		l.peer.t.log.Info("the links to a peer use gRPC: its peer-transport is grpc, "+
-			"it is an earlier release, or a proxy is in between", "peer", l.peer.id)
+			"it is an earlier release, or a proxy is in between", "peer", l.peer.number)
 	}
 	if _, moved := l.peer.route.moved(); moved && l.kind == Control {
-		l.peer.t.log.Info("peer has moved", "peer", l.peer.id, "address", l.address, "before", l.peer.route.configured)
+		l.peer.t.log.Info("peer has moved", "peer", l.peer.number, "address", l.address,
+			"before", l.peer.route.configured)
 	}
 }
 
@@ -231,7 +232,13 @@ func (l *link) logEnd(connected bool, err error) {
 	// texts of other errors contain port numbers, which differ each time.
 	why := ""
 	switch {
-	case errors.As(err, &refusal):
+	case errors.As(err, &refusal) && refusal.Code == RefusedApplicant:
+		kind, level = "peer waits to be replaced", slog.LevelWarn
+	case refusal != nil && refusal.Code == RefusedTarget &&
+		(l.peer.isOtherID(refusal.By) || l.peer.isOtherID(refusal.Node)):
+		// During a replacement, two ids share one address.
+		kind, level = "peer has another id", slog.LevelDebug
+	case refusal != nil:
 		kind, level, why = "peer refused", slog.LevelError, refusal.Text
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
@@ -249,7 +256,7 @@ func (l *link) logEnd(connected bool, err error) {
 	if err != nil {
 		text = err.Error()
 	}
-	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.id, "link", l.kind.String(),
+	l.peer.t.log.Log(context.Background(), level, kind, "peer", l.peer.number, "link", l.kind.String(),
 		"address", strings.Join(l.peer.route.addresses(), ", "), "error", text)
 }
 

@@ -5,12 +5,15 @@ import (
 	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
+
+	"github.com/lockstepdb/lockstep/cluster"
 )
 
 // peer holds the three long-lived links to one node: control (heartbeats and votes), bulk (log
 // entries) and forward (clients' requests).
 type peer struct {
 	id            uint64
+	number        uint64 // cluster.NodeNumber of id
 	route         route
 	counters      *counters
 	drift         clockDrift
@@ -25,7 +28,10 @@ type peer struct {
 // startPeer creates a peer and starts its links. The caller holds t.mu.
 func (t *Transport) startPeer(id uint64, address string) *peer {
 	ctx, cancel := context.WithCancel(t.ctx)
-	p := &peer{id: id, route: route{configured: address}, counters: t.retiredCounters[id], t: t, cancel: cancel}
+	p := &peer{
+		id: id, number: cluster.NodeNumber(id), route: route{configured: address}, counters: t.retiredCounters[id],
+		t: t, cancel: cancel,
+	}
 	if p.counters == nil {
 		p.counters = &counters{}
 	}
@@ -42,6 +48,9 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 	}
 	return p
 }
+
+// isOtherID reports whether id is that of the peer's predecessor or successor.
+func (p *peer) isOtherID(id uint64) bool { return id != p.id && cluster.NodeNumber(id) == p.number }
 
 func (p *peer) stop() { p.cancel() }
 

@@ -43,6 +43,7 @@ const (
 	RefusedFailed      = peering.RefusedFailed      // the refusing node had an internal error
 	RefusedSettings    = peering.RefusedSettings    // settings that all nodes must share differ
 	RefusedCertificate = peering.RefusedCertificate // the certificate names another node
+	RefusedApplicant   = peering.RefusedApplicant   // one side waits to be replaced
 )
 
 // The kinds of calls, each with the field of Call that it uses.

@@ -51,6 +51,6 @@ func (p *pingTimes) onPong(now time.Duration) (time.Duration, bool) {
 func (l *link) reportRoundTrip() {
 	t := l.peer.t
 	if took, ok := l.pingTimes.onPong(t.now()); ok && t.roundTrips != nil {
-		t.roundTrips.ObserveRoundTrip(l.peer.id, took)
+		t.roundTrips.ObserveRoundTrip(l.peer.number, took)
 	}
 }

@@ -39,7 +39,7 @@ func (h *SnapshotHeader) Mark() cluster.SnapshotMark {
 func (t *Transport) SendSnapshot(ctx context.Context, h SnapshotHeader, next func() ([]byte, error)) error {
 	p := t.peer(h.Message.GetTo())
 	if p == nil {
-		return fmt.Errorf("transport: node %d is not a peer", h.Message.GetTo())
+		return fmt.Errorf("transport: node %d is not a peer", cluster.NodeNumber(h.Message.GetTo()))
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
 
@@ -26,7 +27,7 @@ func (t *Transport) clientCredentials(node uint64) credentials.TransportCredenti
 	if t.keyring == nil {
 		return insecure.NewCredentials()
 	}
-	return credentials.NewTLS(t.keyring.ToNode(node))
+	return credentials.NewTLS(t.keyring.ToNode(cluster.NodeNumber(node)))
 }
 
 // checkCertificate returns a Refusal if the peer's certificate does not name the node that its
@@ -40,7 +41,7 @@ func (t *Transport) checkCertificate(ctx context.Context, theirs *Hello) *Refusa
 	info := inboundOf(ctx)
 	// The TLS handshake has ensured that there is at least one certificate.
 	presented := info.AuthInfo.(credentials.TLSInfo).State.PeerCertificates
-	err := t.keyring.Speaks(presented[0], theirs.Node)
+	err := t.keyring.Speaks(presented[0], cluster.NodeNumber(theirs.Node))
 	if err == nil {
 		return nil
 	}

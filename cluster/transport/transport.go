@@ -30,8 +30,8 @@ type Handler interface {
 	// nil. In a handshake, a *Refusal is sent to the peer unchanged, and any other error as
 	// RefusedFailed. Verify is called again on pings, where only RefusedRemoved ends the link.
 	Verify(peer Hello) error
-	// Refused reports that either side refused a handshake that this node began. peer is the node
-	// that was dialled.
+	// Refused reports that either side refused a handshake that this node began, or that an
+	// accepted peer's Hello has shown this node to be at fault. peer is the other side.
 	Refused(peer uint64, r *Refusal)
 	// Receive takes ownership of Raft messages from a peer. It may call Send, Forward and SetPeers.
 	// Until it returns, the link reads nothing and answers no ping.
@@ -54,7 +54,7 @@ type Handler interface {
 
 // Options configures a Transport.
 type Options struct {
-	Node    uint64
+	Node    uint64 // the id; certificates and log lines have its cluster.NodeNumber
 	Handler Handler
 	Logger  *slog.Logger
 	// Keyring provides mutual TLS for all links and authenticates the peers. nil means plain text.

@@ -24,7 +24,7 @@ type Config struct {
 	DataDir string `koanf:"data-dir"` // required
 	Join    bool   `koanf:"join"`     // join a running cluster instead of founding one
 	// AutoReplace lets a node whose data directory is absent or damaged ask the cluster to replace
-	// it, and makes it wait instead of failing if that needs an operator. Only Serve uses it.
+	// it, and makes it wait instead of failing if that needs an operator; see host.Serve.
 	AutoReplace bool `koanf:"auto-replace"`
 	// Insecure allows plain text on addresses other than loopback. With TLS it matters only for the
 	// admin address, which is always plain text.

@@ -22,6 +22,9 @@ func NewCommand() *cobra.Command {
 A flag overrides an environment variable, which overrides the file, which overrides the default. The flag --raft-tick is the
 variable LOCKSTEP_RAFT_TICK and the key raft.tick of the file. ` + "`lockstep config print`" + ` shows what is in effect.
 
+If the data directory is lost, damaged or outdated, the node exits with code 65. Run ` + "`lockstep member replace N`" + `, and start it
+again. With --auto-replace it stays up instead, and needs that command only if the directory may hold the only copy of a write.
+
 The log goes to stderr; --json is --log-format json.
 
 With --tls-certificate, --tls-key and --tls-ca clients and peers speak TLS; ` + "`lockstep certs`" + ` makes the files. Plain text needs --insecure on

@@ -12,6 +12,7 @@ import (
 	"log/slog"
 	"os"
 	"os/signal"
+	"sync"
 	"syscall"
 	"time"
 
@@ -61,22 +62,20 @@ func runNode(ctx context.Context, o options) error {
 	// By default OpenTelemetry would write its errors directly to stderr.
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Warn("tracing", "error", err.Error()) }))
 
-	h, err := host.Open(o.Config, host.Dependencies{
-		Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings,
-	})
-	if err != nil {
-		return ClassifyError(err)
-	}
-	go TuneGC(ctx, o.Config)
-	// For systemd, ready means that the sockets are bound. healthcheck and /readyz report whether
-	// the node can serve.
-	notifySystemd(stateReady, log)
 	defer context.AfterFunc(ctx, func() {
 		stop() // a second signal has its default effect
 		notifySystemd(stateStopping, log)
 		time.AfterFunc(time.Duration(o.Config.Server.StopTimeout)+stopGrace, func() { forceExit(log, o.Log) })
 	})()
-	err = h.Run(ctx)
+	// For systemd, ready means that the sockets are bound. healthcheck and /readyz report whether
+	// the node can serve.
+	started := sync.OnceFunc(func() {
+		go TuneGC(ctx, o.Config)
+		notifySystemd(stateReady, log)
+	})
+	err = host.Serve(ctx, o.Config, host.Dependencies{
+		Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings,
+	}, func(*host.Host) { started() })
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Code == transport.RefusedInstance {
 		err = fmt.Errorf("%w; its data-dir is %s now", err, o.Config.DataDir)
 	}
@@ -145,6 +144,9 @@ func ClassifyError(err error) error {
 		expired   *host.ExpiredError
 		config    *host.ConfigError
 		directory *host.DirectoryError
+		settings  *host.SettingsError
+		absent    *host.LostDirectoryError
+		members   *cluster.DecodeError
 		damage    *storage.CorruptionError
 		lost      *cluster.LostEntriesError
 		format    *storage.FormatError
@@ -165,7 +167,7 @@ func ClassifyError(err error) error {
 		return exit.Wrap(exit.Usage, "`lockstep config print` shows its source", err)
 	case errors.As(err, &directory), errors.As(err, &damage), errors.As(err, &lost), errors.As(err, &format),
 		errors.As(err, &identity), errors.As(err, &snapshot), errors.As(err, &state), errors.As(err, &refusal),
-		errors.As(err, &version):
+		errors.As(err, &version), errors.As(err, &settings), errors.As(err, &absent), errors.As(err, &members):
 		return exit.Wrap(exit.BadData, "", err)
 	case errors.Is(err, syscall.EADDRINUSE):
 		return exit.Wrap(exit.Unavailable, "stop what uses the address, or choose another", err)

@@ -35,6 +35,8 @@ func TestClassify(t *testing.T) {
 		{fmt.Errorf("recovering: %w", &storage.CorruptionError{}), exit.BadData},
 		{&storage.FormatError{}, exit.BadData},
 		{&host.DirectoryError{}, exit.BadData},
+		{&host.SettingsError{}, exit.BadData},
+		{&host.LostDirectoryError{}, exit.BadData},
 		{transport.OtherInstance(1, 2), exit.BadData},
 		{&cluster.LostEntriesError{}, exit.BadData},
 		{errors.Join(errors.New("http-address"), os.NewSyscallError("bind", syscall.EADDRINUSE)), exit.Unavailable},

@@ -1,0 +1,173 @@
+package host
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/loglimit"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/peering"
+)
+
+// applicant drives a peering.Applicant. Its Host has no store and no event loop, so the servers
+// behave as during startup: the node is alive but not ready, and refuses all requests.
+type applicant struct {
+	cause   peering.Cause
+	failure error     // what has stopped the node
+	lock    io.Closer // the data directory's; nil once it is released
+	started func(*Host)
+
+	announced bool // started was called
+	replaced  bool // the successor's directory exists
+
+	heard, agreed chan struct{} // closed at the first Hello of a peer, and at the agreement
+
+	mu       sync.Mutex
+	rules    *peering.Applicant
+	failures []string // why the last round's greetings have failed, if all have
+}
+
+// begin chooses the successor's identity.
+func (a *applicant) begin(h *Host) error {
+	want, err := newDirectoryIdentity(&h.config)
+	a.rules = peering.NewApplicant(peeringConfig(h), want, a.cause, h.config.AutoReplace)
+	a.heard, a.agreed = make(chan struct{}), make(chan struct{})
+	return err
+}
+
+func (a *applicant) unlock() {
+	if a.lock != nil {
+		_ = a.lock.Close() // nothing was written
+		a.lock = nil
+	}
+}
+
+// apply greets the peers in rounds until the cluster has agreed, and then creates the successor's
+// directory. It returns early if the application fails or ctx ends.
+func (h *Host) apply(ctx context.Context) error {
+	a := h.applicant
+	limiter := loglimit.Limiter{Every: waitingLogEvery}
+	for {
+		h.greetPeers(ctx)
+		if !a.announced && !h.config.AutoReplace && !isClosed(a.heard) {
+			// Only a member that joined later may know of the request, and it has to dial this node.
+			select {
+			case <-ctx.Done():
+			case <-a.heard:
+			case <-time.After(peering.FoundingWaitNanos):
+			}
+		}
+		a.mu.Lock()
+		err, subject := a.rules.EndRound(), a.rules.Waiting()
+		a.mu.Unlock()
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil {
+			return err
+		}
+		if !a.announced {
+			a.announced = true
+			h.log.Warn("the data directory can't be used, so this node asks to be replaced", "dir", h.config.DataDir,
+				"cause", a.cause.String(), "error", a.failure.Error())
+			a.started(h)
+		}
+		if isClosed(a.agreed) {
+			return h.createSuccessor()
+		}
+		if _, ok := limiter.Admit(time.Now(), subject); ok {
+			h.log.Warn("waiting to be replaced", "reason", h.waitReason())
+		}
+		select {
+		case <-ctx.Done():
+		case <-a.agreed:
+		case <-time.After(peering.InquiryIntervalNanos):
+		}
+	}
+}
+
+// greetPeers performs one handshake with each configured peer.
+func (h *Host) greetPeers(ctx context.Context) {
+	a := h.applicant
+	peers := a.rules.Peers() // needs no lock: they never change
+	errs := make([]error, len(peers))
+	var greeting sync.WaitGroup
+	for i, p := range peers {
+		greeting.Go(func() { _, errs[i] = h.transport.Meet(ctx, p.ID, p.Peer) })
+	}
+	greeting.Wait()
+	var failures []string
+	for i, err := range errs {
+		if r := peering.AsRefusal(err); r != nil && r.Code == transport.RefusedApplicant {
+			failures = nil
+			break
+		}
+		failures = append(failures, fmt.Sprintf("node %d: %v", peers[i].ID, err))
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.failures = failures
+}
+
+// createSuccessor sets the old files aside, and creates the directory that the cluster has added.
+func (h *Host) createSuccessor() error {
+	a, dir := h.applicant, h.config.DataDir
+	id := a.rules.Identity()
+	a.unlock()
+	kept, err := storage.SetAside(h.fs, dir)
+	if err == nil {
+		err = storage.Create(h.fs, dir, id)
+	}
+	if err != nil {
+		return fmt.Errorf("replacing the data directory %s: %w", dir, err)
+	}
+	if kept == "" {
+		kept = "none"
+	}
+	h.log.Info("the cluster has agreed to replace this node, which continues with an empty directory",
+		"dir", dir, "instance", fmt.Sprintf("%x", id.Instance), "old-files", kept)
+	a.replaced = !isClosed(h.stopping)
+	return nil
+}
+
+// waitReason returns what an applicant waits for and what an operator can do, or "" for a node.
+func (h *Host) waitReason() string {
+	a := h.applicant
+	if a == nil {
+		return ""
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	text := fmt.Sprintf("its state is %v: %s", a.cause, a.rules.Waiting())
+	if len(a.failures) > 0 {
+		text += " (" + strings.Join(a.failures, "; ") + ")"
+	}
+	return text
+}
+
+// applicantHandler implements transport.Handler for an applicant. Only handshakes reach it, since
+// Verify refuses every peer.
+type applicantHandler struct{ transportHandler }
+
+func (p applicantHandler) Hello(uint64) transport.Hello { return p.applicant.rules.Hello() }
+
+func (p applicantHandler) Refused(uint64, *transport.Refusal) {}
+
+func (p applicantHandler) Verify(h transport.Hello) error {
+	a := p.applicant
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	err := a.rules.Verify(&h)
+	if !isClosed(a.heard) {
+		close(a.heard)
+	}
+	if a.rules.IsAgreed() && !isClosed(a.agreed) {
+		close(a.agreed)
+	}
+	return err
+}

@@ -1,0 +1,191 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"syscall"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/peering"
+)
+
+// Serve runs a node as Open and Run do, and also takes part in its replacement. If the node can't
+// use its data directory, Serve asks the cluster to accept it with an empty one. Once the cluster
+// has agreed, it sets the old files aside and runs the node again.
+//
+// With Config.AutoReplace it waits for that agreement until ctx ends. Without, it waits only if
+// `lockstep member replace` has named the node, and otherwise returns the error of Open or Run.
+//
+// Each of these phases has its own Host. Serve passes it to started, which may be nil, once its
+// sockets are bound. started must not block. Stopping that Host ends Serve. The first Host takes
+// d.Listeners, and later ones bind the same addresses.
+func Serve(ctx context.Context, c Config, d Dependencies, started func(*Host)) error {
+	if d.FS == nil {
+		d.FS = vfs.OS()
+	}
+	if started == nil {
+		started = func(*Host) {}
+	}
+	s := &supervisor{config: c, dependencies: d, started: started}
+	for {
+		h, err := s.run(ctx, nil)
+		if err == nil || ctx.Err() != nil || errors.Is(err, ErrAborted) {
+			return err
+		}
+		cause := s.classify(h, err)
+		if cause == peering.CauseNone {
+			return err
+		}
+		if replaced, err := s.replace(ctx, cause, err); !replaced {
+			return err
+		}
+	}
+}
+
+// supervisor holds what Serve keeps from one Host to the next.
+type supervisor struct {
+	config       Config
+	dependencies Dependencies // its Listeners are those of the previous Host, if there was one
+	started      func(*Host)
+	ran          bool // a Host has closed dependencies.Listeners
+}
+
+// run opens and runs one Host: the node, or the applicant a if that is not nil. The Host is nil if
+// it could not be opened.
+func (s *supervisor) run(ctx context.Context, a *applicant) (*Host, error) {
+	d := s.dependencies
+	if s.ran {
+		var err error
+		if d.Listeners, err = d.Listeners.rebind(); err != nil {
+			return nil, err
+		}
+	}
+	s.ran = true
+	h, err := openHost(s.config, d, a)
+	if err != nil {
+		return nil, err
+	}
+	s.dependencies.Listeners = h.listeners
+	defer h.registered.unregister()
+	if a == nil {
+		s.started(h)
+	}
+	if err = h.Run(ctx); errors.Is(err, errRunTwice) {
+		<-h.done // started has stopped it
+		err = nil
+	}
+	return h, err
+}
+
+// classify returns why the error of a node calls for a replacement. h is nil if Open has failed.
+func (s *supervisor) classify(h *Host, err error) peering.Cause {
+	switch {
+	case s.config.Node > cluster.ReplaceableNumberMax:
+		return peering.CauseNone
+	case h == nil:
+		return peering.Classify(err, nil)
+	case isClosed(h.stopping):
+		return peering.CauseNone
+	}
+	// Whatever has failed first, the directory was deleted under the running node.
+	if s.config.AutoReplace && isDirectoryGone(h.fs, s.config.DataDir) {
+		return peering.CauseAbsent
+	}
+	return h.identity.classify(err)
+}
+
+// replace runs an applicant for a node that has failed with the error failure. It reports whether
+// the data directory is now the successor's.
+func (s *supervisor) replace(ctx context.Context, cause peering.Cause, failure error) (bool, error) {
+	fsys, dir := s.dependencies.FS, s.config.DataDir
+	if cause == peering.CauseAbsent {
+		if err := storage.MarkLost(fsys, dir); err != nil {
+			return false, errors.Join(failure, err)
+		}
+	}
+	for {
+		// The cluster must not agree to a replacement that can't be carried out, because another
+		// process uses the directory or the disk is read-only.
+		lock, err := storage.Lock(fsys, dir)
+		if err != nil {
+			return false, errors.Join(failure, err)
+		}
+		a := &applicant{cause: cause, failure: failure, lock: lock, started: s.started}
+		_, err = s.run(ctx, a)
+		a.unlock()
+		switch {
+		case errors.Is(err, peering.ErrIDUsed):
+			continue
+		case errors.Is(err, peering.ErrNotRequested):
+			return false, failure
+		case errors.Is(err, peering.ErrNumberRemoved):
+			return false, removedError(s.config.Node, failure)
+		case err != nil && !a.announced:
+			return false, errors.Join(failure, err)
+		}
+		return err == nil && a.replaced && ctx.Err() == nil, err
+	}
+}
+
+// removedError adds to a node's failure that it can't be replaced, unless failure says so.
+func removedError(number uint64, failure error) error {
+	if r := peering.AsRefusal(failure); r != nil && r.Code == peering.RefusedRemoved {
+		return failure
+	}
+	return fmt.Errorf("node %d was removed from the cluster, so it can't be replaced: add it under a new id with an "+
+		"empty directory. It has stopped with: %w", number, failure)
+}
+
+// isDirectoryGone reports whether a data directory has no identity file.
+func isDirectoryGone(fsys vfs.FS, dir string) bool {
+	_, err := storage.Inspect(fsys, dir)
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// rebind returns new listeners at the addresses of l, which are closed. It retries for a while,
+// since an outgoing connection may have taken a port in the meantime.
+func (l Listeners) rebind() (bound Listeners, err error) {
+	from := []net.Listener{l.HTTP, l.GRPC, l.Peer, l.Admin, l.Etcd}
+	began := time.Now()
+	for i, to := range []*net.Listener{&bound.HTTP, &bound.GRPC, &bound.Peer, &bound.Admin, &bound.Etcd} {
+		for from[i] != nil && *to == nil {
+			*to, err = net.Listen(from[i].Addr().Network(), from[i].Addr().String())
+			if errors.Is(err, syscall.EADDRINUSE) && time.Since(began) < rebindTimeMax {
+				time.Sleep(rebindInterval)
+			} else if err != nil {
+				bound.close()
+				return Listeners{}, err
+			}
+		}
+	}
+	return bound, nil
+}
+
+// registrations is a prometheus.Registerer that remembers its collectors, so that the next Host of
+// Serve can use the same registry.
+type registrations struct {
+	prometheus.Registerer
+	collectors []prometheus.Collector
+}
+
+func (r *registrations) Register(c prometheus.Collector) error {
+	err := r.Registerer.Register(c)
+	if err == nil {
+		r.collectors = append(r.collectors, c)
+	}
+	return err
+}
+
+func (r *registrations) unregister() {
+	for _, c := range r.collectors {
+		r.Unregister(c)
+	}
+}

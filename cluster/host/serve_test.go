@@ -1,0 +1,335 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
+	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/cluster/transport"
+)
+
+// served is a member that runs in Serve.
+type served struct {
+	*member
+	current atomic.Pointer[Host]
+	cancel  context.CancelFunc
+	done    chan struct{}
+	err     error // of Serve, once done is closed
+}
+
+// replacementGroup starts a cluster whose last nodes, joiners of them, wait to be added. It has the
+// key "k". The test runs in parallel only after its ports are bound, so that it takes none from a
+// node that is down.
+func replacementGroup(t *testing.T, nodes, joiners int, change func(*Config)) *group {
+	g := newGroup(t, nodes, change)
+	t.Parallel()
+	for i, m := range g.members {
+		m.config.Raft.Tick, m.config.Raft.ElectionTicks = Duration(10*time.Millisecond), 30
+		m.config.Storage.SegmentBytes = 1 << 20
+		if m.config.Join = i >= nodes-joiners; !m.config.Join {
+			m.config.Peers = m.config.Peers[:nodes-joiners]
+		}
+	}
+	g.start().leader().mustPut("k", "v")
+	for _, m := range g.members[nodes-joiners:] {
+		g.change(cluster.AddLearner, cluster.Member{
+			ID: m.id, Instance: m.host.Identity().Instance, Peer: m.config.PeerAddress, HTTP: m.config.HTTPAddress,
+			GRPC: m.config.GRPCAddress,
+		})
+	}
+	for _, m := range g.members {
+		eventually(t, "all have the key", func() bool { return m.host.Machine().Stats().Keys == 1 })
+	}
+	return g
+}
+
+func (g *group) change(kind cluster.ChangeKind, member cluster.Member) {
+	g.t.Helper()
+	eventually(g.t, "the membership changes", func() bool {
+		ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+		defer cancel()
+		return g.leader().host.ChangeMember(ctx, cluster.MemberChange{Kind: kind, Member: member}) == nil
+	})
+}
+
+func (m *member) serve(autoReplace bool) *served {
+	ctx, cancel := context.WithCancel(context.Background())
+	s := &served{member: m, cancel: cancel, done: make(chan struct{})}
+	c, d := m.config, Dependencies{Logger: slog.New(slog.NewTextHandler(m.logs, nil)), Registry: prometheus.NewRegistry()}
+	c.AutoReplace = autoReplace
+	go func() {
+		defer close(s.done)
+		for s.err = syscall.EADDRINUSE; errors.Is(s.err, syscall.EADDRINUSE) && ctx.Err() == nil; {
+			s.err = Serve(ctx, c, d, s.current.Store)
+		}
+	}()
+	m.t.Cleanup(func() {
+		if s.end(); m.t.Failed() {
+			m.t.Logf("node %d: %v\n%s", m.id, s.err, m.logs)
+		}
+	})
+	return s
+}
+
+func (s *served) end() error {
+	s.cancel()
+	<-s.done
+	return s.err
+}
+
+func (s *served) awaitError() error {
+	s.t.Helper()
+	eventually(s.t, "Serve returns", func() bool { return isClosed(s.done) })
+	return s.err
+}
+
+func (s *served) awaitWaiting(text string) {
+	s.t.Helper()
+	eventually(s.t, "it waits: "+text, func() bool {
+		h := s.current.Load()
+		return h != nil && strings.Contains(h.waitReason(), text)
+	})
+}
+
+// awaitReplaced waits until a successor with another id than old is ready and has the key. It
+// returns that id.
+func (s *served) awaitReplaced(old uint64) uint64 {
+	s.t.Helper()
+	eventually(s.t, "the successor is ready", func() bool {
+		h := s.current.Load()
+		return h != nil && h.Identity().Node != old && h.Status().Ready || isClosed(s.done)
+	})
+	require.False(s.t, isClosed(s.done), "Serve has returned")
+	successor := &member{t: s.t, host: s.current.Load()}
+	value, _ := successor.get("k")
+	require.Equal(s.t, "v", value)
+	successor.mustPut("k", "v")
+	require.Equal(s.t, s.id, cluster.NodeNumber(successor.host.Identity().Node))
+	return successor.host.Identity().Node
+}
+
+func (m *member) wipe() {
+	m.kill()
+	require.NoError(m.t, os.RemoveAll(m.dir))
+}
+
+// flipBit damages a file of the data directory. It returns the file's name and new contents.
+func (m *member) flipBit(pattern string, offset int) (string, []byte) {
+	m.kill()
+	names, err := filepath.Glob(filepath.Join(m.dir, pattern))
+	require.NoError(m.t, err)
+	b, err := os.ReadFile(names[0])
+	require.NoError(m.t, err)
+	b[offset] ^= 2
+	require.NoError(m.t, os.WriteFile(names[0], b, 0o600))
+	return strings.TrimPrefix(names[0], m.dir), b
+}
+
+// copyDirectory stops the node, and returns a function that puts its present files back.
+func (m *member) copyDirectory() (putBack func()) {
+	m.kill()
+	saved := m.t.TempDir()
+	require.NoError(m.t, os.CopyFS(saved, os.DirFS(m.dir)))
+	return func() {
+		m.wipe()
+		require.NoError(m.t, os.CopyFS(m.dir, os.DirFS(saved)))
+	}
+}
+
+func (m *member) page(url string) (int, string) {
+	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	r, err := client.Get("http://" + url)
+	require.NoError(m.t, err)
+	defer r.Body.Close()
+	text, err := io.ReadAll(r.Body)
+	require.NoError(m.t, err)
+	return r.StatusCode, string(text)
+}
+
+func TestANodeReplacesItselfTwiceWithTLS(t *testing.T) {
+	g := replacementGroup(t, 3, 0, withTLS(certificatetest.New(t)))
+	m := g.members[2]
+	name, damaged := m.flipBit("log/*.seg", 8)
+	s := m.serve(true)
+	first := s.awaitReplaced(m.id)
+	if kept, err := os.ReadFile(filepath.Join(m.dir, "replaced/1", name)); err == nil {
+		require.Equal(t, damaged, kept)
+	} else {
+		require.Contains(t, m.logs.String(), "old-files=none", "only a full disk keeps no copy")
+	}
+
+	require.NoError(t, os.Rename(m.dir, m.dir+".gone")) // under the running node
+	s.awaitReplaced(first)
+	g.members[0].kill()
+	g.members[1].mustPut("needs", "the successor's vote")
+	require.NotContains(t, g.members[1].logs.String(), "peer=54", "the log has numbers, not ids")
+}
+
+func TestWithoutTheSettingANodeNeedsARequest(t *testing.T) {
+	g := replacementGroup(t, 3, 0, func(c *Config) { c.PeerTransport = string(transport.Direct) })
+	m := g.members[2]
+	putBack := m.copyDirectory()
+	m.flipBit("IDENTITY", 30)
+	err := m.serve(false).awaitError()
+	require.True(t, storage.IsDamage(err), "%v", err)
+	require.ErrorContains(t, err, "`lockstep member replace 3`")
+	require.NoDirExists(t, filepath.Join(m.dir, "replaced"))
+	m.wipe()
+	for range 2 {
+		require.ErrorContains(t, m.serve(false).awaitError(), "`lockstep member replace 3`")
+	}
+
+	g.change(cluster.Replace, cluster.Member{ID: 3})
+	s := m.serve(false)
+	s.awaitReplaced(m.id)
+	require.NoError(t, s.end())
+
+	putBack()
+	var refusal *transport.Refusal
+	require.ErrorAs(t, m.serve(false).awaitError(), &refusal, "the old directory is expelled")
+	require.NoDirExists(t, filepath.Join(m.dir, "replaced"))
+}
+
+func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
+	g := replacementGroup(t, 3, 0, func(c *Config) { c.Raft.HeartbeatTicks = 1 })
+	m := g.follower()
+	putBack := m.copyDirectory()
+	// Only a leader that has seen the node acknowledge more can tell that the copy is outdated.
+	var s *served
+	eventually(t, "a leader notices the copy", func() bool {
+		m.start()
+		m.mustPut("later", "write")
+		m.get("later")
+		term := g.leader().host.Status().Role.Term
+		eventually(t, "the leader has the acknowledgement", func() bool {
+			status := g.leader().host.Status()
+			return !slices.ContainsFunc(status.Peers, func(p cluster.PeerStatus) bool { return p.Match < status.LastIndex })
+		})
+		putBack()
+		s = m.serve(true)
+		noticed := false
+		eventually(t, "it waits, or another leader has repaired it", func() bool {
+			h := s.current.Load()
+			noticed = h != nil && h.waitReason() != ""
+			return noticed || g.leader().host.Status().Role.Term != term && h != nil && h.Status().Ready
+		})
+		if !noticed {
+			require.NoError(t, s.end())
+		}
+		return noticed
+	})
+	s.awaitWaiting("run `lockstep member replace")
+	api, admin := m.config.HTTPAddress, m.config.AdminAddress
+	for url, want := range map[string]int{
+		api + "/healthz": 200, api + "/readyz": 503, api + "/v1/kv/k": 503, admin + "/metrics": 200, admin + "/": 200,
+	} {
+		code, text := m.page(url)
+		require.Equal(t, want, code, "%s: %s", url, text)
+		require.True(t, url != api+"/readyz" || strings.Contains(text, "member replace"), text)
+	}
+	require.Equal(t, cluster.Refused, (&member{t: t, host: s.current.Load()}).put("a", "b").Outcome)
+	var locked *vfs.LockedError
+	_, err := storage.Open(vfs.OS(), m.dir, storage.Options{})
+	require.ErrorAs(t, err, &locked)
+	require.NoError(t, s.end(), "a stop while it waits is no error")
+
+	s = m.serve(true)
+	s.awaitWaiting("run `lockstep member replace")
+	g.change(cluster.Replace, cluster.Member{ID: m.id})
+	s.awaitReplaced(m.id)
+}
+
+func TestALearnerThatJoinedLaterStaysOneAndRemovalIsFinal(t *testing.T) {
+	g := replacementGroup(t, 2, 1, nil)
+	m := g.members[1]
+	m.wipe()
+	s := m.serve(true)
+	s.awaitReplaced(m.id)
+	eventually(t, "the successor is a learner", func() bool {
+		members := g.leader().host.Status().Membership.Members
+		return len(members) == 2 && members[1].Learner && members[1].Instance == s.current.Load().Identity().Instance
+	})
+	g.change(cluster.Remove, cluster.Member{ID: m.id})
+	require.ErrorContains(t, s.awaitError(), "removed from the cluster")
+	m.wipe()
+	require.ErrorContains(t, m.serve(true).awaitError(), "removed from the cluster")
+}
+
+func TestALostMajorityWaitsAndIsRescuedFromTheSurvivor(t *testing.T) {
+	g := replacementGroup(t, 3, 0, nil)
+	survivor := g.members[0]
+	g.members[1].wipe()
+	g.members[2].flipBit("log/*.seg", 20)
+	lost := []*served{g.members[1].serve(true), g.members[2].serve(true)}
+	eventually(t, "the survivor says so", func() bool { return strings.Contains(survivor.logs.String(), "A lost majority") })
+	for _, s := range lost {
+		s.awaitWaiting("is lost, too")
+		require.NoError(t, s.end())
+		require.NoDirExists(t, filepath.Join(s.dir, "replaced/1"))
+	}
+
+	backup, err := survivor.host.Backup(t.Context(), 0)
+	require.NoError(t, err)
+	content := slices.Clone(backup.Raw())
+	for err == nil {
+		_, err = backup.Next()
+		content = append(content, backup.Raw()...)
+	}
+	require.NoError(t, backup.Close())
+	file := filepath.Join(t.TempDir(), "rescue")
+	require.NoError(t, os.WriteFile(file, content, 0o600))
+	g.kill()
+	var all []*served
+	for _, m := range g.members {
+		if m != g.members[1] { // its directory is marked as lost, and holds nothing else
+			_, err = storage.SetAside(vfs.OS(), m.dir)
+			require.NoError(t, err)
+		}
+		_, err = Restore(m.config, vfs.OS(), file, 0, func(string, int64, int64) {})
+		require.NoError(t, err)
+		all = append(all, m.serve(true))
+	}
+	all[0].awaitReplaced(0)
+}
+
+func TestFoundersDoNotStartEmptyWhileALaterMemberLives(t *testing.T) {
+	g := replacementGroup(t, 2, 1, nil)
+	founder := g.members[0]
+	founder.wipe()
+	// The later member dials once a second. On a busy machine that may take longer than a founder
+	// listens, so the test waits for the refusal in a formation that can't finish.
+	alone := founder.config.Peers
+	founder.config.Peers = append(slices.Clone(alone), Peer{Node: 9, Peer: g.members[1].config.AdminAddress,
+		HTTP: "127.0.0.1:1", GRPC: "127.0.0.1:2"})
+	s := founder.serve(true)
+	s.awaitWaiting("A lost majority")
+	require.NoError(t, s.end())
+
+	founder.config.Peers = alone
+	g.members[1].kill()
+	var lost *LostDirectoryError
+	require.ErrorAs(t, founder.serve(false).awaitError(), &lost)
+}
+
+func TestANodeStopsWhenItsDirectoryIsDeleted(t *testing.T) {
+	g := replacementGroup(t, 1, 0, nil)
+	require.NoError(t, os.Remove(filepath.Join(g.members[0].dir, "IDENTITY")))
+	require.ErrorIs(t, g.members[0].awaitExit(), errDirectoryGone)
+}
