@@ -454,7 +454,7 @@ func (h *Host) drain() {
 func (h *Host) logHandover(r cluster.Reply) {
 	switch {
 	case r.Outcome == cluster.Done:
-		h.log.Info("leadership transferred", "leader", r.Leader)
+		h.log.Info("leadership transferred", "leader", cluster.NodeNumber(r.Leader))
 	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership:
 		// This node was not the leader, or there is no other voter.
 	default:

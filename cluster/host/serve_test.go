@@ -208,7 +208,7 @@ func TestWithoutTheSettingANodeNeedsARequest(t *testing.T) {
 }
 
 func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
-	g := replacementGroup(t, 3, 0, func(c *Config) { c.Raft.HeartbeatTicks = 1 })
+	g := replacementGroup(t, 3, 0, nil)
 	m := g.follower()
 	putBack := m.copyDirectory()
 	// Only a leader that has seen the node acknowledge more can tell that the copy is outdated.
@@ -217,10 +217,11 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 		m.start()
 		m.mustPut("later", "write")
 		m.get("later")
-		term := g.leader().host.Status().Role.Term
+		written, term := m.host.Machine().Applied(), uint64(0)
 		eventually(t, "the leader has the acknowledgement", func() bool {
 			status := g.leader().host.Status()
-			return !slices.ContainsFunc(status.Peers, func(p cluster.PeerStatus) bool { return p.Match < status.LastIndex })
+			term = status.Role.Term
+			return !slices.ContainsFunc(status.Peers, func(p cluster.PeerStatus) bool { return p.Match < written })
 		})
 		putBack()
 		s = m.serve(true)
@@ -238,7 +239,7 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 	s.awaitWaiting("run `lockstep member replace")
 	api, admin := m.config.HTTPAddress, m.config.AdminAddress
 	for url, want := range map[string]int{
-		api + "/healthz": 200, api + "/readyz": 503, api + "/v1/kv/k": 503, admin + "/metrics": 200, admin + "/": 200,
+		api + "/livez": 200, api + "/readyz": 503, api + "/v1/kv/k": 503, admin + "/metrics": 200, admin + "/": 200,
 	} {
 		code, text := m.page(url)
 		require.Equal(t, want, code, "%s: %s", url, text)

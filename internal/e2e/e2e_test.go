@@ -317,7 +317,7 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 		return e.Event == "down" && strings.Contains(e.Reason, "code 65")
 	})
 	require.NoError(t, err)
-	require.Contains(t, e.Reason, "remove the member and add it under a new id")
+	require.Contains(t, e.Reason, "lockstep member replace")
 	_, err = c.Await(within(t), mark, func(e testcluster.Event) bool {
 		return e.Event == "given_up" && e.Node == victim.ID
 	})
