@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -84,6 +83,7 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 	case err != nil:
 		return err
 	case active && m.GetSuccessor():
+		r.changed = false
 		return r.print(m, "was replaced earlier, and is running; nothing was changed")
 	case active:
 		return exit.New(exit.Failure, "to replace it anyway, stop it and repeat the command",
@@ -116,61 +116,57 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 // mark marks the member as lost, or finds its replacement in progress. It retries until --timeout.
 // active is true if nothing was done because the member is running.
 func (r *replaceTask) mark(ctx context.Context) (active bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, r.timeout)
+	// The limit does not cut an attempt short, which would leave its outcome unknown.
+	limited, cancel := context.WithTimeout(ctx, r.timeout)
 	defer cancel()
-	reason, message := outcome.ReasonNoLeader, ""
+	last := client.Retry{Reason: outcome.ReasonNoLeader}
 	for {
 		if err := r.checkPossible(); err != nil {
 			return false, err
 		}
-		m := r.view.find(r.node)
-		if m.GetReplacement() != nil {
-			r.old = m.GetReplacement().GetOldInstance()
-			return false, nil
-		}
-		if r.isReady(ctx) {
-			return true, nil
-		}
-		err := r.change(ctx, kvpb.MemberChange_MEMBER_CHANGE_REPLACE, &kvpb.Member{Node: r.node})
-		if isFinal(err) {
-			return false, r.explainRefusal(err)
-		}
 		if p := r.view.find(r.node).GetReplacement(); p != nil {
 			r.old = p.GetOldInstance()
 			// This round learns the version of the data. If it fails, the view has the mark anyway.
-			_ = r.poll(ctx)
+			_ = r.poll(limited)
 			return false, nil
 		}
-		// The attempt that --timeout cuts short says nothing about the cluster.
-		if retry, failed := cli.AsRetry(err); failed && ctx.Err() == nil && retry.Reason != outcome.ReasonDeadline {
-			reason, message = retry.Reason, retry.Message
+		if r.isReady(limited) {
+			return true, nil
 		}
-		switch reason {
+		if r.view.GetLeader() == 0 {
+			last = client.Retry{Reason: outcome.ReasonNoLeader}
+		} else if err := r.change(ctx, kvpb.MemberChange_MEMBER_CHANGE_REPLACE, &kvpb.Member{Node: r.node}); isFinal(err) {
+			return false, r.explainRefusal(err)
+		} else if err != nil {
+			last, _ = cli.AsRetry(err)
+		} else if r.view.find(r.node).GetReplacement() != nil {
+			continue
+		}
+		switch last.Reason {
 		case outcome.ReasonLearnerBehind:
 			r.show("checking", "waiting until the leader no longer hears from it", "")
 		case outcome.ReasonQuorumAtRisk:
 			r.show("no_quorum", "waiting for a majority of the other voters", "")
 		}
-		if err := r.next(ctx); isFinal(err) {
+		if err := r.next(limited); isFinal(err) {
 			return false, err
 		} else if err != nil {
 			break
 		}
 	}
 	switch {
-	case !errors.Is(ctx.Err(), context.DeadlineExceeded):
+	case ctx.Err() != nil:
 		return false, ctx.Err()
-	case reason == outcome.ReasonLearnerBehind:
+	case last.Reason == outcome.ReasonLearnerBehind:
 		return true, nil
-	case reason == outcome.ReasonNoLeader, reason == outcome.ReasonQuorumAtRisk:
+	case r.changed:
+		return false, exit.New(exit.Undecided, "run the command again",
+			"node %d may or may not be marked as lost: %v", r.node, last.Reason)
+	case last.Reason == outcome.ReasonNoLeader, last.Reason == outcome.ReasonQuorumAtRisk:
 		return false, exit.New(exit.Unavailable, lostMajorityAdvice,
 			"node %d can't be replaced now: the other voters that respond are no majority", r.node)
-	case r.changed:
-		return false, exit.New(exit.Undecided, "run the command again", "node %d may or may not be marked as lost: %v",
-			r.node, client.Retry{Reason: reason, Node: r.view.address, Message: message})
 	}
-	return false, exit.New(exit.Unavailable, "run the command again", "node %d was not marked as lost: %v",
-		r.node, client.Retry{Reason: reason, Node: r.view.address, Message: message})
+	return false, exit.New(exit.Unavailable, "run the command again", "node %d was not marked as lost: %v", r.node, last)
 }
 
 // checkPossible returns an error if the view shows that retrying is of no use. Some of these
@@ -229,7 +225,7 @@ func (r *replaceTask) isReady(ctx context.Context) bool {
 	if at < 0 {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(ctx, stragglerWait)
+	ctx, cancel := context.WithTimeout(ctx, r.timeout/3)
 	defer cancel()
 	s, err := r.client.Status(ctx, client.Node(r.all[at].address))
 	return err == nil && s.GetReady()

@@ -22,8 +22,11 @@ import (
 const (
 	// pollInterval is the pause between two rounds of requests for the members.
 	pollInterval = 200 * time.Millisecond
-	// stragglerWait is how long a round waits for other nodes after one has responded.
+	// stragglerWait is how long a round waits for other nodes after one has responded, in addition
+	// to the time that the first has taken.
 	stragglerWait = 500 * time.Millisecond
+	// stallTime is how long a learner may make no progress before the command says so.
+	stallTime = 10 * time.Second
 )
 
 // memberView is the membership as one node has reported it.
@@ -90,6 +93,9 @@ type memberTask struct {
 	state  string // the last one shown
 	line   *progress.Line
 	outage *cli.OutageLog
+	// match is the learner's last entry, and matchAt when it was first seen.
+	match   uint64
+	matchAt time.Time
 }
 
 // addTaskFlags adds the flags that runMemberTask reads.
@@ -219,6 +225,7 @@ func (t *memberTask) askAll(ctx context.Context) (views []memberView, failure er
 		memberView
 		err error
 	}
+	began := time.Now()
 	results := make(chan result, len(addresses))
 	for _, address := range addresses {
 		go func() {
@@ -232,7 +239,7 @@ func (t *memberTask) askAll(ctx context.Context) (views []memberView, failure er
 		switch {
 		case r.err == nil && len(r.GetMembers()) > 0 && (endpoint || r.isSameCluster(t.view)):
 			if views = append(views, r.memberView); len(views) == 1 {
-				defer time.AfterFunc(stragglerWait, cancel).Stop()
+				defer time.AfterFunc(stragglerWait+time.Since(began), cancel).Stop()
 			}
 		case !endpoint || isFinal(failure):
 		case r.err != nil:
@@ -302,15 +309,20 @@ func (t *memberTask) printEvent(state, text string) {
 // showCatchingUp reports the progress of a learner. match is its last entry, and commit is 0 if the
 // leader could not be asked.
 func (t *memberTask) showCatchingUp(snapshot bool, match, commit uint64) {
+	if snapshot || commit == 0 || match != t.match || t.matchAt.IsZero() {
+		t.match, t.matchAt = match, time.Now()
+	}
 	switch {
 	case snapshot:
 		t.show("snapshot", "receiving the snapshot", "")
-	case commit == 0:
+	case time.Since(t.matchAt) > stallTime:
+		t.show("stalled", "waiting for it to respond", fmt.Sprintf("Node %d makes no progress. Unless it is loading a "+
+			"large snapshot, check that it runs, and that the leader can connect to %s.",
+			t.node, t.view.find(t.node).GetPeerAddress()))
+	case commit == 0 || match == 0 || match >= commit:
 		t.show("catching_up", "catching up", "")
-	case match == 0:
-		t.show("connecting", "the leader is connecting to it", "")
 	default:
-		t.show("catching_up", fmt.Sprintf("catching up, %d entries behind", commit-min(match, commit)), "")
+		t.show("catching_up", fmt.Sprintf("catching up, %d entries behind", commit-match), "")
 	}
 }
 
