@@ -146,7 +146,7 @@ func (a *addTask) step(ctx context.Context) (done bool, err error) {
 		return true, nil
 	}
 	a.changed = true
-	if caughtUp := a.showLearner(ctx); a.learner {
+	if caughtUp := a.checkLearner(ctx); a.learner {
 		return caughtUp, nil
 	}
 	err = a.change(ctx, kvpb.MemberChange_MEMBER_CHANGE_PROMOTE, &kvpb.Member{Node: a.node})
@@ -282,19 +282,23 @@ func isLoopback(address string) bool {
 	return host == "localhost" || net.ParseIP(host).IsLoopback()
 }
 
-// showLearner shows the learner's progress, and reports whether it follows the log. If the leader
+// checkLearner shows the learner's progress, and reports whether it follows the log. If the leader
 // can't be asked, there is no progress to wait for, and any known leader is enough.
-func (a *addTask) showLearner(ctx context.Context) (caughtUp bool) {
+func (a *addTask) checkLearner(ctx context.Context) (caughtUp bool) {
 	s, err := a.client.Status(ctx, client.Node(a.view.address))
 	if err != nil {
 		return false
 	}
 	for _, p := range s.GetPeers() {
 		if p.GetNode() == a.node {
-			a.showCatchingUp(p.GetState() == "snapshot", p.GetMatch(), s.GetCommitIndex())
+			progress := &kvpb.Replacement{MatchIndex: p.GetMatch(), CommitIndex: s.GetCommitIndex()}
+			if p.GetState() == "snapshot" {
+				progress.State = kvpb.ReplacementState_REPLACEMENT_STATE_SNAPSHOT
+			}
+			a.showLearner(progress)
 			return p.GetState() == "replicate" && p.GetMatch() >= a.view.GetAppliedIndex()
 		}
 	}
-	a.showCatchingUp(false, 0, 0)
+	a.showLearner(nil)
 	return s.GetLeader() != 0 && s.GetLeader() != s.GetNode()
 }

@@ -104,8 +104,12 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 			return r.print(m, "is replaced, and votes again")
 		case noWait:
 			return r.print(m, "is being replaced ("+replacementState(m)+"); start it if it is not running")
+		case p.GetState() == kvpb.ReplacementState_REPLACEMENT_STATE_WAITING:
+			r.show("waiting", "waiting for it to start", fmt.Sprintf("Node %d is marked as lost. Unless it is running or a "+
+				"supervisor restarts it, start it with its usual configuration. The leader expects it at %s.",
+				r.node, m.GetPeerAddress()))
 		default:
-			r.showProgress(p)
+			r.showLearner(p)
 		}
 		if err := r.next(ctx); err != nil {
 			return err
@@ -237,20 +241,6 @@ func (r *replaceTask) reportSwitch() {
 		r.switched = true
 		r.note("switched", fmt.Sprintf("The data was switched from version %d to %d: earlier releases can no longer run "+
 			"in this cluster.", r.firstVersion, cluster.ReplacementVersion))
-	}
-}
-
-func (r *replaceTask) showProgress(p *kvpb.Replacement) {
-	switch p.GetState() {
-	case kvpb.ReplacementState_REPLACEMENT_STATE_WAITING:
-		r.show("waiting", "waiting for it to start", fmt.Sprintf("Node %d is marked as lost. Unless it is running or a "+
-			"supervisor restarts it, start it with its usual configuration. The leader expects it at %s.",
-			r.node, r.view.find(r.node).GetPeerAddress()))
-	case kvpb.ReplacementState_REPLACEMENT_STATE_PROMOTING:
-		r.show("promoting", "becoming a voter", "")
-	default:
-		r.showCatchingUp(p.GetState() == kvpb.ReplacementState_REPLACEMENT_STATE_SNAPSHOT,
-			p.GetMatchIndex(), p.GetCommitIndex())
 	}
 }
 

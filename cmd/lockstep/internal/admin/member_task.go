@@ -306,9 +306,11 @@ func (t *memberTask) printEvent(state, text string) {
 	_ = json.NewEncoder(t.command.ErrOrStderr()).Encode(progressEvent{"progress", t.node, state, text})
 }
 
-// showCatchingUp reports the progress of a learner. match is its last entry, and commit is 0 if the
-// leader could not be asked.
-func (t *memberTask) showCatchingUp(snapshot bool, match, commit uint64) {
+// showLearner reports the progress of a learner. Its MatchIndex and CommitIndex are 0 if the leader
+// could not be asked.
+func (t *memberTask) showLearner(p *kvpb.Replacement) {
+	snapshot := p.GetState() == kvpb.ReplacementState_REPLACEMENT_STATE_SNAPSHOT
+	match, commit := p.GetMatchIndex(), p.GetCommitIndex()
 	if snapshot || commit == 0 || match != t.match || t.matchAt.IsZero() {
 		t.match, t.matchAt = match, time.Now()
 	}
@@ -319,6 +321,8 @@ func (t *memberTask) showCatchingUp(snapshot bool, match, commit uint64) {
 		t.show("stalled", "waiting for it to respond", fmt.Sprintf("Node %d makes no progress. Unless it is loading a "+
 			"large snapshot, check that it runs, and that the leader can connect to %s.",
 			t.node, t.view.find(t.node).GetPeerAddress()))
+	case p.GetState() == kvpb.ReplacementState_REPLACEMENT_STATE_PROMOTING:
+		t.show("promoting", "becoming a voter", "")
 	case commit == 0 || match == 0 || match >= commit:
 		t.show("catching_up", "catching up", "")
 	default:
