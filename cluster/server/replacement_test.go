@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"net/http"
 	"sync/atomic"
 	"testing"
 
@@ -46,9 +45,9 @@ func TestTheAPIsReportReplacementsAndSlowNodes(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "its log is damaged", st.Waiting)
 	require.Len(t, st.SlowNodes, 3)
-	health := g.do(http.MethodGet, "/healthz", "")
-	require.Contains(t, health.body, `"reason":"its log is damaged"`)
-	require.Contains(t, health.body, `"slow_nodes":[{"node":1,"cause":"disk","nanos":300,"usual_nanos":2},`+
+	_, health := g.send("GET /healthz", "", "-")
+	require.Contains(t, health, `"reason":"its log is damaged"`)
+	require.Contains(t, health, `"slow_nodes":[{"node":1,"cause":"disk","nanos":300,"usual_nanos":2},`+
 		`{"node":2,"cause":"cpu","nanos":0,"usual_nanos":0},{"node":3,"cause":"link","nanos":0,"usual_nanos":0}],`+
 		`"replacements":[{"node":2,"state":"catching_up"}],"waiting":"its log is damaged"`)
 }
