@@ -239,6 +239,7 @@ func (c *rpcClient) end(k *rpc, d policy.Decision, a *answer) {
 		}
 	}
 	c.w.emit(e)
+	c.leaveSlowNode(k, &d)
 	k.done(&d, a)
 }
 
