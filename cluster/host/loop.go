@@ -41,6 +41,7 @@ type loop struct {
 	diskHangs bool  // DiskHangs of the last published status
 	role      cluster.Role
 	unready   watch.UnreadyTimeout
+	memberLog memberLog
 }
 
 var _ replica.Driver = (*loop)(nil)
@@ -255,6 +256,7 @@ func (l *loop) publishStatus(now int64, tick bool) {
 	l.host.identity.overrideAddresses(&s.Membership, moved)
 	l.host.status.Store(&s)
 	l.host.watches.membership.Store(new(byID.Membership))
+	l.memberLog.update(l.host.log, l.host.metrics.slowHandOvers, &s)
 	if l.unready.Over(now, s.Ready) {
 		l.host.watches.cancelAllUnready()
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 
 // Histogram buckets. Durations range from a fast disk's fsync to an election. Bytes and counts grow
@@ -28,7 +29,7 @@ type metrics struct {
 
 	stepDuration                               prometheus.Histogram
 	writeDuration, readDuration                prometheus.Histogram
-	rejections                                 *prometheus.CounterVec
+	rejections, slowHandOvers                  *prometheus.CounterVec
 	proposals, reads, forwarded, leaderChanges prometheus.Counter
 
 	appendEntries, appendBytes, appendDuration, syncDuration prometheus.Histogram
@@ -71,6 +72,8 @@ func newMetrics(h *Host) *metrics {
 		reads:         newCounter("reads_total", "Linearizable reads that arrived at the node."),
 		forwarded:     newCounter("forwarded_total", "Requests forwarded to the leader."),
 		leaderChanges: newCounter("raft_leader_changes_total", "Leaders that this node has seen elected."),
+		slowHandOvers: newCounterVec("raft_slow_hand_overs_total",
+			"Leader transfers that this node began because it was slow, or its disk hung (disk, cpu, link).", "cause"),
 
 		appendEntries: newHistogram("log_append_entries", "Entries written to the log at once.", countBuckets),
 		appendBytes:   newHistogram("log_append_bytes", "Bytes of entries written to the log at once.", bytesBuckets),
@@ -91,6 +94,9 @@ func newMetrics(h *Host) *metrics {
 	})
 	m.peersRefused = newCounter("peer_connections_refused_total",
 		"Connections at the peers' address refused because too many were open.")
+	for _, cause := range slowCauses {
+		m.slowHandOvers.WithLabelValues(statustext.Cause(cause))
+	}
 	for _, result := range []string{"ok", "failed"} {
 		m.snapshots.WithLabelValues(result)
 		m.transfers.WithLabelValues("in", result)
@@ -105,7 +111,7 @@ func (m *metrics) register(r prometheus.Registerer, version string) error {
 	for _, c := range []prometheus.Collector{
 		m.stepDuration, m.writeDuration, m.readDuration, m.rejections, m.proposals, m.reads, m.forwarded,
 		m.leaderChanges, m.appendEntries, m.appendBytes, m.appendDuration, m.syncDuration, m.snapshotDuration,
-		m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused,
+		m.snapshotBytes, m.snapshots, m.transfers, m.peerConnections, m.peersRefused, m.slowHandOvers,
 		pollingCollector{m.host, pollMetrics}, buildMetric(version), collectors.NewGoCollector(),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	} {

@@ -36,8 +36,8 @@ func (c pollingCollector) Collect(out chan<- prometheus.Metric) {
 // pollMetrics returns the polled metrics of the admin address.
 func pollMetrics(h *Host) []*polledMetric {
 	s := h.status.Load()
-	return slices.Concat(raftMetrics(h, s), logMetrics(h, s), peerMetrics(h, s), linkMetrics(h.transport.Stats()),
-		kvMetrics(h), securityMetrics(h), traceMetrics(h))
+	return slices.Concat(raftMetrics(h, s), logMetrics(h, s), peerMetrics(h, s), memberMetrics(s),
+		linkMetrics(h.transport.Stats()), kvMetrics(h), securityMetrics(h), traceMetrics(h))
 }
 
 // polledMetric is a gauge or counter with the samples of one scrape.
@@ -96,6 +96,8 @@ func raftMetrics(h *Host, s *cluster.Status) []*polledMetric {
 			seconds(max(0, s.LeaseUntil-h.Now()))),
 		polledGauge("raft_members", "Members of the cluster, learners included.", len(s.Membership.Members)),
 		polledGauge("ready", "1 while a leader is known and this node keeps up with it.", boolToFloat(s.Ready)),
+		polledGauge("awaiting_replacement", "1 while this node can't use its data directory and waits to be replaced.",
+			boolToFloat(h.applicant != nil)),
 		polledGauge("pending_proposals", "Writes in the node without an answer.", s.Pending),
 		polledGauge("pending_reads", "Linearizable reads in the node without an answer.", s.Reads),
 		polledGauge("pending_requests", "Requests without an answer, forwarded ones included.", h.queue.unanswered()),
@@ -104,7 +106,7 @@ func raftMetrics(h *Host, s *cluster.Status) []*polledMetric {
 
 func logMetrics(h *Host, s *cluster.Status) []*polledMetric {
 	stats := h.store.Stats()
-	return []*polledMetric{
+	all := []*polledMetric{
 		polledCounter("log_written_bytes_total", "Bytes written to the log.", stats.AppendedBytes),
 		polledGauge("log_append_age_seconds",
 			"How long the current write to the log has waited for the disk; 0: there is none.",
@@ -116,6 +118,12 @@ func logMetrics(h *Host, s *cluster.Status) []*polledMetric {
 		polledGauge("disk_reserve_bytes", "Free disk below which writes are refused.", h.config.Storage.DiskReserve),
 		polledGauge("disk_low", "1 while writes are refused because the disk is full.", boolToFloat(s.DiskLow)),
 	}
+	if h.store == nil { // an applicant, whose disk would appear to be full
+		for _, m := range all {
+			m.samples = nil
+		}
+	}
+	return all
 }
 
 func peerMetrics(h *Host, s *cluster.Status) []*polledMetric {
@@ -143,8 +151,8 @@ func peerMetrics(h *Host, s *cluster.Status) []*polledMetric {
 	drifts := polledVec(prometheus.GaugeValue, "peer_clock_drift_ratio",
 		"How much faster than this node's the peer's clock ran in the last half minute; 0.01: by 1%.",
 		"peer")
-	for id, drift := range h.transport.Drifts() {
-		drifts.add(drift, strconv.FormatUint(id, 10))
+	for number, drift := range driftsByNumber(h.transport.Drifts()) {
+		drifts.add(drift, strconv.FormatUint(number, 10))
 	}
 	return []*polledMetric{
 		match, lag, active, states, drifts,

@@ -48,8 +48,8 @@ func (m *etcdMetrics) register(h *Host) {
 		collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 }
 
-// etcdMemberID returns a node's id as etcd writes it in labels.
-func etcdMemberID(node uint64) string { return strconv.FormatUint(node, 16) }
+// etcdMemberID returns the number of the node with the given id, as etcd writes it in labels.
+func etcdMemberID(node uint64) string { return strconv.FormatUint(cluster.NodeNumber(node), 16) }
 
 // ObserveRoundTrip implements transport.RoundTripObserver.
 func (m *etcdMetrics) ObserveRoundTrip(peer uint64, took time.Duration) {
@@ -134,7 +134,7 @@ func pollEtcdMetrics(h *Host) []*polledMetric {
 // etcdPeerMetrics sums the counters of each peer's links.
 func etcdPeerMetrics(links []transport.PeerStats) []*polledMetric {
 	sums := map[uint64]transport.PeerStats{}
-	for _, l := range links {
+	for _, l := range linksByNumber(links) {
 		sum := sums[l.Peer]
 		sum.SentBytes += l.SentBytes
 		sum.ReceivedBytes += l.ReceivedBytes

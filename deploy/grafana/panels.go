@@ -96,6 +96,16 @@ var rows = []row{
 			{"rate(lockstep_peer_overflow_messages_total{@}[@])", "{{instance}} not taken in"},
 		}},
 	}},
+	{title: "Slow and lost nodes", panels: []panel{
+		{"Slow nodes", "none", "1 while the node's disk, CPU or links are clearly slower than those of the others.",
+			[]query{{"max by (member, cause) (lockstep_member_slow{@})", "node {{member}} {{cause}}"}}},
+		{"Hand-overs by slow leaders", "none", "A leader that is slow hands its leadership to another voter.",
+			[]query{{"sum by (cause) (increase(lockstep_raft_slow_hand_overs_total{@}[@]))", "{{cause}}"}}},
+		{"Replacements", "none", "1 while a node is being replaced, or waits for that. See lockstep status.", []query{
+			{"max by (member) (lockstep_member_replacement{@})", "node {{member}}"},
+			{"lockstep_awaiting_replacement{@}", "{{instance}} waits"},
+		}},
+	}},
 	{title: "Log and disk", panels: []panel{
 		{"Sync, p99", "s", "Every write waits for the syncs of a majority.",
 			p99ByInstance("lockstep_log_sync_duration_seconds")},

@@ -60,6 +60,33 @@ groups:
           description: The node stores nothing. Others lead and take writes as long as a majority works without it.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdiskhangs
 
+      - alert: LockstepSlowNode
+        expr: max by (namespace, job, member, cause) (lockstep_member_slow) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "node {{ $labels.member }} of {{ $labels.job }} has a slow {{ $labels.cause }}"
+          description: The other nodes avoid it, but its own clients may wait. If another voter fails, every write waits for it.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepslownode
+
+      - alert: LockstepReplacementStuck
+        expr: max by (namespace, job, member) (lockstep_member_replacement) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "the replacement of node {{ $labels.member }} of {{ $labels.job }} does not finish"
+          description: Until it does, the cluster tolerates one failure less. lockstep status shows its state.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepreplacementstuck
+
+      - alert: LockstepNodeAwaitsReplacement
+        expr: lockstep_awaiting_replacement == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} can't use its data directory and waits to be replaced"
+          description: It neither votes nor serves. lockstep status and its log say why, and what to do.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodeawaitsreplacement
+
       - alert: LockstepErrors
         expr: >-
           sum by (namespace, job) (rate(lockstep_request_failures_total{reason=~"no_leader|overloaded|data_full|disk_full|request_keys_full|leases_full|watchers_full|outcome_unknown|deadline"}[5m]))

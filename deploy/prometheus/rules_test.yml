@@ -289,3 +289,54 @@ tests:
       - {series: 'lockstep_raft_is_leader{job="lockstep-other", namespace="n", instance="x"}', values: "1x120"}
     alert_rule_test:
       - {eval_time: 10m, alertname: LockstepNoLeader, exp_alerts: *no_leader}
+
+  - name: a slow node has one alert however many nodes report it, and a short spell has none
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_member_slow{job="lockstep", instance="a", member="3", cause="disk"}', values: "0x20 1x40 0x60"}
+      - {series: 'lockstep_member_slow{job="lockstep", instance="b", member="3", cause="disk"}', values: "0x20 1x40 0x60"}
+      - {series: 'lockstep_member_slow{job="lockstep", instance="a", member="3", cause="cpu"}', values: "0x120"}
+      - {series: 'lockstep_member_slow{job="lockstep", instance="a", member="2", cause="link"}', values: "0x36 1x3 0x80"}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: LockstepSlowNode}
+      - eval_time: 10m
+        alertname: LockstepSlowNode
+        exp_alerts:
+          - exp_labels: {severity: warning, job: lockstep, member: "3", cause: disk}
+            exp_annotations:
+              summary: node 3 of lockstep has a slow disk
+              description: The other nodes avoid it, but its own clients may wait. If another voter fails, every write waits for it.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepslownode
+      - {eval_time: 20m, alertname: LockstepSlowNode}
+
+  - name: a replacement does not finish, although its state changes; another one does
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_member_replacement{job="lockstep", instance="a", member="2", state="waiting"}', values: "1x40 0x80"}
+      - {series: 'lockstep_member_replacement{job="lockstep", instance="a", member="2", state="snapshot"}', values: "0x40 1x80"}
+      - {series: 'lockstep_member_replacement{job="lockstep", instance="a", member="3", state="snapshot"}', values: "0x40 1x40 0x40"}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: LockstepReplacementStuck}
+      - eval_time: 18m
+        alertname: LockstepReplacementStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, job: lockstep, member: "2"}
+            exp_annotations:
+              summary: the replacement of node 2 of lockstep does not finish
+              description: Until it does, the cluster tolerates one failure less. lockstep status shows its state.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepreplacementstuck
+
+  - name: a node waits for its replacement; another one is taken at once
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="a"}', values: "1x120"}
+      - {series: 'lockstep_awaiting_replacement{job="lockstep", instance="b"}', values: "0x18 1x2 0x100"}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: LockstepNodeAwaitsReplacement
+        exp_alerts:
+          - exp_labels: {severity: warning, job: lockstep, instance: a}
+            exp_annotations:
+              summary: a can't use its data directory and waits to be replaced
+              description: It neither votes nor serves. lockstep status and its log say why, and what to do.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodeawaitsreplacement

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 
 // memberRow is a row of the table of members.
@@ -15,11 +16,15 @@ type memberRow struct {
 	Role    string
 	State   string
 	// Silent is how long the member has been unresponsive, or 0 if it responds or that is unknown.
-	Silent     time.Duration
-	Log        string // the last log index on its disk, if known
-	Behind     string
-	HTTP, GRPC string
-	Page       string // its admin address, if known
+	Silent time.Duration
+	// Trouble says that the member is slow or being replaced, in a few words; Warning is the same
+	// as a sentence.
+	Trouble, Warning string
+	Replaced         bool   // its replacement is in progress, so it does not vote
+	Log              string // the last log index on its disk, if known
+	Behind           string
+	HTTP, GRPC       string
+	Page             string // its admin address, if known
 }
 
 // memberRows returns a table row for each member, in the order of their ids. Only the leader knows
@@ -40,9 +45,34 @@ func (r *Reading) memberRows(h *History) []memberRow {
 		} else if p := peers[m.ID]; p != nil {
 			r.describePeer(&one, p, h.silence(r.Now, m.ID))
 		}
+		r.describeTrouble(&one, peers[m.ID])
 		out = append(out, one)
 	}
 	return out
+}
+
+// describeTrouble notes in a row that the member is being replaced, or else that it is slow. p is
+// nil unless this node is the leader of that member.
+func (r *Reading) describeTrouble(n *memberRow, p *cluster.PeerStatus) {
+	for _, s := range r.Status.Slow {
+		if s.ID == n.ID {
+			n.Trouble, n.Warning = "slow "+statustext.Cause(s.Cause), statustext.SlowNode(s)
+		}
+	}
+	for _, s := range r.Status.Replacements {
+		if s.Node != n.ID || !s.State.InProgress() {
+			continue
+		}
+		var match uint64
+		if p != nil {
+			match = p.Match
+		}
+		n.Replaced, n.Trouble = true, "being replaced"
+		n.Warning = statustext.Replacement(s.Node, s.State, match, r.Status.Commit)
+		if s.State == cluster.ReplacementWaiting {
+			n.Trouble = "lost"
+		}
+	}
 }
 
 func (r *Reading) role(m *cluster.Member) string {

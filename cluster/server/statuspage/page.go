@@ -17,7 +17,9 @@ type Reading struct {
 	Cluster, Version string
 	Status           cluster.Status
 	// Unready is the reason why the node is not ready, or empty if it is ready.
-	Unready   string
+	Unready string
+	// Waiting is why the node can't use its data directory and waits to be replaced, or empty.
+	Waiting   string
 	Keys      int
 	DataBytes int64
 	Leases    int // in the store

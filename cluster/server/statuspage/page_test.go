@@ -169,3 +169,24 @@ func TestLengthsAndSizes(t *testing.T) {
 		require.Equal(t, want, formatBytes(n))
 	}
 }
+
+func TestThePageNamesSlowAndReplacedNodes(t *testing.T) {
+	r, h := example()
+	r.Status.Slow = []cluster.SlowNode{{ID: 2, Cause: cluster.SlowDisk, Nanos: 312e6, UsualNanos: 2e6}}
+	r.Status.Replacements = []cluster.ReplacementStatus{
+		{Node: 1, State: cluster.ReplacementComplete}, {Node: 3, State: cluster.ReplacementCatchingUp},
+		{Node: 4, State: cluster.ReplacementWaiting},
+	}
+	said := text(write(t, r, h))
+	for _, want := range []string{
+		"node 2 has a slow disk: a sync takes 312ms (other nodes: 2ms).", "node 2 follower replicating, slow disk",
+		"node 3 is being replaced: it is catching up, at entry 12,000 of 12,345.", "being replaced 12,000",
+		"node 4 is marked as lost", "node 4 learner lost", "node 1 this one leader ready 12,345",
+	} {
+		require.Contains(t, said, want)
+	}
+
+	r.Status, r.Waiting = cluster.Status{ID: 3}, "<b>damaged</b>"
+	require.Contains(t, text(write(t, r, h)),
+		"Node 3 waits to be replaced It neither votes nor serves, because <b>damaged</b>.")
+}

@@ -21,6 +21,8 @@ func (r *Reading) summarize(nodes []memberRow) verdict {
 	s := &r.Status
 	v := verdict{Standing: page.Good, Title: r.title(), Warnings: r.warnings(nodes)}
 	switch {
+	case r.Waiting != "":
+		v.Standing, v.Lead = page.Bad, "It neither votes nor serves, because "+r.Waiting+"."
 	case s.Role.Leader == 0:
 		v.Standing, v.Lead = page.Bad, "Writes and linearizable reads wait or are refused until a majority of the "+
 			"voters runs and reaches each other."
@@ -40,6 +42,8 @@ func (r *Reading) summarize(nodes []memberRow) verdict {
 func (r *Reading) title() string {
 	s := &r.Status
 	switch {
+	case r.Waiting != "":
+		return fmt.Sprintf("Node %d waits to be replaced", s.ID)
 	case s.Role.Leader == 0:
 		return fmt.Sprintf("Node %d knows no leader", s.ID)
 	case r.isLeader():
@@ -66,9 +70,12 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 		if n.Silent > 0 {
 			list = append(list, fmt.Sprintf("node %d has not answered for %s.", n.ID, formatAge(n.Silent)))
 		}
+		if n.Warning != "" {
+			list = append(list, n.Warning+".")
+		}
 		if !n.Learner {
 			voters++
-			if n.Silent == 0 {
+			if n.Silent == 0 && !n.Replaced {
 				answering++
 			}
 		}

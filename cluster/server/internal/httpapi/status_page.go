@@ -42,7 +42,7 @@ func (s *Server) readStatus(still bool) statuspage.Reading {
 		Unready: s.UnreadyReason(), Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(),
 		Watches: watches, Pages: s.AdminAddresses, Settings: s.Settings, Still: still, HistoryBytes: m.HistoryBytes(),
 		HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond, HistoryAdvice: s.HistoryAdvice(),
-		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings,
+		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings, Waiting: s.WaitReason(),
 	}
 }
 

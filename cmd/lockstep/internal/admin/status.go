@@ -53,15 +53,23 @@ type nodeStatus struct {
 	HistoryAdvice   string `json:"history_advice,omitempty"`
 	// Warnings describe what an operator should change about the node.
 	Warnings []string `json:"warnings,omitempty"`
+	// Waiting is why the node can't use its data directory and waits to be replaced.
+	Waiting string `json:"waiting,omitempty"`
+
+	// slow and members are this node's view of the others, from which clusterStatus takes its own.
+	slow    []*kvpb.SlowNode
+	members []*kvpb.Member
 }
 
 // clusterStatus is the result of `lockstep status`.
 type clusterStatus struct {
 	// Leader is the node id of the most recent leader that any node reports, or 0 if no node knows
 	// a leader.
-	Leader uint64       `json:"leader"`
-	Term   uint64       `json:"term"`
-	Nodes  []nodeStatus `json:"nodes"`
+	Leader       uint64        `json:"leader"`
+	Term         uint64        `json:"term"`
+	Nodes        []nodeStatus  `json:"nodes"`
+	Slow         []slowNode    `json:"slow_nodes,omitempty"`
+	Replacements []replacement `json:"replacements,omitempty"`
 }
 
 // queryCluster fetches the status of the nodes at endpoints, and of all members that those nodes
@@ -79,6 +87,7 @@ func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialO
 	round.group.Wait()
 	s := clusterStatus{Nodes: dedupeAndSort(round.statuses)}
 	s.computeLeaderAndLag()
+	s.findTrouble()
 	return s, s.exitError()
 }
 
@@ -150,7 +159,8 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 	if err != nil {
 		return nil // no members are known, but n has its status
 	}
-	for _, m := range all.GetMembers() {
+	n.members = all.GetMembers()
+	for _, m := range n.members {
 		members = append(members, m.GetGrpcAddress())
 	}
 	return members
@@ -162,6 +172,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
 	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
 	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
+	n.Waiting, n.slow = s.GetWaiting(), s.GetSlowNodes()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
@@ -215,15 +226,20 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 		} else if n.DataVersion > 0 {
 			history = fmt.Sprintf("%dm", n.HistoryMinutes)
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, n.Role, n.Ready,
+		role := n.Role
+		if n.Waiting != "" {
+			role = "waiting"
+		}
+		fmt.Fprintf(t, "%d\t%s\t%s\t%v\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%s\t%s\n", n.Node, n.Endpoint, role, n.Ready,
 			n.Term, n.Leader, n.Commit, n.Applied, n.Lag, n.Revision, n.Keys, n.Version, history)
 	}
 	return t.Flush()
 }
 
-// writeWarnings prints each warning once, with the nodes that report it, and then any advice on the
-// limits of the MVCC history.
+// writeWarnings prints the nodes that are slow or being replaced, each warning once with the nodes
+// that report it, and then any advice on the limits of the MVCC history.
 func (s clusterStatus) writeWarnings(w io.Writer) {
+	s.writeTrouble(w)
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
 		for _, warning := range n.Warnings {
@@ -254,6 +270,8 @@ func NewStatusCommand() *cobra.Command {
 		Long: `Ask every node in --endpoint, and every member that they know.
 
 HISTORY is for how many minutes back older revisions are readable: "all" if none has ended, "?" for a node of an earlier build.
+
+Warnings below the table name each node that is slow, with what is slow about it, and each node that is being replaced or waits for that.
 
 It exits with code 69 if no node responds, and with code 1 if no leader is known.`,
 		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",

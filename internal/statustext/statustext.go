@@ -1,0 +1,59 @@
+// Package statustext has the words for a slow node and for a replacement, so that the log, the
+// metrics, the status page and `lockstep status` use the same ones.
+package statustext
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+)
+
+// Cause returns the name of a cause in labels and JSON: "disk", "cpu" or "link". It returns
+// "unknown" for a cause that only a later release has.
+func Cause(c cluster.SlowCause) string {
+	switch c {
+	case cluster.SlowDisk:
+		return "disk"
+	case cluster.SlowCPU:
+		return "cpu"
+	case cluster.SlowLink:
+		return "link"
+	}
+	return "unknown"
+}
+
+// SlowNode returns a sentence, without its period, that names a slow node and what is slow about
+// it.
+func SlowNode(s cluster.SlowNode) string {
+	what := "is slow: it takes %s"
+	switch s.Cause {
+	case cluster.SlowDisk:
+		what = "has a slow disk: a sync takes %s"
+	case cluster.SlowCPU:
+		what = "lacks CPU time or pauses: it runs %s late"
+	case cluster.SlowLink:
+		what = "has slow links: a round trip takes %s"
+	}
+	return fmt.Sprintf("node %d "+what+" (other nodes: %s)", cluster.NodeNumber(s.ID),
+		human.Span(time.Duration(s.Nanos)), human.Span(time.Duration(s.UsualNanos)))
+}
+
+// Replacement returns a sentence, without its period, about the replacement of a node that is in
+// progress. match is the last entry that the node has and commit the last that is committed, or
+// both are 0 if that is not known.
+func Replacement(node uint64, state cluster.ReplacementState, match, commit uint64) string {
+	step := "it is catching up"
+	switch {
+	case state == cluster.ReplacementWaiting:
+		return fmt.Sprintf("node %d is marked as lost: start or restart it, and it is replaced", node)
+	case state == cluster.ReplacementSnapshot:
+		step = "it is receiving a snapshot"
+	case state == cluster.ReplacementPromoting:
+		step = "it has caught up and is about to vote"
+	case match > 0:
+		step += fmt.Sprintf(", at entry %s of %s", human.Thousands(match), human.Thousands(max(match, commit)))
+	}
+	return fmt.Sprintf("node %d is being replaced: %s", node, step)
+}
