@@ -22,8 +22,8 @@ type LostEntriesError struct {
 func (e *LostEntriesError) Error() string {
 	return fmt.Sprintf("cluster: node %d had acknowledged all entries up to %d, but its log has them only up to %d: "+
 		"its disk lost data that was synced, or the directory "+
-		"is an earlier copy. Replace this node: run `lockstep member remove %d`, then add a new node with a new id and an empty directory",
-		e.Node, e.Acknowledged, e.Last, e.Node)
+		"is an earlier copy. Replace this node: run `lockstep member replace %d`",
+		NodeNumber(e.Node), e.Acknowledged, e.Last, NodeNumber(e.Node))
 }
 
 // onCommitBeyondLog handles a heartbeat whose commit index is beyond the end of the log. A leader's

@@ -70,7 +70,7 @@ func TestANodeThatLostAcknowledgedEntriesStops(t *testing.T) {
 	var lost *LostEntriesError
 	require.ErrorAs(t, s.nodes[3].node.failed, &lost)
 	require.Equal(t, &LostEntriesError{Node: 3, Last: acknowledged - 1, Acknowledged: acknowledged}, lost)
-	require.ErrorContains(t, lost, "`lockstep member remove 3`")
+	require.ErrorContains(t, lost, "`lockstep member replace 3`")
 }
 
 // TestLostEntriesAreNotSentWithoutEnd: a leader sent the same entries to a follower that had lost

@@ -15,7 +15,7 @@ import (
 // other checker sees them.
 type efficiencyChecker struct {
 	w     *World
-	peers []map[uint64]*replicationState // by the leader's process number and the follower's raft id
+	peers []map[uint64]*replicationState // by the leader's process number and the follower's id
 	// readIndexRequests counts the unanswered requests, by process number and request context.
 	readIndexRequests []map[string]int
 	refusals          []recentRefusals // by process number
