@@ -93,7 +93,6 @@ func (n *Node) advanceReplacements() {
 	if n.role.State != Leader {
 		return
 	}
-	n.noteActiveMembers()
 	r := &n.replacements
 	r.applicants = slices.DeleteFunc(r.applicants, func(a application) bool {
 		return n.members.HasUsed(a.ID) || n.clock.now-a.reachedAt > applicantExpiryNanos
@@ -111,8 +110,11 @@ func (n *Node) advanceReplacements() {
 }
 
 // noteActiveMembers records which members raft counts as active. Raft itself forgets that every
-// election timeout.
+// election timeout, so this runs before raft's tick.
 func (n *Node) noteActiveMembers() {
+	if n.role.State != Leader {
+		return
+	}
 	r := &n.replacements
 	if r.heardAt == nil {
 		r.heardAt = map[uint64]uint64{}

@@ -33,6 +33,7 @@ func (n *Node) onTick(now, wall int64) {
 	if !n.clock.advance(now, n.config.TickNanos) {
 		return
 	}
+	n.noteActiveMembers()
 	n.raw.Tick()
 	n.campaignIfDue()
 	n.leaderLease.onTick(n.clock.ticks, n.config.ElectionTicks)

@@ -18,6 +18,11 @@ const InquiryIntervalNanos = 500_000_000
 // that it is not configured with dials it about once a second.
 const reportRoundsMax = 10
 
+// silentRoundsMax is for how many rounds an Applicant that needs a request waits to be dialled. That
+// matters if its configured peers are all gone, and before the switch to ReplacementVersion, for
+// which the leader must know of every lost member's applicant.
+const silentRoundsMax = 4
+
 var (
 	// ErrNotRequested ends an application that needs an operator's request, if no member knows one.
 	ErrNotRequested = errors.New("no replacement was requested")
@@ -101,6 +106,9 @@ func (a *Applicant) Verify(h *Hello) error {
 		number: cluster.NodeNumber(h.Node), round: a.round, state: h.TargetState, versions: h.Commands,
 		applies: h.Application != ApplicationNone, empty: h.TargetState == TargetNoMembership,
 	}
+	if h.Target == a.own.Node && h.TargetInstance != (cluster.Instance{}) && !a.agreed {
+		r.state = TargetIDUsed // by a current member
+	}
 	at, known := slices.BinarySearchFunc(a.reports, r.number,
 		func(r peerReport, number uint64) int { return cmp.Compare(r.number, number) })
 	if known {
@@ -125,7 +133,10 @@ func (a *Applicant) EndRound() error {
 		return ErrNumberRemoved
 	case a.isReported(TargetIDUsed):
 		return ErrIDUsed
-	case !a.waits && !a.isReported(TargetLost):
+	case a.waits || a.isReported(TargetLost):
+	case a.round > silentRoundsMax || slices.ContainsFunc(a.reports, func(r peerReport) bool {
+		return r.state == TargetMember && r.versions.Oldest >= cluster.ReplacementVersion
+	}):
 		return ErrNotRequested
 	}
 	return nil
@@ -141,7 +152,9 @@ func (a *Applicant) Waiting() string {
 	switched := false
 	for _, r := range a.reports {
 		name := fmt.Sprintf("node %d", r.number)
+		configured := slices.ContainsFunc(a.config.Peers, func(p cluster.Member) bool { return p.ID == r.number })
 		switch {
+		case (r.applies || r.empty) && !configured: // it may be a learner, or not added yet
 		case r.versions.Newest < cluster.ReplacementVersion:
 			older = append(older, name)
 		case r.applies || r.empty:

@@ -86,6 +86,9 @@ func TestTheVerdictOfAnApplicantWithoutTheSetting(t *testing.T) {
 		"added":         {member: newMember(t, []uint64{3}, successor), agreed: true},
 	} {
 		a := newApplicant(CauseDamaged, false)
+		for range silentRoundsMax {
+			require.NoError(t, a.EndRound(), "it waits to be dialled")
+		}
 		_, _, _ = shakeHands(t, a, c.member, 1)
 		require.Equal(t, c.want, a.EndRound(), name)
 		require.Equal(t, c.agreed, a.IsAgreed(), name)
