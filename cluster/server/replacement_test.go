@@ -45,6 +45,11 @@ func TestTheAPIsReportReplacementsAndSlowNodes(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "its log is damaged", st.Waiting)
 	require.Len(t, st.SlowNodes, 3)
+	g.node.refuse(cluster.ReasonNoLeader)
+	_, err = g.kv().Get(ctx, &kvpb.GetRequest{Key: []byte("k")})
+	require.ErrorContains(t, err, "waits to be replaced: its log is damaged")
+	_, problem := g.send("GET /v1/k", "", "-")
+	require.Contains(t, problem, "waits to be replaced: its log is damaged")
 	_, health := g.send("GET /healthz", "", "-")
 	require.Contains(t, health, `"reason":"its log is damaged"`)
 	require.Contains(t, health, `"slow_nodes":[{"node":1,"cause":"disk","nanos":300,"usual_nanos":2},`+

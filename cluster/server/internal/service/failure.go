@@ -151,8 +151,14 @@ var failComparedKeys = Invalid(fmt.Sprintf("its compares cover more than %d keys
 	"raises this limit), or another limit was lowered meanwhile", kv.TxnCompareKeysMax))
 
 // FailureDetail returns f.Detail. If that is empty and f is caused by a limit, it returns the
-// limit's value and the setting that changes it.
+// limit's value and the setting that changes it. A node that waits to be replaced says so instead
+// of only reporting no leader.
 func (s *Service) FailureDetail(f *Failure) string {
+	if f.Reason == kvpb.Reason_REASON_NO_LEADER {
+		if reason := s.WaitReason(); reason != "" {
+			return "this node waits to be replaced: " + reason
+		}
+	}
 	if f.Detail != "" {
 		return f.Detail
 	}

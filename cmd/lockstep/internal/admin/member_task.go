@@ -244,9 +244,9 @@ func (t *memberTask) askAll(ctx context.Context) (views []memberView, failure er
 		case !endpoint || isFinal(failure):
 		case r.err != nil:
 			failure = r.err
-		default:
-			failure = &client.RefusedError{Operation: "members", Reason: outcome.ReasonNoLeader, Node: r.address,
-				Message: "this node is not a member yet: name one that is with --endpoint"}
+		case failure == nil:
+			failure = exit.New(exit.Unavailable, "name a member with --endpoint",
+				"the node at %s knows no members: it is starting, or waits to be added or replaced", r.address)
 		}
 	}
 	return views, failure
