@@ -10,7 +10,7 @@ const (
 	ReplacementSnapshot                    // the successor receives a snapshot; only a leader knows
 	ReplacementCatchingUp                  // the successor is a learner next to its predecessor
 	ReplacementPromoting                   // the predecessor is removed
-	ReplacementComplete                    // the member is a successor, and nothing remains to be done
+	ReplacementComplete                    // the successor has taken its place
 )
 
 // InProgress reports whether a replacement has begun and is not complete.

@@ -78,8 +78,9 @@ func (h *Host) ChangeMember(ctx context.Context, change cluster.MemberChange) er
 // node that is being replaced: it is shown as a learner that becomes a voter.
 func reflectsChange(m *cluster.Membership, change cluster.MemberChange) bool {
 	member, found := m.Find(change.Member.ID)
+	promoted := !member.Learner || member.BecomesVoter
 	return slices.Contains(m.Removed, change.Member.ID) ||
-		change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || !member.Learner || member.BecomesVoter)
+		change.Kind != cluster.Remove && found && (change.Kind != cluster.Promote || promoted)
 }
 
 // submitAndWait passes a request to the event loop and waits for the reply. If ctx ends first, the

@@ -249,7 +249,8 @@ func (l *loop) publishStatus(now int64, tick bool) {
 	moved := map[uint64]transport.Place{}
 	for id, place := range l.host.transport.Moved() {
 		// A predecessor's place must not hide that of its successor.
-		if _, replaced := byID.Membership.FindSuccessor(id); !replaced && !slices.Contains(byID.Membership.Removed, id) {
+		_, replaced := byID.Membership.FindSuccessor(id)
+		if !replaced && !slices.Contains(byID.Membership.Removed, id) {
 			moved[cluster.NodeNumber(id)] = place
 		}
 	}

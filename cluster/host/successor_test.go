@@ -22,8 +22,10 @@ func TestClientsKnowASuccessorByItsNumber(t *testing.T) {
 	s.awaitReplaced(3)
 	successor := s.current.Load()
 	eventually(t, "the successor leads, and a redirect names it", func() bool {
-		write := &server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k")}, NoForward: true}
-		return one.host.Transfer(t.Context(), 3) == nil && one.host.Status().Role.Leader == 3 && one.submit(write).Leader == 3
+		write := &server.Request{Kind: server.Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k")}}
+		write.NoForward = true
+		return one.host.Transfer(t.Context(), 3) == nil && one.host.Status().Role.Leader == 3 &&
+			one.submit(write).Leader == 3
 	})
 	require.EqualValues(t, 3, successor.Status().ID)
 	require.NotContains(t, one.logs.String(), fmt.Sprint("leader=", successor.Identity().Node))

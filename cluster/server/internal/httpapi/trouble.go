@@ -34,7 +34,8 @@ func (s *Server) describeTrouble(st *cluster.Status) troubleDocument {
 	}
 	for _, r := range st.Replacements {
 		if r.State.InProgress() {
-			d.Replacements = append(d.Replacements, replacementDocument{r.Node, strings.ReplaceAll(r.State.String(), " ", "_")})
+			state := strings.ReplaceAll(r.State.String(), " ", "_")
+			d.Replacements = append(d.Replacements, replacementDocument{r.Node, state})
 		}
 	}
 	return d

@@ -91,7 +91,9 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 	// an error the user is warned that this stream is incomplete.
 	written := ""
 	log := cli.NewOutageLog(c)
-	log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
+	if stale, _ := c.Flags().GetBool("stale"); !stale {
+		log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
+	}
 	err = cli.WithClient(c, func(ctx context.Context, cluster *client.Client) (err error) {
 		meter := newByteProgress(c.ErrOrStderr())
 		received := false

@@ -171,8 +171,8 @@ func (a *addTask) add(ctx context.Context) error {
 		if time.Since(a.began) < joinerSilenceMax {
 			return nil // a running node has not had the time to connect again
 		}
-		advice := fmt.Sprintf("No member has heard from node %d. Start it on an empty directory, with --join, and with a "+
-			"--peer for each member and for itself. If it is running, its log says why it can't connect.", a.node)
+		advice := fmt.Sprintf("No member has heard from node %d. Start it on an empty directory, with --join, and "+
+			"with a --peer for each member and for itself. If it is running, its log says why it can't connect.", a.node)
 		a.show("waiting", "waiting for it to start", advice)
 		return nil
 	}
@@ -254,8 +254,8 @@ func completeJoiner(joiner, given *kvpb.Member, members []*kvpb.Member) (*kvpb.M
 	}
 	for _, other := range members {
 		if other.GetPeerAddress() == m.PeerAddress {
-			return nil, exit.New(exit.Failure, fmt.Sprintf("give it another; or, to take the place of that member, start it as "+
-				"node %d and run `lockstep member replace %[1]d`", other.GetNode()),
+			return nil, exit.New(exit.Failure, fmt.Sprintf("give it another; or, to take the place of that member, "+
+				"start it as node %d and run `lockstep member replace %[1]d`", other.GetNode()),
 				"node %d has the peer address %s of node %d", m.Node, m.PeerAddress, other.GetNode())
 		}
 	}

@@ -11,7 +11,8 @@ import (
 func TestFindJoiner(t *testing.T) {
 	heard := func(node uint64, instance byte, peer string, silentMillis uint64) memberView {
 		return memberView{MembersResponse: &kvpb.MembersResponse{Joining: []*kvpb.JoiningNode{{
-			Member: &kvpb.Member{Node: node, Instance: instanceOf(instance), PeerAddress: peer}, SilentMillis: silentMillis,
+			Member:       &kvpb.Member{Node: node, Instance: instanceOf(instance), PeerAddress: peer},
+			SilentMillis: silentMillis,
 		}}}}
 	}
 	running := heard(4, 1, "a:1", 100)

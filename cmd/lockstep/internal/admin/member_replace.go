@@ -19,8 +19,9 @@ import (
 )
 
 const (
-	rescueAdvice       = "save a remaining node's data with `lockstep backup FILE --stale`, and restore that on all nodes"
+	rescueAdvice       = "run `lockstep backup FILE --stale` at each remaining node, and restore the newest on all"
 	lostMajorityAdvice = "start the other nodes; if a majority has lost its data, " + rescueAdvice
+	newNodeAdvice      = "start a node with an unused id, an empty directory and --join, and run `lockstep member add`"
 )
 
 func newMemberReplace() *cobra.Command {
@@ -96,7 +97,8 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 		case slices.Contains(r.view.GetRemoved(), r.node):
 			return exit.New(exit.Failure, newNodeAdvice, "node %d was removed during its replacement", r.node)
 		case p == nil && bytes.Equal(m.GetInstance(), r.old):
-			return exit.New(exit.Failure, "to replace it anyway, stop it, delete its data directory, and repeat the command",
+			return exit.New(exit.Failure,
+				"to replace it anyway, stop it, delete its data directory, and repeat the command",
 				"node %d has returned with its old data directory, so its replacement was canceled", r.node)
 		case p == nil && m.GetLearner():
 			return r.print(m, "is replaced, and is a learner as before")
@@ -105,9 +107,9 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 		case noWait:
 			return r.print(m, "is being replaced ("+replacementState(m)+"); start it if it is not running")
 		case p.GetState() == kvpb.ReplacementState_REPLACEMENT_STATE_WAITING:
-			r.show("waiting", "waiting for it to start", fmt.Sprintf("Node %d is marked as lost. Unless it is running or a "+
-				"supervisor restarts it, start it with its usual configuration. The leader expects it at %s.",
-				r.node, m.GetPeerAddress()))
+			r.show("waiting", "waiting for it to start", fmt.Sprintf("Node %d is marked as lost. Unless it is "+
+				"running or a supervisor restarts it, start it with its usual configuration. The leader expects it "+
+				"at %s.", r.node, m.GetPeerAddress()))
 		default:
 			r.showLearner(p)
 		}
@@ -123,7 +125,7 @@ func (r *replaceTask) mark(ctx context.Context) (active bool, err error) {
 	// The limit does not cut an attempt short, which would leave its outcome unknown.
 	limited, cancel := context.WithTimeout(ctx, r.timeout)
 	defer cancel()
-	last := client.Retry{Reason: outcome.ReasonNoLeader}
+	var last client.Retry // why the last attempt failed
 	for {
 		if err := r.checkPossible(); err != nil {
 			return false, err
@@ -137,14 +139,16 @@ func (r *replaceTask) mark(ctx context.Context) (active bool, err error) {
 		if r.isReady(limited) {
 			return true, nil
 		}
-		if r.view.GetLeader() == 0 {
-			last = client.Retry{Reason: outcome.ReasonNoLeader}
-		} else if err := r.change(ctx, kvpb.MemberChange_MEMBER_CHANGE_REPLACE, &kvpb.Member{Node: r.node}); isFinal(err) {
-			return false, r.explainRefusal(err)
-		} else if err != nil {
+		last = client.Retry{Reason: outcome.ReasonNoLeader}
+		if r.view.GetLeader() != 0 {
+			err := r.change(ctx, kvpb.MemberChange_MEMBER_CHANGE_REPLACE, &kvpb.Member{Node: r.node})
+			if isFinal(err) {
+				return false, r.explainRefusal(err)
+			}
+			if r.view.find(r.node).GetReplacement() != nil {
+				continue
+			}
 			last, _ = cli.AsRetry(err)
-		} else if r.view.find(r.node).GetReplacement() != nil {
-			continue
 		}
 		switch last.Reason {
 		case outcome.ReasonLearnerBehind:
@@ -170,7 +174,8 @@ func (r *replaceTask) mark(ctx context.Context) (active bool, err error) {
 		return false, exit.New(exit.Unavailable, lostMajorityAdvice,
 			"node %d can't be replaced now: the other voters that respond are no majority", r.node)
 	}
-	return false, exit.New(exit.Unavailable, "run the command again", "node %d was not marked as lost: %v", r.node, last)
+	return false, exit.New(exit.Unavailable, "run the command again",
+		"node %d was not marked as lost: %v", r.node, last)
 }
 
 // checkPossible returns an error if the view shows that retrying is of no use. Some of these
@@ -204,11 +209,9 @@ func (r *replaceTask) checkPossible() error {
 	return nil
 }
 
-const newNodeAdvice = "start a node with an unused id, an empty directory and --join, and run `lockstep member add` for it"
-
 func (r *replaceTask) oldReleaseAdvice() string {
-	return fmt.Sprintf("upgrade the other nodes first; or run `lockstep member remove %d`, start a node with an unused "+
-		"id, an empty directory and --join, and run `lockstep member add` with --instance, then `promote`", r.node)
+	return fmt.Sprintf("upgrade the other nodes first; or run `lockstep member remove %d`, start a node with an "+
+		"unused id, an empty directory and --join, and run `lockstep member add` with --instance, then `promote`", r.node)
 }
 
 // explainRefusal adds advice to the cluster's final refusal.
@@ -239,8 +242,8 @@ func (r *replaceTask) isReady(ctx context.Context) bool {
 func (r *replaceTask) reportSwitch() {
 	if r.firstVersion < cluster.ReplacementVersion && r.view.GetDataVersion() >= cluster.ReplacementVersion {
 		r.switched = true
-		r.note("switched", fmt.Sprintf("The data was switched from version %d to %d: earlier releases can no longer run "+
-			"in this cluster.", r.firstVersion, cluster.ReplacementVersion))
+		r.note("switched", fmt.Sprintf("The data was switched from version %d to %d: earlier releases can no "+
+			"longer run in this cluster.", r.firstVersion, cluster.ReplacementVersion))
 	}
 }
 
