@@ -239,7 +239,8 @@ func (t *memberTask) askAll(ctx context.Context) (views []memberView, failure er
 		switch {
 		case r.err == nil && len(r.GetMembers()) > 0 && (endpoint || r.isSameCluster(t.view)):
 			if views = append(views, r.memberView); len(views) == 1 {
-				defer time.AfterFunc(stragglerWait+time.Since(began), cancel).Stop()
+				cutoff := time.AfterFunc(stragglerWait+time.Since(began), cancel)
+				defer cutoff.Stop()
 			}
 		case !endpoint || isFinal(failure):
 		case r.err != nil:
