@@ -101,7 +101,7 @@ func (w *World) healthyQuorum() []*process {
 		case plan.Drift, plan.Rolling, plan.Cancel, plan.BreakForward, plan.Late, plan.Garble:
 		case plan.Isolate:
 			isolated[w.faults.victims[i]] = true
-		case plan.Starve, plan.Narrow, plan.DiskSlow:
+		case plan.Starve, plan.Narrow, plan.DiskSlow, plan.DiskPause:
 			// A slow leader slows all others. Any other slow node must not.
 			if w.process(w.faults.victims[i]).role.State == cluster.Leader {
 				return nil

@@ -52,6 +52,7 @@ type promptnessChecker struct {
 	diskReported int64 // when a node last learned whether its disk is low
 
 	open []openRequestChecker // by process number-1
+	slow slowNodeChecker
 
 	// allowed is the sum of all delays so far that extend the bounds. The last of them ends at
 	// delayedUntil, and those that add up to allowedBefore had ended before the others began.
@@ -98,13 +99,14 @@ func (c *promptnessChecker) init(w *World) {
 	p, config := w.plan, &w.checks.bounds.config
 	c.w, c.arrivals = w, make([][]arrival, p.Nodes+p.Spares)
 	c.open = make([]openRequestChecker, len(c.arrivals))
+	c.slow.init(w)
 	c.hop = int64(p.Network.LatencyMax) + wakeNanos
 	c.round = 2*c.hop + 2*int64(p.Disk.SyncMax)
 	c.heartbeat = int64(p.Node.HeartbeatTicks+1) * int64(p.Node.Tick)
 	// Freeing what a step has replaced may take twice the work of the step itself.
 	longest := stepWork{
 		metered: 3*config.ApplyBytesMax + uint64(config.MaintainSteps+stepSlackKeys)*kv.KeyWork,
-		events:  stepTrafficMax, bytes: stepTrafficMax << 10,
+		events:  stepTrafficMax, writes: stepTrafficMax, bytes: stepTrafficMax << 10,
 	}
 	c.stepMax = longest.nanos(&p.Cost)
 	late := int64(0)
@@ -257,6 +259,7 @@ func (c *promptnessChecker) noteTurn(p *process) {
 // checkStep is called after each step of a process, before its effects are carried out.
 func (c *promptnessChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
 	c.open[p.number-1].checkStep(p, events, effects)
+	c.slow.checkStep(p, events, effects)
 	c.noteDisturbances(p, events, &effects.Node)
 	if !c.calm {
 		return

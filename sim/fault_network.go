@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -42,6 +44,12 @@ func (f *faultInjector) applyToNetwork(fault *plan.Fault, p *process) (undo func
 	case plan.Slow:
 		n.slow[p.number] += int64(fault.Latency)
 		return func() { n.slow[p.number] -= int64(fault.Latency) }
+	case plan.Retransmit:
+		rule := &retransmitRule{random: f.random(), fault: fault, node: p.number}
+		n.retransmits = append(n.retransmits, rule)
+		return func() {
+			n.retransmits = slices.DeleteFunc(n.retransmits, func(other *retransmitRule) bool { return other == rule })
+		}
 	case plan.Narrow:
 		liftOut, liftIn := n.outbound[p.number].add(f.w, fault), n.inbound[p.number].add(f.w, fault)
 		return func() { liftOut(); liftIn() }

@@ -83,6 +83,8 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 			p.disk.extraLatency -= int64(fault.Latency)
 			lift()
 		}
+	case plan.DiskPause:
+		return p.disk.pauseRepeatedly(fault)
 	case plan.Starve:
 		return p.starve(fault)
 	case plan.Late:

@@ -68,6 +68,7 @@ type stepWork struct {
 	metered uint64 // by the state machine's meter, which also decides when a step ends
 	visits  uint64 // the keys that the state machine has fetched from its B-tree
 	events  int    // events handled and messages sent
+	writes  int    // that the node was asked to propose
 	bytes   int    // of log entries received, appended and sent
 }
 
@@ -78,6 +79,9 @@ const visitsPerKey = 8
 func (s *stepWork) countTraffic(events []cluster.Event, effects *cluster.Effects) {
 	s.events = len(events) + len(effects.Messages)
 	for i := range events {
+		if events[i].Kind == cluster.EventPropose {
+			s.writes++
+		}
 		for _, e := range events[i].Message.GetEntries() {
 			s.bytes += len(e.GetData())
 		}
@@ -98,7 +102,8 @@ func (s *stepWork) countTraffic(events []cluster.Event, effects *cluster.Effects
 // meter has missed them.
 func (s *stepWork) nanos(c *plan.Cost) int64 {
 	work := int64(max(s.metered, s.visits*kv.KeyWork/visitsPerKey))
-	return work*int64(c.Key)/kv.KeyWork + int64(s.events)*int64(c.Event) + int64(s.bytes)*int64(c.KiB)/1024
+	return work*int64(c.Key)/kv.KeyWork + int64(s.events)*int64(c.Event) + int64(s.bytes)*int64(c.KiB)/1024 +
+		int64(s.writes)*int64(c.Write)
 }
 
 // spend keeps the CPU busy for the time that a step's work takes.

@@ -3,10 +3,12 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"syscall"
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
@@ -34,6 +36,7 @@ type disk struct {
 	// extraLatency is added to each sync and snapshot chunk, in nanoseconds.
 	extraLatency   int64
 	throughput     throttles // for the log and snapshots together
+	pauses         []*diskPause
 	traps          []*diskTrap
 	callsLeft      int  // operations until the power is lost; negative for no limit
 	recovering     bool // the process is recovering from this disk
@@ -59,10 +62,27 @@ func (d *disk) mount(m *vfs.Mem) {
 	}
 }
 
-// slowness returns how many nanoseconds the active DiskSlow faults add to a write of that many
-// bytes.
+// diskPause is an active DiskPause fault, with the times of its start and end.
+type diskPause struct {
+	fault       *plan.Fault
+	from, until int64
+}
+
+// pauseRepeatedly injects a DiskPause fault, until undo.
+func (d *disk) pauseRepeatedly(fault *plan.Fault) (undo func()) {
+	pause := &diskPause{fault: fault, from: d.p.w.now, until: d.p.w.faults.endOf(fault)}
+	d.pauses = append(d.pauses, pause)
+	return func() { d.pauses = slices.DeleteFunc(d.pauses, func(other *diskPause) bool { return other == pause }) }
+}
+
+// slowness returns how many nanoseconds the active DiskSlow and DiskPause faults add to a write of
+// that many bytes.
 func (d *disk) slowness(bytes int) int64 {
-	return d.extraLatency + d.throughput.enqueue(d.p.w.now, bytes)
+	now, paused := d.p.w.now, int64(0)
+	for _, p := range d.pauses {
+		paused = max(paused, min(int64(p.fault.Latency)-(now-p.from)%int64(p.fault.Period), p.until-now))
+	}
+	return paused + d.extraLatency + d.throughput.enqueue(now, bytes)
 }
 
 // restorePower lets operations succeed again after a power loss.

@@ -84,7 +84,7 @@ func (p *process) step(events []cluster.Event) bool {
 		}
 		return false
 	}
-	if w.plan.Cost.Event+w.plan.Cost.KiB > 0 {
+	if w.plan.Cost.Event+w.plan.Cost.KiB+w.plan.Cost.Write > 0 {
 		work.countTraffic(events, &effects.Node)
 	}
 	p.spend(&work)

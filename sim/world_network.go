@@ -27,6 +27,7 @@ type network struct {
 	// outbound and inbound hold the Narrow faults, by process number.
 	outbound, inbound []throttles
 	losses            []lossRule
+	retransmits       []*retransmitRule
 	duplicatePPM      int // added to the plan's rate
 	replayPPM         int
 	garblePPM         int
@@ -52,6 +53,13 @@ type lossRule struct {
 
 func (l *lossRule) matches(k *packet) bool {
 	return (l.all || l.message == k.kind) && (l.from == 0 || l.from == k.from) && (l.to == 0 || l.to == k.to)
+}
+
+// retransmitRule is an active Retransmit fault.
+type retransmitRule struct {
+	random *plan.Stream // the fault's stream
+	fault  *plan.Fault
+	node   uint64
 }
 
 // packet is a peer message in flight. Its bytes stay unchanged until its last copy has arrived, so
@@ -116,12 +124,17 @@ var probeLinkQueue = newProbe("narrow link", "data had to wait for a link of low
 const packetHeaderBytes = 64
 
 // transmit draws the delay, in nanoseconds, of that many bytes from one process to another. It is
-// the latency plus the wait in the queues of narrow links.
+// the latency plus the wait in the queues of narrow links, and for retransmissions.
 func (n *network) transmit(from, to uint64, bytes int) int64 {
 	wait := n.outbound[from].enqueue(n.w.now, bytes+packetHeaderBytes)
 	wait = max(wait, n.inbound[to].enqueue(n.w.now, bytes+packetHeaderBytes))
 	if wait > 0 {
 		n.w.probe(probeLinkQueue)
+	}
+	for _, r := range n.retransmits {
+		if (r.node == from || r.node == to) && r.random.Hit(r.fault.PPM) {
+			wait += int64(r.fault.Latency)
+		}
 	}
 	return wait + n.latency(from, to)
 }

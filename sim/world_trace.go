@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/sim/trace"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -86,6 +87,7 @@ var messageNames = func() (names [64]string) {
 	for number, name := range raftpb.MessageType_name {
 		names[number] = name
 	}
+	names[cluster.MsgHealth] = "MsgHealth"
 	return names
 }()
 

@@ -33,7 +33,7 @@ var classOf = map[plan.Kind]Class{
 	plan.Rot: Disk, plan.SwapDisks: Disk, plan.ShortWrite: Disk, plan.Drift: Clock, plan.ClockJump: Clock,
 	plan.ClientCut: Clients, plan.ClientDies: Clients, plan.Cancel: Clients, plan.BreakForward: Network,
 	plan.Upgrade: Process, plan.Narrow: Network, plan.Starve: Process, plan.Late: Process,
-	plan.Downgrade: Process, plan.Garble: Network,
+	plan.Downgrade: Process, plan.Garble: Network, plan.Retransmit: Network, plan.DiskPause: Disk,
 }
 
 // removeFrom removes all faults of the class from a plan.

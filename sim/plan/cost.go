@@ -12,6 +12,9 @@ type Cost struct {
 	Event Duration `yaml:"event,omitempty"`
 	// KiB is the time for each KiB of log entries that a step receives, appends or sends.
 	KiB Duration `yaml:"kib,omitempty"`
+	// Write is the time for each write that a node is asked to propose. It stands for the work that
+	// only a leader has.
+	Write Duration `yaml:"write,omitempty"`
 	// MemoryBytes is each node's memory limit. A node that holds more fails the run. 0 means
 	// DefaultMemoryBytes, of which the node does not know.
 	MemoryBytes int `yaml:"memory_bytes,omitempty"`
@@ -24,8 +27,9 @@ const DefaultMemoryBytes = 512 << 20
 const priceMax = 100 * milli
 
 func (c *Cost) validate() error {
-	if min(c.Key, c.Event, c.KiB) < 0 || max(c.Key, c.Event, c.KiB) > priceMax {
-		return fmt.Errorf("cost: key %v, event %v and kib %v; each from 0 to %v", c.Key, c.Event, c.KiB, priceMax)
+	if min(c.Key, c.Event, c.KiB, c.Write) < 0 || max(c.Key, c.Event, c.KiB, c.Write) > priceMax {
+		return fmt.Errorf("cost: key %v, event %v, kib %v and write %v; each from 0 to %v",
+			c.Key, c.Event, c.KiB, c.Write, priceMax)
 	}
 	if c.MemoryBytes < 0 {
 		return fmt.Errorf("cost: memory_bytes %d; at least 0", c.MemoryBytes)

@@ -6,9 +6,10 @@ import (
 )
 
 // drawCost draws the price of work, heavy load, the faults that make a node slow, some rare ones,
-// and a stretch without faults.
+// and a stretch without faults. Most plans let nodes ignore slow ones, which halves the messages.
 func (d *generator) drawCost() {
-	if d.p.Idle.For > 0 {
+	d.p.Node.AvoidSlowNodes = d.fork("avoid slow nodes").Below(6) == 0 || d.p.Profile == "production"
+	if d.p.Idle.For > 0 || d.drawSlowNodePlan() {
 		return
 	}
 	d.fork("prices").drawPrices()

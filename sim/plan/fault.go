@@ -147,7 +147,8 @@ func Kinds() []Kind {
 	return []Kind{Partition, Isolate, OneWay, Deaf, Ring, Flap, Lose, Duplicate, Replay, Slow, Clog, ClientCut,
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
-		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade, Garble}
+		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade, Garble,
+		Retransmit, DiskPause}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -312,6 +313,8 @@ func (f *Fault) validate(p *Plan) error {
 	case Starve:
 		return cmp.Or(requires(f.PPM > 0 && f.PPM < 1_000_000 && f.Period >= periodMin && f.Period <= DurationMax,
 			"ppm from 1 to 999999, and a period from 1ms on"), f.validateTarget(p))
+	case Retransmit, DiskPause:
+		return f.validateIntermittent(p)
 	case Late:
 		return requires(f.PPM > 0 && f.PPM <= 1_000_000 && f.Latency > 0 && f.Latency <= DurationMax,
 			"ppm from 1 to 1000000, and a latency")

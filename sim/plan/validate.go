@@ -62,6 +62,7 @@ func (f *Fault) validateReferences(p *Plan) error {
 // kindFields lists the fields that each kind of fault uses, in addition to the times. Stays is
 // validated separately.
 var kindFields = map[Kind]string{
+	Retransmit: "node ppm latency", DiskPause: "node period latency",
 	Partition: "groups", Isolate: "node", OneWay: "node peer", Deaf: "node peer", Ring: "", Flap: "node period",
 	Lose: "ppm message node peer", Duplicate: "ppm", Replay: "ppm", Garble: "ppm", Slow: "node latency", Clog: "node peer",
 	ClientCut: "node", Crash: "node", CrashAll: "", Storm: "node period", Stop: "node", Pause: "node", Busy: "node",

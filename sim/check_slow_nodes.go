@@ -1,0 +1,305 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+var (
+	probeSlowHandOver = newProbe("slow leader hands over", "a leader transferred its leadership because it was slow")
+	probeSlowNamed    = newProbe("slow node named", "a node listed a slow node with the right cause")
+	probeSlowAvoided  = newProbe("slow node avoided", "a request was answered in time although a node was slow")
+)
+
+// slowNodeChecker verifies how the cluster treats slow nodes. In every plan, a slow node lets the
+// others campaign first, and a leader hands over only if something has delayed the cluster.
+//
+// In a plan with the default timings in which nothing else goes wrong, the checker knows exactly
+// which nodes are slow. Within plan.SlowNodeTime a slow minority must then be named by all nodes,
+// must not lead, and must not delay the others. No other node may be named or hand over, except for
+// one leader that its load saturates. All times are in nanoseconds.
+type slowNodeChecker struct {
+	w     *World
+	exact bool
+	nodes []slowState // by process number-1
+	// changedAt is when a node last became slow or healthy, and changedCommit the commit index then.
+	changedAt     int64
+	changedCommit uint64
+	roleChangedAt int64  // on any node
+	requestedTo   uint64 // the process to which an operator last transferred leadership, or 0
+
+	last     *process // the last leader that handed over
+	lastAt   int64
+	lastDisk bool // its disk was the cause
+	unproven int  // the hand-overs in a row by a node that was healthy right afterwards
+}
+
+// slowState is what the slowNodeChecker tracks of one process.
+type slowState struct {
+	fault *plan.Fault // the one that slows it now, or nil
+	// outlierUntil is the last time at which it had a fault that some other process did not have,
+	// and outlierSince is when that began. Both are 0 if it never had one.
+	outlierSince, outlierUntil int64
+	leadsSince                 int64
+	handOvers                  uint64 // of this incarnation
+	incarnation                uint64
+	leaderLostAt               int64 // on its own clock
+}
+
+const (
+	// healthIntervals is how many election timeouts a node's measurements cover.
+	healthIntervals = 20
+	// blipNanos is the longest slowness that must not move leadership.
+	blipNanos = 2e9
+	// namingNanos is how long the nodes may take to name a slow node, which they can do for a
+	// process that pauses only once its second pause is over.
+	namingNanos = int64(plan.SlowNodeTime) + 2e9
+	// forgettingNanos is how long they may name it after it has recovered.
+	forgettingNanos = 16e9
+	// loadEntries is how many log entries show that the cluster has had steady load.
+	loadEntries = 30
+)
+
+// slowCauses holds what the nodes must report for each kind of fault that makes a node slow.
+var slowCauses = map[plan.Kind]cluster.SlowCause{
+	plan.DiskSlow: cluster.SlowDisk, plan.DiskPause: cluster.SlowDisk, plan.Starve: cluster.SlowCPU,
+	plan.Slow: cluster.SlowLink, plan.Retransmit: cluster.SlowLink,
+}
+
+func (c *slowNodeChecker) init(w *World) {
+	p, n := w.plan, &w.plan.Network
+	c.w, c.nodes = w, make([]slowState, p.Nodes+p.Spares)
+	c.exact = p.Node.Tick == 50e6 && p.Node.ElectionTicks == 10 && p.Node.TailEntries >= 1000 && p.Spares == 0 &&
+		n.Ordered && n.LatencyMax <= 1e6 && n.LossPPM == 0 && p.Disk.SyncMax <= 2e6 &&
+		p.Cost == plan.Cost{Write: p.Cost.Write} && p.Nodes%2 == 1 &&
+		!slices.ContainsFunc(p.Operations, func(o plan.Operation) bool { return o.Do == plan.Remove })
+	for i := range p.Faults {
+		switch f := &p.Faults[i]; f.Do {
+		case plan.Cancel, plan.BreakForward, plan.Stop, plan.Crash:
+		default:
+			c.exact = c.exact && slowCauses[f.Do] != 0
+		}
+	}
+}
+
+// checkStep is called after each step of a process, before its effects are carried out.
+func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects *replica.Effects) {
+	w, s, e := c.w, &c.nodes[p.number-1], &effects.Node
+	if !p.avoidsSlowNodes() && slices.ContainsFunc(e.Messages, isHealthMessage) {
+		w.fail("slowness", "n%d sends a health message, though it must ignore slow nodes", p.number)
+	}
+	if !w.plan.Node.AvoidSlowNodes {
+		return
+	}
+	if s.incarnation != p.incarnation {
+		s.incarnation, s.handOvers, s.leaderLostAt = p.incarnation, 0, -never
+	}
+	if e.Role != nil {
+		c.roleChangedAt, s.leadsSince = w.now, w.now
+		if p.role.Leader != 0 && e.Role.Leader == 0 {
+			s.leaderLostAt = p.clock.now(w.now)
+		}
+	}
+	for i := range events {
+		if events[i].Kind == cluster.EventTransfer && p.role.State == cluster.Leader {
+			c.requestedTo = events[i].Peer
+		}
+	}
+	reports := false
+	for _, m := range e.Messages {
+		switch m.GetType() {
+		case cluster.MsgHealth:
+			reports = true
+		case raftpb.MsgPreVote:
+			c.checkCampaign(p, s)
+		case raftpb.MsgTimeoutNow:
+			if to := w.process(m.GetTo()); c.isSettled(namingNanos) && c.isSlow(to) && to.number != c.requestedTo {
+				w.fail("slowness", "n%d chooses n%d as its successor, which is slow", p.number, to.number)
+			}
+		}
+	}
+	if reports && (c.exact || p.role.State == cluster.Leader) {
+		c.checkStatus(p, s)
+	}
+	if len(effects.Responses) > 0 && c.isSettled(int64(plan.SlowNodeTime)) {
+		c.checkLatency(p, effects.Responses)
+	}
+}
+
+func isHealthMessage(m *raftpb.Message) bool { return m.GetType() == cluster.MsgHealth }
+
+// checkCampaign verifies that a node that knows that it is slow lets the others campaign first.
+func (c *slowNodeChecker) checkCampaign(p *process, s *slowState) {
+	waited := p.clock.now(c.w.now) - s.leaderLostAt
+	if waited < c.w.electionTimeout()-2*int64(c.w.plan.Node.Tick) &&
+		slices.ContainsFunc(p.node.Status().Slow, func(n cluster.SlowNode) bool { return n.ID == p.id }) {
+		c.w.fail("slowness", "n%d is slow, and campaigns only %v after it lost its leader",
+			p.number, plan.Duration(waited))
+	}
+}
+
+// checkStatus runs in each step in which a process sends health messages.
+func (c *slowNodeChecker) checkStatus(p *process, s *slowState) {
+	status := p.node.Status()
+	if c.exact {
+		c.observeFaults()
+		c.checkNames(p, status.Slow)
+		c.checkLeader(p, s)
+	}
+	if status.HandOvers > s.handOvers && !status.DiskHangs {
+		c.w.probe(probeSlowHandOver)
+		c.checkHandOver(p, s, &status.LastHandOver)
+		c.w.promptness.noteTransfer(p, status.LastHandOver.To)
+	}
+	s.handOvers = status.HandOvers
+}
+
+// observeFaults updates which fault slows each process.
+func (c *slowNodeChecker) observeFaults() {
+	w := c.w
+	var active [plan.NodesMax]*plan.Fault
+	for i := range w.plan.Faults {
+		if f := &w.plan.Faults[i]; w.faults.undo[i] != nil && slowCauses[f.Do] != 0 {
+			c.exact = c.exact && active[w.faults.victims[i]-1] == nil // two at once have no single cause
+			active[w.faults.victims[i]-1] = f
+		}
+	}
+	for i := range c.nodes {
+		s, f := &c.nodes[i], active[i]
+		if s.fault != f {
+			s.fault, c.changedAt, c.changedCommit = f, w.now, w.checks.commitIndex()
+		}
+		differs := func(other *plan.Fault) bool { return other == nil || !f.Resembles(*other) }
+		if f != nil && slices.ContainsFunc(active[:len(c.nodes)], differs) {
+			if s.outlierSince == 0 {
+				s.outlierSince = w.now
+			}
+			s.outlierUntil = w.now
+		}
+	}
+}
+
+func (c *slowNodeChecker) isSlow(p *process) bool { return c.nodes[p.number-1].fault != nil }
+
+// isSettled reports whether at most a minority is slow, each node in a way that the cluster must
+// work around, and whether that has been so for the given time, under load and without a restart.
+func (c *slowNodeChecker) isSettled(nanos int64) bool {
+	w, slow := c.w, 0
+	if !c.exact || w.healed || w.now-c.changedAt < nanos || w.plan.Cost.Write > 0 ||
+		w.checks.commitIndex() < c.changedCommit+loadEntries {
+		return false
+	}
+	for i, p := range w.processes {
+		f := c.nodes[i].fault
+		if !p.up || p.incarnation != c.nodes[i].incarnation || p.incarnation > 1 || f != nil && !f.MakesSlow() {
+			return false
+		}
+		if f != nil {
+			slow++
+		}
+	}
+	return 2*slow < len(c.nodes)
+}
+
+// hasAllReports reports whether no process runs an older release.
+func (c *slowNodeChecker) hasAllReports() bool { return c.w.plan.Releases.Older == 0 }
+
+// checkNames verifies the list of slow nodes of process p.
+func (c *slowNodeChecker) checkNames(p *process, named []cluster.SlowNode) {
+	w := c.w
+	for i, q := range w.processes {
+		s := &c.nodes[i]
+		at := slices.IndexFunc(named, func(n cluster.SlowNode) bool { return n.ID == q.id })
+		switch {
+		case s.fault == nil || s.outlierSince == 0:
+			if at >= 0 && w.plan.Cost.Write == 0 && (s.outlierSince == 0 || c.isSettled(forgettingNanos)) {
+				w.fail("slowness", "n%d lists n%d as slow, which is no slower than the others", p.number, q.number)
+			}
+		case !c.isSettled(namingNanos) || !c.hasAllReports():
+		case at < 0 || named[at].Cause != slowCauses[s.fault.Do]:
+			w.fail("slowness", "n%d has had the fault %s for %v, and n%d lists %v as slow",
+				q.number, s.fault.Do, plan.Duration(w.now-c.changedAt), p.number, named)
+		default:
+			w.probe(probeSlowNamed)
+		}
+	}
+}
+
+// mustAvoidSlowNodes reports whether the cluster has no excuse for a slow leader. It has one if the
+// last leader that handed over did not stay slow for long enough to prove that, or if a node sends
+// no reports and the cause is not a disk.
+func (c *slowNodeChecker) mustAvoidSlowNodes(s *slowState) bool {
+	if c.last != nil && c.nodes[c.last.number-1].outlierUntil-c.lastAt < namingNanos {
+		return false
+	}
+	return c.hasAllReports() || slowCauses[s.fault.Do] == cluster.SlowDisk
+}
+
+// checkLeader verifies that a slow node does not lead for long. A process that pauses may hand over
+// just after its second pause, which delays no request.
+func (c *slowNodeChecker) checkLeader(p *process, s *slowState) {
+	if s.fault == nil || p.role.State != cluster.Leader {
+		return
+	}
+	most := int64(plan.SlowNodeTime)
+	if s.fault.Do == plan.Starve && s.fault.Period > 1e9 {
+		most = namingNanos
+	}
+	if c.w.now-s.leadsSince > most && c.isSettled(most) && c.mustAvoidSlowNodes(s) {
+		c.w.fail("slowness", "n%d has had the fault %s for %v, and still leads",
+			p.number, s.fault.Do, plan.Duration(c.w.now-c.changedAt))
+	}
+}
+
+// checkLatency verifies that a process that is healthy, except perhaps for its disk, answers as if
+// no node were slow, if the request began after leadership had moved to a healthy node.
+func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response) {
+	w, l := c.w, c.w.leader()
+	if f := c.nodes[p.number-1].fault; l == nil || c.isSlow(l) || f != nil && slowCauses[f.Do] != cluster.SlowDisk ||
+		!slices.ContainsFunc(w.processes, c.isSlow) {
+		return
+	}
+	// A request may wait for the batches in flight, and for a transfer that has just begun.
+	most := (2+requestHops)*w.promptness.hop + (3+handOverRounds)*w.promptness.round + forwardQueueTimeMax
+	for i := range responses {
+		r := &responses[i]
+		took := p.clock.now(w.now) - r.Began
+		began := w.now - took
+		if r.Kind != replica.Read && r.Kind != replica.Write || r.Reply.Outcome != cluster.Done ||
+			began < max(c.changedAt+int64(plan.SlowNodeTime), c.roleChangedAt+blipNanos) {
+			continue
+		}
+		if w.probe(probeSlowAvoided); took > most+w.promptness.allowed-c.w.promptness.allowedBefore {
+			w.fail("slowness", "n%d answers a %s after %v, though only a minority is slow; it may take %v",
+				p.number, kindName(r), plan.Duration(took), plan.Duration(most))
+		}
+	}
+}
+
+// checkHandOver verifies that a leader had a reason to hand over, and that leadership does not
+// wander.
+func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.HandOver) {
+	w, calm := c.w, &c.w.promptness
+	if calm.faults == 0 && w.now-max(calm.disturbed, calm.delayedUntil) > healthIntervals*w.electionTimeout() {
+		w.fail("slowness", "n%d hands over as a slow leader, though nothing has delayed the cluster", p.number)
+	}
+	if !c.exact {
+		return
+	}
+	if w.plan.Cost.Write == 0 && s.outlierUntil-s.outlierSince < blipNanos {
+		w.fail("slowness", "n%d hands over as a slow leader, though it has been slower than others for only %v",
+			p.number, plan.Duration(s.outlierUntil-s.outlierSince))
+	}
+	disk := h.Slow.Cause == cluster.SlowDisk
+	if c.last == nil || c.nodes[c.last.number-1].outlierUntil > c.lastAt {
+		c.unproven = 0
+	} else if c.unproven++; c.unproven > 1 || !disk && !c.lastDisk {
+		w.fail("slowness", "n%d hands over only %v after n%d did, which has not been slow since",
+			p.number, plan.Duration(w.now-c.lastAt), c.last.number)
+	}
+	c.last, c.lastAt, c.lastDisk = p, w.now, disk
+}
