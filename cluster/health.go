@@ -146,7 +146,7 @@ func (n *Node) checkHealth() {
 		n.endInterval()
 		v := n.healthView()
 		n.updateSlowNodes(v)
-		h.pause.endIfProven(v, n.config.intervalNanos())
+		n.endPauseIfProven(v)
 		n.handOverIfSlow(v)
 		h.commit, h.own.pause, report = n.commit, h.pause, h.own
 	}
@@ -225,6 +225,15 @@ func (n *Node) healthView() healthView {
 	return v
 }
 
+// slowness reports whether a member is slow, by the reports or by what this node knows as leader.
+func (n *Node) slowness(v healthView, m *memberHealth, t threshold) (SlowNode, bool) {
+	s, slow := v.slowness(m, t)
+	if !slow && m.id == n.config.ID {
+		return n.diskBehindQuorum(v, t)
+	}
+	return s, slow
+}
+
 // updateSlowNodes updates the list of slow nodes. A node keeps its cause while that still shows at
 // some frequency.
 func (n *Node) updateSlowNodes(v healthView) {
@@ -236,11 +245,7 @@ func (n *Node) updateSlowNodes(v healthView) {
 			verdict.intervalsLeft--
 		}
 		for f := range frequencies {
-			t := threshold{frequency: f, lenient: verdict.intervalsLeft > 0}
-			s, slow := v.slowness(&v[i], t)
-			if !slow && v[i].id == n.config.ID {
-				s, slow = n.diskBehindQuorum(v, t)
-			}
+			s, slow := n.slowness(v, &v[i], threshold{frequency: f, lenient: verdict.intervalsLeft > 0})
 			if slow && (s.Cause == verdict.Cause || verdict.intervalsLeft <= windowIntervals/4) {
 				verdict = slowVerdict{s, windowIntervals}
 				break

@@ -7,16 +7,18 @@ import "go.etcd.io/raft/v3/tracker"
 // A leader that its load saturates looks the same, but its successor will be just as slow. The
 // difference shows afterwards: a node that is slow by itself is still slow as a follower. So every
 // hand-over starts a long pause, which ends as soon as the old leader proves to be slow as a
-// follower. The pause belongs to the cluster: every node repeats it in its reports.
+// follower, under a leader that is not. The pause belongs to the cluster: every node repeats it in
+// its reports.
 
 const (
 	// handOverPauseNanos is the pause for each hand-over in a row that has not proved useful.
 	handOverPauseNanos = 30 * 60 * 1_000_000_000
 	// unprovenMax is the most such hand-overs in a row; see handOverPause.allows.
 	unprovenMax = 2
-	// proofIntervals is for how long after a hand-over the old leader can prove to be slow. It
-	// covers a window of new samples, and then the gap between two pauses of a process.
-	proofIntervals = windowIntervals + 12
+	// A hand-over can prove useful between proofIntervalsMin and proofIntervalsMax after it. By then
+	// the windows hold only later samples, and the span covers the gap between two pauses.
+	proofIntervalsMin = windowIntervals + 2
+	proofIntervalsMax = proofIntervalsMin + 12
 )
 
 // HandOver is a leader transfer that a leader began because it was slow, or its disk hung.
@@ -58,17 +60,18 @@ func (p *handOverPause) allows(cause SlowCause, f frequency) bool {
 	return p.leftNanos == 0 || p.unproven < unprovenMax && f == mostly && (cause == SlowDisk || p.cause == SlowDisk)
 }
 
-// endIfProven ends the pause if the old leader has been slow in several intervals since the
-// hand-over.
-func (p *handOverPause) endIfProven(v healthView, intervalNanos int64) {
-	since := int((int64(p.unproven)*handOverPauseNanos - p.leftNanos) / intervalNanos)
+// endPauseIfProven ends the pause if the last hand-over has proved useful: the old leader is still
+// slow, and the new one is not. If the old leader still leads, that allows another attempt.
+func (n *Node) endPauseIfProven(v healthView) {
+	p := &n.health.pause
+	since := (int64(p.unproven)*handOverPauseNanos - p.leftNanos) / n.config.intervalNanos()
 	old := v.find(p.from)
-	if p.leftNanos == 0 || since > proofIntervals || old == nil {
+	if since < proofIntervalsMin || since > proofIntervalsMax || old == nil ||
+		n.role.Leader != p.from && n.isSlow(n.role.Leader) {
 		return
 	}
 	for f := range frequencies {
-		earlier := max(0, windowIntervals-since) // the window's intervals from before the hand-over
-		if _, slow := v.slowness(old, threshold{frequency: f}); slow && f.intervals()-earlier >= sometimes.intervals() {
+		if _, slow := n.slowness(v, old, threshold{frequency: f}); slow {
 			p.leftNanos = 0
 		}
 	}

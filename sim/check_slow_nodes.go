@@ -29,7 +29,7 @@ type slowNodeChecker struct {
 	// changedAt is when a node last became slow or healthy, and changedCommit the commit index then.
 	changedAt     int64
 	changedCommit uint64
-	roleChangedAt int64  // on any node
+	roleChangedAt int64  // on any node, or when a transfer was requested
 	requestedTo   uint64 // the process to which an operator last transferred leadership, or 0
 
 	last     *process // the last leader that handed over
@@ -60,6 +60,8 @@ const (
 	namingNanos = int64(plan.SlowNodeTime) + 2e9
 	// forgettingNanos is how long they may name it after it has recovered.
 	forgettingNanos = 16e9
+	// proofNanos is how long an old leader must stay slow for the pause after its hand-over to end.
+	proofNanos = 17e9
 	// loadEntries is how many log entries show that the cluster has had steady load.
 	loadEntries = 30
 )
@@ -106,7 +108,7 @@ func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects 
 	}
 	for i := range events {
 		if events[i].Kind == cluster.EventTransfer && p.role.State == cluster.Leader {
-			c.requestedTo = events[i].Peer
+			c.requestedTo, c.roleChangedAt = events[i].Peer, w.now
 		}
 	}
 	reports := false
@@ -233,7 +235,7 @@ func (c *slowNodeChecker) checkNames(p *process, named []cluster.SlowNode) {
 // last leader that handed over did not stay slow for long enough to prove that, or if a node sends
 // no reports and the cause is not a disk.
 func (c *slowNodeChecker) mustAvoidSlowNodes(s *slowState) bool {
-	if c.last != nil && c.nodes[c.last.number-1].outlierUntil-c.lastAt < namingNanos {
+	if c.last != nil && c.nodes[c.last.number-1].outlierUntil-c.lastAt < proofNanos {
 		return false
 	}
 	return c.hasAllReports() || slowCauses[s.fault.Do] == cluster.SlowDisk
@@ -263,8 +265,8 @@ func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response)
 		!slices.ContainsFunc(w.processes, c.isSlow) {
 		return
 	}
-	// A request may wait for the batches in flight, and for a transfer that has just begun.
-	most := (2+requestHops)*w.promptness.hop + (3+handOverRounds)*w.promptness.round + forwardQueueTimeMax
+	// A request may wait for the batches in flight.
+	most := (2+requestHops)*w.promptness.hop + 3*w.promptness.round + forwardQueueTimeMax
 	for i := range responses {
 		r := &responses[i]
 		took := p.clock.now(w.now) - r.Began
@@ -273,7 +275,7 @@ func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response)
 			began < max(c.changedAt+int64(plan.SlowNodeTime), c.roleChangedAt+blipNanos) {
 			continue
 		}
-		if w.probe(probeSlowAvoided); took > most+w.promptness.allowed-c.w.promptness.allowedBefore {
+		if w.probe(probeSlowAvoided); took > most {
 			w.fail("slowness", "n%d answers a %s after %v, though only a minority is slow; it may take %v",
 				p.number, kindName(r), plan.Duration(took), plan.Duration(most))
 		}

@@ -102,7 +102,7 @@ func (d *generator) slowFollowerAndNewLeader(at Duration) {
 
 // slowLeadersInTurn makes the leader slow, and later its successor.
 func (d *generator) slowLeadersInTurn(at Duration) {
-	d.addSlowFault(pick(d, slowFaults...), at, 2*SlowNodeTime, Leader)
+	d.addSlowFault(pick(d, slowFaults...), at, 2*SlowNodeTime+4*second, Leader)
 	d.addSlowFault(pick(d, slowFaults...), d.p.Safety, SlowNodeTime+2*second, Leader)
 }
 
