@@ -45,9 +45,10 @@ func (p *handOverPause) begin(s SlowNode) {
 	p.leftNanos = int64(p.unproven) * handOverPauseNanos
 }
 
-// merge adopts what a peer knows of the pause.
+// merge adopts a later pause from a peer, or the end of this one. Each node counts the time down by
+// itself. Taking the shortest time of all would count an interval once for each node.
 func (p *handOverPause) merge(peer handOverPause) {
-	if peer.number > p.number || peer.number == p.number && peer.leftNanos < p.leftNanos {
+	if peer.number > p.number || peer.number == p.number && peer.leftNanos == 0 {
 		*p = peer
 	}
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -32,6 +33,7 @@ type slowNodeChecker struct {
 	roleChangedAt int64  // on any node, or when a transfer was requested
 	requestedTo   uint64 // the process to which an operator last transferred leadership, or 0
 
+	firstAt  int64    // when the first leader handed over
 	last     *process // the last leader that handed over
 	lastAt   int64
 	lastDisk bool // its disk was the cause
@@ -60,6 +62,8 @@ const (
 	namingNanos = int64(plan.SlowNodeTime) + 2e9
 	// forgettingNanos is how long they may name it after it has recovered.
 	forgettingNanos = 16e9
+	// pauseNanos is the pause after a hand-over that has not proved useful.
+	pauseNanos = 30 * 60e9
 	// proofNanos is how long an old leader must stay slow for the pause after its hand-over to end.
 	proofNanos = 17e9
 	// loadEntries is how many log entries show that the cluster has had steady load.
@@ -151,6 +155,7 @@ func (c *slowNodeChecker) checkStatus(p *process, s *slowState) {
 		c.observeFaults()
 		c.checkNames(p, status.Slow)
 		c.checkLeader(p, s)
+		c.checkPause(p, status.HandOverPauseNanos)
 	}
 	if status.HandOvers > s.handOvers && !status.DiskHangs {
 		c.w.probe(probeSlowHandOver)
@@ -257,6 +262,15 @@ func (c *slowNodeChecker) checkLeader(p *process, s *slowState) {
 	}
 }
 
+// checkPause verifies that the pause after a hand-over, of which process p has left nanoseconds to
+// go, runs no faster than time.
+func (c *slowNodeChecker) checkPause(p *process, left int64) {
+	if c.firstAt != 0 && left > 0 && pauseNanos-left > c.w.now-c.firstAt+blipNanos {
+		c.w.fail("slowness", "n%d has counted %v of the pause after a hand-over, and only %v have passed",
+			p.number, plan.Duration(pauseNanos-left), plan.Duration(c.w.now-c.firstAt))
+	}
+}
+
 // checkLatency verifies that a process that is healthy, except perhaps for its disk, answers as if
 // no node were slow, if the request began after leadership had moved to a healthy node.
 func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response) {
@@ -303,5 +317,5 @@ func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.Han
 		w.fail("slowness", "n%d hands over only %v after n%d did, which has not been slow since",
 			p.number, plan.Duration(w.now-c.lastAt), c.last.number)
 	}
-	c.last, c.lastAt, c.lastDisk = p, w.now, disk
+	c.firstAt, c.last, c.lastAt, c.lastDisk = cmp.Or(c.firstAt, w.now), p, w.now, disk
 }

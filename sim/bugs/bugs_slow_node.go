@@ -47,6 +47,12 @@ func slowNodeBugs() []Bug {
 `}},
 		},
 		{
+			Name:  "hand-over-pause-runs-fast",
+			Title: "nodes adopt each other's countdown of the pause, and so count every interval several times",
+			Edits: []Edit{{"cluster/slow_leader.go", `p.number && peer.leftNanos == 0 {`,
+				`p.number && peer.leftNanos < p.leftNanos {`}},
+		},
+		{
 			Name:  "hand-over-pause-never-ends",
 			Title: "a hand-over that has helped still keeps the next slow leader in place",
 			Edits: []Edit{{"cluster/health.go", `		n.endPauseIfProven(v)

@@ -1,0 +1,168 @@
+package cluster
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// slowCluster is a cluster of three nodes whose drivers report made-up delays. An interval of its
+// windows lasts 500 ms, as by default. Node 1 leads at first.
+type slowCluster struct {
+	*scenario
+	now time.Duration
+	// late and sync return how late a node's tick comes, and how long its sync takes.
+	late, sync func(id uint64) time.Duration
+	leaders    []uint64 // each new one
+	messages   int
+	syncs      int
+	writes     bool
+}
+
+const slowTick = 100 * time.Millisecond
+
+func newSlowCluster(t *testing.T) *slowCluster {
+	none := func(uint64) time.Duration { return time.Millisecond }
+	c := &slowCluster{late: none, sync: none, leaders: []uint64{1}}
+	c.scenario = newScenario(t, 3, func(c *Config) { c.TickNanos, c.IgnoreSlowNodes = int64(slowTick), false })
+	c.campaign(1)
+	c.settleAll()
+	c.now = time.Duration(c.nodes[1].now)
+	return c
+}
+
+// only returns a function that gives one node a delay.
+func only(slow uint64, delay time.Duration) func(uint64) time.Duration {
+	return func(id uint64) time.Duration {
+		if id == slow {
+			return delay
+		}
+		return time.Millisecond
+	}
+}
+
+func (c *slowCluster) leader() uint64 { return c.leaders[len(c.leaders)-1] }
+
+// run lets time pass. Messages arrive at once.
+func (c *slowCluster) run(d time.Duration) {
+	for end := c.now + d; c.now < end; {
+		c.now += slowTick
+		for id := uint64(1); id <= 3; id++ {
+			c.drive(id, Event{Kind: EventTick, Now: int64(c.now), Index: uint64(slowTick + c.late(id))})
+		}
+		if c.writes {
+			c.put(c.leader(), uint64(c.now), "v")
+		}
+		for len(c.network) > 0 {
+			m := c.network[0]
+			c.network, c.messages = c.network[1:], c.messages+1
+			c.drive(m.GetTo(), Event{Kind: EventReceive, Message: m})
+		}
+	}
+}
+
+// drive steps a node, and completes its appends.
+func (c *slowCluster) drive(id uint64, e Event) {
+	a := c.nodes[id]
+	effects := a.node.Step(e)
+	require.NoError(c.t, effects.Fatal)
+	c.network = append(c.network, effects.Messages...)
+	if r := effects.Role; r != nil && r.State == Leader {
+		c.leaders = append(c.leaders, id)
+	}
+	if a.appends = append(a.appends, effects.Appends...); len(a.appends) > 0 {
+		last := a.appends[len(a.appends)-1].ID
+		a.appends, c.syncs = nil, c.syncs+1
+		c.drive(id, Event{Kind: EventPersisted, ID: last, Index: uint64(c.sync(id))})
+	}
+}
+
+func (c *slowCluster) status(id uint64) Status { return c.nodes[id].node.Status() }
+
+func TestSaturationCostsOneHandOverIn30Minutes(t *testing.T) {
+	c, random := newSlowCluster(t), rand.New(rand.NewPCG(1, 1))
+	c.late = func(id uint64) time.Duration {
+		if id == c.leader() {
+			return time.Duration(random.Int64N(int64(200 * time.Millisecond)))
+		}
+		return time.Duration(random.Int64N(int64(10 * time.Millisecond)))
+	}
+	c.run(10 * time.Second)
+	require.Len(t, c.leaders, 2)
+	c.run(29*time.Minute + 50*time.Second)
+	require.Len(t, c.leaders, 2)
+	require.Equal(t, SlowCPU, c.status(3).Slow[0].Cause)
+	require.Positive(t, c.status(3).HandOverPauseNanos)
+	c.run(15 * time.Second)
+	require.Len(t, c.leaders, 3, "the pause has an end")
+}
+
+func TestThePauseAllowsOneHandOverForASlowDisk(t *testing.T) {
+	c := newSlowCluster(t)
+	c.writes, c.late = true, only(1, 50*time.Millisecond)
+	c.run(7 * time.Second)
+	c.late = only(0, 0)
+	c.run(30 * time.Second)
+	require.Len(t, c.leaders, 2)
+
+	old := c.leader()
+	c.sync = only(old, 300*time.Millisecond)
+	c.run(10 * time.Second)
+	require.Len(t, c.leaders, 3)
+	want := SlowNode{ID: old, Cause: SlowDisk, Nanos: 300e6, UsualNanos: 1e6}
+	require.Equal(t, HandOver{To: c.leader(), Slow: want}, c.status(old).LastHandOver)
+
+	c.sync = only(c.leader(), 300*time.Millisecond)
+	c.run(time.Minute)
+	require.Len(t, c.leaders, 3, "a slow disk that follows the leader is no reason to move again")
+}
+
+func TestASlowLeaderAvoidsAVoterThatWouldRefusePuts(t *testing.T) {
+	c := newSlowCluster(t)
+	c.writes, c.sync = true, only(1, 30*time.Millisecond)
+	c.drive(2, Event{Kind: EventDiskReserve, Failed: true})
+	c.run(10 * time.Second)
+	require.Equal(t, []uint64{1, 3}, c.leaders)
+}
+
+func TestAnIdleClusterStaysNearlyIdleAndFindsASlowDisk(t *testing.T) {
+	c := newSlowCluster(t)
+	c.run(5 * time.Minute)
+	c.messages, c.syncs = 0, 0
+	c.run(2 * time.Minute)
+	require.LessOrEqual(t, c.syncs, 2*3, "one for each node and minute")
+	const ticks = 1200
+	require.LessOrEqual(t, c.messages, 4*ticks+6*ticks/5+ticks, "heartbeats, reports and readiness checks")
+
+	c.sync = only(1, 300*time.Millisecond)
+	c.run(70 * time.Second)
+	require.NotEqual(t, uint64(1), c.leader())
+	require.Equal(t, []SlowNode{{ID: 1, Cause: SlowDisk, Nanos: 300e6, UsualNanos: 1e6}}, c.status(3).Slow)
+	c.syncs = 0
+	c.run(2 * time.Minute)
+	require.LessOrEqual(t, c.syncs, 2*3, "a disk that stays slow is not tested more often")
+
+	c.sync = only(0, 0)
+	c.run(80 * time.Second)
+	require.Empty(t, c.status(3).Slow)
+}
+
+func TestASlowNodeCampaignsLastAfterTheLeaderExits(t *testing.T) {
+	c := newSlowCluster(t)
+	c.late = only(2, 50*time.Millisecond)
+	c.run(10 * time.Second)
+	for id := uint64(2); id <= 3; id++ {
+		c.drive(id, Event{Kind: EventUnreachable, Peer: 1, Failed: true})
+		c.drive(id, Event{Kind: EventTick, Now: int64(c.now + slowTick)})
+	}
+	var campaigning []uint64
+	for _, m := range c.network {
+		if m.GetType() == raftpb.MsgPreVote && m.GetTo() != 1 {
+			campaigning = append(campaigning, m.GetFrom())
+		}
+	}
+	require.Equal(t, []uint64{3}, campaigning)
+}
