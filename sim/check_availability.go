@@ -222,8 +222,9 @@ func (w *World) isHealthyExcept(p *process) bool {
 }
 
 // catchUpTracker detects that writes are delayed only because voters are catching up, which may
-// happen one entry at a time. The availability checks do not count that time as a stall.
-// lastIndexSum is the sum of the voters' last log indexes at the previous call of isCatchingUp.
+// happen one entry or one chunk of a snapshot at a time. The availability checks do not count that
+// time as a stall. lastIndexSum is the sum of the voters' last log indexes and received chunks at
+// the previous call of isCatchingUp.
 type catchUpTracker struct{ lastIndexSum uint64 }
 
 // isCatchingUp reports whether a quorum needs voters whose logs are behind, and the voters have
@@ -241,7 +242,9 @@ func (l *catchUpTracker) isCatchingUp(w *World, except *process) bool {
 			continue
 		}
 		last := q.node.Marks().Last
-		reached += last
+		if reached += last; q.receiving != nil {
+			reached += q.receiving.chunks
+		}
 		if last >= goal {
 			current++
 		}

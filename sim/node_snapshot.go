@@ -131,10 +131,11 @@ type snapshotTransfer struct {
 	toIncarnation uint64 // of the receiver
 	reader        *storage.SnapshotReader
 	writer        *storage.SnapshotWriter
-	stalledSince  int64 // since when either disk hangs; 0 if none does
-	chunkBytes    int   // of the latest chunk
-	replaced      bool  // a later leader's transfer has displaced this one
-	isDuplicate   bool  // the network made this copy, and the sender's node gets no report of it
+	stalledSince  int64  // since when either disk hangs; 0 if none does
+	chunkBytes    int    // of the latest chunk
+	chunks        uint64 // copied so far
+	replaced      bool   // a later leader's transfer has displaced this one
+	isDuplicate   bool   // the network made this copy, and the sender's node gets no report of it
 }
 
 // SendSnapshot streams a snapshot to a peer.
@@ -285,7 +286,7 @@ func (j *snapshotTransfer) copyChunk(w *World) (done bool, err error) {
 		j.reportUnreadable(from, err)
 		return false, err
 	}
-	j.chunkBytes = len(chunk)
+	j.chunkBytes, j.chunks = len(chunk), j.chunks+1
 	return false, j.writer.Write(chunk)
 }
 
