@@ -20,7 +20,7 @@ func isValidMessage(m *raftpb.Message, self uint64) bool {
 	case MsgHealth:
 		return m.GetTerm() == 0
 	case raftpb.MsgReadIndex:
-		return m.GetTerm() == 0 && len(m.GetEntries()) == 1 // raft's only peer message without a term
+		return m.GetTerm() == 0 && len(m.GetEntries()) == 1 // raft sends it without a term
 	case raftpb.MsgReadIndexResp:
 		return m.GetTerm() > 0 && len(m.GetEntries()) == 1
 	case raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp:

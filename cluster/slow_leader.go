@@ -15,7 +15,7 @@ const (
 	handOverPauseNanos = 30 * 60 * 1_000_000_000
 	// unprovenMax is the most such hand-overs in a row; see handOverPause.allows.
 	unprovenMax = 2
-	// A hand-over can prove useful between proofIntervalsMin and proofIntervalsMax after it. By then
+	// A hand-over can prove useful from proofIntervalsMin to proofIntervalsMax after it. By then
 	// the windows hold only later samples, and the span covers the gap between two pauses.
 	proofIntervalsMin = windowIntervals + 2
 	proofIntervalsMax = proofIntervalsMin + 12

@@ -27,7 +27,7 @@ type slowNodeChecker struct {
 	w     *World
 	exact bool
 	nodes []slowState // by process number-1
-	// changedAt is when a node last became slow or healthy, and changedCommit the commit index then.
+	// changedAt is when a node last became slow or healthy. changedCommit was the commit index.
 	changedAt     int64
 	changedCommit uint64
 	roleChangedAt int64  // on any node, or when a transfer was requested
@@ -171,7 +171,7 @@ func (c *slowNodeChecker) observeFaults() {
 	var active [plan.NodesMax]*plan.Fault
 	for i := range w.plan.Faults {
 		if f := &w.plan.Faults[i]; w.faults.undo[i] != nil && slowCauses[f.Do] != 0 {
-			c.exact = c.exact && active[w.faults.victims[i]-1] == nil // two at once have no single cause
+			c.exact = c.exact && active[w.faults.victims[i]-1] == nil // two have no single cause
 			active[w.faults.victims[i]-1] = f
 		}
 	}
