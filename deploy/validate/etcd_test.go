@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"testing"
@@ -22,23 +21,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// withEtcd renders a directory of deploy/kubernetes with the component for etcd's API.
-func withEtcd(t *testing.T, dir string) objects {
-	t.Helper()
-	root := t.TempDir()
-	require.NoError(t, os.CopyFS(root, os.DirFS("../kubernetes")))
-	overlay := filepath.Join(root, "overlays", "own")
-	require.NoError(t, os.Mkdir(overlay, 0o700))
-	require.NoError(t, os.WriteFile(filepath.Join(overlay, "kustomization.yaml"),
-		fmt.Appendf(nil, "resources: [../../%s]\ncomponents: [../../etcd]\n", dir), 0o600))
-	return kustomizeAt(t, overlay)
-}
-
 func TestEtcdPort(t *testing.T) {
-	require.Equal(t, withEtcd(t, "base"), helm(t, "lockstep", "etcd: {enabled: true}"))
-	require.Equal(t, withEtcd(t, "joined"), helm(t, "lockstep", "{etcd: {enabled: true}, joined: 1}"))
+	require.Equal(t, withComponents(t, "base", "auto-replace", "etcd"), helm(t, "lockstep", "etcd: {enabled: true}"))
+	require.Equal(t, withComponents(t, "joined", "auto-replace", "etcd"),
+		helm(t, "lockstep", "{etcd: {enabled: true}, joined: 1}"))
 
-	all := withEtcd(t, "overlays/production")
+	all := withComponents(t, "overlays/production", "etcd")
 	checkCluster(t, all, "lockstep", 3, 0)
 	set := get[*apps.StatefulSet](t, all, "StatefulSet lockstep")
 	require.Equal(t, "0.0.0.0:2379", variable(set, "LOCKSTEP_ETCD_ADDRESS"))
@@ -60,7 +48,8 @@ func TestEtcdPortStaysOffWithTheValuesOfAnEarlierChart(t *testing.T) {
 	delete(chart.Values, "etcd")
 	delete(monitor, "etcd")
 	monitor["enabled"] = true
-	values, err := chartutil.ToRenderValues(chart, nil, chartutil.ReleaseOptions{Name: "my", Namespace: "space"}, nil)
+	values, err := chartutil.ToRenderValues(chart, nil,
+		chartutil.ReleaseOptions{Name: "my", Namespace: "space", IsInstall: true}, nil)
 	require.NoError(t, err)
 	files, err := engine.Render(chart, values)
 	require.NoError(t, err)

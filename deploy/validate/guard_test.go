@@ -47,13 +47,19 @@ func (r running) Get(_ context.Context, name string, _ meta.GetOptions,
 // upgrade renders the chart for the seventh revision of a release.
 func (r running) upgrade(t *testing.T, values map[string]any) error {
 	t.Helper()
+	_, err := r.render(t, values)
+	return err
+}
+
+// render is like upgrade, and also returns the rendered files.
+func (r running) render(t *testing.T, values map[string]any) (map[string]string, error) {
+	t.Helper()
 	chart, err := loader.Load("../helm/lockstep")
 	require.NoError(t, err)
 	all, err := chartutil.ToRenderValues(chart, values,
 		chartutil.ReleaseOptions{Name: "my", Namespace: "space", IsUpgrade: true, Revision: 7}, nil)
 	require.NoError(t, err)
-	_, err = engine.RenderWithClientProvider(chart, all, r)
-	return err
+	return engine.RenderWithClientProvider(chart, all, r)
 }
 
 // `helm upgrade --set` forgets the values that were set before, which would end nodes and their

@@ -44,8 +44,9 @@ func manifests(t *testing.T, files map[string]string) objects {
 
 // The chart and the plain manifests are two ways to say the same.
 func TestTheChartIsTheBase(t *testing.T) {
-	require.Equal(t, kustomize(t, "base"), helm(t, "lockstep", ""))
-	require.Equal(t, kustomize(t, "joined"), helm(t, "lockstep", "joined: 1"))
+	require.Equal(t, kustomize(t, "base"), helm(t, "lockstep", "autoReplace: false"))
+	require.Equal(t, withComponents(t, "base", "auto-replace"), helm(t, "lockstep", ""))
+	require.Equal(t, withComponents(t, "joined", "auto-replace"), helm(t, "lockstep", "joined: 1"))
 }
 
 func TestTheChartWithEverything(t *testing.T) {

@@ -1,6 +1,10 @@
 package validate
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	monitoring "github.com/prometheus-operator/prometheus-operator/pkg/apis/monitoring/v1"
@@ -25,6 +29,18 @@ func kustomizeAt(t *testing.T, path string) objects {
 	return decode(t, string(text))
 }
 
+// withComponents renders a directory of deploy/kubernetes with the named components.
+func withComponents(t *testing.T, dir string, components ...string) objects {
+	t.Helper()
+	root := t.TempDir()
+	require.NoError(t, os.CopyFS(root, os.DirFS("../kubernetes")))
+	overlay := filepath.Join(root, "overlays", "own")
+	require.NoError(t, os.Mkdir(overlay, 0o700))
+	require.NoError(t, os.WriteFile(filepath.Join(overlay, "kustomization.yaml"), fmt.Appendf(nil,
+		"resources: [../../%s]\ncomponents: [../../%s]\n", dir, strings.Join(components, ", ../../")), 0o600))
+	return kustomizeAt(t, overlay)
+}
+
 func TestBase(t *testing.T) { checkCluster(t, kustomize(t, "base"), "lockstep", 3, 0) }
 
 func TestOverlays(t *testing.T) {
@@ -32,6 +48,7 @@ func TestOverlays(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			all := kustomize(t, "overlays/"+name)
 			checkCluster(t, all, "lockstep", 3, 0)
+			require.Equal(t, "true", variable(get[*apps.StatefulSet](t, all, "StatefulSet lockstep"), autoReplace))
 			// Pods that the namespace's standard forbids would never start.
 			require.Equal(t, "restricted",
 				get[*core.Namespace](t, all, "Namespace lockstep").Labels["pod-security.kubernetes.io/enforce"])

@@ -1,5 +1,5 @@
-# With these values the chart renders the same objects as deploy/kubernetes/base. A test checks
-# that.
+# With these values the chart renders the same objects as deploy/kubernetes/base with the component
+# auto-replace. A test checks that.
 
 # The number of initial members: 1, 3 or 5. Nodes that are added later are counted in joined.
 nodes: 3
@@ -7,8 +7,12 @@ nodes: 3
 # The number of nodes that joined later. docs/deployment.md shows how to add one.
 joined: 0
 
-# The new IDs of replaced nodes, by pod ordinal: {2: 102} means that node 102 has replaced node 2.
-# See docs/deployment.md.
+# Whether a node whose volume is lost or damaged is replaced without a command: true or false. If
+# this is null, an installation turns it on, and an upgrade keeps what the running nodes have.
+autoReplace: null
+
+# The pods whose node has another number than their ordinal: with {2: 102}, pod 2 runs node 102.
+# Only a pod whose earlier node was removed with `member remove` needs this.
 replaced: {}
 
 # The chart refuses an upgrade that would remove nodes, disable their TLS or etcd's API, or restart

@@ -36,6 +36,26 @@ true
 {{- end -}}
 {{- end }}
 
+{{/* "true" if the nodes replace themselves, otherwise empty. Without the value autoReplace, an
+upgrade keeps what the StatefulSet has, whichever flags decide about the release's values. */}}
+{{- define "lockstep.autoReplace" -}}
+{{- $chosen := get .Values "autoReplace" | toString -}}
+{{- if not (has $chosen (list "true" "false" "" "<nil>")) -}}
+{{- fail (printf "autoReplace is %q: set it to true or false" $chosen) -}}
+{{- else if eq $chosen "false" -}}
+{{- else if or (eq $chosen "true") .Release.IsInstall -}}
+true
+{{- else -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "lockstep.name" .) -}}
+{{- range .spec.template.spec.containers -}}
+{{- range .env -}}
+{{- if eq .name "OPTIONAL_LOCKSTEP_AUTO_REPLACE" }}true{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* A value as a string. Helm parses numbers in a values file as floats, which would print as 2e+06
 from a million up. */}}
 {{- define "lockstep.text" -}}
@@ -89,6 +109,11 @@ from a million up. */}}
 # The value comes from a ConfigMap, because a change to the pod template would restart all nodes.
 - name: LOCKSTEP_JOINED
   valueFrom: {configMapKeyRef: {name: {{ include "lockstep.name" . }}-nodes, key: joined, optional: true}}
+{{- if include "lockstep.autoReplace" . }}
+# An image that lacks the setting ignores a variable with this prefix.
+- name: OPTIONAL_LOCKSTEP_AUTO_REPLACE
+  value: "true"
+{{- end }}
 {{- if include "lockstep.etcd" . }}
 # A member's client URL has this port and the host of its gRPC address, which is the pod's DNS name.
 - name: LOCKSTEP_ETCD_ADDRESS

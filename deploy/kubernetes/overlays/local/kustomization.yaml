@@ -4,6 +4,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lockstep
 resources: [../../base, namespace.yaml]
+components: [../../auto-replace]
 patches:
   - target: {kind: StatefulSet}
     patch: |-

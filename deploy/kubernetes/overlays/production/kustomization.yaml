@@ -5,6 +5,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lockstep
 resources: [../../base, namespace.yaml, monitor.yaml]
+components: [../../auto-replace]
 images:
   - {name: lockstep, newName: registry.example.org/lockstep, newTag: v0.1.0}
 patches:
