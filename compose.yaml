@@ -21,6 +21,7 @@ x-node: &node
 x-environment: &environment
   LOCKSTEP_CLUSTER: compose
   LOCKSTEP_INSECURE: "true" # plain text, within the network that compose makes and on loopback
+  LOCKSTEP_AUTO_REPLACE: "true" # the others replace a node whose volume is lost or damaged
   LOCKSTEP_KV_DATA_BYTES_MAX: 1GiB # of each node; by default half of the machine, which three would not fit
   LOCKSTEP_PEERS: >-
     1=lockstep-1:16801,http=127.0.0.1:8081,grpc=127.0.0.1:9081,admin=127.0.0.1:16901;

@@ -108,7 +108,8 @@ func (c *composition) healthy() (containers []string) {
 	return containers
 }
 
-// TestCompose runs the committed compose.yaml, breaks its containers, and restores its backup.
+// TestCompose runs the committed compose.yaml, breaks its containers, deletes a volume, and restores
+// its backup.
 func TestCompose(t *testing.T) {
 	long(t)
 	c := newComposition(t)
@@ -121,7 +122,22 @@ func TestCompose(t *testing.T) {
 		require.Zero(t, code, "%s%s", stdout, stderr)
 		require.Contains(t, stdout, "linearizable")
 	})
+	t.Run("lost volume", func(t *testing.T) { (&composition{t, c.command, c.dir}).loseVolume() })
 	t.Run("restore", func(t *testing.T) { (&composition{t, c.command, c.dir}).restore() })
+}
+
+// loseVolume deletes the volume of node 3, as docs/deployment.md shows. The node must serve the
+// data again without a command.
+func (c *composition) loseVolume() {
+	_, errs, code := lockstep(c.T, "kv", "put", "kept", "value", "--endpoint", "127.0.0.1:9081", "--timeout", "60s")
+	require.Zero(c, code, errs)
+	c.run("docker compose rm --stop --force lockstep-3")
+	c.run("docker volume rm lockstep-e2e_lockstep-3")
+	c.run("docker compose up --detach --no-build")
+	c.healthy()
+	out, errs, code := lockstep(c.T, "kv", "get", "kept", "--stale", "--endpoint", "127.0.0.1:9083")
+	require.Zero(c, code, errs)
+	require.Equal(c, "value", out)
 }
 
 // restoreSection is what docs/deployment.md says on restoring a backup into containers.
