@@ -305,9 +305,10 @@ func TestUpFindsItsDataAgain(t *testing.T) {
 	}
 }
 
-// A node that comes back without its directory would break promises that it gave: it is refused,
-// and its log says what to do.
+// Without auto-replace, a node that comes back without its directory is refused, and its log says
+// what to do.
 func TestAWipedNodeIsRefused(t *testing.T) {
+	t.Setenv("LOCKSTEP_AUTO_REPLACE", "false")
 	c := start(t, testcluster.Options{Nodes: 3})
 	victim := c.Nodes()[c.Leader()%3]
 	mark := c.Mark()

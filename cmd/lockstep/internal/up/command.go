@@ -25,7 +25,8 @@ func NewCommand() *cobra.Command {
 		Long: `Start a cluster of real nodes on loopback, with durable data, and print a line for each event.
 
 Node i uses each port plus i - 1. A node that exits is restarted after 2 s. Ctrl-C stops all nodes; they also stop when this process
-exits for any other reason. The directory remembers its cluster: the next start uses the same data, nodes and ports. LOCKSTEP_* variables
+exits for any other reason. The directory remembers its cluster: the next start uses the same data, nodes and ports. Of three or more
+nodes, one whose directory is deleted or damaged is replaced by the others; to start afresh, delete the entire --dir. LOCKSTEP_* variables
 set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets an equal share of the memory, unless LOCKSTEP_MEMORY_LIMIT is set.`,
 		Example: `  lockstep up
   lockstep up --nodes 5 --dir /var/tmp/five --http-port 8181 --grpc-port 9181 --peer-port 17801 --admin-port 17901

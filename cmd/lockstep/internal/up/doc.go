@@ -12,4 +12,5 @@
 //   - The nodes exit with this process, however it exits. On Linux the kernel kills them
 //     (PR_SET_PDEATHSIG). On all systems they watch a pipe whose other end only this process holds.
 //   - A directory belongs to one cluster of one size. cluster.json records that, and the ports.
+//   - A cluster that has served never starts empty, even if all its nodes' directories are deleted.
 package up

@@ -70,6 +70,8 @@ type textReporter struct {
 	// lacks its newline.
 	dots       bool
 	waitingFor string
+	// hasLostNode is set while a node waits for its replacement. No other may be deleted then.
+	hasLostNode bool
 }
 
 func (r *textReporter) printWaiting(forWhom []string) {
@@ -92,6 +94,9 @@ func (r *textReporter) endDots() {
 func (r *textReporter) printEvent(e event) {
 	r.endDots()
 	r.waitingFor = ""
+	if e.Kind == eventLost || e.Kind == eventReplaced {
+		r.hasLostNode = e.Kind == eventLost
+	}
 	fmt.Fprintf(r.out, "%s  %s\n", e.Time.Format("15:04:05"), e.describe())
 }
 
@@ -114,6 +119,11 @@ func (e event) describe() string {
 		return fmt.Sprintf("node %d ready again after %v", e.Node, after)
 	case eventGivenUp:
 		return fmt.Sprintf("node %d is not started again: %s", e.Node, e.Reason)
+	case eventLost:
+		return fmt.Sprintf("node %d has lost its data: %s", e.Node, e.Reason)
+	case eventReplaced:
+		return strings.TrimSuffix(fmt.Sprintf("node %d replaced: it has the data and votes again; %s",
+			e.Node, e.Reason), "; ")
 	case eventStopping:
 		return "stopping all nodes"
 	case eventStopped:
@@ -138,7 +148,7 @@ func (r *textReporter) printReady(p clusterPlan, _ uint64) {
 			n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir), n.Etcd)
 	}
 	t.Flush()
-	b.WriteString(r.formatExamples(p.runningNodes()))
+	b.WriteString(r.formatExamples(p))
 	fmt.Fprint(r.out, b.String())
 }
 
@@ -150,7 +160,8 @@ func formatDroppedEvent(dropped uint64) []byte {
 }
 
 // formatExamples returns commands for the user to try. A test runs them verbatim.
-func (r *textReporter) formatExamples(p clusterPlan) string {
+func (r *textReporter) formatExamples(all clusterPlan) string {
+	p := all.runningNodes()
 	first, last := p.Nodes[0], p.Nodes[len(p.Nodes)-1]
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nTry:\n")
@@ -167,6 +178,10 @@ func (r *textReporter) formatExamples(p clusterPlan) string {
 	fmt.Fprintf(&b, "\nKill a node and read again:\n")
 	for _, n := range p.Nodes {
 		fmt.Fprintf(&b, "  kill -9 %d    # node %d\n", n.PID, n.ID)
+	}
+	// A replacement needs a majority of the other nodes.
+	if r.restart && isAutoReplaceOn() && !r.hasLostNode && len(p.Nodes) >= 3 && len(p.Nodes) == len(all.Nodes) {
+		fmt.Fprintf(&b, "\nOr delete a node's data, and watch the others replace it:\n  rm -rf %s\n", quote.Word(last.Dir))
 	}
 	then := "It comes back by itself. "
 	if !r.restart {

@@ -82,8 +82,13 @@ func prepare(o options) (d directory, p clusterPlan, err error) {
 		return d, p, err
 	}
 	p = p.withMemoryShare()
-	if err := checkIdentities(p); err != nil {
+	if err := checkIdentities(p, d.manifest.Formed); err != nil {
 		return d, p, err
+	}
+	if d.manifest.Formed {
+		if err := p.checkMajority(p.nodesWithData(), o.Command, false); err != nil {
+			return d, p, err
+		}
 	}
 	for _, n := range p.Nodes {
 		if err := validateServeArgs(p.serveArgs(n)[1:]); err != nil {
@@ -102,7 +107,8 @@ type supervisor struct {
 	reporter     reporter
 	monitor      *monitor
 	processes    map[uint64]*process.Process
-	givenUp      map[uint64]bool // nodes that have failed permanently
+	givenUp      map[uint64]bool   // nodes that have failed permanently
+	raftIDs      map[uint64]uint64 // of the nodes not ready since their start; see noteLostData
 	probeResults chan probeResult
 	exits        chan nodeExit
 	restarts     chan uint64
@@ -124,7 +130,7 @@ func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
 	now := time.Now()
 	s := &supervisor{
 		options: o, directory: d, plan: p, monitor: newMonitor(p, now), startedAt: now,
-		processes: map[uint64]*process.Process{}, givenUp: map[uint64]bool{},
+		processes: map[uint64]*process.Process{}, givenUp: map[uint64]bool{}, raftIDs: map[uint64]uint64{},
 		probeResults: make(chan probeResult), exits: make(chan nodeExit), restarts: make(chan uint64),
 		stopped: make(chan struct{}),
 	}
@@ -145,6 +151,9 @@ func (s *supervisor) startAll() error {
 }
 
 func (s *supervisor) start(n *plannedNode) error {
+	if err := s.noteLostData(*n); err != nil {
+		return err
+	}
 	p, err := startNodeProcess(s.options.Binary, s.plan.serveArgs(*n), os.Environ(), n.Dir)
 	if err != nil {
 		return exit.Wrap(exit.Failure, "", fmt.Errorf("start node %d: %w", n.ID, err))
@@ -183,6 +192,9 @@ func (s *supervisor) supervise(ctx context.Context) error {
 			return nil
 		case a := <-s.probeResults:
 			s.reportEvents(s.monitor.recordObservation(a.id, a.observation, time.Now())...)
+			if a.ready {
+				s.reportReplacement(*s.node(a.id))
+			}
 			err = s.announceIfReady(time.Now())
 		case e := <-s.exits:
 			err = s.handleExit(e)
