@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -616,6 +617,25 @@ func (c *Cluster) AllReady(all map[int]driver.State) bool {
 		leads = leads || all[slot].Leads
 	}
 	return leads
+}
+
+// AllVote reports whether AllReady holds, and each node that reports the members lists exactly one
+// voter for every position. The members of a cluster that the harness did not start are not checked.
+func (c *Cluster) AllVote(all map[int]driver.State) bool {
+	for _, s := range all {
+		if len(s.Members) == 0 || c.Foreign() {
+			continue
+		}
+		if len(s.Members) != c.o.Nodes {
+			return false
+		}
+		for slot := 1; slot <= c.o.Nodes; slot++ {
+			if !slices.Contains(s.Members, driver.Member{ID: c.Place(slot).ID}) {
+				return false
+			}
+		}
+	}
+	return c.AllReady(all)
 }
 
 // Shut stops all processes and closes the network, but keeps the data. Containers are left running.

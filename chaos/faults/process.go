@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -19,8 +18,6 @@ const (
 	// time, a node with corrupted data must exit or serve, and a node whose data was deleted must
 	// not serve.
 	refuseTimeout = 10 * time.Second
-	// replaceTimeout bounds the replacement of a node that has lost its data.
-	replaceTimeout = 60 * time.Second
 	// rollingRestartTimeout bounds how long each node of a rolling restart may take to serve again.
 	rollingRestartTimeout = 20 * time.Second
 	// stopReadyTimeout bounds the wait for a node to respond before it is stopped.
@@ -141,121 +138,6 @@ func (j *Injector) rollingRestart(ctx context.Context, i *Injected) error {
 		}
 	}
 	return nil
-}
-
-// wipe deletes the data of node number slot and restarts the node. The node has then forgotten its
-// Raft votes, so the cluster must reject it under its old ID. wipe then replaces it with a new
-// member.
-func (j *Injector) wipe(ctx context.Context, i *Injected, slot int) error {
-	c := j.o.Cluster
-	c.Kill(slot)
-	if err := errors.Join(c.Wipe(slot), c.StartNode(slot)); err != nil {
-		return err
-	}
-	c.Expect(slot, true)
-	ended, e, err := j.awaitExitOrReady(ctx, slot)
-	switch {
-	case ctx.Err() != nil:
-		return nil
-	case ended && !j.isRefusalExit(e):
-		return violationf("node %d came back without its directory and %s", slot, e.Reason)
-	case !ended && err == nil:
-		return violationf("node %d came back without its directory and serves under its old id", slot)
-	}
-	i.Note = "refused under its old id; replaced"
-	if !ended {
-		i.Note = "not let in under its old id; replaced"
-	}
-	return j.replaceNode(ctx, slot)
-}
-
-func (j *Injector) isRefusalExit(e cluster.Ending) bool {
-	// unsupportedReason has checked that the driver is a Replacer.
-	return slices.Contains(j.o.Driver.(driver.Replacer).Refusals(), e.Code)
-}
-
-// replaceNode removes the member at a position in the cluster (slot), and adds a member with a new
-// ID at that position.
-func (j *Injector) replaceNode(ctx context.Context, slot int) error {
-	c := j.o.Cluster
-	c.Kill(slot)
-	old := c.Place(slot)
-	p, err := c.Renew(slot)
-	if err != nil {
-		return err
-	}
-	// The replacement continues even if the run is over, because the final checks need a complete
-	// cluster.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), replaceTimeout)
-	defer cancel()
-	others := slices.Delete(c.Addresses(), slot-1, slot)
-	store := j.o.Driver.(driver.Replacer) // unsupportedReason has checked the type
-	if err := store.Leave(ctx, old.ID, others); err != nil {
-		return violationf("the lost node can't be removed: %v", err)
-	}
-	if err := c.StartNode(slot); err != nil {
-		return err
-	}
-	if err := store.Enter(ctx, p, others); err != nil {
-		return violationf("no new node can replace the lost one: %v", err)
-	}
-	if err := c.Await(ctx, "the new node", c.AllReady); err != nil {
-		return violationf("%v", err)
-	}
-	return nil
-}
-
-// destroyData deletes (Wipe) or corrupts (Rot) a node's data. It admits one such fault at a time,
-// and only while all nodes serve, because no store survives the loss of a majority's data.
-func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error {
-	select {
-	case j.dataLossToken <- struct{}{}:
-	case <-ctx.Done():
-		return nil
-	}
-	defer func() { <-j.dataLossToken }()
-	wait, cancel := context.WithTimeout(ctx, replaceTimeout)
-	defer cancel()
-	alone := j.trackOverlap()
-	if err := j.o.Cluster.Await(wait, "all nodes", j.o.Cluster.AllReady); err != nil {
-		return j.blameStoreIfNoOverlap(ctx, alone, fmt.Errorf("not all nodes served before it: %w", err))
-	}
-	if i.Fault.Do == Wipe {
-		return j.wipe(ctx, i, slot)
-	}
-	return j.corruptFile(ctx, i, slot)
-}
-
-// corruptFile kills node number slot, inverts a byte in one of its files, and restarts it. The node
-// must either recover and serve, or reject its data directory, in which case it is replaced with a
-// new member.
-func (j *Injector) corruptFile(ctx context.Context, i *Injected, slot int) error {
-	c := j.o.Cluster
-	c.Kill(slot)
-	spot, err := j.o.Driver.(driver.Corrupter).Rot(c.Place(slot).Dir, i.Fault.Op, j.randomBelow)
-	if err == nil {
-		err = c.Flip(spot)
-	}
-	if e := c.StartNode(slot); err != nil || e != nil {
-		return errors.Join(err, e)
-	}
-	c.Expect(slot, true)
-	ended, e, err := j.awaitExitOrReady(ctx, slot)
-	switch {
-	case ctx.Err() != nil && err != nil:
-		return nil
-	case err != nil:
-		return violationf("node %d neither serves nor refuses after byte %d of %s changed: %v",
-			slot, spot.Offset, spot.File, err)
-	case !ended:
-		i.Note = "recovered"
-		c.Expect(slot, false)
-		return nil
-	case !j.isRefusalExit(e):
-		return violationf("node %d met a changed byte at %d of %s and %s", slot, spot.Offset, spot.File, e.Reason)
-	}
-	i.Note = "refused its directory; replaced"
-	return j.replaceNode(ctx, slot)
 }
 
 // awaitExitOrReady waits until node number slot has exited or serves. If it has exited, ended is

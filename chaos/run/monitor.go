@@ -194,10 +194,10 @@ func (r *run) checkLeaks(ctx context.Context, before map[int]map[string]float64)
 // not yet closed.
 const leakMax = 100
 
-// isConverged reports whether all nodes serve, have applied the same index, and have applied
-// everything that is committed.
+// isConverged reports whether all nodes serve and vote, have applied the same index, and have
+// applied everything that is committed.
 func (r *run) isConverged(all map[int]driver.State) bool {
-	if !r.cluster.AllReady(all) {
+	if !r.cluster.AllVote(all) {
 		return false
 	}
 	for _, s := range all {
