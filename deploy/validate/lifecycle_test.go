@@ -3,6 +3,7 @@ package validate
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"helm.sh/helm/v3/pkg/chart/loader"
 	"helm.sh/helm/v3/pkg/chartutil"
@@ -26,7 +28,6 @@ type operator struct {
 	*kube
 	values   map[string]any // of the release, as --reset-then-reuse-values keeps them
 	revision int
-	instance string // HEX in the steps
 	number   string // NUMBER in the steps
 }
 
@@ -38,7 +39,8 @@ func (o *operator) helm(set string) error {
 	chart, err := loader.Load("../helm/lockstep")
 	require.NoError(o.t, err)
 	all, err := chartutil.ToRenderValues(chart, values,
-		chartutil.ReleaseOptions{Name: "lockstep", Namespace: "lockstep", Revision: o.revision + 1}, nil)
+		chartutil.ReleaseOptions{Name: "lockstep", Namespace: "lockstep", Revision: o.revision + 1,
+			IsInstall: o.revision == 0, IsUpgrade: o.revision > 0}, nil)
 	require.NoError(o.t, err)
 	live := running{}
 	if o.set != nil {
@@ -75,7 +77,7 @@ func (o *operator) follow(heading string) {
 	for line := range strings.Lines(continued.ReplaceAllString(section, "")) {
 		if step, ok := strings.CutPrefix(line, "    "); ok {
 			step, comment, _ := strings.Cut(step, " # ")
-			o.do(strings.Fields(strings.NewReplacer("HEX", o.instance, "NUMBER", o.number).Replace(step)), comment)
+			o.do(strings.Fields(strings.ReplaceAll(step, "NUMBER", o.number)), comment)
 			steps++
 		}
 	}
@@ -103,26 +105,11 @@ func (o *operator) do(words []string, comment string) {
 		require.NoError(o.t, err)
 	case step == "k get pods", strings.HasPrefix(step, "k rollout status "):
 		o.eventually(step, o.settled)
-	case strings.HasPrefix(step, "k logs "):
-		o.eventually(step, func() bool {
-			if p := o.pods[number(words[2])]; p != nil && !p.terminating {
-				if found := regexp.MustCompile(`instance=(\w+)`).FindStringSubmatch(p.log.String()); found != nil {
-					o.instance = found[1]
-					return true
-				}
-			}
-			return false
-		})
 	case strings.HasPrefix(step, "k exec "):
-		for deadline := time.Now().Add(patience); ; time.Sleep(time.Second) {
-			var out bytes.Buffer
-			err := o.run(o.t.Context(), o.pod(number(words[2])), &out, words[5:]...)
-			if err == nil {
-				return
-			}
-			require.Contains(o.t, step, "promote", out.String()) // which is to be repeated
-			require.True(o.t, time.Now().Before(deadline), out.String())
-		}
+		ctx, cancel := context.WithTimeout(o.t.Context(), patience)
+		defer cancel()
+		var out bytes.Buffer
+		require.NoError(o.t, o.run(ctx, o.pod(number(words[2])), &out, words[5:]...), "%s", &out)
 	case strings.HasPrefix(step, "k delete pvc "):
 		o.mu.Lock()
 		o.lost[number(words[3])] = true
@@ -145,6 +132,32 @@ func (o *operator) do(words []string, comment string) {
 	default:
 		require.Fail(o.t, "nobody knows how to do this", step)
 	}
+}
+
+// loseVolume restarts a pod on an empty volume.
+func (o *operator) loseVolume(n int) {
+	o.do(strings.Fields(fmt.Sprint("k delete pvc data-lockstep-", n)), "")
+	o.do(strings.Fields(fmt.Sprint("k delete pod lockstep-", n)), "")
+}
+
+// checkVoters verifies that every pod is a voter, and that there is no other member.
+func (o *operator) checkVoters(step string) {
+	o.t.Helper()
+	type member struct {
+		Node    int
+		Learner bool
+	}
+	var want []member
+	for n := 1; n <= int(*o.set.Spec.Replicas); n++ {
+		want = append(want, member{Node: n})
+	}
+	require.EventuallyWithT(o.t, func(t *assert.CollectT) {
+		var out bytes.Buffer
+		require.NoError(t, o.run(o.t.Context(), o.pod(1), &out, "member", "list", "--json"))
+		var list struct{ Members []member }
+		require.NoError(t, json.Unmarshal(out.Bytes(), &list))
+		require.ElementsMatch(t, want, list.Members)
+	}, patience, 100*time.Millisecond, step)
 }
 
 // writer writes new keys through the service for clients, one after the other, each until it is
@@ -242,6 +255,7 @@ func TestTheStepsOfThePage(t *testing.T) {
 		w.mu.Unlock()
 		do()
 		o.eventually(what+": all pods are ready", o.settled)
+		o.checkVoters(what)
 		o.checkClientURLs(what)
 		// a write that begins now is done
 		for deadline := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) {
@@ -260,21 +274,20 @@ func TestTheStepsOfThePage(t *testing.T) {
 	during("Upgrade", func() { o.follow("Upgrade") })
 	during("Drain", func() { o.follow("Drain a machine") })
 	during("Add", func() { o.follow("Add a node") })
+	during("A node that joined loses its volume", func() { o.loseVolume(4) })
 	during("Remove", func() { o.follow("Remove a node") })
 	during("Replace", func() {
-		o.mu.Lock()
-		o.lost[2] = true // its disk
-		o.terminate(o.pods[2])
-		o.mu.Unlock()
-		o.eventually("the node without its data is not ready", func() bool {
-			p := o.pods[2]
-			return p != nil && !p.terminating && !p.ready
-		})
+		o.follow("Replace a node that lost its disk")
+		o.eventually("the pod has started on an empty volume", func() bool { return o.pods[2] != nil })
 		require.ErrorIs(t, o.evict(3), errBudget, "two of three would be away")
 		require.ErrorContains(t, o.helm("image.tag=v0.3.0"), "2 of 3 pods are ready")
-		o.follow("Replace a node that lost its disk")
 	})
-	during("Upgrade with a replaced node", func() { o.follow("Upgrade") })
+	during("Upgrade during which a volume is lost", func() {
+		o.mu.Lock()
+		o.lost[3] = true
+		o.mu.Unlock()
+		o.follow("Upgrade")
+	})
 	during("Drain with a replaced node", func() { o.follow("Drain a machine") })
 
 	w.stop()

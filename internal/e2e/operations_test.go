@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"net"
 	"os"
@@ -10,11 +11,13 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/stretchr/testify/require"
 )
 
@@ -82,7 +85,7 @@ func (s *site) configure(node int, cluster string, options ...string) {
 	a := s.addresses[node-1]
 	lines := append(options, "cluster: "+cluster, fmt.Sprint("node: ", node), "data-dir: ./data",
 		"http-address: "+a[8081], "grpc-address: "+a[9081], "peer-address: "+a[16801], `admin-address: ""`, "peers:")
-	for i, a := range s.addresses[:3] {
+	for i, a := range s.addresses[:max(3, node)] {
 		lines = append(lines, fmt.Sprintf("  - {node: %d, peer: %q, http: %q, grpc: %q}",
 			i+1, a[16801], a[8081], a[9081]))
 	}
@@ -135,8 +138,8 @@ func (s *site) stop() {
 	s.running = nil
 }
 
-// This follows docs/operations.md: a cluster is inspected, backed up, loses a disk, loses its
-// majority, and is restored.
+// This follows docs/operations.md: a cluster is inspected, backed up, loses a disk, gets a fourth
+// node, loses its majority, and is restored.
 func TestOperations(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Args: []string{"--no-restart"}})
 	s := newSite(t, c)
@@ -150,9 +153,25 @@ func TestOperations(t *testing.T) {
 	s.do(first, "bin/lockstep kv put a two")
 
 	name := strings.TrimSpace(identity(t, c.Nodes()[0].Dir, "cluster"))
-	s.configure(4, name, "join: true")
 	require.NoError(t, c.Kill(3))
-	s.follow("Replace a node", 4)
+	s.configure(3, name) // its directory is empty
+	// Until the command has marked it, the node exits. Its supervisor starts it again.
+	supervisor, stopSupervisor := context.WithCancel(t.Context())
+	var supervised sync.WaitGroup
+	defer supervised.Wait()
+	defer stopSupervisor()
+	supervised.Go(func() {
+		m := s.machines[2]
+		for wait.For(supervisor, 200*time.Millisecond) {
+			_ = m.shell(supervisor, "exec "+m.mine("bin/lockstep serve --config lockstep.yaml")).Run()
+		}
+	})
+	s.follow("Replace a node", 1)
+	s.configure(4, name, "join: true")
+	s.follow("Add a node", 4)
+	stopSupervisor()
+	supervised.Wait()
+	require.NoError(t, os.RemoveAll(filepath.Join(s.machines[2].path, "data")))
 	require.NoError(t, c.Kill(2))
 	s.follow("A lost majority", 1)
 	_, err := c.Stop(within(t))
