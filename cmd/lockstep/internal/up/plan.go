@@ -152,9 +152,6 @@ func (p clusterPlan) serveArgs(n plannedNode) []string {
 	args := []string{"serve",
 		"--cluster", p.Cluster, "--node", strconv.FormatUint(n.ID, 10), "--data-dir", n.Dir, "--join=false",
 		"--http-address", n.HTTP, "--grpc-address", n.GRPC, "--peer-address", n.Peer, "--admin-address", n.Admin}
-	if isAutoReplaceOn() {
-		args = append(args, "--auto-replace")
-	}
 	if n.Etcd != "" {
 		args = append(args, "--etcd-address", n.Etcd)
 	}

@@ -154,7 +154,12 @@ func (s *supervisor) start(n *plannedNode) error {
 	if err := s.noteLostData(*n); err != nil {
 		return err
 	}
-	p, err := startNodeProcess(s.options.Binary, s.plan.serveArgs(*n), os.Environ(), n.Dir)
+	args := s.plan.serveArgs(*n)
+	// The setting matters only when a node starts, and would delay the first start.
+	if s.directory.manifest.Formed && isAutoReplaceOn() {
+		args = append(args, "--auto-replace")
+	}
+	p, err := startNodeProcess(s.options.Binary, args, os.Environ(), n.Dir)
 	if err != nil {
 		return exit.Wrap(exit.Failure, "", fmt.Errorf("start node %d: %w", n.ID, err))
 	}
