@@ -33,7 +33,7 @@ const (
 	// SlowClose delays the notification that a connection of the target node has closed, by the
 	// duration Fault.Latency.
 	SlowClose plan.Kind = "slow-close"
-	// Wipe deletes the data of Node. The cluster must reject the node, which is then replaced.
+	// Wipe deletes the data of Node. The node must be replaced, and never vote under its old ID.
 	Wipe plan.Kind = "wipe"
 	// Rot corrupts a byte in the files of Node while the node is down. The field Op selects the log
 	// or the snapshot.

@@ -58,6 +58,10 @@ type Injected struct {
 	Recovery time.Duration
 	// AtLeast is a lower bound on the recovery time, if the next fault began before the recovery.
 	AtLeast time.Duration
+	// Replacement is how long a node that had lost its data took to replace itself, or 0.
+	// Interrupted is true if the new member or the leader was killed meanwhile.
+	Replacement time.Duration
+	Interrupted bool
 
 	syncsDelayed int
 }

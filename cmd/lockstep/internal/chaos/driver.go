@@ -115,6 +115,7 @@ func (s *settings) nodeFlags(p *faults.Plan) []string {
 	if s.Open { // latency is measured with the default segments and snapshots
 		flags = []string{"--storage-disk-reserve", strconv.Itoa(diskReserve)}
 	}
+	flags = append(flags, native.AutoReplaceFlag)
 	if p.Node.LeaseReads {
 		flags = append(flags, "--raft-lease-reads")
 	}

@@ -37,6 +37,10 @@ func (s *settings) printResult(r *run.Result, dir string) {
 		roundDuration(r.Load.Longest.Length()), r.Load.Longest.From.Seconds())
 	row("recovery", "%s", formatRecovery(r))
 	row("leader changes", "%d", r.LeaderChanges())
+	if s := r.Replacements(); s.Count > 0 {
+		row("replaced", "%s without an operator, %d with kills meanwhile: median %v, longest %v",
+			human.Count(s.Count, "node"), s.Interrupted, roundDuration(s.Median), roundDuration(s.Longest))
+	}
 	row("contended", "%s operations overlapped another one on their key", human.Thousands(r.Contended))
 	if most := formatPeakUsage(r); most != "" {
 		row("nodes held", "%s", most)
@@ -171,6 +175,7 @@ type summaryJSON struct {
 	KeysRead       int                        `json:"reads_at_the_end"`
 	CheckedVerdict string                     `json:"history_verdict"`
 	Faults         []run.Kind                 `json:"faults"`
+	Replacements   run.Replacements           `json:"replacements"`
 	Usage          []run.Usage                `json:"usage"`
 	EtcdVerdict    string                     `json:"etcd_format_verdict,omitempty"`
 	LeaderChanges  int                        `json:"leader_changes"`
@@ -194,7 +199,7 @@ func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
 		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended,
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
-		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(), Report: r.Coordination}
+		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(), Replacements: r.Replacements(), Report: r.Coordination}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {
