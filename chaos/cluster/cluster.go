@@ -620,7 +620,8 @@ func (c *Cluster) AllReady(all map[int]driver.State) bool {
 }
 
 // AllVote reports whether AllReady holds, and each node that reports the members lists exactly one
-// voter for every position. The members of a cluster that the harness did not start are not checked.
+// voter for every position. The members of a cluster that the harness did not start are not
+// checked.
 func (c *Cluster) AllVote(all map[int]driver.State) bool {
 	for _, s := range all {
 		if len(s.Members) == 0 || c.Foreign() {

@@ -15,8 +15,8 @@ import (
 const (
 	// replaceTimeout bounds the replacement of a node that has lost its data.
 	replaceTimeout = 60 * time.Second
-	// memberIDPollInterval is short, because a small store is copied within milliseconds, and a kill
-	// should come before the new member votes.
+	// memberIDPollInterval is short, because a small store is copied within milliseconds, and a
+	// kill should come before the new member votes.
 	memberIDPollInterval = 2 * time.Millisecond
 	// interruptDelayMax bounds the random time between a new member's first file and the kill.
 	interruptDelayMax = 150 * time.Millisecond
@@ -68,8 +68,8 @@ func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error
 }
 
 // awaitReplacement waits until the node that i has damaged votes again, without a command. After a
-// Wipe it must have another ID than oldID, since it has forgotten its votes. After a Rot it may also
-// recover. Some replacements are interrupted by kills.
+// Wipe it must have another ID than oldID, since it has forgotten its votes. After a Rot it may
+// also recover. Some replacements are interrupted by kills.
 func (j *Injector) awaitReplacement(
 	ctx context.Context, i *Injected, store driver.SelfReplacer, oldID uint64, damage string,
 ) error {

@@ -9,7 +9,8 @@ import (
 // count from the node's restart until all nodes vote.
 type Replacements struct {
 	Count int `json:"count"`
-	// Interrupted is the number of replacements during which the new member or the leader was killed.
+	// Interrupted is the number of replacements during which the new member or the leader was
+	// killed.
 	Interrupted int           `json:"interrupted"`
 	Median      time.Duration `json:"median_ns"`
 	Longest     time.Duration `json:"longest_ns"`

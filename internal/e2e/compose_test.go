@@ -108,8 +108,8 @@ func (c *composition) healthy() (containers []string) {
 	return containers
 }
 
-// TestCompose runs the committed compose.yaml, breaks its containers, deletes a volume, and restores
-// its backup.
+// TestCompose runs the committed compose.yaml, breaks its containers, deletes a volume, and
+// restores its backup.
 func TestCompose(t *testing.T) {
 	long(t)
 	c := newComposition(t)

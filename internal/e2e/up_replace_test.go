@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Under `up`, a node whose directory is deleted while it runs gets the data again without a command.
-// A majority without data is refused.
+// Under `up`, a node whose directory is deleted while it runs gets the data again without a
+// command. A majority without data is refused.
 func TestUpReplacesADeletedNode(t *testing.T) {
 	long(t)
 	c := start(t, testcluster.Options{Nodes: 3})

@@ -40,7 +40,8 @@ func (n plannedNode) hasLostData() bool {
 	return errors.Is(err, fs.ErrNotExist) || storage.IsDamage(err)
 }
 
-// raftID returns the Raft id of the node's directory, or 0 if it has none. A replacement changes it.
+// raftID returns the Raft id of the node's directory, or 0 if it has none. A replacement changes
+// it.
 func (n plannedNode) raftID() uint64 {
 	id, err := storage.Inspect(vfs.OS(), n.Dir)
 	if err != nil {
@@ -60,8 +61,8 @@ func (p clusterPlan) nodesWithData() (intact []plannedNode) {
 }
 
 // checkMajority returns an error that says what to do if the nodes that still have their data,
-// intact, are too few to replace the others. The cluster must have formed. running says whether those
-// nodes run, so that their data can be saved without starting one.
+// intact, are too few to replace the others. The cluster must have formed. running says whether
+// those nodes run, so that their data can be saved without starting one.
 func (p clusterPlan) checkMajority(intact []plannedNode, command string, running bool) error {
 	if len(intact) > len(p.Nodes)/2 {
 		return nil

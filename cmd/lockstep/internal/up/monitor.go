@@ -23,7 +23,7 @@ const (
 	eventReady    eventKind = "ready"     // an unready node is ready again (Node)
 	eventGivenUp  eventKind = "given_up"  // a failed node is not restarted (Node, Reason)
 	eventLost     eventKind = "lost"      // a node starts without its data (Node, Reason)
-	eventReplaced eventKind = "replaced"  // a node has copied the data and votes again (Node, Reason)
+	eventReplaced eventKind = "replaced"  // a replaced node votes again (Node, Reason)
 	eventStopping eventKind = "stopping"  // all nodes are being stopped
 	eventStopped  eventKind = "stopped"   // all nodes have exited
 	eventDropped  eventKind = "dropped"   // lines of output were dropped (Lines)
