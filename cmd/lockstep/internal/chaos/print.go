@@ -199,7 +199,8 @@ func newSummaryJSON(r *run.Result, dir string) summaryJSON {
 		MedianNS: r.Load.Total.Latencies.Quantile(.5), P99NS: r.Load.Total.Latencies.Quantile(.99),
 		LongestNS: r.Load.Longest.Length(), WorstRecovery: r.WorstRecovery(), Contended: r.Contended,
 		KeysRead: r.KeysRead, CheckedVerdict: r.Check.Verdict.String(), Faults: r.Kinds(), Usage: r.Usage,
-		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(), Replacements: r.Replacements(), Report: r.Coordination}
+		EtcdVerdict: etcd, LeaderChanges: r.LeaderChanges(), Slowdown: r.Slowdown(),
+		Replacements: r.Replacements(), Report: r.Coordination}
 }
 
 func (s *settings) printJSON(r *run.Result, dir string) error {
