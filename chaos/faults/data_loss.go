@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,15 +40,10 @@ func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error
 	if err := c.Await(limit, "all nodes", c.AllReady); err != nil {
 		return j.blameStoreIfNoOverlap(ctx, alone, fmt.Errorf("not all nodes served before it: %w", err))
 	}
-	store, automatic := j.o.Driver.(driver.SelfReplacer)
-	automatic = automatic && store.ReplacesItself()
-	var oldID uint64
-	var err error
-	if automatic {
-		if oldID, err = store.MemberID(c.Place(slot)); err != nil {
-			return err
-		}
+	if err := j.VerifyMemberIDs(); err != nil {
+		return err
 	}
+	var err error
 	c.Kill(slot)
 	damage := "the loss of its directory"
 	if i.Fault.Do == Wipe {
@@ -61,19 +57,44 @@ func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error
 	if err := errors.Join(err, c.StartNode(slot)); err != nil {
 		return err
 	}
-	if automatic {
-		return j.awaitReplacement(ctx, i, store, oldID, damage)
+	if store := j.selfReplacer(); store != nil {
+		return j.awaitReplacement(ctx, i, store, damage)
 	}
 	return j.replaceAsOperator(ctx, i, damage)
 }
 
+// selfReplacer returns the driver if the nodes replace themselves, and otherwise nil.
+func (j *Injector) selfReplacer() driver.SelfReplacer {
+	if store, ok := j.o.Driver.(driver.SelfReplacer); ok && store.ReplacesItself() {
+		return store
+	}
+	return nil
+}
+
+// expectedID returns the member ID that node number slot has had since its last Wipe or Rot.
+func (j *Injector) expectedID(slot int) uint64 {
+	return cmp.Or(j.successorIDs[slot], j.o.Cluster.Place(slot).ID)
+}
+
+// VerifyMemberIDs returns a Broken error if a node has replaced itself although no fault destroyed
+// its data. That would otherwise hide a bug that damages the files. Call it after Run has returned.
+func (j *Injector) VerifyMemberIDs() error {
+	store := j.selfReplacer()
+	for slot := 1; store != nil && slot <= j.o.Cluster.Nodes(); slot++ {
+		if id, err := store.MemberID(j.o.Cluster.Place(slot)); err == nil && id != j.expectedID(slot) {
+			return violationf("node %d has replaced itself, although no fault destroyed its data", slot)
+		}
+	}
+	return nil
+}
+
 // awaitReplacement waits until the node that i has damaged votes again, without a command. After a
-// Wipe it must have another ID than oldID, since it has forgotten its votes. After a Rot it may
-// also recover. Some replacements are interrupted by kills.
-func (j *Injector) awaitReplacement(
-	ctx context.Context, i *Injected, store driver.SelfReplacer, oldID uint64, damage string,
-) error {
+// Wipe it must have another ID, since it has forgotten its votes. After a Rot it may also recover.
+// Some replacements are interrupted by kills.
+func (j *Injector) awaitReplacement(ctx context.Context, i *Injected, store driver.SelfReplacer, damage string) error {
 	c, slot, began := j.o.Cluster, i.slot(), j.o.Now()
+	oldID := j.expectedID(slot)
+	defer func() { j.successorIDs[slot], _ = store.MemberID(c.Place(slot)) }() // unreadable only after a failure
 	limit, cancel := context.WithTimeout(ctx, replaceTimeout)
 	defer cancel()
 	hasNewID := func() bool {

@@ -104,6 +104,9 @@ type Injector struct {
 	random *plan.Stream // guarded by mu
 	// dataLossToken is a semaphore that admits one fault at a time that destroys a node's data.
 	dataLossToken chan struct{}
+	// successorIDs holds the member ID of each node that has replaced itself after such a fault. It
+	// is guarded by dataLossToken.
+	successorIDs map[int]uint64
 
 	mu         sync.Mutex
 	conditions map[*Injected]network.Weather
@@ -116,7 +119,7 @@ type Injector struct {
 // NewInjector returns an Injector for o.Plan. Run starts it.
 func NewInjector(o Options) *Injector {
 	return &Injector{o: o, random: plan.NewStream(o.Plan.Seed, "injector", 0), dataLossToken: make(chan struct{}, 1),
-		conditions: map[*Injected]network.Weather{}, busy: map[int]bool{}}
+		conditions: map[*Injected]network.Weather{}, busy: map[int]bool{}, successorIDs: map[int]uint64{}}
 }
 
 // Run injects each fault at its time. It returns when the last fault is healed and the cluster has

@@ -367,6 +367,9 @@ func (r *run) finalReads(ctx context.Context) {
 	if err != nil && ctx.Err() == nil {
 		r.fail("%v", err)
 	}
+	if err := r.injector.VerifyMemberIDs(); err != nil {
+		r.fail("%v", err)
+	}
 	r.result.KeysRead, err = r.load.Verify(limit)
 	if err != nil && ctx.Err() == nil {
 		r.fail("%v", err)

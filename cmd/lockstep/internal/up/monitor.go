@@ -45,6 +45,8 @@ const (
 	// unreadyThreshold is how long a running node must be unready before that is reported. A normal
 	// election is shorter.
 	unreadyThreshold = 3 * time.Second
+	// waitingThreshold is the same for a node that waits to be replaced. That normally takes 3 s.
+	waitingThreshold = 8 * time.Second
 	// leaderlessThreshold is how long the cluster must lack a leader before that is reported.
 	leaderlessThreshold = 3 * time.Second
 )
@@ -54,6 +56,7 @@ type observation struct {
 	ready        bool
 	role         string
 	leader, term uint64
+	waiting      string // why the node is not replaced yet, if it waits for that
 	err          error
 }
 
@@ -63,6 +66,8 @@ func (o observation) unreadyReason() string {
 		return "it has an access list: set " + cli.TokenVariable
 	case o.err != nil:
 		return "it does not answer"
+	case o.waiting != "":
+		return o.waiting
 	case o.leader == 0:
 		return "it knows no leader"
 	}
@@ -120,6 +125,9 @@ func (w *monitor) recordObservation(id uint64, o observation, now time.Time) []e
 	if !n.running {
 		return nil // a late response from before the node's exit
 	}
+	if (n.last.waiting == "") != (o.waiting == "") && !n.unreadyReported {
+		n.unreadySince = time.Time{} // a replacement has taken a step
+	}
 	n.last = o
 	events := w.trackLeader(o, now)
 	if o.ready {
@@ -171,12 +179,16 @@ func (n *nodeState) markReady(id uint64, now time.Time) []event {
 }
 
 // markUnready records that the node is not ready. It returns an event once a node that was ready
-// before has been unready for unreadyThreshold.
+// before has been unready for unreadyThreshold, or has waited to be replaced for waitingThreshold.
 func (n *nodeState) markUnready(id uint64, now time.Time) []event {
 	if n.unreadySince.IsZero() {
 		n.unreadySince = now
 	}
-	if !n.wasReady || n.unreadyReported || now.Sub(n.unreadySince) < unreadyThreshold {
+	due := n.wasReady && now.Sub(n.unreadySince) >= unreadyThreshold
+	if n.last.waiting != "" {
+		due = now.Sub(n.unreadySince) >= waitingThreshold
+	}
+	if !due || n.unreadyReported {
 		return nil
 	}
 	n.unreadyReported = true
@@ -209,7 +221,11 @@ func (w *monitor) unreadyNodes() []string {
 	var list []string
 	for id := uint64(1); id <= uint64(len(w.nodes)); id++ {
 		if n := w.nodes[id]; n.running && !n.last.ready {
-			list = append(list, fmt.Sprintf("node %d (%s)", id, n.last.unreadyReason()))
+			reason := n.last.unreadyReason()
+			if n.last.waiting != "" {
+				reason = "it waits to be replaced" // eventNotReady has the details, if this lasts
+			}
+			list = append(list, fmt.Sprintf("node %d (%s)", id, reason))
 		}
 	}
 	return list

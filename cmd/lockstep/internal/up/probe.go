@@ -62,5 +62,7 @@ func fetchStatus(ctx context.Context, client kvpb.ClusterClient) observation {
 	if err != nil {
 		return observation{err: err}
 	}
-	return observation{ready: s.GetReady(), role: s.GetRole(), leader: s.GetLeader(), term: s.GetTerm()}
+	return observation{
+		ready: s.GetReady(), role: s.GetRole(), leader: s.GetLeader(), term: s.GetTerm(), waiting: s.GetWaiting(),
+	}
 }

@@ -19,6 +19,16 @@ const nodeLogBytesMax = 64 << 20
 // logName returns the path of the file that receives a node's stdout and stderr.
 func logName(dir string) string { return filepath.Join(dir, "node.log") }
 
+// logLinkName returns the path of a hard link to a node's log, outside of the node's directory. It
+// keeps the log, which the node has open, if that directory is deleted.
+func logLinkName(dir string) string {
+	return filepath.Join(filepath.Dir(dir), "."+filepath.Base(dir)+".log")
+}
+
+// restoreLog gives a node's log its name again if that was deleted. Without hard links, the log
+// begins again at the node's next start.
+func restoreLog(dir string) { _ = os.Link(logLinkName(dir), logName(dir)) }
+
 // startNodeProcess starts a node as a child process that exits when this process does.
 func startNodeProcess(binary string, args, environ []string, dir string) (*process.Process, error) {
 	log, err := openLog(dir)
@@ -40,7 +50,12 @@ func openLog(dir string) (*process.Log, error) {
 			return nil, err
 		}
 	}
-	return process.OpenLog(name, fileMode)
+	log, err := process.OpenLog(name, fileMode)
+	if err == nil {
+		_ = os.Remove(logLinkName(dir))
+		_ = os.Link(name, logLinkName(dir)) // see restoreLog
+	}
+	return log, err
 }
 
 // isPermanentFailure reports whether a node's exit code means that a restart would fail in the same

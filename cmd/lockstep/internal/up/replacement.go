@@ -22,13 +22,45 @@ func isAutoReplaceOn() bool {
 	return on || err != nil
 }
 
-// noteLostData is called before a node starts. It records the node's Raft id for reportReplacement.
-// If the node has lost its data, it reports that and marks the directory, so that the node never
-// founds a new cluster with other empty nodes. It returns an error if no node has data.
-func (s *supervisor) noteLostData(n plannedNode) error {
-	if _, waiting := s.raftIDs[n.ID]; !waiting {
-		s.raftIDs[n.ID] = n.raftID()
+// dataState is what the supervisor last saw of a node's data directory.
+type dataState struct {
+	raftID  uint64 // when the node was last ready, or `up` started; 0 if it had no data then
+	missing bool   // the last probe found no data
+	lost    bool   // eventLost was reported, and the node has not been ready since
+}
+
+// watchData is called after each probe of a node, since a node may lose its directory and be
+// replaced without an exit. It reports both. It returns an error if no node has data.
+func (s *supervisor) watchData(n plannedNode, ready bool) error {
+	state := s.data[n.ID]
+	id := n.raftID()
+	// Wait for the next probe, so that no file is created while `rm -r` is still at work.
+	wasMissing := state.missing
+	if state.missing = id == 0; state.missing {
+		if !wasMissing {
+			return nil
+		}
+		return s.noteLostData(n)
 	}
+	if !ready {
+		return nil
+	}
+	if id != state.raftID && cluster.IsSuccessor(id) {
+		e := event{Time: time.Now(), Kind: eventReplaced, Node: n.ID}
+		if kept, _ := os.ReadDir(filepath.Join(n.Dir, "replaced")); len(kept) > 0 {
+			e.Reason = "its old files are in " + filepath.Join(n.Dir, "replaced")
+		}
+		restoreLog(n.Dir)
+		s.reportEvents(e)
+	}
+	state.raftID, state.lost = id, false
+	return nil
+}
+
+// noteLostData does nothing unless the node has lost its data. Then it marks the directory, so that
+// the node never founds a new cluster with other empty nodes, and reports the loss once. It returns
+// an error if no node has data.
+func (s *supervisor) noteLostData(n plannedNode) error {
 	if !s.directory.manifest.Formed || !n.hasLostData() {
 		return nil
 	}
@@ -38,31 +70,19 @@ func (s *supervisor) noteLostData(n plannedNode) error {
 		return err
 	} else if err != nil {
 		reason = err.Error()
-	} else if !isAutoReplaceOn() {
-		reason = fmt.Sprintf("run `%s member replace %d%s`, and restart `up`",
+	} else if !isAutoReplaceOn() || s.options.NoRestart {
+		reason = fmt.Sprintf("run `%s member replace %d --no-wait%s`, and restart `up`",
 			s.options.Command, n.ID, endpointFlag(s.plan))
 	}
-	if err := storage.MarkLost(vfs.OS(), n.Dir); err != nil {
-		return exit.Wrap(exit.Failure, "make "+n.Dir+" writable", err)
+	if marked, _ := storage.IsMarkedLost(vfs.OS(), n.Dir); !marked {
+		if err := storage.MarkLost(vfs.OS(), n.Dir); err != nil {
+			return exit.Wrap(exit.Failure, "make "+n.Dir+" writable", err)
+		}
 	}
-	s.reportEvents(event{Time: time.Now(), Kind: eventLost, Node: n.ID, Reason: reason})
+	restoreLog(n.Dir)
+	if state := s.data[n.ID]; !state.lost {
+		state.lost = true
+		s.reportEvents(event{Time: time.Now(), Kind: eventLost, Node: n.ID, Reason: reason})
+	}
 	return nil
-}
-
-// reportReplacement is called when a node is ready. It reports if the node has been replaced since
-// its start.
-func (s *supervisor) reportReplacement(n plannedNode) {
-	before, waiting := s.raftIDs[n.ID]
-	if !waiting || n.PID == 0 {
-		return
-	}
-	delete(s.raftIDs, n.ID)
-	if id := n.raftID(); id == before || !cluster.IsSuccessor(id) {
-		return
-	}
-	e := event{Time: time.Now(), Kind: eventReplaced, Node: n.ID}
-	if kept, _ := os.ReadDir(filepath.Join(n.Dir, "replaced")); len(kept) > 0 {
-		e.Reason = "its old files are in " + filepath.Join(n.Dir, "replaced")
-	}
-	s.reportEvents(e)
 }

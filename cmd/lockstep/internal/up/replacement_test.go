@@ -49,18 +49,25 @@ func TestALossAndItsReplacementAreReported(t *testing.T) {
 	createData(t, s.plan, 1)
 	createData(t, s.plan, 2)
 	n := s.node(3)
-	n.PID = 1
-	require.NoError(t, s.noteLostData(*n))
-	require.Contains(t, out.String(), "node 3 has lost its data: the other nodes replace it\n")
+	s.options.NoRestart = false
+	log, err := openLog(n.Dir)
+	require.NoError(t, err)
+	defer log.Close()
+	require.NoError(t, os.RemoveAll(n.Dir))
+	for range 3 {
+		require.NoError(t, s.watchData(*n, false))
+	}
+	require.Regexp(t, `^\S+  node 3 has lost its data: the other nodes replace it\n$`, out.String())
+	require.FileExists(t, logName(n.Dir))
 	require.DirExists(t, n.Dir+"/replaced", "it must never found a cluster")
 
 	createData(t, s.plan, cluster.SuccessorID(3, cluster.Instance{1, 2, 3}))
 	require.NoError(t, checkIdentities(s.plan, true))
-	s.reportReplacement(*n)
+	require.NoError(t, s.watchData(*n, true))
 	require.Contains(t, out.String(), "node 3 replaced")
 	out.Reset()
 	require.NoError(t, s.noteLostData(*n))
-	s.reportReplacement(*n)
+	require.NoError(t, s.watchData(*n, true))
 	require.Empty(t, out.String(), "a restart is no replacement")
 
 	require.NoError(t, os.RemoveAll(s.node(1).Dir))

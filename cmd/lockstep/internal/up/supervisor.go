@@ -107,8 +107,8 @@ type supervisor struct {
 	reporter     reporter
 	monitor      *monitor
 	processes    map[uint64]*process.Process
-	givenUp      map[uint64]bool   // nodes that have failed permanently
-	raftIDs      map[uint64]uint64 // of the nodes not ready since their start; see noteLostData
+	givenUp      map[uint64]bool // nodes that have failed permanently
+	data         map[uint64]*dataState
 	probeResults chan probeResult
 	exits        chan nodeExit
 	restarts     chan uint64
@@ -130,9 +130,12 @@ func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
 	now := time.Now()
 	s := &supervisor{
 		options: o, directory: d, plan: p, monitor: newMonitor(p, now), startedAt: now,
-		processes: map[uint64]*process.Process{}, givenUp: map[uint64]bool{}, raftIDs: map[uint64]uint64{},
+		processes: map[uint64]*process.Process{}, givenUp: map[uint64]bool{}, data: map[uint64]*dataState{},
 		probeResults: make(chan probeResult), exits: make(chan nodeExit), restarts: make(chan uint64),
 		stopped: make(chan struct{}),
+	}
+	for _, n := range p.Nodes {
+		s.data[n.ID] = &dataState{raftID: n.raftID()}
 	}
 	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command}
 	if o.JSON {
@@ -155,7 +158,7 @@ func (s *supervisor) start(n *plannedNode) error {
 		return err
 	}
 	args := s.plan.serveArgs(*n)
-	// The setting matters only when a node starts, and would delay the first start.
+	// The setting would delay the first start. A node without it exits if it loses its data.
 	if s.directory.manifest.Formed && isAutoReplaceOn() {
 		args = append(args, "--auto-replace")
 	}
@@ -197,10 +200,9 @@ func (s *supervisor) supervise(ctx context.Context) error {
 			return nil
 		case a := <-s.probeResults:
 			s.reportEvents(s.monitor.recordObservation(a.id, a.observation, time.Now())...)
-			if a.ready {
-				s.reportReplacement(*s.node(a.id))
+			if err = s.watchData(*s.node(a.id), a.ready); err == nil {
+				err = s.announceIfReady(time.Now())
 			}
-			err = s.announceIfReady(time.Now())
 		case e := <-s.exits:
 			err = s.handleExit(e)
 		case id := <-s.restarts:
