@@ -325,7 +325,7 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	require.NoError(t, err)
 	log, err := os.ReadFile(filepath.Join(victim.Dir, "node.log"))
 	require.NoError(t, err)
-	require.Contains(t, string(log), "its data-dir is not the directory that it had")
+	require.Contains(t, string(log), "if that is a mistake, start it with the right one")
 	_, errs, code := lockstep(t, "kv", "put", "a", "b", "--endpoint", endpoints(c))
 	require.Zero(t, code, errs)
 
