@@ -131,10 +131,12 @@ var importRules = []importRule{
 		"internal/lib/socket", "internal/lib/wire", "internal/peering", "kv", "kv/kvpb",
 	}},
 	{"internal/peering", true, []string{
-		"cluster", "cluster/replica", "cluster/storage", "cluster/storage/vfs", "internal/lib/knobs", "internal/lib/wire", "kv",
+		"cluster", "cluster/replica", "cluster/storage", "cluster/storage/vfs", "internal/lib/knobs",
+		"internal/lib/wire", "kv",
 	}},
 	{"internal/kvconvert", true, []string{"kv", "kv/kvpb"}},
 	{"internal/simhook", true, nil},
+	{"internal/statustext", true, []string{"cluster", "internal/lib/human"}},
 	{"cluster/internal/lockpb", true, nil},
 	{"cluster/etcd", true, []string{
 		"cluster", "cluster/internal/lockpb", "cluster/outcome", "cluster/watch", "internal/lib/knobs", "kv",
@@ -165,11 +167,11 @@ var importRules = []importRule{
 		"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile",
 		"internal/simhook",
 	}},
-	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/..."}},
+	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/...", "internal/statustext"}},
 	{"cluster/host", true, []string{
 		"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...",
 		"cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...",
-		"cluster/server/...", "cluster/watch", "internal/peering", "kv", "kv/kvpb",
+		"cluster/server/...", "cluster/watch", "internal/peering", "internal/statustext", "kv", "kv/kvpb",
 	}},
 	{"cluster/host/internal/config", false,
 		[]string{"cluster", "cluster/certificate", "cluster/replica", "cluster/server",
@@ -202,7 +204,7 @@ var importRules = []importRule{
 	}},
 	{"cmd", true, []string{
 		"cluster/...", "kv", "kv/form", "kv/kvpb", "sim/...", "linearizability/...", "chaos/...", "bench/...",
-		"cmd/...", "internal/lib/...", "deploy",
+		"cmd/...", "internal/lib/...", "internal/statustext", "deploy",
 	}},
 	// What the commands share imports no command.
 	{"cmd/lockstep/internal/cli", true,
