@@ -1,6 +1,7 @@
 package statuspage
 
 import (
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -13,6 +14,7 @@ type memberRow struct {
 	ID      uint64
 	Self    bool
 	Learner bool
+	Voter   bool // it votes, or replaces a voter
 	Role    string
 	State   string
 	// Silent is how long the member has been unresponsive, or 0 if it responds or that is unknown.
@@ -45,6 +47,7 @@ func (r *Reading) memberRows(h *History) []memberRow {
 		} else if p := peers[m.ID]; p != nil {
 			r.describePeer(&one, p, h.silence(r.Now, m.ID))
 		}
+		one.Voter = !m.Learner || m.BecomesVoter
 		r.describeTrouble(&one, peers[m.ID])
 		out = append(out, one)
 	}
@@ -56,7 +59,8 @@ func (r *Reading) memberRows(h *History) []memberRow {
 func (r *Reading) describeTrouble(n *memberRow, p *cluster.PeerStatus) {
 	for _, s := range r.Status.Slow {
 		if s.ID == n.ID {
-			n.Trouble, n.Warning = "slow "+statustext.Cause(s.Cause), statustext.SlowNode(s)
+			n.Trouble = "slow " + strings.Replace(statustext.Cause(s.Cause), "cpu", "CPU", 1)
+			n.Warning = statustext.SlowNode(s)
 		}
 	}
 	for _, s := range r.Status.Replacements {

@@ -177,8 +177,10 @@ func TestThePageNamesSlowAndReplacedNodes(t *testing.T) {
 		{Node: 1, State: cluster.ReplacementComplete}, {Node: 3, State: cluster.ReplacementCatchingUp},
 		{Node: 4, State: cluster.ReplacementWaiting},
 	}
+	r.Status.Membership.Members[2].Learner, r.Status.Membership.Members[2].BecomesVoter = true, true
 	said := text(write(t, r, h))
 	for _, want := range []string{
+		"if one more voter fails",
 		"node 2 has a slow disk: a sync takes 312ms (other nodes: 2ms).", "node 2 follower replicating, slow disk",
 		"node 3 is being replaced: it is catching up, at entry 12,000 of 12,345.", "being replaced 12,000",
 		"node 4 is marked as lost", "node 4 learner lost", "node 1 this one leader ready 12,345",

@@ -73,7 +73,7 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 		if n.Warning != "" {
 			list = append(list, n.Warning+".")
 		}
-		if !n.Learner {
+		if n.Voter {
 			voters++
 			if n.Silent == 0 && !n.Replaced {
 				answering++

@@ -205,6 +205,8 @@ func (s *clusterStatus) exitError() error {
 	switch {
 	case answered == 0:
 		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
+	case s.Leader == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Waiting != "" }):
+		return exit.New(exit.Failure, "see why nodes wait to be replaced", "no leader is known")
 	case s.Leader == 0:
 		return exit.New(exit.Failure, "start more nodes: a majority is needed", "no leader is known")
 	}
