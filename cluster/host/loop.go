@@ -2,7 +2,6 @@ package host
 
 import (
 	"context"
-	"fmt"
 	"runtime"
 	"slices"
 	"sync"
@@ -200,14 +199,8 @@ func (l *loop) OnMembers(m *cluster.Membership) {
 	l.host.peerDirectory.forget(removed)
 	l.host.updatePeers()
 	l.statusAt = 0
-	shown := cluster.Status{Membership: *m}.ByNumber()
-	fields := []any{"members", len(shown.Membership.Members), "removed", len(removed)}
-	for _, r := range shown.Replacements {
-		if r.State.InProgress() {
-			fields = append(fields, fmt.Sprint("replacing-", r.Node), r.State.String())
-		}
-	}
-	l.host.log.Info("membership changed", fields...)
+	nodes := cluster.Status{Membership: *m}.ByNumber().Membership.Members
+	l.host.log.Info("membership changed", "members", len(nodes), "removed", len(removed))
 }
 
 // Respond delivers a response to the caller that submitted the request.
