@@ -5,6 +5,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -172,8 +173,8 @@ func (c *connection) forward(from, to *net.TCPConn, g *gate) {
 func (c *connection) read(from *net.TCPConn, g *gate, queue chan<- chunk) {
 	defer close(queue)
 	var last time.Time // keeps jitter from reordering chunks
+	buffer := make([]byte, chunkBytes)
 	for {
-		buffer := make([]byte, chunkBytes)
 		n, err := from.Read(buffer)
 		now, _ := g.current()
 		due := time.Now().Add(now.Delay)
@@ -184,7 +185,7 @@ func (c *connection) read(from *net.TCPConn, g *gate, queue chan<- chunk) {
 			due = last
 		}
 		last = due
-		if n > 0 && !c.enqueue(queue, chunk{bytes: buffer[:n], due: due}) {
+		if n > 0 && !c.enqueue(queue, chunk{bytes: slices.Clone(buffer[:n]), due: due}) {
 			return
 		}
 		if err != nil {
