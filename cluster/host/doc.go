@@ -1,8 +1,9 @@
 // Package host runs a node in production: it connects one replica.Replica to a data directory,
 // sockets, clocks and goroutines.
 //
-// Call Open with a Config (see Default), and then Run. Stop ends Run gracefully. A Host is the
-// Backend of package server, and provides the Handler of package transport.
+// Call Serve with a Config (see Default). Or call Open and then Run, for a node that only fails if
+// it has lost its state; Stop ends Run gracefully. A Host is the Backend of package server, and
+// provides the Handler of package transport.
 //
 // # Model
 //
@@ -76,7 +77,24 @@
 // A node that loses its directory before any node has formed is refused as well. In that case
 // nothing was ever served, so the operator can clear the directories of all founding nodes. A
 // cluster of one node forms immediately. If all founding nodes lose their directories, they found a
-// new cluster.
+// new cluster, unless storage.MarkLost has marked one or a member that joined later dials them
+// first. With Config.AutoReplace they listen for such a member for 1.5 seconds.
+//
+// # Replacement
+//
+// Serve (serve.go) runs one Host after another. If a node fails in a way that peering.Classify
+// recognizes, the next Host is an applicant (applicant.go):
+//
+//  1. It locks the directory and changes no file of the node. It has no store and no event loop,
+//     so it is alive but not ready, and refuses requests.
+//  2. It greets the configured peers twice a second, and answers the members that dial it. They
+//     report it to their node, and the leader adds it as a learner with a new id.
+//  3. Once a member's Hello names its instance, it sets the old files aside and creates a directory
+//     with that id. The next Host is an ordinary node that joins.
+//
+// Without Config.AutoReplace, step 2 ends as soon as no member knows of an operator's request.
+// Raft, the transport and the store use the directory's id. The configuration, certificates, log
+// lines and the servers use its cluster.NodeNumber.
 //
 // # Guarantees
 //
@@ -101,6 +119,7 @@
 //   - A caller that stops waiting gets an unknown outcome: TestWhoStopsWaitingLearnsNoOutcome.
 //   - A watch starts at the right revision, and ends with the node: TestWatchersThroughFailures.
 //   - A formation runs over real sockets: TestTheClusterFormsOnlyWithAllFoundingNodes.
+//   - Serve goes from a node to an applicant and back: TestANodeReplacesItselfTwiceWithTLS.
 //
 // In package transport:
 //

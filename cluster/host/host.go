@@ -480,7 +480,7 @@ func (h *Host) close() error {
 	if cause := context.Cause(h.ctx); !errors.Is(cause, errStopped) {
 		return errors.Join(cause, err)
 	}
-	if h.applicant == nil || isClosed(h.stopping) {
+	if isClosed(h.stopping) {
 		h.log.Info("stopped")
 	}
 	return err
