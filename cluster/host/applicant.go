@@ -59,7 +59,7 @@ func (h *Host) apply(ctx context.Context) error {
 			select {
 			case <-ctx.Done():
 			case <-a.heard:
-			case <-time.After(peering.FoundingWaitNanos):
+			case <-time.After(redialWait):
 			}
 		}
 		a.mu.Lock()

@@ -78,7 +78,7 @@
 // nothing was ever served, so the operator can clear the directories of all founding nodes. A
 // cluster of one node forms immediately. If all founding nodes lose their directories, they found a
 // new cluster, unless storage.MarkLost has marked one or a member that joined later dials them
-// first. With Config.AutoReplace they listen for such a member for 1.5 seconds.
+// first. With Config.AutoReplace they listen for such a member for peering.FoundingWaitNanos.
 //
 // # Replacement
 //

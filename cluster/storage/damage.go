@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
@@ -65,7 +66,8 @@ func checkMissingIdentity(fsys vfs.FS, dir string, id Identity) error {
 	switch {
 	case err != nil && !IsDamage(err):
 		return err
-	case err == nil && (seg.owner.cluster != id.owner().cluster || uint32(seg.owner.node) != uint32(id.Node)):
+	case err == nil && (seg.owner.cluster != id.owner().cluster ||
+		cluster.NodeNumber(seg.owner.node) != cluster.NodeNumber(id.Node)):
 		return fmt.Errorf("%w: %w", seg.owner.check(seg.path, id.owner()), fs.ErrExist)
 	}
 	return missingIdentityError{&CorruptionError{

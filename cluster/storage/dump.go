@@ -7,6 +7,7 @@ import (
 	"io"
 	"path"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
@@ -27,7 +28,10 @@ func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
 	if err != nil {
 		return err
 	}
-	d.printf("cluster %q node %d instance %x\n", id.Cluster, id.Node, id.Instance[:])
+	d.printf("cluster %q node %d instance %x\n", id.Cluster, cluster.NodeNumber(id.Node), id.Instance[:])
+	if cluster.IsSuccessor(id.Node) {
+		d.printf("the node was replaced; its raft id is %d\n", id.Node)
+	}
 	r := &recovery{fs: fsys, dir: dir, owner: id.owner(), options: Options{TailBytes: 1}}
 	if err := r.listSegments(); err != nil {
 		d.printf("log: %v\n", err)
