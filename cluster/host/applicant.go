@@ -25,18 +25,19 @@ type applicant struct {
 	announced bool // started was called
 	replaced  bool // the successor's directory exists
 
-	heard, agreed chan struct{} // closed at the first Hello of a peer, and at the agreement
+	agreed chan struct{} // closed at the agreement
 
-	mu       sync.Mutex
-	rules    *peering.Applicant
-	failures []string // why the last round's greetings have failed, if all have
+	mu        sync.Mutex
+	rules     *peering.Applicant
+	requested bool     // a member has reported an operator's request
+	failures  []string // why the last round's greetings have failed, if all have
 }
 
 // begin chooses the successor's identity.
 func (a *applicant) begin(h *Host) error {
 	want, err := newDirectoryIdentity(&h.config)
 	a.rules = peering.NewApplicant(peeringConfig(h), want, a.cause, h.config.AutoReplace)
-	a.heard, a.agreed = make(chan struct{}), make(chan struct{})
+	a.agreed = make(chan struct{})
 	return err
 }
 
@@ -54,16 +55,9 @@ func (h *Host) apply(ctx context.Context) error {
 	limiter := loglimit.Limiter{Every: waitingLogEvery}
 	for {
 		h.greetPeers(ctx)
-		if !a.announced && !h.config.AutoReplace && !isClosed(a.heard) {
-			// Only a member that joined later may know of the request, and it has to dial this node.
-			select {
-			case <-ctx.Done():
-			case <-a.heard:
-			case <-time.After(redialWait):
-			}
-		}
 		a.mu.Lock()
 		err, subject := a.rules.EndRound(), a.rules.Waiting()
+		stays := h.config.AutoReplace || a.requested || a.rules.IsAgreed()
 		a.mu.Unlock()
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -71,16 +65,16 @@ func (h *Host) apply(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if !a.announced {
+		if stays && !a.announced {
 			a.announced = true
 			h.log.Warn("the data directory can't be used, so this node asks to be replaced", "dir", h.config.DataDir,
 				"cause", a.cause.String(), "error", a.failure.Error())
 			a.started(h)
 		}
-		if isClosed(a.agreed) {
+		if a.announced && isClosed(a.agreed) {
 			return h.createSuccessor()
 		}
-		if _, ok := limiter.Admit(time.Now(), subject); ok {
+		if _, ok := limiter.Admit(time.Now(), fmt.Sprint(stays, subject)); ok && stays {
 			h.log.Warn("waiting to be replaced", "reason", h.waitReason())
 		}
 		select {
@@ -163,9 +157,7 @@ func (p applicantHandler) Verify(h transport.Hello) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	err := a.rules.Verify(&h)
-	if !isClosed(a.heard) {
-		close(a.heard)
-	}
+	a.requested = a.requested || h.TargetState == peering.TargetLost
 	if a.rules.IsAgreed() && !isClosed(a.agreed) {
 		close(a.agreed)
 	}

@@ -210,7 +210,9 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	machine.Release() // so that the machine is not mistaken for an empty store
 	h.machine.Store(machine)
 	id := h.Identity()
-	h.status.Store(&cluster.Status{Cluster: id.Cluster, ID: h.config.Node, DataBytesMax: int64(h.config.KV.DataBytesMax)})
+	h.status.Store(&cluster.Status{
+		Cluster: id.Cluster, ID: h.config.Node, DataBytesMax: int64(h.config.KV.DataBytesMax),
+	})
 	var handler transport.Handler = transportHandler{h}
 	if h.applicant != nil {
 		handler = applicantHandler{transportHandler{h}}

@@ -20,8 +20,6 @@ const (
 	closeTimeout = 10 * time.Second
 	// waitingLogEvery is the interval at which a node repeats why it can't continue by itself.
 	waitingLogEvery = 30 * time.Second
-	// redialWait is how long a running member may take to dial this node again.
-	redialWait = 1500 * time.Millisecond
 	// rebindTimeMax is how long Serve tries to get its ports back for the next Host.
 	rebindTimeMax  = 10 * time.Second
 	rebindInterval = 10 * time.Millisecond

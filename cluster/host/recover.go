@@ -25,8 +25,8 @@ type DirectoryError = peering.DirectoryError
 // affect the results of commands.
 type SettingsError = peering.SettingsError
 
-// LostDirectoryError reports that a founding node's data directory holds no state, although the node
-// is known to have been part of a cluster.
+// LostDirectoryError reports that a founding node's data directory holds no state, although the
+// node is known to have been part of a cluster.
 type LostDirectoryError = peering.LostDirectoryError
 
 // openStore opens the node's data directory, and creates it first if needed. It does not touch a

@@ -72,7 +72,8 @@ func (g *group) change(kind cluster.ChangeKind, member cluster.Member) {
 func (m *member) serve(autoReplace bool) *served {
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &served{member: m, cancel: cancel, done: make(chan struct{})}
-	c, d := m.config, Dependencies{Logger: slog.New(slog.NewTextHandler(m.logs, nil)), Registry: prometheus.NewRegistry()}
+	c := m.config
+	d := Dependencies{Logger: slog.New(slog.NewTextHandler(m.logs, nil)), Registry: prometheus.NewRegistry()}
 	c.AutoReplace = autoReplace
 	go func() {
 		defer close(s.done)

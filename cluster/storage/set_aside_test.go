@@ -83,7 +83,9 @@ func TestSetAsideSurvivesACrashAtEveryOperation(t *testing.T) {
 		require.NoError(t, base.WriteFile(path.Join(testDir, name), []byte("x")))
 	}
 	want := ownFiles(t, base, testDir)
-	wraps := []func(*vfs.Mem) vfs.FS{func(m *vfs.Mem) vfs.FS { return m }, func(m *vfs.Mem) vfs.FS { return splitFS{m} }}
+	wraps := []func(*vfs.Mem) vfs.FS{
+		func(m *vfs.Mem) vfs.FS { return m }, func(m *vfs.Mem) vfs.FS { return splitFS{m} },
+	}
 	for _, wrap := range wraps {
 		for at, crashed := 1, true; crashed; at++ {
 			m := base.Crash(func(n int) int { return 1 })

@@ -46,14 +46,14 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// systemd restarts a node only if that can help: a certificate may be renewed in the meantime, but
-// a wrong setting does not correct itself.
+// systemd restarts a node only if that can help: a certificate may be renewed in the meantime, or
+// a replacement requested, but a wrong setting does not correct itself.
 func TestTheUnitRestartsWhatCanHeal(t *testing.T) {
 	unit, err := os.ReadFile("../../../../deploy/systemd/lockstep.service")
 	require.NoError(t, err)
 	final := regexp.MustCompile(`(?m)^RestartPreventExitStatus=(.+)$`).FindSubmatch(unit)
 	require.NotNil(t, final)
-	require.Equal(t, fmt.Sprintf("%d %d", exit.Usage, exit.BadData), string(final[1]))
+	require.Equal(t, fmt.Sprintf("%d", exit.Usage), string(final[1]))
 	require.Regexp(t, `(?m)^Restart=on-failure$`, string(unit))
 	require.Regexp(t, `(?m)^StartLimitIntervalSec=0$`, string(unit), "by default systemd gives up after five starts")
 }
