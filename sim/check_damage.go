@@ -51,8 +51,9 @@ func (w *World) recoverCopy(disk *vfs.Mem) (storage.Recovered, error) {
 		return storage.Recovered{}, err
 	}
 	defer s.Close()
-	const identityBytesMax = 16 << 10 // with a temporary copy
-	if c := s.Capacity(); c > diskBytes || c < diskBytes-identityBytesMax {
+	const identityBytesMax = 16 << 10     // with a temporary copy
+	setAside, _ := disk.List(replacedDir) // such files take space, too
+	if c := s.Capacity(); c > diskBytes || c < diskBytes-identityBytesMax && len(setAside) == 0 {
 		w.fail("disk", "a store that is alone on a disk of %d bytes has a capacity of %d", diskBytes, c)
 	}
 	return s.Recover()

@@ -24,8 +24,8 @@ type foundingChecker struct {
 	w *World
 	// members is the founding membership of the first node that has formed, or empty before that.
 	members []cluster.Member
-	// tookPart holds, by process number-1, the instance with which the node has had a membership.
-	tookPart []cluster.Instance
+	// tookPart holds, by id, the instance with which the node has had a membership.
+	tookPart map[uint64]cluster.Instance
 }
 
 func (c *foundingChecker) isFounded() bool { return len(c.members) > 0 }
@@ -42,7 +42,8 @@ func (c *foundingChecker) checkFormed(p *process, m cluster.Membership) bool {
 		c.checkAllRecorded(p)
 	case slices.Equal(m.Members, c.members):
 	case slices.EqualFunc(m.Members, c.members, func(a, b cluster.Member) bool {
-		return a.Instance != b.Instance && w.process(b.ID).instance != b.Instance
+		// An old directory may have returned since the founding nodes met.
+		return a.Instance != b.Instance && (w.process(b.ID).instance != b.Instance || w.plan.Replacement != "")
 	}):
 		// No founding node can know of the first cluster. Its data is gone, so the checkers have
 		// nothing left to compare.
@@ -52,6 +53,23 @@ func (c *foundingChecker) checkFormed(p *process, m cluster.Membership) bool {
 		w.fail("founding", "n%d has formed with other directories of the founding nodes than an earlier node", p.number)
 	}
 	return w.failure == nil && !w.finished
+}
+
+// checkMayFound verifies that a node founds no cluster once it has learned that it has lost its
+// state: from a member's handshake, or before its last start.
+func (c *foundingChecker) checkMayFound(p *process) {
+	if p.markedLost || p.formation.warned {
+		c.w.fail("founding", "n%d founds a cluster, though it has learned that it was part of one", p.number)
+	}
+}
+
+// noteGreeting records that a founding node is greeted by a member that knows another directory of
+// it.
+func (c *foundingChecker) noteGreeting(p *process, h *peering.Hello) {
+	if q := c.w.process(h.Node); p.formation != nil && q != nil && q.up && q.instance == h.Instance {
+		m, _ := q.members.Find(h.Target)
+		p.formation.warned = p.formation.warned || m.ID != 0 && m.Instance != p.instance
+	}
 }
 
 // checkAllRecorded verifies, when the first node has formed, that the directory of each founding
@@ -75,21 +93,20 @@ func (p *process) recordedFounders() []storage.Met {
 
 // checkNamesMissing verifies that a node that keeps waiting for a founding node names it in its
 // log. The operator has nothing else to go by.
-func (c *foundingChecker) checkNamesMissing(p, awaited *process, logged string) {
-	if !strings.Contains(logged, fmt.Sprintf("node %d (", awaited.number)) {
-		c.w.fail("founding", "n%d waits for n%d, and logs that it waits for %q", p.number, awaited.number, logged)
+func (c *foundingChecker) checkNamesMissing(p *process, awaited uint64, logged string) {
+	if !strings.Contains(logged, fmt.Sprintf("node %d (", awaited)) {
+		c.w.fail("founding", "n%d waits for n%d, and logs that it waits for %q", p.number, awaited, logged)
 	}
 }
 
-// checkTakesPart verifies that a node has a membership under its number with only one directory.
+// checkTakesPart verifies that a node has a membership under its id with only one directory.
 // Raft relies on the votes and entries that an earlier one has promised to keep.
 func (c *foundingChecker) checkTakesPart(p *process) {
-	earlier := &c.tookPart[p.number-1]
-	switch {
+	switch earlier, ok := c.tookPart[p.id]; {
 	case len(p.members.Members) == 0:
-	case *earlier == cluster.Instance{}:
-		*earlier = p.instance
-	case *earlier != p.instance:
+	case !ok:
+		c.tookPart[p.id] = p.instance
+	case earlier != p.instance:
 		c.w.fail("identity", "n%d takes part with a new directory, under the number of one that did", p.number)
 	}
 }
@@ -97,7 +114,7 @@ func (c *foundingChecker) checkTakesPart(p *process) {
 // checkRefusal verifies that a node exits after a refusal only if it was removed, or has lost a
 // directory.
 func (c *foundingChecker) checkRefusal(p *process, r *peering.Refusal) {
-	if len(p.wiped) == 0 && !slices.Contains(c.w.budget.latest.Removed, p.id) {
+	if len(p.earlier) == 0 && !slices.Contains(c.w.budget.latest.Removed, p.id) {
 		c.w.fail("identity", "n%d has its first directory and was not removed, and exits: %v", p.number, r)
 	}
 }
@@ -109,13 +126,14 @@ func onFoundingCheck(w *World, ev *event) {
 	if w.founding.isFounded() {
 		return
 	}
-	for _, p := range w.processes[:w.plan.Nodes] {
-		for _, met := range p.recordedFounders() {
-			if w.process(met.Node).instance != met.Instance {
-				w.probe(probeFoundingRefused)
-				w.finished = true
-				return
-			}
+	for n := range uint64(w.plan.Nodes) {
+		p := w.atAddress(n + 1)
+		if p.markedLost || slices.ContainsFunc(p.recordedFounders(), func(met storage.Met) bool {
+			return w.atAddress(met.Node).instance != met.Instance
+		}) {
+			w.probe(probeFoundingRefused)
+			w.finished = true
+			return
 		}
 	}
 	if waited := w.now - int64(w.plan.Safety); waited+handshakeRetryNanos >= int64(w.plan.Liveness) {

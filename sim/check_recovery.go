@@ -18,11 +18,14 @@ func (p *process) handleStartError(err error) {
 	switch {
 	case isInjected(err):
 		p.w.probe(probeRecoveryError)
+		p.checkCause(peering.Classify(err, p.identity), false, err)
 		p.exit(err)
 		p.after(p.random.Between(100_000_000, 2_000_000_000), onStart, nil)
 	case p.swapped:
 		p.checkSwapRefusal(err)
 	case p.stopForCorruption(err), p.corruption == nil && p.stopForLostWrite(err):
+	case p.markedLost && errors.As(err, new(*peering.LostDirectoryError)), p.halfMoved && storage.IsDamage(err):
+		p.exitOrApply(err, true)
 	case errors.Is(err, fs.ErrNotExist):
 		p.w.fail("start", "n%d has no directory: %v", p.number, err)
 	case p.corruption != nil:
@@ -43,6 +46,7 @@ func (p *process) checkSwapRefusal(err error) {
 		return
 	}
 	p.w.probe(probeWrongDirectory)
+	p.checkCause(peering.Classify(err, p.identity), false, err)
 	p.exit(err)
 }
 

@@ -72,11 +72,16 @@ func (p *process) checkSwitch(index, version uint64) {
 		}
 	}
 	for _, node := range members {
+		member, _ := p.members.Find(node)
 		switch q := w.process(node); {
 		case q.release.version >= version:
 		case q.release.downgraded && p.node.Applies(node) != q.release.version:
 			// The leader has no report of the downgrade yet. kv.BatchVersion documents this case.
 			w.probe(probeLateDowngrade)
+			q.after(0, onLateDowngrade, nil)
+		case w.plan.Replacement != "" && member.ID != 0 && !q.hasDirectoryOf(&member):
+		case w.replacements.requested[cluster.NodeNumber(node)], q.hasTwin:
+			// The switch for a replacement does not wait for a member that is taken for lost.
 			q.after(0, onLateDowngrade, nil)
 		default:
 			w.fail("release", "n%d proposes the switch to format version %d, and the member n%d knows version %d",

@@ -324,6 +324,7 @@ func (c *safetyChecker) recordCommit(p *process, index uint64, e *logEntry, chan
 		c.bounds.checkBatchSize(index, &b, e.entry)
 		c.w.protocol.checkLogTime(p, e.id.term, b.ElapsedMillis)
 	}
+	c.w.replacements.checkCommit(e.entry, &b)
 	before, changes := c.model.Evicted, len(c.model.Changes)
 	if wrong := c.model.Apply(&b); wrong != "" {
 		c.w.fail("exactly once", "entry %d: %s", index, wrong)

@@ -58,7 +58,7 @@ func (c *controller) administer() {
 		urls = urls[n:min(len(urls), n+1+c.random.Below(2))]
 		q = &pb.MemberAddRequest{PeerURLs: urls, IsLearner: n == 0 && g.OneIn(2)}
 	default:
-		voter, isMember := c.w.budget.latest.Find(c.anyProcess().number)
+		voter, isMember := c.w.membersByNumber().Find(c.anyProcess().number)
 		if !isMember || voter.Learner {
 			voter.ID = noSuchNode
 		}
@@ -101,10 +101,10 @@ func (c *controller) scheduleMemberChanges() {
 // adminCall returns the call for a request, and the functions that take and check its result.
 func (c *controller) adminCall(q proto.Message) (*etcdCall, func(any), func(*etcdCall, error) string) {
 	var response any
-	before := c.w.budget.latest
+	before := c.w.membersByNumber()
 	k := &etcdCall{method: strings.TrimSuffix(string(proto.MessageName(q).Name()), "Request"), requests: []any{q}}
 	return k, func(r any) { response = r }, func(_ *etcdCall, err error) string {
-		if err != nil && k.Excuses(err) || k.isRightAdminResult(q, response, err, &before) {
+		if err != nil && k.Excuses(err) || k.isRightAdminResult(q, response, err, before) {
 			return ""
 		}
 		return fmt.Sprintf("the response is %s, and the error %v; the members are %+v",
@@ -112,18 +112,23 @@ func (c *controller) adminCall(q proto.Message) (*etcdCall, func(any), func(*etc
 	}
 }
 
+// membersByNumber returns the newest membership as clients see it.
+func (w *World) membersByNumber() *cluster.Membership {
+	return new(cluster.Status{Membership: w.budget.latest}.ByNumber().Membership)
+}
+
 // isRightAdminResult reports whether a response or an error agrees with the cluster's state.
 // before is the newest membership when the call was sent.
 func (k *etcdCall) isRightAdminResult(request, response any, err error, before *cluster.Membership) bool {
-	w, own := k.client.w, k.server.node.Status()
-	now, hasAccessList := &w.budget.latest, w.plan.Etcd.RefusalPPM > 0
+	w, own := k.client.w, k.server.node.Status().ByNumber()
+	now, hasAccessList := w.membersByNumber(), w.plan.Etcd.RefusalPPM > 0
 	switch q := request.(type) {
 	case *pb.StatusRequest:
 		r, _ := response.(*pb.StatusResponse)
 		self, _ := own.Membership.Find(own.ID)
 		return err == nil && r.Header.MemberId == own.ID && r.IsLearner == self.Learner && r.DbSize > 0 &&
 			r.RaftAppliedIndex <= r.RaftIndex && r.RaftIndex <= w.checks.commitIndex() &&
-			(r.Leader == 0 || r.Leader == w.checks.leaders[r.RaftTerm]) &&
+			(r.Leader == 0 || r.Leader == cluster.NodeNumber(w.checks.leaders[r.RaftTerm])) &&
 			slices.Contains(r.Errors, "etcdserver: no leader") == (r.Leader == 0) &&
 			k.isRightAlarm(&own, strings.Contains(strings.Join(r.Errors, " "), "NOSPACE"))
 	case *pb.AlarmRequest:
@@ -182,7 +187,7 @@ func (k *etcdCall) isRightAlarm(own *cluster.Status, raised bool) bool {
 // memberships before and after the call.
 func (k *etcdCall) isRightMemberChange(id uint64, promote bool, err error, before *cluster.Membership) bool {
 	_, was := before.Find(id)
-	m, is := k.client.w.budget.latest.Find(id)
+	m, is := k.client.w.membersByNumber().Find(id)
 	switch err {
 	case nil:
 		k.client.w.probe(probeEtcdMemberChange)

@@ -112,7 +112,7 @@ func (c *client) begin(k *call) {
 		k.expected = max(1, c.pastRevision(o.Number))
 	case plan.GetFollower, plan.GetStale:
 		k.op.Pinned, k.op.Node = o.Node > 0, o.Node-1
-	case plan.AddMember, plan.Promote, plan.Remove, plan.Transfer:
+	case plan.AddMember, plan.Promote, plan.Remove, plan.Replace, plan.Transfer:
 		k.op.Sessionless = true
 	case plan.Swap, plan.DeleteSwap, plan.Txn:
 		if k.repeats == nil {
@@ -153,7 +153,7 @@ func (k *call) fillRequest() {
 	case plan.Compact:
 		r.kind, r.command = kindWrite, kv.Command{Kind: kv.Compact, Revision: k.expected}
 		return
-	case plan.AddMember, plan.Promote, plan.Remove:
+	case plan.AddMember, plan.Promote, plan.Remove, plan.Replace:
 		r.kind, r.change = kindMemberChange, k.memberChange()
 		return
 	case plan.Transfer:
@@ -220,6 +220,8 @@ func (k *call) memberChange() *cluster.MemberChange {
 		change.Kind = cluster.Promote
 	case plan.Remove:
 		change.Kind = cluster.Remove
+	case plan.Replace:
+		change.Kind = cluster.Replace
 	}
 	return change
 }

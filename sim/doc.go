@@ -19,10 +19,10 @@
 //
 //   - world*: the event loop and its queue, the phases of a run, the network, the trace, probes.
 //   - node_*: a simulated server process with its disk, clock, requests, snapshots, watches,
-//     connections to its peers, and etcd's port.
+//     connections to its peers, its application as a successor, and etcd's port.
 //   - client_*: the workloads: key-value operations, random commands, bulk loads, watches, locks,
-//     etcd's API, backups, upgrades, and a user's functions (package simtest). client_rpc.go sends
-//     and retries their requests to Lockstep's own API.
+//     etcd's API, backups, upgrades, replacements, and a user's functions (package simtest).
+//     client_rpc.go sends and retries their requests to Lockstep's own API.
 //   - fault_*: the fault injector, the faults, and the budget for permanent damage.
 //   - check_*: the checkers, one file for each group of guarantees. docs/design.md maps the check
 //     names in failures to these files.

@@ -38,7 +38,12 @@ func (w *World) canLose(without *process) bool {
 // isMember reports whether the process still acts as member m: it has the same directory,
 // undamaged, no permanent fault, and a release that can apply the log.
 func (p *process) isMember(m *cluster.Member) bool {
-	return p.instance == m.Instance && !p.dataLost && p.permanentFault == "" && !p.isOutdated()
+	return p.hasDirectoryOf(m) && p.permanentFault == "" && !p.isOutdated()
+}
+
+// hasDirectoryOf reports whether the process has the usable directory of member m.
+func (p *process) hasDirectoryOf(m *cluster.Member) bool {
+	return p.id == m.ID && p.instance == m.Instance && !p.dataLost && !p.retired
 }
 
 // hasSafeQuorum reports whether the voters of m that still have their data are a quorum, and those
@@ -58,7 +63,7 @@ func (w *World) hasSafeQuorum(m *cluster.Membership, without *process) bool {
 		if p == without || !p.isMember(&m.Members[i]) {
 			continue
 		}
-		canForm = canForm || w.founding.tookPart[p.number-1] == p.instance
+		canForm = canForm || w.founding.tookPart[p.id] == p.instance
 		if p.lostWrite == nil { // a node with a lost write still votes, but may have to stop
 			left++
 		}

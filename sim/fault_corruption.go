@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -251,15 +252,16 @@ var (
 )
 
 // stopForCorruption reports whether the injected corruption explains a failed start. If so, the
-// process exits, and in half of the cases restarts with a wiped directory.
+// process applies for its replacement. In a plan without replacements it exits, and in half of the
+// cases restarts with a wiped directory.
 func (p *process) stopForCorruption(err error) bool {
 	if p.corruption == nil || !p.corruption.explains(err) {
 		return false
 	}
 	p.w.probe(refusedStartProbes[p.corruption.part])
 	p.dataLost = true
-	p.exit(err)
-	if p.random.Below(2) == 0 {
+	p.exitOrApply(err, true)
+	if p.w.plan.Replacement == "" && p.random.Below(2) == 0 || p.w.plan.Replacement != "" && !storage.IsDamage(err) {
 		// The operator wipes the directory and starts the node again, against the advice of the
 		// documentation.
 		p.wipe()

@@ -9,9 +9,10 @@ import (
 )
 
 // isIntact reports whether the process's directory is free of faults: not wiped, swapped or
-// corrupted, and without a lost write.
+// corrupted, and without a lost write. An empty one that waits for a successor is not.
 func (p *process) isIntact() bool {
-	return !p.dataLost && !p.needsDirectory && !p.swapped && p.corruption == nil && p.lostWrite == nil
+	return !p.dataLost && !p.needsDirectory && !p.swapped && p.corruption == nil && p.lostWrite == nil &&
+		(!p.markedLost || cluster.IsSuccessor(p.id))
 }
 
 // powerOff cuts the power, also of a process that has exited, so that everything left on its disk
@@ -21,13 +22,15 @@ func (p *process) powerOff() {
 		p.crash("power lost")
 		return
 	}
-	p.disk.crash()
+	p.cutPower()
 }
 
 // wipe injects the loss of a data directory, and reports whether it did. The process restarts with
 // a new instance ID, and without its votes and entries.
 func (f *faultInjector) wipe(fault *plan.Fault, p *process) bool {
-	if !p.isIntact() || !fault.Beyond && !f.w.canLose(p) {
+	// Where nodes are replaced, a directory may be lost again before that has happened.
+	possible := p.isIntact() || f.w.plan.Replacement != "" && !p.swapped
+	if !possible || !fault.Beyond && !f.w.canLose(p) {
 		return false
 	}
 	p.powerOff()
@@ -36,11 +39,15 @@ func (f *faultInjector) wipe(fault *plan.Fault, p *process) bool {
 	return true
 }
 
-// wipedDirectory is what a directory held when it was wiped. The durability check needs this
-// record, because acknowledgements that are still in flight were true when they were sent.
-type wipedDirectory struct {
+// earlierDirectory is what a directory held when it was wiped or set aside. The durability check
+// needs this record, because acknowledgements that are still in flight were true when they were
+// sent.
+type earlierDirectory struct {
+	directoryState
+	id       uint64
 	instance cluster.Instance
-	durable  durableLog
+	view     logView
+	files    *vfs.Mem // nil if the directory can't return
 }
 
 // heldDurably reports whether the process's data directory with that instance ID holds a log entry,
@@ -49,9 +56,9 @@ func (p *process) heldDurably(instance cluster.Instance, index uint64, id entryI
 	if p.instance == instance {
 		return p.durable.contains(index, id)
 	}
-	for i := range p.wiped {
-		if p.wiped[i].instance == instance {
-			return p.wiped[i].durable.contains(index, id)
+	for i := range p.earlier {
+		if p.earlier[i].instance == instance {
+			return p.earlier[i].durable.contains(index, id)
 		}
 	}
 	return false
@@ -59,12 +66,20 @@ func (p *process) heldDurably(instance cluster.Instance, index uint64, id entryI
 
 // wipe replaces the process's disk by an empty one, and gives the process a new instance ID.
 func (p *process) wipe() {
-	p.wiped = append(p.wiped, wipedDirectory{p.instance, p.durable})
+	p.leaveDirectory(p.disk.mem)
 	p.disk.mount(vfs.NewMem())
-	p.durable = durableLog{}
+	p.filesToKeep = nil
+}
+
+// leaveDirectory records that the process no longer has its directory, whose contents are in files.
+func (p *process) leaveDirectory(files *vfs.Mem) {
+	if len(p.members.Members) == 0 {
+		files = nil
+	}
+	p.earlier = append(p.earlier, earlierDirectory{p.directoryState, p.id, p.instance, *p.w.checks.view(p), files})
+	p.directoryState = directoryState{needsDirectory: true}
 	p.newInstance()
-	p.needsDirectory, p.dataLost, p.corruption, p.lostWrite, p.sealed, p.members =
-		true, false, nil, nil, false, cluster.Membership{}
+	p.setID(p.configured)
 	p.w.checks.resetNode(p)
 }
 
@@ -72,7 +87,7 @@ func (p *process) wipe() {
 // refuse to start.
 func (f *faultInjector) swapDisks(fault *plan.Fault, p *process) (undo func()) {
 	q := f.pickSwapPartner(fault, p)
-	if q == nil || !p.isIntact() || !q.isIntact() {
+	if q == nil || q.configured == p.configured || !p.isIntact() || !q.isIntact() {
 		return nil
 	}
 	p.powerOff()

@@ -227,6 +227,14 @@ func (f *faultInjector) apply(fault *plan.Fault, p *process) (undo func(), done 
 	case plan.SwapDisks:
 		undo = f.swapDisks(fault, p)
 		return undo, undo != nil
+	case plan.OldDirectory:
+		return nil, f.restoreOldDirectory(fault, p)
+	case plan.Rewind:
+		undo = f.rewind(p)
+		return undo, undo != nil
+	case plan.Twin:
+		undo = f.startTwin(fault, p)
+		return undo, undo != nil
 	}
 	return f.applyToNetwork(fault, p), true
 }

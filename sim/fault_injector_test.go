@@ -3,6 +3,7 @@ package sim
 import (
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -363,7 +364,9 @@ func TestFaultsWaitForTheirMoment(t *testing.T) {
 		return plan.Fault{At: 5 * second, When: m, After: milli, For: 10 * milli, Do: plan.Pause, Node: node}
 	}
 	var faults []plan.Fault
-	for _, m := range plan.Moments() {
+	// TestEachStepOfAReplacementCanTriggerAFault has the others.
+	moments := plan.Moments()[:slices.Index(plan.Moments(), plan.BecomesApplicant)]
+	for _, m := range moments {
 		faults = append(faults, at(m, plan.Itself))
 	}
 	faults = append(faults, at(plan.SendsSnapshot, plan.Other),
@@ -373,7 +376,7 @@ func TestFaultsWaitForTheirMoment(t *testing.T) {
 	changeAt(p, 15*second, plan.AddMember, 4)
 	changeAt(p, 16*second, plan.Transfer, 0)
 	_, r := runPlan(t, p)
-	require.Equal(t, len(plan.Moments())+1, r.Faults["pause"], "not every moment came")
+	require.Equal(t, len(moments)+1, r.Faults["pause"], "not every moment came")
 }
 
 // A disk that is full from its nth write on takes those before.

@@ -124,6 +124,6 @@ func (p *process) stopForLostWrite(err error) bool {
 	}
 	p.w.probe(probeStopForLostWrite)
 	p.dataLost = true
-	p.exit(err)
+	p.exitOrApply(err, false)
 	return true
 }

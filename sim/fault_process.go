@@ -95,6 +95,9 @@ func (f *faultInjector) applyToProcess(fault *plan.Fault, p *process) (undo func
 	case plan.DiskLow:
 		p.lowDisk++
 		return func() { p.lowDisk-- }
+	case plan.SameID:
+		p.repeatsID++
+		return func() { p.repeatsID-- }
 	case plan.NoDescriptors:
 		p.noDescriptors++
 		return func() { p.noDescriptors-- }

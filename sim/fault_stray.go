@@ -50,7 +50,7 @@ func (w *World) scheduleStrays() {
 func onStrayDue(w *World, ev *event) {
 	o := &w.plan.Peers.Strays[ev.a]
 	p := w.process(uint64(o.Node))
-	if !p.isAlive() {
+	if p.identity == nil {
 		return
 	}
 	id := storage.Identity{Cluster: clusterName, Node: strayNode, Instance: cluster.Instance{1}, Join: true,

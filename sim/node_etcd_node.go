@@ -203,7 +203,7 @@ func (s *etcdServer) Authenticate(_, password string) (token string, err error) 
 
 // Status gives the members addresses, which simulated nodes do not need otherwise.
 func (s *etcdServer) Status() cluster.Status {
-	own := s.node.Status()
+	own := s.node.Status().ByNumber()
 	for i := range own.Membership.Members {
 		own.Membership.Members[i].Peer = etcdPeerAddress(own.Membership.Members[i].ID)
 	}

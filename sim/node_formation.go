@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"github.com/lockstepdb/lockstep/internal/peering"
+	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
 // This file drives a peering.Formation, as package host does. Its handshakes are messages that take
@@ -15,11 +16,14 @@ type formation struct {
 	*peering.Formation
 	p        *process
 	meetings []*meeting
+	// earliest is the time before which the node does not found the cluster.
+	earliest int64
+	warned   bool // a member that knows another directory of this node has greeted it
 }
 
 // meeting is the series of handshakes with one founding node.
 type meeting struct {
-	to     *process
+	node   uint64
 	own    peering.Hello
 	packet []byte // the greeting or its answer; nil if the connection has failed
 	wait   int64  // the backoff after the current handshake, in nanoseconds
@@ -40,11 +44,14 @@ var errNoAnswer = errors.New("no answer to the handshake")
 func (p *process) beginFormation() {
 	f := &formation{Formation: peering.NewFormation(p.identity), p: p}
 	p.formation, p.paused, p.busyNode, p.suspended = f, 0, 0, 0
+	if p.w.plan.Replacement == plan.AutomaticReplacement {
+		f.earliest = p.w.now + peering.FoundingWaitNanos
+	}
 	if !p.survive(f.Begin()) {
 		return
 	}
 	for _, other := range f.Others() {
-		m := &meeting{to: p.w.process(other.ID), wait: peering.MeetIntervalMinNanos}
+		m := &meeting{node: other.ID, wait: peering.MeetIntervalMinNanos}
 		f.meetings = append(f.meetings, m)
 		f.meetAfter(m, p.identityWriteTime())
 	}
@@ -67,7 +74,7 @@ func (f *formation) meetAfter(m *meeting, delay int64) {
 func (f *formation) observe(h *peering.Hello) {
 	if f.Observe(h) {
 		for _, m := range f.meetings {
-			if m.to.number != h.Node {
+			if m.node != h.Node {
 				continue
 			}
 			if m.wait, m.hurry = peering.MeetIntervalMinNanos, m.dueAt == 0; m.dueAt != 0 {
@@ -85,17 +92,17 @@ func onMeetingDue(w *World, ev *event) {
 		return
 	}
 	m.dueAt = 0
-	m.own, m.packet = peering.Greet(p, m.to.number)
-	p.after(w.network.latency(p.number, m.to.number), onGreetingArrival, m)
+	m.own, m.packet = peering.Greet(p, m.node)
+	p.after(w.network.latency(p.number, w.atAddress(m.node).number), onGreetingArrival, m)
 }
 
 // onGreetingArrival lets a founding node answer a greeting, even if its sender has crashed since.
 func onGreetingArrival(w *World, ev *event) {
 	p, m := w.process(ev.a), ev.arg.(*meeting)
-	q, greeting := m.to, m.packet
+	q, greeting := w.atAddress(m.node), m.packet
 	delay := w.network.latency(q.number, p.number)
 	switch m.packet = nil; {
-	case w.network.isBlocked(p, q) || q.isAlive() && (q.paused > 0 || !q.up && q.disk.hangs > 0):
+	case w.network.isBlocked(p, q) || q.isAlive() && (q.paused > 0 || q.formation != nil && q.disk.hangs > 0):
 		delay = handshakeTimeout
 	case q.isAlive():
 		m.packet, _ = q.answerHandshake(greeting)
@@ -125,9 +132,9 @@ func onGreetingAnswered(w *World, ev *event) {
 	if !f.surviveHandshake() {
 		return
 	}
-	done := f.Record(m.to.number, &theirs, err)
+	done := f.Record(m.node, &theirs, err)
 	if !done && m.wait == peering.MeetIntervalMaxNanos {
-		w.founding.checkNamesMissing(p, m.to, f.Missing())
+		w.founding.checkNamesMissing(p, m.node, f.Missing())
 	}
 	switch {
 	case done:
@@ -150,7 +157,9 @@ func (f *formation) surviveHandshake() bool {
 	return true
 }
 
-func (f *formation) poll() { f.p.after(f.p.random.Between(0, formationPollMax), onFormationPoll, nil) }
+func (f *formation) poll() {
+	f.p.after(max(f.earliest-f.p.w.now, 0)+f.p.random.Between(0, formationPollMax), onFormationPoll, nil)
+}
 
 // onFormationPoll starts the node if the cluster has formed.
 func onFormationPoll(w *World, ev *event) {
@@ -166,6 +175,7 @@ func onFormationPoll(w *World, ev *event) {
 	if !p.survive(err) || !formed {
 		return
 	}
+	w.founding.checkMayFound(p)
 	// The handshakes end here. Connections that other nodes have dialled end with them, so that a
 	// running node always begins with a new incarnation.
 	p.endForwardConns()

@@ -1,9 +1,11 @@
 package sim
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/peering"
-	"github.com/lockstepdb/lockstep/sim/trace"
 )
 
 // This file connects running nodes. The verdicts are those of production; see package peering. A
@@ -28,6 +30,11 @@ type link struct {
 
 // Hello implements peering.Endpoint.
 func (p *process) Hello(target uint64) peering.Hello {
+	if a := p.applicant; a != nil {
+		h := a.Hello()
+		h.Complete(h.Node, target)
+		return h
+	}
 	stateVersion := uint64(1)
 	if p.up {
 		stateVersion = p.machine.Version()
@@ -40,7 +47,14 @@ func (p *process) Hello(target uint64) peering.Hello {
 
 // Verify implements peering.Endpoint, as package host does.
 func (p *process) Verify(h peering.Hello) error {
+	if p.applicant != nil {
+		return p.verifyAsApplicant(&h)
+	}
 	if err := p.identity.Verify(&h); err != nil {
+		if e, ok := h.Applicant(); ok && p.up && !p.runsOlderRelease() {
+			p.w.replacements.checkReached(p, h.Node)
+			p.enqueue(e)
+		}
 		return err
 	}
 	if p.formation != nil {
@@ -66,11 +80,18 @@ func (p *process) answerHandshake(greeting []byte) (answer []byte, accepted *pee
 		p.w.fail("codec", "n%d can't decode a handshake: %v", p.number, err)
 		return nil, nil
 	}
-	answer, refusal := peering.Accept(p, &theirs)
-	if refusal != nil {
-		return answer, nil
+	if p.runsOlderRelease() {
+		theirs.Application = peering.ApplicationNone
 	}
-	return answer, &theirs
+	p.w.founding.noteGreeting(p, &theirs)
+	answer, refusal := peering.Accept(p, &theirs)
+	if refusal == nil {
+		return answer, &theirs
+	}
+	if p.identity != nil && p.identity.IsFatal(refusal) {
+		p.after(0, onFatalRefusal, refusal)
+	}
+	return answer, nil
 }
 
 // connect reports whether the process has a link to q. It shakes hands, unless it has done so since
@@ -82,6 +103,9 @@ func (p *process) connect(q *process) bool {
 	}
 	if l.incarnation == q.incarnation {
 		return l.connected
+	}
+	if q.displaced {
+		return false
 	}
 	own, greeting := peering.Greet(p, q.id)
 	answer, accepted := q.answerHandshake(greeting)
@@ -119,6 +143,7 @@ func (p *process) canReach(q *process) bool {
 // updatePeers makes the process dial the peers that its identity names, and no others.
 func (p *process) updatePeers() {
 	addresses := p.identity.Addresses()
+	p.dialled = slices.Sorted(maps.Keys(addresses))
 	for i, q := range p.w.processes {
 		l := &p.links[i]
 		if _, l.dials = addresses[q.id]; !l.dials {
@@ -237,13 +262,11 @@ func onFatalRefusal(w *World, ev *event) {
 // exitRefused stops a process because a peer has refused it permanently.
 func (p *process) exitRefused(r *peering.Refusal) {
 	p.w.founding.checkRefusal(p, r)
-	p.w.emit(trace.Event{Kind: trace.Exit, Node: p.number, Peer: r.By, Text: r.Error()})
 	if r.Code == peering.RefusedRemoved && p.members.Members != nil {
 		p.w.probe(probeRemovedNodeExit)
 		p.dataLost = true // members that don't know of its removal yet can't count on its vote
 	} else {
 		p.w.probe(probeRejectedByPeers)
 	}
-	p.closeStore()
-	p.halt()
+	p.exitOrApply(r, len(p.members.Members) == 0)
 }

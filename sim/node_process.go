@@ -25,11 +25,15 @@ type process struct {
 	// number until the node is replaced.
 	id       uint64
 	instance cluster.Instance
-	// join is set for a node that joins the cluster after its founding (a spare).
+	// configured is the node number in the process's configuration. Only a twin has another's.
+	configured uint64
+	// join is set for a node that joins the cluster after its founding: a spare or a successor.
 	join bool
+	// hasTwin is set for both processes with one configured number. The address of that number does
+	// not lead to one that is displaced, and one that is retired never starts again.
+	hasTwin, displaced, retired bool
 
 	disk       disk
-	durable    durableLog   // what is synced, according to an independent parser
 	random     *plan.Stream // for scheduling, latencies and the fate of unsynced writes
 	raftRandom *plan.Stream // for raft's election jitter
 	clock      clock
@@ -47,34 +51,31 @@ type process struct {
 	lowDisk  int // counts the faults that report too little free disk for puts
 	// noDescriptors counts the faults that use up the process's file descriptors.
 	noDescriptors int
-	// The following fields record the faults that have hit the directory, and permanent faults.
-	needsDirectory      bool        // the directory was wiped, and the next start creates it
-	dataLost            bool        // the cluster cannot count on the directory's data
-	swapped             bool        // the directory is another node's
-	corruption          *corruption // the injected damage to the directory, or nil
-	snapshotCorruptions int         // how often a snapshot was corrupted while the process ran
-	// sealed is set if the log still ends with a seal, the record that proves that the last write
-	// was synced.
-	sealed bool
+	repeatsID     int // counts the SameID faults
+	directoryState
+	swapped             bool // the directory is another node's
+	snapshotCorruptions int  // how often a snapshot was corrupted while the process ran
 	// sealAt is when the idle log gets a seal; 0 if none is scheduled.
 	sealAt         int64
-	lostWrite      *lostWrite       // an acknowledged entry that a fault destroyed, or nil
-	wiped          []wipedDirectory // the process's earlier directories
-	permanentFault plan.Kind        // the fault that is never healed, or ""
+	earlier        []earlierDirectory
+	lastApplied    cluster.Instance // of the applicant whose id a SameID fault repeats
+	filesToKeep    []keptFile
+	permanentFault plan.Kind // the fault that is never healed, or ""
 
 	store   *storage.Store
 	replica *replica.Replica
 	node    *cluster.Node // the replica's node, for inspection only
 	machine *kv.Machine
 	role    cluster.Role
-	members cluster.Membership
 	// lastMarks holds the node's term, vote and log indexes as the trace last reported them.
 	lastMarks cluster.Marks
 
 	release   release
 	identity  *peering.Identity
 	formation *formation // nil unless the process is founding the cluster
+	applicant *applicant // nil unless the process waits to succeed itself
 	links     []link     // by process number-1
+	dialled   []uint64   // the sorted ids of the peers that it dials
 	// handshakesDue is set while onHandshakeRetry is scheduled.
 	handshakesDue bool
 
@@ -105,9 +106,24 @@ type process struct {
 	chunk       []byte // a buffer for one chunk of a snapshot
 }
 
+// directoryState is what the simulator knows about a data directory.
+type directoryState struct {
+	durable        durableLog         // what is synced, according to an independent parser
+	members        cluster.Membership // the latest that its node has had
+	needsDirectory bool               // there is no directory, and the next start creates it
+	dataLost       bool               // the cluster cannot count on the directory's data
+	corruption     *corruption        // the injected damage to the directory, or nil
+	lostWrite      *lostWrite         // an acknowledged entry that a fault destroyed, or nil
+	// sealed is set if the log still ends with a seal, the record that proves that the last write
+	// was synced.
+	sealed     bool
+	markedLost bool // storage.MarkLost or storage.SetAside was called
+	halfMoved  bool // storage.SetAside was interrupted after it had moved the identity file
+}
+
 func newProcess(w *World, number uint64) *process {
 	p := &process{
-		w: w, number: number, id: number, random: plan.NewStream(w.plan.Seed, "process", number),
+		w: w, number: number, id: number, configured: number, random: plan.NewStream(w.plan.Seed, "process", number),
 		raftRandom: plan.NewStream(w.plan.Seed, "raft", number),
 	}
 	p.join = int(number) > w.plan.Nodes
@@ -124,10 +140,13 @@ func newProcess(w *World, number uint64) *process {
 
 // newInstance draws a new instance ID, by which peers distinguish a node's data directory from one
 // that it had earlier.
-func (p *process) newInstance() {
-	if _, err := p.random.Read(p.instance[:]); err != nil {
+func (p *process) newInstance() { p.instance = p.drawInstance() }
+
+func (p *process) drawInstance() (instance cluster.Instance) {
+	if _, err := p.random.Read(instance[:]); err != nil {
 		panic(err)
 	}
+	return instance
 }
 
 // after schedules a call of handler in delay nanoseconds. The event carries the process's number
@@ -228,8 +247,24 @@ func (p *process) crash(why string) {
 		}
 		p.interruptMaintenance()
 	}
-	p.disk.crash()
+	p.cutPower()
 	p.halt()
+}
+
+// cutPower replaces the disk's contents by what a power loss leaves.
+func (p *process) cutPower() {
+	if p.halfMoved || p.corruption != nil && p.corruption.part == plan.PartLog {
+		p.cutPowerUnread()
+	} else {
+		p.disk.crash()
+	}
+}
+
+// cutPowerUnread is cutPower for a log that the independent parser can't read.
+func (p *process) cutPowerUnread() {
+	p.disk.mount(p.disk.mem.Crash(p.random.Below))
+	p.disk.restorePower()
+	p.disk.corruptOnCrash = false
 }
 
 // crashAndRestart crashes the process and restarts it after a random delay.
@@ -248,7 +283,7 @@ func (p *process) halt() {
 	p.breakConnections()
 	p.endForwardConns()
 	clear(p.links)
-	p.identity, p.formation, p.handshakesDue = nil, nil, false
+	p.identity, p.formation, p.applicant, p.handshakesDue = nil, nil, nil, false
 	p.replica, p.node, p.store, p.machine, p.watchServer = nil, nil, nil, nil, watchServer{}
 	p.refuseConnections()
 	p.w.observer.observeExit()
@@ -307,5 +342,6 @@ func (p *process) isReady() bool {
 	return p.up && p.shutdown == nil && p.node.Status().Ready
 }
 
-// isAlive reports whether the process exists: its node runs, or it is still founding the cluster.
-func (p *process) isAlive() bool { return p.up || p.formation != nil }
+// isAlive reports whether the process exists: its node runs, it is still founding the cluster, or
+// it is an applicant.
+func (p *process) isAlive() bool { return p.up || p.formation != nil || p.applicant != nil }

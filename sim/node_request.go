@@ -280,9 +280,9 @@ func onReadReleased(w *World, ev *event) {
 
 // answerTo converts a node's reply to a client's answer, as the real servers do.
 func (w *World) answerTo(r *request, e *cluster.Reply) answer {
-	a := answer{result: e.Result, txn: e.Txn}
-	if e.Leader != 0 {
-		a.Hinted, a.Leader = true, int(w.numberOf(e.Leader))-1
+	a, shown := answer{result: e.Result, txn: e.Txn}, *e
+	if shown.UseNumbers(); shown.Leader != 0 {
+		a.Hinted, a.Leader = true, int(w.atAddress(shown.Leader).number)-1
 	}
 	a.Outcome, a.Reason = e.Outcome, e.Why()
 	if e.Outcome != policy.Done {

@@ -19,7 +19,7 @@ const drainEvery = 20_000_000
 
 // beginShutdown starts a graceful stop. The process restarts down nanoseconds after its exit.
 func (p *process) beginShutdown(down int64) {
-	if p.formation != nil {
+	if p.isAlive() && !p.up {
 		p.exit(errShutdown)
 		p.after(down, onStart, nil)
 	}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -31,7 +32,7 @@ const (
 // bootstrap prepares the founding. Unless the plan leaves that to the nodes, it creates all
 // directories, and those of the founding nodes as if their handshakes were complete.
 func (w *World) bootstrap() {
-	w.founding = foundingChecker{w: w, tookPart: make([]cluster.Instance, len(w.processes))}
+	w.founding = foundingChecker{w: w, tookPart: map[uint64]cluster.Instance{}}
 	if w.plan.Peers.Found {
 		for _, p := range w.processes {
 			p.needsDirectory = true
@@ -79,7 +80,8 @@ func (p *process) member() cluster.Member {
 // newIdentity returns the identity of a new directory.
 func (p *process) newIdentity() storage.Identity {
 	return storage.Identity{
-		Cluster: clusterName, Node: p.id, Instance: p.instance, Join: p.join, Settings: identitySettings,
+		Cluster: clusterName, Node: p.configured, Instance: p.instance, Join: int(p.configured) > p.w.plan.Nodes,
+		Settings: identitySettings,
 	}
 }
 
@@ -95,7 +97,7 @@ func (p *process) peeringConfig() peering.Config {
 // onStart starts a process, unless it is running or has crashed permanently.
 func onStart(w *World, ev *event) {
 	p := w.process(ev.a)
-	if p.isAlive() || p.incarnation != ev.b || p.permanentFault == plan.Crash || p.deferIfDiskHangs(ev) {
+	if p.isAlive() || p.incarnation != ev.b || p.permanentFault == plan.Crash || p.retired || p.deferIfDiskHangs(ev) {
 		return
 	}
 	p.start()
@@ -177,6 +179,7 @@ func (p *process) startNode(prediction string) {
 	p.admission = p.newAdmission()
 	p.requests = map[uint64]*request{}
 	p.epoch = epoch
+	delete(p.w.operator.done, p.id)
 	p.w.checks.checkRecovery(p, &recovered)
 	p.w.founding.checkTakesPart(p)
 	p.checkStateReadable(recovered.Machine)
@@ -197,17 +200,14 @@ func (p *process) startNode(prediction string) {
 
 // open opens the data directory, and creates it first if it is new or was wiped.
 func (p *process) open() error {
-	id, err := storage.Inspect(p.disk.mem, dataDir)
+	created, err := peering.PrepareDirectory(volume{p.disk.mem, p}, dataDir, p.newIdentity())
 	switch {
-	case errors.Is(err, fs.ErrNotExist) && p.needsDirectory:
-		err = storage.Create(p.disk.mem, dataDir, p.newIdentity())
-	case err == nil:
-		err = peering.CheckDirectory(dataDir, id, p.newIdentity())
+	case err != nil:
+		return cmp.Or(errors.Unwrap(err), err) // as a dump reports it
+	case created && !p.needsDirectory:
+		return fs.ErrNotExist
 	}
-	if err != nil {
-		return err
-	}
-	p.needsDirectory = false
+	p.needsDirectory, p.halfMoved = false, false
 	p.dataLost = p.dataLost && p.w.founding.isFounded() // before that, there was nothing to lose
 	p.store, err = storage.Open(volume{p.disk.mem, p}, dataDir, p.storageOptions())
 	return err

@@ -11,7 +11,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
-	"google.golang.org/protobuf/proto"
 )
 
 // The most bytes of a key or value, and the most compares or operations of a transaction's branch,
@@ -49,6 +48,7 @@ func describeRequest(r *request) (what, text string) {
 	case kindMemberChange:
 		verb := map[cluster.ChangeKind]string{
 			cluster.AddLearner: "add learner", cluster.Promote: "promote", cluster.Remove: "remove",
+			cluster.Replace: "replace",
 		}[r.change.Kind]
 		return "member change", fmt.Sprintf("%s n%d", verb, r.change.Member.ID)
 	case kindTransfer:
@@ -181,19 +181,18 @@ func describeList[T any](label string, list []T, describe func(*T) string) strin
 
 // describeConfChange formats the change of members in a log entry.
 func describeConfChange(e *raftpb.Entry) string {
-	var change raftpb.ConfChangeV2
-	if err := proto.Unmarshal(e.GetData(), &change); err != nil {
-		return err.Error()
+	change, ok := decodeChange(e)
+	if !ok {
+		return "member change that does not decode"
 	}
-	text := "member change"
-	for _, c := range change.GetChanges() {
-		verb := map[raftpb.ConfChangeType]string{
-			raftpb.ConfChangeAddLearnerNode: "add learner", raftpb.ConfChangeAddNode: "promote",
-			raftpb.ConfChangeRemoveNode: "remove", raftpb.ConfChangeUpdateNode: "update",
-		}[c.GetType()]
-		text += fmt.Sprintf(" %s n%d", verb, c.GetNodeId())
+	verb := map[raftpb.ConfChangeType]string{
+		raftpb.ConfChangeAddLearnerNode: "add learner", raftpb.ConfChangeAddNode: "promote",
+		raftpb.ConfChangeRemoveNode: "remove", raftpb.ConfChangeUpdateNode: "cancel the replacement of",
+	}[change.raft]
+	if change.Kind == cluster.Replace {
+		verb = "replace"
 	}
-	return text
+	return fmt.Sprintf("member change %s n%d", verb, change.Member.ID)
 }
 
 // isSameCommand reports whether a command that was decoded from the log is the one that a request

@@ -93,6 +93,7 @@ func (p *process) step(events []cluster.Event) bool {
 	w.efficiency.checkVisits(p, work.visits)
 	w.promptness.checkStep(p, events, effects)
 	w.efficiency.checkStep(p, events, &effects.Node)
+	w.replacements.checkStep(p, events, &effects.Node)
 	w.protocol.checkStep(p, events, &effects.Node)
 	w.observer.observeStep(p, events, &effects.Node)
 	effects.CarryOut(p)

@@ -132,9 +132,9 @@ func (p *process) subscribe(s *watchStream) {
 	membership := p.node.Status().Membership
 	var members []watch.Source
 	for _, m := range membership.Members {
-		members = append(members, watch.Source{Node: m.ID, Instance: m.Instance})
+		members = append(members, watch.Source{Node: cluster.NodeNumber(m.ID), Instance: m.Instance})
 	}
-	err := s.request.Resume.Check(members, membership.Removed, p.machine.Revision())
+	err := s.request.Resume.Check(members, cluster.NodeNumbers(membership.Removed), p.machine.Revision())
 	if s.foreign && !errors.Is(err, watch.ErrOtherCluster) {
 		p.w.fail("watch", "n%d resumes a watch that began on another cluster, at %q and revision %d",
 			p.number, s.request.Resume.Source, s.request.Resume.Seen)
@@ -154,7 +154,7 @@ func (p *process) subscribe(s *watchStream) {
 		return
 	}
 	s.machine = p.machine
-	s.source = watch.Source{Node: p.id, Instance: p.instance}.String()
+	s.source = watch.Source{Node: p.configured, Instance: p.instance}.String()
 	s.served = s.request.From == 0 || s.request.From > p.machine.Compacted() ||
 		s.request.AtFloor && s.request.From >= p.machine.OldestChange()
 	s.belowFloor = s.request.From > 0 && s.request.From < p.machine.Compacted()

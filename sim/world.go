@@ -77,6 +77,8 @@ type World struct {
 	availability   availabilityChecker
 	founding       foundingChecker
 	releases       releaseOperator
+	replacements   replacementChecker
+	operator       replacementOperator
 	eventLog       eventLog
 	history        historyRecorder
 	jitter         jitterReader
@@ -150,6 +152,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.efficiency.init(w)
 	w.protocol.init(w)
 	w.promptness.init(w)
+	w.replacements.init(w)
 	w.faults.init(w)
 	for i := 1; i <= p.Nodes+p.Spares; i++ {
 		w.processes = append(w.processes, newProcess(w, uint64(i)))
@@ -164,6 +167,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.addInvalidChangeClient()
 	w.addUserClients(&o)
 	w.addReleaseOperator()
+	w.addReplacementOperator()
 	return w
 }
 

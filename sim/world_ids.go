@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -9,6 +10,8 @@ import (
 type successor struct {
 	id uint64
 	p  *process
+	// proven is set if its old directory is damaged, or has never held a membership.
+	proven bool
 }
 
 // process returns the process with that number or raft id, or nil. An id always belongs to the same
@@ -17,12 +20,17 @@ func (w *World) process(id uint64) *process {
 	if id-1 < uint64(len(w.processes)) {
 		return w.processes[id-1]
 	}
-	for _, s := range w.successors {
+	return w.findSuccessor(id).p
+}
+
+// findSuccessor returns the latest successor with that id, or the zero value.
+func (w *World) findSuccessor(id uint64) successor {
+	for _, s := range slices.Backward(w.successors) {
 		if s.id == id {
-			return s.p
+			return s
 		}
 	}
-	return nil
+	return successor{}
 }
 
 // numberOf returns the number of the process with that raft id, or the id if there is none.

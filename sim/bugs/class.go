@@ -34,6 +34,7 @@ var classOf = map[plan.Kind]Class{
 	plan.ClientCut: Clients, plan.ClientDies: Clients, plan.Cancel: Clients, plan.BreakForward: Network,
 	plan.Upgrade: Process, plan.Narrow: Network, plan.Starve: Process, plan.Late: Process,
 	plan.Downgrade: Process, plan.Garble: Network, plan.Retransmit: Network, plan.DiskPause: Disk,
+	plan.OldDirectory: Disk, plan.Rewind: Disk, plan.Twin: Process, plan.SameID: Process,
 }
 
 // removeFrom removes all faults of the class from a plan.
@@ -44,7 +45,8 @@ func (c Class) removeFrom(p *plan.Plan) {
 		p.Network.LossPPM, p.Network.DuplicatePPM, p.Network.ReorderPPM, p.Network.ReorderMax = 0, 0, 0, 0
 	case Clients:
 		p.Operations = slices.DeleteFunc(p.Operations, func(o plan.Operation) bool {
-			return o.Do == plan.AddMember || o.Do == plan.Promote || o.Do == plan.Remove || o.Do == plan.Transfer
+			return o.Do == plan.AddMember || o.Do == plan.Promote || o.Do == plan.Remove || o.Do == plan.Replace ||
+				o.Do == plan.Transfer
 		})
 	}
 }

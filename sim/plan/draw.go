@@ -47,6 +47,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	d.drawFoundingVersion()
 	if profile == "standard" || profile == "etcd" { // chaos changes the nodes of a production plan
 		d.drawPeersAndReleases()
+		d.drawReplacements()
 	}
 	if profile != "production" && !d.drawIdle() && !d.drawLargeStore() {
 		d.drawKnobs()
@@ -335,7 +336,7 @@ func (d *generator) drawRequestFaults() {
 // addTrigger makes a fault wait for a random Moment, such as an election, instead of starting at
 // its time.
 func (d *generator) addTrigger(f *Fault) {
-	f.When, f.After = pick(d, Moments()...), d.duration(0, pick(d, 0, 5*milli, 100*milli))
+	f.When, f.After = pick(d, commonMoments...), d.duration(0, pick(d, 0, 5*milli, 100*milli))
 	if f.Node != "" && f.Peer == "" {
 		f.Node = pick(d, f.Node, Itself, Other)
 	}

@@ -131,6 +131,19 @@ const (
 	// SwapDisks [Node, Peer, Part] exchanges two nodes' directories or logs until For has passed;
 	// an empty Peer picks a random node.
 	SwapDisks Kind = "swap-disks"
+	// OldDirectory [Node] brings back a directory that was wiped or set aside, instead of the
+	// current one. It is skipped if too few voters would keep their data.
+	OldDirectory Kind = "old-directory"
+	// Rewind [Node] copies the directory, and restores that copy after For. It is skipped if the
+	// node would forget what no correct cluster can do without, such as a vote.
+	Rewind Kind = "rewind"
+	// Twin [Node, Peer, Period] starts the unused spare Peer with the configuration of Node and an
+	// empty directory. The address of Node leads to Peer, or alternates if Period is set, while
+	// Node continues to run. After For, one of the two is stopped permanently.
+	Twin Kind = "twin"
+	// SameID [Node] gives every second applicant of Node the id of the one before. That happens by
+	// chance once in 16 million replacements.
+	SameID Kind = "same-id"
 
 	// Faults of clocks.
 
@@ -148,7 +161,7 @@ func Kinds() []Kind {
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
 		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade, Garble,
-		Retransmit, DiskPause}
+		Retransmit, DiskPause, OldDirectory, Rewind, Twin, SameID}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -205,15 +218,30 @@ const (
 	// TakesSnapshot occurs when a follower records a received snapshot in its log.
 	TakesSnapshot Moment = "takes-snapshot"
 	Compacts      Moment = "compacts" // the node drops the start of its log
+
+	// The steps of a replacement. The last four occur at the leader, when it appends the change.
+
+	BecomesApplicant   Moment = "becomes-applicant"
+	IsAccepted         Moment = "is-accepted" // the applicant is about to set its files aside
+	MarksLost          Moment = "marks-lost"
+	AddsSuccessor      Moment = "adds-successor"
+	RemovesPredecessor Moment = "removes-predecessor"
+	PromotesSuccessor  Moment = "promotes-successor"
 )
 
-// Moments returns all events at a node that can trigger a fault.
-func Moments() []Moment {
-	return []Moment{
+// commonMoments occur in any plan, and replacementMoments only with Plan.Replacement.
+var (
+	commonMoments = []Moment{
 		Starts, Campaigns, Stands, Votes, Leads, HandsOver, LogsChange, CommitsChange, AppliesChange, SavesSnapshot,
 		SendsSnapshot, TakesSnapshot, Compacts,
 	}
-}
+	replacementMoments = []Moment{
+		BecomesApplicant, IsAccepted, MarksLost, AddsSuccessor, RemovesPredecessor, PromotesSuccessor,
+	}
+)
+
+// Moments returns all events at a node that can trigger a fault.
+func Moments() []Moment { return slices.Concat(commonMoments, replacementMoments) }
 
 // Fault is a fault to inject. The field At is its start, and For its duration. If the field When is
 // set, the fault is only armed at At: it waits for that event at any node, and then for the delay
@@ -286,6 +314,11 @@ func (f *Fault) validate(p *Plan) error {
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
 		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade:
 		return f.validateTarget(p)
+	case OldDirectory, Rewind, SameID:
+		return cmp.Or(requires(p.Replacement != "", "a plan with replacement"), f.validateTarget(p))
+	case Twin:
+		return cmp.Or(requires(p.Replacement != "" && f.Peer.Node() > p.Nodes,
+			"a plan with replacement, and a spare as peer"), f.validateTarget(p))
 	case DiskFull:
 		if err := requires(f.Nth >= 0, "nth from 0 on"); err != nil {
 			return err

@@ -31,6 +31,7 @@ const (
 	AddMember Action = "add"     // adds Operation.Node as a learner
 	Promote   Action = "promote" // makes Operation.Node a voter
 	Remove    Action = "remove"  // removes Operation.Node
+	Replace   Action = "replace" // asks for a successor of Operation.Node; see Plan.Replacement
 	// Transfer transfers leadership to Operation.Node; 0 lets the leader choose.
 	Transfer Action = "transfer"
 	// Backup makes an operator back up Operation.Node. The client is not involved.
@@ -97,6 +98,8 @@ func (p *Plan) validateOperation(o *Operation) error {
 		return requires(o.Key != "" && (o.Target != "" || p.isNode(o.Node)), "a key, and a node or a target")
 	case AddMember, Promote, Remove, Backup:
 		return requires(p.isNode(o.Node), "a node")
+	case Replace:
+		return requires(p.isNode(o.Node) && p.Replacement != "", "a node, and a plan with replacement")
 	case Transfer:
 		return requires(o.Node == 0 || p.isNode(o.Node), "a node, or 0")
 	}

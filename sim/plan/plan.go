@@ -68,6 +68,8 @@ type Plan struct {
 	User     User     `yaml:"user,omitempty"`
 	// InvalidChanges is how many malformed changes of members an operator asks for.
 	InvalidChanges int `yaml:"invalid_changes,omitempty"`
+	// Replacement lets nodes return after they have lost their state.
+	Replacement Replacement `yaml:"replacement,omitempty"`
 
 	Faults     []Fault     `yaml:"faults"`
 	Operations []Operation `yaml:"operations"`
@@ -151,7 +153,7 @@ func (p *Plan) Validate() error {
 	}
 	if err := cmp.Or(p.Clients.validate(), p.Cost.validate(), p.Releases.validate(p), p.Etcd.validate(),
 		p.Peers.validate(p), p.Watches.validate(), p.Bulk.validate(), p.Idle.validate(),
-		p.User.validate()); err != nil {
+		p.User.validate(), p.Replacement.validate()); err != nil {
 		return fmt.Errorf("plan: %w", err)
 	}
 	switch {

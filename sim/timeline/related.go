@@ -181,7 +181,9 @@ func (x *relator) findRecent() {
 }
 
 // nodeChanges are the kinds of events of which a named node's latest one is related.
-var nodeChanges = []trace.Kind{trace.Start, trace.Crash, trace.Exit, trace.Role, trace.Fault, trace.Slow}
+var nodeChanges = []trace.Kind{
+	trace.Start, trace.Crash, trace.Exit, trace.Role, trace.Fault, trace.Slow, trace.Replace,
+}
 
 // findProgress relates the moments at which a named node last appended, committed and applied a
 // named entry.

@@ -55,9 +55,12 @@ const (
 	// Entry: Node is the first to append a log entry. There is one event for each command in the
 	// entry [Client, Text: the command or the change of members].
 	Entry
+	// Replace: Node can't use its directory, and acts as an applicant [What: the action, Text:
+	// details].
+	Replace
 
 	// KindMax is the highest kind.
-	KindMax = Entry
+	KindMax = Replace
 )
 
 // NumbersMax is the length of Event.Numbers.
@@ -113,6 +116,7 @@ var kinds = [...]kindSpec{
 	Forward:  {"forward", []string{"operation", "attempt", "request", "timeout", "index"}},
 	Expire:   {"expire", []string{"operation", "attempt", "request"}},
 	Entry:    {"entry", []string{"operation", "attempt", "request", "index", "term"}},
+	Replace:  {"replace", nil},
 }
 
 // String returns the kind's name as it appears in a trace.

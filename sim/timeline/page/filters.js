@@ -1,6 +1,6 @@
 // The event filters and their controls.
 
-const GROUPS = [["Messages", ["send", "receive", "lose"]], ["Calls", ["invoke", "return", "client", "log"]], ["Requests", ["request", "reply", "admit", "forward", "expire", "entry"]], ["Starts", ["start", "crash", "exit"]],
+const GROUPS = [["Messages", ["send", "receive", "lose"]], ["Calls", ["invoke", "return", "client", "log"]], ["Requests", ["request", "reply", "admit", "forward", "expire", "entry"]], ["Starts", ["start", "crash", "exit", "replace"]],
   ["Roles", ["role"]], ["State", ["state", "apply", "slow"]], ["Disk", ["disk"]], ["Snapshots", ["snapshot"]], ["Raft", ["raft"]], ["Faults", ["fault", "heal"]], ["Probes", ["probe"]], ["Watches", ["watch"]]];
 const HINTS = {Starts: "start, crash, exit", State: "term, vote, commit, applied, last index"};
 const KEYS_MAX = 300; // entries in the list of keys
