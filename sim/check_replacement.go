@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
@@ -301,10 +302,11 @@ func (c *replacementChecker) checkCaughtUp(p *process, successor uint64) {
 }
 
 // checkCause verifies that exactly an absent or damaged directory counts as such. Damage may look
-// like a newer format, which is no cause.
+// like a newer format, which is no cause. Neither is the removal of a node.
 func (p *process) checkCause(cause peering.Cause, proven bool, err error) {
 	_, newer := errors.AsType[*storage.FormatError](err)
-	if (cause == peering.CauseAbsent || cause == peering.CauseDamaged) != (proven && !newer) {
+	if (cause == peering.CauseAbsent || cause == peering.CauseDamaged) != (proven && !newer) ||
+		cause == peering.CauseOutdated && strings.Contains(err.Error(), "was removed from the cluster") {
 		p.w.fail("replacement", "n%d takes its directory's state for %q after the error: %v", p.number, cause, err)
 	}
 }

@@ -43,7 +43,9 @@ func (p *process) exitOrApply(err error, proven bool) {
 	}
 	p.checkCause(cause, proven, err)
 	if cause == peering.CauseNone || p.runsOlderRelease() {
-		p.superviseRestart()
+		if !p.w.replacements.record(p.configured).removed {
+			p.superviseRestart()
+		}
 		return
 	}
 	if cause == peering.CauseAbsent {

@@ -165,14 +165,20 @@ func (a *Applicant) Waiting() string {
 	}
 	const rescue = `if a majority has lost its state, see "A lost majority" in docs/operations.md`
 	command := fmt.Sprintf("run `lockstep member replace %d`", a.number())
-	switch requested := a.isReported(TargetLost); {
+	requested := a.isReported(TargetLost)
+	switch {
 	case len(older) > 0:
 		return fmt.Sprintf("the release of %s can't replace a node under its number: upgrade, and then %s; "+
 			"or run `lockstep member remove %d`, and add a node with a new id",
 			strings.Join(older, ", "), command, a.number())
 	case len(lost) > 0 && len(members) <= len(lost)+1:
-		return fmt.Sprintf("the state of %s is lost, too, and only a quorum of the others can replace a node: %s",
+		text := fmt.Sprintf("the state of %s is lost, too, and only a quorum of the others can replace a node: %s",
 			strings.Join(lost, ", "), rescue)
+		// An applicant does not know who votes.
+		if len(members) > 0 && !requested && (!a.isAutomatic() || !switched) {
+			text += "; otherwise " + command
+		}
+		return text
 	case len(members) == 0:
 		return "no member answers, and only a quorum of the others can replace a node: start them; " + rescue
 	case !requested && !a.isAutomatic():

@@ -230,8 +230,7 @@ func (i *Identity) verifyMember(h *Hello) error {
 			return i.refuse(h, RefusedRemoved, "its directory is not the one that node %d has in the cluster now: "+
 				"if another process runs that node, stop this one; otherwise run `lockstep member replace %[1]d`", number)
 		}
-		return i.refuse(h, RefusedRemoved,
-			"it was removed from the cluster; add it under a new id with an empty directory")
+		return i.refuse(h, RefusedRemoved, numberRemovedText)
 	}
 	if len(i.membership.Members) == 0 && i.configured(h.Node).ID != 0 {
 		return nil

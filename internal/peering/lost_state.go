@@ -36,6 +36,9 @@ func Classify(err error, id *Identity) Cause {
 	switch {
 	case is[*LostDirectoryError](err), refusal != nil && id.isEmpty() && id.own.Restored == "":
 		return CauseAbsent
+	case refusal != nil && refusal.Text == numberRemovedText:
+		// An applicant might never learn that: no member dials it, and its peers may be gone.
+		return CauseNone
 	case storage.IsDamage(err):
 		return CauseDamaged
 	case refusal != nil, is[*cluster.LostEntriesError](err), storage.IsLostEntries(err),

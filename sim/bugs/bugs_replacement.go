@@ -20,6 +20,16 @@ func successorBugs() []Bug {
 			Edits: []Edit{{file, `n.silentTicks(member) < uint64(n.config.ElectionTicks)`, `n.silentTicks(member) == 0`}},
 		},
 		{
+			Name:  "response-erased-by-quorum-check",
+			Title: "a response in the last tick before raft's quorum check does not count",
+			Edits: []Edit{{"cluster/tick.go", `	n.noteActiveMembers()
+	n.raw.Tick()
+`, `	n.raw.Tick()
+	n.noteActiveMembers()
+`}},
+			Seldom: true,
+		},
+		{
 			Name:  "responding-member-marked-lost",
 			Title: "a request to replace a member that responds is accepted",
 			Edits: []Edit{{file, `	case n.isResponding(member.ID):
@@ -156,6 +166,12 @@ func applicantBugs() []Bug {
 `}},
 		},
 		{
+			Name:   "applicant-exits-before-dial",
+			Title:  "an applicant whose configured peers are gone exits before the leader can dial it",
+			Edits:  []Edit{{file, `case a.round > silentRoundsMax ||`, `case a.round > 0 ||`}},
+			Seldom: true,
+		},
+		{
 			Name:  "applicant-keeps-used-id",
 			Title: "an applicant whose random id a member has waits permanently",
 			Edits: []Edit{{file, `	case a.isReported(TargetIDUsed):
@@ -189,6 +205,11 @@ func applicantBugs() []Bug {
 			Name:  "expelled-directory-taken-for-absent",
 			Title: "a directory that the peers refuse counts as empty",
 			Edits: []Edit{{causes, `refusal != nil && id.isEmpty() &&`, `refusal != nil &&`}},
+		},
+		{
+			Name:  "removed-node-applies",
+			Title: "a node that an operator has removed waits for a replacement instead of exiting",
+			Edits: []Edit{{causes, `refusal.Text == numberRemovedText:`, `refusal.Text == "":`}},
 		},
 		{
 			Name:  "marked-directory-founds",

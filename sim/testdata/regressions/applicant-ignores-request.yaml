@@ -1,0 +1,33 @@
+# With the bug applicant-ignores-request of sim/bugs (without the setting, an applicant does not learn that an operator has asked for it)
+# this run fails the check "liveness".
+version: 1
+seed: 3
+profile: standard
+nodes: 3
+safety: 0s
+liveness: 60s
+node:
+  tick: 100ms
+  election_ticks: 3
+  heartbeat_ticks: 1
+  request_ticks: 50
+  snapshot_entries: 1000
+  tail_entries: 1000
+  segment_bytes: 65536
+network:
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 1ms
+  sync_max: 1ms
+clients:
+  count: 1
+  pipeline: 1
+  sessions: false
+  attempt: 2s
+  deadline: 3s
+replacement: manual
+faults:
+  - {at: 0s, do: rot, node: "3", part: identity}
+operations: []

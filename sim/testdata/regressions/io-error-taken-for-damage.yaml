@@ -1,0 +1,33 @@
+# With the bug io-error-taken-for-damage of sim/bugs (an I/O error at the start counts as damage to the directory)
+# this run fails the check "replacement".
+version: 1
+seed: 3
+profile: standard
+nodes: 3
+safety: 101ms
+liveness: 60s
+node:
+  tick: 100ms
+  election_ticks: 3
+  heartbeat_ticks: 1
+  request_ticks: 50
+  snapshot_entries: 1000
+  tail_entries: 1000
+  segment_bytes: 65536
+network:
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 1ms
+  sync_max: 1ms
+clients:
+  count: 1
+  pipeline: 1
+  sessions: false
+  attempt: 2s
+  deadline: 3s
+faults:
+  - {at: 100ms, for: 1ns, do: disk-error, node: "3", op: read, nth: 1}
+  - {at: 100ms, do: wipe, node: "3"}
+operations: []

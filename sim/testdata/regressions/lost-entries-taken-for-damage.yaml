@@ -1,0 +1,36 @@
+# With the bug lost-entries-taken-for-damage of sim/bugs (an intact directory that lacks acknowledged entries counts as damaged)
+# this run fails the check "replacement".
+version: 1
+seed: 197
+profile: standard
+nodes: 1
+spares: 1
+safety: 2.037707s
+liveness: 60s
+node:
+  tick: 100ms
+  election_ticks: 5
+  heartbeat_ticks: 1
+  request_ticks: 50
+  snapshot_entries: 1000
+  tail_entries: 1000
+  segment_bytes: 65536
+network:
+  latency_min: 1ms
+  latency_max: 1ms
+  ordered: true
+disk:
+  sync_min: 1ms
+  sync_max: 1ms
+clients:
+  count: 1
+  pipeline: 1
+  sessions: true
+  attempt: 2s
+  deadline: 3s
+  holders: 1
+replacement: manual
+faults:
+  - {at: 1.8s, do: rot, node: "2", part: end}
+operations:
+  - {at: 0s, client: 1, do: add, node: 2, number: 1}
