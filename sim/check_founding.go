@@ -112,9 +112,9 @@ func (c *foundingChecker) checkTakesPart(p *process) {
 }
 
 // checkRefusal verifies that a node exits after a refusal only if it was removed, or has lost a
-// directory.
+// directory, or its address has led to a twin that is now its successor.
 func (c *foundingChecker) checkRefusal(p *process, r *peering.Refusal) {
-	if len(p.earlier) == 0 && !slices.Contains(c.w.budget.latest.Removed, p.id) {
+	if len(p.earlier) == 0 && !p.hasTwin && !slices.Contains(c.w.budget.latest.Removed, p.id) {
 		c.w.fail("identity", "n%d has its first directory and was not removed, and exits: %v", p.number, r)
 	}
 }

@@ -282,7 +282,7 @@ func (p *process) checkStatusByNumber() {
 		state := s.Replacement(m.ID).State
 		if m.ID <= last || slices.ContainsFunc([]uint64{s.ID, s.Role.Leader, m.ID}, cluster.IsSuccessor) ||
 			slices.Contains(s.Membership.Removed, m.ID) ||
-			own.IsBeingReplaced() == (state == cluster.NotReplaced || state == cluster.ReplacementComplete) {
+			own.IsBeingReplaced() != state.InProgress() || own.IsBeingReplaced() == (state.String() == "") {
 			p.w.fail("replacement", "n%d shows n%d in the state %q, and the members %+v",
 				p.number, m.ID, state.String(), s.Membership)
 		}

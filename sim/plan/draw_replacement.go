@@ -86,11 +86,8 @@ func (d *generator) addLoss(at Duration, node int) {
 			d.addOperatorAction(at+d.duration(0, 5*election), Replace, node)
 		}
 	}
-	if d.Below(3) == 0 { // setting the files aside and creating a directory take tens of operations
-		add(Fault{
-			At: at, When: IsAccepted, For: second, Do: pick(d, CrashAt, CrashAt, DiskError), Node: Itself,
-			Nth: 1 + d.Below(pick(d, 12, 24, 48)),
-		})
+	if d.Below(2) == 0 {
+		add(d.drawFaultInSetAside(at))
 	}
 	for range d.Below(4) {
 		add(d.drawFaultAtStep(at, node))
@@ -110,6 +107,22 @@ func (d *generator) addLoss(at Duration, node int) {
 		back := d.duration(at, during()+4*election)
 		add(Fault{At: back, For: d.duration(0, election), Do: OldDirectory, Node: f.Node})
 	}
+}
+
+// drawFaultInSetAside draws a disk fault for the next applicant that is accepted after the time at.
+func (d *generator) drawFaultInSetAside(at Duration) Fault {
+	f := Fault{
+		At: at, When: IsAccepted, For: second, Node: Itself,
+		Do: pick(d, CrashAt, CrashAt, CrashAt, DiskError, DiskError, DiskError, DiskLow, NoDescriptors),
+	}
+	if f.Do == CrashAt || f.Do == DiskError {
+		// Setting the files aside and creating a directory take tens of operations.
+		f.Nth = 1 + d.Below(pick(d, 12, 24, 48))
+	}
+	if f.Do == DiskError {
+		f.Op = pick(d, "", "read")
+	}
+	return f
 }
 
 // drawFaultAtStep draws a fault that waits, from the time at on, for a step of a replacement.
