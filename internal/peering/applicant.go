@@ -18,9 +18,9 @@ const InquiryIntervalNanos = 500_000_000
 // that it is not configured with dials it about once a second.
 const reportRoundsMax = 10
 
-// silentRoundsMax is for how many rounds an Applicant that needs a request waits to be dialled. That
-// matters if its configured peers are all gone, and before the switch to ReplacementVersion, for
-// which the leader must know of every lost member's applicant.
+// silentRoundsMax is for how many rounds an Applicant that needs a request waits to be dialled.
+// That matters if its configured peers are all gone, and before the switch to ReplacementVersion,
+// for which the leader must know of every lost member's applicant.
 const silentRoundsMax = 4
 
 var (
