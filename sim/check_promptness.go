@@ -346,7 +346,7 @@ func (c *promptnessChecker) noteTransfer(p *process, to uint64) {
 	voters, isVoter := 0, to == 0
 	for _, m := range p.members.Members {
 		if q := c.w.process(m.ID); q != p && !m.Learner {
-			voters, isVoter = voters+1, isVoter || m.ID == to
+			voters, isVoter = voters+1, isVoter || cluster.NodeNumber(m.ID) == to
 			c.calm = c.calm && q.id == m.ID && q.shutdown == nil && slices.Contains(c.serving, q)
 		}
 	}
