@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -52,6 +53,8 @@ type kube struct {
 	revision string                       // of the pods' template
 	pods     map[int]*pod
 	lost     map[int]bool // claims that are deleted once no pod uses them
+	// pending keeps new containers from starting, as while a volume is provisioned.
+	pending atomic.Bool
 }
 
 type pod struct {
@@ -192,6 +195,9 @@ func (k *kube) create(n int) {
 	k.pods[n] = p
 	grace := time.Duration(*k.set.Spec.Template.Spec.TerminationGracePeriodSeconds) * time.Second
 	k.ends.Go(func() {
+		for k.pending.Load() && ctx.Err() == nil {
+			time.Sleep(10 * time.Millisecond)
+		}
 		for ctx.Err() == nil {
 			c := k.command(ctx, p, "serve")
 			c.Stderr = &p.log

@@ -2,6 +2,7 @@ package validate
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -28,7 +29,8 @@ type operator struct {
 	*kube
 	values   map[string]any // of the release, as --reset-then-reuse-values keeps them
 	revision int
-	number   string // NUMBER in the steps
+	replaced map[int]int // the number of each pod's node, unless that is its ordinal
+	number   string      // NUMBER in the steps
 }
 
 // helm upgrades the release, or says why the chart refuses that.
@@ -149,7 +151,7 @@ func (o *operator) checkVoters(step string) {
 	}
 	var want []member
 	for n := 1; n <= int(*o.set.Spec.Replicas); n++ {
-		want = append(want, member{Node: n})
+		want = append(want, member{Node: cmp.Or(o.replaced[n], n)})
 	}
 	require.EventuallyWithT(o.t, func(t *assert.CollectT) {
 		var out bytes.Buffer
@@ -274,11 +276,12 @@ func TestTheStepsOfThePage(t *testing.T) {
 	during("Upgrade", func() { o.follow("Upgrade") })
 	during("Drain", func() { o.follow("Drain a machine") })
 	during("Add", func() { o.follow("Add a node") })
-	during("A node that joined loses its volume", func() { o.loseVolume(4) })
 	during("Remove", func() { o.follow("Remove a node") })
 	during("Replace", func() {
+		o.pending.Store(true)
+		defer o.pending.Store(false)
 		o.follow("Replace a node that lost its disk")
-		o.eventually("the pod has started on an empty volume", func() bool { return o.pods[2] != nil })
+		o.eventually("the pod has an empty volume", func() bool { return o.pods[2] != nil })
 		require.ErrorIs(t, o.evict(3), errBudget, "two of three would be away")
 		require.ErrorContains(t, o.helm("image.tag=v0.3.0"), "2 of 3 pods are ready")
 	})
@@ -289,6 +292,12 @@ func TestTheStepsOfThePage(t *testing.T) {
 		o.follow("Upgrade")
 	})
 	during("Drain with a replaced node", func() { o.follow("Drain a machine") })
+	during("Add under another number", func() {
+		o.replaced = map[int]int{4: 104}
+		require.NoError(t, o.helm("joined=1,replaced.4=104"))
+		o.do(strings.Fields("k exec lockstep-1 -- /lockstep member add 104 --peer "+o.address(4)+":16801"), "")
+	})
+	during("That node loses its volume", func() { o.loseVolume(4) })
 
 	w.stop()
 	w.done.Wait()
