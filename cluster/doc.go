@@ -32,6 +32,8 @@
 //   - A vote, a vote request, an append response and the leader's own acknowledgement take effect
 //     only after the write that they promise, and every earlier write, was reported durable
 //     (Ongaro's thesis, section 3.8).
+//   - An entry is applied once it is committed, that is, durable on a quorum. It need not be
+//     durable on this node.
 //   - Every request gets exactly one reply. Done and Refused are certain; any outcome that cannot
 //     be proven is Unknown.
 //   - A proposal is matched to its entry by the id inside the entry, never by a log index.
@@ -43,13 +45,15 @@
 //
 // # Files
 //
-//	node, event, effects, config, status   the Node and its interface
+//	node, event, effects, config, status*  the Node and its interface
 //	proposal, append, apply                the path of a write
 //	read, leader_lease, readiness          linearizable reads
 //	tick, log_time                         timers, and the replicated clock that expires leases
 //	log_cache, log_retention               the log entries that are held in memory
 //	snapshot*, backup, recovered           saving, sending and installing snapshots; startup
 //	membership*, peer_admission            changes of members
+//	replacement*, node_number              a successor for a member that has lost its state
+//	health, delay_window, slow_*           finding slow nodes, and moving leadership away from them
 //	leader_transfer, fast_failover         changes of leader
 //	leader_commands, upgrade               commands that the leader proposes by itself
 //	disk_hang, lost_entries                disks that hang or lose synced data
