@@ -94,7 +94,7 @@ func (j *Injector) VerifyMemberIDs() error {
 func (j *Injector) awaitReplacement(ctx context.Context, i *Injected, store driver.SelfReplacer, damage string) error {
 	c, slot, began := j.o.Cluster, i.slot(), j.o.Now()
 	oldID := j.expectedID(slot)
-	defer func() { j.successorIDs[slot], _ = store.MemberID(c.Place(slot)) }() // unreadable only after a failure
+	defer func() { j.successorIDs[slot], _ = store.MemberID(c.Place(slot)) }()
 	limit, cancel := context.WithTimeout(ctx, replaceTimeout)
 	defer cancel()
 	hasNewID := func() bool {

@@ -19,7 +19,7 @@ func (s *storeWithID) MemberID(driver.Place) (uint64, error) { return s.id, nil 
 
 func TestAReplacementWithoutADataLossIsAViolation(t *testing.T) {
 	store := &storeWithID{native.New("", "test", []string{native.AutoReplaceFlag}), 1}
-	c, err := cluster.Start(cluster.Options{Driver: store, Targets: []string{"127.0.0.1:1"}}) // never dialed
+	c, err := cluster.Start(cluster.Options{Driver: store, Targets: []string{"127.0.0.1:1"}})
 	require.NoError(t, err)
 	defer c.Close()
 	j := NewInjector(Options{Plan: &Plan{}, Cluster: c, Driver: store})

@@ -22,7 +22,7 @@ func TestTheUnitPausesAfterALostDirectory(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "sleep"), []byte("#!/bin/sh\necho slept\n"), 0o700))
 	for status, want := range map[string]string{"65": "slept\n", "0": "", "1": "", "KILL": "", "": ""} {
-		sh := exec.Command("/bin/sh", "-c", strings.ReplaceAll(script[1], "$$", "$")) // as systemd does
+		sh := exec.Command("/bin/sh", "-c", strings.ReplaceAll(script[1], "$$", "$"))
 		sh.Env = []string{"PATH=" + dir, "EXIT_STATUS=" + status}
 		out, err := sh.CombinedOutput()
 		require.NoError(t, err, status)
