@@ -18,8 +18,7 @@ type snapshotSave struct {
 	machine  *kv.Machine // the state machine that the snapshot is taken of
 	writer   *storage.SnapshotWriter
 	mark     cluster.SnapshotMark
-	size     int64 // an estimate, in bytes
-	// planned is the estimate when the state was frozen, and written the bytes so far.
+	// planned is the estimate by which the node makes room, and written the bytes so far.
 	planned, written int64
 }
 
@@ -28,7 +27,7 @@ func (p *process) Save(s *kv.Snapshot) {
 	meta := s.Meta()
 	job := &snapshotSave{
 		snapshot: s, machine: p.machine, mark: cluster.SnapshotMark{Index: meta.Index, Term: meta.Term},
-		planned: replica.SnapshotBytes(p.machine),
+		planned: replica.FrozenBytes(s),
 	}
 	p.emitSnapshot("save", 0, job.mark)
 	p.after(p.cpuWait()+p.chunkTime(), onSaveChunk, job)
@@ -69,7 +68,7 @@ func onSaveChunk(w *World, ev *event) {
 		// arrives from the leader. The node tries again later.
 		w.probe(probeSnapshotNotSaved)
 		p.enqueue(cluster.Event{Kind: cluster.EventSnapshotSaved, Failed: true})
-		p.diskPolicy.Unsaved(err, job.size)
+		p.diskPolicy.Unsaved(err, job.planned)
 		if errors.Is(err, storage.ErrNoRoom) {
 			w.probe(probeSnapshotNoSpace)
 		}
@@ -86,8 +85,7 @@ func onSaveChunk(w *World, ev *event) {
 
 func (p *process) saveChunk(job *snapshotSave) (done bool, err error) {
 	if job.writer == nil {
-		job.size = replica.SnapshotBytes(p.machine)
-		if err := p.store.MakeRoom(job.size); err != nil {
+		if err := p.store.MakeRoom(job.planned); err != nil {
 			return false, err
 		}
 		job.writer, err = p.store.CreateSnapshot(job.mark)
