@@ -53,7 +53,7 @@
 //	snapshot*, backup, recovered           saving, sending and installing snapshots; startup
 //	membership*, peer_admission            changes of members
 //	replacement*, node_number              a successor for a member that has lost its state
-//	health, delay_window, slow_*           finding slow nodes, and moving leadership away from them
+//	health, delay_window, slow_*           slow nodes, and leaders that hand over
 //	leader_transfer, fast_failover         changes of leader
 //	leader_commands, upgrade               commands that the leader proposes by itself
 //	disk_hang, lost_entries                disks that hang or lose synced data

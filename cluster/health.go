@@ -40,6 +40,8 @@ type health struct {
 
 	slow         []slowVerdict // by id
 	pause        handOverPause
+	attemptTerm  uint64 // the last term in which this node has tried to hand over
+	attempts     int    // in a row, in that term
 	handOvers    uint64
 	lastHandOver HandOver
 	leaderLostAt uint64 // in ticks

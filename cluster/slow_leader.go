@@ -15,6 +15,9 @@ const (
 	handOverPauseNanos = 30 * 60 * 1_000_000_000
 	// unprovenMax is the most such hand-overs in a row; see handOverPause.allows.
 	unprovenMax = 2
+	// handOverAttemptsMax is how many transfers in a row a slow leader tries. One may time out on a
+	// link that loses packets, and each holds up writes for an election timeout.
+	handOverAttemptsMax = 4
 	// A hand-over can prove useful from proofIntervalsMin to proofIntervalsMax after it. By then
 	// the windows hold only later samples, and the span covers the gap between two pauses.
 	proofIntervalsMin = windowIntervals + 2
@@ -41,8 +44,13 @@ func (p *handOverPause) begin(s SlowNode) {
 	if p.leftNanos == 0 {
 		p.unproven = 0
 	}
-	p.number, p.from, p.cause, p.unproven = p.number+1, s.ID, s.Cause, p.unproven+1
-	p.leftNanos = int64(p.unproven) * handOverPauseNanos
+	p.from, p.cause, p.unproven = s.ID, s.Cause, p.unproven+1
+	p.restart()
+}
+
+// restart lets the pause begin again, when the transfer of its hand-over is repeated.
+func (p *handOverPause) restart() {
+	p.number, p.leftNanos = p.number+1, int64(p.unproven)*handOverPauseNanos
 }
 
 // merge adopts a later pause from a peer, or the end of this one. Each node counts the time down by
@@ -100,12 +108,27 @@ func (n *Node) handOverIfSlow(v healthView) {
 				to = n.mostCurrentVoter(n.canTakeOver)
 			}
 		}
-		if to != 0 && n.health.pause.allows(s.Cause, f) {
-			n.health.pause.begin(s)
+		if to != 0 && n.admitHandOver(s, f) {
 			n.handOver(HandOver{To: to, Slow: s})
 			return
 		}
 	}
+}
+
+// admitHandOver reports whether this slow leader may begin a transfer, and if so starts the pause.
+// A leader that has tried in this term has not moved leadership, so it may try again.
+func (n *Node) admitHandOver(s SlowNode, f frequency) bool {
+	switch h := &n.health; {
+	case h.attemptTerm == n.term && h.attempts < handOverAttemptsMax && h.pause.leftNanos > 0:
+		h.attempts++
+		h.pause.restart()
+	case h.pause.allows(s.Cause, f):
+		h.attemptTerm, h.attempts = n.term, 1
+		h.pause.begin(s)
+	default:
+		return false
+	}
+	return true
 }
 
 // canTakeOver reports whether a voter with the progress pr keeps up, and is neither slow nor unfit

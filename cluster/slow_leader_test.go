@@ -15,11 +15,12 @@ type slowCluster struct {
 	*scenario
 	now time.Duration
 	// late and sync return how late a node's tick comes, and how long its sync takes.
-	late, sync func(id uint64) time.Duration
-	leaders    []uint64 // each new one
-	messages   int
-	syncs      int
-	writes     bool
+	late, sync      func(id uint64) time.Duration
+	leaders         []uint64 // each new one
+	messages        int
+	syncs           int
+	writes          bool
+	lostTimeoutNows int // how many further MsgTimeoutNow are lost
 }
 
 const slowTick = 100 * time.Millisecond
@@ -59,6 +60,10 @@ func (c *slowCluster) run(d time.Duration) {
 		for len(c.network) > 0 {
 			m := c.network[0]
 			c.network, c.messages = c.network[1:], c.messages+1
+			if m.GetType() == raftpb.MsgTimeoutNow && c.lostTimeoutNows > 0 {
+				c.lostTimeoutNows--
+				continue
+			}
 			c.drive(m.GetTo(), Event{Kind: EventReceive, Message: m})
 		}
 	}
@@ -118,6 +123,17 @@ func TestThePauseAllowsOneHandOverForASlowDisk(t *testing.T) {
 	c.sync = only(c.leader(), 300*time.Millisecond)
 	c.run(time.Minute)
 	require.Len(t, c.leaders, 3, "a slow disk that follows the leader is no reason to move again")
+}
+
+func TestAFailedHandOverIsRepeatedAFewTimes(t *testing.T) {
+	for lost, leaders := range map[int]int{handOverAttemptsMax - 1: 2, handOverAttemptsMax: 1} {
+		c := newSlowCluster(t)
+		c.run(10 * time.Second)
+		c.late, c.lostTimeoutNows = only(1, 80*time.Millisecond), lost
+		c.run(10 * time.Second)
+		require.Len(t, c.leaders, leaders)
+		require.EqualValues(t, handOverAttemptsMax, c.status(1).HandOvers)
+	}
 }
 
 func TestASlowLeaderAvoidsAVoterThatWouldRefusePuts(t *testing.T) {

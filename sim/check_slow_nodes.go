@@ -310,6 +310,10 @@ func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.Han
 		w.fail("slowness", "n%d hands over as a slow leader, though it has been slower than others for only %v",
 			p.number, plan.Duration(s.outlierUntil-s.outlierSince))
 	}
+	if c.last == p && s.leadsSince < c.lastAt { // it repeats a transfer that has failed
+		c.lastAt = w.now
+		return
+	}
 	disk := h.Slow.Cause == cluster.SlowDisk
 	if c.last == nil || c.nodes[c.last.number-1].outlierUntil > c.lastAt {
 		c.unproven = 0
