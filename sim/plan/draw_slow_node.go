@@ -100,10 +100,11 @@ func (d *generator) slowFollowerAndNewLeader(at Duration) {
 	d.p.Faults = append(d.p.Faults, Fault{At: at + second/2, For: second, Do: pick(d, Stop, Crash), Node: Leader})
 }
 
-// slowLeadersInTurn makes the leader slow, and later its successor.
+// slowLeadersInTurn makes the leader slow, and later its successor. The second fault is no steadily
+// slow disk, for which a leader may hand over even during the pause after the first hand-over.
 func (d *generator) slowLeadersInTurn(at Duration) {
 	d.addSlowFault(pick(d, slowFaults...), at, 2*SlowNodeTime+4*second, Leader)
-	d.addSlowFault(pick(d, slowFaults...), d.p.Safety, SlowNodeTime+2*second, Leader)
+	d.addSlowFault(pick(d, slowFaults[3:]...), d.p.Safety, SlowNodeTime+2*second, Leader)
 }
 
 // slowForShort makes each leader slow for a few seconds.
