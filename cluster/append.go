@@ -126,7 +126,7 @@ func (n *Node) startAppend(p pendingAppend) {
 // discountReplaced is called for an append whose entries begin at the index first. Any entries that
 // it replaces no longer count as durable, now or when their own append completes.
 func (n *Node) discountReplaced(first uint64) {
-	n.log.durable = min(n.log.durable, first-1)
+	n.log.lastDurable = min(n.log.lastDurable, first-1)
 	for i := len(n.appends.pending) - 1; i >= 0; i-- {
 		if p := &n.appends.pending[i]; len(p.entries) > 0 {
 			if p.last < first {
@@ -210,7 +210,7 @@ func (n *Node) finishAppend(p *pendingAppend, later []pendingAppend) {
 		}
 	}
 	if len(p.entries) > 0 {
-		n.log.durable = p.last
+		n.log.lastDurable = p.last
 		n.appends.withEntries--
 	}
 	n.deliver(p.responses)
@@ -233,7 +233,7 @@ func (n *Node) deliver(messages []*raftpb.Message) {
 // lastAppended returns the highest index that was handed to the disk, as an entry or in a snapshot,
 // whether or not it is durable.
 func (n *Node) lastAppended() uint64 {
-	last := n.log.last()
+	last := n.log.lastDurable
 	for _, p := range n.appends.pending {
 		last = max(last, p.snapshot.GetMetadata().GetIndex())
 		if len(p.entries) > 0 {

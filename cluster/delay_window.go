@@ -70,6 +70,13 @@ func (w *delayWindow) endInterval() {
 	}
 }
 
+// steady returns the delay that has occurred in all but one of the newest recentIntervals.
+func (w *delayWindow) steady() int64 {
+	recent := [recentIntervals]int64(w.longest[:])
+	slices.Sort(recent[:])
+	return recent[1]
+}
+
 // summary returns the window's estimates. Intervals that are missing lower the lower estimates, but
 // not the upper ones.
 func (w *delayWindow) summary() delays {

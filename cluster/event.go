@@ -52,9 +52,10 @@ const (
 	// EventSnapshotInstalled (Staged) delivers the state machine that the driver has built from a
 	// received snapshot, as Effects.Install asked.
 	EventSnapshotInstalled
-	// EventMemberVersion (Peer, Index) reports the newest version of the command format
+	// EventMemberVersion (Peer, Index, Failed) reports the newest version of the command format
 	// (kv.BatchVersion) that the peer supports. The field Index holds that version, not a log
 	// index.
+	// Failed is true if the peer predates the replacement of members, whatever its version.
 	EventMemberVersion
 	// EventGet (ID) is a linearizable read that will call only kv.Machine.Get, and therefore need
 	// not wait until a large range delete is completely applied.

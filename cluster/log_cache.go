@@ -20,7 +20,9 @@ type logCache struct {
 	offset, offsetTerm uint64
 	entries            []*raftpb.Entry
 	bytes              uint64 // total size of the entries' data
-	durable            uint64 // the entries up to this index are on this node's disk
+	// lastDurable is the index of the last entry on this node's disk.
+	// The applied index may be higher.
+	lastDurable uint64
 
 	// snapshot is the newest snapshot whose file is durable on this node, or zero. If its index is
 	// below the field offset, it cannot be sent to a follower, because the cache lacks the entries
@@ -48,12 +50,12 @@ func newLogCache(r *Recovered) (*logCache, error) {
 		}
 	}
 	c.append(entries)
-	c.durable = c.lastCached()
+	c.lastDurable = c.lastCached()
 	// A snapshot holds committed entries only, whatever commit index was written last.
 	c.hardState.Commit = max(c.hardState.Commit, r.Snapshot.Index)
-	if c.hardState.Commit > c.last() {
+	if c.hardState.Commit > c.lastDurable {
 		return nil, fmt.Errorf("cluster: recovered commit index %d is above the last entry %d",
-			c.hardState.Commit, c.last())
+			c.hardState.Commit, c.lastDurable)
 	}
 	return c, nil
 }
@@ -79,9 +81,6 @@ func (c *logCache) initOffset(r *Recovered) []*raftpb.Entry {
 	}
 	return entries
 }
-
-// last returns the index of the last durable entry. The applied index may be higher.
-func (c *logCache) last() uint64 { return c.durable }
 
 // lastCached returns the index of the last entry, whether or not it is durable.
 func (c *logCache) lastCached() uint64 { return c.offset + uint64(len(c.entries)) }
@@ -109,7 +108,7 @@ func (c *logCache) append(entries []*raftpb.Entry) {
 func (c *logCache) resetTo(mark SnapshotMark, cs *raftpb.ConfState) {
 	c.offset, c.offsetTerm, c.entries, c.bytes = mark.Index, mark.Term, nil, 0
 	c.snapshot, c.snapshotConfState, c.confIndex = mark, cs, mark.Index
-	c.durable = mark.Index
+	c.lastDurable = mark.Index
 }
 
 // exceeds reports whether the cache holds more than entriesMax entries or bytesMax bytes.

@@ -32,7 +32,7 @@ func TestTailKeepsEntriesBehindASnapshot(t *testing.T) {
 		Snapshot: SnapshotMark{4, 1}, Entries: testEntries(1, 2, 7), HardState: HardState{Term: 1, Commit: 2},
 	})
 	require.NoError(t, err)
-	require.EqualValues(t, 7, cache.last())
+	require.EqualValues(t, 7, cache.lastDurable)
 	require.EqualValues(t, 4, cache.hardState.Commit, "a snapshot is committed")
 	_, err = cache.Entries(2, 6, 100)
 	require.ErrorIs(t, err, raft.ErrCompacted, "the first one only tells the term before the others")

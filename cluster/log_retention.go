@@ -72,7 +72,7 @@ func (n *Node) trimLogCache() {
 	if !n.log.exceeds(usual.entries, usual.bytes) {
 		return
 	}
-	applied := min(n.applies.ackedIndex, n.log.durable)
+	applied := min(n.applies.ackedIndex, n.log.lastDurable)
 	unneeded := n.laggardTrimLimit(applied)
 	if n.snapshots.saving != nil {
 		unneeded = min(unneeded, n.snapshots.saving.mark.Index)

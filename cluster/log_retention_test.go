@@ -48,7 +48,7 @@ func TestAFollowerCatchesUpFromTheTailNextToAHistory(t *testing.T) {
 		s.settle(map[uint64]bool{1: true, 2: true, 3: i < 200})
 	}
 	s.network = nil
-	require.Less(t, s.nodes[1].node.log.offset, s.nodes[3].node.log.last())
+	require.Less(t, s.nodes[1].node.log.offset, s.nodes[3].node.log.lastDurable)
 	s.advanceTicks(20, 1, 2, 3)
 	require.Equal(t, s.nodes[1].node.Marks().Applied, s.nodes[3].node.Marks().Applied)
 }

@@ -45,7 +45,7 @@ func (n *Node) onCommitBeyondLog(commit uint64) {
 	if len(n.members.Members) == 0 || n.lostEntries != nil || commit <= n.lastAppended() {
 		return
 	}
-	n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: n.log.last(), Acknowledged: commit}, commit)
+	n.stopForLostEntries(&LostEntriesError{Node: n.config.ID, Last: n.log.lastDurable, Acknowledged: commit}, commit)
 }
 
 // stopForLostEntries stops a node whose log lacks entries that it had acknowledged. The argument

@@ -393,7 +393,7 @@ func (n *Node) isRemovalFromEven(c *MemberChange) bool {
 // it would deny this node its vote; see isRemovalFromEven.
 func (n *Node) mustBeDurableFirst(m *raftpb.Message) bool {
 	entries := len(m.GetEntries())
-	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.last() &&
+	return m.GetType() == raftpb.MsgApp && entries > 0 && m.GetIndex()+uint64(entries) > n.log.lastDurable &&
 		n.mustWithholdEntries(m.GetTerm())
 }
 

@@ -37,7 +37,7 @@ func TestAChangeOfMembersIsBounded(t *testing.T) {
 		return s.replies[request]
 	}
 	long := strings.Repeat("x", 70_000) + ":1"
-	before := s.nodes[1].node.log.last()
+	before := s.nodes[1].node.log.lastDurable
 	for i, m := range []Member{
 		{ID: 9, Peer: long}, {ID: 9, HTTP: long}, {ID: 9, GRPC: "nowhere"}, {ID: NodeIDMax + 1},
 	} {
@@ -48,7 +48,7 @@ func TestAChangeOfMembersIsBounded(t *testing.T) {
 		Kind: EventChangeMember, ID: 200, Change: &MemberChange{Kind: Remove, Member: Member{ID: 9, Peer: long}},
 	})
 	require.Equal(t, ReasonInvalid, s.replies[200].Reason, "what a removal carries is in the log, too")
-	require.Equal(t, before, s.nodes[1].node.log.last(), "nothing was proposed")
+	require.Equal(t, before, s.nodes[1].node.log.lastDurable, "nothing was proposed")
 
 	longest := strings.Repeat("x", 254) + ":65535"
 	for id := uint64(2); id <= MembersMax; id++ {

@@ -39,9 +39,9 @@ type Node struct {
 	triedTransferees []uint64 // transfer targets tried since the disk hung
 	health           health
 	logTime          logTime
-	// memberVersions holds, by node id, the newest version of the command format (kv.BatchVersion)
-	// that each peer supports. To keep the node deterministic, the map is never iterated.
-	memberVersions map[uint64]uint64
+	// memberVersions holds, by node id, what each peer has reported. To keep the node
+	// deterministic, the map is never iterated.
+	memberVersions map[uint64]memberVersion
 	// memberMemory holds each member's Config.MemoryBytes. To keep the node deterministic, the map
 	// is never iterated.
 	memberMemory map[uint64]uint64
@@ -177,7 +177,7 @@ func (n *Node) handle(e *Event) {
 	case EventSnapshotInstalled:
 		n.onSnapshotInstalled(e.Staged)
 	case EventMemberVersion:
-		n.onMemberVersion(e.Peer, e.Index)
+		n.onMemberVersion(e.Peer, memberVersion{newest: e.Index, predatesReplacement: e.Failed})
 	case EventMemberMemory:
 		n.memberMemory[e.Peer] = e.Index
 	case EventApplicant:
@@ -368,7 +368,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 			take, n.timeoutNow = false, m
 		}
 	case raftpb.MsgHeartbeat:
-		if take = m.GetCommit() <= n.log.last(); take {
+		if take = m.GetCommit() <= n.log.lastDurable; take {
 			n.onHeartbeat(m)
 			m = n.clampCommit(m)
 		} else {

@@ -55,7 +55,7 @@ type replacements struct {
 	// at which this leader saw it. It is never iterated.
 	heardAt    map[uint64]uint64
 	applicants []application // at most one for each member
-	superseded int           // successors that were superseded since one last caught up
+	superseded int           // successors that were superseded since one caught up, or the last request
 }
 
 // application is an applicant that the leader has reached at its member's address.
@@ -169,21 +169,20 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 	if n.machine.Version() < ReplacementVersion {
 		return MemberChange{}, false
 	}
-	wait := uint64(silenceElections*n.config.ElectionTicks) <<
-		min(max(r.superseded-supersededFree, 0), supersededDoublingsMax)
+	wait := uint64(silenceElections * n.config.ElectionTicks)
 	for _, a := range r.applicants {
 		member, found := n.members.FindNode(NodeNumber(a.ID))
 		if !found || !a.Automatic && !member.IsBeingReplaced() || n.silentTicks(member.ID) < wait {
 			continue
 		}
 		if earlier, added := n.members.FindSuccessor(member.ID); added {
-			if n.silentTicks(earlier.ID) < wait {
+			if n.silentTicks(earlier.ID) < wait<<min(max(r.superseded-supersededFree, 0), supersededDoublingsMax) {
 				continue
 			}
 			r.superseded++
 			return MemberChange{Kind: Remove, Member: Member{ID: earlier.ID}}, true
 		}
-		if n.members.Full() == "" {
+		if n.members.Full() == "" && n.membersBehindReplacement(member.ID) == nil {
 			return MemberChange{Kind: addSuccessor, Member: Member{ID: a.ID, Instance: a.Instance}}, true
 		}
 	}
@@ -210,34 +209,38 @@ func (n *Node) hasCaughtUp(successor uint64) bool {
 // admitReplace reports whether the request with the given id may mark a member as lost now. If not,
 // it has replied to the request.
 func (n *Node) admitReplace(id uint64, member Member) bool {
-	switch {
+	switch behind := n.membersBehindReplacement(member.ID); {
 	case member.IsBeingReplaced():
+		n.replacements.superseded = 0 // the operator may have ended a crash loop
 		n.reply(Reply{ID: id, Outcome: Done, Leader: n.role.Leader})
 	case n.isResponding(member.ID):
 		n.refuse(id, ReasonBehind)
 	case !n.hasQuorumWithout(member.ID):
 		n.refuse(id, ReasonQuorum)
+	case len(behind) > 0:
+		n.reply(Reply{ID: id, Outcome: Refused, Reason: ReasonMembersBehind, Leader: n.role.Leader, Behind: behind})
 	case n.machine.Version() < ReplacementVersion:
-		n.upgradeForReplace(id, member.ID)
+		// Switch the version first, and let the client repeat.
+		if n.proposals.leaderCommandTerm != n.term {
+			n.proposeOwnCommand(n.upgradeTo(ReplacementVersion))
+		}
+		n.refuse(id, ReasonOverloaded)
 	default:
 		return true
 	}
 	return false
 }
 
-// upgradeForReplace proposes the switch to ReplacementVersion, and refuses the request with the
-// given id so that it is repeated afterwards. The switch does not wait for the report of the lost
-// member, or of any other whose address an applicant has taken: applicants know the version.
-func (n *Node) upgradeForReplace(id, lost uint64) {
-	behind := slices.DeleteFunc(n.outdatedMembers(ReplacementVersion), func(member uint64) bool {
-		return member == lost || n.findApplication(NodeNumber(member)) != nil && !n.isResponding(member)
-	})
-	if len(behind) > 0 {
-		n.reply(Reply{ID: id, Outcome: Refused, Reason: ReasonMembersBehind, Leader: n.role.Leader, Behind: behind})
-		return
+// membersBehindReplacement returns the members whose release prevents the replacement of the member
+// lost. That one does not count, nor any other whose address an applicant has taken.
+func (n *Node) membersBehindReplacement(lost uint64) (behind []uint64) {
+	outdated := n.outdatedMembers(ReplacementVersion)
+	for i := range n.members.Members {
+		id := n.members.Members[i].ID
+		exempt := id == lost || n.findApplication(NodeNumber(id)) != nil && !n.isResponding(id)
+		if !exempt && (slices.Contains(outdated, id) || n.memberVersions[id].predatesReplacement) {
+			behind = append(behind, id)
+		}
 	}
-	if n.proposals.leaderCommandTerm != n.term {
-		n.proposeOwnCommand(n.upgradeTo(ReplacementVersion))
-	}
-	n.refuse(id, ReasonOverloaded)
+	return behind
 }

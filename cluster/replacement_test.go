@@ -233,3 +233,34 @@ func TestAnyChangesKeepTheMembershipConsistent(t *testing.T) {
 		}
 	})
 }
+
+func TestACrashLoopDelaysNoOtherNodeAndNoOperator(t *testing.T) {
+	s := newReplacementScenario(t, 5, ReplacementVersion)
+	for instance := range byte(40) {
+		s.apply(3, instance+10, true)
+		s.run(2 * silenceElections)
+	}
+	repaired, other := s.apply(3, 100, true), s.apply(4, 100, true)
+	s.run(silenceElections + 3)
+	require.Contains(t, s.memberIDs(), other)
+	require.NotContains(t, s.memberIDs(), repaired)
+
+	require.Equal(t, Done, s.request(Replace, 3).Outcome)
+	s.run(silenceElections + 3)
+	require.Contains(t, s.memberIDs(), repaired)
+}
+
+func TestNoReplacementBeginsWhileAMemberCouldNotApplyIt(t *testing.T) {
+	s := newReplacementScenario(t, 3, ReplacementVersion)
+	for _, peer := range []uint64{2, 3} {
+		s.step(1, Event{Kind: EventMemberVersion, Peer: peer, Index: ReplacementVersion, Failed: true})
+	}
+	successor := s.apply(3, 9, true)
+	s.run(3 * silenceElections)
+	require.Equal(t, []uint64{1, 2, 3}, s.memberIDs())
+	require.Equal(t, []uint64{2}, s.request(Replace, 3).Behind)
+
+	s.step(1, Event{Kind: EventMemberVersion, Peer: 2, Index: ReplacementVersion})
+	s.run(2)
+	require.Equal(t, []uint64{1, 2, 3, successor}, s.memberIDs())
+}

@@ -22,6 +22,9 @@ const (
 	// the windows hold only later samples, and the span covers the gap between two pauses.
 	proofIntervalsMin = windowIntervals + 2
 	proofIntervalsMax = proofIntervalsMin + 12
+	// The old leader itself can prove it from earlyProofIntervalsMin on, when its recent intervals
+	// have all begun after its clients had time to move.
+	earlyProofIntervalsMin = recentIntervals + 2
 )
 
 // HandOver is a leader transfer that a leader began because it was slow, or its disk hung.
@@ -74,6 +77,10 @@ func (p *handOverPause) allows(cause SlowCause, f frequency) bool {
 func (n *Node) endPauseIfProven(v healthView) {
 	p := &n.health.pause
 	since := (int64(p.unproven)*handOverPauseNanos - p.leftNanos) / n.config.intervalNanos()
+	if p.from == n.config.ID && since >= earlyProofIntervalsMin && since <= proofIntervalsMax &&
+		n.isSteadilySlowerThanLeader(v, p.cause) {
+		p.leftNanos = 0
+	}
 	old := v.find(p.from)
 	if since < proofIntervalsMin || since > proofIntervalsMax || old == nil ||
 		n.role.Leader != p.from && n.isSlow(n.role.Leader) {
@@ -84,6 +91,26 @@ func (n *Node) endPauseIfProven(v healthView) {
 			p.leftNanos = 0
 		}
 	}
+}
+
+// isSteadilySlowerThanLeader reports whether this follower's delay of one kind has lately been
+// clearly longer, most of the time, than those of the leader have been even rarely. Load can't
+// explain that, and it shows within seconds, so that a fault which is soon healed leaves no pause.
+func (n *Node) isSteadilySlowerThanLeader(v healthView, cause SlowCause) bool {
+	h, self, leader := &n.health, v.find(n.config.ID), v.find(n.role.Leader)
+	if self == nil || leader == nil || leader == self {
+		return false
+	}
+	own := h.disk.steady()
+	switch cause {
+	case SlowCPU:
+		own = h.cpu.steady()
+	case SlowLink:
+		own = v.medianOfOthers(self, func(other *memberHealth) delayRange {
+			return delayRange{atLeast: h.peer(other.id).roundTrips.steady()}
+		}).atLeast
+	}
+	return threshold{frequency: mostly}.exceeds(own, v.leaderDelay(leader, sometimes).atMost)
 }
 
 // handOverIfSlow begins a leader transfer if this leader is slow, another voter would be clearly

@@ -108,19 +108,18 @@ func TestSaturationCostsOneHandOverIn30Minutes(t *testing.T) {
 func TestThePauseAllowsOneHandOverForASlowDisk(t *testing.T) {
 	c := newSlowCluster(t)
 	c.writes, c.late = true, only(1, 50*time.Millisecond)
-	c.run(7 * time.Second)
+	c.run(5 * time.Second) // too short to prove the hand-over useful
 	c.late = only(0, 0)
 	c.run(30 * time.Second)
 	require.Len(t, c.leaders, 2)
 
 	old := c.leader()
-	c.sync = only(old, 300*time.Millisecond)
+	c.sync = func(id uint64) time.Duration { return only(c.leader(), 300*time.Millisecond)(id) }
 	c.run(10 * time.Second)
 	require.Len(t, c.leaders, 3)
 	want := SlowNode{ID: old, Cause: SlowDisk, Nanos: 300e6, UsualNanos: 1e6}
 	require.Equal(t, HandOver{To: c.leader(), Slow: want}, c.status(old).LastHandOver)
 
-	c.sync = only(c.leader(), 300*time.Millisecond)
 	c.run(time.Minute)
 	require.Len(t, c.leaders, 3, "a slow disk that follows the leader is no reason to move again")
 }
@@ -181,4 +180,36 @@ func TestASlowNodeCampaignsLastAfterTheLeaderExits(t *testing.T) {
 		}
 	}
 	require.Equal(t, []uint64{3}, campaigning)
+}
+
+// Each fault hits the leader of the moment, and is healed before the next. Without a gap the next
+// hand-over takes up to 9 s, because the windows still hold the last fault.
+func TestSuccessiveSlowLeadersEachHandOverInTime(t *testing.T) {
+	for _, seconds := range [][2]time.Duration{{10, 5}, {12, 0}, {13, 2}, {20, 0}} {
+		lasts, gap := seconds[0]*time.Second, seconds[1]*time.Second
+		c := newSlowCluster(t)
+		c.writes = true
+		for i, delay := range []*func(uint64) time.Duration{&c.late, &c.late, &c.sync, &c.sync, &c.sync, &c.late} {
+			*delay = only(c.leader(), 30*time.Millisecond)
+			c.run(10 * time.Second)
+			require.Len(t, c.leaders, i+2, "faults of %v, with gaps of %v", lasts, gap)
+			c.run(lasts - 10*time.Second)
+			*delay = only(0, 0)
+			c.run(gap)
+		}
+	}
+}
+
+func TestBurstsOfLoadCostOneHandOver(t *testing.T) {
+	for _, burst := range []time.Duration{5 * time.Second, 6 * time.Second, 8 * time.Second, 20 * time.Second} {
+		c := newSlowCluster(t)
+		c.writes = true
+		for range 5 {
+			c.late = func(id uint64) time.Duration { return only(c.leader(), 100*time.Millisecond)(id) }
+			c.run(burst)
+			c.late = only(0, 0)
+			c.run(15 * time.Second)
+		}
+		require.Len(t, c.leaders, 2, burst)
+	}
 }

@@ -119,7 +119,7 @@ func (n *Node) maybeStartSnapshot() {
 // its index. Recovery uses only a snapshot from which the log continues, so one that is ahead of
 // the log could not replace the entries before it.
 func (n *Node) saveSnapshotIfDurable() {
-	if s := n.snapshots.saving; s != nil && s.waiting != nil && s.mark.Index <= n.log.durable {
+	if s := n.snapshots.saving; s != nil && s.waiting != nil && s.mark.Index <= n.log.lastDurable {
 		n.effects.Snapshot, s.waiting = s.waiting, nil
 	}
 }

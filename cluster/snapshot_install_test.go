@@ -37,7 +37,7 @@ func newInstallScenario(t *testing.T, change func(*Config)) *hangScenario {
 // answer it.
 func TestANodeThatInstallsASnapshotDoesNotCampaign(t *testing.T) {
 	s := newInstallScenario(t, func(*Config) {})
-	require.Equal(t, s.nodes[2].node.log.last(), s.nodes[3].node.log.last(), "it could win")
+	require.Equal(t, s.nodes[2].node.log.lastDurable, s.nodes[3].node.log.lastDurable, "it could win")
 	s.nodes[1].crashed = true
 	for range electionTicks {
 		s.tickOnce(2)
@@ -118,7 +118,7 @@ func TestEntriesAreKeptForANodeThatInstallsASnapshot(t *testing.T) {
 		s.write(1)
 		s.advanceTicks(1)
 	}
-	require.Less(t, n.log.last()+s.nodes[1].config.TailEntries, s.nodes[1].node.log.last())
+	require.Less(t, n.log.lastDurable+s.nodes[1].config.TailEntries, s.nodes[1].node.log.lastDurable)
 	s.lost = func(m *raftpb.Message) bool {
 		require.NotEqual(t, raftpb.MsgSnap, m.GetType())
 		return false

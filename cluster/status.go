@@ -95,7 +95,7 @@ func (n *Node) Status() Status {
 	queues := n.Queues()
 	s := Status{
 		ID: n.config.ID, Role: n.role, Epoch: n.config.Epoch,
-		FirstIndex: first, LastIndex: n.log.last(), Commit: n.commit, Applied: n.machine.Applied(),
+		FirstIndex: first, LastIndex: n.log.lastDurable, Commit: n.commit, Applied: n.machine.Applied(),
 		Snapshot: n.log.snapshot.Index, Membership: n.members.clone(), Pending: queues.Proposals, Reads: queues.Reads,
 		Ready: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
@@ -146,7 +146,7 @@ type Marks struct{ Term, Vote, Commit, Applied, Last uint64 }
 // Marks returns the node's term, vote and log indexes, more cheaply than Status. Only the goroutine
 // that calls Step may call it.
 func (n *Node) Marks() Marks {
-	return Marks{Term: n.term, Vote: n.vote, Commit: n.commit, Applied: n.machine.Applied(), Last: n.log.last()}
+	return Marks{Term: n.term, Vote: n.vote, Commit: n.commit, Applied: n.machine.Applied(), Last: n.log.lastDurable}
 }
 
 // Snapshot returns the newest snapshot whose file this node has, or zero. Only the goroutine that

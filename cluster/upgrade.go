@@ -13,11 +13,17 @@ import (
 // that it proposed an upgrade: until one is applied, every such entry begins with one, and all
 // except the first are no-ops.
 
-// onMemberVersion records the newest version of the command format (kv.BatchVersion) that a peer
-// supports.
-func (n *Node) onMemberVersion(peer, version uint64) {
+// memberVersion says which log entries a peer can apply.
+type memberVersion struct {
+	newest uint64 // of the command format (kv.BatchVersion)
+	// predatesReplacement is true if the peer would exit at a change of members that belongs to a
+	// replacement. Some builds do so although they support ReplacementVersion.
+	predatesReplacement bool
+}
+
+func (n *Node) onMemberVersion(peer uint64, version memberVersion) {
 	if n.memberVersions == nil {
-		n.memberVersions = map[uint64]uint64{}
+		n.memberVersions = map[uint64]memberVersion{}
 	}
 	n.memberVersions[peer] = version
 }
@@ -28,7 +34,7 @@ func (n *Node) Applies(member uint64) uint64 {
 	if member == n.config.ID {
 		return n.config.VersionMax
 	}
-	return n.memberVersions[member]
+	return n.memberVersions[member].newest
 }
 
 // outdatedMembers returns the ids of the members that are not known to support the given version of

@@ -80,7 +80,7 @@ func TestAnUpgradeLooksAgainAtTheMembers(t *testing.T) {
 	require.False(t, node.propose())
 	require.Equal(t, []Reply{{ID: 1, Outcome: Refused, Reason: ReasonMembersBehind, Leader: 1, Behind: []uint64{7}}},
 		node.effects.Replies)
-	node.onMemberVersion(7, kv.BatchVersion)
+	node.onMemberVersion(7, memberVersion{newest: kv.BatchVersion})
 	queue(2)
 	require.True(t, node.propose())
 }

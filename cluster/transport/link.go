@@ -240,6 +240,9 @@ func (l *link) logEnd(connected bool, err error) {
 		kind, level = "peer has another id", slog.LevelDebug
 	case refusal != nil:
 		kind, level, why = "peer refused", slog.LevelError, refusal.Text
+		if refusal.Code == RefusedUnknown { // usual for a node that waits to be added
+			level = slog.LevelWarn
+		}
 	case connected:
 		kind, level = "peer disconnected", slog.LevelWarn
 	case now.Sub(l.downSince) >= peerSilenceMax:

@@ -63,6 +63,8 @@ type peerReport struct {
 	versions Versions // of commands
 	applies  bool     // the peer is an applicant, too
 	empty    bool     // the peer has no membership
+	founding bool     // the peer waits for the other founding nodes
+	older    bool     // the peer's release can't replace a node
 }
 
 // NewApplicant returns the applicant of a node that can't use its directory because of cause. want
@@ -105,6 +107,8 @@ func (a *Applicant) Verify(h *Hello) error {
 	r := peerReport{
 		number: cluster.NodeNumber(h.Node), round: a.round, state: h.TargetState, versions: h.Commands,
 		applies: h.Application != ApplicationNone, empty: h.TargetState == TargetNoMembership,
+		founding: h.Founding != 0 && !h.Formed,
+		older:    h.PredatesReplacement || h.Commands.Newest < cluster.ReplacementVersion,
 	}
 	if h.Target == a.own.Node && h.TargetInstance != (cluster.Instance{}) && !a.agreed {
 		r.state = TargetIDUsed // by a current member
@@ -149,16 +153,16 @@ func (a *Applicant) isReported(s TargetState) bool {
 // Waiting returns what the applicant waits for, and what an operator can do about it.
 func (a *Applicant) Waiting() string {
 	var members, lost, older []string
-	switched := false
+	switched, founding := false, false
 	for _, r := range a.reports {
-		name := fmt.Sprintf("node %d", r.number)
+		name := fmt.Sprint(r.number)
 		configured := slices.ContainsFunc(a.config.Peers, func(p cluster.Member) bool { return p.ID == r.number })
 		switch {
 		case (r.applies || r.empty) && !configured: // it may be a learner, or not added yet
-		case r.versions.Newest < cluster.ReplacementVersion:
+		case r.older:
 			older = append(older, name)
 		case r.applies || r.empty:
-			lost = append(lost, name)
+			lost, founding = append(lost, name), founding || r.founding
 		default:
 			members, switched = append(members, name), switched || r.versions.Oldest >= cluster.ReplacementVersion
 		}
@@ -170,17 +174,31 @@ func (a *Applicant) Waiting() string {
 	case len(older) > 0:
 		return fmt.Sprintf("the release of %s can't replace a node under its number: upgrade, and then %s; "+
 			"or run `lockstep member remove %d`, and add a node with a new id",
-			strings.Join(older, ", "), command, a.number())
+			nodeList(older), command, a.number())
+	case founding && len(members) == 0 && a.cause == CauseAbsent:
+		// A peer that has lost its directory looks the same, so only an operator can decide.
+		return fmt.Sprintf("the founding of the cluster is not complete on %s, and can't be without this node's "+
+			"first directory: if the cluster has never served, stop all founding nodes, clear the directories of all, "+
+			"and start them again; %s", nodeList(lost), rescue)
 	case len(lost) > 0 && len(members) <= len(lost)+1:
 		text := fmt.Sprintf("the state of %s is lost, too, and only a quorum of the others can replace a node: %s",
-			strings.Join(lost, ", "), rescue)
+			nodeList(lost), rescue)
+		if len(members) > 0 {
+			text += " (the state is left on " + nodeList(members) + ")"
+		}
 		// An applicant does not know who votes.
 		if len(members) > 0 && !requested && (!a.isAutomatic() || !switched) {
 			text += "; otherwise " + command
 		}
 		return text
+	case len(members) == 0 && len(a.Peers()) == 0:
+		return "no other node is configured, and none has dialled it: if the cluster has other members, start them; " +
+			"otherwise put this node's directory back, or restore a backup"
 	case len(members) == 0:
 		return "no member answers, and only a quorum of the others can replace a node: start them; " + rescue
+	case !requested && len(members) == 1 && len(a.config.Peers) == 2 && len(a.Peers()) == 1:
+		return fmt.Sprintf("only %s answers, and one of two voters is no quorum: %s; if the cluster has more voters, "+
+			"start them and %s", nodeList(members), rescue, command)
 	case !requested && !a.isAutomatic():
 		return "this directory may hold the only copy of a write, so only an operator replaces it: " + command
 	case !requested && !switched:
@@ -188,7 +206,15 @@ func (a *Applicant) Waiting() string {
 			"previous release: to switch and replace, %s", cluster.ReplacementVersion, command)
 	}
 	return fmt.Sprintf("it waits for the leader, which must reach it at the member's address (%s answered); %s",
-		strings.Join(members, ", "), rescue)
+		nodeList(members), rescue)
+}
+
+// nodeList returns "node 1" or "nodes 1, 2".
+func nodeList(numbers []string) string {
+	if len(numbers) == 1 {
+		return "node " + numbers[0]
+	}
+	return "nodes " + strings.Join(numbers, ", ")
 }
 
 // refuseApplicant returns the refusal that ends a handshake with an applicant. It is not sent: both

@@ -2,6 +2,7 @@ package peering
 
 import (
 	"fmt"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -102,7 +103,11 @@ func TestARequestIsForgottenIfNoPeerRepeatsIt(t *testing.T) {
 		require.NoError(t, a.EndRound())
 	}
 	require.Equal(t, ErrNotRequested, a.EndRound())
+	require.Contains(t, a.Waiting(), "restore a backup")
+	a.config.Peers = []cluster.Member{{ID: 1}, {ID: 3}}
 	require.Contains(t, a.Waiting(), "no member answers")
+	_, _, _ = shakeHands(t, a, newMember(t, nil, third), 1)
+	require.Contains(t, a.Waiting(), "one of two voters is no quorum")
 }
 
 func TestANewDirectoryOfAReplacedNodeIsAbsent(t *testing.T) {
@@ -147,4 +152,38 @@ func TestAMarkedDirectoryNeverFounds(t *testing.T) {
 	created, err := PrepareDirectory(disk, "/d", want)
 	require.NoError(t, err, "a successor starts with its predecessor's configuration")
 	require.False(t, created)
+}
+
+func TestTheAdviceIfADirectoryIsLostDuringTheFounding(t *testing.T) {
+	for cause, clears := range map[Cause]bool{CauseAbsent: true, CauseDamaged: false} {
+		a, founder := newApplicant(cause, true), newNode(t, 1)
+		a.config = founder.id.config
+		_, _, _ = shakeHands(t, a, founder, 1)
+		require.Equal(t, clears, strings.Contains(a.Waiting(), "clear the directories"), a.Waiting())
+		require.Contains(t, a.Waiting(), "A lost majority", "the peer may have lost its directory, too")
+	}
+}
+
+// A sole founder waits for no peer, so it may have founded a second cluster before a member of the
+// first one dials it.
+func TestASoleFounderStopsIfAMemberKnowsAnEarlierDirectory(t *testing.T) {
+	founder := newNode(t, 3)
+	founder.id.formed = true
+	_, _, err := shakeHands(t, newMember(t, nil, cluster.Member{ID: 3, Instance: cluster.Instance{7}}), founder, 3)
+	founder.id.SetMembership(cluster.Membership{Members: []cluster.Member{third}})
+	require.True(t, founder.id.IsFatal(AsRefusal(err)))
+	require.Equal(t, CauseOutdated, Classify(err, founder.id), "it may have acknowledged writes")
+
+	founder.id.own.Restored = "backup"
+	require.False(t, founder.id.IsFatal(AsRefusal(err)), "the cluster of the backup may still run")
+}
+
+func TestAHelloShowsThatItsSenderPredatesReplacement(t *testing.T) {
+	own, _ := Greet(newMember(t, nil, third), 3)
+	encoded := appendHello(nil, &own)
+	for cut, predates := range map[int]bool{0: false, 2: true} {
+		h, err := decodeHello(encoded[:len(encoded)-cut])
+		require.NoError(t, err)
+		require.Equal(t, predates, h.Reports()[1].Failed)
+	}
 }

@@ -117,7 +117,7 @@ func (f *Formation) find(node uint64) *founder {
 // agreesWith reports whether this node has recorded the instances of all founding nodes, and the
 // peer's Hello lists the same ones.
 func (f *Formation) agreesWith(h *Hello) bool {
-	return len(f.id.met) == len(f.id.config.Peers) && slices.Equal(f.id.met, h.Met)
+	return f.id.hasMetAll() && slices.Equal(f.id.met, h.Met)
 }
 
 // Advance durably records that the cluster has formed, if it has, and reports whether it did. An
@@ -132,12 +132,13 @@ func (f *Formation) Advance() (formed bool, err error) {
 	}
 	// A node that has formed proves that all founding nodes have recorded its list, and so vouches
 	// for those that this node can't reach. They may be gone permanently, while the cluster needs
-	// this node's vote. The others are still awaited, only to learn their versions.
+	// this node's vote. A later member that knows this directory proves the same. The others are
+	// still awaited, only to learn their versions.
 	vouched := false
 	for i := range f.others {
 		switch other := &f.others[i]; {
 		case other.confirmed:
-		case other.unreachable && f.peerFormed:
+		case other.unreachable && (f.peerFormed || f.id.knownAsMember):
 			vouched = true
 		default:
 			return false, nil

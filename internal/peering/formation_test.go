@@ -120,3 +120,28 @@ func TestNoNodeIsVouchedForAfterItWasHeard(t *testing.T) {
 	b.meet(c)
 	b.requireFormed(t, true)
 }
+
+// The node was down from just before it formed until all other founding nodes were gone.
+func TestALaterMemberVouchesForAllFoundingNodes(t *testing.T) {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	greeting := Hello{Cluster: "c", Instance: cluster.Instance{9}, TargetInstance: c.id.own.Instance}
+	greeting.Complete(cluster.SuccessorID(1, greeting.Instance), 3)
+	othersAreGone := func() {
+		c.Formation = NewFormation(c.id)
+		c.Record(1, nil, errors.New("no route"))
+		c.Record(2, nil, errors.New("no route"))
+	}
+	othersAreGone()
+	Accept(c, &greeting)
+	c.requireFormed(t, false) // no cluster can have formed without its list
+
+	a.meet(b, c)
+	b.meet(c)
+	a.meet(b, c)
+	a.requireFormed(t, true)
+	othersAreGone()
+	c.requireFormed(t, false)
+	Accept(c, &greeting)
+	c.requireFormed(t, true)
+	require.Equal(t, a.id.store.Identity().Founding, c.id.store.Identity().Founding)
+}

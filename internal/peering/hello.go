@@ -76,9 +76,10 @@ type Hello struct {
 	// accept only the password.
 	AcceptsLogins bool
 
-	// The remaining fields are zero in earlier releases.
 	Application Application
 	TargetState TargetState
+	// PredatesReplacement is not sent. It is true if the two fields above were missing.
+	PredatesReplacement bool
 }
 
 // Application says whether the sender of a Hello is an Applicant. The numbers are part of the
@@ -141,7 +142,7 @@ func (h *Hello) Complete(node, target uint64) {
 func (h *Hello) Reports() [2]cluster.Event {
 	return [...]cluster.Event{
 		{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes},
-		{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest},
+		{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest, Failed: h.PredatesReplacement},
 	}
 }
 
@@ -210,7 +211,7 @@ func decodeHello(b []byte) (Hello, error) {
 	if len(c.Rest()) > 0 {
 		h.AcceptsLogins = c.Bool()
 	}
-	if len(c.Rest()) > 0 {
+	if h.PredatesReplacement = len(c.Rest()) == 0; !h.PredatesReplacement {
 		h.Application, h.TargetState = Application(c.Byte()), TargetState(c.Byte())
 	}
 	if c.Failed() { // trailing bytes are fine: a later release may add fields

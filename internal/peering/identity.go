@@ -36,6 +36,9 @@ type Identity struct {
 	formed         bool
 	foundingDigest uint64 // hash of the founding nodes; see the function foundingDigest
 	met            []Met  // replaced and never modified, because Hellos share it
+	// knownAsMember is set if a node that has joined has shown, before this one formed, that its
+	// membership holds this directory.
+	knownAsMember bool
 	// guests maps node ids to addresses. A guest is a node that knows this node as a member, but is
 	// not in this node's membership yet.
 	guests        map[uint64]string
@@ -72,6 +75,9 @@ func (i *Identity) readMet() {
 		i.met = append(i.met, Met(m))
 	}
 }
+
+// hasMetAll reports whether the instances of all founding nodes are recorded.
+func (i *Identity) hasMetAll() bool { return len(i.met) == len(i.config.Peers) }
 
 // meet durably records the instance of a founding node.
 func (i *Identity) meet(node uint64, instance cluster.Instance) error {
@@ -161,6 +167,12 @@ func (i *Identity) isEmpty() bool {
 	return len(i.membership.Members) == 0 && (i.recovered || !i.formed)
 }
 
+// hasFoundedAlone reports whether this node has founded an empty cluster that has never had another
+// member. No peer could tell it in time that the cluster existed before.
+func (i *Identity) hasFoundedAlone() bool {
+	return i.recovered && i.own.Restored == "" && len(i.membership.Members) == 1 && len(i.membership.Removed) == 0
+}
+
 // instanceOf returns the id of a node's data directory (its instance), or zero if that is not
 // known.
 func (i *Identity) instanceOf(node uint64) cluster.Instance {
@@ -206,6 +218,7 @@ func (i *Identity) Verify(h *Hello) error {
 // handshake h. It refuses a node that is not a founding node.
 func (i *Identity) recordFounder(h *Hello) error {
 	if i.configured(h.Node).ID != h.Node {
+		i.knownAsMember = i.knownAsMember || h.TargetInstance == i.own.Instance && i.hasMetAll()
 		return i.refuse(h, RefusedUnknown,
 			"it is not among the founding nodes that node %d is configured with", i.number())
 	}
@@ -235,7 +248,8 @@ func (i *Identity) verifyMember(h *Hello) error {
 	if len(i.membership.Members) == 0 && i.configured(h.Node).ID != 0 {
 		return nil
 	}
-	return i.refuse(h, RefusedUnknown, "it is not a member as far as node %d knows: add it first", i.number())
+	return i.refuse(h, RefusedUnknown, "it is not a member as far as node %d knows: add it first, with "+
+		"`lockstep member add %d`", i.number(), cluster.NodeNumber(h.Node))
 }
 
 // guestsMax bounds the number of guests: nodes that know this node as a member, but are not in its
@@ -272,11 +286,11 @@ func (i *Identity) configured(node uint64) cluster.Member {
 }
 
 // IsFatal reports whether a refusal stops this node permanently. That happens in two cases. Either
-// this node has no membership and the peer knows it with another data directory, which means that
-// this node has lost its directory. Or it was removed from the cluster, which is final since ids
-// are never reused.
+// the peer knows it with another data directory, and it has no membership or has founded one alone,
+// which means that it has lost its directory. Or it was removed from the cluster, which is final
+// since ids are never reused.
 func (i *Identity) IsFatal(r *Refusal) bool {
-	lost := r.Code == RefusedInstance && i.isEmpty()
+	lost := r.Code == RefusedInstance && (i.isEmpty() || i.hasFoundedAlone())
 	return r.Node == i.own.Node && (lost || r.Code == RefusedRemoved)
 }
 

@@ -24,7 +24,7 @@ func earlyApplyBugs() []Bug {
 		{
 			Name:  "snapshot-ahead-of-log",
 			Title: "a snapshot is saved before the log is durable up to its index",
-			Edits: []Edit{{"cluster/snapshot.go", ` && s.mark.Index <= n.log.durable {`, ` {`}},
+			Edits: []Edit{{"cluster/snapshot.go", ` && s.mark.Index <= n.log.lastDurable {`, ` {`}},
 		},
 		{
 			Name:  "replaced-entries-count-as-durable",

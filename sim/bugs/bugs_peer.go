@@ -91,7 +91,7 @@ func foundingBugs() []Bug {
 		{
 			Name:  "founder-waits-for-lost-founder",
 			Title: "a founding node never forms if another one is lost after the rest have formed",
-			Edits: []Edit{{"internal/peering/formation.go", `		case other.unreachable && f.peerFormed:
+			Edits: []Edit{{"internal/peering/formation.go", `		case other.unreachable && (f.peerFormed || f.id.knownAsMember):
 			vouched = true
 `, ``}},
 		},

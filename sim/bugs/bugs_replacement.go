@@ -63,12 +63,13 @@ func successorBugs() []Bug {
 		{
 			Name:  "replacement-switches-despite-older-member",
 			Title: "the switch for a replacement ignores the members of an older release",
-			Edits: []Edit{{file, `return member == lost ||`, `return member != n.config.ID ||`}},
+			Edits: []Edit{{file, `exempt := id == lost ||`, `exempt := id != n.config.ID ||`}},
 		},
 		{
 			Name:  "switch-waits-for-lost-member",
 			Title: "the switch for a replacement waits for a report of the member that is lost",
-			Edits: []Edit{{file, `	if len(behind) > 0 {`, `	if behind = n.outdatedMembers(ReplacementVersion); len(behind) > 0 {`}},
+			Edits: []Edit{{file, `if !exempt && (slices.Contains(outdated, id) ||`,
+				`if slices.Contains(outdated, id) || !exempt && (`}},
 		},
 		{
 			Name:  "predecessor-removed-early",
@@ -97,7 +98,7 @@ func successorBugs() []Bug {
 		{
 			Name:  "silent-successor-not-superseded",
 			Title: "a successor that has lost its directory blocks the next applicant",
-			Edits: []Edit{{file, `			if n.silentTicks(earlier.ID) < wait {`, `			if earlier.Learner {`}},
+			Edits: []Edit{{file, `if n.silentTicks(earlier.ID) < wait<<`, `if earlier.Learner || 0 < wait<<`}},
 		},
 		{
 			Name:  "replaced-learner-promoted",
