@@ -41,7 +41,7 @@ func (h *Host) saveSnapshot(s *kv.Snapshot) {
 		defer close(job.done)
 		meta, began := s.Meta(), time.Now()
 		mark := cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}
-		size := replica.SnapshotBytes(h.Machine())
+		size := replica.FrozenBytes(s)
 		bytes, err := h.writeSnapshot(mark, s, size, &job.aborted)
 		if h.ctx.Err() != nil {
 			return

@@ -28,11 +28,14 @@ func NewMemberCommand() *cobra.Command {
 		Args:  cli.NoUnknownCommand,
 		RunE:  cli.ShowHelp,
 	}
+	remove := newMemberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 4",
+		kvpb.MemberChange_MEMBER_CHANGE_REMOVE)
+	remove.Long = "Remove a member permanently: its id can't be used again.\n\n" +
+		"Don't remove a node that has only lost its data. `lockstep member replace` brings it back under the same id."
 	c.AddCommand(newMemberList(), newMemberAdd(), newMemberReplace(),
 		newMemberChange("promote NODE", "Make a learner a voter", "  lockstep member promote 4",
 			kvpb.MemberChange_MEMBER_CHANGE_PROMOTE),
-		newMemberChange("remove NODE", "Remove a member permanently", "  lockstep member remove 3",
-			kvpb.MemberChange_MEMBER_CHANGE_REMOVE))
+		remove)
 	return c
 }
 

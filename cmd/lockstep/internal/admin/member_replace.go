@@ -19,9 +19,10 @@ import (
 )
 
 const (
-	rescueAdvice       = "run `lockstep backup FILE --stale` at each remaining node, and restore the newest on all"
-	lostMajorityAdvice = "start the other nodes; if a majority has lost its data, " + rescueAdvice
-	newNodeAdvice      = "start a node with an unused id, an empty directory and --join, and run `lockstep member add`"
+	rescueAdvice        = "run `lockstep backup FILE --stale` at each remaining node, and restore the newest on all"
+	lostMajorityAdvice  = "start the other nodes; if a majority has lost its data, " + rescueAdvice
+	replaceAnywayAdvice = "to replace it anyway, stop it, move its data directory away, and repeat the command"
+	newNodeAdvice       = "start a node with an unused id, an empty directory and --join, and run `lockstep member add`"
 )
 
 func newMemberReplace() *cobra.Command {
@@ -30,10 +31,10 @@ func newMemberReplace() *cobra.Command {
 		Use:   "replace NODE",
 		Short: "Replace a node whose data directory is lost, damaged or outdated",
 		Args:  cli.Args(1, 1),
-		Long: `Replace a node whose data directory is lost, damaged or outdated. The node keeps its id, configuration and certificate.
+		Long: `Replace a node whose data directory is lost, damaged or outdated. The node keeps its id, address, settings and certificate.
 
 The command marks the member as lost. When the node starts, it moves its old files to replaced/ in its data directory, copies the
-data from the leader, and votes again. The command shows the progress until then. The cluster continues if it is interrupted, and
+data from the leader, and votes again. The command shows the progress until then. If you interrupt it, the replacement continues;
 it is safe to repeat. A node that is running and healthy is never replaced.
 
 It needs the admin role, and a majority of the voters without this node. It switches the data to version 4, after which earlier
@@ -87,7 +88,7 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 		r.changed = false
 		return r.print(m, "was replaced earlier, and is running; nothing was changed")
 	case active:
-		return exit.New(exit.Failure, "to replace it anyway, stop it and repeat the command",
+		return exit.New(exit.Failure, replaceAnywayAdvice,
 			"node %d is running, and the leader hears from it: it needs no replacement", r.node)
 	}
 	r.changed = true
@@ -97,9 +98,8 @@ func (r *replaceTask) run(ctx context.Context, noWait bool) error {
 		case slices.Contains(r.view.GetRemoved(), r.node):
 			return exit.New(exit.Failure, newNodeAdvice, "node %d was removed during its replacement", r.node)
 		case p == nil && bytes.Equal(m.GetInstance(), r.old):
-			return exit.New(exit.Failure,
-				"to replace it anyway, stop it, delete its data directory, and repeat the command",
-				"node %d has returned with its old data directory, so its replacement was canceled", r.node)
+			return exit.New(exit.Failure, replaceAnywayAdvice,
+				"node %d has returned with its old data directory, so its replacement was cancelled", r.node)
 		case p == nil && m.GetLearner():
 			return r.print(m, "is replaced, and is a learner as before")
 		case p == nil:
@@ -132,6 +132,12 @@ func (r *replaceTask) mark(ctx context.Context) (active bool, err error) {
 		}
 		if p := r.view.find(r.node).GetReplacement(); p != nil {
 			r.old = p.GetOldInstance()
+			// The request changes no member, but ends the leader's back-off after failed attempts.
+			if !r.changed && r.view.GetLeader() != 0 {
+				request := &kvpb.Member{Node: r.node}
+				_, _ = r.client.ChangeMember(limited, kvpb.MemberChange_MEMBER_CHANGE_REPLACE, request,
+					client.Node(r.view.address))
+			}
 			// This round learns the version of the data. If it fails, the view has the mark anyway.
 			_ = r.poll(limited)
 			return false, nil
@@ -200,7 +206,7 @@ func (r *replaceTask) checkPossible() error {
 			"there is no node %d: the members are %s", r.node, strings.Join(nodes, ", "))
 	case voters <= 2 && !m.GetLearner():
 		return exit.New(exit.Failure, "if its data is lost, "+[...]string{"", "restore a backup", rescueAdvice}[voters],
-			"node %d can't be replaced: that needs a majority without it, so at least 3 voters, and there are %d",
+			"node %d can't be replaced: that needs a majority without it, so at least 3 voters, and the cluster has %d",
 			r.node, voters)
 	case old >= 0:
 		return exit.New(exit.Failure, r.oldReleaseAdvice(),

@@ -138,7 +138,11 @@ func TestMemberReplace(t *testing.T) {
 			before: edited(healthy, func(v *kvpb.MembersResponse) { v.DataVersion = 3 }),
 			refuse: []error{refusal(outcome.ReasonOverloaded, ""), nil}, after: views{waiting},
 		}, "3 --no-wait --json", exit.OK, `from version 3 to 4.*"state":"waiting".*"switched_version":true`},
-		"in progress": {&scriptedCluster{before: waiting}, "3 --no-wait", exit.OK, `is being replaced \(waiting\)`},
+		"in progress": {&scriptedCluster{before: waiting, after: views{waiting}},
+			"3 --no-wait", exit.OK, `is being replaced \(waiting\)`},
+		"in progress, and held back until the request is repeated": {
+			&scriptedCluster{before: waiting, after: views{waiting, waiting, waiting, done}},
+			"3 --wait 30s", exit.OK, "replaced, and votes again"},
 		"the old directory returns": {&scriptedCluster{
 			before: healthy, after: views{waiting, waiting, viewOf(12, nil)},
 		}, "3", exit.Failure, "has returned with its old data directory"},
@@ -147,7 +151,7 @@ func TestMemberReplace(t *testing.T) {
 			"3", exit.Failure, "was removed during its replacement"},
 		"no such node": {&scriptedCluster{before: healthy}, "7", exit.Failure, "no node 7: the members are 1, 2, 3"},
 		"two voters": {&scriptedCluster{before: viewOf(10, &kvpb.Member{Node: 3, Learner: true})},
-			"2", exit.Failure, "there are 2; .*backup FILE --stale"},
+			"2", exit.Failure, "the cluster has 2; .*backup FILE --stale"},
 		"an old endpoint": {&scriptedCluster{before: edited(healthy, func(v *kvpb.MembersResponse) { v.Node = 0 })},
 			"3", exit.Failure, "earlier release.*lockstep member remove 3"},
 		"an old member": {&scriptedCluster{
@@ -159,7 +163,8 @@ func TestMemberReplace(t *testing.T) {
 			"3 --timeout 2s", exit.Failure, "is running"},
 		"done before": {&scriptedCluster{before: done, refuse: []error{heard}},
 			"3 --timeout 2s", exit.OK, "replaced earlier"},
-		"--wait expires": {&scriptedCluster{before: waiting}, "3 --wait 2s", exit.Undecided, `not done \(waiting\)`},
+		"--wait expires": {&scriptedCluster{before: waiting, after: views{waiting}},
+			"3 --wait 2s", exit.Undecided, `not done \(waiting\)`},
 		"no leader": {&scriptedCluster{before: edited(healthy, func(v *kvpb.MembersResponse) { v.Leader = 0 })},
 			"3 --timeout 2s", exit.Unavailable, "are no majority; .*backup FILE --stale"},
 	} {

@@ -3,6 +3,7 @@ package admin
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -60,9 +61,14 @@ func (s *clusterStatus) findTrouble() {
 		if state == cluster.NotReplaced || state >= cluster.ReplacementComplete {
 			continue
 		}
+		message := statustext.Replacement(m.Node, state, r.MatchIndex, r.CommitIndex)
+		isDown := func(n nodeStatus) bool { return n.Endpoint == m.GrpcAddress && n.Error != "" }
+		if state != cluster.ReplacementWaiting && slices.ContainsFunc(s.Nodes, isDown) {
+			message += "; it does not respond: check that it runs"
+		}
 		s.Replacements = append(s.Replacements, replacement{
 			Node: m.Node, State: strings.ReplaceAll(state.String(), " ", "_"), Match: r.MatchIndex,
-			Commit: r.CommitIndex, Message: statustext.Replacement(m.Node, state, r.MatchIndex, r.CommitIndex),
+			Commit: r.CommitIndex, Message: message,
 		})
 	}
 }

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"bytes"
+	"fmt"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -14,7 +15,7 @@ func TestStatusNamesSlowAndReplacedNodes(t *testing.T) {
 	}
 	replaced := func(node uint64, state kvpb.ReplacementState) *kvpb.Member {
 		r := &kvpb.Replacement{State: state, MatchIndex: 900, CommitIndex: 1200}
-		return &kvpb.Member{Node: node, Replacement: r}
+		return &kvpb.Member{Node: node, GrpcAddress: fmt.Sprint("host-", node), Replacement: r}
 	}
 	s := clusterStatus{Leader: 2, Nodes: []nodeStatus{
 		{Node: 1, Leader: 2, Applied: 9, slow: []*kvpb.SlowNode{slow(9, kvpb.SlowCause_SLOW_CAUSE_DISK)}},
@@ -29,6 +30,7 @@ func TestStatusNamesSlowAndReplacedNodes(t *testing.T) {
 			replaced(8, kvpb.ReplacementState_REPLACEMENT_STATE_PROMOTING),
 		}},
 		{Node: 5, Waiting: "its log\nis damaged"},
+		{Endpoint: "host-6", Error: "no answer"},
 	}}
 	s.findTrouble()
 	var out bytes.Buffer
@@ -39,7 +41,7 @@ warning: node 2 lacks CPU time or pauses: it runs 312ms late (other nodes: 2ms);
 warning: node 3 has slow links: a round trip takes 312ms (other nodes: 2ms)
 warning: node 4 is slow: it takes 312ms (other nodes: 2ms)
 warning: node 5 is marked as lost: start or restart it, and it is replaced
-warning: node 6 is being replaced: it is receiving a snapshot
+warning: node 6 is being replaced: it is receiving a snapshot; it does not respond: check that it runs
 warning: node 7 is being replaced: it is catching up, at entry 900 of 1,200
 warning: node 8 is being replaced: it has caught up and is about to vote
 warning: node 5 waits to be replaced: its log is damaged
