@@ -42,8 +42,8 @@ type appendQueue struct {
 	withEntries int // number of pending appends that have entries
 	snapshots   int // number of pending appends that have a snapshot
 	// written is the hard state of the last Append. Its Commit may be lower than raft's: a new
-	// commit index alone causes no write, because the leader sends it again after a restart. Only
-	// ensureCommitDurable writes the commit index by itself.
+	// commit index alone usually causes no write, because the leader sends it again after a
+	// restart. Only ensureCommitDurable writes the commit index by itself.
 	written HardState
 }
 
@@ -99,6 +99,18 @@ func (n *Node) ensureCommitDurable(index uint64) bool {
 		n.startAppend(pendingAppend{hardState: hs})
 	}
 	return n.log.hardState.Commit >= index
+}
+
+// commitWriteIdleNanos is how long a log is idle before a newer commit index is written by itself.
+const commitWriteIdleNanos = 2e9
+
+// writeCommitIfIdle makes the commit index durable if no append has carried it for a while. A node
+// that restarts as the only survivor has no leader to ask, and its backup would lack the last
+// writes.
+func (n *Node) writeCommitIfIdle() {
+	if len(n.appends.pending) == 0 && int64(n.clock.ticks-n.appends.since)*n.config.TickNanos >= commitWriteIdleNanos {
+		n.ensureCommitDurable(n.commit)
+	}
 }
 
 // startAppend queues an append, and emits it as an effect for the driver to write.

@@ -55,3 +55,18 @@ func TestAFollowerWhoseDiskHangsBecomesUnready(t *testing.T) {
 	s.advanceTicks(electionTicks)
 	require.True(t, follower.isReady())
 }
+
+// The rescue of a lost majority takes a backup from one node, which may have restarted.
+func TestASurvivorRestartsWithTheLastWrite(t *testing.T) {
+	s := newScenario(t, 3, func(c *Config) { c.TickNanos = 100e6 })
+	s.campaign(1)
+	s.put(1, 1, "v")
+	s.settleAll()
+	s.advanceTicks(25, 1, 2, 3)
+	for _, id := range s.ids() {
+		s.nodes[id].crashed = true
+	}
+	s.start(3)
+	s.advanceTicks(1, 3)
+	require.EqualValues(t, 1, s.nodes[3].node.machine.Stats().Keys)
+}

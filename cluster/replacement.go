@@ -55,7 +55,7 @@ type replacements struct {
 	// at which this leader saw it. It is never iterated.
 	heardAt    map[uint64]uint64
 	applicants []application // at most one for each member
-	superseded int           // successors that were superseded since one caught up, or the last request
+	superseded int           // successors superseded since one caught up, or since a request
 }
 
 // application is an applicant that the leader has reached at its member's address.

@@ -41,6 +41,7 @@ func (n *Node) onTick(now, wall int64) {
 	n.expireReads()
 	n.retryReads()
 	n.settleTransfer()
+	n.writeCommitIfIdle()
 	n.probeDiskDuringSnapshot()
 	n.resignIfDiskHangs()
 	n.checkHealth()

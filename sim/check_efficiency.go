@@ -156,7 +156,8 @@ func (e *efficiencyChecker) checkRetries(p *process, effects *cluster.Effects) {
 
 // diskWork is what a node has last given its disk to do, since it started.
 type diskWork struct {
-	hardState cluster.HardState // of the last append
+	hardState  cluster.HardState // of the last append
+	appendedAt int64             // when that began
 	// snapshotIndex is the index of the last snapshot that the node began, or 0. snapshotWanted is
 	// set if a follower, the driver or a failed save may have called for another since.
 	snapshotIndex  uint64
@@ -167,17 +168,17 @@ type diskWork struct {
 }
 
 // checkLogWrites verifies that a node spends an fsync on nothing but a new commit index only if
-// that commits a membership change.
+// that commits a membership change, or the log has been idle for a second.
 func (e *efficiencyChecker) checkLogWrites(p *process, appends []cluster.Append) {
 	last := &e.disks[p.number].hardState
 	for i := range appends {
 		a, before := &appends[i], *last
-		*last = a.HardState
+		needed := e.w.now-e.disks[p.number].appendedAt >= 1e9
+		*last, e.disks[p.number].appendedAt = a.HardState, e.w.now
 		if len(a.Entries) > 0 || a.Snapshot.Index != 0 || a.Lost ||
 			last.Term != before.Term || last.Vote != before.Vote || last.Commit <= before.Commit {
 			continue
 		}
-		needed := false
 		for _, c := range e.committedBetween(before.Commit, last.Commit) {
 			needed = needed || c.entry.GetType() == raftpb.EntryConfChangeV2
 		}
