@@ -7,8 +7,8 @@ import "go.etcd.io/raft/v3/tracker"
 // A leader that its load saturates looks the same, but its successor will be just as slow. The
 // difference shows afterwards: a node that is slow by itself is still slow as a follower. So every
 // hand-over starts a long pause, which ends as soon as the old leader proves to be slow as a
-// follower, under a leader that is not. The pause belongs to the cluster: every node repeats it in
-// its reports.
+// follower, under a leader that is not. A steady delay proves that within seconds, and a rare one
+// within a window. The pause belongs to the cluster: every node repeats it in its reports.
 
 const (
 	// handOverPauseNanos is the pause for each hand-over in a row that has not proved useful.

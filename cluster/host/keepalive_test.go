@@ -155,6 +155,8 @@ func TestAKeepAliveDoesNotWaitForAnAccessCheckThatHangs(t *testing.T) {
 	hanging := g.follower()
 	gates[hanging.id].Lock()
 	defer gates[hanging.id].Unlock()
+	// A change of members is the only entry that a node does not apply without its disk.
+	g.change(cluster.AddLearner, cluster.Member{ID: 4, Instance: cluster.Instance{4}})
 	grant := kv.Command{Kind: kv.GrantLease, TTLMillis: 600_000}
 	lease := g.leader().submit(&server.Request{Kind: server.Write, Command: grant}).Result.Lease
 	require.NotZero(t, lease)

@@ -138,7 +138,7 @@ func (h *Hello) Complete(node, target uint64) {
 }
 
 // Reports returns the events that inform a node of an accepted peer's memory budget, and of the
-// newest version of commands that it supports.
+// log entries that it can apply.
 func (h *Hello) Reports() [2]cluster.Event {
 	return [...]cluster.Event{
 		{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes},
