@@ -86,7 +86,7 @@ func (s *availabilityChecker) isApplyingBacklog(w *World, healthy []*process) bo
 // membership that one of them uses, and each active fault leaves the members connected and fast,
 // except for a node that is isolated or a follower that is slow.
 func (w *World) healthyQuorum() []*process {
-	if w.now < w.network.replaysUntil {
+	if w.now < w.network.replaysUntil || slices.ContainsFunc(w.processes, (*process).isOverloaded) {
 		return nil
 	}
 	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
@@ -140,6 +140,12 @@ func (w *World) healthyQuorum() []*process {
 		}
 	}
 	return healthy
+}
+
+// isOverloaded reports whether the plan's price of writes has silenced the process for a large part
+// of an election timeout. No budget bounds that work, so it has the effect of a pause.
+func (p *process) isOverloaded() bool {
+	return p.w.plan.Cost.Write > 0 && p.cpuWait() > p.w.electionTimeout()/2
 }
 
 // hasServingLeader reports whether one of the processes leads and has committed an entry of its own
