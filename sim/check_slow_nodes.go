@@ -237,10 +237,15 @@ func (c *slowNodeChecker) checkNames(p *process, named []cluster.SlowNode) {
 }
 
 // mustAvoidSlowNodes reports whether the cluster has no excuse for a slow leader. It has one if the
-// last leader that handed over did not stay slow for long enough to prove that, or if a node sends
-// no reports and the cause is not a disk.
+// last leader that handed over did not stay slow for long enough to prove that, if a node that has
+// just recovered still looks slow, or if a node sends no reports and the cause is not a disk.
 func (c *slowNodeChecker) mustAvoidSlowNodes(s *slowState) bool {
 	if c.last != nil && c.nodes[c.last.number-1].outlierUntil-c.lastAt < proofNanos {
+		return false
+	}
+	if slices.ContainsFunc(c.nodes, func(other slowState) bool {
+		return other.fault == nil && other.outlierSince != 0 && c.w.now-other.outlierUntil < forgettingNanos
+	}) {
 		return false
 	}
 	return c.hasAllReports() || slowCauses[s.fault.Do] == cluster.SlowDisk

@@ -104,7 +104,7 @@ func (d *generator) slowFollowerAndNewLeader(at Duration) {
 // slow disk, for which a leader may hand over even during the pause after the first hand-over.
 func (d *generator) slowLeadersInTurn(at Duration) {
 	d.addSlowFault(pick(d, slowFaults...), at, 2*SlowNodeTime+4*second, Leader)
-	d.addSlowFault(pick(d, slowFaults[3:]...), d.p.Safety, SlowNodeTime+2*second, Leader)
+	d.addSlowFault(pick(d, slowFaults[3:]...), d.p.Safety, SlowNodeTime+7*second, Leader)
 }
 
 // slowForShort makes each leader slow for a few seconds.
