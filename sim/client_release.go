@@ -49,7 +49,7 @@ func (o *releaseOperator) pendingWork() string {
 	}
 	// The leader may never have had a report from a member that is gone permanently.
 	if o.isWaiting() && !slices.ContainsFunc(w.budget.latest.Members, func(m cluster.Member) bool {
-		return !w.process(m.ID).isMember(&m) && !w.process(m.ID).isOutdated()
+		return !w.process(m.ID).hasDirectoryOf(&m) || w.process(m.ID).permanentFault != ""
 	}) {
 		return "all members run the newest release, and the cluster does not switch when asked"
 	}
