@@ -29,12 +29,12 @@ func (f *Fault) Resembles(g Fault) bool {
 	return f.Do == g.Do && f.PPM == g.PPM && f.Latency == g.Latency && f.Period == g.Period && f.Rate == g.Rate
 }
 
-// drawSlowNodePlan replaces one standard plan in 32 by one with the default timings, a fast network
+// drawSlowNodePlan replaces one standard plan in 16 by one with the default timings, a fast network
 // and steady load, in which nothing goes wrong except that nodes are slow. It reports whether it
 // replaced the plan.
 func (d *generator) drawSlowNodePlan() bool {
 	s, p := d.fork("slow node plan"), d.p
-	if p.Profile != "standard" || s.Below(32) > 0 {
+	if p.Profile != "standard" || s.Below(16) > 0 {
 		return false
 	}
 	*p = Plan{
