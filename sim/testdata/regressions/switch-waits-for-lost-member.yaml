@@ -29,5 +29,5 @@ clients:
   deadline: 3s
 replacement: manual
 faults:
-  - {at: 0s, do: wipe, node: "3"}
+  - {at: 0s, do: wipe, node: "2"}
 operations: []
