@@ -479,6 +479,22 @@ func TestAppendsThatWouldBreakTheLogPanic(t *testing.T) {
 	}
 }
 
+func TestAReadErrorDoesNotMakeAnInterruptedCreateLookLikeData(t *testing.T) {
+	fsys := newDir(t)
+	require.NoError(t, fsys.Remove(path.Join(testDir, identityName)))
+	fsys.SetHook(func(op vfs.Op) error {
+		if op.Kind == vfs.OpRead && path.Base(op.Name) == segmentName(1) {
+			return syscall.EIO
+		}
+		return nil
+	})
+	err := Create(fsys, testDir, testIdentity)
+	require.ErrorIs(t, err, syscall.EIO)
+	require.NotErrorIs(t, err, fs.ErrExist)
+	fsys.SetHook(nil)
+	require.NoError(t, Create(fsys, testDir, testIdentity))
+}
+
 func TestCreateRefusesADirectoryInUse(t *testing.T) {
 	fsys := newDir(t)
 	require.ErrorIs(t, Create(fsys, testDir, testIdentity), fs.ErrExist)

@@ -332,20 +332,19 @@ func createGenesis(fsys vfs.FS, dir string, id Identity, c checkpoint) error {
 	return syncAndRename(fsys, f, err, temp, name)
 }
 
-// isGenesis reports whether a file is the first segment of an empty log, exactly as createGenesis
-// writes it, for any cluster and node. file is its path, and name its base name.
-func isGenesis(fsys vfs.FS, file, name string) bool {
-	if name != segmentName(1) {
-		return false
+// isGenesis reports whether the file name in subdirectory d is the first segment of an empty log,
+// exactly as createGenesis writes it, for any cluster and node. It returns an error if the file
+// can't be read.
+func isGenesis(fsys vfs.FS, dir, d, name string) (bool, error) {
+	if d != logDir || name != segmentName(1) {
+		return false, nil
 	}
-	f, err := fsys.Open(file)
-	if err != nil {
-		return false
+	seg, err := peekSegment(fsys, dir, 1)
+	if IsDamage(err) {
+		return false, nil
 	}
-	defer f.Close()
-	seg, err := readSegmentHead(f, file, 1, nil)
 	return err == nil && (seg.checkpoint == genesis(true) || seg.checkpoint == genesis(false)) &&
-		seg.bytes == segmentFirstFrame
+		seg.bytes == segmentFirstFrame, err
 }
 
 // countAppended adds n to Stats.AppendedBytes and reports whether disk space is low.

@@ -179,10 +179,12 @@ func removeIncompleteCreate(fsys vfs.FS, dir string) error {
 			if replaced && !isOwnFile(d, name) {
 				continue
 			}
-			full := path.Join(dir, d, name)
-			if !isOwnTempFile(d, name) && (d != logDir || !isGenesis(fsys, full, name)) {
+			if empty, err := isGenesis(fsys, dir, d, name); err != nil {
+				return err
+			} else if !empty && !isOwnTempFile(d, name) {
 				return unexpectedFile(d, name)
 			}
+			full := path.Join(dir, d, name)
 			if err := fsys.Remove(full); err != nil {
 				return &FailedError{Op: "remove", File: full, Err: err}
 			}
