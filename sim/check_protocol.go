@@ -402,6 +402,9 @@ func (c *protocolChecker) checkTransferTarget(p *process, to uint64) {
 	if member, _ := p.members.Find(to); member.Instance != q.instance {
 		return // the target was wiped since the leader learned of its log; its peers reject it
 	}
+	if q.up && q.node.Marks().Term > p.node.Marks().Term {
+		return // a later leader, of which p does not know, may have replaced the target's entries
+	}
 	own, other := c.w.checks.view(p), c.w.checks.view(q)
 	last := own.last()
 	if chain, ok := c.w.checks.chainAt(other, last); q.up && q.lostWrite == nil &&

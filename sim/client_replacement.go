@@ -96,7 +96,9 @@ func (o *replacementOperator) isAskedFor(m *cluster.Member) bool {
 
 func (o *replacementOperator) handleResponse(p *process, q *replica.Response) {
 	for _, m := range p.members.Members {
-		if q.Reply.Outcome == cluster.Done && m.Instance == q.Change.Member.Instance {
+		// A request for a successor that awaits its promotion is done without a mark. If that
+		// successor is lost too, it needs another request once it is promoted.
+		if q.Reply.Outcome == cluster.Done && m.Instance == q.Change.Member.Instance && m.Lost {
 			o.done[m.ID] = true
 		}
 	}
