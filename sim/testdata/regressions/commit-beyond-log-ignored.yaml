@@ -1,7 +1,7 @@
 # With the bug commit-beyond-log-ignored of sim/bugs (a node that lost acknowledged entries drops the heartbeats that show it, and stays)
 # this life fails the check "liveness".
 version: 1
-seed: 238
+seed: 241
 profile: standard
 nodes: 3
 safety: 60s

@@ -1,7 +1,7 @@
 # With the bug hand-over-pause-runs-fast of sim/bugs (nodes adopt each other's countdown of the pause, and so count every interval several times)
 # this run fails the check "slowness".
 version: 1
-seed: 2
+seed: 62
 profile: standard
 nodes: 3
 safety: 10.07s

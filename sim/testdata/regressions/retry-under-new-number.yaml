@@ -1,7 +1,7 @@
 # With the bug retry-under-new-number of sim/bugs (a client that sends a write again gives it a new number)
 # this run fails the check "liveness".
 version: 1
-seed: 6
+seed: 8
 profile: standard
 nodes: 5
 safety: 16s

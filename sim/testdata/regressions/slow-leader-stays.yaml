@@ -1,7 +1,7 @@
 # With the bug slow-leader-stays of sim/bugs (a leader never hands over for being slow)
 # this run fails the check "slowness".
 version: 1
-seed: 2
+seed: 3
 profile: standard
 nodes: 3
 safety: 12.468s

@@ -1,7 +1,7 @@
 # With the bug switch-during-member-change of sim/bugs (the leader proposes the switch while the addition of a learner is pending)
 # this run fails the check "release".
 version: 1
-seed: 155
+seed: 181
 profile: standard
 nodes: 5
 spares: 2
