@@ -152,6 +152,27 @@ func TestRunsWithManyUnknownOutcomes(t *testing.T) {
 	}
 }
 
+// Two transactions without results report one revision. Only the second has written it, since a
+// delete of unknown outcome had removed the key of the first.
+func TestAnUnknownDeleteDecidesWhichTransactionWrote(t *testing.T) {
+	const text = `{"format":"lockstep-history","version":2,"unit":"ns","revisions":"contract"}
+{"event":"invoke","id":1,"at":1,"client":1,"kind":"put","key":"a","value":"1"}
+{"event":"return","id":1,"at":2,"outcome":"done","revision":1}
+{"event":"invoke","id":2,"at":3,"client":1,"kind":"put","key":"b","value":"2"}
+{"event":"return","id":2,"at":4,"outcome":"done","revision":2}
+{"event":"invoke","id":3,"at":5,"client":1,"kind":"delete","key":%q}
+{"event":"invoke","id":4,"at":6,"client":2,"kind":"txn","then":[{"kind":"delete","key":"a"}]}
+{"event":"invoke","id":5,"at":7,"client":3,"kind":"txn","then":[{"kind":"delete","key":"b"}]}
+{"event":"return","id":4,"at":8,"outcome":"done","revision":4,"succeeded":true,"reads_unavailable":true}
+{"event":"return","id":5,"at":9,"outcome":"done","revision":4,"succeeded":true,"reads_unavailable":true}
+`
+	for key, want := range map[string]verdict.Verdict{"a": verdict.Linearizable, "c": verdict.Violation} {
+		h, err := history.Read(strings.NewReader(fmt.Sprintf(text, key)))
+		require.NoError(t, err)
+		require.Equal(t, want, Check(h, search.Budget{Steps: 10_000}).Verdict, "the unknown delete is of %s", key)
+	}
+}
+
 func BenchmarkMillion(b *testing.B) {
 	h := longHistory(1_000_000, 1000, 1)
 	b.ReportAllocs()

@@ -143,6 +143,11 @@ func (c *checker) isUnfixable(bad *conflict) bool {
 		// question, so the mismatch is not certain.
 		return false
 	}
+	if c.written == bad.at && bad.op != none && changeOf(&c.h.Operations[bad.op]) == mayChange {
+		// Another operation counts as the write of this one's revision. It may have changed
+		// nothing, if a write of unknown outcome had deleted its keys before.
+		return false
+	}
 	if m := uint64(bad.pair.Revision); m != 0 && bad.hi == bad.lo+1 && m <= c.lastAbsent[bad.lo] &&
 		c.lastAbsent[bad.lo] <= bad.at {
 		return true // a result showed the key absent since revision m
