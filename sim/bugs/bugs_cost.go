@@ -31,8 +31,7 @@ func costBugs() []Bug {
 		{
 			Name:  "snapshot-size-without-history",
 			Title: "disk space is planned for a snapshot of the live keys, although it holds the history too",
-			Edits: []Edit{{"cluster/replica/disk_policy.go", `return m.SnapshotBytes() + snapshotExtraBytes`,
-				`return m.DataBytes() + snapshotExtraBytes`}},
+			Edits: []Edit{{"kv/snapshot.go", `m.snapshotBytes(withHistory),`, `m.snapshotBytes(false),`}},
 		},
 		{
 			Name:  "apply-waits-for-tick",

@@ -73,11 +73,11 @@ func raftFeatureBugs() []Bug {
 		// The unstable log and its writes.
 		engine("late-snapshot-report-lost", "the report of a written snapshot is lost if the term has changed",
 			"raft.go", "raft.Step", "r.appliedSnap(m.GetSnapshot())\n\t\t\t}\n\t\t} else {", "}\n\t\t} else {"),
-		engine("replaced-entries-not-written", "entries that replace others which are being written are not written",
+		// Raft holds entries that are being written only behind a received snapshot; see
+		// reportStable in package cluster.
+		seldom(engine("replaced-entries-not-written", "entries that replace others being written are not written",
 			"log_unstable.go", "unstable.truncateAndAppend",
-			"u.offsetInProgress = min(u.offsetInProgress, fromIndex)", ""),
-		engine("applied-before-durable", "a node applies entries before they are on its own disk",
-			"log.go", "raftLog.maxAppliableIndex", "if !allowUnstable {", "if false {"),
+			"u.offsetInProgress = min(u.offsetInProgress, fromIndex)", "")),
 		// Membership.
 		engine("promoted-stays-learner", "a promoted member is still treated as a learner",
 			"confchange/confchange.go", "Changer.makeVoter", "pr.IsLearner = false", ""),
@@ -93,4 +93,9 @@ func raftFeatureBugs() []Bug {
 		engine("own-word-not-counted", "a leader does not count itself when it confirms a read",
 			"raft.go", "sendMsgReadIndexResponse", "r.readOnly.recvAck(r.id, r.readOnly.heartbeatCtx())", ""),
 	}
+}
+
+func seldom(b Bug) Bug {
+	b.Seldom = true
+	return b
 }

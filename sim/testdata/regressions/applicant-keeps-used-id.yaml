@@ -1,11 +1,11 @@
 # With the bug applicant-keeps-used-id of sim/bugs (an applicant whose random id a member has waits permanently)
 # this run fails the check "liveness".
 version: 1
-seed: 367
+seed: 48
 profile: standard
 nodes: 3
-safety: 9s
-liveness: 60s
+safety: 17s
+liveness: 73.52s
 node:
   tick: 100ms
   election_ticks: 5
@@ -26,11 +26,11 @@ clients:
   count: 1
   pipeline: 1
   sessions: true
-  attempt: 2s
-  deadline: 6s
+  attempt: 500ms
+  deadline: 3s
 replacement: automatic
 faults:
-  - {at: 3.981251s, for: 475.82ms, do: rot, node: "3", part: identity}
-  - {at: 6.459071s, do: crash-at, node: "3", nth: 10}
-  - {at: 8.206251s, for: 1ms, do: same-id, node: "3"}
+  - {at: 5.055015s, for: 4.25s, do: same-id, node: "3"}
+  - {at: 5.055015s, for: 227.756ms, do: rot, node: "3", part: log}
+  - {at: 6.710345s, when: is-accepted, for: 1s, do: disk-error, node: itself, nth: 14}
 operations: []

@@ -4,7 +4,8 @@ version: 1
 seed: 6
 profile: standard
 nodes: 3
-safety: 2.638s
+spares: 2
+safety: 2.866s
 liveness: 60s
 node:
   tick: 100ms
@@ -17,21 +18,23 @@ node:
 network:
   latency_min: 50us
   latency_max: 20ms
+  loss_ppm: 10000
   ordered: true
 disk:
-  sync_min: 1ms
-  sync_max: 1ms
+  sync_min: 100us
+  sync_max: 10ms
 clients:
   count: 1
   pipeline: 1
   sessions: true
   attempt: 500ms
   deadline: 6s
-  controllers: 2
-  etcd_watchers: 2
+  forward: true
+  etcd_watchers: 1
 etcd:
-  writes: true
   pause: 1s
+invalid_changes: 1
 faults:
-  - {at: 2.629s, for: 500us, do: break-forward, ppm: 46875}
-operations: []
+  - {at: 862ms, for: 750us, do: break-forward, ppm: 11719}
+operations:
+  - {at: 2s, client: 1, do: txn, key: k1, number: 1}

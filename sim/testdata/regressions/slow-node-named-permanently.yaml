@@ -1,10 +1,10 @@
 # With the bug slow-node-named-permanently of sim/bugs (a node that has recovered stays in the list of slow nodes)
 # this run fails the check "slowness".
 version: 1
-seed: 353
+seed: 137
 profile: standard
 nodes: 3
-safety: 32.081s
+safety: 32.677s
 liveness: 60s
 node:
   tick: 50ms
@@ -14,7 +14,6 @@ node:
   snapshot_entries: 5
   tail_entries: 1000
   segment_bytes: 1024
-  lease_reads: true
   avoid_slow_nodes: true
   founding_version: 4
 network:
@@ -30,46 +29,50 @@ clients:
   sessions: true
   attempt: 2s
   deadline: 6s
-  forward: true
   doubling: true
 faults:
-  - {at: 2.038688s, for: 14s, do: disk-slow, node: leader, latency: 1s}
+  - {at: 2.623696s, for: 14s, do: disk-slow, node: leader, latency: 1s}
 operations:
-  - {at: 12.37435s, client: 3, do: put, key: k2, number: 179}
-  - {at: 12.467593s, client: 4, do: put, key: k1, number: 180}
-  - {at: 16.202635s, client: 3, do: put, key: k2, number: 229}
-  - {at: 16.290037s, client: 2, do: put, key: k2, number: 230}
-  - {at: 24.127528s, client: 1, do: put, key: k1, number: 346}
-  - {at: 28.341886s, client: 4, do: put, key: k2, number: 406}
-  - {at: 28.405486s, client: 2, do: put, key: k1, number: 407}
-  - {at: 28.430918s, client: 3, do: put, key: k1, number: 408}
-  - {at: 28.504208s, client: 4, do: put, key: k1, number: 409}
-  - {at: 28.562064s, client: 2, do: put, key: k2, number: 410}
-  - {at: 28.58541s, client: 4, do: put, key: k2, number: 411}
-  - {at: 28.61094s, client: 2, do: put, key: k1, number: 412}
-  - {at: 28.858391s, client: 3, do: get-at, key: k4, node: 1, number: 417}
-  - {at: 28.916261s, client: 1, do: put, key: k2, number: 418}
-  - {at: 28.992755s, client: 3, do: get, key: k2, number: 419}
-  - {at: 29.085108s, client: 3, do: put, key: k2, number: 420}
-  - {at: 29.130332s, client: 1, do: put, key: k2, number: 421}
-  - {at: 29.182076s, client: 3, do: put, key: k1, number: 422}
-  - {at: 29.247708s, client: 3, do: put, key: k4, number: 423}
-  - {at: 29.358451s, client: 2, do: get, key: k2, number: 424}
-  - {at: 29.991205s, client: 2, do: put, key: k4, number: 433}
-  - {at: 30.023756s, client: 1, do: get-at, key: k2, node: 3, number: 434}
-  - {at: 30.070765s, client: 3, do: get, key: k2, number: 435}
-  - {at: 30.119922s, client: 3, do: put, key: k4, number: 436}
-  - {at: 30.363016s, client: 4, do: put, key: k1, number: 439}
-  - {at: 30.468604s, client: 1, do: put, key: k2, number: 440}
-  - {at: 30.715976s, client: 4, do: get, key: k2, number: 443}
-  - {at: 30.835123s, client: 3, do: put, key: k2, number: 444}
-  - {at: 30.888863s, client: 3, do: put, key: k1, number: 445}
-  - {at: 30.976445s, client: 4, do: put, key: k2, number: 446}
-  - {at: 31.027855s, client: 4, do: get, key: k3, number: 447}
-  - {at: 31.110003s, client: 2, do: put, key: k2, number: 448}
-  - {at: 31.156364s, client: 4, do: put, key: k4, number: 449}
-  - {at: 31.185384s, client: 1, do: put, key: k2, number: 450}
-  - {at: 31.412924s, client: 4, do: put, key: k2, number: 453}
-  - {at: 31.501266s, client: 3, do: get, key: k1, number: 454}
-  - {at: 31.749453s, client: 2, do: put, key: k1, number: 457}
-  - {at: 31.859602s, client: 2, do: get-at, key: k2, node: 1, number: 458}
+  - {at: 15.130978s, client: 2, do: get-at, key: k3, node: 1, number: 219}
+  - {at: 15.163028s, client: 2, do: put, key: k4, number: 220}
+  - {at: 15.201607s, client: 2, do: put, key: k2, number: 221}
+  - {at: 15.278299s, client: 3, do: get, key: k4, number: 222}
+  - {at: 25.70862s, client: 3, do: put, key: k4, number: 362}
+  - {at: 25.793335s, client: 1, do: put, key: k2, number: 363}
+  - {at: 25.871354s, client: 2, do: put, key: k3, number: 364}
+  - {at: 25.928519s, client: 2, do: get, key: k2, number: 365}
+  - {at: 25.95804s, client: 1, do: get-at, key: k1, node: 3, number: 366}
+  - {at: 25.992658s, client: 1, do: put, key: k2, number: 367}
+  - {at: 26.027354s, client: 3, do: put, key: k3, number: 368}
+  - {at: 26.047914s, client: 2, do: put, key: k3, number: 369}
+  - {at: 26.078662s, client: 1, do: put, key: k2, number: 370}
+  - {at: 26.109192s, client: 4, do: get, key: k3, number: 371}
+  - {at: 26.166512s, client: 4, do: put, key: k1, number: 372}
+  - {at: 26.203377s, client: 4, do: put, key: k1, number: 373}
+  - {at: 26.255236s, client: 4, do: put, key: k3, number: 374}
+  - {at: 26.299104s, client: 4, do: put, key: k2, number: 375}
+  - {at: 26.362849s, client: 2, do: get-at, key: k3, node: 1, number: 376}
+  - {at: 26.418274s, client: 4, do: put, key: k4, number: 377}
+  - {at: 27.012443s, client: 2, do: put, key: k1, number: 386}
+  - {at: 27.109502s, client: 4, do: put, key: k1, number: 387}
+  - {at: 27.134516s, client: 1, do: get, key: k3, number: 388}
+  - {at: 27.154939s, client: 4, do: put, key: k4, number: 389}
+  - {at: 27.461273s, client: 3, do: put, key: k2, number: 394}
+  - {at: 27.502036s, client: 2, do: put, key: k2, number: 395}
+  - {at: 27.532214s, client: 2, do: put, key: k2, number: 396}
+  - {at: 27.567609s, client: 2, do: get, key: k3, number: 397}
+  - {at: 27.604979s, client: 4, do: get-at, key: k3, node: 3, number: 398}
+  - {at: 27.631461s, client: 3, do: put, key: k3, number: 399}
+  - {at: 27.664058s, client: 4, do: get, key: k3, number: 400}
+  - {at: 27.722488s, client: 4, do: put, key: k2, number: 401}
+  - {at: 28.301662s, client: 2, do: get, key: k3, number: 410}
+  - {at: 28.325062s, client: 2, do: put, key: k2, number: 411}
+  - {at: 28.381107s, client: 4, do: put, key: k3, number: 412}
+  - {at: 28.446158s, client: 3, do: put, key: k1, number: 413}
+  - {at: 28.545711s, client: 3, do: get-at, key: k4, node: 3, number: 414}
+  - {at: 28.617143s, client: 3, do: put, key: k4, number: 415}
+  - {at: 28.729574s, client: 4, do: put, key: k4, number: 416}
+  - {at: 28.759376s, client: 3, do: get-at, key: k4, node: 2, number: 417}
+  - {at: 28.852673s, client: 2, do: get, key: k1, number: 418}
+  - {at: 28.927593s, client: 4, do: put, key: k4, number: 419}
+  - {at: 29.008799s, client: 4, do: get, key: k3, number: 420}

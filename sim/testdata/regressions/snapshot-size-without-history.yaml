@@ -4,14 +4,15 @@ version: 1
 seed: 21
 profile: standard
 nodes: 1
-safety: 1.022s
+safety: 1.059s
 liveness: 60s
 node:
   tick: 100ms
   election_ticks: 5
   heartbeat_ticks: 1
   request_ticks: 50
-  snapshot_entries: 5
+  snapshot_entries: 1000
+  snapshot_bytes: 500
   tail_entries: 1000
   segment_bytes: 65536
 network:
