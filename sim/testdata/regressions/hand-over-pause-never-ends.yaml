@@ -4,7 +4,7 @@ version: 1
 seed: 1338
 profile: standard
 nodes: 3
-safety: 36.164s
+safety: 44.2s
 liveness: 60s
 node:
   tick: 50ms
@@ -32,7 +32,7 @@ clients:
   forward: true
 faults:
   - {at: 2.115181s, for: 24s, do: starve, node: leader, ppm: 200000, period: 100ms}
-  - {at: 26.115181s, for: 12s, do: retransmit, node: leader, ppm: 50000, latency: 200ms}
+  - {at: 26.115181s, for: 18s, do: retransmit, node: leader, ppm: 50000, latency: 200ms}
 operations:
   - {at: 6.822457s, client: 1, do: get-at, key: k4, node: 1, number: 99}
   - {at: 6.844175s, client: 3, do: get, key: k3, number: 100}
