@@ -133,9 +133,8 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		{"durability", "votes", func(w *World, l, f *process, last cluster.Marks) {
 			w.checkMessageDurable(f, message(raftpb.MsgVoteResp, f.number, l.number, last.Term+1, 0))
 		}},
-		{"durability", "has applied", func(w *World, l, f *process, last cluster.Marks) {
+		{"durability", "as durable", func(w *World, l, f *process, last cluster.Marks) {
 			f.durable.entries, f.durable.snapshotIndex = nil, 0
-			w.checks.view(f).applied--
 			w.checkMessageDurable(f, nil)
 		}},
 		{"vote", "both", func(w *World, l, f *process, last cluster.Marks) {
