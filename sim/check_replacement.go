@@ -65,8 +65,8 @@ func (c *replacementChecker) init(w *World) {
 		w: w, nodes: map[uint64]*numberRecord{}, instances: map[cluster.Instance]uint64{},
 		requested: map[uint64]bool{}, electedAt: map[uint64]int64{},
 	}
-	for n := range uint64(w.plan.Nodes) {
-		c.nodes[n+1] = &numberRecord{holder: n + 1, isVoter: true, votes: true}
+	for n := 1; n <= w.plan.Nodes; n++ {
+		c.nodes[uint64(n)] = &numberRecord{holder: uint64(n), isVoter: true, votes: true}
 	}
 }
 
