@@ -107,7 +107,8 @@ func (v healthView) slowness(m *memberHealth, t threshold) (worst SlowNode, slow
 		}
 	}
 	if slow && cpu.Nanos > cpu.UsualNanos && cpuDelayFactor*cpu.Nanos >= worst.Nanos {
-		return cpu, true
+		// If the others lack as much, the longer delay is only a matter of when it falls.
+		return cpu, t.exceeds(cpu.Nanos, cpu.UsualNanos) || cpuDelayFactor*cpu.UsualNanos < worst.Nanos
 	}
 	return worst, slow
 }

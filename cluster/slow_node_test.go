@@ -142,3 +142,19 @@ func TestHealthMessagesDecodeOnlyIfComplete(t *testing.T) {
 		require.Error(t, err)
 	}
 }
+
+// How long a sync appears to take on a starved node depends on where in the stall it ends.
+func TestEquallyStarvedNodesAreNotSlowForTheirSyncs(t *testing.T) {
+	cause, _ := decide(viewOf(3, func(id uint64, cause SlowCause) pattern {
+		switch {
+		case cause == SlowCPU && id == 1:
+			return constant(50)
+		case cause == SlowCPU:
+			return constant(44)
+		case cause == SlowDisk && id == 1:
+			return constant(80)
+		}
+		return nil
+	}))
+	require.Zero(t, cause)
+}

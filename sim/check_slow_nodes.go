@@ -224,7 +224,8 @@ func (c *slowNodeChecker) checkNames(p *process, named []cluster.SlowNode) {
 		switch {
 		case s.fault == nil || s.outlierSince == 0:
 			if at >= 0 && w.plan.Cost.Write == 0 && (s.outlierSince == 0 || c.isSettled(forgettingNanos)) {
-				w.fail("slowness", "n%d lists n%d as slow, which is no slower than the others", p.number, q.number)
+				w.fail("slowness", "n%d lists n%d as slow, which is no slower than the others: %+v",
+					p.number, q.number, named[at])
 			}
 		case !c.isSettled(namingNanos) || !c.hasAllReports():
 		case at < 0 || named[at].Cause != slowCauses[s.fault.Do]:
@@ -280,9 +281,16 @@ func (c *slowNodeChecker) checkPause(p *process, left int64) {
 // no node were slow, if the request began after leadership had moved to a healthy node.
 func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response) {
 	w, l := c.w, c.w.leader()
-	if f := c.nodes[p.number-1].fault; l == nil || c.isSlow(l) || f != nil && slowCauses[f.Do] != cluster.SlowDisk ||
+	f := c.nodes[p.number-1].fault
+	if l == nil || c.isSlow(l) || f != nil && slowCauses[f.Do] != cluster.SlowDisk ||
 		!slices.ContainsFunc(w.processes, c.isSlow) {
 		return
+	}
+	settledAt := c.roleChangedAt + blipNanos
+	if f != nil {
+		// A new leader needs an acknowledgement before it sends more. That waits for the sync in
+		// progress, then for the new term, and then for the leader's first entry.
+		settledAt += 3 * int64(f.Latency)
 	}
 	// A request may wait for the batches in flight.
 	most := (2+requestHops)*w.promptness.hop + 3*w.promptness.round + forwardQueueTimeMax
@@ -291,7 +299,7 @@ func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response)
 		took := p.clock.now(w.now) - r.Began
 		began := w.now - took
 		if r.Kind != replica.Read && r.Kind != replica.Write || r.Reply.Outcome != cluster.Done ||
-			began < max(c.changedAt+int64(plan.SlowNodeTime), c.roleChangedAt+blipNanos) {
+			began < max(c.changedAt+int64(plan.SlowNodeTime), settledAt) {
 			continue
 		}
 		if w.probe(probeSlowAvoided); took > most {
