@@ -45,6 +45,9 @@ func (c *Config) tail(storeBytes uint64) (usual, pinned tailBounds) {
 	if c.TailBytes == 0 {
 		usual.bytes = max(usual.bytes, storeBytes/largeTailPart)
 		pinned.bytes = c.fitMemory(pinned.bytes)
+		if c.MemoryLimit > 0 { // the minimums above exceed a very small limit
+			usual.bytes, pinned.bytes = min(usual.bytes, c.MemoryLimit/4), min(pinned.bytes, c.MemoryLimit/2)
+		}
 	}
 	return usual, tailBounds{max(pinned.entries, part/tailEntryBytes), max(pinned.bytes, part)}
 }

@@ -35,7 +35,6 @@ type Formation struct {
 	version uint64
 	// peerFormed is set once a node that has formed has listed the same instances as this one.
 	peerFormed bool
-	refusal    *Refusal // the refusal that stops this node, or nil
 }
 
 // founder is what a Formation knows of another founding node.
@@ -79,7 +78,7 @@ func (f *Formation) Begin() error { return f.id.meet(f.id.own.Node, f.id.own.Ins
 // refused this one.
 func (f *Formation) Record(node uint64, theirs *Hello, err error) (done bool) {
 	if r := AsRefusal(err); r != nil && f.id.IsFatal(r) {
-		f.refusal = r
+		f.id.refusal = r
 		return true
 	}
 	other := f.find(node)
@@ -123,8 +122,8 @@ func (f *Formation) agreesWith(h *Hello) bool {
 // Advance durably records that the cluster has formed, if it has, and reports whether it did. An
 // error stops the node: a peer has permanently refused it, or its disk has failed.
 func (f *Formation) Advance() (formed bool, err error) {
-	if f.refusal != nil {
-		return false, f.refusal
+	if f.id.refusal != nil {
+		return false, f.id.refusal
 	}
 	// The store takes no write after one has failed, so waiting longer could not help.
 	if err := f.id.store.Err(); err != nil {

@@ -145,3 +145,15 @@ func TestALaterMemberVouchesForAllFoundingNodes(t *testing.T) {
 	c.requireFormed(t, true)
 	require.Equal(t, a.id.store.Identity().Founding, c.id.store.Identity().Founding)
 }
+
+// The driver may take a while to act on the refusal; see FoundingWaitNanos.
+func TestARefusedNodeHelpsNoOtherToFound(t *testing.T) {
+	a, b, c := newNode(t, 1), newNode(t, 2), newNode(t, 3)
+	b.Record(3, nil, OtherInstance(2, 3))
+	for range 2 {
+		a.meet(b, c)
+		c.meet(a, b)
+	}
+	a.requireFormed(t, false)
+	require.Contains(t, a.Missing(), "node 2 has lost its directory")
+}

@@ -39,6 +39,8 @@ type Identity struct {
 	// knownAsMember is set if a node that has joined has shown, before this one formed, that its
 	// membership holds this directory.
 	knownAsMember bool
+	// refusal is set once a peer has permanently refused this node while it founds.
+	refusal *Refusal
 	// guests maps node ids to addresses. A guest is a node that knows this node as a member, but is
 	// not in this node's membership yet.
 	guests        map[uint64]string
@@ -221,6 +223,11 @@ func (i *Identity) recordFounder(h *Hello) error {
 		i.knownAsMember = i.knownAsMember || h.TargetInstance == i.own.Instance && i.hasMetAll()
 		return i.refuse(h, RefusedUnknown,
 			"it is not among the founding nodes that node %d is configured with", i.number())
+	}
+	if i.refusal != nil {
+		// The node is about to stop. If the others had lost their directories meanwhile, they would
+		// found an empty cluster with its help.
+		return i.refuse(h, RefusedBusy, "node %d has lost its directory, and founds no cluster", i.number())
 	}
 	return i.meet(h.Node, h.Instance)
 }
