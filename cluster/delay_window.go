@@ -29,7 +29,7 @@ const (
 	frequencies
 )
 
-// intervals returns the number of intervals that f stands for.
+// intervals returns the number of intervals in which a delay of frequency f occurs.
 func (f frequency) intervals() int { return 4 << f }
 
 // delayRange estimates a delay from both sides, in nanoseconds. The delay atLeast occurs with some

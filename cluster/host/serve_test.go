@@ -212,7 +212,7 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
 	m := g.follower()
 	putBack := m.copyDirectory()
-	// Only a leader that has seen the node acknowledge more can tell that the copy is outdated.
+	// Only a leader that has seen the node acknowledge more can detect that the copy is outdated.
 	var s *served
 	eventually(t, "a leader notices the copy", func() bool {
 		m.start()

@@ -27,7 +27,7 @@ func (p transportHandler) Hello(target uint64) transport.Hello {
 
 // Verify returns nil if the peer that sent the handshake h may connect, and logs a refusal. For an
 // accepted peer it records the addresses, and tells the node how much data the peer can hold and
-// which version of commands it supports. It also tells the node of an applicant that has answered.
+// which version of commands it supports. It also reports an applicant that has answered.
 func (p transportHandler) Verify(h transport.Hello) error {
 	peersChanged, err := p.identity.verify(&h)
 	r := peering.AsRefusal(err)

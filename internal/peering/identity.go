@@ -170,7 +170,7 @@ func (i *Identity) isEmpty() bool {
 }
 
 // hasFoundedAlone reports whether this node has founded an empty cluster that has never had another
-// member. No peer could tell it in time that the cluster existed before.
+// member. It has waited for no peer, so it may have missed that the cluster existed before.
 func (i *Identity) hasFoundedAlone() bool {
 	return i.recovered && i.own.Restored == "" && len(i.membership.Members) == 1 && len(i.membership.Removed) == 0
 }

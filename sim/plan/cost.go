@@ -12,7 +12,7 @@ type Cost struct {
 	Event Duration `yaml:"event,omitempty"`
 	// KiB is the time for each KiB of log entries that a step receives, appends or sends.
 	KiB Duration `yaml:"kib,omitempty"`
-	// Write is the time for each write that a node is asked to propose. It stands for the work that
+	// Write is the time for each write that a node is asked to propose. It models the work that
 	// only a leader has.
 	Write Duration `yaml:"write,omitempty"`
 	// MemoryBytes is each node's memory limit. A node that holds more fails the run. 0 means

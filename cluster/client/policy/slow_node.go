@@ -1,8 +1,8 @@
 package policy
 
 // This file holds how a client leaves a node that the cluster reports as slow. The client's own
-// measurements are in comparison.go. Both change only where later attempts go. An attempt in
-// progress stays on its node, so leaving never makes an outcome unknown.
+// measurements are in latency_comparison.go. Both change only where later attempts go. An attempt
+// in progress stays on its node, so leaving never makes an outcome unknown.
 
 // slowHoldNanos is how long a client avoids a node after the last report that named it as slow.
 const slowHoldNanos = 10_000_000_000
