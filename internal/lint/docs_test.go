@@ -86,7 +86,7 @@ func imported(t *testing.T) map[string]string {
 
 func TestEveryDependencyIsExplained(t *testing.T) {
 	inRoot(t)
-	text, err := os.ReadFile("docs/dependencies.md")
+	text, err := os.ReadFile("CONTRIBUTING.md")
 	require.NoError(t, err)
 	listed := map[string]bool{}
 	ours, _, _ := strings.Cut(string(text), "## Tools")
@@ -96,12 +96,12 @@ func TestEveryDependencyIsExplained(t *testing.T) {
 	by := imported(t)
 	for module, name := range by {
 		if !listed[module] {
-			t.Errorf("%s imports %s, which docs/dependencies.md does not explain", name, module)
+			t.Errorf("%s imports %s, which CONTRIBUTING.md does not explain", name, module)
 		}
 	}
 	for module := range listed {
 		if by[module] == "" {
-			t.Errorf("docs/dependencies.md explains %s, which nothing imports", module)
+			t.Errorf("CONTRIBUTING.md explains %s, which nothing imports", module)
 		}
 	}
 }

@@ -9,5 +9,5 @@
 //   - etcd_server.go builds the server of etcd's API, and the other etcd_*.go connect package etcd.
 //     gateway_call.go runs the same handlers for the JSON gateway.
 //   - frame_conn.go, call.go, sender.go, codec.go and decode.go keep gRPC's buffers within the
-//     memory budgets. They depend on details of grpc-go, which docs/dependencies.md lists.
+//     memory budgets. They depend on details of grpc-go, which CONTRIBUTING.md lists.
 package grpcapi
