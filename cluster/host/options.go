@@ -116,38 +116,41 @@ func (h *Host) serverOptions(d Dependencies, registry *prometheus.Registry) serv
 		BodyTimeout: time.Duration(c.Server.BodyTimeout), IdleTimeout: time.Duration(c.Server.IdleTimeout),
 		KeyBytesMax: c.KV.KeyBytesMax, ValueBytesMax: int(c.KV.ValueBytesMax), SessionWindow: c.KV.SessionWindow,
 		Limits: clusterLimits(c), PendingMax: c.Server.PendingMax, DiskReserveBytes: int64(c.Storage.DiskReserve),
-		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: adminAddresses(c), EtcdAddresses: h.etcdAddresses(),
+		MemoryLimit: int64(c.MemoryLimit), AdminAddresses: h.adminAddresses(), EtcdAddresses: h.etcdAddresses(),
 		Acquaintances: &h.peerDirectory, AdminNames: adminHostNames(c), Settings: d.Settings,
 		Warnings: config.SecurityWarnings(c), EtcdTxnOperationsMax: c.Server.EtcdTxnOperationsMax,
 		EtcdRegistry: h.metrics.etcd.registry,
 	}
 }
 
-// adminAddresses returns the configured admin address of each node that has one.
-func adminAddresses(c *Config) map[uint64]string {
-	known := map[uint64]string{}
-	for _, p := range c.Peers {
-		if p.Admin != "" {
-			known[p.Node] = p.Admin
-		}
+// adminAddresses returns the nodes' admin addresses, as far as this node knows them.
+func (h *Host) adminAddresses() map[uint64]string {
+	known := h.knownAddresses(h.listeners.Admin, h.config.AdminAddress, func(p Peer) string { return p.Admin })
+	if h.listeners.Admin == nil {
+		delete(known, h.config.Node)
 	}
 	return known
 }
 
-// etcdAddresses returns the nodes' addresses for etcd's clients, as far as the configuration and
-// this node's listener give them.
+// etcdAddresses returns the nodes' addresses for etcd's clients, as far as this node knows them.
 func (h *Host) etcdAddresses() map[uint64]string {
-	c, known := &h.config, map[uint64]string{}
-	if l := h.listeners.Etcd; l != nil {
+	return h.knownAddresses(h.listeners.Etcd, h.config.EtcdAddress, func(p Peer) string { return p.Etcd })
+}
+
+// knownAddresses returns one kind of address for each node whose entry in the setting peers has
+// it. For this node it defaults to that of the listener l, which was configured as listenAddress.
+func (h *Host) knownAddresses(l net.Listener, listenAddress string, of func(Peer) string) map[uint64]string {
+	known := map[uint64]string{}
+	if l != nil {
 		// Keep the configured host name instead of the bound IP address, since certificates contain
 		// the name.
-		name, _, _ := net.SplitHostPort(c.EtcdAddress)
+		name, _, _ := net.SplitHostPort(listenAddress)
 		_, port, _ := net.SplitHostPort(l.Addr().String())
-		known[c.Node] = net.JoinHostPort(name, port)
+		known[h.config.Node] = net.JoinHostPort(name, port)
 	}
-	for _, p := range c.Peers {
-		if p.Etcd != "" {
-			known[p.Node] = p.Etcd
+	for _, p := range h.config.Peers {
+		if address := of(p); address != "" {
+			known[p.Node] = address
 		}
 	}
 	return known

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
 	"github.com/lockstepdb/lockstep/cluster/server/statuspage"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
@@ -23,7 +24,8 @@ func TestAdminRoot(t *testing.T) {
 	require.Equal(t, "Accept", r.Header.Get("Vary"))
 	require.Equal(t, "frame-ancestors 'none'", r.Header.Get("Content-Security-Policy"))
 	for _, want := range []string{
-		"Node 1 leads", "demo", `href="http://127.0.0.1:7/"`, "51ms", `data-name="term" class="num">7<`, "data-renew",
+		"Node 1 is the leader", "demo",
+		`href="http://127.0.0.1:7/"`, "51ms", `data-name="term" class="num">7<`, "data-renew",
 	} {
 		require.Contains(t, text, want)
 	}
@@ -32,6 +34,17 @@ func TestAdminRoot(t *testing.T) {
 	r, text = g.admin("GET", "/", "", "Accept", "*/*")
 	require.Equal(t, plainText, r.Header.Get("Content-Type"))
 	require.Equal(t, httpapi.AdminIndex, text)
+}
+
+func TestTheStatusPageLinksToTheKeyBrowser(t *testing.T) {
+	g := start(t, func(o *Options) { o.EtcdAddresses = map[uint64]string{1: "0.0.0.0:2379"} })
+	g.node.set(func(s *cluster.Status) {
+		s.Membership.Members = []cluster.Member{{ID: 1, HTTP: "[::]:8081", GRPC: "kv-1:9081"}}
+	})
+	_, text := g.admin("GET", "/", "", "Accept", "text/html")
+	require.Contains(t, text, `href="http://127.0.0.1:8081/ui/"`)
+	require.Contains(t, text, `href="http://127.0.0.1:8081/docs/"`)
+	require.Contains(t, text, `<code>kv-1:2379</code>`)
 }
 
 // What the page shows of the load is what clients did, whichever way they came.

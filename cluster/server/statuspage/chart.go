@@ -84,7 +84,7 @@ func newPlot(now time.Time, samples []Sample, elections []Election) *plot {
 	for _, e := range elections {
 		if now.Sub(e.At) <= p.window {
 			p.marks = append(p.marks, electionMark{
-				int(math.Round(p.x(e.At))), fmt.Sprintf("node %d led from term %d on", e.Leader, e.Term),
+				int(math.Round(p.x(e.At))), fmt.Sprintf("node %d became leader in term %d", e.Leader, e.Term),
 			})
 		}
 	}
@@ -97,12 +97,12 @@ func (p *plot) x(at time.Time) float64 {
 
 func (p *plot) charts() []sparkline {
 	return []sparkline{
-		p.draw("Operations of this node's clients", rateScale,
+		p.draw("Operations served by this node", rateScale,
 			series{"reads", "read", func(s *Sample) float64 { return s.Reads }},
 			series{"writes", "write", func(s *Sample) float64 { return s.Writes }}),
 		p.drawLatency("Latency of reads", "read", func(s *Sample) Latency { return s.ReadLatency }),
 		p.drawLatency("Latency of writes", "write", func(s *Sample) Latency { return s.WriteLatency }),
-		p.draw("Writes applied, of all clients", rateScale,
+		p.draw("Writes applied in the cluster", rateScale,
 			series{"applied", "write", func(s *Sample) float64 { return s.Applied }}),
 	}
 }

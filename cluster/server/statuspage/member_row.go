@@ -26,6 +26,7 @@ type memberRow struct {
 	Log              string // the last log index on its disk, if known
 	Behind           string
 	HTTP, GRPC       string
+	Etcd             string // its address for etcd's clients, if known
 	Page             string // its admin address, if known
 }
 
@@ -41,6 +42,7 @@ func (r *Reading) memberRows(h *History) []memberRow {
 	for _, m := range r.Status.Membership.Members {
 		one := memberRow{
 			ID: m.ID, Learner: m.Learner, Role: r.role(&m), HTTP: m.HTTP, GRPC: m.GRPC, Page: r.Pages[m.ID],
+			Etcd: r.EtcdAddresses[m.ID],
 		}
 		if m.ID == r.Status.ID {
 			r.describeSelf(&one)
@@ -112,7 +114,7 @@ func (r *Reading) describePeer(n *memberRow, p *cluster.PeerStatus, silence time
 	}
 	switch {
 	case silence > 0:
-		n.State = "silent for " + formatAge(silence)
+		n.State = "no response for " + formatAge(silence)
 		if !n.Learner {
 			n.Role = roleVoter
 		}

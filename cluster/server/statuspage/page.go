@@ -33,6 +33,11 @@ type Reading struct {
 	// Pages maps node ids to the admin addresses, as host:port, at which the nodes serve their
 	// status pages. It lacks the nodes whose admin address is not known.
 	Pages map[uint64]string
+	// EtcdAddresses maps node ids to the addresses of etcd's API, for the nodes that serve it.
+	EtcdAddresses map[uint64]string
+	// HTTPURL is the URL of this node's HTTP address, with a final slash. The links to the key
+	// browser and the API's description begin with it. If it is empty, they are omitted.
+	HTTPURL string
 	// Settings are the settings in effect, without secrets.
 	Settings []Setting
 	// ConfigWarnings are sentences about settings that an operator should change.
@@ -114,14 +119,14 @@ func (r *Reading) facts() []fact {
 	s := &r.Status
 	return []fact{
 		{"term", human.Thousands(s.Role.Term)},
-		{"committed", human.Thousands(s.Commit)},
-		{"waiting writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
+		{"commit index", human.Thousands(s.Commit)},
+		{"pending writes, reads", human.Thousands(s.Pending) + ", " + human.Thousands(s.Reads)},
 		{"keys", human.Thousands(r.Keys)},
 		{"data", fmt.Sprintf("%s of %s", formatBytes(r.DataBytes), formatBytes(s.DataBytesMax))},
 		{"history", r.describeHistory()},
 		{"leases", human.Thousands(r.Leases)},
-		{"watches here", human.Thousands(r.Watches)},
-		{"up for", formatAge(r.Now.Sub(r.Began))},
+		{"watches on this node", human.Thousands(r.Watches)},
+		{"uptime", formatAge(r.Now.Sub(r.Began))},
 		{"version", r.Version},
 	}
 }
@@ -161,7 +166,7 @@ func formatBytes(n int64) string {
 // describeHistory returns the age and size of the store's MVCC history.
 func (r *Reading) describeHistory() string {
 	if r.HistoryComplete {
-		return "all, " + formatBytes(r.HistoryBytes)
+		return "complete, " + formatBytes(r.HistoryBytes)
 	}
 	return fmt.Sprintf("%d min, %s", r.HistoryAge/time.Minute, formatBytes(r.HistoryBytes))
 }

@@ -46,7 +46,8 @@ func example() (Reading, *History) {
 				{ID: 2, HTTP: "kv-2.example.org:8081", GRPC: "kv-2.example.org:9081"},
 				{ID: 3, HTTP: "kv-3.example.org:8081", GRPC: "kv-3.example.org:9081"},
 				{ID: 4, Learner: true, HTTP: "kv-4.example.org:8081"}}}},
-		Pages: map[uint64]string{1: "kv-1.example.org:16901", 2: "kv-2.example.org:16901"},
+		Pages:         map[uint64]string{1: "kv-1.example.org:16901", 2: "kv-2.example.org:16901"},
+		EtcdAddresses: map[uint64]string{1: "kv-1.example.org:2379"}, HTTPURL: "https://kv-1.example.org:8081/",
 		Settings: []Setting{
 			{"cluster", "orders", "lockstep.yaml:3"}, {"raft.tick", "50ms", ""},
 			{"raft.lease-reads", "true", "LOCKSTEP_RAFT_LEASE_READS"},
@@ -72,11 +73,14 @@ func TestThePageOfALeader(t *testing.T) {
 	page := write(t, r, h)
 	said := text(page)
 	for _, want := range []string{
-		"Node 1 leads 3 of 4 nodes answer.", "data 3 GiB of 8 GiB", "leases 1,024 watches here 12", "up for 4 min",
-		"node 3 has not answered for 99 s.", "if one more voter fails", "node 1 this one leader ready 12,345 5",
-		"node 2 follower replicating 12,340 5 kv-2", "node 3 voter silent for 99 s 12,000 345", "node 4 learner – – –",
+		"Node 1 is the leader 3 of 4 nodes respond.", "data 3 GiB of 8 GiB", "leases 1,024 watches on this node 12",
+		"uptime 4 min",
+		"node 3 has not responded for 99 s.", "if one more voter fails", "node 1 this node leader ready 12,345 5",
+		"node 2 follower replicating 12,340 5 kv-2",
+		"node 3 voter no response for 99 s 12,000 345", "node 4 learner – – –",
 		"99 s ago 2026-05-04 12:01:40 node 1 5 700ms", "3 min ago 2026-05-04 12:00:00 node 3 4 –",
 		"lease-reads true LOCKSTEP_RAFT_LEASE_READS", "tick 50ms",
+		"gRPC etcd API", "kv-1.example.org:9081 kv-1.example.org:2379", "kv-2.example.org:9081 –",
 	} {
 		require.Contains(t, said, want)
 	}
@@ -101,21 +105,21 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 			"Node 1 follows node 2 This node is ready."},
 		"learner": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers = cluster.Role{State: cluster.Learner, Leader: 2}, nil
-		}, "good", "Node 1 learns from node 2"},
+		}, "good", "Node 1 is a learner of node 2"},
 		"no leader": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{State: cluster.PreCandidate}, nil, "no leader known"
-		}, "bad", "Node 1 knows no leader Writes and linearizable reads wait or are refused"},
+		}, "bad", "Node 1 has no leader Writes and linearizable reads wait or are refused"},
 		"catching up": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{Leader: 2}, nil, "catching up"
 		}, "open", "This node is not ready: catching up."},
 		"disk": {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open",
 			"Warning: the disk is nearly full."},
 		"data": {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open",
-			"Warning: the store holds 94% of the data that it may."},
+			"Warning: the store has reached 94% of its data limit."},
 		"alone": {func(r *Reading) {
 			r.Status.Peers = nil
 			r.Status.Membership.Members = r.Status.Membership.Members[:1]
-		}, "good", "1 of 1 nodes answer."},
+		}, "good", "1 of 1 nodes respond."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, h := example()
@@ -135,7 +139,7 @@ func TestAFollowerLeadsToItsLeader(t *testing.T) {
 	require.Contains(t, page, `see <a href="http://kv-2.example.org:16901/">its page</a>`)
 	require.Contains(t, text(page), "node 3 voter – – –")
 	r.Pages = nil
-	require.Contains(t, text(write(t, r, h)), "Only the leader knows how the others are. Behind:")
+	require.Contains(t, text(write(t, r, h)), "Only the leader knows the state of the other nodes. Lag:")
 }
 
 // A node shows the page from its first moment on.
@@ -144,6 +148,8 @@ func TestAPageWithoutAnything(t *testing.T) {
 	require.Contains(t, said, "This node does not know its cluster yet.")
 	require.Contains(t, said, "This node has seen no leader since it started.")
 	require.Contains(t, said, "This node has no record of its settings.")
+	require.NotContains(t, said, "Key browser")
+	require.NotContains(t, said, "etcd API")
 }
 
 func TestTextsFromOutsideAreText(t *testing.T) {
@@ -151,6 +157,7 @@ func TestTextsFromOutsideAreText(t *testing.T) {
 	const evil = `"><script>alert(1)</script>`
 	r.Cluster, r.Version = evil, evil
 	r.Status.Membership.Members[1].HTTP, r.Pages[2] = evil, evil
+	r.EtcdAddresses[2], r.HTTPURL = evil, evil
 	r.Settings = []Setting{{evil, evil, evil}}
 	require.NotContains(t, write(t, r, h), evil)
 	require.Equal(t, 1, strings.Count(write(t, r, h), "<script"))
@@ -183,7 +190,7 @@ func TestThePageNamesSlowAndReplacedNodes(t *testing.T) {
 		"if one more voter fails",
 		"node 2 has a slow disk: a sync takes 312ms (other nodes: 2ms).", "node 2 follower replicating, slow disk",
 		"node 3 is being replaced: it is catching up, at entry 12,000 of 12,345.", "being replaced 12,000",
-		"node 4 is marked as lost", "node 4 learner lost", "node 1 this one leader ready 12,345",
+		"node 4 is marked as lost", "node 4 learner lost", "node 1 this node leader ready 12,345",
 	} {
 		require.Contains(t, said, want)
 	}

@@ -25,11 +25,11 @@ func (r *Reading) summarize(nodes []memberRow) verdict {
 		v.Standing, v.Lead = page.Bad, "It neither votes nor serves, because "+r.Waiting+"."
 	case s.Role.Leader == 0:
 		v.Standing, v.Lead = page.Bad, "Writes and linearizable reads wait or are refused until a majority of the "+
-			"voters runs and reaches each other."
+			"voters are running and can reach each other."
 	case r.Unready != "":
 		v.Standing, v.Lead = page.Open, "This node is not ready: "+r.Unready+"."
 	case r.isLeader():
-		v.Lead = fmt.Sprintf("%d of %d nodes answer.", len(nodes)-countSilent(nodes), len(nodes))
+		v.Lead = fmt.Sprintf("%d of %d nodes respond.", len(nodes)-countSilent(nodes), len(nodes))
 	default:
 		v.Lead = "This node is ready."
 	}
@@ -45,11 +45,11 @@ func (r *Reading) title() string {
 	case r.Waiting != "":
 		return fmt.Sprintf("Node %d waits to be replaced", s.ID)
 	case s.Role.Leader == 0:
-		return fmt.Sprintf("Node %d knows no leader", s.ID)
+		return fmt.Sprintf("Node %d has no leader", s.ID)
 	case r.isLeader():
-		return fmt.Sprintf("Node %d leads", s.ID)
+		return fmt.Sprintf("Node %d is the leader", s.ID)
 	case s.Role.State == cluster.Learner:
-		return fmt.Sprintf("Node %d learns from node %d", s.ID, s.Role.Leader)
+		return fmt.Sprintf("Node %d is a learner of node %d", s.ID, s.Role.Leader)
 	}
 	return fmt.Sprintf("Node %d follows node %d", s.ID, s.Role.Leader)
 }
@@ -68,7 +68,7 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 	for i := range nodes {
 		n := &nodes[i]
 		if n.Silent > 0 {
-			list = append(list, fmt.Sprintf("node %d has not answered for %s.", n.ID, formatAge(n.Silent)))
+			list = append(list, fmt.Sprintf("node %d has not responded for %s.", n.ID, formatAge(n.Silent)))
 		}
 		if n.Warning != "" {
 			list = append(list, n.Warning+".")
@@ -84,11 +84,11 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 		list = append(list, "if one more voter fails, writes and linearizable reads stop until one is back.")
 	}
 	if r.Status.DiskLow {
-		list = append(list, "the disk is nearly full. Puts are refused until there is room.")
+		list = append(list, "the disk is nearly full. Puts are refused until space is freed.")
 	}
 	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataWarningShare*limit {
 		list = append(list,
-			fmt.Sprintf("the store holds %.0f%% of the data that it may. Puts above the limit are refused.",
+			fmt.Sprintf("the store has reached %.0f%% of its data limit. Puts above the limit are refused.",
 				100*float64(r.DataBytes)/limit))
 	}
 	return append(list, r.ConfigWarnings...)

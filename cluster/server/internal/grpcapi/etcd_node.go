@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
@@ -218,25 +217,10 @@ func (n etcdNode) Authenticate(_, password string) (string, error) {
 }
 
 func (n etcdNode) Address(node uint64) string {
-	o := &n.s.Options
-	address := o.EtcdAddresses[node]
-	if address == "" && o.Acquaintances != nil {
-		address = o.Acquaintances.EtcdAddress(node)
+	if address := n.s.EtcdAddress(node); address != "" {
+		return n.URL(address)
 	}
-	host, port, err := net.SplitHostPort(address)
-	if err != nil {
-		return ""
-	}
-	// An address such as 0.0.0.0 is of no use to a client. Take the host from another address of
-	// that node instead.
-	members := o.Backend.Status().Membership
-	member, _ := members.Find(node)
-	for _, other := range [...]string{member.GRPC, member.Peer, "localhost:0"} {
-		if host == "" || net.ParseIP(host).IsUnspecified() {
-			host, _, _ = net.SplitHostPort(other)
-		}
-	}
-	return n.URL(net.JoinHostPort(host, port))
+	return ""
 }
 
 func (n etcdNode) URL(address string) string { return n.s.URL(address) }

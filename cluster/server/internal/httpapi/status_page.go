@@ -26,23 +26,30 @@ func (s *Server) serveAdminRoot(w http.ResponseWriter, r *http.Request) {
 	h.Set("Content-Security-Policy", "frame-ancestors 'none'")
 	h.Set("Referrer-Policy", "no-referrer")
 	var page bytes.Buffer
-	if err := statuspage.Write(&page, s.readStatus(r.URL.Query().Has("still")), s.History); err != nil {
-		s.Logger.Error("the status page can't be made", "error", err.Error())
-		http.Error(w, "the status page can't be made: see the node's log", http.StatusInternalServerError)
+	if err := statuspage.Write(&page, s.readStatus(r), s.History); err != nil {
+		s.Logger.Error("the status page can't be rendered", "error", err.Error())
+		http.Error(w, "the status page can't be rendered: see the node's log", http.StatusInternalServerError)
 		return
 	}
 	writeBody(w, htmlType, page.Bytes())
 }
 
-func (s *Server) readStatus(still bool) statuspage.Reading {
-	m := s.Backend.Machine()
+func (s *Server) readStatus(r *http.Request) statuspage.Reading {
+	m, status := s.Backend.Machine(), s.Backend.Status()
+	etcd := map[uint64]string{}
+	for _, member := range status.Membership.Members {
+		if address := s.EtcdAddress(member.ID); address != "" {
+			etcd[member.ID] = address
+		}
+	}
 	watches, _ := s.Watches.Stats()
 	return statuspage.Reading{
-		Now: time.Now(), Began: s.began, Cluster: s.Cluster, Version: s.Version, Status: s.Backend.Status(),
+		Now: time.Now(), Began: s.began, Cluster: s.Cluster, Version: s.Version, Status: status,
 		Unready: s.UnreadyReason(), Keys: m.Stats().Keys, DataBytes: m.DataBytes(), Leases: m.LeaseCount(),
-		Watches: watches, Pages: s.AdminAddresses, Settings: s.Settings, Still: still, HistoryBytes: m.HistoryBytes(),
+		Watches: watches, Pages: s.AdminAddresses, Settings: s.Settings, HistoryBytes: m.HistoryBytes(),
 		HistoryAge: time.Duration(m.HistoryMillis()) * time.Millisecond, HistoryAdvice: s.HistoryAdvice(),
 		HistoryComplete: service.IsHistoryComplete(m), ConfigWarnings: s.Warnings, Waiting: s.WaitReason(),
+		EtcdAddresses: etcd, HTTPURL: s.httpURL(r.Host), Still: r.URL.Query().Has("still"),
 	}
 }
 
