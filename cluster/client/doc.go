@@ -40,6 +40,6 @@
 //	call.go, answer.go, traffic.go   the retry loop, and how a failure or silence is classified
 //	pipeline*.go, unary.go           the two ways to send an operation
 //	node.go, discovery.go, resolver.go, tls.go   connections, and finding the leader
-//	lease_*.go                       keep-alives
+//	lease_*.go                       keep-alives, and listing leases
 //	simulated.go                     what differs when package simtest runs the client
 package client

@@ -101,6 +101,18 @@ func (s *fakeLeases) Revoke(_ context.Context, q *kvpb.RevokeLeaseRequest) (*kvp
 	return &kvpb.RevokeLeaseResponse{Revision: r.Revision}, err
 }
 
+func (s *fakeLeases) Get(_ context.Context, q *kvpb.GetLeaseRequest) (*kvpb.GetLeaseResponse, error) {
+	f := s.node.cluster
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	l, found := f.machine.Lease(q.Lease)
+	if !found {
+		return nil, refusedAs(codes.NotFound, "LEASE_NOT_FOUND", nil)
+	}
+	return &kvpb.GetLeaseResponse{Lease: l.ID, TtlMillis: l.TTLMillis, RemainingMillis: l.RemainingMillis}, nil
+}
+
+// List ignores the field details, as a node of an older build does.
 func (s *fakeLeases) List(_ context.Context, q *kvpb.ListLeasesRequest) (*kvpb.ListLeasesResponse, error) {
 	f := s.node.cluster
 	f.mu.Lock()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
@@ -171,7 +170,7 @@ type LeaseState struct {
 	ID        uint64
 	TTL, Left time.Duration
 	KeyCount  uint64
-	Keys      [][]byte // at most the first 1,000
+	Keys      [][]byte // the first keys: up to 1,000 from Client.LeaseState, 10 from Client.LeaseStates
 }
 
 // leaseKeysShown bounds the length of LeaseState.Keys.
@@ -180,36 +179,22 @@ const leaseKeysShown = 1000
 // LeaseState reads the remaining time and the keys of a lease. If the lease does not exist, the
 // error is a RefusedError.
 func (c *Client) LeaseState(ctx context.Context, lease uint64, options ...Option) (LeaseState, error) {
-	r, err := callUnary(ctx, c, "lease", policy.Read, options,
-		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GetLeaseResponse, error) {
-			return kvpb.NewLeaseClient(n.conn).Get(ctx,
-				&kvpb.GetLeaseRequest{Lease: lease, KeysLimit: leaseKeysShown}, grpc.Peer(p))
-		})
+	r, err := c.readLease(ctx, lease, leaseKeysShown, options)
 	if err != nil {
 		return LeaseState{}, err
 	}
-	return LeaseState{ID: r.Lease, TTL: time.Duration(r.TtlMillis) * time.Millisecond,
-		Left: time.Duration(r.RemainingMillis) * time.Millisecond, KeyCount: r.KeyCount, Keys: r.Keys}, nil
+	return leaseStateOf(r), nil
 }
 
-// Leases lists the ids of all leases in ascending order. An error ends the sequence.
-func (c *Client) Leases(ctx context.Context, options ...Option) iter.Seq2[uint64, error] {
-	return func(yield func(uint64, error) bool) {
-		for after, more := uint64(0), true; more; {
-			r, err := callUnary(ctx, c, "leases", policy.Read, options,
-				func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.ListLeasesResponse, error) {
-					return kvpb.NewLeaseClient(n.conn).List(ctx, &kvpb.ListLeasesRequest{After: after}, grpc.Peer(p))
-				})
-			if err != nil {
-				yield(0, err)
-				return
-			}
-			for _, after = range r.Leases {
-				if !yield(after, nil) {
-					return
-				}
-			}
-			more = r.More && len(r.Leases) > 0
-		}
-	}
+func (c *Client) readLease(ctx context.Context, id, keys uint64, options []Option) (*kvpb.GetLeaseResponse, error) {
+	q := &kvpb.GetLeaseRequest{Lease: id, KeysLimit: keys}
+	return callUnary(ctx, c, "lease", policy.Read, options,
+		func(ctx context.Context, n *node, p *peer.Peer) (*kvpb.GetLeaseResponse, error) {
+			return kvpb.NewLeaseClient(n.conn).Get(ctx, q, grpc.Peer(p))
+		})
+}
+
+func leaseStateOf(r *kvpb.GetLeaseResponse) LeaseState {
+	return LeaseState{ID: r.Lease, TTL: time.Duration(r.TtlMillis) * time.Millisecond,
+		Left: time.Duration(r.RemainingMillis) * time.Millisecond, KeyCount: r.KeyCount, Keys: r.Keys}
 }

@@ -2933,8 +2933,11 @@ type ListLeasesRequest struct {
 	// Return only leases with a higher id.
 	After uint64 `protobuf:"varint,1,opt,name=after,proto3" json:"after,omitempty"`
 	// How many ids to return at most; 0: a full page.
-	Limit         uint64      `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`
-	Consistency   Consistency `protobuf:"varint,3,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
+	Limit       uint64      `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`
+	Consistency Consistency `protobuf:"varint,3,opt,name=consistency,proto3,enum=lockstep.kv.v1.Consistency" json:"consistency,omitempty"`
+	// Also return the time left and the first keys of each lease. The page may then have fewer
+	// leases than limit, although more follow.
+	Details       bool `protobuf:"varint,4,opt,name=details,proto3" json:"details,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2990,6 +2993,13 @@ func (x *ListLeasesRequest) GetConsistency() Consistency {
 	return Consistency_CONSISTENCY_LINEARIZABLE
 }
 
+func (x *ListLeasesRequest) GetDetails() bool {
+	if x != nil {
+		return x.Details
+	}
+	return false
+}
+
 type ListLeasesResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Revision uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
@@ -2997,7 +3007,10 @@ type ListLeasesResponse struct {
 	// How many leases exist.
 	Count uint64 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
 	// There are more after these.
-	More          bool `protobuf:"varint,4,opt,name=more,proto3" json:"more,omitempty"`
+	More bool `protobuf:"varint,4,opt,name=more,proto3" json:"more,omitempty"`
+	// If the request asked for details: one element for each id in leases, in the same order, with
+	// the first 10 keys of the lease. A node that does not know this field leaves it empty.
+	Details       []*GetLeaseResponse `protobuf:"bytes,5,rep,name=details,proto3" json:"details,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3058,6 +3071,13 @@ func (x *ListLeasesResponse) GetMore() bool {
 		return x.More
 	}
 	return false
+}
+
+func (x *ListLeasesResponse) GetDetails() []*GetLeaseResponse {
+	if x != nil {
+		return x.Details
+	}
+	return nil
 }
 
 type PutRequest struct {
@@ -5508,16 +5528,18 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"ttl_millis\x18\x03 \x01(\x04R\tttlMillis\x12)\n" +
 	"\x10remaining_millis\x18\x04 \x01(\x04R\x0fremainingMillis\x12\x1b\n" +
 	"\tkey_count\x18\x05 \x01(\x04R\bkeyCount\x12\x12\n" +
-	"\x04keys\x18\x06 \x03(\fR\x04keys\"~\n" +
+	"\x04keys\x18\x06 \x03(\fR\x04keys\"\x98\x01\n" +
 	"\x11ListLeasesRequest\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x14\n" +
 	"\x05limit\x18\x02 \x01(\x04R\x05limit\x12=\n" +
-	"\vconsistency\x18\x03 \x01(\x0e2\x1b.lockstep.kv.v1.ConsistencyR\vconsistency\"r\n" +
+	"\vconsistency\x18\x03 \x01(\x0e2\x1b.lockstep.kv.v1.ConsistencyR\vconsistency\x12\x18\n" +
+	"\adetails\x18\x04 \x01(\bR\adetails\"\xae\x01\n" +
 	"\x12ListLeasesResponse\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12\x16\n" +
 	"\x06leases\x18\x02 \x03(\x04R\x06leases\x12\x14\n" +
 	"\x05count\x18\x03 \x01(\x04R\x05count\x12\x12\n" +
-	"\x04more\x18\x04 \x01(\bR\x04more\"\x8c\x02\n" +
+	"\x04more\x18\x04 \x01(\bR\x04more\x12:\n" +
+	"\adetails\x18\x05 \x03(\v2 .lockstep.kv.v1.GetLeaseResponseR\adetails\"\x8c\x02\n" +
 	"\n" +
 	"PutRequest\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x14\n" +
@@ -5933,80 +5955,81 @@ var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	55, // 26: lockstep.kv.v1.KeepAliveResponse.leader:type_name -> lockstep.kv.v1.LeaderHint
 	0,  // 27: lockstep.kv.v1.GetLeaseRequest.consistency:type_name -> lockstep.kv.v1.Consistency
 	0,  // 28: lockstep.kv.v1.ListLeasesRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	1,  // 29: lockstep.kv.v1.PutRequest.condition:type_name -> lockstep.kv.v1.Condition
-	1,  // 30: lockstep.kv.v1.PutWithTTLRequest.condition:type_name -> lockstep.kv.v1.Condition
-	1,  // 31: lockstep.kv.v1.DeleteRequest.condition:type_name -> lockstep.kv.v1.Condition
-	53, // 32: lockstep.kv.v1.PipelineRequest.operations:type_name -> lockstep.kv.v1.Operation
-	54, // 33: lockstep.kv.v1.PipelineResponse.results:type_name -> lockstep.kv.v1.OperationResult
-	5,  // 34: lockstep.kv.v1.Operation.kind:type_name -> lockstep.kv.v1.OperationKind
-	1,  // 35: lockstep.kv.v1.Operation.condition:type_name -> lockstep.kv.v1.Condition
-	0,  // 36: lockstep.kv.v1.Operation.consistency:type_name -> lockstep.kv.v1.Consistency
-	2,  // 37: lockstep.kv.v1.OperationResult.reason:type_name -> lockstep.kv.v1.Reason
-	55, // 38: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
-	59, // 39: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
-	58, // 40: lockstep.kv.v1.StatusResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
-	6,  // 41: lockstep.kv.v1.SlowNode.cause:type_name -> lockstep.kv.v1.SlowCause
-	63, // 42: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
-	62, // 43: lockstep.kv.v1.MembersResponse.joining:type_name -> lockstep.kv.v1.JoiningNode
-	58, // 44: lockstep.kv.v1.MembersResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
-	63, // 45: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
-	64, // 46: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
-	7,  // 47: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
-	8,  // 48: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
-	63, // 49: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
-	63, // 50: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
-	0,  // 51: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	9,  // 52: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
-	42, // 53: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
-	45, // 54: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
-	47, // 55: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
-	49, // 56: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
-	51, // 57: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
-	12, // 58: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
-	12, // 59: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
-	19, // 60: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
-	24, // 61: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
-	27, // 62: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
-	29, // 63: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
-	32, // 64: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
-	34, // 65: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
-	36, // 66: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
-	38, // 67: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
-	40, // 68: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
-	43, // 69: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
-	56, // 70: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
-	60, // 71: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
-	65, // 72: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
-	67, // 73: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
-	69, // 74: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
-	10, // 75: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
-	44, // 76: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
-	46, // 77: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
-	48, // 78: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
-	50, // 79: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
-	52, // 80: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
-	13, // 81: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
-	13, // 82: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
-	20, // 83: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
-	25, // 84: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
-	28, // 85: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
-	30, // 86: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
-	33, // 87: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
-	35, // 88: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
-	37, // 89: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
-	39, // 90: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
-	41, // 91: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
-	44, // 92: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
-	57, // 93: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
-	61, // 94: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
-	66, // 95: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
-	68, // 96: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
-	70, // 97: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
-	75, // [75:98] is the sub-list for method output_type
-	52, // [52:75] is the sub-list for method input_type
-	52, // [52:52] is the sub-list for extension type_name
-	52, // [52:52] is the sub-list for extension extendee
-	0,  // [0:52] is the sub-list for field type_name
+	39, // 29: lockstep.kv.v1.ListLeasesResponse.details:type_name -> lockstep.kv.v1.GetLeaseResponse
+	1,  // 30: lockstep.kv.v1.PutRequest.condition:type_name -> lockstep.kv.v1.Condition
+	1,  // 31: lockstep.kv.v1.PutWithTTLRequest.condition:type_name -> lockstep.kv.v1.Condition
+	1,  // 32: lockstep.kv.v1.DeleteRequest.condition:type_name -> lockstep.kv.v1.Condition
+	53, // 33: lockstep.kv.v1.PipelineRequest.operations:type_name -> lockstep.kv.v1.Operation
+	54, // 34: lockstep.kv.v1.PipelineResponse.results:type_name -> lockstep.kv.v1.OperationResult
+	5,  // 35: lockstep.kv.v1.Operation.kind:type_name -> lockstep.kv.v1.OperationKind
+	1,  // 36: lockstep.kv.v1.Operation.condition:type_name -> lockstep.kv.v1.Condition
+	0,  // 37: lockstep.kv.v1.Operation.consistency:type_name -> lockstep.kv.v1.Consistency
+	2,  // 38: lockstep.kv.v1.OperationResult.reason:type_name -> lockstep.kv.v1.Reason
+	55, // 39: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
+	59, // 40: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
+	58, // 41: lockstep.kv.v1.StatusResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
+	6,  // 42: lockstep.kv.v1.SlowNode.cause:type_name -> lockstep.kv.v1.SlowCause
+	63, // 43: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
+	62, // 44: lockstep.kv.v1.MembersResponse.joining:type_name -> lockstep.kv.v1.JoiningNode
+	58, // 45: lockstep.kv.v1.MembersResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
+	63, // 46: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
+	64, // 47: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
+	7,  // 48: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
+	8,  // 49: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
+	63, // 50: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
+	63, // 51: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
+	0,  // 52: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
+	9,  // 53: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
+	42, // 54: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
+	45, // 55: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
+	47, // 56: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
+	49, // 57: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
+	51, // 58: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
+	12, // 59: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
+	12, // 60: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
+	19, // 61: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
+	24, // 62: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
+	27, // 63: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
+	29, // 64: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
+	32, // 65: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
+	34, // 66: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
+	36, // 67: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
+	38, // 68: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
+	40, // 69: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
+	43, // 70: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
+	56, // 71: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
+	60, // 72: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
+	65, // 73: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
+	67, // 74: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
+	69, // 75: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
+	10, // 76: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
+	44, // 77: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
+	46, // 78: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
+	48, // 79: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
+	50, // 80: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
+	52, // 81: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
+	13, // 82: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
+	13, // 83: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
+	20, // 84: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
+	25, // 85: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
+	28, // 86: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
+	30, // 87: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
+	33, // 88: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
+	35, // 89: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
+	37, // 90: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
+	39, // 91: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
+	41, // 92: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
+	44, // 93: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
+	57, // 94: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
+	61, // 95: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
+	66, // 96: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
+	68, // 97: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
+	70, // 98: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
+	76, // [76:99] is the sub-list for method output_type
+	53, // [53:76] is the sub-list for method input_type
+	53, // [53:53] is the sub-list for extension type_name
+	53, // [53:53] is the sub-list for extension extendee
+	0,  // [0:53] is the sub-list for field type_name
 }
 
 func init() { file_lockstep_kv_kvpb_kv_proto_init() }

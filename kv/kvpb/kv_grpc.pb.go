@@ -637,7 +637,7 @@ type LeaseClient interface {
 	Revoke(ctx context.Context, in *RevokeLeaseRequest, opts ...grpc.CallOption) (*RevokeLeaseResponse, error)
 	// Get reads how much time a lease has left, and its keys.
 	Get(ctx context.Context, in *GetLeaseRequest, opts ...grpc.CallOption) (*GetLeaseResponse, error)
-	// List reads one page of lease ids, in ascending order.
+	// List reads one page of leases, in ascending order of their ids.
 	List(ctx context.Context, in *ListLeasesRequest, opts ...grpc.CallOption) (*ListLeasesResponse, error)
 }
 
@@ -718,7 +718,7 @@ type LeaseServer interface {
 	Revoke(context.Context, *RevokeLeaseRequest) (*RevokeLeaseResponse, error)
 	// Get reads how much time a lease has left, and its keys.
 	Get(context.Context, *GetLeaseRequest) (*GetLeaseResponse, error)
-	// List reads one page of lease ids, in ascending order.
+	// List reads one page of leases, in ascending order of their ids.
 	List(context.Context, *ListLeasesRequest) (*ListLeasesResponse, error)
 	mustEmbedUnimplementedLeaseServer()
 }

@@ -531,16 +531,24 @@ paths:
       operationId: listLeases
       tags: [leases]
       summary: List leases
-      description: At most 1,000, in ascending order. If there are more, `next` is the path and query of the following ones.
+      description: Returns a page of at most 1,000 leases, in ascending order of their ids. If more follow, `next` is the path and query of the next page. The caller must be allowed to read all keys.
       parameters:
         - name: after
           in: query
-          description: Only leases with a higher number.
+          description: List only leases with a higher id.
           schema: { type: string }
+        - name: limit
+          in: query
+          description: The greatest number of leases in the page. The default is 1,000, and a higher limit counts as 1,000.
+          schema: { type: integer, format: int64, minimum: 1 }
+        - name: details
+          in: query
+          description: Also return each lease's TTL, time left, number of keys and first 10 keys. The page then ends early once it has 256 KiB of keys.
+          schema: { type: boolean, default: false }
         - $ref: "#/components/parameters/requestId"
       responses:
         "200":
-          description: Their numbers.
+          description: A page of leases.
           headers:
             Lockstep-Revision: { $ref: "#/components/headers/revision" }
             X-Request-Id: { $ref: "#/components/headers/requestId" }
@@ -1202,8 +1210,12 @@ components:
         leases:
           type: array
           items: { type: string }
+        details:
+          type: array
+          description: with `details=true`, one element for each id in `leases`
+          items: { $ref: "#/components/schemas/Lease" }
         more: { type: boolean }
-        next: { type: string, description: path and query of the following ones }
+        next: { type: string, description: path and query of the next page }
     Session:
       type: object
       required: [session, window, revision]

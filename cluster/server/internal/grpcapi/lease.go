@@ -40,8 +40,7 @@ func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.G
 	if f != nil {
 		return nil, s.fail(ctx, f)
 	}
-	return &kvpb.GetLeaseResponse{Revision: one.Revision, Lease: one.ID, TtlMillis: one.TTLMillis,
-		RemainingMillis: one.RemainingMillis, KeyCount: uint64(one.Keys), Keys: one.PageKeys}, nil
+	return one.Response(), nil
 }
 
 func (l leaseService) List(ctx context.Context, q *kvpb.ListLeasesRequest) (*kvpb.ListLeasesResponse, error) {
@@ -49,7 +48,7 @@ func (l leaseService) List(ctx context.Context, q *kvpb.ListLeasesRequest) (*kvp
 	if err := s.linearize(ctx, q.Consistency); err != nil {
 		return nil, err
 	}
-	r, f := s.ListLeases(q.After, q.Limit)
+	r, f := s.ListLeases(callOf(ctx).grant, q)
 	return r, s.fail(ctx, f)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/ids"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/form"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
 // headerLease is the response header with the id of a key's lease.
@@ -84,38 +85,85 @@ func (x *exchange) serveGrantLease() {
 	}
 }
 
-var listLeasesParameters = map[string]func(after *uint64, value string) error{
-	"after": func(after *uint64, v string) (err error) {
-		if *after, err = ids.ParseLease(v); err != nil {
-			return errors.New("must be a lease")
+var listLeasesParameters = map[string]func(q *kvpb.ListLeasesRequest, value string) error{
+	"after": func(q *kvpb.ListLeasesRequest, v string) (err error) {
+		if q.After, err = ids.ParseLease(v); err != nil {
+			return errors.New("must be a lease id")
 		}
 		return nil
+	},
+	"limit": func(q *kvpb.ListLeasesRequest, v string) (err error) {
+		q.Limit, err = parsePositive(v)
+		return err
+	},
+	"details": func(q *kvpb.ListLeasesRequest, v string) (err error) {
+		q.Details, err = parseChoice(v, "false", "true")
+		return err
 	},
 }
 
 // serveListLeases serves GET /leases.
 func (x *exchange) serveListLeases() {
-	var after uint64
-	_, err := readQuery(x.query, &after, listLeasesParameters)
+	var q kvpb.ListLeasesRequest
+	values, err := readQuery(x.query, &q, listLeasesParameters)
 	if !x.checkNoParametersInBody() || !x.checkValid(err) || !x.linearize() {
 		return
 	}
-	page, f := x.s.ListLeases(after, 0)
-	if !x.check(f) || !x.reserveForRead(objectBytesMax+len(page.Leases)*elementBytesMax) {
+	page, f := x.s.ListLeases(x.Grant, &q)
+	if !x.check(f) {
 		return
 	}
-	b := fmt.Appendf(nil, `{"revision":%d,"count":%d,"leases":[`, page.Revision, page.Count)
+	size := 2*objectBytesMax + len(page.Leases)*elementBytesMax // the second object allows for "next"
+	for _, one := range page.Details {
+		size += leaseBytesMax(one)
+	}
+	if !x.reserveForRead(size) {
+		return
+	}
+	b := fmt.Appendf(make([]byte, 0, size), `{"revision":%d,"count":%d,"leases":[`, page.Revision, page.Count)
 	for i, id := range page.Leases {
 		if i > 0 {
 			b = append(b, ',')
 		}
 		b = fmt.Appendf(b, `"%d"`, id)
 	}
+	if q.Details {
+		b = append(b, `],"details":[`...)
+		for i, one := range page.Details {
+			if i > 0 {
+				b = append(b, ',')
+			}
+			b = appendLease(b, one)
+		}
+	}
 	b = fmt.Appendf(b, `],"more":%v`, page.More)
 	if page.More {
-		b = fmt.Appendf(b, `,"next":"%s?after=%d"`, leasesPath, page.Leases[len(page.Leases)-1])
+		values.Set("after", fmt.Sprint(page.Leases[len(page.Leases)-1]))
+		b = fmt.Appendf(b, `,"next":"%s?%s"`, leasesPath, values.Encode())
 	}
 	x.writeJSON(http.StatusOK, page.Revision, append(b, "}\n"...))
+}
+
+// appendLease appends a lease with its keys as a JSON object.
+func appendLease(b []byte, l *kvpb.GetLeaseResponse) []byte {
+	b = fmt.Appendf(b, `{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`,
+		l.Revision, l.Lease, l.TtlMillis, l.RemainingMillis, l.KeyCount)
+	for i, key := range l.Keys {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		b = append(form.AppendBytes(append(b, '{'), "key", key, false), '}')
+	}
+	return append(b, "]}"...)
+}
+
+// leaseBytesMax bounds the length of what appendLease writes.
+func leaseBytesMax(l *kvpb.GetLeaseResponse) int {
+	size := objectBytesMax
+	for _, key := range l.Keys {
+		size += elementBytesMax + stringBytes(key, false)
+	}
+	return size
 }
 
 // parsePathLease returns the lease in the path of a request that takes no query. It returns false
@@ -153,23 +201,10 @@ func (x *exchange) serveGetLease() {
 	if !x.check(f) {
 		return
 	}
-	size := objectBytesMax
-	for _, key := range one.PageKeys {
-		size += elementBytesMax + stringBytes(key, false)
+	lease := one.Response()
+	if size := leaseBytesMax(lease); x.reserveForRead(size) {
+		x.writeJSON(http.StatusOK, one.Revision, append(appendLease(make([]byte, 0, size), lease), '\n'))
 	}
-	if !x.reserveForRead(size) {
-		return
-	}
-	b := fmt.Appendf(make([]byte, 0, size),
-		`{"revision":%d,"lease":"%d","ttl_millis":%d,"remaining_millis":%d,"key_count":%d,"keys":[`,
-		one.Revision, one.ID, one.TTLMillis, one.RemainingMillis, one.Keys)
-	for i, key := range one.PageKeys {
-		if i > 0 {
-			b = append(b, ',')
-		}
-		b = append(form.AppendBytes(append(b, '{'), "key", key, false), '}')
-	}
-	x.writeJSON(http.StatusOK, one.Revision, append(b, "]}\n"...))
 }
 
 // executeLeaseCommand validates and executes a command. It returns false if it has responded.

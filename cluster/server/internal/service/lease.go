@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -13,6 +14,11 @@ import (
 const (
 	LeaseKeysMax = 1000 // keys of one lease
 	leasesMax    = 1000 // leases in a list
+
+	listedKeysMax = 10 // keys of each lease in a list with details
+	// listedKeyBytes is the size of its keys at which a list with details is full. The last lease
+	// may exceed it.
+	listedKeyBytes = 256 << 10
 )
 
 // LeaseState is a lease with a page of its keys, and the revision at which it was read.
@@ -20,6 +26,12 @@ type LeaseState struct {
 	kv.Lease
 	Revision uint64
 	PageKeys [][]byte
+}
+
+// Response returns the state as a message of the API.
+func (l *LeaseState) Response() *kvpb.GetLeaseResponse {
+	return &kvpb.GetLeaseResponse{Revision: l.Revision, Lease: l.ID, TtlMillis: l.TTLMillis,
+		RemainingMillis: l.RemainingMillis, KeyCount: uint64(l.Keys), Keys: l.PageKeys}
 }
 
 // ReadLease reads a lease from the local state machine, with up to limit of its keys that follow
@@ -50,17 +62,35 @@ func (s *Service) ReadLease(g *access.Grant, lease uint64, after []byte, limit i
 	return state, nil
 }
 
-// ListLeases reads a page of lease ids from the local state machine.
-func (s *Service) ListLeases(after, limit uint64) (*kvpb.ListLeasesResponse, *Failure) {
+// ListLeases reads a page of leases from the local state machine. A page that has More set is
+// never empty, so that the caller can continue after its last id.
+func (s *Service) ListLeases(g *access.Grant, q *kvpb.ListLeasesRequest) (*kvpb.ListLeasesResponse, *Failure) {
 	m := s.Backend.Machine()
-	if limit == 0 || limit > leasesMax {
-		limit = leasesMax
-	}
-	r := &kvpb.ListLeasesResponse{
-		Revision: m.Revision(), Count: uint64(m.LeaseCount()), Leases: m.LeaseIDs(after, int(limit)+1),
-	}
-	if r.More = len(r.Leases) > int(limit); r.More {
-		r.Leases = r.Leases[:limit]
+	limit := int(min(cmp.Or(q.Limit, leasesMax), leasesMax))
+	r := &kvpb.ListLeasesResponse{Revision: m.Revision(), Count: uint64(m.LeaseCount()), More: true}
+	// The loop repeats only if all leases of a page expire before their details are read.
+	for after, keyBytes := q.After, 0; r.More && len(r.Leases) == 0; {
+		ids := m.LeaseIDs(after, limit+1)
+		r.More = false
+		for i, id := range ids {
+			if r.More = i == limit || keyBytes >= listedKeyBytes; r.More {
+				break
+			}
+			after = id
+			if q.Details {
+				one, f := s.ReadLease(g, id, nil, listedKeysMax)
+				if f == failLeaseNotFound {
+					continue
+				} else if f != nil {
+					return nil, f
+				}
+				for _, key := range one.PageKeys {
+					keyBytes += len(key)
+				}
+				r.Details = append(r.Details, one.Response())
+			}
+			r.Leases = append(r.Leases, id)
+		}
 	}
 	if m.Released() {
 		return nil, failNoState
