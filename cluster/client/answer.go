@@ -102,8 +102,12 @@ const closedInHandshake = "the node closed the connection during the handshake: 
 // cause, without the prefixes that gRPC adds.
 func ErrorMessage(err error) string { return plainMessage(status.Convert(err).Message()) }
 
-// plainMessage removes gRPC's prefixes from a message about a failed connection.
-func plainMessage(message string) string {
+// plainMessage returns the cause of a failed connection, with a remedy if it is a common mistake.
+// It returns any other message unchanged.
+func plainMessage(message string) string { return withRemedy(unwrapMessage(message)) }
+
+// unwrapMessage removes gRPC's prefixes from a message about a failed connection.
+func unwrapMessage(message string) string {
 	_, rest, ok := strings.Cut(message, wrappedLast)
 	if !ok {
 		rest = message

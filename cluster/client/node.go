@@ -122,7 +122,7 @@ func (n *node) awaitConnection(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, n.client.config.ConnectTimeout)
 	defer cancel()
 	if n.awaitConnectionUntil(ctx) != nil {
-		return status.Errorf(codes.Unavailable, "no connection to %s within %v",
+		return status.Errorf(codes.Unavailable, "no connection to %s within %v; a firewall may block it",
 			n.address, n.client.config.ConnectTimeout)
 	}
 	return nil

@@ -40,7 +40,8 @@ func (h *Host) form(ctx context.Context) error {
 			i.mu.Lock()
 			missing := i.formation.Missing()
 			i.mu.Unlock()
-			h.log.Info("waiting for founding nodes", "for", missing)
+			h.log.Info("waiting for founding nodes", "for", missing,
+				"advice", "start them, and check their addresses in peers and that no firewall blocks them")
 		case <-check.C:
 			check.Reset(drainInterval)
 			i.mu.Lock()

@@ -19,6 +19,8 @@ import (
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/spf13/cobra"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 )
 
 // nodeStatus is the status that a node reports of itself. If the node did not respond, only
@@ -59,6 +61,8 @@ type nodeStatus struct {
 	// slow and members are this node's view of the others, from which clusterStatus takes its own.
 	slow    []*kvpb.SlowNode
 	members []*kvpb.Member
+	// unauthenticated is set if the node responded, but does not know the caller.
+	unauthenticated bool
 }
 
 // clusterStatus is the result of `lockstep status`.
@@ -150,6 +154,10 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 	defer conn.Close()
 	nodes := kvpb.NewClusterClient(conn)
 	s, err := nodes.Status(ctx, &kvpb.StatusRequest{})
+	if n.unauthenticated = status.Code(err) == codes.Unauthenticated; n.unauthenticated {
+		n.Error = "refused: " + exit.OneLine(client.ErrorMessage(err))
+		return nil
+	}
 	if err != nil {
 		n.Error = "no answer: " + exit.OneLine(client.ErrorMessage(err))
 		return nil
@@ -203,10 +211,16 @@ func (s *clusterStatus) exitError() error {
 		}
 	}
 	switch {
+	case answered == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.unauthenticated }):
+		return exit.New(exit.Unavailable, "set "+cli.TokenVariable+" or pass --token-file",
+			"the nodes require a token or a certificate that is on their access list")
 	case answered == 0:
 		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
 	case s.Leader == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Waiting != "" }):
 		return exit.New(exit.Failure, "see why nodes wait to be replaced", "no leader is known")
+	case s.Leader == 0 && !slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Term > 0 }):
+		return exit.New(exit.Failure, "a new cluster waits for all founding nodes: start them and open their "+
+			"peer ports; each node's log names those that it can't reach", "no leader is known")
 	case s.Leader == 0:
 		return exit.New(exit.Failure, "start more nodes: a majority is needed", "no leader is known")
 	}
