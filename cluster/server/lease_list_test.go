@@ -77,6 +77,10 @@ func TestDetailsOfLeasesNeedAccessToAllKeys(t *testing.T) {
 	g.node.grantWithKeys(1, 1, 0)
 	r, body := g.send("GET /leases?details=true", "Authorization: Bearer "+writerToken, "-")
 	require.Equal(t, http.StatusForbidden, r.StatusCode, body)
+	require.Regexp(t, `"caller":\{"name":"\w+","role":"write","prefixes":\["a/"`, body)
+	_, body = g.send("GET /leases?details=true", "", "-")
+	require.Contains(t, body, "Authorization: Bearer TOKEN")
+	require.NotContains(t, body, `"caller":`)
 	_, body = g.send("GET /leases?details=true", "Authorization: Bearer "+adminToken, "-")
 	require.Contains(t, body, "1/00")
 }

@@ -49,6 +49,21 @@ type Grant struct {
 	compact  bool
 }
 
+// Role returns the caller's role.
+func (g *Grant) Role() Role { return g.role }
+
+// Prefixes returns the key prefixes to which the caller is restricted, or nil if it may use all
+// keys.
+func (g *Grant) Prefixes() (prefixes []string) {
+	for _, p := range g.prefixes {
+		if len(p) == 0 {
+			return nil
+		}
+		prefixes = append(prefixes, string(p))
+	}
+	return prefixes
+}
+
 // Allows reports whether the caller's role is `need` or a higher one. It ignores the prefixes to
 // which the caller may be restricted.
 func (g *Grant) Allows(need Role) bool { return g.role >= need }

@@ -1051,6 +1051,16 @@ components:
           type: array
           description: nodes that run too old a release
           items: { type: integer, format: int64 }
+        caller:
+          type: object
+          description: If permission is denied, the caller's own entry of the access list. `prefixes` is absent if the entry allows all keys.
+          required: [name, role]
+          properties:
+            name: { type: string }
+            role: { type: string, enum: [read, write, admin] }
+            prefixes:
+              type: array
+              items: { type: string }
         leader:
           type: object
           required: [node, term]

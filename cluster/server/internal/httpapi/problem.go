@@ -64,6 +64,7 @@ type ProblemDocument struct {
 	EarlierAttempt service.Effect  `json:"earlier_attempt,omitempty"`
 	RequestID      string          `json:"request_id"`
 	Leader         *LeaderDocument `json:"leader,omitempty"`
+	Caller         *CallerDocument `json:"caller,omitempty"` // set if permission is denied
 	// Revision and ModRevision are set for an absent key and for a failed condition.
 	Revision    uint64  `json:"revision,omitempty"`
 	ModRevision *uint64 `json:"mod_revision,omitempty"`
@@ -76,6 +77,13 @@ type LeaderDocument struct {
 	Term uint64 `json:"term"`
 	HTTP string `json:"http,omitempty"`
 	GRPC string `json:"grpc,omitempty"`
+}
+
+// CallerDocument is the caller's own entry of the access list, in a ProblemDocument.
+type CallerDocument struct {
+	Name     string   `json:"name"`
+	Role     string   `json:"role"`
+	Prefixes []string `json:"prefixes,omitempty"` // empty if all keys are allowed
 }
 
 // writeProblem responds with a problem document. Unlike fail, it neither counts nor logs a failure.
@@ -116,6 +124,12 @@ func (x *exchange) completeDocument(p *service.Failure, d *ProblemDocument) {
 	d.Effect, d.Detail, d.Facts = cmp.Or(p.Effect, service.EffectNone), cmp.Or(d.Detail, p.Detail), p.Facts
 	if p.Reason != 0 {
 		d.Reason = service.ReasonName(p.Reason)
+	}
+	switch g := x.Grant; {
+	case p.Reason == kvpb.Reason_REASON_PERMISSION_DENIED && g != nil:
+		d.Caller = &CallerDocument{Name: g.Name, Role: g.Role().String(), Prefixes: g.Prefixes()}
+	case p.Reason == kvpb.Reason_REASON_UNAUTHENTICATED && d.Detail == "":
+		d.Detail = "Send a token that is on the access list, in the header Authorization: Bearer TOKEN."
 	}
 }
 
