@@ -478,13 +478,13 @@ func (c *protocolChecker) checkTermExchange(p *process, b *nodeState, events []c
 			}
 		case raftpb.MsgPreVote:
 			if m.GetTerm() < p.role.Term && !c.mustWithholdVote(b, m) && !sendsTerm(e, m.GetFrom(), p.role.Term) {
-				c.w.fail("term", "n%d hears n%d campaign for term %d, and does not tell it of term %d",
+				c.w.fail("term", "n%d hears n%d campaign for term %d, and does not answer with term %d",
 					p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
 			}
 		case raftpb.MsgHeartbeat:
 			if m.GetTerm() < p.role.Term && m.GetCommit() <= p.lastMarks.Last &&
 				!sendsTerm(e, m.GetFrom(), p.role.Term) {
-				c.w.fail("term", "n%d hears n%d lead in term %d, and does not tell it of term %d",
+				c.w.fail("term", "n%d hears n%d lead in term %d, and does not answer with term %d",
 					p.number, m.GetFrom(), m.GetTerm(), p.role.Term)
 			}
 		}

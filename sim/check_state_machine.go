@@ -105,7 +105,7 @@ func (c *safetyChecker) checkReadIndex(p *process, r *request, index uint64) {
 		index = min(index, p.node.Machine().Applied())
 	}
 	if index < r.committed {
-		c.w.fail("read", "n%d releases a read at index %d, and %d was committed before it was asked",
+		c.w.fail("read", "n%d answers a read at index %d, but entry %d was committed before the read",
 			p.number, index, r.committed)
 	}
 }

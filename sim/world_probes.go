@@ -42,13 +42,13 @@ func newRareProbe(name, title string) probe {
 var (
 	// Elections.
 	probePreVoteRefused = newProbe("vote refused by pre-vote",
-		"a node would not have voted, so that no node campaigned")
+		"a node refused a pre-vote, which prevents a campaign")
 	probeVoteRefused = newProbe("vote refused",
-		"a candidate was refused")
+		"a node refused a candidate its vote")
 	probeNoWinner = newProbe("election without winner",
 		"a candidate had to begin another term")
 	probeCheckQuorum = newProbe("leader stepped down unasked",
-		"a leader that heard from no quorum gave up within its term")
+		"a leader that heard from no quorum stepped down within its term")
 	probeTwoLeaders = newProbe("two leaders of different terms",
 		"an old leader did not know yet that another one leads")
 	probeLeaderLostRequests = newProbe("leader lost with requests open",
@@ -58,7 +58,7 @@ var (
 	probeTransferDone = newProbe("leadership transferred",
 		"a transfer was asked for, and another node led")
 	probeTransferFailed = newProbe("transfer failed",
-		"a transfer was asked for, and given up")
+		"a transfer was requested, and aborted")
 
 	// The log.
 	probeOverwritten = newProbe("entries overwritten",
@@ -66,7 +66,7 @@ var (
 	probeOlderTerm = newProbe("entry of an earlier term committed",
 		"a leader committed what another one had appended")
 	probeUnreported = newProbe("durable append never reported",
-		"power was lost between the sync and the node's hearing of it")
+		"power was lost after a sync, before the node was notified of it")
 	probeTornTail = newProbe("torn tail cut on recovery",
 		"a write that had been under way was cut off the log")
 	probeSegmentRecycled = newProbe("segment recycled",
@@ -86,9 +86,9 @@ var (
 	probeSnapshotNoSpace = newProbe("snapshot without room",
 		"a snapshot was not begun since the disk had no room for it")
 	probeCorruptSnapshotReplaced = newRareProbe("rotten snapshot replaced",
-		"a node noticed it when it sent the file, and wrote it anew")
+		"a node found its snapshot damaged while sending it, and saved a new one")
 	probeNoDescriptor = newProbe("no file descriptor left",
-		"a file could not be opened for that")
+		"a file could not be opened, for lack of descriptors")
 	probeRollingRestart = newProbe("rolling restart",
 		"all members were restarted, each once the one before was ready")
 	probeSnapshotFrees = newProbe("snapshot that frees disk",
@@ -96,17 +96,17 @@ var (
 	probeApplyDuringSnapshot = newProbe("entries applied while a snapshot was saved",
 		"the state changed while it was written")
 	probeSnapshotReceived = newProbe("snapshot received",
-		"a follower got a whole snapshot")
+		"a follower received a complete snapshot")
 	probeSnapshotInFlight = newProbe("snapshot installed while entries were in flight",
 		"a follower took a snapshot before its earlier appends were durable")
 	probeSnapshotRefused = newRareProbe("snapshot refused while others wait for the log",
 		"a follower held as many received snapshots as it may")
 	probeSnapshotUseless = newProbe("snapshot received and not needed",
-		"raft had no use for it any more")
+		"raft ignored a received snapshot")
 	probeSnapshotBroken = newProbe("snapshot broken off",
-		"a snapshot did not reach its receiver whole")
+		"the transfer of a snapshot was interrupted")
 	probeSnapshotSkipped = newProbe("request skipped by a snapshot",
-		"a snapshot stood for the entries among which a request may have been")
+		"a snapshot replaced entries that may have held a waiting request")
 	probeSnapshotStart = newProbe("started from a snapshot",
 		"a node came back with a snapshot's state")
 	probeBackupRestored = newProbe("backup restored",
@@ -114,13 +114,13 @@ var (
 	probeBackupRefused = newProbe("backup refused",
 		"a node made no backup")
 	probeBackupBroken = newRareProbe("backup broken off",
-		"the node ended, or its file could not be read")
+		"the node exited during a backup, or its file could not be read")
 
 	// Requests.
 	probeInvalid = newProbe("invalid operation refused",
 		"its key or value was too long")
 	probeBytesInFlight = newProbe("requests held too many bytes",
-		"one was refused for that")
+		"a request was refused because waiting requests held too many bytes")
 	probeExpired = newProbe("request expired as unknown",
 		"a change got no answer in time")
 	probeSuperseded = newProbe("request superseded",
@@ -128,7 +128,7 @@ var (
 	probeForwarded = newProbe("request forwarded",
 		"a node sent a request on to the leader")
 	probeOverloaded = newProbe("request refused as overloaded",
-		"a node had too much to do")
+		"a queue of the node was full")
 	probeDiskLow = newProbe("put refused for lack of disk",
 		"the reserve of free disk was reached")
 	probeDataFull = newProbe("put refused for lack of room",
@@ -150,7 +150,7 @@ var (
 	probeRepeated = newProbe("write repeated under its request key",
 		"a client sent another one's request once more, and got the first result")
 	probeUndecided = newRareProbe(UndecidedProbe,
-		"the checker of histories could not tell")
+		"the linearizability checker reached its step limit")
 
 	// Reads and the MVCC history.
 	probeFollowerRead = newProbe("follower read",
@@ -162,31 +162,31 @@ var (
 	probeLeaseRead = newProbe("lease read served",
 		"a leader answered a read from its lease")
 	probeReadWithoutLease = newProbe("read without a lease",
-		"a leader with leases on had none and had to ask")
+		"a leader had no valid leader lease, and asked a quorum")
 	probeStaleOld = newProbe("stale read observed old state",
-		"a read that may be stale was")
+		"a read that allows stale data returned stale data")
 	probeGetDuringDelete = newProbe("get during a large delete",
 		"a linearizable get was answered between two steps of a delete")
 	probePastRead = newProbe("older revision read",
 		"keys were read as they had been before later writes")
 	probeCompacted = newProbe("compacted revision refused",
-		"a client asked for a revision that was given up")
+		"a client asked for a compacted revision")
 	probeHistoryKeptPastAge = newProbe("history kept beyond its age",
 		"old writes stayed, since the history was small")
 	probeHistoryCutForMemory = newProbe("history ended for memory",
 		"writes left the history for the budget of the smallest member")
 	probeNewestKept = newProbe("newest revision kept",
-		"the floor stopped below the newest revision")
+		"compaction stopped below the newest revision")
 	probeBudgetChanged = newProbe("budget of memory changed",
 		"another member became the smallest, or one restarted with other memory")
 
 	// Watches.
 	probeWatchResumed = newProbe("watch resumed",
-		"a stream broke, and its client went on with another one")
+		"a stream broke, and its client continued with another one")
 	probeWatchCompacted = newProbe("watch compacted",
-		"a watcher came too late for what it wanted")
+		"a watcher asked for a compacted revision")
 	probeWatchBelowFloor = newProbe("watch below the floor",
-		"a watch of an unchanged key began below the floor of the history")
+		"a watch of an unchanged key began before the oldest readable revision")
 	probeWatchRevisionSplit = newProbe("revision in several batches",
 		"a watcher got the changes of one revision one after another")
 
@@ -224,7 +224,7 @@ var (
 	probeLeaderSelfRemoval = newProbe("leader asked to remove itself",
 		"a leader had to hand over before it could be removed")
 	probeLeaderExitNoticed = newProbe("leader's end told",
-		"a follower heard that its leader's process had ended")
+		"a follower was notified that its leader's process had exited")
 	probeChangePartitioned = newProbe("membership changed in a partition",
 		"members changed while some links were cut")
 	probeLearnerBehind = newProbe("promotion refused",
@@ -238,9 +238,9 @@ var (
 	probeAllDown = newProbe("all nodes down",
 		"no process was up")
 	probeDiskErrorExit = newProbe("ended after a disk error",
-		"a process ended itself because its disk failed")
+		"a process exited because its disk failed")
 	probeStopped = newProbe("stopped gracefully",
-		"a node ended because it was asked to")
+		"a node shut down on request")
 	probeHungLeaderReplaced = newRareProbe("leader with a hanging disk replaced",
 		"another node led while the disk of one that had led did not answer")
 	probeRecoveryPower = newProbe("power lost during recovery",
@@ -270,27 +270,27 @@ var (
 	probeCorruptLog = newProbe("rot in the log",
 		"a durable byte of a stopped node's log changed")
 	probeCorruptLastFrame = newProbe("rot at the end of the log",
-		"a byte changed of what a stopped node had synced last")
+		"a byte of a stopped node's last synced write changed")
 	probeCorruptTail = newProbe("rot in the tail",
 		"a byte changed that was written and not synced")
 	probeCorruptSnapshot = newProbe("rot in the snapshot",
 		"a byte of a stopped node's snapshot changed")
 	probeCorruptIdentity = newProbe("rot in the identity",
-		"a byte changed of what says whose a directory is")
+		"a byte of a directory's identity file changed")
 	probeRefusedLog = newProbe("start refused because of rot in the log",
 		"a node reported where its log is damaged, and did not start")
 	probeRefusedSnapshot = newRareProbe("start refused because of rot in the snapshot",
 		"a node found its only snapshot damaged, and did not start")
 	probeRefusedIdentity = newProbe("start refused because of rot in the identity",
-		"a node could not tell whose its directory is")
+		"a node found its identity file damaged, and did not start")
 	probeCorruptTailCut = newProbe("rotten tail cut on recovery",
-		"what had rotted was never acknowledged, and was cut off")
+		"the damaged record was never acknowledged, and was cut off")
 	probeCorruptLastFrameHarmless = newProbe("rotten end cut on recovery without loss",
-		"what had rotted said nothing that the rest of the log did not say")
+		"the damaged record only repeated what the rest of the log holds")
 	probeStartWithLostWrite = newProbe("node started without what it had acknowledged",
-		"nothing proved that what had rotted was ever synced")
+		"no record proved that the damaged one had been synced")
 	probeStopForLostWrite = newProbe("node without what it had acknowledged stopped",
-		"a node learned that more is committed than it holds, and ended")
+		"a node learned that more is committed than it holds, and exited")
 	probeCorruptSnapshotSkipped = newProbe("rotten snapshot passed over",
 		"a node started from an older snapshot and a longer log")
 	probeWrongDirectory = newProbe("start refused on another node's directory",
@@ -298,15 +298,15 @@ var (
 	probeRejectedByPeers = newProbe("node without its directory refused by its peers",
 		"a node came back empty under a number that is known")
 	probeLeftDown = newProbe("node left down by crash",
-		"a minority stayed down for good")
+		"a minority stayed down permanently")
 	probeLeftIsolated = newProbe("node left isolated",
-		"a minority stayed cut off for good")
+		"a minority stayed cut off permanently")
 	probeLeftHanging = newRareProbe("node left behind by disk-hang",
 		"the disks of a minority never answered again")
 	probeNoQuorum = newRareProbe("no progress without a quorum",
-		"more was lost than the cluster can do without")
+		"too many nodes had lost their data for a quorum")
 	probeHealthyQuorum = newProbe("quorum left alone",
-		"nothing disturbed a quorum for longer than it may take to serve")
+		"no fault affected a quorum for so long that it had to serve")
 )
 
 // UndecidedProbe is the name of the probe for runs in which the linearizability checker reached no

@@ -148,7 +148,7 @@ func pagePassed(t *testing.T, b tab, run *Input) {
 func pageFailed(t *testing.T, b tab) {
 	in := failingAt(simulatedInput(t, 3, 0), 15_000)
 	b.open(t, in, pagetest.Laptop, "")
-	require.Equal(t, "Failed: state", b.Text(`document.querySelector("h1").textContent`))
+	require.Equal(t, "The check “state” failed", b.Text(`document.querySelector("h1").textContent`))
 	require.Equal(t, 15_000, b.attribute("current"))
 	require.Less(t, int64(b.attribute("from")), in.Failure.At)
 	require.Greater(t, int64(b.attribute("to")), in.Failure.At)
@@ -420,7 +420,7 @@ func pageAround(t *testing.T, b tab, run *Input) {
 
 func pageContradiction(t *testing.T, b tab) {
 	b.open(t, contradictoryInput(), pagetest.Laptop, "")
-	require.Equal(t, "Failed: linearizability", b.Text(`document.querySelector("h1").textContent`))
+	require.Equal(t, "The check “linearizability” failed", b.Text(`document.querySelector("h1").textContent`))
 	require.Equal(t, 4, b.attribute("current"), "it opens where the last of the contradicting calls returns")
 	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`), "the get misses v1")
 	require.Contains(t, b.Text(`document.querySelector("#contradictions").textContent`),

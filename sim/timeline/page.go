@@ -40,6 +40,7 @@ var (
 // view holds what the HTML template shows without running a script.
 type view struct {
 	Title, Word, Message, At string
+	Headline                 string
 	Standing                 page.Standing
 	Facts                    []fact
 	Replay, Report           string
@@ -81,9 +82,17 @@ func viewOf(in *Input, r *record) view {
 		v.Standing, v.Word, v.Message = page.Bad, linearizabilityCheck,
 			"No order of the calls explains what the clients saw."
 	}
+	switch {
+	case v.Standing == page.Good:
+		v.Headline = v.Word
+	case r.Failure != nil && r.Failure.Kind == userCheck:
+		v.Headline = "Your test failed"
+	default:
+		v.Headline = "The check “" + v.Word + "” failed"
+	}
 	if in.Missing > 0 {
 		v.Missing = fmt.Sprintf(
-			"%s events at the beginning are left out: the page has the last %s, and what still held before them.",
+			"%s events at the beginning are left out: the page has the last %s, and the state before them.",
 			human.Thousands(in.Missing), human.Thousands(r.Count))
 	}
 	return v

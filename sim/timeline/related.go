@@ -68,6 +68,7 @@ func relatedTo(in *Input, r *record) related {
 		x.findRequests()
 		x.findRecent()
 		x.findProgress()
+		x.findLeaders()
 	} else if len(r.Contradictions) > 0 {
 		for _, p := range r.Contradictions[0].Operations {
 			x.calls[operationID{r.Operations[p].Client, r.Operations[p].Number}] = true
@@ -209,6 +210,31 @@ func (x *relator) findProgress() {
 	}
 	for _, i := range latest {
 		x.subjects[i] = true
+	}
+}
+
+// findLeaders relates, for each named entry, the election of the leader that appended it and the
+// moment at which that leader committed it. The failure often names only another node.
+func (x *relator) findLeaders() {
+	events := x.in.Events
+	for i := range events {
+		entry := &events[i]
+		if entry.Kind != trace.Entry || !slices.Contains(x.indexes, entry.Number("index")) {
+			continue
+		}
+		for j := range events {
+			e := &events[j]
+			if e.Node != entry.Node || e.Number("term") != entry.Number("term") {
+				continue
+			}
+			if e.Kind == trace.Role && e.What == "leader" {
+				x.context[j] = true
+			}
+			if e.Kind == trace.State && e.Number("commit") >= entry.Number("index") {
+				x.context[j] = true
+				break
+			}
+		}
 	}
 }
 

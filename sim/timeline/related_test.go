@@ -16,7 +16,7 @@ func TestWhatAMessageNames(t *testing.T) {
 	type list = []uint64
 	for message, want := range map[string]names{
 		"": {},
-		"n2 releases a read at index 82, and 131 was committed before it was asked": {
+		"n2 answers a read at index 82, but entry 131 was committed before the read": {
 			nodes: list{2}, indexes: list{82, 131},
 		},
 		"n1 went from term 4 back to 3":                          {nodes: list{1}, terms: list{4}},
@@ -68,6 +68,16 @@ func TestWhatIsRelated(t *testing.T) {
 	} {
 		require.Equal(t, want, summaryOf(forwardedWrite(message)).Related, message)
 	}
+}
+
+func TestTheLeaderOfANamedEntryIsRelated(t *testing.T) {
+	type numbers = [trace.NumbersMax]uint64
+	in := forwardedWrite("n3 lacks entry 8")
+	in.Events[1] = trace.Event{At: 1, Kind: trace.Role, Node: 1, What: "leader", Numbers: numbers{2}}
+	in.Events[12] = trace.Event{At: 5007e6, Kind: trace.State, Node: 1, Numbers: numbers{2, 1, 7}}
+	in.Events[13] = trace.Event{At: 5008e6, Kind: trace.State, Node: 1, Numbers: numbers{2, 1, 8}}
+	in.Events[14] = trace.Event{At: 5009e6, Kind: trace.State, Node: 1, Numbers: numbers{2, 1, 9}}
+	require.Equal(t, []int{1, 9, 10, 11, 13, 15}, summaryOf(in).Related.Events)
 }
 
 func TestAUsersMessageIsNotParsed(t *testing.T) {

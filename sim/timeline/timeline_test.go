@@ -261,5 +261,5 @@ func TestTheFailureIsAnEvent(t *testing.T) {
 	in.Events = append(in.Events, trace.Event{At: 43, Kind: trace.Fail, What: "liveness", Text: "stuck"})
 	r, _ = recordOf(in)
 	require.Equal(t, &failure{"liveness", "stuck", 43, 6}, r.Failure)
-	require.Contains(t, string(pageBytes(t, in)), "Failed: liveness")
+	require.Contains(t, string(pageBytes(t, in)), "The check “liveness” failed")
 }

@@ -2,7 +2,6 @@
 
 const nodeName = number => "n" + number, clientName = number => "c" + number;
 const clientTitle = number => record.clientNames[number] ? `${clientName(number)} (${record.clientNames[number]})` : clientName(number);
-const where = i => node[i] ? nodeName(node[i]) : client[i] ? clientName(client[i]) : "the world";
 const toward = i => kind[i] === K.receive || kind[i] === K.admit || kind[i] === K.snapshot && whatOf(i) !== "send" ||
   kind[i] === K.forward && (whatOf(i) === "answered" || whatOf(i) === "withdrawn") ? "from" : kind[i] === K.role ? "under" : "to";
 const nameOf = i => kind[i] === K.disk ? whatOf(i) : kind[i] === K.fail ? "FAIL" : record.kinds[kind[i]].name;
@@ -24,7 +23,8 @@ function restOf(i, nameClient = clientName) {
 }
 const says = i => nameOf(i) + " " + (node[i] ? nodeName(node[i]) + " " : "") + restOf(i, clientTitle);
 
-const callOf = o => o.call ? o.call + (o.key ? " " + o.key : "") : o.action + (o.key ? " " + o.key : "");
+// callOf describes a call with its key: "get k1", "put k1=v3".
+const callOf = o => o.key && o.call?.startsWith("put ") ? `put ${o.key}=${o.call.slice(4)}` : (o.call || o.action) + (o.key ? " " + o.key : "");
 const resultOf = o => o.call && o.outcome !== "unknown" ? o.result : o.outcome + (o.result && o.result !== "unknown" ? ": " + o.result : "");
 const faultName = f => f.kind + (f.node ? " " + nodeName(f.node) : f.client ? " " + clientTitle(f.client) : "");
 

@@ -23,9 +23,9 @@ class Inspector {
   steps() {
     const {v} = this, step = (text, label, title, id, act) => button(text, act, {class: "square", "aria-label": label, title, id});
     return el("div", {class: "steps", role: "group", "aria-label": "Step"},
-      step("«", "First event", "First event that passes the filters (Home)", "first", () => v.toEdge(-1)), step("‹", "Event before", "Event before (←)", "back", () => v.step(-1)),
+      step("«", "First event", "First event that passes the filters (Home)", "first", () => v.toEdge(-1)), step("‹", "Previous event", "Previous event (←)", "back", () => v.step(-1)),
       step("›", "Next event", "Next event (→)", "next", () => v.step(1)), step("»", "Last event", "Last event that passes the filters (End)", "last", () => v.toEdge(1)),
-      failed >= 0 && button("Violation", () => v.toFailure(), {id: "to-failure", class: "bad", title: "What must not happen (v)"}), this.goTo, this.place);
+      failed >= 0 && button("Violation", () => v.toFailure(), {id: "to-failure", class: "bad", title: "Go to the failed check (v)"}), this.goTo, this.place);
   }
 
   // related lists the events that concern what the failure names, scrolled to the latest.
@@ -118,7 +118,7 @@ class Inspector {
       el("h3", {}, active.length ? plural(active.length, "fault") + " active" : record.background.length ? "Only background faults active" : "No fault active"),
       active.length ? el("ul", {id: "active"}, active.map(f => el("li", {}, button(faultName(f), () => this.v.look(f.from), {class: "plain fault", title: "Go to its beginning"}), " ", el("span", {class: "soft"}, f.says)))) : null,
       record.background.length ? el("p", {id: "background"}, "Throughout the run: ", el("span", {class: "soft"}, record.background.join(", "))) : null,
-      el("h3", {}, `${plural(open.length, "call")} open, ${plural(flying, "message")} under way`),
+      el("h3", {}, `${plural(open.length, "call")} open, ${plural(flying, "message")} in flight`),
       el("ul", {id: "open"}, open.slice(-CALLS_MAX).map(o => el("li", {}, button(clientName(o.client) + " " + callOf(o), () => this.v.toOperation(o), {class: "plain"}), " ", el("span", {class: "soft"}, o.return < 0 ? "never returns" : `since ${rough(at[i] - o.from)}`))),
         left > 0 && el("li", {class: "soft"}, amount(left) + " older")));
   }
@@ -135,7 +135,7 @@ class Inspector {
 
   contradictions() {
     if (!record.contradictions.length) return null;
-    return el("section", {id: "contradictions", "aria-label": "What the check of the history found"}, el("h3", {class: "bad"}, "The history is not linearizable"), record.contradictions.map(x => el("div", {class: "contradiction"},
+    return el("section", {id: "contradictions", "aria-label": "Linearizability violations"}, el("h3", {class: "bad"}, "The history is not linearizable"), record.contradictions.map(x => el("div", {class: "contradiction"},
       el("p", {}, x.sentence, " ", record.report && el("a", {href: record.report + "#violation-" + x.card}, "In the report")),
       el("ol", {}, x.operations.map((p, m) => el("li", {}, el("span", {class: "badge"}, m + 1), button(clientName(operations[p].client) + " " + callOf(operations[p]) + " → " + resultOf(operations[p]), () => this.v.toOperation(operations[p]), {class: "plain mono"})))),
       x.left > 0 && el("p", {class: "soft"}, plural(x.left, "operation") + " of it not on this page."))), record.contradictionsLeft > 0 && el("p", {class: "soft"}, amount(record.contradictionsLeft) + " more are in the report only."));

@@ -1,6 +1,6 @@
 // Draws the overview, the header with the time axis and the faults, and the lanes.
 
-const OVERVIEW = 46, AXIS = 20, WORLD = 14;
+const OVERVIEW = 46, AXIS = 20, PROBES = 14;
 const PIN = 7; // the radius of an operation's number in a contradiction
 
 class Painter {
@@ -87,7 +87,7 @@ class Painter {
 
   // sizeHead sets the heights of the overview and the header. The lanes share the rest.
   sizeHead() {
-    this.headHigh = AXIS + WORLD + this.v.lanes.faultsHigh;
+    this.headHigh = AXIS + PROBES + this.v.lanes.faultsHigh;
     this.v.overview.style.height = OVERVIEW + "px";
     this.v.head.style.height = this.headHigh + "px";
   }
@@ -163,12 +163,12 @@ class Painter {
     bins.forEach((times, b) => { if (times) g.fillRect(b * 2, OVERVIEW - Math.max(1, times / most * 10), 1.6, 10); });
   }
 
-  // The header shows the time axis, the events without a node, and the faults.
+  // The header shows the time axis, the probes, the failure and the faults.
   drawHead(g) {
     const {v, paint} = this;
     this.text(g, "time", 8, 14, paint.soft, "11.5px " + paint.sans);
-    this.text(g, "world", 8, AXIS + 11, paint.soft, "11.5px " + paint.sans);
-    if (faults.length) this.text(g, "faults", 8, AXIS + WORLD + 11, paint.fault, "600 11.5px " + paint.sans);
+    this.text(g, "probes", 8, AXIS + 11, paint.soft, "11.5px " + paint.sans);
+    if (faults.length) this.text(g, "faults", 8, AXIS + PROBES + 11, paint.fault, "600 11.5px " + paint.sans);
     g.fillStyle = paint.rule;
     g.fillRect(0, AXIS - .5, v.wide, 1);
     this.clip(g, () => {
@@ -178,7 +178,7 @@ class Painter {
         if (v.x(tick.t) + tick.text.length * 7 < v.right()) this.text(g, tick.text, v.x(tick.t) + 4, 14, paint.soft, "11.5px " + paint.sans);
       }
       this.drawFaults(g);
-      this.drawWorld(g);
+      this.drawProbes(g);
       this.drawCursor(g, AXIS, this.headHigh);
     });
   }
@@ -187,7 +187,7 @@ class Painter {
     const {v, paint} = this, {of, high} = v.lanes.faultRows(v.from, v.to);
     for (const f of faults) {
       if (f.at > v.to || f.end < v.from) continue;
-      const a = Math.max(v.x(f.at), v.gutter() - 4), b = Math.max(a + 2.5, Math.min(v.x(f.end), v.right() + 4)), top = AXIS + WORLD + 1 + of.get(f.row) * high;
+      const a = Math.max(v.x(f.at), v.gutter() - 4), b = Math.max(a + 2.5, Math.min(v.x(f.end), v.right() + 4)), top = AXIS + PROBES + 1 + of.get(f.row) * high;
       g.fillStyle = paint.fault;
       g.globalAlpha = v.filters.passes[f.from] ? .3 : .08;
       g.fillRect(a, top, b - a, high - 1);
@@ -207,23 +207,23 @@ class Painter {
     this.text(g, text.length > fits ? text.slice(0, fits - 1) + "…" : text, x, y, colour, font);
   }
 
-  drawWorld(g) {
+  drawProbes(g) {
     const {v, paint} = this, [from, past] = [placeAt(v.from), placeAt(v.to + 1)];
     let covered = -1;
     for (let i = from; i < past; i++) {
       if (kind[i] !== K.probe || !v.filters.passes[i]) continue;
       const x = v.x(at[i]);
-      if (x > covered) this.star(g, x, AXIS + WORLD / 2, 4.5, paint.good);
+      if (x > covered) this.star(g, x, AXIS + PROBES / 2, 4.5, paint.good);
       covered = Math.max(covered, x + 1);
-      this.headHits.push({x0: x - 5, x1: x + 5, y0: AXIS, y1: AXIS + WORLD, i});
+      this.headHits.push({x0: x - 5, x1: x + 5, y0: AXIS, y1: AXIS + PROBES, i});
     }
-    if (record.safety >= v.from && record.safety <= v.to && record.safety <= end) this.text(g, "│ faults end, all must recover", v.x(record.safety), AXIS + 11, paint.soft, "10.5px " + paint.sans);
+    if (record.safety >= v.from && record.safety <= v.to && record.safety <= end) this.text(g, "│ faults end; the cluster must recover", v.x(record.safety), AXIS + 11, paint.soft, "10.5px " + paint.sans);
     if (failed < 0) return;
-    const x = v.x(at[failed]), label = "✕ " + failure.kind, wide = label.length * 6.6 + 10, left = x + wide > v.right() ? x - wide : x;
+    const x = v.x(at[failed]), label = "✕ check failed", wide = label.length * 6.6 + 10, left = x + wide > v.right() ? x - wide : x;
     g.fillStyle = paint.bad;
-    g.fillRect(left, AXIS, wide, WORLD);
+    g.fillRect(left, AXIS, wide, PROBES);
     this.text(g, label, left + 5, AXIS + 11, paint.surface, "700 11px " + paint.sans);
-    this.headHits.push({x0: left, x1: left + wide, y0: AXIS, y1: AXIS + WORLD, i: failed});
+    this.headHits.push({x0: left, x1: left + wide, y0: AXIS, y1: AXIS + PROBES, i: failed});
   }
 
   star(g, x, y, r, colour) {
@@ -257,9 +257,8 @@ class Painter {
 
   drawNode(g, n) {
     const {v, paint} = this, top = v.lanes.nodeTop(n);
-    this.text(g, nodeName(n), 8, top + BAR_TOP + 12, paint.ink, "650 13px " + paint.sans);
-    if (n > record.founders) this.text(g, "spare", 30, top + BAR_TOP + 12, paint.soft, "11px " + paint.sans);
-    if (v.lanes.nodeHigh > 40) this.text(g, "disk", 8, top + DISK_TOP + 9, paint.soft, "10.5px " + paint.sans);
+    this.text(g, (n > record.founders ? "spare " : "node ") + nodeName(n), 8, top + BAR_TOP + 12, paint.ink, "650 13px " + paint.sans);
+    if (v.lanes.nodeHigh > 40) this.text(g, "its disk", 8, top + DISK_TOP + 9, paint.soft, "10.5px " + paint.sans);
     this.clip(g, () => {
       for (const span of this.spansOf(n)) this.drawSpan(g, span, top + BAR_TOP);
       this.drawPauses(g, n, top + BAR_TOP);
@@ -329,7 +328,7 @@ class Painter {
     const {v, paint} = this;
     for (const c of v.lanes.shown) {
       const name = record.clientNames[c.client], left = 12 + clientName(c.client).length * 7.5;
-      this.text(g, clientName(c.client), 8, c.top + 11, paint.ink, "600 12px " + paint.sans);
+      this.text(g, (name ? "" : "client ") + clientName(c.client), 8, c.top + 11, paint.ink, "600 12px " + paint.sans);
       if (name) this.inside(g, name, left, c.top + 11, v.gutter() - left, paint.soft, "10.5px " + paint.sans);
       g.fillStyle = paint.rule;
       g.fillRect(v.gutter(), c.top + v.lanes.clientHigh(c) + 1, v.width(), .6);
@@ -358,12 +357,14 @@ class Painter {
     g.globalAlpha = passes ? 1 : .18;
     if (o.outcome === "unknown") {
       g.fillStyle = g.createLinearGradient(a, 0, b, 0);
+      g.globalAlpha *= .45; // keeps the label readable
       g.fillStyle.addColorStop(0, paint.open);
       g.fillStyle.addColorStop(1, "transparent");
     } else {
       g.fillStyle = isFull || b - a < 4 ? colour : paint.surface;
     }
     g.fillRect(a, top, b - a, high);
+    g.globalAlpha = passes ? 1 : .18;
     if (!isFull && o.outcome !== "unknown" && b - a >= 4) this.outline(g, a, b, top, high, colour, o.outcome === "refused" ? [2, 2] : [4, 2.5]);
     const left = Math.max(a + (o.pins.length ? PIN + 2 : 3), v.gutter() + 3); // after the number, and in view
     if (b - left > 11 && high > 8) this.inside(g, callOf(o) + (o.call || o.outcome !== "done" ? " → " + resultOf(o) : ""), left, top + high - 2, b - left - 1, isFull ? paint["write-ink"] : paint.ink, "10px " + paint.mono);

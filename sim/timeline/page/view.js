@@ -4,7 +4,7 @@ const VIEW_LEAST = 1000; // nanoseconds; no view is shorter
 const OPENING = 4e9, AROUND = 1.2e9; // the initial view: the start, or the time around the failure
 
 const FOCUS_LEAST = 5e6; // the shortest view of the events that a failure names
-const GUTTER = Object.keys(record.clientNames).length ? 136 : 74; // pixels for the names of the lanes
+const GUTTER = Object.keys(record.clientNames).length ? 136 : 84; // pixels for the names of the lanes
 
 class View {
   constructor(host) {
@@ -33,8 +33,8 @@ class View {
     const {filters} = this;
     host.replaceChildren(
       el("div", {class: "controls", role: "search", "aria-label": "Filters of events"}, el("span", {class: "group", role: "group", "aria-label": "Kinds of events"}, filters.chips),
-        filters.selects, filters.search, button("Reset", () => filters.reset(), {id: "reset", title: "Take all filters away"}), this.zoomButtons()),
-      el("div", {class: "stage"}, el("div", {class: "drawn"}, this.overview, this.head, this.scroller, el("div", {class: "status"}, this.status, quickLegend()), this.listed), this.side));
+        filters.selects, filters.search, button("Reset", () => filters.reset(), {id: "reset", title: "Clear all filters"})),
+      el("div", {class: "stage"}, el("div", {class: "drawn"}, this.overview, this.head, this.scroller, quickLegend(), el("div", {class: "status"}, this.status, this.zoomButtons()), this.listed), this.side));
   }
 
   zoomButtons() {

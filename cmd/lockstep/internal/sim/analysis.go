@@ -51,7 +51,7 @@ func (s *analysis) failureError(ctx context.Context, err error, passes bool) err
 	switch {
 	case passes:
 		return exit.New(exit.Undecided, fmt.Sprintf("see it with `%s`", s.replay),
-			"%s does not fail: there is nothing to study", s.runLabel())
+			"%s does not fail: there is nothing to analyze", s.runLabel())
 	case ctx.Err() != nil:
 		return exit.New(exit.Undecided, "", "interrupted before the plan ran once")
 	}
@@ -64,7 +64,7 @@ func (s *analysis) saveRun(ctx context.Context, p *plan.Plan, before *fleet.Repo
 	l.Seed, l.Plan, l.Version, l.Check = p.Seed, p, buildVersion(), s.checkCommand(l.Keep)
 	parted, err := s.pool.Keep(context.WithoutCancel(ctx), l, *before)
 	if err == nil && parted != nil {
-		err = exit.New(exit.Failure, "", "the plan gave another run when it was repeated: %s: %s",
+		err = exit.New(exit.Failure, "", "two runs of the same plan differ: %s: %s",
 			parted.Kind, parted.Message)
 	}
 	return err

@@ -21,6 +21,9 @@ import (
 // defaultDuration is how long seeds are run if neither --seeds nor --for is given.
 const defaultDuration = 60 * time.Second
 
+// profileUsage is the help of --profile.
+var profileUsage = "the kind of plan that a seed generates: " + strings.Join(plan.Profiles, ", ")
+
 // NewCommand returns `lockstep sim` with its subcommands.
 func NewCommand() *cobra.Command {
 	var s settings
@@ -28,17 +31,16 @@ func NewCommand() *cobra.Command {
 		Use:   "sim",
 		Short: "Test simulated clusters under random faults",
 		Args:  cli.NoUnknownCommand,
-		Long: `Run the code of the nodes with a simulated network, disks, clocks and clients. A seed decides everything that happens, so each run can
-be repeated, event for event.
+		Long: `Run entire clusters in one process, in simulated time, under random crashes, partitions and disk faults. The nodes run their production
+code; the network, disks, clocks and clients are simulated. Raft's invariants are checked after every step, and linearizability at the end.
+One number, the seed, decides everything that happens in a run, so every failure can be replayed exactly.
 
-Worker processes, one per CPU, run seeds for a minute, or as long as --seeds or --for allow. The first two failures are printed, with
---verbose all. Each comes with the command that replays it, and a directory with its plan, trace, history and report. If nothing fails,
-the last seed is kept in DIR/last. --fail-fast stops at the first failure.
+Without flags, one worker process per CPU runs seeds for a minute. The first two failures are printed, each with the commands that replay
+and shrink it. The plan (all faults and operations), trace and timeline of a failed seed are saved in DIR/SEED, where DIR is the value of
+--out. If no seed fails, the last one is saved in DIR/last. One seed in 16 runs twice, to verify that both runs are the same.
 
---seed runs one seed in this process and keeps it in DIR/SEED. --plan runs a plan from a file and keeps it in DIR/plan;
-` + "`lockstep sim plan`" + ` prints plans, which you may edit.
-
-One seed in 16 runs twice, in two processes, and both runs must be the same.
+--seed runs one seed in this process. --plan runs a plan from a file, and saves the run in DIR/plan. ` + "`lockstep sim plan`" + ` prints a seed's
+plan, which you can edit.
 
 Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --json can't be written; 65 a plan can't be read.`,
 		Example: `  lockstep sim
@@ -59,21 +61,21 @@ Exit codes: 0 everything passed; 1 a seed failed; 2 interrupted; 64 --out or --j
 		},
 	}
 	f := c.Flags()
-	f.DurationVar(&s.For, "for", defaultDuration, "begin seeds for this long; with --seeds only if it is given")
+	f.DurationVar(&s.For, "for", defaultDuration, "start new seeds for this long; the default does not apply with --seeds")
 	f.Uint64Var(&s.Seeds, "seeds", 0, "how many seeds to run (default: as many as --for allows)")
-	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: drawn anew each time)")
+	f.Uint64Var(&s.From, "from", 0, "the first seed; the others follow it (default: random)")
 	f.IntVar(&s.Workers, "workers", 0, "processes that run seeds; 0: one per CPU")
-	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
+	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], profileUsage)
 	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
 	input.PathVar(f, &s.JSON, "json", "", "write the summary to a file, as JSON; -: to stdout, and the rest to stderr")
 	input.Optional(f, "json")
 	f.Uint64Var(&s.Seed, "seed", 0, "run this seed, in this process")
 	input.PathVar(f, &s.File, "plan", "", "run the plan in this file (-: from stdin), in this process")
 	f.BoolVar(&s.Trace, "trace", false, "print one line for each event (with --seed or --plan)")
-	f.Var(&s.Until, "until", "stop at this simulated time and keep nothing (with --seed or --plan)")
+	f.Var(&s.Until, "until", "stop at this simulated time and save no files (with --seed or --plan)")
 	f.BoolVar(&s.FailFast, "fail-fast", false, "stop at the first failure; seeds in progress still finish")
 	f.BoolVar(&s.RequireProbes, "require-probes", false,
-		"fail if an event that must happen in some runs happened in none")
+		"fail if no seed reached a probe: a situation to cover, such as a torn write")
 	f.BoolVarP(&s.Verbose, "verbose", "v", false,
 		"print every failure, and the counts of all operations, faults and probes")
 	c.AddCommand(newPlanCommand(), newShrinkCommand(), newLikelihoodCommand())
@@ -90,7 +92,7 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	}
 	for _, name := range []string{"for", "seeds", "from", "workers", "fail-fast", "require-probes", "verbose"} {
 		if s.Single && changed(name) {
-			return cli.Usagef(c, "--%s is for many seeds: leave it, or --seed and --plan", name)
+			return cli.Usagef(c, "--%s is for many seeds: it can't be combined with --seed or --plan", name)
 		}
 	}
 	for _, name := range []string{"trace", "until"} {
@@ -102,7 +104,7 @@ func completeSettings(c *cobra.Command, s *settings) error {
 	case changed("plan") && changed("profile"):
 		return cli.Usagef(c, "a plan has its own profile: omit --profile")
 	case s.Trace && s.JSON == stdio:
-		return cli.Usagef(c, "--trace and --json - both want standard output")
+		return cli.Usagef(c, "--trace and --json - both write to standard output")
 	}
 	assignStdio(c, s)
 	if err := validateProfile(c, s.Profile); err != nil || s.Single {
@@ -191,6 +193,6 @@ fault with its time and target. You can edit the file, and run it with ` + "`loc
 			return err
 		},
 	}
-	input.WordVar(c.Flags(), &profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
+	input.WordVar(c.Flags(), &profile, "profile", plan.Profiles[0], profileUsage)
 	return c
 }

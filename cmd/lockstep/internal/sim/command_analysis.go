@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
-	"strings"
 	"syscall"
 	"time"
 
@@ -37,8 +36,8 @@ func configureAnalysisCommand(
 		return run(c, s)
 	}
 	f := c.Flags()
-	input.PathVar(f, &s.File, "plan", "", "the plan in this file (-: from stdin) instead of a seed's")
-	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], strings.Join(plan.Profiles, ", "))
+	input.PathVar(f, &s.File, "plan", "", "use the plan in this file (-: from stdin) instead of a seed")
+	input.WordVar(f, &s.Profile, "profile", plan.Profiles[0], profileUsage)
 	f.IntVar(&s.Workers, "workers", 0, "processes that run candidates; 0: one per CPU")
 	input.PathVar(f, &s.Dir, "out", defaultDir, "directory for the results")
 	input.PathVar(f, &s.JSON, "json", "", "write the result to a file, as JSON; -: to stdout, and the rest to stderr")
@@ -89,9 +88,9 @@ func newShrinkCommand() *cobra.Command {
 	var o shrinkSettings
 	c := &cobra.Command{
 		Use:   "shrink [SEED]",
-		Short: "Find the smallest plan that fails as a seed does",
-		Long: `Remove what a failure does not need: faults, operations, clients and nodes. Then simplify the rest, as long as the run still fails in
-the same way. The result is kept in DIR/SEED-shrunk, with its trace, history and report; DIR is the value of --out.
+		Short: "Reduce a failing seed to the smallest plan that still fails",
+		Long: `Remove the faults, operations, clients and nodes that a failure does not need, and simplify the rest. A smaller plan (a candidate) is
+accepted if it fails in the same way. The result is saved in DIR/SEED-shrunk, with its trace and timeline; DIR is the value of --out.
 
 Exit codes: 0 the plan is smaller, or --for or --tries are used up; 2 the seed does not fail, or the command was interrupted (then the
 smallest plan so far is kept); 65 a plan can't be read.`,
@@ -111,7 +110,7 @@ smallest plan so far is kept); 65 a plan can't be read.`,
 	f := c.Flags()
 	f.DurationVar(&o.For, "for", defaultShrinkDuration, "stop after this time")
 	f.IntVar(&o.Tries, "tries", 0, "stop after this many candidates; 0: no limit")
-	f.IntVar(&o.Seeds, "reseed", 5, "once nothing else helps, also try candidates that pass with this many other seeds")
+	f.IntVar(&o.Seeds, "reseed", 5, "when no candidate fails any more, retry each with this many other seeds")
 	return c
 }
 
@@ -120,8 +119,9 @@ func newLikelihoodCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "likelihood [SEED]",
 		Short: "Find the moment at which a seed's failure became certain",
-		Long: `Repeat a failing seed: unchanged until a moment T, and with other random numbers after it. Before the bug happens the failure is rare;
-after it, it is certain. The share of failures is printed for each T, and written as a page to DIR/SEED; DIR is the value of --out.
+		Long: `Repeat a failing run many times, unchanged until a moment T and with other random numbers after T. If T is before the cause of the
+failure, few of these runs fail; if T is after it, most do. The share of failures is printed for each T, and saved as
+DIR/SEED/likelihood.html; DIR is the value of --out.
 
 Exit codes: 0 finished; 2 the seed does not fail, or the command was interrupted; 65 a plan can't be read.`,
 		Example: "  lockstep sim likelihood 17\n  lockstep sim likelihood --plan reports/sim/17-shrunk/plan.yaml --tries 100",
@@ -137,7 +137,7 @@ Exit codes: 0 finished; 2 the seed does not fail, or the command was interrupted
 	}, func(c *cobra.Command, s settings) error { return runLikelihood(c.Context(), s, o) })
 	f := c.Flags()
 	f.IntVar(&o.Tries, "tries", 20, "runs for each moment")
-	f.IntVar(&o.Points, "points", 24, "moments, evenly over the run")
-	f.IntVar(&o.Refine, "refine", 16, "maximum of additional moments where the share jumps")
+	f.IntVar(&o.Points, "points", 24, "how many moments to try, spread evenly over the run")
+	f.IntVar(&o.Refine, "refine", 16, "how many more moments to try, at most, where the share of failures jumps")
 	return c
 }

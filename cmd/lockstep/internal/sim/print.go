@@ -39,19 +39,22 @@ func (s *settings) failurePrinter(clearProgress func()) func(fleet.Found) {
 	}
 }
 
-// printFailure prints a failed seed: the violated check, the replay command, and the directory of
-// its files.
+// printFailure prints a failed seed: the violated check, the commands that replay and shrink it, and
+// the directory of its files.
 func (s *settings) printFailure(f fleet.Found) {
 	if !s.Verbose {
 		f.Message = strings.Join(human.Wrap(f.Message, messageColumnsMax, messageLinesMax), "\n  ")
 	}
-	printFailure(s.Out, fmt.Sprintf("seed %d", f.Seed), f)
+	printFailure(s.Out, fmt.Sprintf("seed %d", f.Seed), f, s.shrinkCommand(f.Seed))
 	fmt.Fprintln(s.Out) // separates it from the next failure or the summary
 }
 
-func printFailure(out io.Writer, what string, f fleet.Found) {
+func printFailure(out io.Writer, what string, f fleet.Found, shrink string) {
 	fmt.Fprintf(out, "%s failed: %s\n  %s%s\n  replay: %s\n",
 		what, f.Kind, f.Message, formatFailureTime(&f.Failure), f.Replay)
+	if shrink != "" {
+		fmt.Fprintf(out, "  shrink: %s\n", shrink)
+	}
 	if f.Dir != "" {
 		fmt.Fprintf(out, "  see %s\n", f.Dir)
 	}
@@ -76,8 +79,11 @@ func (s *settings) printSummary(sum *fleet.Summary) {
 	if !s.Verbose {
 		row("simulated", "%v with %s and %s", sum.Simulated.Round(time.Second),
 			human.Count(sum.Operations, "operation"), human.Count(sum.Injected, "fault"))
-		row("probes", "%d of %d reached; --verbose lists them, the faults and every failure",
+		row("probes", "%d of %d reached; --verbose lists them (situations to cover, such as a torn write)",
 			len(sum.Probes), len(sum.Probes)+len(sum.Unreached()))
+		if sum.Counts.Failures == 0 {
+			row("checked", "Raft's invariants after every step, every response, and linearizability")
+		}
 		if len(sum.Failures) > failuresShownMax {
 			row("failed", "%s", formatFailedSeeds(sum.Failures))
 		}
@@ -128,7 +134,7 @@ func printTables(out io.Writer, sum *fleet.Summary) {
 	for _, p := range missed {
 		title := p.Title
 		if p.Seldom {
-			title += " (seldom)"
+			title += " (rare)"
 		}
 		fmt.Fprintf(t, "  %s\t%s\n", p.Name, title)
 	}
@@ -161,7 +167,7 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	out := s.resultOutput()
 	what := s.runLabel()
 	for _, f := range sum.Failures {
-		printFailure(out, what, f)
+		printFailure(out, what, f, s.shrinkCommand(s.Seed))
 		printRelated(out, f.Dir)
 		return
 	}
@@ -200,7 +206,7 @@ func printRelated(out io.Writer, dir string) {
 	if len(lines) > relatedShownMax {
 		fmt.Fprintf(out, ", the last %d of %d in %s", relatedShownMax, len(lines), fleet.RelatedName)
 	}
-	fmt.Fprintln(out, ":")
+	fmt.Fprintln(out, " (milliseconds, event, node, details):")
 	for _, line := range lines[max(0, len(lines)-relatedShownMax):] {
 		fmt.Fprintln(out, human.Clean(strings.TrimSuffix(line, "\n")))
 	}
@@ -220,7 +226,7 @@ func (s *settings) printPreservedPlan() {
 	out := s.resultOutput()
 	kept := filepath.Join(s.Dir, s.runDirName(), fleet.PlanName)
 	fmt.Fprintf(out,
-		"  under this version seed %d is another plan (or of another profile); the one that failed is kept: `%s --plan %s`\n",
+		"  seed %d failed with a different plan, in another version or profile; run that plan with `%s --plan %s`\n",
 		s.Seed, s.Command, quote.Word(kept))
 }
 
@@ -232,14 +238,14 @@ func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	same := before.TraceHash == fleet.Hash(hash)
 	switch now := buildVersion(); {
 	case before.Version != now && same:
-		fmt.Fprintf(out, "  the code has changed (%s, now %s); the run is still the same as the one that was kept\n",
+		fmt.Fprintf(out, "  the code has changed (%s, now %s); the run still equals the saved one\n",
 			before.Version, now)
 	case before.Version != now:
-		fmt.Fprintf(out, "  the code has changed (%s, now %s), and so has the run: trace hash %s was kept\n",
+		fmt.Fprintf(out, "  the code has changed (%s, now %s), and so has the run: the saved trace hash is %s\n",
 			before.Version, now, before.TraceHash)
 	case !same:
-		fmt.Fprintf(out, "  the run is not the one that was kept: trace hash %s; has the code changed within %s?\n",
-			before.TraceHash, now)
+		fmt.Fprintf(out, "  the run differs from the saved one (trace hash %s), probably because the code has changed\n",
+			before.TraceHash)
 	}
 }
 

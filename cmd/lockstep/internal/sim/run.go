@@ -88,7 +88,21 @@ var defaultDir = filepath.Join("reports", "sim")
 
 // replayCommand returns the command line that runs a seed again.
 func (s *settings) replayCommand(seed uint64) string {
-	line := s.Command + " --seed " + strconv.FormatUint(seed, 10)
+	return s.commandLine("--seed " + strconv.FormatUint(seed, 10))
+}
+
+// shrinkCommand returns the command line that shrinks a failed seed, or "" if a plan was run: that
+// is usually a shrunk one.
+func (s *settings) shrinkCommand(seed uint64) string {
+	if s.File != "" {
+		return ""
+	}
+	return s.commandLine("shrink " + strconv.FormatUint(seed, 10))
+}
+
+// commandLine returns a command line of `lockstep sim` with this run's profile and directory.
+func (s *settings) commandLine(args string) string {
+	line := s.Command + " " + args
 	if s.Profile != plan.Profiles[0] {
 		line += " --profile " + s.Profile
 	}
@@ -110,9 +124,9 @@ func exitError(sum *fleet.Summary) error {
 		return exit.New(exit.Failure, fmt.Sprintf("replay with `%s`", sum.Failures[0].Replay), "%d of %s failed",
 			sum.Counts.Failures, human.Count(int(sum.Seeds), "seed"))
 	case sum.Interrupted:
-		return exit.New(exit.Undecided, "", "interrupted; what was run until then passed")
+		return exit.New(exit.Undecided, "", "interrupted; the seeds that finished have passed")
 	case sum.TooManyUndecided():
-		return exit.New(exit.Failure, "find out why the checker gives up more often than it did",
+		return exit.New(exit.Failure, "the linearizability checker reached its step limit too often",
 			"the histories of %s could not be decided", human.Count(sum.Undecided(), "seed"))
 	}
 	return nil

@@ -57,7 +57,7 @@ func runShrink(ctx context.Context, s settings, o shrinkSettings) error {
 	}
 	a.printShrunk(&r, time.Since(started), replay, dir)
 	if replaced {
-		fmt.Fprintln(s.Out, "  it replaces the plan that was kept there before")
+		fmt.Fprintln(s.Out, "  this replaces the plan that was saved there before")
 	}
 	printRelated(s.Out, dir)
 	if s.JSON != "" {
@@ -162,13 +162,17 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 		fmt.Fprintf(a.Out, "\n%s\n", strings.Join(lines, "\n"))
 	}
 	printBackgroundFaults(a.Out, "", r.Plan)
-	fmt.Fprintf(a.Out, "\nwhat is left fails: %s\n  %s%s\n\n",
+	fmt.Fprintf(a.Out, "\nthe shrunk plan fails: %s\n  %s%s\n\n",
 		r.Report.Failure.Kind, r.Report.Failure.Message, formatFailureTime(r.Report.Failure))
 	fmt.Fprintf(a.Out, "shrunk in %.1f s and %s", took.Seconds(), formatTries(r.Tries))
 	if !r.Minimal {
-		fmt.Fprint(a.Out, "; more may go with more time")
+		fmt.Fprint(a.Out, "; a higher --for or --tries may shrink it further")
 	}
 	fmt.Fprintf(a.Out, "\n  replay: %s\n  see %s\n", replay, dir)
+	timeline := filepath.Join(dir, fleet.LanesName)
+	if _, err := os.Stat(timeline); err == nil { // a run that crashed its worker has none
+		fmt.Fprintf(a.Out, "  open in a browser: %s\n", timeline)
+	}
 }
 
 // faultLines returns the lines of the plan's YAML that list its faults.

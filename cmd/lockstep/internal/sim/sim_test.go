@@ -45,11 +45,13 @@ func failedSummary() *fleet.Summary {
 const wanted = `seed 17 failed: state
   n2 holds another state, at 12.345679 s
   replay: lockstep sim --seed 17
+  shrink: lockstep sim shrink 17
   see reports/sim/17
 
 seed 19 failed: panic
   index out of range
   replay: lockstep sim --seed 19
+  shrink: lockstep sim shrink 19
 
 seeds       1,234, from 1 on, profile standard, 2 workers
 time        60.0 s, 20.6 seeds/s
@@ -65,7 +67,7 @@ faults injected: 70,000
 
 func TestTheSummaryOfARunThatFailed(t *testing.T) {
 	var out bytes.Buffer
-	s := settings{Out: &out, Dir: "reports/sim", Verbose: true}
+	s := settings{Out: &out, Dir: "reports/sim", Command: "lockstep sim", Profile: "standard", Verbose: true}
 	sum := failedSummary()
 	for _, f := range sum.Failures {
 		s.printFailure(f)
@@ -89,7 +91,7 @@ $`, out.String())
 // However much fails, the first line, the failures, the summary and the error fit on a screen.
 func TestTheOutputFitsOnAScreen(t *testing.T) {
 	var out bytes.Buffer
-	s := settings{Out: &out, Dir: "reports/sim"}
+	s := settings{Out: &out, Dir: "reports/sim", Command: "bin/lockstep sim", Profile: "standard"}
 	sum := failedSummary()
 	sum.Counts.Failures, sum.Failures = 300, nil
 	for seed := range uint64(300) {
@@ -147,10 +149,10 @@ func TestProbesThatAreRequired(t *testing.T) {
 func TestTheCodeHasChanged(t *testing.T) {
 	for _, c := range []struct{ version, hash, want string }{
 		{buildVersion(), "0000000000000007", ""},
-		{buildVersion(), "0000000000000008", "the run is not the one that was kept: trace hash 0000000000000008"},
+		{buildVersion(), "0000000000000008", "the run differs from the saved one (trace hash 0000000000000008)"},
 		{"v0.1", "0000000000000007", "the code has changed (v0.1, now " + buildVersion() +
-			"); the run is still the same"},
-		{"v0.1", "0000000000000008", "and so has the run: trace hash 0000000000000008 was kept"},
+			"); the run still equals the saved one"},
+		{"v0.1", "0000000000000008", "and so has the run: the saved trace hash is 0000000000000008"},
 	} {
 		var out bytes.Buffer
 		(&settings{Out: &out}).printComparisonWithSaved(&fleet.Kept{Version: c.version, TraceHash: c.hash}, 7)
