@@ -6,6 +6,7 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"sync/atomic"
 	"time"
@@ -120,7 +121,8 @@ func readPair(file, keyFile string) (tls.Certificate, error) {
 	}
 	pair, err := tls.X509KeyPair(text, key)
 	if err != nil {
-		return tls.Certificate{}, &FileError{file, fmt.Errorf("with the key %s: %w", keyFile, err)}
+		return tls.Certificate{}, &FileError{file, fmt.Errorf(
+			"with the key %s: %w: name a certificate and a key that were made together", keyFile, err)}
 	}
 	return pair, nil
 }
@@ -130,6 +132,10 @@ func readFile(file string) ([]byte, error) {
 	text, err := textfile.ReadFile(file)
 	if e := (*os.PathError)(nil); errors.As(err, &e) {
 		err = e.Err
+	}
+	if errors.Is(err, fs.ErrPermission) {
+		err = fmt.Errorf("%w: let user %d, who runs this process, read the file and enter its directory",
+			err, os.Geteuid())
 	}
 	return text, err
 }
@@ -155,7 +161,11 @@ func (s *Settings) validateCertificate(
 		}
 		return until, refused
 	}
-	return until, misnamed
+	if misnamed != nil {
+		return until, fmt.Errorf("%w: give this node its own certificate, or correct its id or the cluster's name",
+			misnamed)
+	}
+	return until, nil
 }
 
 func earlier(a, b time.Time) time.Time {

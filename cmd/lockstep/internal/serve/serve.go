@@ -77,7 +77,8 @@ func runNode(ctx context.Context, o options) error {
 		Logger: log, LogLevel: level, Version: build.Current().Version, Settings: o.Settings,
 	}, func(*host.Host) { started() })
 	if r := (*transport.Refusal)(nil); errors.As(err, &r) && r.Code == transport.RefusedInstance {
-		err = fmt.Errorf("%w; its data-dir is %s now", err, o.Config.DataDir)
+		err = fmt.Errorf("%w; its data-dir is %s now; if another machine runs node %d, "+
+			"give this one its own id and an empty directory instead", err, o.Config.DataDir, o.Config.Node)
 	}
 	return ClassifyError(err)
 }
@@ -164,13 +165,15 @@ func ClassifyError(err error) error {
 		// supervisor such as systemd should keep restarting the node.
 		return exit.Wrap(exit.Unavailable, "replace the certificate, or set the clock", err)
 	case errors.As(err, &config):
-		return exit.Wrap(exit.Usage, "`lockstep config print` shows its source", err)
+		return exit.Wrap(exit.Usage, "`lockstep config print` shows where this is set", err)
 	case errors.As(err, &directory), errors.As(err, &damage), errors.As(err, &lost), errors.As(err, &format),
 		errors.As(err, &identity), errors.As(err, &snapshot), errors.As(err, &state), errors.As(err, &refusal),
 		errors.As(err, &version), errors.As(err, &settings), errors.As(err, &absent), errors.As(err, &members):
 		return exit.Wrap(exit.BadData, "", err)
 	case errors.Is(err, syscall.EADDRINUSE):
 		return exit.Wrap(exit.Unavailable, "stop what uses the address, or choose another", err)
+	case errors.Is(err, syscall.EADDRNOTAVAIL):
+		return exit.Wrap(exit.Failure, "listen on an address of this machine's own interfaces, or on 0.0.0.0", err)
 	}
 	return exit.Wrap(exit.Failure, "", err)
 }
