@@ -27,11 +27,14 @@ func NewTokenCommand() *cobra.Command {
 		Use:   "token NAME",
 		Short: "Create an access token",
 		Args:  cli.Args(1, 1),
-		Long: `Create a random token, add its holder to the nodes' access list, and print the token. The file has only its hash, so it can't be shown
-again.
+		Long: `Create a random token for the client NAME, add that client to an access list, and print the token. The
+list stores only the token's hash, so the token can't be shown again.
 
-Nodes read the list that server.access-file names, and again within 4 seconds of a change. Clients send the token from LOCKSTEP_TOKEN or
---token-file, or in the HTTP header Authorization: Bearer TOKEN.`,
+Give every node the same list, in the setting server.access-file. A node notices a change of that file
+within 4 seconds.
+
+The command line takes the token from LOCKSTEP_TOKEN or --token-file. HTTP clients send it in the
+header "Authorization: Bearer TOKEN".`,
 		Example: `  lockstep token ops --role admin --file access.yaml
   LOCKSTEP_TOKEN=$(lockstep token orders --role write --prefix orders/ --file access.yaml) lockstep kv put orders/1 paid`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -55,7 +58,8 @@ Nodes read the list that server.access-file names, and again within 4 seconds of
 		},
 	}
 	input.PathVar(c.Flags(), &file, "file", "", "the access list; it is created if it does not exist")
-	c.Flags().TextVar(&role, "role", access.Read, "read, write, or admin, which may also change members and the leader")
+	c.Flags().TextVar(&role, "role", access.Read,
+		"read, write or admin; admin may also change members and the leader, and save backups")
 	c.Flags().StringVar(&prefix, "prefix", "", "allow only keys with this prefix")
 	input.Once(c.Flags(), "file", "prefix")
 	return c

@@ -27,13 +27,15 @@ func NewCommand() *cobra.Command {
 	var days int
 	c := &cobra.Command{
 		Use:   "certs",
-		Short: "Make certificates for nodes and clients",
+		Short: "Create certificates for nodes and clients",
 		Args:  cli.Args(0, 0),
-		Long: `Make an authority and the certificates of three nodes and a client, as PEM files in a directory. With --node or --client only these are
-made, by the authority that is already there. Existing files are never overwritten.
+		Long: `Create a certificate authority (CA), and certificates for three nodes and one client, as PEM files in
+a directory. With --node or --client, the command creates only the certificates that you name. It
+reuses a CA that is already in the directory, and never overwrites a file.
 
-The authority's key is in the same directory: anyone who can read it can act as any node. In production use your own authority:
-sign with it by --ca and --ca-key, or let it give each node's certificate the URI name lockstep:CLUSTER/node/ID.`,
+The CA's key, ca-key.pem, is in the same directory. Anyone who can read it can act as any node, so
+don't copy it to the nodes. To sign with an existing CA instead, pass --ca and --ca-key. If your CA
+issues the certificates itself, each node's certificate needs the URI name lockstep:CLUSTER/node/ID.`,
 		Example: `  lockstep certs
   lockstep certs --cluster prod --host db.example.org,10.0.0.1
   lockstep certs --node 4
@@ -52,11 +54,12 @@ sign with it by --ca and --ca-key, or let it give each node's certificate the UR
 	}
 	f := c.Flags()
 	input.PathVar(f, &o.Dir, "dir", "./certs", "directory of the certificates")
-	input.PathVar(f, &o.CA, "ca", "", "certificate of an existing authority that signs, instead of one in --dir")
-	input.PathVar(f, &o.CAKey, "ca-key", "", "private key of that authority; it is not copied")
+	input.PathVar(f, &o.CA, "ca", "", "certificate of an existing CA to sign with, instead of the CA in --dir")
+	input.PathVar(f, &o.CAKey, "ca-key", "", "private key of that CA; it is not copied")
 	f.StringVar(&o.Cluster, "cluster", o.Cluster, "name of the cluster that the nodes belong to")
-	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes, by comma or repeated")
-	f.StringSliceVar(&o.Clients, "client", []string{"client"}, "names of clients, by comma or repeated")
+	f.UintSliceVar(&nodes, "node", []uint{1, 2, 3}, "ids of nodes; separate them with commas, or repeat the flag")
+	f.StringSliceVar(&o.Clients, "client", []string{"client"},
+		"names of clients; separate them with commas, or repeat the flag")
 	f.StringSliceVar(&o.Hosts, "host", []string{"localhost", "127.0.0.1", "::1"},
 		"host names and IP addresses that clients use for the nodes")
 	input.AllowEmpty(f, "client", "host") // empty means none
@@ -122,7 +125,7 @@ func formatNextSteps(o Options, made []string) string {
 		fmt.Fprintf(&b, "\nMake a client's certificate with\n  %s certs %s --client %s\n",
 			cli.ProgramName(), flags, client)
 	}
-	fmt.Fprintf(&b, "\nTalk to the nodes with\n  %s status --tls-ca %s %s\n",
+	fmt.Fprintf(&b, "\nConnect to the nodes with\n  %s status --tls-ca %s %s\n",
 		cli.ProgramName(), ca, keyPairFlags(o.Dir, client))
 	return b.String()
 }

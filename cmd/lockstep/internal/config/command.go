@@ -28,7 +28,8 @@ func newPrintCommand() *cobra.Command {
 		Use:   "print",
 		Short: "Print the settings in effect and where each came from",
 		Args:  cli.Args(0, 0),
-		Long:  "Print the settings that `lockstep serve` would use with the same flags, environment and file, and where each came from.",
+		Long: "Print the settings that `lockstep serve` would use with the same flags, environment and file, and\n" +
+			"where each came from. The command exits with code 64 if a node would refuse these settings.",
 		Example: `  lockstep config print --config lockstep.yaml
   LOCKSTEP_RAFT_TICK=20ms lockstep config print --json`,
 		RunE: func(c *cobra.Command, _ []string) error {

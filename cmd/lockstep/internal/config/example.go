@@ -9,17 +9,22 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 )
 
-const exampleHeader = `# Lockstep: every setting of a node.
+const exampleHeader = `# Every setting of a Lockstep node. Start a node with this file:
 #
 #   lockstep serve --config FILE
 #
-# A flag overrides an environment variable, which overrides this file, which overrides the default. The key raft.tick is
-# the flag --raft-tick and the variable LOCKSTEP_RAFT_TICK. Unknown keys are errors. Durations are written like 50ms or 10s,
-# sizes like 64MiB (powers of 1,024) or as a plain number of bytes. ` + "`lockstep config print`" + ` prints the values in effect and their sources.
+# The values below are the defaults, except for cluster, node, data-dir and peers, which describe
+# the first of three nodes on one machine. You may delete every setting that you don't change.
 #
-# The values below are the defaults, except cluster, node, data-dir and peers, which are examples for the first
-# of three nodes on one machine.
+# Each setting is also a flag and an environment variable: the key raft.tick is --raft-tick and
+# LOCKSTEP_RAFT_TICK. A flag overrides a variable, and a variable overrides this file. An unknown
+# key is an error. "lockstep config print" shows the values in effect and where they come from.
+#
+# Write durations like 50ms or 10s. Write sizes like 64MiB (powers of 1,024) or as a number of bytes.
 `
+
+// commentColumnsMax is the width at which the comments of the example file are wrapped.
+const commentColumnsMax = 100
 
 // writeExample prints a complete, commented configuration file.
 func writeExample(w io.Writer) error {
@@ -39,11 +44,23 @@ func writeExample(w io.Writer) error {
 			fmt.Fprintf(&b, "\n%s:", head)
 			section = head
 		}
-		fmt.Fprintf(&b, "\n%s# %s.\n%s%s:%s\n",
-			indent, s.exampleComment(), indent, name, yamlValue(fieldByKey(example, s.Key)))
+		fmt.Fprintf(&b, "\n%s%s%s:%s\n",
+			wrapComment(indent, s.exampleComment()+"."), indent, name, yamlValue(fieldByKey(example, s.Key)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// wrapComment formats text as lines of a YAML comment.
+func wrapComment(indent, text string) string {
+	lines, line := "", indent+"#"
+	for word := range strings.FieldsSeq(text) {
+		if len(line)+1+len(word) > commentColumnsMax {
+			lines, line = lines+line+"\n", indent+"#"
+		}
+		line += " " + word
+	}
+	return lines + line + "\n"
 }
 
 func (s Setting) exampleComment() string {

@@ -16,6 +16,9 @@ func AddFlags(flags *pflag.FlagSet) {
 		// Backquotes are removed from the help text, because pflag would show the text between them
 		// as the name of the flag's value.
 		usage := strings.ReplaceAll(s.Usage, "`", "")
+		if s.kind == peersKind {
+			usage += "; repeat the flag for each node"
+		}
 		if s.Range != "" {
 			usage += " (" + s.Range + ")"
 		}

@@ -1,5 +1,7 @@
 package config
 
+//go:generate go test -run TestConfigurationPage -update
+
 // Doc documents a setting. The help, the example file and docs/configuration.md are generated from
 // it.
 type Doc struct {
@@ -7,113 +9,177 @@ type Doc struct {
 	Range string // the allowed values; empty if the type implies them
 }
 
+// Endings that several descriptions share.
+const (
+	sameOnEveryNode = "; must be the same on every node"
+	initialValue    = "; an initial value, which `lockstep kv limits` changes later"
+)
+
 // settingDocs documents every setting, by key; a test verifies that none is missing. A numeric
 // setting's allowed range comes from host.Range. That text replaces a %s in the field Range, or is
 // used alone if the field is empty.
 var settingDocs = map[string]Doc{
-	"cluster":  {"name of the cluster, the same on every node", "1..128 bytes"},
-	"node":     {"id of this node, as in peers", "from 1"},
-	"data-dir": {"directory of the log and the snapshots; only this node may ever use it", ""},
-	"join":     {"join a running cluster as a learner instead of founding one", ""},
-	"auto-replace": {"if the data directory is absent or damaged, ask the cluster to replace this node, " +
-		"and wait instead of exiting when that needs an operator", ""},
-	"insecure": {"allow plain text on other than loopback addresses; with TLS only the admin address uses it", ""},
+	"cluster":  {"name of the cluster" + sameOnEveryNode, "1..128 bytes"},
+	"node":     {"id of this node, which is unique in the cluster", "from 1"},
+	"data-dir": {"directory for the log and the snapshots; no other node may ever use it", ""},
+	"join":     {"join a running cluster as a learner, instead of founding a new cluster", ""},
+	"auto-replace": {
+		"ask the cluster to replace this node if its data directory is absent or damaged; if the replacement " +
+			"needs an operator, the node waits instead of exiting", ""},
+	"insecure": {
+		"allow plain text on addresses other than loopback; with TLS this affects only the admin address", ""},
+	"memory-limit": {
+		"memory that this node may use; the limits on data, history and the log's tail are derived from it; 0 " +
+			"means the limit of the machine or cgroup", ""},
 
-	"memory-limit": {"memory that this node may use, from which the limits on data, " +
-		"history and the log's tail follow; 0 is that of the machine or cgroup", ""},
-
-	"http-address": {"where HTTP clients connect", "host:port"},
-	"grpc-address": {"where gRPC clients connect", "host:port"},
-	"peer-address": {"where the other nodes connect", "host:port"},
-	"admin-address": {"where metrics, profiles and raft status are served; keep it private",
+	"http-address": {"address to listen on for HTTP clients and the key browser", "host:port"},
+	"grpc-address": {"address to listen on for gRPC clients, which include the command line", "host:port"},
+	"peer-address": {"address to listen on for the other nodes", "host:port"},
+	"admin-address": {
+		"address to listen on for the status page, metrics and profiles; it has no TLS or access control, so " +
+			"keep it private",
 		"host:port, or empty for none"},
-	"etcd-address": {"where etcdctl and other clients of etcd's v3 API connect", "host:port; usually port 2379"},
-
-	"peer-transport": {"what carries messages between nodes; a link is direct, which takes less CPU time, " +
-		"only if both of its nodes choose that", "grpc or direct"},
-
-	"peers": {"one founding node with the addresses that others use, this node too; repeat it for each; none for a cluster of one",
+	"etcd-address": {
+		"address to listen on for etcdctl and other clients of etcd's v3 API",
+		"host:port; usually port 2379"},
+	"peer-transport": {
+		"protocol between nodes; direct takes less CPU time, and two nodes use it only if both choose it",
+		"grpc or direct"},
+	"peers": {
+		"the founding nodes, including this one, each with the addresses at which others reach it; without " +
+			"any, the node is a cluster of one",
 		"id=host:port,http=host:port,grpc=host:port,admin=host:port,etcd=host:port"},
 
-	"tls.certificate":         {"this node's certificate, with its chain; it turns TLS on, for clients and peers; `lockstep certs` makes one", "PEM file"},
-	"tls.key":                 {"private key of the certificate", "PEM file"},
-	"tls.ca":                  {"authorities that may sign the certificates of nodes and clients", "PEM file"},
-	"tls.client-certificates": {"whether clients must present certificates, as peers always must; on a network use required, or an access list", "none, optional or required"},
-	"tls.version-min":         {"oldest version of TLS that is accepted", "1.3 or 1.2"},
+	"tls.certificate": {
+		"this node's certificate, followed by its chain; setting it turns on TLS for clients and peers; " +
+			"`lockstep certs` creates one",
+		"PEM file"},
+	"tls.key": {"private key of the certificate", "PEM file"},
+	"tls.ca":  {"certificate authorities that may sign the certificates of nodes and clients", "PEM file"},
+	"tls.client-certificates": {
+		"whether clients must present a certificate (peers always must); on a network, choose required or use " +
+			"an access list",
+		"none, optional or required"},
+	"tls.version-min": {"oldest version of TLS that the node accepts", "1.3 or 1.2"},
 
-	"log.level":  {"least severe lines to log; lines at debug may have keys", "debug, info, warn or error"},
-	"log.format": {"how lines are written", "text or json"},
+	"log.level": {
+		"lowest severity that the node logs; at debug, the log may contain keys",
+		"debug, info, warn or error"},
+	"log.format": {"format of the log's lines", "text or json"},
 
-	"raft.tick":            {"time of one tick, which the other times of raft count", ""},
-	"raft.election-ticks":  {"a follower campaigns after this many to twice as many ticks without a leader", ""},
+	"raft.tick": {"duration of one tick, the unit of election-ticks and heartbeat-ticks", ""},
+	"raft.election-ticks": {
+		"election timeout in ticks; a follower that hears no leader campaigns after one to two times this " +
+			"timeout", ""},
 	"raft.heartbeat-ticks": {"ticks between the leader's heartbeats", "from 1, below election-ticks"},
-	"raft.lease-reads": {"let the leader answer reads from a lease, without asking a majority; " +
-		"needs clocks that drift less than lease-drift", ""},
-	"raft.lease-drift": {"how far two clocks may drift apart within an election timeout; 0 is an eighth of it",
+	"raft.lease-reads": {
+		"let the leader answer reads during its leader lease, without asking a majority; this is safe only if " +
+			"clocks drift less than lease-drift", ""},
+	"raft.lease-drift": {
+		"how far two clocks may drift apart within an election timeout; 0 means an eighth of that timeout",
 		"up to three quarters of the election timeout"},
-	"raft.avoid-slow-nodes": {"move leadership away from a node whose disk, CPU or links are much slower " +
-		"than those of the others", ""},
-	"raft.snapshot-entries": {"entries applied since the last snapshot that start the next; 0: a million, or more for a large store", ""},
-	"raft.snapshot-bytes": {"bytes of entries since the last snapshot that start the next; 0: " +
-		"half the size of a snapshot, but at least 256MiB (less on small machines)", ""},
-	"raft.tail-entries": {"entries kept after a snapshot for slow followers; the smaller of both tails counts; " +
-		"0: 10000, or more for a large store", ""},
-	"raft.tail-bytes": {"bytes of entries kept after a snapshot for slow followers; 0: up to 64MiB, or an eighth of data and history", ""},
+	"raft.avoid-slow-nodes": {
+		"move leadership away from a node whose disk, CPU or links are much slower than those of the others", ""},
+	"raft.snapshot-entries": {
+		"take a snapshot after this many log entries; 0 means a million, or more for a large store", ""},
+	"raft.snapshot-bytes": {
+		"take a snapshot after this many bytes of log entries; 0 means half the size of a snapshot, but at " +
+			"least 256MiB (less on small machines)", ""},
+	"raft.tail-entries": {
+		"most applied entries that are kept for slow followers; a follower that lags further gets a snapshot; " +
+			"0 means 10,000, or more for a large store", ""},
+	"raft.tail-bytes": {
+		"like tail-entries, but in bytes; the stricter of the two applies; 0 means up to 64MiB, or an eighth " +
+			"of data and history in a large store", ""},
 
-	"storage.segment-bytes":  {"size of a log segment, preallocated", ""},
-	"storage.disk-reserve":   {"free disk below which puts are refused, so that deletes and the log have room; 0: no reserve", ""},
-	"storage.snapshots-kept": {"snapshot files kept", ""},
+	"storage.segment-bytes": {"size of each file of the log, which is preallocated", ""},
+	"storage.disk-reserve": {
+		"puts are refused when less disk space than this is free, so that deletes and the log still have " +
+			"room; 0 turns the check off", ""},
+	"storage.snapshots-kept": {"number of snapshot files that are kept", ""},
 
-	"kv.shards": {"shards of the map, each with its lock", "power of two, %s"},
-	"kv.key-bytes-max": {"longest key that a put may write, in bytes; with the default, " +
-		"etcd's API may write 65,535 in a new cluster; the same on every node", ""},
-	"kv.value-bytes-max": {"longest value; the same on every node", ""},
-	"kv.data-bytes-max":  {"total data above which puts are refused; 0 is half of the memory limit", ""},
-	"kv.sessions-max":    {"client sessions; the least recently used is evicted; the same on every node", ""},
-	"kv.session-window":  {"outstanding sequence numbers of a session; the same on every node", ""},
-	"kv.history-bytes": {"how much of the latest writes stays readable at older revisions; " +
-		"setting it implies history-fixed, and a history-time of 10m unless that is set; " +
-		"this and the next seven are initial values, which `lockstep kv limits` changes later", ""},
-	"kv.history-time": {"for how long writes stay readable; setting it implies history-fixed, " +
-		"except for a longer time together with history-fixed: false", ""},
-	"kv.history-fixed": {"true: the history ends at history-bytes or at history-time, " +
-		"whichever comes first; false: history-bytes stay whatever their age, and up to 2 GiB of unused memory hold history-time", ""},
-	"kv.txn-operations-max": {"compares and operations in one transaction", ""},
-	"kv.request-keys-max":   {"request keys that are remembered at a time; more are refused", ""},
-	"kv.request-key-time":   {"for how long a request key is remembered", ""},
-	"kv.leases-max":         {"leases at a time; more are refused", ""},
-	"kv.lease-time-min":     {"shortest time to live of a lease; a shorter one is raised to this", ""},
-	"kv.rebuild-sparse-ratio": {"a shard is rebuilt when its items are fewer than this share of what it once held",
+	"kv.shards": {"number of shards of the in-memory map, each with its own lock", "power of two, %s"},
+	"kv.key-bytes-max": {
+		"longest key that a put may write, in bytes; at the default, etcd's API still allows 65,535 " +
+			"bytes in a new cluster" + sameOnEveryNode, ""},
+	"kv.value-bytes-max": {"longest value that a put may write" + sameOnEveryNode, ""},
+	"kv.data-bytes-max": {
+		"total size of the data above which puts are refused; 0 means half of memory-limit", ""},
+	"kv.sessions-max": {
+		"most client sessions; a further one evicts the least recently used" + sameOnEveryNode, ""},
+	"kv.session-window": {"most writes of one session that may be outstanding" + sameOnEveryNode, ""},
+	"kv.history-bytes": {
+		"how many bytes of recent changes stay readable at older revisions; setting it turns on " +
+			"history-fixed, and changes the default of history-time to 10m" + initialValue, ""},
+	"kv.history-time": {
+		"how long changes stay readable at older revisions; setting it turns on history-fixed, unless " +
+			"you choose more than the default and also set history-fixed to false" + initialValue, ""},
+	"kv.history-fixed": {
+		"if true, the history ends at history-bytes or history-time, whichever comes first; if false, " +
+			"history-bytes are kept whatever their age, and older changes are kept for history-time in up " +
+			"to 2 GiB of unused memory" + initialValue, ""},
+	"kv.txn-operations-max": {"most compares and operations in one transaction" + initialValue, ""},
+	"kv.request-keys-max": {
+		"most request keys that the cluster remembers at a time; writes with further keys are refused" + initialValue, ""},
+	"kv.request-key-time": {"how long the cluster remembers a request key" + initialValue, ""},
+	"kv.leases-max":       {"most leases at a time; further ones are refused" + initialValue, ""},
+	"kv.lease-time-min": {
+		"shortest time to live of a lease; a shorter one is raised to this" + initialValue, ""},
+	"kv.rebuild-sparse-ratio": {
+		"a shard is rebuilt to free memory when it holds less than this fraction of the keys that it once " +
+			"held",
 		"0..0.9; 0 is the store's default"},
-	"kv.rebuild-operations-min": {"operations on a shard before it may be rebuilt", "%s; 0 is the store's default"},
-	"kv.rebuild-deletes-min":    {"deletes from a shard before it may be rebuilt", "%s; 0 is the store's default"},
+	"kv.rebuild-operations-min": {
+		"operations that a shard must have seen before it may be rebuilt",
+		"%s; 0 is the store's default"},
+	"kv.rebuild-deletes-min": {
+		"deletes that a shard must have seen before it may be rebuilt",
+		"%s; 0 is the store's default"},
 
-	"server.request-timeout": {"longest time a request may take; the outcome of a write without a response by then is unknown", ""},
-	"server.pending-max":     {"requests in progress; more are refused as overload", ""},
-	"server.writes": {"what a follower does with a write: forward it to the leader, redirect the client, " +
-		"or auto, which forwards gRPC and redirects HTTP", "forward, redirect or auto"},
-	"server.follower-reads": {"followers answer linearizable reads themselves, after asking the leader for its commit index", ""},
-	"server.cors-origins": {"web origins that browsers may call from; none by default",
+	"server.request-timeout": {
+		"longest time that a request may take; a write that is not finished by then has an unknown outcome", ""},
+	"server.pending-max": {"most requests in progress; further ones are refused as overload", ""},
+	"server.writes": {
+		"whether a follower forwards a write to the leader or redirects the client; auto forwards gRPC and " +
+			"redirects HTTP",
+		"forward, redirect or auto"},
+	"server.follower-reads": {
+		"let followers answer linearizable reads themselves, after asking the leader for its commit index", ""},
+	"server.cors-origins": {
+		"origins of web pages that may call this node from a browser",
 		"like https://example.org, or *"},
-	"server.access-file":  {"access list: who may read, write and administrate; without it every client may do everything", "YAML file"},
-	"server.stop-timeout": {"bound of a graceful stop", ""},
-	"server.connections-max": {"connections of clients, on HTTP, gRPC and etcd's API each; " +
-		"fewer if the process may open few files. More replace unused ones, or are closed at once", ""},
-	"server.streams-max": {"concurrent calls and streams of one gRPC connection; 16 times as many on etcd's port",
-		""},
-	"server.watchers-max": {"watches that this node serves at a time; more are refused", ""},
-	"server.etcd-txn-operations-max": {"compares, and operations of each branch, in a transaction on etcd's port, " +
-		"like etcd's --max-txn-ops; if it writes, kv.txn-operations-max also bounds their sum", "%s; 0 is 128"},
-	"server.rate-max":       {"operations a second of one client, by its name on the access list or by address; 0 is no bound", ""},
-	"server.rate-burst":     {"operations that one client may send at once within server.rate-max; 0 is as many", ""},
-	"server.header-timeout": {"longest time in which a request's headers may arrive", ""},
-	"server.body-timeout":   {"longest time for which a client may send no byte of an unfinished request, or read none of a response", ""},
-	"server.idle-timeout":   {"a connection without requests is closed after this time", ""},
+	"server.access-file": {
+		"the access list, which names the clients that may read, write and administer; without it, every " +
+			"client may do everything",
+		"YAML file"},
+	"server.stop-timeout": {"longest time that a graceful stop may take", ""},
+	"server.connections-max": {
+		"most client connections on each of the HTTP, gRPC and etcd ports, or fewer if the limit on open " +
+			"files is low; a further connection replaces an unused one, or is closed at once", ""},
+	"server.streams-max": {
+		"most concurrent calls and streams on one gRPC connection; etcd's port allows 16 times as many", ""},
+	"server.watchers-max": {"most watches that this node serves at a time; further ones are refused", ""},
+	"server.etcd-txn-operations-max": {
+		"like etcd's --max-txn-ops: most compares, and most operations in each branch, of a transaction on " +
+			"etcd's port; a transaction that writes must also fit kv.txn-operations-max",
+		"%s; 0 is 128"},
+	"server.rate-max": {
+		"most operations per second of one client, which is identified by its name on the access list or else " +
+			"by its address; 0 means no limit", ""},
+	"server.rate-burst": {
+		"most operations that one client may send in a burst under rate-max; 0 means the value of rate-max", ""},
+	"server.header-timeout": {"longest time that a client may take to send a request's headers", ""},
+	"server.body-timeout": {
+		"longest pause that a client may make while it sends a request or reads a response", ""},
+	"server.idle-timeout": {"time after which a connection without requests is closed", ""},
 
-	"tracing.enabled": {"send traces of requests to a collector, by OTLP over gRPC; the OTEL_* variables count as well",
-		""},
-	"tracing.endpoint": {"the collector; empty is OTEL_EXPORTER_OTLP_ENDPOINT, or http://127.0.0.1:4317",
+	"tracing.enabled": {
+		"send traces of requests to a collector, with OTLP over gRPC; the OTEL_* variables also apply", ""},
+	"tracing.endpoint": {
+		"address of the collector; if empty, OTEL_EXPORTER_OTLP_ENDPOINT applies, or else " +
+			"http://127.0.0.1:4317",
 		"http://host:port or https://host:port"},
-	"tracing.sample-ratio": {"fraction of requests to trace; a caller's own sampling decision takes precedence",
+	"tracing.sample-ratio": {
+		"fraction of requests to trace; a caller's own sampling decision takes precedence",
 		"0..1"},
 }

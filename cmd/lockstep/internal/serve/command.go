@@ -17,19 +17,21 @@ func NewCommand() *cobra.Command {
 		Use:   "serve",
 		Short: "Run one node",
 		Args:  cli.Args(0, 0),
-		Long: `Run one node until SIGTERM or SIGINT, and then hand over leadership and stop. A second signal ends it at once.
+		Long: `Run one node. On SIGTERM or SIGINT, the node hands over leadership and stops. A second signal stops it
+at once. The node logs to stderr; --json is short for --log-format json.
 
-A flag overrides an environment variable, which overrides the file, which overrides the default. The flag --raft-tick is the
-variable LOCKSTEP_RAFT_TICK and the key raft.tick of the file. ` + "`lockstep config print`" + ` shows what is in effect.
+Each setting is a flag, an environment variable and a key of the file: --raft-tick is also
+LOCKSTEP_RAFT_TICK and raft.tick. A flag overrides a variable, and a variable overrides the file.
+` + "`lockstep config print`" + ` shows the values in effect.
 
-If the data directory is lost, damaged or outdated, the node exits with code 65. Run ` + "`lockstep member replace N`" + `, and start it
-again. With --auto-replace it stays up instead, and needs that command only if the directory may hold the only copy of a write.
+By default the node listens only on loopback. To serve a network, turn on TLS with --tls-certificate,
+--tls-key and --tls-ca; ` + "`lockstep certs`" + ` creates these files. TLS alone admits every client, so also
+pass --tls-client-certificates required or --server-access-file. On a network that you trust,
+--insecure allows plain text instead.
 
-The log goes to stderr; --json is --log-format json.
-
-With --tls-certificate, --tls-key and --tls-ca clients and peers speak TLS; ` + "`lockstep certs`" + ` makes the files. Plain text needs --insecure on
-other than loopback addresses, and a network that is trusted. TLS alone admits every client: on a network, also pass
---tls-client-certificates required, or --server-access-file.`,
+If the data directory is lost, damaged or outdated, the node exits with code 65. Run
+` + "`lockstep member replace N`" + ` and start the node again. With --auto-replace, the node asks for its own
+replacement, and needs that command only if the directory may hold the only copy of a write.`,
 		Example: `  lockstep serve --config lockstep.yaml
   lockstep serve --node 1 --data-dir ./one`,
 		RunE: func(c *cobra.Command, _ []string) error {
