@@ -72,7 +72,7 @@ func TestEtcdPortIsScrapedInItsOwnJob(t *testing.T) {
 	require.Empty(t, plain.Scheme)
 	require.Nil(t, plain.TLSConfig)
 
-	page, err := os.ReadFile("../../docs/deployment.md")
+	page, err := os.ReadFile("../../docs/deployment-kubernetes.md")
 	require.NoError(t, err)
 	documented := regexp.MustCompile(`(?m)^    etcd: .*\n(    .*\n)+`).Find(page)
 	secured := endpoint(string(documented) + "    settings: {tls.certificate: /secrets/certificates/tls.crt}")

@@ -24,7 +24,7 @@ import (
 	"helm.sh/helm/v3/pkg/strvals"
 )
 
-// operator follows the steps of docs/deployment.md with the chart, on a simulated Kubernetes.
+// operator follows docs/deployment-kubernetes.md with the chart, on a simulated Kubernetes.
 type operator struct {
 	*kube
 	values   map[string]any // of the release, as --reset-then-reuse-values keeps them
@@ -70,11 +70,11 @@ var continued = regexp.MustCompile(`\\\n\s+`)
 // follow does what a section of the page says.
 func (o *operator) follow(heading string) {
 	o.t.Helper()
-	page, err := os.ReadFile("../../docs/deployment.md")
+	page, err := os.ReadFile("../../docs/deployment-kubernetes.md")
 	require.NoError(o.t, err)
-	_, section, found := strings.Cut(string(page), "\n### "+heading+"\n")
+	_, section, found := strings.Cut(string(page), "\n## "+heading+"\n")
 	require.True(o.t, found, heading)
-	section, _, _ = strings.Cut(section, "\n### ")
+	section, _, _ = strings.Cut(section, "\n## ")
 	steps := 0
 	for line := range strings.Lines(continued.ReplaceAllString(section, "")) {
 		if step, ok := strings.CutPrefix(line, "    "); ok {
@@ -132,7 +132,7 @@ func (o *operator) do(words []string, comment string) {
 		}
 		o.eventually("the last pod is back", o.settled)
 	default:
-		require.Fail(o.t, "nobody knows how to do this", step)
+		require.Fail(o.t, "the test does not know this step", step)
 	}
 }
 

@@ -4,7 +4,7 @@
 # The number of initial members: 1, 3 or 5. Nodes that are added later are counted in joined.
 nodes: 3
 
-# The number of nodes that joined later. docs/deployment.md shows how to add one.
+# The number of nodes that joined later. docs/deployment-kubernetes.md shows how to add one.
 joined: 0
 
 # Whether a node whose volume is lost or damaged is replaced without a command: true or false. If

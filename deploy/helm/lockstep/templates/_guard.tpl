@@ -43,7 +43,7 @@ release's revision number, so it is valid for one upgrade only. The guard does n
 {{- end -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-joined" $name) -}}
   {{- if ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" .) "keep" -}}
-    {{- $problems = append $problems (printf "the StatefulSet %s-joined of an earlier chart would be deleted (docs/deployment.md shows how its nodes move)" $name) -}}
+    {{- $problems = append $problems (printf "the StatefulSet %s-joined of an earlier chart would be deleted (annotate it with helm.sh/resource-policy=keep and upgrade with joined=0; then add a node under a new id for each of its nodes, remove its nodes with `member remove`, and delete it and its volumes)" $name) -}}
   {{- end -}}
 {{- end -}}
 {{- if and $problems (ne (int .Values.confirm) (int .Release.Revision)) -}}

@@ -25,7 +25,7 @@ spec:
       {{- if get (.Values.settings | default dict) "tls.certificate" }}
       scheme: https
       {{- $tls := dig "etcd" "tlsConfig" dict .Values.serviceMonitor }}
-      {{- if not $tls }}{{ fail "the nodes use TLS: set serviceMonitor.etcd.tlsConfig, as in docs/deployment.md" }}{{ end }}
+      {{- if not $tls }}{{ fail "the nodes use TLS: set serviceMonitor.etcd.tlsConfig, as in docs/deployment-kubernetes.md" }}{{ end }}
       tlsConfig: {{- toYaml $tls | nindent 8 }}
       {{- end }}
       # etcd's alerts select the jobs that contain "etcd", and ours those that begin with "lockstep".

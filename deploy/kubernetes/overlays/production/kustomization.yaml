@@ -1,6 +1,6 @@
 # An example to copy. It puts each node on its own machine, with more memory and disk, an image from
 # a registry, and metrics for the Prometheus operator. Clients need certificates. The nodes'
-# certificate is in the secret "certificates"; see docs/deployment.md.
+# certificate is in the secret "certificates"; see docs/deployment-kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lockstep
