@@ -186,7 +186,7 @@ func TestTheCommandLineIsDocumented(t *testing.T) {
 	for _, s := range config.Settings() {
 		name := s.Key[strings.LastIndex(s.Key, ".")+1:]
 		require.Regexp(t, `(?m)^ *`+regexp.QuoteMeta(name)+`:`, string(example), s.Key)
-		require.Contains(t, string(example), s.Usage[1:], s.Key)
+		require.Contains(t, regexp.MustCompile(`\n *#`).ReplaceAllString(string(example), ""), s.Usage[1:], s.Key)
 	}
 }
 

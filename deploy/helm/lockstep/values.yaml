@@ -11,7 +11,7 @@ joined: 0
 # this is null, an installation turns it on, and an upgrade keeps what the running nodes have.
 autoReplace: null
 
-# The pods whose node has another number than their ordinal: with {2: 102}, pod 2 runs node 102.
+# The pods whose node id differs from their ordinal: with {2: 102}, pod 2 runs node 102.
 # Only a pod whose earlier node was removed with `member remove` needs this.
 replaced: {}
 

@@ -20,7 +20,7 @@ const exampleHeader = `# Every setting of a Lockstep node. Start a node with thi
 # LOCKSTEP_RAFT_TICK. A flag overrides a variable, and a variable overrides this file. An unknown
 # key is an error. "lockstep config print" shows the values in effect and where they come from.
 #
-# Write durations like 50ms or 10s. Write sizes like 64MiB (powers of 1,024) or as a number of bytes.
+# Write durations like 50ms or 10s. Write sizes like 64MiB (powers of 1,024) or in bytes.
 `
 
 // commentColumnsMax is the width at which the comments of the example file are wrapped.
@@ -44,8 +44,9 @@ func writeExample(w io.Writer) error {
 			fmt.Fprintf(&b, "\n%s:", head)
 			section = head
 		}
-		fmt.Fprintf(&b, "\n%s%s%s:%s\n",
-			wrapComment(indent, s.exampleComment()+"."), indent, name, yamlValue(fieldByKey(example, s.Key)))
+		meaning := strings.ToUpper(s.Usage[:1]) + s.Usage[1:] + "."
+		fmt.Fprintf(&b, "\n%s%s%s%s:%s\n", wrapComment(indent, meaning), wrapComment(indent, s.valuesComment()),
+			indent, name, yamlValue(fieldByKey(example, s.Key)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -63,20 +64,20 @@ func wrapComment(indent, text string) string {
 	return lines + line + "\n"
 }
 
-func (s Setting) exampleComment() string {
-	c := strings.ToUpper(s.Usage[:1]) + s.Usage[1:]
-	if s.Range != "" && s.kind != peersKind {
-		c += " (" + s.Range + ")"
-	}
-	c += ". Default: "
+// valuesComment states a setting's default and its allowed values.
+func (s Setting) valuesComment() string {
 	v := fieldByKey(defaults(), s.Key)
+	c := "Default: " + formatValue(printableValue(v)) + "."
 	switch {
 	case s.Key == "node" || s.Key == "data-dir":
-		return c + "none, it is required"
+		c = "Required."
 	case v.Kind() == reflect.String && v.String() == "" || v.Kind() == reflect.Slice && v.Len() == 0:
-		return c + "none"
+		c = "Default: none."
 	}
-	return c + formatValue(printableValue(v))
+	if s.Range != "" && s.kind != peersKind {
+		c += " Values: " + s.Range + "."
+	}
+	return c
 }
 
 // yamlValue formats a value as the YAML text that follows the colon of its key.
