@@ -146,11 +146,12 @@ var importRules = []importRule{
 	{"cluster/server/access", true, []string{"internal/lib/textfile", "kv"}},
 	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
 	{"cluster/server/internal/apidoc", true, nil},
+	{"cluster/server/internal/keybrowser", true, []string{"internal/lib/page"}},
 	{"cluster/server/internal/service", true, belowTheAPIs},
 	{"cluster/server/internal/httpapi", true,
 		append([]string{
 			"cluster/server/internal/service", "cluster/server/internal/apidoc", "kv/form", "internal/lib/ids",
-			"internal/lib/textfile",
+			"internal/lib/textfile", "cluster/server/internal/keybrowser",
 		}, belowTheAPIs...)},
 	{"cluster/server/internal/grpcapi", true,
 		append([]string{

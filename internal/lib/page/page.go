@@ -60,16 +60,17 @@ type Source struct {
 
 // Page renders HTML pages from one template, with its style and scripts.
 type Page struct {
-	// template is a pointer so that Page, which a public package aliases, stays comparable.
-	template *func() *template.Template
+	// parsed returns the template and the policy. It is a pointer so that Page, which a public
+	// package aliases, stays comparable.
+	parsed *func() (*template.Template, string)
 }
 
 // New returns the Page for a source. The template is parsed at the first Write, since most commands
 // write no page. That Write panics if the template is invalid or a script is missing, since both
 // are embedded in the binary.
-func New(s Source) *Page { return &Page{new(sync.OnceValue(s.parse))} }
+func New(s Source) *Page { return &Page{new(sync.OnceValues(s.parse))} }
 
-func (s Source) parse() *template.Template {
+func (s Source) parse() (*template.Template, string) {
 	style, script := palette+elements+s.Style, s.script()
 	policy := "default-src 'none'; img-src data:; base-uri 'none'; form-action 'none'; style-src " + hashOf(style)
 	if script != "" {
@@ -83,14 +84,22 @@ func (s Source) parse() *template.Template {
 		"style":  func() template.CSS { return template.CSS(style) },
 		"script": func() template.JS { return template.JS(script) },
 	})
-	return template.Must(template.Must(t.Parse(frame)).Parse(s.HTML))
+	return template.Must(template.Must(t.Parse(frame)).Parse(s.HTML)), policy
+}
+
+// Policy returns the page's content security policy. A server sends it as a header to add the
+// directives that the page's meta element cannot have, such as frame-ancestors.
+func (p *Page) Policy() string {
+	_, policy := (*p.parsed)()
+	return policy
 }
 
 // Write executes the template with view as its data. It renders into memory first, so a template
 // error writes nothing.
 func (p *Page) Write(w io.Writer, view any) error {
 	var b bytes.Buffer
-	if err := (*p.template)().Execute(&b, view); err != nil {
+	t, _ := (*p.parsed)()
+	if err := t.Execute(&b, view); err != nil {
 		return err
 	}
 	_, err := w.Write(b.Bytes())

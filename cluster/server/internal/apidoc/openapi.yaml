@@ -772,6 +772,16 @@ paths:
           description: A page that needs nothing from elsewhere.
           content:
             text/html: {}
+  /ui/:
+    get:
+      operationId: keyBrowser
+      tags: [description]
+      summary: The key browser, a page that shows and edits the keys
+      responses:
+        "200":
+          description: A page without data. Its scripts use this API, and ask for a token if the node needs one.
+          content:
+            text/html: {}
   /:
     get:
       operationId: index
@@ -782,6 +792,8 @@ paths:
           description: Text.
           content:
             text/plain: {}
+        "302":
+          description: The request accepts `text/html`. `Location` is the key browser.
 security:
   - {}
   - token: []

@@ -3,11 +3,14 @@ package httpapi
 import (
 	_ "embed"
 	"net/http"
+	"strings"
 
+	"github.com/lockstepdb/lockstep/cluster/server/internal/keybrowser"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 )
 
-// pages has the handlers of probes and documentation, which need no credentials.
+// pages has the handlers of probes, documentation and the key browser, which need no
+// credentials.
 var pages = map[string]func(*exchange){
 	"/":             (*exchange).serveIndex,
 	"/livez":        (*exchange).serveLivez,
@@ -17,6 +20,8 @@ var pages = map[string]func(*exchange){
 	"/openapi.json": (*exchange).serveOpenAPIJSON,
 	"/docs":         (*exchange).redirectToDocs,
 	"/docs/":        (*exchange).serveDocs,
+	"/ui":           (*exchange).redirectToKeyBrowser,
+	"/ui/":          (*exchange).serveKeyBrowser,
 }
 
 // servePage serves every path that is not in routes. It ignores the query, since probes and
@@ -93,12 +98,35 @@ const indexText = `Lockstep
   /compact       POST gives the memory of old revisions back
   /limits        GET returns the limits that all nodes share, PUT changes them
   /sessions      POST opens a session, DELETE /sessions/{session} closes it
+  /ui/           the key browser: a page that shows and edits the keys
   /docs/         the API's description; /openapi.yaml and /openapi.json for programs
   /livez         200 while the process serves
   /readyz        200 while this node can serve operations; /healthz the same as JSON
 `
 
-func (x *exchange) serveIndex() { x.writeBody(http.StatusOK, plainText, []byte(indexText)) }
+// serveIndex sends browsers to the key browser, and lists the paths for other clients.
+func (x *exchange) serveIndex() {
+	x.w.Header().Add("Vary", "Accept")
+	if strings.Contains(x.r.Header.Get("Accept"), "text/html") {
+		x.redirectToKeyBrowser()
+		return
+	}
+	x.writeBody(http.StatusOK, plainText, []byte(indexText))
+}
+
+// redirectToKeyBrowser uses a relative URL, so that it works when a proxy adds a path.
+func (x *exchange) redirectToKeyBrowser() {
+	x.w.Header().Set("Location", "ui/")
+	x.writeBody(http.StatusFound, plainText, []byte("See /ui/\n"))
+}
+
+func (x *exchange) serveKeyBrowser() {
+	page, err := keybrowser.Render(x.w.Header(), x.s.statusPageURL(x.r.Host))
+	if err != nil {
+		panic(err) // the template is embedded, and its data is one string
+	}
+	x.writeBody(http.StatusOK, htmlType, page)
+}
 
 func (x *exchange) serveOpenAPIYAML() {
 	x.writeBody(http.StatusOK, []string{"application/yaml"}, x.s.description.YAML)

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -61,6 +62,7 @@ type Tab struct {
 
 	mu       sync.Mutex
 	at       string   // the address of the page
+	allowed  []string // prefixes of the other URLs that pages may request
 	problems []string // console output, exceptions and foreign requests
 }
 
@@ -133,6 +135,18 @@ func (b *Tab) Visit(t *testing.T, address string, s Screen, fragment string) {
 		if (!isReady()) await new Promise(go => { new MutationObserver(() => isReady() && go()).observe(document.body, {attributes: true}); if (isReady()) go(); })`)
 }
 
+// AllowRequests lets the tab's pages request every URL that begins with prefix. Such a request may
+// also fail, which the browser logs, since the page is expected to handle that.
+func (b *Tab) AllowRequests(prefix string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.allowed = append(b.allowed, prefix)
+}
+
+func (b *Tab) isAllowed(address string) bool {
+	return slices.ContainsFunc(b.allowed, func(prefix string) bool { return strings.HasPrefix(address, prefix) })
+}
+
 // requireNoProblems fails the test if the page has written to the console, thrown an exception or
 // made an unexpected request since the last call.
 func (b *Tab) requireNoProblems(t *testing.T) {
@@ -167,9 +181,11 @@ func (b *Tab) recordProblem(event any) {
 	case *runtime.EventExceptionThrown:
 		problem = "exception: " + (&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error()
 	case *cdplog.EventEntryAdded:
-		problem = "log: " + e.Entry.Text
+		if e.Entry.Source != cdplog.EntrySourceNetwork || !b.isAllowed(e.Entry.URL) {
+			problem = "log: " + e.Entry.Text
+		}
 	case *network.EventRequestWillBeSent:
-		if e.Request.URL != b.at && !strings.HasPrefix(e.Request.URL, "data:") {
+		if e.Request.URL != b.at && !strings.HasPrefix(e.Request.URL, "data:") && !b.isAllowed(e.Request.URL) {
 			problem = "request: " + e.Request.URL
 		}
 	}

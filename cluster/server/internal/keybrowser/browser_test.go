@@ -1,0 +1,20 @@
+package keybrowser_test
+
+import (
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
+)
+
+// TestInABrowser runs all tests of the page in one browser, each against a node of its own.
+func TestInABrowser(t *testing.T) {
+	b := tab{pagetest.Start(t)}
+	for _, test := range []struct {
+		name string
+		run  func(*testing.T, tab)
+	}{
+		{"screens", testScreens},
+	} {
+		t.Run(test.name, func(t *testing.T) { test.run(t, b) })
+	}
+}

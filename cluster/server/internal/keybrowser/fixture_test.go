@@ -1,0 +1,241 @@
+package keybrowser_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
+)
+
+// patience is how long a test waits for a condition, and pause the time between two checks.
+const patience, pause = time.Minute, 20 * time.Millisecond
+
+// subPath is where the proxy serves the node.
+const subPath = "/some/store"
+
+// node is a real node. The browser reaches it through a reverse proxy, which counts requests and
+// injects faults. The test's own requests go to the node directly.
+type node struct {
+	t      *testing.T
+	config host.Config
+	token  string // of the test's own requests
+	proxy  *httptest.Server
+	stop   func()
+
+	address       atomic.Pointer[string]
+	lists         atomic.Int64 // requests for /keys so far
+	watches       atomic.Int64 // open requests for /watch
+	isCut         atomic.Bool  // the proxy responds with 502
+	losesResponse atomic.Bool  // the next transaction is executed, and the proxy responds with 502
+}
+
+func startNode(t *testing.T, changes ...func(*host.Config)) *node {
+	n := &node{t: t, config: host.Default()}
+	c := &n.config
+	c.Cluster, c.Node, c.DataDir = "demo", 1, t.TempDir()
+	c.HTTPAddress, c.GRPCAddress, c.PeerAddress, c.AdminAddress = "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0",
+		"127.0.0.1:0"
+	c.Raft.Tick = host.Duration(10 * time.Millisecond)
+	c.Storage.SegmentBytes, c.Storage.DiskReserve = 8<<20, 1<<20
+	for _, change := range changes {
+		change(c)
+	}
+	n.start()
+	n.proxy = httptest.NewServer(http.StripPrefix(subPath, http.HandlerFunc(n.forward)))
+	t.Cleanup(func() {
+		n.stop()
+		n.proxy.Close()
+	})
+	return n
+}
+
+func (n *node) start() {
+	h, err := host.Open(n.config, host.Dependencies{})
+	require.NoError(n.t, err)
+	ran := make(chan error, 1)
+	go func() { ran <- h.Run(context.Background()) }()
+	n.stop = sync.OnceFunc(func() {
+		h.Abort()
+		<-ran
+	})
+	address, _, _, _ := h.Addresses()
+	n.address.Store(&address)
+	if len(n.config.Peers) == 0 {
+		n.awaitReady()
+	}
+}
+
+func (n *node) awaitReady() {
+	require.Eventually(n.t, func() bool {
+		r, err := http.Get(n.url("/readyz"))
+		return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
+	}, patience, pause)
+}
+
+func (n *node) url(path string) string { return "http://" + *n.address.Load() + path }
+
+func (n *node) forward(w http.ResponseWriter, r *http.Request) {
+	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: *n.address.Load()})
+	proxy.ErrorLog = log.New(io.Discard, "", 0)
+	switch {
+	case n.isCut.Load():
+		w.WriteHeader(http.StatusBadGateway)
+		return
+	case r.URL.Path == "/txn" && n.losesResponse.CompareAndSwap(true, false):
+		proxy.ServeHTTP(httptest.NewRecorder(), r)
+		w.WriteHeader(http.StatusBadGateway)
+		return
+	case r.URL.Path == "/keys":
+		n.lists.Add(1)
+	case r.URL.Path == "/watch":
+		n.watches.Add(1)
+		defer n.watches.Add(-1)
+	}
+	proxy.ServeHTTP(w, r)
+}
+
+// do sends a request that must not fail, except with 404. It returns the header and the body.
+func (n *node) do(method, path, body string) (http.Header, string) {
+	n.t.Helper()
+	request, err := http.NewRequest(method, n.url(path), strings.NewReader(body))
+	require.NoError(n.t, err)
+	if n.token != "" {
+		request.Header.Set("Authorization", "Bearer "+n.token)
+	}
+	r, err := http.DefaultClient.Do(request)
+	require.NoError(n.t, err)
+	defer r.Body.Close()
+	text, err := io.ReadAll(r.Body)
+	require.NoError(n.t, err)
+	require.True(n.t, r.StatusCode < 300 || r.StatusCode == http.StatusNotFound, "%s", text)
+	return r.Header, string(text)
+}
+
+func escape(key string) string { return strings.ReplaceAll(url.QueryEscape(key), "+", "%20") }
+
+func (n *node) put(key, value string) {
+	n.t.Helper()
+	n.do("PUT", "/v1/"+escape(key), value)
+}
+
+func (n *node) get(key string) (http.Header, string) {
+	n.t.Helper()
+	return n.do("GET", "/v1/"+escape(key), "")
+}
+
+func (n *node) requireValue(key, want string) {
+	n.t.Helper()
+	_, value := n.get(key)
+	require.Equal(n.t, want, value)
+}
+
+// fill writes count keys in transactions of 1,000.
+func (n *node) fill(count int, keyOf func(i int) string) {
+	for i := 0; i < count; {
+		var b bytes.Buffer
+		for end := min(count, i+1000); i < end; i++ {
+			fmt.Fprintf(&b, `,{"put":{"key":%q,"value":"v"}}`, keyOf(i))
+		}
+		n.do("POST", "/txn", `{"success":[`+b.String()[1:]+`]}`)
+	}
+}
+
+// tab adds waiting and typing to a browser tab.
+type tab struct{ *pagetest.Tab }
+
+// open shows the node's key browser. Any request outside of the proxy's path fails the test.
+func (b tab) open(n *node, s pagetest.Screen, fragment string) {
+	n.t.Helper()
+	b.AllowRequests(n.proxy.URL + subPath + "/")
+	b.Visit(n.t, "about:blank", s, "") // otherwise another fragment would not load the page again
+	b.Visit(n.t, n.proxy.URL+subPath+"/ui/", s, fragment)
+}
+
+func (b tab) await(expression string) {
+	b.T.Helper()
+	for deadline := time.Now().Add(patience); !b.Yes(expression); time.Sleep(pause) {
+		if time.Now().After(deadline) {
+			b.T.Fatalf("%s is still false. The page has:\n%.3000s", expression, b.Text("document.body.innerText"))
+		}
+	}
+}
+
+func quote(v any) string {
+	text, _ := json.Marshal(v)
+	return string(text)
+}
+
+func textsOf(selector string) string {
+	return `[...document.querySelectorAll(` + quote(selector) + `)].filter(n => n.checkVisibility()).map(n => n.textContent)`
+}
+
+// awaitText waits until a visible element that matches the selector contains a text.
+func (b tab) awaitText(selector, text string) {
+	b.T.Helper()
+	b.await(textsOf(selector) + `.some(text => text.includes(` + quote(text) + `))`)
+}
+
+// awaitAll waits until the visible elements that match the selector have exactly these texts.
+func (b tab) awaitAll(selector string, texts ...string) {
+	b.T.Helper()
+	b.await(`JSON.stringify(` + textsOf(selector) + `) === JSON.stringify(` + quote(append([]string{}, texts...)) + `)`)
+}
+
+func (b tab) awaitLive() {
+	b.T.Helper()
+	b.awaitAll("#changes-state", "live")
+}
+
+func (b tab) count(selector string) int {
+	return int(b.Number(`document.querySelectorAll(` + quote(selector) + `).length`))
+}
+
+// click waits until an element is visible, and clicks it.
+func (b tab) click(selector string) {
+	b.T.Helper()
+	b.awaitText(selector, "")
+	b.Click(selector)
+}
+
+// goTo changes the fragment, as a link does.
+func (b tab) goTo(fragment string) {
+	b.T.Helper()
+	b.Frame(`location.hash = ` + quote(fragment))
+}
+
+// typeAtEnd types into a field, after its text.
+func (b tab) typeAtEnd(selector, text string) {
+	b.T.Helper()
+	b.Frame(`const field = document.querySelector(` + quote(selector) + `); field.focus();
+		field.setSelectionRange(field.value.length, field.value.length)`)
+	b.Run(chromedp.KeyEvent(text))
+}
+
+// save submits the editor, and confirms.
+func (b tab) save() {
+	b.T.Helper()
+	b.click("#editor-save")
+	b.click("#confirm-yes")
+}
+
+func (b tab) awaitSaved() {
+	b.T.Helper()
+	b.await(`!document.querySelector("dialog[open]")`)
+}

@@ -1,0 +1,48 @@
+// Package keybrowser serves the key browser, a page that shows a cluster's keys, their history,
+// their changes and the leases, and that edits keys.
+//
+// The page is the same for every visitor and contains no data. Its scripts get everything from the
+// public HTTP API, by URLs relative to the page, so the access list applies and a reverse proxy may
+// serve the node under any path. They create elements and text nodes and never parse markup, which
+// the page's policy enforces.
+package keybrowser
+
+import (
+	"bytes"
+	"embed"
+	"net/http"
+
+	"github.com/lockstepdb/lockstep/internal/lib/page"
+)
+
+var (
+	//go:embed page/page.html
+	html string
+	//go:embed page/page.css
+	style string
+	//go:embed page/*.js
+	scripts embed.FS
+)
+
+var browser = page.New(page.Source{
+	HTML: html, Style: page.Document + style, Scripts: scripts, AsksItself: true,
+	Parts: []string{
+		"bytes", "dom", "escape", "location", "token", "connection", "api", "tree", "changes", "watch", "value",
+		"history", "key", "write", "editor", "leases", "main",
+	},
+})
+
+// Render returns the page, and adds its security headers to h. statusPage is the URL of the node's
+// status page, or "" for no link.
+func Render(h http.Header, statusPage string) ([]byte, error) {
+	var b bytes.Buffer
+	if err := browser.Write(&b, struct{ StatusPage string }{statusPage}); err != nil {
+		return nil, err
+	}
+	h.Set("Content-Security-Policy",
+		browser.Policy()+"; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'")
+	h.Set("X-Frame-Options", "DENY")
+	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	h.Set("Referrer-Policy", "no-referrer")
+	return b.Bytes(), nil
+}
