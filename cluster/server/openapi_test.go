@@ -436,10 +436,9 @@ func requireResolvable(t *testing.T, s spec, v any) {
 // allFailures are all that an operation can fail by.
 var allFailures = append([]*service.Failure{service.FailRateLimited}, service.Failures[1:]...)
 
-// Every reason of the protocol has a failure, and stands in the row of its code in the
-// documentation's table.
+// Every reason of the protocol has a failure, and docs/errors.md lists it with its gRPC code.
 func TestReasonsAreDocumented(t *testing.T) {
-	text, err := os.ReadFile("../../docs/api.md")
+	text, err := os.ReadFile("../../docs/errors.md")
 	require.NoError(t, err)
 	of := map[kvpb.Reason]*service.Failure{}
 	for _, f := range allFailures {
@@ -453,7 +452,7 @@ func TestReasonsAreDocumented(t *testing.T) {
 		require.Contains(t, of, reason, "no failure has the reason")
 		code := strings.ToUpper(regexp.MustCompile("([a-z])([A-Z])").ReplaceAllString(of[reason].Code.String(),
 			"${1}_$2"))
-		row := fmt.Sprintf("(?m)^\\| `%s` \\|.*`%s`", code, strings.TrimPrefix(name, "REASON_"))
-		require.Regexp(t, row, string(text), "docs/api.md")
+		entry := fmt.Sprintf("gRPC `%s`, reason `%s`.", code, strings.TrimPrefix(name, "REASON_"))
+		require.Contains(t, string(text), entry, "docs/errors.md")
 	}
 }

@@ -228,7 +228,7 @@ func TestTheCommandsOfTheAPIWork(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	_, errs, code := lockstep(t, "transfer-leader", "1", "--endpoint", endpoints(c))
 	require.Zero(t, code, errs)
-	all := examples(document(t, "docs/api.md"))
+	all := examples(document(t, "docs/api.md") + document(t, "docs/grpc.md"))
 	require.GreaterOrEqual(t, len(all), 15)
 	newReader(t, c).follow(t, all)
 }

@@ -66,6 +66,7 @@ func TestTheExamplesWorkThroughAFollower(t *testing.T) {
 	r := securedReader(t)
 	for page, before := range map[string]string{
 		"README.md": "del greeting", "docs/api.md": "del greeting", "docs/security.md": "put greeting hello",
+		"docs/grpc.md": "put greeting hello",
 	} {
 		text := document(t, page)
 		if page == "README.md" {
