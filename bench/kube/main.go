@@ -1,5 +1,5 @@
 // Command kube runs Kubernetes' API server and storage tests on Lockstep and on etcd.
-// docs/kubernetes.md describes its commands.
+// docs/etcd.md describes its commands.
 //
 // It imports no Kubernetes package, because those take a quarter of an hour to compile. The module
 // in ./kubernetes pins the versions of the programs that it starts.
