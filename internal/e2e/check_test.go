@@ -39,7 +39,7 @@ func TestMakeCheck(t *testing.T) {
 		}
 		return string(out), string(page)
 	}
-	const good, bad = "ok/stale-read-mended.jsonl", "bad/stale-read.jsonl"
+	const good, bad = "ok/stale-read-fixed.jsonl", "bad/stale-read.jsonl"
 	place("linearizability/testdata/"+good, good)
 	place("linearizability/testdata/"+bad, bad)
 

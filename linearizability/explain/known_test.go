@@ -608,14 +608,14 @@ func TestKnownBadHistories(t *testing.T) {
 			assert.Equal(t, bad.set, got.Operations)
 			assert.Equal(t, bad.kind, got.Kind)
 
-			mended := append(ops{}, bad.bad...)
+			fixed := append(ops{}, bad.bad...)
 			for at, o := range bad.fix {
-				mended[at] = o
+				fixed[at] = o
 			}
-			h = keyOf("", mended...)
+			h = keyOf("", fixed...)
 			spec, p, err = prepare(h)
 			require.NoError(t, err)
-			assert.True(t, isLinearizable(spec, p.Ops), "the mended history is bad")
+			assert.True(t, isLinearizable(spec, p.Ops), "the fixed history is bad")
 		})
 	}
 }

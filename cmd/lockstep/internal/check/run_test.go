@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	good  = "../../../../linearizability/testdata/ok/stale-read-mended.jsonl"
+	good  = "../../../../linearizability/testdata/ok/stale-read-fixed.jsonl"
 	stale = "../../../../linearizability/testdata/bad/stale-read.jsonl"
 )
 
