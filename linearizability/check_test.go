@@ -276,11 +276,11 @@ func TestSpentBudgetIsUndecidedWithAdvice(t *testing.T) {
 		o      linearizability.Options
 		reason string
 	}{
-		{"steps", linearizability.Options{Steps: 5}, "took its 5 steps: raise --budget, record revisions, " +
+		{"steps", linearizability.Options{Steps: 5}, "reached its limit of 5 steps: raise --budget, record revisions, " +
 			"or write each value only once (witness: results carry no revisions; zones: "},
 		{"time", linearizability.Options{Steps: -1, Time: time.Nanosecond}, "raise --budget"},
 		{"tiers", linearizability.Options{Tiers: []verdict.Tier{verdict.Witness}},
-			"none of the tiers that may decide could: witness: results carry no revisions"},
+			"no method that --tiers allows can decide this key: witness: results carry no revisions"},
 	} {
 		// A search reads the clock only periodically.
 		h := h

@@ -16,7 +16,7 @@ import (
 
 // witnessFailed is the reason that the user sees if sorting the operations by revision does not
 // give a linearization.
-const witnessFailed = "witness: the order of the revisions explains not every result"
+const witnessFailed = "witness: the order of the revisions does not explain every result"
 
 // keyCheck holds the state of the check of one partition (usually one key) while the checking
 // algorithms ("tiers") are tried in turn.
@@ -98,7 +98,7 @@ func (k *keyCheck) runTiers() {
 // reportNoTier records why the key is undecided: none of the enabled checking algorithms (tiers)
 // reached a verdict.
 func (k *keyCheck) reportNoTier() {
-	k.result.Reason = "none of the tiers that may decide could: " + strings.Join(k.tierFailures, "; ")
+	k.result.Reason = "no method that --tiers allows can decide this key: " + strings.Join(k.tierFailures, "; ")
 }
 
 // budget returns the limits of a search.
@@ -163,12 +163,12 @@ func (k *keyCheck) undecidedReason(found search.Result, zones bool) string {
 	if found.End == search.Stopped {
 		return fmt.Sprintf("the check was cancelled after %d steps of the search", found.Steps)
 	}
-	reason := fmt.Sprintf("the search of %d operations took its %d steps", k.result.Operations, found.Steps)
+	reason := fmt.Sprintf("the search of %d operations reached its limit of %d steps", k.result.Operations, found.Steps)
 	switch found.End {
 	case search.DeadlinePassed:
-		reason = fmt.Sprintf("the time was up after %d steps of the search", found.Steps)
+		reason = fmt.Sprintf("the search reached its time limit after %d steps", found.Steps)
 	case search.MemorySpent:
-		reason = fmt.Sprintf("the search of %d operations took its memory after %d steps",
+		reason = fmt.Sprintf("the search of %d operations reached its memory limit after %d steps",
 			k.result.Operations, found.Steps)
 	}
 	advice := k.advice(found.End, zones)

@@ -72,7 +72,7 @@ func (b *Builder) at(i int) *Operation { return &b.chunks[i/builderChunk][i%buil
 // registerID records that the operation with this id has index i.
 func (b *Builder) registerID(id uint64, i int) error {
 	if _, there := b.find(id); there {
-		return recordErrorf("two operations have the id %d", id)
+		return recordErrorf("two operations have the id %d; take the ids of all clients from one counter", id)
 	}
 	if i == 0 {
 		b.first = id
@@ -102,17 +102,18 @@ func (b *Builder) find(id uint64) (int, bool) {
 func (b *Builder) Return(id uint64, o *Operation, at int64) error {
 	i, ok := b.find(id)
 	if !ok {
-		return recordErrorf("operation %d returns and was not invoked", id)
+		return recordErrorf("operation %d returns and was not invoked; its invoke, with the same id, must come first", id)
 	}
 	if b.returned[i/64]&(1<<(i%64)) != 0 {
-		return recordErrorf("operation %d returns twice", id)
+		return recordErrorf("operation %d returns twice; record a retry as a new operation with its own id", id)
 	}
 	if err := checkTime(at); err != nil {
 		return err
 	}
 	done := *b.at(i)
 	if at < done.Invoke {
-		return recordErrorf("operation %d returns at %d, before it was invoked at %d", id, at, done.Invoke)
+		return recordErrorf("operation %d returns at %d, before it was invoked at %d; "+
+			"take all times from one monotonic clock", id, at, done.Invoke)
 	}
 	done.Outcome, done.Existed, done.Observed, done.HasObserved = o.Outcome, o.Existed, o.Observed, o.HasObserved
 	done.Revision, done.KeyRevision = o.Revision, o.KeyRevision

@@ -37,6 +37,14 @@ func recordErrorf(format string, args ...any) error {
 	return &RecordError{fmt.Sprintf(format, args...)}
 }
 
+// withAdvice appends to a *RecordError how to correct the event. It returns other errors unchanged.
+func withAdvice(err error, advice string) error {
+	if wrong, ok := err.(*RecordError); ok && advice != "" {
+		return &RecordError{wrong.Reason + "; " + advice}
+	}
+	return err
+}
+
 // The names of enum values in the format. An empty name marks a value that the format does not
 // support.
 var (
@@ -242,7 +250,7 @@ func checkCall(o *Operation) error {
 		return recordErrorf("a stale %s: only a get can be stale", kindNames[o.Kind])
 	case (o.Kind == Put || o.Kind == Append) != o.Value.Present:
 		if o.Value.Present {
-			return recordErrorf("%s with a value", kindWithArticle(o.Kind))
+			return recordErrorf("%s with a value; only a put or an append has one", kindWithArticle(o.Kind))
 		}
 		return recordErrorf("%s without a value", kindWithArticle(o.Kind))
 	case o.Kind == Get && o.Condition.Kind != Always:
@@ -274,7 +282,8 @@ func checkResult(o *Operation) error {
 	switch o.Outcome {
 	case Unknown, Refused:
 		if o.Observed != Absent || o.HasObserved || o.Existed != NotSaid || o.Revision != 0 || o.KeyRevision != 0 {
-			return recordErrorf("the outcome %s with a result", outcomeNames[o.Outcome])
+			return recordErrorf("the outcome %s with a result; omit observed, existed and the revisions",
+				outcomeNames[o.Outcome])
 		}
 	case ConditionFailed:
 		return checkFailed(o)
@@ -305,7 +314,7 @@ func checkDone(o *Operation) error {
 	case o.Kind == Get && o.Existed != NotSaid:
 		return recordErrorf("existed on a get: use observed")
 	case o.Kind != Get && (o.HasObserved || o.Observed != Absent):
-		return recordErrorf("%s that is done with an observed value", kindWithArticle(o.Kind))
+		return recordErrorf("%s that is done with an observed value; omit observed", kindWithArticle(o.Kind))
 	case o.Kind != Get && o.KeyRevision != 0:
 		return recordErrorf("%s that is done with a key revision: its revision is the key's", kindWithArticle(o.Kind))
 	}

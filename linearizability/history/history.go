@@ -117,3 +117,17 @@ type Partition struct {
 	Key        string
 	Operations []int32 // indices into History.Operations, ascending
 }
+
+// ObservesState reports whether any result depends on what the store held. If none does, as when
+// all reads timed out, the history is linearizable whatever the store did.
+func (h *History) ObservesState() bool {
+	for i := range h.Operations {
+		o := &h.Operations[i]
+		isBlindWrite := (o.Kind == Put || o.Kind == Delete || o.Kind == Append) &&
+			o.Condition.Kind == Always && o.Existed == NotSaid && o.Revision == 0
+		if (o.Outcome == Done || o.Outcome == ConditionFailed) && !isBlindWrite {
+			return true
+		}
+	}
+	return false
+}

@@ -64,7 +64,7 @@ func (d *decoder) withLine(err error) error {
 	case errors.As(err, &wrong):
 		return &FormatError{d.lines, wrong.Reason}
 	case err == errTruncated:
-		return &FormatError{d.lines, err.Error()}
+		return &FormatError{d.lines, err.Error() + "; write each JSON object on one line"}
 	}
 	return err
 }
@@ -122,13 +122,16 @@ func (d *decoder) readLine() ([]byte, error) {
 // unexpected ones. `what` names the type of line in errors.
 func (s *scanner) checkSchema(what string, form lineSchema) error {
 	if missing := form.required &^ s.present; missing != 0 {
-		return recordErrorf("%s without %s", what, missing)
+		return recordErrorf("%s without %s; it needs %s", what, missing, form.required)
 	}
 	if extra := s.present &^ (form.required | form.optional); extra != 0 {
-		return recordErrorf("%s with %s, which does not belong there", what, extra)
+		return recordErrorf("%s with %s, which does not belong there; it may have %s",
+			what, extra, form.required|form.optional)
 	}
 	return nil
 }
+
+const shortestHeader = `{"format":"lockstep-history","version":1,"unit":"ns"}`
 
 // decodeHeader decodes the first line. err is the scanner's error for that line.
 func (d *decoder) decodeHeader(line []byte, err error) error {
@@ -147,13 +150,14 @@ func (d *decoder) decodeHeader(line []byte, err error) error {
 		return recordErrorf("the format %s is not %s", Text(string(s.values[fieldFormat].text)), FormatName)
 	}
 	if err := s.checkSchema("a header", headerSchema); err != nil {
-		return err
+		return withAdvice(err, "the shortest header is "+shortestHeader)
 	}
 	if v := s.values[fieldVersion].number; v < 1 || v > FormatVersion {
 		return recordErrorf("version %d of %s does not exist", v, FormatName)
 	}
 	if unit := s.values[fieldUnit].text; string(unit) != timeUnit {
-		return recordErrorf("the unit %s: times must be in %s", Text(string(unit)), timeUnit)
+		return recordErrorf("the unit %s: times must be in %s; convert them to nanoseconds",
+			Text(string(unit)), timeUnit)
 	}
 	return d.decodeOrigin()
 }
@@ -225,14 +229,17 @@ func (s *scanner) enumValue(f field, names []string) (int, error) {
 		}
 	}
 	known := strings.TrimPrefix(strings.Join(names, ", "), ", ")
-	return 0, recordErrorf("%s: unknown %s, known are %s", fields[f].name, Text(string(s.values[f].text)), known)
+	return 0, recordErrorf("%s: %s is not one of %s", fields[f].name, Text(string(s.values[f].text)), known)
 }
 
 // decodeEvent decodes a line after the header.
 func (d *decoder) decodeEvent() error {
 	s := &d.scanner
+	if s.present.has(fieldFormat) {
+		return recordErrorf("a second header; record each run into a new file instead of appending to one")
+	}
 	if !s.present.has(fieldEvent) {
-		return recordErrorf("a line without event")
+		return recordErrorf(`a line without event; an operation has two lines, "event":"invoke" and "event":"return"`)
 	}
 	switch event := string(s.values[fieldEvent].text); event {
 	case "invoke":
@@ -246,7 +253,7 @@ func (d *decoder) decodeEvent() error {
 	case "client":
 		return d.decodeClientName()
 	default:
-		return recordErrorf("unknown event %s", Text(event))
+		return recordErrorf("unknown event %s; use invoke, return, fault, leader, note, end or client", Text(event))
 	}
 }
 
@@ -265,7 +272,7 @@ func (d *decoder) decodeInvoke() error {
 	}
 	kind, err := s.enumValue(fieldKind, kindNames[:])
 	if err != nil {
-		return err
+		return withAdvice(err, "a compare-and-set is a put with if_value")
 	}
 	condition, err := d.decodeCondition()
 	if err != nil {
@@ -286,7 +293,8 @@ func (d *decoder) decodeTxnInvoke(kind string) error {
 		form = compactSchema
 	}
 	if !d.builder.origin.Transactions {
-		return recordErrorf("a %s in a file of version 1, which has operations on one key only", kind)
+		return recordErrorf("a %s in a file of version 1, which has operations on one key only; "+
+			`write "version":2 in the header`, kind)
 	}
 	if err := s.checkSchema("an invoke of a "+kind, form); err != nil {
 		return err
@@ -305,7 +313,7 @@ func (d *decoder) decodeTxnInvoke(kind string) error {
 func (s *scanner) client() (int32, error) {
 	n := int64(s.values[fieldClient].number)
 	if int64(int32(n)) != n {
-		return 0, recordErrorf("client: %d does not fit into 32 bits with its sign", n)
+		return 0, recordErrorf("client: %d does not fit into 32 bits with its sign; %s", n, typeAdvice[fieldClient])
 	}
 	return int32(n), nil
 }
@@ -368,13 +376,15 @@ func (d *decoder) decodeReturn() error {
 	return d.builder.Return(id, &o, int64(s.values[fieldAt].number))
 }
 
-var errUnobserved = recordErrorf("a get that is done without observed: null means an absent key")
+var errUnobserved = recordErrorf(
+	"a get that is done without observed; write the value that it returned there, or null for an absent key")
 
 // result returns the result fields of a return line, except Observed and Transaction.
 func (s *scanner) result() (o Operation, err error) {
 	outcome, err := s.enumValue(fieldOutcome, outcomeNames[:])
 	if err != nil {
-		return o, err
+		return o, withAdvice(err, "use done for a success, unknown for a timeout or an error, "+
+			"and refused only if the store guarantees that the operation had no effect")
 	}
 	o = Operation{Outcome: Outcome(outcome), HasObserved: s.present.has(fieldObserved)}
 	if s.present.has(fieldRevision) {

@@ -113,7 +113,8 @@ func (s *scanner) scan(line []byte) error {
 // expectEnd checks that only white space follows the object.
 func (s *scanner) expectEnd() error {
 	if c, err := s.next(); err == nil {
-		return recordErrorf("byte %d: %q after the object", s.at, c)
+		return recordErrorf("byte %d: %q after the object; write one JSON object per line, and nothing else",
+			s.at, c)
 	}
 	return nil
 }
@@ -149,7 +150,7 @@ func (s *scanner) scanMember() error {
 	}
 	n, known := fieldsByName.find(name)
 	if !known {
-		return recordErrorf("unknown field %s", Text(string(name)))
+		return recordErrorf("unknown field %s; docs/format/history.md lists the fields", Text(string(name)))
 	}
 	if s.present.has(n.field) {
 		return recordErrorf("the field %s is there twice", name)
@@ -193,7 +194,21 @@ func (s *scanner) scanValue(n *nameEntry) error {
 			v.text, err = s.decodeBase64(v.text)
 		}
 	}
-	return withFieldName(fields[n.field].name, err)
+	if err == nil || err == errTruncated {
+		return err
+	}
+	return withFieldName(fields[n.field].name, withAdvice(err, typeAdvice[n.field]))
+}
+
+// typeAdvice says what to write in the fields to which recorders often give the wrong JSON type.
+var typeAdvice = [fieldsCount]string{
+	fieldID:       "number the operations 1, 2, 3 and so on",
+	fieldAt:       "write the time of a monotonic clock as an integer number of nanoseconds",
+	fieldClient:   "number the clients 1, 2, 3 and so on",
+	fieldKey:      "write the key as a JSON string",
+	fieldValue:    "write the value of a put or append as a JSON string, and omit the field otherwise",
+	fieldIfValue:  "write the value as a JSON string, or null for an absent key",
+	fieldObserved: "write the value as a JSON string, or null for an absent key",
 }
 
 // scanLiteral scans the rest of a JSON literal, which must be one of `words`, such as "true" or

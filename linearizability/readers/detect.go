@@ -149,8 +149,10 @@ func readDetected(r *bufio.Reader, o Options) (*history.History, error) {
 		if line := lineOfInvalidUTF8(r); line > 0 {
 			return nil, failAt(line, "a byte that is not UTF-8")
 		}
-		return nil, failAt(0, "no known format begins like this: name one of %s; of a Jepsen run, pass history.edn",
-			strings.Join(Formats, ", "))
+		return nil, failAt(0, "no known format begins like this. A history of your own has one JSON object per line, "+
+			`and the first is {"format":%q,"version":1,"unit":"ns"}. From a Jepsen run, pass history.edn. `+
+			"To see what a format's reader objects to, pass --format with one of %s",
+			history.FormatName, strings.Join(Formats, ", "))
 	}
 	return formats[format](r, o)
 }

@@ -56,7 +56,7 @@ func TestHeaders(t *testing.T) {
 		for _, input := range []string{event, event + "\n", "\ufeff" + event + "\n" + event} {
 			_, err = read1(format, input)
 			require.EqualError(t, err,
-				`h:1: the header is missing: this is an event, and the first line has to begin a history with {"format":"lockstep-history","version":1,...}`)
+				`h:1: the header is missing; begin the file with the line {"format":"lockstep-history","version":1,"unit":"ns"}`)
 		}
 	}
 }

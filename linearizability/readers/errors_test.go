@@ -195,14 +195,10 @@ func TestRefused(t *testing.T) {
 		{"auto", "; caf\xe9\n" + call, 1, "a byte that is not UTF-8"},
 		{"auto", "", 0, "the file is empty"},
 		{"auto", " \n", 0, "the file is empty"},
-		{"auto", "INFO the server is up\n", 0, "no known format begins like this: name one of lockstep, jepsen-edn, " +
-			"jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
-		{"auto", `{"name": "x", "list": [1]}`, 0, "no known format begins like this: name one of lockstep, " +
-			"jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
-		{"auto", "{:a 1}", 0, "no known format begins like this: name one of lockstep, jepsen-edn, jepsen-log, " +
-			"porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
-		{"auto", "client,key,value\n", 0, "no known format begins like this: name one of lockstep, jepsen-edn, " +
-			"jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt; of a Jepsen run, pass history.edn"},
+		{"auto", "INFO the server is up\n", 0, noKnownFormat},
+		{"auto", `{"name": "x", "list": [1]}`, 0, noKnownFormat},
+		{"auto", "{:a 1}", 0, noKnownFormat},
+		{"auto", "client,key,value\n", 0, noKnownFormat},
 		{"auto", call + "{:process 7, :type :ok}", 2, "no :f"},
 	} {
 		h, err := read1(c.format, c.input)
@@ -210,3 +206,8 @@ func TestRefused(t *testing.T) {
 		require.Equal(t, &Error{File: "h", Line: c.line, Reason: c.reason}, err, "%s: %.200s", c.format, c.input)
 	}
 }
+
+const noKnownFormat = "no known format begins like this. A history of your own has one JSON object per line, " +
+	`and the first is {"format":"lockstep-history","version":1,"unit":"ns"}. From a Jepsen run, pass history.edn. ` +
+	"To see what a format's reader objects to, pass --format with one of " +
+	"lockstep, jepsen-edn, jepsen-log, porcupine-kv, etcd-robustness, maelstrom, jepsen-txt"

@@ -41,7 +41,6 @@ func checkHeader(r *bufio.Reader) error {
 	if json.Unmarshal(line, &first) != nil || first.Format != nil || !isEvent(first.Event) {
 		return nil
 	}
-	return failAt(1, "the header is missing: this is an event, and the first line has to begin a history with "+
-		"{\"format\":%q,\"version\":1,...}",
+	return failAt(1, `the header is missing; begin the file with the line {"format":%q,"version":1,"unit":"ns"}`,
 		history.FormatName)
 }

@@ -226,7 +226,7 @@ func pageFarApart(t *testing.T, b tab) {
 	h.Operations[2].Return += 60_000_000_000
 	c := verdict1(h, []int32{0, 1}, 2)
 	b.open(t, c, pagetest.Laptop)
-	require.Contains(t, b.Text(`document.querySelector("#violation-1 .legend").textContent`), "not to scale")
+	require.Contains(t, b.Text(`document.querySelector("#violation-1 .legend").textContent`), "Not to scale")
 	widths := `Math.min(...[...document.querySelectorAll("#violation-1 .op.focus .body")].map(n => n.getBoundingClientRect().width))`
 	require.Greater(t, b.Number(widths), 20.0)
 	b.Frame(`[...document.querySelectorAll(".legend button")][0].click()`)
@@ -396,7 +396,7 @@ func pageHundredThousand(t *testing.T, b tab) {
 	require.Equal(t, 1.0, b.Number(`document.querySelectorAll(".left-out").length`))
 	require.Contains(t, b.Text(status), " of 20,000 operations in view")
 	require.Contains(t, b.Text(`document.querySelector("#keys-status").textContent`),
-		"keys with the least problems are in the JSON report only")
+		"more keys are only in the JSON report")
 	took := b.Frame(`document.querySelector("#zoom-in").click()`)
 	t.Logf("zoom: handled and drawn within %.0f ms, two frames included", took)
 	b.Choose("#search", "v7")

@@ -46,7 +46,7 @@ func TestPageSaysWhy(t *testing.T) {
 	page := htmlOf(t, example())
 	for _, want := range []string{
 		">Violation</h1>", "Get by reader returned v1, which client 2 overwrote before reader asked.", "stale read",
-		"found by search", "lockstep check --json run.jsonl", "lockstep chaos --seed 7", "not checked: 1 refused",
+		"lockstep check --json run.jsonl", "lockstep chaos --seed 7", "not checked: 1 refused",
 		"1 key undecided:", "The search ended after 1,000 steps; give it more with --budget. (b)", "1.25 ms",
 		"<code>put v2 if it equals v1</code>", ">2,000 ns<", ">2, key 1<",
 	} {
@@ -295,7 +295,7 @@ func untimed() Checked {
 func TestPlacesInARecord(t *testing.T) {
 	c := untimed()
 	page := htmlOf(t, c)
-	for _, want := range []string{">#2<", ">#3<", ">#6<", ">#7<", "Times are places in the record."} {
+	for _, want := range []string{">#2<", ">#3<", ">#6<", ">#7<", "Times are positions in the file."} {
 		has(t, page, want)
 	}
 	require.NotRegexp(t, `\d (ns|µs|ms)<`, page)

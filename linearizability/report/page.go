@@ -43,7 +43,6 @@ type view struct {
 type fact struct {
 	Name, Value, Hint string
 	Code              bool
-	Counts            []fact // instead of Value
 }
 
 // command is a command line that the user can copy.
@@ -57,7 +56,6 @@ type card struct {
 	Whole     bool
 	Group     bool // Key is a label for all keys that transactions tie together
 	Kind      string
-	Tier      string
 	Sentence  string
 	Rows      []row
 	Revisions bool // some row has a revision
@@ -191,11 +189,12 @@ func violationLead(c Checked, n keyCounts) string {
 	if bad := n.verdicts[verdict.Violation]; len(c.Result.Keys) == 1 && c.Result.Keys[0].Verdict == verdict.Violation {
 		parts = append(parts, "No order of the operations explains what clients saw.")
 	} else if bad > 0 {
-		parts = append(parts, fmt.Sprintf("No order of the operations explains what clients saw of %s of %s.",
+		parts = append(parts, fmt.Sprintf("No order of the operations explains what clients saw on %s of %s.",
 			human.Thousands(bad), plural(n.keys, "key")))
 	}
 	if whole := len(c.Result.Contradictions); whole > 0 {
-		parts = append(parts, fmt.Sprintf("The results break a promise over all keys in %s.", plural(whole, "place")))
+		parts = append(parts, fmt.Sprintf("The history has %s of rules that span all keys.",
+			plural(whole, "violation")))
 	}
 	if open := n.verdicts[verdict.Undecided]; open > 0 {
 		parts = append(parts, fmt.Sprintf("%s not decided.", keysWere(open)))
@@ -250,7 +249,6 @@ func facts(c Checked) []fact {
 		{Name: "Operations", Value: human.Thousands(c.Result.Operations)},
 		checkedFact(c),
 		{Name: "Keys", Value: human.Thousands(c.counts().keys)},
-		{Name: "Decided by", Counts: tierCounts(c)},
 		{Name: "Took", Value: formatDuration(c.Nanoseconds)},
 	}
 	if steps := c.counts().steps; steps > 0 {
@@ -281,44 +279,14 @@ func checkedFact(c Checked) fact {
 	return f
 }
 
-// tierCounts returns, for the page's header, how many keys each checking algorithm (tier) reached a
-// verdict on.
-func tierCounts(c Checked) []fact {
-	n := c.counts()
-	var list []fact
-	for _, t := range []verdict.Tier{verdict.Witness, verdict.Zones, verdict.Search, verdict.NoTier} {
-		if n.tiers[t] == 0 && t == verdict.NoTier {
-			continue
-		}
-		label := t.String()
-		if t == verdict.NoTier {
-			label = "no tier"
-		}
-		list = append(list, fact{Name: label, Value: human.Thousands(n.tiers[t]), Hint: tierHint(t)})
-	}
-	return list
-}
-
-func tierHint(t verdict.Tier) string {
-	switch t {
-	case verdict.Witness:
-		return "an order suggested by revisions, verified in full"
-	case verdict.Zones:
-		return "atomicity zones: exact when no value is written twice"
-	case verdict.Search:
-		return "search within the budget"
-	}
-	return "undecided, or nothing to check"
-}
-
 func revisionsHint(r history.Revisions) string {
 	switch r {
 	case history.Hints:
-		return "they suggest an order, which counts only when verified"
+		return "used only to suggest an order"
 	case history.Contract:
-		return "they are part of every result, over all keys"
+		return "checked as part of each result"
 	}
-	return "results carry none"
+	return "only values and times are checked"
 }
 
 func commands(c Checked) []command {
@@ -336,12 +304,16 @@ func commands(c Checked) []command {
 func warnings(c Checked) []string {
 	var list []string
 	if c.History.Origin.Untimed {
-		list = append(list, "The record has no clock: the times on this page are places in the record, such as #4, "+
-			"and show only the order.")
+		list = append(list, "The history has no timestamps. Times on this page, such as #4, are positions in the "+
+			"file and show only the order of events.")
 	}
 	if c.History.Origin.Torn {
 		list = append(list, "The file ends in the middle of a record, as it does when its recorder was killed. "+
-			"The verdict is on what precedes; what came after is not known.")
+			"The verdict covers only the complete records.")
+	}
+	if c.verdict() == verdict.Linearizable && !c.History.ObservesState() {
+		list = append(list, "No read returned a result, so this history cannot show a violation. "+
+			"Check that the clients reach the store.")
 	}
 	if c.verdict() != verdict.Undecided && c.Result.Reason != "" {
 		list = append(list, asSentence(c.Result.Reason))
@@ -358,7 +330,7 @@ func cardOf(c Checked, number int, v violation, start int64, left int) card {
 		Whole: v.key == nil,
 	}
 	if v.key != nil {
-		x.Key, x.Tier = groups.displayName(v.key.Key, textBytesMax), v.key.Tier.String()
+		x.Key = groups.displayName(v.key.Key, textBytesMax)
 		x.Group = groups[v.key.Key]
 	}
 	var ops []*history.Operation

@@ -7,11 +7,12 @@ const ICONS = {
   nothing: () => [svg("circle", {cx: 8, cy: 8, r: 6, "stroke-dasharray": "3 2"})],
 };
 const SEVERITY = {violation: 0, undecided: 1, linearizable: 2, nothing: 3};
+const METHODS = {witness: "by revisions", zones: "by unique values", search: "by search", none: "–"};
 const PAGE_ROWS = 200;
 
 function setUpKeys(host) {
   const keys = record.keys.map((key, k) => ({...key, k})).filter(key => key.row);
-  const columns = [["Key", key => key.name], ["Verdict", key => SEVERITY[key.verdict]], ["Tier", key => key.tier], ["Operations", key => -key.operations, "num"], ["Steps", key => -key.steps, "num"], ["Why", key => key.why]];
+  const columns = [["Key", key => key.name], ["Verdict", key => SEVERITY[key.verdict]], ["Method", key => key.tier], ["Operations", key => -key.operations, "num"], ["Search steps", key => -key.steps, "num"], ["Why", key => key.why]];
   let sorted = 1, down = true, text = "", only = "", limit = PAGE_ROWS;
   const body = el("tbody"), more = el("div", {class: "status"}), heads = columns.map(([name, , kind], i) => el("th", {scope: "col", class: kind}, button(name, () => { down = sorted === i ? !down : true; sorted = i; draw(); })));
   const verdicts = Object.keys(SEVERITY).filter(name => keys.some(key => key.verdict === name));
@@ -28,7 +29,7 @@ function setUpKeys(host) {
     body.replaceChildren(...found.slice(0, limit).map(rowOf));
     const left = Math.max(0, found.length - limit);
     more.replaceChildren(el("output", {id: "keys-status"}, keys.length === 1 && keys[0].group ? "Transactions and ranges tie the keys together, so they are checked as one." :
-      `${amount(found.length - left)} of ${amount(found.length)} key${found.length === 1 ? "" : "s"}${record.keysLeft ? `; ${amount(record.keysLeft)} keys with the least problems are in the JSON report only` : ""}`),
+      `${amount(found.length - left)} of ${amount(found.length)} key${found.length === 1 ? "" : "s"}${record.keysLeft ? `; ${amount(record.keysLeft)} more keys are only in the JSON report` : ""}`),
       left ? button(`Show ${amount(Math.min(left, PAGE_ROWS))} more`, () => { limit += PAGE_ROWS; draw(); }) : "");
   }
 
@@ -36,7 +37,7 @@ function setUpKeys(host) {
     const held = key.held < key.all ? ` (${amount(key.held)} of ${amount(key.all)} in this page)` : "";
     return el("tr", {}, el("td", {class: "key"}, button(cut(key.name, 120), () => timeline.showKey(key.k), {class: "plain mono", title: "Show on the timeline" + held})),
       el("td", {}, el("span", {class: "says-verdict " + key.verdict}, svg("svg", {viewBox: "0 0 16 16", width: 15, height: 15, "aria-hidden": "true"}, ICONS[key.verdict]()), verdictName(key.verdict))),
-      el("td", {}, key.tier === "none" ? "–" : key.tier), el("td", {class: "num"}, amount(key.operations)), el("td", {class: "num"}, key.steps ? amount(key.steps) : "–"),
+      el("td", {title: "tier: " + key.tier}, METHODS[key.tier]), el("td", {class: "num"}, amount(key.operations)), el("td", {class: "num"}, key.steps ? amount(key.steps) : "–"),
       el("td", {class: "why"}, key.why, key.card ? [" ", el("a", {href: "#violation-" + key.card}, "Violation " + key.card)] : "",
         key.verdict !== "violation" && (key.orders || []).length ? [" ", button("Show its order", () => timeline.showKey(key.k), {class: "plain"})] : ""));
   }

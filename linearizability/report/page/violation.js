@@ -300,7 +300,7 @@ function legendOf(c, mustEase, isEased, f) {
   if (f.reads) parts.push(item([svg("path", {class: "from", d: "M1 7H26"}), svg("path", {class: "from-head", d: "M34 7l-8 -4.5v9z"})], "its value was read or compared"));
   if (has(p => cols.outcome[p] === UNKNOWN)) parts.push(item([svg("rect", {class: "leader odd", x: 0, y: 2, width: 12, height: 10}), svg("rect", {class: "leader", x: 12, y: 2, width: 12, height: 10})], "never returned"));
   const line = el("div", {class: "legend"}, parts);
-  if (isEased) line.append(el("span", {}, "Drawn not to scale: long stretches are shortened, and the order of all ends is kept."));
+  if (isEased) line.append(el("span", {}, "Not to scale: long intervals are shortened, but all calls and returns are in their true order."));
   const push = el("span", {class: "push"});
   if (mustEase) push.append(button(isEased ? "Draw to scale" : "Spread out", () => { drawings[c].eased = !isEased; drawWindow(c); }), " ");
   push.append(button("Show on the whole timeline", () => timeline.showCard(c)));

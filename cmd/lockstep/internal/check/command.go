@@ -19,15 +19,25 @@ func NewCommand() *cobra.Command {
 		Use:   "check [FILE...]",
 		Short: "Check whether recorded histories are linearizable",
 		Args:  cli.Args(0, -1),
-		Long: `Check whether the results that clients got from a store could have come from one copy that does one operation at a time.
+		Long: `Check whether a recorded history is linearizable: whether a single copy of the data, executing one
+operation at a time, could have returned the results that the clients received. For a violation,
+the command prints the reason and a few operations that contradict each other.
 
-A FILE is a history of Lockstep, Jepsen (history.edn, history.txt or jepsen.log), Maelstrom, porcupine's tests or etcd's robustness tests;
-its format is detected. For a directory, the history in it is read. Without FILE, or for "-", standard input is read.
+FILE is a history in Lockstep's format, or one from Jepsen (history.edn, history.txt or jepsen.log),
+Maelstrom, porcupine's tests or etcd's robustness tests. The format is detected. FILE may also be a
+directory that contains a history. Without FILE, or with "-", the command reads standard input.
+docs/walkthroughs/check-your-store.md shows how to record a history of your own store.
 
-For a violation, it prints the smallest set of operations that contradict each other, and the reason.
+The column TIER names the method that decided a key. They are tried in this order:
+  witness  verifies the order that the store's revisions suggest
+  zones    compares the times of writes and reads, if no value is written twice
+  search   tries possible orders, until it has used up --budget
 
-Exit codes: 0 all histories are linearizable; 1 one is not; 2 a verdict needs a larger budget, or nothing could be checked; 65 a file can't
-be read.`,
+Exit codes:
+  0   all histories are linearizable
+  1   a history is not linearizable
+  2   a history is undecided: the search reached its budget, or there was nothing to check
+  65  a file can't be read`,
 		Example: `  lockstep check history.jsonl
   lockstep check --html report.html store/latest/history.edn
   lockstep check --format jepsen-log --model cas-register --budget 30s,50000000 etcd_*.log
@@ -42,23 +52,24 @@ be read.`,
 		},
 	}
 	f := c.Flags()
-	input.WordVar(f, &s.Format, "format", "auto", "auto, "+strings.Join(readers.Formats, ", "))
-	input.WordVar(f, &s.Model, "model", "", "register, cas-register, kv, lock or mutex: "+
-		"operations that it lacks are an error (default: what the format implies)")
+	input.WordVar(f, &s.Format, "format", "auto", "the format of the files: auto, "+strings.Join(readers.Formats, ", "))
+	input.WordVar(f, &s.Model, "model", "", "the data type: register, cas-register, kv, lock or mutex; "+
+		"other operations are an error (default: depends on the format)")
 	f.StringVar(&s.Initial, "initial", "",
-		"what every key holds at the start, as the history writes it (default: what the format implies)")
+		"the value of every key at the start, written as in the history (default: depends on the format)")
 	input.AllowEmpty(f, "initial") // keys may start as the empty string
-	f.Var(&s.Budget, "budget", "the search's bounds: steps of the model for each key (5000000 if not given), "+
-		"a time for each history (none), or both with a comma")
-	f.Var(&s.Tiers, "tiers", "the methods that may decide: witness, zones, search")
-	f.IntVar(&s.Workers, "workers", 0, "keys that are searched at once; 0: one per CPU")
+	f.Var(&s.Budget, "budget", "limit the search to a time per history, a number of steps per key, or both, "+
+		"as in 30s,50000000 (default: no time limit, 5000000 steps)")
+	f.Var(&s.Tiers, "tiers", "use only these methods: witness, zones, search (default: all)")
+	f.IntVar(&s.Workers, "workers", 0, "how many keys to check at once (default: one per CPU)")
 	input.PathVar(f, &s.HTML, "html", "",
-		"write an HTML report: a file (-: to stdout), or a directory for several histories")
-	input.PathVar(f, &s.JUnit, "junit", "", "write JUnit XML with a test case for each key to a file (-: to stdout)")
+		"write an HTML report to this file (- for stdout), or to this directory if there are several histories")
+	input.PathVar(f, &s.JUnit, "junit", "", "write JUnit XML, with a test case for each key, to this file (- for stdout)")
 	input.Optional(f, "model")
-	f.BoolVarP(&s.Quiet, "quiet", "q", false, "print no keys but those with a problem")
+	f.BoolVarP(&s.Quiet, "quiet", "q", false, "omit linearizable keys from the table")
 	f.BoolVar(&s.KnownAnswers, "known-answers", false,
-		"expect a violation in each file of a directory named bad, of the kind that begins the file's name")
+		"test the checker: a file in a directory named bad must have the violation that its name begins with, "+
+			"and all others must pass")
 	return c
 }
 

@@ -3,6 +3,7 @@ package check
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"sort"
 	"strings"
 	"text/tabwriter"
@@ -32,6 +33,28 @@ func (s *settings) printResult(c fileResult) {
 			s.printContradiction(c.History, k.Contradiction)
 		}
 	}
+	s.printRecorderHints(c)
+}
+
+// recorderHints explain the kinds of violations that a mistake in a new recorder often causes.
+var recorderHints = map[verdict.Kind]string{
+	verdict.Phantom: "keys must be absent at the start, every write must be recorded even if it failed, " +
+		"and a read of an absent key must have observed null",
+	verdict.RefusedRead: "a write that timed out or failed must have the outcome unknown, not refused",
+}
+
+// printRecorderHints prints the hints for a history that a user's own recorder may have written.
+func (s *settings) printRecorderHints(c fileResult) {
+	if origin := c.History.Origin; origin.Format != "lockstep" || origin.Command != "" {
+		return // another tool recorded it, or `lockstep sim` or `lockstep chaos` did
+	}
+	kinds := violationKinds(c.Result)
+	slices.Sort(kinds)
+	for _, kind := range slices.Compact(kinds) {
+		if hint := recorderHints[kind]; hint != "" {
+			fmt.Fprintf(s.Out, "\n  If you wrote the recorder, check it first: %s.\n", hint)
+		}
+	}
 }
 
 func formatCounts(c fileResult) string {
@@ -57,6 +80,10 @@ func historyNotes(c fileResult) []string {
 	if c.History.Origin.Torn {
 		lines = append(lines,
 			"the file ends in the middle of a record, as it does when its writer was killed; what precedes was checked")
+	}
+	if c.Result.Verdict == verdict.Linearizable && !c.History.ObservesState() {
+		lines = append(lines,
+			"no read returned a result, so this history cannot show a violation; check that the clients reach the store")
 	}
 	var reasons []string
 	for reason := range c.Result.Unchecked {

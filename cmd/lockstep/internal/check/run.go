@@ -142,8 +142,8 @@ func exitError(all []fileResult) error {
 		return exit.New(exit.Undecided, "", "interrupted: %s undecided",
 			formatSubject(count[verdict.Undecided], len(all)))
 	case count[verdict.Undecided] > 0:
-		return exit.New(exit.Undecided, "see the reason above, or read docs/linearizability.md", "%s undecided",
-			formatSubject(count[verdict.Undecided], len(all)))
+		return exit.New(exit.Undecided, "see the reason above, and docs/linearizability.md#if-it-says-undecided",
+			"%s undecided", formatSubject(count[verdict.Undecided], len(all)))
 	}
 	return nil
 }
