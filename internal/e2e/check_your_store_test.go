@@ -1,0 +1,52 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/testutil/walkthrough"
+	"github.com/stretchr/testify/require"
+)
+
+// The commands of the walkthrough work as printed. Only the addresses of `make up` are replaced, by
+// those of the test's cluster.
+func TestWalkthroughCheckYourStore(t *testing.T) {
+	if err := exec.Command("python3", "-c", "import sqlite3").Run(); err != nil {
+		t.Skipf("install python3 with its module sqlite3 to run this walkthrough: %v", err)
+	}
+	nodes := start(t, testcluster.Options{Nodes: 3, Env: steady}).Nodes()
+	addresses := strings.NewReplacer(
+		"127.0.0.1:8081", nodes[0].HTTP, "127.0.0.1:8082", nodes[1].HTTP, "127.0.0.1:8083", nodes[2].HTTP)
+	home, bin := t.TempDir(), t.TempDir()
+	require.NoError(t, os.Symlink(binary, filepath.Join(bin, "lockstep")))
+	dir := home
+	shell := func(script string) *exec.Cmd {
+		c := exec.CommandContext(t.Context(), "bash", "-e", "-c", addresses.Replace(script))
+		c.Dir, c.Env = dir, append(os.Environ(), "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+		return c
+	}
+	steps := walkthrough.Read(t, "../../docs/walkthroughs/check-your-store.md")
+	steps[0].Run(t, shell(steps[0].Script))
+	dir = filepath.Join(home, "check-your-store") // the first step's cd
+	for _, step := range steps[1 : len(steps)-1] {
+		step.Run(t, shell(step.Script))
+	}
+	for _, report := range []string{"tiny.html", "cached.html", "report.html", "report.xml"} {
+		require.FileExists(t, filepath.Join(dir, report))
+	}
+
+	// A mistake in one of the reader's two functions must not result in a pass.
+	broken := "from sqlite_store import put\ndef get(key): raise ConnectionError('no route')\n"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "broken.py"), []byte(broken), 0o600))
+	out, err := shell("python3 record.py broken > broken.jsonl").CombinedOutput()
+	require.Error(t, err)
+	require.Regexp(t, `(?s)ConnectionError\('no route'\).*no put or no get succeeded`, string(out))
+
+	cleanUp := steps[len(steps)-1]
+	cleanUp.Run(t, shell(cleanUp.Script))
+	require.NoDirExists(t, dir)
+}
