@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -68,7 +69,7 @@ func (h *Host) apply(ctx context.Context) error {
 		if stays && !a.announced {
 			a.announced = true
 			h.log.Warn("the data directory can't be used, so this node asks to be replaced", "dir", h.config.DataDir,
-				"cause", a.cause.String(), "error", a.failure.Error())
+				"cause", a.cause.String(), "error", a.describeFailure())
 			a.started(h)
 		}
 		if a.announced && isClosed(a.agreed) {
@@ -83,6 +84,18 @@ func (h *Host) apply(ctx context.Context) error {
 		case <-time.After(peering.InquiryIntervalNanos):
 		}
 	}
+}
+
+// describeFailure returns what has stopped the node, without the advice to run `member replace`,
+// which an automatic replacement does not need. waitReason gives that advice where it applies.
+func (a *applicant) describeFailure() string {
+	if a.cause == peering.CauseAbsent {
+		return "the directory has no state of this node: it was lost, or data-dir is wrong"
+	}
+	if damage, ok := errors.AsType[*damageError](a.failure); ok {
+		return damage.cause.Error()
+	}
+	return a.failure.Error() // an outdated directory is replaced only by that command
 }
 
 // greetPeers performs one handshake with each configured peer.

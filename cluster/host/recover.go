@@ -105,9 +105,21 @@ func (h *Host) withRecoveryAdvice(err error) error {
 	if cause := peering.Classify(err, nil); cause == peering.CauseNone || cause == peering.CauseAbsent {
 		return err
 	}
-	return fmt.Errorf("%w. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
-		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup", err, h.config.Node)
+	return &damageError{err, h.config.Node}
 }
+
+// damageError is the error of a data directory that can't be recovered, with the remedy.
+type damageError struct {
+	cause error
+	node  uint64
+}
+
+func (e *damageError) Error() string {
+	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
+		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup", e.cause, e.node)
+}
+
+func (e *damageError) Unwrap() error { return e.cause }
 
 // recoverMachine loads the state machine and membership from the snapshot, or creates an empty
 // state if there is no snapshot.

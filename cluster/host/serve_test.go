@@ -180,6 +180,8 @@ func TestANodeReplacesItselfTwiceWithTLS(t *testing.T) {
 	s.awaitReplaced(first)
 	g.members[0].kill()
 	g.members[1].mustPut("needs", "the successor's vote")
+	require.Contains(t, m.logs.String(), "asks to be replaced")
+	require.NotRegexp(t, "asks to be replaced.*member replace", m.logs.String(), "no command is needed")
 	require.NotContains(t, g.members[1].logs.String(), "peer=54", "the log has numbers, not ids")
 }
 
