@@ -2,6 +2,7 @@ package kv
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -142,6 +143,7 @@ type listItem struct {
 func printList(c *cobra.Command, items iter.Seq2[client.KeyValue, error], keysOnly bool) (err error) {
 	out := bufio.NewWriter(c.OutOrStdout())
 	p := listPrinter{formatBytes: bytesFormatter(c), keysOnly: keysOnly, out: out}
+	p.showLeases = cli.IsTerminal(c.OutOrStdout())
 	if cli.WantsJSON(c) {
 		p.json = json.NewEncoder(out)
 	} else if !keysOnly {
@@ -172,6 +174,7 @@ type listPrinter struct {
 	table       *tabwriter.Writer // nil with --json or --keys-only
 	formatBytes func([]byte) string
 	keysOnly    bool
+	showLeases  bool // only on a terminal, since scripts rely on the columns of the table
 	rows        int
 }
 
@@ -192,7 +195,7 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 		_, err = fmt.Fprintln(p.out, p.formatBytes(item.Key))
 		return err
 	case p.rows == 1:
-		if _, err = fmt.Fprintln(p.table, "KEY\tREVISION\tVALUE"); err != nil {
+		if err = p.printRow("KEY", "REVISION", "LEASE", "VALUE"); err != nil {
 			return err
 		}
 	case p.rows%tableRows == 0:
@@ -200,8 +203,15 @@ func (p *listPrinter) print(item *client.KeyValue) (err error) {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(p.table, "%s\t%d\t%s\n",
-		p.formatBytes(item.Key), item.ModRevision, truncateValue(item.Value, p.formatBytes))
+	return p.printRow(p.formatBytes(item.Key), fmt.Sprint(item.ModRevision), cmp.Or(formatLeaseID(item.Lease), "-"),
+		truncateValue(item.Value, p.formatBytes))
+}
+
+func (p *listPrinter) printRow(key, revision, lease, value string) error {
+	if p.showLeases {
+		revision += "\t" + lease
+	}
+	_, err := fmt.Fprintf(p.table, "%s\t%s\t%s\n", key, revision, value)
 	return err
 }
 
