@@ -1,13 +1,20 @@
-# Three nodes on http://127.0.0.1:8081..8083 (gRPC 9081..9083, status pages 16901..16903),
-# Prometheus on 9090 and Grafana on 3000.
+# Three nodes with Prometheus and Grafana, all published on 127.0.0.1:
 #
-#   make image && docker compose up -d      the image is built with this machine's Go
-#   docker compose up -d --build            or within Docker
+#   HTTP 8081..8083, gRPC 9081..9083
+#   key browser   http://127.0.0.1:8081/ui/
+#   status pages  http://127.0.0.1:16901/ (16902, 16903)
+#   Grafana       http://127.0.0.1:3000/
+#   Prometheus    http://127.0.0.1:9090/
 #
-# deploy/compose/etcd.yaml adds etcd's API. docs/deployment.md says more.
+#   make image && docker compose up -d      builds the image with this machine's Go
+#   docker compose up -d --build            builds it within Docker
 #
-# Followers name the leader by the addresses in LOCKSTEP_PEERS, which are this machine's: clients in
-# containers of their own need names that they can reach there.
+# The file .env turns on the profile "monitoring", which has Prometheus and Grafana.
+# deploy/compose/etcd.yaml adds etcd's API. See docs/deployment.md.
+#
+# The nodes advertise the http, grpc and admin addresses in LOCKSTEP_PEERS to clients, and link to
+# them on their pages. These addresses work on this machine. For clients in other containers, change
+# them to names that those can reach.
 
 x-node: &node
   image: lockstep
@@ -62,6 +69,8 @@ services:
     restart: unless-stopped
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true" # any local user may view; changes need the password
+      PROMETHEUS_URL: http://prometheus:9090 # this and the next are read by the provisioning files
+      DASHBOARDS_PATH: /etc/grafana/provisioning/dashboards
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/provisioning/dashboards/lockstep.json
     ports: ["127.0.0.1:3000:3000"]
     volumes:

@@ -1,6 +1,6 @@
-# The Prometheus configuration for compose.yaml. Elsewhere, use the same job with your nodes' admin
-# addresses as its targets. The alerts and the dashboard need a job name that starts with
-# "lockstep".
+# Scrapes the nodes' admin addresses. The alerts and the dashboard need a job name that starts with
+# "lockstep". compose.yaml uses this file. `lockstep up` writes a copy with the addresses of its
+# nodes into its directory, and overwrites that copy at each start.
 global:
   scrape_interval: 5s
   evaluation_interval: 15s

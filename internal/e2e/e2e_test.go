@@ -407,7 +407,8 @@ func TestUpForPeople(t *testing.T) {
 	})
 	text := readUntil(t, out, "finds the data again.")
 	require.Regexp(t, `(?m)^1 +(leader|follower) +\d+ +http://127.0.0.1:`+strconv.Itoa(ports.HTTP), text)
-	require.Equal(t, 3, strings.Count(text, "kill -9 "))
+	require.Equal(t, 1, strings.Count(text, "kill -9 "))
+	require.Len(t, tryLines(text), 4)
 	for _, line := range tryLines(text) {
 		program := strings.Fields(line)[0]
 		t.Run(filepath.Base(program)+"-"+strings.Fields(line)[1], func(t *testing.T) {
@@ -441,7 +442,7 @@ func readUntil(t *testing.T, r io.Reader, end string) string {
 }
 
 func tryLines(text string) []string {
-	_, text, _ = strings.Cut(text, "Try:\n")
+	_, text, _ = strings.Cut(text, "Try in another terminal:\n")
 	text, _, _ = strings.Cut(text, "\n\n")
 	var lines []string
 	for _, line := range strings.Split(text, "\n") {

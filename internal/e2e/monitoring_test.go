@@ -25,20 +25,20 @@ import (
 // that has something to do.
 func TestDashboardAndAlertsFindTheirData(t *testing.T) {
 	long(t)
-	program, err := exec.LookPath("prometheus")
-	if err != nil {
+	if _, err := exec.LookPath("prometheus"); err != nil {
 		t.Skip("prometheus is not installed; install it (Debian's package has that name) to ask it the dashboard's queries")
 	}
-	c := start(t, testcluster.Options{Nodes: 3, Env: []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50"}})
+	c := start(t, testcluster.Options{Nodes: 5, Env: []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50"}})
 	keepBusy(t, c)
 	_, errs, code := lockstep(t, "lease", "grant", "10m", "--endpoint", endpoints(c), "--timeout", "1m")
 	require.Zero(t, code, errs)
-	p := startPrometheus(t, program, c)
+	p := startPrometheus(t, c)
 	queries := dashboardQueries(t)
 	for alert, query := range p.alertQueries(t) {
 		queries[alert] = query
 	}
 	require.Greater(t, len(queries), 40)
+	queries["all nodes are scraped"] = `sum(up{job="lockstep"}) == 5`
 	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(time.Second) {
 		missing := p.missing(queries)
 		if len(missing) == 0 {
@@ -76,34 +76,25 @@ func keepBusy(t *testing.T, c *testcluster.Cluster) {
 // prometheus is a server on loopback, by its address.
 type prometheus string
 
-// startPrometheus runs Prometheus with the configuration of compose.yaml, except for addresses and
-// intervals.
-func startPrometheus(t *testing.T, program string, c *testcluster.Cluster) prometheus {
-	const folder = "../../deploy/prometheus/"
-	text, err := os.ReadFile(folder + "prometheus.yml")
+// startPrometheus runs Prometheus by the script that `lockstep up` has written, with shorter
+// intervals. The configuration is that of compose.yaml, except for the targets.
+func startPrometheus(t *testing.T, c *testcluster.Cluster) prometheus {
+	file := filepath.Join(c.Dir, "prometheus", "prometheus.yml")
+	text, err := os.ReadFile(file)
 	require.NoError(t, err)
-	rules, err := filepath.Abs(folder + "rules.yml")
-	require.NoError(t, err)
-	changes := []string{
-		"[rules.yml]", "[" + rules + "]", "scrape_interval: 5s", "scrape_interval: 500ms", "evaluation_interval: 15s",
-		"evaluation_interval: 1s",
-	}
-	for _, n := range c.Nodes() {
-		changes = append(changes, fmt.Sprintf("lockstep-%d:16901", n.ID), n.Admin)
-	}
 	config := string(text)
-	for i := 0; i < len(changes); i += 2 {
-		require.Contains(t, config, changes[i])
-		config = strings.ReplaceAll(config, changes[i], changes[i+1])
+	for from, to := range map[string]string{
+		"scrape_interval: 5s": "scrape_interval: 500ms", "evaluation_interval: 15s": "evaluation_interval: 1s",
+	} {
+		require.Contains(t, config, from)
+		config = strings.Replace(config, from, to, 1)
 	}
-	dir := t.TempDir()
-	file := filepath.Join(dir, "prometheus.yml")
 	require.NoError(t, os.WriteFile(file, []byte(config), 0o600))
 	ports, err := testcluster.FreePorts(1)
 	require.NoError(t, err)
 	p := prometheus(fmt.Sprintf("127.0.0.1:%d", ports.HTTP))
-	server := exec.Command(program, "--config.file="+file, "--storage.tsdb.path="+filepath.Join(dir, "data"),
-		"--web.listen-address="+string(p), "--log.level=warn")
+	server := exec.Command(filepath.Join(c.Dir, "prometheus", "run"), "--log.level=warn")
+	server.Env = append(os.Environ(), fmt.Sprint("PROMETHEUS_PORT=", ports.HTTP))
 	server.Stderr = os.Stderr
 	require.NoError(t, server.Start())
 	t.Cleanup(func() {

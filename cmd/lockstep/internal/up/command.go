@@ -20,20 +20,30 @@ func NewCommand() *cobra.Command {
 	var o options
 	c := &cobra.Command{
 		Use:   "up",
-		Short: "Start a cluster on this machine and follow it",
+		Short: "Run a cluster on this machine",
 		Args:  cli.Args(0, 0),
-		Long: `Start a cluster of real nodes on loopback, with durable data, and print a line for each event.
+		Long: `Run a cluster on this machine, with one process for each node. The command prints the nodes'
+addresses and some commands to try, and then a line for each event, such as a new leader.
 
-Node i uses each port plus i - 1. A node that exits is restarted after 2 s. Ctrl-C stops all nodes; they also stop when this process
-exits for any other reason. The directory remembers its cluster: the next start uses the same data, nodes and ports. Of three or more
-nodes, one whose directory is deleted or damaged is replaced by the others; to start afresh, delete the entire --dir. LOCKSTEP_* variables
-set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets an equal share of the memory, unless LOCKSTEP_MEMORY_LIMIT is set.`,
+Node 1 uses the given ports, node 2 the next higher ones, and so on. A node that exits is restarted
+after 2 s. All nodes stop when this command exits, for example by Ctrl-C.
+
+The data stays in --dir, and the next start uses the same data, number of nodes and ports. To start
+afresh, delete that directory. If you delete the directory of only one of three or more nodes, the
+cluster replaces that node.
+
+To monitor the cluster with an installed Prometheus and Grafana, run the scripts DIR/prometheus/run
+and DIR/grafana/run.
+
+The nodes read their settings from LOCKSTEP_* variables: see ` + "`lockstep config example`" + `.
+Each node gets an equal share of the machine's memory, unless LOCKSTEP_MEMORY_LIMIT is set.`,
 		Example: `  lockstep up
   lockstep up --nodes 5 --dir /var/tmp/five --http-port 8181 --grpc-port 9181 --peer-port 17801 --admin-port 17901
   lockstep up --json | head -1 | jq .nodes`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
 			defer stop()
+			o.Terminal = cli.IsTerminal(c.OutOrStdout())
 			if out, _ := cli.QueueOutput(c); cli.WantsJSON(c) {
 				out.SetDroppedFormat(formatDroppedEvent)
 			}
@@ -41,14 +51,14 @@ set the nodes' settings, see ` + "`lockstep config example`" + `. Each node gets
 		},
 	}
 	f := c.Flags()
-	f.IntVar(&o.Nodes, "nodes", defaultNodes, "how many nodes")
-	input.PathVar(f, &o.Dir, "dir", defaultDir, "directory of the data")
+	f.IntVar(&o.Nodes, "nodes", defaultNodes, "number of nodes")
+	input.PathVar(f, &o.Dir, "dir", defaultDir, "directory for the data and logs of all nodes")
 	f.IntVar(&o.Ports.HTTP, "http-port", defaultPorts.HTTP, "HTTP port of node 1")
 	f.IntVar(&o.Ports.GRPC, "grpc-port", defaultPorts.GRPC, "gRPC port of node 1")
-	f.IntVar(&o.Ports.Peer, "peer-port", defaultPorts.Peer, "peer port of node 1")
-	f.IntVar(&o.Ports.Admin, "admin-port", defaultPorts.Admin, "admin port of node 1")
+	f.IntVar(&o.Ports.Peer, "peer-port", defaultPorts.Peer, "port on which node 1 listens for the other nodes")
+	f.IntVar(&o.Ports.Admin, "admin-port", defaultPorts.Admin, "admin port of node 1, for its status page and metrics")
 	f.IntVar(&o.Ports.Etcd, "etcd-port", defaultEtcdPort,
-		"port of node 1 for etcd's clients; if the default is taken: 2389, 2399, ...")
+		"port of node 1 for etcd's API; if the default is in use, the first free one of 2389, 2399, ...")
 	o.TLS = f.Bool("tls", false, "use TLS, with certificates that are created in DIR/tls")
 	cli.AddPeerTransportFlag(c, new(string))
 	f.BoolVar(&o.NoRestart, "no-restart", false, "do not restart nodes that exit")
@@ -74,6 +84,7 @@ func runUp(ctx context.Context, c *cobra.Command, o options) error {
 		}
 	}
 	o.Binary, o.Command, o.JSON, o.Out = binary, os.Args[0], cli.WantsJSON(c), c.OutOrStdout()
+	o.Err = c.ErrOrStderr()
 	return runCluster(ctx, o)
 }
 

@@ -23,7 +23,7 @@ func NewDownCommand() *cobra.Command {
 		Use:     "down",
 		Short:   "Stop the cluster that `up` started",
 		Args:    cli.Args(0, 0),
-		Long:    "Ask the `lockstep up` that runs on a directory to stop, and wait until it has. The data stays.",
+		Long:    "Stop the `lockstep up` that uses a directory, and wait until it has exited. The data is kept.",
 		Example: "  lockstep down --dir ./data",
 		RunE: func(c *cobra.Command, _ []string) error {
 			ctx, cancel := context.WithTimeout(c.Context(), downTimeout)
@@ -39,7 +39,7 @@ func NewDownCommand() *cobra.Command {
 			return cli.PrintResult(c, result, "stopped (pid %d)\n", pid)
 		},
 	}
-	input.PathVar(c.Flags(), &dir, "dir", defaultDir, "directory of the data")
+	input.PathVar(c.Flags(), &dir, "dir", defaultDir, "the directory that lockstep up uses")
 	return c
 }
 

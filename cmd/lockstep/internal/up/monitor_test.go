@@ -143,11 +143,20 @@ func TestReportForPeople(t *testing.T) {
 	require.Contains(t, text, "waiting for node 1 (x) ..\n")
 	require.Regexp(t, `(?m)^2 +leader +4711 +http://127.0.0.1:8082 `, text)
 	require.Regexp(t, `(?m)^3 +down +- `, text)
-	require.Contains(t, text, "kill -9 4711 ")
-	require.Equal(t, 2, strings.Count(text, "kill -9 "))
+	require.Contains(t, text, "kill -9 4711\n")
+	require.Equal(t, 1, strings.Count(text, "kill -9 "))
+	require.Contains(t, text, "Key browser   http://127.0.0.1:8081/ui/\nStatus page   http://127.0.0.1:16901/\n")
+	require.Regexp(t, `(?m)^NODE +ROLE +PID +HTTP +GRPC +PEER +ADMIN +LOG +ETCD$`, text)
 	require.NotContains(t, text, "http://127.0.0.1:8083/v1/", "nothing answers there")
 	require.Contains(t, text, "  bin/lockstep kv get greeting\n")
 	require.True(t, strings.HasSuffix(text, "12:00:00  stopped; the data stays\n"))
+
+	out.Reset()
+	r.terminal = true
+	r.printReady(p.withEtcd(defaultEtcdPort), 2)
+	for line := range strings.Lines(out.String()) {
+		require.LessOrEqual(t, len(line), 80, line)
+	}
 }
 
 func TestReportForPrograms(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -63,9 +65,10 @@ func (r *jsonReporter) printLine(v any) {
 
 // textReporter prints human-readable text.
 type textReporter struct {
-	out     io.Writer
-	restart bool
-	command string // the name by which the user invoked this program
+	out      io.Writer
+	restart  bool
+	command  string // the name by which the user invoked this program
+	terminal bool   // out is a terminal, which gets a narrower table
 	// dots is set while the last printed line, which shows the wait for the nodes as a row of dots,
 	// lacks its newline.
 	dots       bool
@@ -132,24 +135,56 @@ func (e event) describe() string {
 	return string(e.Kind)
 }
 
-func (r *textReporter) printReady(p clusterPlan, _ uint64) {
+func (r *textReporter) printReady(p clusterPlan, leader uint64) {
 	r.endDots()
 	// The text is printed with one Write, so that a full output queue cannot drop a part of it.
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, human.Count(len(p.Nodes), "node"), p.Dir)
+	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n",
+		p.Cluster, human.Count(len(p.Nodes), "node"), shortPath(p.Dir))
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE\tROLE\tPID\tHTTP\tGRPC\tPEER\tADMIN\tLOG\tETCD")
+	printRow := func(node, role, pid, http, grpc, peer, admin, log, etcd string) {
+		row := []string{node, role, pid, http, grpc, peer, admin, log, etcd} // scripts may rely on these
+		if r.terminal {
+			row = []string{node, role, pid, http, grpc, etcd}
+		}
+		fmt.Fprintln(t, strings.Join(row, "\t"))
+	}
+	printRow("NODE", "ROLE", "PID", "HTTP", "GRPC", "PEER", "ADMIN", "LOG", "ETCD")
 	for _, n := range p.Nodes {
 		pid := "-"
 		if n.PID != 0 {
 			pid = strconv.Itoa(n.PID)
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%s://%s\t%s\t%s\thttp://%s\t%s\t%s\n",
-			n.ID, n.Role, pid, p.scheme(), n.HTTP, n.GRPC, n.Peer, n.Admin, logName(n.Dir), n.Etcd)
+		printRow(fmt.Sprint(n.ID), n.Role, pid, p.scheme()+"://"+n.HTTP, n.GRPC, n.Peer, "http://"+n.Admin,
+			logName(n.Dir), n.Etcd)
 	}
 	t.Flush()
-	b.WriteString(r.formatExamples(p))
+	b.WriteString(formatLinks(p.runningNodes()))
+	b.WriteString(r.formatExamples(p, leader))
 	fmt.Fprint(r.out, b.String())
+}
+
+// formatLinks returns the addresses of the first node's pages, and the paths of the logs and of the
+// scripts for monitoring.
+func formatLinks(p clusterPlan) string {
+	first := p.Nodes[0]
+	var b strings.Builder
+	fmt.Fprintf(&b, "\nKey browser   %s://%s/ui/\n", p.scheme(), first.HTTP)
+	fmt.Fprintf(&b, "Status page   http://%s/\n", first.Admin)
+	fmt.Fprintf(&b, "Logs          %s\n", logName(filepath.Join(quote.Word(shortPath(p.Dir)), "node-*")))
+	script := func(program string) string { return quote.Word(shortPath(filepath.Join(p.Dir, program, startScript))) }
+	fmt.Fprintf(&b, "Dashboard     start %s and %s\n", script("prometheus"), script("grafana"))
+	return b.String()
+}
+
+// shortPath returns an absolute path relative to the working directory, if it is below that.
+func shortPath(name string) string {
+	wd, _ := os.Getwd()
+	// A name that begins with a dash would be read as a flag.
+	if short, err := filepath.Rel(wd, name); err == nil && filepath.IsLocal(short) && short[0] != '-' {
+		return short
+	}
+	return name
 }
 
 // formatDroppedEvent returns the JSON line that reports dropped lines of output.
@@ -160,34 +195,35 @@ func formatDroppedEvent(dropped uint64) []byte {
 }
 
 // formatExamples returns commands for the user to try. A test runs them verbatim.
-func (r *textReporter) formatExamples(all clusterPlan) string {
+func (r *textReporter) formatExamples(all clusterPlan, leader uint64) string {
 	p := all.runningNodes()
 	first, last := p.Nodes[0], p.Nodes[len(p.Nodes)-1]
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nTry:\n")
-	curl, grpcurl, ca := "", "-plaintext", ""
+	fmt.Fprintf(&b, "\nTry in another terminal:\n")
+	curl, ca := "", ""
 	if p.TLS {
 		file := quote.Word(certs.CAFile(p.tlsDir()))
-		curl, grpcurl, ca = " --cacert "+file, "-cacert "+file, " --tls-ca "+file
+		curl, ca = " --cacert "+file, " --tls-ca "+file
 	}
 	fmt.Fprintf(&b, "  curl%s -X PUT --data-binary 'hello' %s://%s/v1/greeting\n", curl, p.scheme(), last.HTTP)
 	fmt.Fprintf(&b, "  curl%s -i %s://%s/v1/greeting\n", curl, p.scheme(), first.HTTP)
 	fmt.Fprintf(&b, "  %s kv get greeting%s%s\n", r.command, endpointFlag(p), ca)
 	fmt.Fprintf(&b, "  %s status%s%s\n", r.command, endpointFlag(p), ca)
-	fmt.Fprintf(&b, "  grpcurl %s -d '{\"key\":\"Z3JlZXRpbmc=\"}' %s lockstep.kv.v1.KV/Get\n", grpcurl, first.GRPC)
-	fmt.Fprintf(&b, "\nKill a node and read again:\n")
+	then := ""
+	if r.restart {
+		then = fmt.Sprintf(" (it restarts after %v)", restartDelay)
+	}
 	for _, n := range p.Nodes {
-		fmt.Fprintf(&b, "  kill -9 %d    # node %d\n", n.PID, n.ID)
+		if n.ID == leader {
+			fmt.Fprintf(&b, "\nKill the leader, node %d, and read again%s:\n  kill -9 %d\n", n.ID, then, n.PID)
+		}
 	}
 	// A replacement needs a majority of the other nodes.
 	if r.restart && isAutoReplaceOn() && !r.hasLostNode && len(p.Nodes) >= 3 && len(p.Nodes) == len(all.Nodes) {
-		fmt.Fprintf(&b, "\nOr delete a node's data, and watch the others replace it:\n  rm -rf %s\n", quote.Word(last.Dir))
+		fmt.Fprintf(&b, "Or delete the data of node %d, and watch the cluster replace it:\n  rm -rf %s\n",
+			last.ID, quote.Word(last.Dir)) // absolute, since it may be pasted in another directory
 	}
-	then := "It comes back by itself. "
-	if !r.restart {
-		then = ""
-	}
-	fmt.Fprintf(&b, "\n%sCtrl-C stops all; the next start finds the data again.\n\n", then)
+	fmt.Fprintf(&b, "\nCtrl-C stops all nodes. The next start finds the data again.\n\n")
 	return b.String()
 }
 

@@ -33,7 +33,8 @@ type options struct {
 	JSON      bool
 	Binary    string // the executable that runs the nodes
 	Command   string // the name by which the user invoked this program
-	Out       io.Writer
+	Terminal  bool   // Out is a terminal
+	Out, Err  io.Writer
 }
 
 // runCluster starts the cluster, supervises it, and stops it when ctx is canceled. It returns nil
@@ -55,6 +56,9 @@ func runCluster(ctx context.Context, o options) error {
 		return err
 	}
 	defer unlock()
+	if err := p.writeMonitoringFiles(); err != nil { // no reason not to run the cluster
+		fmt.Fprintf(o.Err, "warning: the files for Prometheus and Grafana can't be written: %v\n", err)
+	}
 	s := newSupervisor(o, d, p)
 	defer s.killAll()
 	if err := s.startAll(); err != nil {
@@ -137,7 +141,7 @@ func newSupervisor(o options, d directory, p clusterPlan) *supervisor {
 	for _, n := range p.Nodes {
 		s.data[n.ID] = &dataState{raftID: n.raftID()}
 	}
-	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command}
+	s.reporter = &textReporter{out: o.Out, restart: !o.NoRestart, command: o.Command, terminal: o.Terminal}
 	if o.JSON {
 		s.reporter = &jsonReporter{out: o.Out}
 	}

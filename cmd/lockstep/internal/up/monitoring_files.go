@@ -1,0 +1,53 @@
+package up
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/deploy"
+)
+
+// startScript is the name of the script that starts Prometheus or Grafana, in its directory.
+const startScript = "run"
+
+// scrapeTargets matches the list of targets in prometheus.yml.
+var scrapeTargets = regexp.MustCompile(`targets: \[.*\]`)
+
+// writeMonitoringFiles writes the directories prometheus and grafana into the cluster's directory.
+// They are copies of those in deploy, with the admin addresses of these nodes as the targets.
+func (p clusterPlan) writeMonitoringFiles() error {
+	var targets []string
+	for _, n := range p.Nodes {
+		targets = append(targets, strconv.Quote(n.Admin))
+	}
+	return fs.WalkDir(deploy.Monitoring, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		to := filepath.Join(p.Dir, filepath.FromSlash(name))
+		if entry.IsDir() {
+			return os.MkdirAll(to, dirMode)
+		}
+		text, err := deploy.Monitoring.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		if name == "prometheus/prometheus.yml" {
+			text = scrapeTargets.ReplaceAllLiteral(text, []byte("targets: ["+strings.Join(targets, ", ")+"]"))
+		}
+		// A running Grafana reads its files repeatedly, and must not find one half written.
+		if old, _ := os.ReadFile(to); bytes.Equal(old, text) {
+			return nil
+		}
+		if path.Base(name) == startScript {
+			return os.WriteFile(to, text, fileMode|0o100)
+		}
+		return os.WriteFile(to, text, fileMode)
+	})
+}
