@@ -51,7 +51,7 @@ type Client interface {
 type Driver struct {
 	Name, Text string
 	Server     Server
-	// Revisions is true if responses carry revisions, as docs/api.md describes them.
+	// Revisions is true if responses carry revisions, as docs/concepts.md describes them.
 	Revisions bool
 	// Several is true if the driver supports multi-key operations: ranges and transactions.
 	Several bool

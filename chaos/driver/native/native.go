@@ -73,7 +73,7 @@ func New(binary, cluster string, flags []string) *Native {
 	}
 }
 
-// Claims returns the guarantees of docs/api.md.
+// Claims returns the guarantees of docs/concepts.md.
 func (n *Native) Claims() driver.Claims {
 	return driver.Claims{Store: "lockstep", Revisions: history.Contract, Conditions: true, Stale: true,
 		ExactlyOnce: true, Orderly: true, Transactions: true, Coordination: true}
