@@ -62,28 +62,29 @@ func WriteReport(w io.Writer, rows []Row, command, machine string, baseline Base
 	return err
 }
 
-const reportHead = `# CPU time until a planted bug is found
+const reportHead = `# How fast the simulator finds planted bugs
 
-The figures of all %d planted bugs add up to %s of CPU time.%s
+This package tests [the simulator](../../docs/simulator.md) by mutation testing. Each bug is a small edit of
+Lockstep or of the raft library; the Go files in this directory describe them. This page shows how much CPU
+time random seeds need to find each bug. [Plant a bug](../../docs/simulator-extending.md#plant-a-bug) explains the commands.
 
-Each bug gets %d searches, whose first seeds are a million apart. A search runs consecutive seeds of
-one profile with that bug planted, until one fails. Its figure is the user and system time of those
-runs, in a worker with GOMAXPROCS=1. A bug's figure is the median of its searches. The seeds in
-parentheses are those of the median search. A search is a matter of chance: with other seeds, a
-bug's figure may well halve or double.
+The times of all %d planted bugs add up to %s of CPU time.%s
 
-This command wrote the page, on %s:
+Each bug gets %d searches, whose first seeds are a million apart. A search plants the bug, and runs
+consecutive seeds of one profile until a seed fails. It measures the user and system time of those
+runs, in a worker with GOMAXPROCS=1. The table shows the median search, with its number of seeds in
+parentheses. Searches depend on chance: with other seeds, a bug's time may halve or double.
+
+The command, run on %s:
 
     %s
 
-| CPU time | bugs | which (seeds) |
+| CPU time until found | bugs | names (seeds) |
 |---|---|---|
 `
 
 const reportFoot = "\n`reply-by-index` and `reply-of-another-start` are harmless by " +
-	"themselves, since a second rule prevents the harm. Each is planted together with the loss of that rule; " +
-	"their comments in `bugs_*.go` have the reasons.\n\n" +
-	"`-baseline` is optional. It names the `-json` file of the same searches on another commit.\n"
+	"themselves, since a second rule prevents the harm. So each of these two bugs also removes that rule.\n"
 
 // compareTotals returns a sentence with the total CPU time of the bugs that are both in rows and in
 // the baseline, or "" if there are none.

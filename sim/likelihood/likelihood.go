@@ -248,7 +248,7 @@ func (c *Curve) Sentence() string {
 		return describeJumps(jumps, c.End)
 	}
 	if overallShare(c.Points) > 0.5 {
-		return "the plan alone makes it fail: chance changes little, whenever it begins anew"
+		return "the plan alone makes it fail: most runs fail, whenever they are reseeded"
 	}
 	return "the failure is rare until it appears: no earlier moment makes it certain"
 }

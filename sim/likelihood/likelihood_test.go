@@ -65,7 +65,7 @@ func TestTheMomentIsFound(t *testing.T) {
 		require.InDelta(t, 0.1, j.Before, 0.01)
 		require.InDelta(t, 1.0, j.After, 0)
 		require.Contains(t, c.Sentence(), fmt.Sprintf(
-			"with chance from %s on 10 %% fail, from %s on 100 %%: the moment is between the two",
+			"reseeded at %s, 10 %% of the runs fail, and at %s, 100 %%: the cause is between these moments",
 			Time(j.From), Time(j.To)))
 		for i := 1; i < len(c.Points); i++ {
 			require.Less(t, c.Points[i-1].At, c.Points[i].At)
@@ -138,14 +138,14 @@ func TestText(t *testing.T) {
 	}
 	var out bytes.Buffer
 	c.Text(&out)
-	require.Equal(t, `   chance from                                            share that fails
+	require.Equal(t, `   reseeded at                                            share that fails
       0.0000 s  ##......................................    5 % (1 of 20)
-      2.0000 s  ####....................................   10 % (2 of 20)  <- the moment is after this
+      2.0000 s  ####....................................   10 % (2 of 20)  <- the cause is after this
       2.0009 s  ####################################....   90 % (18 of 20)  <- and before this
-      4.0000 s  ########################################  100 % (20 of 20)  <- it appears
+      4.0000 s  ########################################  100 % (20 of 20)  <- the failure
 `, out.String())
-	require.Equal(t, "with chance from 2.0000 s on 10 % fail, from 2.0009 s on 90 %: the moment is between the two, "+
-		"1.9991 s before it showed", c.Sentence())
+	require.Equal(t, "reseeded at 2.0000 s, 10 % of the runs fail, and at 2.0009 s, 90 %: the cause is between these moments, "+
+		"1.9991 s before the failure", c.Sentence())
 
 	out.Reset()
 	require.NoError(t, (&Page{Title: "seed 17", Curve: c, Lines: []string{"1.0 send"}}).Write(&out))
@@ -168,9 +168,9 @@ func TestSeveralJumps(t *testing.T) {
 	j, ok := c.Jump()
 	require.True(t, ok)
 	require.EqualValues(t, 3e9, j.From)
-	require.Equal(t, "the share jumps 3 times: with chance from 1.0000 s on 0 % fail, from 2.0000 s on 30 %; "+
-		"with chance from 3.0000 s on 20 % fail, from 4.0000 s on 65 %; "+
-		"with chance from 4.0000 s on 65 % fail, from 9.0000 s on 100 %", c.Sentence())
+	require.Equal(t, "the share jumps 3 times: reseeded at 1.0000 s, 0 % of the runs fail, and at 2.0000 s, 30 %; "+
+		"reseeded at 3.0000 s, 20 % of the runs fail, and at 4.0000 s, 65 %; "+
+		"reseeded at 4.0000 s, 65 % of the runs fail, and at 9.0000 s, 100 %", c.Sentence())
 }
 
 func TestLinesAroundTheMoment(t *testing.T) {

@@ -13,16 +13,16 @@ import (
 func describeJumps(jumps []Jump, end int64) string {
 	var parts []string
 	for _, j := range jumps {
-		parts = append(parts, fmt.Sprintf("with chance from %s on %s fail, from %s on %s",
+		parts = append(parts, fmt.Sprintf("reseeded at %s, %s of the runs fail, and at %s, %s",
 			Time(j.From), percent(j.Before), Time(j.To), percent(j.After)))
 	}
 	if len(jumps) > 1 {
 		return fmt.Sprintf("the share jumps %d times: %s", len(jumps), strings.Join(parts, "; "))
 	}
 	j := jumps[0]
-	text := fmt.Sprintf("%s: the moment is between the two", parts[0])
+	text := fmt.Sprintf("%s: the cause is between these moments", parts[0])
 	if j.To < end {
-		text += fmt.Sprintf(", %s s before it showed", formatSeconds(end-j.To))
+		text += fmt.Sprintf(", %s s before the failure", formatSeconds(end-j.To))
 	}
 	return text
 }
@@ -48,18 +48,18 @@ func (c *Curve) Text(out io.Writer) {
 	for _, j := range c.Jumps() {
 		from[j.From], to[j.To] = true, true
 	}
-	fmt.Fprintf(out, "%14s  %-*s  share that fails\n", "chance from", barCells, "")
+	fmt.Fprintf(out, "%14s  %-*s  share that fails\n", "reseeded at", barCells, "")
 	for _, p := range c.Points {
 		mark := ""
 		switch {
 		case from[p.At] && to[p.At]:
 			mark = "  <- and between these, too"
 		case from[p.At]:
-			mark = "  <- the moment is after this"
+			mark = "  <- the cause is after this"
 		case to[p.At]:
 			mark = "  <- and before this"
 		case p.At == c.End:
-			mark = "  <- it appears"
+			mark = "  <- the failure"
 		}
 		cells := int(p.Share()*barCells + 0.5)
 		fmt.Fprintf(out, "%14s  %s%s  %3.0f %% (%d of %d)%s\n", Time(p.At), strings.Repeat("#", cells),

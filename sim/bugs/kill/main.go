@@ -52,16 +52,16 @@ func parseFlags() (options, error) {
 	flag.StringVar(&o.part, "part", "", "only a part of the bugs: 2/5 is the second fifth, and auto/5 that of the day")
 	flag.StringVar(&o.plansDir, "regressions", "sim/testdata/regressions", "the directory of the plans")
 	flag.IntVar(&t.Workers, "workers", 2, "processes that run seeds")
-	flag.StringVar(&t.Profile, "profile", plan.Profiles[0], "what plans are drawn from")
-	flag.Uint64Var(&t.SeedsMax, "seeds-max", 2000, "give a hunt up after this many seeds")
-	flag.Uint64Var(&t.From, "from", 1, "the first seed of a bug's first hunt; each further hunt starts a million later")
+	flag.StringVar(&t.Profile, "profile", plan.Profiles[0], "the kind of plan that a seed generates")
+	flag.Uint64Var(&t.SeedsMax, "seeds-max", 2000, "give a search up after this many seeds")
+	flag.Uint64Var(&t.From, "from", 1, "the first seed of a bug's first search; the next starts a million later")
 	flag.DurationVar(&t.ShrinkCPU, "shrink-cpu", bugs.DefaultShrinkCPU, "the most CPU time for shrinking one plan")
 	flag.BoolVar(&o.count, "count", false,
 		"measure the CPU time and the seeds until each bug is found; so do the flags below")
-	flag.IntVar(&t.Starts, "starts", 3, "hunts for each bug, each from seeds of its own")
+	flag.IntVar(&t.Starts, "starts", 3, "searches for each bug, each with other seeds")
 	flag.BoolVar(&t.Median, "median", false,
-		"end each hunt as soon as it can't change the median CPU time of all hunts for that bug")
-	flag.BoolVar(&t.Classes, "classes", true, "look also without each class of faults")
+		"stop each search once it can't change the median CPU time of its bug")
+	flag.BoolVar(&t.Classes, "classes", true, "repeat the search without each class of faults")
 	flag.StringVar(&t.Plans, "plans", "", "write the smallest plan that shows each bug to this directory")
 	flag.StringVar(&o.file, "json", "", "write the result to a file, as JSON")
 	flag.BoolVar(&o.markdown, "markdown", false, "print a table in Markdown")
@@ -91,7 +91,7 @@ func parseFlags() (options, error) {
 		return o, errors.New("-baseline has no effect without -readme")
 	}
 	if o.count && o.renew {
-		return o, errors.New("-renew does not count: leave the flags away that belong to -count")
+		return o, errors.New("-renew does not count: omit the flags that belong to -count")
 	}
 	return o, nil
 }

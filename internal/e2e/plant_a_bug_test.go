@@ -1,0 +1,74 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/walkthrough"
+	"github.com/stretchr/testify/require"
+)
+
+// continuedShell runs the script $2 with the variables and the directory that the previous script
+// left in the file $1. It drops progress lines, which appear only on a slow machine.
+const continuedShell = `set -o pipefail
+(
+	. "$1"
+	trap '{ export -p; printf "cd %q\n" "$PWD"; } >"$1"' EXIT
+	set -ae
+	eval "$2"
+) 2>&1 | sed '/^\[[#.]*\] /d'`
+
+const renewPlantABug = `If the simulator now generates other plans, the first failing seed may not show what the page
+explains: a failure of the check "read" at the leader before the last one. Then give --from in step 3
+of the page a value above that seed. The numbers on the page need not match.`
+
+// TestPlantABug runs the walkthrough. Its clone is one of the working tree. It builds with
+// -trimpath, so the build cache serves every package that does not depend on the bug.
+func TestPlantABug(t *testing.T) {
+	long(t)
+	for _, program := range []string{"bash", "git", "make"} {
+		if _, err := exec.LookPath(program); err != nil {
+			t.Skipf("the walkthrough needs %s", program)
+		}
+	}
+	defer func() {
+		if t.Failed() {
+			t.Log(renewPlantABug)
+		}
+	}()
+	dir := t.TempDir()
+	origin, state := filepath.Join(dir, "origin"), filepath.Join(dir, "state")
+	require.NoError(t, os.WriteFile(state, nil, 0o600))
+	env := append(os.Environ(), "GOPROXY=off", "GOWORK=off", "GOFLAGS="+os.Getenv("GOFLAGS")+" -vet=off",
+		"GOMAXPROCS=2", "MAKEFLAGS=", "MAKELEVEL=",
+		"GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_COUNT=1",
+		"GIT_CONFIG_KEY_0=url."+origin+".insteadOf", "GIT_CONFIG_VALUE_0=https://github.com/lockstepdb/lockstep")
+	for _, args := range []string{
+		"init --quiet", "add --all",
+		"-c user.name=test -c user.email=test@example.com -c gc.auto=0 -c maintenance.auto=false commit -qm copy",
+	} {
+		git := exec.CommandContext(t.Context(), "git", strings.Fields(args)...)
+		git.Dir, git.Env = "../..", append([]string{"GIT_DIR=" + origin, "GIT_WORK_TREE=."}, env...)
+		out, err := git.CombinedOutput()
+		require.NoError(t, err, "%s", out)
+	}
+
+	var printed strings.Builder
+	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/plant-a-bug.md") {
+		shell := exec.CommandContext(t.Context(), "bash", "-c", continuedShell, "bash", state, step.Script)
+		shell.Dir, shell.Env = dir, env
+		out := step.Run(t, shell)
+		t.Logf("%s%s", step.Script, out)
+		printed.WriteString(out)
+	}
+
+	// The page's explanation holds: the node that answers the read has a successor.
+	lastElection := regexp.MustCompile(`role +(n\d+) +leader under .*\n.* FAIL +- +read (n\d+) `)
+	m := lastElection.FindStringSubmatch(printed.String())
+	require.NotNil(t, m)
+	require.NotEqual(t, m[1], m[2])
+}
