@@ -39,8 +39,8 @@ func (s *settings) failurePrinter(clearProgress func()) func(fleet.Found) {
 	}
 }
 
-// printFailure prints a failed seed: the violated check, the commands that replay and shrink it, and
-// the directory of its files.
+// printFailure prints a failed seed: the violated check, the commands that replay and shrink it,
+// and the directory of its files.
 func (s *settings) printFailure(f fleet.Found) {
 	if !s.Verbose {
 		f.Message = strings.Join(human.Wrap(f.Message, messageColumnsMax, messageLinesMax), "\n  ")
