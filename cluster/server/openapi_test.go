@@ -187,6 +187,8 @@ func scenarios(access *access.List) map[string]scenario {
 		"GET /openapi.json 200": {body: "-"},
 		"GET /docs/ 200":        {body: "-"},
 		"GET / 200":             {body: "-"},
+		"GET / 302":             {body: "-", headers: "Accept: text/html"},
+		"GET /ui/ 200":          {body: "-"},
 	}
 	for _, method := range []string{"GET", "HEAD"} {
 		op := method + " /v1/{key} "
