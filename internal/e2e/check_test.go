@@ -45,7 +45,7 @@ func TestMakeCheck(t *testing.T) {
 
 	output, _ := check(0)
 	require.Regexp(t,
-		"(?s)`make sim` has not run, or has failed.*`make chaos`.*Planted examples.*all 2 answers are right.*no run checked", output)
+		"(?s)`make sim` has not run, or has failed.*`make chaos`.*Planted examples.*all 2 verdicts are right.*no run checked", output)
 	known, err := os.ReadFile(filepath.Join(dir, "reports/check/known/index.html"))
 	require.NoError(t, err)
 	require.Regexp(t, `(?s)data-standing="good" aria.*Planted examples.*violation, as expected`, string(known))
@@ -62,6 +62,6 @@ func TestMakeCheck(t *testing.T) {
 		place("linearizability/testdata/bad/"+name+".jsonl", good)
 	}
 	output, index = check(1)
-	require.Contains(t, output, "FAILED: sim: violation, chaos: violation, wrong answers")
+	require.Contains(t, output, "FAILED: sim: violation, chaos: violation, wrong verdicts")
 	require.Contains(t, index, `data-standing="bad" aria`)
 }

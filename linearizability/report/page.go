@@ -258,7 +258,7 @@ func facts(c Checked) []fact {
 	if o.HasSeed {
 		list = append(list, fact{Name: "Seed", Value: strconv.FormatUint(o.Seed, 10), Code: true})
 	}
-	list = append(list, fact{Name: "Revisions", Value: revisionsName(o.Revisions), Hint: revisionsHint(o.Revisions)})
+	list = append(list, revisionsFact(o.Revisions))
 	if o.Started != "" {
 		list = append(list, fact{Name: "Started", Value: human.Clean(o.Started)})
 	}
@@ -279,14 +279,15 @@ func checkedFact(c Checked) fact {
 	return f
 }
 
-func revisionsHint(r history.Revisions) string {
+// revisionsFact says how the check used the revisions in the results.
+func revisionsFact(r history.Revisions) fact {
 	switch r {
 	case history.Hints:
-		return "used only to suggest an order"
+		return fact{Name: "Revisions", Value: "hints", Hint: "used only to suggest an order"}
 	case history.Contract:
-		return "checked as part of each result"
+		return fact{Name: "Revisions", Value: "checked", Hint: "they are part of the store's contract"}
 	}
-	return "only values and times are checked"
+	return fact{Name: "Revisions", Value: "none", Hint: "only values and times are checked"}
 }
 
 func commands(c Checked) []command {

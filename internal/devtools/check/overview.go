@@ -54,9 +54,9 @@ type examples struct {
 // Summary states the result in one line.
 func (e examples) Summary() string {
 	if e.Failure != "" {
-		return fmt.Sprintf("not all %d answers are right", e.Bad+e.Good)
+		return fmt.Sprintf("some of the %d verdicts are wrong", e.Bad+e.Good)
 	}
-	return fmt.Sprintf("all %d answers are right: %d planted violations found, %d correct histories accepted",
+	return fmt.Sprintf("all %d verdicts are right: %d planted violations found, %d correct histories accepted",
 		e.Bad+e.Good, e.Bad, e.Good)
 }
 
@@ -68,7 +68,7 @@ func (o *overview) problems() (all []string) {
 		}
 	}
 	if o.Examples.Failure != "" {
-		all = append(all, "wrong answers to examples")
+		all = append(all, "wrong verdicts on examples")
 	}
 	return all
 }

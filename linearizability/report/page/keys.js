@@ -37,7 +37,7 @@ function setUpKeys(host) {
     const held = key.held < key.all ? ` (${amount(key.held)} of ${amount(key.all)} in this page)` : "";
     return el("tr", {}, el("td", {class: "key"}, button(cut(key.name, 120), () => timeline.showKey(key.k), {class: "plain mono", title: "Show on the timeline" + held})),
       el("td", {}, el("span", {class: "says-verdict " + key.verdict}, svg("svg", {viewBox: "0 0 16 16", width: 15, height: 15, "aria-hidden": "true"}, ICONS[key.verdict]()), verdictName(key.verdict))),
-      el("td", {title: "tier: " + key.tier}, METHODS[key.tier]), el("td", {class: "num"}, amount(key.operations)), el("td", {class: "num"}, key.steps ? amount(key.steps) : "–"),
+      el("td", {class: "method", title: "tier: " + key.tier}, METHODS[key.tier]), el("td", {class: "num"}, amount(key.operations)), el("td", {class: "num"}, key.steps ? amount(key.steps) : "–"),
       el("td", {class: "why"}, key.why, key.card ? [" ", el("a", {href: "#violation-" + key.card}, "Violation " + key.card)] : "",
         key.verdict !== "violation" && (key.orders || []).length ? [" ", button("Show its order", () => timeline.showKey(key.k), {class: "plain"})] : ""));
   }
