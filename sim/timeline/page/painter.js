@@ -351,7 +351,7 @@ class Painter {
 
   // drawCall draws a bar by outcome: done is filled, a failed condition dashed, refused dotted, unknown fades out.
   drawCall(g, o, a, b, top) {
-    const {v, paint} = this, high = v.lanes.rowHigh - (v.lanes.rowHigh > 11 ? 3 : 1), isRead = o.action.startsWith("get"), isDelete = o.action.startsWith("delete"), isMember = !o.key;
+    const {v, paint} = this, high = v.lanes.rowHigh - (v.lanes.rowHigh > 11 ? 3 : 1), isRead = /^(get|list|past|pages)/.test(o.action), isDelete = o.action.startsWith("delete"), isMember = !o.key;
     const colour = o.outcome === "refused" ? paint.dead : isMember ? paint.soft : isRead ? paint.read : isDelete ? paint.delete : paint.write;
     const passes = v.filters.passes[o.invoke] || o.return >= 0 && v.filters.passes[o.return], isFull = o.outcome === "done";
     g.globalAlpha = passes ? 1 : .18;
