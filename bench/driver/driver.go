@@ -60,13 +60,13 @@ type Driver struct {
 
 // Drivers lists all built-in drivers.
 var Drivers = []Driver{
-	{"lockstep-grpc", "Lockstep's Go client, one gRPC call an operation", Lockstep, true, true, openUnary},
-	{"lockstep-stream", "Lockstep's Go client by the pipelined stream", Lockstep, true, true, openStream},
+	{"lockstep-grpc", "Lockstep's Go client, one gRPC call per operation", Lockstep, true, true, openUnary},
+	{"lockstep-stream", "Lockstep's Go client with its pipelined stream", Lockstep, true, true, openStream},
 	{"lockstep-http", "Lockstep's HTTP API", Lockstep, true, false, openLockstepHTTP},
-	{"lockstep-etcd", "Lockstep through etcd's API, by the same client as etcd", LockstepEtcd, true, true, openEtcd},
-	{"lockstep-etcd-leader", "the same, always at the node that leads", LockstepEtcd, true, true, openEtcdLeader},
+	{"lockstep-etcd", "Lockstep through etcd's API, with the same calls as etcd", LockstepEtcd, true, true, openEtcd},
+	{"lockstep-etcd-leader", "the same, with all calls to the leader", LockstepEtcd, true, true, openEtcdLeader},
 	{"etcd", "etcd's gRPC API; `make peers` builds the server", Etcd, true, true, openEtcd},
-	{"etcd-leader", "the same, always at the node that leads", Etcd, true, true, openEtcdLeader},
+	{"etcd-leader", "the same, with all calls to the leader", Etcd, true, true, openEtcdLeader},
 	{"kv-http", "any store with PUT, GET and DELETE of /v1/KEY", Foreign, false, false, openHTTP},
 	{"kvstore-grpc", "any store with the gRPC service kv_store_v1.KVStore", Foreign, false, false, openKVStore},
 	{"noop-grpc", "a gRPC server that does nothing: the ceiling for unary calls", GRPCEcho, false, false, openKVStore},

@@ -16,8 +16,8 @@ import (
 
 // The dimensions of the charts, in SVG user units. The page scales them.
 const (
-	chartWidth  = 1260
-	chartHeight = 300
+	chartWidth  = 960
+	chartHeight = 220
 	chartLeft   = 64
 	chartRight  = 16
 	chartTop    = 10
@@ -126,7 +126,7 @@ func latencyChart(all []bench.Summary) template.HTML {
 	}
 	axis, ok := newLogAxis(ends)
 	if !ok {
-		return p.emptyChart("latency by percentile", "nothing was done")
+		return p.emptyChart("latency by percentile", "no operation succeeded")
 	}
 	p.drawLogAxis(axis)
 	for nines, label := range []string{"0%", "90%", "99%", "99.9%", "99.99%", "99.999%"} {
@@ -157,14 +157,14 @@ func rateChart(all []bench.Summary) template.HTML {
 		highest = max(highest, second.Done)
 	}
 	if len(seconds) == 0 {
-		return p.emptyChart("operations a second over time", tooShort)
+		return p.emptyChart("operations per second over time", tooShort)
 	}
 	top := chart.Round(float64(highest))
 	for i := range 5 {
 		p.horizontalGridLine(float64(i)/4, human.Thousands(int(top*float64(i)/4)))
 	}
 	p.drawTimeSeries(all, func(second *load.Second) float64 { return float64(second.Done) / top })
-	return p.svg("operations a second over time")
+	return p.svg("operations per second over time")
 }
 
 // tailChart draws the p99 latency of each full second.

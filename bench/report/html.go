@@ -32,6 +32,7 @@ type view struct {
 	Latency, Rate, Tail         template.HTML
 	Subjects                    []legend
 	Rows                        []row
+	Bars                        []bar // only for a comparison
 	Rounds                      int
 	Lines                       []line // only for a report of a single run
 	Primary                     string // name of the figure that decides a comparison
@@ -45,6 +46,13 @@ type line struct{ Name, Outcome, Count, Rate, P50, P90, P99, P999, Max string }
 type legend struct {
 	Name   string
 	Colour int
+}
+
+// bar shows one subject's throughput.
+type bar struct {
+	legend
+	displayCell
+	Percent float64 // of the highest value
 }
 
 type row struct {
@@ -71,7 +79,22 @@ func (r *Report) HTML(w io.Writer) error {
 	for _, figure := range r.rows() {
 		v.Rows = append(v.Rows, rowOf(figure))
 	}
+	if len(r.Standings) > 1 && len(r.Model.Stages) == 0 { // in the open model all get the same rate
+		v.Bars = barsOf(bench.Table(r.Standings)[0], v.Subjects)
+	}
 	return pages.Write(w, v)
+}
+
+// barsOf returns a bar for each subject's median in a row.
+func barsOf(r bench.Row, subjects []legend) (bars []bar) {
+	highest := 1.0
+	for _, c := range r.Cells {
+		highest = max(highest, c.Median)
+	}
+	for i, c := range rowOf(r).Cells {
+		bars = append(bars, bar{subjects[i], c, 100 * r.Cells[i].Median / highest})
+	}
+	return bars
 }
 
 // isSingle reports whether the report has only one run of one subject.
@@ -114,8 +137,8 @@ func (r *Report) facts() []fact {
 		{"machine", fmt.Sprintf("%d × %s", m.Processors, m.CPU)},
 		{"memory", fmt.Sprintf("%.1f GiB", float64(m.Memory)/(1<<30))},
 		{"system", m.System + " " + m.Kernel},
-		{"load before", fmt.Sprintf("%.2f", m.Load)},
-		{"write and sync 4 KiB", human.Span(m.Sync)},
+		{"load average before", fmt.Sprintf("%.2f", m.Load)},
+		{"sync of 4 KiB", human.Span(m.Sync)},
 		{"built with", m.Go},
 	}
 	for _, h := range r.Histories {
@@ -170,7 +193,7 @@ func (r *Report) Warnings() []string {
 	}
 	if m := &r.Machine; m.Load > float64(m.Processors)/2 {
 		list = append(list,
-			fmt.Sprintf("the machine was busy: %.1f processes competed for its %d CPUs in the minute before",
+			fmt.Sprintf("the machine was busy: its load average was %.1f on %d CPUs before the first run",
 				m.Load, m.Processors))
 	}
 	for _, s := range r.Standings {
@@ -191,11 +214,11 @@ func (r *Report) Warnings() []string {
 		}{
 			{late > 0, fmt.Sprintf("the generator was overloaded in %d of %d runs: "+
 				"their latencies describe the generator more than the store", late, len(s.Runs))},
-			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were under way",
+			{dropped > 0, fmt.Sprintf("%s operations were dropped, because too many were in progress",
 				human.Thousands(dropped))},
 			{failed > 0, fmt.Sprintf("up to %.2f%% of a run's operations had no result", 100*failed)},
 			{absent > 0, fmt.Sprintf("%s reads found nothing", human.Thousands(absent))},
-			{outage > 0, fmt.Sprintf("the leader was ended, and no write was acknowledged for %s", human.Span(outage))},
+			{outage > 0, fmt.Sprintf("the leader was killed, and no write was acknowledged for %s", human.Span(outage))},
 			{elections > 0, fmt.Sprintf("the leader changed %d times", elections)},
 		} {
 			if w.is {

@@ -50,7 +50,7 @@ type History struct {
 // Load describes the workload in words.
 func (r *Report) Load() string {
 	o := r.Workload.Options()
-	return fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d",
+	return fmt.Sprintf("%s (%s), %s keys, %s; keys of %d bytes, values of %d bytes",
 		o.Mix, r.Workload.Mix().Text, human.Thousands(o.Keys), o.Distribution, o.KeyBytes, o.ValueBytes)
 }
 

@@ -81,7 +81,8 @@ func TestOneRun(t *testing.T) {
 		require.Contains(t, b.String(), want)
 	}
 	require.NotContains(t, b.String(), "±")
-	require.NotContains(t, b.String(), "Medians")
+	require.NotContains(t, b.String(), "is the median of")
+	require.NotContains(t, b.String(), `id="comparison"`)
 	require.NotContains(t, b.String(), "NaN")
 }
 
@@ -107,7 +108,8 @@ func TestReports(t *testing.T) {
 	for _, want := range []string{
 		"slow: 500 operations/s", "&lt;b&gt;</span>", `class="better">4.00×`, "a processor",
 		"closed model, 4 workers for 3s", "&lt;b&gt;: node 3 leads", `class="fault s0"`, "slow: node 1 was killed",
-		"the leader changed 5 times", "the machine was busy: 3.0 processes", "99.999%",
+		"the leader changed 5 times", "the machine was busy: its load average was 3.0", "99.999%",
+		`<rect width="25.0%"`, `<rect width="100.0%"`,
 		"<td>get p99</td>", "<td>put max</td>", "p99 of each second",
 	} {
 		require.Contains(t, text, want)

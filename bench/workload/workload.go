@@ -107,7 +107,7 @@ type Mix struct {
 var Mixes = []Mix{
 	{Name: "put", Text: "writes only", Update: 1, Keys: Uniform},
 	{Name: "get", Text: "reads only", Read: 1, Keys: Uniform},
-	{Name: "mixed", Text: "put, get and delete a key of one's own", Cycle: 1, Keys: Uniform},
+	{Name: "mixed", Text: "put, get and delete a new key", Cycle: 1, Keys: Uniform},
 	{Name: "a", Text: "YCSB A: half reads, half updates", Read: .5, Update: .5, Keys: Zipfian},
 	{Name: "b", Text: "YCSB B: 95% reads, 5% updates", Read: .95, Update: .05, Keys: Zipfian},
 	{Name: "c", Text: "YCSB C: reads only", Read: 1, Keys: Zipfian},

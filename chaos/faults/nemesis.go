@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -80,7 +81,7 @@ func (i *Injected) Text() string {
 		{i.Fault.Count > 1, fmt.Sprintf("(%d nodes)", i.Fault.Count)},
 		{i.Fault.Do == plan.Starve, fmt.Sprintf("to %g %% of the time", float64(i.Fault.PPM)/1e4)},
 		{i.Fault.PPM > 0 && i.Fault.Do != plan.Starve, fmt.Sprintf("%g %% of packets", float64(i.Fault.PPM)/1e4)},
-		{len(i.Fault.Groups) > 0, fmt.Sprint(i.Fault.Groups)},
+		{len(i.Fault.Groups) > 0, groupsText(i.Fault.Groups)},
 		{i.Fault.Latency > 0, i.Fault.Latency.String()},
 		{i.Fault.By > 0, "by " + i.Fault.By.String()},
 		{i.Fault.Period > 0, "every " + i.Fault.Period.String()},
@@ -350,3 +351,17 @@ const (
 	// leaderPollsMax limits how often findLeader asks the nodes who is leader.
 	leaderPollsMax = 5
 )
+
+// groupsText describes the sides of a partition, as in "n1 n2 | n3".
+func groupsText(groups [][]int) string {
+	var words []string
+	for k, group := range groups {
+		if k > 0 {
+			words = append(words, "|")
+		}
+		for _, node := range group {
+			words = append(words, fmt.Sprintf("n%d", node))
+		}
+	}
+	return strings.Join(words, " ")
+}

@@ -18,14 +18,14 @@ import (
 
 // The dimensions of the chart, in SVG user units. The page scales it.
 const (
-	chartWidth  = 1260
+	chartWidth  = 960
 	chartLeft   = 56
 	chartRight  = 10
-	plotHeight  = 150
-	plotGap     = 34
-	laneHeight  = 15
+	plotHeight  = 100
+	plotGap     = 28
+	laneHeight  = 16
 	lanesMax    = 12
-	letterWidth = 5.6 // upper estimate of a letter's width in a fault's label
+	letterWidth = 6.2 // upper estimate of a letter's width in a fault's label
 	pointsMax   = 900
 	ticks       = 12
 	latencyLow  = 0.1 // bottom of the latency axis, in ms
@@ -109,7 +109,7 @@ func (d *drawing) drawThroughput() {
 		highest = max(highest, float64(b.Acknowledged())/step.Seconds())
 	}
 	highest = chart.Round(highest)
-	d.Text("title", chartLeft, d.y-6, "start", "operations a second")
+	d.Text("title", chartLeft, d.y-6, "start", "operations per second")
 	place := func(n int) float64 { return d.y + plotHeight*(1-float64(n)/step.Seconds()/highest) }
 	for i := range 5 {
 		d.gridLine(d.y+plotHeight*(1-float64(i)/4), human.Thousands(int(highest*float64(i)/4)))
@@ -236,28 +236,26 @@ func (d *drawing) drawFault(i *faults.Injected, b band, y float64) {
 	d.Text("lane", b.label, y+laneHeight-6, "start", i.Text())
 }
 
-// drawLeaders draws which node was leader over time. A label that would overlap the previous one
-// appears only in the tooltip.
+// drawLeaders draws which node was leader over time. A label that does not fit into its bar appears
+// only in the tooltip.
 func (d *drawing) drawLeaders() {
 	d.Text("title", chartLeft, d.y-6, "start", "leader")
-	free := 0.0
 	for _, s := range d.r.Leaders {
 		x := d.x(s.From)
 		width := max(1, d.x(s.To)-x)
 		fmt.Fprintf(d,
 			`<rect class="n%d" x="%.1f" y="%.1f" width="%.1f" height="%d"><title>n%d leads, %s to %s</title></rect>`,
 			(s.Node-1)%7, x, d.y, width, laneHeight-3, s.Node, formatSeconds(s.From), formatSeconds(s.To))
-		if x >= free && x < chartWidth-2*chartRight {
-			d.Text("lane", x+2, d.y+laneHeight+8, "start", fmt.Sprintf("n%d", s.Node))
-			free = x + 3*letterWidth
+		if width >= 3*letterWidth {
+			d.Text("lane leader", x+3, d.y+laneHeight-6, "start", fmt.Sprintf("n%d", s.Node))
 		}
 	}
-	d.y += 2*laneHeight + plotGap
+	d.y += laneHeight + plotGap
 }
 
 // drawGaps draws the periods without an acknowledged write.
 func (d *drawing) drawGaps() {
-	d.Text("title", chartLeft, d.y-6, "start", "no acknowledged write")
+	d.Text("title", chartLeft, d.y-6, "start", "periods without an acknowledged write")
 	for _, g := range d.r.Load.Gaps {
 		x := d.x(g.From)
 		fmt.Fprintf(d,

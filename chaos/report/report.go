@@ -21,6 +21,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/workload"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
+	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
 var (
@@ -90,8 +91,8 @@ func viewOf(r *run.Result) view {
 		Chart:      timeline(r, slowdown),
 		Operations: operationsOf(r), Nodes: nodesOf(r), Slowdown: slowdown,
 		Legend: []legend{
-			{"done", "acknowledged/s"}, {"open", "refused or unknown/s"}, {"p50", "median"}, {"p99", "p99"},
-			{"fault", "a fault"}, {"none", "no acknowledged write"},
+			{"done", "acknowledged"}, {"open", "refused or unknown"}, {"p50", "median latency"}, {"p99", "p99 latency"},
+			{"fault", "fault"}, {"none", "no acknowledged write"},
 		},
 	}
 	if slowdown != nil {
@@ -102,9 +103,9 @@ func viewOf(r *run.Result) view {
 		clients = r.Options.Plan.Nodes + 1
 	}
 	p.Title = strings.ToUpper(p.Verdict[:1]) + p.Verdict[1:]
-	p.Lead = fmt.Sprintf("%s of %s on %s, under %s. The history is %s.",
+	p.Lead = fmt.Sprintf("%s from %s on %s, under %s. %s",
 		human.Count(r.Load.Total.All(), "operation"), human.Count(clients, "client"),
-		human.Count(r.Options.Plan.Nodes, "node"), human.Count(len(injectedFaults(r)), "fault"), r.Check.Verdict)
+		human.Count(r.Options.Plan.Nodes, "node"), human.Count(len(injectedFaults(r)), "fault"), historyVerdict(r))
 	for _, i := range r.Faults[:min(len(r.Faults), faultsMax)] {
 		p.Faults = append(p.Faults, rowOf(r, i))
 	}
@@ -112,23 +113,35 @@ func viewOf(r *run.Result) view {
 	return p
 }
 
+// historyVerdict states the result of the linearizability check as a sentence.
+func historyVerdict(r *run.Result) string {
+	if r.Check.Verdict == verdict.Violation {
+		return "The history is not linearizable."
+	}
+	return fmt.Sprintf("The history is %s.", r.Check.Verdict)
+}
+
 func factsOf(r *run.Result) []fact {
 	l := &r.Load.Total.Latencies
+	throughput := human.Thousands(int(r.Calm())) + "/s"
+	if r.Options.Rate > 0 {
+		throughput += " of " + human.Thousands(int(r.Options.Rate)) + "/s offered"
+	}
 	facts := []fact{
-		{"outside of faults", human.Thousands(int(r.Calm())) + " acknowledged/s"},
-		{"median, p99, p99.9", fmt.Sprintf("%s, %s, %s",
+		{"throughput between faults", throughput},
+		{"latency: median, p99, p99.9", fmt.Sprintf("%s, %s, %s",
 			formatDuration(l.Quantile(.5)), formatDuration(l.Quantile(.99)), formatDuration(l.Quantile(.999)))},
-		{"longest window without a write", formatDuration(r.Load.Longest.Length()) + " at " +
+		{"longest time without a write", formatDuration(r.Load.Longest.Length()) + " at " +
 			formatSeconds(r.Load.Longest.From)},
 		{"longest recovery", formatDuration(r.WorstRecovery())},
-		{"contended", human.Thousands(r.Contended) + " operations"},
-		{"read back", human.Thousands(r.KeysRead) + " reads"},
+		{"concurrent on one key", human.Thousands(r.Contended) + " operations"},
+		{"verification at the end", human.Thousands(r.KeysRead) + " reads"},
 		{"checked", fmt.Sprintf("%s of %s operations on %s keys in %s", human.Thousands(r.Check.Checked),
 			human.Thousands(r.Check.Operations), human.Thousands(r.KeysChecked()), formatDuration(r.CheckTook))},
-		{"store", r.Options.Driver.Claims().String()},
+		{"store and its guarantees", r.Options.Driver.Claims().String()},
 	}
 	if r.Options.Plan.Node.LeaseReads && r.Options.Driver.Claims().Store == "lockstep" && len(r.Options.Targets) == 0 {
-		facts = append(facts, fact{"lease reads", "on"})
+		facts = append(facts, fact{"reads under a leader lease", "on"})
 	}
 	return facts
 }

@@ -142,7 +142,7 @@ func (r *run) conclude() {
 	}
 	wasInjected := func(i *faults.Injected) bool { return i.NotRun == "" }
 	if len(r.o.Plan.Faults) > 0 && !slices.ContainsFunc(res.Faults, wasInjected) {
-		unchecked("none of the %d faults was carried out", len(r.o.Plan.Faults))
+		unchecked("none of the %d faults was injected", len(r.o.Plan.Faults))
 	}
 }
 

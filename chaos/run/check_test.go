@@ -80,7 +80,7 @@ func TestWhatShowsNothingIsNotChecked(t *testing.T) {
 				_ = rec.Return(a, history.Operation{Outcome: history.Done})
 			}
 		}},
-		"none of the 1 faults was carried out": {one,
+		"none of the 1 faults was injected": {one,
 			[]*faults.Injected{{Fault: one.Faults[0], NotRun: "real processes can't suffer it"}}, contend},
 	} {
 		r := analyzeHistory(t, c.p, c.injected, c.record)

@@ -214,7 +214,7 @@ func (r *run) firstFailure() string {
 func (r *run) startupHint() string {
 	switch n := r.cluster.Unidentified(); {
 	case r.cluster.Foreign():
-		return "do these addresses take clients?"
+		return "are these the addresses on which the nodes serve clients?"
 	case n > 0:
 		return fmt.Sprintf("%d connections between nodes came from processes that the harness did not start: "+
 			"the start command must exec the store; "+

@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,6 +33,9 @@ const (
 	exitMissed    = 3
 	exitUsage     = 64
 )
+
+// parallelMax bounds the default of --parallel, because all clusters share one disk.
+const parallelMax = 4
 
 const usage = `Measure what slow nodes cost the clients of Lockstep and of etcd. The table shows the newest run of each
 combination in --out, so a part can be measured again. Flags after -- go to ` + "`lockstep chaos`" + `.
@@ -124,10 +128,11 @@ func parseFlags(args []string, cells []*cell, help io.Writer) (*options, []*cell
 	}
 	f.DurationVar(&o.healthy, "healthy", 6*time.Second, "how long the load runs before the fault")
 	f.DurationVar(&o.slow, "for", 20*time.Second, "how long the fault lasts; twice that where leader changes are counted")
-	f.IntVar(&o.parallel, "parallel", 3, "clusters that run at once")
+	f.IntVar(&o.parallel, "parallel", min(runtime.NumCPU(), parallelMax),
+		"clusters that run at once; the default is one per CPU, up to "+strconv.Itoa(parallelMax))
 	f.BoolVar(&o.noRun, "no-run", false, "only print the results that exist")
 	f.BoolVar(&o.json, "json", false, "print JSON")
-	f.BoolVar(&o.markdown, "markdown", false, "print the tables of docs/performance.md")
+	f.BoolVar(&o.markdown, "markdown", false, "print Markdown tables, with the stores side by side")
 	f.StringVar(&o.binary, "binary", filepath.Join("bin", "lockstep"), "the lockstep binary, with peers/ next to it")
 	f.StringVar(&o.out, "out", filepath.Join("reports", "bench-slow"), "directory for the results")
 	if err := f.Parse(args); err != nil {

@@ -100,7 +100,7 @@ func printText(w io.Writer, cells []*cell) {
 	printProblems(w, cells)
 }
 
-// printMarkdown prints the tables of docs/performance.md, with the stores side by side.
+// printMarkdown prints Markdown tables, with the stores side by side.
 func printMarkdown(w io.Writer, cells []*cell) {
 	latency := [][]string{{"fault", "on"}}
 	for _, store := range []string{"Lockstep", "etcd"} {

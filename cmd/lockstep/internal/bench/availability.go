@@ -56,7 +56,7 @@ type jsonResults struct {
 }
 
 // failoverTitle is the heading of the results of `bench failover`.
-const failoverTitle = "the leader leaves; the longest time without an acknowledged write"
+const failoverTitle = "the leader is stopped or killed; the longest time without an acknowledged write"
 
 // runFailover repeatedly stops and kills the leader of each store, and reports the longest time
 // without an acknowledged write.

@@ -99,13 +99,14 @@ func newSweepCommand() *cobra.Command {
 	var s settings
 	c := &cobra.Command{
 		Use:   "sweep [SUBJECT]",
-		Short: "Find the highest rate that a store holds",
+		Short: "Find the highest rate that a store sustains",
 		Args:  cli.Args(0, 1),
-		Long: `Find the highest rate at which a store holds a level of service: each kind of operation within --p99, few --failures, and nothing
-dropped. The rate doubles until it is too high; then the limit is narrowed down to 5%. Each rate runs for --for, low ones longer, and a rate
-that is too high runs twice. If only the load generator was late, the result is "at least" the rate before.
+		Long: `Find the highest rate that a store sustains. A rate passes if the p99 of each kind of operation is within --p99, the share of failed
+operations is within --failures, and no operation is dropped. The rate doubles until it fails; then the limit is narrowed down to 5%.
+Each rate runs for --for, or longer if it is low, and a rate that fails is tried twice. If a rate fails only because the load generator
+can't keep its schedule, the result is "at least" the previous rate.
 
-It exits with code 3 if no rate holds the level, or the highest is below --throughput-min.`,
+It exits with code 3 if no rate passes, or if the highest is below --throughput-min.`,
 		Example: `  lockstep bench sweep --workload mixed
   lockstep bench sweep lockstep-http --p99 10ms --throughput-min 5000`,
 		RunE: func(c *cobra.Command, words []string) error {

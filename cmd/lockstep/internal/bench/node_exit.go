@@ -34,7 +34,7 @@ func (e *nodeExitError) Error() string {
 
 func (e *nodeExitError) summary() string {
 	if e.status.Signal != 0 {
-		return fmt.Sprintf("%s: node %d was ended by signal %d (%v)",
+		return fmt.Sprintf("%s: node %d was killed by signal %d (%v)",
 			e.store, e.node, int(e.status.Signal), e.status.Signal)
 	}
 	return fmt.Sprintf("%s: node %d exited with code %d", e.store, e.node, e.status.Code)

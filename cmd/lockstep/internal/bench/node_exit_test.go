@@ -22,6 +22,6 @@ func TestANodeThatEnded(t *testing.T) {
 		strings.Repeat("x", logTailLineBytes))
 	require.Equal(t, "mine: node 2 exited with code 1", abortReason(exit.New(exit.Failure, "", "%w", e)))
 	require.EqualError(t, &nodeExitError{"mine", 2, cluster.Ending{Signal: syscall.SIGKILL}, log + ".absent"},
-		"mine: node 2 was ended by signal 9 (killed), without output")
+		"mine: node 2 was killed by signal 9 (killed), without output")
 	require.Equal(t, "interrupted", abortReason(errors.New("interrupted")))
 }

@@ -66,9 +66,11 @@ func (n *testbed) printComparison() {
 		fmt.Fprintln(n.Out)
 		n.printRows(rows)
 	}
-	fmt.Fprintf(n.Out, "\nmedians, half the distance between quartiles, ratio to the first line; ~: "+
-		"may be chance (Mann-Whitney, p >= 0.05)\n"+
-		"compare the %s: of the other figures, one in twenty differs by chance alone\n", bench.Primary(&n.Model).Name)
+	fmt.Fprintf(n.Out, "\nEach figure is the median of the rounds, ± half the interquartile range; "+
+		"× is the ratio to the first line.\n"+
+		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05). CPU time is per operation.\n"+
+		"Compare the %s: among this many other figures, one in twenty looks significant by chance.\n",
+		bench.Primary(&n.Model).Name)
 }
 
 // printRows prints a table with a column for each metric in rows, and a line for each compared
@@ -125,15 +127,15 @@ func (n *testbed) printStep(step bench.Step) {
 func (n *testbed) printBest(f bench.Found) {
 	switch best := human.Thousands(int(f.Rate)); {
 	case f.Rate == 0 && n.report.Cut != "":
-		fmt.Fprintln(n.Out, "\nno rate that was tried holds the level")
+		fmt.Fprintln(n.Out, "\nno rate that was tried meets the bounds")
 	case n.report.Cut != "":
 		fmt.Fprintf(n.Out, "\nhighest rate so far: %s operations/s\n", best)
 	case f.Rate == 0 && f.AtLeast:
-		fmt.Fprintln(n.Out, "\nno rate is known to hold the level: the generator was late")
+		fmt.Fprintln(n.Out, "\nno rate is known to meet the bounds: the load generator could not keep its schedule")
 	case f.Rate == 0:
-		fmt.Fprintln(n.Out, "\nno rate holds the level")
+		fmt.Fprintln(n.Out, "\nno rate meets the bounds")
 	case f.AtLeast:
-		fmt.Fprintf(n.Out, "\nat least %s operations/s; the machine can't ask for more in time\n", best)
+		fmt.Fprintf(n.Out, "\nat least %s operations/s; the load generator is too slow here to try more\n", best)
 	default:
 		fmt.Fprintf(n.Out, "\nhighest rate: %s operations/s\n", best)
 	}
@@ -142,7 +144,7 @@ func (n *testbed) printBest(f bench.Found) {
 // printHistories prints the verdicts of the linearizability checks.
 func (n *testbed) printHistories() {
 	if n.Check && n.report.Cut != "" {
-		fmt.Fprintf(n.Out, "histories: not checked, because the measurement was cut short; lockstep check %s does it\n",
+		fmt.Fprintf(n.Out, "histories: not checked, because the measurement was cut short; `lockstep check %s` checks them\n",
 			quote.Word(n.dir))
 		return
 	}

@@ -102,9 +102,9 @@ func (t *thresholds) checkRun(r *bench.Result) string {
 func (t *thresholds) checkSweep(f bench.Found) string {
 	switch {
 	case f.Rate == 0:
-		return "no rate was found that holds the level"
+		return "no rate meets the bounds of --p99 and --failures"
 	case f.Rate < t.ThroughputMin:
-		return fmt.Sprintf("the highest rate that holds is %s/s, below %s",
+		return fmt.Sprintf("the highest rate within the bounds is %s/s, below %s",
 			human.Thousands(int(f.Rate)), human.Thousands(int(t.ThroughputMin)))
 	}
 	return ""
@@ -138,7 +138,7 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 // above that length is printed as unbounded.
 func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
-		return "above any bound, with what failed or was dropped"
+		return "unbounded, because operations failed or were dropped"
 	}
 	return human.Span(time.Duration(median))
 }

@@ -225,7 +225,7 @@ func newPlanCommand() *cobra.Command {
 		Use:   "plan",
 		Short: "Print the plan that a seed draws",
 		Args:  cli.Args(0, 0),
-		Long: `Print the faults that a seed draws, with their times and targets. The file can be edited, and carried out with
+		Long: `Print the faults that a seed draws, with their times and targets. You can edit the file, and run it with
 ` + "`lockstep chaos --plan FILE`" + `.`,
 		Example: "  lockstep chaos plan --seed 7 > plan.yaml",
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -29,7 +29,7 @@ func (s *settings) printResult(r *run.Result, dir string) {
 	row("store", "%v", r.Options.Driver.Claims())
 	row("load", "%.0f s, %s operations, then %s reads to verify the keys",
 		r.Length.Seconds(), human.Thousands(total.All()), human.Thousands(r.KeysRead))
-	row("throughput", "%s acknowledged/s outside of faults, %s/s over all",
+	row("throughput", "%s acknowledged/s outside of faults, %s/s overall",
 		human.Thousands(int(r.Calm())), human.Thousands(perSecond(total.Acknowledged(), r.Length)))
 	row("latency", "median %v, p99 %v, p99.9 %v", roundDuration(total.Latencies.Quantile(.5)),
 		roundDuration(total.Latencies.Quantile(.99)), roundDuration(total.Latencies.Quantile(.999)))
@@ -77,7 +77,7 @@ func formatPeakUsage(r *run.Result) string {
 }
 
 func (s *settings) printOperations(r *run.Result) {
-	fmt.Fprintln(s.Out, "\noperations, by kind and then by client")
+	fmt.Fprintln(s.Out, "\noperations, by kind and then by protocol")
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(t, "  \tdone\tcondition failed\trefused\tunknown\t")
 	line := func(name string, c workload.Counts) {
@@ -100,6 +100,8 @@ func (s *settings) printFaults(r *run.Result) {
 		text := ""
 		if l.Judged > 0 {
 			text = "recovered within " + roundDuration(l.Worst).String()
+		} else if l.Injected > 0 {
+			text = "recovery not measured"
 		}
 		if l.NotRun > 0 {
 			text += fmt.Sprintf("  %d not run: %s", l.NotRun, l.Why)

@@ -18,7 +18,7 @@ func formatProgress(p run.Progress) string {
 	text := fmt.Sprintf("%s %v %s ops/s, median %v", progress.Bar(p.After.Seconds(), p.Of.Seconds()),
 		p.After.Round(time.Second), human.Thousands(p.Counts.Acknowledged()), p.Median.Round(100*time.Microsecond))
 	if n := p.Counts.Unknown + p.Counts.Refused; n > 0 {
-		text += fmt.Sprintf(", %d not done", n)
+		text += fmt.Sprintf(", %d refused or unknown", n)
 	}
 	if p.Leader > 0 {
 		text += fmt.Sprintf(", n%d leads", p.Leader)

@@ -60,7 +60,7 @@ func runChaos(ctx context.Context, s settings) error {
 	show := progress.NewLine(s.Errs)
 	o := s.runOptions(d, p, dir, show)
 	if o.Links, err = s.Network.newLinks(); err != nil {
-		return exit.Wrap(exit.Failure, "", fmt.Errorf("no network could be made: %w", err))
+		return exit.Wrap(exit.Failure, "", fmt.Errorf("set up the network: %w", err))
 	}
 	r, err := run.Run(ctx, o)
 	show.Clear()
