@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// `make` lists every target, with the descriptions in one column and in plain words.
+// `make` lists every target, under headings, with short descriptions in one column and in plain
+// words.
 func TestMakeListsEveryTarget(t *testing.T) {
 	inRoot(t)
 	if _, err := exec.LookPath("make"); err != nil {
@@ -32,7 +33,10 @@ func TestMakeListsEveryTarget(t *testing.T) {
 	columns := map[int]bool{}
 	for line := range strings.Lines(string(out)) {
 		start := regexp.MustCompile(`^  \S+ +`).FindString(line)
-		listed, columns[len(start)] = append(listed, strings.TrimSpace(start)), true
+		if start != "" { // not a heading or a closing remark
+			listed, columns[len(start)] = append(listed, strings.TrimSpace(start)), true
+		}
+		assert.LessOrEqual(t, len(strings.TrimRight(line, "\n")), 100, line)
 		assert.Empty(t, oddWords.FindString(line), line)
 		assert.NotRegexp(t, `\blive\b|ends it with`, line)
 	}

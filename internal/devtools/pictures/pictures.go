@@ -1,0 +1,125 @@
+package main
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// picture says how to make one file of docs/images.
+type picture struct {
+	name     string
+	progress string // printed before the run
+	// run returns the address of the page.
+	run func(context.Context, *runner) (string, error)
+	// width and height are the size of Chromium's viewport, in CSS pixels. A README shows about 830
+	// of them, so text in a wider viewport appears smaller there.
+	width, height int64
+	// script is the body of an asynchronous JavaScript function. It prepares the page, and returns
+	// the height of the picture. It may hide controls, but must not hide warnings or change results.
+	script string
+}
+
+var pictures = []picture{
+	{
+		name: "simulator", progress: "simulating a crash and a partition", run: runSimulator, width: 830, height: 600,
+		script: `
+			await find("#canvas");
+			for (const group of ["Probes", "Raft", "Requests"]) (await find("[data-group=" + group + "]")).click();
+			const messages = await find("#by-type");
+			messages.value = "no heartbeats";
+			messages.dispatchEvent(new Event("change"));
+			(await find("#zoom-in")).click();
+			hide(".bar nav, .bar .file, .verdict, .controls, .overview, .side, .list, .status");
+			(await find("main")).style.marginTop = "0";
+			(await find(".lanes")).style.cssText = "flex: none; height: 248px; margin-bottom: -38px";
+			(await find(".quick")).style.cssText = "position: relative; background: var(--sunken)";
+			return await bottom("main") + 10;`,
+	},
+	{
+		name: "violation", progress: "checking a history with a stale read", run: runChecker, width: 900, height: 1200,
+		script: `
+			hide(".bar nav, .facts, .command, #violation-1 button");
+			return await bottom("#violation-1") + 14;`,
+	},
+	{
+		name: "chaos", progress: "injecting faults into three nodes, about 40 s", run: runChaos, width: 900, height: 1200,
+		script: `
+			hide(".bar nav, .bar .file, .facts > :nth-child(n+5), .command, #timeline h2");
+			(await find("#timeline")).style.marginTop = "12px";
+			return await bottom("#timeline") + 14;`,
+	},
+	{
+		name: "benchmark", progress: "comparing with etcd, about 90 s; nothing else should run", run: runBenchmark,
+		width: 900, height: 1200,
+		script: `
+			hide(".bar nav, .bar .file, .facts > :nth-child(3), .command, #figures");
+			(await find(".lead")).style.cssText = "max-width: none; font-size: 14px";
+			document.querySelectorAll("h2").forEach(h => h.style.cssText = "margin: 12px 0 4px; font-size: 16px");
+			return await bottom("#latency") + 14;`,
+	},
+	{
+		name: "status", progress: "putting a light load on three nodes, about a minute", run: runLoadedCluster,
+		width: 1000, height: 1400,
+		script: `
+			hide(".facts > :nth-last-child(-n+2), .asof, #nodes .note");
+			document.querySelectorAll("h2").forEach(h => h.style.marginTop = "14px");
+			return await bottom("#load figure") + 11;`,
+	},
+	{
+		name: "key-browser", progress: "writing keys to three nodes", run: runClusterWithKeys, width: 950, height: 1200,
+		script: `
+			await find("#value pre");
+			await find("#history li");
+			await find("#changes[data-state=live]");
+			await fetch("../v1/shop/flags/dark-mode", {method: "PUT", body: "on"});
+			await fetch("../v1/shop/jobs/17", {method: "DELETE"});
+			await find("#changes li:nth-child(2)");
+			return await bottom("#changes") + 14;`,
+	},
+}
+
+var (
+	//go:embed simulator.yaml
+	simulatorPlan string
+	//go:embed chaos.yaml
+	chaosPlan []byte
+)
+
+func runSimulator(ctx context.Context, r *runner) (string, error) {
+	plan := simulatorPlan
+	for i := range 15 {
+		plan += fmt.Sprintf("  - {at: %dms, client: %d, do: %s, key: k%d, number: %d}\n",
+			380+125*i, 1+i%3, []string{"put", "get"}[i%2], 1+i/4%2, 1+i)
+	}
+	if err := os.WriteFile(filepath.Join(r.dir, "simulator.yaml"), []byte(plan), 0o644); err != nil {
+		return "", err
+	}
+	return r.report(ctx, "reports/sim/plan/timeline.html", 0, "sim", "--plan", "simulator.yaml")
+}
+
+func runChecker(ctx context.Context, r *runner) (string, error) {
+	history, err := os.ReadFile("linearizability/testdata/bad/stale-read.jsonl")
+	if err != nil {
+		return "", err
+	}
+	if err := os.WriteFile(filepath.Join(r.dir, "stale-read.jsonl"), history, 0o644); err != nil {
+		return "", err
+	}
+	return r.report(ctx, "stale-read.html", 1, "check", "--html", "stale-read.html", "stale-read.jsonl")
+}
+
+func runChaos(ctx context.Context, r *runner) (string, error) {
+	if err := os.WriteFile(filepath.Join(r.dir, "chaos.yaml"), chaosPlan, 0o644); err != nil {
+		return "", err
+	}
+	return r.report(ctx, "reports/chaos/last/index.html", 0, "chaos", "--plan", "chaos.yaml", "--rate", "1000")
+}
+
+func runBenchmark(ctx context.Context, r *runner) (string, error) {
+	return r.report(ctx, "reports/bench/last/index.html", 0,
+		"bench", "compare", "Lockstep=lockstep-grpc", "Lockstep-via-etcd-API=lockstep-etcd",
+		"etcd-at-its-leader=etcd-leader", "etcd", "--keys", "20000", "--for", "2s", "--warmup", "500ms")
+}
