@@ -76,8 +76,8 @@ func putAndGet(ctx context.Context, c *client.Client, worker int) error {
 	}
 }
 
-// runClusterWithKeys writes the configuration of an imaginary shop, and returns the address at which
-// the key browser shows one of its keys.
+// runClusterWithKeys writes the configuration of an imaginary shop, and returns the address at
+// which the key browser shows one of its keys.
 func runClusterWithKeys(ctx context.Context, r *runner) (string, error) {
 	cluster, c, err := r.startCluster(ctx)
 	if err != nil {

@@ -18,7 +18,7 @@ type picture struct {
 	// of them, so text in a wider viewport appears smaller there.
 	width, height int64
 	// script is the body of an asynchronous JavaScript function. It prepares the page, and returns
-	// the height of the picture. It may hide controls, but must not hide warnings or change results.
+	// the height of the picture. It may hide controls, but never warnings or failures.
 	script string
 }
 

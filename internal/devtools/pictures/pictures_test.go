@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// bytesMax bounds all pictures together, because each renewal adds them to the repository's history.
+// bytesMax bounds all pictures together, because each renewal adds to the repository's size.
 const bytesMax = 1_000_000
 
 func TestPicturesAreSmallAndUsed(t *testing.T) {

@@ -138,7 +138,7 @@ func (t *thresholds) checkComparison(m *bench.Model, all []bench.Summary) string
 // above that length is printed as unbounded.
 func formatP99(median float64) string {
 	if median > float64(load.LengthMax) {
-		return "unbounded, because operations failed or were dropped"
+		return "unbounded (operations failed or were dropped)"
 	}
 	return human.Span(time.Duration(median))
 }

@@ -77,7 +77,7 @@ func TestTheRateOfASweep(t *testing.T) {
 	bound := thresholds{ThroughputMin: 500}
 	require.Empty(t, bound.checkSweep(bench.Found{Rate: 500}))
 	require.Contains(t, bound.checkSweep(bench.Found{Rate: 499, AtLeast: true}), "499/s, below 500")
-	require.Contains(t, (&thresholds{}).checkSweep(bench.Found{}), "no rate was found", "also without a bound")
+	require.Contains(t, (&thresholds{}).checkSweep(bench.Found{}), "no rate meets the bounds", "also without a bound")
 }
 
 // In the open model all stores do as many operations: one that is slower, or that does not keep up,
@@ -103,7 +103,7 @@ func TestSlower(t *testing.T) {
 		{standing("faster", 2*ms, 0, 100), ""},
 		{standing("slow", 20*ms, 0, 100), "p99 of slow was 20.3ms, that of first 10.3ms"},
 		{standing("broken", 1*ms, 10, 100),
-			"p99 of broken was above any bound, with what failed or was dropped, that of first 10.3ms"},
+			"p99 of broken was unbounded (operations failed or were dropped), that of first 10.3ms"},
 		{standing("full", 95*ms, 0, 5), "p99 of full was above any bound"},
 	} {
 		got := bound.checkComparison(&open, []bench.Summary{first, c.other})
