@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/testutil/walkthrough"
 	"github.com/stretchr/testify/require"
 )
 
@@ -24,7 +25,7 @@ type example struct{ command, says string }
 var (
 	// commandForm is an indented line that a reader copies; commentForm is what stands behind or
 	// below it.
-	commandForm = regexp.MustCompile(`^    ((?:curl|grpcurl|bin/lockstep) .*)$`)
+	commandForm = regexp.MustCompile(`^    ((?:curl|grpcurl|(?:bin/)?lockstep) .*)$`)
 	commentForm = regexp.MustCompile(`^(.*?) +# (.*)$`)
 	inlineForm  = regexp.MustCompile("`(curl [^`]*https?://[^`]*)`")
 	statusForm  = regexp.MustCompile(`\b[1-5]\d\d\b`)
@@ -157,7 +158,8 @@ func (r *reader) runUntilFirstLine(t *testing.T, command string) {
 func (r *reader) shell(ctx context.Context, command string) *exec.Cmd {
 	c := exec.CommandContext(ctx, "bash", "-c", "set -o pipefail; "+command)
 	c.Dir = r.path
-	c.Env = append(append(os.Environ(), r.env...), "PATH="+r.path+string(os.PathListSeparator)+os.Getenv("PATH"))
+	path := strings.Join([]string{r.path, filepath.Join(r.path, "bin"), os.Getenv("PATH")}, string(os.PathListSeparator))
+	c.Env = append(append(os.Environ(), r.env...), "PATH="+path)
 	return c
 }
 
@@ -216,11 +218,21 @@ func document(t *testing.T, name string) string {
 // What the documents show works word for word.
 func TestTheReadmesCommandsWork(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
-	_, text, _ := strings.Cut(document(t, "README.md"), "## Use it\n")
-	text, _, _ = strings.Cut(text, "\n## ")
-	all := examples(text)
+	r := newReader(t, c)
+	for _, step := range walkthrough.Read(t, "../../README.md") {
+		step.Script = strings.ReplaceAll(r.mine(step.Script), "curl ", "curl 2>/dev/null ") // see curlWrapper
+		step.Run(t, r.shell(within(t), step.Script))
+	}
+
+	tour, usage, _ := strings.Cut(document(t, "README.md"), "## Use it\n")
+	check := examples(tour)
+	require.Len(t, check, 1)
+	walkthrough.Step{Script: check[0].command, ExitCode: 1}.Run(t, r.shell(within(t), check[0].command))
+	require.FileExists(t, filepath.Join(r.path, "report.html"))
+
+	all := examples(usage)
 	require.GreaterOrEqual(t, len(all), 10)
-	newReader(t, c).follow(t, all)
+	r.follow(t, all)
 }
 
 // The examples of the API ask node 1 without -L, so it leads here.

@@ -73,7 +73,7 @@ func TestTheExamplesWorkThroughAFollower(t *testing.T) {
 			_, text, _ = strings.Cut(text, "## Use it\n")
 		}
 		all := slices.DeleteFunc(examples(text), func(e example) bool {
-			return !regexp.MustCompile(`^(curl|grpcurl|bin/lockstep (kv|status))\b`).MatchString(e.command)
+			return !regexp.MustCompile(`^(curl|grpcurl|lockstep (kv|status))\b`).MatchString(e.command)
 		})
 		require.NotEmpty(t, all)
 		t.Run(strings.TrimSuffix(filepath.Base(page), ".md"), func(t *testing.T) {
