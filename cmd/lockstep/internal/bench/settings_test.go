@@ -104,7 +104,7 @@ func TestSlower(t *testing.T) {
 		{standing("slow", 20*ms, 0, 100), "p99 of slow was 20.3ms, that of first 10.3ms"},
 		{standing("broken", 1*ms, 10, 100),
 			"p99 of broken was unbounded (operations failed or were dropped), that of first 10.3ms"},
-		{standing("full", 95*ms, 0, 5), "p99 of full was above any bound"},
+		{standing("full", 95*ms, 0, 5), "p99 of full was unbounded"},
 	} {
 		got := bound.checkComparison(&open, []bench.Summary{first, c.other})
 		require.Equal(t, c.want == "", got == "", got)
