@@ -15,11 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The complete table has valid plans, and takes at most 15 minutes.
+// The complete table has valid plans, and on two CPUs takes the time that `make` states.
 func TestTheTableFits(t *testing.T) {
 	cells, err := allCells()
 	require.NoError(t, err)
-	o, selected, err := parseFlags(nil, cells, io.Discard)
+	o, selected, err := parseFlags([]string{"--parallel", "2"}, cells, io.Discard)
 	require.NoError(t, err)
 	require.Len(t, selected, len(cells))
 	for _, c := range cells {
@@ -32,7 +32,7 @@ func TestTheTableFits(t *testing.T) {
 			require.True(t, len(b) == 1 || !c.row.Alone, c.name())
 		}
 	}
-	require.LessOrEqual(t, total, 15*time.Minute)
+	require.LessOrEqual(t, total, 21*time.Minute)
 }
 
 func TestSloppyFlags(t *testing.T) {

@@ -144,7 +144,7 @@ func TestALateAnswerIsDropped(t *testing.T) {
 
 // A program that exits or writes an invalid line is a failure of the driver, not of the store.
 func TestABrokenProgramIsToldApart(t *testing.T) {
-	for key, why := range map[string]string{"end": "exit status 3", "wrong": "unknown perhaps"} {
+	for key, why := range map[string]string{"end": "exit status 3", "wrong": "perhaps is not one of"} {
 		c := open(t)
 		r, err := do(t, c, get(key), 0)
 		require.ErrorIs(t, err, driver.ErrBroken, key)

@@ -32,11 +32,11 @@ var pictures = []picture{
 			messages.value = "no heartbeats";
 			messages.dispatchEvent(new Event("change"));
 			(await find("#zoom-in")).click();
-			hide(".bar nav, .bar .file, .verdict, .controls, .overview, .side, .list, .status");
-			(await find("main")).style.marginTop = "0";
-			(await find(".lanes")).style.cssText = "flex: none; height: 248px; margin-bottom: -38px";
+			hide(".bar, .verdict, .controls, .overview, .side, .list, .status");
+			(await find("main")).style.margin = "6px";
+			(await find(".lanes")).style.cssText = "flex: none; height: 245px; margin-bottom: -38px";
 			(await find(".quick")).style.cssText = "position: relative; background: var(--sunken)";
-			return await bottom("main") + 10;`,
+			return await bottom("main") + 6;`,
 	},
 	{
 		name: "violation", progress: "checking a history with a stale read", run: runChecker, width: 900, height: 1200,
