@@ -148,6 +148,7 @@ func (w *workstation) awaitEqualNodes(count int) {
 // checkPages fetches the pages that the reader opens in a browser. The status page is fetched on
 // its machine, where the tunnel would end.
 func (w *workstation) checkPages() {
+	require.Contains(w, w.run(`curl -fsS --cacert certs/ca.pem https://$M1:8081/ui/`), "</html>")
 	require.Contains(w, w.run(`ssh $M1 curl -fsS -H Accept:text/html http://127.0.0.1:16901/`), "</html>")
 }
 

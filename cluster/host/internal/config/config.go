@@ -204,7 +204,7 @@ type ServerConfig struct {
 }
 
 // TracingConfig configures the export of traces to a collector, with OTLP over gRPC. The OTEL_*
-// environment variables also apply; see docs/tracing.md.
+// environment variables also apply; see docs/metrics.md.
 type TracingConfig struct {
 	Enabled bool `koanf:"enabled"` // default false
 	// Endpoint is the collector, as http://host:port or https://host:port. If it is empty,
