@@ -30,7 +30,7 @@ func TestAFailedConnectionNamesTheRemedy(t *testing.T) {
 		tls    *tls.Config
 		want   string
 	}{
-		{plain, nil, "gRPC port"}, // the server may also close the connection before its response is read
+		{plain, nil, "gRPC port"}, // also if the server closes the connection first
 		{secured, &tls.Config{RootCAs: trusted}, "serves HTTP, not gRPC"},
 		{plain, &tls.Config{RootCAs: trusted}, "connect without TLS"},
 		{secured, &tls.Config{RootCAs: x509.NewCertPool()}, "use the CA file of this cluster"},
