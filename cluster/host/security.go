@@ -3,6 +3,9 @@ package host
 import (
 	"crypto/tls"
 	"errors"
+	"fmt"
+	"io/fs"
+	"os"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
@@ -33,7 +36,12 @@ func openSecurity(c *Config) (s security, err error) {
 	}
 	w = newFileWatcher("access file", file)
 	if s.access, err = access.Open(file); err != nil {
-		return s, &ConfigError{Field: "server.access-file", Value: file, Text: errors.Unwrap(err).Error()}
+		text := errors.Unwrap(err).Error()
+		if errors.Is(err, fs.ErrPermission) {
+			text += fmt.Sprintf(": this process runs as user %d, who must be able to read the file and enter its "+
+				"directory", os.Geteuid())
+		}
+		return s, &ConfigError{Field: "server.access-file", Value: file, Text: text}
 	}
 	w.load = s.access.Load
 	s.watchers = append(s.watchers, w)

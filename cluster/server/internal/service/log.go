@@ -29,14 +29,15 @@ type RequestLog struct {
 	prefix string // of generated request ids
 	number atomic.Uint64
 
-	warnings loglimit.Limiter
+	warnings, denials loglimit.Limiter // separate, so that an outage hides no denial
 }
 
 // newRequestLog returns a log whose request ids include the start time, so that they differ between
 // restarts.
 func newRequestLog(logger *slog.Logger, node uint64, start time.Time) *RequestLog {
 	return &RequestLog{Logger: logger, prefix: fmt.Sprintf("n%d-%x-", node, start.UnixMilli()),
-		warnings: loglimit.Limiter{Every: time.Second, Lines: warningsPerSecond}}
+		warnings: loglimit.Limiter{Every: time.Second, Lines: warningsPerSecond},
+		denials:  loglimit.Limiter{Every: time.Second, Lines: warningsPerSecond}}
 }
 
 // RequestID returns the client's request id if it is safe to log, and otherwise generates one.
@@ -94,7 +95,7 @@ func (l *RequestLog) Denied(o Origin, f *Failure) *Failure {
 	if f == nil {
 		return nil
 	}
-	if suppressed, ok := l.admit(time.Now()); ok {
+	if suppressed, ok := l.denials.Admit(time.Now(), ""); ok {
 		caller := ""
 		if o.Grant != nil {
 			caller = o.Grant.Name
