@@ -2,7 +2,10 @@ package e2e
 
 import (
 	"bytes"
+	"fmt"
+	"io"
 	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -115,6 +118,7 @@ func TestCompose(t *testing.T) {
 	c := newComposition(t)
 	c.run("docker compose up --detach --no-build")
 	containers := c.healthy()
+	t.Run("pages", followLinksBetweenPages)
 	t.Run("chaos", func(t *testing.T) {
 		stdout, stderr, code := lockstep(t, "chaos", "--for", "15s", "--faults", "kill,pause,stop",
 			"--out", t.TempDir(), "--target", "127.0.0.1:8081,127.0.0.1:8082,127.0.0.1:8083",
@@ -124,6 +128,47 @@ func TestCompose(t *testing.T) {
 	})
 	t.Run("lost volume", func(t *testing.T) { (&composition{t, c.command, c.dir}).loseVolume() })
 	t.Run("restore", func(t *testing.T) { (&composition{t, c.command, c.dir}).restore() })
+}
+
+// followLinksBetweenPages goes from each node's status page to its key browser and its API's
+// description, and finds the link back.
+func followLinksBetweenPages(t *testing.T) {
+	get := func(url string) string {
+		q, err := http.NewRequestWithContext(within(t), http.MethodGet, url, nil)
+		require.NoError(t, err)
+		q.Header.Set("Accept", "text/html")
+		r, err := http.DefaultClient.Do(q)
+		require.NoError(t, err)
+		defer r.Body.Close()
+		page, err := io.ReadAll(r.Body)
+		require.NoError(t, err)
+		require.Equal(t, http.StatusOK, r.StatusCode, "%s: %s", url, page)
+		require.Contains(t, r.Header.Get("Content-Type"), "text/html", url)
+		return string(page)
+	}
+	for node := 1; node <= 3; node++ {
+		status, api := fmt.Sprintf("http://127.0.0.1:1690%d/", node), fmt.Sprintf("http://127.0.0.1:808%d/", node)
+		page := get(status)
+		require.Contains(t, page, fmt.Sprintf("<title>Node %d ", node))
+		require.Contains(t, page, `href="`+api+`ui/"`)
+		require.Contains(t, page, `href="`+api+`docs/"`)
+		get(api + "docs/")
+		require.Contains(t, get(api+"ui/"), `"`+status+`"`)
+	}
+}
+
+// The README's `docker compose up -d` starts Prometheus and Grafana, because .env selects their
+// profile. Listing the services pulls no image.
+func TestComposeIncludesMonitoringByDefault(t *testing.T) {
+	command, why := composeCommand()
+	if why != "" {
+		t.Skip(why)
+	}
+	c := &composition{t, command, root(t)}
+	nodes := []string{"lockstep-1", "lockstep-2", "lockstep-3"}
+	const services = "docker compose config --services 2>/dev/null"
+	require.ElementsMatch(t, append(nodes, "prometheus", "grafana"), strings.Fields(c.run(services)))
+	require.ElementsMatch(t, nodes, strings.Fields(c.run("COMPOSE_PROFILES= "+services)))
 }
 
 // loseVolume deletes the volume of node 3, as docs/deployment.md shows. The node must serve the
