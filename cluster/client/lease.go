@@ -170,7 +170,7 @@ type LeaseState struct {
 	ID        uint64
 	TTL, Left time.Duration
 	KeyCount  uint64
-	Keys      [][]byte // the first keys: up to 1,000 from Client.LeaseState, 10 from Client.LeaseStates
+	Keys      [][]byte // at most the first 1,000; from Client.LeaseStates, the first 10
 }
 
 // leaseKeysShown bounds the length of LeaseState.Keys.

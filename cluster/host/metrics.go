@@ -61,11 +61,11 @@ func newMetrics(h *Host) *metrics {
 	m := &metrics{
 		host: h, etcd: newEtcdMetrics(),
 		stepDuration: newHistogram("loop_step_duration_seconds",
-			"Time of one step of the node, without disk and network.", secondsBuckets),
+			"Time of one iteration of the node's event loop, without disk and network.", secondsBuckets),
 		writeDuration: newHistogram("write_duration_seconds", "Time from a write's arrival at the node to its result.",
 			secondsBuckets),
 		readDuration: newHistogram("read_duration_seconds",
-			"Time from a linearizable read's arrival at the node to its release.", secondsBuckets),
+			"Time from a linearizable read's arrival at the node until it may be served.", secondsBuckets),
 		rejections: newCounterVec("rejections_total", "Requests that were not done (refused, unknown).",
 			"outcome", "reason"),
 		proposals:     newCounter("proposals_total", "Writes that arrived at the node, forwarded ones included."),
@@ -90,10 +90,10 @@ func newMetrics(h *Host) *metrics {
 			"Snapshots received from and sent to peers (in, out; ok, failed).", "direction", "result"),
 	}
 	m.peerConnections = prometheus.NewGauge(prometheus.GaugeOpts{
-		Namespace: "lockstep", Name: "peer_connections", Help: "Open connections at the peers' address.",
+		Namespace: "lockstep", Name: "peer_connections", Help: "Open connections on the peer address.",
 	})
 	m.peersRefused = newCounter("peer_connections_refused_total",
-		"Connections at the peers' address refused because too many were open.")
+		"Connections on the peer address refused because too many were open.")
 	for _, cause := range slowCauses {
 		m.slowHandOvers.WithLabelValues(statustext.Cause(cause))
 	}

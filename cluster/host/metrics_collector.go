@@ -83,24 +83,24 @@ func boolToFloat(b bool) float64 {
 func raftMetrics(h *Host, s *cluster.Status) []*polledMetric {
 	return []*polledMetric{
 		polledGauge("raft_term", "The node's term.", s.Role.Term),
-		polledGauge("raft_leader", "Id of the leader that this node follows; 0: none known.", s.Role.Leader),
-		polledGauge("raft_is_leader", "1 while this node leads.", boolToFloat(s.Role.State == cluster.Leader)),
+		polledGauge("raft_leader", "Id of the leader that this node follows; 0 if it knows none.", s.Role.Leader),
+		polledGauge("raft_is_leader", "1 while this node is the leader.", boolToFloat(s.Role.State == cluster.Leader)),
 		polledGauge("raft_commit_index", "Highest index known to be committed.", s.Commit),
 		polledGauge("raft_applied_index", "Highest index applied to the store.", s.Applied),
 		polledGauge("raft_last_index", "Highest index in the log.", s.LastIndex),
 		polledGauge("raft_first_index", "Lowest index kept for followers that lag.", s.FirstIndex),
 		polledGauge("raft_snapshot_index", "Index of the newest snapshot.", s.Snapshot),
-		polledGauge("raft_lease_reads", "1 if the leader may answer reads from a lease (raft.lease-reads).",
+		polledGauge("raft_lease_reads", "1 if the leader may serve reads under a leader lease (raft.lease-reads).",
 			boolToFloat(h.config.Raft.LeaseReads)),
-		polledGauge("raft_lease_seconds", "Of a leader: how long it may still answer reads without asking a majority.",
+		polledGauge("raft_lease_seconds", "On a leader: the time left of its leader lease, during which it serves reads without asking a majority.",
 			seconds(max(0, s.LeaseUntil-h.Now()))),
 		polledGauge("raft_members", "Members of the cluster, learners included.", len(s.Membership.Members)),
 		polledGauge("ready", "1 while a leader is known and this node keeps up with it.", boolToFloat(s.Ready)),
 		polledGauge("awaiting_replacement", "1 while this node can't use its data directory and waits to be replaced.",
 			boolToFloat(h.applicant != nil)),
-		polledGauge("pending_proposals", "Writes in the node without an answer.", s.Pending),
-		polledGauge("pending_reads", "Linearizable reads in the node without an answer.", s.Reads),
-		polledGauge("pending_requests", "Requests without an answer, forwarded ones included.", h.queue.unanswered()),
+		polledGauge("pending_proposals", "Writes that wait for their result.", s.Pending),
+		polledGauge("pending_reads", "Linearizable reads that wait to be served.", s.Reads),
+		polledGauge("pending_requests", "Requests that wait for their response, including forwarded ones.", h.queue.unanswered()),
 	}
 }
 
@@ -109,13 +109,13 @@ func logMetrics(h *Host, s *cluster.Status) []*polledMetric {
 	all := []*polledMetric{
 		polledCounter("log_written_bytes_total", "Bytes written to the log.", stats.AppendedBytes),
 		polledGauge("log_append_age_seconds",
-			"How long the current write to the log has waited for the disk; 0: there is none.",
+			"How long the current write to the log has waited for the disk; 0 if none is in progress.",
 			seconds(s.AppendNanos)),
-		polledGauge("log_bytes", "Size of the log's files, preallocated room included.", stats.LogBytes),
+		polledGauge("log_bytes", "Size of the log's files, including preallocated space.", stats.LogBytes),
 		polledGauge("log_segments", "Files of the log.", stats.Segments),
 		polledGauge("snapshot_file_bytes", "Size of the newest snapshot's file.", stats.SnapshotBytes),
-		polledGauge("disk_free_bytes", "Free disk below the data directory.", stats.FreeBytes),
-		polledGauge("disk_reserve_bytes", "Free disk below which writes are refused.", h.config.Storage.DiskReserve),
+		polledGauge("disk_free_bytes", "Free space on the data directory's disk.", stats.FreeBytes),
+		polledGauge("disk_reserve_bytes", "Free disk space below which writes are refused.", h.config.Storage.DiskReserve),
 		polledGauge("disk_low", "1 while writes are refused because the disk is full.", boolToFloat(s.DiskLow)),
 	}
 	if h.store == nil { // an applicant, whose disk would appear to be full
@@ -128,16 +128,16 @@ func logMetrics(h *Host, s *cluster.Status) []*polledMetric {
 
 func peerMetrics(h *Host, s *cluster.Status) []*polledMetric {
 	match := polledVec(prometheus.GaugeValue, "raft_peer_match_index",
-		"Of a leader: highest index known to be on the peer's disk.",
+		"On a leader: highest index known to be on the peer's disk.",
 		"peer")
 	lag := polledVec(prometheus.GaugeValue, "raft_peer_lag_entries",
-		"Of a leader: entries that the peer lacks.",
+		"On a leader: entries that the peer lacks.",
 		"peer")
 	active := polledVec(prometheus.GaugeValue, "raft_peer_active",
-		"Of a leader: 1 while the peer answers.",
+		"On a leader: 1 while the peer responds.",
 		"peer")
 	states := polledVec(prometheus.GaugeValue, "raft_peer_state",
-		"Of a leader: 1 for the peer's state (probe, replicate, snapshot).",
+		"On a leader: 1 for the peer's state (probe, replicate, snapshot).",
 		"peer", "state")
 	for _, p := range s.Peers {
 		id := strconv.FormatUint(p.ID, 10)
@@ -149,7 +149,7 @@ func peerMetrics(h *Host, s *cluster.Status) []*polledMetric {
 		}
 	}
 	drifts := polledVec(prometheus.GaugeValue, "peer_clock_drift_ratio",
-		"How much faster than this node's the peer's clock ran in the last half minute; 0.01: by 1%.",
+		"How much faster the peer's clock ran than this node's in the last 30 s; 0.01 means 1%.",
 		"peer")
 	for number, drift := range driftsByNumber(h.transport.Drifts()) {
 		drifts.add(drift, strconv.FormatUint(number, 10))
@@ -181,7 +181,7 @@ func kvMetrics(h *Host) []*polledMetric {
 			m.DataBytes()),
 		polledGauge("kv_data_limit_bytes", "Limit on lockstep_kv_data_bytes, above which puts are refused.",
 			h.config.KV.DataBytesMax),
-		polledGauge("kv_revision", "The store's revision: writes that changed it.", m.Revision()),
+		polledGauge("kv_revision", "The store's revision, which rises with each write that changes the store.", m.Revision()),
 		polledGauge("kv_oldest_revision", "The oldest revision that can still be read.", m.Compacted()),
 		polledGauge("kv_history_bytes",
 			"Overwritten and deleted values that are still readable, as the limit counts them.",
@@ -194,7 +194,7 @@ func kvMetrics(h *Host) []*polledMetric {
 			"Limit on lockstep_kv_request_keys, at which new ones are refused; 0 in version 1 of the data.",
 			m.Limits().RequestKeys),
 		polledGauge("kv_data_version",
-			"Version of the replicated data. Releases that don't know it can't open the directory.",
+			"Version of the replicated data. Builds that don't know it can't open the directory.",
 			m.Version()),
 		polledGauge("kv_sessions", "Client sessions.", stats.Sessions),
 		polledGauge("kv_leases", "Leases in the store.", m.LeaseCount()),
@@ -205,8 +205,8 @@ func kvMetrics(h *Host) []*polledMetric {
 		polledGauge("kv_frozen", "1 while a snapshot is taken.", boolToFloat(stats.Frozen)),
 		polledCounter("kv_sessions_evicted_total", "Sessions evicted to make room for new ones.",
 			stats.SessionsEvicted),
-		polledCounter("kv_leases_expired_total", "Leases that ended because nothing kept them alive.", m.Expired()),
-		polledCounter("kv_replays_total", "Writes answered from a session's results.", stats.Replayed),
-		polledCounter("kv_shard_rebuilds_total", "Sparse shards rebuilt to give memory back.", stats.Rebuilds),
+		polledCounter("kv_leases_expired_total", "Leases that expired because they were not renewed.", m.Expired()),
+		polledCounter("kv_replays_total", "Repeated writes that got the result stored in their session.", stats.Replayed),
+		polledCounter("kv_shard_rebuilds_total", "Sparse shards of the store that were rebuilt to free memory.", stats.Rebuilds),
 	}
 }

@@ -98,7 +98,7 @@ func pollEtcdMetrics(h *Host) []*polledMetric {
 		value      float64
 	}{
 		{"server_has_leader", "1 while this node knows a leader.", gauge, always, boolToFloat(s.Role.Leader != 0)},
-		{"server_is_leader", "1 while this node leads.", gauge, always, boolToFloat(s.Role.State == cluster.Leader)},
+		{"server_is_leader", "1 while this node is the leader.", gauge, always, boolToFloat(s.Role.State == cluster.Leader)},
 		{"server_is_learner", "1 while this node is a learner.", gauge, always, boolToFloat(self.Learner)},
 		{"server_leader_changes_seen_total", "Leaders that this node has seen elected.", counter, always,
 			leaderChanges.GetCounter().GetValue()},

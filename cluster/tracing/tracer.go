@@ -28,7 +28,7 @@ import (
 )
 
 // Options configures a Tracer, together with the standard OTEL_* environment variables; see
-// docs/tracing.md.
+// docs/metrics.md.
 type Options struct {
 	// Endpoint is the collector's URL. If it is empty, OTEL_EXPORTER_OTLP_ENDPOINT applies, or else
 	// endpointDefault.

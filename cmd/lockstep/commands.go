@@ -31,8 +31,8 @@ func newRoot() *cobra.Command {
 
 Start three nodes on this machine with ` + "`lockstep up`" + ` and follow the examples that it prints.
 
-An empty argument or flag is refused, unless it has a meaning: docs/cli.md lists those. Write --
-before arguments that begin with a dash, and --flag=false to switch a flag off.`,
+Write -- before arguments that begin with a dash, and --flag=false to switch a flag off. Most
+arguments and flags refuse an empty value: docs/cli.md lists the exceptions.`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Args:          cli.NoUnknownCommand,
@@ -49,10 +49,10 @@ before arguments that begin with a dash, and --flag=false to switch a flag off.`
 	addGroup("Run:", up.NewCommand(), up.NewDownCommand(), serve.NewCommand(), admin.NewHealthcheckCommand(),
 		certs.NewCommand(), admin.NewTokenCommand(), config.NewCommand())
 	addGroup("Read and write:", kv.NewCommand(), kv.NewLeaseCommand(), lock.NewCommand())
-	addGroup("Look at a cluster and change it:", admin.NewStatusCommand(), admin.NewMemberCommand(),
+	addGroup("Inspect and administer a cluster:", admin.NewStatusCommand(), admin.NewMemberCommand(),
 		admin.NewTransferLeaderCommand(), admin.NewBackupCommand(), admin.NewRestoreCommand(),
 		admin.NewExportCommand(), admin.NewWALCommand())
-	addGroup("Test and study:", check.NewCommand(), sim.NewCommand(), chaos.NewCommand(), bench.NewCommand())
+	addGroup("Test and measure:", check.NewCommand(), sim.NewCommand(), chaos.NewCommand(), bench.NewCommand())
 	const about = "About:"
 	addGroup(about, build.NewVersionCommand())
 	root.SetHelpCommandGroupID(about)
@@ -72,7 +72,7 @@ func newExitCodes() *cobra.Command {
 	t.Flush()
 	return &cobra.Command{
 		Use:   "exit-codes",
-		Short: "How commands end",
-		Long:  "Every command ends with one of these codes. An error is one line on stderr that says what to do next.\n\n" + b.String(),
+		Short: "Exit codes and their meanings",
+		Long:  "Every command exits with one of these codes. An error is one line on stderr that says what to do next.\n\n" + b.String(),
 	}
 }

@@ -113,7 +113,7 @@ func (x *exchange) serveListLeases() {
 	if !x.check(f) {
 		return
 	}
-	size := 2*objectBytesMax + len(page.Leases)*elementBytesMax // the second object allows for "next"
+	size := 2*objectBytesMax + len(page.Leases)*elementBytesMax // twice, to allow for "next"
 	for _, one := range page.Details {
 		size += leaseBytesMax(one)
 	}

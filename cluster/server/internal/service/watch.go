@@ -99,7 +99,7 @@ func (w *WatchRegistry) Stats() (open int, lagMax uint64) {
 var (
 	watchersMetric = prometheus.NewDesc("lockstep_watchers", "Open watches of clients.", nil, nil)
 	watchLagMetric = prometheus.NewDesc("lockstep_watch_lag_revisions",
-		"By how many revisions the slowest client of a watch is behind.", nil, nil)
+		"Lag of the slowest watcher, in revisions.", nil, nil)
 )
 
 // Describe implements prometheus.Collector.

@@ -23,17 +23,19 @@ func NewBackupCommand() *cobra.Command {
 		Use:   "backup FILE",
 		Short: "Save the state of a running cluster to a file",
 		Args:  cli.Args(1, 1),
-		Long: `Save all keys with their revisions, and all sessions, as they are at one moment. The cluster continues to serve meanwhile.
+		Long: `Save a consistent copy of all keys, leases and sessions. The cluster continues to serve meanwhile.
 
-The first --endpoint that can do so sends its state: name a follower to spare the leader. The file holds every write that was
-acknowledged before the command began. With --stale it holds what that node has applied so far, also when the cluster has lost its
+The backup comes from the first --endpoint that can provide it: name a follower first to take the
+load off the leader. It has every write that was acknowledged before the command began. With
+--stale it has what that node has applied so far, which also works if the cluster has lost its
 majority.
 
-During an outage it waits until --timeout, and reports the reason on stderr. If a transfer breaks, a file is begun again.
+During an outage the command waits until --timeout, and reports the reason on stderr. If the
+transfer to a file breaks, it starts again.
 
-The file appears under its name only when it is complete and its checksums are right. No file is overwritten. With - for FILE the backup
-goes to standard output and the report to stderr. FILE may also be a pipe or a device. What is written there is complete if the command
-exits with 0.`,
+FILE appears only when it is complete and its checksums are verified. An existing file is never
+overwritten. If FILE is -, the backup goes to stdout and the report to stderr. A backup to stdout,
+a pipe or a device is complete only if the command exits with code 0.`,
 		Example: `  lockstep backup monday.lockstep
   lockstep backup - | gzip > monday.lockstep.gz
   lockstep backup last.lockstep --endpoint 10.0.0.2:9081 --stale`,

@@ -26,14 +26,16 @@ func NewExportCommand() *cobra.Command {
 		Use:   "etcd BACKUP FILE",
 		Short: "Convert a backup into a snapshot of etcd",
 		Args:  cli.Args(2, 2),
-		Long: `Write the keys and leases of a backup to a file for ` + "`etcdutl snapshot restore`" + `, of etcd 3.4 to 3.7.
+		Long: `Convert a backup into a snapshot file for 'etcdutl snapshot restore' of etcd 3.4 to 3.7. If BACKUP
+is -, it is read from stdin. The command needs about twice as much memory as the data.
 
-Keys keep their values, revisions, versions and leases. The store's revision jumps and is marked as compacted, so that every client lists
-again. Leases begin their time to live anew, as after a restart of etcd. Sessions, request keys and limits are left behind. A warning
-names each flag of etcd whose default is too small for the data.
+Keys keep their values, revisions, versions and leases. The store's revision is raised and marked
+as compacted, so that every client lists its keys again. Leases start with their full TTL, as
+after a restart of etcd. Sessions, request keys and limits are not exported. A warning names each
+flag of etcd whose default is too small for the data.
 
-FILE appears under its name only when it is complete, and is never overwritten. Until then it is FILE.part, which replaces one that an
-interrupted export left. The command needs about twice as much memory as the data. With - for BACKUP standard input is read.`,
+The command writes FILE.part, and renames it to FILE when it is complete. An existing FILE is
+never overwritten.`,
 		Example: `  lockstep export etcd monday.lockstep monday.db
   lockstep backup - | lockstep export etcd - now.db`,
 		RunE: func(c *cobra.Command, args []string) error {

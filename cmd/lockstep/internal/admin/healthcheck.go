@@ -104,14 +104,16 @@ func NewHealthcheckCommand() *cobra.Command {
 	var live bool
 	c := &cobra.Command{
 		Use:   "healthcheck",
-		Short: "Ask the node on this machine whether it can serve",
+		Short: "Check whether the node on this machine is ready",
 		Args:  cli.Args(0, 0),
-		Long: `Check whether the node on this machine can serve: whether it knows a leader and has applied what was committed.
+		Long: `Check whether the node on this machine is ready: it knows a leader and has applied what was
+committed.
 
-It uses the settings of ` + "`lockstep serve`" + `: the same flags, environment and file. With TLS it presents the node's own certificate, so it also
-works where clients need one.
+The command finds the node by the flags, environment and configuration file of 'lockstep serve'.
+With TLS it presents the node's own certificate, so it also works where clients need one.
 
-It prints nothing and exits with code 0 if the node can serve, with code 1 if it can't, and with code 69 if it does not respond.`,
+It prints nothing and exits with code 0 if the node is ready. It exits with code 1 if the node is
+not ready, and with code 69 if the node does not respond.`,
 		Example: `  lockstep healthcheck --config lockstep.yaml
   lockstep healthcheck --live --http-address 127.0.0.1:8082`,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -132,7 +134,7 @@ It prints nothing and exits with code 0 if the node can serve, with code 1 if it
 		},
 	}
 	config.AddFlags(c.Flags())
-	c.Flags().BoolVar(&live, "live", false, "ask only whether its process serves")
+	c.Flags().BoolVar(&live, "live", false, "check only whether the process responds")
 	c.Flags().Duration("timeout", 3*time.Second, "how long the command may take")
 	return c
 }

@@ -124,17 +124,17 @@ func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 		}
 		fmt.Fprintln(t)
 	}
-	fmt.Fprint(t, "NODE\tPART\tPEER\tHTTP\tGRPC\tINSTANCE")
+	fmt.Fprint(t, "NODE\tROLE\tPEER\tHTTP\tGRPC\tINSTANCE")
 	endRow("REPLACEMENT")
 	for _, m := range members {
-		part := "voter"
+		role := "voter"
 		switch {
 		case m.Learner:
-			part = "learner"
+			role = "learner"
 		case m.Node == leader:
-			part = "leader"
+			role = "leader"
 		}
-		fmt.Fprintf(t, "%d\t%s\t%s\t%s\t%s\t%s", m.Node, part, m.Peer, m.HTTP, m.GRPC, m.Instance)
+		fmt.Fprintf(t, "%d\t%s\t%s\t%s\t%s\t%s", m.Node, role, m.Peer, m.HTTP, m.GRPC, m.Instance)
 		endRow(m.Replacement)
 	}
 	return t.Flush()

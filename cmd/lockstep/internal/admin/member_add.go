@@ -31,16 +31,17 @@ func newMemberAdd() *cobra.Command {
 		Use:   "add NODE",
 		Short: "Add a node",
 		Args:  cli.Args(1, 1),
-		Long: `Add a node to the cluster. Its id must never have been used before.
+		Long: `Add a node to the cluster. NODE is a node id that this cluster has never used.
 
-Start the node before or after this command, on an empty directory, with --join, and with a --peer for each member and for itself.
-The command finds the node, adds it as a learner, waits until it has caught up, and makes it a voter. It is safe to repeat, and
-continues after an interruption.
+Start the new node before or after this command: on an empty directory, with --join, and with a
+--peer for each member and for itself. The command finds the node, adds it as a learner, waits
+until it has caught up, and makes it a voter. If the command is interrupted, run it again.
 
---peer, --http and --grpc override the addresses that the node presents. If it presents none, --peer is enough where all members
-use the same ports.
+--peer, --http and --grpc override the addresses that the node advertises. If it advertises none,
+and all members use the same ports, --peer is enough.
 
-With --instance the command only adds a learner with the three addresses given, and exits. The node's log has the instance id.`,
+With --instance the command only adds a learner with the three given addresses, and exits. The
+instance id identifies the node's data directory, and appears in the node's log.`,
 		Example: "  lockstep member add 4\n  lockstep member add 4 --learner --wait 10m\n" +
 			"  lockstep member add 4 --instance 6f1e… --peer 10.0.0.4:16801 --http 10.0.0.4:8081 --grpc 10.0.0.4:9081",
 		RunE: func(c *cobra.Command, args []string) (err error) {

@@ -31,17 +31,21 @@ func newMemberReplace() *cobra.Command {
 		Use:   "replace NODE",
 		Short: "Replace a node whose data directory is lost, damaged or outdated",
 		Args:  cli.Args(1, 1),
-		Long: `Replace a node whose data directory is lost, damaged or outdated. The node keeps its id, address, settings and certificate.
+		Long: `Replace a node whose data directory is lost, damaged or outdated. The node keeps its id, address,
+settings and certificate. A node that is running and healthy is never replaced.
 
-The command marks the member as lost. When the node starts, it moves its old files to replaced/ in its data directory, copies the
-data from the leader, and votes again. The command shows the progress until then. If you interrupt it, the replacement continues;
-it is safe to repeat. A node that is running and healthy is never replaced.
+The command marks the member as lost. When the node starts, it moves its old files to replaced/ in
+its data directory, copies the data from the leader, and votes again. The command shows the
+progress until then. If you interrupt it, the replacement continues. It is safe to repeat.
 
-It needs the admin role, and a majority of the voters without this node. It switches the data to version 4, after which earlier
-releases can't run in this cluster.
+The command needs the admin role, and a majority of the voters without this node. It raises the
+cluster's data version to 4, after which a build that does not know that version can't run in it.
 
-Exit codes: 0 the node votes again, or with --no-wait is marked; 1 refused, or its old directory has returned; 2 it is not done
-yet; 69 no leader, or the other voters are no majority.`,
+Exit codes:
+   0  the node votes again; with --no-wait, it is marked
+   1  the cluster refused, or the node came back with its old directory
+   2  the replacement is still in progress
+  69  there is no leader, or the other voters are not a majority`,
 		Example: "  lockstep member replace 3\n  lockstep member replace 3 --no-wait --json",
 		RunE: func(c *cobra.Command, args []string) error {
 			if noWait && c.Flags().Changed("wait") {

@@ -25,22 +25,25 @@ func NewRestoreCommand() *cobra.Command {
 	)
 	c := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Make a node of a new cluster from a backup, or from etcd's data",
+		Short: "Create a node's data directory from a backup or from etcd's data",
 		Args:  cli.Args(1, 1),
-		Long: `Make the data directory of a founding node with the keys and sessions of a backup. Nothing that exists is changed.
+		Long: `Create the data directory of one founding node of a new cluster from a backup. The command changes
+no existing data.
 
-Do it for every founding node, from the same file and with the settings that the node will have, and then start them all. Nodes that
-were restored from different files, or not at all, refuse each other.
+Run it for every founding node, with the same file and the settings that the node will have. Then
+start all nodes. Nodes that were restored from different files, or not at all, refuse each other.
 
-If you already restored backups of the same cluster, trial restores included, pass their number on every node: --again 1 for the second.
-Then no revision or session that a client remembers from one of them can match another in this one.
+If you have restored backups of the same cluster before, even as a trial, pass --again with the
+number of those restores, on every node: --again 1 for the second restore. The new cluster then
+reuses no revision or session that a client may remember from an earlier restore.
 
-FILE may also be a snapshot of etcd 3.4 to 3.7, or the data directory or database of a stopped member. Keys keep their values, revisions,
-versions and leases, and the store's revision jumps, so that every client lists again. Users, roles and the history are left behind.
-What does not fit the settings is refused before anything is written.
+FILE may also be a snapshot of etcd 3.4 to 3.7, or the data directory or database file of a
+stopped etcd member. Keys keep their values, revisions, versions and leases. The store's revision
+is raised, so that every client lists its keys again. Users, roles and the history are not
+imported. Data that exceeds the node's limits is refused before anything is written.
 
-With --check the file is only verified, which needs as much memory as the data. For "-" standard input is read; etcd's data is then
-copied to $TMPDIR first.`,
+--check only verifies the file, which needs as much memory as the data. If FILE is -, it is read
+from stdin; etcd's data is then copied to $TMPDIR first.`,
 		Example: `  lockstep restore monday.lockstep --check
   gunzip -c monday.lockstep.gz | lockstep restore - --check
   lockstep restore monday.lockstep --config lockstep.yaml

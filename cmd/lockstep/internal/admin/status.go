@@ -283,13 +283,15 @@ func NewStatusCommand() *cobra.Command {
 		Use:   "status",
 		Short: "Show the status of every node",
 		Args:  cli.Args(0, 0),
-		Long: `Ask every node in --endpoint, and every member that they know.
+		Long: `Show the status of the nodes in --endpoint, and of all members that they know.
 
-HISTORY is for how many minutes back older revisions are readable: "all" if none has ended, "?" for a node of an earlier build.
+LAG is the number of committed entries that a node has not applied yet. HISTORY is how many
+minutes of old revisions can be read: "all" if none has been compacted, and "?" if the node does
+not report it.
 
-Warnings below the table name each node that is slow, with what is slow about it, and each node that is being replaced or waits for that.
+Warnings below the table name each node that is slow, is being replaced, or waits to be replaced.
 
-It exits with code 69 if no node responds, and with code 1 if no leader is known.`,
+The command exits with code 69 if no node responds, and with code 1 if no node knows a leader.`,
 		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",
 		RunE: func(c *cobra.Command, _ []string) error {
 			o, err := cli.ClientConfig(c)

@@ -21,10 +21,11 @@ func NewTransferLeaderCommand() *cobra.Command {
 		Use:   "transfer-leader [NODE]",
 		Short: "Transfer leadership to another node",
 		Args:  cli.Args(0, 1),
-		Long: `Transfer leadership to the node with this id, or to the most up-to-date voter.
+		Long: `Transfer leadership to the node with the id NODE, or without it to the most up-to-date voter.
 
-With --if-leader nothing happens unless the node at the first --endpoint leads. Use it in hooks that run before a node stops; --linger
-delays the end of the hook, and so the stop, until load balancers have noticed.`,
+Two flags are meant for hooks that run before a node stops. With --if-leader the command does
+nothing unless the node at the first --endpoint is the leader. --linger keeps the command running,
+so that load balancers have time to notice that the node is about to stop.`,
 		Example: `  lockstep transfer-leader 2
   lockstep transfer-leader --if-leader --linger 5s --endpoint 127.0.0.1:9081`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -63,7 +64,7 @@ delays the end of the hook, and so the stop, until load balancers have noticed.`
 		},
 	}
 	c.Flags().BoolVar(&ifLeader, "if-leader", false, "only if the node at the first --endpoint leads")
-	c.Flags().DurationVar(&linger, "linger", 0, "wait this long afterwards")
+	c.Flags().DurationVar(&linger, "linger", 0, "wait this long before exiting")
 	cli.AddClientFlags(c, 10*time.Second)
 	return c
 }

@@ -16,7 +16,7 @@ import (
 func NewWALCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "wal",
-		Short: "Look into a node's log",
+		Short: "Inspect a node's write-ahead log",
 		Args:  cli.NoUnknownCommand,
 		RunE:  cli.ShowHelp,
 	}
@@ -28,11 +28,10 @@ func newWALDump() *cobra.Command {
 	var o storage.DumpOptions
 	c := &cobra.Command{
 		Use:   "dump DIR",
-		Short: "Print a log as text",
+		Short: "Print the write-ahead log as text",
 		Args:  cli.Args(1, 1),
-		Long: `Print the segments, frames, entries and snapshots of a data directory, and what a recovery would find.
-
-Nothing is changed, and a node may run on the directory meanwhile. It prints text only.`,
+		Long: `Print the log segments, frames, entries and snapshots of a data directory, and what a node would
+recover from them. The command changes nothing, so the node may be running. It has no JSON output.`,
 		Example: "  lockstep wal dump ./data/node-1\n  lockstep wal dump ./data/node-1 --data-bytes 64",
 		RunE: func(c *cobra.Command, args []string) error {
 			if cli.WantsJSON(c) {

@@ -30,7 +30,7 @@ var defaultEndpoints = []string{"127.0.0.1:9081", "127.0.0.1:9082", "127.0.0.1:9
 // the TLS flags, and --timeout with the given default.
 func AddClientFlags(c *cobra.Command, timeout time.Duration) {
 	c.Flags().StringSlice("endpoint", defaultEndpoints,
-		"gRPC addresses of nodes, by comma or repeated (environment: "+EndpointsVariable+")")
+		"gRPC addresses of nodes, comma-separated or repeated (environment: "+EndpointsVariable+")")
 	c.Flags().Duration("timeout", timeout, "how long the command may take")
 	input.PathVar(c.Flags(), new(string), "token-file",
 		"", "file with the access token (environment: the token itself in "+TokenVariable+")")

@@ -37,14 +37,14 @@ type Row struct {
 // Table lists all codes in ascending order.
 func Table() []Row {
 	return []Row{
-		{OK, "ok", "it was done"},
+		{OK, "ok", "the command succeeded"},
 		{Failure, "failure",
-			"it was not done, a condition did not hold, a key is absent, or a check found a violation"},
+			"the command failed, a condition did not hold, a key is absent, or a check found a violation"},
 		{Undecided, "undecided", "the outcome is unknown, or something was not checked"},
-		{Threshold, "threshold missed", "a measurement is worse than the bound that was asked for"},
+		{Threshold, "threshold missed", "a measurement is worse than the given limit"},
 		{Usage, "usage", "a command, flag, argument or setting is wrong"},
-		{BadData, "bad data", "a file or directory is damaged, of another cluster, or of an unknown format"},
-		{Unavailable, "unavailable", "no node answers, no leader is known, an address is in use, " +
+		{BadData, "bad data", "a file or directory is damaged, belongs to another cluster, or has an unknown format"},
+		{Unavailable, "unavailable", "no node responds, no leader is known, an address is in use, " +
 			"or a node's certificate has expired; nothing was changed"},
 		{Internal, "internal", "a bug in lockstep"},
 	}

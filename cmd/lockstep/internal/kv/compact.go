@@ -12,10 +12,11 @@ import (
 func newCompact() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "compact [REVISION]",
-		Short: "Give the memory of old revisions back",
+		Short: "Discard old revisions and free their memory",
 		Args:  cli.Args(0, 1),
-		Long: `Make revisions below REVISION unreadable, or all but the newest one. The store does so by itself within its limits on history:
-see ` + "`lockstep kv limits`.",
+		Long: `Discard the revisions below REVISION, or without it all except the newest. Reads and watches at a
+discarded revision are refused. The store also compacts its history automatically, within the
+limits that 'lockstep kv limits' shows.`,
 		Example: "  lockstep kv compact\n  lockstep kv compact 1700",
 		RunE: func(c *cobra.Command, args []string) error {
 			var revision uint64

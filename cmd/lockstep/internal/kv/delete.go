@@ -14,11 +14,14 @@ func newDelete() *cobra.Command {
 	c := &cobra.Command{
 		Use:     "del KEY",
 		Aliases: []string{"delete"},
-		Short:   "Delete a key, or all of a range",
+		Short:   "Delete a key, or a range of keys",
 		Args:    cli.Args(0, 1),
-		Long: `Delete a key, or together all keys that --prefix, --from and --to select. Deleting an absent key is no error.
+		Long: `Delete one key, or atomically all keys that --prefix, --from and --to select. It is not an error
+if the key does not exist.
 
-These flags refuse an empty value. To delete all keys, run: lockstep kv txn 'then delete prefix ""'`,
+These flags refuse an empty value. To delete all keys, run:
+
+  lockstep kv txn 'then delete prefix ""'`,
 		Example: "  lockstep kv del greeting\n  lockstep kv del lock --if-revision 17\n" +
 			"  lockstep kv delete --prefix tmp/\n  lockstep kv delete --prefix log/ --to log/2026",
 		RunE: func(c *cobra.Command, args []string) error {

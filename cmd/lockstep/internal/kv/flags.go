@@ -52,8 +52,8 @@ func decodeArgument(c *cobra.Command, argument string) ([]byte, error) {
 // addBoundsFlags adds --from and --to to a command that works on a range of keys.
 func addBoundsFlags(c *cobra.Command) {
 	f := c.Flags()
-	f.String("from", "", "leave out the keys before this one")
-	f.String("to", "", "leave out this key and those after it")
+	f.String("from", "", "first key of the range")
+	f.String("to", "", "end of the range (exclusive)")
 }
 
 // parseBounds returns the key range of --from and --to. If --from sorts after --to, the range is

@@ -18,7 +18,8 @@ func newGet() *cobra.Command {
 		Use:   "get KEY",
 		Short: "Read a key",
 		Args:  cli.Args(1, 1),
-		Long:  "Print a key's value unchanged; only a terminal gets a line end after it. It exits with code 1 if the key does not exist.",
+		Long: `Print the value of a key, byte for byte. A newline is added only on a terminal. The command exits
+with code 1 if the key does not exist.`,
 		Example: `  lockstep kv get greeting
   lockstep kv get greeting --json
   lockstep kv get photo > photo.jpg`,
@@ -40,7 +41,7 @@ func newGet() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&stale, "stale", false, "read what the node has, however old")
+	c.Flags().BoolVar(&stale, "stale", false, "read the node's local state, which may be out of date")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	return c
 }

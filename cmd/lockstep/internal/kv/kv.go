@@ -17,10 +17,13 @@ func NewCommand() *cobra.Command {
 		Use:   "kv",
 		Short: "Read and write keys",
 		Args:  cli.NoUnknownCommand,
-		Long: `Read and write keys. Keys and values are arbitrary bytes: --hex takes and prints them in hexadecimal, --json prints base64.
+		Long: `Read and write keys. Keys and values are arbitrary bytes. With --hex they are hexadecimal in
+arguments and output. With --json they are printed in base64.
 
-Exit codes: 1 a key is absent or a condition does not hold; 2 the outcome of a write is unknown; 69 the cluster could not do it, and
-nothing was changed.`,
+Exit codes:
+   1  the key does not exist, or a condition does not hold
+   2  the outcome of a write is unknown
+  69  the cluster is unavailable; nothing was changed`,
 		RunE: cli.ShowHelp,
 	}
 	c.PersistentFlags().Bool("hex", false,

@@ -18,14 +18,17 @@ import (
 func NewLeaseCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "lease",
-		Short: "Have keys deleted when nothing keeps them alive",
+		Short: "Manage leases, which give keys a time to live",
 		Args:  cli.NoUnknownCommand,
-		Long: `A lease ends when its time to live has passed since the grant or the last keep-alive. Then the keys that were put with it are deleted, all
-together.
+		Long: `A lease expires when its time to live (TTL) has passed since it was granted or last renewed. The
+store then deletes all keys that are attached to it, at one revision.
 
-LEASE is a number as these commands print it, or in hexadecimal as etcdctl and the key of a lock show it.
+LEASE is a lease id: decimal as these commands print it, or hexadecimal as etcdctl prints it.
 
-Exit codes: 1 there is no such lease, or it has ended; 2 the outcome is unknown; 69 the cluster could not do it, and nothing was changed.`,
+Exit codes:
+   1  the lease does not exist, or has expired
+   2  the outcome is unknown
+  69  the cluster is unavailable; nothing was changed`,
 		RunE: cli.ShowHelp,
 	}
 	c.AddCommand(newLeaseGrant(), newLeaseKeepAlive(), newLeaseRevoke(), newLeaseGet(), newLeaseList())
@@ -83,15 +86,16 @@ type leaseResult struct {
 
 func newLeaseGrant() *cobra.Command {
 	c := &cobra.Command{
-		Use:     "grant TTL",
-		Short:   "Grant a lease and print its number",
-		Args:    cli.Args(1, 1),
-		Long:    "Grant a lease that ends after TTL, such as 10s or 5m, unless it is kept alive. Print its number.",
+		Use:   "grant TTL",
+		Short: "Grant a lease and print its id",
+		Args:  cli.Args(1, 1),
+		Long: `Grant a lease and print its id. The lease expires after TTL, such as 10s or 5m, unless it is
+renewed.`,
 		Example: "  lease=$(lockstep lease grant 30s)\n  lockstep kv put workers/1 ready --lease $lease",
 		RunE: func(c *cobra.Command, args []string) error {
 			ttl, err := input.Duration(args[0])
 			if err != nil || ttl < time.Millisecond {
-				return cli.Usagef(c, "%q is no time to live: write 10s or 5m", args[0])
+				return cli.Usagef(c, "%q is not a time to live: write 10s or 5m", args[0])
 			}
 			return cli.WithClient(c, func(ctx context.Context, cl *client.Client) error {
 				lease, err := cl.Grant(ctx, ttl)
@@ -110,7 +114,7 @@ func newLeaseGrant() *cobra.Command {
 func newLeaseRevoke() *cobra.Command {
 	c := &cobra.Command{
 		Use:     "revoke LEASE",
-		Short:   "End a lease now and delete its keys",
+		Short:   "Revoke a lease and delete its keys",
 		Args:    cli.Args(1, 1),
 		Example: "  lockstep lease revoke 7587848943239472601",
 		RunE: func(c *cobra.Command, args []string) error {

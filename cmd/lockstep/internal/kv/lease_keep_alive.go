@@ -16,11 +16,14 @@ func newLeaseKeepAlive() *cobra.Command {
 		Use:   "keep-alive LEASE",
 		Short: "Keep a lease alive until Ctrl-C",
 		Args:  cli.Args(1, 1),
-		Long: `Renew a lease three times in each time to live, until Ctrl-C; with --once a single time. It exits with code 1 when the lease has expired.
+		Long: `Renew a lease three times per TTL until Ctrl-C, or with --once a single time. The command exits
+with code 1 if the lease has expired.
 
-During an outage it waits, also at the start, and reports the reason on stderr: a lease does not expire while the cluster has no leader.
-If only this machine is cut off, the lease expires meanwhile. With --timeout the command gives up when that time and the time to live have
-passed. To stop work when a lease is lost, use ` + "`lockstep lock`.",
+During an outage the command waits, and reports the reason on stderr. A lease does not expire
+while the cluster has no leader, but it does expire if only this machine is cut off. With
+--timeout the command gives up once both that time and the lease's TTL have passed.
+
+To stop work when a lease is lost, use 'lockstep lock'.`,
 		Example: `  lockstep lease keep-alive 7587848943239472601
   lockstep lease keep-alive 7587848943239472601 --once`,
 		RunE: func(c *cobra.Command, args []string) error {

@@ -25,12 +25,17 @@ func newLimits() *cobra.Command {
 		Use:   "limits",
 		Short: "Show the limits that all nodes share, or change them",
 		Args:  cli.Args(0, 0),
-		Long: `Show the limits on history, transactions, request keys and leases, which are part of the store's state. The flags change them,
-on all nodes at once. The settings of the same names in the configuration count only until the cluster has limits.
+		Long: `Show the limits on history, transactions, request keys and leases. The flags change them on all
+nodes at once. The limits are part of the replicated state: the configuration settings of the same
+names only give their initial values.
 
-The history keeps the newest --history-bytes whatever their age. Beyond that, writes stay for --history-time, in memory
-that the data leaves unused, up to --history-spare-bytes. If that is 0, the history ends at --history-bytes or at
---history-time, whichever comes first. --history-bytes or a shorter --history-time sets it to 0, unless you pass it too.`,
+The history always keeps the newest --history-bytes of overwritten and deleted values. It keeps
+older values for --history-time, if they fit into --history-spare-bytes and into the memory that
+the data leaves unused.
+
+If --history-spare-bytes is 0, the history is cut at --history-bytes or at --history-time,
+whichever is reached first. Passing --history-bytes, or a shorter --history-time, sets
+--history-spare-bytes to 0 unless you pass that flag too.`,
 		Example: `  lockstep kv limits
   lockstep kv limits --history-time 1h
   lockstep kv limits --history-time 1h --history-bytes 256MiB`,

@@ -40,9 +40,12 @@ func newList() *cobra.Command {
 		Aliases: []string{"ls"},
 		Short:   "List keys",
 		Args:    cli.Args(0, 1),
-		Long: `List the keys that begin with PREFIX, or all keys, in the order of their bytes. They are read at one revision, however many there are.
+		Long: `List the keys that begin with PREFIX, or all keys, in byte order. All keys are read at the same
+revision, however long the list is.
 
-The table shortens long values, and quotes keys and values that are not plain text. --json prints everything, one key a line, in base64.`,
+The table truncates long values, and quotes keys and values that are not plain text. On a terminal
+it also shows each key's lease. --json prints one object per key, with the complete key and value
+in base64.`,
 		Example: `  lockstep kv list orders/
   lockstep kv list orders/ --keys-only --limit 10
   lockstep kv list --count
@@ -50,15 +53,15 @@ The table shortens long values, and quotes keys and values that are not plain te
 		RunE: l.run,
 	}
 	f := c.Flags()
-	f.BoolVar(&l.keysOnly, "keys-only", false, "print the keys alone, one a line")
+	f.BoolVar(&l.keysOnly, "keys-only", false, "print only the keys, one per line")
 	f.BoolVar(&l.count, "count", false, "print only how many keys there are")
-	f.IntVar(&l.limit, "limit", 0, "print this many keys at most")
+	f.IntVar(&l.limit, "limit", 0, "print at most this many keys")
 	f.BoolVar(&l.reverse, "reverse", false, "begin with the last key")
 	addBoundsFlags(c)
 	// An empty value means no bound, as for the first page in a script that paginates.
 	input.AllowEmpty(f, "from", "to")
 	f.Uint64Var(&l.revision, "revision", 0, "print the keys as they were at this revision of the store")
-	f.BoolVar(&l.stale, "stale", false, "read what the node has, however old")
+	f.BoolVar(&l.stale, "stale", false, "read the node's local state, which may be out of date")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	f.Lookup("timeout").
 		Usage = "how long to wait for the next keys; the default limits only the wait for the first ones"

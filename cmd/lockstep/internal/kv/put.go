@@ -36,10 +36,10 @@ func newCAS() *cobra.Command {
 	var ifAbsent bool
 	c := &cobra.Command{
 		Use:   "cas KEY [VALUE]",
-		Short: "Write a key if it is as expected",
+		Short: "Write a key if a condition holds (compare-and-swap)",
 		Args:  cli.Args(1, 2),
-		Long: "Write a key only if its last write has the given revision, or if the key does not exist. " +
-			"Otherwise it changes nothing and exits with code 1.",
+		Long: `Write a key only if its last write has the revision given by --if-revision, or with --if-absent
+only if the key does not exist. Otherwise the command changes nothing and exits with code 1.`,
 		Example: `  lockstep kv cas lock alice --if-absent
   lockstep kv cas lock bob --if-revision 17`,
 		RunE: func(c *cobra.Command, args []string) error {

@@ -22,7 +22,7 @@ import (
 func newTxn() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "txn [TEXT]",
-		Short: "Read and change several keys together",
+		Short: "Read and write several keys in one transaction",
 		Args:  cli.Args(0, 1),
 		Long: `Apply a transaction. If all compares hold, the operations after "then" take effect
 together. Otherwise those after "else" do, and the command exits with code 1.
@@ -44,7 +44,7 @@ Quote a key or value that is empty, has a blank or a semicolon, or begins with #
 With --hex, keys and values are hexadecimal in the argument and the output, but not in a file or
 on stdin.
 
-What begins with a brace is read as JSON, as POST /txn takes it.`,
+A transaction that begins with { is read as JSON, in the format of POST /txn.`,
 		Example: `  lockstep kv txn 'if absent lock; then put lock alice; else get lock'
   lockstep kv txn 'then put a 1; put b 2; delete prefix tmp/'
   lockstep kv txn --file move.txn --json`,

@@ -31,28 +31,31 @@ func newWatch() *cobra.Command {
 		Use:   "watch [PREFIX]",
 		Short: "Print changes of keys as they happen",
 		Args:  cli.Args(0, 1),
-		Long: `Print each change of the keys that begin with PREFIX, or of all keys, until Ctrl-C. Changes come in the order of their revisions, each once,
-also when nodes fail. A line has the revision, "put" or "delete", the key and the value.
+		Long: `Print each change of the keys that begin with PREFIX, or of all keys, until Ctrl-C. A line has the
+revision, "put" or "delete", the key and the value. Changes appear once each and in the order of
+their revisions, even if nodes fail.
 
-With --revision the changes since then come first. If the store no longer has them, the command exits with code 1: list the keys again, and
-watch from the revision after that of the list. It also exits with code 1 if the cluster was set up anew.
+With --revision the watch begins in the past. If the store has compacted that revision, the
+command exits with code 1. Then list the keys again, and watch from the revision after that of the
+list. The command also exits with code 1 if the cluster was recreated.
 
-During an outage it waits, also at the start, and reports the reason on stderr. At --wait or --timeout it gives up with code 69.`,
+During an outage the command waits, and reports the reason on stderr. If --wait or --timeout
+expires, it exits with code 69.`,
 		Example: `  lockstep kv watch orders/
   lockstep kv watch --key leader --limit 1
   lockstep kv watch orders/ --revision 1700 --json`,
 		RunE: w.run,
 	}
 	f := c.Flags()
-	f.StringVar(&w.key, "key", "", "watch this key alone")
+	f.StringVar(&w.key, "key", "", "watch only this key")
 	addBoundsFlags(c)
 	input.AllowEmpty(f, "from", "to") // empty means no bound
 	f.StringVar(&w.only, "only", "", "print only \"puts\" or only \"deletes\"")
 	f.BoolVar(&w.progress, "progress", false,
-		"also print up to which revision everything was printed, when other keys have changed")
+		"when other keys change, print the revision that the watch has reached")
 	f.Uint64Var(&w.revision, "revision", 0, "begin with the changes of this revision of the store")
 	f.IntVar(&w.limit, "limit", 0, "exit after this many changes")
-	f.BoolVar(&w.previous, "previous", false, "also print what each key had before")
+	f.BoolVar(&w.previous, "previous", false, "also print each key's previous value")
 	cli.AddClientFlags(c, cli.DefaultTimeout)
 	f.DurationVar(&w.wait, "wait", 0, "how long any outage may last; without it there is no limit")
 	f.Lookup("timeout").Usage = "how long the watch may take to begin; without it there is no limit"

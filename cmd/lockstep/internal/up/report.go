@@ -143,7 +143,7 @@ func (r *textReporter) printReady(p clusterPlan, leader uint64) {
 		p.Cluster, human.Count(len(p.Nodes), "node"), shortPath(p.Dir))
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	printRow := func(node, role, pid, http, grpc, peer, admin, log, etcd string) {
-		row := []string{node, role, pid, http, grpc, peer, admin, log, etcd} // scripts may rely on these
+		row := []string{node, role, pid, http, grpc, peer, admin, log, etcd} // stable for scripts
 		if r.terminal {
 			row = []string{node, role, pid, http, grpc, etcd}
 		}
