@@ -119,6 +119,7 @@ func TestCompose(t *testing.T) {
 	c.run("docker compose up --detach --no-build")
 	containers := c.healthy()
 	t.Run("pages", followLinksBetweenPages)
+	t.Run("profiles", func(t *testing.T) { (&composition{t, c.command, root(t)}).checkProfiles() })
 	t.Run("chaos", func(t *testing.T) {
 		stdout, stderr, code := lockstep(t, "chaos", "--for", "15s", "--faults", "kill,pause,stop",
 			"--out", t.TempDir(), "--target", "127.0.0.1:8081,127.0.0.1:8082,127.0.0.1:8083",
@@ -157,18 +158,25 @@ func followLinksBetweenPages(t *testing.T) {
 	}
 }
 
-// The README's `docker compose up -d` starts Prometheus and Grafana, because .env selects their
-// profile. Listing the services pulls no image.
-func TestComposeIncludesMonitoringByDefault(t *testing.T) {
-	command, why := composeCommand()
-	if why != "" {
-		t.Skip(why)
+// checkProfiles verifies that the README's `docker compose up -d` includes Prometheus and Grafana,
+// through the committed .env. Their containers get the nodes' image and are never started, so that
+// nothing is pulled.
+func (c *composition) checkProfiles() {
+	images := filepath.Join(c.TempDir(), "images.yaml")
+	text := composeImages + "  prometheus: {image: " + composeImage + "}\n  grafana: {image: " + composeImage + "}\n"
+	require.NoError(c, os.WriteFile(images, []byte(text), 0o600))
+	const project = "lockstep-e2e-profiles"
+	compose := "docker compose -p " + project + " -f compose.yaml -f " + images
+	c.Cleanup(func() { c.run(compose + " down --volumes") })
+	created := func() []string {
+		return strings.Fields(c.run("docker ps --all --filter label=com.docker.compose.project=" + project +
+			` --format '{{.Label "com.docker.compose.service"}}'`))
 	}
-	c := &composition{t, command, root(t)}
 	nodes := []string{"lockstep-1", "lockstep-2", "lockstep-3"}
-	const services = "docker compose config --services 2>/dev/null"
-	require.ElementsMatch(t, append(nodes, "prometheus", "grafana"), strings.Fields(c.run(services)))
-	require.ElementsMatch(t, nodes, strings.Fields(c.run("COMPOSE_PROFILES= "+services)))
+	c.run("COMPOSE_PROFILES= " + compose + " up --no-start --no-build")
+	require.ElementsMatch(c, nodes, created())
+	c.run(compose + " up --no-start --no-build")
+	require.ElementsMatch(c, append(nodes, "prometheus", "grafana"), created())
 }
 
 // loseVolume deletes the volume of node 3, as docs/deployment.md shows. The node must serve the
