@@ -780,6 +780,9 @@ paths:
       responses:
         "200":
           description: A page without data. Its scripts use this API, and ask for a token if the node needs one.
+          headers:
+            X-Frame-Options: { description: No other page may frame this one., schema: { type: string } }
+            Referrer-Policy: { description: Links send no referrer., schema: { type: string } }
           content:
             text/html: {}
   /:
@@ -790,10 +793,17 @@ paths:
       responses:
         "200":
           description: Text.
+          headers:
+            Vary: { description: The response depends on `Accept`., schema: { type: string } }
           content:
             text/plain: {}
         "302":
-          description: The request accepts `text/html`. `Location` is the key browser.
+          description: The request accepts `text/html`, so it is sent to the key browser.
+          headers:
+            Location: { description: "`ui/`", required: true, schema: { type: string } }
+            Vary: { description: The response depends on `Accept`., schema: { type: string } }
+          content:
+            text/plain: {}
 security:
   - {}
   - token: []

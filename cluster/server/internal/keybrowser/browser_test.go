@@ -13,6 +13,22 @@ func TestInABrowser(t *testing.T) {
 		name string
 		run  func(*testing.T, tab)
 	}{
+		{"tree", testTree},
+		{"large store", testLargeStore},
+		{"hostile keys", testHostileKeys},
+		{"long keys", testLongKeys},
+		{"values", testValues},
+		{"other sites", testOtherSites},
+		{"history", testHistory},
+		{"changes", testChanges},
+		{"flood", testFlood},
+		{"hidden tab", testHiddenTab},
+		{"edit", testEdit},
+		{"conflict", testConflict},
+		{"unknown outcome", testUnknownOutcome},
+		{"leases", testLeases},
+		{"token", testToken},
+		{"followers", testFollowers},
 		{"screens", testScreens},
 	} {
 		t.Run(test.name, func(t *testing.T) { test.run(t, b) })

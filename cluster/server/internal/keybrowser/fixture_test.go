@@ -35,18 +35,21 @@ const subPath = "/some/store"
 type node struct {
 	t      *testing.T
 	config host.Config
+	deps   host.Dependencies
 	token  string // of the test's own requests
 	proxy  *httptest.Server
 	stop   func()
 
 	address       atomic.Pointer[string]
 	lists         atomic.Int64 // requests for /keys so far
+	listNanos     atomic.Int64 // the time that the node took for them
+	delay         atomic.Int64 // added to each request, in nanoseconds
 	watches       atomic.Int64 // open requests for /watch
 	isCut         atomic.Bool  // the proxy responds with 502
 	losesResponse atomic.Bool  // the next transaction is executed, and the proxy responds with 502
 }
 
-func startNode(t *testing.T, changes ...func(*host.Config)) *node {
+func startNode(t *testing.T, changes ...func(*node)) *node {
 	n := &node{t: t, config: host.Default()}
 	c := &n.config
 	c.Cluster, c.Node, c.DataDir = "demo", 1, t.TempDir()
@@ -55,7 +58,7 @@ func startNode(t *testing.T, changes ...func(*host.Config)) *node {
 	c.Raft.Tick = host.Duration(10 * time.Millisecond)
 	c.Storage.SegmentBytes, c.Storage.DiskReserve = 8<<20, 1<<20
 	for _, change := range changes {
-		change(c)
+		change(n)
 	}
 	n.start()
 	n.proxy = httptest.NewServer(http.StripPrefix(subPath, http.HandlerFunc(n.forward)))
@@ -67,7 +70,8 @@ func startNode(t *testing.T, changes ...func(*host.Config)) *node {
 }
 
 func (n *node) start() {
-	h, err := host.Open(n.config, host.Dependencies{})
+	h, err := host.Open(n.config, n.deps)
+	n.deps = host.Dependencies{} // the host has taken the listeners
 	require.NoError(n.t, err)
 	ran := make(chan error, 1)
 	go func() { ran <- h.Run(context.Background()) }()
@@ -94,6 +98,7 @@ func (n *node) url(path string) string { return "http://" + *n.address.Load() + 
 func (n *node) forward(w http.ResponseWriter, r *http.Request) {
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: *n.address.Load()})
 	proxy.ErrorLog = log.New(io.Discard, "", 0)
+	time.Sleep(time.Duration(n.delay.Load()))
 	switch {
 	case n.isCut.Load():
 		w.WriteHeader(http.StatusBadGateway)
@@ -104,6 +109,7 @@ func (n *node) forward(w http.ResponseWriter, r *http.Request) {
 		return
 	case r.URL.Path == "/keys":
 		n.lists.Add(1)
+		defer func(began time.Time) { n.listNanos.Add(int64(time.Since(began))) }(time.Now())
 	case r.URL.Path == "/watch":
 		n.watches.Add(1)
 		defer n.watches.Add(-1)
@@ -172,7 +178,7 @@ func (b tab) await(expression string) {
 	b.T.Helper()
 	for deadline := time.Now().Add(patience); !b.Yes(expression); time.Sleep(pause) {
 		if time.Now().After(deadline) {
-			b.T.Fatalf("%s is still false. The page has:\n%.3000s", expression, b.Text("document.body.innerText"))
+			b.T.Fatalf("%s is still false. The page has:\n%.2000q", expression, b.Text("document.body.innerText"))
 		}
 	}
 }
@@ -238,4 +244,12 @@ func (b tab) save() {
 func (b tab) awaitSaved() {
 	b.T.Helper()
 	b.await(`!document.querySelector("dialog[open]")`)
+}
+
+// clickAndLoad clicks an element that loads a page, and waits for that page.
+func (b tab) clickAndLoad(selector string) {
+	b.T.Helper()
+	b.Frame("document.body.id = 'before'")
+	b.Run(chromedp.Click(chromedp.CSS(selector)))
+	b.Run(chromedp.WaitReady(chromedp.CSS("body[data-ready]:not(#before)")))
 }

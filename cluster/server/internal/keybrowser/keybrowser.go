@@ -42,7 +42,6 @@ func Render(h http.Header, statusPage string) ([]byte, error) {
 	h.Set("Content-Security-Policy",
 		browser.Policy()+"; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'")
 	h.Set("X-Frame-Options", "DENY")
-	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Referrer-Policy", "no-referrer")
 	return b.Bytes(), nil
 }

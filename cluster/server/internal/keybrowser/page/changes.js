@@ -11,7 +11,7 @@ function clearChanges() {
 }
 
 function addChange(entry) {
-  if (entry.gap && changes.entries[0]?.gap) return;
+  if (entry.gap && entry.gap === changes.entries[0]?.gap) return;
   if (changes.entries.unshift(entry) > CHANGES_MAX) changes.entries.pop();
   showChangesSoon();
 }

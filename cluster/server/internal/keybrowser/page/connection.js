@@ -1,6 +1,7 @@
 // Sends requests to the node, repeats reads until they succeed, and says what is wrong meanwhile.
 
 const RESPONSE_MILLIS_MAX = 30_000; // for the headers of a response; a node's own limit is 10 s by default
+const BYTES_PER_MILLI_MIN = 16; // a request's body gets the time that it needs at this rate
 const RETRY_MILLIS_MAX = 3000;
 const HEALTH_MILLIS = 5000;
 
@@ -19,6 +20,7 @@ const connection = {
   health: null,   // the last response of /healthz
   problem: null,  // why the last read failed, or null if it succeeded
   isStale: false, // the user has chosen to read what this node has
+  redirectsReads: false, // that is why; otherwise stale reads stop when the node is ready again
   events: new EventTarget(),
 };
 const retryNow = () => connection.events.dispatchEvent(new Event("retry"));
@@ -26,7 +28,8 @@ const retryNow = () => connection.events.dispatchEvent(new Event("retry"));
 // send makes one request, and returns its response if that has a status of 2xx. It follows no
 // redirect: the leader is another origin, which the page's policy forbids.
 async function send(path, signal, {headers, ...options} = {}) {
-  const late = new AbortController(), timer = setTimeout(() => late.abort(), RESPONSE_MILLIS_MAX);
+  const late = new AbortController();
+  const timer = setTimeout(() => late.abort(), RESPONSE_MILLIS_MAX + (options.body?.length ?? 0) / BYTES_PER_MILLI_MIN);
   try {
     const response = await fetch("../" + path, {
       ...options, headers: {...headers, ...token && {Authorization: "Bearer " + token}}, cache: "no-store",
@@ -72,7 +75,8 @@ function explain(error, action) {
       `Let the proxy keep that header, or add ${location.origin} to server.cors-origins.`;
   }
   if (error.kind !== "permission-denied") return error.message;
-  return `${token ? "This token" : "Your certificate"} may not ${action}.`;
+  const {name, role} = error.caller ?? {};
+  return `${token ? "This token" : "Your certificate"}${name ? ` (${name}, role ${role})` : ""} may not ${action}.`;
 }
 
 const leaderAdvice = () => "Open the key browser of the leader" +
@@ -84,7 +88,7 @@ function setProblem(problem) {
 }
 
 function setStale(isStale) {
-  connection.isStale = isStale;
+  Object.assign(connection, {isStale, redirectsReads: connection.problem?.status === 307});
   showTrouble();
   route({reload: true});
 }
@@ -107,14 +111,14 @@ function showTrouble() {
 // pollHealth names the node in the top bar, and notices when it loses or finds its leader.
 async function pollHealth(signal) {
   for (;;) {
-    const health = await send("healthz", signal).then(bodyOf).catch(() => null), before = connection.health;
+    const health = await send("healthz", signal).then(bodyOf).catch(() => null);
     if (health?.node) {
       connection.health = health;
       put($("node"), `${health.cluster} · node ${health.node}`);
-      if (connection.isStale && health.ready && before?.ready === false) setStale(false);
+      if (connection.isStale && health.ready && !connection.redirectsReads) setStale(false);
       showTrouble();
     }
-    await until(signal, {millis: HEALTH_MILLIS});
+    await until(signal, {millis: connection.isStale && !connection.redirectsReads ? 1000 : HEALTH_MILLIS});
     await untilVisible(signal);
   }
 }

@@ -15,7 +15,7 @@ const editorTask = new Task();
 const isEditableText = bytes => isText(bytes) && (!bytes.includes("\r") || !/\r(?!\n)|(?<!\r)\n/.test(bytes));
 
 function openEditor({key, base, value, isNew}) {
-  Object.assign(editor, {key, base, isNew, original: value, originalKey: keyText(key), conflictAt: 0});
+  Object.assign(editor, {key, base, isNew, original: value, originalKey: keyText(key), hasConflict: false});
   put($("editor-title"), isNew ? "New key" : [base ? "Edit " : "Create ", showName(key)]);
   $("editor-key-label").hidden = !isNew;
   $("editor-key").value = editor.originalKey;
@@ -58,15 +58,15 @@ function editedValue() {
 const isEdited = () => $("editor").open && ($("editor-text").value !== editor.loadedText ||
   editor.loaded !== editor.original || $("editor-key").value !== editor.originalKey);
 
-// warnEditor shows the item that a key has at a revision, if the open edit is based on another one.
+// warnEditor shows the current item of a key, if the open edit is based on another one.
 // The edit can replace that item only after the user has chosen to.
-function warnEditor(key, item, revision) {
-  if (!$("editor").open || key !== editor.key || editor.isNew && !editor.conflictAt) return;
-  if (item?.modified === editor.base?.modified || revision < editor.conflictAt) return;
-  editor.conflictAt = revision;
+function warnEditor(key, item) {
+  if (!$("editor").open || key !== editor.key || editor.isNew && !editor.hasConflict) return;
+  if (item?.modified === editor.base?.modified && item?.value === editor.base?.value) return put($("editor-notice"));
   const accept = () => {
     editor.base = item;
     put($("editor-notice"));
+    put($("editor-error"));
     $("editor-save").focus();
   };
   const title = !item ? "The key was deleted meanwhile." : !editor.base ? "This key exists already." :
@@ -99,14 +99,11 @@ async function saveEditor() {
     location.hash = key === place.key ? hrefOf({...place, revision: ""}) : isInTree ? keyHref(key) : hrefOf({key});
     return toast(`Saved at revision ${outcome.revision}.`);
   }
-  Object.assign(editor, {key, conflictAt: outcome.revision});
+  Object.assign(editor, {key, hasConflict: true});
   put($("editor-error"), outcome.wasUnknown ?
     "The key has changed, so the last attempt wrote nothing. The change may be your own earlier attempt." :
     `Nothing was saved, since the key ${base ? "has changed" : "exists"}.`);
-  editorTask.start(async signal => {
-    const {item, revision} = await readKey(key, 0, signal);
-    warnEditor(key, item, revision);
-  });
+  editorTask.start(async signal => warnEditor(key, (await readKey(key, 0, signal)).item));
 }
 
 async function cancelEditor() {
@@ -129,7 +126,7 @@ on($("editor"), {
 });
 $("editor-cancel").addEventListener("click", cancelEditor);
 $("editor-key").addEventListener("input", () => { // a conflict concerned the key that was there before
-  Object.assign(editor, {base: undefined, conflictAt: 0});
+  Object.assign(editor, {base: undefined, hasConflict: false});
   put($("editor-notice"));
 });
 $("editor-format").addEventListener("change", ({target}) => {

@@ -40,7 +40,7 @@ async function followKey(signal) {
       return showKey();
     }
     showKey();
-    warnEditor(place.key, opened.current, opened.readAt);
+    warnEditor(place.key, opened.current);
     await until(signal, {millis: KEY_REFRESH_MILLIS});
     while (opened.wanted <= opened.readAt) await until(signal, {target: keyEvents, event: "change"});
   }
@@ -70,10 +70,8 @@ function showKey() {
   $("key").hidden = !place.key;
   $("keys-view").classList.toggle("has-key", Boolean(place.key));
   const {current, readAt} = opened, item = shownItem(), isCurrent = item && item.modified === current?.modified;
-  if (readAt !== null && (current || versions.rows.length === 0 && item)) {
-    // While an earlier value is shown, the rows stay as they are.
-    if (!place.revision || versions.rows.length === 0) beginHistory(current ?? item);
-  }
+  if (current) addVersion(current);
+  if (item && readAt !== null && (!current || current.created === item.created)) addVersion(item);
   put($("key-actions"), readAt !== null && !opened.error && (
     isCurrent ? [button("Edit", editKey, {id: "edit"}), button("Delete…", deleteKey, {id: "delete"})] :
     item ? button("Restore this value…", editKey, {id: "restore"}) :

@@ -38,7 +38,7 @@ function showLease(node, lease) {
   const [id, time, keys] = node.children, href = hrefOf({view: "leases", lease: lease.lease});
   const others = lease.key_count - lease.keys.length, more = `and ${amount(others)} more`;
   put(id, el("a", {class: "name", href}, lease.lease));
-  put(time, showTimeLeft(lease), el("span", {class: "soft"}, " left"));
+  put(time, showTimeLeft(lease), el("span", {class: "unseen"}, " left"));
   put(keys, lease.keys.map(one => bytesOf(one, "key")).map(key => el("a", {href: hrefOf({key})}, showName(key))),
     lease.key_count === 0 && el("span", {class: "soft"}, "no keys"),
     others > 0 && (place.lease ? el("span", {class: "soft"}, more) : el("a", {href}, more)));
@@ -70,7 +70,7 @@ async function followLeases(signal) {
           "list the leases, which needs access to all keys. Open a key to see its lease"));
     }
     show(page, page.details.length === 0 && (place.after ? "This page has no leases." :
-      ["There are no leases. A key that is written with a time to live has one: ", el("code", {}, "PUT /v1/KEY?ttl=60s")]));
+      ["There are no leases. A key gets one when it is written with ", el("code", {}, "PUT /v1/KEY?ttl=60s"), "."]));
     await until(signal, {millis: leaseRefreshMillis(page.details)});
     await untilVisible(signal);
   }

@@ -14,9 +14,8 @@ function readPlace() {
     const [, name, value] = pair.match(/^([^=]*)=?(.*)$/s);
     if (PLACE_FIELDS.includes(name)) found[name] = percentDecode(value);
   }
-  if (found.key && !(found.prefix && found.key.startsWith(found.prefix)) && !/(^#|&)prefix=(&|$)/.test(location.hash)) {
-    found.prefix = parentOf(found.key);
-  }
+  const hasPrefix = /[#&]prefix=/.test(location.hash);
+  if (found.key && !(hasPrefix && found.key.startsWith(found.prefix))) found.prefix = parentOf(found.key);
   if (!found.from.startsWith(found.prefix)) found.from = "";
   if (!/^[1-9]\d*$/.test(found.revision)) found.revision = "";
   for (const name of ["after", "lease"]) if (!/^\w+$/.test(found[name])) found[name] = "";

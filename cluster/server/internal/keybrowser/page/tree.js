@@ -41,10 +41,10 @@ async function scanTree(signal) {
     }
     first ??= batch;
     const skipped = rows.at(-1);
-    if (skipped?.count === null && isPinned) skipped.count = skipped.seen + last.count - last.items.length - batch.count;
-    limit = skipped?.count > BATCH_KEYS && batch.items.length > 0 &&
-      rowOf(batch.items[0].key).path === rowOf(batch.items.at(-1).key).path ? PROBE_KEYS : BATCH_KEYS;
-    last = batch;
+    if (skipped?.count === null && isPinned) {
+      skipped.count = skipped.seen + last.count - last.items.length - batch.count;
+    }
+    const rowsBefore = rows.length;
     for (const {key} of batch.items) {
       const row = rowOf(key);
       if (row.path !== rows.at(-1)?.path) {
@@ -59,6 +59,8 @@ async function scanTree(signal) {
     isDone = Boolean(next) || !batch.more;
     if (!isDone) {
       const row = rows.at(-1);
+      limit = skipped?.count > BATCH_KEYS && rows.length === rowsBefore + 1 ? PROBE_KEYS : BATCH_KEYS;
+      last = batch;
       from = row.isBranch ? prefixEnd(row.path) : row.path + "\0";
       if (row.isBranch) Object.assign(row, {seen: row.count, count: null});
     }

@@ -1,9 +1,9 @@
 // Keeps the tree, the list of changes and the open key up to date: it scans the tree at one
 // revision, and then watches the prefix from the next one.
 
-// If a watch delivers more than this within a second, the page closes it, waits, and scans again.
-// That bounds the work of the tab and of the node, and nobody can read so many changes.
-const FLOOD_CHANGES = 2000, FLOOD_BYTES = 4 << 20, FLOOD_PAUSE_MILLIS = 2000;
+// If a watch delivers more than this within FLOOD_MILLIS, the page closes it, waits, and scans
+// again. That bounds the work of the tab and of the node, and so many changes can't be read anyway.
+const FLOOD_CHANGES = 2000, FLOOD_BYTES = 8 << 20, FLOOD_MILLIS = 5000, FLOOD_PAUSE_MILLIS = 2000;
 
 // A node sends a line at least every 30 s, so a longer silence means that the connection is broken.
 const SILENCE_MILLIS_MAX = 45_000;
@@ -25,13 +25,16 @@ async function followPrefix(signal) {
       position = {revision, instance, applied: 0};
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
-      Object.assign(tree, {rows: [], next: "", total: null, isLoading: false, error});
+      Object.assign(tree, {rows: [], next: "", total: null, isLoading: false, error, opensExactKey: false});
       showTree();
       return setChangesState("off", explain(error, "watch these keys"));
     }
     const scanMillis = performance.now() - began;
     refreshKey(position.revision);
     if (connection.isStale) return setChangesState("off", "Changes are not shown during stale reads.");
+    if (percentEncode(place.prefix).length > QUERY_BYTES_MAX) {
+      return setChangesState("off", "This prefix is too long to watch.");
+    }
     let gap;
     try {
       gap = await watchPrefix(position, signal);
@@ -40,7 +43,7 @@ async function followPrefix(signal) {
       gap = error.kind;
     }
     addChange({gap: GAPS[gap]});
-    if (gap === "other-cluster") openKey();
+    if (gap !== "flood") openKey(); // the revisions may be those of another or a restored cluster
     setChangesState(gap === "flood" ? "sampling" : "connecting");
     await until(signal, {millis: gap === "flood" ? Math.max(FLOOD_PAUSE_MILLIS, 3 * scanMillis) : 500});
   }
@@ -74,23 +77,23 @@ async function watchPrefix(position, signal) {
 async function readWatch(response, position, closed, signal) {
   const reader = response.body.getReader(), decoder = new TextDecoder(), cancel = () => reader.cancel().catch(() => {});
   closed.addEventListener("abort", cancel);
-  let rest = "", second = {began: 0}, seen = 0;
+  let rest = "", period = {end: 0}, seen = 0;
   for (;;) {
     const timer = setTimeout(cancel, SILENCE_MILLIS_MAX);
     const {value} = await reader.read().catch(() => ({}));
     clearTimeout(timer);
     signal.throwIfAborted();
     if (!value) return false;
-    if (performance.now() > second.began + 1000) second = {began: performance.now(), changes: 0, bytes: 0};
+    if (performance.now() > period.end) period = {end: performance.now() + FLOOD_MILLIS, changes: 0, bytes: 0};
     const lines = decoder.decode(value, {stream: true}).split("\n");
     lines[0] = rest + lines[0];
     rest = lines.pop();
     for (const text of lines) {
-      if (second.changes > FLOOD_CHANGES || second.bytes > FLOOD_BYTES) return true;
+      if (period.changes > FLOOD_CHANGES || period.bytes > FLOOD_BYTES) return true;
       const line = JSON.parse(text);
       if (line.error) return false;
-      second.changes += line.changes.length;
-      second.bytes += text.length;
+      period.changes += line.changes.length;
+      period.bytes += text.length;
       // A large revision has several lines. If a watch broke between them, the next one repeats the
       // changes that were applied already.
       for (const change of line.changes) {

@@ -1,6 +1,8 @@
 // Asks for confirmation, and writes. Every write is a transaction that takes effect only if the key
 // is still as the user saw it.
 
+const COMPARED_BYTES_MAX = 64 << 10;
+
 let isWriting = false;
 
 // ask opens the confirmation. Each click on its button calls act, until that returns an outcome.
@@ -29,20 +31,22 @@ function ask({title, text, verb, isDangerous}, act) {
     dialog.onclose = () => { if (!dialog.open && !isWriting) resolve(); };
   });
 }
+$("confirm-no").addEventListener("click", () => $("confirm").close());
 $("confirm").addEventListener("cancel", event => { if (isWriting) event.preventDefault(); });
 
 // confirmWrite applies an operation to a key if the user agrees and the key's item is still base,
 // which is undefined for an absent key. It resolves to {succeeded, revision, wasUnknown}, or to
 // undefined if the user cancels. All attempts have one request key, so a retry is safe.
 function confirmWrite(question, key, base, operation) {
-  const body = JSON.stringify({
-    compares: [{key_base64: btoa(key), target: "mod_revision", relation: "=", number: base?.modified ?? 0}],
-    success: [operation],
-  });
+  const compares = [{key_base64: btoa(key), target: "mod_revision", number: base?.modified ?? 0}];
+  // A cluster that was set up anew uses the same revisions again.
+  if (base?.value.length <= COMPARED_BYTES_MAX) compares.push({key_base64: btoa(key), value_base64: btoa(base.value)});
+  const body = JSON.stringify({compares, success: [operation]});
   const requestKey = [...fromArray(crypto.getRandomValues(new Uint8Array(16)))].map(hexOf).join("");
   const headers = {"Content-Type": "application/json", "Lockstep-Request-Key": requestKey};
   let wasUnknown = false;
-  return ask({...question, text: [el("p", {class: "name"}, showName(key, TITLE_BYTES_MAX)), question.text]}, async () => {
+  const text = [el("p", {class: "name"}, showName(key, TITLE_BYTES_MAX)), question.text];
+  return ask({...question, text}, async () => {
     put($("confirm-error"));
     put($("confirm-yes"), "Sending…");
     try {
@@ -76,7 +80,7 @@ async function confirmDelete(item) {
   if (outcome.succeeded) return toast(`Deleted at revision ${outcome.revision}.`);
   await ask({
     title: "The key has changed meanwhile", verb: "Show the key",
-    text: el("p", {}, outcome.wasUnknown ? "The last attempt deleted nothing. An earlier one may have deleted the key." :
+    text: el("p", {}, outcome.wasUnknown ? "The last attempt deleted nothing, but an earlier one may have." :
       "Nothing was deleted. Look at the key's current value before you try again."),
   }, async () => {
     location.hash = keyHref(item.key);

@@ -1,0 +1,112 @@
+package keybrowser_test
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
+)
+
+const editorText = `document.querySelector("#editor-text").value`
+
+// edit opens the editor of a key, and types at the end of its value.
+func (b tab) edit(key, text string) {
+	b.T.Helper()
+	b.goTo("#key=" + key)
+	b.awaitAll("#key-name", key)
+	b.click("#edit")
+	b.typeAtEnd("#editor-text", text)
+}
+
+// An edit changes only what the user has typed.
+func testEdit(t *testing.T, b tab) {
+	n := startNode(t)
+	b.open(n, pagetest.Laptop, "")
+	for _, c := range []struct{ key, before, typed, after string }{
+		{"crlf", "\ufeffa\r\nb", "\rc", "\ufeffa\r\nb\r\nc"},
+		{"mixed", "a\r\nb\n", " 63", "a\r\nb\nc"},
+		{"binary", "\x00\xff", "FE", "\x00\xff\xfe"},
+	} {
+		n.put(c.key, c.before)
+		b.edit(c.key, c.typed)
+		b.save()
+		b.awaitSaved()
+		n.requireValue(c.key, c.after)
+	}
+
+	b.awaitText("#value pre", "00 ff fe")
+	b.edit("binary", " 1")
+	b.click("#editor-save")
+	b.awaitText("#editor-error", "“1” is not hex")
+	b.Press("#editor-text", kb.Escape)
+	b.click("#confirm-no")
+	require.Equal(t, "00 ff fe 1", b.Text(editorText))
+	b.click("#editor-cancel")
+	b.click("#confirm-yes")
+	b.awaitSaved()
+	n.requireValue("binary", "\x00\xff\xfe")
+
+	// The lease of a put with ttl stays that key's own: it is removed with the key.
+	header, _ := n.do("PUT", "/v1/leased?ttl=1h", "a")
+	lease := header.Get("Lockstep-Lease")
+	b.edit("leased", "b")
+	b.save()
+	b.awaitAll("#value pre", "ab")
+	header, _ = n.get("leased")
+	require.Equal(t, lease, header.Get("Lockstep-Lease"))
+	b.click("#delete")
+	b.click("#confirm-yes")
+	b.awaitText("#key-notice", "deleted")
+	_, body := n.do("GET", "/leases/"+lease, "")
+	require.Contains(t, body, "lease-not-found")
+}
+
+func testConflict(t *testing.T, b tab) {
+	n := startNode(t)
+	n.put("k", "first")
+	b.open(n, pagetest.Laptop, "")
+	b.edit("k", " and mine")
+	n.put("k", "theirs")
+	b.awaitAll("#editor-notice pre", "theirs")
+	b.save()
+	b.awaitText("#editor-error", "Nothing was saved")
+	require.Equal(t, "first and mine", b.Text(editorText))
+	n.requireValue("k", "theirs")
+	b.click("#accept")
+	b.save()
+	b.awaitAll("#value pre", "first and mine")
+
+	b.click("#delete")
+	n.put("k", "theirs again")
+	b.click("#confirm-yes")
+	b.awaitText("#confirm-text", "Nothing was deleted")
+	b.click("#confirm-yes")
+
+	b.click("#create")
+	b.typeAtEnd("#editor-key", "k")
+	b.typeAtEnd("#editor-text", "new")
+	b.save()
+	b.awaitText("#editor-notice", "This key exists already")
+	n.requireValue("k", "theirs again")
+	b.typeAtEnd("#editor-key", "2")
+	b.save()
+	b.awaitAll("#key-name", "k2")
+	n.requireValue("k2", "new")
+}
+
+func testUnknownOutcome(t *testing.T, b tab) {
+	n := startNode(t)
+	n.put("k", "a")
+	b.open(n, pagetest.Laptop, "")
+	b.edit("k", "b")
+	n.losesResponse.Store(true)
+	b.save()
+	b.awaitText("#confirm-error", "The outcome is unknown")
+	b.click("#confirm-yes")
+	b.awaitText("#toast", "Saved at revision 2")
+	header, value := n.get("k")
+	require.Equal(t, "ab", value)
+	require.Equal(t, "2", header.Get("Lockstep-Version"))
+}
