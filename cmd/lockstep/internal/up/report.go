@@ -171,7 +171,7 @@ func formatLinks(p clusterPlan) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nKey browser   %s://%s/ui/\n", p.scheme(), first.HTTP)
 	fmt.Fprintf(&b, "Status page   http://%s/\n", first.Admin)
-	fmt.Fprintf(&b, "Logs          %s\n", logName(filepath.Join(quote.Word(shortPath(p.Dir)), "node-*")))
+	fmt.Fprintf(&b, "Logs          %s\n", quote.Word(shortPath(p.Dir))+"/"+logName("node-*"))
 	script := func(program string) string { return quote.Word(shortPath(filepath.Join(p.Dir, program, startScript))) }
 	fmt.Fprintf(&b, "Dashboard     start %s and %s\n", script("prometheus"), script("grafana"))
 	return b.String()
@@ -180,9 +180,8 @@ func formatLinks(p clusterPlan) string {
 // shortPath returns an absolute path relative to the working directory, if it is below that.
 func shortPath(name string) string {
 	wd, _ := os.Getwd()
-	// A name that begins with a dash would be read as a flag.
-	if short, err := filepath.Rel(wd, name); err == nil && filepath.IsLocal(short) && short[0] != '-' {
-		return short
+	if short, err := filepath.Rel(wd, name); err == nil && filepath.IsLocal(short) && short != "." {
+		return "./" + short
 	}
 	return name
 }
