@@ -76,7 +76,7 @@ whichever is reached first. Passing --history-bytes, or a shorter --history-time
 	}
 	f := c.Flags()
 	f.TextVar(&historyBytes, "history-bytes", host.Size(0),
-		"keep this `size` of the latest writes readable at older revisions")
+		"always keep this `size` of history")
 	f.DurationVar(&historyTime, "history-time", 0, "keep older revisions readable for this long")
 	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0),
 		"let the history grow to this `size` in unused memory; needs version 4 of the data")
