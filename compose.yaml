@@ -69,8 +69,6 @@ services:
     restart: unless-stopped
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true" # any local user may view; changes need the password
-      PROMETHEUS_URL: http://prometheus:9090 # this and the next are read by the provisioning files
-      DASHBOARDS_PATH: /etc/grafana/provisioning/dashboards
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/provisioning/dashboards/lockstep.json
     ports: ["127.0.0.1:3000:3000"]
     volumes:

@@ -220,7 +220,8 @@ func TestTheReadmesCommandsWork(t *testing.T) {
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	r := newReader(t, c)
 	for _, step := range walkthrough.Read(t, "../../README.md") {
-		step.Script = strings.ReplaceAll(r.mine(step.Script), "curl ", "curl 2>/dev/null ") // see curlWrapper
+		// The wrapper of curl reports each status on stderr, which a reader would not see.
+		step.Script = strings.ReplaceAll(r.mine(step.Script), "curl ", "curl 2>/dev/null ")
 		step.Run(t, r.shell(within(t), step.Script))
 	}
 

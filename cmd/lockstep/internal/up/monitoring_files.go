@@ -19,6 +19,12 @@ const startScript = "run"
 // scrapeTargets matches the list of targets in prometheus.yml.
 var scrapeTargets = regexp.MustCompile(`targets: \[.*\]`)
 
+// grafanaVariables replaces what Grafana's provisioning files say for Compose with variables that
+// the start script sets.
+var grafanaVariables = strings.NewReplacer(
+	"http://prometheus:9090", "$PROMETHEUS_URL",
+	"/etc/grafana/provisioning/dashboards", `"$DASHBOARDS_PATH"`)
+
 // writeMonitoringFiles writes the directories prometheus and grafana into the cluster's directory.
 // They are copies of those in deploy, with the admin addresses of these nodes as the targets.
 func (p clusterPlan) writeMonitoringFiles() error {
@@ -38,7 +44,10 @@ func (p clusterPlan) writeMonitoringFiles() error {
 		if err != nil {
 			return err
 		}
-		if name == "prometheus/prometheus.yml" {
+		switch {
+		case strings.HasPrefix(name, "grafana/") && path.Ext(name) == ".yml":
+			text = []byte(grafanaVariables.Replace(string(text)))
+		case name == "prometheus/prometheus.yml":
 			text = scrapeTargets.ReplaceAllLiteral(text, []byte("targets: ["+strings.Join(targets, ", ")+"]"))
 		}
 		// A running Grafana reads its files repeatedly, and must not find one half written.

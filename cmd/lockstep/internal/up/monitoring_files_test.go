@@ -53,8 +53,6 @@ func TestTheScriptForGrafanaSetsWhatItsFilesRead(t *testing.T) {
 	require.FileExists(t, filepath.Join(env["DASHBOARDS_PATH"], "lockstep.json"))
 	require.FileExists(t, env["GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH"])
 
-	compose, err := os.ReadFile("../../../../compose.yaml")
-	require.NoError(t, err)
 	for _, name := range []string{"dashboards/provider.yml", "datasources/prometheus.yml"} {
 		text, err := os.ReadFile(filepath.Join(env["GF_PATHS_PROVISIONING"], name))
 		require.NoError(t, err)
@@ -62,7 +60,6 @@ func TestTheScriptForGrafanaSetsWhatItsFilesRead(t *testing.T) {
 		require.NotEmpty(t, variables)
 		for _, v := range variables {
 			require.NotEmpty(t, env[v[1]], v[1])
-			require.Contains(t, string(compose), " "+v[1]+": ")
 		}
 	}
 }

@@ -1,8 +1,3 @@
-# Grafana takes DASHBOARDS_PATH from its environment. compose.yaml and ../../run set it to this
-# directory.
 apiVersion: 1
 providers:
-  - name: lockstep
-    type: file
-    options:
-      path: $DASHBOARDS_PATH
+  - {name: lockstep, type: file, options: {path: /etc/grafana/provisioning/dashboards}}
