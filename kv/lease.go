@@ -109,16 +109,23 @@ func (m *Machine) LeaseBounds(id uint64) (first, last []byte, found bool) {
 // after. A limit of 0 returns all. A lease that is granted or removed during the call may be
 // missing. The call visits all leases, whatever the limit. Safe for concurrent use.
 func (m *Machine) LeaseIDs(after uint64, limit int) (ids []uint64) {
+	highest := uint64(math.MaxUint64) // of the ids that can still be among the lowest
+	trim := func() {
+		slices.Sort(ids)
+		ids = slices.Compact(ids) // a lease may have been removed and granted again
+		if limit > 0 && len(ids) > limit {
+			ids, highest = ids[:limit], ids[limit-1]
+		}
+	}
 	m.leases.visit(func(r *leaseRecord) {
-		if r.id > after {
-			ids = append(ids, r.id)
+		if r.id > after && r.id <= highest {
+			// Trimming on the way saves sorting all leases for each page.
+			if ids = append(ids, r.id); limit > 0 && len(ids)/2 >= limit {
+				trim()
+			}
 		}
 	})
-	slices.Sort(ids)
-	ids = slices.Compact(ids) // a lease may have been removed and granted again
-	if limit > 0 && len(ids) > limit {
-		ids = slices.Clone(ids[:limit])
-	}
+	trim()
 	return ids
 }
 
