@@ -125,7 +125,7 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 					p.number, m.GetTo(), m.GetTerm())
 			}
 		case raftpb.MsgTimeoutNow:
-			c.checkTransferTarget(p, m.GetTo())
+			c.checkTransferTarget(p, m.GetTo(), m.GetTerm())
 		}
 	}
 	if r := e.Role; r != nil && r.State != cluster.Leader && r.Term == p.role.Term && p.role.State == cluster.Leader &&
@@ -397,13 +397,15 @@ func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluste
 // checkTransferTarget verifies that a leader sends TimeoutNow only to a node that has all its
 // entries. A node that lacks entries cannot win the election, and the cluster has no leader
 // meanwhile.
-func (c *protocolChecker) checkTransferTarget(p *process, to uint64) {
+func (c *protocolChecker) checkTransferTarget(p *process, to, term uint64) {
 	q := c.w.process(to)
 	if member, _ := p.members.Find(to); member.Instance != q.instance {
 		return // the target was wiped since the leader learned of its log; its peers reject it
 	}
-	if q.up && q.node.Marks().Term > p.node.Marks().Term {
-		return // a later leader, of which p does not know, may have replaced the target's entries
+	if p.node.Marks().Term > term || q.up && q.node.Marks().Term > term {
+		// A later leader may have changed the target's log, or p's own in the rest of this step, so the
+		// logs are not those that p compared.
+		return
 	}
 	own, other := c.w.checks.view(p), c.w.checks.view(q)
 	last := own.last()
