@@ -89,20 +89,25 @@ func (v healthView) medianOfOthers(m *memberHealth, of func(*memberHealth) delay
 
 // slowness reports whether a member is clearly slower than the other voters, and in what. Of
 // several causes it returns the one with the longest delay. A lack of CPU time delays syncs and
-// round trips too, and is returned in their place if it explains them.
+// round trips too, and is returned in their place if it explains them. A round trip also waits for
+// the CPU at its other end, so it does not count if the others lack enough CPU time to explain it.
 func (v healthView) slowness(m *memberHealth, t threshold) (worst SlowNode, slow bool) {
+	usual := func(cause SlowCause) int64 {
+		return v.medianOfOthers(m, func(other *memberHealth) delayRange {
+			return v.delay(other, cause, t.frequency)
+		}).atMost
+	}
 	measure := func(cause SlowCause) SlowNode {
 		s := SlowNode{ID: m.id, Cause: cause, Nanos: v.delay(m, cause, t.frequency).atLeast}
 		if s.Nanos > slowMarginNanos[t.frequency]/2 { // otherwise the others do not matter
-			s.UsualNanos = v.medianOfOthers(m, func(other *memberHealth) delayRange {
-				return v.delay(other, cause, t.frequency)
-			}).atMost
+			s.UsualNanos = usual(cause)
 		}
 		return s
 	}
 	cpu := measure(SlowCPU)
 	for _, s := range [...]SlowNode{cpu, measure(SlowDisk), measure(SlowLink)} {
-		if t.exceeds(s.Nanos, s.UsualNanos) && s.Nanos > worst.Nanos {
+		if t.exceeds(s.Nanos, s.UsualNanos) && s.Nanos > worst.Nanos &&
+			(s.Cause != SlowLink || s.Nanos > cpuDelayFactor*usual(SlowCPU)) {
 			worst, slow = s, true
 		}
 	}

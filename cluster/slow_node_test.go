@@ -158,3 +158,22 @@ func TestEquallyStarvedNodesAreNotSlowForTheirSyncs(t *testing.T) {
 	}))
 	require.Zero(t, cause)
 }
+
+// Nodes that stall at the same times have short round trips to each other. A node that sends at
+// other times waits for them, whether it is starved itself or not.
+func TestStarvedPeersDoNotMakeALinkSlow(t *testing.T) {
+	for _, late := range []int64{2, 31} {
+		cause, _ := decide(viewOf(5, func(id uint64, cause SlowCause) pattern {
+			switch {
+			case cause == SlowCPU && id == 1:
+				return constant(late)
+			case cause == SlowCPU:
+				return constant(60)
+			case cause == SlowLink && id == 1:
+				return constant(80)
+			}
+			return nil
+		}))
+		require.Zero(t, cause, "its own ticks are %d ms late", late)
+	}
+}
