@@ -22,8 +22,8 @@ const (
 	// the windows hold only later samples, and the span covers the gap between two pauses.
 	proofIntervalsMin = windowIntervals + 2
 	proofIntervalsMax = proofIntervalsMin + 12
-	// The old leader itself can prove it from earlyProofIntervalsMin on, when its recent intervals
-	// have all begun after its clients had time to move.
+	// The old leader itself can prove it after earlyProofIntervalsMin as a follower, when its recent
+	// intervals have all begun after its clients had time to move.
 	earlyProofIntervalsMin = recentIntervals + 2
 )
 
@@ -40,6 +40,10 @@ type handOverPause struct {
 	cause     SlowCause
 	unproven  uint64 // the hand-overs in a row that have not proved useful
 	leftNanos int64  // 0 once the pause is over
+	// followedIntervals counts the intervals that this node has ended since the old leader last led.
+	// It is not reported. The time since the hand-over can't replace it: a saturated node steps down
+	// late, then works off its queue in a few very long intervals, and may be elected again.
+	followedIntervals int
 }
 
 // begin starts the pause after a hand-over by the slow leader s.
@@ -53,7 +57,7 @@ func (p *handOverPause) begin(s SlowNode) {
 
 // restart lets the pause begin again, when the transfer of its hand-over is repeated.
 func (p *handOverPause) restart() {
-	p.number, p.leftNanos = p.number+1, int64(p.unproven)*handOverPauseNanos
+	p.number, p.leftNanos, p.followedIntervals = p.number+1, int64(p.unproven)*handOverPauseNanos, 0
 }
 
 // merge adopts a later pause from a peer, or the end of this one. Each node counts the time down by
@@ -72,18 +76,25 @@ func (p *handOverPause) allows(cause SlowCause, f frequency) bool {
 	return p.leftNanos == 0 || p.unproven < unprovenMax && f == mostly && (cause == SlowDisk || p.cause == SlowDisk)
 }
 
-// endPauseIfProven ends the pause if the last hand-over has proved useful: the old leader is still
-// slow, and the new one is not. If the old leader still leads, that allows another attempt.
+// endPauseIfProven runs at the end of each interval. It ends the pause if the last hand-over has
+// proved useful: the old leader is slow as a follower, and the new one is not. If the old leader
+// leads still or again, the hand-over has had no effect, and that allows another attempt.
 func (n *Node) endPauseIfProven(v healthView) {
-	p := &n.health.pause
+	p, leader := &n.health.pause, n.role.Leader
 	since := (int64(p.unproven)*handOverPauseNanos - p.leftNanos) / n.config.intervalNanos()
-	if p.from == n.config.ID && since >= earlyProofIntervalsMin && since <= proofIntervalsMax &&
+	old := v.find(p.from)
+	if since > proofIntervalsMax || old == nil || leader == 0 {
+		return
+	}
+	if p.followedIntervals++; leader == p.from {
+		p.followedIntervals = 0
+	}
+	if p.from == n.config.ID && p.followedIntervals >= earlyProofIntervalsMin &&
 		n.isSteadilySlowerThanLeader(v, p.cause) {
 		p.leftNanos = 0
 	}
-	old := v.find(p.from)
-	if since < proofIntervalsMin || since > proofIntervalsMax || old == nil ||
-		n.role.Leader != p.from && n.isSlow(n.role.Leader) {
+	if since < proofIntervalsMin ||
+		leader != p.from && (p.followedIntervals < windowIntervals || n.isSlow(leader)) {
 		return
 	}
 	for f := range frequencies {

@@ -20,7 +20,8 @@ type slowCluster struct {
 	messages        int
 	syncs           int
 	writes          bool
-	lostTimeoutNows int // how many further MsgTimeoutNow are lost
+	lostTimeoutNows int    // how many further MsgTimeoutNow are lost
+	stalled         uint64 // a node that gets no ticks
 }
 
 const slowTick = 100 * time.Millisecond
@@ -52,7 +53,9 @@ func (c *slowCluster) run(d time.Duration) {
 	for end := c.now + d; c.now < end; {
 		c.now += slowTick
 		for id := uint64(1); id <= 3; id++ {
-			c.drive(id, Event{Kind: EventTick, Now: int64(c.now), Index: uint64(slowTick + c.late(id))})
+			if id != c.stalled {
+				c.drive(id, Event{Kind: EventTick, Now: int64(c.now), Index: uint64(slowTick + c.late(id))})
+			}
 		}
 		if c.writes {
 			c.put(c.leader(), uint64(c.now), "v")
@@ -212,4 +215,42 @@ func TestBurstsOfLoadCostOneHandOver(t *testing.T) {
 		}
 		require.Len(t, c.leaders, 2, burst)
 	}
+}
+
+// saturateUntilHandOver makes node 1 late until it has handed over.
+func (c *slowCluster) saturateUntilHandOver() {
+	c.late = only(1, 100*time.Millisecond)
+	for c.leader() == 1 {
+		require.Less(c.t, c.now, time.Minute)
+		c.run(slowTick)
+	}
+	c.late = only(0, 0)
+}
+
+func TestAnOldLeadersBacklogDoesNotEndThePause(t *testing.T) {
+	c := newSlowCluster(t)
+	c.saturateUntilHandOver()
+	for range 3 { // it works off its queue in steps of a second
+		c.stalled = 1
+		c.run(time.Second - slowTick)
+		c.stalled, c.late = 0, only(1, time.Second-slowTick)
+		c.run(slowTick)
+	}
+	c.late = only(0, 0)
+	c.run(time.Minute)
+	require.Positive(t, c.status(1).HandOverPauseNanos)
+}
+
+func TestDelaysOfASecondLeadershipDoNotEndThePause(t *testing.T) {
+	c := newSlowCluster(t)
+	c.saturateUntilHandOver()
+	c.run(4 * time.Second)
+	c.drive(c.leader(), Event{Kind: EventTransfer, ID: 1, Peer: 1})
+	c.late = only(1, 100*time.Millisecond)
+	c.run(6 * time.Second)
+	c.drive(1, Event{Kind: EventTransfer, ID: 2, Peer: 3})
+	c.late = only(0, 0)
+	c.run(time.Minute)
+	require.Equal(t, []uint64{1, 2, 1, 3}, c.leaders)
+	require.Positive(t, c.status(3).HandOverPauseNanos)
 }

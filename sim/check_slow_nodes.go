@@ -37,6 +37,7 @@ type slowNodeChecker struct {
 	last     *process // the last leader that handed over
 	lastAt   int64
 	lastDisk bool // its disk was the cause
+	lastVoid bool // its hand-over came too late or was undone, so another one may follow
 	unproven int  // the hand-overs in a row by a node that was healthy right afterwards
 }
 
@@ -66,6 +67,9 @@ const (
 	pauseNanos = 30 * 60e9
 	// proofNanos is how long an old leader must stay slow for the pause after its hand-over to end.
 	proofNanos = 17e9
+	// retryNanos is the age of a hand-over from which the pause ends if the old leader leads, still or
+	// again, and is slow.
+	retryNanos = 10e9
 	// loadEntries is how many log entries show that the cluster has had steady load.
 	loadEntries = 30
 )
@@ -156,6 +160,9 @@ func (c *slowNodeChecker) checkStatus(p *process, s *slowState) {
 		c.checkNames(p, status.Slow)
 		c.checkLeader(p, s)
 		c.checkPause(p, status.HandOverPauseNanos)
+		if age := c.w.now - c.lastAt; c.last != nil && age >= retryNanos && age <= proofNanos+blipNanos {
+			c.lastVoid = c.lastVoid || status.Role.Leader == c.last.id
+		}
 	}
 	if status.HandOvers > s.handOvers && !status.DiskHangs {
 		c.w.probe(probeSlowHandOver)
@@ -310,7 +317,8 @@ func (c *slowNodeChecker) checkLatency(p *process, responses []replica.Response)
 }
 
 // checkHandOver verifies that a leader had a reason to hand over, and that leadership does not
-// wander.
+// wander. An election that returns leadership to the old leader undoes its hand-over, and the nodes
+// can't know whether it is slow by itself or saturated. So each such election allows one more.
 func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.HandOver) {
 	w, calm := c.w, &c.w.promptness
 	if calm.faults == 0 && w.now-max(calm.disturbed, calm.delayedUntil) > healthIntervals*w.electionTimeout() {
@@ -328,11 +336,14 @@ func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.Han
 		return
 	}
 	disk := h.Slow.Cause == cluster.SlowDisk
-	if c.last == nil || c.nodes[c.last.number-1].outlierUntil > c.lastAt {
+	// After a long step a leader may not know yet that it is deposed. Its hand-over moves nothing, and
+	// its successor may act before it learns of the pause.
+	deposed := slices.ContainsFunc(w.processes, func(q *process) bool { return q.role.Term > p.role.Term })
+	if c.last == nil || c.lastVoid || deposed || c.nodes[c.last.number-1].outlierUntil > c.lastAt {
 		c.unproven = 0
 	} else if c.unproven++; c.unproven > 1 || !disk && !c.lastDisk {
 		w.fail("slowness", "n%d hands over only %v after n%d did, which has not been slow since",
 			p.number, plan.Duration(w.now-c.lastAt), c.last.number)
 	}
-	c.firstAt, c.last, c.lastAt, c.lastDisk = cmp.Or(c.firstAt, w.now), p, w.now, disk
+	c.firstAt, c.last, c.lastAt, c.lastDisk, c.lastVoid = cmp.Or(c.firstAt, w.now), p, w.now, disk, deposed
 }

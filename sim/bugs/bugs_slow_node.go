@@ -63,8 +63,9 @@ func slowNodeBugs() []Bug {
 			Name:  "hand-over-proved-by-old-samples",
 			Title: "the old leader's delays from before its hand-over prove that it is still slow",
 			Edits: []Edit{{"cluster/slow_leader.go",
-				`	if since < proofIntervalsMin || since > proofIntervalsMax`,
-				`	if since > proofIntervalsMax`}},
+				`	if since < proofIntervalsMin ||
+		leader != p.from && (p.followedIntervals < windowIntervals || n.isSlow(leader)) {`,
+				`	if leader != p.from && n.isSlow(leader) {`}},
 		},
 		{
 			Name:  "slow-node-campaigns-first",
