@@ -4,12 +4,10 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -18,183 +16,206 @@ import (
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
+	"github.com/lockstepdb/lockstep/internal/testutil/walkthrough"
 	"github.com/stretchr/testify/require"
 )
 
-// untestedForm is how docs/operations.md marks a command that no test runs; what follows says why.
-var untestedForm = regexp.MustCompile(`^    .* # untested: \S`)
-
-// Whatever the page shows as a command is one that the story below runs, or says why not.
-func TestOperationsHaveNoOtherCommands(t *testing.T) {
-	shown := 0
-	for _, line := range strings.Split(document(t, "docs/operations.md"), "\n") {
-		if !strings.HasPrefix(line, "    ") {
-			continue
-		}
-		shown++
-		require.True(t, commandForm.MatchString(line) != untestedForm.MatchString(line),
-			"it is neither run by TestOperations nor marked `# untested: WHY`: %s", line)
+// TestOperations follows docs/operations.md: a cluster is inspected, upgraded and backed up, loses
+// a disk, gains and loses a fourth node, loses its majority, and is restored.
+func TestOperations(t *testing.T) {
+	s := newSite(t)
+	for node := 1; node <= 3; node++ {
+		s.configure(node, "")
+		s.startNode(node)
 	}
-	require.Greater(t, shown, 10)
+	s.run(s.workstation, "lockstep kv put a one")
+	s.awaitReady(1, 2, 3)
+	s.follow("Look at a cluster")
+	s.follow("Back up")
+	for node := 1; node <= 3; node++ {
+		s.follow("Upgrade", node)
+	}
+
+	s.loseDisk(3)
+	s.follow("Replace a node", 3)
+	s.configure(4, "join: true")
+	s.follow("Add a node", 4)
+	s.follow("Remove a node", 4)
+
+	s.run(s.workstation, "lockstep kv put a two")
+	s.run(s.workstation, "lockstep kv get a --stale --endpoint 10.0.0.1:9081 | grep -qx two")
+	s.loseDisk(2)
+	s.loseDisk(3)
+	s.follow("A lost majority")
+	for _, machine := range s.machines[:3] {
+		s.run(s.workstation, "cp rescue-1.lockstep "+filepath.Join(machine, "monday.lockstep"))
+	}
+	s.follow("Restore", 1, 2, 3)
+	require.Equal(t, "two", strings.TrimSpace(s.run(s.workstation, "lockstep kv get a")))
+
+	for _, step := range s.steps {
+		require.True(t, s.followed[step.Heading] || step.Heading == "Operations", "the test does not follow %s", step)
+	}
 }
 
-// site is a cluster whose operator follows docs/operations.md, with a directory for each machine.
+// site is a cluster whose operator follows docs/operations.md. Each machine is a directory, its
+// node has ports on loopback, and goroutines take the place of systemd. The nodes use no TLS, so
+// the variables at the top of the page are not set as shown; the walkthrough for three machines
+// tests those.
 type site struct {
 	*testing.T
-	c         *testcluster.Cluster
-	machines  []*reader         // of nodes 1 to 4
-	running   []*exec.Cmd       // nodes that the page had started
-	addresses []map[int]string  // by the port that the page gives them
-	sections  map[string]string // that were not followed yet, by title
+	steps       []walkthrough.Step
+	followed    map[string]bool // by heading
+	workstation string
+	machines    [4]string
+	stops       [4]func() // of the nodes that run
+	// localize replaces the page's addresses and paths by those of the test.
+	localize *strings.Replacer
 }
 
-// ports are those of the page, which has each node on a machine of its own.
-var ports = []int{8081, 9081, 16801}
+func newSite(t *testing.T) *site {
+	if _, err := exec.LookPath("bash"); err != nil {
+		t.Skip("bash is not installed; install it to run the commands of docs/operations.md")
+	}
+	s := &site{T: t, followed: map[string]bool{}, workstation: t.TempDir()}
+	// The page's blocks are indented, because they belong to the items of lists.
+	page := regexp.MustCompile(`(?m)^   `).ReplaceAllString(document(t, "docs/operations.md"), "")
+	path := filepath.Join(s.workstation, "operations.md")
+	require.NoError(t, os.WriteFile(path, []byte(page), 0o600))
+	s.steps = walkthrough.Read(t, path)
 
-func newSite(t *testing.T, c *testcluster.Cluster) *site {
-	s := &site{T: t, c: c, sections: map[string]string{}}
-	for _, n := range c.Nodes() {
-		s.addresses = append(s.addresses, map[int]string{8081: n.HTTP, 9081: n.GRPC, 16801: n.Peer})
-	}
-	s.addresses = append(s.addresses, map[int]string{})
-	for _, port := range ports {
-		free, err := testcluster.FreePorts(1)
-		require.NoError(t, err)
-		s.addresses[3][port] = fmt.Sprintf("127.0.0.1:%d", free.HTTP)
-	}
-	for range s.addresses {
-		m := newReader(t, c)
-		for i, all := range s.addresses {
-			for port, address := range all {
-				m.numbers[net.JoinHostPort(fmt.Sprintf("10.0.0.%d", i+1), strconv.Itoa(port))] = address
-			}
-		}
-		s.machines = append(s.machines, m)
-	}
-	for _, text := range strings.Split(document(t, "docs/operations.md"), "\n## ")[1:] {
-		title, body, _ := strings.Cut(text, "\n")
-		if len(examples(body)) > 0 {
-			s.sections[title] = body
+	free, err := testcluster.FreePorts(len(s.machines))
+	require.NoError(t, err)
+	pairs := []string{"sudo ", "", "/etc/lockstep/", "./", "/var/lib/lockstep/", "./"}
+	for i := range s.machines {
+		s.machines[i] = t.TempDir()
+		for shown, first := range map[int]int{8081: free.HTTP, 9081: free.GRPC, 16801: free.Peer} {
+			pairs = append(pairs, fmt.Sprintf("10.0.0.%d:%d", i+1, shown), fmt.Sprintf("127.0.0.1:%d", first+i))
 		}
 	}
+	s.localize = strings.NewReplacer(pairs...)
+	t.Cleanup(func() {
+		for i := range s.machines {
+			s.stopNode(i + 1)
+		}
+	})
 	return s
 }
 
-// configure writes a machine's lockstep.yaml. An option is a line of it.
-func (s *site) configure(node int, cluster string, options ...string) {
-	a := s.addresses[node-1]
-	lines := append(options, "cluster: "+cluster, fmt.Sprint("node: ", node), "data-dir: ./data",
-		"http-address: "+a[8081], "grpc-address: "+a[9081], "peer-address: "+a[16801], `admin-address: ""`, "peers:")
-	for i, a := range s.addresses[:max(3, node)] {
-		lines = append(lines, fmt.Sprintf("  - {node: %d, peer: %q, http: %q, grpc: %q}",
-			i+1, a[16801], a[8081], a[9081]))
+// configure writes a machine's lockstep.yaml, with one further line.
+func (s *site) configure(node int, line string) {
+	text := fmt.Sprintf(`%[2]s
+cluster: prod
+node: %[1]d
+data-dir: /var/lib/lockstep/node
+http-address: 10.0.0.%[1]d:8081
+grpc-address: 10.0.0.%[1]d:9081
+peer-address: 10.0.0.%[1]d:16801
+admin-address: ""
+peers:
+`, node, line)
+	for peer := 1; peer <= max(3, node); peer++ {
+		text += fmt.Sprintf(
+			`  - {node: %[1]d, peer: "10.0.0.%[1]d:16801", http: "10.0.0.%[1]d:8081", grpc: "10.0.0.%[1]d:9081"}`+"\n",
+			peer)
 	}
-	require.NoError(s, os.WriteFile(filepath.Join(s.machines[node-1].path, "lockstep.yaml"),
-		[]byte(strings.Join(lines, "\n")+"\n"), 0o600))
+	path := filepath.Join(s.machines[node-1], "lockstep.yaml")
+	require.NoError(s, os.WriteFile(path, []byte(s.localize.Replace(text)), 0o600))
 }
 
-// follow does what a section says, on the machines of these nodes.
-func (s *site) follow(title string, nodes ...int) {
+// nodeStates matches what a node's row in `lockstep status` may change to at any time.
+var nodeStates = regexp.MustCompile(`(leader|follower|(pre-)?candidate) +(true|false)`)
+
+// follow runs the steps under a heading, and compares their standard output with the page. A step
+// that begins with sudo runs on the machine of each of the nodes, and any other on the workstation.
+func (s *site) follow(heading string, nodes ...int) {
 	s.Helper()
-	body, ok := s.sections[title]
-	require.True(s, ok, "docs/operations.md has no commands under %q", title)
-	delete(s.sections, title)
-	for _, node := range nodes {
-		for _, e := range examples(body) {
-			s.do(s.machines[node-1], e.command)
+	for _, step := range s.steps {
+		if step.Heading != heading {
+			continue
+		}
+		s.followed[heading], step.Output = true, nodeStates.ReplaceAllString(step.Output, "…")
+		if !strings.HasPrefix(step.Script, "sudo ") {
+			step.CheckOutput(s, s.run(s.workstation, step.Script))
+			continue
+		}
+		for _, node := range nodes {
+			step.CheckOutput(s, s.runOnMachine(node, step.Script))
 		}
 	}
+	require.True(s, s.followed[heading], "docs/operations.md has no commands under %q", heading)
 }
 
-// do repeats a command until it succeeds, as an operator would when an error says to try again. A
-// node runs until the test ends.
-func (s *site) do(m *reader, command string) {
+func (s *site) runOnMachine(node int, script string) (output string) {
 	s.Helper()
-	if strings.HasPrefix(command, "bin/lockstep serve") {
-		node := m.shell(s.Context(), "exec "+m.mine(command))
-		require.NoError(s, node.Start())
-		s.running = append(s.running, node)
-		return
+	for line := range strings.Lines(script) {
+		switch line = strings.TrimSpace(line); {
+		case line == "sudo systemctl start lockstep":
+			s.startNode(node)
+		case line == "sudo systemctl stop lockstep", line == "sudo systemctl disable --now lockstep":
+			s.stopNode(node)
+		case line == "sudo systemctl restart lockstep":
+			s.stopNode(node)
+			s.startNode(node)
+		case strings.HasPrefix(line, "sudo chown "): // the nodes of the test have no user of their own
+		default:
+			output += s.run(s.machines[node-1], line)
+		}
 	}
+	return output
+}
+
+// run repeats a command until it succeeds, as an operator would when an error says to try again. It
+// returns the standard output.
+func (s *site) run(dir, command string) string {
+	s.Helper()
 	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
-		var errs bytes.Buffer
-		c := m.shell(within(s.T), m.mine(command))
-		c.Stderr = &errs
-		if err := c.Run(); err == nil {
-			return
+		var out, errs bytes.Buffer
+		c := exec.CommandContext(within(s.T), "bash", "-ec", `lockstep() { "$0" "$@"; }; `+s.localize.Replace(command),
+			binary)
+		c.Dir, c.Stdout, c.Stderr = dir, &out, &errs
+		c.Env = append(os.Environ(), s.localize.Replace("LOCKSTEP_ENDPOINTS=10.0.0.1:9081,10.0.0.2:9081,10.0.0.3:9081"))
+		if c.Run() == nil {
+			return out.String()
 		}
 		require.True(s, time.Now().Before(deadline), "%s: %s", command, errs.String())
 	}
 }
 
-// stop ends the nodes that the page had started.
-func (s *site) stop() {
-	for _, node := range s.running {
-		_ = node.Process.Signal(syscall.SIGTERM) // it may have ended already
+func (s *site) awaitReady(nodes ...int) {
+	for _, node := range nodes {
+		s.run(s.machines[node-1], "lockstep healthcheck --config lockstep.yaml")
 	}
-	for _, node := range s.running {
-		_ = node.Wait()
-	}
-	s.running = nil
 }
 
-// This follows docs/operations.md: a cluster is inspected, backed up, loses a disk, gets a fourth
-// node, loses its majority, and is restored.
-func TestOperations(t *testing.T) {
-	c := start(t, testcluster.Options{Nodes: 3, Args: []string{"--no-restart"}})
-	s := newSite(t, c)
-	t.Cleanup(s.stop)
-	first := s.machines[0]
-	s.do(first, "bin/lockstep kv put a one")
-	s.configure(1, "any")
-	s.follow("Look at a cluster", 1)
-	s.follow("Upgrade", 1)
-	s.follow("Back up", 1)
-	s.do(first, "bin/lockstep kv put a two")
-
-	name := strings.TrimSpace(identity(t, c.Nodes()[0].Dir, "cluster"))
-	require.NoError(t, c.Kill(3))
-	s.configure(3, name) // its directory is empty
-	// Until the command has marked it, the node exits. Its supervisor starts it again.
-	supervisor, stopSupervisor := context.WithCancel(t.Context())
-	var supervised sync.WaitGroup
-	defer supervised.Wait()
-	defer stopSupervisor()
-	supervised.Go(func() {
-		m := s.machines[2]
-		for wait.For(supervisor, 200*time.Millisecond) {
-			_ = m.shell(supervisor, "exec "+m.mine("bin/lockstep serve --config lockstep.yaml")).Run()
+// startNode runs a node until stopNode, and starts it again whenever it exits.
+func (s *site) startNode(node int) {
+	require.Nil(s, s.stops[node-1], "node %d runs already", node)
+	ctx, cancel := context.WithCancel(context.Background())
+	var supervisor sync.WaitGroup
+	supervisor.Go(func() {
+		for again := true; again; again = wait.For(ctx, 200*time.Millisecond) {
+			c := exec.CommandContext(ctx, binary, "serve", "--config", "lockstep.yaml")
+			c.Dir, c.WaitDelay = s.machines[node-1], waitTimeout
+			c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) }
+			_ = c.Run() // a node without its data exits until it is replaced
 		}
 	})
-	s.follow("Replace a node", 1)
-	s.configure(4, name, "join: true")
-	s.follow("Add a node", 4)
-	stopSupervisor()
-	supervised.Wait()
-	require.NoError(t, os.RemoveAll(filepath.Join(s.machines[2].path, "data")))
-	require.NoError(t, c.Kill(2))
-	s.follow("A lost majority", 1)
-	_, err := c.Stop(within(t))
-	require.NoError(t, err)
-	s.stop()
-
-	rescued, err := os.ReadFile(filepath.Join(first.path, "rescue.lockstep"))
-	require.NoError(t, err)
-	for node := 1; node <= 3; node++ {
-		s.configure(node, "again")
-		// What was rescued is what the page restores: it has the last write.
-		require.NoError(t, os.WriteFile(filepath.Join(s.machines[node-1].path, "monday.lockstep"), rescued, 0o600))
+	s.stops[node-1] = func() {
+		cancel()
+		supervisor.Wait()
 	}
-	s.follow("Restore", 1, 2, 3)
-	s.do(first, `test "$(bin/lockstep kv get a)" = two`)
-	require.Empty(t, s.sections, "sections with commands that nobody followed")
 }
 
-// identity reads a line of a directory's identity.
-func identity(t *testing.T, dir, word string) string {
-	text, err := os.ReadFile(filepath.Join(dir, "IDENTITY"))
-	require.NoError(t, err)
-	m := regexp.MustCompile(`(?m)^` + word + ` (.*)$`).FindSubmatch(text)
-	require.NotNil(t, m)
-	return string(m[1])
+func (s *site) stopNode(node int) {
+	if stop := s.stops[node-1]; stop != nil {
+		stop()
+		s.stops[node-1] = nil
+	}
+}
+
+// loseDisk stops a node, and empties its data directory.
+func (s *site) loseDisk(node int) {
+	s.stopNode(node)
+	s.run(s.machines[node-1], "rm -r node; mkdir node")
 }
