@@ -22,8 +22,8 @@ const (
 	// the windows hold only later samples, and the span covers the gap between two pauses.
 	proofIntervalsMin = windowIntervals + 2
 	proofIntervalsMax = proofIntervalsMin + 12
-	// The old leader itself can prove it after earlyProofIntervalsMin as a follower, when its recent
-	// intervals have all begun after its clients had time to move.
+	// The old leader itself can prove it after earlyProofIntervalsMin as a follower, when its
+	// recent intervals have all begun after its clients had time to move.
 	earlyProofIntervalsMin = recentIntervals + 2
 )
 
@@ -40,9 +40,10 @@ type handOverPause struct {
 	cause     SlowCause
 	unproven  uint64 // the hand-overs in a row that have not proved useful
 	leftNanos int64  // 0 once the pause is over
-	// followedIntervals counts the intervals that this node has ended since the old leader last led.
-	// It is not reported. The time since the hand-over can't replace it: a saturated node steps down
-	// late, then works off its queue in a few very long intervals, and may be elected again.
+	// followedIntervals counts the intervals that this node has ended since the old leader last
+	// led. It is not reported. The time since the hand-over can't replace it: a saturated node
+	// steps down late, then works off its queue in a few very long intervals, and may be elected
+	// again.
 	followedIntervals int
 }
 

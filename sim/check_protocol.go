@@ -403,8 +403,8 @@ func (c *protocolChecker) checkTransferTarget(p *process, to, term uint64) {
 		return // the target was wiped since the leader learned of its log; its peers reject it
 	}
 	if p.node.Marks().Term > term || q.up && q.node.Marks().Term > term {
-		// A later leader may have changed the target's log, or p's own in the rest of this step, so the
-		// logs are not those that p compared.
+		// A later leader may have changed the target's log, or p's own in the rest of this step, so
+		// the logs are not those that p compared.
 		return
 	}
 	own, other := c.w.checks.view(p), c.w.checks.view(q)

@@ -67,8 +67,8 @@ const (
 	pauseNanos = 30 * 60e9
 	// proofNanos is how long an old leader must stay slow for the pause after its hand-over to end.
 	proofNanos = 17e9
-	// retryNanos is the age of a hand-over from which the pause ends if the old leader leads, still or
-	// again, and is slow.
+	// retryNanos is the age of a hand-over from which the pause ends if the old leader leads, still
+	// or again, and is slow.
 	retryNanos = 10e9
 	// loadEntries is how many log entries show that the cluster has had steady load.
 	loadEntries = 30
@@ -336,8 +336,8 @@ func (c *slowNodeChecker) checkHandOver(p *process, s *slowState, h *cluster.Han
 		return
 	}
 	disk := h.Slow.Cause == cluster.SlowDisk
-	// After a long step a leader may not know yet that it is deposed. Its hand-over moves nothing, and
-	// its successor may act before it learns of the pause.
+	// After a long step a leader may not know yet that it is deposed. Its hand-over moves nothing,
+	// and its successor may act before it learns of the pause.
 	deposed := slices.ContainsFunc(w.processes, func(q *process) bool { return q.role.Term > p.role.Term })
 	if c.last == nil || c.lastVoid || deposed || c.nodes[c.last.number-1].outlierUntil > c.lastAt {
 		c.unproven = 0

@@ -169,12 +169,13 @@ func (s *site) runOnMachine(node int, script string) (output string) {
 // returns the standard output.
 func (s *site) run(dir, command string) string {
 	s.Helper()
+	const endpoints = "LOCKSTEP_ENDPOINTS=10.0.0.1:9081,10.0.0.2:9081,10.0.0.3:9081"
 	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(100 * time.Millisecond) {
 		var out, errs bytes.Buffer
 		c := exec.CommandContext(within(s.T), "bash", "-ec", `lockstep() { "$0" "$@"; }; `+s.localize.Replace(command),
 			binary)
 		c.Dir, c.Stdout, c.Stderr = dir, &out, &errs
-		c.Env = append(os.Environ(), s.localize.Replace("LOCKSTEP_ENDPOINTS=10.0.0.1:9081,10.0.0.2:9081,10.0.0.3:9081"))
+		c.Env = append(os.Environ(), s.localize.Replace(endpoints))
 		if c.Run() == nil {
 			return out.String()
 		}
