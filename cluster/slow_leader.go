@@ -110,9 +110,6 @@ func (n *Node) endPauseIfProven(v healthView) {
 // explain that, and it shows within seconds, so that a fault which is soon healed leaves no pause.
 func (n *Node) isSteadilySlowerThanLeader(v healthView, cause SlowCause) bool {
 	h, self, leader := &n.health, v.find(n.config.ID), v.find(n.role.Leader)
-	if self == nil || leader == nil || leader == self {
-		return false
-	}
 	own := h.disk.steady()
 	switch cause {
 	case SlowCPU:
@@ -122,7 +119,7 @@ func (n *Node) isSteadilySlowerThanLeader(v healthView, cause SlowCause) bool {
 			return delayRange{atLeast: h.peer(other.id).roundTrips.steady()}
 		}).atLeast
 	}
-	return threshold{frequency: mostly}.exceeds(own, v.leaderDelay(leader, sometimes).atMost)
+	return leader != nil && threshold{frequency: mostly}.exceeds(own, v.leaderDelay(leader, sometimes).atMost)
 }
 
 // handOverIfSlow begins a leader transfer if this leader is slow, another voter would be clearly

@@ -254,3 +254,21 @@ func TestDelaysOfASecondLeadershipDoNotEndThePause(t *testing.T) {
 	require.Equal(t, []uint64{1, 2, 1, 3}, c.leaders)
 	require.Positive(t, c.status(3).HandOverPauseNanos)
 }
+
+func TestARareDelayOfTheOldLeaderEndsThePause(t *testing.T) {
+	c := newSlowCluster(t)
+	c.late = func(id uint64) time.Duration {
+		if id == 1 && c.now%(2*time.Second) < slowTick {
+			return 200 * time.Millisecond
+		}
+		return time.Millisecond
+	}
+	for c.leader() == 1 {
+		require.Less(t, c.now, time.Minute)
+		c.run(slowTick)
+	}
+	c.run(10 * time.Second)
+	require.Positive(t, c.status(3).HandOverPauseNanos)
+	c.run(3 * time.Second)
+	require.Zero(t, c.status(3).HandOverPauseNanos)
+}

@@ -157,7 +157,7 @@ func (s *site) runOnMachine(node int, script string) (output string) {
 		case line == "sudo systemctl restart lockstep":
 			s.stopNode(node)
 			s.startNode(node)
-		case strings.HasPrefix(line, "sudo chown "): // the nodes of the test have no user of their own
+		case strings.HasPrefix(line, "sudo chown "): // the test's nodes have no user of their own
 		default:
 			output += s.run(s.machines[node-1], line)
 		}
