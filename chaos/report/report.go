@@ -125,7 +125,7 @@ func factsOf(r *run.Result) []fact {
 	l := &r.Load.Total.Latencies
 	throughput := human.Thousands(int(r.Calm())) + "/s"
 	if r.Options.Rate > 0 {
-		throughput += " of " + human.Thousands(int(r.Options.Rate)) + "/s offered"
+		throughput += " (target " + human.Thousands(r.Options.Rate) + "/s)"
 	}
 	facts := []fact{
 		{"throughput between faults", throughput},

@@ -22,7 +22,17 @@ type picture struct {
 	script string
 }
 
+// pictures begins with the benchmark, because the other runs raise the load average it reports.
 var pictures = []picture{
+	{
+		name: "benchmark", progress: "comparing with etcd, about 90 s; nothing else should run", run: runBenchmark,
+		width: 900, height: 1200,
+		script: `
+			hide(".bar nav, .bar .file, .facts > :nth-child(3), .command, #figures");
+			(await find(".lead")).style.cssText = "max-width: none; font-size: 14px";
+			document.querySelectorAll("h2").forEach(h => h.style.cssText = "margin: 12px 0 4px; font-size: 16px");
+			return await bottom("#latency") + 14;`,
+	},
 	{
 		name: "simulator", progress: "simulating a crash and a partition", run: runSimulator, width: 830, height: 600,
 		script: `
@@ -50,15 +60,6 @@ var pictures = []picture{
 			hide(".bar nav, .bar .file, .facts > :nth-child(n+5), .command, #timeline h2");
 			(await find("#timeline")).style.marginTop = "12px";
 			return await bottom("#timeline") + 14;`,
-	},
-	{
-		name: "benchmark", progress: "comparing with etcd, about 90 s; nothing else should run", run: runBenchmark,
-		width: 900, height: 1200,
-		script: `
-			hide(".bar nav, .bar .file, .facts > :nth-child(3), .command, #figures");
-			(await find(".lead")).style.cssText = "max-width: none; font-size: 14px";
-			document.querySelectorAll("h2").forEach(h => h.style.cssText = "margin: 12px 0 4px; font-size: 16px");
-			return await bottom("#latency") + 14;`,
 	},
 	{
 		name: "status", progress: "putting a light load on three nodes, about a minute", run: runLoadedCluster,

@@ -76,5 +76,5 @@ func TestChoosingPictures(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"status", "chaos"}, []string{chosen[0].name, chosen[1].name})
 	_, err = choose([]string{"sim"})
-	require.ErrorContains(t, err, "choose from simulator, ")
+	require.ErrorContains(t, err, "choose from benchmark, simulator, ")
 }
