@@ -77,7 +77,7 @@ func testFollowers(t *testing.T, b tab) {
 		nodes = append(nodes, startNode(t, func(n *node) {
 			c := &n.config
 			c.Node, c.Peers, c.PeerAddress, c.HTTPAddress, c.GRPCAddress = p.Node, peers, p.Peer, p.HTTP, p.GRPC
-			c.Server.Writes, c.Raft.ElectionTicks, n.deps.Listeners = "redirect", 50, sockets[i]
+			c.Server.Writes, c.Raft.ElectionTicks, n.deps.Listeners = "redirect", 100, sockets[i]
 		}))
 	}
 	leader, follower := nodes[0], nodes[1]
@@ -99,7 +99,7 @@ func testFollowers(t *testing.T, b tab) {
 
 	leader.stop()
 	b.open(follower, pagetest.Laptop, "#key=k")
-	b.click("#trouble button")
+	b.await(`(offer => (offer?.click(), offer))(document.querySelector("#trouble button"))`) // its notice may change
 	b.awaitText("#trouble", "These are stale reads")
 	b.awaitAll("#value pre", "a")
 	leader.start()

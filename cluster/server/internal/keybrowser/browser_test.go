@@ -24,6 +24,7 @@ func TestInABrowser(t *testing.T) {
 		{"flood", testFlood},
 		{"hidden tab", testHiddenTab},
 		{"edit", testEdit},
+		{"files", testFiles},
 		{"conflict", testConflict},
 		{"unknown outcome", testUnknownOutcome},
 		{"leases", testLeases},

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -122,14 +123,16 @@ func testHiddenTab(t *testing.T, b tab) {
 	b.open(n, pagetest.Laptop, "")
 	b.awaitLive()
 	require.EqualValues(t, 1, n.watches.Load())
-	setHidden := func(isHidden bool) { // a headless browser has no tab that is really hidden
-		b.Frame(fmt.Sprintf(`Object.defineProperty(document, "hidden", {value: %v, configurable: true});
-			document.dispatchEvent(new Event("visibilitychange"))`, isHidden))
+	b.Text("void (window.other = window.open())")
+	for deadline := time.Now().Add(10 * time.Second); !b.Yes("document.hidden"); time.Sleep(pause) {
+		if time.Now().After(deadline) {
+			b.Text("other.close()")
+			t.Skip("this browser does not hide a tab when it opens another")
+		}
 	}
-	setHidden(true)
 	require.Eventually(t, func() bool { return n.watches.Load() == 0 }, patience, pause)
 	n.put("k", "while hidden")
-	setHidden(false)
+	b.Text("other.close()")
 	b.awaitAll("#changes .preview", "while hidden")
 }
 

@@ -46,6 +46,7 @@ type node struct {
 	delay         atomic.Int64 // added to each request, in nanoseconds
 	watches       atomic.Int64 // open requests for /watch
 	isCut         atomic.Bool  // the proxy responds with 502
+	changesHost   atomic.Bool  // the proxy sends the node's address as Host
 	losesResponse atomic.Bool  // the next transaction is executed, and the proxy responds with 502
 }
 
@@ -98,6 +99,10 @@ func (n *node) url(path string) string { return "http://" + *n.address.Load() + 
 func (n *node) forward(w http.ResponseWriter, r *http.Request) {
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: *n.address.Load()})
 	proxy.ErrorLog = log.New(io.Discard, "", 0)
+	r.Header.Del("Sec-Fetch-Site") // browsers send it only with TLS or on loopback
+	if n.changesHost.Load() {
+		r.Host = *n.address.Load()
+	}
 	time.Sleep(time.Duration(n.delay.Load()))
 	switch {
 	case n.isCut.Load():
@@ -189,7 +194,8 @@ func quote(v any) string {
 }
 
 func textsOf(selector string) string {
-	return `[...document.querySelectorAll(` + quote(selector) + `)].filter(n => n.checkVisibility()).map(n => n.textContent)`
+	return `[...document.querySelectorAll(` + quote(selector) + `)]` +
+		`.filter(node => node.checkVisibility()).map(node => node.textContent)`
 }
 
 // awaitText waits until a visible element that matches the selector contains a text.

@@ -99,6 +99,7 @@ func testValues(t *testing.T, b tab) {
 	n.put("text", "\ufeffa\r\n\tb\u202e"+markup)
 	n.put("large", "["+strings.Repeat(`"é",`, 1<<20/5-2)+`"end"]`)
 	n.put("deep", strings.Repeat("[", 50_000)+strings.Repeat("]", 50_000))
+	n.put("escapes", `["`+strings.Repeat(`\n`, 1<<19-4)+`end"]`)
 	n.put("binary", "\x00\xff<"+strings.Repeat("\x01a", 1<<19-2))
 
 	b.open(n, pagetest.Laptop, "#key=json")
@@ -113,12 +114,14 @@ func testValues(t *testing.T, b tab) {
 	b.goTo("#key=text")
 	b.awaitAll("#value pre", `\u{feff}a\r`+"\n\tb"+`\u{202e}`+markup)
 
-	for key, end := range map[string]string{"large": `"end"`, "deep": "\n]", "binary": "000ffff0"} {
+	for key, end := range map[string]string{
+		"large": `"end"`, "deep": "\n]", "escapes": "\n]", "binary": "000ffff0",
+	} {
 		b.goTo("#key=" + key)
 		b.awaitAll("#key-name", key)
 		b.click("#value-paging button:last-child")
 		b.awaitText("#value pre", end)
-		require.Less(t, b.count("#value *"), 10_000)
+		require.Less(t, b.count("#value *"), 20_000)
 	}
 }
 

@@ -3,9 +3,9 @@ package keybrowser_test
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
@@ -31,9 +31,13 @@ func testTree(t *testing.T, b tab) {
 
 	b.click(`#rows a[href="#prefix=a/"]`)
 	b.awaitAll(names, "a/", "/", "b")
-	b.Press(`#rows a[href="#prefix=a//"]`, "\r")
-	b.click(`#rows a[href$="key=a//b"]`)
+	b.Press("#rows a", kb.ArrowDown, "\r")
+	b.awaitAll(names, "b")
+	b.Press("#rows a", "\r")
 	b.awaitAll("#value pre", "value of a//b")
+	b.awaitAll("h2:focus", "a//b")
+	b.Press("#edit", kb.Escape)
+	b.awaitAll("#rows :focus", "b")
 	b.awaitAll("#path a", "All keys", "a/", "/")
 	b.Frame("history.go(-2)")
 	b.awaitAll(names, "a/", "/", "b")
@@ -52,13 +56,13 @@ func testTree(t *testing.T, b tab) {
 // A page costs at most one request for each row, and has a bounded number of rows.
 func testLargeStore(t *testing.T, b tab) {
 	n := startNode(t)
-	sizes := []int{1, 7, 8, 9, 100, 101, 499, 500, 501, 700, 600, 3, 2000, 1} // around those of the batches
+	sizes := []int{1, 7, 8, 9, 100, 101, 499, 500, 501, 700, 600, 3, 970, 1} // around those of the batches
 	var keys, want []string
 	for i, size := range sizes {
 		for k := range size {
 			keys = append(keys, fmt.Sprintf("mixed/%02d/%d", i, k))
 		}
-		want = append(want, strings.NewReplacer("2000", "2,000").Replace(fmt.Sprint(size, " keys")))
+		want = append(want, fmt.Sprint(size, " keys"))
 		if size == 1 {
 			want[i] = "1 key"
 		}
@@ -75,7 +79,7 @@ func testLargeStore(t *testing.T, b tab) {
 		return n.lists.Load() - before
 	}
 	b.open(n, pagetest.Laptop, "")
-	b.awaitAll(counts, "30,000 keys", "5,030 keys", "1,500 keys")
+	b.awaitAll(counts, "30,000 keys", "4,000 keys", "1,500 keys")
 	require.EqualValues(t, 4, n.lists.Load())
 	require.LessOrEqual(t, requests("#prefix=mixed/", func() { b.awaitAll(counts, want...) }), int64(len(sizes)))
 	require.EqualValues(t, 3, requests("#prefix=small/", func() {

@@ -1,8 +1,15 @@
 package keybrowser_test
 
 import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
@@ -63,6 +70,32 @@ func testEdit(t *testing.T, b tab) {
 	require.Contains(t, body, "lease-not-found")
 }
 
+// A downloaded value, loaded into a new key, is the same value.
+func testFiles(t *testing.T, b tab) {
+	n, dir, value := startNode(t), t.TempDir(), strings.Repeat("\x00\xff\r\n", 1<<18)
+	n.put("../a:b.bin", value)
+	b.Run(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		_, err := cdp.Call(ctx, target, browser.SetDownloadBehavior,
+			browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir})
+		return err
+	}))
+	b.open(n, pagetest.Laptop, "#key=../a:b.bin")
+	b.click("#download")
+	file := filepath.Join(dir, "a_b.bin")
+	require.Eventually(t, func() bool {
+		content, _ := os.ReadFile(file)
+		return string(content) == value
+	}, patience, pause)
+
+	b.click("#create")
+	b.typeAtEnd("#editor-key", "copy")
+	b.Run(chromedp.SetUploadFiles(chromedp.CSS("#editor-file"), []string{file}))
+	b.awaitText("#editor-note", "1 MiB")
+	b.save()
+	b.awaitSaved()
+	n.requireValue("../copy", value)
+}
+
 func testConflict(t *testing.T, b tab) {
 	n := startNode(t)
 	n.put("k", "first")
@@ -101,8 +134,12 @@ func testUnknownOutcome(t *testing.T, b tab) {
 	n.put("k", "a")
 	b.open(n, pagetest.Laptop, "")
 	b.edit("k", "b")
-	n.losesResponse.Store(true)
+	n.changesHost.Store(true)
 	b.save()
+	b.awaitText("#confirm-error", "Nothing was changed. The node takes this page for another site's")
+	n.changesHost.Store(false)
+	n.losesResponse.Store(true)
+	b.click("#confirm-yes")
 	b.awaitText("#confirm-error", "The outcome is unknown")
 	b.click("#confirm-yes")
 	b.awaitText("#toast", "Saved at revision 2")

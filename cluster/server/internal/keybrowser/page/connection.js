@@ -3,7 +3,7 @@
 const RESPONSE_MILLIS_MAX = 30_000; // for the headers of a response; a node's own limit is 10 s by default
 const BYTES_PER_MILLI_MIN = 16; // a request's body gets the time that it needs at this rate
 const RETRY_MILLIS_MAX = 3000;
-const HEALTH_MILLIS = 5000;
+const HEALTH_MILLIS = 5000, HEALTH_MILLIS_MAX = 10_000;
 
 // Problem is a request that failed. status is 0 if no complete response arrived. The other fields
 // are those of the API's problem document, and kind is the end of its type, such as "compacted".
@@ -19,6 +19,7 @@ class Problem extends Error {
 const connection = {
   health: null,   // the last response of /healthz
   problem: null,  // why the last read failed, or null if it succeeded
+  isSilent: false, // the last request for /healthz got no response
   isStale: false, // the user has chosen to read what this node has
   redirectsReads: false, // that is why; otherwise stale reads stop when the node is ready again
   events: new EventTarget(),
@@ -29,10 +30,12 @@ const retryNow = () => connection.events.dispatchEvent(new Event("retry"));
 // redirect: the leader is another origin, which the page's policy forbids.
 async function send(path, signal, {headers, ...options} = {}) {
   const late = new AbortController();
-  const timer = setTimeout(() => late.abort(), RESPONSE_MILLIS_MAX + (options.body?.length ?? 0) / BYTES_PER_MILLI_MIN);
+  const bodyMillis = (options.body?.length ?? 0) / BYTES_PER_MILLI_MIN;
+  const timer = setTimeout(() => late.abort(), RESPONSE_MILLIS_MAX + bodyMillis);
   try {
     const response = await fetch("../" + path, {
       ...options, headers: {...headers, ...token && {Authorization: "Bearer " + token}}, cache: "no-store",
+      referrerPolicy: "same-origin", // with no-referrer a browser may hide the origin, which the node checks
       redirect: "manual", signal: signal ? AbortSignal.any([signal, late.signal]) : late.signal,
     }).catch(() => { throw new Problem(0); });
     if (response.type === "opaqueredirect") throw new Problem(307, {effect: "none"});
@@ -83,7 +86,7 @@ const leaderAdvice = () => "Open the key browser of the leader" +
   (connection.health?.leader ? `, which is node ${connection.health.leader}.` : ".");
 
 function setProblem(problem) {
-  connection.problem = problem;
+  Object.assign(connection, {problem, isSilent: false});
   showTrouble();
 }
 
@@ -94,13 +97,13 @@ function setStale(isStale) {
 }
 
 function showTrouble() {
-  const {problem, health, isStale} = connection, status = problem?.status;
+  const {problem, health, isSilent, isStale} = connection, status = problem?.status;
   const link = (text, act) => button(text, act, {class: "plain"});
   const offer = place.view !== "leases" && link("Show what this node has", () => setStale(true));
   const retrying = "What you see may be out of date. The page keeps trying. ";
   put($("trouble"),
     status === 401 ? notice("This node needs a token.", link("Sign in", askForToken)) :
-    problem && (status === 0 || status >= 500 && !problem.kind) ? notice("The node does not respond.", retrying) :
+    isSilent || status === 0 || status >= 500 && !problem.kind ? notice("The node does not respond.", retrying) :
     isStale ? notice("These are stale reads.", "They show what this node has, which may be out of date. ",
       link("Read through the leader again", () => setStale(false))) :
     status === 307 ? notice("This node redirects reads to the leader.", leaderAdvice(), " ", offer) :
@@ -108,16 +111,18 @@ function showTrouble() {
     health?.ready === false && notice(`This node is not ready: ${health.reason}.`, retrying, offer));
 }
 
-// pollHealth names the node in the top bar, and notices when it loses or finds its leader.
+// pollHealth names the node in the top bar, and notices when it hangs or loses its leader. An open
+// watch shows neither.
 async function pollHealth(signal) {
   for (;;) {
-    const health = await send("healthz", signal).then(bodyOf).catch(() => null);
-    if (health?.node) {
+    const health = await send("healthz", AbortSignal.timeout(HEALTH_MILLIS_MAX)).then(bodyOf).catch(error => error);
+    connection.isSilent = health.status === 0;
+    if (health.node) {
       connection.health = health;
       put($("node"), `${health.cluster} · node ${health.node}`);
       if (connection.isStale && health.ready && !connection.redirectsReads) setStale(false);
-      showTrouble();
     }
+    showTrouble();
     await until(signal, {millis: connection.isStale && !connection.redirectsReads ? 1000 : HEALTH_MILLIS});
     await untilVisible(signal);
   }

@@ -69,10 +69,12 @@ function warnEditor(key, item) {
     put($("editor-error"));
     $("editor-save").focus();
   };
+  const format = item && isText(item.value) ? "text" : "hex";
   const title = !item ? "The key was deleted meanwhile." : !editor.base ? "This key exists already." :
     `The key was changed meanwhile, at revision ${item.modified}.`;
   $("editor-notice").replaceChildren(notice(title, "Your text is kept below. ",
-    item && ["The key's current value is:", valueBlock(item.value, isText(item.value) ? "text" : "hex")],
+    item && [`The key's current value ${item.value.length > PART_BYTES[format] ? "begins with" : "is"}:`,
+      valueBlock(item.value, format)],
     button(item ? "Let my text replace this value" : "Create the key again", accept, {class: "plain", id: "accept"})));
 }
 

@@ -1,6 +1,6 @@
 // Shows bytes as text with visible escapes, and parses the keys that users type.
 
-// NAME_BYTES_MAX is the length above which a list shows only the beginning and the end of a name.
+// NAME_BYTES_MAX is the length above which the page shows only the beginning and the end of a name.
 const NAME_BYTES_MAX = 160;
 
 const NAMED_ESCAPES = {"\n": "\\n", "\r": "\\r", "\t": "\\t", "\\": "\\\\"};
@@ -43,11 +43,11 @@ function parseKey(text) {
 // showName returns the element for a key or a part of one. Different names could look the same if
 // they are shortened or not ASCII (Latin and Cyrillic "a", or a missing font), so these get a
 // checksum.
-function showName(bytes, bytesMax = NAME_BYTES_MAX) {
-  const show = part => showEscapes(part, ESCAPED_IN_KEYS), isLong = bytes.length > bytesMax;
+function showName(bytes) {
+  const show = part => showEscapes(part, ESCAPED_IN_KEYS), isLong = bytes.length > NAME_BYTES_MAX;
   const tail = characterStart(bytes, bytes.length - 24);
   const name = el("bdi", {dir: "ltr"}, !isLong ? show(bytes) :
-    [show(bytes.slice(0, characterStart(bytes, bytesMax - 48))), el("span", {class: "escape"}, "…"),
+    [show(bytes.slice(0, characterStart(bytes, NAME_BYTES_MAX - 48))), el("span", {class: "escape"}, "…"),
       show(bytes.slice(tail))]);
   const title = "A checksum, since different keys can look the same";
   return el("span", {class: "name"}, name,
@@ -69,6 +69,6 @@ function checksum(bytes) {
 
 // previewOf returns the beginning of a value as one line. The result shares no memory with the value.
 function previewOf(value) {
-  const start = value.slice(0, characterStart(value, 120)).replace(/\s*\n\s*/g, " ");
+  const start = value.slice(0, characterStart(value, 120)).replace(/[ \t\r]*\n[ \t\r\n]*/g, " ");
   return splitEscapes(fromArray(toArray(start)), ESCAPED_IN_VALUES).join("") + (value.length > 120 ? "…" : "");
 }

@@ -1,7 +1,6 @@
 // The open key: its current or an earlier value, its revisions and its lease.
 
 const KEY_REFRESH_MILLIS = 500; // a key that changes all the time is read at most this often
-const TITLE_BYTES_MAX = 2048;
 
 // current is the key's item at revision readAt, or undefined if the key is absent. earlier is its
 // item at the revision in the location. wanted is the revision up to which it must be read again.
@@ -15,8 +14,8 @@ function openKey() {
   [keyTask, leaseTask].forEach(task => task.stop());
   clearHistory();
   showValue(undefined);
-  put($("key-name"), showName(place.key, TITLE_BYTES_MAX));
-  const isAmbiguous = !isASCII(keyText(place.key)) || place.key.length > TITLE_BYTES_MAX;
+  put($("key-name"), showName(place.key));
+  const isAmbiguous = !isASCII(keyText(place.key)) || place.key.length > NAME_BYTES_MAX;
   put($("key-exact"), isAmbiguous && asciiText(place.key));
   if (place.key) keyTask.start(followKey);
   openRevision();

@@ -11,7 +11,8 @@ function route({reload}) {
   $("leases").hidden = !isLeases;
   markCurrent($("tab-keys"), !isLeases);
   markCurrent($("tab-leases"), isLeases);
-  document.title = (isLeases ? "Leases" : keyText((place.key || place.prefix).slice(0, 200)) || "Keys") + " · Lockstep";
+  const title = isLeases ? "Leases" : keyText((place.key || place.prefix).slice(0, 200)) || "Keys";
+  document.title = title + " · Lockstep";
 
   const isOtherList = differs("view", "prefix", "from", "after", "lease");
   if (differs("key")) openKey();
@@ -22,9 +23,10 @@ function route({reload}) {
   showPath();
   showTrouble();
 
-  // If the link that the user followed is gone, the focus moves to the heading of what it opened.
-  const focused = document.activeElement;
-  if (!reload && (focused === document.body || focused.getClientRects().length === 0)) {
+  // The focus moves to the heading of what a link has opened if that link is gone, or if the user
+  // would have to tab through the rest of the tree.
+  const focused = document.activeElement, isGone = focused === document.body || focused.getClientRects().length === 0;
+  if (!reload && (isGone || place.key && focused.matches("#rows :focus-visible"))) {
     $(isLeases ? "leases-title" : place.key ? "key-name" : "tree-title").focus({preventScroll: true});
   }
   if (!reload && (isOtherList || differs("key", "revision"))) scrollTo(0, 0);
@@ -38,6 +40,14 @@ $("jump").addEventListener("submit", event => {
   route({reload: true});
 });
 $("create").addEventListener("click", () => openEditor({key: place.prefix, value: "", isNew: true}));
+$("keys-view").addEventListener("keydown", event => {
+  const row = event.target.closest(".rows > li");
+  const target = event.key === "Escape" ? $("rows").querySelector("[aria-current]") :
+    {ArrowUp: row?.previousSibling, ArrowDown: row?.nextSibling}[event.key]?.querySelector("a");
+  if (!target) return;
+  event.preventDefault();
+  target.focus();
+});
 addEventListener("hashchange", () => route({}));
 
 route({reload: true});

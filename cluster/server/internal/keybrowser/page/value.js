@@ -1,7 +1,7 @@
 // Shows a value as text, JSON or hex. A large value is shown in parts, so that the page stays quick.
 
 const FORMAT_NAMES = {text: "Text", json: "JSON", hex: "Hex"};
-const PART_BYTES = {text: 16 << 10, json: 16 << 10, hex: 4 << 10};
+const PART_BYTES = {text: 64 << 10, json: 32 << 10, hex: 4 << 10};
 
 // INDENT_MAX bounds the indentation, which would otherwise grow with the square of a value's size.
 const INDENT_MAX = 20;
@@ -84,6 +84,7 @@ function showValue(value) {
   const part = format === viewer.format ? viewer.part : 0, scrolled = $("value-text").firstChild?.scrollTop;
   const isUpdate = viewer.value !== null && format === viewer.format;
   Object.assign(viewer, {value, formats, format, bytes: format === "json" ? indentJSON(value) : value});
+  $("copy-value").hidden = formats[0] === "hex";
   showValuePart(part);
   if (isUpdate) $("value-text").firstChild.scrollTop = scrolled;
 }
@@ -99,6 +100,12 @@ function showValuePart(wanted) {
     part < parts - 1 && button("Next", nextPart, {class: "plain"}),
     part < parts - 1 && button("Last", () => showValuePart(Infinity), {class: "plain"})]);
 }
+
+$("copy-value").addEventListener("click", event => {
+  event.currentTarget.dataset.copy = toText(viewer.value);
+  copy(event);
+  delete event.currentTarget.dataset.copy;
+});
 
 $("download").addEventListener("click", () => {
   const href = URL.createObjectURL(new Blob([toArray(viewer.value)], {type: "application/octet-stream"}));

@@ -45,7 +45,7 @@ function confirmWrite(question, key, base, operation) {
   const requestKey = [...fromArray(crypto.getRandomValues(new Uint8Array(16)))].map(hexOf).join("");
   const headers = {"Content-Type": "application/json", "Lockstep-Request-Key": requestKey};
   let wasUnknown = false;
-  const text = [el("p", {class: "name"}, showName(key, TITLE_BYTES_MAX)), question.text];
+  const text = [el("p", {class: "name"}, showName(key)), question.text];
   return ask({...question, text}, async () => {
     put($("confirm-error"));
     put($("confirm-yes"), "Sending…");
