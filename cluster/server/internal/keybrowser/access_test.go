@@ -88,7 +88,8 @@ func testFollowers(t *testing.T, b tab) {
 		leader, follower = follower, leader
 	}
 
-	b.AllowRequests(leader.url("/txn")) // the browser reports a redirect as a request, even if it is not followed
+	// The browser reports a redirect as a request, even if it is not followed.
+	b.AllowRequests(leader.url("/txn"))
 	b.open(follower, pagetest.Laptop, "#key=k")
 	b.awaitText("#node", "node")
 	b.click("#delete")
@@ -99,7 +100,8 @@ func testFollowers(t *testing.T, b tab) {
 
 	leader.stop()
 	b.open(follower, pagetest.Laptop, "#key=k")
-	b.await(`(offer => (offer?.click(), offer))(document.querySelector("#trouble button"))`) // its notice may change
+	// Find and click the button in one step, since its notice may be replaced.
+	b.await(`(offer => (offer?.click(), offer))(document.querySelector("#trouble button"))`)
 	b.awaitText("#trouble", "These are stale reads")
 	b.awaitAll("#value pre", "a")
 	leader.start()

@@ -6,13 +6,23 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 )
 
-// TestInABrowser runs all tests of the page in one browser, each against a node of its own.
-func TestInABrowser(t *testing.T) {
+// The tests mostly wait, so two browsers run them side by side. Each test has a node of its own.
+
+type browserTest struct {
+	name string
+	run  func(*testing.T, tab)
+}
+
+func runInABrowser(t *testing.T, tests []browserTest) {
+	t.Parallel()
 	b := tab{pagetest.Start(t)}
-	for _, test := range []struct {
-		name string
-		run  func(*testing.T, tab)
-	}{
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) { test.run(t, b) })
+	}
+}
+
+func TestReadingInABrowser(t *testing.T) {
+	runInABrowser(t, []browserTest{
 		{"tree", testTree},
 		{"large store", testLargeStore},
 		{"hostile keys", testHostileKeys},
@@ -20,18 +30,21 @@ func TestInABrowser(t *testing.T) {
 		{"values", testValues},
 		{"other sites", testOtherSites},
 		{"history", testHistory},
-		{"changes", testChanges},
+		{"leases", testLeases},
+		{"token", testToken},
+		{"screens", testScreens},
+	})
+}
+
+func TestChangesInABrowser(t *testing.T) {
+	runInABrowser(t, []browserTest{
+		{"outages", testChanges},
 		{"flood", testFlood},
 		{"hidden tab", testHiddenTab},
 		{"edit", testEdit},
 		{"files", testFiles},
 		{"conflict", testConflict},
 		{"unknown outcome", testUnknownOutcome},
-		{"leases", testLeases},
-		{"token", testToken},
 		{"followers", testFollowers},
-		{"screens", testScreens},
-	} {
-		t.Run(test.name, func(t *testing.T) { test.run(t, b) })
-	}
+	})
 }

@@ -56,7 +56,8 @@ func testTree(t *testing.T, b tab) {
 // A page costs at most one request for each row, and has a bounded number of rows.
 func testLargeStore(t *testing.T, b tab) {
 	n := startNode(t)
-	sizes := []int{1, 7, 8, 9, 100, 101, 499, 500, 501, 700, 600, 3, 970, 1} // around those of the batches
+	// The sizes of the prefixes are around those of the batches.
+	sizes := []int{1, 7, 8, 9, 100, 101, 499, 500, 501, 700, 600, 3, 970, 1}
 	var keys, want []string
 	for i, size := range sizes {
 		for k := range size {
