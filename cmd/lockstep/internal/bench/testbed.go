@@ -105,8 +105,11 @@ func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 // showProgress shows the elapsed time, rate and errors of a run on the progress line, labeled with
 // the text `what`.
 func (n *testbed) showProgress(what string, p load.Progress) {
-	text := fmt.Sprintf("%s %s: %v of %v, %s ops/s", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what,
-		p.After.Round(time.Second), p.Of.Round(time.Second), human.Thousands(p.Rate))
+	text := fmt.Sprintf("%s %s: %v of %v", progress.Bar(p.After.Seconds(), p.Of.Seconds()), what,
+		p.After.Truncate(time.Second), p.Of.Round(time.Second))
+	if p.After >= time.Second { // the rate is that of the last full second
+		text += fmt.Sprintf(", %s ops/s", human.Thousands(p.Rate))
+	}
 	if p.Failed > 0 {
 		text += fmt.Sprintf(", %s failed", human.Thousands(p.Failed))
 	}
