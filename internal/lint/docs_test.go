@@ -167,6 +167,30 @@ func anchor(heading string) string {
 	}, heading)
 }
 
+// Messages, comments, configuration files and scripts name only pages and sections that exist. They
+// write a page as docs/NAME.md, and a section as docs/NAME.md#anchor or as "Title" in docs/NAME.md.
+func TestPagesThatOtherFilesNameExist(t *testing.T) {
+	inRoot(t)
+	reference := regexp.MustCompile(`(?:"([A-Z][^"\n]*)" in )?\b(docs/[\w/-]+\.md)(#[\w-]+)?`)
+	found := 0
+	eachHandWrittenFile(t, func(name, text string) {
+		if strings.HasSuffix(name, ".md") || name == "internal/lint/docs_test.go" {
+			return
+		}
+		for _, m := range reference.FindAllStringSubmatch(text, -1) {
+			found++
+			link := m[2] + m[3]
+			if m[1] != "" {
+				link = m[2] + "#" + anchor(m[1])
+			}
+			if err := checkLink("go.mod", link); err != nil {
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+	})
+	require.NotZero(t, found)
+}
+
 // Each alert links to the section of the operations guide that says what to do.
 func TestAlertsLeadToTheirRemedy(t *testing.T) {
 	inRoot(t)
