@@ -13,7 +13,7 @@ import (
 // acknowledged while a working leader is slow.
 
 // abortStrandedKeepAlives ends keep-alive requests early, as if their deadline had passed. It ends
-// one that waits for a leader once it is an election timeout old, and one whose leader has changed
+// one that waits for a leader once it is Config.ElectionNanos old, and one whose leader has changed
 // once it is half as old. The outcome is unknown if the keep-alive may be in a Raft log.
 func (r *Replica) abortStrandedKeepAlives() {
 	r.checkKeepAlives = false

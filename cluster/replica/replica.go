@@ -16,7 +16,7 @@ const StepEventsMax = 8192
 type Config struct {
 	Node uint64 // the node's id
 	// ElectionNanos is how long an election may take, and so how long a request waits while no
-	// leader is known.
+	// leader is known. Drivers set it to two election timeouts.
 	ElectionNanos int64
 }
 

@@ -1,6 +1,6 @@
 package watch
 
-// unreadyElectionsMax is the number of election timeouts for which a node may lag or know no leader
+// unreadyElectionsMax is for how many times ElectionNanos a node may lag or know no leader
 // before it ends its watches.
 const unreadyElectionsMax = 6
 
@@ -9,12 +9,12 @@ const unreadyElectionsMax = 6
 // node's readiness, which is confirmed with the leader, because a removed or partitioned node may
 // keep believing in its last leader permanently.
 type UnreadyTimeout struct {
-	ElectionNanos int64 // how long an election may take
+	ElectionNanos int64 // how long an election may take: two election timeouts
 	since         int64 // when the node became unready; 0 if it is ready
 }
 
 // Over records whether the node is ready at time now, in nanoseconds, and reports whether it has
-// been unready for more than unreadyElectionsMax election timeouts.
+// been unready for more than unreadyElectionsMax times ElectionNanos.
 func (t *UnreadyTimeout) Over(now int64, ready bool) bool {
 	switch {
 	case ready:

@@ -70,7 +70,8 @@ func newMemoryCommand() *cobra.Command {
 		Use:   "memory [SUBJECT...]",
 		Short: "Measure the memory of nodes, filled and while keys are overwritten",
 		Args:  cli.Args(0, -1),
-		Long:  `Fill each store, and measure the resident memory of its nodes, then again while clients overwrite the keys: it should not keep growing.`,
+		Long: `Fill each store, and measure the resident memory of its nodes, then again while clients
+overwrite the keys. A store that keeps the old values grows until its history reaches a limit.`,
 		Example: `  lockstep bench memory --keys 200000 --for 10m
   lockstep bench memory lockstep-grpc etcd`,
 		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runMemory) },

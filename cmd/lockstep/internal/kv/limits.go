@@ -79,7 +79,7 @@ whichever is reached first. Passing --history-bytes, or a shorter --history-time
 		"always keep this `size` of history")
 	f.DurationVar(&historyTime, "history-time", 0, "keep older revisions readable for this long")
 	f.TextVar(&spareBytes, "history-spare-bytes", host.Size(0),
-		"let the history grow to this `size` in unused memory; needs version 4 of the data")
+		"let the history grow to this `size` in unused memory; needs format version 4")
 	f.Uint64Var(&operations, "txn-operations-max", 0, "allow this many compares and operations in one transaction")
 	f.Uint64Var(&requestKeys, "request-keys-max", 0, "remember at most this many request keys at a time")
 	f.DurationVar(&requestAge, "request-key-time", 0, "remember a request key for this long")
@@ -96,7 +96,7 @@ func changeLimits(
 	ctx context.Context, cl *client.Client, before, change *kvpb.Limits, warnings io.Writer,
 ) (*kvpb.Limits, error) {
 	// A node of an earlier release would ignore --history-spare-bytes, but apply the other changes.
-	errEarlier := errors.New("--history-spare-bytes needs version 4 of the data, and the node that " +
+	errEarlier := errors.New("--history-spare-bytes needs format version 4, and the node that " +
 		"responded runs an earlier build: upgrade all nodes first")
 	spare := change.GetHistorySpareBytes() > 0
 	if spare && before.HistorySpareBytes == nil {
