@@ -124,7 +124,11 @@ func printMembers(c *cobra.Command, all []*kvpb.Member, leader uint64) error {
 		}
 		fmt.Fprintln(t)
 	}
-	fmt.Fprint(t, "NODE\tROLE\tPEER\tHTTP\tGRPC\tINSTANCE")
+	roleHeader := "PART" // scripts may select the column by this name
+	if cli.IsTerminal(c.OutOrStdout()) {
+		roleHeader = "ROLE"
+	}
+	fmt.Fprintf(t, "NODE\t%s\tPEER\tHTTP\tGRPC\tINSTANCE", roleHeader)
 	endRow("REPLACEMENT")
 	for _, m := range members {
 		role := "voter"

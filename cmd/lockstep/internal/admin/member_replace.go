@@ -39,7 +39,7 @@ its data directory, copies the data from the leader, and votes again. The comman
 progress until then. If you interrupt it, the replacement continues. It is safe to repeat.
 
 The command needs the admin role, and a majority of the voters without this node. It raises the
-cluster's data version to 4, after which a build that does not know that version can't run in it.
+cluster's format version to 4, after which a build that lacks that version can't run in it.
 
 Exit codes:
    0  the node votes again; with --no-wait, it is marked

@@ -187,7 +187,7 @@ func TestAMembersAddressMayLeadToAnotherCluster(t *testing.T) {
 
 func TestMemberListShowsAReplacement(t *testing.T) {
 	_, output := runMember(t, &scriptedCluster{before: viewOf(10, nil)}, "list")
-	require.Regexp(t, "^NODE +ROLE +PEER +HTTP +GRPC +INSTANCE\n", output)
+	require.Regexp(t, "^NODE +PART +PEER +HTTP +GRPC +INSTANCE\n", output)
 	replacing := &scriptedCluster{before: viewOf(10, &kvpb.Member{
 		Node: 3, Replacement: &kvpb.Replacement{State: kvpb.ReplacementState_REPLACEMENT_STATE_CATCHING_UP},
 	})}

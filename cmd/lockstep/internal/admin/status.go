@@ -154,11 +154,9 @@ func (n *nodeStatus) query(ctx context.Context, security []grpc.DialOption) (mem
 	defer conn.Close()
 	nodes := kvpb.NewClusterClient(conn)
 	s, err := nodes.Status(ctx, &kvpb.StatusRequest{})
-	if n.unauthenticated = status.Code(err) == codes.Unauthenticated; n.unauthenticated {
-		n.Error = "refused: " + exit.OneLine(client.ErrorMessage(err))
-		return nil
-	}
 	if err != nil {
+		n.unauthenticated = status.Code(err) == codes.Unauthenticated
+		// Scripts find the nodes that gave no status by this prefix, whatever the cause.
 		n.Error = "no answer: " + exit.OneLine(client.ErrorMessage(err))
 		return nil
 	}

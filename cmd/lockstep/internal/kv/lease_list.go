@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/spf13/cobra"
@@ -20,9 +21,11 @@ func newLeaseList() *cobra.Command {
 		Args:    cli.Args(0, 0),
 		Long: `List all leases in the order of their ids. You must be allowed to read all keys.
 
-On a terminal the command prints a table with each lease's time left, TTL, number of keys and first key.
-In a pipe or a file it prints only the ids, one per line, unless you pass --long.
-With --json it prints one object per lease, with the first 10 keys in base64.`,
+On a terminal the command prints a table with each lease's time left, TTL, number of keys and first
+key. In a pipe or a file it prints only the ids, one per line, unless you pass --long.
+
+With --json it prints one object per lease, with its first 10 keys in base64. With both --json and
+--long it prints the first 1,000 keys, which takes one more request for each lease with over 10.`,
 		Example: "  lockstep lease list\n  lockstep lease list --long | less\n  lockstep lease list --json",
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !c.Flags().Changed("long") {
@@ -53,7 +56,13 @@ func listLeases(c *cobra.Command, ctx context.Context, cl *client.Client, long b
 		return nil
 	}
 	needsHeader := !cli.WantsJSON(c)
+	wantsKeys := cli.WantsJSON(c) && c.Flags().Changed("long")
 	for lease, err := range cl.LeaseStates(ctx) {
+		if err == nil && wantsKeys && uint64(len(lease.Keys)) < lease.KeyCount {
+			if lease, err = cl.LeaseState(ctx, lease.ID); isRefusal(err, policy.ReasonLeaseNotFound) {
+				continue // it has expired since it was listed
+			}
+		}
 		if err == nil && needsHeader {
 			needsHeader = false
 			_, err = fmt.Fprintf(c.OutOrStdout(), leaseRowFormat, "LEASE", "LEFT", "TTL", "KEYS", "FIRST KEY")

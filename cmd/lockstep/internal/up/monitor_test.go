@@ -3,6 +3,8 @@ package up
 import (
 	"bytes"
 	"errors"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -156,6 +158,20 @@ func TestReportForPeople(t *testing.T) {
 	r.printReady(p.withEtcd(defaultEtcdPort), 2)
 	for line := range strings.Lines(out.String()) {
 		require.LessOrEqual(t, len(line), 80, line)
+	}
+}
+
+func TestOnlyATerminalGetsRelativePaths(t *testing.T) {
+	wd, err := os.Getwd()
+	require.NoError(t, err)
+	p, err := newPlan(newManifest(overrides{Nodes: 1}), filepath.Join(wd, "data"))
+	require.NoError(t, err)
+	p.Nodes[0].PID, p.Nodes[0].Role = 5, "leader"
+	for terminal, dir := range map[bool]string{true: "./data", false: p.Dir} {
+		var out bytes.Buffer
+		(&textReporter{out: &out, terminal: terminal}).printReady(p, 1)
+		require.Contains(t, out.String(), "1 node, data in "+dir+"\n")
+		require.Contains(t, out.String(), dir+"/prometheus/run")
 	}
 }
 

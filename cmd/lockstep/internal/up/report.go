@@ -68,7 +68,7 @@ type textReporter struct {
 	out      io.Writer
 	restart  bool
 	command  string // the name by which the user invoked this program
-	terminal bool   // out is a terminal, which gets a narrower table
+	terminal bool   // out is a terminal, which gets a narrower table and relative paths
 	// dots is set while the last printed line, which shows the wait for the nodes as a row of dots,
 	// lacks its newline.
 	dots       bool
@@ -139,8 +139,11 @@ func (r *textReporter) printReady(p clusterPlan, leader uint64) {
 	r.endDots()
 	// The text is printed with one Write, so that a full output queue cannot drop a part of it.
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n",
-		p.Cluster, human.Count(len(p.Nodes), "node"), shortPath(p.Dir))
+	dir := p.Dir // absolute for scripts
+	if r.terminal {
+		dir = shortPath(dir)
+	}
+	fmt.Fprintf(&b, "\nLockstep cluster %s: %s, data in %s\n\n", p.Cluster, human.Count(len(p.Nodes), "node"), dir)
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	printRow := func(node, role, pid, http, grpc, peer, admin, log, etcd string) {
 		row := []string{node, role, pid, http, grpc, peer, admin, log, etcd} // stable for scripts
@@ -159,20 +162,20 @@ func (r *textReporter) printReady(p clusterPlan, leader uint64) {
 			logName(n.Dir), n.Etcd)
 	}
 	t.Flush()
-	b.WriteString(formatLinks(p.runningNodes()))
+	b.WriteString(formatLinks(p.runningNodes(), dir))
 	b.WriteString(r.formatExamples(p, leader))
 	fmt.Fprint(r.out, b.String())
 }
 
 // formatLinks returns the addresses of the first node's pages, and the paths of the logs and of the
-// scripts for monitoring.
-func formatLinks(p clusterPlan) string {
+// scripts for monitoring, which begin with dir.
+func formatLinks(p clusterPlan, dir string) string {
 	first := p.Nodes[0]
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nKey browser   %s://%s/ui/\n", p.scheme(), first.HTTP)
 	fmt.Fprintf(&b, "Status page   http://%s/\n", first.Admin)
-	fmt.Fprintf(&b, "Logs          %s\n", quote.Word(shortPath(p.Dir))+"/"+logName("node-*"))
-	script := func(program string) string { return quote.Word(shortPath(filepath.Join(p.Dir, program, startScript))) }
+	fmt.Fprintf(&b, "Logs          %s\n", quote.Word(dir)+"/"+logName("node-*"))
+	script := func(program string) string { return quote.Word(dir + "/" + program + "/" + startScript) }
 	fmt.Fprintf(&b, "Dashboard     start %s and %s\n", script("prometheus"), script("grafana"))
 	return b.String()
 }
