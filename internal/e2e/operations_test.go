@@ -150,7 +150,8 @@ func (s *site) runOnMachine(node int, script string) (output string) {
 	s.Helper()
 	for line := range strings.Lines(script) {
 		switch line = strings.TrimSpace(line); {
-		case line == "sudo systemctl start lockstep":
+		case line == "sudo systemctl start lockstep", line == "sudo systemctl start --no-block lockstep",
+			line == "sudo systemctl enable --now lockstep":
 			s.startNode(node)
 		case line == "sudo systemctl stop lockstep", line == "sudo systemctl disable --now lockstep":
 			s.stopNode(node)
