@@ -86,7 +86,7 @@ func (s *availabilityChecker) isApplyingBacklog(w *World, healthy []*process) bo
 // membership that one of them uses, and each active fault leaves the members connected and fast,
 // except for a node that is isolated or a follower that is slow.
 func (w *World) healthyQuorum() []*process {
-	if w.now < w.network.replaysUntil || slices.ContainsFunc(w.processes, (*process).isOverloaded) {
+	if w.now < w.network.disturbedUntil || slices.ContainsFunc(w.processes, (*process).isOverloaded) {
 		return nil
 	}
 	if l := w.leader(); l != nil && l.snapshotCorruptions > 1 && l.corruption != nil &&
@@ -204,7 +204,7 @@ func (w *World) acceptsWrites() bool {
 // isHealthyExcept reports whether p's hanging disk is the only fault, apart from clock drift, and
 // the cluster can do without p.
 func (w *World) isHealthyExcept(p *process) bool {
-	if w.now < w.network.replaysUntil {
+	if w.now < w.network.disturbedUntil {
 		return false
 	}
 	for i := range w.faults.undo {

@@ -186,7 +186,7 @@ func (c *promptnessChecker) poll(l *process) {
 	w, committed := c.w, c.polled
 	c.polled = w.checks.commitIndex()
 	settle := 2*(w.electionTimeout()+c.round) + int64(w.checks.bounds.config.ReadRetryTicks)*int64(w.plan.Node.Tick)
-	if c.faults > 0 || w.now < max(c.disturbed, w.network.replaysUntil)+settle || !w.acceptsWrites() {
+	if c.faults > 0 || w.now < max(c.disturbed, w.network.disturbedUntil)+settle || !w.acceptsWrites() {
 		return
 	}
 	c.serving = c.serving[:0]

@@ -120,7 +120,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		{"term", "stays", func(w *World, l, f *process, last cluster.Marks) {
 			w.stepWithMessage(l, nil, received(message(raftpb.MsgHeartbeatResp, f.number, l.number, last.Term+1, 0)))
 		}},
-		{"term", "does not tell", func(w *World, l, f *process, last cluster.Marks) {
+		{"term", "does not answer", func(w *World, l, f *process, last cluster.Marks) {
 			w.stepWithMessage(f, nil, received(message(raftpb.MsgHeartbeat, l.number, f.number, last.Term-1, 0)))
 		}},
 		{"term", "campaign", func(w *World, l, f *process, last cluster.Marks) {

@@ -34,11 +34,13 @@ type network struct {
 	garbleRandom      *plan.Stream // of the latest Garble fault; nil if there was none
 	cancelPPM         int          // the share of requests whose callers give up early
 	breakForwardPPM   int          // the share of replies to forwarded requests that are lost
-	// replaysUntil is when the last message arrives that is replayed, or that a leader sent over a
-	// narrow link. Such messages of a former leader keep its followers from campaigning.
-	replaysUntil int64
-	sent         uint64 // the number of messages so far
-	free         []*packet
+	// disturbedUntil is when the last message arrives that is replayed, that a Slow fault has
+	// delayed, or that a leader sent over a narrow link. Until then the fault still has an effect:
+	// such messages hold up later ones, and those of a former leader keep its followers from
+	// campaigning.
+	disturbedUntil int64
+	sent           uint64 // the number of messages so far
+	free           []*packet
 }
 
 // lossRule is an active fault that drops messages of one type, or of all types.
@@ -153,6 +155,9 @@ func (n *network) arrival(from, to uint64, bytes int) int64 {
 		at = max(at, n.lastArrival[from][to])
 		n.lastArrival[from][to] = at
 	}
+	if n.slow[from]+n.slow[to] > 0 {
+		n.disturbedUntil = max(n.disturbedUntil, at)
+	}
 	return at
 }
 
@@ -183,7 +188,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 	late, hit := random.Between(0, replayMax), random.Hit(n.replayPPM)
 	if hit {
 		k.copies++
-		n.replaysUntil = max(n.replaysUntil, n.w.now+late)
+		n.disturbedUntil = max(n.disturbedUntil, n.w.now+late)
 		n.w.after(late, onPacketArrival, k.to, 0, k)
 	}
 }
@@ -269,7 +274,7 @@ func (n *network) dispatch(k *packet) {
 	}
 	at := n.arrival(k.from, k.to, len(k.bytes))
 	if len(n.outbound[k.from]) > 0 && (k.kind == raftpb.MsgHeartbeat || k.kind == raftpb.MsgApp) {
-		n.replaysUntil = max(n.replaysUntil, at)
+		n.disturbedUntil = max(n.disturbedUntil, at)
 	}
 	n.w.at(at, onPacketArrival, k.to, 0, k)
 }
