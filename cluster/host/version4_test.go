@@ -105,7 +105,7 @@ func TestAnUpgradedClusterSwitchesByTheCommandInItsStatus(t *testing.T) {
 	m := g.leader()
 	long := &pb.PutRequest{Key: bytes.Repeat([]byte("k"), 1025)}
 	_, err := m.etcd().Put(t.Context(), long)
-	require.ErrorContains(t, err, "longer than 1024 bytes (kv.key-bytes-max); version 4 of the data allows")
+	require.ErrorContains(t, err, "longer than 1024 bytes (kv.key-bytes-max); format version 4 allows")
 	status, _ := m.request(t, "PUT", "/limits", `{"history_millis":60000,"history_spare_bytes":0}`)
 	require.Equal(t, 200, status)
 	r := m.statusResponse(t)

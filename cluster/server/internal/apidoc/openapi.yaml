@@ -1267,6 +1267,7 @@ components:
         term: { type: integer, format: int64 }
         leader: { type: integer, format: int64, description: "0: none known" }
         version: { type: string }
+        data_version: { type: integer, format: int64, description: "the format version of this node's data, from 1" }
         slow_nodes:
           description: The nodes that this node considers slow. Absent if there are none.
           type: array

@@ -52,7 +52,7 @@ func (s *Server) withLongKeysAdvice(c *kv.Command, err error) error {
 	if !usual || s.MayHoldLongKeys() || s.Admission.InvalidPuts(c) == "" {
 		return err
 	}
-	return fmt.Errorf("%w; version 4 of the data allows %d bytes: %s switches to it",
+	return fmt.Errorf("%w; format version 4 allows %d bytes: %s switches to it",
 		err, kv.KeyBytesLimit, service.SwitchToVersion4)
 }
 

@@ -69,6 +69,8 @@ type healthDocument struct {
 	Term    uint64 `json:"term"`
 	Leader  uint64 `json:"leader"`
 	Version string `json:"version"`
+	// DataVersion is the format version of this node's data.
+	DataVersion uint64 `json:"data_version"`
 	troubleDocument
 }
 
@@ -76,7 +78,8 @@ func (x *exchange) serveHealthz() {
 	st := x.s.Backend.Status()
 	reason := x.s.UnreadyReason()
 	body := mustMarshal(healthDocument{reason == "", reason, x.s.Cluster, st.ID,
-		st.Role.State.String(), st.Role.Term, st.Role.Leader, x.s.Version, x.s.describeTrouble(&st)})
+		st.Role.State.String(), st.Role.Term, st.Role.Leader, x.s.Version, x.s.Backend.Machine().Version(),
+		x.s.describeTrouble(&st)})
 	body = append(body, '\n')
 	if reason != "" {
 		x.writeNotReady(jsonType, body)

@@ -25,6 +25,8 @@ func TestReadingInABrowser(t *testing.T) {
 	runInABrowser(t, []browserTest{
 		{"tree", testTree},
 		{"large store", testLargeStore},
+		{"slow scan", testSlowScan},
+		{"lookalikes", testLookalikes},
 		{"hostile keys", testHostileKeys},
 		{"long keys", testLongKeys},
 		{"values", testValues},
@@ -40,11 +42,15 @@ func TestChangesInABrowser(t *testing.T) {
 	runInABrowser(t, []browserTest{
 		{"outages", testChanges},
 		{"flood", testFlood},
+		{"lag", testLag},
 		{"hidden tab", testHiddenTab},
 		{"edit", testEdit},
 		{"files", testFiles},
 		{"conflict", testConflict},
 		{"unknown outcome", testUnknownOutcome},
+		{"expiry during an edit", testExpiryDuringEdit},
+		{"limits", testLimits},
+		{"format version 1", testFormatVersion1},
 		{"followers", testFollowers},
 	})
 }

@@ -34,6 +34,8 @@ func testHistory(t *testing.T, b tab) {
 	n.requireValue("k", "v2")
 
 	n.do("POST", "/compact?revision=9", "")
+	b.click(`#history a[href$="revision=5"]`) // the row was loaded before the compaction
+	b.awaitText("#key-notice", "Revision 5 is compacted")
 	b.open(n, pagetest.Laptop, "#key=k&revision=3")
 	b.awaitText("#key-notice", "Revision 3 is compacted")
 	b.awaitText("#history-end", "Older values are compacted")
@@ -96,7 +98,7 @@ func testChanges(t *testing.T, b tab) {
 		n.start()
 		n.put("a/other", "7")
 	})
-	b.awaitText("#changes .gap", "The cluster was set up anew")
+	b.awaitText("#changes .gap", "The cluster was restored or set up anew")
 	b.awaitAll(names, "other")
 	b.awaitText("#key-notice", "This key does not exist")
 }
@@ -111,11 +113,28 @@ func testFlood(t *testing.T, b tab) {
 	n.fill(20_000, func(i int) string { return fmt.Sprint("many/", i) })
 	n.put("large", strings.Repeat("x", 1<<20))
 	n.isCut.Store(false)
-	b.awaitText("#changes .gap", "too many")
+	b.awaitText("#changes .gap", "Some changes are left out")
 	b.awaitAll(counts, "20,000 keys")
 	b.awaitAll(names, "large", "many/")
 	b.awaitLive()
 	require.Equal(t, 100, b.count("#changes li"))
+}
+
+// A watch that falls behind on a slow link is given up, so that the page shows the present.
+func testLag(t *testing.T, b tab) {
+	n := startNode(t)
+	n.slowsWatches.Store(true)
+	b.open(n, pagetest.Laptop, "")
+	b.awaitLive()
+	n.isCut.Store(true)
+	n.proxy.CloseClientConnections()
+	for range 200 { // the link needs more than the test's patience for them
+		n.put("busy", strings.Repeat("x", 16<<10))
+	}
+	n.put("last", "")
+	n.isCut.Store(false)
+	b.awaitText("#changes .gap", "arrived too slowly")
+	b.awaitAll(names, "busy", "last")
 }
 
 func testHiddenTab(t *testing.T, b tab) {

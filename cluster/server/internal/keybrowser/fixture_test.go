@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -44,6 +45,7 @@ type node struct {
 	lists         atomic.Int64 // requests for /keys so far
 	listNanos     atomic.Int64 // the time that the node took for them
 	delay         atomic.Int64 // added to each request, in nanoseconds
+	slowsWatches  atomic.Bool  // new watches get about 40 KB a second
 	watches       atomic.Int64 // open requests for /watch
 	isCut         atomic.Bool  // the proxy responds with 502
 	changesHost   atomic.Bool  // the proxy sends the node's address as Host
@@ -118,8 +120,28 @@ func (n *node) forward(w http.ResponseWriter, r *http.Request) {
 	case r.URL.Path == "/watch":
 		n.watches.Add(1)
 		defer n.watches.Add(-1)
+		if n.slowsWatches.Load() {
+			w = slowWriter{w}
+		}
 	}
 	proxy.ServeHTTP(w, r)
+}
+
+// slowWriter sends 2 KiB every 50 ms.
+type slowWriter struct{ http.ResponseWriter }
+
+func (w slowWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+func (w slowWriter) Write(b []byte) (written int, err error) {
+	for part := range slices.Chunk(b, 2<<10) {
+		time.Sleep(50 * time.Millisecond)
+		n, err := w.ResponseWriter.Write(part)
+		if written += n; err != nil {
+			return written, err
+		}
+		_ = http.NewResponseController(w).Flush()
+	}
+	return written, nil
 }
 
 // do sends a request that must not fail, except with 404. It returns the header and the body.

@@ -26,7 +26,8 @@ func testHostileKeys(t *testing.T, b tab) {
 		"a ": `a\x20`, " a": `\x20a`, "a  b": `a\x20\x20b`, "a\u00a0b": `a\u{a0}b`, "a\u200b": `a\u{200b}`,
 		"\u202ea": `\u{202e}a`, "\ufeffa": `\u{feff}a`, "a\u3164": `a\u{3164}`, "\ufffd": `\u{fffd}`,
 		"\xff": `\xff`, "\xc3": `\xc3`, "\xed\xb2\x80": `\xed\xb2\x80`, "\x80": `\x80`, "\u0080": `\u{80}`,
-		// These look like one another, and get a checksum.
+		"größe": "größe", "配置": "配置",
+		// These look like another one, and get a checksum.
 		"\u00e9": "\u00e9#", "e\u0301": "e\u0301#", "\u0410": "\u0410#", "\u0391": "\u0391#",
 		strings.Repeat("x", 500) + "1" + strings.Repeat("x", 523): strings.Repeat("x", 112) + "…",
 		strings.Repeat("x", 500) + "2" + strings.Repeat("x", 523): strings.Repeat("x", 112) + "…",
@@ -76,6 +77,26 @@ func testHostileKeys(t *testing.T, b tab) {
 	require.False(t, b.Yes(`window.ran || document.querySelector("img")`))
 }
 
+// A name has a checksum only for as long as another row looks like it.
+func testLookalikes(t *testing.T, b tab) {
+	const cyrillic, marked = "p\u0430y", "#rows .name:has(.checksum) bdi"
+	n := startNode(t)
+	for _, key := range []string{cyrillic, "größe", "grüße", "配置", "настройки", "\u05d01", "1\u05d0"} {
+		n.put(key, "")
+	}
+	b.open(n, pagetest.Laptop, "#key="+escape(cyrillic))
+	b.awaitLive()
+	b.awaitAll(marked, "1\u05d0", "\u05d01")
+	b.awaitAll("#key-exact")
+	require.Equal(t, `p\u{430}y`, b.Text(`document.querySelector("#key-name bdi").title`))
+
+	n.put("pay", "")
+	b.awaitAll(marked, "1\u05d0", cyrillic, "\u05d01")
+	b.awaitAll("#key-exact", `p\u{430}y`)
+	n.do("DELETE", "/v1/pay", "")
+	b.awaitAll(marked, "1\u05d0", "\u05d01")
+}
+
 // Keys that don't fit into a request line are read with transactions.
 func testLongKeys(t *testing.T, b tab) {
 	n := startNode(t, func(n *node) { n.config.KV.KeyBytesMax = 65535 })
@@ -90,6 +111,9 @@ func testLongKeys(t *testing.T, b tab) {
 	b.click("#rows a")
 	b.awaitAll("#history .preview", "new", "old")
 	b.awaitText("#changes-message", "too long")
+	b.click("#delete")
+	b.click("#confirm-yes")
+	b.awaitAll(names) // without a watch, the next scan shows it
 	b.FitsAcross()
 }
 

@@ -20,8 +20,8 @@ var (
 var browser = page.New(page.Source{
 	HTML: html, Style: page.Document + style, Scripts: scripts, AsksItself: true,
 	Parts: []string{
-		"bytes", "dom", "escape", "location", "token", "connection", "api", "tree", "changes", "watch", "value",
-		"history", "key", "write", "editor", "leases", "main",
+		"bytes", "dom", "escape", "names", "location", "token", "connection", "health", "api", "scan", "tree",
+		"changes", "watch", "value", "history", "key", "leases", "confirm", "write", "editor", "main",
 	},
 })
 

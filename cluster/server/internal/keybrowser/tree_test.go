@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
@@ -31,7 +32,7 @@ func testTree(t *testing.T, b tab) {
 
 	b.click(`#rows a[href="#prefix=a/"]`)
 	b.awaitAll(names, "a/", "/", "b")
-	b.Press("#rows a", kb.ArrowDown, "\r")
+	b.Press("#tree-title", kb.ArrowDown, kb.ArrowDown, "\r")
 	b.awaitAll(names, "b")
 	b.Press("#rows a", "\r")
 	b.awaitAll("#value pre", "value of a//b")
@@ -94,4 +95,17 @@ func testLargeStore(t *testing.T, b tab) {
 	b.awaitAll("#rows li:is(:first-child, :last-child) .name", "0", "00098")
 	b.click("#tree-paging [rel=next]")
 	b.awaitAll("#rows li:is(:first-child, :last-child) .name", "00099", "00198")
+}
+
+// On a slow link a page of large prefixes ends early, and the next one continues without a gap.
+func testSlowScan(t *testing.T, b tab) {
+	n := startNode(t)
+	n.fill(24*600, func(i int) string { return fmt.Sprintf("%02d/%d", i/600, i) })
+	n.delay.Store(int64(110 * time.Millisecond))
+	b.open(n, pagetest.Laptop, "")
+	b.awaitLive()
+	b.awaitAll(counts, slices.Repeat([]string{"600 keys"}, 19)...)
+	require.EqualValues(t, 20, n.lists.Load())
+	b.click("#tree-paging [rel=next]")
+	b.awaitAll(names, "19/", "20/", "21/", "22/", "23/")
 }

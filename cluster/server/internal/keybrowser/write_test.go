@@ -146,4 +146,59 @@ func testUnknownOutcome(t *testing.T, b tab) {
 	header, value := n.get("k")
 	require.Equal(t, "ab", value)
 	require.Equal(t, "2", header.Get("Lockstep-Version"))
+
+	// Saving again uses a new request key, which is like a retry after the store has forgotten the
+	// first one.
+	b.awaitAll("#value pre", "ab")
+	b.edit("k", "c")
+	n.losesResponse.Store(true)
+	b.save()
+	b.awaitText("#confirm-error", "The outcome is unknown")
+	b.click("#confirm-no")
+	b.awaitAll("#editor-notice pre", "abc")
+	b.save()
+	b.awaitSaved()
+	header, _ = n.get("k")
+	require.Equal(t, "3", header.Get("Lockstep-Version"))
+}
+
+// An edit neither brings an expired key back nor takes over the next holder's, unless the user
+// agrees after a warning.
+func testExpiryDuringEdit(t *testing.T, b tab) {
+	n := startNode(t)
+	b.open(n, pagetest.Laptop, "")
+	header, _ := n.do("PUT", "/v1/lock?ttl=1h", "a")
+	b.edit("lock", "b")
+	b.click("#editor-save")
+	b.awaitText("#confirm-text", "The key keeps its lease")
+	n.do("DELETE", "/leases/"+header.Get("Lockstep-Lease"), "")
+	header, _ = n.do("PUT", "/v1/lock?ttl=1h", "a") // the same value and version
+	b.click("#confirm-yes")
+	b.awaitText("#editor-error", "Nothing was saved")
+	b.awaitText("#editor-notice", "The key was changed meanwhile")
+	n.requireValue("lock", "a")
+
+	n.do("DELETE", "/leases/"+header.Get("Lockstep-Lease"), "")
+	b.awaitText("#editor-notice", "The key has expired or was deleted")
+	b.click("#accept")
+	b.click("#editor-save")
+	b.awaitText("#confirm-text", "The key will never expire")
+	b.click("#confirm-yes")
+	b.awaitSaved()
+	n.requireValue("lock", "ab")
+}
+
+// A write above a limit is explained in the user's terms, and no retry is offered.
+func testLimits(t *testing.T, b tab) {
+	n := startNode(t, func(n *node) { n.config.KV.ValueBytesMax = 4 })
+	n.put("k", "1234")
+	b.open(n, pagetest.Laptop, "")
+	b.edit("k", "5")
+	b.save()
+	b.awaitAll("#confirm-error", "Nothing was changed. The value is longer than 4 bytes (kv.value-bytes-max).")
+	b.awaitAll("#confirm button", "Close")
+	b.click("#confirm-no")
+	b.Press("#editor-text", kb.Backspace, kb.Backspace)
+	b.save()
+	b.awaitAll("#value pre", "123")
 }

@@ -1,15 +1,17 @@
 // Keys and values are byte strings: JavaScript strings with one character from 0 to 255 for each
 // byte, as atob returns them. They compare in the store's order, and can be keys of a Map.
 
-const toArray = bytes => {
+function toArray(bytes) {
   const array = new Uint8Array(bytes.length);
   for (let i = 0; i < bytes.length; i++) array[i] = bytes.charCodeAt(i);
   return array;
-};
+}
 
 function fromArray(array) {
   const parts = [];
-  for (let i = 0; i < array.length; i += 8192) parts.push(String.fromCharCode.apply(null, array.subarray(i, i + 8192)));
+  for (let i = 0; i < array.length; i += 8192) { // a call takes a limited number of arguments
+    parts.push(String.fromCharCode.apply(null, array.subarray(i, i + 8192)));
+  }
   return parts.join("");
 }
 
@@ -45,6 +47,8 @@ function prefixEnd(prefix) {
 const parentOf = key => key.slice(0, key.lastIndexOf("/") + 1);
 
 function sizeOf(bytes) {
-  const n = bytes.length, rounded = x => x.toLocaleString("en-US", {maximumFractionDigits: 1});
-  return n < 10240 ? plural(n, "byte") : n < 1 << 20 ? rounded(n / 1024) + " KiB" : rounded(n / (1 << 20)) + " MiB";
+  const rounded = n => n.toLocaleString("en-US", {maximumFractionDigits: 1});
+  if (bytes.length < 10 << 10) return plural(bytes.length, "byte");
+  if (bytes.length < 1 << 20) return rounded(bytes.length / (1 << 10)) + " KiB";
+  return rounded(bytes.length / (1 << 20)) + " MiB";
 }

@@ -1,129 +1,115 @@
-// Sends requests to the node, repeats reads until they succeed, and says what is wrong meanwhile.
+// Sends requests to the node, and repeats reads until they succeed.
 
 const RESPONSE_MILLIS_MAX = 30_000; // for the headers of a response; a node's own limit is 10 s by default
 const BYTES_PER_MILLI_MIN = 16; // a request's body gets the time that it needs at this rate
+const RETRY_MILLIS_MIN = 250;
 const RETRY_MILLIS_MAX = 3000;
-const HEALTH_MILLIS = 5000, HEALTH_MILLIS_MAX = 10_000;
 
-// Problem is a request that failed. status is 0 if no complete response arrived. The other fields
-// are those of the API's problem document, and kind is the end of its type, such as "compacted".
+// Problem is a request that failed, or that the page has refused to send. status is 0 if no
+// complete response arrived. The other fields are those of the API's problem document, and kind is
+// the end of its type, such as "compacted".
 class Problem extends Error {
-  constructor(status, document = {}) {
-    super([document.title, document.detail].filter(Boolean).join(". ").replace(/([^.])$/, "$1.") ||
-      (status ? `The response has the status ${status}.` : "The node does not respond."));
-    Object.assign(this, {status, kind: document.type?.split("#")[1], effect: document.effect, caller: document.caller});
+  constructor(status, fields = {}) {
+    const text = [fields.title, fields.detail].filter(Boolean).map(sentenceOf).join(" ");
+    super(text || (status ? `The response has the status ${status}.` : "The node does not respond."));
+    this.status = status;
+    this.kind = fields.type?.split("#")[1];
+    this.detail = fields.detail;
+    this.effect = fields.effect;
+    this.caller = fields.caller;
   }
-  get isTemporary() { return [0, 307, 401, 408, 429].includes(this.status) || this.status >= 500; }
+
+  // isTemporary means that the same request may succeed later, or with a token.
+  get isTemporary() {
+    return [0, 307, 401, 408, 429].includes(this.status) || this.status >= 500;
+  }
 }
 
-const connection = {
-  health: null,   // the last response of /healthz
-  problem: null,  // why the last read failed, or null if it succeeded
-  isSilent: false, // the last request for /healthz got no response
-  isStale: false, // the user has chosen to read what this node has
-  redirectsReads: false, // that is why; otherwise stale reads stop when the node is ready again
-  events: new EventTarget(),
-};
-const retryNow = () => connection.events.dispatchEvent(new Event("retry"));
+// sentenceOf begins a text with a capital letter, unless it begins with the name of a setting or a
+// field, and ends it with a period.
+function sentenceOf(text) {
+  const capitalized = text.replace(/^[a-z](?=[a-z]* )/, letter => letter.toUpperCase());
+  return capitalized.endsWith(".") ? capitalized : capitalized + ".";
+}
 
-// send makes one request, and returns its response if that has a status of 2xx. It follows no
-// redirect: the leader is another origin, which the page's policy forbids.
-async function send(path, signal, {headers, ...options} = {}) {
-  const late = new AbortController();
-  const bodyMillis = (options.body?.length ?? 0) / BYTES_PER_MILLI_MIN;
-  const timer = setTimeout(() => late.abort(), RESPONSE_MILLIS_MAX + bodyMillis);
+// retries gets the event "retry" when waiting reads should try again at once.
+const retries = new EventTarget();
+
+// request makes one request, and returns its response whatever the status. It follows no redirect:
+// the leader is another origin, which the page's policy forbids. signal may be null.
+async function request(path, signal, {method, headers, body} = {}) {
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), RESPONSE_MILLIS_MAX + (body?.length ?? 0) / BYTES_PER_MILLI_MIN);
   try {
-    const response = await fetch("../" + path, {
-      ...options, headers: {...headers, ...token && {Authorization: "Bearer " + token}}, cache: "no-store",
+    return await fetch("../" + path, {
+      method,
+      body,
+      headers: token ? {...headers, Authorization: "Bearer " + token} : headers,
+      cache: "no-store",
+      redirect: "manual",
       referrerPolicy: "same-origin", // with no-referrer a browser may hide the origin, which the node checks
-      redirect: "manual", signal: signal ? AbortSignal.any([signal, late.signal]) : late.signal,
-    }).catch(() => { throw new Problem(0); });
-    if (response.type === "opaqueredirect") throw new Problem(307, {effect: "none"});
-    if (response.ok || path === "healthz") return response;
-    throw new Problem(response.status, await response.json().catch(() => null) ?? {});
+      signal: signal ? AbortSignal.any([signal, timeout.signal]) : timeout.signal,
+    });
+  } catch {
+    throw new Problem(0);
   } finally {
     clearTimeout(timer);
   }
 }
 
-const bodyOf = response => response.json().catch(() => { throw new Problem(0); });
+// send is like request, but throws a Problem unless the status is 2xx.
+async function send(path, signal, options) {
+  const response = await request(path, signal, options);
+  if (response.ok) return response;
+  if (response.type === "opaqueredirect") throw new Problem(307, {effect: "none"});
+  const fields = await response.json().catch(() => null); // a proxy's error is no JSON
+  throw new Problem(response.status, fields ?? {});
+}
 
-// persist calls attempt until it succeeds or fails permanently.
+async function bodyOf(response) {
+  try {
+    return await response.json();
+  } catch {
+    throw new Problem(0);
+  }
+}
+
+// persist calls attempt until it succeeds or fails permanently. Meanwhile the page shows the reason.
 async function persist(signal, attempt) {
-  for (let millis = 250; ; millis = Math.min(2 * millis, RETRY_MILLIS_MAX)) {
+  for (let millis = RETRY_MILLIS_MIN; ; millis = Math.min(2 * millis, RETRY_MILLIS_MAX)) {
     const sentToken = token;
     try {
       const result = await attempt();
       signal.throwIfAborted();
-      setProblem(null);
+      setReadProblem(null);
       return result;
     } catch (error) {
       signal.throwIfAborted();
       if (!(error instanceof Problem)) throw error;
       if (sentToken !== token) continue;
-      setProblem(error.isTemporary ? error : null);
+      setReadProblem(error.isTemporary ? error : null);
       if (!error.isTemporary) throw error;
-      if (error.status === 401) askForToken();
-      await until(signal, {target: connection.events, event: "retry", ...error.status !== 401 && {millis}});
+      if (error.status === 401) {
+        askForToken();
+        await until(signal, {target: retries, event: "retry"});
+      } else {
+        await until(signal, {target: retries, event: "retry", millis});
+      }
       await untilVisible(signal);
     }
   }
 }
 
-// explain returns the sentence for a permanent failure. action completes "This token may not".
+// explain returns the sentence for a Problem, and throws any other error again, such as that of an
+// aborted task. action completes "This token may not".
 function explain(error, action) {
   if (!(error instanceof Problem)) throw error;
-  if (error.status === 403 && /cors-origins/.test(error.message)) {
+  if (error.status === 403 && error.message.includes("cors-origins")) {
     return "The node takes this page for another site's, since a proxy has changed the Host header. " +
       `Let the proxy keep that header, or add ${location.origin} to server.cors-origins.`;
   }
   if (error.kind !== "permission-denied") return error.message;
-  const {name, role} = error.caller ?? {};
-  return `${token ? "This token" : "Your certificate"}${name ? ` (${name}, role ${role})` : ""} may not ${action}.`;
-}
-
-const leaderAdvice = () => "Open the key browser of the leader" +
-  (connection.health?.leader ? `, which is node ${connection.health.leader}.` : ".");
-
-function setProblem(problem) {
-  Object.assign(connection, {problem, isSilent: false});
-  showTrouble();
-}
-
-function setStale(isStale) {
-  Object.assign(connection, {isStale, redirectsReads: connection.problem?.status === 307});
-  showTrouble();
-  route({reload: true});
-}
-
-function showTrouble() {
-  const {problem, health, isSilent, isStale} = connection, status = problem?.status;
-  const link = (text, act) => button(text, act, {class: "plain"});
-  const offer = place.view !== "leases" && link("Show what this node has", () => setStale(true));
-  const retrying = "What you see may be out of date. The page keeps trying. ";
-  put($("trouble"),
-    status === 401 ? notice("This node needs a token.", link("Sign in", askForToken)) :
-    isSilent || status === 0 || status >= 500 && !problem.kind ? notice("The node does not respond.", retrying) :
-    isStale ? notice("These are stale reads.", "They show what this node has, which may be out of date. ",
-      link("Read through the leader again", () => setStale(false))) :
-    status === 307 ? notice("This node redirects reads to the leader.", leaderAdvice(), " ", offer) :
-    problem ? notice(problem.message, retrying, status === 503 && offer) :
-    health?.ready === false && notice(`This node is not ready: ${health.reason}.`, retrying, offer));
-}
-
-// pollHealth names the node in the top bar, and notices when it hangs or loses its leader. An open
-// watch shows neither.
-async function pollHealth(signal) {
-  for (;;) {
-    const health = await send("healthz", AbortSignal.timeout(HEALTH_MILLIS_MAX)).then(bodyOf).catch(error => error);
-    connection.isSilent = health.status === 0;
-    if (health.node) {
-      connection.health = health;
-      put($("node"), `${health.cluster} · node ${health.node}`);
-      if (connection.isStale && health.ready && !connection.redirectsReads) setStale(false);
-    }
-    showTrouble();
-    await until(signal, {millis: connection.isStale && !connection.redirectsReads ? 1000 : HEALTH_MILLIS});
-    await untilVisible(signal);
-  }
+  const who = token ? "This token" : "Your certificate";
+  const which = error.caller?.name ? ` (${error.caller.name}, role ${error.caller.role})` : "";
+  return `${who}${which} may not ${action}.`;
 }

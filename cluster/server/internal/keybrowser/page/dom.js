@@ -3,24 +3,31 @@
 const $ = id => document.getElementById(id);
 const notice = (title, ...children) => el("div", {class: "notice"}, el("b", {}, title), " ", children);
 
-// put replaces the children of a node, unless they would stay the same. If the focus was on one of
-// them, it moves to the new control with the same text, or else to the first one.
+// put replaces the children of a node, unless they would look the same: then the old ones stay, with
+// their event handlers. If the focus was on one of them, it moves to the new control with the same
+// text, or else to the first one. Like el, put flattens arrays and skips null, undefined and false.
 function put(node, ...children) {
   const fresh = fill(node.cloneNode(), {}, children);
   if (fresh.isEqualNode(node)) return;
-  const focused = node.contains(document.activeElement) && document.activeElement;
+  const focused = document.activeElement;
+  const losesFocus = focused !== node && node.contains(focused);
   node.replaceChildren(...fresh.childNodes);
-  if (!focused || focused === node) return;
+  if (!losesFocus) return;
   const controls = [...node.querySelectorAll("a, button, [tabindex]")];
-  (controls.find(control => control.textContent === focused.textContent) || controls[0])?.focus({preventScroll: true});
+  const successor = controls.find(control => control.textContent === focused.textContent) ?? controls[0];
+  successor?.focus({preventScroll: true});
 }
 
 // reconcile makes nodes the children of a list. Those that are there already are not touched, so
 // they keep the focus, a selection, and a click that has begun.
 function reconcile(list, nodes) {
   const wanted = new Set(nodes);
-  for (const child of [...list.children]) if (!wanted.has(child)) child.remove();
-  nodes.forEach((node, i) => list.children[i] === node || list.insertBefore(node, list.children[i]));
+  for (const child of [...list.children]) {
+    if (!wanted.has(child)) child.remove();
+  }
+  nodes.forEach((node, i) => {
+    if (list.children[i] !== node) list.insertBefore(node, list.children[i]);
+  });
 }
 
 function markCurrent(link, isCurrent) {
@@ -37,29 +44,35 @@ function toast(text) {
 
 // throttled returns a function that makes act run soon, but at most once in an interval.
 function throttled(millis, act) {
-  let timer = null, last = -Infinity;
+  let isScheduled = false;
+  let last = -Infinity;
   return () => {
-    timer ??= setTimeout(() => {
-      timer = null;
+    if (isScheduled) return;
+    isScheduled = true;
+    setTimeout(() => {
+      isScheduled = false;
       last = performance.now();
       act();
     }, last + millis - performance.now());
   };
 }
 
-// until waits for an event, or for a time if that is given. It rejects if the signal aborts.
+// until waits for an event of a target, for a time, or for the first of both. It rejects if the
+// signal aborts.
 function until(signal, {target, event, millis}) {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const listeners = new AbortController();
-    const settle = how => () => {
+    let timer;
+    const finish = () => {
       clearTimeout(timer);
       listeners.abort();
-      how(signal.reason);
+      if (signal.aborted) reject(signal.reason);
+      else resolve();
     };
-    const timer = millis === undefined ? null : setTimeout(settle(resolve), millis);
-    target?.addEventListener(event, settle(resolve), {signal: listeners.signal});
-    signal.addEventListener("abort", settle(reject), {signal: listeners.signal});
+    if (millis !== undefined) timer = setTimeout(finish, millis);
+    target?.addEventListener(event, finish, {signal: listeners.signal});
+    signal.addEventListener("abort", finish, {signal: listeners.signal});
   });
 }
 
@@ -69,11 +82,19 @@ async function untilVisible(signal) {
 
 // Task runs one asynchronous function at a time: starting another aborts the one before.
 class Task {
-  #controller;
-  stop() { this.#controller?.abort(); }
+  #controller = null;
+
+  stop() {
+    this.#controller?.abort();
+  }
+
+  // start calls run with a signal, which run must pass to everything that it waits for.
   start(run) {
     this.stop();
-    const {signal} = this.#controller = new AbortController();
-    run(signal).catch(error => { if (!signal.aborted) throw error; });
+    this.#controller = new AbortController();
+    const {signal} = this.#controller;
+    run(signal).catch(error => {
+      if (!signal.aborted) throw error;
+    });
   }
 }

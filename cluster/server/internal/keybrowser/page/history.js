@@ -2,12 +2,17 @@
 // key's value at revision N-1, so each costs one request.
 
 const VERSIONS_MAX = 200; // rows
-const VERSIONS_AT_FIRST = 4, VERSIONS_PER_CLICK = 20;
+const VERSIONS_AT_FIRST = 4;
+const VERSIONS_PER_CLICK = 20;
 const VERSION_BYTES_MAX = 256 << 10; // loading stops early when the values exceed this
 
-// rows describes versions since the key was last created, newest first. Versions between them may
-// be missing. A row has only a preview of its value, and in `end` why the one before can't be read.
-const versions = {rows: [], loadingAfter: null, task: new Task()};
+const versions = {
+  // rows describes versions since the key was last created, newest first. Versions between them may
+  // be missing. A row has only a preview of its value, and in `end` why the one before can't be read.
+  rows: [],
+  loadingAfter: null, // the row whose predecessor the task is reading
+  task: new Task(),
+};
 
 function clearHistory() {
   versions.task.stop();
@@ -55,21 +60,37 @@ function loadVersions(row, count) {
 }
 
 function showHistory() {
-  const {rows} = versions, oldest = rows.at(-1);
-  const more = (row, text) => row.end ??
-    button(versions.loadingAfter === row ? "Loading…" : text, () => loadVersions(row, VERSIONS_PER_CLICK),
-      {class: "plain", "data-after": row.modified});
-  $("history").hidden = !oldest;
-  reconcile($("history-rows"), rows.map((row, i) => {
-    row.node ??= el("li", {}, el("a", {class: "row"}, el("span", {class: "version"}, "Version " + row.version),
-      el("span", {class: "preview"}, row.preview), el("span", {class: "soft size"}, row.size),
-      el("span", {class: "soft"}, "revision " + row.modified)), el("div", {class: "between soft"}));
-    const [link, between] = row.node.children, missing = row === oldest ? 0 : row.version - rows[i + 1].version - 1;
-    link.href = hrefOf({...place, revision: row.modified === opened.current?.modified ? "" : row.modified});
-    markCurrent(link, row.modified === shownItem()?.modified);
-    put(between, missing > 0 && more(row, plural(missing, "version") + " in between"));
-    return row.node;
-  }));
-  put($("history-end"), oldest && (oldest.version === 1 ? `The key was created here, at revision ${oldest.created}.` :
-    more(oldest, "Older values")));
+  const {rows} = versions;
+  $("history").hidden = rows.length === 0;
+  rows.forEach((row, i) => showVersion(row, rows[i + 1]));
+  reconcile($("history-rows"), rows.map(row => row.node));
+  const oldest = rows.at(-1);
+  if (!oldest) put($("history-end"));
+  else if (oldest.version === 1) put($("history-end"), `The key was created here, at revision ${oldest.created}.`);
+  else put($("history-end"), moreVersions(oldest, "Older values"));
+}
+
+// showVersion creates or updates a row's element. older is the row below it, if there is one.
+function showVersion(row, older) {
+  row.node ??= el("li", {},
+    el("a", {class: "row"},
+      el("span", {class: "version"}, "Version " + row.version),
+      el("span", {class: "preview"}, row.preview),
+      el("span", {class: "soft size"}, row.size),
+      el("span", {class: "soft"}, "revision " + row.modified)),
+    el("div", {class: "between soft"}));
+  const [link, between] = row.node.children;
+  const isCurrent = row.modified === opened.current?.modified;
+  const missing = older ? row.version - older.version - 1 : 0;
+  link.href = hrefOf({...place, revision: isCurrent ? "" : row.modified});
+  markCurrent(link, row.modified === shownItem()?.modified);
+  put(between, missing > 0 && moreVersions(row, plural(missing, "version") + " in between"));
+}
+
+// moreVersions returns the button that loads the versions before a row, or why they can't be loaded.
+function moreVersions(row, text) {
+  if (row.end) return row.end;
+  // Without data-after, put would keep the button of another row, since it looks the same.
+  return button(versions.loadingAfter === row ? "Loading…" : text, () => loadVersions(row, VERSIONS_PER_CLICK),
+    {class: "plain", "data-after": row.modified});
 }

@@ -2,27 +2,47 @@
 
 const KEY_REFRESH_MILLIS = 500; // a key that changes all the time is read at most this often
 
-// current is the key's item at revision readAt, or undefined if the key is absent. earlier is its
-// item at the revision in the location. wanted is the revision up to which it must be read again.
-const opened = {};
-const keyTask = new Task(), earlierTask = new Task(), leaseTask = new Task(), keyEvents = new EventTarget();
+const unopened = () => ({
+  current: undefined, // the key's item at revision readAt, or undefined if the key is absent
+  readAt: null,       // null until the key has been read
+  wanted: 0,          // the key is read again while readAt is below this revision
+  deletedAt: 0,       // the revision of its deletion, if the page has seen that
+  error: "",          // why it can't be read
+  earlier: undefined, // its item at the revision in the location
+  earlierError: "",   // why there is none
+  leaseID: undefined, // the lease that leaseTask reads
+  timeLeft: null,     // an element or a text with that lease's time
+});
+let opened = unopened();
+
+const keyTask = new Task();
+const earlierTask = new Task();
+const leaseTask = new Task();
+const keyEvents = new EventTarget(); // gets "change" when opened.wanted may have risen
 
 const shownItem = () => place.revision ? opened.earlier : opened.current;
 
+// openKey forgets the key that was open, and follows the one in the location, if any.
 function openKey() {
-  Object.assign(opened, {current: undefined, readAt: null, wanted: 0, deletedAt: 0, error: null, lease: null});
-  [keyTask, leaseTask].forEach(task => task.stop());
+  opened = unopened();
+  keyTask.stop();
+  leaseTask.stop();
   clearHistory();
   showValue(undefined);
   put($("key-name"), showName(place.key));
-  const isAmbiguous = !isASCII(keyText(place.key)) || place.key.length > NAME_BYTES_MAX;
-  put($("key-exact"), isAmbiguous && asciiText(place.key));
+  showKeySpelling();
   if (place.key) keyTask.start(followKey);
   openRevision();
 }
 
+// showKeySpelling spells the key out if its name in the heading could be that of another key.
+function showKeySpelling() {
+  if (tree.lookalikes.has(place.key)) put($("key-exact"), asciiText(place.key));
+  else put($("key-exact"), isShortened(place.key) && keyText(place.key));
+}
+
 // refreshKey notes that the open key may have changed at a revision.
-function refreshKey(revision, isDeleted) {
+function refreshKey(revision, {isDeleted = false} = {}) {
   opened.wanted = Math.max(opened.wanted, revision);
   if (isDeleted) opened.deletedAt = revision;
   keyEvents.dispatchEvent(new Event("change"));
@@ -32,11 +52,14 @@ async function followKey(signal) {
   for (;;) {
     try {
       const {item, revision} = await readKey(place.key, 0, signal);
-      Object.assign(opened, {current: item, readAt: revision});
+      opened.current = item;
+      opened.readAt = revision;
+      if (item?.created > opened.deletedAt) opened.deletedAt = 0;
     } catch (error) {
-      if (!(error instanceof Problem)) throw error;
-      Object.assign(opened, {current: undefined, error});
-      return showKey();
+      opened.error = explain(error, "read this key");
+      opened.current = undefined;
+      showKey();
+      return;
     }
     showKey();
     warnEditor(place.key, opened.current);
@@ -45,8 +68,10 @@ async function followKey(signal) {
   }
 }
 
+// openRevision reads the earlier value that the location names, if any.
 function openRevision() {
-  Object.assign(opened, {earlier: undefined, earlierError: ""});
+  opened.earlier = undefined;
+  opened.earlierError = "";
   earlierTask.stop();
   showKey();
   if (!place.key || !place.revision) return;
@@ -55,68 +80,87 @@ function openRevision() {
       opened.earlier = (await readKey(place.key, place.revision, signal)).item;
       if (!opened.earlier) opened.earlierError = `The key did not exist at revision ${place.revision}.`;
     } catch (error) {
-      opened.earlierError = error.kind === "compacted" ? `Revision ${place.revision} is compacted.` :
-        explain(error, "read this key");
+      const isCompacted = error.kind === "compacted";
+      opened.earlierError = isCompacted ? `Revision ${place.revision} is compacted.` : explain(error, "read this key");
     }
     showKey();
   });
 }
 
-const editKey = () => openEditor({key: place.key, base: opened.current, value: shownItem()?.value ?? ""});
-const deleteKey = () => confirmDelete(opened.current);
-
 function showKey() {
   $("key").hidden = !place.key;
-  $("keys-view").classList.toggle("has-key", Boolean(place.key));
-  const {current, readAt} = opened, item = shownItem(), isCurrent = item && item.modified === current?.modified;
+  $("keys-view").classList.toggle("has-key", place.key !== "");
+  const {current, readAt} = opened;
+  const item = shownItem();
+  const isCurrent = item !== undefined && item.modified === current?.modified;
+
+  // The history ends at the key's last creation, so it leaves out a value from before that.
   if (current) addVersion(current);
   if (item && readAt !== null && (!current || current.created === item.created)) addVersion(item);
-  put($("key-actions"), readAt !== null && !opened.error && (
-    isCurrent ? [button("Edit", editKey, {id: "edit"}), button("Delete…", deleteKey, {id: "delete"})] :
-    item ? button("Restore this value…", editKey, {id: "restore"}) :
-    !place.revision && button("Create it…", editKey)));
+
+  followLease(isCurrent ? item.lease : undefined);
+  put($("key-actions"), keyActions(item, isCurrent));
   put($("key-notice"), keyNotice(item, isCurrent));
-  followLease(isCurrent && item.lease);
-  const fact = (name, ...value) => el("div", {}, el("dt", {}, name), el("dd", {}, value));
-  put($("key-facts"), item && [
-    fact("Size", sizeOf(item.value)), fact("Version", String(item.version)),
-    fact("Create revision", String(item.created)), fact("Mod revision", String(item.modified)),
-    fact("Lease", item.lease ? el("a", {href: hrefOf({view: "leases", lease: item.lease})}, item.lease) : "none"),
-    opened.lease?.left && fact("Time left", opened.lease.left),
-  ]);
+  put($("key-facts"), item && keyFacts(item));
   showValue(item?.value);
   showHistory();
 }
 
+function keyActions(item, isCurrent) {
+  // The buttons outlive this call (see put), so they look up the items when they are clicked.
+  const edit = () => openEditor({key: place.key, base: opened.current, source: shownItem()});
+  const remove = () => confirmDelete(opened.current);
+  if (opened.readAt === null || opened.error) return null;
+  if (isCurrent) return [button("Edit", edit, {id: "edit"}), button("Delete…", remove, {id: "delete"})];
+  if (item) return button("Restore this value…", edit, {id: "restore"});
+  if (!place.revision) return button("Create it…", edit);
+  return null;
+}
+
 function keyNotice(item, isCurrent) {
   const {current, readAt, deletedAt, error, earlierError} = opened;
-  const toCurrent = current && el("a", {href: hrefOf({...place, revision: ""})}, "Show the current value");
-  if (error) return notice(explain(error, "read this key"));
+  const link = (text, revision) => el("a", {href: hrefOf({...place, revision})}, text);
+  const toCurrent = current && link("Show the current value", "");
+  if (error) return notice(error);
   if (earlierError) return notice(earlierError, toCurrent);
-  if (readAt === null || place.revision && !item) return !item && el("p", {class: "message"}, "Loading…");
-  if (isCurrent) return null;
+  if (!item && (readAt === null || place.revision)) return el("p", {class: "message"}, "Loading…");
+  if (isCurrent || readAt === null) return null;
   if (item) return notice("This is an earlier value.", toCurrent ?? "The key has been deleted since.");
-  if (!deletedAt) return notice(versions.rows.length ? "This key was deleted." : "This key does not exist.");
-  return notice(`This key was deleted at revision ${deletedAt}.`,
-    el("a", {href: hrefOf({...place, revision: deletedAt - 1})}, "Show its last value"));
+  if (deletedAt) {
+    return notice(`This key was deleted at revision ${deletedAt}.`, link("Show its last value", deletedAt - 1));
+  }
+  return notice(versions.rows.length > 0 ? "This key was deleted." : "This key does not exist.");
+}
+
+function keyFacts(item) {
+  const fact = (name, value) => el("div", {}, el("dt", {}, name), el("dd", {}, value));
+  return [
+    fact("Size", sizeOf(item.value)),
+    fact("Version", String(item.version)),
+    fact("Create revision", String(item.created)),
+    fact("Mod revision", String(item.modified)),
+    fact("Lease", item.lease ? el("a", {href: hrefOf({view: "leases", lease: item.lease})}, item.lease) : "none"),
+    opened.timeLeft && fact("Time left", opened.timeLeft),
+  ];
 }
 
 // followLease reads the time that a lease has left again and again, since a keep-alive is no change
-// that a watch would report.
+// that a watch would report. id is undefined for no lease.
 function followLease(id) {
-  if ((id || null) === (opened.lease?.id ?? null)) return;
+  if (id === opened.leaseID) return;
+  opened.leaseID = id;
+  opened.timeLeft = null;
   leaseTask.stop();
-  const lease = opened.lease = id ? {id} : null;
-  if (!lease) return;
+  if (id === undefined) return;
   leaseTask.start(async signal => {
     for (;;) {
-      let millis = LEASE_REFRESH_MILLIS;
+      let millis = LEASE_REFRESH_MILLIS_MAX;
       try {
-        const details = await read("leases/" + id, signal);
-        lease.left = showTimeLeft(details);
-        millis = leaseRefreshMillis([details]);
+        const lease = await read("leases/" + id, signal);
+        opened.timeLeft = showTimeLeft(lease);
+        millis = leaseRefreshMillis([lease]);
       } catch (error) {
-        lease.left = error.kind === "lease-not-found" ? "expired" : explain(error, "read the lease");
+        opened.timeLeft = error.kind === "lease-not-found" ? "expired" : explain(error, "read the lease");
       }
       showKey();
       await until(signal, {millis});

@@ -8,24 +8,30 @@ const PLACE_FIELDS = ["view", "prefix", "from", "key", "revision", "as", "after"
 // place is the current location. Each field is a byte string, and "" if it is absent.
 let place = {};
 
+// readPlace parses the fragment. It ignores what is unknown or does not fit the other fields.
 function readPlace() {
-  const found = Object.fromEntries(PLACE_FIELDS.map(name => [name, ""]));
+  const given = {};
   for (const pair of location.hash.slice(1).split("&")) {
-    const [, name, value] = pair.match(/^([^=]*)=?(.*)$/s);
-    if (PLACE_FIELDS.includes(name)) found[name] = percentDecode(value);
+    const [name, ...rest] = pair.split("=");
+    if (PLACE_FIELDS.includes(name)) given[name] = percentDecode(rest.join("="));
   }
-  const hasPrefix = /[#&]prefix=/.test(location.hash);
-  if (found.key && !(hasPrefix && found.key.startsWith(found.prefix))) found.prefix = parentOf(found.key);
+  const found = Object.fromEntries(PLACE_FIELDS.map(name => [name, given[name] ?? ""]));
+  const isKeyUnderPrefix = given.prefix !== undefined && found.key.startsWith(found.prefix);
+  if (found.key && !isKeyUnderPrefix) found.prefix = parentOf(found.key);
+  if (found.view === "leases") found.key = "";
   if (!found.from.startsWith(found.prefix)) found.from = "";
   if (!/^[1-9]\d*$/.test(found.revision)) found.revision = "";
-  for (const name of ["after", "lease"]) if (!/^\w+$/.test(found[name])) found[name] = "";
+  if (!/^\w+$/.test(found.after)) found.after = "";
+  if (!/^\w+$/.test(found.lease)) found.lease = ""; // it becomes a part of a request's path
   return found;
 }
 
-// hrefOf returns the link to a location. A key without a prefix is shown under its parent.
+// hrefOf returns the link to a location. A key without a prefix is shown under its parent, so an
+// empty prefix is left out only if it is that parent.
 function hrefOf(fields) {
-  const isSet = name => fields[name] || name === "prefix" && fields.prefix === "" && fields.key?.includes("/");
-  return "#" + PLACE_FIELDS.filter(isSet).map(name => name + "=" + percentEncode(String(fields[name]))).join("&");
+  const needsEmptyPrefix = fields.prefix === "" && parentOf(fields.key ?? "") !== "";
+  const names = PLACE_FIELDS.filter(name => fields[name] || (name === "prefix" && needsEmptyPrefix));
+  return "#" + names.map(name => name + "=" + percentEncode(String(fields[name]))).join("&");
 }
 
 // keyHref returns the link that opens a key and leaves the tree as it is.

@@ -18,19 +18,23 @@ $("sign-out").hidden = !token;
 function askForToken() {
   if ($("sign-in").open) return;
   put($("sign-in-error"), token !== "" && "The node does not accept the token. Check it, or ask for a new one.");
+  $("sign-in-insecure").hidden = isSecureContext;
   $("sign-in").showModal();
 }
 
 $("sign-in-form").addEventListener("submit", event => {
   event.preventDefault();
   const typed = $("token").value.trim();
-  if (!/^[ -~]{1,256}$/.test(typed)) return put($("sign-in-error"), "A token has at most 256 ASCII characters.");
+  if (!/^[ -~]{1,256}$/.test(typed)) {
+    put($("sign-in-error"), "A token has from 1 to 256 ASCII characters.");
+    return;
+  }
   token = typed;
   withStorage(storage => storage.setItem(TOKEN_ITEM, token));
   $("token").value = "";
   $("sign-out").hidden = false;
   $("sign-in").close();
-  retryNow();
+  retries.dispatchEvent(new Event("retry"));
 });
 
 $("sign-out").addEventListener("click", () => {

@@ -21,6 +21,7 @@ function indentJSON(bytes) {
   const lineBreaks = Array.from({length: INDENT_MAX + 1}, (_, depth) => "\n" + "  ".repeat(depth));
   let depth = 0;
   const lineBreak = () => lineBreaks[Math.min(depth, INDENT_MAX)];
+  // A token is a string, an empty array or object, a punctuation mark, or white space.
   return bytes.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[[{][ \t\r\n]*[\]}]|[[\]{},:]|[ \t\r\n]+/g, token => {
     switch (token[0]) {
       case '"': return token;
@@ -42,6 +43,7 @@ function indentJSON(bytes) {
 function colourJSON(bytes) {
   const show = (kind, part) => part ? el("span", {class: kind}, showEscapes(part, ESCAPED_IN_VALUES)) : null;
   return bytes.split(/(?<=\n)/).map(line => {
+    // A line has an indent, perhaps a member's name, perhaps a string or a literal, and punctuation.
     const parts = line.match(/^( *)(?:("(?:[^"\\]|\\.)*")(: ))?(?:("(?:[^"\\]|\\.)*")|([\w.+-]+))?([[\]{},]*\n?)$/);
     if (!parts) return showEscapes(line, ESCAPED_IN_VALUES);
     const [, indent, member, colon, string, literal, end] = parts;
@@ -49,9 +51,15 @@ function colourJSON(bytes) {
   });
 }
 
+// hexLines splits bytes into lines of 16, and hexPairs shows such a line.
+const hexLines = bytes => bytes.match(/.{1,16}/gs) ?? [];
+const hexPairs = line => [...line].map(hexOf).join(" ");
+
 function hexDump(bytes, offset) {
-  return (bytes.match(/.{1,16}/gs) ?? []).map((line, i) => (offset + 16 * i).toString(16).padStart(8, "0") + "  " +
-    [...line].map(hexOf).join(" ").padEnd(49) + line.replace(/[^ -~]/g, ".")).join("\n");
+  return hexLines(bytes).map((line, i) => {
+    const address = (offset + 16 * i).toString(16).padStart(8, "0");
+    return address + "  " + hexPairs(line).padEnd(49) + line.replace(/[^ -~]/g, ".");
+  }).join("\n");
 }
 
 // formatsOf returns the formats that suit a value, the best one first.
@@ -63,42 +71,56 @@ function formatsOf(value) {
 
 // valueBlock returns the element for the part of some bytes that has a given index.
 function valueBlock(bytes, format, index = 0) {
-  const size = PART_BYTES[format], edge = i => format === "hex" ? i * size : characterStart(bytes, i * size);
-  const part = bytes.slice(edge(index), edge(index + 1));
-  return el("pre", {class: format, tabindex: 0, role: "region", "aria-label": "Value"},
-    bytes === "" ? el("i", {class: "soft"}, "The value is empty.") : format === "hex" ? hexDump(part, edge(index)) :
-    format === "json" ? colourJSON(part) : showEscapes(part, ESCAPED_IN_VALUES));
+  const startOf = i => format === "hex" ? i * PART_BYTES.hex : characterStart(bytes, i * PART_BYTES[format]);
+  const part = bytes.slice(startOf(index), startOf(index + 1));
+  const block = content => el("pre", {class: format, tabindex: 0, role: "region", "aria-label": "Value"}, content);
+  if (bytes === "") return block(el("i", {class: "soft"}, "The value is empty."));
+  if (format === "hex") return block(hexDump(part, startOf(index)));
+  if (format === "json") return block(colourJSON(part));
+  return block(showEscapes(part, ESCAPED_IN_VALUES));
 }
 
-// viewer has the value on display, and in `bytes` what is shown of it in the current format.
-const viewer = {value: null, formats: [], format: "", bytes: "", part: 0};
+const viewer = {
+  value: null, // the value on display, or null
+  formats: [], // those that suit it
+  format: "",
+  bytes: "",   // the value as that format shows it: indented if it is JSON
+  part: 0,     // the index of the part of these bytes that is on display
+};
 
+// showValue shows a value in the format that the location names, or hides the viewer for undefined.
+// If only the value changes, the part and the scroll position stay.
 function showValue(value) {
   $("value").hidden = value === undefined;
-  if (value === undefined) return Object.assign(viewer, {value: null, bytes: "", part: 0});
-  const isNew = value !== viewer.value, formats = isNew ? formatsOf(value) : viewer.formats;
+  if (value === undefined) {
+    Object.assign(viewer, {value: null, format: "", bytes: "", part: 0});
+    return;
+  }
+  const formats = value === viewer.value ? viewer.formats : formatsOf(value);
   const format = formats.includes(place.as) ? place.as : formats[0];
   put($("formats"), Object.keys(FORMAT_NAMES).filter(as => formats.includes(as)).map(as =>
     el("a", {href: hrefOf({...place, as}), "aria-current": as === format && "true"}, FORMAT_NAMES[as])));
-  if (!isNew && format === viewer.format) return;
-  const part = format === viewer.format ? viewer.part : 0, scrolled = $("value-text").firstChild?.scrollTop;
-  const isUpdate = viewer.value !== null && format === viewer.format;
+
+  const isSameFormat = format === viewer.format;
+  if (isSameFormat && value === viewer.value) return;
+  const scrollTop = isSameFormat ? $("value-text").firstChild.scrollTop : 0;
   Object.assign(viewer, {value, formats, format, bytes: format === "json" ? indentJSON(value) : value});
   $("copy-value").hidden = formats[0] === "hex";
-  showValuePart(part);
-  if (isUpdate) $("value-text").firstChild.scrollTop = scrolled;
+  showValuePart(isSameFormat ? viewer.part : 0);
+  $("value-text").firstChild.scrollTop = scrollTop;
 }
-
-const previousPart = () => showValuePart(viewer.part - 1), nextPart = () => showValuePart(viewer.part + 1);
 
 function showValuePart(wanted) {
   const parts = Math.max(1, Math.ceil(viewer.bytes.length / PART_BYTES[viewer.format]));
-  const part = viewer.part = Math.min(wanted, parts - 1);
-  put($("value-text"), valueBlock(viewer.bytes, viewer.format, part));
-  put($("value-paging"), parts > 1 && [`Part ${part + 1} of ${amount(parts)}`,
-    part > 0 && button("Previous", previousPart, {class: "plain"}),
-    part < parts - 1 && button("Next", nextPart, {class: "plain"}),
-    part < parts - 1 && button("Last", () => showValuePart(Infinity), {class: "plain"})]);
+  viewer.part = Math.min(wanted, parts - 1);
+  const isLast = viewer.part === parts - 1;
+  put($("value-text"), valueBlock(viewer.bytes, viewer.format, viewer.part));
+  put($("value-paging"), parts > 1 && [
+    `Part ${viewer.part + 1} of ${amount(parts)}`,
+    viewer.part > 0 && button("Previous", () => showValuePart(viewer.part - 1), {class: "plain"}),
+    !isLast && button("Next", () => showValuePart(viewer.part + 1), {class: "plain"}),
+    !isLast && button("Last", () => showValuePart(Infinity), {class: "plain"}),
+  ]);
 }
 
 $("copy-value").addEventListener("click", event => {

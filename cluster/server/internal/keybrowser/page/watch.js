@@ -1,118 +1,196 @@
 // Keeps the tree, the list of changes and the open key up to date: it scans the tree at one
 // revision, and then watches the prefix from the next one.
 
-// If a watch delivers more than this within FLOOD_MILLIS, the page closes it, waits, and scans
-// again. That bounds the work of the tab and of the node, and so many changes can't be read anyway.
-const FLOOD_CHANGES = 2000, FLOOD_BYTES = 8 << 20, FLOOD_MILLIS = 5000, FLOOD_PAUSE_MILLIS = 2000;
+// The page closes a watch, waits, and scans again if the watch delivers more than these limits in
+// one period, or is more than a period behind the store. That bounds the work of the tab and of the
+// node, and so many changes can't be read anyway.
+const PERIOD_MILLIS = 3000;
+const PERIOD_CHANGES_MAX = 2000;
+const PERIOD_BYTES_MAX = 6 << 20;
+
+// A watch that delivers less than this in a period does not fill any link, so it is not behind.
+const PERIOD_BYTES_QUIET = 8 << 10;
+
+const RESCAN_MILLIS = 2000; // the shortest pause between two scans
+const RECONNECT_MILLIS = 500;
 
 // A node sends a line at least every 30 s, so a longer silence means that the connection is broken.
 const SILENCE_MILLIS_MAX = 45_000;
 
+// GAPS has the reasons why changes are missing. The last two are kinds of the API's problems.
 const GAPS = {
   "flood": "Some changes are left out here, since there were too many. A longer prefix has fewer.",
+  "lag": "Some changes are left out here, since they arrived too slowly. A longer prefix has fewer.",
   "compacted": "Some changes are left out here, since they were compacted before the page could read them.",
-  "other-cluster": "The cluster was set up anew. The changes below are from the one before.",
+  "other-cluster": "The cluster was restored or set up anew. The changes below are from before that.",
 };
 
+// followPrefix runs for as long as the location has the same page of the tree.
 async function followPrefix(signal) {
   clearTree();
   clearChanges();
   for (;;) {
     const began = performance.now();
-    let position;
+    let scanned;
     try {
-      const {revision, instance} = await scanTree(signal);
-      position = {revision, instance, applied: 0};
+      scanned = await scanTree(signal);
     } catch (error) {
-      if (!(error instanceof Problem)) throw error;
-      Object.assign(tree, {rows: [], next: "", total: null, isLoading: false, error, opensExactKey: false});
-      showTree();
-      return setChangesState("off", explain(error, "watch these keys"));
+      setChangesState("off", explain(error, "watch these keys"));
+      clearTree(error);
+      return;
     }
     const scanMillis = performance.now() - began;
-    refreshKey(position.revision);
-    if (connection.isStale) return setChangesState("off", "Changes are not shown during stale reads.");
-    if (percentEncode(place.prefix).length > QUERY_BYTES_MAX) {
-      return setChangesState("off", "This prefix is too long to watch.");
-    }
-    let gap;
-    try {
-      gap = await watchPrefix(position, signal);
-    } catch (error) {
-      if (!(error.kind in GAPS)) return setChangesState("off", explain(error, "watch these keys"));
-      gap = error.kind;
-    }
-    addChange({gap: GAPS[gap]});
-    if (gap !== "flood") openKey(); // the revisions may be those of another or a restored cluster
-    setChangesState(gap === "flood" ? "sampling" : "connecting");
-    await until(signal, {millis: gap === "flood" ? Math.max(FLOOD_PAUSE_MILLIS, 3 * scanMillis) : 500});
+    refreshKey(scanned.revision);
+    await watchAfterScan(scanned, signal);
+    await until(signal, {millis: Math.max(RESCAN_MILLIS, 3 * scanMillis)});
+    await untilVisible(signal);
   }
 }
 
-// watchPrefix applies the changes after a position until there is a flood. It resumes after any
-// outage. A hidden tab closes its watch, since a browser has only six connections for each node.
+// watchAfterScan applies changes until the tree needs another scan, and shows the reason for that.
+// If the prefix can't be watched, it returns at once, so that scans keep the page up to date.
+async function watchAfterScan({revision, instance}, signal) {
+  const turnOff = reason => setChangesState("off", reason + " The page reads the keys again every few seconds.");
+  if (health.isStale) return turnOff("Changes are not shown during stale reads.");
+  if (percentEncode(place.prefix).length > QUERY_BYTES_MAX) return turnOff("This prefix is too long to watch.");
+  try {
+    const gap = await watchPrefix({revision, instance, applied: 0}, signal);
+    addChange({gap: GAPS[gap]});
+    setChangesState("sampling");
+  } catch (error) {
+    if (!(error.kind in GAPS)) return turnOff(explain(error, "watch these keys"));
+    addChange({gap: GAPS[error.kind]});
+    setChangesState("connecting");
+    openKey(); // its revisions may be those of another cluster
+  }
+}
+
+// watchPrefix applies the changes after a position, and resumes after any outage. It returns "flood"
+// or "lag" when the page should give up this watch. A position has the last revision that is applied
+// completely, the number of changes of the next one that are applied, and the cluster's instance.
 async function watchPrefix(position, signal) {
   for (;;) {
     await untilVisible(signal);
-    const stream = new AbortController(), close = () => stream.abort();
-    document.addEventListener("visibilitychange", close, {signal: stream.signal});
-    try {
-      const response = await persist(signal, () => send("watch?" + queryOf({
+    const response = await persist(signal, async () => {
+      await requireFormatVersion2();
+      return send("watch?" + queryOf({
         prefix: place.prefix, revision: position.revision + 1, instance: position.instance, encoding: "base64",
-      }), signal));
-      position.instance ??= response.headers.get("Lockstep-Instance");
-      setChangesState("live");
-      if (!document.hidden && await readWatch(response, position, stream.signal, signal)) return "flood";
-      if (!response.body.locked) response.body.cancel().catch(() => {});
-    } finally {
-      close();
-    }
+      }), signal);
+    });
+    position.instance ??= response.headers.get("Lockstep-Instance");
+    setChangesState("live");
+    const gap = await applyStream(response, position, signal);
+    if (gap) return gap;
     setChangesState("connecting");
-    await until(signal, {millis: 500});
+    await until(signal, {millis: RECONNECT_MILLIS});
   }
 }
 
-// readWatch applies the lines of a response until it ends or `closed` aborts. It returns true for a
-// flood. An error line needs no handling: the next attempt gets the same error as its status.
-async function readWatch(response, position, closed, signal) {
-  const reader = response.body.getReader(), decoder = new TextDecoder(), cancel = () => reader.cancel().catch(() => {});
-  closed.addEventListener("abort", cancel);
-  let rest = "", period = {end: 0}, seen = 0;
-  for (;;) {
-    const timer = setTimeout(cancel, SILENCE_MILLIS_MAX);
-    const {value} = await reader.read().catch(() => ({}));
-    clearTimeout(timer);
-    signal.throwIfAborted();
-    if (!value) return false;
-    if (performance.now() > period.end) period = {end: performance.now() + FLOOD_MILLIS, changes: 0, bytes: 0};
-    const lines = decoder.decode(value, {stream: true}).split("\n");
-    lines[0] = rest + lines[0];
-    rest = lines.pop();
-    for (const text of lines) {
-      if (period.changes > FLOOD_CHANGES || period.bytes > FLOOD_BYTES) return true;
-      const line = JSON.parse(text);
-      if (line.error) return false;
-      period.changes += line.changes.length;
-      period.bytes += text.length;
+// applyStream applies the lines of a watch's response, and advances the position. It returns "flood"
+// or "lag", or null when the response ends. An error line needs no handling: the next attempt gets
+// the same error as its status.
+async function applyStream(response, position, signal) {
+  const load = {changes: 0, bytes: 0, overdueRevision: 0};
+  const loadTask = new Task();
+  loadTask.start(stopped => measureLoad(load, stopped));
+  let seen = 0; // changes of the revision after position.revision in this response
+  try {
+    for await (const line of linesOf(response, bytes => { load.bytes += bytes; }, signal)) {
+      signal.throwIfAborted();
+      if (line.error) return null;
       // A large revision has several lines. If a watch broke between them, the next one repeats the
       // changes that were applied already.
       for (const change of line.changes) {
-        if (++seen <= position.applied) continue;
+        seen++;
+        if (seen <= position.applied) continue;
         position.applied = seen;
         applyChange(change);
       }
       if (!line.more && line.revision > position.revision) {
         position.revision = line.revision;
-        position.applied = seen = 0;
+        position.applied = 0;
+        seen = 0;
       }
+      load.changes += line.changes.length;
+      if (load.changes > PERIOD_CHANGES_MAX || load.bytes > PERIOD_BYTES_MAX) return "flood";
+      if (line.changes.length > 0 && line.revision <= load.overdueRevision) return "lag";
     }
+  } finally {
+    loadTask.stop();
+  }
+  signal.throwIfAborted();
+  return null;
+}
+
+// measureLoad resets the counts of changes and bytes in each period. While the watch is busy, it also
+// sets overdueRevision to a revision that the store had reached a period ago.
+async function measureLoad(load, signal) {
+  for (;;) {
+    const isBusy = load.bytes > PERIOD_BYTES_QUIET;
+    load.changes = 0;
+    load.bytes = 0;
+    const revision = isBusy ? await readNewestRevision(signal) : 0;
+    await until(signal, {millis: PERIOD_MILLIS});
+    load.overdueRevision = Math.max(load.overdueRevision, revision);
+  }
+}
+
+async function readNewestRevision(signal) {
+  try {
+    const range = {from: place.prefix, to: prefixEnd(place.prefix), limit: 1, keysOnly: true};
+    return (await readRange(range, signal)).revision;
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error;
+    return 0; // the watch ends for the same reason, and reports it
+  }
+}
+
+// linesOf yields the parsed lines of a response, and calls countBytes as their bytes arrive. It ends
+// when the response ends, breaks or is silent, and when the tab is hidden: a browser has only six
+// connections for each node, so hidden tabs must not keep any.
+async function* linesOf(response, countBytes, signal) {
+  const reader = response.body.getReader();
+  const decoder = new TextDecoder();
+  const cancel = () => reader.cancel().catch(() => {});
+  document.addEventListener("visibilitychange", cancel);
+  signal.addEventListener("abort", cancel);
+  let timer;
+  let incomplete = "";
+  try {
+    while (!document.hidden) {
+      timer = setTimeout(cancel, SILENCE_MILLIS_MAX);
+      const {value: chunk, done} = await reader.read();
+      clearTimeout(timer);
+      if (done) return;
+      countBytes(chunk.length);
+      const lines = decoder.decode(chunk, {stream: true}).split("\n");
+      lines[0] = incomplete + lines[0];
+      incomplete = lines.pop();
+      for (const line of lines) yield JSON.parse(line);
+    }
+  } catch {
+    // The connection broke, or a proxy has sent something else than the node's lines.
+  } finally {
+    clearTimeout(timer);
+    document.removeEventListener("visibilitychange", cancel);
+    signal.removeEventListener("abort", cancel);
+    cancel();
   }
 }
 
 function applyChange(change) {
-  const key = atob(change.key_base64), revision = change.mod_revision;
-  const kind = change.deleted ? "deleted" : change.version === 1 ? "created" : "updated";
-  if (kind !== "updated") changeTree(key, change.deleted ? -1 : 1);
-  addChange({kind, key, revision, preview: previewOf(atob((change.value_base64 ?? "").slice(0, 168)))});
-  if (key === place.key) refreshKey(revision, change.deleted);
+  const key = atob(change.key_base64);
+  const revision = change.mod_revision;
+  let kind = "updated";
+  if (change.deleted) {
+    kind = "deleted";
+    changeTree(key, -1);
+  } else if (change.version === 1) {
+    kind = "created";
+    changeTree(key, +1);
+  }
+  // Decode only as much of the value as the preview needs: 4 characters of base64 have 3 bytes.
+  const beginning = atob((change.value_base64 ?? "").slice(0, 4 * Math.ceil((PREVIEW_BYTES + 1) / 3)));
+  addChange({kind, key, revision, preview: previewOf(beginning)});
+  if (key === place.key) refreshKey(revision, {isDeleted: change.deleted});
 }

@@ -1,89 +1,115 @@
-// Asks for confirmation, and writes. Every write is a transaction that takes effect only if the key
+// The writes. Each one needs a confirmation, and is a transaction that takes effect only if the key
 // is still as the user saw it.
 
 const COMPARED_BYTES_MAX = 64 << 10;
 
-let isWriting = false;
+// confirmPut writes a value if the key's item is still base, which is undefined for an absent key.
+// hadLease says that the value comes from an item with a lease. The result is that of confirmWrite.
+function confirmPut({key, value, base, hadLease}) {
+  const keepsLease = Boolean(base?.lease);
+  const condition = base ? `has not changed since revision ${base.modified}` : "does not exist";
+  const breaksJSON = base !== undefined && formatsOf(base.value)[0] === "json" && !isJSON(value);
+  const question = {
+    title: base ? "Replace the value of this key?" : "Create this key?",
+    verb: base ? "Replace" : "Create",
+    text: [
+      el("p", {}, `The ${base ? "new " : ""}value has ${sizeOf(value)}. It is written only if the key ${condition}.`),
+      keepsLease && el("p", {}, "The key keeps its lease, and expires with it. This write does not renew the lease."),
+      hadLease && !keepsLease && notice("The key will never expire.", "It had a lease, but is written without one."),
+      breaksJSON && notice("The new value is not valid JSON,", "but the current one is."),
+    ],
+  };
+  const operation = {put: {key_base64: btoa(key), value_base64: btoa(value), keep_lease: keepsLease}};
+  return confirmWrite(question, key, base, operation);
+}
 
-// ask opens the confirmation. Each click on its button calls act, until that returns an outcome.
-// ask resolves to that outcome, or to undefined if the user cancels.
-function ask({title, text, verb, isDangerous}, act) {
-  const dialog = $("confirm"), yes = $("confirm-yes");
-  put($("confirm-title"), title);
-  put($("confirm-text"), text);
-  put($("confirm-error"));
-  put($("confirm-no"), "Cancel");
-  put(yes, verb);
-  yes.className = isDangerous ? "danger" : "primary";
-  dialog.showModal();
-  return new Promise(resolve => {
-    yes.onclick = async () => {
-      if (isWriting) return;
-      isWriting = $("confirm-no").disabled = true;
-      const outcome = await act().finally(() => { isWriting = $("confirm-no").disabled = false; });
-      if (outcome) {
-        dialog.close();
-        resolve(outcome);
-      } else if (!dialog.open) {
-        dialog.showModal(); // a browser lets a repeated Escape close it, but the user must see the error
-      }
-    };
-    dialog.onclose = () => { if (!dialog.open && !isWriting) resolve(); };
+async function confirmDelete(item) {
+  const question = {
+    title: "Delete this key?",
+    verb: "Delete",
+    isDangerous: true,
+    text: [
+      el("p", {}, `The key is deleted only if it has not changed since revision ${item.modified}.`),
+      item.lease && notice("The key has a lease.",
+        "If it is a lock, another client can take the lock while its holder is still at work."),
+    ],
+  };
+  const outcome = await confirmWrite(question, item.key, item, {delete: {key_base64: btoa(item.key)}});
+  if (!outcome) return;
+  if (item.key === place.key) refreshKey(outcome.revision, {isDeleted: outcome.succeeded});
+  $("key-name").focus();
+  if (outcome.succeeded) {
+    toast(`Deleted at revision ${outcome.revision}.`);
+    return;
+  }
+  const text = outcome.wasUnknown ? "The last attempt deleted nothing, but an earlier one may have." :
+    "Nothing was deleted. Look at the key's current value before you try again.";
+  await ask({title: "The key has changed meanwhile", verb: "Show the key", text: el("p", {}, text)}, async () => {
+    location.hash = keyHref(item.key);
+    return true;
   });
 }
-$("confirm-no").addEventListener("click", () => $("confirm").close());
-$("confirm").addEventListener("cancel", event => { if (isWriting) event.preventDefault(); });
 
-// confirmWrite applies an operation to a key if the user agrees and the key's item is still base,
-// which is undefined for an absent key. It resolves to {succeeded, revision, wasUnknown}, or to
-// undefined if the user cancels. All attempts have one request key, so a retry is safe.
+// confirmWrite applies an operation to a key if the user agrees and the key's item is still base.
+// It resolves to undefined if the user cancels, and otherwise to {succeeded, revision, wasUnknown}.
+// wasUnknown means that an earlier attempt may have taken effect. All attempts have one request
+// key, so a retry gets the result of such an attempt for as long as the store remembers it.
 function confirmWrite(question, key, base, operation) {
   const compares = [{key_base64: btoa(key), target: "mod_revision", number: base?.modified ?? 0}];
-  // A cluster that was set up anew uses the same revisions again.
-  if (base?.value.length <= COMPARED_BYTES_MAX) compares.push({key_base64: btoa(key), value_base64: btoa(base.value)});
-  const body = JSON.stringify({compares, success: [operation]});
-  const requestKey = [...fromArray(crypto.getRandomValues(new Uint8Array(16)))].map(hexOf).join("");
-  const headers = {"Content-Type": "application/json", "Lockstep-Request-Key": requestKey};
-  let wasUnknown = false;
+  if (base && base.value.length <= COMPARED_BYTES_MAX) {
+    // A cluster that was set up anew uses the same revisions again.
+    compares.push({key_base64: btoa(key), value_base64: btoa(base.value)});
+  }
+  const options = {
+    method: "POST",
+    headers: {"Content-Type": "application/json", "Lockstep-Request-Key": newRequestKey()},
+    body: JSON.stringify({compares, success: [operation]}),
+  };
   const text = [el("p", {class: "name"}, showName(key)), question.text];
+  let wasUnknown = false;
   return ask({...question, text}, async () => {
     put($("confirm-error"));
     put($("confirm-yes"), "Sending…");
     try {
-      const {succeeded, revision} = await send("txn", null, {method: "POST", headers, body}).then(bodyOf);
+      await requireFormatVersion2();
+      const {succeeded, revision} = await bodyOf(await send("txn", null, options));
       return {succeeded, revision, wasUnknown};
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
-      // A proxy's 4xx is a refusal as well, but its 5xx says nothing about the write.
-      const isRefused = error.effect === "none" || !error.effect && error.status >= 400 && error.status < 500;
-      wasUnknown ||= !isRefused;
+      if (!hadNoEffect(error)) wasUnknown = true;
+      showFailure(writeFailure(error, wasUnknown), {offersRetry: !isInvalid(error)});
       if (error.status === 401) askForToken();
-      const reason = error.status === 307 ? "This node redirects writes (server.writes). " + leaderAdvice() :
-        explain(error, "write this key");
-      put($("confirm-error"), wasUnknown ? [el("b", {}, "The outcome is unknown: "),
-        "the write may or may not have taken effect. Trying again is safe, since it takes effect at most once. ",
-        isRefused && "The last attempt was refused: ", reason] : [el("b", {}, "Nothing was changed. "), reason]);
-      put($("confirm-no"), "Close");
-      put($("confirm-yes"), "Try again");
+      return undefined;
     }
   });
 }
 
-async function confirmDelete(item) {
-  const outcome = await confirmWrite({
-    title: "Delete this key?", verb: "Delete", isDangerous: true,
-    text: el("p", {}, `The key is deleted only if it has not changed since revision ${item.modified}.`),
-  }, item.key, item, {delete: {key_base64: btoa(item.key)}});
-  if (!outcome) return;
-  if (item.key === place.key) refreshKey(outcome.revision, outcome.succeeded);
-  $("key-name").focus();
-  if (outcome.succeeded) return toast(`Deleted at revision ${outcome.revision}.`);
-  await ask({
-    title: "The key has changed meanwhile", verb: "Show the key",
-    text: el("p", {}, outcome.wasUnknown ? "The last attempt deleted nothing, but an earlier one may have." :
-      "Nothing was deleted. Look at the key's current value before you try again."),
-  }, async () => {
-    location.hash = keyHref(item.key);
-    return true;
-  });
+// newRequestKey does not use crypto.randomUUID, which is absent from pages without TLS.
+function newRequestKey() {
+  const bytes = fromArray(crypto.getRandomValues(new Uint8Array(16)));
+  return [...bytes].map(hexOf).join("");
+}
+
+function hadNoEffect(problem) {
+  if (problem.effect) return problem.effect === "none";
+  return problem.status >= 400 && problem.status < 500; // a proxy's 5xx says nothing about the write
+}
+
+// isInvalid reports whether the write exceeds a limit, so that no retry can succeed.
+const isInvalid = problem => problem.status === 400 || problem.status === 413;
+
+function writeFailure(problem, wasUnknown) {
+  let reason = explain(problem, "write this key");
+  if (problem.status === 307) reason = "This node redirects writes (server.writes). " + leaderAdvice();
+  if (isInvalid(problem) && problem.detail) {
+    // The node names the place in the transaction, of which the user knows nothing.
+    reason = sentenceOf(problem.detail.replace(/^success\[0\]\.(key|value): /, "the $1 is "));
+  }
+  if (!wasUnknown) return [el("b", {}, "Nothing was changed. "), reason];
+  return [
+    el("b", {}, "The outcome is unknown: "),
+    "the write may or may not have taken effect. Trying again is safe: it can't overwrite another change. ",
+    hadNoEffect(problem) && "The last attempt had no effect. ",
+    reason,
+  ];
 }
