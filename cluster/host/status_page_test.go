@@ -33,6 +33,6 @@ func TestTheStatusPageTellsOfElections(t *testing.T) {
 	require.Contains(t, first.statusPage(), `<a href="http://kept-in-view.example:1/">`)
 	first.kill()
 	page := g.leader().statusPage()
-	require.Regexp(t, `vote took" class="num">[0-9.]+m?s<`, page, "the survivors voted")
+	require.Regexp(t, `election took" class="num">[0-9.]+m?s<`, page, "the survivors voted")
 	require.NotContains(t, page, "no leader since it started")
 }
