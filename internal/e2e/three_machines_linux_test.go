@@ -28,8 +28,8 @@ func TestThreeMachines(t *testing.T) {
 	}
 	role := regexp.MustCompile(`\b(leader|follower)\b`)
 	for _, step := range walkthrough.Read(t, filepath.Join("..", "..", threeMachinesPage)) {
-		if step.Script == "lockstep status\n" {
-			// The page says to wait a few seconds. Any node may win an election.
+		if strings.HasSuffix(step.Script, "lockstep status\n") {
+			// The page's pause may be too short on a loaded machine. Any node may win an election.
 			w.awaitEqualNodes(strings.Count(step.Output, " true "))
 			step.Output = role.ReplaceAllString(step.Output, "…")
 		}
