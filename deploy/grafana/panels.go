@@ -140,7 +140,7 @@ var rows = []row{
 			{"max(lockstep_kv_request_keys{@})", "remembered"},
 			{"max(lockstep_kv_request_keys_limit{@})", "limit"},
 		}},
-		{"Data version", "none",
+		{"Format version", "none",
 			"A node can't be downgraded to a build that does not know this version.",
 			byInstance("lockstep_kv_data_version{@}")},
 		{"Keys read by lists", "ops", "", byInstance("rate(lockstep_range_keys_total{@}[@])")},

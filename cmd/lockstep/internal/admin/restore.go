@@ -33,9 +33,10 @@ no existing data.
 Run it for every founding node, with the same file and the settings that the node will have. Then
 start all nodes. Nodes that were restored from different files, or not at all, refuse each other.
 
-If you have restored backups of the same cluster before, even as a trial, pass --again with the
-number of those restores, on every node: --again 1 for the second restore. The new cluster then
-reuses no revision or session that a client may remember from an earlier restore.
+If you have restored backups of the same cluster before, pass the same --again N on every node. N is
+the highest revision of those restored clusters without its last 12 digits, so it is 1 for the
+second restore. A higher N is safe too. The new cluster then reuses no revision or session that a
+client may remember from an earlier restore.
 
 FILE may also be a snapshot of etcd 3.4 to 3.7, or the data directory or database file of a
 stopped etcd member. Keys keep their values, revisions, versions and leases. The store's revision
@@ -88,7 +89,7 @@ from stdin; etcd's data is then copied to $TMPDIR first.`,
 	}
 	config.AddFlags(c.Flags())
 	c.Flags().BoolVar(&check, "check", false, "only read the backup and report whether it is complete")
-	c.Flags().Uint64Var(&again, "again", 0, "how many clusters were already restored from backups of the same cluster")
+	c.Flags().Uint64Var(&again, "again", 0, "after earlier restores: their highest revision, without its last 12 digits")
 	return c
 }
 

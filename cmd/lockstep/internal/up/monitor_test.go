@@ -161,6 +161,17 @@ func TestReportForPeople(t *testing.T) {
 	}
 }
 
+func TestTheSuggestedReadAvoidsTheLeader(t *testing.T) {
+	p, err := newPlan(newManifest(overrides{}), "/data")
+	require.NoError(t, err)
+	for i := range p.Nodes {
+		p.Nodes[i].PID = 100 + i
+	}
+	for leader, port := range map[uint64]string{1: "8082", 2: "8081", 3: "8081"} {
+		require.Contains(t, (&textReporter{}).formatExamples(p, leader), "curl -i http://127.0.0.1:"+port+"/")
+	}
+}
+
 func TestOnlyATerminalGetsRelativePaths(t *testing.T) {
 	wd, err := os.Getwd()
 	require.NoError(t, err)

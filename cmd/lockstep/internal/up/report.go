@@ -199,7 +199,10 @@ func formatDroppedEvent(dropped uint64) []byte {
 // formatExamples returns commands for the user to try. A test runs them verbatim.
 func (r *textReporter) formatExamples(all clusterPlan, leader uint64) string {
 	p := all.runningNodes()
-	first, last := p.Nodes[0], p.Nodes[len(p.Nodes)-1]
+	reader, last := p.Nodes[0], p.Nodes[len(p.Nodes)-1]
+	if reader.ID == leader && len(p.Nodes) > 1 {
+		reader = p.Nodes[1] // the read must still work when the user has killed the leader
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nTry in another terminal:\n")
 	curl, ca := "", ""
@@ -208,7 +211,7 @@ func (r *textReporter) formatExamples(all clusterPlan, leader uint64) string {
 		curl, ca = " --cacert "+file, " --tls-ca "+file
 	}
 	fmt.Fprintf(&b, "  curl%s -X PUT --data-binary 'hello' %s://%s/v1/greeting\n", curl, p.scheme(), last.HTTP)
-	fmt.Fprintf(&b, "  curl%s -i %s://%s/v1/greeting\n", curl, p.scheme(), first.HTTP)
+	fmt.Fprintf(&b, "  curl%s -i %s://%s/v1/greeting\n", curl, p.scheme(), reader.HTTP)
 	fmt.Fprintf(&b, "  %s kv get greeting%s%s\n", r.command, endpointFlag(p), ca)
 	fmt.Fprintf(&b, "  %s status%s%s\n", r.command, endpointFlag(p), ca)
 	then := ""
@@ -225,7 +228,7 @@ func (r *textReporter) formatExamples(all clusterPlan, leader uint64) string {
 		fmt.Fprintf(&b, "Or delete the data of node %d, and watch the cluster replace it:\n  rm -rf %s\n",
 			last.ID, quote.Word(last.Dir)) // absolute, since it may be pasted in another directory
 	}
-	fmt.Fprintf(&b, "\nCtrl-C stops all nodes. The next start finds the data again.\n\n")
+	fmt.Fprintf(&b, "\nCtrl-C stops all nodes.\nUnless you delete the entire directory, the next start finds the data again.\n\n")
 	return b.String()
 }
 

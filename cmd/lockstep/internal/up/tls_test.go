@@ -27,7 +27,7 @@ func TestTLSIsRememberedWithItsCertificates(t *testing.T) {
 	var out bytes.Buffer
 	(&textReporter{out: &out, command: "lockstep"}).printReady(p, 1)
 	require.Contains(t, out.String(), "curl --cacert "+filepath.Join(dir, "tls", "ca.pem")+
-		" -i https://127.0.0.1:8081/v1/greeting")
+		" -i https://127.0.0.1:8082/v1/greeting")
 	require.Contains(t, out.String(), "lockstep status --tls-ca "+filepath.Join(dir, "tls", "ca.pem"))
 
 	plain := claimDirectory(t, dir, overrides{TLS: new(false)})
