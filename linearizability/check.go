@@ -39,8 +39,12 @@ import (
 // megabytes at worst.
 const stepsDefault int64 = 5_000_000
 
-// nothingToCheck is verdict.Result.Reason for a history in which no operation has a result.
-const nothingToCheck = "no operation of this history has a result that could be checked"
+// The values of verdict.Result.Reason, for histories that would pass whatever the store did.
+const (
+	nothingToCheck = "no operation of this history has a result that could be checked"
+	nothingDone    = "no operation is done, so this history says nothing about the store; " +
+		"check that the clients reach the store"
+)
 
 // Options configures Check. The zero value has the defaults.
 type Options struct {
@@ -89,8 +93,16 @@ func Check(ctx context.Context, h *history.History, o Options) verdict.Result {
 	case result.Checked == 0 && result.Verdict == verdict.Linearizable:
 		// An empty recording is more likely a broken test than a correct store.
 		result.Verdict, result.Reason = verdict.Undecided, nothingToCheck
+	case result.Verdict == verdict.Linearizable && !slices.ContainsFunc(h.Operations, wasExecuted):
+		// Writes of unknown outcome count as checked, but alone they fit any order.
+		result.Verdict, result.Reason = verdict.Undecided, nothingDone
 	}
 	return result
+}
+
+// wasExecuted reports whether the store has answered that it executed the operation.
+func wasExecuted(o history.Operation) bool {
+	return o.Outcome == history.Done || o.Outcome == history.ConditionFailed
 }
 
 // checker holds the state of one call of Check. Its fields do not change once the workers run.

@@ -117,6 +117,11 @@ func TestLocksAgreeWithPorcupine(t *testing.T) {
 		if len(got.Keys) == 1 && got.Checked == 0 {
 			continue
 		}
+		if got.Reason != "" { // no operation is done
+			require.Equal(t, verdict.Undecided, got.Verdict)
+			require.Equal(t, want, got.Keys[0].Verdict, "%+v", h.Operations)
+			continue
+		}
 		require.Equal(t, want, got.Verdict, "%+v", h.Operations)
 		seen[want]++
 		if want == verdict.Violation {

@@ -39,12 +39,33 @@ func TestWalkthroughCheckYourStore(t *testing.T) {
 		require.FileExists(t, filepath.Join(dir, report))
 	}
 
-	// A mistake in one of the reader's two functions must not result in a pass.
-	broken := "from sqlite_store import put\ndef get(key): raise ConnectionError('no route')\n"
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "broken.py"), []byte(broken), 0o600))
-	out, err := shell("python3 record.py broken > broken.jsonl").CombinedOutput()
+	// Neither a mistake in one of the reader's two functions nor an outage may result in a pass.
+	record := func(module, seconds string) (string, error) {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "broken.py"), []byte(module), 0o600))
+		out, err := shell(`sed 's/= 0.1, 30/= 0.001, ` + seconds + `/' record.py > brief.py
+			python3 -B brief.py broken > broken.jsonl && lockstep check broken.jsonl`).CombinedOutput()
+		return string(out), err
+	}
+	out, err := record("def put(key, value): pass\ndef get(key): raise ConnectionError('no route')\n", "0.05")
 	require.Error(t, err)
-	require.Regexp(t, `(?s)ConnectionError\('no route'\).*no put or no get succeeded`, string(out))
+	require.Regexp(t, `(?s)ConnectionError\('no route'\).*no put or no get succeeded`, out)
+
+	// The outage begins at the 100th call. The 400 calls before the final reads don't outlast it.
+	outage := func(end string) string {
+		return `import itertools
+calls, data = itertools.count(), {}
+def reach():
+    if 100 <= next(calls) < ` + end + `: raise ConnectionError("down")
+def put(key, value): reach(); data[key] = value
+def get(key): reach(); return data.get(key)
+`
+	}
+	out, err = record(outage("1e99"), "0.05")
+	require.Error(t, err)
+	require.Contains(t, out, "a final read never succeeded")
+	out, err = record(outage("450"), "60")
+	require.NoError(t, err, out)
+	require.Contains(t, out, "350 of 462 outcomes unknown")
 
 	cleanUp := steps[len(steps)-1]
 	cleanUp.Run(t, shell(cleanUp.Script))

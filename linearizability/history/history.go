@@ -118,6 +118,17 @@ type Partition struct {
 	Operations []int32 // indices into History.Operations, ascending
 }
 
+// CountUnknown returns the number of operations whose outcome is unknown.
+func (h *History) CountUnknown() int {
+	n := 0
+	for i := range h.Operations {
+		if h.Operations[i].Outcome == Unknown {
+			n++
+		}
+	}
+	return n
+}
+
 // ObservesState reports whether any result depends on what the store held. If none does, as when
 // all reads timed out, the history is linearizable whatever the store did.
 func (h *History) ObservesState() bool {

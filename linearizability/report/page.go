@@ -181,6 +181,10 @@ func headline(c Checked) (standing page.Standing, word, lead string) {
 	if len(c.Result.Keys) == 1 {
 		lead = "There is an order of the operations that explains every result."
 	}
+	if unknown := c.History.CountUnknown(); unknown > 0 {
+		lead += fmt.Sprintf(" The outcome of %s of %s is unknown.",
+			human.Thousands(unknown), plural(c.Result.Operations, "operation"))
+	}
 	return page.Good, "Linearizable", lead
 }
 
@@ -213,6 +217,9 @@ func undecidedLead(c Checked, n keyCounts) string {
 	}
 	if c.reason() != "" {
 		parts = append(parts, asSentence(c.reason()))
+		if len(parts) == 1 {
+			parts = append(parts, "This is not a pass.")
+		}
 	}
 	if len(parts) == 0 {
 		parts = append(parts, "The history was not decided, and no reason is given. This is not a pass.")

@@ -179,6 +179,6 @@ type Result struct {
 	Operations, Checked int
 	// Unchecked counts, by reason, all other operations.
 	Unchecked map[string]int
-	// Reason is set if nothing could be checked, and says why.
+	// Reason is set if nothing could be checked or no operation is done, and says which.
 	Reason string
 }

@@ -36,7 +36,7 @@ The column TIER names the method that decided a key. They are tried in this orde
 Exit codes:
   0   all histories are linearizable
   1   a history is not linearizable
-  2   a history is undecided: the search reached its budget, or there was nothing to check
+  2   a history is undecided: the search reached its budget, or no operation is done
   65  a file can't be read`,
 		Example: `  lockstep check history.jsonl
   lockstep check --html report.html store/latest/history.edn
@@ -66,7 +66,7 @@ Exit codes:
 		"write an HTML report to this file (- for stdout), or to this directory if there are several histories")
 	input.PathVar(f, &s.JUnit, "junit", "", "write JUnit XML, with a test case for each key, to this file (- for stdout)")
 	input.Optional(f, "model")
-	f.BoolVarP(&s.Quiet, "quiet", "q", false, "omit linearizable keys from the table")
+	f.BoolVarP(&s.Quiet, "quiet", "q", false, "omit linearizable keys from the table; violations are still printed")
 	f.BoolVar(&s.KnownAnswers, "known-answers", false,
 		"test the checker: a file in a directory named bad must have the violation that its name begins with, "+
 			"and all others must pass")

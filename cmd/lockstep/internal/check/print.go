@@ -16,11 +16,17 @@ import (
 // printResult prints the verdict of one file, a table of its keys, and any violations.
 func (s *settings) printResult(c fileResult) {
 	if c.err != nil {
-		fmt.Fprintf(s.Out, "%s: %s\n", c.name, c.Unread)
+		if len(s.Files) > 1 || s.KnownAnswers { // otherwise the command's error says the same
+			fmt.Fprintf(s.Out, "%s: %s\n", c.name, c.Unread)
+		}
 		return
 	}
-	fmt.Fprintf(s.Out, "%s: %s (%s, %s)\n",
+	fmt.Fprintf(s.Out, "%s: %s (%s, %s)",
 		c.name, c.Result.Verdict, formatCounts(c), time.Duration(c.Nanoseconds).Round(time.Millisecond))
+	if n := c.History.CountUnknown(); n > 0 {
+		fmt.Fprintf(s.Out, "; %d of %s unknown", n, pluralize(c.Result.Operations, "outcome"))
+	}
+	fmt.Fprintln(s.Out)
 	for _, line := range historyNotes(c) {
 		fmt.Fprintln(s.Out, "  "+line)
 	}
@@ -100,16 +106,16 @@ func historyNotes(c fileResult) []string {
 // keys are only counted.
 const undecidedPerReasonMax = 10
 
-// printKeys prints a table with the verdict for each key. With --quiet it omits linearizable keys.
-// Of the keys that are undecided for the same reason, it lists undecidedPerReasonMax and counts the
-// rest.
+// printKeys prints a table with the verdict for each key. It omits linearizable keys with --quiet,
+// and if the history has no result that could have failed them. Of the keys that are undecided for
+// the same reason, it lists undecidedPerReasonMax and counts the rest.
 func (s *settings) printKeys(h *history.History, r verdict.Result) {
 	t := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	header := false
 	alike := map[string]int{}
 	var reasons []string
 	for _, k := range r.Keys {
-		if s.Quiet && k.Verdict == verdict.Linearizable {
+		if (s.Quiet || r.Reason != "") && k.Verdict == verdict.Linearizable {
 			continue
 		}
 		if k.Verdict == verdict.Undecided {
