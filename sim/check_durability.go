@@ -36,7 +36,7 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 			c.checkVoteDurable(p, m.GetTerm(), p.id)
 		case raftpb.MsgAppResp:
 			if h := v.at(m.GetIndex()); h != nil && m.GetTerm() >= s.Term && !d.contains(m.GetIndex(), h.id) {
-				c.w.fail("durability", "n%d acknowledges entry %d, which is not on its disk", p.number, m.GetIndex())
+				c.w.fail("durability", "n%d acknowledges entry %d before it is synced to disk", p.number, m.GetIndex())
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 		c.w.fail("log", "the log of n%d ends at %d in its memory, and at %d on its disk", p.number, s.Last, v.last())
 	}
 	if h := v.at(s.Last); h != nil && !d.contains(s.Last, h.id) {
-		c.w.fail("durability", "n%d counts entry %d as durable, which is not on its disk", p.number, s.Last)
+		c.w.fail("durability", "n%d counts entry %d as durable before it is synced to disk", p.number, s.Last)
 	}
 	if e.Snapshot != nil {
 		i := e.Snapshot.Meta().Index
@@ -54,7 +54,7 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 			c.w.fail("snapshot", "n%d saves a snapshot at entry %d of a state that it has released", p.number, i)
 		}
 		if h := v.at(i); h != nil && !d.contains(i, h.id) {
-			c.w.fail("durability", "n%d saves a snapshot at entry %d, which is not on its disk", p.number, i)
+			c.w.fail("durability", "n%d saves a snapshot at entry %d before that entry is synced to disk", p.number, i)
 		}
 	}
 	if s.Applied > v.applied {
@@ -63,7 +63,7 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 		}
 		if i := c.w.protocol.lastMemberChange(p, v.applied, s.Applied); e.Members != nil &&
 			i > max(d.commit, d.snapshotIndex) {
-			c.w.fail("durability", "n%d follows the change of members at %d, and its disk knows of no commit above %d",
+			c.w.fail("durability", "n%d applies the membership change at %d, but has synced only commit %d to disk",
 				p.number, i, d.commit)
 		}
 	}
@@ -72,7 +72,8 @@ func (c *safetyChecker) checkStepDurable(p *process, v *logView, e *cluster.Effe
 // checkVoteDurable verifies that a vote is on disk when it is sent.
 func (c *safetyChecker) checkVoteDurable(p *process, term, candidate uint64) {
 	if d := &p.durable; d.term < term || d.term == term && d.vote != candidate {
-		c.w.fail("durability", "n%d votes for n%d in term %d before its disk holds that", p.number, candidate, term)
+		c.w.fail("durability", "n%d votes for n%d in term %d before the vote is synced to disk",
+			p.number, candidate, term)
 	}
 }
 
@@ -91,7 +92,7 @@ func (p *process) checkRecoveryDurable() {
 	now, err := p.disk.mem.List(logDir)
 	if durable := p.disk.mem.DurableNames(nil, logDir); err == nil && !slices.Equal(now, durable) {
 		p.w.fail("disk",
-			"n%d has recovered, and a crash would still change the files of its log: %v are durable, and %v there",
+			"n%d has recovered without syncing its log's directory: %v would survive a crash, but it lists %v",
 			p.number, durable, now)
 	}
 }
@@ -101,11 +102,11 @@ func (p *process) checkRecoveryDurable() {
 func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 	v := c.view(p)
 	if r.HardState.Term < v.promisedTerm {
-		c.w.fail("term", "n%d came back with term %d after it had acted in term %d",
+		c.w.fail("term", "n%d restarted with term %d, but had already acted in term %d",
 			p.number, r.HardState.Term, v.promisedTerm)
 	}
 	if r.HardState.Term == v.promisedTerm && v.vote != 0 && r.HardState.Vote != v.vote {
-		c.w.fail("vote", "n%d came back with vote %d in term %d, in which it had voted for %d",
+		c.w.fail("vote", "n%d restarted with vote %d in term %d, in which it had voted for %d",
 			p.number, r.HardState.Vote, v.promisedTerm, v.vote)
 	}
 	ackedChain, _ := c.chainAt(v, v.ackedIndex)
@@ -115,7 +116,7 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 	}
 	for _, e := range r.Entries {
 		if !c.addEntry(p, v, e) {
-			c.w.fail("log", "n%d came back with an entry %d of term %d that no node ever appended",
+			c.w.fail("log", "n%d restarted with an entry %d of term %d that no node ever appended",
 				p.number, e.GetIndex(), e.GetTerm())
 		}
 	}
@@ -136,12 +137,12 @@ func (c *safetyChecker) checkRecovery(p *process, r *cluster.Recovered) {
 func (c *safetyChecker) checkAckedEntries(p *process, v *logView, last, ackedChain uint64) {
 	if v.ackedIndex > last {
 		c.w.fail("durability",
-			"n%d came back with a log that ends at %d, after it had promised entries up to %d in term %d",
+			"n%d restarted with a log that ends at %d, but had acknowledged entries up to %d in term %d",
 			p.number, last, v.ackedIndex, v.ackedTerm)
 		return
 	}
 	if now, ok := c.chainAt(v, v.ackedIndex); !ok || now != ackedChain {
-		c.w.fail("durability", "n%d came back with other entries up to %d than it had promised in term %d",
+		c.w.fail("durability", "n%d restarted with entries up to %d that differ from those it acknowledged in term %d",
 			p.number, v.ackedIndex, v.ackedTerm)
 	}
 }
@@ -156,7 +157,7 @@ func (c *safetyChecker) checkQuorumDurable(p *process, index uint64, id entryID,
 		held, of = c.countDurableCopies(changed, index, id)
 	}
 	if 2*held <= of {
-		c.w.fail("durability", "n%d committed entry %d of term %d, which is on the disks of %d of %d voters",
+		c.w.fail("durability", "n%d committed entry %d of term %d, but %d of %d voters have synced it to disk",
 			p.number, index, id.term, held, of)
 	}
 }

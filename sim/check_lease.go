@@ -63,7 +63,7 @@ func (w *World) checkLeasesExpire() bool {
 	}
 	const slack = 4_000_000_000
 	if ttl := int64(max(left[0].TTL, leaseTTLMillisMax)) * 1_000_000; w.now-w.quiescentSince > ttl*11/10+slack {
-		w.fail("lease", "lease %d is still there %.1f s after its cluster came to rest, and no client renews it",
+		w.fail("lease", "lease %d is still there %.1f s after the cluster became idle, though no client renews it",
 			left[0].ID, float64(w.now-w.quiescentSince)/1e9)
 	}
 	return false

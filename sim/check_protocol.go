@@ -111,17 +111,17 @@ func (c *protocolChecker) checkStep(p *process, events []cluster.Event, e *clust
 		switch m.GetType() {
 		case raftpb.MsgPreVote:
 			if since := b.ticks - b.leaderHeardAt; since < elections {
-				c.w.fail("patience", "n%d campaigns %d ticks after it heard its leader; at least %d",
+				c.w.fail("patience", "n%d campaigns %d ticks after it heard from its leader; it must wait %d",
 					p.number, since, elections)
 			}
 			if i := c.firstUnappliedChange(p, b.commit); i != 0 {
 				c.w.fail("members",
-					"n%d campaigns, and has not applied the change of members at %d, which it knows to be committed",
+					"n%d campaigns before it has applied the committed membership change at %d",
 					p.number, i)
 			}
 		case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
 			if !m.GetReject() && m.GetTerm() > b.votableTerm[m.GetTo()] {
-				c.w.fail("patience", "n%d gives n%d its vote for term %d, and hears a leader",
+				c.w.fail("patience", "n%d gives n%d its vote for term %d, though it has just heard from a leader",
 					p.number, m.GetTo(), m.GetTerm())
 			}
 		case raftpb.MsgTimeoutNow:
@@ -160,7 +160,7 @@ func (c *protocolChecker) checkFollowerCommit(p *process, b *nodeState, events [
 	}
 	if p.role.State != cluster.Leader && commit > max(b.commit, b.matched) {
 		c.w.fail("commit",
-			"n%d commits entry %d, and has compared its log with a leader's only up to %d since it started",
+			"n%d commits entry %d, but since its start has matched a leader's log only up to %d",
 			p.number, commit, b.matched)
 	}
 }
@@ -274,11 +274,11 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 				continue
 			}
 			if c.removesMember(p, entry, p.id) {
-				c.w.fail("members", "n%d leads, and proposes its own removal at %d: who is left may need its vote",
+				c.w.fail("members", "n%d proposes its own removal at %d while it is leader; the rest may need its vote",
 					p.number, entry.GetIndex())
 			}
 			if first := c.firstUnappliedChange(p, entry.GetIndex()-1); first != 0 {
-				c.w.fail("members", "n%d changes the members at %d, and has not applied the change at %d",
+				c.w.fail("members", "n%d appends a membership change at %d before it has applied the one at %d",
 					p.number, entry.GetIndex(), first)
 			}
 		}
@@ -287,7 +287,7 @@ func (c *protocolChecker) checkLeader(p *process, b *nodeState, e *cluster.Effec
 		return
 	}
 	if heard, voters := c.countActiveVoters(p, b, ticksMax); 2*heard <= voters {
-		c.w.fail("patience", "n%d leads, and has heard %d of %d voters within %d ticks",
+		c.w.fail("patience", "n%d stays leader, though it has heard only %d of %d voters within %d ticks",
 			p.number, heard, voters, ticksMax)
 	}
 }
@@ -356,7 +356,7 @@ func (c *protocolChecker) checkAppendAfterRemoval(p *process, index uint64) {
 	}
 	change := c.w.checks.view(p).at(i).entry
 	if c.removesMember(p, change, p.id) {
-		c.w.fail("members", "n%d adds entry %d to the log behind its own removal at %d", p.number, index, i)
+		c.w.fail("members", "n%d adds entry %d to the log after its own removal at %d", p.number, index, i)
 	}
 	count := countVoters(&p.members)
 	for _, m := range p.members.Members {
@@ -389,7 +389,7 @@ func (c *protocolChecker) checkApplyProgress(p *process, b *nodeState, m *cluste
 		b.applied, b.appliedAt = m.Applied, b.ticks
 	}
 	if b.ticks-b.appliedAt > ticksMax {
-		c.w.fail("applied", "n%d has applied %d, and nothing keeps it from applying up to %d",
+		c.w.fail("applied", "n%d stops applying at %d, though it could apply up to %d",
 			p.number, m.Applied, m.Commit)
 	}
 }
@@ -451,7 +451,7 @@ func (c *protocolChecker) checkQuorumIndex(p *process, acknowledged []uint64, s 
 	slices.Sort(acknowledged)
 	index := acknowledged[(len(acknowledged)-1)/2]
 	if e := c.w.checks.view(p).at(index); index > s.Commit && e != nil && e.id.term == s.Term {
-		c.w.fail("commit", "n%d leads, and does not commit entry %d, which a quorum has acknowledged: it stops at %d",
+		c.w.fail("commit", "leader n%d does not commit entry %d, which a quorum has acknowledged: it stops at %d",
 			p.number, index, s.Commit)
 	}
 }

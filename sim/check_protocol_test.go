@@ -38,7 +38,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.stepWithMessage(f, message(raftpb.MsgPreVoteResp, f.number, 5, last.Term+1, 0),
 				received(message(raftpb.MsgPreVote, 5, f.number, last.Term+1, last.Last)))
 		}},
-		{"patience", "leads", func(w *World, l, f *process, last cluster.Marks) {
+		{"patience", "stays leader", func(w *World, l, f *process, last cluster.Marks) {
 			w.protocol.nodes[l.number-1].ticks += 1000
 			w.stepWithMessage(l, nil)
 		}},
@@ -51,7 +51,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			b.commit, b.leaderHeardAt = last.Last+1, -never
 			w.stepWithMessage(f, message(raftpb.MsgPreVote, f.number, l.number, last.Term+1, last.Last))
 		}},
-		{"members", "changes the members", func(w *World, l, f *process, last cluster.Marks) {
+		{"members", "appends a membership change", func(w *World, l, f *process, last cluster.Marks) {
 			a := appendOf(change(last.Last+1, last.Term), change(last.Last+2, last.Term))
 			w.checks.recordAppend(l, w.checks.view(l), a)
 			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
@@ -61,7 +61,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.checks.recordAppend(l, w.checks.view(l), a)
 			w.protocol.checkStep(l, []cluster.Event{{}}, &cluster.Effects{Appends: []cluster.Append{*a}})
 		}},
-		{"members", "behind its own removal", func(w *World, l, f *process, last cluster.Marks) {
+		{"members", "after its own removal", func(w *World, l, f *process, last cluster.Marks) {
 			w.checks.recordAppend(l, w.checks.view(l), appendOf(removal(t, last.Last+1, last.Term-1, l.number)))
 			e := entry(last.Last+2, last.Term)
 			e.Data = []byte("a batch")
@@ -98,7 +98,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			w.protocol.nodes[l.number-1].lease.until = -1
 			w.stepWithMessage(l, nil)
 		}},
-		{"lease", "after its lease ended", func(w *World, l, f *process, last cluster.Marks) {
+		{"lease", "after its leader lease expired", func(w *World, l, f *process, last cluster.Marks) {
 			w.protocol.checkLeaseRead(l, &leaseState{until: 2}, 1)
 			require.Nil(t, w.failure)
 			l.clock.frozenNanos = 1e9
@@ -107,7 +107,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 		{"lease", "since its election", func(w *World, l, f *process, last cluster.Marks) {
 			w.protocol.checkLogTime(l, last.Term, uint64(w.now/1e6))
 		}},
-		{"commit", "has compared", func(w *World, l, f *process, last cluster.Marks) {
+		{"commit", "has matched", func(w *World, l, f *process, last cluster.Marks) {
 			w.protocol.checkFollowerCommit(f, &w.protocol.nodes[f.number-1], nil, last.Last+1)
 		}},
 		{"members", "one of 2 voters", func(w *World, l, f *process, last cluster.Marks) {
@@ -143,7 +143,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 					message(raftpb.MsgVoteResp, f.number, to, last.Term+1, 0), last.Term+1)
 			}
 		}},
-		{"snapshot", "which it holds", func(w *World, l, f *process, last cluster.Marks) {
+		{"snapshot", "that the log covers", func(w *World, l, f *process, last cluster.Marks) {
 			w.checks.checkSnapshotInstall(f, w.checks.view(f), cluster.SnapshotMark{Index: last.Last, Term: last.Term})
 		}},
 		{"disk", "continues", func(w *World, l, f *process, last cluster.Marks) {
@@ -151,7 +151,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			require.Error(t, f.store.Seal())
 			f.checkStoreHealthy()
 		}},
-		{"disk", "would still change", func(w *World, l, f *process, last cluster.Marks) {
+		{"disk", "would survive a crash", func(w *World, l, f *process, last cluster.Marks) {
 			_, err := f.disk.mem.Create(logDir + "/a name")
 			require.NoError(t, err)
 			f.checkRecoveryDurable()
@@ -160,7 +160,7 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			require.True(t, f.store.Hold(cluster.SnapshotMark{Index: last.Last, Term: last.Term}))
 			w.checks.checkDiskUsage(f)
 		}},
-		{"applied", "keeps it", func(w *World, l, f *process, last cluster.Marks) {
+		{"applied", "stops applying", func(w *World, l, f *process, last cluster.Marks) {
 			b := &w.protocol.nodes[f.number-1]
 			b.applied, b.appliedAt = last.Applied, b.ticks-1000
 			last.Commit++

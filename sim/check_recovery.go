@@ -29,7 +29,7 @@ func (p *process) handleStartError(err error) {
 	case errors.Is(err, fs.ErrNotExist):
 		p.w.fail("start", "n%d has no directory: %v", p.number, err)
 	case p.corruption != nil:
-		p.w.fail("rot", "n%d can't start, but that byte %d of %s had rotted does not explain it: %v",
+		p.w.fail("rot", "n%d can't start, and the rotted byte %d of %s does not explain why: %v",
 			p.number, p.corruption.off, p.corruption.name, err)
 	default:
 		p.w.fail("start", "n%d can't start, and nothing damaged its data: %v", p.number, err)

@@ -58,7 +58,7 @@ func (p *process) checkReplies(replies []cluster.Reply) {
 		e := &replies[i]
 		r := p.requests[e.ID]
 		if r == nil {
-			p.w.fail("reply", "n%d answers request %d, which it was not asked", p.number, e.ID)
+			p.w.fail("reply", "n%d answers request %d, which it never received", p.number, e.ID)
 			return
 		}
 		delete(p.requests, e.ID)

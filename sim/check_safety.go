@@ -132,7 +132,7 @@ func (c *safetyChecker) chainAt(v *logView, index uint64) (chain uint64, ok bool
 func (c *safetyChecker) addEntry(p *process, v *logView, e *raftpb.Entry) (known bool) {
 	before, ok := c.chainAt(v, e.GetIndex()-1)
 	if !ok {
-		c.w.fail("log", "n%d holds entry %d, and what is before it was never committed", p.number, e.GetIndex())
+		c.w.fail("log", "n%d holds entry %d, but the entries before it were never committed", p.number, e.GetIndex())
 		return true
 	}
 	h := logEntry{id: entryIDOf(e), entry: e}
@@ -141,7 +141,7 @@ func (c *safetyChecker) addEntry(p *process, v *logView, e *raftpb.Entry) (known
 	at := logPosition{e.GetIndex(), e.GetTerm()}
 	other, known := c.chains[at]
 	if known && other != h.chain {
-		c.w.fail("log matching", "n%d holds another log up to index %d of term %d than another node",
+		c.w.fail("log matching", "n%d has a log up to index %d of term %d that differs from another node's",
 			p.number, at.index, at.term)
 	}
 	c.chains[at] = h.chain
@@ -225,7 +225,7 @@ func (c *safetyChecker) checkLeaderCompleteness(p *process, v *logView, term uin
 		last--
 	}
 	if chain, ok := c.chainAt(v, last); !ok || chain != c.committed[last].chain {
-		c.w.fail("leader completeness", "n%d leads, and does not hold entry %d of term %d, which was committed before",
+		c.w.fail("leader completeness", "n%d is leader, but lacks entry %d of term %d, which was committed before",
 			p.number, last, c.committed[last].id.term)
 	}
 }
@@ -239,7 +239,7 @@ func (c *safetyChecker) recordPromise(v *logView, m *raftpb.Message, term uint64
 	case m.GetReject():
 	case m.GetType() == raftpb.MsgVoteResp:
 		if m.GetTerm() == v.promisedTerm && v.vote != 0 && v.vote != m.GetTo() {
-			c.w.fail("vote", "n%d and n%d both get a vote of one node in term %d", v.vote, m.GetTo(), m.GetTerm())
+			c.w.fail("vote", "n%d and n%d both get the same node's vote in term %d", v.vote, m.GetTo(), m.GetTerm())
 		}
 		v.promise(m.GetTerm(), m.GetTo())
 	case m.GetType() == raftpb.MsgVote:
@@ -283,10 +283,10 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 		case i == uint64(len(c.committed)):
 			c.recordCommit(p, i, e, changed)
 		case i > uint64(len(c.committed)):
-			c.w.fail("committed", "n%d commits entry %d, and no node has committed %d", p.number, i, len(c.committed))
+			c.w.fail("committed", "n%d commits entry %d, but no node has committed %d", p.number, i, len(c.committed))
 			return
 		case c.committed[i].id != e.id:
-			c.w.fail("committed", "n%d commits another entry at %d (term %d) than was committed there before (term %d)",
+			c.w.fail("committed", "n%d commits entry %d of term %d, but an entry of term %d was committed there",
 				p.number, i, e.id.term, c.committed[i].id.term)
 		}
 	}
@@ -297,7 +297,7 @@ func (c *safetyChecker) checkCommit(p *process, v *logView, commit uint64, chang
 // term. An entry of an earlier term may be overwritten even if a majority holds it.
 func (c *safetyChecker) checkCommitTerm(p *process, v *logView, s *cluster.Marks) {
 	if e := v.at(s.Commit); e != nil && e.id.term != s.Term {
-		c.w.fail("commit", "n%d leads in term %d and commits up to %d, an entry of term %d",
+		c.w.fail("commit", "n%d is leader in term %d, but commits entry %d of the older term %d",
 			p.number, s.Term, s.Commit, e.id.term)
 	}
 }

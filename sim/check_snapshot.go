@@ -17,7 +17,7 @@ func (c *safetyChecker) checkSnapshotInstall(p *process, v *logView, mark cluste
 			p.number, mark.Index, mark.Term)
 	}
 	if h := v.at(mark.Index); h != nil && h.id.term == mark.Term {
-		c.w.fail("snapshot", "n%d gives up its log, which ends at %d, for a snapshot of index %d, which it holds",
+		c.w.fail("snapshot", "n%d discards its log, which ends at %d, for a snapshot of index %d that the log covers",
 			p.number, v.last(), mark.Index)
 	}
 	v.first, v.entries = mark.Index+1, v.entries[:0]
@@ -68,7 +68,7 @@ func (w *World) isExpectedSnapshotError(err error) bool {
 // snapshot of the same index and term could be written again.
 func (p *process) checkSnapshotAborted(mark cluster.SnapshotMark, err error) {
 	if p.store.Writes(mark) && !errors.Is(err, storage.ErrSnapshotBusy) {
-		p.w.fail("snapshot", "n%d has given a snapshot of index %d up, and its store still waits for the rest: %v",
+		p.w.fail("snapshot", "n%d has abandoned a snapshot of index %d, but its store still waits for the rest: %v",
 			p.number, mark.Index, err)
 	}
 }

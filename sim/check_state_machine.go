@@ -20,7 +20,7 @@ func (c *safetyChecker) checkApply(p *process, v *logView, s *cluster.Marks) {
 		c.w.fail("applied", "n%d went from applied %d back to %d", p.number, v.applied, s.Applied)
 	}
 	if s.Applied > s.Commit {
-		c.w.fail("applied", "n%d has applied %d, and knows of no commit above %d", p.number, s.Applied, s.Commit)
+		c.w.fail("applied", "n%d has applied %d, but knows only of commit %d", p.number, s.Applied, s.Commit)
 	}
 	v.applied = s.Applied
 	if m := p.node.Machine(); !m.Applying() {
