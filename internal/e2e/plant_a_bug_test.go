@@ -71,4 +71,9 @@ func TestPlantABug(t *testing.T) {
 	m := lastElection.FindStringSubmatch(printed.String())
 	require.NotNil(t, m)
 	require.NotEqual(t, m[1], m[2])
+
+	// The optional second bug would cost another build, so only its edit is checked.
+	source, err := os.ReadFile("../../cluster/append.go")
+	require.NoError(t, err)
+	require.Equal(t, 1, strings.Count(string(source), "Sync: true"), "the edit of step 8 must fit")
 }

@@ -97,10 +97,11 @@ func (b tab) row() string {
 		`[...document.querySelectorAll(".list tr.here td")].filter((_, column) => column !== 1).map(cell => cell.textContent).join(" ")`)
 }
 
+// line returns an event's line of the trace, with the time in seconds as everywhere on the page.
 func line(t *testing.T, e *trace.Event) string {
 	var out bytes.Buffer
 	require.NoError(t, trace.Write(&out, e))
-	return strings.Join(strings.Fields(out.String()), " ")
+	return fmt.Sprintf("%.6f s %s", float64(e.At)/1e9, strings.Join(strings.Fields(out.String())[1:], " "))
 }
 
 func TestTimelineInABrowser(t *testing.T) {
@@ -113,6 +114,7 @@ func TestTimelineInABrowser(t *testing.T) {
 		{"a run that passed opens at its beginning", func(t *testing.T, b tab) { pagePassed(t, b, run) }},
 		{"a failure opens where it happened", pageFailed},
 		{"a failure opens on what it names", pageRelated},
+		{"a failure within microseconds, with an open call", pageBriefFailure},
 		{"the page says what the trace says", func(t *testing.T, b tab) { pageTrace(t, b, run) }},
 		{"the state of each node", func(t *testing.T, b tab) { pageState(t, b, run) }},
 		{"steps", func(t *testing.T, b tab) { pageSteps(t, b, run) }},
@@ -183,6 +185,18 @@ func pageRelated(t *testing.T, b tab) {
 		b.goTo(i)
 		require.Equal(t, line(t, &in.Events[i]), strings.Join(strings.Fields(b.row()), " "))
 	}
+}
+
+func pageBriefFailure(t *testing.T, b tab) {
+	b.open(t, unsyncedCommit(), pagetest.Laptop, "")
+	require.Less(t, b.attribute("from"), 700_000_000)
+	require.Less(t, b.length(), 40_000, "the related events fill the view")
+	require.Contains(t, b.Text(`document.querySelector("#related").textContent`), "0.700008 swrite n1")
+	require.Contains(t, b.Text(`document.querySelector("#open").textContent`), "still open when the run stopped")
+	b.goTo(5)
+	details := b.Text(`document.querySelector("#event").textContent`)
+	require.Contains(t, details, "still open when the run stopped")
+	require.NotContains(t, details, "unknown")
 }
 
 func pageTrace(t *testing.T, b tab, run *Input) {

@@ -13,9 +13,10 @@ import (
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 )
 
-// The Kind of a failure that the linearizability checker found, and of one that a user's code
-// reported.
+// The values of Failure.Kind that the page treats specially. userCheck is a failure that a user's
+// code reported.
 const (
+	durabilityCheck      = "durability"
 	linearizabilityCheck = "linearizability"
 	userCheck            = "user"
 )
@@ -105,8 +106,11 @@ func factsOf(in *Input, r *record) []fact {
 	}
 	list := []fact{
 		{"Nodes", strconv.Itoa(r.Founders)}, {"Clients", strconv.Itoa(r.Clients)}, {"Simulated", seconds(end)},
-		{"Trace events", human.Thousands(r.Count)}, {"Operations", human.Thousands(len(r.Operations))},
+		{"Trace events", human.Thousands(r.Count)}, {"Operations begun", human.Thousands(len(r.Operations))},
 		{"Faults", human.Thousands(len(r.Faults))},
+	}
+	if n := len(in.Plan.Operations); n != len(r.Operations) {
+		list[4].Value += " (plan: " + human.Thousands(n) + ")"
 	}
 	if n := len(in.Plan.User.Clients); n > 0 {
 		list[1].Value = strconv.Itoa(n)

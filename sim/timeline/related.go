@@ -78,6 +78,9 @@ func relatedTo(in *Input, r *record) related {
 	if in.Failure != nil && len(x.subjects) == 0 {
 		x.findLastEvents()
 	}
+	if in.Failure != nil && in.Failure.Kind == durabilityCheck {
+		x.findLastWrites()
+	}
 	result := x.focus()
 	maps.Copy(x.context, x.subjects)
 	all := slices.Sorted(maps.Keys(x.context))
@@ -214,7 +217,8 @@ func (x *relator) findProgress() {
 }
 
 // findLeaders relates, for each named entry, the election of the leader that appended it and the
-// moment at which that leader committed it. The failure often names only another node.
+// moment at which that leader committed it. The failure often names only another node. The change of
+// leaders is then part of the cause, so the page opens on it.
 func (x *relator) findLeaders() {
 	events := x.in.Events
 	for i := range events {
@@ -229,10 +233,48 @@ func (x *relator) findLeaders() {
 			}
 			if e.Kind == trace.Role && e.What == "leader" {
 				x.context[j] = true
+				if !x.concerns(e) {
+					x.findCampaign(j)
+				}
 			}
 			if e.Kind == trace.State && e.Number("commit") >= entry.Number("index") {
 				x.context[j] = true
 				break
+			}
+		}
+	}
+}
+
+// findCampaign relates the start of the election that a node wins at the event `won`, and the
+// message with which the previous leader handed its leadership over, if it did.
+func (x *relator) findCampaign(won int) {
+	leader := &x.in.Events[won]
+	for i := won - 1; i >= 0; i-- {
+		switch e := &x.in.Events[i]; {
+		case e.Kind == trace.Role && e.Node == leader.Node && e.Number("term") == leader.Number("term"):
+			x.subjects[i] = true
+		case e.Kind == trace.Send && e.What == "MsgTimeoutNow" && e.Peer == leader.Node &&
+			e.Number("term")+1 == leader.Number("term"):
+			x.subjects[i] = true
+			return
+		}
+	}
+}
+
+// findLastWrites relates the last sync of each named node, and its last writes since then. If it
+// has not written since, the write before that sync is related.
+func (x *relator) findLastWrites() {
+	for _, node := range x.nodes {
+		writes, synced := 0, false
+		for i := len(x.in.Events) - 1; i >= 0 && (!synced || writes == 0); i-- {
+			switch e := &x.in.Events[i]; {
+			case e.Kind != trace.Disk || e.Node != node:
+			case e.What == "sync":
+				x.context[i], synced = true, true
+			case e.What == "write" && synced:
+				x.context[i], writes = true, 1
+			case e.What == "write" && writes < recentMax:
+				x.subjects[i], writes = true, writes+1
 			}
 		}
 	}

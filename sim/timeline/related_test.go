@@ -80,6 +80,44 @@ func TestTheLeaderOfANamedEntryIsRelated(t *testing.T) {
 	require.Equal(t, []int{1, 9, 10, 11, 13, 15}, summaryOf(in).Related.Events)
 }
 
+func TestThePageOpensOnTheHandOverToAnotherLeader(t *testing.T) {
+	type numbers = [trace.NumbersMax]uint64
+	in := forwardedWrite("n3 lacks entry 8")
+	in.Events[2] = trace.Event{At: 4900e6, Kind: trace.Send, Node: 3, Peer: 1, What: "MsgTimeoutNow", Numbers: numbers{1}}
+	in.Events[3] = trace.Event{At: 4950e6, Kind: trace.Role, Node: 1, What: "candidate", Numbers: numbers{2}}
+	in.Events[4] = trace.Event{At: 4960e6, Kind: trace.Role, Node: 1, What: "leader", Numbers: numbers{2}}
+	require.Equal(t, related{[]int{2, 3, 4, 9, 10, 11, 13, 15}, 4900e6, 5020e6}, summaryOf(in).Related)
+	in.Failure.Message = "n1 lacks entry 8"
+	require.EqualValues(t, 5005e6, summaryOf(in).Related.From, "the failure is the leader's own")
+}
+
+// unsyncedCommit returns a run in which n1 commits an entry 12 µs after a write that it has not
+// synced.
+func unsyncedCommit() *Input {
+	const message = "n1 committed entry 2 too early"
+	p := smallPlan()
+	p.Nodes = 2
+	return &Input{Plan: p, Failure: &Failure{Kind: durabilityCheck, Message: message, At: 700_020_000},
+		Events: []trace.Event{
+			{At: 1, Kind: trace.Disk, Node: 1, What: "write"},
+			{At: 2, Kind: trace.Disk, Node: 1, What: "sync"},
+			{At: 700_000_000, Kind: trace.Entry, Node: 1, Numbers: [trace.NumbersMax]uint64{3: 2}},
+			{At: 700_008_000, Kind: trace.Disk, Node: 1, What: "write"},
+			{At: 700_009_000, Kind: trace.Disk, Node: 2, What: "sync"},
+			{At: 700_010_000, Kind: trace.Invoke, Client: 1, What: "get", Text: "k1", Numbers: [trace.NumbersMax]uint64{1}},
+			{At: 700_020_000, Kind: trace.Fail, What: durabilityCheck, Text: message},
+		}}
+}
+
+func TestTheLastWritesAndSyncAreRelatedToADurabilityFailure(t *testing.T) {
+	in := unsyncedCommit()
+	require.Equal(t, related{[]int{1, 2, 3, 6}, 700_000_000, 700_020_000}, summaryOf(in).Related)
+	in.Events[4].Node = 1
+	require.Equal(t, []int{2, 3, 4, 6}, summaryOf(in).Related.Events, "the write before the sync")
+	in.Failure.Kind = "state"
+	require.Equal(t, []int{2, 6}, summaryOf(in).Related.Events)
+}
+
 func TestAUsersMessageIsNotParsed(t *testing.T) {
 	in := forwardedWrite("number 1 at index 7")
 	in.Failure.Kind = userCheck

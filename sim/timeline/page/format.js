@@ -25,7 +25,8 @@ const says = i => nameOf(i) + " " + (node[i] ? nodeName(node[i]) + " " : "") + r
 
 // callOf describes a call with its key: "get k1", "put k1=v3".
 const callOf = o => o.key && o.call?.startsWith("put ") ? `put ${o.key}=${o.call.slice(4)}` : (o.call || o.action) + (o.key ? " " + o.key : "");
-const resultOf = o => o.call && o.outcome !== "unknown" ? o.result : o.outcome + (o.result && o.result !== "unknown" ? ": " + o.result : "");
+const STILL_OPEN = "still open when the run stopped";
+const resultOf = o => o.return < 0 && o.outcome === "unknown" ? STILL_OPEN : o.call && o.outcome !== "unknown" ? o.result : o.outcome + (o.result && o.result !== "unknown" ? ": " + o.result : "");
 const faultName = f => f.kind + (f.node ? " " + nodeName(f.node) : f.client ? " " + clientTitle(f.client) : "");
 
 // familyOf groups message types by purpose.

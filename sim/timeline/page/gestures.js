@@ -132,4 +132,4 @@ function distance(x, y, [x1, y1, x2, y2]) {
   return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
 }
 const fateOf = m => m.fate === ARRIVED ? "arrived after " + rough(at[m.arrive] - at[m.send]) : m.fate === LOST ? "lost on the way" : "never arrived";
-const lastedOf = o => o.to === Infinity ? stamp(o.from) + ", never returned" : stamp(o.from) + " to " + stamp(o.to) + " (" + rough(o.to - o.from) + ")";
+const lastedOf = o => o.to === Infinity ? stamp(o.from) + ", no return" : stamp(o.from) + " to " + stamp(o.to) + " (" + rough(o.to - o.from) + ")";

@@ -32,7 +32,7 @@ class Inspector {
   related() {
     const events = related.events.filter(i => i !== failed);
     if (!events.length) return null;
-    const list = el("ol", {}, events.map(i => el("li", {"data-event": i}, el("span", {class: "soft"}, (at[i] / 1e9).toFixed(4)), button(says(i), () => this.v.look(i), {class: "plain"}))));
+    const list = el("ol", {}, events.map(i => el("li", {"data-event": i}, el("span", {class: "soft"}, stamp(at[i])), button(says(i), () => this.v.look(i), {class: "plain"}))));
     requestAnimationFrame(() => { list.scrollTop = list.scrollHeight; });
     return el("section", {id: "related", "aria-label": "Related events"}, el("h3", {}, el("i", {"data-role": "related"}), plural(events.length, "event") + " related to the failure"), list);
   }
@@ -69,7 +69,7 @@ class Inspector {
     if (textOf(i)) rows.push([kind[i] === K.disk ? "file" : "text", textOf(i)]);
     const o = operations[operationOf[i]], f = faults.find(f => f.from === i || f.to === i);
     if (f && f.says) rows.push(["fault", f.says]);
-    if (o) rows.push(["call", callOf(o)], ["result", resultOf(o)], ["took", o.to === Infinity ? "never returned" : rough(o.to - o.from)]);
+    if (o) rows.push(["call", callOf(o)], ...(o.return < 0 ? [["result", "none: the call was " + STILL_OPEN]] : [["result", resultOf(o)], ["took", rough(o.to - o.from)]]));
     put(this.event, el("h2", {class: kind[i] === K.fail ? "bad" : null}, (kind[i] === K.disk ? "disk " : "") + nameOf(i) + (node[i] ? " " + nodeName(node[i]) : "") + (whatOf(i) && kind[i] !== K.disk ? " " + whatOf(i) : "")),
       el("dl", {}, rows.map(([name, text]) => el("div", {class: String(text).length > WIDE_TEXT ? "wide" : null}, el("dt", {}, name), el("dd", {class: "mono"}, text)))), this.links(i, o));
   }
@@ -119,7 +119,7 @@ class Inspector {
       active.length ? el("ul", {id: "active"}, active.map(f => el("li", {}, button(faultName(f), () => this.v.look(f.from), {class: "plain fault", title: "Go to its beginning"}), " ", el("span", {class: "soft"}, f.says)))) : null,
       record.background.length ? el("p", {id: "background"}, "Throughout the run: ", el("span", {class: "soft"}, record.background.join(", "))) : null,
       el("h3", {}, `${plural(open.length, "call")} open, ${plural(flying, "message")} in flight`),
-      el("ul", {id: "open"}, open.slice(-CALLS_MAX).map(o => el("li", {}, button(clientName(o.client) + " " + callOf(o), () => this.v.toOperation(o), {class: "plain"}), " ", el("span", {class: "soft"}, o.return < 0 ? "never returns" : `since ${rough(at[i] - o.from)}`))),
+      el("ul", {id: "open"}, open.slice(-CALLS_MAX).map(o => el("li", {}, button(clientName(o.client) + " " + callOf(o), () => this.v.toOperation(o), {class: "plain"}), " ", el("span", {class: "soft"}, o.return < 0 ? STILL_OPEN : `since ${rough(at[i] - o.from)}`))),
         left > 0 && el("li", {class: "soft"}, amount(left) + " older")));
   }
 

@@ -1,4 +1,4 @@
-// The list of the events around the selected one, as lines of the trace.
+// The list of the events around the selected one, as lines of the trace with times in seconds.
 
 const LINE = 20; // pixels
 
@@ -27,7 +27,7 @@ class List {
   row(i) {
     const isHere = i === this.v.current, move = rough(at[i] - (this.v.current >= 0 ? at[this.v.current] : 0));
     return el("tr", {class: isHere ? "here" : kind[i] === K.fail ? "bad" : isRelated[i] ? "related" : null, "aria-current": isHere ? "true" : null, "data-event": i, onclick: () => this.v.look(i)},
-      el("td", {class: "num"}, (at[i] / 1e6).toFixed(6)), el("td", {class: "num soft"}, isHere ? "" : (at[i] >= at[this.v.current] ? "+" : "") + move),
+      el("td", {class: "num"}, stamp(at[i])), el("td", {class: "num soft"}, isHere ? "" : (at[i] >= at[this.v.current] ? "+" : "") + move),
       el("td", {class: "kind", "data-kind": record.kinds[kind[i]].name}, nameOf(i)), el("td", {}, node[i] ? nodeName(node[i]) : "-"), el("td", {class: "rest"}, restOf(i)));
   }
 }

@@ -167,7 +167,7 @@ class Painter {
   drawHead(g) {
     const {v, paint} = this;
     this.text(g, "time", 8, 14, paint.soft, "11.5px " + paint.sans);
-    this.text(g, "probes", 8, AXIS + 11, paint.soft, "11.5px " + paint.sans);
+    if (ofKind[K.probe].some(i => at[i] >= v.from && at[i] <= v.to && at[i] !== at[failed] && v.filters.passes[i])) this.text(g, "probes", 8, AXIS + 11, paint.soft, "11.5px " + paint.sans);
     if (faults.length) this.text(g, "faults", 8, AXIS + PROBES + 11, paint.fault, "600 11.5px " + paint.sans);
     g.fillStyle = paint.rule;
     g.fillRect(0, AXIS - .5, v.wide, 1);
@@ -405,7 +405,7 @@ class Painter {
       g.setLineDash([]);
     };
     line(record.safety <= end ? record.safety : -1, paint.line, 1, [3, 3]);
-    if (failed >= 0) line(at[failed], paint.bad, 2.5, []);
     if (v.current >= 0) line(at[v.current], paint.focus, 1.25, []);
+    if (failed >= 0) line(at[failed], paint.bad, 2.5, []); // last, so that it stays red
   }
 }

@@ -4,6 +4,16 @@
 const FORWARDS_MAX = 200; // arrows in view; with more, only the related ones are drawn
 const LABEL_MAX = 44;     // characters
 
+// CAPTIONS label related events, by the event's name.
+const askerOf = i => client[i] ? clientName(client[i]) : "a client";
+const CAPTIONS = {
+  admit: i => `${whatOf(i)} of ${askerOf(i)} arrives`,
+  reply: i => whatOf(i) === "done" && numberOf(i, "index") ? "answers at index " + numberOf(i, "index") : "answers: " + whatOf(i),
+  send: i => "hands leadership over to " + nodeName(peer[i]),
+  write: i => "writes " + plural(numberOf(i, "bytes"), "byte") + (ofKind[K.disk].some(j => j > i && node[j] === node[i] && whatOf(j) === "sync") ? "" : "; no sync follows"),
+  sync: () => "syncs",
+};
+
 class Requests {
   constructor(painter) { Object.assign(this, {p: painter, v: painter.v, paint: painter.paint}); }
 
@@ -11,6 +21,7 @@ class Requests {
     const {v} = this, [from, past] = this.p.range, {passes} = v.filters, marks = [];
     this.p.clip(g, () => {
       this.drawForwards(g);
+      this.drawRelatedRequests(g);
       for (const i of ofKind[K.slow]) if (i < past && passes[i]) this.slow(g, i);
       const covered = new Map(); // by lane and kind: the last pixel drawn
       for (let i = from; i < past; i++) {
@@ -21,7 +32,9 @@ class Requests {
         marks.push({i, x, y, act});
         this.p.hits.push({x0: x - 4, x1: x + 4, y0: y - 4, y1: y + 4, i});
       }
-      this.drawLabels(g, marks);
+      // These related events have a halo as their mark, and need a label.
+      const captions = related.events.filter(i => i >= from && i < past && passes[i] && CAPTIONS[nameOf(i)] && this.middle(i) >= 0 && (kind[i] !== K.send || whatOf(i) === "MsgTimeoutNow"));
+      this.drawLabels(g, [...marks, ...captions.map(i => ({i, x: v.x(at[i]), y: kind[i] === K.disk ? this.middle(i) : this.entryRow(node[i])}))]);
       for (const {act, i, x, y} of marks) act.call(this, g, i, x, y);
     });
   }
@@ -30,11 +43,13 @@ class Requests {
   middle(i) {
     const {lanes} = this.v, c = lanes.clients[client[i] - 1], o = operations[operationOf[i]];
     if (node[i] > record.nodes || !node[i] && !c) return -1;
-    if (node[i]) return lanes.nodeTop(node[i]) + (kind[i] === K.entry || kind[i] === K.expire ? DISK_TOP + DISK + 5 : BAR_TOP + BAR / 2);
+    if (node[i]) return kind[i] === K.entry || kind[i] === K.expire ? this.entryRow(node[i]) : lanes.nodeTop(node[i]) + (kind[i] === K.disk ? DISK_TOP + DISK / 2 : BAR_TOP + BAR / 2);
     return kind[i] === K.log ? c.top + lanes.clientHigh(c) - LOG_HIGH / 2 : (o ? lanes.rowTop(o) : c.top) + lanes.rowHigh / 2;
   }
 
-  label(i) { return kind[i] === K.entry ? numberOf(i, "index") + ": " + textOf(i) : kind[i] === K.log ? textOf(i) : "deadline" + (client[i] ? " of " + clientName(client[i]) : ""); }
+  entryRow(n) { return this.v.lanes.nodeTop(n) + DISK_TOP + DISK + 5; }
+
+  label(i) { return CAPTIONS[nameOf(i)] ? CAPTIONS[nameOf(i)](i) : kind[i] === K.entry ? (isRelated[i] ? "entry " : "") + numberOf(i, "index") + ": " + textOf(i) : kind[i] === K.log ? textOf(i) : "deadline" + (client[i] ? " of " + clientName(client[i]) : ""); }
 
   entry(g, i, x, y) {
     g.fillStyle = this.paint.append;
@@ -63,14 +78,15 @@ class Requests {
   }
 
   // drawLabels writes the labels that have room, those of related events first. A label that would
-  // leave the view goes to the left of its mark.
+  // leave the view or cross the failure's line goes to the left.
   drawLabels(g, marks) {
     const {paint} = this, taken = new Map(); // by height: the spans that have a label
     g.font = "10px " + paint.mono;
     for (const {i, x, y} of marks.sort((a, b) => isRelated[b.i] - isRelated[a.i] || (isRelated[a.i] ? b.i - a.i : a.i - b.i))) {
       const text = this.label(i), short = text.length > LABEL_MAX ? text.slice(0, LABEL_MAX - 1) + "…" : text, wide = short.length * 6.1, spans = taken.get(y) || [];
       if (!isRelated[i] && kind[i] !== K.log && this.v.grain() > 1e6) continue;
-      const left = [x + 6, x - 6 - wide].find(a => a >= this.v.gutter() && a + wide <= this.v.right() && spans.every(([from, to]) => a > to + 8 || a + wide + 8 < from));
+      const line = this.v.x(at[failed]), sides = [x + 6, x - 6 - wide];
+      const left = (x + 6 < line && line < x + 6 + wide ? sides.reverse() : sides).find(a => a >= this.v.gutter() && a + wide <= this.v.right() && spans.every(([from, to]) => a > to + 8 || a + wide + 8 < from));
       if (left === undefined) continue;
       taken.set(y, [...spans, [left, left + wide]]);
       g.fillStyle = paint.surface;
@@ -95,6 +111,27 @@ class Requests {
       if (f.arrive >= 0) arrows.arrowHead(g, x1, y1, x2, y2, g.lineWidth);
       else arrows.cross(g, x2, y2, paint.forward);
       this.p.hits.push({line: [x1, y1, x2, y2], i: f.send});
+    }
+  }
+
+  // drawRelatedRequests draws an arrow from the client to the node for each related request. The
+  // trace has no event for the sending of an attempt, so the arrow of a retry is vertical.
+  drawRelatedRequests(g) {
+    const {v} = this, arrows = new Arrows(this.p);
+    for (const i of related.events) {
+      const o = operations[operationOf[i]];
+      if (kind[i] !== K.admit || peer[i] || !o || !v.filters.passes[i] || node[i] > record.nodes) continue;
+      const sent = numberOf(i, "attempt") > 1 ? at[i] : o.from;
+      if (sent > v.to || at[i] < v.from) continue;
+      const line = [v.x(sent), v.lanes.rowTop(o), v.x(at[i]), v.lanes.nodeTop(node[i]) + BAR_TOP + BAR + TERM];
+      g.strokeStyle = this.paint.ink;
+      g.lineWidth = 1.5;
+      g.beginPath();
+      g.moveTo(line[0], line[1]);
+      g.lineTo(line[2], line[3]);
+      g.stroke();
+      arrows.arrowHead(g, ...line, 2);
+      this.p.hits.push({line, i});
     }
   }
 

@@ -3,13 +3,15 @@
 const VIEW_LEAST = 1000; // nanoseconds; no view is shorter
 const OPENING = 4e9, AROUND = 1.2e9; // the initial view: the start, or the time around the failure
 
-const FOCUS_LEAST = 5e6; // the shortest view of the events that a failure names
+// The view of the events that a failure names fits them, unless they are all within one step of a
+// node (STEP_MOST). It then shows the time before that step (STEP_CONTEXT).
+const STEP_MOST = 1e4, STEP_CONTEXT = 5e6;
 const GUTTER = Object.keys(record.clientNames).length ? 136 : 84; // pixels for the names of the lanes
 
 class View {
   constructor(host) {
     Object.assign(this, {current: -1, queued: false, frames: 0, wide: 0, scrolled: 0, listeners: []});
-    this.pad = Math.max(end * .008, (related.to - related.from) * .2);
+    this.pad = Math.max(end * .008, (related.to - related.from) * .27);
     Object.assign(this, {from: 0, to: Math.min(OPENING, end)});
     this.filters = new Filters(() => this.refilter());
     this.lanes = new Lanes();
@@ -116,8 +118,8 @@ class View {
   toTime(t) { this.look(Math.min(placeAt(t), count - 1), true); }
   toFailure() {
     if (failed >= 0) {
-      const length = Math.max(related.to - related.from, FOCUS_LEAST);
-      if (related.to > related.from) this.show(related.to - length * 1.08, related.to + length * .2);
+      const length = related.to - related.from > STEP_MOST ? related.to - related.from : STEP_CONTEXT;
+      if (related.to > related.from) this.show(related.to - length * 1.08, related.to + length * .27);
       else this.show(at[failed] - AROUND * .8, at[failed] + AROUND * .2);
       this.look(failed);
     }

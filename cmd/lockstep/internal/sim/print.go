@@ -162,6 +162,9 @@ func formatUndecided(sum *fleet.Summary) string {
 	return fmt.Sprintf(", the histories of %s undecided", human.Thousands(sum.Undecided()))
 }
 
+// addedOperations explains why a run has more operations than its plan.
+const addedOperations = "a run adds its own, such as the final reads and writes"
+
 // printSingleRun prints the result of one run.
 func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	out := s.resultOutput()
@@ -181,6 +184,9 @@ func (s *settings) printSingleRun(sum *fleet.Summary, r *fleet.Recording) {
 	fmt.Fprintf(out, "%s: %s, trace hash %s\n", what, verdict, fleet.Hash(sum.TraceHash()))
 	fmt.Fprintf(out, "  %v simulated, %s, %s: %s\n", sum.Simulated.Round(time.Millisecond),
 		human.Count(int(sum.Events), "event"), human.Count(sum.Operations, "operation"), formatCounts(sum.Outcomes))
+	if planned := len(r.Plan.Operations); sum.Operations > planned {
+		fmt.Fprintf(out, "  the plan lists %s; %s\n", human.Count(planned, "operation"), addedOperations)
+	}
 	fmt.Fprintf(out, "  %s: %s\n", human.Count(sum.Injected, "fault"), formatCounts(sum.Faults))
 	printBackgroundFaults(out, "  ", r.Plan)
 	if r.Dir != "" {
@@ -238,11 +244,12 @@ func (s *settings) printComparisonWithSaved(before *fleet.Kept, hash uint64) {
 	same := before.TraceHash == fleet.Hash(hash)
 	switch now := buildVersion(); {
 	case before.Version != now && same:
-		fmt.Fprintf(out, "  the code has changed (%s, now %s); the run still equals the saved one\n",
-			before.Version, now)
+		fmt.Fprintf(out, "  the code has changed since the run was saved, but this run equals the saved one\n"+
+			"    saved: version %s\n    now:   version %s\n", before.Version, now)
 	case before.Version != now:
-		fmt.Fprintf(out, "  the code has changed (%s, now %s), and so has the run: the saved trace hash is %s\n",
-			before.Version, now, before.TraceHash)
+		fmt.Fprintf(out, "  the code has changed since the run was saved, and this run differs from the saved one\n"+
+			"    saved: trace hash %s, version %s\n    now:   trace hash %s, version %s\n",
+			before.TraceHash, before.Version, fleet.Hash(hash), now)
 	case !same:
 		fmt.Fprintf(out, "  the run differs from the saved one (trace hash %s), probably because the code has changed\n",
 			before.TraceHash)

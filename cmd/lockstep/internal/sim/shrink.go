@@ -158,6 +158,7 @@ func (a *analysis) printShrunk(r *shrink.Result, took time.Duration, replay, dir
 	row("spares", from.Spares, to.Spares)
 	row("safety phase", a.plan.Safety, r.Plan.Safety)
 	t.Flush()
+	fmt.Fprintf(a.Out, "\nthe table counts the plan's operations; %s\n", addedOperations)
 	if lines := faultLines(r.Plan); len(lines) <= faultsShownMax {
 		fmt.Fprintf(a.Out, "\n%s\n", strings.Join(lines, "\n"))
 	}

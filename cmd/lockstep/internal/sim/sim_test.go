@@ -150,9 +150,9 @@ func TestTheCodeHasChanged(t *testing.T) {
 	for _, c := range []struct{ version, hash, want string }{
 		{buildVersion(), "0000000000000007", ""},
 		{buildVersion(), "0000000000000008", "the run differs from the saved one (trace hash 0000000000000008)"},
-		{"v0.1", "0000000000000007", "the code has changed (v0.1, now " + buildVersion() +
-			"); the run still equals the saved one"},
-		{"v0.1", "0000000000000008", "and so has the run: the saved trace hash is 0000000000000008"},
+		{"v0.1", "0000000000000007", "equals the saved one\n    saved: version v0.1\n    now:   version " + buildVersion()},
+		{"v0.1", "0000000000000008", "differs from the saved one\n    saved: trace hash 0000000000000008, version v0.1\n" +
+			"    now:   trace hash 0000000000000007, version " + buildVersion()},
 	} {
 		var out bytes.Buffer
 		(&settings{Out: &out}).printComparisonWithSaved(&fleet.Kept{Version: c.version, TraceHash: c.hash}, 7)
