@@ -106,7 +106,8 @@ func (w *World) checkLinearizability() {
 	v := linearizability.Check(context.Background(), &w.history.h,
 		linearizability.Options{Workers: 1, Steps: SearchSteps, Guess: w.guessRevisions()})
 	switch {
-	case v.Verdict == verdict.Linearizable || v.Checked == 0 || v.Reason != "": // no result to explain
+	case v.Verdict == verdict.Linearizable || v.Checked == 0 || v.Reason != "":
+		// The history passes, or it has no result to explain.
 	case v.Verdict == verdict.Undecided:
 		// The log does not show which of several writes with unknown outcomes took effect, and the
 		// search ran out of steps.

@@ -217,8 +217,8 @@ func (x *relator) findProgress() {
 }
 
 // findLeaders relates, for each named entry, the election of the leader that appended it and the
-// moment at which that leader committed it. The failure often names only another node. The change of
-// leaders is then part of the cause, so the page opens on it.
+// moment at which that leader committed it. The failure often names only another node. The change
+// of leaders is then part of the cause, so the page opens on it.
 func (x *relator) findLeaders() {
 	events := x.in.Events
 	for i := range events {
