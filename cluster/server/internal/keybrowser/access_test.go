@@ -31,6 +31,7 @@ func testToken(t *testing.T, b tab) {
 
 	b.open(n, pagetest.Laptop, "")
 	signIn("wrong")
+	b.awaitAll("#sign-in-insecure") // the token does not leave this machine
 	b.awaitText("#sign-in-error", "does not accept the token")
 	signIn(" " + reader + " ")
 	b.awaitText("#tree-message", "This token (shop, role read) may not list all keys")

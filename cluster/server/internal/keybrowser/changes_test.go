@@ -98,7 +98,7 @@ func testChanges(t *testing.T, b tab) {
 		n.start()
 		n.put("a/other", "7")
 	})
-	b.awaitText("#changes .gap", "The cluster was restored or set up anew")
+	b.awaitText("#changes .gap", "The cluster was set up anew")
 	b.awaitAll(names, "other")
 	b.awaitText("#key-notice", "This key does not exist")
 }

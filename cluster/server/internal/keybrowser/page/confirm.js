@@ -15,6 +15,7 @@ function ask({title, text, verb, isDangerous}, act) {
   put(yes, verb);
   yes.className = isDangerous ? "danger" : "primary";
   yes.hidden = false;
+  put($("toast")); // the report of an earlier write could be taken for this one's
   dialog.showModal();
   return new Promise(resolve => {
     yes.onclick = async () => {

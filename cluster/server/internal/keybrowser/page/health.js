@@ -2,7 +2,7 @@
 // stale reads, and the cluster's format version.
 
 const HEALTH_POLL_MILLIS = 5000;
-const HEALTH_POLL_STALE_MILLIS = 1000; // while the page waits to return to linearizable reads
+const HEALTH_POLL_UNREADY_MILLIS = 1000; // while the node is not ready
 const HEALTH_RESPONSE_MILLIS_MAX = 10_000;
 
 const health = {
@@ -53,10 +53,9 @@ async function pollHealth(signal) {
       health.report = report;
       put($("node"), `${report.cluster} · node ${report.node}`);
     }
-    const waitsForLeader = health.isStale && !health.redirectsReads;
-    if (waitsForLeader && report?.ready) setStale(false);
+    if (health.isStale && !health.redirectsReads && report?.ready) setStale(false);
     showTrouble();
-    await until(signal, {millis: waitsForLeader ? HEALTH_POLL_STALE_MILLIS : HEALTH_POLL_MILLIS});
+    await until(signal, {millis: report?.ready === false ? HEALTH_POLL_UNREADY_MILLIS : HEALTH_POLL_MILLIS});
     await untilVisible(signal);
   }
 }

@@ -117,6 +117,8 @@ function treeMessage() {
   if (tree.rows.length > 0) return null;
   if (place.from || tree.next) return "This page has no keys.";
   if (place.prefix) return "No key begins with this prefix.";
+  const curlNeedsCredentials = token !== "" || location.protocol === "https:";
+  if (curlNeedsCredentials) return "The store is empty. Add a key with “New key”.";
   return [
     el("p", {}, "The store is empty. Add a key with “New key”, or from a terminal:"),
     el("pre", {}, `curl -X PUT -d hello ${new URL("../v1/greeting", location)}`),

@@ -21,8 +21,8 @@ const SILENCE_MILLIS_MAX = 45_000;
 const GAPS = {
   "flood": "Some changes are left out here, since there were too many. A longer prefix has fewer.",
   "lag": "Some changes are left out here, since they arrived too slowly. A longer prefix has fewer.",
-  "compacted": "Some changes are left out here, since they were compacted before the page could read them.",
-  "other-cluster": "The cluster was restored or set up anew. The changes below are from before that.",
+  "compacted": "Some changes are left out here: the history was compacted, or a backup was restored.",
+  "other-cluster": "The cluster was set up anew. The changes below are from the one before.",
 };
 
 // followPrefix runs for as long as the location has the same page of the tree.

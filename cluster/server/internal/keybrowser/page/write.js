@@ -110,6 +110,6 @@ function writeFailure(problem, wasUnknown) {
     el("b", {}, "The outcome is unknown: "),
     "the write may or may not have taken effect. Trying again is safe: it can't overwrite another change. ",
     hadNoEffect(problem) && "The last attempt had no effect. ",
-    reason,
+    problem.effect !== "unknown" && reason, // the node's text would say the same again
   ];
 }
