@@ -68,12 +68,14 @@ func (s *Service) ListLeases(g *access.Grant, q *kvpb.ListLeasesRequest) (*kvpb.
 	m := s.Backend.Machine()
 	limit := int(min(cmp.Or(q.Limit, leasesMax), leasesMax))
 	r := &kvpb.ListLeasesResponse{Revision: m.Revision(), Count: uint64(m.LeaseCount()), More: true}
+	after, keyBytes := q.After, 0
 	// The loop repeats only if all leases of a page expire before their details are read.
-	for after, keyBytes := q.After, 0; r.More && len(r.Leases) == 0; {
+	for r.More && len(r.Leases) == 0 {
 		ids := m.LeaseIDs(after, limit+1)
 		r.More = false
 		for i, id := range ids {
-			if r.More = i == limit || keyBytes >= listedKeyBytes; r.More {
+			if i == limit || keyBytes >= listedKeyBytes {
+				r.More = true
 				break
 			}
 			after = id
