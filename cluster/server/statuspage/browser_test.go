@@ -29,6 +29,8 @@ func TestPageInABrowser(t *testing.T) {
 			b.Open(t, page, s, "")
 			b.IsOnFirstScreen("h1")
 			b.IsOnFirstScreen(".warning:not(.absent)")
+			require.False(t, b.Yes(`document.querySelector("#settings td").checkVisibility()`))
+			b.Click("#settings summary")
 			b.FitsAcross()
 			require.Equal(t, s.Width > 700, b.Yes(
 				`document.querySelector("#nodes thead").getBoundingClientRect().height > 0`),
@@ -64,6 +66,7 @@ func TestAPageRenewsItself(t *testing.T) {
 	}))
 	t.Cleanup(server.Close) // after the page was looked at for the last time
 	b.Visit(t, server.URL+"/", pagetest.Screen{Width: 360, Height: 800}, "#leaders")
+	b.Frame(`document.querySelector("#settings details").open = true`)
 	b.Frame(`scrollTo(0, 700); document.querySelector("#nodes a").focus({preventScroll: true})`)
 	wait := func(what, expression string) {
 		t.Helper()
@@ -71,6 +74,7 @@ func TestAPageRenewsItself(t *testing.T) {
 	}
 	const keys = `Number(document.querySelectorAll(".facts dd")[3].textContent)`
 	wait("it shows what is new", keys+" > 3")
+	require.True(t, b.Yes(`document.querySelector("#settings details").open`))
 	require.InDelta(t, 700, b.Number("scrollY"), 1)
 	require.Equal(t, "node 2", b.Text("document.activeElement.textContent"))
 
@@ -91,13 +95,21 @@ func TestAPageIsLoadedAnewWithoutScripts(t *testing.T) {
 	r, h := example()
 	var asked atomic.Int64
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		asked.Add(1)
 		plain, _, found := strings.Cut(write(t, r, h), "<script>")
 		require.True(t, found)
-		fmt.Fprint(w, strings.NewReplacer("<noscript>", "", "</noscript>", "", `content="5;`,
-			`content="1;`).Replace(plain))
+		// Only the second response refreshes. The test's commands would fail or hang in a page that
+		// is being replaced.
+		if asked.Add(1) == 2 {
+			refreshing := strings.NewReplacer("<noscript>", "", "</noscript>", "", `content="5;`, `content="1;`)
+			plain = refreshing.Replace(plain)
+		}
+		fmt.Fprint(w, plain)
 	}))
 	t.Cleanup(server.Close)
-	b.Visit(t, server.URL+"/", pagetest.Screen{Width: 360, Height: 800}, "#leaders")
+	screen := pagetest.Screen{Width: 360, Height: 800}
+	b.Visit(t, server.URL+"/", screen, "#leaders")
+	b.Text("setTimeout(() => location.reload())")
 	require.Eventually(t, func() bool { return asked.Load() > 2 }, patience, pause)
+	b.AllowRequests(server.URL)
+	b.Visit(t, "about:blank", screen, "")
 }

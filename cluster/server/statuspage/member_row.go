@@ -48,6 +48,8 @@ func (r *Reading) memberRows(h *History) []memberRow {
 			r.describeSelf(&one)
 		} else if p := peers[m.ID]; p != nil {
 			r.describePeer(&one, p, h.silence(r.Now, m.ID))
+		} else if !r.isLeader() {
+			one.State = "unknown to this node"
 		}
 		one.Voter = !m.Learner || m.BecomesVoter
 		r.describeTrouble(&one, peers[m.ID])
@@ -89,14 +91,11 @@ func (r *Reading) role(m *cluster.Member) string {
 		return "leader"
 	case m.Learner:
 		return "learner"
-	case r.isLeader():
-		return "follower"
+	case r.Status.Role.Leader == 0:
+		return "" // it may be a candidate, or a leader that this node can't reach
 	}
-	return roleVoter
+	return "follower"
 }
-
-// roleVoter is shown instead of "follower" for a node that may be down.
-const roleVoter = "voter"
 
 func (r *Reading) describeSelf(n *memberRow) {
 	s := &r.Status
@@ -115,9 +114,6 @@ func (r *Reading) describePeer(n *memberRow, p *cluster.PeerStatus, silence time
 	switch {
 	case silence > 0:
 		n.State = "no response for " + formatAge(silence)
-		if !n.Learner {
-			n.Role = roleVoter
-		}
 	case p.State == "snapshot":
 		n.State = "receiving a snapshot"
 	case p.State == "probe":

@@ -77,7 +77,7 @@ func TestThePageOfALeader(t *testing.T) {
 		"uptime 4 min",
 		"node 3 has not responded for 99 s.", "if one more voter fails", "node 1 this node leader ready 12,345 5",
 		"node 2 follower replicating 12,340 5 kv-2",
-		"node 3 voter no response for 99 s 12,000 345", "node 4 learner – – –",
+		"node 3 follower no response for 99 s 12,000 345", "node 4 learner – – –",
 		"99 s ago 2026-05-04 12:01:40 node 1 5 700ms", "3 min ago 2026-05-04 12:00:00 node 3 4 –",
 		"lease-reads true LOCKSTEP_RAFT_LEASE_READS", "tick 50ms",
 		"gRPC etcd API", "kv-1.example.org:9081 kv-1.example.org:2379", "kv-2.example.org:9081 –",
@@ -136,10 +136,23 @@ func TestAFollowerLeadsToItsLeader(t *testing.T) {
 	r, h := example()
 	r.Status.Role, r.Status.Peers = cluster.Role{Term: 5, Leader: 2}, nil
 	page := write(t, r, h)
-	require.Contains(t, page, `see <a href="http://kv-2.example.org:16901/">its page</a>`)
-	require.Contains(t, text(page), "node 3 voter – – –")
+	require.Contains(t, page, `see <a href="http://kv-2.example.org:16901/">the page of node 2</a>`)
+	require.Contains(t, text(page), "node 3 follower unknown to this node – –")
 	r.Pages = nil
-	require.Contains(t, text(write(t, r, h)), "Only the leader knows the state of the other nodes. Lag:")
+	require.Contains(t, text(write(t, r, h)), "This node is ready. Only the leader knows the state of the other nodes.")
+	r.Status.Role.Leader = 0
+	require.Contains(t, text(write(t, r, h)), "node 3 – unknown to this node")
+}
+
+func TestLongSizesAreAlsoRounded(t *testing.T) {
+	for s, want := range map[Setting]string{
+		{Key: "memory-limit", Value: "8424512170"}:              "8424512170 ≈ 7.85 GiB",
+		{Key: "kv.data-bytes-max", Value: "12340594KiB (half)"}: "12340594KiB ≈ 11.8 GiB (half)",
+		{Key: "kv.value-bytes-max", Value: "1MiB"}:              "1MiB",
+		{Key: "kv.leases-max", Value: "262144"}:                 "262144",
+	} {
+		require.Equal(t, want, withRoundedSize(s))
+	}
 }
 
 // A node shows the page from its first moment on.

@@ -1,6 +1,10 @@
 package statuspage
 
-import "strings"
+import (
+	"regexp"
+	"strconv"
+	"strings"
+)
 
 // settingGroup holds the settings whose keys have the same first segment, such as "raft".
 type settingGroup struct {
@@ -27,9 +31,28 @@ func groupSettings(settings []Setting) (out []settingGroup) {
 		last := &out[len(out)-1]
 		one := settingView{Key: rest, From: s.From}
 		if s.Value != "" {
-			one.Pieces = strings.SplitAfter(s.Value, ",")
+			one.Pieces = strings.SplitAfter(withRoundedSize(s), ",")
 		}
 		last.Settings = append(last.Settings, one)
 	}
 	return out
+}
+
+// longSize matches a size with too many digits to read, such as one that is derived from the
+// machine's memory.
+var longSize = regexp.MustCompile(`^(\d{5,})(B|KiB|MiB|)($| )`)
+
+// withRoundedSize returns a setting's value. A long size is followed by its rounded form.
+func withRoundedSize(s Setting) string {
+	match := longSize.FindStringSubmatch(s.Value)
+	if match == nil || !strings.Contains(s.Key, "bytes") && !strings.Contains(s.Key, "memory") {
+		return s.Value
+	}
+	digits, unit := match[1], match[2]
+	n, err := strconv.ParseInt(digits, 10, 44) // so that the shift can't overflow
+	if err != nil {
+		return s.Value
+	}
+	shift := map[string]int{"KiB": 10, "MiB": 20}[unit]
+	return digits + unit + " ≈ " + formatBytes(n<<shift) + s.Value[len(digits+unit):]
 }

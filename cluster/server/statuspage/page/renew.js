@@ -1,5 +1,6 @@
 // The page fetches itself periodically and patches only the nodes that differ, so that the scroll
-// position, the focus and the selection stay. Without scripts, a meta refresh reloads it instead.
+// position, the focus, the selection and the opened settings stay. Without scripts, a meta refresh
+// reloads it instead.
 
 function renew(old, now) {
   const before = [...old.childNodes], after = [...now.childNodes];
@@ -17,6 +18,7 @@ async function ask() {
     if (!answer.ok) throw new Error(answer.statusText);
     const now = new DOMParser().parseFromString(await answer.text(), "text/html");
     document.title = now.title;
+    now.querySelector("details")?.toggleAttribute("open", main.querySelector("details[open]") !== null);
     renew(main, now.querySelector("main"));
   } catch {
     main.classList.add("gone"); // the next successful refresh removes the class
