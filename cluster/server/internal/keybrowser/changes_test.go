@@ -29,7 +29,9 @@ func testHistory(t *testing.T, b tab) {
 	b.awaitAll("#value pre", "v2")
 	b.awaitText("#key-notice", "This is an earlier value")
 	b.click("#restore")
-	b.save()
+	b.awaitAll("#confirm-title", "Restore the value of revision 3?")
+	b.click("#confirm-yes")
+	b.awaitText("#toast", "Restored at revision 13.")
 	b.awaitAll(previews, "v2", "v6", "v5", "v4", "v3", "v2", "v1")
 	n.requireValue("k", "v2")
 

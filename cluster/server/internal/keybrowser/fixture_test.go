@@ -49,6 +49,7 @@ type node struct {
 	watches       atomic.Int64 // open requests for /watch
 	isCut         atomic.Bool  // the proxy responds with 502
 	changesHost   atomic.Bool  // the proxy sends the node's address as Host
+	forgetsKeys   atomic.Bool  // the proxy removes request keys, as if the store had forgotten them
 	losesResponse atomic.Bool  // the next transaction is executed, and the proxy responds with 502
 }
 
@@ -104,6 +105,9 @@ func (n *node) forward(w http.ResponseWriter, r *http.Request) {
 	r.Header.Del("Sec-Fetch-Site") // browsers send it only with TLS or on loopback
 	if n.changesHost.Load() {
 		r.Host = *n.address.Load()
+	}
+	if n.forgetsKeys.Load() {
+		r.Header.Del("Lockstep-Request-Key")
 	}
 	time.Sleep(time.Duration(n.delay.Load()))
 	switch {

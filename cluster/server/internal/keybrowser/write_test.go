@@ -101,14 +101,17 @@ func testConflict(t *testing.T, b tab) {
 	n.put("k", "first")
 	b.open(n, pagetest.Laptop, "")
 	b.edit("k", " and mine")
+	b.click("#editor-save")
 	n.put("k", "theirs")
 	b.awaitAll("#editor-notice pre", "theirs")
-	b.save()
+	b.click("#confirm-yes") // the user has agreed to replace only the first value
 	b.awaitText("#editor-error", "Nothing was saved")
 	require.Equal(t, "first and mine", b.Text(editorText))
 	n.requireValue("k", "theirs")
-	b.click("#accept")
-	b.save()
+	b.awaitAll("#editor-save", "Overwrite with my text…")
+	b.click("#editor-save")
+	b.awaitText("#confirm-text", "This overwrites a value that your edit is not based on")
+	b.click("#confirm-yes")
 	b.awaitAll("#value pre", "first and mine")
 
 	b.click("#delete")
@@ -124,6 +127,7 @@ func testConflict(t *testing.T, b tab) {
 	b.awaitText("#editor-notice", "This key exists already")
 	n.requireValue("k", "theirs again")
 	b.typeAtEnd("#editor-key", "2")
+	b.awaitAll("#editor-save", "Save…")
 	b.save()
 	b.awaitAll("#key-name", "k2")
 	n.requireValue("k2", "new")
@@ -147,8 +151,7 @@ func testUnknownOutcome(t *testing.T, b tab) {
 	require.Equal(t, "ab", value)
 	require.Equal(t, "2", header.Get("Lockstep-Version"))
 
-	// Saving again uses a new request key, which is like a retry after the store has forgotten the
-	// first one.
+	// A user who closes the dialog instead, and saves again, does not write twice either.
 	b.awaitAll("#value pre", "ab")
 	b.edit("k", "c")
 	n.losesResponse.Store(true)
@@ -156,10 +159,21 @@ func testUnknownOutcome(t *testing.T, b tab) {
 	b.awaitText("#confirm-error", "The outcome is unknown")
 	b.click("#confirm-no")
 	b.awaitAll("#editor-notice pre", "abc")
-	b.save()
+	b.click("#editor-save")
 	b.awaitSaved()
+
+	// Neither does a retry after the store has forgotten the request key.
+	b.awaitAll("#value pre", "abc")
+	b.edit("k", "d")
+	n.losesResponse.Store(true)
+	b.save()
+	b.awaitText("#confirm-error", "The outcome is unknown")
+	n.forgetsKeys.Store(true)
+	b.click("#confirm-yes")
+	b.awaitSaved()
+	n.requireValue("k", "abcd")
 	header, _ = n.get("k")
-	require.Equal(t, "3", header.Get("Lockstep-Version"))
+	require.Equal(t, "4", header.Get("Lockstep-Version"))
 }
 
 // An edit neither brings an expired key back nor takes over the next holder's, unless the user
@@ -180,7 +194,7 @@ func testExpiryDuringEdit(t *testing.T, b tab) {
 
 	n.do("DELETE", "/leases/"+header.Get("Lockstep-Lease"), "")
 	b.awaitText("#editor-notice", "The key has expired or was deleted")
-	b.click("#accept")
+	b.awaitAll("#editor-save", "Create the key again…")
 	b.click("#editor-save")
 	b.awaitText("#confirm-text", "The key will never expire")
 	b.click("#confirm-yes")

@@ -4,12 +4,13 @@
 const EDIT_BYTES_MAX = {text: 1 << 20, hex: 128 << 10};
 const FILE_BYTES_MAX = 4 << 20; // the limit of a transaction
 const BOM = "\xef\xbb\xbf";
+const ALREADY_SAVED = "The key has this value already.";
 
 const editor = {
   isNew: false,       // the user types the key
   key: "",            // the key that base belongs to; null while a new key has not been tried
   base: undefined,    // the item that the edit replaces, or undefined if the key must be absent
-  hadLease: false,    // the value was taken from an item with a lease
+  conflict: null,     // {item} if the dialog shows that the key has another item than base
   originalKey: "",    // the text of the key's field when the dialog opened
   original: "",       // the value at that time
   loaded: "",         // the value from which the text area was last filled
@@ -27,17 +28,14 @@ function isEditableText(bytes) {
   return isText(bytes) && !hasMixedLineEnds;
 }
 
-// openEditor begins with the value of the item source, or with an empty value. If isNew is set, key
-// is only the beginning of the new key.
-function openEditor({key, base, source, isNew = false}) {
-  Object.assign(editor, {
-    isNew, key: isNew ? null : key, base, hadLease: Boolean(source?.lease),
-    originalKey: keyText(key), original: source?.value ?? "",
-  });
+// openEditor begins with the value of the item base, or with an empty value. If isNew is set, key is
+// only the beginning of the new key.
+function openEditor({key, base, isNew = false}) {
+  Object.assign(editor, {isNew, key: isNew ? null : key, base, originalKey: keyText(key), original: base?.value ?? ""});
   put($("editor-title"), isNew ? "New key" : [base ? "Edit " : "Create ", showName(key)]);
   $("editor-key-label").hidden = !isNew;
   $("editor-key").value = editor.originalKey;
-  put($("editor-notice"));
+  clearConflict();
   loadEditor(editor.original);
   $("editor").showModal();
   $(isNew ? "editor-key" : "editor-text").focus();
@@ -86,36 +84,33 @@ function isEdited() {
     $("editor-key").value !== editor.originalKey;
 }
 
-// warnEditor shows the current item of a key, if the open edit is based on another one.
-// The edit can replace that item only after the user has chosen to.
+// warnEditor shows the current item of a key, if the open edit is based on another one. From then on
+// the dialog's button offers to replace the item that is shown.
 function warnEditor(key, item) {
   if (!$("editor").open || key !== editor.key) return;
   const {base} = editor;
   if (item?.modified === base?.modified && item?.value === base?.value) {
-    put($("editor-notice"));
+    clearConflict();
     return;
   }
-  // Without data-revision, put could keep the button that accepts an earlier item.
-  const accept = text =>
-    button(text, () => rebaseEditor(item), {class: "plain", id: "accept", "data-revision": item?.modified});
+  editor.conflict = {item};
   const show = (title, ...rest) => put($("editor-notice"), notice(title, "Your text is kept below. ", rest));
   if (!item) {
-    show(base.lease ? "The key has expired or was deleted meanwhile." : "The key was deleted meanwhile.",
-      accept("Create the key again"));
+    show(base.lease ? "The key has expired or was deleted meanwhile." : "The key was deleted meanwhile.");
+    put($("editor-save"), "Create the key again…");
     return;
   }
   const format = isText(item.value) ? "text" : "hex";
   show(base ? `The key was changed meanwhile, at revision ${item.modified}.` : "This key exists already.",
     `The key's current value ${item.value.length > PART_BYTES[format] ? "begins with" : "is"}:`,
-    valueBlock(item.value, format),
-    accept("Let my text replace this value"));
+    valueBlock(item.value, format));
+  put($("editor-save"), "Overwrite with my text…");
 }
 
-function rebaseEditor(item) {
-  editor.base = item;
+function clearConflict() {
+  editor.conflict = null;
   put($("editor-notice"));
-  put($("editor-error"));
-  $("editor-save").focus();
+  put($("editor-save"), "Save…");
 }
 
 async function saveEditor() {
@@ -128,8 +123,14 @@ async function saveEditor() {
     put($("editor-error"), "Enter a key, such as config/colour.");
     return;
   }
-  const {base, hadLease} = editor;
-  const outcome = await confirmPut({key, value, base, hadLease});
+  const {conflict} = editor;
+  const base = conflict ? conflict.item : editor.base;
+  if (conflict && base?.value === value) {
+    closeAndShow(key, ALREADY_SAVED);
+    return;
+  }
+  const hadLease = Boolean(editor.base?.lease);
+  const outcome = await confirmPut({key, value, base, hadLease, isConflict: conflict !== null});
   if (!outcome) return;
   if (key === place.key) refreshKey(outcome.revision);
   if (outcome.succeeded) {
@@ -145,7 +146,7 @@ async function saveEditor() {
     try {
       const {item} = await readKey(key, 0, signal);
       // This is the usual result of a retry after the store has forgotten the request key.
-      if (item?.value === value && editedValue() === value) closeAndShow(key, "The key has this value already.");
+      if (item?.value === value && editedValue() === value) closeAndShow(key, ALREADY_SAVED);
       else warnEditor(key, item);
     } catch (error) {
       $("editor-error").append(" " + explain(error, "read this key"));
@@ -210,7 +211,7 @@ $("editor-key").addEventListener("input", () => { // a conflict concerned the ke
   editor.key = null;
   editor.base = undefined;
   conflictTask.stop();
-  put($("editor-notice"));
+  clearConflict();
   put($("editor-error"));
 });
 $("editor-cancel").addEventListener("click", cancelEditor);

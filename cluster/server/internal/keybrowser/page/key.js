@@ -108,11 +108,12 @@ function showKey() {
 
 function keyActions(item, isCurrent) {
   // The buttons outlive this call (see put), so they look up the items when they are clicked.
-  const edit = () => openEditor({key: place.key, base: opened.current, source: shownItem()});
+  const edit = () => openEditor({key: place.key, base: opened.current});
   const remove = () => confirmDelete(opened.current);
+  const restore = () => confirmRestore(opened.earlier, opened.current);
   if (opened.readAt === null || opened.error) return null;
   if (isCurrent) return [button("Edit", edit, {id: "edit"}), button("Delete…", remove, {id: "delete"})];
-  if (item) return button("Restore this value…", edit, {id: "restore"});
+  if (item) return button("Restore this value…", restore, {id: "restore"});
   if (!place.revision) return button("Create it…", edit);
   return null;
 }

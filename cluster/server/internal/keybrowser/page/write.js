@@ -4,15 +4,22 @@
 const COMPARED_BYTES_MAX = 64 << 10;
 
 // confirmPut writes a value if the key's item is still base, which is undefined for an absent key.
-// hadLease says that the value comes from an item with a lease. The result is that of confirmWrite.
-function confirmPut({key, value, base, hadLease}) {
+// hadLease says that the value comes from an item with a lease, and isConflict that base is not the
+// item with which the user began. wording may replace the question's title and verb. The result is
+// that of confirmWrite.
+function confirmPut({key, value, base, hadLease, isConflict = false}, wording = {}) {
+  const overwrites = isConflict && base !== undefined;
   const keepsLease = Boolean(base?.lease);
   const condition = base ? `has not changed since revision ${base.modified}` : "does not exist";
   const breaksJSON = base !== undefined && formatsOf(base.value)[0] === "json" && !isJSON(value);
   const question = {
     title: base ? "Replace the value of this key?" : "Create this key?",
     verb: base ? "Replace" : "Create",
+    ...wording,
+    isDangerous: overwrites,
     text: [
+      overwrites && notice("This overwrites a value that your edit is not based on.",
+        `It was written at revision ${base.modified}.`),
       el("p", {}, `The ${base ? "new " : ""}value has ${sizeOf(value)}. It is written only if the key ${condition}.`),
       keepsLease && el("p", {}, "The key keeps its lease, and expires with it. This write does not renew the lease."),
       hadLease && !keepsLease && notice("The key will never expire.", "It had a lease, but is written without one."),
@@ -37,15 +44,31 @@ async function confirmDelete(item) {
   const outcome = await confirmWrite(question, item.key, item, {delete: {key_base64: btoa(item.key)}});
   if (!outcome) return;
   if (item.key === place.key) refreshKey(outcome.revision, {isDeleted: outcome.succeeded});
+  await reportOutcome(item.key, outcome, "deleted");
+}
+
+// confirmRestore writes the value of an earlier item. current is undefined if the key is absent.
+async function confirmRestore(earlier, current) {
+  const {key, value, lease} = earlier;
+  const outcome = await confirmPut({key, value, base: current, hadLease: Boolean(lease)},
+    {title: `Restore the value of revision ${earlier.modified}?`, verb: "Restore"});
+  if (!outcome) return;
+  if (key === place.key) refreshKey(outcome.revision);
+  if (outcome.succeeded) location.hash = keyHref(key);
+  await reportOutcome(key, outcome, "restored");
+}
+
+// reportOutcome reports a write that was made without the editor. done is a verb such as "deleted".
+async function reportOutcome(key, outcome, done) {
   $("key-name").focus();
   if (outcome.succeeded) {
-    toast(`Deleted at revision ${outcome.revision}.`);
+    toast(sentenceOf(`${done} at revision ${outcome.revision}`));
     return;
   }
-  const text = outcome.wasUnknown ? "The last attempt deleted nothing, but an earlier one may have." :
-    "Nothing was deleted. Look at the key's current value before you try again.";
+  const text = outcome.wasUnknown ? `The last attempt ${done} nothing, but an earlier one may have.` :
+    `Nothing was ${done}. Look at the key's current value before you try again.`;
   await ask({title: "The key has changed meanwhile", verb: "Show the key", text: el("p", {}, text)}, async () => {
-    location.hash = keyHref(item.key);
+    location.hash = keyHref(key);
     return true;
   });
 }
