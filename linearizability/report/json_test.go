@@ -6,6 +6,7 @@ import (
 	"os"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -186,7 +187,10 @@ func withBytes(t *rapid.T) Checked {
 	h.Origin.File, h.Origin.Store, h.Origin.Command, h.Origin.Format, h.Origin.Started =
 		draw("file"), draw("store"), draw("run"), draw("format"), draw("started")
 	h.Clients[1] = draw("client")
-	key := draw("key")
+	// A result has one entry for each key, so the key must differ from the example's others.
+	key := awkward.Filter(func(key string) bool {
+		return !slices.ContainsFunc(c.Result.Keys[1:], func(k verdict.KeyResult) bool { return k.Key == key })
+	}).Draw(t, "key")
 	for i := range 3 {
 		h.Operations[i].Key = key
 	}
