@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -145,12 +144,7 @@ func testHiddenTab(t *testing.T, b tab) {
 	b.awaitLive()
 	require.EqualValues(t, 1, n.watches.Load())
 	b.Text("void (window.other = window.open())")
-	for deadline := time.Now().Add(10 * time.Second); !b.Yes("document.hidden"); time.Sleep(pause) {
-		if time.Now().After(deadline) {
-			b.Text("other.close()")
-			t.Skip("this browser does not hide a tab when it opens another")
-		}
-	}
+	b.await("document.hidden")
 	require.Eventually(t, func() bool { return n.watches.Load() == 0 }, patience, pause)
 	n.put("k", "while hidden")
 	b.Text("other.close()")
