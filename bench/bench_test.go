@@ -126,7 +126,7 @@ func TestHighest(t *testing.T) {
 	}
 	for _, limit := range []float64{70, 900, 1000, 7200, 123_456} {
 		tried := 0
-		got, atLeast, err := searchMaxRate(1000, below(limit, Missed, &tried))
+		got, atLeast, err := searchMaxRate(1000, sweepPrecision, below(limit, Missed, &tried))
 		require.NoError(t, err)
 		require.False(t, atLeast)
 		require.LessOrEqual(t, got, limit)
@@ -134,17 +134,17 @@ func TestHighest(t *testing.T) {
 		require.Less(t, tried, 20)
 
 		tried = 0
-		got, atLeast, err = searchMaxRate(1000, below(limit, Undecided, &tried))
+		got, atLeast, err = searchMaxRate(1000, sweepPrecision, below(limit, Undecided, &tried))
 		require.NoError(t, err)
 		require.True(t, atLeast, "nobody knows what the store does above")
 		require.LessOrEqual(t, got, limit)
 		require.Greater(t, 2*got, limit, "it ends there")
 	}
-	got, _, err := searchMaxRate(1000, below(0, Missed, new(int)))
+	got, _, err := searchMaxRate(1000, sweepPrecision, below(0, Missed, new(int)))
 	require.NoError(t, err)
 	require.Zero(t, got)
 	broken := errors.New("broken")
-	_, _, err = searchMaxRate(1000, func(float64) (Standard, error) { return Missed, broken })
+	_, _, err = searchMaxRate(1000, sweepPrecision, func(float64) (Standard, error) { return Missed, broken })
 	require.ErrorIs(t, err, broken)
 }
 

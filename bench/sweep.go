@@ -65,7 +65,7 @@ func Sweep(
 		}
 		return step.Standard, nil
 	}
-	f.Rate, f.AtLeast, err = searchMaxRate(from, func(rate float64) (Standard, error) {
+	f.Rate, f.AtLeast, err = searchMaxRate(from, sweepPrecision, func(rate float64) (Standard, error) {
 		if got, err := try(rate); err != nil || got == Held {
 			return got, err
 		}
@@ -74,11 +74,28 @@ func Sweep(
 	return f, err
 }
 
+// Search is the search of Sweep for any other measure of load. It returns the highest load for
+// which try passes at the first or second attempt, or 0 if none from SweepLeast on does. It begins
+// at from, and ends when a load fails that is at most precision times one that has passed.
+func Search(from, precision float64, try func(load float64) (passed bool, err error)) (float64, error) {
+	highest, _, err := searchMaxRate(from, precision, func(load float64) (Standard, error) {
+		for range 2 {
+			if passed, err := try(load); err != nil || passed {
+				return Held, err
+			}
+		}
+		return Missed, nil
+	})
+	return highest, err
+}
+
 // searchMaxRate returns the highest rate that meets the service level, or 0 if none does. The
 // function try tests one rate, and the parameter from is the first rate to test. The search assumes
 // that all rates below a passing one pass too. It stops early, with atLeast set, if the load
 // generator cannot keep up with a rate above a passing one.
-func searchMaxRate(from float64, try func(rate float64) (Standard, error)) (good float64, atLeast bool, err error) {
+func searchMaxRate(
+	from, precision float64, try func(rate float64) (Standard, error),
+) (good float64, atLeast bool, err error) {
 	bad := 0.
 	for rate, n := from, 0; n < sweepStepsMax && rate >= SweepLeast; n++ {
 		got, err := try(rate)
@@ -95,7 +112,7 @@ func searchMaxRate(from float64, try func(rate float64) (Standard, error)) (good
 			rate = 2 * good
 		case good == 0:
 			rate = bad / 2
-		case atLeast || bad/good <= sweepPrecision:
+		case atLeast || bad/good <= precision:
 			return good, atLeast, nil
 		default:
 			rate = (good + bad) / 2

@@ -53,6 +53,8 @@ type jsonResults struct {
 	Memory  []memorySample  `json:"memory,omitempty"`
 	Watches []watchResult   `json:"watches,omitempty"`
 	Leases  []leaseResult   `json:"leases,omitempty"`
+
+	Kubernetes []kubernetesResult `json:"kubernetes,omitempty"`
 }
 
 // failoverTitle is the heading of the results of `bench failover`.

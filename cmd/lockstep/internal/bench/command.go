@@ -47,7 +47,7 @@ Drivers:
 ` + driverTable(),
 	}
 	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(),
-		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newEchoCommand())
+		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newKubernetesCommand(), newEchoCommand())
 	return c
 }
 

@@ -3,8 +3,8 @@
 // is measured: a store together with a client protocol (subject.go).
 //
 // Start at NewCommand. The command*.go files define the subcommands and their flags. testbed.go and
-// store.go start the stores and connect to them. run.go, availability.go, watch.go and leases.go
-// run the measurements, and check.go checks recorded histories for linearizability.
+// store.go start the stores and connect to them. run.go, availability.go, watch.go, leases.go and
+// kubernetes.go run the measurements, and check.go checks recorded histories for linearizability.
 package bench
 
 import (
