@@ -172,7 +172,6 @@ func (m *Machine) write(c *Command, hash uint64) Result {
 		return m.applyTxn(c.Txn)
 	}
 	at := m.find(c.Key, hash)
-	m.shards[at.shard].operations++
 	old := at.live()
 	if !c.holds(old) {
 		return m.resultWithKey(ConditionFailed, old)

@@ -57,9 +57,8 @@ func (m *meter) chargeSearch(key []byte) { m.charge(searchWork + searchKeyWork*l
 // opportunity.
 func (m *meter) exhausted() bool { return m.used >= m.limit }
 
-// keysLeft returns about how many more keys may be written before the current work limit is
-// reached.
-func (m *meter) keysLeft() uint64 { return (m.limit - min(m.used, m.limit)) / KeyWork }
+// visitsLeft returns how many more keys may be visited before the current work limit is reached.
+func (m *meter) visitsLeft() uint64 { return (m.limit - min(m.used, m.limit)) / visitWork }
 
 // Work returns the writer's total work since the machine was created. KeyWork units take 1 to 2 µs.
 // The count is not part of the replicated state. Writer only.

@@ -1,10 +1,6 @@
 package kv
 
-import (
-	"slices"
-
-	"github.com/cespare/xxhash/v2"
-)
+import "github.com/cespare/xxhash/v2"
 
 // prefetchCommands is the number of commands that are prefetched together. The memory that they
 // touch fits into the L1 cache.
@@ -48,19 +44,6 @@ func (p *prefetcher) prefetch(s *store, commands []Command) {
 			p.sink ^= v.modRevision
 		}
 		p.cells[i], p.versions[i] = nil, nil
-	}
-}
-
-// prefetchVersions loads versions that were found in the B-tree, and their hash buckets, into the
-// CPU cache.
-func (p *prefetcher) prefetchVersions(s *store, versions []*version) {
-	for some := range slices.Chunk(versions, prefetchCommands) {
-		loadIntoCache(some)
-		var hashes [prefetchCommands]uint64 // p.hashes is still needed for the commands
-		for i, v := range some {
-			hashes[i] = xxhash.Sum64(v.key())
-		}
-		p.prefetchBuckets(s, hashes[:len(some)])
 	}
 }
 
@@ -115,7 +98,7 @@ func (p *prefetcher) prefetchExpiring(s *store, millis uint64) int {
 			versions = append(versions, s.cells.at(number).Load())
 		}
 	}
-	p.prefetchVersions(s, versions)
+	loadIntoCache(versions)
 	clear(versions)
 	return len(due)
 }

@@ -28,7 +28,8 @@
 // last, which makes all writes of that revision visible at once. A reader needs the newest version
 // at or below its revision: if the cell holds a newer one, the reader follows the history back.
 // Gets find the cell through a hash table, and ranges through a B-tree. Both indexes change only
-// when a key is created or deleted.
+// when a key is created or deleted. A delete of many keys updates their cells only after its
+// revision is visible; see deferredDelete.
 //
 // The floor (etcd's compacted revision) is the oldest readable revision, and is part of the state.
 // In state version 1 it is always the newest revision. A write is trimmed from the history once the

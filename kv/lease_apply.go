@@ -14,6 +14,7 @@ type revocation struct {
 	active            bool
 	slot              uint32
 	revision, deleted uint64
+	deferred          *deferredDelete
 }
 
 func (m *Machine) grantLease(c *Command) Result {
@@ -94,17 +95,20 @@ func (m *Machine) continueRevoke() Result {
 }
 
 func (m *Machine) beginRevocation(slot uint32) {
-	m.revocation = revocation{active: true, slot: slot, revision: m.revision.Load() + 1}
+	l, revision := &m.leases, m.revision.Load()+1
+	deferred := m.beginDelete(l.keys[slot].count, l.records[slot].id, keySpan{}, revision)
+	m.revocation = revocation{active: true, slot: slot, revision: revision, deferred: deferred}
 }
 
 // stepRevocation deletes keys of the lease that is being removed until none is left or the step's
 // work budget is used up. After the last key it removes the lease and commits the revision.
 func (m *Machine) stepRevocation() (done bool) {
 	e := &m.revocation
+	var cells [deleteBatchKeys]uint32
+	var versions [deleteBatchKeys]*version
 	for keys := &m.leases.keys[e.slot]; keys.count > 0; {
-		at := m.findForWrite(m.cells.load().key(keys.first()))
-		m.removeAt(&at, e.revision)
-		if e.deleted++; keys.count > 0 && m.meter.exhausted() {
+		removed := m.removeCells(keys.appendFirst(cells[:0], m.nextDeleteBatch()), e.revision, e.deferred, versions[:0])
+		if e.deleted += uint64(len(removed)); keys.count > 0 && m.meter.exhausted() {
 			return false
 		}
 	}

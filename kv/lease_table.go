@@ -222,7 +222,7 @@ func (l *leaseTable) moveKey(key []byte, number uint32, from, to uint64) {
 	pages := l.cells.load()
 	if from != 0 {
 		if slot, found := l.slots[from]; found {
-			l.keys[slot].remove(pages, key)
+			l.keys[slot].remove(pages, key, number)
 		} else {
 			l.orphanKeys--
 		}
@@ -289,9 +289,13 @@ func (k *leaseKeys) insert(p cellPages, key []byte, number uint32, partMax int) 
 	}
 }
 
-func (k *leaseKeys) remove(p cellPages, key []byte) {
+func (k *leaseKeys) remove(p cellPages, key []byte, number uint32) {
 	if k.count--; k.count == 0 {
 		*k = leaseKeys{}
+		return
+	}
+	if first := k.parts[0]; first[0] == number && len(first) > 1 { // a large delete goes in key order
+		k.parts[0] = first[1:]
 		return
 	}
 	part, at := k.search(p, key)
@@ -306,6 +310,15 @@ func (k *leaseKeys) first() uint32 {
 		return k.singleKey
 	}
 	return k.parts[0][0]
+}
+
+// appendFirst appends the cell numbers of the first keys to numbers: at least one, and at most as
+// many as the parameter most says. The lease must have a key.
+func (k *leaseKeys) appendFirst(numbers []uint32, most int) []uint32 {
+	if len(k.parts) == 0 {
+		return append(numbers, k.singleKey)
+	}
+	return append(numbers, k.parts[0][:min(most, len(k.parts[0]))]...)
 }
 
 // last returns the cell number of the last key, or 0 if there is none.

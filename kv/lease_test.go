@@ -189,7 +189,7 @@ func TestManyLeasesEndInSeveralEntries(t *testing.T) {
 		require.Equal(t, before, m.Revision())
 		done, _, _ = m.Continue(1000)
 	}
-	require.Equal(t, 12, steps, "a key with a lease is about 1.4 times the work of one without")
+	require.Equal(t, 6, steps, "a key with a lease is about 0.7 times KeyWork")
 	require.Equal(t, before+1, m.Revision())
 	require.False(t, m.LeasesDue())
 	require.Zero(t, m.Stats().Keys)

@@ -29,9 +29,9 @@ func (m *Machine) HeldBytes() (all, transient uint64) {
 // applies in one Continue call.
 const catchUpKeysMax = 1024
 
-// Maintain does about the given number of steps of background work: it trims the history, rebuilds
-// sparse hash table shards, and defragments memory. It reports whether more work is waiting. Call
-// it periodically even if it reported false. Writer only.
+// Maintain does about the given number of steps of background work: it creates the tombstones of a
+// large delete, trims the history, rebuilds sparse hash table shards, and defragments memory. It
+// reports whether more work is waiting. Call it periodically even if it reported false. Writer only.
 //
 // A step takes about 0.2 to 2 µs, and a rebuild allocates one shard's table. Trimming may also do
 // as much work as the writer did since the last call. Otherwise a writer that is never idle would
@@ -41,8 +41,9 @@ func (m *Machine) Maintain(steps int) (more bool) {
 	since := &m.maintenance
 	catchUp := min((m.meter.used-since.work)/KeyWork, uint64(m.knobs.CatchUpKeys.Or(catchUpKeysMax)))
 	m.meter.allow(steps + int(catchUp))
+	more = m.createTombstones()
 	since.backlog = m.trimHistory(steps + int(m.history.end-since.writes))
-	more = since.backlog || m.clearFreedCells(steps)
+	more = more || since.backlog || m.clearFreedCells(steps)
 	m.meter.endStep()
 	since.work, since.writes = m.meter.used, m.history.end
 	if !more && !m.Frozen() {

@@ -347,10 +347,20 @@ func (t *btree) remove(key []byte, number uint32) {
 	}
 }
 
-// markDeleted marks a key of the tree, whose cell has the given number, as a tombstone.
-func (t *btree) markDeleted(key []byte, number uint32) {
+// markDeleted marks live keys as tombstones, given their cell numbers in key order. key is the
+// first of them. It marks only those that are in the same leaf, and returns their count.
+func (t *btree) markDeleted(key []byte, numbers []uint32) (count int) {
 	l := t.descend(key, -1)
-	l.tombstones |= 1 << l.find(key, number)
+	for at := l.find(key, numbers[0]); at < int(l.n) && count < len(numbers); at++ {
+		if l.cellIDs[at] == numbers[count] {
+			l.tombstones |= 1 << at
+			count++
+		}
+	}
+	if count > 1 {
+		t.descend(key, 1-count)
+	}
+	return count
 }
 
 // markLive clears the tombstone mark of a key of the tree, whose cell has the given number.
@@ -359,8 +369,8 @@ func (t *btree) markLive(key []byte, number uint32) {
 	l.tombstones &^= 1 << l.find(key, number)
 }
 
-// descend returns the key's leaf, ready to be modified. On the way down it adds change (-1, 0 or 1)
-// to each node's count of live keys, and merges small nodes with a neighbor.
+// descend returns the key's leaf, ready to be modified. On the way down it adds change to each
+// node's count of live keys, and merges small nodes with a neighbor.
 func (t *btree) descend(key []byte, change int) *leaf {
 	var f fences
 	c := &t.root

@@ -12,9 +12,10 @@ type view struct {
 	pages          cellPages
 	root           child
 	generation     uint64
-	revision       uint64 // the store's revision when the view was opened
-	historyEnd     uint64 // number of the first write that the view does not reflect
-	pinnedRevision uint64 // the versions of this and later revisions are retained
+	revision       uint64          // the store's revision when the view was opened
+	historyEnd     uint64          // number of the first write that the view does not reflect
+	pinnedRevision uint64          // the versions of this and later revisions are retained
+	deferred       *deferredDelete // the store's when the view was opened, or nil
 }
 
 // pinNothing is passed to openView instead of a revision, if the history need not keep compacted
@@ -41,6 +42,7 @@ func (s *store) openView(revision uint64) *view {
 		s.pinnedRevision.Store(v.pinnedRevision)
 	}
 	v.revision = s.revision.Load()
+	v.deferred = s.deferred.Load()
 	tree.generation++
 	tree.views = append(tree.views, v)
 	return v

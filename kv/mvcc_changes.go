@@ -113,11 +113,17 @@ func (m *Machine) KeyChanges(key []byte, from uint64) (first *Change, r ChangeRe
 	r.after = max(r.after, from)
 	number, tag := m.locate(xxhash.Sum64(key))
 	shard := &m.shards[number]
+	deferred := m.deferred.Load()
 	shard.mu.RLock()
 	_, v := shard.table.find(&m.cells, tag, key)
 	shard.mu.RUnlock()
 
 	floor, next := m.compacted(), uint64(0)
+	if v != nil && deferred != nil && deferred.deletes(v) { // the delete is the key's newest change
+		if next = deferred.revision; next <= floor {
+			next, v = 0, nil
+		}
+	}
 	for n := 0; v != nil && v.modRevision > floor && n < m.knobs.KeyVersions.Or(KeyVersionsMax); n++ {
 		next, v = v.modRevision, m.history.predecessor(v)
 	}
@@ -180,10 +186,7 @@ func (h *history) load(number uint64) (now, was *version) {
 	if w == nil {
 		return nil, nil
 	}
-	if now, was = w.current.Load(), w.replaced.Load(); now == nil || was == nil {
-		return nil, nil
-	}
-	return now, was
+	return w.load(number)
 }
 
 // Next advances to the next change. It returns false if there is none yet, or on an error; see Err.

@@ -37,6 +37,19 @@ type historyEntry struct {
 	replaced atomic.Pointer[version]
 }
 
+// load returns the version that the write created (now) and the one that it replaced (was), or nil
+// for both if it was trimmed. number is its position in the history. For the placeholder of a
+// deferredDelete, which has no key, load returns a temporary tombstone.
+func (w *historyEntry) load(number uint64) (now, was *version) {
+	if now, was = w.current.Load(), w.replaced.Load(); now == nil || was == nil {
+		return nil, nil
+	}
+	if now.keyBytes() == 0 && now.deleted() {
+		now = was.share(versionHeader{modRevision: now.modRevision, deleted: true, number: uint32(number)})
+	}
+	return now, was
+}
+
 const blockWrites = 512
 
 // historyBlocks is an immutable list of the history's blocks. The writer replaces the list when it

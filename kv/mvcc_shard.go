@@ -9,7 +9,7 @@ type shard struct {
 	table hashTable
 
 	// Only the writer uses the remaining fields.
-	operations, deletes int  // since the last rebuild
+	operations, deletes int  // since the last rebuild; a delete counts when it is purged
 	peak                int  // most keys at once since the last rebuild
 	queued              bool // waits for a rebuild
 	_                   [47]byte
@@ -34,6 +34,8 @@ func (s *shard) remove(tag, number uint32) {
 	s.mu.Lock()
 	s.table.remove(tag, number)
 	s.mu.Unlock()
+	s.operations++
+	s.deletes++
 }
 
 // isSparse reports whether the shard has shrunk enough to be rebuilt; see Options.

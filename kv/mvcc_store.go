@@ -30,6 +30,8 @@ type store struct {
 	// they need were trimmed from the history.
 	lostRevision atomic.Uint64
 
+	deferred atomic.Pointer[deferredDelete] // the delete that lacks tombstones, or nil
+
 	floor atomic.Uint64 // the oldest readable revision, or noHistory
 	// incompleteFloor is the latest compaction floor whose own writes (those made at exactly that
 	// revision) this node has dropped or never had. A watch cannot start at such a floor; see
@@ -117,6 +119,9 @@ func (s *store) find(key []byte, hash uint64) keyLocation {
 	at := keyLocation{}
 	at.shard, at.tag = s.locate(hash)
 	at.cellID, at.newest = s.shards[at.shard].table.find(&s.cells, at.tag, key)
+	if d := s.deferred.Load(); d != nil {
+		s.createTombstoneAt(d, &at)
+	}
 	return at
 }
 
@@ -159,6 +164,7 @@ func (s *store) putAt(at *keyLocation, key, value []byte, lease, revision uint64
 	h := versionHeader{
 		createRevision: revision, modRevision: revision, version: 1, number: uint32(s.history.end), lease: lease,
 	}
+	s.shards[at.shard].operations++
 	old, before := at.live(), uint64(0)
 	if old != nil {
 		h.createRevision, h.version, before = old.createRevision, old.version()+1, old.lease()
@@ -279,6 +285,7 @@ func (s *store) release() {
 	s.leases.release()
 	s.cells.pages.Store(nil)
 	s.history.blocks.Store(nil)
+	s.deferred.Store(nil)
 	s.snapshot, s.defrag = nil, defragmenter{}
 }
 
@@ -296,16 +303,14 @@ func (s *store) remove(key []byte, revision uint64) (before *version) {
 // history.
 func (s *store) removeAt(at *keyLocation, revision uint64) {
 	key, lease := at.newest.key(), at.newest.lease()
-	h := versionHeader{modRevision: revision, deleted: true, number: uint32(s.history.end)}
-	now := s.nextVersion(h, at.newest, key, nil)
+	now := s.newTombstone(at.newest, revision, s.history.end)
 	s.keys--
 	s.dataBytes -= at.newest.dataBytes()
 	s.btree.mu.Lock()
 	s.replace(at, now)
-	s.btree.markDeleted(key, at.cellID)
+	s.btree.markDeleted(key, []uint32{at.cellID})
 	s.btree.historyEnd = s.history.end
 	s.btree.mu.Unlock()
-	s.shards[at.shard].deletes++
 	s.meter.chargeSearch(key)
 	s.moveToLease(at, key, lease, 0)
 }
@@ -342,6 +347,9 @@ func (s *store) trimHistory(writes int) (more bool) {
 			return false
 		}
 		if writes == 0 || s.meter.exhausted() {
+			return true
+		}
+		if d := s.deferred.Load(); d != nil && h.begin >= d.begin {
 			return true
 		}
 		s.meter.charge(visitWork)
@@ -397,6 +405,7 @@ func (s *store) get(key []byte) (*version, uint64) {
 	number, tag := s.locate(xxhash.Sum64(key))
 	shard := &s.shards[number]
 	revision := s.revision.Load()
+	deferred := s.deferred.Load()
 	shard.mu.RLock()
 	_, newest := shard.table.find(&s.cells, tag, key)
 	if newest == nil {
@@ -417,7 +426,7 @@ func (s *store) get(key []byte) (*version, uint64) {
 			v = newest // the write was just committed and trimmed
 		}
 	}
-	if v.deleted() {
+	if v.deleted() || deferred.hides(v, revision) {
 		return nil, revision
 	}
 	return v, revision

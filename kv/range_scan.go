@@ -123,7 +123,7 @@ func (c *scan) collect(s *store, m *meter) (done bool) {
 			return true // the version was trimmed, which the caller detects
 		case v.modRevision > c.result.Revision:
 			c.prefetched[c.next] = s.history.predecessor(v)
-		case v.deleted():
+		case v.deleted() || c.view.deferred.hides(v, c.result.Revision):
 			c.next++
 		default:
 			c.next++

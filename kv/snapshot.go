@@ -265,7 +265,10 @@ func (s *Snapshot) advanceKey() {
 		if len(s.nextCells) == 0 && !s.fetchCells() {
 			return
 		}
-		s.next = s.history.atFloor(s.versions.take(s.view.pages, s.nextCells[0]))
+		v := s.versions.take(s.view.pages, s.nextCells[0])
+		if v != nil && !s.view.deferred.hides(v, s.history.floor) {
+			s.next = s.history.atFloor(v)
+		}
 		s.nextCells = s.nextCells[1:]
 	}
 }
@@ -304,7 +307,7 @@ func (s *Snapshot) appendItems(dst []byte, end int) []byte {
 func (s *Snapshot) appendWrites(dst []byte, end int) []byte {
 	dst = s.appendValue(dst, end)
 	for s.value == nil && s.nextWrite < s.history.end {
-		v := s.history.at(s.nextWrite).current.Load()
+		v, _ := s.history.at(s.nextWrite).load(s.nextWrite)
 		if len(dst)+writeHeadBytes+v.leaseAndKeyBytes() > end {
 			break
 		}

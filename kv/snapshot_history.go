@@ -189,8 +189,7 @@ func (d *historyDigests) update(history *historyCapture) {
 	d.begin = history.begin
 	var item digest
 	for ; known < history.end; known++ {
-		w := history.at(known)
-		now, was := w.current.Load(), w.replaced.Load()
+		now, was := history.at(known).load(known)
 		replaced := uint64(0)
 		if !was.deleted() { // one node may have purged a tombstone that another still has
 			replaced = item.item(was)

@@ -42,7 +42,7 @@ func encodedBytes(now, was *version) uint64 {
 		bytes += was.leaseAndKeyBytes() + was.valueBytes()
 	}
 	if now.deleted() {
-		bytes += itemHeadSize + now.keyBytes()
+		bytes += itemHeadSize + was.keyBytes()
 	}
 	return uint64(bytes)
 }

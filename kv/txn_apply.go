@@ -10,13 +10,13 @@ import (
 // the operations (txn_compare.go). Then the operations run in order, at a revision that no reader
 // sees yet. Finally that revision is committed.
 type txnState struct {
-	compares  compareProgress
-	branch    uint64 // a bit for each transaction reached: set if its compares held
-	listed    bool   // the compares are done, and ops is filled
-	ops       []txnOp
-	next      int    // index into ops
-	resumeKey []byte // where a paused range delete continues, or nil
-	revision  uint64 // the revision that the writes get
+	compares compareProgress
+	branch   uint64 // a bit for each transaction reached: set if its compares held
+	listed   bool   // the compares are done, and ops is filled
+	ops      []txnOp
+	next     int             // index into ops
+	deferred *deferredDelete // of a paused range delete, or nil
+	revision uint64          // the revision that the writes get
 	// changed is the number of keys written or deleted so far.
 	changed uint64
 
@@ -143,7 +143,7 @@ func (m *Machine) stepOp(op *txnOp) (done bool) {
 	case r.replayed.Replayed:
 		return m.replayOp(op)
 	case op.Kind == OpPut:
-		at := m.findForWrite(op.Key)
+		at := m.find(op.Key, xxhash.Sum64(op.Key))
 		r.addPrevious(op, at.live())
 		m.putKey(&at, op.Key, op.Value, op.Lease, op.KeepValue, op.KeepLease, r.revision)
 		r.changed++
@@ -154,65 +154,63 @@ func (m *Machine) stepOp(op *txnOp) (done bool) {
 	case len(op.End) > 0:
 		return m.removeRange(op)
 	default:
-		m.removeKey(op, op.Key)
+		m.removeKey(op)
 	}
 	return true
 }
 
-// findForWrite looks up a key that is about to be written. It also counts the write in the key's
-// hash table shard, for deciding when to rebuild that shard.
-func (m *Machine) findForWrite(key []byte) keyLocation {
-	at := m.find(key, xxhash.Sum64(key))
-	m.shards[at.shard].operations++
-	return at
+// removeKey deletes the key of an operation, if it exists.
+func (m *Machine) removeKey(op *txnOp) {
+	if at := m.find(op.Key, xxhash.Sum64(op.Key)); at.live() != nil {
+		m.txn.countDeleted(op, at.live())
+		m.deleteKey(&at, m.txn.revision)
+	}
 }
 
-// removeKey deletes a key for an operation, if the key exists.
-func (m *Machine) removeKey(op *txnOp, key []byte) {
-	r, at := &m.txn, m.findForWrite(key)
-	if at.live() == nil {
-		return
-	}
+// countDeleted adds a key that op deletes to the result and the response. before is the key's last
+// version.
+func (r *txnState) countDeleted(op *txnOp, before *version) {
 	r.changed++
 	if r.response != nil {
 		op.response.Deleted++
-		r.addPrevious(op, at.live())
+		r.addPrevious(op, before)
 	}
-	m.deleteKey(&at, r.revision)
 }
 
-// deleteBatchKeys is how many keys of a range are looked up together before they are deleted.
-const deleteBatchKeys = 128
-
 // removeRange deletes the keys of a range in their order. It returns false if it had to pause
-// because the step's work budget is used up.
+// because the step's work budget is used up. It keeps no position: each batch begins at the range's
+// first live key, and the B-tree skips the subtrees that have none.
 func (m *Machine) removeRange(op *txnOp) (done bool) {
-	r := &m.txn
 	s := spanOf(op.Key, op.End)
-	if r.resumeKey != nil {
-		s.from, r.resumeKey = r.resumeKey, nil
+	if s.isEmpty() {
+		return true
 	}
-	var buffer [deleteBatchKeys]*version
-	for more := !s.isEmpty(); more; {
-		some, most := buffer[:0], min(uint64(m.knobs.DeleteBatchKeys.Or(deleteBatchKeys)), m.meter.keysLeft())
-		more = false
-		m.ascend(s.from, s.end, func(v *version) bool {
-			some = append(some, v)
-			more = uint64(len(some)) >= most || m.meter.exhausted()
-			return !more
-		})
-		m.prefetcher.prefetchVersions(&m.store, some)
-		for i, v := range some {
-			m.removeKey(op, v.key())
-			if m.meter.exhausted() && (more || i < len(some)-1) {
-				r.resumeKey = keyAfter(v.key())
-				return false
-			}
+	var cells [deleteBatchKeys]uint32
+	var versions [deleteBatchKeys]*version
+	index := view{pages: m.cells.load(), root: m.btree.root}
+	r, left := &m.txn, int(index.count(&s, &m.meter))
+	if r.deferred == nil {
+		r.deferred = m.beginDelete(left, 0, s, r.revision)
+	}
+	for left > 0 {
+		index.root = m.btree.root
+		it := iterator{view: &index, skipDeleted: true}
+		it.seek(s.from, &m.meter)
+		numbers := cells[:min(left, m.nextDeleteBatch())]
+		for i := range numbers {
+			numbers[i] = it.next()
 		}
-		if more {
-			s.from = keyAfter(some[len(some)-1].key())
+		m.meter.visits += uint64(len(numbers))
+		for _, v := range m.removeCells(numbers, r.revision, r.deferred, versions[:0]) {
+			r.countDeleted(op, v)
+			m.removePrivateLease(v)
+			left--
+		}
+		if left > 0 && m.meter.exhausted() {
+			return false
 		}
 	}
+	r.deferred = nil
 	return true
 }
 

@@ -59,10 +59,34 @@ func txnBugs() []Bug {
 		},
 		{
 			Name:  "large-delete-skips-keys",
-			Title: "a delete of a range that takes several steps skips keys that begin with the last one of a step",
-			Edits: []Edit{{"kv/txn_apply.go", `				r.resumeKey = keyAfter(v.key())
-`, `				r.resumeKey = PrefixEnd(v.key())
+			Title: "a delete of a range counts keys as deleted for which its step had no time left",
+			Edits: []Edit{{"kv/txn_apply.go", `			left--
+		}
+`, `		}
+		left -= len(numbers)
 `}},
+		},
+		{
+			Name:  "delete-marks-neighbors",
+			Title: "keys that are deleted together are assumed to be neighbors in their leaf of the index",
+			Edits: []Edit{{"kv/mvcc_btree.go", `		if l.cellIDs[at] == numbers[count] {
+`, `		if l.tombstones&(1<<at) == 0 {
+`}},
+		},
+		{
+			Name:  "deferred-delete-missed-by-get",
+			Title: "a get returns a key that a large delete has removed, until the key has its tombstone",
+			Edits: []Edit{{"kv/mvcc_store.go", `deferred.hides(v, revision)`, `deferred.hides(v, 0)`}},
+		},
+		{
+			Name:  "deferred-delete-missed-by-write",
+			Title: "a write finds a key that a large delete has removed, until the key has its tombstone",
+			Edits: []Edit{{"kv/mvcc_delete.go", `	if found { //`, `	if found && i < d.done { //`}},
+		},
+		{
+			Name:  "deferred-delete-missed-by-snapshot",
+			Title: "a snapshot contains the keys that a large delete has removed and that have no tombstones yet",
+			Edits: []Edit{{"kv/snapshot.go", `deferred.hides(v, s.history.floor)`, `deferred.hides(v, 0)`}},
 		},
 		{
 			Name:  "preview-keeps-keys",
