@@ -53,6 +53,7 @@ type jsonResults struct {
 	Memory  []memorySample  `json:"memory,omitempty"`
 	Watches []watchResult   `json:"watches,omitempty"`
 	Leases  []leaseResult   `json:"leases,omitempty"`
+	Stalls  []stallResult   `json:"stalls,omitempty"`
 
 	Kubernetes []kubernetesResult `json:"kubernetes,omitempty"`
 }

@@ -47,7 +47,8 @@ Drivers:
 ` + driverTable(),
 	}
 	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(),
-		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newKubernetesCommand(), newEchoCommand())
+		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newKubernetesCommand(), newStallsCommand(),
+		newEchoCommand())
 	return c
 }
 

@@ -1,0 +1,76 @@
+package driver
+
+import (
+	"context"
+	"errors"
+	"io"
+	"math"
+
+	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+
+	"github.com/lockstepdb/lockstep/kv"
+)
+
+// LongOperator is a Client with operations whose duration grows with the store. Each discards what
+// it reads.
+type LongOperator interface {
+	Client
+	// ReadBackup reads a backup from one node.
+	ReadBackup(ctx context.Context) error
+	// ListPrefix reads all keys that have the prefix, with their values.
+	ListPrefix(ctx context.Context, prefix []byte) error
+	// CompactAll discards the history before the newest revision.
+	CompactAll(ctx context.Context) error
+}
+
+var _, _ LongOperator = lockstepClient{}, (*etcdClient)(nil)
+
+func (l lockstepClient) ReadBackup(ctx context.Context) error {
+	return l.Client.Backup(ctx, io.Discard, func(_, _ uint64) {})
+}
+
+func (l lockstepClient) ListPrefix(ctx context.Context, prefix []byte) error {
+	for _, err := range l.Client.List(ctx, prefix) {
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (l lockstepClient) CompactAll(ctx context.Context) error {
+	_, err := l.Client.Compact(ctx, 0)
+	return err
+}
+
+// nextNode returns the connections in turn.
+func (e *etcdClient) nextNode() *grpc.ClientConn {
+	return e.connections[int(e.next.Add(1))%len(e.connections)]
+}
+
+func (e *etcdClient) ReadBackup(ctx context.Context) error {
+	stream, err := etcdpb.NewMaintenanceClient(e.nextNode()).Snapshot(ctx, &etcdpb.SnapshotRequest{})
+	for err == nil {
+		_, err = stream.Recv()
+	}
+	if errors.Is(err, io.EOF) {
+		return nil
+	}
+	return err
+}
+
+func (e *etcdClient) ListPrefix(ctx context.Context, prefix []byte) error {
+	_, err := etcdpb.NewKVClient(e.nextNode()).Range(ctx,
+		&etcdpb.RangeRequest{Key: prefix, RangeEnd: kv.PrefixEnd(prefix)}, grpc.MaxCallRecvMsgSize(math.MaxInt32))
+	return err
+}
+
+func (e *etcdClient) CompactAll(ctx context.Context) error {
+	c := etcdpb.NewKVClient(e.nextNode())
+	r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: []byte{0}})
+	if err == nil {
+		_, err = c.Compact(ctx, &etcdpb.CompactionRequest{Revision: r.GetHeader().GetRevision()})
+	}
+	return err
+}
