@@ -156,6 +156,7 @@ var importRules = []importRule{
 	{"cluster/server/internal/grpcapi", true,
 		append([]string{
 			"cluster/server/internal/service", "cluster/server/internal/portmux", "cluster/etcd",
+			"internal/lib/protofield",
 		}, belowTheAPIs...)},
 	{"cluster/server/internal/portmux", true, nil},
 	{"cluster/server/internal/etcdhttp", true,
@@ -166,7 +167,7 @@ var importRules = []importRule{
 	{"cluster/client/policy", true, []string{"cluster/outcome"}},
 	{"cluster/client", true, []string{
 		"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile",
-		"internal/simhook",
+		"internal/lib/protofield", "internal/simhook",
 	}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/...", "internal/statustext"}},
 	{"cluster/host", true, []string{

@@ -17,7 +17,13 @@ func (codec) Name() string { return "proto" }
 // pooledBytesMax is the largest buffer that is taken from gRPC's pool, whose next size is 1 MiB.
 const pooledBytesMax = 32 << 10
 
-// Marshal encodes an *etcd.Page, or a protobuf message whose size was computed after its last
+// selfEncoding is a response that encodes itself, such as an *etcd.Page.
+type selfEncoding interface {
+	Size() int
+	Append([]byte) []byte
+}
+
+// Marshal encodes a selfEncoding, or a protobuf message whose size was computed after its last
 // change. A mem.BufferSlice is encoded already, and is returned unchanged.
 func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
 	if encoded, ok := v.(mem.BufferSlice); ok {
@@ -34,24 +40,28 @@ func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
 		buffer = mem.NewBuffer(mem.DefaultBufferPool().Get(size), mem.DefaultBufferPool())
 		b = buffer.ReadOnlyData()
 	}
-	if page, ok := v.(*etcd.Page); ok {
-		page.Append(b[:0])
+	if m, ok := v.(selfEncoding); ok {
+		m.Append(b[:0])
 	} else {
 		_, err = cached.MarshalAppend(b[:0], v.(protobuf.Message))
 	}
 	return mem.BufferSlice{buffer}, err
 }
 
+// receivePool has the buffers for messages that have arrived in several frames. A pool clears an
+// entire buffer before its use, and gRPC's own has no size between 32 KiB and 1 MiB.
+var receivePool = mem.NewTieredBufferPool(256, 4<<10, 16<<10, 32<<10, 64<<10, 128<<10, 256<<10, 512<<10, 1<<20)
+
 // Unmarshal does not decode. It stores the bytes in v, which is always a *receivedMessage.
 func (codec) Unmarshal(data mem.BufferSlice, v any) error {
-	v.(*receivedMessage).buffer = data.MaterializeToBuffer(mem.DefaultBufferPool())
+	v.(*receivedMessage).buffer = data.MaterializeToBuffer(receivePool)
 	return nil
 }
 
-// encodedSize returns the length of a response, which is an *etcd.Page or a protobuf message.
+// encodedSize returns the length of a response, which is a selfEncoding or a protobuf message.
 func encodedSize(message any, o protobuf.MarshalOptions) int {
-	if page, ok := message.(*etcd.Page); ok {
-		return page.Size()
+	if m, ok := message.(selfEncoding); ok {
+		return m.Size()
 	}
 	return o.Size(message.(protobuf.Message))
 }

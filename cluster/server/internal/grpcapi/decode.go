@@ -12,7 +12,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
 	"github.com/lockstepdb/lockstep/kv"
-	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/mem"
 	"google.golang.org/grpc/status"
@@ -54,14 +53,14 @@ func (c *callState) receiveMessage(receive func(any) error, message any) (int, e
 	defer buffer.Free()
 	c.etcdMetrics.CountReceived(buffer.Len())
 	if err == nil {
-		err = c.decode(buffer.ReadOnlyData(), message.(protobuf.Message))
+		err = c.decode(buffer.ReadOnlyData(), message)
 	}
 	return buffer.Len(), err
 }
 
 // decode checks the size limits of the message in b, reserves the memory that decompressing and
 // decoding it will add, and decodes it.
-func (c *callState) decode(b []byte, message protobuf.Message) error {
+func (c *callState) decode(b []byte, into any) error {
 	s, size := c.s, len(b)
 	compressed := isGzip(b)
 	if compressed {
@@ -94,9 +93,10 @@ func (c *callState) decode(b []byte, message protobuf.Message) error {
 		}
 	}
 
-	if pipeline, ok := message.(*kvpb.PipelineRequest); ok {
-		return decodeError(unmarshalPipeline(b, pipeline, excessFactor*s.MessageOperationsMax))
+	if pipeline, ok := into.(*pipelineRequest); ok {
+		return decodeError(pipeline.unmarshal(b, excessFactor*s.MessageOperationsMax))
 	}
+	message := into.(protobuf.Message)
 	// A shorter message can't exceed decodedBytesMax, since a submessage takes at least two bytes
 	// on the wire.
 	if len(b)/2*submessageBytes > decodedBytesMax {
@@ -186,49 +186,6 @@ func decodedBytes(b []byte, message protoreflect.MessageDescriptor, depth, most 
 		total, b = total+cost, b[tag+size:]
 	}
 	return total
-}
-
-// excessFactor times Options.MessageOperationsMax is the number of operations above which a
-// pipeline's message ends its stream. Up to that number, each operation beyond
-// Options.MessageOperationsMax gets its own refusal.
-const excessFactor = 4
-
-// unmarshalPipeline decodes a pipeline's message into pooled operations. From the first field that
-// is not an operation, it leaves the message to protobuf. Operations have no submessages, so
-// counting them bounds their memory.
-func unmarshalPipeline(b []byte, message *kvpb.PipelineRequest, operationsMax int) error {
-	if hasMoreFields(b, operationsMax) {
-		return fmt.Errorf("the message holds far more than the %d operations that it may", operationsMax/excessFactor)
-	}
-	const operationTag = 1<<3 | byte(protowire.BytesType)
-	for len(b) > 0 && b[0] == operationTag {
-		encoded, size := protowire.ConsumeBytes(b[1:])
-		if size < 0 {
-			break
-		}
-		op := operationRequestPool.Get().(*kvpb.Operation)
-		if err := unmarshalOptions.Unmarshal(encoded, op); err != nil {
-			return err
-		}
-		message.Operations, b = append(message.Operations, op), b[1+size:]
-	}
-	return unmarshalOptions.Unmarshal(b, message)
-}
-
-// hasMoreFields reports whether an encoded message has more than n top-level fields. It leaves
-// malformed input to the decoder.
-func hasMoreFields(b []byte, n int) bool {
-	for count := 0; len(b) > 0; count++ {
-		if count == n {
-			return true
-		}
-		_, _, size := protowire.ConsumeField(b)
-		if size < 0 {
-			return false
-		}
-		b = b[size:]
-	}
-	return false
 }
 
 // passthroughDecompressor replaces gRPC's decompressor, which would inflate the messages of all

@@ -62,21 +62,24 @@ type keepAliveStream struct {
 	grpc.BidiStreamingServer[kvpb.KeepAliveRequest, kvpb.KeepAliveResponse]
 }
 
-func (k keepAliveStream) Recv() (*kvpb.PipelineRequest, error) {
-	q, err := k.BidiStreamingServer.Recv()
+func (k keepAliveStream) RecvMsg(message any) error {
+	q, err := k.Recv()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	op := operationRequestPool.Get().(*kvpb.Operation)
-	op.Id, op.Kind, op.Lease = q.Id, kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, q.Lease
-	return &kvpb.PipelineRequest{Operations: []*kvpb.Operation{op}}, nil
+	m := message.(*pipelineRequest)
+	m.reset()
+	*m.add() = operationRequest{id: q.Id, kind: kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE, lease: q.Lease}
+	return nil
 }
 
-func (k keepAliveStream) Send(r *kvpb.PipelineResponse) error {
-	for _, one := range r.Results {
-		err := k.BidiStreamingServer.Send(&kvpb.KeepAliveResponse{Id: one.Id, Lease: one.Lease, Code: one.Code,
-			Reason: one.Reason, Message: one.Message, Leader: one.Leader, TtlMillis: one.TtlMillis})
-		if err != nil {
+func (k keepAliveStream) SendMsg(message any) error {
+	for _, one := range message.(*pipelineResponse).results {
+		r := &kvpb.KeepAliveResponse{Id: one.id, Lease: one.lease, TtlMillis: one.ttlMillis}
+		if f := one.failure; f != nil {
+			r.Code, r.Reason, r.Message, r.Leader = f.code, f.reason, f.message, f.leader
+		}
+		if err := k.Send(r); err != nil {
 			return err
 		}
 	}

@@ -20,14 +20,15 @@ import (
 )
 
 // operation is the state of one pipelined operation, from its arrival until its result is encoded.
+// The valid gets of a message share one operation for each consistency.
 type operation struct {
 	service.Request
-	p  *pipeline
-	op *kvpb.Operation
-	// next links the linearizable reads of one message. Only the first one's Request is submitted.
-	next   *operation
+	p      *pipeline
+	id     uint64 // unset if there are gets
+	lease  uint64 // of a keep-alive
+	gets   []get
 	method service.Method
-	bytes  int // of key and value
+	bytes  int // of keys and values
 	start  time.Time
 	// failure is set if the server refuses the operation itself. Otherwise Reply has the outcome.
 	failure *service.Failure
@@ -36,21 +37,29 @@ type operation struct {
 	accepted bool
 }
 
-// All streams reuse operations and their decoded requests. These take far more memory than a
-// keep-alive or a small write itself, and each garbage collection that they cause marks the entire
-// store.
-var (
-	operationPool        = sync.Pool{New: func() any { return new(operation) }}
-	operationRequestPool = sync.Pool{New: func() any { return new(kvpb.Operation) }}
-)
+// get is one of the gets that share an operation.
+type get struct {
+	id  uint64
+	key []byte
+}
 
-// release returns an operation to the pools. Its result must be complete, so that the node no
-// longer uses it. The bytes of its key and value are not reused.
+// All streams reuse operations. These take far more memory than a keep-alive or a small write
+// itself, and each garbage collection that they cause marks the entire store.
+var operationPool = sync.Pool{New: func() any { return new(operation) }}
+
+// release returns an operation to the pool. Its result must be complete, so that the node no longer
+// uses it. The bytes of its key and value are not reused.
 func (o *operation) release() {
-	o.op.Reset()
-	operationRequestPool.Put(o.op)
 	*o = operation{}
 	operationPool.Put(o)
+}
+
+// pipelineStream is the gRPC stream of a pipeline. It receives into a *pipelineRequest, and sends
+// a *pipelineResponse.
+type pipelineStream interface {
+	Context() context.Context
+	RecvMsg(any) error
+	SendMsg(any) error
 }
 
 // backlogBytesMin is the unit in which the keys of a pipeline's unsent results (its backlog) count
@@ -63,7 +72,7 @@ const backlogBytesMin = 64 << 10
 // flight until its result has been sent.
 type pipeline struct {
 	s         *Server
-	stream    grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]
+	stream    pipelineStream
 	ctx       context.Context
 	refused   <-chan struct{} // closed when the client has left a message unfinished for too long
 	caller    *access.Caller  // used by the reader only; nil without an access list
@@ -92,8 +101,7 @@ type pipeline struct {
 	backlogBytes int
 	backlog      admission.Claim
 
-	writing  []*operation // the writer's batch; swapped with answered
-	response kvpb.PipelineResponse
+	writing []*operation // the writer's batch; swapped with answered
 }
 
 // Pipeline serves one stream of pipelined operations. The stream ends at once if the client
@@ -105,7 +113,7 @@ func (k kvService) Pipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest
 	return k.s.servePipeline(stream)
 }
 
-func (s *Server) servePipeline(stream grpc.BidiStreamingServer[kvpb.PipelineRequest, kvpb.PipelineResponse]) error {
+func (s *Server) servePipeline(stream pipelineStream) error {
 	ctx := stream.Context()
 	c := callOf(ctx)
 	p := &pipeline{s: s, stream: stream, ctx: ctx, refused: c.refused, caller: s.newCaller(ctx),
@@ -128,15 +136,17 @@ func (p *pipeline) readLoop() {
 			p.mu.Unlock()
 		}
 	}()
+	var message pipelineRequest
 	for {
-		message, err := p.stream.Recv()
+		err := p.stream.RecvMsg(&message)
 		select {
 		case <-p.refused:
 			return // the writer ends the stream after the outstanding results
 		default:
 		}
 		if err == nil {
-			err = p.admitMessage(message.Operations)
+			err = p.admitMessage(*message.operations)
+			message.release()
 		}
 		if err != nil {
 			if !errors.Is(err, io.EOF) {
@@ -149,7 +159,7 @@ func (p *pipeline) readLoop() {
 
 // admitMessage admits the operations of one message. Those beyond Options.MessageOperationsMax are
 // refused in parts of that size, which bounds the memory that they hold.
-func (p *pipeline) admitMessage(ops []*kvpb.Operation) error {
+func (p *pipeline) admitMessage(ops []operationRequest) error {
 	p.s.Metrics.PipelineMessageSizes.Observe(float64(len(ops)))
 	limit := p.s.MessageOperationsMax
 	for first := true; len(ops) > 0; first = false {
@@ -164,10 +174,10 @@ func (p *pipeline) admitMessage(ops []*kvpb.Operation) error {
 
 // admitPart waits for capacity on the stream, and then submits or refuses ops. excess means that
 // they are beyond Options.MessageOperationsMax.
-func (p *pipeline) admitPart(ops []*kvpb.Operation, excess bool) error {
+func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 	bytes := 0
-	for _, op := range ops {
-		bytes += len(op.Key) + len(op.Value)
+	for i := range ops {
+		bytes += len(ops[i].key) + len(ops[i].value)
 	}
 	refusal, err := p.reserve(len(ops), bytes)
 	if err != nil {
@@ -176,27 +186,45 @@ func (p *pipeline) admitPart(ops []*kvpb.Operation, excess bool) error {
 	m := p.s.Metrics
 	m.Inflight[service.OverPipeline].Add(float64(len(ops)))
 	m.ReceivedBytes[service.OverPipeline].Add(float64(bytes))
-	part := make([]*operation, len(ops))
-	start := time.Now()
-	for i, op := range ops {
-		o := operationPool.Get().(*operation)
-		part[i] = o
-		o.p, o.op, o.start, o.bytes, o.method = p, op, start, len(op.Key)+len(op.Value), OperationMethod(op.Kind)
-		o.Caller, o.Done = o, operationDone
-		o.accepted = refusal != service.FailStopping
-	}
+	arrived := arrival{p: p, at: time.Now(), accepted: refusal != service.FailStopping}
 	if excess {
 		refusal = service.Invalid(fmt.Sprintf("a message holds at most %d operations", p.s.MessageOperationsMax))
 	}
 	if refusal == nil {
-		p.submit(part)
+		p.submit(ops, &arrived)
 		return nil
 	}
-	for _, o := range part {
+	for i := range ops {
+		o := arrived.newOperation(&ops[i])
 		o.failure = refusal
 		p.queueResult(o)
 	}
 	return nil
+}
+
+// arrival is what the operations of one message have in common.
+type arrival struct {
+	p        *pipeline
+	at       time.Time
+	accepted bool // see operation.accepted
+}
+
+func (a *arrival) newOperation(q *operationRequest) *operation {
+	o := operationPool.Get().(*operation)
+	o.p, o.start, o.accepted = a.p, a.at, a.accepted
+	o.id, o.lease, o.bytes, o.method = q.id, q.lease, len(q.key)+len(q.value), OperationMethod(q.kind)
+	o.Caller, o.Done = o, operationDone
+	return o
+}
+
+// addGet adds a get to the operation o, and returns o. If o is nil, addGet creates it.
+func (a *arrival) addGet(o *operation, q *operationRequest) *operation {
+	if o == nil {
+		o = a.newOperation(&operationRequest{kind: q.kind})
+	}
+	o.gets = append(o.gets, get{q.id, q.key})
+	o.bytes += len(q.key)
+	return o
 }
 
 // reserve waits until the stream has capacity for n more operations with that many bytes. This is
@@ -239,27 +267,47 @@ func (p *pipeline) reserve(n, bytes int) (refusal *service.Failure, err error) {
 
 // submit passes all operations that need the node to it in one call, and queues the results of the
 // others.
-func (p *pipeline) submit(part []*operation) {
+func (p *pipeline) submit(ops []operationRequest, arrived *arrival) {
 	s := p.s
-	requests := make([]*service.Request, 0, len(part))
+	requests := make([]*service.Request, 0, len(ops))
 	deadline := s.Backend.Now() + int64(s.EffectiveTimeout(p.ctx))
-	refusesReads := s.RefusesReads()
+	refusesReads, redirectsWrites := s.RefusesReads(), s.RedirectsWrites(service.OverPipeline)
 	var needLeaseCheck []*operation
-	var reads *operation // the first linearizable read; the others are linked to it
-	for _, o := range part {
-		o.failure = p.prepare(o, refusesReads)
-		if o.Kind == 0 {
-			p.queueResult(o)
+	var linearizable, stale *operation
+	for i := range ops {
+		q := &ops[i]
+		method := OperationMethod(q.kind)
+		var f *service.Failure
+		if !s.IsUnrestricted() {
+			f = s.Admit(p.origin(method), p.from, q.key, arrived.at)
+		}
+		if f == nil && method == service.MethodGet {
+			f = s.checkGet(q, refusesReads)
+		}
+		var o *operation
+		switch {
+		case f != nil || method != service.MethodGet:
+			o = arrived.newOperation(q)
+			if f == nil {
+				f = s.fillCommand(q, &o.Command)
+			}
+			if o.failure = f; f != nil {
+				p.queueResult(o)
+				continue
+			}
+			o.Kind, o.NoForward = service.Write, redirectsWrites
+		case q.consistency == kvpb.Consistency_CONSISTENCY_STALE:
+			stale = arrived.addGet(stale, q)
 			continue
+		case linearizable != nil:
+			arrived.addGet(linearizable, q)
+			continue
+		default:
+			linearizable = arrived.addGet(nil, q)
+			o = linearizable
+			o.Kind, o.Get = service.Read, true
 		}
 		o.DeadlineNanos = deadline
-		if o.Kind == service.Read && reads != nil {
-			o.next, reads.next = reads.next, o
-			continue
-		}
-		if o.Kind == service.Read {
-			reads = o
-		}
 		if s.Tracer != nil {
 			o.Trace = s.startRootTrace(o.method)
 		}
@@ -269,6 +317,10 @@ func (p *pipeline) submit(part []*operation) {
 		}
 		requests = append(requests, &o.Request)
 	}
+	if stale != nil {
+		stale.Reply.Outcome = cluster.Done
+		p.queueResult(stale)
+	}
 	if len(needLeaseCheck) > 0 {
 		go p.submitAfterLeaseCheck(p.caller.Grant(), needLeaseCheck)
 	}
@@ -277,59 +329,43 @@ func (p *pipeline) submit(part []*operation) {
 	}
 }
 
-// prepare checks an operation and fills in its Request. If the node is not needed, as for a refusal
-// or a stale read, the Request has no kind.
-func (p *pipeline) prepare(o *operation, refusesReads bool) *service.Failure {
-	op, s := o.op, p.s
-	if !s.IsUnrestricted() {
-		if f := s.Admit(p.origin(o.method), p.from, op.Key, o.start); f != nil {
-			return f
-		}
-	}
-	if o.method != service.MethodGet {
-		f := s.fillCommand(op, &o.Command)
-		if f == nil {
-			o.Kind, o.NoForward = service.Write, s.RedirectsWrites(service.OverPipeline)
-		}
-		return f
-	}
-	switch f := service.Invalid(s.Admission.InvalidKey(op.Key)); {
+// checkGet returns why a get is refused, or nil.
+func (s *Server) checkGet(q *operationRequest, refusesReads bool) *service.Failure {
+	switch f := service.Invalid(s.Admission.InvalidKey(q.key)); {
 	case f != nil:
 		return f
-	case op.Consistency == kvpb.Consistency_CONSISTENCY_STALE:
-		o.Reply.Outcome = cluster.Done
-	case op.Consistency != kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
+	case q.consistency == kvpb.Consistency_CONSISTENCY_STALE:
+		return nil
+	case q.consistency != kvpb.Consistency_CONSISTENCY_LINEARIZABLE:
 		return failConsistency
 	case refusesReads:
 		return service.FailNotLeader
-	default:
-		o.Kind, o.Get = service.Read, true
 	}
 	return nil
 }
 
 // fillCommand converts an operation that writes to a command, and validates it.
-func (s *Server) fillCommand(op *kvpb.Operation, c *kv.Command) *service.Failure {
-	c.Condition, c.ConditionRevision = kv.Condition(op.Condition), op.ConditionRevision
-	c.Session, c.Sequence, c.Acknowledged = op.Session, op.Sequence, op.Acknowledged
-	switch op.Kind {
+func (s *Server) fillCommand(q *operationRequest, c *kv.Command) *service.Failure {
+	c.Condition, c.ConditionRevision = kv.Condition(q.condition), q.conditionRevision
+	c.Session, c.Sequence, c.Acknowledged = q.session, q.sequence, q.acknowledged
+	switch q.kind {
 	case kvpb.OperationKind_OPERATION_KIND_PUT:
-		c.Kind, c.Key, c.Value, c.Lease = kv.Put, op.Key, op.Value, op.Lease
+		c.Kind, c.Key, c.Value, c.Lease = kv.Put, q.key, q.value, q.lease
 	case kvpb.OperationKind_OPERATION_KIND_DELETE:
-		c.Kind, c.Key = kv.Delete, op.Key
+		c.Kind, c.Key = kv.Delete, q.key
 	case kvpb.OperationKind_OPERATION_KIND_OPEN_SESSION:
-		if len(op.Nonce) != kv.NonceBytes {
+		if !q.hasNonce {
 			return failNonce
 		}
-		*c = kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(op.Nonce)}
+		*c = kv.Command{Kind: kv.OpenSession, Nonce: q.nonce}
 	case kvpb.OperationKind_OPERATION_KIND_CLOSE_SESSION:
-		*c = kv.Command{Kind: kv.CloseSession, Session: op.Session}
+		*c = kv.Command{Kind: kv.CloseSession, Session: q.session}
 	case kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE:
-		*c = kv.Command{Kind: kv.KeepAlive, Lease: op.Lease}
+		*c = kv.Command{Kind: kv.KeepAlive, Lease: q.lease}
 	default:
 		return service.Invalid("unknown kind of operation")
 	}
-	return service.Invalid(s.Admission.InvalidCommand(c, uint32(op.Condition)))
+	return service.Invalid(s.Admission.InvalidCommand(c, uint32(q.condition)))
 }
 
 // operationDone is the Done function of every operation. It runs on the node's goroutine.
@@ -338,24 +374,18 @@ func operationDone(r *service.Request) {
 	o.p.queueResult(o)
 }
 
-// queueResult hands an answered operation and its linked reads to the writer, which may release
-// them at once.
+// queueResult hands an answered operation to the writer, which may release it at once.
 //
-// The operations stop counting against Options.InflightBytesMax here, and drop their keys and
-// values except the keys of gets. If that waited until the results are sent, a client that reads
+// The operation stops counting against Options.InflightBytesMax here, and drops its key and
+// value, but not the keys of gets. If that waited until the results are sent, a client that reads
 // none could block all writes of the node.
 func (p *pipeline) queueResult(o *operation) {
-	bytes, kept := 0, 0
-	for each := o; each != nil; each = each.next {
-		each.Command, each.op.Value = kv.Command{}, nil
-		if each.method != service.MethodGet {
-			each.op.Key = nil
-		}
-		bytes, kept = bytes+each.bytes, kept+len(each.op.Key)
-	}
-	p.s.Admission.Bytes().Release(int64(bytes))
+	o.Command = kv.Command{}
+	p.s.Admission.Bytes().Release(int64(o.bytes))
 	p.mu.Lock()
-	p.addBacklog(kept)
+	if o.gets != nil {
+		p.addBacklog(o.bytes)
+	}
 	p.answered = append(p.answered, o)
 	first := len(p.answered) == 1
 	p.mu.Unlock()

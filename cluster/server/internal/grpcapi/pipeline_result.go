@@ -5,17 +5,17 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/lib/protofield"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
-// resultBytes bounds the encoded size of a result without its value and message: sixteen fields of
-// at most twelve bytes.
+// resultBytes bounds the memory of a result before it is encoded, without its value and message.
 const resultBytes = 192
 
-// resultsPool reuses the results of messages that were sent; nothing reads a message after Send.
-// All streams share it, because a stream of keep-alives may need thousands of results only once.
-var resultsPool = sync.Pool{New: func() any { return new([]*kvpb.OperationResult) }}
+// responsePool reuses messages that were sent; nothing reads a message after SendMsg. All streams
+// share it, because a stream of keep-alives may need thousands of results only once.
+var responsePool = sync.Pool{New: func() any { return new(pipelineResponse) }}
 
 // sendAnswered sends all queued results, in as few messages as Options.ResponseBytes allows.
 func (p *pipeline) sendAnswered() error {
@@ -25,21 +25,14 @@ func (p *pipeline) sendAnswered() error {
 	if len(p.writing) == 0 {
 		return nil
 	}
-	b := responseBatch{p: p, now: time.Now(), results: resultsPool.Get().(*[]*kvpb.OperationResult)}
-	defer resultsPool.Put(b.results)
-	for i, head := range p.writing {
+	b := responseBatch{p: p, now: time.Now(), message: responsePool.Get().(*pipelineResponse)}
+	defer responsePool.Put(b.message)
+	for i, o := range p.writing {
 		p.writing[i] = nil
-		for o := head; o != nil; {
-			next := o.next
-			if next != nil {
-				next.Reply = o.Reply
-			}
-			if err := b.add(o); err != nil {
-				return err
-			}
-			o.release()
-			o = next
+		if err := b.addOperation(o); err != nil {
+			return err
 		}
+		o.release()
 	}
 	return b.send()
 }
@@ -47,10 +40,8 @@ func (p *pipeline) sendAnswered() error {
 // responseBatch packs results into response messages.
 type responseBatch struct {
 	p        *pipeline
-	results  *[]*kvpb.OperationResult // those from index count on are empty, for reuse
+	message  *pipelineResponse
 	now      time.Time
-	size     int // upper bound on the encoded size of the current message
-	count    int // results in the current message
 	accepted int // the current message's part of pipeline.accepted
 	bytes    int // the current message's part of pipeline.bytes
 	keyBytes int // the current message's part of pipeline.backlogBytes
@@ -60,42 +51,50 @@ type responseBatch struct {
 	hint         *kvpb.LeaderHint
 }
 
-// add builds an operation's result, and for a get reads the key. It first sends the current message
-// if the result does not fit.
-func (b *responseBatch) add(o *operation) error {
-	s := b.p.s
-	var item kv.Item
-	var revision uint64
-	var found bool
-	f := o.outcome()
-	if f == nil && o.method == service.MethodGet {
-		item, revision, found, f = s.Get(o.op.Key)
+// addOperation builds the results of an operation. For gets it reads the keys.
+func (b *responseBatch) addOperation(o *operation) error {
+	s, outcome := b.p.s, o.outcome()
+	if o.gets == nil {
+		r := operationResult{id: o.id}
+		if o.method == service.MethodKeepAlive {
+			r.lease = o.lease
+		}
+		if outcome == nil {
+			s.fillWrite(&r, &o.Reply.Result, o.method)
+		}
+		return b.add(o, &r, outcome, o.bytes)
 	}
-	if b.count > 0 && b.size+resultBytes+len(item.Value) > s.ResponseBytes {
+	for i, g := range o.gets {
+		o.gets[i].key = nil // it stops counting as backlog when its message is sent
+		r, f := operationResult{id: g.id}, outcome
+		if f == nil {
+			f = s.fillGet(&r, g.key)
+		}
+		if err := b.add(o, &r, f, len(g.key)); err != nil {
+			return err
+		}
+		b.keyBytes += len(g.key)
+	}
+	return nil
+}
+
+// add appends one result of the operation o, which has failed unless f is nil. bytes is the size of
+// the request's key and value. add first sends the current message if the result does not fit.
+func (b *responseBatch) add(o *operation, r *operationResult, f *service.Failure, bytes int) error {
+	s, code := b.p.s, 0
+	if f != nil {
+		r.failure, code = b.describeFailure(f, o), int(f.Code)
+	}
+	r.measure()
+	if b.message.size+protofield.SizeMessage(1, int(r.size)) > s.ResponseBytes ||
+		len(b.message.results) == s.ResponseBytes/resultBytes {
 		if err := b.send(); err != nil {
 			return err
 		}
 	}
-	r := b.next(o.op.Id)
-	if o.method == service.MethodKeepAlive {
-		r.Lease = o.op.Lease
-	}
-	code := 0
-	switch {
-	case f != nil:
-		b.fail(r, f, o)
-		code = int(f.Code)
-	case o.method == service.MethodGet:
-		r.Revision, r.Found, r.Value = revision, found, item.Value
-		r.CreateRevision, r.ModRevision, r.Version, r.Lease =
-			item.CreateRevision, item.ModRevision, item.Version, item.Lease
-	default:
-		s.fillWrite(r, &o.Reply.Result, o.method)
-	}
-	b.size += resultBytes + len(item.Value) + len(r.Message)
-	b.sent += len(item.Value)
-	b.bytes += o.bytes
-	b.keyBytes += len(o.op.Key)
+	b.message.add(r)
+	b.sent += len(r.value)
+	b.bytes += bytes
 	if o.accepted {
 		b.accepted++
 	}
@@ -115,45 +114,46 @@ func (o *operation) outcome() *service.Failure {
 	return service.FailureOf(&o.Reply)
 }
 
-// next appends a result that has only its id set.
-func (b *responseBatch) next(id uint64) *kvpb.OperationResult {
-	if b.count == len(*b.results) {
-		*b.results = append(*b.results, new(kvpb.OperationResult))
-	}
-	r := (*b.results)[b.count]
-	b.count++
-	r.Id = id
-	return r
-}
-
-// fail fills in the result of a failed operation. The leader hint is computed once for a batch.
-func (b *responseBatch) fail(r *kvpb.OperationResult, f *service.Failure, o *operation) {
+// describeFailure counts the failure of an operation, and returns it as part of a result. The
+// leader hint is computed once for a batch.
+func (b *responseBatch) describeFailure(f *service.Failure, o *operation) *operationFailure {
 	s := b.p.s
 	s.Metrics.CountFailure(f)
-	r.Code, r.Reason, r.Message = uint32(f.Code), f.Reason, statusMessage(f.Title, s.FailureDetail(f))
+	r := &operationFailure{code: uint32(f.Code), reason: f.Reason, message: statusMessage(f.Title, s.FailureDetail(f))}
 	if !f.NeedsLeaderHint() {
-		return
+		return r
 	}
 	if b.hint == nil || b.hintedLeader != o.Reply.Leader {
 		b.hint, b.hintedLeader = s.LeaderHint(o.Reply.Leader), o.Reply.Leader
 	}
-	r.Leader = b.hint
+	r.leader = b.hint
 	s.Log.Failure(service.Origin{Transport: service.OverPipeline, Method: o.method, RequestID: b.p.requestID}, f)
+	return r
+}
+
+// fillGet reads a key into the result of a get.
+func (s *Server) fillGet(r *operationResult, key []byte) *service.Failure {
+	item, revision, found, f := s.Get(key)
+	if f == nil {
+		r.revision, r.found, r.value, r.lease = revision, found, item.Value, item.Lease
+		r.createRevision, r.modRevision, r.version = item.CreateRevision, item.ModRevision, item.Version
+	}
+	return f
 }
 
 // fillWrite fills in the result of a write.
-func (s *Server) fillWrite(r *kvpb.OperationResult, result *kv.Result, k service.Method) {
-	r.Revision = result.Revision
+func (s *Server) fillWrite(r *operationResult, result *kv.Result, k service.Method) {
+	r.revision = result.Revision
 	switch k {
 	case service.MethodOpenSession:
-		r.Session, r.Window = result.Session, uint64(s.SessionWindow)
+		r.session, r.window = result.Session, uint64(s.SessionWindow)
 	case service.MethodKeepAlive:
-		r.TtlMillis = result.TTLMillis
+		r.ttlMillis = result.TTLMillis
 	case service.MethodPut, service.MethodDelete:
-		r.ConditionFailed, r.Found = result.Status == kv.ConditionFailed, result.Existed
-		r.ModRevision = result.ModRevision
+		r.conditionFailed, r.found = result.Status == kv.ConditionFailed, result.Existed
+		r.modRevision = result.ModRevision
 		if k == service.MethodPut {
-			r.CreateRevision, r.Version = result.CreateRevision, result.Version
+			r.createRevision, r.version = result.CreateRevision, result.Version
 		}
 	}
 }
@@ -161,25 +161,21 @@ func (s *Server) fillWrite(r *kvpb.OperationResult, result *kv.Result, k service
 // send sends the current message unless it is empty, and frees its operations' capacity on the
 // stream.
 func (b *responseBatch) send() error {
-	if b.count == 0 {
+	p, count := b.p, len(b.message.results)
+	if count == 0 {
 		return nil
 	}
-	p := b.p
-	p.response.Results = (*b.results)[:b.count]
-	err := p.stream.Send(&p.response)
+	err := p.stream.SendMsg(b.message)
+	b.message.reset()
 	p.s.Metrics.SentBytes[service.OverPipeline].Add(float64(b.sent))
-	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(b.count))
+	p.s.Metrics.Inflight[service.OverPipeline].Sub(float64(count))
 	p.mu.Lock()
-	p.operations -= b.count
+	p.operations -= count
 	p.bytes -= b.bytes
 	p.accepted -= b.accepted
 	p.addBacklog(-b.keyBytes)
 	p.mu.Unlock()
 	signal(p.capacityFreed)
-	for _, r := range p.response.Results {
-		r.Reset() // otherwise the pool would keep the values alive
-	}
-	p.response.Results = nil
-	b.size, b.count, b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0, 0, 0
+	b.accepted, b.bytes, b.keyBytes, b.sent = 0, 0, 0, 0
 	return err
 }
