@@ -37,11 +37,37 @@ func openLockstep(nodes []Address, c client.Config) (Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return lockstepClient{store.Lockstep{Client: under}, c}, nil
+	return &lockstepClient{store.Lockstep{Client: under}, c}, nil
 }
 
-// Do executes the operation. A list continues over as many pages as its count needs.
-func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.Answer) {
+// Do executes the operation. It calls the client directly for a get or a put, to keep the stacks of
+// thousands of workers small.
+func (l *lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.Answer) {
+	switch o.Kind {
+	case history.Get:
+		item, err := l.Client.Get(ctx, o.Key)
+		if err != nil {
+			return store.Answered(a, err)
+		}
+		a.Found, a.Value, a.Revision, a.KeyRevision = item.Found, item.Value, item.Revision, item.ModRevision
+	case history.Put:
+		w, err := l.Client.Put(ctx, o.Key, o.Value)
+		if err != nil {
+			return store.Answered(a, err)
+		}
+		if a.Revision, a.Existed = w.Revision, history.No; w.Existed {
+			a.Existed = history.Yes
+		}
+	default:
+		return l.doOther(ctx, o)
+	}
+	a.Outcome = history.Done
+	return a
+}
+
+// doOther executes an operation other than a get or a put. A list continues over as many pages as
+// its count needs.
+func (l *lockstepClient) doOther(ctx context.Context, o *workload.Operation) (a load.Answer) {
 	switch o.Kind {
 	case workload.List, workload.NextPage:
 		page, err := l.Range(ctx, nil, client.From(o.Key), client.To(o.End), client.Limit(o.Count),
@@ -79,5 +105,5 @@ func (l lockstepClient) Do(ctx context.Context, o *workload.Operation) (a load.A
 		a.Revision = r.GetRevision()
 		return store.Answered(a, err)
 	}
-	return l.Lockstep.Do(ctx, &store.Request{Kind: o.Kind, Key: o.Key, Value: o.Value})
+	return l.Lockstep.Do(ctx, &store.Request{Kind: o.Kind, Key: o.Key})
 }

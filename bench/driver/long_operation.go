@@ -24,7 +24,7 @@ type LongOperator interface {
 	CompactAll(ctx context.Context) error
 }
 
-var _, _ LongOperator = lockstepClient{}, (*etcdClient)(nil)
+var _, _ LongOperator = (*lockstepClient)(nil), (*etcdClient)(nil)
 
 func (l lockstepClient) ReadBackup(ctx context.Context) error {
 	return l.Client.Backup(ctx, io.Discard, func(_, _ uint64) {})

@@ -330,7 +330,8 @@ func BenchmarkOperation(b *testing.B) {
 			}
 			w, source := r.newWorker(1), r.o.Workload.Source(1, 0)
 			for b.Loop() {
-				w.runIteration(b.Context(), r.now(), source.Next())
+				iteration := source.Next()
+				w.runIteration(b.Context(), r.now(), &iteration)
 			}
 		})
 	}

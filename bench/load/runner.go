@@ -79,8 +79,9 @@ func (r *runner) runClosedModel(ctx context.Context) {
 	for i := range r.o.Workers {
 		source, w := r.o.Workload.Source(r.o.Seed, i), r.newWorker(i+1)
 		r.workers.Go(func() {
-			for now := r.now(); now < end && ctx.Err() == nil; now = r.now() {
-				w.runIteration(ctx, now, source.Next())
+			for now := r.now(); now < end && ctx.Err() == nil; {
+				iteration := source.Next()
+				now = w.runIteration(ctx, now, &iteration)
 			}
 		})
 	}
@@ -91,13 +92,16 @@ func (r *runner) runClosedModel(ctx context.Context) {
 type worker struct {
 	runner *runner
 	client Client
-	writer *workload.Writer
 	shard  *shard
+	// These are part of the worker, since each separate object costs a cache miss per operation if
+	// there are thousands of workers.
+	writer    workload.Writer
+	operation workload.Operation
 }
 
 func (r *runner) newWorker(number int) *worker {
 	return &worker{
-		runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: r.o.Workload.Writer(int32(number)),
+		runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: *r.o.Workload.Writer(int32(number)),
 		shard: r.collector.shard(number),
 	}
 }
@@ -105,25 +109,29 @@ func (r *runner) newWorker(number int) *worker {
 func (w *worker) loop(ctx context.Context, jobs <-chan job) func() {
 	return func() {
 		for j := range jobs {
-			w.runIteration(ctx, j.due, j.iteration)
+			w.runIteration(ctx, j.due, &j.iteration)
 			w.runner.inFlight.Add(-1)
 		}
 	}
 }
 
-// runIteration executes the steps of an iteration in order. Each step after the first is due when
-// the previous one has completed.
-func (w *worker) runIteration(ctx context.Context, due time.Duration, i workload.Iteration) {
+// runIteration executes the steps of an iteration in order, and returns the time at which the last
+// one ended. Each step after the first is due when the previous one has completed. In the closed
+// model a step is due when it is sent.
+func (w *worker) runIteration(ctx context.Context, due time.Duration, i *workload.Iteration) time.Duration {
 	measured, asked := due >= w.runner.o.Warmup, w.runner.o.Workload
 	revision := uint64(0) // returned by the previous step
-	for n, step := range i.Steps[:i.Count] {
-		step = asked.Begin(step)
-		o := w.writer.Write(step)
+	for n := range i.Count {
+		step := asked.Begin(i.Steps[n])
+		w.operation = w.writer.Write(step)
 		if step.Kind == workload.NextPage {
-			o.Revision = revision
+			w.operation.Revision = revision
 		}
 		s := sample{kind: step.Kind, due: due, sent: w.runner.now(), measured: measured, first: n == 0}
-		a := w.client.Do(ctx, &o)
+		if w.runner.o.Schedule == nil {
+			s.due = s.sent
+		}
+		a := w.client.Do(ctx, &w.operation)
 		s.ended, s.outcome, s.err = w.runner.now(), a.Outcome, a.Err
 		asked.End(step, a.Outcome == history.Done)
 		revision = a.Revision
@@ -131,6 +139,7 @@ func (w *worker) runIteration(ctx context.Context, due time.Duration, i workload
 		w.runner.collector.record(w.shard, &s)
 		due = s.ended
 	}
+	return due
 }
 
 // reportProgress calls Options.Progress periodically until ctx is done.

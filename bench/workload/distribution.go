@@ -47,7 +47,7 @@ func (s *Source) chooseKey() uint64 {
 		s.zipfian.grow(n)
 		return n - 1 - s.zipfian.rank(s.random.Float64())
 	case Hotspot:
-		return hotspot(s.random, n)
+		return hotspot(&s.random, n)
 	}
 	return s.random.Uint64N(n)
 }

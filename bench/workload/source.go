@@ -10,11 +10,12 @@ import (
 // own.
 type Source struct {
 	workload *Workload
-	random   *rand.Rand
-	zipfian  zipfian
+	pcg      rand.PCG
+	random   rand.Rand // draws from pcg
 	// serial makes values unique. Its bits from sourceShift up identify the source, and the lower
 	// bits are a counter.
-	serial uint64
+	serial  uint64
+	zipfian zipfian
 }
 
 // sourceShift is the number of low bits of a value's serial number that are a counter; the higher
@@ -28,10 +29,10 @@ const cycleKeysBase = 1 << 36
 // Source returns a new source. Its operations and keys depend only on seed and on number, the index
 // of its goroutine in the run. Its values differ from those of every other source.
 func (w *Workload) Source(seed uint64, number int) *Source {
-	return &Source{
-		workload: w, random: rand.New(rand.NewPCG(seed, uint64(number))), zipfian: w.zipfian,
-		serial: w.sources.Add(1) << sourceShift,
-	}
+	s := &Source{workload: w, zipfian: w.zipfian, serial: w.sources.Add(1) << sourceShift}
+	s.pcg.Seed(seed, uint64(number))
+	s.random = *rand.New(&s.pcg)
+	return s
 }
 
 // Next returns a random iteration, a short sequence of operations. Its kind is drawn with the
@@ -39,20 +40,29 @@ func (w *Workload) Source(seed uint64, number int) *Source {
 func (s *Source) Next() (i Iteration) {
 	m := &s.workload.mix
 	share := s.random.Float64()
-	for _, part := range [...]struct {
-		share float64
-		add   func(*Source, *Iteration)
-	}{{m.Read, (*Source).read}, {m.Update, (*Source).update}, {m.Insert, (*Source).insert},
-		{m.Modify, (*Source).modify}, {m.List, (*Source).list}, {m.Pages, (*Source).pages}, {m.Txn, (*Source).txn},
-		{m.Clear, (*Source).clear}} {
-		if share < part.share {
-			part.add(s, &i)
-			return i
-		}
-		share -= part.share
+	// drawn reports whether share falls into the next part of the mix.
+	drawn := func(probability float64) bool {
+		share -= probability
+		return share < 0
 	}
-	switch { // what is left is the probability m.Cycle, and any rounding error
-	case m.Cycle > 0:
+	switch {
+	case drawn(m.Read):
+		s.read(&i)
+	case drawn(m.Update):
+		s.update(&i)
+	case drawn(m.Insert):
+		s.insert(&i)
+	case drawn(m.Modify):
+		s.modify(&i)
+	case drawn(m.List):
+		s.list(&i)
+	case drawn(m.Pages):
+		s.pages(&i)
+	case drawn(m.Txn):
+		s.txn(&i)
+	case drawn(m.Clear):
+		s.clear(&i)
+	case m.Cycle > 0: // what is left is the probability m.Cycle, and any rounding error
 		s.cycle(&i)
 	case m.Several():
 		s.list(&i)

@@ -38,10 +38,9 @@ type Writer struct {
 
 // Writer returns a Writer for the client with the given number.
 func (w *Workload) Writer(client int32) *Writer {
-	writer := &Writer{
-		workload: w, key: make([]byte, w.o.KeyBytes), end: make([]byte, w.o.KeyBytes),
-		value: make([]byte, w.o.ValueBytes), client: client,
-	}
+	k, v := w.o.KeyBytes, w.o.ValueBytes
+	buffer := make([]byte, k+v+k)
+	writer := &Writer{workload: w, key: buffer[:k:k], value: buffer[k : k+v : k+v], end: buffer[k+v:], client: client}
 	if w.mix.Txn+w.mix.Clear > 0 {
 		for range w.mix.Span {
 			writer.puts = append(writer.puts, KeyValue{make([]byte, w.o.KeyBytes), make([]byte, w.o.ValueBytes)})

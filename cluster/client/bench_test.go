@@ -7,11 +7,11 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/lib/protofield"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/mem"
-	"google.golang.org/protobuf/encoding/protowire"
 )
 
 // echoCodec hands messages over as they are: the server below should cost little, since its work is
@@ -55,19 +55,15 @@ func echoServer(b *testing.B) string {
 }
 
 func echo(in []byte) (out []byte, err error) {
-	err = decodeFields(in, func(operation field) error {
-		var r []byte
-		err := decodeFields(operation.bytes, func(f field) error {
-			if f.name == 1 {
-				r = appendVarint(make([]byte, 0, 64), 1, f.number)
-			}
-			return nil
-		})
-		r = appendVarint(appendVarint(appendVarint(r, 6, 1), 13, 7), 14, 256)
-		out = protowire.AppendBytes(protowire.AppendTag(out, 1, protowire.BytesType), r)
-		return err
-	})
-	return out, err
+	operations := protofield.NewReader(in)
+	for operations.Next() {
+		id := protofield.NewReader(operations.Bytes)
+		id.Next() // the client encodes the id first
+		r := protofield.AppendVarint(make([]byte, 0, 64), 1, id.Varint)
+		r = protofield.AppendVarint(protofield.AppendVarint(protofield.AppendVarint(r, 6, 1), 13, 7), 14, 256)
+		out = protofield.AppendBytes(out, 1, r)
+	}
+	return out, operations.Err
 }
 
 // BenchmarkCall is the cost of the client, of gRPC on both sides, and of a server that does

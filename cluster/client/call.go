@@ -14,12 +14,14 @@ import (
 // call is the state of one Get, Put or other request over all its attempts.
 //
 // The goroutine that made the request owns the call, and carries out the decisions of the retry
-// policy (package policy). A stream writes to the call only in deliver, under the stream's lock,
-// and only while the call is pending on that stream. A call that is pending on no stream can
-// therefore be reused.
+// policy (package policy). A stream writes to the call only under the stream's lock, and only while
+// the call is pending on that stream. A call that is pending on no stream can therefore be reused.
 type call struct {
 	// the retry policy's state for this call
 	op policy.Operation
+	// decision is the retry policy's last decision. It is not passed by value, because that would
+	// double the stack that a call touches, and with thousands of callers no stack is in the cache.
+	decision policy.Decision
 	// the request as it is sent on the pipeline
 	operation operation
 	// wake wakes the call's goroutine; it has capacity 1. It is signalled when an attempt was
@@ -38,6 +40,8 @@ type call struct {
 	offset  int // of the operation in carrier
 	// wakeAt is when the stream wakes the call even without an answer.
 	wakeAt int64
+	// contextWatched is true if the stream wakes the call when its context ends.
+	contextWatched bool
 
 	// answered is true once the fields answer and result are complete. The call's goroutine must
 	// check it after each wake-up, since a signal that is left from an earlier attempt may wake the
@@ -63,10 +67,20 @@ type call struct {
 }
 
 // setAnswer records the result of the current attempt.
+//
+// A stale signal may have woken the call's goroutine already, and it may release the call as soon
+// as answered is set. So a stream reads the field wake first, and afterwards touches only that
+// channel. A late signal causes one spurious wake-up in the call's next use, which is harmless.
 func (c *call) setAnswer(a policy.Answer, r result) {
 	c.answer, c.result = a, r
 	c.answered.Store(true)
 }
+
+// setFailure records an attempt that has ended without a result from the node. It is not
+// inlined, to keep the empty result out of the stack frames of every call.
+//
+//go:noinline
+func (c *call) setFailure(a policy.Answer) { c.setAnswer(a, result{}) }
 
 // noteFailure remembers the failed attempt's node and message, for the error that the call may
 // return in the end. A node's own message is more useful than a connection error, so a connection
@@ -78,20 +92,6 @@ func (c *call) noteFailure() {
 		return
 	}
 	c.failedNode, c.message, c.failedNodeReached = c.node, c.result.message, reached
-}
-
-// deliver records the result of the attempt and wakes the call's goroutine.
-//
-// A stale signal may have woken that goroutine already, and it may release the call as soon as
-// answered is set. So deliver touches only the channel afterwards. A late signal causes one
-// spurious wake-up in the call's next use, which is harmless.
-func (c *call) deliver(a policy.Answer, r result) {
-	wake := c.wake
-	c.setAnswer(a, r)
-	select {
-	case wake <- struct{}{}:
-	default:
-	}
 }
 
 // invocation makes one attempt on a node and sets the call's answer and result.
@@ -113,7 +113,6 @@ func newCall(kind policy.Kind) *call {
 
 // release returns a finished call to the pool.
 func (c *call) release() {
-	c.timer.Stop()
 	select {
 	case <-c.wake:
 	default:
@@ -124,56 +123,52 @@ func (c *call) release() {
 }
 
 // signal wakes the call's goroutine, now or at its next wait.
-func (c *call) signal() {
-	select {
-	case c.wake <- struct{}{}:
-	default:
-	}
-}
+func (c *call) signal() { signal(c.wake) }
 
-// retryLoop carries out the retry policy's decisions until the call is finished. It returns the
-// last decision, which has the outcome. name is the operation's name for Config.OnRetry.
-func (c *Client) retryLoop(ctx context.Context, name string, req *call) policy.Decision {
-	d := c.start(ctx, req)
-	for d.Action != policy.Finish {
+// retryLoop carries out the retry policy's decisions until the call is finished. req.decision then
+// has the outcome. name is the operation's name for Config.OnRetry.
+func (c *Client) retryLoop(ctx context.Context, name string, req *call) {
+	c.start(ctx, req)
+	for d := &req.decision; d.Action != policy.Finish; {
 		switch d.Action {
 		case policy.Send, policy.Open:
-			d = c.attempt(ctx, req, &d)
-			c.reportAttempt(name, req, &d)
+			c.attempt(ctx, req)
+			c.reportAttempt(name, req, d)
 		default: // Wait, Park
-			d = c.pause(ctx, req, &d)
+			c.pause(ctx, req)
 		}
 	}
-	return d
 }
 
 // start registers the call with the policy. The call's deadline is that of the context, or
 // Config.Timeout from now if the context has none.
-func (c *Client) start(ctx context.Context, req *call) policy.Decision {
+func (c *Client) start(ctx context.Context, req *call) {
 	now := c.now()
 	req.op.Deadline = now + int64(c.timeLeft(ctx))
 	if err := ctx.Err(); err != nil {
 		req.cause = err
-		return policy.Decision{Action: policy.Finish, Outcome: policy.Refused, Reason: policy.ReasonDeadline}
+		req.decision = policy.Decision{Action: policy.Finish, Outcome: policy.Refused, Reason: policy.ReasonDeadline}
+		return
 	}
 	random := c.random()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.wakeReady(c.policy.Start(now, random, &req.op))
+	req.decision = c.policy.Start(now, random, &req.op)
+	c.wakeReady()
 }
 
 // wakeReady wakes the queued calls that may now be sent, for example because another call has
-// finished and no longer counts against Config.MaxInFlight. It returns d unchanged, so that it can
-// wrap a call of the retry policy. The caller holds c.mu.
-func (c *Client) wakeReady(d policy.Decision) policy.Decision {
+// finished and no longer counts against Config.MaxInFlight. It follows each decision of the retry
+// policy. The caller holds c.mu.
+func (c *Client) wakeReady() {
 	for op := c.policy.Ready(); op != nil; op = c.policy.Ready() {
 		op.Owner.(*call).signal()
 	}
-	return d
 }
 
-// attempt makes one attempt, waits for the answer, and returns the policy's next decision.
-func (c *Client) attempt(ctx context.Context, req *call, d *policy.Decision) policy.Decision {
+// attempt makes one attempt, waits for the answer, and gets the policy's next decision.
+func (c *Client) attempt(ctx context.Context, req *call) {
+	d := &req.decision
 	n := c.nodeByNumber(d.Node)
 	req.node = n.address
 	req.answered.Store(false)
@@ -184,14 +179,15 @@ func (c *Client) attempt(ctx context.Context, req *call, d *policy.Decision) pol
 	if invoke := c.unaryInvocation(req, d.Action); invoke != nil {
 		c.attemptUnary(ctx, invoke, n, req, d)
 	} else if unsent := c.attemptPipelined(ctx, n, req, d); !req.answered.Load() && ctx.Err() != nil {
-		return c.giveUp(ctx, req, unsent)
+		c.giveUp(ctx, req, unsent)
+		return
 	} else if unsent {
-		req.setAnswer(policy.UnsentAnswer(), result{})
+		req.setFailure(policy.UnsentAnswer())
 	}
 	if !req.answered.Load() {
-		req.setAnswer(policy.LostAnswer(), result{})
+		req.setFailure(policy.LostAnswer())
 	}
-	return c.submitAnswer(ctx, req, d.Attempt)
+	c.submitAnswer(ctx, req)
 }
 
 // streamedBytesMax is the largest operation that every node accepts on a pipeline stream; a larger
@@ -228,10 +224,7 @@ func (c *Client) attemptUnary(ctx context.Context, invoke invocation, n *node, r
 		req.setAnswer(policy.UnsentAnswer(), result{message: status.Convert(err).Message()})
 		return
 	}
-	// invoke gets a copy of the decision. Passing d itself would make it escape to the heap, also
-	// for the calls that use the pipeline.
-	decision := *d
-	invoke(ctx, n, req, &decision)
+	invoke(ctx, n, req, d)
 }
 
 // attemptEnd returns when the current attempt times out, given the node's traffic so far.
@@ -248,53 +241,69 @@ func (c *Client) attemptEnd(req *call, n *node) int64 {
 func (c *Client) attemptPipelined(ctx context.Context, n *node, req *call, d *policy.Decision) (unsent bool) {
 	o := &req.operation
 	if d.Action == policy.Open {
-		open := operation{kind: operationOpen, nonce: d.Nonce[:]}
-		o = &open
+		o = &operation{kind: operationOpen, nonce: d.Nonce[:]}
 	} else {
 		o.session, o.sequence, o.acknowledged = d.Session, d.Sequence, d.Acknowledged
 	}
 	req.wakeAt = d.At
-	if answer, ok := n.submit(req, o); !ok {
-		req.setAnswer(answer, result{})
+	if answer, ok := n.submit(ctx, req, o); !ok {
+		req.setFailure(answer)
 		return false
 	}
 	for !req.answered.Load() {
-		select {
-		case <-req.wake:
-			if req.answered.Load() || c.now() < req.wakeAt {
-				continue
-			}
-			end := c.attemptEnd(req, n)
-			if c.now() >= end {
-				return req.stream.withdraw(req)
-			}
-			req.stream.extend(req, end)
-		case <-ctx.Done():
+		if !req.awaitSignal(ctx) {
 			return req.stream.withdraw(req)
 		}
+		if req.answered.Load() || c.now() < req.wakeAt {
+			continue
+		}
+		end := c.attemptEnd(req, n)
+		if c.now() >= end {
+			return req.stream.withdraw(req)
+		}
+		req.stream.extend(req, end)
 	}
 	return false
 }
 
-// pause blocks a call between attempts: until its backoff is over if d.Action is Wait, or until the
-// retry policy takes it from its queue if d.Action is Park. It returns the policy's next decision,
+// awaitSignal blocks a call that is pending on a stream until it is signalled. It returns false if
+// the context has ended.
+func (c *call) awaitSignal(ctx context.Context) bool {
+	if done := ctx.Done(); done != nil && !c.contextWatched {
+		select {
+		case <-c.wake:
+			return true
+		case <-done:
+			return false
+		}
+	}
+	// The stream signals only the calls that are pending at the moment when their context ends.
+	if ctx.Err() != nil {
+		return false
+	}
+	<-c.wake
+	return true
+}
+
+// pause blocks a call between attempts: until its backoff is over if the decision is Wait, or until
+// the retry policy takes it from its queue if that is Park. It gets the policy's next decision,
 // which ends the call if the context has ended, the deadline has passed or the client is closed.
-func (c *Client) pause(ctx context.Context, req *call, d *policy.Decision) policy.Decision {
-	at := d.At
-	if d.Action != policy.Wait {
+func (c *Client) pause(ctx context.Context, req *call) {
+	backoff, at := req.decision.Action == policy.Wait, req.decision.At
+	if !backoff {
 		at = req.op.Deadline
 	}
 	if !c.sleep(ctx, req, time.Duration(at-c.now())) {
-		return c.giveUp(ctx, req, true)
+		c.giveUp(ctx, req, true)
+		return
 	}
-	now := c.now()
-	if now >= req.op.Deadline {
-		return c.giveUp(ctx, req, true)
+	switch now := c.now(); {
+	case now >= req.op.Deadline:
+		c.giveUp(ctx, req, true)
+	case backoff && now < at: // woken too early by a signal of an earlier attempt
+	default:
+		c.wake(now, req)
 	}
-	if d.Action == policy.Wait && now < at {
-		return *d // woken too early by a signal of an earlier attempt
-	}
-	return c.wake(now, req)
 }
 
 // sleep blocks a call for the time d, or until it is signalled. It returns false if the context has
@@ -306,6 +315,7 @@ func (c *Client) sleep(ctx context.Context, req *call, d time.Duration) bool {
 		return !ended()
 	}
 	req.timer.Reset(d)
+	defer req.timer.Stop()
 	select {
 	case <-req.wake:
 	case <-req.timer.C:
@@ -317,35 +327,38 @@ func (c *Client) sleep(ctx context.Context, req *call, d time.Duration) bool {
 	return true
 }
 
-// wake tells the retry policy that a call's backoff or wait in a queue has ended, and returns the
+// wake reports to the retry policy that a call's backoff or wait in a queue has ended, and gets the
 // policy's next decision.
-func (c *Client) wake(now int64, req *call) policy.Decision {
+func (c *Client) wake(now int64, req *call) {
 	random := c.random()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	d := c.policy.Wake(now, random, &req.op)
-	if d.Action == policy.Nothing {
-		return policy.Decision{Action: policy.Park} // woken by a stale signal
+	req.decision = c.policy.Wake(now, random, &req.op)
+	if req.decision.Action == policy.Nothing {
+		req.decision.Action = policy.Park // woken by a stale signal
+		return
 	}
-	return c.wakeReady(d)
+	c.wakeReady()
 }
 
 // giveUp finishes a call that was cancelled or has passed its deadline. unsent is true if no part
 // of the current attempt, if there is one, was sent.
-func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) policy.Decision {
+func (c *Client) giveUp(ctx context.Context, req *call, unsent bool) {
 	req.cause = ctx.Err()
 	now := c.now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.wakeReady(c.policy.Expired(now, &req.op, unsent))
+	req.decision = c.policy.Expired(now, &req.op, unsent)
+	c.wakeReady()
 }
 
-// submitAnswer passes the attempt's answer to the policy and returns the next decision.
-func (c *Client) submitAnswer(ctx context.Context, req *call, attempt uint32) policy.Decision {
+// submitAnswer passes the attempt's answer to the policy and gets the next decision.
+func (c *Client) submitAnswer(ctx context.Context, req *call) {
 	now, random := c.now(), c.random()
-	a := &req.answer
+	a, d := &req.answer, &req.decision
 	if a.Reason == policy.ReasonNoAnswer && (ctx.Err() != nil || now >= req.op.Deadline) {
-		return c.giveUp(ctx, req, false)
+		c.giveUp(ctx, req, false)
+		return
 	}
 	req.noteFailure()
 	c.mu.Lock()
@@ -354,15 +367,14 @@ func (c *Client) submitAnswer(ctx context.Context, req *call, attempt uint32) po
 		a.Leader, a.Hinted = c.nodeNumber(c.resolve(hint.address))
 		a.Term = hint.term
 	}
-	d := c.policy.Answered(now, random, &req.op, attempt, *a)
+	*d = c.policy.Answered(now, random, &req.op, d.Attempt, *a)
 	if err := ctx.Err(); err != nil && d.Action != policy.Finish {
 		req.cause = err
-		d = c.policy.Expired(now, &req.op, true) // the next attempt is not made
+		*d = c.policy.Expired(now, &req.op, true) // the next attempt is not made
 	}
-	d = c.wakeReady(d)
+	c.wakeReady()
 	if a.Outcome == policy.Done && !req.op.Pinned {
 		c.locate(now)
 		c.compareNodes(now, req)
 	}
-	return d
 }

@@ -169,7 +169,7 @@ func closeAll(nodes []*node) error {
 func (c *Client) Get(ctx context.Context, key []byte, options ...ReadOption) (Item, error) {
 	req := newCall(policy.Read)
 	defer req.release()
-	req.operation = operation{kind: operationGet, key: key}
+	req.operation.kind, req.operation.key = operationGet, key
 	for _, o := range options {
 		switch o := o.(type) {
 		case consistencyOption:
@@ -190,7 +190,7 @@ func (c *Client) Get(ctx context.Context, key []byte, options ...ReadOption) (It
 func (c *Client) Put(ctx context.Context, key, value []byte, options ...WriteOption) (PutResult, error) {
 	req := newCall(policy.Write)
 	defer req.release()
-	req.operation = operation{kind: operationPut, key: key, value: value}
+	req.operation.kind, req.operation.key, req.operation.value = operationPut, key, value
 	if err := c.write(ctx, "put", req, options); err != nil {
 		return PutResult{}, err
 	}
@@ -280,16 +280,16 @@ func (c *Client) run(ctx context.Context, name string, req *call) error {
 				"the cluster's limits are kv.key-bytes-max and kv.value-bytes-max", size, c.config.RequestBytesMax)}
 	}
 	req.op.Bytes += size
-	d := c.retryLoop(ctx, name, req)
-	if d.Outcome == policy.Done {
+	c.retryLoop(ctx, name, req)
+	if req.decision.Outcome == policy.Done {
 		return nil
 	}
-	return req.failure(name, &d)
+	return req.failure(name)
 }
 
 // failure builds the error for a call that was refused or has an unknown outcome.
-func (c *call) failure(name string, d *policy.Decision) error {
-	cause := c.cause
+func (c *call) failure(name string) error {
+	d, cause := &c.decision, c.cause
 	if cause == nil && d.Late {
 		cause = context.DeadlineExceeded
 	}

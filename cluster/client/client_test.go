@@ -528,7 +528,7 @@ func pendingOperations(c *Client) int {
 	s := c.nodes[0].currentStream()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return len(s.pending)
+	return s.pending.count()
 }
 
 // relay joins a connection to a server, until the test ends.

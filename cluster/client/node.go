@@ -142,13 +142,13 @@ func (n *node) awaitConnectionUntil(ctx context.Context) error {
 
 // submit queues a call's operation on the node's pipeline. If that fails, nothing was sent, and
 // submit returns the refusal and false.
-func (n *node) submit(req *call, o *operation) (policy.Answer, bool) {
+func (n *node) submit(ctx context.Context, req *call, o *operation) (policy.Answer, bool) {
 	for range 2 { // the stream may fail just after currentStream
 		s := n.currentStream()
 		if s == nil {
 			return policy.UnsentAnswer(), false
 		}
-		switch s.submit(req, o) {
+		switch s.submit(ctx, req, o) {
 		case submitted:
 			return policy.Answer{}, true
 		case queueFull:

@@ -27,8 +27,7 @@ type stream struct {
 	wake   chan struct{} // capacity 1; signalled on a new operation or a failure
 
 	mu      sync.Mutex
-	pending map[uint64]*call // by id
-	lastID  uint64
+	pending pendingCalls
 	queue   []message
 	spare   []message // an empty queue, swapped with queue
 	queued  int       // bytes in queue
@@ -45,7 +44,7 @@ type stream struct {
 }
 
 func newStream(n *node) *stream {
-	s := &stream{node: n, wake: make(chan struct{}, 1), pending: map[uint64]*call{}}
+	s := &stream{node: n, wake: make(chan struct{}, 1)}
 	s.ctx, s.cancel = context.WithCancel(n.client.context)
 	n.client.running.Add(1)
 	go s.run()
@@ -62,26 +61,26 @@ const (
 )
 
 // submit encodes an operation into the last queued message, and registers the call as pending.
-func (s *stream) submit(req *call, o *operation) submitResult {
+func (s *stream) submit(ctx context.Context, req *call, o *operation) submitResult {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	size := len(o.key) + len(o.value) + operationOverheadMax
 	switch {
 	case s.failed:
 		return streamFailed
-	case s.queued > 0 && s.queued+size > queueBytesMax:
+	case s.queued > 0 && s.queued+size > queueBytesMax, s.pending.count() == slotsMax:
 		return queueFull
 	}
-	s.lastID++
+	req.contextWatched = s.watchContext(ctx)
+	s.pending.add(req)
 	m := s.messageFor(size)
 	before := len(*m.bytes)
-	*m.bytes = o.appendTo(*m.bytes, s.lastID)
+	*m.bytes = o.appendTo(*m.bytes, req.id)
 	m.operations++
 	s.queued += len(*m.bytes) - before
-	req.stream, req.id, req.carrier, req.offset = s, s.lastID, *m, before
-	s.pending[s.lastID] = req
+	req.stream, req.carrier, req.offset = s, *m, before
 	s.setTimer(req.wakeAt)
-	s.signal()
+	signal(s.wake)
 	return submitted
 }
 
@@ -118,7 +117,7 @@ func (s *stream) wakeOverdue() {
 	defer s.mu.Unlock()
 	s.timerAt = 0
 	now := s.node.client.now()
-	for _, req := range s.pending {
+	for req := range s.pending.all() {
 		if req.wakeAt <= now {
 			req.signal()
 		} else {
@@ -137,9 +136,10 @@ func (s *stream) messageFor(size int) *message {
 	return &s.queue[len(s.queue)-1]
 }
 
-func (s *stream) signal() {
+// signal sends on a channel of capacity 1, unless a signal is already pending.
+func signal(c chan struct{}) {
 	select {
-	case s.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
 }
@@ -216,29 +216,37 @@ func (s *stream) markHanded(number uint64) bool {
 func (s *stream) receive(wire grpc.ClientStream) {
 	defer s.node.client.running.Done()
 	var r response
+	var answered []chan struct{}
 	for {
 		if err := wire.RecvMsg(&r); err != nil {
 			s.fail(err)
 			return
 		}
-		s.deliver(r.results)
+		// The calls are woken outside the stream's lock, which they need for their next operations.
+		answered = s.deliver(r.results, answered[:0])
+		for _, wake := range answered {
+			signal(wake)
+		}
 	}
 }
 
-// deliver passes the results of one received message to their pending calls.
-func (s *stream) deliver(results []result) {
+// deliver passes the results of one received message to their pending calls. It appends the
+// channels that wake those calls to answered.
+func (s *stream) deliver(results []result, answered []chan struct{}) []chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.received = true
 	for i := range results {
 		r := &results[i]
-		req, ok := s.pending[r.id]
-		if !ok {
+		req := s.pending.find(r.id)
+		if req == nil {
 			continue // the call has stopped waiting: see withdraw
 		}
-		delete(s.pending, r.id)
-		req.deliver(answerOfResult(r), *r)
+		s.pending.remove(req)
+		answered = append(answered, req.wake)
+		req.setAnswer(answerOfResult(r), *r)
 	}
+	return answered
 }
 
 // withdraw stops waiting for a call's result. If the message with the call's operation was not
@@ -250,7 +258,7 @@ func (s *stream) withdraw(req *call) (unsent bool) {
 	if req.answered.Load() {
 		return false
 	}
-	delete(s.pending, req.id)
+	s.pending.remove(req)
 	if req.carrier.number <= s.handed {
 		return false
 	}
@@ -271,8 +279,8 @@ func (s *stream) fail(err error) {
 		s.timer.Stop()
 	}
 	denied, message := deniedBy(err)
-	for id, req := range s.pending {
-		delete(s.pending, id)
+	for req := range s.pending.all() {
+		s.pending.remove(req)
 		a := policy.LostAnswer()
 		switch {
 		case denied != policy.ReasonNone && !s.received:
@@ -280,10 +288,12 @@ func (s *stream) fail(err error) {
 		case req.carrier.number > s.handed:
 			a = policy.UnsentAnswer()
 		}
-		req.deliver(a, result{message: message})
+		wake := req.wake
+		req.setAnswer(a, result{message: message})
+		signal(wake)
 	}
 	s.queue, s.queued = nil, 0
-	s.signal()
+	signal(s.wake)
 }
 
 // deniedBy returns the reason if a gRPC error shows that the node rejected the call before

@@ -3,9 +3,9 @@ package client
 import (
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/lib/protofield"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/mem"
-	"google.golang.org/protobuf/encoding/protowire"
 )
 
 // This file encodes and decodes the pipeline's messages field by field, without reflection. An
@@ -30,56 +30,29 @@ type operation struct {
 const operationOverheadMax = 128
 
 func (o *operation) size(id uint64) int {
-	n := sizeVarint(1, id) + sizeVarint(2, uint64(o.kind)) + sizeBytes(3, o.key) + sizeBytes(4, o.value)
-	n += sizeVarint(5, uint64(o.condition)) + sizeVarint(6, o.conditionRevision)
-	n += sizeVarint(7, o.session) + sizeVarint(8, o.sequence) + sizeVarint(9, o.acknowledged)
-	return n + sizeBytes(10, o.nonce) + sizeVarint(11, uint64(o.consistency)) + sizeVarint(12, o.lease)
+	n := protofield.SizeVarint(1, id) + protofield.SizeVarint(2, uint64(o.kind))
+	n += protofield.SizeBytes(3, len(o.key)) + protofield.SizeBytes(4, len(o.value))
+	n += protofield.SizeVarint(5, uint64(o.condition)) + protofield.SizeVarint(6, o.conditionRevision)
+	n += protofield.SizeVarint(7, o.session) + protofield.SizeVarint(8, o.sequence)
+	n += protofield.SizeVarint(9, o.acknowledged) + protofield.SizeBytes(10, len(o.nonce))
+	return n + protofield.SizeVarint(11, uint64(o.consistency)) + protofield.SizeVarint(12, o.lease)
 }
 
 // appendTo appends the operation to an encoded PipelineRequest.
 func (o *operation) appendTo(b []byte, id uint64) []byte {
-	b = protowire.AppendTag(b, 1, protowire.BytesType)
-	b = protowire.AppendVarint(b, uint64(o.size(id)))
-	b = appendVarint(b, 1, id)
-	b = appendVarint(b, 2, uint64(o.kind))
-	b = appendBytes(b, 3, o.key)
-	b = appendBytes(b, 4, o.value)
-	b = appendVarint(b, 5, uint64(o.condition))
-	b = appendVarint(b, 6, o.conditionRevision)
-	b = appendVarint(b, 7, o.session)
-	b = appendVarint(b, 8, o.sequence)
-	b = appendVarint(b, 9, o.acknowledged)
-	b = appendBytes(b, 10, o.nonce)
-	b = appendVarint(b, 11, uint64(o.consistency))
-	return appendVarint(b, 12, o.lease)
-}
-
-func sizeVarint(field protowire.Number, v uint64) int {
-	if v == 0 {
-		return 0
-	}
-	return protowire.SizeTag(field) + protowire.SizeVarint(v)
-}
-
-func sizeBytes(field protowire.Number, v []byte) int {
-	if len(v) == 0 {
-		return 0
-	}
-	return protowire.SizeTag(field) + protowire.SizeBytes(len(v))
-}
-
-func appendVarint(b []byte, field protowire.Number, v uint64) []byte {
-	if v == 0 {
-		return b
-	}
-	return protowire.AppendVarint(protowire.AppendTag(b, field, protowire.VarintType), v)
-}
-
-func appendBytes(b []byte, field protowire.Number, v []byte) []byte {
-	if len(v) == 0 {
-		return b
-	}
-	return protowire.AppendBytes(protowire.AppendTag(b, field, protowire.BytesType), v)
+	b = protofield.BeginMessage(b, 1, o.size(id))
+	b = protofield.AppendVarint(b, 1, id)
+	b = protofield.AppendVarint(b, 2, uint64(o.kind))
+	b = protofield.AppendBytes(b, 3, o.key)
+	b = protofield.AppendBytes(b, 4, o.value)
+	b = protofield.AppendVarint(b, 5, uint64(o.condition))
+	b = protofield.AppendVarint(b, 6, o.conditionRevision)
+	b = protofield.AppendVarint(b, 7, o.session)
+	b = protofield.AppendVarint(b, 8, o.sequence)
+	b = protofield.AppendVarint(b, 9, o.acknowledged)
+	b = protofield.AppendBytes(b, 10, o.nonce)
+	b = protofield.AppendVarint(b, 11, uint64(o.consistency))
+	return protofield.AppendVarint(b, 12, o.lease)
 }
 
 // leaderHint has the fields of kvpb.LeaderHint that the client uses.
@@ -104,110 +77,76 @@ type result struct {
 	oldestRevision                       uint64 // only from errors of unary calls
 }
 
-// field is one field of a protobuf message. Its member `name` is the protobuf field number,
-// `number` is the value of a varint field, and `bytes` is the value of a length-delimited field.
-type field struct {
-	name   protowire.Number
-	number uint64
-	bytes  []byte
-}
-
-// decodeFields calls visit for each varint and each length-delimited field of a protobuf message.
-// It skips fields of other wire types.
-func decodeFields(b []byte, visit func(field) error) error {
-	for len(b) > 0 {
-		name, kind, n := protowire.ConsumeTag(b)
-		if n < 0 {
-			return protowire.ParseError(n)
-		}
-		b = b[n:]
-		f := field{name: name}
-		switch kind {
-		case protowire.VarintType:
-			f.number, n = protowire.ConsumeVarint(b)
-		case protowire.BytesType:
-			f.bytes, n = protowire.ConsumeBytes(b)
-		default:
-			n = protowire.ConsumeFieldValue(name, kind, b)
-			f.name = 0
-		}
-		if n < 0 {
-			return protowire.ParseError(n)
-		}
-		b = b[n:]
-		if f.name == 0 {
-			continue
-		}
-		if err := visit(f); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // decodeResults decodes the PipelineResponse in b, and appends its results to the slice. The
 // results share no memory with b.
 func decodeResults(b []byte, results []result) ([]result, error) {
-	err := decodeFields(b, func(f field) error {
-		if f.name != 1 {
-			return nil
+	f := protofield.NewReader(b)
+	for f.Next() {
+		if f.Tag != 1<<3|protofield.Bytes {
+			continue
 		}
 		results = append(results, result{})
-		return results[len(results)-1].decode(f.bytes)
-	})
-	return results, err
+		if err := results[len(results)-1].decode(f.Bytes); err != nil {
+			return results, err
+		}
+	}
+	return results, f.Err
 }
 
 func (r *result) decode(b []byte) error {
-	return decodeFields(b, func(f field) error {
-		switch f.name {
-		case 1:
-			r.id = f.number
-		case 2:
-			r.code = uint32(f.number)
-		case 3:
-			r.reason = kvpb.Reason(f.number)
-		case 4:
-			r.message = string(f.bytes)
-		case 5:
-			return r.leader.decode(f.bytes)
-		case 6:
-			r.revision = f.number
-		case 7:
-			r.conditionFailed = f.number != 0
-		case 8:
-			r.found = f.number != 0
-		case 9:
-			r.value = append([]byte(nil), f.bytes...)
-		case 10:
-			r.createRevision = f.number
-		case 11:
-			r.modRevision = f.number
-		case 12:
-			r.version = f.number
-		case 13:
-			r.session = f.number
-		case 14:
-			r.window = f.number
-		case 15:
-			r.lease = f.number
-		case 16:
-			r.ttlMillis = f.number
+	f := protofield.NewReader(b)
+	for f.Next() {
+		switch f.Tag {
+		case 1<<3 | protofield.Varint:
+			r.id = f.Varint
+		case 2<<3 | protofield.Varint:
+			r.code = uint32(f.Varint)
+		case 3<<3 | protofield.Varint:
+			r.reason = kvpb.Reason(f.Varint)
+		case 4<<3 | protofield.Bytes:
+			r.message = string(f.Bytes)
+		case 5<<3 | protofield.Bytes:
+			if err := r.leader.decode(f.Bytes); err != nil {
+				return err
+			}
+		case 6<<3 | protofield.Varint:
+			r.revision = f.Varint
+		case 7<<3 | protofield.Varint:
+			r.conditionFailed = f.Varint != 0
+		case 8<<3 | protofield.Varint:
+			r.found = f.Varint != 0
+		case 9<<3 | protofield.Bytes:
+			r.value = append([]byte(nil), f.Bytes...)
+		case 10<<3 | protofield.Varint:
+			r.createRevision = f.Varint
+		case 11<<3 | protofield.Varint:
+			r.modRevision = f.Varint
+		case 12<<3 | protofield.Varint:
+			r.version = f.Varint
+		case 13<<3 | protofield.Varint:
+			r.session = f.Varint
+		case 14<<3 | protofield.Varint:
+			r.window = f.Varint
+		case 15<<3 | protofield.Varint:
+			r.lease = f.Varint
+		case 16<<3 | protofield.Varint:
+			r.ttlMillis = f.Varint
 		}
-		return nil
-	})
+	}
+	return f.Err
 }
 
 func (h *leaderHint) decode(b []byte) error {
-	return decodeFields(b, func(f field) error {
-		switch f.name {
-		case 2:
-			h.term = f.number
-		case 3:
-			h.address = string(f.bytes)
+	f := protofield.NewReader(b)
+	for f.Next() {
+		switch f.Tag {
+		case 2<<3 | protofield.Varint:
+			h.term = f.Varint
+		case 3<<3 | protofield.Bytes:
+			h.address = string(f.Bytes)
 		}
-		return nil
-	})
+	}
+	return f.Err
 }
 
 // pipelineCodec is the gRPC codec of the pipeline. It sends a *message, which is encoded already,
@@ -231,7 +170,7 @@ func (pipelineCodec) Unmarshal(data mem.BufferSlice, v any) error {
 		return fmt.Errorf("client: cannot receive a %T", v)
 	}
 	clear(r.results) // lets the old values be collected
-	whole := data.MaterializeToBuffer(mem.DefaultBufferPool())
+	whole := data.MaterializeToBuffer(messagePool{})
 	defer whole.Free()
 	var err error
 	r.results, err = decodeResults(whole.ReadOnlyData(), r.results[:0])

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"slices"
 	"sync"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -16,7 +17,7 @@ const (
 	// gRPC does not return very small buffers to their pool.
 	messageBytesLeast = 4 << 10
 	// messageBytesKept is the largest buffer that is kept for reuse.
-	messageBytesKept = 128 << 10
+	messageBytesKept = 2 * messageBytesMax
 )
 
 // message is an encoded PipelineRequest. Operations are appended to it until it is handed to gRPC,
@@ -46,12 +47,14 @@ var messageBuffers = sync.Pool{New: func() any {
 	return &b
 }}
 
-// messagePool adapts messageBuffers to mem.BufferPool. gRPC calls only Put.
+// messagePool adapts messageBuffers to mem.BufferPool. Unlike gRPC's own pool, it does not clear a
+// buffer, which takes as long as filling it.
 type messagePool struct{}
 
 func (messagePool) Get(length int) *[]byte {
-	b := make([]byte, length)
-	return &b
+	b := messageBuffers.Get().(*[]byte)
+	*b = slices.Grow(*b, length)[:length]
+	return b
 }
 
 func (messagePool) Put(b *[]byte) {
