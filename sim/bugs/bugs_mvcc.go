@@ -44,9 +44,8 @@ func mvccBugs() []Bug {
 		{
 			Name:  "deleted-key-reappears",
 			Title: "a key that was deleted is in ranges again from when its deletion is compacted until its memory is freed",
-			Edits: []Edit{{"kv/range_scan.go", `		case v.deleted():
-`, `		case v.deleted() && v.modRevision > s.compacted():
-`}, {"kv/range_scan.go", `skipDeleted: !c.deletes}`, `skipDeleted: false}`}},
+			Edits: []Edit{{"kv/range_scan.go", `case v.deleted() ||`, `case v.deleted() && v.modRevision > s.compacted() ||`},
+				{"kv/range_scan.go", `skipDeleted: !c.deletes}`, `skipDeleted: false}`}},
 		},
 		{
 			Name:  "new-key-buried",
