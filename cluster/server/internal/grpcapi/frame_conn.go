@@ -51,7 +51,8 @@ type frameConn struct {
 	// the start of a frame that is too short to be recognized, not written yet
 	partial []byte
 	written []frameHeader // the frames that the current Write completes
-	windows []byte        // WINDOW_UPDATEs to be written after the current frame
+	queued  []byte        // frames that were held back, to be written after the current frame
+	acks    bdpAcks
 
 	callsOpened atomic.Int64
 	receiving   atomic.Int64 // calls whose handlers have not finished receiving
@@ -245,7 +246,7 @@ func (f *frameConn) receiver(stream uint32) *callState {
 
 // Write writes gRPC's frames, or parts of frames, to the socket and reports them to their streams'
 // senders. It holds back a WINDOW_UPDATE for a large message until memory is reserved for that
-// message.
+// message, and delays the acknowledgements of some pings (bdp_ping.go).
 func (f *frameConn) Write(p []byte) (int, error) {
 	f.writeMu.Lock()
 	defer f.writeMu.Unlock()
@@ -262,11 +263,12 @@ func (f *frameConn) Write(p []byte) (int, error) {
 				p, f.partial = p[:i], slices.Clone(frame)
 				break
 			}
-			if isUpdate && f.withholds(f.writing.stream(), binary.BigEndian.Uint32(frame[frameHeaderBytes:])) {
+			if isUpdate && f.withholds(f.writing.stream(), binary.BigEndian.Uint32(frame[frameHeaderBytes:])) ||
+				f.writing.kind() == http2.FramePing && f.delaysAck(frame) {
 				if err := f.writeAll(p[:i]); err != nil {
 					return 0, err
 				}
-				p, i = frame[windowUpdateBytes:], 0
+				p, i = frame[frameHeaderBytes+f.writing.length():], 0
 				continue
 			}
 			f.unwritten = frameHeaderBytes + f.writing.length()
@@ -280,7 +282,10 @@ func (f *frameConn) Write(p []byte) (int, error) {
 		return 0, err
 	}
 	f.countWritten()
-	return n, f.flushWindows()
+	if f.acks.written += n; f.acks.written >= bdpAckBytes {
+		f.queueDelayedAck()
+	}
+	return n, f.flushQueued()
 }
 
 func (f *frameConn) writeAll(p []byte) (err error) {
@@ -322,19 +327,19 @@ func (f *frameConn) withholds(stream, increment uint32) bool {
 func (f *frameConn) sendWindow(stream, increment uint32) {
 	f.writeMu.Lock()
 	defer f.writeMu.Unlock()
-	f.windows = appendWindowUpdate(f.windows, stream, increment)
-	f.flushWindows() // gRPC notices a broken connection itself
+	f.queued = appendWindowUpdate(f.queued, stream, increment)
+	f.flushQueued() // gRPC notices a broken connection itself
 }
 
-// flushWindows writes the pending WINDOW_UPDATEs, unless another frame is partly written. The Write
-// that completes that frame calls it again.
-func (f *frameConn) flushWindows() error {
+// flushQueued writes the queued frames, unless another frame is partly written. The Write that
+// completes that frame calls it again.
+func (f *frameConn) flushQueued() error {
 	if f.unwritten > 0 {
 		return nil
 	}
-	windows := f.windows
-	f.windows = nil
-	return f.writeAll(windows)
+	frames := f.queued
+	f.queued = nil
+	return f.writeAll(frames)
 }
 
 // closeUnlessUsed closes the connection after a delay, unless it has other calls by then.
