@@ -20,11 +20,13 @@ const (
 	// another node already serves.
 	outageRate = 500
 	// After a restart a new client tries to read every firstReadInterval, each for up to
-	// firstReadTimeout.
+	// firstReadTimeout. The interval grows to 1/firstReadParts of the time so far, or the waiting
+	// clients would take CPU time from a long restart.
+	firstReadParts    = 50
 	firstReadInterval = 20 * time.Millisecond
 	firstReadTimeout  = 2 * time.Second
 	// recoveryTimeout bounds the wait until a cluster serves again.
-	recoveryTimeout = 2 * time.Minute
+	recoveryTimeout = 15 * time.Minute
 )
 
 // Outages takes the leader down under load, once per round, and returns each round's longest time
@@ -103,23 +105,23 @@ func (s *Subject) measureRestart(ctx context.Context) (time.Duration, error) {
 			return 0, err
 		}
 	}
-	if err := s.awaitFirstRead(ctx); err != nil {
+	if err := s.AwaitFirstRead(ctx); err != nil {
 		return 0, fmt.Errorf("%s: nothing could be read after a restart: %w", s.Name, err)
 	}
 	return time.Since(began), nil
 }
 
-// awaitFirstRead returns as soon as any client has read a key. It keeps starting new clients,
+// AwaitFirstRead returns as soon as any client has read a key. It keeps starting new clients,
 // because a client that connected too early would wait in its reconnect backoff and inflate the
 // result.
-func (s *Subject) awaitFirstRead(ctx context.Context) error {
+func (s *Subject) AwaitFirstRead(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout)
 	var reading sync.WaitGroup
 	defer reading.Wait()
 	defer cancel()
 	done := make(chan struct{}, 1)
 	var last atomic.Pointer[error]
-	for {
+	for began := time.Now(); ; {
 		reading.Go(func() {
 			err := s.readOnce(ctx)
 			if err != nil {
@@ -134,7 +136,7 @@ func (s *Subject) awaitFirstRead(ctx context.Context) error {
 		select {
 		case <-done:
 			return nil
-		case <-time.After(firstReadInterval):
+		case <-time.After(max(firstReadInterval, time.Since(began)/firstReadParts)):
 		case <-ctx.Done():
 			if err := last.Load(); err != nil {
 				return *err

@@ -206,7 +206,7 @@ var importRules = []importRule{
 	}},
 	{"cmd", true, []string{
 		"cluster/...", "kv", "kv/form", "kv/kvpb", "sim/...", "linearizability/...", "chaos/...", "bench/...",
-		"cmd/...", "internal/lib/...", "internal/statustext", "deploy",
+		"cmd/...", "internal/lib/...", "internal/harness/parallel", "internal/statustext", "deploy",
 	}},
 	// What the commands share imports no command.
 	{"cmd/lockstep/internal/cli", true,

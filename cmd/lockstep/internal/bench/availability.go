@@ -42,7 +42,7 @@ type memorySample struct {
 	Nodes []int64 `json:"nodes_bytes"`
 }
 
-// jsonResults is the JSON output of `bench failover`, `restart`, `memory`, `watch` and `leases`.
+// jsonResults is the JSON output of the benchmarks that write no HTML report.
 type jsonResults struct {
 	Command string `json:"command"`
 	// Partial is the reason why the measurement was aborted, if it was.
@@ -51,6 +51,7 @@ type jsonResults struct {
 	Keys    int             `json:"keys"`
 	Timings []timing        `json:"times,omitempty"`
 	Memory  []memorySample  `json:"memory,omitempty"`
+	Size    *sizeResult     `json:"size,omitempty"`
 	Watches []watchResult   `json:"watches,omitempty"`
 	Leases  []leaseResult   `json:"leases,omitempty"`
 	Stalls  []stallResult   `json:"stalls,omitempty"`

@@ -48,7 +48,7 @@ Drivers:
 	}
 	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(),
 		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newKubernetesCommand(), newStallsCommand(),
-		newEchoCommand())
+		newSizeCommand(), newEchoCommand())
 	return c
 }
 

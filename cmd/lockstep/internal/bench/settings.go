@@ -3,8 +3,9 @@
 // is measured: a store together with a client protocol (subject.go).
 //
 // Start at NewCommand. The command*.go files define the subcommands and their flags. testbed.go and
-// store.go start the stores and connect to them. run.go, availability.go, watch.go, leases.go and
-// kubernetes.go run the measurements, and check.go checks recorded histories for linearizability.
+// store.go start the stores and connect to them. run.go, availability.go, watch.go, leases.go,
+// kubernetes.go and size.go run the measurements, and check.go checks recorded histories for
+// linearizability.
 package bench
 
 import (
@@ -34,6 +35,10 @@ type settings struct {
 	Timeout            time.Duration
 	// PeerTransport is passed to Lockstep's nodes. Empty selects their default.
 	PeerTransport string
+	// NodeFlags are further flags for Lockstep's nodes.
+	NodeFlags []string
+	// SkipPreload leaves the stores empty, for a benchmark that fills them itself.
+	SkipPreload bool
 	// Check enables recording each store's history and checking it for linearizability.
 	Check bool
 	// Rounds is how often `bench compare` measures each store or client protocol.

@@ -102,7 +102,7 @@ func (s *settings) nodeDriver(spec *subjectSpec) (driver.Driver, int, error) {
 		if spec.Where != "" {
 			binary = spec.Where
 		}
-		d := native.New(binary, "bench", nil)
+		d := native.New(binary, "bench", s.NodeFlags)
 		d.PeerTransport = s.PeerTransport
 		d.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
 		if spec.Driver.Server == benchdriver.LockstepEtcd {

@@ -88,7 +88,7 @@ func (n *testbed) addSubject(ctx context.Context, spec *subjectSpec) error {
 		return err
 	}
 	n.subjects = append(n.subjects, subject)
-	if !fresh || !spec.Driver.Server.Stores() {
+	if !fresh || n.SkipPreload || !spec.Driver.Server.Stores() {
 		return nil
 	}
 	if st.cluster == nil {
