@@ -56,6 +56,10 @@ type leaf struct {
 type branch struct {
 	generation uint64
 	n          int
+	// As in a leaf, abbrevs holds the eight bytes of each separator after the prefix that the
+	// branch's keys share. Reading a separator itself would cost two cache misses in a large tree.
+	prefixLen uint16
+	abbrevs   [branchChildren]uint64
 	// Invariant: all keys of children[i-1] < separators[i] <= all keys of children[i].
 	separators [branchChildren]string
 	children   [branchChildren]child
@@ -180,9 +184,11 @@ func (l *leaf) setPrefixLen(p cellPages, common int) {
 // search returns the index of the child that covers key, and narrows the key bounds f to those of
 // that child.
 func (b *branch) search(key []byte, f *fences) int {
+	head := abbreviate(key, b.prefixLen)
 	low, high := 1, b.n
 	for low < high {
-		if middle := int(uint(low+high) / 2); b.separators[middle] <= string(key) {
+		middle := int(uint(low+high) / 2)
+		if a := b.abbrevs[middle]; a < head || a == head && b.separators[middle] <= string(key) {
 			low = middle + 1
 		} else {
 			high = middle
@@ -201,15 +207,25 @@ func (b *branch) search(key []byte, f *fences) int {
 func (b *branch) insert(at int, separator string, c child) {
 	copy(b.separators[at+1:b.n+1], b.separators[at:b.n])
 	copy(b.children[at+1:b.n+1], b.children[at:b.n])
-	b.separators[at], b.children[at] = separator, c
+	copy(b.abbrevs[at+1:b.n+1], b.abbrevs[at:b.n])
+	b.separators[at], b.children[at], b.abbrevs[at] = separator, c, abbreviate([]byte(separator), b.prefixLen)
 	b.n++
 }
 
 func (b *branch) remove(at int) {
 	copy(b.separators[at:], b.separators[at+1:b.n])
 	copy(b.children[at:], b.children[at+1:b.n])
+	copy(b.abbrevs[at:], b.abbrevs[at+1:b.n])
 	b.n--
 	b.separators[b.n], b.children[b.n] = "", child{}
+}
+
+// setFences recomputes the abbreviations of the separators for new bounds of the branch's keys.
+func (b *branch) setFences(f fences) {
+	b.prefixLen = uint16(f.commonPrefixLen())
+	for i := 1; i < b.n; i++ {
+		b.abbrevs[i] = abbreviate([]byte(b.separators[i]), b.prefixLen)
+	}
 }
 
 func (c *child) size() int {
@@ -279,6 +295,25 @@ func (t *btree) insert(key []byte, number uint32) {
 	c.keys++
 }
 
+// load is like insert, for a tree without views. It is fast if the keys arrive in order, as those
+// of a snapshot do.
+func (t *btree) load(key []byte, number uint32) {
+	last := &t.root
+	for last.branch != nil {
+		last = &last.branch.children[last.branch.n-1]
+	}
+	l := last.leaf
+	if l == nil || l.n == 0 || t.isFull(last) || bytes.Compare(t.cells.load().key(l.cellIDs[l.n-1]), key) > 0 {
+		t.insert(key, number)
+		return
+	}
+	for c := &t.root; c != last; c = &c.branch.children[c.branch.n-1] {
+		c.keys++
+	}
+	l.insert(int(l.n), abbreviate(key, l.prefixLen), number)
+	last.keys++
+}
+
 // split splits the full node b.children[at] in two, so that key can be inserted afterwards. f holds
 // the bounds of that node's keys.
 func (t *btree) split(b *branch, at int, key []byte, f fences) {
@@ -320,6 +355,8 @@ func (t *btree) split(b *branch, at int, key []byte, f fences) {
 		clear(l.separators[from:])
 		clear(l.children[from:])
 		l.n = from
+		l.setFences(fences{f.lower, separator, true})
+		r.setFences(fences{separator, f.upper, f.bounded})
 		right.branch = r
 	}
 	left.recount()
@@ -401,13 +438,13 @@ func (t *btree) merge(b *branch, at int, f fences) bool {
 	}
 	left, right := &b.children[at], &b.children[at+1]
 	t.copyOnWrite(left)
+	if at > 0 {
+		f.lower = b.separators[at]
+	}
+	if at+2 < b.n {
+		f.upper, f.bounded = b.separators[at+2], true
+	}
 	if l, r := left.leaf, right.leaf; l != nil {
-		if at > 0 {
-			f.lower = b.separators[at]
-		}
-		if at+2 < b.n {
-			f.upper, f.bounded = b.separators[at+2], true
-		}
 		copy(l.cellIDs[l.n:], r.cellIDs[:r.n])
 		l.tombstones |= r.tombstones << l.n
 		l.n += r.n
@@ -422,6 +459,7 @@ func (t *btree) merge(b *branch, at int, f fences) bool {
 		copy(l.children[l.n:], r.children[:r.n])
 		l.separators[l.n] = b.separators[at+1]
 		l.n += r.n
+		l.setFences(f)
 	}
 	left.keys += right.keys
 	b.remove(at + 1)

@@ -219,7 +219,9 @@ func (s *store) restoreItem(h versionHeader, key, value []byte) {
 	v := newVersion(h, key, value)
 	s.keys++
 	s.dataBytes += v.dataBytes()
-	s.insert(&at, v) // no lock is needed: the store has no readers yet
+	at.cellID = s.cells.allocate(s.btree.oldestView()) // without a lock: there are no readers yet
+	s.cells.at(at.cellID).Store(v)
+	s.btree.load(v.key(), at.cellID)
 	s.shards[at.shard].insert(at.tag, at.cellID)
 	if h.lease != 0 {
 		s.leases.moveKey(key, at.cellID, 0, h.lease)

@@ -85,6 +85,8 @@ func checkNode(t require.TestingT, s *store, c *child, f fences) (cells, living 
 		inner := f
 		if i > 0 {
 			inner.lower = c.branch.separators[i]
+			require.LessOrEqual(t, int(c.branch.prefixLen), f.commonPrefixLen())
+			require.Equal(t, abbreviate([]byte(inner.lower), c.branch.prefixLen), c.branch.abbrevs[i])
 		}
 		if i+1 < c.branch.n {
 			inner.upper, inner.bounded = c.branch.separators[i+1], true

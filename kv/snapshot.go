@@ -286,7 +286,16 @@ func (s *Snapshot) fetchCells() bool {
 		versions[len(s.nextCells)] = s.view.pages.at(number).Load()
 		s.nextCells = append(s.nextCells, number)
 	}
-	loadIntoCache(versions[:len(s.nextCells)])
+	some := versions[:len(s.nextCells)]
+	loadIntoCache(some)
+	// A key that was written since the compaction floor needs its predecessor too.
+	some = slices.DeleteFunc(some, func(v *version) bool {
+		return v.modRevision <= s.history.floor || v.modRevision > s.revision
+	})
+	for i, v := range some {
+		some[i] = s.history.predecessor(v)
+	}
+	loadIntoCache(some)
 	return len(s.nextCells) > 0
 }
 

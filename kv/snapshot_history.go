@@ -121,16 +121,17 @@ func (s *store) restoreHistory(c *cursor, revision uint64) (why string) {
 // restoreWrite replays one write of a snapshot's history. It returns the reason if the write is
 // invalid, and otherwise "".
 func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why string) {
-	before, revision := s.latest(key), write.modRevision
+	if s.restoringRevision != write.modRevision {
+		s.commitRestored()
+		s.restoringRevision = write.modRevision
+	}
+	at := s.find(key, xxhash.Sum64(key))
+	before, revision := at.live(), write.modRevision
 	switch {
 	case write.deleted && before == nil:
 		return "delete of a key that is not there"
 	case before != nil && before.modRevision >= revision:
 		return "key that is written twice under one revision"
-	}
-	if s.restoringRevision != revision {
-		s.commitRestored()
-		s.restoringRevision = revision
 	}
 	if write.deleted {
 		s.remove(key, revision)
@@ -140,7 +141,6 @@ func (s *store) restoreWrite(key, value []byte, write *versionHeader) (why strin
 			// store would be larger.
 			value = before.value()
 		}
-		at := s.find(key, xxhash.Sum64(key))
 		s.putAt(&at, key, value, write.lease, revision)
 	}
 	return ""

@@ -34,6 +34,8 @@ type Restorer struct {
 	// each.
 	itemData  uint64
 	checkOnly bool // validate only, and keep no keys
+	// upcoming is scratch space for prefetch. Only its keys are set.
+	upcoming [prefetchCommands]Command
 
 	// The remaining fields hold an item or write whose value continues in the next chunk.
 	partial      versionHeader

@@ -1,5 +1,7 @@
 package kv
 
+import "math"
+
 // addItems restores a chunk of items, or a chunk of the history's writes.
 func (r *Restorer) addItems(c *cursor, kind chunkKind) error {
 	if r.missingBytes > 0 {
@@ -7,16 +9,35 @@ func (r *Restorer) addItems(c *cursor, kind chunkKind) error {
 			return err
 		}
 	}
-	for len(c.rest()) > 0 {
-		add := r.addItem
-		if kind == writesChunk {
-			add = r.addWrite
+	add, headBytes := r.addItem, itemHeadSize
+	if kind == writesChunk {
+		add, headBytes = r.addWrite, writeHeadBytes
+	}
+	for i := 0; len(c.rest()) > 0; i++ {
+		if i%prefetchCommands == 0 && !r.checkOnly {
+			r.prefetch(*c, headBytes)
 		}
 		if err := add(c); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// prefetch loads what the next items or writes will look up into the CPU cache; see prefetcher.
+// Their headers have headBytes. It validates nothing, since it affects no result.
+func (r *Restorer) prefetch(c cursor, headBytes int) {
+	n := 0
+	for ; n < len(r.upcoming) && len(c.rest()) >= headBytes; n++ {
+		keyBytes, valueBytes := c.u32(), c.u32()
+		c.take(headBytes - 8)
+		c.lease(&keyBytes)
+		r.upcoming[n].Key = c.take(int(keyBytes))
+		if valueBytes != deletedLength {
+			c.take(min(int(valueBytes&math.MaxInt32), len(c.rest())))
+		}
+	}
+	r.machine.prefetcher.prefetch(&r.machine.store, r.upcoming[:n])
 }
 
 func (r *Restorer) addWrite(c *cursor) error {
