@@ -78,7 +78,26 @@ func (osFS) OpenReadWrite(name string) (File, error) { return openOS(name, os.O_
 
 func (osFS) Rename(from, to string) error { return os.Rename(from, to) }
 
-func (osFS) Remove(name string) error { return os.Remove(name) }
+// largeFileBytes is the size above which a removed file is freed in steps; see closeGradually.
+const largeFileBytes = 16 << 20
+
+func (o osFS) Remove(name string) error {
+	if st, err := os.Lstat(name); err != nil || !st.Mode().IsRegular() || st.Size() <= largeFileBytes {
+		return os.Remove(name)
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return os.Remove(name)
+	}
+	if err = os.Remove(name); err == nil {
+		// A crash must not bring back the name of a file that has lost its end.
+		err = o.SyncDir(filepath.Dir(name))
+	}
+	if err != nil {
+		return errors.Join(err, f.Close())
+	}
+	return closeGradually(f)
+}
 
 func (osFS) List(dir string) ([]string, error) {
 	d, err := openWithRetry(dir, os.O_RDONLY)
@@ -191,6 +210,8 @@ func openWithRetry(name string, flags int) (*os.File, error) {
 		}
 	}
 }
+
+func (f *osFile) Close() error { return closeGradually(f.File) }
 
 func (f *osFile) SyncData() error {
 	err := fdatasync(f.fd)

@@ -1,6 +1,10 @@
 package vfs
 
-import "golang.org/x/sys/unix"
+import (
+	"os"
+
+	"golang.org/x/sys/unix"
+)
 
 // fdatasync and fsync both use F_FULLFSYNC, because darwin's own fsync returns once the data is in
 // the drive's volatile cache. On a volume without F_FULLFSYNC they fail, which is better than
@@ -29,3 +33,6 @@ func preallocate(fd int, from, to int64) error {
 	}
 	return retryOnEINTR(func() error { return unix.Ftruncate(fd, to) })
 }
+
+// closeGradually only closes f, since darwin can't report whether the file is open elsewhere.
+func closeGradually(f *os.File) error { return f.Close() }
