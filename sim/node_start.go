@@ -216,7 +216,12 @@ func (p *process) open() error {
 // recover reads the node's state from the store, and returns it with the node's configuration.
 func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 	s := p.store
-	read, err := s.Recover()
+	var machine *kv.Machine
+	var meta kv.Meta
+	read, err := s.RecoverAndLoad(func(file *storage.SnapshotReader) (err error) {
+		machine, meta, err = cluster.RestoreMachine(p.machineOptions(), file.Next)
+		return err
+	})
 	if err != nil {
 		return r, c, err
 	}
@@ -236,10 +241,7 @@ func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
 	}
 	if read.Snapshot.Index != 0 {
-		var meta kv.Meta
-		if r.Machine, meta, err = p.restore(read.Snapshot); err != nil {
-			return r, c, err
-		}
+		r.Machine = machine
 		p.w.probe(probeSnapshotStart)
 		r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
 		return r, c, err

@@ -71,14 +71,20 @@ func newDirectoryIdentity(c *Config) (storage.Identity, error) {
 // recover reads the log and the newest snapshot and builds the node from them.
 func (h *Host) recover() (*cluster.Node, error) {
 	began := time.Now()
-	read, err := h.store.Recover()
+	var machine *kv.Machine
+	var meta kv.Meta
+	read, err := h.store.RecoverAndLoad(func(file *storage.SnapshotReader) (err error) {
+		machine, meta, err = h.readSnapshot(file)
+		return err
+	})
 	if err != nil {
 		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
 	r := cluster.Recovered{
 		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
+		Machine: machine,
 	}
-	if err := h.recoverMachine(&r); err != nil {
+	if err := h.recoverMembership(&r, meta); err != nil {
 		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
 	for _, text := range read.SnapshotsRejected {
@@ -121,16 +127,12 @@ func (e *damageError) Error() string {
 
 func (e *damageError) Unwrap() error { return e.cause }
 
-// recoverMachine loads the state machine and membership from the snapshot, or creates an empty
-// state if there is no snapshot.
-func (h *Host) recoverMachine(r *cluster.Recovered) (err error) {
+// recoverMembership takes the membership from meta, that of the snapshot. If there is no snapshot,
+// it takes the founding nodes, and creates an empty state machine.
+func (h *Host) recoverMembership(r *cluster.Recovered, meta kv.Meta) (err error) {
 	if r.Snapshot.Index == 0 {
 		h.bootstrap(r)
 		r.Machine, err = kv.New(machineOptions(&h.config))
-		return err
-	}
-	var meta kv.Meta
-	if r.Machine, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
 		return err
 	}
 	r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)

@@ -287,6 +287,12 @@ func (h *Host) loadSnapshot(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, er
 		return nil, kv.Meta{}, err
 	}
 	defer r.Close()
+	return h.readSnapshot(r)
+}
+
+// readSnapshot builds a state machine from an open snapshot file.
+func (h *Host) readSnapshot(r *storage.SnapshotReader) (*kv.Machine, kv.Meta, error) {
+	mark := r.Mark()
 	machine, meta, err := cluster.RestoreMachine(machineOptions(&h.config), r.Next)
 	if err != nil {
 		return nil, kv.Meta{}, fmt.Errorf("the snapshot at %d: %w", mark.Index, err)

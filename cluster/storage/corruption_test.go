@@ -371,7 +371,16 @@ func TestDamagedSnapshotFallsBackAsFarAsTheLogReaches(t *testing.T) {
 	} {
 		require.NoError(t, fsys.WriteFile(newest, whole))
 		damage()
-		s, r := start(t, fsys, tinyOptions())
+		s, err := Open(fsys, testDir, tinyOptions())
+		require.NoError(t, err)
+		var loaded cluster.SnapshotMark
+		r, err := s.RecoverAndLoad(func(file *SnapshotReader) error {
+			loaded = file.Mark()
+			_, err := file.Next() // damage may come after what the caller reads
+			return err
+		})
+		require.NoError(t, err)
+		require.Equal(t, r.Snapshot, loaded)
 		require.Equal(t, uint64(60), r.Snapshot.Index)
 		require.LessOrEqual(t, r.Entries[0].GetIndex(), uint64(61))
 		require.Equal(t, uint64(100), r.Entries[len(r.Entries)-1].GetIndex())

@@ -181,7 +181,7 @@ func FuzzSnapshot(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		mem := vfs.NewMem()
 		require.NoError(t, mem.WriteFile("/x", b))
-		_, err := verifySnapshot(mem, "/x", mark, testIdentity.owner().cluster)
+		_, err := verifySnapshot(mem, "/x", mark, testIdentity.owner().cluster, nil)
 		if err == nil && string(b) != string(whole) {
 			require.GreaterOrEqual(t, len(b), snapshotHeaderBytes+trailerBytes)
 		}

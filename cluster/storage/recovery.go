@@ -34,6 +34,7 @@ type recovery struct {
 	dir     string
 	owner   fileOwner
 	options Options
+	load    func(*SnapshotReader) error // see RecoverAndLoad; may be nil
 
 	sequences      []uint64   // sequence numbers of all segment files, ascending
 	chain          []*segment // the segments that form the log, oldest first
@@ -241,7 +242,7 @@ func (r *recovery) trySnapshot(m cluster.SnapshotMark) error {
 		r.rejected = append(r.rejected, fmt.Sprintf("%s: %s", name, r.explainDiscontinuity(m)))
 		return nil
 	}
-	size, err := verifySnapshot(r.fs, path.Join(r.dir, snapshotDir, name), m, r.owner.cluster)
+	size, err := verifySnapshot(r.fs, path.Join(r.dir, snapshotDir, name), m, r.owner.cluster, r.load)
 	var damage *CorruptionError
 	if errors.As(err, &damage) {
 		r.rejected = append(r.rejected, fmt.Sprintf("%s: damaged at offset %d: %s", name, damage.Offset, damage.Reason))
@@ -283,14 +284,20 @@ func (r *recovery) hardState() cluster.HardState {
 // It reports corruption as a *CorruptionError with segment and offset, and a missing snapshot as a
 // *SnapshotError. After these errors, and after a disk failure, only unsynced data and temporary
 // files have changed, and Recover can be retried with a new Store.
-func (s *Store) Recover() (Recovered, error) {
+func (s *Store) Recover() (Recovered, error) { return s.RecoverAndLoad(nil) }
+
+// RecoverAndLoad is like Recover, and passes the snapshot to load while it verifies the file, so
+// that the file is read only once. If load returns the reader's *CorruptionError, or the rest of
+// the file is damaged, load is called again for an older snapshot. So the result of its last call
+// is valid if Recovered.Snapshot is set, and otherwise none is. Any other error ends the recovery.
+func (s *Store) RecoverAndLoad(load func(*SnapshotReader) error) (Recovered, error) {
 	if err := s.checkUsable(); err != nil {
 		return Recovered{}, err
 	}
 	if s.log.ready {
 		panic("storage: Recover called twice")
 	}
-	r := &recovery{fs: s.fs, dir: s.dir, owner: s.owner, options: s.options}
+	r := &recovery{fs: s.fs, dir: s.dir, owner: s.owner, options: s.options, load: load}
 	if err := r.analyze(); err != nil {
 		return Recovered{}, err
 	}

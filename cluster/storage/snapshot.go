@@ -252,7 +252,7 @@ func (w *SnapshotWriter) Write(chunk []byte) error {
 	if w.off-w.synced < int64(w.s.options.Knobs.SnapshotSyncBytes.Or(snapshotSyncBytes)) {
 		return nil
 	}
-	return w.sync(w.file.SyncData)
+	return w.sync(w.file.Sync) // not SyncData, which the host counts as a sync of the log
 }
 
 func (w *SnapshotWriter) flush() error {
@@ -683,13 +683,21 @@ func (r *SnapshotReader) checkTrailer(at int64) error {
 // Close closes the file.
 func (r *SnapshotReader) Close() error { return r.file.Close() }
 
-// verifySnapshot reads a snapshot file, verifies all its checksums, and returns its size.
-func verifySnapshot(fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHash uint64) (bytes int64, err error) {
+// verifySnapshot reads a snapshot file, verifies all its checksums, and returns its size. It lets
+// load read the file first, unless that is nil.
+func verifySnapshot(
+	fsys vfs.FS, name string, mark cluster.SnapshotMark, clusterHash uint64, load func(*SnapshotReader) error,
+) (bytes int64, err error) {
 	r, err := openSnapshot(fsys, name, mark, clusterHash)
 	if err != nil {
 		return 0, err
 	}
 	defer r.Close()
+	if load != nil {
+		if err := load(r); err != nil {
+			return 0, err
+		}
+	}
 	for {
 		if _, err := r.Next(); err == io.EOF {
 			return r.size, nil

@@ -8,18 +8,14 @@ func HostBugs() []Bug {
 			Name:  "snapshot-not-restored",
 			Title: "a node that starts takes over a snapshot's index without its contents",
 			Edits: []Edit{{"cluster/host/recover.go",
-				`	if r.Machine, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
-		return err
-	}
-`, `	if _, meta, err = h.loadSnapshot(r.Snapshot); err != nil {
-		return err
-	}
-	if r.Machine, err = kv.New(machineOptions(&h.config)); err != nil {
+				`	r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
+`, `	if r.Machine, err = kv.New(machineOptions(&h.config)); err != nil {
 		return err
 	}
 	if _, _, err = r.Machine.Apply(r.Snapshot.Index, nil, nil); err != nil {
 		return err
 	}
+	r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
 `}},
 		},
 		{
