@@ -36,7 +36,8 @@ or with a known delay to test a load generator. SIGTERM stops it.`,
 			ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 			defer stop()
 			// The echo server shows the highest throughput that a node could reach on this machine,
-			// so it runs with the same garbage collector settings as a node.
+			// so it runs with the same runtime settings as a node.
+			serve.TuneTimerSlack()
 			go serve.TuneGC(ctx, host.Default())
 			return exit.Wrap(exit.Usage, "", echo.Serve(ctx, words[0], l, valueBytes, pace))
 		},

@@ -55,6 +55,7 @@ func runNode(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
+	TuneTimerSlack()
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	signal.Ignore(syscall.SIGHUP) // a closed terminal is no reason to stop serving
