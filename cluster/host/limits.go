@@ -7,6 +7,8 @@ const (
 	// gatherRequestsMax is the batch size at which queue.gather stops waiting for more requests.
 	gatherRequestsMax = 1024
 	gatherTimeMax     = 500 * time.Microsecond // the longest wait for more requests
+	// busyYieldMin is the duration of a yield which shows that the node's CPUs are busy.
+	busyYieldMin = 200 * time.Microsecond
 
 	progressInterval = 2 * time.Second // between log lines about the progress of a slow operation
 	// reloadInterval is how often the certificate and access files are checked. A change takes

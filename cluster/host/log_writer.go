@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"sync"
 	"time"
 
@@ -69,6 +70,9 @@ func (w *logWriter) run(ctx context.Context) {
 			continue
 		case <-w.wake:
 		}
+		if w.host.status.Load().Role.State == cluster.Leader {
+			w.yieldToLinks()
+		}
 		w.mu.Lock()
 		appends := w.appends
 		w.appends = spare[:0]
@@ -80,6 +84,18 @@ func (w *logWriter) run(ctx context.Context) {
 		clear(appends)
 		spare = appends
 		idle.Reset(replica.SealNanos)
+	}
+}
+
+// yieldToLinks lets the leader's links send new entries before its own sync begins, so that the
+// followers sync at the same time. The loop has made these goroutines runnable on this thread. If
+// the sync blocked it now, they would wait until another thread takes them. gRPC's writer yields
+// once before it writes, so it takes two yields to run after it. A busy node skips the second.
+func (w *logWriter) yieldToLinks() {
+	yieldedAt := w.host.Now()
+	runtime.Gosched()
+	if w.host.Now()-yieldedAt < int64(busyYieldMin) {
+		runtime.Gosched()
 	}
 }
 
