@@ -60,6 +60,10 @@ func (c *Call) Request(now int64) replica.Request {
 	return r.Received(now, int64(c.Timeout))
 }
 
+// callHeaderBytesMax is the most that the frame of a CallWrite takes in addition to its command:
+// the frame's header, the id, the kind, the timeout and the batch's version.
+const callHeaderBytesMax = FrameHeaderBytes + 2*binary.MaxVarintLen64 + 1 + 2
+
 func appendCall(dst []byte, c *Call) []byte {
 	dst, at := BeginFrame(dst, FrameCall)
 	dst = binary.AppendUvarint(dst, c.ID)

@@ -34,7 +34,11 @@ type EncodedCall struct {
 // EncodeCall encodes c without retaining it. It is separate from ForwardQueue.Push, so that a
 // driver need not hold its lock meanwhile.
 func EncodeCall(c *Call) EncodedCall {
-	trace := appendTrace(nil, &c.Trace)
+	size := callHeaderBytesMax
+	if c.Kind == CallWrite {
+		size += c.Command.Size()
+	}
+	trace := appendTrace(make([]byte, 0, size), &c.Trace)
 	return EncodedCall{id: c.ID, frames: appendCall(trace, c), traceBytes: len(trace)}
 }
 
