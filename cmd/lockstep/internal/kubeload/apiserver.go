@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"math"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/encoding"
 
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
@@ -34,7 +36,8 @@ func dialAPIServer(address string, timeout time.Duration, options ...grpc.DialOp
 		grpc.WithDisableRetry(), grpc.WithDisableServiceConfig(),
 		// Static windows spare both sides the pings with which gRPC estimates the bandwidth.
 		grpc.WithStaticStreamWindowSize(4<<20), grpc.WithStaticConnWindowSize(16<<20),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32),
+			grpc.ForceCodecV2(codec{encoding.GetCodecV2("proto")})),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			c, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 			return socket.Wrap(c), err
@@ -125,15 +128,15 @@ func (a *apiServer) eventLease(ctx context.Context, resource int) (int64, error)
 	return a.lease, nil
 }
 
-func (a *apiServer) read(ctx context.Context, c *grpc.ClientConn, q *pb.RangeRequest) (*pb.RangeResponse, error) {
+func (a *apiServer) read(ctx context.Context, q *pb.RangeRequest) (*pb.RangeResponse, error) {
 	ctx, cancel := context.WithTimeout(ctx, a.timeout)
 	defer cancel()
-	return pb.NewKVClient(c).Range(ctx, q)
+	return pb.NewKVClient(a.general()).Range(ctx, q)
 }
 
 // revision returns the store's revision, by a linearizable read of an absent key.
 func (a *apiServer) revision(ctx context.Context) (int64, error) {
-	r, err := a.read(ctx, a.general(), &pb.RangeRequest{Key: []byte(Prefix)})
+	r, err := a.read(ctx, &pb.RangeRequest{Key: []byte(Prefix)})
 	return r.GetHeader().GetRevision(), err
 }
 
@@ -141,22 +144,24 @@ func (a *apiServer) revision(ctx context.Context) (int64, error) {
 func (a *apiServer) list(ctx context.Context, resource int) error {
 	q := &pb.RangeRequest{Limit: pageKeys}
 	q.Key, q.RangeEnd = rangeOf(prefixOf(resources[resource].name))
+	var p page
 	for left := int64(0); ; {
-		page, err := a.read(ctx, a.connections[resource], q)
-		if err != nil {
+		bounded, cancel := context.WithTimeout(ctx, a.timeout)
+		err := a.connections[resource].Invoke(bounded, pb.KV_Range_FullMethodName, q, &p)
+		if cancel(); err != nil {
 			return err
 		}
 		if q.Revision == 0 {
-			q.Revision, left = page.GetHeader().GetRevision(), page.Count
+			q.Revision, left = p.GetHeader().GetRevision(), p.Count
 		}
-		left -= int64(len(page.Kvs))
-		if !page.More || len(page.Kvs) == 0 {
+		left -= int64(len(p.keys))
+		if !p.More || len(p.keys) == 0 {
 			if left != 0 {
 				return fmt.Errorf("the pages differ by %d keys from the count in the first page", left)
 			}
 			return nil
 		}
-		q.Key = append(page.Kvs[len(page.Kvs)-1].Key, 0)
+		q.Key = slices.Concat(p.keys[len(p.keys)-1].key, []byte{0})
 	}
 }
 

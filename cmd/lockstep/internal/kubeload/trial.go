@@ -127,7 +127,7 @@ func (t *trial) requireUnused(ctx context.Context) error {
 	a := t.servers[0]
 	key, end := rangeOf(Prefix)
 	for _, outside := range [][2][]byte{{{0}, key}, {end, {0}}} {
-		r, err := a.read(ctx, a.general(), &pb.RangeRequest{Key: outside[0], RangeEnd: outside[1], CountOnly: true})
+		r, err := a.read(ctx, &pb.RangeRequest{Key: outside[0], RangeEnd: outside[1], CountOnly: true})
 		if err != nil {
 			return fmt.Errorf("the store does not answer: %w", err)
 		}
