@@ -72,7 +72,8 @@ It exits with code 3 if a store passes with no number, or fails with --kubernete
 		"end the search when a number fails that is at most this share above one that passed")
 	f.DurationVar(&s.Level.P99, "p99", 100*time.Millisecond,
 		"99 of 100 writes and events must arrive within this time after the write was due")
-	f.DurationVar(&s.Model.For, "for", 10*time.Second, "how long each trial is measured")
+	f.DurationVar(&s.Model.For, "for", 30*time.Second,
+		"how long each trial is measured; a short one may pass only because it contains no snapshot")
 	f.DurationVar(&s.Model.Warmup, "warmup", time.Second, "how long each trial lasts before that")
 	f.DurationVar(&s.Timeout, "timeout", 5*time.Second, "how long a call may take")
 	f.IntVar(&s.Nodes, "nodes", 3, "nodes of a store that is started")
