@@ -93,5 +93,6 @@ func TestASharedContextEndsWhileCallsBegin(t *testing.T) {
 			})
 		}
 		calling.Wait()
+		cancel()
 	}
 }
