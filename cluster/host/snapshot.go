@@ -292,8 +292,14 @@ func (h *Host) loadSnapshot(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, er
 
 // readSnapshot builds a state machine from an open snapshot file.
 func (h *Host) readSnapshot(r *storage.SnapshotReader) (*kv.Machine, kv.Meta, error) {
-	mark := r.Mark()
-	machine, meta, err := cluster.RestoreMachine(machineOptions(&h.config), r.Next)
+	mark, bytes, logged := r.Mark(), 0, time.Now()
+	machine, meta, err := cluster.RestoreMachine(machineOptions(&h.config), func() ([]byte, error) {
+		if bytes += len(r.Raw()); time.Since(logged) >= progressInterval {
+			logged = time.Now()
+			h.log.Info("loading a snapshot", "index", mark.Index, "bytes", bytes, "of-bytes", r.Bytes())
+		}
+		return r.Next()
+	})
 	if err != nil {
 		return nil, kv.Meta{}, fmt.Errorf("the snapshot at %d: %w", mark.Index, err)
 	}
