@@ -11,7 +11,6 @@ import (
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/internal/harness/parallel"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
-	"github.com/lockstepdb/lockstep/kv"
 )
 
 // LongOperations lists the values of Disturbance.Operation.
@@ -58,13 +57,14 @@ func (s *Subject) RunDisturbed(
 	case "compact":
 		operation = c.CompactAll
 	case "delete":
-		prefix = append(prefix, "many/"...)
-		if err := fillPrefix(ctx, c, prefix, d.DeletedKeys, filled); err != nil {
+		remove := &workload.Operation{
+			Kind: workload.DeleteRange,
+			Key:  fmt.Appendf(nil, "%smany/", prefix), End: fmt.Appendf(nil, "%smany0", prefix),
+		}
+		if err := fillPrefix(ctx, c, remove.Key, d.DeletedKeys, filled); err != nil {
 			return nil, nil, fmt.Errorf("writing the keys to delete: %w", err)
 		}
-		operation = func(ctx context.Context) error {
-			return c.Do(ctx, &workload.Operation{Kind: workload.DeleteRange, Key: prefix, End: kv.PrefixEnd(prefix)}).Err
-		}
+		operation = func(ctx context.Context) error { return c.Do(ctx, remove).Err }
 	default:
 		return nil, nil, fmt.Errorf("unknown operation %q", d.Operation)
 	}

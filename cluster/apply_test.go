@@ -33,7 +33,7 @@ func TestALargeDeleteTakesSeveralSteps(t *testing.T) {
 		node.Step(Event{Kind: EventSnapshotSaved, Index: node.machine.Applied(), Failed: true})
 	}
 
-	node.snapshots.retryAt = 0
+	node.snapshots.retryAt, node.config.ApplyBytesMax = 0, 10*kv.KeyWork // deleting is cheaper
 	applied := node.machine.Applied()
 	e = propose(2, &kv.Command{
 		Kind: kv.Transaction, Txn: &kv.Txn{Then: []kv.Op{{Kind: kv.OpDelete, Key: []byte{0}, End: []byte{0}}}},

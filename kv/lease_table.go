@@ -294,7 +294,7 @@ func (k *leaseKeys) remove(p cellPages, key []byte, number uint32) {
 		*k = leaseKeys{}
 		return
 	}
-	if first := k.parts[0]; first[0] == number && len(first) > 1 { // a large delete goes in key order
+	if first := k.parts[0]; first[0] == number && len(first) > 1 { // deletes go in key order
 		k.parts[0] = first[1:]
 		return
 	}

@@ -31,7 +31,8 @@ const catchUpKeysMax = 1024
 
 // Maintain does about the given number of steps of background work: it creates the tombstones of a
 // large delete, trims the history, rebuilds sparse hash table shards, and defragments memory. It
-// reports whether more work is waiting. Call it periodically even if it reported false. Writer only.
+// reports whether more work is waiting. Call it periodically even if it reported false. Writer
+// only.
 //
 // A step takes about 0.2 to 2 µs, and a rebuild allocates one shard's table. Trimming may also do
 // as much work as the writer did since the last call. Otherwise a writer that is never idle would

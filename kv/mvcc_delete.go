@@ -17,11 +17,11 @@ const deleteBatchKeys = 128
 // updated as for any delete. Until a key has its tombstone,
 //
 //   - its cell still holds the deleted version. Readers of cells recognize that with hides. The
-//     writer creates the tombstone when it looks the key up, so every chain of versions is complete;
+//     writer creates the tombstone when it looks the key up, so no chain of versions has a gap;
 //   - its write in the history holds the placeholder, which historyEntry.load replaces. No write of
 //     the delete is trimmed before all have their tombstones.
 //
-// The store has at most one deferredDelete. Another delete meanwhile creates its tombstones at once.
+// The store has at most one deferredDelete. Another delete meanwhile defers nothing.
 type deferredDelete struct {
 	revision uint64
 	// The delete removes the keys that have this lease or, if that is 0, those in the span.
@@ -36,9 +36,9 @@ type deferredDelete struct {
 }
 
 // hides reports whether v, a version that a reader has chosen as a key's state at a revision, was
-// in fact deleted by then. d may be nil. The reader must load d after the revision, because a delete
-// is published before its commit, and before the cell, because it is withdrawn after its last
-// tombstone.
+// in fact deleted by then. d may be nil. The reader must load d after the revision, because a
+// delete is published before its commit, and before the cell, because it is withdrawn after its
+// last tombstone.
 func (d *deferredDelete) hides(v *version, revision uint64) bool {
 	return d != nil && d.revision <= revision && d.deletes(v)
 }

@@ -93,7 +93,8 @@ func TestDeferredTombstonesCannotBeObserved(t *testing.T) {
 			require.Equal(t, want, chunksOf(frozen))
 			deferring.Thaw()
 		}
-		frozen, want = deferring.Freeze(Meta{Index: eager.Applied()}), chunksOf(eager.Freeze(Meta{Index: eager.Applied()}))
+		meta := Meta{Index: eager.Applied()}
+		frozen, want = deferring.Freeze(meta), chunksOf(eager.Freeze(meta))
 		eager.Thaw()
 		deferring.Maintain(random.IntN(4))
 	}

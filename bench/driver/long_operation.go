@@ -8,8 +8,6 @@ import (
 
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
-
-	"github.com/lockstepdb/lockstep/kv"
 )
 
 // LongOperator is a Client with operations whose duration grows with the store. Each discards what
@@ -18,7 +16,7 @@ type LongOperator interface {
 	Client
 	// ReadBackup reads a backup from one node.
 	ReadBackup(ctx context.Context) error
-	// ListPrefix reads all keys that have the prefix, with their values.
+	// ListPrefix reads all keys that have the prefix, with their values. The keys must be text.
 	ListPrefix(ctx context.Context, prefix []byte) error
 	// CompactAll discards the history before the newest revision.
 	CompactAll(ctx context.Context) error
@@ -61,8 +59,8 @@ func (e *etcdClient) ReadBackup(ctx context.Context) error {
 }
 
 func (e *etcdClient) ListPrefix(ctx context.Context, prefix []byte) error {
-	_, err := etcdpb.NewKVClient(e.nextNode()).Range(ctx,
-		&etcdpb.RangeRequest{Key: prefix, RangeEnd: kv.PrefixEnd(prefix)}, grpc.MaxCallRecvMsgSize(math.MaxInt32))
+	q := &etcdpb.RangeRequest{Key: prefix, RangeEnd: []byte(string(prefix) + "\xff")}
+	_, err := etcdpb.NewKVClient(e.nextNode()).Range(ctx, q, grpc.MaxCallRecvMsgSize(math.MaxInt32))
 	return err
 }
 

@@ -29,7 +29,7 @@ const (
 func newStallsCommand() *cobra.Command {
 	s := overwriteSettings()
 	s.Workload.Mix = "mixed"
-	s.Model.Workers, s.Model.Arrivals, s.Model.InFlight, s.Model.Warmup = 1, load.Poisson, load.InFlightMax, time.Second/2
+	s.Model.Arrivals, s.Model.InFlight, s.Model.Warmup = load.Poisson, load.InFlightMax, time.Second/2
 	var during string
 	var d bench.Disturbance
 	c := &cobra.Command{
