@@ -27,6 +27,7 @@ type Node struct {
 	term, vote, commit uint64
 
 	clock            clock
+	maintenance      maintenancePace
 	appends          appendQueue
 	applies          applyQueue
 	proposals        proposalQueue
@@ -205,7 +206,7 @@ func (n *Node) processQueues() {
 	n.confirmReady()
 	n.startBackupOrSnapshot()
 	n.trimLogCache()
-	if !n.isInstalling() && n.machine.Maintain(n.config.MaintainSteps) || n.applies.hasWork() {
+	if !n.isInstalling() && n.maintain() || n.applies.hasWork() {
 		n.effects.More = true
 	}
 }

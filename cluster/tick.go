@@ -47,4 +47,5 @@ func (n *Node) onTick(now, wall int64) {
 	n.checkHealth()
 	n.proposeTimeIfDue()
 	n.advanceReplacements()
+	n.maintenance.onTick(n.machine.Applied())
 }

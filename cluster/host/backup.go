@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/lib/pace"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -19,9 +20,11 @@ type backupReader struct {
 	*storage.SnapshotReader
 	host    *Host
 	onClose func()
+	pacer   *pace.Pacer
 }
 
 func (b backupReader) Next() ([]byte, error) {
+	b.pacer.Yield()
 	chunk, err := b.SnapshotReader.Next()
 	b.host.replaceIfUnreadable(b.Mark().Index, err)
 	return chunk, err
@@ -72,7 +75,7 @@ func (h *Host) Backup(ctx context.Context, index uint64) (server.Backup, error) 
 	}
 	if err == nil {
 		h.log.Info("backup begins", "index", file.Mark().Index, "bytes", file.Bytes())
-		return backupReader{file, h, sync.OnceFunc(h.endBackup)}, nil
+		return backupReader{file, h, sync.OnceFunc(h.endBackup), pace.Begin(h.Machine().Revision)}, nil
 	}
 	h.endBackup()
 	switch {

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/lib/pace"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -89,6 +90,7 @@ func (h *Host) writeChunks(
 	write func([]byte) error, s *kv.Snapshot, aborted *atomic.Bool,
 ) (bytes int64, err error) {
 	var buffer []byte
+	pacer := pace.Begin(h.Machine().Revision)
 	for done := false; !done && err == nil; {
 		if err := h.ctx.Err(); err != nil {
 			return bytes, err
@@ -99,6 +101,7 @@ func (h *Host) writeChunks(
 		buffer, done = s.Next(buffer[:0])
 		bytes += int64(len(buffer))
 		err = write(buffer)
+		pacer.Yield()
 	}
 	return bytes, err
 }

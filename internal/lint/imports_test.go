@@ -147,7 +147,7 @@ var importRules = []importRule{
 	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
 	{"cluster/server/internal/apidoc", true, nil},
 	{"cluster/server/internal/keybrowser", true, []string{"internal/lib/page"}},
-	{"cluster/server/internal/service", true, belowTheAPIs},
+	{"cluster/server/internal/service", true, append([]string{"internal/lib/pace"}, belowTheAPIs...)},
 	{"cluster/server/internal/httpapi", true,
 		append([]string{
 			"cluster/server/internal/service", "cluster/server/internal/apidoc", "kv/form", "internal/lib/ids",
@@ -171,6 +171,7 @@ var importRules = []importRule{
 	}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/...", "internal/statustext"}},
 	{"cluster/host", true, []string{
+		"internal/lib/pace",
 		"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...",
 		"cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...",
 		"cluster/server/...", "cluster/watch", "internal/peering", "internal/statustext", "kv", "kv/kvpb",

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"github.com/lockstepdb/lockstep/internal/lib/pace"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -16,16 +17,22 @@ type List struct {
 	revision uint64 // at which all keys are read; 0 before the first read
 	count    uint64 // keys in the entire range
 	pin      func(bytes int64) bool
+	pacer    *pace.Pacer
 }
 
 // NewList starts a list. If it must read many keys at once, it calls pin to reserve their memory
 // until the response ends.
 func (s *Service) NewList(r kv.Range, pin func(bytes int64) bool) *List {
-	return &List{s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin}
+	return &List{
+		s: s, remaining: r, limited: r.Limit > 0, more: true, pin: pin, pacer: pace.Begin(s.Backend.Machine().Revision),
+	}
 }
 
 // Next returns the next page, and whether it is the last.
 func (l *List) Next() (page kv.RangeResult, last bool, f *Failure) {
+	if l.revision != 0 {
+		l.pacer.Yield()
+	}
 	if len(l.buffered) == 0 {
 		if f := l.readPart(); f != nil {
 			return page, false, f
