@@ -54,6 +54,10 @@ func TestAcknowledgementsOfBDPPingsAreDelayed(t *testing.T) {
 	}
 	small, large, lookalike := data([]byte("response")), data(make([]byte, bdpAckBytes)), data(bdpAck)
 	keepaliveAck := encode(func(f *http2.Framer) error { return f.WritePing(true, [8]byte{}) })
+	headers := encode(func(f *http2.Framer) error {
+		return f.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: []byte("begin")})
+	})
+	continuation := encode(func(f *http2.Framer) error { return f.WriteContinuation(1, true, []byte("end")) })
 	join := slices.Concat[[]byte]
 
 	synctest.Test(t, func(t *testing.T) {
@@ -74,6 +78,9 @@ func TestAcknowledgementsOfBDPPingsAreDelayed(t *testing.T) {
 
 			{what: "during a frame", write: join(bdpAck, small[:12]), wait: bdpAckInterval, want: small[:12]},
 			{what: "after that frame", write: small[12:], want: join(small[12:], bdpAck)},
+
+			{what: "during a header block", write: join(bdpAck, headers), wait: bdpAckInterval, want: headers},
+			{what: "after that block", write: continuation, want: join(continuation, bdpAck)},
 
 			{what: "much data ends the delay", write: join(bdpAck, large), want: join(large, bdpAck)},
 			{what: "more data", write: large, want: large},

@@ -52,7 +52,10 @@ type frameConn struct {
 	partial []byte
 	written []frameHeader // the frames that the current Write completes
 	queued  []byte        // frames that were held back, to be written after the current frame
-	acks    bdpAcks
+	// inHeaders is true until the last frame of a header block has begun. No other frame may come
+	// between the frames of a block (RFC 9113, 4.3).
+	inHeaders bool
+	acks      bdpAcks
 
 	callsOpened atomic.Int64
 	receiving   atomic.Int64 // calls whose handlers have not finished receiving
@@ -272,6 +275,8 @@ func (f *frameConn) Write(p []byte) (int, error) {
 				continue
 			}
 			f.unwritten = frameHeaderBytes + f.writing.length()
+			f.inHeaders = (f.inHeaders || f.writing.kind() == http2.FrameHeaders) &&
+				!f.writing.has(http2.FlagHeadersEndHeaders)
 		}
 		step := min(f.unwritten, len(p)-i)
 		if i, f.unwritten = i+step, f.unwritten-step; f.unwritten == 0 {
@@ -331,10 +336,10 @@ func (f *frameConn) sendWindow(stream, increment uint32) {
 	f.flushQueued() // gRPC notices a broken connection itself
 }
 
-// flushQueued writes the queued frames, unless another frame is partly written. The Write that
-// completes that frame calls it again.
+// flushQueued writes the queued frames, unless another frame or a header block is partly written.
+// The Write that completes it calls flushQueued again.
 func (f *frameConn) flushQueued() error {
-	if f.unwritten > 0 {
+	if f.unwritten > 0 || f.inHeaders {
 		return nil
 	}
 	frames := f.queued
