@@ -48,13 +48,9 @@ func (codec) Marshal(v any) (_ mem.BufferSlice, err error) {
 	return mem.BufferSlice{buffer}, err
 }
 
-// receivePool has the buffers for messages that have arrived in several frames. A pool clears an
-// entire buffer before its use, and gRPC's own has no size between 32 KiB and 1 MiB.
-var receivePool = mem.NewTieredBufferPool(256, 4<<10, 16<<10, 32<<10, 64<<10, 128<<10, 256<<10, 512<<10, 1<<20)
-
 // Unmarshal does not decode. It stores the bytes in v, which is always a *receivedMessage.
 func (codec) Unmarshal(data mem.BufferSlice, v any) error {
-	v.(*receivedMessage).buffer = data.MaterializeToBuffer(receivePool)
+	v.(*receivedMessage).buffer = data.MaterializeToBuffer(mem.DefaultBufferPool())
 	return nil
 }
 

@@ -128,7 +128,7 @@ type operationResult struct {
 	value                                []byte
 	failure                              *operationFailure // nil if the operation was done
 	conditionFailed, found               bool
-	size                                 int32 // of the encoding; set by pipelineResponse.add
+	size                                 int32 // of the encoding; set by measure
 }
 
 // operationFailure has the fields of kvpb.OperationResult that only a failure sets.

@@ -90,7 +90,7 @@ func (s *Server) newGRPCServer(streamsMax int, own ...grpc.ServerOption) *grpc.S
 		grpc.WriteBufferSize(grpcBufferBytes),
 		// Without this option a server ignores experimental.SetDefaultBufferPool.
 		experimental.BufferPool(mem.DefaultBufferPool()),
-		grpc.ReadBufferSize(0),                           // frameConn buffers reads itself
+		grpc.ReadBufferSize(0), // frameConn buffers reads itself
 		grpc.StaticStreamWindowSize(grpcStreamWindowBytes),
 		grpc.StaticConnWindowSize(grpcConnectionWindowBytes),
 		grpc.WaitForHandlers(true),
