@@ -60,7 +60,8 @@ type Config struct {
 	PendingBytesMax int
 	// AppendsInflightMax controls batching (group commit): new proposals wait while this many
 	// batches are not applied, or not durable on this node; default 2. A low value gives larger and
-	// cheaper batches, and a high value lower latency on a slow network.
+	// cheaper batches, and a high value lower latency on a slow network. The last of these batches
+	// also waits until it is as large as the others.
 	AppendsInflightMax int
 
 	// SnapshotEntries and SnapshotBytes start a snapshot once this many entries, or bytes of

@@ -200,6 +200,9 @@ func (n *Node) propose() bool {
 	if p.confChangeTerm == n.term && p.confChangeBlocks || !n.canPropose() || n.refuseUpgrades() || len(p.queue) == 0 {
 		return false
 	}
+	if n.isBatchTooSmall() {
+		return false
+	}
 	if n.isLarge(&p.queue[0]) && n.applies.work > 0 && !waited {
 		p.deferLarge, n.effects.More = true, true
 		return false
@@ -239,6 +242,16 @@ func (n *Node) canPropose() bool {
 	}
 	p.inflight = p.inflight[:copy(p.inflight, p.inflight[settled:])]
 	return len(p.inflight) < n.config.AppendsInflightMax && n.appends.withEntries < n.config.AppendsInflightMax
+}
+
+// isBatchTooSmall reports whether the queued commands should wait, because they would be the last
+// batch that may be in flight and are fewer than the average of the others. A batch costs the same
+// syncs and messages whatever its size. Without this rule, the first command after a large batch
+// would get a batch of its own, and all later commands would wait for the large one to finish.
+func (n *Node) isBatchTooSmall() bool {
+	p := &n.proposals
+	others := len(p.inflight)
+	return others > 0 && others == n.config.AppendsInflightMax-1 && len(p.queue)*others < p.open
 }
 
 // These bound a log entry, in addition to the bounds in Config. A single command that exceeds them
