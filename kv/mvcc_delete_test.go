@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -55,7 +56,7 @@ func TestDeferredTombstonesCannotBeObserved(t *testing.T) {
 	deferred := 0
 	for range 600 {
 		var commands []*Command
-		switch lease := uint64(1 + random.IntN(2)); random.IntN(6) {
+		switch lease := uint64(1 + random.IntN(2)); random.IntN(7) {
 		case 0, 1:
 			var puts []Op
 			for i := random.IntN(10); i < deferringKeys; i += 1 + random.IntN(4) {
@@ -71,6 +72,10 @@ func TestDeferredTombstonesCannotBeObserved(t *testing.T) {
 			commands = []*Command{put(key(), "v"), remove(key())}
 		case 5:
 			commands = []*Command{{Kind: Compact, Revision: max(eager.Revision(), 2) - random.Uint64N(2)}}
+		case 6: // each commit trims the history
+			compact := &Command{Kind: Compact, Revision: eager.Revision() + 2}
+			commands = append([]*Command{transaction(opDelete(key(), "l")), put("x", ""), compact},
+				slices.Repeat([]*Command{put("x", "")}, 10)...)
 		}
 		results := applyAll(t, eager, commands...)
 		require.NoError(t, deferring.Begin(eager.Applied(), AppendBatch(nil, BatchID{}, commands), nil))
@@ -94,6 +99,9 @@ func TestDeferredTombstonesCannotBeObserved(t *testing.T) {
 			deferring.Thaw()
 		}
 		meta := Meta{Index: eager.Applied()}
+		require.Equal(t, chunksOf(eager.FreezeWithoutHistory(meta)), chunksOf(deferring.FreezeWithoutHistory(meta)))
+		eager.Thaw()
+		deferring.Thaw()
 		frozen, want = deferring.Freeze(meta), chunksOf(eager.Freeze(meta))
 		eager.Thaw()
 		deferring.Maintain(random.IntN(4))

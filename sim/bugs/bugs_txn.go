@@ -84,9 +84,9 @@ func txnBugs() []Bug {
 			Edits: []Edit{{"kv/mvcc_delete.go", `	if found { //`, `	if found && i < d.done { //`}},
 		},
 		{
-			Name:  "deferred-delete-missed-by-snapshot",
-			Title: "a snapshot contains the keys that a large delete has removed and that have no tombstones yet",
-			Edits: []Edit{{"kv/snapshot.go", `deferred.hides(v, s.history.floor)`, `deferred.hides(v, 0)`}},
+			Name:  "deferred-delete-trimmed-early",
+			Title: "the history drops the writes of a large delete before they have their tombstones",
+			Edits: []Edit{{"kv/mvcc_store.go", `d != nil && h.begin >= d.begin`, `d != nil && h.begin > h.end`}},
 		},
 		{
 			Name:  "preview-keeps-keys",

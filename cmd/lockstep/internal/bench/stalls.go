@@ -38,7 +38,7 @@ func newStallsCommand() *cobra.Command {
 		Args:  cli.Args(0, -1),
 		Long: `Measure the latency of puts among puts, gets and deletes at a fixed rate: undisturbed, and while another client performs a long
 operation, in turns. That client reads a backup, lists all keys or compacts the history, again and again with a pause. Or it deletes
---deleted keys with one command. A compaction discards the history of all keys, also in a store that was already running.`,
+--deleted keys with one command. A compaction discards the history of all keys, so a store that is already running needs --during.`,
 		Example: `  lockstep bench stalls
   lockstep bench stalls lockstep-etcd etcd --rate 3000
   lockstep bench stalls --during delete --rate 600`,
@@ -55,11 +55,16 @@ operation, in turns. That client reads a backup, lists all keys or compacts the 
 				return cli.Usagef(c, "--rate must be above 0, --pause at least 0, and --deleted from 1 to %d",
 					deletedKeysMax)
 			}
-			if specs, _ := parseSubjects(words); slices.ContainsFunc(specs, func(s subjectSpec) bool {
-				return !s.Driver.Several
-			}) {
-				return cli.Usagef(c, "only lockstep-grpc, lockstep-stream and the drivers for etcd's API "+
-					"have these operations")
+			specs, _ := parseSubjects(words) // runBench reports the error
+			for _, spec := range specs {
+				if !spec.Driver.Several {
+					return cli.Usagef(c, "the driver %s lacks these operations: use lockstep-grpc, lockstep-stream "+
+						"or a driver for etcd's API", spec.Driver.Name)
+				}
+				if len(spec.addresses()) > 0 && !c.Flags().Changed("during") {
+					return cli.Usagef(c, "a compaction would discard the history of the store at %s: "+
+						"name the operations, as in --during backup,list", spec.Where)
+				}
 			}
 			return runBench(c, &s, words, func(ctx context.Context, s settings) error {
 				return runStalls(ctx, s, operations, d)
