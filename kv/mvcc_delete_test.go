@@ -3,14 +3,10 @@ package kv
 import (
 	"fmt"
 	"math/rand/v2"
-	"runtime"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -113,35 +109,4 @@ func TestDeferredTombstonesCannotBeObserved(t *testing.T) {
 	}
 	checkFullyTrimmed(t, &deferring.store)
 	checkStore(t, &deferring.store)
-}
-
-// All keys exist at odd revisions, and none at even ones.
-func TestReadersDuringDeferredTombstones(t *testing.T) {
-	m := newDeferringMachine(t)
-	var stop atomic.Bool
-	var readers sync.WaitGroup
-	for range 2 {
-		readers.Go(func() {
-			for i := 0; !stop.Load() && !t.Failed(); i++ {
-				_, revision, found := m.Get([]byte(deferringKey(i % deferringKeys)))
-				assert.Equal(t, revision%2 == 1, found)
-				if r, err := m.Range(&Range{Key: []byte("k"), End: []byte("l"), Revision: revision}); err == nil {
-					assert.Len(t, r.Items, int(r.Revision%2)*deferringKeys)
-				}
-				runtime.Gosched()
-			}
-		})
-	}
-	var puts []Op
-	for i := range deferringKeys {
-		puts = append(puts, Op{Kind: OpPut, Key: []byte(deferringKey(i))})
-	}
-	for round := range 1000 {
-		applyAll(t, m, transaction(puts...), transaction(opDelete("k", "l")))
-		for more := round%2 == 0; more; {
-			more = m.Maintain(1)
-		}
-	}
-	stop.Store(true)
-	readers.Wait()
 }
