@@ -25,7 +25,7 @@ type LongOperator interface {
 var _, _ LongOperator = (*lockstepClient)(nil), (*etcdClient)(nil)
 
 func (l lockstepClient) ReadBackup(ctx context.Context) error {
-	return l.Client.Backup(ctx, io.Discard, func(_, _ uint64) {})
+	return l.Client.Backup(ctx, io.Discard, nil)
 }
 
 func (l lockstepClient) ListPrefix(ctx context.Context, prefix []byte) error {

@@ -15,8 +15,9 @@ import (
 // given by the option Node, or else the first of Config.Addresses that can serve a backup.
 //
 // The backup contains every write that was acknowledged before the call. With the option Stale it
-// contains what the node has applied so far, which also works without a leader. progress is called
-// with the bytes written and the total size. The output is usable only if the error is nil.
+// contains what the node has applied so far, which also works without a leader. progress, unless it
+// is nil, is called with the bytes written and the total size. The output is usable only if the
+// error is nil.
 func (c *Client) Backup(ctx context.Context, w io.Writer, progress func(done, of uint64), options ...ReadOption) error {
 	request, addresses := &kvpb.BackupRequest{}, c.config.Addresses
 	for _, o := range options {
@@ -100,6 +101,8 @@ func (d *download) write(r *kvpb.BackupResponse) error {
 	}
 	d.done += uint64(len(r.Data))
 	d.total = max(d.total, r.TotalBytes)
-	d.progress(d.done, d.total)
+	if d.progress != nil {
+		d.progress(d.done, d.total)
+	}
 	return nil
 }
