@@ -37,9 +37,10 @@ up: build ## start three nodes on this machine, with their data in ./data; Ctrl-
 down: build ## stop the nodes that `make up` started; their data stays
 	@bin/lockstep down --dir $(DIR)
 
+# With cgo a node could not set the timer slack of its threads, and would use more CPU time.
 build: ## build bin/lockstep
 	@mkdir -p bin
-	$(GO) build -trimpath -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/lockstep ./cmd/lockstep
+	CGO_ENABLED=0 $(GO) build -trimpath -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/lockstep ./cmd/lockstep
 
 # ARGS="serve --config FILE"
 run: build ## build bin/lockstep and run it with ARGS
