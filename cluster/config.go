@@ -68,6 +68,7 @@ type Config struct {
 	// entries, were applied since the last one. The defaults are 1,000,000 and 256 MiB (or a
 	// quarter of DataBytesMax if that is less, but at least 32 MiB). With a default, the node also
 	// waits until the log since the last snapshot is half as large as the new snapshot would be.
+	// Some nodes reach the default sizes up to a fifth sooner, so that not all write at once.
 	SnapshotEntries uint64
 	SnapshotBytes   uint64
 	// SnapshotRetryTicks is the longest wait before a failed snapshot is retried; default 200. The

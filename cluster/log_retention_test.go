@@ -66,7 +66,9 @@ func TestWhenASnapshotIsDue(t *testing.T) {
 			1<<20 - 64, 140},
 		"a large store":           {Config{}, 10 << 30, 1<<20 - 64, 5 << 10},
 		"a large store, by count": {Config{}, 1 << 30, 64, 4 << 20},
-		"set bytes":               {Config{SnapshotBytes: 256 << 20}, 10 << 30, 1 << 20, 256},
+		"node 1, an eighth more":  {Config{ID: 1}, 1 << 20, 1<<20 - 64, 228},
+		"node 5, a quarter more":  {Config{ID: 5}, 10 << 30, 1<<20 - 64, 4 << 10},
+		"set bytes":               {Config{ID: 1, SnapshotBytes: 256 << 20}, 10 << 30, 1 << 20, 256},
 		"set entries":             {Config{SnapshotEntries: 1_000_000}, 10 << 30, 64, 1_000_000},
 	} {
 		due := func(entries uint64) bool {

@@ -65,6 +65,11 @@ const (
 	// one has at least 1/snapshotLogRatio of the new snapshot's size. A smaller ratio would mean a
 	// longer log, which a restart reads into memory and applies.
 	snapshotLogRatio = 2
+	// All nodes apply the same log, so with equal thresholds all would write their snapshots at the
+	// same time, and every quorum would be slow. Under the default settings a node therefore counts
+	// its log as zero, one or two eighths larger than it is, depending on its number.
+	snapshotStaggerGroups = 3
+	snapshotStaggerPart   = 8
 	// appendOverheadBytes is about what the log writes for an append besides its entries.
 	appendOverheadBytes = 64
 )
@@ -76,6 +81,7 @@ func (t *snapshotTrigger) isSnapshotDue(config *Config, stateBytes uint64) bool 
 	// A restart holds both the state and the log in memory. So once the two take two thirds of the
 	// memory limit, don't wait for the log to grow in proportion to the state.
 	crowded := config.MemoryLimit > 0 && stateBytes+logBytes >= config.MemoryLimit/3*2
+	logBytes += logBytes / snapshotStaggerPart * (NodeNumber(config.ID) % snapshotStaggerGroups)
 	worthwhile := logBytes*snapshotLogRatio >= stateBytes || crowded
 	byEntries, byBytes := t.entries >= config.SnapshotEntries, t.bytes >= config.SnapshotBytes
 	k := config.Machine.Knobs.Value()

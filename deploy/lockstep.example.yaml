@@ -139,8 +139,8 @@ raft:
   # Default: 0. Values: from 0.
   snapshot-entries: 0
 
-  # Take a snapshot after this many bytes of log entries; 0 means half the size of a snapshot, but
-  # at least 256MiB (less on small machines).
+  # Take a snapshot after this many bytes of log entries; 0 means about half the size of a snapshot,
+  # but at least about 256MiB (less on small machines).
   # Default: 0. Values: from 0.
   snapshot-bytes: 0
 

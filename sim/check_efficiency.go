@@ -222,8 +222,12 @@ func (e *efficiencyChecker) checkSnapshotDue(p *process, events []cluster.Event,
 		for i := range since {
 			bytes += len(since[i].entry.GetData()) + entryOnDiskBytes
 		}
+		counted := bytes
+		if n.SnapshotBytes == 0 {
+			counted += bytes / 4 // nodes stagger their default thresholds by up to that
+		}
 		if len(since) < cmp.Or(n.SnapshotEntries, n.Knobs.SnapshotEntries.Or(defaultSnapshotEntries)) &&
-			bytes < cmp.Or(n.SnapshotBytes, n.Knobs.SnapshotBytes.Or(defaultSnapshotBytes)) {
+			counted < cmp.Or(n.SnapshotBytes, n.Knobs.SnapshotBytes.Or(defaultSnapshotBytes)) {
 			e.w.fail("economy", "n%d begins a snapshot at index %d, only %d entries and %d bytes after its last one",
 				p.number, index, len(since), bytes)
 		}

@@ -83,8 +83,8 @@ var settingDocs = map[string]Doc{
 	"raft.snapshot-entries": {
 		"take a snapshot after this many log entries; 0 means a million, or more for a large store", ""},
 	"raft.snapshot-bytes": {
-		"take a snapshot after this many bytes of log entries; 0 means half the size of a snapshot, but at " +
-			"least 256MiB (less on small machines)", ""},
+		"take a snapshot after this many bytes of log entries; 0 means about half the size of a snapshot, but " +
+			"at least about 256MiB (less on small machines)", ""},
 	"raft.tail-entries": {
 		"most applied entries that are kept for slow followers; a follower that lags further gets a snapshot; " +
 			"0 means 10,000, or more for a large store", ""},
