@@ -7,6 +7,7 @@ import (
 	"math"
 
 	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 )
 
@@ -69,6 +70,9 @@ func (e *etcdClient) CompactAll(ctx context.Context) error {
 	r, err := c.Range(ctx, &etcdpb.RangeRequest{Key: []byte{0}})
 	if err == nil {
 		_, err = c.Compact(ctx, &etcdpb.CompactionRequest{Revision: r.GetHeader().GetRevision()})
+	}
+	if errors.Is(err, rpctypes.ErrGRPCCompacted) { // nothing was written since the last compaction
+		return nil
 	}
 	return err
 }

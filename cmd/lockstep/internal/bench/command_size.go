@@ -114,10 +114,11 @@ func (o *sizeOptions) checkFits(s *settings) error {
 	item := float64(s.Workload.KeyBytes + s.Workload.ValueBytes + kv.ItemOverheadBytes)
 	data := keys * item
 	if data+item >= limit/2 {
-		return exit.New(exit.Usage,
-			fmt.Sprintf("use --keys %d or fewer, fewer --nodes, or a higher --memory-limit",
-				int64(limit/2/item*0.99)),
-			"the data takes %s, and a node with %s of memory accepts %s",
+		advice := "use a higher --memory-limit, with a unit as in 2GiB"
+		if fit := int64(limit / 2 / item * 0.99); fit > 0 {
+			advice = fmt.Sprintf("use --keys %d or fewer, fewer --nodes, or a higher --memory-limit", fit)
+		}
+		return exit.New(exit.Usage, advice, "the data takes %s, and a node with %s of memory accepts %s",
 			formatSize(data), formatSize(limit), formatSize(limit/2))
 	}
 	history := float64(o.historyBytes)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
+	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
@@ -51,7 +52,7 @@ compactions succeed. The number doubles until it fails; then the limit is narrow
 
 The benchmark compacts the store's history, so it refuses a running store that has keys of its own.
 
-It exits with code 3 if a store passes with no number, or fails with --kubernetes-nodes.`,
+It exits with code 3 if a store passes no trial. A search takes several minutes for each store.`,
 		Example: `  lockstep bench kubernetes
   lockstep bench kubernetes --for 5s --from 10000 --precision 0.1
   lockstep bench kubernetes lockstep-etcd --kubernetes-nodes 5000 --for 1m`,
@@ -111,6 +112,13 @@ func (k *kubernetesSearch) validate(c *cobra.Command, s *settings, words []strin
 // run measures one store after the other. Each runs only while it is measured.
 func (k *kubernetesSearch) run(ctx context.Context, s settings) error {
 	subjects := s.Subjects
+	for _, spec := range subjects { // a missing binary must not end the run after minutes
+		if spec.Driver.Server == driver.Etcd && len(spec.addresses()) == 0 {
+			if _, err := s.findEtcd(spec.Where); err != nil {
+				return err
+			}
+		}
+	}
 	s.Subjects = nil // the testbed would start all at once, and fill them
 	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
 		var all []kubernetesResult
@@ -202,6 +210,22 @@ func (r *kubernetesResult) add(trial kubeload.Result) {
 	}
 }
 
+// isLowerBound reports whether no trial has shown the store's limit.
+func (r *kubernetesResult) isLowerBound() bool { return r.AtLeast || r.Limit == nil }
+
+// ratioTo formats the ratio to the result of another store. It returns "" unless the limit of that
+// store is known, since the ratio to a lower bound would flatter r.
+func (r *kubernetesResult) ratioTo(first *kubernetesResult) string {
+	if r.Nodes == 0 || first.Nodes == 0 || first.isLowerBound() {
+		return ""
+	}
+	ratio := fmt.Sprintf("%.2f×", float64(r.Nodes)/float64(first.Nodes))
+	if r.isLowerBound() {
+		return "at least " + ratio
+	}
+	return ratio
+}
+
 // printKubernetesTrial prints a trial as soon as it has ended, after a heading if r has no earlier
 // one.
 func (n *testbed) printKubernetesTrial(r *kubernetesResult, t *kubeload.Result) {
@@ -217,6 +241,8 @@ func (n *testbed) printKubernetesTrial(r *kubernetesResult, t *kubeload.Result) 
 	verdict, serverCPU := "passes", "unknown"
 	if t.Verdict != bench.Held {
 		verdict = "fails: " + human.Clean(t.Why)
+	} else if t.Failed > 0 {
+		verdict += fmt.Sprintf(", although %s failed: %s", human.Count(t.Failed, "write"), human.Clean(t.Error))
 	}
 	if t.ServerCPU > 0 {
 		serverCPU = human.Span(t.ServerCPU)
@@ -234,11 +260,11 @@ func (n *testbed) printKubernetesResults(all []kubernetesResult) {
 		nodes, ratio, limit := human.Thousands(r.Nodes), "", ""
 		if r.Nodes == 0 {
 			nodes = "none"
-		} else if r.AtLeast || r.Limit == nil {
+		} else if r.isLowerBound() {
 			nodes = "at least " + nodes
 		}
-		if len(all) > 1 && all[0].Nodes > 0 && r.Limit != nil {
-			ratio = fmt.Sprintf("%.2f×", float64(r.Nodes)/float64(all[0].Nodes))
+		if len(all) > 1 {
+			ratio = r.ratioTo(&all[0])
 		}
 		if r.Limit != nil {
 			limit = fmt.Sprintf("with %s, %s", human.Thousands(r.Limit.Nodes), human.Clean(r.Limit.Why))

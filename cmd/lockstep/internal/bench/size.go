@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
+	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/usage"
 	"github.com/lockstepdb/lockstep/bench/workload"
@@ -46,7 +47,7 @@ type sizeResult struct {
 	HistoryBytes int64      `json:"history_bytes"`
 	Rate         float64    `json:"rate"`
 	Steps        []sizeStep `json:"steps"`
-	// Elections counts those of all steps, except for the first after the nodes were started.
+	// Elections counts those of all steps, except between a start of all nodes and their readiness.
 	Elections uint64 `json:"elections"`
 }
 
@@ -57,7 +58,8 @@ type sizeStep struct {
 	// Rate is in puts per second. Tenths has the rate for each tenth of the keys.
 	Rate   float64   `json:"puts_per_second,omitempty"`
 	Tenths []float64 `json:"tenths_puts_per_second,omitempty"`
-	// P99 and Max are latencies of requests. Failed counts puts that failed or were dropped.
+	// P99 and Max are latencies of requests. Failed counts puts that failed or were dropped, whose
+	// latency is load.Never.
 	P99    time.Duration `json:"p99_ns,omitempty"`
 	Max    time.Duration `json:"max_ns,omitempty"`
 	Failed int           `json:"failed,omitempty"`
@@ -69,6 +71,8 @@ type sizeStep struct {
 	Memory    int64  `json:"memory_bytes"`
 	Disk      int64  `json:"disk_bytes"`
 	Elections uint64 `json:"elections"`
+	// Caveat says why the step did not measure what its name promises.
+	Caveat string `json:"caveat,omitempty"`
 }
 
 // sizeRun is a run of `bench size` in progress.
@@ -246,9 +250,11 @@ func (r *sizeRun) write(ctx context.Context, end int64, stop *atomic.Bool, done 
 func (r *sizeRun) fill(ctx context.Context, s *sizeStep) error {
 	keys, began := int64(r.Workload.Keys), time.Now()
 	last, lastWritten := began, int64(0)
+	// The messages in flight complete in bursts, so the rate of only a few of them means nothing.
+	hasTenths := keys/10 >= int64(4*bulkStreams*r.writer.batch)
 	err := r.write(ctx, keys, new(atomic.Bool), func(written int64, took time.Duration) {
 		s.Max = max(s.Max, took)
-		if written*10/keys > lastWritten*10/keys {
+		if hasTenths && written*10/keys > lastWritten*10/keys {
 			s.Tenths = append(s.Tenths, math.Round(float64(written-lastWritten)/time.Since(last).Seconds()))
 			last, lastWritten = time.Now(), written
 		}
@@ -319,6 +325,9 @@ func (r *sizeRun) restart(ctx context.Context, s *sizeStep) error {
 		return err
 	}
 	s.Bytes, s.Elections = r.mean(ctx, snapshotMetric), r.newElections(ctx)
+	if r.sum(ctx, frozenMetric) == 0 {
+		s.Caveat = "not the worst case: the snapshot was complete before the kill"
+	}
 	r.killAll()
 	return r.startAll(ctx, s, time.Now(), values)
 }
@@ -356,10 +365,11 @@ func (r *sizeRun) snapshot(ctx context.Context, s *sizeStep) error {
 	if err := r.overwriteUntilSnapshot(ctx, new(time.Duration)); err != nil {
 		return err
 	}
-	var lastSeen time.Time
+	lastSeen := time.Now()
+	s.Caveat = fmt.Sprintf("the snapshot ended before or within the first %v of the puts", sizePollInterval)
 	err := r.measurePuts(ctx, s, func() bool {
-		if lastSeen.IsZero() || r.sum(ctx, frozenMetric) > 0 {
-			lastSeen = time.Now()
+		if r.sum(ctx, frozenMetric) > 0 {
+			lastSeen, s.Caveat = time.Now(), ""
 		}
 		return time.Since(lastSeen) > afterSnapshot
 	})
@@ -371,8 +381,12 @@ func (r *sizeRun) snapshot(ctx context.Context, s *sizeStep) error {
 
 // quiet measures puts without a snapshot.
 func (r *sizeRun) quiet(ctx context.Context, s *sizeStep) error {
-	began := time.Now()
-	return r.measurePuts(ctx, s, func() bool { return time.Since(began) > quietTime })
+	began, snapshots := time.Now(), r.sum(ctx, snapshotsMetric)
+	err := r.measurePuts(ctx, s, func() bool { return time.Since(began) > quietTime })
+	if r.sum(ctx, frozenMetric, snapshotsMetric) > snapshots {
+		s.Caveat = "a node wrote a snapshot nevertheless"
+	}
+	return err
 }
 
 // measurePuts overwrites random keys at a fixed rate until done returns true, and records how long
@@ -383,21 +397,24 @@ func (r *sizeRun) measurePuts(ctx context.Context, s *sizeStep, done func() bool
 		return err
 	}
 	subject := r.subjects[0]
-	opened, err := subject.Driver.Open(r.store.Addresses(), 1, r.Timeout)
+	opened, err := subject.Driver.Open(r.store.Addresses(), r.Connections, r.Timeout)
 	if err != nil {
 		return err
 	}
-	defer opened[0].Close()
-	c := uninterruptedClient{opened[0], ctx}
-	// Connect and open a session before the measurement.
-	first := r.writer.workload.Writer(0).Write(workload.Step{Kind: history.Put})
-	c.Do(ctx, &first)
+	defer driver.Close(opened)
+	var clients []load.Client
+	for _, c := range opened {
+		// Connect and open a session before the measurement.
+		first := r.writer.workload.Writer(0).Write(workload.Step{Kind: history.Put})
+		c.Do(ctx, &first)
+		clients = append(clients, uninterruptedClient{c, ctx})
+	}
 	running, stop := context.WithCancel(ctx)
 	defer stop()
 	defer whenDone(ctx, done, stop)()
 	began := time.Now()
 	result, err := load.Run(running, load.Options{
-		Clients: []load.Client{c}, Workload: r.writer.workload, Seed: r.Model.Seed + uint64(len(r.result.Steps)),
+		Clients: clients, Workload: r.writer.workload, Seed: r.Model.Seed + uint64(len(r.result.Steps)),
 		Schedule: schedule, InFlight: r.Model.InFlight, Nap: load.Nap,
 	})
 	switch {
@@ -406,9 +423,8 @@ func (r *sizeRun) measurePuts(ctx context.Context, s *sizeStep, done func() bool
 	case running.Err() == nil || ctx.Err() != nil:
 		return err
 	}
-	latencies, _ := result.Of(0)
-	s.Took, s.P99, s.Max = time.Since(began), latencies.Quantile(.99), latencies.Max()
-	s.Failed = result.Count(history.Refused) + result.Count(history.Unknown) + result.Dropped
+	puts := putLatenciesOf(result)
+	s.Took, s.P99, s.Max, s.Failed = time.Since(began), puts.p99, puts.max, puts.failed
 	return nil
 }
 
@@ -523,7 +539,7 @@ func (r *sizeRun) print() {
 		if d == 0 {
 			return "-"
 		}
-		return human.Span(d)
+		return formatLatency(float64(d))
 	}
 	for _, s := range all.Steps {
 		var notes []string
@@ -543,10 +559,14 @@ func (r *sizeRun) print() {
 		if s.Failed > 0 {
 			notes = append(notes, human.Count(s.Failed, "put")+" failed")
 		}
+		if s.Caveat != "" {
+			notes = append(notes, s.Caveat)
+		}
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\t%d\t%s\n", s.Name, span(s.Took), span(s.P99), span(s.Max),
 			formatSize(s.Memory), formatSize(s.Disk), s.Elections, strings.Join(notes, "; "))
 	}
 	t.Flush()
-	fmt.Fprintf(r.Out, "\np99 and max are latencies at %s puts/s; for fill and overwrite, at full speed.\n",
-		human.Thousands(int(all.Rate)))
+	fmt.Fprintf(r.Out, "\np99 and max are latencies of puts at %s per second.\n"+
+		"For fill and overwrite, max is that of a message of %s at full speed.\n",
+		human.Thousands(int(all.Rate)), human.Count(r.writer.batch, "put"))
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
-	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/spf13/cobra"
 )
 
@@ -34,11 +33,14 @@ func newStallsCommand() *cobra.Command {
 	var d bench.Disturbance
 	c := &cobra.Command{
 		Use:   "stalls [SUBJECT...]",
-		Short: "Measure how long operations delay puts",
+		Short: "Measure put latency during backups, lists, compactions and large deletes",
 		Args:  cli.Args(0, -1),
-		Long: `Measure the latency of puts among puts, gets and deletes at a fixed rate: undisturbed, and while another client performs a long
-operation, in turns. That client reads a backup, lists all keys or compacts the history, again and again with a pause. Or it deletes
---deleted keys with one command. A compaction discards the history of all keys, so a store that is already running needs --during.`,
+		Long: `Send puts, gets and deletes at a fixed rate to each store, by default lockstep-grpc, and measure the latency of the puts. Each round has
+one undisturbed run, and one run for each long operation of --during. Another client performs that operation. It repeats a backup, a list
+of all keys or a compaction after each --pause; it deletes --deleted keys only once in a run. The figures cover the entire run, including
+the pauses. Puts that fail or are dropped count as the slowest.
+
+A compaction discards the history of all keys. So for a store that is already running, you must name the operations with --during.`,
 		Example: `  lockstep bench stalls
   lockstep bench stalls lockstep-etcd etcd --rate 3000
   lockstep bench stalls --during delete --rate 600`,
@@ -49,11 +51,19 @@ operation, in turns. That client reads a backup, lists all keys or compacts the 
 					return cli.Usagef(c, "--during %q: use one or more of %s, with commas between them",
 						name, strings.Join(bench.LongOperations, ", "))
 				}
-				operations = append(operations, name)
+				if !slices.Contains(operations, name) {
+					operations = append(operations, name)
+				}
 			}
-			if !(s.Rate > 0) || d.Pause < 0 || d.DeletedKeys < 1 || d.DeletedKeys > deletedKeysMax {
-				return cli.Usagef(c, "--rate must be above 0, --pause at least 0, and --deleted from 1 to %d",
-					deletedKeysMax)
+			switch {
+			case !(s.Rate > 0 && s.Rate <= load.RateMax):
+				return cli.Usagef(c, "--rate %g is not above 0 and up to %d", s.Rate, load.RateMax)
+			case s.Model.For <= 0:
+				return cli.Usagef(c, "--for %v is not above 0", s.Model.For)
+			case d.Pause < 0:
+				return cli.Usagef(c, "--pause %v is negative", d.Pause)
+			case d.DeletedKeys < 1 || d.DeletedKeys > deletedKeysMax:
+				return cli.Usagef(c, "--deleted %d is not from 1 to %d", d.DeletedKeys, deletedKeysMax)
 			}
 			specs, _ := parseSubjects(words) // runBench reports the error
 			for _, spec := range specs {
@@ -84,7 +94,8 @@ operation, in turns. That client reads a backup, lists all keys or compacts the 
 }
 
 // stallResult is the result of `bench stalls` for one store and one long operation. The lists of
-// latencies are those of puts, in nanoseconds, with one entry for each round.
+// latencies are those of puts, in nanoseconds, with one entry for each round. A put that failed or
+// was dropped counts as load.Never.
 type stallResult struct {
 	Store  string    `json:"store"`
 	During string    `json:"during"`
@@ -110,6 +121,9 @@ func runStalls(ctx context.Context, s settings, operations []string, d bench.Dis
 			aborted = n.abortError(ctx, n.measureStalls(ctx, n.subjects[at/len(operations)], d, &all[at]))
 		}
 		all = slices.DeleteFunc(all, func(r stallResult) bool { return len(r.P99) == 0 })
+		if len(all) == 0 {
+			return aborted
+		}
 		return errors.Join(aborted, n.reportResults(jsonResults{Stalls: all}, aborted, func() { n.printStalls(all) }))
 	})
 }
@@ -134,16 +148,16 @@ func (n *testbed) measureStalls(
 	if err != nil {
 		return fmt.Errorf("%s: %w", subject.Name, err)
 	}
-	puts, _ := r.Of(history.Put)
+	puts := putLatenciesOf(r.Result)
 	result.Store, result.During = subject.Name, d.Operation
-	result.P50 = append(result.P50, float64(puts.Quantile(.5)))
-	result.P99 = append(result.P99, float64(puts.Quantile(.99)))
-	result.Max = append(result.Max, float64(puts.Max()))
+	result.P50 = append(result.P50, float64(puts.p50))
+	result.P99 = append(result.P99, float64(puts.p99))
+	result.Max = append(result.Max, float64(puts.max))
 	result.Lag = append(result.Lag, float64(r.Lag.Quantile(.99)))
 	for _, t := range took {
 		result.Took = append(result.Took, float64(t))
 	}
-	result.Failed += r.Ended() - r.Count(history.Done) + r.Dropped
+	result.Failed += puts.failed
 	return nil
 }
 
@@ -154,7 +168,7 @@ func (n *testbed) printStalls(all []stallResult) {
 		if len(nanos) == 0 {
 			return ""
 		}
-		return human.Span(time.Duration(statistics.Median(nanos)))
+		return formatLatency(statistics.Median(nanos))
 	}
 	t := n.newTable(tabwriter.AlignRight)
 	fmt.Fprintln(t, "\tduring\twhich takes\tp50\tp99\t\tmax\tworst\tfailed\tgenerator's lag, p99\t")
@@ -162,11 +176,21 @@ func (n *testbed) printStalls(all []stallResult) {
 	for _, r := range all {
 		p99 := statistics.Median(r.P99)
 		if r.During == undisturbed {
-			alone = max(p99, 1)
+			alone = p99
 		}
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%.2f×\t%s\t%s\t%s\t%s\t\n", r.Store, r.During, median(r.Took), median(r.P50),
-			median(r.P99), p99/alone, median(r.Max), human.Span(time.Duration(slices.Max(r.Max))),
+		ratio := ""
+		if p99 > 0 && alone > 0 && max(p99, alone) <= float64(load.LengthMax) {
+			ratio = fmt.Sprintf("%.2f×", p99/alone)
+		}
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", r.Store, r.During, median(r.Took), median(r.P50),
+			median(r.P99), ratio, median(r.Max), formatLatency(slices.Max(r.Max)),
 			human.Thousands(r.Failed), median(r.Lag))
 	}
 	t.Flush()
+	for _, r := range all {
+		if len(r.Took) > 0 && slices.Max(r.Took) > float64(n.Model.For) {
+			fmt.Fprintf(n.Out, "\nnote: %s: %s took up to %s, but a run lasts only %v: use a longer --for\n",
+				r.Store, r.During, formatLatency(slices.Max(r.Took)), n.Model.For)
+		}
+	}
 }

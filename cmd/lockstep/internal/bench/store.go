@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -145,18 +146,28 @@ const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
 // the directory "peers" next to this executable. If that directory has the program driver-etcd,
 // etcdDriver uses it, because it can identify the leader and the generic fallback driver cannot.
 func (s *settings) etcdDriver(binary string) (driver.Driver, error) {
-	peers := filepath.Join(filepath.Dir(s.Binary), "peers")
-	if binary == "" {
-		binary = filepath.Join(peers, "etcd")
-	}
-	if _, err := os.Stat(binary); err != nil {
-		return nil, exit.New(exit.Usage, "run `make peers`, or use etcd@PATH", "there is no etcd at %s", binary)
+	binary, err := s.findEtcd(binary)
+	if err != nil {
+		return nil, err
 	}
 	command := fmt.Sprintf(etcdCommand, quote.Word(binary))
-	if program := filepath.Join(peers, "driver-etcd"); fileExists(program) {
+	if program := s.peerProgram("driver-etcd"); fileExists(program) {
 		return speaker.New(program, command)
 	}
 	return &opaqueDriver{name: "etcd", command: shell.Command(command).Line}, nil
+}
+
+// findEtcd returns binary, or the default etcd binary if that is empty. The file must exist.
+func (s *settings) findEtcd(binary string) (string, error) {
+	if binary = cmp.Or(binary, s.peerProgram("etcd")); !fileExists(binary) {
+		return "", exit.New(exit.Usage, "run `make peers`, or use etcd@PATH", "there is no etcd at %s", binary)
+	}
+	return binary, nil
+}
+
+// peerProgram returns the path of a program that `make peers` builds.
+func (s *settings) peerProgram(name string) string {
+	return filepath.Join(filepath.Dir(s.Binary), "peers", name)
 }
 
 func fileExists(name string) bool {

@@ -28,6 +28,8 @@ const (
 	fillBytes   = 100 << 10
 	// setupTimeout bounds each step before and after the load.
 	setupTimeout = 2 * time.Minute
+	// cleanupTimeout bounds the delete of the keys after an interruption.
+	cleanupTimeout = 5 * time.Second
 	// reportInterval is the time between calls of Options.Progress during the load.
 	reportInterval = 500 * time.Millisecond
 )
@@ -102,6 +104,11 @@ func Run(ctx context.Context, o Options) (Result, error) {
 		}
 		t.servers = append(t.servers, a)
 	}
+	for i, a := range t.servers { // empty would retry a wrong address for minutes
+		if _, err := a.revision(ctx); err != nil {
+			return Result{}, fmt.Errorf("the node at %s does not answer: %w", o.Addresses[i%len(o.Addresses)], err)
+		}
+	}
 	if err := t.requireUnused(ctx); err != nil {
 		return Result{}, err
 	}
@@ -112,6 +119,13 @@ func Run(ctx context.Context, o Options) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	defer func() {
+		if ctx.Err() != nil { // interrupted; if this delete fails, the next trial removes the keys
+			bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+			defer cancel()
+			_, _ = t.servers[0].deletePrefix(bounded, Prefix)
+		}
+	}()
 	if err := t.fill(ctx); err != nil {
 		return Result{}, fmt.Errorf("the objects of %d Kubernetes nodes could not be written: %w", o.Nodes, err)
 	}
@@ -129,7 +143,7 @@ func (t *trial) requireUnused(ctx context.Context) error {
 	for _, outside := range [][2][]byte{{{0}, key}, {end, {0}}} {
 		r, err := a.read(ctx, &pb.RangeRequest{Key: outside[0], RangeEnd: outside[1], CountOnly: true})
 		if err != nil {
-			return fmt.Errorf("the store does not answer: %w", err)
+			return fmt.Errorf("the store's keys could not be counted: %w", err)
 		}
 		if r.Count > 0 {
 			return ErrNotEmpty

@@ -64,6 +64,26 @@ func TestATrialPassesAndLeavesNoKeys(t *testing.T) {
 	require.Equal(t, revision, found)
 }
 
+func TestAnInterruptedTrialDeletesItsKeys(t *testing.T) {
+	t.Parallel()
+	o := startNode(t)
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	o.Progress = func(step string, _ float64) {
+		if step == "opening the watches" { // all objects are written
+			interrupt()
+		}
+	}
+	_, err := Run(ctx, o)
+	require.Error(t, err)
+	a, err := dialAPIServer(o.Addresses[0], o.Timeout)
+	require.NoError(t, err)
+	defer a.close()
+	all, err := a.read(t.Context(), &pb.RangeRequest{Key: []byte{0}, RangeEnd: []byte{0}, CountOnly: true})
+	require.NoError(t, err)
+	require.Zero(t, all.Count)
+}
+
 // tamperedStream passes each received watch response to a function.
 type tamperedStream struct {
 	grpc.ClientStream
