@@ -35,9 +35,11 @@ const (
 
 // RunDisturbed is like Run, while a client with its own connections performs the operation of d. It
 // also returns how long each of those operations took. filled receives the number of keys that were
-// written for a delete so far.
+// written for a delete so far. waiting is called if the last operation outlasts the run by a
+// second, with the longest time that it may still take.
 func (s *Subject) RunDisturbed(
 	ctx context.Context, m Model, d Disturbance, filled func(int), progress func(load.Progress),
+	waiting func(time.Duration),
 ) (r *Result, took []time.Duration, err error) {
 	clients, err := s.Driver.Open(s.Store.Addresses(), 1, longOperationTimeout)
 	if err != nil {
@@ -88,8 +90,14 @@ func (s *Subject) RunDisturbed(
 	}()
 	r, err = s.Run(ctx, m, progress)
 	stop()
-	err = errors.Join(err, <-failed)
-	return r, took, err
+	var last error
+	select {
+	case last = <-failed:
+	case <-time.After(time.Second):
+		waiting(longOperationTimeout)
+		last = <-failed
+	}
+	return r, took, errors.Join(err, last)
 }
 
 // fillPrefix creates the given number of keys under a prefix.

@@ -143,7 +143,9 @@ func (n *testbed) measureStalls(
 			n.line.Show(what+"fill", fmt.Sprintf("%s %s: %s of %s keys written",
 				progress.Bar(float64(done), float64(d.DeletedKeys)), subject.Name, human.Thousands(done),
 				human.Thousands(d.DeletedKeys)))
-		}, show)
+		}, show, func(limit time.Duration) {
+			n.line.Show(what+"wait", fmt.Sprintf("%s: waiting up to %v for the operation to end", what, limit))
+		})
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", subject.Name, err)
