@@ -141,7 +141,9 @@ func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 		for _, next := range []string{"127.0.0.2", "127.0.0.3"} {
 			f.nodes[0].kill()
 			dns.point() // for a moment it has none
+			f.mu.Lock() // a handler of the stopped server may still read the address
 			f.nodes[0].address = net.JoinHostPort(next, port)
+			f.mu.Unlock()
 			f.nodes[0].restart(t)
 			dns.point(next)
 			changed := time.Now()
