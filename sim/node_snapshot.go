@@ -192,7 +192,7 @@ func onTransferChunk(w *World, ev *event) {
 		job.duplicate(w)
 	default:
 		disk := w.process(job.to).disk.throughput.enqueue(w.now, job.chunkBytes)
-		w.reschedule(ev, max(disk, w.network.transmit(job.from, job.to, job.chunkBytes)))
+		w.reschedule(ev, max(disk, w.network.transmitChunk(job.from, job.to, job.chunkBytes)))
 	}
 }
 

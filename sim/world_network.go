@@ -106,18 +106,27 @@ const replayMax = 10_000_000_000
 // latency draws the delay, in nanoseconds, of a message between two processes. Number 0 stands for
 // the clients. The message leaves when its sender's CPU is free.
 func (n *network) latency(from, to uint64) int64 {
+	d, late := n.drawLatency(from, to)
+	if late > 0 {
+		n.w.promptness.disturb(late)
+	}
+	return d + late
+}
+
+// drawLatency draws the usual delay of a message, and the additional one with which it is
+// reordered, or 0.
+func (n *network) drawLatency(from, to uint64) (d, late int64) {
 	p := &n.w.plan.Network
 	random := n.links[from][to]
-	d := random.Between(int64(p.LatencyMin), int64(p.LatencyMax)) + n.slow[from] + n.slow[to]
-	late, hit := random.Between(0, int64(p.ReorderMax)), random.Hit(p.ReorderPPM)
-	if hit {
-		d += late
-		n.w.promptness.disturb(late)
+	d = random.Between(int64(p.LatencyMin), int64(p.LatencyMax)) + n.slow[from] + n.slow[to]
+	late = random.Between(0, int64(p.ReorderMax))
+	if !random.Hit(p.ReorderPPM) {
+		late = 0
 	}
 	if from != 0 {
 		d += n.w.process(from).cpuWait()
 	}
-	return d
+	return d, late
 }
 
 var probeLinkQueue = newProbe("narrow link", "data had to wait for a link of low throughput")
@@ -125,9 +134,22 @@ var probeLinkQueue = newProbe("narrow link", "data had to wait for a link of low
 // packetHeaderBytes is about what the protocols below add to a message.
 const packetHeaderBytes = 64
 
-// transmit draws the delay, in nanoseconds, of that many bytes from one process to another. It is
-// the latency plus the wait in the queues of narrow links, and for retransmissions.
+// transmit draws the delay, in nanoseconds, of that many bytes from one process to another.
 func (n *network) transmit(from, to uint64, bytes int) int64 {
+	return n.queueWait(from, to, bytes) + n.latency(from, to)
+}
+
+// transmitChunk draws the time from one chunk of a snapshot to the next. It omits reordering: a
+// real sender does not wait for each chunk, so the delays of late chunks don't add up.
+func (n *network) transmitChunk(from, to uint64, bytes int) int64 {
+	wait := n.queueWait(from, to, bytes)
+	d, _ := n.drawLatency(from, to)
+	return wait + d
+}
+
+// queueWait draws how long that many bytes wait in the queues of narrow links, and for
+// retransmissions.
+func (n *network) queueWait(from, to uint64, bytes int) int64 {
 	wait := n.outbound[from].enqueue(n.w.now, bytes+packetHeaderBytes)
 	wait = max(wait, n.inbound[to].enqueue(n.w.now, bytes+packetHeaderBytes))
 	if wait > 0 {
@@ -138,7 +160,7 @@ func (n *network) transmit(from, to uint64, bytes int) int64 {
 			wait += int64(r.fault.Latency)
 		}
 	}
-	return wait + n.latency(from, to)
+	return wait
 }
 
 // clientLatency draws, from a client's own random stream, the delay between that client and p.
