@@ -30,6 +30,8 @@ var sequential = []string{
 // cpuBoundTests are long single-goroutine tests in packages whose other tests need the race
 // detector. They run without it.
 var cpuBoundTests = map[string][]string{
+	// This test counts allocations, which the race detector changes.
+	"cluster/server": {"TestAPutAllocatesLittleMoreThanGRPCDoes"},
 	"linearizability": {"TestComparisonTable", "TestPorcupineJepsenLogs", "TestPorcupineKeyValueLogs",
 		"TestTiersAgreeWithPorcupine"},
 	"linearizability/search": {"TestLongHistoryTakesLinearTimeAndMemory", "TestSearchAgreesWithExhaustiveSearch"},
