@@ -38,6 +38,9 @@ func (n *Node) isDiskHung() bool {
 	return n.appendTicks() >= hangElections*uint64(n.config.ElectionTicks)
 }
 
+// DiskHangs returns Status.DiskHangs, without the cost of a Status.
+func (n *Node) DiskHangs() bool { return n.isDiskHung() }
+
 // probeDisk tests the disk by rewriting the unchanged hard state, unless a write is in progress or
 // the node has no hard state yet.
 func (n *Node) probeDisk() {

@@ -29,6 +29,8 @@ type Batch struct {
 	more            bool  // requests were left for the next turn
 	canceledBackups []any // Request.Owner of each backup that was canceled
 	bytes           int   // size of the messages in Events
+	// diskHangs is set by Replica.Turn, and reaches the Inbox when the batch is passed to Take.
+	diskHangs bool
 }
 
 // reset empties the batch. It keeps the arrays, but drops the references in them.
@@ -53,8 +55,9 @@ type Inbox struct {
 	openMax int
 	// reason is ReasonNone while the Inbox is open. Otherwise requests are refused with it, and
 	// most other input is dropped.
-	reason  cluster.Reason
-	dropped uint64
+	reason    cluster.Reason
+	dropped   uint64
+	diskHangs bool // as of the last turn
 }
 
 // NewInbox returns an Inbox that admits up to openMax requests without a response.
@@ -79,6 +82,10 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 		return i.reason
 	}
 	if i.open >= cluster.QueueLimit(r.Command, i.openMax) || r.Kind == Backup && i.backups == BackupsMax {
+		if i.diskHangs {
+			// The queue won't drain, and a client that is refused as overload stays with its node.
+			return cluster.ReasonNoLeader
+		}
 		return cluster.ReasonOverloaded
 	}
 	if r.Kind == Backup {
@@ -177,6 +184,7 @@ func (i *Inbox) Tick() { i.batch.Tick = true }
 // new queue. answered is the number of responses since the last call. Requests beyond turnWorkMax
 // stay queued, and Replica.More then asks for another turn.
 func (i *Inbox) Take(spare Batch, answered int) Batch {
+	i.diskHangs = spare.diskHangs
 	spare.reset()
 	out := i.batch
 	i.batch = spare
