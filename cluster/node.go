@@ -48,6 +48,8 @@ type Node struct {
 	memberMemory map[uint64]uint64
 	replacements replacements
 
+	leaderHeardAt uint64 // tick of the last message from a leader
+
 	timeoutNow *raftpb.Message // a MsgTimeoutNow that waits for a membership change
 	campaignAt uint64          // tick at which to campaign (see onPeerExited), or 0
 
@@ -359,6 +361,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	if !isValidMessage(m, n.config.ID) || n.lostEntries != nil {
 		return
 	}
+	n.noteLeaderMessage(m)
 	take := true
 	switch m.GetType() {
 	case raftpb.MsgVote, raftpb.MsgPreVote:

@@ -35,6 +35,7 @@ func (n *Node) onTick(now, wall int64) {
 	}
 	n.noteActiveMembers()
 	n.raw.Tick()
+	n.forgetSilentLeader()
 	n.campaignIfDue()
 	n.leaderLease.onTick(n.clock.ticks, n.config.ElectionTicks)
 	n.expireProposals()

@@ -137,7 +137,10 @@ func (r *Replica) forward(id uint64, e *openRequest) {
 	if e.Kind == Write && e.Command.BatchVersion() > max(1, r.node.Applies(r.role.Leader)) {
 		// The leader runs an older release, which cannot decode this command and would close the
 		// connection. All other requests on that connection would then have an unknown outcome.
-		r.respond(id, e, r.olderLeaderRefusal())
+		r.respond(id, e, cluster.Reply{
+			Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader},
+			Leader: r.role.Leader,
+		})
 		return
 	}
 	f := Forward{To: r.role.Leader, ID: id, Request: e.Request}
@@ -149,17 +152,4 @@ func (r *Replica) forward(id uint64, e *openRequest) {
 	}
 	e.forwarded, e.peer, e.dispatchRole = true, f.To, r.role
 	r.effects.Forwards = append(r.effects.Forwards, f)
-}
-
-// olderLeaderRefusal returns the reply to a command that the leader's release can't decode. Clients
-// don't retry ReasonMembersBehind, so only a ready node gives it. A learner that is cut off keeps
-// its last leader forever, and would not learn that this leader was upgraded or replaced.
-func (r *Replica) olderLeaderRefusal() cluster.Reply {
-	if !r.node.Status().Ready {
-		return cluster.Reply{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}
-	}
-	return cluster.Reply{
-		Outcome: cluster.Refused, Reason: cluster.ReasonMembersBehind, Behind: []uint64{r.role.Leader},
-		Leader: r.role.Leader,
-	}
 }

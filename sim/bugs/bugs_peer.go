@@ -145,5 +145,11 @@ func releaseBugs() []Bug {
 `, `r.node.Applies(r.config.Node) {
 `}},
 		},
+		{
+			Name:  "learner-keeps-silent-leader",
+			Title: "a learner that is cut off keeps its leader, and refuses commands because of that leader's release",
+			Edits: []Edit{{"cluster/tick.go", `	n.forgetSilentLeader()
+`, ``}},
+		},
 	}
 }

@@ -1,5 +1,5 @@
-# A learner is cut off while its leader runs an older release, and the cluster is then upgraded.
-# The learner must not keep refusing a watch as "members behind", or its client never leaves it.
+# With the bug learner-keeps-silent-leader of sim/bugs (a learner that is cut off keeps its leader, and refuses commands because of that leader's release)
+# this run fails the check "liveness".
 version: 1
 seed: 2
 profile: standard
