@@ -14,6 +14,9 @@ import (
 type finalChecks struct {
 	operations []plan.Operation
 	sent       int
+	// droppedForMemory is set if a follower has dropped entries for lack of memory since the last
+	// request was sent.
+	droppedForMemory bool
 }
 
 // finalCheckTime is how long a client may retry each request that tests the cluster at the end of a
@@ -31,6 +34,7 @@ func (w *World) nextFinalCheck() bool {
 	}
 	o := &w.finalChecks.operations[w.finalChecks.sent]
 	w.finalChecks.sent++
+	w.finalChecks.droppedForMemory = false
 	w.clients[0].begin(&call{plan: o, isFinalCheck: true})
 	return true
 }
@@ -71,8 +75,8 @@ func (w *World) finalRequests() (all []plan.Operation) {
 
 // checkFinalRequest verifies that call k, which tests the quiescent cluster at the end of a run,
 // has succeeded. It excuses a failure that the plan's limit on data, an expired session, an
-// unreliable network or a lost quorum explains. d holds the call's outcome, and last is the last
-// answer that the client got, or nil.
+// unreliable network, a follower's memory limit or a lost quorum explains. d holds the call's
+// outcome, and last is the last answer that the client got, or nil.
 func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 	reason := d.Reason
 	if d.Outcome == policy.Unknown && last != nil {
@@ -88,6 +92,9 @@ func (w *World) checkFinalRequest(k *call, d *policy.Decision, last *answer) {
 		w.plan.Network.LossPPM+w.plan.Network.ReorderPPM > 0:
 		// The failure is legitimate: the network may lose or delay the request, and a client
 		// without a session does not retry it.
+	case d.Outcome == policy.Unknown && !w.plan.Clients.Sessions && w.finalChecks.droppedForMemory:
+		// The failure is legitimate: the write waits until a follower has saved its snapshot. The
+		// cluster must still become quiescent, so the follower can't drop entries forever.
 	case !w.canLose(nil): // an earlier membership change has destroyed the quorum
 		w.probe(probeNoQuorum)
 		w.finished = true

@@ -290,8 +290,11 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 		case cluster.EventDiskReserve:
 			c.diskReported = c.w.now
 		case cluster.EventReceive:
-			if c.calm && c.isDroppedForMemory(p, events[i].Message) {
-				c.disturb(0)
+			if c.isDroppedForMemory(p, events[i].Message) {
+				c.w.finalChecks.droppedForMemory = true
+				if c.calm {
+					c.disturb(0)
+				}
 			}
 		}
 	}
