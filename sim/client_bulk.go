@@ -106,7 +106,7 @@ func (c *bulkClient) runRound(r *plan.Stream) {
 	case 0, 1, 2:
 		c.put(r, from, to, kv.Op{})
 	case 3, 4, 8:
-		c.writeTxn(r, []kv.Op{{Kind: kv.OpDelete, Key: key, End: end}}, func(bool) {})
+		c.deleteRange(r, key, end)
 	case 5, 6:
 		c.putWithLease(r, from, to)
 	case 7:
@@ -121,6 +121,16 @@ func (c *bulkClient) runRound(r *plan.Stream) {
 		}
 		c.list(&kv.Range{Key: key, End: end, Limit: 1 + (to-from)/(1+r.Below(6)), Reverse: r.Below(3) == 0}, r)
 	}
+}
+
+// deleteRange deletes the keys [key, end). Half of the time it then starts a backup at once, while
+// the keys of a large delete may still lack their tombstones.
+func (c *bulkClient) deleteRange(r *plan.Stream, key, end []byte) {
+	c.writeTxn(r, []kv.Op{{Kind: kv.OpDelete, Key: key, End: end}}, func(ok bool) {
+		if ok && !c.w.healed && r.Below(2) == 0 {
+			c.w.startBackup(&plan.Operation{Node: 1 + r.Below(c.w.plan.Nodes), Number: c.writes})
+		}
+	})
 }
 
 // put writes the keys [from, to) with the lease and options of template, in one transaction after

@@ -89,6 +89,11 @@ func txnBugs() []Bug {
 			Edits: []Edit{{"kv/mvcc_store.go", `d != nil && h.begin >= d.begin`, `d != nil && h.begin > h.end`}},
 		},
 		{
+			Name:  "deferred-delete-missed-by-snapshot",
+			Title: "a snapshot or backup contains the keys of a large delete that have no tombstones yet",
+			Edits: []Edit{{"kv/snapshot.go", `v != nil && !s.view.deferred.hides(v, s.history.floor)`, `v != nil`}},
+		},
+		{
 			Name:  "preview-keeps-keys",
 			Title: "during a large delete, gets return its revision and the keys that it deletes",
 			Edits: []Edit{{"kv/apply_preview.go", `			return nil, p.revision
