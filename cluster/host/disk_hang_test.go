@@ -114,6 +114,43 @@ func TestAnotherNodeLeadsWhenTheDiskHangs(t *testing.T) {
 	require.Equal(t, "after", value)
 }
 
+// With two voters a leader can't resign. If it sent clients elsewhere, the follower would forward
+// their writes to it again until the deadline.
+func TestRefusalOfAFullQueueWhileTheDiskHangs(t *testing.T) {
+	for name, c := range map[string]struct {
+		node func(*group) *member
+		want cluster.Reason
+	}{
+		"leader":   {(*group).leader, cluster.ReasonOverloaded},
+		"follower": {(*group).follower, cluster.ReasonNoLeader},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const pendingMax = 4
+			g := newGroup(t, 2, func(c *Config) { c.Server.PendingMax = pendingMax })
+			gates := g.withHangingDisks()
+			t.Cleanup(g.kill)
+			g.start().leader().mustPut("k", "before")
+			hung := c.node(g)
+			gates[hung.id].Lock()
+			defer gates[hung.id].Unlock()
+			hung.submitAsync()
+			eventually(t, "the node notices", func() bool { return hung.host.Status().DiskHangs })
+			// The inbox learns of the hang within two turns.
+			age := hung.host.Status().AppendNanos
+			for range 2 {
+				eventually(t, "another tick", func() bool { return hung.host.Status().AppendNanos > age })
+				age = hung.host.Status().AppendNanos
+			}
+			for range pendingMax {
+				hung.submitAsync()
+			}
+			reply := <-hung.submitAsync()
+			require.Equal(t, cluster.Refused, reply.Outcome)
+			require.Equal(t, c.want, reply.Reason)
+		})
+	}
+}
+
 // A supervisor can only start a node again whose process has ended.
 func TestAFailureEndsTheNodeThoughTheDiskHangs(t *testing.T) {
 	g, gates := hangingGroup(t, 1)

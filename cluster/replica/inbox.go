@@ -29,8 +29,9 @@ type Batch struct {
 	more            bool  // requests were left for the next turn
 	canceledBackups []any // Request.Owner of each backup that was canceled
 	bytes           int   // size of the messages in Events
-	// diskHangs is set by Replica.Turn, and reaches the Inbox when the batch is passed to Take.
-	diskHangs bool
+	// hungFollower is true if the node's disk hangs and the node is not the leader. Replica.Turn
+	// sets it, and it reaches the Inbox when the batch is passed to Take.
+	hungFollower bool
 }
 
 // reset empties the batch. It keeps the arrays, but drops the references in them.
@@ -55,9 +56,9 @@ type Inbox struct {
 	openMax int
 	// reason is ReasonNone while the Inbox is open. Otherwise requests are refused with it, and
 	// most other input is dropped.
-	reason    cluster.Reason
-	dropped   uint64
-	diskHangs bool // as of the last turn
+	reason       cluster.Reason
+	dropped      uint64
+	hungFollower bool // as of the last turn
 }
 
 // NewInbox returns an Inbox that admits up to openMax requests without a response.
@@ -82,8 +83,9 @@ func (i *Inbox) Admit(r Request) cluster.Reason {
 		return i.reason
 	}
 	if i.open >= cluster.QueueLimit(r.Command, i.openMax) || r.Kind == Backup && i.backups == BackupsMax {
-		if i.diskHangs {
+		if i.hungFollower {
 			// The queue won't drain, and a client that is refused as overload stays with its node.
+			// A leader does refuse as overload, since no other node could serve the request.
 			return cluster.ReasonNoLeader
 		}
 		return cluster.ReasonOverloaded
@@ -184,7 +186,7 @@ func (i *Inbox) Tick() { i.batch.Tick = true }
 // new queue. answered is the number of responses since the last call. Requests beyond turnWorkMax
 // stay queued, and Replica.More then asks for another turn.
 func (i *Inbox) Take(spare Batch, answered int) Batch {
-	i.diskHangs = spare.diskHangs
+	i.hungFollower = spare.hungFollower
 	spare.reset()
 	out := i.batch
 	i.batch = spare

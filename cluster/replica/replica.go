@@ -87,7 +87,7 @@ func (r *Replica) Turn(now, wall int64, b *Batch) {
 	clear(r.events)
 	r.events, r.nextEvent = r.events[:0], 0
 	r.stopping, r.backlog = r.stopping || b.stop, b.more
-	b.diskHangs = r.node.DiskHangs()
+	b.hungFollower = r.role.State != cluster.Leader && r.node.DiskHangs()
 	if b.Tick {
 		tick := cluster.Event{Kind: cluster.EventTick, Now: now, Wall: wall}
 		if r.tickedAt != 0 {
