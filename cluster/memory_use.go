@@ -5,10 +5,13 @@ type MemoryUse struct {
 	Store     uint64 // keys and old versions; see kv.Machine.HeldBytes
 	Log       uint64 // the log entries in memory
 	Proposals uint64 // the commands that wait to be batched into an entry
+	OverLimit bool   // memory is so short that the node accepts no entries from its leader
 }
 
 // MemoryUse returns the memory that the node holds. Only the goroutine that calls Step may call it.
 func (n *Node) MemoryUse() MemoryUse {
 	store, _ := n.machine.HeldBytes()
-	return MemoryUse{Store: store, Log: n.log.bytes, Proposals: uint64(n.proposals.queuedBytes)}
+	return MemoryUse{
+		Store: store, Log: n.log.bytes, Proposals: uint64(n.proposals.queuedBytes), OverLimit: n.overMemoryLimit(),
+	}
 }

@@ -63,7 +63,7 @@ type promptnessChecker struct {
 type promptnessMark struct {
 	at      int64
 	allowed int64  // the sum of the allowed delays that were over
-	applied uint64 // the highest index that all serving members had applied
+	applied uint64 // the highest index that all serving members had applied, and the leader synced
 }
 
 // arrival is a turn of a node in which requests arrived.
@@ -231,7 +231,12 @@ func (c *promptnessChecker) mark() promptnessMark {
 		m.allowed = c.allowedBefore
 	}
 	for _, q := range c.serving {
-		m.applied = min(m.applied, q.node.Marks().Applied)
+		marks := q.node.Marks()
+		m.applied = min(m.applied, marks.Applied)
+		if q.role.State == cluster.Leader {
+			// A leader may apply an entry before its own sync, which the next proposal waits for.
+			m.applied = min(m.applied, marks.Last)
+		}
 	}
 	return m
 }
@@ -291,7 +296,9 @@ func (c *promptnessChecker) noteDisturbances(p *process, events []cluster.Event,
 			c.diskReported = c.w.now
 		case cluster.EventReceive:
 			if c.isDroppedForMemory(p, events[i].Message) {
-				c.w.finalChecks.droppedForMemory = true
+				if p.node.MemoryUse().OverLimit {
+					c.w.finalChecks.droppedForMemory = true
+				}
 				if c.calm {
 					c.disturb(0)
 				}

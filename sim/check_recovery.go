@@ -65,7 +65,7 @@ func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
 	case plan.PartEnd:
 		p.checkStartAfterLostWrite()
 	case plan.PartSnapshot:
-		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) {
+		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) && !p.corruption.isRewritten(p.disk.mem) {
 			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted",
 				p.number, p.corruption.name, p.corruption.off)
 		}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"path"
@@ -33,6 +34,8 @@ type corruption struct {
 	// can prove that the file must exist.
 	mayEnd, mayVanish bool
 	cut               bool // the file ends at off, or is gone
+	// content is the damaged file, if it is a snapshot of a running process.
+	content []byte
 }
 
 // corrupt powers a process off and damages a file of its directory, and reports whether it found
@@ -109,6 +112,7 @@ func (f *faultInjector) corruptLiveSnapshot(p *process) bool {
 		return false
 	}
 	r.flipBits(p.disk.mem, 1+f.random().Below(255))
+	r.content, _ = p.disk.mem.ReadFile(r.name) // pickFileByte has found the file
 	p.corruption = r
 	p.snapshotCorruptions++
 	p.w.probe(probeCorruptSnapshot)
@@ -122,6 +126,13 @@ func (p *process) clearSnapshotCorruption(mark cluster.SnapshotMark) {
 		p.corruption = nil
 		p.w.probe(probeCorruptSnapshotReplaced)
 	}
+}
+
+// isRewritten reports whether a running process has replaced its damaged snapshot. It may have done
+// so without completing the save, if the sync of the directory failed after the rename.
+func (r *corruption) isRewritten(m *vfs.Mem) bool {
+	content, err := m.ReadFile(r.name)
+	return r.content != nil && err == nil && !bytes.Equal(content, r.content)
 }
 
 // corrupt flips the bits of mask in the byte on disk that r names, and records the corruption. It
