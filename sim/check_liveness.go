@@ -183,6 +183,9 @@ func (w *World) pendingWork() string {
 		}
 	}
 	for _, p := range w.processes {
+		if p.up && p.shutdown != nil {
+			return fmt.Sprintf("n%d is still stopping", p.number)
+		}
 		if p.up && p.openRequests() > 0 {
 			return fmt.Sprintf("n%d still holds a request for which no client waits", p.number)
 		}

@@ -150,8 +150,11 @@ func (k *etcdCall) isRightAdminResult(request, response any, err error, before *
 				})
 		}
 		// A linearizable list is the newest one, unless the members have changed during the call.
-		return err == nil && listed(&own.Membership) &&
-			(!q.Linearizable || listed(now) || !slices.Equal(before.Members, now.Members))
+		// Which of two members with one number it shows depends on the node that answers.
+		newest := k.server.node.Status()
+		newest.Membership = w.budget.latest
+		return err == nil && listed(&own.Membership) && (!q.Linearizable ||
+			listed(new(newest.ByNumber().Membership)) || !slices.Equal(before.Members, now.Members))
 	case *pb.MemberAddRequest:
 		if err != nil { // every refusal of a valid request has the code FAILED_PRECONDITION
 			return (status.Code(err) == codes.InvalidArgument) ==
