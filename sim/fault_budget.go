@@ -43,7 +43,7 @@ func (p *process) isMember(m *cluster.Member) bool {
 
 // hasDirectoryOf reports whether the process has the usable directory of member m.
 func (p *process) hasDirectoryOf(m *cluster.Member) bool {
-	return p.id == m.ID && p.instance == m.Instance && !p.dataLost && !p.retired
+	return p.id == m.ID && p.instance == m.Instance && !p.dataLost && !p.retired && !p.awaitsSuccessor()
 }
 
 // hasSafeQuorum reports whether the voters of m that still have their data are a quorum, and those

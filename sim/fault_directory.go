@@ -12,8 +12,11 @@ import (
 // corrupted, and without a lost write. An empty one that waits for a successor is not.
 func (p *process) isIntact() bool {
 	return !p.dataLost && !p.needsDirectory && !p.swapped && p.corruption == nil && p.lostWrite == nil &&
-		(!p.markedLost || cluster.IsSuccessor(p.id))
+		!p.awaitsSuccessor()
 }
+
+// awaitsSuccessor reports whether the node has marked its directory as lost, and has no new one.
+func (p *process) awaitsSuccessor() bool { return p.markedLost && !cluster.IsSuccessor(p.id) }
 
 // powerOff cuts the power, also of a process that has exited, so that everything left on its disk
 // is durable.
