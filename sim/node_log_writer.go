@@ -37,17 +37,16 @@ func onWriteDone(w *World, ev *event) {
 	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
 		return
 	}
-	appends := p.writing
-	p.writing = nil
-	if !p.persist(appends) {
-		return
+	if p.finishWrite() {
+		p.startWrite()
 	}
-	p.startWrite()
 }
 
-// persist writes appends to the log and schedules the report to the node. It returns false if the
-// process died.
-func (p *process) persist(appends []cluster.Append) bool {
+// finishWrite performs the write in progress, if any, and schedules the report to the node. It
+// returns false if the process died.
+func (p *process) finishWrite() bool {
+	appends := p.writing
+	p.writing = nil // or a crash below would repeat the write
 	if len(appends) == 0 {
 		return true
 	}
