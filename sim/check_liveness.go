@@ -151,6 +151,9 @@ func (w *World) pendingWork() string {
 			return "a client still waits for an answer"
 		}
 	}
+	if w.roleChangesInFlight > 0 {
+		return "a member change or leader transfer has not reached its node yet"
+	}
 	l := w.leader()
 	if l == nil || l.permanentFault != "" {
 		return "no leader"

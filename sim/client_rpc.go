@@ -143,7 +143,7 @@ func (c *rpcClient) send(k *rpc, d *policy.Decision) {
 		k.probed = node
 	}
 	if c.w.network.cut[0][node] == 0 {
-		c.w.after(c.w.network.latency(0, node), onRequestArrival, node, 0, r)
+		c.w.deliverRequest(c.w.network.latency(0, node), node, 0, r)
 	}
 	if d.At > 0 && d.At < k.op.Deadline {
 		c.w.at(d.At, onAttemptTimeout, uint64(d.Attempt), 0, k)

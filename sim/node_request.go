@@ -78,10 +78,24 @@ type answer struct {
 	at     uint64 // the revision of a read
 }
 
+// changesRoles reports whether the request may change the members or the leader.
+func (r *request) changesRoles() bool { return r.kind == kindMemberChange || r.kind == kindTransfer }
+
+// deliverRequest schedules onRequestArrival, with node and waited as its ev.a and ev.b.
+func (w *World) deliverRequest(delay int64, node, waited uint64, r *request) {
+	if r.changesRoles() {
+		w.roleChangesInFlight++
+	}
+	w.after(delay, onRequestArrival, node, waited, r)
+}
+
 // onRequestArrival delivers a client's request to process ev.a. ev.b is 1 if the request has waited
 // in the socket of a paused process.
 func onRequestArrival(w *World, ev *event) {
 	p, r := w.process(ev.a), ev.arg.(*request)
+	if r.changesRoles() {
+		w.roleChangesInFlight--
+	}
 	w.emit(trace.Event{
 		Kind: trace.Request, Node: p.number, Client: r.call.caller.number,
 		Numbers: numbers{uint64(r.call.number), uint64(r.attempt)},
@@ -96,7 +110,7 @@ func onRequestArrival(w *World, ev *event) {
 	case p.suspended > 0, p.paused > 0 && r.kind == kindStaleRead:
 		// The request waits in the socket. If the process is merely paused, only a stale read does,
 		// because it would be served at once; other requests wait in the inbox.
-		w.after(50_000_000, onRequestArrival, ev.a, 1, r)
+		w.deliverRequest(50_000_000, ev.a, 1, r)
 	default:
 		p.handleRequest(r)
 	}

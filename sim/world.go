@@ -86,6 +86,9 @@ type World struct {
 	lastLeaderTerm uint64 // the highest term that had a leader
 	nodeSteps      int
 	operationsDue  int // the number of operations that have become due
+	// roleChangesInFlight counts the member changes and leader transfers on their way to a node.
+	// They take effect even if their client has given up.
+	roleChangesInFlight int
 	// nudges counts the writes sent to make a leader notice that its disk hangs.
 	nudges int
 
