@@ -15,6 +15,14 @@ func TestTheSoleFounderOfAGrownClusterIsReplaced(t *testing.T) {
 	for _, m := range g.members[1:] {
 		g.change(cluster.Promote, cluster.Member{ID: m.id})
 	}
+	// A node that has not applied the last promotion would still need the founder's vote.
+	for _, m := range g.members[1:] {
+		eventually(t, "both know that node 3 votes", func() bool {
+			status := m.host.Status()
+			last, isMember := status.Membership.Find(3)
+			return isMember && !last.Learner
+		})
+	}
 	founder := g.members[0]
 	g.members[1].kill()
 	g.members[2].kill()
