@@ -46,6 +46,8 @@ type Status struct {
 	HandOverPauseNanos int64
 	// Replacements lists the nodes that are being replaced or have been. Only ByNumber sets it.
 	Replacements []ReplacementStatus
+	// Contradictions lists this node's evidence of wrong directories. Any element is an alarm.
+	Contradictions []Contradiction
 }
 
 // SlowNode is a node that is clearly slower than the others.

@@ -12,6 +12,10 @@ import (
 // Of two members with one number it keeps the successor, unless the predecessor is this node or
 // the leader.
 func (s Status) ByNumber() Status {
+	s.Contradictions = slices.Clone(s.Contradictions)
+	for i := range s.Contradictions {
+		s.Contradictions[i].Peer = NodeNumber(s.Contradictions[i].Peer)
+	}
 	if !s.mentionsReplacement() {
 		return s
 	}
