@@ -44,7 +44,7 @@ func Serve(ctx context.Context, c Config, d Dependencies, started func(*Host)) e
 		if cause == peering.CauseNone {
 			return err
 		}
-		if replaced, err := s.replace(ctx, cause, err); !replaced {
+		if again, err := s.replace(ctx, cause, err); !again {
 			return err
 		}
 	}
@@ -103,7 +103,7 @@ func (s *supervisor) classify(h *Host, err error) peering.Cause {
 }
 
 // replace runs an applicant for a node that has failed with the error failure. It reports whether
-// the data directory is now the successor's.
+// to run the node again: the data directory is now the successor's, or may have become usable.
 func (s *supervisor) replace(ctx context.Context, cause peering.Cause, failure error) (bool, error) {
 	fsys, dir := s.dependencies.FS, s.config.DataDir
 	if cause == peering.CauseAbsent {
@@ -119,11 +119,17 @@ func (s *supervisor) replace(ctx context.Context, cause peering.Cause, failure e
 			return false, errors.Join(failure, err)
 		}
 		a := &applicant{cause: cause, failure: failure, lock: lock, started: s.started}
-		_, err = s.run(ctx, a)
+		h, err := s.run(ctx, a)
 		a.unlock()
 		switch {
 		case errors.Is(err, peering.ErrIDUsed):
 			continue
+		case errors.Is(err, peering.ErrTryAgain):
+			if ctx.Err() != nil || isClosed(h.stopping) {
+				return false, nil
+			}
+			h.log.Info("this node no longer asks to be replaced", "dir", dir, "reason", err.Error())
+			return true, nil
 		case errors.Is(err, peering.ErrNotRequested):
 			return false, failure
 		case errors.Is(err, peering.ErrNumberRemoved):

@@ -31,6 +31,9 @@ var (
 	// ErrIDUsed ends an application whose random id an earlier successor had. The driver begins a
 	// new one, with another instance.
 	ErrIDUsed = errors.New("an earlier successor had the same id")
+	// ErrTryAgain ends an application whose cause may have gone. Nothing was given up, and the driver
+	// starts the node again. An error that wraps it states the reason.
+	ErrTryAgain = errors.New("the node starts again")
 )
 
 // Applicant is a node without a usable directory that offers to succeed itself; see replacement.go
