@@ -17,8 +17,9 @@ import (
 )
 
 // This file keeps the other members' addresses for etcd's clients across restarts, so that the
-// member list has them also for a member that is down. Their file is only a cache of the
-// handshakes: a node runs without it, and earlier releases ignore it.
+// member list has them also for a member that is down. The addresses of movedPeers are kept in the
+// same way. Both files are only caches of the handshakes: a node runs without them, and earlier
+// releases ignore them.
 
 const (
 	etcdAddressesName = "ETCD-ADDRESSES"
@@ -83,31 +84,33 @@ func writeEtcdAddresses(fsys vfs.FS, name string, addresses map[uint64]string) e
 	return fsys.SyncDir(path.Dir(name))
 }
 
-// startEtcdAddresses loads the file into the peer directory, and starts the goroutine that writes
-// it after each change. It must be called before the first handshake.
-func (h *Host) startEtcdAddresses() {
-	name := path.Join(h.config.DataDir, etcdAddressesName)
+// keepAddresses passes the contents of a file to restore, and starts the goroutine that writes the
+// result of current to it after each change. It must be called before the first handshake.
+func (h *Host) keepAddresses(file string, restore func(map[uint64]string), current func() map[uint64]string,
+	changed <-chan struct{}) {
+	name := path.Join(h.config.DataDir, file)
 	saved, err := readEtcdAddresses(h.fs, name)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		h.log.Warn("saved etcd addresses can't be used: the members report them again when they connect",
+		h.log.Warn("saved addresses can't be used: the members report them again when they connect",
 			"file", name, "error", err.Error())
 	}
-	h.peerDirectory.restore(saved)
-	h.goroutines.Go(func() { h.saveEtcdAddresses(h.ctx, name, saved) })
+	restore(saved)
+	h.goroutines.Go(func() { h.saveAddresses(h.ctx, name, saved, current, changed) })
 }
 
-// saveEtcdAddresses writes the file whenever the peer directory differs from saved, until ctx ends.
+// saveAddresses writes the file whenever the result of current differs from saved, until ctx ends.
 // It has its own goroutine, so that no handshake waits for the disk.
-func (h *Host) saveEtcdAddresses(ctx context.Context, name string, saved map[uint64]string) {
+func (h *Host) saveAddresses(ctx context.Context, name string, saved map[uint64]string,
+	current func() map[uint64]string, changed <-chan struct{}) {
 	var retry <-chan time.Time // not nil after a failure
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-h.peerDirectory.changed:
+		case <-changed:
 		case <-retry:
 		}
-		now := h.peerDirectory.etcdAddresses()
+		now := current()
 		if retry == nil && maps.Equal(now, saved) {
 			continue
 		}
@@ -117,7 +120,7 @@ func (h *Host) saveEtcdAddresses(ctx context.Context, name string, saved map[uin
 			continue
 		}
 		if retry == nil {
-			h.log.Warn("etcd addresses of the members can't be saved: the node keeps trying",
+			h.log.Warn("addresses of the members can't be saved: the node keeps trying",
 				"file", name, "error", err.Error())
 		}
 		retry = time.After(etcdAddressesRetry)

@@ -82,6 +82,7 @@ type Host struct {
 	registered registrations
 
 	peerDirectory peerDirectory
+	movedPeers    *movedPeers
 
 	updatePeersMu sync.Mutex // serializes updatePeers
 	lastSave      *saveJob   // only the event loop uses it
@@ -217,9 +218,10 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	if h.applicant != nil {
 		handler = applicantHandler{transportHandler{h}}
 	}
+	h.movedPeers = newMovedPeers(id.Instance)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: handler, Logger: h.log,
 		Keyring: h.security.keyring, Protocol: transport.Protocol(h.config.PeerTransport),
-		RoundTrips: &h.metrics.etcd})
+		RoundTrips: &h.metrics.etcd, Moves: h.movedPeers})
 	h.writer, h.disk = newLogWriter(h, h.store), newDiskWorker(h, h.store)
 	if err := h.startTracing(d.Version); err != nil {
 		return err
@@ -313,7 +315,9 @@ func (h *Host) Run(ctx context.Context) error {
 func (h *Host) serve() error {
 	h.goroutines.Go(func() { h.runReloader(h.ctx) })
 	if h.applicant == nil {
-		h.startEtcdAddresses()
+		d, m := &h.peerDirectory, h.movedPeers
+		h.keepAddresses(etcdAddressesName, d.restore, d.etcdAddresses, d.changed)
+		h.keepAddresses(movedPeersName, m.restore, m.entries, m.changed)
 	}
 	h.goroutines.Go(func() {
 		if err := h.transport.Serve(server.LimitConnections(h.listeners.Peer, h.descriptors.peers,

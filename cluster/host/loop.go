@@ -197,6 +197,7 @@ func (l *loop) OnMembers(m *cluster.Membership) {
 	l.host.identity.setMembership(*m)
 	removed := m.RemovedNodes()
 	l.host.peerDirectory.forget(removed)
+	l.host.movedPeers.forget(removed)
 	l.host.updatePeers()
 	l.statusAt = 0
 	nodes := cluster.Status{Membership: *m}.ByNumber().Membership.Members

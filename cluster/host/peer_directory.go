@@ -52,7 +52,7 @@ func (d *peerDirectory) record(h *transport.Hello, member bool) {
 	list := &d.joining
 	if member {
 		list = &d.members
-		d.signal()
+		notify(d.changed)
 	}
 	// Several processes may claim a number that no member has. Keep them all, so that none is added
 	// by chance.
@@ -66,9 +66,10 @@ func (d *peerDirectory) record(h *transport.Hello, member bool) {
 		})
 }
 
-func (d *peerDirectory) signal() {
+// notify signals a channel of capacity 1 without blocking.
+func notify(c chan<- struct{}) {
 	select {
-	case d.changed <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
 }
@@ -86,7 +87,7 @@ func (d *peerDirectory) forget(removed []uint64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.members = slices.DeleteFunc(d.members, func(known peerEntry) bool { return slices.Contains(removed, known.ID) })
-	d.signal()
+	notify(d.changed)
 }
 
 // etcdAddresses returns the address of each member that advertised one for etcd's clients.

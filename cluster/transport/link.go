@@ -148,7 +148,7 @@ func (l *link) dialAnyAddress(ctx context.Context) (connection, error) {
 		conn, err := l.peer.t.connect(ctx, l.peer.id, address, l.kind)
 		if err == nil {
 			l.address = address
-			l.peer.route.setReached(address)
+			l.peer.recordReached(address)
 			return conn, nil
 		}
 		if all != nil {

@@ -36,7 +36,14 @@ func (t *Transport) startPeer(id uint64, address string) *peer {
 		p.counters = &counters{}
 	}
 	delete(t.retiredCounters, id)
-	p.route.setAdvertised(t.advertised[id])
+	if t.moves != nil {
+		earlier := t.moves.Find(p.number, address)
+		p.route.setAdvertised(earlier)
+		p.route.setReached(earlier.Peer)
+	}
+	if place, dialled := t.advertised[id]; dialled {
+		p.route.setAdvertised(place)
+	}
 	control := newMessageQueue(controlMessagesMax, controlBytesMax)
 	bulk := newMessageQueue(bulkMessagesMax, bulkBytesMax)
 	p.control = newLink(p, Control, control)

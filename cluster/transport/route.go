@@ -13,6 +13,17 @@ import (
 // if the node did not advertise them.
 type Place struct{ Peer, HTTP, GRPC string }
 
+// Moves remembers where peers were reached that have left their configured address, which is the
+// one from SetPeers. It is keyed by node number, so that a successor is dialled where its
+// predecessor was. Its methods are called from many goroutines, and must not block.
+type Moves interface {
+	// Record is called for each new connection to a verified peer. to is zero if the peer was
+	// reached at its configured address.
+	Record(number uint64, configured string, to Place)
+	// Find returns what Record was last given with these arguments, or zero.
+	Find(number uint64, configured string) Place
+}
+
 // route chooses the address at which to dial a peer: the one from SetPeers, or the one that the
 // peer advertises. A node that has moved advertises its new address when it dials this node.
 type route struct {
@@ -63,6 +74,18 @@ func (r *route) moved() (Place, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.advertised, r.lastReached != "" && r.lastReached == r.advertised.Peer && r.lastReached != r.configured
+}
+
+// recordReached records the address at which the peer was reached, also in Options.Moves.
+func (p *peer) recordReached(address string) {
+	p.route.setReached(address)
+	to, moved := p.route.moved()
+	if !moved {
+		to = Place{}
+	}
+	if p.t.moves != nil {
+		p.t.moves.Record(p.number, p.route.configured, to)
+	}
 }
 
 // isUsableAddress reports whether this node can dial the address that a peer advertises. Not every

@@ -62,6 +62,7 @@ type Options struct {
 	// Protocol is this node's preference for its long-lived links. The default is GRPC.
 	Protocol   Protocol
 	RoundTrips RoundTripObserver // may be nil
+	Moves      Moves             // may be nil
 }
 
 // Transport connects a node with its peers.
@@ -81,6 +82,7 @@ type Transport struct {
 	snapshotSilenceMax, snapshotFinishMax time.Duration
 
 	roundTrips RoundTripObserver // may be nil
+	moves      Moves             // may be nil
 
 	began      time.Time
 	ctx        context.Context // cancelled by Close
@@ -103,6 +105,7 @@ func New(o Options) *Transport {
 		keyring: o.Keyring, began: time.Now(), ctx: ctx, cancel: cancel, direct: o.Protocol == Direct,
 		snapshotSilenceMax: snapshotSilenceMax, snapshotFinishMax: snapshotFinishMax, peers: map[uint64]*peer{},
 		advertised: map[uint64]Place{}, retiredCounters: map[uint64]*counters{}, roundTrips: o.RoundTrips,
+		moves: o.Moves,
 	}
 	t.server = grpc.NewServer(
 		grpc.Creds(t.serverCredentials()),
