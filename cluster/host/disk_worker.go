@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -65,6 +66,7 @@ func (d *diskWorker) run(ctx context.Context) {
 	ticker := time.NewTicker(replica.DiskNanos)
 	defer ticker.Stop()
 	for ctx.Err() == nil {
+		d.host.writer.recordEnd()
 		if err := d.prepareAndCompact(); err != nil {
 			d.host.fail(err)
 			return
@@ -157,6 +159,9 @@ type timedFS struct {
 
 func (t timedFS) Create(name string) (vfs.File, error) { return t.wrap(t.FS.Create(name)) }
 func (t timedFS) OpenReadWrite(name string) (vfs.File, error) {
+	if path.Base(name) == "LOG-END" {
+		return t.FS.OpenReadWrite(name) // no write waits for its syncs
+	}
 	return t.wrap(t.FS.OpenReadWrite(name))
 }
 

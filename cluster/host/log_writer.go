@@ -16,6 +16,7 @@ import (
 type logStore interface {
 	Append(appends []cluster.Append) (low bool, err error)
 	Seal() error
+	RecordEnd() error
 }
 
 // logWriter makes appends durable on its own goroutine, with group commit: the appends that are
@@ -63,6 +64,7 @@ func (w *logWriter) run(ctx context.Context) {
 		case <-ctx.Done():
 			if errors.Is(context.Cause(ctx), errStopped) {
 				w.seal()
+				w.recordEnd()
 			}
 			return
 		case <-idle.C:
@@ -104,6 +106,14 @@ func (w *logWriter) yieldToLinks() {
 func (w *logWriter) seal() {
 	if err := w.store.Seal(); err != nil {
 		w.host.fail(fmt.Errorf("sealing the log: %w", err))
+	}
+}
+
+// recordEnd records how far the log is durable, so that recovery notices a log that was cut. While
+// the node runs, the diskWorker calls it, so that no write waits for it. An error stops the host.
+func (w *logWriter) recordEnd() {
+	if err := w.store.RecordEnd(); err != nil {
+		w.host.fail(fmt.Errorf("recording the end of the log: %w", err))
 	}
 }
 

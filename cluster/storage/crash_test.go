@@ -210,7 +210,7 @@ func (c *crasher) step() {
 		}
 	}()
 	var err error
-	switch c.choose(14) {
+	switch c.choose(16) {
 	case 0:
 		err = c.saveSnapshot()
 	case 1:
@@ -230,6 +230,9 @@ func (c *crasher) step() {
 	case 5:
 		c.note("prepare")
 		err = c.store.Prepare()
+	case 6, 7:
+		c.note("record end")
+		err = c.store.RecordEnd()
 	default:
 		err = c.append()
 	}

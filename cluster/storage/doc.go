@@ -2,15 +2,16 @@
 // snapshot files.
 //
 // Create makes a directory once; Restore makes one from a backup. Each start then calls Open and
-// Recover. After that one goroutine calls Append, while others may call Prepare, Compact,
-// CreateSnapshot and OpenSnapshot. A graceful stop calls Seal and Close. Inspect and Dump read a
-// directory and change nothing. The package starts no goroutine and reads no clock, so that the
-// simulator can run it unchanged on a simulated file system.
+// Recover. After that one goroutine calls Append, while others may call RecordEnd, Prepare,
+// Compact, CreateSnapshot and OpenSnapshot. A graceful stop calls Seal, RecordEnd and Close.
+// Inspect and Dump read a directory and change nothing. The package starts no goroutine and reads
+// no clock, so that the simulator can run it unchanged on a simulated file system.
 //
 // # Model
 //
 //	LOCK                            locked by the process that uses the directory
 //	IDENTITY                        a text file, replaced atomically
+//	LOG-END                         the end record: a lower bound of the durable log
 //	log/<sequence>.seg              segments of the log
 //	snapshots/<index>-<term>.snap   snapshot files
 //	*.tmp                           unfinished files and future segments; void after a crash
@@ -41,6 +42,8 @@
 //   - Each Recover returns a higher epoch than all earlier ones.
 //   - Corruption is reported as an error with segment and offset. Recover truncates only the end of
 //     the log, and only bytes that no sync is known to have covered.
+//   - Recover refuses a log that ends below what RecordEnd has recorded, and the loss of that
+//     record.
 //   - After a failed write or sync the store refuses all changes, because the file's contents are
 //     unknown until it is read again.
 //
@@ -53,9 +56,9 @@
 //     combination. Sectors that were not being written are unchanged.
 //   - Bits may rot, but CRC-32C detects it. Errors that cancel out are assumed not to occur.
 //   - Only one process uses a directory. The lock enforces this if the file system has locks.
-//   - No file vanishes once its name is durable. Recover detects a missing oldest or middle
-//     segment, but a missing newest segment looks like a shorter log. A directory that was replaced
-//     by an old copy looks intact too: never do that.
+//   - No file vanishes once its name is durable. Recover detects a missing or shortened
+//     segment, unless only frames after the last RecordEnd are lost. An earlier copy of both the
+//     log and the end record looks intact: only the node's peers can know better.
 //
 // Corruption of the last synced write is indistinguishable from a torn write if nothing was written
 // after it, and is truncated. To narrow this gap, each frame records the offset that was durable
@@ -82,7 +85,8 @@
 //     search the rest of the file for frame headers. If a valid header there records a durable
 //     offset above that offset, the damaged bytes were durable: corruption. Otherwise the log ends
 //     there, and the rest is an unsynced tail. That includes intact frames, since they were not
-//     synced and their predecessors are missing.
+//     synced and their predecessors are missing. A log that ends below the end record is
+//     corruption too. So is a missing or damaged record, if the last segment requires one.
 //  5. A frame with valid checksums is corruption if it cannot follow the earlier frames: a gap
 //     between entries, entries that replace committed ones or are at or below a snapshot mark, a
 //     mark below the commit index, a decreasing term or commit index, a second vote in a term, or a
@@ -103,14 +107,14 @@
 //  9. In the last segment, rewrite the bytes above the last recorded durable offset, truncate the
 //     tail, and sync. A failed fsync in an earlier process may have left these bytes in the page
 //     cache, readable and marked clean, but not on disk. Likewise sync the directories of the log
-//     and the snapshots.
+//     and the snapshots. Create the end record if there is no valid one.
 //  10. Begin a new segment, whose checkpoint has the next epoch and links to the end found in
 //     step 4. Write it under a temporary name, sync it, rename it, and sync the directory. This
 //     rename makes the truncation and the epoch durable together. After a crash before it, steps 1
 //     to 9 give the same result, and the new epoch was never reported. If the last segment has
 //     neither entries nor snapshot marks, the new segment supersedes it, since the new checkpoint
 //     holds all its information.
-//  11. Remove the superseded segments.
+//  11. Remove the superseded segments, and renew the end record.
 //
 // A truncated tail cannot reappear: the link states where the old segment ends, and new frames go
 // to a new file.
@@ -119,6 +123,7 @@
 //
 //   - store.go, identity.go, founding_version.go: creating and opening a directory.
 //   - log.go, seal.go, prepare_segment.go, compact.go: writing, syncing and compacting the log.
+//   - log_end.go: the end record.
 //   - segment.go, frame.go, log_state.go: the log's format and invariants.
 //   - recovery.go, segment_scanner.go, read_buffer.go, load_entries.go, dump.go: reading the log.
 //   - snapshot.go, backup.go: snapshot files. disk_space.go: the disk reserve.

@@ -144,6 +144,9 @@ func (d *dumper) printFrame(seq uint64, off int64, h frameHeader, rec decodedRec
 // skipped, and the result that Recover would have.
 func (d *dumper) printRecovery(r *recovery) {
 	err := r.analyze()
+	if end := r.recorded.end; end.seq != 0 {
+		d.printf("%s: the log was durable up to %d@%d\n", endName, end.seq, end.end)
+	}
 	for _, m := range r.snapshots {
 		d.printf("snapshot %s\n", path.Join(snapshotDir, snapshotName(m)))
 	}

@@ -57,6 +57,7 @@ func TestGoldenBytes(t *testing.T) {
 		Removed: []uint64{3},
 	}
 	golden(t, "segment.hex", hex.Dump(segment[:end]))
+	golden(t, "log-end.hex", hex.Dump(encodeEndSlot(id.owner(), s.end.end)))
 	golden(t, "snapshot.hex", hex.Dump(snapshot))
 	golden(t, "identity.txt", string(encodeIdentity(id)))
 	back, err := decodeIdentity("x", encodeIdentity(id))

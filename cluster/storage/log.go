@@ -244,6 +244,7 @@ func (s *Store) fsyncLog() error {
 		s.droppedIndex = 0
 	}
 	s.durableState = l.state
+	s.durableEnd = segmentLink{l.current.seq, l.durable}
 	s.stats.Syncs++
 	return nil
 }
@@ -284,7 +285,7 @@ func (s *Store) beginSegment(seq uint64, prev segmentLink, size int64) error {
 	if b.recycled {
 		seg.flags = segmentRecycled
 	}
-	seg.segmentHeader.owner, seg.seq = s.owner, seq
+	seg.segmentHeader.owner, seg.seq, seg.hasEndRecord = s.owner, seq, true
 	seg.checkpoint = l.state.checkpoint(prev)
 	seg.first = seg.checkpoint.last.index + 1
 	l.buf, seg.seed = appendSegmentHead(l.buf[:0], seg.segmentHeader, seg.checkpoint)

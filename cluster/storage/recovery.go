@@ -44,6 +44,9 @@ type recovery struct {
 	spans          entrySpans
 	buffer         readBuffer // shared by all scanners
 
+	recorded  endRecord
+	recordErr error // why the directory has no valid end record
+
 	// snapshots holds the index and term of every snapshot file, in ascending order.
 	snapshots []cluster.SnapshotMark
 	sizes     map[cluster.SnapshotMark]int64
@@ -56,7 +59,9 @@ type recovery struct {
 // analyze reads and verifies the segments and chooses a snapshot, without changing anything. These
 // are steps 1 to 6 of recovery in the package comment.
 func (r *recovery) analyze() error {
-	for _, step := range []func() error{r.listSegments, r.followLinks, r.replay, r.listSnapshots, r.chooseSnapshot} {
+	for _, step := range []func() error{
+		r.readEndRecord, r.listSegments, r.followLinks, r.replay, r.checkEnd, r.listSnapshots, r.chooseSnapshot,
+	} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -335,6 +340,10 @@ func (s *Store) resumeWriting(r *recovery) error {
 			return err
 		}
 	}
+	// The record must exist before the new segment says so.
+	if err := s.openEndRecord(r); err != nil {
+		return err
+	}
 	l := &s.log
 	l.state = r.state
 	l.state.hard = r.hardState()
@@ -354,6 +363,9 @@ func (s *Store) resumeWriting(r *recovery) error {
 		return err
 	}
 	if err := s.removeSuperseded(r.sequences); err != nil {
+		return err
+	}
+	if err := s.RecordEnd(); err != nil {
 		return err
 	}
 	s.mu.Lock()

@@ -82,6 +82,10 @@ type segmentHeader struct {
 	seq   uint64
 	first uint64
 	seed  uint32
+	// hasEndRecord is set if the directory had a durable end record when the segment began. It is
+	// stored as a durable offset of 1 in the checkpoint's frame, because earlier releases ignore
+	// that field there, but refuse an unknown flag.
+	hasEndRecord bool
 }
 
 // fileOwner identifies the data directory to which a file belongs.
@@ -124,7 +128,11 @@ func appendSegmentHead(buf []byte, h segmentHeader, c checkpoint) ([]byte, uint3
 	buf = append(buf, blankHeader[:]...)
 	buf = appendUint64s(buf, c.epoch, c.hard.Term, c.hard.Vote, c.hard.Commit, c.mark.Index, c.mark.Term,
 		c.last.index, c.last.term, c.prev.seq, uint64(c.prev.end))
-	buf = finishFrame(buf, frame, int64(frame-start), seed, frameCheckpoint, 0, 0)
+	var durable int64
+	if h.hasEndRecord {
+		durable = 1
+	}
+	buf = finishFrame(buf, frame, int64(frame-start), seed, frameCheckpoint, 0, durable)
 	return buf, seed
 }
 
@@ -230,14 +238,15 @@ func readSegmentHead(f vfs.File, name string, seq uint64, want *fileOwner) (*seg
 			return nil, err
 		}
 	}
-	c, reason := decodeCheckpointFrame(h, b)
+	c, reason := decodeCheckpointFrame(&h, b)
 	if reason != "" {
 		return nil, &CorruptionError{File: name, Segment: seq, Offset: segmentHeaderBytes, Reason: reason}
 	}
 	return &segment{segmentHeader: h, checkpoint: c, path: name, bytes: size, end: segmentFirstFrame}, nil
 }
 
-func decodeCheckpointFrame(h segmentHeader, b []byte) (c checkpoint, reason string) {
+// decodeCheckpointFrame decodes the checkpoint in b, the head of a segment, and completes h.
+func decodeCheckpointFrame(h *segmentHeader, b []byte) (c checkpoint, reason string) {
 	f, reason := decodeFrameHeader(b[segmentHeaderBytes:], h.seed, segmentHeaderBytes, int64(len(b)-segmentHeaderBytes))
 	if reason != "" {
 		return c, "checkpoint: " + reason
@@ -249,7 +258,7 @@ func decodeCheckpointFrame(h segmentHeader, b []byte) (c checkpoint, reason stri
 	if f.payloadCRC != crc32.Checksum(payload, castagnoli) {
 		return c, "checksum of the checkpoint does not match"
 	}
-	c = decodeCheckpoint(payload)
+	c, h.hasEndRecord = decodeCheckpoint(payload), f.durable != 0
 	if c.last.index+1 != h.first || c.prev.seq >= h.seq || c.prev.end < 0 ||
 		(c.prev.seq != 0 && c.prev.end < segmentFirstFrame) {
 		return c, "checkpoint does not fit its segment"

@@ -84,6 +84,7 @@ type Store struct {
 	closed atomic.Bool
 
 	log segmentWriter
+	end endWriter
 
 	publishMu sync.Mutex // serializes the renaming and removal of snapshot files
 	compactMu sync.Mutex // serializes Compact
@@ -102,6 +103,7 @@ type Store struct {
 	// durableState is the log's state at the last sync. It decides which snapshot files are usable
 	// for recovery.
 	durableState logState
+	durableEnd   segmentLink            // the end of the log at the last sync
 	snapshots    []snapshotFile         // complete files, ascending by index and term
 	writing      []cluster.SnapshotMark // the snapshots whose files are being written
 	held         []cluster.SnapshotMark // received snapshots that must not be removed; see Hold
@@ -285,6 +287,9 @@ func (s *Store) Close() error {
 	if s.log.file != nil {
 		errs = append(errs, s.log.file.Close())
 	}
+	if s.end.file != nil {
+		errs = append(errs, s.end.file.Close())
+	}
 	if s.next != nil {
 		errs = append(errs, s.next.file.Close())
 	}
@@ -336,7 +341,7 @@ func isOwnTempFile(dir, name string) bool {
 	case snapshotDir:
 		_, ok = parseSnapshotName(stem)
 	default:
-		ok = stem == identityName
+		ok = stem == identityName || stem == endName
 	}
 	return ok
 }
