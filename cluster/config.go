@@ -99,8 +99,9 @@ type Config struct {
 	LeaseReads      bool
 	LeaseDriftNanos int64
 
-	// IgnoreSlowNodes keeps leadership where it is, even if the leader is slow. The node then sends
-	// no health messages, and lists no slow nodes. A leader whose disk hangs still resigns.
+	// IgnoreSlowNodes keeps leadership where it is, even if the leader is slow or its disk is full.
+	// The node then sends no health messages, and lists no slow nodes. A leader whose disk hangs
+	// still resigns.
 	IgnoreSlowNodes bool
 
 	// Logger receives raft's log lines; nil discards them. It does not affect behavior.

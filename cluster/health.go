@@ -42,6 +42,7 @@ type health struct {
 	pause        handOverPause
 	attemptTerm  uint64 // the last term in which this node has tried to hand over
 	attempts     int    // in a row, in that term
+	fullDisk     fullDiskWait
 	handOvers    uint64
 	lastHandOver HandOver
 	leaderLostAt uint64 // in ticks
@@ -149,6 +150,7 @@ func (n *Node) checkHealth() {
 		v := n.healthView()
 		n.updateSlowNodes(v)
 		n.endPauseIfProven(v)
+		n.handOverIfDiskFull()
 		n.handOverIfSlow(v)
 		h.commit, h.own.pause, report = n.commit, h.pause, h.own
 	}

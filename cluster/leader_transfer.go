@@ -25,7 +25,7 @@ const (
 	// transferRemoval means that this leader was asked to remove itself from the cluster. Only its
 	// successor may propose that removal.
 	transferRemoval
-	transferSlow // this leader is slow, or its disk hangs; no request waits for the result
+	transferSlow // this leader is slow, or its disk hangs or is full; no request waits for the result
 )
 
 // onTransfer handles the request with the given id to transfer leadership. The argument to is the
@@ -100,8 +100,8 @@ func (n *Node) handleTimeoutNow() {
 // the most up-to-date active one. to is 0 if there is none now, and eligible reports whether there
 // may be one later.
 func (n *Node) pickTransferee(wanted uint64) (to uint64, eligible bool) {
-	// A slow voter is chosen only if no other one keeps up. It is not enough to prefer the others,
-	// because raft may have just forgotten that they are active.
+	// A slow or unfit voter is chosen only if no other one keeps up. It is not enough to prefer the
+	// others, because raft may have just forgotten that they are active.
 	avoidSlow := false
 	n.raw.WithProgress(func(id uint64, kind raft.ProgressType, pr tracker.Progress) {
 		if id == n.config.ID || kind == raft.ProgressTypeLearner || (wanted != 0 && id != wanted) {
@@ -114,6 +114,9 @@ func (n *Node) pickTransferee(wanted uint64) (to uint64, eligible bool) {
 		return wanted, true
 	}
 	return n.mostCurrentVoter(func(id uint64, pr tracker.Progress) bool {
+		if r := n.health.reportOf(id); avoidSlow && r != nil && !r.fit {
+			return false
+		}
 		return eligible && pr.RecentActive && !(avoidSlow && n.isSlow(id))
 	}), eligible
 }

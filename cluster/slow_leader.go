@@ -27,10 +27,12 @@ const (
 	earlyProofIntervalsMin = recentIntervals + 2
 )
 
-// HandOver is a leader transfer that a leader began because it was slow, or its disk hung.
+// HandOver is a leader transfer that a leader began because it was slow, or its disk hung or was
+// full.
 type HandOver struct {
-	To   uint64
-	Slow SlowNode // the leader
+	To       uint64
+	Slow     SlowNode // the leader; zero with DiskFull
+	DiskFull bool
 }
 
 // handOverPause is the pause after the cluster's latest hand-over.
@@ -196,8 +198,8 @@ func (n *Node) handOver(h HandOver) {
 }
 
 // defersCampaign reports whether this node lets the other voters campaign first, because it is
-// slow. It does so for one election timeout after it has lost its leader.
+// slow or its disk is full. It does so for one election timeout after it has lost its leader.
 func (n *Node) defersCampaign() bool {
-	return n.isSlow(n.config.ID) && (n.role.Leader != 0 ||
+	return (n.isSlow(n.config.ID) || n.yieldsForFullDisk()) && (n.role.Leader != 0 ||
 		n.clock.ticks-n.health.leaderLostAt < uint64(n.config.ElectionTicks))
 }

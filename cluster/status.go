@@ -37,8 +37,8 @@ type Status struct {
 	Founding bool
 	// Slow lists the nodes that are slow as far as this node knows, by id.
 	Slow []SlowNode
-	// HandOvers counts the leader transfers that this process has begun because it was slow or its
-	// disk hung. LastHandOver is the latest.
+	// HandOvers counts the leader transfers that this process has begun because it was slow, or
+	// its disk hung or was full. LastHandOver is the latest.
 	HandOvers    uint64
 	LastHandOver HandOver
 	// HandOverPauseNanos is for how much longer a slow leader stays, because the cluster's last

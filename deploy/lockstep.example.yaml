@@ -130,8 +130,8 @@ raft:
   # Default: 0s. Values: up to three quarters of the election timeout.
   lease-drift: 0s
 
-  # Move leadership away from a node whose disk, CPU or links are much slower than those of the
-  # others.
+  # Move leadership away from a node whose disk is full, or whose disk, CPU or links are unusually
+  # slow.
   # Default: true.
   avoid-slow-nodes: true
 

@@ -165,8 +165,10 @@ func (c *slowNodeChecker) checkStatus(p *process, s *slowState) {
 		}
 	}
 	if status.HandOvers > s.handOvers && !status.DiskHangs {
-		c.w.probe(probeSlowHandOver)
-		c.checkHandOver(p, s, &status.LastHandOver)
+		if !status.LastHandOver.DiskFull {
+			c.w.probe(probeSlowHandOver)
+			c.checkHandOver(p, s, &status.LastHandOver)
+		}
 		c.w.promptness.noteTransfer(p, status.LastHandOver.To)
 	}
 	s.handOvers = status.HandOvers

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 
-// memberLog logs when a member becomes slow or recovers, when this node hands leadership over for
-// being slow, and the steps of a replacement. Its fields are those of the previous status.
+// memberLog logs when a member becomes slow or recovers, when this node hands leadership over,
+// and the steps of a replacement. Its fields are those of the previous status.
 type memberLog struct {
 	slow         []cluster.SlowNode
 	handOvers    uint64
@@ -34,7 +34,10 @@ func (l *memberLog) update(log *slog.Logger, handOvers *prometheus.CounterVec, s
 			log.Info("a node is no longer slow", "member", before.ID, "cause", statustext.Cause(before.Cause))
 		}
 	}
-	if h := s.LastHandOver; s.HandOvers > l.handOvers {
+	if h := s.LastHandOver; s.HandOvers > l.handOvers && h.DiskFull {
+		handOvers.WithLabelValues("disk_full").Add(float64(s.HandOvers - l.handOvers))
+		log.Warn("handing leadership over because this node's disk is full", "to", cluster.NodeNumber(h.To))
+	} else if s.HandOvers > l.handOvers {
 		handOvers.WithLabelValues(statustext.Cause(h.Slow.Cause)).Add(float64(s.HandOvers - l.handOvers))
 		log.Warn("handing leadership over because this node is slow",
 			append([]any{"to", cluster.NodeNumber(h.To)}, slownessAttributes(h.Slow)...)...)

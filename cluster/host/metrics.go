@@ -73,7 +73,8 @@ func newMetrics(h *Host) *metrics {
 		forwarded:     newCounter("forwarded_total", "Requests forwarded to the leader."),
 		leaderChanges: newCounter("raft_leader_changes_total", "Leaders that this node has seen elected."),
 		slowHandOvers: newCounterVec("raft_slow_hand_overs_total",
-			"Leader transfers that this node began because it was slow, or its disk hung (disk, cpu, link).", "cause"),
+			"Leader transfers that this node began because it was slow, or its disk hung or was full "+
+				"(disk, cpu, link, disk_full).", "cause"),
 
 		appendEntries: newHistogram("log_append_entries", "Entries written to the log at once.", countBuckets),
 		appendBytes:   newHistogram("log_append_bytes", "Bytes of entries written to the log at once.", bytesBuckets),
@@ -94,6 +95,7 @@ func newMetrics(h *Host) *metrics {
 	})
 	m.peersRefused = newCounter("peer_connections_refused_total",
 		"Connections on the peer address refused because too many were open.")
+	m.slowHandOvers.WithLabelValues("disk_full")
 	for _, cause := range slowCauses {
 		m.slowHandOvers.WithLabelValues(statustext.Cause(cause))
 	}

@@ -111,8 +111,8 @@ groups:
         expr: lockstep_disk_low == 1
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} refuses writes for want of disk"
-          description: Reads and deletes go on. Make room on the disk of its data directory.
+          summary: "{{ $labels.instance }} has a full disk"
+          description: It refuses puts while it leads. Make room on the disk of its data directory.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdiskfull
 
       - alert: LockstepDataNearLimit

@@ -162,8 +162,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: lockstep, instance: a}
             exp_annotations:
-              summary: a refuses writes for want of disk
-              description: Reads and deletes go on. Make room on the disk of its data directory.
+              summary: a has a full disk
+              description: It refuses puts while it leads. Make room on the disk of its data directory.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepdiskfull
       - eval_time: 30m
         alertname: LockstepDataNearLimit

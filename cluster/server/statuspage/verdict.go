@@ -84,7 +84,7 @@ func (r *Reading) warnings(nodes []memberRow) (list []string) {
 		list = append(list, "if one more voter fails, writes and linearizable reads stop until one is back.")
 	}
 	if r.Status.DiskLow {
-		list = append(list, "the disk is nearly full. Puts are refused until space is freed.")
+		list = append(list, "the disk is nearly full. While this node leads, puts are refused.")
 	}
 	if limit := float64(r.Status.DataBytesMax); limit > 0 && float64(r.DataBytes) >= dataWarningShare*limit {
 		list = append(list,

@@ -79,7 +79,7 @@ var settingDocs = map[string]Doc{
 		"how far two clocks may drift apart within an election timeout; 0 means an eighth of that timeout",
 		"up to three quarters of the election timeout"},
 	"raft.avoid-slow-nodes": {
-		"move leadership away from a node whose disk, CPU or links are much slower than those of the others", ""},
+		"move leadership away from a node whose disk is full, or whose disk, CPU or links are unusually slow", ""},
 	"raft.snapshot-entries": {
 		"take a snapshot after this many log entries; 0 means a million, or more for a large store", ""},
 	"raft.snapshot-bytes": {
