@@ -25,7 +25,7 @@ const (
 	// transferRemoval means that this leader was asked to remove itself from the cluster. Only its
 	// successor may propose that removal.
 	transferRemoval
-	transferSlow // this leader is slow, or its disk hangs or is full; no request waits for the result
+	transferSlow // a HandOver, for whose result no request waits
 )
 
 // onTransfer handles the request with the given id to transfer leadership. The argument to is the

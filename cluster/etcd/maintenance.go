@@ -46,6 +46,10 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 	for _, a := range s.alarms() {
 		out.Errors = append(out.Errors, a.String())
 	}
+	// The alarm CORRUPT would fail the health checks of the nodes that still serve, too.
+	for _, c := range own.Contradictions {
+		out.Errors = append(out.Errors, "contradiction: "+c.Kind.String()+"; run `lockstep status`")
+	}
 	return out, nil
 }
 

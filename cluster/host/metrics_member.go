@@ -14,8 +14,8 @@ import (
 // slowCauses are the values of the label "cause".
 var slowCauses = []cluster.SlowCause{cluster.SlowDisk, cluster.SlowCPU, cluster.SlowLink}
 
-// memberMetrics returns which members are slow or being replaced. s must have node numbers. Each
-// member has all series at all times, so that a graph shows 0 instead of nothing.
+// memberMetrics returns which members are slow or being replaced, and the contradictions. s must
+// have node numbers. All series exist at all times, so that a graph shows 0 instead of nothing.
 func memberMetrics(s *cluster.Status) []*polledMetric {
 	slow := polledVec(prometheus.GaugeValue, "member_slow",
 		"1 while this node considers the member clearly slower than the others (disk, cpu, link).", "member", "cause")
@@ -34,5 +34,12 @@ func memberMetrics(s *cluster.Status) []*polledMetric {
 			replacement.add(boolToFloat(is), member, strings.ReplaceAll(state.String(), " ", "_"))
 		}
 	}
-	return []*polledMetric{slow, replacement}
+	contradictions := polledVec(prometheus.GaugeValue, "contradictions",
+		"1 while this node has evidence of a wrong data directory "+
+			"(diverged_logs, outdated_directory, outdated_peer, earlier_cluster).", "kind")
+	for kind := cluster.DivergedLogs; kind <= cluster.EarlierCluster; kind++ {
+		is := slices.ContainsFunc(s.Contradictions, func(c cluster.Contradiction) bool { return c.Kind == kind })
+		contradictions.add(boolToFloat(is), kind.String())
+	}
+	return []*polledMetric{slow, replacement, contradictions}
 }

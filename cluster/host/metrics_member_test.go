@@ -47,10 +47,12 @@ func TestANodeAndItsSuccessorShareTheirSeries(t *testing.T) {
 
 func TestMetricsNameSlowAndReplacedMembers(t *testing.T) {
 	require.Equal(t, []string{
+		"lockstep_contradictions kind=earlier_cluster 1",
 		"lockstep_member_replacement member=3 state=catching_up 1", "lockstep_member_slow cause=cpu member=2 1",
 	}, nonZeroSeries(t, memberMetrics(&cluster.Status{
-		Membership: cluster.Membership{Members: []cluster.Member{{ID: 1}, {ID: 2}, {ID: 3}}},
-		Slow:       []cluster.SlowNode{{ID: 2, Cause: cluster.SlowCPU}},
+		Membership:     cluster.Membership{Members: []cluster.Member{{ID: 1}, {ID: 2}, {ID: 3}}},
+		Slow:           []cluster.SlowNode{{ID: 2, Cause: cluster.SlowCPU}},
+		Contradictions: []cluster.Contradiction{{Kind: cluster.EarlierCluster, Peer: 4}},
 		Replacements: []cluster.ReplacementStatus{
 			{Node: 1, State: cluster.ReplacementComplete}, {Node: 3, State: cluster.ReplacementCatchingUp},
 		},

@@ -26,6 +26,15 @@ groups:
           description: Nothing can be written or read, except for stale reads. A majority of the voters must run and reach each other.
           runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnoleader
 
+      - alert: LockstepContradiction
+        # The range keeps the alert firing while the node that has the evidence restarts.
+        expr: max by (namespace, job, kind) (max_over_time(lockstep_contradictions[2m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has a node with a wrong data directory ({{ $labels.kind }})"
+          description: One node may have the only copy of acknowledged writes. Keep all data directories, replace no node, and run `lockstep status`.
+          runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcontradiction
+
       - alert: LockstepLeaderChanges
         expr: max by (namespace, job) (increase(lockstep_raft_leader_changes_total[15m])) > 4
         labels: {severity: warning}

@@ -340,3 +340,22 @@ tests:
               summary: a can't use its data directory and waits to be replaced
               description: It neither votes nor serves. lockstep status and its log say why, and what to do.
               runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepnodeawaitsreplacement
+
+  - name: a contradiction fires at once, once for the cluster, and through a restart
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_contradictions{job="lockstep", instance="a", kind="diverged_logs"}', values: "0x19 1x3 stale _x3 1x3 0x20"}
+      - {series: 'lockstep_contradictions{job="lockstep", instance="b", kind="diverged_logs"}', values: "0x19 1x3 stale"}
+      - {series: 'lockstep_contradictions{job="lockstep", instance="a", kind="outdated_peer"}', values: "0x60"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: LockstepContradiction, exp_alerts: []}
+      - eval_time: 5m
+        alertname: LockstepContradiction
+        exp_alerts: &contradiction
+          - exp_labels: {severity: critical, job: lockstep, kind: diverged_logs}
+            exp_annotations:
+              summary: lockstep has a node with a wrong data directory (diverged_logs)
+              description: One node may have the only copy of acknowledged writes. Keep all data directories, replace no node, and run `lockstep status`.
+              runbook_url: https://github.com/lockstepdb/lockstep/blob/main/docs/operations.md#lockstepcontradiction
+      - {eval_time: 6m30s, alertname: LockstepContradiction, exp_alerts: *contradiction}
+      - {eval_time: 11m, alertname: LockstepContradiction, exp_alerts: []}

@@ -1,9 +1,11 @@
-// Package statustext has the words for a slow node and for a replacement, so that the log, the
-// metrics, the status page and `lockstep status` use the same ones.
+// Package statustext has the words for a slow node, a replacement and a contradiction, so that the
+// log, the metrics, the status page and `lockstep status` use the same ones.
 package statustext
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
@@ -56,4 +58,17 @@ func Replacement(node uint64, state cluster.ReplacementState, match, commit uint
 		step += fmt.Sprintf(", at entry %s of %s", human.Thousands(match), human.Thousands(max(match, commit)))
 	}
 	return fmt.Sprintf("node %d is being replaced: %s", node, step)
+}
+
+// SplitContradictions separates the messages of contradictions into their first sentences, which
+// state the evidence, and the advice that follows, without repeats. Each result has its period.
+func SplitContradictions(messages []string) (evidence, advice []string) {
+	for _, message := range messages {
+		first, rest, _ := strings.Cut(message, ". ")
+		evidence = append(evidence, first+".")
+		if rest != "" && !slices.Contains(advice, rest+".") {
+			advice = append(advice, rest+".")
+		}
+	}
+	return evidence, advice
 }

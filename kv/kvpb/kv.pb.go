@@ -4273,9 +4273,11 @@ type StatusResponse struct {
 	SlowNodes []*SlowNode `protobuf:"bytes,29,rep,name=slow_nodes,json=slowNodes,proto3" json:"slow_nodes,omitempty"`
 	// Set if this node cannot use its data directory and waits to be replaced: why, and what an
 	// operator can do, as text for people.
-	Waiting       string `protobuf:"bytes,30,opt,name=waiting,proto3" json:"waiting,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Waiting string `protobuf:"bytes,30,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	// This node's evidence of wrong data directories. Any element needs an operator.
+	Contradictions []*Contradiction `protobuf:"bytes,31,rep,name=contradictions,proto3" json:"contradictions,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *StatusResponse) Reset() {
@@ -4518,6 +4520,87 @@ func (x *StatusResponse) GetWaiting() string {
 	return ""
 }
 
+func (x *StatusResponse) GetContradictions() []*Contradiction {
+	if x != nil {
+		return x.Contradictions
+	}
+	return nil
+}
+
+// Contradiction is evidence that a data directory is not the one that the cluster relies on.
+type Contradiction struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// diverged_logs, outdated_directory, outdated_peer or earlier_cluster. Later releases may add
+	// kinds.
+	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// The other node; 0 for outdated_directory.
+	Peer uint64 `protobuf:"varint,2,opt,name=peer,proto3" json:"peer,omitempty"`
+	// For diverged_logs: a log index at or before which the logs differ.
+	Index uint64 `protobuf:"varint,3,opt,name=index,proto3" json:"index,omitempty"`
+	// The evidence, and what an operator should do, as text for people.
+	Message       string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Contradiction) Reset() {
+	*x = Contradiction{}
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Contradiction) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Contradiction) ProtoMessage() {}
+
+func (x *Contradiction) ProtoReflect() protoreflect.Message {
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Contradiction.ProtoReflect.Descriptor instead.
+func (*Contradiction) Descriptor() ([]byte, []int) {
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{49}
+}
+
+func (x *Contradiction) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Contradiction) GetPeer() uint64 {
+	if x != nil {
+		return x.Peer
+	}
+	return 0
+}
+
+func (x *Contradiction) GetIndex() uint64 {
+	if x != nil {
+		return x.Index
+	}
+	return 0
+}
+
+func (x *Contradiction) GetMessage() string {
+	if x != nil {
+		return x.Message
+	}
+	return ""
+}
+
 type SlowNode struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Node  uint64                 `protobuf:"varint,1,opt,name=node,proto3" json:"node,omitempty"`
@@ -4531,7 +4614,7 @@ type SlowNode struct {
 
 func (x *SlowNode) Reset() {
 	*x = SlowNode{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4543,7 +4626,7 @@ func (x *SlowNode) String() string {
 func (*SlowNode) ProtoMessage() {}
 
 func (x *SlowNode) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[49]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4556,7 +4639,7 @@ func (x *SlowNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowNode.ProtoReflect.Descriptor instead.
 func (*SlowNode) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{49}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *SlowNode) GetNode() uint64 {
@@ -4601,7 +4684,7 @@ type PeerProgress struct {
 
 func (x *PeerProgress) Reset() {
 	*x = PeerProgress{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4613,7 +4696,7 @@ func (x *PeerProgress) String() string {
 func (*PeerProgress) ProtoMessage() {}
 
 func (x *PeerProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[50]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4626,7 +4709,7 @@ func (x *PeerProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerProgress.ProtoReflect.Descriptor instead.
 func (*PeerProgress) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{50}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *PeerProgress) GetNode() uint64 {
@@ -4679,7 +4762,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4691,7 +4774,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[51]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4704,7 +4787,7 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{51}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{52}
 }
 
 type MembersResponse struct {
@@ -4731,7 +4814,7 @@ type MembersResponse struct {
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4743,7 +4826,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[52]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4756,7 +4839,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{52}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -4828,7 +4911,7 @@ type JoiningNode struct {
 
 func (x *JoiningNode) Reset() {
 	*x = JoiningNode{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4840,7 +4923,7 @@ func (x *JoiningNode) String() string {
 func (*JoiningNode) ProtoMessage() {}
 
 func (x *JoiningNode) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[53]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4853,7 +4936,7 @@ func (x *JoiningNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoiningNode.ProtoReflect.Descriptor instead.
 func (*JoiningNode) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{53}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *JoiningNode) GetMember() *Member {
@@ -4890,7 +4973,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4902,7 +4985,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[54]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4915,7 +4998,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{54}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Member) GetNode() uint64 {
@@ -4989,7 +5072,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5001,7 +5084,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[55]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5014,7 +5097,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{55}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Replacement) GetState() ReplacementState {
@@ -5055,7 +5138,7 @@ type TransferLeaderRequest struct {
 
 func (x *TransferLeaderRequest) Reset() {
 	*x = TransferLeaderRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5067,7 +5150,7 @@ func (x *TransferLeaderRequest) String() string {
 func (*TransferLeaderRequest) ProtoMessage() {}
 
 func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[56]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5080,7 +5163,7 @@ func (x *TransferLeaderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeaderRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{56}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *TransferLeaderRequest) GetNode() uint64 {
@@ -5100,7 +5183,7 @@ type TransferLeaderResponse struct {
 
 func (x *TransferLeaderResponse) Reset() {
 	*x = TransferLeaderResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5112,7 +5195,7 @@ func (x *TransferLeaderResponse) String() string {
 func (*TransferLeaderResponse) ProtoMessage() {}
 
 func (x *TransferLeaderResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[57]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5125,7 +5208,7 @@ func (x *TransferLeaderResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeaderResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeaderResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{57}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *TransferLeaderResponse) GetLeader() uint64 {
@@ -5153,7 +5236,7 @@ type ChangeMemberRequest struct {
 
 func (x *ChangeMemberRequest) Reset() {
 	*x = ChangeMemberRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5165,7 +5248,7 @@ func (x *ChangeMemberRequest) String() string {
 func (*ChangeMemberRequest) ProtoMessage() {}
 
 func (x *ChangeMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[58]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5178,7 +5261,7 @@ func (x *ChangeMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeMemberRequest.ProtoReflect.Descriptor instead.
 func (*ChangeMemberRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{58}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ChangeMemberRequest) GetChange() MemberChange {
@@ -5206,7 +5289,7 @@ type ChangeMemberResponse struct {
 
 func (x *ChangeMemberResponse) Reset() {
 	*x = ChangeMemberResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[59]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5218,7 +5301,7 @@ func (x *ChangeMemberResponse) String() string {
 func (*ChangeMemberResponse) ProtoMessage() {}
 
 func (x *ChangeMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[59]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5231,7 +5314,7 @@ func (x *ChangeMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeMemberResponse.ProtoReflect.Descriptor instead.
 func (*ChangeMemberResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{59}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *ChangeMemberResponse) GetMembers() []*Member {
@@ -5259,7 +5342,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[60]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5271,7 +5354,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[60]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5284,7 +5367,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{60}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *BackupRequest) GetConsistency() Consistency {
@@ -5306,7 +5389,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[61]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5318,7 +5401,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[61]
+	mi := &file_lockstep_kv_kvpb_kv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5331,7 +5414,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{61}
+	return file_lockstep_kv_kvpb_kv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -5635,7 +5718,7 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12!\n" +
 	"\fgrpc_address\x18\x03 \x01(\tR\vgrpcAddress\x12!\n" +
 	"\fhttp_address\x18\x04 \x01(\tR\vhttpAddress\"\x0f\n" +
-	"\rStatusRequest\"\xc8\a\n" +
+	"\rStatusRequest\"\x8f\b\n" +
 	"\x0eStatusResponse\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\x04R\x04node\x12\x12\n" +
@@ -5671,7 +5754,13 @@ const file_lockstep_kv_kvpb_kv_proto_rawDesc = "" +
 	"\x10history_complete\x18\x1c \x01(\bR\x0fhistoryComplete\x127\n" +
 	"\n" +
 	"slow_nodes\x18\x1d \x03(\v2\x18.lockstep.kv.v1.SlowNodeR\tslowNodes\x12\x18\n" +
-	"\awaiting\x18\x1e \x01(\tR\awaiting\"\x86\x01\n" +
+	"\awaiting\x18\x1e \x01(\tR\awaiting\x12E\n" +
+	"\x0econtradictions\x18\x1f \x03(\v2\x1d.lockstep.kv.v1.ContradictionR\x0econtradictions\"g\n" +
+	"\rContradiction\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04peer\x18\x02 \x01(\x04R\x04peer\x12\x14\n" +
+	"\x05index\x18\x03 \x01(\x04R\x05index\x12\x18\n" +
+	"\amessage\x18\x04 \x01(\tR\amessage\"\x86\x01\n" +
 	"\bSlowNode\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\x04R\x04node\x12/\n" +
 	"\x05cause\x18\x02 \x01(\x0e2\x19.lockstep.kv.v1.SlowCauseR\x05cause\x12\x14\n" +
@@ -5851,7 +5940,7 @@ func file_lockstep_kv_kvpb_kv_proto_rawDescGZIP() []byte {
 }
 
 var file_lockstep_kv_kvpb_kv_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_lockstep_kv_kvpb_kv_proto_msgTypes = make([]protoimpl.MessageInfo, 62)
+var file_lockstep_kv_kvpb_kv_proto_msgTypes = make([]protoimpl.MessageInfo, 63)
 var file_lockstep_kv_kvpb_kv_proto_goTypes = []any{
 	(Consistency)(0),               // 0: lockstep.kv.v1.Consistency
 	(Condition)(0),                 // 1: lockstep.kv.v1.Condition
@@ -5911,19 +6000,20 @@ var file_lockstep_kv_kvpb_kv_proto_goTypes = []any{
 	(*LeaderHint)(nil),             // 55: lockstep.kv.v1.LeaderHint
 	(*StatusRequest)(nil),          // 56: lockstep.kv.v1.StatusRequest
 	(*StatusResponse)(nil),         // 57: lockstep.kv.v1.StatusResponse
-	(*SlowNode)(nil),               // 58: lockstep.kv.v1.SlowNode
-	(*PeerProgress)(nil),           // 59: lockstep.kv.v1.PeerProgress
-	(*MembersRequest)(nil),         // 60: lockstep.kv.v1.MembersRequest
-	(*MembersResponse)(nil),        // 61: lockstep.kv.v1.MembersResponse
-	(*JoiningNode)(nil),            // 62: lockstep.kv.v1.JoiningNode
-	(*Member)(nil),                 // 63: lockstep.kv.v1.Member
-	(*Replacement)(nil),            // 64: lockstep.kv.v1.Replacement
-	(*TransferLeaderRequest)(nil),  // 65: lockstep.kv.v1.TransferLeaderRequest
-	(*TransferLeaderResponse)(nil), // 66: lockstep.kv.v1.TransferLeaderResponse
-	(*ChangeMemberRequest)(nil),    // 67: lockstep.kv.v1.ChangeMemberRequest
-	(*ChangeMemberResponse)(nil),   // 68: lockstep.kv.v1.ChangeMemberResponse
-	(*BackupRequest)(nil),          // 69: lockstep.kv.v1.BackupRequest
-	(*BackupResponse)(nil),         // 70: lockstep.kv.v1.BackupResponse
+	(*Contradiction)(nil),          // 58: lockstep.kv.v1.Contradiction
+	(*SlowNode)(nil),               // 59: lockstep.kv.v1.SlowNode
+	(*PeerProgress)(nil),           // 60: lockstep.kv.v1.PeerProgress
+	(*MembersRequest)(nil),         // 61: lockstep.kv.v1.MembersRequest
+	(*MembersResponse)(nil),        // 62: lockstep.kv.v1.MembersResponse
+	(*JoiningNode)(nil),            // 63: lockstep.kv.v1.JoiningNode
+	(*Member)(nil),                 // 64: lockstep.kv.v1.Member
+	(*Replacement)(nil),            // 65: lockstep.kv.v1.Replacement
+	(*TransferLeaderRequest)(nil),  // 66: lockstep.kv.v1.TransferLeaderRequest
+	(*TransferLeaderResponse)(nil), // 67: lockstep.kv.v1.TransferLeaderResponse
+	(*ChangeMemberRequest)(nil),    // 68: lockstep.kv.v1.ChangeMemberRequest
+	(*ChangeMemberResponse)(nil),   // 69: lockstep.kv.v1.ChangeMemberResponse
+	(*BackupRequest)(nil),          // 70: lockstep.kv.v1.BackupRequest
+	(*BackupResponse)(nil),         // 71: lockstep.kv.v1.BackupResponse
 }
 var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	0,  // 0: lockstep.kv.v1.GetRequest.consistency:type_name -> lockstep.kv.v1.Consistency
@@ -5966,70 +6056,71 @@ var file_lockstep_kv_kvpb_kv_proto_depIdxs = []int32{
 	0,  // 37: lockstep.kv.v1.Operation.consistency:type_name -> lockstep.kv.v1.Consistency
 	2,  // 38: lockstep.kv.v1.OperationResult.reason:type_name -> lockstep.kv.v1.Reason
 	55, // 39: lockstep.kv.v1.OperationResult.leader:type_name -> lockstep.kv.v1.LeaderHint
-	59, // 40: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
-	58, // 41: lockstep.kv.v1.StatusResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
-	6,  // 42: lockstep.kv.v1.SlowNode.cause:type_name -> lockstep.kv.v1.SlowCause
-	63, // 43: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
-	62, // 44: lockstep.kv.v1.MembersResponse.joining:type_name -> lockstep.kv.v1.JoiningNode
-	58, // 45: lockstep.kv.v1.MembersResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
-	63, // 46: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
-	64, // 47: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
-	7,  // 48: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
-	8,  // 49: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
-	63, // 50: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
-	63, // 51: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
-	0,  // 52: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
-	9,  // 53: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
-	42, // 54: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
-	45, // 55: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
-	47, // 56: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
-	49, // 57: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
-	51, // 58: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
-	12, // 59: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
-	12, // 60: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
-	19, // 61: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
-	24, // 62: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
-	27, // 63: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
-	29, // 64: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
-	32, // 65: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
-	34, // 66: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
-	36, // 67: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
-	38, // 68: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
-	40, // 69: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
-	43, // 70: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
-	56, // 71: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
-	60, // 72: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
-	65, // 73: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
-	67, // 74: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
-	69, // 75: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
-	10, // 76: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
-	44, // 77: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
-	46, // 78: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
-	48, // 79: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
-	50, // 80: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
-	52, // 81: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
-	13, // 82: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
-	13, // 83: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
-	20, // 84: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
-	25, // 85: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
-	28, // 86: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
-	30, // 87: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
-	33, // 88: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
-	35, // 89: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
-	37, // 90: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
-	39, // 91: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
-	41, // 92: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
-	44, // 93: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
-	57, // 94: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
-	61, // 95: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
-	66, // 96: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
-	68, // 97: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
-	70, // 98: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
-	76, // [76:99] is the sub-list for method output_type
-	53, // [53:76] is the sub-list for method input_type
-	53, // [53:53] is the sub-list for extension type_name
-	53, // [53:53] is the sub-list for extension extendee
-	0,  // [0:53] is the sub-list for field type_name
+	60, // 40: lockstep.kv.v1.StatusResponse.peers:type_name -> lockstep.kv.v1.PeerProgress
+	59, // 41: lockstep.kv.v1.StatusResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
+	58, // 42: lockstep.kv.v1.StatusResponse.contradictions:type_name -> lockstep.kv.v1.Contradiction
+	6,  // 43: lockstep.kv.v1.SlowNode.cause:type_name -> lockstep.kv.v1.SlowCause
+	64, // 44: lockstep.kv.v1.MembersResponse.members:type_name -> lockstep.kv.v1.Member
+	63, // 45: lockstep.kv.v1.MembersResponse.joining:type_name -> lockstep.kv.v1.JoiningNode
+	59, // 46: lockstep.kv.v1.MembersResponse.slow_nodes:type_name -> lockstep.kv.v1.SlowNode
+	64, // 47: lockstep.kv.v1.JoiningNode.member:type_name -> lockstep.kv.v1.Member
+	65, // 48: lockstep.kv.v1.Member.replacement:type_name -> lockstep.kv.v1.Replacement
+	7,  // 49: lockstep.kv.v1.Replacement.state:type_name -> lockstep.kv.v1.ReplacementState
+	8,  // 50: lockstep.kv.v1.ChangeMemberRequest.change:type_name -> lockstep.kv.v1.MemberChange
+	64, // 51: lockstep.kv.v1.ChangeMemberRequest.member:type_name -> lockstep.kv.v1.Member
+	64, // 52: lockstep.kv.v1.ChangeMemberResponse.members:type_name -> lockstep.kv.v1.Member
+	0,  // 53: lockstep.kv.v1.BackupRequest.consistency:type_name -> lockstep.kv.v1.Consistency
+	9,  // 54: lockstep.kv.v1.KV.Get:input_type -> lockstep.kv.v1.GetRequest
+	42, // 55: lockstep.kv.v1.KV.Put:input_type -> lockstep.kv.v1.PutRequest
+	45, // 56: lockstep.kv.v1.KV.Delete:input_type -> lockstep.kv.v1.DeleteRequest
+	47, // 57: lockstep.kv.v1.KV.OpenSession:input_type -> lockstep.kv.v1.OpenSessionRequest
+	49, // 58: lockstep.kv.v1.KV.CloseSession:input_type -> lockstep.kv.v1.CloseSessionRequest
+	51, // 59: lockstep.kv.v1.KV.Pipeline:input_type -> lockstep.kv.v1.PipelineRequest
+	12, // 60: lockstep.kv.v1.KV.Range:input_type -> lockstep.kv.v1.RangeRequest
+	12, // 61: lockstep.kv.v1.KV.List:input_type -> lockstep.kv.v1.RangeRequest
+	19, // 62: lockstep.kv.v1.KV.Txn:input_type -> lockstep.kv.v1.TxnRequest
+	24, // 63: lockstep.kv.v1.KV.Compact:input_type -> lockstep.kv.v1.CompactRequest
+	27, // 64: lockstep.kv.v1.KV.Limits:input_type -> lockstep.kv.v1.LimitsRequest
+	29, // 65: lockstep.kv.v1.KV.Watch:input_type -> lockstep.kv.v1.WatchRequest
+	32, // 66: lockstep.kv.v1.Lease.Grant:input_type -> lockstep.kv.v1.GrantLeaseRequest
+	34, // 67: lockstep.kv.v1.Lease.KeepAlive:input_type -> lockstep.kv.v1.KeepAliveRequest
+	36, // 68: lockstep.kv.v1.Lease.Revoke:input_type -> lockstep.kv.v1.RevokeLeaseRequest
+	38, // 69: lockstep.kv.v1.Lease.Get:input_type -> lockstep.kv.v1.GetLeaseRequest
+	40, // 70: lockstep.kv.v1.Lease.List:input_type -> lockstep.kv.v1.ListLeasesRequest
+	43, // 71: lockstep.kv.v1.TTL.Put:input_type -> lockstep.kv.v1.PutWithTTLRequest
+	56, // 72: lockstep.kv.v1.Cluster.Status:input_type -> lockstep.kv.v1.StatusRequest
+	61, // 73: lockstep.kv.v1.Cluster.Members:input_type -> lockstep.kv.v1.MembersRequest
+	66, // 74: lockstep.kv.v1.Cluster.TransferLeader:input_type -> lockstep.kv.v1.TransferLeaderRequest
+	68, // 75: lockstep.kv.v1.Cluster.ChangeMember:input_type -> lockstep.kv.v1.ChangeMemberRequest
+	70, // 76: lockstep.kv.v1.Cluster.Backup:input_type -> lockstep.kv.v1.BackupRequest
+	10, // 77: lockstep.kv.v1.KV.Get:output_type -> lockstep.kv.v1.GetResponse
+	44, // 78: lockstep.kv.v1.KV.Put:output_type -> lockstep.kv.v1.PutResponse
+	46, // 79: lockstep.kv.v1.KV.Delete:output_type -> lockstep.kv.v1.DeleteResponse
+	48, // 80: lockstep.kv.v1.KV.OpenSession:output_type -> lockstep.kv.v1.OpenSessionResponse
+	50, // 81: lockstep.kv.v1.KV.CloseSession:output_type -> lockstep.kv.v1.CloseSessionResponse
+	52, // 82: lockstep.kv.v1.KV.Pipeline:output_type -> lockstep.kv.v1.PipelineResponse
+	13, // 83: lockstep.kv.v1.KV.Range:output_type -> lockstep.kv.v1.RangeResponse
+	13, // 84: lockstep.kv.v1.KV.List:output_type -> lockstep.kv.v1.RangeResponse
+	20, // 85: lockstep.kv.v1.KV.Txn:output_type -> lockstep.kv.v1.TxnResponse
+	25, // 86: lockstep.kv.v1.KV.Compact:output_type -> lockstep.kv.v1.CompactResponse
+	28, // 87: lockstep.kv.v1.KV.Limits:output_type -> lockstep.kv.v1.LimitsResponse
+	30, // 88: lockstep.kv.v1.KV.Watch:output_type -> lockstep.kv.v1.WatchResponse
+	33, // 89: lockstep.kv.v1.Lease.Grant:output_type -> lockstep.kv.v1.GrantLeaseResponse
+	35, // 90: lockstep.kv.v1.Lease.KeepAlive:output_type -> lockstep.kv.v1.KeepAliveResponse
+	37, // 91: lockstep.kv.v1.Lease.Revoke:output_type -> lockstep.kv.v1.RevokeLeaseResponse
+	39, // 92: lockstep.kv.v1.Lease.Get:output_type -> lockstep.kv.v1.GetLeaseResponse
+	41, // 93: lockstep.kv.v1.Lease.List:output_type -> lockstep.kv.v1.ListLeasesResponse
+	44, // 94: lockstep.kv.v1.TTL.Put:output_type -> lockstep.kv.v1.PutResponse
+	57, // 95: lockstep.kv.v1.Cluster.Status:output_type -> lockstep.kv.v1.StatusResponse
+	62, // 96: lockstep.kv.v1.Cluster.Members:output_type -> lockstep.kv.v1.MembersResponse
+	67, // 97: lockstep.kv.v1.Cluster.TransferLeader:output_type -> lockstep.kv.v1.TransferLeaderResponse
+	69, // 98: lockstep.kv.v1.Cluster.ChangeMember:output_type -> lockstep.kv.v1.ChangeMemberResponse
+	71, // 99: lockstep.kv.v1.Cluster.Backup:output_type -> lockstep.kv.v1.BackupResponse
+	77, // [77:100] is the sub-list for method output_type
+	54, // [54:77] is the sub-list for method input_type
+	54, // [54:54] is the sub-list for extension type_name
+	54, // [54:54] is the sub-list for extension extendee
+	0,  // [0:54] is the sub-list for field type_name
 }
 
 func init() { file_lockstep_kv_kvpb_kv_proto_init() }
@@ -6056,7 +6147,7 @@ func file_lockstep_kv_kvpb_kv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_lockstep_kv_kvpb_kv_proto_rawDesc), len(file_lockstep_kv_kvpb_kv_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   62,
+			NumMessages:   63,
 			NumExtensions: 0,
 			NumServices:   4,
 		},

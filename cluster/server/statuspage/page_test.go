@@ -112,6 +112,10 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 		"catching up": {func(r *Reading) {
 			r.Status.Role, r.Status.Peers, r.Unready = cluster.Role{Leader: 2}, nil, "catching up"
 		}, "open", "This node is not ready: catching up."},
+		"contradiction": {func(r *Reading) {
+			r.Waiting = "it is outdated: replace it"
+			r.Status.Contradictions = []cluster.Contradiction{{Kind: cluster.DivergedLogs, Peer: 2, Index: 7}}
+		}, "bad", "Node 1 reports a contradiction A node has a wrong data directory. Keep"},
 		"disk": {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open",
 			"Warning: the disk is nearly full."},
 		"data": {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open",

@@ -2,9 +2,11 @@ package statuspage
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/internal/lib/page"
+	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 
 // verdict is the summary at the top of the page.
@@ -19,6 +21,9 @@ const dataWarningShare = .9
 
 func (r *Reading) summarize(nodes []memberRow) verdict {
 	s := &r.Status
+	if len(s.Contradictions) > 0 {
+		return r.summarizeContradictions()
+	}
 	v := verdict{Standing: page.Good, Title: r.title(), Warnings: r.warnings(nodes)}
 	switch {
 	case r.Waiting != "":
@@ -37,6 +42,20 @@ func (r *Reading) summarize(nodes []memberRow) verdict {
 		v.Standing = page.Open
 	}
 	return v
+}
+
+// summarizeContradictions omits all other warnings. Their advice, such as to replace a node, could
+// destroy the only copy of some writes.
+func (r *Reading) summarizeContradictions() verdict {
+	var messages []string
+	for _, c := range r.Status.Contradictions {
+		messages = append(messages, c.String())
+	}
+	evidence, advice := statustext.SplitContradictions(messages)
+	return verdict{
+		Standing: page.Bad, Title: fmt.Sprintf("Node %d reports a contradiction", r.Status.ID),
+		Lead: "A node has a wrong data directory. " + strings.Join(advice, " "), Warnings: evidence,
+	}
 }
 
 func (r *Reading) title() string {

@@ -36,6 +36,10 @@ func (c clusterService) Status(context.Context, *kvpb.StatusRequest) (*kvpb.Stat
 	r.HistoryBytes, r.HistoryBytesMax, r.HistoryMillis =
 		uint64(m.HistoryBytes()), m.HistoryBytesMax(), m.HistoryMillis()
 	r.Waiting, r.SlowNodes = s.WaitReason(), service.SlowNodes(&st)
+	for _, c := range st.Contradictions {
+		r.Contradictions = append(r.Contradictions,
+			&kvpb.Contradiction{Kind: c.Kind.String(), Peer: c.Peer, Index: c.Index, Message: c.String()})
+	}
 	for _, p := range st.Peers {
 		r.Peers = append(r.Peers, &kvpb.PeerProgress{Node: p.ID, State: p.State, Match: p.Match, Next: p.Next,
 			RecentActive: p.RecentActive, Learner: p.Learner})

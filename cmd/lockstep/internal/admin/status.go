@@ -57,6 +57,8 @@ type nodeStatus struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Waiting is why the node can't use its data directory and waits to be replaced.
 	Waiting string `json:"waiting,omitempty"`
+	// Contradictions is the node's evidence of wrong data directories.
+	Contradictions []*kvpb.Contradiction `json:"contradictions,omitempty"`
 
 	// slow and members are this node's view of the others, from which clusterStatus takes its own.
 	slow    []*kvpb.SlowNode
@@ -81,7 +83,8 @@ type clusterStatus struct {
 // no other node. The Go client is unsuitable for this, because it looks for any one working node.
 //
 // The error has the code exit.Unavailable if no node responds, and exit.Failure if no leader is
-// known; the status is valid in both cases. security comes from client.SecurityOptions.
+// known or a node reports a contradiction; the status is valid in all cases. security comes from
+// client.SecurityOptions.
 func queryCluster(ctx context.Context, endpoints []string, security []grpc.DialOption) (clusterStatus, error) {
 	if len(endpoints) == 0 {
 		return clusterStatus{}, exit.New(exit.Usage, "name a node with --endpoint", "no node to ask")
@@ -126,7 +129,7 @@ func dedupeAndSort(answers []*nodeStatus) []nodeStatus {
 	var nodes []nodeStatus
 	seen := map[uint64]bool{}
 	for _, n := range answers {
-		if n.Error == "" && seen[n.Node] {
+		if n.Error == "" && seen[n.Node] && !addsContradiction(nodes, n) {
 			continue
 		}
 		seen[n.Node] = n.Error == ""
@@ -178,7 +181,7 @@ func (n *nodeStatus) fillFrom(s *kvpb.StatusResponse) {
 	n.Commit, n.Applied, n.Revision = s.GetCommitIndex(), s.GetAppliedIndex(), s.GetRevision()
 	n.Keys, n.Bytes, n.BytesMax, n.Sessions = s.GetKeys(), s.GetDataBytes(), s.GetDataBytesMax(), s.GetSessions()
 	n.Version, n.Warnings = s.GetVersion(), s.GetWarnings()
-	n.Waiting, n.slow = s.GetWaiting(), s.GetSlowNodes()
+	n.Waiting, n.slow, n.Contradictions = s.GetWaiting(), s.GetSlowNodes(), s.GetContradictions()
 	n.DataVersion, n.HistoryAdvice = s.GetDataVersion(), s.GetHistoryAdvice()
 	n.HistoryBytes, n.HistoryBytesMax = s.GetHistoryBytes(), s.GetHistoryBytesMax()
 	n.HistoryMinutes, n.HistoryComplete = s.GetHistoryMillis()/60_000, s.GetHistoryComplete()
@@ -200,7 +203,7 @@ func (s *clusterStatus) computeLeaderAndLag() {
 	}
 }
 
-// exitError returns the command's error if no node responded or no leader is known.
+// exitError returns the command's error if the cluster needs an operator.
 func (s *clusterStatus) exitError() error {
 	answered := 0
 	for _, n := range s.Nodes {
@@ -214,6 +217,9 @@ func (s *clusterStatus) exitError() error {
 			"the nodes require a token or a certificate that is on their access list")
 	case answered == 0:
 		return exit.New(exit.Unavailable, "check that nodes run, or name others with --endpoint", "no node answers")
+	case s.hasContradiction():
+		return exit.New(exit.Failure, "keep every data directory, and replace no node before you have resolved that",
+			"a node has a wrong data directory")
 	case s.Leader == 0 && slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Waiting != "" }):
 		return exit.New(exit.Failure, "see why nodes wait to be replaced", "no leader is known")
 	case s.Leader == 0 && !slices.ContainsFunc(s.Nodes, func(n nodeStatus) bool { return n.Term > 0 }):
@@ -253,6 +259,11 @@ func (s clusterStatus) writeTable(w io.Writer) error {
 // writeWarnings prints the nodes that are slow or being replaced, each warning once with the nodes
 // that report it, and then any advice on the limits of the MVCC history.
 func (s clusterStatus) writeWarnings(w io.Writer) {
+	if s.hasContradiction() {
+		// Other advice, such as to replace a node, could destroy the only copy of some writes.
+		s.writeContradictions(w)
+		return
+	}
 	s.writeTrouble(w)
 	nodes := map[string][]string{}
 	for _, n := range s.Nodes {
@@ -289,7 +300,8 @@ not report it.
 
 Warnings below the table name each node that is slow, is being replaced, or waits to be replaced.
 
-The command exits with code 69 if no node responds, and with code 1 if no node knows a leader.`,
+The command exits with code 69 if no node responds, and with code 1 if no node knows a leader or a
+node reports a contradiction: evidence of a wrong data directory.`,
 		Example: "  lockstep status\n  lockstep status --json --endpoint 10.0.0.1:9081",
 		RunE: func(c *cobra.Command, _ []string) error {
 			o, err := cli.ClientConfig(c)

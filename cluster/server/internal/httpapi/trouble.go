@@ -9,9 +9,17 @@ import (
 
 // troubleDocument is the part of /healthz and /raft that is empty in a healthy cluster.
 type troubleDocument struct {
-	Slow         []slowNodeDocument    `json:"slow_nodes,omitempty"`
-	Replacements []replacementDocument `json:"replacements,omitempty"`
-	Waiting      string                `json:"waiting,omitempty"`
+	Slow           []slowNodeDocument      `json:"slow_nodes,omitempty"`
+	Replacements   []replacementDocument   `json:"replacements,omitempty"`
+	Waiting        string                  `json:"waiting,omitempty"`
+	Contradictions []contradictionDocument `json:"contradictions,omitempty"`
+}
+
+type contradictionDocument struct {
+	Kind    string `json:"kind"`
+	Peer    uint64 `json:"peer,omitempty"`
+	Index   uint64 `json:"index,omitempty"`
+	Message string `json:"message"`
 }
 
 type slowNodeDocument struct {
@@ -37,6 +45,9 @@ func (s *Server) describeTrouble(st *cluster.Status) troubleDocument {
 			state := strings.ReplaceAll(r.State.String(), " ", "_")
 			d.Replacements = append(d.Replacements, replacementDocument{r.Node, state})
 		}
+	}
+	for _, c := range st.Contradictions {
+		d.Contradictions = append(d.Contradictions, contradictionDocument{c.Kind.String(), c.Peer, c.Index, c.String()})
 	}
 	return d
 }
