@@ -69,15 +69,21 @@ func (m *mixed) log(id int) string {
 
 func (m *mixed) grpc(id int) string { return fmt.Sprint("127.0.0.1:", m.ports.GRPC+id-1) }
 
-// run starts a node, on the data that it has.
-func (m *mixed) run(id int, binary string, env ...string) {
-	args := []string{"serve", "--node", fmt.Sprint(id), "--data-dir", filepath.Join(m.dir, fmt.Sprint(id)),
+// settings returns the flags of a node for `serve` and `restore`.
+func (m *mixed) settings(id int) []string {
+	args := []string{"--node", fmt.Sprint(id), "--data-dir", filepath.Join(m.dir, fmt.Sprint(id)),
 		"--admin-address=", "--http-address", fmt.Sprint("127.0.0.1:", m.ports.HTTP+id-1), "--grpc-address", m.grpc(id),
 		"--peer-address", fmt.Sprint("127.0.0.1:", m.ports.Peer+id-1)}
 	for peer := 1; peer <= len(m.nodes); peer++ {
 		args = append(args, "--peer", fmt.Sprintf("%d=127.0.0.1:%d,http=127.0.0.1:%d,grpc=%s",
 			peer, m.ports.Peer+peer-1, m.ports.HTTP+peer-1, m.grpc(peer)))
 	}
+	return args
+}
+
+// run starts a node, on the data that it has.
+func (m *mixed) run(id int, binary string, env ...string) {
+	args := append([]string{"serve"}, m.settings(id)...)
 	log, err := os.OpenFile(m.logFile(id), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	require.NoError(m.t, err)
 	defer log.Close()

@@ -1,0 +1,108 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// thirdRelease replaces nodes under their numbers. It knows none of the files with which a
+// directory proves that it is the right one, so it neither updates nor removes them.
+const thirdRelease = "b95e3ba550acfc5f0255fcb8275b8f13478672f4"
+
+// A cluster of the third release is upgraded node by node, taken back, and upgraded again under
+// load. Whatever that release does to a directory in between, the directory must not look wrong.
+func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
+	long(t)
+	old := buildRelease(t, thirdRelease)
+	m := newMixed(t)
+	m.env = []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50", "LOCKSTEP_RAFT_TAIL_ENTRIES=5",
+		"LOCKSTEP_STORAGE_SEGMENT_BYTES=1MiB"}
+	dir := func(id int) string { return filepath.Join(m.dir, fmt.Sprint(id)) }
+	for id := 1; id <= 3; id++ {
+		m.run(id, old)
+	}
+	marks := []string{"founded"} // keys that are written once, unlike those of the load
+	watched := startWatch(t, startLeases(t, m).client)
+	m.put(1, marks[0], "1")
+	l := startLoad(t, m.grpc(1), m.grpc(2), m.grpc(3))
+
+	// restartAll restarts the nodes one by one. Node 2 is killed, and the others stop cleanly.
+	restartAll := func(step, binary string) {
+		t.Helper()
+		for id := 1; id <= 3; id++ {
+			if id == 2 {
+				require.NoError(t, m.nodes[id-1].Process.Kill())
+			}
+			m.stop(id)
+			marks = append(marks, fmt.Sprint(step, id))
+			m.put(id%3+1, marks[len(marks)-1], "1")
+			require.NoError(t, os.Truncate(m.logFile(id), 0))
+			m.replace(id, binary)
+			l.goesOn(t)
+		}
+	}
+	requireHealthy := func() {
+		t.Helper()
+		for _, key := range marks {
+			m.has(key, "1", 1, 2, 3)
+		}
+		out, errs, code := lockstep(t, "status", "--endpoint", m.grpc(1))
+		require.Zero(t, code, out+errs)
+		for id := 1; id <= 3; id++ {
+			require.NotRegexp(t, `ERROR|can't be used`, m.log(id), "node %d", id)
+		}
+	}
+	// loseState leaves only those files of a node that the third release does not know.
+	loseState := func(id int) {
+		t.Helper()
+		m.stop(id)
+		for _, name := range []string{"IDENTITY", "log", "snapshots"} {
+			require.NoError(t, os.RemoveAll(filepath.Join(dir(id), name)))
+		}
+	}
+
+	restartAll("up", binary)
+	requireHealthy()
+	restartAll("back", old)
+
+	// The old release removes the segments that the new build last wrote.
+	segments, err := filepath.Glob(filepath.Join(dir(1), "log", "*.seg"))
+	require.NoError(t, err)
+	eventually(t, "the log is compacted", func() bool {
+		_, _ = l.client.Put(within(t), []byte("large"), []byte(strings.Repeat("v", 100<<10)))
+		_, err := os.Stat(segments[len(segments)-1])
+		return os.IsNotExist(err)
+	})
+	// It also replaces a node, whose successor gets the files of its predecessor.
+	m.stop(3)
+	require.NoError(t, os.Truncate(filepath.Join(dir(3), "IDENTITY"), 40))
+	m.run(3, old, "LOCKSTEP_AUTO_REPLACE=true")
+	runRelease(t, old, "member", "replace", "3", "--endpoint", m.grpc(1))
+	require.DirExists(t, filepath.Join(dir(3), "replaced", "1"))
+
+	restartAll("again", binary)
+	requireHealthy()
+	h := l.check(t)
+	m.put(1, "key-last", "1")
+	watched.check(t, h)
+
+	// Finally it restores a backup of the new build next to that build's files.
+	backup := filepath.Join(m.dir, "backup")
+	runRelease(t, binary, "backup", backup, "--endpoint", m.grpc(1))
+	for id := 1; id <= 3; id++ {
+		loseState(id)
+		runRelease(t, old, append([]string{"restore", backup}, m.settings(id)...)...)
+		require.NoError(t, os.Truncate(m.logFile(id), 0))
+	}
+	m.run(1, binary)
+	m.run(2, binary)
+	m.run(3, old)
+	m.put(3, "restored", "1")
+	m.replace(3, binary)
+	requireHealthy()
+}
