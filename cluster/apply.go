@@ -118,6 +118,7 @@ func (n *Node) assertNextIndex(e *raftpb.Entry) {
 // that the entry decides, and applies e if it is a membership change.
 func (n *Node) finishEntry(e *raftpb.Entry) {
 	n.applies.term = e.GetTerm()
+	n.evidence.sampler.Add(e.GetIndex(), e.GetTerm(), e.GetData())
 	if n.role.State == Leader && e.GetTerm() == n.term {
 		n.logTime.begin(n.term, n.clock.now)
 	}

@@ -33,6 +33,9 @@ func (k ContradictionKind) String() string {
 	return [...]string{"", "diverged_logs", "outdated_directory", "outdated_peer", "earlier_cluster"}[k]
 }
 
+// Error makes a Contradiction the error of a node that it has stopped.
+func (c Contradiction) Error() string { return "this node has stopped, because " + c.String() }
+
 // String returns what the contradiction proves, from the view of the node that reports it, and what
 // an operator should do.
 func (c Contradiction) String() string {

@@ -57,6 +57,7 @@
 //	leader_transfer, fast_failover         changes of leader
 //	leader_commands, upgrade               commands that the leader proposes by itself
 //	disk_hang, lost_entries                disks that hang or lose synced data
+//	crosscheck, contradiction              directories that went back, and logs that have diverged
 //	memory_pressure, large_delete, probe   backpressure
 //	message*, codec, reason                peer messages and the reasons for refusals
 package cluster

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -73,6 +74,9 @@ const (
 	// EventApplicant (Applicant) says that this node has dialled a member's address, and that an
 	// applicant has answered there. The driver repeats it for as long as that is so.
 	EventApplicant
+	// EventMemberReport (Peer, Report) delivers the report in a peer's handshake. It must precede
+	// all messages of that connection.
+	EventMemberReport
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.
@@ -96,6 +100,7 @@ type Event struct {
 	Change  *MemberChange
 
 	Applicant *Applicant
+	Report    *crosscheck.Report
 }
 
 // Staged is a received snapshot whose file is durable and verified. Machine is usually nil: the

@@ -16,14 +16,22 @@ type LostEntriesError struct {
 	Node         uint64
 	Last         uint64 // the log is intact at most up to this index
 	Acknowledged uint64 // the node had acknowledged at least this index
+
+	// If a record has proved the loss, witness is the node that kept it, and lost says what is gone.
+	witness uint64
+	lost    string
 }
 
 // Error implements the error interface.
 func (e *LostEntriesError) Error() string {
-	return fmt.Sprintf("cluster: node %d had acknowledged all entries up to %d, but its log has them only up to %d: "+
-		"its disk lost data that was synced, or the directory "+
-		"is an earlier copy. Replace this node: run `lockstep member replace %d`",
-		NodeNumber(e.Node), e.Acknowledged, e.Last, NodeNumber(e.Node))
+	proof := fmt.Sprintf("had acknowledged all entries up to %d, but its log has them only up to %d",
+		e.Acknowledged, e.Last)
+	if e.lost != "" {
+		proof = fmt.Sprintf("is outdated by the records of node %d (%s)", NodeNumber(e.witness), e.lost)
+	}
+	return fmt.Sprintf("cluster: node %d %s: its disk lost data that was synced, or the directory is an earlier "+
+		"copy. Keep the directories of all nodes, and run `lockstep member replace %[1]d` once the others have a "+
+		"leader", NodeNumber(e.Node), proof)
 }
 
 // onCommitBeyondLog handles a heartbeat whose commit index is beyond the end of the log. A leader's
@@ -54,7 +62,7 @@ func (n *Node) onCommitBeyondLog(commit uint64) {
 func (n *Node) stopForLostEntries(err *LostEntriesError, beyond uint64) {
 	n.lostEntries = err
 	hs := n.appends.written
-	hs.Commit = beyond
+	hs.Term, hs.Commit = max(hs.Term, 1), beyond // a hard state without a term is not written
 	n.startAppend(pendingAppend{hardState: hs, lost: true})
 }
 

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/knobs"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3"
@@ -47,6 +48,7 @@ type Node struct {
 	// is never iterated.
 	memberMemory map[uint64]uint64
 	replacements replacements
+	evidence     evidence
 
 	leaderHeardAt uint64 // tick of the last message from a leader
 
@@ -102,6 +104,7 @@ func New(c Config, r Recovered) (*Node, error) {
 	if n.raw, err = raft.NewRawNode(c.raftConfig(log, r.Snapshot.Index)); err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
+	n.recoverEvidence(&r.Record)
 	return n, nil
 }
 
@@ -117,6 +120,10 @@ func (n *Node) Step(events ...Event) Effects {
 		n.applies.endStep(&n.config)
 	}
 	n.leaderLease.clockFresh, n.gotHeartbeatResp = false, false
+	if e := &n.evidence; e.saved != (crosscheck.Progress{}) {
+		n.stopIfOutdated(n.config.ID, e.saved)
+		e.saved = crosscheck.Progress{}
+	}
 	for i := range events {
 		n.handle(&events[i])
 	}
@@ -124,6 +131,7 @@ func (n *Node) Step(events ...Event) Effects {
 	if n.role.State == Leader {
 		n.timeCommit()
 	}
+	n.withholdFromDiverged()
 	if n.lostEntries != nil {
 		// This node has lost entries that it had acknowledged, so it must send no vote or
 		// acknowledgement.
@@ -185,6 +193,8 @@ func (n *Node) handle(e *Event) {
 		n.memberMemory[e.Peer] = e.Index
 	case EventApplicant:
 		n.onApplicant(e.Applicant)
+	case EventMemberReport:
+		n.onReport(e.Peer, e.Report)
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}
@@ -262,6 +272,7 @@ func (n *Node) onReady(rd raft.Ready) {
 func (n *Node) onOutgoing(m *raftpb.Message) {
 	if m.GetType() == raftpb.MsgSnap {
 		n.noteLaggard(m.GetTo())
+		n.attachSamples(m)
 	}
 	n.shortenProbe(m)
 	if m.GetType() == raftpb.MsgPreVote && (!n.canLead() || n.defersCampaign()) || n.canSkipCommitNotice(m) {
@@ -358,7 +369,7 @@ func stateOf(s raft.StateType) State {
 // onReceive handles a peer's message. It drops messages that no correct peer would send, because
 // raft panics on some of them.
 func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
-	if !isValidMessage(m, n.config.ID) || n.lostEntries != nil {
+	if !isValidMessage(m, n.config.ID) || n.lostEntries != nil || !n.crosscheckMessage(m) {
 		return
 	}
 	n.noteLeaderMessage(m)
@@ -381,7 +392,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	case raftpb.MsgApp:
 		take = len(m.GetEntries()) == 0 || n.canAcceptEntries()
 	case raftpb.MsgAppResp:
-		take = !n.isRejectionOfMatch(m)
+		take = n.checkAcknowledgement(m) && !n.isRejectionOfMatch(m)
 	case raftpb.MsgHeartbeatResp:
 		n.gotHeartbeatResp = true
 		n.noteInstaller(m)
@@ -390,7 +401,7 @@ func (n *Node) onReceive(m *raftpb.Message, staged *Staged) {
 	case raftpb.MsgReadIndex:
 		take = n.canAnswerReadIndex()
 	case raftpb.MsgSnap:
-		take = n.stageSnapshot(m, staged)
+		take = n.stageSnapshot(m, staged) && n.adoptSamples(m)
 	case MsgHealth:
 		take = false
 		n.onHealthMessage(m)

@@ -3,6 +3,7 @@ package cluster
 import (
 	"io"
 
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/kv"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -26,6 +27,8 @@ type Recovered struct {
 	// Restarted is true if the node has run on this directory before. With Config.LeaseReads it
 	// then withholds its vote for an election timeout.
 	Restarted bool
+	// Record is the last result of Node.Record that was saved, or empty.
+	Record crosscheck.Record
 }
 
 // bootstrap advances a founding node without a snapshot to FoundingIndex and FoundingTerm.

@@ -102,7 +102,7 @@ func (n *Node) Status() Status {
 		Ready: n.isReady(), DataBytesMax: n.config.DataBytesMax, DiskLow: n.diskLow,
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
 		Founding: n.isFounding(), HandOvers: n.health.handOvers, LastHandOver: n.health.lastHandOver,
-		HandOverPauseNanos: n.health.pause.leftNanos,
+		HandOverPauseNanos: n.health.pause.leftNanos, Contradictions: n.contradictions(),
 	}
 	for _, verdict := range n.health.slow {
 		s.Slow = append(s.Slow, verdict.SlowNode)

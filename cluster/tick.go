@@ -46,6 +46,7 @@ func (n *Node) onTick(now, wall int64) {
 	n.probeDiskDuringSnapshot()
 	n.resignIfDiskHangs()
 	n.checkHealth()
+	n.sendReports()
 	n.proposeTimeIfDue()
 	n.advanceReplacements()
 	n.maintenance.onTick(n.machine.Applied())

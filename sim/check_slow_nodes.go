@@ -123,7 +123,7 @@ func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects 
 	for _, m := range e.Messages {
 		switch m.GetType() {
 		case cluster.MsgHealth:
-			reports = true
+			reports = reports || isHealthMessage(m)
 		case raftpb.MsgPreVote:
 			c.checkCampaign(p, s)
 		case raftpb.MsgTimeoutNow:
@@ -140,7 +140,10 @@ func (c *slowNodeChecker) checkStep(p *process, events []cluster.Event, effects 
 	}
 }
 
-func isHealthMessage(m *raftpb.Message) bool { return m.GetType() == cluster.MsgHealth }
+// isHealthMessage excludes the reports of package crosscheck, which are version 2 of that type.
+func isHealthMessage(m *raftpb.Message) bool {
+	return m.GetType() == cluster.MsgHealth && m.GetContext()[0] == 1
+}
 
 // checkCampaign verifies that a node that knows that it is slow lets the others campaign first.
 func (c *slowNodeChecker) checkCampaign(p *process, s *slowState) {

@@ -225,8 +225,8 @@ func (p *process) greetAddress(id uint64) {
 	own, greeting := peering.Greet(p, id)
 	answer, _ := q.answerHandshake(greeting)
 	_, err := peering.Conclude(p, &own, answer)
-	if r := peering.AsRefusal(err); r != nil && p.up && p.identity.IsFatal(r) {
-		p.after(p.w.network.latency(q.number, p.number), onFatalRefusal, r)
+	if r := peering.AsRefusal(err); r != nil && p.up {
+		p.onRefusal(r, q)
 	}
 	if q.formation != nil {
 		q.formation.surviveHandshake()

@@ -106,6 +106,7 @@ func onDiskCheck(w *World, ev *event) {
 			p.prepareSegment()
 		}
 		p.measureDisk()
+		p.saveRecord()
 	}
 }
 

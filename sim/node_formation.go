@@ -167,7 +167,7 @@ func onFormationPoll(w *World, ev *event) {
 	if p.incarnation != ev.b || p.deferIfBlocked(ev) {
 		return
 	}
-	formed, err := p.formation.Advance()
+	formed, err := p.formation.Advance(wallBase + w.now)
 	if r := peering.AsRefusal(err); r != nil {
 		p.exitRefused(r)
 		return

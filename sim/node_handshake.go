@@ -40,6 +40,9 @@ func (p *process) Hello(target uint64) peering.Hello {
 		stateVersion = p.machine.Version()
 	}
 	h := p.identity.Hello(target, stateVersion)
+	if p.up && !p.runsOlderRelease() {
+		h.Attach(p.node.Record(), target)
+	}
 	h.Complete(p.id, target)
 	p.limitToRelease(&h)
 	return h
@@ -51,9 +54,13 @@ func (p *process) Verify(h peering.Hello) error {
 		return p.verifyAsApplicant(&h)
 	}
 	if err := p.identity.Verify(&h); err != nil {
-		if e, ok := h.Applicant(); ok && p.up && !p.runsOlderRelease() {
+		if _, ok := h.Applicant(); ok && p.up && !p.runsOlderRelease() {
 			p.w.replacements.checkReached(p, h.Node)
-			p.enqueue(e)
+		}
+		for _, e := range h.ApplicantEvents() {
+			if p.up && !p.runsOlderRelease() {
+				p.enqueue(e)
+			}
 		}
 		return err
 	}
@@ -88,8 +95,8 @@ func (p *process) answerHandshake(greeting []byte) (answer []byte, accepted *pee
 	if refusal == nil {
 		return answer, &theirs
 	}
-	if p.identity != nil && p.identity.IsFatal(refusal) {
-		p.after(0, onFatalRefusal, refusal)
+	if p.identity != nil {
+		p.onRefusal(refusal, p)
 	}
 	return answer, nil
 }
@@ -119,10 +126,10 @@ func (p *process) connect(q *process) bool {
 	switch r := peering.AsRefusal(err); {
 	case r == nil:
 		p.w.fail("codec", "n%d can't decode the answer to its handshake: %v", p.number, err)
-	case p.identity.IsFatal(r):
-		p.after(p.w.network.latency(q.number, p.number), onFatalRefusal, r)
 	case r.Code == peering.RefusedVersion:
 		p.w.probe(probeReleaseRefused)
+	default:
+		p.onRefusal(r, q)
 	}
 	return false
 }
@@ -256,11 +263,12 @@ func onFatalRefusal(w *World, ev *event) {
 		w.reschedule(ev, pausePollNanos)
 		return
 	}
-	p.exitRefused(ev.arg.(*peering.Refusal))
+	p.exitRefused(ev.arg.(error))
 }
 
 // exitRefused stops a process because a peer has refused it permanently.
-func (p *process) exitRefused(r *peering.Refusal) {
+func (p *process) exitRefused(err error) {
+	r := peering.AsRefusal(err)
 	p.w.founding.checkRefusal(p, r)
 	if r.Code == peering.RefusedRemoved && p.members.Members != nil {
 		p.w.probe(probeRemovedNodeExit)
@@ -268,5 +276,5 @@ func (p *process) exitRefused(r *peering.Refusal) {
 	} else {
 		p.w.probe(probeRejectedByPeers)
 	}
-	p.exitOrApply(r, len(p.members.Members) == 0)
+	p.exitOrApply(err, len(p.members.Members) == 0)
 }

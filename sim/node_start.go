@@ -240,6 +240,9 @@ func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 	r = cluster.Recovered{
 		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
 	}
+	if !p.runsOlderRelease() {
+		r.Record, _ = s.LoadRecord()
+	}
 	if read.Snapshot.Index != 0 {
 		r.Machine = machine
 		p.w.probe(probeSnapshotStart)

@@ -45,7 +45,7 @@ func (h *Host) form(ctx context.Context) error {
 		case <-check.C:
 			check.Reset(drainInterval)
 			i.mu.Lock()
-			formed, err = i.formation.Advance()
+			formed, err = i.formation.Advance(time.Now().UnixNano())
 			i.mu.Unlock()
 		}
 	}

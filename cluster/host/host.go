@@ -22,7 +22,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
+	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -76,6 +78,9 @@ type Host struct {
 	machine atomic.Pointer[kv.Machine]
 	status  atomic.Pointer[cluster.Status]
 	running atomic.Bool // the event loop has started
+	// record is nil until the node exists. contradicted, of capacity 1, asks to save it at once.
+	record       atomic.Pointer[crosscheck.Record]
+	contradicted chan struct{}
 
 	refusals   *refusalLog
 	lostPeers  lostPeers
@@ -181,7 +186,7 @@ func (h *Host) closeStore() error {
 func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h := &Host{
 		config: c, log: d.Logger, fs: d.FS, listeners: listeners, recorder: d.Recorder,
-		stopping: make(chan struct{}), done: make(chan struct{}),
+		stopping: make(chan struct{}), done: make(chan struct{}), contradicted: make(chan struct{}, 1),
 		peerDirectory: peerDirectory{changed: make(chan struct{}, 1)},
 	}
 	if h.log == nil {
@@ -217,6 +222,7 @@ func (h *Host) initComponents(d Dependencies, created bool) error {
 	var handler transport.Handler = transportHandler{h}
 	if h.applicant != nil {
 		handler = applicantHandler{transportHandler{h}}
+		h.status.Load().Contradictions = peering.Contradictions(h.applicant.failure)
 	}
 	h.movedPeers = newMovedPeers(id.Instance)
 	h.transport = transport.New(transport.Options{Node: id.Node, Handler: handler, Logger: h.log,
@@ -414,6 +420,7 @@ func (h *Host) startNode(forming context.Context) error {
 	h.goroutines.Go(func() { h.watches.run(h.ctx, h.stopping) })
 	h.goroutines.Go(func() { h.disk.run(h.ctx) })
 	h.goroutines.Go(func() { h.reportLostMajority(h.ctx) })
+	h.goroutines.Go(func() { h.saveRecords(h.ctx) })
 	h.goroutines.Go(h.runTicker)
 	h.updatePeers()
 	return nil

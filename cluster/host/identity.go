@@ -3,6 +3,8 @@ package host
 import (
 	"cmp"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/transport"
@@ -16,6 +18,9 @@ type identity struct {
 	// retries has a channel for each other founding node, which ends the backoff before the next
 	// handshake with it. The map never changes.
 	retries map[uint64]chan struct{}
+	// contradictions mirrors that method of rules for the event loop, since mu is held during writes
+	// to the disk.
+	contradictions atomic.Pointer[[]cluster.Contradiction]
 
 	mu        sync.Mutex
 	rules     *peering.Identity
@@ -35,6 +40,7 @@ func peeringConfig(h *Host) peering.Config {
 func newIdentity(h *Host) *identity {
 	i := &identity{founders: h.config.Peers, retries: map[uint64]chan struct{}{}}
 	i.rules = peering.NewIdentity(h.store, peeringConfig(h))
+	i.contradictions.Store(new(i.rules.Contradictions()))
 	i.formation = peering.NewFormation(i.rules)
 	for _, other := range i.formation.Others() {
 		i.retries[other.ID] = make(chan struct{}, 1)
@@ -65,10 +71,24 @@ func (i *identity) verify(h *transport.Hello) (peersChanged bool, err error) {
 	return i.rules.TakeGuestsChanged(), nil
 }
 
-func (i *identity) isFatal(r *transport.Refusal) bool {
+// onRefusal returns the error with which the node must stop, or nil.
+func (i *identity) onRefusal(r *transport.Refusal) error {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	return i.rules.IsFatal(r)
+	err := i.rules.OnRefusal(r, time.Now().UnixNano())
+	i.contradictions.Store(new(i.rules.Contradictions()))
+	return err
+}
+
+// noticeKept ends the alarm about an earlier cluster once `lockstep keep-cluster` has run.
+func (i *identity) noticeKept() {
+	if len(*i.contradictions.Load()) == 0 {
+		return
+	}
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.rules.ReadOrigin()
+	i.contradictions.Store(new(i.rules.Contradictions()))
 }
 
 func (i *identity) classify(err error) peering.Cause {

@@ -155,7 +155,10 @@ func (l *loop) SendSnapshot(m *raftpb.Message) { l.host.sendSnapshot(m) }
 func (l *loop) Save(s *kv.Snapshot) { l.host.saveSnapshot(s) }
 
 // Fail stops the host with err.
-func (l *loop) Fail(err error) { l.host.fail(err) }
+func (l *loop) Fail(err error) {
+	l.publishStatus(l.host.Now(), true) // with what the node has found out, so that it is saved
+	l.host.fail(err)
+}
 
 // Forward sends a request to the leader.
 func (l *loop) Forward(f *replica.Forward) {
@@ -249,7 +252,9 @@ func (l *loop) publishStatus(now int64, tick bool) {
 		}
 	}
 	l.host.identity.overrideAddresses(&s.Membership, moved)
-	l.host.status.Store(&s)
+	s.Contradictions = append(s.Contradictions, *l.host.identity.contradictions.Load()...)
+	l.host.record.Store(l.replica.Node().Record())
+	l.host.logContradictions(l.host.status.Swap(&s).Contradictions, s.Contradictions)
 	l.host.watches.membership.Store(new(byID.Membership))
 	l.memberLog.update(l.host.log, l.host.metrics.slowHandOvers, &s)
 	if l.unready.Over(now, s.Ready) {

@@ -87,6 +87,9 @@ func (h *Host) recover() (*cluster.Node, error) {
 	if err := h.recoverMembership(&r, meta); err != nil {
 		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
+	if r.Record, err = h.store.LoadRecord(); err != nil {
+		h.log.Warn("the record of the peers' progress is lost: they report it again", "error", err.Error())
+	}
 	for _, text := range read.SnapshotsRejected {
 		h.log.Warn("snapshot passed over", "reason", text)
 	}
@@ -108,7 +111,8 @@ func (h *Host) recover() (*cluster.Node, error) {
 // withRecoveryAdvice adds instructions for the operator to an error about files that a replacement
 // would make unnecessary.
 func (h *Host) withRecoveryAdvice(err error) error {
-	if cause := peering.Classify(err, nil); cause == peering.CauseNone || cause == peering.CauseAbsent {
+	cause := peering.Classify(err, nil)
+	if cause == peering.CauseNone || cause == peering.CauseAbsent || peering.AsRefusal(err) != nil {
 		return err
 	}
 	return &damageError{err, h.config.Node}

@@ -21,6 +21,7 @@ var _ transport.Handler = transportHandler{}
 // Hello returns this node's handshake message.
 func (p transportHandler) Hello(target uint64) transport.Hello {
 	h := p.identity.hello(target, p.Machine().Version())
+	h.Attach(p.record.Load(), target)
 	h.Etcd = p.etcdAddresses()[p.config.Node]
 	return h
 }
@@ -34,8 +35,10 @@ func (p transportHandler) Verify(h transport.Hello) error {
 	if r != nil || err == nil {
 		p.lostPeers.observe(&h, r)
 	}
-	if e, applies := h.Applicant(); applies && r != nil && r.Code == transport.RefusedApplicant {
-		p.queue.pushEvent(e)
+	if r != nil && r.Code == transport.RefusedApplicant {
+		for _, e := range h.ApplicantEvents() {
+			p.queue.pushEvent(e)
+		}
 	}
 	if r != nil && r.Code != transport.RefusedApplicant {
 		p.refusals.log(r)
@@ -59,8 +62,8 @@ func (p transportHandler) Verify(h transport.Hello) error {
 
 // Refused stops this node if a peer has permanently refused it.
 func (p transportHandler) Refused(_ uint64, r *transport.Refusal) {
-	if p.identity.isFatal(r) && p.ctx.Err() == nil {
-		p.fail(r)
+	if err := p.identity.onRefusal(r); err != nil && p.ctx.Err() == nil {
+		p.fail(err)
 	}
 }
 
@@ -143,8 +146,12 @@ func (l *refusalLog) log(r *transport.Refusal) {
 	}
 }
 
-// updatePeers passes the current addresses of all peers to the transport.
+// updatePeers passes the current addresses of all peers to the transport. It dials none before the
+// node runs, because the handshake of a link must carry the node's report.
 func (h *Host) updatePeers() {
+	if h.record.Load() == nil {
+		return
+	}
 	h.updatePeersMu.Lock()
 	defer h.updatePeersMu.Unlock()
 	h.transport.SetPeers(h.identity.addresses())

@@ -125,18 +125,19 @@ func (i *Inbox) GiveUp(owner any) {
 func (i *Inbox) BackupEnded() { i.backups-- }
 
 // Event queues an event for the node. While the Inbox is not open it drops the event, unless that
-// is a peer's version or memory budget.
+// comes from a peer's handshake.
 func (i *Inbox) Event(e cluster.Event) {
 	if i.reason == cluster.ReasonNone {
 		i.batch.Events = append(i.batch.Events, e)
-	} else if e.Kind == cluster.EventMemberVersion || e.Kind == cluster.EventMemberMemory {
+	} else if e.Kind == cluster.EventMemberVersion || e.Kind == cluster.EventMemberMemory ||
+		e.Kind == cluster.EventMemberReport && !e.Report.Outdated {
 		i.keepHandshakeEvent(e)
 	}
 }
 
-// keepHandshakeEvent queues a peer's version or memory budget that arrives before the node exists,
-// because the peer does not repeat it on the same connection. It keeps only the latest event of
-// each kind and peer.
+// keepHandshakeEvent queues an event from a handshake that arrives before the node exists, because
+// the peer does not repeat it on the same connection. It keeps only the latest event of each kind
+// and peer.
 func (i *Inbox) keepHandshakeEvent(e cluster.Event) {
 	for at := range i.batch.Events {
 		if known := &i.batch.Events[at]; known.Peer == e.Peer && known.Kind == e.Kind {

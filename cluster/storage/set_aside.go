@@ -193,6 +193,9 @@ func isOwnFile(dir, name string) bool {
 	if isOwnTempFile(dir, name) || isOwnTempFile(dir, name+tempSuffix) {
 		return true
 	}
+	if dir == "" && strings.HasPrefix(name, originPrefix) {
+		return true
+	}
 	at := strings.IndexByte(name, '-') + 1
 	_, err := strconv.ParseUint(name[at:], 10, 64)
 	return dir == "" && err == nil && (name[:at] == foundedPrefix || name[:at] == foundersPrefix)

@@ -86,6 +86,8 @@ type Store struct {
 	log segmentWriter
 	end endWriter
 
+	savedRecord []byte // what SaveRecord has last written
+
 	publishMu sync.Mutex // serializes the renaming and removal of snapshot files
 	compactMu sync.Mutex // serializes Compact
 	prepareMu sync.Mutex // serializes making and taking segment files; guards newestSeq
@@ -341,7 +343,7 @@ func isOwnTempFile(dir, name string) bool {
 	case snapshotDir:
 		_, ok = parseSnapshotName(stem)
 	default:
-		ok = stem == identityName || stem == endName
+		ok = stem == identityName || stem == endName || stem == peersName
 	}
 	return ok
 }

@@ -117,13 +117,16 @@ var importRules = []importRule{
 	{"kv", false, []string{"internal/lib/knobs", "kv/kvpb"}},
 	{"kv/kvpb", true, nil},
 	{"kv/form", true, []string{"internal/lib/ids", "internal/lib/textfile", "kv/kvpb"}},
-	{"cluster", false, []string{"cluster/outcome", "internal/lib/knobs", "internal/lib/wire", "kv", "kv/kvpb"}},
+	{"cluster", false, []string{
+		"cluster/outcome", "internal/crosscheck", "internal/lib/knobs", "internal/lib/wire", "kv", "kv/kvpb",
+	}},
+	{"internal/crosscheck", true, []string{"internal/lib/wire"}},
 	{"cluster/outcome", true, nil},
 	{"cluster/replica", false, []string{"cluster", "cluster/storage", "internal/lib/knobs", "kv"}},
 	{"cluster/loglimit", true, nil},
 	{"cluster/watch", false, []string{"internal/lib/knobs", "kv"}},
 	{"cluster/storage/vfs", true, nil},
-	{"cluster/storage", true, []string{"cluster", "cluster/storage/vfs", "internal/lib/knobs", "kv"}},
+	{"cluster/storage", true, []string{"cluster", "cluster/storage/vfs", "internal/crosscheck", "internal/lib/knobs", "kv"}},
 	{"cluster/certificate", true, []string{"cluster/certificate", "internal/lib/textfile"}},
 	{"cluster/tracing", true, nil},
 	{"cluster/transport", true, []string{
@@ -132,7 +135,7 @@ var importRules = []importRule{
 	}},
 	{"internal/peering", true, []string{
 		"cluster", "cluster/replica", "cluster/storage", "cluster/storage/vfs", "internal/lib/knobs",
-		"internal/lib/wire", "kv",
+		"internal/crosscheck", "internal/lib/wire", "kv",
 	}},
 	{"internal/kvconvert", true, []string{"kv", "kv/kvpb"}},
 	{"internal/simhook", true, nil},
@@ -171,7 +174,7 @@ var importRules = []importRule{
 	}},
 	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/...", "internal/statustext"}},
 	{"cluster/host", true, []string{
-		"internal/lib/pace",
+		"internal/crosscheck", "internal/lib/pace",
 		"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...",
 		"cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...",
 		"cluster/server/...", "cluster/watch", "internal/peering", "internal/statustext", "kv", "kv/kvpb",
@@ -300,7 +303,7 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 // pure are the packages whose results depend on their inputs alone.
 var pure = []string{
 	"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy",
-	"cluster/storage", "internal/kvconvert", "internal/lib/knobs", "internal/peering", "sim/plan",
+	"cluster/storage", "internal/crosscheck", "internal/kvconvert", "internal/lib/knobs", "internal/peering", "sim/plan",
 }
 
 // durationOnly is the pure package that may import time, for the type Duration alone: its

@@ -116,9 +116,9 @@ func TestANewDirectoryOfAReplacedNodeIsAbsent(t *testing.T) {
 	wiped.id.foundingDigest = member.id.foundingDigest
 	_, _, asDialler := shakeHands(t, wiped, member, 1)
 	_, _, asAcceptor := shakeHands(t, member, wiped, successor.ID)
-	require.True(t, wiped.id.IsFatal(AsRefusal(asDialler)))
+	require.Error(t, wiped.id.OnRefusal(AsRefusal(asDialler), 0))
 	require.Equal(t, CauseAbsent, Classify(asDialler, wiped.id))
-	require.False(t, member.id.IsFatal(AsRefusal(asAcceptor)))
+	require.NoError(t, member.id.OnRefusal(AsRefusal(asAcceptor), 0))
 
 	wiped.id.own.Restored = "backup"
 	require.Equal(t, CauseOutdated, Classify(asDialler, wiped.id))
@@ -171,17 +171,17 @@ func TestASoleFounderStopsIfAMemberKnowsAnEarlierDirectory(t *testing.T) {
 	founder.id.formed = true
 	_, _, err := shakeHands(t, newMember(t, nil, cluster.Member{ID: 3, Instance: cluster.Instance{7}}), founder, 3)
 	founder.id.SetMembership(cluster.Membership{Members: []cluster.Member{third}})
-	require.True(t, founder.id.IsFatal(AsRefusal(err)))
-	require.Equal(t, CauseOutdated, Classify(err, founder.id), "it may have acknowledged writes")
+	stop := founder.id.OnRefusal(AsRefusal(err), 0)
+	require.Equal(t, CauseOutdated, Classify(stop, founder.id), "it may have acknowledged writes")
 
 	founder.id.own.Restored = "backup"
-	require.False(t, founder.id.IsFatal(AsRefusal(err)), "the cluster of the backup may still run")
+	require.NoError(t, founder.id.OnRefusal(AsRefusal(err), 0), "the cluster of the backup may still run")
 }
 
 func TestAHelloShowsThatItsSenderPredatesReplacement(t *testing.T) {
 	own, _ := Greet(newMember(t, nil, third), 3)
 	encoded := appendHello(nil, &own)
-	for cut, predates := range map[int]bool{0: false, 2: true} {
+	for cut, predates := range map[int]bool{0: false, 2: false, 4: true} {
 		h, err := decodeHello(encoded[:len(encoded)-cut])
 		require.NoError(t, err)
 		require.Equal(t, predates, h.Reports()[1].Failed)

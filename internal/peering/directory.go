@@ -12,7 +12,8 @@ import (
 
 // PrepareDirectory creates the data directory dir with the identity want if there is none, and
 // otherwise verifies that the node may use it. It returns a *LostDirectoryError if the node would
-// found a cluster although storage.MarkLost has marked the directory.
+// found a cluster although storage.MarkLost has marked the directory, and a cluster.Contradiction
+// if the node has stopped because of an earlier cluster.
 func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created bool, err error) {
 	found, err := storage.Inspect(fsys, dir)
 	absent := errors.Is(err, fs.ErrNotExist)
@@ -34,7 +35,11 @@ func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created b
 		}
 	}
 	if !absent {
-		return false, nil
+		origin, err := storage.ReadOrigin(fsys, dir, found.Instance)
+		if origin.Stopped {
+			err = earlierClusterError(found.Node, origin)
+		}
+		return false, err
 	}
 	if err := storage.Create(fsys, dir, want); err != nil {
 		return false, fmt.Errorf("making the data directory %s: %w", dir, err)

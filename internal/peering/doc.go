@@ -19,7 +19,7 @@
 //
 // The dialler sends Greet's packet. The acceptor passes it to ReadHello and Accept, and the dialler
 // passes the answer to Conclude. Both sides end with Identity.Verify, which knows the data
-// directory and the membership. Identity.IsFatal decides whether a refusal stops the node.
+// directory and the membership. Identity.OnRefusal decides whether a refusal stops the node.
 //
 // # Founding
 //

@@ -77,7 +77,7 @@ func (f *Formation) Begin() error { return f.id.meet(f.id.own.Node, f.id.own.Ins
 // if no retry is needed: that node has recorded the same instances as this one, or has permanently
 // refused this one.
 func (f *Formation) Record(node uint64, theirs *Hello, err error) (done bool) {
-	if r := AsRefusal(err); r != nil && f.id.IsFatal(r) {
+	if r := AsRefusal(err); r != nil && f.id.isFatal(r) {
 		f.id.refusal = r
 		return true
 	}
@@ -120,8 +120,9 @@ func (f *Formation) agreesWith(h *Hello) bool {
 }
 
 // Advance durably records that the cluster has formed, if it has, and reports whether it did. An
-// error stops the node: a peer has permanently refused it, or its disk has failed.
-func (f *Formation) Advance() (formed bool, err error) {
+// error stops the node: a peer has permanently refused it, or its disk has failed. wall is the wall
+// clock in nanoseconds.
+func (f *Formation) Advance(wall int64) (formed bool, err error) {
 	if f.id.refusal != nil {
 		return false, f.id.refusal
 	}
@@ -146,7 +147,7 @@ func (f *Formation) Advance() (formed bool, err error) {
 	if err := f.recordVersions(vouched); err != nil {
 		return false, err
 	}
-	if err := f.id.form(); err != nil {
+	if err := f.id.form(wall); err != nil {
 		return false, err
 	}
 	return true, nil

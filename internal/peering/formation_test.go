@@ -58,7 +58,7 @@ func (n node) meet(others ...node) {
 
 func (n node) requireFormed(t *testing.T, want bool) {
 	t.Helper()
-	formed, err := n.Advance()
+	formed, err := n.Advance(1e6)
 	require.NoError(t, err)
 	require.Equal(t, want, formed, n.Missing())
 }
@@ -93,7 +93,7 @@ func TestAFailedDiskEndsTheFormation(t *testing.T) {
 	b.disk.SetHook(func(vfs.Op) error { return syscall.EIO })
 	a.meet(b)
 	a.requireFormed(t, false)
-	_, err := b.Advance()
+	_, err := b.Advance(1e6)
 	require.ErrorIs(t, err, syscall.EIO)
 }
 

@@ -71,6 +71,7 @@ func Conclude(e Endpoint, own *Hello, answer []byte) (Hello, error) {
 // EndsLink verifies a connected peer again, and returns the refusal that ends its link, or nil.
 // Only a removal does so. The peer then dials again, and gets that refusal.
 func EndsLink(e Endpoint, theirs Hello) *Refusal {
+	theirs.Report = nil // the node has had it
 	if r := AsRefusal(e.Verify(theirs)); r != nil && r.Code == RefusedRemoved {
 		return r
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -80,6 +81,11 @@ type Hello struct {
 	TargetState TargetState
 	// PredatesReplacement is not sent. It is true if the two fields above were missing.
 	PredatesReplacement bool
+
+	FoundedAt uint64 // see storage.Origin; 0 if the sender has founded no empty cluster
+	// Report is nil if the sender's node does not run, and in earlier releases. An applicant sends
+	// one only to say that it is outdated.
+	Report *crosscheck.Report
 }
 
 // Application says whether the sender of a Hello is an Applicant. The numbers are part of the
@@ -137,12 +143,38 @@ func (h *Hello) Complete(node, target uint64) {
 	h.Commands = Versions{max(h.Commands.Oldest, commandVersions.Oldest), commandVersions.Newest}
 }
 
-// Reports returns the events that inform a node of an accepted peer's memory budget, and of the
-// log entries that it can apply.
-func (h *Hello) Reports() [2]cluster.Event {
-	return [...]cluster.Event{
+// Reports returns the events that inform a node of an accepted peer's memory budget, of the log
+// entries that it can apply, and of its Report.
+func (h *Hello) Reports() []cluster.Event {
+	events := []cluster.Event{
 		{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes},
 		{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest, Failed: h.PredatesReplacement},
+	}
+	if h.Report != nil && !h.Report.Outdated {
+		events = append(events, cluster.Event{Kind: cluster.EventMemberReport, Peer: h.Node, Report: h.Report})
+	}
+	return events
+}
+
+// ApplicantEvents returns the events for the Hello of an applicant: that of Applicant, and the
+// report that it is outdated.
+func (h *Hello) ApplicantEvents() (events []cluster.Event) {
+	if e, applies := h.Applicant(); applies {
+		events = append(events, e)
+	}
+	if h.Report != nil && h.Report.Outdated {
+		events = append(events, cluster.Event{Kind: cluster.EventMemberReport, Peer: h.Node, Report: h.Report})
+	}
+	return events
+}
+
+// Attach adds the Report for the node target from a node's record, which may be nil.
+func (h *Hello) Attach(r *crosscheck.Record, target uint64) {
+	if r == nil {
+		return
+	}
+	if h.Report = r.Greeting(target); h.TargetInstance == (cluster.Instance{}) {
+		h.Report.Yours = crosscheck.Progress{} // the target may have another directory now
 	}
 }
 
@@ -176,7 +208,12 @@ func appendHello(dst []byte, h *Hello) []byte {
 	}
 	dst = wire.AppendBytes(wire.AppendBytes(dst, h.HTTP), h.GRPC)
 	dst = binary.AppendUvarint(wire.AppendBytes(dst, h.Etcd), h.MemoryBytes)
-	return append(wire.AppendBool(dst, h.AcceptsLogins), byte(h.Application), byte(h.TargetState))
+	dst = append(wire.AppendBool(dst, h.AcceptsLogins), byte(h.Application), byte(h.TargetState))
+	var report []byte
+	if h.Report != nil {
+		report = h.Report.Append(nil)
+	}
+	return wire.AppendBytes(binary.AppendUvarint(dst, h.FoundedAt), report)
 }
 
 // decodeHello decodes a Hello. If it has another protocol version, only Version is set.
@@ -213,6 +250,9 @@ func decodeHello(b []byte) (Hello, error) {
 	}
 	if h.PredatesReplacement = len(c.Rest()) == 0; !h.PredatesReplacement {
 		h.Application, h.TargetState = Application(c.Byte()), TargetState(c.Byte())
+	}
+	if len(c.Rest()) > 0 {
+		h.FoundedAt, h.Report = c.Number(), crosscheck.DecodeReport(c.Bytes())
 	}
 	if c.Failed() { // trailing bytes are fine: a later release may add fields
 		return Hello{}, &ProtocolError{Text: "the handshake's first frame can't be understood"}
@@ -262,7 +302,9 @@ func checkHello(own, theirs *Hello) *Refusal {
 		// The peer's membership is outdated, or still holds the predecessor.
 		return refuse(RefusedTarget, "it looks for another directory of node %d, which was replaced", number)
 	default:
-		return OtherInstance(own.Node, theirs.Node)
+		r := OtherInstance(own.Node, theirs.Node)
+		r.greeting = theirs
+		return r
 	}
 	return nil
 }

@@ -32,6 +32,7 @@ type Identity struct {
 	config Config
 	own    storage.Identity // as of startup; only its immutable fields are used
 	store  *storage.Store
+	origin storage.Origin
 
 	formed         bool
 	foundingDigest uint64 // hash of the founding nodes; see the function foundingDigest
@@ -63,6 +64,7 @@ func NewIdentity(store *storage.Store, c Config) *Identity {
 		i.foundingDigest = foundingDigest(i.foundingMembership(), id.Restored)
 	}
 	i.readMet()
+	i.ReadOrigin()
 	return i
 }
 
@@ -90,8 +92,14 @@ func (i *Identity) meet(node uint64, instance cluster.Instance) error {
 	return nil
 }
 
-// form durably records the founding membership.
-func (i *Identity) form() error {
+// form durably records the founding membership. wall is the wall clock in nanoseconds.
+func (i *Identity) form(wall int64) error {
+	if i.own.Restored == "" {
+		i.origin.FoundedAt = uint64(max(1, wall/1e6))
+		if err := i.store.AddOrigin(i.origin); err != nil {
+			return err
+		}
+	}
 	m := i.foundingMembership()
 	if err := i.store.Form(m); err != nil {
 		return err
@@ -141,7 +149,7 @@ func (i *Identity) Hello(target, stateVersion uint64) Hello {
 		Address: self.Peer, HTTP: self.HTTP, GRPC: self.GRPC, Settings: i.own.Settings, Leases: i.config.Leases,
 		TargetInstance: i.instanceOf(target), Formed: i.formed && !i.own.Join, Founding: i.foundingDigest,
 		Met: slices.Clip(i.met), MemoryBytes: i.config.MemoryBytes, AcceptsLogins: true,
-		TargetState: i.stateOf(target),
+		TargetState: i.stateOf(target), FoundedAt: i.origin.FoundedAt,
 	}
 }
 
@@ -292,12 +300,12 @@ func (i *Identity) configured(node uint64) cluster.Member {
 	return member
 }
 
-// IsFatal reports whether a refusal stops this node permanently. That happens in two cases. Either
-// the peer knows it with another data directory, and it has no membership or has founded one alone,
-// which means that it has lost its directory. Or it was removed from the cluster, which is final
-// since ids are never reused.
-func (i *Identity) IsFatal(r *Refusal) bool {
-	lost := r.Code == RefusedInstance && (i.isEmpty() || i.hasFoundedAlone())
+// isFatal reports whether a refusal stops this node by itself. Either the node was removed, which
+// is final since ids are never reused. Or it has no membership, and the peer knows it with another
+// directory. A restored node expects that from the members of the old cluster, and needs only the
+// other founding nodes.
+func (i *Identity) isFatal(r *Refusal) bool {
+	lost := r.Code == RefusedInstance && i.isEmpty() && (i.own.Restored == "" || i.configured(r.By).ID != 0)
 	return r.Node == i.own.Node && (lost || r.Code == RefusedRemoved)
 }
 

@@ -34,6 +34,8 @@ func (c Cause) String() string { return [...]string{"none", "absent", "damaged",
 func Classify(err error, id *Identity) Cause {
 	refusal := AsRefusal(err)
 	switch {
+	case is[cluster.Contradiction](err):
+		return CauseOutdated
 	case is[*LostDirectoryError](err), refusal != nil && id.isEmpty() && id.own.Restored == "":
 		return CauseAbsent
 	case refusal != nil && refusal.Text == numberRemovedText:
@@ -49,6 +51,17 @@ func Classify(err error, id *Identity) Cause {
 		return CauseOutdated
 	}
 	return CauseNone
+}
+
+// Contradictions returns the alarm of a node that has stopped with err.
+func Contradictions(err error) []cluster.Contradiction {
+	if c, ok := errors.AsType[cluster.Contradiction](err); ok {
+		return []cluster.Contradiction{c}
+	}
+	if is[*cluster.LostEntriesError](err) || storage.IsLostEntries(err) {
+		return []cluster.Contradiction{{Kind: cluster.OutdatedDirectory}}
+	}
+	return nil
 }
 
 func is[E error](err error) bool {

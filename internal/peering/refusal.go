@@ -41,6 +41,10 @@ type Refusal struct {
 	Node uint64 // id of the node at fault, such as one that lost its directory
 	By   uint64 // id of the node that refused
 	Text string // the reason, and what to do
+
+	// greeting is the peer's Hello, if that has shown this node to have another instance. It is not
+	// sent.
+	greeting *Hello
 }
 
 func (r *Refusal) Error() string {

@@ -169,7 +169,8 @@ func ClassifyError(err error) error {
 		return exit.Wrap(exit.Usage, "`lockstep config print` shows where this is set", err)
 	case errors.As(err, &directory), errors.As(err, &damage), errors.As(err, &lost), errors.As(err, &format),
 		errors.As(err, &identity), errors.As(err, &snapshot), errors.As(err, &state), errors.As(err, &refusal),
-		errors.As(err, &version), errors.As(err, &settings), errors.As(err, &absent), errors.As(err, &members):
+		errors.As(err, &version), errors.As(err, &settings), errors.As(err, &absent), errors.As(err, &members),
+		errors.As(err, new(cluster.Contradiction)):
 		return exit.Wrap(exit.BadData, "", err)
 	case errors.Is(err, syscall.EADDRINUSE):
 		return exit.Wrap(exit.Unavailable, "stop what uses the address, or choose another", err)

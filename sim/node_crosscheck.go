@@ -1,0 +1,23 @@
+package sim
+
+import "github.com/lockstepdb/lockstep/internal/peering"
+
+// saveRecord saves the node's crosscheck.Record, as package host does every second and when it
+// stops. Only a power loss ends the process, which the result reports.
+func (p *process) saveRecord() bool {
+	if !p.runsOlderRelease() {
+		_ = p.store.SaveRecord(p.node.Record())
+	}
+	return p.survive(nil)
+}
+
+// onRefusal stops the process if the refusal, which the process by has made, is fatal to it.
+func (p *process) onRefusal(r *peering.Refusal, by *process) {
+	switch err := p.identity.OnRefusal(r, wallBase+p.w.now); {
+	case err == nil:
+	case by == p:
+		p.after(0, onFatalRefusal, err)
+	default:
+		p.after(p.w.network.latency(by.number, p.number), onFatalRefusal, err)
+	}
+}
