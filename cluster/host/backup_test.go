@@ -250,9 +250,12 @@ func TestAgainIsBounded(t *testing.T) {
 	old.leader().mustPut("k", "1")
 	file := old.leader().save()
 	m := newGroup(t, 1, nil).members[0]
-	for _, again := range []uint64{4503, math.MaxUint64} {
+	const highest = 4503*kv.RestoreGap - 1
+	for again, most := range map[uint64]uint64{
+		4503: 4502, kv.RestoreGap - 1: 4502, highest + 1: highest, math.MaxUint64: highest,
+	} {
 		_, err := m.restoreAgain(file, again)
-		require.Equal(t, &AgainError{Again: again, Most: 4502}, err)
+		require.Equal(t, &AgainError{Again: again, Most: most}, err)
 	}
 	content, err := m.restoreAgain(file, 4502)
 	require.NoError(t, err)

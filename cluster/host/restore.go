@@ -44,13 +44,17 @@ func (c Content) Warning(config Config) string {
 // ErrDirectoryUsed is returned by Restore for a directory that already belongs to a node.
 var ErrDirectoryUsed = errors.New("it is a node's already: name another data directory, or move this one away")
 
-// AgainError reports that the number of earlier restores given to Restore (the field Again) would
-// make revisions too large for JSON clients. The field Most is the highest number allowed.
+// AgainError reports that the argument again of Restore (the field Again) would make revisions too
+// large for JSON clients. The field Most is the highest allowed value of the same kind.
 type AgainError struct{ Again, Most uint64 }
 
 func (e *AgainError) Error() string {
-	return fmt.Sprintf("--again %d makes revisions too large for JSON clients: use at most %d for this backup",
+	text := fmt.Sprintf("--again %d makes revisions too large for JSON clients: use at most %d for this backup",
 		e.Again, e.Most)
+	if e.Again < kv.RestoreGap {
+		text += ". If that is a revision, it is not one of a restored cluster: omit --again"
+	}
+	return text
 }
 
 // ReadBackup reads and verifies an entire backup, and changes nothing.
@@ -96,8 +100,9 @@ func checkKeys(m *kv.Machine) error {
 // restored from the same file, which they verify in their handshakes. The cluster then starts like
 // a new one.
 //
-// The argument again is the number of clusters that were restored earlier from backups of the same
-// cluster, so it is 0 the first time. It gives each restored cluster its own range of revisions.
+// The argument again gives each restored cluster its own range of revisions and terms. It is 0 the
+// first time. Later it is any revision of the cluster that was restored last or, if it is below
+// kv.RestoreGap, the number of further ranges to skip.
 func Restore(c Config, fsys vfs.FS, file string, again uint64, progress Progress) (Content, error) {
 	load := func() (*kv.Machine, kv.Meta, error) { return readBackup(&c, fsys, file, progress) }
 	return restore(c, fsys, load, again, progress)
@@ -130,10 +135,11 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 	if err := checkKeys(m); err != nil {
 		return Content{}, err
 	}
-	if most := m.GapsMax() - 1; again > most {
-		return Content{}, &AgainError{again, most}
+	gaps, err := gapsToSkip(m, again)
+	if err != nil {
+		return Content{}, err
 	}
-	m.SkipAhead(1 + again)
+	m.SkipAhead(gaps)
 	if unused {
 		if _, err := storage.SetAside(fsys, c.DataDir); err != nil {
 			return Content{}, fmt.Errorf("data directory %s: %w", c.DataDir, err)
@@ -143,8 +149,9 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 	if err != nil {
 		return Content{}, err
 	}
-	mark := cluster.SnapshotMark{Index: meta.Index, Term: meta.Term}
-	id.Restored = fmt.Sprintf("index=%d term=%d state=%016x", mark.Index, mark.Term, m.StateHash())
+	mark := cluster.SnapshotMark{Index: meta.Index, Term: max(meta.Term, m.Revision()/kv.RestoreGap*restoreTermGap)}
+	id.Restored = fmt.Sprintf("index=%d term=%d state=%016x revision=%d", mark.Index, mark.Term, m.StateHash(),
+		m.Revision())
 	err = storage.Restore(fsys, c.DataDir, id, mark, func(w *storage.SnapshotWriter) error {
 		return writeState(w, m, mark, progress)
 	})
@@ -152,6 +159,26 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 		return Content{}, fmt.Errorf("making the data directory %s: %w", c.DataDir, err)
 	}
 	return contentOf(m), nil
+}
+
+// restoreTermGap is the number of terms that belong to each range of kv.RestoreGap revisions. The
+// old cluster's term may have risen after the backup, and clients such as Patroni ignore a node
+// whose term is lower than one that they have seen. An election in each second would take 31 years
+// to use up a range, and JSON clients can read every term if they can read the revision.
+const restoreTermGap = 1_000_000_000
+
+// gapsToSkip returns by how many multiples of kv.RestoreGap a restore advances the state m. See
+// Restore for again.
+func gapsToSkip(m *kv.Machine, again uint64) (uint64, error) {
+	further, most := again, m.GapsMax()-1
+	if again >= kv.RestoreGap {
+		own := m.Revision() / kv.RestoreGap
+		further, most = max(again/kv.RestoreGap, own)-own, (own+m.GapsMax())*kv.RestoreGap-1
+	}
+	if again > most {
+		return 0, &AgainError{again, most}
+	}
+	return 1 + further, nil
 }
 
 func readBackup(c *Config, fsys vfs.FS, file string, progress Progress) (*kv.Machine, kv.Meta, error) {

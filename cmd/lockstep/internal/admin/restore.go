@@ -33,10 +33,10 @@ no existing data.
 Run it for every founding node, with the same file and the settings that the node will have. Then
 start all nodes. Nodes that were restored from different files, or not at all, refuse each other.
 
-If you have restored backups of the same cluster before, pass the same --again N on every node. N is
-the highest revision of those restored clusters without its last 12 digits, so it is 1 for the
-second restore. A higher N is safe too. The new cluster then reuses no revision or session that a
-client may remember from an earlier restore.
+If you have restored a backup of the same cluster before, pass the same --again REVISION on every
+node. Any revision of the cluster that you restored last will do, and that restore printed one. The
+new cluster then has higher revisions and terms, and reuses no session that a client may remember.
+If you know no revision, pass a small number that exceeds the count of earlier restores, such as 20.
 
 FILE may also be a snapshot of etcd 3.4 to 3.7, or the data directory or database file of a
 stopped etcd member. Keys keep their values, revisions, versions and leases. The store's revision
@@ -48,7 +48,7 @@ from stdin; etcd's data is then copied to $TMPDIR first.`,
 		Example: `  lockstep restore monday.lockstep --check
   gunzip -c monday.lockstep.gz | lockstep restore - --check
   lockstep restore monday.lockstep --config lockstep.yaml
-  lockstep restore monday.lockstep --config lockstep.yaml --again 1
+  lockstep restore monday.lockstep --config lockstep.yaml --again 1000000000517
   lockstep restore etcd-snapshot.db --config lockstep.yaml
   lockstep restore /var/lib/etcd --check`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -84,12 +84,15 @@ from stdin; etcd's data is then copied to $TMPDIR first.`,
 			if etcd != nil {
 				printWarnings(c, etcd.Warnings)
 			}
+			if !check {
+				printWarnings(c, checkEarlierRestores(at.Config, content.Revision))
+			}
 			return printRestoreResult(c, args[0], e, at.Config.DataDir, content, etcd, check)
 		},
 	}
 	config.AddFlags(c.Flags())
 	c.Flags().BoolVar(&check, "check", false, "only read the backup and report whether it is complete")
-	c.Flags().Uint64Var(&again, "again", 0, "after earlier restores: their highest revision, without its last 12 digits")
+	c.Flags().Uint64Var(&again, "again", 0, "after an earlier restore: any revision of the cluster that it created")
 	return c
 }
 
@@ -180,7 +183,8 @@ func printRestoreResult(c *cobra.Command, file string, e config.Effective, absol
 		text += describeImport(etcd, content, check)
 	}
 	if !check {
-		text += "Restore every founding node in the same way, then start them all.\n"
+		text += "Restore every founding node in the same way, then start them all.\n" +
+			fmt.Sprintf("Note for the next restore of this cluster, from any backup: --again %d\n", r.Revision)
 	}
 	return cli.PrintResult(c, r, "%s", text)
 }
