@@ -32,11 +32,13 @@ const (
 	silenceElections = 4
 	// applicantExpiryNanos is how long an applicant counts after the driver last reached it.
 	applicantExpiryNanos = 5_000_000_000
-	// After supersededFree successors in a row were superseded, each further one doubles the wait,
-	// at most supersededDoublingsMax times. A node in a crash loop would otherwise fill the list of
-	// removed ids within hours.
-	supersededFree         = 4
-	supersededDoublingsMax = 10
+	// After successorsFree successors of one node in a row, each further one doubles the wait, at
+	// most backoffDoublingsMax times. A node in a crash loop, or with a disk that damages every
+	// directory, would otherwise fill the list of removed ids within hours.
+	successorsFree      = 4
+	backoffDoublingsMax = 10
+	// backoffResetElections is for how many election timeouts a successor must run to end the row.
+	backoffResetElections = 1000
 )
 
 // Applicant is a process that has no usable directory, and offers to succeed the member with its
@@ -55,7 +57,15 @@ type replacements struct {
 	// at which this leader saw it. It is never iterated.
 	heardAt    map[uint64]uint64
 	applicants []application // at most one for each member
-	superseded int           // successors superseded since one caught up, or since a request
+	// backoffs has an entry, by number, for each node to which this leader has added a successor
+	// since an operator's last request for it. It is never iterated.
+	backoffs map[uint64]backoff
+}
+
+// backoff counts the successors of one node that were added in a row.
+type backoff struct {
+	successors int
+	addedAt    uint64 // the tick at which the last one was added
 }
 
 // application is an applicant that the leader has reached at its member's address.
@@ -117,7 +127,7 @@ func (n *Node) noteActiveMembers() {
 	}
 	r := &n.replacements
 	if r.heardAt == nil {
-		r.heardAt = map[uint64]uint64{}
+		r.heardAt, r.backoffs = map[uint64]uint64{}, map[uint64]backoff{}
 	}
 	n.raw.WithProgress(func(id uint64, _ raft.ProgressType, pr tracker.Progress) {
 		if _, seen := r.heardAt[id]; pr.RecentActive || !seen {
@@ -154,7 +164,6 @@ func (n *Node) nextStepOfSuccessors() (MemberChange, bool) {
 		case returned:
 			return MemberChange{Kind: cancelReplace, Member: Member{ID: member.ID}}, true
 		case added && n.hasCaughtUp(successor.ID) && !n.isResponding(member.ID) && n.hasQuorumWithout(member.ID):
-			n.replacements.superseded = 0
 			return MemberChange{Kind: Remove, Member: Member{ID: member.ID}}, true
 		}
 	}
@@ -171,18 +180,24 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 	}
 	wait := uint64(silenceElections * n.config.ElectionTicks)
 	for _, a := range r.applicants {
-		member, found := n.members.FindNode(NodeNumber(a.ID))
+		number := NodeNumber(a.ID)
+		member, found := n.members.FindNode(number)
+		b := r.backoffs[number]
+		if r.heardAt[member.ID] > b.addedAt+uint64(backoffResetElections*n.config.ElectionTicks) {
+			b.successors = 0
+		}
+		wait := wait << min(max(b.successors-successorsFree, 0), backoffDoublingsMax)
 		if !found || !a.Automatic && !member.IsBeingReplaced() || n.silentTicks(member.ID) < wait {
 			continue
 		}
 		if earlier, added := n.members.FindSuccessor(member.ID); added {
-			if n.silentTicks(earlier.ID) < wait<<min(max(r.superseded-supersededFree, 0), supersededDoublingsMax) {
+			if n.silentTicks(earlier.ID) < wait {
 				continue
 			}
-			r.superseded++
 			return MemberChange{Kind: Remove, Member: Member{ID: earlier.ID}}, true
 		}
 		if n.members.Full() == "" && n.membersBehindReplacement(member.ID) == nil {
+			r.backoffs[number] = backoff{successors: b.successors + 1, addedAt: n.clock.ticks}
 			return MemberChange{Kind: addSuccessor, Member: Member{ID: a.ID, Instance: a.Instance}}, true
 		}
 	}
@@ -209,9 +224,11 @@ func (n *Node) hasCaughtUp(successor uint64) bool {
 // admitReplace reports whether the request with the given id may mark a member as lost now. If not,
 // it has replied to the request.
 func (n *Node) admitReplace(id uint64, member Member) bool {
+	if member.IsBeingReplaced() || !n.isResponding(member.ID) {
+		delete(n.replacements.backoffs, NodeNumber(member.ID)) // the operator may have removed the cause
+	}
 	switch behind := n.membersBehindReplacement(member.ID); {
 	case member.IsBeingReplaced():
-		n.replacements.superseded = 0 // the operator may have ended a crash loop
 		n.reply(Reply{ID: id, Outcome: Done, Leader: n.role.Leader})
 	case n.isResponding(member.ID):
 		n.refuse(id, ReasonBehind)

@@ -190,7 +190,7 @@ func TestApplicantsInACrashLoopAreAddedEverMoreSlowly(t *testing.T) {
 		s.apply(3, instance+10, true)
 		s.run(2 * silenceElections)
 	}
-	require.InDelta(t, supersededFree+6, len(s.members().Removed), 2)
+	require.InDelta(t, successorsFree+6, len(s.members().Removed), 2)
 }
 
 func TestRemovingANodeAlsoRemovesItsSuccessor(t *testing.T) {
@@ -263,4 +263,38 @@ func TestNoReplacementBeginsWhileAMemberCouldNotApplyIt(t *testing.T) {
 	s.step(1, Event{Kind: EventMemberVersion, Peer: 2, Index: ReplacementVersion})
 	s.run(2)
 	require.Equal(t, []uint64{1, 2, 3, successor}, s.memberIDs())
+}
+
+func TestRepeatedDamageBacksOff(t *testing.T) {
+	s := newReplacementScenario(t, 5, ReplacementVersion)
+	instance := byte(10)
+	// replace returns after how many election timeouts the leader has added the successor.
+	replace := func(number uint64, requested bool) (elections int) {
+		instance++
+		id := s.apply(number, instance, true)
+		for ; !slices.Contains(s.memberIDs(), id); elections++ {
+			require.Less(t, elections, 1000)
+			if s.run(1); requested && elections == 2 {
+				require.Equal(t, Done, s.request(Replace, number).Outcome)
+			}
+		}
+		s.startSuccessor(id)
+		s.run(6)
+		require.True(t, s.ready(id))
+		return elections
+	}
+	const usual = silenceElections + 2
+	backOff := func(free int) {
+		for range free {
+			require.LessOrEqual(t, replace(3, false), usual)
+		}
+		require.GreaterOrEqual(t, replace(3, false), 2*silenceElections)
+		require.GreaterOrEqual(t, replace(3, false), 4*silenceElections)
+	}
+	backOff(successorsFree + 1)
+	require.LessOrEqual(t, replace(4, false), usual, "another node")
+	require.LessOrEqual(t, replace(3, true), usual, "an operator's request")
+	backOff(successorsFree)
+	s.run(backoffResetElections)
+	require.LessOrEqual(t, replace(3, false), usual, "after a successor that has run for long")
 }

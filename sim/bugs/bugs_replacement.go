@@ -98,7 +98,7 @@ func successorBugs() []Bug {
 		{
 			Name:  "silent-successor-not-superseded",
 			Title: "a successor that has lost its directory blocks the next applicant",
-			Edits: []Edit{{file, `if n.silentTicks(earlier.ID) < wait<<`, `if earlier.Learner || 0 < wait<<`}},
+			Edits: []Edit{{file, `if n.silentTicks(earlier.ID) < wait {`, `if earlier.Learner {`}},
 		},
 		{
 			Name:  "replaced-learner-promoted",
