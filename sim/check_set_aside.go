@@ -7,6 +7,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 var probeFilesKept = newProbe("files set aside", "a successor kept its predecessor's log and snapshots")
@@ -23,7 +24,8 @@ type keptFile struct {
 // rememberFiles records the log and the snapshots of a directory that holds data, before the first
 // attempt to set them aside.
 func (p *process) rememberFiles() {
-	if p.lowDisk > 0 || p.disk.fluctuating > 0 { // a lack of space permits their deletion
+	// A lack of space permits their deletion, unless the directory is outdated.
+	if (p.lowDisk > 0 || p.disk.fluctuating > 0) && p.applicant.cause != peering.CauseOutdated {
 		p.filesToKeep = nil
 		return
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
@@ -29,8 +30,10 @@ var (
 type applicant struct {
 	*peering.Applicant
 	cause   peering.Cause
-	advice  string // the latest result of Waiting
-	adopted bool   // onApplicantAccepted is scheduled
+	old     storage.OldFiles
+	disk    *vfs.Mem // the one that it has locked
+	advice  string   // the latest result of Waiting
+	adopted bool     // onApplicantAccepted is scheduled
 }
 
 // exitOrApply ends a node that can't continue with its directory, because of err. proven is what
@@ -74,12 +77,33 @@ func (p *process) apply(cause peering.Cause, proven bool) {
 	}
 	automatic := w.plan.Replacement == plan.AutomaticReplacement
 	a := &applicant{Applicant: peering.NewApplicant(p.peeringConfig(), want, cause, automatic), cause: cause}
+	a.disk, a.old = p.disk.mem, storage.OldFiles{
+		FS: volume{p.disk.mem, p}, Dir: dataDir, Options: p.storageOptions(), Keep: cause == peering.CauseOutdated,
+	}
 	p.applicant, p.paused, p.busyNode, p.suspended = a, 0, 0, 0
 	id := a.Identity().Node
 	w.successors = append(w.successors, successor{id: id, p: p, proven: proven})
 	p.emitApplicant("applies, since its directory is " + cause.String())
+	if !p.observeDirectory() {
+		return
+	}
 	w.faults.trigger(p, plan.BecomesApplicant, 0)
 	p.after(int64(w.plan.Network.LatencyMax), onInquiry, nil)
+}
+
+// observeDirectory lets an applicant look at its directory, and reports whether it is still one.
+func (p *process) observeDirectory() bool {
+	a := p.applicant
+	err := a.Observe(peering.LookAt(&a.old, a.disk != p.disk.mem))
+	if !p.survive(nil) {
+		return false
+	}
+	if err != nil {
+		p.emitApplicant("starts again, since its directory has changed")
+		p.halt()
+		p.start()
+	}
+	return err == nil
 }
 
 // emitApplicant records in the trace what an applicant does.
@@ -99,6 +123,9 @@ func onInquiry(w *World, ev *event) {
 		return
 	}
 	a := p.applicant
+	if !p.observeDirectory() {
+		return
+	}
 	for _, peer := range a.Peers() {
 		p.greetAddress(peer.ID)
 	}
@@ -140,7 +167,11 @@ func (p *process) verifyAsApplicant(h *peering.Hello) error {
 // onApplicantAccepted sets the old files aside, creates the successor's directory, and starts it.
 func onApplicantAccepted(w *World, ev *event) {
 	p := w.process(ev.a)
-	if p.incarnation != ev.b || p.deferIfBlocked(ev) {
+	if p.incarnation != ev.b || p.deferIfBlocked(ev) || !p.observeDirectory() {
+		return
+	}
+	if !p.applicant.MayReplace() {
+		w.reschedule(ev, peering.InquiryIntervalNanos)
 		return
 	}
 	id, fsys := p.applicant.Identity(), volume{p.disk.mem, p}
@@ -149,7 +180,7 @@ func onApplicantAccepted(w *World, ev *event) {
 	old := p.disk.mem.Crash(onlySynced)
 	p.rememberFiles()
 	p.disk.recovering, p.markedLost = true, true
-	_, err := storage.SetAside(fsys, dataDir)
+	_, _, err := p.applicant.old.SetAside()
 	moved := err == nil
 	if moved {
 		p.checkFilesKept()

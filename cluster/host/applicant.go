@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +23,7 @@ type applicant struct {
 	failure error     // what has stopped the node
 	lock    io.Closer // the data directory's; nil once it is released
 	started func(*Host)
+	old     storage.OldFiles
 
 	announced bool // started was called
 	replaced  bool // the successor's directory exists
@@ -34,12 +36,27 @@ type applicant struct {
 	failures  []string // why the last round's greetings have failed, if all have
 }
 
-// begin chooses the successor's identity.
+// begin chooses the successor's identity, and looks at the directory for the first time.
 func (a *applicant) begin(h *Host) error {
 	want, err := newDirectoryIdentity(&h.config)
 	a.rules = peering.NewApplicant(peeringConfig(h), want, a.cause, h.config.AutoReplace)
 	a.agreed = make(chan struct{})
-	return err
+	a.old = storage.OldFiles{
+		FS: h.fs, Dir: h.config.DataDir, Options: storeOptions(&h.config), Keep: a.cause == peering.CauseOutdated,
+	}
+	_, changed := h.observeDirectory()
+	return errors.Join(err, changed)
+}
+
+// observeDirectory passes the state of the data directory to peering.Applicant.Observe. It reports
+// whether the old files may be set aside now.
+func (h *Host) observeDirectory() (mayReplace bool, err error) {
+	a := h.applicant
+	state, obstacle := peering.LookAt(&a.old, h.fs.Check() != nil)
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	err = a.rules.Observe(state, obstacle)
+	return a.rules.MayReplace(), err
 }
 
 func (a *applicant) unlock() {
@@ -56,8 +73,13 @@ func (h *Host) apply(ctx context.Context) error {
 	limiter := loglimit.Limiter{Every: waitingLogEvery}
 	for {
 		h.greetPeers(ctx)
+		agreed := a.agreed
+		if isClosed(agreed) {
+			agreed = nil // it may still have to wait for its directory
+		}
+		mayReplace, changed := h.observeDirectory()
 		a.mu.Lock()
-		err, subject := a.rules.EndRound(), a.rules.Waiting()
+		err, subject := cmp.Or(changed, a.rules.EndRound()), a.rules.Waiting()
 		stays := h.config.AutoReplace || a.requested || a.rules.IsAgreed()
 		a.mu.Unlock()
 		if ctx.Err() != nil {
@@ -72,7 +94,7 @@ func (h *Host) apply(ctx context.Context) error {
 				"cause", a.cause.String(), "error", a.describeFailure())
 			a.started(h)
 		}
-		if a.announced && isClosed(a.agreed) {
+		if mayReplace {
 			return h.createSuccessor()
 		}
 		if _, ok := limiter.Admit(time.Now(), fmt.Sprint(stays, subject)); ok && stays {
@@ -80,7 +102,7 @@ func (h *Host) apply(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-		case <-a.agreed:
+		case <-agreed:
 		case <-time.After(peering.InquiryIntervalNanos):
 		}
 	}
@@ -126,7 +148,10 @@ func (h *Host) createSuccessor() error {
 	a, dir := h.applicant, h.config.DataDir
 	id := a.rules.Identity()
 	a.unlock()
-	kept, err := storage.SetAside(h.fs, dir)
+	kept, deleted, err := a.old.SetAside()
+	for _, set := range deleted {
+		h.log.Warn("old files were deleted", "set", set.Path, "bytes", set.Bytes, "reason", set.Reason)
+	}
 	if err == nil {
 		err = storage.Create(h.fs, dir, id)
 	}
@@ -161,7 +186,12 @@ func (h *Host) waitReason() string {
 // Verify refuses every peer.
 type applicantHandler struct{ transportHandler }
 
-func (p applicantHandler) Hello(uint64) transport.Hello { return p.applicant.rules.Hello() }
+func (p applicantHandler) Hello(uint64) transport.Hello {
+	a := p.applicant
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.rules.Hello()
+}
 
 func (p applicantHandler) Refused(uint64, *transport.Refusal) {}
 

@@ -2,7 +2,6 @@ package host
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path"
 	"sync"
@@ -29,10 +28,6 @@ type diskWorker struct {
 	mu     sync.Mutex
 	policy replica.DiskPolicy
 }
-
-// errDirectoryGone stops a node whose files were deleted or moved. It could still write to its open
-// segment, and so would acknowledge writes that no restart can read.
-var errDirectoryGone = errors.New("it was deleted or moved while the node ran")
 
 func newDiskWorker(h *Host, s *storage.Store) *diskWorker {
 	return &diskWorker{host: h, store: s, wake: make(chan struct{}, 1)}
@@ -61,7 +56,7 @@ func (d *diskWorker) signal() {
 }
 
 // run preallocates log segments, compacts the log and checks the free disk space, periodically and
-// when woken, until ctx ends, the store fails or its directory is gone.
+// when woken, until ctx ends or the store fails.
 func (d *diskWorker) run(ctx context.Context) {
 	ticker := time.NewTicker(replica.DiskNanos)
 	defer ticker.Stop()
@@ -75,9 +70,6 @@ func (d *diskWorker) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-ticker.C:
-			if dir := d.host.config.DataDir; isDirectoryGone(d.host.fs, dir) {
-				d.host.fail(fmt.Errorf("data directory %s: %w", dir, errDirectoryGone))
-			}
 		case <-d.wake:
 		}
 	}

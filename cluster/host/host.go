@@ -35,7 +35,9 @@ type Dependencies struct {
 	// Registry receives all metrics, and is served at the admin address. The default is a new
 	// registry.
 	Registry *prometheus.Registry
-	FS       vfs.FS // nil: the operating system's
+	// FS is the file system; nil: the operating system's. Only with that one, unwrapped, does a node
+	// notice that another directory has appeared at Config.DataDir; see vfs.Dir.
+	FS vfs.FS
 	// Listeners are used instead of binding the configured addresses. The Host takes ownership of
 	// them.
 	Listeners Listeners
@@ -53,8 +55,9 @@ type Host struct {
 	config      Config
 	log         *slog.Logger
 	clock       *clock
-	clockErr    error // set if the clock can't detect suspends
-	fs          vfs.FS
+	clockErr    error    // set if the clock can't detect suspends
+	fs          *vfs.Dir // for every file in the data directory
+	ownsFS      bool     // the Host closes fs; otherwise Serve does
 	listeners   Listeners
 	recorder    Recorder
 	security    security
@@ -113,10 +116,20 @@ var ErrAborted = errors.New("host: aborted")
 
 // Open validates c, binds the sockets, and opens the data directory, which it creates if needed. If
 // Open fails, it has changed nothing except that it may have created the directory.
-func Open(c Config, d Dependencies) (*Host, error) { return openHost(c, d, nil) }
+func Open(c Config, d Dependencies) (*Host, error) {
+	dir := &directory{base: d.FS, path: c.DataDir}
+	h, err := openHost(c, d, dir, nil)
+	if err != nil {
+		dir.close()
+		return nil, err
+	}
+	h.ownsFS = true
+	return h, nil
+}
 
-// openHost is Open. If a is not nil, the Host runs that applicant, and has no data directory.
-func openHost(c Config, d Dependencies, a *applicant) (*Host, error) {
+// openHost is Open, except that the caller closes dir. If a is not nil, the Host runs that
+// applicant, and has no store.
+func openHost(c Config, d Dependencies, dir *directory, a *applicant) (*Host, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
 	}
@@ -145,7 +158,7 @@ func openHost(c Config, d Dependencies, a *applicant) (*Host, error) {
 	}
 	h := newHost(c, d, listeners)
 	h.security, h.descriptors, h.applicant = sec, descriptors, a
-	if err := h.open(d); err != nil {
+	if err := h.open(d, dir); err != nil {
 		listeners.close()
 		return nil, err
 	}
@@ -154,10 +167,14 @@ func openHost(c Config, d Dependencies, a *applicant) (*Host, error) {
 
 // open finishes the work of Open after the sockets are bound: it opens the data directory and
 // creates the Host's components.
-func (h *Host) open(d Dependencies) (err error) {
+func (h *Host) open(d Dependencies, dir *directory) (err error) {
 	if h.clockErr != nil && h.config.Raft.LeaseReads {
 		return fmt.Errorf("raft.lease-reads needs a clock that counts suspend: %w", h.clockErr)
 	}
+	if err := dir.open(); err != nil {
+		return err
+	}
+	h.fs = dir.fs
 	created := false
 	if h.applicant != nil {
 		err = h.applicant.begin(h)
@@ -176,6 +193,9 @@ func (h *Host) open(d Dependencies) (err error) {
 }
 
 func (h *Host) closeStore() error {
+	if h.ownsFS {
+		defer h.fs.Close()
+	}
 	if h.store == nil {
 		return nil
 	}
@@ -185,7 +205,7 @@ func (h *Host) closeStore() error {
 // newHost creates the parts of a Host that need no data directory.
 func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 	h := &Host{
-		config: c, log: d.Logger, fs: d.FS, listeners: listeners, recorder: d.Recorder,
+		config: c, log: d.Logger, listeners: listeners, recorder: d.Recorder,
 		stopping: make(chan struct{}), done: make(chan struct{}), contradicted: make(chan struct{}, 1),
 		peerDirectory: peerDirectory{changed: make(chan struct{}, 1)},
 	}
@@ -193,9 +213,6 @@ func newHost(c Config, d Dependencies, listeners Listeners) *Host {
 		h.log = slog.New(slog.DiscardHandler)
 	}
 	h.log = h.log.With("node", c.Node)
-	if h.fs == nil {
-		h.fs = vfs.OS()
-	}
 	h.clock, h.clockErr = newClock(boottime.Nanos)
 	h.ctx, h.cancel = context.WithCancelCause(context.Background())
 	h.queue = newQueue(c.Server.PendingMax)
@@ -321,6 +338,7 @@ func (h *Host) Run(ctx context.Context) error {
 func (h *Host) serve() error {
 	h.goroutines.Go(func() { h.runReloader(h.ctx) })
 	if h.applicant == nil {
+		h.goroutines.Go(h.watchDirectory)
 		d, m := &h.peerDirectory, h.movedPeers
 		h.keepAddresses(etcdAddressesName, d.restore, d.etcdAddresses, d.changed)
 		h.keepAddresses(movedPeersName, m.restore, m.entries, m.changed)

@@ -39,6 +39,14 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 	if err != nil {
 		return nil, false, err
 	}
+	s, err = storage.Open(fsys, c.DataDir, storeOptions(c))
+	if err != nil {
+		return nil, false, fmt.Errorf("data directory %s: %w", c.DataDir, err)
+	}
+	return s, created, nil
+}
+
+func storeOptions(c *Config) storage.Options {
 	o := storage.Options{
 		SegmentBytes: int64(c.Storage.SegmentBytes), DiskReserveBytes: int64(c.Storage.DiskReserve),
 		SnapshotsKept: c.Storage.SnapshotsKept, TailBytes: int64(c.Raft.TailBytes),
@@ -53,11 +61,7 @@ func openStore(fsys vfs.FS, c *Config) (s *storage.Store, created bool, err erro
 	if c.Storage.DiskReserve == 0 {
 		o.DiskReserveBytes = -1 // no reserve; to the store, 0 means the default
 	}
-	s, err = storage.Open(fsys, c.DataDir, o)
-	if err != nil {
-		return nil, false, fmt.Errorf("data directory %s: %w", c.DataDir, err)
-	}
-	return s, created, nil
+	return o
 }
 
 // newDirectoryIdentity returns the identity for a new data directory. Its field Instance is random,

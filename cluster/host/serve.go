@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net"
 	"syscall"
 	"time"
@@ -13,13 +12,13 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
-	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 // Serve runs a node as Open and Run do, and also takes part in its replacement. If the node can't
 // use its data directory, Serve asks the cluster to accept it with an empty one. Once the cluster
-// has agreed, it sets the old files aside and runs the node again.
+// has agreed, it sets the old files aside and runs the node again. If the directory changes before
+// that, as when its volume is mounted late, Serve gives up nothing, and runs the node on it.
 //
 // With Config.AutoReplace it waits for that agreement until ctx ends. Without, it waits only if
 // `lockstep member replace` has named the node, and otherwise returns the error of Open or Run.
@@ -28,23 +27,39 @@ import (
 // sockets are bound. started must not block. Stopping that Host ends Serve. The first Host takes
 // d.Listeners, and later ones bind the same addresses.
 func Serve(ctx context.Context, c Config, d Dependencies, started func(*Host)) error {
-	if d.FS == nil {
-		d.FS = vfs.OS()
-	}
 	if started == nil {
 		started = func(*Host) {}
 	}
-	s := &supervisor{config: c, dependencies: d, started: started}
+	s := &supervisor{config: c, dependencies: d, started: started, dir: directory{base: d.FS, path: c.DataDir}}
+	defer s.dir.close()
 	for {
 		h, err := s.run(ctx, nil)
 		if err == nil || ctx.Err() != nil || errors.Is(err, ErrAborted) {
 			return err
 		}
 		cause := s.classify(h, err)
+		if c.AutoReplace && h != nil && !isClosed(h.stopping) && h.fs.Check() != nil {
+			// Whatever has failed first, the path leads elsewhere now. A restart would use what is there.
+			empty, openErr := s.dir.reopen()
+			if id := h.Identity(); openErr != nil || c.Node > cluster.ReplaceableNumberMax {
+				return errors.Join(err, openErr)
+			} else if !empty || !id.Formed && !id.Join {
+				continue
+			}
+			cause = peering.CauseAbsent
+		}
 		if cause == peering.CauseNone {
 			return err
 		}
 		if again, err := s.replace(ctx, cause, err); !again {
+			return err
+		}
+		// The node has had state, so it must not found a cluster if an empty directory has appeared.
+		empty, err := s.dir.reopen()
+		if empty {
+			err = storage.MarkLost(s.dir.fs, c.DataDir)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -55,6 +70,7 @@ type supervisor struct {
 	config       Config
 	dependencies Dependencies // its Listeners are those of the previous Host, if there was one
 	started      func(*Host)
+	dir          directory
 	ran          bool // a Host has closed dependencies.Listeners
 }
 
@@ -69,7 +85,7 @@ func (s *supervisor) run(ctx context.Context, a *applicant) (*Host, error) {
 		}
 	}
 	s.ran = true
-	h, err := openHost(s.config, d, a)
+	h, err := openHost(s.config, d, &s.dir, a)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +121,7 @@ func (s *supervisor) classify(h *Host, err error) peering.Cause {
 // replace runs an applicant for a node that has failed with the error failure. It reports whether
 // to run the node again: the data directory is now the successor's, or may have become usable.
 func (s *supervisor) replace(ctx context.Context, cause peering.Cause, failure error) (bool, error) {
-	fsys, dir := s.dependencies.FS, s.config.DataDir
+	fsys, dir := s.dir.fs, s.config.DataDir
 	if cause == peering.CauseAbsent {
 		if err := storage.MarkLost(fsys, dir); err != nil {
 			return false, errors.Join(failure, err)
@@ -148,12 +164,6 @@ func removedError(number uint64, failure error) error {
 	}
 	return fmt.Errorf("node %d was removed from the cluster, so it can't be replaced: add it under a new id with an "+
 		"empty directory. It has stopped with: %w", number, failure)
-}
-
-// isDirectoryGone reports whether a data directory has no identity file.
-func isDirectoryGone(fsys vfs.FS, dir string) bool {
-	_, err := storage.Inspect(fsys, dir)
-	return errors.Is(err, fs.ErrNotExist)
 }
 
 // rebind returns new listeners at the addresses of l, which are closed. It retries for a while,

@@ -74,7 +74,7 @@ func (m *member) serve(autoReplace bool) *served {
 	s := &served{member: m, cancel: cancel, done: make(chan struct{})}
 	c := m.config
 	d := Dependencies{Logger: slog.New(slog.NewTextHandler(m.logs, nil)), Registry: prometheus.NewRegistry()}
-	c.AutoReplace = autoReplace
+	c.AutoReplace, d.FS = autoReplace, m.deps.FS
 	go func() {
 		defer close(s.done)
 		for s.err = syscall.EADDRINUSE; errors.Is(s.err, syscall.EADDRINUSE) && ctx.Err() == nil; {
@@ -170,11 +170,9 @@ func TestANodeReplacesItselfTwiceWithTLS(t *testing.T) {
 	name, damaged := m.flipBit("log/*.seg", 8)
 	s := m.serve(true)
 	first := s.awaitReplaced(m.id)
-	if kept, err := os.ReadFile(filepath.Join(m.dir, "replaced/1", name)); err == nil {
-		require.Equal(t, damaged, kept)
-	} else {
-		require.Contains(t, m.logs.String(), "old-files=none", "only a full disk keeps no copy")
-	}
+	kept, err := os.ReadFile(filepath.Join(m.dir, "replaced/1", name))
+	require.NoError(t, err)
+	require.Equal(t, damaged, kept)
 
 	require.NoError(t, os.Rename(m.dir, m.dir+".gone")) // under the running node
 	s.awaitReplaced(first)
@@ -258,6 +256,7 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 	s.awaitWaiting("run `lockstep member replace")
 	g.change(cluster.Replace, cluster.Member{ID: m.id})
 	s.awaitReplaced(m.id)
+	require.FileExists(t, filepath.Join(m.dir, "replaced/1/KEEP"))
 }
 
 func TestALearnerThatJoinedLaterStaysOneAndRemovalIsFinal(t *testing.T) {

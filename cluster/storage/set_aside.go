@@ -19,13 +19,6 @@ const (
 	replacedDir = "replaced"
 	// completeName is an empty file in such a subdirectory, created after the last file has moved.
 	completeName = "COMPLETE"
-
-	// replacedKeptMax is how many sets of files are kept.
-	replacedKeptMax = 3
-	// replacedFreeRatio is how many times the size of the kept files must be free, in addition to
-	// the default reserve. The successor writes as much as its predecessor, and more while it saves
-	// a snapshot.
-	replacedFreeRatio = 3
 )
 
 // MarkLost durably records that the node of this data directory has lost its state, so that it
@@ -54,45 +47,54 @@ func IsMarkedLost(fsys vfs.FS, dir string) (bool, error) {
 // It moves the node's files to a new subdirectory replaced/N, whose path it returns. Files that the
 // store did not write stay where they are. It deletes the node's files instead, and returns "", if
 // they hold no log entry and no snapshot, or if the successor needs their disk space. It also
-// deletes the oldest sets of files beyond the last three, or to free that space.
+// deletes the oldest sets of files beyond the last three, or to free that space. It never deletes a
+// set that was made with OldFiles.Keep.
 //
 // It takes the directory's lock. After a crash or an error, Open finds either the unchanged store
 // or none, and the next call completes the same N.
 func SetAside(fsys vfs.FS, dir string) (kept string, err error) {
+	kept, _, err = (&OldFiles{FS: fsys, Dir: dir}).SetAside()
+	return kept, err
+}
+
+// SetAside is the function SetAside with o's settings. It also returns the sets that it has deleted
+// or begun to delete, also with an error.
+func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
+	fsys, dir := o.FS, o.Dir
 	if err := MarkLost(fsys, dir); err != nil {
-		return "", err
+		return "", nil, err
 	}
 	lock, err := Lock(fsys, dir)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
 	defer func() { err = errors.Join(err, lock.Close()) }()
 
 	kept, interrupted, err := nextReplacedDir(fsys, dir)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
 	// An earlier call may have ended between moving a file and syncing the two directories.
 	for _, d := range []string{kept, dir} {
 		for _, sub := range []string{"", snapshotDir, logDir} {
 			if err := syncDir(fsys, path.Join(d, sub)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return "", err
+				return "", nil, err
 			}
 		}
 	}
-	if interrupted || hasHeldData(fsys, dir) {
-		err = moveFiles(fsys, dir, kept)
+	if interrupted || o.Keep || hasHeldData(fsys, dir) {
+		err = o.moveFiles(kept)
 	} else {
 		kept, err = "", removeFiles(fsys, dir)
 	}
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
-	remaining, err := pruneReplaced(fsys, dir)
-	if !slices.Contains(remaining, kept) {
+	deleted, err = o.prune()
+	if slices.ContainsFunc(deleted, func(d DeletedSet) bool { return d.Path == kept }) {
 		kept = ""
 	}
-	return kept, err
+	return kept, deleted, err
 }
 
 // listReplaced returns the paths of the numbered subdirectories of replacedDir, oldest first, and
@@ -201,24 +203,24 @@ func isOwnFile(dir, name string) bool {
 	return dir == "" && err == nil && (name[:at] == foundedPrefix || name[:at] == foundersPrefix)
 }
 
-// moveFiles durably moves the store's files from one directory to another, one at a time.
-func moveFiles(fsys vfs.FS, from, to string) error {
+// moveFiles durably moves the store's files to another directory, one at a time.
+func (o *OldFiles) moveFiles(to string) error {
+	fsys, from := o.FS, o.Dir
 	files, err := listOwnFiles(fsys, from)
+	if err == nil {
+		err = removeTempFiles(fsys, from) // first, to make room on a full disk
+	}
 	if err != nil {
 		return err
 	}
-	// Temporary files hold nothing that recovery reads. Deleting them first makes room on a full
-	// disk.
-	isTemp := func(name string) bool { return strings.HasSuffix(name, tempSuffix) }
-	for _, name := range files {
-		if isTemp(name) {
-			if err := removeDurably(fsys, path.Join(from, name)); err != nil {
-				return err
-			}
-		}
-	}
 	if err := errors.Join(makeDir(fsys, path.Join(to, logDir)), makeDir(fsys, path.Join(to, snapshotDir))); err != nil {
 		return err
+	}
+	// Before any file moves: after that, a crash leaves a directory that counts as merely damaged.
+	if o.Keep {
+		if err := createMarker(fsys, path.Join(to, keepName)); err != nil {
+			return err
+		}
 	}
 	for _, name := range slices.DeleteFunc(files, isTemp) {
 		if err := moveFile(fsys, path.Join(from, name), path.Join(to, name)); err != nil {
@@ -262,30 +264,6 @@ func removeFiles(fsys vfs.FS, dir string) error {
 		}
 	}
 	return err
-}
-
-// pruneReplaced deletes the oldest sets of kept files until they are few and small enough, and
-// returns the paths of the others.
-func pruneReplaced(fsys vfs.FS, dir string) (remaining []string, err error) {
-	remaining, _, err = listReplaced(fsys, dir)
-	for ; err == nil && len(remaining) > 0; remaining = remaining[1:] {
-		var bytes int64
-		for _, d := range remaining {
-			bytes += usedBytes(fsys, d)
-		}
-		free, unknown := fsys.FreeBytes(dir)
-		if len(remaining) <= replacedKeptMax &&
-			(unknown != nil || free >= replacedFreeRatio*bytes+Options{}.WithDefaults().DiskReserveBytes) {
-			break
-		}
-		if err = removeFiles(fsys, remaining[0]); err == nil {
-			// A directory to which an operator has added a file is not empty, and stays.
-			for _, name := range []string{logDir, snapshotDir, lockName, completeName, ""} {
-				_ = fsys.Remove(path.Join(remaining[0], name))
-			}
-		}
-	}
-	return remaining, err
 }
 
 // listNames is FS.List, except that a missing directory is empty.

@@ -145,26 +145,6 @@ func TestSetAsideDeletesADirectoryThatNeverHeldData(t *testing.T) {
 	}
 }
 
-func TestSetAsideLeavesTheDiskToTheSuccessor(t *testing.T) {
-	fsys := newDir(t)
-	fillStore(t, fsys, testDir)
-	size, reserve := usedBytes(fsys, testDir), Options{}.WithDefaults().DiskReserveBytes
-	fsys.SetCapacity(reserve + 6*size)
-	require.Equal(t, path.Join(testDir, "replaced/1"), setAside(t, fsys))
-	for _, c := range []struct {
-		capacity int64
-		want     []string
-	}{{reserve + 6*size, []string{path.Join(testDir, "replaced/2")}}, {size, nil}} {
-		require.NoError(t, Create(fsys, testDir, testIdentity))
-		fillStore(t, fsys, testDir)
-		fsys.SetCapacity(c.capacity)
-		require.Equal(t, strings.Join(c.want, ""), setAside(t, fsys))
-		dirs, _, err := listReplaced(fsys, testDir)
-		require.NoError(t, err)
-		require.Equal(t, c.want, dirs)
-	}
-}
-
 func TestRestoreAfterSetAsideOnARealDisk(t *testing.T) {
 	fsys, dir := vfs.OS(), t.TempDir()
 	require.NoError(t, Create(fsys, dir, testIdentity))

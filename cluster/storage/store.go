@@ -116,6 +116,12 @@ type Store struct {
 // fs.ErrNotExist if there is no identity file.
 func Inspect(fs vfs.FS, dir string) (Identity, error) { return readIdentity(fs, dir) }
 
+// OpenDir opens the handles through which a node uses its data directory, which it creates if
+// needed. Pass the result as the file system to the other functions.
+func OpenDir(fsys vfs.FS, dir string) (*vfs.Dir, error) {
+	return vfs.OpenDir(fsys, dir, logDir, snapshotDir)
+}
+
 // Lock takes a data directory's lock without opening the directory, which may be damaged.
 func Lock(fsys vfs.FS, dir string) (io.Closer, error) { return fsys.Lock(path.Join(dir, lockName)) }
 

@@ -23,6 +23,10 @@ const reportRoundsMax = 10
 // for which the leader must know of every lost member's applicant.
 const silentRoundsMax = 4
 
+// usualRoundsMax is after how many rounds an Applicant names the leader's back-off as a possible
+// reason for its wait.
+const usualRoundsMax = 30
+
 var (
 	// ErrNotRequested ends an application that needs an operator's request, if no member knows one.
 	ErrNotRequested = errors.New("no replacement was requested")
@@ -37,12 +41,13 @@ var (
 )
 
 // Applicant is a node without a usable directory that offers to succeed itself; see replacement.go
-// in package cluster for the leader's side. It touches no file: the directory may be the only good
+// in package cluster for the leader's side. It changes no data: the directory may be the only good
 // copy until a quorum of the others has agreed.
 //
 // The driver answers handshakes with the Applicant's Hello and Verify, as an Endpoint. In each
-// round it also begins one with each of Peers, ignores the errors, and then calls EndRound. Once
-// IsAgreed, it calls storage.SetAside, creates the directory with Identity, and starts the node.
+// round it also begins one with each of Peers, ignores the errors, and then calls EndRound. It calls
+// Observe before the first handshake, and in each round. If MayReplace right after Observe, it calls
+// storage.OldFiles.SetAside, creates the directory with Identity, and starts the node.
 //
 // The instance exists only in memory until then, and is never used for a second directory. After a
 // crash the node applies with a new one, which supersedes the first.
@@ -56,6 +61,15 @@ type Applicant struct {
 	round   int
 	reports []peerReport // by ascending number; at most cluster.MembersMax
 	agreed  bool
+
+	first, last *DirectoryState // what Observe was given; nil until the directory could be read
+	obstacle    error           // why the replacement can't be carried out now
+}
+
+// DirectoryState is what an applicant finds when it looks at its data directory.
+type DirectoryState struct {
+	Moved bool   // the path leads to another directory than the one that is locked
+	Files string // from storage.OldFiles.Fingerprint
 }
 
 // peerReport is what a peer has stated in its last handshake with an Applicant.
@@ -68,6 +82,18 @@ type peerReport struct {
 	empty    bool     // the peer has no membership
 	founding bool     // the peer waits for the other founding nodes
 	older    bool     // the peer's release can't replace a node
+}
+
+// LookAt returns the arguments for Applicant.Observe. moved is DirectoryState.Moved.
+func LookAt(old *storage.OldFiles, moved bool) (*DirectoryState, error) {
+	if moved {
+		return &DirectoryState{Moved: true}, nil
+	}
+	files, err := old.Fingerprint()
+	if err != nil {
+		return nil, err
+	}
+	return &DirectoryState{Files: files}, old.CheckRoom()
 }
 
 // NewApplicant returns the applicant of a node that can't use its directory because of cause. want
@@ -96,11 +122,40 @@ func (a *Applicant) Hello() Hello {
 		Cluster: a.own.Cluster, Node: a.own.Node, Instance: a.own.Instance, Settings: a.own.Settings,
 		Leases: a.config.Leases, Application: ApplicationOnRequest,
 	}
-	if a.isAutomatic() {
+	if a.obstacle != nil {
+		h.Application = ApplicationInquiry // the leader adds no successor
+	} else if a.isAutomatic() {
 		h.Application = ApplicationAutomatic
 	}
 	return h
 }
+
+// Observe records the state of the directory, which is nil if it could not be read. obstacle is the
+// error of that read, or of storage.OldFiles.CheckRoom.
+//
+// If the directory is not the one that the node could not use, Observe returns an error that wraps
+// ErrTryAgain, also after the agreement. It first waits for two equal states in a row, so that the
+// node does not start in the middle of a copy. It gives nothing up meanwhile.
+func (a *Applicant) Observe(now *DirectoryState, obstacle error) error {
+	if a.obstacle = obstacle; now == nil {
+		return nil
+	}
+	previous := a.last
+	a.first, a.last = cmp.Or(a.first, now), now
+	switch {
+	case !now.Moved && *now == *a.first:
+	case previous == nil || *now != *previous:
+		a.obstacle = errors.New("its data directory is changing")
+	case now.Moved:
+		return fmt.Errorf("the path of the data directory leads to another directory now, so %w", ErrTryAgain)
+	default:
+		return fmt.Errorf("the files in the data directory have changed, so %w", ErrTryAgain)
+	}
+	return nil
+}
+
+// MayReplace reports whether the cluster has agreed, and the last Observe has found no obstacle.
+func (a *Applicant) MayReplace() bool { return a.agreed && a.obstacle == nil }
 
 // Verify records what a peer's Hello reports. It always returns a refusal, since an applicant has
 // no links.
@@ -155,6 +210,9 @@ func (a *Applicant) isReported(s TargetState) bool {
 
 // Waiting returns what the applicant waits for, and what an operator can do about it.
 func (a *Applicant) Waiting() string {
+	if a.obstacle != nil {
+		return "it can't be replaced yet, and continues by itself once it can: " + a.obstacle.Error()
+	}
 	var members, lost, older []string
 	switched, founding := false, false
 	for _, r := range a.reports {
@@ -207,6 +265,10 @@ func (a *Applicant) Waiting() string {
 	case !requested && !switched:
 		return fmt.Sprintf("a replacement needs version %d of the cluster's state, which ends the way back to the "+
 			"previous release: to switch and replace, %s", cluster.ReplacementVersion, command)
+	case a.round > usualRoundsMax && !requested:
+		return fmt.Sprintf("it waits for the leader, which must reach it at the member's address (%s answered), and "+
+			"delays a node that was replaced several times in a row: in that case check the disk, and %s; %s",
+			nodeList(members), command, rescue)
 	}
 	return fmt.Sprintf("it waits for the leader, which must reach it at the member's address (%s answered); %s",
 		nodeList(members), rescue)

@@ -187,3 +187,29 @@ func TestAHelloShowsThatItsSenderPredatesReplacement(t *testing.T) {
 		require.Equal(t, predates, h.Reports()[1].Failed)
 	}
 }
+
+func TestAnApplicantLooksAtItsDirectoryAlsoAfterTheAgreement(t *testing.T) {
+	for _, changed := range []DirectoryState{{Moved: true}, {Files: "repaired"}} {
+		a := newApplicant(CauseDamaged, true)
+		require.NoError(t, a.Observe(&DirectoryState{Files: "damaged"}, syscall.ENOSPC))
+		_, answer, _ := shakeHands(t, newMember(t, nil, third), a, 3)
+		_, applies := answer.Applicant()
+		require.False(t, applies)
+		require.Contains(t, a.Waiting(), syscall.ENOSPC.Error())
+
+		_, _, _ = shakeHands(t, a, newMember(t, nil, lostThird, successor), 1)
+		_, _, _ = shakeHands(t, newMember(t, nil, lostThird, successor), a, successor.ID)
+		require.True(t, a.IsAgreed())
+		for range 3 {
+			require.NoError(t, a.Observe(nil, syscall.EIO))
+			require.False(t, a.MayReplace())
+			require.NoError(t, a.Observe(&DirectoryState{Files: "damaged"}, nil))
+			require.True(t, a.MayReplace())
+		}
+		for _, state := range []DirectoryState{{Files: "half copied"}, changed} {
+			require.NoError(t, a.Observe(&state, nil))
+			require.False(t, a.MayReplace())
+		}
+		require.ErrorIs(t, a.Observe(&changed, nil), ErrTryAgain)
+	}
+}

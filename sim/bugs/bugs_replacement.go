@@ -227,7 +227,7 @@ func setAsideBugs() []Bug {
 		{
 			Name:  "damaged-directory-deleted",
 			Title: "the files of a replaced node are deleted instead of kept",
-			Edits: []Edit{{file, `if interrupted || hasHeldData(fsys, dir) {`, `if interrupted {`}},
+			Edits: []Edit{{file, `if interrupted || o.Keep || hasHeldData(fsys, dir) {`, `if interrupted || o.Keep {`}},
 		},
 		{
 			Name:  "interrupted-move-begins-anew",

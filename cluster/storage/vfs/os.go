@@ -33,31 +33,45 @@ const zeroFillBytes = 1 << 20
 // directories in the path are durable.
 func OS() FS { return osFS{} }
 
-type osFS struct{}
+// osFS resolves names through handles, which are nil except in a Dir.
+type osFS struct{ handles *handles }
 
-func (o osFS) MkdirAll(dir string) error { return mkdirAll(dir, o.SyncDir) }
+// at is handles.at, with an error that names the operation and the file.
+func (o osFS) at(op, name string, call func(dir int, rest string) error) error {
+	if err := o.handles.at(name, call); err != nil {
+		return &fs.PathError{Op: op, Path: name, Err: err}
+	}
+	return nil
+}
+
+func (o osFS) stat(name string, flags int) (st unix.Stat_t, err error) {
+	err = o.at("stat", name, func(dir int, rest string) error { return unix.Fstatat(dir, rest, &st, flags) })
+	return st, err
+}
+
+func (o osFS) MkdirAll(dir string) error { return o.mkdirAll(dir, o.SyncDir) }
 
 // mkdirAll creates dir and its parents. It also syncs the names of directories that already exist,
 // because the process that created them may have crashed before syncing.
-func mkdirAll(dir string, syncDir func(string) error) error {
+func (o osFS) mkdirAll(dir string, syncDir func(string) error) error {
 	parent := filepath.Dir(dir)
-	if parent == dir {
+	if parent == dir || o.handles != nil && dir == o.handles.root.Name() { // OpenDir has made that one
 		return nil
 	}
-	if err := mkdirAll(parent, syncDir); err != nil {
+	if err := o.mkdirAll(parent, syncDir); err != nil {
 		return err
 	}
-	err := os.Mkdir(dir, dirMode)
+	err := o.at("mkdir", dir, func(dir int, rest string) error { return unix.Mkdirat(dir, rest, dirMode) })
 	if err == nil {
 		return syncDir(parent)
 	}
 	// Mkdir of an existing directory does not always fail with EEXIST, for example on a read-only
 	// file system.
-	st, statErr := os.Stat(dir)
+	st, statErr := o.stat(dir, 0)
 	if statErr != nil {
 		return err
 	}
-	if !st.IsDir() {
+	if st.Mode&unix.S_IFMT != unix.S_IFDIR {
 		return &fs.PathError{Op: "mkdir", Path: dir, Err: syscall.ENOTDIR}
 	}
 	if err := syncDir(parent); errors.Is(err, syscall.EIO) {
@@ -68,28 +82,44 @@ func mkdirAll(dir string, syncDir func(string) error) error {
 	return nil
 }
 
-func (osFS) Create(name string) (File, error) {
-	return openOS(name, os.O_RDWR|os.O_CREATE|os.O_EXCL)
+func (o osFS) Create(name string) (File, error) {
+	return o.openFile(name, os.O_RDWR|os.O_CREATE|os.O_EXCL)
 }
 
-func (osFS) Open(name string) (File, error) { return openOS(name, os.O_RDONLY) }
+func (o osFS) Open(name string) (File, error) { return o.openFile(name, os.O_RDONLY) }
 
-func (osFS) OpenReadWrite(name string) (File, error) { return openOS(name, os.O_RDWR) }
+func (o osFS) OpenReadWrite(name string) (File, error) { return o.openFile(name, os.O_RDWR) }
 
-func (osFS) Rename(from, to string) error { return os.Rename(from, to) }
+func (o osFS) Rename(from, to string) error {
+	err := o.handles.at(from, func(fromDir int, from string) error {
+		return o.handles.at(to, func(toDir int, to string) error { return unix.Renameat(fromDir, from, toDir, to) })
+	})
+	if err != nil {
+		return &os.LinkError{Op: "rename", Old: from, New: to, Err: err}
+	}
+	return nil
+}
 
 // largeFileBytes is the size above which a removed file is freed in steps; see closeGradually.
 const largeFileBytes = 16 << 20
 
 func (o osFS) Remove(name string) error {
-	if st, err := os.Lstat(name); err != nil || !st.Mode().IsRegular() || st.Size() <= largeFileBytes {
-		return os.Remove(name)
+	st, err := o.stat(name, unix.AT_SYMLINK_NOFOLLOW)
+	kind, flags := st.Mode&unix.S_IFMT, 0
+	if kind == unix.S_IFDIR {
+		flags = unix.AT_REMOVEDIR
 	}
-	f, err := os.Open(name)
+	remove := func() error {
+		return o.at("remove", name, func(dir int, rest string) error { return unix.Unlinkat(dir, rest, flags) })
+	}
+	if err != nil || kind != unix.S_IFREG || st.Size <= largeFileBytes {
+		return remove()
+	}
+	f, err := o.open(name, os.O_RDONLY)
 	if err != nil {
-		return os.Remove(name)
+		return remove()
 	}
-	if err = os.Remove(name); err == nil {
+	if err = remove(); err == nil {
 		// A crash must not bring back the name of a file that has lost its end.
 		err = o.SyncDir(filepath.Dir(name))
 	}
@@ -99,26 +129,22 @@ func (o osFS) Remove(name string) error {
 	return closeGradually(f)
 }
 
-func (osFS) List(dir string) ([]string, error) {
-	d, err := openWithRetry(dir, os.O_RDONLY)
+func (o osFS) List(dir string) ([]string, error) {
+	d, err := o.open(dir, os.O_RDONLY)
 	if err != nil {
 		return nil, err
 	}
 	defer d.Close()
-	entries, err := d.ReadDir(-1)
+	names, err := d.Readdirnames(-1)
 	if err != nil {
 		return nil, err
-	}
-	names := make([]string, len(entries))
-	for i, e := range entries {
-		names[i] = e.Name()
 	}
 	sort.Strings(names)
 	return names, nil
 }
 
-func (osFS) SyncDir(dir string) error {
-	d, err := openWithRetry(dir, os.O_RDONLY)
+func (o osFS) SyncDir(dir string) error {
+	d, err := o.open(dir, os.O_RDONLY)
 	if err != nil {
 		return err
 	}
@@ -126,18 +152,23 @@ func (osFS) SyncDir(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-func (osFS) FreeBytes(dir string) (int64, error) {
+func (o osFS) FreeBytes(dir string) (int64, error) {
 	var st unix.Statfs_t
-	if err := retryOnEINTR(func() error { return unix.Statfs(dir, &st) }); err != nil {
-		return 0, &fs.PathError{Op: "statfs", Path: dir, Err: err}
+	if err := o.at("statfs", dir, func(handle int, rest string) error {
+		if handle != unix.AT_FDCWD && rest == "." {
+			return unix.Fstatfs(handle, &st)
+		}
+		return unix.Statfs(dir, &st)
+	}); err != nil {
+		return 0, err
 	}
 	return int64(st.Bavail) * int64(st.Bsize), nil
 }
 
 // Lock takes a flock, which the kernel releases however the process exits. The PID in the file only
 // serves the error message of another process that tries to lock it.
-func (osFS) Lock(name string) (io.Closer, error) {
-	f, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE, fileMode)
+func (o osFS) Lock(name string) (io.Closer, error) {
+	f, err := o.open(name, os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, err
 	}
@@ -184,8 +215,8 @@ type osFile struct {
 	unwritten unwrittenRange
 }
 
-func openOS(name string, flags int) (File, error) {
-	f, err := openWithRetry(name, flags)
+func (o osFS) openFile(name string, flags int) (File, error) {
+	f, err := o.open(name, flags)
 	if err != nil {
 		return nil, err
 	}
@@ -200,11 +231,16 @@ const (
 	descriptorPoll = 10 * time.Millisecond
 )
 
-// openWithRetry opens a file, and retries for up to descriptorWait while no file descriptor is
-// free.
-func openWithRetry(name string, flags int) (*os.File, error) {
+// open opens a file, and retries for up to descriptorWait while no file descriptor is free.
+func (o osFS) open(name string, flags int) (f *os.File, err error) {
 	for began := time.Now(); ; time.Sleep(descriptorPoll) {
-		f, err := os.OpenFile(name, flags|syscall.O_CLOEXEC, fileMode)
+		err = o.at("open", name, func(dir int, rest string) error {
+			fd, err := unix.Openat(dir, rest, flags|unix.O_CLOEXEC, fileMode)
+			if err == nil {
+				f = os.NewFile(uintptr(fd), name)
+			}
+			return err
+		})
 		if !errors.Is(err, syscall.EMFILE) && !errors.Is(err, syscall.ENFILE) || time.Since(began) > descriptorWait {
 			return f, err
 		}

@@ -22,14 +22,14 @@ func TestMkdirAllSyncsTheNamesOfDirectoriesThatExist(t *testing.T) {
 		synced[dir] = true
 		return nil
 	}
-	require.NoError(t, mkdirAll(filepath.Join(top, "a", "b", "c"), syncDir))
+	require.NoError(t, osFS{}.mkdirAll(filepath.Join(top, "a", "b", "c"), syncDir))
 	for _, dir := range []string{filepath.Dir(top), top, filepath.Join(top, "a"), filepath.Join(top, "a", "b")} {
 		require.True(t, synced[dir], dir)
 	}
 	// This process may not be allowed to open another user's directory.
-	require.NoError(t, mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EACCES }))
-	require.ErrorIs(t, mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EIO }), syscall.EIO)
-	require.ErrorIs(t, mkdirAll(filepath.Join(top, "new"), func(string) error { return syscall.EACCES }),
+	require.NoError(t, osFS{}.mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EACCES }))
+	require.ErrorIs(t, osFS{}.mkdirAll(filepath.Join(top, "a"), func(string) error { return syscall.EIO }), syscall.EIO)
+	require.ErrorIs(t, osFS{}.mkdirAll(filepath.Join(top, "new"), func(string) error { return syscall.EACCES }),
 		syscall.EACCES)
 
 	require.NoError(t, os.WriteFile(filepath.Join(top, "file"), nil, 0o600))
