@@ -188,10 +188,11 @@ func TestANodeWaitsForRoomAndLogsWhatItDeletes(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
 	m, disk := g.members[2], shrunkFS{vfs.OS(), new(atomic.Int64)}
 	m.flipBit("log/*.seg", 20)
-	m.deps.FS = disk
+	disk.free.Store(1 << 20) // with the old log, two segments: no room for a snapshot
+	m.deps.FS, m.config.Storage.DiskReserve = disk, 3<<20
 	s := m.serve(true)
 	s.requireNoApplication(g)
-	disk.free.Store(2 << 20)
+	disk.free.Store(9 << 19) // above the reserve, but not with the successor's log
 	s.awaitReplaced(m.id)
 	require.Regexp(t, `old files were deleted.*replaced/1 bytes=\d+ reason="the successor needs`, m.logs.String())
 }

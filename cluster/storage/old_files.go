@@ -95,10 +95,10 @@ func (o *OldFiles) checkRoom() error {
 	if err != nil {
 		return err
 	}
-	// Without files to keep, one segment is enough: a disk may always have been below the reserve.
-	need, advice := o.Options.WithDefaults().SegmentBytes, "free some space, or enlarge the disk"
+	// The reserve counts only next to files that stay: a small disk may always have been below it.
+	need, advice := o.successorBytes(o.Dir, false), "free some space, or enlarge the disk"
 	if next, _, _ := nextReplacedDir(o.FS, o.Dir); o.Keep || isKept(o.FS, next) {
-		need = o.successorBytes(o.Dir)
+		need = o.successorBytes(o.Dir, true)
 		advice = "the old files may be the only copy of a write, so they are not deleted: " + advice +
 			", or stop the node and move the directory's contents to another disk"
 	} else {
@@ -137,13 +137,18 @@ func (o *OldFiles) probe() (err error) {
 
 func probeName(i int) string { return "PROBE-" + strconv.Itoa(i) + tempSuffix }
 
-// successorBytes estimates the free space that a successor needs to stay above the reserve, from
-// the files of a predecessor: as much log, a prepared segment, a snapshot and the next one.
-func (o *OldFiles) successorBytes(set string) int64 {
+// successorBytes estimates the free space that a successor needs, from the files of a predecessor:
+// as much log, a prepared segment, a snapshot and the next one. It adds a segment for data that is
+// in no snapshot yet or, if withReserve is set and that is more, the reserve.
+func (o *OldFiles) successorBytes(set string, withReserve bool) int64 {
 	options := o.Options.WithDefaults()
 	log, _ := storedBytes(o.FS, set, logDir)
 	_, snapshot := storedBytes(o.FS, set, snapshotDir)
-	return max(options.DiskReserveBytes, 0) + max(log, options.SegmentBytes) + options.SegmentBytes + 2*snapshot
+	margin := options.SegmentBytes
+	if withReserve {
+		margin = max(margin, options.DiskReserveBytes)
+	}
+	return max(log, options.SegmentBytes) + options.SegmentBytes + 2*snapshot + margin
 }
 
 // prune deletes the oldest sets until they are few enough and the successor has room.
@@ -152,7 +157,7 @@ func (o *OldFiles) prune() (deleted []DeletedSet, err error) {
 	if len(all) == 0 {
 		return nil, err
 	}
-	need := o.successorBytes(all[len(all)-1])
+	need := o.successorBytes(all[len(all)-1], true)
 	sets, err := listDeletable(o.FS, o.Dir)
 	for ; err == nil && len(sets) > 0; sets = sets[1:] {
 		set := DeletedSet{Path: sets[0], Bytes: setBytes(o.FS, sets[0])}
