@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
@@ -86,6 +87,7 @@ type disk struct {
 	founding  Membership
 	conf      *raftpb.ConfState
 	epoch     uint64
+	record    crosscheck.Record
 }
 
 // run dispatches one directive.
@@ -187,7 +189,7 @@ func (s *interactionEnv) start(id uint64) {
 	a.config.Epoch = a.disk.epoch
 	r := Recovered{
 		HardState: a.disk.hardState, Snapshot: a.disk.mark, Entries: append([]*raftpb.Entry(nil), a.disk.entries...),
-		Membership: a.disk.founding, ConfState: a.disk.conf, Restarted: a.disk.epoch > 1,
+		Membership: a.disk.founding, ConfState: a.disk.conf, Restarted: a.disk.epoch > 1, Record: a.disk.record,
 	}
 	var err error
 	r.Machine, err = kv.New(a.config.Machine)

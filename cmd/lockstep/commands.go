@@ -51,7 +51,7 @@ arguments and flags refuse an empty value: docs/cli.md lists the exceptions.`,
 	addGroup("Read and write:", kv.NewCommand(), kv.NewLeaseCommand(), lock.NewCommand())
 	addGroup("Inspect and administer a cluster:", admin.NewStatusCommand(), admin.NewMemberCommand(),
 		admin.NewTransferLeaderCommand(), admin.NewBackupCommand(), admin.NewRestoreCommand(),
-		admin.NewExportCommand(), admin.NewWALCommand())
+		admin.NewKeepClusterCommand(), admin.NewExportCommand(), admin.NewWALCommand())
 	addGroup("Test and measure:", check.NewCommand(), sim.NewCommand(), chaos.NewCommand(), bench.NewCommand())
 	const about = "About:"
 	addGroup(about, build.NewVersionCommand())

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// SamplesMax bounds a list of samples. A term takes up to five, so the list reaches back at least
-// 200 terms.
+// SamplesMax bounds a list of samples. A term takes up to seven, so the list reaches back at least
+// 140 terms.
 const SamplesMax = 1024
 
 // Sample identifies a committed entry.
@@ -59,7 +59,7 @@ func (s *Sampler) Add(index, term uint64, data []byte) {
 	}
 	s.head = Sample{Index: index, Term: term}
 	switch index - s.first {
-	case 0, 1, 16, 256:
+	case 0, 1, 2, 4, 16, 256:
 		if len(data) > 0 {
 			s.head.Checksum = crc32.Checksum(data, castagnoli) | 1
 		}
