@@ -40,6 +40,8 @@ type applicant struct {
 func (a *applicant) begin(h *Host) error {
 	want, err := newDirectoryIdentity(&h.config)
 	a.rules = peering.NewApplicant(peeringConfig(h), want, a.cause, h.config.AutoReplace)
+	found, _ := storage.Inspect(h.fs, h.config.DataDir)
+	a.rules.SetFailure(a.failure, found)
 	a.agreed = make(chan struct{})
 	a.old = storage.OldFiles{
 		FS: h.fs, Dir: h.config.DataDir, Options: storeOptions(&h.config), Keep: a.cause == peering.CauseOutdated,
@@ -92,6 +94,7 @@ func (h *Host) apply(ctx context.Context) error {
 			a.announced = true
 			h.log.Warn("the data directory can't be used, so this node asks to be replaced", "dir", h.config.DataDir,
 				"cause", a.cause.String(), "error", a.describeFailure())
+			h.logContradictions(nil, h.Status().Contradictions)
 			a.started(h)
 		}
 		if mayReplace {

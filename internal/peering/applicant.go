@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 )
 
 // InquiryIntervalNanos is the pause between two rounds of an Applicant.
@@ -57,6 +58,9 @@ type Applicant struct {
 	cause  Cause
 	// waits is the setting auto-replace: the node waits even if no replacement was requested.
 	waits bool
+	// outdated is set if the node has stopped because of a contradiction, and restored if a member of
+	// the old cluster has refused it before its restored cluster was founded.
+	outdated, restored bool
 
 	round   int
 	reports []peerReport // by ascending number; at most cluster.MembersMax
@@ -104,6 +108,13 @@ func NewApplicant(c Config, want storage.Identity, cause Cause, autoReplace bool
 	return &Applicant{config: c, own: want, cause: cause, waits: autoReplace}
 }
 
+// SetFailure takes the error that has stopped the node, and the identity in its directory, which is
+// zero if that can't be read.
+func (a *Applicant) SetFailure(err error, found storage.Identity) {
+	a.outdated = Contradictions(err) != nil
+	a.restored = AsRefusal(err) != nil && found.Restored != "" && !found.Formed
+}
+
 // Identity returns the identity of the successor's directory. Its field Node is the successor's id.
 func (a *Applicant) Identity() storage.Identity { return a.own }
 
@@ -121,6 +132,9 @@ func (a *Applicant) Hello() Hello {
 	h := Hello{
 		Cluster: a.own.Cluster, Node: a.own.Node, Instance: a.own.Instance, Settings: a.own.Settings,
 		Leases: a.config.Leases, Application: ApplicationOnRequest,
+	}
+	if a.outdated {
+		h.Report = &crosscheck.Report{Outdated: true}
 	}
 	if a.obstacle != nil {
 		h.Application = ApplicationInquiry // the leader adds no successor
@@ -184,8 +198,8 @@ func (a *Applicant) Verify(h *Hello) error {
 // IsAgreed reports whether the cluster has added this applicant as a member.
 func (a *Applicant) IsAgreed() bool { return a.agreed }
 
-// EndRound returns ErrNumberRemoved, ErrIDUsed or ErrNotRequested if the application has failed,
-// and otherwise nil.
+// EndRound returns ErrNumberRemoved, ErrIDUsed, ErrNotRequested or ErrTryAgain if the application
+// has ended, and otherwise nil.
 func (a *Applicant) EndRound() error {
 	a.round++
 	a.reports = slices.DeleteFunc(a.reports, func(r peerReport) bool { return a.round-r.round > reportRoundsMax })
@@ -195,6 +209,8 @@ func (a *Applicant) EndRound() error {
 		return ErrNumberRemoved
 	case a.isReported(TargetIDUsed):
 		return ErrIDUsed
+	case a.restored && a.waits && a.round > silentRoundsMax && !slices.ContainsFunc(a.reports, a.isOldFounder):
+		return fmt.Errorf("no founding node runs the old cluster any more, so %w", ErrTryAgain)
 	case a.waits || a.isReported(TargetLost):
 	case a.round > silentRoundsMax || slices.ContainsFunc(a.reports, func(r peerReport) bool {
 		return r.state == TargetMember && r.versions.Oldest >= cluster.ReplacementVersion
@@ -202,6 +218,16 @@ func (a *Applicant) EndRound() error {
 		return ErrNotRequested
 	}
 	return nil
+}
+
+// isOldFounder reports whether a peer with which a restored node must found its cluster still has a
+// membership.
+func (a *Applicant) isOldFounder(r peerReport) bool {
+	return !r.applies && !r.empty && a.isConfigured(r.number)
+}
+
+func (a *Applicant) isConfigured(number uint64) bool {
+	return slices.ContainsFunc(a.config.Peers, func(p cluster.Member) bool { return p.ID == number })
 }
 
 func (a *Applicant) isReported(s TargetState) bool {
@@ -217,9 +243,8 @@ func (a *Applicant) Waiting() string {
 	switched, founding := false, false
 	for _, r := range a.reports {
 		name := fmt.Sprint(r.number)
-		configured := slices.ContainsFunc(a.config.Peers, func(p cluster.Member) bool { return p.ID == r.number })
 		switch {
-		case (r.applies || r.empty) && !configured: // it may be a learner, or not added yet
+		case (r.applies || r.empty) && !a.isConfigured(r.number): // it may be a learner, or not added yet
 		case r.older:
 			older = append(older, name)
 		case r.applies || r.empty:
@@ -232,6 +257,12 @@ func (a *Applicant) Waiting() string {
 	command := fmt.Sprintf("run `lockstep member replace %d`", a.number())
 	requested := a.isReported(TargetLost)
 	switch {
+	case a.restored && !requested:
+		return "it was restored, but another founding node still runs the old cluster: restore that node from the " +
+			"same file, and this one continues by itself; to return to the old cluster instead, " + command
+	case a.outdated && !requested:
+		return "this directory or another one may hold the only copy of a write, so keep all of them, and see " +
+			`"A contradiction" in docs/operations.md`
 	case len(older) > 0:
 		return fmt.Sprintf("the release of %s can't replace a node under its number: upgrade, and then %s; "+
 			"or run `lockstep member remove %d`, and add a node with a new id",

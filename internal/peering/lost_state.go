@@ -53,9 +53,10 @@ func Classify(err error, id *Identity) Cause {
 	return CauseNone
 }
 
-// Contradictions returns the alarm of a node that has stopped with err.
+// Contradictions returns the alarm of a node that has stopped with err, with node numbers.
 func Contradictions(err error) []cluster.Contradiction {
 	if c, ok := errors.AsType[cluster.Contradiction](err); ok {
+		c.Peer = cluster.NodeNumber(c.Peer)
 		return []cluster.Contradiction{c}
 	}
 	if is[*cluster.LostEntriesError](err) || storage.IsLostEntries(err) {
