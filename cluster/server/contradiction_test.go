@@ -6,6 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
+	etcdpb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
 func TestTheAPIsReportContradictions(t *testing.T) {
@@ -24,4 +25,15 @@ func TestTheAPIsReportContradictions(t *testing.T) {
 		[]any{got.Kind, got.Peer, got.Index, got.Message})
 	_, health = g.send("GET /healthz", "", "-")
 	require.Contains(t, health, `"contradictions":[{"kind":"diverged_logs","peer":2,"index":7,"message":"`)
+}
+
+func TestEtcdsStatusReportsAContradiction(t *testing.T) {
+	t.Parallel()
+	_, g := startWithEtcd(t, nil)
+	g.node.set(func(s *cluster.Status) {
+		s.Contradictions = []cluster.Contradiction{{Kind: cluster.OutdatedPeer, Peer: 2}}
+	})
+	st, err := etcdpb.NewMaintenanceClient(g.dial()).Status(background(t), &etcdpb.StatusRequest{})
+	require.NoError(t, err)
+	require.Equal(t, []string{"contradiction: outdated_peer; run `lockstep status`"}, st.Errors)
 }

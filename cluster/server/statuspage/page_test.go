@@ -115,7 +115,7 @@ func TestWhatAPageSaysFirst(t *testing.T) {
 		"contradiction": {func(r *Reading) {
 			r.Waiting = "it is outdated: replace it"
 			r.Status.Contradictions = []cluster.Contradiction{{Kind: cluster.DivergedLogs, Peer: 2, Index: 7}}
-		}, "bad", "Node 1 reports a contradiction A node has a wrong data directory. Keep"},
+		}, "bad", "Node 1 reports a contradiction This node needs an operator: its log and that of node 2"},
 		"disk": {func(r *Reading) { r.Status.Peers, r.Status.DiskLow = nil, true }, "open",
 			"Warning: the disk is nearly full."},
 		"data": {func(r *Reading) { r.Status.Peers, r.DataBytes = nil, 15<<29 }, "open",

@@ -54,7 +54,7 @@ func (r *Reading) summarizeContradictions() verdict {
 	evidence, advice := statustext.SplitContradictions(messages)
 	return verdict{
 		Standing: page.Bad, Title: fmt.Sprintf("Node %d reports a contradiction", r.Status.ID),
-		Lead: "A node has a wrong data directory. " + strings.Join(advice, " "), Warnings: evidence,
+		Lead: "This node needs an operator: " + evidence[0] + " " + strings.Join(advice, " "), Warnings: evidence[1:],
 	}
 }
 

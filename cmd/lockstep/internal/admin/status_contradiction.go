@@ -22,12 +22,20 @@ func addsContradiction(nodes []nodeStatus, n *nodeStatus) bool {
 }
 
 // writeContradictions prints a line with the evidence of each contradiction, and then each advice
-// once.
+// once. Two nodes that report the same about each other get one line.
 func (s clusterStatus) writeContradictions(w io.Writer) {
 	var messages []string
+	type report struct {
+		node, peer uint64
+		kind       string
+	}
+	printed := map[report]bool{}
 	for _, n := range s.Nodes {
 		for _, c := range n.Contradictions {
-			messages = append(messages, fmt.Sprintf("node %d: %s", n.Node, exit.OneLine(c.Message)))
+			if !printed[report{c.Peer, n.Node, c.Kind}] {
+				printed[report{n.Node, c.Peer, c.Kind}] = true
+				messages = append(messages, fmt.Sprintf("node %d: %s", n.Node, exit.OneLine(c.Message)))
+			}
 		}
 	}
 	evidence, advice := statustext.SplitContradictions(messages)

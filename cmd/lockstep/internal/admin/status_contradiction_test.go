@@ -15,6 +15,9 @@ func TestStatusFailsForAContradictionAndGivesNoOtherAdvice(t *testing.T) {
 		{Node: 2, Leader: 2, Contradictions: found}, {Node: 2, Leader: 2, Contradictions: found},
 		{Node: 3, Endpoint: "a"}, {Node: 3, Endpoint: "b", Contradictions: found},
 	})}
+	s.Nodes = append(s.Nodes, nodeStatus{Node: 1, Contradictions: []*kvpb.Contradiction{
+		{Kind: "diverged_logs", Peer: 2, Message: "the mirror image of what node 2 reports"},
+	}})
 	var out bytes.Buffer
 	s.writeWarnings(&out)
 	require.Equal(t, "contradiction: node 2: they differ.\ncontradiction: node 3: they differ.\nKeep both.\n",
