@@ -15,9 +15,9 @@ import (
 //   - A node that has less than a peer has recorded of it stops, as after lost entries, before it
 //     has processed a message of that peer. Only the node itself compares, since what a peer knows
 //     of its present state may be stale.
-//   - Two nodes whose committed logs differ exchange no Raft message. Neither counts for the other's
-//     quorum, or overwrites the other's log with a snapshot. Both keep running, since either may have
-//     the only copy of a write, until an operator replaces one.
+//   - Two nodes whose committed logs differ exchange no Raft message. Neither counts for the
+//     other's quorum, or overwrites the other's log with a snapshot. Both keep running, since
+//     either may have the only copy of a write, until an operator replaces one.
 
 const (
 	// reportNanos is the interval between a node's reports to each member. An idle node stops after
@@ -41,14 +41,14 @@ type evidence struct {
 	reportedAt uint64         // in ticks
 	reported   crosscheck.Progress
 	repeats    int // how often that was sent
-	// saved is the node's own progress in its recovered record, until the first Step has compared it
-	// with the log.
+	// saved is the node's own progress in its recovered record, until the first Step has compared
+	// it with the log.
 	saved crosscheck.Progress
 }
 
 type peerEvidence struct {
 	crosscheck.Peer
-	outdated bool   // a process with the peer's number has reported that, since its last message
+	outdated bool   // an applicant with its number has reported that, since its last message
 	heardAt  uint64 // the tick of that message
 }
 
@@ -64,7 +64,8 @@ func (e *evidence) find(id uint64) *peerEvidence {
 // peer returns the entry for id, which it adds if necessary. Beyond the bound it drops the oldest.
 func (e *evidence) peer(id uint64) *peerEvidence {
 	if e.find(id) == nil {
-		e.peers = append(e.peers[max(0, len(e.peers)+1-crosscheck.PeersMax):], peerEvidence{Peer: crosscheck.Peer{ID: id}})
+		kept := e.peers[max(0, len(e.peers)+1-crosscheck.PeersMax):]
+		e.peers = append(kept, peerEvidence{Peer: crosscheck.Peer{ID: id}})
 	}
 	return e.find(id)
 }
@@ -209,8 +210,8 @@ func (n *Node) attachSamples(m *raftpb.Message) {
 	m.Context = (&crosscheck.Report{Samples: n.evidence.sampler.Newest(crosscheck.SamplesMax)}).Append(nil)
 }
 
-// adoptSamples reports whether the snapshot of a MsgSnap continues this node's committed log. If so,
-// the node takes over the leader's samples, since it will never see those entries.
+// adoptSamples reports whether the snapshot of a MsgSnap continues this node's committed log. If
+// so, the node takes over the leader's samples, since it will never see those entries.
 func (n *Node) adoptSamples(m *raftpb.Message) bool {
 	meta := m.GetSnapshot().GetMetadata()
 	theirs := crosscheck.Samples{{Index: meta.GetIndex(), Term: meta.GetTerm()}}

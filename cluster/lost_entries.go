@@ -17,7 +17,8 @@ type LostEntriesError struct {
 	Last         uint64 // the log is intact at most up to this index
 	Acknowledged uint64 // the node had acknowledged at least this index
 
-	// If a record has proved the loss, witness is the node that kept it, and lost says what is gone.
+	// If a record has proved the loss, witness is the node that kept it, and lost says what is
+	// gone.
 	witness uint64
 	lost    string
 }

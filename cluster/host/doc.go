@@ -21,6 +21,7 @@
 //   - The disk worker (disk_worker.go) preallocates log segments, compacts the log, and measures
 //     the free disk space.
 //   - The transport (package transport, transport_handler.go) runs the streams to and from peers.
+//   - One goroutine saves what the node knows of its peers' progress (crosscheck.go).
 //   - The ticker marks a tick as due. Ticks that the loop has not taken yet merge into one.
 //   - Each snapshot has a goroutine (snapshot.go). At any time one may be written, several sent,
 //     and one received.
@@ -78,7 +79,8 @@
 // nothing was ever served, so the operator can clear the directories of all founding nodes. A
 // cluster of one node forms immediately. If all founding nodes lose their directories, they found a
 // new cluster, unless storage.MarkLost has marked one or a member that joined later dials them
-// first. With Config.AutoReplace they listen for such a member for peering.FoundingWaitNanos.
+// first. With Config.AutoReplace they listen for such a member for peering.FoundingWaitNanos. If
+// one dials them later, peering.Identity.OnRefusal decides whether they stop.
 //
 // # Replacement
 //

@@ -35,8 +35,8 @@ type Dependencies struct {
 	// Registry receives all metrics, and is served at the admin address. The default is a new
 	// registry.
 	Registry *prometheus.Registry
-	// FS is the file system; nil: the operating system's. Only with that one, unwrapped, does a node
-	// notice that another directory has appeared at Config.DataDir; see vfs.Dir.
+	// FS is the file system; nil: the operating system's. Only with that one, unwrapped, does a
+	// node notice that another directory has appeared at Config.DataDir; see vfs.Dir.
 	FS vfs.FS
 	// Listeners are used instead of binding the configured addresses. The Host takes ownership of
 	// them.

@@ -18,8 +18,8 @@ type identity struct {
 	// retries has a channel for each other founding node, which ends the backoff before the next
 	// handshake with it. The map never changes.
 	retries map[uint64]chan struct{}
-	// contradictions mirrors that method of rules for the event loop, since mu is held during writes
-	// to the disk.
+	// contradictions mirrors that method of rules for the event loop, since mu is held during
+	// writes to the disk.
 	contradictions atomic.Pointer[[]cluster.Contradiction]
 
 	mu        sync.Mutex

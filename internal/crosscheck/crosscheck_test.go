@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
 )
 
 func TestWhatANodeLacks(t *testing.T) {
@@ -15,8 +17,8 @@ func TestWhatANodeLacks(t *testing.T) {
 		want string
 	}{
 		{earlier, ""},
-		{Progress{Term: 5, Commit: 20, Vote: 2, Acked: 20}, ""},               // entry 12 is compacted
-		{Progress{Term: 6, Commit: 10, Vote: 3, Acked: 11, AckedTerm: 0}, ""}, // a later leader has truncated it
+		{Progress{Term: 5, Commit: 20, Vote: 2, Acked: 20}, ""}, // compacted
+		{Progress{Term: 6, Commit: 10, Vote: 3, Acked: 11}, ""}, // truncated by a later leader
 		{Progress{Term: 9, Commit: 9, Acked: 30}, "committed entry 10"},
 		{Progress{Term: 4, Commit: 10, Vote: 2, Acked: 12}, "term 5"},
 		{Progress{Term: 5, Commit: 10, Acked: 12}, "vote"},

@@ -36,8 +36,8 @@ var (
 	// ErrIDUsed ends an application whose random id an earlier successor had. The driver begins a
 	// new one, with another instance.
 	ErrIDUsed = errors.New("an earlier successor had the same id")
-	// ErrTryAgain ends an application whose cause may have gone. Nothing was given up, and the driver
-	// starts the node again. An error that wraps it states the reason.
+	// ErrTryAgain ends an application whose cause may have gone. Nothing was given up, and the
+	// driver starts the node again. An error that wraps it states the reason.
 	ErrTryAgain = errors.New("the node starts again")
 )
 
@@ -46,9 +46,9 @@ var (
 // copy until a quorum of the others has agreed.
 //
 // The driver answers handshakes with the Applicant's Hello and Verify, as an Endpoint. In each
-// round it also begins one with each of Peers, ignores the errors, and then calls EndRound. It calls
-// Observe before the first handshake, and in each round. If MayReplace right after Observe, it calls
-// storage.OldFiles.SetAside, creates the directory with Identity, and starts the node.
+// round it also begins one with each of Peers, ignores the errors, and then calls EndRound. It
+// calls Observe before the first handshake, and in each round. If MayReplace right after Observe,
+// it calls storage.OldFiles.SetAside, creates the directory with Identity, and starts the node.
 //
 // The instance exists only in memory until then, and is never used for a second directory. After a
 // crash the node applies with a new one, which supersedes the first.
@@ -58,8 +58,8 @@ type Applicant struct {
 	cause  Cause
 	// waits is the setting auto-replace: the node waits even if no replacement was requested.
 	waits bool
-	// outdated is set if the node has stopped because of a contradiction, and restored if a member of
-	// the old cluster has refused it before its restored cluster was founded.
+	// outdated is set if the node has stopped because of a contradiction, and restored if a member
+	// of the old cluster has refused it before its restored cluster was founded.
 	outdated, restored bool
 
 	round   int
