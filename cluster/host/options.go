@@ -90,9 +90,10 @@ func memoryBudget(c *Config, disk int64) uint64 {
 // settings, permanently.
 func fixedSettings(c *Config) string {
 	o := machineOptions(c).WithDefaults()
-	return fmt.Sprintf("kv.key-bytes-max=%d kv.value-bytes-max=%d kv.sessions-max=%d kv.session-window=%d",
-		o.KeyBytesMax, o.ValueBytesMax, o.SessionsMax, o.SessionWindow)
+	return fmt.Sprintf(fixedSettingsFormat, o.KeyBytesMax, o.ValueBytesMax, o.SessionsMax, o.SessionWindow)
 }
+
+const fixedSettingsFormat = "kv.key-bytes-max=%d kv.value-bytes-max=%d kv.sessions-max=%d kv.session-window=%d"
 
 // leaderLeaseTiming returns the settings that the leader lease relies on, as text, or "" without
 // lease reads.

@@ -119,18 +119,20 @@ func (h *Host) withRecoveryAdvice(err error) error {
 	if cause == peering.CauseNone || cause == peering.CauseAbsent || peering.AsRefusal(err) != nil {
 		return err
 	}
-	return &damageError{err, h.config.Node}
+	return &damageError{err, h.config.Node, h.config.DataDir}
 }
 
 // damageError is the error of a data directory that can't be recovered, with the remedy.
 type damageError struct {
 	cause error
 	node  uint64
+	dir   string
 }
 
 func (e *damageError) Error() string {
 	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
-		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup", e.cause, e.node)
+		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup; "+
+		"`lockstep backup FILE --data-dir %s` makes one from what is intact here", e.cause, e.node, e.dir)
 }
 
 func (e *damageError) Unwrap() error { return e.cause }

@@ -14,7 +14,7 @@ import (
 )
 
 // Progress is called with the number of bytes of a backup that were processed so far, and their
-// total. phase is "read" or "written".
+// total. phase is "read" or "written", and in BackupDirectory also "scanned" or "applied".
 type Progress func(phase string, done, of int64)
 
 // Content summarizes the contents of a backup.

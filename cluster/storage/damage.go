@@ -74,3 +74,16 @@ func checkMissingIdentity(fsys vfs.FS, dir string, id Identity) error {
 		File: path.Join(dir, identityName), Reason: "the file is missing, but the directory holds a log",
 	}}
 }
+
+// CheckUnformed returns a *CorruptionError if a node has run in a directory whose identity says
+// that its cluster has not formed yet. Such an identity is an earlier copy, and would pass for that
+// of a node that has never voted.
+func CheckUnformed(fsys vfs.FS, dir string) error {
+	r := &recovery{fs: fsys, dir: dir}
+	if r.listSegments() != nil || slices.Max(r.sequences) == 1 { // every start begins a new segment
+		return nil
+	}
+	return &CorruptionError{
+		File: path.Join(dir, identityName), Reason: "it is from before the cluster formed, but the log is from after",
+	}
+}

@@ -4,8 +4,8 @@
 // Create makes a directory once; Restore makes one from a backup. Each start then calls Open and
 // Recover. After that one goroutine calls Append, while others may call RecordEnd, Prepare,
 // Compact, CreateSnapshot and OpenSnapshot. A graceful stop calls Seal, RecordEnd and Close.
-// Inspect and Dump read a directory and change nothing. The package starts no goroutine and reads
-// no clock, so that the simulator can run it unchanged on a simulated file system.
+// Inspect, Dump and Salvage read a directory and change nothing. The package starts no goroutine
+// and reads no clock, so that the simulator can run it unchanged on a simulated file system.
 //
 // # Model
 //
@@ -123,7 +123,7 @@
 //
 //   - store.go, identity.go, founding_version.go: creating and opening a directory.
 //   - log.go, seal.go, prepare_segment.go, compact.go: writing, syncing and compacting the log.
-//   - log_end.go: the end record.
+//   - log_end.go: the end record. salvage.go: reading the intact part of a refused directory.
 //   - segment.go, frame.go, log_state.go: the log's format and invariants.
 //   - recovery.go, segment_scanner.go, read_buffer.go, load_entries.go, dump.go: reading the log.
 //   - snapshot.go, backup.go: snapshot files. disk_space.go: the disk reserve.

@@ -59,9 +59,16 @@ type recovery struct {
 // analyze reads and verifies the segments and chooses a snapshot, without changing anything. These
 // are steps 1 to 6 of recovery in the package comment.
 func (r *recovery) analyze() error {
-	for _, step := range []func() error{
-		r.readEndRecord, r.listSegments, r.followLinks, r.replay, r.checkEnd, r.listSnapshots, r.chooseSnapshot,
-	} {
+	return runSteps(r.analyzeLog, r.listSnapshots, r.chooseSnapshot)
+}
+
+// analyzeLog is the part of analyze that needs no snapshot: steps 1 to 5.
+func (r *recovery) analyzeLog() error {
+	return runSteps(r.readEndRecord, r.listSegments, r.followLinks, r.replay, r.checkEnd)
+}
+
+func runSteps(steps ...func() error) error {
+	for _, step := range steps {
 		if err := step(); err != nil {
 			return err
 		}

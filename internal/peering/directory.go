@@ -26,6 +26,11 @@ func PrepareDirectory(fsys vfs.FS, dir string, want storage.Identity) (created b
 	if err := CheckDirectory(dir, found, want); err != nil {
 		return false, err
 	}
+	if !absent && !found.Formed && !found.Join {
+		if err := storage.CheckUnformed(fsys, dir); err != nil {
+			return false, fmt.Errorf("data directory %s: %w", dir, err)
+		}
+	}
 	if !found.Formed && !found.Join && found.Restored == "" {
 		switch lost, err := storage.IsMarkedLost(fsys, dir); {
 		case err != nil:

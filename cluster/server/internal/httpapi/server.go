@@ -3,6 +3,7 @@ package httpapi
 import (
 	"log/slog"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/admission"
@@ -20,9 +21,13 @@ type Server struct {
 	began       time.Time
 }
 
+// parseDescription parses the OpenAPI document once for all nodes of a process, since that takes
+// longer than the rest of a node's start.
+var parseDescription = sync.OnceValues(func() (*apidoc.Description, error) { return apidoc.Parse(apidoc.Source) })
+
 // New returns the HTTP API of a service. It fails if the embedded OpenAPI document is malformed.
 func New(s *service.Service) (*Server, error) {
-	description, err := apidoc.Parse(apidoc.Source)
+	description, err := parseDescription()
 	return &Server{Service: s, History: statuspage.NewHistory(), description: description, began: time.Now()}, err
 }
 

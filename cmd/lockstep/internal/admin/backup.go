@@ -13,15 +13,19 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/spf13/cobra"
 )
 
 // NewBackupCommand returns `lockstep backup`.
 func NewBackupCommand() *cobra.Command {
-	var stale bool
+	var (
+		stale bool
+		dir   string
+	)
 	c := &cobra.Command{
 		Use:   "backup FILE",
-		Short: "Save the state of a running cluster to a file",
+		Short: "Save the state of a cluster to a file",
 		Args:  cli.Args(1, 1),
 		Long: `Save a consistent copy of all keys, leases and sessions. The cluster continues to serve meanwhile.
 
@@ -33,13 +37,23 @@ majority.
 During an outage the command waits until --timeout, and reports the reason on stderr. If the
 transfer to a file breaks, it starts again.
 
+With --data-dir the backup comes from the files of a stopped node instead, even if the node refuses
+them as damaged or outdated. The command changes nothing there, saves what is intact, and warns of
+what may be missing. It needs as much memory as the node.
+
 FILE appears only when it is complete and its checksums are verified. An existing file is never
 overwritten. If FILE is -, the backup goes to stdout and the report to stderr. A backup to stdout,
 a pipe or a device is complete only if the command exits with code 0.`,
 		Example: `  lockstep backup monday.lockstep
   lockstep backup - | gzip > monday.lockstep.gz
-  lockstep backup last.lockstep --endpoint 10.0.0.2:9081 --stale`,
+  lockstep backup last.lockstep --endpoint 10.0.0.2:9081 --stale
+  lockstep backup rescued.lockstep --data-dir ./data/node-1`,
 		RunE: func(c *cobra.Command, args []string) error {
+			for _, flag := range []string{"stale", "endpoint", "timeout"} {
+				if dir != "" && c.Flags().Changed(flag) {
+					return cli.Usagef(c, "--data-dir reads files and asks no node: leave --%s", flag)
+				}
+			}
 			var options []client.ReadOption
 			if stale {
 				options = append(options, client.Stale())
@@ -57,7 +71,7 @@ a pipe or a device is complete only if the command exits with code 0.`,
 			}
 			var saved backupResult
 			save := func(context.CancelCauseFunc) (err error) {
-				saved, err = runBackup(c, file, options)
+				saved, err = runBackup(c, file, dir, options)
 				return err
 			}
 			var err error
@@ -70,6 +84,7 @@ a pipe or a device is complete only if the command exits with code 0.`,
 			if err != nil {
 				return err
 			}
+			printWarnings(c, saved.Warnings)
 			if cli.WantsJSON(c) {
 				return json.NewEncoder(report).Encode(saved)
 			}
@@ -83,12 +98,14 @@ a pipe or a device is complete only if the command exits with code 0.`,
 		},
 	}
 	c.Flags().BoolVar(&stale, "stale", false, "save what this node has applied, without asking the others")
+	input.PathVar(c.Flags(), &dir, "data-dir", "", "save what is intact in this data directory of a stopped node")
 	cli.AddClientFlags(c, time.Hour)
 	return c
 }
 
-// runBackup downloads a backup to stdout, to a pipe or device, or to a new regular file.
-func runBackup(c *cobra.Command, file string, options []client.ReadOption) (saved backupResult, err error) {
+// runBackup writes a backup to stdout, to a pipe or device, or to a new regular file. It comes from
+// the data directory dir, or from the cluster if dir is empty.
+func runBackup(c *cobra.Command, file, dir string, options []client.ReadOption) (saved backupResult, err error) {
 	// written names the output stream, if any, that may have received a part of the backup. After
 	// an error the user is warned that this stream is incomplete.
 	written := ""
@@ -96,12 +113,17 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 	if stale, _ := c.Flags().GetBool("stale"); !stale {
 		log.Advice = map[client.Reason]string{policy.ReasonNoLeader: "; --stale needs no leader"}
 	}
-	err = cli.WithClient(c, func(ctx context.Context, cluster *client.Client) (err error) {
+	var warnings []string
+	save := func(ctx context.Context, cluster *client.Client) (err error) {
 		meter := newByteProgress(c.ErrOrStderr())
 		received := false
-		attempt := func(w io.Writer) error {
+		attempt := func(w io.Writer) (err error) {
 			received = false
 			defer meter.Clear()
+			if dir != "" {
+				warnings, err = backupDirectory(ctx, dir, w, meter.update)
+				return err
+			}
 			return cluster.Backup(ctx, w, func(done, of uint64) {
 				received = true
 				log.OnResume()
@@ -140,7 +162,13 @@ func runBackup(c *cobra.Command, file string, options []client.ReadOption) (save
 			})
 		}
 		return err
-	}, log.Attach)
+	}
+	if dir != "" {
+		err = save(c.Context(), nil)
+	} else {
+		err = cli.WithClient(c, save, log.Attach)
+	}
+	saved.Warnings = warnings
 	if err != nil && written != "" {
 		err = fmt.Errorf("what was written to %s is no complete backup: %w", written, err)
 	}

@@ -21,6 +21,8 @@ type backupResult struct {
 	Bytes int64  `json:"bytes"`
 	// Index is the index of the last Raft log entry that the backup includes.
 	Index uint64 `json:"index"`
+	// Warnings say what a backup from a data directory may lack.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // saveBackupFile saves a backup in a new file; the function `download` writes the backup's bytes.
