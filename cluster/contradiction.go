@@ -37,7 +37,7 @@ func (k ContradictionKind) String() string {
 func (c Contradiction) Error() string { return "this node has stopped, because " + c.String() }
 
 // String returns what the contradiction proves, from the view of the node that reports it, and what
-// an operator should do.
+// an operator should do. The first sentence is the evidence, and the others are advice.
 func (c Contradiction) String() string {
 	const procedure = `see "A contradiction" in docs/operations.md`
 	peer := NodeNumber(c.Peer)
@@ -47,11 +47,10 @@ func (c Contradiction) String() string {
 			"copy of acknowledged writes. Keep the directories of both, save each with "+
 			"`lockstep backup FILE --stale`, and %s", peer, c.Index, procedure)
 	case OutdatedDirectory:
-		return "its directory is not the one that it last ran on. Keep that directory and those of the other " +
-			"nodes, and " + procedure
+		return "its directory is not the one that it last ran on. Keep every data directory, and " + procedure
 	case OutdatedPeer:
 		return fmt.Sprintf("node %d has stopped, because its directory is not the one that it last ran on. Keep "+
-			"the directories of both, and %s", peer, procedure)
+			"every data directory, and %s", peer, procedure)
 	}
 	return fmt.Sprintf("it founded an empty cluster, but node %d is a member of an earlier cluster in which it had "+
 		"another directory. Keep the directories of both, and %s. If the new cluster is the right one, run "+

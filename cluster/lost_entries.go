@@ -31,8 +31,8 @@ func (e *LostEntriesError) Error() string {
 		proof = fmt.Sprintf("is outdated by the records of node %d (%s)", NodeNumber(e.witness), e.lost)
 	}
 	return fmt.Sprintf("cluster: node %d %s: its disk lost data that was synced, or the directory is an earlier "+
-		"copy. Keep the directories of all nodes, and run `lockstep member replace %[1]d` once the others have a "+
-		"leader", NodeNumber(e.Node), proof)
+		"copy. Keep every data directory. If the other nodes have a leader and report no diverged logs, run "+
+		"`lockstep member replace %[1]d`; see \"A contradiction\" in docs/operations.md", NodeNumber(e.Node), proof)
 }
 
 // onCommitBeyondLog handles a heartbeat whose commit index is beyond the end of the log. A leader's

@@ -114,7 +114,7 @@ func (s Samples) append(dst []byte) []byte {
 
 func readSamples(c *wire.Reader) (s Samples) {
 	for i := range c.Bounded("samples", SamplesMax) {
-		s = append(s, Sample{Index: c.Number(), Term: c.Number(), Checksum: uint32(c.Bounded("checksum", math.MaxUint32))})
+		s = append(s, Sample{c.Number(), c.Number(), uint32(c.Bounded("checksum", math.MaxUint32))})
 		if i > 0 && s[i].Index <= s[i-1].Index {
 			c.Fail("samples out of order")
 			return nil
