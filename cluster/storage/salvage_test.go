@@ -59,6 +59,18 @@ func TestSalvage(t *testing.T) {
 	}
 }
 
+func TestSalvageOfASetOfOldFiles(t *testing.T) {
+	fsys := newDir(t)
+	s, _ := start(t, fsys, tinyOptions())
+	put(t, s, synced(entryRun(1, 3, 1)))
+	snapshotAt(t, s, 2, 1)
+	require.NoError(t, s.Close())
+	found, err := Salvage(fsys, setAside(t, fsys), nil, func(int64, int64) error { return nil })
+	require.NoError(t, err)
+	require.Len(t, found.Entries, 1)
+	require.Empty(t, found.Defects, "the end record has moved with the log")
+}
+
 // Salvage finds in a healthy directory what Recover finds. After damage anywhere in the log, what
 // it reports as committed is a prefix of that.
 func TestSalvageAgreesWithRecovery(t *testing.T) {
