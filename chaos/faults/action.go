@@ -18,7 +18,7 @@ import (
 func isProcessFault(k plan.Kind) bool {
 	return slices.Contains([]plan.Kind{plan.Crash, Minority, plan.CrashAll, plan.Storm, Reboot, plan.Pause, Stop,
 		Rolling, Wipe, Rot, plan.DiskError, plan.DiskFull, plan.DiskLow, ClockAhead, ClockBack, LongPause, PauseAll,
-		plan.Starve}, k)
+		plan.Starve}, k) || isDirectoryFault(k)
 }
 
 // prepare determines the nodes that a fault targets, and takes exclusive control of their processes
@@ -85,6 +85,7 @@ func isPeerFault(k plan.Kind) bool {
 // returns "" if they can.
 func (j *Injector) unsupportedReason(k plan.Kind) string {
 	_, replaces := j.o.Driver.(driver.Replacer)
+	_, verifies := j.o.Driver.(operator)
 	_, rots := j.o.Driver.(driver.Corrupter)
 	switch store := j.o.Driver.Claims().Store; {
 	case j.o.Cluster.Contained() && slices.Contains([]plan.Kind{
@@ -104,6 +105,8 @@ func (j *Injector) unsupportedReason(k plan.Kind) string {
 		return "the driver of " + store + " can't replace a lost node"
 	case k == Rot && !rots:
 		return "the driver of " + store + " does not know what its files must notice"
+	case isDirectoryFault(k) && (!verifies || j.selfReplacer() == nil || j.o.Cluster.Nodes() < 3):
+		return "it needs three or more nodes of Lockstep that replace themselves"
 	}
 	return ""
 }
@@ -177,7 +180,7 @@ func (j *Injector) executeOnce(ctx context.Context, i *Injected) error {
 		return j.stop(ctx, i, slot)
 	case Rolling:
 		return j.rollingRestart(ctx, i)
-	case Wipe, Rot:
+	case Wipe, Rot, plan.DamageFile, plan.Rewind, SwapDirectory:
 		return j.destroyData(ctx, i, slot)
 	case plan.DiskError, plan.DiskFull, plan.DiskLow:
 		return j.injectDiskFault(ctx, i, slot)

@@ -23,9 +23,9 @@ const (
 	interruptDelayMax = 150 * time.Millisecond
 )
 
-// destroyData kills node number slot, deletes (Wipe) or corrupts (Rot) its data, and restarts it.
-// It admits one such fault at a time, and only while all nodes serve, because no store survives the
-// loss of a majority's data.
+// destroyData kills node number slot, deletes (Wipe) or corrupts (Rot) its data, and restarts it,
+// or calls useWrongDirectory. It admits one such fault at a time, and only while all nodes serve,
+// because no store survives the loss of a majority's data.
 func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error {
 	select {
 	case j.dataLossToken <- struct{}{}:
@@ -42,6 +42,9 @@ func (j *Injector) destroyData(ctx context.Context, i *Injected, slot int) error
 	}
 	if err := j.VerifyMemberIDs(); err != nil {
 		return err
+	}
+	if isDirectoryFault(i.Fault.Do) {
+		return j.useWrongDirectory(ctx, i, slot)
 	}
 	var err error
 	c.Kill(slot)
@@ -71,7 +74,7 @@ func (j *Injector) selfReplacer() driver.SelfReplacer {
 	return nil
 }
 
-// expectedID returns the member ID that node number slot has had since its last Wipe or Rot.
+// expectedID returns the member ID that node number slot has had since destroyData last ran.
 func (j *Injector) expectedID(slot int) uint64 {
 	return cmp.Or(j.successorIDs[slot], j.o.Cluster.Place(slot).ID)
 }

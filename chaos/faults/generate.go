@@ -54,6 +54,9 @@ func Draw(s Shape) *Plan {
 		if destroysData(f.Do) {
 			over += replacementTime
 		}
+		if isDirectoryFault(f.Do) {
+			over += plan.Duration(noticeTime)
+		}
 		at = over + g.quietPeriod()
 	}
 	sort.SliceStable(p.Faults, func(i, j int) bool { return p.Faults[i].At < p.Faults[j].At })
@@ -77,11 +80,11 @@ func (g *generator) quietPeriod() plan.Duration {
 func isExclusive(k plan.Kind) bool {
 	return slices.Contains([]plan.Kind{
 		Wipe, Rot, Rolling, plan.DiskError, plan.DiskFull, plan.DiskLow, plan.CrashAll, PauseAll,
-	}, k)
+	}, k) || isDirectoryFault(k)
 }
 
 // destroysData reports whether a kind of fault makes a node's data unusable.
-func destroysData(k plan.Kind) bool { return k == Wipe || k == Rot }
+func destroysData(k plan.Kind) bool { return k == Wipe || k == Rot || isDirectoryFault(k) }
 
 // generator generates the faults of a plan. deck holds the shuffled kinds that have not been used
 // yet.
@@ -167,6 +170,13 @@ func (g *generator) setParameters(f *Fault) {
 		f.BytesPerSecond = pick(g, 20_000, 100_000, 500_000)
 	case Rot:
 		f.Op = pick(g, "log", "log", "snapshot")
+	case plan.DamageFile:
+		f.Part = pick(g, plan.Damages()...)
+		if f.Part != plan.FileOlder {
+			f.For = 0
+		}
+	case SwapDirectory:
+		f.Part = pick(g, "", partLate)
 	case plan.DiskError:
 		f.Nth = 1
 	case ClockAhead, ClockBack:

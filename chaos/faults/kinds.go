@@ -38,6 +38,10 @@ const (
 	// Rot corrupts a byte in the files of Node while the node is down. The field Op selects the log
 	// or the snapshot.
 	Rot plan.Kind = "rot"
+	// SwapDirectory puts an empty directory at the path of Node's directory while the node runs, as
+	// a mount would, and puts the real one back after For. If Part is "late", the node is killed
+	// first, and so starts without its directory.
+	SwapDirectory plan.Kind = "swap-directory"
 	// ClockAhead kills the target node, and restarts it with its monotonic and boot clocks advanced
 	// by the duration Fault.By.
 	ClockAhead plan.Kind = "clock-ahead"
@@ -51,6 +55,9 @@ const (
 	// other node has taken over.
 	PauseAll plan.Kind = "pause-all"
 )
+
+// partLate is the only value of Fault.Part for SwapDirectory.
+const partLate = "late"
 
 // Fault extends the simulator's fault with fields for real processes.
 type Fault struct {
@@ -98,6 +105,7 @@ var Groups = []Group{
 	{"slow-node", []plan.Kind{plan.DiskSlow, plan.DiskHang, plan.Starve}},
 	{"wipe", []plan.Kind{Wipe}},
 	{"rot", []plan.Kind{Rot}},
+	{"directory", []plan.Kind{plan.DamageFile, plan.Rewind, SwapDirectory}},
 	{"clock", []plan.Kind{ClockAhead, ClockBack, LongPause, PauseAll}},
 }
 

@@ -65,6 +65,7 @@ type Injected struct {
 	Interrupted bool
 
 	syncsDelayed int
+	foreign      bool // the node's directory holds a file of another node
 }
 
 // Text describes the fault in words, for reports.
@@ -89,6 +90,7 @@ func (i *Injected) Text() string {
 		{i.Fault.BothWays, "both ways"},
 		{i.Fault.Every > 0, fmt.Sprintf("for %v in every %v", i.Fault.Lasts, i.Fault.Every)},
 		{i.Fault.Do == Rot, i.Fault.Op},
+		{isDirectoryFault(i.Fault.Do) && i.Fault.Part != "", i.Fault.Part},
 		{i.Fault.How == Refuse, "by reset"},
 	} {
 		if part.given {

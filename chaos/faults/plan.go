@@ -141,6 +141,14 @@ func (f *Fault) validate(p *Plan) error {
 		if len(f.Groups) == 0 {
 			return errors.New("needs groups")
 		}
+	case plan.DamageFile:
+		if f.Part != "" && !slices.Contains(plan.Damages(), f.Part) {
+			return fmt.Errorf("part %q: use none, or one of %v", f.Part, plan.Damages())
+		}
+	case SwapDirectory:
+		if f.Part != "" && f.Part != partLate {
+			return fmt.Errorf("part %q: use none, or %s", f.Part, partLate)
+		}
 	case plan.ClientDies:
 		if f.Client < 1 {
 			return errors.New("needs a client")

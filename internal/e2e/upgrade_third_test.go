@@ -83,7 +83,9 @@ func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
 	require.NoError(t, os.Truncate(filepath.Join(dir(3), "IDENTITY"), 40))
 	m.run(3, old, "LOCKSTEP_AUTO_REPLACE=true")
 	runRelease(t, old, "member", "replace", "3", "--endpoint", m.grpc(1))
-	require.DirExists(t, filepath.Join(dir(3), "replaced", "1"))
+	for _, name := range []string{"replaced/1/IDENTITY", "LOG-END", "PEERS"} {
+		require.FileExists(t, filepath.Join(dir(3), name))
+	}
 
 	restartAll("again", binary)
 	requireHealthy()

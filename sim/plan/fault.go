@@ -134,9 +134,12 @@ const (
 	// OldDirectory [Node] brings back a directory that was wiped or set aside, instead of the
 	// current one. It is skipped if too few voters would keep their data.
 	OldDirectory Kind = "old-directory"
-	// Rewind [Node] copies the directory, and restores that copy after For. It is skipped if the
-	// node would forget what no correct cluster can do without, such as a vote.
+	// Rewind [Node] copies the directory. After For, Node loses power and restarts from that copy.
+	// It is skipped if too few voters would keep their data.
 	Rewind Kind = "rewind"
+	// DamageFile [Node, Part] is like Rewind, but hits one random file. Part is one of Damages, or
+	// empty for any of them.
+	DamageFile Kind = "damage-file"
 	// Twin [Node, Peer, Period] starts the unused spare Peer with the configuration of Node and an
 	// empty directory. The address of Node leads to Peer, or alternates if Period is set, while
 	// Node continues to run. After For, one of the two is stopped permanently.
@@ -295,6 +298,21 @@ const (
 	PartSnapshot = "snapshot" // a snapshot file
 	PartIdentity = "identity" // the file that names the directory's owner
 )
+
+// What DamageFile does to a file.
+const (
+	FileMissing  = "missing"
+	FileCut      = "cut"
+	FileZeroed   = "zeroed" // one sector's worth of bytes, or all to the end
+	FileExtended = "extended"
+	FileOlder    = "older"   // as it was when the fault began
+	FileForeign  = "foreign" // another node's
+)
+
+// Damages returns all that DamageFile can do to a file.
+func Damages() []string {
+	return []string{FileMissing, FileCut, FileZeroed, FileExtended, FileOlder, FileForeign}
+}
 
 // validate checks that the fault has the fields that its kind needs.
 func (f *Fault) validate(p *Plan) error {

@@ -125,9 +125,10 @@ func isLoopback(address string) bool {
 func (n *Native) Refusals() []int { return []int{65} }
 
 // Alarms returns the log messages that indicate a bug. An unrecovered panic prints a line that
-// starts with "panic: ".
+// starts with "panic: ". No fault of chaos may make logs diverge, or found a second cluster.
 func (n *Native) Alarms() []string {
-	return []string{"panic in a request handler", "panic: ", "fatal error: ", "DATA RACE", "too_many_pings"}
+	return []string{"panic in a request handler", "panic: ", "fatal error: ", "DATA RACE", "too_many_pings",
+		"diverged_logs", "earlier_cluster"}
 }
 
 // getAdmin fetches a path from a node's admin address.
