@@ -225,7 +225,7 @@ func (n *Node) hasCaughtUp(successor uint64) bool {
 // it has replied to the request.
 func (n *Node) admitReplace(id uint64, member Member) bool {
 	if member.IsBeingReplaced() || !n.isResponding(member.ID) {
-		delete(n.replacements.backoffs, NodeNumber(member.ID)) // the operator may have removed the cause
+		delete(n.replacements.backoffs, NodeNumber(member.ID)) // the disk may have been repaired
 	}
 	switch behind := n.membersBehindReplacement(member.ID); {
 	case member.IsBeingReplaced():

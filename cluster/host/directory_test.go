@@ -51,7 +51,7 @@ func digests(t *testing.T, dir string) map[string][32]byte {
 	return files
 }
 
-// awaitInstance waits until the node is ready with the directory of that instance, and has the key.
+// awaitInstance waits until the node is ready with that instance, and has the key.
 func (s *served) awaitInstance(want cluster.Instance) {
 	s.t.Helper()
 	eventually(s.t, "the node is ready with its directory", func() bool {
@@ -72,7 +72,7 @@ func TestALateMountIsNotDamaged(t *testing.T) {
 				m.start()
 				eventually(t, "an empty cluster serves", func() bool { return m.host.Status().Ready })
 				arrive(t, volume, at)
-				for range 15 { // more than a segment, and some snapshots, unless the node stops first
+				for range 15 { // a new segment and snapshots, unless the node stops first
 					m.put("big", strings.Repeat("y", 100_000))
 				}
 				require.ErrorIs(t, m.awaitExit(), vfs.ErrMoved)

@@ -87,7 +87,7 @@
 // Serve (serve.go) runs one Host after another. If a node fails in a way that peering.Classify
 // recognizes, the next Host is an applicant (applicant.go):
 //
-//  1. It locks the directory and changes no file of the node. It has no store and no event loop,
+//  1. It locks the directory and changes no data of the node. It has no store and no event loop,
 //     so it is alive but not ready, and refuses requests.
 //  2. It greets the configured peers twice a second, and answers the members that dial it. They
 //     report it to their node, and the leader adds it as a learner with a new id.
@@ -95,6 +95,7 @@
 //     with that id. The next Host is an ordinary node that joins.
 //
 // Without Config.AutoReplace, step 2 ends as soon as no member knows of an operator's request.
+// It also ends if the directory changes, and the next Host is then the node again.
 // Raft, the transport and the store use the directory's id. The configuration, certificates, log
 // lines and the servers use its cluster.NodeNumber.
 //

@@ -39,12 +39,15 @@ func Serve(ctx context.Context, c Config, d Dependencies, started func(*Host)) e
 		}
 		cause := s.classify(h, err)
 		if c.AutoReplace && h != nil && !isClosed(h.stopping) && h.fs.Check() != nil {
-			// Whatever has failed first, the path leads elsewhere now. A restart would use what is there.
+			// Whatever has failed first, the path leads elsewhere now.
 			empty, openErr := s.dir.reopen()
-			if id := h.Identity(); openErr != nil || c.Node > cluster.ReplaceableNumberMax {
+			if openErr != nil || c.Node > cluster.ReplaceableNumberMax {
 				return errors.Join(err, openErr)
-			} else if !empty || !id.Formed && !id.Join {
-				continue
+			}
+			// A deletion may still be in progress.
+			empty = empty || cause == peering.CauseAbsent && isDirectoryGone(s.dir.fs, c.DataDir)
+			if id := h.Identity(); !empty || !id.Formed && !id.Join {
+				continue // as a restart would
 			}
 			cause = peering.CauseAbsent
 		}
@@ -54,7 +57,7 @@ func Serve(ctx context.Context, c Config, d Dependencies, started func(*Host)) e
 		if again, err := s.replace(ctx, cause, err); !again {
 			return err
 		}
-		// The node has had state, so it must not found a cluster if an empty directory has appeared.
+		// The node has had state, so it must not found a cluster in an empty directory.
 		empty, err := s.dir.reopen()
 		if empty {
 			err = storage.MarkLost(s.dir.fs, c.DataDir)

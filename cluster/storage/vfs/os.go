@@ -55,7 +55,8 @@ func (o osFS) MkdirAll(dir string) error { return o.mkdirAll(dir, o.SyncDir) }
 // because the process that created them may have crashed before syncing.
 func (o osFS) mkdirAll(dir string, syncDir func(string) error) error {
 	parent := filepath.Dir(dir)
-	if parent == dir || o.handles != nil && dir == o.handles.root.Name() { // OpenDir has made that one
+	// OpenDir has made the directory of the handles.
+	if parent == dir || o.handles != nil && dir == o.handles.root.Name() {
 		return nil
 	}
 	if err := o.mkdirAll(parent, syncDir); err != nil {
