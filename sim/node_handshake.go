@@ -67,7 +67,7 @@ func (p *process) Verify(h peering.Hello) error {
 	if p.formation != nil {
 		p.formation.observe(&h)
 	}
-	for _, e := range h.Reports() {
+	for _, e := range h.MemberEvents() {
 		p.inbox.Event(e)
 	}
 	if p.up {

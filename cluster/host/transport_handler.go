@@ -48,7 +48,7 @@ func (p transportHandler) Verify(h transport.Hello) error {
 	}
 	if err == nil {
 		p.peerDirectory.record(&h, true)
-		for _, e := range h.Reports() {
+		for _, e := range h.MemberEvents() {
 			p.queue.pushEvent(e)
 		}
 		if peersChanged {

@@ -143,13 +143,19 @@ func (h *Hello) Complete(node, target uint64) {
 	h.Commands = Versions{max(h.Commands.Oldest, commandVersions.Oldest), commandVersions.Newest}
 }
 
-// Reports returns the events that inform a node of an accepted peer's memory budget, of the log
-// entries that it can apply, and of its Report.
-func (h *Hello) Reports() []cluster.Event {
-	events := []cluster.Event{
+// Reports returns the events that inform a node of an accepted peer's memory budget, and of the
+// log entries that it can apply.
+func (h *Hello) Reports() [2]cluster.Event {
+	return [2]cluster.Event{
 		{Kind: cluster.EventMemberMemory, Peer: h.Node, Index: h.MemoryBytes},
 		{Kind: cluster.EventMemberVersion, Peer: h.Node, Index: h.Commands.Newest, Failed: h.PredatesReplacement},
 	}
+}
+
+// MemberEvents returns the events for the Hello of an accepted peer: those of Reports, and the
+// peer's Report.
+func (h *Hello) MemberEvents() []cluster.Event {
+	events := new(h.Reports())[:]
 	if h.Report != nil && !h.Report.Outdated {
 		events = append(events, cluster.Event{Kind: cluster.EventMemberReport, Peer: h.Node, Report: h.Report})
 	}
