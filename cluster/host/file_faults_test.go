@@ -311,6 +311,9 @@ func TestFileFaults(t *testing.T) {
 				if want == "ok" && maps.EqualFunc(faulty, files, bytes.Equal) {
 					continue // there is no such fault: the file is empty, or has only one version
 				}
+				if want == "outdated" && h.third.roles()[role] != files.roles()[role] {
+					want = "damaged" // node 3's segment has another number, which is checked before its owner
+				}
 				running <- struct{}{}
 				cases.Go(func() {
 					defer func() { <-running }()
