@@ -237,14 +237,14 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 		}
 		return noticed
 	})
-	s.awaitWaiting("run `lockstep member replace")
+	s.awaitWaiting("may hold the only copy")
 	api, admin := m.config.HTTPAddress, m.config.AdminAddress
 	for url, want := range map[string]int{
 		api + "/livez": 200, api + "/readyz": 503, api + "/v1/kv/k": 503, admin + "/metrics": 200, admin + "/": 200,
 	} {
 		code, text := m.page(url)
 		require.Equal(t, want, code, "%s: %s", url, text)
-		require.True(t, url != api+"/readyz" || strings.Contains(text, "member replace"), text)
+		require.True(t, url != api+"/readyz" || strings.Contains(text, "A contradiction"), text)
 	}
 	require.Equal(t, cluster.Refused, (&member{t: t, host: s.current.Load()}).put("a", "b").Outcome)
 	var locked *vfs.LockedError
@@ -253,7 +253,7 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 	require.NoError(t, s.end(), "a stop while it waits is no error")
 
 	s = m.serve(true)
-	s.awaitWaiting("run `lockstep member replace")
+	s.awaitWaiting("may hold the only copy")
 	g.change(cluster.Replace, cluster.Member{ID: m.id})
 	s.awaitReplaced(m.id)
 	require.FileExists(t, filepath.Join(m.dir, "replaced/1/KEEP"))
