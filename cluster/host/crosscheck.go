@@ -10,7 +10,8 @@ import (
 )
 
 // saveRecords saves the node's crosscheck.Record periodically, after a new contradiction, and when
-// ctx ends. It has its own goroutine, so that no write waits for it.
+// ctx ends. It also renews the record of the log's end. It has its own goroutine, so that no write
+// waits for it, and no compaction delays it.
 func (h *Host) saveRecords(ctx context.Context) {
 	ticker := time.NewTicker(replica.DiskNanos)
 	defer ticker.Stop()
@@ -21,6 +22,7 @@ func (h *Host) saveRecords(ctx context.Context) {
 				return
 			}
 		case <-ticker.C:
+			h.writer.recordEnd()
 			h.identity.noticeKept()
 		case <-h.contradicted:
 		}

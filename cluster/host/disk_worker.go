@@ -61,7 +61,6 @@ func (d *diskWorker) run(ctx context.Context) {
 	ticker := time.NewTicker(replica.DiskNanos)
 	defer ticker.Stop()
 	for ctx.Err() == nil {
-		d.host.writer.recordEnd()
 		if err := d.prepareAndCompact(); err != nil {
 			d.host.fail(err)
 			return
@@ -71,6 +70,7 @@ func (d *diskWorker) run(ctx context.Context) {
 		case <-ctx.Done():
 		case <-ticker.C:
 		case <-d.wake:
+			d.host.writer.recordEnd() // a segment may have begun
 		}
 	}
 }

@@ -21,7 +21,7 @@
 //   - The disk worker (disk_worker.go) preallocates log segments, compacts the log, and measures
 //     the free disk space.
 //   - The transport (package transport, transport_handler.go) runs the streams to and from peers.
-//   - One goroutine saves what the node knows of its peers' progress (crosscheck.go).
+//   - One goroutine records the end of the log, and the peers' progress (crosscheck.go).
 //   - The ticker marks a tick as due. Ticks that the loop has not taken yet merge into one.
 //   - Each snapshot has a goroutine (snapshot.go). At any time one may be written, several sent,
 //     and one received.

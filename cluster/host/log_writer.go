@@ -110,7 +110,7 @@ func (w *logWriter) seal() {
 }
 
 // recordEnd records how far the log is durable, so that recovery notices a log that was cut. While
-// the node runs, the diskWorker calls it, so that no write waits for it. An error stops the host.
+// the node runs, other goroutines call it, so that no write waits for it. An error stops the host.
 func (w *logWriter) recordEnd() {
 	if err := w.store.RecordEnd(); err != nil {
 		w.host.fail(fmt.Errorf("recording the end of the log: %w", err))
