@@ -154,7 +154,8 @@ func hasHeldData(fsys vfs.FS, dir string) bool {
 		return true
 	}
 	r.owner = newest.owner
-	return r.followLinks() != nil || r.replay() != nil ||
+	return r.readEndRecord() != nil || r.followLinks() != nil || r.replay() != nil ||
+		r.recordErr == nil && r.checkEnd() != nil || // the damage may have hit the first entry
 		r.state.last != position{} && r.state.last != foundingPosition
 }
 
