@@ -221,7 +221,10 @@ func (n *Node) adoptSamples(m *raftpb.Message) bool {
 	if n.compareSamples(m.GetFrom(), theirs); n.evidence.hasDiverged(m.GetFrom()) {
 		return false
 	}
-	n.evidence.sampler.Adopt(theirs)
+	// Raft ignores a snapshot whose last entry the log has, and the node applies its own entries.
+	if term, _ := n.log.Term(meta.GetIndex()); term != meta.GetTerm() {
+		n.evidence.sampler.Adopt(theirs)
+	}
 	return true
 }
 
