@@ -22,7 +22,7 @@ type availabilityChecker struct {
 
 // onAvailabilityCheck runs the availabilityChecker once a tick.
 func onAvailabilityCheck(w *World, _ *event) {
-	if w.healed {
+	if w.healed || w.contradictions.lost {
 		return
 	}
 	s, healthy := &w.availability, w.healthyQuorum()
@@ -198,7 +198,8 @@ func (w *World) stallMax() int64 {
 // committed an entry of its own term. Entries that the leader has yet to apply do not matter.
 func (w *World) acceptsWrites() bool {
 	l := w.leader()
-	return l != nil && l.disk.hangs == 0 && w.checks.committed[l.node.Marks().Commit].id.term == l.role.Term
+	return l != nil && l.disk.hangs == 0 && !w.contradictions.lost &&
+		w.checks.committed[l.node.Marks().Commit].id.term == l.role.Term
 }
 
 // isHealthyExcept reports whether p's hanging disk is the only fault, apart from clock drift, and

@@ -2,12 +2,14 @@ package sim
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/peering"
 )
 
 var probeDumpOfDamage = newProbe("damaged directory dumped",
@@ -50,7 +52,8 @@ func (p *process) checkDump(prediction string, r *cluster.Recovered, err error) 
 	case err == nil:
 		want = fmt.Sprintf("term %d vote %d commit %d; snapshot %d/%d;",
 			r.HardState.Term, r.HardState.Vote, r.HardState.Commit, r.Snapshot.Index, r.Snapshot.Term)
-	case p.corruption != nil && p.corruption.explains(err):
+	case p.corruption != nil && p.corruption.explains(err) && p.hasIdentity() &&
+		!errors.As(err, new(*peering.DirectoryError)): // a dump does not know whose directory it expects
 		want = refusalOf(err)
 		p.w.probe(probeDumpOfDamage)
 	}

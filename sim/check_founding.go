@@ -30,6 +30,11 @@ type foundingChecker struct {
 
 func (c *foundingChecker) isFounded() bool { return len(c.members) > 0 }
 
+// isFounder reports whether the process has a directory with which the first cluster was founded.
+func (c *foundingChecker) isFounder(p *process) bool {
+	return slices.ContainsFunc(c.members, func(m cluster.Member) bool { return m.Instance == p.instance })
+}
+
 // checkFormed verifies the founding membership m of a node that is about to start. It returns false
 // if the run ends.
 func (c *foundingChecker) checkFormed(p *process, m cluster.Membership) bool {
@@ -45,14 +50,21 @@ func (c *foundingChecker) checkFormed(p *process, m cluster.Membership) bool {
 		// An old directory may have returned since the founding nodes met.
 		return a.Instance != b.Instance && (w.process(b.ID).instance != b.Instance || w.plan.Replacement != "")
 	}):
-		// No founding node can know of the first cluster. Its data is gone, so the checkers have
+		// No founding node can know of the first cluster. Its data is gone, so most checkers have
 		// nothing left to compare.
 		w.probe(probeFoundedAgain)
-		w.finished = true
+		w.contradictions.endGuarantees()
 	default:
 		w.fail("founding", "n%d has formed with other directories of the founding nodes than an earlier node", p.number)
 	}
 	return w.failure == nil && !w.finished
+}
+
+// checkIsNew verifies that a node that begins to found a cluster has never had a membership.
+func (c *foundingChecker) checkIsNew(p *process) {
+	if len(p.members.Members) > 0 {
+		c.w.fail("founding", "n%d begins to found a cluster with a directory that has served", p.number)
+	}
 }
 
 // checkMayFound verifies that a node founds no cluster once it has learned that it has lost its
@@ -66,9 +78,14 @@ func (c *foundingChecker) checkMayFound(p *process) {
 // noteGreeting records that a founding node is greeted by a member that knows another directory of
 // it.
 func (c *foundingChecker) noteGreeting(p *process, h *peering.Hello) {
-	if q := c.w.process(h.Node); p.formation != nil && q != nil && q.up && q.instance == h.Instance {
-		m, _ := q.members.Find(h.Target)
-		p.formation.warned = p.formation.warned || m.ID != 0 && m.Instance != p.instance
+	q := c.w.process(h.Node)
+	if q == nil || !q.up || q.instance != h.Instance {
+		return
+	}
+	if m, _ := q.members.Find(h.Target); m.ID != 0 && m.Instance != p.instance {
+		if p.greeted = p.greeted || p.up && !p.join && !c.isFounder(p); p.formation != nil {
+			p.formation.warned = true
+		}
 	}
 }
 

@@ -143,6 +143,9 @@ func (w *World) pendingWork() string {
 	if w.hasUserClients() {
 		return "a user's clients end the run themselves"
 	}
+	if w.contradictions.lost {
+		return "contradictionChecker ends the run"
+	}
 	if w.operationsDue < len(w.plan.Operations) {
 		return "not every operation has begun"
 	}

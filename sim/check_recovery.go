@@ -24,13 +24,14 @@ func (p *process) handleStartError(err error) {
 	case p.swapped:
 		p.checkSwapRefusal(err)
 	case p.stopForCorruption(err), p.corruption == nil && p.stopForLostWrite(err):
+	case p.stopped && errors.As(err, new(cluster.Contradiction)):
+		p.exitOrApply(err, false)
 	case p.markedLost && errors.As(err, new(*peering.LostDirectoryError)), p.halfMoved && storage.IsDamage(err):
 		p.exitOrApply(err, true)
 	case errors.Is(err, fs.ErrNotExist):
 		p.w.fail("start", "n%d has no directory: %v", p.number, err)
 	case p.corruption != nil:
-		p.w.fail("rot", "n%d can't start, and the rotted byte %d of %s does not explain why: %v",
-			p.number, p.corruption.off, p.corruption.name, err)
+		p.w.fail("rot", "n%d can't start, and that %v does not explain why: %v", p.number, p.corruption, err)
 	default:
 		p.w.fail("start", "n%d can't start, and nothing damaged its data: %v", p.number, err)
 	}
@@ -52,18 +53,19 @@ func (p *process) checkSwapRefusal(err error) {
 
 // checkStartAfterCorruption is called after a successful start. It fails the run if the node should
 // have detected the injected corruption and refused to start.
-func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
+func (p *process) checkStartAfterCorruption(r *cluster.Recovered, epoch uint64) {
 	if p.corruption == nil {
 		return
 	}
+	p.dataLost = false
 	switch p.corruption.part {
 	case plan.PartLog, plan.PartIdentity:
 		p.w.fail("rot", "n%d started, though byte %d of %s, which was durable, had rotted",
 			p.number, p.corruption.off, p.corruption.name)
 	case plan.PartTail:
 		p.w.probe(probeCorruptTailCut)
-	case plan.PartEnd:
-		p.checkStartAfterLostWrite()
+	case plan.PartEnd, partFile:
+		p.checkStartAfterLoss(p.corruption, r.Snapshot.Index, epoch)
 	case plan.PartSnapshot:
 		if path.Base(p.corruption.name) == snapshotFile(r.Snapshot) && !p.corruption.isRewritten(p.disk.mem) {
 			p.w.fail("rot", "n%d started from %s, though byte %d of it had rotted",
@@ -71,7 +73,7 @@ func (p *process) checkStartAfterCorruption(r *cluster.Recovered) {
 		}
 		p.w.probe(probeCorruptSnapshotSkipped)
 	}
-	p.corruption, p.dataLost = nil, false
+	p.corruption = nil
 }
 
 // explains reports whether err is the error that this corruption must cause.
@@ -79,6 +81,10 @@ func (r *corruption) explains(err error) bool {
 	var damage *storage.CorruptionError
 	var format *storage.FormatError
 	var gap *storage.SnapshotError
+	if r.part == partFile { // an earlier copy of the entire directory is valid
+		return r.name != dataDir && (storage.IsDamage(err) || errors.As(err, &format) ||
+			errors.As(err, new(*storage.IdentityError)) || errors.As(err, new(*peering.DirectoryError)))
+	}
 	if errors.As(err, &format) {
 		// A format version that looks too new is reported before any checksum is verified.
 		return format.File == r.name && r.isInVersion()
@@ -87,9 +93,11 @@ func (r *corruption) explains(err error) bool {
 	case plan.PartLog:
 		return errors.As(err, &damage) && damage.Segment == r.segment && damage.Offset >= r.from &&
 			damage.Offset <= r.off
-	case plan.PartSnapshot, plan.PartEnd:
-		// The last frame may hold the log's record of a snapshot.
+	case plan.PartSnapshot:
 		return errors.As(err, &gap)
+	case plan.PartEnd:
+		// The last frame may hold the log's record of a snapshot.
+		return errors.As(err, &gap) || errors.As(err, &damage) && damage.Segment == r.segment
 	case plan.PartIdentity:
 		return errors.As(err, &damage) && damage.File == r.name
 	}
@@ -103,23 +111,3 @@ func (r *corruption) isInVersion() bool {
 	}
 	return r.off >= 8 && r.off < 12
 }
-
-// checkStartAfterLostWrite checks a node that has started although the last frame of its log was
-// corrupted. The node may lose an acknowledged entry only if it had not sealed its log, that is,
-// appended proof that the entry was synced.
-func (p *process) checkStartAfterLostWrite() {
-	switch {
-	case p.lostWrite == nil:
-		p.w.probe(probeCorruptLastFrameHarmless)
-	case p.sealed:
-		p.w.fail("rot", "n%d had sealed its log, and started without entry %d, which it had acknowledged",
-			p.number, p.lostWrite.index)
-	default:
-		p.w.checks.forgetAcks(p)
-		p.w.probe(probeStartWithLostWrite)
-	}
-}
-
-// forgetAcks makes the checker forget which entries a process has acknowledged, because an injected
-// fault has destroyed them.
-func (c *safetyChecker) forgetAcks(p *process) { c.view(p).ackedIndex = 0 }

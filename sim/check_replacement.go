@@ -266,9 +266,12 @@ func (c *replacementChecker) checkSilence(p *process, member uint64, elections i
 	}
 }
 
-// checkReached verifies that a node learns of an applicant only at the address of its member. Any
-// process can dial.
+// checkReached verifies that a node learns of an applicant only at the address of its member, since
+// any process can dial, and only if the applicant's disk is not full.
 func (c *replacementChecker) checkReached(p *process, applicant uint64) {
+	if a := c.w.process(applicant).applicant; a != nil && !a.hadRoom {
+		c.w.fail("replacement", "n%d applies to n%d, though its disk is full", applicant, p.number)
+	}
 	if c.w.process(applicant).displaced {
 		c.w.fail("replacement", "n%d takes n%d for an applicant, which is not at its node's address", p.number, applicant)
 	}
@@ -312,8 +315,11 @@ func (p *process) checkCause(cause peering.Cause, proven bool, err error) {
 }
 
 // checkMayMoveFiles verifies that the log has added the successor whose identity a process is about
-// to write.
+// to write, and that the directory is still the one that the process could not use.
 func (c *replacementChecker) checkMayMoveFiles(p *process, id storage.Identity) {
+	if p.applicant.disk != p.disk.mem {
+		c.w.fail("replacement", "n%d replaces its directory, though another one has been mounted there", id.Node)
+	}
 	if c.instances[id.Instance] != id.Node {
 		c.w.fail("replacement", "n%d sets its files aside, and no committed entry has added it", id.Node)
 	}

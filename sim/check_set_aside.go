@@ -2,6 +2,7 @@ package sim
 
 import (
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -56,7 +57,8 @@ func (p *process) digestOf(name string) (uint64, bool) {
 }
 
 // checkFilesKept verifies that all recorded files are durable and unchanged in the newest
-// subdirectory of replacedDir, however often their move was interrupted.
+// subdirectory of replacedDir, however often their move was interrupted. Those of an outdated
+// directory must also survive later replacements.
 func (p *process) checkFilesKept() {
 	files, newest := p.filesToKeep, 0
 	p.filesToKeep = nil
@@ -66,11 +68,17 @@ func (p *process) checkFilesKept() {
 		newest = max(newest, n)
 	}
 	kept := path.Join(replacedDir, strconv.Itoa(newest))
-	for _, f := range files {
-		if digest, ok := p.digestOf(path.Join(kept, f.name)); !ok || digest != f.digest {
-			p.w.fail("replacement", "n%d has set its files aside in %s, and %s is missing or changed",
-				p.number, kept, f.name)
+	for i := range files {
+		files[i].name = path.Join(kept, files[i].name)
+	}
+	all := slices.Concat(p.filesKept, files)
+	for _, f := range all {
+		if digest, ok := p.digestOf(f.name); !ok || digest != f.digest {
+			p.w.fail("replacement", "n%d has set its files aside, and %s is missing or changed", p.number, f.name)
 		}
+	}
+	if p.applicant.cause == peering.CauseOutdated {
+		p.filesKept = all
 	}
 	if len(files) > 0 {
 		p.w.probe(probeFilesKept)

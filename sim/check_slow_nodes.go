@@ -167,6 +167,7 @@ func (c *slowNodeChecker) checkStatus(p *process, s *slowState) {
 			c.lastVoid = c.lastVoid || status.Role.Leader == c.last.id
 		}
 	}
+	c.checkFullLeader(p, s, &status)
 	if status.HandOvers > s.handOvers && !status.DiskHangs {
 		if !status.LastHandOver.DiskFull {
 			c.w.probe(probeSlowHandOver)

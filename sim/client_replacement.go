@@ -81,13 +81,14 @@ func onReplaceDue(w *World, ev *event) {
 }
 
 // isAskedFor reports whether a lost member needs the operator. With the setting, its applicant must
-// have a reason for that, and name the command.
+// have a reason for that, and name the command or the instructions.
 func (o *replacementOperator) isAskedFor(m *cluster.Member) bool {
 	w, p := o.w, o.w.atAddress(m.ID)
 	if w.plan.Replacement == plan.ManualReplacement {
 		return true
 	}
-	if p.applicant == nil || !strings.Contains(p.applicant.advice, fmt.Sprintf("member replace %d", p.configured)) {
+	if p.applicant == nil || !strings.Contains(p.applicant.advice, fmt.Sprintf("member replace %d", p.configured)) &&
+		!strings.Contains(p.applicant.advice, "A contradiction") {
 		return false
 	}
 	return !w.findSuccessor(p.applicant.Identity().Node).proven ||

@@ -13,14 +13,17 @@ import (
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
 
-const identityFile = dataDir + "/IDENTITY"
+const (
+	identityFile = dataDir + "/IDENTITY"
+	logEndFile   = dataDir + "/LOG-END"
+)
 
 // corruption is a damaged byte in a process's directory (bit rot), or the loss of a file from that
 // byte on. Its part determines what the next start must do:
 //   - PartLog, PartIdentity: refuse to start, and name the damaged place.
 //   - PartTail: cut the byte off the log.
 //   - PartSnapshot: skip the file, if another snapshot or the complete log can replace it.
-//   - PartEnd: see corruptLastFrame.
+//   - PartEnd, partFile: refuse to start, or see checkStartAfterLoss.
 type corruption struct {
 	// part is one of the plan.Part constants.
 	part string
@@ -36,6 +39,11 @@ type corruption struct {
 	cut               bool // the file ends at off, or is gone
 	// content is the damaged file, if it is a snapshot of a running process.
 	content []byte
+	how     string // what has happened to the file, for partFile
+	// before is the log without the damage, for PartEnd and partFile. excused is set if recovery
+	// can't notice what is lost.
+	before  *durableLog
+	excused bool
 }
 
 // corrupt powers a process off and damages a file of its directory, and reports whether it found
@@ -50,7 +58,7 @@ func (f *faultInjector) corrupt(fault *plan.Fault, p *process) bool {
 	p.powerOff()
 	p.after(int64(fault.For), onStart, nil)
 	if fault.Part == plan.PartEnd {
-		return f.corruptLastFrame(fault, p)
+		return f.corruptLastFrame(p)
 	}
 	r := pickByte(p.disk.mem, fault.Part, f.random())
 	if r == nil {
@@ -86,6 +94,9 @@ func (r *corruption) inflict(m *vfs.Mem, random *plan.Stream) {
 
 // String describes the damage in a clause.
 func (r *corruption) String() string {
+	if r.part == partFile {
+		return r.name + " was " + r.how
+	}
 	if r.cut {
 		return fmt.Sprintf("%s was lost from byte %d on", r.name, r.off)
 	}
@@ -258,7 +269,7 @@ var (
 	}
 	refusedStartProbes = map[string]probe{
 		plan.PartLog: probeRefusedLog, plan.PartEnd: probeRefusedLog, plan.PartSnapshot: probeRefusedSnapshot,
-		plan.PartIdentity: probeRefusedIdentity,
+		plan.PartIdentity: probeRefusedIdentity, partFile: probeRefusedFile,
 	}
 )
 
@@ -271,7 +282,8 @@ func (p *process) stopForCorruption(err error) bool {
 	}
 	p.w.probe(refusedStartProbes[p.corruption.part])
 	p.dataLost = true
-	p.exitOrApply(err, true)
+	// Another node's file does not prove that the rest of the directory is useless.
+	p.exitOrApply(err, p.corruption.part != partFile || storage.IsDamage(err))
 	if p.w.plan.Replacement == "" && p.random.Below(2) == 0 || p.w.plan.Replacement != "" && !storage.IsDamage(err) {
 		// The operator wipes the directory and starts the node again, against the advice of the
 		// documentation.

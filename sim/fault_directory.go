@@ -54,14 +54,17 @@ type earlierDirectory struct {
 }
 
 // heldDurably reports whether the process's data directory with that instance ID holds a log entry,
-// or held it when it was wiped.
+// or held it before a fault.
 func (p *process) heldDurably(instance cluster.Instance, index uint64, id entryID) bool {
+	held := func(d *directoryState) bool {
+		return d.durable.contains(index, id) || d.beforeLoss != nil && d.beforeLoss.contains(index, id)
+	}
 	if p.instance == instance {
-		return p.durable.contains(index, id)
+		return held(&p.directoryState)
 	}
 	for i := range p.earlier {
 		if p.earlier[i].instance == instance {
-			return p.earlier[i].durable.contains(index, id)
+			return held(&p.earlier[i].directoryState)
 		}
 	}
 	return false
@@ -71,7 +74,7 @@ func (p *process) heldDurably(instance cluster.Instance, index uint64, id entryI
 func (p *process) wipe() {
 	p.leaveDirectory(p.disk.mem)
 	p.disk.mount(vfs.NewMem())
-	p.filesToKeep = nil
+	p.filesToKeep, p.filesKept = nil, nil
 }
 
 // leaveDirectory records that the process no longer has its directory, whose contents are in files.

@@ -229,8 +229,8 @@ func (f *faultInjector) apply(fault *plan.Fault, p *process) (undo func(), done 
 		return undo, undo != nil
 	case plan.OldDirectory:
 		return nil, f.restoreOldDirectory(fault, p)
-	case plan.Rewind:
-		undo = f.rewind(p)
+	case plan.Rewind, plan.DamageFile:
+		undo = f.damageDirectory(fault, p)
 		return undo, undo != nil
 	case plan.Twin:
 		undo = f.startTwin(fault, p)

@@ -345,7 +345,7 @@ func TestRotAfterAGracefulStopIsRefused(t *testing.T) {
 	requireProbes(t, func(seed uint64) *plan.Plan {
 		return smallPlan(seed, 3, 0, plan.Fault{At: 10 * second, For: 8 * second, Do: plan.Stop, Node: "2"},
 			plan.Fault{At: 14 * second, For: second, Do: plan.Rot, Part: plan.PartEnd, Node: "2"})
-	}, "stopped gracefully", "start refused because of rot in the log", "rotten end cut on recovery without loss")
+	}, "stopped gracefully", "start refused because of rot in the log")
 }
 
 // After a crash nothing proves that the last frame was synced. The node loses acknowledged entries,

@@ -2,27 +2,25 @@ package sim
 
 import (
 	"errors"
+	"path"
 	"slices"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"go.etcd.io/raft/v3/raftpb"
 )
 
-// lostWrite is the last entry that a process acknowledged and then lost, because the last synced
-// frame of its log was corrupted.
+// lostWrite is the last entry that a process had synced, and that a fault has destroyed.
 type lostWrite struct {
 	index uint64
 	id    entryID
 }
 
 // corruptLastFrame corrupts the last log frame that a stopped process synced, and reports whether
-// it did. No later frame proves that this frame was durable, so recovery cannot distinguish the
-// damage from a torn write, and drops the frame. The exception is a sealed log, which ends with an
-// extra frame as that proof: there a start without the corrupted frame fails the run. For an
-// unsealed log the fault is skipped if losing the frame could make a correct cluster vote twice in
-// a term or commit two entries at one index.
-func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
+// it did. No later frame proves that this frame was durable, so recovery may take the damage for a
+// torn write, and drop the frame.
+func (f *faultInjector) corruptLastFrame(p *process) bool {
 	r := f.pickLastFrameByte(p)
 	if r == nil {
 		return false
@@ -31,21 +29,9 @@ func (f *faultInjector) corruptLastFrame(fault *plan.Fault, p *process) bool {
 		p.corrupt(r, 1+f.random().Below(255))
 		return true
 	}
-	before := p.durable
-	before.entries = slices.Clone(before.entries)
-	mask := 1 + f.random().Below(255)
-	r.flipBits(p.disk.mem, mask)
-	p.durable.reset()
-	p.readDurable()
-	p.lostWrite = p.durable.lastLostEntry(&before)
-	if !p.sealed && !fault.Beyond && !f.w.toleratesLostWrite(p, &before) {
-		p.lostWrite = nil
-		r.flipBits(p.disk.mem, mask)
-		p.durable.reset()
-		p.readDurable()
-		return false
-	}
-	p.corruption = r
+	r.flipBits(p.disk.mem, 1+f.random().Below(255))
+	r.excused = !p.sealed && p.isInLastSecond(r)
+	p.recordLoss(r)
 	p.w.probe(probeCorruptLastFrame)
 	return true
 }
@@ -84,22 +70,42 @@ func (d *durableLog) lastLostEntry(before *durableLog) *lostWrite {
 	return nil
 }
 
-// toleratesLostWrite reports whether a correct cluster stays safe although p has lost acknowledged
-// writes. That requires that p has lost no term, vote or record of a snapshot, that all lost
-// entries are committed, and that the nodes that lack them are not a quorum. before is p's log
-// without the loss.
+// isInLastSecond reports whether damage has hit only log frames that were written after the process
+// last recorded the end of its log. Recovery can't notice their loss.
+func (p *process) isInLastSecond(r *corruption) bool {
+	name := path.Base(r.name)
+	return name == p.durable.segment && (name > p.recordedEnd.segment || r.off >= p.recordedEnd.off)
+}
+
+// recordLoss records damage whose effect only the next start shows. Until then p.durable remains
+// the log from before the damage.
+func (p *process) recordLoss(r *corruption) {
+	before := p.durable
+	before.entries = slices.Clone(before.entries)
+	r.before = &before
+	p.corruption, p.dataLost, p.recordedEnd = r, true, logOffset{}
+	if path.Dir(r.name) != logDir {
+		p.saved, p.alarms = promises{}, nil
+	}
+}
+
+// toleratesLostWrite reports whether Raft stays safe if p takes part, although it has lost synced
+// writes. That requires that p has lost no term, vote, record of a snapshot or change of members,
+// that all lost entries are committed, and that the nodes that lack them are not a quorum. before
+// is p's log without the loss.
 func (w *World) toleratesLostWrite(p *process, before *durableLog) bool {
 	now := &p.durable
 	if now.term != before.term || now.vote != before.vote || now.snapshotIndex != before.snapshotIndex {
 		return false
 	}
-	if p.lostWrite == nil {
-		return true
+	for i := now.commit + 1; i <= min(before.commit, w.checks.commitIndex()); i++ {
+		if e := w.checks.committed[i].entry; e.GetType() != raftpb.EntryNormal {
+			return false
+		}
 	}
 	for i, id := range before.entries {
 		index := before.first + uint64(i)
-		if !now.contains(index, id) && (index >= uint64(len(w.checks.committed)) ||
-			w.checks.committed[index].id != id) {
+		if !now.contains(index, id) && (index > w.checks.commitIndex() || w.checks.committed[index].id != id) {
 			return false
 		}
 	}
@@ -113,17 +119,16 @@ func (p *process) clearLostWrite() {
 	}
 }
 
-// stopForLostWrite reports whether the injected loss of an acknowledged entry explains a node's
-// fatal error or failed start. If so, the process exits and stays down until an operator replaces
-// it.
+// stopForLostWrite reports whether the injected loss of synced writes explains a node's fatal error
+// or failed start. If so, the process exits and stays down until an operator replaces it.
 func (p *process) stopForLostWrite(err error) bool {
 	var lost *cluster.LostEntriesError  // reported by a running node
 	var damage *storage.CorruptionError // reported at each later start
-	if p.lostWrite == nil || !errors.As(err, &lost) && !errors.As(err, &damage) {
+	if p.beforeLoss == nil || !errors.As(err, &lost) && !errors.As(err, &damage) {
 		return false
 	}
 	p.w.probe(probeStopForLostWrite)
-	p.dataLost = true
+	p.dataLost, p.stopped = true, true
 	p.exitOrApply(err, false)
 	return true
 }

@@ -12,8 +12,8 @@ var (
 		"a directory returned while its id was still a member")
 	probeOldDirectoryLate = newProbe("old directory returned too late",
 		"a directory returned after its id was removed")
-	probeRewound = newProbe("earlier copy of a directory restored",
-		"a node started from a copy that lacked acknowledged entries")
+	probeLateDirectory = newProbe("directory mounted under an applicant",
+		"a volume appeared while its node waited for a replacement")
 	probeTwinReplaces = newProbe("node replaced while it still ran",
 		"a second process took the number of one that the leader could not reach")
 )
@@ -35,12 +35,16 @@ func (f *faultInjector) restoreOldDirectory(fault *plan.Fault, p *process) bool 
 	at := choice[max(f.random().Below(len(choice)), f.random().Below(len(choice)))]
 	old := p.earlier[at]
 	p.earlier = slices.Delete(p.earlier, at, at+1)
-	p.powerOff()
+	if fault.Part == plan.PartLate && p.applicant != nil {
+		w.probe(probeLateDirectory)
+	} else {
+		p.powerOff()
+	}
 	p.wipe()
 	p.disk.mount(old.files)
 	p.directoryState, *w.checks.view(p), p.instance = old.directoryState, old.view, old.instance
 	p.setID(old.id)
-	p.powerOff() // reads the log again
+	p.cutPower() // reads the log again
 	if _, ok := w.budget.latest.Find(old.id); ok {
 		w.probe(probeOldDirectoryBack)
 	} else {
@@ -48,38 +52,6 @@ func (f *faultInjector) restoreOldDirectory(fault *plan.Fault, p *process) bool 
 	}
 	p.after(int64(fault.For), onStart, nil)
 	return true
-}
-
-// rewind copies the directory of a running process. undo restores that copy, if the cluster
-// tolerates what the process forgets.
-func (f *faultInjector) rewind(p *process) (undo func()) {
-	if !p.up || !p.isIntact() {
-		return nil
-	}
-	w, copied, incarnation, changed := f.w, p.disk.mem.Crash(onlySynced), p.incarnation, f.w.replacements.changeIndex
-	if p.durable.commit < changed {
-		return nil
-	}
-	return func() {
-		// An earlier epoch or membership is no more tolerable than an earlier vote.
-		if !p.isRunning(incarnation) || !p.isIntact() || w.replacements.changeIndex != changed {
-			return
-		}
-		p.powerOff()
-		p.after(p.random.Between(0, w.electionTimeout()), onStart, nil)
-		current, before := p.disk.mem, p.durable
-		p.disk.mount(copied)
-		p.durable = durableLog{}
-		p.readDurable()
-		if p.lostWrite = p.durable.lastLostEntry(&before); p.lostWrite == nil || !w.toleratesLostWrite(p, &before) {
-			p.disk.mount(current)
-			p.durable, p.lostWrite = before, nil
-			return
-		}
-		p.sealed = false
-		w.checks.forgetAcks(p)
-		w.probe(probeRewound)
-	}
 }
 
 var errRetired = errors.New("stopped permanently, since another process has its number")

@@ -29,10 +29,12 @@ var (
 // applicant is the state of a process that waits to succeed itself.
 type applicant struct {
 	*peering.Applicant
+	failure error
 	cause   peering.Cause
 	old     storage.OldFiles
 	disk    *vfs.Mem // the one that it has locked
 	advice  string   // the latest result of Waiting
+	hadRoom bool     // it has looked at its directory while the disk was not full
 	adopted bool     // onApplicantAccepted is scheduled
 }
 
@@ -57,7 +59,7 @@ func (p *process) exitOrApply(err error, proven bool) {
 		}
 		p.markedLost = true
 	}
-	p.apply(cause, proven)
+	p.apply(err, cause, proven)
 }
 
 // superviseRestart starts a process again that has exited, as a supervisor does.
@@ -65,8 +67,8 @@ func (p *process) superviseRestart() {
 	p.after(p.random.Between(200_000_000, 2_000_000_000), onStart, nil)
 }
 
-// apply makes the process an applicant with a new instance.
-func (p *process) apply(cause peering.Cause, proven bool) {
+// apply makes the process an applicant with a new instance, after the node has stopped with failure.
+func (p *process) apply(failure error, cause peering.Cause, proven bool) {
 	w, want := p.w, p.newIdentity()
 	want.Instance = p.drawInstance()
 	if before := p.lastApplied; p.repeatsID > 0 && before != (cluster.Instance{}) {
@@ -76,7 +78,8 @@ func (p *process) apply(cause peering.Cause, proven bool) {
 		p.lastApplied = want.Instance
 	}
 	automatic := w.plan.Replacement == plan.AutomaticReplacement
-	a := &applicant{Applicant: peering.NewApplicant(p.peeringConfig(), want, cause, automatic), cause: cause}
+	a := &applicant{Applicant: peering.NewApplicant(p.peeringConfig(), want, cause, automatic), failure: failure, cause: cause}
+	a.SetFailure(failure, storage.Identity{})
 	a.disk, a.old = p.disk.mem, storage.OldFiles{
 		FS: volume{p.disk.mem, p}, Dir: dataDir, Options: p.storageOptions(), Keep: cause == peering.CauseOutdated,
 	}
@@ -94,6 +97,7 @@ func (p *process) apply(cause peering.Cause, proven bool) {
 // observeDirectory lets an applicant look at its directory, and reports whether it is still one.
 func (p *process) observeDirectory() bool {
 	a := p.applicant
+	a.hadRoom = a.hadRoom || p.disk.full == 0
 	err := a.Observe(peering.LookAt(&a.old, a.disk != p.disk.mem))
 	if !p.survive(nil) {
 		return false
@@ -144,7 +148,7 @@ func onInquiry(w *World, ev *event) {
 		w.probe(probeIDUsed)
 		proven := w.findSuccessor(a.Identity().Node).proven
 		p.halt()
-		p.apply(a.cause, proven)
+		p.apply(a.failure, a.cause, proven)
 	default:
 		w.probe(probeNotRequested)
 		p.exit(err)

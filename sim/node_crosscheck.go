@@ -5,8 +5,9 @@ import "github.com/lockstepdb/lockstep/internal/peering"
 // saveRecord saves the node's crosscheck.Record, as package host does every second and when it
 // stops. Only a power loss ends the process, which the result reports.
 func (p *process) saveRecord() bool {
-	if !p.runsOlderRelease() {
-		_ = p.store.SaveRecord(p.node.Record())
+	alarms := p.w.contradictions.checkNoFalseAlarm(p)
+	if !p.runsOlderRelease() && p.store.SaveRecord(p.node.Record()) == nil {
+		p.saved, p.alarms = p.heard, alarms
 	}
 	return p.survive(nil)
 }

@@ -38,14 +38,16 @@ type disk struct {
 	throughput     throttles // for the log and snapshots together
 	pauses         []*diskPause
 	traps          []*diskTrap
-	callsLeft      int  // operations until the power is lost; negative for no limit
-	recovering     bool // the process is recovering from this disk
-	corruptOnCrash bool // the next crash corrupts the unsynced tail of the log
-	// synced is the end of the synced part of the log at the last power loss.
-	synced struct {
-		segment string
-		off     int64
-	}
+	callsLeft      int       // operations until the power is lost; negative for no limit
+	recovering     bool      // the process is recovering from this disk
+	corruptOnCrash bool      // the next crash corrupts the unsynced tail of the log
+	synced         logOffset // the end of the synced part of the log at the last power loss
+}
+
+// logOffset is a place in the log: the name of a segment, and an offset in it.
+type logOffset struct {
+	segment string
+	off     int64
 }
 
 func (d *disk) init(p *process) {

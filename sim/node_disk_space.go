@@ -101,7 +101,7 @@ func onDiskCheck(w *World, ev *event) {
 		return
 	}
 	w.reschedule(ev, replica.DiskNanos)
-	if p.paused == 0 && p.disk.hangs == 0 {
+	if p.paused == 0 && p.disk.hangs == 0 && p.recordEnd() {
 		if p.prepareFailed {
 			p.prepareSegment()
 		}

@@ -42,6 +42,7 @@ var errNoAnswer = errors.New("no answer to the handshake")
 
 // beginFormation makes the process shake hands with the other founding nodes.
 func (p *process) beginFormation() {
+	p.w.founding.checkIsNew(p)
 	f := &formation{Formation: peering.NewFormation(p.identity), p: p}
 	p.formation, p.paused, p.busyNode, p.suspended = f, 0, 0, 0
 	if p.w.plan.Replacement == plan.AutomaticReplacement {

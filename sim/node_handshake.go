@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"maps"
 	"slices"
 
@@ -23,6 +24,7 @@ type link struct {
 	incarnation uint64
 	connected   bool
 	accepted    *peering.Hello // the peer's, from the last handshake that it began; nil if refused
+	warns       bool           // by then, the peer had heard of more than this process has
 
 	calls   peering.ForwardQueue
 	forward *forwardConn // nil while there is no connection for forwarded requests
@@ -66,6 +68,9 @@ func (p *process) Verify(h peering.Hello) error {
 	}
 	if p.formation != nil {
 		p.formation.observe(&h)
+	}
+	if q := p.w.process(h.Node); p.mustStop && q != nil && q.up && !q.runsOlderRelease() {
+		p.links[q.number-1].warns = q.heard[p.number].isBrokenBy(p)
 	}
 	for _, e := range h.MemberEvents() {
 		p.inbox.Event(e)
@@ -270,6 +275,9 @@ func onFatalRefusal(w *World, ev *event) {
 func (p *process) exitRefused(err error) {
 	r := peering.AsRefusal(err)
 	p.w.founding.checkRefusal(p, r)
+	if errors.As(err, new(cluster.Contradiction)) {
+		p.w.contradictions.checkFounderStop(p, err)
+	}
 	if r.Code == peering.RefusedRemoved && p.members.Members != nil {
 		p.w.probe(probeRemovedNodeExit)
 		p.dataLost = true // members that don't know of its removal yet can't count on its vote

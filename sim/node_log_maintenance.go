@@ -1,12 +1,26 @@
 package sim
 
-// This file simulates the log's background work: preparing the next segment, and compaction. Both
-// run concurrently with writes, as on their own goroutine in package host.
+// This file simulates the log's background work: recording its end, preparing the next segment, and
+// compaction. They run concurrently with writes, as on their own goroutine in package host.
 
 const (
 	prepareMax = 50_000_000 // the longest preparation of a segment, in nanoseconds
 	compactMax = 50_000_000 // the longest compaction, in nanoseconds
 )
+
+// recordEnd records how far the log is durable. It returns false if the process died.
+func (p *process) recordEnd() bool {
+	if p.runsOlderRelease() {
+		return true
+	}
+	if !p.survive(p.store.RecordEnd()) {
+		return false
+	}
+	if p.disk.full == 0 {
+		p.recordedEnd = logOffset{p.durable.segment, p.durable.off}
+	}
+	return true
+}
 
 // prepareSegment starts creating the next segment's file, unless it exists.
 func (p *process) prepareSegment() {
@@ -20,7 +34,7 @@ func (p *process) prepareSegment() {
 // onSegmentPrepared creates the next segment's file.
 func onSegmentPrepared(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) || !p.recordEnd() {
 		return
 	}
 	p.preparing = false
@@ -47,7 +61,7 @@ func (p *process) compactLog(index uint64) {
 // onLogCompacted performs the scheduled compaction.
 func onLogCompacted(w *World, ev *event) {
 	p := w.process(ev.a)
-	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) {
+	if !p.isRunning(ev.b) || p.deferIfBlocked(ev) || !p.recordEnd() {
 		return
 	}
 	index := p.compacting

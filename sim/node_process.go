@@ -60,7 +60,8 @@ type process struct {
 	earlier        []earlierDirectory
 	lastApplied    cluster.Instance // of the applicant whose id a SameID fault repeats
 	filesToKeep    []keptFile
-	permanentFault plan.Kind // the fault that is never healed, or ""
+	filesKept      []keptFile // those of outdated directories, which no replacement may delete
+	permanentFault plan.Kind  // the fault that is never healed, or ""
 
 	store   *storage.Store
 	replica *replica.Replica
@@ -76,6 +77,8 @@ type process struct {
 	applicant *applicant // nil unless the process waits to succeed itself
 	links     []link     // by process number-1
 	dialled   []uint64   // the sorted ids of the peers that it dials
+	heard     promises
+	warned    bool // the node has had an event from a peer whose link warns it
 	// handshakesDue is set while onHandshakeRetry is scheduled.
 	handshakesDue bool
 
@@ -114,6 +117,21 @@ type directoryState struct {
 	dataLost       bool               // the cluster cannot count on the directory's data
 	corruption     *corruption        // the injected damage to the directory, or nil
 	lostWrite      *lostWrite         // an acknowledged entry that a fault destroyed, or nil
+	// beforeLoss is the log from before the node started without writes that it had synced, or nil.
+	// mustStop is set if Raft does not tolerate that loss.
+	beforeLoss *durableLog
+	mustStop   bool
+	stopped    bool // the node has stopped because of this directory, and must not run again
+	greeted    bool // a member of an earlier cluster has greeted the node that founded a new one
+	// fork is the first index at which the log differs from the one that the cluster has lost, or 0.
+	// snapshotFork is the same for the sender of the last snapshot.
+	fork, snapshotFork uint64
+	ownCommit          uint64 // the commit index, unless the leader of another log has raised it
+	// saved and alarms are what the node had heard and reported when it last saved its record.
+	saved  promises
+	alarms []cluster.Contradiction
+	// recordedEnd is where the durable log ended when the process last recorded its end.
+	recordedEnd logOffset
 	// sealed is set if the log still ends with a seal, the record that proves that the last write
 	// was synced.
 	sealed     bool
@@ -253,7 +271,7 @@ func (p *process) crash(why string) {
 
 // cutPower replaces the disk's contents by what a power loss leaves.
 func (p *process) cutPower() {
-	if p.halfMoved || p.corruption != nil && p.corruption.part == plan.PartLog {
+	if p.halfMoved || p.corruption != nil && (p.corruption.part == plan.PartLog || p.corruption.before != nil) {
 		p.cutPowerUnread()
 	} else {
 		p.disk.crash()

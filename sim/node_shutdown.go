@@ -53,7 +53,7 @@ func (p *process) finishShutdown() {
 	down := p.shutdown.downtime
 	if p.disk.hangs > 0 {
 		p.interruptWrite() // the process is killed, because it would wait for its disk
-	} else if !p.finishWrite() || !p.seal() || !p.saveRecord() {
+	} else if !p.finishWrite() || !p.seal() || !p.recordEnd() || !p.saveRecord() {
 		return
 	}
 	for _, r := range p.closeReplica() {

@@ -167,7 +167,7 @@ func (p *process) startNode(prediction string) {
 		p.w.fail("identity", "n%d started on another node's directory", p.number)
 		return
 	}
-	p.checkStartAfterCorruption(&recovered)
+	p.checkStartAfterCorruption(&recovered, epoch)
 	p.checkRecoveryDurable()
 	p.readDurable()
 	p.node, p.machine, p.members, p.role =
@@ -178,8 +178,9 @@ func (p *process) startNode(prediction string) {
 	p.inbox.Open()
 	p.admission = p.newAdmission()
 	p.requests = map[uint64]*request{}
-	p.epoch = epoch
+	p.epoch, p.heard, p.warned = epoch, p.saved, false
 	delete(p.w.operator.done, p.id)
+	p.w.contradictions.checkStart(p)
 	p.w.checks.checkRecovery(p, &recovered)
 	p.w.founding.checkTakesPart(p)
 	p.checkStateReadable(recovered.Machine)
@@ -241,7 +242,10 @@ func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
 	}
 	if !p.runsOlderRelease() {
-		r.Record, _ = s.LoadRecord()
+		var warning error
+		if r.Record, warning = s.LoadRecord(); isInjected(warning) {
+			p.saved, p.alarms = promises{}, nil
+		}
 	}
 	if read.Snapshot.Index != 0 {
 		r.Machine = machine

@@ -70,6 +70,7 @@ func (p *process) step(events []cluster.Event) bool {
 	w.jitter.current = p.raftRandom
 	machine := p.node.Machine()
 	metered, visits := machine.Work(), machine.Visits()
+	commit := p.node.Marks().Commit
 	effects := p.replica.Step()
 	work := stepWork{metered: machine.Work() - metered, visits: machine.Visits() - visits}
 	w.jitter.current = nil
@@ -79,10 +80,18 @@ func (p *process) step(events []cluster.Event) bool {
 	}
 	p.emitStep(events, effects)
 	if err := effects.Node.Fatal; err != nil { // the process exits without carrying out any effect
-		if !p.stopForLostWrite(err) {
+		if !p.stopForLostWrite(err) && !p.stopForContradiction(err) {
 			w.fail("fatal", "n%d can't continue: %v", p.number, err)
 		}
 		return false
+	}
+	p.checkReports(events, &effects.Node)
+	if w.contradictions.lost {
+		w.contradictions.checkStep(p, commit, events, &effects.Node)
+		effects.CarryOut(p)
+	}
+	if w.contradictions.lost || w.finished {
+		return !w.finished
 	}
 	if w.plan.Cost.Event+w.plan.Cost.KiB+w.plan.Cost.Write > 0 {
 		work.countTraffic(events, &effects.Node)

@@ -20,7 +20,7 @@ func TestReseed(t *testing.T) {
 				after = append(after, *e)
 			}
 		}
-		Run(draw(t, 3, "standard"), o)
+		Run(draw(t, 4, "standard"), o)
 		return before, after
 	}
 	before, after := ran(0)

@@ -76,14 +76,16 @@ type World struct {
 	protocol       protocolChecker
 	availability   availabilityChecker
 	founding       foundingChecker
+	contradictions contradictionChecker
 	releases       releaseOperator
 	replacements   replacementChecker
 	operator       replacementOperator
 	eventLog       eventLog
 	history        historyRecorder
 	jitter         jitterReader
-	lastKeyedCall  *call  // the latest write with a request key
-	lastLeaderTerm uint64 // the highest term that had a leader
+	reported       map[sentReport]promise // what each report has implied
+	lastKeyedCall  *call                  // the latest write with a request key
+	lastLeaderTerm uint64                 // the highest term that had a leader
 	nodeSteps      int
 	operationsDue  int // the number of operations that have become due
 	// roleChangesInFlight counts the member changes and leader transfers on their way to a node.
@@ -146,7 +148,7 @@ func Run(p *plan.Plan, o Options) Result {
 }
 
 func newWorld(p *plan.Plan, o Options) *World {
-	w := &World{plan: p, probeCounts: make([]int, len(probes))}
+	w := &World{plan: p, probeCounts: make([]int, len(probes)), reported: map[sentReport]promise{}}
 	w.eventLog.init(&o)
 	w.network.init(w)
 	w.checks.init(w)
@@ -156,6 +158,7 @@ func newWorld(p *plan.Plan, o Options) *World {
 	w.protocol.init(w)
 	w.promptness.init(w)
 	w.replacements.init(w)
+	w.contradictions.w = w
 	w.faults.init(w)
 	for i := 1; i <= p.Nodes+p.Spares; i++ {
 		w.processes = append(w.processes, newProcess(w, uint64(i)))
@@ -259,9 +262,10 @@ func (w *World) electionTimeout() int64 {
 	return int64(w.plan.Node.Tick) * int64(w.plan.Node.ElectionTicks)
 }
 
-// fail ends the run with a failure of the named check. Only the first failure is kept.
+// fail ends the run with a failure of the named check. Only the first failure is kept. See
+// contradictionChecker for the runs in which most checks are off.
 func (w *World) fail(kind, format string, args ...any) {
-	if w.failure == nil {
+	if w.failure == nil && (!w.contradictions.lost || kind == "contradiction" || kind == "fatal" || kind == "start") {
 		w.failure = &Failure{Kind: kind, Message: w.nameSuccessors(fmt.Sprintf(format, args...)), At: w.now}
 		w.emit(trace.Event{Kind: trace.Fail, What: kind, Text: w.failure.Message})
 	}
@@ -289,7 +293,7 @@ func (w *World) finish() Result {
 		w.checks.checkFinalState()
 		w.checkDamageIsNoticed()
 	}
-	if w.failure == nil {
+	if w.failure == nil && !w.contradictions.lost {
 		w.checkLinearizability()
 	}
 	return w.buildResult()

@@ -285,8 +285,6 @@ var (
 		"a node found its identity file damaged, and did not start")
 	probeCorruptTailCut = newProbe("rotten tail cut on recovery",
 		"the damaged record was never acknowledged, and was cut off")
-	probeCorruptLastFrameHarmless = newProbe("rotten end cut on recovery without loss",
-		"the damaged record only repeated what the rest of the log holds")
 	probeStartWithLostWrite = newProbe("node started without what it had acknowledged",
 		"no record proved that the damaged one had been synced")
 	probeStopForLostWrite = newProbe("node without what it had acknowledged stopped",

@@ -52,7 +52,8 @@ func Bank() []Bug {
 	return slices.Concat(persistenceBugs(), earlyApplyBugs(),
 		logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(),
 		raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(),
-		etcdBugs(), pastBugs(), commandBugs(), limitBugs(), costBugs(), peerBugs(), slowNodeBugs(), replacementBugs())
+		etcdBugs(), pastBugs(), commandBugs(), limitBugs(), costBugs(), peerBugs(), slowNodeBugs(), replacementBugs(),
+		directoryBugs())
 }
 
 // Find returns the bugs with the given names in the order of Bank, or all bugs if names is empty.

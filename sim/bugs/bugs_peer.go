@@ -62,7 +62,9 @@ func foundingBugs() []Bug {
 			Title: "a node that lost its disk is taken for the one that it was, and votes with an empty log",
 			Edits: []Edit{
 				{"internal/peering/hello.go", `	default:
-		return OtherInstance(own.Node, theirs.Node)
+		r := OtherInstance(own.Node, theirs.Node)
+		r.greeting = theirs
+		return r
 `, ``},
 				{"internal/peering/identity.go", `		return OtherInstance(h.Node, i.own.Node)
 `, ``},

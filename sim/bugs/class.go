@@ -34,7 +34,7 @@ var classOf = map[plan.Kind]Class{
 	plan.ClientCut: Clients, plan.ClientDies: Clients, plan.Cancel: Clients, plan.BreakForward: Network,
 	plan.Upgrade: Process, plan.Narrow: Network, plan.Starve: Process, plan.Late: Process,
 	plan.Downgrade: Process, plan.Garble: Network, plan.Retransmit: Network, plan.DiskPause: Disk,
-	plan.OldDirectory: Disk, plan.Rewind: Disk, plan.Twin: Process, plan.SameID: Process,
+	plan.OldDirectory: Disk, plan.Rewind: Disk, plan.Twin: Process, plan.SameID: Process, plan.DamageFile: Disk,
 }
 
 // removeFrom removes all faults of the class from a plan.

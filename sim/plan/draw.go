@@ -48,6 +48,7 @@ func Draw(seed uint64, profile string) (*Plan, error) {
 	if profile == "standard" || profile == "etcd" { // chaos changes the nodes of a production plan
 		d.drawPeersAndReleases()
 		d.drawReplacements()
+		d.drawDirectoryFaults()
 	}
 	if profile != "production" && !d.drawIdle() && !d.drawLargeStore() {
 		d.drawKnobs()

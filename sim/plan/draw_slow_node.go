@@ -50,6 +50,7 @@ func (d *generator) drawSlowNodePlan() bool {
 	}
 	pick(s, s.slowMinority, s.slowMinority, s.slowMinority, s.slowFollowerAndNewLeader, s.slowFollowerAndNewLeader,
 		s.slowLeadersInTurn, s.slowForShort, s.equallySlow, s.saturatedLeader, s.slowDiskAmongOlderNodes,
+		s.fullLeader,
 	)(s.duration(2*second, 3*second))
 	p.Node.AvoidSlowNodes = s.Below(16) > 0
 	for at := Duration(0); at < p.Safety; at += s.duration(20*milli, 120*milli) {
@@ -140,4 +141,11 @@ func (d *generator) slowDiskAmongOlderNodes(at Duration) {
 	}
 	d.p.Operations = append(d.p.Operations, Operation{At: at - second/2, Do: Transfer, Node: 1})
 	d.addSlowFault(pick(d, slowFaults[:4]...), at, SlowNodeTime+2*second, Number(1))
+}
+
+// fullLeader leaves the leader too little disk for puts, and sometimes a follower too.
+func (d *generator) fullLeader(at Duration) {
+	for _, node := range []Target{Leader, Follower}[:1+d.Below(2)] {
+		d.addSlowFault(Fault{Do: DiskLow}, at, 7*second, node)
+	}
 }

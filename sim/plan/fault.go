@@ -131,8 +131,9 @@ const (
 	// SwapDisks [Node, Peer, Part] exchanges two nodes' directories or logs until For has passed;
 	// an empty Peer picks a random node.
 	SwapDisks Kind = "swap-disks"
-	// OldDirectory [Node] brings back a directory that was wiped or set aside, instead of the
-	// current one. It is skipped if too few voters would keep their data.
+	// OldDirectory [Node, Part] brings back a directory that was wiped or set aside, instead of the
+	// current one. It is skipped if too few voters would keep their data. With PartLate, a node that
+	// waits for its replacement keeps running.
 	OldDirectory Kind = "old-directory"
 	// Rewind [Node] copies the directory. After For, Node loses power and restarts from that copy.
 	// It is skipped if too few voters would keep their data.
@@ -164,7 +165,7 @@ func Kinds() []Kind {
 		Cancel, BreakForward, Crash, CrashAll, Storm, Stop, Rolling, Upgrade, Pause, Busy, Suspend, Freeze, CrashAt,
 		ClientDies, DiskSlow, DiskHang, DiskError, ShortWrite, DiskFull, DiskLow, DiskFluctuates, NoDescriptors,
 		SnapshotRots, Wipe, Rot, SwapDisks, Drift, ClockJump, Narrow, Starve, Late, Downgrade, Garble,
-		Retransmit, DiskPause, OldDirectory, Rewind, Twin, SameID}
+		Retransmit, DiskPause, OldDirectory, Rewind, Twin, SameID, DamageFile}
 }
 
 // Target selects the victim of a fault: a node's number, or a role that is resolved when the fault
@@ -272,7 +273,8 @@ type Fault struct {
 	Op  string `yaml:"op,omitempty"`
 	Nth int    `yaml:"nth,omitempty"`
 	// Part is the part of the data directory that the fault hits, as one of the Part constants. If
-	// it is empty, that may be any part except PartEnd and PartTail.
+	// it is empty, that may be any part except PartEnd and PartTail. For DamageFile it is the kind
+	// of damage.
 	Part string `yaml:"part,omitempty"`
 	// Stays makes the fault permanent, provided that the other nodes are a quorum. The field For is
 	// then ignored.
@@ -298,6 +300,9 @@ const (
 	PartSnapshot = "snapshot" // a snapshot file
 	PartIdentity = "identity" // the file that names the directory's owner
 )
+
+// PartLate makes OldDirectory a volume that is mounted late.
+const PartLate = "late"
 
 // What DamageFile does to a file.
 const (
@@ -330,10 +335,14 @@ func (f *Fault) validate(p *Plan) error {
 	case Partition:
 		return requires(len(f.Groups) > 0, "groups")
 	case Isolate, OneWay, Deaf, Pause, Busy, Suspend, Freeze, Crash, Stop, DiskHang, DiskLow, NoDescriptors,
-		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade:
+		SnapshotRots, ClientCut, Clog, Wipe, Upgrade, Downgrade, Rewind:
 		return f.validateTarget(p)
-	case OldDirectory, Rewind, SameID:
-		return cmp.Or(requires(p.Replacement != "", "a plan with replacement"), f.validateTarget(p))
+	case DamageFile:
+		return cmp.Or(requires(f.Part == "" || slices.Contains(Damages(), f.Part),
+			fmt.Sprintf("no part, or one of %v", Damages())), f.validateTarget(p))
+	case OldDirectory, SameID:
+		return cmp.Or(requires(p.Replacement != "", "a plan with replacement"),
+			requires(f.Part == "" || f.Part == PartLate, "no part, or late"), f.validateTarget(p))
 	case Twin:
 		return cmp.Or(requires(p.Replacement != "" && f.Peer.Node() > p.Nodes,
 			"a plan with replacement, and a spare as peer"), f.validateTarget(p))

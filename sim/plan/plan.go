@@ -70,6 +70,9 @@ type Plan struct {
 	InvalidChanges int `yaml:"invalid_changes,omitempty"`
 	// Replacement lets nodes return after they have lost their state.
 	Replacement Replacement `yaml:"replacement,omitempty"`
+	// Diverges continues the run after a fault that may cost acknowledged writes, with only the
+	// check for contradictions. It is for plans whose clients only put.
+	Diverges bool `yaml:"diverges,omitempty"`
 
 	Faults     []Fault     `yaml:"faults"`
 	Operations []Operation `yaml:"operations"`

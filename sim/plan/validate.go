@@ -72,7 +72,7 @@ var kindFields = map[Kind]string{
 	Rot: "node part beyond", SwapDisks: "node peer part", Drift: "node ppm", ClockJump: "node latency",
 	Cancel: "ppm", BreakForward: "ppm", Upgrade: "node", Narrow: "node rate", Starve: "node ppm period",
 	Late: "ppm latency", Downgrade: "node", UserPause: "client nth", UserCrash: "client nth", UserCut: "client nth",
-	OldDirectory: "node", Rewind: "node", SameID: "node", Twin: "node peer period",
+	OldDirectory: "node part", Rewind: "node", SameID: "node", Twin: "node peer period", DamageFile: "node part",
 }
 
 // validateUnusedFields rejects a field that the fault's kind ignores, because the plan's author
