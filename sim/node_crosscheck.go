@@ -14,7 +14,7 @@ func (p *process) saveRecord() bool {
 
 // onRefusal stops the process if the refusal, which the process by has made, is fatal to it.
 func (p *process) onRefusal(r *peering.Refusal, by *process) {
-	switch err := p.identity.OnRefusal(r, wallBase+p.w.now); {
+	switch err := p.identity.OnRefusal(r, wallBase+p.w.now, p.role.Leader != 0); {
 	case err == nil:
 	case by == p:
 		p.after(0, onFatalRefusal, err)

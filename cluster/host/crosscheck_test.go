@@ -258,3 +258,34 @@ func TestRestoredNodesContinueOnceTheOldFounderHasGone(t *testing.T) {
 	// Node 4 keeps running, and keeps dialling them.
 	awaitServing(append(all, restore(g.members[2])))
 }
+
+// Only a member that the old directory does not know dials it, and looks for its successor.
+func TestAReplacedFoundersDirectoryProvesNoEarlierCluster(t *testing.T) {
+	g := replacementGroup(t, 3, 0, nil)
+	one, two, three := g.members[0], g.members[1], g.members[2]
+	putBack := one.copyDirectory()
+	replace := func(m *member) *served {
+		m.wipe()
+		s := m.serve(true)
+		s.awaitReplaced(m.id)
+		eventually(t, "the successor votes", func() bool {
+			members := s.current.Load().Status().Membership
+			at, _ := members.Find(m.id)
+			return !at.Learner && at.Instance == s.current.Load().Identity().Instance
+		})
+		return s
+	}
+	first := replace(one)
+	replace(three)
+	two.kill()
+	require.NoError(t, first.end())
+	putBack()
+	refusals := strings.Count(three.logs.String(), "came back with another instance")
+	one.serve(true)
+	eventually(t, "node 3 dials it", func() bool {
+		return strings.Count(three.logs.String(), "came back with another instance") > refusals
+	})
+	two.start()
+	eventually(t, "it stops", func() bool { return strings.Contains(one.logs.String(), "cause=outdated") })
+	require.NotContains(t, one.logs.String(), "keep-cluster")
+}

@@ -72,10 +72,10 @@ func (i *identity) verify(h *transport.Hello) (peersChanged bool, err error) {
 }
 
 // onRefusal returns the error with which the node must stop, or nil.
-func (i *identity) onRefusal(r *transport.Refusal) error {
+func (i *identity) onRefusal(r *transport.Refusal, hasLeader bool) error {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	err := i.rules.OnRefusal(r, time.Now().UnixNano())
+	err := i.rules.OnRefusal(r, time.Now().UnixNano(), hasLeader)
 	i.contradictions.Store(new(i.rules.Contradictions()))
 	return err
 }

@@ -62,7 +62,7 @@ func (p transportHandler) Verify(h transport.Hello) error {
 
 // Refused stops this node if a peer has permanently refused it.
 func (p transportHandler) Refused(_ uint64, r *transport.Refusal) {
-	if err := p.identity.onRefusal(r); err != nil && p.ctx.Err() == nil {
+	if err := p.identity.onRefusal(r, p.Status().Role.Leader != 0); err != nil && p.ctx.Err() == nil {
 		p.fail(err)
 	}
 }

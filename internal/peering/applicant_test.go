@@ -116,9 +116,9 @@ func TestANewDirectoryOfAReplacedNodeIsAbsent(t *testing.T) {
 	wiped.id.foundingDigest = member.id.foundingDigest
 	_, _, asDialler := shakeHands(t, wiped, member, 1)
 	_, _, asAcceptor := shakeHands(t, member, wiped, successor.ID)
-	require.Error(t, wiped.id.OnRefusal(AsRefusal(asDialler), 0))
+	require.Error(t, wiped.id.OnRefusal(AsRefusal(asDialler), 0, false))
 	require.Equal(t, CauseAbsent, Classify(asDialler, wiped.id))
-	require.NoError(t, member.id.OnRefusal(AsRefusal(asAcceptor), 0))
+	require.NoError(t, member.id.OnRefusal(AsRefusal(asAcceptor), 0, false))
 
 	wiped.id.own.Restored = "backup"
 	require.Equal(t, CauseOutdated, Classify(asDialler, wiped.id))
@@ -171,11 +171,11 @@ func TestASoleFounderStopsIfAMemberKnowsAnEarlierDirectory(t *testing.T) {
 	founder.id.formed = true
 	_, _, err := shakeHands(t, newMember(t, nil, cluster.Member{ID: 3, Instance: cluster.Instance{7}}), founder, 3)
 	founder.id.SetMembership(cluster.Membership{Members: []cluster.Member{third}})
-	stop := founder.id.OnRefusal(AsRefusal(err), 0)
+	stop := founder.id.OnRefusal(AsRefusal(err), 0, false)
 	require.Equal(t, CauseOutdated, Classify(stop, founder.id), "it may have acknowledged writes")
 
 	founder.id.own.Restored = "backup"
-	require.NoError(t, founder.id.OnRefusal(AsRefusal(err), 0), "the cluster of the backup may still run")
+	require.NoError(t, founder.id.OnRefusal(AsRefusal(err), 0, false), "the cluster of the backup may still run")
 }
 
 func TestAHelloShowsThatItsSenderPredatesReplacement(t *testing.T) {

@@ -19,12 +19,12 @@ const youngClusterMillis = 60 * 60 * 1000
 
 // OnRefusal returns the error with which the node must stop because of the refusal, or nil. If the
 // refusal proves an earlier cluster, it records that in the directory. wall is the wall clock in
-// nanoseconds.
-func (i *Identity) OnRefusal(r *Refusal, wall int64) error {
+// nanoseconds, and hasLeader says that the node knows a leader.
+func (i *Identity) OnRefusal(r *Refusal, wall int64, hasLeader bool) error {
 	if i.isFatal(r) {
 		return r
 	}
-	if r.Node != i.own.Node || r.Code != RefusedInstance || !i.provesEarlierCluster(r) {
+	if r.Node != i.own.Node || r.Code != RefusedInstance || !i.provesEarlierCluster(r, hasLeader) {
 		return nil
 	}
 	if i.ReadOrigin(); i.origin.Kept {
@@ -46,7 +46,7 @@ func (i *Identity) OnRefusal(r *Refusal, wall int64) error {
 
 // provesEarlierCluster reports whether a refusal of this node's instance comes from a member of a
 // cluster that existed before this node founded an empty one.
-func (i *Identity) provesEarlierCluster(r *Refusal) bool {
+func (i *Identity) provesEarlierCluster(r *Refusal, hasLeader bool) bool {
 	h := r.greeting
 	switch {
 	case !i.formed || i.own.Join || i.own.Restored != "":
@@ -59,6 +59,9 @@ func (i *Identity) provesEarlierCluster(r *Refusal) bool {
 		return false // the peer is still founding, and its release sends no TargetState
 	case h.Target != i.own.Node && (h.TargetState != TargetMember || i.isMember(h)):
 		return false // the peer looks for this directory's successor
+	case h.Target != i.own.Node && !hasLeader:
+		// The peer may have joined after this directory was replaced, which then gets no leader.
+		return false
 	}
 	// Founders of both clusters dial each other, and only those of the later one are at fault.
 	return h.FoundedAt == 0 || h.FoundedAt < i.origin.FoundedAt
