@@ -141,7 +141,8 @@ func restore(c Config, fsys vfs.FS, load func() (*kv.Machine, kv.Meta, error), a
 	}
 	m.SkipAhead(gaps)
 	if unused {
-		if _, err := storage.SetAside(fsys, c.DataDir); err != nil {
+		old := storage.OldFiles{FS: fsys, Dir: c.DataDir, KeepEarlier: true}
+		if _, _, err := old.SetAside(); err != nil {
 			return Content{}, fmt.Errorf("data directory %s: %w", c.DataDir, err)
 		}
 	}

@@ -31,6 +31,8 @@ type OldFiles struct {
 	Options Options // of the successor's store
 	// Keep is set if the files may be the only copy of a write. Only an operator deletes them.
 	Keep bool
+	// KeepEarlier is set if SetAside must not delete earlier sets either.
+	KeepEarlier bool
 
 	probed bool // files could be created, and the disk has not been full since
 }
@@ -154,7 +156,7 @@ func (o *OldFiles) successorBytes(set string, withReserve bool) int64 {
 // prune deletes the oldest sets until they are few enough and the successor has room.
 func (o *OldFiles) prune() (deleted []DeletedSet, err error) {
 	all, _, err := listReplaced(o.FS, o.Dir)
-	if len(all) == 0 {
+	if len(all) == 0 || o.KeepEarlier {
 		return nil, err
 	}
 	need := o.successorBytes(all[len(all)-1], true)

@@ -60,11 +60,19 @@ func TestOldFilesAreKeptWhileTheSuccessorHasRoom(t *testing.T) {
 
 	o = newOldFiles(t, fsys, false)
 	leaveFree(t, fsys, testReserve/2)
+	o.KeepEarlier = true
+	_, deleted, err = o.SetAside()
+	require.NoError(t, err)
+	require.Empty(t, deleted)
+	requireSets(t, fsys, "2", "3")
+
+	o = newOldFiles(t, fsys, false)
+	leaveFree(t, fsys, testReserve/2)
 	require.NoError(t, o.CheckRoom(), "a disk below the reserve prevents no replacement")
 	kept, deleted, err = o.SetAside()
 	require.NoError(t, err)
 	require.Empty(t, kept)
-	require.Len(t, deleted, 2)
+	require.Len(t, deleted, 3)
 	requireSets(t, fsys)
 }
 
