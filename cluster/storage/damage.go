@@ -83,6 +83,12 @@ func CheckUnformed(fsys vfs.FS, dir string) error {
 	if r.listSegments() != nil || slices.Max(r.sequences) == 1 { // every start begins a new segment
 		return nil
 	}
+	id, idErr := readIdentity(fsys, dir)
+	if newest, err := peekSegment(fsys, dir, slices.Max(r.sequences)); err == nil && idErr == nil {
+		if err := newest.owner.check(newest.path, id.owner()); err != nil {
+			return err // another node's log is no damage, and may be its only copy
+		}
+	}
 	return &CorruptionError{
 		File: path.Join(dir, identityName), Reason: "it is from before the cluster formed, but the log is from after",
 	}
