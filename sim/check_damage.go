@@ -29,6 +29,7 @@ func (w *World) checkDamageIsNoticed() {
 		return
 	}
 	r.inflict(disk, random)
+	p.checkSalvage(disk)
 	prediction := predictRecovery(disk)
 	recovered, err := w.recoverCopy(disk)
 	switch {

@@ -26,6 +26,9 @@ func (p *process) dumpDirectory() string {
 	}
 	p.disk.mem.SetHook(nil) // the node's faults don't hit the operator
 	defer p.disk.mount(p.disk.mem)
+	if p.corruption != nil {
+		p.checkSalvage(p.disk.mem)
+	}
 	return predictRecovery(p.disk.mem)
 }
 

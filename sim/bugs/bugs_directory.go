@@ -7,7 +7,7 @@ func directoryBugs() []Bug {
 	return slices.Concat(logEndBugs(), outdatedBugs(), contradictionBugs(), fullDiskBugs())
 }
 
-// logEndBugs are bugs in the record of the log's end.
+// logEndBugs are bugs in the record of the log's end, and in reading a damaged log.
 func logEndBugs() []Bug {
 	const file, log = "cluster/storage/log_end.go", "cluster/storage/log.go"
 	return []Bug{
@@ -25,6 +25,11 @@ func logEndBugs() []Bug {
 			Name:  "lost-end-record-accepted",
 			Title: "a node starts without the record of its log's end",
 			Edits: []Edit{{log, `s.owner, seq, true`, `s.owner, seq, false`}},
+		},
+		{
+			Name:  "salvage-commits-all",
+			Title: "an offline backup takes every intact entry for committed",
+			Edits: []Edit{{"cluster/storage/salvage.go", `s.Commit = max(s.Commit, index)`, `s.Commit = s.last().index`}},
 		},
 		{
 			Name:  "end-record-ahead",
