@@ -1,19 +1,20 @@
 # With the bug hold-leaked of sim/bugs (the file of a snapshot that arrived twice and was taken once is held permanently, and no other is received any more)
 # this run fails the check "bounds".
 version: 1
-seed: 103
+seed: 25
 profile: standard
 nodes: 3
-safety: 44.88191s
+safety: 6.328s
 liveness: 60s
 node:
   tick: 100ms
-  election_ticks: 5
+  election_ticks: 10
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
   tail_entries: 1
   segment_bytes: 65536
+  founding_version: 4
 network:
   latency_min: 1ms
   latency_max: 1ms
@@ -26,11 +27,10 @@ clients:
   pipeline: 1
   sessions: true
   attempt: 2s
-  deadline: 10s
+  deadline: 3s
 faults:
-  - {at: 32s, for: 624ms, do: deaf, node: "2"}
-  - {at: 37s, when: sends-snapshot, for: 11ms, do: duplicate, ppm: 9375}
-  - {at: 37.949340364s, for: 21ms, do: busy, node: "2"}
-  - {at: 37.5s, for: 258ms, do: deaf, node: "2"}
+  - {at: 5s, when: sends-snapshot, for: 11ms, do: duplicate, ppm: 400000}
+  - {at: 5.05524s, for: 1ms, do: isolate, node: "3"}
+  - {at: 5.197859271s, for: 8ms, do: busy, node: "3"}
 operations:
-  - {at: 37.7s, client: 1, do: clear, key: k1, target: leader, number: 1}
+  - {at: 5.055s, client: 1, do: clear, key: k1, number: 1}

@@ -31,5 +31,5 @@ clients:
 replacement: automatic
 faults:
   - {at: 2.143s, do: rot, node: "3", part: identity}
-  - {at: 4.645s, do: crash-at, node: "3", nth: 10}
+  - {at: 2.143s, when: is-accepted, for: 1s, do: crash-at, node: "3", op: create, nth: 1}
 operations: []

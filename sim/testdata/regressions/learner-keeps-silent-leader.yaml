@@ -1,7 +1,7 @@
 # With the bug learner-keeps-silent-leader of sim/bugs (a learner that is cut off keeps its leader, and refuses commands because of that leader's release)
 # this run fails the check "liveness".
 version: 1
-seed: 2
+seed: 499
 profile: standard
 nodes: 2
 spares: 1

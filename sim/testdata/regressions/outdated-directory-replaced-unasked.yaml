@@ -1,10 +1,10 @@
 # With the bug outdated-directory-replaced-unasked of sim/bugs (with the setting, a directory that may be the only good copy is replaced without an operator)
 # this run fails the check "replacement".
 version: 1
-seed: 1
+seed: 76
 profile: standard
 nodes: 3
-safety: 842ms
+safety: 6.375s
 liveness: 60s
 node:
   tick: 100ms
@@ -24,10 +24,10 @@ disk:
 clients:
   count: 1
   pipeline: 1
-  sessions: true
+  sessions: false
   attempt: 500ms
-  deadline: 3s
+  deadline: 2s
 replacement: automatic
 faults:
-  - {at: 700ms, do: rot, node: "1", part: end}
+  - {at: 3s, for: 560ms, do: rewind, node: "1"}
 operations: []

@@ -1,5 +1,6 @@
 # With the bug seal-missing of sim/bugs (a log is synced on a graceful stop and after a quiet moment, but no seal is written)
 # this life fails the check "rot".
+# Node 2 runs an older release, since the record of the log's end would hide the bug.
 version: 1
 seed: 29
 profile: standard
@@ -26,6 +27,9 @@ clients:
   sessions: true
   attempt: 500ms
   deadline: 2s
+releases:
+  older: 3
+  nodes: [2]
 faults:
   - {at: 2.214s, do: rot, node: "2", part: end}
 operations: []

@@ -1,14 +1,14 @@
 # With the bug seal-proves-nothing of sim/bugs (recovery takes a frame that only repeats the hard state for no proof that what is before it was durable)
-# this life fails the check "rot".
+# this run fails the check "rot".
 version: 1
-seed: 10
+seed: 474
 profile: standard
 nodes: 3
-safety: 2.701s
-liveness: 60s
+safety: 1.701s
+liveness: 72.66s
 node:
   tick: 100ms
-  election_ticks: 10
+  election_ticks: 5
   heartbeat_ticks: 1
   request_ticks: 50
   snapshot_entries: 1000
@@ -17,15 +17,19 @@ node:
 network:
   latency_min: 1ms
   latency_max: 1ms
+  ordered: true
 disk:
   sync_min: 1ms
   sync_max: 1ms
+releases:
+  older: 1
+  nodes: [3]
 clients:
   count: 1
   pipeline: 1
-  sessions: false
+  sessions: true
   attempt: 2s
-  deadline: 5s
+  deadline: 3s
 faults:
-  - {at: 2.7s, do: rot, node: "2", part: end}
+  - {at: 1.7s, do: rot, node: "3", part: end}
 operations: []
