@@ -44,8 +44,7 @@ func (c Contradiction) String() string {
 	switch c.Kind {
 	case DivergedLogs:
 		return fmt.Sprintf("its log and that of node %d differ at or before entry %d, so either may have the only "+
-			"copy of acknowledged writes. Keep the directories of both, save each with "+
-			"`lockstep backup FILE --stale`, and %s", peer, c.Index, procedure)
+			"copy of acknowledged writes. Keep every data directory, and %s", peer, c.Index, procedure)
 	case OutdatedDirectory:
 		return "its directory is not the one that it last ran on. Keep every data directory, and " + procedure
 	case OutdatedPeer:

@@ -48,8 +48,7 @@ type evidence struct {
 
 type peerEvidence struct {
 	crosscheck.Peer
-	outdated bool   // an applicant with its number has reported that, since its last message
-	heardAt  uint64 // the tick of that message
+	heardAt uint64 // the tick of the peer's last message
 }
 
 func (e *evidence) find(id uint64) *peerEvidence {
@@ -143,7 +142,7 @@ func (n *Node) sendReports() {
 func (n *Node) crosscheckMessage(m *raftpb.Message) bool {
 	p := n.evidence.find(m.GetFrom())
 	if p != nil {
-		p.outdated, p.heardAt = false, n.clock.ticks
+		p.Outdated, p.heardAt = false, n.clock.ticks
 	}
 	if isReport(m) {
 		n.onReport(m.GetFrom(), crosscheck.DecodeReport(m.GetContext()[1:]))
@@ -163,13 +162,13 @@ func (n *Node) onReport(from uint64, r *crosscheck.Report) {
 	}
 	if r.Outdated {
 		if member, found := n.members.FindNode(NodeNumber(from)); found && member.ID != n.config.ID {
-			n.evidence.peer(member.ID).outdated = true
+			n.evidence.peer(member.ID).Outdated = true
 		}
 		return
 	}
 	p := n.evidence.peer(from)
 	if _, member := n.members.Find(from); member { // the handshake has then checked its instance
-		p.Progress = p.Merge(r.Own)
+		p.Progress, p.Outdated = p.Merge(r.Own), false
 	}
 	n.noteDivergence(from, r.DivergedAt)
 	n.compareSamples(from, r.Samples)
@@ -268,7 +267,7 @@ func (n *Node) contradictions() (list []Contradiction) {
 		switch p := &n.evidence.peers[i]; {
 		case p.DivergedAt != 0:
 			list = append(list, Contradiction{Kind: DivergedLogs, Peer: p.ID, Index: p.DivergedAt})
-		case p.outdated && int64(n.clock.ticks-p.heardAt)*n.config.TickNanos > outdatedSilenceNanos:
+		case p.Outdated && int64(n.clock.ticks-p.heardAt)*n.config.TickNanos > outdatedSilenceNanos:
 			list = append(list, Contradiction{Kind: OutdatedPeer, Peer: p.ID})
 		}
 	}

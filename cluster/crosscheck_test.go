@@ -206,9 +206,13 @@ func TestADivergedNodeStopsOnlyForItsReplacement(t *testing.T) {
 	s.greet(2, 1)
 	s.advanceTicks(30, 1, 2, 3)
 	require.NoError(t, s.nodes[1].node.failed)
-
+	applicant := &Applicant{ID: SuccessorID(1, Instance{9}), Instance: Instance{9}, Automatic: true}
 	s.step(3, Event{Kind: EventMemberVersion, Peer: 2, Index: ReplacementVersion},
-		Event{Kind: EventChangeMember, ID: 1000, Change: &MemberChange{Kind: Replace, Member: Member{ID: 1}}})
+		Event{Kind: EventApplicant, Applicant: applicant})
+	s.advanceTicks(30, 1, 2, 3)
+	require.Len(t, s.nodes[3].node.members.Members, 3, "not automatically")
+
+	s.step(3, Event{Kind: EventChangeMember, ID: 1000, Change: &MemberChange{Kind: Replace, Member: Member{ID: 1}}})
 	s.advanceTicks(10, 1, 2, 3)
 	require.Equal(t, Done, s.replies[1000].Outcome)
 	require.ErrorAs(t, s.nodes[1].node.failed, new(Contradiction))

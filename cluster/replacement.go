@@ -187,7 +187,9 @@ func (n *Node) nextStepOfApplicants() (MemberChange, bool) {
 			b.successors = 0
 		}
 		wait := wait << min(max(b.successors-successorsFree, 0), backoffDoublingsMax)
-		if !found || !a.Automatic && !member.IsBeingReplaced() || n.silentTicks(member.ID) < wait {
+		// Only an operator may give up a diverged member, whatever has happened to it since.
+		automatic := a.Automatic && !n.evidence.hasDiverged(member.ID)
+		if !found || !automatic && !member.IsBeingReplaced() || n.silentTicks(member.ID) < wait {
 			continue
 		}
 		if earlier, added := n.members.FindSuccessor(member.ID); added {

@@ -49,7 +49,9 @@ func (m *member) running() *Host { return m.host }
 // awaitRecorded waits until the member knows that the peer has committed all that it has itself.
 func (m *member) awaitRecorded(peer uint64) {
 	commit := m.host.Status().Commit
-	eventually(m.t, "a report arrives", func() bool { return m.host.record.Load().Greeting(peer).Yours.Commit >= commit })
+	eventually(m.t, "a report arrives", func() bool {
+		return m.host.record.Load().Greeting(peer).Yours.Commit >= commit
+	})
 }
 
 func TestAnEarlierCopyStopsWhenALaggingPeerHasRecordedMore(t *testing.T) {
@@ -74,10 +76,11 @@ func TestAnEarlierCopyStopsWhenALaggingPeerHasRecordedMore(t *testing.T) {
 	lagging.awaitAlarm(lagging.running, cluster.OutdatedPeer, copied.id)
 	require.Zero(t, lagging.host.Status().Role.Leader)
 	require.NoError(t, s.end())
-	lagging.kill()
+	lagging.stop()
 	require.True(t, storage.IsLostEntries(copied.serve(false).awaitError()), "a restart does not clear it")
 
 	lagging.start()
+	lagging.awaitAlarm(lagging.running, cluster.OutdatedPeer, copied.id)
 	intact.start()
 	_, found := lagging.get("acknowledged")
 	require.True(t, found)
@@ -131,11 +134,16 @@ func TestADivergedNodeRaisesTheAlarmAndCountsForNoQuorum(t *testing.T) {
 		return found
 	})
 
+	// Damage does not make its files expendable.
+	require.NoError(t, s.end())
+	require.NoError(t, os.Remove(filepath.Join(intact.dir, "LOG-END")))
 	lagging.start()
 	copied.start()
+	s = intact.serve(true)
+	s.awaitWaiting("A contradiction")
 	g.change(cluster.Replace, cluster.Member{ID: intact.id})
 	s.awaitReplaced(intact.id)
-	require.FileExists(t, filepath.Join(intact.dir, "replaced", "1", "IDENTITY"))
+	require.FileExists(t, filepath.Join(intact.dir, "replaced", "1", "KEEP"))
 	eventually(t, "the alarm ends", func() bool { return len(copied.host.Status().Contradictions) == 0 })
 }
 
@@ -240,6 +248,29 @@ func TestAFounderWithItsRealDirectoryStopsTheLaterCluster(t *testing.T) {
 	origin, err := genuine.host.store.Origin()
 	require.NoError(t, err)
 	require.Zero(t, origin.EarlierMember)
+}
+
+func TestARestoredClusterIsNotTheEarlierOne(t *testing.T) {
+	g := replacementGroup(t, 3, 0, nil)
+	file, old := g.leader().save(), g.members[2]
+	old.stop()
+	putBack := old.keepCopy()
+	for _, m := range g.members {
+		m.wipe()
+		_, err := m.restore(file)
+		require.NoError(t, err)
+	}
+	g.start().leader()
+	old.stop()
+	putBack()
+	refusals := strings.Count(g.members[0].logs.String(), "node 3 came back")
+	old.start()
+	eventually(t, "a restored node has dialled it", func() bool {
+		return strings.Count(g.members[0].logs.String(), "node 3 came back") > refusals
+	})
+	old.stop()
+	old.start()
+	require.Empty(t, *old.host.identity.contradictions.Load())
 }
 
 func TestRestoredNodesContinueOnceTheOldFounderHasGone(t *testing.T) {

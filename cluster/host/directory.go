@@ -6,8 +6,10 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+	"github.com/lockstepdb/lockstep/internal/crosscheck"
 )
 
 // directoryCheckInterval is how often a node verifies that data-dir still leads to its directory.
@@ -24,6 +26,14 @@ type directory struct {
 	base vfs.FS // Dependencies.FS; nil: the operating system's
 	path string
 	fs   *vfs.Dir // nil while it is closed
+	last lastProgress
+}
+
+// lastProgress is what the previous node of Serve has made durable, in the directory with that
+// instance. It exposes an earlier copy that was mounted over that directory.
+type lastProgress struct {
+	instance cluster.Instance
+	crosscheck.Progress
 }
 
 // open opens the directory to which the path leads now, unless one is open.

@@ -96,6 +96,30 @@ func TestServeContinuesWithTheDirectoryThatHasAppeared(t *testing.T) {
 	require.NoDirExists(t, filepath.Join(volume, "replaced"))
 }
 
+func TestServeRefusesAnEarlierCopyThatHasAppeared(t *testing.T) {
+	m := replacementGroup(t, 1, 0, nil).members[0]
+	copied, instance := filepath.Join(t.TempDir(), "copy"), m.host.Identity().Instance
+	m.stop()
+	require.NoError(t, os.CopyFS(copied, os.DirFS(m.dir)))
+	s := m.serve(true)
+	s.awaitInstance(instance)
+	arrivals["rename"](t, copied, m.dir)
+	m.awaitAlarm(s.current.Load, cluster.OutdatedDirectory, 0)
+}
+
+func TestANodeWaitsForTheDiskOfItsLog(t *testing.T) {
+	g := replacementGroup(t, 3, 0, nil)
+	m := g.members[2]
+	instance, log, disk := m.host.Identity().Instance, filepath.Join(m.dir, "log"), filepath.Join(t.TempDir(), "disk")
+	m.kill()
+	require.NoError(t, os.Rename(log, disk+".unmounted"))
+	require.NoError(t, os.Symlink(disk, log))
+	s := m.serve(true)
+	s.awaitWaiting("mount that disk")
+	require.NoError(t, os.Rename(disk+".unmounted", disk))
+	s.awaitInstance(instance)
+}
+
 func TestABindMountOfTheSameDirectoryIsNoMove(t *testing.T) {
 	m := replacementGroup(t, 1, 0, nil).members[0]
 	mount(t, "--bind", m.dir, m.dir)

@@ -57,7 +57,8 @@ type Host struct {
 	clock       *clock
 	clockErr    error    // set if the clock can't detect suspends
 	fs          *vfs.Dir // for every file in the data directory
-	ownsFS      bool     // the Host closes fs; otherwise Serve does
+	previous    lastProgress
+	ownsFS      bool // the Host closes fs; otherwise Serve does
 	listeners   Listeners
 	recorder    Recorder
 	security    security
@@ -157,7 +158,7 @@ func openHost(c Config, d Dependencies, dir *directory, a *applicant) (*Host, er
 		return nil, err
 	}
 	h := newHost(c, d, listeners)
-	h.security, h.descriptors, h.applicant = sec, descriptors, a
+	h.security, h.descriptors, h.applicant, h.previous = sec, descriptors, a, dir.last
 	if err := h.open(d, dir); err != nil {
 		listeners.close()
 		return nil, err

@@ -80,6 +80,12 @@ func (i *identity) onRefusal(r *transport.Refusal, hasLeader bool) error {
 	return err
 }
 
+func (i *identity) recordStart() error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return i.rules.RecordStart(time.Now().UnixNano())
+}
+
 // noticeKept ends the alarm about an earlier cluster once `lockstep keep-cluster` has run.
 func (i *identity) noticeKept() {
 	if len(*i.contradictions.Load()) == 0 {

@@ -94,6 +94,15 @@ func (h *Host) recover() (*cluster.Node, error) {
 	if r.Record, err = h.store.LoadRecord(); err != nil {
 		h.log.Warn("the record of the peers' progress is lost: they report it again", "error", err.Error())
 	}
+	id := h.Identity()
+	if id.Instance == h.previous.instance {
+		r.Record.Own = r.Record.Own.Merge(h.previous.Progress)
+	}
+	if id.Join && !read.Restarted {
+		if err := h.identity.recordStart(); err != nil {
+			return nil, err
+		}
+	}
 	for _, text := range read.SnapshotsRejected {
 		h.log.Warn("snapshot passed over", "reason", text)
 	}
@@ -130,6 +139,11 @@ type damageError struct {
 }
 
 func (e *damageError) Error() string {
+	if storage.IsLostEntries(e.cause) {
+		return fmt.Sprintf("%v. The node has recorded that this directory is outdated. Keep every data directory. If "+
+			"the other nodes have a leader and report no diverged logs, run `lockstep member replace %d`; see "+
+			"\"A contradiction\" in docs/operations.md", e.cause, e.node)
+	}
 	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
 		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup; "+
 		"`lockstep backup FILE --data-dir %s` makes one from what is intact here", e.cause, e.node, e.dir)

@@ -101,6 +101,9 @@ func (s *supervisor) run(ctx context.Context, a *applicant) (*Host, error) {
 		<-h.done // started has stopped it
 		err = nil
 	}
+	if r := h.record.Load(); r != nil {
+		s.dir.last = lastProgress{h.Identity().Instance, r.Own}
+	}
 	return h, err
 }
 

@@ -29,7 +29,8 @@ type OldFiles struct {
 	FS      vfs.FS
 	Dir     string
 	Options Options // of the successor's store
-	// Keep is set if the files may be the only copy of a write. Only an operator deletes them.
+	// Keep is set if the files may be the only copy of a write. Only an operator deletes them. The
+	// methods also set it if the files record diverged logs.
 	Keep bool
 	// KeepEarlier is set if SetAside must not delete earlier sets either.
 	KeepEarlier bool
@@ -72,6 +73,7 @@ func (o *OldFiles) Fingerprint() (string, error) {
 // CheckRoom returns an error that says what to do if SetAside or the successor would fail for lack
 // of disk space. Before that, it deletes the store's temporary files. The caller holds the lock.
 func (o *OldFiles) CheckRoom() error {
+	o.Keep = o.Keep || hasDiverged(o.FS, o.Dir)
 	err := o.checkRoom()
 	if err != nil && removeTempFiles(o.FS, o.Dir) == nil {
 		err = o.checkRoom()
@@ -85,22 +87,36 @@ func (o *OldFiles) checkRoom() error {
 	if err != nil {
 		return o.probe() // the free space is unknown, so let the replacement try
 	}
-	// Files on another file system are copied. Linux reports that also for a name without a file.
-	var copied int64
+	var copied, need int64
 	for _, sub := range []string{logDir, snapshotDir} {
-		if errors.Is(o.FS.Rename(path.Join(o.Dir, sub, probeName(0)), path.Join(o.Dir, probeName(0))), syscall.EXDEV) {
-			bytes, _ := storedBytes(o.FS, o.Dir, sub)
-			copied += bytes
+		// A successor starts with one segment, and then receives a snapshot.
+		dir := path.Join(o.Dir, sub)
+		bytes, least := storedBytes(o.FS, o.Dir, sub)
+		if sub == logDir {
+			least = o.Options.WithDefaults().SegmentBytes
 		}
+		if err := makeDir(o.FS, dir); errors.Is(err, fs.ErrExist) {
+			return fmt.Errorf("%s leads nowhere: if it is a link to another disk, mount that disk", dir)
+		}
+		// Files on another file system are copied. Linux reports that also for a name without a
+		// file.
+		if !errors.Is(o.FS.Rename(path.Join(dir, probeName(0)), path.Join(o.Dir, probeName(0))), syscall.EXDEV) {
+			need += least
+			continue
+		}
+		if free, err := o.FS.FreeBytes(dir); err == nil && free+bytes < least {
+			return noRoomError(dir, least-bytes, roomAdvice)
+		}
+		copied += bytes
 	}
 	deletable, err := listDeletable(o.FS, o.Dir)
 	if err != nil {
 		return err
 	}
-	// The reserve counts only next to files that stay: a small disk may always have been below it.
-	need, advice := o.successorBytes(o.Dir, false), "free some space, or enlarge the disk"
+	// More is needed only next to files that stay: a small disk may never have had it.
+	advice := roomAdvice
 	if next, _, _ := nextReplacedDir(o.FS, o.Dir); o.Keep || isKept(o.FS, next) {
-		need = o.successorBytes(o.Dir, true)
+		need = o.successorBytes(o.Dir)
 		advice = "the old files may be the only copy of a write, so they are not deleted: " + advice +
 			", or stop the node and move the directory's contents to another disk"
 	} else {
@@ -110,10 +126,16 @@ func (o *OldFiles) checkRoom() error {
 		need -= setBytes(o.FS, set)
 	}
 	if need = copied + max(need, probeFiles*probeFileBytes); free < need {
-		return fmt.Errorf("the disk of %s has no room for the replacement, which needs %d free bytes: %s",
-			o.Dir, need, advice)
+		return noRoomError(o.Dir, need, advice)
 	}
 	return o.probe()
+}
+
+const roomAdvice = "free some space, or enlarge the disk"
+
+func noRoomError(dir string, need int64, advice string) error {
+	return fmt.Errorf("the disk of %s has no room for the replacement, which needs %d free bytes: %s",
+		dir, need, advice)
 }
 
 // probe creates and removes some files, since free bytes show neither a quota nor a lack of inodes.
@@ -140,16 +162,13 @@ func (o *OldFiles) probe() (err error) {
 func probeName(i int) string { return "PROBE-" + strconv.Itoa(i) + tempSuffix }
 
 // successorBytes estimates the free space that a successor needs, from the files of a predecessor:
-// as much log, a prepared segment, a snapshot and the next one. It adds a segment for data that is
-// in no snapshot yet or, if withReserve is set and that is more, the reserve.
-func (o *OldFiles) successorBytes(set string, withReserve bool) int64 {
+// as much log, a prepared segment, a snapshot and the next one. It adds the reserve, or at least a
+// segment.
+func (o *OldFiles) successorBytes(set string) int64 {
 	options := o.Options.WithDefaults()
 	log, _ := storedBytes(o.FS, set, logDir)
 	_, snapshot := storedBytes(o.FS, set, snapshotDir)
-	margin := options.SegmentBytes
-	if withReserve {
-		margin = max(margin, options.DiskReserveBytes)
-	}
+	margin := max(options.SegmentBytes, options.DiskReserveBytes)
 	return max(log, options.SegmentBytes) + options.SegmentBytes + 2*snapshot + margin
 }
 
@@ -159,7 +178,7 @@ func (o *OldFiles) prune() (deleted []DeletedSet, err error) {
 	if len(all) == 0 || o.KeepEarlier {
 		return nil, err
 	}
-	need := o.successorBytes(all[len(all)-1], true)
+	need := o.successorBytes(all[len(all)-1])
 	sets, err := listDeletable(o.FS, o.Dir)
 	for ; err == nil && len(sets) > 0; sets = sets[1:] {
 		set := DeletedSet{Path: sets[0], Bytes: setBytes(o.FS, sets[0])}

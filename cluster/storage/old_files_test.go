@@ -43,7 +43,7 @@ func requireSets(t *testing.T, fsys vfs.FS, want ...string) {
 func TestOldFilesAreKeptWhileTheSuccessorHasRoom(t *testing.T) {
 	fsys := vfs.NewMem()
 	o := newOldFiles(t, fsys, false)
-	size, need := setBytes(fsys, testDir), o.successorBytes(testDir, true)
+	size, need := setBytes(fsys, testDir), o.successorBytes(testDir)
 	require.Less(t, need, testReserve+2*size)
 	leaveFree(t, fsys, need)
 	kept, deleted, err := o.SetAside()
@@ -82,7 +82,7 @@ func TestAnOutdatedDirectoryIsNeverDeleted(t *testing.T) {
 	want := ownFiles(t, base, testDir)
 	leaveFree(t, base, testReserve)
 	require.ErrorContains(t, o.CheckRoom(), "move the directory's contents to another disk")
-	leaveFree(t, base, o.successorBytes(testDir, true))
+	leaveFree(t, base, o.successorBytes(testDir))
 	require.NoError(t, o.CheckRoom())
 
 	for at, crashed := 1, true; crashed; at++ {

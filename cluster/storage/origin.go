@@ -10,11 +10,13 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// Origin is what a directory records of the empty cluster that its node has founded. Each field is
+// Origin is what a directory records of the beginning of its cluster. Each field is
 // an empty file ORIGIN-<instance>-<field>-<value>, which can't be torn and needs no lock. The name
 // has the instance, because earlier releases leave such files behind for a successor.
 type Origin struct {
-	FoundedAt uint64 // in milliseconds since 1970; 0 if an earlier release has founded the cluster
+	// FoundedAt is when the node founded or joined the cluster, in milliseconds since 1970. It is 0
+	// if an earlier release did that.
+	FoundedAt uint64
 	// EarlierMember is the number of a node that knows this one from an earlier cluster, or 0.
 	// Stopped is set if the node must not serve for that reason.
 	EarlierMember uint64

@@ -7,7 +7,9 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 
+	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/crosscheck"
 )
@@ -43,10 +45,19 @@ func (s *Store) SaveRecord(r *crosscheck.Record) error {
 // LoadRecord returns the last record that was saved. The record is empty if the file is missing,
 // belongs to another directory, or can't be read. The error is then only a warning.
 func (s *Store) LoadRecord() (crosscheck.Record, error) {
-	name := path.Join(s.dir, peersName)
-	f, err := s.fs.Open(name)
+	instance, r, err := readRecord(s.fs, s.dir)
+	if instance != s.owner.instance {
+		return crosscheck.Record{}, err
+	}
+	return r, err
+}
+
+// readRecord returns the record in a directory, and the instance that has saved it.
+func readRecord(fsys vfs.FS, dir string) (instance cluster.Instance, r crosscheck.Record, err error) {
+	name := path.Join(dir, peersName)
+	f, err := fsys.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return crosscheck.Record{}, nil
+		return instance, r, nil
 	}
 	var b []byte
 	if err == nil {
@@ -56,12 +67,15 @@ func (s *Store) LoadRecord() (crosscheck.Record, error) {
 	end := len(b) - crc32.Size
 	switch {
 	case err != nil:
-		return crosscheck.Record{}, &FailedError{Op: "read", File: name, Err: err}
-	case end < 0 || le.Uint32(b[end:]) != crc32.Checksum(b[:end], castagnoli):
-		return crosscheck.Record{}, &CorruptionError{File: name, Reason: "checksum does not match"}
+		return instance, r, &FailedError{Op: "read", File: name, Err: err}
+	case end < len(instance) || le.Uint32(b[end:]) != crc32.Checksum(b[:end], castagnoli):
+		return instance, r, &CorruptionError{File: name, Reason: "checksum does not match"}
 	}
-	if encoded, own := bytes.CutPrefix(b[:end], s.owner.instance[:]); own {
-		return crosscheck.DecodeRecord(encoded), nil
-	}
-	return crosscheck.Record{}, nil
+	return cluster.Instance(b), crosscheck.DecodeRecord(b[len(instance):end]), nil
+}
+
+// hasDiverged reports whether the record in a directory names a peer whose log has diverged.
+func hasDiverged(fsys vfs.FS, dir string) bool {
+	_, r, _ := readRecord(fsys, dir) // a record that can't be read proves nothing
+	return slices.ContainsFunc(r.Peers, func(p crosscheck.Peer) bool { return p.DivergedAt != 0 })
 }

@@ -61,6 +61,7 @@ func SetAside(fsys vfs.FS, dir string) (kept string, err error) {
 // or begun to delete, also with an error.
 func (o *OldFiles) SetAside() (kept string, deleted []DeletedSet, err error) {
 	fsys, dir := o.FS, o.Dir
+	o.Keep = o.Keep || hasDiverged(fsys, dir)
 	if err := MarkLost(fsys, dir); err != nil {
 		return "", nil, err
 	}

@@ -108,7 +108,7 @@ func TestSamplesAreBounded(t *testing.T) {
 func FuzzDecode(f *testing.F) {
 	p, samples := Progress{1, 2, 3, 4, 5}, Samples{{1, 1, 0}, {9, 2, 7}}
 	f.Add((&Report{Own: p, Yours: p, DivergedAt: 3, Replace: true, Samples: samples}).Append(nil))
-	f.Add((&Record{Own: p, Samples: samples, Peers: []Peer{{2, p, 8}}}).Append(nil))
+	f.Add((&Record{Own: p, Samples: samples, Peers: []Peer{{2, p, 8, true}}}).Append(nil))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if r := DecodeReport(b); r != nil {
 			encoded := r.Append(nil)

@@ -38,6 +38,9 @@ type Peer struct {
 	ID uint64
 	Progress
 	DivergedAt uint64 // as in Report; final, since a node's successor has another id
+	// Outdated is set if an applicant with the peer's number has reported that since the peer's
+	// last message.
+	Outdated bool
 }
 
 // Greeting returns the Report for a handshake with the peer.
@@ -76,6 +79,7 @@ func (r *Record) Append(dst []byte) []byte {
 	dst = binary.AppendUvarint(r.Samples.append(r.Own.append(dst)), uint64(len(r.Peers)))
 	for _, p := range r.Peers {
 		dst = binary.AppendUvarint(p.append(binary.AppendUvarint(dst, p.ID)), p.DivergedAt)
+		dst = wire.AppendBool(dst, p.Outdated)
 	}
 	return dst
 }
@@ -85,7 +89,7 @@ func DecodeRecord(b []byte) Record {
 	c := wire.Read(b)
 	r := Record{Own: readProgress(&c), Samples: readSamples(&c)}
 	for range c.Bounded("peers", PeersMax) {
-		r.Peers = append(r.Peers, Peer{ID: c.Number(), Progress: readProgress(&c), DivergedAt: c.Number()})
+		r.Peers = append(r.Peers, Peer{c.Number(), readProgress(&c), c.Number(), c.Bool()})
 	}
 	if c.Failed() {
 		return Record{}

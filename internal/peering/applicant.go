@@ -74,6 +74,7 @@ type Applicant struct {
 type DirectoryState struct {
 	Moved bool   // the path leads to another directory than the one that is locked
 	Files string // from storage.OldFiles.Fingerprint
+	Keep  bool   // that field of storage.OldFiles
 }
 
 // peerReport is what a peer has stated in its last handshake with an Applicant.
@@ -97,7 +98,8 @@ func LookAt(old *storage.OldFiles, moved bool) (*DirectoryState, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &DirectoryState{Files: files}, old.CheckRoom()
+	err = old.CheckRoom()
+	return &DirectoryState{Files: files, Keep: old.Keep}, err
 }
 
 // NewApplicant returns the applicant of a node that can't use its directory because of cause. want
@@ -153,6 +155,9 @@ func (a *Applicant) Hello() Hello {
 func (a *Applicant) Observe(now *DirectoryState, obstacle error) error {
 	if a.obstacle = obstacle; now == nil {
 		return nil
+	}
+	if now.Keep && a.cause != CauseOutdated {
+		a.cause, a.outdated = CauseOutdated, true // it had diverged before it was damaged
 	}
 	previous := a.last
 	a.first, a.last = cmp.Or(a.first, now), now
@@ -285,7 +290,8 @@ func (a *Applicant) Waiting() string {
 		return text
 	case len(members) == 0 && len(a.Peers()) == 0:
 		return "no other node is configured, and none has dialled it: if the cluster has other members, start them; " +
-			"otherwise put this node's directory back, or restore a backup"
+			"otherwise put this node's directory back, or restore a backup; to make one from what is intact here, " +
+			"stop this node and run `lockstep backup FILE --data-dir DIR`"
 	case len(members) == 0:
 		return "no member answers, and only a quorum of the others can replace a node: start them; " + rescue
 	case !requested && len(members) == 1 && len(a.config.Peers) == 2 && len(a.Peers()) == 1:

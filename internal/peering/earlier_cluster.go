@@ -17,6 +17,13 @@ import (
 // youngClusterMillis is the age up to which such a member stops the founders of an empty cluster.
 const youngClusterMillis = 60 * 60 * 1000
 
+// RecordStart records when the directory has become part of its cluster, in nanoseconds on the wall
+// clock. A Formation calls it. The driver calls it at the first start of a node that joins.
+func (i *Identity) RecordStart(wall int64) error {
+	i.origin.FoundedAt = uint64(max(1, wall/1e6))
+	return i.store.AddOrigin(storage.Origin{FoundedAt: i.origin.FoundedAt})
+}
+
 // OnRefusal returns the error with which the node must stop because of the refusal, or nil. If the
 // refusal proves an earlier cluster, it records that in the directory. wall is the wall clock in
 // nanoseconds, and hasLeader says that the node knows a leader.
@@ -63,7 +70,7 @@ func (i *Identity) provesEarlierCluster(r *Refusal, hasLeader bool) bool {
 		// The peer may have joined after this directory was replaced, which then gets no leader.
 		return false
 	}
-	// Founders of both clusters dial each other, and only those of the later one are at fault.
+	// The members of both clusters dial each other, and only the later cluster is at fault.
 	return h.FoundedAt == 0 || h.FoundedAt < i.origin.FoundedAt
 }
 
@@ -89,6 +96,7 @@ func (i *Identity) Contradictions() []cluster.Contradiction {
 
 // earlierClusterError is the error of a founding node whose origin says that it has stopped.
 func earlierClusterError(node uint64, o storage.Origin) error {
-	return fmt.Errorf("%w. %w", OtherInstance(node, o.EarlierMember),
-		cluster.Contradiction{Kind: cluster.EarlierCluster, Peer: o.EarlierMember})
+	r := &Refusal{Code: RefusedInstance, Node: node, By: o.EarlierMember, Text: "it came back with another instance"}
+	return fmt.Errorf("%w, and %w. If the earlier one is right and has a leader, run `lockstep member replace %d`",
+		r, cluster.Contradiction{Kind: cluster.EarlierCluster, Peer: o.EarlierMember}, node)
 }

@@ -82,7 +82,7 @@ type Hello struct {
 	// PredatesReplacement is not sent. It is true if the two fields above were missing.
 	PredatesReplacement bool
 
-	FoundedAt uint64 // see storage.Origin; 0 if the sender has founded no empty cluster
+	FoundedAt uint64 // see storage.Origin
 	// Report is nil if the sender's node does not run, and in earlier releases. An applicant sends
 	// one only to say that it is outdated.
 	Report *crosscheck.Report

@@ -94,11 +94,8 @@ func (i *Identity) meet(node uint64, instance cluster.Instance) error {
 
 // form durably records the founding membership. wall is the wall clock in nanoseconds.
 func (i *Identity) form(wall int64) error {
-	if i.own.Restored == "" {
-		i.origin.FoundedAt = uint64(max(1, wall/1e6))
-		if err := i.store.AddOrigin(i.origin); err != nil {
-			return err
-		}
+	if err := i.RecordStart(wall); err != nil {
+		return err
 	}
 	m := i.foundingMembership()
 	if err := i.store.Form(m); err != nil {
