@@ -88,6 +88,10 @@ func (n *Node) resignIfDiskHangs() {
 		// no voter can prove that its disk works by acknowledging them. Reads wait for those
 		// entries too, so nothing is gained by staying leader.
 		n.stepDown()
+	case !quorate && n.hasUnappliedChange():
+		// The others may be a quorum of the new members, which this leader applies only once its
+		// disk responds. Reads wait for that too.
+		n.stepDown()
 	case !quorate:
 	case to != 0 && len(n.triedTransferees) < hangTransfersMax:
 		n.triedTransferees = append(n.triedTransferees, to)
@@ -96,6 +100,14 @@ func (n *Node) resignIfDiskHangs() {
 	case len(n.triedTransferees) > 0:
 		n.stepDown()
 	}
+}
+
+// hasUnappliedChange reports whether a committed membership change is not applied yet.
+func (n *Node) hasUnappliedChange() bool {
+	applied := n.machine.Applied()
+	return slices.ContainsFunc(n.log.entries, func(e *raftpb.Entry) bool {
+		return e.GetType() == raftpb.EntryConfChangeV2 && applied < e.GetIndex() && e.GetIndex() <= n.commit
+	})
 }
 
 // pickHealthyVoter returns the first voter that could take over now and was not tried before, or 0.
