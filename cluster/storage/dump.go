@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -40,7 +41,7 @@ func Dump(fsys vfs.FS, dir string, w io.Writer, o DumpOptions) error {
 	for _, seq := range r.sequences {
 		d.printSegment(r, seq)
 	}
-	d.printRecovery(&recovery{fs: fsys, dir: dir, owner: id.owner(), options: r.options})
+	d.printRecovery(&recovery{fs: fsys, dir: dir, owner: id.owner(), options: r.options}, id)
 	return d.err
 }
 
@@ -142,8 +143,11 @@ func (d *dumper) printFrame(seq uint64, off int64, h frameHeader, rec decodedRec
 
 // printRecovery runs the read-only steps of recovery. It prints the snapshot files, why any were
 // skipped, and the result that Recover would have.
-func (d *dumper) printRecovery(r *recovery) {
+func (d *dumper) printRecovery(r *recovery, id Identity) {
 	err := r.analyze()
+	if !id.Formed && !id.Join {
+		err = cmp.Or(CheckUnformed(d.fs, d.dir), err)
+	}
 	if end := r.recorded.end; end.seq != 0 {
 		d.printf("%s: the log was durable up to %d@%d\n", endName, end.seq, end.end)
 	}
