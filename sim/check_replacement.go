@@ -298,7 +298,8 @@ func (c *replacementChecker) checkCaughtUp(p *process, successor uint64) {
 	at := slices.IndexFunc(p.node.Status().Peers, func(s cluster.PeerStatus) bool {
 		return s.ID == successor && s.Match >= c.changeIndex
 	})
-	if at < 0 {
+	// A deposed leader may not know of the last change, and can't commit another one.
+	if at < 0 && p.role.Term >= c.w.checks.committed[c.changeIndex].commitTerm {
 		c.w.fail("replacement", "n%d relies on the successor n%d, which has not acknowledged entry %d",
 			p.number, successor, c.changeIndex)
 	}

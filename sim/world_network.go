@@ -199,6 +199,7 @@ func (n *network) send(from *process, m *raftpb.Message) {
 		n.w.emitMessage(trace.Lose, k.from, k.to, k, m)
 		n.w.promptness.disturb(unreachableDelayMax)
 		from.reportUnreachable(k.toID)
+		n.breakLink(k)
 		n.recycle(k)
 		return
 	}
@@ -212,6 +213,14 @@ func (n *network) send(from *process, m *raftpb.Message) {
 		k.copies++
 		n.disturbedUntil = max(n.disturbedUntil, n.w.now+late)
 		n.w.after(late, onPacketArrival, k.to, 0, k)
+	}
+}
+
+// breakLink makes a handshake precede the next message after a lost one, as on a real connection.
+// Only the comparison of diverged logs relies on that; Raft must tolerate any loss.
+func (n *network) breakLink(lost *packet) {
+	if n.w.contradictions.lost {
+		n.w.process(lost.from).links[lost.to-1].incarnation = 0
 	}
 }
 
@@ -321,6 +330,7 @@ func onPacketArrival(w *World, ev *event) {
 		w.emitUndelivered(k, "to a node that is down")
 	case w.network.cut[k.from][k.to] > 0:
 		w.emitUndelivered(k, "on a link that was cut")
+		w.network.breakLink(k)
 	case p.id != k.toID || !p.acceptsPeer(k.sender):
 		w.emitUndelivered(k, "to a node that does not take it")
 	default:
