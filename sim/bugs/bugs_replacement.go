@@ -39,7 +39,7 @@ func successorBugs() []Bug {
 		{
 			Name:  "successor-added-unasked",
 			Title: "a leader adds an applicant that needs an operator's request without one",
-			Edits: []Edit{{file, ` || !automatic && !member.IsBeingReplaced()`, ``}},
+			Edits: []Edit{{file, ` || !automatic && !member.IsBeingReplaced()`, ` || !automatic && !found`}},
 		},
 		{
 			Name:  "successor-added-before-switch",
