@@ -1,7 +1,7 @@
 # With the bug appends-merged-out-of-order of sim/bugs (of two appends that wait to be written the later one is written first)
 # this life fails the check "panic".
 version: 1
-seed: 37
+seed: 38
 profile: standard
 nodes: 3
 safety: 0s

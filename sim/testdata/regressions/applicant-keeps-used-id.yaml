@@ -1,7 +1,7 @@
 # With the bug applicant-keeps-used-id of sim/bugs (an applicant whose random id a member has waits permanently)
 # this run fails the check "liveness".
 version: 1
-seed: 48
+seed: 50
 profile: standard
 nodes: 3
 safety: 17s

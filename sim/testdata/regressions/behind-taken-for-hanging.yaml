@@ -1,7 +1,7 @@
 # With the bug behind-taken-for-hanging of sim/bugs (a leader whose disk does not answer waits for a node that can get no snapshot from it)
 # this run fails the check "stall".
 version: 1
-seed: 76
+seed: 114
 profile: standard
 nodes: 4
 safety: 6.501s

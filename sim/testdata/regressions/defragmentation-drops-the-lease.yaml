@@ -1,7 +1,7 @@
 # With the bug defragmentation-drops-the-lease of sim/bugs (defragmentation copies a version that shares its value, without its lease)
 # this run fails the check "state".
 version: 1
-seed: 200
+seed: 202
 profile: standard
 nodes: 2
 safety: 13s

@@ -1,7 +1,7 @@
 # With the bug entries-cached-before-snapshot of sim/bugs (entries that follow a received snapshot enter the log cache before that snapshot is durable)
 # this run fails the check "panic".
 version: 1
-seed: 20
+seed: 22
 profile: standard
 nodes: 3
 safety: 2.09s

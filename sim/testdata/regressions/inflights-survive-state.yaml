@@ -1,7 +1,7 @@
 # With the bug inflights-survive-state of sim/bugs (messages count as under way after the follower was found to lack them)
 # this run fails the check "promptness".
 version: 1
-seed: 1
+seed: 14
 profile: standard
 nodes: 2
 safety: 2.652s

@@ -1,7 +1,7 @@
 # With the bug late-append-truncates of sim/bugs (a late append removes the entries that came after it)
 # this run fails the check "durability".
 version: 1
-seed: 78
+seed: 141
 profile: standard
 nodes: 4
 safety: 27ms

@@ -1,7 +1,7 @@
 # With the bug lease-kept-in-transfer of sim/bugs (a lease is kept while the leadership is handed over)
 # this life fails the check "lease".
 version: 1
-seed: 262
+seed: 264
 profile: standard
 nodes: 5
 safety: 47.256s

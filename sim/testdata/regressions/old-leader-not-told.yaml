@@ -1,7 +1,7 @@
 # With the bug old-leader-not-told of sim/bugs (a leader of an earlier term is not informed of the later term)
 # this run fails the check "term".
 version: 1
-seed: 132
+seed: 134
 profile: standard
 nodes: 5
 safety: 51.3779s

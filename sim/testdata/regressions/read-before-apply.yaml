@@ -1,7 +1,7 @@
 # With the bug read-before-apply of sim/bugs (a read is released when its index is committed, not when it is applied)
 # this run fails the check "read".
 version: 1
-seed: 7
+seed: 21
 profile: standard
 nodes: 2
 spares: 1

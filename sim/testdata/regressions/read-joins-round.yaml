@@ -1,7 +1,7 @@
 # With the bug read-joins-round of sim/bugs (a read joins the round that is under way)
 # this life fails the check "read".
 version: 1
-seed: 194
+seed: 248
 profile: standard
 nodes: 2
 safety: 15ms

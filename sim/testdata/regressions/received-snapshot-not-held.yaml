@@ -1,7 +1,7 @@
 # With the bug received-snapshot-not-held of sim/bugs (newer snapshots drive the file of one out whose mark is about to be written)
 # this life fails the check "panic".
 version: 1
-seed: 133
+seed: 134
 profile: standard
 nodes: 5
 spares: 2

@@ -1,7 +1,7 @@
 # With the bug replacement-switches-despite-older-member of sim/bugs (the switch for a replacement ignores the members of an older release)
 # this run fails the check "release".
 version: 1
-seed: 685
+seed: 718
 profile: standard
 nodes: 3
 safety: 3.570595s

@@ -1,7 +1,7 @@
 # With the bug skipped-requests-refused of sim/bugs (requests among the entries that a snapshot skips are told as refused)
 # this life fails the check "answer".
 version: 1
-seed: 85
+seed: 95
 profile: standard
 nodes: 4
 safety: 8.770902s

@@ -1,7 +1,7 @@
 # With the bug slow-node-campaigns-first of sim/bugs (a slow node campaigns as early as any other)
 # this run fails the check "slowness".
 version: 1
-seed: 215
+seed: 230
 profile: standard
 nodes: 5
 safety: 6.503s

@@ -1,7 +1,7 @@
 # With the bug slow-node-chosen of sim/bugs (a transfer without a target may choose a slow node)
 # this run fails the check "slowness".
 version: 1
-seed: 38
+seed: 40
 profile: standard
 nodes: 5
 safety: 15.667s

@@ -1,7 +1,7 @@
 # With the bug slow-without-comparison of sim/bugs (a delay above the margin counts as slow, even if all nodes have it)
 # this run fails the check "slowness".
 version: 1
-seed: 3
+seed: 172
 profile: standard
 nodes: 3
 safety: 6.084s

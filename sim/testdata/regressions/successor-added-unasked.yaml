@@ -1,7 +1,7 @@
 # With the bug successor-added-unasked of sim/bugs (a leader adds an applicant that needs an operator's request without one)
 # this run fails the check "replacement".
 version: 1
-seed: 1
+seed: 55
 profile: standard
 nodes: 3
 safety: 997ms

@@ -1,7 +1,7 @@
 # With the bug unknown-sent-again of sim/bugs (a client without a session sends a write again whose outcome it does not know)
 # this life fails the check "exactly once".
 version: 1
-seed: 121
+seed: 123
 profile: standard
 nodes: 3
 safety: 6.146s

@@ -1,7 +1,7 @@
 # With the bug vote-for-shorter-log of sim/bugs (a vote is given to a candidate whose log lacks entries)
 # this life fails the check "leader completeness".
 version: 1
-seed: 134
+seed: 135
 profile: standard
 nodes: 6
 safety: 59.062s

@@ -1,7 +1,7 @@
 # With the bug waiting-requests-wait-for-tick of sim/bugs (requests that wait for a leader are dispatched at the next tick, not when it is known)
 # this run fails the check "promptness".
 version: 1
-seed: 21
+seed: 26
 profile: standard
 nodes: 3
 safety: 0s
