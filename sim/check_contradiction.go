@@ -79,8 +79,8 @@ func (c *contradictionChecker) checkStep(p *process, commit uint64, events []clu
 	if at := before + p.fork; min(before, p.fork) == 0 && at != 0 && at <= commit {
 		w.fail("contradiction", "n%d gives up its committed entry %d for another log", p.number, at)
 	}
-	// In a term that has had two leaders, raft takes an uncommitted entry for the other leader's. The
-	// nodes notice that only once it is committed.
+	// In a term that has had two leaders, raft takes an uncommitted entry for the other leader's.
+	// The nodes notice that only once it is committed.
 	if l := w.process(p.role.Leader); l == nil || l.fork == p.fork {
 		p.ownCommit = p.node.Marks().Commit
 	}
@@ -112,7 +112,7 @@ func (c *contradictionChecker) checkAlarms() {
 	w.finished = true
 	for _, p := range w.processes {
 		if p.up && p.greeted {
-			w.fail("contradiction", "n%d serves an empty cluster, though a member of the earlier one has greeted it", p.number)
+			w.fail("contradiction", "n%d serves an empty cluster, though an earlier member has greeted it", p.number)
 		}
 		for _, q := range w.processes {
 			switch at := p.conflict(q); {
@@ -120,14 +120,15 @@ func (c *contradictionChecker) checkAlarms() {
 			case p.reports(q.id):
 				w.probe(probeDiverged)
 			default:
-				w.fail("contradiction", "n%d does not report that its entry %d differs from that of n%d", p.number, at, q.number)
+				w.fail("contradiction", "n%d does not report that its entry %d differs from that of n%d",
+					p.number, at, q.number)
 			}
 		}
 	}
 }
 
-// checkNoFalseAlarm returns the contradictions of a running node, and verifies that a fault explains
-// each.
+// checkNoFalseAlarm returns the contradictions of a running node, and verifies that a fault
+// explains each.
 func (c *contradictionChecker) checkNoFalseAlarm(p *process) []cluster.Contradiction {
 	alarms := append(p.node.Status().Contradictions, p.identity.Contradictions()...)
 	for _, alarm := range alarms {
@@ -158,8 +159,7 @@ func (c *contradictionChecker) checkStart(p *process) {
 // stopForContradiction reports whether a node's fatal error is an operator's choice between two
 // diverged logs. If so, the process exits.
 func (p *process) stopForContradiction(err error) bool {
-	if _, ok := errors.AsType[cluster.Contradiction](err); !ok || !slices.ContainsFunc(p.w.plan.Operations,
-		func(o plan.Operation) bool { return o.Do == plan.Replace && o.Node == int(p.configured) }) {
+	if _, ok := errors.AsType[cluster.Contradiction](err); !ok || !p.isReplacedByPlan() {
 		return false
 	}
 	p.w.probe(probeDivergedReplaced)
@@ -167,7 +167,23 @@ func (p *process) stopForContradiction(err error) bool {
 	return true
 }
 
-// checkFounderStop verifies that a founder that stops for an earlier cluster is not of that cluster.
+// checkReplacement verifies that only an operator gives up a node that its leader knows as
+// diverged.
+func (c *contradictionChecker) checkReplacement(p *process) {
+	if l := c.w.leader(); c.lost && l != nil && l.reports(p.id) && !p.isReplacedByPlan() {
+		c.w.fail("contradiction", "n%d has diverged, and is replaced without an operator", p.number)
+	}
+}
+
+// isReplacedByPlan reports whether an operator asks for the node's replacement.
+func (p *process) isReplacedByPlan() bool {
+	return p.w.healed || slices.ContainsFunc(p.w.plan.Operations, func(o plan.Operation) bool {
+		return o.Do == plan.Replace && o.Node == int(p.configured)
+	})
+}
+
+// checkFounderStop verifies that a founder that stops for an earlier cluster is not of that
+// cluster.
 func (c *contradictionChecker) checkFounderStop(p *process, err error) {
 	if c.w.probe(probeFounderStopped); c.w.founding.isFounder(p) {
 		c.w.fail("contradiction", "n%d has the data of the first cluster, and stops: %v", p.number, err)

@@ -56,7 +56,7 @@ func (p *process) checkDump(prediction string, r *cluster.Recovered, err error) 
 		want = fmt.Sprintf("term %d vote %d commit %d; snapshot %d/%d;",
 			r.HardState.Term, r.HardState.Vote, r.HardState.Commit, r.Snapshot.Index, r.Snapshot.Term)
 	case p.corruption != nil && p.corruption.explains(err) && p.hasIdentity() &&
-		!errors.As(err, new(*peering.DirectoryError)): // a dump does not know whose directory it expects
+		!errors.As(err, new(*peering.DirectoryError)): // a dump expects no particular node
 		want = refusalOf(err)
 		p.w.probe(probeDumpOfDamage)
 	}

@@ -14,8 +14,9 @@ var probeFullHandOver = newRareProbe("full leader hands over", "a leader transfe
 // acted on that for the first time.
 const fullElections = 8
 
-// checkFullLeader verifies that a leader whose disk is full hands over exactly if a quorum has room.
-// It does so only in plans in which disks fill up once, at one time, and nothing else goes wrong.
+// checkFullLeader verifies that a leader whose disk is full hands over exactly if a quorum has
+// room. It does so only in plans in which disks fill up once, at one time, and nothing else goes
+// wrong.
 func (c *slowNodeChecker) checkFullLeader(p *process, s *slowState, status *cluster.Status) {
 	w := c.w
 	if p.lowDisk == 0 || w.plan.Spares+len(w.plan.Releases.Nodes) > 0 || w.plan.Network.LossPPM > 0 {

@@ -23,8 +23,8 @@ var (
 )
 
 // checkStartAfterLoss verifies that a node which has started despite the damage r has lost nothing,
-// unless it can't know of the loss. It has started from the snapshot with that index, and epoch counts
-// its starts.
+// unless it can't know of the loss. It has started from the snapshot with that index, and epoch
+// counts its starts.
 func (p *process) checkStartAfterLoss(r *corruption, snapshot, epoch uint64) {
 	w, now, before := p.w, &p.durable, r.before
 	now.reset()
@@ -78,8 +78,8 @@ func isReport(m *raftpb.Message) bool {
 }
 
 // checkReports follows the reports in a node's step, without decoding them. If Raft does not
-// tolerate what the node has lost, it may ask for pre-votes, which changes nothing. If it does more,
-// a peer must not have warned it, and the guarantees end.
+// tolerate what the node has lost, it may ask for pre-votes, which changes nothing. If it does
+// more, a peer must not have warned it, and the guarantees end.
 func (p *process) checkReports(events []cluster.Event, e *cluster.Effects) {
 	w := p.w
 	for i := range events {
@@ -95,7 +95,8 @@ func (p *process) checkReports(events []cluster.Event, e *cluster.Effects) {
 	takesPart := e.Role != nil && e.Role.State == cluster.Leader
 	for _, m := range e.Messages {
 		if !isReport(m) {
-			takesPart = takesPart || m.GetType() != raftpb.MsgPreVote && m.GetType() != cluster.MsgHealth && !m.GetReject()
+			takesPart = takesPart ||
+				m.GetType() != raftpb.MsgPreVote && m.GetType() != cluster.MsgHealth && !m.GetReject()
 			continue
 		}
 		// The checker's view is that from before this step.

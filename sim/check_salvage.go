@@ -22,7 +22,8 @@ func (p *process) checkSalvage(disk *vfs.Mem) {
 	chain := c.committed[index].chain
 	for _, e := range s.Entries {
 		index, chain = index+1, extendChain(chain, entryIDOf(e), e.GetType())
-		if chain != c.chains[logPosition{index, e.GetTerm()}] || index <= s.Commit && chain != c.committed[index].chain {
+		if chain != c.chains[logPosition{index, e.GetTerm()}] ||
+			index <= s.Commit && chain != c.committed[index].chain {
 			p.w.fail("salvage", "the intact part of n%d has a wrong log up to entry %d", p.number, index)
 		}
 	}

@@ -123,7 +123,7 @@ func (p *process) damageFile(how string, earlier *vfs.Mem, random *plan.Stream) 
 func listFiles(m *vfs.Mem, dirs ...string) (files []string) {
 	for _, dir := range dirs {
 		for _, name := range m.DurableNames(nil, dir) {
-			if _, err := m.ReadFile(path.Join(dir, name)); err == nil { // otherwise it is a directory
+			if _, err := m.ReadFile(path.Join(dir, name)); err == nil { // not a directory
 				files = append(files, path.Join(dir, name))
 			}
 		}

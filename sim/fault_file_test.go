@@ -24,7 +24,8 @@ func TestEachDamageToAFileIsRefusedOrHarmless(t *testing.T) {
 		if part == plan.FileExtended {
 			probes = []string{"node started despite a damaged file"}
 		}
-		requireProbes(t, func(seed uint64) *plan.Plan { return lagPlan(seed, plan.DamageFile, part, 2*second) }, probes...)
+		requireProbes(t, func(seed uint64) *plan.Plan { return lagPlan(seed, plan.DamageFile, part, 2*second) },
+			probes...)
 	}
 }
 

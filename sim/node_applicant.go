@@ -67,7 +67,8 @@ func (p *process) superviseRestart() {
 	p.after(p.random.Between(200_000_000, 2_000_000_000), onStart, nil)
 }
 
-// apply makes the process an applicant with a new instance, after the node has stopped with failure.
+// apply makes the process an applicant with a new instance, after the node has stopped with
+// failure.
 func (p *process) apply(failure error, cause peering.Cause, proven bool) {
 	w, want := p.w, p.newIdentity()
 	want.Instance = p.drawInstance()
@@ -78,7 +79,9 @@ func (p *process) apply(failure error, cause peering.Cause, proven bool) {
 		p.lastApplied = want.Instance
 	}
 	automatic := w.plan.Replacement == plan.AutomaticReplacement
-	a := &applicant{Applicant: peering.NewApplicant(p.peeringConfig(), want, cause, automatic), failure: failure, cause: cause}
+	a := &applicant{
+		Applicant: peering.NewApplicant(p.peeringConfig(), want, cause, automatic), failure: failure, cause: cause,
+	}
 	a.SetFailure(failure, storage.Identity{})
 	a.disk, a.old = p.disk.mem, storage.OldFiles{
 		FS: volume{p.disk.mem, p}, Dir: dataDir, Options: p.storageOptions(), Keep: cause == peering.CauseOutdated,
@@ -180,6 +183,7 @@ func onApplicantAccepted(w *World, ev *event) {
 	}
 	id, fsys := p.applicant.Identity(), volume{p.disk.mem, p}
 	w.replacements.checkMayMoveFiles(p, id)
+	w.contradictions.checkReplacement(p)
 	p.emitApplicant("sets its files aside")
 	old := p.disk.mem.Crash(onlySynced)
 	p.rememberFiles()

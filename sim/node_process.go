@@ -123,8 +123,8 @@ type directoryState struct {
 	mustStop   bool
 	stopped    bool // the node has stopped because of this directory, and must not run again
 	greeted    bool // a member of an earlier cluster has greeted the node that founded a new one
-	// fork is the first index at which the log differs from the one that the cluster has lost, or 0.
-	// snapshotFork is the same for the sender of the last snapshot.
+	// fork is the first index at which the log differs from the one that the cluster has lost, or
+	// 0. snapshotFork is the same for the sender of the last snapshot.
 	fork, snapshotFork uint64
 	ownCommit          uint64 // the commit index, unless the leader of another log has raised it
 	// saved and alarms are what the node had heard and reported when it last saved its record.

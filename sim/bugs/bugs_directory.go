@@ -137,6 +137,11 @@ func contradictionBugs() []Bug {
 			Edits: []Edit{{crosscheckFile, `e.peer(p.ID).Peer = p`, `e.peer(p.ID).Progress = p.Progress`}},
 		},
 		{
+			Name:  "diverged-node-replaced-unasked",
+			Title: "a diverged node that is then damaged is replaced without an operator",
+			Edits: []Edit{{"cluster/replacement.go", ` && !n.evidence.hasDiverged(member.ID)`, ``}},
+		},
+		{
 			Name:  "stopped-founder-restarts",
 			Title: "a founder that has stopped for an earlier cluster serves again after a restart",
 			Edits: []Edit{{"internal/peering/directory.go", `if origin.Stopped {`, `if origin.Stopped && origin.Kept {`}},

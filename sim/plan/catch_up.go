@@ -13,7 +13,8 @@ func (p *Plan) catchUpTime() Duration {
 		all += Duration(p.expectedEntries()/entriesWithin(n.MessageBytes)/n.Inflight) * p.roundTrip()
 	}
 	if chunk := int(n.Knobs.SnapshotChunkBytes); chunk > 0 {
-		// A snapshot travels one chunk at a time. A few of them hold a quarter of all written values.
+		// A snapshot travels one chunk at a time. A few of them hold a quarter of all written
+		// values.
 		all += Duration(len(p.Operations)*p.Clients.Padding/4/chunk) * (p.Network.LatencyMin + p.Network.LatencyMax) / 2
 	}
 	all += Duration(p.expectedEntries()) * entryPrices * (p.Cost.Key + p.Cost.Event)

@@ -120,9 +120,10 @@ func (d *generator) forkLog() Duration {
 	if d.Below(2) == 0 { // the next term is used twice
 		d.addOperatorAction(copied+d.duration(0, second), Transfer, pick(d, 1, 3))
 	}
-	for _, span := range [][2]Duration{{0, copied}, {copied, restored}, {restored, returns}, {returns, returns + 4*second}} {
+	times := []Duration{0, copied, restored, returns, returns + 4*second}
+	for i := range len(times) - 1 {
 		for range pick(d, 1, 4, 30) {
-			d.addPut(d.duration(span[0], span[1]))
+			d.addPut(d.duration(times[i], times[i+1]))
 		}
 	}
 	if d.Below(3) == 0 {
@@ -142,7 +143,7 @@ func (d *generator) wipeFounders() Duration {
 	for n := 1; n <= p.Nodes; n++ {
 		p.Faults = append(p.Faults, Fault{At: wiped, For: 10 * milli, Do: Wipe, Node: Number(n), Beyond: true})
 	}
-	if p.Replacement != "" && d.Below(2) == 0 { // a founder of the first cluster meets those of the second
+	if p.Replacement != "" && d.Below(2) == 0 { // founders of both clusters meet
 		p.Faults = append(p.Faults, Fault{At: returns - second/4, Do: OldDirectory, Node: "1"})
 	}
 	for range 10 {

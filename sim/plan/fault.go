@@ -132,8 +132,8 @@ const (
 	// an empty Peer picks a random node.
 	SwapDisks Kind = "swap-disks"
 	// OldDirectory [Node, Part] brings back a directory that was wiped or set aside, instead of the
-	// current one. It is skipped if too few voters would keep their data. With PartLate, a node that
-	// waits for its replacement keeps running.
+	// current one. It is skipped if too few voters would keep their data. With PartLate, a node
+	// that waits for its replacement keeps running.
 	OldDirectory Kind = "old-directory"
 	// Rewind [Node] copies the directory. After For, Node loses power and restarts from that copy.
 	// It is skipped if too few voters would keep their data.
