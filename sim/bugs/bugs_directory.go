@@ -139,7 +139,11 @@ func contradictionBugs() []Bug {
 		{
 			Name:  "diverged-node-replaced-unasked",
 			Title: "a diverged node that is then damaged is replaced without an operator",
-			Edits: []Edit{{"cluster/replacement.go", ` && !n.evidence.hasDiverged(member.ID)`, ``}},
+			Edits: []Edit{ // either of the two rules prevents the harm
+				{"cluster/replacement.go", ` && !n.evidence.hasDiverged(member.ID)`, ``},
+				{"cluster/storage/old_files.go", `	o.Keep = o.Keep || hasDiverged(o.FS, o.Dir)
+	err := o.checkRoom()`, `	err := o.checkRoom()`},
+			},
 		},
 		{
 			Name:  "stopped-founder-restarts",

@@ -1,7 +1,7 @@
 # With the bug diverged-node-replaced-unasked of sim/bugs (a diverged node that is then damaged is replaced without an operator)
 # this run fails the check "contradiction".
 version: 1
-seed: 2
+seed: 3
 profile: standard
 nodes: 3
 safety: 16s
@@ -24,9 +24,9 @@ disk:
   sync_max: 1ms
 clients:
   count: 1
-  pipeline: 1
+  pipeline: 4
   sessions: true
-  attempt: 2s
+  attempt: 200ms
   deadline: 3s
 replacement: automatic
 diverges: true
