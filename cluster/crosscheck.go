@@ -195,6 +195,16 @@ func (n *Node) stopIfOutdated(witness uint64, earlier crosscheck.Progress) {
 
 func (n *Node) compareSamples(peer uint64, theirs crosscheck.Samples) {
 	n.noteDivergence(peer, n.evidence.sampler.Newest(crosscheck.SamplesMax).Conflict(theirs))
+	// A leader has written all entries of its term, so its log has them even before it commits
+	// them. Otherwise the term has had two leaders, whose entries raft can't distinguish.
+	for _, s := range theirs {
+		if n.role.State != Leader || s.Term != n.term || s.Index <= n.log.offset {
+			continue
+		}
+		if e, err := n.log.Entries(s.Index, s.Index+1, 0); err != nil || !s.Matches(e[0].GetTerm(), e[0].GetData()) {
+			n.noteDivergence(peer, s.Index)
+		}
+	}
 }
 
 // noteDivergence records that the peer's log differs from this node's at index, unless that is 0.

@@ -171,6 +171,22 @@ func TestAnAcknowledgementThatIsNotInTheLeadersLogIsAContradiction(t *testing.T)
 	}
 }
 
+func TestALeaderNoticesThatItsTermHasHadAnotherLeader(t *testing.T) {
+	for _, uncommitted := range []int{0, 30} {
+		s := newFork(t, func(c *Config) { c.AppendsInflightMax, c.EntryCommandsMax = 100, 1 })
+		s.electWith(3, 2)
+		for i := range uncommitted {
+			s.put(3, uint64(100+i), "other")
+			s.persistFirst(3, len(s.nodes[3].appends))
+		}
+		report := s.nodes[1].node.Record().Greeting(3)
+		require.Zero(t, s.nodes[3].node.Record().Samples.Conflict(report.Samples))
+		s.greet(1, 3)
+		s.greet(3, 1)
+		s.requireDiverged(1, 3)
+	}
+}
+
 func TestASnapshotNeverReplacesADivergedLog(t *testing.T) {
 	s := newFork(t, func(c *Config) { c.SnapshotEntries, c.TailEntries = 5, 2 })
 	s.electWith(3, 2)

@@ -312,7 +312,7 @@ func TestFileFaults(t *testing.T) {
 					continue // there is no such fault: the file is empty, or has only one version
 				}
 				if want == "outdated" && h.third.roles()[role] != files.roles()[role] {
-					want = "damaged" // node 3's segment has another number, which is checked before its owner
+					want = "damaged" // the segment's number is checked before its owner
 				}
 				running <- struct{}{}
 				cases.Go(func() {

@@ -118,7 +118,7 @@ func (s Samples) append(dst []byte) []byte {
 
 func readSamples(c *wire.Reader) (s Samples) {
 	for i := range c.Bounded("samples", SamplesMax) {
-		s = append(s, Sample{c.Number(), c.Number(), uint32(c.Bounded("checksum", math.MaxUint32))})
+		s = append(s, Sample{c.Bounded("index", math.MaxInt64), c.Number(), uint32(c.Bounded("checksum", math.MaxUint32))})
 		if i > 0 && s[i].Index <= s[i-1].Index {
 			c.Fail("samples out of order")
 			return nil

@@ -15,6 +15,11 @@ type Sample struct {
 	Checksum    uint32 // of the entry's data; 0 if it was not computed
 }
 
+// Matches reports whether the sample may be of an entry with that term and data.
+func (s Sample) Matches(term uint64, data []byte) bool {
+	return s.Term == term && (s.Checksum == 0 || s.Checksum == checksum(data))
+}
+
 // Samples lists committed entries by ascending index. A list is never modified, only appended to.
 type Samples []Sample
 
@@ -47,6 +52,8 @@ type Sampler struct {
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
+func checksum(data []byte) uint32 { return crc32.Checksum(data, castagnoli) | 1 }
+
 // Add takes a committed entry, or with nil data the last entry of a snapshot. It ignores an entry
 // that is not the newest.
 func (s *Sampler) Add(index, term uint64, data []byte) {
@@ -61,7 +68,7 @@ func (s *Sampler) Add(index, term uint64, data []byte) {
 	switch index - s.first {
 	case 0, 1, 2, 4, 16, 256:
 		if len(data) > 0 {
-			s.head.Checksum = crc32.Checksum(data, castagnoli) | 1
+			s.head.Checksum = checksum(data)
 		}
 		s.keepHead()
 	}

@@ -249,7 +249,8 @@ func (a *Applicant) Waiting() string {
 	for _, r := range a.reports {
 		name := fmt.Sprint(r.number)
 		switch {
-		case (r.applies || r.empty) && !a.isConfigured(r.number): // it may be a learner, or not added yet
+		case (r.applies || r.empty) && !a.isConfigured(r.number):
+			// It may be a learner, or not added yet.
 		case r.older:
 			older = append(older, name)
 		case r.applies || r.empty:

@@ -126,6 +126,11 @@ func contradictionBugs() []Bug {
 			Edits: []Edit{{samples, `a.Checksum != b.Checksum && `, `a.Checksum == 2 && `}},
 		},
 		{
+			Name:  "second-leader-unnoticed",
+			Title: "a leader compares a peer's samples of its own term only with its committed entries",
+			Edits: []Edit{{crosscheckFile, `|| s.Index <= n.log.offset {`, `|| s.Index > 0 {`}},
+		},
+		{
 			Name:  "foreign-acknowledgement-counted",
 			Title: "a leader counts the acknowledgement of an entry that it does not have",
 			Edits: []Edit{{crosscheckFile, `if m.GetReject() || m.GetTerm() != n.term || n.role.State != Leader {`,
