@@ -142,7 +142,8 @@ func (e *damageError) Error() string {
 	if storage.IsLostEntries(e.cause) {
 		return fmt.Sprintf("%v. The node has recorded that this directory is outdated. Keep every data directory. If "+
 			"the other nodes have a leader and report no diverged logs, run `lockstep member replace %d`; see "+
-			"\"A contradiction\" in docs/operations.md", e.cause, e.node)
+			"\"A contradiction\" in docs/operations.md. `lockstep backup FILE --data-dir %s` saves what is here",
+			e.cause, e.node, e.dir)
 	}
 	return fmt.Sprintf("%v. Nothing was changed. Acknowledged writes may be missing here, so replace this node: "+
 		"run `lockstep member replace %d`. If the cluster has no other node, restore a backup; "+

@@ -80,14 +80,21 @@ func checkMissingIdentity(fsys vfs.FS, dir string, id Identity) error {
 // of a node that has never voted.
 func CheckUnformed(fsys vfs.FS, dir string) error {
 	r := &recovery{fs: fsys, dir: dir}
-	if r.listSegments() != nil || slices.Max(r.sequences) == 1 { // every start begins a new segment
+	// Every start begins a new segment.
+	switch err := r.listSegments(); {
+	case IsDamage(err), err == nil && slices.Max(r.sequences) == 1:
 		return nil
+	case err != nil:
+		return err
 	}
-	id, idErr := readIdentity(fsys, dir)
-	if newest, err := peekSegment(fsys, dir, slices.Max(r.sequences)); err == nil && idErr == nil {
-		if err := newest.owner.check(newest.path, id.owner()); err != nil {
-			return err // another node's log is no damage, and may be its only copy
-		}
+	id, err := readIdentity(fsys, dir)
+	if err != nil {
+		return err
+	}
+	// Another node's log is no damage, and may be its only copy. Neither is a read that fails.
+	r.owner = id.owner()
+	if _, err := r.readHead(slices.Max(r.sequences)); err != nil {
+		return err
 	}
 	return &CorruptionError{
 		File: path.Join(dir, identityName), Reason: "it is from before the cluster formed, but the log is from after",

@@ -52,6 +52,10 @@ func TestOperations(t *testing.T) {
 	}
 	s.follow("Restore", 1, 2, 3)
 	require.Equal(t, "two", strings.TrimSpace(s.run(s.workstation, "lockstep kv get a")))
+	s.follow("Diverged logs", 1)
+	s.run(s.machines[0], "lockstep restore side-1.lockstep --check")
+	s.run(s.machines[0], "mv node node.second")
+	s.follow("Restore more than once", 1)
 
 	for _, step := range s.steps {
 		require.True(t, s.followed[step.Heading] || step.Heading == "Operations", "the test does not follow %s", step)

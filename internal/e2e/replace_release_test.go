@@ -15,10 +15,15 @@ import (
 func TestReplacementWaitsForAMemberOfTheSecondRelease(t *testing.T) {
 	long(t)
 	m := newMixed(t)
-	m.run(1, buildRelease(t, secondRelease))
-	m.run(2, binary)
-	m.run(3, binary)
+	// A cluster that this build has founded would switch by itself once all members are upgraded.
+	for id, old := 1, buildRelease(t, secondRelease); id <= 3; id++ {
+		m.run(id, old)
+	}
 	m.put(3, "k", "v")
+	m.has("k", "v", 1, 2, 3)
+	m.stop(2)
+	m.run(2, binary)
+	m.has("k", "v", 2)
 	m.stop(3)
 	require.NoError(t, os.RemoveAll(filepath.Join(m.dir, "3")))
 	m.run(3, binary)

@@ -90,6 +90,15 @@ func outdatedBugs() []Bug {
 				`if !absent && !found.Formed && found.Join {`}},
 		},
 		{
+			Name:  "unreadable-identity-taken-for-damage",
+			Title: "a founding node calls its identity damaged if it fails to read it",
+			Edits: []Edit{{"cluster/storage/damage.go", `		return err
+	}
+	// Another node's log`, `		return &CorruptionError{File: dir, Reason: "unreadable"}
+	}
+	// Another node's log`}},
+		},
+		{
 			Name:  "late-volume-ignored",
 			Title: "an applicant does not notice that its directory has arrived",
 			Edits: []Edit{{applicant, `case !now.Moved && *now == *a.first:`, `case now.Moved || *now == *a.first:`}},
