@@ -81,12 +81,15 @@ func (s *stageTracker) writeStages(began time.Time, index uint64, now time.Time)
 	s.mu.Lock()
 	appended, durable, committed := s.appended.timeOf(index), s.durable.timeOf(index), s.committed.timeOf(index)
 	s.mu.Unlock()
-	if appended.IsZero() || durable.IsZero() || committed.IsZero() {
+	if appended.IsZero() || committed.IsZero() {
 		return nil
 	}
 	ready := durable
 	if committed.After(durable) {
 		ready = committed
+	}
+	if durable.IsZero() {
+		durable = now // the followers were a quorum, and this node's sync has not returned yet
 	}
 	return []tracing.Stage{
 		{Name: "queue", Begin: began, End: appended},

@@ -21,6 +21,7 @@ import (
 	"google.golang.org/protobuf/encoding/prototext"
 
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -157,6 +158,17 @@ const (
 	secret       = "neither-key-nor-value"
 )
 
+func TestAWriteHasItsStagesBeforeTheLeadersSync(t *testing.T) {
+	var s stageTracker
+	at := func(ms int64) time.Time { return time.UnixMilli(ms) }
+	s.appended.add(7, at(2))
+	s.committed.add(7, at(3))
+	require.Equal(t, []tracing.Stage{
+		{Name: "queue", Begin: at(1), End: at(2)}, {Name: "append", Begin: at(2), End: at(4)},
+		{Name: "replicate", Begin: at(2), End: at(3)}, {Name: "apply", Begin: at(3), End: at(4)},
+	}, s.writeStages(at(1), 7, at(4)))
+}
+
 // One trace shows a write on both nodes that had it: the follower that a client put to, and the
 // leader.
 func TestATraceShowsAWriteOnItsWay(t *testing.T) {
@@ -195,8 +207,11 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	}
 	require.Equal(t, stages["queue"].EndTimeUnixNano, stages["append"].StartTimeUnixNano)
 	require.Equal(t, stages["append"].StartTimeUnixNano, stages["replicate"].StartTimeUnixNano)
-	require.Equal(t, max(stages["append"].EndTimeUnixNano, stages["replicate"].EndTimeUnixNano),
-		stages["apply"].StartTimeUnixNano)
+	ready := max(stages["append"].EndTimeUnixNano, stages["replicate"].EndTimeUnixNano)
+	if stages["append"].EndTimeUnixNano == stages["apply"].EndTimeUnixNano { // the leader's sync came last
+		ready = stages["replicate"].EndTimeUnixNano
+	}
+	require.Equal(t, ready, stages["apply"].StartTimeUnixNano)
 	require.LessOrEqual(t, stages["apply"].EndTimeUnixNano, stages["write"].EndTimeUnixNano)
 }
 
