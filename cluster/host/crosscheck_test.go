@@ -172,10 +172,10 @@ func awaitServing(all []*served) {
 	}
 }
 
-func (s *served) addOrigin(o storage.Origin) {
-	id, err := storage.Inspect(vfs.OS(), s.dir)
-	require.NoError(s.t, err)
-	require.NoError(s.t, storage.AddOrigin(vfs.OS(), s.dir, id.Instance, o))
+func (m *member) addOrigin(o storage.Origin) {
+	id, err := storage.Inspect(vfs.OS(), m.dir)
+	require.NoError(m.t, err)
+	require.NoError(m.t, storage.AddOrigin(vfs.OS(), m.dir, id.Instance, o))
 }
 
 func TestWipedFoundersStopUntilAnOperatorKeepsTheirCluster(t *testing.T) {
@@ -209,12 +209,16 @@ func TestWipedFoundersStopUntilAnOperatorKeepsTheirCluster(t *testing.T) {
 
 func TestFoundersOfAnOldClusterOnlyRaiseTheAlarm(t *testing.T) {
 	all, later := secondCluster(t, 2)
-	for i, s := range all {
-		require.NoError(t, s.end())
-		founded, _ := filepath.Glob(filepath.Join(s.dir, "ORIGIN-*-founded-*"))
+	backdate := func(m *member, age time.Duration) {
+		founded, _ := filepath.Glob(filepath.Join(m.dir, "ORIGIN-*-founded-*"))
 		require.Len(t, founded, 1)
 		require.NoError(t, os.Remove(founded[0]))
-		s.addOrigin(storage.Origin{FoundedAt: uint64(time.Now().Add(-61 * time.Minute).UnixMilli())})
+		m.addOrigin(storage.Origin{FoundedAt: uint64(time.Now().Add(-age).UnixMilli())})
+	}
+	backdate(later, 2*time.Hour)
+	for i, s := range all {
+		require.NoError(t, s.end())
+		backdate(s.member, 61*time.Minute)
 		all[i] = s.serve(true)
 	}
 	later.start()

@@ -27,7 +27,7 @@ var fileFaults = []string{"missing", "cut", "zeroed", "tail zeroed", "extended",
 
 // fileFaultOutcomes has the outcome of each of fileFaults, after a graceful stop and after a crash.
 // "ok" means that the cluster serves all acknowledged writes. Otherwise the node refuses to run:
-// "foreign" stands for a *DirectoryError, and the other words for a peering.Cause. Every fault of a
+// "foreign" means a *DirectoryError, and the other words a peering.Cause. Every fault of a
 // file that is not listed must be "ok". docs/format/directory.md has the same table.
 var fileFaultOutcomes = map[string]string{
 	"IDENTITY":         "damaged damaged damaged damaged damaged damaged  foreign",

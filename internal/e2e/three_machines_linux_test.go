@@ -166,7 +166,9 @@ func (w *workstation) makeMistakes() {
 		"permission denied": {"ssh $M1 setpriv --reuid 65534 lockstep serve --config /etc/lockstep/lockstep.yaml",
 			"user 65534"},
 		// The workstation starts as a node 1 whose peer does not exist.
-		"waiting for founding nodes": {serve + "--data-dir waiting --peer 1=$M1,2=10.0.0.9 2> log & " +
+		// Its absent peer has an address of its own: a failing ARP lookup would end other dials
+		// too.
+		"waiting for founding nodes": {serve + "--data-dir waiting --peer 1=$M1,2=10.0.0.8 2> log & " +
 			"until grep -s waiting.for log; do sleep 0.2; done; kill $!; wait", "firewall"},
 		"came back with another instance":                {serve, "if another machine runs node 1"},
 		"connection refused":                             {status + "--endpoint $M1:9082", "check that nodes run"},

@@ -64,7 +64,7 @@ func fakeReport(ctx context.Context, l fleet.Task, fails func(*plan.Plan) *fleet
 func drawSmallPlan(t *rapid.T) *plan.Plan {
 	p, err := plan.Draw(rapid.Uint64().Draw(t, "seed"), "standard")
 	require.NoError(t, err)
-	p.Operations = p.Operations[:rapid.IntRange(0, 12).Draw(t, "operations")]
+	p.Operations = p.Operations[:min(len(p.Operations), rapid.IntRange(0, 12).Draw(t, "operations"))]
 	p.Faults = p.Faults[:min(len(p.Faults), rapid.IntRange(0, 8).Draw(t, "faults"))]
 	return p
 }
