@@ -212,7 +212,7 @@ func TestANodeWaitsForRoomAndLogsWhatItDeletes(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
 	m, disk := g.members[2], shrunkFS{vfs.OS(), new(atomic.Int64)}
 	m.flipBit("log/*.seg", 20)
-	disk.free.Store(16 << 10) // no room to set the files aside
+	disk.free.Store(1 << 20) // with the old log, two segments: no room for a snapshot
 	m.deps.FS, m.config.Storage.DiskReserve = disk, 3<<20
 	s := m.serve(true)
 	s.requireNoApplication(g)

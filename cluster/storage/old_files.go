@@ -89,11 +89,13 @@ func (o *OldFiles) checkRoom() error {
 	}
 	var copied, need int64
 	for _, sub := range []string{logDir, snapshotDir} {
-		// A successor starts with one segment, and then receives a snapshot.
-		dir := path.Join(o.Dir, sub)
-		bytes, least := storedBytes(o.FS, o.Dir, sub)
+		// A successor takes a segment and a prepared one, and then receives a snapshot. That may be
+		// larger than the old ones, or the first.
+		dir, segment := path.Join(o.Dir, sub), o.Options.WithDefaults().SegmentBytes
+		bytes, snapshot := storedBytes(o.FS, o.Dir, sub)
+		least := snapshot + segment/4
 		if sub == logDir {
-			least = o.Options.WithDefaults().SegmentBytes
+			least = 2 * segment
 		}
 		if err := makeDir(o.FS, dir); errors.Is(err, fs.ErrExist) {
 			return fmt.Errorf("%s leads nowhere: if it is a link to another disk, mount that disk", dir)
