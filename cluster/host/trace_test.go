@@ -208,7 +208,8 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 	require.Equal(t, stages["queue"].EndTimeUnixNano, stages["append"].StartTimeUnixNano)
 	require.Equal(t, stages["append"].StartTimeUnixNano, stages["replicate"].StartTimeUnixNano)
 	ready := max(stages["append"].EndTimeUnixNano, stages["replicate"].EndTimeUnixNano)
-	if stages["append"].EndTimeUnixNano == stages["apply"].EndTimeUnixNano { // the leader's sync came last
+	if stages["append"].EndTimeUnixNano == stages["apply"].EndTimeUnixNano {
+		// The write was answered before the leader's own sync.
 		ready = stages["replicate"].EndTimeUnixNano
 	}
 	require.Equal(t, ready, stages["apply"].StartTimeUnixNano)

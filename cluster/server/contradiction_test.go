@@ -10,7 +10,6 @@ import (
 )
 
 func TestTheAPIsReportContradictions(t *testing.T) {
-	t.Parallel()
 	g := start(t, nil)
 	_, health := g.send("GET /healthz", "", "-")
 	require.NotContains(t, health, "contradictions")
@@ -28,7 +27,6 @@ func TestTheAPIsReportContradictions(t *testing.T) {
 }
 
 func TestEtcdsStatusReportsAContradiction(t *testing.T) {
-	t.Parallel()
 	_, g := startWithEtcd(t, nil)
 	g.node.set(func(s *cluster.Status) {
 		s.Contradictions = []cluster.Contradiction{{Kind: cluster.OutdatedPeer, Peer: 2}}
