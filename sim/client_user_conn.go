@@ -13,7 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/outcome"
 	"github.com/lockstepdb/lockstep/internal/kvconvert"
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/sim/plan"

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"github.com/lockstepdb/lockstep/sim/internal/usercode"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"google.golang.org/grpc/status"
 )
 

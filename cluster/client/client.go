@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster/client/endpoint"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 	"google.golang.org/grpc/resolver"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 )
 
 const (

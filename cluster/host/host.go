@@ -22,8 +22,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cluster/tracing"
 	"github.com/lockstepdb/lockstep/cluster/transport"
-	"github.com/lockstepdb/lockstep/internal/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/boottime"
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/peering"
 	"github.com/lockstepdb/lockstep/kv"
 )

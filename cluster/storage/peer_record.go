@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
-	"github.com/lockstepdb/lockstep/internal/crosscheck"
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 )
 
 const (

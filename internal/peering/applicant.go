@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
-	"github.com/lockstepdb/lockstep/internal/crosscheck"
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 )
 
 // InquiryIntervalNanos is the pause between two rounds of an Applicant.

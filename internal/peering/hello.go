@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lockstepdb/lockstep/cluster"
-	"github.com/lockstepdb/lockstep/internal/crosscheck"
+	"github.com/lockstepdb/lockstep/internal/lib/crosscheck"
 	"github.com/lockstepdb/lockstep/internal/lib/wire"
 	"github.com/lockstepdb/lockstep/kv"
 )

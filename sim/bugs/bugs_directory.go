@@ -54,7 +54,7 @@ const crosscheckFile = "cluster/crosscheck.go"
 
 // outdatedBugs are bugs in noticing that a directory has gone back, or has appeared late.
 func outdatedBugs() []Bug {
-	const progress, applicant = "internal/crosscheck/progress.go", "internal/peering/applicant.go"
+	const progress, applicant = "internal/lib/crosscheck/progress.go", "internal/peering/applicant.go"
 	return []Bug{
 		{
 			Name:  "earlier-term-accepted",
@@ -114,7 +114,7 @@ func outdatedBugs() []Bug {
 
 // contradictionBugs are bugs in what nodes do once the cluster has lost acknowledged writes.
 func contradictionBugs() []Bug {
-	const samples, earlier = "internal/crosscheck/samples.go", "internal/peering/earlier_cluster.go"
+	const samples, earlier = "internal/lib/crosscheck/samples.go", "internal/peering/earlier_cluster.go"
 	return []Bug{
 		{
 			Name:  "diverged-peer-served",

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/client/portable"
-	"github.com/lockstepdb/lockstep/internal/simhook"
+	"github.com/lockstepdb/lockstep/internal/lib/simhook"
 )
 
 // retryDelay is the pause between a temporary error and the next attempt.
