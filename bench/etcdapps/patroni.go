@@ -13,7 +13,7 @@ import (
 
 	"google.golang.org/grpc/metadata"
 
-	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )

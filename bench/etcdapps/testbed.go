@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 )
 
 const (

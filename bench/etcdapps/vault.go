@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 

@@ -10,10 +10,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench/internal/launch"
 	"github.com/lockstepdb/lockstep/bench/machine"
 	"github.com/lockstepdb/lockstep/bench/statistics"
 	"github.com/lockstepdb/lockstep/bench/usage"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 )
 
 // rateResult is the output of the command "rate".

@@ -6,7 +6,7 @@ import (
 	"net"
 	"path/filepath"
 
-	"github.com/lockstepdb/lockstep/bench/internal/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 

@@ -1,7 +1,7 @@
 // Package node runs Lockstep processes for etcd's test framework. A Node has the methods that the
 // framework and the tests call on etcd's embedded server, under etcd's names.
 //
-// It does not use bench/internal/launch, whose permanent thread the tests would report as a leaked
+// It does not use internal/harness/launch, whose permanent thread the tests would report as a leaked
 // goroutine, and whose nodes cannot be partitioned.
 package node
 
