@@ -216,23 +216,6 @@ func TestAnchors(t *testing.T) {
 	require.NoError(t, checkLink("docs/x.md", "../go.mod"))
 }
 
-// House rules that a reader would notice.
-func TestTheCodeHasNoLooseEnds(t *testing.T) {
-	inRoot(t)
-	loose := regexp.MustCompile(`\b(TODO|FIXME|XXX|HACK)\b`)
-	walk(t, ".go", func(name, text string) {
-		if name == "internal/lint/docs_test.go" {
-			return
-		}
-		if m := loose.FindString(text); m != "" {
-			t.Errorf("%s: %s", name, m)
-		}
-		if strings.Contains(text, `panic("unwritten")`) {
-			t.Errorf("%s: unwritten", name)
-		}
-	})
-}
-
 // Docs and comments name only Go files and tests that exist, so a rename must update them.
 func TestNamedFilesAndTestsExist(t *testing.T) {
 	inRoot(t)

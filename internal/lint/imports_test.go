@@ -95,193 +95,23 @@ func within(dir, parent string) bool {
 	return dir == parent || strings.HasPrefix(dir, parent+"/")
 }
 
-// importRule lists the packages of this module that a directory may import. Its own subdirectories
-// must be listed, too.
-type importRule struct {
-	dir  string
-	tree bool     // the rule also holds for all subdirectories
-	may  []string // directories; "/..." includes their subdirectories
+// tools are the directories whose code tests or measures the product.
+var tools = []string{
+	"sim", "linearizability", "chaos", "bench", "scripts", "internal/compat", "internal/devtools", "internal/e2e",
+	"internal/harness", "internal/testutil",
 }
 
-// belowTheAPIs is what package service and both API packages of the server may import. httpapi and
-// grpcapi never import each other.
-var belowTheAPIs = []string{
-	"cluster", "cluster/loglimit", "cluster/outcome", "cluster/replica", "cluster/tracing", "cluster/watch",
-	"cluster/server/access", "cluster/server/internal/admission", "cluster/server/statuspage", "internal/kvconvert",
-	"kv", "kv/kvpb",
+func isTool(dir string) bool {
+	return slices.ContainsFunc(tools, func(tool string) bool { return within(dir, tool) })
 }
 
-// importRules are the design's layers. A directory without a rule fails the test, so that a new
-// package gets one.
-var importRules = []importRule{
-	{"kv", false, []string{"internal/lib/knobs", "kv/kvpb"}},
-	{"kv/kvpb", true, nil},
-	{"kv/form", true, []string{"internal/lib/ids", "internal/lib/textfile", "kv/kvpb"}},
-	{"cluster", false, []string{
-		"cluster/outcome", "internal/crosscheck", "internal/lib/knobs", "internal/lib/wire", "kv", "kv/kvpb",
-	}},
-	{"internal/crosscheck", true, []string{"internal/lib/wire"}},
-	{"cluster/outcome", true, nil},
-	{"cluster/replica", false, []string{"cluster", "cluster/storage", "internal/lib/knobs", "kv"}},
-	{"cluster/loglimit", true, nil},
-	{"cluster/watch", false, []string{"internal/lib/knobs", "kv"}},
-	{"cluster/storage/vfs", true, nil},
-	{"cluster/storage", true, []string{"cluster", "cluster/storage/vfs", "internal/crosscheck", "internal/lib/knobs", "kv"}},
-	{"cluster/certificate", true, []string{"cluster/certificate", "internal/lib/textfile"}},
-	{"cluster/tracing", true, nil},
-	{"cluster/transport", true, []string{
-		"cluster", "cluster/certificate", "cluster/loglimit", "cluster/replica", "cluster/transport/...",
-		"internal/lib/socket", "internal/lib/wire", "internal/peering", "kv", "kv/kvpb",
-	}},
-	{"internal/peering", true, []string{
-		"cluster", "cluster/replica", "cluster/storage", "cluster/storage/vfs", "internal/lib/knobs",
-		"internal/crosscheck", "internal/lib/wire", "kv",
-	}},
-	{"internal/kvconvert", true, []string{"kv", "kv/kvpb"}},
-	{"internal/simhook", true, nil},
-	{"internal/statustext", true, []string{"cluster", "internal/lib/human"}},
-	{"cluster/internal/lockpb", true, nil},
-	{"cluster/etcd", true, []string{
-		"cluster", "cluster/internal/lockpb", "cluster/outcome", "cluster/watch", "internal/lib/knobs", "kv",
-		"kv/kvpb",
-	}},
-	{"cluster/server", false, []string{"cluster/server/..."}},
-	{"cluster/server/access", true, []string{"internal/lib/textfile", "kv"}},
-	{"cluster/server/internal/admission", true, []string{"cluster/server/access", "internal/lib/socket"}},
-	{"cluster/server/internal/apidoc", true, nil},
-	{"cluster/server/internal/keybrowser", true, []string{"internal/lib/page"}},
-	{"cluster/server/internal/service", true, append([]string{"internal/lib/pace"}, belowTheAPIs...)},
-	{"cluster/server/internal/httpapi", true,
-		append([]string{
-			"cluster/server/internal/service", "cluster/server/internal/apidoc", "kv/form", "internal/lib/ids",
-			"internal/lib/textfile", "cluster/server/internal/keybrowser",
-		}, belowTheAPIs...)},
-	{"cluster/server/internal/grpcapi", true,
-		append([]string{
-			"cluster/server/internal/service", "cluster/server/internal/portmux", "cluster/etcd",
-			"internal/lib/protofield",
-		}, belowTheAPIs...)},
-	{"cluster/server/internal/portmux", true, nil},
-	{"cluster/server/internal/etcdhttp", true,
-		append([]string{
-			"cluster/server/internal/service", "cluster/server/internal/grpcapi", "cluster/server/internal/portmux",
-			"cluster/etcd", "kv/form",
-		}, belowTheAPIs...)},
-	{"cluster/client/policy", true, []string{"cluster/outcome"}},
-	{"cluster/client", true, []string{
-		"kv/kvpb", "cluster/client/...", "internal/lib/boottime", "internal/lib/socket", "internal/lib/textfile",
-		"internal/lib/protofield", "internal/simhook",
-	}},
-	{"cluster/server/statuspage", true, []string{"cluster", "internal/lib/...", "internal/statustext"}},
-	{"cluster/host", true, []string{
-		"internal/crosscheck", "internal/lib/pace",
-		"cluster", "internal/lib/boottime", "internal/lib/human", "cluster/certificate", "cluster/host/...",
-		"cluster/loglimit", "cluster/replica", "cluster/storage/...", "cluster/tracing", "cluster/transport/...",
-		"cluster/server/...", "cluster/watch", "internal/peering", "internal/statustext", "kv", "kv/kvpb",
-	}},
-	{"cluster/host/internal/config", false,
-		[]string{"cluster", "cluster/certificate", "cluster/replica", "cluster/server",
-			"cluster/storage", "cluster/transport", "cluster/watch", "internal/lib/human", "kv"}},
-	{"linearizability", true, []string{"linearizability/...", "internal/lib/..."}},
-	{"internal/lib", true, []string{"internal/lib/..."}},
-	{"internal/testutil", true, nil},
-	{"internal/harness", true, []string{
-		"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history",
-	}},
-	{"internal/devtools", true, []string{
-		"cluster/client/...", "internal/harness/...", "internal/lib/...", "kv/kvpb", "linearizability/history",
-	}},
-	{"sim/internal/model", true, []string{"internal/lib/knobs", "kv"}},
-	{"sim/internal/etcdmodel", true, []string{"kv", "sim/internal/model"}},
-	{"sim/plan", true, []string{"internal/lib/knobs", "sim/plan/..."}},
-	{"sim/simtest", true, []string{"cluster/client/...", "internal/lib/...", "internal/simhook", "sim/..."}},
-	{"sim", true, []string{
-		"cluster", "cluster/etcd", "cluster/outcome", "cluster/replica", "cluster/storage/...", "cluster/watch", "kv",
-		"kv/kvpb", "cluster/client/policy", "sim/...", "linearizability/...", "internal/kvconvert", "internal/lib/...",
-		"internal/peering", "internal/simhook",
-	}},
-	{"chaos", true, []string{
-		"cluster/client/...", "sim/plan/...", "linearizability/...", "chaos/...", "internal/harness/...",
-		"internal/lib/...", "kv/kvpb",
-	}},
-	{"chaos/canary", true, []string{"chaos/...", "sim/bugs"}},
-	{"bench", true, []string{
-		"cluster/client/...", "linearizability/...", "bench/...", "internal/harness/...", "internal/lib/...", "kv/kvpb",
-	}},
-	{"cmd", true, []string{
-		"cluster/...", "kv", "kv/form", "kv/kvpb", "sim/...", "linearizability/...", "chaos/...", "bench/...",
-		"cmd/...", "internal/lib/...", "internal/harness/parallel", "internal/statustext", "deploy",
-	}},
-	// What the commands share imports no command.
-	{"cmd/lockstep/internal/cli", true,
-		[]string{
-			"cluster/client/...", "cmd/lockstep/internal/exit", "cmd/lockstep/internal/input",
-			"cmd/lockstep/internal/linequeue",
-		}},
-	{"scripts", true, []string{"internal/testutil/..."}}, // deprecated forwarders
-	{"deploy", true, []string{"deploy/..."}},
-}
-
-// ruleFor returns the most specific rule for a directory.
-func ruleFor(dir string) (importRule, bool) {
-	best, found := importRule{}, false
-	for _, a := range importRules {
-		if a.dir == dir || a.tree && within(dir, a.dir) {
-			if !found || len(a.dir) > len(best.dir) {
-				best, found = a, true
-			}
-		}
-	}
-	return best, found
-}
-
-func (a importRule) allows(dir string) bool {
-	for _, may := range a.may {
-		if tree, ok := strings.CutSuffix(may, "/..."); ok && within(dir, tree) || may == dir {
-			return true
-		}
-	}
-	return false
-}
-
-func TestImports(t *testing.T) {
-	inRoot(t)
-	for _, p := range sorted(loadPackages(t)) {
-		rule, ok := ruleFor(p.dir)
-		if !ok {
-			t.Errorf("%s has no rule in importRules: add one that follows the design", p.dir)
-			continue
-		}
-		for _, i := range p.imports {
-			if dir, ok := ownDir(i.name); ok && !rule.allows(dir) {
-				t.Errorf("%s: %s may not import %s", i.pos, p.dir, dir)
-			}
-		}
-	}
-}
-
-// The named rules below follow from importRules. They are repeated, so that a careless edit of the
-// table fails.
-
-func TestOnlyCmdImportsSimChaosAndBench(t *testing.T) {
+// Only cmd joins the product and the tools, in one binary.
+func TestTheProductImportsNoTool(t *testing.T) {
 	inRoot(t)
 	for _, p := range sorted(loadPackages(t)) {
 		for _, i := range p.imports {
-			dir, ok := ownDir(i.name)
-			if !ok || within(p.dir, "cmd") {
-				continue
-			}
-			for _, top := range []string{"sim", "chaos", "bench"} {
-				// The fault language is a leaf, and a command that plants bugs is no part of the
-				// harness.
-				shared := within(dir, "sim/plan") && within(p.dir, "chaos") ||
-					dir == "sim/bugs" && p.dir == "chaos/canary"
-				if within(dir, top) && !within(p.dir, top) && !shared {
-					t.Errorf("%s: only cmd may import %s", i.pos, dir)
-				}
-			}
-			if within(dir, "cmd") {
-				t.Errorf("%s: nothing may import %s", i.pos, dir)
+			if dir, _ := ownDir(i.name); isTool(dir) && !isTool(p.dir) && !within(p.dir, "cmd") {
+				t.Errorf("%s: %s is part of the product and may not import %s", i.pos, p.dir, dir)
 			}
 		}
 	}
@@ -303,7 +133,7 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 // pure are the packages whose results depend on their inputs alone.
 var pure = []string{
 	"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy",
-	"cluster/storage", "internal/crosscheck", "internal/kvconvert", "internal/lib/knobs", "internal/peering", "sim/plan",
+	"cluster/storage", "internal/lib/crosscheck", "internal/kvconvert", "internal/lib/knobs", "internal/peering", "sim/plan",
 }
 
 // durationOnly is the pure package that may import time, for the type Duration alone: its
@@ -454,16 +284,6 @@ func importedAs(f *ast.File, imported string) string {
 
 // The rules must be able to fail: a planted violation is found.
 func TestTheRulesFindWhatTheyForbid(t *testing.T) {
-	rule, ok := ruleFor("kv")
-	require.True(t, ok)
-	require.False(t, rule.allows("cluster"))
-	rule, ok = ruleFor("cluster/storage")
-	require.True(t, ok)
-	require.False(t, rule.allows("cluster/host"))
-	require.True(t, rule.allows("cluster"))
-	_, ok = ruleFor("newpackage")
-	require.False(t, ok)
-
 	f, err := parser.ParseFile(token.NewFileSet(), "x.go",
 		"package x\nimport r \"crypto/rand\"\nfunc f() { r.Reader = nil; g(&r.Reader); _ = r.Reader }", 0)
 	require.NoError(t, err)

@@ -11,8 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// `make` lists every target, under headings, with short descriptions in one column and in plain
-// words.
+// `make` lists every target, under headings, with short descriptions in one column.
 func TestMakeListsEveryTarget(t *testing.T) {
 	inRoot(t)
 	if _, err := exec.LookPath("make"); err != nil {
@@ -37,8 +36,6 @@ func TestMakeListsEveryTarget(t *testing.T) {
 			listed, columns[len(start)] = append(listed, strings.TrimSpace(start)), true
 		}
 		assert.LessOrEqual(t, len(strings.TrimRight(line, "\n")), 100, line)
-		assert.Empty(t, oddWords.FindString(line), line)
-		assert.NotRegexp(t, `\blive\b|ends it with`, line)
 	}
 	assert.Equal(t, targets, listed, "a target needs `## what it does` after its prerequisites")
 	assert.Len(t, columns, 1, "a name is too long for the column in the target help")

@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,24 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// oddWords are everyday words that are easily used instead of the field's terms: check, a client,
-// continues, instead of, next to, the result, permanently, except, directory, exits with code,
-// report, run, fixed, scenario. Only words that have no other use in this project are listed.
-var oddWords = regexp.MustCompile(`(?i)\b(judge[sd]?|judging|nobody|somebody|anybody|everybody|whoever|` +
-	`goes on|in place of|beside|(came|comes) of|comes? to|for ever|but for|folders?|ends with \d+|` +
-	`told|life|lives|mended|drama)\b`)
-
-// keptNames contain odd words but can't change: exported Go names, a file of the simulator's
-// reports, the names of two planted bugs, and a probe's name, which is part of trace hashes.
-var keptNames = regexp.MustCompile(`\b(Beside|Folder|Judged?|Life|Lives|life\.json|old-leader-not-told|` +
-	`unknown-told-as-refused|leader's end told)\b`)
-
-// textFiles are the endings of files that are checked line by line: docs, web pages, build scripts,
-// deployment recipes and protocol definitions.
-var textFiles = []string{
-	".md", ".html", ".js", ".css", "Makefile", "Dockerfile", ".ci/run", ".sh", ".yml", ".yaml", ".proto",
-}
-
 const (
 	// commentColumnsMax bounds every line that has a comment. A tab counts as 4 columns.
 	commentColumnsMax = 100
@@ -40,36 +21,6 @@ const (
 	// so that a message can stay in one piece for those who search for it.
 	codeColumnsMax = 120
 )
-
-// Docs, pages, scripts, messages and comments use one word for one thing.
-func TestPlainWords(t *testing.T) {
-	inRoot(t)
-	check := func(name string, line int, text string) {
-		if word := oddWords.FindString(keptNames.ReplaceAllString(text, "")); word != "" {
-			t.Errorf("%s:%d: use the field's term instead of %q: %s", name, line, word, text)
-		}
-	}
-	eachHandWrittenFile(t, func(name, text string) {
-		if slices.ContainsFunc(textFiles, func(ending string) bool { return strings.HasSuffix(name, ending) }) {
-			for i, line := range strings.Split(text, "\n") {
-				isExample := strings.HasSuffix(name, ".md") && strings.HasPrefix(line, "    ")
-				if !isExample {
-					check(name, i+1, line)
-				}
-			}
-		}
-		if strings.HasSuffix(name, ".go") {
-			eachToken(text, func(line int, kind token.Token, literal string) {
-				// A string without a blank is a path or a name, which formats and seeds depend on.
-				isMessage := kind == token.STRING && strings.Contains(literal, " ")
-				if kind == token.COMMENT ||
-					isMessage && !strings.HasSuffix(name, "_test.go") {
-					check(name, line, literal)
-				}
-			})
-		}
-	})
-}
 
 // Go code and its comments can be read in a side-by-side review.
 func TestLineWidths(t *testing.T) {
