@@ -1,7 +1,7 @@
 // Package pagetest opens Lockstep's pages in a real browser, for their tests.
 //
-// Start skips the test if no browser is installed. Open shows a page, and fails the test if the
-// page writes to the console, throws an exception, or requests any other file. With
+// Start skips the test under -short, or if no browser is installed. Open shows a page, and fails
+// the test if the page writes to the console, throws an exception, or requests any other file. With
 // LOCKSTEP_PAGE_SHOTS=DIR a screenshot of each page is saved at the end of its test.
 package pagetest
 
@@ -25,6 +25,8 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 // The environment variables that name the browser and the directory for screenshots.
@@ -89,6 +91,7 @@ func Start(t *testing.T) *Tab {
 }
 
 func browser(t *testing.T) string {
+	short.Skip(t, "needs Chromium")
 	names := []string{"chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "headless-shell"}
 	if name := os.Getenv(browserVariable); name != "" {
 		names = []string{name}
