@@ -1,8 +1,8 @@
 // Package node runs Lockstep processes for etcd's test framework. A Node has the methods that the
 // framework and the tests call on etcd's embedded server, under etcd's names.
 //
-// It does not use internal/harness/launch, whose permanent thread the tests would report as a leaked
-// goroutine, and whose nodes cannot be partitioned.
+// It does not use internal/harness/launch, whose permanent thread the tests would report as a
+// leaked goroutine, and whose nodes cannot be partitioned.
 package node
 
 import (
