@@ -13,12 +13,12 @@ import (
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/check"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/config"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/kv"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/sim"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/up"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/spf13/cobra"
 )
 

@@ -21,8 +21,8 @@ import (
 	"runtime/debug"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/lock"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
 func main() {

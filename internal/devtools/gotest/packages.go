@@ -20,7 +20,7 @@ var sequential = []string{
 	"internal/lint", "bench/machine", "bench/report", "bench/statistics", "bench/usage", "bench/workload",
 	"chaos/report", "chaos/strace", "cluster", "cluster/client/endpoint", "cluster/client/policy", "cluster/outcome",
 	"cluster/replica", "cluster/server/access", "cmd/lockstep/internal/certs", "cmd/lockstep/internal/config",
-	"cmd/lockstep/internal/exit", "cmd/lockstep/internal/input", "deploy/deb", "deploy/grafana", "internal/lib/chart",
+	"internal/lib/exit", "cmd/lockstep/internal/input", "deploy/deb", "deploy/grafana", "internal/lib/chart",
 	"internal/lib/page", "internal/lib/page/pagetest", "linearizability/explain", "linearizability/history",
 	"linearizability/internal/generate", "linearizability/model", "linearizability/readers", "linearizability/report",
 	"linearizability/witness", "linearizability/zones", "sim", "sim/internal/model", "sim/likelihood", "sim/plan",

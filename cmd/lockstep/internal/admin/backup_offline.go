@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
 // backupDirectory writes a backup of a stopped node's data directory to w, and returns warnings.

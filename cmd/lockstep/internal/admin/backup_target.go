@@ -5,7 +5,7 @@ import (
 	"os"
 	"regexp"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
 // descriptorPath matches the paths of file descriptors that a shell has opened. For example, bash

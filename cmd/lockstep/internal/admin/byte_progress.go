@@ -5,7 +5,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
 )
 
 // progressDelay is the time before progress is first shown. Most backups finish sooner.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/statustext"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	benchreport "github.com/lockstepdb/lockstep/bench/report"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/report"

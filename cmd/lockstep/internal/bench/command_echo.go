@@ -10,8 +10,8 @@ import (
 	"github.com/lockstepdb/lockstep/bench/echo"
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/serve"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/spf13/cobra"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/stretchr/testify/require"
 )
 

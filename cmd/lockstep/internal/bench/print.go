@@ -9,8 +9,8 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/report"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
 // tableQuantiles are the latency quantiles that `bench run` prints.

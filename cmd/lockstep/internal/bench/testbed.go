@@ -12,10 +12,10 @@ import (
 	"github.com/lockstepdb/lockstep/bench/machine"
 	"github.com/lockstepdb/lockstep/bench/report"
 	"github.com/lockstepdb/lockstep/bench/workload"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
 )
 
 // testbed holds the resources of a running benchmark: its output directory, the started stores, and

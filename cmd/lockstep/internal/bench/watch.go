@@ -11,8 +11,8 @@ import (
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/statistics"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
 )
 
 // watchResult is the result of `bench watch` for one store.

@@ -18,7 +18,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
 // caName is the base name of the CA's files.

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/stretchr/testify/require"
 )
 

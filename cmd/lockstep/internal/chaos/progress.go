@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/run"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
 )
 
 // formatProgress returns the text of the progress line.

@@ -9,7 +9,7 @@ import (
 
 	chaosreport "github.com/lockstepdb/lockstep/chaos/report"
 	"github.com/lockstepdb/lockstep/chaos/run"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/rundir"
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 )
 

@@ -12,7 +12,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/textfile"
 )
 

@@ -6,7 +6,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/stretchr/testify/require"
 )
 

@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/progress"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 )
 

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/certs"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/quote"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
 )
 
 // reporter prints the state of the cluster and its events, as text or as JSON.

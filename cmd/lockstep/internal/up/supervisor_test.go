@@ -4,7 +4,7 @@ import (
 	"io"
 	"testing"
 
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/stretchr/testify/require"
 )

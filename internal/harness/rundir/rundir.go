@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 )
 
 // lastLinkName is the name of the symbolic link to the newest run's directory.
