@@ -98,7 +98,7 @@ func within(dir, parent string) bool {
 // tools are the directories whose code tests or measures the product.
 var tools = []string{
 	"sim", "linearizability", "chaos", "bench", "scripts", "internal/compat", "internal/devtools", "internal/e2e",
-	"internal/harness", "internal/testutil",
+	"internal/harness", "internal/lib/page/pagetest", "internal/testutil",
 }
 
 func isTool(dir string) bool {
