@@ -36,7 +36,8 @@ for part in "$@"; do
 	sim) attempt "fresh seeds of the simulator" bin/lockstep sim --verbose --for "$length" ;;
 	drawn) attempt "tests that draw their inputs" ${GO:-go} run ./internal/devtools/gotest -race off -drawn -- -short -count=1 -timeout 5m ;;
 	fuzz) attempt "fuzzing" ${GO:-go} run ./internal/devtools/gotest -fuzz-only -fuzz-print -fuzz "$length" ;;
-	story) attempt "a cluster whose nodes are killed" ${GO:-go} run ./internal/devtools/crashtest -binary bin/lockstep -keys 20000 ;;
+	story) attempt "a cluster whose nodes are killed" bin/lockstep chaos --faults crash,crash-all --for 20s \
+		--out reports/search ;;
 	race) attempt "races in whole processes" ${GO:-go} run ./internal/devtools/gotest -race on -- -short -timeout 10m \
 		-run 'TestScripts/(access|backup|tls|up)|TestWorkers' ./cmd/lockstep ./sim/fleet ;;
 	*) echo "$part is no part of the search: sim, drawn, fuzz, story, race" >&2; exit 64 ;;

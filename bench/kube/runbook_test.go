@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	testbinary "github.com/lockstepdb/lockstep/internal/testutil/binary"
 )
 
 const page = "../../" + movingPage
@@ -42,7 +42,7 @@ func TestMovingFromEtcdAndBack(t *testing.T) {
 			t.Skipf("%s is not installed; install it to run the commands of %s", program, movingPage)
 		}
 	}
-	binary, err := testcluster.Build(t.TempDir())
+	binary, err := testbinary.Path(t.TempDir())
 	require.NoError(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()

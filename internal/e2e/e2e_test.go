@@ -1,6 +1,5 @@
 // Package e2e tests the real binary as users run it: what `lockstep up` promises, the command line
-// against a running cluster, and what the processes ask of the operating system. The big story of
-// kills and restarts is in internal/devtools/crashtest.
+// against a running cluster, and what the processes ask of the operating system.
 package e2e
 
 import (
@@ -20,6 +19,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	testbinary "github.com/lockstepdb/lockstep/internal/testutil/binary"
 	"github.com/stretchr/testify/require"
 )
 
@@ -37,7 +37,7 @@ func TestMain(m *testing.M) {
 		dir, err := os.MkdirTemp("", "lockstep-e2e")
 		if err == nil {
 			defer os.RemoveAll(dir)
-			binary, err = testcluster.Build(dir)
+			binary, err = testbinary.Path(dir)
 		}
 		if err != nil {
 			os.Stderr.WriteString(err.Error() + "\n")
@@ -211,6 +211,23 @@ func TestUpRestartsADeadNode(t *testing.T) {
 	require.Zero(t, code)
 	for _, n := range c.Nodes() {
 		require.False(t, alive(n.PID))
+	}
+}
+
+// `up` restarts all nodes after they were killed at once, and each still has an acknowledged write.
+func TestUpRestartsAllNodes(t *testing.T) {
+	c := start(t, testcluster.Options{Nodes: 3})
+	_, errs, code := lockstep(t, "kv", "put", "kept", "value", "--endpoint", endpoints(c), "--timeout", "1m")
+	require.Zero(t, code, errs)
+	mark := c.Mark()
+	for _, n := range c.Nodes() {
+		require.NoError(t, c.Kill(n.ID))
+	}
+	for _, n := range c.Nodes() {
+		_, err := c.Await(within(t), mark, func(e testcluster.Event) bool { return e.Event == "back" && e.Node == n.ID })
+		require.NoError(t, err)
+		out, errs, _ := lockstep(t, "kv", "get", "kept", "--endpoint", n.GRPC, "--timeout", "1m")
+		require.Equal(t, "value", out, errs)
 	}
 }
 

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -12,11 +11,16 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/driver/native"
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
+	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
 )
 
@@ -50,27 +54,25 @@ func TestDashboardAndAlertsFindTheirData(t *testing.T) {
 
 // keepBusy writes and reads a little, on every node, until the test ends.
 func keepBusy(t *testing.T, c *testcluster.Cluster) {
-	ctx, cancel := context.WithCancel(t.Context())
-	done := make(chan struct{})
-	t.Cleanup(func() { cancel(); <-done })
-	var stores []testcluster.Store
+	var nodes []driver.Addresses
 	for _, n := range c.Nodes() {
-		byGRPC, err := testcluster.GRPC(n.GRPC)
-		require.NoError(t, err)
-		stores = append(stores, testcluster.HTTP(n.HTTP), byGRPC)
+		nodes = append(nodes, driver.Addresses{HTTP: n.HTTP, GRPC: n.GRPC})
 	}
-	go func() {
-		defer close(done)
-		for i := 0; ctx.Err() == nil; i++ {
-			s, key := stores[i%len(stores)], fmt.Sprint("key-", i%100)
-			_, _ = s.Put(ctx, key, "value") // what the cluster makes of it is for other tests
-			_, _, _ = s.Get(ctx, key)
-			time.Sleep(20 * time.Millisecond)
-		}
-		for _, s := range stores {
-			s.Close()
-		}
-	}()
+	var working sync.WaitGroup
+	t.Cleanup(working.Wait)
+	for _, way := range []string{native.HTTP, native.Unary} {
+		client, err := new(native.Native).Open(way, nodes)
+		require.NoError(t, err)
+		working.Go(func() {
+			defer client.Close()
+			for i := 0; wait.For(t.Context(), 40*time.Millisecond); i++ {
+				key, node := fmt.Sprint("key-", i%100), 1+i%len(nodes)
+				// The outcomes are for other tests.
+				_, _ = client.Do(t.Context(), history.Operation{Kind: history.Put, Key: key, Value: history.Of("v")}, node)
+				_, _ = client.Do(t.Context(), history.Operation{Kind: history.Get, Key: key}, node)
+			}
+		})
+	}
 }
 
 // prometheus is a server on loopback, by its address.

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/portable"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/simtest"
 	"github.com/stretchr/testify/require"
@@ -148,9 +149,9 @@ func TestAFunctionHasTheSameResultsInBothWorlds(t *testing.T) {
 	if testing.Short() {
 		t.Skip("-short: the comparison builds lockstep and starts a cluster")
 	}
-	binary, err := testcluster.Build(t.TempDir())
+	path, err := binary.Path(t.TempDir())
 	require.NoError(t, err)
-	cluster, err := testcluster.Start(t.Context(), testcluster.Options{Binary: binary, Dir: t.TempDir(), Nodes: 3})
+	cluster, err := testcluster.Start(t.Context(), testcluster.Options{Binary: path, Dir: t.TempDir(), Nodes: 3})
 	require.NoError(t, err)
 	defer cluster.Close()
 	c, err := client.New(client.Config{Addresses: []string{cluster.Nodes()[0].GRPC}, Timeout: time.Minute})

@@ -10,7 +10,7 @@ import (
 // slowest are the packages whose tests take longest, mostly waiting for real processes. They start
 // first, so that the other packages run meanwhile.
 var slowest = []string{
-	"internal/e2e", "cluster/host", "chaos/run", "linearizability", "cmd/lockstep", "internal/devtools/crashtest",
+	"internal/e2e", "cluster/host", "chaos/run", "linearizability", "cmd/lockstep",
 	"cluster/server", "sim", "chaos/canary",
 }
 
@@ -45,7 +45,7 @@ const extraParallelism = 2
 // generators. The race detector makes them five times slower, so only `make search` tests them with
 // it. The concurrent code in those binaries gets the race detector in the tests of its own
 // packages.
-var commands = []string{"cmd/lockstep", "internal/e2e", "internal/devtools/crashtest", "sim/fleet"}
+var commands = []string{"cmd/lockstep", "internal/e2e", "sim/fleet"}
 
 // listPackages expands patterns such as ./... and sorts the slowest packages first.
 func listPackages(patterns []string) ([]string, error) {
