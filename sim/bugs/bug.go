@@ -47,15 +47,6 @@ type RaftEdit struct {
 	New   string
 }
 
-// Bank returns all planted bugs for the simulator, in the order in which reports list them.
-func Bank() []Bug {
-	return slices.Concat(persistenceBugs(), earlyApplyBugs(),
-		logBugs(), snapshotBugs(), readBugs(), proposalBugs(), sessionBugs(),
-		raftBugs(), raftFeatureBugs(), driverBugs(), hardwareBugs(), mvccBugs(), txnBugs(), watchBugs(), leaseBugs(),
-		etcdBugs(), pastBugs(), commandBugs(), limitBugs(), costBugs(), peerBugs(), slowNodeBugs(), replacementBugs(),
-		directoryBugs())
-}
-
 // Find returns the bugs with the given names in the order of Bank, or all bugs if names is empty.
 func Find(names []string) ([]Bug, error) {
 	bugs := Bank()

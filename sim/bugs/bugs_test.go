@@ -3,11 +3,12 @@ package bugs
 import (
 	"context"
 	"go/format"
-	"regexp"
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
@@ -79,17 +80,39 @@ func root(t testing.TB) string {
 func TestNames(t *testing.T) {
 	seen := map[string]bool{}
 	for _, b := range slices.Concat(Bank(), HostBugs()) {
-		require.Regexp(t, regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`), b.Name)
 		require.False(t, seen[b.Name], "two bugs are called %s", b.Name)
 		seen[b.Name] = true
-		require.NotEmpty(t, b.Title, b.Name)
-		require.True(t, len(b.Edits)+len(b.Raft) > 0, "%s edits nothing", b.Name)
 	}
+	files, err := fs.Glob(bankFiles, "bank/*/*")
+	require.NoError(t, err)
+	require.Len(t, files, len(seen), "a directory of bugs is called host, or begins with a number")
 	for words, names := range requiredBugs {
 		for _, name := range names {
 			require.True(t, seen[name], "%s (%s) is not in the bank", name, words)
 		}
 	}
+}
+
+func TestParseBug(t *testing.T) {
+	const file = "bank/01-log/07-a-bug.diff"
+	b, err := parseBug(file, "title\n# why\nseldom\n@@ a.go\n x\n\n-y\n+z\n@@ raft b.go T.f\n-a && \\\n")
+	require.NoError(t, err)
+	require.Equal(t, Bug{
+		Name: "a-bug", Title: "title", Seldom: true, Edits: []Edit{{"a.go", "x\n\ny\n", "x\n\nz\n"}},
+		Raft: []RaftEdit{{File: "b.go", Func: "T.f", Old: "a && "}},
+	}, b)
+	for text, want := range map[string]string{
+		"":                             ": expected a title",
+		"@@ a.go\n":                    ": expected a title",
+		"title\n-x\n":                  `:2: expected "@@ FILE", "twice"`,
+		"title\n@@ a.go\n-x\n\ty\n":    ":4: a line of an edit begins with",
+		"title\n@@ raft a.go f loop x": `:2: expected "@@ FILE" or`,
+	} {
+		_, err := parseBug(file, text)
+		require.ErrorContains(t, err, file+want)
+	}
+	_, err = parseBug("bank/01-log/a-bug.diff", "title\n@@ a.go\n-x\n")
+	require.ErrorContains(t, err, "the name must be like")
 }
 
 func TestFind(t *testing.T) {
@@ -117,21 +140,20 @@ func TestAnEditThatDoesNotFitIsRefused(t *testing.T) {
 
 	source := []byte("package p\nfunc (t *T) f() { g(1); x := g(2); _ = x }\n")
 	for _, bad := range []RaftEdit{
-		{File: "p.go", Func: "f", Place: nthCall("g", 1)},
-		{File: "p.go", Func: "T.f", Place: nthCall("h", 1)},
-		{File: "p.go", Func: "T.f", Place: nthCall("g", 3)},
-		{File: "p.go", Func: "T.f", Place: firstValueOf("y")},
+		{File: "p.go", Func: "f", Place: firstNode("call", "g")},
+		{File: "p.go", Func: "T.f", Place: firstNode("call", "h")},
+		{File: "p.go", Func: "T.f", Place: firstNode("comparison", "x")},
+		{File: "p.go", Func: "T.f", Place: firstNode("value", "y")},
 	} {
 		_, err := bad.apply(source)
 		require.Error(t, err)
 	}
 	for want, good := range map[string]RaftEdit{
-		"package p\nfunc (t *T) f() { g(1); x := 3; _ = x }\n": {File: "p.go", Func: "T.f",
-			Place: nthCall("g", 2), New: "3"},
+		"package p\nfunc (t *T) f() { g(1); x := 3; _ = x }\n": {File: "p.go", Func: "T.f", Old: "g(2)", New: "3"},
 		"package p\nfunc (t *T) f() { g(1); x := 4; _ = x }\n": {File: "p.go", Func: "T.f",
-			Place: firstValueOf("x"), New: "4"},
+			Place: firstNode("value", "x"), New: "4"},
 		"package p\nfunc (t *T) f() { h(); x := g(2); _ = x }\n": {File: "p.go", Func: "T.f",
-			Place: nthCall("g", 1), New: "h()"},
+			Place: firstNode("call", "g"), New: "h()"},
 	} {
 		text, err := good.apply(source)
 		require.NoError(t, err)
@@ -164,9 +186,8 @@ func TestFree(t *testing.T) {
 // This is the canary: if these bugs are not found, no result of the simulator can be trusted. They
 // cover each way to plant a bug.
 func TestCanary(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it builds a binary and runs seeds with it")
-	}
+	short.Skip(t, "builds mutants")
+	t.Parallel()
 	canaries, err := Find([]string{"append-answered-early", "quorum-one-too-small"})
 	require.NoError(t, err)
 	w, err := BuildMutants(t.Context(), canaries, t.TempDir())

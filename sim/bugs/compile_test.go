@@ -18,6 +18,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -36,7 +37,9 @@ type checker struct {
 	compiled types.Importer
 }
 
-func newChecker(t testing.TB, dir string) *checker {
+func newChecker(t *testing.T, dir string) *checker {
+	short.Skip(t, "compiles mutants")
+	t.Parallel()
 	out, err := runGo(t.Context(), dir, "list",
 		"-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles", "./cmd/lockstep")
 	require.NoError(t, err)
@@ -121,12 +124,22 @@ const ownModule = "github.com/lockstepdb/lockstep"
 // The edited sources keep changing. This test reports an edit that does not apply to them.
 func TestEveryEditFits(t *testing.T) {
 	dir := root(t)
+	raft, err := raftDir(t.Context(), dir)
+	require.NoError(t, err)
+	for _, b := range slices.Concat(Bank(), HostBugs()) {
+		_, err := b.editedFiles(dir)
+		assert.NoError(t, err, b.Name)
+		_, err = b.editedRaftFiles(raft)
+		assert.NoError(t, err, b.Name)
+	}
+}
+
+func TestEveryEditCompiles(t *testing.T) {
+	dir := root(t)
 	c := newChecker(t, dir)
 	for _, b := range slices.Concat(Bank(), HostBugs()) {
 		texts, err := b.editedFiles(dir)
-		if !assert.NoError(t, err, b.Name) {
-			continue
-		}
+		require.NoError(t, err, b.Name)
 		edited := map[string]map[string]string{}
 		for file, text := range texts {
 			put(edited, ownModule, file, text)

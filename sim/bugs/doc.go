@@ -4,8 +4,8 @@
 //
 // Start with Bank, which lists the bugs. BuildMutants builds one lockstep binary in which an
 // environment variable activates any one of them, and Hunt runs seeds on such a binary. Command
-// kill, which `make sim-bugs` runs, does this for all bugs. The bugs_*.go files define the bugs by
-// area.
+// kill, which `make sim-bugs` runs, does this for all bugs. The directory bank holds one file for
+// each bug.
 //
 // A bug is a small edit, either of the project's source by exact old and new text, or of a function
 // in the raft library. The sources on disk never change: the go command gets the edited files

@@ -106,60 +106,46 @@ func nameOf(f *ast.FuncDecl) string {
 	return f.Name.Name
 }
 
-// The following functions help to write a RaftEdit.Place: they find a node in a function's syntax
-// tree. Each yields nil if there is no match.
-
-// nthNode returns the nth matching node in source order, counting from 1.
-func nthNode(f *ast.FuncDecl, n int, match func(ast.Node) bool) (found ast.Node) {
-	ast.Inspect(f.Body, func(node ast.Node) bool {
-		if node == nil || n == 0 {
-			return false
-		}
-		if match(node) {
-			if n--; n == 0 {
-				found = node
+// firstNode returns a RaftEdit.Place that finds the first node of a kind, in source order.
+func firstNode(kind, name string) func(*ast.FuncDecl) ast.Node {
+	return func(f *ast.FuncDecl) ast.Node {
+		for node := range ast.Preorder(f.Body) {
+			if found := nodeMatchers[kind](node, name); found != nil {
+				return found
 			}
 		}
-		return n > 0
-	})
-	return found
-}
-
-// nthCall finds the nth call of a function or method with that name.
-func nthCall(name string, n int) func(*ast.FuncDecl) ast.Node {
-	return func(f *ast.FuncDecl) ast.Node {
-		return nthNode(f, n, func(node ast.Node) bool {
-			c, ok := node.(*ast.CallExpr)
-			return ok && nameOfCall(c) == name
-		})
+		return nil
 	}
 }
 
-func nameOfCall(c *ast.CallExpr) string {
-	switch f := c.Fun.(type) {
-	case *ast.Ident:
-		return f.Name
-	case *ast.SelectorExpr:
-		return f.Sel.Name
-	}
-	return ""
-}
-
-// firstValueOf finds the expression that is first assigned to the variable with that name.
-func firstValueOf(name string) func(*ast.FuncDecl) ast.Node {
-	return func(f *ast.FuncDecl) ast.Node {
-		node := nthNode(f, 1, func(node ast.Node) bool {
-			a, ok := node.(*ast.AssignStmt)
-			return ok && len(a.Lhs) == 1 && isNamed(a.Lhs[0], name)
-		})
-		if node == nil {
-			return nil
+// nodeMatchers holds, for each kind of place, a function that returns what is to be replaced if
+// the node matches, and otherwise nil.
+var nodeMatchers = map[string]func(node ast.Node, name string) ast.Node{
+	"call": func(node ast.Node, name string) ast.Node {
+		if c, ok := node.(*ast.CallExpr); ok && isNamed(c.Fun, name) {
+			return c
 		}
-		return node.(*ast.AssignStmt).Rhs[0]
-	}
+		return nil
+	},
+	"value": func(node ast.Node, name string) ast.Node {
+		if a, ok := node.(*ast.AssignStmt); ok && len(a.Lhs) == 1 && isNamed(a.Lhs[0], name) {
+			return a.Rhs[0]
+		}
+		return nil
+	},
+	"comparison": func(node ast.Node, name string) ast.Node {
+		if b, ok := node.(*ast.BinaryExpr); ok && isNamed(b.X, name) && isNamed(b.Y, "None") {
+			return b
+		}
+		return nil
+	},
 }
 
+// isNamed reports whether e is an identifier, a field or a method with that name.
 func isNamed(e ast.Expr, name string) bool {
+	if s, ok := e.(*ast.SelectorExpr); ok {
+		e = s.Sel
+	}
 	id, ok := e.(*ast.Ident)
 	return ok && id.Name == name
 }

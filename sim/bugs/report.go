@@ -65,7 +65,7 @@ func WriteReport(w io.Writer, rows []Row, command, machine string, baseline Base
 const reportHead = `# How fast the simulator finds planted bugs
 
 This package tests [the simulator](../../docs/simulator.md) by mutation testing. Each bug is a small edit of
-Lockstep or of the raft library; the Go files in this directory describe them. This page shows how much CPU
+Lockstep or of the raft library; [one file](bank) describes each. This page shows how much CPU
 time random seeds need to find each bug. [Plant a bug](../../docs/simulator-extending.md#plant-a-bug) explains the commands.
 
 The times of all %d planted bugs add up to %s of CPU time.%s
