@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -18,27 +17,17 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// walk calls f for every file of the repository with the ending, nested modules and what was built
-// left out.
+// walk calls f for every hand-written file with the ending.
 func walk(t *testing.T, ending string, f func(name, text string)) {
 	t.Helper()
-	require.NoError(t, filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+	found := false
+	eachHandWrittenFile(t, func(name, text string) {
+		if strings.HasSuffix(name, ending) {
+			found = true
+			f(name, text)
 		}
-		if d.IsDir() {
-			if slices.Contains([]string{".git", "bin", "data"}, name) {
-				return filepath.SkipDir
-			}
-			return nil
-		}
-		if !strings.HasSuffix(name, ending) {
-			return nil
-		}
-		text, err := os.ReadFile(name)
-		f(filepath.ToSlash(name), string(text))
-		return err
-	}))
+	})
+	require.True(t, found, "no file ends in %s", ending)
 }
 
 // required are the modules of go.mod.
@@ -61,9 +50,10 @@ func imported(t *testing.T) map[string]string {
 	t.Helper()
 	modules, by := required(t), map[string]string{}
 	walk(t, ".go", func(name, text string) {
-		if strings.HasPrefix(name, "tools/") || strings.HasPrefix(name, "bench/peers/") ||
-			strings.Contains(name, "/testdata/") {
-			return
+		for dir := filepath.Dir(name); dir != "."; dir = filepath.Dir(dir) {
+			if isNestedModule(dir) {
+				return
+			}
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), name, text, parser.ImportsOnly)
 		require.NoError(t, err)
@@ -108,6 +98,7 @@ func TestEveryDependencyIsExplained(t *testing.T) {
 
 var (
 	linkForm   = regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	linkText   = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
 	codeBlock  = regexp.MustCompile("(?ms)^```.*?^```")
 	inlineCode = regexp.MustCompile("`[^`\n]*`")
 	headForm   = regexp.MustCompile(`(?m)^#+ +(.*?) *$`)
@@ -145,7 +136,8 @@ func checkLink(from, link string) error {
 	if u.Fragment == "" || !strings.HasSuffix(target, ".md") {
 		return nil
 	}
-	for _, m := range headForm.FindAllStringSubmatch(codeBlock.ReplaceAllString(string(text), ""), -1) {
+	outline := codeBlock.ReplaceAllString(linesWith(string(text), "# ", "```"), "")
+	for _, m := range headForm.FindAllStringSubmatch(outline, -1) {
 		if anchor(m[1]) == u.Fragment {
 			return nil
 		}
@@ -155,7 +147,7 @@ func checkLink(from, link string) error {
 
 // anchor is what GitHub makes of a heading.
 func anchor(heading string) string {
-	heading = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`).ReplaceAllString(heading, "$1")
+	heading = linkText.ReplaceAllString(heading, "$1")
 	return strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsLetter(r), unicode.IsDigit(r), r == '-', r == '_':
@@ -177,7 +169,7 @@ func TestPagesThatOtherFilesNameExist(t *testing.T) {
 		if strings.HasSuffix(name, ".md") || name == "internal/lint/docs_test.go" {
 			return
 		}
-		for _, m := range reference.FindAllStringSubmatch(text, -1) {
+		for _, m := range reference.FindAllStringSubmatch(linesWith(text, "docs/"), -1) {
 			found++
 			link := m[2] + m[3]
 			if m[1] != "" {
@@ -189,6 +181,17 @@ func TestPagesThatOtherFilesNameExist(t *testing.T) {
 		}
 	})
 	require.NotZero(t, found)
+}
+
+// linesWith keeps the lines that contain a word, since regular expressions search slowly.
+func linesWith(text string, words ...string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(text) {
+		if slices.ContainsFunc(words, func(word string) bool { return strings.Contains(line, word) }) {
+			kept.WriteString(line)
+		}
+	}
+	return kept.String()
 }
 
 // Each alert links to the section of the operations guide that says what to do.
@@ -227,7 +230,7 @@ func TestNamedFilesAndTestsExist(t *testing.T) {
 	)
 	eachHandWrittenFile(t, func(name, text string) {
 		note := func(text string) {
-			for _, mention := range named.FindAllString(text, -1) {
+			for _, mention := range named.FindAllString(linesWith(text, ".go", "Test"), -1) {
 				mentions[mention] = name
 			}
 		}
@@ -235,8 +238,8 @@ func TestNamedFilesAndTestsExist(t *testing.T) {
 		case ".md":
 			note(text)
 		case ".go":
-			existing = append(existing, name)
-			for _, m := range declared.FindAllStringSubmatch(text, -1) {
+			existing = append(existing, "/"+name)
+			for _, m := range declared.FindAllStringSubmatch(linesWith(text, "func Test"), -1) {
 				existing = append(existing, m[1])
 			}
 			eachToken(text, func(_ int, kind token.Token, literal string) {
@@ -246,14 +249,15 @@ func TestNamedFilesAndTestsExist(t *testing.T) {
 			})
 		}
 	})
+	require.NotEmpty(t, mentions)
+	all := "\n" + strings.Join(existing, "\n") + "\n"
 	for mention, place := range mentions {
-		pattern := "^" + mention // a test, or the prefix that -run takes
+		pattern := "\n" + mention // a test, or the prefix that -run takes
 		if strings.HasSuffix(mention, ".go") {
-			pattern = `(^|/)` + strings.ReplaceAll(regexp.QuoteMeta(strings.TrimLeft(mention, "/")), `\*`, `[^/]*`) +
-				`$`
+			pattern = strings.ReplaceAll(regexp.QuoteMeta("/"+strings.TrimLeft(mention, "/")), `\*`, `[^/\n]*`) + "\n"
 		}
 		isOfKubernetes := strings.HasPrefix(mention, "pkg/")
-		if !isOfKubernetes && !slices.ContainsFunc(existing, regexp.MustCompile(pattern).MatchString) {
+		if !isOfKubernetes && !regexp.MustCompile(pattern).MatchString(all) {
 			t.Errorf("%s names %s, which does not exist", place, mention)
 		}
 	}

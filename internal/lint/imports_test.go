@@ -5,11 +5,11 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 	"testing"
@@ -32,10 +32,16 @@ type importAt struct {
 	pos  string
 }
 
+// parsed keeps the result of loadPackages for the next test.
+var parsed map[string]*pkg
+
 // loadPackages parses every package of the module, without its tests, and returns them by
 // directory.
 func loadPackages(t *testing.T) map[string]*pkg {
 	t.Helper()
+	if parsed != nil {
+		return parsed
+	}
 	all := map[string]*pkg{}
 	fset := token.NewFileSet()
 	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
@@ -60,6 +66,7 @@ func loadPackages(t *testing.T) map[string]*pkg {
 	})
 	require.NoError(t, err)
 	require.NotEmpty(t, all)
+	parsed = all
 	return all
 }
 
@@ -95,36 +102,43 @@ func within(dir, parent string) bool {
 	return dir == parent || strings.HasPrefix(dir, parent+"/")
 }
 
-// tools are the directories whose code tests or measures the product.
-var tools = []string{
-	"sim", "linearizability", "chaos", "bench", "scripts", "internal/compat", "internal/devtools", "internal/e2e",
-	"internal/harness", "internal/lib/page/pagetest", "internal/testutil",
+func withinAny(dir string, parents []string) bool {
+	return slices.ContainsFunc(parents, func(parent string) bool { return within(dir, parent) })
 }
 
-func isTool(dir string) bool {
-	return slices.ContainsFunc(tools, func(tool string) bool { return within(dir, tool) })
-}
-
-// Only cmd joins the product and the tools, in one binary.
+// Only cmd joins the product and the tools, in one binary. Packages such as pagetest serve tests.
 func TestTheProductImportsNoTool(t *testing.T) {
 	inRoot(t)
+	product := []string{
+		"kv", "cluster", "internal/kvconvert", "internal/lib", "internal/peering", "internal/statustext",
+	}
+	for _, dir := range product {
+		require.DirExists(t, dir, "a part of the product has moved; correct the list")
+	}
 	for _, p := range sorted(loadPackages(t)) {
+		isProduct := withinAny(p.dir, product) && !strings.HasSuffix(p.dir, "test")
 		for _, i := range p.imports {
-			if dir, _ := ownDir(i.name); isTool(dir) && !isTool(p.dir) && !within(p.dir, "cmd") {
+			if dir, ok := ownDir(i.name); ok && isProduct && !withinAny(dir, product) {
 				t.Errorf("%s: %s is part of the product and may not import %s", i.pos, p.dir, dir)
 			}
 		}
 	}
 }
 
+// The simulator is a driver of its own, so it must not reach the real one, even indirectly.
 func TestSimNeverImportsTheRealDriver(t *testing.T) {
 	inRoot(t)
-	for _, p := range sorted(loadPackages(t)) {
-		for _, i := range p.imports {
-			dir, _ := ownDir(i.name)
-			if within(p.dir, "sim") && (within(dir, "cluster/host") || within(dir, "cluster/transport") ||
-				within(dir, "cluster/server")) {
-				t.Errorf("%s: the simulator is its own driver and may not import %s", i.pos, dir)
+	packages := loadPackages(t)
+	dirs := slices.Sorted(maps.Keys(packages))
+	realDriver := []string{"cluster/host", "cluster/server", "cluster/transport"}
+	require.Subset(t, dirs, append(realDriver, "sim"), "a package has moved")
+	reached := slices.DeleteFunc(dirs, func(dir string) bool { return !within(dir, "sim") })
+	for n := 0; n < len(reached); n++ {
+		for _, i := range packages[reached[n]].imports {
+			if dir, ok := ownDir(i.name); withinAny(dir, realDriver) {
+				t.Errorf("%s: the simulator uses %s, which therefore may not import %s", i.pos, reached[n], dir)
+			} else if ok && !slices.Contains(reached, dir) {
+				reached = append(reached, dir)
 			}
 		}
 	}
@@ -132,96 +146,72 @@ func TestSimNeverImportsTheRealDriver(t *testing.T) {
 
 // pure are the packages whose results depend on their inputs alone.
 var pure = []string{
-	"kv", "internal/lib/wire", "cluster", "cluster/replica", "cluster/watch", "cluster/client/policy",
-	"cluster/storage", "internal/lib/crosscheck", "internal/kvconvert", "internal/lib/knobs", "internal/peering", "sim/plan",
+	"kv", "cluster", "cluster/client/policy", "cluster/replica", "cluster/storage", "cluster/watch",
+	"internal/kvconvert", "internal/lib/crosscheck", "internal/lib/knobs", "internal/lib/wire", "internal/peering",
+	"sim/plan",
 }
+
+// mayImport are the other packages of this module, and the other modules, that a pure package may
+// import: generated messages, a table, the interface of the file system, and libraries without I/O.
+var mayImport = []string{
+	module + "/kv/kvpb", module + "/cluster/outcome", module + "/cluster/storage/vfs",
+	"go.etcd.io/raft/v3", "google.golang.org/protobuf", "github.com/cespare/xxhash/v2", "go.yaml.in/yaml/v3",
+}
+
+// forbidden are the parts of the standard library that bring a clock, the outside world,
+// cancellation, randomness or a log into a pure package.
+var forbidden = []string{"os", "net", "time", "context", "math/rand", "crypto/rand", "log", "testing", "hash/maphash"}
 
 // durationOnly is the pure package that may import time, for the type Duration alone: its
 // Call.Timeout has that type, and is a field of the exported transport.Call.
 const durationOnly = "internal/peering"
 
-// forbidden are imports that bring a clock, the outside world, cancellation, randomness or a log
-// into a pure package.
-var forbidden = []string{
-	"os", "net", "time", "context", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "testing",
-	"hash/maphash",
-}
-
-// allowed are the imports of other modules' packages that the core may have.
-var allowed = map[string][]string{
-	"cluster":         {"go.etcd.io/raft/v3"},
-	"cluster/replica": {"go.etcd.io/raft/v3"},
-}
-
 func TestTheCoreIsPure(t *testing.T) {
 	inRoot(t)
 	packages := loadPackages(t)
 	for _, dir := range pure {
-		p := packages[dir]
-		if p == nil { // later issues bring sim/plan
-			continue
-		}
-		for _, i := range p.imports {
-			if dir == durationOnly && i.name == "time" {
-				continue
-			}
-			root, _, _ := strings.Cut(i.name, "/")
-			if slices.Contains(forbidden, i.name) || root == "net" || root == "os" {
+		require.Contains(t, packages, dir, "a pure package has moved; correct the list")
+		for _, i := range packages[dir].imports {
+			if !isPureImport(i.name) && (dir != durationOnly || i.name != "time") {
 				t.Errorf("%s: %s is pure and may not import %s", i.pos, dir, i.name)
 			}
 		}
-	}
-	for name, f := range packages[durationOnly].files {
-		alias := importedAs(f, "time")
-		require.NotEqual(t, ".", alias, "%s: time must not be imported by dot", name)
-		ast.Inspect(f, func(n ast.Node) bool {
-			if s, ok := n.(*ast.SelectorExpr); ok && s.Sel.Name != "Duration" {
-				if x, ok := s.X.(*ast.Ident); ok && x.Name == alias {
-					t.Errorf("%s: %s is pure and may not use time.%s", name, durationOnly, s.Sel.Name)
-				}
-			}
-			return true
-		})
-	}
-}
-
-func TestTheCoreDependsOnFewModules(t *testing.T) {
-	inRoot(t)
-	packages := loadPackages(t)
-	for dir, modules := range allowed {
-		for _, i := range packages[dir].imports {
-			if _, isOwn := ownDir(i.name); isOwn || !strings.Contains(strings.SplitN(i.name, "/", 2)[0], ".") {
-				continue
-			}
-			if !slices.ContainsFunc(modules, func(m string) bool { return within(i.name, m) }) &&
-				!within(i.name, "google.golang.org/protobuf") {
-				t.Errorf("%s: %s may not import %s", i.pos, dir, i.name)
+		for name, f := range packages[dir].files {
+			for _, what := range impurities(f) {
+				t.Errorf("%s: %s is pure and may not use %s", name, dir, what)
 			}
 		}
 	}
 }
 
-// A goroutine's schedule cannot be reproduced, nor can a select's choice.
-func TestTheCoreStartsNoGoroutine(t *testing.T) {
-	inRoot(t)
-	packages := loadPackages(t)
-	for _, dir := range pure {
-		p := packages[dir]
-		if p == nil {
-			continue
-		}
-		for name, f := range p.files {
-			ast.Inspect(f, func(n ast.Node) bool {
-				switch n.(type) {
-				case *ast.GoStmt:
-					t.Errorf("%s: %s is pure and may not start a goroutine", name, dir)
-				case *ast.SelectStmt:
-					t.Errorf("%s: %s is pure and may not select", name, dir)
-				}
-				return true
-			})
+func isPureImport(name string) bool {
+	if root, _, _ := strings.Cut(name, "/"); !strings.Contains(root, ".") {
+		return !withinAny(name, forbidden)
+	}
+	dir, _ := ownDir(name)
+	return slices.Contains(pure, dir) || withinAny(name, mayImport)
+}
+
+// impurities lists what a file uses that can't be reproduced: a goroutine's schedule, a select's
+// choice, and the clock.
+func impurities(f *ast.File) (found []string) {
+	clock := importedAs(f, "time")
+	if clock == "." {
+		found = append(found, "a dot import of time")
+	}
+	for n := range ast.Preorder(f) {
+		switch n := n.(type) {
+		case *ast.GoStmt:
+			found = append(found, "a goroutine")
+		case *ast.SelectStmt:
+			found = append(found, "select")
+		case *ast.SelectorExpr:
+			if x, ok := n.X.(*ast.Ident); ok && x.Name == clock && n.Sel.Name != "Duration" {
+				found = append(found, "time."+n.Sel.Name)
+			}
 		}
 	}
+	return found
 }
 
 // raft draws its election jitter from crypto/rand.Reader, which the simulator replaces. Nothing
@@ -284,9 +274,18 @@ func importedAs(f *ast.File, imported string) string {
 
 // The rules must be able to fail: a planted violation is found.
 func TestTheRulesFindWhatTheyForbid(t *testing.T) {
-	f, err := parser.ParseFile(token.NewFileSet(), "x.go",
-		"package x\nimport r \"crypto/rand\"\nfunc f() { r.Reader = nil; g(&r.Reader); _ = r.Reader }", 0)
+	for name, want := range map[string]bool{
+		"slices": true, module + "/kv": true, "go.etcd.io/raft/v3/raftpb": true,
+		"math/rand/v2": false, "net/http": false, module + "/internal/lib/socket": false,
+		"google.golang.org/grpc": false,
+	} {
+		require.Equal(t, want, isPureImport(name), name)
+	}
+	f, err := parser.ParseFile(token.NewFileSet(), "x.go", `package x
+		import (r "crypto/rand"; "time")
+		func f(time.Duration) { r.Reader = nil; go g(&r.Reader); _ = r.Reader; select {}; time.Now() }`, 0)
 	require.NoError(t, err)
+	require.Equal(t, []string{"a goroutine", "select", "time.Now"}, impurities(f))
 	require.Equal(t, "r", importedAs(f, "crypto/rand"))
 	found := 0
 	ast.Inspect(f, func(n ast.Node) bool {
@@ -299,12 +298,7 @@ func TestTheRulesFindWhatTheyForbid(t *testing.T) {
 }
 
 func sorted(packages map[string]*pkg) []*pkg {
-	all := make([]*pkg, 0, len(packages))
-	for _, p := range packages {
-		all = append(all, p)
-	}
-	sort.Slice(all, func(i, j int) bool { return all[i].dir < all[j].dir })
-	return all
+	return slices.SortedFunc(maps.Values(packages), func(a, b *pkg) int { return strings.Compare(a.dir, b.dir) })
 }
 
 // Without package seeds, rapid draws a new seed for each run, and chance decides whether CI passes.
