@@ -21,12 +21,18 @@ TOOLS     := $(CURDIR)/bin/tools
 PROTOS    := kv/kvpb bench/driver/kvstorepb cluster/internal/lockpb
 PLATFORMS := linux/amd64 linux/arm64 darwin/arm64
 
+# Everything is built as the released binary is, so that each package is compiled only once. With cgo
+# a node could not set the timer slack of its threads, and would use more CPU time.
+export CGO_ENABLED := 0
+export GOFLAGS     := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
+export GO
+
 .DEFAULT_GOAL := help
 .PHONY: up down build run image binary
-.PHONY: sim chaos check test test-quick soak fuzz search sim-bugs chaos-canary sim-cover cover
+.PHONY: sim chaos check test test-all test-quick soak fuzz search sim-bugs chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
-.PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools clean help
+.PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
 
 ##@ Run
 
@@ -37,10 +43,9 @@ up: build ## start three nodes on this machine, with their data in ./data; Ctrl-
 down: build ## stop the nodes that `make up` started; their data stays
 	@bin/lockstep down --dir $(DIR)
 
-# With cgo a node could not set the timer slack of its threads, and would use more CPU time.
 build: ## build bin/lockstep
 	@mkdir -p bin
-	CGO_ENABLED=0 $(GO) build -trimpath -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/lockstep ./cmd/lockstep
+	$(GO) build -buildvcs=false -ldflags '$(LDFLAGS)' -o bin/lockstep ./cmd/lockstep
 
 # ARGS="serve --config FILE"
 run: build ## build bin/lockstep and run it with ARGS
@@ -67,11 +72,13 @@ chaos: build ## run real nodes under faults, and check what their clients saw (2
 check: build ## check the last histories of sim and chaos, and examples with known violations
 	@$(GO) run ./internal/devtools/check
 
-test: ## run all Go tests, with the race detector where it is useful
-	@$(GO) run ./internal/devtools/gotest -- -timeout 25m ./...
+test: build gotestsum ## test every package, and the binary as a cluster (3 min)
+	@scripts/test.sh short
 
-test-quick: ## run only the quick Go tests (1 min)
-	@$(GO) run ./internal/devtools/gotest -race off -- -short -timeout 2m ./...
+test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (12 min)
+	@scripts/test.sh all
+
+test-quick: test ## the same as test
 
 # ARGS="--nodes 5 --seed 7"
 soak: build ## run chaos for longer; fail if a recovery takes more than 3 s (30 min)
@@ -79,11 +86,11 @@ soak: build ## run chaos for longer; fail if a recovery takes more than 3 s (30 
 
 # FUZZ=1h
 fuzz: ## run all fuzz tests (10 min)
-	@$(GO) run ./internal/devtools/gotest -fuzz-only -fuzz $(FUZZ)
+	@$(GO) run ./internal/devtools/fuzz -for $(FUZZ)
 
 # ARGS="sim fuzz"
-search: build ## look for bugs with new seeds, fuzzing and the race detector (minutes)
-	@GO="$(GO)" scripts/search.sh $(ARGS)
+search: build gotestsum ## look for bugs with new seeds, fuzzing and the race detector (minutes)
+	@scripts/search.sh $(ARGS)
 
 # ARGS=-renew finds new regression plans. ARGS=-count counts the seeds until each bug is found.
 sim-bugs: ## plant known bugs, and verify that the simulator finds each one
@@ -261,10 +268,21 @@ tools: ## build the pinned development tools into bin/tools
 	@mkdir -p $(TOOLS)
 	@cd tools && $(GO) build -o $(TOOLS)/ tool ./protogen ./typecheck
 
+gotestsum: ## build only the tool that make test needs
+	@cd tools && $(GO) build -o $(TOOLS)/ gotest.tools/gotestsum
+
 clean: ## remove bin/; data and reports stay
 	rm -rf bin
 
-help: ## list the targets
+# The targets that a newcomer needs.
+FIRST := up down build sim chaos check test test-all bench verify help-all
+
+help: ## list the most useful targets
+	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / && index(" $(FIRST) ", " " $$1 " ") { printf "  %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@echo
+	@echo 'ARGS passes flags: make sim ARGS="--seeds 100". Times are for two CPUs.'
+
+help-all: ## list all targets
 	@awk -F ':[^#]*## ' '/^##@ / { printf "%s:\n", substr($$0, 5) } \
 		/^[a-z][a-z0-9-]*:[^#]*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo

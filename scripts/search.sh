@@ -31,14 +31,20 @@ attempt() {
 	} >>"$work/finds"
 }
 
+# seeded lists the packages whose tests take their seeds from package seeds.
+seeded() {
+	${GO:-go} list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/[[ ][^ ]*testutil\/seeds[] ]/ { print $1 }'
+}
+
 for part in "$@"; do
 	case $part in
 	sim) attempt "fresh seeds of the simulator" bin/lockstep sim --verbose --for "$length" ;;
-	drawn) attempt "tests that draw their inputs" ${GO:-go} run ./internal/devtools/gotest -race off -drawn -- -short -count=1 -timeout 5m ;;
-	fuzz) attempt "fuzzing" ${GO:-go} run ./internal/devtools/gotest -fuzz-only -fuzz-print -fuzz "$length" ;;
+	drawn) attempt "tests that draw their inputs" env FRESH_SEEDS=1 scripts/test.sh plain -short -timeout 5m \
+		$(seeded) -rapid.nofailfile ;;
+	fuzz) attempt "fuzzing" ${GO:-go} run ./internal/devtools/fuzz -print -for "$length" ;;
 	story) attempt "a cluster whose nodes are killed" bin/lockstep chaos --faults crash,crash-all --for 20s \
 		--out reports/search ;;
-	race) attempt "races in whole processes" ${GO:-go} run ./internal/devtools/gotest -race on -- -short -timeout 10m \
+	race) attempt "races in whole processes" scripts/test.sh race -short -timeout 10m \
 		-run 'TestScripts/(access|backup|tls|up)|TestWorkers' ./cmd/lockstep ./sim/fleet ;;
 	*) echo "$part is no part of the search: sim, drawn, fuzz, story, race" >&2; exit 64 ;;
 	esac

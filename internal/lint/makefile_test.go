@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// `make` lists every target, under headings, with short descriptions in one column.
+// `make help-all` lists every target, under headings, with short descriptions in one column, and
+// `make` those for a newcomer.
 func TestMakeListsEveryTarget(t *testing.T) {
 	inRoot(t)
 	if _, err := exec.LookPath("make"); err != nil {
@@ -26,7 +27,7 @@ func TestMakeListsEveryTarget(t *testing.T) {
 	}
 	require.Contains(t, targets, "k6")
 
-	out, err := exec.Command("make", "--no-print-directory").Output()
+	out, err := exec.Command("make", "--no-print-directory", "help-all").Output()
 	require.NoError(t, err)
 	var listed []string
 	columns := map[int]bool{}
@@ -39,4 +40,12 @@ func TestMakeListsEveryTarget(t *testing.T) {
 	}
 	assert.Equal(t, targets, listed, "a target needs `## what it does` after its prerequisites")
 	assert.Len(t, columns, 1, "a name is too long for the column in the target help")
+
+	out, err = exec.Command("make", "--no-print-directory").Output()
+	require.NoError(t, err)
+	first := regexp.MustCompile(`(?m)^FIRST := (.+)`).FindStringSubmatch(string(makefile))
+	require.NotNil(t, first)
+	for target := range strings.FieldsSeq(first[1]) {
+		assert.Contains(t, string(out), "  "+target+" ")
+	}
 }

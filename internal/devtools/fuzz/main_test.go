@@ -1,7 +1,6 @@
 package main
 
 import (
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -36,13 +35,18 @@ func TestAFindIsPrintedAndRemoved(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte(input), 0o644))
 	found := failingInputPath.FindStringSubmatch("    \n    Failing input written to " + name + "\n    To re-run:\n")
 	require.Len(t, found, 2)
-	again := newRecorder(io.Discard).takeInput(target{dir, "FuzzFile"}, found[1])
-	require.Len(t, again, 2)
+	again := takeInput(filepath.Join(dir, found[1]))
 	require.NoFileExists(t, file)
-	out, err := exec.Command("sh", "-c", again[0]).CombinedOutput()
+	out, err := exec.Command("sh", "-c", again).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.Equal(t, input, string(text))
-	require.Contains(t, again[1], "go test -run=FuzzFile/8a ./")
+}
+
+func TestTheFuzzTestsAreFound(t *testing.T) {
+	t.Chdir("../../..")
+	targets, err := findTargets()
+	require.NoError(t, err)
+	require.Contains(t, targets, target{"./cmd/lockstep/internal/config", "FuzzFile"})
 }
