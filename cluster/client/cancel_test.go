@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"sync"
 	"testing"
@@ -11,22 +12,27 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+var errEmpty = errors.New("the sequence is empty")
+
+// firstError returns the error of the first element of a sequence, or errEmpty.
 func firstError[T any](all iter.Seq2[T, error]) error {
 	for _, err := range all {
 		return err
 	}
-	return nil
+	return errEmpty
 }
 
 // Callers give up at about the moment of the response: sooner after a success, later after a
 // failure. gRPC then ends a stream on a goroutine of its own, and the race detector sees whatever
 // that shares with the call.
 func TestCancellationThatMeetsTheResponse(t *testing.T) {
+	t.Parallel()
 	const callers, attempts = 4, 200
 	_, c := newWatchCluster(t, 1)
 	lease, err := c.Grant(within(t, patience), time.Hour)
 	require.NoError(t, err)
 	key := []byte("k")
+	mustPut(t, c, "k") // for the list
 	for name, call := range map[string]func(context.Context) error{
 		"watch": func(ctx context.Context) error { return firstError(c.WatchBatches(ctx, key)) },
 		"list":  func(ctx context.Context) error { return firstError(c.List(ctx, key)) },

@@ -24,10 +24,18 @@ import (
 // patience bounds what is expected to happen soon.
 const patience = time.Minute
 
-// bothModes runs a test by the stream and by unary calls.
+// modes are the two ways in which a client sends operations.
+var modes = map[string]func(*Config){"pipeline": func(*Config) {}, "unary": unaryMode}
+
+// bothModes runs a test in each mode, in parallel with other tests.
 func bothModes(t *testing.T, test func(t *testing.T, mode func(*Config))) {
-	t.Run("pipeline", func(t *testing.T) { test(t, func(*Config) {}) })
-	t.Run("unary", func(t *testing.T) { test(t, unaryMode) })
+	t.Parallel()
+	for name, mode := range modes {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			test(t, mode)
+		})
+	}
 }
 
 func TestReadAndWrite(t *testing.T) {
@@ -102,8 +110,7 @@ func TestFollowsLeaderHints(t *testing.T) {
 		}
 		require.EqualValues(t, 1, f.nodes[0].serves.Load(), "the hint is kept")
 		f.lead(1)
-		_, err := c.Put(within(t, patience), []byte("again"), nil)
-		require.NoError(t, err)
+		mustPut(t, c, "again")
 	})
 }
 
@@ -205,9 +212,7 @@ func TestUnknownAndRefused(t *testing.T) {
 		}
 		f.inject(func(int, *kvpb.Operation) fault { return full })
 		_, err := c.Put(within(t, patience), []byte("k"), nil)
-		var e *RefusedError
-		require.ErrorAs(t, err, &e)
-		require.Equal(t, policy.ReasonDataFull, e.Reason)
+		e := requireRefused(t, err, policy.ReasonDataFull)
 		require.Equal(t, "injected", e.Message)
 		require.Contains(t, err.Error(), "delete keys")
 	})
@@ -288,9 +293,7 @@ func TestANodeThatHangsIsLeft(t *testing.T) {
 				}
 				return none
 			})
-			put, err := c.Put(within(t, patience), []byte("k"), nil)
-			require.NoError(t, err)
-			require.EqualValues(t, 1, put.Version)
+			require.EqualValues(t, 1, mustPut(t, c, "k").Version)
 		}
 	})
 }
@@ -299,8 +302,7 @@ func TestCancelAndDeadline(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		f := newFakeCluster(t, 1)
 		c := connect(t, f, mode)
-		_, err := c.Put(within(t, patience), []byte("k"), nil)
-		require.NoError(t, err)
+		mustPut(t, c, "k")
 		reached := make(chan struct{}, 1)
 		f.inject(func(int, *kvpb.Operation) fault {
 			reached <- struct{}{}
@@ -312,7 +314,7 @@ func TestCancelAndDeadline(t *testing.T) {
 			cancel()
 		}()
 		value := []byte("value")
-		_, err = c.Put(ctx, []byte("k"), value)
+		_, err := c.Put(ctx, []byte("k"), value)
 		copy(value, "other") // the client must not look at it any more
 		require.ErrorIs(t, err, ErrUnknown)
 		require.ErrorIs(t, err, context.Canceled)
@@ -365,8 +367,7 @@ func TestSessionIsOpenedAgain(t *testing.T) {
 		require.NoError(t, err)
 		require.Zero(t, f.opened.Load(), "reads need no session")
 		for range 3 {
-			_, err = c.Put(ctx, []byte("k"), nil)
-			require.NoError(t, err)
+			mustPut(t, c, "k")
 			f.mu.Lock()
 			f.apply(&kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_CLOSE_SESSION, Session: c.policy.Session()})
 			f.mu.Unlock()
@@ -384,9 +385,7 @@ func TestPinnedToANode(t *testing.T) {
 		c := connect(t, f, mode)
 		ctx := within(t, patience)
 		_, err := c.Put(ctx, []byte("k"), nil, Node(f.nodes[1].address))
-		var e *RefusedError
-		require.ErrorAs(t, err, &e)
-		require.Equal(t, policy.ReasonNotLeader, e.Reason)
+		e := requireRefused(t, err, policy.ReasonNotLeader)
 		require.Equal(t, f.nodes[1].address, e.Node)
 		_, err = c.Put(ctx, []byte("k"), nil, Node(f.nodes[0].address))
 		require.NoError(t, err)
@@ -402,11 +401,7 @@ func TestPinnedToANode(t *testing.T) {
 
 func TestNobodyThere(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		c, err := New(Config{
-			Addresses: []string{closed.Address(t)}, Unary: configured(mode).Unary, DisableSessions: true,
-		})
-		require.NoError(t, err)
-		defer func() { require.NoError(t, c.Close()) }()
+		c := connectTo(t, []string{closed.Address(t)}, mode, sessionless)
 		e := refusal(t, func(limit time.Duration) error { // nothing was sent, so nothing is unknown
 			_, err := c.Put(within(t, limit), []byte("k"), nil)
 			return err
@@ -420,8 +415,8 @@ func TestNobodyThere(t *testing.T) {
 
 // Two of three nodes are down: the error has the survivor's reason, not the failed connections.
 func TestWhatANodeSaidIsKept(t *testing.T) {
-	for _, survivor := range []int{0, 1, 2} {
-		bothModes(t, func(t *testing.T, mode func(*Config)) {
+	bothModes(t, func(t *testing.T, mode func(*Config)) {
+		for survivor := range 3 {
 			f := newFakeCluster(t, 3)
 			f.inject(func(int, *kvpb.Operation) fault { return noLeader })
 			for i, n := range f.nodes {
@@ -439,8 +434,8 @@ func TestWhatANodeSaidIsKept(t *testing.T) {
 				require.Equal(t, f.nodes[survivor].address, e.Node)
 				require.NotContains(t, e.Message, "refused")
 			}
-		})
-	}
+		}
+	})
 }
 
 func TestPlainMessages(t *testing.T) {
@@ -458,25 +453,17 @@ func TestPlainMessages(t *testing.T) {
 	}
 }
 
-func configured(mode func(*Config)) (c Config) {
-	mode(&c)
-	return c
-}
-
 // A connection on which the node never responds must not delay operations by more than the time to
 // connect.
 func TestABlackHoleIsLeft(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		silent, err := net.Listen("tcp", "127.0.0.1:0") // accepts by its backlog, never speaks
-		require.NoError(t, err)
-		defer silent.Close()
+		silent := listen(t) // accepts by its backlog, never speaks
 		f := newFakeCluster(t, 1)
 		c := connect(t, f, mode, sessionless, func(c *Config) {
 			c.Addresses = append([]string{silent.Addr().String()}, c.Addresses...)
 			c.ConnectTimeout = 50 * time.Millisecond
 		})
-		_, err = c.Put(within(t, patience), []byte("k"), nil)
-		require.NoError(t, err)
+		mustPut(t, c, "k")
 	})
 }
 
@@ -484,18 +471,11 @@ func TestABlackHoleIsLeft(t *testing.T) {
 // leaves.
 func TestWithdrawnBeforeItLeft(t *testing.T) {
 	f := newFakeCluster(t, 1)
-	gate, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer gate.Close()
-	c, err := New(Config{Addresses: []string{gate.Addr().String()}, DisableSessions: true, ConnectTimeout: patience})
-	require.NoError(t, err)
-	defer func() { require.NoError(t, c.Close()) }()
+	gate := listen(t)
+	c := connectTo(t, []string{gate.Addr().String()}, sessionless, func(c *Config) { c.ConnectTimeout = patience })
 
 	var wait sync.WaitGroup
-	wait.Go(func() {
-		_, err := c.Put(within(t, patience), []byte("stays"), nil)
-		require.NoError(t, err)
-	})
+	wait.Go(func() { mustPut(t, c, "stays") })
 	ctx, cancel := context.WithCancel(context.Background())
 	wait.Go(func() {
 		_, err := c.Put(ctx, []byte("goes"), nil)
@@ -545,18 +525,11 @@ func relay(t *testing.T, connection net.Conn, address string) {
 
 func TestAServerWithoutTheService(t *testing.T) {
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
-		server := grpc.NewServer()
+		listener, server := listen(t), grpc.NewServer()
 		go func() { _ = server.Serve(listener) }()
 		defer server.Stop()
-		c, err := New(Config{Addresses: []string{listener.Addr().String()}, Unary: configured(mode).Unary})
-		require.NoError(t, err)
-		defer func() { require.NoError(t, c.Close()) }()
-		_, err = c.Put(within(t, patience), []byte("k"), nil)
-		var e *RefusedError
-		require.ErrorAs(t, err, &e)
-		require.Equal(t, policy.ReasonUnsupported, e.Reason)
+		_, err := connectTo(t, []string{listener.Addr().String()}, mode).Put(within(t, patience), []byte("k"), nil)
+		requireRefused(t, err, policy.ReasonUnsupported)
 	})
 }
 
@@ -564,9 +537,7 @@ func TestTooLargeIsRefusedHere(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	c := connect(t, f, func(c *Config) { c.RequestBytesMax = 10 })
 	_, err := c.Put(within(t, patience), []byte("12345"), []byte("123456"))
-	var e *RefusedError
-	require.ErrorAs(t, err, &e)
-	require.Equal(t, policy.ReasonInvalid, e.Reason)
+	requireRefused(t, err, policy.ReasonInvalid)
 	require.Zero(t, f.nodes[0].serves.Load())
 	_, err = c.Put(within(t, patience), []byte("12345"), []byte("12345"))
 	require.NoError(t, err)
@@ -575,14 +546,13 @@ func TestTooLargeIsRefusedHere(t *testing.T) {
 func TestAValueAboveTheNodesMessagesIsRefusedAtOnce(t *testing.T) {
 	c := connect(t, newFakeCluster(t, 1), func(c *Config) { c.RequestBytesMax = 16 << 20 })
 	_, err := c.Put(within(t, patience), []byte("k"), make([]byte, 5<<20))
-	var e *RefusedError
-	require.ErrorAs(t, err, &e)
-	require.Equal(t, policy.ReasonInvalid, e.Reason)
+	requireRefused(t, err, policy.ReasonInvalid)
 	require.ErrorContains(t, err, "kv.value-bytes-max")
 }
 
 // Large values fill messages of their own, and a queue in front of a slow connection.
 func TestLargeValues(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 1)
 	c := connect(t, f)
 	value := make([]byte, 1<<20)
@@ -600,9 +570,8 @@ func TestFewPlaces(t *testing.T) {
 	f.window = 2
 	c := connect(t, f, func(c *Config) { c.MaxInFlight = 3 })
 	visitConcurrently(20, 20, func(name string) {
-		_, err := c.Put(within(t, patience), []byte(name), nil)
-		require.NoError(t, err)
-		_, err = c.Get(within(t, patience), []byte(name))
+		mustPut(t, c, name)
+		_, err := c.Get(within(t, patience), []byte(name))
 		require.NoError(t, err)
 	})
 }
@@ -621,24 +590,19 @@ func TestClusterCalls(t *testing.T) {
 	require.NoError(t, err)
 	require.EqualValues(t, 2, members.Leader)
 	_, err = c.TransferLeader(ctx, 9)
-	var e *RefusedError
-	require.ErrorAs(t, err, &e)
-	require.Equal(t, policy.ReasonMembership, e.Reason)
+	requireRefused(t, err, policy.ReasonMembership)
 	_, err = c.ChangeMember(ctx, kvpb.MemberChange_MEMBER_CHANGE_REMOVE, &kvpb.Member{Node: 3})
 	require.ErrorIs(t, err, ErrUnknown, "a change whose answer is lost is not sent again")
 }
 
-// Close fails the calls in progress with their true outcomes, and leaves nothing running.
+// Close fails the calls in progress with their true outcomes, and leaves nothing running. This
+// test is serial, since it counts the goroutines of the process.
 func TestClose(t *testing.T) {
-	bothModes(t, func(t *testing.T, mode func(*Config)) {
+	for _, mode := range modes {
 		before := countClientGoroutines()
 		f := newFakeCluster(t, 2)
-		config := Config{Addresses: f.addresses()}
-		mode(&config)
-		c, err := New(config)
-		require.NoError(t, err)
-		_, err = c.Put(within(t, patience), []byte("k"), nil)
-		require.NoError(t, err)
+		c := connect(t, f, mode, func(c *Config) { c.AttemptTimeout = patience })
+		mustPut(t, c, "k")
 		var hanging atomic.Int64
 		f.inject(func(_ int, o *kvpb.Operation) fault {
 			if o.Kind == kvpb.OperationKind_OPERATION_KIND_CLOSE_SESSION {
@@ -658,21 +622,19 @@ func TestClose(t *testing.T) {
 				require.ErrorIs(t, err, ErrRefused)
 			})
 		}
-		awaitIncrease(t, &hanging, 16)
+		require.Eventually(t, func() bool { return hanging.Load() == 16 }, patience, time.Millisecond)
 		require.NoError(t, c.Close())
 		wait.Wait()
 		require.NoError(t, c.Close())
-		_, err = c.Get(context.Background(), []byte("k"))
-		var e *RefusedError
-		require.ErrorAs(t, err, &e)
-		require.Equal(t, policy.ReasonClosed, e.Reason)
+		_, err := c.Get(context.Background(), []byte("k"))
+		requireRefused(t, err, policy.ReasonClosed)
 		require.Zero(t, f.machine.Stats().Sessions, "the session is closed")
 		for _, n := range f.nodes {
 			n.kill()
 		}
 		require.Eventually(t, func() bool { return countClientGoroutines() <= before }, patience, time.Millisecond,
 			"goroutines are left")
-	})
+	}
 }
 
 // countClientGoroutines counts the goroutines of gRPC connections and of this package, those of

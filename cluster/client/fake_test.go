@@ -91,7 +91,7 @@ func newFakeClusterWith(t testing.TB, nodes int, security credentials.TransportC
 	require.NoError(t, err)
 	f := &fakeCluster{t: t, machine: machine, term: 1, window: 256, pageKeys: 3}
 	for i := range nodes {
-		n := &fakeNode{cluster: f, number: i, address: "127.0.0.1:0"}
+		n := &fakeNode{cluster: f, number: i, address: reserveAddress(t)}
 		f.nodes = append(f.nodes, n)
 		n.start(t, security)
 	}
@@ -136,16 +136,12 @@ func (f *fakeCluster) item(key string) (kv.Item, bool) {
 
 func (n *fakeNode) start(t testing.TB, security credentials.TransportCredentials) {
 	var listener net.Listener
-	// another process may briefly hold the port of a killed node
+	// a child process holds a closed listener between its fork and its exec
 	require.Eventually(t, func() (free bool) {
 		var err error
 		listener, err = net.Listen("tcp", n.address)
 		return err == nil
 	}, patience, time.Millisecond)
-	// it stays the same over restarts
-	if address := listener.Addr().String(); address != n.address {
-		n.address = address
-	}
 	n.server = grpc.NewServer(grpc.Creds(security))
 	kvpb.RegisterKVServer(n.server, n)
 	kvpb.RegisterClusterServer(n.server, n)
@@ -448,13 +444,8 @@ func (n *fakeNode) page(q *kvpb.RangeRequest, limit uint64) (*kvpb.RangeResponse
 		Reverse: q.Reverse, KeysOnly: q.KeysOnly, CountOnly: q.CountOnly})
 	var compacted *kv.CompactedError
 	if errors.As(err, &compacted) {
-		st, err := status.New(codes.OutOfRange,
-			"injected").WithDetails(&errdetails.ErrorInfo{Domain: "lockstep", Reason: "COMPACTED",
-			Metadata: map[string]string{"oldest_revision": fmt.Sprint(compacted.Oldest)}})
-		if err != nil {
-			return nil, err
-		}
-		return nil, st.Err()
+		return nil, refusedAs(codes.OutOfRange, "COMPACTED",
+			map[string]string{"oldest_revision": fmt.Sprint(compacted.Oldest)})
 	}
 	if err != nil {
 		return nil, err
@@ -501,8 +492,7 @@ func (n *fakeNode) Status(context.Context, *kvpb.StatusRequest) (*kvpb.StatusRes
 func (n *fakeNode) TransferLeader(ctx context.Context,
 	q *kvpb.TransferLeaderRequest) (*kvpb.TransferLeaderResponse, error) {
 	if q.Node == 0 || int(q.Node) > len(n.cluster.nodes) {
-		_, err := n.refuse(kvpb.Reason_REASON_MEMBERSHIP)
-		return nil, err
+		return nil, refusedAs(codes.FailedPrecondition, "MEMBERSHIP", nil)
 	}
 	n.cluster.lead(int(q.Node) - 1)
 	return &kvpb.TransferLeaderResponse{Leader: q.Node}, nil
@@ -525,18 +515,13 @@ func (n *fakeNode) Backup(q *kvpb.BackupRequest, stream grpc.ServerStreamingServ
 	return n.cluster.backupEnd
 }
 
-func (n *fakeNode) refuse(reason kvpb.Reason) (any, error) {
-	st, err := status.New(codes.FailedPrecondition, "injected").
-		WithDetails(&errdetails.ErrorInfo{Domain: "lockstep", Reason: reason.String()[len("REASON_"):]})
-	if err != nil {
-		return nil, err
-	}
-	return nil, st.Err()
-}
-
 // connect makes a client that ends with the test.
 func connect(t testing.TB, f *fakeCluster, change ...func(*Config)) *Client {
-	config := Config{Addresses: f.addresses()}
+	return connectTo(t, f.addresses(), change...)
+}
+
+func connectTo(t testing.TB, addresses []string, change ...func(*Config)) *Client {
+	config := Config{Addresses: addresses}
 	for _, c := range change {
 		c(&config)
 	}
@@ -544,6 +529,43 @@ func connect(t testing.TB, f *fakeCluster, change ...func(*Config)) *Client {
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, c.Close()) })
 	return c
+}
+
+// listen returns a listener on loopback that ends with the test.
+func listen(t testing.TB) net.Listener {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = l.Close() })
+	return l
+}
+
+// reserveAddress returns a loopback address on which a test may listen again and again. An open
+// connection keeps the kernel from giving its port to another test while nothing listens there.
+func reserveAddress(t testing.TB) string {
+	l := listen(t)
+	defer l.Close()
+	near, err := net.Dial("tcp", l.Addr().String())
+	require.NoError(t, err)
+	far, err := l.Accept()
+	require.NoError(t, err)
+	t.Cleanup(func() { _, _ = near.Close(), far.Close() })
+	return l.Addr().String()
+}
+
+// mustPut writes a key with an empty value.
+func mustPut(t testing.TB, c *Client, key string) PutResult {
+	t.Helper()
+	put, err := c.Put(within(t, patience), []byte(key), nil)
+	require.NoError(t, err)
+	return put
+}
+
+// requireRefused returns the refusal that err must be, which must have the given reason.
+func requireRefused(t testing.TB, err error, reason Reason) (e *RefusedError) {
+	t.Helper()
+	require.ErrorAs(t, err, &e)
+	require.Equal(t, reason, e.Reason, "%v", e)
+	return e
 }
 
 func unaryMode(c *Config)   { c.Unary = true }

@@ -21,13 +21,9 @@ import (
 // needs to the other side of the earth and back, and more. The kernel accepts at once; what the
 // round trip of a TCP handshake takes is waited for before the first bytes go on.
 func startHighLatencyProxy(t *testing.T, server string, roundTrip time.Duration) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
 	var links sync.WaitGroup
-	t.Cleanup(func() {
-		_ = l.Close()
-		links.Wait()
-	})
+	t.Cleanup(links.Wait) // after the listener is closed
+	l := listen(t)
 	links.Go(func() {
 		for {
 			near, err := l.Accept()
@@ -95,9 +91,7 @@ func TestNodesFarAwayAreReached(t *testing.T) {
 		c := connect(t, f, mode, func(c *Config) {
 			c.Addresses, c.TLS = []string{startHighLatencyProxy(t, f.nodes[0].address, 300*time.Millisecond)}, secured
 		})
-		put, err := c.Put(within(t, patience), []byte("k"), nil)
-		require.NoError(t, err)
-		require.EqualValues(t, 1, put.Version)
+		require.EqualValues(t, 1, mustPut(t, c, "k").Version)
 	})
 }
 
@@ -135,8 +129,7 @@ func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 		c := connect(t, f, mode, func(c *Config) {
 			c.Addresses, c.lookup = []string{"node.example:" + port}, dns.lookup
 		})
-		_, err = c.Put(within(t, patience), []byte("k"), nil)
-		require.NoError(t, err)
+		mustPut(t, c, "k")
 		// the second one within the time that a single lookup would be kept
 		for _, next := range []string{"127.0.0.2", "127.0.0.3"} {
 			f.nodes[0].kill()
@@ -147,8 +140,7 @@ func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
 			f.nodes[0].restart(t)
 			dns.point(next)
 			changed := time.Now()
-			_, err = c.Put(within(t, patience), []byte("k"), nil)
-			require.NoError(t, err)
+			mustPut(t, c, "k")
 			t.Logf("found after %v", time.Since(changed))
 		}
 		dns.mu.Lock()
@@ -174,6 +166,7 @@ func TestANameWithoutAnAddressIsReported(t *testing.T) {
 // A name may stand for all nodes. One of them that accepts connections and says nothing must not
 // hide the others.
 func TestOneAddressOfANameHangs(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 1)
 	host, port, err := net.SplitHostPort(f.nodes[0].address)
 	require.NoError(t, err)
@@ -182,8 +175,7 @@ func TestOneAddressOfANameHangs(t *testing.T) {
 	defer silent.Close()
 	dns := &names{ips: []string{"127.0.0.2", host}}
 	c := connect(t, f, func(c *Config) { c.Addresses, c.lookup = []string{"nodes.example:" + port}, dns.lookup })
-	_, err = c.Put(within(t, patience), []byte("k"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "k")
 }
 
 // Go reads HTTPS_PROXY once per process, so the test runs in a child process.
@@ -202,8 +194,7 @@ func TestNoProxyIsAsked(t *testing.T) {
 	require.NoError(t, err)
 	dns := &names{ips: []string{host}}
 	c := connect(t, f, func(c *Config) { c.Addresses, c.lookup = []string{"node.example:" + port}, dns.lookup })
-	_, err = c.Put(within(t, patience), []byte("k"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "k")
 }
 
 func TestAddressesAsPeopleTypeThem(t *testing.T) {

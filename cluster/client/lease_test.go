@@ -33,6 +33,7 @@ func isLost(l *Lease) bool {
 }
 
 func TestLeasesAreKeptAliveTogether(t *testing.T) {
+	t.Parallel()
 	f, now := newFakeCluster(t, 3), new(atomic.Int64)
 	c, ctx := connect(t, f, func(c *Config) { c.clock, c.AttemptTimeout = now.Load, patience }), within(t, patience)
 	var all []*Lease
@@ -77,6 +78,7 @@ func TestLeasesAreKeptAliveTogether(t *testing.T) {
 
 // The leader is silent: keep-alives go to another node in time.
 func TestALeaseOutlivesANodeThatHangs(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 2)
 	c, ctx := connect(t, f, func(c *Config) { c.AttemptTimeout = 2 * time.Second }), within(t, patience)
 	l, err := c.Grant(ctx, time.Minute)
@@ -109,6 +111,7 @@ func TestARenewalWithoutAResponseIsUnknown(t *testing.T) {
 
 // No node responds, and the holder still learns of the loss in time.
 func TestALeaseIsLostWithoutAnyResponse(t *testing.T) {
+	t.Parallel()
 	f, now := newFakeCluster(t, 1), new(atomic.Int64)
 	c, ctx := connect(t, f, func(c *Config) { c.clock = now.Load }), within(t, patience)
 	asked, ask := context.WithCancel(ctx)
@@ -130,6 +133,7 @@ func TestALeaseIsLostWithoutAnyResponse(t *testing.T) {
 
 // The machine sleeps for an hour. Go's timers don't notice.
 func TestALeaseIsLostByASuspend(t *testing.T) {
+	t.Parallel()
 	f, clock := newFakeCluster(t, 1), newAdjustableClock()
 	c, ctx := connect(t, f, func(c *Config) { c.clock = clock.nanos }), within(t, patience)
 	l, err := c.Grant(ctx, 10*time.Minute)
@@ -147,6 +151,7 @@ func TestALeaseIsLostByASuspend(t *testing.T) {
 }
 
 func TestALeaseThatTheStoreHasEndedIsLost(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 1)
 	c, ctx := connect(t, f), within(t, patience)
 	l, err := c.Grant(ctx, 3*time.Second)

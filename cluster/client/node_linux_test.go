@@ -15,9 +15,7 @@ import (
 
 // gRPC silently leaves the option out if the dialer wraps its connection.
 func TestAConnectionHasAUserTimeout(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer l.Close()
+	l := listen(t)
 	client := &Client{config: Config{lookup: net.DefaultResolver.LookupHost}}
 	target, options := (&node{client: client, address: l.Addr().String()}).dialTarget()
 	conn, err := grpc.NewClient(target,

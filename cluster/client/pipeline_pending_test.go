@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"net"
 	"sync"
 	"testing"
 	"time"
@@ -29,13 +28,9 @@ func TestAReusedSlotHasANewID(t *testing.T) {
 // The end of a context ends exactly its calls, whether or not the stream watches it for them.
 func TestCallsThatShareAContext(t *testing.T) {
 	const callers = 5
-	silent, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer silent.Close()
-	c, err := New(Config{Addresses: []string{silent.Addr().String()}, DisableSessions: true,
-		ConnectTimeout: time.Hour, Timeout: time.Hour})
-	require.NoError(t, err)
-	defer func() { require.NoError(t, c.Close()) }()
+	c := connectTo(t, []string{listen(t).Addr().String()}, sessionless, func(c *Config) {
+		c.ConnectTimeout, c.Timeout = time.Hour, time.Hour
+	})
 	s := c.nodes[0].currentStream()
 	sharers := func() int {
 		s.mu.Lock()
@@ -73,13 +68,9 @@ func TestCallsThatShareAContext(t *testing.T) {
 
 // Calls begin while their shared context ends, and the node never responds. None may be missed.
 func TestASharedContextEndsWhileCallsBegin(t *testing.T) {
-	silent, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer silent.Close()
-	c, err := New(Config{Addresses: []string{silent.Addr().String()}, DisableSessions: true,
-		ConnectTimeout: time.Hour, Timeout: time.Hour})
-	require.NoError(t, err)
-	defer func() { require.NoError(t, c.Close()) }()
+	c := connectTo(t, []string{listen(t).Addr().String()}, sessionless, func(c *Config) {
+		c.ConnectTimeout, c.Timeout = time.Hour, time.Hour
+	})
 	for round := range 200 {
 		ctx, cancel := context.WithCancel(t.Context())
 		var calling sync.WaitGroup

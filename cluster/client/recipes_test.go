@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -43,7 +45,7 @@ func TestALockIsFair(t *testing.T) {
 	for i := range waiting {
 		all.Go(func() {
 			held, err := recipes.Lock(ctx, c, "jobs", recipes.Options{})
-			if !assertNoError(t, err) {
+			if !assert.NoError(t, err) {
 				return
 			}
 			mu.Lock()
@@ -52,7 +54,7 @@ func TestALockIsFair(t *testing.T) {
 			revision = held.Revision()
 			mu.Unlock()
 			require.True(t, rising)
-			assertNoError(t, held.Release())
+			assert.NoError(t, held.Release())
 		})
 		awaitQueueLength(t, c, "jobs", i+2)
 	}
@@ -66,13 +68,6 @@ func TestALockIsFair(t *testing.T) {
 	leader, err := recipes.Leader(ctx, c, "jobs")
 	require.NoError(t, err)
 	require.False(t, leader.Found)
-}
-
-func assertNoError(t *testing.T, err error) bool {
-	if err != nil {
-		t.Error(err)
-	}
-	return err == nil
 }
 
 // The holder does not respond any more: the next one has the lock when the lease ends, and what the
@@ -92,7 +87,7 @@ func TestALockEndsWithItsHolder(t *testing.T) {
 	go func() {
 		h, err := recipes.Lock(ctx, next, "jobs",
 			recipes.Options{TTL: 3 * time.Hour, Waiting: func(holder client.KeyValue) { waited <- holder }})
-		assertNoError(t, err)
+		assert.NoError(t, err)
 		held <- h
 	}()
 	require.Equal(t, old.Key(), (<-waited).Key)
@@ -122,7 +117,7 @@ func TestAWaitingClientGivesUp(t *testing.T) {
 	last := make(chan recipes.Held)
 	go func() {
 		h, err := recipes.Lock(ctx, c, "jobs", recipes.Options{})
-		assertNoError(t, err)
+		assert.NoError(t, err)
 		last <- h
 	}()
 	awaitQueueLength(t, c, "jobs", 3)
@@ -145,7 +140,7 @@ func TestElection(t *testing.T) {
 	go func() {
 		defer close(ended)
 		for leader, err := range recipes.Observe(ctx, c, "primary") {
-			if !assertNoError(t, err) || string(leader.Value) == "end" {
+			if !assert.NoError(t, err) || string(leader.Value) == "end" {
 				return
 			}
 			seen <- fmt.Sprintf("%v %s", leader.Found, leader.Value)
@@ -224,11 +219,11 @@ func TestOtherKeysUnderItsNameDoNotHoldALock(t *testing.T) {
 		_, err := c.Put(ctx, []byte(key), nil, options...)
 		require.NoError(t, err)
 	}
-	for leader, err := range recipes.Observe(ctx, c, "jobs") {
-		require.NoError(t, err)
-		require.False(t, leader.Found, "%s", leader.Key)
-		break
-	}
+	next, stop := iter.Pull2(recipes.Observe(ctx, c, "jobs"))
+	observed, err, ok := next()
+	stop()
+	require.NoError(t, err)
+	require.True(t, ok && !observed.Found, "%s", observed.Key)
 	_, err = recipes.TryLock(ctx, c, "jobs/nightly", recipes.Options{TTL: patience})
 	require.NoError(t, err)
 	held, err := recipes.TryLock(ctx, c, "jobs", recipes.Options{TTL: patience})
@@ -262,7 +257,7 @@ func TestAHolderWhoseKeyIsReplacedIsFenced(t *testing.T) {
 	require.NoError(t, err)
 	_, err = recipes.Lock(ctx, c, "jobs", recipes.Options{Waiting: func(holder client.KeyValue) {
 		_, err := c.Put(ctx, holder.Key, nil)
-		assertNoError(t, err)
+		assert.NoError(t, err)
 	}})
 	require.NoError(t, err)
 	r, err := c.Txn().If(old.Holds()).Then(client.OpPut([]byte("result"), nil)).Commit(ctx)
@@ -271,6 +266,7 @@ func TestAHolderWhoseKeyIsReplacedIsFenced(t *testing.T) {
 }
 
 func TestAWaitingClientOutlastsItsLease(t *testing.T) {
+	t.Parallel()
 	f := client.NewFake(t, 1)
 	c, ctx := f.Connect(t), client.Within(t, patience)
 	first, err := recipes.Lock(ctx, c, "jobs", recipes.Options{TTL: time.Hour})
@@ -285,7 +281,7 @@ func TestAWaitingClientOutlastsItsLease(t *testing.T) {
 				restart()
 				restart = nil
 			case err == nil && restart == nil:
-				assertNoError(t, first.Release())
+				assert.NoError(t, first.Release())
 			}
 		},
 	})
@@ -295,6 +291,7 @@ func TestAWaitingClientOutlastsItsLease(t *testing.T) {
 }
 
 func TestRecipesStartDuringAnOutage(t *testing.T) {
+	t.Parallel()
 	f := client.NewFake(t, 1)
 	c, ctx := f.ConnectWithTimeout(t, 200*time.Millisecond), client.Within(t, patience)
 	restart := f.StopFirst(t)
@@ -316,6 +313,7 @@ func TestRecipesStartDuringAnOutage(t *testing.T) {
 }
 
 func TestLockReportsWhyItWaitedInVain(t *testing.T) {
+	t.Parallel()
 	f := client.NewFake(t, 1)
 	c, ctx := f.Connect(t), client.Within(t, patience)
 	_, err := recipes.Lock(ctx, c, "jobs", recipes.Options{TTL: time.Hour})

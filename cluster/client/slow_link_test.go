@@ -28,9 +28,7 @@ const slowAttempt = 400 * time.Millisecond
 var largeValue = make([]byte, 1<<20)
 
 func newSlowLink(t *testing.T, server string) *slowLink {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	t.Cleanup(func() { _ = l.Close() })
+	l := listen(t)
 	link := &slowLink{address: l.Addr().String()}
 	pump := func(to, from net.Conn) {
 		defer to.Close()
@@ -67,6 +65,7 @@ func (l *slowLink) through(c *Config) {
 }
 
 func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
+	t.Parallel()
 	put := func(ctx context.Context, c *Client) error {
 		_, err := c.Put(ctx, []byte("k"), largeValue)
 		return err
@@ -94,16 +93,14 @@ func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
 			_, err := c.Txn().Then(OpPut([]byte("k"), largeValue)).Commit(ctx)
 			return err
 		},
-		"list": func(ctx context.Context, c *Client) (err error) {
+		"list": func(ctx context.Context, c *Client) error {
+			err := errEmpty
 			for _, err = range c.List(ctx, []byte("large/")) {
 			}
 			return err
 		},
-		"watch": func(ctx context.Context, c *Client) (err error) {
-			for _, err = range c.Watch(ctx, []byte("large/0"), Since(1)) {
-				break
-			}
-			return err
+		"watch": func(ctx context.Context, c *Client) error {
+			return firstError(c.Watch(ctx, []byte("large/0"), Since(1)))
 		},
 		"keep-alives next to an upload": func(ctx context.Context, c *Client) error {
 			lease, err := c.Grant(ctx, time.Minute)
@@ -153,18 +150,17 @@ func TestANodeThatIsSlowerThanAnAttemptIsWaitedFor(t *testing.T) {
 		f := newFakeCluster(t, 1)
 		c := connect(t, f, mode, func(c *Config) { c.AttemptTimeout = 50 * time.Millisecond })
 		f.delay.Store(int64(120 * time.Millisecond))
-		put, err := c.Put(within(t, patience), []byte("k"), nil)
-		require.NoError(t, err)
-		require.EqualValues(t, 1, put.Version)
+		require.EqualValues(t, 1, mustPut(t, c, "k").Version)
 	})
 }
 
 // The kernel of a frozen node accepts small requests, which must not pass for progress.
 func TestAFrozenNodeShowsNoTraffic(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 1)
 	link := newSlowLink(t, f.nodes[0].address)
 	c := connect(t, f, link.through, sessionless)
-	_, err := c.Put(within(t, patience), []byte("k"), nil)
+	_, err := c.Get(within(t, patience), []byte("k")) // a put would fail if its first attempt took too long
 	require.NoError(t, err)
 	link.frozen.Store(true)
 	for range 30 {
@@ -177,6 +173,7 @@ func TestAFrozenNodeShowsNoTraffic(t *testing.T) {
 
 // Large responses to other calls don't keep a call at a node that never answers it.
 func TestANodeThatAnswersOnlyOtherCallsIsLeft(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 2)
 	c, ctx := connect(t, f, func(c *Config) { c.AttemptTimeout = time.Second }), within(t, patience)
 	_, err := c.Put(ctx, []byte("large"), largeValue[:64<<10])
@@ -197,11 +194,11 @@ func TestANodeThatAnswersOnlyOtherCallsIsLeft(t *testing.T) {
 			time.Sleep(10 * time.Millisecond)
 		}
 	})
-	_, err = c.Put(ctx, []byte("k"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "k")
 }
 
 func TestAShortLeaseOutlivesAFrozenNode(t *testing.T) {
+	t.Parallel()
 	f := newFakeCluster(t, 2)
 	now := new(atomic.Int64)
 	c := connect(t, f, func(c *Config) { c.clock, c.AttemptTimeout = now.Load, 4*time.Second })

@@ -37,8 +37,7 @@ func TestAClientWithOnlyTheLeadersAddressSurvivesIt(t *testing.T) {
 	putUntil(t, c, func() bool { return c.knownNodes() == 3 })
 	f.nodes[0].kill()
 	f.lead(2)
-	_, err := c.Put(within(t, patience), []byte("k"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "k")
 }
 
 func TestResolveKeepsAClientOnOneAddress(t *testing.T) {
@@ -105,5 +104,6 @@ func TestAWatchLeavesASlowNodeWithoutLosingAChange(t *testing.T) {
 			break
 		}
 	}
+	require.Equal(t, puts, seen)
 	require.Equal(t, 2, Fake{f}.Watches(), "one stream on the slow node, and one on the leader")
 }

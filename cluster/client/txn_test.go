@@ -58,9 +58,7 @@ func TestTransactionsThatSayNothing(t *testing.T) {
 		{c.Txn(), []WriteOption{IfAbsent()}, "its compares"},
 	} {
 		_, err := test.txn.Commit(t.Context(), test.options...)
-		var refused *RefusedError
-		require.ErrorAs(t, err, &refused)
-		require.Equal(t, policy.ReasonInvalid, refused.Reason)
+		requireRefused(t, err, policy.ReasonInvalid)
 		require.ErrorContains(t, err, test.says)
 	}
 }

@@ -23,14 +23,13 @@ func newWatchCluster(t *testing.T, nodes int, change ...func(*Config)) (*fakeClu
 func TestAWatchIsInPlaceWhenItReturns(t *testing.T) {
 	_, c := newWatchCluster(t, 3)
 	ctx := within(t, patience)
-	_, err := c.Put(ctx, []byte("a/0"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "a/0")
 	changes := c.Watch(ctx, []byte("a/"), WithPrevious())
 	for _, key := range []string{"a/1", "b/1", "a/1", "a/2"} {
 		_, err := c.Put(ctx, []byte(key), []byte(key))
 		require.NoError(t, err)
 	}
-	_, err = c.Delete(ctx, []byte("a/1"))
+	_, err := c.Delete(ctx, []byte("a/1"))
 	require.NoError(t, err)
 	var seen []string
 	for change, err := range changes {
@@ -85,8 +84,7 @@ func TestAWatchBelowTheHistoryIsCompacted(t *testing.T) {
 	f, c := newWatchCluster(t, 1)
 	ctx := within(t, patience)
 	for range 5 {
-		_, err := c.Put(ctx, []byte("k"), nil)
-		require.NoError(t, err)
+		mustPut(t, c, "k")
 	}
 	f.mu.Lock()
 	f.applyCommand(&kv.Command{Kind: kv.Compact, Revision: 4})
@@ -103,8 +101,9 @@ func TestAWatchBelowTheHistoryIsCompacted(t *testing.T) {
 	for change, err := range c.WatchKey(ctx, []byte("k"), Since(5)) {
 		require.NoError(t, err)
 		require.EqualValues(t, 5, change.ModRevision)
-		break
+		return
 	}
+	t.Fatal(errEmpty)
 }
 
 func TestAWatchEnds(t *testing.T) {
@@ -112,29 +111,23 @@ func TestAWatchEnds(t *testing.T) {
 	ctx, cancel := context.WithCancel(within(t, patience))
 	changes := c.Watch(ctx, nil)
 	time.AfterFunc(10*time.Millisecond, cancel)
-	for _, err := range changes {
-		require.ErrorIs(t, err, context.Canceled)
-	}
+	require.ErrorIs(t, firstError(changes), context.Canceled)
 
 	changes = c.Watch(within(t, patience), nil)
 	f.watches.set(func(w *fakeWatches) { w.denied = true })
-	_, err := c.Put(within(t, patience), []byte("k"), nil)
-	require.NoError(t, err)
-	_, err = c.Put(within(t, patience), []byte("k"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "k")
+	mustPut(t, c, "k")
+	var err error
 	for _, err = range changes { // what was sent before may still come
 	}
-	var refused *RefusedError
-	require.ErrorAs(t, err, &refused)
-	require.Equal(t, policy.ReasonPermissionDenied, refused.Reason)
+	requireRefused(t, err, policy.ReasonPermissionDenied)
 
 	f.watches.set(func(w *fakeWatches) { w.denied = false })
 	changes = c.Watch(within(t, patience), nil)
 	go func() { _ = c.Close() }()
 	for _, err = range changes {
 	}
-	require.ErrorAs(t, err, &refused)
-	require.Equal(t, policy.ReasonClosed, refused.Reason)
+	requireRefused(t, err, policy.ReasonClosed)
 }
 
 // A wrong address is reported in time, and not when the watch's context ends.
@@ -142,9 +135,7 @@ func TestAWatchThatCannotBegin(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	f.nodes[0].kill()
 	c := connect(t, f, func(c *Config) { c.Timeout = 50 * time.Millisecond })
-	for _, err := range c.Watch(within(t, patience), nil) {
-		require.ErrorIs(t, err, ErrRefused)
-	}
+	require.ErrorIs(t, firstError(c.Watch(within(t, patience), nil)), ErrRefused)
 }
 
 // One more stream than a connection may have would hold up every call of the client.
@@ -154,9 +145,7 @@ func TestTooManyWatchesAreRefused(t *testing.T) {
 	for range watchesMax {
 		c.Watch(ctx, []byte("k"))
 	}
-	for _, err := range c.Watch(ctx, []byte("k")) {
-		require.ErrorContains(t, err, "at most 1000 watches")
-	}
+	require.ErrorContains(t, firstError(c.Watch(ctx, []byte("k"))), "at most 1000 watches")
 	cancel()
 	require.Eventually(t, func() bool { return c.watches.Load() == 0 }, patience, time.Millisecond)
 }
@@ -172,14 +161,10 @@ func TestAWatchReportsItsRetries(t *testing.T) {
 	changes := c.Watch(ctx, nil)
 	f.nodes[f.leader].kill()
 	f.lead(1)
-	_, err := c.Put(ctx, []byte("k"), nil)
-	require.NoError(t, err)
+	mustPut(t, c, "k")
 	require.NotNil(t, last.Load())
 	require.Positive(t, resumed.Load())
-	for _, err := range changes {
-		require.NoError(t, err)
-		break
-	}
+	require.NoError(t, firstError(changes))
 
 	f.nodes[1].kill()
 	go func() {
