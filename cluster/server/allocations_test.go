@@ -1,9 +1,11 @@
+// With the race detector, sync.Pool drops objects at random.
+//go:build !race
+
 package server
 
 import (
 	"context"
 	"runtime"
-	"runtime/debug"
 	"slices"
 	"testing"
 	"time"
@@ -50,10 +52,6 @@ func allocationsOf(f func()) (count, bytes int) {
 // A put is compared with the same call to an empty gRPC server, so that the bounds depend neither
 // on the client nor on the release of gRPC.
 func TestAPutAllocatesLittleMoreThanGRPCDoes(t *testing.T) {
-	info, _ := debug.ReadBuildInfo()
-	if slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
-		t.Skip("with the race detector, sync.Pool drops objects at random")
-	}
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	own, etcd := startWithEtcd(t, nil)
 	own.node.upgrade(3)

@@ -116,6 +116,7 @@ func TestStrangersAreRefusedBeforeTheirMessage(t *testing.T) {
 
 // Whatever is called, a message that is not finished ends the call, and nothing else does.
 func TestUnfinishedCallsEnd(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout = 300 * time.Millisecond })
 	c := g.dialRaw(t, plain)
 	part := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 100)})[:50]
@@ -157,6 +158,7 @@ func startWithEtcd(t testing.TB, change func(*Options)) (own, etcd *testServer) 
 
 // A stream may rest between messages but not within one, however its frames are made.
 func TestUnfinishedMessagesEndEveryStream(t *testing.T) {
+	t.Parallel()
 	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
 	part := message(&kvpb.PutRequest{Key: make([]byte, 100_000)})[:1000]
 	whole := message(&kvpb.PipelineRequest{}) // empty, so that it is one of every method
@@ -184,6 +186,7 @@ func TestUnfinishedMessagesEndEveryStream(t *testing.T) {
 
 // A pipeline first sends the results that it owes, but does not wait for a client that reads none.
 func TestAnUnfinishedMessageEndsAPipelineThatIsNotRead(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = 100*time.Millisecond, time.Millisecond })
 	c := g.dialRaw(t, plain, http2.Setting{ID: http2.SettingInitialWindowSize, Val: 0})
 	c.call(1, pipelineMethod)
@@ -205,6 +208,7 @@ func TestAnUnfinishedMessageEndsAPipelineThatIsNotRead(t *testing.T) {
 
 // What a pipeline has sent before the message that it leaves unfinished is answered.
 func TestAPipelineEndsBehindItsResults(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
 	g.node.hold(true)
 	c := g.dialRaw(t, plain)
@@ -215,7 +219,7 @@ func TestAPipelineEndsBehindItsResults(t *testing.T) {
 	c.data(1, append(whole, whole[:9]...))
 	eventually(t, "it is queued", func() bool { return g.node.queued() == 1 })
 	time.AfterFunc(300*time.Millisecond, func() { g.node.hold(false) })
-	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+	c.untilData()
 	require.Equal(t, codes.Unavailable, c.readStatuses(1)[1].code)
 	_, _, found := g.node.machine.Get([]byte("k"))
 	require.True(t, found)
@@ -224,6 +228,7 @@ func TestAPipelineEndsBehindItsResults(t *testing.T) {
 // Messages that are left unfinished hold no more than their bound, regardless of the sender, and a
 // client that finishes its message is served.
 func TestUnfinishedMessagesHoldLittle(t *testing.T) {
+	t.Parallel()
 	list := newAccessList(t)
 	for name, method := range map[string]string{
 		"on the list": putMethod, "open to everybody": "/grpc.health.v1.Health/Check",
@@ -297,6 +302,7 @@ func TestWatchesOutliveUnfinishedMessages(t *testing.T) {
 // A connection on which only unfinished calls came is closed soon after them; TestSlowBodyOverGRPC
 // has one that is used again.
 func TestConnectionsOfUnfinishedCallsEnd(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout = 100 * time.Millisecond })
 	c := g.dialRaw(t)
 	c.call(1, putMethod)
@@ -307,13 +313,15 @@ func TestConnectionsOfUnfinishedCallsEnd(t *testing.T) {
 
 // A caller that loses its rights while its message comes is refused.
 func TestRightsAreThoseAtTheEndOfAMessage(t *testing.T) {
+	t.Parallel()
 	list, file := newAccessListFile(t)
 	g := start(t, func(o *Options) { o.Access = list })
 	c := g.dialRaw(t, plain)
 	c.call(1, putMethod, "authorization", "Bearer "+adminToken)
 	whole := message(&kvpb.PutRequest{Key: []byte("k"), Value: []byte("v")})
 	c.data(1, whole[:7])
-	time.Sleep(grpcapi.ReauthorizeInterval + 100*time.Millisecond)
+	c.ping() // the interval begins when the server sees the call
+	time.Sleep(grpcapi.ReauthorizeInterval)
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	require.NoError(t, list.Load())
 	require.NoError(t, c.WriteData(1, true, whole[7:]))

@@ -22,6 +22,7 @@ import (
 
 // Far more is sent at a time than the budget holds, and nothing is refused.
 func TestParallelUploadsWaitForMemory(t *testing.T) {
+	t.Parallel()
 	const uploads, valueBytes = 200, 200_000
 	g := start(t, func(o *Options) { o.ValueBytesMax, o.ReceivingBytesMax = valueBytes, 28<<20 })
 	value := strings.Repeat("v", valueBytes)
@@ -71,6 +72,11 @@ func (g *testServer) exhaust(b *admission.Budget) *admission.Claim {
 	return &c
 }
 
+// withoutEvictions gives arriving requests a small budget, and all the time that they need.
+func withoutEvictions(o *Options) {
+	o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
+}
+
 // stallUploads begins HTTP puts of 100,000 bytes and sends a tenth of each, until some have to
 // wait.
 func (g *testServer) stallUploads(t *testing.T) (stalled []net.Conn) {
@@ -84,9 +90,7 @@ func (g *testServer) stallUploads(t *testing.T) (stalled []net.Conn) {
 // No upload is evicted here, so the other puts succeed only if they never wait behind the slow
 // ones.
 func TestSlowUploadsDoNotDelayOtherSizes(t *testing.T) {
-	g := start(t, func(o *Options) {
-		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
-	})
+	g := start(t, withoutEvictions)
 	g.stallUploads(t)
 	eventually(t, "uploads wait", func() bool { return g.Arriving.Usage().Waiting == 5 })
 	kv := g.kv()
@@ -103,6 +107,7 @@ func TestSlowUploadsDoNotDelayOtherSizes(t *testing.T) {
 }
 
 func TestSlowUploadsYieldToThoseThatWait(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) {
 		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Second
 	})
@@ -123,6 +128,7 @@ func TestSlowUploadsYieldToThoseThatWait(t *testing.T) {
 
 // An upload may take longer than the timeout, as long as it never pauses for that long.
 func TestAnUploadThatKeepsSendingIsNotCutOff(t *testing.T) {
+	t.Parallel()
 	const timeout, parts = 500 * time.Millisecond, 20
 	g := start(t, func(o *Options) { o.BodyTimeout = timeout })
 	trickle := func(b []byte, write func([]byte)) {
@@ -188,9 +194,7 @@ func (c *rawGRPCClient) untilWindow() (stream, size uint32) {
 // The budget relies on gRPC granting a large message's window in one WINDOW_UPDATE. With several
 // smaller ones it would hold back nothing.
 func TestALargeMessageGetsItsWindowWithItsReservation(t *testing.T) {
-	g := start(t, func(o *Options) {
-		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
-	})
+	g := start(t, withoutEvictions)
 	put := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})
 	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)
@@ -213,9 +217,7 @@ func TestALargeMessageGetsItsWindowWithItsReservation(t *testing.T) {
 // gRPC reads a second message of a unary call before the handler gets the first. A call that kept
 // the first one's reservation while it waits for the second would wait for itself.
 func TestASecondLargeMessageDoesNotDeadlock(t *testing.T) {
-	g := start(t, func(o *Options) {
-		o.ReceivingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Hour
-	})
+	g := start(t, withoutEvictions)
 	put := message(&kvpb.PutRequest{Key: []byte("k"), Value: make([]byte, 1<<20)})
 	c := g.dialRaw(t, plain)
 	c.call(1, putMethod)
@@ -231,6 +233,7 @@ func TestASecondLargeMessageDoesNotDeadlock(t *testing.T) {
 // net/http ends its side first after it has refused a request that is still arriving. The client
 // then sees the response's end, and not a reset half a second later.
 func TestARefusedHeaderEndsWithoutAReset(t *testing.T) {
+	t.Parallel()
 	g := start(t, nil)
 	conn := sendPartialRequest(t, g.http, "GET /livez HTTP/1.1\r\nHost: x\r\nX: "+strings.Repeat("a", 60_000))
 	response, err := io.ReadAll(conn)

@@ -115,6 +115,7 @@ func (e *endlessBackup) Next() ([]byte, error) { return nil, nil }
 // A backup holds all keys, so that it follows the access list to its end, also while its client
 // reads nothing.
 func TestABackupEndsWithItsCallersRights(t *testing.T) {
+	t.Parallel()
 	list, file := newAccessListFile(t)
 	g := start(t, func(o *Options) { o.Access = list })
 	g.node.backup = func(context.Context, uint64) (Backup, error) { return &endlessBackup{}, nil }

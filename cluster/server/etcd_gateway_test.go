@@ -90,6 +90,7 @@ func putJSON(key, value string) string {
 }
 
 func TestTheGatewayReadsWhatEtcdsClientsSend(t *testing.T) {
+	t.Parallel()
 	overEachProtocol(t, false, nil, func(t *testing.T, g *gatewayClient) {
 		tooMany := `{"success":[` + strings.Repeat(`{},`, 1<<19) + `{}]}`
 		for _, test := range [][3]string{
@@ -200,6 +201,7 @@ func TestOnlyProbesAreServedBeforeTheNodeWasReady(t *testing.T) {
 
 // Proxies, and programs that share one tls.Config, offer both versions of HTTP and then speak gRPC.
 func TestGRPCClientsMayOfferHTTP1(t *testing.T) {
+	t.Parallel()
 	f := certificatetest.New(t)
 	_, g := startWithEtcd(t, func(o *Options) {
 		o.TLS, o.ReadHeaderTimeout = f.Keyring("demo", 1).ForClients(), time.Second
@@ -289,6 +291,7 @@ func TestARangeThroughTheGatewayHoldsOnlyWhatTheStoreDoesNot(t *testing.T) {
 }
 
 func TestGatewayClientsThatStopLoseTheirRequests(t *testing.T) {
+	t.Parallel()
 	impatient := func(o *Options) { o.BodyTimeout = time.Second }
 	overEachProtocol(t, false, impatient, func(t *testing.T, g *gatewayClient) {
 		idle := bufio.NewReader(g.open("POST /v3/watch", `{"create_request":{"key":"aQ=="}}`).Body)
@@ -322,6 +325,7 @@ func TestGatewayClientsThatStopLoseTheirRequests(t *testing.T) {
 
 // One message is one write to net/http, whose progress must count all the same.
 func TestAGatewayWatcherThatKeepsReadingIsNotCutOff(t *testing.T) {
+	t.Parallel()
 	const timeout, body = 500 * time.Millisecond, `{"create_request":{"key":"aw=="}}`
 	_, g := startWithEtcd(t, func(o *Options) { o.BodyTimeout = timeout })
 	// It is repeated if it fails, since a busy machine may pause for longer than the timeout.
@@ -357,6 +361,7 @@ func TestOneConnectionOfHTTP2CarriesManyWatches(t *testing.T) {
 
 // Browsers connect ahead of their requests, and Go keeps the connection of a canceled one.
 func TestAnUnusedConnectionOfHTTP2IsNotTakenForGRPC(t *testing.T) {
+	t.Parallel()
 	f := certificatetest.New(t)
 	_, g := startWithEtcd(t, func(o *Options) {
 		o.TLS, o.ReadHeaderTimeout = f.Keyring("demo", 1).ForClients(), time.Second
@@ -370,6 +375,7 @@ func TestAnUnusedConnectionOfHTTP2IsNotTakenForGRPC(t *testing.T) {
 
 // With a copy for each, 480 watchers that did not read delayed the others by 40 seconds.
 func TestGatewayWatchersShareTheMemoryOfAnEvent(t *testing.T) {
+	t.Parallel()
 	const watchers, size = 8, 1 << 20
 	overEachProtocol(t, false, func(o *Options) { o.BodyTimeout = time.Hour }, func(t *testing.T, g *gatewayClient) {
 		var streams []*bufio.Reader

@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"net"
 	"runtime"
+	"runtime/pprof"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -316,10 +318,11 @@ type testServer struct {
 	adminURL string
 }
 
-// running counts started servers; tests do not run in parallel.
-var running int
+// running counts the servers of all tests. Those that wait or are long call t.Parallel, unless they
+// measure the heap, allocations or goroutines of the process.
+var running atomic.Int32
 
-// start runs a server over loopback. The test fails if goroutines of it are left behind.
+// start runs a server over loopback. The last one to stop checks that no goroutines are left.
 func start(t testing.TB, change func(*Options)) *testServer {
 	t.Helper()
 	return startOn(t, change, Listeners{HTTP: listen(t), GRPC: listen(t), Admin: listen(t)})
@@ -352,16 +355,15 @@ func startOn(t testing.TB, change func(*Options), l Listeners) *testServer {
 	if l.Admin != nil {
 		g.adminURL = "http://" + l.Admin.Addr().String()
 	}
-	require.NoError(t, s.Start(l))
-	running++
+	running.Add(1)
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 		defer cancel()
 		s.Stop(ctx)
-		if running--; running == 0 {
-			requireNoGoroutinesLeft(t)
-		}
+		running.Add(-1)
+		requireNoGoroutinesLeft(t, 0)
 	})
+	require.NoError(t, s.Start(l))
 	return g
 }
 
@@ -395,30 +397,17 @@ func eventually(t testing.TB, what string, ok func() bool) {
 }
 
 // requireNoGoroutinesLeft waits until no goroutine runs the server's code or serves a connection.
-func requireNoGoroutinesLeft(t testing.TB) {
-	left := func() string {
-		buf := make([]byte, 1<<20)
-		var out []string
-		for _, stack := range strings.Split(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
-			for _, ours := range []string{"server.(*Server)", "cluster/server/internal/",
-				"http.(*conn).serve", "grpc.(*Server)", "transport.(*http2Server)"} {
-				if strings.Contains(stack, ours) && !strings.Contains(stack, "requireNoGoroutinesLeft") {
-					out = append(out, stack)
-					break
-				}
-			}
-		}
-		return strings.Join(out, "\n\n")
-	}
-	for deadline := time.Now().Add(waitTimeout); ; {
-		stacks := left()
-		if stacks == "" {
+// It returns early if more servers count as running than the caller has stopped by itself.
+func requireNoGoroutinesLeft(t testing.TB, stopped int32) {
+	ours := []string{"server.(*Server)", "cluster/server/internal/", "http.(*conn).serve", "grpc.(*Server)",
+		"transport.(*http2Server)"}
+	for deadline := time.Now().Add(waitTimeout); running.Load() == stopped; time.Sleep(5 * time.Millisecond) {
+		var stacks strings.Builder
+		require.NoError(t, pprof.Lookup("goroutine").WriteTo(&stacks, 2))
+		if !slices.ContainsFunc(ours, func(s string) bool { return strings.Contains(stacks.String(), s) }) {
 			return
 		}
-		if time.Now().After(deadline) {
-			require.Fail(t, "goroutines left after Stop", stacks)
-		}
-		<-time.After(5 * time.Millisecond)
+		require.True(t, time.Now().Before(deadline), "goroutines left after Stop:\n%s", &stacks)
 	}
 }
 

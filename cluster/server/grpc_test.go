@@ -197,6 +197,7 @@ func TestUnaryFailures(t *testing.T) {
 }
 
 func TestUnaryDeadlines(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.RequestTimeout = time.Hour })
 	c := g.kv()
 	// connects, which may take longer than the deadline below
@@ -383,6 +384,7 @@ func TestEveryReasonIsCounted(t *testing.T) {
 }
 
 func TestHealth(t *testing.T) {
+	t.Parallel()
 	g := start(t, nil)
 	c, ctx := healthpb.NewHealthClient(g.dial()), background(t)
 	check := func(service string) healthpb.HealthCheckResponse_ServingStatus {

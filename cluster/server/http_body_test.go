@@ -14,7 +14,7 @@ import (
 )
 
 // sendPartialRequest sends a part of a request over a connection of its own.
-func sendPartialRequest(t *testing.T, address, part string) net.Conn {
+func sendPartialRequest(t testing.TB, address, part string) net.Conn {
 	t.Helper()
 	conn, err := net.Dial("tcp", address)
 	require.NoError(t, err)
@@ -30,6 +30,7 @@ const headersWithoutBody = " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000
 // Whatever a client announces and does not send, its connection ends, also where the answer needs
 // no body and on the admin address.
 func TestRequestsWithoutTheirBodyEnd(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout, o.Access = 200*time.Millisecond, newAccessList(t) })
 	token := "\r\nAuthorization: Bearer " + adminToken
 	admin := strings.TrimPrefix(g.adminURL, "http://")
@@ -65,6 +66,7 @@ func TestRequestsWithoutTheirBodyEnd(t *testing.T) {
 // A client that sends everything before it reads, as Python's http.client does, gets the answer to
 // a body that is far too long.
 func TestARefusedBodyLeavesTheAnswerReadable(t *testing.T) {
+	t.Parallel()
 	g := start(t, nil)
 	for _, framing := range []string{
 		"Content-Length: 20000000\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\n1312d00\r\n",
@@ -99,6 +101,7 @@ func TestAConnectionOutlivesARefusal(t *testing.T) {
 
 // Announced bytes take nothing from others, however many there are.
 func TestOthersWriteWhileUploadsStall(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.InflightBytesMax, o.ReceivingBytesMax = 16<<20, 16<<20 })
 	for i := range 100 {
 		if i%2 == 0 {

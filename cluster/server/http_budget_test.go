@@ -113,6 +113,7 @@ func TestOnlySmallHTTPTransfersHaveDeadlines(t *testing.T) {
 		get := g.serveObserved("GET", "/v1/k", "", record)
 		require.Equal(t, value, get.Body.String())
 		require.True(t, get.writeDeadline.After(time.Now()), "net/http still has to flush")
+		require.NotEmpty(t, deadlines)
 		for _, deadline := range deadlines {
 			require.Equal(t, size > 100, deadline.IsZero(), size)
 		}

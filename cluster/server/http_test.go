@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"net/http"
 	"strings"
 	"testing"
@@ -27,12 +26,8 @@ func (g *testServer) raw(request string) (*http.Response, string) {
 
 func rawTo(t testing.TB, address, request string) (*http.Response, string) {
 	t.Helper()
-	conn, err := net.Dial("tcp", address)
-	require.NoError(t, err)
+	conn := sendPartialRequest(t, address, request)
 	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(waitTimeout))
-	_, err = io.WriteString(conn, request)
-	require.NoError(t, err)
 	method, _, _ := strings.Cut(request, " ")
 	r, err := http.ReadResponse(bufio.NewReader(conn), &http.Request{Method: method})
 	require.NoError(t, err)
@@ -177,6 +172,7 @@ func TestKeyStatuses(t *testing.T) {
 }
 
 func TestChunkedBodyTooLong(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.ValueBytesMax = 4 })
 	r, body := g.raw("PUT /v1/k HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nabcde\r\n0\r\n\r\n")
 	require.Equal(t, 413, r.StatusCode)
@@ -362,10 +358,7 @@ func TestInflightBytes(t *testing.T) {
 func TestClientGoesAway(t *testing.T) {
 	g := start(t, nil)
 	g.node.hold(true)
-	conn, err := net.Dial("tcp", g.http)
-	require.NoError(t, err)
-	_, err = io.WriteString(conn, "PUT /v1/gone HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\n\r\nkept")
-	require.NoError(t, err)
+	conn := sendPartialRequest(t, g.http, "PUT /v1/gone HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\n\r\nkept")
 	eventually(t, "queued", func() bool { return g.node.queued() == 1 })
 	conn.Close()
 	eventually(t, "the handler returned", func() bool { return strings.Contains(g.logged.String(), "OUTCOME_UNKNOWN") })
@@ -383,6 +376,7 @@ func TestClientGoesAway(t *testing.T) {
 
 // A node that never answers does not keep clients waiting permanently.
 func TestNodeHangs(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.RequestTimeout = 20 * time.Millisecond })
 	g.node.hold(true)
 	r, body := g.send("PUT /v1/k", "", "v")

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/httpapi"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 )
@@ -109,6 +110,7 @@ func TestNetHTTPFollowsRedirects(t *testing.T) {
 }
 
 func TestCurlFollowsRedirects(t *testing.T) {
+	short.Skip(t, "needs curl")
 	curl, err := exec.LookPath("curl")
 	if err != nil {
 		t.Skip("curl is not installed")

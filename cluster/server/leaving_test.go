@@ -56,6 +56,7 @@ func etcdWatchOf(key string) *etcdpb.WatchRequest {
 
 // A response may take longer than the timeout, as long as its client never pauses for that long.
 func TestAClientThatKeepsReadingIsNotCutOff(t *testing.T) {
+	t.Parallel()
 	const timeout = 500 * time.Millisecond
 	own, etcd := startWithEtcd(t, func(o *Options) { o.BodyTimeout = timeout })
 	own.node.write("k", strings.Repeat("v", 1<<20))
@@ -96,6 +97,7 @@ func TestAClientThatKeepsReadingIsNotCutOff(t *testing.T) {
 
 // The reset of a stream interrupts the connection's read, which TLS and other streams must survive.
 func TestAStreamThatIsNotReadEndsAlone(t *testing.T) {
+	t.Parallel()
 	f := certificatetest.New(t)
 	g := startWithTLS(t, f, func(o *Options) { o.BodyTimeout = time.Second })
 	secure := grpc.WithTransportCredentials(credentials.NewTLS(f.ToServers()))
@@ -119,6 +121,7 @@ func TestAStreamThatIsNotReadEndsAlone(t *testing.T) {
 // If a client does not read its socket, the reset can't be written. While others wait, the client
 // then loses its connection. Its other connections stay.
 func TestAClientThatBlocksItsSocketYieldsToThoseThatWait(t *testing.T) {
+	t.Parallel()
 	own, etcd := startWithEtcd(t, func(o *Options) {
 		o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Second
 	})
@@ -252,7 +255,7 @@ func TestUnpagedListsOfAllData(t *testing.T) {
 	for i := range uint32(lists) {
 		c.request(2*i+1, etcdRangeMethod, all)
 	}
-	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+	c.untilData()
 	eventually(t, "the others wait", func() bool { return own.Leaving.Usage().Waiting == lists-admitted })
 	require.Less(t, heapBytes()-before, int64(keys*size/3))
 
@@ -288,7 +291,7 @@ func TestARangeHoldsOnlyWhatTheStoreDoesNot(t *testing.T) {
 	all := &etcdpb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")}
 	slow := etcd.dialRaw(t, window(1000))
 	slow.request(1, etcdRangeMethod, all)
-	require.True(t, slow.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+	slow.untilData()
 	require.Less(t, own.Leaving.Usage().Bytes, int64(keys*size/10))
 	r, err := etcdpb.NewKVClient(etcd.dial()).Range(background(t), all, grpc.MaxCallRecvMsgSize(math.MaxInt32))
 	require.NoError(t, err)
@@ -311,7 +314,7 @@ func TestTheResponseOfALargeTransactionIsCounted(t *testing.T) {
 	}}
 	c := etcd.dialRaw(t, window(1000))
 	c.request(1, "/etcdserverpb.KV/Txn", &etcdpb.TxnRequest{Success: slices.Repeat([]*etcdpb.RequestOp{all}, ranges)})
-	require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+	c.untilData()
 	require.InEpsilon(t, ranges*keys*(size+25), own.Leaving.Usage().Bytes, 0.05)
 }
 
@@ -343,6 +346,7 @@ func TestAClosedConnectionHoldsNoBatches(t *testing.T) {
 
 // A reset may come before, while or after the response is encoded, and from either side.
 func TestAResetReleasesTheResponseOfItsStream(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = time.Hour, time.Hour })
 	g.node.write("k", strings.Repeat("v", 100_000))
 	get := &kvpb.GetRequest{Key: []byte("k"), Consistency: kvpb.Consistency_CONSISTENCY_STALE}
@@ -383,6 +387,7 @@ func TestPipelinesThatAreNotReadBlockNoWrites(t *testing.T) {
 }
 
 func TestWatchersThatDoNotReadDoNotDelayAStop(t *testing.T) {
+	t.Parallel()
 	for _, size := range []int{100, 1 << 20} {
 		g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = time.Hour, time.Second })
 		c := g.dialRaw(t, window(0))
@@ -393,9 +398,7 @@ func TestWatchersThatDoNotReadDoNotDelayAStop(t *testing.T) {
 		for range 8 {
 			g.node.write("k", strings.Repeat("v", size))
 		}
-		eventually(t, "they are sent", func() bool {
-			return !strings.Contains(g.metricsText(), "watch_changes_total 0")
-		})
+		eventually(t, "they are sent", func() bool { return gauge(t, g, "lockstep_watch_changes_total") > 0 })
 		ctx, cancel := context.WithTimeout(t.Context(), waitTimeout/2)
 		require.NoError(t, g.Stop(ctx))
 		cancel()

@@ -38,11 +38,7 @@ type rawGRPCClient struct {
 }
 
 func (g *testServer) dialRaw(t *testing.T, settings ...http2.Setting) *rawGRPCClient {
-	conn, err := net.Dial("tcp", g.grpcAddr)
-	require.NoError(t, err)
-	t.Cleanup(func() { conn.Close() })
-	conn.SetDeadline(time.Now().Add(waitTimeout))
-	_, _ = io.WriteString(conn, http2.ClientPreface)
+	conn := sendPartialRequest(t, g.grpcAddr, http2.ClientPreface)
 	c := &rawGRPCClient{t, conn, http2.NewFramer(conn, conn)}
 	_ = c.WriteSettings(settings...)
 	return c
@@ -110,6 +106,17 @@ func (c *rawGRPCClient) untilReset(stream uint32) (code http2.ErrCode) {
 	return code
 }
 
+// ping returns when the server has read all earlier frames.
+func (c *rawGRPCClient) ping() {
+	require.NoError(c.t, c.WritePing(false, [8]byte{}))
+	require.True(c.t, c.until(func(f http2.Frame) bool { p, ok := f.(*http2.PingFrame); return ok && p.IsAck() }))
+}
+
+// untilData reads until a part of a response arrives.
+func (c *rawGRPCClient) untilData() {
+	require.True(c.t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FrameData }))
+}
+
 // closed reads until the server has closed the connection.
 func (c *rawGRPCClient) closed() { c.until(func(http2.Frame) bool { return false }) }
 
@@ -137,21 +144,22 @@ func isTimeout(err error) bool {
 }
 
 func TestConnectionsBeyondTheBoundAreRefused(t *testing.T) {
-	g := start(t, func(o *Options) { o.ConnectionsMax = 2 })
+	g := start(t, func(o *Options) { o.ConnectionsMax, o.RequestTimeout = 2, waitTimeout })
+	g.node.hold(true) // the connections are busy, since a new one would replace one that is idle
+	open := map[string][]net.Conn{}
+	for range 2 {
+		c := g.dialRaw(t)
+		c.request(1, putMethod, &kvpb.PutRequest{Key: []byte("k")})
+		open["grpc"] = append(open["grpc"], c.Conn)
+		open["http"] = append(open["http"], sendPartialRequest(t, g.http, "GET /v1/k HTTP/1.1\r\nHost: x\r\n\r\n"))
+	}
+	eventually(t, "all are queued", func() bool { return g.node.queued() == 4 })
 	for name, address := range map[string]string{"http": g.http, "grpc": g.grpcAddr} {
-		var open []net.Conn
-		for range 2 {
-			c, err := net.Dial("tcp", address)
-			require.NoError(t, err)
-			open = append(open, c)
-		}
 		labels := fmt.Sprintf(`{listener=%q}`, name)
-		eventually(t, "two are open", func() bool {
-			return strings.Contains(g.metricsText(), "lockstep_connections"+labels+" 2\n")
-		})
+		require.Contains(t, g.metricsText(), "lockstep_connections"+labels+" 2\n")
 		require.True(t, isClosedByServer(t, address, waitTimeout))
 		require.Contains(t, g.metricsText(), "lockstep_connections_refused_total"+labels+" 1\n")
-		for _, c := range open {
+		for _, c := range open[name] {
 			c.Close()
 		}
 		eventually(t, "a connection is accepted again", func() bool {
@@ -166,6 +174,7 @@ func (g *testServer) metricsText() string {
 }
 
 func TestRateOfOneAddress(t *testing.T) {
+	t.Parallel()
 	const burst = 30
 	g := start(t, func(o *Options) { o.RateMax, o.RateBurst = 1, burst })
 	g.put("k", "v")
@@ -243,21 +252,12 @@ func TestRateOfOneCaller(t *testing.T) {
 }
 
 func TestSlowHeaders(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.ReadHeaderTimeout, o.SilenceMax = 100*time.Millisecond, service.SilenceMin })
-	conn, err := net.Dial("tcp", g.http)
-	require.NoError(t, err)
-	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(waitTimeout))
-	_, err = io.WriteString(conn, "GET /v1/k HTTP/1.1\r\nHost: ")
-	require.NoError(t, err)
-	_, err = io.ReadAll(conn)
+	_, err := io.ReadAll(sendPartialRequest(t, g.http, "GET /v1/k HTTP/1.1\r\nHost: "))
 	require.False(t, isTimeout(err), "the server closed it")
 
-	silent, err := net.Dial("tcp", g.grpcAddr)
-	require.NoError(t, err)
-	defer silent.Close()
-	silent.SetDeadline(time.Now().Add(waitTimeout))
-	_, err = io.ReadAll(silent)
+	_, err = io.ReadAll(sendPartialRequest(t, g.grpcAddr, ""))
 	require.NoError(t, err, "the server closed what did not begin to speak")
 
 	c := g.dialRaw(t)
@@ -294,20 +294,17 @@ func TestSlowBodyOverGRPC(t *testing.T) {
 // startWithLargeValue has a value of a megabyte under k.
 func startWithLargeValue(t *testing.T) *testServer {
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = 300*time.Millisecond, 300*time.Millisecond })
-	large := &Request{Kind: Write, Command: kv.Command{Kind: kv.Put, Key: []byte("k"), Value: make([]byte, 1<<20)}}
-	// a slow machine would not receive it in time
-	require.Equal(t, cluster.Done, g.node.answer(large).Outcome)
+	g.node.write("k", strings.Repeat("v", 1<<20)) // a slow machine would not receive it in time
 	return g
 }
 
 // The client asks for more than the system's buffers take, and reads none of it.
 func TestSlowReaderOverHTTP(t *testing.T) {
+	t.Parallel()
 	g := startWithLargeValue(t)
-	conn, err := net.Dial("tcp", g.http)
-	require.NoError(t, err)
-	defer conn.Close()
+	conn := sendPartialRequest(t, g.http, "")
 	require.NoError(t, conn.(*net.TCPConn).SetReadBuffer(4<<10))
-	_, err = io.WriteString(conn, strings.Repeat("GET /v1/k HTTP/1.1\r\nHost: x\r\n\r\n", 50))
+	_, err := io.WriteString(conn, strings.Repeat("GET /v1/k HTTP/1.1\r\nHost: x\r\n\r\n", 50))
 	require.NoError(t, err)
 	_, err = io.ReadFull(conn, make([]byte, 1))
 	require.NoError(t, err, "it is served")
@@ -318,6 +315,7 @@ func TestSlowReaderOverHTTP(t *testing.T) {
 
 // A client that gives a response no window loses its stream, and keeps its connection.
 func TestSlowReaderOverGRPC(t *testing.T) {
+	t.Parallel()
 	g := startWithLargeValue(t)
 	get := &kvpb.GetRequest{Key: []byte("k"), Consistency: kvpb.Consistency_CONSISTENCY_STALE}
 	for _, method := range []string{"Get", "Pipeline"} {
@@ -337,8 +335,7 @@ func TestSlowReaderOverGRPC(t *testing.T) {
 			if c.untilReset(1) != http2.ErrCodeProtocol {
 				return false
 			}
-			require.NoError(t, c.WritePing(false, [8]byte{}))
-			require.True(t, c.until(func(f http2.Frame) bool { return f.Header().Type == http2.FramePing }))
+			c.ping()
 			return true
 		})
 		g.requireNothingHeld()
@@ -348,14 +345,9 @@ func TestSlowReaderOverGRPC(t *testing.T) {
 }
 
 func TestIdleConnectionsAreClosed(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.IdleTimeout = 100 * time.Millisecond })
-	conn, err := net.Dial("tcp", g.http)
-	require.NoError(t, err)
-	defer conn.Close()
-	conn.SetDeadline(time.Now().Add(waitTimeout))
-	_, err = io.WriteString(conn, "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n")
-	require.NoError(t, err)
-	answer, err := io.ReadAll(conn)
+	answer, err := io.ReadAll(sendPartialRequest(t, g.http, "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n"))
 	require.NoError(t, err)
 	require.Contains(t, string(answer), "200 OK")
 	g.dialRaw(t).closed()
@@ -448,6 +440,7 @@ func TestRefusalsAtLimitsNameThem(t *testing.T) {
 // Connections that never finish a request keep no health check and no other client out, however
 // many there are.
 func TestConnectionsInUseReplaceOthers(t *testing.T) {
+	t.Parallel()
 	const bound = 12
 	g := start(t, func(o *Options) { o.ConnectionsMax, o.Access = bound, newAccessList(t) })
 	used := g.dial()

@@ -25,9 +25,11 @@ func gauge(t testing.TB, g *testServer, name string) float64 {
 			for _, m := range f.Metric {
 				sum += m.GetGauge().GetValue() + m.GetCounter().GetValue()
 			}
+			return sum
 		}
 	}
-	return sum
+	t.Fatal("there is no metric", name)
+	return 0
 }
 
 // admin asks the admin address.

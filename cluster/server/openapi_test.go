@@ -3,9 +3,11 @@ package server
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"regexp"
+	"slices"
 	"sort"
 	"strings"
 	"testing"
@@ -276,14 +278,10 @@ func scenarios(access *access.List) map[string]scenario {
 }
 
 func TestOpenAPIConformance(t *testing.T) {
+	t.Parallel()
 	s := readSpec(t)
 	all := scenarios(newAccessList(t))
-	var driven []string
-	for name := range all {
-		driven = append(driven, name)
-	}
-	sort.Strings(driven)
-	require.Equal(t, s.documented(), driven, "what is documented and what is driven here")
+	require.Equal(t, s.documented(), slices.Sorted(maps.Keys(all)), "what is documented and what is driven here")
 	for name, c := range all {
 		t.Run(name, func(t *testing.T) {
 			part := strings.Fields(name)

@@ -313,7 +313,7 @@ func TestStopWithStreamsInFlight(t *testing.T) {
 	require.Equal(t, 201, <-inflight)
 	require.NoError(t, <-stopped)
 	require.NoError(t, g.Stop(background(t)), "stopping twice is harmless")
-	requireNoGoroutinesLeft(t)
+	requireNoGoroutinesLeft(t, 1)
 }
 
 func TestStopIsBounded(t *testing.T) {

@@ -302,6 +302,7 @@ func TestListingOverHTTP(t *testing.T) {
 
 // A list whose rest can't be read has no end that looks complete.
 func TestAListThatBreaksIsNotComplete(t *testing.T) {
+	t.Parallel()
 	g := start(t, func(o *Options) { o.RequestTimeout = 300 * time.Millisecond })
 	for i := range 3 * service.ListPartKeys {
 		g.node.write(fmt.Sprintf("k%06d", i), strings.Repeat("v", 1000))

@@ -72,6 +72,7 @@ func TestTallies(t *testing.T) {
 
 // The server itself looks and takes samples, as long as it serves the page.
 func TestTheStatusPageIsFed(t *testing.T) {
+	t.Parallel()
 	g := start(t, nil)
 	eventually(t, "a curve is drawn", func() bool {
 		_, text := g.admin("GET", "/", "", "Accept", "text/html")
