@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/chaos/network"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -68,7 +69,7 @@ func TestPlansForTheSimulator(t *testing.T) {
 
 // The simulator's plans are accepted unchanged.
 func TestPlansOfTheSimulator(t *testing.T) {
-	for seed := range uint64(100) {
+	for seed := range short.Pick[uint64](10, 100) {
 		drawn, err := plan.Draw(seed, "standard")
 		require.NoError(t, err)
 		text, err := plan.Encode(drawn)

@@ -3,11 +3,16 @@ package run
 import (
 	"fmt"
 	"os"
+	"sync"
 	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 )
 
 // buildDir is for the binary that the tests of real processes run.
 var buildDir string
+
+var lockstepBinary = sync.OnceValues(func() (string, error) { return binary.Path(buildDir) })
 
 func TestMain(m *testing.M) {
 	if kind := os.Getenv("TINY"); kind != "" {

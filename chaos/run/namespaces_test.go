@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
 )
@@ -25,10 +26,8 @@ type namespacedRun struct {
 }
 
 func inNamespaces(t *testing.T, p *faults.Plan) *namespacedRun {
-	if testing.Short() {
-		t.Skip("it runs a cluster of real processes: left out by -short")
-	}
-	b, err := binary()
+	short.Skip(t, "needs nft and tc")
+	b, err := lockstepBinary()
 	require.NoError(t, err)
 	text, err := faults.Encode(p)
 	require.NoError(t, err)
@@ -52,13 +51,11 @@ func (n *namespacedRun) skipIfImpossible(t *testing.T) {
 }
 
 func TestARunInNetworkNamespaces(t *testing.T) {
-	n := inNamespaces(t, planOf(15*time.Second, faults.Fault{Fault: plan.Fault{Do: plan.Crash, Node: plan.Leader}},
-		faults.Fault{Fault: plan.Fault{Do: plan.Isolate, Node: plan.Leader}},
-		faults.Fault{Fault: plan.Fault{Do: plan.Partition, Groups: [][]int{{1}, {2, 3}}}, How: faults.Refuse},
-		faults.Fault{Fault: plan.Fault{Do: plan.Lose, PPM: 50_000}},
-		faults.Fault{
-			Fault: plan.Fault{Do: faults.Reset, Node: plan.Any, Period: plan.Duration(300 * time.Millisecond)},
-		}))
+	t.Parallel()
+	partition, lose := fault(plan.Partition, ""), fault(plan.Lose, "")
+	partition.Groups, partition.How, lose.PPM = [][]int{{1}, {2, 3}}, faults.Refuse, 50_000
+	n := inNamespaces(t, planOf(fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), partition, lose,
+		fault(faults.Reset, plan.Any)))
 	err := n.Run()
 	n.skipIfImpossible(t)
 	require.NoError(t, err, n.errs.String())
@@ -88,32 +85,31 @@ func networks(t *testing.T, pid string) map[string]bool {
 	return all
 }
 
-// started returns the processes of all nodes, once they run.
-func (n *namespacedRun) started() (pids []string) {
-	files, _ := filepath.Glob(filepath.Join(n.dir, "*", "running.json")) // the pattern is in order
-	for _, f := range files {
-		var noted struct{ Processes []struct{ PID int } }
-		if text, err := os.ReadFile(f); err != nil || json.Unmarshal(text, &noted) != nil || len(noted.Processes) < 3 {
-			return nil
-		}
-		for _, p := range noted.Processes {
-			pids = append(pids, strconv.Itoa(p.PID))
-		}
+// nodePIDs returns the nodes' processes that the one run below dir has started so far.
+func nodePIDs(dir string) (pids []int) {
+	var noted struct{ Processes []struct{ PID int } }
+	files, _ := filepath.Glob(filepath.Join(dir, "*", "running.json")) // the pattern is valid
+	for _, file := range files {
+		text, _ := os.ReadFile(file) // the callers notice missing processes
+		_ = json.Unmarshal(text, &noted)
+	}
+	for _, p := range noted.Processes {
+		pids = append(pids, p.PID)
 	}
 	return pids
 }
 
 // However the harness dies, no node outlives it, and nothing keeps a namespace.
 func TestAKilledRunLeavesNoNamespace(t *testing.T) {
-	n := inNamespaces(t, planOf(time.Minute,
-		faults.Fault{Fault: plan.Fault{Do: plan.Pause, Node: plan.Any, For: plan.Duration(time.Minute)}}))
+	t.Parallel()
+	n := inNamespaces(t, planOfLongPause())
 	require.NoError(t, n.Start())
 	ended := make(chan struct{})
 	go func() { defer close(ended); _ = n.Wait() }() // it is killed, or says why it can't run
 	stop := func() { _ = n.Process.Kill(); <-ended }
 	defer stop()
-	var pids []string
-	for end := time.Now().Add(time.Minute); len(pids) == 0; pids = n.started() {
+	var pids []int
+	for end := time.Now().Add(time.Minute); len(pids) < 3; pids = nodePIDs(n.dir) {
 		select {
 		case <-ended:
 			n.skipIfImpossible(t)
@@ -125,9 +121,9 @@ func TestAKilledRunLeavesNoNamespace(t *testing.T) {
 	theirs := networks(t, strconv.Itoa(n.Process.Pid))
 	require.Len(t, theirs, 5, "that of the harness, the router's, and the nodes'")
 	for _, pid := range pids {
-		for name := range networks(t, pid) {
-			require.True(t, theirs[name])
-		}
+		own := networks(t, strconv.Itoa(pid))
+		require.Len(t, own, 1)
+		require.Subset(t, theirs, own)
 	}
 	stop()
 	require.Eventually(t, func() bool {

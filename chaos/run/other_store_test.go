@@ -16,6 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver/program"
 	"github.com/lockstepdb/lockstep/chaos/driver/shell"
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
@@ -25,10 +26,8 @@ var tinyDialect = kvhttp.Dialect{Conditions: true, Created: true}
 
 // otherStoreOptions returns the options for a store other than Lockstep.
 func otherStoreOptions(t *testing.T) Options {
-	if testing.Short() {
-		t.Skip("it runs real processes: left out by -short")
-	}
-	return Options{Dir: filepath.Join(t.TempDir(), "run"), Command: "test", Clients: 16, Rate: 400, Hot: 5, Spread: 50}
+	return Options{Dir: filepath.Join(t.TempDir(), "run"), Command: "test", Clients: 16, Hot: 5, Spread: 50,
+		Rate: short.Pick(100, 400)}
 }
 
 // tinyStore returns a driver that runs the test binary as a store.
@@ -38,34 +37,17 @@ func tinyStore(t *testing.T, kind string) *kvhttp.Store {
 	return kvhttp.New("tiny", tinyDialect, shell.Command(fmt.Sprintf("TINY=%s '%s'", kind, self)))
 }
 
-func fault(k plan.Kind, on plan.Target) faults.Fault {
-	return faults.Fault{Fault: plan.Fault{Do: k, Node: on, Period: plan.Duration(200 * time.Millisecond)}}
-}
-
-// byKind returns the summaries of a run's faults, by kind.
-func byKind(r *Result) map[string]Kind {
-	all := map[string]Kind{}
-	for _, k := range r.Kinds() {
-		all[k.Kind] = k
-	}
-	return all
-}
-
 // A correct store passes under all faults that its driver supports, and gets no others.
 func TestAnotherStore(t *testing.T) {
+	t.Parallel()
 	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "correct")
-	o.Plan = planOf(14*time.Second, fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"),
+	o.Plan = planOf(fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"),
 		fault(faults.Reset, "2"), fault(faults.Wipe, "1"), fault(faults.Rot, "1"))
-	r, err := Run(t.Context(), o)
-	require.NoError(t, err)
-	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
-	kinds := byKind(r)
-	for _, k := range []string{"crash", "stop", "pause", "reset"} {
-		require.Equal(t, 1, kinds[k].Injected, k)
-	}
-	for _, k := range []string{"wipe", "rot"} {
-		require.Contains(t, kinds[k].Why, "the driver of tiny", k)
+	r := requirePass(t, o)
+	requireInjected(t, r, o.Plan.Faults[:4]...)
+	for _, k := range []plan.Kind{faults.Wipe, faults.Rot} {
+		require.Contains(t, byKind(r)[k].Why, "the driver of tiny", k)
 	}
 	require.Equal(t, 1, r.Faults[0].Slots[0], "the leader was found by trying")
 	require.Positive(t, r.Load.ByKind["put-if-absent"].ConditionFailed)
@@ -74,9 +56,10 @@ func TestAnotherStore(t *testing.T) {
 
 // A store whose reads are slightly stale must be caught, even without a fault.
 func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
+	t.Parallel()
 	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "stale")
-	o.Plan = planOf(3 * time.Second)
+	o.Plan = planOf()
 	r, err := Run(t.Context(), o)
 	require.NoError(t, err)
 	require.Equal(t, Failed, r.Verdict(), "%v", r.Unchecked)
@@ -86,6 +69,7 @@ func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
 // A cluster that is already running is used and checked, and its processes are left alone. The
 // run's keys are deleted afterwards.
 func TestAClusterThatRunsAlready(t *testing.T) {
+	t.Parallel()
 	o := otherStoreOptions(t)
 	var addresses []string
 	for range 3 {
@@ -104,14 +88,13 @@ func TestAClusterThatRunsAlready(t *testing.T) {
 		_ = c.Wait()         // killed
 	}()
 	o.Driver, o.Targets = kvhttp.New("tiny", tinyDialect, ""), addresses
-	o.Plan = planOf(5*time.Second, fault(plan.Crash, "1"), fault(plan.ClientCut, "2"), fault(plan.Isolate, "1"),
+	o.Plan = planOf(fault(plan.Crash, "1"), fault(plan.ClientCut, "2"), fault(plan.Isolate, "1"),
 		fault(faults.Reset, "3"))
 	for i := range o.Plan.Faults {
 		o.Plan.Faults[i].At = plan.Duration(i/2+1) * plan.Duration(time.Second)
 	}
-	r, err := Run(t.Context(), o)
-	require.NoError(t, err)
-	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
+	o.Plan.Safety /= 3
+	r := requirePass(t, o)
 	kinds := byKind(r)
 	require.Contains(t, kinds["crash"].Why, "did not start the nodes")
 	require.Contains(t, kinds["isolate"].Why, "no proxies lie between nodes")
@@ -126,6 +109,7 @@ func TestAClusterThatRunsAlready(t *testing.T) {
 }
 
 func etcdDriver(t *testing.T) *program.Store {
+	short.Skip(t, "needs etcd")
 	path, err := filepath.Abs("../../bin/peers/driver-etcd")
 	require.NoError(t, err)
 	if _, err := os.Stat(path); err != nil {
@@ -140,33 +124,28 @@ func etcdDriver(t *testing.T) *program.Store {
 // The leader dies while its responses are delayed, so that forwarded writes have an unknown outcome
 // and still take effect. clientv3 must not repeat them.
 func TestLockstepThroughEtcdsAPI(t *testing.T) {
+	t.Parallel()
 	clients := etcdDriver(t)
 	o := lockstepOptions(t)
 	o.Driver = native.Etcd{Native: o.Driver.(*native.Native), Clients: clients}
 	slow := fault(plan.Slow, plan.Leader)
-	slow.Latency, slow.For = plan.Duration(50*time.Millisecond), plan.Duration(listGap)
-	o.Plan = planOf(listGap, slow, fault(plan.Crash, plan.Leader))
-	o.Plan.Faults[0].At, o.Plan.Faults[1].At = 0, plan.Duration(2*time.Second)
-	r, err := Run(t.Context(), o)
-	require.NoError(t, err)
-	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
+	slow.Latency, slow.For = plan.Duration(50*time.Millisecond), plan.Duration(3*time.Second)
+	o.Plan = planOf(slow, fault(plan.Crash, plan.Leader))
+	o.Plan.Faults[0].At, o.Plan.Faults[1].At, o.Plan.Safety = 0, plan.Duration(2*time.Second), slow.For
+	r := requirePass(t, o)
 	require.Equal(t, verdict.Linearizable, r.EtcdCheck.Verdict)
 	require.Equal(t, coordination.Passed, r.Coordination.Watches.Verdict)
 }
 
 // This tests etcd with its own client, as `lockstep chaos --driver etcd` does.
 func TestEtcd(t *testing.T) {
+	t.Parallel()
 	o := otherStoreOptions(t)
 	o.Driver = etcdDriver(t)
-	o.Plan = planOf(10*time.Second, fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader),
+	o.Plan = planOf(fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader),
 		fault(plan.Pause, plan.Leader))
-	r, err := Run(t.Context(), o)
-	require.NoError(t, err)
-	require.Equal(t, Passed, r.Verdict(), "%v %v", r.Failures, r.Unchecked)
-	require.Len(t, r.Kinds(), 3)
-	for _, k := range r.Kinds() {
-		require.Equal(t, 1, k.Injected, k.Kind)
-	}
+	r := requirePass(t, o)
+	requireInjected(t, r, o.Plan.Faults...)
 	for _, kind := range []string{"get-stale", "swap", "delete-swap"} {
 		require.Positive(t, r.Load.ByKind[kind].Done, kind)
 	}

@@ -12,21 +12,21 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"time"
 )
 
 // tinyServer is a minimal third-party store, which TestMain runs when TINY is set. Node 1 has all
 // keys, and the others redirect to it. With TINY=stale, node 1 reads from a copy that it refreshes
-// periodically.
+// after every tinyCopyEvery writes.
 type tinyServer struct {
-	mu   sync.Mutex
-	keys map[string]string
-	copy map[string]string
-	log  *os.File
+	mu     sync.Mutex
+	keys   map[string]string
+	copy   map[string]string // nil in a correct store
+	writes int
+	log    *os.File
 }
 
-// tinyCopyEvery is how old a stale read may be.
-const tinyCopyEvery = 100 * time.Millisecond
+// tinyCopyEvery counts writes and not time, so that a slow machine does not hide the stale reads.
+const tinyCopyEvery = 20
 
 // record is a line of a tinyServer's log. A nil value is a delete.
 type record struct {
@@ -43,7 +43,7 @@ func runTiny(kind string) error {
 			return err
 		}
 		if kind == "stale" {
-			go t.copyPeriodically()
+			t.copy = map[string]string{}
 		}
 		handler = t
 	} else {
@@ -99,14 +99,6 @@ func (t *tinyServer) apply(r record) {
 	t.keys[r.Key] = *r.Value
 }
 
-func (t *tinyServer) copyPeriodically() {
-	for ; ; time.Sleep(tinyCopyEvery) {
-		t.mu.Lock()
-		t.copy = maps.Clone(t.keys)
-		t.mu.Unlock()
-	}
-}
-
 func (t *tinyServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
@@ -137,6 +129,9 @@ func (t *tinyServer) do(r *http.Request, body string) (status int, answer string
 		os.Exit(1) // what is in the log now is for the next start to find out
 	}
 	t.apply(change)
+	if t.writes++; t.copy != nil && t.writes%tinyCopyEvery == 0 {
+		t.copy = maps.Clone(t.keys)
+	}
 	switch {
 	case r.Method == http.MethodDelete:
 		return http.StatusNoContent, ""

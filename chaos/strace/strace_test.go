@@ -3,28 +3,33 @@ package strace
 import (
 	"errors"
 	"fmt"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/binary"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )
 
 func TestAcknowledgedMeansSyncedOnAQuorum(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it starts real processes and takes seconds; run without -short (make test)")
-	}
+	short.Skip(t, "needs strace")
 	if err := Available(); errors.Is(err, ErrUnavailable) {
 		t.Skip(err)
 	}
-	binary := filepath.Join(t.TempDir(), "lockstep")
-	out, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary,
-		"github.com/lockstepdb/lockstep/cmd/lockstep").CombinedOutput()
-	require.NoError(t, err, string(out))
-	finding, err := Run(t.Context(), binary, filepath.Join(t.TempDir(), "run"))
+	path, err := binary.Path(t.TempDir())
+	require.NoError(t, err)
+	finding, err := Run(t.Context(), path, filepath.Join(t.TempDir(), "run"))
 	require.NoError(t, err)
 	require.Empty(t, finding)
+}
+
+// Without strace, the error says that it is missing and how to install it.
+func TestTheTraceNeedsStrace(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	_, err := Run(t.Context(), "lockstep", t.TempDir())
+	require.ErrorIs(t, err, ErrUnavailable)
+	require.ErrorContains(t, err, "install strace")
 }
 
 // parseTrace returns the trace with the given lines.

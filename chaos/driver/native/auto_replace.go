@@ -26,15 +26,16 @@ func (n *Native) ReplacesItself() bool { return slices.Contains(n.Flags, AutoRep
 // ReplaceIfAsked runs `lockstep member replace` against the other nodes if the node at p has
 // stopped as outdated, or advises that command. It reports whether the command has succeeded.
 func (n *Native) ReplaceIfAsked(ctx context.Context, p driver.Place, others []driver.Addresses) bool {
-	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
-	defer cancel()
 	id := strconv.FormatUint(p.ID, 10)
 	node, err := client.New(client.Config{Addresses: []string{p.Public.GRPC}, DisableSessions: true})
 	if err != nil {
 		return false
 	}
 	defer node.Close()
-	s, _ := node.Status(ctx)
+	// The command has its own timeout. If it were killed early, it might still have taken effect.
+	query, cancel := context.WithTimeout(ctx, changeTimeout)
+	defer cancel()
+	s, _ := node.Status(query)
 	outdated := s.GetWaiting() != "" && len(s.GetContradictions()) > 0
 	if !outdated && !strings.Contains(s.GetWaiting(), "lockstep member replace "+id) {
 		return false
