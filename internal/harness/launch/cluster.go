@@ -4,17 +4,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/driver/native"
 )
 
 // Cluster is a cluster of Lockstep or etcd. Set the exported fields except Nodes, and call Start.
@@ -24,15 +24,17 @@ type Cluster struct {
 	Dir    string   // for the nodes' data and logs; Start creates it
 	Flags  []string // added to every node's command line
 	Nodes  []*Node
-
-	members []string // the nodes, in the store's syntax for listing peers
 }
 
 // Node is one server of a Cluster.
 type Node struct {
-	Server
 	Address string // for clients of etcd's API
 	Peer    string // for the other nodes
+	Log     string
+
+	group  *cluster.Cluster // the nodes that one call of Add has started
+	slot   int              // in group
+	killed bool
 }
 
 // Start starts a cluster of the given size and waits until it serves. After an error no node is
@@ -51,52 +53,45 @@ func (c *Cluster) Start(ctx context.Context, nodes int) error {
 // Add starts more nodes with additional flags, and does not wait until they serve. Their command
 // lines list all nodes so far as peers.
 func (c *Cluster) Add(nodes int, flags ...string) error {
-	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
-		return err
+	d := nodeDriver{Native: native.New(c.Binary, "lockstep", slices.Concat(c.Flags, flags)), etcd: c.Etcd}
+	dir := c.Dir
+	for i, n := range c.Nodes {
+		d.earlier = append(d.earlier, driver.Founder{ID: uint64(i + 1), Public: n.group.Place(n.slot).Public})
+		dir = filepath.Join(c.Dir, fmt.Sprint("after-", i+1))
 	}
-	running := len(c.Nodes)
-	for range nodes {
-		if err := c.configureNode(); err != nil {
-			return err
-		}
+	group, err := cluster.Start(cluster.Options{Driver: d, Nodes: nodes, Dir: dir, Links: cluster.Direct()})
+	if err != nil {
+		return fmt.Errorf("%w; make build peers builds the servers", err)
 	}
-	peers := c.members
-	if c.Etcd {
-		peers = []string{"--initial-cluster", strings.Join(c.members, ",")}
-	}
-	for _, n := range c.Nodes[running:] {
-		n.Args = slices.Concat(n.Args, peers, c.Flags, flags)
-		if err := n.Start(); err != nil {
-			return err
-		}
+	for i, a := range group.Addresses() {
+		c.Nodes = append(c.Nodes, &Node{Address: a.Etcd, Peer: a.Peer, Log: group.Log(i + 1), group: group, slot: i + 1})
 	}
 	return nil
 }
 
-// configureNode appends a node with free ports and its own directory. A Lockstep node's address for
-// etcd's API is not given to its peers, which must learn it from the node.
-func (c *Cluster) configureNode() error {
-	port, err := process.FreePorts(5)
-	if err != nil {
-		return err
+// nodeDriver gives chaos/cluster the command lines of nodes that follow the earlier ones.
+type nodeDriver struct {
+	*native.Native
+	etcd    bool
+	earlier []driver.Founder
+}
+
+// Command returns a node's command line. A Lockstep node's address for etcd's API is not given to
+// its peers, which must learn it from the node.
+func (d nodeDriver) Command(p driver.Place) (line, environ []string) {
+	p.ID, p.Founders = p.ID+uint64(len(d.earlier)), slices.Concat(d.earlier, p.Founders)
+	var members []string
+	for i := range p.Founders {
+		p.Founders[i].ID = uint64(i + 1)
+		members = append(members, fmt.Sprintf("%d=http://%s", i+1, p.Founders[i].Public.Peer))
 	}
-	address := func(i int) string { return process.Loopback(port + i) }
-	id := strconv.Itoa(len(c.Nodes) + 1)
-	dir := filepath.Join(c.Dir, id)
-	n := &Node{Server{Path: c.Binary, Log: dir + ".log"}, address(0), address(1)}
-	c.Nodes = append(c.Nodes, n)
-	if c.Etcd {
-		client, peer := "http://"+n.Address, "http://"+n.Peer
-		c.members = append(c.members, id+"="+peer)
-		n.Args = []string{"--name", id, "--data-dir", dir, "--log-level", "error",
-			"--listen-client-urls", client, "--advertise-client-urls", client,
-			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer}
-		return nil
+	line, environ = native.Etcd{Native: d.Native}.Command(p)
+	if client, peer := "http://"+p.Listen.Etcd, "http://"+p.Listen.Peer; d.etcd {
+		line = append([]string{d.Binary, "--name", fmt.Sprint(p.ID), "--data-dir", p.Dir, "--log-level", "error",
+			"--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls", peer,
+			"--initial-advertise-peer-urls", peer, "--initial-cluster", strings.Join(members, ",")}, d.Flags...)
 	}
-	c.members = append(c.members, fmt.Sprintf("--peer=%s=%s,http=%s,grpc=%s", id, n.Peer, address(2), address(3)))
-	n.Args = []string{"serve", "--node", id, "--data-dir", dir, "--etcd-address", n.Address, "--peer-address", n.Peer,
-		"--http-address", address(2), "--grpc-address", address(3), "--admin-address", address(4)}
-	return nil
+	return line, environ
 }
 
 // Addresses returns the nodes' addresses for etcd's API, each after a prefix such as "http://".
@@ -110,7 +105,7 @@ func (c *Cluster) Addresses(prefix string) (all []string) {
 // Processes returns the nodes' process IDs. All nodes must be running.
 func (c *Cluster) Processes() (pids []int) {
 	for _, n := range c.Nodes {
-		pids = append(pids, n.Process.PID)
+		pids = append(pids, n.group.PID(n.slot))
 	}
 	return pids
 }
@@ -121,7 +116,7 @@ func (c *Cluster) AwaitLeader(ctx context.Context) (int, error) {
 	leader := -1
 	for leader < 0 {
 		for i, n := range c.Nodes {
-			err := n.AwaitReady(ctx, func(ctx context.Context) error {
+			err := awaitReady(ctx, n.Log, n.checkCrashed, func(ctx context.Context) error {
 				leads, err := probe(ctx, n.Address)
 				if leads {
 					leader = i
@@ -157,4 +152,26 @@ func (c *Cluster) Kill() (err error) {
 		err = errors.Join(err, n.Kill())
 	}
 	return err
+}
+
+// Start restarts a node after Kill. It does not wait until the node serves.
+func (n *Node) Start() error {
+	n.killed = false
+	return n.group.StartNode(n.slot)
+}
+
+// Kill sends SIGKILL and waits. It returns an error if the node had crashed before.
+func (n *Node) Kill() error {
+	err := n.checkCrashed()
+	n.killed = true
+	n.group.Kill(n.slot)
+	return err
+}
+
+func (n *Node) checkCrashed() error {
+	if n.killed || n.group.PID(n.slot) != 0 {
+		return nil
+	}
+	e, _ := n.group.AwaitEnd(context.Background(), n.slot) // it has exited
+	return fmt.Errorf("a node exited by itself, see %s: %s", n.Log, e.Reason)
 }

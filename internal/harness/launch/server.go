@@ -1,8 +1,7 @@
 // Package launch runs servers on loopback for the programs that compare Lockstep with etcd.
 //
-// A Server is one process that can be killed and restarted. A Cluster is a set of Servers, of
-// either store, that serve etcd's API. Package chaos/cluster does the same with proxies and faults,
-// but the benchmarks must not depend on the chaos harness.
+// A Cluster serves etcd's API with either store, on nodes that chaos/cluster runs. A Server is any
+// other process, such as a client of such a cluster.
 package launch
 
 import (
@@ -70,10 +69,14 @@ func (s *Server) Kill() error {
 
 // AwaitReady polls ready until it succeeds, the process crashes, or two minutes have passed.
 func (s *Server) AwaitReady(ctx context.Context, ready func(context.Context) error) error {
+	return awaitReady(ctx, s.Log, s.checkCrashed, ready)
+}
+
+func awaitReady(ctx context.Context, log string, checkCrashed func() error, ready func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
 	for {
-		if err := s.checkCrashed(); err != nil {
+		if err := checkCrashed(); err != nil {
 			return err
 		}
 		err := ready(ctx)
@@ -81,7 +84,7 @@ func (s *Server) AwaitReady(ctx context.Context, ready func(context.Context) err
 			return nil
 		}
 		if !wait.For(ctx, pollInterval) {
-			return fmt.Errorf("%s is not ready, see %s: %w", s.Path, s.Log, err)
+			return fmt.Errorf("a server is not ready, see %s: %w", log, err)
 		}
 	}
 }

@@ -45,6 +45,6 @@ func TestAClusterThatCannotStartLeavesNoNodeRunning(t *testing.T) {
 	require.ErrorContains(t, c.Start(t.Context(), 3), "exited by itself")
 	require.Len(t, c.Nodes, 3)
 	for _, n := range c.Nodes {
-		require.Nil(t, n.Process)
+		require.Zero(t, n.group.PID(n.slot))
 	}
 }
