@@ -97,10 +97,9 @@ sim-bugs: ## plant known bugs, and verify that the simulator finds each one
 	@$(GO) run ./sim/bugs/kill $(ARGS)
 
 # ARGS="retry-applied-twice"
-chaos-canary: ## plant known bugs, and verify that chaos finds each one (minutes)
-	@mkdir -p bin
-	@$(GO) build -o bin/chaos-canary ./chaos/canary
-	@bin/chaos-canary $(ARGS)
+chaos-canary: build ## plant known bugs, and verify that chaos finds each one (minutes)
+	@$(GO) test -c -o bin/chaos-canary ./chaos/canary
+	@TEST_BINARY="$(CURDIR)/bin/lockstep" bin/chaos-canary -test.v -test.run Planted -all $(ARGS)
 
 # ARGS="-list kv" lists the statements that did not run, with the reasons.
 sim-cover: ## measure how much of the node's code the simulator runs; fail if too little

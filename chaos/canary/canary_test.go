@@ -1,139 +1,176 @@
-package main
+// Package canary verifies that the chaos harness detects real bugs. Its test builds lockstep with
+// planted bugs, and requires the harness to catch each within a time limit.
+//
+// `make chaos-canary` tests all bugs, or those in ARGS. The healthy binary must then pass under the
+// same faults, because a harness that fails every binary proves nothing.
+package canary
 
 import (
+	"bytes"
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
+	"flag"
+	"fmt"
 	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"slices"
 	"strings"
+	"syscall"
 	"testing"
-	"testing/synctest"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/strace"
+	"github.com/lockstepdb/lockstep/internal/testutil/binary"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
+	"github.com/lockstepdb/lockstep/sim/bugs"
 	"github.com/stretchr/testify/require"
 )
 
-// One canary is part of every test run: if the harness misses the loss of an acknowledged write,
-// none of its results can be trusted.
-func TestALostWriteIsCaught(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it builds a binary and runs a cluster of real processes: left out by -short")
+var (
+	all       = flag.Bool("all", false, "test all bugs, or those named by the arguments, and the healthy binary")
+	limit     = flag.Duration("limit", 5*time.Minute, "how long a bug may stay hidden")
+	firstSeed = flag.Uint64("seed", 1, "the first seed that faults are drawn from")
+	out       = flag.String("out", "reports/chaos-canary", "directory for the results")
+
+	tested, untestable int // numbers of bugs
+)
+
+// TestMain exits with code 2 if nothing failed, but a bug cannot be tested on this machine.
+func TestMain(m *testing.M) {
+	code := m.Run()
+	if *all && code == 0 && (untestable > 0 || tested == 0) {
+		fmt.Printf("FAIL: %d bugs were tested, and %d cannot be tested here\n", tested, untestable)
+		code = 2
 	}
-	some, err := selectCanaries([]string{"acknowledged-before-written"})
-	require.NoError(t, err)
-	c := &some[0]
-	binary, err := build(t.Context(), c.plantedBug(), t.TempDir())
-	require.NoError(t, err)
-	// seed 2 draws three crashes, seed 1 two
-	h := searcher{limit: 6 * time.Minute, seed: 2, out: t.TempDir()}
-	r := outcome{}
-	h.search(t.Context(), c, binary, &r)
-	require.True(t, r.caught, r.finding)
-	t.Logf("caught after %v under seed %d: %s", r.after.Round(time.Second), r.seed, r.finding)
+	os.Exit(code)
+}
+
+// canary is a bug of package sim/bugs, and the run that must detect it.
+type canary struct {
+	bug string
+	// finding is a part of the expected violation. Any other violation does not catch the bug.
+	finding string
+	// faults are a subset of the default ones, so that a short run injects those that expose the
+	// bug. Without faults, strace checks the nodes' syncs.
+	faults, length string
+}
+
+const notLinearizable = "the history is not linearizable"
+
+var lostWrite = canary{"acknowledged-before-written", notLinearizable, "crash-all", "10s"}
+
+var canaries = []canary{
+	{"leader-reads-locally", notLinearizable, "pause,isolate", "20s"},
+	{"snapshot-not-restored", notLinearizable, "kill,stop", "20s"},
+	{"retry-applied-twice", notLinearizable, "crash,reset", "20s"},
+	lostWrite,
+	{"future-watch-gets-old-changes", "watches: ", "crash,reset", "10s"},
+	{"time-counted-twice", "ended early", "stop,pause", "20s"},
+	{"sync-does-nothing", "fdatasync", "", ""},
 }
 
 func TestEveryCanaryHasABug(t *testing.T) {
-	for _, c := range canaries() {
-		require.NotEmpty(t, c.plantedBug().Edits, c.bug)
-	}
-	_, err := selectCanaries([]string{"no-such-bug"})
-	require.ErrorContains(t, err, "no-such-bug")
-}
-
-// fakeDetector returns a detector with a prepared result for each run: an error or findings. The
-// last result repeats. A nil result passes, but as the last one it blocks until cancellation.
-func fakeDetector(answers ...any) detector {
-	return func(ctx context.Context, _, _ string, seed uint64) ([]string, error) {
-		switch a := answers[min(int(seed), len(answers))-1].(type) {
-		case error:
-			return nil, a
-		case []string:
-			return a, nil
-		}
-		if int(seed) >= len(answers) {
-			<-ctx.Done()
-		}
-		return nil, ctx.Err()
+	for _, c := range canaries {
+		require.NotEmpty(t, c.plantedBug(t).Edits, c.bug)
 	}
 }
 
-func TestSearch(t *testing.T) {
-	for _, c := range []struct {
-		name string
-		look detector
-		want outcome
-	}{
-		{"found by the fourth run", fakeDetector(nil, errors.New("busy"), []string{"node 1 ended"},
-			[]string{"node 1 ended", "stale"}), outcome{caught: true, seed: 4, finding: "stale"}},
-		{"accused of something else", fakeDetector([]string{"node 1 ended"}, nil),
-			outcome{seed: 3, finding: "accused of something else: node 1 ended"}},
-		{"hidden", fakeDetector(nil, nil), outcome{seed: 3, finding: "all held"}},
-		{"too slow", fakeDetector(nil), outcome{seed: 2, finding: "no run ended in time"}},
-		{"nothing can be shown", fakeDetector(errors.New("broken")), outcome{seed: 1 + errorsMax, finding: "broken"}},
-		{"not run", fakeDetector(strace.ErrUnavailable),
-			outcome{seed: 1, finding: "no run ended in time", notRun: strace.ErrUnavailable.Error()}},
-	} {
-		synctest.Test(t, func(t *testing.T) { // no time passes there while a run is checked
-			h, got := searcher{limit: time.Minute, seed: 1}, outcome{}
-			h.search(t.Context(), &canary{"x", "stale", c.look}, "", &got)
-			got.after = 0
-			require.Equal(t, c.want, got, c.name)
+// Without -all only one bug is planted: if the harness misses the loss of an acknowledged write,
+// none of its results can be trusted.
+func TestPlantedBugsAreCaught(t *testing.T) {
+	short.Skip(t, "needs mutants")
+	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if !*all {
+		lostWrite.catch(ctx, t, t.TempDir(), 2) // seed 2 draws three crashes, seed 1 two
+		return
+	}
+	for _, name := range flag.Args() {
+		require.True(t, slices.ContainsFunc(canaries, func(c canary) bool { return c.bug == name }),
+			"no canary has the bug %q", name)
+	}
+	healthy, err := binary.Path(t.TempDir())
+	require.NoError(t, err)
+	for _, c := range canaries {
+		if flag.NArg() > 0 && !slices.Contains(flag.Args(), c.bug) {
+			continue
+		}
+		require.NoError(t, ctx.Err())
+		t.Run(c.bug, func(t *testing.T) {
+			if err := strace.Available(); c.faults == "" && err != nil {
+				untestable++
+				t.Skip(err)
+			}
+			tested++
+			seed := c.catch(ctx, t, filepath.Join(*out, c.bug, "planted"), *firstSeed)
+			findings, err := c.detect(ctx, healthy, filepath.Join(*out, c.bug, "healthy"), seed)
+			require.NoError(t, err, "the healthy binary")
+			require.Empty(t, findings, "the healthy binary")
 		})
 	}
 }
 
-// A test that was not run is no success. A missed bug, or a healthy binary that fails, takes
-// precedence over that.
-func TestTheCodeSaysWhatCame(t *testing.T) {
-	caught, missed := outcome{caught: true, healthy: healthyPassed}, outcome{finding: "all held"}
-	accused, notRun := outcome{caught: true, healthy: "accused: stale"}, outcome{notRun: "no strace"}
-	for _, c := range []struct {
-		rows []outcome
-		want int
-	}{
-		{[]outcome{caught, caught}, 0}, {[]outcome{caught, missed}, exitFailed},
-		{[]outcome{accused, caught}, exitFailed}, {[]outcome{notRun, caught}, exitUndecided},
-		{[]outcome{notRun, missed}, exitFailed},
-	} {
-		code, err := exitCode(c.rows)
-		require.Equal(t, c.want, code)
-		require.Equal(t, c.want != 0, err != nil)
-	}
-	var out strings.Builder
-	require.NoError(t, printTable(&out, []outcome{caught, missed, accused, notRun}))
-	for _, word := range []string{"yes", "NO", "accused", "not run", "no strace"} {
-		require.Contains(t, out.String(), word)
-	}
+func (c canary) plantedBug(t *testing.T) bugs.Bug {
+	known := slices.Concat(bugs.Bank(), bugs.HostBugs())
+	i := slices.IndexFunc(known, func(b bugs.Bug) bool { return b.Name == c.bug })
+	require.NotEqual(t, -1, i, "sim/bugs has no bug %q", c.bug)
+	return known[i]
 }
 
-func TestVerdict(t *testing.T) {
-	ended := errors.New("exit status 1")
-	for _, c := range []struct {
-		summary  string
-		findings int
-		err      string
-		ended    error
-	}{
-		{`{"failures": [], "unchecked": []}`, 0, "", nil},
-		{`{"failures": ["stale"], "unchecked": ["cut short"]}`, 1, "", ended},
-		{`{"failures": [], "unchecked": ["cut short"]}`, 0, "cut short", ended},
-		{`{"failures": [], "unchecked": []}`, 0, "exit status 1", ended},
-		{"", 0, "did not end", ended},
-	} {
-		findings, err := parseFindings([]byte(c.summary), c.ended)
-		require.Len(t, findings, c.findings)
-		if c.err == "" {
-			require.NoError(t, err)
-		} else {
-			require.ErrorContains(t, err, c.err)
+// catch plants the bug, and tries consecutive seeds until a run finds it. It returns that seed.
+func (c canary) catch(ctx context.Context, t *testing.T, dir string, seed uint64) uint64 {
+	t.Log("building a binary with", c.bug)
+	planted, err := bugs.Build(ctx, c.plantedBug(t), t.TempDir())
+	require.NoError(t, err)
+	began := time.Now()
+	ctx, cancel := context.WithTimeout(ctx, *limit)
+	defer cancel()
+	// The cause of inconclusive runs is likely to persist, so three end the search.
+	for inconclusive := 0; ctx.Err() == nil && inconclusive < 3; seed++ {
+		findings, err := c.detect(ctx, planted, dir, seed)
+		if i := slices.IndexFunc(findings, func(f string) bool { return strings.Contains(f, c.finding) }); i >= 0 {
+			t.Logf("caught after %v with seed %d: %s", time.Since(began).Round(time.Second), seed, findings[i])
+			return seed
+		}
+		t.Logf("not caught with seed %d; other violations: %q; error: %v", seed, findings, err)
+		if err != nil {
+			inconclusive++
 		}
 	}
+	t.Fatalf("%s was not caught in %v", c.bug, time.Since(began).Round(time.Second))
+	return 0
 }
 
-// Without strace, the error says that it is missing and how to install it.
-func TestTheTraceNeedsStrace(t *testing.T) {
-	t.Setenv("PATH", t.TempDir())
-	_, err := detectByStrace(t.Context(), os.DevNull, t.TempDir(), 1)
-	require.ErrorIs(t, err, strace.ErrUnavailable)
-	require.ErrorContains(t, err, "install strace")
+// detect tests a binary once, in a new directory below dir, and returns the violations. An error
+// means that the run was inconclusive.
+func (c canary) detect(ctx context.Context, binary, dir string, seed uint64) ([]string, error) {
+	if c.faults == "" {
+		_, swept := cluster.Sweep(dir)
+		finding, err := strace.Run(ctx, binary, filepath.Join(dir, fmt.Sprint("trace-", time.Now().UnixNano())))
+		return slices.Collect(strings.Lines(finding)), errors.Join(swept, err)
+	}
+	// The binary under test is also the harness, which is safe because no planted bug is in code
+	// that the harness uses.
+	run := exec.CommandContext(ctx, binary, "chaos", "--json", "--seed", fmt.Sprint(seed), "--for", c.length,
+		"--faults", c.faults, "--out", dir)
+	var output bytes.Buffer
+	run.Stdout, run.Stderr = &output, os.Stderr
+	// The run gets its own process group. Otherwise Ctrl-C would reach it twice, from the terminal
+	// and from Cancel, and a second interrupt makes it exit without cleaning up.
+	run.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	run.Cancel, run.WaitDelay = func() error { return run.Process.Signal(os.Interrupt) }, time.Minute
+	exit := run.Run()
+	var summary struct{ Failures, Unchecked []string }
+	if err := cmp.Or(ctx.Err(), json.Unmarshal(output.Bytes(), &summary)); err != nil {
+		return nil, fmt.Errorf("the run did not finish: %w", errors.Join(exit, err))
+	}
+	if len(summary.Failures) == 0 && exit != nil {
+		return nil, fmt.Errorf("%w; not checked: %q", exit, summary.Unchecked)
+	}
+	return summary.Failures, nil
 }

@@ -18,7 +18,7 @@ var bankFiles embed.FS
 func Bank() []Bug { return mustRead("bank/[0-9]*/*") }
 
 // HostBugs returns bugs in package host and in the real file system layer, which the simulator does
-// not run. Command chaos/canary tests them on real processes. Bank does not include them.
+// not run. Package chaos/canary tests them on real processes. Bank does not include them.
 func HostBugs() []Bug { return mustRead("bank/host/*") }
 
 // mustRead returns the bugs in the files that match a pattern, in the order of the files' names. It

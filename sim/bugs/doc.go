@@ -17,6 +17,6 @@
 // simulator does not run, the bug is planted in the simulator's own driver and has a comment that
 // says so.
 //
-// HostBugs need real processes. Command chaos/canary plants them, and some bugs of Bank, to verify
+// HostBugs need real processes. Package chaos/canary plants them, and some bugs of Bank, to verify
 // that the chaos harness finds them.
 package bugs
