@@ -1,8 +1,8 @@
-module github.com/lockstepdb/lockstep/bench/etcdsuite
+module github.com/lockstepdb/lockstep/internal/compat/etcd
 
 go 1.26.0
 
-replace github.com/lockstepdb/lockstep => ../..
+replace github.com/lockstepdb/lockstep => ../../..
 
 require (
 	go.etcd.io/etcd/client/v3 v3.7.4 // indirect

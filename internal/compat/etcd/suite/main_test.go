@@ -28,7 +28,7 @@ import (
 const help = `Usage: make etcd-suite ARGS="[flags]"
 
 Runs etcd's integration tests against Lockstep, and compares the results with
-bench/etcdsuite/exceptions.yaml. Exit codes: 0 they agree, 1 they differ, 2 the run could not be completed.
+internal/compat/etcd/suite/exceptions.yaml. Exit codes: 0 they agree, 1 they differ, 2 the run could not be completed.
 
 `
 
@@ -43,7 +43,7 @@ type options struct {
 
 func main() {
 	o := options{run: regexp.MustCompile("")}
-	flag.StringVar(&o.binary, "binary", "../../bin/lockstep", "Lockstep's binary, absolute or from bench/etcdsuite")
+	flag.StringVar(&o.binary, "binary", "../../bin/lockstep", "Lockstep's binary, absolute or from internal/compat/etcd/suite")
 	flag.TextVar(o.run, "run", o.run, "only the tests whose `FILE:NAME` matches this regular expression")
 	flag.IntVar(&o.workers, "workers", 4, "tests that run at a time")
 	flag.DurationVar(&o.timeout, "timeout", 3*time.Minute, "time after which a test counts as failed")

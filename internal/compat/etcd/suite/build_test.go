@@ -42,7 +42,7 @@ func copyTests(ctx context.Context, binary, dir string) error {
 		editFile(in("framework/integration/cluster.go"), removeUnusedImports,
 			`(?ms)^func \((c \*Cluster|m \*Member)\) (Launch|WaitMembersMatch)\(.*?^}`, "",
 			`\*etcdserver\.EtcdServer`, "*node.Node\n\tnodes *node.Cluster",
-			`import \(`, "$0\n\t\"github.com/lockstepdb/lockstep/bench/etcdsuite/node\""),
+			`import \(`, "$0\n\t\"github.com/lockstepdb/lockstep/internal/compat/etcd/suite/node\""),
 		// The tests derive their waits from the tick, so it has to be Lockstep's default.
 		editFile(in("framework/config/cluster.go"), strings.Clone, `TickDuration = 10 `, "TickDuration = 50 "),
 	)

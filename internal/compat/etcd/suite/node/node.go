@@ -21,7 +21,7 @@ import (
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.etcd.io/etcd/server/v3/etcdserver"
 
-	"github.com/lockstepdb/lockstep/bench/etcdsuite/testenv"
+	"github.com/lockstepdb/lockstep/internal/compat/etcd/suite/testenv"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 

@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lockstepdb/lockstep/bench/etcdsuite/testenv"
+	"github.com/lockstepdb/lockstep/internal/compat/etcd/suite/testenv"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
