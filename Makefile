@@ -162,13 +162,17 @@ peers: ## build etcd and its tools into bin/peers (minutes, the first time)
 
 # ARGS="--only three --seed 7 --for 1h"
 etcd-compat: build peers ## send the same requests to Lockstep and etcd, and compare the responses (2 min)
-	cd bench/peers && $(GO) build -trimpath -o ../../bin/peers/ ./etcd-compare
-	@bin/peers/etcd-compare --docs docs/etcd.md $(ARGS)
+ifeq ($(filter speed --only=speed,$(ARGS)),)
+	cd internal/compat/etcd && $(GO) test -c -trimpath -vet=off -o ../../../bin/etcd-compat.test
+	@cd internal/compat/etcd && ../../../bin/etcd-compat.test $(ARGS)
+else
+	@$(MAKE) bench-clientv3
+endif
 
 # ARGS="--run TestWatch"
 etcd-suite: build ## run etcd's own integration tests against Lockstep (5 min)
-	cd bench/etcdsuite && $(GO) test . && $(GO) build -trimpath -o ../../bin/etcd-suite .
-	@cd bench/etcdsuite && ../../bin/etcd-suite $(ARGS)
+	cd internal/compat/etcd/suite && $(GO) test -c -trimpath -vet=off -o ../../../../bin/etcd-suite.test
+	@cd internal/compat/etcd/suite && ../../../../bin/etcd-suite.test $(ARGS)
 
 # ARGS="--only patroni". With ARGS, kube-move is not run.
 etcd-apps: build ## run Patroni, Vault and etcd3gw while nodes are killed, then kube-move (5 min)
@@ -215,7 +219,7 @@ lint: tools vuln ## run gofmt, go vet, staticcheck and govulncheck
 	cd tools && $(GO) vet ./...
 	cd bench/peers && $(GO) vet ./...
 	cd bench/kube/etcdshim && $(GO) vet ./...
-	cd bench/etcdsuite && $(GO) vet . ./testenv
+	cd internal/compat/etcd && $(GO) vet . ./suite
 	$(TOOLS)/staticcheck ./...
 
 vuln: tools ## look for known vulnerabilities in the dependencies; needs the network

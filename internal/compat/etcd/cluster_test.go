@@ -1,13 +1,12 @@
-package main
+package etcd
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"os"
-	"path/filepath"
+	"testing"
 
+	"github.com/stretchr/testify/require"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -19,76 +18,76 @@ import (
 // logBytes is how much of the end of each log is printed after a failure.
 const logBytes = 2000
 
-// clusterPair is the two clusters under comparison. Except in the benchmark, etcd has a single
-// node, since it only serves as the oracle.
+// clusterPair is the two clusters under comparison. etcd has a single node, since it only serves as
+// the oracle.
 type clusterPair struct{ etcd, lockstep *cluster }
 
 // cluster is a set of local server processes, with clients for its initial nodes.
 type cluster struct {
-	launch.Cluster
+	*launch.Cluster
 	name  string
 	nodes []*node
 }
 
 // node is one server, with clients that connect to no other server.
 type node struct {
-	address string
-	client  *clientv3.Client
-	conn    *grpc.ClientConn // a raw connection, without clientv3's retries
-	// gateway is nil unless the random requests go through the JSON gateway.
-	gateway  grpc.ClientConnInterface
+	address  string
 	lockstep bool
+	client   *clientv3.Client
+	conn     *grpc.ClientConn // a raw connection, without clientv3's retries
+	gateway  bool             // the random requests go through the JSON gateway
+	watches  *watchStream     // nil unless the random watches go to this node
 }
 
-// withPair starts both clusters, calls use, and stops them.
-func withPair(ctx context.Context, o *options, nodes int, use func(clusterPair) error) error {
-	parent, etcdNodes, etcdFlags := "", 1, []string{"--unsafe-no-fsync", "--watch-progress-notify-interval", "1s"}
-	if o.only == "speed" {
-		// The benchmark uses the current directory, because the temporary directory may be a tmpfs,
-		// without real fsyncs.
-		parent, etcdNodes, etcdFlags = ".", nodes, nil
+func startPair(ctx context.Context, t *testing.T, nodes int) clusterPair {
+	return clusterPair{
+		start(ctx, t, "etcd", 1, &launch.Cluster{Etcd: true, Binary: *etcdBinary,
+			Flags: []string{"--unsafe-no-fsync", "--watch-progress-notify-interval", "1s"}}),
+		// The election timeout is long, because an election that a busy machine causes would look
+		// like a difference from etcd.
+		start(ctx, t, "Lockstep", nodes, &launch.Cluster{Binary: *lockstepBinary,
+			Flags: []string{"--raft-election-ticks", "60"}}),
 	}
-	dir, err := os.MkdirTemp(parent, "etcd-compare-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	etcd := &cluster{name: "etcd",
-		Cluster: launch.Cluster{Etcd: true, Binary: o.etcd, Dir: filepath.Join(dir, "etcd"), Flags: etcdFlags}}
-	// The election timeout is long, because an election that a busy machine causes would look like
-	// a difference from etcd.
-	lockstep := &cluster{name: "Lockstep", Cluster: launch.Cluster{
-		Binary: o.lockstep, Dir: filepath.Join(dir, "lockstep"), Flags: []string{"--raft-election-ticks", "60"}}}
-	defer etcd.stop()
-	defer lockstep.stop()
-	if err := cmp.Or(etcd.start(ctx, etcdNodes), lockstep.start(ctx, nodes)); err != nil {
-		return err
-	}
-	return cmp.Or(use(clusterPair{etcd, lockstep}), ctx.Err())
 }
 
-// start starts the nodes, waits until they serve, and connects to each.
-func (c *cluster) start(ctx context.Context, nodes int) (err error) {
-	if err := c.Start(ctx, nodes); err != nil {
-		return fmt.Errorf("%w\n%s", err, c.logs())
-	}
+// start starts the nodes, waits until they serve, and connects to each. They stop with the test.
+func start(ctx context.Context, t *testing.T, name string, nodes int, servers *launch.Cluster) *cluster {
+	c := &cluster{Cluster: servers, name: name}
+	c.Dir = t.TempDir()
+	t.Cleanup(func() {
+		_ = c.Kill() // a node that was removed from the cluster has exited by itself
+		for _, n := range c.Nodes {
+			if text, _ := os.ReadFile(n.Log); t.Failed() {
+				t.Logf("the end of %s:\n%s", n.Log, text[max(0, len(text)-logBytes):])
+			}
+		}
+	})
+	require.NoError(t, c.Start(ctx, nodes))
 	for _, address := range c.Addresses("") {
-		n := &node{address: address, lockstep: !c.Etcd}
-		if n.client, err = connect(address); err != nil {
-			return err
-		}
-		n.conn, err = grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()),
-			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)))
-		if err != nil {
-			return err
-		}
-		c.nodes = append(c.nodes, n)
+		conn := must(grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()),
+			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32))))(t)
+		t.Cleanup(func() { conn.Close() })
+		c.nodes = append(c.nodes, &node{address: address, lockstep: !c.Etcd, conn: conn,
+			client: connect(t, clientv3.Config{Endpoints: []string{address}})})
 	}
-	return nil
+	return c
 }
 
-func connect(addresses ...string) (*clientv3.Client, error) {
-	return clientv3.New(clientv3.Config{Endpoints: addresses, Logger: zap.NewNop()})
+func connect(t *testing.T, config clientv3.Config) *clientv3.Client {
+	config.Logger = zap.NewNop()
+	client := must(clientv3.New(config))(t)
+	t.Cleanup(func() { client.Close() })
+	return client
+}
+
+// must(f())(t) returns the result of f, and stops the test if f fails. It takes t in a second call
+// because Go passes a pair of results only as a complete list of arguments.
+func must[T any](value T, err error) func(*testing.T) T {
+	return func(t *testing.T) T {
+		t.Helper()
+		require.NoError(t, err)
+		return value
+	}
 }
 
 // sync does a linearizable read, after which the node has applied every acknowledged write.
@@ -105,21 +104,4 @@ func (c *cluster) follower(ctx context.Context) *node {
 		}
 	}
 	return c.nodes[0]
-}
-
-// logs returns the tail of each node's log.
-func (c *cluster) logs() (all []byte) {
-	for _, n := range c.Nodes {
-		text, _ := os.ReadFile(n.Log)
-		all = fmt.Appendf(all, "the end of %s:\n%s\n", n.Log, text[max(0, len(text)-logBytes):])
-	}
-	return all
-}
-
-func (c *cluster) stop() {
-	for _, n := range c.nodes {
-		n.conn.Close()
-		n.client.Close()
-	}
-	_ = c.Kill() // a node that was removed from the cluster has exited by itself
 }

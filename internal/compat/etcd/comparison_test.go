@@ -1,4 +1,4 @@
-package main
+package etcd
 
 import (
 	"context"
@@ -6,11 +6,12 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"os"
 	"slices"
-	"text/tabwriter"
+	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 )
@@ -22,117 +23,95 @@ const progressInterval = 10 * time.Second
 // cluster and member IDs, terms, hashes, and the remaining TTL of leases. The requests depend only
 // on the seed and on etcd's replies, so a seed reproduces a run.
 type comparison struct {
-	clusterPair
+	t                  *testing.T
+	etcd               *node
+	lockstep           []*node
 	current, watchNode *node // Lockstep's nodes for requests and for watches
 	route              *rand.Rand
-	theirs, ours       *watchStream
 	generator          *generator
 	recent             []proto.Message // the latest requests, printed with a difference
-	methods            map[string]*methodStats
+	calls, refusals    map[string]int  // by gRPC method
 
-	shown                     int
 	sent, events, differences int
 }
 
-// methodStats counts the requests of one gRPC method.
-type methodStats struct{ sent, refused, different int }
-
-// gatewayShare is by how much the part that uses the JSON gateway divides --requests.
-const gatewayShare = 4
-
-// runGatewayRequests is runRequests through the JSON gateways of both stores.
-func runGatewayRequests(ctx context.Context, o *options, p clusterPair, t *table) error {
+// testGatewayRequests is testRequests through the JSON gateways of both stores.
+func testGatewayRequests(ctx context.Context, t *testing.T, p clusterPair) {
 	for _, n := range slices.Concat(p.etcd.nodes, p.lockstep.nodes) {
-		n.gateway = gateway{n.address, n.lockstep}
+		n.gateway = true
 	}
-	own := *o
-	own.requests = (o.requests + gatewayShare - 1) / gatewayShare
-	return runRequests(ctx, &own, p, t)
+	for _, method := range compareRequests(ctx, t, p, (*requestsMax+3)/4) {
+		if method != "WatchProgress" { // that is requested over gRPC
+			addToTable("random requests as JSON", method, "same status codes and JSON as etcd")
+		}
+	}
 }
 
-// runRequests runs the differential test with random requests, and adds its results to the table.
-func runRequests(ctx context.Context, o *options, p clusterPair, t *table) (err error) {
-	nodes := len(p.lockstep.nodes)
-	c := &comparison{clusterPair: p, current: p.lockstep.nodes[0], watchNode: p.lockstep.follower(ctx),
-		route: rand.New(rand.NewPCG(o.seed, 0)), generator: newGenerator(o.seed, uint64(nodes)), shown: o.shown,
-		methods: map[string]*methodStats{}}
-	if c.theirs, err = newWatchStream(ctx, p.etcd.nodes[0]); err != nil {
-		return err
+func testRequests(ctx context.Context, t *testing.T, p clusterPair) {
+	for _, method := range compareRequests(ctx, t, p, *requestsMax) {
+		addToTable("random requests", method, "same responses, errors and events as etcd")
 	}
-	if c.ours, err = newWatchStream(ctx, c.watchNode); err != nil {
-		return err
-	}
+}
+
+// compareRequests runs the comparison for a number of requests, or without a bound if that is 0. It
+// returns the methods that it has called.
+func compareRequests(ctx context.Context, t *testing.T, p clusterPair, requests int) (methods []string) {
+	nodes := p.lockstep.nodes
+	c := &comparison{t: t, etcd: p.etcd.nodes[0], lockstep: nodes, current: nodes[0],
+		watchNode: p.lockstep.follower(ctx), route: rand.New(rand.NewPCG(*seed, 0)),
+		generator: newGenerator(*seed, uint64(len(nodes))), calls: map[string]int{}, refusals: map[string]int{}}
+	c.etcd.watches, c.watchNode.watches = newWatchStream(ctx, t, c.etcd), newWatchStream(ctx, t, c.watchNode)
 	began, printed := time.Now(), time.Now()
-	for (time.Since(began) < o.duration && (o.requests == 0 || c.sent < o.requests) || len(c.generator.queue) > 0) &&
-		c.differences < o.differences {
-		if err := c.step(ctx); err != nil {
-			return err
-		}
-		if time.Since(printed) > max(progressInterval, o.duration/100) {
+	for time.Since(began) < *duration && (requests == 0 || c.sent < requests) || len(c.generator.queue) > 0 {
+		c.step(ctx)
+		if time.Since(printed) > max(progressInterval, *duration/100) {
 			printed = time.Now()
 			fmt.Printf("  %v: %d requests\n", time.Since(began).Round(time.Second), c.sent)
 		}
 	}
-	if c.differences < o.differences {
-		c.compareEvents(ctx)
-	}
-	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(w, "request\tsent\trefused\tdifferent\t")
-	for _, name := range slices.Sorted(maps.Keys(c.methods)) {
-		k, differs := c.methods[name], error(nil)
-		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t\n", name, k.sent, k.refused, k.different)
-		if k.different > 0 {
-			differs = errors.New("answers differ")
-		}
-		if c.current.gateway == nil {
-			t.add("random requests", name, "same responses, errors and events as etcd", differs)
-		} else if gatewayRoutes[name] != nil || differs != nil {
-			t.add("random requests as JSON", name, "same status codes and JSON as etcd", differs)
-		}
-	}
-	w.Flush()
-	fmt.Printf("seed %d, cluster of %d: %d requests and %d events compared, %d differences\n",
-		o.seed, nodes, c.sent, c.events, c.differences)
-	return nil
+	c.compareEvents(ctx)
+	fmt.Printf("  sent: %v\n  refused: %v\n", c.calls, c.refusals)
+	fmt.Printf("  seed %d, cluster of %d: %d requests and %d events compared, %d differences\n",
+		*seed, len(nodes), c.sent, c.events, c.differences)
+	return slices.Sorted(maps.Keys(c.calls))
 }
 
 // step sends the next request to both stores and compares the replies.
-func (c *comparison) step(ctx context.Context) error {
+func (c *comparison) step(ctx context.Context) {
 	q := c.generator.request()
-	if streamed, ok := q.message.(streamedRange); ok && c.current.gateway != nil {
-		q.message = streamed.RangeRequest // the gateway has no RangeStream
-	}
-	if q.compareEventsFirst {
+	switch request := q.(type) {
+	case streamedRange:
+		if c.etcd.gateway {
+			q = request.RangeRequest // the gateway has no RangeStream
+		}
+	case *pb.CompactionRequest:
+		// All watches must have caught up, or timing would decide which of them are canceled.
 		c.compareEvents(ctx)
+	case *pb.WatchRequest:
+		if request.GetCancelRequest() != nil {
+			c.compareEvents(ctx) // the request would discard the pending events
+		}
 	}
-	c.recent = append(c.recent, q.message)
-	c.recent = c.recent[max(0, len(c.recent)-c.shown):]
+	c.sent++
+	c.recent = append(c.recent, q)
+	c.recent = c.recent[max(0, len(c.recent)-*shown):]
 	ctx, cancel := context.WithTimeout(ctx, replyTimeout)
 	defer cancel()
 	ours := make(chan reply, 1)
-	go func() { ours <- c.sendToLockstep(ctx, q.message) }()
-	a, b := send(ctx, c.etcd.nodes[0], c.theirs, q.message), <-ours
-	if a.lost {
-		return fmt.Errorf("etcd does not answer: %s", a)
+	go func() { ours <- c.sendToLockstep(ctx, q) }()
+	a, b := c.etcd.send(ctx, q), <-ours
+	require.False(c.t, a.lost, "etcd does not answer: %s", a)
+	c.generator.observe(q, a)
+	if _, ok := q.(contended); ok { // it writes even if it fails
+		c.generator.observe(nil, c.etcd.send(ctx, &pb.RangeRequest{Key: []byte("a")}))
 	}
-	c.generator.observe(q.message, a)
-	if _, ok := q.message.(contended); ok { // it writes even if it fails
-		now := send(ctx, c.etcd.nodes[0], c.theirs, &pb.RangeRequest{Key: []byte("a")})
-		c.generator.observe(nil, now)
-	}
-	k := c.statsOf(methodName(q.message))
-	c.sent++
-	k.sent++
-	if a.refused {
-		k.refused++
+	if c.calls[methodName(q)]++; a.refused {
+		c.refusals[methodName(q)]++
 	}
 	if a.failure != b.failure || !proto.Equal(a.response, b.response) {
-		c.reportDifference(k, a.String(), b.String())
+		c.reportDifference(fmt.Sprintf("etcd:     %.3000s\nLockstep: %.3000s", a, b))
 	}
-	if b.lost {
-		return fmt.Errorf("a node of Lockstep does not answer\n%s", c.lockstep.logs())
-	}
-	return nil
+	require.False(c.t, b.lost, "a node of Lockstep does not answer")
 }
 
 // sendToLockstep sends a request to Lockstep, and occasionally switches nodes. The new node must
@@ -143,21 +122,14 @@ func (c *comparison) sendToLockstep(ctx context.Context, message proto.Message) 
 	if _, watches := message.(*pb.WatchRequest); watches {
 		c.current = c.watchNode
 	} else if c.route.IntN(10) == 0 {
-		c.current = c.lockstep.nodes[c.route.IntN(len(c.lockstep.nodes))]
+		c.current = c.lockstep[c.route.IntN(len(c.lockstep))]
 	}
 	if c.current != before {
 		if err := c.current.sync(ctx); err != nil {
 			return reply{failure: err.Error(), lost: true}
 		}
 	}
-	return send(ctx, c.current, c.ours, message)
-}
-
-func (c *comparison) statsOf(name string) *methodStats {
-	if c.methods[name] == nil {
-		c.methods[name] = &methodStats{}
-	}
-	return c.methods[name]
+	return c.current.send(ctx, message)
 }
 
 // compareEvents compares the watch events of both stores, after both have reported progress up to
@@ -166,32 +138,42 @@ func (c *comparison) statsOf(name string) *methodStats {
 func (c *comparison) compareEvents(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, replyTimeout)
 	defer cancel()
-	k, reports := c.statsOf("WatchProgress"), c.generator.allStarted()
-	k.sent++
-	if reports {
-		if err := errors.Join(c.watchNode.sync(ctx), c.theirs.awaitProgress(ctx, c.generator.Revision),
-			c.ours.awaitProgress(ctx, c.generator.Revision)); err != nil {
-			c.reportDifference(k, fmt.Sprint("progress at ", c.generator.Revision), err.Error())
-		}
-	} else {
-		k.refused++
+	theirs, ours, complete := c.etcd.watches, c.watchNode.watches, c.generator.allStarted()
+	if c.calls["WatchProgress"]++; !complete {
+		c.refusals["WatchProgress"]++
 		// Request a progress notification from Lockstep, although etcd would send none: if the
 		// response moves a watch backwards, it shows as a difference.
-		c.ours.requestProgress()
+		ours.requestProgress()
 		time.Sleep(etcdWatchSyncTime)
+	} else if err := errors.Join(c.watchNode.sync(ctx), theirs.awaitProgress(ctx, c.generator.Revision),
+		ours.awaitProgress(ctx, c.generator.Revision)); err != nil {
+		c.reportDifference(err.Error())
 	}
-	events, a, b := awaitEqualEvents(ctx, c.theirs, c.ours, reports)
-	if c.events += events; a != b {
-		c.reportDifference(c.statsOf("Watch"), a, b)
+	theirs.awaitGatewayEvents(ctx)
+	ours.awaitGatewayEvents(ctx)
+	a, b := map[int64][]string{}, map[int64][]string{}
+	for ours.drainEvents(b); ; time.Sleep(etcdWatchSyncTime / 10) {
+		// Events that Lockstep sends after its progress notification do not count.
+		if c.events += theirs.drainEvents(a); !complete {
+			ours.drainEvents(b)
+		}
+		if maps.EqualFunc(a, b, slices.Equal) {
+			return
+		}
+		if ctx.Err() != nil {
+			c.reportDifference(fmt.Sprintf("events by watch ID (-etcd +Lockstep):\n%.6000s", cmp.Diff(a, b)))
+			return
+		}
 	}
 }
 
-func (c *comparison) reportDifference(k *methodStats, etcd, lockstep string) {
-	c.differences++
-	k.different++
-	fmt.Printf("\ndifference %d, after these requests:\n", c.differences)
+func (c *comparison) reportDifference(description string) {
+	var requests string
 	for i, q := range c.recent {
-		fmt.Printf("  %6d %s %.1500s\n", c.sent-len(c.recent)+i+1, methodName(q), fmt.Sprint(q))
+		requests += fmt.Sprintf("%6d %s %.1500s\n", c.sent-len(c.recent)+i+1, methodName(q), fmt.Sprint(q))
 	}
-	fmt.Printf("  etcd:     %.3000s\n  Lockstep: %.3000s\n", etcd, lockstep)
+	c.t.Errorf("a difference after these requests:\n%s%s", requests, description)
+	if c.differences++; c.differences >= *differencesMax {
+		c.t.FailNow()
+	}
 }

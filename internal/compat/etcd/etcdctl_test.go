@@ -1,9 +1,8 @@
-package main
+package etcd
 
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,7 +11,11 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"testing"
 	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 const commandTimeout = 2 * time.Minute
@@ -116,56 +119,46 @@ func refusals(group, advice string, subcommands ...string) (all []command) {
 	return all
 }
 
-// runCommands runs the scripts of all commands, and adds their results to the table.
-func runCommands(ctx context.Context, o *options, p clusterPair, t *table) error {
-	etcdctl, err := filepath.Abs(o.etcdctl)
-	lockstep, other := filepath.Abs(o.lockstep)
-	if err := errors.Join(err, other); err != nil {
-		return err
-	}
+func testCommands(ctx context.Context, t *testing.T, p clusterPair) {
 	// The environment is not inherited, because the user's may name other servers.
 	environ := func(c *cluster) []string {
-		return []string{"PATH=" + os.Getenv("PATH"), "CTL=" + etcdctl, "LOCKSTEP=" + lockstep,
+		return []string{"PATH=" + os.Getenv("PATH"),
+			"CTL=" + must(filepath.Abs(*etcdctlBinary))(t), "LOCKSTEP=" + must(filepath.Abs(*lockstepBinary))(t),
 			"ETCDCTL_ENDPOINTS=" + c.follower(ctx).address, "ETCDCTL_COMMAND_TIMEOUT=30s", "ETCDCTL_DIAL_TIMEOUT=30s",
 			"ALL=" + strings.Join(c.Addresses(""), ","), fmt.Sprint("NODES=", len(c.nodes))}
 	}
 	theirs, ours := environ(p.etcd), environ(p.lockstep)
-	if err := p.lockstep.Add(1, "--join"); err != nil {
-		return err
-	}
+	require.NoError(t, p.lockstep.Add(1, "--join"))
 	ours = append(ours, "JOINER="+p.lockstep.Nodes[3].Peer)
 	for _, c := range commands {
-		got, err := c.run(ctx, p.lockstep, ours)
-		if c.result == same || c.result == works {
-			want, other := c.run(ctx, p.etcd, theirs)
-			if err = errors.Join(err, other); err == nil && c.result == same && got != want {
-				err = fmt.Errorf("with etcd:\n%swith Lockstep:\n%s", want, got)
+		require.NoError(t, context.Cause(ctx))
+		addToTable("etcdctl", "`"+c.name+"`", c.result)
+		t.Run(c.name, func(t *testing.T) {
+			switch c.result {
+			case notRun:
+				t.Skip(notRun)
+			case same:
+				require.Equal(t, c.run(ctx, t, p.etcd, theirs), c.run(ctx, t, p.lockstep, ours))
+			case works:
+				c.run(ctx, t, p.etcd, theirs)
+				fallthrough
+			default:
+				c.run(ctx, t, p.lockstep, ours)
 			}
-		}
-		if ctx.Err() != nil {
-			break
-		}
-		t.add("etcdctl", "`"+c.name+"`", c.result, err)
+		})
 	}
-	return nil
 }
 
-// run runs the script and returns its output, without etcdctl's log lines.
-func (c command) run(ctx context.Context, at *cluster, environ []string) (output string, err error) {
+// run runs the script and checks its output, which it returns without etcdctl's log lines.
+func (c command) run(ctx context.Context, t *testing.T, at *cluster, environ []string) (output string) {
 	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
 	defer cancel()
 	shell := exec.CommandContext(ctx, "sh", "-c", `exec 2>&1; etcdctl() { "$CTL" "$@"; }; `+c.script)
 	shell.Dir, shell.Env, shell.SysProcAttr = at.Dir, environ, &syscall.SysProcAttr{Setpgid: true}
 	shell.Cancel = func() error { return syscall.Kill(-shell.Process.Pid, syscall.SIGKILL) }
-	out, err := shell.StdoutPipe()
-	if err != nil {
-		return "", err
-	}
-	if err := shell.Start(); err != nil {
-		return "", err
-	}
-	want := regexp.MustCompile("(?s)" + c.want)
-	for lines := bufio.NewScanner(out); lines.Scan(); {
+	lines, want := bufio.NewScanner(must(shell.StdoutPipe())(t)), regexp.MustCompile("(?s)"+c.want)
+	require.NoError(t, shell.Start())
+	for lines.Scan() {
 		if !strings.HasPrefix(lines.Text(), `{"level"`) {
 			output += lines.Text() + "\n"
 		}
@@ -175,8 +168,6 @@ func (c command) run(ctx context.Context, at *cluster, environ []string) (output
 		}
 	}
 	_ = shell.Wait() // only the output counts, not the exit code
-	if !want.MatchString(output) {
-		err = fmt.Errorf("with %s, `%s` does not match:\n%s", at.name, c.want, output)
-	}
-	return output, err
+	assert.Regexp(t, want, output, "with %s", at.name)
+	return output
 }

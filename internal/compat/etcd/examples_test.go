@@ -1,16 +1,16 @@
-package main
+package etcd
 
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"testing"
 
-	"go.etcd.io/etcd/api/v3/version"
+	"github.com/stretchr/testify/require"
 )
 
 // skippedExamples lists patterns for the examples that are not run, each with the reason.
@@ -34,54 +34,33 @@ func exampleEndpoints() []string { return %#v }
 func forUnitTestsRunInMockedContext(_, run func()) { run() }
 `
 
-// runExamples runs the examples of clientv3's documentation against Lockstep, from their published
+// testExamples runs the examples of clientv3's documentation against Lockstep, from their published
 // module. They declare their expected output, so no etcd is needed for comparison.
-func runExamples(ctx context.Context, o *options, p clusterPair, t *table) error {
-	download := exec.CommandContext(ctx, "go", "mod", "download", "-json", "go.etcd.io/etcd/tests/v3@v"+version.Version)
-	download.Dir = p.lockstep.Dir // outside any module, so that no go.sum changes
-	out, err := download.Output()
+func testExamples(ctx context.Context, t *testing.T, p clusterPair) {
+	download := exec.CommandContext(ctx, "go", "mod", "download", "-json", "go.etcd.io/etcd/tests/v3")
+	download.Dir = "internal/compat/etcd"
 	var module struct{ Dir string }
-	if err := errors.Join(err, json.Unmarshal(out, &module)); err != nil {
-		return fmt.Errorf("downloading the examples: %w\n%s", err, out)
-	}
+	out, err := download.Output()
+	require.NoError(t, err, "%s", out)
+	require.NoError(t, json.Unmarshal(out, &module))
 	skip := "^$"
 	for _, e := range skippedExamples {
 		fmt.Printf("  not run: %s: %s\n", e[0], e[1])
 		skip += "|^Example" + e[0]
 	}
-	for _, set := range []struct{ dir, pkg string }{
-		{"examples", "clientv3_test"}, {"concurrency", "concurrency_test"},
-	} {
-		fmt.Printf("  building and running %s\n", set.dir)
-		files, err := linkExamples(filepath.Join(module.Dir, "integration", "clientv3", set.dir),
-			filepath.Join(p.lockstep.Dir, set.dir), fmt.Appendf(nil, examplesSetup, set.pkg, p.lockstep.Addresses("")))
-		if err != nil {
-			return err
-		}
-		test := exec.CommandContext(ctx, "go",
-			append([]string{"test", "-C", o.module, "-trimpath", "-vet=off", "-count=1", "-v", "-skip", skip},
-				files...)...)
-		out, err := test.CombinedOutput()
+	for _, set := range [][2]string{{"examples", "clientv3_test"}, {"concurrency", "concurrency_test"}} {
+		fmt.Printf("  building and running %s\n", set[0])
+		dir, setup := t.TempDir(), fmt.Appendf(nil, examplesSetup, set[1], p.lockstep.Addresses(""))
+		require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(module.Dir, "integration", "clientv3", set[0]))))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "example_setup_test.go"), setup, 0o600))
+		out, err := exec.CommandContext(ctx, "go", append(
+			[]string{"test", "-C", *examplesModule, "-trimpath", "-vet=off", "-count=1", "-v", "-skip", skip},
+			must(filepath.Glob(filepath.Join(dir, "example*_test.go")))(t)...)...).CombinedOutput()
+		require.NoError(t, err, "%s", out)
 		passed := regexp.MustCompile(`--- PASS: Example(\w+)`).FindAllSubmatch(out, -1)
-		if err != nil || len(passed) == 0 {
-			return errors.Join(fmt.Errorf("the examples did not pass:\n%s", out), err)
-		}
+		require.NotEmpty(t, passed, "%s", out)
 		for _, name := range passed {
-			t.add("clientv3's examples", string(name[1]), "the documented output", nil)
+			addToTable("clientv3's examples", string(name[1]), "the documented output")
 		}
 	}
-	return nil
-}
-
-// linkExamples creates a Go package in the new directory `to`, and returns its files: symbolic
-// links to the example files in the directory `from`, and a test file with the content setup.
-func linkExamples(from, to string, setup []byte) (files []string, err error) {
-	files = []string{filepath.Join(to, "setup_test.go")}
-	examples, err := filepath.Glob(filepath.Join(from, "example*_test.go"))
-	err = errors.Join(err, os.Mkdir(to, 0o700), os.WriteFile(files[0], setup, 0o600))
-	for _, example := range examples {
-		link := filepath.Join(to, filepath.Base(example))
-		files, err = append(files, link), errors.Join(err, os.Symlink(example, link))
-	}
-	return files, err
 }

@@ -1,4 +1,4 @@
-package main
+package etcd
 
 import (
 	"context"
@@ -25,9 +25,9 @@ func (w *watchStream) requestWithGateway(ctx context.Context, q *pb.WatchRequest
 	// The gateway's watch comes first, so that etcd has synced it when the other reports progress.
 	open, closeWatch := context.WithCancel(w.stream.Context())
 	defer context.AfterFunc(ctx, closeWatch)()
-	stream, _ := pb.NewWatchClient(w.gateway).Watch(open) // Recv returns all errors
-	_ = stream.Send(q)
-	created, err := stream.Recv()
+	next := w.node.open(open, q)
+	first, err := next()
+	created := first.(*pb.WatchResponse)
 	if err != nil || created.Canceled {
 		closeWatch()
 		return created, err
@@ -42,7 +42,8 @@ func (w *watchStream) requestWithGateway(ctx context.Context, q *pb.WatchRequest
 	go func() {
 		defer closeWatch()
 		for open.Err() == nil {
-			r, err := stream.Recv()
+			message, err := next()
+			r := message.(*pb.WatchResponse)
 			w.mu.Lock()
 			switch {
 			case open.Err() != nil:
@@ -64,7 +65,7 @@ func (w *watchStream) requestWithGateway(ctx context.Context, q *pb.WatchRequest
 
 // awaitGatewayEvents waits until each gateway watch has caught up with its gRPC watch.
 func (w *watchStream) awaitGatewayEvents(ctx context.Context) {
-	for behind := w.gateway != nil; behind && ctx.Err() == nil; time.Sleep(time.Millisecond) {
+	for behind := w.node.gateway; behind && ctx.Err() == nil; time.Sleep(time.Millisecond) {
 		behind = false
 		w.mu.Lock()
 		for id, count := range w.recorded {

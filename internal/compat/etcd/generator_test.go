@@ -1,4 +1,4 @@
-package main
+package etcd
 
 import (
 	"math"
@@ -28,15 +28,8 @@ type generator struct {
 	watches     []int64
 	starts      map[int64]int64       // start revision, by watch ID
 	lastWatchID int64                 // the last watch ID that the client chose
-	queue       []request             // requests to send before the next random one
+	queue       []proto.Message       // requests to send before the next random one
 	leader      *electionpb.LeaderKey // of the last successful Campaign
-}
-
-// request is a generated message. If compareEventsFirst is set, the pending watch events must be
-// compared before it is sent.
-type request struct {
-	message            proto.Message
-	compareEventsFirst bool
 }
 
 // source implements etcdrequest.Source.
@@ -50,7 +43,7 @@ func newGenerator(seed, stream uint64) *generator {
 			Random: source{rand.New(rand.NewPCG(seed, stream))}, Revision: 1, LeaseSeconds: leaseSeconds,
 			Modified: map[string]int64{},
 		},
-		lastWatchID: 1 << 40, starts: map[int64]int64{}, queue: append(regressions(), lockRegressions()...),
+		lastWatchID: 1 << 40, starts: map[int64]int64{}, queue: regressions(),
 	}
 }
 
@@ -79,7 +72,7 @@ func (r *generator) observe(message proto.Message, a reply) {
 			// A watch that starts at a revision that is never reached is canceled at once, because
 			// it would block progress notifications.
 			if start == math.MaxInt64 {
-				r.queue = append(r.queue, request{cancelRequest(id), true})
+				r.queue = append(r.queue, cancelRequest(id))
 			}
 		}
 	}
@@ -92,7 +85,7 @@ func (r *generator) allStarted() bool {
 	})
 }
 
-func (r *generator) request() request {
+func (r *generator) request() proto.Message {
 	if len(r.queue) == 0 && r.OneIn(3000) {
 		r.queue = largeRevision(300_000 + r.Random.Below(1_200_000))
 	}
@@ -103,45 +96,43 @@ func (r *generator) request() request {
 	}
 	switch n := r.Random.Below(1000); {
 	case n < 5:
-		return request{message: r.HashKV()}
+		return r.HashKV()
 	case n < 60:
-		return request{message: streamedRange{r.StreamedRange()}}
+		return streamedRange{r.StreamedRange()}
 	case n < 280:
-		return request{message: r.Range()}
+		return r.Range()
 	case n < 530:
-		return request{message: r.Put()}
+		return r.Put()
 	case n < 620:
-		return request{message: r.DeleteRange()}
+		return r.DeleteRange()
 	case n < 650:
-		return request{message: r.lockRequest()}
+		return r.lockRequest()
 	case n < 880:
-		return request{message: r.Txn()}
+		return r.Txn()
 	case n < 885:
-		// All watches must have caught up, or timing would decide which of them are canceled.
-		return request{message: r.Compaction(), compareEventsFirst: true}
+		return r.Compaction()
 	case n < 915:
 		return r.watch()
 	}
 	q := r.Lease()
 	if grant, ok := q.(*pb.LeaseGrantRequest); ok && grant.TTL < leaseSeconds {
 		// A short lease is revoked before it can expire.
-		r.queue = append(r.queue, request{message: &pb.LeaseRevokeRequest{ID: grant.ID}})
+		r.queue = append(r.queue, &pb.LeaseRevokeRequest{ID: grant.ID})
 	}
-	return request{message: q}
+	return q
 }
 
 func pick[T any](r *generator, of ...T) T { return etcdrequest.Pick(&r.Generator, of...) }
 
 // watch returns a request that creates or cancels a watch.
-func (r *generator) watch() request {
+func (r *generator) watch() proto.Message {
 	if len(r.watches) >= watchesMax || len(r.watches) > 0 && r.OneIn(4) {
-		// Compare the pending watch events before the cancel request, which would discard them.
-		return request{message: cancelRequest(pick(r, r.watches...)), compareEventsFirst: true}
+		return cancelRequest(pick(r, r.watches...))
 	}
 	// Give the new watch an unused ID or that of an open watch, but never that of a watch canceled
 	// by a compaction, because etcd keeps such an ID reserved.
 	r.lastWatchID++
-	return request{message: createRequest(r.Watch(append(slices.Clone(r.watches), r.lastWatchID)))}
+	return createRequest(r.Watch(append(slices.Clone(r.watches), r.lastWatchID)))
 }
 
 func createRequest(q *pb.WatchCreateRequest) *pb.WatchRequest {

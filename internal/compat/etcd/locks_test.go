@@ -1,4 +1,4 @@
-package main
+package etcd
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	electionpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3election/v3electionpb"
 	lockpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3lock/v3lockpb"
-	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 )
 
@@ -60,7 +59,7 @@ func (r *generator) lockRequest() proto.Message {
 	case n < 5:
 		action := pick(r, unlockOthers, unlockOthers, cancelCall, revokeLease)
 		if action == revokeLease && lease > 0 {
-			r.queue = append(r.queue, request{message: &pb.LeaseGrantRequest{ID: lease, TTL: leaseSeconds}})
+			r.queue = append(r.queue, &pb.LeaseGrantRequest{ID: lease, TTL: leaseSeconds})
 		}
 		return contended{&lockpb.LockRequest{Name: name, Lease: lease}, action}
 	case n < 10: // no revokeLease, after which etcd reports the candidate as elected
@@ -79,9 +78,9 @@ func (r *generator) lockRequest() proto.Message {
 }
 
 // lockRegressions returns fixed requests that call each method, and end a wait in each way.
-func lockRegressions() (all []request) {
+func lockRegressions() []proto.Message {
 	name := []byte("b")
-	for _, message := range []proto.Message{
+	return []proto.Message{
 		&electionpb.ProclaimRequest{}, &electionpb.ResignRequest{}, &lockpb.UnlockRequest{},
 		&electionpb.ProclaimRequest{Leader: &electionpb.LeaderKey{Key: name, Lease: -1}},
 		&electionpb.ProclaimRequest{Leader: &electionpb.LeaderKey{Key: name, Rev: 1, Lease: -1}},
@@ -94,10 +93,7 @@ func lockRegressions() (all []request) {
 		contended{&electionpb.CampaignRequest{Name: name, Lease: 27}, unlockOthers},
 		contended{&lockpb.LockRequest{Name: name, Lease: 26}, revokeLease},
 		&pb.LeaseGrantRequest{ID: 26, TTL: leaseSeconds},
-	} {
-		all = append(all, request{message: message})
 	}
-	return all
 }
 
 // etcdCancelTime is how long etcd gets to delete the key of a canceled call. It never does if the
@@ -106,7 +102,7 @@ const etcdCancelTime = 5 * time.Second
 
 // acquire sends a Lock or a Campaign and, if that waits, ends the wait. It makes the same writes on
 // both servers, so their revisions stay equal.
-func (n *node) acquire(ctx context.Context, c grpc.ClientConnInterface, q contended) (r response, err error) {
+func (n *node) acquire(ctx context.Context, q contended) (r response, err error) {
 	// Lockstep writes a key again that exists already, and etcd does not. So it must not exist.
 	prefix := string(q.GetName()) + "/"
 	key := fmt.Sprintf("%s%x", prefix, q.GetLease())
@@ -121,11 +117,7 @@ func (n *node) acquire(ctx context.Context, c grpc.ClientConnInterface, q conten
 	done := make(chan error, 1)
 	go func() {
 		var err error
-		if lock, ok := q.acquireRequest.(*lockpb.LockRequest); ok {
-			r, err = lockpb.NewLockClient(c).Lock(waiting, lock)
-		} else {
-			r, err = electionpb.NewElectionClient(c).Campaign(waiting, q.acquireRequest.(*electionpb.CampaignRequest))
-		}
+		r, err = n.call(waiting, q.acquireRequest)
 		done <- err
 	}()
 	isQueued := func() bool {
@@ -155,7 +147,7 @@ func (n *node) acquire(ctx context.Context, c grpc.ClientConnInterface, q conten
 			err = fmt.Errorf("the call has returned while %q exists", other.Key)
 		}
 		if err == nil {
-			_, err = lockpb.NewLockClient(c).Unlock(ctx, &lockpb.UnlockRequest{Key: other.Key})
+			_, err = n.call(ctx, &lockpb.UnlockRequest{Key: other.Key})
 		}
 	}
 	if err != nil {
@@ -166,20 +158,16 @@ func (n *node) acquire(ctx context.Context, c grpc.ClientConnInterface, q conten
 }
 
 // observe returns a response of Observe. It writes a key first, so that there is a leader.
-func (n *node) observe(ctx context.Context, c grpc.ClientConnInterface, q observed) (response, error) {
+func (n *node) observe(ctx context.Context, q observed) (response, error) {
 	if _, err := n.client.Put(ctx, string(q.Name)+"/1", "candidate"); err != nil {
 		return nil, err
 	}
-	stream, err := electionpb.NewElectionClient(c).Observe(ctx, q.LeaderRequest)
-	if err != nil {
-		return nil, err
+	next := n.open(ctx, q)
+	r, err := next()
+	if err == nil && q.update {
+		if _, err = n.client.Put(ctx, string(r.(*electionpb.LeaderResponse).Kv.Key), "updated"); err == nil {
+			r, err = next()
+		}
 	}
-	first, err := stream.Recv()
-	if err != nil || !q.update {
-		return first, err
-	}
-	if _, err := n.client.Put(ctx, string(first.Kv.Key), "updated"); err != nil {
-		return nil, err
-	}
-	return stream.Recv()
+	return r.(response), err
 }

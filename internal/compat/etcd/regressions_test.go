@@ -1,7 +1,8 @@
-package main
+package etcd
 
 import (
 	"bytes"
+	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
@@ -9,7 +10,7 @@ import (
 
 // regressions returns the fixed requests with which each run begins. They call every method, and
 // reproduce each difference from etcd that has been fixed.
-func regressions() (all []request) {
+func regressions() []proto.Message {
 	a, everything := []byte("a"), []byte{0}
 	readAt := func(revision int64) *pb.TxnRequest {
 		return &pb.TxnRequest{
@@ -18,7 +19,7 @@ func regressions() (all []request) {
 			},
 		}
 	}
-	for _, message := range []proto.Message{
+	return slices.Concat([]proto.Message{
 		// The empty store has a revision, and no revision is compacted.
 		readAt(1), readAt(2), streamedRange{&pb.RangeRequest{Key: a, Revision: 1}}, &pb.HashKVRequest{},
 		// A watch may filter out both puts and deletes.
@@ -49,24 +50,16 @@ func regressions() (all []request) {
 		// No other response may come between the fragments of a response.
 		createRequest(&pb.WatchCreateRequest{Key: a, RangeEnd: everything, PrevKv: true, Fragment: true}),
 		createRequest(&pb.WatchCreateRequest{Key: a, RangeEnd: everything, PrevKv: true}),
-	} {
-		_, compacts := message.(*pb.CompactionRequest)
-		all = append(all, request{message, compacts})
-	}
-	return append(all, largeRevision(3<<19-100)...)
+	}, largeRevision(3<<19-100), lockRegressions())
 }
 
 // largeRevision returns requests that put four values of valueBytes each, and then delete them in
 // one revision, whose events are too large for one fragment of a watch response. With values of 1
 // MiB, the deleted data is also more than Lockstep's store returns from a transaction.
-func largeRevision(valueBytes int) (all []request) {
+func largeRevision(valueBytes int) (all []proto.Message) {
 	for i := range byte(4) {
-		all = append(all, request{
-			message: &pb.PutRequest{Key: []byte{'l', i}, Value: bytes.Repeat([]byte{'0' + i}, valueBytes)},
-		})
+		all = append(all, &pb.PutRequest{Key: []byte{'l', i}, Value: bytes.Repeat([]byte{'0' + i}, valueBytes)})
 	}
-	return append(all, request{
-		message: streamedRange{&pb.RangeRequest{Key: []byte("l"), RangeEnd: []byte("m"), Limit: 3}},
-	},
-		request{message: &pb.DeleteRangeRequest{Key: []byte("l"), RangeEnd: []byte("m"), PrevKv: true}})
+	return append(all, streamedRange{&pb.RangeRequest{Key: []byte("l"), RangeEnd: []byte("m"), Limit: 3}},
+		&pb.DeleteRangeRequest{Key: []byte("l"), RangeEnd: []byte("m"), PrevKv: true})
 }

@@ -1,4 +1,4 @@
-package main
+package etcd
 
 import (
 	"bytes"
@@ -12,12 +12,12 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	electionpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3election/v3electionpb"
-	lockpb "go.etcd.io/etcd/server/v3/etcdserver/api/v3lock/v3lockpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
 )
 
 const replyTimeout = 30 * time.Second
@@ -53,8 +53,8 @@ func methodName(message proto.Message) string {
 }
 
 // send sends a request without retries and returns the normalized reply.
-func send(ctx context.Context, n *node, w *watchStream, message proto.Message) reply {
-	r, err := call(ctx, n, w, message)
+func (n *node) send(ctx context.Context, message proto.Message) reply {
+	r, err := n.call(ctx, message)
 	if err != nil {
 		code := status.Code(err)
 		return reply{
@@ -80,72 +80,62 @@ func send(ctx context.Context, n *node, w *watchStream, message proto.Message) r
 	return a
 }
 
-func call(ctx context.Context, n *node, w *watchStream, message proto.Message) (response, error) {
-	c := cmp.Or[grpc.ClientConnInterface](n.gateway, n.conn)
-	kv, lease, election := pb.NewKVClient(c), pb.NewLeaseClient(c), electionpb.NewElectionClient(c)
+func (n *node) call(ctx context.Context, message proto.Message) (response, error) {
 	switch q := message.(type) {
 	case *pb.WatchRequest:
-		if n.gateway != nil {
-			return w.requestWithGateway(ctx, q)
+		if n.gateway {
+			return n.watches.requestWithGateway(ctx, q)
 		}
-		return w.request(ctx, q)
+		return n.watches.request(ctx, q)
 	case contended:
-		return n.acquire(ctx, c, q)
+		return n.acquire(ctx, q)
 	case observed:
-		return n.observe(ctx, c, q)
-	case *lockpb.UnlockRequest:
-		return lockpb.NewLockClient(c).Unlock(ctx, q)
-	case *electionpb.ProclaimRequest:
-		return election.Proclaim(ctx, q)
-	case *electionpb.LeaderRequest:
-		return election.Leader(ctx, q)
-	case *electionpb.ResignRequest:
-		return election.Resign(ctx, q)
-	case streamedRange:
-		return rangeStream(ctx, kv, q.RangeRequest)
-	case *pb.RangeRequest:
-		return kv.Range(ctx, q)
-	case *pb.PutRequest:
-		return kv.Put(ctx, q)
-	case *pb.DeleteRangeRequest:
-		return kv.DeleteRange(ctx, q)
-	case *pb.TxnRequest:
-		return kv.Txn(ctx, q)
-	case *pb.CompactionRequest:
-		return kv.Compact(ctx, q)
-	case *pb.LeaseGrantRequest:
-		return lease.LeaseGrant(ctx, q)
-	case *pb.LeaseRevokeRequest:
-		return lease.LeaseRevoke(ctx, q)
-	case *pb.LeaseTimeToLiveRequest:
-		return lease.LeaseTimeToLive(ctx, q)
-	case *pb.LeaseLeasesRequest:
-		return lease.LeaseLeases(ctx, q)
-	case *pb.HashKVRequest:
-		return pb.NewMaintenanceClient(c).HashKV(ctx, q)
-	case *pb.LeaseKeepAliveRequest:
-		stream, err := lease.LeaseKeepAlive(ctx)
-		if err != nil {
-			return nil, err
+		return n.observe(ctx, q)
+	case streamedRange: // its messages are merged into one response
+		for all, next := new(pb.RangeResponse), n.open(ctx, q); ; {
+			part, err := next()
+			if errors.Is(err, io.EOF) {
+				return all, nil
+			} else if err != nil {
+				return nil, err
+			}
+			proto.Merge(all, part.(*pb.RangeStreamResponse).RangeResponse)
 		}
-		_ = stream.Send(q) // Recv returns the error
-		return stream.Recv()
 	}
-	panic(fmt.Sprintf("no way to send a %T", message))
+	r, err := n.open(ctx, message)()
+	return r.(response), err
 }
 
-// rangeStream merges the messages of a RangeStream into one response.
-func rangeStream(ctx context.Context, kv pb.KVClient, q *pb.RangeRequest) (*pb.RangeResponse, error) {
-	all := &pb.RangeResponse{}
-	stream, err := kv.RangeStream(ctx, q)
-	for err == nil {
-		var part *pb.RangeStreamResponse
-		if part, err = stream.Recv(); err == nil {
-			proto.Merge(all, part.RangeResponse)
+// open sends a request to its method, over gRPC or through the gateway. The function next returns
+// the next response, which is empty after an error. A stream must be ended through ctx.
+func (n *node) open(ctx context.Context, q proto.Message) (next func() (proto.Message, error)) {
+	var m protoreflect.MethodDescriptor
+	for i, services := 0, q.ProtoReflect().Descriptor().ParentFile().Services(); m == nil; i++ {
+		m = services.Get(i).Methods().ByName(protoreflect.Name(methodName(q)))
+	}
+	kind, _ := protoregistry.GlobalTypes.FindMessageByName(m.Output().FullName()) // same file
+	send := n.sendGRPC
+	if n.gateway {
+		send = n.sendJSON
+	}
+	receive, err := send(ctx, m, q)
+	return func() (proto.Message, error) {
+		r := kind.New().Interface()
+		if err != nil {
+			return r, err
 		}
+		return r, receive(r)
 	}
-	if errors.Is(err, io.EOF) {
-		return all, nil
+}
+
+// receiver reads the next response of a call into its argument.
+type receiver func(proto.Message) error
+
+func (n *node) sendGRPC(ctx context.Context, m protoreflect.MethodDescriptor, q proto.Message) (receiver, error) {
+	kind := &grpc.StreamDesc{ClientStreams: m.IsStreamingClient(), ServerStreams: m.IsStreamingServer()}
+	stream, err := n.conn.NewStream(ctx, kind, fmt.Sprintf("/%s/%s", m.Parent().FullName(), m.Name()))
+	if err == nil {
+		_ = stream.SendMsg(q) // RecvMsg returns the error
 	}
-	return nil, err
+	return func(r proto.Message) error { return stream.RecvMsg(r) }, err
 }

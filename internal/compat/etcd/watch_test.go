@@ -1,17 +1,15 @@
-package main
+package etcd
 
 import (
 	"context"
 	"fmt"
 	"hash/crc32"
-	"maps"
-	"slices"
 	"sync"
+	"testing"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
-	"google.golang.org/grpc"
 )
 
 // etcdWatchSyncTime is how long etcd may take to serve watches that start in the past. Its loop for
@@ -21,12 +19,11 @@ const etcdWatchSyncTime = 250 * time.Millisecond
 // watchStream is one gRPC stream with all watches on a store. It buffers events until they are
 // compared, because each server batches them into messages differently.
 type watchStream struct {
-	stream   pb.Watch_WatchClient
-	lockstep bool
-	replies  chan *pb.WatchResponse // to create and cancel requests
+	stream  pb.Watch_WatchClient
+	node    *node
+	replies chan *pb.WatchResponse // to create and cancel requests
 
-	gateway           grpc.ClientConnInterface // see gateway_watch.go; may be nil
-	closeGatewayWatch map[int64]context.CancelFunc
+	closeGatewayWatch map[int64]context.CancelFunc // see gateway_watch_test.go
 
 	mu        sync.Mutex
 	creating  *pb.WatchCreateRequest
@@ -43,15 +40,11 @@ type watch struct {
 	resumeAfter int64 // a client would resume the watch after this revision
 }
 
-func newWatchStream(ctx context.Context, at *node) (*watchStream, error) {
-	stream, err := pb.NewWatchClient(at.conn).Watch(ctx)
-	if err != nil {
-		return nil, err
-	}
+func newWatchStream(ctx context.Context, t *testing.T, at *node) *watchStream {
 	w := &watchStream{
-		stream: stream, lockstep: at.lockstep, replies: make(chan *pb.WatchResponse, 16), open: map[int64]*watch{},
-		events: map[int64][]string{}, recorded: map[int64]int{},
-		gateway: at.gateway, closeGatewayWatch: map[int64]context.CancelFunc{},
+		stream: must(pb.NewWatchClient(at.conn).Watch(ctx))(t), node: at, replies: make(chan *pb.WatchResponse, 16),
+		open: map[int64]*watch{}, events: map[int64][]string{}, recorded: map[int64]int{},
+		closeGatewayWatch: map[int64]context.CancelFunc{},
 	}
 	go func() {
 		for w.failed == nil {
@@ -59,7 +52,7 @@ func newWatchStream(ctx context.Context, at *node) (*watchStream, error) {
 		}
 		close(w.replies)
 	}()
-	return w, nil
+	return w
 }
 
 // receive reads and handles one response, with all of its fragments.
@@ -87,7 +80,7 @@ func (w *watchStream) receive() error {
 		}
 		w.replies <- r
 	case r.CompactRevision != 0:
-		if !w.lockstep {
+		if !w.node.lockstep {
 			w.compacted = append(w.compacted, id)
 		}
 		w.recordCompacted(id, r)
@@ -135,7 +128,7 @@ func (w *watchStream) recordCompacted(id int64, r *pb.WatchResponse) {
 // etcd.
 func (w *watchStream) advance(id, first, last int64) {
 	switch open := w.open[id]; {
-	case !w.lockstep:
+	case !w.node.lockstep:
 	case open == nil:
 		w.record(id, "a response for a watch that is not open")
 	case first <= open.resumeAfter:
@@ -185,7 +178,7 @@ func (w *watchStream) awaitProgress(ctx context.Context, revision int64) error {
 	w.progress = 0
 	w.mu.Unlock()
 	for round := 0; ctx.Err() == nil; round++ {
-		if round == 0 || !w.lockstep && round%10 == 0 {
+		if round == 0 || !w.node.lockstep && round%10 == 0 {
 			w.requestProgress()
 		}
 		time.Sleep(2 * time.Millisecond)
@@ -202,61 +195,16 @@ func (w *watchStream) awaitProgress(ctx context.Context, revision int64) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("no such progress (from Lockstep: %t)", w.lockstep)
+	return fmt.Errorf("no progress at revision %d (from Lockstep: %t)", revision, w.node.lockstep)
 }
 
-// drainEvents appends the buffered events to the map into, by watch ID, and empties the buffer.
-func (w *watchStream) drainEvents(into map[int64][]string) {
+// drainEvents moves the buffered events to the map into, by watch ID, and returns their number.
+func (w *watchStream) drainEvents(into map[int64][]string) (count int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for id, events := range w.events {
-		into[id] = append(into[id], events...)
+		into[id], count = append(into[id], events...), count+len(events)
 	}
 	clear(w.events)
-}
-
-// awaitEqualEvents waits until both stores have delivered the same events, or ctx is done. If
-// complete is set, Lockstep has declared its events complete by a progress notification, so later
-// ones do not count. It returns the number of etcd's events. ofEtcd and ofLockstep describe the
-// first difference, and are equal if there is none.
-func awaitEqualEvents(ctx context.Context, etcd, lockstep *watchStream,
-	complete bool) (events int, ofEtcd, ofLockstep string) {
-	etcd.awaitGatewayEvents(ctx)
-	lockstep.awaitGatewayEvents(ctx)
-	a, b := map[int64][]string{}, map[int64][]string{}
-	for lockstep.drainEvents(b); ; time.Sleep(etcdWatchSyncTime / 10) {
-		if etcd.drainEvents(a); !complete {
-			lockstep.drainEvents(b)
-		}
-		if ofEtcd, ofLockstep = firstDifference(a, b); ofEtcd == ofLockstep || ctx.Err() != nil {
-			break
-		}
-	}
-	for _, of := range a {
-		events += len(of)
-	}
-	return events, ofEtcd, ofLockstep
-}
-
-// firstDifference describes the first position at which the events of a watch differ between a and
-// b.
-func firstDifference(a, b map[int64][]string) (ofA, ofB string) {
-	ids := slices.Concat(slices.Collect(maps.Keys(a)), slices.Collect(maps.Keys(b)))
-	slices.Sort(ids)
-	for _, id := range slices.Compact(ids) {
-		for i := range max(len(a[id]), len(b[id])) {
-			if ofA, ofB := eventAt(a[id], i), eventAt(b[id], i); ofA != ofB {
-				place := fmt.Sprintf("watch %d, event %d since the last comparison: ", id, i)
-				return place + ofA, place + ofB
-			}
-		}
-	}
-	return "", ""
-}
-
-func eventAt(events []string, i int) string {
-	if i < len(events) {
-		return events[i]
-	}
-	return "none"
+	return count
 }

@@ -1,6 +1,6 @@
 //go:build tools
 
-package main
+package suite
 
 // These imports keep what etcd's tests need in go.mod and go.sum, through `go mod tidy`.
 import (

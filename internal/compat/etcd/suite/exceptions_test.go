@@ -1,18 +1,34 @@
-package main
+package suite
 
 import (
 	"cmp"
 	_ "embed"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+	"testing"
+	"testing/fstest"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 )
 
 //go:embed exceptions.yaml
 var exceptionsYAML []byte
+
+// outcome says how a test or subtest did not pass.
+type outcome string
+
+const (
+	failed  outcome = "failed"
+	skipped outcome = "skipped"         // by the test itself
+	noNode  outcome = "started no node" // it passed, but says nothing about Lockstep
+	varies  outcome = "varies"          // only in the list: it is run, and any result is accepted
+	leftOut outcome = "left out"        // it is not run
+)
 
 // exception is a group of tests that do not pass for the same reason.
 type exception struct {
@@ -69,6 +85,26 @@ func (list exceptions) leavesOut(t *test) bool {
 	return list[t.name] != nil && list[t.name].Outcome == leftOut
 }
 
+var resultLine = regexp.MustCompile(`(?m)^ *--- (FAIL|SKIP): (\S+) \(`)
+
+// parseOutcomes reads the output of -test.v. It returns the skipped tests, and the failed ones that
+// have no failed subtest. If the process was cut short, or failed after the test had passed, the
+// test has failed as a whole.
+func parseOutcomes(t *test, printed string, succeeded bool) map[string]outcome {
+	found, anyFailed := map[string]outcome{}, false
+	for _, m := range resultLine.FindAllStringSubmatch(printed, -1) {
+		if name := t.file + ":" + m[2]; m[1] == "SKIP" {
+			found[name] = skipped
+		} else if !strings.Contains(printed, "--- FAIL: "+m[2]+"/") {
+			found[name], anyFailed = failed, true
+		}
+	}
+	if !succeeded && !(anyFailed && strings.Contains(printed, "\nFAIL\n")) {
+		return map[string]outcome{t.name: failed}
+	}
+	return found
+}
+
 // mismatches describes where the outcomes of a test differ from the list.
 func (list exceptions) mismatches(t *test) (found []string) {
 	for _, name := range list.of(t) {
@@ -123,11 +159,57 @@ func (s summary) String() string {
 		counts[g.Outcome] += len(g.Tests)
 		fmt.Fprintf(&b, "%4d %-8s  %s\n", len(g.Tests), g.Outcome, g.Reason)
 	}
-	for _, line := range s.Unexpected {
-		fmt.Fprintln(&b, "UNEXPECTED", line)
-	}
 	fmt.Fprintf(&b, "Of %d tests, %d were run and %d passed. As listed: %d failed, %d vary, %d skipped, %d left out. "+
 		"Unexpected results: %d.\n", s.Total, s.Total-counts[leftOut], s.Passed,
 		counts[failed], counts[varies], counts[skipped], counts[leftOut], len(s.Unexpected))
 	return b.String()
+}
+
+func exampleTests(t *testing.T) []*test {
+	tests := findTests(t, fstest.MapFS{
+		"a_test.go": {Data: []byte(
+			"func TestMain(m *testing.M) {}\nfunc TestA(t *testing.T) {}\nfunc TestAB(t *testing.T) {}")},
+		"dir/b_test.go": {Data: []byte("func TestB(t *testing.T) {}")},
+	})
+	require.Len(t, tests, 3)
+	return tests
+}
+
+func TestBadListsAreRefused(t *testing.T) {
+	for text, want := range map[string]string{
+		`[{outcome: failed, reason: r, tests: [a_test.go:TestC]}]`:              "there is no test",
+		`[{outcome: left out, reason: r, tests: [di]}]`:                         "there is no test",
+		`[{outcome: left out, reason: r, tests: [a_test.go:TestA/sub]}]`:        "there is no test",
+		`[{outcome: failed, reason: r, tests: [dir, dir/b_test.go:TestB]}]`:     "listed twice",
+		`[{outcome: failed, tests: [dir]}]`:                                     "need a reason",
+		`[{outcome: sometimes fails, reason: r, tests: [a_test.go:TestA/sub]}]`: "need a reason",
+	} {
+		_, err := readExceptions([]byte(text), exampleTests(t))
+		assert.ErrorContains(t, err, want, text)
+	}
+}
+
+func TestOutputIsComparedWithTheList(t *testing.T) {
+	const xFails = "--- FAIL: TestA (0s)\n    --- FAIL: TestA/x (0s)\n"
+	for _, c := range []struct {
+		printed    string
+		succeeded  bool
+		unexpected int
+	}{
+		{xFails + "FAIL\n", false, 0},
+		{"--- PASS: TestA (0s)\nPASS\n", true, 1},
+		{"--- PASS: TestA (0s)\n    --- SKIP: TestA/x (0s)\nPASS\n", true, 1},
+		{xFails + "    --- FAIL: TestA/y (0s)\nFAIL\n", false, 1},
+		{xFails + "panic: the later subtests do not run\n", false, 2},
+		{"--- PASS: TestA (0s)\nPASS\nUnexpected goroutines\n", false, 2},
+	} {
+		tests := exampleTests(t)
+		list, err := readExceptions([]byte(`[{outcome: failed, reason: r, tests: [a_test.go:TestA/x]},
+			{outcome: left out, reason: s, tests: [dir]}]`), tests)
+		require.NoError(t, err)
+		tests[0].outcomes = parseOutcomes(tests[0], c.printed, c.succeeded)
+		s := list.summarize(tests)
+		assert.Len(t, s.Unexpected, c.unexpected, c.printed)
+		assert.Equal(t, 1, s.Passed, "only TestAB passes")
+	}
 }

@@ -1,149 +1,118 @@
-// Command etcdsuite runs etcd's own integration tests with Lockstep processes instead of etcd's
-// embedded cluster, and compares the results with exceptions.yaml. `make etcd-suite` runs it, in
-// this directory.
+// Package suite runs etcd's own integration tests with Lockstep processes instead of etcd's
+// embedded cluster, and compares the results with exceptions.yaml. `make etcd-suite` runs it.
 //
 // The tests come unchanged from their Go module. Only the framework that starts their servers is
-// changed, in a temporary copy (build.go). Each test runs in a process of its own (run.go), so a
-// panic or a hang affects no other test.
-package main
+// changed, in a temporary copy (build_test.go). Each test runs in a process of its own, so a panic
+// or a hang affects no other test.
+package suite
 
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
+	"log"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"sync/atomic"
 	"syscall"
+	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/lockstepdb/lockstep/internal/harness/parallel"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-const help = `Usage: make etcd-suite ARGS="[flags]"
+var (
+	binary  = flag.String("binary", "../../../../bin/lockstep", "Lockstep's binary, absolute or from this package")
+	pattern = flag.String("run", "", "only the tests whose `FILE:NAME` matches this regular expression")
+	workers = flag.Int("workers", 4, "tests that run at a time")
+	timeout = flag.Duration("timeout", 3*time.Minute, "time after which a test counts as failed")
+	asJSON  = flag.Bool("json", false, "print the summary as JSON")
+	keep    = flag.Bool("keep", false, "keep the logs even if all results are as listed")
+)
 
-Runs etcd's integration tests against Lockstep, and compares the results with
-internal/compat/etcd/suite/exceptions.yaml. Exit codes: 0 they agree, 1 they differ, 2 the run could not be completed.
+// stdout gets only the summary, so that its JSON can be piped.
+var stdout = os.Stdout
 
-`
-
-type options struct {
-	binary  string
-	run     *regexp.Regexp
-	workers int
-	timeout time.Duration
-	json    bool
-	keep    bool
+func TestMain(m *testing.M) {
+	os.Stdout = os.Stderr
+	m.Run()
 }
 
-func main() {
-	o := options{run: regexp.MustCompile("")}
-	flag.StringVar(&o.binary, "binary", "../../bin/lockstep", "Lockstep's binary, absolute or from internal/compat/etcd/suite")
-	flag.TextVar(o.run, "run", o.run, "only the tests whose `FILE:NAME` matches this regular expression")
-	flag.IntVar(&o.workers, "workers", 4, "tests that run at a time")
-	flag.DurationVar(&o.timeout, "timeout", 3*time.Minute, "time after which a test counts as failed")
-	flag.BoolVar(&o.json, "json", false, "print the summary as JSON")
-	flag.BoolVar(&o.keep, "keep", false, "keep the logs even if all results are as listed")
-	flag.Usage = func() {
-		fmt.Fprint(os.Stderr, help)
-		flag.PrintDefaults()
-	}
-	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	agree, err := run(ctx, o)
-	if err != nil && ctx.Err() != nil {
-		err = context.Cause(ctx)
-	}
-	stop()
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "etcdsuite:", err)
-		os.Exit(2)
-	}
-	if !agree {
-		os.Exit(1)
-	}
-}
+func TestEtcdSuite(t *testing.T) {
+	require.Empty(t, flag.Args(), "select tests with --run")
+	require.True(t, *workers > 0 && *timeout > 0, "--workers and --timeout must be above 0")
+	selected, err := regexp.Compile(*pattern)
+	require.NoError(t, err)
+	*binary, err = filepath.Abs(*binary)
+	require.NoError(t, err)
+	// An interrupt fails the test, so that its processes and directories are removed.
+	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
 
-func run(ctx context.Context, o options) (agree bool, err error) {
-	switch {
-	case flag.NArg() > 0:
-		return false, fmt.Errorf("unexpected argument %q; select tests with --run", flag.Arg(0))
-	case o.workers < 1 || o.timeout <= 0:
-		return false, errors.New("--workers and --timeout must be above 0")
-	}
-	if o.binary, err = filepath.Abs(o.binary); err != nil {
-		return false, err
-	}
-	dir, err := os.MkdirTemp("", "etcd-suite-")
-	if err != nil {
-		return false, err
-	}
-	defer os.RemoveAll(dir)
-	logProgress("copying %s", testsModule)
-	if err := copyTests(ctx, o.binary, dir); err != nil {
-		return false, err
-	}
-	tests, err := findTests(os.DirFS(filepath.Join(dir, "integration")))
-	if err != nil {
-		return false, err
-	}
+	dir := copyTests(ctx, t)
+	tests := findTests(t, os.DirFS(filepath.Join(dir, "integration")))
 	list, err := readExceptions(exceptionsYAML, tests)
-	if err != nil {
-		return false, fmt.Errorf("exceptions.yaml: %w", err)
-	}
-	tests = slices.DeleteFunc(tests, func(t *test) bool { return !o.run.MatchString(t.name) })
+	require.NoError(t, err, "exceptions.yaml")
+	tests = slices.DeleteFunc(tests, func(e *test) bool { return !selected.MatchString(e.name) })
 	toRun := slices.DeleteFunc(slices.Clone(tests), list.leavesOut)
-	if len(toRun) == 0 {
-		return false, fmt.Errorf("--run matches %d tests, and none that is not left out; a name looks like "+
-			"clientv3/kv_test.go:TestKVPut", len(tests))
-	}
-	if err := compileTests(ctx, dir, toRun); err != nil {
-		return false, err
-	}
+	require.NotEmpty(t, toRun, "--run matches %d tests, and none that is not left out; a name looks like "+
+		"clientv3/kv_test.go:TestKVPut", len(tests))
+	compileTests(ctx, t, dir, toRun)
 
 	logs, err := os.MkdirTemp("", "etcd-suite-logs-")
-	if err != nil {
-		return false, err
-	}
-	var finished atomic.Int64
-	err = parallel.For(ctx, o.workers, len(toRun), func(_, i int) error {
-		t := toRun[i]
-		if err := t.run(ctx, o, dir, logs); err != nil {
-			return err
+	require.NoError(t, err)
+	t.Cleanup(func() {
+		if t.Failed() || *keep {
+			log.Printf("the logs of the tests and their nodes are in %s", logs)
+		} else {
+			os.RemoveAll(logs)
 		}
-		verdict := "passes"
-		if len(list.mismatches(t)) > 0 {
-			verdict = "UNEXPECTED"
-		} else if len(t.outcomes) > 0 {
-			verdict = "as listed"
-		}
-		logProgress("%3d/%d %-10s %s", finished.Add(1), len(toRun), verdict, t.name)
-		return nil
 	})
-	if err != nil {
-		return false, errors.Join(err, os.RemoveAll(logs))
-	}
-
-	s := list.summarize(tests)
-	if o.json {
-		err = json.NewEncoder(os.Stdout).Encode(s)
+	require.NoError(t, parallel.For(ctx, *workers, len(toRun), func(_, i int) error {
+		ok := t.Run(toRun[i].name, func(t *testing.T) {
+			toRun[i].run(ctx, t, dir, logs)
+			require.Empty(t, list.mismatches(toRun[i]))
+		})
+		log.Printf("%3d/%d %-10s %s", i+1, len(toRun), map[bool]string{true: "ok", false: "UNEXPECTED"}[ok], toRun[i].name)
+		return nil
+	}))
+	if s := list.summarize(tests); *asJSON {
+		require.NoError(t, json.NewEncoder(stdout).Encode(s))
 	} else {
-		fmt.Print(s)
+		fmt.Fprint(stdout, s)
 	}
-	if agree = len(s.Unexpected) == 0; agree && !o.keep {
-		return true, errors.Join(err, os.RemoveAll(logs))
-	}
-	logProgress("the logs of the tests and their nodes are in %s", logs)
-	return agree, err
 }
 
-var startTime = time.Now()
-
-func logProgress(format string, args ...any) {
-	fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(startTime).Seconds(), fmt.Sprintf(format, args...))
+// run runs the test from the copy in dir, and sets its outcomes. The test's process exits with this
+// one, and its nodes exit with it.
+func (e *test) run(ctx context.Context, t *testing.T, dir, logs string) {
+	logs = filepath.Join(logs, e.pkg(), e.function)
+	require.NoError(t, os.MkdirAll(logs, 0o700))
+	output, err := process.OpenLog(filepath.Join(logs, "test.log"), 0o600)
+	require.NoError(t, err)
+	// The test's own timeout prints its goroutines, but does not cover TestMain.
+	bounded, cancel := context.WithTimeout(ctx, 2**timeout)
+	defer cancel()
+	command := exec.CommandContext(bounded, filepath.Join(dir, e.pkg(), testBinary),
+		"-test.v", "-test.run=^"+e.function+"$", "-test.timeout="+timeout.String())
+	command.Dir, command.Stdout, command.Stderr = filepath.Join(dir, e.pkg()), output.File, output.File
+	// Package node reads these variables.
+	command.Env = append(os.Environ(), "TMPDIR="+t.TempDir(), "ETCD_SUITE_BINARY="+*binary, "ETCD_SUITE_LOGS="+logs,
+		"ETCD_SUITE_CERTIFICATES="+filepath.Join(dir, certificatesDir))
+	p, err := process.Start(command, output, process.OnThread)
+	require.NoError(t, err)
+	succeeded := p.Wait().Code == 0
+	printed, err := os.ReadFile(output.Name())
+	require.NoError(t, err)
+	e.outcomes = parseOutcomes(e, string(printed), succeeded)
+	if _, err := os.Stat(filepath.Join(logs, "node-1.log")); err != nil && len(e.outcomes) == 0 {
+		e.outcomes[e.name] = noNode
+	}
 }

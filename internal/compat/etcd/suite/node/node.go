@@ -21,7 +21,6 @@ import (
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.etcd.io/etcd/server/v3/etcdserver"
 
-	"github.com/lockstepdb/lockstep/internal/compat/etcd/suite/testenv"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
@@ -44,11 +43,11 @@ type Node struct {
 // Start starts or restarts a node. Like etcd's framework, it does not wait for a leader.
 func (c *Cluster) Start(id int, cfg config.ServerConfig, info *transport.TLSInfo) (*Node, error) {
 	n := &Node{Cfg: cfg, Address: c.address(id, etcdPort), cluster: c, id: id}
-	log, err := process.OpenLog(filepath.Join(os.Getenv(testenv.Logs), fmt.Sprintf("node-%d.log", id)), 0o600)
+	log, err := process.OpenLog(filepath.Join(os.Getenv("ETCD_SUITE_LOGS"), fmt.Sprintf("node-%d.log", id)), 0o600)
 	if err != nil {
 		return nil, err
 	}
-	command := exec.Command(os.Getenv(testenv.Binary), slices.Concat([]string{
+	command := exec.Command(os.Getenv("ETCD_SUITE_BINARY"), slices.Concat([]string{
 		"serve", "--node", strconv.Itoa(id), "--data-dir", cfg.DataDir, "--etcd-address", n.Address,
 		"--peer-address", c.address(id, peerPort), "--http-address", c.address(id, httpPort),
 		"--grpc-address", c.address(id, grpcPort), "--admin-address", c.address(id, adminPort),
@@ -103,7 +102,7 @@ func tlsFlags(id int, info *transport.TLSInfo) []string {
 	}
 	certificate, key := info.CertFile, info.KeyFile
 	if id > 1 {
-		name := filepath.Join(os.Getenv(testenv.Certificates), fmt.Sprintf("node-%d", id))
+		name := filepath.Join(os.Getenv("ETCD_SUITE_CERTIFICATES"), fmt.Sprintf("node-%d", id))
 		certificate, key = name+".pem", name+"-key.pem"
 	}
 	flags := []string{"--tls-certificate", certificate, "--tls-key", key, "--tls-ca", info.TrustedCAFile}

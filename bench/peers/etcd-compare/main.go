@@ -1,40 +1,86 @@
+// Command etcd-compare benchmarks three nodes of Lockstep and three of etcd in interleaved rounds,
+// as `lockstep bench compare` does, but through clientv3. `make bench-clientv3` runs it.
 package main
 
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
 
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
-// runSpeed benchmarks both stores in interleaved rounds, as `lockstep bench compare` does, but
-// through clientv3. It prints each row of the table as soon as it is measured.
-func runSpeed(ctx context.Context, o *options, p clusterPair) error {
+var (
+	etcd     = flag.String("etcd", "bin/peers/etcd", "the binary of etcd")
+	lockstep = flag.String("lockstep", "bin/lockstep", "the binary of Lockstep")
+	only     = flag.String("only", "speed", "the part to run; make etcd-compat runs all others")
+	seed     = flag.Uint64("seed", 1, "what the random requests are made from")
+	turn     = flag.Duration("turn", 1500*time.Millisecond, "how long a store is measured at a time")
+)
+
+func main() {
+	flag.Parse()
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "etcd-compare:", err)
+		os.Exit(1)
+	}
+}
+
+// run starts both clusters, and prints each row of the table as soon as it is measured.
+func run() error {
+	if *only != "speed" {
+		return fmt.Errorf(`use make etcd-compat ARGS="--only %s"`, *only)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	// The data is in the current directory, because the temporary directory may be a tmpfs, without
+	// real fsyncs.
+	dir, err := os.MkdirTemp(".", "etcd-compare-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	stores := []benchStore{
+		{"etcd", &launch.Cluster{Etcd: true, Binary: *etcd, Dir: dir + "/etcd"}},
+		{"Lockstep", &launch.Cluster{Binary: *lockstep, Dir: dir + "/lockstep",
+			Flags: []string{"--raft-election-ticks", "60"}}}, // so that the load causes no election
+	}
+	for _, s := range stores {
+		if err := s.Start(ctx, 3); err != nil {
+			return err
+		}
+		defer s.Kill()
+	}
 	fmt.Printf("medians of %d turns of %s; Lockstep, then etcd; ~ marks a ratio that may be chance\n\n",
-		bench.RoundsMin, o.turn)
+		bench.RoundsMin, *turn)
 	fmt.Println("| workload | clients | operations per second | ratio | p99, ms | servers' CPU, µs | clients' CPU, " +
 		"µs |\n|---|---|---|---|---|---|---|")
 	for i, mix := range []string{"get", "put", "txn"} {
-		if err := measure(ctx, o, p, mix, i == 0); err != nil {
+		if err := measure(ctx, stores, mix, i == 0); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func measure(ctx context.Context, o *options, p clusterPair, mix string, preload bool) error {
+func measure(ctx context.Context, stores []benchStore, mix string, preload bool) error {
 	var subjects []*bench.Subject
-	for _, c := range []*cluster{p.etcd, p.lockstep} {
+	for _, c := range stores {
 		s, err := bench.Connect(ctx, bench.Options{Name: c.name, Driver: driver.Custom("clientv3", openClient),
-			Store: benchStore{c}, Connections: 1, Timeout: 5 * time.Second, Beside: subjects,
+			Store: c, Connections: 1, Timeout: 5 * time.Second, Beside: subjects,
 			Workload: workload.Options{Mix: mix, Keys: 20_000, KeyBytes: 32, ValueBytes: 256}})
 		if err != nil {
 			return err
@@ -48,7 +94,7 @@ func measure(ctx context.Context, o *options, p clusterPair, mix string, preload
 	}
 	for _, clients := range []int{16, 128, 512} {
 		all, err := bench.Compare(ctx, subjects,
-			bench.Model{Workers: clients, For: o.turn, Warmup: o.turn / 5, Seed: o.seed}, bench.RoundsMin, nil)
+			bench.Model{Workers: clients, For: *turn, Warmup: *turn / 5, Seed: *seed}, bench.RoundsMin, nil)
 		if err != nil {
 			return err
 		}
@@ -82,14 +128,17 @@ func formatFigures(all []bench.Summary) string {
 }
 
 // benchStore adapts a cluster to bench.Store.
-type benchStore struct{ *cluster }
+type benchStore struct {
+	name string
+	*launch.Cluster
+}
 
 func (benchStore) Leader(context.Context) int            { return 0 }
 func (benchStore) Syncs(context.Context) (float64, bool) { return 0, false }
 
 func (m benchStore) Addresses() (all []driver.Address) {
-	for _, n := range m.nodes {
-		all = append(all, driver.Address{GRPC: n.address})
+	for _, n := range m.Nodes {
+		all = append(all, driver.Address{GRPC: n.Address})
 	}
 	return all
 }
@@ -105,7 +154,7 @@ func openClient(nodes []driver.Address, timeout time.Duration) (driver.Client, e
 	for _, n := range nodes {
 		addresses = append(addresses, n.GRPC)
 	}
-	c, err := connect(addresses...)
+	c, err := clientv3.New(clientv3.Config{Endpoints: addresses, Logger: zap.NewNop()})
 	return loadClient{c, timeout}, err
 }
 
