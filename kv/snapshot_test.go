@@ -13,6 +13,8 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 func chunksOf(s *Snapshot) [][]byte {
@@ -490,8 +492,8 @@ func FuzzRestorer(f *testing.F) {
 // Numbers that no writer makes, under right checksums: the snapshot is refused, or it is one of
 // another state that can be written and restored again.
 func TestRestorerBearsForgedHistories(t *testing.T) {
-	survivesForged(t, snapshotOf(sampleHistory(t), ""), 20_000)
-	survivesForged(t, snapshotOf(sampleLeases(t), ""), 10_000)
+	survivesForged(t, snapshotOf(sampleHistory(t), ""), short.Pick(2_000, 20_000))
+	survivesForged(t, snapshotOf(sampleLeases(t), ""), short.Pick(1_000, 10_000))
 }
 
 func survivesForged(t *testing.T, good [][]byte, tries int) {

@@ -10,6 +10,7 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/readers"
@@ -107,7 +108,8 @@ func TestLocksAgreeWithPorcupine(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	seen := map[verdict.Verdict]int{}
 	kinds := map[verdict.Kind]int{}
-	for range 4000 {
+	histories := short.Pick(800, 4000)
+	for range histories {
 		h := &history.History{Operations: randomLockHistory(r, 2+r.IntN(10))}
 		want := verdict.Violation
 		if porcupineAccepts(h.Operations) {
@@ -129,8 +131,8 @@ func TestLocksAgreeWithPorcupine(t *testing.T) {
 			require.NotEmpty(t, got.Keys[0].Contradiction.Operations)
 		}
 	}
-	require.Greater(t, seen[verdict.Violation], 500)
-	require.Greater(t, seen[verdict.Linearizable], 500)
+	require.Greater(t, seen[verdict.Violation], histories/8)
+	require.Greater(t, seen[verdict.Linearizable], histories/8)
 	for _, kind := range []verdict.Kind{verdict.TwoHolders, verdict.WrongRelease, verdict.FenceBackwards} {
 		require.NotZero(t, kinds[kind], kind)
 	}

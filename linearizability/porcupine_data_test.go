@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/readers"
@@ -29,14 +30,8 @@ func porcupineData(t *testing.T) string {
 	t.Helper()
 	const module = "github.com/anishathalye/porcupine"
 	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", module).Output()
-	dir := filepath.Join(strings.TrimSpace(string(out)), "test_data")
-	if err == nil {
-		_, err = os.Stat(filepath.Join(dir, "jepsen"))
-	}
-	if err != nil {
-		t.Skipf("the test data of %s is not there: %v", module, err)
-	}
-	return dir
+	require.NoError(t, err)
+	return filepath.Join(strings.TrimSpace(string(out)), "test_data")
 }
 
 // checkFile reads a file and checks it.
@@ -56,7 +51,7 @@ func TestPorcupineJepsenLogs(t *testing.T) {
 	tiers := map[verdict.Tier]int{}
 	checked := 0
 	for n := range 103 {
-		if n == 95 || testing.Short() && n%4 != 0 {
+		if n == 95 || n%short.Pick(8, 1) != 0 {
 			continue
 		}
 		t.Run(fmt.Sprintf("etcd_%03d", n), func(t *testing.T) {

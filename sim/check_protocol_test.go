@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
@@ -240,7 +241,9 @@ func TestEveryRuleCanBeBroken(t *testing.T) {
 			onAvailabilityCheck(w, nil)
 		}},
 	} {
-		w, r := runPlan(t, smallPlan(1, 5, 0))
+		p := smallPlan(1, 5, 0)
+		p.Operations = p.Operations[:short.Pick(60, len(p.Operations))]
+		w, r := runPlan(t, p)
 		require.Nil(t, r.Failure)
 		l, f := w.leader(), w.processes[0]
 		if l == f {

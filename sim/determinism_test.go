@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 // buildHasher builds, for an architecture, the program that prints trace hashes.
@@ -46,12 +48,10 @@ func TestTwoProcessesRunTheSame(t *testing.T) {
 // Another architecture has another memory order, register size and fused arithmetic, and produces
 // the same runs.
 func TestAnotherArchitectureRunsTheSame(t *testing.T) {
+	short.Skip(t, "needs another architecture")
 	emulator, err := exec.LookPath("qemu-aarch64")
 	if err != nil || runtime.GOOS != "linux" || runtime.GOARCH != "amd64" {
 		t.Skip("needs linux on amd64 with qemu-aarch64 to run arm64 code; install qemu-user")
-	}
-	if testing.Short() {
-		t.Skip("builds the simulator for arm64; run without -short")
 	}
 	own := hashes(t, "1", buildHasher(t, runtime.GOARCH), "standard", "2")
 	require.Equal(t, own, hashes(t, "1", emulator, buildHasher(t, "arm64"), "standard", "2"))

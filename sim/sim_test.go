@@ -3,9 +3,11 @@ package sim
 import (
 	"fmt"
 	"os"
+	"runtime/debug"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/testutil/seeds"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/stretchr/testify/require"
@@ -13,11 +15,11 @@ import (
 
 // seedCount returns how many seeds a test may run, given the number for a full test run.
 func seedCount(full int) uint64 {
-	if testing.Short() {
-		full /= 4
-	}
-	return max(1, uint64(full/slowdown))
+	return uint64(short.Pick(max(1, full/4), full))
 }
+
+// A run's heap is small, so collecting less often saves much time, as in the workers of fleet.
+func init() { debug.SetGCPercent(1000) }
 
 func draw(t testing.TB, seed uint64, profile string) *plan.Plan {
 	p, err := plan.Draw(seed, profile)

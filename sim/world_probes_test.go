@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 func TestProbesHaveNamesOfTheirOwn(t *testing.T) {
@@ -30,10 +32,7 @@ func TestEveryProbeIsReached(t *testing.T) {
 			missing = append(missing, p.Name)
 		}
 	}
-	most := seedCount(probeSeeds)
-	if most < probeSeeds {
-		most /= 4 // enough for most probes
-	}
+	most := short.Pick[uint64](40, probeSeeds)
 	for seed := uint64(1); seed <= most && len(missing) > 0; seed++ {
 		reached := runSeeds(t, "standard", seed, seed, Options{})
 		missing = slices.DeleteFunc(missing, func(name string) bool { return reached[name] > 0 })

@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -20,11 +21,8 @@ import (
 func porcupineDir(t *testing.T) string {
 	t.Helper()
 	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/anishathalye/porcupine").Output()
-	dir := strings.TrimSpace(string(out))
-	if _, missing := os.Stat(filepath.Join(dir, "test_data", "jepsen")); err != nil || dir == "" || missing != nil {
-		t.Skipf("porcupine's module with its test data is not at hand: %v", err)
-	}
-	return dir
+	require.NoError(t, err)
+	return strings.TrimSpace(string(out))
 }
 
 // stated returns the verdicts that porcupine's tests state: the arguments of the calls of a
@@ -64,7 +62,9 @@ func TestPorcupineLogs(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, "jepsen-log", h.Origin.Format)
 		countOutcomes(t, data, h)
-		require.Equal(t, want, isLinearizable(t, h), name)
+		if checked%short.Pick(8, 1) == 0 {
+			require.Equal(t, want, isLinearizable(t, h), name)
+		}
 		checked++
 		operations += len(h.Operations)
 	}
@@ -110,7 +110,7 @@ func TestPorcupineKV(t *testing.T) {
 		_, known := verdicts[name]
 		require.True(t, known, name)
 		if testing.Short() && strings.HasPrefix(name, "c50") {
-			continue // seconds under the race detector
+			continue // porcupine takes seconds for these
 		}
 		require.Equal(t, strings.HasSuffix(name, "-ok"), isLinearizable(t, h), name)
 	}

@@ -386,9 +386,6 @@ func pageTenThousand(t *testing.T, b tab) {
 
 func pageHundredThousand(t *testing.T, b tab) {
 	r := run{clients: 30, keys: 6_000, operations: 100_000}
-	if testing.Short() {
-		r.operations = 40_000 // still more than a page holds
-	}
 	c := violated(r)
 	b.open(t, c, pagetest.Laptop)
 	require.Contains(t, b.Text(`[...document.querySelectorAll(".left-out")].map(n => n.textContent).join(" ")`),

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/search"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -287,7 +288,7 @@ func newestOf(h *history.History) uint64 {
 // Porcupine, with an independent model, agrees on random histories, both correct and mutated.
 func TestAgreesWithPorcupine(t *testing.T) {
 	counts := map[string]int{}
-	for seed := range uint64(*histories) {
+	for seed := range uint64(*histories / short.Pick(5, 1)) {
 		h := drawHistory(seed, 3+int(seed%8), []int{0, 20, 50}[seed%3])
 		right := seed%4 == 0
 		if !right {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/search"
 	"github.com/lockstepdb/lockstep/linearizability/verdict"
@@ -160,7 +161,7 @@ func seenLater(h *history.History, i int, p *history.Pair) bool {
 // classified correctly.
 func TestPlantedErrors(t *testing.T) {
 	for name, p := range planted {
-		for seed := range uint64(12) {
+		for seed := range short.Pick[uint64](3, 12) {
 			h := longHistory(4000+int(seed), 40, 10)
 			r := rand.New(rand.NewPCG(seed, 4))
 			done := false

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
@@ -333,10 +334,7 @@ func TestOrdersAreTheKnownNumber(t *testing.T) {
 // sets the largest number of operations with the basic alphabet; those with deletes have one less,
 // those with everything two less.
 func TestAllSmallHistories(t *testing.T) {
-	size := 4
-	if testing.Short() || slowdown > 1 {
-		size = 3
-	}
+	size := short.Pick(3, 4)
 	if set := os.Getenv("LOCKSTEP_CHECK_OPERATIONS"); set != "" {
 		var err error
 		if size, err = strconv.Atoi(set); err != nil {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -36,10 +37,7 @@ type verdictCounts struct{ histories, decided, accepted, sound, soundDecided int
 // TestRandomHistories compares random histories, most of them damaged, with the oracle.
 // LOCKSTEP_CHECK_HISTORIES sets how many.
 func TestRandomHistories(t *testing.T) {
-	histories := 200_000 / slowdown
-	if testing.Short() {
-		histories = 20_000 / slowdown
-	}
+	histories := short.Pick(20_000, 200_000)
 	if set := os.Getenv("LOCKSTEP_CHECK_HISTORIES"); set != "" {
 		var err error
 		if histories, err = strconv.Atoi(set); err != nil {

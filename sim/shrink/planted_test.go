@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/bugs"
 	"github.com/lockstepdb/lockstep/sim/fleet"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -15,9 +16,7 @@ import (
 // A bug that is planted in the log: it needs one append to show, of an election or of a write, and
 // nothing else is left.
 func TestAPlantedBugShrinks(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds a binary")
-	}
+	short.Skip(t, "builds mutants")
 	bug, err := bugs.Find([]string{"append-answered-early"})
 	require.NoError(t, err)
 	binary, err := bugs.Build(t.Context(), bug[0], t.TempDir())

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
 	"github.com/lockstepdb/lockstep/internal/testutil/binary"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/simtest"
 	"github.com/stretchr/testify/require"
@@ -146,9 +147,6 @@ func TestAFunctionHasTheSameResultsInBothWorlds(t *testing.T) {
 		simulated, err = tour(ctx, c)
 		return err
 	}))
-	if testing.Short() {
-		t.Skip("-short: the comparison builds lockstep and starts a cluster")
-	}
 	path, err := binary.Path(t.TempDir())
 	require.NoError(t, err)
 	cluster, err := testcluster.Start(t.Context(), testcluster.Options{Binary: path, Dir: t.TempDir(), Nodes: 3})
@@ -161,9 +159,12 @@ func TestAFunctionHasTheSameResultsInBothWorlds(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, strings.Join(real, "\n"), strings.Join(simulated, "\n"))
 
-	out, err := goCommand(t, "", "run", "./tutorial", cluster.Nodes()[0].GRPC)
-	require.NoError(t, err, out)
-	require.Equal(t, "invoice 1\n", out)
+	t.Run("the tutorial's program", func(t *testing.T) {
+		short.Skip(t, "follows a walkthrough")
+		out, err := goCommand(t, "", "run", "./tutorial", cluster.Nodes()[0].GRPC)
+		require.NoError(t, err, out)
+		require.Equal(t, "invoice 1\n", out)
+	})
 }
 
 func TestAListHasSeveralPages(t *testing.T) {

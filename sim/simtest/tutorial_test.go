@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 // tutorialFiles returns the Go files that the tutorial's page shows, by name.
@@ -44,9 +46,7 @@ func goCommand(t *testing.T, dir string, args ...string) (string, error) {
 }
 
 func TestTheTutorialWorksInAnotherModule(t *testing.T) {
-	if testing.Short() {
-		t.Skip("-short: the test compiles another module")
-	}
+	short.Skip(t, "follows a walkthrough")
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	dir, files := t.TempDir(), tutorialFiles(t)

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/client/portable"
 	"github.com/lockstepdb/lockstep/cluster/client/recipes"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/simtest"
 	"github.com/stretchr/testify/require"
@@ -82,14 +83,15 @@ func mirrored(gap bool) func(*simtest.Sim) {
 func TestAControllerWithAWatch(t *testing.T) {
 	o := simtest.Options{Duration: 10 * time.Second, Dir: t.TempDir()}
 	require.Contains(t, mustFail(t, o, mirrored(true)).Message, "is not mirrored")
-	o.Seeds = 20
+	o.Seeds = short.Pick(4, 20)
 	simtest.Run(t, o, mirrored(false))
 }
 
 // The real recipes keep their guarantees: terms rise, no two leaders rely on their leases at once,
 // and an observer learns of the last leader.
 func TestTheElectionOfPackageRecipes(t *testing.T) {
-	simtest.Run(t, simtest.Options{Seeds: 20, Duration: 12 * time.Second, Dir: t.TempDir()}, func(s *simtest.Sim) {
+	o := simtest.Options{Seeds: short.Pick(4, 20), Duration: 12 * time.Second, Dir: t.TempDir()}
+	simtest.Run(t, o, func(s *simtest.Sim) {
 		var written uint64
 		observed := ""
 		for _, name := range []string{"a", "b", "c"} {

@@ -555,9 +555,6 @@ func repeatToEventsMax(run *Input) *Input {
 
 func pageLarge(t *testing.T, b tab) {
 	in := repeatToEventsMax(simulatedInput(t, 5, 0))
-	if testing.Short() {
-		in.Events = in.Events[len(in.Events)-150_000:]
-	}
 	b.open(t, in, pagetest.Laptop, "")
 	require.Contains(t, b.Text(`document.querySelector("#missing").textContent`),
 		human.Thousands(in.Missing)+" events at the beginning are left out")
