@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 // changeLog is a machine with the plain list of everything that changed in it.
@@ -237,7 +239,7 @@ func TestChangesBesideTheWriter(t *testing.T) {
 	limits := DefaultLimits()
 	limits.HistoryBytes = 100 << 10
 	m, _ := newVersion2Machine(t, Options{}, limits)
-	const transactions = 20_000
+	transactions := short.Pick[uint64](3_000, 20_000)
 	var readers sync.WaitGroup
 	complete := make([]int, 3)
 	for i := range complete {

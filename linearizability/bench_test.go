@@ -17,6 +17,7 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/internal/generate"
@@ -178,7 +179,7 @@ func TestComparisonTable(t *testing.T) {
 func compare(t *testing.T, shape generate.Shape, broken bool) (ours, theirs string) {
 	t.Helper()
 	var a, b []time.Duration
-	for seed := range uint64(comparisonHistories) {
+	for seed := range short.Pick[uint64](1, comparisonHistories) {
 		h := generate.History(seed, shape)
 		if broken {
 			h = changeRead(h)

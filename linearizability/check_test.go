@@ -14,6 +14,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/internal/generate"
@@ -93,10 +94,7 @@ func randomHistoryCount(t *testing.T, usual int) int {
 	if n, err := strconv.Atoi(os.Getenv("LOCKSTEP_CHECK_HISTORIES")); err == nil {
 		return n
 	}
-	if testing.Short() {
-		return usual / 10
-	}
-	return usual
+	return short.Pick(usual/10, usual)
 }
 
 // describe lists a history for a failed test.

@@ -21,6 +21,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -590,11 +591,7 @@ func TestWhatAKilledProgramLeaves(t *testing.T) {
 	if name := os.Getenv(victim); name != "" {
 		recordForever(t, name)
 	}
-	rounds := 6
-	if testing.Short() {
-		rounds = 2
-	}
-	for round := range rounds {
+	for round := range short.Pick(2, 6) {
 		name := filepath.Join(t.TempDir(), "history.jsonl")
 		c := exec.Command(os.Args[0], "-test.run=^TestWhatAKilledProgramLeaves$")
 		c.Env = append(os.Environ(), victim+"="+name)

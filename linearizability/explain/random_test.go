@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/model"
 )
@@ -223,10 +224,7 @@ func dump(h *history.History) string {
 }
 
 func count(t *testing.T, full int) int {
-	if testing.Short() {
-		return full / 10
-	}
-	return full
+	return short.Pick(full/10, full)
 }
 
 // A sweep over all operations agrees with the brute-force oracle, and a sweep over a subset never

@@ -9,6 +9,7 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -262,10 +263,7 @@ func search(ops []Op) bool {
 // TestStoreAgreesWithBruteForce checks small histories, true and mutated, against the oracle over
 // all orders.
 func TestStoreAgreesWithBruteForce(t *testing.T) {
-	rounds := 4000
-	if testing.Short() {
-		rounds = 1500
-	}
+	rounds := short.Pick(1500, 4000)
 	accepted, rejected, witnessed := 0, 0, 0
 	for seed := range rounds {
 		s := &simulation{

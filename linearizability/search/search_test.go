@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/lockstepdb/lockstep/linearizability/internal/generate"
 	"github.com/lockstepdb/lockstep/linearizability/model"
@@ -108,10 +109,7 @@ func describe(h *history.History) string {
 
 func TestSearchAgreesWithExhaustiveSearch(t *testing.T) {
 	const seed = 3
-	histories := 60_000
-	if testing.Short() {
-		histories /= 10
-	}
+	histories := short.Pick(6_000, 60_000)
 	if n, err := strconv.Atoi(os.Getenv("LOCKSTEP_CHECK_HISTORIES")); err == nil {
 		histories = n
 	}
