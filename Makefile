@@ -176,7 +176,7 @@ etcd-suite: build ## run etcd's own integration tests against Lockstep (5 min)
 
 # ARGS="--only patroni". With ARGS, kube-move is not run.
 etcd-apps: build ## run Patroni, Vault and etcd3gw while nodes are killed, then kube-move (5 min)
-	$(GO) build -trimpath -o bin/etcdapps ./bench/etcdapps
+	$(GO) build -trimpath -o bin/etcdapps ./internal/compat/apps
 	@bin/etcdapps $(ARGS)
 	$(if $(ARGS),,@$(MAKE) kube-move)
 
@@ -186,7 +186,7 @@ kube: kube-runner kube-apiserver ## run a kube-apiserver while nodes are killed;
 
 # ARGS="--run TestWatch"
 kube-storage: kube-runner peers ## run Kubernetes' storage tests against Lockstep and etcd (4 min)
-	cd bench/kube/kubernetes && $(GO) test -c -trimpath -vet=off -o ../../../bin/kube/storage.test k8s.io/apiserver/pkg/storage/etcd3
+	cd internal/compat/kube/kubernetes && $(GO) test -c -trimpath -vet=off -o $(CURDIR)/bin/kube/storage.test k8s.io/apiserver/pkg/storage/etcd3
 	@bin/kube/kube storage $(ARGS)
 
 # ARGS="--kubernetes DIR"
@@ -199,10 +199,10 @@ kube-bench: kube-runner kube-apiserver peers ## measure how fast a kube-apiserve
 
 kube-apiserver: ## build kube-apiserver for kube and kube-bench (14 min of CPU, the first time)
 	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 14 minutes of CPU the first time"; fi
-	cd bench/kube/kubernetes && $(GO) build -trimpath -o ../../../bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
+	cd internal/compat/kube/kubernetes && $(GO) build -trimpath -o $(CURDIR)/bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
 
 kube-runner: build ## build the program that the other kube targets run
-	$(GO) build -trimpath -o bin/kube/kube ./bench/kube
+	$(GO) build -trimpath -o bin/kube/kube ./internal/compat/kube
 
 ##@ Develop
 
@@ -218,7 +218,7 @@ lint: tools vuln ## run gofmt, go vet, staticcheck and govulncheck
 	$(GO) vet ./...
 	cd tools && $(GO) vet ./...
 	cd bench/peers && $(GO) vet ./...
-	cd bench/kube/etcdshim && $(GO) vet ./...
+	cd internal/compat/kube/etcdshim && $(GO) vet ./...
 	cd internal/compat/etcd && $(GO) vet . ./suite
 	$(TOOLS)/staticcheck ./...
 

@@ -1,4 +1,4 @@
-module github.com/lockstepdb/lockstep/bench/kube/kubernetes
+module github.com/lockstepdb/lockstep/internal/compat/kube/kubernetes
 
 go 1.26.0
 

@@ -17,11 +17,11 @@ import (
 	testbinary "github.com/lockstepdb/lockstep/internal/testutil/binary"
 )
 
-const page = "../../" + movingPage
+const page = "../../../" + movingPage
 
 // peerDirectory returns bin/peers, and skips the test unless it has the programs.
 func peerDirectory(t *testing.T, programs ...string) string {
-	dir, err := filepath.Abs("../../bin/peers")
+	dir, err := filepath.Abs("../../../bin/peers")
 	require.NoError(t, err)
 	for _, program := range programs {
 		if _, err := os.Stat(filepath.Join(dir, program)); err != nil {
@@ -123,7 +123,7 @@ func namesInTable(t *testing.T, column int) (names []string) {
 
 // docs/configuration.md is generated from the settings, and a test keeps it current.
 func TestTheTableOfFlagsNamesOurSettings(t *testing.T) {
-	settings, err := os.ReadFile("../../docs/configuration.md")
+	settings, err := os.ReadFile("../../../docs/configuration.md")
 	require.NoError(t, err)
 	for _, name := range namesInTable(t, 2) {
 		require.True(t, strings.Contains(string(settings), "\n| `"+name+"` |"), "there is no setting %s", name)
