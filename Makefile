@@ -176,33 +176,34 @@ etcd-suite: build ## run etcd's own integration tests against Lockstep (5 min)
 
 # ARGS="--only patroni". With ARGS, kube-move is not run.
 etcd-apps: build ## run Patroni, Vault and etcd3gw while nodes are killed, then kube-move (5 min)
-	$(GO) build -trimpath -o bin/etcdapps ./internal/compat/apps
-	@bin/etcdapps $(ARGS)
+	$(GO) test -c -trimpath -tags compat -o bin/apps.test ./internal/compat/apps
+	@bin/apps.test -test.v -- $(ARGS)
 	$(if $(ARGS),,@$(MAKE) kube-move)
 
 # ARGS="--for 10m"
 kube: kube-runner kube-apiserver ## run a kube-apiserver while nodes are killed; verify objects and events (2 min)
-	@bin/kube/kube faults $(ARGS)
+	@bin/kube/kube.test -test.v -test.run TestWritesDuringKills -- $(ARGS)
 
 # ARGS="--run TestWatch"
 kube-storage: kube-runner peers ## run Kubernetes' storage tests against Lockstep and etcd (4 min)
-	cd internal/compat/kube/kubernetes && $(GO) test -c -trimpath -vet=off -o $(CURDIR)/bin/kube/storage.test k8s.io/apiserver/pkg/storage/etcd3
-	@bin/kube/kube storage $(ARGS)
+	cd internal/compat/kube/kubernetes && $(GO) test -c -trimpath -vet=off -o ../../../../bin/kube/storage.test k8s.io/apiserver/pkg/storage/etcd3
+	@bin/kube/kube.test -test.v -test.run TestKubernetesStorage -- $(ARGS)
 
 # ARGS="--kubernetes DIR"
 kube-move: kube-runner peers ## move a running Kubernetes control plane from etcd to Lockstep and back (1 min)
-	@bin/kube/kube move $(ARGS)
+	@bin/kube/kube.test -test.v -test.run TestMovingAControlPlane -- $(ARGS)
 
 # ARGS="--workers 128"
-kube-bench: kube-runner kube-apiserver peers ## measure how fast a kube-apiserver creates objects, on Lockstep and etcd (70 s)
-	@bin/kube/kube rate $(ARGS)
+kube-bench: build kube-apiserver peers ## measure how fast a kube-apiserver creates objects, on Lockstep and etcd (70 s)
+	$(GO) test -c -trimpath -tags compat -o bin/kube/bench.test ./bench/kube
+	@bin/kube/bench.test -test.v -test.bench . -test.benchtime 1x -- $(ARGS)
 
 kube-apiserver: ## build kube-apiserver for kube and kube-bench (14 min of CPU, the first time)
 	@if [ ! -x bin/kube/kube-apiserver ]; then echo "building kube-apiserver: about 14 minutes of CPU the first time"; fi
-	cd internal/compat/kube/kubernetes && $(GO) build -trimpath -o $(CURDIR)/bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
+	cd internal/compat/kube/kubernetes && $(GO) build -trimpath -o ../../../../bin/kube/kube-apiserver k8s.io/kubernetes/cmd/kube-apiserver
 
-kube-runner: build ## build the program that the other kube targets run
-	$(GO) build -trimpath -o bin/kube/kube ./internal/compat/kube
+kube-runner: build ## build the tests that kube, kube-storage and kube-move run
+	$(GO) test -c -trimpath -tags compat -o bin/kube/kube.test ./internal/compat/kube
 
 ##@ Develop
 
@@ -215,12 +216,12 @@ fmt: ## format the code
 lint: tools vuln ## run gofmt, go vet, staticcheck and govulncheck
 	@unformatted=$$(gofmt -l $$(find . -name '*.go' -not -path './.git/*' -not -path './bin/*')); \
 	if [ -n "$$unformatted" ]; then echo "not formatted, run make fmt:"; echo "$$unformatted"; exit 1; fi
-	$(GO) vet ./...
+	$(GO) vet -tags compat ./...
 	cd tools && $(GO) vet ./...
 	cd bench/peers && $(GO) vet ./...
 	cd internal/compat/kube/etcdshim && $(GO) vet ./...
 	cd internal/compat/etcd && $(GO) vet . ./suite
-	$(TOOLS)/staticcheck ./...
+	$(TOOLS)/staticcheck -tags compat ./...
 
 vuln: tools ## look for known vulnerabilities in the dependencies; needs the network
 	@scripts/vuln.sh $(TOOLS)/govulncheck

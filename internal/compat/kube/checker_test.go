@@ -1,94 +1,240 @@
-package main
+package kube
 
 import (
+	"fmt"
+	"maps"
 	"slices"
-	"strings"
-	"testing"
-
-	"github.com/stretchr/testify/require"
 )
 
-func listOf(version int64, objects map[string]state) list {
-	return list{version: version, acknowledged: version, objects: objects, items: len(objects)}
+// resource is a Kubernetes resource type.
+type resource struct {
+	name          string
+	cached        bool // by the API server; if not, lists and watches go to the store
+	valueBytesMax int
 }
 
-// correct creates a and b, and then updates and deletes a.
-func correct() *history {
-	a2 := event{kind: added, name: "a", state: state{2, "x"}}
-	b3 := event{kind: added, name: "b", state: state{3, "y"}}
-	a5 := event{kind: modified, name: "a", state: state{5, "z"}}
-	return &history{
-		resource: configMaps,
-		writes:   map[string][]event{"a": {a2, a5, {kind: deleted, name: "a", state: state{0, "z"}}}, "b": {b3}},
-		events: []event{
-			a2, b3, {kind: bookmark, state: state{version: 3}}, a5, {kind: deleted, name: "a", state: state{7, "z"}},
-		},
-		lists: []list{
-			listOf(4, map[string]state{"a": a2.state, "b": b3.state}),
-			listOf(6, map[string]state{"a": a5.state, "b": b3.state}),
-			listOf(7, map[string]state{"b": b3.state}),
-		},
+var (
+	// Kubernetes limits a ConfigMap to 1 MiB. A PodTemplate is limited only by the store, to a
+	// request of 1.5 MiB.
+	configMaps   = resource{"configmaps", true, 1 << 20}
+	podTemplates = resource{"podtemplates", false, 1536<<10 - 4<<10}
+)
+
+// state is an object's content at one resourceVersion. The zero state means that the object does
+// not exist.
+type state struct {
+	version int64
+	digest  string
+}
+
+func (s state) String() string {
+	if s == (state{}) {
+		return "absent"
+	}
+	return fmt.Sprintf("%s at version %d", s.digest, s.version)
+}
+
+// eventKind is the type of a Kubernetes watch event.
+type eventKind string
+
+const (
+	added    eventKind = "ADDED"
+	modified eventKind = "MODIFIED"
+	deleted  eventKind = "DELETED" // carries the last content and a new version
+	bookmark eventKind = "BOOKMARK"
+	// relisted is not an event of Kubernetes. It marks that the watch was refused with 410 Gone and
+	// resumed from a new list.
+	relisted eventKind = "relisted"
+)
+
+// event is a watch event or a recorded write.
+type event struct {
+	kind eventKind
+	name string
+	state
+	list *list // set if kind is relisted
+}
+
+// list is the result of listing a resource.
+type list struct {
+	version      int64
+	acknowledged int64 // the highest version of any write that had returned when the list began
+	objects      map[string]state
+	items        int // exceeds len(objects) if an object came twice
+}
+
+// history is what the clients observed of one resource.
+type history struct {
+	resource
+	// writes holds, by object name and in order, every write that took effect. A delete has version
+	// 0, because its response has no version.
+	writes map[string][]event
+	events []event // from a watch that spans all writes
+	lists  []list
+}
+
+// verdict is the result of history.verify.
+type verdict struct {
+	Resource string `json:"resource"`
+	Objects  int    `json:"objects"`
+	Writes   int    `json:"writes"`
+	Events   int    `json:"events"`
+	// Relisted counts the writes that the watcher learned of only from a list, after the API server
+	// had rebuilt its cache.
+	Relisted   int      `json:"relisted"`
+	Lists      int      `json:"lists"`
+	Violations []string `json:"violations"` // at most violationsMax
+}
+
+const violationsMax = 20
+
+func (v *verdict) addViolation(format string, args ...any) {
+	if len(v.Violations) < violationsMax {
+		v.Violations = append(v.Violations, fmt.Sprintf(format, args...))
 	}
 }
 
-// relist replaces the events after the bookmark by a list.
-func relist(h *history) {
-	l := listOf(7, map[string]state{"b": {3, "y"}})
-	h.events = append(h.events[:3], event{kind: relisted, state: state{version: 7}, list: &l})
+// checker verifies the watch events and the lists against the recorded writes.
+type checker struct {
+	*history
+	verdict
+	names []string
+	// deletes holds, by object name, the range in which the resourceVersion of its delete must be.
+	// The range is a single version if the watch delivered the delete, and otherwise spans the
+	// versions that the watch skipped by relisting.
+	deletes map[string]versionRange
 }
 
-func TestCorrectHistoriesPass(t *testing.T) {
-	h := correct()
-	require.Equal(t, verdict{
-		Resource: "configmaps", Objects: 2, Writes: 4, Events: 4, Lists: 3, Violations: []string{},
-	}, h.verify())
-	relist(h)
-	require.Equal(t, verdict{
-		Resource: "configmaps", Objects: 2, Writes: 4, Events: 2, Relisted: 2, Lists: 4, Violations: []string{},
-	}, h.verify())
+// versionRange is an inclusive range of resourceVersions.
+type versionRange struct{ first, last int64 }
+
+// verify checks the history's writes, watch events and lists.
+func (h *history) verify() verdict {
+	v := checker{history: h, names: slices.Sorted(maps.Keys(h.writes)), deletes: map[string]versionRange{},
+		verdict: verdict{Resource: h.name, Objects: len(h.writes), Violations: []string{}}}
+	v.checkWrites()
+	v.checkWatch()
+	for i := range h.lists {
+		v.checkList(&h.lists[i])
+	}
+	return v.verdict
 }
 
-func TestPlantedFaultsAreFound(t *testing.T) {
-	drop := func(h *history, i int) { h.events = slices.Delete(h.events, i, i+1) }
-	for _, c := range []struct {
-		name, want string
-		plant      func(h *history)
-	}{
-		{"create lost", "lost event: ADDED b", func(h *history) { drop(h, 1) }},
-		{"update lost", "lost event: MODIFIED a", func(h *history) { drop(h, 3) }},
-		{"delete lost", "lost event: DELETED a", func(h *history) { drop(h, 4) }},
-		{"lost before a relist", "lost event: ADDED b", func(h *history) { relist(h); drop(h, 1) }},
-		{"wrong relist", "b is absent", func(h *history) { relist(h); clear(h.events[3].list.objects) }},
-		{"relist without a cache", "could not continue", func(h *history) { relist(h); h.resource = podTemplates }},
-		{"event repeated", "event without a write", func(h *history) {
-			h.events = slices.Insert(h.events, 1, h.events[0])
-		}},
-		{"events swapped", "out of order", func(h *history) { h.events[0], h.events[1] = h.events[1], h.events[0] }},
-		{"bookmark too early", "out of order", func(h *history) { h.events[2].version = 5 }},
-		{"event with other content", "event without a write", func(h *history) { h.events[1].digest = "?" }},
-		{"delete with old content", "event without a write", func(h *history) { h.events[4].digest = "x" }},
-		{"version kept", "a changed without a new version", func(h *history) { h.writes["a"][1].version = 2 }},
-		{"version shared", "b changed without a new version", func(h *history) { h.writes["b"][0].version = 2 }},
-		{"content changed under a version", "b is ? at version 3", func(h *history) {
-			h.lists[1].objects["b"] = state{3, "?"}
-		}},
-		{"page of a later version", "a is z at version 5", func(h *history) {
-			h.lists[0].objects["a"] = state{5, "z"}
-		}},
-		{"gone before its delete", "a is absent", func(h *history) { delete(h.lists[1].objects, "a") }},
-		{"back after its delete", "should be absent", func(h *history) { h.lists[2].objects["a"] = state{5, "z"} }},
-		{"listed twice", "repeated or were never written", func(h *history) { h.lists[0].items++ }},
-		{"stale list", "stale list", func(h *history) { h.lists[0].acknowledged = 5 }},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			h := correct()
-			c.plant(h)
-			require.Contains(t, strings.Join(h.verify().Violations, "\n"), c.want)
-		})
+// checkWrites verifies that each create and update got a unique version, higher than the object's
+// previous one.
+func (v *checker) checkWrites() {
+	taken := map[int64]bool{}
+	for _, name := range v.names {
+		var last int64
+		for _, w := range v.writes[name] {
+			v.Writes++
+			if w.kind != deleted && (w.version <= last || taken[w.version]) {
+				v.addViolation("%s changed without a new version: %v", name, w.state)
+			}
+			last, taken[w.version] = w.version, true
+		}
 	}
 }
 
-func TestTheSummaryCountsRelistedWrites(t *testing.T) {
-	r := faultsResult{Resources: []verdict{{Relisted: 2}, {Relisted: 3}}}
-	require.Contains(t, r.String(), "apart from 5 writes")
+// checkWatch verifies that the watch delivered each write exactly once, in version order, and
+// nothing else.
+func (v *checker) checkWatch() {
+	due := maps.Clone(v.writes)
+	var position int64
+	var relists []*list
+	for _, e := range v.events {
+		if e.version < position || e.version == position && e.kind != bookmark && e.kind != relisted {
+			v.addViolation("out of order: %s %s at version %d came after version %d",
+				e.kind, e.name, e.version, position)
+		}
+		switch e.kind {
+		case bookmark:
+		case relisted:
+			if !v.cached {
+				v.addViolation("the store could not continue the watch after version %d", position)
+			}
+			v.skipRelisted(due, position, e.list)
+			relists = append(relists, e.list)
+		default:
+			v.Events++
+			i := slices.IndexFunc(due[e.name], func(w event) bool {
+				return w.kind == e.kind && w.digest == e.digest && (w.version == e.version || w.kind == deleted)
+			})
+			if i < 0 {
+				v.addViolation("event without a write: %s %s, %v", e.kind, e.name, e.state)
+				break
+			}
+			v.reportLost(due[e.name][:i])
+			due[e.name] = due[e.name][i+1:]
+			if e.kind == deleted {
+				v.deletes[e.name] = versionRange{e.version, e.version}
+			}
+		}
+		position = e.version
+	}
+	for _, name := range v.names {
+		v.reportLost(due[name])
+	}
+	for _, l := range relists {
+		v.checkList(l)
+	}
+}
+
+func (v *checker) reportLost(writes []event) {
+	for _, w := range writes {
+		v.addViolation("lost event: %s %s, %v", w.kind, w.name, w.state)
+	}
+}
+
+// skipRelisted accounts for a watcher that lost its watch and listed the objects again. due holds
+// the writes that the watch has yet to deliver, and position is the resourceVersion that it had
+// reached. The writes above position that the new list l already reflects are removed from due.
+func (v *checker) skipRelisted(due map[string][]event, position int64, l *list) {
+	for name, writes := range due {
+		_, listed := l.objects[name]
+		for _, w := range writes {
+			if w.kind == deleted && !listed {
+				v.deletes[name] = versionRange{position + 1, l.version}
+			} else if w.version <= position || w.version > l.version {
+				break
+			}
+			due[name] = due[name][1:]
+			v.Relisted++
+		}
+	}
+}
+
+// checkList verifies that a list is not stale and has exactly the objects that existed at its
+// version.
+func (v *checker) checkList(l *list) {
+	v.Lists++
+	if l.version < l.acknowledged {
+		v.addViolation("stale list: it has version %d, and began after version %d was acknowledged",
+			l.version, l.acknowledged)
+	}
+	known := 0
+	for _, name := range v.names {
+		got, listed := l.objects[name]
+		if listed {
+			known++
+		}
+		var want state
+		for _, w := range v.writes[name] {
+			if w.version > l.version {
+				break
+			}
+			if d := v.deletes[name]; w.kind != deleted {
+				want = w.state
+			} else if d.last <= l.version || d.first <= l.version && !listed {
+				want = state{}
+			}
+		}
+		if got != want {
+			v.addViolation("wrong list at version %d: %s is %v, and should be %v", l.version, name, got, want)
+		}
+	}
+	if known != l.items {
+		v.addViolation("wrong list at version %d: %d objects are repeated or were never written",
+			l.version, l.items-known)
+	}
 }

@@ -1,139 +1,217 @@
-package main
+package kube
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	testbinary "github.com/lockstepdb/lockstep/internal/testutil/binary"
+	"github.com/lockstepdb/lockstep/internal/harness/launch"
+	"github.com/lockstepdb/lockstep/internal/harness/testbed"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-const page = "../../../" + movingPage
+const (
+	movingPage = "docs/moving-from-etcd.md"
+	machines   = 3
+)
 
-// peerDirectory returns bin/peers, and skips the test unless it has the programs.
-func peerDirectory(t *testing.T, programs ...string) string {
-	dir, err := filepath.Abs("../../../bin/peers")
+// etcdCertificates creates an authority and certificates like kubeadm's: RSA, and without a URI.
+const etcdCertificates = `
+mkdir -p $PKI && cd $PKI
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=etcd-ca -keyout ca.key -out ca.crt
+sign() {
+  openssl req -new -newkey rsa:2048 -nodes -subj /CN=$2 -keyout $1.key |
+    openssl x509 -req -sha256 -CA ca.crt -CAkey ca.key -CAcreateserial -out $1.crt -extfile <(printf "$3")
+}
+sign server etcd 'extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=IP:127.0.0.1'
+sign healthcheck-client kube-etcd-healthcheck-client extendedKeyUsage=clientAuth
+sign ../apiserver-etcd-client kube-apiserver-etcd-client extendedKeyUsage=clientAuth`
+
+// etcdCommand starts a member of the cluster from which the page moves.
+const etcdCommand = `etcd --name etcd-$ID --data-dir /var/lib/etcd --log-level warn \
+  --listen-client-urls https://$IP:2379 --advertise-client-urls https://$IP:2379 \
+  --listen-peer-urls https://$IP:2380 --initial-advertise-peer-urls https://$IP:2380 \
+  --initial-cluster etcd-1=https://10.0.0.1:2380,etcd-2=https://10.0.0.2:2380,etcd-3=https://10.0.0.3:2380 \
+  --client-cert-auth --trusted-ca-file $PKI/ca.crt --cert-file $PKI/server.crt --key-file $PKI/server.key \
+  --peer-client-cert-auth --peer-trusted-ca-file $PKI/ca.crt \
+  --peer-cert-file $PKI/server.crt --peer-key-file $PKI/server.key`
+
+var (
+	// blockPattern matches a paragraph and the indented commands that follow it.
+	blockPattern = regexp.MustCompile(`(?m)^(\S.*)\n\n((?:    .*\n)+)`)
+	// addressPattern matches an IP address, or the variable for one, with an optional port.
+	addressPattern = regexp.MustCompile(`(\$IP|\b\d+\.\d+\.\d+\.\d+)(?::(\d+))?`)
+	// pagePorts are the ports that each machine has in the page.
+	pagePorts = []string{"2379", "2380", "8081", "9081", "16901"}
+)
+
+// runbook runs the commands of docs/moving-from-etcd.md. Each machine of the page is a directory
+// and some free ports on loopback.
+type runbook struct {
+	*testbed.Testbed
+	path      string            // the value of PATH
+	firstPort int               // of those that replace pagePorts
+	variables string            // the page's first commands, which precede all others
+	steps     map[string]string // the other commands, by the paragraph that introduces them
+	followed  map[string]bool   // the keys of steps that have run
+	servers   []*launch.Server  // of the store that runs now
+}
+
+// readDocument returns the text of a file of the repository.
+func readDocument(t testing.TB, name string) string {
+	text, err := os.ReadFile(filepath.Join(testbed.Root(t), name))
 	require.NoError(t, err)
-	for _, program := range programs {
-		if _, err := os.Stat(filepath.Join(dir, program)); err != nil {
-			t.Skipf("bin/peers lacks %s; make peers builds it", program)
+	return string(text)
+}
+
+// startRunbook starts etcd with mutual TLS, and follows the section "Prepare". The commands use the
+// lockstep in the directory bin.
+func startRunbook(b *testbed.Testbed, bin string) *runbook {
+	peers := filepath.Join(b.Bin, "peers")
+	b.Need("make peers", peers+"/etcd", peers+"/etcdctl", peers+"/etcdutl")
+	b.Need("sudo apt-get install bash curl openssl", "bash", "curl", "openssl")
+	r := &runbook{Testbed: b, steps: map[string]string{}, followed: map[string]bool{},
+		path: bin + ":" + peers + ":" + os.Getenv("PATH"), firstPort: b.Ports(machines * len(pagePorts))}
+	for i, m := range blockPattern.FindAllStringSubmatch(readDocument(b, movingPage), -1) {
+		if commands := strings.ReplaceAll("\n"+m[2], "\n    ", "\n"); i == 0 {
+			r.variables = commands
+		} else {
+			r.steps[m[1]] = commands
 		}
 	}
-	return dir
+	for id := 1; id <= machines; id++ {
+		require.NoError(b, os.MkdirAll(r.file(id, "var/lib"), 0o700))
+	}
+	r.run(1, etcdCertificates)
+	r.copyToAll("etc")
+	r.startStore(etcdCommand)
+	r.follow("**Certificates", "**Access list", "**Settings")
+	return r
 }
 
-// The commands of docs/moving-from-etcd.md move etcd's keys to three nodes, and back.
-func TestMovingFromEtcdAndBack(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it starts real processes and takes seconds; run without -short (make test)")
+// file returns the path of a file of a machine.
+func (r *runbook) file(id int, name string) string {
+	return filepath.Join(r.Dir, "machine-"+strconv.Itoa(id), name)
+}
+
+// localize replaces the page's addresses with those on loopback. id is the machine that uses them.
+func (r *runbook) localize(id int, text string) string {
+	return addressPattern.ReplaceAllStringFunc(text, func(address string) string {
+		host, port, hasPort := strings.Cut(address, ":")
+		if !hasPort {
+			return "127.0.0.1"
+		}
+		owner := id
+		if n, err := strconv.Atoi(strings.TrimPrefix(host, "10.0.0.")); err == nil {
+			owner = n
+		}
+		index := slices.Index(pagePorts, port)
+		if index < 0 || owner > machines {
+			return "not-in-pagePorts/" + port
+		}
+		return process.Loopback(r.firstPort + (owner-1)*len(pagePorts) + index)
+	})
+}
+
+// endpoints returns the clients' URLs, which are the same for both stores.
+func (r *runbook) endpoints() (all []string) {
+	for id := 1; id <= machines; id++ {
+		all = append(all, r.localize(id, "https://$IP:2379"))
 	}
-	peers := peerDirectory(t, "etcd", "etcdctl", "etcdutl")
-	for _, program := range []string{"bash", "curl", "openssl"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed; install it to run the commands of %s", program, movingPage)
+	return all
+}
+
+// bashArgs returns the arguments with which bash runs commands on a machine. Absolute paths become
+// relative to the machine's directory, and the caller's settings of both stores are removed.
+func (r *runbook) bashArgs(id int, commands string) []string {
+	script := strings.NewReplacer("ID=1 ", fmt.Sprintf("ID=%d ", id), "/etc/", "./etc/", "/var/", "./var/").
+		Replace(r.localize(id, r.variables+commands))
+	const prelude = `cd "$1"; PATH=$2; unset ${!ETCD@} ${!LOCKSTEP_@}; export no_proxy='*'`
+	return []string{"-euo", "pipefail", "-c", prelude + script, "bash", r.file(id, ""), r.path}
+}
+
+// try runs commands on a machine, and returns their standard output.
+func (r *runbook) try(ctx context.Context, id int, commands string) (string, error) {
+	return testbed.Output(exec.CommandContext(ctx, "bash", r.bashArgs(id, commands)...))
+}
+
+// run is try for commands that must succeed.
+func (r *runbook) run(id int, commands string) string {
+	out, err := r.try(r.Ctx, id, commands)
+	require.NoError(r, err, "on machine %d: %s", id, commands)
+	return out
+}
+
+// follow runs the steps whose paragraphs begin with the given texts: on every machine if the
+// paragraph says so, and otherwise on the first. A step that ends with "lockstep serve" is complete
+// when the cluster serves.
+func (r *runbook) follow(beginnings ...string) {
+	paragraphs := slices.Collect(maps.Keys(r.steps))
+	for _, beginning := range beginnings {
+		i := slices.IndexFunc(paragraphs, func(p string) bool { return strings.HasPrefix(p, beginning) })
+		require.NotEqual(r, -1, i, "the page has no commands after %q", beginning)
+		paragraph := paragraphs[i]
+		r.followed[paragraph] = true
+		commands, flags, serves := strings.Cut(r.steps[paragraph], "lockstep serve")
+		for id := 1; id == 1 || id <= machines && strings.Contains(paragraph, "every machine"); id++ {
+			r.run(id, commands)
+		}
+		if serves {
+			r.startStore("lockstep serve" + flags)
 		}
 	}
-	binary, err := testbinary.Path(t.TempDir())
-	require.NoError(t, err)
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
-	defer cancel()
-	r, err := newRunbook(page, t.TempDir(), filepath.Dir(binary), peers)
-	require.NoError(t, err)
-	defer func() { require.NoError(t, r.stopStore()) }()
+}
 
-	// The clients use the API server's certificate, and another machine than the page.
-	const asAPIServer = "ETCDCTL_CERT=$PKI/../apiserver-etcd-client.crt ETCDCTL_KEY=${ETCDCTL_CERT%crt}key\n"
-	run := func(commands string) string {
-		t.Helper()
-		out, err := r.run(ctx, 2, asAPIServer+commands)
-		require.NoError(t, err)
-		return out
+// startStore starts a server on every machine, and waits until each serves.
+func (r *runbook) startStore(command string) {
+	r.servers = nil
+	for id := 1; id <= machines; id++ {
+		r.servers = append(r.servers, r.Start(fmt.Sprint("store-", id), "bash", r.bashArgs(id, "exec "+command)...))
 	}
-	refused := func(commands, reason string) {
-		t.Helper()
-		_, err := r.run(ctx, 2, commands)
-		require.ErrorContains(t, err, reason)
-	}
-	type store struct {
-		Header struct{ Revision int64 }
-		Kvs    []json.RawMessage
-	}
-	read := func() (s store) {
-		t.Helper()
-		require.NoError(t, json.Unmarshal([]byte(run("etcdctl get /registry/ --prefix -w json")), &s))
-		return s
-	}
-	// move writes keys, moves the store, and checks what a client of the old store sees.
-	move := func(name string, procedure func(context.Context) error) {
-		t.Helper()
-		lease := strings.Fields(run("etcdctl lease grant 3600"))[1]
-		run(fmt.Sprintf(`etcdctl put /registry/%[1]s first; etcdctl put /registry/%[1]s $'\xff\n'
-			etcdctl put /registry/events/%[1]s event --lease %[2]s
-			etcdctl put /registry/deleted value; etcdctl del /registry/deleted`, name, lease))
-		before := read()
-		require.NoError(t, procedure(ctx))
-		after := read()
-		require.Equal(t, before.Kvs, after.Kvs)
-		require.GreaterOrEqual(t, after.Header.Revision, before.Header.Revision+1e12)
-		require.Regexp(t, `TTL\(3600s\), remaining\(3\d\d\ds\), attached keys\(\[/registry/events/`+name,
-			run("etcdctl lease timetolive --keys "+lease))
-		refused(fmt.Sprint("etcdctl watch /registry/ --prefix --rev ", before.Header.Revision+1), "compacted")
-	}
-
-	require.NoError(t, r.prepare(ctx))
-	refused("lockstep serve --config /etc/lockstep/lockstep.yaml --tls-certificate $PKI/server.crt "+
-		"--tls-key $PKI/server.key", "lockstep:prod/node/2")
-	move("in", r.moveIn)
-	require.Contains(t, run("etcdctl member list"), "node-3")
-	run("etcdctl put compact_rev_key 1")
-	run(fmt.Sprint("etcdctl compaction ", read().Header.Revision))
-	refused(asAPIServer+"etcdctl put elsewhere value", "permission denied")
-	refused("ETCDCTL_CERT=$PKI/server.crt ETCDCTL_KEY=$PKI/server.key etcdctl get /registry/in", "etcdserver: ")
-	refused("curl -sS --cacert $PKI/ca.crt https://$IP:2379/version", "curl: (")
-	move("back", r.moveBack)
-	require.Contains(t, run("etcdctl member list"), "etcd-3")
-	require.Len(t, read().Kvs, 4)
-
-	for paragraph := range r.steps {
-		require.True(t, r.followed[paragraph], "no test runs the commands after: %s", paragraph)
+	for i, s := range r.servers {
+		r.Await(s, func(ctx context.Context) error {
+			_, err := r.try(ctx, i+1, "etcdctl get health --dial-timeout 1s --command-timeout 1s")
+			return err
+		})
 	}
 }
 
-// namesInTable returns the code spans of one column of the page's table of flags.
-func namesInTable(t *testing.T, column int) (names []string) {
-	text, err := os.ReadFile(page)
-	require.NoError(t, err)
-	for _, row := range regexp.MustCompile("(?m)^\\| `--.*").FindAllString(string(text), -1) {
-		for _, m := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(strings.Split(row, "|")[column], -1) {
-			names = append(names, m[1])
-		}
-	}
-	require.Greater(t, len(names), 20)
-	return names
-}
-
-// docs/configuration.md is generated from the settings, and a test keeps it current.
-func TestTheTableOfFlagsNamesOurSettings(t *testing.T) {
-	settings, err := os.ReadFile("../../../docs/configuration.md")
-	require.NoError(t, err)
-	for _, name := range namesInTable(t, 2) {
-		require.True(t, strings.Contains(string(settings), "\n| `"+name+"` |"), "there is no setting %s", name)
+// stopStore kills the servers, none of which may have exited before.
+func (r *runbook) stopStore() {
+	for _, s := range r.servers {
+		require.NoError(r, s.Kill())
 	}
 }
 
-func TestTheTableOfFlagsNamesEtcdsFlags(t *testing.T) {
-	help, err := exec.Command(filepath.Join(peerDirectory(t, "etcd"), "etcd"), "--help").CombinedOutput()
-	require.NoError(t, err)
-	for _, name := range namesInTable(t, 1) {
-		require.Contains(t, strings.Fields(string(help)), name)
-	}
+// copyToAll copies a file or directory from the first machine to the others.
+func (r *runbook) copyToAll(name string) {
+	r.run(1, "for other in ../machine-[2-9]; do cp -R "+name+" $other; done")
+}
+
+// moveIn follows the sections "Cut over" and "Monitor". The caller stops and starts the writers.
+func (r *runbook) moveIn() {
+	r.follow("**2. Save a snapshot")
+	r.stopStore()
+	r.copyToAll("etcd.db")
+	r.follow("**4. Restore and start", "**5. Verify", "Port 2379 serves")
+}
+
+// moveBack follows the section "The way back". The caller stops and starts the writers.
+func (r *runbook) moveBack() {
+	r.follow("**2. Export a backup")
+	r.stopStore()
+	r.copyToAll("back.db")
+	r.follow("**4. Restore etcd")
+	r.startStore(etcdCommand)
+	r.follow("**5. Verify")
 }

@@ -1,4 +1,4 @@
-# The objects that `kube move` creates on etcd. No kubelets run, so pods are only scheduled.
+# The objects that `make kube-move` creates on etcd. No kubelets run, so pods are only scheduled.
 apiVersion: v1
 kind: List
 items:

@@ -8,23 +8,21 @@ package embed
 import (
 	"crypto/tls"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"time"
 )
 
 // Config has the fields of etcd's embed.Config that the tests set.
 type Config struct {
-	Dir                         string
 	WatchProgressNotifyInterval time.Duration
 
-	// The remaining fields are ignored: the cluster picks its own ports, logs to files and always
-	// calls fsync.
-	Name, InitialCluster                  string
+	// The remaining fields are ignored: the cluster picks its own ports and directory, logs to
+	// files and always calls fsync.
+	Name, Dir, InitialCluster             string
 	ListenPeerUrls, AdvertisePeerUrls     []url.URL
 	ListenClientUrls, AdvertiseClientUrls []url.URL
 	UnsafeNoFsync                         bool
@@ -45,49 +43,25 @@ func (plainText) ClientConfig() (*tls.Config, error) { return nil, nil }
 type Etcd struct {
 	Server *Etcd // points to this Etcd, whose methods replace the server's
 
-	command *exec.Cmd
-	stdin   io.Closer
+	request io.Closer // the cluster runs until this is closed
 	urls    []string
 	errs    chan error
 }
 
-// StartEtcd runs the command in KUBE_STORE_COMMAND, a JSON array, and waits until the command
-// prints the URLs of its nodes.
+// StartEtcd requests a cluster from the server at KUBE_CLUSTERS_URL, and waits for the URLs of its
+// nodes. That server also reports a node that crashes.
 func StartEtcd(c *Config) (*Etcd, error) {
-	var args []string
-	if json.Unmarshal([]byte(os.Getenv("KUBE_STORE_COMMAND")), &args) != nil || len(args) == 0 {
-		return nil, errors.New("KUBE_STORE_COMMAND names no command; run these tests with make kube-storage")
-	}
-	args = append(args, "--dir", c.Dir, "--progress-interval", c.WatchProgressNotifyInterval.String())
-	e := &Etcd{command: exec.Command(args[0], args[1:]...), errs: make(chan error)}
-	e.Server, e.command.Stderr = e, os.Stderr
-	stdout, err := e.command.StdoutPipe()
+	response, err := http.Get(os.Getenv("KUBE_CLUSTERS_URL") + "?progress=" + c.WatchProgressNotifyInterval.String())
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w; run these tests with make kube-storage", err)
 	}
-	if e.stdin, err = e.command.StdinPipe(); err != nil {
-		return nil, err
-	}
-	if err := e.command.Start(); err != nil {
-		return nil, err
-	}
-	if err := json.NewDecoder(stdout).Decode(&e.urls); err != nil {
-		return nil, fmt.Errorf("the cluster did not start: %w", errors.Join(err, e.stdin.Close(), e.command.Wait()))
-	}
-	return e, nil
+	e := &Etcd{request: response.Body, errs: make(chan error)}
+	e.Server = e
+	return e, json.NewDecoder(response.Body).Decode(&e.urls)
 }
 
-// Close stops the cluster. It panics if a node crashed, because the test may finish without reading
-// the channel that the method Err returns.
-func (e *Etcd) Close() {
-	defer close(e.errs)
-	e.Stop()
-	if err := e.command.Wait(); err != nil {
-		panic("the cluster failed: " + err.Error())
-	}
-}
-
-func (e *Etcd) Stop()                { e.stdin.Close() }
+func (e *Etcd) Close()               { e.Stop(); close(e.errs) }
+func (e *Etcd) Stop()                { e.request.Close() }
 func (e *Etcd) Err() <-chan error    { return e.errs }
 func (e *Etcd) Cluster() *Etcd       { return e }
 func (e *Etcd) ClientURLs() []string { return e.urls }

@@ -1,4 +1,6 @@
-package main
+//go:build compat
+
+package kube
 
 import (
 	"context"
@@ -10,6 +12,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/lockstepdb/lockstep/internal/harness/testbed"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
@@ -20,7 +23,8 @@ var errContradiction = errors.New("the response contradicts earlier ones")
 // recorder sends requests for one resource and records their history. It is safe for concurrent
 // use, provided that the writes to each object are sequential.
 type recorder struct {
-	api      *client
+	api      *testbed.Client
+	log      func(format string, args ...any)
 	position atomic.Int64 // the version that the watch has reached
 	retried  atomic.Int64 // writes that took more than one attempt
 
@@ -55,18 +59,18 @@ func (r *recorder) write(ctx context.Context, kind eventKind, name string, value
 		method, body = http.MethodDelete, map[string]metadata{"preconditions": {Version: before.version}}
 	}
 	var stored object
-	repeated, err := retry(ctx, func() error { return r.api.call(ctx, method, path, body, &stored) })
+	repeated, err := retry(ctx, func() error { return r.api.Call(ctx, method, path, body, &stored) })
 	if repeated {
 		r.retried.Add(1)
-		if kind == deleted && statusOf(err) == http.StatusNotFound {
+		if kind == deleted && testbed.StatusOf(err) == http.StatusNotFound {
 			err = nil
-		} else if kind != deleted && statusOf(err) == http.StatusConflict {
-			_, err = retry(ctx, func() error { return r.api.call(ctx, http.MethodGet, own, nil, &stored) })
+		} else if kind != deleted && testbed.StatusOf(err) == http.StatusConflict {
+			_, err = retry(ctx, func() error { return r.api.Call(ctx, http.MethodGet, own, nil, &stored) })
 		}
 	}
 	after := stored.state()
 	switch {
-	case statusOf(err) == http.StatusNotFound || statusOf(err) == http.StatusConflict:
+	case testbed.StatusOf(err) == http.StatusNotFound || testbed.StatusOf(err) == http.StatusConflict:
 		return fmt.Errorf("%s %s, which was %v: %w: %w", method, own, before, errContradiction, err)
 	case err != nil:
 		return fmt.Errorf("%s %s: %w", method, own, err)
@@ -91,7 +95,7 @@ func (r *recorder) lastAcknowledged() int64 {
 
 func (r *recorder) list(ctx context.Context) error {
 	acknowledged := r.lastAcknowledged()
-	l, err := r.api.list(ctx, r.resource)
+	l, err := r.readAll(ctx, r.api)
 	if err != nil {
 		return err
 	}
@@ -112,9 +116,9 @@ func (r *recorder) watch(ctx context.Context) error {
 		r.position.Store(e.version)
 	}
 	for {
-		if err := r.api.watch(ctx, r.resource, r.position.Load(), record); statusOf(err) == http.StatusGone {
-			logProgress("the watch of %s continues from a list: %v", r.name, err)
-			l, err := r.api.list(ctx, r.resource)
+		if err := r.follow(ctx, r.api, r.position.Load(), record); testbed.StatusOf(err) == http.StatusGone {
+			r.log("the watch of %s continues from a list: %v", r.name, err)
+			l, err := r.readAll(ctx, r.api)
 			if err != nil {
 				return err
 			}

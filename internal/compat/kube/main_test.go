@@ -1,0 +1,15 @@
+// Package kube tests that Kubernetes runs on Lockstep. The tests that start Kubernetes have the
+// build tag "compat", and a make target each; "Tests with Kubernetes" in docs/etcd.md describes
+// them.
+//
+// It imports no Kubernetes package, because those take a quarter of an hour to compile. The module
+// in ./kubernetes pins the versions of the programs that it starts.
+package kube
+
+import (
+	"testing"
+
+	"github.com/lockstepdb/lockstep/internal/harness/testbed"
+)
+
+func TestMain(m *testing.M) { testbed.Main(m) }
