@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -22,6 +23,9 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
+// readyTimeout bounds the time until `up` reports that the cluster is ready.
+const readyTimeout = time.Minute
+
 // Options configures Start.
 type Options struct {
 	Binary string
@@ -30,8 +34,23 @@ type Options struct {
 	Ports  Ports    // the zero value selects free ports
 	Env    []string // added to the environment
 	Args   []string // added to the command line of `up`
-	// Timeout bounds the time until the cluster is ready; 0 is 60 s.
-	Timeout time.Duration
+}
+
+// Ports are the first node's ports, as the flags of `lockstep up` take them.
+type Ports struct{ HTTP, GRPC, Peer, Admin int }
+
+// Args returns the flags that select the ports.
+func (p Ports) Args() []string {
+	return []string{
+		"--http-port", strconv.Itoa(p.HTTP), "--grpc-port", strconv.Itoa(p.GRPC), "--peer-port", strconv.Itoa(p.Peer),
+		"--admin-port", strconv.Itoa(p.Admin),
+	}
+}
+
+// FreePorts finds free ports for the given number of nodes.
+func FreePorts(nodes int) (Ports, error) {
+	first, err := process.FreePorts(4 * nodes)
+	return Ports{first, first + nodes, first + 2*nodes, first + 3*nodes}, err
 }
 
 // Node is a node as `up` reports it.
@@ -51,7 +70,6 @@ type Event struct {
 	Event  string `json:"event"`
 	Node   uint64 `json:"node"`
 	PID    int    `json:"pid"`
-	Term   uint64 `json:"term"`
 	Reason string `json:"reason"`
 	After  int64  `json:"after_ms"`
 }
@@ -61,11 +79,10 @@ type Cluster struct {
 	Dir     string
 	Ports   Ports
 	process *process.Process
-	errs    tailBuffer
-	ready   chan struct{} // closed when `up` has listed the nodes
+	errs    bytes.Buffer  // may be read once the process has exited
+	ended   chan struct{} // closed after the last event
 
 	mu      sync.Mutex
-	line    []byte // incomplete last line of the output
 	nodes   []Node
 	leader  uint64
 	events  []Event
@@ -94,71 +111,50 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 }
 
 func start(ctx context.Context, o Options) (*Cluster, error) {
-	c := &Cluster{Dir: o.Dir, Ports: o.Ports, ready: make(chan struct{}), changed: make(chan struct{})}
-	args := append([]string{"up", "--json", "--dir", o.Dir, "--nodes", strconv.Itoa(o.Nodes)}, o.Ports.Args()...)
-	up := exec.Command(o.Binary, append(args, o.Args...)...)
-	up.Env, up.Stdout, up.Stderr = append(os.Environ(), o.Env...), (*output)(c), &c.errs
-	var err error
-	if c.process, err = process.Start(up, nil, process.OnThread); err != nil {
+	output, input, err := os.Pipe()
+	if err != nil {
 		return nil, err
 	}
-	return c, c.awaitReady(ctx, o.Timeout)
-}
-
-func (c *Cluster) awaitReady(ctx context.Context, timeout time.Duration) error {
-	if timeout == 0 {
-		timeout = time.Minute
+	c := &Cluster{Dir: o.Dir, Ports: o.Ports, ended: make(chan struct{}), changed: make(chan struct{})}
+	args := append([]string{"up", "--json", "--dir", o.Dir, "--nodes", strconv.Itoa(o.Nodes)}, o.Ports.Args()...)
+	up := exec.Command(o.Binary, append(args, o.Args...)...)
+	up.Env, up.Stdout, up.Stderr = append(os.Environ(), o.Env...), input, &c.errs
+	c.process, err = process.Start(up, nil, process.OnThread)
+	if input.Close(); err != nil {
+		return nil, errors.Join(err, output.Close())
 	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
-	select {
-	case <-c.ready:
-		return nil
-	case <-c.process.Exited():
-		return fmt.Errorf("lockstep up exited with code %d: %s", c.process.Wait().Code, &c.errs)
-	case <-ctx.Done():
-		c.Close()
-		return fmt.Errorf("the cluster was not ready in time: %s", &c.errs)
+	stopTimeout := context.AfterFunc(ctx, c.Close)
+	// `up` prints one line about all nodes when they are ready, and then one for each event.
+	lines := json.NewDecoder(output)
+	var first struct {
+		Nodes  []Node
+		Leader uint64
 	}
+	if err := lines.Decode(&first); !stopTimeout() || err != nil {
+		c.Close()
+		return nil, errors.Join(c.exitError(), ctx.Err(), output.Close())
+	}
+	c.nodes, c.leader = first.Nodes, first.Leader
+	go func() {
+		defer close(c.ended)
+		defer output.Close()
+		for e := (Event{}); lines.Decode(&e) == nil; e = (Event{}) {
+			c.record(e)
+		}
+	}()
+	return c, nil
 }
 
-// output is the io.Writer for the stdout of `up`, which prints one line about all nodes and then
-// one line for each event.
-type output Cluster
+func (c *Cluster) exitError() error {
+	code := c.process.Wait().Code
+	return fmt.Errorf("lockstep up exited with code %d: %s", code, &c.errs)
+}
 
-func (o *output) Write(b []byte) (int, error) {
-	c := (*Cluster)(o)
+func (c *Cluster) record(e Event) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.line = append(c.line, b...)
-	for {
-		line, rest, ended := bytes.Cut(c.line, []byte("\n"))
-		if !ended {
-			return len(b), nil
-		}
-		c.parseLine(line)
-		c.line = rest
-	}
-}
-
-// parseLine records one line that `lockstep up --json` has printed: the first describes the nodes,
-// and each later one is an event. The caller holds c.mu.
-func (c *Cluster) parseLine(line []byte) {
-	if c.nodes == nil {
-		var first struct {
-			Nodes  []Node `json:"nodes"`
-			Leader uint64 `json:"leader"`
-		}
-		if json.Unmarshal(line, &first) == nil {
-			c.nodes, c.leader = first.Nodes, first.Leader
-			close(c.ready)
-		}
-		return
-	}
-	var e Event
-	if json.Unmarshal(line, &e) != nil {
-		return
-	}
 	switch e.Event {
 	case "leader":
 		c.leader = e.Node
@@ -174,7 +170,7 @@ func (c *Cluster) parseLine(line []byte) {
 func (c *Cluster) Nodes() []Node {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return append([]Node(nil), c.nodes...)
+	return slices.Clone(c.nodes)
 }
 
 // Leader returns the leader that `up` reported last.
@@ -206,8 +202,8 @@ func (c *Cluster) Await(ctx context.Context, mark int, fits func(Event) bool) (E
 		}
 		select {
 		case <-news:
-		case <-c.process.Exited():
-			return Event{}, errors.New("lockstep up has ended: " + c.errs.String())
+		case <-c.ended:
+			return Event{}, c.exitError()
 		case <-ctx.Done():
 			return Event{}, fmt.Errorf("no such event in time; there were %+v", events)
 		}
@@ -254,32 +250,4 @@ func (c *Cluster) Close() {
 	if _, err := c.Stop(ctx); err != nil {
 		c.KillUp()
 	}
-}
-
-// Errors returns the last part of what `up` wrote to stderr.
-func (c *Cluster) Errors() string { return c.errs.String() }
-
-// tailBytesMax is how many bytes of the end of the stderr of `lockstep up` are kept.
-const tailBytesMax = 16 << 10
-
-// tailBuffer keeps the last tailBytesMax bytes that are written to it.
-type tailBuffer struct {
-	mu   sync.Mutex
-	text []byte
-}
-
-func (t *tailBuffer) Write(b []byte) (int, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.text = append(t.text, b...)
-	if over := len(t.text) - tailBytesMax; over > 0 {
-		t.text = t.text[over:]
-	}
-	return len(b), nil
-}
-
-func (t *tailBuffer) String() string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return strings.TrimSpace(string(t.text))
 }
