@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
@@ -37,10 +38,11 @@ const (
 )
 
 // Settings lists every key of host.Config in the order of its fields. It is derived from the
-// struct's koanf tags, so that no field can be forgotten.
-func Settings() []Setting {
+// struct's koanf tags, so that no field can be forgotten. The callers share the list, and must not
+// change it: deriving it for each of them would take a third of a short command's CPU time.
+var Settings = sync.OnceValue(func() []Setting {
 	return appendSettings(nil, "", reflect.TypeFor[host.Config]())
-}
+})
 
 func appendSettings(dst []Setting, prefix string, t reflect.Type) []Setting {
 	for i := range t.NumField() {
