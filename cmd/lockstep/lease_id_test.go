@@ -13,6 +13,7 @@ import (
 )
 
 func TestALeaseThatCanBeDecimalOrHexadecimal(t *testing.T) {
+	t.Parallel()
 	address, err := cluster.FreeAddress()
 	require.NoError(t, err)
 	log, err := os.Create(t.TempDir() + "/log")

@@ -5,6 +5,7 @@ import (
 	"net"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -21,7 +22,8 @@ import (
 )
 
 // progressLines matches the progress and outage lines that slow commands add to stderr.
-var progressLines = regexp.MustCompile(`(?m)^(\[[#.]+\]|waiting for the cluster:|resumed after) .*\n`)
+var progressLines = regexp.MustCompile(`(?m)^((\[[#.]+\]|waiting for the cluster:|resumed after|reading:) .*|` +
+	`[a-z ]+ [\d.,]+ [KMG]iB|node \d+: .* \(\w+s\))\n`)
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"lockstep": main, lock.KeeperName: main})
@@ -30,6 +32,7 @@ func TestMain(m *testing.M) {
 // TestScripts runs the scripts that test the command line. Tests with a running cluster are in
 // internal/e2e.
 func TestScripts(t *testing.T) {
+	t.Parallel()
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/script",
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
@@ -106,9 +109,8 @@ func expectOutput(ts *testscript.TestScript, negated bool, given []string) {
 
 // Every command explains itself.
 func TestEveryCommandHasHelp(t *testing.T) {
-	var walk func(c *cobra.Command)
-	walk = func(c *cobra.Command) {
-		if c.Name() == "help" || c.Name() == "completion" {
+	eachCommand(newRoot(), func(c *cobra.Command, words []string) {
+		if slices.Contains(words, "help") || slices.Contains(words, "completion") { // cobra's own
 			return
 		}
 		require.NotEmpty(t, c.Short, c.CommandPath())
@@ -119,11 +121,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 		for _, line := range strings.Split(c.Long+"\n"+c.Example, "\n") {
 			require.LessOrEqual(t, len(line), 140, "%s: %s", c.CommandPath(), line)
 		}
-		for _, sub := range c.Commands() {
-			walk(sub)
-		}
-	}
-	walk(newRoot())
+	})
 }
 
 // Every setting is a flag of serve, with a usage.

@@ -70,6 +70,7 @@ func putUntilDone(t *testing.T, address string) {
 
 // A stalled reader of the log does not block a node: not while it starts, serves, stops or fails.
 func TestALogThatIsNotRead(t *testing.T) {
+	t.Parallel()
 	_, full := fullPipe(t)
 	node, address := serveInto(t, full)
 	putUntilDone(t, address)
@@ -84,6 +85,7 @@ func TestALogThatIsNotRead(t *testing.T) {
 
 // A node survives the exit of its log's reader, and a late reader still learns why a node failed.
 func TestALogWhoseReaderExits(t *testing.T) {
+	t.Parallel()
 	reader, writer, err := os.Pipe()
 	require.NoError(t, err)
 	defer writer.Close()
@@ -107,9 +109,7 @@ func TestALogWhoseReaderExits(t *testing.T) {
 // `nohup lockstep up` outlives its terminal, and `lockstep up --json | head -1` its reader: it
 // still starts a dead node again.
 func TestUpRunsOn(t *testing.T) {
-	if testing.Short() {
-		t.Skip("a dead node is started again after seconds; run without -short")
-	}
+	t.Parallel()
 	args := []string{"-c", `trap "" HUP; exec lockstep up --json --nodes 1 "$@"`, "up", "--dir", t.TempDir() + "/data"}
 	var http string
 	for _, flag := range []string{"--grpc-port", "--peer-port", "--admin-port", "--http-port"} {
