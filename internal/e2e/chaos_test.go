@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -26,10 +27,8 @@ type harness struct {
 
 // startChaos returns once a node is paused.
 func startChaos(t *testing.T) *harness {
-	long(t)
 	dir := t.TempDir()
-	plan := filepath.Join(dir, "plan.yaml")
-	require.NoError(t, os.WriteFile(plan, []byte(pausing), 0o600))
+	plan := writeFile(t, dir, "plan.yaml", pausing)
 	h := &harness{runs: filepath.Join(dir, "runs")}
 	h.Cmd = exec.Command(binary, "chaos", "--json", "--plan", plan, "--clients", "8", "--rate", "100", "--out", h.runs)
 	h.Stdout = &h.out
@@ -38,29 +37,35 @@ func startChaos(t *testing.T) *harness {
 		_ = h.Process.Kill()
 		_ = h.Wait()
 	})
-	eventually(t, "a node is paused", func() bool { return slices.ContainsFunc(processesOf(h.runs), stopped) })
+	eventually(t, "a node is paused", func() bool { return slices.Contains(processesOf(h.runs), 'T') })
 	require.Len(t, processesOf(h.runs), 3+1)
 	return h
 }
 
-// processesOf finds processes by what their command lines name.
-func processesOf(dir string) []string {
-	out, _ := exec.Command("pgrep", "-f", dir).Output() // exits with code 1 if there is none
-	var all []string
-	for _, pid := range bytes.Fields(out) {
-		all = append(all, string(pid))
+// processesOf returns the state of each process whose command line names dir. T is stopped.
+func processesOf(dir string) (states []byte) {
+	if runtime.GOOS != "linux" {
+		out, _ := exec.Command("ps", "-axww", "-o", "stat=", "-o", "command=").Output()
+		for line := range strings.Lines(string(out)) {
+			if strings.Contains(line, dir) {
+				states = append(states, line[0])
+			}
+		}
+		return states
 	}
-	return all
-}
-
-// stopped says that a process stands still.
-func stopped(pid string) bool {
-	// ps exits with code 1 if the process is gone.
-	out, _ := exec.Command("ps", "-o", "stat=", "-p", pid).Output()
-	return bytes.HasPrefix(out, []byte("T"))
+	all, _ := filepath.Glob("/proc/[0-9]*")
+	for _, p := range all { // a file can't be read if its process is gone
+		if line, _ := os.ReadFile(p + "/cmdline"); bytes.Contains(line, []byte(dir)) {
+			if stat, err := os.ReadFile(p + "/stat"); err == nil {
+				states = append(states, stat[bytes.LastIndexByte(stat, ')')+2])
+			}
+		}
+	}
+	return states
 }
 
 func TestChaosThatIsInterruptedLeavesNothing(t *testing.T) {
+	t.Parallel()
 	h := startChaos(t)
 	require.NoError(t, h.Process.Signal(os.Interrupt))
 	_ = h.Wait() // its code is looked at
@@ -79,6 +84,7 @@ func TestChaosThatIsInterruptedLeavesNothing(t *testing.T) {
 
 // After SIGKILL only the kernel and the next run can clean up.
 func TestChaosThatIsKilledLeavesNoProcess(t *testing.T) {
+	t.Parallel()
 	h := startChaos(t)
 	killed, err := filepath.EvalSymlinks(filepath.Join(h.runs, "last"))
 	require.NoError(t, err)

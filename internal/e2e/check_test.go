@@ -13,17 +13,13 @@ import (
 
 // `make check` names Lockstep's own runs first, and its verdict fits on a screen.
 func TestMakeCheck(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	program := filepath.Join(dir, "check")
-	out, err := exec.Command("go", "build", "-o", program, "../devtools/check").CombinedOutput()
-	require.NoError(t, err, "%s", out)
+	mustRun(t, "go", "build", "-o", program, "../devtools/check")
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
 	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "bin", "lockstep")))
-	place := func(name, example string) {
-		name = filepath.Join(dir, name)
-		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
-		require.NoError(t, os.WriteFile(name, []byte(document(t, "linearizability/testdata/"+example)), 0o600))
-	}
+	place := func(name, example string) { writeFile(t, dir, name, document(t, "linearizability/testdata/"+example)) }
 	// check returns the output, and the index, whose links it verifies.
 	check := func(wantCode int) (output, index string) {
 		c := exec.Command(program)
@@ -34,7 +30,9 @@ func TestMakeCheck(t *testing.T) {
 		require.NotRegexp(t, `.{101}`, string(out))
 		page, err := os.ReadFile(filepath.Join(dir, "reports/check/index.html"))
 		require.NoError(t, err)
-		for _, link := range regexp.MustCompile(`<a href="([^"]+)"`).FindAllStringSubmatch(string(page), -1) {
+		links := regexp.MustCompile(`<a href="([^"]+)"`).FindAllStringSubmatch(string(page), -1)
+		require.NotEmpty(t, links)
+		for _, link := range links {
 			require.FileExists(t, filepath.Join(dir, "reports/check", link[1]))
 		}
 		return string(out), string(page)

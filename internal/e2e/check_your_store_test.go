@@ -15,6 +15,8 @@ import (
 // The commands of the walkthrough work as printed. Only the addresses of `make up` are replaced, by
 // those of the test's cluster.
 func TestWalkthroughCheckYourStore(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "python3")
 	if err := exec.Command("python3", "-c", "import sqlite3").Run(); err != nil {
 		t.Skipf("install python3 with its module sqlite3 to run this walkthrough: %v", err)
 	}
@@ -41,7 +43,7 @@ func TestWalkthroughCheckYourStore(t *testing.T) {
 
 	// Neither a mistake in one of the reader's two functions nor an outage may result in a pass.
 	record := func(module, seconds string) (string, error) {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, "broken.py"), []byte(module), 0o600))
+		writeFile(t, dir, "broken.py", module)
 		out, err := shell(`sed 's/= 0.1, 30/= 0.001, ` + seconds + `/' record.py > brief.py
 			python3 -B brief.py broken > broken.jsonl && lockstep check broken.jsonl`).CombinedOutput()
 		return string(out), err

@@ -67,11 +67,9 @@ func newComposition(t *testing.T) *composition {
 		l.Close()
 	}
 	c := &composition{t, command, t.TempDir()}
-	for name, text := range map[string]string{
-		"compose.yaml": document(t, "compose.yaml"), "images.yaml": composeImages, ".env": composeSettings,
-	} {
-		require.NoError(t, os.WriteFile(filepath.Join(c.dir, name), []byte(text), 0o600))
-	}
+	writeFile(t, c.dir, "compose.yaml", document(t, "compose.yaml"))
+	writeFile(t, c.dir, "images.yaml", composeImages)
+	writeFile(t, c.dir, ".env", composeSettings)
 	c.run("make -C " + root(t) + " image IMAGE=" + composeImage)
 	t.Cleanup(func() { c.run("docker rmi --force " + composeImage) })
 	t.Cleanup(func() { c.run("docker compose down --volumes") })
@@ -114,7 +112,8 @@ func (c *composition) healthy() (containers []string) {
 // TestCompose runs the committed compose.yaml, breaks its containers, deletes a volume, and
 // restores its backup.
 func TestCompose(t *testing.T) {
-	long(t)
+	t.Parallel()
+	needs(t, "docker", "make")
 	c := newComposition(t)
 	c.run("docker compose up --detach --no-build")
 	containers := c.healthy()
@@ -162,9 +161,8 @@ func followLinksBetweenPages(t *testing.T) {
 // through the committed .env. Their containers get the nodes' image and are never started, so that
 // nothing is pulled.
 func (c *composition) checkProfiles() {
-	images := filepath.Join(c.TempDir(), "images.yaml")
 	text := composeImages + "  prometheus: {image: " + composeImage + "}\n  grafana: {image: " + composeImage + "}\n"
-	require.NoError(c, os.WriteFile(images, []byte(text), 0o600))
+	images := writeFile(c.T, c.TempDir(), "images.yaml", text)
 	const project = "lockstep-e2e-profiles"
 	compose := "docker compose -p " + project + " -f compose.yaml -f " + images
 	c.Cleanup(func() { c.run(compose + " down --volumes") })
@@ -182,15 +180,12 @@ func (c *composition) checkProfiles() {
 // loseVolume deletes the volume of node 3, as docs/deployment.md shows. The node must serve the
 // data again without a command.
 func (c *composition) loseVolume() {
-	_, errs, code := lockstep(c.T, "kv", "put", "kept", "value", "--endpoint", "127.0.0.1:9081", "--timeout", "60s")
-	require.Zero(c, code, errs)
+	mustRun(c.T, binary, "kv", "put", "kept", "value", "--endpoint", "127.0.0.1:9081", "--timeout", "60s")
 	c.run("docker compose rm --stop --force lockstep-3")
 	c.run("docker volume rm lockstep-e2e_lockstep-3")
 	c.run("docker compose up --detach --no-build")
 	c.healthy()
-	out, errs, code := lockstep(c.T, "kv", "get", "kept", "--stale", "--endpoint", "127.0.0.1:9083")
-	require.Zero(c, code, errs)
-	require.Equal(c, "value", out)
+	require.Equal(c, "value", mustRun(c.T, binary, "kv", "get", "kept", "--stale", "--endpoint", "127.0.0.1:9083"))
 }
 
 // restoreSection is what docs/deployment.md says on restoring a backup into containers.
@@ -203,9 +198,7 @@ func (c *composition) restore() {
 	}
 	endpoint := []string{"--endpoint", "127.0.0.1:9081,127.0.0.1:9082,127.0.0.1:9083", "--timeout", "60s"}
 	client := func(args ...string) string {
-		out, errs, code := lockstep(c.T, append(args, endpoint...)...)
-		require.Zero(c, code, errs)
-		return out
+		return mustRun(c.T, binary, append(args, endpoint...)...)
 	}
 	client("kv", "put", "saved", "before")
 	client("backup", filepath.Join(c.dir, "monday.lockstep"))

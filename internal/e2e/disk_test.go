@@ -1,10 +1,10 @@
 package e2e
 
 import (
-	"errors"
 	"os"
 	"os/exec"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
@@ -14,7 +14,8 @@ import (
 // The script has a bound of its own, in ms, which a busy machine may miss: here another node only
 // has to take over.
 func TestWritesGoOnWhenTheLeadersDiskHangs(t *testing.T) {
-	long(t)
+	t.Parallel()
+	needs(t, "strace")
 	ports, err := testcluster.FreePorts(3)
 	require.NoError(t, err)
 	c := exec.CommandContext(within(t), "../../scripts/stuck-disk.sh", binary)
@@ -22,7 +23,7 @@ func TestWritesGoOnWhenTheLeadersDiskHangs(t *testing.T) {
 		"MOST="+strconv.FormatInt((waitTimeout/2).Milliseconds(), 10))
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // it ends what it started
 	printed, err := c.CombinedOutput()
-	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 2 {
+	if strings.Contains(string(printed), "strace can't follow") {
 		t.Skip(string(printed))
 	}
 	require.NoError(t, err, string(printed))

@@ -53,6 +53,7 @@ func examples(text string) []example {
 }
 
 func TestExamplesAreFound(t *testing.T) {
+	t.Parallel()
 	require.Equal(t, []example{
 		{"curl -i http://a", "201, b"}, {"curl -d debug http://c", ""}, {"bin/lockstep status", " 404"},
 	},
@@ -76,16 +77,10 @@ exec "CURL" "$@" --silent --show-error --write-out '%{stderr}\nstatus=%{http_cod
 
 func newReader(t *testing.T, c *testcluster.Cluster) *reader {
 	t.Helper()
-	for _, program := range []string{"bash", "curl"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed; install it to run the examples of the documents", program)
-		}
-	}
 	curl, err := exec.LookPath("curl")
 	require.NoError(t, err)
 	dir := t.TempDir()
-	wrapper := strings.Replace(curlWrapper, "CURL", curl, 1)
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "curl"), []byte(wrapper), 0o700))
+	writeFile(t, dir, "curl", strings.Replace(curlWrapper, "CURL", curl, 1))
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
 	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "bin", "lockstep")))
 	// The documents are read in the root of a clone: what they name there is there.
@@ -117,9 +112,7 @@ func (r *reader) run(t *testing.T, e example) {
 	t.Helper()
 	command := r.mine(e.command)
 	if strings.HasPrefix(command, "grpcurl") {
-		if _, err := exec.LookPath("grpcurl"); err != nil {
-			t.Skipf("grpcurl is not installed; install it to run %s", command)
-		}
+		needs(t, "grpcurl")
 	}
 	if strings.Contains(e.says, "until Ctrl-C") {
 		r.runUntilFirstLine(t, command)
@@ -217,6 +210,8 @@ func document(t *testing.T, name string) string {
 
 // What the documents show works word for word.
 func TestTheReadmesCommandsWork(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "curl")
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	r := newReader(t, c)
 	for _, step := range walkthrough.Read(t, "../../README.md") {
@@ -238,9 +233,10 @@ func TestTheReadmesCommandsWork(t *testing.T) {
 
 // The examples of the API ask node 1 without -L, so it leads here.
 func TestTheCommandsOfTheAPIWork(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "curl")
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
-	_, errs, code := lockstep(t, "transfer-leader", "1", "--endpoint", endpoints(c))
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "transfer-leader", "1", "--endpoint", endpoints(c))
 	all := examples(document(t, "docs/api.md") + document(t, "docs/grpc.md"))
 	require.GreaterOrEqual(t, len(all), 15)
 	newReader(t, c).follow(t, all)
@@ -248,17 +244,16 @@ func TestTheCommandsOfTheAPIWork(t *testing.T) {
 
 // Lockstep stands for the other store, too.
 func TestTheCommandForMovingWorks(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "curl")
 	c := start(t, testcluster.Options{Nodes: 1})
-	_, errs, code := lockstep(t, "kv", "put", "from", "there", "--endpoint", endpoints(c))
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "kv", "put", "from", "there", "--endpoint", endpoints(c))
 	all := examples(document(t, "docs/migrating.md"))
 	require.Len(t, all, 1)
 	r := newReader(t, c)
 	r.numbers["OLD/v1/KEY"], r.numbers["/v1/KEY"] = c.Nodes()[0].HTTP+"/v1/from", "/v1/to"
 	r.follow(t, all)
-	value, errs, code := lockstep(t, "kv", "get", "to", "--endpoint", endpoints(c))
-	require.Zero(t, code, errs)
-	require.Equal(t, "there", value)
+	require.Equal(t, "there", mustRun(t, binary, "kv", "get", "to", "--endpoint", endpoints(c)))
 
 	// A read that fails writes nothing, although the file of the first read is still there.
 	command := strings.NewReplacer("OLD/v1/KEY", c.Nodes()[0].HTTP+"/v1/absent",
@@ -266,7 +261,7 @@ func TestTheCommandForMovingWorks(t *testing.T) {
 	shell := exec.Command("sh", "-c", command)
 	shell.Dir = r.path
 	require.Error(t, shell.Run())
-	_, _, code = lockstep(t, "kv", "get", "not-copied", "--endpoint", endpoints(c))
+	_, _, code := lockstep(t, "kv", "get", "not-copied", "--endpoint", endpoints(c))
 	require.Equal(t, 1, code)
 }
 
@@ -275,17 +270,14 @@ var blockForm = regexp.MustCompile("(?ms)^```(sh|python)\n(.*?)^```")
 
 // The documented commands for checking another store work, with Lockstep as that store.
 func TestTheCommandsForOtherStoresWork(t *testing.T) {
-	long(t)
-	if _, err := exec.LookPath("python3"); err != nil {
-		t.Skip("python3 is not installed; install it to run the driver program of docs/chaos-other-stores.md")
-	}
+	t.Parallel()
+	needs(t, "bash", "curl", "python3")
 	r := newReader(t, start(t, testcluster.Options{Nodes: 3}))
 	text := document(t, "docs/chaos-other-stores.md")
 	blocks := blockForm.FindAllStringSubmatch(text, -1)
 	require.Len(t, blocks, 2)
 	for _, b := range blocks {
-		name := map[string]string{"sh": "start.sh", "python": "driver.py"}[b[1]]
-		require.NoError(t, os.WriteFile(filepath.Join(r.path, name), []byte(b[2]), 0o700))
+		writeFile(t, r.path, map[string]string{"sh": "start.sh", "python": "driver.py"}[b[1]], b[2])
 	}
 	all := examples(text)
 	require.Len(t, all, 4)

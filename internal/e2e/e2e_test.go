@@ -1,14 +1,10 @@
-// Package e2e tests the real binary as users run it: what `lockstep up` promises, the command line
-// against a running cluster, and what the processes ask of the operating system.
 package e2e
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"io"
 	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,100 +12,17 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
-	testbinary "github.com/lockstepdb/lockstep/internal/testutil/binary"
+	"github.com/lockstepdb/lockstep/internal/lib/process"
 	"github.com/stretchr/testify/require"
 )
 
-// waitTimeout is how long a test waits for what has to happen; it is no measurement.
-const waitTimeout = 3 * time.Minute
-
-// steady has followers wait longer for a leader that a busy machine does not run: what a test has
-// found out of it stays true.
-var steady = []string{"LOCKSTEP_RAFT_ELECTION_TICKS=40"}
-
-var binary string
-
-func TestMain(m *testing.M) {
-	os.Exit(func() int {
-		dir, err := os.MkdirTemp("", "lockstep-e2e")
-		if err == nil {
-			defer os.RemoveAll(dir)
-			binary, err = testbinary.Path(dir)
-		}
-		if err != nil {
-			os.Stderr.WriteString(err.Error() + "\n")
-			return 1
-		}
-		return m.Run()
-	}())
-}
-
-func within(t *testing.T) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
-	t.Cleanup(cancel)
-	return ctx
-}
-
-// long skips what starts real processes where time is short.
-func long(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("it starts real processes and takes seconds; run without -short (make test)")
-	}
-}
-
-func start(t *testing.T, o testcluster.Options) *testcluster.Cluster {
-	t.Helper()
-	long(t)
-	o.Binary = binary
-	if o.Dir == "" {
-		o.Dir = filepath.Join(t.TempDir(), "data")
-	}
-	c, err := testcluster.Start(within(t), o)
-	require.NoError(t, err)
-	t.Cleanup(c.Close)
-	return c
-}
-
-// lockstep runs a command and returns what it printed and its exit code.
-func lockstep(t *testing.T, args ...string) (stdout, stderr string, code int) {
-	t.Helper()
-	return lockstepIn(t, nil, "", args...)
-}
-
-func lockstepIn(t *testing.T, env []string, stdin string, args ...string) (stdout, stderr string, code int) {
-	t.Helper()
-	var out, errs bytes.Buffer
-	c := exec.CommandContext(within(t), binary, args...)
-	c.Env = append(os.Environ(), env...)
-	c.Stdin, c.Stdout, c.Stderr = strings.NewReader(stdin), &out, &errs
-	err := c.Run()
-	if c.ProcessState == nil {
-		t.Fatal(err)
-	}
-	return out.String(), errs.String(), c.ProcessState.ExitCode()
-}
-
-func endpoints(c *testcluster.Cluster) string {
-	var all []string
-	for _, n := range c.Nodes() {
-		all = append(all, n.GRPC)
-	}
-	return strings.Join(all, ",")
-}
-
 func alive(pid int) bool { return syscall.Kill(pid, 0) == nil }
-
-func eventually(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	require.Eventually(t, holds, waitTimeout, 20*time.Millisecond, what)
-}
 
 // The command line against a running cluster, values of any bytes included.
 func TestCommands(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	env := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}
 	expect := func(code int, stdout string, args ...string) string {
@@ -130,9 +43,7 @@ func TestCommands(t *testing.T) {
 	expect(0, "one", "kv", "get", "a", "--stale", "--endpoint", c.Nodes()[c.Leader()-1].GRPC)
 	expect(0, "revision 2\n", "kv", "put", "a", "-")
 	expect(0, "from\x00stdin\n", "kv", "get", "a")
-	file := filepath.Join(t.TempDir(), "value")
-	require.NoError(t, os.WriteFile(file, []byte("of a file"), 0o600))
-	expect(0, "revision 3\n", "kv", "put", "a", "--file", file)
+	expect(0, "revision 3\n", "kv", "put", "a", "--file", writeFile(t, t.TempDir(), "value", "of a file"))
 	require.Contains(t, expect(0, "*", "kv", "get", "a", "--json"),
 		`{"key":"YQ==","found":true,"value":"b2YgYSBmaWxl","revision":3,"create_revision":1,"mod_revision":3,"version":3}`)
 	expect(0, "revision 4\n", "kv", "put", "--hex", "00ff", "c0de")
@@ -165,6 +76,7 @@ func TestCommands(t *testing.T) {
 
 // Status asks every member, from any one of them; a dead one is a line, not a failure.
 func TestStatus(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady, Args: []string{"--no-restart"}})
 	out, errs, code := lockstep(t, "status", "--json", "--endpoint", c.Nodes()[0].GRPC)
 	require.Zero(t, code, errs)
@@ -192,17 +104,16 @@ func TestStatus(t *testing.T) {
 
 // `up` reports a dead node, restarts it and reports that too. With --no-restart it stays down.
 func TestUpRestartsADeadNode(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3})
 	victim := c.Leader()%3 + 1
 	old := c.Nodes()[victim-1].PID
 	mark := c.Mark()
 	require.NoError(t, c.Kill(victim))
-	e, err := c.Await(within(t), mark, func(e testcluster.Event) bool { return e.Event == "down" && e.Node == victim })
-	require.NoError(t, err)
+	e := await(t, c, mark, "down", victim)
 	require.Equal(t, "killed by signal 9 (killed)", e.Reason)
 	require.Equal(t, old, e.PID)
-	e, err = c.Await(within(t), mark, func(e testcluster.Event) bool { return e.Event == "back" && e.Node == victim })
-	require.NoError(t, err)
+	e = await(t, c, mark, "back", victim)
 	require.GreaterOrEqual(t, e.After, int64(2000), "a dead node stays down for 2 s")
 	require.NotEqual(t, old, c.Nodes()[victim-1].PID)
 
@@ -216,23 +127,22 @@ func TestUpRestartsADeadNode(t *testing.T) {
 
 // `up` restarts all nodes after they were killed at once, and each still has an acknowledged write.
 func TestUpRestartsAllNodes(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3})
-	_, errs, code := lockstep(t, "kv", "put", "kept", "value", "--endpoint", endpoints(c), "--timeout", "1m")
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "kv", "put", "kept", "value", "--endpoint", endpoints(c), "--timeout", "1m")
 	mark := c.Mark()
 	for _, n := range c.Nodes() {
 		require.NoError(t, c.Kill(n.ID))
 	}
 	for _, n := range c.Nodes() {
-		_, err := c.Await(within(t), mark, func(e testcluster.Event) bool { return e.Event == "back" && e.Node == n.ID })
-		require.NoError(t, err)
-		out, errs, _ := lockstep(t, "kv", "get", "kept", "--endpoint", n.GRPC, "--timeout", "1m")
-		require.Equal(t, "value", out, errs)
+		await(t, c, mark, "back", n.ID)
+		require.Equal(t, "value", mustRun(t, binary, "kv", "get", "kept", "--endpoint", n.GRPC, "--timeout", "1m"))
 	}
 }
 
 // The nodes end with `up`, however it dies, paused ones included.
 func TestNodesEndWithUp(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3})
 	require.NoError(t, c.Signal(3, syscall.SIGSTOP))
 	t.Cleanup(func() { _ = c.Signal(3, syscall.SIGCONT) })
@@ -244,24 +154,22 @@ func TestNodesEndWithUp(t *testing.T) {
 
 // One `up` a directory; `down` stops it, and only it.
 func TestDown(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 1})
 	_, errs, code := lockstep(t, append([]string{"up", "--dir", c.Dir}, c.Ports.Args()...)...)
 	require.Equal(t, 69, code)
 	require.Contains(t, errs, "another `lockstep up` (pid "+strconv.Itoa(c.PID())+") uses "+c.Dir)
-	out, errs, code := lockstep(t, "down", "--dir", c.Dir)
-	require.Zero(t, code, errs)
-	require.Equal(t, "stopped (pid "+strconv.Itoa(c.PID())+")\n", out)
+	require.Equal(t, "stopped (pid "+strconv.Itoa(c.PID())+")\n", mustRun(t, binary, "down", "--dir", c.Dir))
 	require.False(t, alive(c.Nodes()[0].PID))
-	out, _, code = lockstep(t, "down", "--dir", c.Dir)
-	require.Zero(t, code)
-	require.Contains(t, out, "nothing runs on")
+	require.Contains(t, mustRun(t, binary, "down", "--dir", c.Dir), "nothing runs on")
 }
 
 // A port in use gets one line, and nothing is touched.
 func TestUpTouchesNothingWhenAPortIsInUse(t *testing.T) {
+	t.Parallel()
 	ports, err := testcluster.FreePorts(3)
 	require.NoError(t, err)
-	l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(ports.Peer+2)))
+	l, err := net.Listen("tcp", process.Loopback(ports.Peer+2))
 	require.NoError(t, err)
 	defer l.Close()
 	dir := filepath.Join(t.TempDir(), "data")
@@ -269,11 +177,12 @@ func TestUpTouchesNothingWhenAPortIsInUse(t *testing.T) {
 	require.Equal(t, 69, code)
 	require.Equal(t, "lockstep: "+l.Addr().String()+
 		" (peers of node 3) is in use; stop what uses it, or choose other ports with --peer-port\n", errs)
-	require.NoFileExists(t, dir)
+	require.NoDirExists(t, dir)
 }
 
 // Data of another cluster is refused, and nothing is touched.
 func TestUpRefusesAnotherClustersData(t *testing.T) {
+	t.Parallel()
 	one := start(t, testcluster.Options{Nodes: 1})
 	two := start(t, testcluster.Options{Nodes: 1})
 	for _, c := range []*testcluster.Cluster{one, two} {
@@ -306,27 +215,26 @@ func tree(t *testing.T, dir string) map[string]string {
 
 // The data is found again, also under other ports.
 func TestUpFindsItsDataAgain(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	c := start(t, testcluster.Options{Nodes: 3, Dir: dir})
-	_, errs, code := lockstep(t, "kv", "put", "kept", "value", "--endpoint", endpoints(c))
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "kv", "put", "kept", "value", "--endpoint", endpoints(c))
 	_, err := c.Stop(within(t))
 	require.NoError(t, err)
 
 	again := start(t, testcluster.Options{Nodes: 3, Dir: dir})
 	require.NotEqual(t, c.Ports, again.Ports)
 	for _, n := range again.Nodes() {
-		out, errs, code := lockstep(t, "kv", "get", "kept", "--endpoint", n.GRPC)
-		require.Zero(t, code, errs)
-		require.Equal(t, "value", out)
+		require.Equal(t, "value", mustRun(t, binary, "kv", "get", "kept", "--endpoint", n.GRPC))
 	}
 }
 
 // Without auto-replace, a node that comes back without its directory is refused, and its log says
 // what to do.
 func TestAWipedNodeIsRefused(t *testing.T) {
-	t.Setenv("LOCKSTEP_AUTO_REPLACE", "false")
-	c := start(t, testcluster.Options{Nodes: 3})
+	t.Parallel()
+	env := []string{"LOCKSTEP_AUTO_REPLACE=false"}
+	c := start(t, testcluster.Options{Nodes: 3, Env: env})
 	victim := c.Nodes()[c.Leader()%3]
 	mark := c.Mark()
 	require.NoError(t, os.Rename(victim.Dir, victim.Dir+".lost"))
@@ -336,29 +244,19 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.Contains(t, e.Reason, "lockstep member replace")
-	_, err = c.Await(within(t), mark, func(e testcluster.Event) bool {
-		return e.Event == "given_up" && e.Node == victim.ID
-	})
-	require.NoError(t, err)
+	await(t, c, mark, "given_up", victim.ID)
 	log, err := os.ReadFile(filepath.Join(victim.Dir, "node.log"))
 	require.NoError(t, err)
 	require.Contains(t, string(log), "if that is a mistake, start it with the right one")
-	_, errs, code := lockstep(t, "kv", "put", "a", "b", "--endpoint", endpoints(c))
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "kv", "put", "a", "b", "--endpoint", endpoints(c))
 
 	// The two that are left are a majority: the next start serves with them.
-	_, errs, code = lockstep(t, "down", "--dir", c.Dir)
-	require.Zero(t, code, errs)
-	again := start(t, testcluster.Options{Nodes: 3, Dir: c.Dir, Ports: c.Ports})
-	_, err = again.Await(within(t), 0, func(e testcluster.Event) bool {
-		return e.Event == "given_up" && e.Node == victim.ID
-	})
-	require.NoError(t, err)
+	mustRun(t, binary, "down", "--dir", c.Dir)
+	again := start(t, testcluster.Options{Nodes: 3, Dir: c.Dir, Ports: c.Ports, Env: env})
+	await(t, again, 0, "given_up", victim.ID)
 	for _, n := range again.Nodes() {
 		if n.ID != victim.ID {
-			out, errs, code := lockstep(t, "kv", "get", "a", "--endpoint", n.GRPC)
-			require.Zero(t, code, errs)
-			require.Equal(t, "b", out)
+			require.Equal(t, "b", mustRun(t, binary, "kv", "get", "a", "--endpoint", n.GRPC))
 		}
 	}
 }
@@ -366,28 +264,21 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 // What the configuration file says has to happen: the store that this project follows ignored the
 // data directory and the listen host without a word.
 func TestTheConfigurationFileTakesEffect(t *testing.T) {
-	long(t)
+	t.Parallel()
 	ports, err := testcluster.FreePorts(1)
 	require.NoError(t, err)
 	dir := t.TempDir()
 	data := filepath.Join(dir, "elsewhere", "data")
-	file := filepath.Join(dir, "lockstep.yaml")
-	address := func(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
-	require.NoError(t, os.WriteFile(file, []byte("cluster: filed\nnode: 7\ndata-dir: "+data+
+	address := process.Loopback
+	file := writeFile(t, dir, "lockstep.yaml", "cluster: filed\nnode: 7\ndata-dir: "+data+
 		"\nhttp-address: "+address(ports.HTTP)+"\ngrpc-address: "+address(ports.GRPC)+"\npeer-address: "+
-		address(ports.Peer)+"\nadmin-address: \"\"\nlog: {format: json}\nkv: {value-bytes-max: 8}\n"), 0o600))
+		address(ports.Peer)+"\nadmin-address: \"\"\nlog: {format: json}\nkv: {value-bytes-max: 8}\n")
 	var log bytes.Buffer
 	node := exec.Command(binary, "serve", "--config", file)
 	node.Stderr = &log
 	require.NoError(t, node.Start())
-	eventually(t, "it is ready", func() bool {
-		r, err := http.Get("http://" + address(ports.HTTP) + "/readyz")
-		if err != nil {
-			return false
-		}
-		r.Body.Close()
-		return r.StatusCode == http.StatusOK
-	})
+	t.Cleanup(func() { _ = node.Process.Kill() }) // it has exited, unless the test failed
+	eventually(t, "it is ready", func() bool { return isOK("http://" + address(ports.HTTP) + "/readyz") })
 	require.DirExists(t, data)
 	out, errs, code := lockstep(t, "status", "--json", "--endpoint", address(ports.GRPC))
 	require.Zero(t, code, errs)
@@ -410,7 +301,7 @@ func TestTheConfigurationFileTakesEffect(t *testing.T) {
 
 // What `up` prints to be copied works as it stands, and so does the text around it.
 func TestUpForPeople(t *testing.T) {
-	long(t)
+	t.Parallel()
 	ports, err := testcluster.FreePorts(3)
 	require.NoError(t, err)
 	up := exec.Command(binary, append([]string{"up", "--dir", filepath.Join(t.TempDir(), "data")}, ports.Args()...)...)
@@ -426,11 +317,14 @@ func TestUpForPeople(t *testing.T) {
 	require.Regexp(t, `(?m)^1 +(leader|follower) +\d+ +http://127.0.0.1:`+strconv.Itoa(ports.HTTP), text)
 	require.Equal(t, 1, strings.Count(text, "kill -9 "))
 	require.Len(t, tryLines(text), 4)
+	if _, err := exec.LookPath("curl"); err != nil || testing.Short() { // the line that writes is skipped
+		mustRun(t, binary, "kv", "put", "greeting", "hello", "--endpoint", process.Loopback(ports.GRPC))
+	}
 	for _, line := range tryLines(text) {
 		program := strings.Fields(line)[0]
 		t.Run(filepath.Base(program)+"-"+strings.Fields(line)[1], func(t *testing.T) {
-			if _, err := exec.LookPath(program); err != nil {
-				t.Skipf("%s is not installed; install it to run the example that uses it", program)
+			if program == "curl" {
+				needs(t, program)
 			}
 			answer, err := exec.CommandContext(within(t), "/bin/sh", "-c", line).CombinedOutput()
 			require.NoError(t, err, string(answer))

@@ -18,6 +18,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -38,12 +39,6 @@ func findEtcdPrograms(t *testing.T) etcdPrograms {
 		}
 	}
 	return p
-}
-
-func runProgram(t *testing.T, program string, args ...string) {
-	t.Helper()
-	out, err := exec.CommandContext(within(t), program, args...).CombinedOutput()
-	require.NoError(t, err, "%s", out)
 }
 
 // etcdServers are the processes of a cluster of either store, and a client of the first.
@@ -167,7 +162,8 @@ func (s *etcdServers) requireMoved(t *testing.T, before etcdState) {
 // Data moves from etcd to three nodes and back, twice. The second time it comes from the data
 // directory of a stopped member.
 func TestMovingFromEtcdAndBack(t *testing.T) {
-	long(t)
+	t.Parallel()
+	short.Skip(t, "needs etcd")
 	programs, dir := findEtcdPrograms(t), t.TempDir()
 	path := func(format string, args ...any) string { return filepath.Join(dir, fmt.Sprintf(format, args...)) }
 	first, err := process.FreePorts(2 + 3*4)
@@ -208,12 +204,12 @@ func TestMovingFromEtcdAndBack(t *testing.T) {
 		require.Contains(t, errs, "etcd is running on it")
 		if round == 0 {
 			file = path("snapshot.db")
-			runProgram(t, programs.etcdctl, "--endpoints", etcd.address, "snapshot", "save", file)
+			mustRun(t, programs.etcdctl, "--endpoints", etcd.address, "snapshot", "save", file)
 		}
 		etcd.stop(syscall.SIGTERM)
 		var lines [][]string
 		for node := 1; node <= 3; node++ {
-			runProgram(t, binary, append([]string{"restore", file}, settings(round, node)...)...)
+			mustRun(t, binary, append([]string{"restore", file}, settings(round, node)...)...)
 			lines = append(lines, append([]string{binary, "serve"}, settings(round, node)...))
 		}
 		nodes := startEtcdServers(t, address(1, 3), lines...)
@@ -222,11 +218,11 @@ func TestMovingFromEtcdAndBack(t *testing.T) {
 		nodes.write(t, fmt.Sprint("lockstep", round))
 		before = nodes.state(t)
 		backup, exported := path("backup-%d", round), path("exported-%d.db", round)
-		runProgram(t, binary, "backup", backup, "--endpoint", address(1, 2))
+		mustRun(t, binary, "backup", backup, "--endpoint", address(1, 2))
 		nodes.stop(syscall.SIGKILL)
-		runProgram(t, binary, "export", "etcd", backup, exported)
-		runProgram(t, programs.etcdutl, "snapshot", "status", exported)
-		runProgram(t, programs.etcdutl, append([]string{"snapshot", "restore", exported}, member(round+1)...)...)
+		mustRun(t, binary, "export", "etcd", backup, exported)
+		mustRun(t, programs.etcdutl, "snapshot", "status", exported)
+		mustRun(t, programs.etcdutl, append([]string{"snapshot", "restore", exported}, member(round+1)...)...)
 		etcd = startEtcd(round + 1)
 		etcd.requireMoved(t, before)
 	}

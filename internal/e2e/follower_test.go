@@ -17,11 +17,9 @@ import (
 // knows only one node of it, which does not lead.
 func securedReader(t *testing.T) *reader {
 	t.Helper()
-	long(t)
+	needs(t, "bash", "curl")
 	list := filepath.Join(t.TempDir(), "access.yaml")
-	token, errs, code := lockstep(t, "token", "ops", "--role", "admin", "--file", list)
-	require.Zero(t, code, errs)
-	token = strings.TrimSpace(token)
+	token := strings.TrimSpace(mustRun(t, binary, "token", "ops", "--role", "admin", "--file", list))
 	secret := "LOCKSTEP_TOKEN=" + token
 	c := start(t, testcluster.Options{
 		Nodes: 3, Args: []string{"--tls"}, Env: append([]string{"LOCKSTEP_SERVER_ACCESS_FILE=" + list, secret},
@@ -39,8 +37,7 @@ func securedReader(t *testing.T) *reader {
 		r.numbers["http://127.0.0.1:"+port] = "https://" + follower.HTTP
 	}
 	r.numbers["grpcurl -plaintext"] = "grpcurl -cacert " + authorities + ` -H "Authorization: Bearer $LOCKSTEP_TOKEN"`
-	require.NoError(t, os.WriteFile(filepath.Join(r.path, ".curlrc"),
-		[]byte("cacert = "+authorities+"\nheader = \"Authorization: Bearer "+token+"\"\n"), 0o600))
+	writeFile(t, r.path, ".curlrc", "cacert = "+authorities+"\nheader = \"Authorization: Bearer "+token+"\"\n")
 	require.NoError(t, os.Symlink(filepath.Dir(authorities), filepath.Join(r.path, "certs")))
 	return r
 }
@@ -48,21 +45,14 @@ func securedReader(t *testing.T) *reader {
 // program runs a program, and returns what it printed.
 func (r *reader) program(t *testing.T, input string, args ...string) string {
 	t.Helper()
-	if _, err := exec.LookPath(args[0]); err != nil {
-		t.Skipf("%s is not installed; install it to run this example", args[0])
-	}
 	c := exec.CommandContext(within(t), args[0], args[1:]...)
 	c.Dir, c.Env, c.Stdin = r.path, append(os.Environ(), r.env...), strings.NewReader(input)
-	out, err := c.Output()
-	if failed, ok := err.(*exec.ExitError); ok {
-		t.Fatalf("%v: %s%s", err, out, failed.Stderr)
-	}
-	require.NoError(t, err)
-	return string(out)
+	return output(t, c)
 }
 
 // Whichever node a client knows, and with TLS and a token, the examples work.
 func TestTheExamplesWorkThroughAFollower(t *testing.T) {
+	t.Parallel()
 	r := securedReader(t)
 	for page, before := range map[string]string{
 		"README.md": "del greeting", "docs/api.md": "del greeting", "docs/security.md": "put greeting hello",
@@ -84,6 +74,7 @@ func TestTheExamplesWorkThroughAFollower(t *testing.T) {
 	t.Run("python", func(t *testing.T) { r.pythonDriver(t) })
 	for _, args := range [][]string{{"python3", "clients.py"}, {"node", "clients.mjs"}} {
 		t.Run(args[1], func(t *testing.T) {
+			needs(t, args[0])
 			file, err := filepath.Abs(filepath.Join("testdata", args[1]))
 			require.NoError(t, err)
 			require.Equal(t, "done\n", r.program(t, "", args[0], file, "https://"+r.nodes[0].HTTP))
@@ -135,6 +126,7 @@ func (r *reader) goClient(t *testing.T) {
 	for _, b := range goBlock.FindAllStringSubmatch(document(t, "docs/locks.md"), -1) {
 		locks[1] += b[1]
 	}
+	require.NotEmpty(t, locks[1])
 	blocks = append(blocks, locks)
 	var body strings.Builder
 	body.WriteString(blocks[0][1])
@@ -144,11 +136,8 @@ func (r *reader) goClient(t *testing.T) {
 	text := strings.ReplaceAll(body.String(), "client.Config{",
 		`client.Config{TLS: secured, Token: os.Getenv("LOCKSTEP_TOKEN"), `)
 	dir := t.TempDir()
-	file := filepath.Join(dir, "main.go")
-	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(goProgram, "BLOCKS", r.mine(text), 1)), 0o600))
-	built, err := exec.CommandContext(within(t), "go", "build", "-o", filepath.Join(dir, "example"),
-		file).CombinedOutput()
-	require.NoError(t, err, "%s", built)
+	file := writeFile(t, dir, "main.go", strings.Replace(goProgram, "BLOCKS", r.mine(text), 1))
+	output(t, exec.CommandContext(t.Context(), "go", "build", "-o", filepath.Join(dir, "example"), file))
 	r.program(t, "", filepath.Join(dir, "example"))
 }
 
@@ -167,12 +156,12 @@ exec(open(sys.argv[0]).read())
 `
 
 func (r *reader) pythonDriver(t *testing.T) {
+	needs(t, "python3")
 	blocks := blockForm.FindAllStringSubmatch(document(t, "docs/chaos-other-stores.md"), -1)
 	i := slices.IndexFunc(blocks, func(b []string) bool { return b[1] == "python" })
 	require.GreaterOrEqual(t, i, 0)
-	for name, text := range map[string]string{"secured.py": securedPython, "driver.py": blocks[i][2]} {
-		require.NoError(t, os.WriteFile(filepath.Join(r.path, name), []byte(text), 0o600))
-	}
+	writeFile(t, r.path, "secured.py", securedPython)
+	writeFile(t, r.path, "driver.py", blocks[i][2])
 	out := r.program(t, `{"id":1,"kind":"put","key":"a","value":"v"}
 {"id":2,"kind":"get","key":"a"}
 {"id":3,"kind":"delete","key":"a"}

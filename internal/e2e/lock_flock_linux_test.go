@@ -31,19 +31,10 @@ sleep 0.5; echo "received $n" | tee received`,
 // does so only if that lock is free.
 func lockShell(t *testing.T, c *testcluster.Cluster, wrapper string, args ...string) *exec.Cmd {
 	t.Helper()
-	for _, program := range []string{"bash", wrapper} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed", program)
-		}
-	}
 	shell := exec.CommandContext(within(t), "bash", append([]string{"--norc"}, args...)...)
 	shell.Dir = t.TempDir()
 	for name, text := range lockScripts {
-		// a child with the file open for writing would keep it from running
-		syscall.ForkLock.RLock()
-		err := os.WriteFile(filepath.Join(shell.Dir, name), []byte(text+"\n"), 0o700)
-		syscall.ForkLock.RUnlock()
-		require.NoError(t, err)
+		writeFile(t, shell.Dir, name, text+"\n")
 	}
 	name := t.Name()
 	lock, try := "flock lockfile", "flock -n lockfile"
@@ -158,6 +149,8 @@ var flockTerminalProbes = []terminalProbe{
 
 // Every probe has the same result under flock(1) and under `lockstep lock`.
 func TestACommandRunsAsUnderFlock(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "flock")
 	c := start(t, testcluster.Options{Nodes: 1})
 	for _, wrapper := range []string{"flock", binary} {
 		run := func(name string, probe func(*testing.T, *testcluster.Cluster, string)) {
@@ -188,6 +181,8 @@ PATIENT="$LOCKSTEP lock $NAME --grace 2m --"
 
 // What `lockstep lock` does beyond flock(1).
 func TestALockEndsTheProcessesOfItsCommand(t *testing.T) {
+	t.Parallel()
+	needs(t, "bash", "setsid", "timeout")
 	c := start(t, testcluster.Options{Nodes: 1})
 	for _, p := range []scriptProbe{
 		{"forwarded-signals", `set -m; for s in INT TERM HUP QUIT USR1 USR2 ALRM ABRT; do

@@ -64,6 +64,7 @@ func exists(file string) func() bool {
 
 // This covers the command's exit code, environment and signals, and a lock that is not free.
 func TestACommandRunsUnderALock(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()
 	out, errs, code := lockstepIn(t, env, "from stdin", "lock", "jobs", "--", "sh",
@@ -120,7 +121,8 @@ func TestACommandRunsUnderALock(t *testing.T) {
 // A holder that is killed takes its command along, and the next one gets the lock. The killed
 // leader of the cluster ends no lock.
 func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
-	c := start(t, testcluster.Options{Nodes: 3})
+	t.Parallel()
+	c := start(t, testcluster.Options{Nodes: 3, Env: steady})
 	env, dir := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, t.TempDir()
 	first, second := filepath.Join(dir, "first"), filepath.Join(dir, "second")
 	const ttl = 15 * time.Second
@@ -135,7 +137,10 @@ func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 	before, err := recipes.Leader(within(t), cl, "jobs")
 	require.NoError(t, err)
 	require.NoError(t, c.Kill(c.Leader()))
-	time.Sleep(ttl + ttl/2) // only time shows that it is renewed
+	// Unless it is renewed, the holder's lease expires before one with the same TTL that begins now.
+	mustRun(t, binary, "kv", "put", "later", "v", "--ttl", ttl.String(), "--endpoint", endpoints(c))
+	require.Contains(t, mustRun(t, binary, "kv", "watch", "--key", "later", "--revision", "1", "--limit", "2",
+		"--endpoint", endpoints(c)), "delete")
 	now, err := recipes.Leader(within(t), cl, "jobs")
 	require.NoError(t, err)
 	require.Equal(t, before.Key, now.Key, "the lock outlives the leader: %s", &holder.errs)
@@ -152,6 +157,7 @@ func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 
 // No node responds: the command is ended when its lock is lost.
 func TestACommandEndsWithItsLock(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 1, Args: []string{"--no-restart"}})
 	begun := filepath.Join(t.TempDir(), "begun")
 	l := startLocker(t, []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, "jobs", "--ttl", "2s", "--grace", "100ms",
@@ -167,6 +173,7 @@ func TestACommandEndsWithItsLock(t *testing.T) {
 // One client waits before the outage, and one starts during it. The outage is longer than their
 // TTL and their --timeout. Those with a limit report it as an outage, and not as a busy lock.
 func TestWaitingForALockOutlastsAnOutage(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 1, Args: []string{"--no-restart"}})
 	env, begun := []string{"LOCKSTEP_ENDPOINTS=" + endpoints(c)}, filepath.Join(t.TempDir(), "begun")
 	holder := startLocker(t, env, "jobs", "--ttl", "10m", "--", "sh", "-c", `touch "$0"; exec sleep 600`, begun)

@@ -3,6 +3,7 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"os"
@@ -28,19 +29,14 @@ import (
 // real Prometheus is asked everything that the dashboard and the alerts ask, about a real cluster
 // that has something to do.
 func TestDashboardAndAlertsFindTheirData(t *testing.T) {
-	long(t)
-	if _, err := exec.LookPath("prometheus"); err != nil {
-		t.Skip("prometheus is not installed; install it (Debian's package has that name) to ask it the dashboard's queries")
-	}
+	t.Parallel()
+	needs(t, "prometheus")
 	c := start(t, testcluster.Options{Nodes: 5, Env: []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50"}})
 	keepBusy(t, c)
-	_, errs, code := lockstep(t, "lease", "grant", "10m", "--endpoint", endpoints(c), "--timeout", "1m")
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "lease", "grant", "10m", "--endpoint", endpoints(c), "--timeout", "1m")
 	p := startPrometheus(t, c)
 	queries := dashboardQueries(t)
-	for alert, query := range p.alertQueries(t) {
-		queries[alert] = query
-	}
+	maps.Copy(queries, p.alertQueries(t))
 	require.Greater(t, len(queries), 40)
 	queries["all nodes are scraped"] = `sum(up{job="lockstep"}) == 5`
 	for deadline := time.Now().Add(waitTimeout); ; time.Sleep(time.Second) {

@@ -23,6 +23,7 @@ import (
 // TestOperations follows docs/operations.md: a cluster is inspected, upgraded and backed up, loses
 // a disk, gains and loses a fourth node, loses its majority, and is restored.
 func TestOperations(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	for node := 1; node <= 3; node++ {
 		s.configure(node, "")
@@ -78,15 +79,11 @@ type site struct {
 }
 
 func newSite(t *testing.T) *site {
-	if _, err := exec.LookPath("bash"); err != nil {
-		t.Skip("bash is not installed; install it to run the commands of docs/operations.md")
-	}
+	needs(t, "bash")
 	s := &site{T: t, followed: map[string]bool{}, workstation: t.TempDir()}
 	// The page's blocks are indented, because they belong to the items of lists.
 	page := regexp.MustCompile(`(?m)^   `).ReplaceAllString(document(t, "docs/operations.md"), "")
-	path := filepath.Join(s.workstation, "operations.md")
-	require.NoError(t, os.WriteFile(path, []byte(page), 0o600))
-	s.steps = walkthrough.Read(t, path)
+	s.steps = walkthrough.Read(t, writeFile(t, s.workstation, "operations.md", page))
 
 	free, err := testcluster.FreePorts(len(s.machines))
 	require.NoError(t, err)
@@ -123,8 +120,7 @@ peers:
 			`  - {node: %[1]d, peer: "10.0.0.%[1]d:16801", http: "10.0.0.%[1]d:8081", grpc: "10.0.0.%[1]d:9081"}`+"\n",
 			peer)
 	}
-	path := filepath.Join(s.machines[node-1], "lockstep.yaml")
-	require.NoError(s, os.WriteFile(path, []byte(s.localize.Replace(text)), 0o600))
+	writeFile(s.T, s.machines[node-1], "lockstep.yaml", s.localize.Replace(text))
 }
 
 // nodeStates matches what a node's row in `lockstep status` may change to at any time.

@@ -22,29 +22,18 @@ const continuedShell = `set -o pipefail
 	eval "$2"
 ) 2>&1 | sed '/^\[[#.]*\] /d'`
 
-const renewPlantABug = `If the simulator now generates other plans, the first failing seed may not show what the page
-explains: a failure of the check "read" at the leader before the last one. Then give --from in step 3
-of the page a value above that seed. The numbers on the page need not match.`
+// seedsFailure matches the check that the reader's own seed fails, with its message. Which check
+// notices the bug first depends on the plan generator, so only the saved plan must fail as shown.
+var seedsFailure = regexp.MustCompile(`(?m)^(seed \d+ failed:|the shrunk plan fails:) read\n.*\n`)
 
-// TestPlantABug runs the walkthrough. Its clone is one of the working tree. It builds with
-// -trimpath, so the build cache serves every package that does not depend on the bug.
+// TestPlantABug runs the walkthrough. Its clone is one of the working tree. The build cache serves
+// every package that does not depend on the bug.
 func TestPlantABug(t *testing.T) {
-	long(t)
-	for _, program := range []string{"bash", "git", "make"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("the walkthrough needs %s", program)
-		}
-	}
-	defer func() {
-		if t.Failed() {
-			t.Log(renewPlantABug)
-		}
-	}()
+	t.Parallel()
+	needs(t, "bash", "git", "make")
 	dir := t.TempDir()
-	origin, state := filepath.Join(dir, "origin"), filepath.Join(dir, "state")
-	require.NoError(t, os.WriteFile(state, nil, 0o600))
-	env := append(os.Environ(), "GOPROXY=off", "GOWORK=off", "GOFLAGS="+os.Getenv("GOFLAGS")+" -vet=off",
-		"GOMAXPROCS=2", "MAKEFLAGS=", "MAKELEVEL=",
+	origin, state := filepath.Join(dir, "origin"), writeFile(t, dir, "state", "")
+	env := append(os.Environ(), "GOPROXY=off", "GOWORK=off", "GOMAXPROCS=2", "MAKEFLAGS=", "MAKELEVEL=",
 		"GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_COUNT=1",
 		"GIT_CONFIG_KEY_0=url."+origin+".insteadOf", "GIT_CONFIG_VALUE_0=https://github.com/lockstepdb/lockstep")
 	for _, args := range []string{
@@ -53,12 +42,12 @@ func TestPlantABug(t *testing.T) {
 	} {
 		git := exec.CommandContext(t.Context(), "git", strings.Fields(args)...)
 		git.Dir, git.Env = "../..", append([]string{"GIT_DIR=" + origin, "GIT_WORK_TREE=."}, env...)
-		out, err := git.CombinedOutput()
-		require.NoError(t, err, "%s", out)
+		output(t, git)
 	}
 
 	var printed strings.Builder
 	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/plant-a-bug.md") {
+		step.Output = seedsFailure.ReplaceAllString(step.Output, "$1 …\n…\n")
 		shell := exec.CommandContext(t.Context(), "bash", "-c", continuedShell, "bash", state, step.Script)
 		shell.Dir, shell.Env = dir, env
 		out := step.Run(t, shell)
@@ -73,7 +62,5 @@ func TestPlantABug(t *testing.T) {
 	require.NotEqual(t, m[1], m[2])
 
 	// The optional second bug would cost another build, so only its edit is checked.
-	source, err := os.ReadFile("../../cluster/append.go")
-	require.NoError(t, err)
-	require.Equal(t, 1, strings.Count(string(source), "Sync: true"), "the edit of step 8 must fit")
+	require.Equal(t, 1, strings.Count(document(t, "cluster/append.go"), "Sync: true"), "the edit of step 8 must fit")
 }

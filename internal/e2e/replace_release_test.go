@@ -13,12 +13,10 @@ import (
 // A node can't be replaced under its number while a member runs the second release, and that member
 // must survive the attempt. After its upgrade, only the command switches the version.
 func TestReplacementWaitsForAMemberOfTheSecondRelease(t *testing.T) {
-	long(t)
-	m := newMixed(t)
+	t.Parallel()
+	old, m := buildRelease(t, secondRelease), newMixed(t)
 	// A cluster that this build has founded would switch by itself once all members are upgraded.
-	for id, old := 1, buildRelease(t, secondRelease); id <= 3; id++ {
-		m.run(id, old)
-	}
+	m.runAll(old)
 	m.put(3, "k", "v")
 	m.has("k", "v", 1, 2, 3)
 	m.stop(2)
@@ -43,7 +41,6 @@ func TestReplacementWaitsForAMemberOfTheSecondRelease(t *testing.T) {
 	m.stop(1)
 	m.run(1, binary)
 	says("to switch and replace")
-	_, errs, code = lockstep(t, "member", "replace", "3", "--endpoint", m.grpc(2), "--timeout", "30s")
-	require.Zero(t, code, errs)
+	mustRun(t, binary, "member", "replace", "3", "--endpoint", m.grpc(2), "--timeout", "30s")
 	m.has("k", "w", 1, 2, 3)
 }

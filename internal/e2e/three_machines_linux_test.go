@@ -22,11 +22,12 @@ const threeMachinesPage = "docs/walkthroughs/three-machines.md"
 // The walkthrough runs as printed, on a workstation and three machines that are namespaces. The
 // programs in testdata/machines replace ssh, scp, sudo and systemctl.
 func TestThreeMachines(t *testing.T) {
+	t.Parallel()
 	w := newWorkstation(t)
 	for i := 1; i <= 3; i++ {
 		w.addMachine(fmt.Sprint("10.0.0.", i))
 	}
-	role := regexp.MustCompile(`\b(leader|follower)\b`)
+	role, madeMistakes := regexp.MustCompile(`\b(leader|follower)\b`), false
 	for _, step := range walkthrough.Read(t, filepath.Join("..", "..", threeMachinesPage)) {
 		if strings.HasSuffix(step.Script, "lockstep status\n") {
 			// The page's pause may be too short on a loaded machine. Any node may win an election.
@@ -37,8 +38,10 @@ func TestThreeMachines(t *testing.T) {
 		if strings.Contains(step.Script, "/ui/") {
 			w.checkPages()
 			w.makeMistakes()
+			madeMistakes = true
 		}
 	}
+	require.True(t, madeMistakes, "no step of the page names the key browser")
 }
 
 // workstation is the reader's machine: a network namespace with the bridge to the other machines.
@@ -50,31 +53,22 @@ type workstation struct {
 }
 
 func newWorkstation(t *testing.T) *workstation {
-	long(t)
+	needs(t, "bash", "curl", "ip", "nsenter", "setpriv", "groupadd")
 	if os.Getuid() != 0 {
 		t.Skip("the machines are namespaces, which need root; run the test as root")
 	}
-	for _, program := range []string{"bash", "curl", "ip", "nsenter", "setpriv", "groupadd"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed; install it to run %s", program, threeMachinesPage)
-		}
-	}
-	root, err := filepath.Abs("../..")
-	require.NoError(t, err)
 	// The go command would look for these in the new home directory.
-	goEnv, err := exec.Command("go", "env", "GOCACHE", "GOMODCACHE", "GOENV").Output()
-	require.NoError(t, err)
-	paths := strings.Split(string(goEnv), "\n")
+	paths := strings.Split(mustRun(t, "go", "env", "GOCACHE", "GOMODCACHE", "GOENV"), "\n")
 	w := &workstation{T: t, dir: t.TempDir()}
 	w.env = append(os.Environ(), "GOCACHE="+paths[0], "GOMODCACHE="+paths[1], "GOENV="+paths[2],
 		"HOME="+filepath.Join(w.dir, "home"), "MACHINES="+w.dir, "no_proxy=*", "NO_PROXY=*",
-		"PATH="+filepath.Join(root, "internal/e2e/testdata/machines")+":"+os.Getenv("PATH"))
+		"PATH="+filepath.Join(root(t), "internal/e2e/testdata/machines")+":"+os.Getenv("PATH"))
 	w.env = append(w.env, steady...)
 	w.pid = w.startNamespaces(syscall.CLONE_NEWNET, `mkdir "$HOME"
 		ip link set lo up
 		ip link add lan up type bridge
 		ip address add 10.0.0.4/24 dev lan`)
-	require.NoError(t, os.WriteFile(filepath.Join(w.dir, "shell"), fmt.Appendf(nil, "cd %q\n", root), 0o600))
+	writeFile(t, w.dir, "shell", fmt.Sprintf("cd %q\n", root(t)))
 	return w
 }
 

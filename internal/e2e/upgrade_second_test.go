@@ -23,14 +23,12 @@ const secondRelease = "c84084d7b1b0eb18de80c7022b7b3b870d228a56"
 // A cluster of the second release is upgraded node by node, taken back, and upgraded again, while
 // clients use transactions, a watch and leases. Only an explicit command ends the way back.
 func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
-	long(t)
+	t.Parallel()
 	old := buildRelease(t, secondRelease)
 	m := newMixed(t)
 	// A node that was down for a moment needs a snapshot, which the other release may have written.
 	m.env = []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=20", "LOCKSTEP_RAFT_TAIL_ENTRIES=2"}
-	for id := 1; id <= 3; id++ {
-		m.run(id, old)
-	}
+	m.runAll(old)
 	m.put(1, "before", "1")
 	leases := startLeases(t, m)
 	watched := startWatch(t, leases.client)
@@ -117,22 +115,21 @@ func TestUpgradeFromTheSecondReleaseUnderLoad(t *testing.T) {
 
 // Links between all three releases, in both of today's settings.
 func TestAllReleasesShareACluster(t *testing.T) {
-	long(t)
+	t.Parallel()
 	first, second := buildRelease(t, firstRelease), buildRelease(t, secondRelease)
 	for _, secured := range []bool{false, true} {
 		t.Run(fmt.Sprint("TLS ", secured), func(t *testing.T) {
-			dir := filepath.Join(t.TempDir(), "certs")
+			t.Parallel()
+			m, dir := newMixed(t), filepath.Join(t.TempDir(), "certs")
 			tls := func(id int) []string { return nil }
 			if secured {
-				_, errs, code := lockstep(t, "certs", "--dir", dir)
-				require.Zero(t, code, errs)
-				t.Setenv("LOCKSTEP_TLS_CA", filepath.Join(dir, "ca.pem")) // for nodes and commands
+				mustRun(t, binary, "certs", "--dir", dir)
+				m.env = []string{"LOCKSTEP_TLS_CA=" + filepath.Join(dir, "ca.pem")}
 				tls = func(id int) []string {
 					return []string{fmt.Sprintf("LOCKSTEP_TLS_CERTIFICATE=%s/node-%d.pem", dir, id),
 						fmt.Sprintf("LOCKSTEP_TLS_KEY=%s/node-%d-key.pem", dir, id)}
 				}
 			}
-			m := newMixed(t)
 			m.run(1, first, tls(1)...)
 			m.run(2, second, tls(2)...)
 			for _, transport := range []string{"grpc", "direct"} {

@@ -4,10 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -23,39 +19,6 @@ import (
 // firstRelease is the last commit before the store kept versions and had transactions. Clusters of
 // it must be upgraded without a pause.
 const firstRelease = "dab7e6b07db07c40861f6fe3dcdf8b9c0bbb087e"
-
-// releases are the binaries of earlier commits that were built so far. Tests take turns.
-var releases = map[string]string{}
-
-// buildRelease builds a commit from the repository's own history, once for all tests.
-func buildRelease(t *testing.T, commit string) string {
-	if releases[commit] != "" {
-		return releases[commit]
-	}
-	dir := t.TempDir()
-	git := func(args ...string) ([]byte, error) {
-		c := exec.CommandContext(within(t), "git", args...)
-		c.Dir = filepath.Join("..", "..")
-		return c.CombinedOutput()
-	}
-	if out, err := git("cat-file", "-e", commit+"^{commit}"); err != nil {
-		t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); "+
-			"a full clone has it: git fetch --unshallow", commit, err, out)
-	}
-	archive := filepath.Join(dir, "source.tar")
-	out, err := git("archive", "--output", archive, commit)
-	require.NoError(t, err, string(out))
-	source, old := filepath.Join(dir, "source"), binary+"-"+commit[:7]
-	require.NoError(t, os.Mkdir(source, 0o755))
-	out, err = exec.CommandContext(within(t), "tar", "-xf", archive, "-C", source).CombinedOutput()
-	require.NoError(t, err, string(out))
-	build := exec.CommandContext(within(t), "go", "build", "-buildvcs=false", "-o", old, "./cmd/lockstep")
-	build.Dir = source
-	out, err = build.CombinedOutput()
-	require.NoError(t, err, string(out))
-	releases[commit] = old
-	return old
-}
 
 // load is a set of clients that write and read a few keys until they are stopped, and their
 // history.
@@ -148,30 +111,13 @@ func (l *load) end() {
 	_ = l.client.Close()
 }
 
-// replace restarts a node with another binary, and waits until it has caught up.
-func (m *mixed) replace(id int, binary string, env ...string) {
-	m.t.Helper()
-	m.stop(id)
-	m.run(id, binary, env...)
-	eventually(m.t, fmt.Sprintf("node %d is ready", id), func() bool {
-		r, err := http.Get(fmt.Sprintf("http://127.0.0.1:%d/readyz", m.ports.HTTP+id-1))
-		if err != nil {
-			return false
-		}
-		r.Body.Close()
-		return r.StatusCode == http.StatusOK
-	})
-}
-
 // A cluster of the first release is upgraded node by node while clients write and read. Until the
 // first transaction each node can go back.
 func TestUpgradeFromTheFirstReleaseUnderLoad(t *testing.T) {
-	long(t)
+	t.Parallel()
 	old := buildRelease(t, firstRelease)
 	m := newMixed(t)
-	for id := 1; id <= 3; id++ {
-		m.run(id, old)
-	}
+	m.runAll(old)
 	m.put(1, "before", "1")
 	l := startLoad(t, m.grpc(1), m.grpc(2), m.grpc(3))
 	transact := func() (errs string, code int) {

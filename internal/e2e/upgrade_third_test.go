@@ -17,15 +17,13 @@ const thirdRelease = "b95e3ba550acfc5f0255fcb8275b8f13478672f4"
 // A cluster of the third release is upgraded node by node, taken back, and upgraded again under
 // load. Whatever that release does to a directory in between, the directory must not look wrong.
 func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
-	long(t)
+	t.Parallel()
 	old := buildRelease(t, thirdRelease)
 	m := newMixed(t)
 	m.env = []string{"LOCKSTEP_RAFT_SNAPSHOT_ENTRIES=50", "LOCKSTEP_RAFT_TAIL_ENTRIES=5",
 		"LOCKSTEP_STORAGE_SEGMENT_BYTES=1MiB"}
 	dir := func(id int) string { return filepath.Join(m.dir, fmt.Sprint(id)) }
-	for id := 1; id <= 3; id++ {
-		m.run(id, old)
-	}
+	m.runAll(old)
 	marks := []string{"founded"} // keys that are written once, unlike those of the load
 	watched := startWatch(t, startLeases(t, m).client)
 	m.put(1, marks[0], "1")
@@ -82,7 +80,7 @@ func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
 	m.stop(3)
 	require.NoError(t, os.Truncate(filepath.Join(dir(3), "IDENTITY"), 40))
 	m.run(3, old, "LOCKSTEP_AUTO_REPLACE=true")
-	runRelease(t, old, "member", "replace", "3", "--endpoint", m.grpc(1))
+	mustRun(t, old, "member", "replace", "3", "--endpoint", m.grpc(1))
 	for _, name := range []string{"replaced/1/IDENTITY", "LOG-END", "PEERS"} {
 		require.FileExists(t, filepath.Join(dir(3), name))
 	}
@@ -95,10 +93,10 @@ func TestUpgradeFromTheThirdReleaseUnderLoad(t *testing.T) {
 
 	// Finally it restores a backup of the new build next to that build's files.
 	backup := filepath.Join(m.dir, "backup")
-	runRelease(t, binary, "backup", backup, "--endpoint", m.grpc(1))
+	mustRun(t, binary, "backup", backup, "--endpoint", m.grpc(1))
 	for id := 1; id <= 3; id++ {
 		loseState(id)
-		runRelease(t, old, append([]string{"restore", backup}, m.settings(id)...)...)
+		mustRun(t, old, append([]string{"restore", backup}, m.settings(id)...)...)
 		require.NoError(t, os.Truncate(m.logFile(id), 0))
 	}
 	m.run(1, binary)

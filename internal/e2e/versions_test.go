@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -13,28 +12,71 @@ import (
 	"testing"
 
 	"github.com/lockstepdb/lockstep/internal/harness/testcluster"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/sim/bugs"
 	"github.com/stretchr/testify/require"
 )
 
-// nextRelease builds this source as the next release: it writes nothing new yet, and applies one
-// version more of the log's commands. With farRelease in its environment it no longer applies those
-// of today.
-var nextRelease = sync.OnceValues(func() (string, error) {
-	dir, err := os.MkdirTemp(filepath.Dir(binary), "next")
-	if err != nil {
-		return "", err
+// builds are the binaries of other releases, by name. One is built at a time, so that the next
+// finds their common packages in the build cache.
+var builds struct {
+	sync.Mutex
+	dir   string
+	paths sync.Map
+}
+
+// buildOnce returns the binary with a name. The first call for it runs build, in an empty
+// directory.
+func buildOnce(t *testing.T, name string, build func(dir string) (binary string)) string {
+	short.Skip(t, "needs another release")
+	if _, built := builds.paths.Load(name); !built {
+		builds.Lock()
+		defer builds.Unlock()
 	}
+	path, built := builds.paths.Load(name)
+	if !built {
+		dir, err := os.MkdirTemp(builds.dir, name)
+		require.NoError(t, err)
+		path = build(dir)
+		builds.paths.Store(name, path)
+	}
+	return path.(string)
+}
+
+// buildRelease builds a commit from the repository's own history.
+func buildRelease(t *testing.T, commit string) string {
+	return buildOnce(t, commit, func(dir string) string {
+		if out, err := exec.Command("git", "cat-file", "-e", commit+"^{commit}").CombinedOutput(); err != nil {
+			t.Skipf("this copy of the repository lacks commit %.7s, whose binary is upgraded here (%v: %s); "+
+				"a full clone has it: git fetch --unshallow", commit, err, out)
+		}
+		archive := filepath.Join(t.TempDir(), "source.tar")
+		mustRun(t, "git", "-C", root(t), "archive", "--output", archive, commit, ":!*_test.go", ":!*/testdata/*")
+		mustRun(t, "tar", "-xf", archive, "-C", dir)
+		output(t, exec.CommandContext(t.Context(), "go", "build", "-C", dir, "./cmd/lockstep"))
+		return filepath.Join(dir, "lockstep")
+	})
+}
+
+// buildNextRelease builds this source as the next release: it writes nothing new yet, and applies
+// one version more of the log's commands. With farRelease in its environment it no longer applies
+// those of today.
+func buildNextRelease(t *testing.T) string {
 	const oldest = `map[bool]uint64{false: 1, true: 5}[os.Getenv("` + farRelease + `") != ""]`
-	return bugs.Build(context.Background(), bugs.Bug{Name: "the next release", Edits: []bugs.Edit{
+	next := bugs.Bug{Name: "the next release", Edits: []bugs.Edit{
 		{File: "kv/codec_batch.go", Old: "\t\"math/bits\"\n", New: "\t\"math/bits\"\n\t\"os\"\n"},
 		{File: "kv/codec_batch.go", Old: "const BatchVersion = 4\n", New: "const BatchVersion = 5\n"},
 		{File: "kv/codec_batch.go", Old: "const BatchVersionOldest = 1\n",
 			New: "var BatchVersionOldest = " + oldest + "\n"},
 		{File: "kv/codec_batch.go", Old: "if b.Version < BatchVersionOldest {",
 			New: "if uint64(b.Version) < BatchVersionOldest {"},
-	}}, dir)
-})
+	}}
+	return buildOnce(t, "next", func(dir string) string {
+		path, err := bugs.Build(t.Context(), next, dir)
+		require.NoError(t, err)
+		return path
+	})
+}
 
 const farRelease = "TEST_FAR_RELEASE"
 
@@ -43,7 +85,7 @@ type mixed struct {
 	t     *testing.T
 	ports testcluster.Ports
 	dir   string
-	env   []string // of all nodes
+	env   []string // of all nodes, and of put and has
 	nodes [3]*exec.Cmd
 }
 
@@ -54,6 +96,9 @@ func newMixed(t *testing.T) *mixed {
 	t.Cleanup(func() {
 		for id := range m.nodes {
 			m.stop(id + 1)
+			if log, err := os.ReadFile(m.logFile(id + 1)); err == nil && t.Failed() {
+				t.Logf("the end of node %d's log:\n%s", id+1, log[max(0, len(log)-4<<10):])
+			}
 		}
 	})
 	return m
@@ -68,6 +113,10 @@ func (m *mixed) log(id int) string {
 }
 
 func (m *mixed) grpc(id int) string { return fmt.Sprint("127.0.0.1:", m.ports.GRPC+id-1) }
+
+func (m *mixed) url(id int, path string) string {
+	return fmt.Sprint("http://127.0.0.1:", m.ports.HTTP+id-1, path)
+}
 
 // settings returns the flags of a node for `serve` and `restore`.
 func (m *mixed) settings(id int) []string {
@@ -94,6 +143,13 @@ func (m *mixed) run(id int, binary string, env ...string) {
 	m.nodes[id-1] = c
 }
 
+// runAll starts all nodes with one binary.
+func (m *mixed) runAll(binary string) {
+	for id := 1; id <= len(m.nodes); id++ {
+		m.run(id, binary)
+	}
+}
+
 func (m *mixed) stop(id int) {
 	c := m.nodes[id-1]
 	if c == nil || c.ProcessState != nil {
@@ -103,9 +159,22 @@ func (m *mixed) stop(id int) {
 	c.Wait()
 }
 
+// replace restarts a node with a binary, and waits until it has caught up.
+func (m *mixed) replace(id int, binary string, env ...string) {
+	m.t.Helper()
+	m.stop(id)
+	m.run(id, binary, env...)
+	m.awaitReady(id)
+}
+
+func (m *mixed) awaitReady(id int) {
+	m.t.Helper()
+	eventually(m.t, fmt.Sprintf("node %d is ready", id), func() bool { return isOK(m.url(id, "/readyz")) })
+}
+
 func (m *mixed) put(id int, key, value string) {
 	m.t.Helper()
-	_, errs, code := lockstep(m.t, "kv", "put", key, value, "--endpoint", m.grpc(id), "--timeout", "30s")
+	_, errs, code := lockstepIn(m.t, m.env, "", "kv", "put", key, value, "--endpoint", m.grpc(id), "--timeout", "30s")
 	require.Zero(m.t, code, errs)
 }
 
@@ -113,7 +182,7 @@ func (m *mixed) put(id int, key, value string) {
 func (m *mixed) has(key, value string, nodes ...int) {
 	m.t.Helper()
 	for _, id := range nodes {
-		out, errs, code := lockstep(m.t, "kv", "get", key, "--endpoint", m.grpc(id), "--timeout", "30s")
+		out, errs, code := lockstepIn(m.t, m.env, "", "kv", "get", key, "--endpoint", m.grpc(id), "--timeout", "30s")
 		require.Zero(m.t, code, errs)
 		require.Equal(m.t, value, out, "node %d", id)
 	}
@@ -122,13 +191,10 @@ func (m *mixed) has(key, value string, nodes ...int) {
 // An upgrade goes node by node, and back: the newer release writes nothing that the older one can't
 // apply.
 func TestReleasesNextToEachOtherShareACluster(t *testing.T) {
-	long(t)
-	next, err := nextRelease()
-	require.NoError(t, err)
+	t.Parallel()
+	next := buildNextRelease(t)
 	m := newMixed(t)
-	m.run(1, binary)
-	m.run(2, binary)
-	m.run(3, binary) // a founder of the next release would have the cluster switch to its version
+	m.runAll(binary) // a founder of the next release would have the cluster switch to its version
 	m.put(3, "a", "0")
 	m.stop(3)
 	m.run(3, next)
@@ -149,9 +215,8 @@ func TestReleasesNextToEachOtherShareACluster(t *testing.T) {
 // A release that has nothing in common with the others does not take part, whether it comes with an
 // empty directory or with theirs.
 func TestReleasesTooFarApartRefuseEachOther(t *testing.T) {
-	long(t)
-	next, err := nextRelease()
-	require.NoError(t, err)
+	t.Parallel()
+	next := buildNextRelease(t)
 	const far = farRelease + "=1"
 	m := newMixed(t)
 	m.run(1, binary)

@@ -13,6 +13,7 @@ import (
 // A watch begins on a new cluster, and outlives the node that serves it: each write is reported
 // once, in order.
 func TestAWatchOutlivesTheLeader(t *testing.T) {
+	t.Parallel()
 	c := start(t, testcluster.Options{Nodes: 3})
 	cl, err := client.New(client.Config{Addresses: strings.Split(endpoints(c), ",")})
 	require.NoError(t, err)
