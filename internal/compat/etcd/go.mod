@@ -1,4 +1,5 @@
-module github.com/lockstepdb/lockstep/internal/compat/etcd
+// The path omits "internal", because the changed copy of etcd's test framework imports suite/node.
+module github.com/lockstepdb/lockstep/compat/etcd
 
 go 1.26.0
 
