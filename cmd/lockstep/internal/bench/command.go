@@ -1,33 +1,18 @@
+// Package bench is the command `lockstep bench`: its help texts, and the server `bench echo`. The
+// measurements and their flags are in bench/internal/experiment.
 package bench
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"strings"
 	"text/tabwriter"
-	"time"
 
-	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/driver"
-	"github.com/lockstepdb/lockstep/bench/load"
-	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
+	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/experiment"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
-	"github.com/lockstepdb/lockstep/internal/lib/quote"
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-)
-
-const (
-	defaultDriver = "lockstep-grpc"
-	nodesMax      = 9
-	// roundsMax and connectionsMax keep a mistyped number from starting a run that takes days.
-	roundsMax      = 1000
-	connectionsMax = 1000
 )
 
 // NewCommand returns `lockstep bench` with its subcommands.
@@ -46,9 +31,10 @@ A running store keeps the keys that are written. They are new, with a prefix tha
 Drivers:
 ` + driverTable(),
 	}
-	c.AddCommand(newRunCommand(), newSweepCommand(), newCompareCommand(), newFailoverCommand(), newRestartCommand(),
-		newMemoryCommand(), newWatchCommand(), newLeasesCommand(), newKubernetesCommand(), newStallsCommand(),
-		newSizeCommand(), newEchoCommand())
+	for _, sub := range measurements {
+		c.AddCommand(newMeasurementCommand(sub))
+	}
+	c.AddCommand(newEchoCommand())
 	return c
 }
 
@@ -62,14 +48,31 @@ func driverTable() string {
 	return b.String()
 }
 
-func newRunCommand() *cobra.Command {
-	var s settings
-	c := &cobra.Command{
+// newMeasurementCommand adds flags and an action to a copy of one of measurements.
+func newMeasurementCommand(c cobra.Command) *cobra.Command {
+	f := c.Flags()
+	input.PathVar(f, new(string), "out", filepath.Join("reports", "bench"), "directory for the results")
+	cli.AddPeerTransportFlag(&c, new(string))
+	run := experiment.Define(c.Name(), f)
+	if f.Lookup("workload") != nil {
+		input.Words(f, "workload", "distribution", "arrivals")
+		input.Optional(f, "distribution")
+	}
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
+		defer stop()
+		return run(ctx, cli.ProgramName()+" bench "+c.Name(), c.OutOrStdout(), c.ErrOrStderr())
+	}
+	return &c
+}
+
+// measurements has the arguments and help texts of the subcommands that measure.
+var measurements = []cobra.Command{
+	{
 		Use:   "run [SUBJECT]",
 		Short: "Measure one store once",
 		Args:  cli.Args(0, 1),
-		Long: `Measure one store once: ` + defaultDriver +
-			` if no SUBJECT is given. By default each worker begins an operation when its last one has
+		Long: `Measure one store once: lockstep-grpc if no SUBJECT is given. By default each worker begins an operation when its last one has
 ended. With --rate or --stages operations begin on schedule, whether or not earlier ones have ended, and latency counts from the
 scheduled time.
 
@@ -80,25 +83,7 @@ history is not linearizable.`,
   lockstep bench run lockstep-stream --workload b --workers 512 --check
   lockstep bench run --stages 0-20000:30s,20000:10s --p99-max 20ms
   lockstep bench run lockstep-http@127.0.0.1:8081,127.0.0.1:8082`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runOnce) },
-	}
-	addLoadFlags(c, &s)
-	f := c.Flags()
-	f.Float64Var(&s.Rate, "rate", 0,
-		"operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
-	f.StringVar(&s.Stages, "stages", "",
-		"rates that change: RATE:TIME or FROM-TO:TIME, with commas between them; instead of --rate and --for")
-	f.DurationVar(&s.Model.Departure.At, "kill-leader-at", 0,
-		"kill the leader this long after the warm-up, and restart it 2 s later")
-	f.DurationVar(&s.P99Max, "p99-max", 0,
-		"exit with code 3 if more than 1% of the operations take longer, fail or are dropped; 0: no limit")
-	f.Float64Var(&s.ThroughputMin, "throughput-min", 0, "exit with code 3 if fewer operations are done per second")
-	return c
-}
-
-func newSweepCommand() *cobra.Command {
-	var s settings
-	c := &cobra.Command{
+	}, {
 		Use:   "sweep [SUBJECT]",
 		Short: "Find the highest rate that a store sustains",
 		Args:  cli.Args(0, 1),
@@ -110,26 +95,7 @@ can't keep its schedule, the result is "at least" the previous rate.
 It exits with code 3 if no rate passes, or if the highest is below --throughput-min.`,
 		Example: `  lockstep bench sweep --workload mixed
   lockstep bench sweep lockstep-http --p99 10ms --throughput-min 5000`,
-		RunE: func(c *cobra.Command, words []string) error {
-			if !(s.From >= bench.SweepLeast && s.From <= load.RateMax) {
-				return cli.Usagef(c, "--from %g is not from %d to %d", s.From, bench.SweepLeast, load.RateMax)
-			}
-			return runBench(c, &s, words, runSweep)
-		},
-	}
-	addLoadFlags(c, &s)
-	f := c.Flags()
-	f.DurationVar(&s.Level.P99, "p99", 50*time.Millisecond,
-		"99 of 100 operations of each kind must be done within this time")
-	f.Float64Var(&s.Level.Failures, "failures", .01, "the share of operations that may end without a result")
-	f.Float64Var(&s.From, "from", 1000, "the rate to begin with")
-	f.Float64Var(&s.ThroughputMin, "throughput-min", 0, "exit with code 3 if the highest rate is lower")
-	return c
-}
-
-func newCompareCommand() *cobra.Command {
-	var s settings
-	c := &cobra.Command{
+	}, {
 		Use:   "compare SUBJECT...",
 		Short: "Measure several stores in turns",
 		Args:  cli.Args(1, -1),
@@ -141,186 +107,89 @@ It exits with code 3 if a store is slower than the first by more than --slower-m
 		Example: `  lockstep bench compare lockstep-grpc lockstep-stream lockstep-http noop-grpc
   lockstep bench compare old=lockstep-grpc@./lockstep-1.0 new=lockstep-grpc --slower-max 0.05
   lockstep bench compare lockstep-http mine=kv-http@'sh start.sh' --workload b`,
-		RunE: func(c *cobra.Command, words []string) error { return runBench(c, &s, words, runCompare) },
-	}
-	addLoadFlags(c, &s)
-	f := c.Flags()
-	f.Float64Var(&s.Rate, "rate", 0,
-		"operations that begin each second, whatever the store does; 0: as fast as the workers get responses")
-	f.IntVar(&s.Rounds, "rounds", bench.RoundsMin,
-		fmt.Sprintf("how often each store is measured, %d or more", bench.RoundsMin))
-	f.Float64Var(&s.SlowerMax, "slower-max", 0, "exit with code 3 if a store's throughput, with --rate its p99, "+
-		"is worse than the first one's by more than this share; 0: no limit")
-	return c
-}
+	}, {
+		Use:   "failover [SUBJECT...]",
+		Short: "Measure write downtime when the leader stops or is killed",
+		Args:  cli.Args(0, -1),
+		Long: `Stop the leader of each store under load, first gracefully and then by kill -9, and measure the longest time between two acknowledged
+writes; 500 begin each second. The node restarts after 2 s, and the next round begins when all nodes serve.
 
-// addLoadFlags adds the flags that `bench run`, `sweep` and `compare` share.
-func addLoadFlags(c *cobra.Command, s *settings) {
-	addStoreFlags(c, s, 100_000)
-	f := c.Flags()
-	f.IntVar(&s.Model.Workers, "workers", 128, "clients that each do one operation after the other, without a rate")
-	f.BoolVar(&s.Check, "check", false, "record what clients see and check that it is linearizable; "+
-		"this costs the generator time, and memory afterwards")
-	input.WordVar(f, &s.Workload.Mix, "workload",
-		"put", "what clients ask for: "+strings.Join(workload.MixNames(), ", ")+"; the letters are YCSB's")
-	input.WordVar(f, (*string)(&s.Workload.Distribution), "distribution", "",
-		"how keys are chosen: uniform, zipfian, latest or hotspot (default: as the workload has it)")
-	input.Optional(f, "distribution")
-	f.DurationVar(&s.Model.For, "for", 10*time.Second, "how long each run is measured")
-	f.DurationVar(&s.Model.Warmup, "warmup", 2*time.Second, "how long each run lasts before that")
-	input.WordVar(f, (*string)(&s.Model.Arrivals), "arrivals", string(load.Poisson),
-		"how operations of a rate are spread: even or poisson")
-	f.IntVar(&s.Model.InFlight, "in-flight", 4096,
-		"maximum of operations in progress with a rate; more are dropped and counted")
-}
+It exits with code 3 if the worst round is above --stop-max or --kill-max.`,
+		Example: `  lockstep bench failover
+  lockstep bench failover lockstep-grpc etcd --rounds 20
+  lockstep bench failover --stop-max 100ms --kill-max 1s`,
+	}, {
+		Use:   "restart [SUBJECT...]",
+		Short: "Measure recovery time after all nodes are killed",
+		Args:  cli.Args(0, -1),
+		Long: `Fill each store, kill all of its nodes at once, start them together, and measure the time until a new client reads a key.
 
-// addStoreFlags adds the flags that configure the stores and their clients. keys is the default of
-// --keys.
-func addStoreFlags(c *cobra.Command, s *settings, keys int) {
-	s.Repeat = 1 // some subcommands override this with --rounds
-	f := c.Flags()
-	f.IntVar(&s.Workload.Keys, "keys", keys, "keys that are written before anything is measured")
-	f.IntVar(&s.Workload.KeyBytes, "key-bytes", 32, "size of each key")
-	f.IntVar(&s.Workload.ValueBytes, "value-bytes", 256, "size of each value")
-	f.IntVar(&s.Connections, "connections", 1, "clients that share the work, each with connections of its own")
-	f.DurationVar(&s.Timeout, "timeout", 5*time.Second, "how long an operation may take")
-	f.IntVar(&s.Nodes, "nodes", 3, "nodes of a cluster that is started")
-	cli.AddPeerTransportFlag(c, &s.PeerTransport)
-	f.Uint64Var(&s.Model.Seed, "seed", 0, "draw the operations and their times from this seed (default: a random one)")
-	input.PathVar(f, &s.Dir, "out", filepath.Join("reports", "bench"), "directory for the results")
-}
+It exits with code 3 if the worst round is above --restart-max.`,
+		Example: `  lockstep bench restart --keys 1000000
+  lockstep bench restart lockstep-grpc etcd --keys 200000`,
+	}, {
+		Use:   "memory [SUBJECT...]",
+		Short: "Measure the memory of nodes, filled and while keys are overwritten",
+		Args:  cli.Args(0, -1),
+		Long: `Fill each store, and measure the resident memory of its nodes, then again while clients
+overwrite the keys. A store that keeps the old values grows until its history reaches a limit.`,
+		Example: `  lockstep bench memory --keys 200000 --for 10m
+  lockstep bench memory lockstep-grpc etcd`,
+	}, {
+		Use:   "watch [SUBJECT...]",
+		Short: "Measure how soon watchers get changes, and what they cost others",
+		Args:  cli.Args(0, -1),
+		Long: `Measure three things of each store: writes per second alone, and with --others watchers of keys that are never written, in turns; at half
+of that rate the time from a write's acknowledgement until a watcher has it; and the time until all --watchers of one key have a write.`,
+		Example: `  lockstep bench watch
+  lockstep bench watch lockstep-grpc etcd --watchers 5000`,
+	}, {
+		Use:   "leases [SUBJECT...]",
+		Short: "Measure what live leases cost others, and their end",
+		Args:  cli.Args(0, -1),
+		Long: `Measure writes per second of each store without leases, and while --leases are held and renewed, each with a key of its own. Then they are
+no longer renewed, and the latency of writes is measured while all of them expire.`,
+		Example: `  lockstep bench leases
+  lockstep bench leases lockstep-grpc etcd --leases 10000 --ttl 5s`,
+	}, {
+		Use:   "kubernetes [SUBJECT...]",
+		Short: "Find how many Kubernetes nodes a store carries",
+		Args:  cli.Args(0, -1),
+		Long: `Send the calls of three Kubernetes API servers to each store: etcd and lockstep-etcd if no SUBJECT is given. The load grows with the
+number of Kubernetes nodes. A number passes if the p99 of writes and that of watch events are below --p99, no watch is lost, and lists and
+compactions succeed. The number doubles until it fails; then the limit is narrowed down. A number that fails is tried twice.
 
-// runBench completes and validates the settings, and calls run with a context that a signal such as
-// Ctrl-C cancels. words are the positional arguments, which name the stores to measure.
-func runBench(c *cobra.Command, s *settings, words []string, run func(context.Context, settings) error) error {
-	if err := completeSettings(c, s, words); err != nil {
-		return cli.Usage(c, err)
-	}
-	ctx, stop := cli.NotifyContext(c, cli.StopSignals()...)
-	defer stop()
-	return run(ctx, *s)
-}
+The benchmark compacts the store's history, so it refuses a running store that has keys of its own.
 
-// completeSettings fills in the settings that no flag sets directly, and validates all of them.
-// words are the positional arguments, which name the stores to measure.
-func completeSettings(c *cobra.Command, s *settings, words []string) (err error) {
-	s.Out, s.Errs, s.JSON = c.OutOrStdout(), c.ErrOrStderr(), cli.WantsJSON(c)
-	if s.Binary, err = os.Executable(); err != nil {
-		return err
-	}
-	if len(words) == 0 {
-		words = []string{defaultDriver}
-	}
-	if s.Subjects, err = parseSubjects(words); err != nil {
-		return err
-	}
-	if !c.Flags().Changed("seed") {
-		s.Model.Seed = uint64(rand.Uint32())
-	}
-	// A prefix derived from the seed protects the existing keys of an external store, and makes a
-	// history begin with absent keys.
-	s.Workload.Prefix = fmt.Sprintf("b%06x-", s.Model.Seed&0xffffff)
-	w, err := workload.New(s.Workload)
-	if err != nil {
-		return err
-	}
-	if w.Mix().Several() {
-		if err := validateMultiKeyWorkload(s); err != nil {
-			return err
-		}
-	}
-	if c.Flags().Changed("kill-leader-at") {
-		s.Model.Departure.Way = bench.Killed
-	}
-	s.Command = replayCommand(c, s, words)
-	return errors.Join(applyRateFlags(c, s), validateBounds(s))
-}
+It exits with code 3 if a store passes no trial. A search takes several minutes for each store.`,
+		Example: `  lockstep bench kubernetes
+  lockstep bench kubernetes --for 5s --from 10000 --precision 0.1
+  lockstep bench kubernetes lockstep-etcd --kubernetes-nodes 5000 --for 1m`,
+	}, {
+		Use:   "stalls [SUBJECT...]",
+		Short: "Measure put latency during backups, lists, compactions and large deletes",
+		Args:  cli.Args(0, -1),
+		Long: `Send puts, gets and deletes at a fixed rate to each store, by default lockstep-grpc, and measure the latency of the puts. Each round has
+one undisturbed run, and one run for each long operation of --during. Another client performs that operation. It repeats a backup, a list
+of all keys or a compaction after each --pause; it deletes --deleted keys only once in a run. The figures cover the entire run, including
+the pauses. Puts that fail or are dropped count as the slowest.
 
-// validateMultiKeyWorkload is called for a workload that has operations on several keys. It returns
-// an error if --check is set, or if the client of some store under test has no such operations.
-func validateMultiKeyWorkload(s *settings) error {
-	if s.Check {
-		return fmt.Errorf("--check: histories of `bench` have operations on single keys, "+
-			"and the workload %s has others; use `chaos`, which checks them", s.Workload.Mix)
-	}
-	for _, spec := range s.Subjects {
-		if !spec.Driver.Several {
-			return fmt.Errorf("the driver %s has no operations on several keys, as the workload %s needs; leave it out",
-				spec.Driver.Name, s.Workload.Mix)
-		}
-	}
-	return nil
-}
+A compaction discards the history of all keys. So for a store that is already running, you must name the operations with --during.`,
+		Example: `  lockstep bench stalls
+  lockstep bench stalls lockstep-etcd etcd --rate 3000
+  lockstep bench stalls --during delete --rate 600`,
+	}, {
+		Use:   "size [SUBJECT]",
+		Short: "Measure a large store: filling, restart, snapshot, catching up, backup and restore",
+		Args:  cli.Args(0, 1),
+		Long: `Fill a Lockstep cluster, and overwrite its keys until the history is full and a snapshot is due. Then measure a restart of all nodes, which
+has the longest log to apply; puts during a snapshot and without one; a follower that catches up from a snapshot; a backup; and a restore.
+Each step also reports its elections, and the highest memory and disk use of a node.
 
-// applyRateFlags sets the request rate from --stages or --rate. Either flag makes the load
-// open-loop: requests are sent on a schedule, without waiting for earlier responses.
-func applyRateFlags(c *cobra.Command, s *settings) (err error) {
-	if changed := c.Flags().Changed; changed("stages") {
-		if changed("rate") || changed("for") {
-			return errors.New("--stages replaces --rate and --for: omit them")
-		}
-		if s.Model.Stages, err = load.ParseStages(s.Stages); err != nil {
-			return err
-		}
-	}
-	if s.Rate != 0 {
-		s.Model = s.Model.Rate(s.Rate)
-	}
-	if len(s.Model.Stages) > 0 {
-		_, err = load.NewSchedule(s.Model.Stages, s.Model.Arrivals, 1, 0)
-	}
-	return err
-}
-
-// validateBounds checks the ranges of the flags, so that a mistake is reported before any store is
-// started.
-func validateBounds(s *settings) error {
-	m := &s.Model
-	switch {
-	case m.For <= 0 || m.Warmup < 0 || m.For+m.Warmup > load.LengthMax:
-		return fmt.Errorf("--for %v and --warmup %v: both together are above 0 and up to %v",
-			m.For, m.Warmup, load.LengthMax)
-	case m.Workers < 1 || m.Workers > load.InFlightMax:
-		return fmt.Errorf("--workers %d is not from 1 to %d", m.Workers, load.InFlightMax)
-	case m.InFlight < 1 || m.InFlight > load.InFlightMax:
-		return fmt.Errorf("--in-flight %d is not from 1 to %d", m.InFlight, load.InFlightMax)
-	case m.Arrivals != load.Even && m.Arrivals != load.Poisson:
-		return fmt.Errorf("--arrivals %s: use %s or %s", m.Arrivals, load.Even, load.Poisson)
-	case s.Connections < 1 || s.Connections > connectionsMax:
-		return fmt.Errorf("--connections %d is not from 1 to %d", s.Connections, connectionsMax)
-	case s.Nodes < 1 || s.Nodes > nodesMax:
-		return fmt.Errorf("--nodes %d is not from 1 to %d", s.Nodes, nodesMax)
-	case s.Timeout <= 0:
-		return fmt.Errorf("--timeout %v is not above 0", s.Timeout)
-	case s.Rounds != 0 && (s.Rounds < bench.RoundsMin || s.Rounds > roundsMax):
-		return fmt.Errorf("--rounds %d is not from %d to %d: fewer prove little", s.Rounds, bench.RoundsMin, roundsMax)
-	case m.Departure.At < 0 || m.Departure.At >= m.Length():
-		return fmt.Errorf("--kill-leader-at %v is not within the %v of the run", m.Departure.At, m.Length())
-	case m.Departure.Way != "" && !s.Subjects[0].hasKillableLeader():
-		return fmt.Errorf("--kill-leader-at: %s has no leader that can be killed from here; omit the flag, "+
-			"or use a store that is started here and reports its leader: lockstep-grpc, etcd", s.Subjects[0].Name)
-	case s.Repeat < 1 || s.Repeat > roundsMax:
-		return fmt.Errorf("--rounds %d is not from 1 to %d", s.Repeat, roundsMax)
-	case s.Level.P99 < 0 || s.Level.Failures < 0 || s.Level.Failures > 1:
-		return errors.New("--p99 and --failures: a time and a share from 0 to 1")
-	case s.P99Max < 0 || s.StopMax < 0 || s.KillMax < 0 || s.RestartMax < 0 || s.ThroughputMin < 0 || s.SlowerMax < 0 ||
-		s.SlowerMax >= 1:
-		return errors.New("a threshold must not be negative, and --slower-max is a share below 1")
-	}
-	return nil
-}
-
-// replayCommand returns the command line that repeats this run, including its seed. words are the
-// run's positional arguments.
-func replayCommand(c *cobra.Command, s *settings, words []string) string {
-	text := cli.ProgramName() + strings.TrimPrefix(c.CommandPath(), c.Root().Name())
-	for _, w := range words {
-		text += " " + quote.Word(w)
-	}
-	c.Flags().Visit(func(f *pflag.Flag) {
-		if f.Name != "seed" && f.Name != "json" {
-			text += " --" + f.Name + "=" + quote.Word(f.Value.String())
-		}
-	})
-	return fmt.Sprintf("%s --seed=%d", text, s.Model.Seed)
+The nodes have their default settings, and share the machine's memory equally. The command refuses a run that does not fit into memory or
+onto the disk of --out. It exits with code 1 if the number of keys or a sample of values differs after the restart or the restore.`,
+		Example: `  lockstep bench size --nodes 3 --keys 500000
+  lockstep bench size --nodes 1 --keys 20000000 --value-bytes 32
+  lockstep bench size --keys 20000 --memory-limit 512MiB`,
+	},
 }

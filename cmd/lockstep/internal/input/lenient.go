@@ -98,8 +98,15 @@ func setLeniently(v pflag.Value, text string) error {
 // validates the word.
 func WordVar(flags *pflag.FlagSet, to *string, name, defaultValue, usage string) {
 	flags.StringVar(to, name, defaultValue, usage)
-	f := flags.Lookup(name)
-	f.Value = wordValue{f.Value}
+	Words(flags, name)
+}
+
+// Words makes existing string flags parse their values as those of WordVar.
+func Words(flags *pflag.FlagSet, names ...string) {
+	for _, name := range names {
+		f := flags.Lookup(name)
+		f.Value = wordValue{f.Value}
+	}
 }
 
 // wordValue is the pflag.Value of WordVar.

@@ -1,27 +1,25 @@
-package bench
+package experiment
 
 import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"math"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/bench/driver"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/usage"
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/cluster/client"
+	"github.com/lockstepdb/lockstep/cluster/host"
 	"github.com/lockstepdb/lockstep/internal/harness/parallel"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
@@ -39,45 +37,11 @@ const (
 	afterSnapshot = 500 * time.Millisecond
 )
 
-// sizeResult is the result of `bench size`. Sizes are those of one node.
-type sizeResult struct {
-	Nodes        int        `json:"nodes"`
-	MemoryLimit  int64      `json:"memory_limit_bytes"`
-	DataBytes    int64      `json:"data_bytes"`
-	HistoryBytes int64      `json:"history_bytes"`
-	Rate         float64    `json:"rate"`
-	Steps        []sizeStep `json:"steps"`
-	// Elections counts those of all steps, except between a start of all nodes and their readiness.
-	Elections uint64 `json:"elections"`
-}
-
-// sizeStep is the result of one step of `bench size`. What does not apply to a step is 0.
-type sizeStep struct {
-	Name string        `json:"name"`
-	Took time.Duration `json:"took_ns"`
-	// Rate is in puts per second. Tenths has the rate for each tenth of the keys.
-	Rate   float64   `json:"puts_per_second,omitempty"`
-	Tenths []float64 `json:"tenths_puts_per_second,omitempty"`
-	// P99 and Max are latencies of requests. Failed counts puts that failed or were dropped, whose
-	// latency is load.Never.
-	P99    time.Duration `json:"p99_ns,omitempty"`
-	Max    time.Duration `json:"max_ns,omitempty"`
-	Failed int           `json:"failed,omitempty"`
-	// Bytes is the size of the snapshot or backup that was written, sent or read.
-	Bytes int64 `json:"bytes,omitempty"`
-	// Snapshots is how many snapshots a follower received until it had caught up.
-	Snapshots int `json:"snapshots,omitempty"`
-	// Memory and Disk are the highest resident memory and size of the files of any node.
-	Memory    int64  `json:"memory_bytes"`
-	Disk      int64  `json:"disk_bytes"`
-	Elections uint64 `json:"elections"`
-	// Caveat says why the step did not measure what its name promises.
-	Caveat string `json:"caveat,omitempty"`
-}
-
 // sizeRun is a run of `bench size` in progress.
 type sizeRun struct {
 	*testbed
+	memoryLimit, historyBytes host.Size
+
 	store  *store
 	writer *bulkWriter
 	client *client.Client
@@ -90,29 +54,16 @@ type sizeRun struct {
 	commands sync.Map
 }
 
-// runSize implements `bench size`.
-func runSize(ctx context.Context, s settings, o sizeOptions) error {
-	return s.withTestbed(ctx, func(ctx context.Context, n *testbed) error {
-		r := &sizeRun{testbed: n, store: n.subjects[0].Store.(*store)}
-		r.result = sizeResult{Nodes: s.Nodes, MemoryLimit: int64(o.memoryLimit), Rate: o.rate}
-		aborted := n.abortError(ctx, r.runSteps(ctx))
-		r.killAll() // a graceful stop would only delay the removal of the data
-		if r.client != nil {
-			r.client.Close()
-		}
-		if len(r.result.Steps) == 0 {
-			return aborted
-		}
-		return errors.Join(aborted, n.reportResults(jsonResults{Size: &r.result}, aborted, r.print))
-	})
-}
-
-func (r *sizeRun) runSteps(ctx context.Context) (err error) {
-	if r.writer, err = newBulkWriter(r.Workload); err != nil {
-		return err
+// runSteps runs all steps, and returns those that it has completed.
+func (r *sizeRun) runSteps(ctx context.Context, of *subject, _ []sizeStep) (_ []sizeStep, err error) {
+	r.store = of.store
+	defer r.closeClient()
+	defer r.killAll() // a graceful stop would only delay the removal of the data
+	if r.writer, err = newBulkWriter(r.workload); err != nil {
+		return nil, err
 	}
-	if err := r.connect(ctx); err != nil {
-		return err
+	if err := r.reconnect(ctx); err != nil {
+		return nil, err
 	}
 	for _, step := range []struct {
 		name string
@@ -121,43 +72,37 @@ func (r *sizeRun) runSteps(ctx context.Context) (err error) {
 		{"fill", r.fill}, {"overwrite", r.overwrite}, {"restart", r.restart}, {"snapshot", r.snapshot},
 		{"no snapshot", r.quiet}, {"catch up", r.catchUp}, {"backup", r.backup}, {"restore", r.restore},
 	} {
-		if step.name == "catch up" && r.Nodes < 3 {
+		if step.name == "catch up" && r.nodes < 3 {
 			continue // the cluster can't spare a node
 		}
 		s := sizeStep{Name: step.name}
 		stop := r.monitor(ctx, &s)
 		err := step.run(ctx, &s)
 		if stop(); err != nil {
-			return fmt.Errorf("%s: %w", step.name, err)
+			return r.result.Steps, fmt.Errorf("%s: %w", step.name, err)
 		}
 		s.Elections += r.newElections(ctx)
 		r.result.Steps, r.result.Elections = append(r.result.Steps, s), r.result.Elections+s.Elections
 	}
-	return nil
+	return r.result.Steps, nil
 }
 
-// connect waits until all nodes serve, and replaces the clients, which may be in their reconnect
+// reconnect waits until all nodes serve, and replaces the client, which may be in its reconnect
 // backoff after a restart. It skips the elections so far.
-func (r *sizeRun) connect(ctx context.Context) error {
+func (r *sizeRun) reconnect(ctx context.Context) (err error) {
 	if err := r.store.Await(ctx); err != nil {
 		return err
 	}
 	r.newElections(ctx)
-	old := r.subjects[0]
-	subject, err := bench.Connect(ctx, old.Options)
-	if err != nil {
-		return err
-	}
-	r.subjects[0] = subject
-	if old.Close(); r.client != nil {
+	r.closeClient()
+	r.client, err = client.New(client.Config{Addresses: r.store.grpcAddresses()})
+	return err
+}
+
+func (r *sizeRun) closeClient() {
+	if r.client != nil {
 		r.client.Close()
 	}
-	var c client.Config
-	for _, a := range r.store.Addresses() {
-		c.Addresses = append(c.Addresses, a.GRPC)
-	}
-	r.client, err = client.New(c)
-	return err
 }
 
 // newElections returns by how much the term has grown since the previous call.
@@ -172,31 +117,28 @@ func (r *sizeRun) newElections(ctx context.Context) uint64 {
 // monitor shows the progress of a step and records its peaks of memory and disk, until stop is
 // called.
 func (r *sizeRun) monitor(ctx context.Context, s *sizeStep) (stop func()) {
-	ctx, cancel := context.WithCancel(ctx)
-	var running sync.WaitGroup
 	began, before := time.Now(), r.writer.written.Load()
-	running.Go(func() {
-		for more := true; more; {
-			more = wait.For(ctx, sizePollInterval)
-			pids := r.store.Processes()
-			r.commands.Range(func(pid, _ any) bool { pids = append(pids, pid.(int)); return true })
-			for _, pid := range pids {
-				if u, err := usage.Of(pid); err == nil { // the node may be down
-					s.Memory = max(s.Memory, u.Memory)
-				}
+	sample := func() (done bool) {
+		pids := r.store.Processes()
+		r.commands.Range(func(pid, _ any) bool { pids = append(pids, pid.(int)); return true })
+		for _, pid := range pids {
+			if u, err := usage.Of(pid); err == nil { // the node may be down
+				s.Memory = max(s.Memory, u.Memory)
 			}
-			for node := 1; node <= r.Nodes; node++ {
-				s.Disk = max(s.Disk, directoryBytes(r.store.cluster.Place(node).Dir))
-			}
-			text := fmt.Sprintf("%s: %v", s.Name, time.Since(began).Truncate(time.Second))
-			if puts := r.writer.written.Load() - before; puts > 0 {
-				text += fmt.Sprintf(", %s puts", human.Thousands(puts))
-			}
-			r.line.Show(s.Name, fmt.Sprintf("%s, %s of memory, %s on disk", text, formatSize(s.Memory),
-				formatSize(s.Disk)))
 		}
-	})
-	return func() { cancel(); running.Wait() }
+		for node := 1; node <= r.nodes; node++ {
+			s.Disk = max(s.Disk, directoryBytes(r.store.cluster.Place(node).Dir))
+		}
+		text := fmt.Sprintf("%s: %v", s.Name, time.Since(began).Truncate(time.Second))
+		if puts := r.writer.written.Load() - before; puts > 0 {
+			text += fmt.Sprintf(", %s puts", human.Thousands(puts))
+		}
+		r.line.Show(s.Name, fmt.Sprintf("%s, %s of memory, %s on disk", text, formatSize(s.Memory),
+			formatSize(s.Disk)))
+		return false
+	}
+	stopPolling := whenDone(ctx, sample, nil)
+	return func() { stopPolling(); sample() }
 }
 
 // directoryBytes returns the size of the files below dir, ignoring those that vanish meanwhile.
@@ -212,16 +154,10 @@ func directoryBytes(dir string) (bytes int64) {
 	return bytes
 }
 
-// metrics returns the metrics of a node, or none if it does not respond.
-func (r *sizeRun) metrics(ctx context.Context, node int) map[string]float64 {
-	values, _ := r.store.metrics.Metrics(ctx, r.store.cluster.Place(node))
-	return values
-}
-
 // sum adds up a metric over the nodes that respond.
 func (r *sizeRun) sum(ctx context.Context, names ...string) (sum float64) {
-	for node := 1; node <= r.Nodes; node++ {
-		values := r.metrics(ctx, node)
+	for node := 1; node <= r.nodes; node++ {
+		values := r.store.metrics(ctx, node)
 		for _, name := range names {
 			sum += values[name]
 		}
@@ -231,7 +167,7 @@ func (r *sizeRun) sum(ctx context.Context, names ...string) (sum float64) {
 
 // mean returns the mean of a metric over all nodes.
 func (r *sizeRun) mean(ctx context.Context, name string) int64 {
-	return int64(r.sum(ctx, name)) / int64(r.Nodes)
+	return int64(r.sum(ctx, name)) / int64(r.nodes)
 }
 
 const (
@@ -248,7 +184,7 @@ func (r *sizeRun) write(ctx context.Context, end int64, stop *atomic.Bool, done 
 
 // fill writes each key once.
 func (r *sizeRun) fill(ctx context.Context, s *sizeStep) error {
-	keys, began := int64(r.Workload.Keys), time.Now()
+	keys, began := int64(r.workload.Keys), time.Now()
 	last, lastWritten := began, int64(0)
 	// The messages in flight complete in bursts, so the rate of only a few of them means nothing.
 	hasTenths := keys/10 >= int64(4*bulkStreams*r.writer.batch)
@@ -267,7 +203,7 @@ func (r *sizeRun) fill(ctx context.Context, s *sizeStep) error {
 // overwrite overwrites keys until the history is full, and a snapshot is being written.
 func (r *sizeRun) overwrite(ctx context.Context, s *sizeStep) error {
 	began, before := time.Now(), r.writer.written.Load()
-	item := int64(r.Workload.KeyBytes + r.Workload.ValueBytes + kv.ItemOverheadBytes)
+	item := int64(r.workload.KeyBytes + r.workload.ValueBytes + kv.ItemOverheadBytes)
 	unused := r.mean(ctx, "lockstep_kv_history_limit_bytes") - r.mean(ctx, "lockstep_kv_history_bytes")
 	err := r.write(ctx, before+unused/item, new(atomic.Bool), func(_ int64, took time.Duration) {
 		s.Max = max(s.Max, took)
@@ -334,7 +270,7 @@ func (r *sizeRun) restart(ctx context.Context, s *sizeStep) error {
 
 func (r *sizeRun) killAll() {
 	var killing sync.WaitGroup
-	for node := 1; node <= r.Nodes; node++ {
+	for node := 1; node <= r.nodes; node++ {
 		killing.Go(func() { r.store.cluster.Kill(node) })
 	}
 	killing.Wait()
@@ -343,7 +279,7 @@ func (r *sizeRun) killAll() {
 // startAll starts all nodes, and records the time from began until the first read. It then verifies
 // the number of keys and a sample of values.
 func (r *sizeRun) startAll(ctx context.Context, s *sizeStep, began time.Time, values [][]byte) error {
-	for node := 1; node <= r.Nodes; node++ {
+	for node := 1; node <= r.nodes; node++ {
 		if err := r.store.Start(node); err != nil {
 			return err
 		}
@@ -352,7 +288,7 @@ func (r *sizeRun) startAll(ctx context.Context, s *sizeStep, began time.Time, va
 		return err
 	}
 	s.Took = time.Since(began)
-	if err := r.connect(ctx); err != nil {
+	if err := r.reconnect(ctx); err != nil {
 		return err
 	}
 	_, err := r.writer.sample(ctx, r.client, values)
@@ -392,12 +328,11 @@ func (r *sizeRun) quiet(ctx context.Context, s *sizeStep) error {
 // measurePuts overwrites random keys at a fixed rate until done returns true, and records how long
 // that took and the latency of the puts.
 func (r *sizeRun) measurePuts(ctx context.Context, s *sizeStep, done func() bool) error {
-	schedule, err := load.NewSchedule(r.Model.Rate(r.result.Rate).Stages, load.Even, 1, 0)
+	schedule, err := load.NewSchedule(r.model.Rate(r.result.Rate).Stages, load.Even, 1, 0)
 	if err != nil {
 		return err
 	}
-	subject := r.subjects[0]
-	opened, err := subject.Driver.Open(r.store.Addresses(), r.Connections, r.Timeout)
+	opened, err := r.subjects[0].Driver.Open(r.store.Addresses(), r.connections, r.timeout)
 	if err != nil {
 		return err
 	}
@@ -414,12 +349,12 @@ func (r *sizeRun) measurePuts(ctx context.Context, s *sizeStep, done func() bool
 	defer whenDone(ctx, done, stop)()
 	began := time.Now()
 	result, err := load.Run(running, load.Options{
-		Clients: clients, Workload: r.writer.workload, Seed: r.Model.Seed + uint64(len(r.result.Steps)),
-		Schedule: schedule, InFlight: r.Model.InFlight, Nap: load.Nap,
+		Clients: clients, Workload: r.writer.workload, Seed: r.model.Seed + uint64(len(r.result.Steps)),
+		Schedule: schedule, InFlight: r.model.InFlight, Nap: load.Nap,
 	})
 	switch {
 	case err == nil:
-		return fmt.Errorf("it did not end within %v", r.Model.For)
+		return fmt.Errorf("it did not end within %v", r.model.For)
 	case running.Err() == nil || ctx.Err() != nil:
 		return err
 	}
@@ -443,7 +378,7 @@ func (c uninterruptedClient) Do(_ context.Context, o *workload.Operation) load.A
 // follower lacks. It then measures the time from the follower's start until it is ready, under
 // load.
 func (r *sizeRun) catchUp(ctx context.Context, s *sizeStep) error {
-	follower := r.store.Leader(ctx)%r.Nodes + 1
+	follower := r.store.Leader(ctx)%r.nodes + 1
 	r.store.cluster.Kill(follower)
 	var has float64 // no less than the follower's last index
 	err := r.overwriteUntil(ctx, new(time.Duration), func() bool {
@@ -451,7 +386,7 @@ func (r *sizeRun) catchUp(ctx context.Context, s *sizeStep) error {
 		if leader == 0 {
 			return false
 		}
-		values := r.metrics(ctx, leader)
+		values := r.store.metrics(ctx, leader)
 		has = cmp.Or(has, values["lockstep_raft_last_index"])
 		return values["lockstep_raft_first_index"] > has+1
 	})
@@ -465,7 +400,7 @@ func (r *sizeRun) catchUp(ctx context.Context, s *sizeStep) error {
 		state, _ := r.store.cluster.State(ctx, follower)
 		return state.Ready && float64(state.Applied) > has
 	})
-	values := r.metrics(ctx, follower)
+	values := r.store.metrics(ctx, follower)
 	s.Bytes = int64(values[snapshotMetric])
 	s.Snapshots = int(values[`lockstep_snapshot_transfers_total{direction="in",result="ok"}`])
 	return err
@@ -494,13 +429,13 @@ func (r *sizeRun) restore(ctx context.Context, s *sizeStep) error {
 	s.Bytes, s.Elections = directoryBytes(r.backupFile()), r.newElections(ctx)
 	r.killAll()
 	r.term = 0 // the new cluster continues from the backup's term
-	for node := 1; node <= r.Nodes; node++ {
+	for node := 1; node <= r.nodes; node++ {
 		if err := r.store.cluster.Wipe(node); err != nil {
 			return err
 		}
 	}
 	began := time.Now()
-	err := parallel.For(ctx, r.Nodes, r.Nodes, func(_, i int) error {
+	err := parallel.For(ctx, r.nodes, r.nodes, func(_, i int) error {
 		line, _ := r.store.driver.Command(r.store.cluster.Place(i + 1))
 		at := slices.Index(line, "--exit-with-parent-fd") // the only flag that is not a setting
 		return r.runCommand(ctx, slices.Concat([]string{"restore", r.backupFile()}, line[2:at], line[at+2:])...)
@@ -526,47 +461,4 @@ func (r *sizeRun) runCommand(ctx context.Context, arguments ...string) error {
 		return fmt.Errorf("%w: %s", err, bytes.TrimSpace(output.Bytes()))
 	}
 	return nil
-}
-
-func (r *sizeRun) print() {
-	all := &r.result
-	fmt.Fprintf(r.Out, "%s with %s of memory; %s keys, %s of data and %s of history on each\n\n",
-		human.Count(all.Nodes, "node"), formatSize(all.MemoryLimit), human.Thousands(r.Workload.Keys),
-		formatSize(all.DataBytes), formatSize(all.HistoryBytes))
-	t := r.newTable(0)
-	fmt.Fprintln(t, "\ttime\tp99\tmax\tmemory\tdisk\telections\t")
-	span := func(d time.Duration) string {
-		if d == 0 {
-			return "-"
-		}
-		return formatLatency(float64(d))
-	}
-	for _, s := range all.Steps {
-		var notes []string
-		if s.Rate > 0 {
-			notes = append(notes, human.Thousands(int(s.Rate))+" puts/s")
-		}
-		if n := len(s.Tenths); n > 1 {
-			notes = append(notes, fmt.Sprintf("first tenth %s, last %s",
-				human.Thousands(int(s.Tenths[0])), human.Thousands(int(s.Tenths[n-1]))))
-		}
-		if s.Bytes > 0 {
-			notes = append(notes, "file of "+formatSize(s.Bytes))
-		}
-		if s.Snapshots > 0 {
-			notes = append(notes, human.Count(s.Snapshots, "snapshot")+" received")
-		}
-		if s.Failed > 0 {
-			notes = append(notes, human.Count(s.Failed, "put")+" failed")
-		}
-		if s.Caveat != "" {
-			notes = append(notes, s.Caveat)
-		}
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\t%d\t%s\n", s.Name, span(s.Took), span(s.P99), span(s.Max),
-			formatSize(s.Memory), formatSize(s.Disk), s.Elections, strings.Join(notes, "; "))
-	}
-	t.Flush()
-	fmt.Fprintf(r.Out, "\np99 and max are latencies of puts at %s per second.\n"+
-		"For fill and overwrite, max is that of a message of %s at full speed.\n",
-		human.Thousands(int(all.Rate)), human.Count(r.writer.batch, "put"))
 }

@@ -1,9 +1,11 @@
-package bench
+package experiment
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/bench/statistics"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
@@ -29,10 +31,30 @@ func putLatenciesOf(r *load.Result) putLatencies {
 	return l
 }
 
-// formatLatency formats a latency in nanoseconds that may be load.Never, or a median with it.
-func formatLatency(nanos float64) string {
-	if nanos > float64(load.LengthMax) {
-		return "unbounded"
+const unbounded = "unbounded"
+
+// formatLatency formats a latency in nanoseconds. It may be load.Never, or half of that if it is
+// the median of two runs. Both exceed the longest possible run.
+func formatLatency[N time.Duration | float64](nanos N) string {
+	if nanos > N(load.LengthMax) {
+		return unbounded
 	}
 	return human.Span(time.Duration(nanos))
+}
+
+// median returns the median of durations, or 0 if there are none.
+func median(all []time.Duration) time.Duration {
+	var nanos []float64
+	for _, d := range all {
+		nanos = append(nanos, float64(d))
+	}
+	return time.Duration(statistics.Median(nanos))
+}
+
+// throughputColumns compares the median throughput of rounds alone with that of the other rounds.
+func throughputColumns(alone []float64, heading string, other []float64) []column {
+	a, b := statistics.Median(alone), statistics.Median(other)
+	return []column{
+		{"puts/s alone", human.Thousands(int(a))}, {heading, human.Thousands(int(b))}, {"", fmt.Sprintf("%.2f×", b/a)},
+	}
 }

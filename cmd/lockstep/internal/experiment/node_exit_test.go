@@ -1,4 +1,4 @@
-package bench
+package experiment
 
 import (
 	"errors"
@@ -17,11 +17,11 @@ import (
 func TestANodeThatEnded(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "node-2.log")
 	require.NoError(t, os.WriteFile(log, []byte("first\n2\n3\n4\n"+strings.Repeat("x", 1000)+"\n"), 0o644))
-	e := &nodeExitError{"mine", 2, cluster.Ending{Code: 1}, log}
+	e := newNodeExitError("mine", 2, cluster.Ending{Code: 1}, log)
 	require.EqualError(t, e, "mine: node 2 exited with code 1; its last output: 2 | 3 | 4 | "+
 		strings.Repeat("x", logTailLineBytes))
 	require.Equal(t, "mine: node 2 exited with code 1", abortReason(exit.New(exit.Failure, "", "%w", e)))
-	require.EqualError(t, &nodeExitError{"mine", 2, cluster.Ending{Signal: syscall.SIGKILL}, log + ".absent"},
+	require.EqualError(t, newNodeExitError("mine", 2, cluster.Ending{Signal: syscall.SIGKILL}, log+".absent"),
 		"mine: node 2 was killed by signal 9 (killed), without output")
 	require.Equal(t, "interrupted", abortReason(errors.New("interrupted")))
 }

@@ -1,0 +1,133 @@
+package experiment
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/lockstepdb/lockstep/bench"
+	"github.com/lockstepdb/lockstep/bench/report"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
+)
+
+// printRun prints the latencies of one run, and then its resource costs, errors and faults.
+func (t *testbed) printRun(r *bench.Result) {
+	fmt.Fprintf(t.out, "%s: %s\n%s\n\n", t.subjects[0].Name, t.report.Load(), report.Arrival(t.model))
+	printTable(t.out, report.Lines(r, &t.model), false, func(line report.Line) []column {
+		l := line.Latencies
+		return []column{
+			{"", line.Name}, {"", line.Outcome}, {"operations", human.Thousands(l.Count())},
+			{"/s", human.Thousands(int(line.Rate))}, {"p50", human.Span(l.Quantile(.5))},
+			{"p90", human.Span(l.Quantile(.9))}, {"p99", human.Span(l.Quantile(.99))},
+			{"p99.9", human.Span(l.Quantile(.999))}, {"max", human.Span(l.Max())},
+		}
+	})
+	fmt.Fprintln(t.out)
+	printTable(t.out, report.Costs(t.report.Standings), true, func(row bench.Row) []column {
+		return []column{{"", row.Figure.Name}, {"", report.Amount(row.Figure, row.Cells[0].Median)}}
+	})
+	for text, times := range r.Errors {
+		fmt.Fprintf(t.out, "%s times: %s\n", human.Thousands(times), human.Clean(text))
+	}
+	for _, f := range r.Faults {
+		fmt.Fprintf(t.out, "after %v: node %d was %s\n", f.At.Round(time.Millisecond), f.Node, f.What)
+	}
+}
+
+// comparisonColumns are the metrics that `bench compare` prints. The HTML report has all metrics.
+var comparisonColumns = []string{"throughput", "p50", "p99", "p99.9", "servers' CPU"}
+
+// printComparison prints the results of `bench compare`, a line for each store or client protocol.
+func (t *testbed) printComparison() {
+	fmt.Fprintf(t.out, "%s\n%s, %d rounds\n\n",
+		t.report.Load(), report.Arrival(t.model), len(t.report.Standings[0].Runs))
+	t.printRows(slices.DeleteFunc(bench.Table(t.report.Standings), func(r bench.Row) bool {
+		return !slices.Contains(comparisonColumns, r.Figure.Name)
+	}))
+	for rows := range slices.Chunk(bench.KindTable(t.report.Standings), bench.KindFigures) {
+		fmt.Fprintln(t.out)
+		t.printRows(rows)
+	}
+	fmt.Fprintf(t.out, "\nEach figure is the median of the rounds, ± half the interquartile range; "+
+		"× is the ratio to the first line.\n"+
+		"~ marks a ratio that may be chance (Mann-Whitney test, p >= 0.05). CPU time is per operation.\n"+
+		"Compare the %s: among this many other figures, one in twenty looks significant by chance.\n",
+		bench.Primary(&t.model).Name)
+}
+
+// printRows prints a line for each compared store or client protocol. Each metric in rows has two
+// columns: the median of the runs with their spread, and its ratio to that of the first line.
+func (t *testbed) printRows(rows []bench.Row) {
+	printTable(t.out, t.subjects, false, func(s *subject) []column {
+		i, all := slices.Index(t.subjects, s), []column{{"", s.Name}}
+		for _, row := range rows {
+			c, amount, ratio := row.Cells[i], "-", ""
+			if len(c.Values) > 0 {
+				amount = report.Amount(row.Figure, c.Median) + " " + report.Spread(c)
+			}
+			if i > 0 && c.Ratio > 0 {
+				ratio = report.Ratio(c)
+			}
+			all = append(all, column{row.Figure.Name, amount}, column{"", ratio})
+		}
+		return all
+	})
+}
+
+func (t *testbed) printSweepHeader(level bench.Level) {
+	if !t.json {
+		fmt.Fprintf(t.out, "%s: %s\nhighest rate with p99 <= %v for each kind of operation, "+
+			"failures <= %g%% and nothing dropped; latencies are those of the slowest kind\n\n%12s %10s %10s %10s\n",
+			t.subjects[0].Name, t.report.Load(), level.P99, 100*level.Failures, "rate", "p50", "p99", "p99.9")
+	}
+}
+
+func (t *testbed) printStep(step bench.Step) {
+	if t.line.Clear(); t.json {
+		return
+	}
+	all, text := step.Latencies, cmp.Or(step.Why, "holds")
+	fmt.Fprintf(t.out, "%10s/s %10s %10s %10s  %s\n", human.Thousands(int(step.Rate)), human.Span(all.Quantile(.5)),
+		human.Span(all.Quantile(.99)), human.Span(all.Quantile(.999)), text)
+}
+
+func (t *testbed) printBest(f bench.Found) {
+	switch best := human.Thousands(int(f.Rate)); {
+	case f.Rate == 0 && t.report.Cut != "":
+		fmt.Fprintln(t.out, "\nno rate that was tried meets the bounds")
+	case t.report.Cut != "":
+		fmt.Fprintf(t.out, "\nhighest rate so far: %s operations/s\n", best)
+	case f.Rate == 0 && f.AtLeast:
+		fmt.Fprintln(t.out, "\nno rate is known to meet the bounds: the load generator could not keep its schedule")
+	case f.Rate == 0:
+		fmt.Fprintln(t.out, "\nno rate meets the bounds")
+	case f.AtLeast:
+		fmt.Fprintf(t.out, "\nat least %s operations/s; the load generator is too slow here to try more\n", best)
+	default:
+		fmt.Fprintf(t.out, "\nhighest rate: %s operations/s\n", best)
+	}
+}
+
+// printFooter prints the verdicts of the linearizability checks, warnings about the reliability of
+// the figures, and the path of the HTML report.
+func (t *testbed) printFooter() {
+	if t.check && t.report.Cut != "" {
+		fmt.Fprintf(t.out, "histories: not checked, because the measurement was cut short; "+
+			"`lockstep check %s` checks them\n", quote.Word(t.dir))
+	}
+	for _, h := range t.report.Histories {
+		fmt.Fprintf(t.out, "history of %s: %s, %s operations checked\n", h.Store, h.Verdict, human.Thousands(h.Checked))
+	}
+	for _, s := range t.subjects {
+		if t.check && t.report.Cut == "" && !s.Driver.Server.Stores() {
+			fmt.Fprintf(t.out, "history of %s: not checked, it stores nothing\n", s.Name)
+		}
+	}
+	for _, w := range t.report.Warnings() {
+		fmt.Fprintln(t.out, "note:", w)
+	}
+	fmt.Fprintf(t.out, "see %s\n", filepath.Join(t.dir, pageName))
+}

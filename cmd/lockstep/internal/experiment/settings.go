@@ -1,0 +1,195 @@
+package experiment
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+	"time"
+
+	"github.com/lockstepdb/lockstep/bench"
+	"github.com/lockstepdb/lockstep/bench/driver"
+	"github.com/lockstepdb/lockstep/bench/load"
+	"github.com/lockstepdb/lockstep/bench/workload"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
+	"github.com/spf13/pflag"
+)
+
+// These bounds keep a mistyped number from starting a run that takes days.
+const nodesMax, roundsMax, connectionsMax = 9, 1000, 1000
+
+const negativeThreshold = "a threshold must not be negative, and --slower-max is a share below 1"
+
+// subcommand is a subcommand of `lockstep bench` whose flags are defined.
+type subcommand struct {
+	validate func() error // checks its own flags; may be nil
+	run      func(context.Context, *testbed) error
+}
+
+// subcommands has, by name, the function that defines a subcommand's flags and defaults.
+var subcommands = map[string]func(*testbed) subcommand{
+	"run": runOnce, "sweep": sweep, "compare": compare,
+	"failover": asSubcommand(failover), "restart": asSubcommand(restart), "memory": asSubcommand(memory),
+	"watch": asSubcommand(watch), "leases": asSubcommand(leases), "stalls": asSubcommand(stalls),
+	"size": asSubcommand(size), "kubernetes": asSubcommand(kubernetes),
+}
+
+func asSubcommand[R any](define func(*testbed) experiment[R]) func(*testbed) subcommand {
+	return func(t *testbed) subcommand {
+		e := define(t)
+		return subcommand{e.validate, e.run}
+	}
+}
+
+// settings holds the arguments and the flags that several subcommands have.
+type settings struct {
+	flags     *pflag.FlagSet
+	arguments []string // the SUBJECTs; a subcommand may replace the default
+	workload  workload.Options
+	model     bench.Model
+	rate      float64 // sets model.Stages, unless it is 0
+	rounds    int
+	// connections and timeout configure the clients. nodes is the size of each started cluster.
+	connections, nodes int
+	timeout            time.Duration
+	// peerTransport and nodeFlags are passed to Lockstep's nodes. Empty selects their defaults.
+	peerTransport string
+	nodeFlags     []string
+	// A subcommand that fills or starts the stores itself sets fillsStores or startsStores.
+	fillsStores, startsStores bool
+	// check records each store's history and checks it for linearizability.
+	check bool
+
+	// binary is the executable that runs the nodes. command is the line that repeats the run.
+	binary, command string
+	parentDir       string // of each run's directory
+	json            bool
+	out, errs       io.Writer
+}
+
+// Define adds the flags of a subcommand, and returns the function that runs it. Package
+// bench/experiments documents it.
+func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command string, out, errs io.Writer) error {
+	// These defaults are valid, so a subcommand may lack any flag. Clients overwrite existing keys.
+	t := &testbed{settings: settings{
+		flags: flags, arguments: []string{"lockstep-grpc"}, rounds: 1, connections: 1,
+		workload: workload.Options{Mix: "put", Keys: 1, KeyBytes: 32, ValueBytes: 256},
+		model:    bench.Model{Arrivals: load.Poisson, InFlight: 4096, Workers: 1, For: time.Second},
+	}}
+	c := subcommands[name](t)
+	return func(ctx context.Context, command string, out, errs io.Writer) error {
+		t.out, t.errs, t.line = out, errs, progress.NewLine(errs)
+		err := t.complete(command)
+		if err == nil && c.validate != nil {
+			err = c.validate()
+		}
+		if err = cmp.Or(err, t.validate()); err != nil {
+			return exit.Wrap(exit.Usage, fmt.Sprintf("see `lockstep bench %s --help`", name), err)
+		}
+		return t.use(ctx, c.run)
+	}
+}
+
+// addStoreFlags adds the flags that configure the stores and their clients. keys is the default of
+// --keys.
+func (s *settings) addStoreFlags(keys int) {
+	f := s.flags
+	f.IntVar(&s.workload.Keys, "keys", keys, "keys that are written before anything is measured")
+	f.IntVar(&s.workload.KeyBytes, "key-bytes", 32, "size of each key")
+	f.IntVar(&s.workload.ValueBytes, "value-bytes", s.workload.ValueBytes, "size of each value")
+	f.IntVar(&s.connections, "connections", 1, "clients that share the work, each with connections of its own")
+	f.DurationVar(&s.timeout, "timeout", 5*time.Second, "how long an operation may take")
+	f.IntVar(&s.nodes, "nodes", 3, "nodes of a cluster that is started")
+	f.Uint64Var(&s.model.Seed, "seed", 0, "draw the operations and their times from this seed (default: a random one)")
+}
+
+// addWriterFlags adds the flags of a closed model of puts.
+func (s *settings) addWriterFlags(length time.Duration, lengthUsage string) {
+	s.flags.IntVar(&s.model.Workers, "workers", 128, "clients that each write one key after the other")
+	s.flags.DurationVar(&s.model.For, "for", length, lengthUsage)
+}
+
+// complete fills in the settings that no flag of this package sets directly. command is the command
+// line up to the subcommand's name.
+func (t *testbed) complete(command string) (err error) {
+	f := t.flags
+	value := func(flag string) string { return f.Lookup(flag).Value.String() }
+	t.parentDir, t.peerTransport, t.json = value("out"), value("peer-transport"), value("json") == "true"
+	if !f.Changed("seed") {
+		t.model.Seed = uint64(rand.Uint32())
+	}
+	// A prefix derived from the seed protects the existing keys of an external store, and makes a
+	// history begin with absent keys.
+	t.workload.Prefix = fmt.Sprintf("b%06x-", t.model.Seed&0xffffff)
+	if t.rate != 0 {
+		t.model = t.model.Rate(t.rate)
+	}
+	if f.NArg() > 0 {
+		t.arguments = f.Args()
+	}
+	for _, word := range t.arguments {
+		command += " " + quote.Word(word)
+	}
+	f.Visit(func(f *pflag.Flag) {
+		if f.Name != "seed" && f.Name != "json" {
+			command += " --" + f.Name + "=" + quote.Word(f.Value.String())
+		}
+	})
+	t.command = fmt.Sprintf("%s --seed=%d", command, t.model.Seed)
+	if t.subjects, err = parseSubjects(t.arguments); err != nil {
+		return err
+	}
+	t.binary, err = os.Executable()
+	return err
+}
+
+// validate checks the shared flags, so that a mistake is reported before any store is started.
+func (t *testbed) validate() (err error) {
+	m := &t.model
+	if t.report.Workload, err = workload.New(t.workload); err != nil {
+		return err
+	}
+	if len(m.Stages) > 0 {
+		_, err = load.NewSchedule(m.Stages, m.Arrivals, 1, 0)
+	}
+	several := t.report.Workload.Mix().Several()
+	err = cmp.Or(err,
+		errorIf(several && t.check, "--check: histories of `bench` have operations on single keys, "+
+			"and the workload %s has others; use `chaos`, which checks them", t.workload.Mix),
+		errorIf(m.For <= 0 || m.Warmup < 0 || m.For+m.Warmup > load.LengthMax,
+			"--for %v and --warmup %v: both together are above 0 and up to %v", m.For, m.Warmup, load.LengthMax),
+		inRange("workers", m.Workers, 1, load.InFlightMax),
+		inRange("in-flight", m.InFlight, 1, load.InFlightMax),
+		errorIf(m.Arrivals != load.Even && m.Arrivals != load.Poisson,
+			"--arrivals %s: use %s or %s", m.Arrivals, load.Even, load.Poisson),
+		inRange("connections", t.connections, 1, connectionsMax),
+		inRange("nodes", t.nodes, 1, nodesMax),
+		errorIf(t.timeout <= 0, "--timeout %v is not above 0", t.timeout),
+		inRange("rounds", t.rounds, 1, roundsMax))
+	for _, s := range t.subjects {
+		err = cmp.Or(err, errorIf(several && !s.Driver.Several,
+			"the driver %s has no operations on several keys, as the workload %s needs; leave it out",
+			s.Driver.Name, t.workload.Mix))
+		if err == nil && s.Driver.Server == driver.Etcd && !s.isExternal() && !fileExists(t.etcdBinary(s)) {
+			err = exit.New(exit.Usage, "run `make peers`, or use etcd@PATH", "there is no etcd at %s", t.etcdBinary(s))
+		}
+	}
+	return err
+}
+
+// errorIf returns an error with the formatted text if wrong is true, and otherwise nil.
+func errorIf(wrong bool, format string, args ...any) error {
+	if !wrong {
+		return nil
+	}
+	return fmt.Errorf(format, args...)
+}
+
+// inRange returns an error unless a flag's value is from least to most.
+func inRange[N int | float64](flag string, value, least N, most int) error {
+	return errorIf(!(value >= least && value <= N(most)), "--%s %v is not from %v to %d", flag, value, least, most)
+}

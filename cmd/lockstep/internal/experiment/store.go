@@ -1,0 +1,214 @@
+package experiment
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/bench"
+	benchdriver "github.com/lockstepdb/lockstep/bench/driver"
+	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/driver/native"
+	"github.com/lockstepdb/lockstep/chaos/driver/program"
+	"github.com/lockstepdb/lockstep/chaos/driver/shell"
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/lib/quote"
+)
+
+// startupTimeout bounds the wait until a new cluster serves requests.
+const startupTimeout = time.Minute
+
+// fsyncMetrics names, for each kind of server, the metric that counts the fsyncs of a node's log.
+var fsyncMetrics = map[benchdriver.Server]string{
+	benchdriver.Lockstep:     "lockstep_log_sync_duration_seconds_count",
+	benchdriver.LockstepEtcd: "lockstep_log_sync_duration_seconds_count",
+	benchdriver.Etcd:         "etcd_disk_wal_fsync_duration_seconds_count",
+}
+
+// store is a cluster under test. Either this command has started it, or it is external and only its
+// addresses are known.
+type store struct {
+	addresses []benchdriver.Address
+	dir       string
+	cluster   *cluster.Cluster   // nil if the store is external, or was stopped
+	server    benchdriver.Server // empty if the store is external
+	driver    driver.Driver      // starts and queries the nodes
+	scraper   *native.Native     // reads the nodes' metrics
+}
+
+var _ bench.Cluster = (*store)(nil)
+
+// startStore sets s.store. Unless the store is external, it starts it and waits until it is ready.
+func (t *testbed) startStore(ctx context.Context, s *subject) (err error) {
+	t.show("starting " + s.Name)
+	st := &store{addresses: s.addresses(), dir: filepath.Join(t.dir, fmt.Sprint("store-", len(t.stores)+1))}
+	if s.store, t.stores = st, append(t.stores, st); s.isExternal() {
+		return nil
+	}
+	st.server, st.scraper = s.Driver.Server, native.New(cmp.Or(s.Where, t.binary), "bench", t.nodeFlags)
+	if st.driver, err = t.nodeDriver(s, st.scraper); err != nil {
+		return err
+	}
+	nodes := t.nodes
+	if !st.server.Stores() {
+		nodes = 1
+	}
+	st.cluster, err = cluster.Start(cluster.Options{Driver: st.driver, Nodes: nodes, Dir: st.dir,
+		Links: cluster.Direct(), Ended: func(c *cluster.Cluster, slot int, e cluster.Ending) {
+			t.abort(newNodeExitError(s.Name, slot, e, c.Log(slot)))
+		}})
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, startupTimeout)
+	defer cancel()
+	if err := st.cluster.Await(ctx, "the new cluster", st.cluster.AllReady); err != nil {
+		return fmt.Errorf("%w; see the nodes' logs in %s", err, st.dir)
+	}
+	for _, a := range st.cluster.Addresses() {
+		if st.server == benchdriver.LockstepEtcd {
+			a.GRPC = a.Etcd
+		} else if st.server != benchdriver.Lockstep {
+			// The start command of a store other than Lockstep is given only one client address,
+			// which must serve both HTTP and gRPC.
+			a.GRPC = a.HTTP
+		}
+		st.addresses = append(st.addresses, benchdriver.Address{HTTP: a.HTTP, GRPC: a.GRPC})
+	}
+	return nil
+}
+
+// etcdCommand is the shell command that runs an etcd node, with etcd's default timing and disk
+// settings.
+const etcdCommand = `exec %s --name "$NODE" --data-dir "$DIR" --log-level warn \
+	--listen-client-urls "http://$LISTEN" --advertise-client-urls "http://$ADDRESS" \
+	--listen-peer-urls "http://$PEER_LISTEN" --initial-advertise-peer-urls "http://$PEER_ADDRESS" \
+	--initial-cluster "$(echo "$PEERS" | sed 's|=|=http://|g')"`
+
+// nodeDriver returns the driver that starts the nodes of s. own is the one for Lockstep.
+func (t *testbed) nodeDriver(s *subject, own *native.Native) (driver.Driver, error) {
+	own.PeerTransport = t.peerTransport
+	own.DataBytesShared, _ = host.DataLimit() // 0 if the memory size is unknown
+	switch s.Driver.Server {
+	case benchdriver.Lockstep:
+		return own, nil
+	case benchdriver.LockstepEtcd:
+		// native.Etcd requires a value in its field Clients. The benchmark never uses that field,
+		// because it has its own clients.
+		return native.Etcd{Native: own, Clients: own}, nil
+	case benchdriver.Etcd:
+		// The program driver-etcd can identify the leader, and opaqueDriver cannot.
+		command := fmt.Sprintf(etcdCommand, quote.Word(t.etcdBinary(s)))
+		if path := t.peerProgram("driver-etcd"); fileExists(path) {
+			return program.New(path, command)
+		}
+		return &opaqueDriver{"etcd", shell.Command(command).Line}, nil
+	case benchdriver.Foreign:
+		return &opaqueDriver{s.Name, shell.Command(s.Where).Line}, nil
+	}
+	return &opaqueDriver{s.Name, func(p driver.Place) (line, environ []string) {
+		return []string{t.binary, "bench", "echo", strings.TrimSuffix(string(s.Driver.Server), "-echo"),
+			"--address", p.Listen.HTTP, "--value-bytes", strconv.Itoa(t.workload.ValueBytes)}, os.Environ()
+	}}, nil
+}
+
+func (t *testbed) etcdBinary(s *subject) string { return cmp.Or(s.Where, t.peerProgram("etcd")) }
+
+// peerProgram returns the path of a program that `make peers` builds.
+func (t *testbed) peerProgram(name string) string {
+	return filepath.Join(filepath.Dir(t.binary), "peers", name)
+}
+
+func fileExists(name string) bool {
+	_, err := os.Stat(name)
+	return err == nil
+}
+
+func (s *store) grpcAddresses() (all []string) {
+	for _, a := range s.addresses {
+		all = append(all, a.GRPC)
+	}
+	return all
+}
+
+// The following methods implement bench.Cluster.
+
+func (s *store) Addresses() []benchdriver.Address { return s.addresses }
+
+func (s *store) Processes() (pids []int) {
+	for node := 1; node <= s.Nodes(); node++ {
+		pids = append(pids, s.cluster.PID(node))
+	}
+	return pids
+}
+
+// Leader returns 0 for an external store, and for one that only a start command describes.
+func (s *store) Leader(ctx context.Context) int {
+	if _, silent := s.driver.(*opaqueDriver); silent || s.cluster == nil {
+		return 0
+	}
+	return cluster.LeaderOf(s.cluster.States(ctx))
+}
+
+func (s *store) Nodes() int {
+	if s.cluster == nil {
+		return 0
+	}
+	return s.cluster.Nodes()
+}
+
+func (s *store) Kill(node int) error {
+	s.cluster.Kill(node)
+	return nil
+}
+
+func (s *store) Stop(node int) error {
+	_, err := s.cluster.Stop(node)
+	return err
+}
+
+func (s *store) Start(node int) error { return s.cluster.StartNode(node) }
+
+func (s *store) Await(ctx context.Context) error {
+	return s.cluster.Await(ctx, "all nodes", s.cluster.AllReady)
+}
+
+func (s *store) Syncs(ctx context.Context) (sum float64, ok bool) {
+	series, ok := fsyncMetrics[s.server]
+	for node := 1; node <= s.Nodes() && ok; node++ {
+		var n float64
+		n, ok = s.metrics(ctx, node)[series]
+		sum += n
+	}
+	return sum, ok
+}
+
+// metrics returns the metrics of a node, or none if it does not respond.
+func (s *store) metrics(ctx context.Context, node int) map[string]float64 {
+	at := s.cluster.Place(node)
+	if s.server == benchdriver.Etcd { // etcd serves metrics at its client address
+		at.Admin = at.Listen.HTTP
+	}
+	values, _ := s.scraper.Metrics(ctx, at)
+	return values
+}
+
+// close stops the store. A second call does nothing.
+func (s *store) close() (err error) {
+	if s.cluster != nil {
+		err = s.cluster.Close()
+	}
+	if c, ok := s.driver.(io.Closer); ok {
+		err = errors.Join(err, c.Close())
+	}
+	s.cluster, s.driver = nil, nil
+	return err
+}
