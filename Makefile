@@ -136,7 +136,7 @@ bench-clientv3: build peers ## measure Lockstep and etcd through etcd's Go clien
 
 # ARGS="--rows sync-1s --stores lockstep"
 bench-slow: build peers ## measure latency with one slow disk, CPU or link, against etcd (21 min)
-	$(GO) build -trimpath -o bin/slowbench ./chaos/slowbench
+	$(GO) build -trimpath -o bin/slowbench ./bench/internal/slowbench
 	@bin/slowbench $(ARGS)
 
 bench-steps: ## measure how long the most expensive commands block a node (2 min)

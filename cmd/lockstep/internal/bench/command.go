@@ -9,8 +9,8 @@ import (
 	"text/tabwriter"
 
 	"github.com/lockstepdb/lockstep/bench/driver"
+	"github.com/lockstepdb/lockstep/bench/experiments"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/cli"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/experiment"
 	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/input"
 	"github.com/spf13/cobra"
 )
@@ -53,7 +53,7 @@ func newMeasurementCommand(c cobra.Command) *cobra.Command {
 	f := c.Flags()
 	input.PathVar(f, new(string), "out", filepath.Join("reports", "bench"), "directory for the results")
 	cli.AddPeerTransportFlag(&c, new(string))
-	run := experiment.Define(c.Name(), f)
+	run := experiments.Define(c.Name(), f)
 	if f.Lookup("workload") != nil {
 		input.Words(f, "workload", "distribution", "arrivals")
 		input.Optional(f, "distribution")

@@ -86,7 +86,7 @@ func TestRealRuns(t *testing.T) {
 	}
 	dir := t.TempDir()
 	binary := filepath.Join(dir, "lockstep")
-	built, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary, "../../cmd/lockstep").CombinedOutput()
+	built, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary, "../../../cmd/lockstep").CombinedOutput()
 	require.NoError(t, err, "%s", built)
 	var out bytes.Buffer
 	code, err := execute(t.Context(), []string{"--binary", binary, "--out", dir, "--json", "--healthy", "1s",

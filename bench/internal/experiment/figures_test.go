@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/lockstepdb/lockstep/bench/internal/kubeload"
 	"github.com/lockstepdb/lockstep/bench/load"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/kubeload"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 

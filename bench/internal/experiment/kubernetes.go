@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/bench"
-	"github.com/lockstepdb/lockstep/cmd/lockstep/internal/kubeload"
+	"github.com/lockstepdb/lockstep/bench/internal/kubeload"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"

@@ -1,0 +1,20 @@
+// Package experiments gives the command `lockstep bench` access to its measurements, which are
+// internal to bench. They run the current executable as the nodes of a store, so other programs
+// should use package bench instead.
+package experiments
+
+import (
+	"context"
+	"io"
+
+	"github.com/lockstepdb/lockstep/bench/internal/experiment"
+	"github.com/spf13/pflag"
+)
+
+// Define adds the flags of a subcommand, such as "watch", and returns the function that runs it
+// after they are parsed. It panics if there is no such subcommand. The caller adds the flags --out,
+// --peer-transport and --json. The arguments after the flags name the stores, and command is the
+// command line up to the subcommand's name.
+func Define(name string, flags *pflag.FlagSet) func(ctx context.Context, command string, out, errs io.Writer) error {
+	return experiment.Define(name, flags)
+}
