@@ -3,15 +3,11 @@
 package usage
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
+
+	"github.com/prometheus/procfs"
 )
 
 // clockTick is the unit of times in /proc (USER_HZ). It is 10 ms on every Linux architecture that
@@ -47,15 +43,11 @@ func OfGroups(leaders ...int) (Usage, error) {
 	if err != nil {
 		return sum, err
 	}
-	names, err := filepath.Glob("/proc/[0-9]*/stat")
-	for _, name := range names {
-		text, _ := os.ReadFile(name) // empty if the process has just exited
-		s, err := parseStat(string(text))
-		if err != nil || !slices.Contains(leaders, s.group) || slices.Contains(leaders, s.pid) {
-			continue
-		}
-		if u, err := readProcess(s.pid, true); err == nil {
-			sum = sum.add(u)
+	all, err := procfs.AllProcs()
+	for _, p := range all {
+		s, err := p.Stat() // fails if the process has just exited
+		if err == nil && slices.Contains(leaders, s.PGRP) && !slices.Contains(leaders, s.PID) {
+			sum = sum.add(usageOf(p, s, true))
 		}
 	}
 	return sum, err
@@ -63,11 +55,15 @@ func OfGroups(leaders ...int) (Usage, error) {
 
 func sumProcesses(pids []int, waited bool) (sum Usage, err error) {
 	for _, pid := range pids {
-		u, err := readProcess(pid, waited)
+		var s procfs.ProcStat
+		p, err := procfs.NewProc(pid)
+		if err == nil {
+			s, err = p.Stat()
+		}
 		if err != nil {
 			return Usage{}, fmt.Errorf("what process %d takes is not known: %w", pid, err)
 		}
-		sum = sum.add(u)
+		sum = sum.add(usageOf(p, s, waited))
 	}
 	return sum, nil
 }
@@ -83,63 +79,14 @@ func (u Usage) add(o Usage) Usage {
 	return u
 }
 
-func readProcess(pid int, waited bool) (u Usage, err error) {
-	dir := fmt.Sprintf("/proc/%d/", pid)
-	text, err := os.ReadFile(dir + "stat")
-	if err != nil {
-		return u, err
-	}
-	s, err := parseStat(string(text))
-	if err != nil {
-		return u, err
-	}
-	u = Usage{CPU: s.cpu, Memory: s.memory, Written: -1}
+// usageOf includes the CPU time of the exited children that p has waited for, if waited is true.
+func usageOf(p procfs.Proc, s procfs.ProcStat, waited bool) Usage {
+	u := Usage{CPU: time.Duration(s.UTime+s.STime) * clockTick, Memory: int64(s.ResidentMemory()), Written: -1}
 	if waited {
-		u.CPU += s.childrenCPU
+		u.CPU += time.Duration(s.CUTime+s.CSTime) * clockTick
 	}
-	if io, err := os.ReadFile(dir + "io"); err == nil { // readable only by the process's owner
-		u.Written = parseWritten(io)
+	if io, err := p.IO(); err == nil { // readable only by the process's owner
+		u.Written = int64(io.WriteBytes)
 	}
-	return u, nil
-}
-
-// procStat holds the fields of /proc/PID/stat that this package uses.
-type procStat struct {
-	pid, group       int
-	cpu, childrenCPU time.Duration // childrenCPU covers exited children that were waited for
-	memory           int64
-}
-
-// parseStat parses /proc/PID/stat. The command name, in parentheses, may contain any character, so
-// fields are counted from the last ")", which is followed by field 3.
-func parseStat(line string) (s procStat, err error) {
-	fields := strings.Fields(line[strings.LastIndexByte(line, ')')+1:])
-	pid, _, _ := strings.Cut(line, " ")
-	if len(fields) < 22 {
-		return s, errors.New("/proc has another format")
-	}
-	var n [6]int64
-	for i, field := range []int{5, 14, 15, 16, 17, 24} { // pgrp, utime, stime, cutime, cstime, rss
-		if n[i], err = strconv.ParseInt(fields[field-3], 10, 64); err != nil {
-			return s, err
-		}
-	}
-	s = procStat{
-		group: int(n[0]), cpu: time.Duration(n[1]+n[2]) * clockTick, childrenCPU: time.Duration(n[3]+n[4]) * clockTick,
-		memory: n[5] * int64(os.Getpagesize()),
-	}
-	s.pid, err = strconv.Atoi(pid)
-	return s, err
-}
-
-// parseWritten returns write_bytes from the content of /proc/PID/io, or -1.
-func parseWritten(text []byte) int64 {
-	for line := range bytes.Lines(text) {
-		if value, ok := bytes.CutPrefix(line, []byte("write_bytes: ")); ok {
-			if n, err := strconv.ParseInt(string(bytes.TrimSpace(value)), 10, 64); err == nil {
-				return n
-			}
-		}
-	}
-	return -1
+	return u
 }

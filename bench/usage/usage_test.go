@@ -10,19 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestReadingProc(t *testing.T) {
-	s, err := parseStat("43 (a) name (x) S 1 42 42 0 -1 4194560 100 0 0 0 150 50 70 30 20 0 8 0 999 1000000 300 " +
-		"18446744073709551615 1 1 0")
-	require.NoError(t, err)
-	require.Equal(t, procStat{
-		pid: 43, group: 42, cpu: 2 * time.Second, childrenCPU: time.Second, memory: 300 * int64(os.Getpagesize()),
-	}, s)
-	_, err = parseStat("42 (a) S 1")
-	require.Error(t, err)
-	require.EqualValues(t, 4096, parseWritten([]byte("rchar: 5\nwrite_bytes: 4096\ncancelled_write_bytes: 7\n")))
-	require.EqualValues(t, -1, parseWritten(nil))
-}
-
 func TestWhatWasTaken(t *testing.T) {
 	before := Usage{CPU: time.Second, Memory: 5, Written: 10}
 	require.Equal(t, Usage{CPU: time.Second, Memory: 7, Written: 20},
@@ -65,6 +52,8 @@ func TestThisProcess(t *testing.T) {
 	u, err := Of(os.Getpid())
 	require.NoError(t, err)
 	require.Positive(t, u.Memory)
+	_, err = os.ReadFile("/proc/self/io")
+	require.Equal(t, err == nil, u.Written >= 0)
 	_, err = Of(-5)
 	require.Error(t, err)
 }
