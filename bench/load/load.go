@@ -26,8 +26,6 @@ const (
 	InFlightMax = 100_000
 	// LengthMax limits the length of a run, because statistics are kept for each second.
 	LengthMax = time.Hour
-	// napMax is the longest sleep that is passed to Options.Nap, which cannot be canceled.
-	napMax = 2 * time.Millisecond
 	// progressInterval is the time between calls of Options.Progress.
 	progressInterval = 500 * time.Millisecond
 )

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/openloop"
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 	"github.com/stretchr/testify/require"
@@ -301,7 +302,7 @@ func TestNaps(t *testing.T) {
 		r, err := Run(t.Context(), Options{Clients: []Client{&steadyClient{took: time.Millisecond}},
 			Workload: keys(t, "put"), Schedule: schedule, InFlight: 10,
 			Nap: func(d time.Duration) {
-				require.LessOrEqual(t, d, napMax)
+				require.LessOrEqual(t, d, openloop.NapMax)
 				naps++
 				time.Sleep(min(d, 700*time.Microsecond))
 			}})

@@ -3,9 +3,9 @@ package load
 import (
 	"context"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"github.com/lockstepdb/lockstep/bench/internal/openloop"
 	"github.com/lockstepdb/lockstep/bench/workload"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -16,76 +16,38 @@ type runner struct {
 	o         Options
 	start     time.Time
 	collector *collector
-	workers   sync.WaitGroup
 	reporter  sync.WaitGroup
-	// inFlight counts the iterations that were handed to workers and have not completed.
-	inFlight atomic.Int64
 }
 
 func (r *runner) now() time.Duration { return time.Since(r.start) }
 
-// job is an iteration with its intended start time.
-type job struct {
-	due       time.Duration
-	iteration workload.Iteration
-}
-
-// runOpenModel starts iterations according to the schedule. This goroutine generates every
-// iteration, even those that it drops, so a seed gives the same operations at the same times
-// however the store performs.
+// runOpenModel starts iterations according to the schedule.
 func (r *runner) runOpenModel(ctx context.Context) {
-	source := r.o.Workload.Source(r.o.Seed, 0)
-	jobs := make(chan job, r.o.InFlight) // never full, because inFlight is bounded
-	workers := 0
-	for {
-		due, ok := r.o.Schedule.Next()
-		if !ok || !r.sleepUntil(ctx, due) {
-			break
-		}
-		j := job{due, source.Next()}
-		if r.inFlight.Load() >= int64(r.o.InFlight) {
-			r.collector.recordDrop(due, j.iteration.Count)
-			continue
-		}
-		if r.inFlight.Add(1) > int64(workers) { // all workers are busy
-			workers++
-			r.workers.Go(r.newWorker(workers).loop(ctx, jobs))
-		}
-		jobs <- j
-	}
-	close(jobs)
-	r.workers.Wait()
-}
-
-// sleepUntil waits until due, a time since the start of the run. It returns false if ctx is done.
-func (r *runner) sleepUntil(ctx context.Context, due time.Duration) bool {
-	for r.o.Nap != nil {
-		left := due - r.now()
-		if left <= 0 {
-			break
-		}
-		if left <= napMax {
-			r.o.Nap(left)
-		} else if !wait.For(ctx, left-napMax) {
-			return false
-		}
-	}
-	return wait.For(ctx, due-r.now())
+	openloop.Loop[workload.Iteration]{
+		Start: r.start, Due: r.o.Schedule.Next, Job: r.o.Workload.Source(r.o.Seed, 0).Next, Nap: r.o.Nap,
+		InFlight: r.o.InFlight,
+		Drop:     func(due time.Duration, i workload.Iteration) { r.collector.recordDrop(due, i.Count) },
+		NewWorker: func(number int) func(time.Duration, workload.Iteration) {
+			w := r.newWorker(number)
+			return func(due time.Duration, i workload.Iteration) { w.runIteration(ctx, due, &i) }
+		},
+	}.Run(ctx)
 }
 
 // runClosedModel has each worker start an iteration as soon as its previous one has completed.
 func (r *runner) runClosedModel(ctx context.Context) {
+	var workers sync.WaitGroup
 	end := r.o.Length()
 	for i := range r.o.Workers {
 		source, w := r.o.Workload.Source(r.o.Seed, i), r.newWorker(i+1)
-		r.workers.Go(func() {
+		workers.Go(func() {
 			for now := r.now(); now < end && ctx.Err() == nil; {
 				iteration := source.Next()
 				now = w.runIteration(ctx, now, &iteration)
 			}
 		})
 	}
-	r.workers.Wait()
+	workers.Wait()
 }
 
 // worker executes one operation at a time.
@@ -103,15 +65,6 @@ func (r *runner) newWorker(number int) *worker {
 	return &worker{
 		runner: r, client: r.o.Clients[number%len(r.o.Clients)], writer: *r.o.Workload.Writer(int32(number)),
 		shard: r.collector.shard(number),
-	}
-}
-
-func (w *worker) loop(ctx context.Context, jobs <-chan job) func() {
-	return func() {
-		for j := range jobs {
-			w.runIteration(ctx, j.due, &j.iteration)
-			w.runner.inFlight.Add(-1)
-		}
 	}
 }
 

@@ -14,8 +14,10 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 
+	"github.com/lockstepdb/lockstep/bench/internal/openloop"
 	"github.com/lockstepdb/lockstep/bench/load"
 	"github.com/lockstepdb/lockstep/bench/usage"
+	"github.com/lockstepdb/lockstep/internal/harness/parallel"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
@@ -64,6 +66,8 @@ type trial struct {
 	servers     []*apiServer
 	collections []*collection // one for each of resources
 	watchers    [apiServers][]*watcher
+	arrivals    *load.Schedule // the times of the writes
+	nextWrite   func() write
 	start       time.Time    // of the warm-up
 	slow        atomic.Int64 // measured writes that missed the bound, even from their sending
 
@@ -86,15 +90,11 @@ type object struct {
 }
 
 // write is a scheduled write.
-type write struct {
-	due              time.Duration
-	resource, object int
-	server           int
-}
+type write struct{ resource, object int }
 
 // Run fills the store, measures it under the load of o.Nodes Kubernetes nodes, and empties it
 // again. It returns an error only if the trial could not be run.
-func Run(ctx context.Context, o Options) (Result, error) {
+func Run(ctx context.Context, o Options) (_ Result, err error) {
 	t := &trial{Options: o, result: Result{Nodes: o.Nodes, Rate: WriteRate(o.Nodes)}}
 	for i := range apiServers {
 		a, err := dialAPIServer(o.Addresses[i%len(o.Addresses)], o.Timeout, o.dialOptions...)
@@ -115,10 +115,11 @@ func Run(ctx context.Context, o Options) (Result, error) {
 	if err := t.empty(ctx); err != nil { // an interrupted run may have left its keys
 		return Result{}, err
 	}
-	schedule, err := t.plan()
-	if err != nil {
+	stages := []load.Stage{{From: t.result.Rate, To: t.result.Rate, For: t.Warmup + t.For}}
+	if t.arrivals, err = load.NewSchedule(stages, load.Poisson, 1, t.Seed); err != nil {
 		return Result{}, err
 	}
+	t.plan()
 	defer func() {
 		if ctx.Err() != nil { // interrupted; if this delete fails, the next trial removes the keys
 			bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
@@ -129,7 +130,7 @@ func Run(ctx context.Context, o Options) (Result, error) {
 	if err := t.fill(ctx); err != nil {
 		return Result{}, fmt.Errorf("the objects of %d Kubernetes nodes could not be written: %w", o.Nodes, err)
 	}
-	if err := t.measure(ctx, schedule); err != nil {
+	if err := t.measure(ctx); err != nil {
 		return Result{}, err
 	}
 	t.result.decide(o.P99)
@@ -186,16 +187,10 @@ func (t *trial) empty(ctx context.Context) error {
 	}
 }
 
-// plan creates the collections, and returns a function that yields the writes in the order of
-// their times. They depend only on the options. The writes of a resource go through its objects in
-// a random order that repeats, so each is written once in rewriteInterval.
-func (t *trial) plan() (next func() (write, bool), _ error) {
-	rate := t.result.Rate
-	stages := []load.Stage{{From: rate, To: rate, For: t.Warmup + t.For}}
-	arrivals, err := load.NewSchedule(stages, load.Poisson, 1, t.Seed)
-	if err != nil {
-		return nil, err
-	}
+// plan creates the collections and sets nextWrite, whose results depend only on the options. The
+// writes of a resource go through its objects in a random order that repeats, so each is written
+// once in rewriteInterval.
+func (t *trial) plan() {
 	random := rand.New(rand.NewPCG(t.Seed, 0))
 	orders, counts := make([][]int, len(resources)), make([]int, len(resources))
 	for i, r := range resources {
@@ -206,41 +201,35 @@ func (t *trial) plan() (next func() (write, bool), _ error) {
 		t.collections = append(t.collections, &collection{r, make([]object, objects)})
 		orders[i] = random.Perm(objects)
 	}
-	return func() (w write, ok bool) {
-		w.due, ok = arrivals.Next()
-		for pick := random.Float64() * rate; w.resource < len(resources)-1; w.resource++ {
+	t.nextWrite = func() (w write) {
+		for pick := random.Float64() * t.result.Rate; w.resource < len(resources)-1; w.resource++ {
 			if pick -= resources[w.resource].rate(t.Nodes); pick < 0 {
 				break
 			}
 		}
 		order := orders[w.resource]
 		w.object = order[counts[w.resource]%len(order)]
-		w.server = w.object % apiServers
 		counts[w.resource]++
-		return w, ok
-	}, nil
+		return w
+	}
 }
 
 // fill writes the objects that exist before the load.
 func (t *trial) fill(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
-	var workers sync.WaitGroup
-	errs := make([]error, fillWorkers)
-	for worker := range fillWorkers {
-		kv := pb.NewKVClient(t.servers[worker%apiServers].general())
-		workers.Go(func() {
-			for _, c := range t.collections {
-				stored, each := c.stored(t.Nodes), fillBytes/c.bytes
-				for from := worker * each; from < stored && errs[worker] == nil; from += fillWorkers * each {
-					t.Progress("writing "+c.name, float64(from)/float64(stored))
-					errs[worker] = c.create(ctx, kv, from, min(stored, from+each))
-				}
-			}
+	for _, c := range t.collections {
+		stored, each := c.stored(t.Nodes), fillBytes/c.bytes
+		err := parallel.For(ctx, fillWorkers, (stored+each-1)/each, func(worker, i int) error {
+			t.Progress("writing "+c.name, float64(i*each)/float64(stored))
+			kv := pb.NewKVClient(t.servers[worker%apiServers].general())
+			return c.create(ctx, kv, i*each, min(stored, (i+1)*each))
 		})
+		if err != nil {
+			return err
+		}
 	}
-	workers.Wait()
-	return cmp.Or(errs...)
+	return nil
 }
 
 // create writes the objects from one number up to another, exclusive, in one transaction.
@@ -257,7 +246,7 @@ func (c *collection) create(ctx context.Context, kv pb.KVClient, from, to int) e
 }
 
 // measure opens the watches, runs the load, and verifies that the watchers have all events.
-func (t *trial) measure(ctx context.Context, schedule func() (write, bool)) error {
+func (t *trial) measure(ctx context.Context) error {
 	watching, stopWatching := context.WithCancel(ctx)
 	defer stopWatching()
 	t.Progress("opening the watches", 0)
@@ -296,7 +285,7 @@ func (t *trial) measure(ctx context.Context, schedule func() (write, bool)) erro
 			t.Progress("measuring", t.now().Seconds()/(t.Warmup+t.For).Seconds())
 		}
 	})
-	stopped := t.sendWrites(ctx, schedule)
+	stopped := t.sendWrites(ctx)
 	serversAfter, generatorAfter := t.cpuTimes()
 	if !stopped {
 		<-maintained
@@ -360,45 +349,32 @@ func (t *trial) openWatches(ctx context.Context) error {
 
 // sendWrites starts each write when it is due, and waits for all of them. It reports whether it
 // stopped early.
-func (t *trial) sendWrites(ctx context.Context, schedule func() (write, bool)) (stopped bool) {
-	var workers sync.WaitGroup
-	defer workers.Wait()
-	queue := make(chan write, inFlightMax) // never full
-	defer close(queue)
-	var inFlight atomic.Int64
-	started := int64(0)
+func (t *trial) sendWrites(ctx context.Context) (stopped bool) {
 	// Twice the slow writes that a p99 allows, since the number of writes varies by chance.
 	slowMax := int64(.02*t.result.Rate*t.For.Seconds()) + 10
-	for w, ok := schedule(); ok && wait.For(ctx, w.due-t.now()); w, ok = schedule() {
-		if t.StopEarly && t.slow.Load() > slowMax {
-			return true
-		}
-		if inFlight.Load() == inFlightMax {
-			t.recordWrite(stamp{w.due, t.now()}, errDropped)
-			continue
-		}
-		if inFlight.Add(1) > started { // workers are reused, since a new one must grow its stack
-			started++
-			workers.Go(func() {
-				var buffer []byte
-				for w := range queue {
-					buffer = t.sendWrite(ctx, w, buffer[:0])
-					inFlight.Add(-1)
-				}
-			})
-		}
-		queue <- w
-	}
-	return false
+	openloop.Loop[write]{
+		Start: t.start, Job: t.nextWrite, InFlight: inFlightMax,
+		Due: func() (time.Duration, bool) {
+			due, ok := t.arrivals.Next()
+			stopped = ok && t.StopEarly && t.slow.Load() > slowMax
+			return due, ok && !stopped
+		},
+		Drop: func(due time.Duration, _ write) { t.recordWrite(stamp{due, t.now()}, errDropped) },
+		NewWorker: func(int) func(time.Duration, write) {
+			var buffer []byte
+			return func(due time.Duration, w write) { buffer = t.sendWrite(ctx, due, w, buffer[:0]) }
+		},
+	}.Run(ctx)
+	return stopped
 }
 
 var errDropped = fmt.Errorf("a write was dropped, because %d were in progress", inFlightMax)
 
 // sendWrite builds the value in buffer, and returns that for reuse.
-func (t *trial) sendWrite(ctx context.Context, w write, buffer []byte) []byte {
+func (t *trial) sendWrite(ctx context.Context, due time.Duration, w write, buffer []byte) []byte {
 	c := t.collections[w.resource]
 	o := &c.objects[w.object]
-	s := stamp{w.due, t.now()}
+	s := stamp{due, t.now()}
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	var value []byte
@@ -407,8 +383,8 @@ func (t *trial) sendWrite(ctx context.Context, w write, buffer []byte) []byte {
 		buffer = c.appendValue(buffer, s)
 		value = buffer
 	}
-	var err error
-	if o.revision, err = t.servers[w.server].write(ctx, w.resource, c.key(w.object), value, o.revision); err == nil {
+	revision, err := t.servers[w.object%apiServers].write(ctx, w.resource, c.key(w.object), value, o.revision)
+	if o.revision = revision; err == nil {
 		o.acknowledged++
 	}
 	t.recordWrite(s, err)
