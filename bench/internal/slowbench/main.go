@@ -7,6 +7,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -23,15 +24,8 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/spf13/pflag"
-)
-
-// The exit codes, as those of `lockstep chaos`.
-const (
-	exitFailed    = 1
-	exitUndecided = 2
-	exitMissed    = 3
-	exitUsage     = 64
 )
 
 // parallelMax bounds the default of --parallel, because all clusters share one disk.
@@ -60,47 +54,45 @@ type options struct {
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code, err := execute(ctx, os.Args[1:], os.Stdout, os.Stderr)
+	err := execute(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "bench-slow:", err)
 	}
-	os.Exit(code)
+	os.Exit(int(exit.CodeOf(err)))
 }
 
-func execute(ctx context.Context, args []string, out, progress io.Writer) (code int, err error) {
+func execute(ctx context.Context, args []string, out, progress io.Writer) error {
 	cells, err := allCells()
 	if err != nil {
-		return exitFailed, err
+		return err
 	}
 	o, selected, err := parseFlags(args, cells, out)
 	if errors.Is(err, pflag.ErrHelp) {
-		return 0, nil
+		return nil
 	} else if err != nil {
-		return exitUsage, err
+		return exit.Wrap(exit.Usage, "", err)
 	}
 	if !o.noRun {
 		if err := o.measure(ctx, selected, progress); err != nil {
-			return exitFailed, err
+			return err
 		}
 	}
 	cells = slices.DeleteFunc(cells, func(c *cell) bool { return !c.load(o.out) })
 	switch {
 	case len(cells) == 0:
-		return exitUndecided, fmt.Errorf("%s has no results: measure some, or pass another --out", o.out)
+		return exit.New(exit.Undecided, "", "%s has no results: measure some, or pass another --out", o.out)
 	case o.json:
-		if err := json.NewEncoder(out).Encode(cells); err != nil {
-			return exitFailed, err
-		}
+		err = json.NewEncoder(out).Encode(cells)
 	case o.markdown:
 		printMarkdown(out, cells)
 	default:
 		printText(out, cells)
 	}
 	if ctx.Err() != nil {
-		return exitUndecided, errors.New("interrupted: measure the missing rows with --rows")
+		return exit.New(exit.Undecided, "", "interrupted: measure the missing rows with --rows")
 	}
-	return exitCode(selected)
+	return cmp.Or(err, exitError(selected))
 }
 
 // parseFlags returns the options, and the cells that the flags select.
@@ -166,20 +158,20 @@ func parseFlags(args []string, cells []*cell, help io.Writer) (*options, []*cell
 	return o, selected, nil
 }
 
-// exitCode returns the exit code for the cells, and an error that explains any code except 0.
-func exitCode(cells []*cell) (int, error) {
+// exitError returns the most serious problem of the cells, with its exit code.
+func exitError(cells []*cell) error {
 	for _, rule := range []struct {
-		code    int
+		code    exit.Code
 		what    string
 		applies func(*cell) bool
 	}{
-		{exitFailed, "failed a check", func(c *cell) bool { return c.Verdict == run.Failed.String() }},
-		{exitUndecided, "has no valid result", func(c *cell) bool { return c.Verdict == "" || c.Problem != "" }},
-		{exitMissed, "missed its goal", func(c *cell) bool { return c.Store == lockstep && !c.Met }},
+		{exit.Failure, "failed a check", func(c *cell) bool { return c.Verdict == run.Failed.String() }},
+		{exit.Undecided, "has no valid result", func(c *cell) bool { return c.Verdict == "" || c.Problem != "" }},
+		{exit.Threshold, "missed its goal", func(c *cell) bool { return c.Store == lockstep && !c.Met }},
 	} {
 		if k := slices.IndexFunc(cells, rule.applies); k >= 0 {
-			return rule.code, fmt.Errorf("%s %s", cells[k].name(), rule.what)
+			return exit.New(rule.code, "", "%s %s", cells[k].name(), rule.what)
 		}
 	}
-	return 0, nil
+	return nil
 }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
@@ -91,12 +92,12 @@ func (o *options) runChaos(ctx context.Context, c *cell) error {
 		return fmt.Errorf("%w; run `make build`, or pass --binary", err)
 	}
 	defer context.AfterFunc(ctx, func() { _ = p.Signal(syscall.SIGTERM) })() // it may have exited
-	exit := p.Wait()
+	code := exit.Code(p.Wait().Code)
 	if bytes.Contains(out.Bytes(), []byte(`"verdict"`)) {
 		return nil
 	}
 	lines := strings.Split(strings.TrimSpace(errs.String()+out.String()), "\n")
-	if exit.Code == exitUsage && len(c.row.Flags) == 0 { // it would be the same for every row
+	if code == exit.Usage && len(c.row.Flags) == 0 { // it would be the same for every row
 		return errors.New(lines[len(lines)-1])
 	}
 	return os.WriteFile(filepath.Join(dir, problemName), []byte("not run: "+lines[len(lines)-1]), 0o644)

@@ -5,13 +5,14 @@ import (
 	"encoding/json"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/testutil/binary"
 	"github.com/stretchr/testify/require"
 )
 
@@ -41,9 +42,8 @@ func TestSloppyFlags(t *testing.T) {
 		"--rows saturated --nodes 5": "select nothing", "--for 0s": "1s or more", "--json --markdown": "not both",
 		"--no-run --out " + t.TempDir(): "no results",
 	} {
-		code, err := execute(t.Context(), strings.Fields(args), io.Discard, io.Discard)
+		err := execute(t.Context(), strings.Fields(args), io.Discard, io.Discard)
 		require.ErrorContains(t, err, want, args)
-		require.NotZero(t, code)
 	}
 }
 
@@ -55,15 +55,15 @@ func TestVerdicts(t *testing.T) {
 	for _, test := range []struct {
 		row     string
 		summary summary
-		code    int
+		code    exit.Code
 		shows   string
 	}{
 		{"delay", summary{Verdict: "passed", Slowdown: ownMisses}, 0, "| 1,234 / 0.0 |"},
-		{"sync-1s", summary{Verdict: "passed", Slowdown: ownMisses}, exitMissed, "| **1,234 / 0.0** |"},
-		{"delay", summary{Verdict: "passed", Slowdown: busy}, exitUndecided, "busy"},
-		{"delay", summary{Verdict: "failed", Slowdown: ownMisses}, exitFailed, "0 of 1 run"},
+		{"sync-1s", summary{Verdict: "passed", Slowdown: ownMisses}, exit.Threshold, "| **1,234 / 0.0** |"},
+		{"delay", summary{Verdict: "passed", Slowdown: busy}, exit.Undecided, "busy"},
+		{"delay", summary{Verdict: "failed", Slowdown: ownMisses}, exit.Failure, "0 of 1 run"},
 		{"saturated", summary{Verdict: "passed", LeaderChanges: 1, Seconds: 9}, 0, "| 1 in 9 s | - |"},
-		{"saturated", summary{Verdict: "passed", LeaderChanges: 2, Seconds: 9}, exitMissed, "**2 in 9 s**"},
+		{"saturated", summary{Verdict: "passed", LeaderChanges: 2, Seconds: 9}, exit.Threshold, "**2 in 9 s**"},
 	} {
 		out := t.TempDir()
 		dir := filepath.Join(out, test.row+"-leader-3-lockstep", "last")
@@ -72,42 +72,39 @@ func TestVerdicts(t *testing.T) {
 		require.NoError(t, os.MkdirAll(dir, 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "summary.json"), text, 0o644))
 		var table strings.Builder
-		code, _ := execute(t.Context(), []string{"--no-run", "--markdown", "--out", out, "--rows", test.row,
+		err = execute(t.Context(), []string{"--no-run", "--markdown", "--out", out, "--rows", test.row,
 			"--roles", "leader", "--nodes", "3", "--stores", lockstep}, &table, io.Discard)
-		require.Equal(t, test.code, code, table.String())
+		require.Equal(t, test.code, exit.CodeOf(err), table.String())
 		require.Contains(t, table.String(), test.shows)
 	}
 }
 
 // Real runs give figures for each group of clients. A busy machine may miss any goal.
 func TestRealRuns(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it runs clusters of real processes: left out by -short")
-	}
 	dir := t.TempDir()
-	binary := filepath.Join(dir, "lockstep")
-	built, err := exec.Command("go", "build", "-buildvcs=false", "-o", binary, "../../../cmd/lockstep").CombinedOutput()
-	require.NoError(t, err, "%s", built)
+	program, err := binary.Path(dir)
+	require.NoError(t, err)
 	var out bytes.Buffer
-	code, err := execute(t.Context(), []string{"--binary", binary, "--out", dir, "--json", "--healthy", "1s",
+	err = execute(t.Context(), []string{"--binary", program, "--out", dir, "--json", "--healthy", "1s",
 		"--for", "2s", "--rows", "disk-pause,starve", "--roles", "follower", "--nodes", "5", "--stores", lockstep,
 		"--", "--rate", "100"}, &out, io.Discard)
-	require.NotEqual(t, exitFailed, code, "%v: %s", err, &out)
+	require.NotEqual(t, exit.Failure, exit.CodeOf(err), "%v: %s", err, &out)
 	var cells []cell
 	require.NoError(t, json.Unmarshal(out.Bytes(), &cells))
 	require.Len(t, cells, 2)
 	for _, c := range cells {
-		if strings.Contains(c.Problem, "delaying syncs needs") {
-			t.Log(c.Problem)
-			continue
-		}
-		require.NotNil(t, c.Slowdown, c.Problem)
-		require.Len(t, c.Slowdown.Nodes, 2)
-		for _, clients := range []run.ClientSlowdown{c.Slowdown.Others, c.Slowdown.Own, c.Slowdown.AllNodes} {
-			require.Positive(t, clients.Operations, c.Row)
-		}
-		page, err := os.ReadFile(c.Page)
-		require.NoError(t, err)
-		require.Contains(t, string(page), "of the slow nodes")
+		t.Run(c.Row, func(t *testing.T) {
+			if strings.Contains(c.Problem, "delaying syncs needs") {
+				t.Skip(c.Problem)
+			}
+			require.NotNil(t, c.Slowdown, c.Problem)
+			require.Len(t, c.Slowdown.Nodes, 2)
+			for _, clients := range []run.ClientSlowdown{c.Slowdown.Others, c.Slowdown.Own, c.Slowdown.AllNodes} {
+				require.Positive(t, clients.Operations, c.Row)
+			}
+			page, err := os.ReadFile(c.Page)
+			require.NoError(t, err)
+			require.Contains(t, string(page), "of the slow nodes")
+		})
 	}
 }
