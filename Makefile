@@ -148,7 +148,7 @@ bench-compare: tools ## compare the Go benchmarks with those of the commit REF
 
 # ARGS="-rate 1500 -apart-max 0.1"
 bench-validate: build ## verify the load generator against k6, after `make k6` (4 min)
-	@$(GO) run ./bench/validate -binary bin/lockstep -k6 bin/k6 $(ARGS)
+	@$(GO) test -count=1 -v -timeout 0 ./bench/validate -args -binary bin/lockstep -k6 bin/k6 $(ARGS)
 
 k6: ## build the load generator k6 into bin/k6
 	@mkdir -p bin

@@ -1,7 +1,6 @@
-package main
+package validate
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,7 +8,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"testing"
 	"time"
+
+	"github.com/stretchr/testify/require"
 )
 
 // scenario is the k6 script that sends the same requests as runMixed.
@@ -19,29 +21,22 @@ const scenario = "bench/k6/constant.js"
 const k6ThresholdExitCode = 99
 
 // runK6 runs k6, which measures latency from the actual send time.
-func (s *settings) runK6(ctx context.Context, address string) (m measurement, err error) {
-	summary := filepath.Join(s.dir, "k6.json")
-	c := exec.CommandContext(ctx, s.k6, "run", "--quiet", "--no-usage-report", "--summary-export", summary,
-		"-e", "ADDRESS="+address, "-e", "RATE="+strconv.Itoa(s.rate), "-e", "FOR="+s.length.String(), scenario)
-	out, err := c.CombinedOutput()
-	var ended *exec.ExitError
-	if errors.As(err, &ended) && ended.ExitCode() == k6ThresholdExitCode {
-		fmt.Println("note: a threshold of k6 was crossed, as its latency or a dropped iteration; the machine is busy")
-		err = nil
+func runK6(t *testing.T, address string) measurement {
+	file := filepath.Join(t.TempDir(), "k6.json")
+	c := exec.CommandContext(t.Context(), *k6Binary, "run", "--quiet", "--no-usage-report", "--summary-export", file,
+		"-e", "ADDRESS="+address, "-e", "RATE="+strconv.Itoa(*rate), "-e", "FOR="+length.String(), scenario)
+	if out, err := c.CombinedOutput(); c.ProcessState.ExitCode() == k6ThresholdExitCode {
+		t.Log("a threshold of k6 was crossed, as its latency or a dropped iteration; the machine is busy")
+	} else {
+		require.NoError(t, err, "k6: %s", out)
 	}
-	if err != nil {
-		return m, fmt.Errorf("k6: %w: %s", err, out)
-	}
-	text, err := os.ReadFile(summary)
-	if err != nil {
-		return m, err
-	}
-	if m, err = parseK6(text); err != nil {
-		return m, err
-	}
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	m, err := parseK6(text)
+	require.NoError(t, err)
 	m.cpu = (c.ProcessState.UserTime() + c.ProcessState.SystemTime()) /
-		time.Duration(max(1, int(m.rate*s.length.Seconds())))
-	return m, nil
+		time.Duration(max(1, int(m.rate*length.Seconds())))
+	return m
 }
 
 // parseK6 parses k6's summary export, whose times are in milliseconds.

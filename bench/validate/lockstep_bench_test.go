@@ -1,14 +1,14 @@
-package main
+package validate
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
-	"fmt"
 	"os/exec"
-	"path/filepath"
 	"strconv"
+	"testing"
 	"time"
+
+	"github.com/stretchr/testify/require"
 )
 
 // measurement is the result of one run of `lockstep bench` or k6.
@@ -40,23 +40,19 @@ type benchResult struct {
 
 // runBench runs `lockstep bench run`. It takes the latencies from the actual send time, because k6
 // measures those.
-func (s *settings) runBench(ctx context.Context, driver, address string, flags ...string) (m measurement, err error) {
-	line := append([]string{"bench", "run", driver + "@" + address, "--json", "--keys", "1000",
-		"--for", s.length.String(), "--warmup", "1s", "--out", filepath.Join(s.dir, "runs")}, flags...)
+func runBench(t *testing.T, address string, flags ...string) (m measurement) {
+	line := append([]string{"bench", "run", "kv-http@" + address, "--json", "--keys", "1000",
+		"--for", length.String(), "--warmup", "1s", "--out", t.TempDir()}, flags...)
 	var errs bytes.Buffer
-	c := exec.CommandContext(ctx, s.binary, line...)
+	c := exec.CommandContext(t.Context(), *binary, line...)
 	c.Stderr = &errs
 	out, err := c.Output()
-	if err != nil {
-		return m, fmt.Errorf("lockstep %v: %w: %s", line, err, errs.Bytes())
-	}
+	require.NoError(t, err, "lockstep %v: %s", line, &errs)
 	var r benchResult
-	if err := json.Unmarshal(out, &r); err != nil {
-		return m, err
-	}
+	require.NoError(t, json.Unmarshal(out, &r))
 	run := r.Subjects[0].Runs[0]
 	if run.Overloaded {
-		fmt.Println("note: the generator was overloaded, the machine is busy")
+		t.Log("the generator was overloaded, the machine is busy")
 	}
 	m.rate, m.latencies = run.Rate, map[string][]time.Duration{}
 	for _, o := range run.Operations {
@@ -64,20 +60,14 @@ func (s *settings) runBench(ctx context.Context, driver, address string, flags .
 			m.latencies[o.Kind] = []time.Duration{o.Sent.P50, o.Sent.P90, o.Sent.P99}
 		}
 	}
-	m.p999 = r.median("p99.9-ns/op")
-	m.cpu = r.median("generator-cpu-ns/op")
-	return m, nil
-}
-
-func (r *benchResult) median(unit string) time.Duration {
-	for _, cell := range r.Figures[unit] {
-		return time.Duration(cell.Median)
+	m.p999 = time.Duration(r.Figures["p99.9-ns/op"][0].Median)
+	if cpu := r.Figures["generator-cpu-ns/op"]; len(cpu) > 0 { // it is known only on Linux
+		m.cpu = time.Duration(cpu[0].Median)
 	}
-	return 0
+	return m
 }
 
 // runMixed runs the same workload as the scripts in bench/k6, at the configured rate.
-func (s *settings) runMixed(ctx context.Context, address string) (measurement, error) {
-	return s.runBench(ctx, "kv-http", address, "--workload", "mixed", "--arrivals", "even",
-		"--rate", strconv.Itoa(s.rate))
+func runMixed(t *testing.T, address string) measurement {
+	return runBench(t, address, "--workload", "mixed", "--arrivals", "even", "--rate", strconv.Itoa(*rate))
 }
