@@ -27,7 +27,14 @@ type fakeStore struct{ address string }
 func (w fakeStore) Addresses() []driver.Address {
 	return []driver.Address{{HTTP: w.address, GRPC: w.address}}
 }
-func (w fakeStore) Processes() []int           { return []int{os.Getpid()} }
+
+// Processes returns none for a store in memory, since each sample of them reads all of /proc.
+func (w fakeStore) Processes() []int {
+	if w.address == "" {
+		return nil
+	}
+	return []int{os.Getpid()}
+}
 func (w fakeStore) Leader(context.Context) int { return 1 }
 func (w fakeStore) Syncs(context.Context) (float64, bool) {
 	return 0, false

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/bench"
 	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 // startNode starts a cluster of one node, and returns the options for a short trial that no load of
@@ -99,6 +100,7 @@ func (s tamperedStream) RecvMsg(m any) error {
 }
 
 func TestAWrongWatchFailsTheTrial(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		tamper func(*watchResponse) // changes one response with events of Leases
 		why    string
@@ -117,6 +119,7 @@ func TestAWrongWatchFailsTheTrial(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			o := startNode(t)
+			o.Nodes = short.Pick(300, o.Nodes)
 			var tampered atomic.Bool
 			o.dialOptions = append(o.dialOptions, grpc.WithStreamInterceptor(func(
 				ctx context.Context, d *grpc.StreamDesc, conn *grpc.ClientConn, method string, open grpc.Streamer,

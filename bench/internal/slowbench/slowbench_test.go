@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/testutil/binary"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/stretchr/testify/require"
 )
 
@@ -84,21 +86,22 @@ func TestRealRuns(t *testing.T) {
 	dir := t.TempDir()
 	program, err := binary.Path(dir)
 	require.NoError(t, err)
+	rows, nodes := short.Pick([]string{"disk-pause"}, []string{"disk-pause", "starve"}), short.Pick(3, 5)
 	var out bytes.Buffer
 	err = execute(t.Context(), []string{"--binary", program, "--out", dir, "--json", "--healthy", "1s",
-		"--for", "2s", "--rows", "disk-pause,starve", "--roles", "follower", "--nodes", "5", "--stores", lockstep,
-		"--", "--rate", "100"}, &out, io.Discard)
+		"--for", "2s", "--rows", strings.Join(rows, ","), "--roles", "follower", "--nodes", strconv.Itoa(nodes),
+		"--stores", lockstep, "--", "--rate", "100"}, &out, io.Discard)
 	require.NotEqual(t, exit.Failure, exit.CodeOf(err), "%v: %s", err, &out)
 	var cells []cell
 	require.NoError(t, json.Unmarshal(out.Bytes(), &cells))
-	require.Len(t, cells, 2)
+	require.Len(t, cells, len(rows))
 	for _, c := range cells {
 		t.Run(c.Row, func(t *testing.T) {
 			if strings.Contains(c.Problem, "delaying syncs needs") {
 				t.Skip(c.Problem)
 			}
 			require.NotNil(t, c.Slowdown, c.Problem)
-			require.Len(t, c.Slowdown.Nodes, 2)
+			require.Len(t, c.Slowdown.Nodes, nodes/2)
 			for _, clients := range []run.ClientSlowdown{c.Slowdown.Others, c.Slowdown.Own, c.Slowdown.AllNodes} {
 				require.Positive(t, clients.Operations, c.Row)
 			}
