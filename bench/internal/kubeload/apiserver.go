@@ -13,7 +13,6 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
-	"google.golang.org/grpc/encoding"
 
 	"github.com/lockstepdb/lockstep/internal/lib/socket"
 )
@@ -36,8 +35,7 @@ func dialAPIServer(address string, timeout time.Duration, options ...grpc.DialOp
 		grpc.WithDisableRetry(), grpc.WithDisableServiceConfig(),
 		// Static windows spare both sides the pings with which gRPC estimates the bandwidth.
 		grpc.WithStaticStreamWindowSize(4<<20), grpc.WithStaticConnWindowSize(16<<20),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32),
-			grpc.ForceCodecV2(codec{encoding.GetCodecV2("proto")})),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			c, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 			return socket.Wrap(c), err
@@ -144,24 +142,23 @@ func (a *apiServer) revision(ctx context.Context) (int64, error) {
 func (a *apiServer) list(ctx context.Context, resource int) error {
 	q := &pb.RangeRequest{Limit: pageKeys}
 	q.Key, q.RangeEnd = rangeOf(prefixOf(resources[resource].name))
-	var p page
 	for left := int64(0); ; {
 		bounded, cancel := context.WithTimeout(ctx, a.timeout)
-		err := a.connections[resource].Invoke(bounded, pb.KV_Range_FullMethodName, q, &p)
+		p, err := pb.NewKVClient(a.connections[resource]).Range(bounded, q)
 		if cancel(); err != nil {
 			return err
 		}
 		if q.Revision == 0 {
 			q.Revision, left = p.GetHeader().GetRevision(), p.Count
 		}
-		left -= int64(len(p.keys))
-		if !p.More || len(p.keys) == 0 {
+		left -= int64(len(p.Kvs))
+		if !p.More || len(p.Kvs) == 0 {
 			if left != 0 {
 				return fmt.Errorf("the pages differ by %d keys from the count in the first page", left)
 			}
 			return nil
 		}
-		q.Key = slices.Concat(p.keys[len(p.keys)-1].key, []byte{0})
+		q.Key = slices.Concat(p.Kvs[len(p.Kvs)-1].Key, []byte{0})
 	}
 }
 

@@ -88,12 +88,12 @@ func TestAnInterruptedTrialDeletesItsKeys(t *testing.T) {
 // tamperedStream passes each received watch response to a function.
 type tamperedStream struct {
 	grpc.ClientStream
-	tamper func(*watchResponse)
+	tamper func(*pb.WatchResponse)
 }
 
 func (s tamperedStream) RecvMsg(m any) error {
 	err := s.ClientStream.RecvMsg(m)
-	if r, ok := m.(*watchResponse); ok {
+	if r, ok := m.(*pb.WatchResponse); ok {
 		s.tamper(r)
 	}
 	return err
@@ -102,19 +102,19 @@ func (s tamperedStream) RecvMsg(m any) error {
 func TestAWrongWatchFailsTheTrial(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		tamper func(*watchResponse) // changes one response with events of Leases
+		tamper func(*pb.WatchResponse) // changes one response with events of Leases
 		why    string
 	}{
 		// No Lease is written twice in so short a trial, so no later event shows the gap.
-		"lost":     {func(r *watchResponse) { r.events = r.events[1:] }, "an event of"},
-		"repeated": {func(r *watchResponse) { r.events = slices.Repeat(r.events, 2) }, "repeated or out of order"},
+		"lost":     {func(r *pb.WatchResponse) { r.Events = r.Events[1:] }, "an event of"},
+		"repeated": {func(r *pb.WatchResponse) { r.Events = slices.Repeat(r.Events, 2) }, "repeated or out of order"},
 		"after progress": {
-			func(r *watchResponse) { r.events, r.Header.Revision = nil, 1<<40 }, "repeated or out of order",
+			func(r *pb.WatchResponse) { r.Events, r.Header.Revision = nil, 1<<40 }, "repeated or out of order",
 		},
-		"no previous value":    {func(r *watchResponse) { r.events[0].previous = keyValue{} }, "previous revision 0"},
-		"wrong previous value": {func(r *watchResponse) { r.events[0].previous.value[99]++ }, "wrong previous value"},
-		"wrong value":          {func(r *watchResponse) { r.events[0].current.value[99]++ }, "wrong value"},
-		"canceled":             {func(r *watchResponse) { r.Canceled = true }, "canceled"},
+		"no previous value":    {func(r *pb.WatchResponse) { r.Events[0].PrevKv = nil }, "previous revision 0"},
+		"wrong previous value": {func(r *pb.WatchResponse) { r.Events[0].PrevKv.Value[99]++ }, "wrong previous value"},
+		"wrong value":          {func(r *pb.WatchResponse) { r.Events[0].Kv.Value[99]++ }, "wrong value"},
+		"canceled":             {func(r *pb.WatchResponse) { r.Canceled = true }, "canceled"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -126,8 +126,8 @@ func TestAWrongWatchFailsTheTrial(t *testing.T) {
 				options ...grpc.CallOption,
 			) (grpc.ClientStream, error) {
 				stream, err := open(ctx, d, conn, method, options...)
-				return tamperedStream{stream, func(r *watchResponse) {
-					if len(r.events) > 0 && strings.Contains(string(r.events[0].current.key), "/leases/") &&
+				return tamperedStream{stream, func(r *pb.WatchResponse) {
+					if len(r.Events) > 0 && strings.Contains(string(r.Events[0].Kv.Key), "/leases/") &&
 						!tampered.Swap(true) {
 						c.tamper(r)
 					}

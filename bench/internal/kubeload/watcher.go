@@ -9,6 +9,7 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc"
 )
 
@@ -70,11 +71,10 @@ func (w *watcher) requestProgress() {
 // receive verifies responses until the stream ends or one is wrong. It records the delays of the
 // writes that were due from warmup on; all times count from start.
 func (w *watcher) receive(start time.Time, warmup time.Duration) error {
-	var r watchResponse
 	for {
-		err := w.stream.RecvMsg(&r)
+		r, err := w.stream.Recv()
 		if err == nil {
-			err = w.take(&r, time.Since(start), warmup)
+			err = w.take(r, time.Since(start), warmup)
 		}
 		if err != nil {
 			return err
@@ -82,24 +82,24 @@ func (w *watcher) receive(start time.Time, warmup time.Duration) error {
 	}
 }
 
-func (w *watcher) take(r *watchResponse, now, warmup time.Duration) error {
+func (w *watcher) take(r *pb.WatchResponse, now, warmup time.Duration) error {
 	switch {
 	case r.CompactRevision != 0:
 		return fmt.Errorf("the store canceled it, because revision %d is compacted", w.revision.Load()+1)
 	case r.Canceled:
 		return fmt.Errorf("the store canceled it: %s", r.CancelReason)
-	case len(r.events) == 0:
+	case len(r.Events) == 0:
 		w.progressResponses++
 		w.revision.Store(max(w.revision.Load(), r.GetHeader().GetRevision()))
 	}
 	w.expiring = false // a revision is never split over responses
-	for i := range r.events {
-		e := &r.events[i]
+	for _, e := range r.Events {
 		s, err := w.verify(e)
 		if err != nil {
-			return fmt.Errorf("the event of %q at revision %d %w", e.current.key, e.current.revision, err)
+			return fmt.Errorf("the event of %q at revision %d %w",
+				e.GetKv().GetKey(), e.GetKv().GetModRevision(), err)
 		}
-		if !e.deleted && s.due >= warmup {
+		if e.Type == mvccpb.Event_PUT && s.due >= warmup {
 			w.delays.add(s, now)
 		}
 	}
@@ -108,8 +108,8 @@ func (w *watcher) take(r *watchResponse, now, warmup time.Duration) error {
 
 // verify checks an event and applies it to w.objects. It returns the stamp of a put. The error is
 // the predicate of a sentence about the event.
-func (w *watcher) verify(e *event) (s stamp, _ error) {
-	key, revision, deleted := e.current.key, e.current.revision, e.deleted
+func (w *watcher) verify(e *mvccpb.Event) (s stamp, _ error) {
+	key, revision, deleted := e.GetKv().GetKey(), e.GetKv().GetModRevision(), e.Type == mvccpb.Event_DELETE
 	number, err := strconv.Atoi(string(key[max(0, len(key)-keyDigits):]))
 	if err != nil || number < 0 || number >= len(w.objects) {
 		return s, errors.New("has a key that was not written")
@@ -118,16 +118,16 @@ func (w *watcher) verify(e *event) (s stamp, _ error) {
 		return s, fmt.Errorf("is repeated or out of order: it follows revision %d", last)
 	}
 	o := &w.objects[number]
-	if e.previous.revision != o.revision {
+	if previous := e.GetPrevKv().GetModRevision(); previous != o.revision {
 		return s, fmt.Errorf("has the previous revision %d instead of %d: an event or a previous value is missing",
-			e.previous.revision, o.revision)
+			previous, o.revision)
 	}
-	if previous, intact := w.of.parseValue(e.previous.value); o.revision != 0 && (!intact || previous != o.stamp) {
+	previous, intact := w.of.parseValue(e.GetPrevKv().GetValue())
+	if o.revision != 0 && (!intact || previous != o.stamp) {
 		return s, errors.New("has a wrong previous value")
 	}
 	if o.revision = 0; !deleted {
-		var intact bool
-		if s, intact = w.of.parseValue(e.current.value); !intact {
+		if s, intact = w.of.parseValue(e.GetKv().GetValue()); !intact {
 			return s, errors.New("has a wrong value")
 		}
 		o.revision, o.stamp = revision, s
