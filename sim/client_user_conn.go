@@ -17,7 +17,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/sim/plan"
-	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
@@ -153,22 +152,19 @@ func userError(a policy.Answer, oldest uint64, message string) error {
 	if a.Reason == policy.ReasonNoAnswer || a.Reason == policy.ReasonUnreachable {
 		return errUserNoAnswer
 	}
-	code, info := codes.Unavailable, &errdetails.ErrorInfo{Domain: "lockstep", Reason: kvpb.Reason(a.Reason).String()}
+	code := codes.Unavailable
 	if a.Outcome == policy.Unknown {
 		code = codes.Aborted
 	}
+	var facts map[string]string
 	if a.Reason == policy.ReasonCompacted {
-		info.Metadata = map[string]string{"oldest_revision": strconv.FormatUint(oldest, 10)}
+		facts = map[string]string{"oldest_revision": strconv.FormatUint(oldest, 10)}
 	}
-	details := []protoadapt.MessageV1{info}
+	var details []protoadapt.MessageV1
 	if a.Hinted {
 		details = append(details, &kvpb.LeaderHint{GrpcAddress: simhook.Address(a.Leader + 1)})
 	}
-	s, err := status.New(code, message).WithDetails(details...)
-	if err != nil {
-		return err
-	}
-	return s.Err()
+	return kvconvert.Error(status.New(code, message), kvpb.Reason(a.Reason), facts, details...)
 }
 
 // userPageBytes is the size of a page of a range, as on a node with default options.
@@ -179,75 +175,37 @@ const userPageBytes = 1 << 20
 func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decision, *answer)) (
 	k *rpc, response func(*answer) proto.Message,
 ) {
-	var c kv.Command
-	subject := ""
+	c, subject := kvconvert.CommandOf(request), ""
+	response = func(a *answer) proto.Message { return kvconvert.WriteResponse(c.Kind, &a.result, a.Window) }
 	switch q := request.(type) {
 	case *kvpb.GetRequest:
 		return newGet(readKind(q.Consistency), q.Key, done), func(a *answer) proto.Message {
-			return &kvpb.GetResponse{
-				Revision: a.at, Found: a.found, Value: a.item.Value, CreateRevision: a.item.CreateRevision,
-				ModRevision: a.item.ModRevision, Version: a.item.Version, Lease: a.item.Lease,
-			}
+			return kvconvert.GetResponse(&a.item, a.at, a.found)
 		}
 	case *kvpb.RangeRequest:
 		r := kvconvert.RangeOf(q)
 		r.BytesMax = userPageBytes
 		return newRange(readKind(q.Consistency), &r, done), func(a *answer) proto.Message {
-			return &kvpb.RangeResponse{
-				Revision: a.list.Revision, Items: kvconvert.KeyValues(a.list.Items), Count: a.list.Count,
-				More: a.list.More,
-			}
+			return kvconvert.RangeResponse(a.list)
 		}
-	case *kvpb.PutRequest:
-		c = kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Lease: q.Lease}
-		subject, response = fmt.Sprintf("%.40s = %.40q", q.Key, q.Value), putResponse
-	case *kvpb.PutWithTTLRequest:
-		c = kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, KeyTTLMillis: q.TtlMillis}
-		subject, response = fmt.Sprintf("%.40s = %.40q", q.Key, q.Value), putResponse
+	case *kvpb.PutRequest, *kvpb.PutWithTTLRequest:
+		subject = fmt.Sprintf("%.40s = %.40q", c.Key, c.Value)
 	case *kvpb.DeleteRequest:
-		c, subject = kv.Command{Kind: kv.Delete, Key: q.Key}, fmt.Sprintf("%.40s", q.Key)
-		response = func(a *answer) proto.Message {
-			r := &a.result
-			return &kvpb.DeleteResponse{
-				Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
-				ModRevision: r.ModRevision,
-			}
-		}
+		subject = fmt.Sprintf("%.40s", c.Key)
 	case *kvpb.TxnRequest:
-		c, response = kv.Command{Kind: kv.Transaction, Txn: kvconvert.TxnOf(q.Transaction)}, txnResponse
+		response = func(a *answer) proto.Message { return kvconvert.TxnResultResponse(&a.result, a.txn) }
 		if len(c.Txn.Then) > 0 {
 			subject = fmt.Sprintf("%.40s", c.Txn.Then[0].Key)
 		}
 	case *kvpb.CompactRequest:
 		c = kv.Command{Kind: kv.Compact, Revision: q.Revision}
 		response = func(a *answer) proto.Message { return &kvpb.CompactResponse{OldestRevision: q.Revision} }
-	case *kvpb.OpenSessionRequest:
-		c = kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(q.Nonce)}
-		response = func(a *answer) proto.Message {
-			return &kvpb.OpenSessionResponse{Session: a.Session, Window: a.Window}
-		}
-	case *kvpb.CloseSessionRequest:
-		c = kv.Command{Kind: kv.CloseSession, Session: q.Session}
-		response = func(*answer) proto.Message { return &kvpb.CloseSessionResponse{} }
-	case *kvpb.GrantLeaseRequest:
-		c = kv.Command{Kind: kv.GrantLease, TTLMillis: q.TtlMillis}
-		response = func(a *answer) proto.Message {
-			return &kvpb.GrantLeaseResponse{Lease: a.result.Lease, TtlMillis: a.result.TTLMillis}
-		}
 	case *kvpb.KeepAliveRequest:
 		c = kv.Command{Kind: kv.KeepAlive, Lease: q.Lease}
 		response = func(a *answer) proto.Message { return &kvpb.KeepAliveResponse{TtlMillis: a.result.TTLMillis} }
-	case *kvpb.RevokeLeaseRequest:
-		c = kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}
-		response = func(*answer) proto.Message { return &kvpb.RevokeLeaseResponse{} }
-	default:
+	}
+	if c.Kind == 0 {
 		return nil, nil
-	}
-	if q, ok := request.(sessionRequest); ok {
-		c.Session, c.Sequence, c.Acknowledged = q.GetSession(), q.GetSequence(), q.GetAcknowledged()
-	}
-	if q, ok := request.(conditionalRequest); ok {
-		c.Condition, c.ConditionRevision = kv.Condition(q.GetCondition()), q.GetConditionRevision()
 	}
 	if headers, _ := metadata.FromOutgoingContext(ctx); len(headers["lockstep-request-key"]) > 0 {
 		c.RequestKey = []byte(headers["lockstep-request-key"][0])
@@ -257,39 +215,9 @@ func userRPC(ctx context.Context, request proto.Message, done func(*policy.Decis
 	return k, response
 }
 
-// sessionRequest is a write that may belong to a session.
-type sessionRequest interface {
-	GetSession() uint64
-	GetSequence() uint64
-	GetAcknowledged() uint64
-}
-
-// conditionalRequest is a put or a delete.
-type conditionalRequest interface {
-	GetCondition() kvpb.Condition
-	GetConditionRevision() uint64
-}
-
 func readKind(c kvpb.Consistency) requestKind {
 	if c == kvpb.Consistency_CONSISTENCY_STALE {
 		return kindStaleRead
 	}
 	return kindRead
-}
-
-func putResponse(a *answer) proto.Message {
-	r := &a.result
-	return &kvpb.PutResponse{
-		Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
-		CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version, Lease: r.Lease,
-	}
-}
-
-func txnResponse(a *answer) proto.Message {
-	r := &kvpb.TxnResponse{Succeeded: a.result.Branch&1 != 0, Revision: a.result.Revision, ReadsUnavailable: true}
-	if a.txn != nil {
-		r = kvconvert.TxnResponse(a.txn)
-	}
-	r.Changed = a.result.Changed
-	return r
 }

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bytes"
 	"context"
 	"path"
 	"slices"
@@ -73,10 +72,7 @@ func (s *userWatch) CloseSend() error { return nil }
 func (s *userWatch) SendMsg(request any) error {
 	c, q := s.conn, request.(*kvpb.WatchRequest)
 	w, rpcs := c.u.w, &c.client.rpcs
-	r := watch.Request{
-		Key: bytes.Clone(q.Key), End: bytes.Clone(q.RangeEnd), From: q.Revision, Previous: q.Previous,
-		NoPuts: q.NoPuts, NoDeletes: q.NoDeletes, Progress: q.Progress,
-	}
+	r := kvconvert.WatchOf(proto.CloneOf(q))
 	c.enter()
 	defer c.u.mu.Unlock()
 	c.record("watch "+string(q.Key), hashOf(q))
@@ -139,16 +135,7 @@ func (s *userWatch) RecvMsg(reply any) error {
 	}
 	b := s.batches[0]
 	s.batches = s.batches[1:]
-	r := &kvpb.WatchResponse{Revision: b.Revision, More: b.More}
-	for _, change := range b.Changes {
-		to := &kvpb.Change{Item: &kvpb.KeyValue{}, Deleted: change.Deleted}
-		kvconvert.FillKeyValue(to.Item, &change.KeyValue)
-		if change.Previous != nil && s.stream.request.Previous {
-			to.Previous = &kvpb.KeyValue{}
-			kvconvert.FillKeyValue(to.Previous, change.Previous)
-		}
-		r.Changes = append(r.Changes, to)
-	}
+	r := kvconvert.WatchResponse(b, s.stream.request.Previous)
 	proto.Merge(reply.(proto.Message), r) // copies the store's memory
 	if len(b.Changes) > 0 {
 		c.u.w.emitLog(c.client.rpcs.number, "(watch: %d changes, the first of %.40s, up to revision %d)",

@@ -6,15 +6,15 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/replica"
+	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/status"
 )
 
@@ -105,12 +105,7 @@ var reasonsOfRequests = []policy.Reason{
 
 // apiError returns the gRPC error with which the native API reports a reason.
 func apiError(r policy.Reason) error {
-	s, err := status.New(r.Definition().Code,
-		r.Definition().Title).WithDetails(&errdetails.ErrorInfo{Reason: strings.ToUpper(r.Label())})
-	if err != nil {
-		panic(err)
-	}
-	return s.Err()
+	return kvconvert.Error(status.New(r.Definition().Code, r.Definition().Title), kvpb.Reason(r), nil)
 }
 
 func (s *etcdServer) Linearize(ctx context.Context) error    { return s.linearize(ctx, false) }

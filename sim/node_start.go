@@ -14,7 +14,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/sim/plan"
 	"github.com/lockstepdb/lockstep/sim/trace"
-	"go.etcd.io/raft/v3/raftpb"
 )
 
 const (
@@ -217,12 +216,7 @@ func (p *process) open() error {
 // recover reads the node's state from the store, and returns it with the node's configuration.
 func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 	s := p.store
-	var machine *kv.Machine
-	var meta kv.Meta
-	read, err := s.RecoverAndLoad(func(file *storage.SnapshotReader) (err error) {
-		machine, meta, err = cluster.RestoreMachine(p.machineOptions(), file.Next)
-		return err
-	})
+	r, read, err := peering.Recover(s, p.machineOptions(), p.readSnapshot)
 	if err != nil {
 		return r, c, err
 	}
@@ -238,9 +232,6 @@ func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 	if read.TailCutBytes > 0 {
 		p.w.probe(probeTornTail)
 	}
-	r = cluster.Recovered{
-		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
-	}
 	if !p.runsOlderRelease() {
 		var warning error
 		if r.Record, warning = s.LoadRecord(); isInjected(warning) {
@@ -248,17 +239,9 @@ func (p *process) recover() (r cluster.Recovered, c cluster.Config, err error) {
 		}
 	}
 	if read.Snapshot.Index != 0 {
-		r.Machine = machine
 		p.w.probe(probeSnapshotStart)
-		r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
-		return r, c, err
 	}
-	r.Membership, r.ConfState = s.Identity().Founding, &raftpb.ConfState{}
-	for _, m := range r.Membership.Members {
-		r.ConfState.Voters = append(r.ConfState.Voters, m.ID)
-	}
-	r.Machine, err = kv.New(p.machineOptions())
-	return r, c, err
+	return r, c, nil
 }
 
 // restore builds a state machine from a snapshot file.
@@ -268,5 +251,9 @@ func (p *process) restore(mark cluster.SnapshotMark) (*kv.Machine, kv.Meta, erro
 		return nil, kv.Meta{}, err
 	}
 	defer r.Close()
+	return p.readSnapshot(r)
+}
+
+func (p *process) readSnapshot(r *storage.SnapshotReader) (*kv.Machine, kv.Meta, error) {
 	return cluster.RestoreMachine(p.machineOptions(), r.Next)
 }

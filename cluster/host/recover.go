@@ -8,13 +8,11 @@ import (
 	"time"
 
 	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/peering"
-	"github.com/lockstepdb/lockstep/kv"
 )
 
 // DirectoryError reports that a data directory belongs to another node or cluster, or was created
@@ -75,20 +73,8 @@ func newDirectoryIdentity(c *Config) (storage.Identity, error) {
 // recover reads the log and the newest snapshot and builds the node from them.
 func (h *Host) recover() (*cluster.Node, error) {
 	began := time.Now()
-	var machine *kv.Machine
-	var meta kv.Meta
-	read, err := h.store.RecoverAndLoad(func(file *storage.SnapshotReader) (err error) {
-		machine, meta, err = h.readSnapshot(file)
-		return err
-	})
+	r, read, err := peering.Recover(h.store, machineOptions(&h.config), h.readSnapshot)
 	if err != nil {
-		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
-	}
-	r := cluster.Recovered{
-		HardState: read.HardState, Snapshot: read.Snapshot, Entries: read.Entries, Restarted: read.Restarted,
-		Machine: machine,
-	}
-	if err := h.recoverMembership(&r, meta); err != nil {
 		return nil, h.withRecoveryAdvice(fmt.Errorf("recovering %s: %w", h.config.DataDir, err))
 	}
 	if r.Record, err = h.store.LoadRecord(); err != nil {
@@ -151,32 +137,6 @@ func (e *damageError) Error() string {
 }
 
 func (e *damageError) Unwrap() error { return e.cause }
-
-// recoverMembership takes the membership from meta, that of the snapshot. If there is no snapshot,
-// it takes the founding nodes, and creates an empty state machine.
-func (h *Host) recoverMembership(r *cluster.Recovered, meta kv.Meta) (err error) {
-	if r.Snapshot.Index == 0 {
-		h.bootstrap(r)
-		r.Machine, err = kv.New(machineOptions(&h.config))
-		return err
-	}
-	r.Membership, r.ConfState, err = cluster.DecodeMembership(meta.Cluster)
-	// The snapshot of a restored backup has no members; see Restore.
-	if err == nil && len(r.Membership.Members) == 0 {
-		h.bootstrap(r)
-	}
-	return err
-}
-
-// bootstrap sets the membership and Raft's voters in r to the cluster's founding nodes, as the data
-// directory records them. On a joining node there are none.
-func (h *Host) bootstrap(r *cluster.Recovered) {
-	r.Membership = h.store.Identity().Founding
-	r.ConfState = &raftpb.ConfState{}
-	for _, m := range r.Membership.Members {
-		r.ConfState.Voters = append(r.ConfState.Voters, m.ID)
-	}
-}
 
 // raftLogger adapts slog to the raft library. It logs the library's errors as warnings, and all
 // other lines at debug level. Fatal and Panic both panic, since the library expects them not to

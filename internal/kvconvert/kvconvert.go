@@ -5,6 +5,7 @@ package kvconvert
 import (
 	"math"
 
+	"github.com/lockstepdb/lockstep/cluster/watch"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -15,21 +16,58 @@ func RangeOf(q *kvpb.RangeRequest) kv.Range {
 		Reverse: q.Reverse, KeysOnly: q.KeysOnly, CountOnly: q.CountOnly}
 }
 
-// KeyValues converts items with two allocations in total. Keys and values are shared, not copied.
-func KeyValues(items []kv.KeyValue) []*kvpb.KeyValue {
+// GetResponse converts what a get has read at a revision.
+func GetResponse(item *kv.Item, revision uint64, found bool) *kvpb.GetResponse {
+	return &kvpb.GetResponse{Revision: revision, Found: found, Value: item.Value, CreateRevision: item.CreateRevision,
+		ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}
+}
+
+// RangeResponse converts a result without copying keys or values.
+func RangeResponse(r *kv.RangeResult) *kvpb.RangeResponse {
+	return &kvpb.RangeResponse{Revision: r.Revision, Items: keyValues(r.Items), Count: r.Count, More: r.More}
+}
+
+// WatchOf converts a request to the hub's form. It leaves Resume to the caller.
+func WatchOf(q *kvpb.WatchRequest) watch.Request {
+	return watch.Request{Key: q.Key, End: q.RangeEnd, From: q.Revision, Previous: q.Previous, NoPuts: q.NoPuts,
+		NoDeletes: q.NoDeletes, Progress: q.Progress}
+}
+
+// WatchResponse converts a batch without copying keys or values. If previous is set, each change
+// includes the key's previous state.
+func WatchResponse(b *watch.Batch, previous bool) *kvpb.WatchResponse {
+	r := &kvpb.WatchResponse{Revision: b.Revision, More: b.More}
+	if len(b.Changes) == 0 {
+		return r
+	}
+	all, items := make([]kvpb.Change, len(b.Changes)), make([]kvpb.KeyValue, len(b.Changes))
+	r.Changes = make([]*kvpb.Change, len(b.Changes))
+	for i, c := range b.Changes {
+		fillKeyValue(&items[i], &c.KeyValue)
+		all[i].Item, all[i].Deleted = &items[i], c.Deleted
+		if previous && c.Previous != nil {
+			all[i].Previous = keyValues([]kv.KeyValue{*c.Previous})[0]
+		}
+		r.Changes[i] = &all[i]
+	}
+	return r
+}
+
+// keyValues converts items with two allocations in total. Keys and values are shared, not copied.
+func keyValues(items []kv.KeyValue) []*kvpb.KeyValue {
 	if len(items) == 0 {
 		return nil
 	}
 	all, out := make([]kvpb.KeyValue, len(items)), make([]*kvpb.KeyValue, len(items))
 	for i := range items {
-		FillKeyValue(&all[i], &items[i])
+		fillKeyValue(&all[i], &items[i])
 		out[i] = &all[i]
 	}
 	return out
 }
 
-// FillKeyValue converts one item. Key and value are shared, not copied.
-func FillKeyValue(to *kvpb.KeyValue, from *kv.KeyValue) {
+// fillKeyValue converts one item. Key and value are shared, not copied.
+func fillKeyValue(to *kvpb.KeyValue, from *kv.KeyValue) {
 	to.Key, to.Value, to.CreateRevision, to.ModRevision, to.Version =
 		from.Key, from.Value, from.CreateRevision, from.ModRevision, from.Version
 	to.Lease = from.Lease
@@ -80,8 +118,8 @@ func opsOf(all []*kvpb.TxnOperation) []kv.Op {
 	return out
 }
 
-// TxnResponse converts what a transaction has read. Keys and values are shared, not copied.
-func TxnResponse(t *kv.TxnResponse) *kvpb.TxnResponse {
+// txnResponse converts what a transaction has read. Keys and values are shared, not copied.
+func txnResponse(t *kv.TxnResponse) *kvpb.TxnResponse {
 	out := &kvpb.TxnResponse{Succeeded: t.Succeeded, Revision: t.Revision, ReadsUnavailable: t.ReadsUnavailable}
 	for i := range t.Ops {
 		out.Results = append(out.Results, resultOf(&t.Ops[i]))
@@ -94,20 +132,19 @@ func resultOf(o *kv.OpResponse) *kvpb.TxnResult {
 	case o.Kind == kv.OpPut:
 		put := &kvpb.TxnPutResult{}
 		if len(o.Previous) > 0 {
-			put.Previous = KeyValues(o.Previous)[0]
+			put.Previous = keyValues(o.Previous)[0]
 		}
 		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Put{Put: put}}
 	case o.Kind == kv.OpDelete:
 		return &kvpb.TxnResult{
 			Result: &kvpb.TxnResult_Delete{
-				Delete: &kvpb.TxnDeleteResult{Deleted: o.Deleted, Previous: KeyValues(o.Previous)},
+				Delete: &kvpb.TxnDeleteResult{Deleted: o.Deleted, Previous: keyValues(o.Previous)},
 			},
 		}
 	case o.Range != nil:
-		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Range{Range: &kvpb.RangeResponse{Revision: o.Range.Revision,
-			Items: KeyValues(o.Range.Items), Count: o.Range.Count, More: o.Range.More}}}
+		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Range{Range: RangeResponse(o.Range)}}
 	case o.Txn != nil:
-		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Transaction{Transaction: TxnResponse(o.Txn)}}
+		return &kvpb.TxnResult{Result: &kvpb.TxnResult_Transaction{Transaction: txnResponse(o.Txn)}}
 	}
 	return &kvpb.TxnResult{} // the operation's result is unavailable
 }

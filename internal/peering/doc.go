@@ -25,7 +25,7 @@
 //
 // PrepareDirectory decides whether a node may use a data directory. If the directory is new and the
 // node does not join, a Formation founds the cluster with the other founding nodes. "Formation" in
-// package cluster/host explains the protocol.
+// package cluster/host explains the protocol. Recover reads the state from which the node starts.
 //
 // # Replacement
 //

@@ -34,8 +34,7 @@ func (k kvService) Get(ctx context.Context, q *kvpb.GetRequest) (*kvpb.GetRespon
 		return nil, s.fail(ctx, f)
 	}
 	s.Metrics.SentBytes[service.OverGRPC].Add(float64(len(item.Value)))
-	return &kvpb.GetResponse{Revision: revision, Found: found, Value: item.Value, CreateRevision: item.CreateRevision,
-		ModRevision: item.ModRevision, Version: item.Version, Lease: item.Lease}, nil
+	return kvconvert.GetResponse(&item, revision, found), nil
 }
 
 // linearize waits until a read with the given consistency may be made from the state machine.
@@ -56,64 +55,42 @@ func (s *Server) readBarrier(ctx context.Context, m service.Method) (index uint6
 }
 
 func (k kvService) Put(ctx context.Context, q *kvpb.PutRequest) (*kvpb.PutResponse, error) {
-	command := kv.Command{Kind: kv.Put, Key: q.Key, Value: q.Value, Condition: kv.Condition(q.Condition),
-		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged,
-		Lease: q.Lease}
-	return k.s.put(ctx, &command, q.Condition)
-}
-
-func (s *Server) put(ctx context.Context, c *kv.Command, condition kvpb.Condition) (*kvpb.PutResponse, error) {
-	r, err := s.write(ctx, c, condition)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.PutResponse{Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed, Existed: r.Existed,
-		CreateRevision: r.CreateRevision, ModRevision: r.ModRevision, Version: r.Version, Lease: r.Lease}, nil
+	return write[*kvpb.PutResponse](ctx, k.s, q)
 }
 
 func (k kvService) Delete(ctx context.Context, q *kvpb.DeleteRequest) (*kvpb.DeleteResponse, error) {
-	command := kv.Command{Kind: kv.Delete, Key: q.Key, Condition: kv.Condition(q.Condition),
-		ConditionRevision: q.ConditionRevision, Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged}
-	r, err := k.s.write(ctx, &command, q.Condition)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.DeleteResponse{Revision: r.Revision, ConditionFailed: r.Status == kv.ConditionFailed,
-		Existed: r.Existed, ModRevision: r.ModRevision}, nil
+	return write[*kvpb.DeleteResponse](ctx, k.s, q)
 }
 
 func (k kvService) OpenSession(ctx context.Context, q *kvpb.OpenSessionRequest) (*kvpb.OpenSessionResponse, error) {
 	if len(q.Nonce) != kv.NonceBytes {
 		return nil, k.s.fail(ctx, failNonce)
 	}
-	command := kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte(q.Nonce)}
-	r, err := k.s.write(ctx, &command, 0)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.OpenSessionResponse{Revision: r.Revision, Session: r.Session, Window: uint64(k.s.SessionWindow)}, nil
+	return write[*kvpb.OpenSessionResponse](ctx, k.s, q)
 }
 
 func (k kvService) CloseSession(ctx context.Context, q *kvpb.CloseSessionRequest) (*kvpb.CloseSessionResponse, error) {
-	command := kv.Command{Kind: kv.CloseSession, Session: q.Session}
-	r, err := k.s.write(ctx, &command, 0)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.CloseSessionResponse{Revision: r.Revision}, nil
+	return write[*kvpb.CloseSessionResponse](ctx, k.s, q)
 }
 
-// write validates and executes a command other than a transaction. condition is the number on the
-// wire, which may not fit a kv.Condition.
-func (s *Server) write(ctx context.Context, command *kv.Command, condition kvpb.Condition) (kv.Result, error) {
+// write validates and executes the request of a write other than a transaction.
+func write[Response protobuf.Message](ctx context.Context, s *Server, q protobuf.Message) (r Response, err error) {
+	command := kvconvert.CommandOf(q)
+	var condition kvpb.Condition // the number on the wire, which may not fit a kv.Condition
+	if q, ok := q.(kvconvert.ConditionalRequest); ok {
+		condition = q.GetCondition()
+	}
 	bytes := len(command.Key) + len(command.Value)
 	s.Metrics.ReceivedBytes[service.OverGRPC].Add(float64(bytes))
-	detail := cmp.Or(setRequestKey(ctx, command), s.Admission.InvalidCommand(command, uint32(condition)))
+	detail := cmp.Or(setRequestKey(ctx, &command), s.Admission.InvalidCommand(&command, uint32(condition)))
 	if detail != "" {
-		return kv.Result{}, s.fail(ctx, service.Invalid(detail))
+		return r, s.fail(ctx, service.Invalid(detail))
 	}
-	reply, err := s.execute(ctx, command, bytes)
-	return reply.Result, err
+	reply, err := s.execute(ctx, &command, bytes)
+	if err != nil {
+		return r, err
+	}
+	return kvconvert.WriteResponse(command.Kind, &reply.Result, uint64(s.SessionWindow)).(Response), nil
 }
 
 // setRequestKey copies the request key of a call's metadata into a command, or says why it is
@@ -153,10 +130,7 @@ func (k kvService) Limits(ctx context.Context, q *kvpb.LimitsRequest) (*kvpb.Lim
 // Txn applies a transaction.
 func (k kvService) Txn(ctx context.Context, q *kvpb.TxnRequest) (*kvpb.TxnResponse, error) {
 	s := k.s
-	command := kv.Command{
-		Kind: kv.Transaction, Txn: kvconvert.TxnOf(q.Transaction), Session: q.Session, Sequence: q.Sequence,
-		Acknowledged: q.Acknowledged,
-	}
+	command := kvconvert.CommandOf(q)
 	if f := service.Invalid(setRequestKey(ctx, &command)); f != nil {
 		return nil, s.fail(ctx, f)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"math"
 
-	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc"
 )
@@ -16,19 +15,11 @@ type leaseService struct {
 }
 
 func (l leaseService) Grant(ctx context.Context, q *kvpb.GrantLeaseRequest) (*kvpb.GrantLeaseResponse, error) {
-	r, err := l.s.write(ctx, &kv.Command{Kind: kv.GrantLease, Lease: q.Lease, TTLMillis: q.TtlMillis}, 0)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.GrantLeaseResponse{Revision: r.Revision, Lease: r.Lease, TtlMillis: r.TTLMillis}, nil
+	return write[*kvpb.GrantLeaseResponse](ctx, l.s, q)
 }
 
 func (l leaseService) Revoke(ctx context.Context, q *kvpb.RevokeLeaseRequest) (*kvpb.RevokeLeaseResponse, error) {
-	r, err := l.s.write(ctx, &kv.Command{Kind: kv.RevokeLease, Lease: q.Lease}, 0)
-	if err != nil {
-		return nil, err
-	}
-	return &kvpb.RevokeLeaseResponse{Revision: r.Revision, Deleted: r.Changed}, nil
+	return write[*kvpb.RevokeLeaseResponse](ctx, l.s, q)
 }
 
 func (l leaseService) Get(ctx context.Context, q *kvpb.GetLeaseRequest) (*kvpb.GetLeaseResponse, error) {

@@ -77,5 +77,5 @@ func (s *Server) rangeResponse(r *kv.RangeResult) *kvpb.RangeResponse {
 		bytes += len(r.Items[i].Value)
 	}
 	s.Metrics.SentBytes[service.OverGRPC].Add(float64(bytes))
-	return &kvpb.RangeResponse{Revision: r.Revision, Items: kvconvert.KeyValues(r.Items), Count: r.Count, More: r.More}
+	return kvconvert.RangeResponse(r)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
-	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -33,9 +32,5 @@ func (t ttlService) Put(ctx context.Context, q *kvpb.PutWithTTLRequest) (*kvpb.P
 	case !has:
 		return nil, errKeyTTLVersion
 	}
-	return s.put(ctx, &kv.Command{
-		Kind: kv.Put, Key: q.Key, Value: q.Value, KeyTTLMillis: q.TtlMillis,
-		Condition: kv.Condition(q.Condition), ConditionRevision: q.ConditionRevision,
-		Session: q.Session, Sequence: q.Sequence, Acknowledged: q.Acknowledged,
-	}, q.Condition)
+	return write[*kvpb.PutResponse](ctx, s, q)
 }

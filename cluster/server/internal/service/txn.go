@@ -68,17 +68,10 @@ func (s *Service) ValidateTxn(command *kv.Command) *Failure {
 // TxnResponse converts the reply to an applied transaction. If what it read is unavailable or too
 // large, the response says only which branch ran.
 func (s *Service) TxnResponse(reply *cluster.Reply) *kvpb.TxnResponse {
-	r := &reply.Result
-	if reply.Txn != nil {
-		response := kvconvert.TxnResponse(reply.Txn)
-		response.Changed = r.Changed
-		if protobuf.Size(response) <= txnResponseBytesMax {
-			return response
-		}
+	if r := kvconvert.TxnResultResponse(&reply.Result, reply.Txn); protobuf.Size(r) <= txnResponseBytesMax {
+		return r
 	}
-	return &kvpb.TxnResponse{
-		Succeeded: r.Branch&1 != 0, Revision: r.Revision, Changed: r.Changed, ReadsUnavailable: true,
-	}
+	return kvconvert.TxnResultResponse(&reply.Result, nil)
 }
 
 // SubmessageBytes estimates the memory of a decoded protobuf submessage: its struct, and its part
