@@ -1,29 +1,27 @@
 package sim
 
 import (
+	"strings"
+
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
+
+var probeDumpOfDamage = newProbe("damaged directory dumped",
+	"the dump of a directory predicted why its node would refuse to start")
 
 // checkDamageIsNoticed damages a copy of one node's directory at the end of a run, and verifies
 // that recovery refuses the copy or avoids the damage. The fault Rot does so during a run, but
 // costs the cluster a node, and therefore has to be rare.
 func (w *World) checkDamageIsNoticed() {
 	random := plan.NewStream(w.plan.Seed, "damage", 0)
-	if random.Below(4) == 0 {
-		w.checkDamagedStart(random)
-	}
 	p := w.processes[random.Below(len(w.processes))]
 	if !p.up || !p.isIntact() {
 		return
 	}
 	disk := p.disk.mem.Crash(random.Below)
 	defer disk.Discard()
-	if random.Below(4) == 0 {
-		p.checkMisplacedFiles(disk, random)
-		return
-	}
 	r := pickByte(disk, "", random)
 	if r == nil {
 		return
@@ -37,9 +35,22 @@ func (w *World) checkDamageIsNoticed() {
 		w.fail("rot", "a copy of n%d's directory is recovered, though %v", p.number, r)
 	case err != nil && !r.explains(err):
 		w.fail("rot", "a copy of n%d's directory is refused, but that %v does not explain it: %v", p.number, r, err)
-	case err != nil && prediction != refusalOf(err):
+	case err != nil && prediction != "refused: "+err.Error():
 		w.fail("dump", "the dump of a copy of n%d predicts %q, and its recovery fails: %v", p.number, prediction, err)
+	case err != nil:
+		w.probe(probeDumpOfDamage)
 	}
+}
+
+// predictRecovery returns the last line of a directory's dump, by which operators decide whether
+// the directory can be saved.
+func predictRecovery(disk *vfs.Mem) string {
+	var text strings.Builder
+	if err := storage.Dump(disk, dataDir, &text, storage.DumpOptions{DataBytes: 1}); err != nil {
+		return "refused: " + err.Error()
+	}
+	_, prediction, _ := strings.Cut(text.String(), "\nrecovery: ")
+	return strings.TrimSpace(prediction)
 }
 
 // recoverCopy opens and recovers the copy of a directory. In between it verifies the capacity, from

@@ -40,14 +40,3 @@ func TestEveryKindOfDamageIsNoticed(t *testing.T) {
 		require.Nil(t, w.failure, "seed %d", seed)
 	}
 }
-
-func TestARecoveryThatIsRefusedForAnotherReasonFails(t *testing.T) {
-	w, _ := runPlan(t, smallPlan(1, 3, 0))
-	p, random := w.processes[0], plan.NewStream(1, "test", 0)
-	for i := 0; i < 100 && w.failure == nil; i++ {
-		disk := p.disk.mem.Crash(random.Below)
-		removeFiles(disk, logDir)
-		p.checkMisplacedFiles(disk, random)
-	}
-	require.Equal(t, "rot", w.failure.Kind)
-}

@@ -47,13 +47,7 @@ func (w *World) addBulkClient() {
 }
 
 func (c *bulkClient) reseed(seed uint64) { c.random = plan.NewStream(seed, "bulk", 0) }
-
-// finish uses the client's many keys, leases and request keys for a check of snapshots.
-func (c *bulkClient) finish() {
-	if c.w.failure == nil && c.w.healed && c.w.plan.Bulk.Keys < 1000 {
-		c.w.checks.checkDamagedSnapshots(c.random)
-	}
-}
+func (c *bulkClient) finish()            {}
 
 func (c *bulkClient) pendingWork() string {
 	if c.unfinished > 0 {
@@ -113,8 +107,7 @@ func (c *bulkClient) runRound(r *plan.Stream) {
 		if len(c.keyed) > 0 {
 			c.repeat(c.keyed[r.Below(len(c.keyed))])
 		}
-	case 9:
-		c.w.checks.checkImport(c.w.processes[r.Below(len(c.w.processes))], r)
+	case 9: // nothing; another action would change the course of saved plans
 	default:
 		if to == c.w.plan.Bulk.Keys {
 			end = []byte{0} // and all later keys

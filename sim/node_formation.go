@@ -182,5 +182,5 @@ func onFormationPoll(w *World, ev *event) {
 	p.endForwardConns()
 	p.incarnation++
 	p.formation, p.handshakesDue = nil, false
-	p.startNode("")
+	p.startNode()
 }

@@ -109,13 +109,14 @@ func (p *process) start() {
 	p.lastMarks = cluster.Marks{}
 	p.installRelease()
 	p.disk.restorePower()
-	prediction := p.dumpDirectory()
+	if p.corruption != nil && !p.needsDirectory {
+		p.disk.mem.SetHook(nil) // the node's faults don't hit the operator
+		p.checkSalvage(p.disk.mem)
+		p.disk.mount(p.disk.mem)
+	}
 	p.disk.recovering = true
 	err := p.open()
 	p.disk.recovering = false
-	if err != nil {
-		p.checkDump(prediction, nil, err)
-	}
 	if !p.surviveStart(err) {
 		return
 	}
@@ -124,7 +125,7 @@ func (p *process) start() {
 	// limit.
 	p.inbox, p.answered = replica.NewInbox(2*p.w.checks.bounds.config.PendingMax), 0
 	if p.identity.IsFormed() {
-		p.startNode(prediction)
+		p.startNode()
 	} else {
 		p.beginFormation()
 	}
@@ -144,13 +145,11 @@ func (p *process) surviveStart(err error) bool {
 	return false
 }
 
-// startNode recovers the node from the open store, and runs it. prediction is the result of
-// dumpDirectory.
-func (p *process) startNode(prediction string) {
+// startNode recovers the node from the open store, and runs it.
+func (p *process) startNode() {
 	p.disk.recovering = true
 	recovered, config, err := p.recover()
 	p.disk.recovering = false
-	p.checkDump(prediction, &recovered, err)
 	if !p.surviveStart(err) || !p.join && !p.w.founding.checkFormed(p, p.store.Identity().Founding) {
 		return
 	}

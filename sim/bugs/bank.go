@@ -60,8 +60,10 @@ func parseBug(file, text string) (Bug, error) {
 			b.Twice = true
 		case line == "seldom":
 			b.Seldom = true
+		case strings.HasPrefix(line, "test ") && len(strings.Fields(line)) == 3:
+			b.unitTest, b.Seldom = strings.Fields(line)[1:], true
 		case before == nil:
-			err = fmt.Errorf(`expected "@@ FILE", "twice", "seldom" or a comment, not %q`, line)
+			err = fmt.Errorf(`expected "@@ FILE", "twice", "seldom", "test PACKAGE NAME" or a comment, not %q`, line)
 		case line == "" || line[0] == ' ': // editors remove the space of an empty line
 			*before += sourceOf(line)
 			*after += sourceOf(line)

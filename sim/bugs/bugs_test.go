@@ -4,6 +4,7 @@ import (
 	"context"
 	"go/format"
 	"io/fs"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -206,6 +207,25 @@ func TestCanary(t *testing.T) {
 		})
 	}
 	require.False(t, hunt(t, w.Healthy(), 20).Found, "a bug that nobody woke")
+}
+
+// A bug for which the simulator has no check fails the unit test that its file names.
+func TestUnitTestsDetectTheirBugs(t *testing.T) {
+	short.Skip(t, "builds mutants")
+	t.Parallel()
+	bugs := slices.DeleteFunc(Bank(), func(b Bug) bool { return b.unitTest == nil })
+	require.NotEmpty(t, bugs)
+	dir := root(t)
+	for _, b := range bugs {
+		texts, err := b.editedFiles(dir)
+		require.NoError(t, err)
+		overlay, err := writeOverlay(texts, dir, t.TempDir())
+		require.NoError(t, err)
+		c := exec.Command("go", "test", "-vet=off", "-overlay", overlay, b.unitTest[0], "-run", b.unitTest[1])
+		c.Dir = dir
+		out, _ := c.CombinedOutput()
+		require.Contains(t, string(out), "--- FAIL: "+b.unitTest[1], b.Name)
+	}
 }
 
 func hunt(t testing.TB, v Victim, seedsMax uint64) Catch {

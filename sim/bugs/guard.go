@@ -33,7 +33,7 @@ type Sight struct {
 	Seed uint64
 	Own  bool
 	// The field Why explains why the bug caused no failure. Excused is set if that is acceptable,
-	// because Bug.Seldom marks the bug as rarely found.
+	// because Bug.Seldom marks the bug as rarely found, or a unit test detects it instead.
 	Why     string
 	Excused bool
 }
@@ -78,6 +78,10 @@ func (g *Guard) Run(ctx context.Context, bugs []Bug) iter.Seq2[Sight, error] {
 // nondeterminism (Bug.Twice), it runs seeds twice instead.
 func (g *Guard) check(ctx context.Context, b *Bug) (Sight, error) {
 	s := Sight{Bug: b.Name}
+	if t := b.unitTest; t != nil {
+		s.Excused, s.Why = true, fmt.Sprintf("the simulator does not check this; %s in %s does", t[1], t[0])
+		return s, nil
+	}
 	v, err := g.Woven.Wake(ctx, b)
 	if err != nil {
 		return s, err
