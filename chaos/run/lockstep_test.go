@@ -46,8 +46,11 @@ func requirePass(t *testing.T, o Options) *Result {
 
 // fault returns a brief fault.
 func fault(k plan.Kind, on plan.Target) faults.Fault {
-	return faults.Fault{Fault: plan.Fault{Do: k, Node: on,
-		For: plan.Duration(short.Pick(time.Second/2, time.Second)), Period: plan.Duration(200 * time.Millisecond)}}
+	f := plan.Fault{Do: k, Node: on, For: plan.Duration(short.Pick(time.Second/2, time.Second))}
+	if k == faults.Reset {
+		f.Period = plan.Duration(200 * time.Millisecond)
+	}
+	return faults.Fault{Fault: f}
 }
 
 // planOf makes a plan of faults that follow each other, with a quiet period at each end.
@@ -78,7 +81,7 @@ func requireInjected(t *testing.T, r *Result, all ...faults.Fault) {
 		if k := byKind(r)[f.Do]; k.Injected != 1 {
 			t.Logf("%s runs alone: %s", f.Do, k.Why)
 			o := r.Options
-			o.Dir, o.Plan, o.Coordination, o.Progress = t.TempDir(), planOf(f), false, nil
+			o.Dir, o.Plan, o.Progress = t.TempDir(), planOf(f), nil
 			o.Plan.Nodes = r.Options.Plan.Nodes
 			requirePass(t, o)
 		}
@@ -141,9 +144,9 @@ func TestNoWriteIsLostInKills(t *testing.T) {
 	t.Parallel()
 	for _, nodes := range short.Pick([]int{1}, []int{1, 3, 5}) {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
-			t.Parallel()
+			inParallel(t)
 			o := lockstepOptions(t)
-			o.Coordination, o.Spread = false, short.Pick(50, 3000)
+			o.Spread = short.Pick(50, 3000)
 			o.Plan = planOf(fault(plan.Crash, plan.Leader), fault(plan.CrashAll, ""))
 			o.Plan.Nodes = nodes
 			r := requirePass(t, o)
@@ -166,9 +169,9 @@ func TestNoWriteIsLostInKills(t *testing.T) {
 // A graceful stop that waited for a crash to end comes just after the node was started. SIGTERM
 // must not reach the process before it has installed its handler, or a correct store would fail.
 func TestAStopRightAfterACrash(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := lockstepOptions(t)
-	o.Coordination, o.Plan = false, planOf()
+	o.Coordination, o.Plan = short.Pick(false, true), planOf()
 	o.Plan.Nodes = short.Pick(1, 3)
 	for i := range short.Pick[plan.Duration](1, 2) {
 		crash, stop := fault(plan.Crash, "1"), fault(faults.Stop, "1")
@@ -193,7 +196,7 @@ func planOfLongPause() *faults.Plan {
 
 // An interrupted run stops all processes that it started, and is inconclusive.
 func TestARunThatIsCutShort(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := lockstepOptions(t)
 	o.Plan = planOfLongPause()
 	o.Plan.Nodes = short.Pick(1, 3)
@@ -219,7 +222,7 @@ func TestARunThatIsCutShort(t *testing.T) {
 
 // A binary that does not serve cannot pass, and a missing binary is an error of the harness.
 func TestABinaryThatDoesNotServe(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := lockstepOptions(t)
 	o.Driver = native.New("/bin/false", "test", nil)
 	o.Plan = planOf()

@@ -14,6 +14,16 @@ var buildDir string
 
 var lockstepBinary = sync.OnceValues(func() (string, error) { return binary.Path(buildDir) })
 
+// runSlots limits the runs at once. They share this process, and a dozen of them on a busy machine
+// leave it too little CPU time to query their nodes. The two longest tests take no slot.
+var runSlots = make(chan struct{}, 3)
+
+func inParallel(t *testing.T) {
+	t.Parallel()
+	runSlots <- struct{}{}
+	t.Cleanup(func() { <-runSlots })
+}
+
 func TestMain(m *testing.M) {
 	if kind := os.Getenv("TINY"); kind != "" {
 		fmt.Fprintln(os.Stderr, runTiny(kind))

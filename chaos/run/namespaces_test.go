@@ -51,7 +51,7 @@ func (n *namespacedRun) skipIfImpossible(t *testing.T) {
 }
 
 func TestARunInNetworkNamespaces(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	partition, lose := fault(plan.Partition, ""), fault(plan.Lose, "")
 	partition.Groups, partition.How, lose.PPM = [][]int{{1}, {2, 3}}, faults.Refuse, 50_000
 	n := inNamespaces(t, planOf(fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader), partition, lose,
@@ -101,7 +101,7 @@ func nodePIDs(dir string) (pids []int) {
 
 // However the harness dies, no node outlives it, and nothing keeps a namespace.
 func TestAKilledRunLeavesNoNamespace(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	n := inNamespaces(t, planOfLongPause())
 	require.NoError(t, n.Start())
 	ended := make(chan struct{})

@@ -39,7 +39,7 @@ func tinyStore(t *testing.T, kind string) *kvhttp.Store {
 
 // A correct store passes under all faults that its driver supports, and gets no others.
 func TestAnotherStore(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "correct")
 	o.Plan = planOf(fault(plan.Crash, plan.Leader), fault(faults.Stop, "1"), fault(plan.Pause, "1"),
@@ -56,7 +56,7 @@ func TestAnotherStore(t *testing.T) {
 
 // A store whose reads are slightly stale must be caught, even without a fault.
 func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := otherStoreOptions(t)
 	o.Driver = tinyStore(t, "stale")
 	o.Plan = planOf()
@@ -69,7 +69,7 @@ func TestAStoreWithStaleReadsIsCaught(t *testing.T) {
 // A cluster that is already running is used and checked, and its processes are left alone. The
 // run's keys are deleted afterwards.
 func TestAClusterThatRunsAlready(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := otherStoreOptions(t)
 	var addresses []string
 	for range 3 {
@@ -124,7 +124,7 @@ func etcdDriver(t *testing.T) *program.Store {
 // The leader dies while its responses are delayed, so that forwarded writes have an unknown outcome
 // and still take effect. clientv3 must not repeat them.
 func TestLockstepThroughEtcdsAPI(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	clients := etcdDriver(t)
 	o := lockstepOptions(t)
 	o.Driver = native.Etcd{Native: o.Driver.(*native.Native), Clients: clients}
@@ -139,7 +139,7 @@ func TestLockstepThroughEtcdsAPI(t *testing.T) {
 
 // This tests etcd with its own client, as `lockstep chaos --driver etcd` does.
 func TestEtcd(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := otherStoreOptions(t)
 	o.Driver = etcdDriver(t)
 	o.Plan = planOf(fault(plan.Crash, plan.Leader), fault(plan.Isolate, plan.Leader),

@@ -13,7 +13,7 @@ import (
 
 // With auto-replace the harness only deletes the data and restarts the node.
 func TestAWipedNodeReplacesItself(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	o := lockstepOptions(t)
 	nodes := o.Driver.(*native.Native)
 	nodes.Flags = append(nodes.Flags, native.AutoReplaceFlag)
