@@ -96,6 +96,14 @@ type controlPlane struct {
 	replicas int
 }
 
+// endpoints returns the clients' URLs, which are the same for both stores.
+func (p *controlPlane) endpoints() (all []string) {
+	for id := 1; id <= machines; id++ {
+		all = append(all, p.localize(id, "https://$IP:2379"))
+	}
+	return all
+}
+
 // clientFiles returns the files with which the API server connects to either store.
 func (p *controlPlane) clientFiles() (ca, certificate, key string) {
 	pki := p.file(1, "etc/kubernetes/pki")

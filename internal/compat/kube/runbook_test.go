@@ -123,14 +123,6 @@ func (r *runbook) localize(id int, text string) string {
 	})
 }
 
-// endpoints returns the clients' URLs, which are the same for both stores.
-func (r *runbook) endpoints() (all []string) {
-	for id := 1; id <= machines; id++ {
-		all = append(all, r.localize(id, "https://$IP:2379"))
-	}
-	return all
-}
-
 // bashArgs returns the arguments with which bash runs commands on a machine. Absolute paths become
 // relative to the machine's directory, and the caller's settings of both stores are removed.
 func (r *runbook) bashArgs(id int, commands string) []string {
