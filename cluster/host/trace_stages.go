@@ -84,12 +84,11 @@ func (s *stageTracker) writeStages(began time.Time, index uint64, now time.Time)
 	if appended.IsZero() || committed.IsZero() {
 		return nil
 	}
-	ready := durable
-	if committed.After(durable) {
-		ready = committed
-	}
-	if durable.IsZero() {
-		durable = now // the followers were a quorum, and this node's sync has not returned yet
+	ready := committed
+	if durable.IsZero() || durable.After(now) {
+		durable = now // the followers were a quorum before this node's sync returned
+	} else if durable.After(committed) {
+		ready = durable
 	}
 	return []tracing.Stage{
 		{Name: "queue", Begin: began, End: appended},
