@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"sort"
 	"strconv"
 	"strings"
@@ -33,6 +34,8 @@ func (zeros) Read(b []byte) (int, error) { clear(b); return len(b), nil }
 // TestStories runs the golden traces: one story a file. With -rewrite the traces are written anew;
 // read what changed.
 func TestStories(t *testing.T) {
+	stories, _ := filepath.Glob("testdata/*.txt")
+	require.NotEmpty(t, stories)
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		if !strings.HasSuffix(path, ".txt") {
 			return

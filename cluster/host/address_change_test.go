@@ -1,7 +1,6 @@
 package host
 
 import (
-	"context"
 	"slices"
 	"testing"
 
@@ -53,17 +52,10 @@ func TestANodeThatMovedIsFound(t *testing.T) {
 // A new member whose address was mistyped when it was added is found if its own settings have the
 // right one.
 func TestAMistypedMemberIsFound(t *testing.T) {
-	g := newGroup(t, 4, nil)
-	joiner := g.members[3]
-	joiner.config.Join = true
-	for _, m := range g.members[:3] {
-		m.config.Peers = m.config.Peers[:3:3]
-	}
-	g.start()
-	lead := g.leader()
+	g := newGroup(t, 4, nil).withJoiners(1).startStable()
+	joiner, lead := g.members[3], g.leader()
 	lead.mustPut("a", "b")
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	nowhere := closed.Address(t)
 	wrong := cluster.Member{
 		ID: 4, Instance: joiner.host.Identity().Instance, Peer: nowhere, HTTP: nowhere, GRPC: nowhere,

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 )
 
 // A caller that stops waiting for a membership change gets an unknown outcome, since the change may
@@ -14,15 +15,11 @@ import (
 func TestWhoStopsWaitingLearnsNoOutcome(t *testing.T) {
 	g := newGroup(t, 2, nil).start()
 	m := g.leader()
-	for _, other := range g.members {
-		if other != m {
-			other.kill()
-		}
-	}
+	g.killExcept(m)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	err := m.host.ChangeMember(ctx, cluster.MemberChange{
-		Kind: cluster.AddLearner, Member: cluster.Member{ID: 3, Instance: cluster.Instance{3}, Peer: "127.0.0.1:1"},
+		Kind: cluster.AddLearner, Member: cluster.Member{ID: 3, Instance: cluster.Instance{3}, Peer: closed.Address(t)},
 	})
 	var r *cluster.Rejection
 	require.ErrorAs(t, err, &r)

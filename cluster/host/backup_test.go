@@ -26,8 +26,7 @@ import (
 // save writes a backup of everything acknowledged so far to a file.
 func (m *member) save() (file string) {
 	m.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(m.t)
 	read := m.submit(&server.Request{Kind: server.Read})
 	require.Equal(m.t, cluster.Done, read.Outcome)
 	b, err := m.host.Backup(ctx, read.Index)
@@ -63,8 +62,7 @@ func (m *member) write(c kv.Command) kv.Result {
 // All that a cluster held is in the one that is made from its backup: keys, revisions and versions,
 // and what sessions remember, so that a write that is sent again there does not take effect twice.
 func TestANewClusterFromABackup(t *testing.T) {
-	noLeaks(t)
-	old := newGroup(t, 3, nil).start()
+	old := newGroup(t, 3, nil).startStable()
 	lead := old.leader()
 	lead.fill("k", 3000, 300)
 	session := lead.write(kv.Command{Kind: kv.OpenSession, Nonce: [kv.NonceBytes]byte{1}}).Session
@@ -141,25 +139,14 @@ func TestANodeJoinsARestoredCluster(t *testing.T) {
 	old := newGroup(t, 1, nil).start()
 	old.leader().mustPut("k", "v")
 	file := old.leader().save()
-	g := newGroup(t, 2, nil)
+	g := newGroup(t, 2, nil).withJoiners(1)
 	joiner := g.members[1]
-	peers := g.members[0].config.Peers
-	g.members[0].config.Peers = peers[:1]
-	joiner.config.Join, joiner.config.Peers = true, peers[:1]
+	joiner.config.Peers = joiner.config.Peers[:1]
 	_, err := joiner.restore(file)
 	require.ErrorContains(t, err, "restore the founding nodes")
 	_, err = g.members[0].restore(file)
 	require.NoError(t, err)
-	g.start()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
-	g.leader()
-	member := cluster.Member{
-		ID: 2, Instance: joiner.host.Identity().Instance, Peer: peers[1].Peer, HTTP: peers[1].HTTP, GRPC: peers[1].GRPC,
-		Learner: true,
-	}
-	require.NoError(t, g.members[0].host.ChangeMember(ctx,
-		cluster.MemberChange{Kind: cluster.AddLearner, Member: member}))
+	g.start().change(cluster.AddLearner, joiner.asMember())
 	joiner.awaitReady()
 	value, found := joiner.get("k")
 	require.True(t, found)

@@ -26,6 +26,7 @@ func set(c *Config, key string, value any) {
 
 // The packages behind the settings take every number that the ranges allow.
 func TestANodeStartsAtTheEndsOfAllRanges(t *testing.T) {
+	t.Parallel()
 	for name, end := range map[string]func(config.Bound) any{
 		"lowest":  func(s config.Bound) any { return s.Lowest },
 		"highest": func(s config.Bound) any { return s.Highest },

@@ -18,16 +18,6 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// keepCopy copies the directory of a stopped node, and returns a function that puts the copy back.
-func (m *member) keepCopy() (putBack func()) {
-	copied := filepath.Join(m.t.TempDir(), "copy")
-	require.NoError(m.t, os.CopyFS(copied, os.DirFS(m.dir)))
-	return func() {
-		require.NoError(m.t, os.RemoveAll(m.dir))
-		require.NoError(m.t, os.Rename(copied, m.dir))
-	}
-}
-
 // awaitAlarm waits until the Host that current returns shows a contradiction, and has logged it.
 func (m *member) awaitAlarm(current func() *Host, kind cluster.ContradictionKind, peer uint64) {
 	m.t.Helper()
@@ -58,7 +48,7 @@ func TestAnEarlierCopyStopsWhenALaggingPeerHasRecordedMore(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
 	intact, lagging, copied := g.members[0], g.members[1], g.members[2]
 	copied.stop()
-	putBack := copied.keepCopy()
+	putBack := copied.copyDirectory()
 	copied.start()
 	lagging.mustPut("seen", "v")
 	copied.get("seen")
@@ -96,7 +86,7 @@ func TestADivergedNodeRaisesTheAlarmAndCountsForNoQuorum(t *testing.T) {
 	intact, lagging, copied := g.members[0], g.members[1], g.members[2]
 	lagging.stop()
 	copied.stop()
-	putBack := copied.keepCopy()
+	putBack := copied.copyDirectory()
 	copied.start()
 	for i := range 10 {
 		intact.mustPut(fmt.Sprint("lost", i), "v")
@@ -179,6 +169,7 @@ func (m *member) addOrigin(o storage.Origin) {
 }
 
 func TestWipedFoundersStopUntilAnOperatorKeepsTheirCluster(t *testing.T) {
+	t.Parallel()
 	for _, founders := range []int{1, 3} {
 		t.Run(fmt.Sprint(founders), func(t *testing.T) {
 			all, later := secondCluster(t, founders)
@@ -236,7 +227,7 @@ func TestAFounderWithItsRealDirectoryStopsTheLaterCluster(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
 	genuine := g.members[0]
 	genuine.stop()
-	putBack := genuine.keepCopy()
+	putBack := genuine.copyDirectory()
 	for _, m := range g.members {
 		m.wipe()
 	}
@@ -258,7 +249,7 @@ func TestARestoredClusterIsNotTheEarlierOne(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
 	file, old := g.leader().save(), g.members[2]
 	old.stop()
-	putBack := old.keepCopy()
+	putBack := old.copyDirectory()
 	for _, m := range g.members {
 		m.wipe()
 		_, err := m.restore(file)

@@ -4,10 +4,8 @@ import (
 	"crypto/sha256"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,17 +15,9 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 )
 
-// mount mounts a file system at the last argument until the test ends, or skips the test.
-func mount(t *testing.T, args ...string) {
-	if out, err := exec.Command("mount", args...).CombinedOutput(); err != nil {
-		t.Skipf("mounting needs root on Linux: %v: %s", err, out)
-	}
-	t.Cleanup(func() { require.NoError(t, exec.Command("umount", "-l", args[len(args)-1]).Run()) })
-}
-
 // arrivals are the ways in which the directory from appears at the path to.
 var arrivals = map[string]func(t *testing.T, from, to string){
-	"mount": func(t *testing.T, from, to string) { mount(t, "--bind", from, to) },
+	"mount": bindMount,
 	"rename": func(t *testing.T, from, to string) {
 		require.NoError(t, os.Rename(to, to+".hidden"))
 		require.NoError(t, os.Rename(from, to))
@@ -63,6 +53,7 @@ func (s *served) awaitInstance(want cluster.Instance) {
 }
 
 func TestALateMountIsNotDamaged(t *testing.T) {
+	t.Parallel()
 	for how, arrive := range arrivals {
 		for _, sub := range []string{".", "log", "snapshots"} {
 			t.Run(how+" "+sub, func(t *testing.T) {
@@ -83,7 +74,6 @@ func TestALateMountIsNotDamaged(t *testing.T) {
 }
 
 func TestServeContinuesWithTheDirectoryThatHasAppeared(t *testing.T) {
-	t.Parallel()
 	m := newGroup(t, 1, nil).start().leader()
 	m.mustPut("k", "v")
 	instance, volume := m.host.Identity().Instance, m.takeVolume()
@@ -122,12 +112,13 @@ func TestANodeWaitsForTheDiskOfItsLog(t *testing.T) {
 
 func TestABindMountOfTheSameDirectoryIsNoMove(t *testing.T) {
 	m := replacementGroup(t, 1, 0, nil).members[0]
-	mount(t, "--bind", m.dir, m.dir)
+	bindMount(t, m.dir, m.dir)
 	require.NoError(t, m.host.fs.Check())
 }
 
 // The steps of a start and of a replacement all use the directory that was opened first.
 func TestAMountBetweenTwoStepsIsNotTouched(t *testing.T) {
+	t.Parallel()
 	for how, arrive := range arrivals {
 		t.Run(how, func(t *testing.T) {
 			m := replacementGroup(t, 1, 0, nil).members[0]
@@ -148,6 +139,7 @@ func TestAMountBetweenTwoStepsIsNotTouched(t *testing.T) {
 }
 
 func TestWaitingNodesUseTheirLateVolumes(t *testing.T) {
+	t.Parallel()
 	for how, arrive := range arrivals {
 		t.Run(how, func(t *testing.T) {
 			late := replacementGroup(t, 3, 0, nil).members[1:]
@@ -190,14 +182,6 @@ func TestAWaitingNodeNoticesARepairedFileButNoEmptyDirectory(t *testing.T) {
 	s.awaitWaiting("its state is absent")
 }
 
-// shrunkFS reports the free space that a test sets.
-type shrunkFS struct {
-	vfs.FS
-	free *atomic.Int64
-}
-
-func (f shrunkFS) FreeBytes(string) (int64, error) { return f.free.Load(), nil }
-
 // requireNoApplication verifies that a node without room offers the leader no successor.
 func (s *served) requireNoApplication(g *group) {
 	s.t.Helper()
@@ -210,7 +194,7 @@ func (s *served) requireNoApplication(g *group) {
 
 func TestANodeWaitsForRoomAndLogsWhatItDeletes(t *testing.T) {
 	g := replacementGroup(t, 3, 0, nil)
-	m, disk := g.members[2], shrunkFS{vfs.OS(), new(atomic.Int64)}
+	m, disk := g.members[2], &meteredFS{FS: vfs.OS()}
 	m.flipBit("log/*.seg", 20)
 	disk.free.Store(1 << 20) // with the old log, two segments: no room for a snapshot
 	m.deps.FS, m.config.Storage.DiskReserve = disk, 3<<20
@@ -227,7 +211,7 @@ func TestReplacementOnASmallVolume(t *testing.T) {
 	m.flipBit("log/*.seg", 20)
 	files := m.takeVolume()
 	require.NoError(t, os.Mkdir(m.dir, 0o700))
-	mount(t, "-t", "tmpfs", "-o", "size=6m,nr_inodes=100", "tmpfs", m.dir)
+	mountTmpfs(t, m.dir, "size=6m,nr_inodes=100")
 	require.NoError(t, os.CopyFS(m.dir, os.DirFS(files)))
 	filler := filepath.Join(m.dir, "filler")
 	for dir := filler; os.Mkdir(dir, 0o700) == nil; dir += "/d" { // use up the inodes

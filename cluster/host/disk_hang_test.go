@@ -15,32 +15,33 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-// hangingFS blocks the syncs of files while gate is locked.
-type hangingFS struct {
+// syncHookFS calls beforeSync before each sync of a file's data. Its error fails the sync.
+type syncHookFS struct {
 	vfs.FS
-	gate *sync.RWMutex // held for writing while the disk hangs
+	beforeSync func() error
 }
 
-func (h hangingFS) Create(name string) (vfs.File, error) { return h.wrap(h.FS.Create(name)) }
-func (h hangingFS) OpenReadWrite(name string) (vfs.File, error) {
+func (h syncHookFS) Create(name string) (vfs.File, error) { return h.wrap(h.FS.Create(name)) }
+func (h syncHookFS) OpenReadWrite(name string) (vfs.File, error) {
 	return h.wrap(h.FS.OpenReadWrite(name))
 }
 
-func (h hangingFS) wrap(f vfs.File, err error) (vfs.File, error) {
+func (h syncHookFS) wrap(f vfs.File, err error) (vfs.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return hangingFile{f, h.gate}, nil
+	return syncHookFile{f, h.beforeSync}, nil
 }
 
-type hangingFile struct {
+type syncHookFile struct {
 	vfs.File
-	gate *sync.RWMutex
+	beforeSync func() error
 }
 
-func (h hangingFile) SyncData() error {
-	h.gate.RLock()
-	defer h.gate.RUnlock()
+func (h syncHookFile) SyncData() error {
+	if err := h.beforeSync(); err != nil {
+		return err
+	}
 	return h.File.SyncData()
 }
 
@@ -49,8 +50,6 @@ func (h hangingFile) SyncData() error {
 func hangingGroup(t *testing.T, nodes int) (*group, map[uint64]*sync.RWMutex) {
 	g := newGroup(t, nodes, nil)
 	gates := g.withHangingDisks()
-	noLeaks(t)
-	t.Cleanup(g.kill)
 	return g.start(), gates
 }
 
@@ -58,8 +57,12 @@ func hangingGroup(t *testing.T, nodes int) (*group, map[uint64]*sync.RWMutex) {
 func (g *group) withHangingDisks() map[uint64]*sync.RWMutex {
 	gates := map[uint64]*sync.RWMutex{}
 	for _, m := range g.members {
-		gates[m.id] = &sync.RWMutex{}
-		m.deps.FS = hangingFS{vfs.OS(), gates[m.id]}
+		gate := &sync.RWMutex{}
+		gates[m.id], m.deps.FS = gate, syncHookFS{vfs.OS(), func() error {
+			gate.RLock()
+			defer gate.RUnlock()
+			return nil
+		}}
 	}
 	return gates
 }
@@ -117,6 +120,7 @@ func TestAnotherNodeLeadsWhenTheDiskHangs(t *testing.T) {
 // With two voters a leader can't resign. If it sent clients elsewhere, the follower would forward
 // their writes to it again until the deadline.
 func TestRefusalOfAFullQueueWhileTheDiskHangs(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		node func(*group) *member
 		want cluster.Reason
@@ -128,7 +132,6 @@ func TestRefusalOfAFullQueueWhileTheDiskHangs(t *testing.T) {
 			const pendingMax = 4
 			g := newGroup(t, 2, func(c *Config) { c.Server.PendingMax = pendingMax })
 			gates := g.withHangingDisks()
-			t.Cleanup(g.kill)
 			g.start().leader().mustPut("k", "before")
 			hung := c.node(g)
 			gates[hung.id].Lock()

@@ -12,7 +12,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
-	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/kv"
@@ -56,10 +55,10 @@ func TestPutsDoNotWaitForOldSegments(t *testing.T) {
 // meteredFS reports a configurable amount of free disk space, and counts the queries.
 type meteredFS struct {
 	vfs.FS
-	free, asked *atomic.Int64
+	free, asked atomic.Int64
 }
 
-func (f meteredFS) FreeBytes(string) (int64, error) {
+func (f *meteredFS) FreeBytes(string) (int64, error) {
 	free := f.free.Load()
 	f.asked.Add(1)
 	return free, nil
@@ -68,7 +67,7 @@ func (f meteredFS) FreeBytes(string) (int64, error) {
 // Near the reserve a node takes puts, or refuses them, and does not change its mind.
 func TestPutsNearTheReserve(t *testing.T) {
 	g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes, c.Storage.DiskReserve = 64<<20, 256<<20 })
-	fs := meteredFS{vfs.OS(), new(atomic.Int64), new(atomic.Int64)}
+	fs := &meteredFS{FS: vfs.OS()}
 	fs.free.Store(1 << 40)
 	g.members[0].deps.FS = fs
 	m := g.start().leader()
@@ -89,8 +88,35 @@ func TestPutsNearTheReserve(t *testing.T) {
 	require.Equal(t, 1, strings.Count(m.logs.String(), "free disk is above the reserve again"))
 }
 
+// fillDisk puts large values at the keys that name returns, until one is refused for lack of disk
+// space. It returns how many were written.
+func (m *member) fillDisk(name func(int) string) (written int) {
+	value := strings.Repeat("v", 100_000)
+	for range 2000 { // three times the largest disk of these tests
+		if r := m.put(name(written), value); r.Reason == cluster.ReasonDiskFull {
+			return written
+		} else if r.Outcome == cluster.Done {
+			written++
+		}
+	}
+	m.t.Fatalf("the disk is not full after %d puts", written)
+	return 0
+}
+
+// fillDiskAndDelete fills the disk with keys, calls full, and deletes the keys.
+func (m *member) fillDiskAndDelete(full func()) {
+	name := func(i int) string { return fmt.Sprint("k", i) }
+	keys := m.fillDisk(name)
+	require.Greater(m.t, keys, 100)
+	full()
+	for i := range keys {
+		m.write(kv.Command{Kind: kv.Delete, Key: []byte(name(i))})
+	}
+}
+
 // Who has filled the disk deletes keys and compacts, as the refusal says, and can write again.
 func TestDeletesFreeDisk(t *testing.T) {
+	t.Parallel()
 	for _, reserve := range []Size{0, 6 << 20} {
 		t.Run(fmt.Sprintf("reserve of %v", reserve), func(t *testing.T) {
 			g := newGroup(t, 1, func(c *Config) { c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, reserve })
@@ -99,21 +125,7 @@ func TestDeletesFreeDisk(t *testing.T) {
 			g.members[0].deps.FS = fs
 			m := g.start().leader()
 			m.write(kv.Command{Kind: kv.Transaction, Txn: &kv.Txn{}}) // the history begins
-			value, keys := strings.Repeat("v", 100_000), 0
-			eventually(t, "the disk is full", func() bool {
-				r := m.put(fmt.Sprint("k", keys), value)
-				if r.Outcome == cluster.Done {
-					keys++
-				}
-				return r.Reason == cluster.ReasonDiskFull
-			})
-			require.Greater(t, keys, 100)
-			for i := range keys {
-				r := m.submit(&server.Request{
-					Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)},
-				})
-				require.Equal(t, cluster.Done, r.Outcome, "delete %d of %d: reason %d", i, keys, r.Reason)
-			}
+			m.fillDiskAndDelete(func() {})
 			compact := kv.Command{Kind: kv.Compact, Revision: m.host.Machine().Revision()}
 			require.Equal(t, kv.OK, m.write(compact).Status)
 			m.mustPut("k", "there is room")
@@ -133,21 +145,7 @@ func TestDeletesFreeDiskAfterARefusedSnapshot(t *testing.T) {
 	fs.SetCapacity(24 << 20)
 	g.members[0].deps.FS = fs
 	m := g.start().leader()
-	value, keys := strings.Repeat("v", 100_000), 0
-	eventually(t, "the disk is full", func() bool {
-		r := m.put(fmt.Sprint("k", keys), value)
-		if r.Outcome == cluster.Done {
-			keys++
-		}
-		return r.Reason == cluster.ReasonDiskFull
-	})
-	eventually(t, "a snapshot was refused", func() bool { return strings.Contains(m.logs.String(), "has no room") })
-	for i := range keys {
-		r := m.submit(&server.Request{
-			Kind: server.Write, Command: kv.Command{Kind: kv.Delete, Key: fmt.Append(nil, "k", i)},
-		})
-		require.Equal(t, cluster.Done, r.Outcome, "delete %d of %d: reason %d", i, keys, r.Reason)
-	}
+	m.fillDiskAndDelete(func() { m.awaitLog("has no room") })
 	eventually(t, "puts work again", func() bool { return m.put("k", "there is room").Outcome == cluster.Done })
 }
 
@@ -197,10 +195,9 @@ func TestPutsThatOutrunASnapshotAreRefusedUntilItIsComplete(t *testing.T) {
 	m := g.start().leader()
 	release := sync.OnceFunc(func() { close(fs.release) })
 	t.Cleanup(release) // before the group is killed
-	value := strings.Repeat("v", 100_000)
-	eventually(t, "puts are refused", func() bool { return m.put("k", value).Reason == cluster.ReasonDiskFull })
+	m.fillDisk(func(int) string { return "k" })
 	release()
-	eventually(t, "puts work again", func() bool { return m.put("k", value).Outcome == cluster.Done })
+	m.mustPut("k", strings.Repeat("v", 100_000))
 }
 
 // A snapshot with a large history frees nothing, however little data there is. A node that expected

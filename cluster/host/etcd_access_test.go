@@ -12,9 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
@@ -54,19 +52,12 @@ func TestEtcdLoginTokensWorkOnEveryNodeAndOnlyOnEtcdsPort(t *testing.T) {
 	_, err := c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "kube", Password: token})
 	require.ErrorIs(t, err, rpctypes.ErrGRPCAuthFailed)
 
-	conn, err := grpc.NewClient(other.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
-	require.NoError(t, err)
-	defer conn.Close()
+	conn := dial(t, other.config.GRPCAddress)
 	_, err = kvpb.NewKVClient(conn).Get(metadata.AppendToOutgoingContext(t.Context(), "token", token),
 		&kvpb.GetRequest{Key: read.Key})
 	require.Equal(t, codes.Unauthenticated, status.Code(err))
-	get, err := http.NewRequestWithContext(t.Context(), "GET", "http://"+other.config.HTTPAddress+"/v1/k", nil)
-	require.NoError(t, err)
-	get.Header.Set("Authorization", "Bearer "+token)
-	response, err := http.DefaultClient.Do(get)
-	require.NoError(t, err)
-	response.Body.Close()
-	require.Equal(t, http.StatusUnauthorized, response.StatusCode)
+	require.Equal(t, http.StatusUnauthorized,
+		statusOf(t, "GET", other.config.HTTPAddress+"/v1/k", "", "Authorization", "Bearer "+token))
 }
 
 func TestALoginReturnsThePasswordWhileAMemberKnowsNoLoginTokens(t *testing.T) {
@@ -88,7 +79,6 @@ func TestTheAPIServerOfKubernetesIsNoAdmin(t *testing.T) {
 	c := startWithAPIServerEntry(t, 1).leader().etcd()
 	_, kube := c.logIn(t, "kübe")
 	_, root := c.logIn(t, "root")
-	errorOf := func(_ any, err error) error { return err }
 	put := func(ctx context.Context, key string) error {
 		return errorOf(c.Put(ctx, &pb.PutRequest{Key: []byte(key), Lease: 1}))
 	}

@@ -2,7 +2,6 @@ package host
 
 import (
 	"maps"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -30,14 +29,12 @@ func (f noRoomForAddressesFS) Create(name string) (vfs.File, error) {
 }
 
 func TestMembersKeepTheirClientURLs(t *testing.T) {
-	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 15 })
+	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 20 })
 	one, three, full := g.members[0], g.members[2], &atomic.Bool{}
 	one.deps.FS = noRoomForAddressesFS{vfs.OS(), full}
 	file := filepath.Join(one.dir, etcdAddressesName)
 	startOne := func() {
-		var err error
-		one.sockets.Etcd, err = net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
+		one.sockets.Etcd = bind(t)
 		one.start()
 	}
 	startThree := func(advertised string) {

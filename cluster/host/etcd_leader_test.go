@@ -23,7 +23,7 @@ func requiringLeader(ctx context.Context) context.Context {
 // of Lockstep's own API for want of a leader.
 func withoutQuorum(t *testing.T, change func(*Config)) (*group, etcdClient) {
 	g := newGroup(t, 2, func(c *Config) {
-		c.Raft.ElectionTicks = 15
+		c.Raft.ElectionTicks = 20
 		change(c)
 	}).withEtcd().start()
 	c := g.members[0].etcd()
@@ -58,8 +58,8 @@ func (m *member) startWaiting(c etcdClient) <-chan error {
 }
 
 func TestEtcdRequestsWaitForALeader(t *testing.T) {
+	t.Parallel()
 	t.Run("until there is one", func(t *testing.T) {
-		t.Parallel()
 		g, c := withoutQuorum(t, withoutRequestTimeout)
 		results := g.members[0].startWaiting(c)
 		_, err := c.Put(requiringLeader(t.Context()), &pb.PutRequest{Key: []byte("k")})
@@ -75,7 +75,6 @@ func TestEtcdRequestsWaitForALeader(t *testing.T) {
 		require.EqualValues(t, 1, got.Kvs[0].Version)
 	})
 	t.Run("in a bounded number, and until the node stops", func(t *testing.T) {
-		t.Parallel()
 		g, c := withoutQuorum(t, func(c *Config) {
 			withoutRequestTimeout(c)
 			c.Server.PendingMax = 2
@@ -89,7 +88,6 @@ func TestEtcdRequestsWaitForALeader(t *testing.T) {
 		require.NotContains(t, g.members[0].logs.String(), "connections were cut")
 	})
 	t.Run("until the request timeout, which is a refusal", func(t *testing.T) {
-		t.Parallel()
 		g, c := withoutQuorum(t, func(c *Config) { c.Server.RequestTimeout = Duration(time.Second) })
 		eventually(t, "it is refused", func() bool { // the outcome is unknown if the node stalls
 			_, err := c.Put(t.Context(), &pb.PutRequest{Key: []byte("k")})
@@ -103,9 +101,7 @@ func TestEtcdRequestsWaitForALeader(t *testing.T) {
 // If these waited, a node that is cut off would hold a third of a client's reads.
 func TestCallsThatClientv3RepeatsDoNotWaitForALeader(t *testing.T) {
 	_, c := withoutQuorum(t, withoutRequestTimeout)
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-	defer cancel()
-	errorOf := func(_ any, err error) error { return err }
+	ctx := testContext(t)
 	began := time.Now()
 	calls := map[string]error{
 		"get":     errorOf(c.Range(ctx, &pb.RangeRequest{Key: []byte("k")})),
@@ -128,8 +124,7 @@ func TestEtcdStreamsThatRequireALeader(t *testing.T) {
 	g := newGroup(t, 3, nil).withEtcd().start()
 	m := g.follower()
 	c := m.etcd()
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	keepAlives, err := c.LeaseKeepAlive(requiringLeader(ctx))
 	require.NoError(t, err)
 	strict, err := c.Watch(requiringLeader(ctx))
@@ -148,11 +143,7 @@ func TestEtcdStreamsThatRequireALeader(t *testing.T) {
 	g.leader()
 	requireOpen(strict)
 
-	for _, other := range g.members {
-		if other != m {
-			other.kill()
-		}
-	}
+	g.killExcept(m)
 	_, err = strict.Recv()
 	require.ErrorIs(t, err, rpctypes.ErrGRPCNoLeader)
 	_, err = keepAlives.Recv()

@@ -13,9 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
@@ -37,10 +35,7 @@ var lockName = []byte("a/lock")
 func lockKey(lease int64) []byte { return fmt.Appendf(nil, "%s/%x", lockName, lease) }
 
 func (m *member) locks() lockClient {
-	c, err := grpc.NewClient(m.host.listeners.Etcd.Addr().String(),
-		grpc.WithTransportCredentials(insecure.NewCredentials()))
-	require.NoError(m.t, err)
-	m.t.Cleanup(func() { c.Close() })
+	c := dial(m.t, m.host.listeners.Etcd.Addr().String())
 	return lockClient{
 		m, pb.NewKVClient(c), pb.NewLeaseClient(c), lockpb.NewLockClient(c), lockpb.NewElectionClient(c),
 	}
@@ -208,7 +203,6 @@ func TestWaitersCountAsWatchersAndHoldNoBudget(t *testing.T) {
 }
 
 func TestLockWaitersOutliveTheirLeaderAndKeepTheirPlace(t *testing.T) {
-	t.Parallel()
 	const requestTimeout = 2 * time.Second
 	g := newGroup(t, 3, func(c *Config) { c.Server.RequestTimeout = Duration(requestTimeout) }).withEtcd().start()
 	leader, follower, ctx := g.leader().locks(), g.follower().locks(), t.Context()
@@ -234,8 +228,7 @@ func TestLockWaitersOutliveTheirLeaderAndKeepTheirPlace(t *testing.T) {
 }
 
 func TestLockWaiterWithoutAQuorumIsSentElsewhere(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 20 }).withEtcd()
+	g := newGroup(t, 3, nil).withEtcd()
 	network := g.withNetwork()
 	leader, follower, ctx := g.start().leader().locks(), g.follower().locks(), t.Context()
 	leader.grantLeases(ctx, 2)
@@ -286,7 +279,6 @@ func TestObserveSendsEachLeaderAndValue(t *testing.T) {
 }
 
 func TestLocksAndTheAccessList(t *testing.T) {
-	t.Parallel()
 	file := filepath.Join(t.TempDir(), "access.yaml")
 	allow := func(prefix string) {
 		require.NoError(t, os.WriteFile(file, fmt.Appendf(nil, `[{name: a, role: write, prefix: %s, token: %q},
@@ -297,7 +289,6 @@ func TestLocksAndTheAccessList(t *testing.T) {
 	as := func(token string) context.Context {
 		return metadata.AppendToOutgoingContext(t.Context(), rpctypes.TokenFieldNameGRPC, token)
 	}
-	errorOf := func(_ any, err error) error { return err }
 	allow("a/lock/")
 	c := newGroup(t, 1, func(c *Config) { c.Server.AccessFile = file }).withEtcd().start().leader().locks()
 	c.grantLeases(as("root"), 3)

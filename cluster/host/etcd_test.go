@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -34,9 +33,7 @@ import (
 // interfaces.
 func (g *group) withEtcd() *group {
 	for _, m := range g.members {
-		var err error
-		m.sockets.Etcd, err = net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(g.t, err)
+		m.sockets.Etcd = bind(g.t)
 	}
 	return g
 }
@@ -93,12 +90,8 @@ func (c etcdClient) watchFrom(t *testing.T, q *pb.WatchCreateRequest) (r *pb.Wat
 func TestEtcdClientsOfAFollower(t *testing.T) {
 	g := newGroup(t, 4, func(c *Config) {
 		c.Server.Writes, c.Server.FollowerReads = server.WritesRedirect, false
-	}).withEtcd()
+	}).withEtcd().withJoiners(1)
 	joiner := g.members[3]
-	joiner.config.Join = true
-	for _, m := range g.members[:3] {
-		m.config.Peers = m.config.Peers[:3:3]
-	}
 	follower := g.start().follower()
 	c, ctx := follower.etcd(), t.Context()
 
@@ -166,9 +159,11 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 			c := m.etcd()
 			eventually(t, "all URLs are listed", func() bool {
 				list, err := c.MemberList(ctx, &pb.MemberListRequest{})
-				require.NoError(t, err)
+				if status.Code(err) != codes.Unavailable { // as it is until the joiner is ready
+					require.NoError(t, err)
+				}
 				var got []string
-				for _, one := range list.Members {
+				for _, one := range list.GetMembers() {
 					got = append(got, one.ClientURLs...)
 				}
 				return slices.Equal(want, got)
@@ -176,11 +171,7 @@ func TestEtcdClientsOfAFollower(t *testing.T) {
 		}
 	})
 	t.Run("without a quorum serializable reads work, unless they require a leader", func(t *testing.T) {
-		for _, m := range g.members {
-			if m != follower {
-				m.kill()
-			}
-		}
+		g.killExcept(follower)
 		eventually(t, "it knows no leader", func() bool { return follower.host.Status().Role.Leader == 0 })
 		q := &pb.RangeRequest{Key: []byte("k"), Serializable: true}
 		_, err := c.Range(ctx, q)
@@ -298,7 +289,6 @@ func TestEtcdClientsAndTheAccessList(t *testing.T) {
 	as := func(token string) context.Context {
 		return metadata.AppendToOutgoingContext(t.Context(), rpctypes.TokenFieldNameGRPC, token)
 	}
-	errorOf := func(_ any, err error) error { return err }
 	require.ErrorIs(t, errorOf(c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "a", Password: "wrong"})),
 		rpctypes.ErrGRPCAuthFailed)
 	login, err := c.Authenticate(t.Context(), &pb.AuthenticateRequest{Name: "a", Password: "a"})

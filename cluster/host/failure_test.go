@@ -19,12 +19,10 @@ import (
 // disk.
 type faultyFS struct {
 	vfs.FS
-	broken    *atomic.Bool
-	snapshots *atomic.Bool
-	full      *atomic.Bool
+	broken, snapshots, full atomic.Bool
 }
 
-func (b faultyFS) SyncDir(dir string) error {
+func (b *faultyFS) SyncDir(dir string) error {
 	if b.snapshots.Load() && path.Base(dir) == "snapshots" {
 		return errDisk
 	}
@@ -33,45 +31,27 @@ func (b faultyFS) SyncDir(dir string) error {
 
 var errDisk = errors.New("input/output error")
 
-func (b faultyFS) Create(name string) (vfs.File, error) { return b.wrap(b.FS.Create(name)) }
-func (b faultyFS) OpenReadWrite(name string) (vfs.File, error) {
-	return b.wrap(b.FS.OpenReadWrite(name))
-}
-
-func (b faultyFS) wrap(f vfs.File, err error) (vfs.File, error) {
-	if err != nil {
-		return nil, err
-	}
-	return faultyFile{f, b.broken}, nil
-}
-
-func (b faultyFS) FreeBytes(dir string) (int64, error) {
+func (b *faultyFS) FreeBytes(dir string) (int64, error) {
 	if b.full.Load() {
 		return 1000, nil
 	}
 	return 1 << 40, nil
 }
 
-type faultyFile struct {
-	vfs.File
-	broken *atomic.Bool
-}
-
-func (b faultyFile) SyncData() error {
-	if b.broken.Load() {
-		return errDisk
-	}
-	return b.File.SyncData()
-}
-
-func newFaultyFS() faultyFS {
-	return faultyFS{FS: vfs.OS(), broken: new(atomic.Bool), snapshots: new(atomic.Bool), full: new(atomic.Bool)}
+func newFaultyFS() *faultyFS {
+	b := &faultyFS{}
+	b.FS = syncHookFS{vfs.OS(), func() error {
+		if b.broken.Load() {
+			return errDisk
+		}
+		return nil
+	}}
+	return b
 }
 
 // A sync that fails is the end of the process: what waits is unknown, nothing is tried again, and
 // Run tells the reason.
 func TestASyncErrorEndsTheNode(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 1, nil)
 	disk := newFaultyFS()
 	m := g.members[0]
@@ -90,8 +70,7 @@ func TestASyncErrorEndsTheNode(t *testing.T) {
 		r := <-replies
 		require.NotEqual(t, cluster.Done, r.Outcome, "acknowledged and not durable")
 	}
-	err := <-m.ran
-	m.ran <- nil
+	err := m.awaitExit()
 	require.ErrorIs(t, err, errDisk)
 	require.Contains(t, m.logs.String(), "node failed")
 	disk.broken.Store(false)
@@ -105,7 +84,6 @@ func TestASyncErrorEndsTheNode(t *testing.T) {
 // as it had nothing to append. One that was behind had nothing to append for good, since it could
 // not take the snapshot that it needed.
 func TestADiskErrorInASnapshotEndsTheNode(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 1, func(c *Config) { c.Raft.SnapshotEntries = 100 })
 	disk := newFaultyFS()
 	m := g.members[0]
@@ -124,7 +102,6 @@ func TestADiskErrorInASnapshotEndsTheNode(t *testing.T) {
 // Below the reserve writes are refused before anything is lost; reads go on, and writes as well
 // once there is room.
 func TestAFullDiskRefusesWrites(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 1, nil)
 	disk := newFaultyFS()
 	g.members[0].deps.FS = disk

@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -21,6 +20,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/internal/peering"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 )
 
 var fileFaults = []string{"missing", "cut", "zeroed", "tail zeroed", "extended", "older", "another node's"}
@@ -46,23 +46,29 @@ const faultDir = "/data"
 type image map[string][]byte
 
 // imageOf returns what a power loss would leave of a node's directory.
-func imageOf(t testing.TB, m *member) image {
-	fsys, files := m.deps.FS.(*vfs.Mem).Crash(func(int) int { return 0 }), image{}
+func imageOf(t testing.TB, m *member) image { return image{}.addNew(t, m) }
+
+// addNew adds the files that imageOf would return, except those whose names are there already.
+func (i image) addNew(t testing.TB, m *member) image {
+	fsys := m.deps.FS.(*vfs.Mem).Crash(func(int) int { return 0 })
 	var walk func(dir string)
 	walk = func(dir string) {
 		names, err := fsys.List(path.Join(faultDir, dir))
 		require.NoError(t, err)
 		for _, name := range names {
 			name = path.Join(dir, name)
+			if _, known := i[name]; known {
+				continue
+			}
 			if b, err := fsys.ReadFile(path.Join(faultDir, name)); err == nil {
-				files[name] = b
+				i[name] = b
 			} else {
 				walk(name)
 			}
 		}
 	}
 	walk("")
-	return files
+	return i
 }
 
 func (i image) mem(t testing.TB) *vfs.Mem {
@@ -111,7 +117,7 @@ type faultHistory struct {
 
 func newFaultGroup(t *testing.T) *group {
 	return newGroup(t, 3, func(c *Config) {
-		c.DataDir, c.Raft.Tick, c.Raft.ElectionTicks = faultDir, Duration(10*time.Millisecond), 10
+		c.DataDir = faultDir
 		c.Storage.SegmentBytes, c.Raft.SnapshotEntries, c.Raft.TailEntries = 1<<20, 40, 1
 		c.KV.Shards, c.KV.HistoryBytes = 1, 256<<10
 	})
@@ -134,9 +140,7 @@ func newFaultHistory(t *testing.T) *faultHistory {
 		for ; h.writes < n; h.writes++ {
 			one.mustPut("large", strings.Repeat("x", largeBytes))
 			one.mustPut(faultKey(h.writes), "v")
-			now := imageOf(t, one)
-			maps.Copy(now, h.first)
-			h.first = now
+			h.first.addNew(t, one)
 		}
 		one.get("large")
 	}
@@ -212,6 +216,7 @@ func (h *faultHistory) run(t *testing.T, disk *vfs.Mem, alone bool) (outcome str
 	defer g.kill()
 	one, two := g.members[0], g.members[1]
 	one.deps.FS = disk
+	one.config.Raft.Tick = Duration(4 * time.Millisecond) // each case begins with its election
 	if one.host, err = one.open(); err == nil {
 		one.ran = make(chan error, 1)
 		go func(h *Host) { one.ran <- h.Run(context.Background()) }(one.host)
@@ -265,6 +270,7 @@ func (h *faultHistory) checkBackup(t *testing.T, fsys *vfs.Mem) (complete bool) 
 
 // check verifies the outcome of a fault of the role, and the way out if the node refuses to run.
 func (h *faultHistory) check(t *testing.T, files image, role, want string) {
+	inParallel(t)
 	disk := files.mem(t)
 	outcome, err := h.run(t, disk, false)
 	require.Equal(t, want, outcome, "%v", err)
@@ -288,14 +294,9 @@ func (h *faultHistory) check(t *testing.T, files image, role, want string) {
 
 // Node 1 has the only reachable copy of most writes: node 2 lags, and node 3 is down.
 func TestFileFaults(t *testing.T) {
-	t.Parallel()
 	h := newFaultHistory(t)
-	// The cases mostly wait for elections, so more of them run at once than t.Parallel would allow.
-	var cases sync.WaitGroup
-	running := make(chan struct{}, 8)
-	defer cases.Wait()
-	for end, files := range h.final {
-		outcomes := maps.Clone(fileFaultOutcomes)
+	for _, end := range short.Pick([]string{"crash"}, []string{"crash", "stop"}) {
+		files, outcomes := h.final[end], maps.Clone(fileFaultOutcomes)
 		for role := range files.roles() {
 			outcomes[role] = cmp.Or(outcomes[role], strings.Repeat("ok ", len(fileFaults)))
 		}
@@ -314,12 +315,8 @@ func TestFileFaults(t *testing.T) {
 				if want == "outdated" && h.third.roles()[role] != files.roles()[role] {
 					want = "damaged" // the segment's number is checked before its owner
 				}
-				running <- struct{}{}
-				cases.Go(func() {
-					defer func() { <-running }()
-					name := end + "/" + strings.TrimSuffix(role, "/") + "/" + fileFaults[i]
-					t.Run(name, func(t *testing.T) { h.check(t, faulty, role, want) })
-				})
+				name := end + "/" + strings.TrimSuffix(role, "/") + "/" + fileFaults[i]
+				t.Run(name, func(t *testing.T) { h.check(t, faulty, role, want) })
 			}
 		}
 	}

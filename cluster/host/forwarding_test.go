@@ -1,7 +1,6 @@
 package host
 
 import (
-	"context"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -38,8 +37,7 @@ func TestNothingFailsWhileLeadershipMoves(t *testing.T) {
 			}
 		})
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	for i := range 9 {
 		// a busy machine may not manage it in time: then nothing moves
 		_ = at.host.Transfer(ctx, uint64(i%3)+1)

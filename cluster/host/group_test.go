@@ -3,15 +3,16 @@ package host
 import (
 	"bytes"
 	"context"
-	"errors"
+	"flag"
 	"fmt"
 	"log/slog"
 	"net"
+	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -23,7 +24,35 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 )
 
-const testTimeout = 60 * time.Second
+const testTimeout, pollInterval = 60 * time.Second, 10 * time.Millisecond
+
+// TestMain fails if goroutines of a node outlive the tests. While tests run in parallel, a
+// goroutine can't be attributed to one of them.
+func TestMain(m *testing.M) {
+	os.Setenv("OTEL_BSP_SCHEDULE_DELAY", "20") // ms until spans are exported
+	if flag.Parse(); flag.Lookup("test.bench").Value.String() == "" {
+		debug.SetGCPercent(400) // by default, collections take a quarter of the tests' CPU time
+	}
+	code, stacks := m.Run(), make([]byte, 4<<20)
+	for began := time.Now(); code == 0; time.Sleep(pollInterval) {
+		_, others, _ := bytes.Cut(stacks[:runtime.Stack(stacks, true)], []byte("\n\n"))
+		if !bytes.Contains(others, []byte("lockstep/cluster/")) {
+			break
+		}
+		if time.Since(began) > testTimeout {
+			fmt.Printf("goroutines are left:\n%s", others)
+			code = 1
+		}
+	}
+	os.Exit(code)
+}
+
+// testContext returns a context that ends after testTimeout, or with the test.
+func testContext(t testing.TB) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+	t.Cleanup(cancel)
+	return ctx
+}
 
 // eventually polls until the condition holds.
 func eventually(t testing.TB, what string, condition func() bool) {
@@ -33,7 +62,7 @@ func eventually(t testing.TB, what string, condition func() bool) {
 		if time.Now().After(deadline) {
 			t.Fatalf("not within %v: %s", testTimeout, what)
 		}
-		<-time.After(2 * time.Millisecond)
+		time.Sleep(pollInterval)
 	}
 }
 
@@ -53,6 +82,20 @@ func (l *logs) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.b.String()
+}
+
+// logContains reports whether one line of the member's log contains all parts.
+func logContains(m *member, parts ...string) bool {
+	for line := range strings.Lines(m.logs.String()) {
+		found := true
+		for _, p := range parts {
+			found = found && strings.Contains(line, p)
+		}
+		if found {
+			return true
+		}
+	}
+	return false
 }
 
 // member is one node of a test cluster, across its restarts.
@@ -76,8 +119,26 @@ type group struct {
 	members []*member
 }
 
-// newGroup makes nodes 1..n with ports of their own; none is started.
+var parallelTests sync.Map // of *testing.T
+
+// inParallel calls t.Parallel unless it has done so for this test before.
+func inParallel(tb testing.TB) {
+	if t, ok := tb.(*testing.T); ok {
+		if _, done := parallelTests.LoadOrStore(t, nil); !done {
+			t.Parallel()
+		}
+	}
+}
+
+// newGroup makes nodes 1..n with ports of their own; none is started. A cluster mostly waits, so
+// the test runs in parallel with others from here on, and must not call t.Parallel itself.
 func newGroup(t testing.TB, n int, change func(*Config)) *group {
+	inParallel(t)
+	return newSerialGroup(t, n, change)
+}
+
+// newSerialGroup is newGroup for a test that must run alone.
+func newSerialGroup(t testing.TB, n int, change func(*Config)) *group {
 	g := &group{t: t}
 	var peers []Peer
 	for id := uint64(1); id <= uint64(n); id++ {
@@ -95,16 +156,32 @@ func newGroup(t testing.TB, n int, change func(*Config)) *group {
 			change(&m.config)
 		}
 	}
-	t.Cleanup(g.kill)
+	t.Cleanup(func() {
+		g.kill()
+		for _, m := range g.members {
+			if t.Failed() {
+				t.Logf("node %d:\n%s", m.id, m.logs)
+			}
+		}
+	})
 	return g
 }
 
-func bindAll(t testing.TB) (l Listeners) {
-	for _, at := range []*net.Listener{&l.HTTP, &l.GRPC, &l.Peer, &l.Admin} {
-		bound, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
-		*at = bound
-	}
+func bindAll(t testing.TB) Listeners {
+	return Listeners{HTTP: bind(t), GRPC: bind(t), Peer: bind(t), Admin: bind(t)}
+}
+
+// bind listens on a port that remains the test's own while its node is down. An accepted connection
+// keeps the kernel from choosing the port for another socket, but lets a listener ask for it.
+func bind(t testing.TB) net.Listener {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	dialed, err := net.Dial("tcp", l.Addr().String())
+	require.NoError(t, err)
+	accepted, err := l.Accept()
+	require.NoError(t, err)
+	require.NoError(t, accepted.(*net.TCPConn).SetLinger(0)) // no TIME_WAIT
+	t.Cleanup(func() { accepted.Close(); dialed.Close() })
 	return l
 }
 
@@ -113,15 +190,35 @@ func testConfig(m *member, peers []Peer) Config {
 	c.Cluster, c.Node, c.DataDir, c.Peers = "test", m.id, m.dir, peers
 	c.HTTPAddress, c.GRPCAddress = m.sockets.HTTP.Addr().String(), m.sockets.GRPC.Addr().String()
 	c.PeerAddress, c.AdminAddress = m.sockets.Peer.Addr().String(), m.sockets.Admin.Addr().String()
-	c.Raft.Tick = Duration(20 * time.Millisecond)
+	c.Raft.Tick = Duration(25 * time.Millisecond)
 	if len(peers) > 1 {
-		// a leader that a busy machine does not run for a moment stays one: tests go on with whom
-		// they found
-		c.Raft.ElectionTicks = 50
+		// A busy process drops ticks, so a timeout of many short ticks grows with the load.
+		// Heartbeats cost most of an idle cluster's CPU time.
+		c.Raft.ElectionTicks, c.Raft.HeartbeatTicks = 40, 4
 	}
 	c.Storage.SegmentBytes, c.Storage.DiskReserve = 4<<20, 1<<20
 	c.KV.DataBytesMax = 1 << 30
 	return c
+}
+
+// withJoiners makes the last n nodes wait to be added. They know all nodes, and the others only
+// each other.
+func (g *group) withJoiners(n int) *group {
+	founders := len(g.members) - n
+	for i, m := range g.members {
+		if m.config.Join = i >= founders; !m.config.Join {
+			m.config.Peers = m.config.Peers[:founders:founders]
+		}
+	}
+	return g
+}
+
+// asMember returns a running node as a membership change names it.
+func (m *member) asMember() cluster.Member {
+	return cluster.Member{
+		ID: m.id, Instance: m.host.Identity().Instance, Peer: m.config.PeerAddress, HTTP: m.config.HTTPAddress,
+		GRPC: m.config.GRPCAddress,
+	}
 }
 
 func (g *group) start() *group {
@@ -131,11 +228,36 @@ func (g *group) start() *group {
 	return g
 }
 
+// startStable starts a group for a test that must keep its leader, and needs no second election.
+// Node 1 wins the first at once, because it gets the ticks of an election timeout in advance.
+func (g *group) startStable() *group {
+	for _, m := range g.members {
+		m.config.Raft.ElectionTicks, m.config.Raft.IgnoreSlowNodes = 400, true
+	}
+	first := g.start().members[0].host
+	eventually(g.t, "node 1 leads", func() bool {
+		for i := 0; i < 100 && first.Status().Role.State == cluster.Follower; i++ {
+			first.queue.tick()
+		}
+		return first.Status().Role.Leader != 0
+	})
+	return g
+}
+
 // kill aborts all nodes, without a graceful stop.
 func (g *group) kill() {
 	for _, m := range g.members {
 		m.kill()
 		m.sockets.close()
+	}
+}
+
+// killExcept aborts all nodes except one.
+func (g *group) killExcept(survivor *member) {
+	for _, m := range g.members {
+		if m != survivor {
+			m.kill()
+		}
 	}
 }
 
@@ -150,13 +272,7 @@ func (m *member) open() (*Host, error) {
 
 func (m *member) start() {
 	m.t.Helper()
-	var h *Host
-	var err error
-	// while it was down another process may have got one of them, for a moment
-	eventually(m.t, "its ports are free", func() bool {
-		h, err = m.open()
-		return !errors.Is(err, syscall.EADDRINUSE)
-	})
+	h, err := m.open()
 	require.NoError(m.t, err)
 	m.host, m.ran = h, make(chan error, 1)
 	ran := m.ran
@@ -187,9 +303,7 @@ func (m *member) awaitExit() error {
 
 func (m *member) stop() {
 	m.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
-	require.NoError(m.t, m.host.Stop(ctx))
+	require.NoError(m.t, m.host.Stop(testContext(m.t)))
 	require.NoError(m.t, <-m.ran)
 	m.host = nil
 }
@@ -305,32 +419,4 @@ func (m *member) tryPuts(prefix string, keys []int, size int) (failed []int) {
 	return failed
 }
 
-func refusalText(t *testing.T, err error) string {
-	t.Helper()
-	require.Error(t, err)
-	return err.Error()
-}
-
-// noLeaks fails the test if goroutines of the host outlive it.
-func noLeaks(t *testing.T) {
-	t.Cleanup(func() {
-		deadline := time.Now().Add(testTimeout)
-		for {
-			buffer := make([]byte, 4<<20)
-			stacks := string(buffer[:runtime.Stack(buffer, true)])
-			left := 0
-			for _, g := range strings.Split(stacks, "\n\n")[1:] {
-				if strings.Contains(g, "lockstep/cluster/") && !strings.Contains(g, "testing.tRunner") {
-					left++
-				}
-			}
-			if left == 0 {
-				return
-			}
-			if time.Now().After(deadline) {
-				t.Fatalf("%d goroutines are left:\n%s", left, stacks)
-			}
-			<-time.After(5 * time.Millisecond)
-		}
-	})
-}
+func errorOf(_ any, err error) error { return err }

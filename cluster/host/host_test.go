@@ -1,7 +1,6 @@
 package host
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"slices"
@@ -10,17 +9,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/lockstepdb/lockstep/internal/testutil/closed"
-
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/replica"
 	"github.com/lockstepdb/lockstep/cluster/server"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
 func TestASingleNodeServesAndKeeps(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 1, nil).start()
 	m := g.leader()
 	m.mustPut("k", "v")
@@ -40,7 +38,6 @@ func TestASingleNodeServesAndKeeps(t *testing.T) {
 }
 
 func TestThreeNodesServeAndKeep(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, nil).start()
 	g.leader()
 	for i, m := range g.members {
@@ -67,7 +64,6 @@ func TestThreeNodesServeAndKeep(t *testing.T) {
 // Everything committed is back after all nodes were killed behind a snapshot: it is restored before
 // a node serves.
 func TestAllNodesKilledBehindASnapshot(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) {
 		c.Raft.SnapshotBytes, c.Raft.TailBytes, c.Raft.TailEntries = 1<<20, 256<<10, 100
 	}).start()
@@ -86,7 +82,6 @@ func TestAllNodesKilledBehindASnapshot(t *testing.T) {
 }
 
 func TestTheLeaderIsKilled(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, nil).start()
 	first := g.leader()
 	first.mustPut("k", "1")
@@ -102,7 +97,6 @@ func TestTheLeaderIsKilled(t *testing.T) {
 }
 
 func TestAGracefulStopHandsLeadershipOver(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, nil).start()
 	first := g.leader()
 	other := g.follower()
@@ -116,8 +110,7 @@ func TestAGracefulStopHandsLeadershipOver(t *testing.T) {
 
 func TestTransferOnAnyNode(t *testing.T) {
 	g := newGroup(t, 3, nil).start()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	from := g.leader()
 	to := g.follower()
 	require.NoError(t, to.host.Transfer(ctx, to.id)) // asked for on a follower
@@ -134,22 +127,21 @@ func TestTransferOnAnyNode(t *testing.T) {
 // A follower that lags by more than any single message catches up from the log, and does not
 // disturb the cluster meanwhile.
 func TestAFollowerBehindByALargeLogCatchesUp(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) { c.Raft.TailBytes, c.Raft.TailEntries = 256<<20, 1_000_000 }).start()
 	late := g.follower()
 	late.kill()
 	lead := g.leader()
-	lead.fill("k", 60_000, 400) // 24 MB
+	keys := short.Pick(6000, 60_000)
+	lead.fill("k", keys, 24_000_000/keys)
 	term := lead.host.Status().Role.Term
 	late.start()
 	late.get("k000000")
-	eventually(t, "it has everything", func() bool { return late.host.Machine().Stats().Keys == 60_000 })
+	eventually(t, "it has everything", func() bool { return late.host.Machine().Stats().Keys == keys })
 	require.Equal(t, term, g.leader().host.Status().Role.Term, "there was an election")
 	require.Zero(t, late.host.store.Stats().SnapshotIndex, "it came by snapshot and not by the log")
 }
 
 func TestAFollowerBehindTheLogGetsASnapshot(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) {
 		c.Raft.SnapshotBytes, c.Raft.TailBytes, c.Raft.TailEntries = 2<<20, 256<<10, 100
 	}).start()
@@ -173,7 +165,6 @@ func TestAFollowerBehindTheLogGetsASnapshot(t *testing.T) {
 }
 
 func TestTheClusterFormsOnlyWithAllFoundingNodes(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, nil)
 	g.members[0].start()
 	g.members[1].start()
@@ -186,8 +177,8 @@ func TestTheClusterFormsOnlyWithAllFoundingNodes(t *testing.T) {
 	r := m.put("k", "v")
 	require.Equal(t, cluster.Refused, r.Outcome)
 	require.Equal(t, cluster.ReasonNoLeader, r.Reason)
-	require.Equal(t, 200, statusOf(t, "http://"+m.config.HTTPAddress+"/livez"))
-	require.Equal(t, 503, statusOf(t, "http://"+m.config.HTTPAddress+"/readyz"))
+	require.Equal(t, 200, statusOf(t, "GET", m.config.HTTPAddress+"/livez", ""))
+	require.Equal(t, 503, statusOf(t, "GET", m.config.HTTPAddress+"/readyz", ""))
 	require.False(t, m.host.store.Identity().Formed)
 	m.kill() // what it met, it remembers
 	m.start()
@@ -202,7 +193,6 @@ func TestTheClusterFormsOnlyWithAllFoundingNodes(t *testing.T) {
 }
 
 func TestAWipedNodeIsRefused(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, nil).start()
 	g.leader().mustPut("k", "v")
 	wiped := g.follower()
@@ -212,7 +202,7 @@ func TestAWipedNodeIsRefused(t *testing.T) {
 	err := wiped.awaitExit()
 	remedy := fmt.Sprintf("node %d came back with another instance, so its data-dir is not the directory that it "+
 		"had: if that is a mistake, start it with the right one", wiped.id)
-	require.Contains(t, refusalText(t, err), remedy)
+	require.ErrorContains(t, err, remedy)
 	lead := g.leader()
 	eventually(t, "the leader says so", func() bool {
 		// the node has heard it from another one, and was gone before it met the leader
@@ -237,8 +227,7 @@ func TestTwoWipedNodesDoNotFormAnotherCluster(t *testing.T) {
 	}
 	g.start()
 	for _, m := range g.members[1:] {
-		require.ErrorContains(t, <-m.ran, "came back with another instance")
-		m.ran <- nil
+		require.ErrorContains(t, m.awaitExit(), "came back with another instance")
 	}
 	require.Zero(t, g.members[0].host.Status().Role.Leader)
 }
@@ -255,33 +244,20 @@ func TestFoundingListsMustBeTheSame(t *testing.T) {
 }
 
 func TestANodeJoinsAndLeaves(t *testing.T) {
-	noLeaks(t)
-	g := newGroup(t, 4, nil)
+	g := newGroup(t, 4, nil).withJoiners(1)
 	joiner := g.members[3]
-	for _, m := range g.members {
-		m.config.Peers = append([]Peer(nil), m.config.Peers[:3]...)
-	}
-	joiner.config.Join = true
-	g.start()
-	lead := g.leader()
+	joiner.config.Peers = joiner.config.Peers[:3]
+	lead := g.startStable().leader()
 	lead.fill("k", 1000, 100)
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
-	added := cluster.Member{
-		ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress,
-		HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress,
-	}
+	ctx := testContext(t)
+	added := joiner.asMember()
 	nameless := added
 	nameless.Instance = cluster.Instance{}
 	require.Error(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: nameless}))
 	require.NoError(t, g.follower().host.ChangeMember(ctx,
 		cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
 	eventually(t, "the learner has everything", func() bool { return joiner.host.Machine().Stats().Keys == 1000 })
-	eventually(t, "it is promoted", func() bool { // refused until the leader sees that it caught up
-		return lead.host.ChangeMember(ctx, cluster.MemberChange{
-			Kind: cluster.Promote, Member: cluster.Member{ID: 4},
-		}) == nil
-	})
+	g.change(cluster.Promote, cluster.Member{ID: 4}) // refused until the leader sees that it caught up
 	joiner.mustPut("from", "joiner")
 	eventually(t, "all know it", func() bool {
 		for _, m := range g.members {
@@ -313,9 +289,8 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 // After a membership change, the client sees the new members, even on a follower that learns of the
 // change from the leader.
 func TestAChangeOfMembersIsTold(t *testing.T) {
-	asked := newGroup(t, 3, nil).start().follower().host
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	asked := newGroup(t, 3, nil).startStable().follower().host
+	ctx := testContext(t)
 	nowhere := closed.Address(t)
 	for id := uint64(4); id < 14; id++ {
 		added := cluster.Member{
@@ -332,13 +307,11 @@ func TestAChangeOfMembersIsTold(t *testing.T) {
 // After the leader of two nodes is removed, the remaining node needs no other, even if it crashes
 // before it writes anything else.
 func TestALeaderOfTwoIsRemoved(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 2, nil).start()
 	lead := g.leader()
 	rest := g.follower()
 	lead.mustPut("k", "v")
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	change := cluster.MemberChange{Kind: cluster.Remove, Member: cluster.Member{ID: lead.host.Status().ID}}
 	// refused until the next leader has applied an entry of its own
 	eventually(t, "it is removed", func() bool {
@@ -355,17 +328,11 @@ func TestALeaderOfTwoIsRemoved(t *testing.T) {
 
 // Node 3 is away while node 4 is added, and all other nodes that it knows leave.
 func TestANodeFollowsALeaderThatItDoesNotKnowYet(t *testing.T) {
-	noLeaks(t)
-	g := newGroup(t, 4, nil)
+	g := newGroup(t, 4, nil).withJoiners(1)
 	joiner, away := g.members[3], g.members[2]
-	for _, m := range g.members {
-		m.config.Peers = append([]Peer(nil), m.config.Peers[:3]...)
-	}
-	joiner.config.Join = true
-	g.start()
-	lead := g.leader()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	joiner.config.Peers = joiner.config.Peers[:3]
+	lead := g.start().leader()
+	ctx := testContext(t)
 	if lead == away {
 		require.NoError(t, lead.host.Transfer(ctx, 1))
 		lead = g.members[0]
@@ -373,16 +340,9 @@ func TestANodeFollowsALeaderThatItDoesNotKnowYet(t *testing.T) {
 	}
 	away.awaitReady()
 	away.kill()
-	added := cluster.Member{
-		ID: 4, Instance: joiner.host.Identity().Instance, Peer: joiner.config.PeerAddress,
-		HTTP: joiner.config.HTTPAddress, GRPC: joiner.config.GRPCAddress,
-	}
+	added := joiner.asMember()
 	require.NoError(t, lead.host.ChangeMember(ctx, cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
-	eventually(t, "it is promoted", func() bool {
-		return lead.host.ChangeMember(ctx, cluster.MemberChange{
-			Kind: cluster.Promote, Member: cluster.Member{ID: 4},
-		}) == nil
-	})
+	g.change(cluster.Promote, cluster.Member{ID: 4})
 	eventually(t, "it leads", func() bool { return lead.host.Transfer(ctx, 4) == nil })
 	// refused until the new leader has applied an entry of its own
 	eventually(t, "node 1 is removed", func() bool {
@@ -528,11 +488,7 @@ func TestDeadlines(t *testing.T) {
 	require.Equal(t, cluster.Refused, past.Reply.Outcome)
 	require.Equal(t, cluster.ReasonCanceled, past.Reply.Reason)
 
-	for _, m := range g.members {
-		if m != lead {
-			m.kill()
-		}
-	}
+	g.killExcept(lead)
 	h := lead.host // without a quorum nothing can be committed
 	late := &server.Request{
 		Kind: server.Write, DeadlineNanos: h.Now() + int64(300*time.Millisecond),

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -48,7 +47,7 @@ func (m *member) keepAlive(lease uint64) (etcd codes.Code, httpStatus int) {
 	go func() {
 		defer close(overHTTP)
 		url := fmt.Sprintf("http://%s/leases/%d/keep-alive", m.config.HTTPAddress, lease)
-		if r, err := (&http.Client{Timeout: testTimeout}).Post(url, "", nil); err == nil {
+		if r, err := httpClient.Post(url, "", nil); err == nil {
 			r.Body.Close()
 			overHTTP <- r.StatusCode
 		}
@@ -58,9 +57,7 @@ func (m *member) keepAlive(lease uint64) (etcd codes.Code, httpStatus int) {
 
 // keepAliveThroughEtcd sends the token "a", which a node without an access list ignores.
 func (m *member) keepAliveThroughEtcd(lease uint64) codes.Code {
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
-	ctx = metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, "a")
+	ctx := metadata.AppendToOutgoingContext(testContext(m.t), rpctypes.TokenFieldNameGRPC, "a")
 	stream, err := m.etcd().LeaseKeepAlive(withoutDeadline{ctx})
 	require.NoError(m.t, err)
 	require.NoError(m.t, stream.Send(&pb.LeaseKeepAliveRequest{ID: int64(lease)}))
@@ -86,6 +83,7 @@ func (m *member) mustKeepAlive(lease uint64) {
 
 // Clients try another node only after an error, while the next leader counts the lease down.
 func TestAKeepAliveFailsOnceItsLeaderIsLost(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		name                  string
 		atLeader, leaderIsCut bool
@@ -95,7 +93,6 @@ func TestAKeepAliveFailsOnceItsLeaderIsLost(t *testing.T) {
 		{"at a follower that is cut off", false, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
 			g := newGroup(t, 3, withoutRequestTimeout).withEtcd()
 			network := g.withNetwork()
 			lease := g.start().grant()
@@ -121,9 +118,9 @@ func TestAKeepAliveFailsOnceItsLeaderIsLost(t *testing.T) {
 }
 
 func TestKeepAlivesWhileADiskHangs(t *testing.T) {
+	t.Parallel()
 	for _, role := range []string{"leader", "follower"} {
 		t.Run(role, func(t *testing.T) {
-			t.Parallel()
 			g := newGroup(t, 3, withoutRequestTimeout).withEtcd()
 			gates := g.withHangingDisks()
 			lease := g.start().grant()
@@ -145,7 +142,6 @@ func TestKeepAlivesWhileADiskHangs(t *testing.T) {
 
 // The follower can't check the caller's right to a lease that it has not applied.
 func TestAKeepAliveDoesNotWaitForAnAccessCheckThatHangs(t *testing.T) {
-	t.Parallel()
 	file := filepath.Join(t.TempDir(), "access.yaml")
 	list := fmt.Appendf(nil, `[{name: a, role: write, prefix: a/, token: %q}]`, access.Hash("a"))
 	require.NoError(t, os.WriteFile(file, list, 0o600))
@@ -164,11 +160,11 @@ func TestAKeepAliveDoesNotWaitForAnAccessCheckThatHangs(t *testing.T) {
 }
 
 func TestKeepAlivesWhilePutsAreRefusedAsFull(t *testing.T) {
+	t.Parallel()
 	for _, reason := range []cluster.Reason{cluster.ReasonDiskFull, cluster.ReasonDataFull} {
 		t.Run(reason.Label(), func(t *testing.T) {
-			t.Parallel()
 			g := newGroup(t, 3, func(c *Config) { c.KV.DataBytesMax = 4 << 20 }).withEtcd()
-			fs := meteredFS{vfs.OS(), new(atomic.Int64), new(atomic.Int64)}
+			fs := &meteredFS{FS: vfs.OS()}
 			fs.free.Store(1 << 40)
 			for _, m := range g.members {
 				m.deps.FS = fs

@@ -1,10 +1,6 @@
 package host
 
 import (
-	"context"
-	"io"
-	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,11 +18,7 @@ func TestLimitsAreShared(t *testing.T) {
 	for _, m := range g.members {
 		m.awaitReady()
 	}
-	cl, err := client.New(client.Config{Addresses: []string{g.members[1].config.GRPCAddress}})
-	require.NoError(t, err)
-	defer cl.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	cl, ctx := g.members[1].nativeClient(), testContext(t)
 
 	l, err := cl.Limits(ctx)
 	require.NoError(t, err)
@@ -37,15 +29,8 @@ func TestLimitsAreShared(t *testing.T) {
 	require.EqualValues(t, 5, l.GetRequestKeys(), "what was not named stays")
 
 	ask := func(method, body string) string {
-		q, err := http.NewRequestWithContext(ctx, method, "http://"+g.members[2].config.HTTPAddress+"/limits",
-			strings.NewReader(body))
-		require.NoError(t, err)
-		r, err := http.DefaultClient.Do(q)
-		require.NoError(t, err)
-		defer r.Body.Close()
-		text, err := io.ReadAll(r.Body)
-		require.NoError(t, err)
-		return string(text)
+		_, text := g.members[2].request(t, method, "/limits", body)
+		return text
 	}
 	require.Equal(t,
 		`{"history_bytes":0,"history_millis":900000,"txn_operations":1024,"request_keys":5,"request_key_millis":120000,"leases":262144,"lease_millis_min":1000,"history_spare_bytes":0}`+

@@ -1,7 +1,6 @@
 package host
 
 import (
-	"context"
 	"fmt"
 	"sync"
 	"testing"
@@ -13,8 +12,7 @@ import (
 func TestAFollowerServesWhileItsSyncIsHeld(t *testing.T) {
 	g := newGroup(t, 3, nil).withEtcd()
 	gates := g.withHangingDisks()
-	t.Cleanup(g.kill)
-	m := g.start().follower()
+	m := g.startStable().follower()
 	m.mustPut("k", "before")
 	m.get("k")
 	eventually(t, "the leader replicates to it", func() bool {
@@ -26,10 +24,8 @@ func TestAFollowerServesWhileItsSyncIsHeld(t *testing.T) {
 		}
 		return false
 	})
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-	defer cancel()
 	c, key := m.etcd(), []byte("k")
-	watch, err := c.Watch(ctx)
+	watch, err := c.Watch(t.Context())
 	require.NoError(t, err)
 	require.NoError(t, watch.Send(&pb.WatchRequest{
 		RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: key}},
@@ -47,6 +43,7 @@ func TestAFollowerServesWhileItsSyncIsHeld(t *testing.T) {
 		value, _ := m.get("k")
 		require.Equal(t, fmt.Sprint(i), value)
 	}
+	ctx := testContext(t)
 	lease, err := c.LeaseGrant(ctx, &pb.LeaseGrantRequest{TTL: 600})
 	require.NoError(t, err)
 	_, err = c.Put(ctx, &pb.PutRequest{Key: key, Value: []byte("last"), Lease: lease.ID})

@@ -3,8 +3,6 @@ package host
 import (
 	"context"
 	"fmt"
-	"io"
-	"net/http"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -50,7 +48,6 @@ func (m *member) awaitEtcdSeries(name string, want float64) {
 }
 
 func TestEtcdMetricsCountCalls(t *testing.T) {
-	t.Parallel()
 	m := newGroup(t, 1, nil).withEtcd().start().leader()
 	c, ctx := m.etcd(), t.Context()
 	var received, sent int
@@ -131,23 +128,16 @@ func TestEtcdMetricsCountCalls(t *testing.T) {
 	m.awaitEtcdSeries("etcd_debugging_mvcc_watcher_total", 0)
 	m.awaitEtcdSeries("etcd_server_client_requests_total unknown stream", 2)
 
-	port := "http://" + m.host.listeners.Etcd.Addr().String()
-	r, err := http.Post(port+"/v3/kv/put", "application/json", strings.NewReader(`{"key": "YQ=="}`))
-	require.NoError(t, err)
-	r.Body.Close()
+	port := m.host.listeners.Etcd.Addr().String()
+	fetch(t, "POST", port+"/v3/kv/put", `{"key": "YQ=="}`, "Content-Type", "application/json")
 	m.awaitEtcdSeries("grpc_server_handled_total OK Put etcdserverpb.KV unary", 4)
-	r, err = http.Get(port + "/metrics")
-	require.NoError(t, err)
-	defer r.Body.Close()
-	page, err := io.ReadAll(r.Body)
-	require.NoError(t, err)
-	require.Contains(t, string(page), "\netcd_server_has_leader 1\n")
-	require.Contains(t, string(page),
+	_, page := fetch(t, "GET", port+"/metrics", "")
+	require.Contains(t, page, "\netcd_server_has_leader 1\n")
+	require.Contains(t, page,
 		`grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"} 4`)
 }
 
 func TestEtcdMetricsShowTheLossOfAQuorum(t *testing.T) {
-	t.Parallel()
 	short := func(c *Config) { c.Server.RequestTimeout = Duration(200 * time.Millisecond) }
 	g := newGroup(t, 2, short).withEtcd().start()
 	lead, other := g.leader(), g.follower()
@@ -182,7 +172,6 @@ func TestEtcdMetricsShowTheLossOfAQuorum(t *testing.T) {
 }
 
 func TestEtcdMetricsWhileTheDiskHangs(t *testing.T) {
-	t.Parallel()
 	g := newGroup(t, 1, nil).withEtcd()
 	gate := g.withHangingDisks()[1]
 	m := g.start().leader()
@@ -206,7 +195,6 @@ type recorderFunc func()
 func (f recorderFunc) Record([]cluster.Event) { f() }
 
 func TestEtcdMetricsWhileTheEventLoopHangs(t *testing.T) {
-	t.Parallel()
 	g := newGroup(t, 1, nil).withEtcd()
 	var hang, hangs atomic.Bool
 	resume := make(chan struct{})

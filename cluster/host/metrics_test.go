@@ -91,7 +91,7 @@ func renderMetrics(all map[string]family) string {
 
 // busyGroup is a group in which every metric has a value.
 func busyGroup(t *testing.T) *group {
-	g := newGroup(t, 3, func(c *Config) { c.Raft.SnapshotEntries = 100 }).withEtcd().start()
+	g := newGroup(t, 3, func(c *Config) { c.Raft.SnapshotEntries = 100 }).withEtcd().startStable()
 	lead, other := g.leader(), g.follower()
 	other.mustPut("k", "v")
 	other.get("k")
@@ -100,7 +100,7 @@ func busyGroup(t *testing.T) *group {
 		Command: kv.Command{Kind: kv.Put, Key: []byte("k")}, Done: func(r *server.Request) { close(done) }})
 	<-done
 	for _, path := range []string{"/v1/k", "/v1/absent", "/readyz"} {
-		statusOf(t, "http://"+lead.config.HTTPAddress+path)
+		statusOf(t, "GET", lead.config.HTTPAddress+path, "")
 	}
 	eventually(t, "the leader knows its peers", func() bool { return len(lead.host.Status().Peers) == 2 })
 	return g
@@ -142,7 +142,7 @@ func TestMetricsFollowTheConventions(t *testing.T) {
 		}
 	}
 	lead := g.leader()
-	require.Equal(t, 200, statusOf(t, "http://"+lead.config.AdminAddress+"/metrics"))
+	require.Equal(t, 200, statusOf(t, "GET", lead.config.AdminAddress+"/metrics", ""))
 	gathered, err := lead.registry.Gather()
 	require.NoError(t, err)
 	values := map[string]float64{}

@@ -15,6 +15,7 @@ import (
 
 // The other nodes' settings and the membership have only the node's first address.
 func TestAMovedNodeIsReplacedAtItsNewAddress(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		joiners int
 		auto    bool

@@ -2,9 +2,10 @@ package host
 
 import (
 	"bufio"
-	"context"
 	"encoding/json"
 	"fmt"
+	"io"
+	"iter"
 	"net/http"
 	"os"
 	"testing"
@@ -34,6 +35,7 @@ func (m *member) requireHistoryFromTheFirstWrite(t *testing.T) {
 }
 
 func TestANewClusterHasAHistoryFromItsFirstWrite(t *testing.T) {
+	t.Parallel()
 	for _, nodes := range []int{1, 3} {
 		t.Run(fmt.Sprint("nodes=", nodes), func(t *testing.T) {
 			newGroup(t, nodes, nil).start().members[0].requireHistoryFromTheFirstWrite(t)
@@ -80,14 +82,11 @@ func (g *group) formed() bool {
 
 // openWatch returns the response to GET /watch and its first line.
 func (m *member) openWatch(t *testing.T, query, lastEvent string) (*http.Response, string) {
-	url := "http://" + m.config.HTTPAddress + "/watch?" + query
-	q, err := http.NewRequestWithContext(t.Context(), "GET", url, nil)
-	require.NoError(t, err)
+	var header []string
 	if lastEvent != "" {
-		q.Header.Set("Last-Event-ID", lastEvent)
+		header = []string{"Last-Event-ID", lastEvent}
 	}
-	r, err := http.DefaultClient.Do(q)
-	require.NoError(t, err)
+	r := send(t, "GET", m.config.HTTPAddress+"/watch?"+query, "", header...)
 	defer r.Body.Close()
 	line, err := bufio.NewReader(r.Body).ReadString('\n')
 	require.NoError(t, err)
@@ -99,8 +98,7 @@ func TestAWatchReportsAClusterThatWasSetUpAnew(t *testing.T) {
 	m := g.leader()
 	m.mustPut("k", "1")
 	m.mustPut("k", "2")
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	early, late := m.nativeClient().Watch(ctx, nil), m.nativeClient().Watch(ctx, nil)
 	r, _ := m.openWatch(t, "", "")
 	instance := "instance=" + r.Header.Get("Lockstep-Instance")
@@ -111,17 +109,13 @@ func TestAWatchReportsAClusterThatWasSetUpAnew(t *testing.T) {
 	require.NoError(t, os.RemoveAll(m.config.DataDir))
 	m.start()
 	g.leader().mustPut("k", "fresh")
-	for _, err := range early {
-		require.ErrorIs(t, err, client.ErrOtherCluster)
-	}
+	require.ErrorIs(t, errorOf(firstOf(early)), client.ErrOtherCluster)
 	r, line := m.openWatch(t, "", "2")
 	require.Equal(t, 409, r.StatusCode)
 	require.Contains(t, line, "had reached revision 2, and the store is at revision 1")
 
 	m.fill("passed", 5, 1)
-	for _, err := range late {
-		require.ErrorIs(t, err, client.ErrOtherCluster)
-	}
+	require.ErrorIs(t, errorOf(firstOf(late)), client.ErrOtherCluster)
 	r, _ = m.openWatch(t, "revision=3&"+instance, "")
 	require.Equal(t, 409, r.StatusCode)
 }
@@ -159,15 +153,20 @@ func TestAWatchOfAFutureRevisionReportsTheStoresRevision(t *testing.T) {
 		_, line := m.openWatch(t, "revision=4", lastEvent)
 		require.Equal(t, `{"revision":1,"changes":[]}`+"\n", line)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	changes := m.nativeClient().Watch(ctx, nil, client.Since(4))
 	m.kill() // the client resumes while its revision is still in the future
 	m.start()
 	eventually(t, "revision 4 exists", func() bool { return m.put("k", "v").Result.Revision >= 4 })
-	for change, err := range changes {
-		require.NoError(t, err)
-		require.EqualValues(t, 4, change.ModRevision)
-		break
+	change, err := firstOf(changes)
+	require.NoError(t, err)
+	require.EqualValues(t, 4, change.ModRevision)
+}
+
+// firstOf returns the first element of a watch, or io.EOF if it ends without one.
+func firstOf[T any](watch iter.Seq2[T, error]) (first T, err error) {
+	for first, err := range watch {
+		return first, err
 	}
+	return first, io.EOF
 }

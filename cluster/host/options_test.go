@@ -44,6 +44,7 @@ var kvBounds = []struct {
 // What passes validation opens, and what does not leaves no directory behind: its settings would be
 // fixed for good.
 func TestTheStoreTakesWhatValidationLetsThrough(t *testing.T) {
+	t.Parallel()
 	tried := map[string]bool{}
 	for _, b := range kvBounds {
 		tried[b.key] = true

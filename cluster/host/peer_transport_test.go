@@ -2,8 +2,6 @@ package host
 
 import (
 	"fmt"
-	"io"
-	"net/http"
 	"strings"
 	"testing"
 
@@ -14,6 +12,7 @@ import (
 
 // Nodes 1 and 3 choose direct links, and node 2 has the default.
 func TestNodesWithDifferentPeerTransportsShareACluster(t *testing.T) {
+	t.Parallel()
 	for _, secured := range []bool{false, true} {
 		t.Run(fmt.Sprint("TLS ", secured), func(t *testing.T) {
 			certificates := certificatetest.New(t)
@@ -51,13 +50,4 @@ func TestAnUnknownPeerTransportIsRefused(t *testing.T) {
 	c := Default()
 	c.Node, c.DataDir, c.PeerTransport = 1, t.TempDir(), "tcp"
 	require.EqualError(t, c.Validate(), `peer-transport is "tcp": one of grpc, direct`)
-}
-
-func (m *member) metrics() string {
-	response, err := http.Get("http://" + m.config.AdminAddress + "/metrics")
-	require.NoError(m.t, err)
-	defer response.Body.Close()
-	text, err := io.ReadAll(response.Body)
-	require.NoError(m.t, err)
-	return string(text)
 }

@@ -27,7 +27,7 @@ func TestRefusalsNameTheLimitAndItsSetting(t *testing.T) {
 	}).asOlderCluster().withEtcd().start()
 	m, ctx := g.leader(), t.Context()
 	defer m.watch(watch.Request{Key: []byte("k")}).Close()
-	conn, etcd, goClient := m.grpcConn(t), m.etcd(), m.nativeClient()
+	conn, etcd, goClient := dial(t, m.config.GRPCAddress), m.etcd(), m.nativeClient()
 	native := kvpb.NewKVClient(conn)
 	session, err := native.OpenSession(ctx, &kvpb.OpenSessionRequest{Nonce: make([]byte, 16)})
 	require.NoError(t, err)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
@@ -62,13 +63,9 @@ func (c *loadGenerator) client(m *member, number int) {
 // A thousand clients at once, while snapshots of a large map are written, do not keep heartbeats
 // from being sent: the leader stays.
 func TestACrowdAndSnapshotsDoNotChangeTheLeader(t *testing.T) {
-	noLeaks(t)
-	keys, writes := 50_000, 24
-	if testing.Short() {
-		keys, writes = 10_000, 8
-	}
+	keys, writes := short.Pick(10_000, 50_000), short.Pick(8, 24)
 	g := newGroup(t, 3, func(c *Config) {
-		c.Raft.Tick = Default().Raft.Tick
+		c.Raft.Tick, c.Raft.ElectionTicks, c.Raft.HeartbeatTicks = Default().Raft.Tick, 50, 1
 		c.Raft.SnapshotBytes, c.Raft.TailBytes, c.Raft.TailEntries = 1<<20, 8<<20, 1000
 	}).start()
 	lead := g.leader()

@@ -11,7 +11,6 @@ import (
 
 // Patroni refuses a node whose term is lower than one that it has seen with the same cluster id.
 func TestEtcdClientsSeeRevisionsAndTermsRiseWithEachRestore(t *testing.T) {
-	t.Parallel()
 	var seen *pb.ResponseHeader
 	// use returns a backup of the cluster, which then continues in a later term.
 	use := func(g *group) (file string) {

@@ -17,10 +17,11 @@ import (
 // A bit of the last acknowledged write flips while the node is down. It must not start without that
 // write.
 func TestDamageToTheLastWriteIsNoticed(t *testing.T) {
+	t.Parallel()
 	for what, end := range map[string]func(*member){
 		"after a graceful stop": (*member).stop,
 		"after a quiet moment": func(m *member) {
-			eventually(t, "the log is sealed", func() bool { return m.isSealed() })
+			eventually(m.t, "the log is sealed", func() bool { return m.isSealed() })
 			m.kill()
 		},
 	} {

@@ -18,13 +18,7 @@ func TestTheAccessFileIsFollowed(t *testing.T) {
 	m := newGroup(t, 1, func(c *Config) { c.Server.AccessFile = file }).start().members[0]
 	m.awaitReady()
 	status := func() int {
-		q, err := http.NewRequest(http.MethodGet, "http://"+m.config.HTTPAddress+"/v1/k", nil)
-		require.NoError(t, err)
-		q.Header.Set("Authorization", "Bearer some-token")
-		r, err := http.DefaultClient.Do(q)
-		require.NoError(t, err)
-		defer r.Body.Close()
-		return r.StatusCode
+		return statusOf(t, "GET", m.config.HTTPAddress+"/v1/k", "", "Authorization", "Bearer some-token")
 	}
 	require.Equal(t, http.StatusUnauthorized, status())
 	require.NoError(t, os.WriteFile(file,

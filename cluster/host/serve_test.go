@@ -2,16 +2,12 @@ package host
 
 import (
 	"context"
-	"errors"
-	"io"
 	"log/slog"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -23,6 +19,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/cluster/transport"
+	"github.com/lockstepdb/lockstep/internal/testutil/closed"
 )
 
 // served is a member that runs in Serve.
@@ -35,24 +32,15 @@ type served struct {
 }
 
 // replacementGroup starts a cluster whose last nodes, joiners of them, wait to be added. It has the
-// key "k". The test runs in parallel only after its ports are bound, so that it takes none from a
-// node that is down.
+// key "k".
 func replacementGroup(t *testing.T, nodes, joiners int, change func(*Config)) *group {
-	g := newGroup(t, nodes, change)
-	t.Parallel()
-	for i, m := range g.members {
-		m.config.Raft.Tick, m.config.Raft.ElectionTicks = Duration(10*time.Millisecond), 30
-		m.config.Storage.SegmentBytes = 1 << 20
-		if m.config.Join = i >= nodes-joiners; !m.config.Join {
-			m.config.Peers = m.config.Peers[:nodes-joiners]
-		}
+	g := newGroup(t, nodes, change).withJoiners(joiners)
+	for _, m := range g.members {
+		m.config.Raft.ElectionTicks, m.config.Storage.SegmentBytes = min(m.config.Raft.ElectionTicks, 20), 1<<20
 	}
 	g.start().leader().mustPut("k", "v")
 	for _, m := range g.members[nodes-joiners:] {
-		g.change(cluster.AddLearner, cluster.Member{
-			ID: m.id, Instance: m.host.Identity().Instance, Peer: m.config.PeerAddress, HTTP: m.config.HTTPAddress,
-			GRPC: m.config.GRPCAddress,
-		})
+		g.change(cluster.AddLearner, m.asMember())
 	}
 	for _, m := range g.members {
 		eventually(t, "all have the key", func() bool { return m.host.Machine().Stats().Keys == 1 })
@@ -77,13 +65,11 @@ func (m *member) serve(autoReplace bool) *served {
 	c.AutoReplace, d.FS = autoReplace, m.deps.FS
 	go func() {
 		defer close(s.done)
-		for s.err = syscall.EADDRINUSE; errors.Is(s.err, syscall.EADDRINUSE) && ctx.Err() == nil; {
-			s.err = Serve(ctx, c, d, s.current.Store)
-		}
+		s.err = Serve(ctx, c, d, s.current.Store)
 	}()
 	m.t.Cleanup(func() {
 		if s.end(); m.t.Failed() {
-			m.t.Logf("node %d: %v\n%s", m.id, s.err, m.logs)
+			m.t.Logf("node %d: %v", m.id, s.err)
 		}
 	})
 	return s
@@ -152,16 +138,6 @@ func (m *member) copyDirectory() (putBack func()) {
 		m.wipe()
 		require.NoError(m.t, os.CopyFS(m.dir, os.DirFS(saved)))
 	}
-}
-
-func (m *member) page(url string) (int, string) {
-	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	r, err := client.Get("http://" + url)
-	require.NoError(m.t, err)
-	defer r.Body.Close()
-	text, err := io.ReadAll(r.Body)
-	require.NoError(m.t, err)
-	return r.StatusCode, string(text)
 }
 
 func TestANodeReplacesItselfTwiceWithTLS(t *testing.T) {
@@ -242,7 +218,7 @@ func TestAnOutdatedDirectoryWaitsForARequest(t *testing.T) {
 	for url, want := range map[string]int{
 		api + "/livez": 200, api + "/readyz": 503, api + "/v1/kv/k": 503, admin + "/metrics": 200, admin + "/": 200,
 	} {
-		code, text := m.page(url)
+		code, text := fetch(t, "GET", url, "")
 		require.Equal(t, want, code, "%s: %s", url, text)
 		require.True(t, url != api+"/readyz" || strings.Contains(text, "A contradiction"), text)
 	}
@@ -320,7 +296,7 @@ func TestFoundersDoNotStartEmptyWhileALaterMemberLives(t *testing.T) {
 	// listens, so the test waits for the refusal in a formation that can't finish.
 	alone := founder.config.Peers
 	founder.config.Peers = append(slices.Clone(alone), Peer{Node: 9, Peer: g.members[1].config.AdminAddress,
-		HTTP: "127.0.0.1:1", GRPC: "127.0.0.1:2"})
+		HTTP: closed.Address(t), GRPC: closed.Address(t)})
 	s := founder.serve(true)
 	s.awaitWaiting("A lost majority")
 	require.NoError(t, s.end())

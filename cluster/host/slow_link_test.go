@@ -1,7 +1,6 @@
 package host
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -12,18 +11,16 @@ import (
 
 // The value takes longer than an attempt on its way to the leader, and again to the followers.
 func TestAForwardedWriteCrossesSlowLinksBetweenNodes(t *testing.T) {
+	t.Parallel()
 	for _, transport := range []string{"grpc", "direct"} {
 		t.Run(transport, func(t *testing.T) {
-			t.Parallel()
 			g := newGroup(t, 3, func(c *Config) { c.PeerTransport = transport })
 			g.withNetwork().rate.Store(1 << 20)
-			follower := g.start().follower().config.GRPCAddress
+			follower := g.startStable().follower().config.GRPCAddress
 			c, err := client.New(client.Config{Addresses: []string{follower}, AttemptTimeout: 400 * time.Millisecond})
 			require.NoError(t, err)
 			defer c.Close()
-			ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-			defer cancel()
-			put, err := c.Put(ctx, []byte("k"), make([]byte, 512<<10), client.Node(follower))
+			put, err := c.Put(testContext(t), []byte("k"), make([]byte, 512<<10), client.Node(follower))
 			require.NoError(t, err)
 			require.EqualValues(t, 1, put.Version)
 		})

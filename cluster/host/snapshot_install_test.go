@@ -38,7 +38,6 @@ func (w watchedFS) Open(name string) (vfs.File, error) {
 // received snapshot, the old one is garbage, and a read is refused instead of being answered from
 // what is there so far.
 func TestTheOldStateIsReleasedBeforeTheNewOneIsBuilt(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) { c.Raft.TailBytes, c.Raft.TailEntries = 64<<10, 10 }).start()
 	late := g.follower()
 	g.leader().mustPut("old", strings.Repeat("v", 1000))
@@ -54,7 +53,7 @@ func TestTheOldStateIsReleasedBeforeTheNewOneIsBuilt(t *testing.T) {
 	var released, collected bool
 	var status int
 	var problem []byte
-	url := "http://" + late.config.HTTPAddress + "/v1/old?consistency=stale"
+	url := late.config.HTTPAddress + "/v1/old?consistency=stale"
 	late.deps.FS = watchedFS{
 		FS: vfs.OS(),
 		created: func() {
@@ -73,7 +72,7 @@ func TestTheOldStateIsReleasedBeforeTheNewOneIsBuilt(t *testing.T) {
 				released = late.host.Machine().Released()
 				runtime.GC()
 				collected = old.Value() == nil
-				if r, err := http.Get(url); err == nil {
+				if r, err := httpClient.Get("http://" + url); err == nil {
 					status = r.StatusCode
 					problem, _ = io.ReadAll(r.Body)
 					r.Body.Close()
@@ -89,8 +88,5 @@ func TestTheOldStateIsReleasedBeforeTheNewOneIsBuilt(t *testing.T) {
 	require.Equal(t, http.StatusServiceUnavailable, status, "%s", problem)
 	require.Contains(t, string(problem), "installing a snapshot")
 	late.awaitReady()
-	r, err := http.Get(url)
-	require.NoError(t, err)
-	r.Body.Close()
-	require.Equal(t, http.StatusOK, r.StatusCode)
+	require.Equal(t, http.StatusOK, statusOf(t, "GET", url, ""))
 }

@@ -39,6 +39,7 @@ func (m *member) snapshot() {
 // A snapshot that can't be read where it is sent from is replaced. The follower that needs it gets
 // the new one, though nothing is written meanwhile.
 func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
+	t.Parallel()
 	for name, damage := range map[string]func(t *testing.T, file string, fails *atomic.Bool){
 		"one bit": func(t *testing.T, file string, _ *atomic.Bool) {
 			b, err := os.ReadFile(file)
@@ -53,7 +54,6 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			noLeaks(t)
 			g := newGroup(t, 3, func(c *Config) { c.Raft.TailBytes, c.Raft.TailEntries = 64<<10, 10 })
 			var fails atomic.Bool
 			for _, m := range g.members {
@@ -95,7 +95,6 @@ func TestASnapshotThatCannotBeSentIsReplaced(t *testing.T) {
 
 // On a full disk a backup is the newest snapshot. If that is damaged it fails, and is replaced.
 func TestABackupOfADamagedSnapshotHasItReplaced(t *testing.T) {
-	noLeaks(t)
 	g, disk := newGroup(t, 1, nil), &fullSnapshotFS{FS: vfs.OS()}
 	g.members[0].deps.FS = disk
 	m := g.start().leader()

@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 
 	"github.com/lockstepdb/lockstep/cluster/certificate/certificatetest"
@@ -30,23 +29,9 @@ func withTLS(f *certificatetest.Folder) func(*Config) {
 	}
 }
 
-// scrapeGauge is a gauge without labels, as a scrape would find it.
-func scrapeGauge(t *testing.T, r *prometheus.Registry, name string) float64 {
-	all, err := r.Gather()
-	require.NoError(t, err)
-	for _, f := range all {
-		if f.GetName() == name {
-			return f.GetMetric()[0].GetGauge().GetValue()
-		}
-	}
-	t.Fatal("no metric is called " + name)
-	return 0
-}
-
 // A cluster forms and serves with TLS only, and a node loads a new certificate while a connection
 // is open.
 func TestAClusterSpeaksTLS(t *testing.T) {
-	noLeaks(t)
 	f := certificatetest.New(t)
 	g := newGroup(t, 3, withTLS(f)).start()
 	g.leader().mustPut("k", "v")
@@ -75,11 +60,11 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 	alive()
 	first := expiry()
 	require.Equal(t, float64(first.Unix()),
-		scrapeGauge(t, m.registry, "lockstep_tls_certificate_expiry_timestamp_seconds"))
+		gaugeValue(t, m.registry, "lockstep_tls_certificate_expiry_timestamp_seconds"))
 
 	require.NoError(t, os.WriteFile(m.config.TLS.Certificate, []byte("half a fi"), 0o600))
 	eventually(t, "the broken file is told", func() bool {
-		return scrapeGauge(t, m.registry, "lockstep_reload_failed") == 1
+		return gaugeValue(t, m.registry, "lockstep_reload_failed") == 1
 	})
 	require.Contains(t, m.logs.String(), "certificate can't be used, what it held before stays in use")
 	require.Equal(t, first, expiry())
@@ -87,7 +72,7 @@ func TestAClusterSpeaksTLS(t *testing.T) {
 	issued, err := f.Node("test", m.id, certificatetest.Hosts, 2*time.Hour)
 	f.Write("node-1", issued, err)
 	eventually(t, "the new certificate is used", func() bool { return expiry().After(first) })
-	require.Zero(t, scrapeGauge(t, m.registry, "lockstep_reload_failed"))
+	require.Zero(t, gaugeValue(t, m.registry, "lockstep_reload_failed"))
 	alive()
 
 	require.NotContains(t, m.logs.String(), "the certificate expires")

@@ -16,7 +16,6 @@ import (
 	collector "go.opentelemetry.io/proto/otlp/collector/trace/v1"
 	tracepb "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/encoding/prototext"
 
@@ -135,21 +134,14 @@ func formatTimes(first uint64) func(receivedSpan) string {
 	}
 }
 
-// tracedGroup is a group of three that sends its traces to r, soon.
-func tracedGroup(t *testing.T, r *traceCollector) *group {
-	t.Setenv("OTEL_BSP_SCHEDULE_DELAY", "20") // ms
-	return newGroup(t, 3, func(c *Config) {
-		c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address}
-		c.Server.Writes = server.WritesForward
-	}).start()
+// traceAll makes a node send a trace of every request to r.
+func (r *traceCollector) traceAll(c *Config) {
+	c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address, SampleRatio: 1}
 }
 
-// tracedSingle is a cluster of one that traces every request.
-func tracedSingle(t *testing.T, r *traceCollector) *member {
-	t.Setenv("OTEL_BSP_SCHEDULE_DELAY", "20") // ms
-	return newGroup(t, 1, func(c *Config) {
-		c.Tracing = TracingConfig{Enabled: true, Endpoint: r.address, SampleRatio: 1}
-	}).start().leader()
+// traceOnRequest makes a node send the traces that callers ask for to r.
+func (r *traceCollector) traceOnRequest(c *Config) {
+	c.Tracing, c.Server.Writes = TracingConfig{Enabled: true, Endpoint: r.address}, server.WritesForward
 }
 
 const (
@@ -158,34 +150,30 @@ const (
 	secret       = "neither-key-nor-value"
 )
 
+// The sync may also return after the response, and before the stages are looked up.
 func TestAWriteHasItsStagesBeforeTheLeadersSync(t *testing.T) {
 	var s stageTracker
 	at := func(ms int64) time.Time { return time.UnixMilli(ms) }
 	s.appended.add(7, at(2))
 	s.committed.add(7, at(3))
-	require.Equal(t, []tracing.Stage{
+	want := []tracing.Stage{
 		{Name: "queue", Begin: at(1), End: at(2)}, {Name: "append", Begin: at(2), End: at(4)},
 		{Name: "replicate", Begin: at(2), End: at(3)}, {Name: "apply", Begin: at(3), End: at(4)},
-	}, s.writeStages(at(1), 7, at(4)))
+	}
+	require.Equal(t, want, s.writeStages(at(1), 7, at(4)))
+	s.durable.add(7, at(5))
+	require.Equal(t, want, s.writeStages(at(1), 7, at(4)))
 }
 
 // One trace shows a write on both nodes that had it: the follower that a client put to, and the
 // leader.
 func TestATraceShowsAWriteOnItsWay(t *testing.T) {
-	noLeaks(t)
 	r := newTraceCollector(t)
-	g := tracedGroup(t, r)
+	g := newGroup(t, 3, r.traceOnRequest).startStable()
 	follower, lead := g.follower(), g.leader()
 
-	q, err := http.NewRequest(http.MethodPut, "http://"+follower.config.HTTPAddress+"/v1/"+secret,
-		strings.NewReader(secret))
-	require.NoError(t, err)
-	q.Header.Set("traceparent", "00-"+callersTrace+"-"+callersSpan+"-01")
-	q.Header.Set("tracestate", "vendor=1")
-	answer, err := http.DefaultClient.Do(q)
-	require.NoError(t, err)
-	answer.Body.Close()
-	require.Equal(t, http.StatusCreated, answer.StatusCode)
+	require.Equal(t, http.StatusCreated, statusOf(t, "PUT", follower.config.HTTPAddress+"/v1/"+secret, secret,
+		"traceparent", "00-"+callersTrace+"-"+callersSpan+"-01", "tracestate", "vendor=1"))
 
 	spans, caller := r.trace(t, callersTrace, 8), []byte("\xb7\xad\x6b\x71\x69\x20\x33\x31")
 	t.Log("\n" + tree(spans, caller, 0, formatTimes(spans[0].StartTimeUnixNano)))
@@ -218,24 +206,27 @@ func TestATraceShowsAWriteOnItsWay(t *testing.T) {
 
 // gRPC carries the same headers as metadata. A caller that samples nothing is followed in that, and
 // so is the configured share of none.
+//
+// The leader's sync is held, so that the followers commit each write without it. That happens now
+// and then on any disk, and such a write must have all its stages too.
 func TestTheCallerDecidesWhatIsTraced(t *testing.T) {
-	noLeaks(t)
 	r := newTraceCollector(t)
-	lead := tracedGroup(t, r).leader()
-	conn, err := grpc.NewClient(lead.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
-	require.NoError(t, err)
-	defer conn.Close()
-	client := kvpb.NewKVClient(conn)
+	g := newGroup(t, 3, r.traceOnRequest)
+	gates := g.withHangingDisks()
+	lead := g.startStable().leader()
+	lead.mustPut("k", "v")
+	client := kvpb.NewKVClient(dial(t, lead.config.GRPCAddress))
 	for _, parent := range []string{
 		"", "00-" + strings.Repeat("1", 32) + "-" + callersSpan + "-00",
 		"00-" + callersTrace + "-" + callersSpan + "-01",
 	} {
-		ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-		defer cancel()
+		ctx := testContext(t)
 		if parent != "" {
 			ctx = metadata.AppendToOutgoingContext(ctx, "traceparent", parent)
 		}
-		_, err = client.Put(ctx, &kvpb.PutRequest{Key: []byte("k")})
+		gates[lead.id].Lock()
+		_, err := client.Put(ctx, &kvpb.PutRequest{Key: []byte("k")})
+		gates[lead.id].Unlock()
 		require.NoError(t, err)
 		_, err = client.Get(ctx, &kvpb.GetRequest{Key: []byte("k")})
 		require.NoError(t, err)
@@ -257,14 +248,10 @@ get (node L)
 
 // A stream lasts too long to be one trace.
 func TestEachWriteOfAPipelineIsATrace(t *testing.T) {
-	noLeaks(t)
 	r := newTraceCollector(t)
-	lead := tracedSingle(t, r)
-	conn, err := grpc.NewClient(lead.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
-	require.NoError(t, err)
-	defer conn.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	lead := newGroup(t, 1, r.traceAll).start().leader()
+	conn := dial(t, lead.config.GRPCAddress)
+	ctx := testContext(t)
 	stream, err := kvpb.NewKVClient(conn).Pipeline(ctx)
 	require.NoError(t, err)
 	put := &kvpb.Operation{Kind: kvpb.OperationKind_OPERATION_KIND_PUT, Key: []byte("k")}
@@ -279,9 +266,8 @@ func TestEachWriteOfAPipelineIsATrace(t *testing.T) {
 
 // A request that the queue does not take never gets to the loop, which tells of all others.
 func TestARefusalByTheQueueIsTold(t *testing.T) {
-	noLeaks(t)
 	r := newTraceCollector(t)
-	tracer := tracedSingle(t, r).host.tracer
+	tracer := newGroup(t, 1, r.traceAll).start().leader().host.tracer
 	answered := false
 	newQueue(1).submit([]*server.Request{{Trace: tracer.Root("put"), Done: func(*server.Request) { answered = true }}})
 	require.True(t, answered)
@@ -292,20 +278,13 @@ func TestARefusalByTheQueueIsTold(t *testing.T) {
 // A collector that takes nothing costs spans, which are counted, and neither requests nor a stop,
 // though the exporter would wait for it.
 func TestACollectorThatHangsHoldsNobodyUp(t *testing.T) {
-	noLeaks(t)
 	t.Setenv("OTEL_BSP_MAX_QUEUE_SIZE", "20")
 	t.Setenv("OTEL_EXPORTER_OTLP_TIMEOUT", fmt.Sprint((10 * testTimeout).Milliseconds()))
 	r := newTraceCollector(t)
 	r.hold = make(chan struct{})
-	lead := tracedSingle(t, r)
+	lead := newSerialGroup(t, 1, r.traceAll).start().leader()
 	for i := range 10 {
-		q, err := http.NewRequest(http.MethodPut, fmt.Sprintf("http://%s/v1/%d", lead.config.HTTPAddress, i),
-			strings.NewReader("v"))
-		require.NoError(t, err)
-		answer, err := http.DefaultClient.Do(q)
-		require.NoError(t, err)
-		answer.Body.Close()
-		require.Equal(t, http.StatusCreated, answer.StatusCode)
+		require.Equal(t, http.StatusCreated, statusOf(t, "PUT", fmt.Sprint(lead.config.HTTPAddress, "/v1/", i), "v"))
 	}
 	eventually(t, "10 requests of 5 spans each are accounted for", func() bool {
 		_, _, dropped := lead.host.tracer.Spans()

@@ -2,16 +2,12 @@ package host
 
 import (
 	"bytes"
-	"io"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
 
 	"github.com/lockstepdb/lockstep/cluster/client"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
@@ -48,29 +44,10 @@ func (m *member) nativeClient() *client.Client {
 	return cl
 }
 
-func (m *member) grpcConn(t *testing.T) *grpc.ClientConn {
-	c, err := grpc.NewClient(m.config.GRPCAddress, grpc.WithTransportCredentials(insecure.NewCredentials()))
-	require.NoError(t, err)
-	t.Cleanup(func() { c.Close() })
-	return c
-}
-
 func (m *member) statusResponse(t *testing.T) *kvpb.StatusResponse {
-	r, err := kvpb.NewClusterClient(m.grpcConn(t)).Status(t.Context(), &kvpb.StatusRequest{})
+	r, err := kvpb.NewClusterClient(dial(t, m.config.GRPCAddress)).Status(t.Context(), &kvpb.StatusRequest{})
 	require.NoError(t, err)
 	return r
-}
-
-func (m *member) request(t *testing.T, method, path, body string) (status int, response string) {
-	q, err := http.NewRequestWithContext(t.Context(), method, "http://"+m.config.HTTPAddress+path,
-		strings.NewReader(body))
-	require.NoError(t, err)
-	r, err := http.DefaultClient.Do(q)
-	require.NoError(t, err)
-	defer r.Body.Close()
-	text, err := io.ReadAll(r.Body)
-	require.NoError(t, err)
-	return r.StatusCode, string(text)
 }
 
 func TestANewClusterHasVersion4AndTheBudgetOfItsSmallestMember(t *testing.T) {
@@ -178,7 +155,7 @@ func TestTheDefaultHistoryLastsUntilTheAPIServerCompacts(t *testing.T) {
 }
 
 func TestTheLongestKeyOfEtcdWorksEverywhere(t *testing.T) {
-	g := newGroup(t, 3, nil).withEtcd().start()
+	g := newGroup(t, 3, nil).withEtcd().startStable()
 	m, ctx := g.follower(), t.Context()
 	c, cl := m.etcd(), m.nativeClient()
 	keys := [3][]byte{}

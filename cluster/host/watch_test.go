@@ -18,8 +18,7 @@ import (
 
 func (m *member) watch(r watch.Request) server.Watcher {
 	m.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(m.t)
 	w, err := m.host.Watch(ctx, r)
 	require.NoError(m.t, err)
 	return w
@@ -29,8 +28,7 @@ func (m *member) watch(r watch.Request) server.Watcher {
 // others.
 func nextChanges(t testing.TB, w server.Watcher, n int) (texts []string, revision uint64) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	for len(texts) < n {
 		b, err := w.Next(ctx)
 		require.NoError(t, err)
@@ -49,8 +47,7 @@ func nextChanges(t testing.TB, w server.Watcher, n int) (texts []string, revisio
 // Every node tells of every write, also one that has just been acknowledged by another; and a watch
 // continues on another node.
 func TestWatchersOfAllNodes(t *testing.T) {
-	noLeaks(t)
-	g := newGroup(t, 3, nil).start()
+	g := newGroup(t, 3, nil).startStable()
 	lead := g.leader()
 	lead.mustPut("a", "before the history begins")
 	watchers := []server.Watcher{}
@@ -128,8 +125,7 @@ func TestProgressOfAQuietWatcher(t *testing.T) {
 	require.NoError(t, err)
 	m.mustPut("other", "1")
 	w.Progress()
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	ctx := testContext(t)
 	b, err := w.Next(ctx)
 	require.NoError(t, err)
 	require.Equal(t, &watch.Batch{Revision: m.host.Machine().Revision()}, b)
@@ -141,18 +137,13 @@ func TestProgressOfAQuietWatcher(t *testing.T) {
 
 // A node that has lost its cluster ends its watches, so that they continue on another one.
 func TestWatchersLeaveANodeWithoutALeader(t *testing.T) {
-	g := newGroup(t, 3, func(c *Config) { c.Raft.ElectionTicks = 50 }).start()
+	g := newGroup(t, 3, nil).start()
 	g.leader().mustPut("k", "v")
 	last := g.follower()
 	last.awaitReady()
 	w := last.watch(watch.Request{Key: []byte("k")})
-	for _, m := range g.members {
-		if m != last {
-			m.kill()
-		}
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
-	defer cancel()
+	g.killExcept(last)
+	ctx := testContext(t)
 	for err := error(nil); ; _, err = w.Next(ctx) {
 		if err != nil {
 			require.Equal(t, &cluster.Rejection{Outcome: cluster.Refused, Reason: cluster.ReasonNoLeader}, err)
@@ -164,7 +155,6 @@ func TestWatchersLeaveANodeWithoutALeader(t *testing.T) {
 // Watchers on all nodes, which are killed and started again meanwhile, each get every write once
 // and in order: they continue on any node.
 func TestWatchersThroughFailures(t *testing.T) {
-	noLeaks(t)
 	g := newGroup(t, 3, func(c *Config) {
 		c.Raft.ElectionTicks, c.Raft.SnapshotBytes, c.Raft.TailBytes, c.Raft.TailEntries = 20, 1<<20, 64<<10, 100
 	}).start()

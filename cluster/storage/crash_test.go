@@ -10,6 +10,7 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	_ "github.com/lockstepdb/lockstep/internal/testutil/seeds"
+	"github.com/lockstepdb/lockstep/internal/testutil/short"
 	"go.etcd.io/raft/v3/raftpb"
 	"pgregory.net/rapid"
 )
@@ -414,10 +415,7 @@ func TestCrashes(t *testing.T) {
 // TestCrashAtEveryCall plays one workload again and again, and takes the power away at each call in
 // turn.
 func TestCrashAtEveryCall(t *testing.T) {
-	workloads, losses := 4, 2
-	if testing.Short() {
-		workloads, losses = 2, 1
-	}
+	workloads, losses := short.Pick(2, 4), short.Pick(1, 2)
 	crashes := 0
 	for seed := range workloads {
 		for at := 1; ; at++ {
@@ -430,7 +428,9 @@ func TestCrashAtEveryCall(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("%d crashes", crashes)
+	if t.Logf("%d crashes", crashes); crashes == 0 {
+		t.Fatal("the power was never cut")
+	}
 }
 
 // crashAt runs a workload whose steps depend on seed alone, with a power loss at call at, whose
