@@ -58,7 +58,8 @@ func (r *etcdRequest) handleResponse(p *process, q *replica.Response) {
 	r.wake(p.random.Between(0, 1_000_000))
 }
 
-// waitsForLeader holds the methods that clientv3 does not repeat on another node.
+// waitsForLeader holds the writes that clientv3 does not repeat on another node. A server also lets
+// a few reads wait, such as that of Observe.
 var waitsForLeader = []string{
 	"Put", "DeleteRange", "Txn", "Compact", "Lock", "Unlock", "Campaign", "Proclaim", "Resign",
 }
