@@ -139,7 +139,7 @@ func TestARealRun(t *testing.T) {
 	require.Len(t, r.History.Marks, len(r.Leaders)+len(begun))
 }
 
-// Clusters of each size keep their acknowledged writes when the leader is killed, and then all nodes.
+// A cluster keeps its acknowledged writes when the leader is killed, and then all nodes.
 func TestNoWriteIsLostInKills(t *testing.T) {
 	t.Parallel()
 	for _, nodes := range short.Pick([]int{1}, []int{1, 3, 5}) {

@@ -64,7 +64,8 @@ func (c *Cluster) Add(nodes int, flags ...string) error {
 		return fmt.Errorf("%w; make build peers builds the servers", err)
 	}
 	for i, a := range group.Addresses() {
-		c.Nodes = append(c.Nodes, &Node{Address: a.Etcd, Peer: a.Peer, Log: group.Log(i + 1), group: group, slot: i + 1})
+		n := &Node{Address: a.Etcd, Peer: a.Peer, Log: group.Log(i + 1), group: group, slot: i + 1}
+		c.Nodes = append(c.Nodes, n)
 	}
 	return nil
 }
