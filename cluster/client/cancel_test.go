@@ -26,7 +26,6 @@ func firstError[T any](all iter.Seq2[T, error]) error {
 // failure. gRPC then ends a stream on a goroutine of its own, and the race detector sees whatever
 // that shares with the call.
 func TestCancellationThatMeetsTheResponse(t *testing.T) {
-	t.Parallel()
 	const callers, attempts = 4, 200
 	_, c := newWatchCluster(t, 1)
 	lease, err := c.Grant(within(t, patience), time.Hour)

@@ -21,21 +21,14 @@ import (
 	"google.golang.org/grpc"
 )
 
-// patience bounds what is expected to happen soon.
+// patience bounds what is expected to happen soon. Only tests that mostly wait call t.Parallel: on
+// a busy machine, one that needs CPU time would make the attempts of all others time out.
 const patience = time.Minute
 
-// modes are the two ways in which a client sends operations.
-var modes = map[string]func(*Config){"pipeline": func(*Config) {}, "unary": unaryMode}
-
-// bothModes runs a test in each mode, in parallel with other tests.
+// bothModes runs a test by the stream and by unary calls.
 func bothModes(t *testing.T, test func(t *testing.T, mode func(*Config))) {
-	t.Parallel()
-	for name, mode := range modes {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			test(t, mode)
-		})
-	}
+	t.Run("pipeline", func(t *testing.T) { test(t, func(*Config) {}) })
+	t.Run("unary", func(t *testing.T) { test(t, unaryMode) })
 }
 
 func TestReadAndWrite(t *testing.T) {
@@ -415,6 +408,7 @@ func TestNobodyThere(t *testing.T) {
 
 // Two of three nodes are down: the error has the survivor's reason, not the failed connections.
 func TestWhatANodeSaidIsKept(t *testing.T) {
+	t.Parallel()
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		for survivor := range 3 {
 			f := newFakeCluster(t, 3)
@@ -552,7 +546,6 @@ func TestAValueAboveTheNodesMessagesIsRefusedAtOnce(t *testing.T) {
 
 // Large values fill messages of their own, and a queue in front of a slow connection.
 func TestLargeValues(t *testing.T) {
-	t.Parallel()
 	f := newFakeCluster(t, 1)
 	c := connect(t, f)
 	value := make([]byte, 1<<20)
@@ -598,7 +591,7 @@ func TestClusterCalls(t *testing.T) {
 // Close fails the calls in progress with their true outcomes, and leaves nothing running. This
 // test is serial, since it counts the goroutines of the process.
 func TestClose(t *testing.T) {
-	for _, mode := range modes {
+	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		before := countClientGoroutines()
 		f := newFakeCluster(t, 2)
 		c := connect(t, f, mode, func(c *Config) { c.AttemptTimeout = patience })
@@ -634,7 +627,7 @@ func TestClose(t *testing.T) {
 		}
 		require.Eventually(t, func() bool { return countClientGoroutines() <= before }, patience, time.Millisecond,
 			"goroutines are left")
-	}
+	})
 }
 
 // countClientGoroutines counts the goroutines of gRPC connections and of this package, those of

@@ -79,6 +79,7 @@ func copyWithDelay(to, from net.Conn, earliest time.Time, delay time.Duration) {
 
 // TLS needs three round trips before a call can begin.
 func TestNodesFarAwayAreReached(t *testing.T) {
+	t.Parallel()
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		folder := certificatetest.New(t)
 		f := newFakeClusterWith(t, 1, credentials.NewTLS(folder.Keyring("c", 1).ForClients()))
@@ -121,6 +122,7 @@ func (n *names) point(ips ...string) {
 // A node that is replaced comes back under another address of its name, as pods do. gRPC's own
 // resolver would ask after half a minute.
 func TestANodeIsFoundUnderItsNewAddress(t *testing.T) {
+	t.Parallel()
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		f := newFakeCluster(t, 1)
 		host, port, err := net.SplitHostPort(f.nodes[0].address)

@@ -109,7 +109,6 @@ func TestRangeByPages(t *testing.T) {
 
 // A list survives what becomes of the nodes that it reads from, and stays one state.
 func TestAListContinuesOnAnotherNode(t *testing.T) {
-	t.Parallel()
 	for _, what := range []fault{dropBefore, hang} {
 		f := newFakeCluster(t, 3)
 		c := connect(t, f, func(c *Config) { c.AttemptTimeout = 50 * time.Millisecond })

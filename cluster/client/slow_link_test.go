@@ -65,7 +65,6 @@ func (l *slowLink) through(c *Config) {
 }
 
 func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
-	t.Parallel()
 	put := func(ctx context.Context, c *Client) error {
 		_, err := c.Put(ctx, []byte("k"), largeValue)
 		return err
@@ -146,6 +145,7 @@ func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
 
 // A slow link between nodes, or a slow disk, moves no bytes on the client's connection.
 func TestANodeThatIsSlowerThanAnAttemptIsWaitedFor(t *testing.T) {
+	t.Parallel()
 	bothModes(t, func(t *testing.T, mode func(*Config)) {
 		f := newFakeCluster(t, 1)
 		c := connect(t, f, mode, func(c *Config) { c.AttemptTimeout = 50 * time.Millisecond })

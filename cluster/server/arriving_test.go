@@ -22,7 +22,6 @@ import (
 
 // Far more is sent at a time than the budget holds, and nothing is refused.
 func TestParallelUploadsWaitForMemory(t *testing.T) {
-	t.Parallel()
 	const uploads, valueBytes = 200, 200_000
 	g := start(t, func(o *Options) { o.ValueBytesMax, o.ReceivingBytesMax = valueBytes, 28<<20 })
 	value := strings.Repeat("v", valueBytes)

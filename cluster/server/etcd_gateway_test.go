@@ -90,7 +90,6 @@ func putJSON(key, value string) string {
 }
 
 func TestTheGatewayReadsWhatEtcdsClientsSend(t *testing.T) {
-	t.Parallel()
 	overEachProtocol(t, false, nil, func(t *testing.T, g *gatewayClient) {
 		tooMany := `{"success":[` + strings.Repeat(`{},`, 1<<19) + `{}]}`
 		for _, test := range [][3]string{
@@ -375,7 +374,6 @@ func TestAnUnusedConnectionOfHTTP2IsNotTakenForGRPC(t *testing.T) {
 
 // With a copy for each, 480 watchers that did not read delayed the others by 40 seconds.
 func TestGatewayWatchersShareTheMemoryOfAnEvent(t *testing.T) {
-	t.Parallel()
 	const watchers, size = 8, 1 << 20
 	overEachProtocol(t, false, func(o *Options) { o.BodyTimeout = time.Hour }, func(t *testing.T, g *gatewayClient) {
 		var streams []*bufio.Reader

@@ -318,8 +318,8 @@ type testServer struct {
 	adminURL string
 }
 
-// running counts the servers of all tests. Those that wait or are long call t.Parallel, unless they
-// measure the heap, allocations or goroutines of the process.
+// running counts the servers of all tests. Those that mostly wait call t.Parallel. Those that need
+// much CPU time, or measure the heap, allocations or goroutines of the process, are serial.
 var running atomic.Int32
 
 // start runs a server over loopback. The last one to stop checks that no goroutines are left.

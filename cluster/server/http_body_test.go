@@ -66,7 +66,6 @@ func TestRequestsWithoutTheirBodyEnd(t *testing.T) {
 // A client that sends everything before it reads, as Python's http.client does, gets the answer to
 // a body that is far too long.
 func TestARefusedBodyLeavesTheAnswerReadable(t *testing.T) {
-	t.Parallel()
 	g := start(t, nil)
 	for _, framing := range []string{
 		"Content-Length: 20000000\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\n1312d00\r\n",

@@ -121,7 +121,6 @@ func TestAStreamThatIsNotReadEndsAlone(t *testing.T) {
 // If a client does not read its socket, the reset can't be written. While others wait, the client
 // then loses its connection. Its other connections stay.
 func TestAClientThatBlocksItsSocketYieldsToThoseThatWait(t *testing.T) {
-	t.Parallel()
 	own, etcd := startWithEtcd(t, func(o *Options) {
 		o.SendingBytesMax, o.BodyTimeout, o.RequestTimeout = 4<<20, time.Hour, time.Second
 	})
@@ -346,7 +345,6 @@ func TestAClosedConnectionHoldsNoBatches(t *testing.T) {
 
 // A reset may come before, while or after the response is encoded, and from either side.
 func TestAResetReleasesTheResponseOfItsStream(t *testing.T) {
-	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = time.Hour, time.Hour })
 	g.node.write("k", strings.Repeat("v", 100_000))
 	get := &kvpb.GetRequest{Key: []byte("k"), Consistency: kvpb.Consistency_CONSISTENCY_STALE}

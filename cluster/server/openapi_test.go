@@ -278,7 +278,6 @@ func scenarios(access *access.List) map[string]scenario {
 }
 
 func TestOpenAPIConformance(t *testing.T) {
-	t.Parallel()
 	s := readSpec(t)
 	all := scenarios(newAccessList(t))
 	require.Equal(t, s.documented(), slices.Sorted(maps.Keys(all)), "what is documented and what is driven here")

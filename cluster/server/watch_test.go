@@ -196,7 +196,6 @@ func TestWatchesEndWithAccess(t *testing.T) {
 
 // A watcher that pauses holds one batch, and gets everything when it reads on.
 func TestSlowWatchersKeepTheirConnection(t *testing.T) {
-	t.Parallel()
 	g := start(t, func(o *Options) { o.BodyTimeout, o.RequestTimeout = waitTimeout, waitTimeout })
 	ctx := background(t)
 	_, lines := g.get(ctx, "/watch?prefix=a")
