@@ -17,6 +17,7 @@ import (
 const patience, pause = time.Minute, 50 * time.Millisecond
 
 func TestPageInABrowser(t *testing.T) {
+	t.Parallel()
 	b := pagetest.Start(t)
 	r, h := example()
 	r.Still = true
@@ -50,6 +51,7 @@ func TestPageInABrowser(t *testing.T) {
 // A page that renews itself leaves its reader in place, says when the node is gone, and continues
 // when it is back.
 func TestAPageRenewsItself(t *testing.T) {
+	t.Parallel()
 	b := pagetest.Start(t)
 	r, h := example()
 	var up atomic.Bool
@@ -91,6 +93,7 @@ func TestAPageRenewsItself(t *testing.T) {
 // Without scripts the browser loads the page anew. It would not behind a link to a section, were
 // the address not said.
 func TestAPageIsLoadedAnewWithoutScripts(t *testing.T) {
+	t.Parallel()
 	b := pagetest.Start(t)
 	r, h := example()
 	var asked atomic.Int64

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/page/pagetest"
 )
 
-// The tests mostly wait, so two browsers run them side by side. Each test has a node of its own.
+// The tests often wait, so two windows run them side by side. Each test has a node of its own.
 
 type browserTest struct {
 	name string

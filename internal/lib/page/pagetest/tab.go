@@ -68,23 +68,56 @@ type Tab struct {
 	problems []string // console output, exceptions and foreign requests
 }
 
-// Start launches a browser that exits with the test, and returns its tab.
+// disabledFeatures are chromedp's defaults, and features that start a process for each page or for
+// parts of the browser's own window. Those take much of a test's CPU time.
+const disabledFeatures = "Translate,BlinkGenPropertyTrees,BackForwardCache,SpareRendererForSitePerProcess," +
+	"PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup"
+
+// shared is the browser of all tests that run at the same time.
+var shared struct {
+	sync.Mutex
+	tabs  int
+	first context.Context // that of the first tab, which owns the browser
+	stop  func()
+}
+
+// Start returns a tab that ends with the test. Tests that run at the same time have a window each
+// in one browser, which exits with the last of them.
 func Start(t *testing.T) *Tab {
 	path := browser(t)
-	profile, err := os.MkdirTemp("", "lockstep-page-")
-	require.NoError(t, err)
-	ctx, cancel := context.WithTimeout(context.Background(), browserTimeout)
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox,
-		chromedp.DisableGPU, chromedp.UserDataDir(profile))
-	allocator, _ := chromedp.NewExecAllocator(ctx, options...)
+	shared.Lock()
+	defer shared.Unlock()
 	b := &Tab{T: t, at: "about:blank"}
-	// Errors are ignored, because newer browsers send events that chromedp does not know.
-	b.ctx, _ = chromedp.NewContext(allocator, chromedp.WithListener(b.recordProblem),
-		chromedp.WithErrorf(func(string, ...any) {}))
+	var closeTab func()
+	if shared.tabs > 0 {
+		b.ctx, closeTab = chromedp.NewContext(shared.first, chromedp.WithListener(b.recordProblem))
+	} else {
+		profile, err := os.MkdirTemp("", "lockstep-page-")
+		require.NoError(t, err)
+		ctx, cancel := context.WithTimeout(context.Background(), browserTimeout)
+		options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox,
+			chromedp.DisableGPU, chromedp.UserDataDir(profile), chromedp.Flag("disable-features", disabledFeatures),
+			chromedp.Flag("kiosk", true)) // it has no toolbar to paint
+		allocator, _ := chromedp.NewExecAllocator(ctx, options...)
+		// Errors are ignored, because newer browsers send events that chromedp does not know.
+		b.ctx, _ = chromedp.NewContext(allocator, chromedp.WithListener(b.recordProblem),
+			chromedp.WithErrorf(func(string, ...any) {}))
+		closeTab = func() { _ = chromedp.Do(b.ctx, chromedp.Navigate("about:blank")) }
+		shared.first, shared.stop = b.ctx, func() {
+			_ = chromedp.Cancel(b.ctx) // waits for the browser to exit
+			cancel()
+			_ = os.RemoveAll(profile)
+		}
+	}
+	shared.tabs++
 	t.Cleanup(func() {
-		_ = chromedp.Cancel(b.ctx) // waits for the browser to exit
-		cancel()
-		_ = os.RemoveAll(profile)
+		shared.Lock()
+		defer shared.Unlock()
+		if shared.tabs--; shared.tabs > 0 {
+			closeTab()
+		} else {
+			shared.stop()
+		}
 	})
 	b.Run(call(network.Enable, network.EnableParams{}), call(cdplog.Enable, cdp.Empty{}))
 	return b
