@@ -11,9 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"github.com/lockstepdb/lockstep/kv/kvpb"
+	"github.com/stretchr/testify/require"
 )
 
 // slowLink is a proxy that passes 1 MiB/s in each direction, or nothing while it is frozen.
@@ -119,22 +118,23 @@ func TestOneAttemptIsEnoughOnASlowLink(t *testing.T) {
 	for name, use := range cases {
 		all.Go(func() {
 			t.Run(name, func(t *testing.T) {
-				f, near := newWatchCluster(t, 1)
+				f, ctx := NewFake(t, 1).fakeCluster, within(t, patience)
 				f.pageKeys = 1
-				ctx := within(t, patience)
 				for i := range 2 {
-					_, err := near.Put(ctx, fmt.Append(nil, "large/", i), largeValue)
-					require.NoError(t, err)
+					f.nodes[0].handle(&kvpb.Operation{
+						Kind: operationPut, Key: fmt.Append(nil, "large/", i), Value: largeValue,
+					})
 				}
 				var err error
 				// a busy machine may stall a link
 				for try := 0; try == 0 || err != nil && ctx.Err() == nil; try++ {
 					c := connect(t, f, newSlowLink(t, f.nodes[0].address).through, func(c *Config) {
 						c.AttemptsMax, c.Unary = 1, strings.HasPrefix(name, "unary")
+						c.ConnectTimeout = patience // connecting is not under test
 					})
 					_, _ = c.Put(ctx, []byte("k"), nil) // its one attempt opens the session
 					if err = use(ctx, c); err != nil {
-						t.Log(err)
+						t.Log(err, c.Close()) // or its transfers would slow down the next try
 					}
 				}
 				require.NoError(t, err)
@@ -160,7 +160,7 @@ func TestAFrozenNodeShowsNoTraffic(t *testing.T) {
 	f := newFakeCluster(t, 1)
 	link := newSlowLink(t, f.nodes[0].address)
 	c := connect(t, f, link.through, sessionless)
-	_, err := c.Get(within(t, patience), []byte("k")) // a put would fail if its first attempt took too long
+	_, err := c.Get(within(t, patience), []byte("k")) // unlike a put, it may be repeated
 	require.NoError(t, err)
 	link.frozen.Store(true)
 	for range 30 {
