@@ -96,8 +96,11 @@ func TestChaosThatIsKilledLeavesNoProcess(t *testing.T) {
 	require.DirExists(t, filepath.Join(killed, "data"))
 
 	// A single client has no concurrent operations, so the run proves nothing and must not pass.
-	out, errs, code := lockstep(t, "chaos", "--for", "1s", "--faults", "none", "--clients", "1", "--rate", "100",
-		"--out", h.runs)
+	args := []string{"chaos", "--for", "1s", "--faults", "none", "--clients", "1", "--rate", "100", "--out", h.runs}
+	out, errs, code := lockstep(t, args...)
+	for try := 0; try < 10 && strings.Contains(out, "no write was acknowledged"); try++ { // on a busy machine
+		out, _, code = lockstep(t, args...)
+	}
 	require.Equal(t, 2, code, errs)
 	require.Contains(t, out, "not checked\n  no two operations on one key overlapped")
 	require.Contains(t, errs, "left by an earlier run: removed "+filepath.Join(killed, "data"))

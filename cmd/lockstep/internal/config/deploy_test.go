@@ -97,6 +97,7 @@ func TestKubernetesConfiguresNodes(t *testing.T) {
 			env[v.Name] = strings.ReplaceAll(v.Value, "$(POD_NAMESPACE)", "space")
 		}
 	}
+	require.Equal(t, 3, set.Spec.Replicas)
 	for id := 1; id <= set.Spec.Replicas; id++ {
 		env["LOCKSTEP_NODE"] = strconv.Itoa(id) // Kubernetes takes it from the pod's index
 		c := loadNodeConfig(t, env).Config
