@@ -22,7 +22,8 @@ func TestAnImportKeepsKeysAndLeases(t *testing.T) {
 		require.NoError(t, importer.AddLease(l))
 	}
 	require.True(t, slices.ContainsFunc(leases, func(l Lease) bool { return l.RemainingMillis < l.TTLMillis }))
-	for _, item := range slices.Backward(want.Items) { // etcd's file is not in the order of the keys
+	// etcd's file is not in the order of the keys.
+	for _, item := range slices.Backward(want.Items) {
 		require.NoError(t, importer.AddKey(item))
 	}
 	imported := importer.Finish(1)

@@ -17,6 +17,7 @@ import (
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/sim/plan"
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
@@ -152,19 +153,22 @@ func userError(a policy.Answer, oldest uint64, message string) error {
 	if a.Reason == policy.ReasonNoAnswer || a.Reason == policy.ReasonUnreachable {
 		return errUserNoAnswer
 	}
-	code := codes.Unavailable
+	code, info := codes.Unavailable, &errdetails.ErrorInfo{Domain: "lockstep", Reason: kvpb.Reason(a.Reason).String()}
 	if a.Outcome == policy.Unknown {
 		code = codes.Aborted
 	}
-	var facts map[string]string
 	if a.Reason == policy.ReasonCompacted {
-		facts = map[string]string{"oldest_revision": strconv.FormatUint(oldest, 10)}
+		info.Metadata = map[string]string{"oldest_revision": strconv.FormatUint(oldest, 10)}
 	}
-	var details []protoadapt.MessageV1
+	details := []protoadapt.MessageV1{info}
 	if a.Hinted {
 		details = append(details, &kvpb.LeaderHint{GrpcAddress: simhook.Address(a.Leader + 1)})
 	}
-	return kvconvert.Error(status.New(code, message), kvpb.Reason(a.Reason), facts, details...)
+	s, err := status.New(code, message).WithDetails(details...)
+	if err != nil {
+		return err
+	}
+	return s.Err()
 }
 
 // userPageBytes is the size of a page of a range, as on a node with default options.

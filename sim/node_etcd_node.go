@@ -6,15 +6,15 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/client/policy"
 	"github.com/lockstepdb/lockstep/cluster/etcd"
 	"github.com/lockstepdb/lockstep/cluster/replica"
-	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
-	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/status"
 )
 
@@ -106,7 +106,12 @@ var reasonsOfRequests = []policy.Reason{
 
 // apiError returns the gRPC error with which the native API reports a reason.
 func apiError(r policy.Reason) error {
-	return kvconvert.Error(status.New(r.Definition().Code, r.Definition().Title), kvpb.Reason(r), nil)
+	s, err := status.New(r.Definition().Code,
+		r.Definition().Title).WithDetails(&errdetails.ErrorInfo{Reason: strings.ToUpper(r.Label())})
+	if err != nil {
+		panic(err)
+	}
+	return s.Err()
 }
 
 func (s *etcdServer) Linearize(ctx context.Context) error    { return s.linearize(ctx, false) }

@@ -10,7 +10,6 @@ import (
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/grpcapi"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
-	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/stretchr/testify/require"
@@ -449,7 +448,7 @@ func TestFailuresAreConsistent(t *testing.T) {
 		require.Equal(t, service.EffectNone, f.Effect, r)
 		require.NotEqual(t, codes.Aborted, f.Code, r)
 		require.NotEqual(t, 504, f.Status, r)
-		require.Equal(t, strings.ReplaceAll(strings.ToLower(kvconvert.ReasonName(f.Reason)), "_", "-"), f.Slug)
+		require.Equal(t, strings.ReplaceAll(strings.ToLower(service.ReasonName(f.Reason)), "_", "-"), f.Slug)
 		seen[f.Slug] = true
 		require.Same(t, service.FailUnknown, service.FailureOf(&cluster.Reply{Outcome: cluster.Unknown, Reason: r}))
 	}

@@ -24,8 +24,8 @@ type Bug struct {
 	// Seldom is set if the bug needs so many coincidences that missing it does not count as a
 	// failure of the simulator.
 	Seldom bool
-	// unitTest is the package and the name of a test that fails with the bug, if the simulator has no
-	// check for it.
+	// unitTest is the package and the name of a test that fails with the bug, if the simulator has
+	// no check for it.
 	unitTest []string
 }
 

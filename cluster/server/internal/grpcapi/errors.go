@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
-	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
@@ -14,6 +13,9 @@ import (
 	"google.golang.org/protobuf/protoadapt"
 	"google.golang.org/protobuf/types/known/durationpb"
 )
+
+// errorDomain is the domain of every ErrorInfo.
+const errorDomain = "lockstep"
 
 // failOrContext is fail, except that it reports the caller's own deadline or cancellation if that
 // has ended the call: the failure is then only its consequence.
@@ -45,15 +47,20 @@ func statusMessage(title, detail string) string {
 
 // statusError converts a failure to a gRPC status with details. hint may be nil.
 func statusError(f *service.Failure, hint *kvpb.LeaderHint) error {
-	var details []protoadapt.MessageV1
+	details := []protoadapt.MessageV1{
+		&errdetails.ErrorInfo{Reason: service.ReasonName(f.Reason), Domain: errorDomain, Metadata: f.Facts.Metadata()},
+	}
 	if f.RetryAfter > 0 {
 		details = append(details, &errdetails.RetryInfo{RetryDelay: durationpb.New(f.RetryAfter)})
 	}
 	if hint != nil {
 		details = append(details, protoadapt.MessageV1Of(hint))
 	}
-	s := status.New(f.Code, statusMessage(f.Title, f.Detail))
-	return kvconvert.Error(s, f.Reason, f.Facts.Metadata(), details...)
+	st, err := status.New(f.Code, statusMessage(f.Title, f.Detail)).WithDetails(details...)
+	if err != nil {
+		panic(err) // only for an OK status or a message that cannot be marshalled
+	}
+	return st.Err()
 }
 
 // rejectionError returns the status for an error of Backend.Transfer, ChangeMember or Backup, or

@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"github.com/lockstepdb/lockstep/cluster/server/internal/service"
-	"github.com/lockstepdb/lockstep/internal/kvconvert"
 	"github.com/lockstepdb/lockstep/kv/kvpb"
 )
 
@@ -124,7 +123,7 @@ func (x *exchange) completeDocument(p *service.Failure, d *ProblemDocument) {
 	d.Type, d.Title, d.Status, d.RequestID = problemTypePrefix+p.Slug, p.Title, p.Status, x.RequestID
 	d.Effect, d.Detail, d.Facts = cmp.Or(p.Effect, service.EffectNone), cmp.Or(d.Detail, p.Detail), p.Facts
 	if p.Reason != 0 {
-		d.Reason = kvconvert.ReasonName(p.Reason)
+		d.Reason = service.ReasonName(p.Reason)
 	}
 	switch g := x.Grant; {
 	case p.Reason == kvpb.Reason_REASON_PERMISSION_DENIED && g != nil:

@@ -243,6 +243,9 @@ func ReadFailure(r *cluster.Reply) *Failure {
 // ReasonCount is one more than the highest kvpb.Reason.
 const ReasonCount = int(outcome.ReasonsEnd)
 
+// ReasonName returns a reason as a gRPC ErrorInfo and an HTTP problem document write it.
+func ReasonName(r kvpb.Reason) string { return strings.TrimPrefix(r.String(), "REASON_") }
+
 // RecordFailure counts a failure, and logs it unless it is the caller's fault. It returns the
 // leader if that can help the caller, otherwise nil.
 func (s *Service) RecordFailure(o Origin, f *Failure) *kvpb.LeaderHint {

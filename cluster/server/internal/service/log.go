@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/cluster/loglimit"
-	"github.com/lockstepdb/lockstep/internal/kvconvert"
 )
 
 // HeaderRequestID is the HTTP header, and the gRPC metadata key, of a request's id in the log.
@@ -73,7 +72,7 @@ func (l *RequestLog) Failure(o Origin, f *Failure) {
 	}
 	if suppressed, ok := l.admit(time.Now()); ok {
 		l.warn("request failed", suppressed, "request", l.RequestID(o.RequestID),
-			"transport", o.Transport.String(), "method", o.Method.String(), "reason", kvconvert.ReasonName(f.Reason))
+			"transport", o.Transport.String(), "method", o.Method.String(), "reason", ReasonName(f.Reason))
 	}
 }
 
