@@ -74,18 +74,20 @@ func TestPrograms(t *testing.T) {
 			t.Setenv("HOME", s.Dir)
 			s.Report("name", name)
 			s.Report("store", *store)
-			s.Report("detail", scenarios[name](s))
+			detail := "failed; stderr has the reason"
+			defer func() { s.Report("detail", detail) }()
+			detail = scenarios[name](s)
 		})
 	}
 }
 
 var versionNumber = regexp.MustCompile(`\d+(\.\d+)+`)
 
-// reportVersion runs a command that prints the program's version, and skips the test if that fails.
+// reportVersion runs a command that prints the program's version, and so shows that it is there.
 func (s *scenario) reportVersion(install, command string) {
 	text, err := testbed.Output(exec.Command("sh", "-c", command))
 	if err != nil {
-		s.Skipf("to install the program: %s\n%v", install, err)
+		s.Fatalf("to install the program: %s\n%v", install, err)
 	}
 	s.Report("version", versionNumber.FindString(text))
 }

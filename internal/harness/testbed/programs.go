@@ -14,11 +14,14 @@ import (
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
-// Need skips the test unless the programs, which are paths or names on PATH, are installed.
+// Need ends the test unless the programs, which are paths or names on PATH, are installed. A test
+// that a make target has asked for fails, so that the target can't pass on nothing. Others skip.
 func (b *Testbed) Need(install string, programs ...string) {
 	b.Helper()
 	for _, program := range programs {
-		if _, err := exec.LookPath(program); err != nil {
+		if _, err := exec.LookPath(program); err != nil && parsed {
+			b.Fatalf("%s is not installed; to install it: %s", program, install)
+		} else if err != nil {
 			b.Skipf("%s is not installed; to install it: %s", program, install)
 		}
 	}
