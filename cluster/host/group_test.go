@@ -6,11 +6,13 @@ import (
 	"flag"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"net"
 	"os"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -21,6 +23,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/transport"
 	"github.com/lockstepdb/lockstep/kv"
 )
 
@@ -229,18 +232,11 @@ func (g *group) start() *group {
 }
 
 // startStable starts a group for a test that must keep its leader, and needs no second election.
-// Node 1 wins the first at once, because it gets the ticks of an election timeout in advance.
 func (g *group) startStable() *group {
 	for _, m := range g.members {
-		m.config.Raft.ElectionTicks, m.config.Raft.IgnoreSlowNodes = 400, true
+		m.config.Raft.ElectionTicks, m.config.Raft.IgnoreSlowNodes = 200, true
 	}
-	first := g.start().members[0].host
-	eventually(g.t, "node 1 leads", func() bool {
-		for i := 0; i < 100 && first.Status().Role.State == cluster.Follower; i++ {
-			first.queue.tick()
-		}
-		return first.Status().Role.Leader != 0
-	})
+	g.start().leader()
 	return g
 }
 
@@ -312,7 +308,12 @@ func (m *member) stop() {
 func (g *group) leader() *member {
 	g.t.Helper()
 	var found *member
+	first := g.members[rand.IntN(len(g.members))]
+	if first.config.Join {
+		first = g.members[0]
+	}
 	eventually(g.t, "a leader is ready", func() bool {
+		first.skipFirstElectionTimeout()
 		for _, m := range g.members {
 			if m.host != nil {
 				if s := m.host.Status(); s.Role.State == cluster.Leader && s.Ready {
@@ -324,6 +325,20 @@ func (g *group) leader() *member {
 		return false
 	})
 	return found
+}
+
+// skipFirstElectionTimeout gives a node of a new cluster extra ticks until it campaigns. It does
+// nothing while a link is down, since that campaign could fail.
+func (m *member) skipFirstElectionTimeout() {
+	isDown := func(link transport.PeerStats) bool { return link.Kind == transport.Control && !link.Connected }
+	if m.host == nil || !m.host.running.Load() || slices.ContainsFunc(m.host.transport.Stats(), isDown) {
+		return
+	}
+	for range m.config.Raft.ElectionTicks {
+		if r := m.host.Status().Role; r.Term == 1 && r.State == cluster.Follower {
+			m.host.queue.tick()
+		}
+	}
 }
 
 // follower returns a running node that is not the leader, once it is ready.
