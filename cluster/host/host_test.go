@@ -257,7 +257,8 @@ func TestANodeJoinsAndLeaves(t *testing.T) {
 	require.NoError(t, g.follower().host.ChangeMember(ctx,
 		cluster.MemberChange{Kind: cluster.AddLearner, Member: added}))
 	eventually(t, "the learner has everything", func() bool { return joiner.host.Machine().Stats().Keys == 1000 })
-	g.change(cluster.Promote, cluster.Member{ID: 4}) // refused until the leader sees that it caught up
+	// Promotion is refused until the leader sees that it has caught up.
+	g.change(cluster.Promote, cluster.Member{ID: 4})
 	joiner.mustPut("from", "joiner")
 	eventually(t, "all know it", func() bool {
 		for _, m := range g.members {
