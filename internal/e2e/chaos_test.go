@@ -98,7 +98,8 @@ func TestChaosThatIsKilledLeavesNoProcess(t *testing.T) {
 	// A single client has no concurrent operations, so the run proves nothing and must not pass.
 	args := []string{"chaos", "--for", "1s", "--faults", "none", "--clients", "1", "--rate", "100", "--out", h.runs}
 	out, errs, code := lockstep(t, args...)
-	for try := 0; try < 10 && strings.Contains(out, "no write was acknowledged"); try++ { // on a busy machine
+	// A busy machine may acknowledge no write in that second, which is another reason.
+	for try := 0; try < 10 && strings.Contains(out, "no write was acknowledged"); try++ {
 		out, _, code = lockstep(t, args...)
 	}
 	require.Equal(t, 2, code, errs)

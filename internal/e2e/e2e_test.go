@@ -317,7 +317,8 @@ func TestUpForPeople(t *testing.T) {
 	require.Regexp(t, `(?m)^1 +(leader|follower) +\d+ +http://127.0.0.1:`+strconv.Itoa(ports.HTTP), text)
 	require.Equal(t, 1, strings.Count(text, "kill -9 "))
 	require.Len(t, tryLines(text), 4)
-	if _, err := exec.LookPath("curl"); err != nil || testing.Short() { // the line that writes is skipped
+	// Without curl, the line that writes the key is skipped.
+	if _, err := exec.LookPath("curl"); err != nil || testing.Short() {
 		mustRun(t, binary, "kv", "put", "greeting", "hello", "--endpoint", process.Loopback(ports.GRPC))
 	}
 	for _, line := range tryLines(text) {

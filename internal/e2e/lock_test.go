@@ -137,7 +137,7 @@ func TestALockOutlivesTheLeaderAndNotItsHolder(t *testing.T) {
 	before, err := recipes.Leader(within(t), cl, "jobs")
 	require.NoError(t, err)
 	require.NoError(t, c.Kill(c.Leader()))
-	// Unless it is renewed, the holder's lease expires before one with the same TTL that begins now.
+	// Unless it is renewed, the holder's lease expires before a new one with the same TTL.
 	mustRun(t, binary, "kv", "put", "later", "v", "--ttl", ttl.String(), "--endpoint", endpoints(c))
 	require.Contains(t, mustRun(t, binary, "kv", "watch", "--key", "later", "--revision", "1", "--limit", "2",
 		"--endpoint", endpoints(c)), "delete")

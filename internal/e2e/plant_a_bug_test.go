@@ -48,7 +48,8 @@ func TestPlantABug(t *testing.T) {
 	var printed strings.Builder
 	for _, step := range walkthrough.Read(t, "../../docs/walkthroughs/plant-a-bug.md") {
 		step.Output = seedsFailure.ReplaceAllString(step.Output, "$1 …\n…\n")
-		step.Output = strings.Replace(step.Output, " tries\n", " tr…\n", 1) // a slow machine adds a hint
+		// On a slow machine the shrinker reaches its time limit, and adds a hint.
+		step.Output = strings.Replace(step.Output, " tries\n", " tr…\n", 1)
 		shell := exec.CommandContext(t.Context(), "bash", "-c", continuedShell, "bash", state, step.Script)
 		shell.Dir, shell.Env = dir, env
 		out := step.Run(t, shell)

@@ -95,7 +95,8 @@ func TestRollingRestart(t *testing.T) {
 	})()
 
 	ctx, cancel := context.WithCancel(t.Context())
-	wait := w.run(ctx, 8, short.Pick(20*time.Millisecond, 0), func() (int64, bool) { return filled.Add(1) % keys, true })
+	pause := short.Pick(20*time.Millisecond, 0)
+	wait := w.run(ctx, 8, pause, func() (int64, bool) { return filled.Add(1) % keys, true })
 	defer wait()
 	defer cancel()
 	w.window()
