@@ -66,7 +66,8 @@ var lostWrite = canary{"acknowledged-before-written", notLinearizable, "crash-al
 
 var canaries = []canary{
 	{"leader-reads-locally", notLinearizable, "pause,isolate", "20s"},
-	{"snapshot-not-restored", notLinearizable, "kill,stop", "20s"},
+	// On a busy machine, a shorter run ends before the first snapshot.
+	{"snapshot-not-restored", notLinearizable, "kill,stop", "60s"},
 	{"retry-applied-twice", notLinearizable, "crash,reset", "20s"},
 	lostWrite,
 	{"future-watch-gets-old-changes", "watches: ", "crash,reset", "10s"},
