@@ -68,6 +68,9 @@ func (l *Load) finalRead(ctx context.Context, c driver.Client, client int32, key
 	}
 }
 
+// cleanAttempts bounds the deletes of one key in Clean.
+const cleanAttempts = 3
+
 // Clean deletes every key on which a write was attempted, on a best-effort basis. The deletes are
 // not recorded.
 func (l *Load) Clean(ctx context.Context) {
@@ -77,11 +80,17 @@ func (l *Load) Clean(ctx context.Context) {
 	}
 	defer c.Close()
 	keys := l.Keys()
-	// Errors are ignored, because a leftover key is harmless.
+	// Errors are ignored, because a leftover key is harmless. A driver does not repeat a write
+	// with an unknown outcome, but these deletes are safe to repeat.
 	_ = parallel.For(ctx, verifyWorkers, len(keys), func(_, i int) error {
-		attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
-		defer cancel()
-		_, _ = c.Do(attempt, history.Operation{Kind: history.Delete, Key: keys[i]}, 0)
+		for range cleanAttempts {
+			attempt, cancel := context.WithTimeout(ctx, verifyTimeout)
+			r, _ := c.Do(attempt, history.Operation{Kind: history.Delete, Key: keys[i]}, 0)
+			cancel()
+			if r.Outcome != history.Unknown {
+				break
+			}
+		}
 		return nil
 	})
 }
