@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstepdb/lockstep/cluster"
 	"github.com/lockstepdb/lockstep/cluster/server"
+	"github.com/lockstepdb/lockstep/cluster/storage"
 	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
 	"github.com/lockstepdb/lockstep/kv"
 )
@@ -45,8 +46,7 @@ func (h syncHookFile) SyncData() error {
 	return h.File.SyncData()
 }
 
-// hangingGroup starts a cluster in which each node's disk can hang. When the test ends, the hung
-// operations finish before the directories are removed.
+// hangingGroup starts a cluster in which each node's disk can hang.
 func hangingGroup(t *testing.T, nodes int) (*group, map[uint64]*sync.RWMutex) {
 	g := newGroup(t, nodes, nil)
 	gates := g.withHangingDisks()
@@ -64,6 +64,17 @@ func (g *group) withHangingDisks() map[uint64]*sync.RWMutex {
 			return nil
 		}}
 	}
+	// A node ends without waiting for a hung operation, which must finish before the directory is
+	// removed. The node's lock on the directory is released after it.
+	g.t.Cleanup(func() {
+		g.kill()
+		for _, m := range g.members {
+			eventually(g.t, "the directory is released", func() bool {
+				lock, err := storage.Lock(vfs.OS(), m.dir)
+				return err == nil && lock.Close() == nil
+			})
+		}
+	})
 	return gates
 }
 

@@ -162,6 +162,9 @@ func newFaultHistory(t *testing.T) *faultHistory {
 		found := ends.FindStringSubmatch(text.String())
 		return found != nil && found[1] == found[2]
 	}, testTimeout, 50*time.Millisecond, "the running node records the end of its log")
+	// The name of a prepared segment is not synced, so a power loss may keep it or not. Keep it.
+	eventually(t, "a segment is prepared", one.host.store.Prepared)
+	require.NoError(t, one.deps.FS.SyncDir(path.Join(faultDir, "log")))
 	writeUpTo(75, 1) // neither sealed nor recorded before the crash
 	h.final["crash"] = imageOf(t, one)
 	three.kill()
