@@ -84,12 +84,16 @@ func (p *Process) Wait() ExitStatus {
 	return p.status
 }
 
-// Signal sends a signal to the process and to everything else in its process group.
+// Signal sends a signal to the process and to everything else in its process group. If it fails
+// because the process has exited, the channel of Exited is closed.
 func (p *Process) Signal(s syscall.Signal) error {
 	select {
 	case <-p.exited:
-		return errors.New("it does not run")
 	default:
-		return syscall.Kill(-p.PID, s)
+		if err := syscall.Kill(-p.PID, s); !errors.Is(err, syscall.ESRCH) {
+			return err
+		}
+		<-p.exited // the process is reaped, and wait is reading its log
 	}
+	return errors.New("it does not run")
 }

@@ -56,3 +56,16 @@ func TestAChildHasAProcessGroupOfItsOwn(t *testing.T) {
 	require.Equal(t, syscall.SIGTERM, p.Wait().Signal)
 	require.Error(t, p.Signal(syscall.SIGTERM))
 }
+
+func TestASignalFailsOnlyOnceTheExitIsKnown(t *testing.T) {
+	for range 20 {
+		p := startShell(t, "exit 0", true)
+		for p.Signal(0) == nil {
+		}
+		select {
+		case <-p.Exited():
+		default:
+			t.Fatal("the process can't be signaled, and still counts as running")
+		}
+	}
+}
