@@ -110,9 +110,8 @@ func (c *composition) healthy() (containers []string) {
 }
 
 // TestCompose runs the committed compose.yaml, breaks its containers, deletes a volume, and
-// restores its backup.
+// restores its backup. It runs alone, since the containers have the timeouts of a quiet machine.
 func TestCompose(t *testing.T) {
-	t.Parallel()
 	needs(t, "docker", "make")
 	c := newComposition(t)
 	c.run("docker compose up --detach --no-build")

@@ -1,5 +1,5 @@
 // Package e2e tests the real binary as users run it: what `lockstep up` promises, the command line
-// against a running cluster, and what the processes ask of the operating system. All tests run in
+// against a running cluster, and what the processes ask of the operating system. Its tests run in
 // parallel, each with its own ports and directories.
 package e2e
 
@@ -64,7 +64,7 @@ func eventually(t *testing.T, what string, holds func() bool) {
 // needs leaves a test to `make test-all`, and skips it there if one of the programs is missing.
 func needs(t *testing.T, programs ...string) {
 	t.Helper()
-	short.Skip(t, "needs "+strings.Join(programs, ", "))
+	short.Skip(t, "needs outside programs, such as bash, curl, Python or Docker")
 	for _, program := range programs {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("%s is not installed; install it to run this test", program)
