@@ -162,7 +162,7 @@ peers: ## build etcd and its tools into bin/peers (minutes, the first time)
 
 # ARGS="--only three --seed 7 --for 1h"
 etcd-compat: build peers ## send the same requests to Lockstep and etcd, and compare the responses (2 min)
-ifeq ($(filter speed --only=speed,$(ARGS)),)
+ifeq ($(filter speed %only=speed,$(ARGS)),)
 	cd internal/compat/etcd && $(GO) test -c -trimpath -vet=off -o ../../../bin/etcd-compat.test
 	@cd internal/compat/etcd && ../../../bin/etcd-compat.test $(ARGS)
 else

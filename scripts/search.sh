@@ -36,11 +36,17 @@ seeded() {
 	${GO:-go} list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/[[ ][^ ]*testutil\/seeds[] ]/ { print $1 }'
 }
 
+# drawing is a pattern for the tests of the files that draw from those seeds.
+drawing() {
+	grep -rlE --include '*_test.go' 'rapid\.Check\(|seeds\.First\(' . |
+		xargs sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/^\1$/p' | paste -s -d '|' -
+}
+
 for part in "$@"; do
 	case $part in
 	sim) attempt "fresh seeds of the simulator" bin/lockstep sim --verbose --for "$length" ;;
 	drawn) attempt "tests that draw their inputs" env FRESH_SEEDS=1 scripts/test.sh plain -short -timeout 5m \
-		$(seeded) -rapid.nofailfile ;;
+		-run "$(drawing)" $(seeded) -rapid.nofailfile ;;
 	fuzz) attempt "fuzzing" ${GO:-go} run ./internal/devtools/fuzz -print -for "$length" ;;
 	story) attempt "a cluster whose nodes are killed" bin/lockstep chaos --faults crash,crash-all --for 20s \
 		--out reports/search ;;

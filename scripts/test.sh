@@ -13,19 +13,28 @@ go=${GO:-go}
 
 # The packages that wait longest start first, so that the others use the CPUs meanwhile.
 first="./internal/e2e ./cluster/host ./cmd/lockstep ./chaos/run ./cluster/server"
-# At full length these run without the race detector, which makes them five to ten times slower.
-# They compute in one goroutine, or run whole binaries.
-unraced='^\./(cluster|cluster/replica|cmd/lockstep|internal/(e2e|lint)|linearizability.*|sim(/.*)?)$'
-# These have short runs with it in both targets. They are concurrent, and compile quickly.
-raced="./linearizability ./linearizability/search ./linearizability/versions ./chaos/proxy"
+# These packages and tests run without the race detector, which makes them five to ten times slower.
+# They compute in one goroutine, run whole binaries, or count allocations.
+unraced='^\./(cluster|cluster/replica|cmd/lockstep|internal/(e2e|lint)|sim|sim/(fleet|internal/.*|likelihood|plan|shrink|timeline|trace))$'
+unraced_tests='^Test(ComparisonTable|Porcupine.*Logs|(Tiers|Locks)AgreeWithPorcupine|LongHistoryTakesLinear.*|SearchAgreesWithExhaustiveSearch|APutAllocatesLittle.*)$'
+with_unraced_tests="./linearizability ./linearizability/search ./cluster/server"
+# make test, too, runs these with the race detector. They are concurrent, and compile quickly.
+raced="./linearizability ./chaos/proxy"
 
-# Most tests wait for timers or processes, so more run at once than there are CPUs. Results are not
-# cached, since Go does not know that a test depends on the binary. `make lint` runs vet.
-plain() {
-	$go test -json -count=1 -vet=off -p $(($(getconf _NPROCESSORS_ONLN) + 4)) -parallel 16 "$@" || status=1
+cpus=$(getconf _NPROCESSORS_ONLN)
+
+# Results are not cached, since Go does not know that a test depends on the binary. `make lint` runs
+# vet. The compiler and the linker yield to the tests, whose clusters have timeouts, and save a
+# sixth of their time by collecting garbage late.
+run() {
+	$go test -json -count=1 -vet=off -toolexec "nice env GOGC=off GOMEMLIMIT=768MiB GOMAXPROCS=1" "$@" || status=1
 }
 
-# The race detector needs cgo on Linux, but the binaries that tests build must not have it.
+# Most tests wait for timers or processes, so more run at once than there are CPUs.
+plain() { run -p $((cpus + 4)) -parallel 8 "$@"; }
+
+# The race detector needs cgo on Linux, but the binaries that tests build must not have it. With
+# it the tests compute most of the time, and more of them at once would starve each other.
 race() {
 	if ! why=$(CGO_ENABLED=1 $go build -race runtime/race 2>&1); then
 		echo "The race detector is off; install a C compiler to enable it. $why" >>"$work/notes"
@@ -33,7 +42,7 @@ race() {
 		return
 	fi
 	CGO_ENABLED=1
-	plain -race -exec "env CGO_ENABLED=0" "$@"
+	run -p $((cpus + 1)) -parallel 3 -race -exec "env CGO_ENABLED=0" "$@"
 	CGO_ENABLED=0
 }
 
@@ -45,13 +54,13 @@ if [ "${1:-}" = events ]; then
 	case $mode in
 	short)
 		plain -short -timeout 5m $first ./...
-		race -short -timeout 5m $raced
+		race -short -timeout 5m -skip "$unraced_tests" $raced
 		;;
 	all)
 		packages=$($go list -f '.{{slice .ImportPath (len .Module.Path)}}' $first ./...) || exit 1
 		plain -timeout 15m $(echo "$packages" | grep -E "$unraced")
-		race -timeout 15m $(echo "$packages" | grep -vE "$unraced")
-		race -short -timeout 5m ./linearizability ./linearizability/search ./linearizability/versions ./sim/simtest
+		plain -timeout 15m -run "$unraced_tests" $with_unraced_tests
+		race -timeout 15m -skip "$unraced_tests" $(echo "$packages" | grep -vE "$unraced")
 		;;
 	plain | race) $mode "$@" ;;
 	*) echo "usage: scripts/test.sh short | all | plain ARGS | race ARGS" >&2 && exit 64 ;;
