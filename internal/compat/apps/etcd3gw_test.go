@@ -15,8 +15,6 @@ var etcd3gwRunner string
 // runEtcd3gw runs the tests that come with etcd3gw, a Python client of the JSON gateway, against a
 // follower. A skipped test is a failure.
 func runEtcd3gw(s *scenario) string {
-	s.reportVersion("sudo apt-get install python3-etcd3gw python3-oslotest",
-		python+` -c "import etcd3gw.tests.base, importlib.metadata as m; print(m.version('etcd3gw'))"`)
 	s.cluster = s.StartCluster(s.store)
 	s.Log("running its tests against a follower")
 	return s.Run(python, "-c", etcd3gwRunner, s.cluster.Nodes[(s.Leader(s.cluster)+1)%len(s.cluster.Nodes)].Address)

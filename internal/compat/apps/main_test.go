@@ -5,6 +5,7 @@
 package apps
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"maps"
@@ -31,12 +32,26 @@ const (
 	requestTimeout  = 30 * time.Second
 )
 
-// scenarios has a function for each value of --only. It returns the figures of a run that passed.
-var scenarios = map[string]func(*scenario) string{
-	"etcd3gw":       runEtcd3gw,
-	"vault":         runVault,
-	"patroni":       func(s *scenario) string { return runPatroni(s, false) },
-	"patroni-login": func(s *scenario) string { return runPatroni(s, true) },
+// program is a value of --only.
+type program struct {
+	run     func(*scenario) string // returns the figures of a run that passed
+	version string                 // a command that prints the version, and so shows that it is there
+	install string
+}
+
+var programs = map[string]program{
+	"etcd3gw": {runEtcd3gw,
+		python + ` -c "import etcd3gw.tests.base, importlib.metadata as m; print(m.version('etcd3gw'))"`,
+		"sudo apt-get install python3-etcd3gw python3-oslotest"},
+	"vault":         {runVault, "vault version", "micromamba create -y -p bin/vault -c conda-forge vault"},
+	"patroni":       patroniProgram(false),
+	"patroni-login": patroniProgram(true),
+}
+
+func patroniProgram(login bool) program {
+	return program{func(s *scenario) string { return runPatroni(s, login) },
+		"patroni --version && postgres --version && psql --version",
+		"sudo apt-get install patroni python3-etcd postgresql"}
 }
 
 // scenario is the test of one program, on its own cluster of three nodes.
@@ -53,7 +68,8 @@ func TestPrograms(t *testing.T) {
 	store := flags.String("store", testbed.Lockstep, "lockstep, or etcd as a control (make peers builds it)")
 	options := testbed.Parse(t, flags)
 	names := strings.Split(strings.ToLower(strings.ReplaceAll(*only, " ", "")), ",")
-	require.Subset(t, slices.Sorted(maps.Keys(scenarios)), names, "--only")
+	require.Subset(t, slices.Sorted(maps.Keys(programs)), names, "--only")
+	require.Contains(t, []string{testbed.Lockstep, testbed.Etcd}, *store, "--store")
 
 	// Only PATH is left, with the directories of Vault and of Debian's PostgreSQL added. Variables
 	// such as ETCD_ADDR or PATRONI_ETCD3_HOSTS would override the configuration files, and direct a
@@ -64,6 +80,7 @@ func TestPrograms(t *testing.T) {
 	os.Clearenv()
 	t.Setenv("PATH", strings.Join(path, ":"))
 
+	versions := findVersions(t, names)
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			s := &scenario{Testbed: testbed.Open(t, options), store: *store}
@@ -74,22 +91,30 @@ func TestPrograms(t *testing.T) {
 			t.Setenv("HOME", s.Dir)
 			s.Report("name", name)
 			s.Report("store", *store)
-			detail := "failed; stderr has the reason"
-			defer func() { s.Report("detail", detail) }()
-			detail = scenarios[name](s)
+			s.Report("version", versions[name])
+			var figures string
+			defer func() { s.Report("detail", cmp.Or(s.Failure, figures)) }()
+			figures = programs[name].run(s)
 		})
 	}
 }
 
 var versionNumber = regexp.MustCompile(`\d+(\.\d+)+`)
 
-// reportVersion runs a command that prints the program's version, and so shows that it is there.
-func (s *scenario) reportVersion(install, command string) {
-	text, err := testbed.Output(exec.Command("sh", "-c", command))
-	if err != nil {
-		s.Fatalf("to install the program: %s\n%v", install, err)
+// findVersions returns the version of each program, or fails and names all that are missing.
+func findVersions(t *testing.T, names []string) map[string]string {
+	versions := map[string]string{}
+	for _, name := range names {
+		text, err := testbed.Output(exec.Command("sh", "-c", programs[name].version))
+		if err != nil {
+			t.Errorf("to install %s: %s\n%v", name, programs[name].install, err)
+		}
+		versions[name] = versionNumber.FindString(text)
 	}
-	s.Report("version", versionNumber.FindString(text))
+	if t.Failed() {
+		t.FailNow()
+	}
+	return versions
 }
 
 // killLeader kills the store's leader with SIGKILL.

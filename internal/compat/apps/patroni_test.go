@@ -58,8 +58,6 @@ type patroni struct {
 // runPatroni kills the store's leader, which must not disturb the primary. Then it kills the
 // primary together with the next leader, and the replica must take over with all rows.
 func runPatroni(s *scenario, login bool) string {
-	s.reportVersion("sudo apt-get install patroni python3-etcd postgresql",
-		"patroni --version && postgres --version && psql --version")
 	var settings string
 	var flags []string
 	if login {

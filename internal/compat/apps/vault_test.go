@@ -45,7 +45,6 @@ type secret struct {
 // runVault writes secrets before and after the kill of the store's leader. Then it kills the active
 // Vault, and reads all secrets from the standby.
 func runVault(s *scenario) string {
-	s.reportVersion("micromamba create -y -p bin/vault -c conda-forge vault", "vault version")
 	s.cluster = s.StartCluster(s.store)
 	active, standby := startVaults(s)
 	path := func(n int) string {

@@ -15,6 +15,8 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -99,8 +101,10 @@ type Testbed struct {
 	// Ctx is canceled by an interrupt, so that the test fails and its cleanups stop all programs.
 	Ctx      context.Context
 	Bin, Dir string
+	Failure  string // the message of the first Errorf or Fatalf, as one line
 
 	result map[string]any
+	failed sync.Once
 }
 
 // Open creates the test's directory, which is removed unless the test fails.
@@ -124,6 +128,20 @@ func Open(t testing.TB, o Options) *Testbed {
 		}
 	})
 	return b
+}
+
+// Errorf is testing's, and sets Failure.
+func (b *Testbed) Errorf(format string, args ...any) {
+	b.Helper()
+	b.failed.Do(func() { b.Failure = strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ") })
+	b.TB.Errorf(format, args...)
+}
+
+// Fatalf is testing's, and sets Failure.
+func (b *Testbed) Fatalf(format string, args ...any) {
+	b.Helper()
+	b.Errorf(format, args...)
+	b.FailNow()
 }
 
 // Report logs a value, and makes it a field of the object that --json prints.
