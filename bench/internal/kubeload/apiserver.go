@@ -22,6 +22,7 @@ type apiServer struct {
 	// connections has one connection for each of resources, and a last one for all other calls.
 	connections []*grpc.ClientConn
 	timeout     time.Duration // of each call
+	leaseTTL    time.Duration // of Events
 
 	mu           sync.Mutex // guards the lease for Events, and is held while one is granted
 	lease        int64
@@ -116,7 +117,7 @@ func (a *apiServer) eventLease(ctx context.Context, resource int) (int64, error)
 	defer a.mu.Unlock()
 	if now := time.Now(); now.Sub(a.leaseGranted) > leaseReuse || a.leaseObjects == leaseObjectsMax {
 		r, err := pb.NewLeaseClient(a.connections[resource]).LeaseGrant(ctx,
-			&pb.LeaseGrantRequest{TTL: int64(leaseTTL / time.Second)})
+			&pb.LeaseGrantRequest{TTL: int64(a.leaseTTL / time.Second)})
 		if err != nil {
 			return 0, err
 		}

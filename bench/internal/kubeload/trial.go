@@ -54,7 +54,9 @@ type Options struct {
 	// from any goroutine.
 	Progress func(step string, share float64)
 
-	dialOptions []grpc.DialOption // for tests
+	// These fields are for tests.
+	dialOptions []grpc.DialOption
+	leaseTTL    time.Duration
 }
 
 // ErrNotEmpty refuses a store that is in use, since a trial compacts the history of all keys.
@@ -102,6 +104,7 @@ func Run(ctx context.Context, o Options) (_ Result, err error) {
 		if err != nil {
 			return Result{}, err
 		}
+		a.leaseTTL = cmp.Or(o.leaseTTL, leaseTTL)
 		t.servers = append(t.servers, a)
 	}
 	for i, a := range t.servers { // empty would retry a wrong address for minutes

@@ -35,6 +35,7 @@ func startNode(t *testing.T) Options {
 	return Options{
 		Addresses: []string{listener.Addr().String()}, Nodes: 2000, Seed: 1, For: 400 * time.Millisecond,
 		Timeout: time.Minute, P99: time.Minute, Progress: func(string, float64) {},
+		leaseTTL: time.Hour, // a write fails if it takes longer than its lease lives
 	}
 }
 
