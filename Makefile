@@ -75,7 +75,7 @@ check: build ## check the last histories of sim and chaos, and examples with kno
 test: build gotestsum ## test every package, and the binary as a cluster (3 min)
 	@scripts/test.sh short
 
-test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (12 min)
+test-all: build gotestsum ## test at full length, with the race detector, browsers and old releases (15 min)
 	@scripts/test.sh all
 
 test-quick: test ## the same as test
