@@ -35,7 +35,7 @@ const (
 // program is a value of --only.
 type program struct {
 	run     func(*scenario) string // returns the figures of a run that passed
-	version string                 // a command that prints the version, and so shows that it is there
+	version string                 // a command that prints the version
 	install string
 }
 
