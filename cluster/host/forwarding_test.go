@@ -50,14 +50,16 @@ func TestNothingFailsWhileLeadershipMoves(t *testing.T) {
 func TestWithoutAMajorityRequestsEndSoon(t *testing.T) {
 	g := newGroup(t, 3, nil).start()
 	g.leader()
-	g.members[1].kill()
-	g.members[2].kill()
+	// A node that has yet to hear of the leader knows none either. It could then forward the write
+	// to the dead leader, and a forwarded write waits until its deadline.
 	left := g.members[0]
+	left.awaitReady()
+	g.killExcept(left)
 	eventually(t, "it knows no leader", func() bool { return left.host.Status().Role.Leader == 0 })
 	began := time.Now()
 	for _, kind := range []server.RequestKind{server.Write, server.Read} {
 		r := left.submitWithin(&server.Request{Kind: kind, Command: kv.Command{Kind: kv.Put, Key: []byte("k")}},
-			10*testTimeout)
+			2*testTimeout)
 		require.Equal(t, cluster.Refused, r.Outcome)
 		require.Equal(t, cluster.ReasonNoLeader, r.Reason)
 	}
