@@ -1,0 +1,30 @@
+// Package outcome defines what the process that runs one seed reports to the command that started
+// it.
+package outcome
+
+import "time"
+
+// The files that a run writes into its directory if it is asked for a report.
+const (
+	PlanFile   = "plan.yaml"
+	LogFile    = "merged.log" // of all nodes and the faults, in the order of virtual time
+	ReportFile = "report.html"
+)
+
+// Outcome is the last line of that process's standard output, as JSON.
+type Outcome struct {
+	// Hash covers the order in which goroutines ran, all bytes on the network with their times, and
+	// the nodes' logs. Two runs with the same arguments must have the same one.
+	Hash string `json:"hash"`
+	// Setup describes the drawn cluster in a few words.
+	Setup string `json:"setup"`
+	// Workloads names the workloads that ran next to chaos's key-value clients.
+	Workloads  []string      `json:"workloads"`
+	Virtual    time.Duration `json:"virtual_ns"`
+	Operations int           `json:"operations"`
+	Faults     int           `json:"faults"` // that were injected
+	// Each failure begins with the name of its check and a colon.
+	Failures []string `json:"failures,omitempty"`
+	// Unchecked says why a check had too little evidence. That is no failure of one seed.
+	Unchecked []string `json:"unchecked,omitempty"`
+}
