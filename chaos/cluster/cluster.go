@@ -16,7 +16,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/chaos/proxy"
 	"github.com/lockstepdb/lockstep/chaos/timens"
-	"github.com/lockstepdb/lockstep/internal/lib/process"
+	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 )
 
@@ -64,7 +64,8 @@ type Options struct {
 type Cluster struct {
 	o            Options
 	links        Links
-	exitMonitors sync.WaitGroup // counts the goroutines in monitorExit
+	simulation   virtual.Simulation // nil unless the nodes are simulated
+	exitMonitors sync.WaitGroup     // counts the goroutines in monitorExit
 
 	mu       sync.Mutex
 	nodes    []*node
@@ -77,8 +78,8 @@ type Cluster struct {
 // node. Its fields are guarded by Cluster.mu.
 type node struct {
 	place        driver.Place
-	process      *process.Process // nil before the first start
-	exitExpected bool             // an exit is not reported to Options.Ended
+	process      virtual.Process // nil before the first start
+	exitExpected bool            // an exit is not reported to Options.Ended
 	paused       bool
 	starts       int
 }
@@ -96,6 +97,7 @@ func Start(o Options) (*Cluster, error) {
 	if c.links == nil {
 		c.links = newProxiedLinks(c.identifyNode)
 	}
+	c.simulation, _ = c.links.(virtual.Simulation)
 	if err := c.prepare(); err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
@@ -181,8 +183,8 @@ func (c *Cluster) identifyNode(local, remote net.Addr) (int, bool) {
 	c.mu.Lock()
 	for _, n := range c.nodes {
 		if n.process != nil {
-			pids = append(pids, n.process.PID)
-			slots[n.process.PID] = n.place.Slot
+			pids = append(pids, pidOf(n.process))
+			slots[pidOf(n.process)] = n.place.Slot
 		}
 	}
 	c.mu.Unlock()
@@ -234,7 +236,7 @@ func (c *Cluster) Log(slot int) string {
 // PID returns the process ID of node number slot, or 0 if the node is not running.
 func (c *Cluster) PID(slot int) int {
 	if p := c.runningProcess(slot); p != nil {
-		return p.PID
+		return pidOf(p)
 	}
 	return 0
 }
@@ -254,7 +256,7 @@ func (c *Cluster) Paused(slot int) bool {
 }
 
 // runningProcess returns the process of node number slot, or nil if the node is not running.
-func (c *Cluster) runningProcess(slot int) *process.Process {
+func (c *Cluster) runningProcess(slot int) virtual.Process {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	p := c.nodes[slot-1].process
@@ -280,9 +282,7 @@ func (c *Cluster) StartNode(slot int) error {
 	if c.runningProcess(slot) != nil || c.isClosed() || c.Foreign() {
 		return nil
 	}
-	line, environ := c.o.Driver.Command(c.refreshPlace(slot))
-	p, err := startProcess(line, append(environ, c.manifest.Harness.environEntry()), c.Log(slot),
-		func(f func() error) error { return c.links.Run(slot, f) })
+	p, err := c.startProcess(c.refreshPlace(slot))
 	if err != nil {
 		return err
 	}
@@ -322,17 +322,20 @@ func (c *Cluster) refreshPlace(slot int) driver.Place {
 
 // saveManifest writes the current processes to the cleanup manifest. The caller holds mu.
 func (c *Cluster) saveManifest() error {
+	if c.simulation != nil {
+		return nil // a simulated process can't outlive the harness
+	}
 	c.manifest.Processes = c.manifest.Processes[:0]
 	for _, n := range c.nodes {
 		if n.process != nil {
-			c.manifest.Processes = append(c.manifest.Processes, newProcessID(n.process.PID))
+			c.manifest.Processes = append(c.manifest.Processes, newProcessID(pidOf(n.process)))
 		}
 	}
 	return c.manifest.write(c.o.Dir)
 }
 
 // monitorExit waits for a process to exit, and calls Options.Ended if the exit was unexpected.
-func (c *Cluster) monitorExit(n *node, p *process.Process) {
+func (c *Cluster) monitorExit(n *node, p virtual.Process) {
 	<-p.Exited()
 	c.mu.Lock()
 	expected := n.exitExpected || n.process != p || c.closed
@@ -344,7 +347,7 @@ func (c *Cluster) monitorExit(n *node, p *process.Process) {
 
 // signal sends a signal to node number slot, which must be running, and returns its process. If
 // exitExpected is set, the node's exit is not reported as unexpected.
-func (c *Cluster) signal(slot int, s syscall.Signal, exitExpected bool) (*process.Process, error) {
+func (c *Cluster) signal(slot int, s syscall.Signal, exitExpected bool) (virtual.Process, error) {
 	p := c.runningProcess(slot)
 	if p == nil {
 		return nil, fmt.Errorf("node %d does not run", slot)
@@ -447,7 +450,11 @@ func (c *Cluster) LimitFiles(slot int, bytes int64) error {
 	if p == nil {
 		return fmt.Errorf("node %d does not run", slot)
 	}
-	return limitFileSize(p.PID, uint64(bytes)) // -1 converts to RLIM_INFINITY
+	if c.simulation != nil {
+		c.simulation.Disk(slot).LimitFiles(bytes)
+		return nil
+	}
+	return limitFileSize(pidOf(p), uint64(bytes)) // -1 converts to RLIM_INFINITY
 }
 
 // AwaitEnd waits until node number slot has exited, and returns how it did.
@@ -476,6 +483,9 @@ func (c *Cluster) Wipe(slot int) error {
 	if c.runningProcess(slot) != nil {
 		return fmt.Errorf("node %d runs", slot)
 	}
+	if c.simulation != nil {
+		c.simulation.Disk(slot).Wipe()
+	}
 	return os.RemoveAll(c.Place(slot).Dir)
 }
 
@@ -485,6 +495,10 @@ const ballastName = "ballast"
 // Fill creates a file on the tmpfs of node number slot, to use up its disk space. The parameter
 // leave is the number of bytes that remain free.
 func (c *Cluster) Fill(slot int, leave int64) error {
+	if c.simulation != nil {
+		c.simulation.Disk(slot).Fill(leave)
+		return nil
+	}
 	if c.o.Memory == 0 {
 		return driver.ErrUnsupported
 	}
@@ -493,6 +507,10 @@ func (c *Cluster) Fill(slot int, leave int64) error {
 
 // Empty frees the disk space that Fill took up on a node's file system, by removing Fill's file.
 func (c *Cluster) Empty(slot int) error {
+	if c.simulation != nil {
+		c.simulation.Disk(slot).Empty()
+		return nil
+	}
 	return os.Remove(filepath.Join(filepath.Dir(c.Place(slot).Dir), ballastName))
 }
 

@@ -6,6 +6,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/process"
 )
 
@@ -24,20 +26,31 @@ type Ending struct {
 	Reason string
 }
 
-// startProcess starts a command line, and appends its output to the log file with the given name.
-// run must call its argument on the OS thread that is to start the process.
-func startProcess(line, environ []string, name string, run func(f func() error) error) (*process.Process, error) {
-	log, err := process.OpenLog(name, 0o644)
+// startProcess starts the node that place describes, and appends its output to the node's log.
+func (c *Cluster) startProcess(place driver.Place) (virtual.Process, error) {
+	if c.simulation != nil {
+		return c.simulation.StartNode(place, c.Log(place.Slot))
+	}
+	log, err := process.OpenLog(c.Log(place.Slot), 0o644)
 	if err != nil {
 		return nil, err
 	}
-	c := exec.Command(line[0], line[1:]...)
-	c.Env, c.Stdout, c.Stderr, c.WaitDelay = environ, log, log, outputDelay
-	return process.Start(c, log, run)
+	line, environ := c.o.Driver.Command(place)
+	command := exec.Command(line[0], line[1:]...)
+	command.Env = append(environ, c.manifest.Harness.environEntry())
+	command.Stdout, command.Stderr, command.WaitDelay = log, log, outputDelay
+	return process.Start(command, log, func(f func() error) error { return c.links.Run(place.Slot, f) })
+}
+
+func pidOf(p virtual.Process) int {
+	if child, ok := p.(*process.Process); ok {
+		return child.PID
+	}
+	return virtual.PID
 }
 
 // awaitEnding waits until a process has exited, and returns how it did.
-func awaitEnding(p *process.Process) Ending {
+func awaitEnding(p virtual.Process) Ending {
 	e := p.Wait()
 	reason := fmt.Sprintf("exited with code %d: %s", e.Code, e.LastLine[:min(len(e.LastLine), reasonBytesMax)])
 	switch {

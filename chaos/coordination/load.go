@@ -2,6 +2,7 @@ package coordination
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"slices"
@@ -35,7 +36,10 @@ const (
 type Options struct {
 	// Addresses are the gRPC addresses of a cluster that has never been written to.
 	Addresses []string
-	Seed      uint64
+	// TLS and Token, if set, are how the clients connect and authenticate.
+	TLS   *tls.Config
+	Token string
+	Seed  uint64
 	// EtcdAPI is true if the other clients use etcd's API, whose revisions are higher by one. Only
 	// the watches run then, because etcd's history format allows no revisions that its own clients
 	// did not create.
@@ -78,8 +82,7 @@ func Start(ctx context.Context, o Options) (*Load, error) {
 	for _, config := range []client.Config{
 		{Timeout: openTimeout}, {Timeout: callTimeout}, {Timeout: callTimeout}, {Timeout: callTimeout, AttemptsMax: 1},
 	} {
-		config.Addresses = o.Addresses
-		c, err := client.New(config)
+		c, err := l.newClient(config)
 		if err != nil {
 			l.stop()
 			return nil, err
@@ -97,6 +100,12 @@ func Start(ctx context.Context, o Options) (*Load, error) {
 	l.startWorkers("lease", leaseHolders, func(r *round) { l.runLease(r, retrying, once) })
 	l.startWorkers("lock", locks*clientsPerLock, func(r *round) { l.runLockHolder(r, retrying) })
 	return l, nil
+}
+
+// newClient returns a client of the cluster, with the other settings from config.
+func (l *Load) newClient(config client.Config) (*client.Client, error) {
+	config.Addresses, config.TLS, config.Token = l.o.Addresses, l.o.TLS, l.o.Token
+	return client.New(config)
 }
 
 // newClock returns a clock that, like the store's clock for leases, keeps running while the machine

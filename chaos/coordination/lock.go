@@ -53,7 +53,7 @@ func (l *Load) runLockHolder(r *round, c *client.Client) {
 	stalls := r.Below(8) == 0
 	if stalls {
 		var err error
-		if holder, err = client.New(client.Config{Addresses: l.o.Addresses, Timeout: callTimeout}); err != nil {
+		if holder, err = l.newClient(client.Config{Timeout: callTimeout}); err != nil {
 			return
 		}
 	}

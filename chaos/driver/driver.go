@@ -9,6 +9,7 @@ package driver
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -29,6 +30,10 @@ type Addresses struct {
 	Own string
 	// Etcd is the address for etcd's API, if the store serves that in addition to its own.
 	Etcd string
+	// TLS and Token, if set, are how Lockstep's clients connect and authenticate. They must be the
+	// same for all nodes.
+	TLS   *tls.Config
+	Token string
 }
 
 // Place describes where and as which member a node runs. A slot is a position in the cluster,

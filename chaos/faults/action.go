@@ -97,7 +97,9 @@ func (j *Injector) unsupportedReason(k plan.Kind) string {
 		return "the harness did not start the nodes"
 	case j.o.Cluster.Foreign() && isPeerFault(k):
 		return "no proxies lie between nodes that the harness did not start"
-	case isSyncFault(k):
+	case j.simulation != nil && (isClockFault(k) || isDirectoryFault(k) || k == Rot):
+		return "simulated nodes share one clock, and have no real files"
+	case isSyncFault(k) && j.simulation == nil:
 		return j.o.Disks.unsupportedReason()
 	case isClockFault(k) && timens.Available() != nil:
 		return timens.Available().Error()

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/network"
+	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/sim/plan"
 )
@@ -103,8 +104,9 @@ func (i *Injected) Text() string {
 // Injector is the nemesis: it injects the faults of a plan into a cluster, heals them, and measures
 // the recovery.
 type Injector struct {
-	o      Options
-	random *plan.Stream // guarded by mu
+	o          Options
+	simulation virtual.Simulation // nil unless the nodes are simulated
+	random     *plan.Stream       // guarded by mu
 	// dataLossToken is a semaphore that admits one fault at a time that destroys a node's data.
 	dataLossToken chan struct{}
 	// successorIDs holds the member ID of each node that has replaced itself after such a fault. It
@@ -121,8 +123,12 @@ type Injector struct {
 
 // NewInjector returns an Injector for o.Plan. Run starts it.
 func NewInjector(o Options) *Injector {
-	return &Injector{o: o, random: plan.NewStream(o.Plan.Seed, "injector", 0), dataLossToken: make(chan struct{}, 1),
+	j := &Injector{o: o, random: plan.NewStream(o.Plan.Seed, "injector", 0), dataLossToken: make(chan struct{}, 1),
 		conditions: map[*Injected]network.Weather{}, busy: map[int]bool{}, successorIDs: map[int]uint64{}}
+	if o.Cluster != nil {
+		j.simulation, _ = o.Cluster.Network().(virtual.Simulation)
+	}
+	return j
 }
 
 // Run injects each fault at its time. It returns when the last fault is healed and the cluster has

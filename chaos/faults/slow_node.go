@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstepdb/lockstep/chaos/internal/syncdelay"
+	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/sim/plan"
@@ -52,7 +53,12 @@ func (d *Disks) unsupportedReason() string {
 // delaySyncs slows down or blocks the syncs of the targets for the fault's duration.
 func (j *Injector) delaySyncs(ctx context.Context, i *Injected) error {
 	for _, slot := range i.Slots {
-		disk := j.o.Disks.bySlot[slot]
+		var disk virtual.Syncs
+		if j.simulation != nil {
+			disk = j.simulation.Disk(slot)
+		} else {
+			disk = j.o.Disks.bySlot[slot]
+		}
 		before := disk.Delayed()
 		defer func() {
 			i.syncsDelayed += disk.Delayed() - before
@@ -86,9 +92,13 @@ func (j *Injector) starve(ctx context.Context, i *Injected) error {
 					errs[k] = errors.New("the node does not run")
 					return
 				}
-				stopped := syscall.Kill(-pid, syscall.SIGSTOP)
+				signal := func(s syscall.Signal) error { return syscall.Kill(-pid, s) }
+				if j.simulation != nil {
+					signal = j.simulation.Process(slot).Signal
+				}
+				stopped := signal(syscall.SIGSTOP)
 				wait.For(ctx, period-running)
-				errs[k] = errors.Join(stopped, syscall.Kill(-pid, syscall.SIGCONT))
+				errs[k] = errors.Join(stopped, signal(syscall.SIGCONT))
 				wait.For(ctx, running)
 			}
 		})

@@ -17,6 +17,7 @@ func (r *run) startCoordination(ctx context.Context) (err error) {
 		o := coordination.Options{Seed: r.o.Plan.Seed, EtcdAPI: r.o.Driver.Claims().EtcdAPI}
 		for _, a := range r.cluster.Addresses() {
 			o.Addresses = append(o.Addresses, a.GRPC)
+			o.TLS, o.Token = a.TLS, a.Token
 		}
 		r.coordination, err = coordination.Start(ctx, o)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstepdb/lockstep/chaos/driver"
 	"github.com/lockstepdb/lockstep/chaos/faults"
 	"github.com/lockstepdb/lockstep/chaos/workload"
+	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability"
 	"github.com/lockstepdb/lockstep/linearizability/history"
@@ -243,18 +244,30 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	}
 	r.monitors.Go(func() { r.watchLeader(watch) })
 	r.monitors.Go(func() { r.sampleMetrics(watch) })
+	simulation, simulated := r.o.Links.(virtual.Simulation)
+	if simulated {
+		simulation.StartClients()
+	}
 	r.runNemesis(ctx)
 	r.setPhase("healing")
 	r.awaitHealed(ctx)
 	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
 	r.load.Stop()
 	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
+	if simulated {
+		simulation.StopClients()
+	}
 	r.finishCoordination()
 	if ctx.Err() == nil {
 		r.finalReads(ctx)
 		stop()
 		r.monitors.Wait()
 		r.checkLeaks(ctx, before)
+	}
+	if simulated {
+		for _, failure := range simulation.Failures() {
+			r.fail("%s", failure)
+		}
 	}
 	return nil
 }

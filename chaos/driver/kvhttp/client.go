@@ -56,7 +56,12 @@ type sequenceNumber struct {
 
 func newHTTP(d Dialect, all []driver.Addresses, sessions bool) *httpClient {
 	t := &http.Transport{MaxIdleConnsPerHost: idleConnsMax, IdleConnTimeout: 30 * time.Second, DialContext: dialer(all)}
-	return &httpClient{store: store.HTTP{Dialect: d, Transport: t}, transport: t, all: all, sessions: sessions}
+	h := &httpClient{store: store.HTTP{Dialect: d, Transport: t}, transport: t, all: all, sessions: sessions}
+	if len(all) > 0 {
+		t.TLSClientConfig = all[0].TLS.Clone()
+		h.store.Transport = store.Secured{Transport: t, TLS: all[0].TLS != nil, Token: all[0].Token}
+	}
+	return h
 }
 
 // dialer returns a dial function that maps a node's own address, as named by a redirect, to the
@@ -232,7 +237,7 @@ func (h *httpClient) tryOpenSession(ctx context.Context, address, nonce string) 
 		return nil, err
 	}
 	r.Header.Set("Lockstep-Nonce", nonce)
-	answer, err := h.transport.RoundTrip(r)
+	answer, err := h.store.Transport.RoundTrip(r)
 	if err != nil {
 		return nil, err
 	}

@@ -27,10 +27,7 @@ func (n *Native) Ways() []string { return []string{Unary, Stream, Sessionless, H
 // Open returns a client for the protocol way, one of the names that Ways returns. all holds each
 // node's addresses.
 func (n *Native) Open(way string, all []driver.Addresses) (driver.Client, error) {
-	c := client.Config{}
-	for _, a := range all {
-		c.Addresses = append(c.Addresses, a.GRPC)
-	}
+	c := clientConfig(all)
 	switch way {
 	case Unary:
 		c.Unary = true
@@ -47,6 +44,14 @@ func (n *Native) Open(way string, all []driver.Addresses) (driver.Client, error)
 		return nil, err
 	}
 	return &grpcClient{store.Lockstep{Client: under}, c.Addresses}, nil
+}
+
+// clientConfig returns the configuration of a Go client for the given nodes.
+func clientConfig(all []driver.Addresses) (c client.Config) {
+	for _, a := range all {
+		c.Addresses, c.TLS, c.Token = append(c.Addresses, a.GRPC), a.TLS, a.Token
+	}
+	return c
 }
 
 // grpcClient adapts Lockstep's Go client to driver.Client and driver.Transactor.

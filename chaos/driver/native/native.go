@@ -275,11 +275,9 @@ func (n *Native) changeMembership(
 	ctx context.Context, all []driver.Addresses, what kvpb.MemberChange, m *kvpb.Member,
 	isDone func(*kvpb.MembersResponse) bool,
 ) error {
-	var addresses []string
-	for _, a := range all {
-		addresses = append(addresses, a.GRPC)
-	}
-	c, err := client.New(client.Config{Addresses: addresses, DisableSessions: true})
+	config := clientConfig(all)
+	config.DisableSessions = true
+	c, err := client.New(config)
 	if err != nil {
 		return err
 	}
@@ -289,7 +287,7 @@ func (n *Native) changeMembership(
 		attempt, cancel := context.WithTimeout(ctx, changeTimeout)
 		_, last = c.ChangeMember(attempt, what, m)
 		// A follower's list may be stale, so only the leader's counts.
-		members, err := leaderMembers(attempt, c, addresses)
+		members, err := leaderMembers(attempt, c, config.Addresses)
 		cancel()
 		if err == nil && isDone(members) {
 			return nil

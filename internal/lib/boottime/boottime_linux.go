@@ -1,3 +1,5 @@
+//go:build !simnodes
+
 package boottime
 
 import (

@@ -14,7 +14,7 @@ func Dial(ctx context.Context, d *net.Dialer, address string, userTimeout time.D
 	if err != nil {
 		return nil, err
 	}
-	if err := setUserTimeout(c.(*net.TCPConn), userTimeout); err != nil {
+	if err := setUserTimeout(c, userTimeout); err != nil {
 		c.Close()
 		return nil, err
 	}

@@ -1,3 +1,5 @@
+//go:build !simnodes
+
 package socket
 
 import (
@@ -9,8 +11,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-func setUserTimeout(c *net.TCPConn, d time.Duration) error {
-	raw, err := c.SyscallConn()
+func setUserTimeout(c net.Conn, d time.Duration) error {
+	raw, err := c.(*net.TCPConn).SyscallConn()
 	if err != nil {
 		return err
 	}

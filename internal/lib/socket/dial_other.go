@@ -1,4 +1,4 @@
-//go:build !linux
+//go:build !linux && !simnodes
 
 package socket
 
@@ -7,4 +7,4 @@ import (
 	"time"
 )
 
-func setUserTimeout(*net.TCPConn, time.Duration) error { return nil }
+func setUserTimeout(net.Conn, time.Duration) error { return nil }
