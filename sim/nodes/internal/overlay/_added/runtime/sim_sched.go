@@ -1,0 +1,223 @@
+package runtime
+
+// The goroutines of a run pass a baton, and only its holder is in Go's run queues. The holder keeps
+// it until it blocks on a channel, a lock or a timer, yields, or exits. It keeps it through the end
+// of a time slice, a system call and a garbage collection, so those need no patch and can't affect
+// the order.
+//
+// The runtime has one P, and code in this package is preempted only at calls, so this state needs
+// no lock. The race detector does not see this package, so the baton adds no happens-before edge.
+var sim struct {
+	options SimOptions
+	result  SimResult
+
+	on        bool
+	batonHeld bool
+	stopper   guintptr // the goroutine that called SimStop
+	threshold uint64   // a switch point interrupts if its draw is less than this
+
+	steps   int   // switch points and switches since time last advanced
+	stepsAt int64 // the virtual time of those steps
+
+	waiting   int // how many entries of runnable are in use
+	runnable  [1 << 20]guintptr
+	processes [1 << 16]struct {
+		frozen  bool
+		stopped gList // goroutines that were picked while the process was frozen
+	}
+}
+
+const (
+	// simCPUs is what GOMAXPROCS and NumCPU return. It exceeds 1 so that code which sizes its
+	// pools of workers by them is still concurrent.
+	simCPUs = 4
+	// simStepsMax is how many steps without an advance of time are a livelock. They take a few
+	// CPU seconds.
+	simStepsMax = 40_000_000
+)
+
+// simG is the simulation's part of a g.
+type simG struct {
+	number     uint32 // the order of creation; unlike goid, it ignores the runtime's goroutines
+	locks      uint32 // mutexes that the goroutine holds or waits for
+	process    uint16
+	needsBaton bool
+}
+
+// SimOptions is documented as simrt.Options.
+type SimOptions struct {
+	Seed, SwitchOneIn, SleepOneIn uint64
+	SleepMax                      int64
+	Trace                         bool
+}
+
+// SimResult is documented as simrt.Result.
+type SimResult struct{ Schedule, Switches, Goroutines, Foreign uint64 }
+
+// SimRun calls f in a new bubble, and never returns. The calling goroutine becomes the bubble's
+// root, which advances time and runs timers. The function f must call SimStop before it returns.
+func SimRun(o SimOptions, f func()) {
+	sim.options, sim.on, sim.batonHeld = o, true, true
+	if o.SwitchOneIn != 0 {
+		sim.threshold = ^uint64(0) / o.SwitchOneIn
+	}
+	seeds := simRandom(o.Seed)
+	simStreams.schedule, simStreams.program = simRandom(seeds.next()), simRandom(seeds.next())
+	synctestRun(f)
+}
+
+// SimStop freezes every other goroutine and ends the run. The baton is never released again.
+func SimStop() SimResult {
+	sim.stopper.set(getg())
+	for sim.waiting > 0 { // Interrupted goroutines release mutexes that the program may still need.
+		Gosched()
+	}
+	sim.on = false
+	return sim.result
+}
+
+// SimProcess returns the caller's process.
+func SimProcess() uint16 { return getg().sim.process }
+
+// SimEnter moves the caller to a process.
+func SimEnter(process uint16) { getg().sim.process = process }
+
+// SimFreeze stops or continues the goroutines of a process.
+func SimFreeze(process uint16, frozen bool) {
+	p := &sim.processes[process]
+	p.frozen = frozen
+	for !frozen && !p.stopped.empty() {
+		goready(p.stopped.pop(), 0)
+	}
+}
+
+// SimLock is called before a goroutine locks a mutex.
+func SimLock() {
+	simSwitchPoint()
+	SimLocked()
+}
+
+// SimLocked counts a mutex of the caller.
+func SimLocked() { getg().sim.locks++ }
+
+// SimUnlocked is called after a goroutine has unlocked a mutex.
+func SimUnlocked() {
+	if gp := getg(); gp.sim.locks > 0 { // A goroutine may unlock what another has locked.
+		gp.sim.locks--
+	}
+	simSwitchPoint()
+}
+
+// simulated reports whether the caller is part of a run. It is false while the caller works for
+// the collector, because the runtime then takes it out of the bubble.
+//
+//go:nosplit
+func simulated() bool { return sim.on && getg().bubble != nil }
+
+func simFrozen(gp *g) bool {
+	if sim.stopper != 0 {
+		return gp != sim.stopper.ptr()
+	}
+	return sim.processes[gp.sim.process].frozen
+}
+
+// simCreate initializes a new goroutine. One that starts parked is a coroutine, which receives the
+// baton directly from the goroutine that resumes it.
+func simCreate(gp, parent *g, parked bool) {
+	if sim.on && gp.bubble != nil {
+		sim.result.Goroutines++
+		gp.sim = simG{number: uint32(sim.result.Goroutines), process: parent.sim.process, needsBaton: !parked}
+	}
+}
+
+// simRelease takes the baton from gp, and reports whether gp had it.
+func simRelease(gp *g) bool {
+	if !sim.on || gp.bubble == nil {
+		return false
+	}
+	sim.batonHeld, gp.sim.needsBaton = false, true
+	return true
+}
+
+// simEnqueue adds gp to the goroutines that wait for the baton.
+func simEnqueue(gp *g) {
+	if waker := getg().m.curg; waker != nil && waker.bubble == nil {
+		sim.result.Foreign++
+	}
+	if sim.waiting == len(sim.runnable) {
+		fatal("the simulation has over a million runnable goroutines")
+	}
+	sim.runnable[sim.waiting].set(gp)
+	sim.waiting++
+}
+
+// simPick gives a free baton to a goroutine that the seed chooses, and puts it in pp's run queue.
+func simPick(pp *p) {
+	for !sim.batonHeld && sim.waiting > 0 {
+		i := simStreams.schedule.next() >> 32 * uint64(sim.waiting) >> 32
+		gp := sim.runnable[i].ptr()
+		sim.waiting--
+		sim.runnable[i] = sim.runnable[sim.waiting]
+
+		// A frozen goroutine must not keep a mutex only because we interrupted it, or because the
+		// mutex was handed to it: other processes may share that mutex.
+		mustUnlock := gp.sim.locks > 0 && (gp.waitreason == waitReasonZero || gp.waitreason.isMutexWait())
+		if simFrozen(gp) && !mustUnlock && gp != gp.bubble.root {
+			sim.processes[gp.sim.process].stopped.push(gp)
+			gp.waitreason = waitReasonSleep
+			casgstatus(gp, _Grunnable, _Gwaiting) // This may enqueue the root.
+			continue
+		}
+
+		simStep(gp.bubble)
+		sim.result.Switches++
+		sim.result.Schedule = (sim.result.Schedule ^ uint64(gp.sim.number)) * 0x100000001b3 // FNV-1a
+		if sim.options.Trace {
+			print("switch ", sim.result.Switches, " time=", gp.bubble.now, " draws=", hex(simStreams.schedule),
+				",", hex(simStreams.program), " pointers=", simPointers.inside, " process=", gp.sim.process,
+				" goroutine=", gp.sim.number, " ", funcname(findfunc(gp.startpc)), "\n")
+		}
+		sim.batonHeld, gp.sim.needsBaton = true, false
+		runqput(pp, gp, true)
+	}
+}
+
+// simSwitchPoint lets the seed interrupt the caller.
+func simSwitchPoint() {
+	gp := getg()
+	if !simulated() || gp != gp.m.curg || gp.m.locks != 0 {
+		return
+	}
+	simStep(gp.bubble)
+	random, o := &simStreams.schedule, &sim.options
+	switch {
+	case gp.sim.locks == 0 && simFrozen(gp):
+		Gosched()
+	case random.next() >= sim.threshold:
+	case gp.sim.locks == 0 && o.SleepOneIn != 0 && o.SleepMax > 0 && random.next()%o.SleepOneIn == 0:
+		timeSleep(1 + int64(random.next()%uint64(o.SleepMax)))
+	case sim.waiting > 0:
+		Gosched()
+	}
+}
+
+// simStep detects a livelock.
+func simStep(bubble *synctestBubble) {
+	if sim.stepsAt != bubble.now {
+		sim.stepsAt, sim.steps = bubble.now, 0
+	}
+	if sim.steps++; sim.steps == simStepsMax {
+		fatal("livelock: the simulation's goroutines keep running, and virtual time does not advance")
+	}
+}
+
+// simDeadlock is called when the root of a bubble has nothing left to wait for.
+func simDeadlock(bubble *synctestBubble) {
+	switch {
+	case !sim.on:
+	case bubble.done:
+		fatal("the simulation's main goroutine called runtime.Goexit")
+	default:
+		fatal("deadlock: the simulation's goroutines are all blocked or frozen, and no timer is pending")
+	}
+}

@@ -1,0 +1,141 @@
+package overlay
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"go/version"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// Tag is the build tag of a build with the overlay.
+const Tag = "simnodes"
+
+var (
+	// releases lists the releases of Go that the patches fit, oldest first.
+	releases = []string{"go1.26", "go1.27"}
+	// platforms lists where a run works. The patches assume 64-bit pointers, and nodes need Unix.
+	platforms = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64"}
+)
+
+// A Toolchain is a go command and the overlay that patches its standard library.
+type Toolchain struct {
+	Go      string            // the path of the go command
+	Env     []string          // variables to append to os.Environ when running it
+	Version string            // such as "go1.26.8"
+	Replace map[string]string // the field Replace of the JSON file that -overlay takes
+}
+
+// An UnsupportedError reports a release of Go or a platform that the patches don't fit.
+type UnsupportedError struct {
+	Version  string // such as "go1.28.1"
+	Platform string // such as "windows/amd64"
+}
+
+func (e *UnsupportedError) Error() string {
+	if !slices.Contains(platforms, e.Platform) {
+		return fmt.Sprintf("whole nodes can't be simulated on %s: use one of %s, for example in a container",
+			e.Platform, strings.Join(platforms, ", "))
+	}
+	return fmt.Sprintf("the simulation patches the Go runtime, and its patches fit %s, not %s: "+
+		"set GOTOOLCHAIN=%s.0, or port them as sim/nodes/internal/overlay/doc.go describes",
+		strings.Join(releases, " and "), e.Version, releases[len(releases)-1])
+}
+
+// Prepare patches the toolchain that $GO, or else "go", selects in the current directory. It
+// writes only into dir, under names that depend only on the content, and several programs may call
+// it at once. If the patches don't fit the release or the platform, it returns [*UnsupportedError].
+func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
+	env, err := readGoEnv(ctx)
+	if err != nil {
+		return nil, err
+	}
+	goVersion, _, _ := strings.Cut(env.GOVERSION, " ") // Experiments follow a space.
+	release, platform := version.Lang(goVersion), env.GOOS+"/"+env.GOARCH
+	if !slices.Contains(releases, release) || !slices.Contains(platforms, platform) {
+		return nil, &UnsupportedError{Version: env.GOVERSION, Platform: platform}
+	}
+	files, err := patchedFiles(os.DirFS(filepath.Join(env.GOROOT, "src")), release)
+	if err != nil {
+		return nil, fmt.Errorf("patching %s in %s: %w", goVersion, env.GOROOT, err)
+	}
+	if dir, err = filepath.Abs(dir); err != nil {
+		return nil, err
+	}
+
+	// The go command refuses to overlay files in the module cache, where GOTOOLCHAIN puts toolchains.
+	root := env.GOROOT
+	if relative, err := filepath.Rel(env.GOMODCACHE, root); err == nil && filepath.IsLocal(relative) {
+		root = filepath.Join(dir, filepath.Base(env.GOROOT))
+		if err := createOnce(root, func(path string) error { return os.CopyFS(path, os.DirFS(env.GOROOT)) }); err != nil {
+			return nil, fmt.Errorf("copying %s out of the module cache: %w", goVersion, err)
+		}
+	}
+
+	toolchain := &Toolchain{
+		Go:      filepath.Join(root, "bin", "go"),
+		Env:     []string{"GOROOT=" + root, "GOTOOLCHAIN=local"},
+		Version: goVersion,
+		Replace: map[string]string{},
+	}
+	for name, text := range files {
+		// The suffix keeps the go command from taking dir for a package.
+		path := filepath.Join(dir, "patched", fmt.Sprintf("%s.%.8x.txt", filepath.Base(name), sha256.Sum256([]byte(text))))
+		if err := createOnce(path, func(path string) error { return os.WriteFile(path, []byte(text), 0o644) }); err != nil {
+			return nil, err
+		}
+		toolchain.Replace[filepath.Join(root, "src", name)] = path
+	}
+	return toolchain, nil
+}
+
+type goEnv struct{ GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string }
+
+func readGoEnv(ctx context.Context) (env goEnv, err error) {
+	name := os.Getenv("GO")
+	if name == "" {
+		name = "go"
+	}
+	var stderr strings.Builder
+	command := exec.CommandContext(ctx, name, "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE")
+	command.Stderr = &stderr
+	output, err := command.Output()
+	if err == nil {
+		err = json.Unmarshal(output, &env)
+	}
+	if err != nil {
+		return env, fmt.Errorf("running %s env: %w\n%s", name, err, stderr.String())
+	}
+	return env, nil
+}
+
+// createOnce creates the file or directory at path unless it exists. It calls create with a
+// temporary path and renames the result, so that no other program sees it incomplete.
+func createOnce(path string, create func(path string) error) error {
+	if _, err := os.Stat(path); err == nil {
+		return nil
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	temporary, err := os.MkdirTemp(filepath.Dir(path), ".incomplete-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(temporary)
+	created := filepath.Join(temporary, "new")
+	if err := create(created); err != nil {
+		return err
+	}
+	if err := os.Rename(created, path); err != nil {
+		if _, statErr := os.Stat(path); statErr != nil { // Otherwise another program was faster.
+			return err
+		}
+	}
+	return nil
+}
