@@ -29,7 +29,7 @@ export GO
 
 .DEFAULT_GOAL := help
 .PHONY: up down build run image binary
-.PHONY: sim chaos check test test-all test-quick soak fuzz search sim-bugs chaos-canary sim-cover cover
+.PHONY: sim sim-nodes chaos check test test-all test-quick soak fuzz search sim-bugs chaos-canary sim-cover cover
 .PHONY: bench failover bench-etcd bench-clientv3 bench-slow bench-steps bench-compare bench-validate k6
 .PHONY: peers etcd-compat etcd-suite etcd-apps kube kube-storage kube-move kube-bench kube-apiserver kube-runner
 .PHONY: verify fmt lint vuln generate generated cross no-replace api-compat deploy-check pictures tools gotestsum clean help help-all
@@ -64,12 +64,19 @@ binary: ## build only the contents of that image, into bin/image
 # ARGS="--seeds 100 --from 4000"
 sim: build ## run simulated clusters under faults (1 min)
 	@bin/lockstep sim $(ARGS)
+	@echo "make sim-nodes also simulates the servers, the transport and real clients" >&2
+
+# ARGS="--seed 17 --debug". ARGS=--help lists the flags.
+sim-nodes: ## run complete nodes and real clients from a seed (1 min; 3 min the first time)
+	@if [ ! -x bin/sim-nodes/sim-nodes ]; then echo "building the command: up to a minute the first time" >&2; fi
+	@cd sim/nodes && $(GO) build -buildvcs=false -o ../../bin/sim-nodes/sim-nodes .
+	@bin/sim-nodes/sim-nodes $(ARGS)
 
 # ARGS="--nodes 5 --for 10m --faults kill,pause"
 chaos: build ## run real nodes under faults, and check what their clients saw (2 min)
 	@bin/lockstep chaos $(if $(filter-out file,$(origin NODES)),--nodes $(NODES)) $(ARGS)
 
-check: build ## check the last histories of sim and chaos, and examples with known violations
+check: build ## check the last histories of sim, sim-nodes and chaos, and known violations
 	@$(GO) run ./internal/devtools/check
 
 test: build gotestsum ## test every package, and the binary as a cluster (3 min)
@@ -221,7 +228,9 @@ lint: tools vuln ## run gofmt, go vet, staticcheck and govulncheck
 	cd bench/peers && $(GO) vet ./...
 	cd internal/compat/kube/etcdshim && $(GO) vet ./...
 	cd internal/compat/etcd && $(GO) vet . ./suite
+	cd sim/nodes && $(GO) vet ./...
 	$(TOOLS)/staticcheck -tags compat ./...
+	cd sim/nodes && $(TOOLS)/staticcheck ./...
 
 vuln: tools ## look for known vulnerabilities in the dependencies; needs the network
 	@scripts/vuln.sh $(TOOLS)/govulncheck
@@ -279,7 +288,7 @@ clean: ## remove bin/; data and reports stay
 	rm -rf bin
 
 # The targets that a newcomer needs.
-FIRST := up down build sim chaos check test test-all bench verify help-all
+FIRST := up down build sim sim-nodes chaos check test test-all bench verify help-all
 
 help: ## list the most useful targets
 	@awk -F ':[^#]*## ' '/^[a-z][a-z0-9-]*:[^#]*## / && index(" $(FIRST) ", " " $$1 " ") { printf "  %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)

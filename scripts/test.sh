@@ -33,6 +33,9 @@ run() {
 # Most tests wait for timers or processes, so more run at once than there are CPUs.
 plain() { run -p $((cpus + 4)) -parallel 8 "$@"; }
 
+# The simulator of whole nodes is a module of its own.
+in_sim_nodes() { cd sim/nodes && plain "$@" && cd ../.. || exit 1; }
+
 # The race detector needs cgo on Linux, but the binaries that tests build must not have it. With
 # it the tests compute most of the time, and more of them at once would starve each other.
 race() {
@@ -54,12 +57,14 @@ if [ "${1:-}" = events ]; then
 	case $mode in
 	short)
 		plain -short -timeout 5m $first ./...
+		in_sim_nodes -short -timeout 5m ./...
 		race -short -timeout 5m -skip "$unraced_tests" $raced
 		;;
 	all)
 		packages=$($go list -f '.{{slice .ImportPath (len .Module.Path)}}' $first ./...) || exit 1
 		plain -timeout 15m $(echo "$packages" | grep -E "$unraced")
 		plain -timeout 15m -run "$unraced_tests" $with_unraced_tests
+		in_sim_nodes -short -timeout 5m ./...
 		race -timeout 15m -skip "$unraced_tests" $(echo "$packages" | grep -vE "$unraced")
 		;;
 	plain | race) $mode "$@" ;;

@@ -1,6 +1,7 @@
-// Command check is `make check`. It runs `lockstep check` on the histories that `make sim` and
-// `make chaos` recorded last, and on example histories with known verdicts, which test the checker
-// itself. It prints a short verdict, and writes the index of the HTML reports.
+// Command check is `make check`. It runs `lockstep check` on the histories that `make sim`,
+// `make sim-nodes` and `make chaos` recorded last, and on example histories with known verdicts,
+// which test the checker itself. It prints a short verdict, and writes the index of the HTML
+// reports.
 package main
 
 import (
@@ -38,7 +39,7 @@ func main() {
 
 func run(out io.Writer) (passed bool, err error) {
 	var o overview
-	for _, kind := range []string{"sim", "chaos"} {
+	for _, kind := range []string{"sim", "sim-nodes", "chaos"} {
 		r, err := checkRun(kind)
 		if err != nil {
 			return false, err
@@ -97,8 +98,7 @@ func check(args ...string) (histories []history, failure string, err error) {
 	return report.Histories, failure, nil
 }
 
-// checkRun checks the history that `make sim` or `make chaos` recorded last. kind is "sim" or
-// "chaos".
+// checkRun checks the history that a target of make recorded last. kind is the target's name.
 func checkRun(kind string) (ownRun, error) {
 	r := ownRun{Kind: kind}
 	page, junit := filepath.Join(outDir, kind+".html"), filepath.Join(outDir, kind+".xml")

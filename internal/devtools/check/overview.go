@@ -33,10 +33,9 @@ type overview struct {
 	Examples examples
 }
 
-// ownRun is the linearizability verdict on the history that `make sim` or `make chaos` recorded
-// last.
+// ownRun is the linearizability verdict on the history that a target of make recorded last.
 type ownRun struct {
-	Kind    string // "sim" or "chaos"
+	Kind    string // "sim", "sim-nodes" or "chaos"
 	Verdict string // empty if there was no run
 	Failed  bool
 	Counts  string
@@ -92,13 +91,13 @@ func (o *overview) print(out io.Writer) {
 	fmt.Fprintln(out, "Lockstep's own runs")
 	for _, r := range o.Runs {
 		if r.Verdict == "" {
-			fmt.Fprintf(out, "  %-6s no history: `make %s` has not run, or has failed\n", r.Kind, r.Kind)
+			fmt.Fprintf(out, "  %-9s no history: `make %s` has not run, or has failed\n", r.Kind, r.Kind)
 			continue
 		}
-		fmt.Fprintf(out, "  %-6s %s\n", r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))
-		printWhy(out, "         ", r.Why)
+		fmt.Fprintf(out, "  %-9s %s\n", r.Kind, strings.TrimSuffix(r.Verdict+": "+r.Counts, ": "))
+		printWhy(out, "            ", r.Why)
 		if r.Page != "" {
-			fmt.Fprintf(out, "         see %s\n", filepath.Join(outDir, r.Page))
+			fmt.Fprintf(out, "            see %s\n", filepath.Join(outDir, r.Page))
 		}
 	}
 	fmt.Fprintln(out, "\nPlanted examples, which test the checker and are not runs of Lockstep")

@@ -1,0 +1,163 @@
+package main
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/sim/plan"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// fakeRunseed stands in for runseed, which needs minutes to compile. A test adds commands that set
+// hash or failure, or that exit.
+const fakeRunseed = `#!/bin/sh
+hash=h
+while [ $# -gt 0 ]; do
+	case $1 in -seed) seed=$2 ;; -plan) plan=$2 ;; -dir) dir=$2 ;; -without) without=$2 ;; esac
+	shift
+done
+mkdir -p "$dir"
+if [ -n "$plan" ]; then cp "$plan" "$dir/plan.yaml"; else cat >"$dir/plan.yaml"; fi <<END
+{version: 1, seed: $seed, profile: chaos, nodes: 3, safety: 8s, faults: [
+ {at: 1s, for: 4s, do: crash, node: any}, {at: 2s, for: 4s, do: pause, node: any}]}
+END
+BEHAVIOR
+echo "{\"hash\":\"$hash\", \"workloads\":[\"a\",\"b\"], \"virtual_ns\":1000000000, \"failures\":[$failure]}"
+`
+
+// newFake returns a command with these flags in an empty directory, its output, and a program.
+func newFake(t *testing.T, flags, behavior string) (*command, *strings.Builder, program) {
+	t.Chdir(t.TempDir())
+	out := &strings.Builder{}
+	c := &command{out: out, line: progress.NewLine(io.Discard), temp: t.TempDir()}
+	require.NoError(t, c.parse(strings.Fields(flags), io.Discard))
+	p := program{binary: filepath.Join(c.temp, "runseed")}
+	require.NoError(t, os.WriteFile(p.binary, []byte(strings.Replace(fakeRunseed, "BEHAVIOR", behavior, 1)), 0o755))
+	return c, out, p
+}
+
+func TestSloppyFlagsAreRefused(t *testing.T) {
+	for flags, want := range map[string]string{
+		"17": "--seed N", "--seed x": "invalid argument", "--seeds 0": "at least 1", "--for 0s": "above 0",
+		"--seed 1 --from 2": "exclude", "--trace": "need --seed", "--seed 1 --bugs all": "one bug",
+		"--bugs=": "needs names", "--json --race": "needs a file", "--nodes 3": "unknown flag",
+	} {
+		err := new(options).parse(strings.Fields(flags), io.Discard)
+		assert.ErrorContains(t, err, want, flags)
+		assert.Equal(t, exit.Usage, exit.CodeOf(err), flags)
+	}
+	assert.Equal(t, exit.BadData, exit.CodeOf(new(options).parse([]string{"--plan", "go.mod"}, io.Discard)))
+}
+
+func TestPassingSeedsLeaveTheLastRun(t *testing.T) {
+	c, out, p := newFake(t, "--from 5 --seeds 6 --repeat 3", "")
+	require.NoError(t, c.search(t.Context(), p))
+	assert.Contains(t, out.String(), "6, from 5 on; 2 ran twice")
+	saved, err := readPlan(reportsDir + "/last/plan.yaml")
+	require.NoError(t, err)
+	assert.EqualValues(t, 10, saved.Seed)
+}
+
+func TestKeepGoingCountsFailuresByCheck(t *testing.T) {
+	c, out, p := newFake(t, "--from 1 --seeds 6 --repeat 1 --keep-going", `case $seed in
+		2 | 5) failure='"leak: one", "leak: two"' ;;
+		3) echo "panic: oh" >&2; exit 2 ;;
+		4) hash=$GOGC ;;
+		esac`)
+	require.Equal(t, errFailed, c.search(t.Context(), p))
+	for _, want := range []string{"leak, in 2 seeds: 2 5", "panic, in 1 seed: 3", "not repeatable, in 1 seed: 4",
+		`make sim-nodes ARGS="--seed 2"`, "FAILED: 4 of 6 seeds"} {
+		assert.Contains(t, out.String(), want)
+	}
+}
+
+func TestACrashIsShrunk(t *testing.T) {
+	c, out, p := newFake(t, "--from 1 --seeds 3", `case $seed,$without in 1,* | *,*b*) ;; *)
+		if grep -q pause "$dir/plan.yaml"; then echo "panic: oh" >&2; exit 2; fi
+		esac`)
+	require.Equal(t, errFailed, c.search(t.Context(), p))
+	assert.Contains(t, out.String(), "to 1 fault in 1s, without 1 workload")
+	assert.Regexp(t, `--plan \S+/shrunk/plan.yaml --without a"`, c.summary.Shrunk)
+	assert.FileExists(t, reportsDir+"/last/"+stderrFile)
+}
+
+func TestShrinkKeepsWhatTheFailureNeeds(t *testing.T) {
+	p := faults.Draw(faults.Shape{Seed: 1, Nodes: 3, For: 120 * durationMin, Kinds: faults.Streams(), Clients: 4})
+	require.Greater(t, len(p.Faults), 4)
+	needed, last := []plan.Kind{p.Faults[1].Do, p.Faults[4].Do}, job{}
+	shrink(job{plan: p}, func() []string { return []string{"a", "b", "c"} }, func(j job) bool {
+		for _, kind := range needed {
+			if !slices.ContainsFunc(j.plan.Faults, func(f faults.Fault) bool { return f.Do == kind }) {
+				return false
+			}
+		}
+		if slices.Contains(j.without, "b") || j.plan.Safety < 10*durationMin {
+			return false
+		}
+		last = j
+		return true
+	})
+	assert.Len(t, last.plan.Faults, 2)
+	assert.Equal(t, 15*durationMin, last.plan.Safety)
+	assert.ElementsMatch(t, []string{"a", "c"}, last.without)
+}
+
+func TestAFailureWithoutTheBugDoesNotCount(t *testing.T) {
+	c, _, healthy := newFake(t, "--from 1 --seeds 9", `case $seed$BUG in 2* | 4on) failure='"leak: x"' ;; esac`)
+	planted := program{binary: healthy.binary, env: []string{"BUG=on"}, bug: "bug"}
+	b, err := c.findBug(t.Context(), planted, healthy)
+	require.NoError(t, err)
+	assert.Equal(t, bugSearch{Name: "bug", Check: "leak", Seed: 4, Seeds: 4, CPU: b.CPU, Unrelated: []uint64{2}}, b)
+}
+
+func TestAnInterruptedRunIsNoFailure(t *testing.T) {
+	c, _, p := newFake(t, "--from 1", "exec sleep 600")
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
+	defer cancel()
+	require.ErrorIs(t, c.search(ctx, p), context.DeadlineExceeded)
+	assert.Zero(t, c.summary.Failed)
+}
+
+func TestOldReportsAreRemoved(t *testing.T) {
+	c, _, _ := newFake(t, "", "")
+	replayed := reportsDir + "/2020-01-01T00-00-00"
+	require.NoError(t, os.MkdirAll(replayed, 0o755))
+	c.planFile = "/clone/" + replayed + "/plan.yaml"
+	for day := range reportsMax + 5 {
+		require.NoError(t, os.Mkdir(time.Date(2021, 1, 1+day, 0, 0, 0, 0, time.UTC).
+			Format(reportsDir+"/2006-01-02T15-04-05"), 0o755))
+	}
+	_, err := c.newReportDir()
+	require.NoError(t, err)
+	left, _ := filepath.Glob(reportsDir + "/2*")
+	assert.Len(t, left, reportsMax+1)
+	assert.DirExists(t, replayed)
+}
+
+func TestCrashesAreClassified(t *testing.T) {
+	for stderr, want := range map[string]string{
+		"log\npanic: oh\n\ngoroutine 1":                   "panic: oh",
+		"fatal error: concurrent map writes":              "panic: fatal error: concurrent map writes",
+		"fatal error: all goroutines asleep - deadlock!":  "deadlock: all goroutines asleep - deadlock!",
+		"fatal error: livelock":                           "run without end: livelock",
+		"======\nWARNING: DATA RACE\nWrite at 0x1 by g 7": "data race: the race detector reported one",
+		"first\nlast\n":                                   "crash: EOF: last",
+	} {
+		assert.Equal(t, want, classifyCrash(stderr, io.EOF))
+	}
+}
+
+func TestProfilesAreSummedByPackage(t *testing.T) {
+	assert.Equal(t, map[string]coverage{"cluster/host": {5, 2}}, parseProfile("mode: set\n"+
+		modulePrefix+"cluster/host/a.go:1.2,3.4 2 7\n"+modulePrefix+"cluster/host/b.go:1.2,3.4 3 0\n"))
+}

@@ -1,0 +1,166 @@
+// Command nodes is `make sim-nodes`. It runs complete nodes, with their real servers and clients,
+// in virtual time under a seeded scheduler.
+//
+// It builds internal/runseed with the patches of internal/overlay, and starts one process for each
+// seed. options.go has the flags, build.go compiles, process.go runs one seed, and search.go runs
+// many. report.go saves and explains a run, and shrink.go reduces a failure. planted.go, cover.go
+// and debug.go implement --bugs, --cover and --debug.
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"syscall"
+
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/overlay"
+	"github.com/spf13/pflag"
+)
+
+// Paths, relative to the root of the repository, which is the working directory.
+const (
+	moduleDir  = "sim/nodes"
+	binDir     = "bin/sim-nodes"
+	reportsDir = "reports/sim-nodes"
+)
+
+var (
+	// errFailed makes the command exit with code 1 after a verdict that has explained why.
+	errFailed      = errors.New("failed")
+	errInterrupted = exit.New(exit.Undecided, "", "interrupted")
+)
+
+// command is one invocation.
+type command struct {
+	options
+	out       io.Writer
+	line      *progress.Line
+	temp      string // a directory that is removed on exit
+	toolchain *overlay.Toolchain
+	summary   summary
+}
+
+func main() {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	err := run(ctx, os.Args[1:])
+	stop()
+	if errors.Is(err, pflag.ErrHelp) {
+		return
+	}
+	if err != nil && err != errFailed {
+		fmt.Fprintln(os.Stderr, "sim-nodes:", err)
+	}
+	os.Exit(int(exit.CodeOf(err)))
+}
+
+func run(ctx context.Context, args []string) error {
+	c := &command{out: os.Stdout, line: progress.NewLine(os.Stderr)}
+	defer c.line.Clear()
+	if err := c.parse(args, os.Stdout); err != nil {
+		return err
+	}
+	summaryFile := os.Stdout
+	var err error
+	if c.json == "-" {
+		c.out = os.Stderr
+	} else if c.json != "" {
+		if summaryFile, err = os.Create(c.json); err != nil {
+			return exit.Wrap(exit.Usage, "pass --json a file that can be written, or -", err)
+		}
+		defer summaryFile.Close()
+	}
+	if err := enterRoot(); err != nil {
+		return err
+	}
+	if err := c.resolveBugs(); err != nil {
+		return err
+	}
+	if c.temp, err = os.MkdirTemp("", "sim-nodes-"); err != nil {
+		return err
+	}
+	defer os.RemoveAll(c.temp)
+
+	err = c.buildAndRun(ctx)
+	if ctx.Err() != nil && err != errFailed && !c.debug {
+		err, c.summary.Interrupted = errInterrupted, true
+	}
+	if c.json != "" {
+		c.summary.Passed = err == nil
+		encoder := json.NewEncoder(summaryFile)
+		encoder.SetIndent("", "  ")
+		if writeErr := encoder.Encode(&c.summary); writeErr != nil {
+			return writeErr
+		}
+	}
+	return err
+}
+
+func (c *command) buildAndRun(ctx context.Context) error {
+	if err := c.prepareToolchain(ctx); err != nil {
+		return err
+	}
+	c.summary.Commit, c.summary.Go, c.summary.Race = commit(ctx), c.toolchain.Version, c.race
+	if len(c.bugs) > 0 && !c.single {
+		return c.findPlantedBugs(ctx)
+	}
+	var p program
+	var err error
+	if len(c.bugs) > 0 {
+		var planted []program
+		if _, planted, err = c.buildPlanted(ctx); err == nil {
+			p = planted[0]
+		}
+	} else {
+		p, err = c.build(ctx, program{}, c.variant())
+	}
+	if err != nil {
+		return err
+	}
+	if c.debug {
+		return c.debugSeed(ctx, p)
+	}
+	return c.search(ctx, p)
+}
+
+// printf prints a part of the result, and first removes the progress line.
+func (c *command) printf(format string, args ...any) {
+	c.line.Clear()
+	fmt.Fprintf(c.out, format, args...)
+}
+
+// enterRoot changes the working directory to the root of the repository that contains it.
+func enterRoot() error {
+	dir, err := os.Getwd()
+	if err != nil {
+		return err
+	}
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, moduleDir, "go.mod")); err == nil {
+			return os.Chdir(dir)
+		}
+	}
+	return exit.New(exit.Usage, "run `make sim-nodes` in a clone of Lockstep", "this command needs the sources")
+}
+
+// commit names the state of the sources, since a seed gives a different run after any change.
+func commit(ctx context.Context) string {
+	hash, err := exec.CommandContext(ctx, "git", "rev-parse", "--short=12", "HEAD").Output()
+	if err != nil {
+		return "unknown"
+	}
+	name := strings.TrimSpace(string(hash))
+	changes, _ := exec.CommandContext(ctx, "git", "--no-optional-locks", "status", "--porcelain").Output()
+	if len(changes) > 0 {
+		name += " with uncommitted changes"
+	}
+	return name
+}

@@ -1,0 +1,181 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+	"github.com/lockstepdb/lockstep/sim/bugs"
+)
+
+const bugsDir = "sim/bugs/bank/nodes"
+
+// bugSearch is the result of the search for one planted bug.
+type bugSearch struct {
+	Name  string        `json:"name"`
+	Check string        `json:"check,omitempty"` // that found the bug; empty if it was missed
+	Seed  uint64        `json:"seed,omitempty"`
+	Seeds int           `json:"seeds"`
+	CPU   time.Duration `json:"cpu_ns"`
+	// Unrelated lists the seeds that also fail without the bug.
+	Unrelated []uint64 `json:"unrelated,omitempty"`
+}
+
+// bugNames returns the names of the bugs in bugsDir. A file's name is like 07-name.diff.
+func bugNames() (names []string) {
+	files, _ := filepath.Glob(bugsDir + "/*.diff")
+	for _, file := range files {
+		_, name, _ := strings.Cut(strings.TrimSuffix(filepath.Base(file), ".diff"), "-")
+		names = append(names, name)
+	}
+	return names
+}
+
+// resolveBugs validates the names in --bugs, and expands "all".
+func (o *options) resolveBugs() error {
+	known := bugNames()
+	if slices.Equal(o.bugs, []string{"all"}) && len(known) > 0 {
+		o.bugs = known
+	}
+	for _, name := range o.bugs {
+		if !slices.Contains(known, name) {
+			return exit.New(exit.Usage, "the files in "+bugsDir+" are named after them",
+				"no planted bug is called %q", name)
+		}
+	}
+	return nil
+}
+
+// buildPlanted returns a program for each bug of --bugs, and one in which no bug is active. The
+// build contains all bugs of bugsDir, so that a replay with one of them uses the same binary.
+func (c *command) buildPlanted(ctx context.Context) (healthy program, planted []program, err error) {
+	all, err := bugs.Find(bugNames())
+	if err != nil {
+		return healthy, nil, err
+	}
+	dir, err := os.MkdirTemp(c.temp, "bugs")
+	if err != nil {
+		return healthy, nil, err
+	}
+	c.line.Show("plant", "planting the bugs (a minute, the first time)")
+	mutants, err := bugs.BuildMutants(ctx, all, dir)
+	if err != nil {
+		return healthy, nil, exit.Wrap(exit.Internal, "", err)
+	}
+
+	// Package bugs builds lockstep, which is of no use here, and leaves the overlay next to it.
+	built := map[string]program{}
+	rebuild := func(v bugs.Victim, name string) (program, error) {
+		p, ok := built[v.Binary]
+		if !ok {
+			var sources overlayFile
+			text, err := os.ReadFile(filepath.Join(filepath.Dir(v.Binary), "overlay.json"))
+			if err != nil {
+				return p, err
+			}
+			if err := json.Unmarshal(text, &sources); err != nil {
+				return p, err
+			}
+			if p, err = c.build(ctx, program{sources: sources.Replace}, c.variant()); err != nil {
+				return p, err
+			}
+			built[v.Binary] = p
+		}
+		p.env, p.bug = v.Env, name
+		return p, nil
+	}
+	if healthy, err = rebuild(mutants.Healthy(), ""); err != nil {
+		return healthy, nil, err
+	}
+	for _, name := range c.bugs {
+		v, err := mutants.Wake(ctx, &all[slices.IndexFunc(all, func(b bugs.Bug) bool { return b.Name == name })])
+		if err != nil {
+			return healthy, nil, exit.Wrap(exit.Internal, "", err)
+		}
+		p, err := rebuild(v, name)
+		if err != nil {
+			return healthy, nil, err
+		}
+		planted = append(planted, p)
+	}
+	return healthy, planted, nil
+}
+
+// findPlantedBugs searches for each bug of --bugs, and prints a table.
+func (c *command) findPlantedBugs(ctx context.Context) error {
+	healthy, planted, err := c.buildPlanted(ctx)
+	if err != nil {
+		return err
+	}
+	s, width := &c.summary, len(slices.MaxFunc(c.bugs, func(a, b string) int { return len(a) - len(b) }))
+	s.From = c.first.seed
+	c.printf("seeds from %d on; commit %s, %s\n\n", s.From, s.Commit, s.Go)
+	c.printf("%-*s  %-20s %6s %7s  %s\n", width, "bug", "found by", "seeds", "CPU s", "seed")
+	var missed []string
+	for _, p := range planted {
+		b, err := c.findBug(ctx, p, healthy)
+		if err != nil {
+			return err
+		}
+		s.Bugs, s.Seeds, s.CPU = append(s.Bugs, b), s.Seeds+b.Seeds, s.CPU+b.CPU
+		check, seed := b.Check, fmt.Sprint(b.Seed)
+		if check == "" {
+			check, seed, missed = "MISSED", "-", append(missed, b.Name)
+		}
+		if len(b.Unrelated) > 0 {
+			seed += fmt.Sprintf(" (also failing without the bug: %s)", human.Count(len(b.Unrelated), "seed"))
+		}
+		c.printf("%-*s  %-20s %6d %7.1f  %s\n", width, b.Name, check, b.Seeds, b.CPU.Seconds(), seed)
+	}
+	c.printf("\nreplay one with make sim-nodes ARGS=\"--bugs BUG --seed SEED\"\n")
+	if len(missed) > 0 {
+		c.printf("FAILED: %d of %s missed: %s\n", len(missed), human.Count(len(planted), "planted bug"),
+			strings.Join(missed, ", "))
+		return errFailed
+	}
+	c.printf("passed: %s found in %.0f s of CPU time\n", human.Count(len(planted), "planted bug"), s.CPU.Seconds())
+	return nil
+}
+
+// findBug runs seeds until one fails a check that it passes without the bug.
+func (c *command) findBug(ctx context.Context, planted, healthy program) (bugSearch, error) {
+	b, first := bugSearch{Name: planted.bug}, c.first
+	first.program = planted
+	status := func() string {
+		return fmt.Sprintf("%s bug %d of %d, %s: %s", progress.Bar(b.CPU.Seconds(), c.duration.Seconds()),
+			len(c.summary.Bugs)+1, len(c.bugs), b.Name, human.Count(b.Seeds, "seed"))
+	}
+	for r, err := range c.runAll(ctx, c.jobs(first, 0, math.MaxInt64), status) {
+		if err != nil {
+			return b, err
+		}
+		b.Seeds, b.CPU = b.Seeds+1, b.CPU+r.cpu
+		if len(r.Failures) > 0 {
+			r.program = healthy
+			control, err := c.runJob(ctx, r.job)
+			if err != nil {
+				return b, err
+			}
+			for _, check := range r.checks() {
+				if !slices.Contains(control.checks(), check) {
+					b.Check, b.Seed = check, r.seed
+					return b, nil
+				}
+			}
+			b.Unrelated = append(b.Unrelated, r.seed)
+		}
+		if b.CPU >= c.duration {
+			break
+		}
+	}
+	return b, ctx.Err()
+}

@@ -1,0 +1,203 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
+)
+
+const (
+	// runCPUMax is far more than a run needs, for each minute of its plan. The limit is on CPU
+	// time, so that a busy machine causes no failure.
+	runCPUMax = 40 * time.Second
+	// raceSlowdown multiplies that limit under the race detector.
+	raceSlowdown = 10
+	// stuckFactor times the limit on CPU time is the limit on real time, which only a process
+	// reaches that waits outside the simulation.
+	stuckFactor = 30
+)
+
+// The checks that this command makes itself.
+const (
+	endlessCheck = "run without end"
+	repeatCheck  = "not repeatable"
+)
+
+var (
+	// firstEnv is for speed: only one goroutine runs at a time, and a run's heap is small.
+	firstEnv = []string{"GOGC=400", "GOMEMLIMIT=1GiB", "GOMAXPROCS=1"}
+	// secondEnv gives the runtime other work in the second run of a seed.
+	secondEnv = []string{"GOGC=25", "GOMAXPROCS=4"}
+)
+
+// job describes one run.
+type job struct {
+	program
+	seed, schedule uint64
+	plan           *faults.Plan // nil for the plan that the seed draws
+	without        []string
+	twice          bool
+	reportDir      string        // receives the run's files and report, unless it is empty
+	quitAfter      time.Duration // replaces the limit on real time, unless it is 0
+}
+
+// args returns the flags that select the run. runseed and this command differ only in the dashes.
+func (j *job) args(dashes, planFile string) []string {
+	args := []string{dashes + "seed", strconv.FormatUint(j.seed, 10)}
+	if j.plan != nil {
+		args = []string{dashes + "plan", planFile}
+	}
+	if j.schedule != 0 {
+		args = append(args, dashes+"schedule", strconv.FormatUint(j.schedule, 10))
+	}
+	if len(j.without) > 0 {
+		args = append(args, dashes+"without", strings.Join(j.without, ","))
+	}
+	return args
+}
+
+// result is what a job found. If the process crashed, Outcome has only one failure.
+type result struct {
+	job
+	outcome.Outcome
+	stderr         []byte // of a process that crashed
+	cpu, secondCPU time.Duration
+	elapsed        time.Duration
+}
+
+// checks returns the names of the checks that failed, each once.
+func (r *result) checks() (names []string) {
+	for _, f := range r.Failures {
+		if name, _, _ := strings.Cut(f, ":"); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// runJob runs j once or twice. An error means that there is no result, not that a check failed.
+func (c *command) runJob(ctx context.Context, j job) (result, error) {
+	r, err := c.runProcess(ctx, j, firstEnv)
+	if err != nil || !j.twice || len(r.Failures) > 0 {
+		r.twice = false
+		return r, err
+	}
+	j.reportDir = ""
+	second, err := c.runProcess(ctx, j, secondEnv)
+	r.secondCPU, r.stderr = second.cpu, second.stderr
+	if second.Hash != r.Hash {
+		r.Failures = []string{fmt.Sprintf("%s: the first run has the hash %s, and the second %s", repeatCheck,
+			r.Hash, cmp.Or(second.Hash, "crashed ("+strings.Join(second.Failures, "; ")+")"))}
+	}
+	return r, err
+}
+
+// runProcess runs j in one process, with env added to the environment.
+func (c *command) runProcess(ctx context.Context, j job, env []string) (result, error) {
+	r := result{job: j}
+	temp, err := os.MkdirTemp(c.temp, "run")
+	if err != nil {
+		return r, err
+	}
+	defer os.RemoveAll(temp)
+	planFile, cpuMax := filepath.Join(temp, outcome.PlanFile), runCPUMax
+	if j.plan != nil {
+		text, err := faults.Encode(j.plan)
+		if err != nil {
+			return r, err
+		}
+		if err := os.WriteFile(planFile, text, 0o644); err != nil {
+			return r, err
+		}
+		cpuMax *= 1 + time.Duration(j.plan.Safety)/time.Minute
+	}
+	if c.race || c.trace || c.debug {
+		cpuMax *= raceSlowdown
+	}
+	args := append(j.args("-", planFile), "-dir", cmp.Or(j.reportDir, filepath.Join(temp, "files")))
+	if j.reportDir != "" {
+		args = append(args, "-report")
+	}
+	var stdout, stderr bytes.Buffer
+	var errs io.Writer = &stderr
+	env = slices.Concat(os.Environ(), env)
+	if c.trace {
+		args, errs = append(args, "-trace"), io.MultiWriter(&stderr, os.Stderr)
+		env = append(env, os.Environ()...) // the user chooses GOGC for traces that are compared
+	}
+
+	// The shell sets the limit, since os/exec can't. The process has a group of its own, so that
+	// Ctrl-C reaches only this command, and does not look like a crash.
+	limit := fmt.Sprintf(`ulimit -t %d; exec "$0" "$@"`, cpuMax/time.Second)
+	cmd := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", limit, j.binary}, args...)...)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Stdout, cmd.Stderr = &stdout, errs
+	cmd.Env = slices.Concat(env, j.env, []string{"TMPDIR=" + temp, "GORACE=halt_on_error=1 atexit_sleep_ms=0"})
+	began := time.Now()
+	if err := cmd.Start(); err != nil {
+		return r, err
+	}
+	quit := time.AfterFunc(cmp.Or(j.quitAfter, stuckFactor*cpuMax), func() { cmd.Process.Signal(syscall.SIGQUIT) })
+	err = cmd.Wait()
+	stuck := !quit.Stop()
+	r.cpu, r.elapsed = cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime(), time.Since(began)
+
+	switch code := cmd.ProcessState.ExitCode(); {
+	case ctx.Err() != nil:
+		return r, ctx.Err()
+	case err == nil:
+		text := bytes.TrimSpace(stdout.Bytes())
+		if json.Unmarshal(text[bytes.LastIndexByte(text, '\n')+1:], &r.Outcome) == nil && r.Hash != "" {
+			return r, nil
+		}
+		r.Failures = []string{"crash: the process exited without a result"}
+	case code == int(exit.Usage):
+		return r, exit.New(exit.Usage, "", "%s", exit.OneLine(stderr.String()))
+	case stuck || code < 0 && r.cpu > cpuMax*9/10: // the kernel counts CPU time less precisely
+		r.Failures = []string{fmt.Sprintf("%s: stopped after %.0f s of CPU time", endlessCheck, r.cpu.Seconds())}
+	default:
+		r.Failures = []string{classifyCrash(stderr.String(), err)}
+	}
+	r.stderr = stderr.Bytes()
+	return r, nil
+}
+
+// crashLine matches the line with which the runtime begins the report of a crash.
+var crashLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |WARNING: DATA RACE).*`)
+
+// classifyCrash returns a failure, in the form of Outcome.Failures, for a process that exited with
+// an error.
+func classifyCrash(stderr string, exitErr error) string {
+	line := crashLine.FindString(stderr)
+	text, fatal := strings.CutPrefix(line, "fatal error: ")
+	switch {
+	case line == "":
+		lines := strings.Split(strings.TrimSpace(stderr), "\n")
+		return strings.TrimSuffix(fmt.Sprintf("crash: %v: %s", exitErr, lines[len(lines)-1]), ": ")
+	case strings.HasPrefix(line, "WARNING"):
+		return "data race: the race detector reported one"
+	case fatal && strings.Contains(text, "livelock"):
+		return endlessCheck + ": " + text
+	case fatal && strings.Contains(text, "deadlock"), strings.HasPrefix(line, "panic: deadlock"):
+		return "deadlock: " + strings.TrimPrefix(text, "panic: deadlock: ")
+	case fatal:
+		return "panic: " + line
+	}
+	return line
+}

@@ -1,0 +1,162 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
+)
+
+const (
+	stderrFile = "stderr.txt"
+	// reportsMax is how many runs stay in reportsDir.
+	reportsMax = 20
+
+	// These limit what the terminal shows of a failure. The report has all of it.
+	failuresMax   = 3
+	logLinesMax   = 6
+	stackLinesMax = 14
+	columnsMax    = 160
+)
+
+// newReportDir creates the directory for this invocation's run, and removes the oldest ones. It
+// spares the one with the plan that is being replayed.
+func (c *command) newReportDir() (string, error) {
+	dir, err := rundir.New(reportsDir, reportsDir, os.Stderr)
+	all, _ := filepath.Glob(reportsDir + "/[0-9]*T*") // sorted, and so the oldest first
+	for _, old := range all[:max(0, len(all)-reportsMax)] {
+		if old != dir && !strings.Contains(c.planFile, old+"/") {
+			os.RemoveAll(old)
+		}
+	}
+	c.summary.Report = dir
+	return dir, err
+}
+
+// saveReport makes sure that r has a directory with a report. A search keeps no files, so the seed
+// runs again, which also verifies that it repeats.
+func (c *command) saveReport(ctx context.Context, r *result) (err error) {
+	if r.reportDir == "" {
+		if r.reportDir, err = c.newReportDir(); err != nil {
+			return err
+		}
+		if err := c.runForReport(ctx, r); err != nil {
+			return err
+		}
+	}
+	if len(r.stderr) == 0 {
+		return nil
+	}
+	if err := os.MkdirAll(r.reportDir, 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(r.reportDir, stderrFile), r.stderr, 0o644)
+}
+
+// runForReport runs r's job again, into r.reportDir. It does so even after Ctrl-C, since it takes
+// only as long as one seed.
+func (c *command) runForReport(ctx context.Context, r *result) error {
+	j := r.job
+	j.twice = false
+	killed := slices.Contains(r.checks(), endlessCheck) && !crashLine.Match(r.stderr)
+	if killed {
+		j.quitAfter = r.elapsed / 3 // unlike the limit on CPU time, this leaves the stacks
+	} else {
+		ctx = context.WithoutCancel(ctx)
+	}
+	again, err := c.runOne(ctx, j, fmt.Sprintf("writing the report of seed %d", j.seed))
+	switch {
+	case killed:
+		r.stderr = again.stderr
+		return nil
+	case err == nil && (again.Hash != r.Hash || r.Hash == "" && !slices.Equal(again.checks(), r.checks())):
+		r.Failures = append(r.Failures, repeatCheck+": the run for the report differs from the first")
+		c.summary.Failed = max(1, c.summary.Failed)
+	}
+	return err
+}
+
+// explainFailure prints what failed and how to replay it, shrinks it, and returns errFailed.
+func (c *command) explainFailure(ctx context.Context, r *result) error {
+	s := &c.summary
+	s.Replay = c.replayCommand(r.job, filepath.Join(r.reportDir, outcome.PlanFile))
+	c.printf("\nseed %d failed\n", r.seed)
+	c.printRun(r, s.Replay)
+	switch checks := r.checks(); {
+	case slices.Contains(checks, repeatCheck):
+		j := r.job
+		j.twice = false
+		trace := strings.TrimSuffix(c.replayCommand(j, c.planFile), `"`) + ` --trace"`
+		c.printf("Something outside the seed affects the run. Find the first switch that differs:\n"+
+			"  %s 2>first.out\n  %s %s 2>second.out\n  diff first.out second.out | head\n",
+			trace, strings.Join(secondEnv, " "), trace)
+	case !c.keepGoing && !c.trace && r.plan == nil && ctx.Err() == nil:
+		if err := c.shrinkAndPrint(ctx, r); err != nil {
+			c.printf("the failure was not shrunk: %v\n", err)
+		}
+	}
+	c.printf("\nFAILED: %d of %s; seed %d: %s; see %s/last\n",
+		s.Failed, human.Count(s.Seeds, "seed"), r.seed, strings.Join(r.checks(), ", "), reportsDir)
+	return errFailed
+}
+
+// printRun prints the failures of a saved run, the end of its log, and where its files are.
+func (c *command) printRun(r *result, replay string) {
+	for _, f := range r.Failures[:min(len(r.Failures), failuresMax)] {
+		c.printf("  %s\n", strings.Join(human.Wrap(human.Clean(f), 96, 4), "\n    "))
+	}
+	if more := len(r.Failures) - failuresMax; more > 0 {
+		c.printf("  and %d more\n", more)
+	}
+	c.printf("replay     %s\n", replay)
+	for _, file := range []struct {
+		label, name string
+		excerpt     func(string) []string
+	}{
+		{"stderr", stderrFile, firstStack},
+		{"log", outcome.LogFile, lastRelevantLines},
+		{"report", outcome.ReportFile, func(string) []string { return nil }},
+	} {
+		path := filepath.Join(r.reportDir, file.name)
+		if text, err := os.ReadFile(path); err == nil {
+			c.printf("%-10s %s\n", file.label, path)
+			for _, line := range file.excerpt(string(text)) {
+				c.printf("  %s\n", firstLine(strings.ReplaceAll(line, "\t", "    ")))
+			}
+		}
+	}
+}
+
+// firstStack returns the beginning of the runtime's report of a crash.
+func firstStack(stderr string) []string {
+	if at := crashLine.FindStringIndex(stderr); at != nil {
+		stderr = stderr[at[0]:]
+	}
+	lines := strings.FieldsFunc(stderr, func(r rune) bool { return r == '\n' })
+	return lines[:min(len(lines), stackLinesMax)]
+}
+
+// routineLine matches the lines of the merged log that are neither warnings nor faults.
+var routineLine = regexp.MustCompile(`\b(INFO|DEBUG)\b|^$`)
+
+func lastRelevantLines(log string) []string {
+	lines := slices.DeleteFunc(strings.Split(log, "\n"), routineLine.MatchString)
+	return lines[max(0, len(lines)-logLinesMax):]
+}
+
+// firstLine returns as much of text as fits on one line.
+func firstLine(text string) string {
+	text, _, _ = strings.Cut(text, "\n")
+	runes := []rune(human.Clean(text))
+	if len(runes) > columnsMax {
+		return string(runes[:columnsMax-1]) + "…"
+	}
+	return string(runes)
+}

@@ -1,0 +1,182 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/internal/lib/human"
+	"github.com/lockstepdb/lockstep/internal/lib/progress"
+)
+
+// listedSeedsMax is how many seeds the verdict lists for each check. --json has all of them.
+const listedSeedsMax = 10
+
+// summary is the verdict, and the format of --json. Its totals leave out the second runs of
+// repeated seeds, except for RepeatCPU.
+type summary struct {
+	Passed      bool          `json:"passed"`
+	Interrupted bool          `json:"interrupted,omitempty"`
+	Commit      string        `json:"commit"`
+	Go          string        `json:"go"`
+	Race        bool          `json:"race"`
+	From        uint64        `json:"from"`
+	Seeds       int           `json:"seeds"`
+	Failed      int           `json:"failed"`
+	Repeated    int           `json:"repeated"`
+	Unchecked   int           `json:"unchecked"` // seeds in which a check had too little evidence
+	Virtual     time.Duration `json:"virtual_ns"`
+	Operations  int           `json:"operations"`
+	Faults      int           `json:"faults"`
+	CPU         time.Duration `json:"cpu_ns"`
+	RepeatCPU   time.Duration `json:"repeat_cpu_ns"`
+	// Failures has the failed seeds by the name of the check.
+	Failures map[string][]failure `json:"failures,omitempty"`
+	Report   string               `json:"report,omitempty"` // a directory
+	Replay   string               `json:"replay,omitempty"` // a command
+	Shrunk   string               `json:"shrunk,omitempty"` // the command for the shrunk plan
+	Coverage map[string]coverage  `json:"coverage,omitempty"`
+	Bugs     []bugSearch          `json:"bugs,omitempty"`
+}
+
+type failure struct {
+	Seed    uint64 `json:"seed"`
+	Message string `json:"message"`
+}
+
+func (s *summary) add(r *result) {
+	s.Seeds++
+	s.Failed += min(1, len(r.Failures))
+	s.Unchecked += min(1, len(r.Unchecked))
+	if r.twice {
+		s.Repeated++
+	}
+	s.Virtual, s.Operations, s.Faults = s.Virtual+r.Virtual, s.Operations+r.Operations, s.Faults+r.Faults
+	s.CPU, s.RepeatCPU = s.CPU+r.cpu, s.RepeatCPU+r.secondCPU
+	for _, f := range r.Failures {
+		check, message, _ := strings.Cut(f, ":")
+		if s.Failures == nil {
+			s.Failures = map[string][]failure{}
+		}
+		if seen := s.Failures[check]; len(seen) == 0 || seen[len(seen)-1].Seed != r.seed {
+			s.Failures[check] = append(seen, failure{r.seed, strings.TrimSpace(message)})
+		}
+	}
+}
+
+// jobs yields j with consecutive seeds until --seeds or the time is used up. Every repeat-th job
+// runs twice.
+func (o *options) jobs(j job, repeat uint64, duration time.Duration) iter.Seq[job] {
+	return func(yield func(job) bool) {
+		began := time.Now()
+		for n := uint64(1); ; n, j.seed = n+1, j.seed+1 {
+			j.twice = repeat > 0 && n%repeat == 0
+			if !yield(j) || n == o.seeds || time.Since(began) >= duration {
+				return
+			}
+		}
+	}
+}
+
+// search runs the seeds, prints the verdict, and saves the first failed run or else the last run.
+func (c *command) search(ctx context.Context, p program) (err error) {
+	s, first := &c.summary, c.first
+	first.program, s.From = p, first.seed
+	if c.cover {
+		first.env = []string{"GOCOVERDIR=" + c.temp}
+	}
+	if c.single {
+		if first.reportDir, err = c.newReportDir(); err != nil {
+			return err
+		}
+	}
+	began := time.Now()
+	status := func() string {
+		share := float64(time.Since(began)) / float64(c.duration)
+		if c.seeds > 0 {
+			share = max(share, float64(s.Seeds)/float64(c.seeds))
+		}
+		return fmt.Sprintf("%s %s from %d on, %d failed, %v", progress.Bar(share, 1), human.Count(s.Seeds, "seed"),
+			s.From, s.Failed, time.Since(began).Round(time.Second))
+	}
+	c.line.Delay(0, 5*time.Second)
+	var kept result
+	for r, err := range c.runAll(ctx, c.jobs(first, c.repeat, c.duration), status) {
+		if ctx.Err() != nil {
+			break
+		} else if err != nil {
+			return err
+		}
+		if s.Failed == 0 {
+			kept = r
+		}
+		if s.add(&r); s.Failed > 0 && !c.keepGoing {
+			break
+		} else if len(r.Failures) > 0 {
+			c.printf("seed %d: %s\n", r.seed, firstLine(r.Failures[0]))
+		}
+	}
+	if s.Seeds == 0 {
+		return ctx.Err()
+	}
+	c.printTotals(&kept, time.Since(began))
+
+	if err := c.saveReport(ctx, &kept); err != nil {
+		return err
+	}
+	if c.cover {
+		if err := c.printCoverage(context.WithoutCancel(ctx)); err != nil {
+			return err
+		}
+	}
+	if s.Failed > 0 {
+		return c.explainFailure(ctx, &kept)
+	}
+	c.printf("\npassed: %s; see %s/last for the history and report of seed %d\n",
+		human.Count(s.Seeds, "seed"), reportsDir, kept.seed)
+	return nil
+}
+
+func (c *command) printTotals(last *result, elapsed time.Duration) {
+	s, raced := &c.summary, "none with the race detector (--race)"
+	if c.race {
+		raced = "all with the race detector"
+	}
+	if !c.single {
+		c.printf("seeds      %s, from %d on; %s ran twice, %s\n",
+			human.Thousands(s.Seeds), s.From, human.Thousands(s.Repeated), raced)
+	} else if last.Hash != "" {
+		c.printf("seed       %d, hash %s\ncluster    %s\nworkloads  %s\n",
+			last.seed, last.Hash, last.Setup, strings.Join(last.Workloads, ", "))
+	}
+	if cpu := s.CPU.Seconds(); s.Virtual > 0 {
+		c.printf("simulated  %v with %s and %s\n", s.Virtual.Round(time.Second),
+			human.Count(s.Operations, "operation"), human.Count(s.Faults, "fault"))
+		c.printf("time       %.1f s; per CPU second %.2f seeds, %.0f virtual seconds and %.0f operations\n",
+			elapsed.Seconds(), float64(s.Seeds)/cpu, s.Virtual.Seconds()/cpu, float64(s.Operations)/cpu)
+	}
+	if c.single && s.Unchecked > 0 {
+		c.printf("unchecked  %s\n", strings.Join(last.Unchecked, "\n           "))
+	} else if s.Unchecked > 0 {
+		c.printf("unchecked  in %s a check had too little evidence\n", human.Count(s.Unchecked, "seed"))
+	}
+	c.printf("build      commit %s, %s\n", s.Commit, s.Go)
+	if !c.keepGoing {
+		return
+	}
+	for _, check := range slices.Sorted(maps.Keys(s.Failures)) {
+		var seeds []string
+		for _, f := range s.Failures[check] {
+			seeds = append(seeds, fmt.Sprint(f.Seed))
+		}
+		if len(seeds) > listedSeedsMax {
+			seeds = append(seeds[:listedSeedsMax], "...")
+		}
+		c.printf("failed     %s, in %s: %s\n", check, human.Count(len(s.Failures[check]), "seed"),
+			strings.Join(seeds, " "))
+	}
+}
