@@ -97,10 +97,12 @@ var patches = []patch{
 		replaceAll("internal/runtime/maps/table.go", "typ.Hasher(", "SimHash(typ, "),
 		replaceAll("internal/runtime/maps/runtime.go", "typ.Hasher(", "SimHash(typ, "),
 	}},
-	{reason: "so do keys of 8 bytes", release: "go1.26", edits: []edit{
+	{reason: "so do keys of 8 bytes, and values of maphash.Comparable", release: "go1.26", edits: []edit{
+		replace("hash/maphash/maphash_runtime.go", "(*abi.MapType)(unsafe.Pointer(mTyp)).Hasher", maphashHasher),
 		replaceAll("internal/runtime/maps/runtime_fast64.go", "typ.Hasher(", "SimHash(typ, "),
 	}},
-	{reason: "so do keys of 8 bytes, whose hash function is inlined", release: "go1.27", edits: []edit{
+	{reason: "so do keys of 8 bytes, and values of maphash.Comparable", release: "go1.27", edits: []edit{
+		replace("hash/maphash/maphash.go", "(*abi.MapType)(unsafe.Pointer(mTyp)).Hasher", maphashHasher),
 		replaceAll("internal/runtime/maps/runtime_fast64.go", "if memHashAESImplemented && UseAeshash {",
 			"if k := key; typ.Key.Pointers() { hash = SimHash(typ, abi.NoEscape(unsafe.Pointer(&k)), m.seed) } "+
 				"else if memHashAESImplemented && UseAeshash {"),
@@ -137,3 +139,6 @@ var patches = []patch{
 		onEntry("net/dial.go", "(lc *ListenConfig) Listen(", "if SimListen != nil { return SimListen(address) }"),
 	}},
 }
+
+const maphashHasher = "func(p unsafe.Pointer, h uintptr) uintptr " +
+	"{ return maps.SimHash((*abi.MapType)(unsafe.Pointer(mTyp)), p, h) }"

@@ -145,7 +145,7 @@ func simEnqueue(gp *g) {
 		sim.result.Foreign++
 	}
 	if sim.waiting == len(sim.runnable) {
-		fatal("the simulation has over a million runnable goroutines")
+		simFatal("the simulation has over a million runnable goroutines")
 	}
 	sim.runnable[sim.waiting].set(gp)
 	sim.waiting++
@@ -207,7 +207,7 @@ func simStep(bubble *synctestBubble) {
 		sim.stepsAt, sim.steps = bubble.now, 0
 	}
 	if sim.steps++; sim.steps == simStepsMax {
-		fatal("livelock: the simulation's goroutines keep running, and virtual time does not advance")
+		simFatal("livelock: the simulation's goroutines keep running, and virtual time does not advance")
 	}
 }
 
@@ -216,8 +216,13 @@ func simDeadlock(bubble *synctestBubble) {
 	switch {
 	case !sim.on:
 	case bubble.done:
-		fatal("the simulation's main goroutine called runtime.Goexit")
+		simFatal("the simulation's main goroutine called runtime.Goexit")
 	default:
-		fatal("deadlock: the simulation's goroutines are all blocked or frozen, and no timer is pending")
+		simFatal("deadlock: the simulation's goroutines are all blocked or frozen, and no timer is pending")
 	}
+}
+
+// simFatal ends the program. On the system stack, fatal prints the stacks of all goroutines.
+func simFatal(message string) {
+	systemstack(func() { fatal(message) })
 }
