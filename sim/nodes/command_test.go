@@ -87,7 +87,7 @@ func TestACrashIsShrunk(t *testing.T) {
 		esac`)
 	require.Equal(t, errFailed, c.search(t.Context(), p))
 	assert.Contains(t, out.String(), "to 1 fault in 1s, without 1 workload")
-	assert.Regexp(t, `--plan \S+/shrunk/plan.yaml --without a"`, c.summary.Shrunk)
+	assert.Regexp(t, `--plan \S+/shrunk.yaml --without a"`, c.summary.Shrunk)
 	assert.FileExists(t, reportsDir+"/last/"+stderrFile)
 }
 
@@ -132,7 +132,7 @@ func TestOldReportsAreRemoved(t *testing.T) {
 	c, _, _ := newFake(t, "", "")
 	replayed := reportsDir + "/2020-01-01T00-00-00"
 	require.NoError(t, os.MkdirAll(replayed, 0o755))
-	c.planFile = "/clone/" + replayed + "/plan.yaml"
+	c.first.planFile = "/clone/" + replayed + "/plan.yaml"
 	for day := range reportsMax + 5 {
 		require.NoError(t, os.Mkdir(time.Date(2021, 1, 1+day, 0, 0, 0, 0, time.UTC).
 			Format(reportsDir+"/2006-01-02T15-04-05"), 0o755))
@@ -148,7 +148,8 @@ func TestCrashesAreClassified(t *testing.T) {
 	for stderr, want := range map[string]string{
 		"log\npanic: oh\n\ngoroutine 1":                   "panic: oh",
 		"fatal error: concurrent map writes":              "panic: fatal error: concurrent map writes",
-		"fatal error: all goroutines asleep - deadlock!":  "deadlock: all goroutines asleep - deadlock!",
+		"fatal error: deadlock: all blocked":              "deadlock: all blocked",
+		"fatal error: run without end: 1h":                "run without end: 1h",
 		"fatal error: livelock":                           "run without end: livelock",
 		"======\nWARNING: DATA RACE\nWrite at 0x1 by g 7": "data race: the race detector reported one",
 		"first\nlast\n":                                   "crash: EOF: last",

@@ -40,7 +40,7 @@ func (c *command) debugSeed(ctx context.Context, p program) error {
 		c.printf("%s gives another run than the ordinary build\n", j.binary)
 	}
 
-	args := slices.Concat([]string{"exec", j.binary, "--"}, j.args("-", c.planFile), []string{"-dir"})
+	args := slices.Concat([]string{"exec", j.binary, "--"}, j.args("-"), []string{"-dir"})
 	c.printf("debug it with\n  %s \"$(mktemp -d)\"\n", strings.Join(slices.Concat(j.env, []string{"dlv"}, args), " "))
 	if _, err := exec.LookPath("dlv"); err != nil {
 		c.printf("dlv is not installed; go install github.com/go-delve/delve/cmd/dlv@latest installs it\n")

@@ -39,13 +39,13 @@ const usageHint = `make sim-nodes ARGS=--help lists the flags`
 
 // options holds the flags. parse describes them.
 type options struct {
-	first          job  // the other jobs differ from it only in their seeds
-	single         bool // --seed or --plan
-	seeds, repeat  uint64
-	duration       time.Duration
-	workers        int
-	bugs           []string
-	planFile, json string
+	first         job  // the other jobs differ from it only in their seeds
+	single        bool // --seed or --plan
+	seeds, repeat uint64
+	duration      time.Duration
+	workers       int
+	bugs          []string
+	json          string
 
 	race, keepGoing, trace, debug, cover bool
 }
@@ -60,7 +60,7 @@ func (o *options) parse(args []string, out io.Writer) error {
 	f.Uint64Var(&o.seeds, "seeds", 0, "how many seeds to run (default: as many as --for allows)")
 	f.Uint64Var(&o.first.seed, "from", 0, "the first seed; the others follow it (default: random)")
 	f.Uint64Var(&o.first.seed, "seed", 0, "run only this seed")
-	f.StringVar(&o.planFile, "plan", "", "run the chaos plan in this `file`, and don't shrink a failure")
+	f.StringVar(&o.first.planFile, "plan", "", "run the chaos plan in this `file`, and don't shrink a failure")
 	f.Uint64Var(&o.first.schedule, "schedule", 0, "choose another order of goroutines and network delays")
 	f.StringSliceVar(&o.first.without, "without", nil, "leave out the workloads with these `names`")
 	f.Uint64Var(&o.repeat, "repeat", 10, "run every `N`th seed twice, and compare the runs; 1: all, 0: none")
@@ -97,13 +97,15 @@ func (o *options) parse(args []string, out io.Writer) error {
 	}
 	if f.Changed("plan") {
 		var err error
-		if o.first.plan, err = readPlan(o.planFile); err != nil {
+		if o.first.plan, err = readPlan(o.first.planFile); err != nil {
 			return exit.Wrap(exit.BadData, "pass a plan.yaml from "+reportsDir, err)
 		}
 		o.first.seed = o.first.plan.Seed
-		if o.planFile, err = filepath.Abs(o.planFile); err != nil {
-			return err
+		// The link "last" is about to point to this invocation's run.
+		if o.first.planFile, err = filepath.Abs(o.first.planFile); err == nil {
+			o.first.planFile, err = filepath.EvalSymlinks(o.first.planFile)
 		}
+		return err
 	}
 	return nil
 }
@@ -158,9 +160,9 @@ func readPlan(file string) (*faults.Plan, error) {
 	return p, nil
 }
 
-// replayCommand returns the command that runs j again. planFile holds j's plan, if it has one.
-func (o *options) replayCommand(j job, planFile string) string {
-	args := j.args("--", planFile)
+// replayCommand returns the command that runs j again.
+func (o *options) replayCommand(j job) string {
+	args := j.args("--")
 	if j.twice {
 		args = append(args, "--repeat", "1")
 	}

@@ -51,6 +51,7 @@ type job struct {
 	program
 	seed, schedule uint64
 	plan           *faults.Plan // nil for the plan that the seed draws
+	planFile       string       // holds plan; empty if it has not been saved
 	without        []string
 	twice          bool
 	reportDir      string        // receives the run's files and report, unless it is empty
@@ -58,10 +59,10 @@ type job struct {
 }
 
 // args returns the flags that select the run. runseed and this command differ only in the dashes.
-func (j *job) args(dashes, planFile string) []string {
+func (j *job) args(dashes string) []string {
 	args := []string{dashes + "seed", strconv.FormatUint(j.seed, 10)}
 	if j.plan != nil {
-		args = []string{dashes + "plan", planFile}
+		args = []string{dashes + "plan", j.planFile}
 	}
 	if j.schedule != 0 {
 		args = append(args, dashes+"schedule", strconv.FormatUint(j.schedule, 10))
@@ -70,6 +71,15 @@ func (j *job) args(dashes, planFile string) []string {
 		args = append(args, dashes+"without", strings.Join(j.without, ","))
 	}
 	return args
+}
+
+func (j *job) savePlan(file string) error {
+	text, err := faults.Encode(j.plan)
+	if err != nil {
+		return err
+	}
+	j.planFile = file
+	return os.WriteFile(file, text, 0o644)
 }
 
 // result is what a job found. If the process crashed, Outcome has only one failure.
@@ -116,21 +126,19 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 		return r, err
 	}
 	defer os.RemoveAll(temp)
-	planFile, cpuMax := filepath.Join(temp, outcome.PlanFile), runCPUMax
+	if j.plan != nil && j.planFile == "" {
+		if err := j.savePlan(filepath.Join(temp, outcome.PlanFile)); err != nil {
+			return r, err
+		}
+	}
+	cpuMax := runCPUMax
 	if j.plan != nil {
-		text, err := faults.Encode(j.plan)
-		if err != nil {
-			return r, err
-		}
-		if err := os.WriteFile(planFile, text, 0o644); err != nil {
-			return r, err
-		}
 		cpuMax *= 1 + time.Duration(j.plan.Safety)/time.Minute
 	}
 	if c.race || c.trace || c.debug {
 		cpuMax *= raceSlowdown
 	}
-	args := append(j.args("-", planFile), "-dir", cmp.Or(j.reportDir, filepath.Join(temp, "files")))
+	args := append(j.args("-"), "-dir", cmp.Or(j.reportDir, filepath.Join(temp, "files")))
 	if j.reportDir != "" {
 		args = append(args, "-report")
 	}
@@ -192,10 +200,10 @@ func classifyCrash(stderr string, exitErr error) string {
 		return strings.TrimSuffix(fmt.Sprintf("crash: %v: %s", exitErr, lines[len(lines)-1]), ": ")
 	case strings.HasPrefix(line, "WARNING"):
 		return "data race: the race detector reported one"
-	case fatal && strings.Contains(text, "livelock"):
+	case strings.HasPrefix(text, "livelock"):
 		return endlessCheck + ": " + text
-	case fatal && strings.Contains(text, "deadlock"), strings.HasPrefix(line, "panic: deadlock"):
-		return "deadlock: " + strings.TrimPrefix(text, "panic: deadlock: ")
+	case strings.HasPrefix(text, "deadlock:"), strings.HasPrefix(text, endlessCheck):
+		return text
 	case fatal:
 		return "panic: " + line
 	}

@@ -32,7 +32,7 @@ func (c *command) newReportDir() (string, error) {
 	dir, err := rundir.New(reportsDir, reportsDir, os.Stderr)
 	all, _ := filepath.Glob(reportsDir + "/[0-9]*T*") // sorted, and so the oldest first
 	for _, old := range all[:max(0, len(all)-reportsMax)] {
-		if old != dir && !strings.Contains(c.planFile, old+"/") {
+		if old != dir && !strings.Contains(c.first.planFile, old+"/") {
 			os.RemoveAll(old)
 		}
 	}
@@ -86,14 +86,14 @@ func (c *command) runForReport(ctx context.Context, r *result) error {
 // explainFailure prints what failed and how to replay it, shrinks it, and returns errFailed.
 func (c *command) explainFailure(ctx context.Context, r *result) error {
 	s := &c.summary
-	s.Replay = c.replayCommand(r.job, filepath.Join(r.reportDir, outcome.PlanFile))
+	s.Replay = c.replayCommand(r.job)
 	c.printf("\nseed %d failed\n", r.seed)
 	c.printRun(r, s.Replay)
 	switch checks := r.checks(); {
 	case slices.Contains(checks, repeatCheck):
 		j := r.job
 		j.twice = false
-		trace := strings.TrimSuffix(c.replayCommand(j, c.planFile), `"`) + ` --trace"`
+		trace := strings.TrimSuffix(c.replayCommand(j), `"`) + ` --trace"`
 		c.printf("Something outside the seed affects the run. Find the first switch that differs:\n"+
 			"  %s 2>first.out\n  %s %s 2>second.out\n  diff first.out second.out | head\n",
 			trace, strings.Join(secondEnv, " "), trace)

@@ -66,14 +66,16 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 	}
 
 	best.reportDir = filepath.Join(failed.reportDir, "shrunk")
+	if err := best.savePlan(best.reportDir + ".yaml"); err != nil {
+		return err
+	}
 	if err := c.runForReport(ctx, &best); err != nil {
 		return err
 	}
 	if err := c.saveReport(ctx, &best); err != nil {
 		return err
 	}
-	planFile := filepath.Join(best.reportDir, outcome.PlanFile)
-	text, err := os.ReadFile(planFile)
+	text, err := os.ReadFile(best.planFile)
 	if err != nil {
 		return err
 	}
@@ -87,7 +89,7 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 		c.printf("workloads  %s\n", strings.Join(best.Workloads, ", "))
 	}
 	c.printf("It fails with\n")
-	c.summary.Shrunk = c.replayCommand(best.job, planFile)
+	c.summary.Shrunk = c.replayCommand(best.job)
 	c.printRun(&best, c.summary.Shrunk)
 	return nil
 }
