@@ -21,6 +21,10 @@ func Bank() []Bug { return mustRead("bank/[0-9]*/*") }
 // not run. Package chaos/canary tests them on real processes. Bank does not include them.
 func HostBugs() []Bug { return mustRead("bank/host/*") }
 
+// nodeBugs returns the bugs in host, transport and server that the simulator of whole nodes must
+// find. Bank does not include them, and Find returns them only by name.
+func nodeBugs() []Bug { return mustRead("bank/nodes/*") }
+
 // mustRead returns the bugs in the files that match a pattern, in the order of the files' names. It
 // panics if a file is malformed, since the files are part of the program.
 func mustRead(pattern string) (bugs []Bug) {

@@ -80,13 +80,13 @@ func root(t testing.TB) string {
 
 func TestNames(t *testing.T) {
 	seen := map[string]bool{}
-	for _, b := range slices.Concat(Bank(), HostBugs()) {
+	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs()) {
 		require.False(t, seen[b.Name], "two bugs are called %s", b.Name)
 		seen[b.Name] = true
 	}
 	files, err := fs.Glob(bankFiles, "bank/*/*")
 	require.NoError(t, err)
-	require.Len(t, files, len(seen), "a directory of bugs is called host, or begins with a number")
+	require.Len(t, files, len(seen), "a directory of bugs is called host or nodes, or begins with a number")
 	for words, names := range requiredBugs {
 		for _, name := range names {
 			require.True(t, seen[name], "%s (%s) is not in the bank", name, words)
@@ -124,6 +124,9 @@ func TestFind(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, some, 2)
 	require.Equal(t, "append-answered-early", some[0].Name)
+	some, err = Find([]string{"earlier-body-reused"})
+	require.NoError(t, err)
+	require.Equal(t, nodeBugs()[:1], some)
 	_, err = Find([]string{"no-such-bug"})
 	require.Error(t, err)
 }

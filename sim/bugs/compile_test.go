@@ -126,7 +126,7 @@ func TestEveryEditFits(t *testing.T) {
 	dir := root(t)
 	raft, err := raftDir(t.Context(), dir)
 	require.NoError(t, err)
-	for _, b := range slices.Concat(Bank(), HostBugs()) {
+	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs()) {
 		_, err := b.editedFiles(dir)
 		assert.NoError(t, err, b.Name)
 		_, err = b.editedRaftFiles(raft)
@@ -137,7 +137,7 @@ func TestEveryEditFits(t *testing.T) {
 func TestEveryEditCompiles(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
-	for _, b := range slices.Concat(Bank(), HostBugs()) {
+	for _, b := range slices.Concat(Bank(), HostBugs(), nodeBugs()) {
 		texts, err := b.editedFiles(dir)
 		require.NoError(t, err, b.Name)
 		edited := map[string]map[string]string{}
@@ -158,7 +158,7 @@ func TestAllBugsMergeIntoOneBinary(t *testing.T) {
 	dir := root(t)
 	c := newChecker(t, dir)
 	w := newWoven("")
-	own, engine, err := w.merge(Bank(), dir, c.packages[raftModule].Dir)
+	own, engine, err := w.merge(slices.Concat(Bank(), nodeBugs()), dir, c.packages[raftModule].Dir)
 	require.NoError(t, err)
 	require.Empty(t, w.unmergeable)
 	edited := map[string]map[string]string{}
