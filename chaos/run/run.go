@@ -226,6 +226,10 @@ func (r *run) startupHint() string {
 
 // runWorkload runs the workload and the nemesis, and then the final reads and the leak check.
 func (r *run) runWorkload(ctx context.Context) (err error) {
+	simulation, simulated := r.o.Links.(virtual.Simulation)
+	if simulated {
+		simulation.RecordIdle()
+	}
 	before := keepRetained(r.scrapeAll(ctx))
 	watch, stop := context.WithCancel(context.Background())
 	defer r.monitors.Wait()
@@ -244,19 +248,18 @@ func (r *run) runWorkload(ctx context.Context) (err error) {
 	}
 	r.monitors.Go(func() { r.watchLeader(watch) })
 	r.monitors.Go(func() { r.sampleMetrics(watch) })
-	simulation, simulated := r.o.Links.(virtual.Simulation)
 	if simulated {
 		simulation.StartClients()
 	}
 	r.runNemesis(ctx)
 	r.setPhase("healing")
 	r.awaitHealed(ctx)
-	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
-	r.load.Stop()
-	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
 	if simulated {
 		simulation.StopClients()
 	}
+	r.result.Length = r.timeline.Now() // excludes the wait for outstanding operations
+	r.load.Stop()
+	r.result.Load, r.result.Timings = r.timeline.Summary(), r.load.Timings()
 	r.finishCoordination()
 	if ctx.Err() == nil {
 		r.finalReads(ctx)

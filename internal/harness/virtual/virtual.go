@@ -25,6 +25,8 @@ type Simulation interface {
 	Process(slot int) Process
 	Disk(slot int) Disk
 
+	// RecordIdle is called when the cluster serves, before the first client connects.
+	RecordIdle()
 	// StartClients starts the simulation's own clients, next to those of chaos. StopClients stops
 	// them after the last fault. Failures is called once all clients have gone, while the nodes
 	// still run, and returns the violations that the simulation has found.

@@ -8,7 +8,7 @@ import "time"
 const (
 	PlanFile   = "plan.yaml"
 	LogFile    = "merged.log" // of all nodes and the faults, in the order of virtual time
-	ReportFile = "report.html"
+	ReportFile = "index.html"
 )
 
 // Outcome is the last line of that process's standard output, as JSON.

@@ -1,0 +1,154 @@
+package main
+
+import (
+	"io"
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+)
+
+const diskBytes = 4 << 30
+
+// disk is the file system of a machine, with its faults. It implements virtual.Disk.
+type disk struct {
+	syncMax time.Duration // a healthy sync takes a random time below this
+	fs      atomic.Pointer[vfs.Mem]
+
+	latency, hangs, delayed atomic.Int64
+	fileBytesMax            atomic.Int64 // as RLIMIT_FSIZE; -1 for no limit
+}
+
+func newDisk(syncMax time.Duration) *disk {
+	d := &disk{syncMax: syncMax}
+	d.Wipe()
+	return d
+}
+
+func (d *disk) Wipe() {
+	d.fs.Store(vfs.NewMem())
+	d.Empty()
+}
+
+// losePower loses, tears or keeps each change that was not synced.
+func (d *disk) losePower() { d.fs.Store(d.fs.Load().Crash(rand.IntN)) }
+
+func (d *disk) Fill(leave int64) {
+	d.Empty()
+	free, _ := d.fs.Load().FreeBytes("/") // never fails
+	d.fs.Load().SetCapacity(diskBytes - free + max(leave, 1))
+}
+
+func (d *disk) Empty()                 { d.fs.Load().SetCapacity(diskBytes) }
+func (d *disk) LimitFiles(bytes int64) { d.fileBytesMax.Store(bytes) }
+func (d *disk) Delayed() int           { return int(d.delayed.Load()) }
+
+func (d *disk) Slow(latency time.Duration) (undo func()) {
+	d.latency.Add(int64(latency))
+	return func() { d.latency.Add(-int64(latency)) }
+}
+
+func (d *disk) Hang() (undo func()) {
+	d.hangs.Add(1)
+	return func() { d.hangs.Add(-1) }
+}
+
+// awaitSync takes the time of one sync.
+func (d *disk) awaitSync() {
+	if d.latency.Load() > 0 || d.hangs.Load() > 0 {
+		d.delayed.Add(1)
+	}
+	time.Sleep(rand.N(d.syncMax) + time.Duration(d.latency.Load()))
+	for d.hangs.Load() > 0 {
+		time.Sleep(20 * time.Millisecond)
+	}
+}
+
+// mount is the disk as one process uses it.
+type mount struct {
+	*vfs.Mem
+	disk   *disk
+	exited atomic.Bool
+
+	mu    sync.Mutex
+	locks []io.Closer
+}
+
+func (d *disk) mount() *mount {
+	d.LimitFiles(-1)
+	m := &mount{Mem: d.fs.Load(), disk: d}
+	m.SetHook(func(op vfs.Op) error {
+		switch limit := d.fileBytesMax.Load(); {
+		case m.exited.Load(): // a killed goroutine runs until it blocks
+			return syscall.EBADF
+		case limit >= 0 && (op.Kind == vfs.OpWrite || op.Kind == vfs.OpPreallocate) && op.Off+int64(op.Len) > limit:
+			return syscall.EFBIG
+		}
+		return nil
+	})
+	return m
+}
+
+// unmount releases the locks of a process that has exited.
+func (m *mount) unmount() {
+	m.exited.Store(true)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, l := range m.locks {
+		l.Close()
+	}
+}
+
+func (m *mount) Lock(name string) (io.Closer, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.exited.Load() {
+		return nil, syscall.EBADF
+	}
+	l, err := m.Mem.Lock(name)
+	if err == nil {
+		l = closerFunc(sync.OnceValue(l.Close))
+		m.locks = append(m.locks, l)
+	}
+	return l, err
+}
+
+type closerFunc func() error
+
+func (f closerFunc) Close() error { return f() }
+
+func (m *mount) SyncDir(dir string) error {
+	m.disk.awaitSync()
+	return m.Mem.SyncDir(dir)
+}
+
+func (m *mount) Create(name string) (vfs.File, error) { return m.wrap(m.Mem.Create(name)) }
+func (m *mount) OpenReadWrite(name string) (vfs.File, error) {
+	return m.wrap(m.Mem.OpenReadWrite(name))
+}
+
+func (m *mount) wrap(f vfs.File, err error) (vfs.File, error) {
+	if err != nil {
+		return nil, err
+	}
+	return file{f, m.disk}, nil
+}
+
+// file is a file whose syncs take time.
+type file struct {
+	vfs.File
+	disk *disk
+}
+
+func (f file) Sync() error {
+	f.disk.awaitSync()
+	return f.File.Sync()
+}
+
+func (f file) SyncData() error {
+	f.disk.awaitSync()
+	return f.File.SyncData()
+}

@@ -1,0 +1,79 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
+)
+
+// idleTimeMax is how long a node may keep what its last client has left. The longest wait is that
+// for a silent connection.
+const idleTimeMax = time.Minute
+
+// idleGauges are the metrics that must be 0 on a node without clients.
+var idleGauges = []string{
+	"lockstep_budget_used_bytes", "lockstep_budget_waiting", "lockstep_connections", "lockstep_kv_frozen",
+	"lockstep_pending_proposals", "lockstep_pending_reads", "lockstep_pending_requests", "lockstep_pipeline_streams",
+	"lockstep_requests_in_flight", "lockstep_watchers",
+}
+
+// RecordIdle counts the goroutines of each node, once its links are up.
+func (s *simulation) RecordIdle() {
+	time.Sleep(100 * time.Millisecond)
+	for _, m := range s.machines[1:] {
+		s.baseline = append(s.baseline, simrt.Goroutines(m.process.Load().id))
+	}
+}
+
+// checkIdle verifies that each node returns to the state that it had before the first client.
+func (s *simulation) checkIdle() (failures []string) {
+	end := time.Now().Add(idleTimeMax)
+	for slot := 1; slot < len(s.machines); slot++ {
+		left := s.leftovers(slot)
+		for pause := 100 * time.Millisecond; left != "" && time.Now().Before(end); pause *= 2 {
+			time.Sleep(pause)
+			left = s.leftovers(slot)
+		}
+		if left != "" {
+			failures = append(failures, fmt.Sprintf("leak: a minute after the last client, node %d has %s", slot, left))
+			s.log.printf("the goroutines of node %d:\n%s", slot, simrt.Stacks(s.machines[slot].process.Load().id))
+		}
+	}
+	return failures
+}
+
+// leftovers describes how a node differs from an idle one, or returns "".
+func (s *simulation) leftovers(slot int) string {
+	p := s.machines[slot].process.Load()
+	if now, before := simrt.Goroutines(p.id), s.baseline[slot-1]; now > before {
+		return fmt.Sprintf("%d goroutines instead of %d", now, before)
+	}
+	families, err := p.registry.Gather()
+	if err != nil {
+		return "metrics that can't be read: " + err.Error()
+	}
+	var left []string
+	found := 0
+	for _, f := range families {
+		idle := slices.Contains(idleGauges, f.GetName())
+		if idle {
+			found++
+		}
+		for _, m := range f.GetMetric() {
+			if v := m.GetGauge().GetValue(); idle && v != 0 || f.GetName() == "lockstep_peer_connected" && v == 0 {
+				name := f.GetName()
+				for _, label := range m.GetLabel() {
+					name += " " + label.GetValue()
+				}
+				left = append(left, fmt.Sprintf("%s = %.0f", name, v))
+			}
+		}
+	}
+	if found < len(idleGauges) {
+		return fmt.Sprintf("only %d of the metrics %v", found, idleGauges)
+	}
+	return strings.Join(left, ", ")
+}

@@ -1,0 +1,162 @@
+// Command runseed runs one seed: a chaos test whose nodes, clients, network and disks are all
+// simulated in this process. The command of `make sim-nodes` builds it with the patched runtime,
+// and starts it once for each seed, because libraries keep global state.
+//
+// setup.go draws the cluster, simulation.go gives it to chaos's runner, and idle.go checks what is
+// left when the clients have gone. The clients are in package workloads.
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	chaosreport "github.com/lockstepdb/lockstep/chaos/report"
+	"github.com/lockstepdb/lockstep/chaos/run"
+	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/linearizability/report"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
+)
+
+// overtimeMax is how much virtual time a run may take beyond its plan. All waits of the runner and
+// the workloads together are shorter.
+const overtimeMax = 15 * time.Minute
+
+var (
+	seed     = flag.Uint64("seed", 1, "draws the plan, the settings and the workloads")
+	planFile = flag.String("plan", "", "run this plan instead; its seed draws the settings and the workloads")
+	schedule = flag.Uint64("schedule", 0, "selects another order of goroutines for the same plan")
+	without  = flag.String("without", "", "workloads to leave out, separated by commas")
+	dir      = flag.String("dir", "", "directory for the plan, the history and the logs")
+	reports  = flag.Bool("report", false, "also write the HTML reports")
+	trace    = flag.Bool("trace", false, "print every switch of goroutines")
+)
+
+func main() {
+	flag.Parse()
+	if err := runSeed(); err != nil {
+		fmt.Fprintln(os.Stderr, "runseed:", err)
+		os.Exit(1)
+	}
+}
+
+func runSeed() error {
+	p, err := loadPlan()
+	if err != nil {
+		return err
+	}
+	s := drawSetup(p, strings.Split(*without, ","))
+	text, err := faults.Encode(p)
+	// The run uses relative paths, so that its logs do not depend on the directory.
+	if err := errors.Join(err, os.MkdirAll(*dir, 0o755), os.Chdir(*dir)); err != nil {
+		return err
+	}
+	if err := os.WriteFile(outcome.PlanFile, text, 0o644); err != nil {
+		return err
+	}
+	out := outcome.Outcome{Setup: s.String(), Workloads: s.workloads}
+	var result *run.Result
+	var hash uint64
+	s.scheduler.Seed, s.scheduler.Trace = p.Seed^*schedule*0x9e3779b97f4a7c15, *trace
+	scheduled := simrt.Run(s.scheduler, func() { result, hash, err = simulate(p, s, &out) })
+	if err != nil {
+		out.Failures = append(out.Failures, "start: "+err.Error())
+	}
+	if scheduled.Foreign > 0 {
+		out.Failures = append(out.Failures, "not repeatable: a goroutine outside the simulation woke one inside")
+	}
+	out.Hash = fmt.Sprintf("%016x", hash^scheduled.Schedule)
+	if *reports && result != nil && result.History != nil {
+		if err := writeReports(result); err != nil {
+			return err
+		}
+	}
+	return json.NewEncoder(os.Stdout).Encode(out)
+}
+
+func loadPlan() (*faults.Plan, error) {
+	if *planFile == "" {
+		return drawPlan(*seed), nil
+	}
+	text, err := os.ReadFile(*planFile)
+	if err != nil {
+		return nil, err
+	}
+	return faults.Decode(text)
+}
+
+// simulate runs chaos on simulated nodes, and fills in out. hash covers the network and the logs.
+func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Result, hash uint64, err error) {
+	began := time.Now()
+	time.AfterFunc(time.Duration(p.Safety)+overtimeMax, func() {
+		fmt.Fprintf(os.Stderr, "fatal error: run without end: not over after %v of virtual time\n\n%s",
+			time.Since(began), simrt.Stacks(0))
+		os.Exit(2)
+	})
+	sim, err := newSimulation(s)
+	if err != nil {
+		return nil, 0, err
+	}
+	result, err = run.Run(context.Background(), run.Options{
+		Driver: sim.driver(), Links: sim, Plan: p, Dir: ".", Command: replayCommand(),
+		Clients: s.clients, Rate: s.rate, Hot: hotKeys, Spread: spreadKeys,
+		Coordination: sim.clients.Has("coordination"), Reserve: diskReserve, Progress: sim.log.noteProgress,
+	})
+	out.Virtual, out.Operations = time.Since(began), sim.clients.Operations()
+	if result != nil {
+		out.Unchecked = result.Unchecked
+		for _, failure := range result.Failures {
+			out.Failures = append(out.Failures, withCheckName(failure))
+		}
+		for _, kind := range result.Kinds() {
+			out.Faults += kind.Injected
+		}
+		if result.History != nil {
+			out.Operations += len(result.History.Operations)
+		}
+	}
+	return result, sim.Hash() ^ sim.log.hash(), err
+}
+
+// replayCommand returns the command that repeats this run.
+func replayCommand() string {
+	var args []string
+	flag.Visit(func(f *flag.Flag) {
+		if f.Name != "dir" && f.Name != "report" {
+			args = append(args, "--"+f.Name+"="+f.Value.String())
+		}
+	})
+	return `make sim-nodes ARGS="` + strings.Join(args, " ") + `"`
+}
+
+// withCheckName puts the name of a check before those failures of chaos that have none.
+func withCheckName(failure string) string {
+	name, _, _ := strings.Cut(failure, ": ")
+	switch {
+	case !strings.Contains(name, " "):
+		return failure
+	case strings.Contains(name, "linearizable"):
+		return "linearizability: " + failure
+	case strings.HasSuffix(name, "ended by itself"):
+		return "exit: " + failure
+	case strings.HasSuffix(name, "logged"):
+		return "log: " + failure
+	}
+	return "recovery: " + failure
+}
+
+// writeReports writes chaos's page, and that of the checker, to which it links.
+func writeReports(r *run.Result) error {
+	checked := report.Checked{History: r.History, Result: r.Check, Command: "lockstep check " + run.HistoryName}
+	return errors.Join(
+		rundir.WriteFile("report.html", func(w io.Writer) error { return report.HTML(w, checked) }),
+		rundir.WriteFile(outcome.ReportFile, func(w io.Writer) error { return chaosreport.HTML(w, r) }))
+}

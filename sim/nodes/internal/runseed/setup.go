@@ -1,0 +1,106 @@
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/faults"
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
+	"github.com/lockstepdb/lockstep/sim/plan"
+)
+
+const (
+	// Few keys make for contention, and for few final reads.
+	hotKeys, spreadKeys = 4, 20
+	diskReserve         = 16 << 20
+)
+
+// setup is everything that a seed chooses, except the faults and the order of goroutines.
+type setup struct {
+	nodes         int
+	config        host.Config // what all nodes have in common
+	transports    []string    // node n has the element n modulo the length
+	tls, access   bool
+	tight         bool // limits are so small that clients reach them
+	workloads     []string
+	clients, rate int // of chaos's key-value workload
+	bufferBytes   int // of a socket
+	syncMax       time.Duration
+	scheduler     simrt.Options
+}
+
+func pick[T any](r *rand.Rand, of ...T) T { return of[r.IntN(len(of))] }
+
+// drawPlan returns the faults of a seed.
+func drawPlan(seed uint64) *faults.Plan {
+	r := rand.New(rand.NewPCG(seed, 1))
+	// Nodes share one clock, and the core simulator has the faults in files.
+	kinds, _ := faults.Parse("all,-rot,-directory,-clock-ahead,-clock-back", faults.Kinds())
+	// Most kinds are faults of the network, so those that restart a node get more weight.
+	kinds = append(kinds, plan.Crash, plan.Crash, plan.CrashAll, faults.Stop, faults.Stop, faults.Wipe, plan.Pause)
+	return faults.Draw(faults.Shape{
+		Seed: seed, Nodes: pick(r, 3, 3, 3, 5), For: plan.Duration(pick(r, 12, 15, 18) * int(time.Second)),
+		Kinds: kinds, Clients: 8,
+	})
+}
+
+// drawSetup returns the setup for a plan's seed. Leaving workloads out changes nothing else.
+func drawSetup(p *faults.Plan, without []string) *setup {
+	r := rand.New(rand.NewPCG(p.Seed, 2))
+	s := &setup{
+		nodes: p.Nodes, config: host.Default(), tls: r.IntN(3) == 0, access: r.IntN(2) == 0,
+		transports: pick(r, []string{"grpc"}, []string{"direct"}, []string{"grpc", "direct"}),
+		clients:    pick(r, 8, 16), rate: pick(r, 20, 30, 40),
+		bufferBytes: pick(r, 16<<10, 128<<10, 1<<20),
+		syncMax:     pick(r, 200*time.Microsecond, 2*time.Millisecond, 10*time.Millisecond),
+		scheduler: simrt.Options{
+			SwitchOneIn: pick[uint64](r, 5, 20, 100), SleepOneIn: pick[uint64](r, 20, 200), SleepMax: time.Millisecond,
+		},
+	}
+	s.workloads = workloads.Draw(r, s.tls, s.access)
+	// Chaos's watches, leases and locks expect that a healthy cluster refuses nothing.
+	s.tight = r.IntN(2) == 0 && !slices.Contains(s.workloads, "coordination")
+	s.workloads = slices.DeleteFunc(s.workloads, func(name string) bool { return slices.Contains(without, name) })
+
+	c := &s.config
+	c.DataDir, c.Insecure, c.AutoReplace = "/data", true, r.IntN(3) > 0
+	c.MemoryLimit = pick[host.Size](r, 128<<20, 128<<20, 1<<30)
+	c.Log.Level = pick(r, "info", "info", "info", "info", "info", "debug")
+	c.Raft.LeaseReads = p.Node.LeaseReads
+	c.Raft.SnapshotEntries, c.Raft.TailEntries = pick[uint64](r, 100, 400, 0), pick[uint64](r, 5, 50)
+	c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, diskReserve
+	c.KV.Shards = pick(r, 1, 16)
+	c.Server.Writes = pick(r, "forward", "forward", "auto", "redirect")
+	c.Server.FollowerReads = r.IntN(6) > 0
+	c.Server.CORSOrigins = []string{"https://app.example"}
+	c.Server.ConnectionsMax = 200 // below every limit on open files, on which it would else depend
+	c.Tracing = host.TracingConfig{Enabled: r.IntN(10) == 0, Endpoint: "http://10.0.0.99:4317", SampleRatio: 0.2}
+	if s.tight {
+		seconds := func(of ...time.Duration) host.Duration { return host.Duration(pick(r, of...) * time.Second) }
+		c.Server.RequestTimeout, c.Server.HeaderTimeout = seconds(1, 2, 10), seconds(1, 5)
+		c.Server.BodyTimeout, c.Server.IdleTimeout = seconds(2, 4), seconds(2, 120)
+		c.Server.PendingMax, c.Server.StreamsMax = pick(r, 8, 1024), pick(r, 8, 1024)
+		c.Server.ConnectionsMax, c.Server.WatchersMax = pick(r, 24, 200), pick(r, 8, 1000)
+		c.Server.RateMax = pick(r, 0, 0, 100)
+		c.KV.SessionsMax, c.KV.SessionWindow = pick(r, 4, 4096), pick(r, 8, 1024)
+	}
+	return s
+}
+
+func (s *setup) String() string {
+	words := []string{fmt.Sprint(s.nodes, " nodes"), "transport " + strings.Join(s.transports, " and ")}
+	for _, option := range []struct {
+		on   bool
+		name string
+	}{{s.tls, "TLS"}, {s.access, "access list"}, {s.config.Raft.LeaseReads, "lease reads"}, {s.tight, "small limits"}} {
+		if option.on {
+			words = append(words, option.name)
+		}
+	}
+	return strings.Join(words, ", ")
+}

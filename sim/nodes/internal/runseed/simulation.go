@@ -1,0 +1,78 @@
+package main
+
+import (
+	"errors"
+	"net/netip"
+
+	"go.opentelemetry.io/otel"
+
+	"github.com/lockstepdb/lockstep/chaos/cluster"
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/internal/harness/virtual"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
+)
+
+// simulation is the machines and the network on which chaos's runner starts its cluster.
+type simulation struct {
+	*simnet.Network
+	setup    *setup
+	security *workloads.Security
+	clients  *workloads.Clients
+	log      *mergedLog
+	machines []*machine // by slot, from 1
+	baseline []int      // the goroutines of each node before the first client
+}
+
+var _ interface {
+	cluster.Links
+	virtual.Simulation
+} = (*simulation)(nil)
+
+func newSimulation(s *setup) (*simulation, error) {
+	log, logErr := newMergedLog()
+	security, err := workloads.NewSecurity(s.config.Cluster, s.tls, s.access)
+	if err := errors.Join(logErr, err); err != nil {
+		return nil, err
+	}
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(error) {})) // no collector listens
+	sim := &simulation{Network: simnet.New(s.bufferBytes), setup: s, security: security, log: log}
+	sim.machines = []*machine{nil}
+	var places []driver.Place
+	for slot := 1; slot <= s.nodes; slot++ {
+		sim.machines = append(sim.machines, &machine{disk: newDisk(s.syncMax)})
+		places = append(places, sim.placeOf(slot))
+	}
+	sim.clients = workloads.New(workloads.Cluster{
+		Network: sim.Network, Nodes: places, Config: s.config, Security: security, Logf: log.printf,
+	}, s.workloads)
+	log.printf("%v; workloads %v", s, s.workloads)
+	return sim, nil
+}
+
+// placeOf returns the addresses of a node, with the credentials of chaos's clients.
+func (s *simulation) placeOf(slot int) driver.Place {
+	at := func(port uint16) string { return netip.AddrPortFrom(simnet.NodeIP(slot), port).String() }
+	a := driver.Addresses{HTTP: at(8081), GRPC: at(9081), Peer: at(16801), Etcd: at(2379)}
+	return driver.Place{Listen: a, Public: s.security.As(workloads.Admin, a), Admin: at(16901)}
+}
+
+func (s *simulation) Place(p *driver.Place) error {
+	at := s.placeOf(p.Slot)
+	p.Listen, p.Public, p.Admin = at.Listen, at.Public, at.Admin
+	return nil
+}
+
+func (s *simulation) Run(_ int, f func() error) error { return f() }
+
+func (s *simulation) Reboot(slot int) error {
+	s.Network.Reboot(slot)
+	s.machines[slot].disk.losePower()
+	return nil
+}
+
+func (s *simulation) Process(slot int) virtual.Process { return s.machines[slot].process.Load() }
+func (s *simulation) Disk(slot int) virtual.Disk       { return s.machines[slot].disk }
+func (s *simulation) StartClients()                    { s.clients.Start() }
+func (s *simulation) StopClients()                     { s.clients.Stop() }
+func (s *simulation) Failures() []string               { return append(s.clients.Close(), s.checkIdle()...) }

@@ -1,0 +1,89 @@
+package workloads
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"math/rand/v2"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/cluster/storage/vfs"
+)
+
+// runBackups takes backups through every API that has them, and reads some slowly. A complete one
+// must be restorable, and have every write that was acknowledged before it began. After the faults
+// every node must deliver one.
+func (c *Clients) runBackups(ctx context.Context) {
+	c.spawn(1, func(int) {
+		backup, closeAll := c.openBackups(Admin)
+		defer closeAll()
+		take := func(call context.Context, node int) error {
+			before := c.changes.revision()
+			file := &slowWriter{ctx: ctx, pauseMax: pick(1, 1, 2*time.Second)}
+			if err := backup(call, node, file); err != nil {
+				return err
+			}
+			if revision, err := c.restore(file.Bytes()); err != nil {
+				c.failf("backups", "a backup of node %d, of %d bytes, can't be restored: %v", node, file.Len(), err)
+			} else if revision < before {
+				c.failf("backups", "a backup of node %d has revision %d, but began after %d", node, revision, before)
+			}
+			return nil
+		}
+		for pause(ctx, 3*time.Second) {
+			call, cancel := c.call(ctx)
+			_ = take(call, c.anyNode()) // during the faults it may fail
+			cancel()
+		}
+		for node := 1; node <= len(c.Nodes) && c.Config.Server.FollowerReads; node++ {
+			c.eventually("backups", "a node delivers none", func(ctx context.Context) error { return take(ctx, node) })
+		}
+	})
+}
+
+// openBackups returns a function that writes a node's backup to w, through a random API.
+func (c *Clients) openBackups(caller string) (backup func(context.Context, int, io.Writer) error, closeAll func()) {
+	g, e := c.openGo(caller), newEtcdClient(c.addresses(caller), rand.N(2) == 0)
+	return func(ctx context.Context, node int, w io.Writer) error {
+		if rand.N(2) == 0 {
+			return g.Backup(ctx, w, nil, g.at(node))
+		}
+		stream, err := pb.NewMaintenanceClient(e.conn(node)).Snapshot(ctx, &pb.SnapshotRequest{})
+		for err == nil {
+			var r *pb.SnapshotResponse
+			if r, err = stream.Recv(); err == nil {
+				w.Write(r.Blob)
+			}
+		}
+		if err == io.EOF {
+			return nil
+		}
+		return err
+	}, func() { _, _ = g.Close(), e.Close() }
+}
+
+// restore restores a backup into an empty file system, and returns its revision.
+func (c *Clients) restore(backup []byte) (uint64, error) {
+	fs, config := vfs.NewMem(), c.Config
+	config.Node = 1
+	if err := fs.WriteFile("/backup", backup); err != nil {
+		return 0, err
+	}
+	content, err := host.Restore(config, fs, "/backup", 0, func(string, int64, int64) {})
+	return content.Revision, err
+}
+
+// slowWriter is a buffer that pauses before each write, until ctx ends.
+type slowWriter struct {
+	bytes.Buffer
+	ctx      context.Context
+	pauseMax time.Duration
+}
+
+func (w *slowWriter) Write(b []byte) (int, error) {
+	pause(w.ctx, w.pauseMax)
+	return w.Buffer.Write(b)
+}

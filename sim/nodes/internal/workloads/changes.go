@@ -1,0 +1,127 @@
+package workloads
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+)
+
+// change is a put or a delete of one key.
+type change struct {
+	revision uint64
+	key      string
+	value    uint64 // its hash; 0 for a delete
+}
+
+func (c change) String() string {
+	if c.value == 0 {
+		return fmt.Sprintf("the delete of %s at revision %d", c.key, c.revision)
+	}
+	return fmt.Sprintf("the put of %s at revision %d (value %04x)", c.key, c.revision, uint16(c.value))
+}
+
+func compareChanges(a, b change) int {
+	return cmp.Or(cmp.Compare(a.revision, b.revision), strings.Compare(a.key, b.key), cmp.Compare(a.value, b.value))
+}
+
+// watched is what one watcher got: the changes of a prefix in the revisions from first to last.
+type watched struct {
+	way, prefix string
+	first, last uint64
+	changes     []change
+}
+
+// changeLog compares the acknowledged and refused puts of chaos's workload with what the watchers
+// of all APIs got, and the watchers with each other.
+type changeLog struct {
+	mu       sync.Mutex
+	known    map[change]bool   // from acknowledged puts, and from watchers
+	refused  map[change]string // the way of each refused put, without a revision
+	watchers []watched
+	newest   uint64 // the highest revision that a client has seen
+}
+
+func newChangeLog() changeLog {
+	return changeLog{known: map[change]bool{}, refused: map[change]string{}}
+}
+
+// recordWrite records the result r of an operation of chaos's workload.
+func (l *changeLog) recordWrite(way string, o, r *history.Operation) {
+	steps := []history.Step{{Kind: o.Kind, Key: o.Key, Value: o.Value.Data}}
+	if t := o.Transaction; t != nil {
+		steps = t.Then
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.newest = max(l.newest, r.Revision)
+	for _, s := range steps {
+		switch {
+		case s.Kind != history.Put || r.Outcome == history.Unknown:
+		case r.Outcome == history.Done && (r.Transaction == nil || r.Transaction.Succeeded):
+			l.known[change{r.Revision, s.Key, xxhash.Sum64String(s.Value)}] = true
+		default:
+			l.refused[change{0, s.Key, xxhash.Sum64String(s.Value)}] = way
+		}
+	}
+}
+
+// revision returns one that the store has reached.
+func (l *changeLog) revision() uint64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.newest
+}
+
+func (l *changeLog) recordWatcher(w watched) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.watchers = append(l.watchers, w)
+	for _, c := range w.changes {
+		l.known[c] = true
+	}
+}
+
+// verify returns the violations.
+func (l *changeLog) verify() (violations []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	known := slices.SortedFunc(maps.Keys(l.known), compareChanges)
+	applied := map[change]bool{}
+	for i, c := range known {
+		write := change{0, c.key, c.value}
+		switch way, refused := l.refused[write]; {
+		case i > 0 && known[i-1].revision == c.revision && known[i-1].key == c.key:
+			violations = append(violations, fmt.Sprintf("one client saw %v, and another %v", known[i-1], c))
+		case refused:
+			violations = append(violations, fmt.Sprintf("%v took effect, although %s reported that it had none", c, way))
+		case applied[write] && c.value != 0 && !strings.HasPrefix(c.key, "coordination/"):
+			violations = append(violations, fmt.Sprintf("%v repeats an earlier put", c))
+		}
+		applied[write] = true
+	}
+	for _, w := range l.watchers {
+		got := slices.SortedFunc(slices.Values(w.changes), compareChanges)
+		for _, c := range known {
+			if c.revision < w.first || c.revision > w.last || !strings.HasPrefix(c.key, w.prefix) {
+				continue
+			}
+			if len(got) == 0 || got[0] != c {
+				got = nil
+				violations = append(violations, fmt.Sprintf("a watcher of %q on %s missed %v", w.prefix, w.way, c))
+				break
+			}
+			got = got[1:]
+		}
+		if len(got) > 0 {
+			violations = append(violations, fmt.Sprintf("a watcher of %q on %s got too much: %v", w.prefix, w.way, got[0]))
+		}
+	}
+	return violations
+}

@@ -1,0 +1,261 @@
+// Package workloads is the clients of the simulated cluster, with the checks of what they see.
+//
+// Chaos's key-value workload runs in every seed, and records the history. Clients.Open gives it a
+// connection to any API (see Ways), which may cancel calls and enlarge values. The other workloads
+// are drawn from the table all, and each has a file of its name.
+//
+// A check during the faults judges only answers. Time is judged after Stop, when all faults have
+// ended.
+package workloads
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/cluster/host"
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
+)
+
+const (
+	// ownPrefix begins the keys of these workloads. Chaos's checks ignore such keys.
+	ownPrefix = "coordination/own/"
+	// callTimeout bounds a patient call, and recoveryMax each wait after the faults.
+	callTimeout = 3 * time.Second
+	recoveryMax = 30 * time.Second
+	failuresMax = 20
+)
+
+// workload is a kind of client.
+type workload struct {
+	name    string
+	percent int // of the seeds that have it
+	// heavy means that it breaks what "coordination" assumes: small values, a complete history,
+	// and nodes with spare memory.
+	heavy bool
+	// run uses the cluster until ctx ends, and then makes its final checks. It is nil if the name
+	// only switches something on elsewhere.
+	run func(c *Clients, ctx context.Context)
+}
+
+var all = []workload{
+	{"coordination", 25, false, nil}, // chaos's watches, leases and locks
+	{"cancels", 60, false, nil},
+	{"large-values", 40, true, nil},
+	{"stalls", 50, false, (*Clients).runStalls},
+	{"watches", 75, false, (*Clients).runWatches},
+	{"leases", 40, false, (*Clients).runLeases},
+	{"locks", 25, false, (*Clients).runLocks},
+	{"bulk", 20, true, (*Clients).runBulk},
+	{"crowd", 25, true, (*Clients).runCrowd},
+	{"backups", 30, false, (*Clients).runBackups},
+	{"requests", 50, false, (*Clients).runRequests},
+	{"operator", 30, true, (*Clients).runOperator},
+	{"intruder", 70, false, (*Clients).runIntruder},
+	{"revocation", 50, false, (*Clients).runRevocation},
+	{"certificates", 50, false, (*Clients).runCertificates},
+}
+
+// Draw returns the names of random workloads for a cluster with or without TLS and an access list.
+func Draw(r *rand.Rand, tls, access bool) (names []string) {
+	for _, w := range all {
+		switch {
+		case r.IntN(100) >= w.percent, w.heavy && slices.Contains(names, "coordination"):
+		case !access && (w.name == "intruder" || w.name == "revocation"), !tls && w.name == "certificates":
+		default:
+			names = append(names, w.name)
+		}
+	}
+	return names
+}
+
+// Cluster is what the clients know about the simulation.
+type Cluster struct {
+	Network  *simnet.Network
+	Nodes    []driver.Place
+	Config   host.Config // what all nodes have in common
+	Security *Security
+	Logf     func(format string, args ...any)
+}
+
+// Clients runs the workloads.
+type Clients struct {
+	Cluster
+	names      []string
+	stop       context.CancelFunc
+	running    sync.WaitGroup
+	calm       atomic.Bool // Stop was called, so clients no longer misbehave
+	operations atomic.Int64
+	changes    changeLog
+
+	mu          sync.Mutex
+	processes   []simrt.Process
+	stallable   []simrt.Process
+	connections []*connection // of chaos's workload
+	unfinished  []string      // the workloads that still run
+	failures    []string
+}
+
+// New returns the clients for the workloads with the given names.
+func New(cluster Cluster, names []string) *Clients {
+	return &Clients{Cluster: cluster, names: names, changes: newChangeLog()}
+}
+
+// Has reports whether a workload is switched on.
+func (c *Clients) Has(name string) bool { return slices.Contains(c.names, name) }
+
+// Operations returns the number of calls so far, except those in chaos's history.
+func (c *Clients) Operations() int { return int(c.operations.Load()) }
+
+// Start starts the workloads, each in a process of its own.
+func (c *Clients) Start() {
+	var ctx context.Context
+	ctx, c.stop = context.WithCancel(context.Background())
+	for _, w := range all {
+		if w.run == nil || !c.Has(w.name) {
+			continue
+		}
+		c.locked(func() { c.unfinished = append(c.unfinished, w.name) })
+		c.running.Go(func() {
+			simrt.Enter(c.newProcess(false))
+			w.run(c, ctx)
+			c.locked(func() { c.unfinished = slices.DeleteFunc(c.unfinished, func(s string) bool { return s == w.name }) })
+		})
+	}
+}
+
+// Stop ends the workloads, waits for their final checks, and verifies that every API serves.
+func (c *Clients) Stop() {
+	c.calm.Store(true)
+	c.stop()
+	finished := make(chan struct{})
+	go func() {
+		c.running.Wait()
+		close(finished)
+	}()
+	select {
+	case <-finished:
+	case <-time.After(4 * recoveryMax):
+		var names string
+		c.locked(func() { names = strings.Join(c.unfinished, ", ") })
+		c.failf("liveness", "the clients of %s still wait, %v after the faults", names, 4*recoveryMax)
+	}
+	c.checkEveryAPIServes()
+}
+
+// Close ends the processes of all clients, and returns the violations that they have found.
+func (c *Clients) Close() []string {
+	for _, text := range c.changes.verify() {
+		c.failf("changes", "%s", text)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, p := range c.processes {
+		c.Network.Kill(p)
+	}
+	return c.failures
+}
+
+func (c *Clients) locked(f func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	f()
+}
+
+// failf records a violation that the named check has found.
+func (c *Clients) failf(check, format string, args ...any) {
+	text := fmt.Sprintf("%s: %.600s", check, fmt.Sprintf(format, args...))
+	c.Logf("FAILED %s", text)
+	c.locked(func() {
+		if len(c.failures) < failuresMax {
+			c.failures = append(c.failures, text)
+		}
+	})
+}
+
+// newProcess returns a process on a machine of its own. If stallable is set, the workload "stalls"
+// may pause and throttle it.
+func (c *Clients) newProcess(stallable bool) simrt.Process {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	p := c.Network.NewProcess(simnet.Machine{IP: netip.AddrFrom4([4]byte{10, 0, 2, byte(len(c.processes))})})
+	if c.processes = append(c.processes, p); stallable {
+		c.stallable = append(c.stallable, p)
+	}
+	return p
+}
+
+// spawn runs count calls of f concurrently, each in a stallable process, and waits for them.
+func (c *Clients) spawn(count int, f func(i int)) {
+	var running sync.WaitGroup
+	for i := range count {
+		running.Go(func() {
+			simrt.Enter(c.newProcess(true))
+			f(i)
+		})
+	}
+	running.Wait()
+}
+
+// addresses returns those of all nodes, with the credentials of a caller.
+func (c *Clients) addresses(caller string) (all []driver.Addresses) {
+	for _, p := range c.Nodes {
+		all = append(all, c.Security.As(caller, p.Public))
+	}
+	return all
+}
+
+// anyNode returns the number of a random node.
+func (c *Clients) anyNode() int { return 1 + rand.N(len(c.Nodes)) }
+
+// call returns the context for one call, and counts it.
+func (c *Clients) call(parent context.Context) (context.Context, context.CancelFunc) {
+	c.operations.Add(1)
+	return c.maybeCancel(parent, callTimeout)
+}
+
+// maybeCancel returns a context with a timeout. With the workload "cancels", some are canceled at a
+// random moment. Unlike a deadline, the server can't see that coming.
+func (c *Clients) maybeCancel(parent context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithTimeout(parent, timeout)
+	if c.Has("cancels") && !c.calm.Load() && rand.N(10) == 0 {
+		time.AfterFunc(logUniform(50*time.Microsecond, pick(10*time.Millisecond, time.Second)), cancel)
+	}
+	return ctx, cancel
+}
+
+// eventually repeats try until it succeeds. It is for the time after the faults, so it records a
+// violation if that takes longer than recoveryMax.
+func (c *Clients) eventually(check, what string, try func(context.Context) error) bool {
+	for end := time.Now().Add(recoveryMax); ; time.Sleep(200 * time.Millisecond) {
+		ctx, cancel := c.call(context.Background())
+		err := try(ctx)
+		if cancel(); err == nil {
+			return true
+		}
+		if time.Now().After(end) {
+			c.failf(check, "%v after the faults, %s: %v", recoveryMax, what, err)
+			return false
+		}
+	}
+}
+
+// pause sleeps for a random time below most, and returns false if ctx ends first.
+func pause(ctx context.Context, most time.Duration) bool { return wait.For(ctx, 1+rand.N(most)) }
+
+func pick[T any](of ...T) T { return of[rand.N(len(of))] }
+
+// logUniform returns a random number whose every order of magnitude is equally likely.
+func logUniform[T ~int | ~int64](least, most T) T {
+	return T(float64(least) * math.Pow(float64(most)/float64(least), rand.Float64()))
+}

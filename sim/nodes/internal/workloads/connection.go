@@ -1,0 +1,259 @@
+package workloads
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/driver/native"
+	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
+)
+
+// The protocols that this package adds to those of chaos's driver.
+const (
+	wayHTTP    = "http-json"    // HTTP/2 under TLS; has lists and transactions
+	wayEtcd    = "etcd"         // etcd's gRPC, through clientv3
+	wayGateway = "etcd-gateway" // etcd's API as JSON
+)
+
+// Ways names every protocol by which a client can read and write.
+var Ways = []string{
+	native.Stream, native.Unary, native.Sessionless, native.HTTP, native.HTTPSession, wayHTTP, wayEtcd, wayGateway,
+}
+
+// kvClient is a client of any way, which executes every kind of operation that the way has.
+type kvClient struct{ driver.Client }
+
+// open returns a client with a caller's credentials. It connects when it is first used.
+func (c *Clients) open(way, caller string) kvClient {
+	all := c.addresses(caller)
+	switch way {
+	case wayHTTP:
+		return kvClient{newHTTPClient(all)}
+	case wayEtcd, wayGateway:
+		return kvClient{newEtcdClient(all, way == wayGateway)}
+	}
+	client, err := new(native.Native).Open(way, all)
+	if err != nil {
+		panic(err) // only for an unknown way or a malformed address
+	}
+	return kvClient{client}
+}
+
+func (k kvClient) hasTransactions() bool {
+	_, ok := k.Client.(driver.Transactor)
+	return ok
+}
+
+func (k kvClient) execute(ctx context.Context, o history.Operation, node int) (history.Operation, error) {
+	if o.Kind == history.Transact {
+		return k.Client.(driver.Transactor).Transact(ctx, o, node)
+	}
+	return k.Do(ctx, o, node)
+}
+
+func get(key string) history.Operation { return history.Operation{Kind: history.Get, Key: key} }
+
+func put(key, value string) history.Operation {
+	return history.Operation{Kind: history.Put, Key: key, Value: history.Of(value)}
+}
+
+func transaction(steps ...history.Step) history.Operation {
+	return history.Operation{Kind: history.Transact, Transaction: &history.Transaction{Kind: history.Steps, Then: steps}}
+}
+
+// onPrefix returns a step that reads or deletes all keys with a prefix.
+func onPrefix(kind history.Kind, prefix string) history.Step {
+	return history.Step{Kind: kind, Key: prefix, End: history.PrefixEnd(prefix)}
+}
+
+// connection is a client of chaos's workload. It runs in a process of its own, cancels calls, and
+// stores each value in a longer form (see encode), of which the history has only the original.
+type connection struct {
+	c       *Clients
+	way     string
+	process simrt.Process
+	client  kvClient
+	closed  atomic.Bool
+}
+
+// transactor is a connection whose way has transactions.
+type transactor struct{ *connection }
+
+func (t transactor) Transact(ctx context.Context, o history.Operation, node int) (history.Operation, error) {
+	return t.Do(ctx, o, node)
+}
+
+// Open returns a client for chaos's workload.
+func (c *Clients) Open(way string) (driver.Client, error) {
+	n := &connection{c: c, way: way, process: c.newProcess(true)}
+	defer enter(n.process)()
+	n.client = c.open(way, Admin)
+	c.locked(func() { c.connections = append(c.connections, n) })
+	if n.client.hasTransactions() {
+		return transactor{n}, nil
+	}
+	return n, nil
+}
+
+// enter moves the calling goroutine to a process, until leave is called.
+func enter(p simrt.Process) (leave func()) {
+	before := simrt.Current()
+	simrt.Enter(p)
+	return func() { simrt.Enter(before) }
+}
+
+func (n *connection) Close() error {
+	n.closed.Store(true)
+	return n.client.Close()
+}
+
+func (n *connection) Do(ctx context.Context, o history.Operation, node int) (history.Operation, error) {
+	defer enter(n.process)()
+	ctx, cancel := n.c.maybeCancel(ctx, recoveryMax)
+	defer cancel()
+	if o.Kind == history.Put {
+		o.Value.Data = n.c.encode(o.Value.Data)
+	} else if t := o.Transaction; t != nil {
+		encoded := n.c.encodeSteps(history.Nested{Compares: t.Compares, Then: t.Then, Else: t.Else})
+		o.Transaction = &history.Transaction{Kind: t.Kind, Compares: encoded.Compares, Then: encoded.Then,
+			Else: encoded.Else}
+	}
+	r, err := n.client.execute(ctx, o, node)
+	if err != nil {
+		n.c.checkNoSecret("an error on "+n.way, err.Error())
+	}
+	n.c.changes.recordWrite(n.way, &o, &r)
+	if r.Observed.Data != "" {
+		r.Observed.Data = n.decode(r.Observed.Data)
+	}
+	if t := r.Transaction; t != nil {
+		n.decodeResults(t.Results)
+		// A history has no page that is cut short by its size in bytes.
+		if len(t.Results) == 1 && t.Results[0].More && int64(len(t.Results[0].Pairs)) != o.Transaction.Then[0].Limit {
+			return history.Operation{Outcome: history.Unknown}, nil
+		}
+	}
+	return r, err
+}
+
+// secret begins each value of chaos's workload, so that it is recognized wherever it appears.
+const secret = "secret/"
+
+// encode returns the form in which a value of chaos's workload is stored. With the workload
+// "large-values", some repeat their own beginning, up to the size limit.
+func (c *Clients) encode(value string) string {
+	if c.Has("coordination") { // it compares the stored values with the history
+		return value
+	}
+	hash := xxhash.Sum64String(value)
+	if !c.Has("large-values") || hash%16 != 0 {
+		return secret + value
+	}
+	unit := secret + value + "#"
+	size := max(len(unit), int(c.Config.KV.ValueBytesMax)>>(hash>>8%9)-int(hash>>16%2*(hash>>24%4096)))
+	return strings.Repeat(unit, size/len(unit)+1)[:size]
+}
+
+func (c *Clients) encodeSteps(t history.Nested) *history.Nested {
+	encoded := &history.Nested{}
+	for _, compare := range t.Compares {
+		if compare.Target == history.KeyValue {
+			compare.Value = c.encode(compare.Value)
+		}
+		encoded.Compares = append(encoded.Compares, compare)
+	}
+	branch := func(steps []history.Step) (all []history.Step) {
+		for _, s := range steps {
+			if s.Kind == history.Put {
+				s.Value = c.encode(s.Value)
+			} else if s.Nested != nil {
+				s.Nested = c.encodeSteps(*s.Nested)
+			}
+			all = append(all, s)
+		}
+		return all
+	}
+	encoded.Then, encoded.Else = branch(t.Then), branch(t.Else)
+	return encoded
+}
+
+// decode is the inverse of encode. It records a violation if any byte is wrong.
+func (n *connection) decode(stored string) string {
+	value, _, _ := strings.Cut(strings.TrimPrefix(stored, secret), "#")
+	if want := n.c.encode(value); stored != want {
+		at := 0
+		for at < min(len(stored), len(want)) && stored[at] == want[at] {
+			at++
+		}
+		n.c.failf("values", "%s returned %d bytes for the value %.20q of %d bytes, with %.40q at offset %d",
+			n.way, len(stored), value, len(want), stored[at:], at)
+	}
+	return strings.Clone(value)
+}
+
+func (n *connection) decodeResults(results []history.StepResult) {
+	for _, r := range results {
+		for i, p := range r.Pairs {
+			if p.Value != "" {
+				r.Pairs[i].Value = n.decode(p.Value)
+			}
+		}
+		n.decodeResults(r.Results)
+	}
+}
+
+// checkNoSecret records a violation if text, which did not ask for one, has a value of chaos's
+// workload.
+func (c *Clients) checkNoSecret(what, text string) {
+	if at := strings.Index(text, secret); at >= 0 {
+		c.failf("isolation", "%s has bytes of another request: %.60q", what, text[at:])
+	}
+}
+
+// checkEveryAPIServes verifies that each connection of chaos's workload, with whatever the faults
+// have done to it, can write a large value and reach every node.
+func (c *Clients) checkEveryAPIServes() {
+	var connections []*connection
+	c.locked(func() { connections = c.connections })
+	var checking sync.WaitGroup
+	for i, n := range connections {
+		if n.closed.Load() {
+			continue
+		}
+		checking.Go(func() {
+			simrt.Enter(n.process)
+			key := fmt.Sprint(ownPrefix, "last-", i)
+			value := strings.Repeat(key, pick(1, 200, 1000))
+			c.eventually("liveness", n.way+" can't write and read", func(ctx context.Context) error {
+				if _, err := n.client.Do(ctx, put(key, value), 0); err != nil {
+					return err
+				}
+				r, err := n.client.Do(ctx, get(key), 0)
+				if err == nil && r.Observed.Data != value {
+					c.failf("values", "%s returned %.40q for %s", n.way, r.Observed.Data, key)
+				}
+				return err
+			})
+			for node := 1; node <= len(c.Nodes); node++ {
+				c.eventually("liveness", fmt.Sprintf("%s can't read at node %d", n.way, node), func(ctx context.Context) error {
+					o := get(key + "-absent")
+					o.Stale = !c.Config.Server.FollowerReads
+					r, err := n.client.Do(ctx, o, node)
+					if err == nil && r.Outcome != history.Done {
+						err = errors.New("no result")
+					}
+					return err
+				})
+			}
+		})
+	}
+	checking.Wait()
+}

@@ -1,0 +1,110 @@
+package workloads
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"time"
+
+	"github.com/lockstepdb/lockstep/linearizability/history"
+)
+
+// runIntruder tries, on every API, what its token does not allow. Nothing of that may succeed.
+func (c *Clients) runIntruder(ctx context.Context) {
+	c.spawn(1, func(int) {
+		for pause(ctx, 500*time.Millisecond) {
+			caller := pick(tenant, tenant, tenant, reader, stranger, anonymous)
+			pick(c.intrudeOnKeys, c.intrudeOnKeys, c.intrudeOnKeys, c.intrudeOnWatch, c.intrudeOnLease,
+				c.intrudeOnBackup)(ctx, caller)
+		}
+	})
+}
+
+func (c *Clients) intrudeOnKeys(ctx context.Context, caller string) {
+	way := pick(Ways...)
+	kv := c.open(way, caller)
+	defer kv.Close()
+	const victim, own = "hot-00", tenantPrefix + "own"
+	ownPut := history.Step{Kind: history.Put, Key: own}
+	// hidden puts a step after one that the tenant may run, into a branch of a nested transaction.
+	hidden := func(s history.Step) history.Operation {
+		nested := pick(&history.Nested{Then: []history.Step{s}}, &history.Nested{Else: []history.Step{s}})
+		return transaction(ownPut, history.Step{Kind: history.Transact, Nested: nested})
+	}
+	forbidden := []history.Operation{put(victim, "intruder"), {Kind: history.Delete, Key: victim}}
+	if caller != reader {
+		forbidden = append(forbidden, get(victim), history.Operation{Kind: history.Get, Key: victim, Stale: true})
+	}
+	if kv.hasTransactions() {
+		forbidden = append(forbidden, transaction(onPrefix(history.Delete, "hot-")),
+			transaction(ownPut, history.Step{Kind: history.Put, Key: victim, Previous: true}),
+			hidden(history.Step{Kind: history.Delete, Key: victim}), hidden(onPrefix(history.Get, "hot-")))
+	}
+	if kv.hasTransactions() && caller != reader {
+		compare := transaction(ownPut, history.Step{Kind: history.Get, Key: own})
+		compare.Transaction.Compares = []history.Compare{{Key: victim, Target: history.Version, Relation: history.Greater}}
+		forbidden = append(forbidden, compare, transaction(onPrefix(history.Get, "hot-")),
+			transaction(history.Step{Kind: history.Get, Key: tenantPrefix, End: "z"}))
+	}
+	for range 8 {
+		// The tenant's own requests, on the same connection, must not open the way.
+		o, allowed := pick(forbidden...), caller == tenant && rand.N(3) == 0
+		if allowed {
+			o = pick(put(own, ""), get(own))
+		}
+		call, cancel := c.maybeCancel(ctx, 300*time.Millisecond)
+		c.operations.Add(1)
+		r, err := kv.execute(call, o, 0)
+		cancel()
+		c.checkNoSecret(fmt.Sprintf("a response to %q on %s", caller, way), fmt.Sprint(r.Observed.Data, err))
+		if !allowed && (r.Outcome == history.Done || r.Outcome == history.ConditionFailed) {
+			c.failf("access", "%q may not %s, and on %s did", caller, o.KeyedCall(), way)
+		}
+	}
+}
+
+func (c *Clients) intrudeOnWatch(ctx context.Context, caller string) {
+	if caller == reader {
+		return
+	}
+	way := pick(watchWays...)
+	watch, connections := c.openWatcher(way, caller)
+	defer connections.Close()
+	call, cancel := context.WithTimeout(ctx, 300*time.Millisecond)
+	defer cancel()
+	c.operations.Add(1)
+	_ = watch(call, c.anyNode(), pick("", "hot-"), max(c.changes.revision(), 20)-19, func(changes []change, _ uint64) {
+		if len(changes) > 0 {
+			c.failf("access", "%q may not watch, and on %s got %v", caller, way, changes[0])
+		}
+	})
+}
+
+// intrudeOnLease uses a lease whose key the caller may not write.
+func (c *Clients) intrudeOnLease(ctx context.Context, caller string) {
+	owner := c.openGo(Admin)
+	defer owner.Close()
+	apis, closeAll := c.openLeaseAPIs(caller)
+	defer closeAll()
+	call, cancel := c.call(ctx)
+	defer cancel()
+	const ttl = time.Hour // an expired lease would have no keys to protect
+	lease, err := owner.putWithTTL(call, fmt.Sprint(ownPrefix, "leased-", rand.Uint32()), ttl)
+	if api := pick(apis...); err == nil {
+		keys, _ := api.leaseKeys(call, lease)
+		if keys > 0 && caller != reader || api.renew(call, lease) == nil || api.revoke(call, lease) == nil {
+			c.failf("access", "%q may not use the lease of another's key, and through %T did", caller, api)
+		}
+	}
+}
+
+func (c *Clients) intrudeOnBackup(ctx context.Context, caller string) {
+	backup, closeAll := c.openBackups(caller)
+	defer closeAll()
+	call, cancel := c.call(ctx)
+	defer cancel()
+	if backup(call, c.anyNode(), io.Discard) == nil {
+		c.failf("access", "%q may not take a backup, and did", caller)
+	}
+}

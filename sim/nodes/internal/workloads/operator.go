@@ -1,0 +1,42 @@
+package workloads
+
+import (
+	"context"
+	"math/rand/v2"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/lockstepdb/lockstep/kv/kvpb"
+)
+
+// runOperator moves the leadership, compacts the history and changes limits, through both gRPC
+// APIs. It has no check of its own: it makes the other clients meet these events.
+func (c *Clients) runOperator(ctx context.Context) {
+	g, e := c.openGo(Admin), newEtcdClient(c.addresses(Admin), false)
+	defer g.Close()
+	defer e.Close()
+	for pause(ctx, 2*time.Second) {
+		call, cancel := c.call(ctx)
+		recent := max(c.changes.revision(), 20) - rand.N[uint64](20)
+		switch node := c.anyNode(); rand.N(6) {
+		case 0, 1:
+			_, _ = g.TransferLeader(call, uint64(node))
+		case 2:
+			if members, err := e.client(node).MemberList(call); err == nil {
+				_, _ = e.client(node).MoveLeader(call, pick(members.Members...).ID)
+			}
+		case 3:
+			_, _ = g.Compact(call, recent)
+		case 4:
+			_, _ = e.client(0).Compact(call, toEtcd(int64(recent)), clientv3.WithCompactPhysical())
+		case 5:
+			_, _ = g.SetLimits(call, &kvpb.Limits{HistoryBytes: proto.Uint64(pick[uint64](64<<10, 8<<20))})
+			_, _ = g.Members(call, g.at(node))
+			for range g.LeaseStates(call) {
+			}
+		}
+		cancel()
+	}
+}

@@ -1,0 +1,116 @@
+package workloads
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"google.golang.org/grpc"
+	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+
+	"github.com/lockstepdb/lockstep/cluster/client"
+)
+
+//go:embed requests.txt
+var requestsText string
+
+// request is a line of requests.txt.
+type request struct {
+	line                     string
+	port, method, path, body string
+	statuses                 []int
+	header                   []string
+}
+
+var requests = sync.OnceValue(func() (all []request) {
+	expand := strings.NewReplacer("KEY", ownPrefix+"request", "LONG", strings.Repeat("x", 20_000))
+	for line := range strings.Lines(requestsText) {
+		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+			continue
+		}
+		parts := append(strings.Split(expand.Replace(line), " | "), "")
+		words := strings.Fields(parts[0])
+		r := request{line: line, port: words[1], method: words[2], path: words[3], body: parts[1]}
+		for status := range strings.SplitSeq(words[0], ",") {
+			n, _ := strconv.Atoi(status) // no response has the status 0
+			r.statuses = append(r.statuses, n)
+		}
+		for _, field := range words[4:] {
+			name, value, _ := strings.Cut(field, ":")
+			r.header = append(r.header, name, value)
+		}
+		all = append(all, r)
+	}
+	return all
+})
+
+// runRequests sends the rarer requests of HTTP, valid and invalid ones, and watches gRPC's health.
+// A response must have the expected status or report a temporary failure, and must not have bytes
+// of chaos's clients.
+func (c *Clients) runRequests(ctx context.Context) {
+	c.spawn(2, func(i int) {
+		if i == 0 {
+			c.watchHealth(ctx)
+			return
+		}
+		h, plain := newHTTPClient(c.addresses(Admin)), newHTTPClient(c.addresses(anonymous))
+		defer h.Close()
+		defer plain.Close()
+		plain.all[0].TLS = nil
+		for pause(ctx, 300*time.Millisecond) {
+			r, node := pick(requests()...), c.Nodes[c.anyNode()-1]
+			via, address := h, map[string]string{"http": node.Public.HTTP, "etcd": node.Public.Etcd}[r.port]
+			if r.port == "admin" {
+				via, address = plain, node.Admin
+			}
+			call, cancel := c.call(ctx)
+			if response, err := via.send(call, r.method, address, r.path, []byte(r.body), r.header...); err == nil {
+				body, _ := io.ReadAll(response.Body) // a part is checked, too
+				response.Body.Close()
+				c.checkResponse(r, response, string(body))
+			}
+			cancel()
+		}
+	})
+}
+
+func (c *Clients) checkResponse(r request, response *http.Response, body string) {
+	c.checkNoSecret("the response to "+r.line, fmt.Sprint(response.Header, body))
+	temporary := slices.Contains([]int{307, 408, 429, 503, 504, 507}, response.StatusCode) ||
+		response.StatusCode == http.StatusInternalServerError && (body == "" || strings.Contains(body, "timed out"))
+	// A client that "stalls" pauses in the middle of its body may be told so.
+	if !temporary && !strings.Contains(body, "body-timeout") && !slices.Contains(r.statuses, response.StatusCode) {
+		c.failf("responses", "%s: status %d: %.300s", r.line, response.StatusCode, body)
+	}
+}
+
+// watchHealth verifies that gRPC's health service reports a node as serving after the faults.
+func (c *Clients) watchHealth(ctx context.Context) {
+	a := pick(c.addresses(anonymous)...)
+	conn, err := grpc.NewClient("passthrough:///"+a.GRPC, client.SecurityOptions(a.TLS, "")...)
+	if err != nil {
+		panic(err) // only for malformed options
+	}
+	defer conn.Close()
+	health := healthpb.NewHealthClient(conn)
+	for pause(ctx, time.Second) {
+		stream, err := health.Watch(ctx, &healthpb.HealthCheckRequest{})
+		for err == nil {
+			_, err = stream.Recv()
+		}
+	}
+	c.eventually("liveness", a.GRPC+" is not healthy", func(ctx context.Context) error {
+		r, err := health.Check(ctx, &healthpb.HealthCheckRequest{})
+		if err == nil && r.Status != healthpb.HealthCheckResponse_SERVING {
+			err = fmt.Errorf("it reports %v", r.Status)
+		}
+		return err
+	})
+}
