@@ -55,7 +55,7 @@ type Options struct {
 	Ended func(c *Cluster, slot int, e Ending)
 	// PrepareThread, unless nil, is called once for each node before its first start, on the OS
 	// thread that starts only that node's processes, which inherit the thread's kernel state.
-	// Direct has no such threads.
+	// Direct and a simulation have no such threads.
 	PrepareThread func(slot int) error
 }
 
@@ -120,7 +120,7 @@ func (c *Cluster) prepare() error {
 		if err := c.links.Place(&n.place); err != nil {
 			return err
 		}
-		if _, oneThread := c.links.(directLinks); c.o.PrepareThread != nil && !oneThread {
+		if _, oneThread := c.links.(directLinks); c.o.PrepareThread != nil && !oneThread && c.simulation == nil {
 			if err := c.links.Run(slot, func() error { return c.o.PrepareThread(slot) }); err != nil {
 				return err
 			}
