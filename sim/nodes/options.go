@@ -161,11 +161,8 @@ func readPlan(file string) (*faults.Plan, error) {
 }
 
 // replayCommand returns the command that runs j again.
-func (o *options) replayCommand(j job) string {
-	args := j.args("--")
-	if j.twice {
-		args = append(args, "--repeat", "1")
-	}
+func (o *options) replayCommand(j job, more ...string) string {
+	args := append(j.args("--"), more...)
 	if o.race {
 		args = append(args, "--race")
 	}

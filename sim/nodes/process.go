@@ -30,7 +30,7 @@ const (
 	raceSlowdown = 10
 	// stuckFactor times the limit on CPU time is the limit on real time, which only a process
 	// reaches that waits outside the simulation.
-	stuckFactor = 30
+	stuckFactor = 5
 )
 
 // The checks that this command makes itself.
@@ -104,7 +104,7 @@ func (r *result) checks() (names []string) {
 // runJob runs j once or twice. An error means that there is no result, not that a check failed.
 func (c *command) runJob(ctx context.Context, j job) (result, error) {
 	r, err := c.runProcess(ctx, j, firstEnv)
-	if err != nil || !j.twice || len(r.Failures) > 0 {
+	if err != nil || !j.twice || r.Hash == "" { // a crash leaves nothing to compare
 		r.twice = false
 		return r, err
 	}
@@ -112,8 +112,8 @@ func (c *command) runJob(ctx context.Context, j job) (result, error) {
 	second, err := c.runProcess(ctx, j, secondEnv)
 	r.secondCPU, r.stderr = second.cpu, second.stderr
 	if second.Hash != r.Hash {
-		r.Failures = []string{fmt.Sprintf("%s: the first run has the hash %s, and the second %s", repeatCheck,
-			r.Hash, cmp.Or(second.Hash, "crashed ("+strings.Join(second.Failures, "; ")+")"))}
+		r.Failures = slices.Insert(r.Failures, 0, fmt.Sprintf("%s: the first run has the hash %s, and the second %s", repeatCheck,
+			r.Hash, cmp.Or(second.Hash, "crashed ("+strings.Join(second.Failures, "; ")+")")))
 	}
 	return r, err
 }
@@ -178,7 +178,8 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	case code == int(exit.Usage):
 		return r, exit.New(exit.Usage, "", "%s", exit.OneLine(stderr.String()))
 	case stuck || code < 0 && r.cpu > cpuMax*9/10: // the kernel counts CPU time less precisely
-		r.Failures = []string{fmt.Sprintf("%s: stopped after %.0f s of CPU time", endlessCheck, r.cpu.Seconds())}
+		r.Failures = []string{fmt.Sprintf("%s: stopped after %.0f s, with %.1f s of CPU time",
+			endlessCheck, r.elapsed.Seconds(), r.cpu.Seconds())}
 	default:
 		r.Failures = []string{classifyCrash(stderr.String(), err)}
 	}

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
@@ -18,6 +19,8 @@ const (
 	stderrFile = "stderr.txt"
 	// reportsMax is how many runs stay in reportsDir.
 	reportsMax = 20
+	// reportGrace is enough to run one seed.
+	reportGrace = 5 * time.Second
 
 	// These limit what the terminal shows of a failure. The report has all of it.
 	failuresMax   = 3
@@ -60,24 +63,27 @@ func (c *command) saveReport(ctx context.Context, r *result) (err error) {
 	return os.WriteFile(filepath.Join(r.reportDir, stderrFile), r.stderr, 0o644)
 }
 
-// runForReport runs r's job again, into r.reportDir. It does so even after Ctrl-C, since it takes
-// only as long as one seed.
+// runForReport runs r's job again, into r.reportDir. After Ctrl-C it continues for reportGrace.
 func (c *command) runForReport(ctx context.Context, r *result) error {
 	j := r.job
 	j.twice = false
 	killed := slices.Contains(r.checks(), endlessCheck) && !crashLine.Match(r.stderr)
 	if killed {
-		j.quitAfter = r.elapsed / 3 // unlike the limit on CPU time, this leaves the stacks
-	} else {
-		ctx = context.WithoutCancel(ctx)
+		j.quitAfter = min(r.elapsed/3, runCPUMax/3) // unlike the limit on CPU time, this leaves the stacks
 	}
-	again, err := c.runOne(ctx, j, fmt.Sprintf("writing the report of seed %d", j.seed))
+	graceful, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(reportGrace, cancel) })()
+	again, err := c.runOne(graceful, j, fmt.Sprintf("writing the report of seed %d", j.seed))
 	switch {
+	case graceful.Err() != nil:
+		c.printf("interrupted: the report of seed %d is incomplete\n", j.seed)
+		return nil
 	case killed:
 		r.stderr = again.stderr
 		return nil
 	case err == nil && (again.Hash != r.Hash || r.Hash == "" && !slices.Equal(again.checks(), r.checks())):
-		r.Failures = append(r.Failures, repeatCheck+": the run for the report differs from the first")
+		r.Failures = slices.Insert(r.Failures, 0, repeatCheck+": the run for the report differs from the first")
 		c.summary.Failed = max(1, c.summary.Failed)
 	}
 	return err
@@ -87,13 +93,15 @@ func (c *command) runForReport(ctx context.Context, r *result) error {
 func (c *command) explainFailure(ctx context.Context, r *result) error {
 	s := &c.summary
 	s.Replay = c.replayCommand(r.job)
+	unrepeatable := slices.Contains(r.checks(), repeatCheck)
+	if unrepeatable {
+		s.Replay = c.replayCommand(r.job, "--repeat", "1")
+	}
 	c.printf("\nseed %d failed\n", r.seed)
 	c.printRun(r, s.Replay)
-	switch checks := r.checks(); {
-	case slices.Contains(checks, repeatCheck):
-		j := r.job
-		j.twice = false
-		trace := strings.TrimSuffix(c.replayCommand(j), `"`) + ` --trace"`
+	switch {
+	case unrepeatable:
+		trace := c.replayCommand(r.job, "--trace")
 		c.printf("Something outside the seed affects the run. Find the first switch that differs:\n"+
 			"  %s 2>first.out\n  %s %s 2>second.out\n  diff first.out second.out | head\n",
 			trace, strings.Join(secondEnv, " "), trace)
@@ -146,7 +154,11 @@ func firstStack(stderr string) []string {
 // routineLine matches the lines of the merged log that are neither warnings nor faults.
 var routineLine = regexp.MustCompile(`\b(INFO|DEBUG)\b|^$`)
 
+// lastRelevantLines leaves out the end of the run, where nodes warn that their peers stop.
 func lastRelevantLines(log string) []string {
+	if at := strings.LastIndex(log, " === stopping;"); at >= 0 {
+		log = log[:strings.LastIndexByte(log[:at], '\n')+1]
+	}
 	lines := slices.DeleteFunc(strings.Split(log, "\n"), routineLine.MatchString)
 	return lines[max(0, len(lines)-logLinesMax):]
 }

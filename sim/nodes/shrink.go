@@ -32,7 +32,7 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 		return err
 	}
 	best, check, runs, began := *failed, failed.checks()[0], 0, time.Now()
-	best.plan, best.reportDir = original, ""
+	best.plan, best.reportDir, best.twice = original, "", false
 	c.printf("\nshrinking %s for up to %.0f s; Ctrl-C stops early\n", describe(best.job), shrinkTimeMax.Seconds())
 	status := func() string {
 		return fmt.Sprintf("%s shrinking: %s after %s", progress.Bar(time.Since(began).Seconds(),
