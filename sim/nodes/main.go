@@ -64,7 +64,6 @@ func main() {
 
 func run(ctx context.Context, args []string) error {
 	c := &command{out: os.Stdout, line: progress.NewLine(os.Stderr)}
-	defer c.line.Clear()
 	if err := c.parse(args, os.Stdout); err != nil {
 		return err
 	}
@@ -90,6 +89,7 @@ func run(ctx context.Context, args []string) error {
 	defer os.RemoveAll(c.temp)
 
 	err = c.buildAndRun(ctx)
+	c.line.Clear()
 	if ctx.Err() != nil && err != errFailed && !c.debug {
 		err, c.summary.Interrupted = errInterrupted, true
 	}

@@ -110,8 +110,11 @@ func (c *command) explainFailure(ctx context.Context, r *result) error {
 			c.printf("the failure was not shrunk: %v\n", err)
 		}
 	}
-	c.printf("\nFAILED: %d of %s; seed %d: %s; see %s/last\n",
-		s.Failed, human.Count(s.Seeds, "seed"), r.seed, strings.Join(r.checks(), ", "), reportsDir)
+	which := fmt.Sprintf("seed %d", r.seed)
+	if s.Seeds > 1 {
+		which = fmt.Sprintf("%d of %s, first %s", s.Failed, human.Count(s.Seeds, "seed"), which)
+	}
+	c.printf("\nFAILED: %s (%s); see %s/last\n", which, strings.Join(r.checks(), ", "), reportsDir)
 	return errFailed
 }
 
@@ -154,10 +157,13 @@ func firstStack(stderr string) []string {
 // routineLine matches the lines of the merged log that are neither warnings nor faults.
 var routineLine = regexp.MustCompile(`\b(INFO|DEBUG)\b|^$`)
 
-// lastRelevantLines leaves out the end of the run, where nodes warn that their peers stop.
+// lastLine matches the line of the merged log after which nothing explains a failure: its first
+// mention, or the end of the run.
+var lastLine = regexp.MustCompile(`=== (FAILED |stopping;).*`)
+
 func lastRelevantLines(log string) []string {
-	if at := strings.LastIndex(log, " === stopping;"); at >= 0 {
-		log = log[:strings.LastIndexByte(log[:at], '\n')+1]
+	if at := lastLine.FindStringIndex(log); at != nil {
+		log = log[:at[1]]
 	}
 	lines := slices.DeleteFunc(strings.Split(log, "\n"), routineLine.MatchString)
 	return lines[max(0, len(lines)-logLinesMax):]

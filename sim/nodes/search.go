@@ -136,8 +136,12 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if s.Failed > 0 {
 		return c.explainFailure(ctx, &kept)
 	}
-	c.printf("\npassed: %s; see %s/last for the history and report of seed %d\n",
-		human.Count(s.Seeds, "seed"), reportsDir, kept.seed)
+	verdict := "passed"
+	if ctx.Err() != nil {
+		verdict = "passed so far"
+	}
+	c.printf("\n%s: %s; see %s/last for the history and report of seed %d\n",
+		verdict, human.Count(s.Seeds, "seed"), reportsDir, kept.seed)
 	return nil
 }
 
