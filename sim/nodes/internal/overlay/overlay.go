@@ -16,6 +16,9 @@ import (
 // Tag is the build tag of a build with the overlay.
 const Tag = "simnodes"
 
+// suggestedToolchain is the newest toolchain with which the patches were tested.
+const suggestedToolchain = "go1.27.3"
+
 var (
 	// releases lists the releases of Go that the patches fit, oldest first.
 	releases = []string{"go1.26", "go1.27"}
@@ -43,8 +46,8 @@ func (e *UnsupportedError) Error() string {
 			e.Platform, strings.Join(platforms, ", "))
 	}
 	return fmt.Sprintf("the simulation patches the Go runtime, and its patches fit %s, not %s: "+
-		"set GOTOOLCHAIN=%s.0, or port them as sim/nodes/internal/overlay/doc.go describes",
-		strings.Join(releases, " and "), e.Version, releases[len(releases)-1])
+		"set GOTOOLCHAIN=%s, or port them as sim/nodes/internal/overlay/doc.go describes",
+		strings.Join(releases, " and "), e.Version, suggestedToolchain)
 }
 
 // Prepare patches the toolchain that $GO, or else "go", selects in the current directory. It
@@ -55,38 +58,41 @@ func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
 	if err != nil {
 		return nil, err
 	}
-	goVersion, _, _ := strings.Cut(env.GOVERSION, " ") // Experiments follow a space.
-	release, platform := version.Lang(goVersion), env.GOOS+"/"+env.GOARCH
-	if !slices.Contains(releases, release) || !slices.Contains(platforms, platform) {
-		return nil, &UnsupportedError{Version: env.GOVERSION, Platform: platform}
+	release, err := env.release()
+	if err != nil {
+		return nil, err
 	}
 	files, err := patchedFiles(os.DirFS(filepath.Join(env.GOROOT, "src")), release)
 	if err != nil {
-		return nil, fmt.Errorf("patching %s in %s: %w", goVersion, env.GOROOT, err)
+		return nil, fmt.Errorf("the patches don't fit %s in %s; try GOTOOLCHAIN=%s:\n%w",
+			env.GOVERSION, env.GOROOT, suggestedToolchain, err)
 	}
 	if dir, err = filepath.Abs(dir); err != nil {
 		return nil, err
 	}
 
-	// The go command refuses to overlay files in the module cache, where GOTOOLCHAIN puts toolchains.
+	// The go command refuses overlays in the module cache, where GOTOOLCHAIN puts toolchains.
 	root := env.GOROOT
 	if relative, err := filepath.Rel(env.GOMODCACHE, root); err == nil && filepath.IsLocal(relative) {
 		root = filepath.Join(dir, filepath.Base(env.GOROOT))
-		if err := createOnce(root, func(path string) error { return os.CopyFS(path, os.DirFS(env.GOROOT)) }); err != nil {
-			return nil, fmt.Errorf("copying %s out of the module cache: %w", goVersion, err)
+		err := createOnce(root, func(path string) error { return os.CopyFS(path, os.DirFS(env.GOROOT)) })
+		if err != nil {
+			return nil, fmt.Errorf("copying %s out of the module cache: %w", env.GOVERSION, err)
 		}
 	}
 
 	toolchain := &Toolchain{
 		Go:      filepath.Join(root, "bin", "go"),
 		Env:     []string{"GOROOT=" + root, "GOTOOLCHAIN=local"},
-		Version: goVersion,
+		Version: env.GOVERSION,
 		Replace: map[string]string{},
 	}
 	for name, text := range files {
 		// The suffix keeps the go command from taking dir for a package.
-		path := filepath.Join(dir, "patched", fmt.Sprintf("%s.%.8x.txt", filepath.Base(name), sha256.Sum256([]byte(text))))
-		if err := createOnce(path, func(path string) error { return os.WriteFile(path, []byte(text), 0o644) }); err != nil {
+		content := []byte(text)
+		path := filepath.Join(dir, "patched", fmt.Sprintf("%s.%.8x.txt", filepath.Base(name), sha256.Sum256(content)))
+		err := createOnce(path, func(path string) error { return os.WriteFile(path, content, 0o644) })
+		if err != nil {
 			return nil, err
 		}
 		toolchain.Replace[filepath.Join(root, "src", name)] = path
@@ -95,6 +101,16 @@ func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
 }
 
 type goEnv struct{ GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string }
+
+// release returns the release, such as "go1.26", or an error if the patches don't fit.
+func (env goEnv) release() (string, error) {
+	number, _, _ := strings.Cut(env.GOVERSION, " ") // Experiments follow a space.
+	release, platform := version.Lang(number), env.GOOS+"/"+env.GOARCH
+	if !slices.Contains(releases, release) || !slices.Contains(platforms, platform) {
+		return "", &UnsupportedError{Version: env.GOVERSION, Platform: platform}
+	}
+	return release, nil
+}
 
 func readGoEnv(ctx context.Context) (env goEnv, err error) {
 	name := os.Getenv("GO")

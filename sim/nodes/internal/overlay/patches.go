@@ -25,7 +25,8 @@ var patches = []patch{
 	{reason: "a goroutine releases the baton when it blocks, yields or exits", edits: []edit{
 		before("runtime/proc.go", "if bubble != nil {\n\t\tbubble.decActive()\n\t}\n\n\tschedule()",
 			"if gp.waitreason.isIdleInSynctest() { simRelease(gp) }"),
-		onEntry("runtime/proc.go", "gosched_m(", "if simRelease(gp) { gp.waitreason = waitReasonZero; goyield_m(gp) }"),
+		onEntry("runtime/proc.go", "gosched_m(",
+			"if simRelease(gp) { gp.waitreason = waitReasonZero; goyield_m(gp) }"),
 		onEntry("runtime/proc.go", "goexit0(", "simRelease(gp)"),
 	}},
 	{reason: "a goroutine without the baton waits until the seed picks it", edits: []edit{
@@ -42,6 +43,10 @@ var patches = []patch{
 	{reason: "a deadlock is a fatal error that shows all stacks", edits: []edit{
 		before("runtime/synctest.go", "if total != 1 {", "simDeadlock(bubble)"),
 	}},
+	{reason: "a wait for real input would keep the baton and hang the run, so it is a fatal error", edits: []edit{
+		onEntry("runtime/netpoll.go", "netpollblock(", "if mode == 'r' { simForbidWait() }"),
+		onEntry("runtime/sigqueue.go", "signal_recv(", "simForbidWait()"),
+	}},
 	{reason: "operations on channels are switch points", edits: []edit{
 		onEntry("runtime/chan.go", "chansend(", "simSwitchPoint()"),
 		onEntry("runtime/chan.go", "chanrecv(", "simSwitchPoint()"),
@@ -53,6 +58,7 @@ var patches = []patch{
 		replace("sync/mutex.go", "return m.mu.TryLock()", "return simTried(m.mu.TryLock())"),
 		after("sync/mutex.go", "m.mu.Unlock()", "simUnlocked()"),
 		onEntry("sync/rwmutex.go", "(rw *RWMutex) RLock(", "simLock()"),
+		// These two edits move a method's body into a new method, to run code after it.
 		onEntry("sync/rwmutex.go", "(rw *RWMutex) TryRLock(", "return simTried(rw.tryRLock()) }; "+
 			"func (rw *RWMutex) tryRLock() bool {"),
 		onEntry("sync/rwmutex.go", "(rw *RWMutex) RUnlock(", "rw.rUnlock(); simUnlocked() }; "+
@@ -97,11 +103,11 @@ var patches = []patch{
 		replaceAll("internal/runtime/maps/table.go", "typ.Hasher(", "SimHash(typ, "),
 		replaceAll("internal/runtime/maps/runtime.go", "typ.Hasher(", "SimHash(typ, "),
 	}},
-	{reason: "so do keys of 8 bytes, and values of maphash.Comparable", release: "go1.26", edits: []edit{
+	{reason: "keys of 8 bytes and maphash.Comparable go through typehash too", release: "go1.26", edits: []edit{
 		replace("hash/maphash/maphash_runtime.go", "(*abi.MapType)(unsafe.Pointer(mTyp)).Hasher", maphashHasher),
 		replaceAll("internal/runtime/maps/runtime_fast64.go", "typ.Hasher(", "SimHash(typ, "),
 	}},
-	{reason: "so do keys of 8 bytes, and values of maphash.Comparable", release: "go1.27", edits: []edit{
+	{reason: "keys of 8 bytes and maphash.Comparable go through typehash too", release: "go1.27", edits: []edit{
 		replace("hash/maphash/maphash.go", "(*abi.MapType)(unsafe.Pointer(mTyp)).Hasher", maphashHasher),
 		replaceAll("internal/runtime/maps/runtime_fast64.go", "if memHashAESImplemented && UseAeshash {",
 			"if k := key; typ.Key.Pointers() { hash = SimHash(typ, abi.NoEscape(unsafe.Pointer(&k)), m.seed) } "+
@@ -127,7 +133,8 @@ var patches = []patch{
 	}},
 	{reason: "the runtime's statistics, which /metrics shows, do not vary", edits: []edit{
 		onEntry("runtime/mstats.go", "ReadMemStats(", "if simulated() { *m = MemStats{}; return }"),
-		onEntry("runtime/mstats.go", "readGCStats(", "if simulated() { *pauses = append((*pauses)[:0], 0, 0, 0); return }"),
+		onEntry("runtime/mstats.go", "readGCStats(",
+			"if simulated() { *pauses = append((*pauses)[:0], 0, 0, 0); return }"),
 		after("runtime/metrics.go", "data.compute(&agg, &sample.value)", "simClearMetric(&sample.value)"),
 		onEntry("runtime/mprof.go", "ThreadCreateProfile(", "if simulated() { return 0, true }"),
 		onEntry("runtime/debug.go", "NumGoroutine(", "if simulated() { return SimGoroutines(-1) }"),
@@ -140,5 +147,6 @@ var patches = []patch{
 	}},
 }
 
+// maphashHasher is an expression that wraps SimHash in the signature of a map type's Hasher.
 const maphashHasher = "func(p unsafe.Pointer, h uintptr) uintptr " +
 	"{ return maps.SimHash((*abi.MapType)(unsafe.Pointer(mTyp)), p, h) }"

@@ -54,13 +54,13 @@ func Freeze(p Process, frozen bool) { runtime.SimFreeze(p.number(), frozen) }
 // Goroutines returns the number of live goroutines in p, or in all processes if p is -1.
 func Goroutines(p Process) int { return runtime.SimGoroutines(int(p)) }
 
-// Stacks returns the stacks of the goroutines in p, or in all processes if p is -1. The text
-// contains addresses and goroutine IDs, which differ between runs of a seed.
+// Stacks returns the stacks of the goroutines in p, or in all processes if p is -1. Equal
+// stacks appear once, with their count. The text is the same for every run of a seed.
 func Stacks(p Process) string {
 	for size := 1 << 16; ; size *= 4 {
 		buffer := make([]byte, size)
 		if n := runtime.SimStacks(int(p), buffer); n < size {
-			return string(buffer[:n])
+			return summarize(string(buffer[:n]))
 		}
 	}
 }

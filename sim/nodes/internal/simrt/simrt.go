@@ -10,11 +10,11 @@
 // One binary with one seed repeats a run exactly, provided that the run
 //
 //   - communicates with no goroutine that was started outside it (see [Result.Foreign]);
-//   - makes no system call that waits for another goroutine, such as reading a pipe or a real
-//     socket, and does not use os/signal: a goroutine in a system call stops all the others;
+//   - makes no system call that waits for another goroutine, because a goroutine in a system call
+//     stops all the others (waiting to read a pipe or a socket, or for a signal, is a fatal error);
 //   - does not depend on the machine's state: /proc, the process ID, or the names in a temporary
 //     directory that it shares with other runs;
-//   - does not depend on addresses or goroutine IDs, which %p and stack traces show.
+//   - does not depend on addresses or goroutine IDs, which %p and runtime.Stack show.
 package simrt
 
 import "time"

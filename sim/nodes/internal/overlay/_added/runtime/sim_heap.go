@@ -78,7 +78,8 @@ func (t *simPointerTable) dropUnmarked() {
 		if entry.address == 0 {
 			continue
 		}
-		if span := spanOfHeap(entry.address); span != nil && !span.markBitsForIndex(span.objIndex(entry.address)).isMarked() {
+		span := spanOfHeap(entry.address) // nil for a global variable
+		if span != nil && !span.markBitsForIndex(span.objIndex(entry.address)).isMarked() {
 			t.entries[i].address = 0
 			t.used--
 		}

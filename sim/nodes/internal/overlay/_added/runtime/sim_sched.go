@@ -222,6 +222,13 @@ func simDeadlock(bubble *synctestBubble) {
 	}
 }
 
+// simForbidWait is called before a goroutine waits for input from the operating system.
+func simForbidWait() {
+	if simulated() {
+		simFatal("real input: a goroutine of the simulation waits for a signal, a pipe or a real socket")
+	}
+}
+
 // simFatal ends the program. On the system stack, fatal prints the stacks of all goroutines.
 func simFatal(message string) {
 	systemstack(func() { fatal(message) })

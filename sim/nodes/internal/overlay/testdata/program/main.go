@@ -28,23 +28,7 @@ import (
 )
 
 var scenarios = map[string]func(){
-	"mixed":    mixed,
-	"freeze":   freeze,
-	"deadlock": func() { <-make(chan int) },
-	"livelock": func() {
-		go func() {
-			for {
-				runtime.Gosched()
-			}
-		}()
-		time.Sleep(time.Second)
-	},
-	"race": func() {
-		n := 0
-		go func() { n++ }()
-		time.Sleep(time.Second)
-		n++
-	},
+	"mixed": mixed, "freeze": freeze, "deadlock": deadlock, "livelock": livelock, "input": input, "race": race,
 }
 
 var (
@@ -204,8 +188,9 @@ func freeze() {
 		simrt.Freeze(process, false)
 	}
 	must(ticks.Load() > 100 && fired.Load() == int64(process), "a process and its timers continue")
-	must(strings.Count(simrt.Stacks(process), "main.tick(") == 4, "Stacks shows the process")
-	must(!strings.Contains(simrt.Stacks(0), "main.tick("), "Stacks shows no other process")
+	must(strings.Contains(simrt.Stacks(process), "main.tick"), "Stacks shows the process")
+	must(!strings.Contains(simrt.Stacks(0), "main.tick"), "Stacks shows no other process")
+	fmt.Print(simrt.Stacks(-1))
 	time.Sleep(time.Millisecond)
 }
 
@@ -220,4 +205,28 @@ func tick(ticks *atomic.Int64) {
 		mu.Unlock()
 		shared.RUnlock()
 	}
+}
+
+func deadlock() { <-make(chan int) }
+
+func livelock() {
+	go func() {
+		for {
+			runtime.Gosched()
+		}
+	}()
+	time.Sleep(time.Second)
+}
+
+func input() {
+	reader, _, err := os.Pipe()
+	must(err == nil, "a pipe can be created")
+	reader.Read(make([]byte, 1))
+}
+
+func race() {
+	n := 0
+	go func() { n++ }()
+	time.Sleep(time.Second)
+	n++
 }

@@ -1,0 +1,204 @@
+package overlay
+
+import (
+	"encoding/json"
+	"fmt"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"go/version"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// supportedGo skips the test unless the patches fit the Go in use, so that a new release of Go
+// does not fail the project's ordinary tests.
+func supportedGo(t *testing.T) goEnv {
+	env, err := readGoEnv(t.Context())
+	require.NoError(t, err)
+	if _, err := env.release(); err != nil {
+		t.Skip(err)
+	}
+	return env
+}
+
+// fakeGo makes $GO a script that reports env.
+func fakeGo(t *testing.T, env goEnv) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the fake go command is a shell script")
+	}
+	output, err := json.Marshal(env)
+	require.NoError(t, err)
+	path := filepath.Join(t.TempDir(), "go")
+	require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, "#!/bin/sh\necho '%s'\n", output), 0o755))
+	t.Setenv("GO", path)
+}
+
+func TestPatchesFitTheGoInUse(t *testing.T) {
+	env := supportedGo(t)
+	release, _ := env.release()
+	source := os.DirFS(filepath.Join(env.GOROOT, "src"))
+	files, err := patchedFiles(source, release)
+	require.NoError(t, err)
+	for name, text := range files {
+		if original, err := fs.ReadFile(source, name); err == nil {
+			_, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
+			require.NoError(t, err)
+			assert.NotEqual(t, string(original), text, name)
+			assert.Equal(t, strings.Count(string(original), "\n"), strings.Count(text, "\n"), "lines of %s", name)
+		} else {
+			formatted, err := format.Source([]byte(text))
+			require.NoError(t, err)
+			assert.Equal(t, string(formatted), text, "gofmt of %s", name)
+		}
+	}
+}
+
+func TestEachReleaseHasItsOwnPatches(t *testing.T) {
+	count := map[string]int{}
+	for _, p := range patches {
+		count[p.release]++
+	}
+	for _, release := range releases {
+		assert.Equal(t, count[releases[0]], count[release], release)
+	}
+	assert.Contains(t, releases, version.Lang(suggestedToolchain))
+}
+
+func TestAnEditThatDoesNotFitIsNamed(t *testing.T) {
+	_, err := patchedFiles(fstest.MapFS{
+		"runtime/chan.go": {Data: []byte("\nfunc chansend() {\n}\nfunc chansend() {\n}\n")},
+	}, releases[0])
+	assert.ErrorContains(t, err, `runtime/chan.go contains "\nfunc chansend(" 2 times (patch: operations on channels`)
+	assert.ErrorContains(t, err, `runtime/chan.go contains "\nfunc chanrecv(" 0 times`)
+}
+
+func TestUnsupportedToolchains(t *testing.T) {
+	for _, c := range []struct{ version, os, arch, message string }{
+		{"go1.25.4", "linux", "amd64", "fit go1.26 and go1.27, not go1.25.4: set GOTOOLCHAIN=go1.27."},
+		{"go1.99rc1", "darwin", "arm64", "not go1.99rc1"},
+		{"devel go1.99-abcdef", "linux", "amd64", "not devel go1.99-abcdef"},
+		{"go1.26.8", "windows", "amd64", "on windows/amd64: use one of linux/amd64, "},
+		{"go1.26.8", "linux", "386", "on linux/386"},
+	} {
+		fakeGo(t, goEnv{GOVERSION: c.version, GOOS: c.os, GOARCH: c.arch})
+		_, err := Prepare(t.Context(), t.TempDir())
+		var unsupported *UnsupportedError
+		assert.ErrorAs(t, err, &unsupported)
+		assert.ErrorContains(t, err, c.message)
+	}
+}
+
+func TestConcurrentCallsCopyAToolchainOutOfTheModuleCache(t *testing.T) {
+	env := supportedGo(t)
+	source := filepath.Join(env.GOROOT, "src")
+	env.GOMODCACHE = t.TempDir()
+	env.GOROOT = filepath.Join(env.GOMODCACHE, "toolchain")
+	for _, p := range patches {
+		for _, e := range p.edits {
+			if content, err := os.ReadFile(filepath.Join(source, e.file)); err == nil {
+				path := filepath.Join(env.GOROOT, "src", e.file)
+				require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+				require.NoError(t, os.WriteFile(path, content, 0o644))
+			}
+		}
+	}
+	fakeGo(t, env)
+
+	dir := t.TempDir()
+	var toolchains [3]*Toolchain
+	var group sync.WaitGroup
+	for i := range toolchains {
+		group.Go(func() {
+			var err error
+			toolchains[i], err = Prepare(t.Context(), dir)
+			assert.NoError(t, err)
+		})
+	}
+	group.Wait()
+	require.NotNil(t, toolchains[0])
+	assert.Equal(t, toolchains[0], toolchains[1])
+	assert.Equal(t, toolchains[0], toolchains[2])
+	original := filepath.Join(dir, "toolchain", "src", "runtime", "proc.go")
+	assert.FileExists(t, original)
+	assert.FileExists(t, toolchains[0].Replace[original])
+}
+
+// build compiles testdata/program with the overlay, and returns a function that runs it.
+func build(t *testing.T, flags ...string) func(scenario, seed string, env ...string) (string, error) {
+	if testing.Short() {
+		t.Skip("-short: this test compiles the standard library with the patches")
+	}
+	supportedGo(t)
+	dir := t.TempDir()
+	toolchain, err := Prepare(t.Context(), dir)
+	require.NoError(t, err)
+	content, err := json.Marshal(map[string]any{"Replace": toolchain.Replace})
+	require.NoError(t, err)
+	index, program := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "program")
+	require.NoError(t, os.WriteFile(index, content, 0o644))
+	command := exec.CommandContext(t.Context(), toolchain.Go, slices.Concat(
+		[]string{"build", "-trimpath", "-tags", Tag, "-overlay", index, "-o", program},
+		flags, []string{"./testdata/program"})...)
+	command.Env = append(os.Environ(), toolchain.Env...)
+	output, err := command.CombinedOutput()
+	require.NoError(t, err, "%s", output)
+
+	return func(scenario, seed string, env ...string) (string, error) {
+		command := exec.CommandContext(t.Context(), program, scenario, seed)
+		command.Env = slices.Concat(os.Environ(), env, []string{"TMPDIR=" + t.TempDir()})
+		output, err := command.CombinedOutput()
+		return string(output), err
+	}
+}
+
+func TestASeedDeterminesTheRun(t *testing.T) {
+	run := build(t)
+	for _, scenario := range []string{"mixed", "freeze"} {
+		var outputs []string
+		for _, seed := range []string{"1", "2", "3"} {
+			first, err := run(scenario, seed, "GOGC=off", "GOMAXPROCS=1")
+			require.NoError(t, err, first)
+			for _, env := range [][]string{{"GOGC=1", "GOMAXPROCS=2"}, {"GOGC=50", "GOMAXPROCS=8"}} {
+				again, err := run(scenario, seed, env...)
+				require.NoError(t, err, again)
+				assert.Equal(t, first, again, "%s, seed %s, %v", scenario, seed, env)
+			}
+			assert.NotContains(t, outputs, first, "another seed gives another run")
+			outputs = append(outputs, first)
+		}
+	}
+	for _, scenario := range []string{"deadlock", "livelock", "input"} {
+		output, err := run(scenario, "1")
+		assert.Error(t, err)
+		assert.Regexp(t, "fatal error: (real )?"+scenario, output)
+		assert.Contains(t, output, "main."+scenario+"(", "the stacks are printed")
+	}
+}
+
+func TestTheBatonHidesNoRace(t *testing.T) {
+	if cgo, _ := exec.Command("go", "env", "CGO_ENABLED").Output(); string(cgo) != "1\n" {
+		t.Skip("the race detector needs cgo")
+	}
+	run := build(t, "-race")
+	output, err := run("race", "1")
+	assert.Error(t, err)
+	assert.Contains(t, output, "WARNING: DATA RACE")
+
+	first, err := run("mixed", "1", "GOGC=100")
+	require.NoError(t, err, first)
+	again, err := run("mixed", "1", "GOGC=5")
+	require.NoError(t, err, again)
+	assert.Equal(t, first, again)
+}
