@@ -14,9 +14,10 @@ import (
 )
 
 const (
-	modulePrefix    = "github.com/lockstepdb/lockstep/"
+	modulePrefix = "github.com/lockstepdb/lockstep/"
+	// A program writes no counters unless its main package is covered, too.
 	coveredPackages = modulePrefix + "cluster/host/...," + modulePrefix + "cluster/transport," +
-		modulePrefix + "cluster/server/..."
+		modulePrefix + "cluster/server/...,./internal/runseed"
 )
 
 // coverage counts the statements of a package.
@@ -28,7 +29,8 @@ type coverage struct {
 // printCoverage merges the counters that the runs have left in c.temp, and prints the shares.
 func (c *command) printCoverage(ctx context.Context) error {
 	profile := filepath.Join(c.summary.Report, "cover.out")
-	merge := c.goCommand(ctx, "tool", "covdata", "textfmt", "-i", c.temp, "-o", profile)
+	merge := c.goCommand(ctx, "tool", "covdata", "textfmt", "-i", c.temp, "-o", profile,
+		"-pkg", modulePrefix+"cluster/...")
 	merge.Dir = ""
 	c.line.Show("cover", "merging the coverage of all seeds")
 	if text, err := merge.CombinedOutput(); err != nil {
@@ -39,6 +41,10 @@ func (c *command) printCoverage(ctx context.Context) error {
 		return err
 	}
 	byPackage := parseProfile(string(text))
+	if len(byPackage) == 0 {
+		c.printf("no coverage: a run that crashes writes none\n")
+		return nil
+	}
 	c.summary.Coverage = byPackage
 	row := func(name string, n coverage) {
 		c.printf("  %5.1f%% of %6s  %s\n", 100*float64(n.Reached)/float64(max(1, n.Statements)),

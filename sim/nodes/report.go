@@ -121,7 +121,11 @@ func (c *command) explainFailure(ctx context.Context, r *result) error {
 // printRun prints the failures of a saved run, the end of its log, and where its files are.
 func (c *command) printRun(r *result, replay string) {
 	for _, f := range r.Failures[:min(len(r.Failures), failuresMax)] {
-		c.printf("  %s\n", strings.Join(human.Wrap(human.Clean(f), 96, 4), "\n    "))
+		indent := "  "
+		for _, line := range human.Wrap(f, 96, 4) {
+			c.printf("%s%s\n", indent, oneLine(line))
+			indent = "    "
+		}
 	}
 	if more := len(r.Failures) - failuresMax; more > 0 {
 		c.printf("  and %d more\n", more)
@@ -139,7 +143,7 @@ func (c *command) printRun(r *result, replay string) {
 		if text, err := os.ReadFile(path); err == nil {
 			c.printf("%-10s %s\n", file.label, path)
 			for _, line := range file.excerpt(string(text)) {
-				c.printf("  %s\n", firstLine(strings.ReplaceAll(line, "\t", "    ")))
+				c.printf("  %s\n", oneLine(strings.ReplaceAll(line, "\t", "    ")))
 			}
 		}
 	}
@@ -169,10 +173,9 @@ func lastRelevantLines(log string) []string {
 	return lines[max(0, len(lines)-logLinesMax):]
 }
 
-// firstLine returns as much of text as fits on one line.
-func firstLine(text string) string {
-	text, _, _ = strings.Cut(text, "\n")
-	runes := []rune(human.Clean(text))
+// oneLine returns as much of text as fits on one line.
+func oneLine(text string) string {
+	runes := []rune(human.Clean(strings.ReplaceAll(text, "\n", " ")))
 	if len(runes) > columnsMax {
 		return string(runes[:columnsMax-1]) + "…"
 	}

@@ -117,7 +117,7 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 		if s.add(&r); s.Failed > 0 && !c.keepGoing {
 			break
 		} else if len(r.Failures) > 0 {
-			c.printf("seed %d: %s\n", r.seed, firstLine(r.Failures[0]))
+			c.printf("seed %d: %s\n", r.seed, oneLine(r.Failures[0]))
 		}
 	}
 	if s.Seeds == 0 {

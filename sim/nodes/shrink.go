@@ -18,12 +18,14 @@ import (
 
 const (
 	shrinkTimeMax = time.Minute
-	// schedulesPerCandidate is how often a candidate may try to fail. Any change of the plan gives
-	// another order of goroutines, so a single run that passes proves little.
-	schedulesPerCandidate = 4
 	// durationMin is the length below which neither a fault nor a plan is shortened.
 	durationMin = plan.Duration(time.Second)
 )
+
+// scheduleRounds lists, for each round of shrinking, the schedules that a candidate tries, relative
+// to the one that failed last. Any change of the plan gives another order of goroutines, so a run
+// that passes proves little. The first round is quick, and the second uses the remaining time.
+var scheduleRounds = [][]uint64{{0, 1}, {2, 3, 4, 5}}
 
 // shrinkAndPrint reduces a saved failure, and saves the result in a directory below it.
 func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
@@ -42,25 +44,27 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 	defer cancel()
 	// A run that crashes does not report its workloads, but any other run of the seed does.
 	workloads := failed.Workloads
-	shrink(best.job, func() []string { return workloads }, func(candidate job) bool {
-		jobs := slices.Repeat([]job{candidate}, schedulesPerCandidate)
-		for i := range jobs {
-			jobs[i].schedule = (best.schedule + uint64(i)) % schedulesPerCandidate
-		}
-		for r, err := range c.runAll(limited, slices.Values(jobs), status) {
-			if err != nil {
-				break
+	for _, offsets := range scheduleRounds {
+		shrink(best.job, func() []string { return workloads }, func(candidate job) bool {
+			jobs := slices.Repeat([]job{candidate}, len(offsets))
+			for i, offset := range offsets {
+				jobs[i].schedule = best.schedule + offset
 			}
-			if workloads == nil {
-				workloads = r.Workloads
+			for r, err := range c.runAll(limited, slices.Values(jobs), status) {
+				if err != nil {
+					break
+				}
+				if workloads == nil {
+					workloads = r.Workloads
+				}
+				if runs++; slices.Contains(r.checks(), check) {
+					best = r
+					return true
+				}
 			}
-			if runs++; slices.Contains(r.checks(), check) {
-				best = r
-				return true
-			}
-		}
-		return false
-	})
+			return false
+		})
+	}
 	if best.plan == original && len(best.without) == len(failed.without) {
 		return fmt.Errorf("no smaller plan failed in %s", human.Count(runs, "run"))
 	}
