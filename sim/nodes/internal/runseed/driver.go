@@ -38,10 +38,15 @@ func (d simDriver) Open(way string, _ []driver.Addresses) (driver.Client, error)
 
 func (d simDriver) State(_ context.Context, p driver.Place) (driver.State, error) {
 	h := d.sim.machines[p.Slot].process.Load().host.Load()
-	if h == nil {
-		return driver.State{}, errors.New("the node is starting")
+	if h == nil || !d.sim.Listens(p.Admin) {
+		return driver.State{}, errors.New("the node does not serve")
 	}
 	status := h.Status()
+	select {
+	case <-h.Stopping():
+		status.Ready = false
+	default:
+	}
 	s := driver.State{
 		Leads: status.Role.State == cluster.Leader, Term: status.Role.Term, Leader: status.Role.Leader,
 		Ready: status.Ready, Commit: status.Commit, Applied: status.Applied,

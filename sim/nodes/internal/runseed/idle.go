@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,9 @@ import (
 // idleTimeMax is how long a node may keep what its last client has left. The longest wait is that
 // for a silent connection.
 const idleTimeMax = time.Minute
+
+// linksPerPeer counts the permanent links: for control messages, entries and forwarded requests.
+const linksPerPeer = 3
 
 // idleGauges are the metrics that must be 0 on a node without clients.
 var idleGauges = []string{
@@ -34,12 +38,14 @@ func (s *simulation) checkIdle() (failures []string) {
 	for slot := 1; slot < len(s.machines); slot++ {
 		left := s.leftovers(slot)
 		for pause := 100 * time.Millisecond; left != "" && time.Now().Before(end); pause *= 2 {
+			s.log.printf("node %d still has %s", slot, left)
 			time.Sleep(pause)
 			left = s.leftovers(slot)
 		}
 		if left != "" {
 			failures = append(failures, fmt.Sprintf("leak: a minute after the last client, node %d has %s", slot, left))
-			s.log.printf("the goroutines of node %d:\n%s", slot, simrt.Stacks(s.machines[slot].process.Load().id))
+			stacks := simrt.Stacks(s.machines[slot].process.Load().id)
+			_ = os.WriteFile(fmt.Sprintf("node-%d-goroutines.txt", slot), []byte(stacks), 0o644) // only a help
 		}
 	}
 	return failures
@@ -48,7 +54,11 @@ func (s *simulation) checkIdle() (failures []string) {
 // leftovers describes how a node differs from an idle one, or returns "".
 func (s *simulation) leftovers(slot int) string {
 	p := s.machines[slot].process.Load()
-	if now, before := simrt.Goroutines(p.id), s.baseline[slot-1]; now > before {
+	now, before := simrt.Goroutines(p.id), s.baseline[slot-1]
+	if s.setup.config.Tracing.Enabled {
+		before++ // the exporter dials its collector from the first trace on
+	}
+	if now > before {
 		return fmt.Sprintf("%d goroutines instead of %d", now, before)
 	}
 	families, err := p.registry.Gather()
@@ -56,14 +66,16 @@ func (s *simulation) leftovers(slot int) string {
 		return "metrics that can't be read: " + err.Error()
 	}
 	var left []string
-	found := 0
+	gauges, links := 0, 0
 	for _, f := range families {
 		idle := slices.Contains(idleGauges, f.GetName())
 		if idle {
-			found++
+			gauges++
 		}
 		for _, m := range f.GetMetric() {
-			if v := m.GetGauge().GetValue(); idle && v != 0 || f.GetName() == "lockstep_peer_connected" && v == 0 {
+			if v := m.GetGauge().GetValue(); f.GetName() == "lockstep_peer_connected" {
+				links += int(v)
+			} else if idle && v != 0 {
 				name := f.GetName()
 				for _, label := range m.GetLabel() {
 					name += " " + label.GetValue()
@@ -72,8 +84,11 @@ func (s *simulation) leftovers(slot int) string {
 			}
 		}
 	}
-	if found < len(idleGauges) {
-		return fmt.Sprintf("only %d of the metrics %v", found, idleGauges)
+	if want := linksPerPeer * (s.setup.nodes - 1); links != want {
+		left = append(left, fmt.Sprintf("%d links to its peers instead of %d", links, want))
+	}
+	if gauges < len(idleGauges) {
+		left = append(left, fmt.Sprintf("only %d of the metrics %v", gauges, idleGauges))
 	}
 	return strings.Join(left, ", ")
 }

@@ -4,6 +4,10 @@
 //
 // setup.go draws the cluster, simulation.go gives it to chaos's runner, and idle.go checks what is
 // left when the clients have gone. The clients are in package workloads.
+//
+// The key exchange of TLS is the classic one, which takes less CPU time.
+//
+//go:debug tlsmlkem=0
 package main
 
 import (
@@ -119,6 +123,8 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 		for _, kind := range result.Kinds() {
 			out.Faults += kind.Injected
 		}
+		leases, locks := result.Coordination.Leases, result.Coordination.Locks
+		out.Operations += leases.Granted + leases.KeepAlives + locks.Acquired + locks.Accepted + locks.Rejected
 		if result.History != nil {
 			out.Operations += len(result.History.Operations)
 		}

@@ -44,7 +44,7 @@ func drawPlan(seed uint64) *faults.Plan {
 	// Most kinds are faults of the network, so those that restart a node get more weight.
 	kinds = append(kinds, plan.Crash, plan.Crash, plan.CrashAll, faults.Stop, faults.Stop, faults.Wipe, plan.Pause)
 	return faults.Draw(faults.Shape{
-		Seed: seed, Nodes: pick(r, 3, 3, 3, 5), For: plan.Duration(pick(r, 12, 15, 18) * int(time.Second)),
+		Seed: seed, Nodes: pick(r, 3, 3, 3, 3, 3, 5), For: plan.Duration(pick(r, 12, 14) * int(time.Second)),
 		Kinds: kinds, Clients: 8,
 	})
 }
@@ -53,9 +53,9 @@ func drawPlan(seed uint64) *faults.Plan {
 func drawSetup(p *faults.Plan, without []string) *setup {
 	r := rand.New(rand.NewPCG(p.Seed, 2))
 	s := &setup{
-		nodes: p.Nodes, config: host.Default(), tls: r.IntN(3) == 0, access: r.IntN(2) == 0,
+		nodes: p.Nodes, config: host.Default(), tls: r.IntN(4) == 0, access: r.IntN(2) == 0,
 		transports: pick(r, []string{"grpc"}, []string{"direct"}, []string{"grpc", "direct"}),
-		clients:    pick(r, 8, 16), rate: pick(r, 20, 30, 40),
+		clients:    pick(r, 8, 8, 16), rate: pick(r, 10, 20, 30),
 		bufferBytes: pick(r, 16<<10, 128<<10, 1<<20),
 		syncMax:     pick(r, 200*time.Microsecond, 2*time.Millisecond, 10*time.Millisecond),
 		scheduler: simrt.Options{

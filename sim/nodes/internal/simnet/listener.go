@@ -36,6 +36,13 @@ func (n *Network) listen(address string) (net.Listener, error) {
 	return l, nil
 }
 
+// Listens reports whether a process listens at an address.
+func (n *Network) Listens(address string) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.listeners[netip.MustParseAddrPort(address)] != nil
+}
+
 func (l *listener) Addr() net.Addr { return net.TCPAddrFromAddrPort(l.address) }
 
 func (l *listener) Accept() (net.Conn, error) {

@@ -49,8 +49,9 @@ type workload struct {
 }
 
 var all = []workload{
-	{"coordination", 25, false, nil}, // chaos's watches, leases and locks
+	{"coordination", 15, false, nil}, // chaos's watches, leases and locks
 	{"cancels", 60, false, nil},
+	{"medium-values", 25, true, nil},
 	{"large-values", 40, true, nil},
 	{"stalls", 50, false, (*Clients).runStalls},
 	{"watches", 75, false, (*Clients).runWatches},
@@ -60,6 +61,7 @@ var all = []workload{
 	{"crowd", 25, true, (*Clients).runCrowd},
 	{"backups", 30, false, (*Clients).runBackups},
 	{"requests", 50, false, (*Clients).runRequests},
+	{"raw", 35, false, (*Clients).runRaw},
 	{"operator", 30, true, (*Clients).runOperator},
 	{"intruder", 70, false, (*Clients).runIntruder},
 	{"revocation", 50, false, (*Clients).runRevocation},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -127,9 +128,7 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 			Else: encoded.Else}
 	}
 	r, err := n.client.execute(ctx, o, node)
-	if err != nil {
-		n.c.checkNoSecret("an error on "+n.way, err.Error())
-	}
+	n.c.checkError(n.way, err)
 	n.c.changes.recordWrite(n.way, &o, &r)
 	if r.Observed.Data != "" {
 		r.Observed.Data = n.decode(r.Observed.Data)
@@ -147,18 +146,23 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 // secret begins each value of chaos's workload, so that it is recognized wherever it appears.
 const secret = "secret/"
 
-// encode returns the form in which a value of chaos's workload is stored. With the workload
-// "large-values", some repeat their own beginning, up to the size limit.
+// encode returns the form in which a value of chaos's workload is stored. With the workloads
+// "medium-values" and "large-values", some are repeated, up to the size limit.
 func (c *Clients) encode(value string) string {
 	if c.Has("coordination") { // it compares the stored values with the history
 		return value
 	}
 	hash := xxhash.Sum64String(value)
-	if !c.Has("large-values") || hash%16 != 0 {
-		return secret + value
+	size := 0
+	if c.Has("large-values") && hash%24 == 0 { // a power of two, or a little less
+		size = int(c.Config.KV.ValueBytesMax)>>(hash>>8%6) - int(hash>>16%2*(hash>>24%4096))
+	} else if c.Has("medium-values") && hash%3 > 0 {
+		size = 3000 + int(hash>>8%6000)
 	}
 	unit := secret + value + "#"
-	size := max(len(unit), int(c.Config.KV.ValueBytesMax)>>(hash>>8%9)-int(hash>>16%2*(hash>>24%4096)))
+	if size < len(unit) {
+		return secret + value
+	}
 	return strings.Repeat(unit, size/len(unit)+1)[:size]
 }
 
@@ -215,6 +219,23 @@ func (n *connection) decodeResults(results []history.StepResult) {
 func (c *Clients) checkNoSecret(what, text string) {
 	if at := strings.Index(text, secret); at >= 0 {
 		c.failf("isolation", "%s has bytes of another request: %.60q", what, text[at:])
+	}
+}
+
+// corruption matches the errors of a client that got bytes which break HTTP, TLS or protobuf. No
+// fault of the network changes a byte.
+var corruption = regexp.MustCompile(`PROTOCOL_ERROR|FRAME_SIZE_ERROR|FLOW_CONTROL_ERROR|COMPRESSION_ERROR|` +
+	`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
+
+// checkError records a violation if an error, which may be nil, shows more than a fault can cause.
+func (c *Clients) checkError(way string, err error) {
+	if err == nil {
+		return
+	}
+	text := err.Error()
+	c.checkNoSecret("an error on "+way, text)
+	if text = text[:min(len(text), 300)]; corruption.MatchString(text) {
+		c.failf("protocol", "%s: %s", way, text)
 	}
 }
 

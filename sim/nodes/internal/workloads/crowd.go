@@ -2,52 +2,85 @@ package workloads
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"sync"
 	"time"
 
-	"github.com/lockstepdb/lockstep/linearizability/history"
+	"github.com/lockstepdb/lockstep/kv/kvpb"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
 )
 
-// runCrowd sends more large requests to one node than its budgets of memory allow, or asks it for
+const crowdKey = ownPrefix + "crowd"
+
+// runCrowd sends more large requests to one node than its budget of memory allows, or asks it for
 // more large responses. Most crowds have narrow links, so that they hold memory for long, and cost
-// little CPU time.
+// little CPU time. After the faults, a crowd of patient writers must be served.
 func (c *Clients) runCrowd(ctx context.Context) {
-	for range 2 {
-		if !pause(ctx, 8*time.Second) {
-			return
+	value := strings.Repeat("c", int(c.Config.KV.ValueBytesMax))
+	if !pause(ctx, 12*time.Second) {
+		return
+	}
+	way, node, o := pick(Ways...), c.anyNode(), pick(put(crowdKey, value), get(crowdKey))
+	clients := make([]kvClient, pick(1, 4, 12))
+	for i := range clients {
+		clients[i] = c.open(way, Admin)
+		defer clients[i].Close()
+	}
+	send := func(ctx context.Context, i int) error {
+		r, err := clients[i%len(clients)].Do(ctx, o, node)
+		if got := r.Observed.Data; got != "" && got != value {
+			c.failf("values", "%s returned %d bytes that are not the crowd's value", way, len(got))
 		}
-		way, node, key := pick(Ways...), c.anyNode(), fmt.Sprint(ownPrefix, "crowd")
-		value := strings.Repeat("c", int(c.Config.KV.ValueBytesMax)>>pick(0, 0, 1))
-		o := pick(put(key, value), get(key))
-		clients := make([]kvClient, pick(1, 4, 20))
-		for i := range clients {
-			clients[i] = c.open(way, Admin)
-		}
-		if o.Kind == history.Get {
-			call, cancel := c.call(ctx)
-			_, _ = clients[0].Do(call, put(key, value), 0) // if it fails, the crowd is harmless
-			cancel()
-		}
-		c.Network.Throttle(simrt.Current(), pick(0, 1_000, 1_000, 50_000, 50_000))
-		var calling sync.WaitGroup
-		for i := range pick(20, 40) {
-			calling.Go(func() {
-				c.operations.Add(1)
-				call, cancel := c.maybeCancel(ctx, logUniform(time.Second, 6*time.Second))
-				defer cancel()
-				r, _ := clients[i%len(clients)].Do(call, o, node)
-				if got := r.Observed.Data; strings.Count(got, "c") != len(got) || len(got)%len(value) > 0 && len(got)*2 != len(value) {
-					c.failf("values", "%s returned %d bytes that are not the crowd's value", way, len(got))
-				}
-			})
-		}
-		calling.Wait()
-		c.Network.Throttle(simrt.Current(), 0)
-		for _, kv := range clients {
-			kv.Close()
+		return err
+	}
+	bytesPerSecond := pick(0, 1_000, 1_000, 50_000, 50_000)
+	if !o.Writes() {
+		call, cancel := c.call(ctx)
+		_, _ = clients[0].Do(call, put(crowdKey, value), 0) // if it fails, the crowd is harmless
+		cancel()
+	} else if pick(true, false, false) {
+		// Each call has two messages, of which a node must not execute any.
+		conn := c.dialGRPC(node, Admin)
+		defer conn.Close()
+		request := &kvpb.PutRequest{Key: []byte(crowdKey), Value: []byte(value)}
+		way, bytesPerSecond = "plain gRPC", pick(0, 5_000_000)
+		send = func(ctx context.Context, _ int) error {
+			return sendMessages(ctx, conn, kvpb.KV_Put_FullMethodName, request, 2)
 		}
 	}
+	c.Network.Throttle(simrt.Current(), bytesPerSecond)
+	var calling sync.WaitGroup
+	for i := range pick(12, 24) {
+		calling.Go(func() {
+			c.operations.Add(1)
+			call, cancel := c.maybeCancel(ctx, logUniform(time.Second, 6*time.Second))
+			defer cancel()
+			c.checkError(way, send(call, i))
+		})
+	}
+	calling.Wait()
+	c.Network.Throttle(simrt.Current(), 0)
+	<-ctx.Done()
+	c.checkWaitersAreServed(node, value)
+}
+
+// checkWaitersAreServed fills a node's budget with uploads that then break off. The writes that
+// have waited meanwhile must be served or refused, without another request that wakes them.
+func (c *Clients) checkWaitersAreServed(node int, value string) {
+	h := newHTTPClient(c.addresses(Admin))
+	defer h.Close()
+	h.transport.ForceAttemptHTTP2 = false
+	holding, release := context.WithTimeout(context.Background(), 100*time.Millisecond)
+	defer release()
+	var calling sync.WaitGroup
+	for range 20 {
+		calling.Go(func() { h.beginUpload(holding, h.at(node).HTTP, "/v1/"+crowdKey, len(value)) })
+	}
+	time.Sleep(50 * time.Millisecond)
+	ctx, cancel := context.WithTimeout(context.Background(), recoveryMax)
+	defer cancel()
+	if _, _ = h.Do(ctx, put(crowdKey, value), node); ctx.Err() != nil {
+		c.failf("liveness", "a write that waited for the memory of node %d has no answer after %v", node, recoveryMax)
+	}
+	calling.Wait()
 }

@@ -52,7 +52,11 @@ func (h *httpClient) RoundTrip(r *http.Request) (*http.Response, error) {
 		r.Body = &pieces{r.Body, int(r.ContentLength)/2 + 1}
 		r.ContentLength = pick(r.ContentLength, -1)
 	}
-	return store.Secured{Transport: h.transport, TLS: h.all[0].TLS != nil, Token: h.all[0].Token}.RoundTrip(r)
+	return h.secured().RoundTrip(r)
+}
+
+func (h *httpClient) secured() store.Secured {
+	return store.Secured{Transport: h.transport, TLS: h.all[0].TLS != nil, Token: h.all[0].Token}
 }
 
 // pieces is a body that pauses before some of its reads, and keeps them short.
@@ -80,6 +84,18 @@ func (h *httpClient) send(
 		r.Header.Add(header[i], header[i+1])
 	}
 	return h.RoundTrip(r)
+}
+
+// beginUpload announces a body of the given size, and sends only its beginning until ctx ends.
+func (h *httpClient) beginUpload(ctx context.Context, address, path string, size int) {
+	rest, stalled := io.Pipe()
+	context.AfterFunc(ctx, func() { stalled.CloseWithError(ctx.Err()) })
+	r, _ := http.NewRequestWithContext(ctx, http.MethodPut, "http://"+address+path,
+		io.MultiReader(bytes.NewReader(make([]byte, 16<<10)), rest))
+	r.ContentLength = int64(size)
+	if response, err := h.secured().RoundTrip(r); err == nil {
+		response.Body.Close()
+	}
 }
 
 // statusError is a response with another status than the expected ones.
@@ -208,6 +224,7 @@ func txnJSON(t *history.Nested) object {
 // keyJSON is a key in a result or in a watch.
 type keyJSON struct {
 	Key, Value     string
+	KeyBase64      []byte `json:"key_base64"` // instead of Key, if that is not UTF-8
 	Version        int64
 	CreateRevision int64 `json:"create_revision"`
 	ModRevision    int64 `json:"mod_revision"`

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/wait"
 	"github.com/lockstepdb/lockstep/linearizability/history"
 )
 
@@ -18,6 +19,7 @@ func (c *Clients) runIntruder(ctx context.Context) {
 			pick(c.intrudeOnKeys, c.intrudeOnKeys, c.intrudeOnKeys, c.intrudeOnWatch, c.intrudeOnLease,
 				c.intrudeOnBackup)(ctx, caller)
 		}
+		c.intrudeOnLease(context.Background(), pick(tenant, reader))
 	})
 }
 
@@ -93,7 +95,10 @@ func (c *Clients) intrudeOnLease(ctx context.Context, caller string) {
 	lease, err := owner.putWithTTL(call, fmt.Sprint(ownPrefix, "leased-", rand.Uint32()), ttl)
 	if api := pick(apis...); err == nil {
 		keys, _ := api.leaseKeys(call, lease)
-		if keys > 0 && caller != reader || api.renew(call, lease) == nil || api.revoke(call, lease) == nil {
+		// A keep-alive is checked against the node's own state, which during the faults may still
+		// lack the key.
+		renewed := c.calm.Load() && wait.For(call, 200*time.Millisecond) && api.renew(call, lease) == nil
+		if keys > 0 && caller != reader || renewed || api.revoke(call, lease) == nil {
 			c.failf("access", "%q may not use the lease of another's key, and through %T did", caller, api)
 		}
 	}

@@ -12,10 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"google.golang.org/grpc"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
-
-	"github.com/lockstepdb/lockstep/cluster/client"
 )
 
 //go:embed requests.txt
@@ -93,11 +90,7 @@ func (c *Clients) checkResponse(r request, response *http.Response, body string)
 
 // watchHealth verifies that gRPC's health service reports a node as serving after the faults.
 func (c *Clients) watchHealth(ctx context.Context) {
-	a := pick(c.addresses(anonymous)...)
-	conn, err := grpc.NewClient("passthrough:///"+a.GRPC, client.SecurityOptions(a.TLS, "")...)
-	if err != nil {
-		panic(err) // only for malformed options
-	}
+	conn := c.dialGRPC(c.anyNode(), anonymous)
 	defer conn.Close()
 	health := healthpb.NewHealthClient(conn)
 	for pause(ctx, time.Second) {
@@ -106,7 +99,7 @@ func (c *Clients) watchHealth(ctx context.Context) {
 			_, err = stream.Recv()
 		}
 	}
-	c.eventually("liveness", a.GRPC+" is not healthy", func(ctx context.Context) error {
+	c.eventually("liveness", conn.Target()+" is not healthy", func(ctx context.Context) error {
 		r, err := health.Check(ctx, &healthpb.HealthCheckRequest{})
 		if err == nil && r.Status != healthpb.HealthCheckResponse_SERVING {
 			err = fmt.Errorf("it reports %v", r.Status)

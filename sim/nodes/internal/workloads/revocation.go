@@ -48,7 +48,7 @@ func (c *Clients) runRevocation(ctx context.Context) {
 	defer users.Wait()
 	defer stop()
 	pause(ctx, 15*time.Second)
-	if err := writeAccessList(Admin); err != nil {
+	if err := writeAccessList(Admin, latter); err != nil {
 		panic(err)
 	}
 	c.Logf("the token %q is revoked", former)

@@ -22,6 +22,7 @@ const (
 	reader    = "reader"   // may read all keys
 	tenant    = "tenant"   // may read and write the keys with tenantPrefix
 	former    = "former"   // an admin, until the workload "revocation" removes it
+	latter    = "latter"   // replaces it, so that the size of the file does not change
 	stranger  = "stranger" // not on the list
 	anonymous = ""
 )
@@ -67,8 +68,7 @@ func NewSecurity(cluster string, withTLS, withAccess bool) (s *Security, err err
 // As returns the addresses with the credentials of a caller.
 func (s *Security) As(caller string, a driver.Addresses) driver.Addresses {
 	if s.authority != nil {
-		// The default, a hybrid with ML-KEM, takes more CPU time.
-		a.TLS = &tls.Config{RootCAs: s.roots, CurvePreferences: []tls.CurveID{tls.CurveP256}}
+		a.TLS = &tls.Config{RootCAs: s.roots}
 	}
 	if s.access {
 		a.Token = caller

@@ -49,10 +49,16 @@ func (c *Clients) openWatcher(way, caller string) (watchFunc, io.Closer) {
 // runWatches follows chaos's keys on several APIs. Watchers read slowly or not at all, leave, and
 // resume at any node. After the faults each must catch up.
 func (c *Clients) runWatches(ctx context.Context) {
-	c.spawn(pick(2, 4), func(i int) {
-		w := watched{way: pick(watchWays...), prefix: pick("", "hot-", "hot-00", "key-", "pair-"), first: 1}
+	// Watchers on one API of one node share more of its state.
+	together, way, node := rand.N(2) == 0, pick(watchWays...), c.anyNode()
+	go c.writeRarely(ctx)
+	c.spawn(pick(3, 4), func(i int) {
+		w := watched{way: pick(watchWays...), prefix: pick("hot-", "hot-00", "key-", "pair-", "pair-", quietKey), first: 1}
+		at := c.anyNode
 		if i == 0 {
 			w.prefix = "" // for the changes that no client was told of
+		} else if together {
+			w.way, at = way, func() int { return node }
 		}
 		watch, connections := c.openWatcher(w.way, pick(Admin, reader))
 		defer connections.Close()
@@ -62,13 +68,15 @@ func (c *Clients) runWatches(ctx context.Context) {
 		go func() {
 			defer stop()
 			<-ctx.Done()
-			c.awaitWatcher(w.way, w.prefix, &reached)
+			if w.prefix != quietKey {
+				c.awaitWatcher(w.way, w.prefix, &reached)
+			}
 		}()
 		for slow := rand.N(2) == 0; pause(following, 200*time.Millisecond); {
-			stream, cancel := context.WithTimeout(following, logUniform(time.Millisecond, recoveryMax)+pick(0, 5*time.Second))
+			stream, cancel := context.WithTimeout(following, pick(logUniform(100*time.Microsecond, time.Second), rand.N(recoveryMax)))
 			var pending []change
 			c.operations.Add(1)
-			err := watch(stream, c.anyNode(), w.prefix, w.last+1, func(changes []change, complete uint64) {
+			err := watch(stream, at(), w.prefix, w.last+1, func(changes []change, complete uint64) {
 				for _, e := range changes {
 					if e.revision <= w.last || len(pending) > 0 && e.revision < pending[len(pending)-1].revision {
 						c.failf("changes", "a watcher on %s got %v again, or out of order", w.way, e)
@@ -85,6 +93,7 @@ func (c *Clients) runWatches(ctx context.Context) {
 					pause(ctx, pick(time.Second, 6*time.Second))
 				}
 			})
+			c.checkError(w.way, err)
 			if cancel(); errors.Is(err, errCompacted) {
 				c.changes.recordWatcher(w)
 				w.last = max(w.last, c.changes.revision())
@@ -92,6 +101,19 @@ func (c *Clients) runWatches(ctx context.Context) {
 			}
 		}
 	})
+}
+
+// quietKey changes so rarely that its watchers get reports of progress.
+const quietKey = ownPrefix + "quiet"
+
+func (c *Clients) writeRarely(ctx context.Context) {
+	kv := c.open(wayHTTP, Admin)
+	defer kv.Close()
+	for pause(ctx, 12*time.Second) {
+		call, cancel := c.call(ctx)
+		_, _ = kv.Do(call, put(quietKey, ""), 0) // only its watchers are checked
+		cancel()
+	}
 }
 
 // awaitWatcher verifies that a watcher reaches a change that is made after the faults. Chaos's
@@ -190,7 +212,8 @@ func (h *httpClient) watch(ctx context.Context, node int, prefix string, from ui
 		}
 		var changes []change
 		for _, k := range line.Changes {
-			changes = append(changes, changeOf(uint64(k.ModRevision), []byte(k.Key), []byte(k.Value), k.Deleted))
+			key := append(k.KeyBase64, k.Key...)
+			changes = append(changes, changeOf(uint64(k.ModRevision), key, []byte(k.Value), k.Deleted))
 		}
 		yield(changes, line.Revision)
 	}
