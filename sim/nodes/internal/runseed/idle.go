@@ -56,7 +56,7 @@ func (s *simulation) leftovers(slot int) string {
 	p := s.machines[slot].process.Load()
 	now, before := simrt.Goroutines(p.id), s.baseline[slot-1]
 	if s.setup.config.Tracing.Enabled {
-		before++ // the exporter dials its collector from the first trace on
+		before += 3 // the exporter keeps trying to reach its collector
 	}
 	if now > before {
 		return fmt.Sprintf("%d goroutines instead of %d", now, before)

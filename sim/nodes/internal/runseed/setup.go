@@ -43,10 +43,16 @@ func drawPlan(seed uint64) *faults.Plan {
 	kinds, _ := faults.Parse("all,-rot,-directory,-clock-ahead,-clock-back", faults.Kinds())
 	// Most kinds are faults of the network, so those that restart a node get more weight.
 	kinds = append(kinds, plan.Crash, plan.Crash, plan.CrashAll, faults.Stop, faults.Stop, faults.Wipe, plan.Pause)
-	return faults.Draw(faults.Shape{
-		Seed: seed, Nodes: pick(r, 3, 3, 3, 3, 3, 5), For: plan.Duration(pick(r, 12, 14) * int(time.Second)),
-		Kinds: kinds, Clients: 8,
+	const second = plan.Duration(time.Second)
+	p := faults.Draw(faults.Shape{
+		Seed: seed, Nodes: pick(r, 3, 3, 3, 3, 3, 5), For: 18 * second, Kinds: kinds, Clients: 8,
 	})
+	// Chaos leaves 3 s at each end without faults, to measure the healthy cluster. Keep only 1 s.
+	p.Safety -= 5 * second
+	for i := range p.Faults {
+		p.Faults[i].At -= 2 * second
+	}
+	return p
 }
 
 // drawSetup returns the setup for a plan's seed. Leaving workloads out changes nothing else.
