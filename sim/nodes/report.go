@@ -69,7 +69,8 @@ func (c *command) runForReport(ctx context.Context, r *result) error {
 	j.twice = false
 	killed := slices.Contains(r.checks(), endlessCheck) && !crashLine.Match(r.stderr)
 	if killed {
-		j.quitAfter = min(r.elapsed/3, runCPUMax/3) // unlike the limit on CPU time, this leaves the stacks
+		// Unlike the limit on CPU time, this signal makes the process print its stacks.
+		j.quitAfter = min(r.elapsed, runCPUMax) / 3
 	}
 	graceful, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
