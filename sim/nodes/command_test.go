@@ -31,6 +31,7 @@ if [ -n "$plan" ]; then cp "$plan" "$dir/plan.yaml"; else cat >"$dir/plan.yaml";
 {version: 1, seed: $seed, profile: chaos, nodes: 3, safety: 8s, faults: [
  {at: 1s, for: 4s, do: crash, node: any}, {at: 2s, for: 4s, do: pause, node: any}]}
 END
+echo "=== 3 nodes; workloads [a b]" >"$dir/merged.log"
 BEHAVIOR
 echo "{\"hash\":\"$hash\", \"workloads\":[\"a\",\"b\"], \"virtual_ns\":1000000000, \"failures\":[$failure]}"
 `
@@ -95,7 +96,7 @@ func TestShrinkKeepsWhatTheFailureNeeds(t *testing.T) {
 	p := faults.Draw(faults.Shape{Seed: 1, Nodes: 3, For: 120 * durationMin, Kinds: faults.Streams(), Clients: 4})
 	require.Greater(t, len(p.Faults), 4)
 	needed, last := []plan.Kind{p.Faults[1].Do, p.Faults[4].Do}, job{}
-	shrink(job{plan: p}, func() []string { return []string{"a", "b", "c"} }, func(j job) bool {
+	shrink(job{plan: p}, []string{"a", "b", "c"}, func(j job) bool {
 		for _, kind := range needed {
 			if !slices.ContainsFunc(j.plan.Faults, func(f faults.Fault) bool { return f.Do == kind }) {
 				return false

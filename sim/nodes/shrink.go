@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -27,6 +28,9 @@ const (
 // that passes proves little. The first round is quick, and the second uses the remaining time.
 var scheduleRounds = [][]uint64{{0, 1}, {2, 3, 4, 5}}
 
+// loggedWorkloads finds the workloads in the merged log, since a run that crashes has no Outcome.
+var loggedWorkloads = regexp.MustCompile(`; workloads \[(.*)\]`)
+
 // shrinkAndPrint reduces a saved failure, and saves the result in a directory below it.
 func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 	original, err := readPlan(filepath.Join(failed.reportDir, outcome.PlanFile))
@@ -42,10 +46,13 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 	}
 	limited, cancel := context.WithTimeout(ctx, shrinkTimeMax)
 	defer cancel()
-	// A run that crashes does not report its workloads, but any other run of the seed does.
 	workloads := failed.Workloads
+	log, _ := os.ReadFile(filepath.Join(failed.reportDir, outcome.LogFile))
+	if m := loggedWorkloads.FindSubmatch(log); workloads == nil && m != nil {
+		workloads = strings.Fields(string(m[1]))
+	}
 	for _, offsets := range scheduleRounds {
-		shrink(best.job, func() []string { return workloads }, func(candidate job) bool {
+		shrink(best.job, workloads, func(candidate job) bool {
 			jobs := slices.Repeat([]job{candidate}, len(offsets))
 			for i, offset := range offsets {
 				jobs[i].schedule = best.schedule + offset
@@ -53,9 +60,6 @@ func (c *command) shrinkAndPrint(ctx context.Context, failed *result) error {
 			for r, err := range c.runAll(limited, slices.Values(jobs), status) {
 				if err != nil {
 					break
-				}
-				if workloads == nil {
-					workloads = r.Workloads
 				}
 				if runs++; slices.Contains(r.checks(), check) {
 					best = r
@@ -108,7 +112,7 @@ func describe(j job) string {
 
 // shrink offers ever smaller variants of j to fails, until none of them fails. Each variant is
 // derived from the last one that failed.
-func shrink(j job, allWorkloads func() []string, fails func(job) bool) {
+func shrink(j job, allWorkloads []string, fails func(job) bool) {
 	for progressed := true; progressed; {
 		progressed = false
 		try := func(edit func(*job, *faults.Plan)) bool {
@@ -126,7 +130,7 @@ func shrink(j job, allWorkloads func() []string, fails func(job) bool) {
 		// The plan is shortened before the workloads are dropped, since that makes all runs faster.
 		for j.plan.Safety >= 2*durationMin && try(func(_ *job, p *faults.Plan) { halvePlan(p) }) {
 		}
-		workloads := slices.DeleteFunc(slices.Clone(allWorkloads()),
+		workloads := slices.DeleteFunc(slices.Clone(allWorkloads),
 			func(name string) bool { return slices.Contains(j.without, name) })
 		dropChunks(len(workloads), func(from, to int) bool {
 			dropped := try(func(j *job, _ *faults.Plan) { j.without = slices.Concat(j.without, workloads[from:to]) })
