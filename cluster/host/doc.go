@@ -108,13 +108,14 @@
 //     recovered, so the process exits.
 //   - All queues are bounded; see limits.go and Config.
 //
-// # Outside the simulator
+// # Outside the core simulator
 //
 // Package sim runs the same replica, node and log, and uses the same replica.Admission, DiskPolicy
 // and SnapshotReceiver. It also runs internal/peering: the queues and codecs of forwarded requests,
 // the verdicts on handshakes and directories, and the formation. No code in this package decides
-// the result of a request. What a client sees also depends on the following behaviour, which the
-// simulator does not run. Each item names a test that covers it.
+// the result of a request. What a client sees also depends on the following behaviour, which that
+// simulator does not run. Each item names a test that covers it, and sim/nodes runs all but the
+// first.
 //
 // In this package:
 //
