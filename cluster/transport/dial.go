@@ -42,9 +42,13 @@ type connection struct {
 // connect dials a link with the protocol Direct if both nodes are configured for it, and otherwise
 // with gRPC. It negotiates every time, since a peer may restart with another setting or release.
 func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
-	if t.direct {
-		if s, err := t.dialDirect(ctx, node, address, k); !errors.Is(err, errOnlyGRPC) {
+	for offers := 0; t.direct && offers < offersMax; offers++ {
+		s, err := t.dialDirect(ctx, node, address, k)
+		if !errors.Is(err, errOnlyGRPC) {
 			return connection{s, s, true, Direct}, err
+		}
+		if err != errNoAnswer {
+			break
 		}
 	}
 	conn, s, _, err := t.dialGRPC(ctx, node, address, k)

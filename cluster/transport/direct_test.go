@@ -47,6 +47,34 @@ func TestWithDirectLinks(t *testing.T) {
 	}
 }
 
+// closingListener closes its first connections at once.
+type closingListener struct {
+	net.Listener
+	left int
+}
+
+func (l *closingListener) Accept() (net.Conn, error) {
+	for {
+		c, err := l.Listener.Accept()
+		if l.left--; l.left < 0 || err != nil {
+			return c, err
+		}
+		c.Close()
+	}
+}
+
+func TestABrokenConnectionDoesNotLeaveALinkOnGRPC(t *testing.T) {
+	useProtocol(t, Direct)
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	a, b := newEndpoint(t, 1), newEndpointAt(t, 2, &closingListener{l, 1})
+	connect(a, b)
+	awaitLinks(t, a, b)
+	for _, k := range []LinkKind{Control, Bulk, Forward} {
+		require.Equal(t, Direct, a.stats(2, k).Protocol, k)
+	}
+}
+
 // Send returns while the peer reads nothing, and what the caller, the link's goroutine and the
 // backlog write arrives in order.
 func TestAppendsKeepTheirOrderOnEveryKindOfLink(t *testing.T) {

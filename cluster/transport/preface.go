@@ -3,6 +3,7 @@ package transport
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"time"
@@ -24,6 +25,14 @@ func prefaceOf(k LinkKind) preface { return preface(append([]byte(directPreface)
 // errOnlyGRPC means that the other side did not accept a direct stream. It may be a node that is
 // configured for gRPC, an earlier release, or an HTTP/2 proxy.
 var errOnlyGRPC = errors.New("transport: the peer accepts no direct stream")
+
+// errNoAnswer is errOnlyGRPC if the connection ended before any byte of an answer. A reset by the
+// network looks the same.
+var errNoAnswer = fmt.Errorf("%w, or the connection broke", errOnlyGRPC)
+
+// offersMax is how often a link offers a direct stream while it gets errNoAnswer. With one offer, a
+// single reset would leave the link on gRPC for as long as it then lasts.
+const offersMax = 4
 
 // dialDirect opens a direct stream and performs the handshake within handshakeTimeout. The stream
 // ends with ctx at the latest.
@@ -65,9 +74,11 @@ func offerDirect(conn net.Conn, k LinkKind) error {
 	var answer preface
 	own := prefaceOf(k)
 	if _, err := conn.Write(own[:]); err != nil {
-		return errOnlyGRPC
+		return errNoAnswer
 	}
-	if _, err := io.ReadFull(conn, answer[:]); err != nil || answer != own {
+	if n, _ := io.ReadFull(conn, answer[:]); n == 0 {
+		return errNoAnswer
+	} else if n < len(answer) || answer != own {
 		return errOnlyGRPC
 	}
 	return nil
