@@ -18,6 +18,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,9 +26,11 @@ import (
 	chaosreport "github.com/lockstepdb/lockstep/chaos/report"
 	"github.com/lockstepdb/lockstep/chaos/run"
 	"github.com/lockstepdb/lockstep/internal/harness/rundir"
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/linearizability/report"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/outcome"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simrt"
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
 )
 
 // overtimeMax is how much virtual time a run may take beyond its plan. All waits of the runner and
@@ -46,6 +49,12 @@ var (
 
 func main() {
 	flag.Parse()
+	for name := range strings.SplitSeq(*without, ",") {
+		if name != "" && !slices.Contains(workloads.Names(), name) {
+			fmt.Fprintf(os.Stderr, "no workload is called %q; use %s\n", name, strings.Join(workloads.Names(), ", "))
+			os.Exit(int(exit.Usage))
+		}
+	}
 	if err := runSeed(); err != nil {
 		fmt.Fprintln(os.Stderr, "runseed:", err)
 		os.Exit(1)

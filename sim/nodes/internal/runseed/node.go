@@ -61,8 +61,8 @@ func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Proc
 	if err := errors.Join(err, logErr, level.UnmarshalText([]byte(config.Log.Level))); err != nil {
 		return nil, err
 	}
-	// On real machines chaos can't lose the page cache. Here half of all kills do.
-	if last := m.process.Load(); last != nil && last.Wait().Signal != 0 && rand.N(2) == 0 {
+	// On real machines chaos can't lose the page cache. Here most kills do.
+	if last := m.process.Load(); last != nil && last.Wait().Signal != 0 && rand.N(4) > 0 {
 		m.disk.losePower()
 	}
 	ctx, stop := context.WithCancel(context.Background())

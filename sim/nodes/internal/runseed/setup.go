@@ -63,7 +63,7 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 		transports: pick(r, []string{"grpc"}, []string{"direct"}, []string{"grpc", "direct"}),
 		clients:    pick(r, 8, 8, 16), rate: pick(r, 10, 20, 30),
 		bufferBytes: pick(r, 16<<10, 128<<10, 1<<20),
-		syncMax:     pick(r, 200*time.Microsecond, 2*time.Millisecond, 10*time.Millisecond),
+		syncMax:     pick(r, 200*time.Microsecond, 2*time.Millisecond, 10*time.Millisecond, 50*time.Millisecond),
 		scheduler: simrt.Options{
 			SwitchOneIn: pick[uint64](r, 5, 20, 100), SleepOneIn: pick[uint64](r, 20, 200), SleepMax: time.Millisecond,
 		},
@@ -78,7 +78,7 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 	c.MemoryLimit = pick[host.Size](r, 128<<20, 128<<20, 1<<30)
 	c.Log.Level = pick(r, "info", "info", "info", "info", "info", "debug")
 	c.Raft.LeaseReads = p.Node.LeaseReads
-	c.Raft.SnapshotEntries, c.Raft.TailEntries = pick[uint64](r, 100, 400, 0), pick[uint64](r, 5, 50)
+	c.Raft.SnapshotEntries, c.Raft.TailEntries = pick[uint64](r, 25, 100, 0), pick[uint64](r, 2, 20)
 	c.Storage.SegmentBytes, c.Storage.DiskReserve = 1<<20, diskReserve
 	c.KV.Shards = pick(r, 1, 16)
 	c.Server.Writes = pick(r, "forward", "forward", "auto", "redirect")

@@ -48,6 +48,8 @@ type conn struct {
 	buffered  int       // the bytes of incoming
 	busyUntil time.Time // when a limited bandwidth has carried the last of them
 
+	segmentsLeft int // that this end may send until the connection is reset; 0 for no limit
+
 	closed, wroteEnd bool
 	failure          error // the result of every read and write, once it is set
 	userTimeout      time.Duration
@@ -65,8 +67,15 @@ type waiter struct {
 
 func (n *Network) newConn(p simrt.Process, port uint16) *conn {
 	c := &conn{n: n, process: p, machine: n.machines[p], port: port}
+	c.drawLifetime()
 	n.conns = append(n.conns, c)
 	return c
+}
+
+func (c *conn) drawLifetime() {
+	if c.segmentsLeft = 0; c.n.breaking && rand.N(4) == 0 {
+		c.segmentsLeft = 1 + rand.N(1<<(2+rand.N(7)))
+	}
 }
 
 // wait releases the network's lock until the deadline, the time until, or a call of wakeAt.
@@ -297,7 +306,10 @@ func (c *conn) write(b []byte, block bool) (done int, err error) {
 			return done, opError("write", syscall.EPIPE)
 		case size > 0:
 			c.send(segment{sent: time.Now(), data: slices.Clone(b[done : done+size])})
-			done += size
+			if done, c.segmentsLeft = done+size, c.segmentsLeft-1; c.segmentsLeft == 0 {
+				c.send(segment{sent: time.Now(), err: syscall.ECONNRESET})
+				c.fail(syscall.ECONNRESET)
+			}
 		case !block:
 			return done, nil
 		default:

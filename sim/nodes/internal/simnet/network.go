@@ -47,6 +47,7 @@ type Network struct {
 	conns     []*conn // those that are open, in the order of their creation
 	killed    []*conn // those of killed processes, until their machines reboot
 	weather   network.Weather
+	breaking  bool // see BreakConnections
 	lastPort  uint16
 	wire      *xxhash.Digest
 }
@@ -168,6 +169,18 @@ func (n *Network) Reset(node int) error {
 		}
 	}
 	return nil
+}
+
+// BreakConnections sets whether a share of all connections is reset after a random number of
+// segments. Unlike a fault at a random time, that hits a connection while it is busy: within a
+// handshake or a transfer, or between a request and its response.
+func (n *Network) BreakConnections(on bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.breaking = on
+	for _, c := range n.conns {
+		c.drawLifetime()
+	}
 }
 
 // latency returns the time that a packet takes on a link.

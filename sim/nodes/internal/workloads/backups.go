@@ -17,12 +17,18 @@ import (
 // must be restorable, and have every write that was acknowledged before it began. After the faults
 // every node must deliver one.
 func (c *Clients) runBackups(ctx context.Context) {
-	c.spawn(1, func(int) {
+	c.spawn(2, func(i int) {
+		if i == 0 && rand.N(3) > 0 { // gives a backup several chunks
+			g := c.openGo(Admin)
+			_, _ = g.Put(ctx, []byte(ownPrefix+"ballast"), make([]byte, 300_000))
+			_, _ = g.Put(ctx, []byte(ownPrefix+"ballast-2"), make([]byte, 300_000))
+			g.Close()
+		}
 		backup, closeAll := c.openBackups(Admin)
 		defer closeAll()
 		take := func(call context.Context, node int) error {
 			before := c.changes.revision()
-			file := &slowWriter{ctx: ctx, pauseMax: pick(1, 1, 2*time.Second)}
+			file := &slowWriter{ctx: ctx, pauseMax: pick(1, 2*time.Second)}
 			if err := backup(call, node, file); err != nil {
 				return err
 			}
@@ -33,12 +39,12 @@ func (c *Clients) runBackups(ctx context.Context) {
 			}
 			return nil
 		}
-		for pause(ctx, 3*time.Second) {
+		for pause(ctx, 2*time.Second) {
 			call, cancel := c.call(ctx)
 			_ = take(call, c.anyNode()) // during the faults it may fail
 			cancel()
 		}
-		for node := 1; node <= len(c.Nodes) && c.Config.Server.FollowerReads; node++ {
+		for node := 1; node <= len(c.Nodes) && i == 0; node++ {
 			c.eventually("backups", "a node delivers none", func(ctx context.Context) error { return take(ctx, node) })
 		}
 	})
@@ -46,9 +52,9 @@ func (c *Clients) runBackups(ctx context.Context) {
 
 // openBackups returns a function that writes a node's backup to w, through a random API.
 func (c *Clients) openBackups(caller string) (backup func(context.Context, int, io.Writer) error, closeAll func()) {
-	g, e := c.openGo(caller), newEtcdClient(c.addresses(caller), rand.N(2) == 0)
+	g, e := c.openGo(caller), newEtcdClient(c.addresses(caller), rand.N(4) == 0)
 	return func(ctx context.Context, node int, w io.Writer) error {
-		if rand.N(2) == 0 {
+		if rand.N(3) == 0 {
 			return g.Backup(ctx, w, nil, g.at(node))
 		}
 		stream, err := pb.NewMaintenanceClient(e.conn(node)).Snapshot(ctx, &pb.SnapshotRequest{})

@@ -54,6 +54,7 @@ var all = []workload{
 	{"medium-values", 25, true, nil},
 	{"large-values", 40, true, nil},
 	{"stalls", 50, false, (*Clients).runStalls},
+	{"resets", 40, false, (*Clients).runResets},
 	{"watches", 75, false, (*Clients).runWatches},
 	{"leases", 40, false, (*Clients).runLeases},
 	{"locks", 25, false, (*Clients).runLocks},
@@ -61,7 +62,7 @@ var all = []workload{
 	{"crowd", 25, true, (*Clients).runCrowd},
 	{"backups", 30, false, (*Clients).runBackups},
 	{"requests", 50, false, (*Clients).runRequests},
-	{"raw", 35, false, (*Clients).runRaw},
+	{"raw", 40, true, (*Clients).runRaw},
 	{"operator", 30, true, (*Clients).runOperator},
 	{"intruder", 70, false, (*Clients).runIntruder},
 	{"revocation", 50, false, (*Clients).runRevocation},
@@ -77,6 +78,14 @@ func Draw(r *rand.Rand, tls, access bool) (names []string) {
 		default:
 			names = append(names, w.name)
 		}
+	}
+	return names
+}
+
+// Names returns the names of all workloads.
+func Names() (names []string) {
+	for _, w := range all {
+		names = append(names, w.name)
 	}
 	return names
 }
@@ -155,8 +164,12 @@ func (c *Clients) Stop() {
 	c.checkEveryAPIServes()
 }
 
-// Close ends the processes of all clients, and returns the violations that they have found.
+// Close makes the checks that need an idle cluster, ends the processes of all clients, and returns
+// the violations.
 func (c *Clients) Close() []string {
+	if c.Has("crowd") {
+		c.checkWaitersAreServed()
+	}
 	for _, text := range c.changes.verify() {
 		c.failf("changes", "%s", text)
 	}

@@ -14,13 +14,13 @@ const crowdKey = ownPrefix + "crowd"
 
 // runCrowd sends more large requests to one node than its budget of memory allows, or asks it for
 // more large responses. Most crowds have narrow links, so that they hold memory for long, and cost
-// little CPU time. After the faults, a crowd of patient writers must be served.
+// little CPU time.
 func (c *Clients) runCrowd(ctx context.Context) {
 	value := strings.Repeat("c", int(c.Config.KV.ValueBytesMax))
 	if !pause(ctx, 12*time.Second) {
 		return
 	}
-	way, node, o := pick(Ways...), c.anyNode(), pick(put(crowdKey, value), get(crowdKey))
+	way, node, o := pick(Ways...), c.anyNode(), pick(put(crowdKey, value), put(crowdKey, value), get(crowdKey))
 	clients := make([]kvClient, pick(1, 4, 12))
 	for i := range clients {
 		clients[i] = c.open(way, Admin)
@@ -38,7 +38,7 @@ func (c *Clients) runCrowd(ctx context.Context) {
 		call, cancel := c.call(ctx)
 		_, _ = clients[0].Do(call, put(crowdKey, value), 0) // if it fails, the crowd is harmless
 		cancel()
-	} else if pick(true, false, false) {
+	} else if pick(true, false) {
 		// Each call has two messages, of which a node must not execute any.
 		conn := c.dialGRPC(node, Admin)
 		defer conn.Close()
@@ -60,13 +60,12 @@ func (c *Clients) runCrowd(ctx context.Context) {
 	}
 	calling.Wait()
 	c.Network.Throttle(simrt.Current(), 0)
-	<-ctx.Done()
-	c.checkWaitersAreServed(node, value)
 }
 
 // checkWaitersAreServed fills a node's budget with uploads that then break off. The writes that
 // have waited meanwhile must be served or refused, without another request that wakes them.
-func (c *Clients) checkWaitersAreServed(node int, value string) {
+func (c *Clients) checkWaitersAreServed() {
+	node, value := c.anyNode(), strings.Repeat("c", int(c.Config.KV.ValueBytesMax))
 	h := newHTTPClient(c.addresses(Admin))
 	defer h.Close()
 	h.transport.ForceAttemptHTTP2 = false

@@ -1,6 +1,7 @@
 package workloads
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -37,8 +38,8 @@ func (c *Clients) runRaw(ctx context.Context) {
 		defer conn.Close()
 		for pause(ctx, 400*time.Millisecond) {
 			call, cancel := c.call(ctx)
-			c.checkError("plain gRPC", pick(c.usePipeline, c.usePipeline, c.callUnknownMethods, c.sendMalformed,
-				c.openSocket)(call, conn))
+			c.checkError("plain gRPC", pick(c.usePipeline, c.usePipeline, c.callUnknownMethods, c.callUnknownMethods,
+				c.sendMalformed, c.openSocket, c.openSocket, c.exchangeLargeValues)(call, conn))
 			cancel()
 		}
 		if i == 0 {
@@ -81,22 +82,47 @@ func (c *Clients) usePipeline(ctx context.Context, conn *grpc.ClientConn) error 
 	return err
 }
 
-// callUnknownMethods provokes errors that quote long names. They have about one frame of HTTP/2, or
-// several, and share the connection with an ordinary call.
+// callUnknownMethods provokes errors that quote long names. Their headers fill one frame of
+// HTTP/2 almost exactly, or need several.
 func (c *Clients) callUnknownMethods(ctx context.Context, conn *grpc.ClientConn) error {
-	if _, err := kvpb.NewKVClient(conn).Get(ctx, &kvpb.GetRequest{Key: []byte(rawKey)}); err != nil {
-		return err
+	for range 2 { // a response makes gRPC ping, and the node delays its answer to the second ping
+		if _, err := kvpb.NewKVClient(conn).Get(ctx, &kvpb.GetRequest{Key: []byte(rawKey)}); err != nil {
+			return err
+		}
 	}
 	const frameBytes = 16 << 10
 	var calling sync.WaitGroup
-	// HPACK does not compress these letters. In an error, gRPC escapes each byte of the second one.
+	// HPACK does not compress "X". In an error, gRPC escapes each "%".
 	for _, name := range []string{strings.Repeat("X", frameBytes-rand.N(128)), strings.Repeat("%", 30_000)} {
 		calling.Go(func() {
-			c.checkError("plain gRPC", conn.Invoke(ctx, "/lockstep/"+name, &kvpb.GetRequest{}, &kvpb.GetResponse{}))
+			c.checkError("plain gRPC", conn.Invoke(ctx, "/"+name+"/Get", &kvpb.GetRequest{}, &kvpb.GetResponse{}))
 		})
 	}
 	calling.Wait()
 	return nil
+}
+
+// exchangeLargeValues reads and writes large values on one connection at the same time. The writes
+// are invalid, so that they cost only their transfer.
+func (c *Clients) exchangeLargeValues(ctx context.Context, conn *grpc.ClientConn) error {
+	kv, key, value := kvpb.NewKVClient(conn), []byte(rawKey+"-large"), bytes.Repeat([]byte{'r'}, 100_000)
+	_, err := kv.Put(ctx, &kvpb.PutRequest{Key: key, Value: value, Condition: kvpb.Condition_CONDITION_MUST_NOT_EXIST})
+	var calling sync.WaitGroup
+	for i := 0; i < 3 && err == nil; i++ {
+		calling.Go(func() {
+			r, err := kv.Get(ctx, &kvpb.GetRequest{Key: key})
+			if c.checkError("plain gRPC", err); r.GetFound() && !bytes.Equal(r.Value, value) {
+				c.failf("values", "plain gRPC returned %d bytes that are not the value of %s", len(r.Value), key)
+			}
+		})
+		calling.Go(func() {
+			pause(ctx, 2*time.Millisecond)
+			_, err := kv.Put(ctx, &kvpb.PutRequest{Value: value})
+			c.checkError("plain gRPC", err)
+		})
+	}
+	calling.Wait()
+	return err
 }
 
 // sendMalformed calls a method with random bytes as a field, with no message, or with two.
@@ -166,14 +192,14 @@ func (c *Clients) checkUnreadStreamEnds() {
 		}})
 	}
 	time.Sleep(2 * timeout)
-	for bytes := 0; err == nil; {
+	for results := 0; err == nil; {
 		var response *kvpb.PipelineResponse
 		response, err = stream.Recv()
 		for _, r := range response.GetResults() {
 			if len(r.Value) == 0 {
 				return // a refusal, which fits into the window
 			}
-			if bytes += len(r.Value); bytes == reads*len(r.Value) {
+			if results++; results == reads {
 				c.failf("liveness", "a pipeline that was not read for %v is still open; body-timeout is %v", 2*timeout, timeout)
 				return
 			}

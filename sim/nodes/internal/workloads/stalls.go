@@ -30,3 +30,10 @@ func (c *Clients) runStalls(ctx context.Context) {
 	}
 	stalling.Wait()
 }
+
+// runResets breaks connections between any two processes, also between nodes.
+func (c *Clients) runResets(ctx context.Context) {
+	c.Network.BreakConnections(true)
+	<-ctx.Done()
+	c.Network.BreakConnections(false)
+}

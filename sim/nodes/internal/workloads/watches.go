@@ -10,6 +10,8 @@ import (
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -51,9 +53,15 @@ func (c *Clients) openWatcher(way, caller string) (watchFunc, io.Closer) {
 func (c *Clients) runWatches(ctx context.Context) {
 	// Watchers on one API of one node share more of its state.
 	together, way, node := rand.N(2) == 0, pick(watchWays...), c.anyNode()
-	go c.writeRarely(ctx)
+	own := rand.N(3) == 0
+	if own {
+		go c.writeTwins(ctx)
+	}
 	c.spawn(pick(3, 4), func(i int) {
-		w := watched{way: pick(watchWays...), prefix: pick("hot-", "hot-00", "key-", "pair-", "pair-", quietKey), first: 1}
+		w := watched{way: pick(watchWays...), prefix: pick("hot-", "hot-00", "key-", "pair-"), first: 1}
+		if own {
+			w.prefix = twins[i%2]
+		}
 		at := c.anyNode
 		if i == 0 {
 			w.prefix = "" // for the changes that no client was told of
@@ -68,7 +76,7 @@ func (c *Clients) runWatches(ctx context.Context) {
 		go func() {
 			defer stop()
 			<-ctx.Done()
-			if w.prefix != quietKey {
+			if !slices.Contains(twins, w.prefix) {
 				c.awaitWatcher(w.way, w.prefix, &reached)
 			}
 		}()
@@ -103,16 +111,23 @@ func (c *Clients) runWatches(ctx context.Context) {
 	})
 }
 
-// quietKey changes so rarely that its watchers get reports of progress.
-const quietKey = ownPrefix + "quiet"
+// twins are two keys that always change together, and that have watchers of their own.
+var twins = []string{ownPrefix + "twin-a", ownPrefix + "twin-b"}
 
-func (c *Clients) writeRarely(ctx context.Context) {
+// writeTwins writes often, or so rarely that the watchers get reports of progress.
+func (c *Clients) writeTwins(ctx context.Context) {
 	kv := c.open(wayHTTP, Admin)
 	defer kv.Close()
-	for pause(ctx, 12*time.Second) {
+	for pauseMax := pick(time.Second, 12*time.Second); pause(ctx, pauseMax); {
+		o, repeats := transaction(), pick(1, 200)
+		for _, key := range twins {
+			value := strings.Repeat(fmt.Sprint(key, rand.Uint32()), repeats)
+			o.Transaction.Then = append(o.Transaction.Then, history.Step{Kind: history.Put, Key: key, Value: value})
+		}
 		call, cancel := c.call(ctx)
-		_, _ = kv.Do(call, put(quietKey, ""), 0) // only its watchers are checked
+		r, _ := kv.execute(call, o, 0)
 		cancel()
+		c.changes.recordWrite(wayHTTP, &o, &r)
 	}
 }
 
