@@ -3,6 +3,7 @@ package main
 import (
 	"io"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -33,8 +34,16 @@ func (d *disk) Wipe() {
 	d.Empty()
 }
 
-// losePower loses, tears or keeps each change that was not synced.
-func (d *disk) losePower() { d.fs.Store(d.fs.Load().Crash(rand.IntN)) }
+// losePower loses all changes that were not synced, or else loses, tears or keeps each one.
+func (d *disk) losePower() {
+	loseAll := rand.N(2) == 0
+	d.fs.Store(d.fs.Load().Crash(func(n int) int {
+		if loseAll {
+			return 0
+		}
+		return rand.N(n)
+	}))
+}
 
 func (d *disk) Fill(leave int64) {
 	d.Empty()
@@ -123,6 +132,15 @@ func (f closerFunc) Close() error { return f() }
 func (m *mount) SyncDir(dir string) error {
 	m.disk.awaitSync()
 	return m.Mem.SyncDir(dir)
+}
+
+// Open sometimes takes long for a snapshot. That stands for the time to load a large one, since
+// computing takes no virtual time.
+func (m *mount) Open(name string) (vfs.File, error) {
+	if strings.Contains(name, "/snapshots/") && rand.N(2) == 0 {
+		time.Sleep(rand.N(time.Second))
+	}
+	return m.Mem.Open(name)
 }
 
 func (m *mount) Create(name string) (vfs.File, error) { return m.wrap(m.Mem.Create(name)) }

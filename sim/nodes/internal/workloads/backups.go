@@ -39,9 +39,12 @@ func (c *Clients) runBackups(ctx context.Context) {
 			}
 			return nil
 		}
-		for pause(ctx, 2*time.Second) {
+		for usual := c.anyNode(); pause(ctx, 2*time.Second); {
 			call, cancel := c.call(ctx)
-			_ = take(call, c.anyNode()) // during the faults it may fail
+			if rand.N(3) == 0 { // it leaves while the node prepares the backup
+				time.AfterFunc(logUniform(time.Millisecond, 100*time.Millisecond), cancel)
+			}
+			_ = take(call, pick(usual, c.anyNode())) // during the faults it may fail
 			cancel()
 		}
 		for node := 1; node <= len(c.Nodes) && i == 0; node++ {

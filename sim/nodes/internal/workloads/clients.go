@@ -167,7 +167,7 @@ func (c *Clients) Stop() {
 // Close makes the checks that need an idle cluster, ends the processes of all clients, and returns
 // the violations.
 func (c *Clients) Close() []string {
-	if c.Has("crowd") {
+	if c.Has("crowd") && rand.N(2) == 0 {
 		c.checkWaitersAreServed()
 	}
 	for _, text := range c.changes.verify() {

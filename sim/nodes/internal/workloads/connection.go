@@ -70,6 +70,9 @@ func transaction(steps ...history.Step) history.Operation {
 	return history.Operation{Kind: history.Transact, Transaction: &history.Transaction{Kind: history.Steps, Then: steps}}
 }
 
+// unbounded is the end of a range that has none.
+const unbounded = "\x00"
+
 // onPrefix returns a step that reads or deletes all keys with a prefix.
 func onPrefix(kind history.Kind, prefix string) history.Step {
 	return history.Step{Kind: kind, Key: prefix, End: history.PrefixEnd(prefix)}

@@ -16,10 +16,13 @@ const crowdKey = ownPrefix + "crowd"
 // more large responses. Most crowds have narrow links, so that they hold memory for long, and cost
 // little CPU time.
 func (c *Clients) runCrowd(ctx context.Context) {
-	value := strings.Repeat("c", int(c.Config.KV.ValueBytesMax))
-	if !pause(ctx, 12*time.Second) {
-		return
+	for i := 0; i < 2 && pause(ctx, 8*time.Second); i++ {
+		c.sendCrowd(ctx)
 	}
+}
+
+func (c *Clients) sendCrowd(ctx context.Context) {
+	value := strings.Repeat("c", int(c.Config.KV.ValueBytesMax))
 	way, node, o := pick(Ways...), c.anyNode(), pick(put(crowdKey, value), put(crowdKey, value), get(crowdKey))
 	clients := make([]kvClient, pick(1, 4, 12))
 	for i := range clients {
@@ -50,7 +53,7 @@ func (c *Clients) runCrowd(ctx context.Context) {
 	}
 	c.Network.Throttle(simrt.Current(), bytesPerSecond)
 	var calling sync.WaitGroup
-	for i := range pick(12, 24) {
+	for i := range pick(12, 12, 24) {
 		calling.Go(func() {
 			c.operations.Add(1)
 			call, cancel := c.maybeCancel(ctx, logUniform(time.Second, 6*time.Second))
@@ -62,24 +65,19 @@ func (c *Clients) runCrowd(ctx context.Context) {
 	c.Network.Throttle(simrt.Current(), 0)
 }
 
-// checkWaitersAreServed fills a node's budget with uploads that then break off. The writes that
-// have waited meanwhile must be served or refused, without another request that wakes them.
+// checkWaitersAreServed sends more large writes at once to an idle node than its smallest budget
+// admits. Each must get an answer, although no later request wakes those that wait.
 func (c *Clients) checkWaitersAreServed() {
-	node, value := c.anyNode(), strings.Repeat("c", int(c.Config.KV.ValueBytesMax))
-	h := newHTTPClient(c.addresses(Admin))
-	defer h.Close()
-	h.transport.ForceAttemptHTTP2 = false
-	holding, release := context.WithTimeout(context.Background(), 100*time.Millisecond)
-	defer release()
-	var calling sync.WaitGroup
-	for range 20 {
-		calling.Go(func() { h.beginUpload(holding, h.at(node).HTTP, "/v1/"+crowdKey, len(value)) })
-	}
-	time.Sleep(50 * time.Millisecond)
+	node, way := c.anyNode(), pick(wayHTTP, wayHTTP, wayEtcd)
+	o, kv := put(crowdKey, strings.Repeat("c", int(c.Config.KV.ValueBytesMax))), c.open(way, Admin)
+	defer kv.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), recoveryMax)
 	defer cancel()
-	if _, _ = h.Do(ctx, put(crowdKey, value), node); ctx.Err() != nil {
-		c.failf("liveness", "a write that waited for the memory of node %d has no answer after %v", node, recoveryMax)
+	var calling sync.WaitGroup
+	for range 10 {
+		calling.Go(func() { _, _ = kv.Do(ctx, o, node) }) // a refusal is an answer, too
 	}
-	calling.Wait()
+	if calling.Wait(); ctx.Err() != nil {
+		c.failf("liveness", "of 10 large writes on %s, one has no answer from idle node %d after %v", way, node, recoveryMax)
+	}
 }

@@ -52,11 +52,7 @@ func (h *httpClient) RoundTrip(r *http.Request) (*http.Response, error) {
 		r.Body = &pieces{r.Body, int(r.ContentLength)/2 + 1}
 		r.ContentLength = pick(r.ContentLength, -1)
 	}
-	return h.secured().RoundTrip(r)
-}
-
-func (h *httpClient) secured() store.Secured {
-	return store.Secured{Transport: h.transport, TLS: h.all[0].TLS != nil, Token: h.all[0].Token}
+	return store.Secured{Transport: h.transport, TLS: h.all[0].TLS != nil, Token: h.all[0].Token}.RoundTrip(r)
 }
 
 // pieces is a body that pauses before some of its reads, and keeps them short.
@@ -84,18 +80,6 @@ func (h *httpClient) send(
 		r.Header.Add(header[i], header[i+1])
 	}
 	return h.RoundTrip(r)
-}
-
-// beginUpload announces a body of the given size, and sends only its beginning until ctx ends.
-func (h *httpClient) beginUpload(ctx context.Context, address, path string, size int) {
-	rest, stalled := io.Pipe()
-	context.AfterFunc(ctx, func() { stalled.CloseWithError(ctx.Err()) })
-	r, _ := http.NewRequestWithContext(ctx, http.MethodPut, "http://"+address+path,
-		io.MultiReader(bytes.NewReader(make([]byte, 16<<10)), rest))
-	r.ContentLength = int64(size)
-	if response, err := h.secured().RoundTrip(r); err == nil {
-		response.Body.Close()
-	}
 }
 
 // statusError is a response with another status than the expected ones.
@@ -166,12 +150,13 @@ func (h *httpClient) Transact(ctx context.Context, o history.Operation, node int
 }
 
 func rangeQuery(s history.Step, stale bool) string {
-	q := url.Values{"from": {s.Key}, "to": {s.End}}
+	q := url.Values{"from": {s.Key}}
 	set := func(on bool, name, value string) {
 		if on {
 			q.Set(name, value)
 		}
 	}
+	set(s.End != unbounded, "to", s.End)
 	set(s.Limit > 0, "limit", strconv.FormatInt(s.Limit, 10))
 	set(s.Revision > 0, "revision", strconv.FormatInt(s.Revision, 10))
 	set(s.Reverse, "order", "descending")

@@ -46,8 +46,15 @@ func (c *Clients) intrudeOnKeys(ctx context.Context, caller string) {
 	if kv.hasTransactions() && caller != reader {
 		compare := transaction(ownPut, history.Step{Kind: history.Get, Key: own})
 		compare.Transaction.Compares = []history.Compare{{Key: victim, Target: history.Version, Relation: history.Greater}}
-		forbidden = append(forbidden, compare, transaction(onPrefix(history.Get, "hot-")),
-			transaction(history.Step{Kind: history.Get, Key: tenantPrefix, End: "z"}))
+		forbidden = append(forbidden, compare, transaction(onPrefix(history.Get, "hot-")))
+		// These ranges overlap the tenant's prefix, and exceed it at one end.
+		inside, after := pick(tenantPrefix, own), history.PrefixEnd(tenantPrefix)
+		for _, r := range [][2]string{{inside, "z"}, {inside, after + "\x00"}, {inside, unbounded}, {ownPrefix, after}} {
+			forbidden = append(forbidden, transaction(history.Step{Kind: history.Delete, Key: r[0], End: r[1]}))
+			if r[1] != unbounded { // chaos's client would read nothing
+				forbidden = append(forbidden, transaction(history.Step{Kind: history.Get, Key: r[0], End: r[1]}))
+			}
+		}
 	}
 	for range 8 {
 		// The tenant's own requests, on the same connection, must not open the way.

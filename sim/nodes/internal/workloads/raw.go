@@ -95,7 +95,8 @@ func (c *Clients) callUnknownMethods(ctx context.Context, conn *grpc.ClientConn)
 	// HPACK does not compress "X". In an error, gRPC escapes each "%".
 	for _, name := range []string{strings.Repeat("X", frameBytes-rand.N(128)), strings.Repeat("%", 30_000)} {
 		calling.Go(func() {
-			c.checkError("plain gRPC", conn.Invoke(ctx, "/"+name+"/Get", &kvpb.GetRequest{}, &kvpb.GetResponse{}))
+			err := conn.Invoke(ctx, "/"+name+"/Get", &kvpb.GetRequest{}, &kvpb.GetResponse{})
+			c.checkError("plain gRPC", err)
 		})
 	}
 	calling.Wait()
