@@ -256,8 +256,9 @@ func TestNamedFilesAndTestsExist(t *testing.T) {
 		if strings.HasSuffix(mention, ".go") {
 			pattern = strings.ReplaceAll(regexp.QuoteMeta("/"+strings.TrimLeft(mention, "/")), `\*`, `[^/\n]*`) + "\n"
 		}
-		isOfKubernetes := strings.HasPrefix(mention, "pkg/")
-		if !isOfKubernetes && !regexp.MustCompile(pattern).MatchString(all) {
+		// Kubernetes' files, and those of Go that sim/nodes patches, are not in this repository.
+		isForeign := strings.HasPrefix(mention, "pkg/") || strings.HasPrefix(place, "sim/nodes/internal/overlay/")
+		if !isForeign && !regexp.MustCompile(pattern).MatchString(all) {
 			t.Errorf("%s names %s, which does not exist", place, mention)
 		}
 	}

@@ -50,8 +50,8 @@ type RaftEdit struct {
 	New   string
 }
 
-// Find returns the bugs with the given names in the order of Bank, or all of Bank if names is empty.
-// It also knows the names in bank/nodes, whose bugs come last.
+// Find returns the bugs with the given names in the order of Bank, or all of Bank if names is
+// empty. It also knows the names in bank/nodes, whose bugs come last.
 func Find(names []string) ([]Bug, error) {
 	bugs := Bank()
 	if len(names) == 0 {

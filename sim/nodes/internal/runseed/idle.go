@@ -45,7 +45,8 @@ func (s *simulation) checkIdle() (failures []string) {
 		if left != "" {
 			failures = append(failures, fmt.Sprintf("leak: a minute after the last client, node %d has %s", slot, left))
 			stacks := simrt.Stacks(s.machines[slot].process.Load().id)
-			_ = os.WriteFile(fmt.Sprintf("node-%d-goroutines.txt", slot), []byte(stacks), 0o644) // only a help
+			// The verdict does not depend on this file.
+			_ = os.WriteFile(fmt.Sprintf("node-%d-goroutines.txt", slot), []byte(stacks), 0o644)
 		}
 	}
 	return failures

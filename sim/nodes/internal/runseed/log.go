@@ -37,7 +37,8 @@ func (l *mergedLog) write(line []byte, own *os.File) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	line = fmt.Appendf(nil, "%10.6f %s", time.Since(l.began).Seconds(), line)
-	if !bytes.Contains(line, []byte("open files are limited")) { // that line has the real machine's limit
+	// One line has a limit of the real machine.
+	if !bytes.Contains(line, []byte("open files are limited")) {
 		l.digest.Write(line)
 	}
 	if own != nil {

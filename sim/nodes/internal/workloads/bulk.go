@@ -43,11 +43,11 @@ func (c *Clients) writeBulk(ctx context.Context, way string) {
 			steps = append(steps, history.Step{Kind: history.Put, Key: fmt.Sprintf("%s%d/%03d", bulkPrefix, batch, i)})
 		}
 		call, cancel := c.call(ctx)
-		_, _ = writer.execute(call, transaction(steps...), 0) // every outcome leaves complete batches
+		_, _ = writer.execute(call, transaction(steps...), 0) // it is all or nothing
 		cancel()
 	}
 	pause(ctx, 10*time.Second)
-	var listing = make(chan struct{})
+	listing := make(chan struct{})
 	go func() { // while the delete is in progress
 		defer close(listing)
 		time.Sleep(logUniform(100*time.Microsecond, 20*time.Millisecond))

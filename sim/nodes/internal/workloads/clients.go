@@ -11,6 +11,7 @@ package workloads
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"net/netip"
@@ -112,14 +113,14 @@ type Clients struct {
 	mu          sync.Mutex
 	processes   []simrt.Process
 	stallable   []simrt.Process
-	connections []*connection // of chaos's workload
-	unfinished  []string      // the workloads that still run
+	connections []*connection   // of chaos's workload
+	unfinished  map[string]bool // the workloads that still run
 	failures    []string
 }
 
 // New returns the clients for the workloads with the given names.
 func New(cluster Cluster, names []string) *Clients {
-	return &Clients{Cluster: cluster, names: names, changes: newChangeLog()}
+	return &Clients{Cluster: cluster, names: names, changes: newChangeLog(), unfinished: map[string]bool{}}
 }
 
 // Has reports whether a workload is switched on.
@@ -136,11 +137,11 @@ func (c *Clients) Start() {
 		if w.run == nil || !c.Has(w.name) {
 			continue
 		}
-		c.locked(func() { c.unfinished = append(c.unfinished, w.name) })
+		c.locked(func() { c.unfinished[w.name] = true })
 		c.running.Go(func() {
 			simrt.Enter(c.newProcess(false))
 			w.run(c, ctx)
-			c.locked(func() { c.unfinished = slices.DeleteFunc(c.unfinished, func(s string) bool { return s == w.name }) })
+			c.locked(func() { delete(c.unfinished, w.name) })
 		})
 	}
 }
@@ -158,7 +159,7 @@ func (c *Clients) Stop() {
 	case <-finished:
 	case <-time.After(4 * recoveryMax):
 		var names string
-		c.locked(func() { names = strings.Join(c.unfinished, ", ") })
+		c.locked(func() { names = strings.Join(slices.Sorted(maps.Keys(c.unfinished)), ", ") })
 		c.failf("liveness", "the clients of %s still wait, %v after the faults", names, 4*recoveryMax)
 	}
 	c.checkEveryAPIServes()

@@ -67,7 +67,8 @@ func put(key, value string) history.Operation {
 }
 
 func transaction(steps ...history.Step) history.Operation {
-	return history.Operation{Kind: history.Transact, Transaction: &history.Transaction{Kind: history.Steps, Then: steps}}
+	t := &history.Transaction{Kind: history.Steps, Then: steps}
+	return history.Operation{Kind: history.Transact, Transaction: t}
 }
 
 // unbounded is the end of a range that has none.

@@ -45,7 +45,9 @@ func (c *Clients) intrudeOnKeys(ctx context.Context, caller string) {
 	}
 	if kv.hasTransactions() && caller != reader {
 		compare := transaction(ownPut, history.Step{Kind: history.Get, Key: own})
-		compare.Transaction.Compares = []history.Compare{{Key: victim, Target: history.Version, Relation: history.Greater}}
+		compare.Transaction.Compares = []history.Compare{
+			{Key: victim, Target: history.Version, Relation: history.Greater},
+		}
 		forbidden = append(forbidden, compare, transaction(onPrefix(history.Get, "hot-")))
 		// These ranges overlap the tenant's prefix, and exceed it at one end.
 		inside, after := pick(tenantPrefix, own), history.PrefixEnd(tenantPrefix)

@@ -69,7 +69,8 @@ func (c *Clients) runLeases(ctx context.Context) {
 					c.failf("leases", "the lease of %s has %d keys, %v after a renewal for %v", key, keys, time.Since(sent), ttl)
 				}
 			}
-			revoked := rand.N(2) == 0 && try(func(ctx context.Context, a leaseAPI) error { return a.revoke(ctx, lease) })
+			revoked := rand.N(2) == 0 &&
+				try(func(ctx context.Context, a leaseAPI) error { return a.revoke(ctx, lease) })
 			try(func(ctx context.Context, _ leaseAPI) error {
 				r, err := kv.Do(ctx, get(key), 0)
 				if revoked && r.KeyRevision != 0 {

@@ -30,9 +30,12 @@ var watchWays = []string{native.Stream, wayHTTP, wayEtcd, wayGateway}
 
 var errCompacted = errors.New("compacted")
 
-// watchFunc watches a prefix at a node, from a revision, until ctx ends or the stream fails. It
-// passes each message to yield, with the revision up to which the changes are complete, or 0.
-type watchFunc func(ctx context.Context, node int, prefix string, from uint64, yield func([]change, uint64)) error
+// yieldFunc takes one message of a watch. complete is the revision up to which all changes have
+// been delivered, or 0.
+type yieldFunc func(changes []change, complete uint64)
+
+// watchFunc watches a prefix at a node, from a revision, until ctx ends or the stream fails.
+type watchFunc func(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error
 
 // openWatcher returns the watchFunc for a way and a caller, with its connections.
 func (c *Clients) openWatcher(way, caller string) (watchFunc, io.Closer) {
@@ -81,7 +84,8 @@ func (c *Clients) runWatches(ctx context.Context) {
 			}
 		}()
 		for slow := rand.N(2) == 0; pause(following, 200*time.Millisecond); {
-			stream, cancel := context.WithTimeout(following, pick(logUniform(100*time.Microsecond, time.Second), rand.N(recoveryMax)))
+			length := pick(logUniform(100*time.Microsecond, time.Second), rand.N(recoveryMax))
+			stream, cancel := context.WithTimeout(following, length)
 			var pending []change
 			c.operations.Add(1)
 			err := watch(stream, at(), w.prefix, w.last+1, func(changes []change, complete uint64) {
@@ -171,7 +175,7 @@ func (c *Clients) openGo(caller string) goClient {
 
 func (g goClient) at(node int) client.Option { return client.Node(g.addresses[node-1]) }
 
-func (g goClient) watch(ctx context.Context, node int, prefix string, from uint64, yield func([]change, uint64)) error {
+func (g goClient) watch(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error {
 	options := []client.WatchOption{client.Since(from), g.at(node), client.WithPrevious()}
 	for b, err := range g.WatchBatches(ctx, []byte(prefix), options[:1+rand.N(3)]...) {
 		if errors.Is(err, client.ErrCompacted) {
@@ -189,7 +193,7 @@ func (g goClient) watch(ctx context.Context, node int, prefix string, from uint6
 }
 
 // watch uses lines of JSON, or server-sent events.
-func (h *httpClient) watch(ctx context.Context, node int, prefix string, from uint64, yield func([]change, uint64)) error {
+func (h *httpClient) watch(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error {
 	path := fmt.Sprintf("/watch?prefix=%s&revision=%d%s", prefix, from, pick("", "&previous=true", "&progress=true"))
 	response, err := h.send(ctx, http.MethodGet, h.at(node).HTTP, path, nil, "Accept", pick("*/*", "text/event-stream"))
 	if err != nil {
@@ -235,13 +239,14 @@ func (h *httpClient) watch(ctx context.Context, node int, prefix string, from ui
 }
 
 // watch uses clientv3's Watcher, which reads whatever arrives, or a plain stream, which does not.
-func (e *etcdClient) watch(ctx context.Context, node int, prefix string, from uint64, yield func([]change, uint64)) error {
+func (e *etcdClient) watch(ctx context.Context, node int, prefix string, from uint64, yield yieldFunc) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	deliver := func(events []*mvccpb.Event) {
 		var changes []change
 		for _, e := range events {
-			changes = append(changes, changeOf(uint64(e.Kv.ModRevision-1), e.Kv.Key, e.Kv.Value, e.Type == mvccpb.DELETE))
+			kv := e.Kv
+			changes = append(changes, changeOf(uint64(kv.ModRevision-1), kv.Key, kv.Value, e.Type == mvccpb.DELETE))
 		}
 		if len(changes) > 0 {
 			yield(changes, changes[len(changes)-1].revision)

@@ -171,7 +171,8 @@ func simPick(pp *p) {
 
 		simStep(gp.bubble)
 		sim.result.Switches++
-		sim.result.Schedule = (sim.result.Schedule ^ uint64(gp.sim.number)) * 0x100000001b3 // FNV-1a
+		const fnvPrime = 0x100000001b3
+		sim.result.Schedule = (sim.result.Schedule ^ uint64(gp.sim.number)) * fnvPrime
 		if sim.options.Trace {
 			print("switch ", sim.result.Switches, " time=", gp.bubble.now, " draws=", hex(simStreams.schedule),
 				",", hex(simStreams.program), " pointers=", simPointers.inside, " process=", gp.sim.process,

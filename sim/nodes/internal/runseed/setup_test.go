@@ -1,0 +1,30 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
+)
+
+func TestSeedsDrawValidPlansAndEveryWorkload(t *testing.T) {
+	drawn := map[string]bool{}
+	for seed := range uint64(300) {
+		p := drawPlan(seed)
+		require.NoError(t, p.Validate(), "seed %d", seed)
+		last := p.Faults[len(p.Faults)-1]
+		require.LessOrEqual(t, last.At+last.For, p.Safety, "seed %d", seed)
+
+		s := drawSetup(p, nil)
+		for _, name := range s.workloads {
+			drawn[name] = true
+		}
+		// Shrinking relies on this.
+		without := drawSetup(p, s.workloads)
+		require.Empty(t, without.workloads)
+		without.workloads = s.workloads
+		require.Equal(t, s, without)
+	}
+	require.Len(t, drawn, len(workloads.Names()))
+}
