@@ -41,7 +41,7 @@ const (
 
 var (
 	// firstEnv is for speed: only one goroutine runs at a time, and a run's heap is small.
-	firstEnv = []string{"GOGC=400", "GOMEMLIMIT=1GiB", "GOMAXPROCS=1"}
+	firstEnv = []string{"GOGC=200", "GOMEMLIMIT=1GiB", "GOMAXPROCS=1"}
 	// secondEnv gives the runtime other work in the second run of a seed.
 	secondEnv = []string{"GOGC=25", "GOMAXPROCS=4"}
 )

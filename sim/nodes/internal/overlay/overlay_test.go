@@ -179,6 +179,9 @@ func TestASeedDeterminesTheRun(t *testing.T) {
 			outputs = append(outputs, first)
 		}
 	}
+	output, err := run("spin", "1")
+	assert.NoError(t, err)
+	assert.Contains(t, output, "the spinning has ended")
 	for _, scenario := range []string{"deadlock", "livelock", "input"} {
 		output, err := run(scenario, "1")
 		assert.Error(t, err)

@@ -134,16 +134,24 @@ func (m *mount) SyncDir(dir string) error {
 	return m.Mem.SyncDir(dir)
 }
 
-// Open sometimes takes long for a snapshot. That stands for the time to load a large one, since
-// computing takes no virtual time.
-func (m *mount) Open(name string) (vfs.File, error) {
+// delaySnapshot sometimes takes long for the file of a snapshot or a backup. That stands for the
+// time to write or load a large one, since computing takes no virtual time.
+func delaySnapshot(name string) {
 	if strings.Contains(name, "/snapshots/") && rand.N(2) == 0 {
 		time.Sleep(rand.N(time.Second))
 	}
+}
+
+func (m *mount) Open(name string) (vfs.File, error) {
+	delaySnapshot(name)
 	return m.Mem.Open(name)
 }
 
-func (m *mount) Create(name string) (vfs.File, error) { return m.wrap(m.Mem.Create(name)) }
+func (m *mount) Create(name string) (vfs.File, error) {
+	delaySnapshot(name)
+	return m.wrap(m.Mem.Create(name))
+}
+
 func (m *mount) OpenReadWrite(name string) (vfs.File, error) {
 	return m.wrap(m.Mem.OpenReadWrite(name))
 }

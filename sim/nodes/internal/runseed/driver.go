@@ -38,7 +38,7 @@ func (d simDriver) Open(way string, _ []driver.Addresses) (driver.Client, error)
 
 func (d simDriver) State(_ context.Context, p driver.Place) (driver.State, error) {
 	h := d.sim.machines[p.Slot].process.Load().host.Load()
-	if h == nil || !d.sim.Listens(p.Admin) {
+	if h == nil || !d.sim.Listens(p.Listen.HTTP) || !d.sim.Listens(p.Listen.GRPC) {
 		return driver.State{}, errors.New("the node does not serve")
 	}
 	status := h.Status()

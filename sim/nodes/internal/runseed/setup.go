@@ -61,7 +61,7 @@ func drawSetup(p *faults.Plan, without []string) *setup {
 	s := &setup{
 		nodes: p.Nodes, config: host.Default(), tls: r.IntN(4) == 0, access: r.IntN(2) == 0,
 		transports: pick(r, []string{"grpc"}, []string{"direct"}, []string{"grpc", "direct"}),
-		clients:    pick(r, 8, 8, 16), rate: pick(r, 10, 20, 30),
+		clients:    pick(r, 8, 8, 16), rate: pick(r, 10, 15, 30),
 		bufferBytes: pick(r, 16<<10, 128<<10, 1<<20),
 		syncMax:     pick(r, 200*time.Microsecond, 2*time.Millisecond, 10*time.Millisecond, 50*time.Millisecond),
 		scheduler: simrt.Options{

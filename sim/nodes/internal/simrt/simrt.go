@@ -5,7 +5,8 @@
 //
 // One goroutine runs at a time. It runs until it blocks, yields or exits, or until the seed
 // interrupts it at a switch point: an operation on a channel or a mutex. Time advances only when
-// no goroutine can run. Each goroutine belongs to a [Process], which [Freeze] can stop.
+// no goroutine can run, but one that spins through switch points is eventually put to sleep. Each
+// goroutine belongs to a [Process], which [Freeze] can stop.
 //
 // One binary with one seed repeats a run exactly, provided that the run
 //
@@ -28,7 +29,7 @@ type Options struct {
 	SwitchOneIn uint64
 	// SleepOneIn is how many interruptions there are, on average, for each one that also sleeps,
 	// so that timers can fire in the middle of a piece of work. With 0, none sleeps. A goroutine
-	// that holds a mutex is never put to sleep.
+	// that holds a mutex is not put to sleep.
 	SleepOneIn uint64
 	// SleepMax is the longest such sleep. With 0, none sleeps.
 	SleepMax time.Duration

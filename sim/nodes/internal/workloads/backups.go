@@ -40,9 +40,10 @@ func (c *Clients) runBackups(ctx context.Context) {
 			return nil
 		}
 		for usual := c.anyNode(); pause(ctx, 2*time.Second); {
-			call, cancel := c.call(ctx)
-			if rand.N(3) == 0 { // it leaves while the node prepares the backup
-				time.AfterFunc(logUniform(time.Millisecond, 100*time.Millisecond), cancel)
+			c.operations.Add(1)
+			call, cancel := context.WithCancel(ctx)
+			if rand.N(2) == 0 { // it leaves while the node prepares or sends the backup
+				time.AfterFunc(logUniform(time.Millisecond, 3*time.Second), cancel)
 			}
 			_ = take(call, pick(usual, c.anyNode())) // during the faults it may fail
 			cancel()

@@ -31,6 +31,10 @@ const (
 	// simCPUs is what GOMAXPROCS and NumCPU return. It exceeds 1 so that code which sizes its
 	// pools of workers by them is still concurrent.
 	simCPUs = 4
+	// After simSpinSteps steps without an advance of time, the next goroutine at a switch point
+	// sleeps for simSpinNanos, even if it holds a mutex. It may be spinning until another one has
+	// finished a sleep, as gRPC's client does while a connection closes.
+	simSpinSteps, simSpinNanos = 100_000, 1_000_000
 	// simStepsMax is how many steps without an advance of time are a livelock. They take a few
 	// CPU seconds.
 	simStepsMax = 40_000_000
@@ -192,6 +196,9 @@ func simSwitchPoint() {
 	simStep(gp.bubble)
 	random, o := &simStreams.schedule, &sim.options
 	switch {
+	case sim.steps >= simSpinSteps:
+		sim.steps = 0
+		timeSleep(simSpinNanos)
 	case gp.sim.locks == 0 && simFrozen(gp):
 		Gosched()
 	case random.next() >= sim.threshold:

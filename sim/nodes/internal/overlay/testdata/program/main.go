@@ -29,6 +29,7 @@ import (
 
 var scenarios = map[string]func(){
 	"mixed": mixed, "freeze": freeze, "deadlock": deadlock, "livelock": livelock, "input": input, "race": race,
+	"spin": spin,
 }
 
 var (
@@ -208,6 +209,17 @@ func tick(ticks *atomic.Int64) {
 }
 
 func deadlock() { <-make(chan int) }
+
+// spin polls under a mutex until a sleeping goroutine has woken.
+func spin() {
+	var woken atomic.Bool
+	time.AfterFunc(time.Millisecond, func() { woken.Store(true) })
+	var outer, inner sync.Mutex
+	for outer.Lock(); !woken.Load(); inner.Unlock() {
+		inner.Lock()
+	}
+	fmt.Println("the spinning has ended")
+}
 
 func livelock() {
 	go func() {
