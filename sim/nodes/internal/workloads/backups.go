@@ -62,6 +62,9 @@ func (c *Clients) openBackups(caller string) (backup func(context.Context, int, 
 			return g.Backup(ctx, w, nil, g.at(node))
 		}
 		stream, err := pb.NewMaintenanceClient(e.conn(node)).Snapshot(ctx, &pb.SnapshotRequest{})
+		if err != nil {
+			return err
+		}
 		for err == nil {
 			var r *pb.SnapshotResponse
 			if r, err = stream.Recv(); err == nil {
