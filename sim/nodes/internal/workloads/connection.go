@@ -227,8 +227,8 @@ func (c *Clients) checkNoSecret(what, text string) {
 }
 
 // corruption matches the errors of a client that got bytes which break HTTP, TLS or protobuf. No
-// fault of the network changes a byte.
-var corruption = regexp.MustCompile(`PROTOCOL_ERROR|FRAME_SIZE_ERROR|FLOW_CONTROL_ERROR|COMPRESSION_ERROR|` +
+// fault of the network changes a byte. A stream alone gets PROTOCOL_ERROR if it is not read.
+var corruption = regexp.MustCompile(`connection error: PROTOCOL_ERROR|(FRAME_SIZE|FLOW_CONTROL|COMPRESSION)_ERROR|` +
 	`frame too large|malformed HTTP|bad record MAC|failed to unmarshal the received|invalid character`)
 
 // checkError records a violation if an error, which may be nil, shows more than a fault can cause.
