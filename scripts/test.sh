@@ -64,7 +64,7 @@ if [ "${1:-}" = events ]; then
 		packages=$($go list -f '.{{slice .ImportPath (len .Module.Path)}}' $first ./...) || exit 1
 		plain -timeout 15m $(echo "$packages" | grep -E "$unraced")
 		plain -timeout 15m -run "$unraced_tests" $with_unraced_tests
-		in_sim_nodes -short -timeout 5m ./...
+		in_sim_nodes -timeout 15m ./...
 		race -timeout 15m -skip "$unraced_tests" $(echo "$packages" | grep -vE "$unraced")
 		;;
 	plain | race) $mode "$@" ;;
