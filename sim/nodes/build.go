@@ -46,7 +46,7 @@ func (o *options) variant() variant {
 	return v
 }
 
-// prepareToolchain patches the installed Go, and turns --race off if there is no C compiler.
+// prepareToolchain patches the installed Go, and verifies that --race can be built.
 func (c *command) prepareToolchain(ctx context.Context) error {
 	dir, err := filepath.Abs(binDir)
 	if err != nil {
@@ -60,8 +60,8 @@ func (c *command) prepareToolchain(ctx context.Context) error {
 		return exit.Wrap(exit.Internal, "", err)
 	}
 	if text, err := c.goCommand(ctx, "build", "-race", "runtime/race").CombinedOutput(); err != nil && ctx.Err() == nil {
-		c.printf("The race detector is off; install a C compiler to enable it. %s\n", exit.OneLine(string(text)))
-		c.race = false
+		return exit.New(exit.Unavailable, "install a C compiler, or omit --race",
+			"the race detector can't be built: %s", exit.OneLine(string(text)))
 	}
 	return nil
 }

@@ -48,7 +48,7 @@ func (o *options) resolveBugs() error {
 	}
 	for _, name := range o.bugs {
 		if !slices.Contains(known, name) {
-			return exit.New(exit.Usage, "the files in "+bugsDir+" are named after them",
+			return exit.New(exit.Usage, "use all, or any of "+strings.Join(known, ", "),
 				"no planted bug is called %q", name)
 		}
 	}

@@ -140,7 +140,7 @@ func (c *command) runProcess(ctx context.Context, j job, env []string) (result, 
 	}
 	args := append(j.args("-"), "-dir", cmp.Or(j.reportDir, filepath.Join(temp, "files")))
 	if j.reportDir != "" {
-		args = append(args, "-report")
+		args = append(args, "-report", "-replay", c.replayCommand(j))
 	}
 	var stdout, stderr bytes.Buffer
 	var errs io.Writer = &stderr

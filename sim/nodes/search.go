@@ -89,7 +89,7 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	if c.cover {
 		first.env = []string{"GOCOVERDIR=" + c.temp}
 	}
-	if c.single {
+	if c.trace { // saveReport would print the trace again
 		if first.reportDir, err = c.newReportDir(); err != nil {
 			return err
 		}

@@ -182,6 +182,8 @@ func TestASeedDeterminesTheRun(t *testing.T) {
 	output, err := run("spin", "1")
 	assert.NoError(t, err)
 	assert.Contains(t, output, "the spinning has ended")
+	output, _ = run("livelockOnChannel", "1")
+	assert.Contains(t, output, "fatal error: livelock")
 	for _, scenario := range []string{"deadlock", "livelock", "input"} {
 		output, err := run(scenario, "1")
 		assert.Error(t, err)

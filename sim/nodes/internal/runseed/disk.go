@@ -65,15 +65,20 @@ func (d *disk) Hang() (undo func()) {
 	return func() { d.hangs.Add(-1) }
 }
 
-// awaitSync takes the time of one sync.
-func (d *disk) awaitSync() {
+// sync calls do, and takes the time of a sync. A part of that time comes afterwards, so a sync may
+// not cover the writes that began during it.
+func (d *disk) sync(do func() error) error {
 	if d.latency.Load() > 0 || d.hangs.Load() > 0 {
 		d.delayed.Add(1)
 	}
-	time.Sleep(rand.N(d.syncMax) + time.Duration(d.latency.Load()))
+	took := 1 + rand.N(d.syncMax) + time.Duration(d.latency.Load())
+	before := rand.N(took)
+	time.Sleep(before)
 	for d.hangs.Load() > 0 {
 		time.Sleep(20 * time.Millisecond)
 	}
+	defer time.Sleep(took - before)
+	return do()
 }
 
 // mount is the disk as one process uses it.
@@ -130,8 +135,7 @@ type closerFunc func() error
 func (f closerFunc) Close() error { return f() }
 
 func (m *mount) SyncDir(dir string) error {
-	m.disk.awaitSync()
-	return m.Mem.SyncDir(dir)
+	return m.disk.sync(func() error { return m.Mem.SyncDir(dir) })
 }
 
 // delaySnapshot sometimes takes long for the file of a snapshot or a backup. That stands for the
@@ -169,12 +173,5 @@ type file struct {
 	disk *disk
 }
 
-func (f file) Sync() error {
-	f.disk.awaitSync()
-	return f.File.Sync()
-}
-
-func (f file) SyncData() error {
-	f.disk.awaitSync()
-	return f.File.SyncData()
-}
+func (f file) Sync() error     { return f.disk.sync(f.File.Sync) }
+func (f file) SyncData() error { return f.disk.sync(f.File.SyncData) }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -24,11 +25,15 @@ var idleGauges = []string{
 	"lockstep_requests_in_flight", "lockstep_watchers",
 }
 
-// RecordIdle counts the goroutines of each node, once its links are up.
+// RecordIdle counts the goroutines of each node, once its links are up. It takes the lowest of
+// several counts, since some goroutines are short-lived.
 func (s *simulation) RecordIdle() {
-	time.Sleep(100 * time.Millisecond)
-	for _, m := range s.machines[1:] {
-		s.baseline = append(s.baseline, simrt.Goroutines(m.process.Load().id))
+	s.baseline = slices.Repeat([]int{math.MaxInt}, s.setup.nodes)
+	for range 3 {
+		time.Sleep(130 * time.Millisecond)
+		for i, m := range s.machines[1:] {
+			s.baseline[i] = min(s.baseline[i], simrt.Goroutines(m.process.Load().id))
+		}
 	}
 }
 
@@ -43,10 +48,11 @@ func (s *simulation) checkIdle() (failures []string) {
 			left = s.leftovers(slot)
 		}
 		if left != "" {
-			failures = append(failures, fmt.Sprintf("leak: a minute after the last client, node %d has %s", slot, left))
+			file := fmt.Sprintf("node-%d-goroutines.txt", slot)
+			failures = append(failures,
+				fmt.Sprintf("leak: a minute after the last client, node %d has %s; see %s", slot, left, file))
 			stacks := simrt.Stacks(s.machines[slot].process.Load().id)
-			// The verdict does not depend on this file.
-			_ = os.WriteFile(fmt.Sprintf("node-%d-goroutines.txt", slot), []byte(stacks), 0o644)
+			_ = os.WriteFile(file, []byte(stacks), 0o644) // the verdict does not depend on it
 		}
 	}
 	return failures

@@ -43,6 +43,7 @@ var (
 	schedule = flag.Uint64("schedule", 0, "selects another order of goroutines for the same plan")
 	without  = flag.String("without", "", "workloads to leave out, separated by commas")
 	dir      = flag.String("dir", "", "directory for the plan, the history and the logs")
+	replay   = flag.String("replay", "", "the command that repeats this run, for the history and the reports")
 	reports  = flag.Bool("report", false, "also write the HTML reports")
 	trace    = flag.Bool("trace", false, "print every switch of goroutines")
 )
@@ -111,7 +112,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 	began := time.Now()
 	time.AfterFunc(time.Duration(p.Safety)+overtimeMax, func() {
 		fmt.Fprintf(os.Stderr, "fatal error: run without end: not over after %v of virtual time\n\n%s",
-			time.Since(began), simrt.Stacks(0))
+			time.Since(began), simrt.Stacks(-1))
 		os.Exit(2)
 	})
 	sim, err := newSimulation(s)
@@ -119,7 +120,7 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 		return nil, 0, err
 	}
 	result, err = run.Run(context.Background(), run.Options{
-		Driver: sim.driver(), Links: sim, Plan: p, Dir: ".", Command: replayCommand(),
+		Driver: sim.driver(), Links: sim, Plan: p, Dir: ".", Command: *replay,
 		Clients: s.clients, Rate: s.rate, Hot: hotKeys, Spread: spreadKeys,
 		Coordination: sim.clients.Has("coordination"), Reserve: diskReserve, Progress: sim.log.noteProgress,
 	})
@@ -130,7 +131,9 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 			out.Failures = append(out.Failures, withCheckName(failure))
 		}
 		for _, kind := range result.Kinds() {
-			out.Faults += kind.Injected
+			if out.Faults += kind.Injected; kind.NotRun > 0 && *planFile != "" {
+				out.Unchecked = append(out.Unchecked, kind.Kind+" was not run: "+kind.Why)
+			}
 		}
 		leases, locks := result.Coordination.Leases, result.Coordination.Locks
 		out.Operations += leases.Granted + leases.KeepAlives + locks.Acquired + locks.Accepted + locks.Rejected
@@ -139,17 +142,6 @@ func simulate(p *faults.Plan, s *setup, out *outcome.Outcome) (result *run.Resul
 		}
 	}
 	return result, sim.Hash() ^ sim.log.hash(), err
-}
-
-// replayCommand returns the command that repeats this run.
-func replayCommand() string {
-	var args []string
-	flag.Visit(func(f *flag.Flag) {
-		if f.Name != "dir" && f.Name != "report" {
-			args = append(args, "--"+f.Name+"="+f.Value.String())
-		}
-	})
-	return `make sim-nodes ARGS="` + strings.Join(args, " ") + `"`
 }
 
 // withCheckName puts the name of a check before those failures of chaos that have none.

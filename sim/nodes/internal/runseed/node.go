@@ -34,7 +34,8 @@ type nodeProcess struct {
 	registry *prometheus.Registry
 	host     atomic.Pointer[host.Host] // nil until the sockets are bound
 	stop     context.CancelFunc
-	log      *slog.Logger
+	slot     int
+	log      *mergedLog
 
 	exitOnce sync.Once
 	status   process.ExitStatus // valid once exited is closed
@@ -63,20 +64,22 @@ func (s *simulation) StartNode(place driver.Place, logFile string) (virtual.Proc
 	}
 	// On real machines chaos can't lose the page cache. Here most kills do.
 	if last := m.process.Load(); last != nil && last.Wait().Signal != 0 && rand.N(4) > 0 {
-		m.disk.losePower()
+		s.losePower(place.Slot)
 	}
+	s.log.printf("n%d starts as node %d", place.Slot, place.ID)
 	ctx, stop := context.WithCancel(context.Background())
 	p := &nodeProcess{
 		id: s.NewProcess(simnet.Machine{Node: place.Slot, IP: simnet.NodeIP(place.Slot)}), net: s.Network,
 		files: m.disk.mount(), registry: prometheus.NewRegistry(), stop: stop, exited: make(chan struct{}),
-		log: slog.New(slog.NewTextHandler(output, &slog.HandlerOptions{Level: level, ReplaceAttr: omitTime})),
+		slot: place.Slot, log: s.log,
 	}
+	logger := slog.New(slog.NewTextHandler(output, &slog.HandlerOptions{Level: level, ReplaceAttr: omitTime}))
 	m.process.Store(p)
 	returned := make(chan error, 1)
 	go func() {
 		simrt.Enter(p.id)
 		returned <- host.Serve(ctx, config, host.Dependencies{
-			Logger: p.log, LogLevel: level, Registry: p.registry, FS: p.files, Version: "simulated",
+			Logger: logger, LogLevel: level, Registry: p.registry, FS: p.files, Version: "simulated",
 		}, p.started)
 	}()
 	go func() {
@@ -118,6 +121,7 @@ func (p *nodeProcess) Signal(s syscall.Signal) error {
 		return errors.New("it does not run")
 	default:
 	}
+	p.log.printf("n%d gets the signal %q", p.slot, s)
 	switch s {
 	case syscall.SIGTERM:
 		p.stop()

@@ -2,12 +2,15 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"net/netip"
+	"slices"
 
 	"go.opentelemetry.io/otel"
 
 	"github.com/lockstepdb/lockstep/chaos/cluster"
 	"github.com/lockstepdb/lockstep/chaos/driver"
+	"github.com/lockstepdb/lockstep/chaos/network"
 	"github.com/lockstepdb/lockstep/internal/harness/virtual"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/simnet"
 	"github.com/lockstepdb/lockstep/sim/nodes/internal/workloads"
@@ -67,8 +70,24 @@ func (s *simulation) Run(_ int, f func() error) error { return f() }
 
 func (s *simulation) Reboot(slot int) error {
 	s.Network.Reboot(slot)
-	s.machines[slot].disk.losePower()
+	s.losePower(slot)
 	return nil
+}
+
+func (s *simulation) losePower(slot int) {
+	disk := s.machines[slot].disk
+	disk.losePower()
+	s.log.printf("n%d has lost power: %+v", slot, disk.fs.Load().Fate())
+}
+
+func (s *simulation) Set(w network.Weather) error {
+	var links []string
+	for l := range w {
+		links = append(links, fmt.Sprint(l.From, ">", l.To))
+	}
+	slices.Sort(links)
+	s.log.printf("links with faults, where 0 is the clients: %v", links)
+	return s.Network.Set(w)
 }
 
 func (s *simulation) Process(slot int) virtual.Process { return s.machines[slot].process.Load() }

@@ -35,7 +35,7 @@ type segment struct {
 	err       error
 }
 
-// conn is one end of a connection. Network.mu guards all fields except writing.
+// conn is one end of a connection. Network.mu guards all fields except the mutexes.
 type conn struct {
 	n        *Network
 	process  simrt.Process
@@ -46,6 +46,7 @@ type conn struct {
 
 	incoming  []segment // their times of arrival never decrease
 	buffered  int       // the bytes of incoming
+	filledAt  time.Time // when they last filled the buffer
 	busyUntil time.Time // when a limited bandwidth has carried the last of them
 
 	segmentsLeft int // that this end may send until the connection is reset; 0 for no limit
@@ -54,7 +55,7 @@ type conn struct {
 	failure          error // the result of every read and write, once it is set
 	userTimeout      time.Duration
 	reader, writer   waiter
-	writing          sync.Mutex // keeps the bytes of one Write together
+	reading, writing sync.Mutex // admit one call at a time to each waiter
 }
 
 // waiter is the state of a blocking Read or Write.
@@ -163,6 +164,9 @@ func (c *conn) send(s segment) {
 	to := c.peer
 	to.incoming, to.buffered = append(to.incoming, s), to.buffered+len(s.data)
 	to.schedule(len(to.incoming) - 1)
+	if len(s.data) > 0 && to.buffered == c.n.bufferBytes {
+		to.filledAt = time.Now()
+	}
 	due := to.incoming[len(to.incoming)-1].due
 	var head [10]byte
 	binary.BigEndian.PutUint64(head[:], uint64(due.UnixNano()))
@@ -173,15 +177,18 @@ func (c *conn) send(s segment) {
 	if s.err != nil {
 		to.writer.wakeAt(due)
 	}
-	if due == never {
-		c.reader.wakeAt(c.timeout())
-	}
+	c.reader.wakeAt(c.timeout())
 }
 
-// timeout returns when the connection fails because a blocked link leaves its bytes unacknowledged.
+// timeout returns when the connection fails because its bytes stay unacknowledged: the link is
+// blocked, or the other end's buffer is full and is not read.
 func (c *conn) timeout() time.Time {
-	if sent := c.peer.incoming; c.userTimeout > 0 && len(sent) > 0 && sent[len(sent)-1].due == never {
+	switch sent := c.peer.incoming; {
+	case c.userTimeout == 0 || len(sent) == 0:
+	case sent[len(sent)-1].due == never:
 		return sent[slices.IndexFunc(sent, func(s segment) bool { return s.due == never })].sent.Add(c.userTimeout)
+	case c.peer.buffered == c.n.bufferBytes:
+		return latest(c.peer.filledAt, sent[0].due).Add(c.userTimeout)
 	}
 	return never
 }
@@ -192,14 +199,19 @@ func (c *conn) fail(err error) {
 	c.wake()
 }
 
-// forget drops what c has sent and has not arrived. The other end gets a reset once it sends
-// something, at the latest a keepalive probe.
-func (c *conn) forget() {
+// dropUndelivered drops what c has sent and has not arrived.
+func (c *conn) dropUndelivered() {
 	to := c.peer
 	for len(to.incoming) > 0 && !isPast(to.incoming[len(to.incoming)-1].due) {
 		to.buffered -= len(to.incoming[len(to.incoming)-1].data)
 		to.incoming = to.incoming[:len(to.incoming)-1]
 	}
+}
+
+// forget ends the connection silently. The other end gets a reset once it sends something, at the
+// latest a keepalive probe.
+func (c *conn) forget() {
+	c.dropUndelivered()
 	c.send(segment{sent: time.Now().Add(keepalive), err: syscall.ECONNRESET})
 }
 
@@ -230,6 +242,8 @@ func (c *conn) check(w *waiter) error {
 }
 
 func (c *conn) Read(b []byte) (int, error) {
+	c.reading.Lock()
+	defer c.reading.Unlock()
 	c.n.mu.Lock()
 	defer c.n.mu.Unlock()
 	for {
@@ -319,7 +333,8 @@ func (c *conn) write(b []byte, block bool) (done int, err error) {
 	return done, nil
 }
 
-// close ends the stream. Like a kernel, it resets the connection if bytes are unread.
+// close ends the stream. Like a kernel, it resets the connection if bytes are unread, and then
+// may not deliver the last ones that were written.
 func (c *conn) close() {
 	if c.closed {
 		return
@@ -327,6 +342,9 @@ func (c *conn) close() {
 	end := segment{sent: time.Now(), err: io.EOF}
 	if c.buffered > 0 {
 		end.err = syscall.ECONNRESET
+	}
+	if c.buffered > 0 && c.failure == nil && rand.N(2) == 0 {
+		c.dropUndelivered()
 	}
 	if c.failure == nil {
 		c.send(end)

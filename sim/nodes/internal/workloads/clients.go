@@ -34,6 +34,9 @@ const (
 	// callTimeout bounds a patient call, and recoveryMax each wait after the faults.
 	callTimeout = 3 * time.Second
 	recoveryMax = 30 * time.Second
+	// quietTime is how long the connections of chaos's workload are unused in a seed with "quiet".
+	// It exceeds every timeout of an idle connection.
+	quietTime   = 150 * time.Second
 	failuresMax = 20
 )
 
@@ -65,6 +68,7 @@ var all = []workload{
 	{"requests", 50, false, (*Clients).runRequests},
 	{"raw", 35, true, (*Clients).runRaw},
 	{"operator", 30, true, (*Clients).runOperator},
+	{"quiet", 5, true, nil},
 	{"intruder", 50, false, (*Clients).runIntruder},
 	{"revocation", 50, false, (*Clients).runRevocation},
 	{"certificates", 50, false, (*Clients).runCertificates},
@@ -106,7 +110,8 @@ type Clients struct {
 	names      []string
 	stop       context.CancelFunc
 	running    sync.WaitGroup
-	calm       atomic.Bool // Stop was called, so clients no longer misbehave
+	calm       atomic.Bool               // Stop was called, so clients no longer misbehave
+	quietUntil atomic.Pointer[time.Time] // until then, chaos's workload sends nothing
 	operations atomic.Int64
 	changes    changeLog
 
@@ -161,6 +166,10 @@ func (c *Clients) Stop() {
 		var names string
 		c.locked(func() { names = strings.Join(slices.Sorted(maps.Keys(c.unfinished)), ", ") })
 		c.failf("liveness", "the clients of %s still wait, %v after the faults", names, 4*recoveryMax)
+	}
+	if c.Has("quiet") {
+		c.quietUntil.Store(new(time.Now().Add(quietTime)))
+		time.Sleep(quietTime)
 	}
 	c.checkEveryAPIServes()
 }

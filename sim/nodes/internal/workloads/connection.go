@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -121,6 +122,10 @@ func (n *connection) Close() error {
 }
 
 func (n *connection) Do(ctx context.Context, o history.Operation, node int) (history.Operation, error) {
+	if end := n.c.quietUntil.Load(); end != nil && time.Now().Before(*end) {
+		time.Sleep(time.Until(*end))
+		return history.Operation{Outcome: history.Refused}, nil
+	}
 	defer enter(n.process)()
 	ctx, cancel := n.c.maybeCancel(ctx, recoveryMax)
 	defer cancel()
@@ -140,8 +145,10 @@ func (n *connection) Do(ctx context.Context, o history.Operation, node int) (his
 	if t := r.Transaction; t != nil {
 		n.decodeResults(t.Results)
 		// A history has no page that is cut short by its size in bytes.
-		if len(t.Results) == 1 && t.Results[0].More && int64(len(t.Results[0].Pairs)) != o.Transaction.Then[0].Limit {
-			return history.Operation{Outcome: history.Unknown}, nil
+		if len(t.Results) == 1 && t.Results[0].More && n.c.Has("large-values") {
+			if limit := int(o.Transaction.Then[0].Limit); limit == 0 || len(t.Results[0].Pairs) < limit {
+				return history.Operation{Outcome: history.Unknown}, nil
+			}
 		}
 	}
 	return r, err
@@ -244,7 +251,7 @@ func (c *Clients) checkError(way string, err error) {
 }
 
 // checkEveryAPIServes verifies that each connection of chaos's workload, with whatever the faults
-// have done to it, can write a large value and reach every node.
+// have done to it, can write and read, and reach every node.
 func (c *Clients) checkEveryAPIServes() {
 	var connections []*connection
 	c.locked(func() { connections = c.connections })

@@ -69,12 +69,14 @@ func (c *Clients) runLeases(ctx context.Context) {
 					c.failf("leases", "the lease of %s has %d keys, %v after a renewal for %v", key, keys, time.Since(sent), ttl)
 				}
 			}
-			revoked := rand.N(2) == 0 &&
-				try(func(ctx context.Context, a leaseAPI) error { return a.revoke(ctx, lease) })
+			revoking := rand.N(2) == 0
+			revoked := revoking && try(func(ctx context.Context, a leaseAPI) error { return a.revoke(ctx, lease) })
 			try(func(ctx context.Context, _ leaseAPI) error {
 				r, err := kv.Do(ctx, get(key), 0)
 				if revoked && r.KeyRevision != 0 {
 					c.failf("leases", "%s exists after its lease was revoked", key)
+				} else if err == nil && r.KeyRevision == 0 && !revoking && mustLive() {
+					c.failf("leases", "%s is gone, %v after a renewal for %v", key, time.Since(sent), ttl)
 				}
 				return err
 			})

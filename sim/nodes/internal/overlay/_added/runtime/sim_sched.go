@@ -17,6 +17,7 @@ var sim struct {
 	threshold uint64   // a switch point interrupts if its draw is less than this
 
 	steps   int   // switch points and switches since time last advanced
+	spins   int   // how often steps has reached simSpinSteps
 	stepsAt int64 // the virtual time of those steps
 
 	waiting   int // how many entries of runnable are in use
@@ -35,8 +36,8 @@ const (
 	// sleeps for simSpinNanos, even if it holds a mutex. It may be spinning until another one has
 	// finished a sleep, as gRPC's client does while a connection closes.
 	simSpinSteps, simSpinNanos = 100_000, 1_000_000
-	// simStepsMax is how many steps without an advance of time are a livelock. They take a few
-	// CPU seconds.
+	// simStepsMax is how many steps without an advance of time are a livelock, at one time
+	// or in all such spins together. They take a few CPU seconds.
 	simStepsMax = 40_000_000
 )
 
@@ -197,7 +198,9 @@ func simSwitchPoint() {
 	random, o := &simStreams.schedule, &sim.options
 	switch {
 	case sim.steps >= simSpinSteps:
-		sim.steps = 0
+		if sim.steps, sim.spins = 0, sim.spins+1; sim.spins == simStepsMax/simSpinSteps {
+			simFatal("livelock: the simulation's goroutines keep running, and wait for nothing")
+		}
 		timeSleep(simSpinNanos)
 	case gp.sim.locks == 0 && simFrozen(gp):
 		Gosched()

@@ -29,7 +29,7 @@ import (
 
 var scenarios = map[string]func(){
 	"mixed": mixed, "freeze": freeze, "deadlock": deadlock, "livelock": livelock, "input": input, "race": race,
-	"spin": spin,
+	"spin": spin, "livelockOnChannel": livelockOnChannel,
 }
 
 var (
@@ -219,6 +219,13 @@ func spin() {
 		inner.Lock()
 	}
 	fmt.Println("the spinning has ended")
+}
+
+func livelockOnChannel() {
+	closed := make(chan int)
+	for close(closed); ; {
+		<-closed
+	}
 }
 
 func livelock() {
