@@ -71,7 +71,7 @@ func (o *options) parse(args []string, out io.Writer) error {
 	f.BoolVar(&o.debug, "debug", false, "run under the debugger dlv (with --seed or --plan)")
 	f.BoolVar(&o.cover, "cover", false, "measure which statements of host, transport and server run")
 	f.StringSliceVar(&o.bugs, "bugs", nil, "plant the bugs with these `names`, or all, and search for each for "+
-		"--for of CPU time; with --seed or --plan, run that with one bug")
+		"--for of CPU time (default 10m); with --seed or --plan, run that with one bug")
 	f.StringVar(&o.json, "json", "", "write the summary to a `file`, as JSON; -: to stdout, and the rest to stderr")
 	if err := f.Parse(args); errors.Is(err, pflag.ErrHelp) {
 		return err
@@ -91,6 +91,8 @@ func (o *options) parse(args []string, out io.Writer) error {
 	}
 	if o.seeds > 0 && !f.Changed("for") {
 		o.duration = math.MaxInt64
+	} else if len(o.bugs) > 0 && !f.Changed("for") {
+		o.duration = 10 * time.Minute // the rarest bugs take a few minutes
 	}
 	if o.workers == 0 {
 		o.workers = runtime.GOMAXPROCS(0)
