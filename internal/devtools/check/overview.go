@@ -17,7 +17,7 @@ import (
 // reports have the complete text.
 const (
 	whyLinesMax   = 3
-	whyColumnsMax = 90
+	whyColumnsMax = 88
 )
 
 //go:embed index.html
