@@ -138,7 +138,7 @@ func (m *mount) SyncDir(dir string) error {
 	return m.disk.sync(func() error { return m.Mem.SyncDir(dir) })
 }
 
-// delaySnapshot sometimes takes long for the file of a snapshot or a backup. That stands for the
+// delaySnapshot sometimes takes long for the file of a snapshot or a backup. That models the
 // time to write or load a large one, since computing takes no virtual time.
 func delaySnapshot(name string) {
 	if strings.Contains(name, "/snapshots/") && rand.N(2) == 0 {

@@ -45,7 +45,9 @@ const (
 type simG struct {
 	number     uint32 // the order of creation; unlike goid, it ignores the runtime's goroutines
 	locks      uint32 // mutexes that the goroutine holds or waits for
+	busy       uint32 // switch points since the goroutine last blocked by itself
 	process    uint16
+	atPoint    bool // it is in simSwitchPoint, so a sleep is not its own
 	needsBaton bool
 }
 
@@ -174,6 +176,9 @@ func simPick(pp *p) {
 			continue
 		}
 
+		if !gp.sim.atPoint && gp.waitreason != waitReasonZero {
+			gp.sim.busy = 0
+		}
 		simStep(gp.bubble)
 		sim.result.Switches++
 		const fnvPrime = 0x100000001b3
@@ -195,6 +200,11 @@ func simSwitchPoint() {
 		return
 	}
 	simStep(gp.bubble)
+	// The sleeps below let time pass, and so hide a busy loop from simStep.
+	if gp.sim.busy++; gp.sim.busy == simStepsMax {
+		simFatal("livelock: a goroutine of the simulation keeps running, and waits for nothing")
+	}
+	gp.sim.atPoint = true
 	random, o := &simStreams.schedule, &sim.options
 	switch {
 	case sim.steps >= simSpinSteps:
@@ -210,6 +220,7 @@ func simSwitchPoint() {
 	case sim.waiting > 0:
 		Gosched()
 	}
+	gp.sim.atPoint = false
 }
 
 // simStep detects a livelock.

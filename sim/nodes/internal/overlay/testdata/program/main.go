@@ -221,10 +221,7 @@ func spin() {
 	fmt.Println("the spinning has ended")
 }
 
-// livelockOnChannel holds a mutex. Without one, the seed's own sleeps would let time advance, and
-// only a limit on CPU time would end the loop.
 func livelockOnChannel() {
-	new(sync.Mutex).Lock()
 	closed := make(chan int)
 	for close(closed); ; {
 		<-closed
