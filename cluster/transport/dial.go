@@ -42,15 +42,32 @@ type connection struct {
 // connect dials a link with the protocol Direct if both nodes are configured for it, and otherwise
 // with gRPC. It negotiates every time, since a peer may restart with another setting or release.
 func (t *Transport) connect(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
-	for offers := 0; t.direct && offers < offersMax; offers++ {
+	var declined error
+	if t.direct {
 		s, err := t.dialDirect(ctx, node, address, k)
 		if !errors.Is(err, errOnlyGRPC) {
 			return connection{s, s, true, Direct}, err
 		}
-		if err != errNoAnswer {
-			break
-		}
+		declined = err
 	}
+	fallback, err := t.connectGRPC(ctx, node, address, k)
+	if err != nil {
+		return connection{}, err
+	}
+	// Silence counts as a refusal only now. If the peer crashes again, the fallback ends too.
+	for offers := 0; declined == errNoAnswer && offers < offersMax; offers++ {
+		s, err := t.dialDirect(ctx, node, address, k)
+		if !errors.Is(err, errOnlyGRPC) {
+			fallback.Close()
+			return connection{s, s, true, Direct}, err
+		}
+		declined = err
+	}
+	return fallback, nil
+}
+
+// connectGRPC dials a link with gRPC.
+func (t *Transport) connectGRPC(ctx context.Context, node uint64, address string, k LinkKind) (connection, error) {
 	conn, s, _, err := t.dialGRPC(ctx, node, address, k)
 	if err != nil {
 		return connection{}, err

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -63,15 +64,22 @@ func (l *closingListener) Accept() (net.Conn, error) {
 	}
 }
 
-func TestABrokenConnectionDoesNotLeaveALinkOnGRPC(t *testing.T) {
+// A peer in a crash loop breaks any number of connections before it serves one.
+func TestBrokenConnectionsDoNotLeaveALinkOnGRPC(t *testing.T) {
 	useProtocol(t, Direct)
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	a, b := newEndpoint(t, 1), newEndpointAt(t, 2, &closingListener{l, 1})
-	connect(a, b)
-	awaitLinks(t, a, b)
-	for _, k := range []LinkKind{Control, Bulk, Forward} {
-		require.Equal(t, Direct, a.stats(2, k).Protocol, k)
+	for broken := 1; broken <= 2*offersMax+2; broken++ {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		require.NoError(t, err)
+		a, b := newEndpoint(t, 1), newEndpointAt(t, 2, &closingListener{l, broken})
+		eventually(t, "a direct stream opens", func() bool {
+			conn, err := a.connect(t.Context(), 2, b.address, Bulk)
+			if err != nil {
+				return false
+			}
+			defer conn.Close()
+			assert.Equal(t, Direct, conn.protocol, "after %d broken connections", broken)
+			return true
+		})
 	}
 }
 

@@ -26,13 +26,13 @@ func prefaceOf(k LinkKind) preface { return preface(append([]byte(directPreface)
 // configured for gRPC, an earlier release, or an HTTP/2 proxy.
 var errOnlyGRPC = errors.New("transport: the peer accepts no direct stream")
 
-// errNoAnswer is errOnlyGRPC if the connection ended before any byte of an answer. A reset by the
-// network looks the same.
+// errNoAnswer is errOnlyGRPC if the connection ended before any byte of an answer. A crash of the
+// peer, or a reset by the network, looks the same.
 var errNoAnswer = fmt.Errorf("%w, or the connection broke", errOnlyGRPC)
 
-// offersMax is how often a link offers a direct stream while it gets errNoAnswer. With one offer, a
-// single reset would leave the link on gRPC for as long as it then lasts.
-const offersMax = 4
+// offersMax is how often a link repeats an offer that got errNoAnswer, once gRPC has shown that the
+// peer is alive. Otherwise a reset would leave the link on gRPC for as long as it then lasts.
+const offersMax = 3
 
 // dialDirect opens a direct stream and performs the handshake within handshakeTimeout. The stream
 // ends with ctx at the latest.
