@@ -19,7 +19,7 @@ import (
 )
 
 // fakeRunseed stands in for runseed, which needs minutes to compile. A test adds commands that set
-// hash or failure, or that exit.
+// hash, failure or unchecked, or that exit.
 const fakeRunseed = `#!/bin/sh
 hash=h
 while [ $# -gt 0 ]; do
@@ -33,7 +33,9 @@ if [ -n "$plan" ]; then cp "$plan" "$dir/plan.yaml"; else cat >"$dir/plan.yaml";
 END
 echo "=== 3 nodes; workloads [a b]" >"$dir/merged.log"
 BEHAVIOR
-echo "{\"hash\":\"$hash\", \"workloads\":[\"a\",\"b\"], \"virtual_ns\":1000000000, \"failures\":[$failure]}"
+cat <<END
+{"hash":"$hash", "workloads":["a","b"], "virtual_ns":1000000000, "failures":[$failure], "unchecked":[$unchecked]}
+END
 `
 
 // newFake returns a command with these flags in an empty directory, its output, and a program.
@@ -67,6 +69,14 @@ func TestPassingSeedsLeaveTheLastRun(t *testing.T) {
 	saved, err := readPlan(reportsDir + "/last/plan.yaml")
 	require.NoError(t, err)
 	assert.EqualValues(t, 10, saved.Seed)
+}
+
+func TestTooLittleEvidenceLeavesOnlyASingleRunUndecided(t *testing.T) {
+	for flags, want := range map[string]exit.Code{"--seed 1": exit.Undecided, "--from 1 --seeds 2": exit.OK} {
+		c, out, p := newFake(t, flags, `unchecked='"pause was not run"'`)
+		assert.Equal(t, want, exit.CodeOf(c.search(t.Context(), p)), flags)
+		assert.Contains(t, out.String(), "unchecked  ", flags)
+	}
 }
 
 func TestKeepGoingCountsFailuresByCheck(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstepdb/lockstep/internal/lib/exit"
 	"github.com/lockstepdb/lockstep/internal/lib/human"
 	"github.com/lockstepdb/lockstep/internal/lib/progress"
 )
@@ -135,6 +136,10 @@ func (c *command) search(ctx context.Context, p program) (err error) {
 	}
 	if s.Failed > 0 {
 		return c.explainFailure(ctx, &kept)
+	}
+	if c.single && s.Unchecked > 0 {
+		return exit.New(exit.Undecided, "see "+reportsDir+"/last",
+			"no check failed, but the run was not fully checked")
 	}
 	verdict := "passed"
 	if ctx.Err() != nil {
