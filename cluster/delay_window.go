@@ -49,6 +49,8 @@ type delayWindow struct {
 	count   int                    // how many elements of longest are in use
 	current int64                  // the longest delay of the interval in progress
 	sampled bool                   // that interval has a sample
+	// excuse is nil unless the node's own load is known to explain the delays.
+	excuse *loadExcuse
 }
 
 // observe records a delay that ends now. A long one also counts for the earlier intervals that it
@@ -86,6 +88,9 @@ func (w *delayWindow) summary() delays {
 	sorted := w.longest
 	slices.Sort(sorted[:])
 	lasting := min(slices.Max(w.longest[:recentIntervals]), slices.Max(w.longest[lastingIntervals:]))
+	if w.excuse != nil { // the upper estimates stay, or other nodes would look slow next to this one
+		lasting = min(lasting, w.excuse.withoutLoad)
+	}
 	var d delays
 	for f := range frequencies {
 		d[f].atLeast = min(lasting, sorted[windowIntervals-f.intervals()])

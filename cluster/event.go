@@ -77,6 +77,8 @@ const (
 	// EventMemberReport (Peer, Report) delivers the report in a peer's handshake. It must precede
 	// all messages of that connection.
 	EventMemberReport
+	// EventCrowded says that clients' calls have lately waited because the driver's CPUs are busy.
+	EventCrowded
 )
 
 // Event is an input to Node.Step. Its Kind determines which other fields are used.

@@ -39,6 +39,7 @@ type health struct {
 	timedSince int64
 
 	slow         []slowVerdict // by id
+	shedding     loadShedding
 	pause        handOverPause
 	attemptTerm  uint64 // the last term in which this node has tried to hand over
 	attempts     int    // in a row, in that term
@@ -102,6 +103,12 @@ func (n *Node) noteTimer(nanos int64) {
 	n.health.cpu.observe(nanos-n.config.TickNanos, n.config.intervalNanos())
 }
 
+// noteRequest records a client's request.
+func (n *Node) noteRequest() {
+	n.health.idleIntervals = 0
+	n.health.shedding.requests++
+}
+
 // timeCommit measures, at the end of a leader's Step, how long entries take to commit.
 func (n *Node) timeCommit() {
 	h := &n.health
@@ -146,13 +153,19 @@ func (n *Node) checkHealth() {
 	var report *healthReport
 	if elapsed := n.clock.last - h.intervalStart; elapsed >= n.config.intervalNanos() || h.own == nil {
 		h.intervalStart, h.pause.leftNanos = n.clock.last, max(0, h.pause.leftNanos-elapsed)
+		loaded := n.updateExcuses()
 		n.endInterval()
 		v := n.healthView()
+		if n.shedLoadIfSlow(v, loaded) {
+			h.own.hideDelays()
+		}
 		n.updateSlowNodes(v)
 		n.endPauseIfProven(v)
 		n.handOverIfDiskFull()
 		n.handOverIfSlow(v)
 		h.commit, h.own.pause, report = n.commit, h.pause, h.own
+	} else {
+		n.advanceShedding(elapsed)
 	}
 	busy := h.own.busy ||
 		slices.ContainsFunc(h.peers, func(p peerHealth) bool { return p.report != nil && p.report.busy })

@@ -155,10 +155,10 @@ func (n *Node) handle(e *Event) {
 		n.noteSync(int64(e.Index))
 		n.onPersisted(e.ID)
 	case EventPropose:
-		n.health.idleIntervals = 0
+		n.noteRequest()
 		n.onPropose(e.ID, e.Command)
 	case EventRead, EventGet:
-		n.health.idleIntervals = 0
+		n.noteRequest()
 		n.onRead(e.ID, e.Kind == EventGet)
 	case EventChangeMember:
 		n.onChangeMember(e.ID, e.Change)
@@ -195,6 +195,8 @@ func (n *Node) handle(e *Event) {
 		n.onApplicant(e.Applicant)
 	case EventMemberReport:
 		n.onReport(e.Peer, e.Report)
+	case EventCrowded:
+		n.health.shedding.crowded = true
 	default:
 		panic(fmt.Sprintf("cluster: unknown event kind %d", e.Kind))
 	}

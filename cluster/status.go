@@ -44,6 +44,9 @@ type Status struct {
 	// HandOverPauseNanos is for how much longer a slow leader stays, because the cluster's last
 	// hand-over has not proved useful.
 	HandOverPauseNanos int64
+	// ShedsLoad is true while the driver should admit no calls of clients, except for keep-alives.
+	// The node is finding out whether it is slow by itself or only busy.
+	ShedsLoad bool
 	// Replacements lists the nodes that are being replaced or have been. Only ByNumber sets it.
 	Replacements []ReplacementStatus
 	// Contradictions lists this node's evidence of wrong directories. Any element is an alarm.
@@ -103,6 +106,7 @@ func (n *Node) Status() Status {
 		AppendNanos: int64(n.appendTicks()) * n.config.TickNanos, DiskHangs: n.isDiskHung(),
 		Founding: n.isFounding(), HandOvers: n.health.handOvers, LastHandOver: n.health.lastHandOver,
 		HandOverPauseNanos: n.health.pause.leftNanos, Contradictions: n.contradictions(),
+		ShedsLoad: n.health.shedding.stage > sheddingDue,
 	}
 	for _, verdict := range n.health.slow {
 		s.Slow = append(s.Slow, verdict.SlowNode)

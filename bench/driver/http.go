@@ -2,6 +2,7 @@ package driver
 
 import (
 	"context"
+	"net/http"
 	"sync/atomic"
 	"time"
 
@@ -30,11 +31,11 @@ func openLockstepHTTP(nodes []Address, timeout time.Duration) (Client, error) {
 	return newHTTP(nodes, timeout, true), nil
 }
 
-func newHTTP(nodes []Address, timeout time.Duration, revisions bool) *httpClient {
+func newHTTP(nodes []Address, timeout time.Duration, isLockstep bool) *httpClient {
 	conns := &connPool{timeout: timeout}
 	h := &httpClient{
 		timeout: timeout, conns: conns, store: store.HTTP{
-			Dialect: store.Dialect{Revisions: revisions}, Transport: conns,
+			Dialect: store.Dialect{Revisions: isLockstep, Refusals: isLockstep}, Transport: conns,
 		},
 	}
 	for _, n := range nodes {
@@ -49,14 +50,15 @@ func (h *httpClient) Close() error {
 	return nil
 }
 
-// Do sends the operation to the node that served the previous one. After a failure it switches to
-// the next node for later operations.
+// Do sends the operation to the node that served the previous one. After a failure other than
+// overload it switches to the next node for later operations.
 func (h *httpClient) Do(ctx context.Context, o *workload.Operation) load.Answer {
 	ctx, cancel := context.WithTimeout(ctx, h.timeout)
 	defer cancel()
 	host := h.host.Load()
 	r := h.store.Do(ctx, *host, &store.Request{Kind: o.Kind, Key: o.Key, Value: o.Value}, nil)
 	switch {
+	case r.Status == http.StatusTooManyRequests: // another node would only forward to this one
 	case r.Outcome != history.Done: // switch nodes, unless another worker already has
 		h.host.CompareAndSwap(host, &h.hosts[int(h.next.Add(1))%len(h.hosts)])
 	case r.Host != *host:

@@ -97,7 +97,8 @@ func outcomeOf(err error, connected bool) history.Outcome {
 		codes.Unauthenticated:
 		return history.Refused
 	}
-	if !connected {
+	// RESOURCE_EXHAUSTED may also be about the response. With this text etcd has proposed nothing.
+	if !connected || status.Convert(err).Message() == "etcdserver: too many requests" {
 		return history.Refused
 	}
 	return history.Unknown

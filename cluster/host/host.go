@@ -454,6 +454,9 @@ func (h *Host) runTicker() {
 		case <-h.ctx.Done():
 			return
 		case <-ticker.C:
+			if h.server.IsCrowded() {
+				h.queue.pushEvent(cluster.Event{Kind: cluster.EventCrowded})
+			}
 			h.queue.tick()
 		}
 	}
@@ -489,6 +492,8 @@ func (h *Host) logHandover(r cluster.Reply) {
 		h.log.Info("leadership transferred", "leader", cluster.NodeNumber(r.Leader))
 	case r.Reason == cluster.ReasonNotLeader, r.Reason == cluster.ReasonNoLeader, r.Reason == cluster.ReasonMembership:
 		// This node was not the leader, or there is no other voter.
+	case r.Outcome == cluster.Unknown:
+		h.log.Warn("leadership was offered to another node, but no new leader is known")
 	default:
 		h.log.Warn("leadership was not transferred",
 			"error", (&cluster.Rejection{Outcome: r.Outcome, Reason: r.Reason}).Error())

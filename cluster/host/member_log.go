@@ -17,6 +17,7 @@ import (
 type memberLog struct {
 	slow         []cluster.SlowNode
 	handOvers    uint64
+	shedsLoad    bool
 	replacements []cluster.ReplacementStatus
 }
 
@@ -34,6 +35,10 @@ func (l *memberLog) update(log *slog.Logger, handOvers *prometheus.CounterVec, s
 			log.Info("a node is no longer slow", "member", before.ID, "cause", statustext.Cause(before.Cause))
 		}
 	}
+	if s.ShedsLoad && !l.shedsLoad {
+		log.Warn("this leader is late; it holds back calls for a moment, to see whether their load is the cause")
+	}
+	l.shedsLoad = s.ShedsLoad
 	if h := s.LastHandOver; s.HandOvers > l.handOvers && h.DiskFull {
 		handOvers.WithLabelValues("disk_full").Add(float64(s.HandOvers - l.handOvers))
 		log.Warn("handing leadership over because this node's disk is full", "to", cluster.NodeNumber(h.To))

@@ -90,6 +90,13 @@ func (s *Server) LeaderChanged(term, leader uint64) {
 	s.httpAPI.History.LeaderChanged(time.Now(), term, leader)
 }
 
+// ShedLoad makes new calls wait, except for keep-alives, until it is called with false. A call that
+// has waited for a second is refused as overloaded. See cluster.Status.ShedsLoad.
+func (s *Server) ShedLoad(shed bool) { s.service.Gate.SetClosed(shed) }
+
+// IsCrowded reports whether calls have lately waited because the process's CPUs are busy.
+func (s *Server) IsCrowded() bool { return s.service.Gate.WasCrowded(time.Second) }
+
 // Start begins to serve on the listeners and returns at once. Failed reports a listener that fails
 // later.
 func (s *Server) Start(l Listeners) error {

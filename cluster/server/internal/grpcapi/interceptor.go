@@ -46,6 +46,12 @@ func (s *Server) handleUnary(
 		return nil, err
 	}
 	c := callOf(ctx)
+	if c.method.IsGated() {
+		if f := s.Enter(ctx); f != nil {
+			return nil, s.failOrContext(ctx, f)
+		}
+		defer s.Gate.Leave()
+	}
 	if c.transport != service.OverEtcd {
 		return handle(ctx, q)
 	}
@@ -118,6 +124,12 @@ func (c *callState) endsWithContext() bool {
 // handleStream runs a stream's handler until it returns, or the server stops.
 func (s *Server) handleStream(impl any, stream grpc.ServerStream, handle grpc.StreamHandler) error {
 	c := callOf(stream.Context())
+	if c.method.IsGated() {
+		if f := s.Enter(c); f != nil {
+			return s.failOrContext(c, f)
+		}
+		defer s.Gate.Leave()
+	}
 	if c.endsWithContext() || c.mayPause() { // these handlers end by themselves
 		return s.handleWithRecovery(impl, stream, handle)
 	}

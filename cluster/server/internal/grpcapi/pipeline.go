@@ -1,11 +1,13 @@
 package grpcapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 
@@ -179,6 +181,7 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 	for i := range ops {
 		bytes += len(ops[i].key) + len(ops[i].value)
 	}
+	busy := p.awaitOpenGate(ops)
 	refusal, err := p.reserve(len(ops), bytes)
 	if err != nil {
 		return err
@@ -187,7 +190,7 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 	m.Inflight[service.OverPipeline].Add(float64(len(ops)))
 	m.ReceivedBytes[service.OverPipeline].Add(float64(bytes))
 	arrived := arrival{p: p, at: time.Now(), accepted: refusal != service.FailStopping}
-	if excess {
+	if refusal = cmp.Or(refusal, busy); excess {
 		refusal = service.Invalid(fmt.Sprintf("a message holds at most %d operations", p.s.MessageOperationsMax))
 	}
 	if refusal == nil {
@@ -200,6 +203,20 @@ func (p *pipeline) admitPart(ops []operationRequest, excess bool) error {
 		p.queueResult(o)
 	}
 	return nil
+}
+
+// awaitOpenGate holds ops back while the node sheds load, unless one of them is a keep-alive. At
+// other times a pipeline needs no turn: it has two goroutines however many operations it carries.
+func (p *pipeline) awaitOpenGate(ops []operationRequest) *service.Failure {
+	isKeepAlive := func(q operationRequest) bool { return q.kind == kvpb.OperationKind_OPERATION_KIND_KEEP_ALIVE }
+	if !p.s.Gate.IsClosed() || slices.ContainsFunc(ops, isKeepAlive) {
+		return nil
+	}
+	f := p.s.Enter(p.ctx)
+	if f == nil {
+		p.s.Gate.Leave()
+	}
+	return f
 }
 
 // arrival is what the operations of one message have in common.

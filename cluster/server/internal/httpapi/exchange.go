@@ -49,6 +49,7 @@ type exchange struct {
 	// counts as busy.
 	connection    *admission.Connection
 	isEventStream bool                // the request is for a watch as server-sent events
+	hasEntered    bool                // the request has passed the service's gate
 	status        int                 // 0 until the response's header is written
 	bytesIn       int                 // bytes of keys and values, for metrics
 	bytesOut      int                 // bytes of values, for metrics
@@ -90,6 +91,9 @@ func (x *exchange) finish() {
 	}
 	if x.download != nil {
 		x.download.Close()
+	}
+	if x.hasEntered {
+		x.s.Gate.Leave()
 	}
 	m := x.s.Metrics
 	m.Inflight[service.OverHTTP].Dec()

@@ -81,6 +81,15 @@ func matchPath(path string) (matched []route, id string) {
 	return routes["/leases/{id}"], id
 }
 
+// enter waits for the request's turn in overload. It returns false if it has responded.
+func (x *exchange) enter() bool {
+	if !x.Method.IsGated() {
+		return true
+	}
+	x.hasEntered = x.check(x.s.Enter(x.r.Context()))
+	return x.hasEntered
+}
+
 // dispatch makes the checks that apply to all requests, and calls the handler.
 func (x *exchange) dispatch() {
 	if service.CountHeaders(x.r.Header) > x.s.HeadersMax {
@@ -103,7 +112,7 @@ func (x *exchange) dispatch() {
 	for _, r := range matched {
 		if r.verb == x.r.Method {
 			x.Method, x.pathID = r.method, id
-			if r.hasKeys || x.authorize(nil) && x.checkOrigin() {
+			if x.enter() && (r.hasKeys || x.authorize(nil) && x.checkOrigin()) {
 				r.serve(x)
 			}
 			return

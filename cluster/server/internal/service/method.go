@@ -57,6 +57,7 @@ const (
 	allKeys                // it concerns all keys, so a grant for a prefix is not enough
 	readsFirst             // it may begin with a linearizable read
 	traced                 // a unary gRPC call gets a span
+	urgent                 // it does not wait at the gate: it frees resources, or operators need it
 )
 
 // public is the role of methods that reveal nothing about keys, and need no credentials.
@@ -85,14 +86,14 @@ var methods = [methodCount]struct {
 	MethodWatch:        {"watch", access.Read, longLived, "KV/Watch", ""},
 	MethodGrantLease:   {"grant_lease", access.Write, traced, "Lease/Grant", "Lease/LeaseGrant"},
 	MethodKeepAlive:    {"keep_alive", access.Write, longLived, "Lease/KeepAlive", "Lease/LeaseKeepAlive"},
-	MethodRevokeLease:  {"revoke_lease", access.Write, traced | readsFirst, "Lease/Revoke", "Lease/LeaseRevoke"},
+	MethodRevokeLease:  {"revoke_lease", access.Write, traced | readsFirst | urgent, "Lease/Revoke", "Lease/LeaseRevoke"},
 	MethodGetLease:     {"get_lease", access.Read, traced | readsFirst, "Lease/Get", "Lease/LeaseTimeToLive"},
 	MethodListLeases:   {"list_leases", access.Read, traced | allKeys | readsFirst, "Lease/List", "Lease/LeaseLeases"},
-	MethodStatus: {"status", access.Read, 0, "Cluster/Status",
+	MethodStatus: {"status", access.Read, urgent, "Cluster/Status",
 		"Maintenance/Status Maintenance/Alarm Maintenance/Defragment"},
-	MethodMembers:        {"members", access.Read, 0, "Cluster/Members", "Cluster/MemberList"},
-	MethodTransferLeader: {"transfer_leader", access.Admin, 0, "Cluster/TransferLeader", "Maintenance/MoveLeader"},
-	MethodChangeMember: {"change_member", access.Admin, 0, "Cluster/ChangeMember",
+	MethodMembers:        {"members", access.Read, urgent, "Cluster/Members", "Cluster/MemberList"},
+	MethodTransferLeader: {"transfer_leader", access.Admin, urgent, "Cluster/TransferLeader", "Maintenance/MoveLeader"},
+	MethodChangeMember: {"change_member", access.Admin, urgent, "Cluster/ChangeMember",
 		"Cluster/MemberAdd Cluster/MemberRemove Cluster/MemberPromote Cluster/MemberUpdate"},
 	MethodBackup: {"backup", access.Admin, longLived | allKeys, "Cluster/Backup",
 		"Maintenance/Snapshot Maintenance/Hash Maintenance/HashKV"},
@@ -101,12 +102,12 @@ var methods = [methodCount]struct {
 	MethodAuthenticate: {"authenticate", public, 0, "", "Auth/Authenticate Auth/AuthStatus"},
 
 	MethodLock:           {"lock", access.Write, longLived, "", "/v3lockpb.Lock/Lock"},
-	MethodUnlock:         {"unlock", access.Write, traced, "", "/v3lockpb.Lock/Unlock"},
+	MethodUnlock:         {"unlock", access.Write, traced | urgent, "", "/v3lockpb.Lock/Unlock"},
 	MethodCampaign:       {"campaign", access.Write, longLived, "", "/v3electionpb.Election/Campaign"},
 	MethodProclaim:       {"proclaim", access.Write, traced, "", "/v3electionpb.Election/Proclaim"},
 	MethodElectionLeader: {"election_leader", access.Read, traced, "", "/v3electionpb.Election/Leader"},
 	MethodObserve:        {"observe", access.Read, longLived, "", "/v3electionpb.Election/Observe"},
-	MethodResign:         {"resign", access.Write, traced, "", "/v3electionpb.Election/Resign"},
+	MethodResign:         {"resign", access.Write, traced | urgent, "", "/v3electionpb.Election/Resign"},
 
 	MethodHealth: {"health", public, longLived,
 		"/grpc.health.v1.Health/Check /grpc.health.v1.Health/List /grpc.health.v1.Health/Watch", ""},
@@ -124,6 +125,11 @@ func (m Method) IsPublic() bool { return methods[m].role == public }
 
 // IsLongLived reports whether a call may last for as long as its client wishes.
 func (m Method) IsLongLived() bool { return methods[m].flags&longLived != 0 }
+
+// IsGated reports whether a call waits for its turn in overload; see Service.Enter.
+func (m Method) IsGated() bool {
+	return m == MethodList || methods[m].flags&(longLived|urgent) == 0 && !m.IsPublic()
+}
 
 // ReadsFirst reports whether an HTTP request may begin with a linearizable read, which only the
 // leader serves without Options.FollowerReads.

@@ -20,6 +20,7 @@ type Service struct {
 	// validates requests, and bounds the bytes of those in flight
 	Admission   *replica.Admission
 	RateLimiter *admission.RateLimiter // nil without Options.RateMax
+	Gate        *admission.Gate        // see Enter
 	Watches     WatchRegistry
 	Draining    chan struct{} // closed by Drain
 	// WasReady is closed when UnreadyReason first finds the node ready, so before any client can
@@ -44,7 +45,7 @@ func New(o Options) (*Service, error) {
 	bounds := kv.Options{KeyBytesMax: o.KeyBytesMax, ValueBytesMax: o.ValueBytesMax}
 	s := &Service{
 		Options: o, NodeID: o.Backend.Status().ID, Metrics: m, Draining: make(chan struct{}),
-		WasReady:    make(chan struct{}),
+		WasReady: make(chan struct{}), Gate: admission.NewGate(),
 		Admission:   replica.NewAdmission(bounds, o.InflightBytesMax, o.FollowerReads),
 		RateLimiter: admission.NewRateLimiter(o.RateMax, o.RateBurst),
 	}

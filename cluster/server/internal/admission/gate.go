@@ -1,0 +1,172 @@
+package admission
+
+import (
+	"container/list"
+	"context"
+	"runtime"
+	"sync"
+	"time"
+)
+
+// Gate bounds the calls that a node works on at a time. The others wait in the order of their
+// arrival, and are refused after GateWaitMax.
+//
+// Go's scheduler has no priorities. If thousands of calls are runnable, the goroutines that tick,
+// sync the log and talk to peers wait behind all of them, each time that they wake. A call that
+// waits at the gate is not runnable. A fixed bound would waste a slow disk or link, which need many
+// calls in flight. So the bound grows while the run queue is short, and shrinks while it is long.
+type Gate struct {
+	mu      sync.Mutex
+	limit   int // at least limitMin
+	inside  int
+	waiting list.List // of chan struct{}, oldest first; bounded by the quotas of calls and connections
+	closed  bool
+
+	limitMin  int
+	adjusting bool // the goroutine of adjust runs
+	entered   bool // a call has come since the last adjustment
+	crowded   bool // the run queue was long at the last adjustment
+	crowdedAt time.Time
+}
+
+const (
+	// GateWaitMax is how long a call waits at a Gate before it is refused.
+	GateWaitMax = time.Second
+	// callsPerCPU times GOMAXPROCS is the lowest bound, which is enough to fill the log's batches.
+	callsPerCPU = 128
+	// adjustInterval is how often a Gate in use measures the run queue.
+	adjustInterval = 25 * time.Millisecond
+	// runDelayMax is the wait for a CPU from which the run queue counts as long.
+	runDelayMax = 5 * time.Millisecond
+	// crowdMin is the number of calls in progress that may explain a long run queue.
+	crowdMin = 32
+)
+
+// NewGate returns an open gate.
+func NewGate() *Gate {
+	least := callsPerCPU * runtime.GOMAXPROCS(0)
+	return &Gate{limit: least, limitMin: least}
+}
+
+// Enter waits until a call may begin, and returns false if it is refused or ctx has ended. After
+// true the caller must call Leave.
+func (g *Gate) Enter(ctx context.Context) bool {
+	g.mu.Lock()
+	if g.entered = true; !g.adjusting {
+		g.adjusting = true
+		go g.adjust()
+	}
+	if g.waiting.Len() == 0 && g.hasRoom() {
+		g.inside++
+		crowded := g.crowded
+		g.mu.Unlock()
+		if crowded {
+			// A call that never blocks, such as a stale read, would leave before the next one
+			// comes. This makes it count while it is in the run queue.
+			runtime.Gosched()
+		}
+		return true
+	}
+	admitted := make(chan struct{})
+	place := g.waiting.PushBack(admitted)
+	g.mu.Unlock()
+
+	timer := time.NewTimer(GateWaitMax)
+	defer timer.Stop()
+	select {
+	case <-admitted:
+		return true
+	case <-ctx.Done():
+	case <-timer.C:
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	select {
+	case <-admitted:
+		return true
+	default:
+		g.waiting.Remove(place)
+		return false
+	}
+}
+
+// Leave ends a call that Enter has admitted.
+func (g *Gate) Leave() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.inside--
+	g.admitWaiting()
+}
+
+// SetClosed closes or opens the gate. A closed gate admits no call.
+func (g *Gate) SetClosed(closed bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.closed = closed
+	g.admitWaiting()
+}
+
+// IsClosed reports whether the gate is closed.
+func (g *Gate) IsClosed() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.closed
+}
+
+// WasCrowded reports whether many calls have waited for a CPU within the last duration d.
+func (g *Gate) WasCrowded(d time.Duration) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return time.Since(g.crowdedAt) < d
+}
+
+// Waiting returns the number of calls that wait.
+func (g *Gate) Waiting() int {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.waiting.Len()
+}
+
+func (g *Gate) hasRoom() bool { return !g.closed && g.inside < g.limit }
+
+func (g *Gate) admitWaiting() {
+	for g.waiting.Len() > 0 && g.hasRoom() {
+		g.inside++
+		close(g.waiting.Remove(g.waiting.Front()).(chan struct{}))
+	}
+}
+
+// adjust measures the run queue and changes the limit, for as long as calls come or wait.
+func (g *Gate) adjust() {
+	for more := true; more; {
+		due := time.Now().Add(adjustInterval)
+		time.Sleep(adjustInterval)
+		runtime.Gosched() // a goroutine that a timer wakes skips the queue
+		delay := time.Since(due)
+
+		g.mu.Lock()
+		waiting := g.waiting.Len() > 0
+		if g.crowded = delay > runDelayMax; g.crowded && g.inside >= crowdMin {
+			g.crowdedAt = time.Now()
+		}
+		if !g.closed { // a closed gate says nothing about what the node can do
+			g.limit = max(g.limitMin, nextLimit(g.limit, g.inside, waiting, g.crowded))
+			g.admitWaiting()
+		}
+		more = g.entered || waiting
+		g.adjusting, g.entered = more, false
+		g.mu.Unlock()
+	}
+}
+
+// nextLimit returns a gate's limit for the next interval. A limit that is not used shrinks too, or
+// the next burst would find the gate wide open.
+func nextLimit(limit, inside int, waiting, crowded bool) int {
+	switch {
+	case crowded:
+		return limit * 3 / 4
+	case waiting:
+		return limit + limit/4
+	}
+	return min(limit, max(2*inside, limit*7/8))
+}
